@@ -1,7 +1,7 @@
 import { defineConfig, devices } from '@playwright/test';
-import { patienceMs } from './tests/e2e/helpers/patience.ts';
-import { lightLaunch } from './tests/setup/chromium.ts';
-import { size } from './tests/setup/size.ts';
+import { waitTimeoutMs } from './tests/e2e/helpers/timeout.ts';
+import { lightLaunchOptions } from './tests/setup/chromium.ts';
+import { bySuiteSize } from './tests/setup/size.ts';
 
 // Playwright and the browsers would ask a proxy for the servers on this machine, and these tests talk to no others.
 for (const name of Object.keys(process.env)) {
@@ -13,7 +13,11 @@ const builtPort = Number(process.env['SYNOD_E2E_PORT'] ?? 4273);
 const devPort = Number(process.env['SYNOD_E2E_DEV_PORT'] ?? 4274);
 // Layout stays the same, but the browser fills a sixteenth of the pixels. No test looks at pixels.
 const deviceScaleFactor = 0.25;
-const chromium = { ...devices['Desktop Chrome'], deviceScaleFactor, launchOptions: lightLaunch };
+const chromium = {
+  ...devices['Desktop Chrome'],
+  deviceScaleFactor,
+  launchOptions: lightLaunchOptions,
+};
 const built = { ...chromium, baseURL: `http://localhost:${builtPort}` };
 const builtProject = { name: 'built', testIgnore: '**/*.dev.spec.ts', use: built };
 const devProject = {
@@ -47,12 +51,12 @@ export default defineConfig({
   retries: 0,
   // Being slow is no failure, so these limits only end a test that would wait for ever.
   timeout: 180_000,
-  expect: { toPass: { timeout: patienceMs } },
+  expect: { toPass: { timeout: waitTimeoutMs } },
   forbidOnly: true,
   // Each of hundreds of contexts would copy the whole build. This also holds for contexts that a test makes itself.
   use: { serviceWorkers: 'block' },
   outputDir: 'test-results',
-  grep: size({ quick: /@quick/, full: /./ }),
-  projects: size({ quick: [builtProject], full: [builtProject, devProject] }),
-  webServer: size({ quick: [builtServer], full: fullServers }),
+  grep: bySuiteSize({ quick: /@quick/, full: /./ }),
+  projects: bySuiteSize({ quick: [builtProject], full: [builtProject, devProject] }),
+  webServer: bySuiteSize({ quick: [builtServer], full: fullServers }),
 });

@@ -1,12 +1,12 @@
 import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import adapter from '@sveltejs/adapter-static';
-import { buildVersionNow } from './src/cli/setup/build.mjs';
+import { computeBuildVersion } from './src/cli/setup/build.mjs';
 import { filesAt } from './src/cli/setup/files.mjs';
 import { browserCheckHash, withBrowserCheck } from './src/lib/runtime/version/browsers.mjs';
 
 const page = 'build/index.html';
-const version = buildVersionNow();
+const version = computeBuildVersion();
 const toFiles = adapter({ fallback: 'index.html' });
 
 /** @param {string} html */

@@ -1,11 +1,11 @@
 import { sveltekit } from '@sveltejs/kit/vite';
 import { defaultClientConditions, defineConfig, type Plugin } from 'vite';
 import svelteConfig from './svelte.config.js';
-import { codeVersionNow } from './src/lib/runtime/replay/code-version.ts';
-import { partsPlugin } from './src/lib/app/shell/vite-plugin.ts';
+import { computeCodeVersion } from './src/lib/runtime/replay/code-version.ts';
+import { chunksPlugin } from './src/lib/app/shell/vite-plugin.ts';
 import { embedPlugin } from './src/lib/app/embed/vite-plugin.ts';
-import { expandMedia } from './src/lib/ui/base/kit/styles/media.ts';
-import { apiPlugin } from './src/lib/runtime/sandbox/vite-plugin.ts';
+import { expandMediaQueries } from './src/lib/ui/base/kit/styles/media.ts';
+import { raftApiPlugin } from './src/lib/runtime/sandbox/vite-plugin.ts';
 import { buildTarget } from './src/lib/runtime/version/browsers.mjs';
 import { onDemandPlugins } from './src/lib/runtime/version/vite-plugin.ts';
 import { signalingPlugin } from './signaling/vite-plugin.ts';
@@ -35,8 +35,8 @@ export default defineConfig({
     sveltekit(),
     signalingPlugin(),
     embedPlugin(),
-    partsPlugin(),
-    apiPlugin(),
+    chunksPlugin(),
+    raftApiPlugin(),
     onDemand.page,
   ],
   // simple-peer's main entry expects Node's globals; its own browser bundle does not.
@@ -53,7 +53,7 @@ export default defineConfig({
       plugins: [
         {
           postcssPlugin: 'named-media-queries',
-          AtRule: { media: (rule) => void (rule.params = expandMedia(rule.params)) },
+          AtRule: { media: (rule) => void (rule.params = expandMediaQueries(rule.params)) },
         },
       ],
     },
@@ -66,7 +66,7 @@ export default defineConfig({
   },
   define: {
     __VERSION__: JSON.stringify(svelteConfig.kit?.version?.name),
-    __CODE_VERSION__: JSON.stringify(codeVersionNow()),
+    __CODE_VERSION__: JSON.stringify(computeCodeVersion()),
   },
   build: {
     target: buildTarget,

@@ -1,8 +1,8 @@
 import { playwright } from '@vitest/browser-playwright';
 import { defineConfig } from 'vitest/config';
-import { lightLaunch } from './tests/setup/chromium.ts';
+import { lightLaunchOptions } from './tests/setup/chromium.ts';
 import { defaultSeed } from './tests/setup/random/default-seed.mjs';
-import { size } from './tests/setup/size.ts';
+import { bySuiteSize } from './tests/setup/size.ts';
 
 // With this variable, `fetch` would ask a proxy for the servers of the tests.
 delete process.env['NODE_USE_ENV_PROXY'];
@@ -34,7 +34,7 @@ export default defineConfig({
             '**/node_modules/**',
             browserTests,
             ...storiesLeftOut,
-            ...size({ quick: [systemTests], full: [] }),
+            ...bySuiteSize({ quick: [systemTests], full: [] }),
           ],
           // Being slow is no failure, so these only end a test that would wait for ever.
           testTimeout: 300_000,
@@ -44,7 +44,7 @@ export default defineConfig({
           setupFiles: [
             ...setupFiles,
             'tests/setup/random/node-sources.ts',
-            'tests/setup/timers.ts',
+            'tests/setup/clear-timers.ts',
           ],
           // Node imports the modules itself. With Vite's runner, each call of an imported function calls a getter.
           experimental: { viteModuleRunner: false, nodeLoader: false },
@@ -71,7 +71,7 @@ export default defineConfig({
             enabled: true,
             headless: true,
             screenshotFailures: false,
-            provider: playwright({ launchOptions: lightLaunch }),
+            provider: playwright({ launchOptions: lightLaunchOptions }),
             instances: [{ browser: 'chromium' }],
           },
         },

@@ -1,10 +1,10 @@
 /** What the operator asks for, by arguments and environment variables. hosting/README.md explains each. */
 import { parseArgs } from 'node:util';
-import { firstLettersOf } from './server/draw-code.ts';
-import { codeAlphabet } from './rules/messages.ts';
-import { noProxy, proxiesOf, type IsProxy } from './network/address.ts';
-import { iceOf, type Ice } from './network/ice.ts';
-import { originRuleOf, type OriginRule } from './network/origin.ts';
+import { parseFirstLetters } from './server/room-code.ts';
+import { roomCodeAlphabet } from './rules/messages.ts';
+import { noProxy, parseProxies, type IsProxy } from './network/client-address.ts';
+import { parseIceConfig, type IceConfig } from './network/ice.ts';
+import { parseOriginRule, type OriginRule } from './network/origin.ts';
 import { defaultStunPort } from './network/stun.ts';
 import type { TlsFiles } from './network/tls.ts';
 
@@ -21,13 +21,13 @@ export interface ServerOptions {
   readonly peerjs: boolean;
   readonly isProxy: IsProxy;
   readonly origins: OriginRule;
-  readonly ice: Ice;
+  readonly ice: IceConfig;
   readonly firstLetters: string;
   /** The address of a Redis; empty for a lone process. */
   readonly bus: string;
 }
 
-export const usage = `Usage: npm start -- [options]
+export const serverUsage = `Usage: npm start -- [options]
 
 Builds the page if needed, and serves it with the signaling server in one process.
 
@@ -66,22 +66,22 @@ function argumentsOf(args: string[]) {
 const isPort = (text: string): boolean => /^\d*$/.test(text) && Number(text) <= 65_535;
 
 /** @returns the options, or a sentence about what is wrong */
-export function optionsOf(args: string[], env: NodeJS.ProcessEnv): ServerOptions | string {
+export function parseServerOptions(args: string[], env: NodeJS.ProcessEnv): ServerOptions | string {
   const given = argumentsOf(args);
-  if (!given) return usage;
+  if (!given) return serverUsage;
   const { port = env['PORT'] ?? '', 'stun-port': stunPort = '', cert, key, log = 'words' } = given;
-  if (log !== 'words' && log !== 'json') return usage;
+  if (log !== 'words' && log !== 'json') return serverUsage;
   if (!isPort(port) || !isPort(stunPort)) return 'A port is a number from 0 to 65535.';
   if ((cert === undefined) !== (key === undefined)) return 'https needs both --cert and --key.';
   if (env['PROXIES'] && !given['behind-proxy']) return 'PROXIES needs --behind-proxy.';
-  const isProxy = given['behind-proxy'] ? proxiesOf(env['PROXIES']) : noProxy;
+  const isProxy = given['behind-proxy'] ? parseProxies(env['PROXIES']) : noProxy;
   if (typeof isProxy === 'string') return isProxy;
-  const origins = originRuleOf(env['ORIGINS']);
+  const origins = parseOriginRule(env['ORIGINS']);
   if (typeof origins === 'string') return origins;
-  const ice = iceOf(env['ICE_SERVERS'], env['TURN_SECRET']);
+  const ice = parseIceConfig(env['ICE_SERVERS'], env['TURN_SECRET']);
   if (typeof ice === 'string') return ice;
-  const firstLetters = firstLettersOf(env['ROOM_LETTERS']);
-  if (firstLetters === null) return `ROOM_LETTERS are some of ${codeAlphabet}.`;
+  const firstLetters = parseFirstLetters(env['ROOM_LETTERS']);
+  if (firstLetters === null) return `ROOM_LETTERS are some of ${roomCodeAlphabet}.`;
   const bus = env['SIGNALING_BUS'] ?? '';
   if (bus !== '' && !/^rediss?:\/\/./.test(bus)) {
     return 'SIGNALING_BUS is an address such as redis://127.0.0.1:6379.';

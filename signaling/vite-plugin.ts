@@ -1,17 +1,17 @@
 /** The signaling server inside Vite's dev server, so that `npm run dev` needs no other process. */
 import { Server } from 'node:http';
 import type { Plugin, ViteDevServer } from 'vite';
-import { createSignaling } from './server/server.ts';
-import { addressesPath, answerJson } from './network/site.ts';
+import { createSignalingServer } from './server/server.ts';
+import { addressesPath, respondWithJson } from './network/site.ts';
 
 /** Only upgrades for `/signal` are taken: Vite's hot reload keeps its own. */
 function mount(vite: ViteDevServer): void {
   const server = vite.httpServer;
   if (!(server instanceof Server)) return;
-  const signaling = createSignaling({ server, otherUpgrades: 'leave' });
+  const signaling = createSignalingServer({ server, otherUpgrades: 'leave' });
   server.once('close', () => void signaling.close());
   vite.middlewares.use(addressesPath, (_request, response) =>
-    answerJson(response, vite.resolvedUrls?.network ?? []),
+    respondWithJson(response, vite.resolvedUrls?.network ?? []),
   );
 }
 

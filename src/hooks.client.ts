@@ -2,7 +2,7 @@
 import type { ClientInit } from '@sveltejs/kit';
 
 /** The router throws on an address with a broken `%` escape, and the page would stay blank (T9). */
-function mendAddress(): void {
+function repairAddress(): void {
   try {
     // The router decodes the path once more.
     decodeURIComponent(decodeURIComponent(location.hash).replace(/\?.*/s, ''));
@@ -24,6 +24,6 @@ function refuseFrame(): Promise<never> {
 
 export const init: ClientInit = async () => {
   if (window.top !== window) await refuseFrame();
-  mendAddress();
-  addEventListener('popstate', mendAddress);
+  repairAddress();
+  addEventListener('popstate', repairAddress);
 };

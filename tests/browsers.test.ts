@@ -11,16 +11,16 @@ import {
   requiredStyles,
 } from '#runtime/version/browsers.mjs';
 import {
-  browsers,
-  builtIn,
+  supportedBrowsers,
+  builtInFeatures,
   builtInsIn,
-  firstVersion,
-  isSince,
-  stylesIn,
-  type Feature,
-} from './setup/compatibility.ts';
+  firstSupportedVersion,
+  isAddedSince,
+  cssFeaturesIn,
+  type BrowserFeature,
+} from './setup/browser-compatibility.ts';
 import { isFullSize } from './setup/size.ts';
-import { readSources, sourceOf } from './setup/sources.ts';
+import { readSources, parseSource } from './setup/sources.ts';
 
 /** The code asks before it uses these classes and members, and works without them. */
 const optionalBuiltIns = [
@@ -58,14 +58,16 @@ const optionalStyles = [
   'text-wrap: pretty',
 ];
 
-const isTooNew = (feature: Feature): boolean =>
-  browsers.some((browser) => firstVersion(feature, browser) > oldestBrowsers[browser]);
+const isTooNew = (feature: BrowserFeature): boolean =>
+  supportedBrowsers.some(
+    (browser) => firstSupportedVersion(feature, browser) > oldestBrowsers[browser],
+  );
 
 /** Whether `list` has the feature, or its whole class. */
-const isIn = (list: readonly string[], { name }: Feature): boolean =>
+const isIn = (list: readonly string[], { name }: BrowserFeature): boolean =>
   list.some((entry) => entry === name || name.startsWith(`${entry.replace('Intl.', '')}.`));
 
-const namesOf = (features: readonly Feature[]): string[] =>
+const namesOf = (features: readonly BrowserFeature[]): string[] =>
   [...new Set(features.map(({ name }) => name))].sort();
 
 test('the README names the oldest browsers', () => {
@@ -76,18 +78,18 @@ test('a browser that knows only ES5 can parse the check', () => {
   expect(() => parse(browserCheck, { ecmaVersion: 5 })).not.toThrow();
 });
 
-test.each(browsers)('the oldest %s is the first that passes the check', (browser) => {
-  const functions = requiredFunctions.flatMap(builtIn);
+test.each(supportedBrowsers)('the oldest %s is the first that passes the check', (browser) => {
+  const functions = requiredFunctions.flatMap(builtInFeatures);
   expect(functions.map(({ name }) => name)).toEqual(requiredFunctions);
-  const required = [...functions, ...requiredStyles.flatMap(stylesIn)];
-  const versions = required.map((feature) => firstVersion(feature, browser));
+  const required = [...functions, ...requiredStyles.flatMap(cssFeaturesIn)];
+  const versions = required.map((feature) => firstSupportedVersion(feature, browser));
   expect(Math.max(...versions)).toBe(oldestBrowsers[browser]);
 });
 
 describe('styles', () => {
   test('new ones are found', () => {
     const css = '@scope (a) { b:popover-open { field-sizing: content; top: round(1rcap, 1px); } }';
-    expect(namesOf(stylesIn(css).filter(isTooNew))).toEqual([
+    expect(namesOf(cssFeaturesIn(css).filter(isTooNew))).toEqual([
       ':popover-open',
       '@scope',
       'field-sizing',
@@ -103,7 +105,7 @@ describe('styles', () => {
       if (!path.endsWith('.svelte')) return [];
       return readFileSync(path, 'utf8').match(/<style>.*<\/style>/s) ?? [];
     });
-    const tooNew = namesOf(sheets.flatMap(stylesIn).filter(isTooNew));
+    const tooNew = namesOf(sheets.flatMap(cssFeaturesIn).filter(isTooNew));
     expect(tooNew).toEqual([...rewrittenStyles, ...optionalStyles].sort());
   });
 });
@@ -116,7 +118,7 @@ if (isFullSize) {
         Object.groupBy([], String); AbortSignal.any([]); new Set().union(new Set());
         new Map().keys().toArray(); document.body.checkVisibility(); window.requestIdleCallback(f);
         ({ difference() {} }).difference(); [].map(String);`;
-      const uses = builtInsIn([sourceOf('src/X.svelte', `<script>${code}</script>`)]);
+      const uses = builtInsIn([parseSource('src/X.svelte', `<script>${code}</script>`)]);
       expect(namesOf(uses.filter(isTooNew))).toEqual([
         'AbortSignal.any',
         'Element.prototype.checkVisibility',
@@ -138,7 +140,7 @@ if (isFullSize) {
         .filter(
           (use) =>
             isTooNew(use) ||
-            (use.isFunction && isSince(use, 2020) && !isIn(requiredFunctions, use)),
+            (use.isFunction && isAddedSince(use, 2020) && !isIn(requiredFunctions, use)),
         );
       expect([...new Set(unchecked.map(({ name, path }) => `${name} in ${path}`))]).toEqual([]);
     });

@@ -2,10 +2,10 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { expect, test } from 'vitest';
-import { filesAt, namesIn } from '#cli/setup/files.mjs';
+import { filesAt, listFolder } from '#cli/setup/files.mjs';
 
 const inFolders = ['protocols', 'signaling', 'src', 'static', 'tests'].flatMap(filesAt);
-const paths = [...namesIn('.'), ...inFolders].filter((path) => !path.includes('node_modules'));
+const paths = [...listFolder('.'), ...inFolders].filter((path) => !path.includes('node_modules'));
 const documents = paths.filter((path) => path.endsWith('.md'));
 
 /** The targets of links, and the names in backticks, that lead nowhere. A name may leave out its first folders. */

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { filesAt, namesIn } from '#cli/setup/files.mjs';
+import { filesAt, listFolder } from '#cli/setup/files.mjs';
 
 type TextFile = readonly [path: string, text: string];
 
@@ -91,7 +91,7 @@ describe('the check', () => {
 });
 
 describe('the repository', () => {
-  const files = [...namesIn('.'), ...['protocols', 'signaling', 'src', 'tests'].flatMap(filesAt)]
+  const files = [...listFolder('.'), ...['protocols', 'signaling', 'src', 'tests'].flatMap(filesAt)]
     .filter((path) => /\.(md|ts|mjs|js|svelte)$/.test(path) && !path.includes('node_modules'))
     .map((path): TextFile => [path, readFileSync(path, 'utf8')]);
 

@@ -1,33 +1,33 @@
 /** The rules for layers and files, checked against every file. Each check first proves that it finds a violation. */
 import { describe, expect, test } from 'vitest';
-import { filesAt, namesIn } from '#cli/setup/files.mjs';
+import { filesAt, listFolder } from '#cli/setup/files.mjs';
 import {
   anyErrorFindings,
-  conditionFindings,
+  conditionalAssertionFindings,
   emptyLoopFindings,
-  everyFindings,
+  emptyEveryFindings,
   idleRunFindings,
   missingValueFindings,
   unawaitedFindings,
-} from './setup/can-fail.ts';
-import { importCycles, importFindings, layerOf, spellingFindings } from './setup/imports.ts';
+} from './setup/vacuous-assertions.ts';
+import { importCycles, importFindings, layerOf, importSpellingFindings } from './setup/imports.ts';
 import {
   fileNameFindings,
   filePathFindings,
-  listingFindings,
+  directoryListingFindings,
   loopbackFindings,
   unseededFindings,
-} from './setup/portable.ts';
+} from './setup/portability.ts';
 import {
   ambiguousNames,
   bareNumberFindings,
   handlerFindings,
   squeezeFindings,
-} from './setup/readable.ts';
-import { readSources, sourceOf, type Source } from './setup/sources.ts';
-import { fontWeightFindings, phoneSizeFindings } from './setup/styles.ts';
+} from './setup/readability.ts';
+import { readSources, parseSource, type ParsedSource } from './setup/sources.ts';
+import { fontWeightFindings, phoneSizeFindings } from './setup/style-checks.ts';
 import {
-  asideFindings,
+  disabledTestFindings,
   evictionFindings,
   lengthFindings,
   linesMax,
@@ -40,7 +40,7 @@ import {
 
 const sources = readSources();
 
-type Check = (source: Source) => string[];
+type Check = (source: ParsedSource) => string[];
 type Sample = readonly [path: string, text: string];
 
 const named = (samples: Sample[]): [name: string, path: string, text: string][] =>
@@ -50,10 +50,10 @@ const named = (samples: Sample[]): [name: string, path: string, text: string][] 
 function hold(title: string, check: Check, samples: { bad: Sample[]; good: Sample[] }): void {
   describe(title, () => {
     test.each(named(samples.bad))('bites: %s', (_name, path, text) => {
-      expect(check(sourceOf(path, text))).not.toEqual([]);
+      expect(check(parseSource(path, text))).not.toEqual([]);
     });
     test.each(named(samples.good))('lets pass: %s', (_name, path, text) => {
-      expect(check(sourceOf(path, text))).toEqual([]);
+      expect(check(parseSource(path, text))).toEqual([]);
     });
     test('every file', () => {
       expect(sources.flatMap(check)).toEqual([]);
@@ -102,7 +102,7 @@ hold('imports point one way', importFindings, {
     ['protocols/registry.ts', `import { raft } from './raft/protocol.ts';`],
     ['src/lib/runtime/tab/x.ts', `import { a } from '#protocols/registry.ts';`],
     ['src/lib/ui/cluster/protocols/pbft/x.ts', `import type { A } from '#protocols/pbft/a.ts';`],
-    ['src/lib/ui/cluster/protocols/registry.ts', `import { a } from './pbft/slots.ts';`],
+    ['src/lib/ui/cluster/protocols/registry.ts', `import { a } from './pbft/vote-matrix.ts';`],
     ['src/lib/features/workshop/x.ts', `import { a } from '#features/printer/in-room.ts';`],
     ['src/routes/+page.svelte', svelte(`import Home from '#app/home/Home.svelte';`)],
     ['tests/raft.test.ts', `import { a } from '#protocols/raft/rules.ts';`],
@@ -116,12 +116,12 @@ describe('no files import each other in a cycle', () => {
   /** The page imports itself and the state, and the state imports a file with this text. */
   const cyclesWith = (text: string) =>
     importCycles([
-      sourceOf(
+      parseSource(
         page,
         svelte(`import Page from './Page.svelte'; import '#app/room/state.svelte.ts';`),
       ),
-      sourceOf(state, `import { a } from './last.ts';`),
-      sourceOf(last, text),
+      parseSource(state, `import { a } from './last.ts';`),
+      parseSource(last, text),
     ]);
 
   test.each(['import Page from', 'import { type A } from', 'export * from', 'import'])(
@@ -227,7 +227,7 @@ hold('files stay short', lengthFindings, {
 
 const inTest = (text: string): Sample => ['tests/x.test.ts', text];
 
-hold('no test is put aside', asideFindings, {
+hold('no test is put aside', disabledTestFindings, {
   bad: [
     `test.only('x', f)`,
     `it.skip('x', f)`,
@@ -254,7 +254,7 @@ hold('no assertion passes because a value is missing', missingValueFindings, {
   good: ['expect(a?.b).toBeNull()', 'expect(present(a).b).not.toBeNull()'].map(inTest),
 });
 
-hold('no assertion is about every item of an empty list', everyFindings, {
+hold('no assertion is about every item of an empty list', emptyEveryFindings, {
   bad: ['expect(list.every(f)).toBe(true)'].map(inTest),
   good: ['expect(nonEmpty(list).every(f)).toBe(true)', 'expect(rate.every).toBe(1)'].map(inTest),
 });
@@ -289,7 +289,7 @@ hold('a loop of assertions runs', emptyLoopFindings, {
   ].map(inBody),
 });
 
-hold('no assertion depends on a condition that may never hold', conditionFindings, {
+hold('no assertion depends on a condition that may never hold', conditionalAssertionFindings, {
   bad: ['if (a) expect(b).toBe(1)'].map(inBody),
   good: [
     'if (a) expect(b).toBe(1); else expect(b).toBe(2)',
@@ -301,7 +301,7 @@ hold('a simulated run shows that something happened', idleRunFindings, {
   bad: ['expect(runSeed(a, b).violation).toBeNull()'].map(inBody),
   good: [
     'expect(violation).toBeNull(); expect(commits).toBe(3)',
-    'expect(playLies(a, b).violation).toBeNull()',
+    'expect(runScriptExpectingLies(a, b).violation).toBeNull()',
   ].map(inBody),
 });
 
@@ -322,7 +322,7 @@ hold('one bounded map evicts the oldest entries', evictionFindings, {
   ].map(inCore),
 });
 
-hold('an import has one spelling', spellingFindings, {
+hold('an import has one spelling', importSpellingFindings, {
   bad: [
     ['protocols/raft/replica.ts', `import { a } from '../shared/contract/ids.ts';`],
     ['protocols/raft/testing/bugs.ts', `import { a } from '#protocols/raft/rules.ts';`],
@@ -333,7 +333,7 @@ hold('an import has one spelling', spellingFindings, {
     ['protocols/raft/replica.ts', `import { a } from '#protocols/shared/contract/ids.ts';`],
     ['protocols/raft/testing/bugs.ts', `import { a } from '../rules.ts';`],
     ['protocols/registry.ts', `import { a } from './raft/protocol.ts';`],
-    ['src/lib/ui/screens/room/a.ts', `import { a } from '#ui/base/kit/keys.ts';`],
+    ['src/lib/ui/screens/room/a.ts', `import { a } from '#ui/base/kit/shortcuts.ts';`],
   ],
 });
 
@@ -380,7 +380,7 @@ hold('no comment consists only of numbers of rules', bareNumberFindings, {
 
 describe('an exported name has one meaning', () => {
   const exporting = (...paths: string[]) =>
-    paths.map((path) => sourceOf(path, 'export interface Vote {}'));
+    paths.map((path) => parseSource(path, 'export interface Vote {}'));
 
   test('bites: two features', () => {
     expect(
@@ -429,10 +429,10 @@ hold('one file says how large a phone is', phoneSizeFindings, {
 
 hold('a test needs no second loopback address', loopbackFindings, {
   bad: [`bind(0, '127.0.0.2')`, 'f(`127.0.1.${n}`)', `open('ws://127.0.0.12:80')`].map(inTest),
-  good: [inTest(`bind(0, '127.0.0.1')`), ['tests/long/x.ts', `bind(0, '127.0.0.2')`]],
+  good: [inTest(`bind(0, '127.0.0.1')`), ['tests/stress/x.ts', `bind(0, '127.0.0.2')`]],
 });
 
-hold('folders are listed alike on every system', listingFindings, {
+hold('folders are listed alike on every system', directoryListingFindings, {
   bad: [inTest(`import { readdirSync } from 'node:fs';`)],
   good: [inTest(`filesAt('src')`), inScreen(svelte(`import.meta.glob('./*.md');`))],
 });
@@ -459,6 +459,6 @@ describe('every system can hold the files', () => {
   });
   test('every file', () => {
     const inFolders = ['protocols', 'signaling', 'src', 'static', 'tests'].flatMap(filesAt);
-    expect(fileNameFindings([...namesIn('.'), ...inFolders])).toEqual([]);
+    expect(fileNameFindings([...listFolder('.'), ...inFolders])).toEqual([]);
   });
 });

@@ -20,7 +20,7 @@ export interface RoomBus {
    */
   publish(topic: string, text: string, reached?: (processes: number) => void): void;
   /** Sends `bytes` to one process; `reached` gets whether it is connected. */
-  tell(process: string, bytes: Buffer, reached: (was: boolean) => void): void;
+  sendTo(process: string, bytes: Buffer, reached: (was: boolean) => void): void;
   /** Notifies the others, and disconnects. */
   close(): Promise<void>;
 }
@@ -35,7 +35,7 @@ export interface BusStatus {
 
 export interface BusEvents {
   /** Another process sent `bytes` to this one. */
-  told(bytes: Buffer): void;
+  received(bytes: Buffer): void;
   /** `process` can no longer be reached, nor can its members; `null`: all other processes. */
   lost(process: string | null): void;
   /** Lost processes can be reached again. Each side may have gone on alone. */
@@ -45,7 +45,7 @@ export interface BusEvents {
 export const newProcessName = (): string => randomBytes(4).toString('hex');
 
 /** Runs tasks one after the other: one that is added during another runs after it. */
-export function sequentially(): (act: () => void) => void {
+export function createSerialQueue(): (act: () => void) => void {
   const queue: (() => void)[] = [];
   let busy = false;
   return (act) => {
@@ -61,27 +61,27 @@ export function sequentially(): (act: () => void) => void {
 }
 
 /** Several buses in one process; with one, the bus of a lone process. */
-export class MemoryHub {
-  readonly #ends = new Map<string, MemoryBus>();
-  readonly inOrder = sequentially();
+export class MemoryBusHub {
+  readonly #buses = new Map<string, MemoryBus>();
+  readonly inOrder = createSerialQueue();
 
   bus(): RoomBus {
     const bus = new MemoryBus(this, newProcessName());
-    this.#ends.set(bus.process, bus);
+    this.#buses.set(bus.process, bus);
     return bus;
   }
 
-  get ends(): readonly MemoryBus[] {
-    return [...this.#ends.values()];
+  get buses(): readonly MemoryBus[] {
+    return [...this.#buses.values()];
   }
 
-  end(process: string): MemoryBus | undefined {
-    return this.#ends.get(process);
+  member(process: string): MemoryBus | undefined {
+    return this.#buses.get(process);
   }
 
   drop(process: string): void {
-    this.#ends.delete(process);
-    for (const end of this.ends) end.events?.lost(process);
+    this.#buses.delete(process);
+    for (const member of this.buses) member.events?.lost(process);
   }
 }
 
@@ -90,12 +90,12 @@ class MemoryBus implements RoomBus {
   events: BusEvents | null = null;
 
   constructor(
-    private readonly hub: MemoryHub,
+    private readonly hub: MemoryBusHub,
     readonly process: string,
   ) {}
 
   get status(): BusStatus {
-    return { kind: 'memory', connected: true, others: this.hub.ends.length - 1 };
+    return { kind: 'memory', connected: true, others: this.hub.buses.length - 1 };
   }
 
   start(events: BusEvents): void {
@@ -113,16 +113,16 @@ class MemoryBus implements RoomBus {
 
   publish(topic: string, text: string, reached?: (processes: number) => void): void {
     this.hub.inOrder(() => {
-      const listeners = this.hub.ends.flatMap((end) => end.topics.get(topic) ?? []);
+      const listeners = this.hub.buses.flatMap((member) => member.topics.get(topic) ?? []);
       reached?.(listeners.length);
       for (const receive of listeners) receive(text);
     });
   }
 
-  tell(process: string, bytes: Buffer, reached: (was: boolean) => void): void {
-    const other = this.hub.end(process);
+  sendTo(process: string, bytes: Buffer, reached: (was: boolean) => void): void {
+    const other = this.hub.member(process);
     reached(other !== undefined);
-    other?.events?.told(bytes);
+    other?.events?.received(bytes);
   }
 
   close(): Promise<void> {

@@ -9,7 +9,7 @@
 import { Redis } from 'ioredis';
 import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
 import {
-  sequentially,
+  createSerialQueue,
   newProcessName,
   type BusEvents,
   type BusStatus,
@@ -31,7 +31,7 @@ const addressOf = (process: string): string => `${prefix}process/${process}`;
 const silentBeats = 3;
 const reconnectMsMax = 2_000;
 /** Bytes on the way to Redis. More than this means that it does not keep up. */
-const tellingBytesMax = 64 * 1_048_576;
+const pendingBytesMax = 64 * 1_048_576;
 /** Lost processes that are remembered, to notice their return. */
 const lostMax = 1_024;
 const goodbyeMs = 1_000;
@@ -46,50 +46,50 @@ const clientOptions = {
   retryStrategy: (times: number) => Math.min(reconnectMsMax, 100 * times),
 };
 
-interface Underway {
+interface InFlightMessage {
   readonly topic: string;
   readonly text: string;
   readonly reached: (processes: number) => void;
 }
 
-const nobody = (): void => undefined;
+const noop = (): void => undefined;
 
 export class RedisBus implements RoomBus {
   readonly process = newProcessName();
-  readonly #speaker: Redis;
-  readonly #listener: Redis;
+  readonly #publisher: Redis;
+  readonly #subscriber: Redis;
   readonly #log: ServerLog;
   readonly #beatMs: number;
   readonly #topics = new Map<string, (text: string) => void>();
   /** Messages published and not yet received back, by number. */
-  readonly #underway = new Map<number, Underway>();
+  readonly #inFlight = new Map<number, InFlightMessage>();
   /** By other process: our own beats since its last one. With times, a pause of this process would look like theirs. */
-  readonly #heard = new Map<string, number>();
+  readonly #missedBeats = new Map<string, number>();
   readonly #lost = new Set<string>();
-  readonly #inOrder = sequentially();
+  readonly #inOrder = createSerialQueue();
   #events: BusEvents | null = null;
   #timer: NodeJS.Timeout | null = null;
-  #state: 'away' | 'rising' | 'up' | 'closed' = 'away';
+  #state: 'down' | 'subscribing' | 'up' | 'closed' = 'down';
   #beatsUnanswered = 0;
   #published = 0;
-  #tellingBytes = 0;
-  #saidAway = false;
+  #pendingBytes = 0;
+  #hasLoggedOutage = false;
 
   constructor({ url, log, beatMs = 2_000 }: RedisBusOptions) {
     this.#log = log;
     this.#beatMs = beatMs;
     // `legacy` is the default. To infer it, the compiler would compare all commands of Redis, which takes seconds.
-    this.#speaker = new Redis<'legacy'>(url, clientOptions);
-    this.#listener = new Redis<'legacy'>(url, clientOptions);
+    this.#publisher = new Redis<'legacy'>(url, clientOptions);
+    this.#subscriber = new Redis<'legacy'>(url, clientOptions);
   }
 
   get status(): BusStatus {
-    return { kind: 'redis', connected: this.#state === 'up', others: this.#heard.size };
+    return { kind: 'redis', connected: this.#state === 'up', others: this.#missedBeats.size };
   }
 
   start(events: BusEvents): void {
     this.#events = events;
-    this.#listener.on('messageBuffer', (channel: Buffer, message: Buffer) => {
+    this.#subscriber.on('messageBuffer', (channel: Buffer, message: Buffer) => {
       try {
         this.#receive(channel.toString('utf8'), message);
       } catch (error) {
@@ -97,11 +97,11 @@ export class RedisBus implements RoomBus {
         this.#log.error('Skipped a message of the bus after an internal error:', error);
       }
     });
-    for (const client of [this.#speaker, this.#listener]) {
-      client.on('ready', () => void this.#rise());
-      client.on('close', () => this.#fall('its connection ended'));
-      client.on('error', (error: Error) => this.#fall(error.message));
-      client.connect().catch(nobody);
+    for (const client of [this.#publisher, this.#subscriber]) {
+      client.on('ready', () => void this.#onReady());
+      client.on('close', () => this.#onDown('its connection ended'));
+      client.on('error', (error: Error) => this.#onDown(error.message));
+      client.connect().catch(noop);
     }
     this.#timer = setInterval(() => this.#beat(), this.#beatMs).unref();
   }
@@ -110,36 +110,36 @@ export class RedisBus implements RoomBus {
     this.#topics.set(topic, receive);
     if (this.#state !== 'up') return listening();
     // If the connection breaks meanwhile, all other processes are given up anyway.
-    this.#listener.subscribe(prefix + topic).then(listening, listening);
+    this.#subscriber.subscribe(prefix + topic).then(listening, listening);
   }
 
   leave(topic: string): void {
     this.#topics.delete(topic);
-    if (this.#state === 'up') this.#listener.unsubscribe(prefix + topic).catch(nobody);
+    if (this.#state === 'up') this.#subscriber.unsubscribe(prefix + topic).catch(noop);
   }
 
-  publish(topic: string, text: string, reached: (processes: number) => void = nobody): void {
+  publish(topic: string, text: string, reached: (processes: number) => void = noop): void {
     const message = { topic, text, reached };
-    if (this.#state !== 'up') return this.#handOut(message);
+    if (this.#state !== 'up') return this.#deliverLocally(message);
     const number = ++this.#published;
-    this.#underway.set(number, message);
-    this.#speaker.publish(prefix + topic, `${this.process} ${number} ${text}`).then(
+    this.#inFlight.set(number, message);
+    this.#publisher.publish(prefix + topic, `${this.process} ${number} ${text}`).then(
       (processes) => {
-        if (this.#underway.has(number) || this.#state === 'up') reached(processes);
+        if (this.#inFlight.has(number) || this.#state === 'up') reached(processes);
       },
-      (error: Error) => this.#fall(error.message),
+      (error: Error) => this.#onDown(error.message),
     );
   }
 
-  tell(process: string, bytes: Buffer, reached: (was: boolean) => void): void {
-    const isFull = this.#tellingBytes + bytes.length > tellingBytesMax;
+  sendTo(process: string, bytes: Buffer, reached: (was: boolean) => void): void {
+    const isFull = this.#pendingBytes + bytes.length > pendingBytesMax;
     if (this.#state !== 'up' || isFull) return reached(false);
-    this.#tellingBytes += bytes.length;
+    this.#pendingBytes += bytes.length;
     const done = (was: boolean): void => {
-      this.#tellingBytes -= bytes.length;
+      this.#pendingBytes -= bytes.length;
       reached(was);
     };
-    this.#speaker.publish(addressOf(process), bytes).then(
+    this.#publisher.publish(addressOf(process), bytes).then(
       (processes) => done(processes > 0),
       () => done(false),
     );
@@ -148,67 +148,67 @@ export class RedisBus implements RoomBus {
   async close(): Promise<void> {
     const wasUp = this.#state === 'up';
     if (this.#timer) clearInterval(this.#timer);
-    const goodbye = wasUp ? this.#speaker.publish(beats, `${this.process} bye`) : null;
+    const goodbye = wasUp ? this.#publisher.publish(beats, `${this.process} bye`) : null;
     this.#state = 'closed';
-    const patience = new Promise((resolve) => setTimeout(resolve, goodbyeMs).unref());
-    await Promise.race([goodbye?.catch(nobody), patience]);
-    this.#speaker.disconnect();
-    this.#listener.disconnect();
+    const timeout = new Promise((resolve) => setTimeout(resolve, goodbyeMs).unref());
+    await Promise.race([goodbye?.catch(noop), timeout]);
+    this.#publisher.disconnect();
+    this.#subscriber.disconnect();
   }
 
   /** Both connections are open: subscribes to everything again, and only then publishes. */
-  async #rise(): Promise<void> {
-    if (this.#state !== 'away') return;
-    if (this.#speaker.status !== 'ready' || this.#listener.status !== 'ready') return;
-    this.#state = 'rising';
+  async #onReady(): Promise<void> {
+    if (this.#state !== 'down') return;
+    if (this.#publisher.status !== 'ready' || this.#subscriber.status !== 'ready') return;
+    this.#state = 'subscribing';
     const topics = [...this.#topics.keys()];
     try {
-      await this.#listener.subscribe(beats, addressOf(this.process));
-      for (const topic of topics) await this.#listener.subscribe(prefix + topic);
+      await this.#subscriber.subscribe(beats, addressOf(this.process));
+      for (const topic of topics) await this.#subscriber.subscribe(prefix + topic);
     } catch {
-      return this.#fall('it let nobody listen');
+      return this.#onDown('it let nobody listen');
     }
-    if (this.#now() !== 'rising') return;
+    if (this.#currentState() !== 'subscribing') return;
     this.#state = 'up';
     // Topics that were added or left meanwhile.
     for (const topic of this.#topics.keys()) {
-      if (!topics.includes(topic)) this.#listener.subscribe(prefix + topic).catch(nobody);
+      if (!topics.includes(topic)) this.#subscriber.subscribe(prefix + topic).catch(noop);
     }
     for (const topic of topics) {
-      if (!this.#topics.has(topic)) this.#listener.unsubscribe(prefix + topic).catch(nobody);
+      if (!this.#topics.has(topic)) this.#subscriber.unsubscribe(prefix + topic).catch(noop);
     }
     this.#beatsUnanswered = 0;
-    this.#saidAway = false;
+    this.#hasLoggedOutage = false;
     this.#log.warn('The bus is connected: rooms are shared with other processes.');
     this.#beat();
     this.#events?.found();
   }
 
   /** The current state: TypeScript does not see that it can change during an `await`. */
-  #now(): string {
+  #currentState(): string {
     return this.#state;
   }
 
-  #fall(why: string): void {
+  #onDown(why: string): void {
     if (this.#state === 'closed') return;
-    if (!this.#saidAway) {
-      this.#saidAway = true;
+    if (!this.#hasLoggedOutage) {
+      this.#hasLoggedOutage = true;
       this.#log.warn(`The bus is down (${why}): rooms go on in this process alone.`);
     }
-    if (this.#state === 'away') return;
-    this.#state = 'away';
-    for (const client of [this.#speaker, this.#listener]) {
+    if (this.#state === 'down') return;
+    this.#state = 'down';
+    for (const client of [this.#publisher, this.#subscriber]) {
       if (client.status === 'ready') client.disconnect(true);
     }
-    this.#heard.clear();
+    this.#missedBeats.clear();
     this.#events?.lost(null);
-    const underway = [...this.#underway.values()];
-    this.#underway.clear();
-    for (const message of underway) this.#handOut(message);
+    const inFlight = [...this.#inFlight.values()];
+    this.#inFlight.clear();
+    for (const message of inFlight) this.#deliverLocally(message);
   }
 
   /** Delivers to this process alone. */
-  #handOut({ topic, text, reached }: Underway): void {
+  #deliverLocally({ topic, text, reached }: InFlightMessage): void {
     this.#inOrder(() => {
       reached(1);
       this.#topics.get(topic)?.(text);
@@ -217,11 +217,11 @@ export class RedisBus implements RoomBus {
 
   #receive(channel: string, message: Buffer): void {
     if (this.#state !== 'up') return;
-    if (channel === addressOf(this.process)) return this.#events?.told(message);
+    if (channel === addressOf(this.process)) return this.#events?.received(message);
     const text = message.toString('utf8');
     const [process = '', number = ''] = text.split(' ', 2);
     if (channel === beats) return this.#onBeat(process, number);
-    if (process === this.process && !this.#underway.delete(Number(number))) return;
+    if (process === this.process && !this.#inFlight.delete(Number(number))) return;
     const receive = this.#topics.get(channel.slice(prefix.length));
     this.#inOrder(() => receive?.(text.slice(process.length + number.length + 2)));
   }
@@ -233,23 +233,23 @@ export class RedisBus implements RoomBus {
       this.#giveUp(process);
       this.#lost.delete(process);
     } else {
-      this.#heard.set(process, 0);
+      this.#missedBeats.set(process, 0);
       if (this.#lost.delete(process)) this.#events?.found();
     }
   }
 
   #beat(): void {
     if (this.#state !== 'up') return;
-    if (this.#beatsUnanswered++ >= silentBeats) return this.#fall('it does not answer');
-    for (const [process, silent] of this.#heard) {
+    if (this.#beatsUnanswered++ >= silentBeats) return this.#onDown('it does not answer');
+    for (const [process, silent] of this.#missedBeats) {
       if (silent >= silentBeats) this.#giveUp(process);
-      else this.#heard.set(process, silent + 1);
+      else this.#missedBeats.set(process, silent + 1);
     }
-    this.#speaker.publish(beats, `${this.process} lives`).catch(nobody);
+    this.#publisher.publish(beats, `${this.process} lives`).catch(noop);
   }
 
   #giveUp(process: string): void {
-    if (!this.#heard.delete(process)) return;
+    if (!this.#missedBeats.delete(process)) return;
     this.#lost.add(process);
     evictOldest(this.#lost, lostMax);
     this.#log.info('process lost');

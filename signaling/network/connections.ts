@@ -2,8 +2,14 @@
 import type { IncomingMessage, RequestListener, Server } from 'node:http';
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { addressKey, createAddressBuckets, forgetQuiet, rates, takeFor } from '../rules/rate.ts';
-import { addressOf, type IsProxy } from './address.ts';
+import {
+  addressKey,
+  createAddressBuckets,
+  pruneAddressBuckets,
+  signalingRates,
+  takeAddressToken,
+} from '../rules/token-bucket.ts';
+import { clientAddressOf, type IsProxy } from './client-address.ts';
 
 export const connectionLimits = {
   /** 1,000 browsers of one hall open six connections each for files at once, beside all WebSockets of their address. */
@@ -27,7 +33,7 @@ export const connectionLimits = {
 } as const;
 
 /** For `createServer` of `node:http` and `node:https`. */
-export const serverOptions = {
+export const httpServerOptions = {
   handshakeTimeout: connectionLimits.requestMs,
   headersTimeout: connectionLimits.requestMs,
   requestTimeout: connectionLimits.requestMs,
@@ -49,7 +55,7 @@ interface Connection {
  * Bounds the connections of each address but a proxy's. For one more, the oldest that is no open WebSocket is closed:
  * if the new one were refused, one guest could keep a hall out.
  */
-export function boundConnections(
+export function limitConnections(
   server: Server,
   isProxy: IsProxy,
   perAddressMax: number = connectionLimits.perAddressMax,
@@ -91,9 +97,16 @@ const forgetEveryMs = 20_000;
  * Lets `answer` answer the requests of `server`. Beyond the budget of an address its requests wait for each other, and
  * none is refused. A connection is closed if it sends a body, which nothing here reads, or many requests at once.
  */
-export function serveConnections(server: Server, isProxy: IsProxy, answer: RequestListener): void {
-  const rate = createAddressBuckets(rates.requestsPerAddress);
-  const forgetting = setInterval(() => forgetQuiet(rate, performance.now()), forgetEveryMs).unref();
+export function serveWithRateLimit(
+  server: Server,
+  isProxy: IsProxy,
+  answer: RequestListener,
+): void {
+  const rate = createAddressBuckets(signalingRates.requestsPerAddress);
+  const forgetting = setInterval(
+    () => pruneAddressBuckets(rate, performance.now()),
+    forgetEveryMs,
+  ).unref();
   server.once('close', () => clearInterval(forgetting));
   const unanswered = new WeakMap<Socket, number>();
   const delayed = new Map<string, number>();
@@ -105,8 +118,8 @@ export function serveConnections(server: Server, isProxy: IsProxy, answer: Reque
     if (hasBody || before >= connectionLimits.pipelinedMax) return abort(socket);
     unanswered.set(socket, before + 1);
     response.once('finish', () => unanswered.set(socket, (unanswered.get(socket) ?? 1) - 1));
-    const address = addressOf(request, isProxy);
-    if (takeFor(rate, address, performance.now())) return answer(request, response);
+    const address = clientAddressOf(request, isProxy);
+    if (takeAddressToken(rate, address, performance.now())) return answer(request, response);
     const place = (delayed.get(address) ?? 0) + 1;
     if (place > connectionLimits.perAddressMax) return abort(socket);
     delayed.set(address, place);
@@ -116,7 +129,7 @@ export function serveConnections(server: Server, isProxy: IsProxy, answer: Reque
       else delayed.delete(address);
       if (!socket.destroyed) answer(request, response);
     };
-    setTimeout(answerLate, (1_000 * place) / rates.requestsPerAddress.perSecond).unref();
+    setTimeout(answerLate, (1_000 * place) / signalingRates.requestsPerAddress.perSecond).unref();
   });
 }
 

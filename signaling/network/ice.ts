@@ -4,7 +4,7 @@ import * as v from 'valibot';
 import { iceServersSchema, type IceServers } from '../rules/messages.ts';
 
 /** The operator's servers. */
-export interface Ice {
+export interface IceConfig {
   /** STUN servers, which anybody may know. */
   readonly stun: IceServers;
   /** TURN servers, for members of rooms only. */
@@ -30,7 +30,7 @@ const serversMax = 7;
  * @param secret TURN_SECRET
  * @returns the servers, or a sentence about what is wrong
  */
-export function iceOf(text: string | undefined, secret = ''): Ice | string {
+export function parseIceConfig(text: string | undefined, secret = ''): IceConfig | string {
   let given: unknown;
   try {
     given = text ? JSON.parse(text) : [];
@@ -70,7 +70,11 @@ function turnProblem(turn: IceServers, secret: string): string | null {
  *
  * @param nowMs since 1970
  */
-export function turnFor({ turn, secret }: Ice, member: string, nowMs: number): IceServers {
+export function turnServersFor(
+  { turn, secret }: IceConfig,
+  member: string,
+  nowMs: number,
+): IceServers {
   if (secret === '') return turn;
   const user = createHmac('sha256', secret).update(member).digest('hex').slice(0, 16);
   const username = `${Math.floor(nowMs / 1_000) + turnLimits.lifetimeSeconds}:${user}`;
@@ -86,7 +90,7 @@ const ownNames = ['localhost', '127.0.0.1', '[::1]'];
  *
  * @param host the request's header, a name with or without a port
  */
-export function stunAt(
+export function stunServersAt(
   port: number,
   host: string | undefined,
   lan: string | undefined,

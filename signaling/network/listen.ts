@@ -14,29 +14,32 @@ export interface ListenOptions {
   readonly port: number | undefined;
   /** `undefined` listens on all interfaces, so that phones on the same network reach it. */
   readonly host: string | undefined;
-  readonly say: (line: string) => void;
+  readonly print: (line: string) => void;
 }
 
 /** Listens and gives back the port. Throws `EADDRINUSE` when the port asked for is busy. */
-export async function listen(server: Server, { port, host, say }: ListenOptions): Promise<number> {
+export async function listenOnPort(
+  server: Server,
+  { port, host, print }: ListenOptions,
+): Promise<number> {
   if (port !== undefined) return bind(server, port, host);
   for (let next = defaultPort; next < defaultPort + portsTried; next += 1) {
     try {
       return await bind(server, next, host);
     } catch (error) {
       // Windows reserves whole ranges of ports for Hyper-V, WSL and Docker.
-      if (codeOf(error) === 'EACCES') break;
-      if (!isBusy(error)) throw error;
-      say(`Port ${next} is busy, trying ${next + 1}.`);
+      if (errorCodeOf(error) === 'EACCES') break;
+      if (!isPortBusy(error)) throw error;
+      print(`Port ${next} is busy, trying ${next + 1}.`);
     }
   }
   return bind(server, 0, host);
 }
 
-export const codeOf = (error: unknown): string =>
+export const errorCodeOf = (error: unknown): string =>
   error instanceof Error && 'code' in error ? String(error.code) : 'unknown';
 
-export const isBusy = (error: unknown): boolean => codeOf(error) === 'EADDRINUSE';
+export const isPortBusy = (error: unknown): boolean => errorCodeOf(error) === 'EADDRINUSE';
 
 /**
  * macOS and Windows let us listen on all addresses although another program has the port at `localhost`. The address
@@ -48,7 +51,7 @@ async function ensureFreeAtLocalhost(port: number): Promise<void> {
       const probe = createServer((socket) => socket.destroy());
       probe.listen({ port, host }, () => probe.close(resolve));
       // Another error means, for example, that there is no IPv6.
-      probe.once('error', (error) => (isBusy(error) ? reject(error) : resolve(undefined)));
+      probe.once('error', (error) => (isPortBusy(error) ? reject(error) : resolve(undefined)));
     });
   }
 }
@@ -69,7 +72,7 @@ const anyHost = ['0.0.0.0', '::'];
 const ownHost = ['localhost', '127.0.0.1', '::1'];
 
 /** URLs for this machine and for others on the network. `lan` is empty when only this machine can connect. */
-export function urlsOf(
+export function serverUrlsOf(
   port: number,
   host?: string,
   scheme = 'http',

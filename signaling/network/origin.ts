@@ -20,7 +20,7 @@ function isOwn(origin: string | undefined, host: string | undefined): boolean {
  *
  * @returns the rule, or a sentence about what is wrong
  */
-export function originRuleOf(text: string | undefined): OriginRule | string {
+export function parseOriginRule(text: string | undefined): OriginRule | string {
   const named = (text ?? '')
     .split(',')
     .map((entry) => entry.trim().replace(/\/$/, ''))

@@ -9,7 +9,7 @@ export const outboxLimits = {
   /** Of one sender. An honest tab has at most 48 KiB of frames in flight to another, and a few signals. */
   senderBytesMax: 256 * 1_024,
   /** Of all senders. All introductions of a full room fit in three times. Stops a flooder with many keys. */
-  passedBytesMax: 4 * 1_048_576,
+  forwardedBytesMax: 4 * 1_048_576,
   /**
    * What waits from the hall counts apart from all that. A guest's frame passes if no other of that guest waits. So
    * flooders cannot keep a vote from a slow facilitator. This much is enough for one frame of each guest.
@@ -25,7 +25,7 @@ export const outboxLimits = {
 const overheadBytes = 256;
 
 /** A frame is a part of a whole TCP read, and would keep all 64 KiB of that in memory while it waits. */
-export function detached(frame: Buffer): Buffer {
+export function detachFrame(frame: Buffer): Buffer {
   if (frame.length === frame.buffer.byteLength) return frame;
   const copy = Buffer.allocUnsafeSlow(frame.length);
   frame.copy(copy);
@@ -60,17 +60,17 @@ export class SocketOutbox {
   }
 
   /** Forwards a message of `sender`. `false`: it was dropped. Never throws. */
-  pass(sender: string, data: string | Buffer): boolean {
+  forward(sender: string, data: string | Buffer): boolean {
     const isOver =
       (this.#bySender.get(sender) ?? 0) > outboxLimits.senderBytesMax ||
-      this.#waitingBytes - this.#hallBytes > outboxLimits.passedBytesMax;
+      this.#waitingBytes - this.#hallBytes > outboxLimits.forwardedBytesMax;
     if (isOver) return false;
     this.#write(data, (change) => this.#count(sender, change));
     return true;
   }
 
   /** The same for a frame of a guest in the hall. */
-  passFromHall(sender: string, frame: Buffer): boolean {
+  forwardFromHall(sender: string, frame: Buffer): boolean {
     const { hallBytesMax, hallSpareBytes } = outboxLimits;
     if (this.#hallBytes > (this.#bySender.has(sender) ? hallSpareBytes : hallBytesMax))
       return false;
@@ -99,7 +99,7 @@ export class SocketOutbox {
       process.nextTick(() => this.stream.uncork());
     }
     // If the socket fails during the write, its close event follows.
-    this.socket.send(typeof data === 'string' ? data : detached(data), () => {
+    this.socket.send(typeof data === 'string' ? data : detachFrame(data), () => {
       this.#waitingBytes -= bytes;
       changed(-bytes);
     });
@@ -113,16 +113,16 @@ interface Reader {
 /** Bytes that may wait for all sockets together: thousands may stop reading, each just below its own limit. */
 export const outboxBytesMax = 256 * 1_048_576;
 
-export function waitingBytes(readers: Iterable<Reader>): number {
+export function totalWaitingBytes(readers: Iterable<Reader>): number {
   let bytes = 0;
   for (const { outbox } of readers) bytes += outbox.waitingBytes;
   return bytes;
 }
 
 /** The readers with the fullest outboxes, without which all others together hold at most `bytesMax`. */
-export function fullest<T extends Reader>(readers: Iterable<T>, bytesMax: number): T[] {
+export function fullestReaders<T extends Reader>(readers: Iterable<T>, bytesMax: number): T[] {
   const all = [...readers];
-  let waiting = waitingBytes(all);
+  let waiting = totalWaitingBytes(all);
   if (waiting <= bytesMax) return [];
   all.sort((a, b) => b.outbox.waitingBytes - a.outbox.waitingBytes);
   return all.filter(({ outbox }) => {

@@ -37,10 +37,10 @@ export function parsePeerMessage(text: string): PeerMessage | null {
 }
 
 /** The room of an id that matches {@link peerIdPattern}. */
-export const codeOfPeer = (id: string): string => id.split('-')[1] ?? '';
+export const roomCodeOfPeerId = (id: string): string => id.split('-')[1] ?? '';
 
 /** What the address of a WebSocket asks for. */
-export interface PeerClaim {
+export interface PeerIdClaim {
   readonly id: string;
   /** A held id is given only to a socket with the holder's token. */
   readonly token: string;
@@ -50,7 +50,7 @@ export interface PeerClaim {
 const urlCharactersMax = 512;
 
 /** `null` unless `url` asks for a place in a room of ours. */
-export function parsePeerClaim(url: string): PeerClaim | null {
+export function parsePeerIdClaim(url: string): PeerIdClaim | null {
   if (url.length > urlCharactersMax) return null;
   const query = new URLSearchParams(url.slice(url.indexOf('?') + 1));
   const id = query.get('id');

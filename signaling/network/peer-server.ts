@@ -10,31 +10,36 @@ import { createServer, type IncomingMessage, type Server } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { WebSocket, WebSocketServer } from 'ws';
 import { ServerBudgets, type SocketMeter } from '../server/budgets.ts';
-import { guestLimits } from '../server/guests.ts';
+import { connectedClientLimits } from '../server/connected-client.ts';
 import { signalPath } from '../rules/messages.ts';
 import {
   createAddressBuckets,
   createBucket,
-  forgetQuiet,
-  hasFor,
+  pruneAddressBuckets,
+  hasAddressToken,
   messageCost,
-  rates,
+  signalingRates,
   spendTokens,
-  takeFor,
-} from '../rules/rate.ts';
-import { addressOf, noProxy, type IsProxy } from './address.ts';
+  takeAddressToken,
+} from '../rules/token-bucket.ts';
+import { clientAddressOf, noProxy, type IsProxy } from './client-address.ts';
 import type { OriginRule } from './origin.ts';
-import { fullest, SocketOutbox, outboxBytesMax } from './outbox.ts';
-import { codeOfPeer, parsePeerClaim, parsePeerMessage, type PeerClaim } from './peer-messages.ts';
-import { placeLimits, Places } from './places.ts';
-import { Sockets, type Upgrade } from './sockets.ts';
+import { fullestReaders, SocketOutbox, outboxBytesMax } from './outbox.ts';
+import {
+  roomCodeOfPeerId,
+  parsePeerIdClaim,
+  parsePeerMessage,
+  type PeerIdClaim,
+} from './peer-messages.ts';
+import { socketQuotaLimits, SocketQuota } from './socket-quota.ts';
+import { SocketScheduler, type UpgradeRequest } from './socket-scheduler.ts';
 
 /** PeerJS adds its own `/peerjs` to the address that a room names. */
 const upgradePath = '/peerjs/peerjs';
 /** The library wants a key with each connection. That of PeerJS is public, so we ignore it and give this one. */
 const libraryKey = 'synod';
 
-export const peerLimits = {
+export const peerServerLimits = {
   /** A description of a session with data channels alone is 1 KiB. */
   messageBytesMax: 16_384,
   /**
@@ -44,7 +49,7 @@ export const peerLimits = {
   queuedBytes: { burst: 256 * 1_024, perSecond: 8 * 1_024 },
   /** Tabs send a heartbeat every five seconds. The library gives up their id after 90. */
   silenceMs: 120_000,
-  lookEveryMs: 2_000,
+  sweepEveryMs: 2_000,
 } as const;
 
 /** PeerJS shows this after `The PeerServer refuses:`. */
@@ -53,7 +58,7 @@ const refusals = {
   crowded: 'too many connections come from this network. Try again',
 } as const;
 
-export interface PeerBrokerOptions {
+export interface PeerServerMountOptions {
   /**
    * The server whose upgrades it takes, except those for signaling. The signaling server must be set to leave the
    * others alone.
@@ -72,13 +77,13 @@ export interface MountedPeerServer {
 }
 
 /** Loads the PeerServer library, which other servers do not need. */
-export async function mountPeerServer(options: PeerBrokerOptions): Promise<MountedPeerServer> {
+export async function mountPeerServer(options: PeerServerMountOptions): Promise<MountedPeerServer> {
   const { ExpressPeerServer } = await import('peer');
   const library = new EventEmitter();
   const unused = createServer();
   const application = ExpressPeerServer(unused, {
     key: libraryKey,
-    concurrent_limit: placeLimits.allMax,
+    concurrent_limit: socketQuotaLimits.allMax,
     createWebSocketServer: () => library as WebSocketServer,
   });
   // It starts when it is mounted on an Express application, which the same function creates.
@@ -88,12 +93,12 @@ export async function mountPeerServer(options: PeerBrokerOptions): Promise<Mount
 
 /** A tab's socket, and what the library takes for it. */
 class Peer extends EventEmitter {
-  heardAt = 0;
+  receivedAt = 0;
 
   constructor(
     readonly socket: WebSocket,
     readonly outbox: SocketOutbox,
-    readonly claim: PeerClaim,
+    readonly claim: PeerIdClaim,
     readonly address: string,
   ) {
     super();
@@ -102,7 +107,7 @@ class Peer extends EventEmitter {
   /** Never throws: the library would then close this socket, and free its id for anybody. */
   send(text: string): void {
     const { src = '' } = JSON.parse(text) as { src?: string };
-    this.outbox.pass(src, text);
+    this.outbox.forward(src, text);
   }
 
   close(): void {
@@ -112,32 +117,32 @@ class Peer extends EventEmitter {
 
 class PeerGate implements MountedPeerServer {
   readonly #now: () => number;
-  readonly #sockets = new Sockets(peerLimits.messageBytesMax);
+  readonly #sockets = new SocketScheduler(peerServerLimits.messageBytesMax);
   readonly #budgets: ServerBudgets;
-  readonly #places: Places<Peer>;
-  readonly #guesses = createAddressBuckets(rates.guessesPerAddress);
+  readonly #quota: SocketQuota<Peer>;
+  readonly #guesses = createAddressBuckets(signalingRates.guessesPerAddress);
   readonly #peers = new Set<Peer>();
   /** By code, then by id: who holds it. A room without holders has no entry. */
   readonly #rooms = new Map<string, Map<string, Peer>>();
-  readonly #looking: NodeJS.Timeout;
+  readonly #sweepTimer: NodeJS.Timeout;
 
   constructor(
     private readonly library: EventEmitter,
-    private readonly options: PeerBrokerOptions,
+    private readonly options: PeerServerMountOptions,
   ) {
     this.#now = options.now ?? (() => performance.now());
     this.#budgets = new ServerBudgets(this.#now, new Map());
-    this.#places = new Places<Peer>({
+    this.#quota = new SocketQuota<Peer>({
       isInRoom: (peer) => this.#holderOf(peer.claim.id) === peer,
       evict: ({ socket }) => socket.terminate(),
       now: this.#now,
     });
-    this.#looking = setInterval(() => this.#look(), peerLimits.lookEveryMs).unref();
+    this.#sweepTimer = setInterval(() => this.#sweep(), peerServerLimits.sweepEveryMs).unref();
     options.server.on('upgrade', this.#onUpgrade);
   }
 
   close(): void {
-    clearInterval(this.#looking);
+    clearInterval(this.#sweepTimer);
     this.options.server.off('upgrade', this.#onUpgrade);
     for (const { socket } of this.#peers) socket.terminate();
   }
@@ -147,12 +152,12 @@ class PeerGate implements MountedPeerServer {
     const path = url.split('?')[0];
     if (path?.endsWith(signalPath)) return;
     const isKnown = this.options.origins?.admits(headers.origin, headers.host) ?? true;
-    const claim = path === upgradePath && isKnown ? parsePeerClaim(url) : null;
+    const claim = path === upgradePath && isKnown ? parsePeerIdClaim(url) : null;
     if (!claim) return void stream.destroy();
     const upgrade = { request, stream, head };
-    const address = addressOf(request, this.options.isProxy ?? noProxy);
+    const address = clientAddressOf(request, this.options.isProxy ?? noProxy);
     if (!this.#mayTry(claim, address)) return this.#refuse(upgrade, 'guessing');
-    if (!this.#places.makeSpace(address)) return this.#refuse(upgrade, 'crowded');
+    if (!this.#quota.makeSpace(address)) return this.#refuse(upgrade, 'crowded');
     this.#sockets.accept(upgrade, (socket) =>
       this.#open(new Peer(socket, new SocketOutbox(socket, stream), claim, address)),
     );
@@ -162,16 +167,16 @@ class PeerGate implements MountedPeerServer {
    * A code that nobody uses costs a guess. Without guesses an address is refused at all rooms alike, or the refusal
    * would tell which exist. But it may enter those in which it already has a tab: a guesser cannot lock out its hall.
    */
-  #mayTry({ id, token }: PeerClaim, address: string): boolean {
-    const holders = this.#rooms.get(codeOfPeer(id));
-    if (!holders) return takeFor(this.#guesses, address, this.#now());
+  #mayTry({ id, token }: PeerIdClaim, address: string): boolean {
+    const holders = this.#rooms.get(roomCodeOfPeerId(id));
+    if (!holders) return takeAddressToken(this.#guesses, address, this.#now());
     for (const holder of holders.values()) {
       if (holder.address === address || holder.claim.token === token) return true;
     }
-    return hasFor(this.#guesses, address, this.#now());
+    return hasAddressToken(this.#guesses, address, this.#now());
   }
 
-  #refuse(upgrade: Upgrade, why: keyof typeof refusals): void {
+  #refuse(upgrade: UpgradeRequest, why: keyof typeof refusals): void {
     this.#sockets.refuse(upgrade, (socket) => {
       socket.send(JSON.stringify({ type: 'ERROR', payload: { msg: refusals[why] } }));
       socket.close();
@@ -181,15 +186,15 @@ class PeerGate implements MountedPeerServer {
   #open(peer: Peer): SocketMeter {
     const { id, token } = peer.claim;
     const meter = this.#budgets.open(peer.address);
-    peer.heardAt = this.#now();
+    peer.receivedAt = this.#now();
     this.#peers.add(peer);
-    this.#places.add(peer);
+    this.#quota.add(peer);
     peer.socket.once('close', () => this.#onClose(peer));
     const query = new URLSearchParams({ key: libraryKey, id, token });
     this.library.emit('connection', peer, { url: `/?${query.toString()}` });
     // The library closes a socket whose id is held with another token.
     if (peer.socket.readyState !== peer.socket.OPEN) return meter;
-    const code = codeOfPeer(id);
+    const code = roomCodeOfPeerId(id);
     this.#rooms.set(code, (this.#rooms.get(code) ?? new Map<string, Peer>()).set(id, peer));
     meter.enter(code, token);
     this.#listen(peer, meter);
@@ -198,22 +203,22 @@ class PeerGate implements MountedPeerServer {
 
   #listen(peer: Peer, meter: SocketMeter): void {
     const { socket, claim } = peer;
-    const queued = createBucket(peerLimits.queuedBytes, this.#now());
+    const queued = createBucket(peerServerLimits.queuedBytes, this.#now());
     let badMessages = 0;
     socket.on('message', (data: Buffer) => {
-      peer.heardAt = this.#now();
+      peer.receivedAt = this.#now();
       // A newer socket with the same token has taken over.
       if (socket.readyState !== socket.OPEN || this.#holderOf(claim.id) !== peer) return;
       if (!meter.takeMessages(messageCost(data.length))) return;
       const message = parsePeerMessage(data.toString('utf8'));
       const to = message && 'dst' in message ? message.dst : claim.id;
-      if (!message || codeOfPeer(to) !== codeOfPeer(claim.id)) {
-        if (++badMessages >= guestLimits.badMessagesMax) socket.close();
+      if (!message || roomCodeOfPeerId(to) !== roomCodeOfPeerId(claim.id)) {
+        if (++badMessages >= connectedClientLimits.badMessagesMax) socket.close();
         return;
       }
       if (
         this.#holderOf(to) ||
-        spendTokens(queued, peerLimits.queuedBytes, this.#now(), data.length)
+        spendTokens(queued, peerServerLimits.queuedBytes, this.#now(), data.length)
       ) {
         peer.emit('message', JSON.stringify(message));
       }
@@ -222,25 +227,25 @@ class PeerGate implements MountedPeerServer {
 
   #onClose(peer: Peer): void {
     const { id } = peer.claim;
-    const holders = this.#rooms.get(codeOfPeer(id));
+    const holders = this.#rooms.get(roomCodeOfPeerId(id));
     if (holders?.get(id) === peer) holders.delete(id);
-    if (holders?.size === 0) this.#rooms.delete(codeOfPeer(id));
+    if (holders?.size === 0) this.#rooms.delete(roomCodeOfPeerId(id));
     this.#peers.delete(peer);
-    this.#places.remove(peer);
+    this.#quota.remove(peer);
     peer.emit('close');
   }
 
   #holderOf(id: string): Peer | undefined {
-    return this.#rooms.get(codeOfPeer(id))?.get(id);
+    return this.#rooms.get(roomCodeOfPeerId(id))?.get(id);
   }
 
-  #look(): void {
+  #sweep(): void {
     const now = this.#now();
-    forgetQuiet(this.#guesses, now);
+    pruneAddressBuckets(this.#guesses, now);
     this.#budgets.forgetUnused();
-    for (const { socket } of fullest(this.#peers, outboxBytesMax)) socket.terminate();
-    for (const { socket, heardAt } of this.#peers) {
-      if (now - heardAt > peerLimits.silenceMs) socket.terminate();
+    for (const { socket } of fullestReaders(this.#peers, outboxBytesMax)) socket.terminate();
+    for (const { socket, receivedAt } of this.#peers) {
+      if (now - receivedAt > peerServerLimits.silenceMs) socket.terminate();
     }
   }
 }

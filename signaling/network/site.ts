@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { TLSSocket } from 'node:tls';
 import sirv from 'sirv';
-import { metricsType } from '../server/counts.ts';
-import { isLocal, isPrivate } from './address.ts';
+import { metricsContentType } from '../server/metrics.ts';
+import { isLocalRequest, isPrivateRequest } from './client-address.ts';
 
 export interface SiteOptions {
   /** The folder that `npm run build` writes. */
@@ -51,7 +51,12 @@ const proxyPath = /^.*?(?=\/_app\/|\/pictures\/[^/]+$|\/[^/]*$)/;
 /** File names under here carry a digest of their content. */
 const immutablePrefix = '/_app/immutable/';
 
-export function createSite({ folder, stats, metrics, lanUrls }: SiteOptions): RequestListener {
+export function createSiteHandler({
+  folder,
+  stats,
+  metrics,
+  lanUrls,
+}: SiteOptions): RequestListener {
   // `dev` looks at the disk for each request, so that a new build is served without a restart.
   const serveFile = sirv(folder, {
     dev: true,
@@ -70,17 +75,24 @@ export function createSite({ folder, stats, metrics, lanUrls }: SiteOptions): Re
     const path = pathOf(request);
     if (path.length > pathCharactersMax) return answer(response, 414, 'This address is too long.');
     if (path === '/health') {
-      return answerJson(response, isPrivate(request) ? { ok: true, ...stats() } : { ok: true });
+      return respondWithJson(
+        response,
+        isPrivateRequest(request) ? { ok: true, ...stats() } : { ok: true },
+      );
     }
     if (path === '/metrics') {
-      if (!isPrivate(request)) return answer(response, 403, 'Metrics are for the private network.');
-      response.setHeader('Content-Type', metricsType);
+      if (!isPrivateRequest(request))
+        return answer(response, 403, 'Metrics are for the private network.');
+      response.setHeader('Content-Type', metricsContentType);
       response.setHeader('Cache-Control', 'no-store');
       return void response.end(metrics());
     }
     const own = path.replace(proxyPath, '');
     if (own === addressesPath) {
-      return answerJson(response, isLocal(request) ? lanUrls(request.socket.localPort ?? 0) : []);
+      return respondWithJson(
+        response,
+        isLocalRequest(request) ? lanUrls(request.socket.localPort ?? 0) : [],
+      );
     }
     if (!existsSync(join(folder, 'index.html'))) {
       return answer(response, 503, 'The page is not built yet. Run "npm run build", then reload.');
@@ -99,11 +111,11 @@ export function createSite({ folder, stats, metrics, lanUrls }: SiteOptions): Re
 
 /** A person who has opened the address gets a page with ways to go on. */
 function answerMissing(request: IncomingMessage, response: ServerResponse, folder: string): void {
-  const inWords = (): void => answer(response, 404, 'There is no such file.');
-  if (!request.headers.accept?.includes('text/html')) return inWords();
+  const asPlainText = (): void => answer(response, 404, 'There is no such file.');
+  if (!request.headers.accept?.includes('text/html')) return asPlainText();
   readFile(join(folder, '404.html')).then((page) => {
     response.writeHead(404, { 'Content-Type': 'text/html; charset=utf-8' }).end(page);
-  }, inWords);
+  }, asPlainText);
 }
 
 /** sirv leaves a file open if its reader goes, and does not listen for its errors: each would end the process. */
@@ -157,7 +169,7 @@ function setHeaders(response: ServerResponse, path: string): void {
   if (path === embedPath) response.removeHeader('Cross-Origin-Opener-Policy');
 }
 
-export function answerJson(response: ServerResponse, value: unknown): void {
+export function respondWithJson(response: ServerResponse, value: unknown): void {
   response.setHeader('Cache-Control', 'no-store');
   response.setHeader('Content-Type', 'application/json');
   response.end(JSON.stringify(value));

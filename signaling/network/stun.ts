@@ -12,11 +12,11 @@ import { isIPv4 } from 'node:net';
 import {
   createAddressBuckets,
   createBucket,
-  forgetQuiet,
-  rates,
+  pruneAddressBuckets,
+  signalingRates,
   spendTokens,
-  takeFor,
-} from '../rules/rate.ts';
+  takeAddressToken,
+} from '../rules/token-bucket.ts';
 
 export const defaultStunPort = 3478;
 
@@ -29,7 +29,7 @@ const xorMappedAddress = 0x0020;
 const senderPortMin = 1_024;
 const forgetEveryMs = 20_000;
 
-export interface Stun {
+export interface StunServer {
   /** Where it listens; `0.0.0.0` for all addresses. */
   readonly address: string;
   readonly port: number;
@@ -42,20 +42,20 @@ export interface Stun {
  * @param host the only address at which it listens; all of IPv4, if it is absent or `::`
  * @throws Error if there is no UDP here, or `host` has no IPv4 address.
  */
-export async function openStun(port: number, host?: string): Promise<Stun> {
+export async function openStunServer(port: number, host?: string): Promise<StunServer> {
   const address = host === '::' ? undefined : host;
-  return answerOn(await bound(port, address).catch(() => bound(0, address)));
+  return serveStunOn(await bound(port, address).catch(() => bound(0, address)));
 }
 
 /** Answers the requests that `socket`, which is bound, receives. */
-export function answerOn(socket: Socket): Stun {
-  const rate = createAddressBuckets(rates.bindingsPerAddress);
-  const rateOfAll = createBucket(rates.bindingsOfServer, performance.now());
+export function serveStunOn(socket: Socket): StunServer {
+  const rate = createAddressBuckets(signalingRates.bindingsPerAddress);
+  const rateOfAll = createBucket(signalingRates.bindingsOfServer, performance.now());
   socket.on('message', (request, from) => {
-    const answer = answerTo(request, from);
+    const answer = stunResponseTo(request, from);
     const now = performance.now();
-    if (!answer || !takeFor(rate, from.address, now)) return;
-    if (!spendTokens(rateOfAll, rates.bindingsOfServer, now)) return;
+    if (!answer || !takeAddressToken(rate, from.address, now)) return;
+    if (!spendTokens(rateOfAll, signalingRates.bindingsOfServer, now)) return;
     try {
       socket.send(answer, from.port, from.address, () => undefined);
     } catch {
@@ -63,7 +63,10 @@ export function answerOn(socket: Socket): Stun {
     }
   });
   socket.on('error', () => undefined);
-  const quiet = setInterval(() => forgetQuiet(rate, performance.now()), forgetEveryMs).unref();
+  const quiet = setInterval(
+    () => pruneAddressBuckets(rate, performance.now()),
+    forgetEveryMs,
+  ).unref();
   return {
     address: socket.address().address,
     port: socket.address().port,
@@ -89,7 +92,7 @@ async function bound(port: number, address: string | undefined): Promise<Socket>
 }
 
 /** The answer to a binding request from an IPv4 address and a browser's port; `null` for anything else. */
-export function answerTo(
+export function stunResponseTo(
   request: Buffer,
   { address, port }: Pick<RemoteInfo, 'address' | 'port'>,
 ): Buffer | null {

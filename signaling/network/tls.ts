@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:https';
 import { createSecureContext } from 'node:tls';
 import type { ServerLog } from '../server/log.ts';
-import { serverOptions } from './connections.ts';
+import { httpServerOptions } from './connections.ts';
 
 /** Paths of PEM files. */
 export interface TlsFiles {
@@ -51,7 +51,7 @@ function attempt<T>(act: () => T): T | null {
 export function createTlsServer(files: TlsFiles, log: ServerLog): Server | string {
   const first = readCertificate(files);
   if (typeof first === 'string') return first;
-  const server = createServer({ ...serverOptions, cert: first.cert, key: first.key });
+  const server = createServer({ ...httpServerOptions, cert: first.cert, key: first.key });
   if (first.validTo.getTime() < Date.now()) {
     log.warn('The certificate has expired: browsers will refuse this server.');
   }

@@ -6,16 +6,22 @@
  * A room is named by its code and its founder. So a stranger who resumes a code under another founder only gets a room
  * of their own, and learns nothing of other rooms with that code.
  */
-import { unpackIds, type SignedOrder, type RoomName } from './authority.ts';
+import { unpackShortIds, type SignedPolicy, type RoomIdentity } from './signed-policy.ts';
 import { signalingLimits } from './messages.ts';
-import { disconnect, enter, leave, obey, refuse } from './room.ts';
+import {
+  disconnectFromRoom,
+  enterSignalingRoom,
+  leaveSignalingRoom,
+  applyPolicy,
+  errorOutput,
+} from './room.ts';
 import {
   createRoom,
   isFacilitator,
-  type Entrant,
+  type RoomEntrant,
   type ConnectionId,
   type RoomOutput,
-  type Room,
+  type SignalingRoom,
 } from './room-state.ts';
 
 /** An empty room is kept this long, so that phones that all went to sleep find it when they wake. */
@@ -29,38 +35,38 @@ export const roomsPerCodeMax = 8;
 
 export interface RoomDirectory {
   /** By code and founder. */
-  readonly rooms: Map<string, Room>;
+  readonly rooms: Map<string, SignalingRoom>;
   /** The same rooms by their code alone. No list is empty. */
-  readonly byCode: Map<string, readonly Room[]>;
+  readonly byCode: Map<string, readonly SignalingRoom[]>;
   readonly roomsMax: number;
   /** Whether its rooms have halls. Only a server can pass on a hall's frames. */
   readonly hasHalls: boolean;
 }
 
-interface Happened extends RoomName {
+interface EventBase extends RoomIdentity {
   readonly connection: ConnectionId;
   /** By the clock of the process that has the connection, ms since 1970. */
   readonly at: number;
 }
 
-export interface Entering extends Happened, Entrant {
+export interface RoomEntryEvent extends EventBase, RoomEntrant {
   readonly type: 'create' | 'join' | 'resume';
   /** The policy that came with a `resume`, if it may be newer than the room's. */
-  readonly order: SignedOrder | null;
+  readonly policy: SignedPolicy | null;
   /** Whether a `resume` came with a policy, newer or not. */
-  readonly followsOrder?: boolean;
+  readonly followsPolicy?: boolean;
 }
 
 export type DirectoryEvent =
-  | Entering
-  | (Happened & { readonly type: 'order'; readonly order: SignedOrder })
-  | (Happened & {
+  | RoomEntryEvent
+  | (EventBase & { readonly type: 'policy'; readonly policy: SignedPolicy })
+  | (EventBase & {
       readonly type: 'linked';
       readonly members: readonly string[];
       readonly guests: string;
     })
-  /** `disconnect`: the socket is gone, for whatever reason. */
-  | (Happened & { readonly type: 'leave' | 'disconnect' });
+  /** `disconnectFromRoom`: the socket is gone, for whatever reason. */
+  | (EventBase & { readonly type: 'leave' | 'disconnect' });
 
 export function createDirectory(
   roomsMax: number = signalingLimits.roomsMax,
@@ -69,98 +75,110 @@ export function createDirectory(
   return { rooms: new Map(), byCode: new Map(), roomsMax, hasHalls };
 }
 
-export const directoryKey = ({ code, founder }: RoomName): string => `${code} ${founder}`;
+export const directoryKey = ({ code, founder }: RoomIdentity): string => `${code} ${founder}`;
 
-export const roomAt = (directory: RoomDirectory, name: RoomName): Room | undefined =>
+export const findRoom = (directory: RoomDirectory, name: RoomIdentity): SignalingRoom | undefined =>
   directory.rooms.get(directoryKey(name));
 
-export const roomsWith = (directory: RoomDirectory, code: string): readonly Room[] =>
+export const roomsWithCode = (directory: RoomDirectory, code: string): readonly SignalingRoom[] =>
   directory.byCode.get(code) ?? [];
 
 /**
  * The room that a typed code means: the one for which a server drew it. After a restart nothing tells a stranger's
  * room from the right one, so the code means none if there are several.
  */
-export function roomTypedAs(
+export function roomForTypedCode(
   directory: RoomDirectory,
   code: string,
-): Room | 'no-such-room' | 'ambiguous-code' {
-  const all = roomsWith(directory, code);
+): SignalingRoom | 'no-such-room' | 'ambiguous-code' {
+  const all = roomsWithCode(directory, code);
   const drawn = all.filter(({ rebuilt }) => !rebuilt);
   const [room, other] = drawn.length > 0 ? drawn : all;
   if (!room) return 'no-such-room';
   return other ? 'ambiguous-code' : room;
 }
 
-export function addRoom(directory: RoomDirectory, room: Room): Room {
+export function addRoom(directory: RoomDirectory, room: SignalingRoom): SignalingRoom {
   directory.rooms.set(directoryKey(room), room);
-  directory.byCode.set(room.code, [...roomsWith(directory, room.code), room]);
+  directory.byCode.set(room.code, [...roomsWithCode(directory, room.code), room]);
   return room;
 }
 
-export function dropRoom(directory: RoomDirectory, room: Room): void {
+export function dropRoom(directory: RoomDirectory, room: SignalingRoom): void {
   directory.rooms.delete(directoryKey(room));
-  const others = roomsWith(directory, room.code).filter((other) => other !== room);
+  const others = roomsWithCode(directory, room.code).filter((other) => other !== room);
   if (others.length > 0) directory.byCode.set(room.code, others);
   else directory.byCode.delete(room.code);
 }
 
 /** Whether `entry` makes its room if there is none. That takes the founder's signature: of the entry, or of a policy. */
-export function mayMakeRoom({ type, member, founder, order }: Entering): boolean {
-  return type !== 'join' && (member.id === founder || order !== null);
+export function mayCreateRoom({ type, member, founder, policy }: RoomEntryEvent): boolean {
+  return type !== 'join' && (member.id === founder || policy !== null);
 }
 
 /** Applies `event` to `directory`. Returns what to send because of it, in order. `now`: monotonic, in ms. */
-export function step(directory: RoomDirectory, event: DirectoryEvent, now: number): RoomOutput[] {
+export function stepDirectory(
+  directory: RoomDirectory,
+  event: DirectoryEvent,
+  now: number,
+): RoomOutput[] {
   if ('member' in event) return stepEntry(directory, event, now);
   const { connection } = event;
-  const room = roomAt(directory, event);
+  const room = findRoom(directory, event);
   if (!room) return [];
   switch (event.type) {
-    case 'order':
-      return obey(room, event.order, now);
+    case 'policy':
+      return applyPolicy(room, event.policy, now);
     case 'linked':
-      if (!isFacilitator(room, room.seats.get(connection) ?? '')) {
-        return refuse(connection, 'not-allowed');
+      if (!isFacilitator(room, room.membersByConnection.get(connection) ?? '')) {
+        return errorOutput(connection, 'not-allowed');
       }
       room.linked = new Set(event.members);
-      room.heard = new Set(unpackIds(event.guests));
+      room.activeGuests = new Set(unpackShortIds(event.guests));
       return [];
     case 'leave':
-      return leave(room, connection, now);
+      return leaveSignalingRoom(room, connection, now);
     case 'disconnect':
-      return disconnect(room, connection, now);
+      return disconnectFromRoom(room, connection, now);
   }
 }
 
-function stepEntry(directory: RoomDirectory, event: Entering, now: number): RoomOutput[] {
-  const { type, member, connection, at, version, wiped, order, followsOrder = false } = event;
-  const room = roomAt(directory, event) ?? makeRoom(directory, event, now);
-  if (!room) return refuse(connection, 'no-such-room');
+function stepEntry(directory: RoomDirectory, event: RoomEntryEvent, now: number): RoomOutput[] {
+  const { type, member, connection, at, version, wiped, policy, followsPolicy = false } = event;
+  const room = findRoom(directory, event) ?? makeRoom(directory, event, now);
+  if (!room) return errorOutput(connection, 'no-such-room');
   // The policy comes first: those whom it puts out must not learn of this member.
-  const obeyed = order ? obey(room, order, now) : [];
+  const applied = policy ? applyPolicy(room, policy, now) : [];
   const how = type === 'resume' ? 'returning' : 'new';
   return [
-    ...obeyed,
-    ...enter(room, { member, connection, at, version, wiped }, { how, followsOrder, now }),
+    ...applied,
+    ...enterSignalingRoom(
+      room,
+      { member, connection, at, version, wiped },
+      { how, followsPolicy, now },
+    ),
   ];
 }
 
-function makeRoom(directory: RoomDirectory, event: Entering, now: number): Room | null {
-  if (!mayMakeRoom(event)) return null;
+function makeRoom(
+  directory: RoomDirectory,
+  event: RoomEntryEvent,
+  now: number,
+): SignalingRoom | null {
+  if (!mayCreateRoom(event)) return null;
   const { code, founder, type } = event;
-  const unused = roomsWith(directory, code).filter((room) => room.rebuilt && isUnused(room));
+  const unused = roomsWithCode(directory, code).filter((room) => room.rebuilt && isUnused(room));
   if (unused.length >= roomsPerCodeMax) for (const room of unused) dropRoom(directory, room);
   const rebuilt = type === 'resume';
   const hasHall = directory.hasHalls;
   return addRoom(directory, createRoom({ code, founder, rebuilt, hasHall, now }));
 }
 
-const isUnused = ({ present, hall, waiting }: Room): boolean =>
+const isUnused = ({ present, hall, waiting }: SignalingRoom): boolean =>
   present.size + hall.size + waiting.size === 0;
 
 /** Forgets rooms that have been empty too long. Returns their codes. */
-export function expire(directory: RoomDirectory, now: number): string[] {
+export function expireRooms(directory: RoomDirectory, now: number): string[] {
   const expired = [...directory.rooms.values()].filter(
     (room) => isUnused(room) && now - (room.emptySince ?? now) >= emptyRoomMs,
   );
@@ -172,13 +190,13 @@ export function expire(directory: RoomDirectory, now: number): string[] {
  * The empty one of `rooms` to give up; `resume` makes it again. It is the one with the fewest absent members,
  * as the rooms of a script are, and of those the one that has been empty longest.
  */
-export function leastMissed(rooms: Iterable<Room>): Room | null {
-  let least: Room | null = null;
+export function roomToEvict(rooms: Iterable<SignalingRoom>): SignalingRoom | null {
+  let least: SignalingRoom | null = null;
   for (const room of rooms) {
-    if (isUnused(room) && (least === null || isMissedLess(room, least))) least = room;
+    if (isUnused(room) && (least === null || isEvictedBefore(room, least))) least = room;
   }
   return least;
 }
 
-const isMissedLess = (a: Room, b: Room): boolean =>
+const isEvictedBefore = (a: SignalingRoom, b: SignalingRoom): boolean =>
   (a.known.size - b.known.size || (a.emptySince ?? 0) - (b.emptySince ?? 0)) < 0;

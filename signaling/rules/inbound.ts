@@ -1,6 +1,6 @@
 /** Parses the WebSocket texts that tabs send, at a cost that fits their size. */
 import * as v from 'valibot';
-import { toServerSchema, type ToServer } from './messages.ts';
+import { toServerSchema, type MessageToServer } from './messages.ts';
 
 /** Keys that the schema's check for unknown keys overlooks, since every object inherits them. */
 const prototypeKeys = ['__proto__', 'constructor', 'prototype'];
@@ -38,7 +38,7 @@ export function parseSmallJson(text: string, valuesMax = valuesOfMessageMax): un
 }
 
 /** The message in `text`, or `null` when it is none. Never throws; `text` is bounded by the socket. */
-export function parseToServer(text: string): ToServer | null {
+export function parseToServer(text: string): MessageToServer | null {
   const value = parseSmallJson(text);
   if (hasPrototypeKey(value)) return null;
   const result = v.safeParse(toServerSchema, value, { abortEarly: true });

@@ -1,7 +1,7 @@
 /** The names of all who were in a room. */
-import { looksOf } from './names.ts';
+import { nameSkeletonsOf } from './names.ts';
 
-export interface Known {
+export interface KnownName {
   /** The first name of this key. It gets no other one in this room. */
   readonly name: string;
   /** `false`: the person has left or was put out, and others may take the name. */
@@ -12,13 +12,13 @@ export interface Known {
  * By member id, oldest first. It also knows who holds each skeleton (names.ts), so that a check takes no longer in a
  * full hall.
  */
-export class KnownNames extends Map<string, Known> {
+export class KnownNames extends Map<string, KnownName> {
   readonly #holders = new Map<string, Set<string>>();
 
-  override set(id: string, known: Known): this {
+  override set(id: string, known: KnownName): this {
     this.#release(id);
-    for (const look of known.holdsName ? looksOf(known.name) : []) {
-      this.#holders.set(look, (this.#holders.get(look) ?? new Set<string>()).add(id));
+    for (const skeleton of known.holdsName ? nameSkeletonsOf(known.name) : []) {
+      this.#holders.set(skeleton, (this.#holders.get(skeleton) ?? new Set<string>()).add(id));
     }
     return super.set(id, known);
   }
@@ -30,8 +30,8 @@ export class KnownNames extends Map<string, Known> {
 
   /** Whether somebody other than `id` holds a name that looks like `name`. A person who is asleep still holds theirs. */
   isTaken(name: string, id: string): boolean {
-    return looksOf(name).some((look) => {
-      const holders = this.#holders.get(look);
+    return nameSkeletonsOf(name).some((skeleton) => {
+      const holders = this.#holders.get(skeleton);
       return holders !== undefined && holders.size > Number(holders.has(id));
     });
   }
@@ -44,10 +44,10 @@ export class KnownNames extends Map<string, Known> {
 
   #release(id: string): void {
     const known = this.get(id);
-    for (const look of known?.holdsName ? looksOf(known.name) : []) {
-      const holders = this.#holders.get(look);
+    for (const skeleton of known?.holdsName ? nameSkeletonsOf(known.name) : []) {
+      const holders = this.#holders.get(skeleton);
       holders?.delete(id);
-      if (holders?.size === 0) this.#holders.delete(look);
+      if (holders?.size === 0) this.#holders.delete(skeleton);
     }
   }
 }

@@ -3,7 +3,7 @@
  * without a direct link (relay.ts). The server introduces tabs. It orders nothing and holds no log, and a running room
  * survives its death.
  *
- * A tab proves its key once per connection: it signs {@link proofText} with the nonce of `welcome`. So nobody can take
+ * A tab proves its key once per connection: it signs {@link keyProofText} with the nonce of `welcome`. So nobody can take
  * another member's seat, and a member that comes back replaces its own stale connection.
  *
  * A room has members, who link with each other, and it may have a hall. A guest in the hall has only its socket, and
@@ -12,7 +12,12 @@
  * A room is named by its code and its founder's id together. People type the code alone; links carry both.
  */
 import * as v from 'valibot';
-import { authorityLimits, delegationSchema, orderSchema, shortIdsSchema } from './authority.ts';
+import {
+  policyLimits,
+  delegationSchema,
+  signedPolicySchema,
+  shortIdsSchema,
+} from './signed-policy.ts';
 import { nameSchema } from './names.ts';
 
 /** Limits of the signaling server, with what they stop. */
@@ -26,7 +31,7 @@ export const signalingLimits = {
   /** Guests who wait for approval in one room. One more displaces the one that has waited longest, who asks again. */
   waitingPerRoomMax: 128,
   /** People who came, and people who left, in one message to a facilitator. */
-  newsMax: 128,
+  presenceBatchMax: 128,
   /** One for each socket of a server, so that rooms in use never fill it. */
   roomsMax: 20_000,
   /** One link frame with its seal and its two headers. */
@@ -39,15 +44,15 @@ export const signalingLimits = {
 export const relayHeaderBytes = 16;
 
 /** In place of a member id: a facilitator's frame for every guest in the hall. */
-export const wholeHall = 'f'.repeat(2 * relayHeaderBytes);
+export const hallBroadcastId = 'f'.repeat(2 * relayHeaderBytes);
 
 /** Digits and capitals that nobody confuses: no 0 O 1 I L, and no U beside V. */
-export const codeAlphabet = '23456789ABCDEFGHJKMNPQRSTVWXYZ';
-export const codeLength = 6;
-const codePattern = new RegExp(`^[${codeAlphabet}]{${codeLength}}$`);
+export const roomCodeAlphabet = '23456789ABCDEFGHJKMNPQRSTVWXYZ';
+export const roomCodeLength = 6;
+const codePattern = new RegExp(`^[${roomCodeAlphabet}]{${roomCodeLength}}$`);
 /** The last code in a text that is not part of a longer word. It may contain spaces and dashes. */
 const codeInText = new RegExp(
-  `^.*(?<![\\p{L}\\p{N}])((?:[${codeAlphabet}][\\s\\p{Pd}\\p{Cf}]*){${codeLength}})(?![\\p{L}\\p{N}])`,
+  `^.*(?<![\\p{L}\\p{N}])((?:[${roomCodeAlphabet}][\\s\\p{Pd}\\p{Cf}]*){${roomCodeLength}})(?![\\p{L}\\p{N}])`,
   'su',
 );
 const codeInLink = /#\/(?:r|watch)\/([^/?#\s]+)/i;
@@ -58,17 +63,19 @@ const codeInLink = /#\/(?:r|watch)\/([^/?#\s]+)/i;
  */
 export const peerIdOf = (code: string, slot: number): string => `synod-${code}-${slot}`;
 /** Each slot has one spelling: the holder of `…-01` could spend the budgets of slot 1, and call in its name. */
-export const peerIdPattern = new RegExp(`^synod-[${codeAlphabet}]{${codeLength}}-([1-9]?\\d)$`);
+export const peerIdPattern = new RegExp(
+  `^synod-[${roomCodeAlphabet}]{${roomCodeLength}}-([1-9]?\\d)$`,
+);
 
 /**
  * Finds the room code in what people type or paste: `pkc-xjw`, `Room code: PKC XJW`, a link. `null` if there is none.
  */
-export function parseCode(typed: string): string | null {
+export function parseRoomCode(typed: string): string | null {
   const text = (codeInLink.exec(typed)?.[1] ?? typed).normalize('NFKC').toUpperCase();
   return codeInText.exec(text)?.[1]?.replace(/[^\p{L}\p{N}]/gu, '') ?? null;
 }
 
-export const codeSchema = v.pipe(v.string(), v.regex(codePattern));
+export const roomCodeSchema = v.pipe(v.string(), v.regex(codePattern));
 export const memberIdSchema = v.pipe(v.string(), v.regex(/^[0-9a-f]{32}$/));
 const publicKeySchema = v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/));
 const signatureSchema = v.pipe(v.string(), v.regex(/^[0-9a-f]{128}$/));
@@ -82,12 +89,12 @@ export const memberSchema = v.strictObject({
 });
 
 /** Highest slot of a member at a PeerServer. Slot 0 is for signaling. */
-export const slotMax = signalingLimits.membersPerRoomMax;
+export const peerSlotMax = signalingLimits.membersPerRoomMax;
 
 /** A member as the signaling server announces it. `slot`: where to call it, in a room without a server of ours. */
 const presentSchema = v.strictObject({
   ...memberSchema.entries,
-  slot: v.exactOptional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(slotMax))),
+  slot: v.exactOptional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(peerSlotMax))),
 });
 export type PresentMember = v.InferOutput<typeof presentSchema>;
 
@@ -100,16 +107,16 @@ const applicantSchema = v.strictObject({
 });
 export type Applicant = v.InferOutput<typeof applicantSchema>;
 
-export const linkedSchema = v.pipe(
+export const linkedMembersSchema = v.pipe(
   v.array(memberIdSchema),
-  v.maxLength(authorityLimits.admittedMax),
+  v.maxLength(policyLimits.admittedMax),
 );
 
 /** The build of a tab, such as `0.3.0+5f0c2a91d7e4`. The server only compares versions, and shows them to nobody. */
 export const versionSchema = v.pipe(v.string(), v.regex(/^[\w.+-]{0,64}$/));
 
 /** The fields of every entry. */
-const entering = {
+const entryFields = {
   member: memberSchema,
   proof: signatureSchema,
   version: versionSchema,
@@ -117,16 +124,16 @@ const entering = {
 
 export const toServerSchema = v.variant('type', [
   /** Opens a room. The sender is its founder. */
-  v.strictObject({ type: v.literal('create'), ...entering }),
+  v.strictObject({ type: v.literal('create'), ...entryFields }),
   /** Enters a room that exists. */
   v.strictObject({
     type: v.literal('join'),
-    code: codeSchema,
+    code: roomCodeSchema,
     /** From the link. Absent if the code was typed: only such entries are slowed after wrong codes. */
     founder: v.exactOptional(memberIdSchema),
     /** The sender has wiped its disk. At a locked door it waits for approval, and is not refused. */
     wiped: v.exactOptional(v.literal(true)),
-    ...entering,
+    ...entryFields,
   }),
   /**
    * Comes back to a room this tab was in, with the newest policy that it knows. A restarted server makes the room again
@@ -134,10 +141,10 @@ export const toServerSchema = v.variant('type', [
    */
   v.strictObject({
     type: v.literal('resume'),
-    code: codeSchema,
+    code: roomCodeSchema,
     founder: memberIdSchema,
-    order: v.nullable(orderSchema),
-    ...entering,
+    policy: v.nullable(signedPolicySchema),
+    ...entryFields,
   }),
   /** An offer, answer or candidate for another member, passed on unread. */
   v.strictObject({
@@ -146,21 +153,21 @@ export const toServerSchema = v.variant('type', [
     data: v.pipe(v.string(), v.maxLength(signalingLimits.signalCharactersMax)),
   }),
   /** A policy of the sender's room. Its signatures count, not who sends it. */
-  v.strictObject({ type: v.literal('order'), order: orderSchema }),
+  v.strictObject({ type: v.literal('policy'), policy: signedPolicySchema }),
   /**
    * From a facilitator: all who have made a link, and the `guests` who have sent it a message from the hall. In a full room
    * they keep their places; others may lose theirs.
    */
   v.strictObject({
     type: v.literal('linked'),
-    members: linkedSchema,
+    members: linkedMembersSchema,
     guests: shortIdsSchema,
   }),
   v.strictObject({ type: v.literal('leave') }),
   /** Asks for a `pong`. A page cannot see the pings of its WebSocket, and a socket can die without an event. */
   v.strictObject({ type: v.literal('ping') }),
 ]);
-export type ToServer = v.InferOutput<typeof toServerSchema>;
+export type MessageToServer = v.InferOutput<typeof toServerSchema>;
 
 export const signalingErrors = {
   'no-such-room':
@@ -233,7 +240,7 @@ export const toTabSchema = v.variant('type', [
   v.strictObject({ type: v.literal('turn'), iceServers: iceServersSchema }),
   v.strictObject({
     type: v.literal('joined'),
-    code: codeSchema,
+    code: roomCodeSchema,
     founder: memberIdSchema,
     /** Everybody whose connection to the server is open, the receiver included. */
     members: v.pipe(v.array(presentSchema), v.maxLength(signalingLimits.membersPerRoomMax)),
@@ -246,12 +253,12 @@ export const toTabSchema = v.variant('type', [
    */
   v.strictObject({
     type: v.literal('inHall'),
-    code: codeSchema,
+    code: roomCodeSchema,
     founder: memberIdSchema,
     /** As in `joined`. */
     delegation: v.exactOptional(delegationSchema),
     /** To a tab that was a member: the room's policy, by which it can check that it belongs there. */
-    order: v.exactOptional(orderSchema),
+    policy: v.exactOptional(signedPolicySchema),
   }),
   /**
    * For facilitators: guests who came into the hall or came back on a new connection, and guests who are no longer
@@ -260,8 +267,8 @@ export const toTabSchema = v.variant('type', [
    */
   v.strictObject({
     type: v.literal('hall'),
-    came: v.pipe(v.array(memberSchema), v.maxLength(signalingLimits.newsMax)),
-    left: v.pipe(v.array(memberIdSchema), v.maxLength(signalingLimits.newsMax)),
+    came: v.pipe(v.array(memberSchema), v.maxLength(signalingLimits.presenceBatchMax)),
+    left: v.pipe(v.array(memberIdSchema), v.maxLength(signalingLimits.presenceBatchMax)),
   }),
   /** Somebody joined, or came back on a new connection. */
   v.strictObject({ type: v.literal('arrived'), member: presentSchema }),
@@ -271,8 +278,8 @@ export const toTabSchema = v.variant('type', [
   /** For facilitators: guests who began to wait, and guests who no longer do. */
   v.strictObject({
     type: v.literal('waiting'),
-    came: v.pipe(v.array(applicantSchema), v.maxLength(signalingLimits.newsMax)),
-    left: v.pipe(v.array(memberIdSchema), v.maxLength(signalingLimits.newsMax)),
+    came: v.pipe(v.array(applicantSchema), v.maxLength(signalingLimits.presenceBatchMax)),
+    left: v.pipe(v.array(memberIdSchema), v.maxLength(signalingLimits.presenceBatchMax)),
   }),
   signalSchema,
   v.strictObject({ type: v.literal('pong') }),
@@ -282,13 +289,13 @@ export const toTabSchema = v.variant('type', [
     /** For a `signal` or a relayed frame that could not be delivered: whom it was for. */
     about: v.optional(memberIdSchema),
     /** For `removed` and `room-locked`, to a tab that was in the room: the policy that says so. */
-    order: v.exactOptional(orderSchema),
+    policy: v.exactOptional(signedPolicySchema),
   }),
 ]);
-export type ToTab = v.InferOutput<typeof toTabSchema>;
+export type MessageToTab = v.InferOutput<typeof toTabSchema>;
 
 /** Why the server ends a WebSocket, as close codes. After any other code a tab comes back with `resume`. */
-export const closeReasons = {
+export const socketCloseCodes = {
   /** Another connection of the same member took over. Do not reconnect: that would only replace it in turn. */
   replaced: 4001,
   /** The member or waiting guest has lost its place. The error before says why. */
@@ -307,6 +314,6 @@ export const closeReasons = {
 export const signalPath = '/signal';
 
 /** What the tab signs to prove its key to the server. `code` is empty when it opens a room. */
-export function proofText(nonce: string, code: string, memberId: string): string {
+export function keyProofText(nonce: string, code: string, memberId: string): string {
   return `synod/door/1 ${nonce} ${code} ${memberId}`;
 }

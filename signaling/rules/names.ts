@@ -23,13 +23,13 @@ const tooWide = /[\u0bf5\u0bf8\u2e3a\u2e3b\ua9c1-\ua9c5\ufdfa-\ufdfd\p{Script=Cu
  * Joiners shape Persian and Indic words and join emoji; selectors and tags choose a glyph. All other invisible
  * characters are removed.
  */
-const unseen =
+const invisible =
   /(?![\p{Join_Control}\p{Variation_Selector}\u{e0020}-\u{e007f}])[\p{Cc}\p{Cs}\p{Noncharacter_Code_Point}\p{Default_Ignorable_Code_Point}]/gu;
 const spaces = /[\s\u2800]+/gu;
 const outside = /^[\s\p{Join_Control}]+|[\s\p{Join_Control}]+$/gu;
 
 /** `text` without towers of marks, which would cover the lines around it. */
-export const flattened = (text: string): string =>
+export const withoutStackedMarks = (text: string): string =>
   text.replace(markRepeated, '$1').replace(accentsTooMany, '$1').replace(marksTooMany, '$1');
 
 /**
@@ -37,8 +37,8 @@ export const flattened = (text: string): string =>
  * guest's name would make every tab refuse the next epoch.
  */
 function clean(text: string): string {
-  const visible = text.normalize('NFC').replace(spaces, ' ').replace(unseen, '');
-  const cleaned = flattened(visible.replace(tooWide, '')).replace(outside, '');
+  const visible = text.normalize('NFC').replace(spaces, ' ').replace(invisible, '');
+  const cleaned = withoutStackedMarks(visible.replace(tooWide, '')).replace(outside, '');
   return cleaned === text ? text : clean(cleaned);
 }
 
@@ -55,7 +55,7 @@ export const nameSchema = v.pipe(
 );
 
 /** Shown for any other input. */
-export const nameRule = `A name has up to ${nameLimits.lettersMax} letters, of any script. Type yours.`;
+export const nameRuleText = `A name has up to ${nameLimits.lettersMax} letters, of any script. Type yours.`;
 
 /** What somebody typed as a name; `null` if it cannot be one. */
 export function parseName(typed: string): string | null {
@@ -64,7 +64,7 @@ export function parseName(typed: string): string | null {
 }
 
 /** Splits a name into what readers see as letters: a joined emoji or an accented vowel is one. */
-export function lettersOf(name: string): string[] {
+export function graphemesOf(name: string): string[] {
   // Firefox has it since version 125.
   if (!('Segmenter' in Intl)) return [...name];
   return Array.from(new Intl.Segmenter().segment(name), ({ segment }) => segment);
@@ -75,7 +75,7 @@ export function lettersOf(name: string): string[] {
  * that look like Latin ones, and letters that differ between Arabic and Persian keyboards. Each pair: the look-alike,
  * and the letter it looks like.
  */
-const alike = new Map(
+const confusables = new Map(
   (
     'аaеeоoрpсcуyхxіiјjѕsһhԁdӏlԛqԝwѵvүyАAВBЕEЅSІIЈJКKМMНHОOРPСCТTУYХXҮYԚQԜWӀI' +
     'αaοoνvρpυuγyιiϲcϳjΑAΒBΕEΖZΗHΙIΚKΜMΝNΟOΡPΤTΥYΧX' +
@@ -88,11 +88,11 @@ const alike = new Map(
 );
 
 /** The skeleton of `name` (UTS #39): how it looks, regardless of its scripts, width, spaces and invisible characters. */
-const look = (name: string): string =>
+const skeletonOf = (name: string): string =>
   name
     .normalize('NFKD')
     .replace(/\p{Default_Ignorable_Code_Point}/gu, '')
-    .replace(/./gsu, (letter) => alike.get(letter) ?? letter)
+    .replace(/./gsu, (letter) => confusables.get(letter) ?? letter)
     .replace(spaces, ' ')
     .trim();
 
@@ -100,13 +100,13 @@ const look = (name: string): string =>
 const strokes = (shape: string): string => shape.replace(/[I1|]/g, 'l').replace(/0/g, 'O');
 
 /** Two names that people would confuse have one of these skeletons in common. Case makes no difference; accents do. */
-export function looksOf(name: string): readonly string[] {
-  const shape = look(name);
+export function nameSkeletonsOf(name: string): readonly string[] {
+  const shape = skeletonOf(name);
   return [`lower ${shape.toLowerCase()}`, `strokes ${strokes(shape)}`];
 }
 
 /** Whether people would confuse the two names. */
-export function looksLike(name: string, other: string): boolean {
-  const others = looksOf(other);
-  return looksOf(name).some((shape) => others.includes(shape));
+export function areNamesConfusable(name: string, other: string): boolean {
+  const others = nameSkeletonsOf(other);
+  return nameSkeletonsOf(name).some((shape) => others.includes(shape));
 }

@@ -2,15 +2,15 @@
 import {
   admissionOf,
   facilitatorsOf,
-  isOnList,
+  isOnDoorList,
   shortIdOf,
   type Admission,
-  type SignedOrder,
-  type RoomName,
-} from './authority.ts';
+  type SignedPolicy,
+  type RoomIdentity,
+} from './signed-policy.ts';
 import { KnownNames } from './known-names.ts';
-import { signalingLimits, type PresentMember, type ToTab } from './messages.ts';
-import { rates, type Bucket } from './rate.ts';
+import { signalingLimits, type PresentMember, type MessageToTab } from './messages.ts';
+import { signalingRates, type TokenBucket } from './token-bucket.ts';
 
 /** Names one open socket: the process that has it, a dot, and a number never used twice there. */
 export type ConnectionId = string;
@@ -18,13 +18,13 @@ export type ConnectionId = string;
 export const processOf = (connection: ConnectionId): string => connection.split('.', 1)[0] ?? '';
 
 /** Why the server ends a connection. */
-export type FarewellReason = 'replaced' | 'putOut';
+export type DisconnectReason = 'replaced' | 'putOut';
 
 export type RoomOutput =
-  | { readonly to: ConnectionId; readonly message: ToTab }
-  | { readonly to: ConnectionId; readonly close: FarewellReason };
+  | { readonly to: ConnectionId; readonly message: MessageToTab }
+  | { readonly to: ConnectionId; readonly close: DisconnectReason };
 
-export interface Present {
+export interface RoomPresence {
   readonly member: PresentMember;
   readonly connection: ConnectionId;
   /**
@@ -36,119 +36,133 @@ export interface Present {
 }
 
 /** The version that a facilitator has brought, and when. */
-export type RoomVersion = Pick<Present, 'version' | 'at'>;
+export type RoomVersion = Pick<RoomPresence, 'version' | 'at'>;
 
 /** Somebody at the door. */
-export interface Entrant extends Present {
+export interface RoomEntrant extends RoomPresence {
   /** By its own word: it was a member, and has wiped its disk. */
   readonly wiped: boolean;
 }
 
-export interface Room extends RoomName {
+export interface SignalingRoom extends RoomIdentity {
   /** Made from a `resume`, so its code is a tab's choice. `false`: a server drew the code for this room. */
   rebuilt: boolean;
   /** The newest policy that a tab has brought. `null`: none yet, and the door is open. */
-  order: SignedOrder | null;
+  policy: SignedPolicy | null;
   /** All of `present` and `hall` have this version. `null`: no facilitator has entered since the room was rebuilt. */
-  runs: RoomVersion | null;
-  /** Members whose connection is open, by member id, earliest first. `order` admits all of them. */
-  readonly present: Map<string, Present>;
+  roomVersion: RoomVersion | null;
+  /** Members whose connection is open, by member id, earliest first. `policy` admits all of them. */
+  readonly present: Map<string, RoomPresence>;
   /** By connection: the id of its member. */
-  readonly seats: Map<ConnectionId, string>;
+  readonly membersByConnection: Map<ConnectionId, string>;
   /** `false` at a PeerServer, where a tab runs these rules. Then `hall` stays empty, whatever a policy says. */
   readonly hasHall: boolean;
-  /** Guests in the hall, by member id, earliest first. `order` admits all of them. Disjoint from `present`. */
-  readonly hall: Map<string, Present>;
+  /** Guests in the hall, by member id, earliest first. `policy` admits all of them. Disjoint from `present`. */
+  readonly hall: Map<string, RoomPresence>;
   /** By connection: the id of its guest in the hall. */
-  readonly hallSeats: Map<ConnectionId, string>;
+  readonly guestsByConnection: Map<ConnectionId, string>;
   /** Guests who wait for approval, by member id, earliest first. Disjoint from `present` and `hall`. */
-  readonly waiting: Map<string, Entrant>;
+  readonly waiting: Map<string, RoomEntrant>;
   /** All who were in. Holds everybody of `present` and `hall`. */
   readonly known: KnownNames;
   /** Ids of those who have made a link, as a facilitator last reported. */
   linked: ReadonlySet<string>;
   /** Short ids of those who have sent a message from the hall, as a facilitator last reported. */
-  heard: ReadonlySet<string>;
+  activeGuests: ReadonlySet<string>;
   /** Entries of people whom no facilitator knows. It runs by the events' own times, so all processes agree. */
-  newcomers: Bucket;
+  newcomers: TokenBucket;
   /** Time in ms at which the last person left; `null` while somebody is in. */
   emptySince: number | null;
 }
 
 /** New keys cost nothing: without a limit, one person could fill a room's memory with former members. */
-export const knownMax = 4 * signalingLimits.membersPerRoomMax;
+export const knownNamesMax = 4 * signalingLimits.membersPerRoomMax;
 
 /** A hall adds a name for each guest, and one for somebody who has left. */
-export const knownMaxWith = (guests: number): number => knownMax + 2 * guests;
+export const knownNamesMaxFor = (guests: number): number => knownNamesMax + 2 * guests;
 
 export function createRoom(
-  options: RoomName & { rebuilt: boolean; hasHall: boolean; now: number },
-): Room {
+  options: RoomIdentity & { rebuilt: boolean; hasHall: boolean; now: number },
+): SignalingRoom {
   return {
     code: options.code,
     founder: options.founder,
     rebuilt: options.rebuilt,
-    order: null,
-    runs: null,
+    policy: null,
+    roomVersion: null,
     present: new Map(),
-    seats: new Map(),
+    membersByConnection: new Map(),
     hasHall: options.hasHall,
     hall: new Map(),
-    hallSeats: new Map(),
+    guestsByConnection: new Map(),
     waiting: new Map(),
     known: new KnownNames(),
     linked: new Set(),
-    heard: new Set(),
-    newcomers: { tokens: rates.newcomersPerRoom.burst, at: 0 },
+    activeGuests: new Set(),
+    newcomers: { tokens: signalingRates.newcomersPerRoom.burst, at: 0 },
     emptySince: options.now,
   };
 }
 
-export const facilitatorsIn = ({ order, founder }: Room): readonly string[] =>
-  order ? facilitatorsOf(order) : [founder];
+export const facilitatorsIn = ({ policy, founder }: SignalingRoom): readonly string[] =>
+  policy ? facilitatorsOf(policy) : [founder];
 
-export const isFacilitator = (room: Room, id: string): boolean => facilitatorsIn(room).includes(id);
+export const isFacilitator = (room: SignalingRoom, id: string): boolean =>
+  facilitatorsIn(room).includes(id);
 
-export const facilitatorConnections = (room: Room): readonly ConnectionId[] =>
+export const facilitatorConnections = (room: SignalingRoom): readonly ConnectionId[] =>
   facilitatorsIn(room).flatMap((id) => room.present.get(id)?.connection ?? []);
 
 /** Whether a facilitator knows this person as more than a socket. */
-export function isSettled(room: Room, id: string): boolean {
-  const door = room.order?.door;
-  if (room.linked.has(id) || room.heard.has(shortIdOf(id)) || isFacilitator(room, id)) return true;
+export function isKnownToFacilitator(room: SignalingRoom, id: string): boolean {
+  const door = room.policy?.door;
+  if (room.linked.has(id) || room.activeGuests.has(shortIdOf(id)) || isFacilitator(room, id))
+    return true;
   if (!door) return false;
-  return isOnList(door, id) || (door.hall?.members.some((member) => member === id) ?? false);
+  return isOnDoorList(door, id) || (door.hall?.members.some((member) => member === id) ?? false);
 }
 
 /** The id of the member, or of the guest in the hall, who has this connection. */
-export const personAt = (room: Room, connection: ConnectionId): string | undefined =>
-  room.seats.get(connection) ?? room.hallSeats.get(connection);
+export const personIdAt = (room: SignalingRoom, connection: ConnectionId): string | undefined =>
+  room.membersByConnection.get(connection) ?? room.guestsByConnection.get(connection);
 
 /** The member, or the guest in the hall, who has this id. */
-export const personWith = (room: Room, id: string): Present | undefined =>
+export const roomPresenceOf = (room: SignalingRoom, id: string): RoomPresence | undefined =>
   room.present.get(id) ?? room.hall.get(id);
 
-export const waitingAt = ({ waiting }: Room, connection: ConnectionId): Entrant | undefined =>
-  [...waiting.values()].find((one) => one.connection === connection);
+export const waitingEntrantAt = (
+  { waiting }: SignalingRoom,
+  connection: ConnectionId,
+): RoomEntrant | undefined => [...waiting.values()].find((one) => one.connection === connection);
 
 /** Whom `from` may send something to: members each other, and the facilitators and the hall each other. */
-export function receiverOf(room: Room, from: string, to: string): Present | undefined {
+export function receiverOf(
+  room: SignalingRoom,
+  from: string,
+  to: string,
+): RoomPresence | undefined {
   if (room.hall.has(from)) return isFacilitator(room, to) ? room.present.get(to) : undefined;
-  return isFacilitator(room, from) ? personWith(room, to) : room.present.get(to);
+  return isFacilitator(room, from) ? roomPresenceOf(room, to) : room.present.get(to);
 }
 
 /** The connections of members, of the hall, and of waiting guests. */
-export const connectionsOf = ({ seats, hallSeats, waiting }: Room): readonly ConnectionId[] => [
-  ...seats.keys(),
-  ...hallSeats.keys(),
+export const connectionsOf = ({
+  membersByConnection,
+  guestsByConnection,
+  waiting,
+}: SignalingRoom): readonly ConnectionId[] => [
+  ...membersByConnection.keys(),
+  ...guestsByConnection.keys(),
   ...[...waiting.values()].map(({ connection }) => connection),
 ];
 
-export const hasRoomsVersion = ({ runs }: Room, { version }: Present): boolean =>
-  runs === null || runs.version === version;
+export const matchesRoomVersion = (
+  { roomVersion }: SignalingRoom,
+  { version }: RoomPresence,
+): boolean => roomVersion === null || roomVersion.version === version;
 
 /** The door's decision about `arrival`. A member that wiped its disk has a new key, so it may ask even at a locked door. */
-export function admissionAt({ order }: Room, { member, wiped }: Entrant): Admission {
-  const admission = admissionOf(order, member.id);
+export function admissionAt({ policy }: SignalingRoom, { member, wiped }: RoomEntrant): Admission {
+  const admission = admissionOf(policy, member.id);
   return admission === 'locked' && wiped ? 'waiting' : admission;
 }

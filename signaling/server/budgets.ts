@@ -7,20 +7,20 @@
  *
  * The guests in the halls of an address have a budget of their own. So they take nothing from members and facilitators.
  */
-import { increment, type LabelledCounts } from './counts.ts';
+import { incrementCount, type LabelledCounts } from './metrics.ts';
 import {
   createBucket,
-  drain,
-  isFull,
-  rates,
-  spend,
+  spendWithCappedDebt,
+  isBucketFull,
+  signalingRates,
+  spendWithDebt,
   spendTokens,
-  type Bucket,
-  type BucketShape,
-} from '../rules/rate.ts';
+  type TokenBucket,
+  type BucketRate,
+} from '../rules/token-bucket.ts';
 
 /** What work costs besides its bytes. 512 bytes stand for about 15 µs of processor time. */
-export const costs = {
+export const workCosts = {
   /** A relayed frame, a ping or a pong. Stops floods of tiny frames. */
   frame: 512,
   /** A text, which is parsed and checked. */
@@ -41,27 +41,27 @@ const scarcityFactor = 8;
 const hallDebtMsMax = 5_000;
 
 interface Budget {
-  readonly shape: BucketShape;
-  readonly bytes: Bucket;
+  readonly shape: BucketRate;
+  readonly bytes: TokenBucket;
   /** Open sockets that pay from it. */
   sockets: number;
 }
 
 interface RoomBudget extends Budget {
   /** What its facilitators send to the whole hall. */
-  readonly toHall: Bucket;
+  readonly toHall: TokenBucket;
 }
 
 interface MemberBudget extends Budget {
-  readonly messages: Bucket;
+  readonly messages: TokenBucket;
   /** What it sends from the hall. */
-  readonly frames: Bucket;
+  readonly frames: TokenBucket;
 }
 
 /** Charges one socket. */
 export interface SocketMeter {
   readonly address: string;
-  /** The sockets of one queue take turns (sockets.ts): an address, or the guests in its halls. */
+  /** The sockets of one queue take turns (socket-scheduler.ts): an address, or the guests in its halls. */
   readonly queue: string;
   /** Bytes charged since the socket opened. */
   readonly charged: number;
@@ -87,7 +87,7 @@ export interface SocketMeter {
 }
 
 export class ServerBudgets {
-  readonly server: Bucket;
+  readonly server: TokenBucket;
   readonly #queues = new Map<string, Budget>();
   readonly #rooms = new Map<string, RoomBudget>();
   readonly #members = new Map<string, MemberBudget>();
@@ -100,62 +100,62 @@ export class ServerBudgets {
     readonly now: () => number,
     readonly waits: LabelledCounts,
   ) {
-    this.server = createBucket(rates.bytesOfServer, now());
+    this.server = createBucket(signalingRates.bytesOfServer, now());
   }
 
   /** The meter of a new socket, which has paid for its connection. */
   open(address: string): SocketMeter {
     const meter = new BucketMeter(this, address);
-    meter.charge(costs.connection);
+    meter.charge(workCosts.connection);
     return meter;
   }
 
-  ofQueue(queue: string, shape: BucketShape): Budget {
-    return kept(this.#queues, queue, () => this.#fresh(shape));
+  ofQueue(queue: string, shape: BucketRate): Budget {
+    return getOrCreate(this.#queues, queue, () => this.#fresh(shape));
   }
 
   ofRoom(room: string): RoomBudget {
-    return kept(this.#rooms, room, () => ({
-      ...this.#fresh(rates.bytesPerRoom),
-      toHall: createBucket(rates.bytesToEachGuest, this.now()),
+    return getOrCreate(this.#rooms, room, () => ({
+      ...this.#fresh(signalingRates.bytesPerRoom),
+      toHall: createBucket(signalingRates.bytesToEachGuest, this.now()),
     }));
   }
 
   ofMember(room: string, member: string): MemberBudget {
-    return kept(this.#members, `${room} ${member}`, () => this.ofNewcomer());
+    return getOrCreate(this.#members, `${room} ${member}`, () => this.ofNewcomer());
   }
 
   ofNewcomer(): MemberBudget {
-    const messages = createBucket(rates.messagesPerMember, this.now());
-    const frames = createBucket(rates.framesPerGuest, this.now());
-    return { ...this.#fresh(rates.bytesPerMember), messages, frames };
+    const messages = createBucket(signalingRates.messagesPerMember, this.now());
+    const frames = createBucket(signalingRates.framesPerGuest, this.now());
+    return { ...this.#fresh(signalingRates.bytesPerMember), messages, frames };
   }
 
   /** Forgets the budgets that are full and have no socket. */
   forgetUnused(): void {
     const now = this.now();
     const isUnused = ({ sockets, bytes, shape }: Budget): boolean =>
-      sockets === 0 && isFull(bytes, shape, now);
+      sockets === 0 && isBucketFull(bytes, shape, now);
     for (const [queue, budget] of this.#queues) {
       if (isUnused(budget)) this.#queues.delete(queue);
     }
     for (const [room, budget] of this.#rooms) {
-      const isPaid = isFull(budget.toHall, rates.bytesToEachGuest, now);
+      const isPaid = isBucketFull(budget.toHall, signalingRates.bytesToEachGuest, now);
       if (isPaid && isUnused(budget)) this.#rooms.delete(room);
     }
     for (const [member, budget] of this.#members) {
-      const hasAllMessages = isFull(budget.messages, rates.messagesPerMember, now);
-      const hasAllFrames = isFull(budget.frames, rates.framesPerGuest, now);
+      const hasAllMessages = isBucketFull(budget.messages, signalingRates.messagesPerMember, now);
+      const hasAllFrames = isBucketFull(budget.frames, signalingRates.framesPerGuest, now);
       if (hasAllMessages && hasAllFrames && isUnused(budget)) this.#members.delete(member);
     }
   }
 
-  #fresh(shape: BucketShape): Budget {
+  #fresh(shape: BucketRate): Budget {
     return { shape, bytes: createBucket(shape, this.now()), sockets: 0 };
   }
 }
 
-function kept<T>(all: Map<string, T>, key: string, create: () => T): T {
+function getOrCreate<T>(all: Map<string, T>, key: string, create: () => T): T {
   const value = all.get(key) ?? create();
   all.set(key, value);
   return value;
@@ -176,7 +176,7 @@ class BucketMeter implements SocketMeter {
     readonly address: string,
   ) {
     this.queue = address;
-    this.#ofAddress = budgets.ofQueue(address, rates.bytesPerAddress);
+    this.#ofAddress = budgets.ofQueue(address, signalingRates.bytesPerAddress);
     this.#ofMember = budgets.ofNewcomer();
     this.#countSocket(1);
   }
@@ -185,18 +185,25 @@ class BucketMeter implements SocketMeter {
     const { server, waits } = this.budgets;
     const now = this.budgets.now();
     this.charged += bytes;
-    this.#debtMs = spend(this.#ofMember.bytes, rates.bytesPerMember, now, bytes);
-    if (this.#debtMs > 0) increment(waits, 'member');
-    const price = drain(server, rates.bytesOfServer, now, bytes) ? bytes : bytes * scarcityFactor;
+    this.#debtMs = spendWithDebt(this.#ofMember.bytes, signalingRates.bytesPerMember, now, bytes);
+    if (this.#debtMs > 0) incrementCount(waits, 'member');
+    const price = spendWithCappedDebt(server, signalingRates.bytesOfServer, now, bytes)
+      ? bytes
+      : bytes * scarcityFactor;
     const addressMs = shareMs(this.#ofAddress, now, price);
-    if (addressMs > 0) increment(waits, 'address');
+    if (addressMs > 0) incrementCount(waits, 'address');
     const roomMs = this.#ofRoom ? shareMs(this.#ofRoom, now, bytes) : 0;
-    if (roomMs > 0) increment(waits, 'room');
+    if (roomMs > 0) incrementCount(waits, 'room');
     this.#shareMs += Math.max(addressMs, roomMs);
   }
 
   refundAnswer(bytes: number): void {
-    spend(this.#ofMember.bytes, rates.bytesPerMember, this.budgets.now(), -(bytes + costs.frame));
+    spendWithDebt(
+      this.#ofMember.bytes,
+      signalingRates.bytesPerMember,
+      this.budgets.now(),
+      -(bytes + workCosts.frame),
+    );
   }
 
   /**
@@ -207,13 +214,14 @@ class BucketMeter implements SocketMeter {
     const { server, waits } = this.budgets;
     const now = this.budgets.now();
     const toHall = this.#ofRoom?.toHall;
-    if (!toHall || spend(toHall, rates.bytesToEachGuest, now, 0) > hallDebtMsMax) return false;
-    const cost = bytes + costs.frame;
-    const isPlenty = drain(server, rates.bytesOfServer, now, cost * guests);
+    if (!toHall || spendWithDebt(toHall, signalingRates.bytesToEachGuest, now, 0) > hallDebtMsMax)
+      return false;
+    const cost = bytes + workCosts.frame;
+    const isPlenty = spendWithCappedDebt(server, signalingRates.bytesOfServer, now, cost * guests);
     const price = isPlenty ? cost : cost * scarcityFactor;
     this.charged += cost * guests;
-    this.#hallDebtMs = spend(toHall, rates.bytesToEachGuest, now, price);
-    if (this.#hallDebtMs > 0) increment(waits, 'hall');
+    this.#hallDebtMs = spendWithDebt(toHall, signalingRates.bytesToEachGuest, now, price);
+    if (this.#hallDebtMs > 0) incrementCount(waits, 'hall');
     return true;
   }
 
@@ -226,17 +234,22 @@ class BucketMeter implements SocketMeter {
   }
 
   takeMessages(cost: number): boolean {
-    return spendTokens(this.#ofMember.messages, rates.messagesPerMember, this.budgets.now(), cost);
+    return spendTokens(
+      this.#ofMember.messages,
+      signalingRates.messagesPerMember,
+      this.budgets.now(),
+      cost,
+    );
   }
 
   takeFrame(): boolean {
-    return spendTokens(this.#ofMember.frames, rates.framesPerGuest, this.budgets.now());
+    return spendTokens(this.#ofMember.frames, signalingRates.framesPerGuest, this.budgets.now());
   }
 
   enter(room: string, member: string): void {
     this.#countSocket(-1);
     this.queue = this.address;
-    this.#ofAddress = this.budgets.ofQueue(this.queue, rates.bytesPerAddress);
+    this.#ofAddress = this.budgets.ofQueue(this.queue, signalingRates.bytesPerAddress);
     this.#ofRoom = this.budgets.ofRoom(room);
     this.#ofMember = this.budgets.ofMember(room, member);
     this.#countSocket(1);
@@ -245,7 +258,7 @@ class BucketMeter implements SocketMeter {
   enterHall(room: string, guest: string): void {
     this.#countSocket(-1);
     this.queue = `${this.address} hall`;
-    this.#ofAddress = this.budgets.ofQueue(this.queue, rates.bytesOfGuestsPerAddress);
+    this.#ofAddress = this.budgets.ofQueue(this.queue, signalingRates.bytesOfGuestsPerAddress);
     this.#ofRoom = null;
     this.#ofMember = this.budgets.ofMember(room, guest);
     this.#countSocket(1);
@@ -265,6 +278,6 @@ class BucketMeter implements SocketMeter {
 /** Pays from a shared budget. If that is empty: how long `bytes` take at one socket's share of its rate, in ms. */
 function shareMs(budget: Budget, now: number, bytes: number): number {
   const { shape } = budget;
-  if (drain(budget.bytes, shape, now, bytes)) return 0;
+  if (spendWithCappedDebt(budget.bytes, shape, now, bytes)) return 0;
   return (1_000 * bytes * budget.sockets) / shape.perSecond;
 }

@@ -1,58 +1,63 @@
 /** Takes a message from the raw socket to the room: checks rate and form. */
 import type { RawData } from 'ws';
-import { admit, carryOrder } from './admission.ts';
-import { increment, type ServerCounts } from './counts.ts';
+import { handleEntryMessage, handlePolicyMessage } from './admission.ts';
+import { incrementCount, type ServerCounts } from './metrics.ts';
 import type { RoomDirectory } from '../rules/directory.ts';
-import { rebuke, sendMessage, slowDown, type Guest } from './guests.ts';
+import {
+  rejectMalformed,
+  sendToClient,
+  rejectTooFast,
+  type ConnectedClient,
+} from './connected-client.ts';
 import { parseToServer } from '../rules/inbound.ts';
-import { messageCost, type AddressBuckets } from '../rules/rate.ts';
-import { relay } from './relay.ts';
+import { messageCost, type AddressBuckets } from '../rules/token-bucket.ts';
+import { relayFrame } from './relay.ts';
 import type { ConnectionId } from '../rules/room-state.ts';
-import type { Rooms } from './rooms.ts';
+import type { RoomService } from './room-service.ts';
 
 /** The state of a server. */
 export interface ServerContext {
   readonly directory: RoomDirectory;
-  readonly rooms: Rooms;
-  readonly guests: Map<ConnectionId, Guest>;
+  readonly rooms: RoomService;
+  readonly clients: Map<ConnectionId, ConnectedClient>;
   readonly counts: ServerCounts;
   readonly guessRate: AddressBuckets;
   readonly now: () => number;
 }
 
-/** Acts on one message of `guest`. Bad input is answered with an error or the end of the connection. */
-export function dispatch(
+/** Acts on one message of `client`. Bad input is answered with an error or the end of the connection. */
+export function dispatchMessage(
   context: ServerContext,
-  guest: Guest,
+  client: ConnectedClient,
   data: RawData,
   isBinary: boolean,
 ): void {
   const now = context.now();
-  guest.heardAt = now;
+  client.receivedAt = now;
   // The socket is closing: ignore what was still in flight.
-  if (guest.socket.readyState !== guest.socket.OPEN || !Buffer.isBuffer(data)) return;
-  guest.counts.receivedBytes += data.length;
-  if (isBinary) return relay(context, guest, data);
-  if (!guest.meter.takeMessages(messageCost(data.length))) return slowDown(guest, now);
+  if (client.socket.readyState !== client.socket.OPEN || !Buffer.isBuffer(data)) return;
+  client.counts.receivedBytes += data.length;
+  if (isBinary) return relayFrame(context, client, data);
+  if (!client.meter.takeMessages(messageCost(data.length))) return rejectTooFast(client, now);
   const message = parseToServer(data.toString('utf8'));
-  if (!message) return rebuke(guest);
-  increment(guest.counts.messages, message.type);
+  if (!message) return rejectMalformed(client);
+  incrementCount(client.counts.messages, message.type);
   switch (message.type) {
     case 'create':
     case 'join':
     case 'resume':
-      return admit(context, guest, message);
+      return handleEntryMessage(context, client, message);
     case 'signal': {
-      const from = context.rooms.memberOf(guest) ?? '';
+      const from = context.rooms.memberOf(client) ?? '';
       const signal = { type: 'signal', from, data: message.data } as const;
-      return context.rooms.pass(guest, message.to, { signal });
+      return context.rooms.forward(client, message.to, { signal });
     }
-    case 'order':
-      return carryOrder(context, guest, message.order);
+    case 'policy':
+      return handlePolicyMessage(context, client, message.policy);
     case 'ping':
-      return sendMessage(guest, { type: 'pong' });
+      return sendToClient(client, { type: 'pong' });
     case 'linked':
     case 'leave':
-      return context.rooms.act(guest, message);
+      return context.rooms.act(client, message);
   }
 }

@@ -2,7 +2,7 @@
  * The server's log: sentences for people, or JSON lines for machines. Strangers can cause entries, and choose some of
  * their text. So no entry has a control character, each is short, and the same sentence is not repeated without end.
  */
-import { createBucket, spendTokens, type Bucket } from '../rules/rate.ts';
+import { createBucket, spendTokens, type TokenBucket } from '../rules/token-bucket.ts';
 
 type Fields = Readonly<Record<string, string | number | boolean>>;
 
@@ -36,19 +36,19 @@ const printable = (text: string, charactersMax: number): string =>
 
 /** @param now monotonic, in ms */
 export function createLog(write: LogWriter, now = () => performance.now()): ServerLog {
-  const seen = new Map<string, { readonly bucket: Bucket; skipped: number }>();
+  const repeats = new Map<string, { readonly bucket: TokenBucket; skipped: number }>();
   const put = (
     level: keyof ServerLog,
     sentence: string,
     fields: Fields,
     charactersMax: number,
   ): void => {
-    if (seen.size > logLimits.sentencesMax) seen.clear();
-    const own = seen.get(sentence) ?? {
+    if (repeats.size > logLimits.sentencesMax) repeats.clear();
+    const own = repeats.get(sentence) ?? {
       bucket: createBucket(logLimits.repeats, now()),
       skipped: 0,
     };
-    seen.set(sentence, own);
+    repeats.set(sentence, own);
     if (!spendTokens(own.bucket, logLimits.repeats, now())) return void own.skipped++;
     const clean: Record<string, string | number | boolean> = {};
     for (const [name, value] of Object.entries(fields)) {
@@ -68,7 +68,7 @@ export function createLog(write: LogWriter, now = () => performance.now()): Serv
   };
 }
 
-export const wordsLog: ServerLog = createLog((level, sentence, fields) => {
+export const textLog: ServerLog = createLog((level, sentence, fields) => {
   const details = Object.entries(fields).map(([name, value]) => ` ${name}=${value}`);
   if (level !== 'info') console.error('%s', sentence + details.join(''));
 });

@@ -1,6 +1,6 @@
 /** What the signaling server gets from outside. Node implements it, and so does the simulation of whole rooms. */
 import { randomInt } from 'node:crypto';
-import { Sockets } from '../network/sockets.ts';
+import { SocketScheduler } from '../network/socket-scheduler.ts';
 
 export interface ServerPlatform {
   /** Monotonic, in ms: a change of the system clock must not disconnect everybody. */
@@ -12,7 +12,7 @@ export interface ServerPlatform {
   /** An unpredictable whole number in [0, `n`). */
   readonly randomBelow: (n: number) => number;
   /** Turns upgrade requests into WebSockets. A message above `messageBytesMax` closes its socket. */
-  createSockets(messageBytesMax: number): Pick<Sockets, 'accept' | 'refuse'>;
+  createSockets(messageBytesMax: number): Pick<SocketScheduler, 'accept' | 'refuse'>;
 }
 
 export const nodePlatform: ServerPlatform = {
@@ -23,11 +23,11 @@ export const nodePlatform: ServerPlatform = {
     return () => clearTimeout(timer);
   },
   randomBelow: (n) => randomInt(n),
-  createSockets: (messageBytesMax) => new Sockets(messageBytesMax),
+  createSockets: (messageBytesMax) => new SocketScheduler(messageBytesMax),
 };
 
 /** Calls `run` every `ms`. Returns a function that stops this. */
-export function every({ after }: ServerPlatform, ms: number, run: () => void): () => void {
+export function repeatEvery({ after }: ServerPlatform, ms: number, run: () => void): () => void {
   const tick = (): void => {
     cancel = after(ms, tick);
     run();

@@ -1,43 +1,56 @@
 /**
  * The sockets of the signaling server: accepts connections, keeps them alive and closes them. Messages go through
- * `dispatch.ts` and `rooms.ts` to `directory.ts`, which decides. It holds no log and orders nothing: a running room
+ * `dispatch.ts` and `room-service.ts` to `directory.ts`, which decides. It holds no log and orders nothing: a running room
  * survives its death.
  */
 import type { IncomingMessage, Server } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { WebSocket } from 'ws';
-import { ServerBudgets, costs } from './budgets.ts';
-import { MemoryHub, type BusStatus, type RoomBus } from '../cluster/bus.ts';
-import { increment, createCounts, metricsText, type Levels } from './counts.ts';
-import { createDirectory, directoryKey, roomAt } from '../rules/directory.ts';
+import { ServerBudgets, workCosts } from './budgets.ts';
+import { MemoryBusHub, type BusStatus, type RoomBus } from '../cluster/bus.ts';
+import { incrementCount, createCounts, metricsText, type ServerGauges } from './metrics.ts';
+import { createDirectory, directoryKey, findRoom } from '../rules/directory.ts';
 import {
-  createGuest,
-  terminateGuest,
-  guestLimits,
-  sendMessage,
-  type Guest,
-  type Joined,
-} from './guests.ts';
-import { dispatch, type ServerContext } from './dispatch.ts';
-import { wordsLog, type ServerLog } from './log.ts';
+  createConnectedClient,
+  terminateClient,
+  connectedClientLimits,
+  sendToClient,
+  type ConnectedClient,
+  type JoinedMessage,
+} from './connected-client.ts';
+import { dispatchMessage, type ServerContext } from './dispatch.ts';
+import { textLog, type ServerLog } from './log.ts';
 import {
-  codeAlphabet,
-  closeReasons,
+  roomCodeAlphabet,
+  socketCloseCodes,
   signalingLimits,
   signalPath,
   type IceServers,
-  type ToTab,
+  type MessageToTab,
 } from '../rules/messages.ts';
-import { addressOf, noProxy, type IsProxy } from '../network/address.ts';
+import { clientAddressOf, noProxy, type IsProxy } from '../network/client-address.ts';
 import { turnLimits } from '../network/ice.ts';
 import type { OriginRule } from '../network/origin.ts';
-import { fullest, SocketOutbox, waitingBytes, outboxBytesMax } from '../network/outbox.ts';
-import { Places } from '../network/places.ts';
-import { farewellMs, type Sockets, type Upgrade } from '../network/sockets.ts';
-import { createAddressBuckets, forgetQuiet, rates } from '../rules/rate.ts';
-import { isFacilitator, personAt, type ConnectionId } from '../rules/room-state.ts';
-import { Rooms } from './rooms.ts';
-import { every, nodePlatform, type ServerPlatform } from './platform.ts';
+import {
+  fullestReaders,
+  SocketOutbox,
+  totalWaitingBytes,
+  outboxBytesMax,
+} from '../network/outbox.ts';
+import { SocketQuota } from '../network/socket-quota.ts';
+import {
+  closeGraceMs,
+  type SocketScheduler,
+  type UpgradeRequest,
+} from '../network/socket-scheduler.ts';
+import {
+  createAddressBuckets,
+  pruneAddressBuckets,
+  signalingRates,
+} from '../rules/token-bucket.ts';
+import { isFacilitator, personIdAt, type ConnectionId } from '../rules/room-state.ts';
+import { RoomService } from './room-service.ts';
+import { repeatEvery, nodePlatform, type ServerPlatform } from './platform.ts';
 
 export interface SignalingServerOptions {
   /** The server whose upgrade requests for `/signal` it takes. */
@@ -79,9 +92,9 @@ export interface SignalingServer {
 const defaults = { pingEveryMs: 20_000, silenceMs: 150_000 } as const;
 const shedEveryMs = 1_000;
 
-export function createSignaling(options: SignalingServerOptions): SignalingServer {
+export function createSignalingServer(options: SignalingServerOptions): SignalingServer {
   const context = createContext(options);
-  const { directory, guests, counts, platform } = context;
+  const { directory, clients, counts, platform } = context;
   const onUpgrade = (request: IncomingMessage, stream: Duplex, head: Buffer) => {
     if (request.url?.split('?')[0]?.endsWith(signalPath)) {
       receive(context, { request, stream, head });
@@ -92,24 +105,25 @@ export function createSignaling(options: SignalingServerOptions): SignalingServe
   const heartbeat = () => onHeartbeat(context, silenceMs);
   const shed = () => {
     const bytesMax = options.waitingBytesMax ?? outboxBytesMax;
-    for (const guest of fullest(guests.values(), bytesMax)) terminateGuest(guest, 'not-reading');
+    for (const client of fullestReaders(clients.values(), bytesMax))
+      terminateClient(client, 'not-reading');
   };
   const stops = [
-    every(platform, options.pingEveryMs ?? defaults.pingEveryMs, heartbeat),
-    every(platform, shedEveryMs, shed),
+    repeatEvery(platform, options.pingEveryMs ?? defaults.pingEveryMs, heartbeat),
+    repeatEvery(platform, shedEveryMs, shed),
   ];
   return {
     stats: () => ({
       rooms: directory.rooms.size,
-      connections: guests.size,
+      connections: clients.size,
       relayedBytes: counts.relayedBytes,
       bus: context.bus.status,
     }),
-    metrics: () => metricsText(counts, levelsOf(context)),
+    metrics: () => metricsText(counts, gaugesOf(context)),
     async close() {
       for (const stop of stops) stop();
       options.server.off('upgrade', onUpgrade);
-      await sayGoodbye(context);
+      await closeAllClients(context);
       await context.bus.close();
     },
   };
@@ -118,28 +132,28 @@ export function createSignaling(options: SignalingServerOptions): SignalingServe
 function createContext(options: SignalingServerOptions): SocketsContext {
   const { platform = nodePlatform } = options;
   const { now } = platform;
-  const bus = options.bus ?? new MemoryHub().bus();
+  const bus = options.bus ?? new MemoryBusHub().bus();
   const directory = createDirectory(options.roomsMax, { hasHalls: true });
-  const guests = new Map<ConnectionId, Guest>();
+  const clients = new Map<ConnectionId, ConnectedClient>();
   const counts = createCounts();
-  const firstLetters = options.firstLetters ?? codeAlphabet;
+  const firstLetters = options.firstLetters ?? roomCodeAlphabet;
   return {
     directory,
-    guests,
+    clients,
     counts,
     bus,
-    rooms: new Rooms({ directory, guests, bus, counts, firstLetters, platform }),
-    log: options.log ?? wordsLog,
+    rooms: new RoomService({ directory, clients, bus, counts, firstLetters, platform }),
+    log: options.log ?? textLog,
     options,
     platform,
     sockets: platform.createSockets(signalingLimits.messageBytesMax),
-    places: new Places<Guest>({
+    quota: new SocketQuota<ConnectedClient>({
       isInRoom: ({ room }) => room !== null,
-      evict: (guest) => terminateGuest(guest, 'evicted'),
+      evict: (client) => terminateClient(client, 'evicted'),
       now,
     }),
     budgets: new ServerBudgets(now, counts.waits),
-    guessRate: createAddressBuckets(rates.guessesPerAddress),
+    guessRate: createAddressBuckets(signalingRates.guessesPerAddress),
     now,
   };
 }
@@ -149,12 +163,12 @@ interface SocketsContext extends ServerContext {
   readonly log: ServerLog;
   readonly options: SignalingServerOptions;
   readonly platform: ServerPlatform;
-  readonly sockets: Pick<Sockets, 'accept' | 'refuse'>;
-  readonly places: Places<Guest>;
+  readonly sockets: Pick<SocketScheduler, 'accept' | 'refuse'>;
+  readonly quota: SocketQuota<ConnectedClient>;
   readonly budgets: ServerBudgets;
 }
 
-function levelsOf({ directory, guests, bus }: SocketsContext): Levels {
+function gaugesOf({ directory, clients, bus }: SocketsContext): ServerGauges {
   let members = 0;
   let hallGuests = 0;
   for (const { present, hall } of directory.rooms.values()) {
@@ -165,76 +179,80 @@ function levelsOf({ directory, guests, bus }: SocketsContext): Levels {
     rooms: directory.rooms.size,
     members,
     hallGuests,
-    sockets: guests.size,
-    waitingBytes: waitingBytes(guests.values()),
+    sockets: clients.size,
+    waitingBytes: totalWaitingBytes(clients.values()),
     bus: bus.status,
   };
 }
 
-function receive(context: SocketsContext, upgrade: Upgrade): void {
-  const { options, sockets, places, log } = context;
+function receive(context: SocketsContext, upgrade: UpgradeRequest): void {
+  const { options, sockets, quota, log } = context;
   const { host, origin } = upgrade.request.headers;
-  const address = addressOf(upgrade.request, options.isProxy ?? noProxy);
+  const address = clientAddressOf(upgrade.request, options.isProxy ?? noProxy);
   if (options.origins?.admits(origin, host) === false) {
     log.warn('Refused a page that ORIGINS does not name.', { origin: String(origin) });
     return refuseUpgrade(context, upgrade, { error: 'wrong-origin', close: 'strangeOrigin' });
   }
-  if (!places.makeSpace(address)) {
+  if (!quota.makeSpace(address)) {
     return refuseUpgrade(context, upgrade, { error: 'too-fast', close: 'crowded' });
   }
   sockets.accept(upgrade, (socket) => {
-    const guest = addGuest(context, socket, upgrade.stream, address);
+    const client = addClient(context, socket, upgrade.stream, address);
     const iceServers = options.iceServersFor?.(host) ?? [];
     const hasTurn = options.turnFor !== undefined;
-    sendMessage(guest, { type: 'welcome', nonce: guest.nonce, iceServers, hasTurn });
-    return guest.meter;
+    sendToClient(client, { type: 'welcome', nonce: client.nonce, iceServers, hasTurn });
+    return client.meter;
   });
 }
 
-function addGuest(
+function addClient(
   context: SocketsContext,
   socket: WebSocket,
   stream: Duplex,
   address: string,
-): Guest {
-  const { guests, places, budgets, counts, bus } = context;
-  const guest: Guest = createGuest(socket, {
+): ConnectedClient {
+  const { clients, quota, budgets, counts, bus } = context;
+  const client: ConnectedClient = createConnectedClient(socket, {
     id: `${bus.process}.${++counts.connections}`,
     meter: budgets.open(address),
     outbox: new SocketOutbox(socket, stream, (bytes) => (counts.sentBytes += bytes)),
     counts,
-    onJoined: (joined) => onJoined(context, guest, joined),
+    onJoined: (joined) => onJoined(context, client, joined),
     platform: context.platform,
   });
-  guests.set(guest.id, guest);
-  places.add(guest);
-  socket.on('pong', () => (guest.heardAt = context.now()));
+  clients.set(client.id, client);
+  quota.add(client);
+  socket.on('pong', () => (client.receivedAt = context.now()));
   socket.on('message', (data, isBinary) =>
-    guarded(context, guest, () => dispatch(context, guest, data, isBinary)),
+    guarded(context, client, () => dispatchMessage(context, client, data, isBinary)),
   );
   socket.on('close', () => {
-    guests.delete(guest.id);
-    places.remove(guest);
-    guarded(context, guest, () => context.rooms.act(guest, { type: 'disconnect' }));
+    clients.delete(client.id);
+    quota.remove(client);
+    guarded(context, client, () => context.rooms.act(client, { type: 'disconnect' }));
   });
-  return guest;
+  return client;
 }
 
-function onJoined(context: SocketsContext, guest: Guest, joined: Joined): void {
-  const room = roomAt(context.directory, joined);
-  const id = room && personAt(room, guest.id);
+function onJoined(context: SocketsContext, client: ConnectedClient, joined: JoinedMessage): void {
+  const room = findRoom(context.directory, joined);
+  const id = room && personIdAt(room, client.id);
   if (!room || id === undefined) return;
-  if (joined.type === 'inHall') return guest.meter.enterHall(directoryKey(room), id);
-  guest.meter.enter(directoryKey(room), id);
+  if (joined.type === 'inHall') return client.meter.enterHall(directoryKey(room), id);
+  client.meter.enter(directoryKey(room), id);
   // Every member is notified of it, and a facilitator of every guest.
   const guests = isFacilitator(room, id) ? room.hall.size : 0;
-  guest.meter.charge(joined.members.length * costs.text + guests * costs.frame);
-  giveTurn(context, guest, id);
+  client.meter.charge(joined.members.length * workCosts.text + guests * workCosts.frame);
+  sendTurnCredentials(context, client, id);
 }
 
-function giveTurn({ options, now }: SocketsContext, guest: Guest, member: string): void {
-  guest.turnAt = now();
-  if (options.turnFor) sendMessage(guest, { type: 'turn', iceServers: options.turnFor(member) });
+function sendTurnCredentials(
+  { options, now }: SocketsContext,
+  client: ConnectedClient,
+  member: string,
+): void {
+  client.turnAt = now();
+  if (options.turnFor) sendToClient(client, { type: 'turn', iceServers: options.turnFor(member) });
 }
 
 interface Refusal {
@@ -243,49 +261,53 @@ interface Refusal {
 }
 
 /** Refuses a connection before it becomes a client. */
-function refuseUpgrade({ sockets, counts }: SocketsContext, upgrade: Upgrade, why: Refusal): void {
-  increment(counts.refusals, why.error);
-  increment(counts.hangUps, why.close);
+function refuseUpgrade(
+  { sockets, counts }: SocketsContext,
+  upgrade: UpgradeRequest,
+  why: Refusal,
+): void {
+  incrementCount(counts.refusals, why.error);
+  incrementCount(counts.hangUps, why.close);
   sockets.refuse(upgrade, (socket) => {
-    socket.send(JSON.stringify({ type: 'error', error: why.error } satisfies ToTab));
-    socket.close(closeReasons[why.close]);
+    socket.send(JSON.stringify({ type: 'error', error: why.error } satisfies MessageToTab));
+    socket.close(socketCloseCodes[why.close]);
   });
 }
 
 /** If a message triggers an internal error, only its connection is closed. */
-function guarded({ log }: SocketsContext, guest: Guest, act: () => void): void {
+function guarded({ log }: SocketsContext, client: ConnectedClient, act: () => void): void {
   try {
     act();
   } catch (error) {
     log.error('Closed a connection after an internal error:', error);
-    terminateGuest(guest, 'our-mistake');
+    terminateClient(client, 'our-mistake');
   }
 }
 
 /** Runs at each heartbeat: pings all, cuts silent connections, renews credentials, forgets unused rooms and addresses. */
 function onHeartbeat(context: SocketsContext, silenceMs: number): void {
   const now = context.now();
-  for (const guest of context.guests.values()) {
-    if (now - guest.heardAt > silenceMs) terminateGuest(guest, 'silent');
-    else if (guest.room === null && now - guest.since > guestLimits.enterWithinMs) {
-      terminateGuest(guest, 'never-entered');
-    } else if (guest.socket.readyState === guest.socket.OPEN) guest.socket.ping(() => undefined);
-    const member = context.rooms.memberOf(guest);
-    if (member !== null && now - guest.turnAt >= turnLimits.renewEveryMs) {
-      giveTurn(context, guest, member);
+  for (const client of context.clients.values()) {
+    if (now - client.receivedAt > silenceMs) terminateClient(client, 'silent');
+    else if (client.room === null && now - client.since > connectedClientLimits.enterWithinMs) {
+      terminateClient(client, 'never-entered');
+    } else if (client.socket.readyState === client.socket.OPEN) client.socket.ping(() => undefined);
+    const member = context.rooms.memberOf(client);
+    if (member !== null && now - client.turnAt >= turnLimits.renewEveryMs) {
+      sendTurnCredentials(context, client, member);
     }
   }
   context.rooms.expire();
   context.budgets.forgetUnused();
-  forgetQuiet(context.guessRate, now);
+  pruneAddressBuckets(context.guessRate, now);
 }
 
-async function sayGoodbye({ guests, platform }: SocketsContext): Promise<void> {
-  const closed = [...guests.values()].map(({ socket }) => {
-    socket.close(closeReasons.goingAway);
+async function closeAllClients({ clients, platform }: SocketsContext): Promise<void> {
+  const closed = [...clients.values()].map(({ socket }) => {
+    socket.close(socketCloseCodes.goingAway);
     return new Promise<void>((resolve) => socket.once('close', () => resolve()));
   });
-  const patience = new Promise<void>((resolve) => platform.after(farewellMs, resolve));
-  await Promise.race([Promise.all(closed), patience]);
-  for (const { socket } of guests.values()) socket.terminate();
+  const timeout = new Promise<void>((resolve) => platform.after(closeGraceMs, resolve));
+  await Promise.race([Promise.all(closed), timeout]);
+  for (const { socket } of clients.values()) socket.terminate();
 }

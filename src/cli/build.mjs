@@ -1,5 +1,5 @@
 /** `npm run build`: the page for a release. It works on a fresh clone. */
-import { build } from './setup/build.mjs';
+import { buildPage } from './setup/build.mjs';
 import { ensureNode } from './setup/node-version.mjs';
 import { ensurePackages } from './setup/packages.mjs';
 import { asksForHelp } from './setup/terminal.mjs';
@@ -13,5 +13,5 @@ if (asksForHelp(process.argv)) {
 } else {
   ensureNode();
   await ensurePackages('start');
-  await build('release');
+  await buildPage('release');
 }

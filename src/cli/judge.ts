@@ -1,7 +1,7 @@
 /** `npm run synod -- judge`: judges students' Raft files. */
-import { print, showPercent, warn } from './command.ts';
+import { printLine, showPercent, printWarning } from './command-support.ts';
 import { type JudgedFile, judgeFile, type JudgeFileOptions } from './judging/judge-file.ts';
-import { tableOf } from './judging/table.ts';
+import { formatVerdictTable } from './judging/table.ts';
 
 /** Resolves to the exit status. */
 export async function runJudge(
@@ -22,11 +22,12 @@ export async function runJudge(
       results[i] = judged;
       shares[i] = 1;
       // The table needs all files, so each verdict goes to the standard error first.
-      if (files.length > 1) warn(`${file}: ${judged.result}`);
+      if (files.length > 1) printWarning(`${file}: ${judged.result}`);
     }
   }
 
   await Promise.all(Array.from({ length: jobs }, work));
-  for (const line of json ? [JSON.stringify(results)] : tableOf(results, upTo)) print(line);
+  for (const line of json ? [JSON.stringify(results)] : formatVerdictTable(results, upTo))
+    printLine(line);
   return results.every(({ result }) => result === 'passed') ? 0 : 1;
 }

@@ -1,12 +1,17 @@
 /** Checks the values on a command line, and defines the kinds of options that subcommands share. */
 import { Option } from '@commander-js/extra-typings';
-import { BadArguments } from './command.ts';
+import { BadArguments } from './command-support.ts';
 
 /** Both ends belong to it. */
 export type SeedRange = readonly [first: number, last: number];
 
 /** @throws BadArguments, which names `option` */
-export function integer(option: string, value: string, min: number, max: number): number {
+export function parseIntegerOption(
+  option: string,
+  value: string,
+  min: number,
+  max: number,
+): number {
   const number = Number(value);
   if (/^\d+$/.test(value) && number >= min && number <= max) return number;
   throw new BadArguments(`${option} takes integers from ${min} to ${max}, not "${value}".`);
@@ -17,7 +22,11 @@ export function integer(option: string, value: string, min: number, max: number)
  *
  * @throws BadArguments, which names `option` and all of `known`
  */
-export function oneOf<T extends string>(option: string, value: string, known: readonly T[]): T {
+export function parseChoiceOption<T extends string>(
+  option: string,
+  value: string,
+  known: readonly T[],
+): T {
   const found = known.find((name) => name === value);
   if (found !== undefined) return found;
   throw new BadArguments(`${option} takes ${known.join(' or ')}, not "${value}".`);
@@ -28,14 +37,14 @@ type Bounds = readonly [min: number, max: number];
 /** @param flags such as `--nodes <count>` */
 export function integerOption<Flags extends string>(flags: Flags, help: string, bounds: Bounds) {
   const option = new Option(flags, help);
-  return option.argParser((value) => integer(`--${option.name()}`, value, ...bounds));
+  return option.argParser((value) => parseIntegerOption(`--${option.name()}`, value, ...bounds));
 }
 
 /** Integers with commas between them. */
 export function integersOption<Flags extends string>(flags: Flags, help: string, bounds: Bounds) {
   const option = new Option(flags, help);
   return option.argParser((list) =>
-    list.split(',').map((value) => integer(`--${option.name()}`, value, ...bounds)),
+    list.split(',').map((value) => parseIntegerOption(`--${option.name()}`, value, ...bounds)),
   );
 }
 

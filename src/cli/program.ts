@@ -3,8 +3,8 @@
  * defines a subcommand imports little, and its action loads the code that does the work. So the help is fast.
  */
 import { Command, CommanderError, type CommandUnknownOpts } from '@commander-js/extra-typings';
-import { OverBudget } from '#runtime/budget/limits.ts';
-import { BadArguments, endProgress, warn } from './command.ts';
+import { OverBudgetError } from '#runtime/budget/limits.ts';
+import { BadArguments, endProgress, printWarning } from './command-support.ts';
 
 export interface SubcommandHelp {
   /** One short line for the list of subcommands. */
@@ -18,7 +18,7 @@ export interface SubcommandHelp {
 }
 
 /** Begins a subcommand. The caller adds its options, and an action that sets `process.exitCode`. */
-export function subcommand(name: string, help: SubcommandHelp): Command {
+export function defineSubcommand(name: string, help: SubcommandHelp): Command {
   const { summary, details, example, exitStatus } = help;
   const statuses = Object.entries({ 2: 'the command line is wrong', ...exitStatus }).map(
     ([status, meaning]) => `  ${status}  ${meaning}`,
@@ -87,7 +87,7 @@ function warnOfFlagsThatNpmKept(command: CommandUnknownOpts, script: string): vo
   });
   if (kept.length === 0) return;
   const flags = kept.map(({ long }) => long).join(' and ');
-  warn(`npm has kept ${flags} for itself. Write two dashes after "npm run ${script}".`);
+  printWarning(`npm has kept ${flags} for itself. Write two dashes after "npm run ${script}".`);
 }
 
 /** The status of a process that the signal SIGPIPE has ended. */
@@ -113,8 +113,8 @@ export async function runCommandLine(program: CommandUnknownOpts): Promise<void>
   } catch (error) {
     // Commander has printed the help.
     if (error instanceof CommanderError) return;
-    if (!(error instanceof BadArguments || error instanceof OverBudget)) throw error;
-    warn(error.message);
+    if (!(error instanceof BadArguments || error instanceof OverBudgetError)) throw error;
+    printWarning(error.message);
     process.exitCode = 2;
   } finally {
     endProgress();

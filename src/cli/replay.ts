@@ -1,32 +1,41 @@
 /** `npm run synod -- replay`: plays a saved run again. */
-import { BadArguments, print, readFile, showPercent, threadsFor } from './command.ts';
-import { budgets } from '#runtime/budget/limits.ts';
-import { codeVersionNow } from '#runtime/replay/code-version.ts';
-import type { ForeignCode, Tried } from '#runtime/replay/jobs.ts';
-import { tryRun } from '#runtime/replay/trial.ts';
-import type { ReplayWords } from '#runtime/replay/words.ts';
+import {
+  BadArguments,
+  printLine,
+  readFileBounded,
+  showPercent,
+  createThreadStarter,
+} from './command-support.ts';
+import { inputBudgets } from '#runtime/budget/limits.ts';
+import { computeCodeVersion } from '#runtime/replay/code-version.ts';
+import type { ForeignCodeMode, ReplayJobResult } from '#runtime/replay/jobs.ts';
+import { superviseReplay } from '#runtime/replay/supervised-replay.ts';
+import type { ReplayReport } from '#runtime/replay/report.ts';
 
 /** Resolves to the exit status. */
 export async function runReplay(name: string): Promise<number> {
-  const file = readFile(name, budgets.run.bytesMax);
-  const code = codeVersionNow();
-  const start = threadsFor(new URL('../lib/runtime/replay/jobs.ts', import.meta.url), 'replayJob');
-  const told = (share: number): void => showPercent('Playing', share);
-  const play = (foreignCode: ForeignCode): Promise<Tried> =>
-    tryRun(start, { file, code, foreignCode }, { told }).catch((error: Error) =>
+  const file = readFileBounded(name, inputBudgets.run.bytesMax);
+  const code = computeCodeVersion();
+  const start = createThreadStarter(
+    new URL('../lib/runtime/replay/jobs.ts', import.meta.url),
+    'replayJob',
+  );
+  const onProgress = (share: number): void => showPercent('Playing', share);
+  const play = (foreignCode: ForeignCodeMode): Promise<ReplayJobResult> =>
+    superviseReplay(start, { file, code, foreignCode }, { onProgress }).catch((error: Error) =>
       Promise.reject(new BadArguments(error.message)),
     );
   // Only a run with foreign code gets the larger budgets for it.
   const plain = await play('skip');
-  const { words } = plain.hasForeignCode ? await play('run') : plain;
-  for (const line of reportOf(words)) print(line);
-  return { equal: 0, different: 1, 'not replayed': 2 }[words.state];
+  const { report } = plain.hasForeignCode ? await play('run') : plain;
+  for (const line of reportOf(report)) printLine(line);
+  return { equal: 0, different: 1, 'not replayed': 2 }[report.state];
 }
 
-function* reportOf({ title, lives, gaps, difference }: ReplayWords): Generator<string> {
-  for (const life of lives) {
-    yield `${life.title}: ${life.result}`;
-    for (const gap of life.gaps) yield `  ${gap}`;
+function* reportOf({ title, incarnations, gaps, difference }: ReplayReport): Generator<string> {
+  for (const incarnation of incarnations) {
+    yield `${incarnation.title}: ${incarnation.result}`;
+    for (const gap of incarnation.gaps) yield `  ${gap}`;
   }
   yield* gaps;
   if (difference) {

@@ -1,53 +1,60 @@
 /** `npm run synod -- simulate`: runs the simulator over many seeds, or plays one script. */
 import { writeFileSync } from 'node:fs';
-import { print, showProgress } from './command.ts';
+import { printLine, showProgress } from './command-support.ts';
 import {
-  simulateArguments,
+  resolveSimulateArguments,
   type SimulateArguments,
   type SimulateOptions,
 } from './simulation/arguments.ts';
-import { campaign, explainFirst } from '#runtime/simulator/campaign.ts';
-import { campaignOver } from './simulation/jobs.ts';
-import { figuresOf, reportOf, type Spent } from './simulation/report.ts';
-import { playScript } from './simulation/script-file.ts';
+import { runCampaign, shrinkFirstFailure } from '#runtime/simulator/campaign.ts';
+import { runCampaignInProcesses } from './simulation/process-pool.ts';
+import {
+  campaignStatisticsOf,
+  formatCampaignReport,
+  type ElapsedTime,
+} from './simulation/report.ts';
+import { runScriptWithinBudget } from './simulation/script-file.ts';
 import type { RunSummary } from '#runtime/simulator/summary.ts';
 
 /** Resolves to the exit status. */
 export async function runSimulate(given: SimulateOptions): Promise<number> {
-  const told = await simulateArguments(given);
-  const begun = spent({ cpu: 0, wall: 0 });
-  const ran = await run(told, given);
-  const { summaries } = ran;
-  const { cpu, wall } = spent(begun);
-  const took = { cpu: cpu + ran.cpu, wall };
+  const args = await resolveSimulateArguments(given);
+  const begun = timeSince({ cpu: 0, wall: 0 });
+  const result = await simulate(args, given);
+  const { summaries } = result;
+  const { cpu, wall } = timeSince(begun);
+  const elapsed = { cpu: cpu + result.cpu, wall };
   const failure = summaries.flatMap(({ failures }) => failures)[0];
-  if (told.save !== null && failure?.script) {
-    writeFileSync(told.save, `${JSON.stringify(failure.script, null, 2)}\n`);
+  if (args.save !== null && failure?.script) {
+    writeFileSync(args.save, `${JSON.stringify(failure.script, null, 2)}\n`);
   }
-  const figures = figuresOf(told, summaries, took);
-  const lines = given.json ? [JSON.stringify(figures)] : reportOf(told, summaries, took);
-  lines.forEach(print);
+  const figures = campaignStatisticsOf(args, summaries, elapsed);
+  const lines = given.json
+    ? [JSON.stringify(figures)]
+    : formatCampaignReport(args, summaries, elapsed);
+  lines.forEach(printLine);
   return figures.failed > 0 ? 1 : 0;
 }
 
 /** Returns the summaries, and the processor time of other processes in seconds. */
-async function run(
-  told: SimulateArguments,
+async function simulate(
+  args: SimulateArguments,
   given: SimulateOptions,
 ): Promise<{ readonly summaries: readonly RunSummary[]; readonly cpu: number }> {
-  const { harness, bug, plan, checkers, played, seconds } = told;
+  const { harness, bug, plan, checkers, played, seconds } = args;
   const options = { harness, bug, ...(checkers && { checkers }) };
-  if (played) return { summaries: [await playScript(options, played.script, seconds)], cpu: 0 };
+  if (played)
+    return { summaries: [await runScriptWithinBudget(options, played.script, seconds)], cpu: 0 };
   showProgress(`seeds ${plan.seeds.join('..')}`);
-  const ran =
+  const result =
     given.jobs === 1
-      ? { summaries: campaign(options, plan, reporter(told)), cpu: 0 }
-      : await campaignOver(given, plan, reporter(told));
-  for (const summary of ran.summaries.filter(({ failures }) => failures.length > 0)) {
+      ? { summaries: runCampaign(options, plan, reporter(args)), cpu: 0 }
+      : await runCampaignInProcesses(given, plan, reporter(args));
+  for (const summary of result.summaries.filter(({ failures }) => failures.length > 0)) {
     showProgress(`${summary.nodes} nodes: shrinking the first failure`);
-    explainFirst(options, plan, summary);
+    shrinkFirstFailure(options, plan, summary);
   }
-  return ran;
+  return result;
 }
 
 function reporter({ plan }: SimulateArguments): (summary: RunSummary) => void {
@@ -59,7 +66,7 @@ function reporter({ plan }: SimulateArguments): (summary: RunSummary) => void {
 }
 
 /** Processor time and real time since `begun`, in seconds. */
-function spent(begun: Spent): Spent {
+function timeSince(begun: ElapsedTime): ElapsedTime {
   const { user, system } = process.cpuUsage();
   return { cpu: (user + system) / 1e6 - begun.cpu, wall: performance.now() / 1e3 - begun.wall };
 }

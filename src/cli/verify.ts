@@ -1,31 +1,31 @@
 /** `npm run synod -- verify`: checks a file of signed statements. */
-import { print, processorNow, readFile, showPercent } from './command.ts';
-import { budgets, grouped, OverBudget } from '#runtime/budget/limits.ts';
+import { printLine, processorTimeMs, readFileBounded, showPercent } from './command-support.ts';
+import { inputBudgets, formatThousands, OverBudgetError } from '#runtime/budget/limits.ts';
 import { facilitatorOf } from '#runtime/replay/verify/genesis-line.ts';
 import {
   checkTranscript,
-  nameOf,
+  rosterNameOf,
   type TranscriptFindings,
 } from '#runtime/replay/verify/transcript.ts';
 
-const { bytesMax, linesMax } = budgets.transcript;
+const { bytesMax, linesMax } = inputBudgets.transcript;
 
 /** Returns the exit status. `seconds` limits the processor time. */
 export function runVerify(file: string, seconds: number): number {
-  const text = readFile(file, bytesMax).toString();
+  const text = readFileBounded(file, bytesMax).toString();
   const lines = text.split('\n', linesMax + 1);
   if (lines.length > linesMax) {
-    throw new OverBudget(`${file} has more than ${grouped(linesMax)} lines.`);
+    throw new OverBudgetError(`${file} has more than ${formatThousands(linesMax)} lines.`);
   }
-  const begun = processorNow();
+  const begun = processorTimeMs();
   const findings = checkTranscript(lines, (line) => {
     showPercent('Checking', line / lines.length);
-    if (processorNow() - begun <= 1_000 * seconds) return;
-    throw new OverBudget(
+    if (processorTimeMs() - begun <= 1_000 * seconds) return;
+    throw new OverBudgetError(
       `${file} needs more than ${seconds} s. To allow more, add --seconds ${10 * seconds}.`,
     );
   });
-  for (const line of reportOf(findings)) print(line);
+  for (const line of reportOf(findings)) printLine(line);
   if (!findings.opening) return 2;
   return findings.problems.length > 0 ? 1 : 0;
 }
@@ -35,7 +35,7 @@ function* reportOf(findings: TranscriptFindings): Generator<string> {
   for (const { line, reason } of problems) yield `line ${line}: ${reason}`;
   if (!opening) return;
   const { genesis } = opening;
-  const named = (id: string): string => nameOf(genesis, id);
+  const named = (id: string): string => rosterNameOf(genesis, id);
   yield `room ${genesis.room}, epoch ${genesis.epoch}, ${genesis.protocol}, ${genesis.roster.length} seats`;
   yield `opened by ${facilitatorOf(opening)}`;
   yield `${statements} statements and ${certificates} certificates are valid`;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import Failed from '#ui/base/site/Failed.svelte';
+  import LoadErrorPage from '#ui/base/site/LoadErrorPage.svelte';
 </script>
 
-<Failed />
+<LoadErrorPage />

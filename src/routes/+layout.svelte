@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount, tick, type Snippet } from 'svelte';
-  import AppLoader from '#app/shell/AppLoader.svelte';
-  import Upkeep from '#ui/base/upgrade/Upkeep.svelte';
+  import AppLoader from '#app/pages/AppLoader.svelte';
+  import UpgradeWatcher from '#ui/base/upgrade/UpgradeWatcher.svelte';
 
   const { children }: { children: Snippet } = $props();
 
@@ -13,4 +13,4 @@
 </script>
 
 <AppLoader {children} />
-<Upkeep />
+<UpgradeWatcher />

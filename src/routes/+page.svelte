@@ -1,5 +1,5 @@
 <script lang="ts">
-  import HomePage from '#app/shell/HomePage.svelte';
+  import HomePage from '#app/pages/HomePage.svelte';
 </script>
 
 <HomePage />

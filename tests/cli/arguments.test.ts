@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { bugsToPlant } from '#cli/simulation/arguments.ts';
-import { BadArguments } from '#cli/command.ts';
-import { parseSimulate } from './parse.ts';
+import { BadArguments } from '#cli/command-support.ts';
+import { parseSimulate } from './parse-command-line.ts';
 
 test('the defaults are sensible', async () => {
   const { plan, harness, bug, checkers } = await parseSimulate([]);
@@ -21,8 +21,8 @@ test('the defaults are sensible', async () => {
 
 test('switches are those of the protocol, by name', async () => {
   const on = 'tentative-execution,read-only';
-  const told = await parseSimulate(['--protocol', 'pbft', '--nodes', '4', '--switches', on]);
-  expect(told.plan.switches).toEqual(on.split(','));
+  const options = await parseSimulate(['--protocol', 'pbft', '--nodes', '4', '--switches', on]);
+  expect(options.plan.switches).toEqual(on.split(','));
 });
 
 test('sizes are a list; seeds are a range or one number', async () => {

@@ -5,12 +5,22 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, expect, test } from 'vitest';
-import { printable } from '#cli/command.ts';
-import { textOf } from '#runtime/room/recording/text.ts';
-import type { Life } from '../protocols/fixtures/lives.ts';
-import { fileOf, recorded, run } from '../runtime/replay/saved.ts';
-import { endless, script, start, wide, withPast } from '../runtime/budget/scripts.ts';
-import { isFullSize, size } from '../setup/size.ts';
+import { escapeUnprintable } from '#cli/command-support.ts';
+import { toJsonLine } from '#runtime/room/recording/gzip-lines.ts';
+import type { RecordedIncarnation } from '../protocols/fixtures/recordings.ts';
+import {
+  savedRunFileOf,
+  recordLikeTabs,
+  testRunLine,
+} from '../runtime/replay/saved-run-fixtures.ts';
+import {
+  endlessLoopEvent,
+  scriptWith,
+  startEvent,
+  longPbftScript,
+  scriptWithPast,
+} from '../runtime/budget/hostile-scripts.ts';
+import { isFullSize, bySuiteSize } from '../setup/size.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'budget-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -39,15 +49,30 @@ function command(name: keyof typeof entries, content: string | Uint8Array, ...mo
 const json = JSON.stringify;
 
 const hostileFiles: [keyof typeof entries, string, () => string | Uint8Array, string][] = [
-  ['simulate', 'a day of 31 replicas', () => json(wide), 'To allow more, add --seconds'],
-  ['simulate', 'a past that hangs', () => json(withPast(start, endless)), 'does not end'],
-  ['replay', 'one huge line', () => gzipSync(textOf(run) + ' '.repeat(5e7)), 'longer than 32 MiB'],
-  ['simulate', 'escapes', () => json(script({ protocol: '\x1b[2J\nraft' })), '\\u001b[2J\\u000a'],
+  ['simulate', 'a day of 31 replicas', () => json(longPbftScript), 'To allow more, add --seconds'],
+  [
+    'simulate',
+    'a past that hangs',
+    () => json(scriptWithPast(startEvent, endlessLoopEvent)),
+    'does not end',
+  ],
+  [
+    'replay',
+    'one huge line',
+    () => gzipSync(toJsonLine(testRunLine) + ' '.repeat(5e7)),
+    'longer than 32 MiB',
+  ],
+  [
+    'simulate',
+    'escapes',
+    () => json(scriptWith({ protocol: '\x1b[2J\nraft' })),
+    '\\u001b[2J\\u000a',
+  ],
   ['verify', 'many lines', () => '\n'.repeat(1e7), 'more than 32,768 lines'],
 ];
 
 // The quick size has one file that is refused at once.
-test.each(size({ quick: hostileFiles.slice(-2, -1), full: hostileFiles }))(
+test.each(bySuiteSize({ quick: hostileFiles.slice(-2, -1), full: hostileFiles }))(
   '[T9] %s answers %s with one sentence',
   (name, _, content, sentence) => {
     const { lines, status } = command(name, content());
@@ -58,15 +83,19 @@ test.each(size({ quick: hostileFiles.slice(-2, -1), full: hostileFiles }))(
 
 if (isFullSize) {
   test('[T9] simulate plays a script that continues a room', () => {
-    const { lines } = command('simulate', json(withPast(start)), '--seconds', '60');
+    const { lines } = command('simulate', json(scriptWithPast(startEvent)), '--seconds', '60');
     expect(lines.at(-1)).toBe('1 passed, 0 failed');
   });
 
   test('[T4] a step that hangs its core spoils only its own recording', async () => {
-    const [ana, eve, ben] = recorded('multipaxos', { eventsMax: 300 }) as [Life, Life, Life];
-    const step = textOf({ type: 'step', at: 0, event: endless, effects: [] });
+    const [ana, eve, ben] = recordLikeTabs('multipaxos', { eventsMax: 300 }) as [
+      RecordedIncarnation,
+      RecordedIncarnation,
+      RecordedIncarnation,
+    ];
+    const step = toJsonLine({ type: 'step', at: 0, event: endlessLoopEvent, effects: [] });
     const hostile = { ...eve, text: `${eve.text.split('\n')[0]}\n${step}` };
-    const { lines } = command('replay', await fileOf('multipaxos', [ana, hostile, ben]));
+    const { lines } = command('replay', await savedRunFileOf('multipaxos', [ana, hostile, ben]));
     expect(lines).toEqual([
       expect.stringMatching(/^Replica 0.*all equal/),
       expect.stringMatching(/^Replica 1.*one of them does not end/),
@@ -78,7 +107,7 @@ if (isFullSize) {
 
 test('[T9] control characters are written out, and a line of JSON keeps its value', () => {
   const hostile = '\x1b[2J\r\x9b\x7f\u202e\u2028';
-  expect(printable(hostile)).toMatch(/^[ -~]+$/);
-  expect(JSON.parse(printable(json(hostile)))).toBe(hostile);
-  expect(printable('Zoë 👩‍💻 مه‌لقا')).toBe('Zoë 👩‍💻 مه‌لقا');
+  expect(escapeUnprintable(hostile)).toMatch(/^[ -~]+$/);
+  expect(JSON.parse(escapeUnprintable(json(hostile)))).toBe(hostile);
+  expect(escapeUnprintable('Zoë 👩‍💻 مه‌لقا')).toBe('Zoë 👩‍💻 مه‌لقا');
 });

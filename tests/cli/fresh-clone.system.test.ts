@@ -5,8 +5,8 @@ import { cpSync, existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { buildVersionNow } from '#cli/setup/build.mjs';
-import { namesIn, root } from '#cli/setup/files.mjs';
+import { computeBuildVersion } from '#cli/setup/build.mjs';
+import { listFolder, projectRoot } from '#cli/setup/files.mjs';
 
 /** People's folders have blanks and letters beyond ASCII. */
 const clone = mkdtempSync(join(tmpdir(), 'synod für alle '));
@@ -41,10 +41,10 @@ async function start() {
 
 test('a fresh clone serves the page, with one line for each stage and no warning, and heals itself', async () => {
   const made = ['node_modules', 'build', 'test-results'];
-  for (const name of [...namesIn(root).filter((one) => !made.includes(one)), '.npmrc']) {
-    cpSync(join(root, name), join(clone, name), { recursive: true });
+  for (const name of [...listFolder(projectRoot).filter((one) => !made.includes(one)), '.npmrc']) {
+    cpSync(join(projectRoot, name), join(clone, name), { recursive: true });
   }
-  const page = { version: buildVersionNow() };
+  const page = { version: computeBuildVersion() };
   const stages = ['Installing packages', 'Building the page', 'Compressing its files'];
   expect(await start()).toEqual({ page, stages });
   expect(existsSync(join(clone, 'node_modules/eslint'))).toBe(false);

@@ -6,8 +6,8 @@ import { expect, test } from 'vitest';
 import { synodProgram } from '#cli/subcommands/index.ts';
 import { labProgram } from '../lab/subcommands.ts';
 import { present } from '../setup/present.ts';
-import { reachedFrom } from '../setup/reached.ts';
-import { isFullSize, size } from '../setup/size.ts';
+import { importsReachableFrom } from '../setup/reachable-imports.ts';
+import { isFullSize, bySuiteSize } from '../setup/size.ts';
 
 const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as {
   scripts: Record<string, string>;
@@ -27,15 +27,20 @@ test('package.json has commands of our own', () => {
   expect(ours).toEqual(expect.arrayContaining(['start', 'test', 'synod', 'lab']));
 });
 
-test.for(size({ quick: ['test', 'synod'], full: ours }))('%s --help prints its usage', (name) => {
-  const { stdout, status } = run(name, ['--help']);
-  expect(stdout).toMatch(new RegExp(`^(Usage:| +) npm (run )?${name}\\b`, 'm'));
-  expect(status).toBe(0);
-});
+test.for(bySuiteSize({ quick: ['test', 'synod'], full: ours }))(
+  '%s --help prints its usage',
+  (name) => {
+    const { stdout, status } = run(name, ['--help']);
+    expect(stdout).toMatch(new RegExp(`^(Usage:| +) npm (run )?${name}\\b`, 'm'));
+    expect(status).toBe(0);
+  },
+);
 
 test('synod loads no protocol before a subcommand runs', () => {
-  expect(reachedFrom('src/cli/synod.ts')).toContain('protocols/registry.ts');
-  expect(reachedFrom('src/cli/synod.ts', 'at once')).not.toContain('protocols/registry.ts');
+  expect(importsReachableFrom('src/cli/synod.ts')).toContain('protocols/registry.ts');
+  expect(importsReachableFrom('src/cli/synod.ts', 'at once')).not.toContain(
+    'protocols/registry.ts',
+  );
 });
 
 /** All subcommands below `command`, each with its command line. */

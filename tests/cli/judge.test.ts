@@ -4,11 +4,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import type { JudgedFile } from '#cli/judging/judge-file.ts';
-import { codeInLink } from '#features/own-code/judge/link.ts';
+import { parseCodeLink } from '#features/own-code/judge/code-link.ts';
 import { sampleSource } from '#protocols/own/sample.ts';
 import { present } from '../setup/present.ts';
 import { isFullSize } from '../setup/size.ts';
-import { parseSynod } from './parse.ts';
+import { parseSynod } from './parse-command-line.ts';
 
 test('files and options may come in any order', async () => {
   const args = ['a.ts', '--stage', '2', 'b.ts', '--site', 'https://example.org/synod/#/code'];
@@ -76,7 +76,7 @@ if (isFullSize) {
       ]);
       const [site, letters] = present(results[2]?.failure?.link).split('#/code/');
       expect(site).toBe('https://example.org/s/');
-      expect(codeInLink(present(letters))).toMatchObject({
+      expect(parseCodeLink(present(letters))).toMatchObject({
         source: sources['silent.ts'],
         run: { stage: 1 },
       });

@@ -8,8 +8,8 @@ import { satisfies, subset } from 'semver';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { compressFolder } from '#cli/setup/compress.mjs';
 import { filesAt } from '#cli/setup/files.mjs';
-import { nodeRefusal } from '#cli/setup/node-version.mjs';
-import { installationFor, recordFiles, type Purpose } from '#cli/setup/packages.mjs';
+import { nodeVersionProblem } from '#cli/setup/node-version.mjs';
+import { installationFor, recordInstalledFiles, type Purpose } from '#cli/setup/packages.mjs';
 import { nonEmpty } from '../setup/present.ts';
 
 let project: string;
@@ -44,9 +44,11 @@ describe('the promised versions of Node', () => {
   test('are those that may start, and the others get a sentence', () => {
     const versions = ['18.20.0', '20.18.3', '20.19.0', '21.7.0', '22.11.0', '22.12.0', '23.11.0'];
     for (const version of [...versions, '24.0.0', '25.0.0', '30.1.0']) {
-      expect(nodeRefusal(version) === null, version).toBe(satisfies(version, engines.node));
+      expect(nodeVersionProblem(version) === null, version).toBe(satisfies(version, engines.node));
     }
-    expect(nodeRefusal('22.11.0')).toContain('22 (from 22.12), 24 or later. This is 22.11.0.');
+    expect(nodeVersionProblem('22.11.0')).toContain(
+      '22 (from 22.12), 24 or later. This is 22.11.0.',
+    );
   });
 });
 
@@ -78,7 +80,7 @@ describe('node_modules', () => {
       write(`node_modules/${name}/package.json`, '{ "version": "1.0.0" }');
       write(`node_modules/${name}/dist/index.js`);
     }
-    recordFiles(project);
+    recordInstalledFiles(project);
   }
   const commandFor = (purpose: Purpose, system = linux) =>
     installationFor(project, purpose, system)?.args.join(' ') ?? 'nothing';

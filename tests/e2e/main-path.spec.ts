@@ -2,44 +2,49 @@
  * What Synod is for: people open a room, write, and then crash, cut off and corrupt their own replicas. Raft, PBFT and
  * HotStuff each meet a crash, a partition and a lie in four real tabs.
  */
-import { control, crashedLabels, expectControlsInSight, setClockRate } from './helpers/controls.ts';
-import { epochsOf } from './helpers/epochs.ts';
+import {
+  controlButton,
+  crashedLabels,
+  expectControlsVisible,
+  setClockRate,
+} from './helpers/controls.ts';
+import { sharedRoomOf } from './helpers/epochs.ts';
 import { expect, test } from './helpers/fixtures.ts';
 import {
-  expectBudget,
+  expectFaultBudget,
   expectConvicted,
   forensicsOf,
-  lie,
-  put,
+  startLying,
+  sendPut,
   savedStatements,
   verifyTranscript,
   waitForPrimary,
 } from './helpers/forensics.ts';
 import {
-  at,
-  comeLate,
+  tabAt,
+  joinLate,
   commandLine,
   cutOff,
   expectDone,
   press,
-  send,
-  stored,
+  sendCommand,
+  storedValue,
   waitCommitted,
   waitForLeader,
-  without,
-  write,
-  type Tab,
+  tabsExcept,
+  writeKey,
+  type NamedTab,
 } from './helpers/room.ts';
-import { expectStanding, memberId, vitals } from './helpers/screen.ts';
+import { expectNodeStatus, memberId, quorumLine } from './helpers/screen.ts';
 import { isFullSize } from '../setup/size.ts';
 
 // Each worker opens one room, for half of the tests.
 test.describe.configure({ mode: 'parallel' });
-const begin = epochsOf(4);
+const begin = sharedRoomOf(4);
 const tags = { tag: ['@quick', '@tabs'] };
 
 /** In HotStuff the replicas take turns, so each of them leads one view in four. */
-const anyReplica = (tabs: readonly Tab[]): Tab => at(tabs, 2);
+const anyReplica = (tabs: readonly NamedTab[]): NamedTab => tabAt(tabs, 2);
 
 for (const { protocol, profile, leaderOf } of [
   { protocol: 'raft', profile: 'wifi', leaderOf: waitForLeader },
@@ -52,20 +57,20 @@ for (const { protocol, profile, leaderOf } of [
     tags,
     async () => {
       const { tabs } = await begin({ protocol, profile });
-      await write(at(tabs, 1).page, 'before', 'the crash');
+      await writeKey(tabAt(tabs, 1).page, 'before', 'the crash');
       await waitCommitted(tabs, 'before', 'the crash');
 
       const crashed = await leaderOf(tabs);
-      const rest = without(tabs, crashed);
-      await press(control(crashed.page, 'Crash'));
+      const rest = tabsExcept(tabs, crashed);
+      await press(controlButton(crashed.page, 'Crash'));
       const during = `put during = ${protocol}`;
-      await send(at(rest, 0).page, during);
-      for (const { page } of rest) await expectStanding(page, crashed.name, /^crashed/);
-      if (isFullSize) await expectControlsInSight(crashed.page, crashedLabels);
-      await expectDone(at(rest, 0).page, during);
+      await sendCommand(tabAt(rest, 0).page, during);
+      for (const { page } of rest) await expectNodeStatus(page, crashed.name, /^crashed/);
+      if (isFullSize) await expectControlsVisible(crashed.page, crashedLabels);
+      await expectDone(tabAt(rest, 0).page, during);
       await waitCommitted(rest, 'during', protocol);
 
-      await press(control(crashed.page, 'Restart from its disk'));
+      await press(controlButton(crashed.page, 'Restart from its disk'));
       await waitCommitted([crashed], 'during', protocol);
       await waitCommitted(tabs, 'before', 'the crash');
       await expectConvicted(tabs, []);
@@ -78,19 +83,19 @@ for (const { protocol, profile, leaderOf } of [
     async () => {
       const { tabs } = await begin({ protocol, profile });
       const old = await leaderOf(tabs);
-      const majority = without(tabs, old);
-      await press(control(old.page, 'Cut'));
-      await expect(control(old.page, 'Heal')).toBeVisible();
+      const majority = tabsExcept(tabs, old);
+      await press(controlButton(old.page, 'Cut'));
+      await expect(controlButton(old.page, 'Heal')).toBeVisible();
       const lone = `put minority = ${protocol}`;
-      await send(old.page, lone);
-      await write(at(majority, 0).page, 'majority', 'three');
+      await sendCommand(old.page, lone);
+      await writeKey(tabAt(majority, 0).page, 'majority', 'three');
       await waitCommitted(majority, 'majority', 'three');
-      await expect(vitals(old.page)).toContainText(/cannot (commit|decide)/);
+      await expect(quorumLine(old.page)).toContainText(/cannot (commit|decide)/);
       await expect(commandLine(old.page, lone)).toContainText('waiting');
-      for (const { page } of tabs) await expect(stored(page, 'minority')).toHaveCount(0);
-      await expect(stored(old.page, 'majority')).toHaveCount(0);
+      for (const { page } of tabs) await expect(storedValue(page, 'minority')).toHaveCount(0);
+      await expect(storedValue(old.page, 'majority')).toHaveCount(0);
 
-      await press(control(old.page, 'Heal'));
+      await press(controlButton(old.page, 'Heal'));
       await expectDone(old.page, lone);
       await waitCommitted(tabs, 'minority', protocol);
       await waitCommitted(tabs, 'majority', 'three');
@@ -102,33 +107,33 @@ for (const { protocol, profile, leaderOf } of [
 test('[RB5] raft: a leader sends two different logs, and the stores differ', tags, async () => {
   const { tabs } = await begin();
   const liar = await waitForLeader(tabs);
-  const followers = without(tabs, liar);
-  const victim = at(followers, 0);
-  const other = at(followers, 1);
+  const followers = tabsExcept(tabs, liar);
+  const victim = tabAt(followers, 0);
+  const other = tabAt(followers, 1);
   // Now no other replica reaches a majority, so the same one wins every election.
-  await cutOff(victim.page, without(followers, victim));
-  await cutOff(other.page, without(followers, victim, other));
-  await lie(liar.page, 'RB5', { to: [victim.name] });
-  await expectBudget([other], '1 declared, f = 0');
-  await send(other.page, 'put colour = plum');
+  await cutOff(victim.page, tabsExcept(followers, victim));
+  await cutOff(other.page, tabsExcept(followers, victim, other));
+  await startLying(liar.page, 'RB5', { to: [victim.name] });
+  await expectFaultBudget([other], '1 declared, f = 0');
+  await sendCommand(other.page, 'put colour = plum');
   await waitCommitted([liar, other], 'colour', 'plum');
   await waitCommitted([victim], 'lie', 'lie');
-  await expect(stored(victim.page, 'colour')).toHaveCount(0);
+  await expect(storedValue(victim.page, 'colour')).toHaveCount(0);
   // Raft signs nothing, so nothing proves the lie.
   await expectConvicted(followers, []);
 });
 
 test('[HB1, E1] hotstuff: a leader makes two proposals, which convict it', tags, async () => {
   const { tabs } = await begin({ protocol: 'hotstuff', profile: 'fast' });
-  const ana = at(tabs, 0);
-  const ben = at(tabs, 1);
-  const rest = without(tabs, ben);
-  await lie(ben.page, 'HB1');
-  await expectBudget(rest, '1 of f = 1 declared');
+  const ana = tabAt(tabs, 0);
+  const ben = tabAt(tabs, 1);
+  const rest = tabsExcept(tabs, ben);
+  await startLying(ben.page, 'HB1');
+  await expectFaultBudget(rest, '1 of f = 1 declared');
   // Views turn only while commands wait, and a busy machine may cost the liar its turn. So each look brings a command.
   let turns = 0;
   const writeAndLook = async () => {
-    await put(ana, 'turn', String(++turns));
+    await sendPut(ana, 'turn', String(++turns));
     return (await forensicsOf(ana.page)).convictions.filter(({ kind }) => kind === 'E1');
   };
   await expect
@@ -136,7 +141,7 @@ test('[HB1, E1] hotstuff: a leader makes two proposals, which convict it', tags,
     .toMatchObject([{ name: 'Ben', statements: [{ kind: 'PROPOSAL' }, { kind: 'PROPOSAL' }] }]);
   const told = ben.page.getByRole('list', { name: 'Lies told' });
   await expect(told).toContainText('should have sent PROPOSAL: view');
-  await write(at(rest, 1).page, 'despite', 'the lie');
+  await writeKey(tabAt(rest, 1).page, 'despite', 'the lie');
   await waitCommitted(rest, 'despite', 'the lie');
   await expectConvicted(rest, ['Ben']);
 });
@@ -148,13 +153,13 @@ test(
     const room = await begin({ protocol: 'pbft' });
     const { tabs } = room;
     const ana = await waitForPrimary(tabs);
-    const rest = without(tabs, ana);
-    const ben = at(rest, 0);
+    const rest = tabsExcept(tabs, ana);
+    const ben = tabAt(rest, 0);
     // The liar keeps a single command for a second, and the backups must not replace it before it has lied.
     await setClockRate(rest, 0.01);
-    await lie(ana.page, 'PB1');
-    await expectBudget(rest, '1 of f = 1 declared');
-    await send(ben.page, 'put despite = the lie');
+    await startLying(ana.page, 'PB1');
+    await expectFaultBudget(rest, '1 of f = 1 declared');
+    await sendCommand(ben.page, 'put despite = the lie');
     await expectConvicted(rest, [ana.name]);
     const [first] = (await forensicsOf(ben.page)).convictions;
     expect(first).toMatchObject({ name: ana.name, kind: 'E1' });
@@ -169,19 +174,19 @@ test(
     await expect(told).toContainText('should have sent PRE-PREPARE: view 0');
     await expectDone(ben.page, 'put despite = the lie');
     await waitCommitted(rest, 'despite', 'the lie');
-    await press(control(ana.page, 'Stop lying'));
-    await expectBudget(rest, '0 of f = 1 declared');
+    await press(controlButton(ana.page, 'Stop lying'));
+    await expectFaultBudget(rest, '0 of f = 1 declared');
     // The rest loads another page and starts a process.
     if (!isFullSize) return;
-    const late = await comeLate(room, await room.context.newPage(), 'Zoe');
+    const late = await joinLate(room, await room.context.newPage(), 'Zoe');
     await expectConvicted([late], [ana.name]);
-    await expectStanding(late.page, ana.name, /caught lying/);
-    await write(ana.page, 'honest', 'again');
+    await expectNodeStatus(late.page, ana.name, /caught lying/);
+    await writeKey(ana.page, 'honest', 'again');
     await waitCommitted(rest, 'honest', 'again');
 
     // Nobody can send Ben a vote again, so those that he exports after the restart come from his disk.
     for (const label of ['Cut', 'Crash', 'Restart from its disk'])
-      await press(control(ben.page, label));
+      await press(controlButton(ben.page, label));
     const own = await memberId(ben.page);
     const kindsOfOthers = async () =>
       (await savedStatements(ben.page)).flatMap(({ signer, body }) =>

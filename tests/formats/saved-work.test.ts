@@ -6,13 +6,16 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { browserStorage } from '#runtime/tab/storage/site-data.ts';
-import { codeInLink } from '#features/own-code/judge/link.ts';
-import { Draft } from '#features/own-code/ui/editor/draft.svelte.ts';
-import { studentDraft } from '#features/own-code/ui/own-file/draft.ts';
-import { lieOpening } from '#features/own-code/ui/own-lie/link.ts';
-import { unknownIn } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
-import { agendaInFile, agendaInLink } from '#features/workshop/ui/lessons/agendas/agenda-link.ts';
-import { keptAgendas } from '#features/workshop/ui/lessons/agendas/kept-agendas.ts';
+import { parseCodeLink } from '#features/own-code/judge/code-link.ts';
+import { CodeDraft } from '#features/own-code/ui/editor/draft.svelte.ts';
+import { studentDraft } from '#features/own-code/ui/own-file/student-draft.ts';
+import { parseLieAddress } from '#features/own-code/ui/own-lie/lie-link.ts';
+import { unknownItemProblem } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
+import {
+  readAgendaFile,
+  parseAgendaLink,
+} from '#features/workshop/ui/lessons/agendas/agenda-link.ts';
+import { storedAgendas } from '#features/workshop/ui/lessons/agendas/stored-agendas.ts';
 
 interface SavedWork {
   readonly codeLink: string;
@@ -36,29 +39,29 @@ afterAll(() => {
 
 test('the draft of a Raft opens with its earlier texts and its passed stages', () => {
   expect(studentDraft()).toEqual({ source: raft, isForeign: false, passed: [1] });
-  expect(new Draft('raft', '').earlier).toMatchObject([{ source: '// first try\n' }]);
+  expect(new CodeDraft('raft', '').earlier).toMatchObject([{ source: '// first try\n' }]);
 });
 
 test('the draft of a lie opens', () => {
-  expect(new Draft('lie-pbft', '').source).toBe(lie);
+  expect(new CodeDraft('lie-pbft', '').source).toBe(lie);
 });
 
 test('the link of a Raft opens with its stage and its run', () => {
-  const { source, stage, run } = codeInLink(saved.codeLink.replace('#/code/', ''));
+  const { source, stage, run } = parseCodeLink(saved.codeLink.replace('#/code/', ''));
   expect([source, stage, run?.steps.length]).toEqual([raft, 3, 5]);
 });
 
 test('the link of a lie opens with its challenge', () => {
-  expect(lieOpening(saved.lieLink.replace('#/code/lie/', ''))).toMatchObject({
+  expect(parseLieAddress(saved.lieLink.replace('#/code/lie/', ''))).toMatchObject({
     source: lie,
     challenge: { id: 'fork-pbft' },
   });
 });
 
 test('an agenda opens from its file, its link and its note, and finds its lesson and its scenario', async () => {
-  const agenda = await agendaInFile(new Blob([saved.agendaFile]));
+  const agenda = await readAgendaFile(new Blob([saved.agendaFile]));
   expect(agenda).toEqual(JSON.parse(saved.agendaFile));
-  expect(agendaInLink(saved.agendaLink)).toEqual(agenda);
-  expect(keptAgendas()).toContainEqual(expect.objectContaining({ id: 'mjq1x2ab', agenda }));
-  expect(await Promise.all(agenda.items.map(unknownIn))).toEqual(['', '', '', '']);
+  expect(parseAgendaLink(saved.agendaLink)).toEqual(agenda);
+  expect(storedAgendas()).toContainEqual(expect.objectContaining({ id: 'mjq1x2ab', agenda }));
+  expect(await Promise.all(agenda.items.map(unknownItemProblem))).toEqual(['', '', '', '']);
 });

@@ -6,34 +6,38 @@ import { gzipSync } from 'node:zlib';
 import * as fakeIndexedDb from 'fake-indexeddb';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { browserThread } from '#runtime/platform/browser-thread.ts';
-import { replay } from '#runtime/replay/replay.ts';
+import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
+import { replaySavedRun } from '#runtime/replay/replay.ts';
 import { checkTranscript } from '#runtime/replay/verify/transcript.ts';
-import { scriptFrom } from '#runtime/simulator/scripts/script-check.ts';
-import { scriptIn } from '#runtime/simulator/scripts/script-link.ts';
+import { parseScript } from '#runtime/simulator/scripts/script-check.ts';
+import { parseScriptLink } from '#runtime/simulator/scripts/script-link.ts';
 import { SeatRecords } from '#runtime/tab/storage/seat-records.ts';
 import { browserStorage } from '#runtime/tab/storage/site-data.ts';
-import { formatProblem, formats, type Format } from '#runtime/version/formats.ts';
-import { runIn } from '#ui/screens/saved-run/workshop-file.ts';
+import {
+  formatVersionProblem,
+  storedFormats,
+  type StoredFormat,
+} from '#runtime/version/formats.ts';
+import { extractSavedRun } from '#ui/screens/saved-run/workshop-file.ts';
 import { agendaVersion, type Agenda } from '#features/workshop/lessons/agenda.ts';
 import {
-  agendaInFile,
-  agendaInLink,
+  readAgendaFile,
+  parseAgendaLink,
   agendaLink,
 } from '#features/workshop/ui/lessons/agendas/agenda-link.ts';
 import {
-  dropAgenda,
-  keptAgendaProblems,
-  keptAgendas,
-} from '#features/workshop/ui/lessons/agendas/kept-agendas.ts';
-import { codeOf } from '../runtime/budget/scripts.ts';
-import { genesis, transcript } from '../runtime/replay/verify/transcripts.ts';
+  deleteAgenda,
+  storedAgendaProblems,
+  storedAgendas,
+} from '#features/workshop/ui/lessons/agendas/stored-agendas.ts';
+import { linkPayloadOf } from '../runtime/budget/hostile-scripts.ts';
+import { pbftGenesis, buildTranscript } from '../runtime/replay/verify/transcript-fixtures.ts';
 import { present } from '../setup/present.ts';
 import { dumpDisk, restoreDisk } from './seat-disk.ts';
 
 afterEach(() => {
   vi.unstubAllGlobals();
-  dropAgenda('other');
+  deleteAgenda('other');
 });
 
 /** Opens a sample with this version, and gives all that a person then reads. */
@@ -43,18 +47,21 @@ const runFile = (version: number) =>
   new Uint8Array(gzipSync(`{"type":"run","version":${version},"unknown":1}\n`));
 
 async function playRun(file: Uint8Array<ArrayBuffer>) {
-  const outcome = await replay(await runIn(file, () => Promise.resolve()), () => undefined);
+  const outcome = await replaySavedRun(
+    await extractSavedRun(file, () => Promise.resolve()),
+    () => undefined,
+  );
   return outcome.ok || outcome.error;
 }
 
 function playWorkshop(version: number) {
-  const letters = Buffer.from(runFile(version)).toString('base64');
-  const page = `<!doctype html><script id="run" type="application/gzip">${letters}</script>`;
+  const payload = Buffer.from(runFile(version)).toString('base64');
+  const page = `<!doctype html><script id="run" type="application/gzip">${payload}</script>`;
   return playRun(new TextEncoder().encode(page));
 }
 
 function readPast(version: number | undefined) {
-  const read = scriptFrom(JSON.stringify({ world: { past: { version, unknown: 1 } } }));
+  const read = parseScript(JSON.stringify({ world: { past: { version, unknown: 1 } } }));
   return read.ok || read.error.replace('it continues a saved run. ', '');
 }
 
@@ -75,7 +82,7 @@ async function openSeat(version: number) {
   const id = 'a'.repeat(32) as MemberId;
   const disk = { version, stores: { unknown: [['key', 'value']] } } as const;
   (await restoreDisk(factory, id, disk)).close();
-  const opened = await SeatRecords.open({ ...browserThread, indexedDB: () => factory }, id);
+  const opened = await SeatRecords.open({ ...browserThreadPlatform, indexedDB: () => factory }, id);
   expect(await dumpDisk(factory, id)).toEqual(disk);
   return opened.ok || opened.error;
 }
@@ -85,39 +92,39 @@ const agendaOf = (version: number) => ({ version, items: [{ type: 'unknown' }] }
 function listAgendas(version: number) {
   const note = JSON.stringify({ agenda: agendaOf(version) });
   browserStorage.set('synod-agenda/other', note);
-  expect(keptAgendas().map(({ id }) => id)).not.toContain('other');
-  const problems = keptAgendaProblems();
+  expect(storedAgendas().map(({ id }) => id)).not.toContain('other');
+  const problems = storedAgendaProblems();
   expect(browserStorage.get('synod-agenda/other')).toBe(note);
   return problems.join();
 }
 
-const agenda: Format = { name: 'agenda', version: agendaVersion };
+const agenda: StoredFormat = { name: 'agenda', version: agendaVersion };
 
-const samples: [title: string, format: Format, open: OpenSample][] = [
-  ['the disk of a seat', formats.seatDisk, openSeat],
-  ['a saved run', formats.savedRun, (version) => playRun(runFile(version))],
-  ['the file of a workshop', formats.savedRun, playWorkshop],
-  ['a script that continues a saved run', formats.savedRun, readPast],
-  ['a transcript', formats.transcript, verifyHead],
+const samples: [title: string, format: StoredFormat, open: OpenSample][] = [
+  ['the disk of a seat', storedFormats.seatDisk, openSeat],
+  ['a saved run', storedFormats.savedRun, (version) => playRun(runFile(version))],
+  ['the file of a workshop', storedFormats.savedRun, playWorkshop],
+  ['a script that continues a saved run', storedFormats.savedRun, readPast],
+  ['a transcript', storedFormats.transcript, verifyHead],
   [
     'a transcript, by the version of its protocol',
-    { ...formats.transcript, version: genesis.protocolVersion },
-    (protocolVersion) => verify(transcript({ of: { ...genesis, protocolVersion } })),
+    { ...storedFormats.transcript, version: pbftGenesis.protocolVersion },
+    (protocolVersion) => verify(buildTranscript({ of: { ...pbftGenesis, protocolVersion } })),
   ],
   [
     'the link of a script',
-    formats.scriptLink,
-    (version) => scriptIn(`${version}.1`, codeOf({ unknown: 1 })),
+    storedFormats.scriptLink,
+    (version) => parseScriptLink(`${version}.1`, linkPayloadOf({ unknown: 1 })),
   ],
   [
     'the link of an agenda',
     agenda,
-    (version) => agendaInLink(present(agendaLink(agendaOf(version) as unknown as Agenda))),
+    (version) => parseAgendaLink(present(agendaLink(agendaOf(version) as unknown as Agenda))),
   ],
   [
     'the file of an agenda',
     agenda,
-    (version) => agendaInFile(new Blob([JSON.stringify(agendaOf(version))])),
+    (version) => readAgendaFile(new Blob([JSON.stringify(agendaOf(version))])),
   ],
   ['a kept agenda', agenda, listAgendas],
 ];
@@ -146,7 +153,7 @@ describe.each(samples)('%s', (_title, { name, version }, open) => {
 
 test('every format has a sample', () => {
   const sampled = samples.map(([, format]) => format);
-  expect(Object.values(formats).filter((format) => !sampled.includes(format))).toEqual([]);
+  expect(Object.values(storedFormats).filter((format) => !sampled.includes(format))).toEqual([]);
 });
 
 test('data from before its format had a version counts as older', () => {
@@ -155,5 +162,5 @@ test('data from before its format had a version counts as older', () => {
 });
 
 test.each([null, '1', {}, NaN])('%j is no version', (found) => {
-  expect(formatProblem(formats.savedRun, found)).toBeNull();
+  expect(formatVersionProblem(storedFormats.savedRun, found)).toBeNull();
 });

@@ -1,7 +1,7 @@
 import { randomInt } from 'node:crypto';
 import { integerOption, jobsOption, listOption } from '#cli/options.ts';
-import { subcommand } from '#cli/program.ts';
-import { leftOut } from './wording.ts';
+import { defineSubcommand } from '#cli/program.ts';
+import { ignoredWordingNote } from './wording.ts';
 
 const percentMin = 90;
 
@@ -13,9 +13,9 @@ const secondsHelp =
   'processor time for each change in the own tests, and again in the other tests. The fastest tests run first, so more time can only raise the score';
 
 export const mutateCommand = () =>
-  subcommand('mutate', {
+  defineSubcommand('mutate', {
     summary: 'Lists small changes of the protocols that no test notices',
-    details: `It changes the honest code with Stryker's mutators, and only in memory. ${leftOut.replace('\n', ' ')}`,
+    details: `It changes the honest code with Stryker's mutators, and only in memory. ${ignoredWordingNote.replace('\n', ' ')}`,
     example: 'npm run lab -- mutate --protocol vr --own',
     exitStatus: {
       0: `the tests kill at least ${percentMin} % in each folder`,

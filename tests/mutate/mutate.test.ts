@@ -1,25 +1,25 @@
 import { expect, test } from 'vitest';
 import { protocolNames } from '#protocols/registry.ts';
-import { changesIn, draw } from './changes.ts';
-import { allSubjects, type Subject } from './subjects.ts';
-import { FailsUnchanged, judge } from './trial.ts';
+import { mutantsIn, sampleMutants } from './mutants.ts';
+import { allMutationSubjects, type MutationSubject } from './subjects.ts';
+import { BaselineFailure, testMutants } from './test-mutants.ts';
 import { present } from '../setup/present.ts';
 import { isFullSize } from '../setup/size.ts';
 
-const example: Subject = {
+const example: MutationSubject = {
   name: 'example',
   files: ['tests/mutate/example/code.ts'],
   ownTests: ['tests/mutate/example/checks.ts'],
   otherTests: [],
   protocols: [],
 };
-const options = { jobs: 1, cpuMsPerChange: Infinity, progress() {} };
-const { changes, wording } = await changesIn(example.files);
+const options = { jobs: 1, cpuMsPerMutant: Infinity, progress() {} };
+const { mutants, wording } = await mutantsIn(example.files);
 
 if (isFullSize) {
   test('each change gets the verdict that it deserves', async () => {
-    const { verdicts } = await judge(example, changes, options);
-    const outcomes = verdicts.map(({ change, outcome }) => [change.after, outcome]);
+    const { verdicts } = await testMutants(example, mutants, options);
+    const outcomes = verdicts.map(({ mutant, outcome }) => [mutant.after, outcome]);
     expect(Object.fromEntries(outcomes)).toMatchObject({
       '[]': 'killed',
       'age < 18': 'killed',
@@ -32,23 +32,23 @@ if (isFullSize) {
 
   test('there is no score if a test fails on the unchanged code', async () => {
     const failing = { ...example, protocols: ['raft'] };
-    await expect(judge(failing, changes, options)).rejects.toThrow(FailsUnchanged);
+    await expect(testMutants(failing, mutants, options)).rejects.toThrow(BaselineFailure);
   });
 }
 
 test('a sentence is not changed', () => {
   expect(wording).toBe(1);
-  expect(changes.filter(({ before }) => before.includes('Nobody'))).toEqual([]);
+  expect(mutants.filter(({ before }) => before.includes('Nobody'))).toEqual([]);
 });
 
 test('the seed decides which changes are drawn', () => {
-  expect(draw(changes, 5, 1)).toHaveLength(5);
-  expect(draw(changes, 5, 1)).toEqual(draw(changes, 5, 1));
-  expect(draw(changes, 5, 1)).not.toEqual(draw(changes, 5, 2));
+  expect(sampleMutants(mutants, 5, 1)).toHaveLength(5);
+  expect(sampleMutants(mutants, 5, 1)).toEqual(sampleMutants(mutants, 5, 1));
+  expect(sampleMutants(mutants, 5, 1)).not.toEqual(sampleMutants(mutants, 5, 2));
 });
 
 test('every protocol has a row, with tests of its own and without its code for testing', async () => {
-  const subjects = await allSubjects();
+  const subjects = await allMutationSubjects();
   const covered = new Set(
     subjects.filter(({ name }) => name !== 'shared/client').flatMap(({ protocols }) => protocols),
   );
@@ -61,7 +61,7 @@ test('every protocol has a row, with tests of its own and without its code for t
 });
 
 test('every folder has code and tests of its own, and a layer runs under the protocols that import it', async () => {
-  const subjects = await allSubjects();
+  const subjects = await allMutationSubjects();
   const empty = subjects.filter(({ files, ownTests }) => !files.length || !ownTests.length);
   expect(empty.map(({ name }) => name)).toEqual([]);
   const log = present(subjects.find(({ name }) => name === 'shared/log'));

@@ -1,10 +1,16 @@
 /** `npm run lab -- mutate`: makes small changes to the honest code, one at a time and only in memory, and counts those that a test notices. */
-import { BadArguments, print, printLines, showProgress, warn } from '#cli/command.ts';
-import { type Change, changesIn, draw } from './changes.ts';
-import { recall, remember } from './memory.ts';
-import { allSubjects, type Subject } from './subjects.ts';
-import { FailsUnchanged, isAlive, judge, type Verdict } from './trial.ts';
-import { leftOut } from './wording.ts';
+import {
+  BadArguments,
+  printLine,
+  printLines,
+  showProgress,
+  printWarning,
+} from '#cli/command-support.ts';
+import { type Mutant, mutantsIn, sampleMutants } from './mutants.ts';
+import { readCache, writeCache } from './cache.ts';
+import { allMutationSubjects, type MutationSubject } from './subjects.ts';
+import { BaselineFailure, hasSurvived, testMutants, type MutantResult } from './test-mutants.ts';
+import { ignoredWordingNote } from './wording.ts';
 
 interface MutateOptions {
   readonly protocol?: readonly string[];
@@ -19,8 +25,8 @@ interface MutateOptions {
   readonly percentMin: number;
 }
 
-async function subjectsNamed(list: readonly string[] | undefined): Promise<Subject[]> {
-  const all = await allSubjects();
+async function subjectsNamed(list: readonly string[] | undefined): Promise<MutationSubject[]> {
+  const all = await allMutationSubjects();
   const named = list?.map((name) => {
     const subject =
       all.find((each) => each.name === name) ?? all.find((each) => each.protocols.includes(name));
@@ -37,7 +43,7 @@ interface Place {
   readonly last: number;
 }
 
-function placesIn({ files }: Subject, list: readonly string[] | undefined): Place[] {
+function placesIn({ files }: MutationSubject, list: readonly string[] | undefined): Place[] {
   return (list ?? files).flatMap((place) => {
     const [, name, first, last] = /^(.*?)(?::(\d+)(?:-(\d+))?)?$/.exec(place) ?? [];
     return files
@@ -50,64 +56,66 @@ function placesIn({ files }: Subject, list: readonly string[] | undefined): Plac
   });
 }
 
-function isIn(places: readonly Place[], change: Change): boolean {
-  const line = change.location.start.line + 1;
+function isIn(places: readonly Place[], mutant: Mutant): boolean {
+  const line = mutant.location.start.line + 1;
   return places.some(
-    ({ file, first, last }) => file === change.file && first <= line && line <= last,
+    ({ file, first, last }) => file === mutant.file && first <= line && line <= last,
   );
 }
 
-function lineOf({ change, outcome }: Verdict): string {
+function lineOf({ mutant, outcome }: MutantResult): string {
   const short = (code: string) => code.replace(/\s+/g, ' ').replace(/^(.{100}).{2,}/, '$1…');
-  const place = `${change.file}:${change.location.start.line + 1}`;
-  return `  ${outcome.padEnd(9)} ${place}  ${short(change.before)} → ${short(change.after)}`;
+  const place = `${mutant.file}:${mutant.location.start.line + 1}`;
+  return `  ${outcome.padEnd(9)} ${place}  ${short(mutant.before)} → ${short(mutant.after)}`;
 }
 
-function scoreOf(verdicts: readonly Verdict[]): {
+function scoreOf(verdicts: readonly MutantResult[]): {
   readonly percent: number;
   readonly text: string;
 } {
-  const killed = verdicts.filter((verdict) => !isAlive(verdict)).length;
+  const killed = verdicts.filter((verdict) => !hasSurvived(verdict)).length;
   const endless = verdicts.filter(({ outcome }) => outcome === 'endless').length;
   const percent = Math.floor((100 * killed) / verdicts.length);
   const text = `${percent} %: ${killed} of ${verdicts.length} killed, ${endless} of them by never ending`;
   return { percent, text };
 }
 
-async function mutate(told: MutateOptions): Promise<number> {
-  const { count, seed, jobs, seconds, percentMin } = told;
-  const subjects = await subjectsNamed(told.protocol);
-  for (const place of told.files ?? []) {
+async function mutate(args: MutateOptions): Promise<number> {
+  const { count, seed, jobs, seconds, percentMin } = args;
+  const subjects = await subjectsNamed(args.protocol);
+  for (const place of args.files ?? []) {
     if (subjects.some((subject) => placesIn(subject, [place]).length > 0)) continue;
     throw new BadArguments(`--files: "${place}" is not part of the honest code of these folders.`);
   }
-  printLines(`${told.survivors ? 'The survivors of the last run' : `Seed ${seed}`}. ${leftOut}`);
+  printLines(
+    `${args.survivors ? 'The survivors of the last run' : `Seed ${seed}`}. ${ignoredWordingNote}`,
+  );
 
   const rows: string[] = [];
   let status = 0;
   for (const subject of subjects) {
     const progress = (step: string): void => showProgress(`${subject.name}: ${step}`);
     progress('listing the possible changes');
-    const places = placesIn(subject, told.files);
-    const { changes, wording } = await changesIn([...new Set(places.map(({ file }) => file))]);
-    const possible = changes.filter((change) => isIn(places, change));
-    const survivors = recall<string[]>(`survivors/${subject.name}`) ?? [];
-    const drawn = told.survivors
+    const places = placesIn(subject, args.files);
+    const { mutants, wording } = await mutantsIn([...new Set(places.map(({ file }) => file))]);
+    const possible = mutants.filter((mutant) => isIn(places, mutant));
+    const survivors = readCache<string[]>(`survivors/${subject.name}`) ?? [];
+    const drawn = args.survivors
       ? possible.filter(({ key }) => survivors.includes(key))
-      : draw(possible, count, seed);
+      : sampleMutants(possible, count, seed);
     if (drawn.length === 0) continue;
     printLines(
       `\n${subject.name}: ${drawn.length} of ${possible.length} possible changes; ${wording} more are wording`,
     );
-    const tested = told.own ? { ...subject, otherTests: [] } : subject;
-    const options = { jobs, cpuMsPerChange: 1e3 * seconds, progress };
-    const { verdicts, cpuMs } = await judge(tested, drawn, options);
-    const keys = verdicts.filter(isAlive).map(({ change }) => change.key);
-    remember(`survivors/${subject.name}`, keys);
-    for (const verdict of verdicts) if (verdict.outcome !== 'killed') print(lineOf(verdict));
+    const tested = args.own ? { ...subject, otherTests: [] } : subject;
+    const options = { jobs, cpuMsPerMutant: 1e3 * seconds, progress };
+    const { verdicts, cpuMs } = await testMutants(tested, drawn, options);
+    const keys = verdicts.filter(hasSurvived).map(({ mutant }) => mutant.key);
+    writeCache(`survivors/${subject.name}`, keys);
+    for (const verdict of verdicts) if (verdict.outcome !== 'killed') printLine(lineOf(verdict));
     const { percent, text } = scoreOf(verdicts);
     rows.push(`${subject.name.padEnd(20)} ${text}; ${Math.round(cpuMs / 1e3)} s of processor time`);
-    if (subjects.length > 1) print(`  ${text}`);
+    if (subjects.length > 1) printLine(`  ${text}`);
     if (percent < percentMin) status = 1;
   }
   printLines(`\n${rows.length > 0 ? rows.join('\n') : 'There is no change to try.'}`);
@@ -119,9 +127,9 @@ export async function runMutate(options: MutateOptions): Promise<number> {
   try {
     return await mutate(options);
   } catch (error) {
-    if (!(error instanceof FailsUnchanged)) throw error;
-    warn('A test fails on the unchanged code, so there is no score.');
-    error.message.split('\n').forEach(warn);
+    if (!(error instanceof BaselineFailure)) throw error;
+    printWarning('A test fails on the unchanged code, so there is no score.');
+    error.message.split('\n').forEach(printWarning);
     return 2;
   }
 }

@@ -5,9 +5,9 @@ import { fileURLToPath } from 'node:url';
 import { filesAt } from '#cli/setup/files.mjs';
 import { protocolNames } from '#protocols/registry.ts';
 
-export const root = fileURLToPath(new URL('../..', import.meta.url));
+export const repositoryRoot = fileURLToPath(new URL('../..', import.meta.url));
 
-export interface Subject {
+export interface MutationSubject {
   /** The folder under `protocols/`. */
   readonly name: string;
   /** Its honest code. All paths start at the repository's root. */
@@ -24,7 +24,8 @@ const layers = ['log', 'slots', 'instances', 'kit/agreement', 'client'].map(
   (name) => `shared/${name}`,
 );
 
-export const textOf = (file: string): string => readFileSync(join(root, file), 'utf8');
+export const readSource = (file: string): string =>
+  readFileSync(join(repositoryRoot, file), 'utf8');
 
 function filesIn(folder: string): string[] {
   return filesAt(folder)
@@ -46,7 +47,7 @@ async function protocolsByFolder(): Promise<Map<string, string[]>> {
   return folders;
 }
 
-export async function allSubjects(): Promise<Subject[]> {
+export async function allMutationSubjects(): Promise<MutationSubject[]> {
   const folders = await protocolsByFolder();
   const names = [...folders.keys(), ...layers];
   const tests = ['tests/protocols', 'tests/runtime/simulator', 'tests/ui']
@@ -58,7 +59,7 @@ export async function allSubjects(): Promise<Subject[]> {
   const common = tests.filter((path) => !taken.has(path) && !path.startsWith('tests/ui/'));
 
   return names.map((name) => {
-    const imports = (file: string) => textOf(file).includes(`'#protocols/${name}/`);
+    const imports = (file: string) => readSource(file).includes(`'#protocols/${name}/`);
     const users = folders.has(name)
       ? [name]
       : [...folders.keys()].filter((folder) => honestFiles(folder).some(imports));
@@ -69,10 +70,10 @@ export async function allSubjects(): Promise<Subject[]> {
       `protocols/${name}/`,
       ...named.map((protocol) => `'${protocol}'`),
       'protocolNames',
-      'withLog',
-      'withoutLog',
+      'logProtocols',
+      'singleValueProtocols',
     ];
-    const isMentioned = (path: string) => mentions.some((word) => textOf(path).includes(word));
+    const isMentioned = (path: string) => mentions.some((word) => readSource(path).includes(word));
     const ownTests = testsFor(name).filter((path) => !path.startsWith('tests/runtime/simulator/'));
     const others = [...[name, ...users].flatMap(testsFor), ...common.filter(isMentioned)];
     const otherTests = [...new Set(others)].filter((path) => !ownTests.includes(path));

@@ -1,6 +1,6 @@
 /** What is only wording for people, and so is not changed. A test that pinned it would state no rule. */
 
-export const leftOut =
+export const ignoredWordingNote =
   'Left out as wording: reasons.ts; tables of the types Terms and LetterMeaning; texts with two words in a row;\n' +
   'the texts and the rule, stepOf and sumsUp of an event; lists and objects that hold nothing but such texts.';
 

@@ -7,9 +7,9 @@ import { describe, test } from 'vitest';
 import { defaultSeed } from '../setup/random/default-seed.mjs';
 import '../setup/random/node-sources.ts';
 import { reseed } from '../setup/random/sources.ts';
-import { Modules } from './modules.ts';
+import { ModuleLoader } from './module-loader.ts';
 
-export interface Setup {
+export interface WorkerSetup {
   readonly root: string;
   readonly sources: Readonly<Record<string, string>>;
   /** The protocols whose rows of a table run, and those whose rows do not. */
@@ -17,37 +17,37 @@ export interface Setup {
   readonly otherProtocols: readonly string[];
 }
 
-export interface Order {
+export interface TestRunRequest {
   readonly file: string;
   /** The ids of the tests to run; all if left out. */
   readonly tests?: readonly string[];
   /** The names of tests not to run. */
   readonly except?: readonly string[];
   /** The mutant to switch on. If `atLoad`, it gets modules of its own. */
-  readonly change?: { readonly id: string; readonly atLoad: boolean; readonly hitsMax: number };
+  readonly mutant?: { readonly id: string; readonly atLoad: boolean; readonly hitsMax: number };
   readonly cpuMsMax: number;
 }
 
 /** How often the place of each mutant was reached. */
-export type Hits = Readonly<Record<string, number>>;
+export type HitCounts = Readonly<Record<string, number>>;
 
-export interface Passed {
+export interface PassedTest {
   readonly id: string;
   readonly name: string;
   readonly cpuMs: number;
-  readonly hits: Hits;
+  readonly hits: HitCounts;
 }
 
-export interface Report {
+export interface TestRunReport {
   /** The first failure. It has no `test` if the file or a hook failed. */
   readonly failure?: { readonly test?: string; readonly text: string };
   /** The tests reached `hitsMax` or `cpuMsMax`, ran out of memory, or wait for something that cannot come. */
   readonly endless?: true;
-  readonly passed: readonly Passed[];
+  readonly passed: readonly PassedTest[];
   /** What the file's imports reached while they were loaded, and the time that this took. */
-  readonly load: Pick<Passed, 'cpuMs' | 'hits'>;
+  readonly load: Pick<PassedTest, 'cpuMs' | 'hits'>;
   /** What the file reached outside its tests, and the time that this took. */
-  readonly outside: Pick<Passed, 'cpuMs' | 'hits'>;
+  readonly outside: Pick<PassedTest, 'cpuMs' | 'hits'>;
 }
 
 /** The variables that Stryker's instrumented code reads and writes. */
@@ -56,7 +56,7 @@ const stryker: {
   currentTestId?: string;
   hitCount?: number;
   hitLimit?: number | undefined;
-  readonly mutantCoverage: { readonly static: Hits; perTest: Record<string, Hits> };
+  readonly mutantCoverage: { readonly static: HitCounts; perTest: Record<string, HitCounts> };
 } = { mutantCoverage: { static: {}, perTest: {} } };
 Object.assign(globalThis, { __stryker__: stryker });
 
@@ -75,7 +75,7 @@ const watchdog = `
   }, 200);`;
 new Worker(watchdog, { eval: true, workerData: deadline, execArgv: [] }).unref();
 
-const setup = await new Promise<Setup>((resolve) => process.once('message', resolve));
+const setup = await new Promise<WorkerSetup>((resolve) => process.once('message', resolve));
 
 function isAboutOthers(row: unknown): boolean {
   const cells: unknown[] = typeof row === 'object' && row !== null ? Object.values(row) : [row];
@@ -98,8 +98,8 @@ function countFor(name: string): void {
   stryker.currentTestId = loading.depth > 0 ? 'load' : running;
 }
 
-function newModules(): Modules {
-  return new Modules({
+function newModules(): ModuleLoader {
+  return new ModuleLoader({
     sources: new Map(
       Object.entries(setup.sources).map(([file, text]) => [join(setup.root, file), text]),
     ),
@@ -122,16 +122,16 @@ function newModules(): Modules {
 }
 
 const unchanged = newModules();
-let changed: { readonly id: string; readonly modules: Modules } | undefined;
+let changed: { readonly id: string; readonly modules: ModuleLoader } | undefined;
 
-function modulesFor(change: Order['change']): Modules {
-  if (!change?.atLoad) return unchanged;
-  if (changed?.id !== change.id) changed = { id: change.id, modules: newModules() };
+function modulesFor(mutant: TestRunRequest['mutant']): ModuleLoader {
+  if (!mutant?.atLoad) return unchanged;
+  if (changed?.id !== mutant.id) changed = { id: mutant.id, modules: newModules() };
   return changed.modules;
 }
 
 /** The first error of a task or of its children. A test that exceeds its wall time has not failed. */
-function failureIn(task: Task): Report['failure'] {
+function failureIn(task: Task): TestRunReport['failure'] {
   const error = task.result?.errors?.find(({ message }) => !/^\w+ timed out in/.test(message));
   if (!error) return 'tasks' in task ? task.tasks.map(failureIn).find(Boolean) : undefined;
   const text = `${task.fullName}: ${error.message}`;
@@ -149,24 +149,24 @@ const config = {
   tags: [],
 } as unknown as VitestRunner['config'];
 
-async function carryOut({ file, tests, except, change }: Order): Promise<Report> {
-  const hits: Record<string, Hits> = {};
+async function runTests({ file, tests, except, mutant }: TestRunRequest): Promise<TestRunReport> {
+  const hits: Record<string, HitCounts> = {};
   stryker.mutantCoverage.perTest = hits;
-  stryker.activeMutant = change?.id;
-  stryker.hitLimit = change?.hitsMax;
+  stryker.activeMutant = mutant?.id;
+  stryker.hitLimit = mutant?.hitsMax;
   stryker.hitCount = 0;
   reseed(defaultSeed, '');
   countFor('outside');
 
   const clock = () => cpuMs() - loading.cpuMs;
-  const passed: Passed[] = [];
+  const passed: PassedTest[] = [];
   const start = clock();
   const loadingBefore = loading.cpuMs;
   let testStart = start;
   let hasFailed = false;
   const [result] = await startTests([join(setup.root, file)], {
     config,
-    importFile: (path) => modulesFor(change).run(path),
+    importFile: (path) => modulesFor(mutant).run(path),
     onBeforeRunTask(task) {
       const isWanted = (tests?.includes(task.id) ?? true) && !except?.includes(task.fullName);
       if (hasFailed || !isWanted) task.mode = 'skip';
@@ -187,18 +187,18 @@ async function carryOut({ file, tests, except, change }: Order): Promise<Report>
   const failure = failureIn(result as File);
   return {
     ...(failure && { failure }),
-    ...(failure && change && stryker.hitCount > change.hitsMax && { endless: true }),
+    ...(failure && mutant && stryker.hitCount > mutant.hitsMax && { endless: true }),
     passed,
     load: { cpuMs: loading.cpuMs - loadingBefore, hits: hits['load'] ?? {} },
     outside: { cpuMs: outsideMs, hits: hits['outside'] ?? {} },
   };
 }
 
-process.on('message', async (order: Order) => {
-  deadline[0] = cpuMs() + order.cpuMsMax;
+process.on('message', async (request: TestRunRequest) => {
+  deadline[0] = cpuMs() + request.cpuMsMax;
   // If a test waits for something that cannot come, nothing keeps the process alive.
   process.channel?.unref();
-  const report = await carryOut(order);
+  const report = await runTests(request);
   process.channel?.ref();
   deadline[0] = Infinity;
   process.send?.({ report, cpuMs: cpuMs() });

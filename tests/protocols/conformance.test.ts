@@ -10,19 +10,23 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import { Service } from '#protocols/shared/contract/service.ts';
 import { votersMinOf, withSwitch } from '#protocols/shared/contract/switches.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
-import { harnessOf, sampled } from './fixtures/harnesses.ts';
+import { harnessOf, sampleProtocols } from './fixtures/harnesses.ts';
 import { protocolNames, type ProtocolName } from '#protocols/registry.ts';
-import { everyPartIsLimited } from './conformance/bounds.ts';
+import { everyFieldIsBounded } from './conformance/bounds.ts';
 import { writesComeFirst } from './conformance/durability.ts';
-import { rules, subjectsOf } from './conformance/rules.ts';
+import { conformanceRules, switchVariantsOf } from './conformance/rules.ts';
 import { r, roster } from './fixtures/ids.ts';
-import { differenceIn, livesOf, type Life } from './fixtures/lives.ts';
-import { inputsOf, type Inputs } from './fixtures/messages.ts';
-import { signIn } from './pbft/statements.ts';
+import {
+  firstDivergenceIn,
+  recordIncarnations,
+  type RecordedIncarnation,
+} from './fixtures/recordings.ts';
+import { arbitraryInputsOf, type ArbitraryInputs } from './fixtures/arbitrary-inputs.ts';
+import { signAll } from './pbft/statements.ts';
 import { nonEmpty } from '../setup/present.ts';
-import { size } from '../setup/size.ts';
+import { bySuiteSize } from '../setup/size.ts';
 
-function eventsOf({ message, request, timers }: Inputs): fc.Arbitrary<Event<unknown>[]> {
+function eventsOf({ message, request, timers }: ArbitraryInputs): fc.Arbitrary<Event<unknown>[]> {
   const event: fc.Arbitrary<Event<unknown>> = fc.oneof(
     {
       weight: 6,
@@ -81,11 +85,11 @@ function eventsOf({ message, request, timers }: Inputs): fc.Arbitrary<Event<unkn
 }
 
 /** Runs of one seed. Together they take less than a second. */
-const numRuns = size({ quick: 15, full: 100 });
-const messagesDrawn = size({ quick: 50, full: 500 });
+const numRuns = bySuiteSize({ quick: 15, full: 100 });
+const messagesDrawn = bySuiteSize({ quick: 50, full: 500 });
 /** Each gives a run of four replicas, whose messages the other tests draw from. */
-const lifeSeeds = size({ quick: [1], full: [1, 2, 3] });
-const eventsMax = size({ quick: 1_000, full: 3_000 });
+const lifeSeeds = bySuiteSize({ quick: [1], full: [1, 2, 3] });
+const eventsMax = bySuiteSize({ quick: 1_000, full: 3_000 });
 const seedMsMax = 120_000;
 
 /** Checks a property with each seed. If a step does not return, stops it and reports the seed and the events. */
@@ -127,7 +131,7 @@ function play(name: ProtocolName, events: readonly Event<unknown>[]) {
     const due: Event<unknown>[] = [event];
     for (let next = due.shift(); next; next = due.shift()) {
       for (const effect of replica.step(next)) {
-        const sent = effect.type === 'send' ? signIn(r(0), effect.message) : null;
+        const sent = effect.type === 'send' ? signAll(r(0), effect.message) : null;
         effects.push(effect.type === 'send' ? { ...effect, message: sent } : effect);
         if (effect.type === 'ask' && effect.job.type === 'flip') {
           const value = effects.length % effect.job.below;
@@ -144,18 +148,18 @@ function play(name: ProtocolName, events: readonly Event<unknown>[]) {
 describe.each(protocolNames)('%s', (name) => {
   const harness = harnessOf(name);
   const { protocol } = harness;
-  let lives: readonly Life[];
-  let inputs: Inputs;
+  let incarnations: readonly RecordedIncarnation[];
+  let inputs: ArbitraryInputs;
   let events: fc.Arbitrary<Event<unknown>[]>;
 
   beforeAll(() => {
-    lives = lifeSeeds.flatMap((seed) => livesOf(harness, seed, { eventsMax }));
-    inputs = inputsOf(harness, lives);
+    incarnations = lifeSeeds.flatMap((seed) => recordIncarnations(harness, seed, { eventsMax }));
+    inputs = arbitraryInputsOf(harness, incarnations);
     events = eventsOf(inputs);
   });
 
   test('[K12] no input makes a step throw, and all effects are well-formed', () => {
-    holds(events, size({ quick: [1], full: [1, 2, 3, 4, 5] }), (sequence) => {
+    holds(events, bySuiteSize({ quick: [1], full: [1, 2, 3, 4, 5] }), (sequence) => {
       const { effects, summary } = play(name, sequence);
       for (const effect of effects) {
         if (effect.type === 'send') v.parse(protocol.message, effect.message);
@@ -182,8 +186,9 @@ describe.each(protocolNames)('%s', (name) => {
   });
 
   test('[K1] recorded events give the same effects again', () => {
-    expect(lives.length).toBeGreaterThan(4 * lifeSeeds.length);
-    for (const life of nonEmpty(lives)) expect(differenceIn(harness, life)).toBeNull();
+    expect(incarnations.length).toBeGreaterThan(4 * lifeSeeds.length);
+    for (const incarnation of nonEmpty(incarnations))
+      expect(firstDivergenceIn(harness, incarnation)).toBeNull();
   });
 
   test('a message crosses the wire unchanged', () => {
@@ -218,11 +223,13 @@ describe.each(protocolNames)('%s', (name) => {
   });
 
   // At the quick size, the switches stay off, and a protocol outside the sample gets two cheap rules.
-  const subjects = subjectsOf(name);
-  const ownRules = sampled(protocolNames).includes(name)
-    ? rules
-    : rules.filter(({ check }) => check === writesComeFirst || check === everyPartIsLimited);
-  for (const subject of size({ quick: subjects.slice(0, 1), full: subjects })) {
+  const subjects = switchVariantsOf(name);
+  const ownRules = sampleProtocols(protocolNames).includes(name)
+    ? conformanceRules
+    : conformanceRules.filter(
+        ({ check }) => check === writesComeFirst || check === everyFieldIsBounded,
+      );
+  for (const subject of bySuiteSize({ quick: subjects.slice(0, 1), full: subjects })) {
     const on = subject.switches.length > 0 ? `, with ${subject.switches.join(', ')}` : '';
     for (const { title, check, appliesTo } of ownRules) {
       if (appliesTo?.(subject) === false) continue;

@@ -20,7 +20,7 @@ import { hotStuffEvents } from '#protocols/hotstuff/events.ts';
 import { pbftEvents } from '#protocols/pbft/events.ts';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 import { lessonNamed } from '#features/workshop/lessons/content/index.ts';
-import { r, roster, shownPut } from './fixtures/ids.ts';
+import { r, roster, putSummary } from './fixtures/ids.ts';
 import { nonEmpty } from '../setup/present.ts';
 
 const names = ['Ana', 'Ben', 'Cleo', 'Dan'];
@@ -163,7 +163,7 @@ type Schema = v.GenericSchema & {
   readonly literal?: unknown;
 };
 const scalars = [0, 1, 5, true, false, null, r(3), 'abc', '0'.repeat(64), 'f'.repeat(64)];
-const batches = [{}, { ...shownPut('k', 'v'), more: 2 }];
+const batches = [{}, { ...putSummary('k', 'v'), more: 2 }];
 const values = [...scalars, ...batches, [], [r(0), r(2)], { index: 3, term: 1 }];
 
 /** Every event of `table`, with every combination of possible field values. */

@@ -6,8 +6,8 @@ import { type ProfileName, profiles } from '#protocols/shared/contract/timing.ts
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import type { ClientCall } from '#runtime/simulator/clients.ts';
 import { Simulation } from '#runtime/simulator/simulation.ts';
-import { injectInto, must, runUntil } from './fixtures/driving.ts';
-import { harnessOf, withLog } from './fixtures/harnesses.ts';
+import { injectInto, assertNoViolation, runUntil } from './fixtures/simulation-driver.ts';
+import { harnessOf, logProtocols } from './fixtures/harnesses.ts';
 import { put } from './fixtures/ids.ts';
 
 const delayMin = 5;
@@ -54,7 +54,7 @@ class Room {
 
   until(isDone: () => boolean): void {
     const end = this.now + 20 * this.simulation.timing.electionTicksMax;
-    while (!isDone() && this.now < end) must(this.simulation.runNext());
+    while (!isDone() && this.now < end) assertNoViolation(this.simulation.runNext());
     expect(isDone()).toBe(true);
   }
 
@@ -116,7 +116,7 @@ describe.each(['raft', 'multipaxos', 'vr', 'zab'] as const)('%s', (name) => {
   );
 });
 
-test.each(withLog.filter((name) => protocolNamed(name).signed))(
+test.each(logProtocols.filter((name) => protocolNamed(name).signed))(
   '%s: after a crash, a client waits hardly longer than one that asks all replicas at once',
   (name) => {
     const [usual = 0, least = 0] = [false, true].map((asksAll) => {

@@ -21,7 +21,7 @@ import type {
   TendermintMessage,
 } from '#protocols/tendermint/messages.ts';
 import { tendermint } from '#protocols/tendermint/protocol.ts';
-import { Envelopes } from '#runtime/host/envelopes.ts';
+import { EnvelopeCodec } from '#runtime/host/envelope-codec.ts';
 import { put, r, roster } from './fixtures/ids.ts';
 import { blockOf, proposalOf, timeouts } from './hotstuff/statements.ts';
 import { signed, signedRequest } from './pbft/statements.ts';
@@ -97,7 +97,7 @@ const tendermintMessages: readonly TendermintMessage[] = [
 ];
 
 /** Each message has an envelope of its own, as the host sends large ones. */
-function arrives<M>(envelopes: Envelopes<M>, message: M): boolean {
+function arrives<M>(envelopes: EnvelopeCodec<M>, message: M): boolean {
   const clock = everybody.map(() => limits.integerMax);
   const heading = { cluster: 'c'.repeat(16), incarnation: most, lamport: most, clock };
   const [bytes] = envelopes.encode({ ...heading, messages: [message] });
@@ -110,17 +110,17 @@ test('the largest batch fills more than 90 % of a message', () => {
 
 test.each(hotStuffMessages.map((message) => [message.type, message] as const))(
   'the largest batch fits a %s of HotStuff',
-  (_type, message) => expect(arrives(new Envelopes(hotStuff), message)).toBe(true),
+  (_type, message) => expect(arrives(new EnvelopeCodec(hotStuff), message)).toBe(true),
 );
 
 test.each(pbftMessages.map((message) => [message.type, message] as const))(
   'the largest batch fits a %s of PBFT',
-  (_type, message) => expect(arrives(new Envelopes(pbft), message)).toBe(true),
+  (_type, message) => expect(arrives(new EnvelopeCodec(pbft), message)).toBe(true),
 );
 
 test.each(tendermintMessages.map((message) => [message.type, message] as const))(
   'the largest batch fits a %s of Tendermint',
-  (_type, message) => expect(arrives(new Envelopes(tendermint), message)).toBe(true),
+  (_type, message) => expect(arrives(new EnvelopeCodec(tendermint), message)).toBe(true),
 );
 
 test('a liar cannot add a request to the largest batch', () => {

@@ -1,12 +1,12 @@
 import { availableParallelism } from 'node:os';
 import { integerOption, jobsOption, seedsOption } from '#cli/options.ts';
-import { subcommand } from '#cli/program.ts';
+import { defineSubcommand } from '#cli/program.ts';
 
 const countHelp =
   'the number of fresh seeds. From 300 on, every act and every rare state must be reached';
 
 export const fuzzRoomsCommand = () =>
-  subcommand('fuzz-rooms', {
+  defineSubcommand('fuzz-rooms', {
     summary: 'Simulates whole rooms with careless people, one per seed',
     details:
       'A class acts carelessly under a virtual clock. Then the faults end, and the room must come back by itself. Odd seeds run Raft, PBFT and HotStuff, and even seeds the other protocols. A failure is shrunk, and printed as a command.',

@@ -2,17 +2,17 @@
 import { execFileSync } from 'node:child_process';
 import { afterEach, expect, test, vi } from 'vitest';
 import { roomProtocolNames } from '#protocols/registry.ts';
-import { BadArguments } from '#cli/command.ts';
+import { BadArguments } from '#cli/command-support.ts';
 import { TabControls } from '#runtime/room/controls.ts';
 import { present } from '../setup/present.ts';
-import { isFullSize, size } from '../setup/size.ts';
-import { planOfText, protocolOf, textOfPlan } from './fuzzer/plan.ts';
+import { isFullSize, bySuiteSize } from '../setup/size.ts';
+import { parsePlan, protocolOfSeed, formatPlan } from './fuzzer/plan.ts';
 import { playPlan, playSeed } from './fuzzer/play.ts';
-import { shrink } from './fuzzer/shrink.ts';
+import { shrinkPlan } from './fuzzer/shrink.ts';
 
 afterEach(() => vi.restoreAllMocks());
 
-test.each(size({ quick: [7, 9, 11], full: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12] }))(
+test.each(bySuiteSize({ quick: [7, 9, 11], full: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12] }))(
   'the room of seed %i comes back after 16 careless acts',
   async (seed) => {
     const { failure, happened } = await playSeed(seed, { acts: 16 });
@@ -22,21 +22,21 @@ test.each(size({ quick: [7, 9, 11], full: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12
 );
 
 test('half of the seeds run Raft, PBFT and HotStuff, and the others the rest of the registry', () => {
-  const drawn = Array.from({ length: 100 }, (_, seed) => protocolOf(seed));
+  const drawn = Array.from({ length: 100 }, (_, seed) => protocolOfSeed(seed));
   expect(drawn.filter((name) => ['raft', 'pbft', 'hotstuff'].includes(name))).toHaveLength(50);
   expect(new Set(drawn)).toEqual(new Set(roomProtocolNames));
 });
 
 test('the printed plan of a seed plays the same run again, and another seed plays another', async () => {
   const run = await playSeed(7, { acts: 6 });
-  const again = await playPlan(planOfText(textOfPlan(run.plan)));
+  const again = await playPlan(parsePlan(formatPlan(run.plan)));
   const other = await playPlan({ ...run.plan, seed: 8 });
   expect(again.digest).toBe(run.digest);
   expect(other.digest).not.toBe(run.digest);
 });
 
 test('a room with bots, a hall and a lesson uses no real clock, timer, port or chance', async () => {
-  const plan = planOfText(
+  const plan = parsePlan(
     '1 pbft wifi; Ana, Ben insecure isolated, bot, bot; write 1 0 500, reload 1 0 1000, hall 0 0 500, ' +
       'latecomer 0 0 2000, write in the hall 0 0 500, start a lesson 0 0 4000',
   );
@@ -71,8 +71,8 @@ test.each([
   ['1 raft wifi; Ana; dance 0 0 0', 'not "dance"'],
   ['1 raft wifi; Ana; crash', 'A step is like'],
 ])('the plan “%s” gets a sentence', (text, words) => {
-  expect(() => planOfText(text)).toThrow(BadArguments);
-  expect(() => planOfText(text)).toThrow(words);
+  expect(() => parsePlan(text)).toThrow(BadArguments);
+  expect(() => parsePlan(text)).toThrow(words);
 });
 
 if (isFullSize) {
@@ -98,11 +98,11 @@ if (isFullSize) {
   test('a failure is shrunk to the act that causes it', async () => {
     vi.spyOn(TabControls.prototype, 'followHeals').mockImplementation(() => undefined);
     const failed = await playPlan(
-      planOfText(
+      parsePlan(
         '1 raft wifi; Ana, Ben; write 0 0 50, slow disk 1 0 300 twice, clock 1 0 50, write 1 0 50',
       ),
     );
     expect(present(failed.failure).message).toContain('still has a fault');
-    expect((await shrink(failed)).plan.steps).toHaveLength(1);
+    expect((await shrinkPlan(failed)).plan.steps).toHaveLength(1);
   });
 }

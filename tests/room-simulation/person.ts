@@ -1,24 +1,24 @@
 /** Somebody with one device in a simulated room, who does what the screen asks for. */
 import type { HallGuest } from '#runtime/hall/guest.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
-import { founderIn } from '#ui/base/addresses/addresses.ts';
+import { parseFounderId } from '#ui/base/addresses/addresses.ts';
 import type { HallView } from '#features/workshop/lessons/public-view.ts';
-import type { TabPlace } from '#app/shell/place.ts';
+import type { TabLocation } from '#app/shell/tab-location.ts';
 import type { RoomScreen } from '#app/room/room-screen.svelte.ts';
 import type { RoomView } from '#ui/screens/room/view.ts';
-import type { Browser } from './world/browser.ts';
-import type { Device } from './world/device.ts';
-import { Tab } from './world/tab.ts';
-import type { World } from './world/world.ts';
+import type { SimulatedBrowser } from './world/browser.ts';
+import type { SimulatedDevice } from './world/device.ts';
+import { SimulatedTab } from './world/tab.ts';
+import type { SimulatedWorld } from './world/world.ts';
 
 /** A person presses a button of a page that refuses them at most this often, in ms. */
 const retryMs = 3_000;
 
 export class Person {
   readonly name: string;
-  readonly browser: Browser;
+  readonly browser: SimulatedBrowser;
   /** The tab that this person looks at. */
-  tab: Tab;
+  tab: SimulatedTab;
   /** The invitation that this person has, from `#` on. */
   link: string;
   /** The address that this person opens after closing the tab; `null`: the invitation. */
@@ -27,18 +27,18 @@ export class Person {
   hasMoved = false;
   /** What this person does on the page of a duplicated tab. */
   wish: 'take over' | 'twin' = 'take over';
-  readonly #world: World;
+  readonly #world: SimulatedWorld;
   #pressedAt = -Infinity;
 
-  constructor(world: World, browser: Browser, link: string) {
+  constructor(world: SimulatedWorld, browser: SimulatedBrowser, link: string) {
     this.#world = world;
     this.name = browser.device.name;
     this.browser = browser;
     this.link = link;
-    this.tab = new Tab(world, browser, link);
+    this.tab = new SimulatedTab(world, browser, link);
   }
 
-  get device(): Device {
+  get device(): SimulatedDevice {
     return this.browser.device;
   }
 
@@ -50,14 +50,14 @@ export class Person {
     return this.tab.view;
   }
 
-  get place(): TabPlace | null {
+  get place(): TabLocation | null {
     return this.tab.app?.place ?? null;
   }
 
   /** `null` outside the hall. */
   get guest(): HallGuest<HallView> | null {
     const { selected } = this.tab;
-    return selected?.type === 'hall' ? selected.visit.guest : null;
+    return selected?.type === 'hall' ? selected.handle.guest : null;
   }
 
   /** This person's session, then those of the bots in the tab. */
@@ -73,7 +73,7 @@ export class Person {
     );
   }
 
-  setNetwork(network: Device['network']): void {
+  setNetwork(network: SimulatedDevice['network']): void {
     const wasKnown = this.device.network === 'offline';
     this.device.network = network;
     if (wasKnown !== (network === 'offline'))
@@ -84,7 +84,7 @@ export class Person {
   comeBack(): void {
     this.device.wake();
     if (this.tab.state === 'closed')
-      this.tab = new Tab(this.#world, this.browser, this.reopens ?? this.link);
+      this.tab = new SimulatedTab(this.#world, this.browser, this.reopens ?? this.link);
     this.tab.show();
     if (this.tab.state === 'open' && !this.isLooking) this.tab.navigate(this.link);
   }
@@ -95,17 +95,17 @@ export class Person {
     const { now } = this.#world.scheduler;
     if (!app || app.busy || !this.isLooking || now - this.#pressedAt < retryMs) return;
     const { place } = app;
-    const isAsked = place.at === 'name' || (place.at === 'trouble' && place.trouble !== 'waiting');
+    const isAsked = place.at === 'name' || (place.at === 'notice' && place.notice !== 'waiting');
     if (!isAsked) return;
-    if (place.at === 'trouble' && place.trouble !== 'seatOffers') this.#pressedAt = now;
+    if (place.at === 'notice' && place.notice !== 'seatOffers') this.#pressedAt = now;
     const code = /^#\/\w+\/(\w+)/.exec(address)?.[1] ?? '';
     if (place.at === 'name') return void app.join(code, this.name);
-    switch (place.trouble) {
+    switch (place.notice) {
       case 'seatOffers':
         return app.seatOffers[0] && void app.resume(app.seatOffers[0].id);
       case 'duplicatedTab':
         if (this.wish === 'twin') return void app.beTwin();
-        return void app.takeOver({ code, founder: founderIn(address) });
+        return void app.takeOver({ code, founder: parseFounderId(address) });
       case 'nameTaken':
         return void app.joinOnAnotherDevice(code);
       case 'lostStorage':

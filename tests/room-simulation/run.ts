@@ -1,17 +1,17 @@
 /** `npm run lab -- fuzz-rooms`: simulates whole rooms by seed, or plays one plan. */
 import { randomInt } from 'node:crypto';
-import { BadArguments, print, printLines, showProgress } from '#cli/command.ts';
-import { oneOf, type SeedRange } from '#cli/options.ts';
-import { workOver } from '#cli/simulation/jobs.ts';
+import { BadArguments, printLine, printLines, showProgress } from '#cli/command-support.ts';
+import { parseChoiceOption, type SeedRange } from '#cli/options.ts';
+import { runInProcessPool } from '#cli/simulation/process-pool.ts';
 import { roomProtocolNames } from '#protocols/registry.ts';
 import {
   failureLines,
   progressLine,
-  reportOf,
+  campaignReportOf,
   type CampaignOptions,
   type SeedOutcome,
 } from './fuzzer/campaign.ts';
-import { planOfText } from './fuzzer/plan.ts';
+import { parsePlan } from './fuzzer/plan.ts';
 import { playPlan, playSeed, type RoomRun } from './fuzzer/play.ts';
 
 interface FuzzRoomsOptions {
@@ -26,8 +26,8 @@ interface FuzzRoomsOptions {
 }
 
 function reportRun(run: RoomRun): number {
-  if (run.failure) failureLines(run).forEach(print);
-  print(`run ${run.digest}: ${run.failure ? 'FAILED' : 'the room has kept its promises'}`);
+  if (run.failure) failureLines(run).forEach(printLine);
+  printLine(`run ${run.digest}: ${run.failure ? 'FAILED' : 'the room has kept its promises'}`);
   return run.failure ? 1 : 0;
 }
 
@@ -40,20 +40,20 @@ async function playCampaign(
   const outcomes: SeedOutcome[] = [];
   const worker = new URL('./fuzzer/job.ts', import.meta.url);
   const count = (): string => `${outcomes.length} of ${seeds.length}`;
-  print(`Seeds ${first}..${last}`);
+  printLine(`Seeds ${first}..${last}`);
   showProgress(`${count()} rooms`);
-  await workOver(
+  await runInProcessPool(
     { jobs: Math.min(jobs, seeds.length), worker, config },
     seeds.values(),
     (outcome: SeedOutcome) => {
       outcomes.push(outcome);
       showProgress(`${count()} rooms`);
-      print(`${count()}: ${progressLine(outcome)}`);
-      for (const line of outcome.failure ?? []) print(`    ${line}`);
+      printLine(`${count()}: ${progressLine(outcome)}`);
+      for (const line of outcome.failure ?? []) printLine(`    ${line}`);
     },
   );
-  const { lines, hasPassed } = reportOf(outcomes);
-  lines.forEach(print);
+  const { lines, hasPassed } = campaignReportOf(outcomes);
+  lines.forEach(printLine);
   return hasPassed ? 0 : 1;
 }
 
@@ -68,9 +68,9 @@ export async function fuzzRooms(options: FuzzRoomsOptions): Promise<number> {
   const protocol =
     options.protocol === undefined
       ? undefined
-      : oneOf('--protocol', options.protocol, roomProtocolNames);
+      : parseChoiceOption('--protocol', options.protocol, roomProtocolNames);
   const narrate = verbose ? printLines : undefined;
-  if (plan !== undefined) return reportRun(await playPlan(planOfText(plan), narrate));
+  if (plan !== undefined) return reportRun(await playPlan(parsePlan(plan), narrate));
   if (!verbose) {
     return playCampaign(seeds, options.jobs, { acts, protocol, shrinks: options.shrink });
   }

@@ -1,10 +1,10 @@
 import { listOption } from '#cli/options.ts';
-import { subcommand } from '#cli/program.ts';
+import { defineSubcommand } from '#cli/program.ts';
 
 const onlyHelp = 'only these tours, such as pages,raft-room; a wrong name lists all';
 
 export const screenshotsCommand = () =>
-  subcommand('screenshots', {
+  defineSubcommand('screenshots', {
     summary: 'Photographs every screen',
     details: 'It takes each picture on a phone and a laptop, light and dark.',
     example: 'npm run lab -- screenshots --out before --only pages',
@@ -19,7 +19,7 @@ export const screenshotsCommand = () =>
     });
 
 export const compareScreenshotsCommand = () =>
-  subcommand('compare-screenshots', {
+  defineSubcommand('compare-screenshots', {
     summary: 'Lists the screenshots that differ between two folders',
     details:
       'For each it draws before, after and the changed pixels. Pictures named live-* show real tabs or running time: they differ a little between two runs of one build. In the others, only the dotted lines below words of the glossary may differ, because they depend on what was in sight first.',

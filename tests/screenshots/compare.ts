@@ -3,15 +3,15 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { diff } from '@blazediff/core';
 import { PNG } from 'pngjs';
-import { BadArguments, print, showProgress } from '#cli/command.ts';
-import { namesIn } from '#cli/setup/files.mjs';
+import { BadArguments, printLine, showProgress } from '#cli/command-support.ts';
+import { listFolder } from '#cli/setup/files.mjs';
 
 /** From 0 to 1. The library's default would overlook a change between two of our greys. */
 const colourThreshold = 0.02;
 
 function picturesIn(folder: string): string[] {
   if (!existsSync(folder)) throw new BadArguments(`There is no folder ${folder}.`);
-  return namesIn(resolve(folder)).filter((name) => name.endsWith('.png'));
+  return listFolder(resolve(folder)).filter((name) => name.endsWith('.png'));
 }
 
 /** `pictures` from left to right, each at the top left of a cell of this size. */
@@ -58,8 +58,10 @@ export function compareFolders(before: string, after: string, differences: strin
     const difference = differenceOf(name);
     if (difference === null) continue;
     differing++;
-    print(`${name}: ${difference}`);
+    printLine(`${name}: ${difference}`);
   }
-  print(`${differing} of ${names.length} pictures differ. The differences are in ${differences}.`);
+  printLine(
+    `${differing} of ${names.length} pictures differ. The differences are in ${differences}.`,
+  );
   return differing;
 }

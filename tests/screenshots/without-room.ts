@@ -1,12 +1,16 @@
 /** The screens that need no room. Simulated clusters stand still at a fixed moment, so their pictures are exact. */
 import type { Page } from '@playwright/test';
 import { families, type ProtocolName } from '#protocols/registry.ts';
-import { scriptLink } from '#runtime/simulator/scripts/script-link.ts';
-import { atWork, scenarioNamed } from '#ui/screens/alone/scenarios.ts';
-import { fileMenu, setText, withoutHeartbeats } from '../e2e/helpers/code.ts';
-import { control } from '../e2e/helpers/controls.ts';
-import { lever, myLinks, press } from '../e2e/helpers/room.ts';
-import type { Tour } from './camera.ts';
+import { scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
+import { runningClusterSetup, loadScenario } from '#ui/screens/alone/scenarios.ts';
+import {
+  pressInFileMenu,
+  setEditorText,
+  sourceWithoutHeartbeats,
+} from '../e2e/helpers/code-page.ts';
+import { controlButton } from '../e2e/helpers/controls.ts';
+import { buttonNamed, openMyLinks, press } from '../e2e/helpers/room.ts';
+import type { ScreenshotTour } from './screenshotter.ts';
 
 /** Playing the scripts of a comparison takes a while. */
 const slowly = { timeout: 120_000 };
@@ -23,7 +27,7 @@ async function open(page: Page, address: string, text: string | RegExp): Promise
 
 /** Shows what *Try alone* opens with, standing still. */
 async function openAlone(page: Page, protocol: ProtocolName): Promise<void> {
-  const link = scriptLink(atWork(protocol).scenario.script);
+  const link = scriptLinkOf(runningClusterSetup(protocol).scenario.script);
   await open(page, link ?? '', 'Real protocol code');
 }
 
@@ -37,176 +41,184 @@ async function goToLastStop(page: Page): Promise<void> {
   await stop.and(page.getByRole('radio', { checked: true })).waitFor();
 }
 
-const pages: Tour = async (context, camera) => {
+const pages: ScreenshotTour = async (context, screenshotter) => {
   const page = await context.newPage();
   await open(page, '', 'Real Raft, simulated');
-  await camera.screen(page, 'live-home');
+  await screenshotter.screen(page, 'live-home');
   await open(page, '#/rooms', 'Through this server');
-  await camera.screen(page, 'rooms');
+  await screenshotter.screen(page, 'rooms');
   await open(page, '#/tabs/group/Ben', 'Open tab 1');
-  await camera.screen(page, 'three-tabs');
+  await screenshotter.screen(page, 'three-tabs');
   await open(page, '#/run/1/damaged', 'This run cannot be played');
-  await camera.screen(page, 'notice');
+  await screenshotter.screen(page, 'notice');
   await open(page, '#/about', 'Synod');
-  await camera.screen(page, 'about');
+  await screenshotter.screen(page, 'about');
   await open(page, '#/learn', 'The short path');
-  await camera.screen(page, 'learn');
+  await screenshotter.screen(page, 'learn');
   await open(page, '#/protocols', 'CometBFT');
-  await camera.screen(page, 'protocols');
+  await screenshotter.screen(page, 'protocols');
   await open(page, '#/protocols/pbft', 'isPrepared');
-  await camera.screen(page, 'protocol');
+  await screenshotter.screen(page, 'protocol');
   await open(page, '#/scenarios', /^Figure 8: on a majority/);
-  await camera.screen(page, 'scenarios');
+  await screenshotter.screen(page, 'scenarios');
   await open(page, '#/r/K7PQ2X', 'Your name');
-  await camera.screen(page, 'join');
+  await screenshotter.screen(page, 'join');
   await open(page, '#/scenarios/raft/unknown', 'There is no such scenario');
-  await camera.screen(page, 'not-found');
+  await screenshotter.screen(page, 'not-found');
   await open(page, 'embed.html#/scenarios/raft/lost-write', 'Open in Synod');
-  await camera.screen(page, 'embedded-scenario');
+  await screenshotter.screen(page, 'embedded-scenario');
   await open(page, 'embed.html#/lessons/who-takes-over', 'Open in Synod');
-  await camera.screen(page, 'embedded-lesson');
+  await screenshotter.screen(page, 'embedded-lesson');
   await open(page, '#/lessons/who-takes-over', 'Guess first');
-  await press(lever(page, 'Share'));
-  await camera.screen(page, 'live-share');
+  await press(buttonNamed(page, 'Share'));
+  await screenshotter.screen(page, 'live-share');
   await open(page, '#/about', 'Synod');
   await page.route('**/_app/immutable/**', (route) => route.abort());
   await press(page.getByRole('link', { name: 'Protocols' }).first());
   await page.getByText('A part of Synod did not load').waitFor();
-  await camera.screen(page, 'missing-part');
+  await screenshotter.screen(page, 'missing-part');
   await page.unrouteAll();
   await open(page, '#/preflight', 'Look again');
-  await camera.screen(page, 'live-preflight');
+  await screenshotter.screen(page, 'live-preflight');
 };
 
-const exhibits: Tour = async (context, camera) => {
+const exhibits: ScreenshotTour = async (context, screenshotter) => {
   const page = await context.newPage();
   await open(page, '#/generals', 'Answer first.');
   await press(button(page, /^I attack/));
-  await press(lever(page, 'Try all 16 rules'));
-  await camera.screen(page, 'three-generals');
+  await press(buttonNamed(page, 'Try all 16 rules'));
+  await screenshotter.screen(page, 'three-generals');
   await open(page, '#/network', 'Play this phase for me');
-  await press(lever(page, 'Play this phase for me'));
-  await camera.screen(page, 'network-game');
+  await press(buttonNamed(page, 'Play this phase for me'));
+  await screenshotter.screen(page, 'network-game');
   await open(page, '#/compare/leader-crashes/3/raft,vr', 'n = 3');
   await page.getByText('were measured').waitFor(slowly);
-  await camera.screen(page, 'comparison');
+  await screenshotter.screen(page, 'comparison');
 };
 
-const protocols: Tour = async (context, camera) => {
+const protocols: ScreenshotTour = async (context, screenshotter) => {
   const page = await context.newPage();
   for (const { forms } of families) {
     const [{ name }] = forms;
     await openAlone(page, name);
-    await camera.screen(page, `alone-${name}`);
-    await camera.panels(page, `alone-${name}`, /^(?!\s*(Mine|Write|Input|State|Events|Run))/);
+    await screenshotter.screen(page, `alone-${name}`);
+    await screenshotter.panels(
+      page,
+      `alone-${name}`,
+      /^(?!\s*(Mine|Write|Input|State|Events|Run))/,
+    );
   }
 };
 
-const sheets: Tour = async (context, camera) => {
+const sheets: ScreenshotTour = async (context, screenshotter) => {
   const page = await context.newPage();
   await openAlone(page, 'pbft');
-  await camera.panels(page, 'controls');
-  await camera.sheet(lever(page, 'Cut the network in two…'), 'partition');
-  await camera.sheet(lever(page, 'Legend'), 'legend');
-  await camera.sheet(button(page, /^Ben, /), 'seat');
-  await camera.sheet(lever(page, 'New epoch'), 'new-epoch-alone');
-  await camera.sheet(page.locator('[data-word][role]').first(), 'glossary');
-  await press(lever(page, 'Measured'));
-  await press(lever(page, 'Check what clients saw'));
+  await screenshotter.panels(page, 'controls');
+  await screenshotter.sheet(buttonNamed(page, 'Cut the network in two…'), 'partition');
+  await screenshotter.sheet(buttonNamed(page, 'Legend'), 'legend');
+  await screenshotter.sheet(button(page, /^Ben, /), 'seat');
+  await screenshotter.sheet(buttonNamed(page, 'New epoch'), 'new-epoch-alone');
+  await screenshotter.sheet(page.locator('[data-word][role]').first(), 'glossary');
+  await press(buttonNamed(page, 'Measured'));
+  await press(buttonNamed(page, 'Check what clients saw'));
   await page.getByText(/One order explains/).waitFor();
-  await camera.screen(page, 'measures');
-  await press(lever(page, 'Close'));
-  await press(control(page, 'Lie…'));
-  await lever(page, 'Start lying').waitFor();
-  await camera.screen(page, 'lie-menu');
-  await press(lever(page, 'More lies'));
-  await camera.screen(page, 'lie-menu-all');
-  await press(control(page, 'Lie…'));
-  await press((await myLinks(page)).locator('[aria-expanded]').first());
-  await camera.screen(page, 'my-links');
+  await screenshotter.screen(page, 'measures');
+  await press(buttonNamed(page, 'Close'));
+  await press(controlButton(page, 'Lie…'));
+  await buttonNamed(page, 'Start lying').waitFor();
+  await screenshotter.screen(page, 'lie-menu');
+  await press(buttonNamed(page, 'More lies'));
+  await screenshotter.screen(page, 'lie-menu-all');
+  await press(controlButton(page, 'Lie…'));
+  await press((await openMyLinks(page)).locator('[aria-expanded]').first());
+  await screenshotter.screen(page, 'my-links');
 };
 
-const clocks: Tour = async (context, camera) => {
+const clocks: ScreenshotTour = async (context, screenshotter) => {
   const page = await context.newPage();
   await openAlone(page, 'raft');
-  await press(lever(page, 'Clock…'));
-  await camera.screen(page, 'clock-choice');
+  await press(buttonNamed(page, 'Clock…'));
+  await screenshotter.screen(page, 'clock-choice');
   await press(page.getByRole('radio', { name: '+10 s' }).first());
-  await press(lever(page, 'Run my clock at 1/100×'));
-  await lever(page, 'Reset clock').waitFor();
-  await camera.screen(page, 'clock-set');
+  await press(buttonNamed(page, 'Run my clock at 1/100×'));
+  await buttonNamed(page, 'Reset clock').waitFor();
+  await screenshotter.screen(page, 'clock-set');
 };
 
-const disks: Tour = async (context, camera) => {
+const disks: ScreenshotTour = async (context, screenshotter) => {
   const page = await context.newPage();
   await openAlone(page, 'raft');
-  await press(lever(page, 'Disk…'));
-  await camera.screen(page, 'disk-choice');
+  await press(buttonNamed(page, 'Disk…'));
+  await screenshotter.screen(page, 'disk-choice');
   await press(page.getByRole('radio', { name: 'Slow' }));
-  await camera.screen(page, 'disk-choice-slow');
-  const { script } = (await scenarioNamed('raft', 'lying-disk')).scenario;
+  await screenshotter.screen(page, 'disk-choice-slow');
+  const { script } = (await loadScenario('raft', 'lying-disk')).scenario;
   for (const [name, until] of Object.entries({ kept: 290, lost: 390, fork: 690 })) {
     const steps = script.steps.filter(({ at }) => at <= until);
-    await open(page, scriptLink({ ...script, steps, until }) ?? '', 'lying disk');
+    await open(page, scriptLinkOf({ ...script, steps, until }) ?? '', 'lying disk');
     await press(page.getByRole('radio', { name: 'S2', exact: true }));
-    await camera.screen(page, `disk-${name}`);
+    await screenshotter.screen(page, `disk-${name}`);
   }
 };
 
-const scenarios: Tour = async (context, camera) => {
+const scenarios: ScreenshotTour = async (context, screenshotter) => {
   const page = await context.newPage();
   for (const path of ['pbft/fork', 'vr/whose-log', 'tendermint/lock-opens', 'hotstuff/lock']) {
     const name = `scenario-${path.replace('/', '-')}`;
     await openScenario(page, path);
     await goToLastStop(page);
-    await camera.screen(page, name);
+    await screenshotter.screen(page, name);
   }
   await openScenario(page, 'raft/lost-write');
   await goToLastStop(page);
-  await press(lever(page, 'Steps and messages'));
+  await press(buttonNamed(page, 'Steps and messages'));
   await press(page.getByRole('dialog').getByRole('button', { name: /leads term 2/ }));
-  await press(lever(page, 'State before and after'));
+  await press(buttonNamed(page, 'State before and after'));
   await page.getByRole('row', { name: /^Role/ }).waitFor();
-  await camera.screen(page, 'diagram');
+  await screenshotter.screen(page, 'diagram');
   await openScenario(page, 'raft/figure-8-by-hand');
   await press(page.locator('section[aria-label=S1] button', { hasText: 'Stand for election' }));
-  await camera.screen(page, 'by-hand');
+  await screenshotter.screen(page, 'by-hand');
   await openScenario(page, 'raft/figure-8');
   await goToLastStop(page);
-  await camera.sheet(lever(page, 'Compare two branches'), 'branches', /What decided it/);
+  await screenshotter.sheet(
+    buttonNamed(page, 'Compare two branches'),
+    'branches',
+    /What decided it/,
+  );
 };
 
-const lesson: Tour = async (context, camera) => {
+const lesson: ScreenshotTour = async (context, screenshotter) => {
   const page = await context.newPage();
   await open(page, '#/lessons/who-takes-over', 'Nobody, until Ana is back.');
-  await camera.screen(page, 'lesson-question');
-  await press(lever(page, 'Nobody, until Ana is back.'));
-  await press(lever(page, 'Ana: Crash'));
-  await lever(page, 'Next step').waitFor(slowly);
-  await camera.screen(page, 'live-lesson-alone');
-  await camera.panels(page, 'live-lesson-alone');
+  await screenshotter.screen(page, 'lesson-question');
+  await press(buttonNamed(page, 'Nobody, until Ana is back.'));
+  await press(buttonNamed(page, 'Ana: Crash'));
+  await buttonNamed(page, 'Next step').waitFor(slowly);
+  await screenshotter.screen(page, 'live-lesson-alone');
+  await screenshotter.panels(page, 'live-lesson-alone');
 };
 
-const code: Tour = async (context, camera) => {
+const code: ScreenshotTour = async (context, screenshotter) => {
   const page = await context.newPage();
   await open(page, '#/code', 'No type errors');
-  await camera.screen(page, 'code');
-  await press(lever(page, 'What you can call'));
-  await camera.screen(page, 'code-calls');
-  await press(lever(page, 'raft.ts'));
-  await setText(page, withoutHeartbeats);
-  await press(lever(page, 'Check'));
-  await lever(page, 'Play this run again').waitFor(slowly);
-  await camera.screen(page, 'code-failure');
-  await fileMenu(page, 'Share a link');
-  await camera.screen(page, 'live-code-link');
+  await screenshotter.screen(page, 'code');
+  await press(buttonNamed(page, 'What you can call'));
+  await screenshotter.screen(page, 'code-calls');
+  await press(buttonNamed(page, 'raft.ts'));
+  await setEditorText(page, sourceWithoutHeartbeats);
+  await press(buttonNamed(page, 'Check'));
+  await buttonNamed(page, 'Play this run again').waitFor(slowly);
+  await screenshotter.screen(page, 'code-failure');
+  await pressInFileMenu(page, 'Share a link');
+  await screenshotter.screen(page, 'live-code-link');
   const link = await page.getByLabel('Link to this file').inputValue();
-  await press(lever(page, 'Close'));
-  await setText(page, '// Another text');
-  await fileMenu(page, 'Earlier texts');
-  await camera.screen(page, 'code-earlier');
+  await press(buttonNamed(page, 'Close'));
+  await setEditorText(page, '// Another text');
+  await pressInFileMenu(page, 'Earlier texts');
+  await screenshotter.screen(page, 'code-earlier');
   await open(page, new URL(link).hash, 'This text came from a link');
-  await camera.screen(page, 'code-from-link');
+  await screenshotter.screen(page, 'code-from-link');
 };
 
 export const toursWithoutRoom = {

@@ -2,10 +2,10 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import type { TlsFiles } from '#signaling/network/tls.ts';
-import { find, lacking } from './programs.mjs';
+import { findProgram, missingPackages } from './programs.mjs';
 
 /** The missing packages; empty if OpenSSL is installed. */
-export const noOpenSsl = lacking(['openssl']);
+export const missingOpenSslPackages = missingPackages(['openssl']);
 
 /** Writes a new certificate and its key into `folder`, under the names that Let's Encrypt uses. */
 export function writeCertificate(folder: string): TlsFiles {
@@ -15,6 +15,6 @@ export function writeCertificate(folder: string): TlsFiles {
     'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 2 -subj /CN=localhost ' +
     '-addext subjectAltName=DNS:localhost,IP:127.0.0.1';
   const all = [...command.split(' '), '-out', cert, '-keyout', key];
-  execFileSync(find('openssl') ?? '', all, { stdio: 'ignore' });
+  execFileSync(findProgram('openssl') ?? '', all, { stdio: 'ignore' });
   return { cert, key };
 }

@@ -1,5 +1,5 @@
 /** The launch options for Chromium in all tests. */
-import { find } from './programs.mjs';
+import { findProgram } from './programs.mjs';
 
 const isRoot = process.getuid?.() === 0;
 
@@ -22,13 +22,14 @@ const launch = (executablePath: string | undefined, args: readonly string[]) => 
 });
 
 /** The whole browser, with a process for each tab. */
-export const chromiumLaunch = launch(find('chromium'), args);
+export const chromiumLaunchOptions = launch(findProgram('chromium'), args);
 
 /** A person who names a browser gets that one in all tests. */
-const lightest = process.env['SYNOD_CHROMIUM'] || (find('headless') ?? find('chromium'));
+const lightest =
+  process.env['SYNOD_CHROMIUM'] || (findProgram('headless') ?? findProgram('chromium'));
 
 /** Without windows and menus, and with one process for all tabs of a site. Takes half the processor time. */
-export const lightLaunch = launch(lightest, [
+export const lightLaunchOptions = launch(lightest, [
   ...args,
   '--process-per-site',
   '--disable-gpu',

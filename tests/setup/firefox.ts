@@ -1,6 +1,6 @@
 /** Firefox, controlled by Puppeteer, with the same methods as `WebKit`. */
 import puppeteer from 'puppeteer-core';
-import { find } from './programs.mjs';
+import { findProgram } from './programs.mjs';
 
 /** A page of any engine. */
 export interface EnginePage {
@@ -12,16 +12,16 @@ export interface EnginePage {
 }
 
 /** The function and its arguments as one expression. */
-export const callOf = (run: unknown, args: readonly string[]): string =>
+export const callExpressionOf = (run: unknown, args: readonly string[]): string =>
   `(${String(run)})(...${JSON.stringify(args)})`;
 
 export async function openFirefox(url: string): Promise<EnginePage> {
-  const executablePath = find('firefox') ?? '';
+  const executablePath = findProgram('firefox') ?? '';
   const browser = await puppeteer.launch({ browser: 'firefox', executablePath });
   const page = await browser.newPage();
   await page.goto(url);
   return {
-    evaluate: (run, ...args) => page.evaluate(callOf(run, args)) as never,
+    evaluate: (run, ...args) => page.evaluate(callExpressionOf(run, args)) as never,
     type: (text) => page.keyboard.type(text),
     close: () => browser.close(),
   };

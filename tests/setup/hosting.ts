@@ -1,15 +1,15 @@
 /** Synod behind nginx with https, as signaling/hosting describes it. Only ports and paths differ. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { find, lacking } from './programs.mjs';
+import { findProgram, missingPackages } from './programs.mjs';
 import { writeCertificate } from './certificate.ts';
-import { recipe, startProgram } from './program.ts';
-import { freePort, ServerProcess, type Settings } from './server-process.ts';
+import { readHostingConfig, startExternalServer } from './external-server.ts';
+import { freePort, ServerProcess, type ServerEnv } from './server-process.ts';
 
 /** The missing packages; empty if all are installed. */
-export const noHosting = lacking(['proxy', 'openssl', 'turn']);
+export const missingHostingPackages = missingPackages(['proxy', 'openssl', 'turn']);
 
-export interface Hosting {
+export interface HostedSite {
   /** The https address of the proxy, without a final slash. */
   readonly url: string;
   readonly plainPort: number;
@@ -20,9 +20,9 @@ export interface Hosting {
 
 const temporaryFolders = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'];
 
-export async function startHosting(settings: Settings): Promise<Hosting> {
+export async function startHosting(settings: ServerEnv): Promise<HostedSite> {
   const command = /signaling\/main\.ts (.*)$/m.exec(
-    recipe('synod.service', { ' --port 3000': '' }),
+    readHostingConfig('synod.service', { ' --port 3000': '' }),
   );
   const server = await ServerProcess.start(settings, command?.[1]?.split(' '));
   const plainPort = await freePort();
@@ -30,7 +30,7 @@ export async function startHosting(settings: Settings): Promise<Hosting> {
   let ca = Buffer.alloc(0);
   const argumentsIn = (folder: string): string[] => {
     ca = readFileSync(writeCertificate(folder).cert);
-    const site = recipe('nginx.conf', {
+    const site = readHostingConfig('nginx.conf', {
       '127.0.0.1:3000': `127.0.0.1:${server.port}`,
       'listen 80;': `listen 127.0.0.1:${plainPort};`,
       'listen 443 ': `listen 127.0.0.1:${port} `,
@@ -47,13 +47,16 @@ export async function startHosting(settings: Settings): Promise<Hosting> {
     writeFileSync(join(folder, 'nginx.conf'), whole);
     return ['-p', folder, '-c', join(folder, 'nginx.conf')];
   };
-  const path = find('proxy') ?? '';
-  const stopProxy = await startProgram({ path, argumentsIn, address: '127.0.0.1', port }).catch(
-    async (error: unknown) => {
-      await server.kill();
-      throw error;
-    },
-  );
+  const path = findProgram('proxy') ?? '';
+  const stopProxy = await startExternalServer({
+    path,
+    argumentsIn,
+    address: '127.0.0.1',
+    port,
+  }).catch(async (error: unknown) => {
+    await server.kill();
+    throw error;
+  });
   return {
     url: `https://127.0.0.1:${port}`,
     plainPort,

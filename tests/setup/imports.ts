@@ -1,7 +1,7 @@
 /** Defines which folder may import which, and how an import is written. */
 import { posix } from 'node:path';
 import ts from 'typescript';
-import { at, nodesOf, type Source } from './sources.ts';
+import { findingAt, nodesOf, type ParsedSource } from './sources.ts';
 
 /**
  * A file may import from its own folder in this table, and from the lines above it. Folders on one line do not import
@@ -107,7 +107,7 @@ function spellingOf(from: string, to: string): string {
 }
 
 /** All imports of a file: static and dynamic ones, re-exports, and workers by URL. */
-function* specifiersOf(source: Source): Generator<ts.StringLiteral> {
+function* specifiersOf(source: ParsedSource): Generator<ts.StringLiteral> {
   for (const node of nodesOf(source.tree)) {
     if (!ts.isStringLiteral(node)) continue;
     const { parent } = node;
@@ -125,12 +125,12 @@ function* specifiersOf(source: Source): Generator<ts.StringLiteral> {
 }
 
 /** Forbidden imports. */
-export function importFindings(source: Source): string[] {
+export function importFindings(source: ParsedSource): string[] {
   return [...specifiersOf(source)].flatMap((node) => {
     const path = resolveImport(source.path, node.text);
     const problem =
       path === null ? packageProblem(source.path, node.text) : importProblem(source.path, path);
-    return problem ? [at(source, node, problem)] : [];
+    return problem ? [findingAt(source, node, problem)] : [];
   });
 }
 
@@ -139,20 +139,20 @@ function packageProblem(from: string, name: string): string | null {
 }
 
 /** Imports that are spelt in another way than {@link spellingOf} says. The address of a worker is always relative. */
-export function spellingFindings(source: Source): string[] {
+export function importSpellingFindings(source: ParsedSource): string[] {
   const findings: string[] = [];
   for (const node of specifiersOf(source)) {
     const path = resolveImport(source.path, node.text);
     if (path === null || node.text === '#more-protocols' || ts.isNewExpression(node.parent))
       continue;
     const spelling = spellingOf(source.path, path);
-    if (node.text !== spelling) findings.push(at(source, node, `write '${spelling}'`));
+    if (node.text !== spelling) findings.push(findingAt(source, node, `write '${spelling}'`));
   }
   return findings;
 }
 
 /** The files that load before `source` runs. Only `import type` and `export type` load nothing: `import { type A }` does. */
-function staticImportsOf({ path, tree }: Source): string[] {
+function staticImportsOf({ path, tree }: ParsedSource): string[] {
   return tree.statements.flatMap((node) => {
     if (!ts.isImportDeclaration(node) && !ts.isExportDeclaration(node)) return [];
     const isType = ts.isImportDeclaration(node)
@@ -168,7 +168,7 @@ function staticImportsOf({ path, tree }: Source): string[] {
  * Cycles of static imports, as `a.ts → b.ts → a.ts`: at least one for each group of files that import each other. A
  * component may import itself. Oxlint's `import/no-cycle` would miss a cycle through `import { type A }`.
  */
-export function importCycles(sources: readonly Source[]): string[] {
+export function importCycles(sources: readonly ParsedSource[]): string[] {
   const importsOf = new Map(sources.map((source) => [source.path, staticImportsOf(source)]));
   const visited = new Set<string>();
   const cycles: string[] = [];

@@ -2,7 +2,7 @@
 import { build } from 'vite';
 
 /** @param entry path of the module */
-export async function pageScript(entry: string): Promise<string> {
+export async function bundlePageScript(entry: string): Promise<string> {
   const built = await build({
     configFile: false,
     logLevel: 'error',

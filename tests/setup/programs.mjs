@@ -4,8 +4,8 @@ import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { homedir } from 'node:os';
 import { delimiter, isAbsolute, join } from 'node:path';
-import { root } from '#cli/setup/files.mjs';
-import { giveUp, run, say } from '#cli/setup/terminal.mjs';
+import { projectRoot } from '#cli/setup/files.mjs';
+import { exitWithError, runQuietly, printStatus } from '#cli/setup/terminal.mjs';
 
 /**
  * @typedef {object} Program
@@ -19,7 +19,7 @@ import { giveUp, run, say } from '#cli/setup/terminal.mjs';
  * The command-line program of an installed package.
  * @param {string} file inside node_modules
  */
-export const packageProgram = (file) => join(root, 'node_modules', file);
+export const packageProgram = (file) => join(projectRoot, 'node_modules', file);
 
 /** @param {string} app */
 const onMac = (app) =>
@@ -64,7 +64,7 @@ const programs = {
 };
 
 /** @typedef {keyof typeof programs} Name */
-export const everything = /** @type {Name[]} */ (Object.keys(programs));
+export const allProgramNames = /** @type {Name[]} */ (Object.keys(programs));
 
 /** Shell commands for each package manager to install packages: `install` without questions, and `byHand` for a person. */
 const managers = [
@@ -120,7 +120,7 @@ const found = new Map();
  * @param {Name} name
  * @returns {string | undefined}
  */
-export function find(name) {
+export function findProgram(name) {
   const known = process.env[`SYNOD_${name.toUpperCase()}`] || found.get(name);
   if (known) return known;
   /** @type {Program} */
@@ -136,9 +136,9 @@ export function find(name) {
  * The Debian packages of the missing programs, as text; empty if none is missing.
  * @param {readonly Name[]} names
  */
-export const lacking = (names) =>
+export const missingPackages = (names) =>
   names
-    .filter((name) => !find(name))
+    .filter((name) => !findProgram(name))
     .map((name) => programs[name].debian)
     .join(', ');
 
@@ -147,18 +147,18 @@ const findManager = () => managers.find(({ program }) => placesOf(program).some(
 /** The prefix for commands that need root; `null` if we may not run them. */
 function asRoot() {
   if (process.getuid?.() === 0) return [];
-  return run('sudo', ['-n', 'true'], { stdio: 'ignore' }) ? ['sudo', '-n'] : null;
+  return runQuietly('sudo', ['-n', 'true'], { stdio: 'ignore' }) ? ['sudo', '-n'] : null;
 }
 
 /**
  * Installs missing programs with the system's package manager, if it has them and we have the rights.
  * @param {readonly Name[]} names
  */
-export function install(names) {
+export function installPrograms(names) {
   const manager = findManager();
   if (!manager) return;
   const packages = names
-    .filter((name) => !find(name))
+    .filter((name) => !findProgram(name))
     .flatMap((name) => {
       /** @type {Program} */
       const { debian, elsewhere } = programs[name];
@@ -166,26 +166,26 @@ export function install(names) {
     });
   const prefix = packages.length > 0 ? asRoot() : null;
   if (!prefix) return;
-  say(`Installing ${packages.join(', ')} with ${manager.program}.`);
+  printStatus(`Installing ${packages.join(', ')} with ${manager.program}.`);
   const script = `${manager.prepare}
     for package in ${packages.join(' ')}; do
       ${manager.install} $package > /dev/null || echo "- $package could not be installed." >&2
     done`;
   const [command = '', ...args] = [...prefix, 'sh', '-c', script];
-  run(command, args);
+  runQuietly(command, args);
 }
 
 /** Whether there is a working Chromium, Chrome or Edge, which all tests with tabs need. Tries to install one first. */
 export function provideChromium() {
-  if (!find('chromium')) install(['chromium', 'headless']);
-  if (!find('chromium')) {
-    say("No Chromium on this machine; fetching Playwright's (a few minutes at most).");
+  if (!findProgram('chromium')) installPrograms(['chromium', 'headless']);
+  if (!findProgram('chromium')) {
+    printStatus("No Chromium on this machine; fetching Playwright's (a few minutes at most).");
     const args = [packageProgram('@playwright/test/cli.js'), 'install', '--no-shell', 'chromium'];
-    run(process.execPath, args, { stdio: 'ignore', timeout: downloadMs });
+    runQuietly(process.execPath, args, { stdio: 'ignore', timeout: downloadMs });
   }
-  const path = find('chromium');
+  const path = findProgram('chromium');
   if (!path || !answers(path)) return false;
-  say(`Browser: ${path}`);
+  printStatus(`Browser: ${path}`);
   return true;
 }
 
@@ -198,8 +198,8 @@ function chromiumInstallation() {
 }
 
 /** What to tell a person after {@link provideChromium} has failed: sentences, and the command that installs a browser. */
-export function missingChromium() {
-  const path = find('chromium');
+export function missingChromiumHelp() {
+  const path = findProgram('chromium');
   const reason = path
     ? `No browser runs at ${path}. Correct SYNOD_CHROMIUM, or remove it and install a browser:`
     : 'There is no Chromium, Chrome or Edge. Set SYNOD_CHROMIUM to the path of one, or install one:';
@@ -209,6 +209,6 @@ export function missingChromium() {
 /** For commands that can do nothing without a browser. */
 export function ensureChromium() {
   if (provideChromium()) return;
-  const { reason, command } = missingChromium();
-  giveUp(`${reason}\n    ${command}`);
+  const { reason, command } = missingChromiumHelp();
+  exitWithError(`${reason}\n    ${command}`);
 }

@@ -2,11 +2,11 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { connect } from 'node:net';
-import { find, lacking } from './programs.mjs';
+import { findProgram, missingPackages } from './programs.mjs';
 import { freePort } from './server-process.ts';
 
 /** The missing packages; empty if Redis is installed. */
-export const noRedis = lacking(['redis']);
+export const missingRedisPackages = missingPackages(['redis']);
 
 const pollMs = 20;
 
@@ -44,7 +44,7 @@ export class RedisProcess {
     await this.kill();
     const where = ['--port', String(this.port), '--bind', '127.0.0.1'];
     const args = [...where, '--save', '', '--appendonly', 'no'];
-    this.#child = spawn(find('redis') ?? '', args, { stdio: 'ignore' });
+    this.#child = spawn(findProgram('redis') ?? '', args, { stdio: 'ignore' });
     while (!(await this.#answers())) await new Promise((resolve) => setTimeout(resolve, pollMs));
   }
 

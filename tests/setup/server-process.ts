@@ -20,12 +20,12 @@ export async function freePort(): Promise<number> {
 }
 
 /** Environment variables for one server. */
-export type Settings = Readonly<Record<string, string>>;
+export type ServerEnv = Readonly<Record<string, string>>;
 
 /** Runs signaling/main.ts with `args`; stdout and stderr together are in `output`. */
 export function spawnServer(
   args: readonly string[],
-  settings: Settings = {},
+  settings: ServerEnv = {},
 ): { child: ChildProcess; output: string[] } {
   const command = ['--import', '@oxc-node/core/register', 'signaling/main.ts', ...args];
   const env = { ...process.env, PORT: '', ...settings };
@@ -41,12 +41,12 @@ export class ServerProcess {
 
   private constructor(
     readonly port: number,
-    private readonly settings: Settings,
+    private readonly settings: ServerEnv,
     private readonly args: readonly string[],
   ) {}
 
   static async start(
-    settings: Settings = {},
+    settings: ServerEnv = {},
     args: readonly string[] = [],
   ): Promise<ServerProcess> {
     const server = new ServerProcess(await freePort(), settings, args);

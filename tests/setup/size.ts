@@ -7,11 +7,11 @@ const chosen = globalThis.process?.env['SYNOD_TEST_SIZE'];
 export const isFullSize = chosen !== 'quick';
 
 /**
- * Chooses how much a slow test does: `size({ quick: 3, full: 40 })` seeds, for example.
+ * Chooses how much a slow test does: `bySuiteSize({ quick: 3, full: 40 })` seeds, for example.
  *
  * Both sizes make the same assertions, and the test must be able to fail at either. So a quick size keeps the cases at
  * the bounds, and a search for a planted bug starts at a seed that is known to find it.
  */
-export function size<T>({ quick, full }: { readonly quick: T; readonly full: T }): T {
+export function bySuiteSize<T>({ quick, full }: { readonly quick: T; readonly full: T }): T {
   return isFullSize ? full : quick;
 }

@@ -1,14 +1,14 @@
 /** The project's own source files, parsed, for the tests that read code. */
 import { readFileSync } from 'node:fs';
 import ts from 'typescript';
-import { filesAt, root } from '#cli/setup/files.mjs';
+import { filesAt, projectRoot } from '#cli/setup/files.mjs';
 
 const folders = ['protocols', 'signaling', 'src', 'tests'];
 /** It describes the sandbox, where other rules hold. */
 const studentsApi = 'protocols/own/api.d.ts';
 const extensions = /\.(ts|mjs|js|svelte)$/;
 
-export interface Source {
+export interface ParsedSource {
   /** From the repository's root, with forward slashes. */
   readonly path: string;
   readonly text: string;
@@ -16,7 +16,7 @@ export interface Source {
   readonly tree: ts.SourceFile;
 }
 
-export function sourceOf(path: string, text: string): Source {
+export function parseSource(path: string, text: string): ParsedSource {
   let tree: ts.SourceFile | undefined;
   return {
     path,
@@ -42,13 +42,13 @@ function scriptsOf(text: string): string {
   return code;
 }
 
-export function readSources(): Source[] {
+export function readSources(): ParsedSource[] {
   return folders
     .flatMap(filesAt)
     .filter((path) => extensions.test(path) && !path.includes('/node_modules/'))
     .filter((path) => path !== studentsApi)
     .sort()
-    .map((path) => sourceOf(path, readFileSync(`${root}/${path}`, 'utf8')));
+    .map((path) => parseSource(path, readFileSync(`${projectRoot}/${path}`, 'utf8')));
 }
 
 const walked = new WeakMap<ts.Node, readonly ts.Node[]>();
@@ -68,7 +68,7 @@ export function nodesOf(tree: ts.Node): readonly ts.Node[] {
 }
 
 /** `what` with its file and line. */
-export function at(source: Source, node: ts.Node, what: string): string {
+export function findingAt(source: ParsedSource, node: ts.Node, what: string): string {
   const { line } = source.tree.getLineAndCharacterOfPosition(node.getStart(source.tree));
   return `${source.path}:${line + 1} ${what}`;
 }

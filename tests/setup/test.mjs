@@ -1,18 +1,24 @@
 /** `npm test` and `npm run test:all`. Both work on a fresh clone, and end with the line `N passed, N failed`. */
 import { ensureNode } from '#cli/setup/node-version.mjs';
 import { ensurePackages } from '#cli/setup/packages.mjs';
-import { giveUp, say, secondsSince } from '#cli/setup/terminal.mjs';
-import { everything, install, lacking, missingChromium, provideChromium } from './programs.mjs';
+import { exitWithError, printStatus, secondsSince } from '#cli/setup/terminal.mjs';
+import {
+  allProgramNames,
+  installPrograms,
+  missingPackages,
+  missingChromiumHelp,
+  provideChromium,
+} from './programs.mjs';
 import {
   buildPage,
   checkTypes,
-  lint,
-  playwright,
+  runLint,
+  runPlaywright,
   syncSvelteKit,
-  vitest,
+  runVitest,
 } from './runner/checks.mjs';
-import { help, optionsOf } from './runner/options.mjs';
-import { countOf, summaryOf } from './runner/results.mjs';
+import { helpText, parseOptions } from './runner/options.mjs';
+import { formatCounts, summaryOf } from './runner/results.mjs';
 
 /** @typedef {import('./runner/options.mjs').Options} Options */
 /** @typedef {import('./runner/results.mjs').Result} Result */
@@ -33,19 +39,19 @@ const svelteKitSteps = [
 ];
 
 /** @type {readonly Step[]} */
-const lintSteps = [{ stage: 'lint', title: 'lint', run: lint }];
+const lintSteps = [{ stage: 'lint', title: 'lint', run: runLint }];
 
 /**
  * Some tests have real timeouts, so nothing runs beside these steps. A low priority for other work would not be enough,
  * since many containers ignore it.
  * @type {readonly Step[]}
  */
-const unitSteps = [{ stage: 'unit', title: 'unit', run: (options) => vitest('unit', options) }];
+const unitSteps = [{ stage: 'unit', title: 'unit', run: (options) => runVitest('unit', options) }];
 
 /** @type {readonly Step[]} */
 const chromiumSteps = [
-  { stage: 'browser', title: 'browser', run: (options) => vitest('browser', options) },
-  { stage: 'e2e', title: 'e2e', run: playwright },
+  { stage: 'browser', title: 'browser', run: (options) => runVitest('browser', options) },
+  { stage: 'e2e', title: 'e2e', run: runPlaywright },
 ];
 
 /**
@@ -64,7 +70,7 @@ async function runInTurn(steps, options) {
   for (const { title, run } of chosen(steps, options)) {
     const start = performance.now();
     const result = await run(options);
-    say(`${title}: ${countOf(result)} (${secondsSince(start)} s)`);
+    printStatus(`${title}: ${formatCounts(result)} (${secondsSince(start)} s)`);
     results.push(result);
   }
   return results;
@@ -78,31 +84,33 @@ async function runInTurn(steps, options) {
 async function runInChromium(options) {
   if (chosen(chromiumSteps, options).length === 0) return [];
   if (provideChromium()) return runInTurn(chromiumSteps, options);
-  const { reason, command } = missingChromium();
+  const { reason, command } = missingChromiumHelp();
   return [{ passed: 0, failures: [{ name: `the tests in a browser. ${reason}`, command }] }];
 }
 
 function readOptions() {
   try {
-    return optionsOf(process.argv.slice(2));
+    return parseOptions(process.argv.slice(2));
   } catch (error) {
-    return giveUp(`${error instanceof Error ? error.message : error}\n\n${help}`);
+    return exitWithError(`${error instanceof Error ? error.message : error}\n\n${helpText}`);
   }
 }
 
 async function main() {
   const options = readOptions();
-  if (options.asksForHelp) return console.log(help);
+  if (options.asksForHelp) return console.log(helpText);
   const size = options.isFull ? 'full' : 'quick';
   process.env['SYNOD_TEST_SIZE'] = size;
   process.env['SYNOD_TEST_STORIES'] = options.isFull || options.paths.length > 0 ? 'on' : 'off';
   process.env['SYNOD_TEST_SEED'] = String(options.seed);
   ensureNode();
   await ensurePackages('test');
-  if (options.installsAll) install(everything);
+  if (options.installsAll) installPrograms(allProgramNames);
 
   const start = performance.now();
-  say(`Running ${options.stages.join(', ')} at the ${size} size, with seed ${options.seed}.`);
+  printStatus(
+    `Running ${options.stages.join(', ')} at the ${size} size, with seed ${options.seed}.`,
+  );
   await syncSvelteKit();
   const sideBySide = [runInTurn(svelteKitSteps, options), runInTurn(lintSteps, options)];
   const results = [
@@ -111,10 +119,11 @@ async function main() {
     ...(await runInChromium(options)),
   ];
 
-  say(`In all: ${secondsSince(start)} s, with seed ${options.seed}.`);
-  if (!options.isFull) say('"npm run test:all" has the slow tests too. See tests/README.md.');
-  const missing = options.installsAll ? lacking(everything) : '';
-  if (missing !== '') say(`Some tests need these packages, which are missing: ${missing}.`);
+  printStatus(`In all: ${secondsSince(start)} s, with seed ${options.seed}.`);
+  if (!options.isFull)
+    printStatus('"npm run test:all" has the slow tests too. See tests/README.md.');
+  const missing = options.installsAll ? missingPackages(allProgramNames) : '';
+  if (missing !== '') printStatus(`Some tests need these packages, which are missing: ${missing}.`);
   console.log(`\n${summaryOf(results)}`);
   process.exitCode = results.some(({ failures }) => failures.length > 0) ? 1 : 0;
 }

@@ -1,6 +1,6 @@
 /** Style checks for all files. Each check takes one file and returns its violations with file and line. */
 import ts from 'typescript';
-import { at, nodesOf, type Source } from './sources.ts';
+import { findingAt, nodesOf, type ParsedSource } from './sources.ts';
 
 /** Forbidden in protocols, which get time, random numbers and all input through events. */
 const impureGlobals = new Set([
@@ -39,23 +39,23 @@ function isReference(node: ts.Identifier): boolean {
 /** Cores, and the programs of clients. `protocol.ts` is not part of a step, so it may load the test harness. */
 const pureCode = /^protocols\/(?!.*\/protocol\.ts$)|^src\/lib\/features\/[^/]+\/program\//;
 
-export function purityFindings(source: Source): string[] {
+export function purityFindings(source: ParsedSource): string[] {
   if (!pureCode.test(source.path)) return [];
   const findings: string[] = [];
   for (const node of nodesOf(source.tree)) {
     if (ts.isIdentifier(node) && impureGlobals.has(node.text) && isReference(node)) {
-      findings.push(at(source, node, node.text));
+      findings.push(findingAt(source, node, node.text));
     } else if (node.kind === ts.SyntaxKind.AsyncKeyword || ts.isAwaitExpression(node)) {
-      findings.push(at(source, node, 'async'));
+      findings.push(findingAt(source, node, 'async'));
     } else if (ts.isPropertyAccessExpression(node) && node.getText(source.tree) === 'Math.random') {
-      findings.push(at(source, node, 'Math.random'));
+      findings.push(findingAt(source, node, 'Math.random'));
     }
   }
   return findings;
 }
 
 /** Only the mesh may use WebRTC. (ICE servers are only addresses, so other code may pass them on.) */
-export function webRtcFindings(source: Source): string[] {
+export function webRtcFindings(source: ParsedSource): string[] {
   const { path } = source;
   if (path.startsWith('src/lib/runtime/mesh/') || !/^(src|protocols|signaling)\//.test(path))
     return [];
@@ -65,14 +65,14 @@ export function webRtcFindings(source: Source): string[] {
         (ts.isIdentifier(node) && /^RTC(?!IceServer$)[A-Z]/.test(node.text)) ||
         (ts.isStringLiteral(node) && /^(simple-peer|peerjs$)/.test(node.text)),
     )
-    .map((node) => at(source, node, node.getText(source.tree)));
+    .map((node) => findingAt(source, node, node.getText(source.tree)));
 }
 
 const siteData = /^(localStorage|sessionStorage|BroadcastChannel|indexedDB|caches)$/;
 
 const expectRefusal = [
   'src/lib/runtime/platform/browser-thread.ts',
-  'src/lib/runtime/tab/storage/disk-trial.ts',
+  'src/lib/runtime/tab/storage/disk-probe.ts',
   'src/lib/runtime/tab/storage/site-data.ts',
   'src/lib/runtime/tab/storage/seat-db.ts',
   'src/lib/runtime/version/offline-copy.ts',
@@ -80,7 +80,7 @@ const expectRefusal = [
 ];
 
 /** A browser may refuse storage at every access. So only a few files may use it. */
-export function siteDataFindings(source: Source): string[] {
+export function siteDataFindings(source: ParsedSource): string[] {
   const { path, tree } = source;
   if (!path.startsWith('src/') || expectRefusal.includes(path)) return [];
   // `platform.indexedDB()` throws as the global does. A type does nothing.
@@ -89,7 +89,7 @@ export function siteDataFindings(source: Source): string[] {
     (isReference(node) && !ts.isTypeReferenceNode(node.parent));
   return nodesOf(tree)
     .filter((node) => ts.isIdentifier(node) && siteData.test(node.text) && isUse(node))
-    .map((node) => at(source, node, node.getText(tree)));
+    .map((node) => findingAt(source, node, node.getText(tree)));
 }
 
 /** The code that runs in a simulated room. */
@@ -102,33 +102,33 @@ const roomCode = [
 
 /** They stand behind the platform, or measure the real device. */
 const mayUseGlobals = [
-  'src/lib/runtime/mesh/connection.ts',
+  'src/lib/runtime/mesh/rtc-connection.ts',
   'src/lib/runtime/mesh/webrtc/ice-survey.ts',
   'src/lib/runtime/mesh/webrtc/peerjs-call.ts',
   'src/lib/runtime/mesh/webrtc/simple-peer-channel.ts',
   'src/lib/runtime/room/entry/preflight.ts',
   'src/lib/runtime/tab/clock.ts',
-  'src/lib/runtime/tab/programs.ts',
-  'src/lib/runtime/tab/storage/disk-trial.ts',
+  'src/lib/runtime/tab/prefetch-workers.ts',
+  'src/lib/runtime/tab/storage/disk-probe.ts',
 ];
 
 const platformCalls =
   /^(Date\.now|performance\.now|Math\.random|setTimeout|setInterval|fetch|MessageChannel|WebSocket)$/;
 
 /** A simulated room cannot be played again if its code reads a real clock, or reaches a real network. */
-export function platformFindings(source: Source): string[] {
+export function platformFindings(source: ParsedSource): string[] {
   const { path, tree } = source;
   if (!roomCode.some((pattern) => pattern.test(path)) || mayUseGlobals.includes(path)) return [];
   return nodesOf(tree)
     .filter((node) => ts.isCallExpression(node) || ts.isNewExpression(node))
     .filter(({ expression }) => platformCalls.test(expression.getText(tree)))
     .map((node) =>
-      at(source, node, 'get this from the platform (src/lib/runtime/platform/platform.ts)'),
+      findingAt(source, node, 'get this from the platform (src/lib/runtime/platform/platform.ts)'),
     );
 }
 
 /** After an upgrade, a worker's program may be gone. The person learns that only if somebody listens. */
-export function workerFindings(source: Source): string[] {
+export function workerFindings(source: ParsedSource): string[] {
   const { path, tree } = source;
   if (!path.startsWith('src/lib/')) return [];
   const isWatched = ({ parent }: ts.Node): boolean =>
@@ -136,7 +136,7 @@ export function workerFindings(source: Source): string[] {
   return nodesOf(tree)
     .filter((node) => ts.isNewExpression(node) && node.expression.getText(tree) === 'Worker')
     .filter((node) => !isWatched(node))
-    .map((node) => at(source, node, 'write watchLoading(new Worker(…))'));
+    .map((node) => findingAt(source, node, 'write watchLoading(new Worker(…))'));
 }
 
 /** The bounded map itself, and the limit on connections, which passes over those that are open WebSockets. */
@@ -158,7 +158,7 @@ const readsOldest = [
 ];
 
 /** Code that gets the oldest entry of a collection, and within a few lines compares its size and deletes from it. */
-export function evictionFindings({ path, text }: Source): string[] {
+export function evictionFindings({ path, text }: ParsedSource): string[] {
   if (path.startsWith('tests/') || mayEvictByHand.includes(path)) return [];
   const lines = text.split('\n');
   return readsOldest
@@ -175,7 +175,7 @@ export function evictionFindings({ path, text }: Source): string[] {
 /** Maximum lines per file. Files of protocols and tests may be longer, because each covers one topic as a whole. */
 export const linesMax = { '.svelte': 300, whole: 650, other: 500 } as const;
 
-export function lengthFindings({ path, text }: Source): string[] {
+export function lengthFindings({ path, text }: ParsedSource): string[] {
   const lines = text.split('\n').length - 1;
   const kind = path.endsWith('.svelte')
     ? '.svelte'
@@ -189,10 +189,10 @@ export function lengthFindings({ path, text }: Source): string[] {
 const runners = new Set(['it', 'test', 'describe', 'suite']);
 
 /** Disabled tests. A test may only be skipped at run time, on a condition. */
-export function asideFindings(source: Source): string[] {
+export function disabledTestFindings(source: ParsedSource): string[] {
   return nodesOf(source.tree)
     .filter(isPutAside)
-    .map((node) => at(source, node, 'put aside'));
+    .map((node) => findingAt(source, node, 'put aside'));
 }
 
 function isPutAside(node: ts.Node): boolean {

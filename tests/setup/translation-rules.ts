@@ -5,7 +5,7 @@ import { splitVerbatim } from '#ui/base/translation/verbatim.ts';
 type Node = AST.Fragment['nodes'][number];
 type Element = AST.RegularElement | AST.SvelteElement;
 
-export const remedies = {
+export const translationRemedies = {
   expression: 'Put this expression into <Text>, or into an element with translate="no".',
   loose: 'These words have no element of their own. Put them into one, or into <Text>.',
   mixed: 'These words stand beside something that changes. Put them into <Text>.',
@@ -13,8 +13,8 @@ export const remedies = {
   plain: 'This element cannot show a component. Put it into {#key}, or give it translate="no".',
 };
 
-export interface Violation {
-  readonly rule: keyof typeof remedies;
+export interface TranslationViolation {
+  readonly rule: keyof typeof translationRemedies;
   /** The offset of the text or the expression in the source. */
   readonly start: number;
 }
@@ -95,7 +95,7 @@ function* violationsIn(
   nodes: readonly Node[],
   parent: Node | null,
   scope: Scope,
-): Generator<Violation> {
+): Generator<TranslationViolation> {
   for (const node of nodes) {
     const rule = scope.isTranslated ? brokenRule(node, parent, scope) : null;
     if (rule) yield { rule, start: node.start };
@@ -105,7 +105,11 @@ function* violationsIn(
   }
 }
 
-function brokenRule(node: Node, parent: Node | null, scope: Scope): Violation['rule'] | null {
+function brokenRule(
+  node: Node,
+  parent: Node | null,
+  scope: Scope,
+): TranslationViolation['rule'] | null {
   if (node.type === 'Component' && parent && isElement(parent) && plainTags.has(parent.name))
     return 'plain';
   if (!hasWords(node, scope)) return node.type === 'ExpressionTag' ? 'expression' : null;
@@ -124,7 +128,7 @@ function scopeWithin(node: Node, scope: Scope): Scope {
 }
 
 /** In the order of `source`, the text of one component. Throws if Svelte cannot parse it. */
-export function translationViolations(source: string): Violation[] {
+export function translationViolations(source: string): TranslationViolation[] {
   const { nodes } = parse(source, { modern: true }).fragment;
   return [...violationsIn(nodes, null, { source, isTranslated: true, keys: [] })];
 }

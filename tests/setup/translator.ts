@@ -3,8 +3,13 @@
  * other letters, with words that are 40 % longer, so a test can read it back. These functions run in the page.
  */
 
-export type Engine = 'Chrome' | 'Edge' | 'Firefox' | 'Safari';
-export const engines: readonly Engine[] = ['Chrome', 'Edge', 'Firefox', 'Safari'];
+export type TranslatorEngine = 'Chrome' | 'Edge' | 'Firefox' | 'Safari';
+export const translatorEngines: readonly TranslatorEngine[] = [
+  'Chrome',
+  'Edge',
+  'Firefox',
+  'Safari',
+];
 
 export interface Translator {
   /** Every text that it was given, oldest first; without attributes. */
@@ -122,7 +127,7 @@ function translateAttributes(element: Element): void {
   }
 }
 
-export function startTranslator(engine: Engine, root: Element): Translator {
+export function startTranslator(engine: TranslatorEngine, root: Element): Translator {
   const memory: Memory = { done: new WeakSet(), given: [] };
   document.documentElement.lang = `x-${engine}`;
   const like = { Chrome: likeChrome, Edge: likeEdge, Firefox: likeFirefox, Safari: likeSafari };

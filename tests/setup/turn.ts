@@ -1,28 +1,28 @@
 /** A TURN server (coturn) with the configuration of signaling/hosting, on an address of this machine. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { find, lacking } from './programs.mjs';
-import { recipe, startProgram } from './program.ts';
-import { freePort, type Settings } from './server-process.ts';
+import { findProgram, missingPackages } from './programs.mjs';
+import { readHostingConfig, startExternalServer } from './external-server.ts';
+import { freePort, type ServerEnv } from './server-process.ts';
 
 /** The missing packages; empty if coturn is installed. */
-export const noTurn = lacking(['turn']);
+export const missingTurnPackages = missingPackages(['turn']);
 
 export const turnSecret = 'for-tests-only-and-long-enough-to-pass';
 
-export interface Turn {
+export interface TurnServer {
   readonly port: number;
   /** For a Synod server that uses it. */
-  readonly settings: Settings;
+  readonly settings: ServerEnv;
   stop(): Promise<void>;
 }
 
 /** @param allowedPeers private addresses that it may relay to all the same */
-export async function startTurn(address: string, allowedPeers: string[] = []): Promise<Turn> {
+export async function startTurn(address: string, allowedPeers: string[] = []): Promise<TurnServer> {
   const port = await freePort();
   const argumentsIn = (folder: string): string[] => {
     const lines = [
-      recipe('turnserver.conf', { 'listening-port=3478': `listening-port=${port}` }),
+      readHostingConfig('turnserver.conf', { 'listening-port=3478': `listening-port=${port}` }),
       `static-auth-secret=${turnSecret}`,
       `listening-ip=${address}`,
       `relay-ip=${address}`,
@@ -33,8 +33,15 @@ export async function startTurn(address: string, allowedPeers: string[] = []): P
     writeFileSync(join(folder, 'turnserver.conf'), `${lines.join('\n')}\n`);
     return ['-c', join(folder, 'turnserver.conf'), '--log-file', 'stdout'];
   };
-  const stop = await startProgram({ path: find('turn') ?? '', argumentsIn, address, port });
-  const environment = recipe('synod.env', { 'synod.example:3478': `${address}:${port}` });
+  const stop = await startExternalServer({
+    path: findProgram('turn') ?? '',
+    argumentsIn,
+    address,
+    port,
+  });
+  const environment = readHostingConfig('synod.env', {
+    'synod.example:3478': `${address}:${port}`,
+  });
   const iceServers = /^ICE_SERVERS='(.*)'$/m.exec(environment)?.[1] ?? '';
   return { port, settings: { ICE_SERVERS: iceServers, TURN_SECRET: turnSecret }, stop };
 }

@@ -3,12 +3,12 @@
  * It is controlled by WebDriver (W3C).
  */
 import { spawn } from 'node:child_process';
-import { find, lacking } from './programs.mjs';
-import { end, openDisplay } from './display.ts';
+import { findProgram, missingPackages } from './programs.mjs';
+import { stopProcess, openDisplay } from './display.ts';
 import { freePort } from './server-process.ts';
 
 /** The missing packages; empty if all are installed. */
-export const noWebKit = lacking(['webkit', 'screen']);
+export const missingWebKitPackages = missingPackages(['webkit', 'screen']);
 
 const phone = 'popup,width=390,height=844';
 const pollMs = 100;
@@ -46,7 +46,7 @@ export class WebKit {
     const display = await openDisplay();
     const port = await freePort();
     const options = { env: display.env, stdio: 'ignore' } as const;
-    const driver = spawn(find('webkit') ?? '', [`--port=${port}`], options);
+    const driver = spawn(findProgram('webkit') ?? '', [`--port=${port}`], options);
     const address = `http://127.0.0.1:${port}`;
     while (!(await fetch(`${address}/status`).catch(() => null))) await pause();
     const { sessionId } = await ask<{ sessionId: string }>(`${address}/session`, 'POST', {
@@ -56,7 +56,7 @@ export class WebKit {
     const webKit = new WebKit(session, async () => {
       // After a crash, there is no session left.
       await ask(session, 'DELETE').catch(() => undefined);
-      await end(driver);
+      await stopProcess(driver);
       await display.close();
     });
     // The first window has a toolbar, which is wider than a phone.

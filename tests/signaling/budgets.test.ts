@@ -1,8 +1,8 @@
 /** Who waits when a budget is empty, by a manual clock. */
 import { beforeEach, expect, test } from 'vitest';
-import { ServerBudgets, costs, type SocketMeter } from '#signaling/server/budgets.ts';
+import { ServerBudgets, workCosts, type SocketMeter } from '#signaling/server/budgets.ts';
 import { signalingLimits } from '#signaling/rules/messages.ts';
-import { rates } from '#signaling/rules/rate.ts';
+import { signalingRates } from '#signaling/rules/token-bucket.ts';
 
 let now: number;
 let budgets: ServerBudgets;
@@ -36,21 +36,21 @@ function flood(meters: readonly SocketMeter[], seconds: number): number {
 }
 
 function waitAfterFrame(meter: SocketMeter): number {
-  meter.charge(costs.frame);
+  meter.charge(workCosts.frame);
   return meter.takeWaitMs();
 }
 
 test('[T8] one guest cannot spend the budget of its room or its hall', () => {
   const eve = member('hall', 'A', 'eve');
   const ben = member('hall', 'A', 'ben');
-  expect(flood([eve], 30)).toBeLessThan(1.05 * rates.bytesPerMember.perSecond);
+  expect(flood([eve], 30)).toBeLessThan(1.05 * signalingRates.bytesPerMember.perSecond);
   expect(waitAfterFrame(ben)).toBe(0);
   expect([...budgets.waits.keys()]).toEqual(['member']);
 });
 
 test('[T8] a member that reconnects keeps its debt, until it is paid', () => {
   const eve = member('hall', 'A', 'eve');
-  eve.charge(rates.bytesPerMember.burst + rates.bytesPerMember.perSecond);
+  eve.charge(signalingRates.bytesPerMember.burst + signalingRates.bytesPerMember.perSecond);
   eve.close();
   budgets.forgetUnused();
   expect(waitAfterFrame(member('elsewhere', 'A', 'eve'))).toBeGreaterThan(1_000);
@@ -62,28 +62,28 @@ test('[T8] an address with many rooms is held to its share; its neighbours wait 
   const eves = many(60, (i) => member('hall', `room ${i}`, 'eve'));
   const neighbour = member('hall', 'A', 'ben');
   const other = member('elsewhere', 'A', 'ana');
-  expect(flood(eves, 5)).toBeLessThan(1.2 * rates.bytesPerAddress.perSecond);
-  eves[0]?.charge(rates.bytesPerMember.perSecond);
+  expect(flood(eves, 5)).toBeLessThan(1.2 * signalingRates.bytesPerAddress.perSecond);
+  eves[0]?.charge(signalingRates.bytesPerMember.perSecond);
   expect(waitAfterFrame(neighbour)).toBeLessThan(5);
   expect(waitAfterFrame(other)).toBe(0);
 });
 
 test('[T8] a room of flooders from many addresses is held to the budget of one room', () => {
   const eves = many(60, (i) => member(`address ${i}`, 'A', `eve ${i}`));
-  expect(flood(eves, 5)).toBeLessThan(1.2 * rates.bytesPerRoom.perSecond);
+  expect(flood(eves, 5)).toBeLessThan(1.2 * signalingRates.bytesPerRoom.perSecond);
   expect(waitAfterFrame(member('hall', 'B', 'ben'))).toBe(0);
 });
 
 test('[T8] many addresses together are held to the budget of the server, and a quiet room does not notice', () => {
   const eves = many(160, (i) => member(`address ${i % 10}`, `room ${i}`, 'eve'));
-  expect(flood(eves, 20)).toBeLessThan(1.2 * rates.bytesOfServer.perSecond);
+  expect(flood(eves, 20)).toBeLessThan(1.2 * signalingRates.bytesOfServer.perSecond);
   expect(waitAfterFrame(member('hall', 'A', 'ben'))).toBe(0);
 });
 
 test('[T8] 64 people behind one address may each relay 150 small frames a second for ever', () => {
   const hall = many(64, (i) => member('hall', 'A', `person ${i}`));
   for (; now < 60_000; now += 100) {
-    for (const meter of hall) meter.charge(15 * (costs.frame + 300));
+    for (const meter of hall) meter.charge(15 * (workCosts.frame + 300));
   }
   expect(budgets.waits).toEqual(new Map());
 });
@@ -91,7 +91,7 @@ test('[T8] 64 people behind one address may each relay 150 small frames a second
 /** A guest who has paid for its connection and its signature. */
 function guest(address: string, name: string): SocketMeter {
   const meter = budgets.open(address);
-  meter.charge(costs.text + costs.signature);
+  meter.charge(workCosts.text + workCosts.signature);
   meter.enterHall('A', name);
   return meter;
 }
@@ -105,14 +105,16 @@ test('[T8] flooders in the hall take nothing from the members, and delay a vote 
   const ben = member('hall', 'A', 'ben');
   const guests = many(1_000, (i) => guest('hall', `guest ${i}`));
   const cy = guest('hall', 'cy');
-  expect(flood(guests.slice(0, 200), 5)).toBeLessThan(2 * rates.bytesOfGuestsPerAddress.perSecond);
-  guests[0]?.charge(2 * rates.bytesOfGuestsPerAddress.burst);
+  expect(flood(guests.slice(0, 200), 5)).toBeLessThan(
+    2 * signalingRates.bytesOfGuestsPerAddress.perSecond,
+  );
+  guests[0]?.charge(2 * signalingRates.bytesOfGuestsPerAddress.burst);
   expect(waitAfterFrame(ben)).toBe(0);
   expect(waitAfterFrame(cy)).toBeLessThan(1_000);
 });
 
 test('[T8] a room sends each guest no more than its budget, also from new sockets, and other rooms do not notice', () => {
-  const { burst } = rates.bytesToEachGuest;
+  const { burst } = signalingRates.bytesToEachGuest;
   const sent = many(100, () => member('hall', 'B', 'eve')).filter((eve) =>
     eve.takeToHall(16_384, 100),
   );
@@ -127,7 +129,7 @@ test('[T8] a facilitator may answer every guest of a full hall twice a second fo
   for (; now < 30_000; now += 500) {
     for (let i = 0; i < signalingLimits.hallGuestsMax; i += 1) {
       ana.refundAnswer(1_000);
-      ana.charge(1_000 + costs.frame);
+      ana.charge(1_000 + workCosts.frame);
     }
   }
   expect(budgets.waits).toEqual(new Map());

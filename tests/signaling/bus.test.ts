@@ -1,8 +1,8 @@
 /** The bus of one process, in memory. */
 import { afterEach } from 'vitest';
-import { MemoryHub } from '#signaling/cluster/bus.ts';
-import { contract } from './bus-suite.ts';
+import { MemoryBusHub } from '#signaling/cluster/bus.ts';
+import { busContract } from './bus-suite.ts';
 
-let hub = new MemoryHub();
-afterEach(() => (hub = new MemoryHub()));
-contract(() => hub.bus());
+let hub = new MemoryBusHub();
+afterEach(() => (hub = new MemoryBusHub()));
+busContract(() => hub.bus());

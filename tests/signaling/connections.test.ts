@@ -8,21 +8,21 @@ import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { afterEach, describe, expect, test } from 'vitest';
 import {
-  addressOf,
-  isPrivate,
+  clientAddressOf,
+  isPrivateRequest,
   noProxy,
-  proxiesOf,
+  parseProxies,
   type IsProxy,
-} from '#signaling/network/address.ts';
+} from '#signaling/network/client-address.ts';
 import {
   connectionLimits,
-  serveConnections,
-  serverOptions,
+  serveWithRateLimit,
+  httpServerOptions,
 } from '#signaling/network/connections.ts';
-import { createSite } from '#signaling/network/site.ts';
-import { optionsOf } from '#signaling/options.ts';
+import { createSiteHandler } from '#signaling/network/site.ts';
+import { parseServerOptions } from '#signaling/options.ts';
 import { ServerProcess } from '../setup/server-process.ts';
-import { Tab } from './live.ts';
+import { TestTab } from './live-server.ts';
 import { isFullSize } from '../setup/size.ts';
 
 const undo: (() => unknown)[] = [];
@@ -31,8 +31,8 @@ afterEach(async () => {
 });
 
 async function listening(answer: RequestListener): Promise<{ server: Server; port: number }> {
-  const server = createServer(serverOptions);
-  serveConnections(server, noProxy, answer);
+  const server = createServer(httpServerOptions);
+  serveWithRateLimit(server, noProxy, answer);
   await once(server.listen(0, '127.0.0.1'), 'listening');
   undo.push(() => server.close().closeAllConnections());
   return { server, port: (server.address() as AddressInfo).port };
@@ -75,7 +75,12 @@ describe('requests', () => {
     const folder = mkdtempSync(join(tmpdir(), 'synod-site-'));
     undo.push(() => rmSync(folder, { recursive: true }));
     writeFileSync(join(folder, 'index.html'), Buffer.alloc(32 * 1_048_576));
-    const site = createSite({ folder, stats: () => ({}), metrics: () => '', lanUrls: () => [] });
+    const site = createSiteHandler({
+      folder,
+      stats: () => ({}),
+      metrics: () => '',
+      lanUrls: () => [],
+    });
     const files: Readable[] = [];
     const { port } = await listening((request, response) => {
       response.once('pipe', (file) => files.push(file));
@@ -105,7 +110,7 @@ describe('requests', () => {
         'CONNECT x:1 HTTP/1.1\r\n\r\n',
       ];
       for (const request of requests) await closed(write(server.port, request).end());
-      const tab = await Tab.connect(`${server.url.replace('http', 'ws')}/signal`);
+      const tab = await TestTab.connect(`${server.url.replace('http', 'ws')}/signal`);
       expect(tab.welcome).toMatchObject({ type: 'welcome' });
     });
   }
@@ -117,21 +122,23 @@ describe('addresses', () => {
       socket: { remoteAddress },
       headers: { 'x-forwarded-for': forwarded },
     }) as unknown as IncomingMessage;
-  const proxies = (text: string) => proxiesOf(text) as IsProxy;
+  const proxies = (text: string) => parseProxies(text) as IsProxy;
 
   test('[T8] only a proxy can name a client, and only in the entry that it added', () => {
     const forwarded = '6.6.6.6, 192.0.2.7';
-    expect(addressOf(from('::ffff:127.0.0.1', forwarded), proxies(''))).toBe('192.0.2.7');
-    expect(addressOf(from('127.0.0.1', forwarded), noProxy)).toBe('127.0.0.1');
-    expect(addressOf(from('198.51.100.1', forwarded), proxies(''))).toBe('198.51.100.1');
-    expect(addressOf(from('10.0.3.4', forwarded), proxies('10.0.0.0/16, ::1'))).toBe('192.0.2.7');
-    expect(addressOf(from('127.0.0.1', forwarded), proxies('10.0.0.0/16'))).toBe('127.0.0.1');
-    expect(addressOf(from('127.0.0.1', 'anything'), proxies(''))).toBe('127.0.0.1');
+    expect(clientAddressOf(from('::ffff:127.0.0.1', forwarded), proxies(''))).toBe('192.0.2.7');
+    expect(clientAddressOf(from('127.0.0.1', forwarded), noProxy)).toBe('127.0.0.1');
+    expect(clientAddressOf(from('198.51.100.1', forwarded), proxies(''))).toBe('198.51.100.1');
+    expect(clientAddressOf(from('10.0.3.4', forwarded), proxies('10.0.0.0/16, ::1'))).toBe(
+      '192.0.2.7',
+    );
+    expect(clientAddressOf(from('127.0.0.1', forwarded), proxies('10.0.0.0/16'))).toBe('127.0.0.1');
+    expect(clientAddressOf(from('127.0.0.1', 'anything'), proxies(''))).toBe('127.0.0.1');
   });
 
   test('a request through a proxy is not from the private network', () => {
     const requests = [from('10.1.2.3'), from('::1'), from('9.9.9.9'), from('::1', '10.1.2.3')];
-    expect(requests.map(isPrivate)).toEqual([true, true, false, false]);
+    expect(requests.map(isPrivateRequest)).toEqual([true, true, false, false]);
   });
 
   test.each([
@@ -140,6 +147,6 @@ describe('addresses', () => {
     [[], { PROXIES: '10.0.0.1' }, /needs --behind-proxy/],
     [['--cert', 'a.pem'], {}, /both --cert and --key/],
   ])('the mistake in %j %j is named', (args, env, sentence) => {
-    expect(optionsOf(args, env)).toMatch(sentence);
+    expect(parseServerOptions(args, env)).toMatch(sentence);
   });
 });

@@ -2,32 +2,32 @@
 import type { Duplex } from 'node:stream';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { WebSocket } from 'ws';
-import { parseToTab } from '#runtime/room/entry/signaling-events.ts';
-import { authorityLimits } from '#signaling/rules/authority.ts';
+import { parseServerMessage } from '#runtime/room/entry/signaling-events.ts';
+import { policyLimits } from '#signaling/rules/signed-policy.ts';
 import { parseToServer } from '#signaling/rules/inbound.ts';
 import { signalingLimits } from '#signaling/rules/messages.ts';
 import { parsePeerMessage } from '#signaling/network/peer-messages.ts';
 import { nodePlatform } from '#signaling/server/platform.ts';
-import { repeated } from './flood.ts';
-import { identity, orderOf, stranger } from './identity.ts';
-import { codeIn, openServer, Tab, type LiveServer } from './live.ts';
+import { repeatFrame } from './flooder.ts';
+import { testIdentity, signedPolicyOf, keylessMember } from './test-identity.ts';
+import { joinedRoomCode, openLiveServer, TestTab, type LiveServer } from './live-server.ts';
 
-const ana = identity('Ana');
+const ana = testIdentity('Ana');
 
 let server: LiveServer;
-let tab: Tab;
+let tab: TestTab;
 /** The tab's TCP connection. */
 let wire: Duplex;
 
 beforeEach(async () => {
   // A fast clock, so that nobody waits for a budget.
-  server = await openServer({
+  server = await openLiveServer({
     platform: { ...nodePlatform, now: () => 100 * performance.now() },
     silenceMs: Infinity,
   });
-  tab = await Tab.connect(server.url);
+  tab = await TestTab.connect(server.url);
   wire = (tab.socket as unknown as { _socket: Duplex })._socket;
-  codeIn(await tab.create(ana));
+  joinedRoomCode(await tab.create(ana));
 });
 afterEach(async () => {
   vi.restoreAllMocks();
@@ -41,41 +41,42 @@ test('[T8] thousands of tiny values are not parsed: by no server, and by no tab'
   const text = JSON.stringify({ type: 'linked', before: '\\"\\', members });
   tab.send(text);
   expect(await tab.next()).toEqual({ type: 'error', error: 'bad-message' });
-  expect([parseToTab(text), parsePeerMessage(text)]).toEqual([null, null]);
+  expect([parseServerMessage(text), parsePeerMessage(text)]).toEqual([null, null]);
   expect(parse.mock.calls.some(([parsed]) => parsed === text)).toBe(false);
 });
 
 test('[T8] the longest honest messages are parsed', () => {
-  const people = (length: number) => Array.from({ length }, () => ({ member: stranger('[,{"') }));
-  const order = orderOf('234567', ana, {
-    admitted: people(authorityLimits.admittedMax),
-    removed: people(authorityLimits.removedMax),
-    admittedGuests: people(authorityLimits.admittedGuestsMax),
-    hall: people(authorityLimits.hallMembersMax),
-    deputies: people(authorityLimits.deputiesMax),
+  const people = (length: number) =>
+    Array.from({ length }, () => ({ member: keylessMember('[,{"') }));
+  const policy = signedPolicyOf('234567', ana, {
+    admitted: people(policyLimits.admittedMax),
+    removed: people(policyLimits.removedMax),
+    admittedGuests: people(policyLimits.admittedGuestsMax),
+    hall: people(policyLimits.hallMembersMax),
+    deputies: people(policyLimits.deputiesMax),
   });
   const room = { code: '234567', founder: ana.member.id };
   const entry = { member: ana.member, proof: '0'.repeat(128), version: '1'.repeat(64) };
-  const resume = { type: 'resume', ...room, order, ...entry };
+  const resume = { type: 'resume', ...room, policy, ...entry };
   const signal = { type: 'signal', to: room.founder, data: '",'.repeat(20_000) };
   for (const one of [resume, signal]) expect(parseToServer(JSON.stringify(one))).toEqual(one);
   expect(JSON.stringify(resume).length).toBeLessThan(signalingLimits.messageBytesMax);
-  const came = people(signalingLimits.newsMax).map(({ member: { id, name } }) => ({
+  const came = people(signalingLimits.presenceBatchMax).map(({ member: { id, name } }) => ({
     id,
     name,
     wiped: false,
   }));
   const waiting = { type: 'waiting', came, left: came.map(({ id }) => id) };
-  expect(parseToTab(JSON.stringify(waiting))).toEqual(waiting);
+  expect(parseServerMessage(JSON.stringify(waiting))).toEqual(waiting);
 });
 
 test('[T8] a frame that waits keeps no other bytes in memory', async () => {
   const frame = Buffer.concat([Buffer.from(ana.member.id, 'hex'), Buffer.of(0)]);
   const send = vi.spyOn(WebSocket.prototype, 'send');
-  wire.write(repeated(Buffer.concat([Buffer.of(0x82, 0x80 | 17, 0, 0, 0, 0), frame]), 10));
+  wire.write(repeatFrame(Buffer.concat([Buffer.of(0x82, 0x80 | 17, 0, 0, 0, 0), frame]), 10));
   await tab.relayed(10);
-  const kept = send.mock.calls.map(([data]) => (data as Buffer).buffer.byteLength);
-  expect(new Set(kept)).toEqual(new Set([frame.length]));
+  const retained = send.mock.calls.map(([data]) => (data as Buffer).buffer.byteLength);
+  expect(new Set(retained)).toEqual(new Set([frame.length]));
 });
 
 test('[T8] a frame that comes byte by byte closes its socket', async () => {

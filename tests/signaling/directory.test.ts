@@ -3,26 +3,26 @@ import { describe, expect, test } from 'vitest';
 import {
   createDirectory,
   emptyRoomMs,
-  expire,
-  leastMissed,
-  roomAt,
+  expireRooms,
+  roomToEvict,
+  findRoom,
   roomsPerCodeMax,
-  roomsWith,
-  step,
+  roomsWithCode,
+  stepDirectory,
   type DirectoryEvent,
   type RoomDirectory,
 } from '#signaling/rules/directory.ts';
 import { signalingLimits, type PresentMember } from '#signaling/rules/messages.ts';
-import { rates } from '#signaling/rules/rate.ts';
-import { knownMax } from '#signaling/rules/room-state.ts';
-import { identity, orderOf, stranger, type OrderTerms } from './identity.ts';
+import { signalingRates } from '#signaling/rules/token-bucket.ts';
+import { knownNamesMax } from '#signaling/rules/room-state.ts';
+import { testIdentity, signedPolicyOf, keylessMember, type PolicyTerms } from './test-identity.ts';
 import { nonEmpty } from '../setup/present.ts';
 
 const code = '234567';
-const founder = identity('Ana');
+const founder = testIdentity('Ana');
 const ana = founder.member;
-const ben = stranger('Ben');
-const cy = stranger('Cy');
+const ben = keylessMember('Ben');
+const cy = keylessMember('Cy');
 const name = { code, founder: ana.id };
 const { membersPerRoomMax, waitingPerRoomMax } = signalingLimits;
 
@@ -32,9 +32,9 @@ type Part<E> = E extends DirectoryEvent
 
 /** Steps an event in Ana's room. Connections are numbers here. */
 function act(directory: RoomDirectory, event: Part<DirectoryEvent>, now = 0) {
-  const usual = { ...name, at: now, version: '1', wiped: false, order: null };
+  const usual = { ...name, at: now, version: '1', wiped: false, policy: null };
   const whole = { ...usual, ...event, connection: String(event.connection) } as DirectoryEvent;
-  return step(directory, whole, now).map((item) => ({ ...item, to: Number(item.to) }));
+  return stepDirectory(directory, whole, now).map((item) => ({ ...item, to: Number(item.to) }));
 }
 
 function open(directory: RoomDirectory = createDirectory()): RoomDirectory {
@@ -46,15 +46,15 @@ const join = (directory: RoomDirectory, connection: number, member: PresentMembe
   act(directory, { type: 'join', connection, member });
 
 const resume = (directory: RoomDirectory, connection: number, member: PresentMember) =>
-  act(directory, { type: 'resume', connection, member, order: orderOf(code, founder) });
+  act(directory, { type: 'resume', connection, member, policy: signedPolicyOf(code, founder) });
 
-const order = (directory: RoomDirectory, terms: OrderTerms) =>
-  act(directory, { type: 'order', connection: 1, order: orderOf(code, founder, terms) });
+const policy = (directory: RoomDirectory, terms: PolicyTerms) =>
+  act(directory, { type: 'policy', connection: 1, policy: signedPolicyOf(code, founder, terms) });
 
 /** Ana's room, and 63 others on the connections 2 to 64. */
 function full() {
   const directory = open();
-  const others = Array.from({ length: membersPerRoomMax - 1 }, (_, i) => stranger(`m${i}`));
+  const others = Array.from({ length: membersPerRoomMax - 1 }, (_, i) => keylessMember(`m${i}`));
   for (const [i, member] of others.entries()) join(directory, i + 2, member);
   const link = (members: readonly PresentMember[]) =>
     act(directory, {
@@ -67,7 +67,7 @@ function full() {
 }
 
 const isPresent = (directory: RoomDirectory, { id }: PresentMember): boolean =>
-  roomAt(directory, name)?.present.has(id) ?? false;
+  findRoom(directory, name)?.present.has(id) ?? false;
 
 const refusal = (to: number, error: string, about?: string) => [
   { to, message: { type: 'error', error, ...(about ? { about } : {}) } },
@@ -96,10 +96,10 @@ describe('entering', () => {
   test('a name is taken whatever its case, its width or its spaces', () => {
     const directory = open();
     for (const name of ['Ana', 'ANA', 'ａｎａ']) {
-      expect(join(directory, 2, stranger(name))).toEqual(refusal(2, 'name-taken'));
+      expect(join(directory, 2, keylessMember(name))).toEqual(refusal(2, 'name-taken'));
     }
-    join(directory, 3, stranger('Jo  Ann'));
-    expect(join(directory, 4, stranger('jo ann'))).toEqual(refusal(4, 'name-taken'));
+    join(directory, 3, keylessMember('Jo  Ann'));
+    expect(join(directory, 4, keylessMember('jo ann'))).toEqual(refusal(4, 'name-taken'));
   });
 
   test('one connection that changes its member leaves as the first one', () => {
@@ -109,17 +109,17 @@ describe('entering', () => {
       to: 1,
       message: { type: 'departed', member: ben.id },
     });
-    expect([...(roomAt(directory, name)?.present.keys() ?? [])]).toEqual([ana.id, cy.id]);
-    expect(roomAt(directory, name)?.seats.get('2')).toBe(cy.id);
+    expect([...(findRoom(directory, name)?.present.keys() ?? [])]).toEqual([ana.id, cy.id]);
+    expect(findRoom(directory, name)?.membersByConnection.get('2')).toBe(cy.id);
   });
 
   test('a full server gives up the room that has been empty longest', () => {
     const directory = open();
-    expect(leastMissed(directory.rooms.values())).toBeNull();
+    expect(roomToEvict(directory.rooms.values())).toBeNull();
     act(directory, { type: 'create', connection: 2, member: ana, code: '222222' }, 0);
     act(directory, { type: 'disconnect', connection: 2, code: '222222' }, 10);
     act(directory, { type: 'disconnect', connection: 1 }, 20);
-    expect(leastMissed(directory.rooms.values())?.code).toBe('222222');
+    expect(roomToEvict(directory.rooms.values())?.code).toBe('222222');
   });
 });
 
@@ -131,7 +131,7 @@ describe('coming back', () => {
     expect(outgoing[0]).toEqual({ to: 2, close: 'replaced' });
     expect(outgoing).toContainEqual({ to: 1, message: { type: 'arrived', member: ben } });
     expect(act(directory, { type: 'disconnect', connection: 2 }, 0)).toEqual([]);
-    expect(roomAt(directory, name)?.present.get(ben.id)?.connection).toBe('3');
+    expect(findRoom(directory, name)?.present.get(ben.id)?.connection).toBe('3');
   });
 
   test('the others learn who went; a sleeping member keeps its name', () => {
@@ -140,7 +140,7 @@ describe('coming back', () => {
     expect(act(directory, { type: 'disconnect', connection: 2 }, 0)).toEqual([
       { to: 1, message: { type: 'departed', member: ben.id } },
     ]);
-    expect(join(directory, 3, stranger('ben'))).toEqual(refusal(3, 'name-taken'));
+    expect(join(directory, 3, keylessMember('ben'))).toEqual(refusal(3, 'name-taken'));
     expect(resume(directory, 4, ben)[0]).toMatchObject({ to: 4, message: { type: 'joined' } });
   });
 
@@ -148,7 +148,9 @@ describe('coming back', () => {
     const directory = open();
     join(directory, 2, ben);
     act(directory, { type: 'leave', connection: 2 }, 0);
-    expect(join(directory, 3, stranger('ben'))[0]).toMatchObject({ message: { type: 'joined' } });
+    expect(join(directory, 3, keylessMember('ben'))[0]).toMatchObject({
+      message: { type: 'joined' },
+    });
     expect(act(directory, { type: 'leave', connection: 2 }, 0)).toEqual([]);
   });
 
@@ -164,7 +166,7 @@ describe('coming back', () => {
 
   test('[T2] after a restart nobody is locked out by somebody who took their name first', () => {
     const directory = createDirectory();
-    resume(directory, 2, stranger('Ben'));
+    resume(directory, 2, keylessMember('Ben'));
     resume(directory, 3, ben);
     expect(isPresent(directory, ben)).toBe(true);
   });
@@ -172,15 +174,15 @@ describe('coming back', () => {
   test('an empty room is kept for thirty minutes', () => {
     const directory = open();
     act(directory, { type: 'disconnect', connection: 1 }, 1_000);
-    expire(directory, 1_000 + emptyRoomMs - 1);
+    expireRooms(directory, 1_000 + emptyRoomMs - 1);
     expect(directory.rooms.size).toBe(1);
-    expire(directory, 1_000 + emptyRoomMs);
+    expireRooms(directory, 1_000 + emptyRoomMs);
     expect(directory.rooms.size).toBe(0);
   });
 
   test('a room with somebody in it never expires', () => {
     const directory = open();
-    expire(directory, 100 * emptyRoomMs);
+    expireRooms(directory, 100 * emptyRoomMs);
     expect(directory.rooms.size).toBe(1);
   });
 });
@@ -201,19 +203,19 @@ describe('a full room', () => {
   test('[T7] gives the place of a socket without a link to a newcomer, who keeps it once it has a link', () => {
     const { directory, others, link } = full();
     join(directory, 100, ben);
-    for (let i = 0; i < 20; i += 1) join(directory, 200 + i, stranger(`s${i}`));
+    for (let i = 0; i < 20; i += 1) join(directory, 200 + i, keylessMember(`s${i}`));
     link([ben]);
-    for (let i = 20; i < 150; i += 1) join(directory, 200 + i, stranger(`s${i}`));
+    for (let i = 20; i < 150; i += 1) join(directory, 200 + i, keylessMember(`s${i}`));
     expect(isPresent(directory, ben)).toBe(true);
     expect(nonEmpty(others.slice(0, 30)).every((early) => isPresent(directory, early))).toBe(true);
-    expect(roomAt(directory, name)?.present.size).toBe(membersPerRoomMax);
+    expect(findRoom(directory, name)?.present.size).toBe(membersPerRoomMax);
   });
 
   test('[T7] without its facilitator lets no newcomer displace anybody, but takes back those with links', () => {
     const { directory, link } = full();
     link([cy]);
     act(directory, { type: 'disconnect', connection: 1 });
-    join(directory, 99, stranger('last'));
+    join(directory, 99, keylessMember('last'));
     expect(join(directory, 100, ben)).toEqual(refusal(100, 'room-full'));
     resume(directory, 101, cy);
     expect(isPresent(directory, cy)).toBe(true);
@@ -238,10 +240,15 @@ describe('a script that comes and goes with new keys', () => {
   test('[T7] is slowed before the tabs run out of connections; members and approved guests are not', () => {
     const directory = open();
     act(directory, { type: 'linked', connection: 1, members: [ben.id], guests: '' });
-    for (let i = 0; i < rates.newcomersPerRoom.burst; i += 1) join(directory, 2, stranger(`s${i}`));
+    for (let i = 0; i < signalingRates.newcomersPerRoom.burst; i += 1)
+      join(directory, 2, keylessMember(`s${i}`));
     expect(join(directory, 3, cy)).toEqual(refusal(3, 'room-busy'));
     resume(directory, 4, ben);
-    order(directory, { number: 1, entry: 'approval', admitted: [{ member: ben }, { member: cy }] });
+    policy(directory, {
+      number: 1,
+      entry: 'approval',
+      admitted: [{ member: ben }, { member: cy }],
+    });
     join(directory, 3, cy);
     expect([ben, cy].map((one) => isPresent(directory, one))).toEqual([true, true]);
   });
@@ -250,23 +257,23 @@ describe('a script that comes and goes with new keys', () => {
 describe('guests who wait', () => {
   test('[T7] are bounded, and sockets that stay shut nobody out', () => {
     const directory = open();
-    order(directory, { entry: 'approval' });
-    for (let i = 0; i < waitingPerRoomMax; i += 1) join(directory, 200 + i, stranger(`s${i}`));
+    policy(directory, { entry: 'approval' });
+    for (let i = 0; i < waitingPerRoomMax; i += 1) join(directory, 200 + i, keylessMember(`s${i}`));
     const outgoing = join(directory, 2, ben);
     expect(outgoing).toContainEqual(refusal(200, 'too-fast')[0]);
     expect(outgoing).toContainEqual({ to: 2, message: { type: 'wait' } });
-    expect(roomAt(directory, name)?.waiting.size).toBe(waitingPerRoomMax);
+    expect(findRoom(directory, name)?.waiting.size).toBe(waitingPerRoomMax);
   });
 
   test('[T7] are shown to a facilitator who comes back, and to a new deputy', () => {
     const directory = open();
     join(directory, 2, ben);
     const closed = { entry: 'approval', admitted: [{ member: ben }] } as const;
-    order(directory, closed);
+    policy(directory, closed);
     join(directory, 3, cy);
     const message = { type: 'waiting', came: [{ id: cy.id, name: 'Cy', wiped: false }], left: [] };
     expect(join(directory, 4, ana)).toContainEqual({ to: 4, message });
-    const delegated = order(directory, { ...closed, edition: 1, deputies: [{ member: ben }] });
+    const delegated = policy(directory, { ...closed, edition: 1, deputies: [{ member: ben }] });
     expect(delegated).toEqual([{ to: 2, message }]);
   });
 });
@@ -274,47 +281,47 @@ describe('guests who wait', () => {
 describe('what nobody sees', () => {
   test('[T7] entries with a taken name do not use up the budget for newcomers', () => {
     const directory = open();
-    const eve = stranger('Ana');
-    for (let i = 0; i < rates.newcomersPerRoom.burst; i += 1) join(directory, 2, eve);
+    const eve = keylessMember('Ana');
+    for (let i = 0; i < signalingRates.newcomersPerRoom.burst; i += 1) join(directory, 2, eve);
     expect(join(directory, 3, ben)[0]).toMatchObject({ message: { type: 'joined' } });
   });
 
   test('[T8] the rooms that a guesser loses do not tell whether their code is in use', () => {
-    const keptBy = (directory: RoomDirectory): boolean[] => {
-      const keys = Array.from({ length: roomsPerCodeMax }, () => stranger('Eve'));
+    const survivingRooms = (directory: RoomDirectory): boolean[] => {
+      const keys = Array.from({ length: roomsPerCodeMax }, () => keylessMember('Eve'));
       for (const member of keys) {
         act(directory, { type: 'resume', connection: 2, member, founder: member.id });
         act(directory, { type: 'disconnect', connection: 2, founder: member.id });
       }
-      return keys.map(({ id }) => roomAt(directory, { code, founder: id }) !== undefined);
+      return keys.map(({ id }) => findRoom(directory, { code, founder: id }) !== undefined);
     };
-    expect(keptBy(open())).toEqual(keptBy(createDirectory()));
+    expect(survivingRooms(open())).toEqual(survivingRooms(createDirectory()));
   });
 });
 
 describe('memory', () => {
   test('is bounded when new keys come and go, and never forgets present members', () => {
     const directory = open();
-    for (let i = 0; i < 2 * knownMax; i += 1) {
-      act(directory, { type: 'join', connection: 2, member: stranger(`m${i}`) }, i * 1_000);
+    for (let i = 0; i < 2 * knownNamesMax; i += 1) {
+      act(directory, { type: 'join', connection: 2, member: keylessMember(`m${i}`) }, i * 1_000);
       act(directory, { type: 'disconnect', connection: 2 }, 0);
     }
-    const room = roomAt(directory, name);
-    expect(room?.known.size).toBe(knownMax);
+    const room = findRoom(directory, name);
+    expect(room?.known.size).toBe(knownNamesMax);
     expect(room?.known.has(ana.id)).toBe(true);
-    expect(room?.seats.size).toBe(1);
+    expect(room?.membersByConnection.size).toBe(1);
   });
 
   test('is bounded when many founders resume one code and go', () => {
     const directory = open();
     act(directory, { type: 'disconnect', connection: 1 });
     for (let i = 0; i < 4 * roomsPerCodeMax; i += 1) {
-      const member = stranger('Eve');
+      const member = keylessMember('Eve');
       act(directory, { type: 'resume', connection: 2, member, founder: member.id });
       act(directory, { type: 'disconnect', connection: 2, founder: member.id });
     }
-    expect(roomsWith(directory, code).length).toBeLessThanOrEqual(roomsPerCodeMax + 1);
-    expect(roomAt(directory, name)).toBeDefined();
+    expect(roomsWithCode(directory, code).length).toBeLessThanOrEqual(roomsPerCodeMax + 1);
+    expect(findRoom(directory, name)).toBeDefined();
   });
 });
 
@@ -325,7 +332,13 @@ describe('versions', () => {
     member: PresentMember,
     version: string,
   ) =>
-    act(directory, { type: 'resume', connection, member, version, order: orderOf(code, founder) });
+    act(directory, {
+      type: 'resume',
+      connection,
+      member,
+      version,
+      policy: signedPolicyOf(code, founder),
+    });
 
   test('a guest with another version is refused, and nobody else is notified', () => {
     const directory = open();
@@ -355,7 +368,7 @@ describe('versions', () => {
 
   test('a deputy sets the version only while no other facilitator is present', () => {
     const directory = open();
-    order(directory, { edition: 1, deputies: [{ member: ben }] });
+    policy(directory, { edition: 1, deputies: [{ member: ben }] });
     expect(enterWith(directory, 2, ben, '2')).toEqual(refusal(2, 'other-version'));
     act(directory, { type: 'disconnect', connection: 1 });
     enterWith(directory, 3, ben, '2');

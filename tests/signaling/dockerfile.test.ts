@@ -4,22 +4,22 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs'
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { root } from '#cli/setup/files.mjs';
+import { projectRoot } from '#cli/setup/files.mjs';
 import { nonEmpty, present } from '../setup/present.ts';
 
 const image = mkdtempSync(join(tmpdir(), 'synod-image-'));
 afterAll(() => rmSync(image, { recursive: true }));
 
-const stages = readFileSync(join(root, 'Dockerfile'), 'utf8').split(/^FROM /m);
+const stages = readFileSync(join(projectRoot, 'Dockerfile'), 'utf8').split(/^FROM /m);
 const lastStage = present(stages.at(-1));
 
 test('the files that the image copies are enough to load the server', () => {
   // Each file keeps its path. `COPY --from` takes the built page, which the server does not import.
   const copies = [...lastStage.matchAll(/^COPY (?!--from)(.+) \S+$/gm)];
   for (const path of nonEmpty(copies).flatMap(([, sources]) => present(sources).split(' '))) {
-    cpSync(join(root, path), join(image, path), { recursive: true });
+    cpSync(join(projectRoot, path), join(image, path), { recursive: true });
   }
-  symlinkSync(join(root, 'node_modules'), join(image, 'node_modules'), 'junction');
+  symlinkSync(join(projectRoot, 'node_modules'), join(image, 'node_modules'), 'junction');
 
   const entryPoint = present(/^ENTRYPOINT (.+)$/m.exec(lastStage)?.[1]);
   const [, ...args] = JSON.parse(entryPoint) as string[];

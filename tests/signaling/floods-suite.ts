@@ -2,79 +2,92 @@
 import { expect, test } from 'vitest';
 import { signalingLimits, signalPath } from '#signaling/rules/messages.ts';
 import { outboxLimits } from '#signaling/network/outbox.ts';
-import { rates } from '#signaling/rules/rate.ts';
+import { signalingRates } from '#signaling/rules/token-bucket.ts';
 import { nodePlatform } from '#signaling/server/platform.ts';
-import { openFlooder, repeated, type Flooder } from './flood.ts';
-import { identity, type Identity } from './identity.ts';
-import { behindProxy, codeIn, fromAddress, openServer, Tab, type LiveServer } from './live.ts';
+import { openFlooder, repeatFrame, type Flooder } from './flooder.ts';
+import { testIdentity, type TestIdentity } from './test-identity.ts';
+import {
+  behindProxy,
+  joinedRoomCode,
+  fromAddress,
+  openLiveServer,
+  TestTab,
+  type LiveServer,
+} from './live-server.ts';
 import { isFullSize } from '../setup/size.ts';
 
-export const ana = identity('Ana');
-export const ben = identity('Ben');
-const eve = identity('Eve');
-export const stranger = fromAddress('192.0.2.66');
-export const patiently = { timeout: 30_000, interval: 10 };
+export const ana = testIdentity('Ana');
+export const ben = testIdentity('Ben');
+const eve = testIdentity('Eve');
+export const strangerAddress = fromAddress('192.0.2.66');
+export const slowPollOptions = { timeout: 30_000, interval: 10 };
 
-type Options = NonNullable<Parameters<typeof openServer>[0]>;
+type Options = NonNullable<Parameters<typeof openLiveServer>[0]>;
 /** Two processes of one signaling server, or the same one twice. */
-export type OpenPair = (options?: Options) => Promise<readonly [LiveServer, LiveServer]>;
+export type OpenServerPair = (options?: Options) => Promise<readonly [LiveServer, LiveServer]>;
 
 const servers: LiveServer[] = [];
-export const tabs: Tab[] = [];
-export const flooders: Flooder[] = [];
+export const openTabs: TestTab[] = [];
+export const openFlooders: Flooder[] = [];
 
 /** For `afterEach`. */
-export async function closeAll(): Promise<void> {
-  for (const { socket } of tabs.splice(0)) socket.terminate();
-  for (const { wire } of flooders.splice(0)) wire.resetAndDestroy();
+export async function closeServersAndTabs(): Promise<void> {
+  for (const { socket } of openTabs.splice(0)) socket.terminate();
+  for (const { wire } of openFlooders.splice(0)) wire.resetAndDestroy();
   await Promise.all(servers.splice(0).map((server) => server.close()));
 }
 
-export async function open(options: Options = {}): Promise<LiveServer> {
-  const server = await openServer(options);
+export async function openTrackedServer(options: Options = {}): Promise<LiveServer> {
+  const server = await openLiveServer(options);
   servers.push(server);
   return server;
 }
 
-export const urlOf = ({ port }: LiveServer): string => `ws://127.0.0.1:${port}${signalPath}`;
+export const signalingUrlOf = ({ port }: LiveServer): string =>
+  `ws://127.0.0.1:${port}${signalPath}`;
 
-export async function connect(server: LiveServer): Promise<Tab> {
-  const tab = await Tab.connect(urlOf(server));
-  tabs.push(tab);
+export async function connectTab(server: LiveServer): Promise<TestTab> {
+  const tab = await TestTab.connect(signalingUrlOf(server));
+  openTabs.push(tab);
   return tab;
 }
 
-export async function enter(server: LiveServer, code: string, who: Identity): Promise<Tab> {
-  const tab = await connect(server);
-  codeIn(await tab.join(code, who));
+export async function joinRoomAs(
+  server: LiveServer,
+  code: string,
+  who: TestIdentity,
+): Promise<TestTab> {
+  const tab = await connectTab(server);
+  joinedRoomCode(await tab.join(code, who));
   return tab;
 }
 
-const frameTo = ({ member }: Identity, bytes = 100): Buffer =>
+const frameTo = ({ member }: TestIdentity, bytes = 100): Buffer =>
   Buffer.concat([Buffer.from(member.id, 'hex'), Buffer.alloc(bytes)]);
 
-export function metric({ signaling }: LiveServer, name: string): number {
+export function readMetric({ signaling }: LiveServer, name: string): number {
   const lines = signaling.metrics().split('\n');
   return Number(lines.find((line) => line.startsWith(`synod_${name} `))?.split(' ')[1] ?? 0);
 }
 
 const nextTurn = () => new Promise((resolve) => setImmediate(resolve));
 
-async function nextSignal(tab: Tab): Promise<string> {
+async function nextSignal(tab: TestTab): Promise<string> {
   for (;;) {
     const message = await tab.next();
     if (message.type === 'signal') return message.data;
   }
 }
 
-function floodsOfStrangers(openPair: OpenPair): void {
+function floodsOfStrangers(openPair: OpenServerPair): void {
   test('[T8] tiny frames of one address are handled a few at a time, and another room goes first', async () => {
     const [one, two] = await openPair(behindProxy);
-    const anas = await connect(one);
-    const bens = await enter(two, codeIn(await anas.create(ana)), ben);
-    while (flooders.length < 60) flooders.push(await openFlooder(urlOf(one), stranger));
+    const anas = await connectTab(one);
+    const bens = await joinRoomAs(two, joinedRoomCode(await anas.create(ana)), ben);
+    while (openFlooders.length < 60)
+      openFlooders.push(await openFlooder(signalingUrlOf(one), strangerAddress));
     const framesEach = 16_000;
-    for (const { wire, frame } of flooders) wire.write(repeated(frame, framesEach));
+    for (const { wire, frame } of openFlooders) wire.write(repeatFrame(frame, framesEach));
     const relayed = () => one.signaling.stats().relayedBytes / 17;
     for (let before = 0; before < 5_000; before = relayed()) {
       await nextTurn();
@@ -82,23 +95,23 @@ function floodsOfStrangers(openPair: OpenPair): void {
     }
     anas.socket.send(frameTo(ben));
     await bens.relayed(1);
-    expect(relayed()).toBeLessThan((flooders.length * framesEach) / 2);
+    expect(relayed()).toBeLessThan((openFlooders.length * framesEach) / 2);
   });
 }
 
-function floodsOfGuests(openPair: OpenPair): void {
+function floodsOfGuests(openPair: OpenServerPair): void {
   test('[T8] a guest that has spent its messages gets none by reconnecting, and has spent nobody else’s', async () => {
     const [one, two] = await openPair({ platform: { ...nodePlatform, now: () => 0 } });
-    const anas = await connect(one);
-    const code = codeIn(await anas.create(ana));
-    const eves = await enter(two, code, eve);
-    const bens = await enter(two, code, ben);
+    const anas = await connectTab(one);
+    const code = joinedRoomCode(await anas.create(ana));
+    const eves = await joinRoomAs(two, code, eve);
+    const bens = await joinRoomAs(two, code, ben);
     const signal = { type: 'signal', to: ana.member.id, data: 'x'.repeat(4_096) };
-    for (let i = 0; i < rates.messagesPerMember.burst / 2; i += 1) {
+    for (let i = 0; i < signalingRates.messagesPerMember.burst / 2; i += 1) {
       eves.send(signal);
       await nextSignal(anas);
     }
-    const again = await enter(two, code, eve);
+    const again = await joinRoomAs(two, code, eve);
     again.send(signal);
     expect(await again.next()).toEqual({ type: 'error', error: 'too-fast' });
     bens.send({ ...signal, data: 'of Ben' });
@@ -111,35 +124,39 @@ function floodsOfGuests(openPair: OpenPair): void {
       platform: { ...nodePlatform, now: () => 100 * performance.now() },
       silenceMs: Infinity,
     });
-    const anas = await connect(one);
-    const code = codeIn(await anas.create(ana));
-    const eves = await enter(one, code, eve);
-    const bens = await enter(two, code, ben);
+    const anas = await connectTab(one);
+    const code = joinedRoomCode(await anas.create(ana));
+    const eves = await joinRoomAs(one, code, eve);
+    const bens = await joinRoomAs(two, code, ben);
     bens.socket.pause();
     const frame = frameTo(ben, 16_000);
-    const unreadBytes = () => frame.length * metric(two, 'messages_total{type="unread"}');
+    const unreadBytes = () => frame.length * readMetric(two, 'messages_total{type="unread"}');
     while (unreadBytes() < outboxLimits.bytesMax) {
       await new Promise((resolve) => eves.socket.send(frame, resolve));
       await nextTurn();
     }
-    expect(metric(two, 'waiting_bytes')).toBeLessThan(2 * outboxLimits.senderBytesMax);
+    expect(readMetric(two, 'waiting_bytes')).toBeLessThan(2 * outboxLimits.senderBytesMax);
     anas.send({ type: 'signal', to: ben.member.id, data: 'of Ana' });
-    await expect.poll(() => metric(one, 'messages_total{type="signal"}'), patiently).toBe(1);
+    await expect
+      .poll(() => readMetric(one, 'messages_total{type="signal"}'), slowPollOptions)
+      .toBe(1);
     bens.socket.resume();
     expect(await nextSignal(bens)).toBe('of Ana');
   });
 }
 
-function honestHall(openPair: OpenPair): void {
+function honestHall(openPair: OpenServerPair): void {
   test('[T8] 64 people behind one address introduce themselves and relay everything, and hit no limit', async () => {
     // No budget recovers meanwhile.
     const [one, two] = await openPair({ platform: { ...nodePlatform, now: () => 0 } });
     const others = Array.from({ length: signalingLimits.membersPerRoomMax - 1 }, (_, i) =>
-      identity(`p${i}`),
+      testIdentity(`p${i}`),
     );
-    const first = await connect(one);
-    const code = codeIn(await first.create(ana));
-    const rest = await Promise.all(others.map((who, i) => enter(i % 2 ? one : two, code, who)));
+    const first = await connectTab(one);
+    const code = joinedRoomCode(await first.create(ana));
+    const rest = await Promise.all(
+      others.map((who, i) => joinRoomAs(i % 2 ? one : two, code, who)),
+    );
     const people = [ana, ...others] as const;
     const hall = [first, ...rest] as const;
     const sizes = [1_000, 200, 200];
@@ -158,7 +175,7 @@ function honestHall(openPair: OpenPair): void {
   });
 }
 
-export function floodSuite(openPair: OpenPair): void {
+export function floodSuite(openPair: OpenServerPair): void {
   floodsOfStrangers(openPair);
   if (isFullSize) {
     floodsOfGuests(openPair);

@@ -3,43 +3,43 @@ import { createServer } from 'node:http';
 import { once } from 'node:events';
 import { connect, type AddressInfo, type Socket } from 'node:net';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { guestLimits } from '#signaling/server/guests.ts';
-import { closeReasons, signalingLimits } from '#signaling/rules/messages.ts';
+import { connectedClientLimits } from '#signaling/server/connected-client.ts';
+import { socketCloseCodes, signalingLimits } from '#signaling/rules/messages.ts';
 import {
-  boundConnections,
+  limitConnections,
   connectionLimits,
-  serverOptions,
+  httpServerOptions,
 } from '#signaling/network/connections.ts';
-import { noProxy } from '#signaling/network/address.ts';
+import { noProxy } from '#signaling/network/client-address.ts';
 import { outboxLimits } from '#signaling/network/outbox.ts';
-import { originRuleOf, type OriginRule } from '#signaling/network/origin.ts';
+import { parseOriginRule, type OriginRule } from '#signaling/network/origin.ts';
 import { nodePlatform } from '#signaling/server/platform.ts';
-import { identity } from './identity.ts';
-import { codeIn, openServer, Tab, type LiveServer } from './live.ts';
+import { testIdentity } from './test-identity.ts';
+import { joinedRoomCode, openLiveServer, TestTab, type LiveServer } from './live-server.ts';
 import { nonEmpty } from '../setup/present.ts';
 import { isFullSize } from '../setup/size.ts';
 
-const ana = identity('Ana');
-const ben = identity('Ben');
+const ana = testIdentity('Ana');
+const ben = testIdentity('Ben');
 const error = (name: string) => ({ type: 'error', error: name });
 
 let server: LiveServer;
 const sockets: Socket[] = [];
 beforeEach(async () => {
-  server = await openServer();
+  server = await openLiveServer();
 });
 afterEach(async () => {
   for (const socket of sockets.splice(0)) socket.destroy();
   await server.close();
 });
 
-async function reopen(options: Parameters<typeof openServer>[0]): Promise<void> {
+async function reopen(options: Parameters<typeof openLiveServer>[0]): Promise<void> {
   await server.close();
-  server = await openServer(options);
+  server = await openLiveServer(options);
 }
 
 function rule(text: string | undefined): OriginRule {
-  const made = originRuleOf(text);
+  const made = parseOriginRule(text);
   if (typeof made === 'string') throw new Error(made);
   return made;
 }
@@ -47,11 +47,13 @@ function rule(text: string | undefined): OriginRule {
 describe('pages of other addresses', () => {
   test('are refused in words; our own pages are admitted, and so are clients that are no page', async () => {
     await reopen({ origins: rule(undefined) });
-    const strange = await Tab.connect(server.url, { origin: 'https://evil.example' });
+    const strange = await TestTab.connect(server.url, { origin: 'https://evil.example' });
     expect(strange.welcome).toEqual(error('wrong-origin'));
-    expect(await strange.ended()).toBe(closeReasons.strangeOrigin);
+    expect(await strange.ended()).toBe(socketCloseCodes.strangeOrigin);
     for (const options of [{ origin: `http://localhost:${server.port}` }, {}]) {
-      expect((await Tab.connect(server.url, options)).welcome).toMatchObject({ type: 'welcome' });
+      expect((await TestTab.connect(server.url, options)).welcome).toMatchObject({
+        type: 'welcome',
+      });
     }
   });
 
@@ -78,7 +80,7 @@ describe('pages of other addresses', () => {
 
   test('an invalid entry of ORIGINS is reported in a sentence', () => {
     for (const text of ['synod.example', 'https://a.example/path']) {
-      expect(originRuleOf(text)).toMatch(/^ORIGINS has ".+", which is no origin/);
+      expect(parseOriginRule(text)).toMatch(/^ORIGINS has ".+", which is no origin/);
     }
   });
 });
@@ -86,7 +88,7 @@ describe('pages of other addresses', () => {
 describe('slow clients', () => {
   test('a request whose head never ends, or comes byte by byte, loses its connection', async () => {
     const checked = {
-      ...serverOptions,
+      ...httpServerOptions,
       headersTimeout: 300,
       requestTimeout: 400,
       connectionsCheckingInterval: 50,
@@ -115,12 +117,12 @@ describe('slow clients', () => {
     server.requestTimeout = 0;
     expect((await fetch(`http://localhost:${port}/`)).status).toBe(200);
     server.close();
-    expect(serverOptions.headersTimeout).toBeLessThanOrEqual(10_000);
+    expect(httpServerOptions.headersTimeout).toBeLessThanOrEqual(10_000);
   });
 
   test('[T8] one address has no more TCP connections than a hall needs, and idle ones keep nobody out', async () => {
     const server = createServer((_request, response) => response.end('ok'));
-    boundConnections(server, noProxy, 5);
+    limitConnections(server, noProxy, 5);
     server.listen(0);
     await once(server, 'listening');
     const { port } = server.address() as AddressInfo;
@@ -141,10 +143,10 @@ describe('slow clients', () => {
   test('a socket that never enters a room is closed, others are not', async () => {
     let now = 0;
     await reopen({ pingEveryMs: 20, platform: { ...nodePlatform, now: () => now } });
-    const idle = await Tab.connect(server.url);
-    const member = await Tab.connect(server.url);
+    const idle = await TestTab.connect(server.url);
+    const member = await TestTab.connect(server.url);
     await member.create(ana);
-    now = guestLimits.enterWithinMs + 1;
+    now = connectedClientLimits.enterWithinMs + 1;
     expect(await idle.ended()).toBe(1006);
     await member.settle();
   });
@@ -154,10 +156,10 @@ describe('slow clients', () => {
       const bytesMax = 1_048_576;
       await reopen({ waitingBytesMax: bytesMax });
       const names = ['s1', 's2', 's3', 's4', 's5', 's6', 'lazy 1', 'lazy 2'];
-      const tabs = await Promise.all(names.map(() => Tab.connect(server.url)));
-      const people = names.map(identity);
-      const [first, ...others] = tabs as [Tab, ...Tab[]];
-      const code = codeIn(await first.create(people[0] ?? ana));
+      const tabs = await Promise.all(names.map(() => TestTab.connect(server.url)));
+      const people = names.map(testIdentity);
+      const [first, ...others] = tabs as [TestTab, ...TestTab[]];
+      const code = joinedRoomCode(await first.create(people[0] ?? ana));
       for (const [i, tab] of others.entries()) await tab.join(code, people[i + 1] ?? ana);
       const senders = tabs.slice(0, 6);
       const lazy = tabs.slice(6);
@@ -165,17 +167,17 @@ describe('slow clients', () => {
       const read = (name: RegExp): number =>
         Number(name.exec(server.signaling.metrics())?.[1] ?? 0);
       const waiting = (): number => read(/^synod_waiting_bytes (\d+)/m);
-      const heard = (): number => read(/messages_total\{type="signal"\} (\d+)/);
+      const received = (): number => read(/messages_total\{type="signal"\} (\d+)/);
       const data = 'x'.repeat(signalingLimits.signalCharactersMax);
       // The kernel takes some MiB for each before anything waits here.
       for (let sent = 0; waiting() <= bytesMax;) {
         const to = people[6 + (sent % 2)]?.member.id;
         senders[sent % 6]?.send({ type: 'signal', to, data });
         sent += 1;
-        while (heard() < sent) await new Promise((resolve) => setImmediate(resolve));
+        while (received() < sent) await new Promise((resolve) => setImmediate(resolve));
       }
       // Far below what one alone may have waiting.
-      expect(waiting()).toBeLessThan(outboxLimits.passedBytesMax);
+      expect(waiting()).toBeLessThan(outboxLimits.forwardedBytesMax);
       const cutOff = () =>
         server.signaling.metrics().includes('hang_ups_total{reason="not-reading"}');
       while (!cutOff()) await new Promise((resolve) => setTimeout(resolve, 50));
@@ -188,8 +190,8 @@ describe('slow clients', () => {
 
 describe('metrics', () => {
   test('count events, with labels that no stranger can choose', async () => {
-    const tab = await Tab.connect(server.url);
-    const code = codeIn(await tab.create(ana));
+    const tab = await TestTab.connect(server.url);
+    const code = joinedRoomCode(await tab.create(ana));
     tab.send('{"type":"evil\\"} 1"}');
     await tab.next();
     tab.send({ type: 'signal', to: ben.member.id, data: 'x' });

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterEach, expect, test, vi } from 'vitest';
-import { listen } from '#signaling/network/listen.ts';
+import { listenOnPort } from '#signaling/network/listen.ts';
 
 const servers: Server[] = [];
 afterEach(() => {
@@ -16,7 +16,7 @@ function newServer(): Server {
   return server;
 }
 
-const say = (): void => undefined;
+const print = (): void => undefined;
 
 test('a port is busy if another program has it only at localhost', async () => {
   const other = newServer().listen(0, '127.0.0.1');
@@ -24,7 +24,9 @@ test('a port is busy if another program has it only at localhost', async () => {
   const { port } = other.address() as AddressInfo;
   const server = newServer();
   const attempts = vi.spyOn(server, 'listen');
-  await expect(listen(server, { port, host: undefined, say })).rejects.toThrow('EADDRINUSE');
+  await expect(listenOnPort(server, { port, host: undefined, print })).rejects.toThrow(
+    'EADDRINUSE',
+  );
   // Linux would refuse this attempt, but macOS and Windows would not.
   expect(attempts).not.toHaveBeenCalled();
 });
@@ -36,7 +38,7 @@ test('if the system has reserved the usual ports, it chooses one', async () => {
     server.emit('error', reserved);
     return server;
   });
-  const port = await listen(server, { port: undefined, host: '127.0.0.1', say });
+  const port = await listenOnPort(server, { port: undefined, host: '127.0.0.1', print });
   expect(attempts.mock.lastCall).toMatchObject([{ port: 0 }, expect.any(Function)]);
   expect(server.address()).toMatchObject({ port });
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { createLog, logLimits } from '#signaling/server/log.ts';
-import { originRuleOf, type OriginRule } from '#signaling/network/origin.ts';
-import { openServer, Tab } from './live.ts';
+import { parseOriginRule, type OriginRule } from '#signaling/network/origin.ts';
+import { openLiveServer, TestTab } from './live-server.ts';
 import { nonEmpty } from '../setup/present.ts';
 
 function openLog() {
@@ -27,8 +27,8 @@ test('[T9] no entry has a control character or a line break, and none is long', 
 
 test('[T8] a stranger’s origins cannot flood the log, nor hide another entry', async () => {
   const { log, lines, clock } = openLog();
-  const server = await openServer({ log, origins: originRuleOf('') as OriginRule });
-  const knock = (i: number) => Tab.connect(server.url, { origin: `c${i}\u009b2J\u0085d` });
+  const server = await openLiveServer({ log, origins: parseOriginRule('') as OriginRule });
+  const knock = (i: number) => TestTab.connect(server.url, { origin: `c${i}\u009b2J\u0085d` });
   for (let i = 0; i < logLimits.repeats.burst + 20; i += 1) await knock(i);
   expect(lines).toHaveLength(logLimits.repeats.burst);
   log.warn('The bus is down.');

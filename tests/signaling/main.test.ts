@@ -4,8 +4,8 @@ import { createServer } from 'node:net';
 import type { ChildProcess } from 'node:child_process';
 import { networkInterfaces } from 'node:os';
 import { afterEach, expect, test } from 'vitest';
-import { urlsOf } from '#signaling/network/listen.ts';
-import { spawnServer, type Settings } from '../setup/server-process.ts';
+import { serverUrlsOf } from '#signaling/network/listen.ts';
+import { spawnServer, type ServerEnv } from '../setup/server-process.ts';
 import { isFullSize } from '../setup/size.ts';
 
 const running: ChildProcess[] = [];
@@ -14,7 +14,7 @@ afterEach(() => {
 });
 
 /** Starts one and gives back its output once that holds `until`, or once it has ended. */
-async function start(args: readonly string[], until: string, settings: Settings = {}) {
+async function start(args: readonly string[], until: string, settings: ServerEnv = {}) {
   const { child, output } = spawnServer(args, settings);
   running.push(child);
   let ended = false;
@@ -75,11 +75,11 @@ if (isFullSize) {
     expect(health).toMatchObject({ bus: { kind: 'redis', connected: false, others: 0 } });
     child.kill('SIGTERM');
     await once(child, 'close');
-    const said = lines().map((line) => JSON.parse(line) as Record<string, unknown>);
-    const listening = said.find(({ msg }) => msg === 'listening');
+    const entries = lines().map((line) => JSON.parse(line) as Record<string, unknown>);
+    const listening = entries.find(({ msg }) => msg === 'listening');
     expect(listening).toMatchObject({ name: 'synod', level: 30, bus: 'redis' });
-    expect(said.map(({ msg }) => msg)).toEqual(expect.arrayContaining(['stopping', 'stopped']));
-    expect(said.find(({ level }) => level === 40)?.['msg']).toMatch(/^The bus is down/);
+    expect(entries.map(({ msg }) => msg)).toEqual(expect.arrayContaining(['stopping', 'stopped']));
+    expect(entries.find(({ level }) => level === 40)?.['msg']).toMatch(/^The bus is down/);
   });
 }
 
@@ -97,7 +97,7 @@ test('it names the LAN address and draws it as a QR code, and ends well when ask
 });
 
 /** Sends a signal to its own process at the first output. */
-const endsAtFirstWord = `
+const endsAtFirstOutput = `
   const { log } = console;
   console.log = (...words) => {
     log(...words);
@@ -106,7 +106,7 @@ const endsAtFirstWord = `
 
 if (isFullSize) {
   test('a signal right after its first output still ends it properly', async () => {
-    const preload = `--import=data:text/javascript,${encodeURIComponent(endsAtFirstWord)}`;
+    const preload = `--import=data:text/javascript,${encodeURIComponent(endsAtFirstOutput)}`;
     const { child } = spawnServer(['--port', '0'], { NODE_OPTIONS: preload });
     running.push(child);
     expect(await once(child, 'exit')).toEqual([0, null]);
@@ -114,7 +114,7 @@ if (isFullSize) {
 }
 
 test('a server for this machine alone offers nothing to the network', () => {
-  expect(urlsOf(3000, '127.0.0.1')).toEqual({ local: 'http://127.0.0.1:3000/', lan: [] });
-  expect(urlsOf(3000, '192.0.2.1').lan).toEqual(['http://192.0.2.1:3000/']);
-  expect(urlsOf(3000).local).toBe('http://localhost:3000/');
+  expect(serverUrlsOf(3000, '127.0.0.1')).toEqual({ local: 'http://127.0.0.1:3000/', lan: [] });
+  expect(serverUrlsOf(3000, '192.0.2.1').lan).toEqual(['http://192.0.2.1:3000/']);
+  expect(serverUrlsOf(3000).local).toBe('http://localhost:3000/');
 });

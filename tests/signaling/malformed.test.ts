@@ -1,14 +1,14 @@
 /** Messages that our tabs never send are refused, counted, and never sent back. */
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { guestLimits } from '#signaling/server/guests.ts';
+import { connectedClientLimits } from '#signaling/server/connected-client.ts';
 import { parseToServer } from '#signaling/rules/inbound.ts';
-import { closeReasons, signalingErrors, signalingLimits } from '#signaling/rules/messages.ts';
-import { identity } from './identity.ts';
-import { openServer, Tab, type LiveServer } from './live.ts';
+import { socketCloseCodes, signalingErrors, signalingLimits } from '#signaling/rules/messages.ts';
+import { testIdentity } from './test-identity.ts';
+import { openLiveServer, TestTab, type LiveServer } from './live-server.ts';
 import { nonEmpty } from '../setup/present.ts';
 
-const { member } = identity('Ana');
+const { member } = testIdentity('Ana');
 const proof = '00'.repeat(64);
 const linked = { type: 'linked', members: [], guests: '' };
 const create = { type: 'create', member, proof, version: '1' };
@@ -79,27 +79,27 @@ describe('parsing', () => {
 
 describe('on the socket', () => {
   let server: LiveServer;
-  let tab: Tab;
+  let tab: TestTab;
   beforeAll(async () => {
-    server = await openServer();
-    tab = await Tab.connect(server.url);
+    server = await openLiveServer();
+    tab = await TestTab.connect(server.url);
   });
   afterAll(() => server.close());
 
   const badMessage = { type: 'error', error: 'bad-message' };
 
   test('every malformed message gets the same answer, and the last one ends the connection', async () => {
-    const other = await Tab.connect(server.url);
-    for (let i = 0; i < guestLimits.badMessagesMax; i += 1) {
+    const other = await TestTab.connect(server.url);
+    for (let i = 0; i < connectedClientLimits.badMessagesMax; i += 1) {
       other.send('<img src=x onerror=alert(1)>');
       expect(await other.next()).toEqual(badMessage);
     }
-    expect(await other.ended()).toBe(closeReasons.misbehaved);
+    expect(await other.ended()).toBe(socketCloseCodes.misbehaved);
     expect(signalingErrors['bad-message']).toMatch(/^The server did not understand/);
   });
 
   test('a binary message is malformed without a room, without a receiver, or if it is too long', async () => {
-    const other = await Tab.connect(server.url);
+    const other = await TestTab.connect(server.url);
     for (const bytes of [0, 16, 100, signalingLimits.relayBytesMax + 1]) {
       other.socket.send(Buffer.alloc(bytes));
       expect(await other.next()).toEqual(badMessage);
@@ -107,7 +107,7 @@ describe('on the socket', () => {
   });
 
   test('an oversized message ends its connection before it is read', async () => {
-    const other = await Tab.connect(server.url);
+    const other = await TestTab.connect(server.url);
     other.send('x'.repeat(signalingLimits.messageBytesMax + 1));
     expect(await other.ended()).toBe(1009);
   });
@@ -120,9 +120,9 @@ describe('on the socket', () => {
 
   test('nothing that was sent comes back, and others are still served', async () => {
     const texts = fc.sample(fc.oneof(fc.string({ minLength: 8 }), fc.json()), 300);
-    const perTab = guestLimits.badMessagesMax - 1;
+    const perTab = connectedClientLimits.badMessagesMax - 1;
     for (let from = 0; from < texts.length; from += perTab) {
-      const fuzzer = await Tab.connect(server.url);
+      const fuzzer = await TestTab.connect(server.url);
       for (const text of nonEmpty(texts.slice(from, from + perTab))) {
         fuzzer.send(text);
         expect(await fuzzer.next()).toEqual(badMessage);

@@ -1,7 +1,7 @@
 /** Names in all scripts are valid, and no two names in a room look the same. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { lettersOf, looksLike, nameLimits, parseName } from '#signaling/rules/names.ts';
+import { graphemesOf, areNamesConfusable, nameLimits, parseName } from '#signaling/rules/names.ts';
 
 describe('what is a name', () => {
   const names = {
@@ -70,7 +70,7 @@ describe('two names that look the same', () => {
     ['𝓐𝓷𝓪', 'ana'],
     ['علی\u200cرضا', 'عليرضا'],
   ])('%s, %s', (one, other) => {
-    expect([looksLike(one, other), looksLike(other, one)]).toEqual([true, true]);
+    expect([areNamesConfusable(one, other), areNamesConfusable(other, one)]).toEqual([true, true]);
   });
 
   test.each([
@@ -81,10 +81,10 @@ describe('two names that look the same', () => {
     ['👩🏽‍🚀', '👩🏿‍🚀'],
     ['👨‍👩‍👧', '👨‍👩‍👦'],
   ])('%s and %s are two', (one, other) => {
-    expect(looksLike(one, other)).toBe(false);
+    expect(areNamesConfusable(one, other)).toBe(false);
   });
 });
 
 test('a letter is what readers see as one', () => {
-  expect(lettersOf('👩🏽‍🚀é')).toEqual(['👩🏽‍🚀', 'é']);
+  expect(graphemesOf('👩🏽‍🚀é')).toEqual(['👩🏽‍🚀', 'é']);
 });

@@ -9,9 +9,13 @@ test('[T8] a hall of flooders keeps neither a vote nor a member from a facilitat
   const outbox = new SocketOutbox(socket, new PassThrough());
   const frame = Buffer.alloc(signalingLimits.guestFrameBytesMax);
   for (let i = 0; i < 10 * (signalingLimits.hallGuestsMax - 1); i += 1) {
-    outbox.passFromHall(`eve ${Math.floor(i / 10)}`, frame);
+    outbox.forwardFromHall(`eve ${Math.floor(i / 10)}`, frame);
   }
   expect(outbox.waitingBytes).toBeLessThan(outboxLimits.hallBytesMax);
-  const passed = [outbox.passFromHall('cy', frame), outbox.pass('ben', frame), outbox.send('news')];
+  const passed = [
+    outbox.forwardFromHall('cy', frame),
+    outbox.forward('ben', frame),
+    outbox.send('news'),
+  ];
   expect(passed).toEqual([true, true, true]);
 });

@@ -2,15 +2,21 @@
 import { once } from 'node:events';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { WebSocket } from 'ws';
-import { slotMax } from '#signaling/rules/messages.ts';
+import { peerSlotMax } from '#signaling/rules/messages.ts';
 import {
   mountPeerServer,
-  peerLimits,
+  peerServerLimits,
   type MountedPeerServer,
 } from '#signaling/network/peer-server.ts';
-import { rates } from '#signaling/rules/rate.ts';
-import { identity } from './identity.ts';
-import { behindProxy, fromAddress, openServer, Tab, type LiveServer } from './live.ts';
+import { signalingRates } from '#signaling/rules/token-bucket.ts';
+import { testIdentity } from './test-identity.ts';
+import {
+  behindProxy,
+  fromAddress,
+  openLiveServer,
+  TestTab,
+  type LiveServer,
+} from './live-server.ts';
 import { isFullSize } from '../setup/size.ts';
 
 const patiently = { timeout: 15_000, interval: 10 };
@@ -19,7 +25,7 @@ let now: number;
 let server: LiveServer;
 let mounted: MountedPeerServer;
 beforeEach(async () => {
-  server = await openServer({ otherUpgrades: 'leave' });
+  server = await openLiveServer({ otherUpgrades: 'leave' });
   now = 0;
   mounted = await mountPeerServer({ ...behindProxy, server: server.server, now: () => now });
 });
@@ -33,34 +39,34 @@ const place = (id: string, token = 'mine'): string =>
   at(`/peerjs/peerjs?key=peerjs&id=${id}&token=${token}`);
 
 /** Resolves to the first message, or to `ended` when the connection is not taken. */
-async function firstWord(url: string, address = '192.0.2.1') {
+async function openSocket(url: string, address = '192.0.2.1') {
   const socket = new WebSocket(url, fromAddress(address));
   const all: string[] = [];
   socket.on('message', (data) => all.push(String(data)));
-  const said = await new Promise<string>((resolve) => {
+  const firstMessage = await new Promise<string>((resolve) => {
     socket.on('message', (data) => resolve(String(data)));
     socket.on('error', () => resolve('ended'));
   });
-  return { socket, said, all };
+  return { socket, firstMessage, all };
 }
 
 test('the signaling server and the PeerServer both answer, on one port', async () => {
-  const { socket, said } = await firstWord(place('synod-ABCDEF-1'));
-  expect(JSON.parse(said)).toEqual({ type: 'OPEN' });
-  const tab = await Tab.connect(server.url);
-  expect(await tab.create(identity('Ana'))).toMatchObject({ type: 'joined' });
+  const { socket, firstMessage } = await openSocket(place('synod-ABCDEF-1'));
+  expect(JSON.parse(firstMessage)).toEqual({ type: 'OPEN' });
+  const tab = await TestTab.connect(server.url);
+  expect(await tab.create(testIdentity('Ana'))).toMatchObject({ type: 'joined' });
   for (const one of [socket, tab.socket]) one.terminate();
 });
 
 test('an offer reaches the id it is for, with its sender’s', async () => {
   const [one, other] = await Promise.all([
-    firstWord(place('synod-ABCDEF-1')),
-    firstWord(place('synod-ABCDEF-2')),
+    openSocket(place('synod-ABCDEF-1')),
+    openSocket(place('synod-ABCDEF-2')),
   ]);
-  const heard = once(other.socket, 'message') as Promise<[Buffer]>;
+  const received = once(other.socket, 'message') as Promise<[Buffer]>;
   const payload = { sdp: 'v=0' };
   one.socket.send(JSON.stringify({ type: 'OFFER', dst: 'synod-ABCDEF-2', src: 'x', payload }));
-  expect(JSON.parse(String((await heard)[0]))).toMatchObject({
+  expect(JSON.parse(String((await received)[0]))).toMatchObject({
     type: 'OFFER',
     src: 'synod-ABCDEF-1',
     payload,
@@ -76,7 +82,7 @@ test.each([
   ['a long address', () => place('synod-ABCDEF-1', 't'.repeat(600))],
   ['another path', () => at('/elsewhere')],
 ])('the PeerServer takes no socket for %s', async (_what, url) => {
-  expect((await firstWord(url())).said).toBe('ended');
+  expect((await openSocket(url())).firstMessage).toBe('ended');
 });
 
 test.each([
@@ -85,31 +91,37 @@ test.each([
   ['is too large', JSON.stringify({ type: 'OFFER', dst: 'x', payload: 'x'.repeat(20_000) })],
 ])('a message that %s harms nobody else', async (_what, text) => {
   const [one, other] = await Promise.all([
-    firstWord(place('synod-ABCDEF-1')),
-    firstWord(place('synod-ABCDEF-2')),
+    openSocket(place('synod-ABCDEF-1')),
+    openSocket(place('synod-ABCDEF-2')),
   ]);
   one.socket.send(text);
-  const heard = once(other.socket, 'message') as Promise<[Buffer]>;
+  const received = once(other.socket, 'message') as Promise<[Buffer]>;
   // To oneself: it comes back.
   other.socket.send(JSON.stringify({ type: 'LEAVE', dst: 'synod-ABCDEF-2' }));
-  expect(JSON.parse(String((await heard)[0]))).toMatchObject({ src: 'synod-ABCDEF-2' });
+  expect(JSON.parse(String((await received)[0]))).toMatchObject({ src: 'synod-ABCDEF-2' });
   for (const { socket } of [one, other]) socket.terminate();
 });
 
 async function hold(id: string, token = 'mine', address = '192.0.2.1') {
-  const { socket, said, all } = await firstWord(place(id, token), address);
-  const heard = () => all.slice(1).map((text) => JSON.parse(text) as { src?: string });
+  const { socket, firstMessage, all } = await openSocket(place(id, token), address);
+  const received = () => all.slice(1).map((text) => JSON.parse(text) as { src?: string });
   const send = (message: object | string): void =>
     socket.send(typeof message === 'string' ? message : JSON.stringify(message));
   /** Resolves when the server has handled all that was sent before. */
   const settle = async (): Promise<void> => {
-    const echoes = () => heard().filter(({ src }) => src === id).length;
+    const echoes = () => received().filter(({ src }) => src === id).length;
     const before = echoes();
     send({ type: 'LEAVE', dst: id });
     await expect.poll(echoes, patiently).toBe(before + 1);
   };
-  const others = () => heard().filter(({ src }) => src !== id);
-  return { socket, answer: (JSON.parse(said) as { type: string }).type, send, settle, others };
+  const others = () => received().filter(({ src }) => src !== id);
+  return {
+    socket,
+    answer: (JSON.parse(firstMessage) as { type: string }).type,
+    send,
+    settle,
+    others,
+  };
 }
 
 const host = 'synod-ABCDEF-0';
@@ -157,7 +169,7 @@ test('[T8] the queue for an id that nobody holds is bounded', async () => {
   await eves.settle();
   const anas = await hold(host);
   await anas.settle();
-  expect(anas.others().length).toBeLessThanOrEqual(peerLimits.queuedBytes.burst / 16_000);
+  expect(anas.others().length).toBeLessThanOrEqual(peerServerLimits.queuedBytes.burst / 16_000);
 });
 
 if (isFullSize) {
@@ -182,7 +194,7 @@ test('[T8] wrong codes slow their address, but not in rooms where it has a tab',
   await hold('synod-BBBBBB-0', 'ben');
   const codeOf = (i: number) =>
     [...i.toString(8).padStart(6, '0')].map((d) => Number(d) + 2).join('');
-  for (let i = 1; i < rates.guessesPerAddress.burst; i += 1) {
+  for (let i = 1; i < signalingRates.guessesPerAddress.burst; i += 1) {
     const guess = await hold(`synod-${codeOf(i)}-0`, 'eve');
     expect(guess.answer).toBe('OPEN');
     guess.socket.terminate();
@@ -193,13 +205,13 @@ test('[T8] wrong codes slow their address, but not in rooms where it has a tab',
   }
   expect((await hold('synod-BBBBBB-1', 'cy')).answer).toBe('OPEN');
   expect((await hold('synod-ABCDEF-1', 'dee', '192.0.2.3')).answer).toBe('OPEN');
-  now += 1_000 / rates.guessesPerAddress.perSecond;
+  now += 1_000 / signalingRates.guessesPerAddress.perSecond;
   expect((await hold('synod-ABCDEF-2', 'eve')).answer).toBe('OPEN');
 });
 
 if (isFullSize) {
   test('[T8] 64 tabs behind one address find their places, each by trying all lower ones', async () => {
-    for (let tab = 1; tab <= slotMax; tab += 1) {
+    for (let tab = 1; tab <= peerSlotMax; tab += 1) {
       const tries = Array.from({ length: tab }, (_, i) =>
         hold(`synod-ABCDEF-${i + 1}`, `tab${tab}`),
       );

@@ -6,30 +6,30 @@ import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js';
 import { createConnection } from 'node:net';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { WebSocket } from 'ws';
-import { guestLimits } from '#signaling/server/guests.ts';
-import { firstLettersOf } from '#signaling/server/draw-code.ts';
+import { connectedClientLimits } from '#signaling/server/connected-client.ts';
+import { parseFirstLetters } from '#signaling/server/room-code.ts';
 import {
-  codeAlphabet,
-  closeReasons,
+  roomCodeAlphabet,
+  socketCloseCodes,
   signalingLimits,
-  parseCode,
+  parseRoomCode,
 } from '#signaling/rules/messages.ts';
 
-import { rates } from '#signaling/rules/rate.ts';
+import { signalingRates } from '#signaling/rules/token-bucket.ts';
 import { nodePlatform } from '#signaling/server/platform.ts';
-import { identity } from './identity.ts';
-import { codeIn, openServer, Tab, type LiveServer } from './live.ts';
+import { testIdentity } from './test-identity.ts';
+import { joinedRoomCode, openLiveServer, TestTab, type LiveServer } from './live-server.ts';
 import { isFullSize } from '../setup/size.ts';
 
-const ana = identity('Ana');
-const ben = identity('Ben');
-const cy = identity('Cy');
+const ana = testIdentity('Ana');
+const ben = testIdentity('Ben');
+const cy = testIdentity('Cy');
 
 let server: LiveServer;
-let tabs: Tab[] = [];
+let tabs: TestTab[] = [];
 
 beforeEach(async () => {
-  server = await openServer();
+  server = await openLiveServer();
 });
 
 afterEach(async () => {
@@ -38,8 +38,8 @@ afterEach(async () => {
   await server.close();
 });
 
-async function connect(autoPong = true): Promise<Tab> {
-  const tab = await Tab.connect(server.url, { autoPong });
+async function connect(autoPong = true): Promise<TestTab> {
+  const tab = await TestTab.connect(server.url, { autoPong });
   tabs.push(tab);
   return tab;
 }
@@ -48,13 +48,13 @@ const error = (name: string) => ({ type: 'error', error: name });
 
 async function openRoom(who = ana) {
   const tab = await connect();
-  return { tab, code: codeIn(await tab.create(who)) };
+  return { tab, code: joinedRoomCode(await tab.create(who)) };
 }
 
 describe('introductions', () => {
   test('three tabs meet and pass signals to one another', async () => {
     const { tab, code } = await openRoom();
-    expect(parseCode(code)).toBe(code);
+    expect(parseRoomCode(code)).toBe(code);
     const second = await connect();
     expect(await second.join(code, ben)).toMatchObject({ members: [ana.member, ben.member] });
     expect(await tab.next()).toEqual({ type: 'arrived', member: ben.member });
@@ -65,20 +65,20 @@ describe('introductions', () => {
   });
 
   test('room codes begin with the letters of their server, so that a proxy finds it', async () => {
-    const other = await openServer({ firstLetters: firstLettersOf('k7') ?? '' });
+    const other = await openLiveServer({ firstLetters: parseFirstLetters('k7') ?? '' });
     for (let i = 0; i < 20; i += 1) {
-      const tab = await Tab.connect(`${other.url}?room=K`);
-      expect(codeIn(await tab.create(identity(`p${i}`)))).toMatch(/^[K7]/);
+      const tab = await TestTab.connect(`${other.url}?room=K`);
+      expect(joinedRoomCode(await tab.create(testIdentity(`p${i}`)))).toMatch(/^[K7]/);
     }
     await other.close();
-    expect([firstLettersOf(''), firstLettersOf('0')]).toEqual([codeAlphabet, null]);
+    expect([parseFirstLetters(''), parseFirstLetters('0')]).toEqual([roomCodeAlphabet, null]);
   });
 
   test('the welcome carries the ICE servers and a nonce of its own for each connection', async () => {
     const iceServers = [{ urls: 'stun:192.0.2.1:3478' }];
-    const other = await openServer({ iceServersFor: () => iceServers });
-    const one = await Tab.connect(other.url);
-    const two = await Tab.connect(other.url);
+    const other = await openLiveServer({ iceServersFor: () => iceServers });
+    const one = await TestTab.connect(other.url);
+    const two = await TestTab.connect(other.url);
     expect(one.welcome).toMatchObject({ type: 'welcome', iceServers });
     expect(one.nonce).not.toBe(two.nonce);
     await other.close();
@@ -92,7 +92,7 @@ describe('refusals', () => {
 
   test('name taken', async () => {
     const { code } = await openRoom();
-    expect(await (await connect()).join(code, identity('ANA'))).toEqual(error('name-taken'));
+    expect(await (await connect()).join(code, testIdentity('ANA'))).toEqual(error('name-taken'));
   });
 
   test('a relayed frame reaches its receiver, and no other room', async () => {
@@ -119,9 +119,9 @@ describe('refusals', () => {
   });
 
   test('a full server', async () => {
-    const small = await openServer({ roomsMax: 1 });
-    const one = await Tab.connect(small.url);
-    const two = await Tab.connect(small.url);
+    const small = await openLiveServer({ roomsMax: 1 });
+    const one = await TestTab.connect(small.url);
+    const two = await TestTab.connect(small.url);
     await one.create(ana);
     expect(await two.create(ben)).toEqual(error('server-full'));
     await small.close();
@@ -143,7 +143,7 @@ describe('proofs', () => {
       tab.send({ type: 'join', code, member, proof, version: '' });
       expect(await tab.next()).toEqual(error('bad-proof'));
     }
-    expect(codeIn(await tab.join(code, ben))).toBe(code);
+    expect(joinedRoomCode(await tab.join(code, ben))).toBe(code);
   });
 
   test('an id that does not belong to the key is refused', async () => {
@@ -169,14 +169,14 @@ describe('sockets', () => {
     const { tab, code } = await openRoom();
     const again = await connect();
     expect(await again.join(code, ana)).toMatchObject({ type: 'joined', members: [ana.member] });
-    expect(await tab.ended()).toBe(closeReasons.replaced);
+    expect(await tab.ended()).toBe(socketCloseCodes.replaced);
     await again.settle();
   });
 
   test('a sleeping phone keeps its connection; only a longer silence ends it', async () => {
     await server.close();
     let now = 0;
-    server = await openServer({
+    server = await openLiveServer({
       pingEveryMs: 20,
       silenceMs: 150_000,
       platform: { ...nodePlatform, now: () => now },
@@ -201,7 +201,7 @@ describe('sockets', () => {
   test('a graceful close says goodbye', async () => {
     const { tab } = await openRoom();
     await server.close();
-    expect(await tab.ended()).toBe(closeReasons.goingAway);
+    expect(await tab.ended()).toBe(socketCloseCodes.goingAway);
   });
 
   test('a socket cut in the middle of a frame hurts nobody else', async () => {
@@ -234,7 +234,7 @@ describe('rates', () => {
     test('64 tabs from one address enter one room at once', async () => {
       const { code } = await openRoom();
       const people = Array.from({ length: signalingLimits.membersPerRoomMax - 1 }, (_, i) =>
-        identity(`p${i}`),
+        testIdentity(`p${i}`),
       );
       const answers = await Promise.all(
         people.map(async (person) => (await connect()).join(code, person)),
@@ -246,9 +246,9 @@ describe('rates', () => {
   test('a tab that guesses codes is slowed down, and can go on later', async () => {
     let now = 0;
     await server.close();
-    server = await openServer({ platform: { ...nodePlatform, now: () => now } });
+    server = await openLiveServer({ platform: { ...nodePlatform, now: () => now } });
     const tab = await connect();
-    const { burst, perSecond } = rates.entriesPerSocket;
+    const { burst, perSecond } = signalingRates.entriesPerSocket;
     const first = await tab.join('222222', ana);
     for (let i = 1; i < burst; i += 1) await tab.join('222222', ana);
     expect(await tab.join('222222', ana)).toEqual(error('too-fast'));
@@ -258,12 +258,12 @@ describe('rates', () => {
 
   test('a flood is dropped with a warning now and then, and finally disconnected', async () => {
     await server.close();
-    server = await openServer({ platform: { ...nodePlatform, now: () => 0 } });
+    server = await openLiveServer({ platform: { ...nodePlatform, now: () => 0 } });
     const { tab } = await openRoom();
-    const flood = rates.messagesPerMember.burst + guestLimits.droppedMax;
+    const flood = signalingRates.messagesPerMember.burst + connectedClientLimits.droppedMax;
     for (let i = 0; i < flood + 1_000; i += 1)
       tab.send({ type: 'linked', members: [], guests: '' });
-    expect(await tab.ended()).toBe(closeReasons.misbehaved);
+    expect(await tab.ended()).toBe(socketCloseCodes.misbehaved);
     const { tab: other } = await openRoom();
     expect(other.closeCode).toBeNull();
   });

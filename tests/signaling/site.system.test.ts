@@ -3,15 +3,15 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
-import { urlsOf } from '#signaling/network/listen.ts';
-import { createSite } from '#signaling/network/site.ts';
+import { serverUrlsOf } from '#signaling/network/listen.ts';
+import { createSiteHandler } from '#signaling/network/site.ts';
 
-const [ownUrl] = urlsOf(0).lan;
+const [ownUrl] = serverUrlsOf(0).lan;
 
 test.skipIf(!ownUrl)(
   '/addresses is empty for requests through a mapped port, as into a container',
   async () => {
-    const site = createSite({
+    const site = createSiteHandler({
       folder: 'static',
       stats: () => ({ rooms: 0, connections: 0 }),
       metrics: () => '',

@@ -6,7 +6,7 @@ import { connect, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { createSite } from '#signaling/network/site.ts';
+import { createSiteHandler } from '#signaling/network/site.ts';
 
 const stats = () => ({ rooms: 2, connections: 3 });
 const metrics = () => 'synod_rooms 2\n';
@@ -35,7 +35,7 @@ beforeAll(async () => {
   writeFileSync(`${script}.br`, 'in brotli');
   writeFileSync(join(parent, 'secret.txt'), 'SECRET');
   writeFileSync(join(parent, 'build-secret/secret.txt'), 'SECRET');
-  server = createServer(createSite({ folder, stats, metrics, lanUrls }));
+  server = createServer(createSiteHandler({ folder, stats, metrics, lanUrls }));
   server.listen(0);
   await once(server, 'listening');
   port = (server.address() as AddressInfo).port;
@@ -196,7 +196,7 @@ test('/addresses tells this machine how others reach this server', async () => {
 
 test('without a build, a sentence says what to do', async () => {
   const bare = createServer(
-    createSite({ folder: join(parent, 'nowhere'), stats, metrics, lanUrls }),
+    createSiteHandler({ folder: join(parent, 'nowhere'), stats, metrics, lanUrls }),
   ).listen(0);
   await once(bare, 'listening');
   const response = await fetch(`http://localhost:${(bare.address() as AddressInfo).port}/`);

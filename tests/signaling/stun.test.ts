@@ -1,8 +1,13 @@
 import { createSocket, type Socket } from 'node:dgram';
 import { once } from 'node:events';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { stunAt } from '#signaling/network/ice.ts';
-import { answerOn, answerTo, openStun, type Stun } from '#signaling/network/stun.ts';
+import { stunServersAt } from '#signaling/network/ice.ts';
+import {
+  serveStunOn,
+  stunResponseTo,
+  openStunServer,
+  type StunServer,
+} from '#signaling/network/stun.ts';
 
 const transaction = Buffer.from('b7e7a701bc34d686fa87dfae', 'hex');
 
@@ -22,7 +27,7 @@ async function boundAt(address: string): Promise<Socket> {
 
 describe('the answer to a binding request', () => {
   test('is the mapped address of RFC 5769, section 2.2', () => {
-    const answer = answerTo(request(), { address: '192.0.2.1', port: 32_853 });
+    const answer = stunResponseTo(request(), { address: '192.0.2.1', port: 32_853 });
     expect(answer?.toString('hex')).toBe(
       `0101000c2112a442${transaction.toString('hex')}002000080001a147e112a643`,
     );
@@ -30,14 +35,14 @@ describe('the answer to a binding request', () => {
 
   test('[T8] goes to no port of a well-known service, and does not grow with the request', () => {
     for (const port of [0, 53, 123])
-      expect(answerTo(request(), { address: '192.0.2.1', port })).toBeNull();
+      expect(stunResponseTo(request(), { address: '192.0.2.1', port })).toBeNull();
     const from = { address: '192.0.2.1', port: 50_000 };
-    expect(answerTo(request(Buffer.alloc(1_000)), from)).toHaveLength(32);
+    expect(stunResponseTo(request(Buffer.alloc(1_000)), from)).toHaveLength(32);
   });
 
   test('is sent for requests with attributes too, and for nothing else', () => {
     const from = { address: '192.0.2.1', port: 50_000 };
-    expect(answerTo(request(Buffer.alloc(8)), from)).not.toBeNull();
+    expect(stunResponseTo(request(Buffer.alloc(8)), from)).not.toBeNull();
     const wrong = [
       Buffer.alloc(0),
       request().subarray(0, 19),
@@ -45,15 +50,15 @@ describe('the answer to a binding request', () => {
       Buffer.from(request()).fill(0, 4, 8),
       Buffer.from(request()).fill(0x11, 0, 1),
     ];
-    expect(wrong.map((bytes) => answerTo(bytes, from))).toEqual(wrong.map(() => null));
-    expect(answerTo(request(), { address: 'fe80::1', port: 50_000 })).toBeNull();
+    expect(wrong.map((bytes) => stunResponseTo(bytes, from))).toEqual(wrong.map(() => null));
+    expect(stunResponseTo(request(), { address: 'fe80::1', port: 50_000 })).toBeNull();
   });
 });
 
 describe('on UDP', () => {
-  let stun: Stun;
+  let stun: StunServer;
   beforeAll(async () => {
-    stun = await openStun(0);
+    stun = await openStunServer(0);
   });
   afterAll(() => stun.close());
 
@@ -66,13 +71,13 @@ describe('on UDP', () => {
     const [answer] = (await once(socket, 'message')) as [Buffer];
     const { port } = socket.address();
     socket.close();
-    expect(answer).toEqual(answerTo(request(), { address: '127.0.0.1', port }));
+    expect(answer).toEqual(stunResponseTo(request(), { address: '127.0.0.1', port }));
   });
 
   test('[T8] a request from port 0 ends nothing, and neither does a send that fails', async () => {
     const socket = await boundAt('127.0.0.1');
     const client = await boundAt('127.0.0.1');
-    const own = answerOn(socket);
+    const own = serveStunOn(socket);
     // Only a raw socket can forge a sender. Node reports such a request by this event.
     const forge = (address: string, port: number) =>
       socket.emit('message', request(), { address, port });
@@ -90,13 +95,13 @@ describe('on UDP', () => {
   });
 
   test('[T8] it listens only at the address of --host', async () => {
-    const own = await openStun(0, '127.0.0.1');
+    const own = await openStunServer(0, '127.0.0.1');
     expect([own.address, stun.address]).toEqual(['127.0.0.1', '0.0.0.0']);
     own.close();
   });
 
   test('if the port is busy, another one is used', async () => {
-    const other = await openStun(stun.port);
+    const other = await openStunServer(stun.port);
     expect(other.port).not.toBe(stun.port);
     other.close();
   });
@@ -104,10 +109,16 @@ describe('on UDP', () => {
 
 describe('what tabs get', () => {
   test('our STUN server has the name under which they reached us, but never a loopback name', () => {
-    expect(stunAt(3478, '10.1.2.3:3000', '10.1.2.3')).toEqual([{ urls: 'stun:10.1.2.3:3478' }]);
-    expect(stunAt(3478, 'demo.example', undefined)).toEqual([{ urls: 'stun:demo.example:3478' }]);
-    expect(stunAt(3478, 'localhost:3000', '10.1.2.3')).toEqual([{ urls: 'stun:10.1.2.3:3478' }]);
-    expect(stunAt(3478, 'localhost:3000', undefined)).toEqual([]);
-    expect(stunAt(3478, '[::1]:3000', undefined)).toEqual([]);
+    expect(stunServersAt(3478, '10.1.2.3:3000', '10.1.2.3')).toEqual([
+      { urls: 'stun:10.1.2.3:3478' },
+    ]);
+    expect(stunServersAt(3478, 'demo.example', undefined)).toEqual([
+      { urls: 'stun:demo.example:3478' },
+    ]);
+    expect(stunServersAt(3478, 'localhost:3000', '10.1.2.3')).toEqual([
+      { urls: 'stun:10.1.2.3:3478' },
+    ]);
+    expect(stunServersAt(3478, 'localhost:3000', undefined)).toEqual([]);
+    expect(stunServersAt(3478, '[::1]:3000', undefined)).toEqual([]);
   });
 });

@@ -20,7 +20,7 @@ const integrityBytes = 24;
 const protocols = { udp: 17, tcp: 6 } as const;
 
 /** Stands for an answer without an error. */
-export const granted = 200;
+export const turnSuccessCode = 200;
 
 function attribute(type: number, value: Buffer): Buffer {
   const bytes = Buffer.alloc(4 + Math.ceil(value.length / 4) * 4);
@@ -51,7 +51,7 @@ export class TurnClient {
     this.#socket = connect(port, '127.0.0.1');
   }
 
-  /** Asks for a relay. Resolves to {@link granted} or the code of the error. */
+  /** Asks for a relay. Resolves to {@link turnSuccessCode} or the code of the error. */
   async allocate(protocol: keyof typeof protocols = 'udp'): Promise<number> {
     const transport = attribute(attributes.transport, Buffer.of(protocols[protocol], 0, 0, 0));
     this.#challenge = await this.#ask(methods.allocate, transport, null);
@@ -82,7 +82,7 @@ export class TurnClient {
       attribute(attributes.nonce, this.#challenge.get(attributes.nonce) ?? Buffer.alloc(0)),
     ]);
     const error = (await this.#ask(method, whole, key)).get(attributes.error);
-    return error ? 100 * error.readUInt8(2) + error.readUInt8(3) : granted;
+    return error ? 100 * error.readUInt8(2) + error.readUInt8(3) : turnSuccessCode;
   }
 
   async #ask(method: number, body: Buffer, key: Buffer | null): Promise<Map<number, Buffer>> {

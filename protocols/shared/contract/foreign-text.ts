@@ -1,7 +1,7 @@
 /**
  * Marks the strings in a schema that somebody else may have chosen, so that a room's screen can find them and moderate
  * them (T6). Any other string that reaches a screen must be from a closed set, or be made of hex digits.
- * `tests/ui/cluster/model/foreign-marks.test.ts` checks that for every protocol.
+ * `tests/ui/cluster/model/foreign-text-marks.test.ts` checks that for every protocol.
  */
 import * as v from 'valibot';
 

@@ -1,18 +1,18 @@
 /** Judges one file in a thread of its own, so that nothing in it can stop the others. */
 import { resolve } from 'node:path';
 import { fileSilenceMsMax } from '#protocols/shared/contract/sandbox.ts';
-import { budgets, OverBudget } from '#runtime/budget/limits.ts';
-import { Stalled, supervise } from '#runtime/budget/supervisor.ts';
-import type { JudgeOrder } from '#features/own-code/judge/jobs.ts';
-import { codeLink } from '#features/own-code/judge/link.ts';
-import type { RuleId } from '#features/own-code/judge/rules.ts';
-import type { StageNumber } from '#features/own-code/judge/run.ts';
+import { inputBudgets, OverBudgetError } from '#runtime/budget/limits.ts';
+import { JobStalledError, superviseJob } from '#runtime/budget/supervisor.ts';
+import type { JudgeJobInput } from '#features/own-code/judge/jobs.ts';
+import { codeLink } from '#features/own-code/judge/code-link.ts';
+import type { JudgeRuleId } from '#features/own-code/judge/rules.ts';
+import type { StageNumber } from '#features/own-code/judge/run-schema.ts';
 import {
   type JudgeProgress,
-  type Verdict,
-  verdictSentence,
+  type JudgeVerdict,
+  describeJudgeVerdict,
 } from '#features/own-code/judge/verdict.ts';
-import { BadArguments, readFile, threadsFor } from '../command.ts';
+import { BadArguments, readFileBounded, createThreadStarter } from '../command-support.ts';
 
 export interface JudgeFileOptions {
   /** The last stage to judge, from 1 to 5. */
@@ -34,22 +34,22 @@ export interface JudgedFile {
   readonly sentence: string;
   readonly failure: {
     readonly stage: StageNumber;
-    readonly rule: RuleId;
+    readonly rule: JudgeRuleId;
     readonly line: number | null;
     readonly steps: number;
     readonly link: string | null;
   } | null;
 }
 
-const startThread = threadsFor(
+const startThread = createThreadStarter(
   new URL('../../lib/features/own-code/judge/jobs.ts', import.meta.url),
   'judgeJob',
 );
 
-function judged(
+function judgedFileOf(
   file: string,
-  verdict: Verdict,
-  linkTo: (failure: NonNullable<Verdict['failure']>) => string | null,
+  verdict: JudgeVerdict,
+  linkTo: (failure: NonNullable<JudgeVerdict['failure']>) => string | null,
 ): JudgedFile {
   const { stages, failure } = verdict;
   return {
@@ -57,20 +57,20 @@ function judged(
     result: failure ? 'failed' : 'passed',
     stagesPassed: failure ? failure.stage - 1 : stages.length,
     runsPassed: stages.reduce((sum, { passed }) => sum + passed, 0),
-    sentence: verdictSentence(verdict),
+    sentence: describeJudgeVerdict(verdict),
     failure: failure && {
       stage: failure.stage,
       rule: failure.rule,
       line: failure.line,
-      steps: failure.film.steps.length,
+      steps: failure.trace.steps.length,
       link: linkTo(failure),
     },
   };
 }
 
 function whyNotJudged(error: Error, seconds: number): string {
-  if (error instanceof BadArguments || error instanceof OverBudget) return error.message;
-  if (error instanceof Stalled)
+  if (error instanceof BadArguments || error instanceof OverBudgetError) return error.message;
+  if (error instanceof JobStalledError)
     return 'The file kept the judge busy without progress, or filled its memory.';
   if (error.name !== 'TimeoutError') return `The judge itself failed: ${error.message}`;
   return `The file needs more than ${seconds} s. To allow more, add --seconds ${10 * seconds}.`;
@@ -80,28 +80,30 @@ function whyNotJudged(error: Error, seconds: number): string {
 export async function judgeFile(
   file: string,
   { stage: upTo, jobs, seconds, site }: JudgeFileOptions,
-  told: (progress: JudgeProgress) => void,
+  onProgress: (progress: JudgeProgress) => void,
 ): Promise<JudgedFile> {
   let stagesPassed = 0;
   try {
     // npm runs a script in Synod's folder, wherever it was called.
     const path = resolve(process.env['INIT_CWD'] ?? '.', file);
-    const source = new TextDecoder().decode(readFile(path, budgets.sourceFile.bytesMax));
-    const verdict = await supervise<JudgeOrder, JudgeProgress, Verdict>(
+    const source = new TextDecoder().decode(
+      readFileBounded(path, inputBudgets.sourceFile.bytesMax),
+    );
+    const verdict = await superviseJob<JudgeJobInput, JudgeProgress, JudgeVerdict>(
       startThread,
       { source, upTo: upTo as StageNumber },
       {
-        told(progress) {
+        onProgress(progress) {
           stagesPassed = progress.stage - 1;
-          told(progress);
+          onProgress(progress);
         },
         signal: AbortSignal.timeout(1_000 * seconds),
         // The clock counts the processor time of all threads.
         stallMs: fileSilenceMsMax * jobs,
       },
     );
-    return judged(file, verdict, ({ stage, film }) => {
-      const link = codeLink({ source, stage, run: film.run });
+    return judgedFileOf(file, verdict, ({ stage, trace }) => {
+      const link = codeLink({ source, stage, run: trace.run });
       return link && site + link;
     });
   } catch (error) {

@@ -1,5 +1,5 @@
 /** The output of `npm run synod -- judge` for people. */
-import { printable } from '../command.ts';
+import { escapeUnprintable } from '../command-support.ts';
 import type { JudgedFile } from './judge-file.ts';
 
 function rowOf(
@@ -7,11 +7,11 @@ function rowOf(
   upTo: number,
 ): string[] {
   const outcome = failure ? `failed stage ${failure.stage}` : result;
-  return [printable(file), `${stagesPassed} of ${upTo}`, outcome, sentence];
+  return [escapeUnprintable(file), `${stagesPassed} of ${upTo}`, outcome, sentence];
 }
 
 /** Links are thousands of characters long, so they stand above the table, which then stays in sight. */
-export function* tableOf(files: readonly JudgedFile[], upTo: number): Generator<string> {
+export function* formatVerdictTable(files: readonly JudgedFile[], upTo: number): Generator<string> {
   for (const { file, failure } of files) {
     if (!failure) continue;
     yield `The run in which ${file} fails:`;

@@ -1,14 +1,18 @@
-/** Builds the page into the folder `build`. */
+/** Builds the page into the folder `buildPage`. */
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { compressFolder } from './compress.mjs';
-import { filesAt, root } from './files.mjs';
-import { giveUp, run, stage } from './terminal.mjs';
+import { filesAt, projectRoot } from './files.mjs';
+import { exitWithError, runQuietly, runStage } from './terminal.mjs';
 
-export const buildFolder = join(root, 'build');
+export const buildFolder = join(projectRoot, 'build');
 /** Node's arguments for a build. */
-export const viteBuild = [join(root, 'node_modules/vite/bin/vite.js'), 'build', '--logLevel=warn'];
+export const viteBuildArguments = [
+  join(projectRoot, 'node_modules/vite/bin/vite.js'),
+  'build',
+  '--logLevel=warn',
+];
 
 const sources = [
   'src',
@@ -22,16 +26,16 @@ const sources = [
 ];
 
 /** @param {string} file from the project's folder */
-const versionIn = (file) => JSON.parse(readFileSync(join(root, file), 'utf8')).version;
+const versionIn = (file) => JSON.parse(readFileSync(join(projectRoot, file), 'utf8')).version;
 
 /**
  * The version of a build, such as `0.3.0+5f0c2a91d7e4`: the release, and a digest of the sources. It has no date, so
  * two machines that build the same sources serve the same version.
  */
-export function buildVersionNow() {
+export function computeBuildVersion() {
   const hash = createHash('sha256');
   for (const file of sources.flatMap(filesAt)) {
-    hash.update(`${file}\n`).update(readFileSync(join(root, file)));
+    hash.update(`${file}\n`).update(readFileSync(join(projectRoot, file)));
   }
   return `${versionIn('package.json')}+${hash.digest('hex').slice(0, 12)}`;
 }
@@ -41,19 +45,19 @@ export function isBuilt() {
   const versionFile = 'build/_app/version.json';
   // The server's loader needs the tsconfig.json that a build generates.
   const results = ['build/index.html.br', versionFile, '.svelte-kit/tsconfig.json'];
-  const isComplete = results.every((file) => existsSync(join(root, file)));
-  return isComplete && versionIn(versionFile) === buildVersionNow();
+  const isComplete = results.every((file) => existsSync(join(projectRoot, file)));
+  return isComplete && versionIn(versionFile) === computeBuildVersion();
 }
 
 /** @param {import('./compress.mjs').Compression} compression */
-export async function build(compression) {
-  await stage('Building the page', () => {
-    if (run(process.execPath, viteBuild)) return;
-    giveUp('The page could not be built. See the error above.');
+export async function buildPage(compression) {
+  await runStage('Building the page', () => {
+    if (runQuietly(process.execPath, viteBuildArguments)) return;
+    exitWithError('The page could not be built. See the error above.');
   });
-  await stage('Compressing its files', () => compressFolder(buildFolder, compression));
+  await runStage('Compressing its files', () => compressFolder(buildFolder, compression));
 }
 
 export async function ensureBuild() {
-  if (!isBuilt()) await build('quick');
+  if (!isBuilt()) await buildPage('quick');
 }

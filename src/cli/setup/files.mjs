@@ -3,14 +3,14 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-export const root = fileURLToPath(new URL('../../..', import.meta.url));
+export const projectRoot = fileURLToPath(new URL('../../..', import.meta.url));
 
 /**
  * The names in a folder, sorted. Hidden ones are left out, such as the `.DS_Store` of macOS.
  * @param {string} folder absolute, or from the project's folder
  */
-export const namesIn = (folder) =>
-  readdirSync(resolve(root, folder))
+export const listFolder = (folder) =>
+  readdirSync(resolve(projectRoot, folder))
     .filter((name) => !name.startsWith('.'))
     .sort();
 
@@ -21,7 +21,7 @@ export const namesIn = (folder) =>
  * @returns {string[]}
  */
 export function filesAt(path) {
-  if (!existsSync(resolve(root, path))) return [];
-  if (!statSync(resolve(root, path)).isDirectory()) return [path];
-  return namesIn(path).flatMap((name) => filesAt(`${path}/${name}`));
+  if (!existsSync(resolve(projectRoot, path))) return [];
+  if (!statSync(resolve(projectRoot, path)).isDirectory()) return [path];
+  return listFolder(path).flatMap((name) => filesAt(`${path}/${name}`));
 }

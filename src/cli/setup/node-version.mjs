@@ -1,11 +1,11 @@
 /** The versions of Node that Synod promises. `engines` in package.json is the only list of them. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { root } from './files.mjs';
-import { giveUp } from './terminal.mjs';
+import { projectRoot } from './files.mjs';
+import { exitWithError } from './terminal.mjs';
 
 /** @type {string} Alternatives of the forms `^20.19.0` and `>=24.0.0`, with `||` between them. */
-const range = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).engines.node;
+const range = JSON.parse(readFileSync(join(projectRoot, 'package.json'), 'utf8')).engines.node;
 
 const promised = [...range.matchAll(/(\^|>=)(\d+)\.(\d+)/g)].map(([, operator, major, minor]) => ({
   major: Number(major),
@@ -17,7 +17,7 @@ const promised = [...range.matchAll(/(\^|>=)(\d+)\.(\d+)/g)].map(([, operator, m
  * @param {string} version such as `22.12.0`
  * @returns {string | null} a sentence if Synod does not run on this version
  */
-export function nodeRefusal(version) {
+export function nodeVersionProblem(version) {
   const [major = 0, minor = 0] = version.split('.').map(Number);
   const isPromised = promised.some((first) =>
     major === first.major ? minor >= first.minor : major > first.major && first.includesLaterMajors,
@@ -35,6 +35,6 @@ export function nodeRefusal(version) {
 }
 
 export function ensureNode() {
-  const refusal = nodeRefusal(process.versions.node);
-  if (refusal !== null) giveUp(refusal);
+  const refusal = nodeVersionProblem(process.versions.node);
+  if (refusal !== null) exitWithError(refusal);
 }

@@ -1,8 +1,8 @@
 /** Keeps node_modules complete, and right for this system. */
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { root } from './files.mjs';
-import { giveUp, run, stage } from './terminal.mjs';
+import { projectRoot } from './files.mjs';
+import { exitWithError, runQuietly, runStage } from './terminal.mjs';
 
 /**
  * `start` needs the `dependencies` of package.json, which build the page and serve it. `test` needs all packages.
@@ -59,7 +59,7 @@ function isNeededOn({ optional, os, cpu, libc }, system) {
  * Lists the installed files, so that a later command notices if one is gone.
  * @param {string} project its folder
  */
-export function recordFiles(project) {
+export function recordInstalledFiles(project) {
   /** @type {(folder: string) => string[]} */
   const filesIn = (folder) =>
     readdirSync(join(project, folder), { withFileTypes: true })
@@ -83,7 +83,7 @@ export function installationFor(project, purpose, system) {
   const lock = /** @type {{ packages: Record<string, Locked> } | null} */ (
     readJson(join(project, 'package-lock.json'))
   );
-  if (!lock) return giveUp('package-lock.json is missing or damaged. Restore it with Git.');
+  if (!lock) return exitWithError('package-lock.json is missing or damaged. Restore it with Git.');
   const needed = Object.entries(lock.packages)
     .filter(([path, locked]) => path !== '' && isNeededOn(locked, system))
     .map(([path, { dev = false, version }]) => {
@@ -111,24 +111,26 @@ export function installationFor(project, purpose, system) {
 
 /** @param {Purpose} purpose */
 export async function ensurePackages(purpose) {
-  const installation = installationFor(root, purpose, thisSystem());
+  const installation = installationFor(projectRoot, purpose, thisSystem());
   if (!installation) return;
   const command = ['npm', ...installation.args, '--include=optional'].join(' ');
-  await stage(installation.title, () => {
-    const record = join(root, fileRecord);
+  await runStage(installation.title, () => {
+    const record = join(projectRoot, fileRecord);
     const before = readJson(record);
     rmSync(record, { force: true });
     // On Windows, npm is a .cmd file, which only a shell can start.
-    if (!run(`${command} --no-progress --loglevel=error`, [], { shell: true })) {
+    if (!runQuietly(`${command} --no-progress --loglevel=error`, [], { shell: true })) {
       // npm undoes a failed `install`. So `npm start` still works after `npm test` has found no network.
       if (installation.args.includes('install')) writeFileSync(record, JSON.stringify(before));
-      giveUp(`"${command}" failed. See the error above.`);
+      exitWithError(`"${command}" failed. See the error above.`);
     }
     // npm may be told to run no scripts, and then `postinstall` has not done this.
-    recordFiles(root);
+    recordInstalledFiles(projectRoot);
     // npm succeeds even if it could not get an optional package.
-    if (installationFor(root, 'start', thisSystem())) {
-      giveUp(`npm left out a package for this system. "${command} --loglevel=verbose" says why.`);
+    if (installationFor(projectRoot, 'start', thisSystem())) {
+      exitWithError(
+        `npm left out a package for this system. "${command} --loglevel=verbose" says why.`,
+      );
     }
   });
 }

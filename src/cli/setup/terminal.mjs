@@ -3,13 +3,13 @@
  * be installed yet. Every slow stage prints a line, and every error says what to do.
  */
 import { spawnSync } from 'node:child_process';
-import { root } from './files.mjs';
+import { projectRoot } from './files.mjs';
 
 /** @param {readonly string[]} args */
 export const asksForHelp = (args) => args.includes('--help') || args.includes('-h');
 
 /** @param {string} line */
-export const say = (line) => console.log(`- ${line}`);
+export const printStatus = (line) => console.log(`- ${line}`);
 
 /** @param {number} start from `performance.now()` */
 export const secondsSince = (start) => Math.round((performance.now() - start) / 1_000);
@@ -19,7 +19,7 @@ export const secondsSince = (start) => Math.round((performance.now() - start) / 
  * @param {string} title
  * @param {() => unknown} work
  */
-export async function stage(title, work) {
+export async function runStage(title, work) {
   const start = performance.now();
   process.stdout.write(`- ${title} ... `);
   await work();
@@ -31,7 +31,7 @@ export async function stage(title, work) {
  * @param {string} sentence
  * @returns {never}
  */
-export function giveUp(sentence) {
+export function exitWithError(sentence) {
   console.error(`\n${sentence}`);
   process.exit(1);
 }
@@ -43,6 +43,6 @@ export function giveUp(sentence) {
  * @param {import('node:child_process').SpawnSyncOptions} [options]
  * @returns {boolean} whether it succeeded
  */
-export const run = (command, args, options) =>
-  spawnSync(command, args, { cwd: root, stdio: ['ignore', 'ignore', 'inherit'], ...options })
+export const runQuietly = (command, args, options) =>
+  spawnSync(command, args, { cwd: projectRoot, stdio: ['ignore', 'ignore', 'inherit'], ...options })
     .status === 0;

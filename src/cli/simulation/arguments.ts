@@ -5,13 +5,13 @@ import type { AnyHarness, Bug, Variant } from '#protocols/shared/checking/harnes
 import type { Script } from '#protocols/shared/checking/schedule.ts';
 import { switchesProblem, votersMinOf } from '#protocols/shared/contract/switches.ts';
 import { defaultProtocol, protocolNamed, protocolNames } from '#protocols/registry.ts';
-import { budgets } from '#runtime/budget/limits.ts';
+import { inputBudgets } from '#runtime/budget/limits.ts';
 import type { CampaignPlan } from '#runtime/simulator/campaign.ts';
-import { BadArguments } from '../command.ts';
-import { integer, oneOf, type SeedRange } from '../options.ts';
+import { BadArguments } from '../command-support.ts';
+import { parseIntegerOption, parseChoiceOption, type SeedRange } from '../options.ts';
 import { tacticNames } from '#runtime/simulator/faults/tactics/strategy.ts';
-import type { Mode } from '#runtime/simulator/run.ts';
-import { readScript } from './script-file.ts';
+import type { SimulationMode } from '#runtime/simulator/run.ts';
+import { readScriptFile } from './script-file.ts';
 
 type AnyBug = Bug<unknown, unknown, unknown>;
 
@@ -21,7 +21,7 @@ export interface SimulateOptions {
   readonly nodes?: readonly number[];
   readonly seeds: SeedRange;
   readonly events: number;
-  readonly mode?: Mode;
+  readonly mode?: SimulationMode;
   readonly outsiders?: CampaignPlan['outsiders'];
   readonly liars?: number;
   readonly switches?: readonly string[];
@@ -50,41 +50,50 @@ export interface SimulateArguments {
 }
 
 /** @throws BadArguments */
-export async function simulateArguments(told: SimulateOptions): Promise<SimulateArguments> {
-  const played = playedBy(told);
-  const harness = await harnessNamed(played?.script.protocol ?? told.protocol ?? defaultProtocol);
-  const plan = planOf(harness, told);
-  const { save = null, checkers = null, seconds = budgets.simulation.commandMs / 1_000 } = told;
+export async function resolveSimulateArguments(
+  options: SimulateOptions,
+): Promise<SimulateArguments> {
+  const played = scriptFileOf(options);
+  const harness = await harnessNamed(
+    played?.script.protocol ?? options.protocol ?? defaultProtocol,
+  );
+  const plan = planOf(harness, options);
+  const {
+    save = null,
+    checkers = null,
+    seconds = inputBudgets.simulation.commandMs / 1_000,
+  } = options;
   if (save !== null && !existsSync(dirname(save))) {
     throw new BadArguments(`--save ${save}: there is no folder ${dirname(save)}.`);
   }
-  const bug = bugOf(harness, told, played?.script ?? null, plan);
+  const bug = bugOf(harness, options, played?.script ?? null, plan);
   return { harness, bug, plan, checkers, played, seconds, save };
 }
 
 /** A script belongs to one protocol, so `--protocol` must not contradict it. */
-function playedBy(told: SimulateOptions): SimulateArguments['played'] {
-  const { script: file, protocol } = told;
-  if (file === undefined && told.seconds) throw new BadArguments('--seconds goes with --script.');
+function scriptFileOf(options: SimulateOptions): SimulateArguments['played'] {
+  const { script: file, protocol } = options;
+  if (file === undefined && options.seconds)
+    throw new BadArguments('--seconds goes with --script.');
   if (file === undefined) return null;
-  const script = readScript(file);
+  const script = readScriptFile(file);
   if (protocol !== undefined && protocol !== script.protocol) {
     throw new BadArguments(`${file} is a script for ${script.protocol}, not for ${protocol}.`);
   }
   return { file, script };
 }
 
-function planOf(harness: AnyHarness, told: SimulateOptions): CampaignPlan {
+function planOf(harness: AnyHarness, options: SimulateOptions): CampaignPlan {
   const { protocol, liarsTolerated } = harness;
-  const switches = told.switches === undefined ? [] : switchesNamed(harness, told.switches);
+  const switches = options.switches === undefined ? [] : switchesNamed(harness, options.switches);
   const votersMin = votersMinOf(protocol, switches);
   const votersMax = protocol.votersMax;
-  const nodes = (told.nodes ?? [Math.max(5, votersMin)]).map((size) =>
-    integer('--nodes', `${size}`, votersMin, votersMax),
+  const nodes = (options.nodes ?? [Math.max(5, votersMin)]).map((size) =>
+    parseIntegerOption('--nodes', `${size}`, votersMin, votersMax),
   );
   if (new Set(nodes).size < nodes.length) throw new BadArguments('--nodes names a size twice.');
   const smallest = Math.min(...nodes);
-  const { liars = 'tolerated', mode = null } = told;
+  const { liars = 'tolerated', mode = null } = options;
   if (liars !== 'tolerated' && liars >= smallest) {
     throw new BadArguments(
       `--liars ${liars}: at least one of ${smallest} machines must be honest.`,
@@ -97,25 +106,25 @@ function planOf(harness: AnyHarness, told: SimulateOptions): CampaignPlan {
       `--mode ${mode} needs at most ${tolerated} liars of ${smallest}: beyond that ${protocol.title} promises nothing.`,
     );
   }
-  if (told.outsiders !== undefined && mode !== 'liveness') {
+  if (options.outsiders !== undefined && mode !== 'liveness') {
     throw new BadArguments('--outsiders goes with --mode liveness.');
   }
   return {
     mode: isBeyond ? 'safety' : mode,
-    outsiders: told.outsiders ?? 'meddling',
+    outsiders: options.outsiders ?? 'meddling',
     nodes,
-    seeds: told.seeds,
-    eventsMax: told.events,
+    seeds: options.seeds,
+    eventsMax: options.events,
     liars,
     switches,
-    tactics: tacticsNamed(told.tactics),
+    tactics: tacticsNamed(options.tactics),
   };
 }
 
 function tacticsNamed(names: readonly string[] = ['drawn']): CampaignPlan['tactics'] {
   if (names.join() === 'drawn') return 'drawn';
   if (names.join() === 'none') return [];
-  return names.map((name) => oneOf('--tactics', name, tacticNames));
+  return names.map((name) => parseChoiceOption('--tactics', name, tacticNames));
 }
 
 /** The requested bug, or the bug with which the script was found. */
@@ -172,7 +181,7 @@ export async function bugsToPlant({
 }
 
 export function harnessNamed(name: string): Promise<AnyHarness> {
-  return protocolNamed(oneOf('--protocol', name, protocolNames)).harness();
+  return protocolNamed(parseChoiceOption('--protocol', name, protocolNames)).harness();
 }
 
 function bugNamed({ bugs, protocol }: AnyHarness, name: string): AnyBug {
@@ -185,7 +194,7 @@ function bugNamed({ bugs, protocol }: AnyHarness, name: string): AnyBug {
 function switchesNamed({ protocol }: AnyHarness, names: readonly string[]): string[] {
   const known = protocol.switches.map(({ name }) => name);
   if (known.length === 0) throw new BadArguments(`${protocol.title} has no switches.`);
-  const on = names.map((name) => oneOf('--switches', name, known));
+  const on = names.map((name) => parseChoiceOption('--switches', name, known));
   const problem = switchesProblem(on, protocol.switches);
   if (problem) throw new BadArguments(problem);
   return on;

@@ -1,22 +1,22 @@
 /** Reports of a campaign: text for people, and JSON. */
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import type { SimulateArguments } from './arguments.ts';
-import { modeOf, reachedIn } from '#runtime/simulator/campaign.ts';
+import { modeOfSeed, countDeepStates } from '#runtime/simulator/campaign.ts';
 import { faultTitles, type FaultId } from '#runtime/simulator/faults/counts.ts';
-import { scriptLink } from '#runtime/simulator/scripts/script-link.ts';
-import { shortIds } from '#runtime/simulator/story.ts';
-import type { Failure, RunSummary } from '#runtime/simulator/summary.ts';
+import { scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
+import { shortenSimulatedIds } from '#runtime/simulator/trace-text.ts';
+import type { SeedFailure, RunSummary } from '#runtime/simulator/summary.ts';
 
 /** Seconds. `cpu` includes all threads of the process, also garbage collector and compiler. */
-export interface Spent {
+export interface ElapsedTime {
   readonly cpu: number;
   readonly wall: number;
 }
 
-export function figuresOf(
+export function campaignStatisticsOf(
   { harness, bug, plan, checkers, played }: SimulateArguments,
   summaries: readonly RunSummary[],
-  { cpu, wall }: Spent,
+  { cpu, wall }: ElapsedTime,
 ) {
   const sum = (of: (summary: RunSummary) => number): number =>
     summaries.reduce((total, summary) => total + of(summary), 0);
@@ -25,7 +25,7 @@ export function figuresOf(
   const failed = sum(({ failures }) => failures.length);
   const runs = sum((summary) => summary.runs);
   const switches = played?.script.world.switches ?? plan.switches;
-  const reached = reachedIn(harness, switches, summaries);
+  const reached = countDeepStates(harness, switches, summaries);
   // A single run is asked for because of what happens in it. Only a campaign is meant as evidence.
   const isCampaign = !played && plan.seeds[0] < plan.seeds[1];
   const unreached = isCampaign ? Object.keys(reached).filter((title) => reached[title] === 0) : [];
@@ -52,30 +52,30 @@ export function figuresOf(
 }
 
 /** The lines of the report. */
-export function reportOf(
-  told: SimulateArguments,
+export function formatCampaignReport(
+  args: SimulateArguments,
   summaries: readonly RunSummary[],
-  took: Spent,
+  elapsed: ElapsedTime,
 ): readonly string[] {
-  const figures = figuresOf(told, summaries, took);
-  const { protocol } = told.harness;
-  const what = told.bug ? `${protocol.title} with the bug ${told.bug.name}` : protocol.title;
-  const { seeds, mode, eventsMax } = told.plan;
+  const statistics = campaignStatisticsOf(args, summaries, elapsed);
+  const { protocol } = args.harness;
+  const what = args.bug ? `${protocol.title} with the bug ${args.bug.name}` : protocol.title;
+  const { seeds, mode, eventsMax } = args.plan;
   const how =
-    told.played?.file ??
+    args.played?.file ??
     `seeds ${seeds.join('..')}, ${mode ?? 'all modes in turn'}, up to ${eventsMax} events each`;
   return [
-    `${what}: ${how}, checkers ${told.checkers ?? 'on'}`,
-    `${figures.events} events in ${figures.wallSeconds.toFixed(1)} s: ` +
-      `${figures.eventsPerSecond} a second, ${figures.eventsPerProcessorSecond} a second of processor time`,
-    `${figures.simulatedSeconds.toFixed(0)} s simulated: ${figures.timesRealTime} times real time`,
-    ...figures.models.map((model) => `  model: ${model}`),
+    `${what}: ${how}, checkers ${args.checkers ?? 'on'}`,
+    `${statistics.events} events in ${statistics.wallSeconds.toFixed(1)} s: ` +
+      `${statistics.eventsPerSecond} a second, ${statistics.eventsPerProcessorSecond} a second of processor time`,
+    `${statistics.simulatedSeconds.toFixed(0)} s simulated: ${statistics.timesRealTime} times real time`,
+    ...statistics.models.map((model) => `  model: ${model}`),
     ...summaries.map(
       protocol.instances ? instancesLine : protocol.isUnordered ? takenLine : sizeLine,
     ),
     ...summaries.flatMap(waitLines),
-    `  Deep states, and how many of ${figures.runs} runs reached each:`,
-    ...Object.entries(figures.reached).map(
+    `  Deep states, and how many of ${statistics.runs} runs reached each:`,
+    ...Object.entries(statistics.reached).map(
       ([title, runs]) => `${String(runs).padStart(16)} ${title}`,
     ),
     '  Faults that happened:',
@@ -83,15 +83,15 @@ export function reportOf(
     ...summaries.flatMap(forensicLines),
     ...summaries
       .flatMap(({ failures }) => failures)
-      .flatMap((failure) => failureLines(told, failure)),
-    ...figures.unreached.map(
+      .flatMap((failure) => failureLines(args, failure)),
+    ...statistics.unreached.map(
       (title) => `FAILED: no run reached "${title}", so these runs say nothing about it.`,
     ),
-    `${figures.passed} passed, ${figures.failed} failed`,
+    `${statistics.passed} passed, ${statistics.failed} failed`,
   ];
 }
 
-const timingWords: Readonly<Record<AnyHarness['timing'], string>> = {
+const timingLabels: Readonly<Record<AnyHarness['timing'], string>> = {
   'partially synchronous': 'safe under any delay and loss, live once delays are short',
   asynchronous: 'safe and live under any delay; lost messages are repeated',
   synchronous: 'no message between correct replicas is lost or late; a crash counts for good',
@@ -106,7 +106,7 @@ function modelOf(harness: AnyHarness, n: number, on: readonly string[]): string 
   const disk = harness.forgets(on) ? 'a crash erases the state' : 'disks survive crashes';
   const phases = harness.phasesMax?.(n, on);
   const luck = phases ? `; ends with probability 1, judged after ${phases} phases` : '';
-  return `${faults} of ${n} may ${how}; ${disk}; ${timing} (${timingWords[timing]})${luck}`;
+  return `${faults} of ${n} may ${how}; ${disk}; ${timing} (${timingLabels[timing]})${luck}`;
 }
 
 const instancesLine = ({ nodes, runs, events, replicaSteps, commits }: RunSummary): string =>
@@ -158,10 +158,10 @@ function forensicLines(summary: RunSummary): string[] {
 }
 
 function failureLines(
-  told: SimulateArguments,
-  { nodes, seed, violation, script, trace }: Failure,
+  args: SimulateArguments,
+  { nodes, seed, violation, script, trace }: SeedFailure,
 ): string[] {
-  const [first, ...more] = shortIds(violation.text).split('\n');
+  const [first, ...more] = shortenSimulatedIds(violation.text).split('\n');
   const lines = [
     '',
     `FAILED: seed ${seed}, ${nodes} nodes: ${violation.id}: ${first}`,
@@ -175,8 +175,8 @@ function failureLines(
   }
   lines.push(`The shortest script found, ${script.steps.length} steps:`, JSON.stringify(script));
   lines.push(`What happens in it, the last ${trace.length} events:`, ...trace.map((l) => `  ${l}`));
-  const link = scriptLink(script);
-  lines.push(`Again: ${replayCommand(told, nodes, seed)}`);
+  const link = scriptLinkOf(script);
+  lines.push(`Again: ${replayCommand(args, nodes, seed)}`);
   if (link) lines.push(`To watch it, run "npm start" and add this to the address: ${link}`);
   return [...lines, ''];
 }
@@ -190,10 +190,10 @@ function replayCommand(
   const command = `npm run synod -- simulate --protocol ${harness.protocol.name}${planted}`;
   if (played) return `${command} --script ${played.file}`;
   const { eventsMax, outsiders, liars, switches, tactics } = plan;
-  const hunted = tactics === 'drawn' ? '' : ` --tactics ${tactics.join(',') || 'none'}`;
+  const tacticsOption = tactics === 'drawn' ? '' : ` --tactics ${tactics.join(',') || 'none'}`;
   const lying = liars === 'tolerated' ? '' : ` --liars ${liars}`;
   const excluded = outsiders === 'meddling' ? '' : ` --outsiders ${outsiders}`;
   const on = switches.length === 0 ? '' : ` --switches ${switches.join(',')}`;
-  const run = `--nodes ${nodes} --seeds ${seed} --events ${eventsMax} --mode ${modeOf(plan, seed)}`;
-  return `${command} ${run}${excluded}${lying}${on}${hunted}`;
+  const run = `--nodes ${nodes} --seeds ${seed} --events ${eventsMax} --mode ${modeOfSeed(plan, seed)}`;
+  return `${command} ${run}${excluded}${lying}${on}${tacticsOption}`;
 }

@@ -1,17 +1,23 @@
 /** Reads a script from a file, and plays it within a budget of time. */
 import type { Script } from '#protocols/shared/checking/schedule.ts';
-import { BadArguments, processorNow, readFile, showPercent, threadsFor } from '../command.ts';
-import { budgets, OverBudget } from '#runtime/budget/limits.ts';
-import { isTooLong } from '#runtime/budget/time.ts';
+import {
+  BadArguments,
+  processorTimeMs,
+  readFileBounded,
+  showPercent,
+  createThreadStarter,
+} from '../command-support.ts';
+import { inputBudgets, OverBudgetError } from '#runtime/budget/limits.ts';
+import { exceedsTimeBudget } from '#runtime/budget/time-budget.ts';
 import { summarizeScript } from '#runtime/simulator/campaign.ts';
 import type { RunOptions } from '#runtime/simulator/run.ts';
-import { scriptFrom } from '#runtime/simulator/scripts/script-check.ts';
+import { parseScript } from '#runtime/simulator/scripts/script-check.ts';
 import type { RunSummary } from '#runtime/simulator/summary.ts';
-import { checkPast } from '#runtime/simulator/scripts/trial.ts';
+import { checkContinuedScript } from '#runtime/simulator/scripts/dry-run.ts';
 
 /** @throws BadArguments if the file is no valid script */
-export function readScript(file: string): Script {
-  const read = scriptFrom(readFile(file, budgets.json.charactersMax).toString());
+export function readScriptFile(file: string): Script {
+  const read = parseScript(readFileBounded(file, inputBudgets.json.charactersMax).toString());
   if (read.ok) return read.script;
   const verdict = read.isScript ? 'cannot be played' : 'is no script';
   throw new BadArguments(`${file} ${verdict}: ${read.error}`);
@@ -21,40 +27,40 @@ export function readScript(file: string): Script {
 const sampleEvents = 5_000;
 const eventsPerProgress = 100;
 
-/** @throws OverBudget if the script needs more than `seconds` of processor time, or if its beginning suggests so */
-export async function playScript(
+/** @throws OverBudgetError if the script needs more than `seconds` of processor time, or if its beginning suggests so */
+export async function runScriptWithinBudget(
   options: RunOptions,
   script: Script,
   seconds: number,
 ): Promise<RunSummary> {
   const budgetMs = 1_000 * seconds;
   const progress = (share: number): void => showPercent('Simulating', share);
-  const tooLong = new OverBudget(
+  const tooLong = new OverBudgetError(
     `The script probably needs more than ${seconds} s. To allow more, add --seconds ${100 * seconds}.`,
   );
-  const trial = new AbortController();
-  let begun = processorNow();
-  await checkPast(
+  const abort = new AbortController();
+  let begun = processorTimeMs();
+  await checkContinuedScript(
     script,
-    threadsFor(
-      new URL('../../lib/runtime/simulator/scripts/trial.ts', import.meta.url),
-      'tryScript',
+    createThreadStarter(
+      new URL('../../lib/runtime/simulator/scripts/dry-run.ts', import.meta.url),
+      'scriptDryRunJob',
     ),
     {
-      signal: trial.signal,
-      stallMs: (budgets.stallMsMax * budgetMs) / budgets.simulation.commandMs,
-      told: (share) =>
-        processorNow() - begun > 2 * budgetMs ? trial.abort(tooLong) : progress(share),
+      signal: abort.signal,
+      stallMs: (inputBudgets.stallMsMax * budgetMs) / inputBudgets.simulation.commandMs,
+      onProgress: (share) =>
+        processorTimeMs() - begun > 2 * budgetMs ? abort.abort(tooLong) : progress(share),
     },
   );
-  begun = processorNow();
+  begun = processorTimeMs();
   let events = 0;
   let reached = 0;
   function spend(now: number): void {
     // After a violation, the script plays once more to collect its trace.
     reached = Math.max(reached, Math.min(1, now / Math.max(1, script.until)));
     const share = ++events < sampleEvents ? 1 : reached;
-    if (isTooLong(processorNow() - begun, share, budgetMs)) throw tooLong;
+    if (exceedsTimeBudget(processorTimeMs() - begun, share, budgetMs)) throw tooLong;
     if (events % eventsPerProgress === 0) progress(reached);
   }
   return summarizeScript({ ...options, spend }, script);

@@ -1,10 +1,10 @@
 import { integerOption, jobsOption, listOption } from '../options.ts';
-import { subcommand } from '../program.ts';
+import { defineSubcommand } from '../program.ts';
 
 const eventsHelp = 'how many events the random faults get for each bug';
 
 export const bugsCommand = () =>
-  subcommand('bugs', {
+  defineSubcommand('bugs', {
     summary: 'Plants each classic bug, and searches for it',
     details: 'It prints whether random faults found the bug, or only what was written for it.',
     example: 'npm run synod -- bugs --protocol raft,vr --jobs 2',

@@ -1,7 +1,7 @@
 import { availableParallelism } from 'node:os';
-import { BadArguments } from '../command.ts';
+import { BadArguments } from '../command-support.ts';
 import { integerOption, jobsOption } from '../options.ts';
-import { subcommand } from '../program.ts';
+import { defineSubcommand } from '../program.ts';
 
 /** The address of the page, without a `#`. */
 function siteOf(address: string): string {
@@ -16,7 +16,7 @@ function siteOf(address: string): string {
 }
 
 export const judgeCommand = () =>
-  subcommand('judge', {
+  defineSubcommand('judge', {
     summary: "Judges students' Raft files",
     details:
       'The verdict is that of the page "Write code". Each failure gets a link that plays its run. src/cli/judging/README.md is a guide for a course.',

@@ -1,7 +1,7 @@
-import { subcommand } from '../program.ts';
+import { defineSubcommand } from '../program.ts';
 
 export const replayCommand = () =>
-  subcommand('replay', {
+  defineSubcommand('replay', {
     summary: 'Plays a saved run again, and compares every step',
     details:
       "New replicas take the recorded steps. Each effect and each write must equal the recorded one. Students' files in the run play in a sandbox.",

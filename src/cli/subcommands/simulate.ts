@@ -1,5 +1,5 @@
 import { Option } from '@commander-js/extra-typings';
-import { budgets } from '#runtime/budget/limits.ts';
+import { inputBudgets } from '#runtime/budget/limits.ts';
 import {
   integerOption,
   integersOption,
@@ -7,7 +7,7 @@ import {
   listOption,
   seedsUpToOption,
 } from '../options.ts';
-import { subcommand, type SubcommandHelp } from '../program.ts';
+import { defineSubcommand, type SubcommandHelp } from '../program.ts';
 
 const help: SubcommandHelp = {
   summary: 'Simulates clusters under random faults, or plays one script',
@@ -29,7 +29,7 @@ const tacticsHelp =
   'faults that look at the cluster (faults/tactics/strategy.ts), or none (default: each seed draws its own)';
 const liarsHelp = 'number of liars (default: a random number that the protocol tolerates)';
 const eventsHelp = 'length of a run; in liveness mode, length of the phase with faults';
-const secondsHelp = `processor time that the script may take (default: ${budgets.simulation.commandMs / 1_000})`;
+const secondsHelp = `processor time that the script may take (default: ${inputBudgets.simulation.commandMs / 1_000})`;
 
 /** A script has its own values for these. */
 const onlyForSeeds = [
@@ -46,7 +46,7 @@ const onlyForSeeds = [
 ];
 
 export const simulateCommand = () =>
-  subcommand('simulate', help)
+  defineSubcommand('simulate', help)
     .option('--protocol <name>', "the protocol (default: raft, or the script's)")
     .addOption(
       integersOption('--nodes <sizes>', 'cluster sizes, such as 3,5 (default: 5)', [1, 1e3]),

@@ -1,9 +1,9 @@
-import { budgets } from '#runtime/budget/limits.ts';
+import { inputBudgets } from '#runtime/budget/limits.ts';
 import { integerOption } from '../options.ts';
-import { subcommand } from '../program.ts';
+import { defineSubcommand } from '../program.ts';
 
 export const verifyCommand = () =>
-  subcommand('verify', {
+  defineSubcommand('verify', {
     summary: 'Checks a file of signed statements',
     details:
       "It checks every signature, certificate and piece of evidence in a room's export, without trusting the room.",
@@ -17,7 +17,7 @@ export const verifyCommand = () =>
     .argument('<file>', 'the file of "Save what was signed"')
     .addOption(
       integerOption('--seconds <count>', 'processor time that it may take', [1, 1e9]).default(
-        budgets.transcript.commandMs / 1_000,
+        inputBudgets.transcript.commandMs / 1_000,
       ),
     )
     .action(async (file, { seconds }) => {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import Exhibit from '#features/reference/exhibits/generals/Exhibit.svelte';
+  import GeneralsExhibit from '#features/reference/exhibits/generals/GeneralsExhibit.svelte';
 </script>
 
-<Exhibit />
+<GeneralsExhibit />

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import RoomsPage from '#app/shell/RoomsPage.svelte';
+  import RoomsPage from '#app/pages/RoomsPage.svelte';
 </script>
 
 <RoomsPage />

@@ -1,6 +1,6 @@
 /** `embed.html` cannot enter a room or touch a seat, because it does not contain the code for that. */
 import { expect, test } from 'vitest';
-import { reachedFrom } from '../../setup/reached.ts';
+import { importsReachableFrom } from '../../setup/reachable-imports.ts';
 
 const forbidden = [
   // The router does not run there.
@@ -17,8 +17,10 @@ const forbidden = [
 ];
 
 test('the main page has the code for rooms and seats, and embed.html has none of it', () => {
-  expect(reachedFrom('src/routes/+layout.svelte')).toEqual(expect.arrayContaining(forbidden));
-  const embedded = reachedFrom('src/lib/app/embed/main.ts');
+  expect(importsReachableFrom('src/routes/+layout.svelte')).toEqual(
+    expect.arrayContaining(forbidden),
+  );
+  const embedded = importsReachableFrom('src/lib/app/embed/main.ts');
   expect(embedded).toContain('src/lib/features/workshop/ui/lessons/slide/LessonSlide.svelte');
   expect(embedded.filter((path) => forbidden.includes(path))).toEqual([]);
 });
@@ -32,11 +34,12 @@ test('the code for entering the hall has no protocol, no lesson and no code of m
     'src/lib/runtime/mesh/webrtc/simple-peer-channel.ts',
     'src/lib/runtime/host/crypto/bls.ts',
   ];
-  const members = reachedFrom('src/lib/app/shell/member-page.ts', 'at once');
+  const members = importsReachableFrom('src/lib/app/room/member-bundle.ts', 'at once');
   expect(members).toEqual(expect.arrayContaining(heavy));
-  const hall = ['src/lib/app/shell/Arrival.svelte', 'src/lib/runtime/platform/browser.ts'].flatMap(
-    (entry) => reachedFrom(entry, 'at once'),
-  );
+  const hall = [
+    'src/lib/app/pages/EnterRoom.svelte',
+    'src/lib/runtime/platform/browser.ts',
+  ].flatMap((entry) => importsReachableFrom(entry, 'at once'));
   expect(hall).toContain('src/lib/features/workshop/ui/hall/HallPage.svelte');
   expect(hall.filter((path) => heavy.includes(path))).toEqual([]);
 });

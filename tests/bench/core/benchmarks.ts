@@ -1,10 +1,10 @@
 /** The benchmarks that need no real tabs. Each is loaded when it runs. */
-import type { BenchOptions, Row } from './measure.ts';
+import type { BenchOptions, ResultRow } from './measure.ts';
 
 interface Benchmark {
   readonly summary: string;
   /** The function gives the rows of a table, each as soon as it is measured. */
-  load(): Promise<(options: BenchOptions) => Iterable<Row> | AsyncIterable<Row>>;
+  load(): Promise<(options: BenchOptions) => Iterable<ResultRow> | AsyncIterable<ResultRow>>;
 }
 
 /** Each of these leaves out the protocols that `--protocol` does not name. */
@@ -51,7 +51,7 @@ export const protocolBenchmarks = {
   },
   answers: {
     summary: 'bytes that a replica returns for 20 kB of requests',
-    load: async () => (await import('./answers.ts')).measureAnswers,
+    load: async () => (await import('./answer-bytes.ts')).measureAnswerBytes,
   },
   recording: {
     summary: 'the cost of recording one step',
@@ -75,7 +75,7 @@ export const benchmarks = {
   },
   history: {
     summary: 'the past that a screen keeps after an hour',
-    load: async () => (await import('./history.ts')).measureHistory,
+    load: async () => (await import('./history-memory.ts')).measureHistory,
   },
   judge: {
     summary: "the judge on all students' files",

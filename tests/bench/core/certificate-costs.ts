@@ -10,9 +10,9 @@ import {
   type Signed,
   type SigningDomain,
 } from '#protocols/shared/kit/signatures/signed.ts';
-import { putTogether } from '#runtime/host/crypto/aggregating.ts';
-import { BlsScheme, shareHolder } from '#runtime/host/crypto/bls.ts';
-import { createSign, createVerify } from '#runtime/host/crypto/ed25519.ts';
+import { aggregateShares } from '#runtime/host/crypto/aggregation.ts';
+import { BlsScheme, createBlsShareSigner } from '#runtime/host/crypto/bls.ts';
+import { createEd25519Sign, createEd25519Verify } from '#runtime/host/crypto/ed25519.ts';
 import { present } from '../../setup/present.ts';
 
 interface CertificateCost {
@@ -72,8 +72,8 @@ type VotingSigner = Awaited<ReturnType<typeof signerOf>>;
 async function signerOf(i: number, subtle: SubtleCrypto | null) {
   const seed = new Uint8Array(32).fill(i + 1);
   const publicKey = ed25519.getPublicKey(seed);
-  const sign = await createSign(seed, subtle);
-  return { id: memberIdOf(publicKey), publicKey, sign, holder: shareHolder(seed) };
+  const sign = await createEd25519Sign(seed, subtle);
+  return { id: memberIdOf(publicKey), publicKey, sign, holder: createBlsShareSigner(seed) };
 }
 
 async function costOfList(
@@ -81,7 +81,7 @@ async function costOfList(
   bitmapBytes: number,
   { times, subtle }: CostOptions,
 ): Promise<CertificateCost> {
-  const verify = createVerify(subtle);
+  const verify = createEd25519Verify(subtle);
   const lists: Signed[][] = [];
   for (let view = 2; view < times + 3; view++) {
     const body = voteIn(view);
@@ -117,7 +117,7 @@ async function costsOfAggregate(
   const shared = Array.from({ length: times + 1 }, (_, i) => sharesIn(i + 2, signers));
   const aggregates: Aggregate[] = [];
   const togetherMs = await median(shared, (shares) => {
-    const answer = putTogether(scheme, shares);
+    const answer = aggregateShares(scheme, shares);
     hold(answer.type === 'aggregate');
     if (answer.type === 'aggregate') aggregates.push(answer.aggregate);
   });
@@ -128,7 +128,7 @@ async function costsOfAggregate(
     return shares.map((one, place) => (place === 0 ? { ...one, share } : one));
   });
   const bisectionMs = await median(broken, (shares) =>
-    hold(putTogether(scheme, shares).type === 'falseShares'),
+    hold(aggregateShares(scheme, shares).type === 'falseShares'),
   );
   const first = present(aggregates[0]);
   const bytes = hexToBytes(first.aggregate).length + bitmapBytes;

@@ -1,13 +1,13 @@
 /** Compares certificates of Ed25519 signatures with BLS aggregates, in Node. */
 import { certificateCosts } from './certificate-costs.ts';
-import type { BenchOptions, Row } from './measure.ts';
+import type { BenchOptions, ResultRow } from './measure.ts';
 
 const ms = (value: number): string => value.toFixed(2);
 
 export async function* measureCertificates({
   repeat,
   progress,
-}: BenchOptions): AsyncGenerator<Row> {
+}: BenchOptions): AsyncGenerator<ResultRow> {
   for (const n of [4, 7, 16, 31]) {
     progress(`n = ${n}`);
     const times = 3 * repeat;

@@ -9,11 +9,11 @@ import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import type { ClientRequest } from '#protocols/shared/contract/client.ts';
 import { Service } from '#protocols/shared/contract/service.ts';
-import { ClosedLoop, type Load, type Subject } from './subject.ts';
+import { ClosedLoop, type BenchLoad, type BenchCluster } from './closed-loop.ts';
 
 const folder = fileURLToPath(new URL('./peer', import.meta.url));
 export const isCoatyInstalled = existsSync(`${folder}/node_modules/@coaty/consensus.raft`);
-export const howToInstallCoaty = 'npm ci --ignore-scripts --prefix tests/bench/core/peer';
+export const coatyInstallCommand = 'npm ci --ignore-scripts --prefix tests/bench/core/peer';
 
 interface Entry {
   readonly index: number;
@@ -71,7 +71,7 @@ interface Node {
   inbox: Message[];
 }
 
-export class CoatyCluster implements Subject {
+export class CoatyCluster implements BenchCluster {
   readonly #coaty = load();
   readonly #nodes: readonly Node[];
   readonly #byId: ReadonlyMap<string, Node>;
@@ -87,7 +87,7 @@ export class CoatyCluster implements Subject {
     while (this.#nodes.some(({ inbox }) => inbox.length > 0));
   }
 
-  commit(count: number, load: Load): void {
+  commit(count: number, load: BenchLoad): void {
     const { Message, Entry, MessageType } = this.#coaty;
     const { id, raw } = this.#leader;
     const loop = new ClosedLoop(this.#committed + 1, count, load);

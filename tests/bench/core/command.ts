@@ -1,5 +1,5 @@
-import { integerOption, listOption, oneOf } from '#cli/options.ts';
-import { subcommand } from '#cli/program.ts';
+import { integerOption, listOption, parseChoiceOption } from '#cli/options.ts';
+import { defineSubcommand } from '#cli/program.ts';
 import { benchmarkNames, benchmarks } from './benchmarks.ts';
 
 const list = benchmarkNames.map((name) => `  ${name.padEnd(21)}${benchmarks[name].summary}`);
@@ -8,7 +8,7 @@ const commandsHelp =
   'commands per measurement; with Ed25519, one decision for each 100, or each 400 in batches';
 
 export const benchCommand = () =>
-  subcommand('bench', {
+  defineSubcommand('bench', {
     summary: 'Measures the cores, the simulator and the judge in Node',
     details: `Figures are medians of interleaved repetitions on one processor core. Ratios are computed within each repetition.\n\n${list.join('\n')}`,
     example: 'npm run lab -- bench commits --protocol raft,vr --repeat 3',
@@ -20,7 +20,7 @@ export const benchCommand = () =>
     .addOption(integerOption('--commands <count>', commandsHelp, [1, 1e9]).default(40_000))
     .option('--json', 'one JSON object at the end instead of the tables')
     .action(async (names, options) => {
-      const chosen = names.map((name) => oneOf('bench', name, benchmarkNames));
+      const chosen = names.map((name) => parseChoiceOption('bench', name, benchmarkNames));
       const { runBenchmarks } = await import('./run.ts');
       await runBenchmarks(chosen.length > 0 ? chosen : benchmarkNames, options);
     });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { protocolNamed } from '#protocols/registry.ts';
 import { measureCommits } from './commits.ts';
-import { SynodCluster } from './synod.ts';
+import { UnsignedCluster } from './unsigned-cluster.ts';
 
 async function subjectsMeasured(includes: (protocol: string) => boolean) {
   const subjects = new Set<unknown>();
@@ -21,5 +21,5 @@ test('it can be limited to one protocol', async () => {
 });
 
 test('a cluster that never answers is an error, and no endless wait', () => {
-  expect(() => new SynodCluster(3, protocolNamed('noconsensus'))).toThrow('does not answer');
+  expect(() => new UnsignedCluster(3, protocolNamed('noconsensus'))).toThrow('does not answer');
 });

@@ -3,45 +3,56 @@
  * Raft's bare message pattern. All get the same requests in the same closed loop. They use plain function calls, write at
  * once, and have their own services. The npm package's Raft takes no snapshots.
  */
-import { warn } from '#cli/command.ts';
+import { printWarning } from '#cli/command-support.ts';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
-import { CoatyCluster, howToInstallCoaty, isCoatyInstalled } from './coaty.ts';
-import { costOf, interleaved, median, ratio, type BenchOptions, type Row } from './measure.ts';
-import { SkeletonCluster } from './skeleton.ts';
-import type { Load, Start, Subject } from './subject.ts';
-import { SynodCluster } from './synod.ts';
+import { CoatyCluster, coatyInstallCommand, isCoatyInstalled } from './coaty.ts';
+import {
+  timeCostOf,
+  measureInterleaved,
+  median,
+  medianRatio,
+  type BenchOptions,
+  type ResultRow,
+} from './measure.ts';
+import { RaftSkeleton } from './raft-skeleton.ts';
+import type { BenchLoad, ClusterFactory, BenchCluster } from './closed-loop.ts';
+import { UnsignedCluster } from './unsigned-cluster.ts';
 
-const loads: Readonly<Record<string, Load>> = {
+const loads: Readonly<Record<string, BenchLoad>> = {
   'one at a time': { batch: 1, inFlight: 1 },
   '64 in flight': { batch: 1, inFlight: 64 },
   'batches of 64': { batch: 64, inFlight: 1 },
 };
 
 /** The bare pattern and the npm package are measured whenever Raft is. */
-function subjectsOf({ includes }: BenchOptions): Map<string, Start> {
-  const subjects = new Map<string, Start>();
+function subjectsOf({ includes }: BenchOptions): Map<string, ClusterFactory> {
+  const subjects = new Map<string, ClusterFactory>();
   for (const protocol of protocolNames.filter(includes).map((name) => protocolNamed(name))) {
     // A store without an order commits nothing, and ignores requests that have no stamp.
     if (protocol.signed || protocol.instances || protocol.isUnordered) continue;
-    subjects.set(protocol.name, (n) => new SynodCluster(n, protocol));
+    subjects.set(protocol.name, (n) => new UnsignedCluster(n, protocol));
   }
   if (!includes('raft')) return subjects;
-  subjects.set('skeleton', (n) => new SkeletonCluster(n));
+  subjects.set('skeleton', (n) => new RaftSkeleton(n));
   if (isCoatyInstalled) subjects.set('coaty', (n) => new CoatyCluster(n));
-  else warn(`coaty is left out; to install it: ${howToInstallCoaty}`);
+  else printWarning(`coaty is left out; to install it: ${coatyInstallCommand}`);
   return subjects;
 }
 
-export async function* measureCommits(options: BenchOptions): AsyncGenerator<Row> {
+export async function* measureCommits(options: BenchOptions): AsyncGenerator<ResultRow> {
   const subjects = subjectsOf(options);
   for (const n of [3, 5]) {
     for (const [load, how] of Object.entries(loads)) {
       const figures = [...subjects].map(
         ([name, start]) => [name, () => commitsPerSecond(start(n), options.commands, how)] as const,
       );
-      const all = await interleaved(options, `n = ${n}, ${load}`, Object.fromEntries(figures));
+      const all = await measureInterleaved(
+        options,
+        `n = ${n}, ${load}`,
+        Object.fromEntries(figures),
+      );
       for (const [subject, own] of Object.entries(all)) {
-        const toRaft = all.raft && { ': raft': Number(ratio(own, all.raft).toFixed(2)) };
+        const toRaft = all.raft && { ': raft': Number(medianRatio(own, all.raft).toFixed(2)) };
         yield { n, load, subject, 'commits/s': Math.round(median(own)), ...toRaft };
       }
     }
@@ -49,8 +60,12 @@ export async function* measureCommits(options: BenchOptions): AsyncGenerator<Row
 }
 
 /** Warms up with a tenth of the commands. `commands` is rounded up to whole batches. */
-async function commitsPerSecond(subject: Subject, commands: number, load: Load): Promise<number> {
+async function commitsPerSecond(
+  subject: BenchCluster,
+  commands: number,
+  load: BenchLoad,
+): Promise<number> {
   const count = Math.ceil(commands / load.batch) * load.batch;
   subject.commit(Math.ceil(count / 10 / load.batch) * load.batch, load);
-  return count / (await costOf(() => subject.commit(count, load))).processors;
+  return count / (await timeCostOf(() => subject.commit(count, load))).processors;
 }

@@ -4,55 +4,55 @@
  */
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { byzantineQuorum } from '#protocols/shared/contract/quorum.ts';
-import { createSign, createVerify } from '#runtime/host/crypto/ed25519.ts';
+import { createEd25519Sign, createEd25519Verify } from '#runtime/host/crypto/ed25519.ts';
 import {
-  costOf,
+  timeCostOf,
   median,
-  plus,
-  ratio,
-  times,
+  addCosts,
+  medianRatio,
+  scaleCost,
   type BenchOptions,
-  type Cost,
-  type Row,
+  type TimeCost,
+  type ResultRow,
 } from './measure.ts';
-import { Ed25519Cluster, type Signatures } from './ed25519-cluster.ts';
-import { measuredHotStuff, measuredPbft, type Measured } from './protocols.ts';
+import { Ed25519Cluster, type SignatureCounts } from './ed25519-cluster.ts';
+import { benchedHotStuff, benchedPbft, type BenchedProtocol } from './protocols.ts';
 
 /** Signatures made or checked in parallel when their cost is measured, so that all cores are busy. */
 const atOnce = 16;
 const costTimes = 480;
 
-interface Repetition extends Signatures {
+interface Repetition extends SignatureCounts {
   /** Requests per decision. They can be fewer than a batch, because blocks may be empty. */
   readonly requests: number;
-  readonly fewest: Signatures;
+  readonly fewest: SignatureCounts;
   /** Cost of a decision. `signed` and `verified` are also per decision, for all replicas together. */
-  readonly took: Cost;
+  readonly took: TimeCost;
   /** Cost of only its signatures: those really made and checked, and the possible minimum. */
-  readonly bound: Cost;
-  readonly fewestBound: Cost;
+  readonly bound: TimeCost;
+  readonly fewestBound: TimeCost;
 }
 
 /** The minimum of signatures for a decision of `n` replicas with `requests` requests. */
-type Fewest = (n: number, requests: number) => Signatures;
+type Fewest = (n: number, requests: number) => SignatureCounts;
 
 interface Signing<M, S, N> {
-  readonly measured: Measured<M, S, N>;
+  readonly measured: BenchedProtocol<M, S, N>;
   readonly fewest: Fewest;
 }
 
-export function measurePbftSignatures(options: BenchOptions): AsyncGenerator<Row> {
-  return measureSignaturesOf({ measured: measuredPbft, fewest: fewestOfPbft }, options);
+export function measurePbftSignatures(options: BenchOptions): AsyncGenerator<ResultRow> {
+  return measureSignaturesOf({ measured: benchedPbft, fewest: fewestOfPbft }, options);
 }
 
-export function measureHotStuffSignatures(options: BenchOptions): AsyncGenerator<Row> {
-  return measureSignaturesOf({ measured: measuredHotStuff, fewest: fewestOfHotStuff }, options);
+export function measureHotStuffSignatures(options: BenchOptions): AsyncGenerator<ResultRow> {
+  return measureSignaturesOf({ measured: benchedHotStuff, fewest: fewestOfHotStuff }, options);
 }
 
 async function* measureSignaturesOf<M, S, N>(
   signing: Signing<M, S, N>,
   { repeat, commands, includes, progress }: BenchOptions,
-): AsyncGenerator<Row> {
+): AsyncGenerator<ResultRow> {
   if (!includes(signing.measured.protocol.name)) return;
   const kinds = [4, 7].flatMap((n) => [1, 64].map((batch) => ({ n, batch })));
   for (const { n, batch } of kinds) {
@@ -66,9 +66,9 @@ async function* measureSignaturesOf<M, S, N>(
       if (i > 0) all.push(one);
     }
     const of = (figure: (one: Repetition) => number) => Number(median(all.map(figure)).toFixed(1));
-    const share = (bound: 'bound' | 'fewestBound', of: keyof Cost) =>
+    const share = (bound: 'bound' | 'fewestBound', of: keyof TimeCost) =>
       Number(
-        ratio(
+        medianRatio(
           all.map((one) => one[bound][of]),
           all.map(({ took }) => took[of]),
         ).toFixed(2),
@@ -100,20 +100,23 @@ async function repetition<M, S, N>(
   const requests = await cluster.requests(decisions, batch);
   const before = { ...cluster.signatures, decisions: cluster.decisions };
   const costs = [await costsOfSignatures()];
-  const cost = await costOf(() => cluster.decide(requests));
+  const cost = await timeCostOf(() => cluster.decide(requests));
   costs.push(await costsOfSignatures());
   const made = cluster.decisions - before.decisions;
   if (made < decisions) throw new Error(`${decisions} batches made ${made} decisions`);
   const signed = (cluster.signatures.signed - before.signed) / made;
   const verified = (cluster.signatures.verified - before.verified) / made;
   const fewest = signing.fewest(n, (decisions * batch) / made);
-  const bound = (counts: Signatures): Cost =>
+  const bound = (counts: SignatureCounts): TimeCost =>
     costs
-      .flatMap(({ sign, verify }) => [times(sign, counts.signed), times(verify, counts.verified)])
-      .map((cost) => times(cost, 1 / costs.length))
-      .reduce(plus);
+      .flatMap(({ sign, verify }) => [
+        scaleCost(sign, counts.signed),
+        scaleCost(verify, counts.verified),
+      ])
+      .map((cost) => scaleCost(cost, 1 / costs.length))
+      .reduce(addCosts);
   return {
-    took: times(cost, 1 / made),
+    took: scaleCost(cost, 1 / made),
     requests: (decisions * batch) / made,
     signed,
     verified,
@@ -128,7 +131,7 @@ async function repetition<M, S, N>(
  * the pre-prepare. All check as many prepares and commits of others as a quorum needs (8 and 16 for four replicas), and
  * each client's request. Checkpoints are not counted.
  */
-function fewestOfPbft(n: number, requests: number): Signatures {
+function fewestOfPbft(n: number, requests: number): SignatureCounts {
   const quorum = byzantineQuorum(n);
   const prepares = quorum - 1 + (n - 1) * (quorum - 2);
   return { signed: 2 * n, verified: n - 1 + prepares + n * (quorum - 1) + n * requests };
@@ -139,19 +142,19 @@ function fewestOfPbft(n: number, requests: number): Signatures {
  * proposal. The leader that counts the votes checks as many votes of others as a quorum needs. Each other replica
  * checks the votes in the certificate, except its own. Each replica checks each client's request.
  */
-function fewestOfHotStuff(n: number, requests: number): Signatures {
+function fewestOfHotStuff(n: number, requests: number): SignatureCounts {
   const quorum = byzantineQuorum(n);
   const certificates = (n - 1) * quorum - (quorum - 1);
   return { signed: n + 1, verified: n - 1 + quorum - 1 + certificates + n * requests };
 }
 
 /** The cost of one signature and of one verification. */
-async function costsOfSignatures(): Promise<{ sign: Cost; verify: Cost }> {
+async function costsOfSignatures(): Promise<{ sign: TimeCost; verify: TimeCost }> {
   const secretKey = new Uint8Array(32).fill(9);
   const publicKey = ed25519.getPublicKey(secretKey);
   const message = new Uint8Array(300).fill(5);
-  const sign = await createSign(secretKey, crypto.subtle);
-  const verify = createVerify(crypto.subtle);
+  const sign = await createEd25519Sign(secretKey, crypto.subtle);
+  const verify = createEd25519Verify(crypto.subtle);
   const signature = await sign(message);
   const good = await verify(publicKey, message, signature);
   if (!good) throw new Error('a good signature was refused');
@@ -161,11 +164,11 @@ async function costsOfSignatures(): Promise<{ sign: Cost; verify: Cost }> {
   };
 }
 
-async function costOfEach(run: () => Promise<unknown>): Promise<Cost> {
+async function costOfEach(run: () => Promise<unknown>): Promise<TimeCost> {
   const all = async () => {
     for (let i = 0; i < costTimes; i += atOnce) {
       await Promise.all(Array.from({ length: atOnce }, run));
     }
   };
-  return times(await costOf(all), 1 / costTimes);
+  return scaleCost(await timeCostOf(all), 1 / costTimes);
 }

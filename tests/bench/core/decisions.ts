@@ -4,21 +4,29 @@
  */
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import { HotStuffSkeleton } from './hotstuff-skeleton.ts';
-import { costOf, median, ratio, times, type BenchOptions, type Cost, type Row } from './measure.ts';
+import {
+  timeCostOf,
+  median,
+  medianRatio,
+  scaleCost,
+  type BenchOptions,
+  type TimeCost,
+  type ResultRow,
+} from './measure.ts';
 import { PbftSkeleton } from './pbft-skeleton.ts';
 import {
-  measuredAggregates,
-  measuredBadger,
-  measuredBasic,
-  measuredHotStuff,
-  measuredJolteon,
-  measuredPbft,
-  measuredTendermint,
+  benchedAggregateHotStuff,
+  benchedHoneyBadger,
+  benchedBasicHotStuff,
+  benchedHotStuff,
+  benchedJolteon,
+  benchedPbft,
+  benchedTendermint,
 } from './protocols.ts';
-import type { Load, Subject } from './subject.ts';
+import type { BenchLoad, BenchCluster } from './closed-loop.ts';
 import { SymbolicCluster } from './symbolic-cluster.ts';
 
-interface Deciding extends Subject {
+interface Deciding extends BenchCluster {
   readonly decisions: number;
 }
 
@@ -33,42 +41,42 @@ interface Compared {
 
 const pbft: Compared = {
   protocol: 'pbft',
-  core: (n) => new SymbolicCluster(measuredPbft, n),
+  core: (n) => new SymbolicCluster(benchedPbft, n),
   skeleton: (n) => new PbftSkeleton(n),
 };
 const chained: Compared = {
   protocol: 'hotstuff',
-  core: (n) => new SymbolicCluster(measuredHotStuff, n),
+  core: (n) => new SymbolicCluster(benchedHotStuff, n),
   skeleton: (n) => new HotStuffSkeleton(n, 3),
 };
 const aggregates: Compared = {
   protocol: 'hotstuff',
-  core: (n) => new SymbolicCluster(measuredAggregates, n),
+  core: (n) => new SymbolicCluster(benchedAggregateHotStuff, n),
   skeleton: (n) => new HotStuffSkeleton(n, 3),
 };
 const jolteon: Compared = {
   protocol: 'jolteon',
-  core: (n) => new SymbolicCluster(measuredJolteon, n),
+  core: (n) => new SymbolicCluster(benchedJolteon, n),
   skeleton: (n) => new HotStuffSkeleton(n, 2),
 };
 const basic: Compared = {
   protocol: 'basichotstuff',
-  core: (n) => new SymbolicCluster(measuredBasic, n),
+  core: (n) => new SymbolicCluster(benchedBasicHotStuff, n),
   skeleton: null,
 };
 
 const tendermint: Compared = {
   protocol: 'tendermint',
-  core: (n) => new SymbolicCluster(measuredTendermint, n),
+  core: (n) => new SymbolicCluster(benchedTendermint, n),
   skeleton: null,
 };
 
-const single: Load = { batch: 1, inFlight: 8 };
-const batches: Load = { batch: 64, inFlight: 1 };
+const single: BenchLoad = { batch: 1, inFlight: 8 };
+const batches: BenchLoad = { batch: 64, inFlight: 1 };
 /** A block of a chain is committed by later blocks. With fewer batches in flight, some of these would be empty. */
-const chainedBatches: Load = { batch: 64, inFlight: 8 };
+const chainedBatches: BenchLoad = { batch: 64, inFlight: 8 };
 
-export async function* measurePbft(options: BenchOptions): AsyncGenerator<Row> {
+export async function* measurePbft(options: BenchOptions): AsyncGenerator<ResultRow> {
   if (!options.includes('pbft')) return;
   for (const n of [4, 7]) {
     yield await compare(pbft, { n, load: 'one request each', how: single }, options);
@@ -80,8 +88,8 @@ export async function* measurePbft(options: BenchOptions): AsyncGenerator<Row> {
  * The number of messages is linear. With aggregates, the cost of a block divided by n must therefore stay constant.
  * With lists of votes it grows, because a certificate grows with n and all replicas read it.
  */
-export async function* measureHotStuff(options: BenchOptions): AsyncGenerator<Row> {
-  async function* measure(name: string, compared: Compared, kind: Kind): AsyncGenerator<Row> {
+export async function* measureHotStuff(options: BenchOptions): AsyncGenerator<ResultRow> {
+  async function* measure(name: string, compared: Compared, kind: Kind): AsyncGenerator<ResultRow> {
     if (!options.includes(compared.protocol)) return;
     yield { 'rule set': name, ...(await compare(compared, kind, options)) };
   }
@@ -95,7 +103,7 @@ export async function* measureHotStuff(options: BenchOptions): AsyncGenerator<Ro
 }
 
 /** The protocols for liars side by side, under the same load. */
-export async function* measureByzantine(options: BenchOptions): AsyncGenerator<Row> {
+export async function* measureByzantine(options: BenchOptions): AsyncGenerator<ResultRow> {
   for (const n of [4, 7, 10]) {
     for (const { protocol, core } of [pbft, tendermint, chained]) {
       if (!options.includes(protocol)) continue;
@@ -110,11 +118,11 @@ export async function* measureByzantine(options: BenchOptions): AsyncGenerator<R
 }
 
 /** A slot takes ten times the messages of PBFT or more, so there is one for each 200 commands. */
-export async function* measureHoneyBadger(options: BenchOptions): AsyncGenerator<Row> {
+export async function* measureHoneyBadger(options: BenchOptions): AsyncGenerator<ResultRow> {
   const protocol = 'honeybadger';
   if (!options.includes(protocol)) return;
   for (const switches of [[], ['real-coins']]) {
-    const core: Make = (n) => new SymbolicCluster({ ...measuredBadger, switches }, n);
+    const core: Make = (n) => new SymbolicCluster({ ...benchedHoneyBadger, switches }, n);
     for (const kind of [
       { n: 4, load: 'one request each', how: single },
       { n: 4, load: 'batches of 64', how: batches },
@@ -134,7 +142,7 @@ const warmUp = 80_000;
 interface Kind {
   readonly n: number;
   readonly load: string;
-  readonly how: Load;
+  readonly how: BenchLoad;
 }
 
 async function compare(
@@ -142,7 +150,7 @@ async function compare(
   { n, load, how }: Kind,
   { repeat, commands, progress }: BenchOptions,
   warming = warmUp,
-): Promise<Row> {
+): Promise<ResultRow> {
   const cores: Decision[] = [];
   const skeletons: Decision[] = [];
   const title = `${protocol}, n = ${n}, ${load}`;
@@ -160,7 +168,7 @@ async function compare(
   const passed = median(cores.map((cost) => cost.passed));
   const processors = median(cores.map((cost) => cost.processors));
   const bare = skeletons.map((cost) => cost.processors);
-  const share = ratio(
+  const share = medianRatio(
     bare,
     cores.map((cost) => cost.processors),
   );
@@ -176,18 +184,22 @@ async function compare(
   };
 }
 
-interface Decision extends Cost {
+interface Decision extends TimeCost {
   /** Requests per decision. A block is empty if its leader has not received the next request yet. */
   readonly requests: number;
 }
 
 /** Warms up with a tenth of the commands. `commands` is rounded up to whole batches, each at least one decision. */
-async function costOfDecision(subject: Deciding, commands: number, load: Load): Promise<Decision> {
+async function costOfDecision(
+  subject: Deciding,
+  commands: number,
+  load: BenchLoad,
+): Promise<Decision> {
   const count = Math.ceil(commands / load.batch);
   subject.commit(Math.ceil(count / 10) * load.batch, load);
   const before = subject.decisions;
-  const cost = await costOf(() => subject.commit(count * load.batch, load));
+  const cost = await timeCostOf(() => subject.commit(count * load.batch, load));
   const decisions = subject.decisions - before;
   if (decisions < count) throw new Error(`${count} batches made ${decisions} decisions`);
-  return { ...times(cost, 1 / decisions), requests: (count * load.batch) / decisions };
+  return { ...scaleCost(cost, 1 / decisions), requests: (count * load.batch) / decisions };
 }

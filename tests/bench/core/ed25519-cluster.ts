@@ -10,14 +10,19 @@ import { memberIdOf } from '#protocols/shared/contract/keys.ts';
 import { Service } from '#protocols/shared/contract/service.ts';
 import type { SigningDomain } from '#protocols/shared/kit/signatures/signed.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
-import { createSign, createVerify, type Sign, type Verify } from '#runtime/host/crypto/ed25519.ts';
-import type { Environment, Outgoing } from '#runtime/host/environment.ts';
-import { Host } from '#runtime/host/host.ts';
-import { Intake } from '#runtime/host/intake.ts';
+import {
+  createEd25519Sign,
+  createEd25519Verify,
+  type Ed25519Sign,
+  type Ed25519Verify,
+} from '#runtime/host/crypto/ed25519.ts';
+import type { HostEnvironment, OutgoingMessages } from '#runtime/host/environment.ts';
+import { ReplicaHost } from '#runtime/host/host.ts';
+import { InboundVerifier } from '#runtime/host/inbound-verifier.ts';
 import { createEpochSigner, EpochVerifier } from '#runtime/host/crypto/signatures.ts';
-import { inTurn } from '#runtime/host/turns.ts';
-import type { Measured } from './protocols.ts';
-import { requestOf } from './subject.ts';
+import { runInTimeSlice } from '#runtime/host/time-slices.ts';
+import type { BenchedProtocol } from './protocols.ts';
+import { benchRequestOf } from './closed-loop.ts';
 
 const cluster = 'ab'.repeat(32);
 const { subtle } = crypto;
@@ -28,28 +33,28 @@ const inFlight = 8;
 interface Seat {
   readonly self: ReplicaId;
   readonly publicKey: Uint8Array;
-  readonly sign: Sign;
+  readonly sign: Ed25519Sign;
 }
 
 /** Signatures really made and checked by all replicas, without cached ones. */
-export interface Signatures {
+export interface SignatureCounts {
   signed: number;
   verified: number;
 }
 
 export class Ed25519Cluster<M, S, N> {
-  readonly signatures: Signatures = { signed: 0, verified: 0 };
-  readonly #measured: Measured<M, S, N>;
+  readonly signatures: SignatureCounts = { signed: 0, verified: 0 };
+  readonly #measured: BenchedProtocol<M, S, N>;
   readonly #domain: SigningDomain;
   readonly #seats: readonly Seat[];
   readonly #keys: ReadonlyMap<ReplicaId, string>;
-  readonly #intakes = new Map<ReplicaId, Intake<M>>();
+  readonly #intakes = new Map<ReplicaId, InboundVerifier<M>>();
   readonly #state: Readonly<S>;
   #asked = 0;
   /** Submits the next batches; set while requests are in flight. */
   #onProgress: (answered: number, proposed: number) => void = () => undefined;
 
-  private constructor(measured: Measured<M, S, N>, seats: readonly Seat[]) {
+  private constructor(measured: BenchedProtocol<M, S, N>, seats: readonly Seat[]) {
     const { name: protocol, version } = measured.protocol;
     this.#measured = measured;
     this.#domain = { protocol, version, cluster, epoch: 1 };
@@ -60,7 +65,7 @@ export class Ed25519Cluster<M, S, N> {
   }
 
   static async of<M, S, N>(
-    measured: Measured<M, S, N>,
+    measured: BenchedProtocol<M, S, N>,
     n: number,
   ): Promise<Ed25519Cluster<M, S, N>> {
     const seats = await Promise.all(Array.from({ length: n }, (_, i) => seatOf(i)));
@@ -80,7 +85,7 @@ export class Ed25519Cluster<M, S, N> {
     const all: SignedRequest[][] = [];
     for (let i = 0; i < batches; i++) {
       const requests = Array.from({ length: batch }, () =>
-        signer.signRequest({ ...requestOf(++this.#asked, batch * inFlight), client }),
+        signer.signRequest({ ...benchRequestOf(++this.#asked, batch * inFlight), client }),
       );
       all.push(await Promise.all(requests));
     }
@@ -112,7 +117,7 @@ export class Ed25519Cluster<M, S, N> {
 
   #start({ self, publicKey, sign }: Seat): Readonly<S> {
     const voters = this.#seats.map((seat) => seat.self);
-    const verify = createVerify(subtle);
+    const verify = createEd25519Verify(subtle);
     const counted: Seat = {
       self,
       publicKey,
@@ -121,37 +126,40 @@ export class Ed25519Cluster<M, S, N> {
         return sign(message);
       },
     };
-    const countedVerify: Verify = (...question) => {
+    const countedVerify: Ed25519Verify = (...question) => {
       this.signatures.verified++;
       return verify(...question);
     };
     const context = { self, voters, timing: profiles.fast, service: new Service() };
     const { create, relevanceOf } = this.#measured.protocol;
     const replica = create(context);
-    const verifier = new EpochVerifier(this.#domain, this.#keys, { verify: countedVerify, inTurn });
-    const host = new Host(replica, this.#environment(self), {
+    const verifier = new EpochVerifier(this.#domain, this.#keys, {
+      verify: countedVerify,
+      runInTimeSlice,
+    });
+    const host = new ReplicaHost(replica, this.#environment(self), {
       self,
       voters,
       cluster: cluster.slice(0, 16),
       incarnation: 1,
       stallTicks: Infinity,
       signer: createEpochSigner(counted, this.#domain, verifier),
-      watch: null,
+      onStatement: null,
       turnEnded: () => intake.turnEnded(),
     });
-    const intake = new Intake<M>({
+    const intake = new InboundVerifier<M>({
       verifier,
       deliver: (arrival) => host.receive(arrival),
       refused: (from, why) => fail(`from ${from}: ${why}`),
       relevanceOf: (message) => relevanceOf?.(replica.state, message) ?? 'needed',
-      watch: null,
+      onStatement: null,
     });
     this.#intakes.set(self, intake);
     host.start(new Map());
     return replica.state;
   }
 
-  #environment(self: ReplicaId): Environment<M, N> {
+  #environment(self: ReplicaId): HostEnvironment<M, N> {
     return {
       now: () => 0,
       setAlarm: () => undefined,
@@ -163,7 +171,7 @@ export class Ed25519Cluster<M, S, N> {
     };
   }
 
-  #deliver(from: ReplicaId, { messages, replies }: Outgoing<M>): void {
+  #deliver(from: ReplicaId, { messages, replies }: OutgoingMessages<M>): void {
     let proposed = 0;
     for (const { to, envelope } of messages) {
       proposed += envelope.messages.filter((message) => this.#measured.proposes(message)).length;
@@ -177,7 +185,11 @@ export class Ed25519Cluster<M, S, N> {
 async function seatOf(place: number): Promise<Seat> {
   const secretKey = new Uint8Array(32).fill(place + 1);
   const publicKey = ed25519.getPublicKey(secretKey);
-  return { self: memberIdOf(publicKey), publicKey, sign: await createSign(secretKey, subtle) };
+  return {
+    self: memberIdOf(publicKey),
+    publicKey,
+    sign: await createEd25519Sign(secretKey, subtle),
+  };
 }
 
 function fail(why: string): never {

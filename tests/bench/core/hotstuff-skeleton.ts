@@ -6,7 +6,7 @@
 import type { ClientRequest } from '#protocols/shared/contract/client.ts';
 import { byzantineQuorum } from '#protocols/shared/contract/quorum.ts';
 import { Service } from '#protocols/shared/contract/service.ts';
-import { ClosedLoop, type Load, type Subject } from './subject.ts';
+import { ClosedLoop, type BenchLoad, type BenchCluster } from './closed-loop.ts';
 
 type Message =
   | { readonly type: 'request'; readonly batch: readonly ClientRequest[] }
@@ -22,7 +22,7 @@ interface Node {
   inbox: Message[];
 }
 
-export class HotStuffSkeleton implements Subject {
+export class HotStuffSkeleton implements BenchCluster {
   readonly #nodes: Node[];
   readonly #quorum: number;
   /** Number of later blocks that commit a block. */
@@ -45,7 +45,7 @@ export class HotStuffSkeleton implements Subject {
     return Math.max(0, this.#view - this.#depth);
   }
 
-  commit(count: number, load: Load): void {
+  commit(count: number, load: BenchLoad): void {
     const loop = new ClosedLoop(this.#committed + 1, count, load);
     this.#committed += count;
     const [first] = this.#nodes as [Node];

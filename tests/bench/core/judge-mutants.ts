@@ -4,17 +4,17 @@
  */
 import { judgeFiles } from '#features/own-code/judge/judge.ts';
 import { loadSandbox } from '#runtime/sandbox/sandbox.ts';
-import { rightFiles } from '../../features/own-code/judge/files/index.ts';
-import { changesIn, draw, type Change } from '../../mutate/changes.ts';
-import type { BenchOptions, Row } from './measure.ts';
+import { correctRaftFiles } from '../../features/own-code/judge/files/index.ts';
+import { mutantsIn, sampleMutants, type Mutant } from '../../mutate/mutants.ts';
+import type { BenchOptions, ResultRow } from './measure.ts';
 
 const drawn = 100;
 const shownCharacters = 50;
 
-const sources = new Map(rightFiles.map(({ name, source }) => [`${name}.ts`, source]));
+const sources = new Map(correctRaftFiles.map(({ name, source }) => [`${name}.ts`, source]));
 const sourceOf = (file: string): string => sources.get(file) ?? '';
 
-function withChange({ file, location: { start }, before, after }: Change): string {
+function withChange({ file, location: { start }, before, after }: Mutant): string {
   const source = sourceOf(file);
   const linesBefore = source.split('\n').slice(0, start.line);
   const at = linesBefore.reduce((sum, line) => sum + line.length + 1, start.column);
@@ -26,16 +26,16 @@ function withChange({ file, location: { start }, before, after }: Change): strin
 
 const brief = (code: string): string => code.replace(/\s+/g, ' ').slice(0, shownCharacters);
 
-export async function* measureJudgeMutants({ progress }: BenchOptions): AsyncGenerator<Row> {
+export async function* measureJudgeMutants({ progress }: BenchOptions): AsyncGenerator<ResultRow> {
   const sandbox = await loadSandbox();
-  const { changes } = await changesIn([...sources.keys()], sourceOf);
+  const { mutants } = await mutantsIn([...sources.keys()], sourceOf);
   let passing = 0;
-  for (const [i, change] of draw(changes, drawn, 1).entries()) {
+  for (const [i, change] of sampleMutants(mutants, drawn, 1).entries()) {
     progress(`change ${i + 1} of ${drawn}`);
     if (judgeFiles(sandbox, [withChange(change)]).failure) continue;
     passing++;
     const { file, location, before, after } = change;
     yield { passes: `${file}:${location.start.line + 1}`, with: brief(after), for: brief(before) };
   }
-  yield { passes: `${passing} of ${drawn}, drawn from ${changes.length}` };
+  yield { passes: `${passing} of ${drawn}, drawn from ${mutants.length}` };
 }

@@ -2,15 +2,15 @@
 import { judgeFiles } from '#features/own-code/judge/judge.ts';
 import { loadSandbox } from '#runtime/sandbox/sandbox.ts';
 import type { Sandbox } from '#protocols/shared/contract/sandbox.ts';
-import { rightFiles, wrongFiles } from '../../features/own-code/judge/files/index.ts';
-import type { BenchOptions, Row } from './measure.ts';
+import { correctRaftFiles, buggyRaftFiles } from '../../features/own-code/judge/files/index.ts';
+import type { BenchOptions, ResultRow } from './measure.ts';
 
 function timedVerdict(sandbox: Sandbox, sources: readonly string[]) {
   const start = performance.now();
   const passed = (): number => (performance.now() - start) / 1e3;
   let found = Infinity;
   const { failure } = judgeFiles(sandbox, sources, {
-    told: (progress) => {
+    onProgress: (progress) => {
       if (progress.failure) found = Math.min(found, passed());
     },
   });
@@ -21,18 +21,18 @@ function timedVerdict(sandbox: Sandbox, sources: readonly string[]) {
 const quantile = (figures: readonly number[], share: number): number =>
   figures.toSorted((a, b) => a - b)[Math.ceil(share * figures.length) - 1] ?? NaN;
 
-const row = (figure: string, measured: number, target: number | string): Row => ({
+const row = (figure: string, measured: number, target: number | string): ResultRow => ({
   measured: Number(measured.toFixed(1)),
   target,
   figure,
 });
 
-export async function* measureJudge({ progress }: BenchOptions): AsyncGenerator<Row> {
+export async function* measureJudge({ progress }: BenchOptions): AsyncGenerator<ResultRow> {
   const sandbox = await loadSandbox();
-  const wrong = wrongFiles.map((file, i) => {
-    progress(`wrong file ${i + 1} of ${wrongFiles.length}`);
+  const wrong = buggyRaftFiles.map((file, i) => {
+    progress(`wrong file ${i + 1} of ${buggyRaftFiles.length}`);
     const verdict = timedVerdict(sandbox, [file.source]);
-    return { ...file, ...verdict, steps: verdict.failure?.film.steps.length ?? Infinity };
+    return { ...file, ...verdict, steps: verdict.failure?.trace.steps.length ?? Infinity };
   });
   const votes = wrong.filter(({ isAboutVotes }) => isAboutVotes).map(({ steps }) => steps);
   const others = wrong.filter(({ isAboutVotes }) => !isAboutVotes).map(({ steps }) => steps);
@@ -63,14 +63,14 @@ export async function* measureJudge({ progress }: BenchOptions): AsyncGenerator<
       '',
     ),
   ];
-  const right = rightFiles.map(({ source }, i) => {
-    progress(`right file ${i + 1} of ${rightFiles.length}`);
+  const right = correctRaftFiles.map(({ source }, i) => {
+    progress(`right file ${i + 1} of ${correctRaftFiles.length}`);
     return timedVerdict(sandbox, [source]);
   });
   progress('all right files in one cluster');
   const mixed = timedVerdict(
     sandbox,
-    rightFiles.map(({ source }) => source),
+    correctRaftFiles.map(({ source }) => source),
   );
   yield* [
     row('right files that pass', right.filter(({ failure }) => !failure).length, right.length),

@@ -10,7 +10,7 @@ export interface BenchOptions {
 }
 
 /** One line of a table: figures by name. */
-export type Row = Readonly<Record<string, number | string>>;
+export type ResultRow = Readonly<Record<string, number | string>>;
 
 export function median(figures: readonly number[]): number {
   const sorted = [...figures].sort((a, b) => a - b);
@@ -20,7 +20,7 @@ export function median(figures: readonly number[]): number {
 }
 
 /** Duration of `run` in seconds. */
-export function seconds(run: () => void): number {
+export function secondsToRun(run: () => void): number {
   const start = process.hrtime.bigint();
   run();
   return Number(process.hrtime.bigint() - start) / 1e9;
@@ -31,7 +31,7 @@ export function seconds(run: () => void): number {
  * @param title what the figures have in common, for the progress
  * @returns the figures of all repetitions, by name
  */
-export async function interleaved<Name extends string>(
+export async function measureInterleaved<Name extends string>(
   { repeat, progress }: BenchOptions,
   title: string,
   figures: Readonly<Record<Name, () => number | Promise<number>>>,
@@ -51,17 +51,17 @@ export async function interleaved<Name extends string>(
 }
 
 /** The median of `above / below` within each repetition. */
-export function ratio(above: readonly number[], below: readonly number[]): number {
+export function medianRatio(above: readonly number[], below: readonly number[]): number {
   return median(above.map((figure, i) => figure / (below[i] ?? NaN)));
 }
 
 /** Real time, and processor time of all cores, in seconds. */
-export interface Cost {
+export interface TimeCost {
   readonly passed: number;
   readonly processors: number;
 }
 
-export async function costOf(run: () => Promise<void> | void): Promise<Cost> {
+export async function timeCostOf(run: () => Promise<void> | void): Promise<TimeCost> {
   const start = performance.now();
   const used = process.cpuUsage();
   await run();
@@ -69,10 +69,10 @@ export async function costOf(run: () => Promise<void> | void): Promise<Cost> {
   return { passed: (performance.now() - start) / 1e3, processors: (user + system) / 1e6 };
 }
 
-export function times({ passed, processors }: Cost, factor: number): Cost {
+export function scaleCost({ passed, processors }: TimeCost, factor: number): TimeCost {
   return { passed: passed * factor, processors: processors * factor };
 }
 
-export function plus(a: Cost, b: Cost): Cost {
+export function addCosts(a: TimeCost, b: TimeCost): TimeCost {
   return { passed: a.passed + b.passed, processors: a.processors + b.processors };
 }

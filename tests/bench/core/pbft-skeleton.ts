@@ -5,7 +5,7 @@
 import type { ClientRequest } from '#protocols/shared/contract/client.ts';
 import { byzantineQuorum } from '#protocols/shared/contract/quorum.ts';
 import { Service } from '#protocols/shared/contract/service.ts';
-import { ClosedLoop, type Load, type Subject } from './subject.ts';
+import { ClosedLoop, type BenchLoad, type BenchCluster } from './closed-loop.ts';
 
 type Message =
   | { readonly type: 'pre-prepare'; readonly n: number; readonly batch: readonly ClientRequest[] }
@@ -26,7 +26,7 @@ interface Node {
   inbox: Message[];
 }
 
-export class PbftSkeleton implements Subject {
+export class PbftSkeleton implements BenchCluster {
   readonly #nodes: Node[];
   readonly #quorum: number;
   #committed = 0;
@@ -43,13 +43,13 @@ export class PbftSkeleton implements Subject {
     return this.#nodes[0]?.executed ?? 0;
   }
 
-  commit(count: number, load: Load): void {
+  commit(count: number, load: BenchLoad): void {
     const loop = new ClosedLoop(this.#committed + 1, count, load);
     this.#committed += count;
     const [primary] = this.#nodes as [Node];
     while (!loop.isDone) {
       for (const batch of loop.due())
-        this.#say({ type: 'pre-prepare', n: ++this.#proposed, batch });
+        this.#broadcast({ type: 'pre-prepare', n: ++this.#proposed, batch });
       const before = primary.index;
       for (const node of this.#nodes) {
         const { inbox } = node;
@@ -60,7 +60,7 @@ export class PbftSkeleton implements Subject {
     }
   }
 
-  #say(message: Message): void {
+  #broadcast(message: Message): void {
     for (const node of this.#nodes) node.inbox.push(message);
   }
 
@@ -74,12 +74,12 @@ export class PbftSkeleton implements Subject {
     }
     if (message.type === 'pre-prepare') {
       slot.batch = message.batch;
-      if (node !== this.#nodes[0]) this.#say({ type: 'prepare', n: message.n });
+      if (node !== this.#nodes[0]) this.#broadcast({ type: 'prepare', n: message.n });
     } else if (message.type === 'prepare') slot.prepares++;
     else slot.commits++;
     if (!slot.prepared && slot.batch && slot.prepares >= this.#quorum - 1) {
       slot.prepared = true;
-      this.#say({ type: 'commit', n: message.n });
+      this.#broadcast({ type: 'commit', n: message.n });
     }
     execute(node, this.#quorum);
   }

@@ -4,12 +4,12 @@
  * own work no time.
  */
 import { quietWorld } from '#protocols/shared/checking/schedule.ts';
-import { lockStateOf, printerKey } from '#features/printer/program/text.ts';
+import { lockStateOf, printerLockKey } from '#features/printer/program/lock-encoding.ts';
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import type { ClientCall } from '#runtime/simulator/clients.ts';
-import { SimulatedPrinting } from '#features/printer/simulation/printing.ts';
+import { SimulatedPrinting } from '#features/printer/simulation/simulated-printing.ts';
 import { Simulation } from '#runtime/simulator/simulation.ts';
-import type { BenchOptions, Row } from './measure.ts';
+import type { BenchOptions, ResultRow } from './measure.ts';
 
 const people = 30;
 const warmUpTicks = 8_000;
@@ -42,9 +42,9 @@ async function run(protocol: ProtocolName, nodes: number, room: 'idle' | 'printi
     while (queue.next <= at) simulation.runNext();
     const command = { op: 'put', key: 'lunch', value: String(at) } as const;
     simulation.inject({ type: 'request', at, client: people, command });
-    for (const desk of printing?.desks ?? []) {
-      desk.perform({ type: 'arrive' });
-      desk.perform({ type: 'print' });
+    for (const printClient of printing?.printClients ?? []) {
+      printClient.perform({ type: 'openSession' });
+      printClient.perform({ type: 'print' });
     }
   }
   return { calls: clients.history.filter(({ result }) => result?.ok), ttl: printing?.ttl ?? 0 };
@@ -53,7 +53,7 @@ async function run(protocol: ProtocolName, nodes: number, room: 'idle' | 'printi
 /** From the sending of each release to the answer of the next take. */
 function handovers(calls: readonly ClientCall[]): readonly number[] {
   const changes = calls.flatMap(({ command, calledAt, answeredAt }) =>
-    command.op === 'cas' && command.key === printerKey
+    command.op === 'cas' && command.key === printerLockKey
       ? { state: lockStateOf(command.value), calledAt, answeredAt: answeredAt ?? NaN }
       : [],
   );
@@ -63,7 +63,10 @@ function handovers(calls: readonly ClientCall[]): readonly number[] {
   });
 }
 
-export async function* measurePrinter({ includes, progress }: BenchOptions): AsyncGenerator<Row> {
+export async function* measurePrinter({
+  includes,
+  progress,
+}: BenchOptions): AsyncGenerator<ResultRow> {
   const writes = (calls: readonly ClientCall[]): number =>
     mean(calls.filter(({ command }) => command.op === 'put').map(took));
   for (const [protocol, seats] of [

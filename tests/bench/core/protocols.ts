@@ -17,7 +17,7 @@ import type { TendermintMessage } from '#protocols/tendermint/messages.ts';
 import { tendermint } from '#protocols/tendermint/protocol.ts';
 import type { TendermintState } from '#protocols/tendermint/state.ts';
 
-export interface Measured<M, S, N> {
+export interface BenchedProtocol<M, S, N> {
   readonly protocol: Protocol<M, S, N>;
   /** Names of the switches that are on. */
   readonly switches?: readonly string[];
@@ -27,25 +27,29 @@ export interface Measured<M, S, N> {
   proposes(message: M): boolean;
 }
 
-export const measuredPbft: Measured<PbftMessage, PbftState, PbftNote> = {
+export const benchedPbft: BenchedProtocol<PbftMessage, PbftState, PbftNote> = {
   protocol: pbft,
   decisions: ({ executed }) => executed,
   proposes: (message) => message.type === 'PRE-PREPARE',
 };
 
-export const measuredTendermint: Measured<TendermintMessage, TendermintState, TendermintNote> = {
+export const benchedTendermint: BenchedProtocol<
+  TendermintMessage,
+  TendermintState,
+  TendermintNote
+> = {
   protocol: tendermint,
   decisions: ({ executed }) => executed,
   proposes: (message) => message.type === 'PROPOSAL' && message.batch.length > 0,
 };
 
-export const measuredBadger: Measured<BadgerMessage, BadgerState, BadgerNote> = {
+export const benchedHoneyBadger: BenchedProtocol<BadgerMessage, BadgerState, BadgerNote> = {
   protocol: honeyBadger,
   decisions: ({ executed }) => executed,
   proposes: (message) => message.type === 'VAL' && message.payload.length > 0,
 };
 
-type MeasuredHotStuff = Measured<HotStuffMessage, HotStuffState, HotStuffNote>;
+type MeasuredHotStuff = BenchedProtocol<HotStuffMessage, HotStuffState, HotStuffNote>;
 
 const measuredAs = (protocol: MeasuredHotStuff['protocol']): MeasuredHotStuff => ({
   protocol,
@@ -53,10 +57,10 @@ const measuredAs = (protocol: MeasuredHotStuff['protocol']): MeasuredHotStuff =>
   proposes: (message) => message.type === 'PROPOSAL' && message.block.batch.length > 0,
 });
 
-export const measuredHotStuff = measuredAs(hotStuff);
-export const measuredAggregates: MeasuredHotStuff = {
-  ...measuredHotStuff,
+export const benchedHotStuff = measuredAs(hotStuff);
+export const benchedAggregateHotStuff: MeasuredHotStuff = {
+  ...benchedHotStuff,
   switches: ['aggregate-certificates'],
 };
-export const measuredBasic = measuredAs(basicHotStuff);
-export const measuredJolteon = measuredAs(jolteon);
+export const benchedBasicHotStuff = measuredAs(basicHotStuff);
+export const benchedJolteon = measuredAs(jolteon);

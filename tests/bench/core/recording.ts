@@ -1,27 +1,36 @@
 /** Measures what it costs a busy replica to record a step (`src/lib/runtime/tab/replica/recorder.ts`), with the events of simulated replicas. */
 import { Service } from '#protocols/shared/contract/service.ts';
-import { Recorder } from '#runtime/tab/replica/recorder.ts';
-import { browserThread } from '#runtime/platform/browser-thread.ts';
+import { ReplicaRecorder } from '#runtime/tab/replica/recorder.ts';
+import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
-import { livesOf, stepsOf } from '../../protocols/fixtures/lives.ts';
-import { costOf, interleaved, median, type BenchOptions, type Row } from './measure.ts';
+import { recordIncarnations, stepsOf } from '../../protocols/fixtures/recordings.ts';
+import {
+  timeCostOf,
+  measureInterleaved,
+  median,
+  type BenchOptions,
+  type ResultRow,
+} from './measure.ts';
 
-export async function* measureRecording(options: BenchOptions): AsyncGenerator<Row> {
+export async function* measureRecording(options: BenchOptions): AsyncGenerator<ResultRow> {
   for (const protocol of ['raft', 'pbft', 'hotstuff'] as const) {
     if (!options.includes(protocol)) continue;
     options.progress(`${protocol}, simulating the steps`);
     const harness = harnessOf(protocol);
-    const lives = [1, 2, 3, 4].flatMap((seed) => livesOf(harness, seed));
-    const all = lives.map(({ born, text }) => ({ born, steps: stepsOf({ born, text }) }));
+    const lives = [1, 2, 3, 4].flatMap((seed) => recordIncarnations(harness, seed));
+    const all = lives.map(({ createArgs, text }) => ({
+      createArgs,
+      steps: stepsOf({ createArgs, text }),
+    }));
     const count = all.reduce((sum, { steps }) => sum + steps.length, 0);
     let bytes = 0;
     /** Processor time for each step, in µs. */
     const cost = (recorded: boolean) => async (): Promise<number> => {
       bytes = 0;
       const run = (): void => {
-        for (const { born, steps } of all) {
-          const [context, snapshots] = born;
-          const recorder = new Recorder(browserThread.clock, 0);
+        for (const { createArgs, steps } of all) {
+          const [context, snapshots] = createArgs;
+          const recorder = new ReplicaRecorder(browserThreadPlatform.clock, 0);
           const core = harness.create({ ...context, service: new Service() }, snapshots);
           const replica = recorded ? recorder.over(core) : core;
           for (const { event } of steps) {
@@ -30,9 +39,9 @@ export async function* measureRecording(options: BenchOptions): AsyncGenerator<R
           }
         }
       };
-      return ((await costOf(run)).processors / count) * 1e6;
+      return ((await timeCostOf(run)).processors / count) * 1e6;
     };
-    const times = await interleaved(options, protocol, {
+    const times = await measureInterleaved(options, protocol, {
       plain: cost(false),
       recorded: cost(true),
     });

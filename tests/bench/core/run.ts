@@ -1,9 +1,9 @@
 /** `npm run lab -- bench`: the benchmarks that need no real tabs. */
-import { BadArguments, print, showProgress } from '#cli/command.ts';
-import { oneOf } from '#cli/options.ts';
+import { BadArguments, printLine, showProgress } from '#cli/command-support.ts';
+import { parseChoiceOption } from '#cli/options.ts';
 import { protocolNames } from '#protocols/registry.ts';
 import { benchmarks, protocolBenchmarks, type BenchmarkName } from './benchmarks.ts';
-import type { BenchOptions, Row } from './measure.ts';
+import type { BenchOptions, ResultRow } from './measure.ts';
 import { StreamingTable } from './table.ts';
 
 interface RunOptions extends Pick<BenchOptions, 'repeat' | 'commands'> {
@@ -16,9 +16,9 @@ export async function runBenchmarks(
   names: readonly BenchmarkName[],
   { protocol, repeat, commands, json }: RunOptions,
 ): Promise<void> {
-  const chosen = protocol?.map((name) => oneOf('--protocol', name, protocolNames));
+  const chosen = protocol?.map((name) => parseChoiceOption('--protocol', name, protocolNames));
   const includes: BenchOptions['includes'] = (name) => chosen?.some((one) => one === name) ?? true;
-  const results: Record<string, Row[]> = {};
+  const results: Record<string, ResultRow[]> = {};
   for (const name of names.filter((one) => !chosen || one in protocolBenchmarks)) {
     showProgress(name);
     const measure = await benchmarks[name].load();
@@ -27,11 +27,11 @@ export async function runBenchmarks(
     for await (const row of measure({ repeat, commands, includes, progress })) {
       const title = name in results ? [] : ['', name];
       (results[name] ??= []).push(row);
-      if (!json) [...title, ...table.linesOf(row)].forEach(print);
+      if (!json) [...title, ...table.linesOf(row)].forEach(printLine);
     }
   }
   if (Object.keys(results).length === 0) {
     throw new BadArguments(`--protocol: none of these benchmarks measures ${chosen?.join(', ')}.`);
   }
-  if (json) print(JSON.stringify(results));
+  if (json) printLine(JSON.stringify(results));
 }

@@ -2,13 +2,17 @@
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { memberIdOf } from '#protocols/shared/contract/keys.ts';
 import { signedText, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
-import { claimsIn } from '#runtime/host/crypto/claims.ts';
-import { createSign, createVerify, type Verify } from '#runtime/host/crypto/ed25519.ts';
+import { signatureClaimsIn } from '#runtime/host/crypto/signature-claims.ts';
+import {
+  createEd25519Sign,
+  createEd25519Verify,
+  type Ed25519Verify,
+} from '#runtime/host/crypto/ed25519.ts';
 import { createEpochSigner, EpochVerifier } from '#runtime/host/crypto/signatures.ts';
 import type { Signer } from '#runtime/host/crypto/signer.ts';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { SymbolicKeys } from '#runtime/simulator/signatures/symbolic.ts';
-import { inTurn } from '#runtime/host/turns.ts';
+import { runInTimeSlice } from '#runtime/host/time-slices.ts';
 
 export type SignatureCosts = Readonly<Record<string, number>>;
 
@@ -39,13 +43,13 @@ export async function signatureCosts(times: number): Promise<SignatureCosts> {
     ['WebCrypto', subtle],
     ['noble', null],
   ] as const) {
-    const sign = await createSign(secretKey, maybe);
+    const sign = await createEd25519Sign(secretKey, maybe);
     const signer = createEpochSigner({ self, publicKey, sign }, domain);
     const signed: Signed<Body>[] = [];
     await took(`sign, ${name}`, async () => {
       for (const body of bodies) signed.push(await signer.sign(body));
     });
-    const verify = createVerify(maybe);
+    const verify = createEd25519Verify(maybe);
     const verifier = verifierBy(verify);
     await took(`verify, ${name}, one after the other`, async () => {
       for (const statement of signed) await verifier.verify(statement);
@@ -81,7 +85,8 @@ async function symbolic(
   });
   await took('find and verify, symbolic', () => {
     for (const statement of signed) {
-      for (const claim of claimsIn([{ type: 'PREPARE', statement }]).statements) keys.verify(claim);
+      for (const claim of signatureClaimsIn([{ type: 'PREPARE', statement }]).statements)
+        keys.verify(claim);
     }
   });
   const copies = signed.map((statement) => ({ ...statement }));
@@ -90,6 +95,9 @@ async function symbolic(
   });
 }
 
-function verifierBy(verify: Verify): EpochVerifier {
-  return new EpochVerifier(domain, new Map([[self, bytesToHex(publicKey)]]), { verify, inTurn });
+function verifierBy(verify: Ed25519Verify): EpochVerifier {
+  return new EpochVerifier(domain, new Map([[self, bytesToHex(publicKey)]]), {
+    verify,
+    runInTimeSlice,
+  });
 }

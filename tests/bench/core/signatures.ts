@@ -2,16 +2,21 @@
 import { fileURLToPath } from 'node:url';
 import { chromium, type Page } from '@playwright/test';
 import { build } from 'vite';
-import { chromiumLaunch } from '../../setup/chromium.ts';
-import { median, type BenchOptions, type Row } from './measure.ts';
+import { chromiumLaunchOptions } from '../../setup/chromium.ts';
+import { median, type BenchOptions, type ResultRow } from './measure.ts';
 import { signatureCosts, type SignatureCosts } from './signature-costs.ts';
 
 const times = 300;
 
-export async function* measureSignatures({ repeat, progress }: BenchOptions): AsyncGenerator<Row> {
+export async function* measureSignatures({
+  repeat,
+  progress,
+}: BenchOptions): AsyncGenerator<ResultRow> {
   const inNode: SignatureCosts[] = [];
   const inWorker: SignatureCosts[] = [];
-  const browser = chromiumLaunch.executablePath ? await chromium.launch(chromiumLaunch) : null;
+  const browser = chromiumLaunchOptions.executablePath
+    ? await chromium.launch(chromiumLaunchOptions)
+    : null;
   const page = browser && (await pageWithWorker(await browser.newPage()));
   // The first round warms up.
   for (let i = 0; i <= repeat; i++) {

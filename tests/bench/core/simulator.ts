@@ -1,22 +1,29 @@
 /** Measures the speed of the simulator, with and without checkers. */
 import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
 import { runSeed } from '#runtime/simulator/run.ts';
-import { interleaved, median, ratio, seconds, type BenchOptions, type Row } from './measure.ts';
+import {
+  measureInterleaved,
+  median,
+  medianRatio,
+  secondsToRun,
+  type BenchOptions,
+  type ResultRow,
+} from './measure.ts';
 
 const seeds = 12;
 const eventsMax = 20_000;
 
-export async function* measureSimulator(options: BenchOptions): AsyncGenerator<Row> {
+export async function* measureSimulator(options: BenchOptions): AsyncGenerator<ResultRow> {
   if (!options.includes('raft')) return;
   const harness = harnessOf('raft');
   for (const nodes of [3, 5]) {
     /** Both cases use the same seeds, and so have the same events. */
     const perSecond = (checkers: 'on' | 'off') => () => {
       let events = 0;
-      const taken = seconds(() => {
+      const taken = secondsToRun(() => {
         for (let seed = 1; seed <= seeds; seed++) {
-          const told = { seed, nodes, mode: 'safety', eventsMax } as const;
-          events += runSeed({ harness, checkers }, told).events;
+          const options = { seed, nodes, mode: 'safety', eventsMax } as const;
+          events += runSeed({ harness, checkers }, options).events;
         }
       });
       return Math.round(events / taken);
@@ -25,12 +32,12 @@ export async function* measureSimulator(options: BenchOptions): AsyncGenerator<R
     const off = perSecond('off');
     options.progress(`n = ${nodes}, warming up`);
     for (const warm of [on, off]) warm();
-    const all = await interleaved(options, `n = ${nodes}`, { on, off });
+    const all = await measureInterleaved(options, `n = ${nodes}`, { on, off });
     yield {
       n: nodes,
       'events/s, checked': median(all.on),
       'events/s, unchecked': median(all.off),
-      'checked : unchecked': Number(ratio(all.on, all.off).toFixed(2)),
+      'checked : unchecked': Number(medianRatio(all.on, all.off).toFixed(2)),
     };
   }
 }

@@ -8,35 +8,35 @@ import { ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Event, KeyAnswer, Replica } from '#protocols/shared/contract/replica.ts';
 import { Service } from '#protocols/shared/contract/service.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
-import { answering } from '#runtime/host/crypto/asking.ts';
-import { claimsIn, type Claims } from '#runtime/host/crypto/claims.ts';
-import { Signing } from '#runtime/host/crypto/signing.ts';
+import { createKeyJobRunner } from '#runtime/host/crypto/key-jobs.ts';
+import { signatureClaimsIn, type SignatureClaims } from '#runtime/host/crypto/signature-claims.ts';
+import { MessageSigner } from '#runtime/host/crypto/message-signer.ts';
 import { SymbolicKeys } from '#runtime/simulator/signatures/symbolic.ts';
-import type { Measured } from './protocols.ts';
-import { ClosedLoop, requestOf, type Load, type Subject } from './subject.ts';
+import type { BenchedProtocol } from './protocols.ts';
+import { ClosedLoop, benchRequestOf, type BenchLoad, type BenchCluster } from './closed-loop.ts';
 
 interface Node<M, S, N> {
   readonly self: ReplicaId;
   readonly replica: Replica<M, S, N>;
-  readonly signing: Signing;
+  readonly signing: MessageSigner;
   inbox: Received<M>[];
 }
 type Received<M> = Extract<Event<M>, { type: 'receive' }>;
 type Asked<M> = Extract<Event<M>, { type: 'request' }>;
 
-export class SymbolicCluster<M, S, N> implements Subject {
-  readonly #measured: Measured<M, S, N>;
+export class SymbolicCluster<M, S, N> implements BenchCluster {
+  readonly #measured: BenchedProtocol<M, S, N>;
   readonly #nodes: Node<M, S, N>[];
   readonly #keys: SymbolicKeys;
   readonly #places: ReadonlyMap<ReplicaId, number>;
-  readonly #client = ownerOf(requestOf(1, 1).client);
+  readonly #client = ownerOf(benchRequestOf(1, 1).client);
   #committed = 0;
   #answered = 0;
   /** Submitted batches, and how many of them were proposed. */
   #handed = 0;
   #proposed = 0;
 
-  constructor(measured: Measured<M, S, N>, n: number) {
+  constructor(measured: BenchedProtocol<M, S, N>, n: number) {
     const { protocol: measuredProtocol, switches = [] } = measured;
     const { name: protocol, version, create } = measuredProtocol;
     const domain = { protocol, version, cluster: 'ab'.repeat(32), epoch: 1 };
@@ -47,7 +47,7 @@ export class SymbolicCluster<M, S, N> implements Subject {
     this.#nodes = ids.map((self) => {
       const service = new Service();
       const context = { self, voters: ids, timing: profiles.fast, service, switches };
-      const signing = new Signing(this.#keys.signerOf(self));
+      const signing = new MessageSigner(this.#keys.signerOf(self));
       return { self, replica: create(context), signing, inbox: [] };
     });
     const start = { type: 'start', durable: new Map(), incarnation: 1 } as const;
@@ -63,7 +63,7 @@ export class SymbolicCluster<M, S, N> implements Subject {
   /**
    * The first replica takes all requests. Each batch is submitted once the previous one was proposed, so none grows.
    */
-  commit(count: number, load: Load): void {
+  commit(count: number, load: BenchLoad): void {
     const loop = new ClosedLoop(this.#committed + 1, count, load);
     this.#committed += count;
     const client = this.#keys.signerOf(this.#client);
@@ -97,10 +97,11 @@ export class SymbolicCluster<M, S, N> implements Subject {
     if (isMessage && relevanceOf?.(node.replica.state, event.message) === 'settled') {
       return this.#step(node, { ...event, type: 'unverified' });
     }
-    if (this.#isGood(claimsIn(isMessage ? event.message : event.requests))) this.#step(node, event);
+    if (this.#isGood(signatureClaimsIn(isMessage ? event.message : event.requests)))
+      this.#step(node, event);
   }
 
-  #isGood({ statements, requests, aggregates }: Claims): boolean {
+  #isGood({ statements, requests, aggregates }: SignatureClaims): boolean {
     for (const statement of statements) if (!this.#keys.verify(statement)) return false;
     for (const request of requests) if (!this.#keys.verifyRequest(request)) return false;
     for (const one of aggregates) if (!this.#keys.aggregates.verify(one)) return false;
@@ -112,7 +113,7 @@ export class SymbolicCluster<M, S, N> implements Subject {
     for (const effect of node.replica.step(event)) {
       if (effect.type === 'reply' && node === this.#nodes[0]) this.#answered++;
       if (effect.type === 'ask' && effect.job.type !== 'flip') {
-        const answer = answering(this.#keys, () => undefined)(effect.job) as KeyAnswer;
+        const answer = createKeyJobRunner(this.#keys, () => undefined)(effect.job) as KeyAnswer;
         this.#step(node, { type: 'answer', answer });
       }
       if (effect.type !== 'send') continue;

@@ -1,17 +1,18 @@
 /** A table that is printed row by row, while later rows are still measured. */
-import type { Row } from './measure.ts';
+import type { ResultRow } from './measure.ts';
 
 /** Later cells are often longer than the first ones. */
 const textWidthMin = 16;
 const figureWidthMin = 6;
 
-const isText = (cell: Row[string]): boolean => Number.isNaN(Number(cell)) && !Number.isNaN(cell);
+const isText = (cell: ResultRow[string]): boolean =>
+  Number.isNaN(Number(cell)) && !Number.isNaN(cell);
 
 export class StreamingTable {
   readonly #columns = new Map<string, { width: number; isText: boolean }>();
 
   /** The lines for `row`. The head comes first, and again if `row` needs more columns or wider ones. */
-  linesOf(row: Row): string[] {
+  linesOf(row: ResultRow): string[] {
     const headBefore = this.#line((name) => name);
     for (const [name, cell] of Object.entries(row)) {
       const column = this.#columns.get(name) ?? {

@@ -2,26 +2,26 @@
 import { protocolNames } from '#protocols/registry.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import {
-  control,
+  controlButton,
   crashedLabels,
-  expectControlsInSight,
-  inMenu,
-  smallScreens,
+  expectControlsVisible,
+  openMenuItem,
+  smallViewports,
 } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { lever, press } from '../helpers/room.ts';
+import { buttonNamed, press } from '../helpers/room.ts';
 
-const [laptop, phone] = smallScreens;
+const [laptop, phone] = smallViewports;
 test.use({ viewport: phone });
 
 for (const protocol of protocolNames) {
   test(`${protocol}: the buttons are in sight, and two presses tell a lie`, async ({ page }) => {
     await page.goto(`/#/alone/${protocol}`);
-    await expectControlsInSight(page);
-    await press(control(page, 'Lie…'));
-    await expect(lever(page, 'Start lying')).toBeInViewport({ ratio: 1 });
-    await press(lever(page, 'Start lying'));
-    await expect(control(page, 'Stop lying')).toBeInViewport({ ratio: 1 });
+    await expectControlsVisible(page);
+    await press(controlButton(page, 'Lie…'));
+    await expect(buttonNamed(page, 'Start lying')).toBeInViewport({ ratio: 1 });
+    await press(buttonNamed(page, 'Start lying'));
+    await expect(controlButton(page, 'Stop lying')).toBeInViewport({ ratio: 1 });
     await page.setViewportSize(laptop);
     await page.getByLabel(/^Speed/).press('End');
     await expect(page.getByRole('list', { name: 'Lies told' })).toBeVisible();
@@ -35,38 +35,38 @@ test('the captions of a scenario, and a violation, leave the buttons in sight', 
   await press(page.getByRole('radiogroup', { name: 'Stops' }).getByRole('radio').last());
   await expect(page.getByText('A checker found a violation')).toBeVisible();
   await press(page.getByRole('radiogroup', { name: 'You are' }).getByRole('radio').last());
-  await expectControlsInSight(page);
+  await expectControlsVisible(page);
 });
 
 test('each button becomes its opposite in its place', async ({ page }) => {
   await page.goto('/#/alone/raft');
-  await expectControlsInSight(page);
+  await expectControlsVisible(page);
   for (const [first, opposite] of [
     ['Pause', 'Wake'],
     ['Cut', 'Heal'],
   ] as const) {
-    const place = await control(page, first).boundingBox();
-    await press(control(page, first));
-    await expect.poll(() => control(page, opposite).boundingBox()).toEqual(place);
-    await press(control(page, opposite));
-    await expect(control(page, first)).toBeVisible();
+    const place = await controlButton(page, first).boundingBox();
+    await press(controlButton(page, first));
+    await expect.poll(() => controlButton(page, opposite).boundingBox()).toEqual(place);
+    await press(controlButton(page, opposite));
+    await expect(controlButton(page, first)).toBeVisible();
   }
 
-  await press(control(page, 'Lie…'));
+  await press(controlButton(page, 'Lie…'));
   await expect(page.getByRole('group', { name: 'Lie', exact: true })).toContainText(
     'Raft tolerates no liar, and its messages are not signed',
   );
-  await press(lever(page, 'More lies'));
+  await press(buttonNamed(page, 'More lies'));
   await expectAccessible(page);
   await page.keyboard.press('Escape');
-  await expect(control(page, 'Lie…')).toBeFocused();
+  await expect(controlButton(page, 'Lie…')).toBeFocused();
 
-  await press(control(page, 'Crash'));
-  await expectControlsInSight(page, crashedLabels);
-  await press(control(page, 'Lie…'));
+  await press(controlButton(page, 'Crash'));
+  await expectControlsVisible(page, crashedLabels);
+  await press(controlButton(page, 'Lie…'));
   await expect(page.getByText('Your replica is not running.')).toBeInViewport();
 
-  await press(await inMenu(page, 'Menu', 'Legend'));
-  await press(lever(page, 'Close'));
-  await expect(lever(page, 'Menu')).toBeFocused();
+  await press(await openMenuItem(page, 'Menu', 'Legend'));
+  await press(buttonNamed(page, 'Close'));
+  await expect(buttonNamed(page, 'Menu')).toBeFocused();
 });

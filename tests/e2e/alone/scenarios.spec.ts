@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import type { Page } from '@playwright/test';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { lever, press } from '../helpers/room.ts';
+import { buttonNamed, press } from '../helpers/room.ts';
 
 const caption = (page: Page) => page.locator('[aria-label=Captions] [role=status]');
 const row = (page: Page, name: string) => page.locator(`section[aria-label=${name}]`);
@@ -26,7 +26,7 @@ async function byHand(page: Page, ...moves: readonly string[]): Promise<void> {
 
 /** The link to the moment on the stage, and the sentence with the number of its event and its digest. */
 async function stateOf(page: Page): Promise<{ link: string; digest: string }> {
-  await press(lever(page, 'Share'));
+  await press(buttonNamed(page, 'Share'));
   await expect(page.getByRole('dialog', { name: 'Share' })).toBeVisible();
   // The choice is there until a changed run has got its own address.
   for (const moment of await page.getByRole('radio', { name: 'This moment' }).all())
@@ -46,15 +46,15 @@ test('Figure 8 stops at its letters, and its two endings are compared', async ({
   await press(page.getByRole('link', { name: /Figure 8: on a majority/ }));
   await page.getByLabel(/^Speed/).press('End');
   for (const letter of ['(a)', '(b)', '(c)', '(d)']) {
-    await press(lever(page, 'Play'));
+    await press(buttonNamed(page, 'Play'));
     await expect(caption(page)).toContainText(letter);
   }
   // The caption of a stop comes a moment before time stands still.
-  await expect(lever(page, 'Play')).toBeVisible();
+  await expect(buttonNamed(page, 'Play')).toBeVisible();
   await choose(page, 'With the rule');
   await expect(caption(page)).toContainText('Nothing is lost');
-  await press(lever(page, 'Compare two branches'));
-  await press(lever(page, 'What decided it?'));
+  await press(buttonNamed(page, 'Compare two branches'));
+  await press(buttonNamed(page, 'What decided it?'));
   const ending = page.getByRole('region', { name: 'Branch 2' });
   await expect(ending).toContainText('“put x = pizza” is command 1 in all');
   await expectAccessible(page);
@@ -89,10 +89,10 @@ test('Figure 8 (d) by hand: the checker objects only without the rule, and a lin
   await expect(alert).toContainText('leader of term 4 lacks committed entry 1');
 
   await expectAccessible(page);
-  await press(lever(page, 'Share'));
+  await press(buttonNamed(page, 'Share'));
   await expectAccessible(page);
   const saved = page.waitForEvent('download');
-  await press(lever(page, 'Save as a script'));
+  await press(buttonNamed(page, 'Save as a script'));
   const args = [
     'run',
     '--silent',
@@ -151,6 +151,6 @@ test('ten events back and forward give the same state; a step in the past begins
 
   await page.keyboard.press('w');
   await press(page.getByRole('dialog').getByRole('button', { name: /S3 leads term 2/ }));
-  await press(lever(page, 'State before and after'));
+  await press(buttonNamed(page, 'State before and after'));
   await expect(page.getByRole('row', { name: /^Role/ })).toHaveText(/candidate\s*leader/);
 });

@@ -1,22 +1,22 @@
 /** A student writes a Raft in the page. One test has two tabs, because only another tab causes a storage event. */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { codeLink } from '#features/own-code/judge/link.ts';
+import { codeLink } from '#features/own-code/judge/code-link.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import {
   editorOf,
-  election,
-  fileMenu,
-  missingLine,
-  nextHeartbeat,
-  outcomeOf,
-  setText,
-  withoutHeartbeats,
-} from '../helpers/code.ts';
+  electionOnlySource,
+  pressInFileMenu,
+  placeholderLine,
+  heartbeatTimerLine,
+  checkOutcomeOf,
+  setEditorText,
+  sourceWithoutHeartbeats,
+} from '../helpers/code-page.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { follow, loadAnew } from '../helpers/links.ts';
-import { lever, press } from '../helpers/room.ts';
-import { expectMeaning, pressMeaning, translate } from '../helpers/translator.ts';
+import { followLink, loadFresh } from '../helpers/navigation.ts';
+import { buttonNamed, press } from '../helpers/room.ts';
+import { expectEnglishText, pressByEnglishText, translatePage } from '../helpers/translator.ts';
 
 const stageButton = (page: Page, stage: number) =>
   page
@@ -26,7 +26,7 @@ const stageButton = (page: Page, stage: number) =>
 
 async function downloaded(page: Page, item: string): Promise<string> {
   const saved = page.waitForEvent('download');
-  await fileMenu(page, item);
+  await pressInFileMenu(page, item);
   return readFileSync(await (await saved).path(), 'utf8');
 }
 
@@ -44,31 +44,31 @@ test('stage 1 is typed, fails, is mended and passes, and the pass belongs to tha
 }) => {
   await page.goto('/#/about');
   await press(page.getByRole('link', { name: 'Write code' }));
-  await setText(page, withoutHeartbeats);
+  await setEditorText(page, sourceWithoutHeartbeats);
   await page.keyboard.press('ControlOrMeta+Enter');
-  await expect(outcomeOf(page)).toContainText('Stage 1 fails');
+  await expect(checkOutcomeOf(page)).toContainText('Stage 1 fails');
   await expect(stageButton(page, 1)).toContainText('fails');
   await expectAccessible(page);
 
   await editorOf(page).press('ControlOrMeta+f');
-  await page.keyboard.type(missingLine);
+  await page.keyboard.type(placeholderLine);
   await page.keyboard.press('Enter');
   await page.keyboard.press('Escape');
   await page.keyboard.type('oops(;');
-  await expect(outcomeOf(page)).toContainText(/fails at its start.*Line \d+/);
+  await expect(checkOutcomeOf(page)).toContainText(/fails at its start.*Line \d+/);
   await expect(page.locator('.cm-line.cm-error')).toContainText('oops(');
   await page.keyboard.press('End');
   await page.keyboard.press('Shift+Home');
-  await page.keyboard.type(nextHeartbeat);
+  await page.keyboard.type(heartbeatTimerLine);
   // Nobody has pressed anything.
-  await expect(outcomeOf(page)).toContainText('Nothing found in this run');
+  await expect(checkOutcomeOf(page)).toContainText('Nothing found in this run');
 
-  await press(lever(page, 'Check'));
-  await expect(outcomeOf(page)).toContainText('Stage 1 passed');
+  await press(buttonNamed(page, 'Check'));
+  await expect(checkOutcomeOf(page)).toContainText('Stage 1 passed');
   await page.reload();
   await expect(stageButton(page, 1)).toContainText(/runs passed/);
   await expect(stageButton(page, 2)).toHaveAttribute('aria-current', 'step');
-  expect(await downloaded(page, 'Download the file')).toBe(election);
+  expect(await downloaded(page, 'Download the file')).toBe(electionOnlySource);
   await editorOf(page).press('Enter');
   await expect(stageButton(page, 1)).toContainText('Passed before an edit');
 });
@@ -77,15 +77,15 @@ test('a check can be cancelled, also while the judge loads', async ({ page }) =>
   await page.goto('/#/code');
   await expect(page.getByText('No type errors')).toBeVisible();
   await page.route('**/workers/*', () => undefined);
-  await press(lever(page, 'Check'));
-  await press(lever(page, 'Cancel'));
-  await expect(outcomeOf(page)).toContainText('Cancelled');
+  await press(buttonNamed(page, 'Check'));
+  await press(buttonNamed(page, 'Cancel'));
+  await expect(checkOutcomeOf(page)).toContainText('Cancelled');
 });
 
 test('TypeScript completes, explains and finds a misspelt field', async ({ page }) => {
   await page.goto('/#/code');
   await expect(page.getByText('No type errors')).toBeVisible();
-  await setText(page, 'function onTimer(name) {}\n');
+  await setEditorText(page, 'function onTimer(name) {}\n');
   await page.keyboard.type('timing.hea');
   await expect(page.getByRole('option', { name: 'heartbeat', selected: true })).toBeVisible();
   await expect(page.getByText('(property) heartbeat: number')).toBeVisible();
@@ -103,14 +103,14 @@ test('the editor works before TypeScript is there, and Tab is no trap', async ({
   await page.route('**/types.worker*', () => undefined);
   await page.goto('/#/code');
   await editorOf(page).press('Tab');
-  await expect(lever(page, 'Check')).toBeFocused();
-  await setText(page, 'a;');
+  await expect(buttonNamed(page, 'Check')).toBeFocused();
+  await setEditorText(page, 'a;');
   await page.keyboard.press('Tab');
   await expect(editorOf(page)).toHaveJSProperty('textContent', '  a;');
   await page.keyboard.press('Escape');
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
-  await expect(outcomeOf(page)).toContainText('The file fails at its start');
+  await expect(checkOutcomeOf(page)).toContainText('The file fails at its start');
   await expect(page.getByText('Types are loading…')).toBeVisible();
 });
 
@@ -119,38 +119,38 @@ test('a link loses no text, and runs only after a press, also after an edit and 
 }) => {
   await page.clock.install();
   await page.goto('/#/code');
-  await setText(page, '// Shared');
-  await fileMenu(page, 'Share a link');
+  await setEditorText(page, '// Shared');
+  await pressInFileMenu(page, 'Share a link');
   const shared = await page.getByLabel('Link to this file').inputValue();
-  await press(lever(page, 'Close'));
-  await setText(page, '// Mine');
-  await loadAnew(page, shared);
+  await press(buttonNamed(page, 'Close'));
+  await setEditorText(page, '// Mine');
+  await loadFresh(page, shared);
   await expect(editorOf(page)).toHaveText('// Shared');
-  await press(lever(page, 'Back to my text'));
+  await press(buttonNamed(page, 'Back to my text'));
   await expect(editorOf(page)).toHaveText('// Mine');
   await expect(page).toHaveURL(/#\/code$/);
 
   const runners = watchRunners(page);
   const steps = [{ type: 'wait', replica: 1 } as const];
   const run = { stage: 1, replicas: 3, seed: 1, steps } as const;
-  const link = String(codeLink({ source: election, stage: 2, run }));
-  await follow(page, link);
-  await expect(outcomeOf(page)).toContainText('A run is ready');
+  const link = String(codeLink({ source: electionOnlySource, stage: 2, run }));
+  await followLink(page, link);
+  await expect(checkOutcomeOf(page)).toContainText('A run is ready');
   await expectAccessible(page);
   await editorOf(page).press('Enter');
   await expect(page).toHaveURL(/#\/code$/);
   await page.clock.runFor(5_000);
-  await expect(outcomeOf(page)).toContainText('A run is ready');
+  await expect(checkOutcomeOf(page)).toContainText('A run is ready');
   await page.reload();
   await expect(page.getByText('It runs only when you press a button.')).toBeVisible();
-  await fileMenu(page, 'Earlier texts');
+  await pressInFileMenu(page, 'Earlier texts');
   await expect(page.getByRole('dialog')).toContainText('// Mine');
   expect(runners).toEqual([]);
 
-  await loadAnew(page, `/${link}`);
-  await press(lever(page, 'Play this run'));
-  await expect(outcomeOf(page)).toContainText('Nothing found in this run');
-  await press(lever(page, 'Next'));
+  await loadFresh(page, `/${link}`);
+  await press(buttonNamed(page, 'Play this run'));
+  await expect(checkOutcomeOf(page)).toContainText('Nothing found in this run');
+  await press(buttonNamed(page, 'Next'));
   await expect(page.locator('.cm-line.cm-disk').first()).toBeVisible();
   expect(runners).not.toEqual([]);
 });
@@ -158,9 +158,9 @@ test('a link loses no text, and runs only after a press, also after an edit and 
 test('a file loses no text, and does not run in the run that is open', async ({ page }) => {
   await page.clock.install();
   await page.goto('/#/code');
-  await setText(page, withoutHeartbeats);
-  await press(lever(page, 'Check'));
-  await expect(outcomeOf(page)).toContainText('Stage 1 fails');
+  await setEditorText(page, sourceWithoutHeartbeats);
+  await press(buttonNamed(page, 'Check'));
+  await expect(checkOutcomeOf(page)).toContainText('Stage 1 fails');
   const runners = watchRunners(page);
   const open = (text: string) =>
     page
@@ -173,24 +173,24 @@ test('a file loses no text, and does not run in the run that is open', async ({ 
   await expect(editorOf(page)).toHaveText('// Theirs');
   await editorOf(page).press('Enter');
   await page.clock.runFor(5_000);
-  await fileMenu(page, 'Earlier texts');
+  await pressInFileMenu(page, 'Earlier texts');
   await expectAccessible(page);
   expect(runners).toEqual([]);
-  await press(lever(page, 'Bring it back'));
-  expect(await downloaded(page, 'Download the file')).toBe(withoutHeartbeats);
+  await press(buttonNamed(page, 'Bring it back'));
+  expect(await downloaded(page, 'Download the file')).toBe(sourceWithoutHeartbeats);
 });
 
 test('a second tab follows', { tag: '@tabs' }, async ({ context, page }) => {
   const second = await context.newPage();
   await page.goto('/#/code');
   await second.goto('/#/code');
-  await setText(second, '// From the second tab');
+  await setEditorText(second, '// From the second tab');
   await expect(editorOf(page)).toHaveText('// From the second tab');
 });
 
 test('full storage loses nothing, and “Forget me” deletes it all', async ({ page }) => {
   await page.goto('/#/code');
-  await setText(page, '// Short');
+  await setEditorText(page, '// Short');
   await expect.poll(() => page.evaluate(() => JSON.stringify(localStorage))).toContain('// Short');
   await page.evaluate(() => {
     for (let size = 2 ** 23, key = 0; size >= 1;) {
@@ -202,15 +202,15 @@ test('full storage loses nothing, and “Forget me” deletes it all', async ({ 
     }
   });
   const long = `// ${'More than fits. '.repeat(10)}`;
-  await setText(page, long);
+  await setEditorText(page, long);
   await expect(page.getByRole('alert')).toContainText('does not save your text');
   page.once('dialog', (dialog) => void dialog.accept());
   await page.reload();
   await expect(editorOf(page)).toHaveText(long);
 
-  await follow(page, '#/about');
-  await press(lever(page, 'Forget me'));
-  await press(lever(page, 'Delete all of it?'));
+  await followLink(page, '#/about');
+  await press(buttonNamed(page, 'Forget me'));
+  await press(buttonNamed(page, 'Delete all of it?'));
   await expect(page.getByText('are deleted from this browser')).toBeVisible();
   const kept = await page.evaluate(() => Object.keys({ ...localStorage, ...sessionStorage }));
   expect(kept.filter((key) => key.startsWith('synod-code'))).toEqual([]);
@@ -220,10 +220,10 @@ test('under a translator, the page is translated and the code is not', async ({ 
   await page.goto('/#/code');
   const editor = page.locator('.cm-content');
   await editor.press('ControlOrMeta+a');
-  await translate(page, 'Chrome');
-  await page.keyboard.insertText(election);
-  await pressMeaning(page, /^Check$/);
-  await expectMeaning(page.locator('main'), /Stage 1 passed/);
+  await translatePage(page, 'Chrome');
+  await page.keyboard.insertText(electionOnlySource);
+  await pressByEnglishText(page, /^Check$/);
+  await expectEnglishText(page.locator('main'), /Stage 1 passed/);
   await expect(page.getByRole('heading', { level: 1 })).not.toHaveText('Write a Raft');
   await expect(editor).toContainText('function onMessage(from');
 });

@@ -1,10 +1,10 @@
 /** Makes an agenda in the editor, as a lecturer does, and starts a room with it. */
 import type { Locator, Page } from '@playwright/test';
 import { expect } from './expect.ts';
-import { lever, press } from './room.ts';
+import { buttonNamed, press } from './room.ts';
 
 /** A lesson or a scenario by its title, an own question, or an own sentence. `right` counts from 0. */
-export type Planned = { readonly note?: string } & (
+export type AgendaItemSpec = { readonly note?: string } & (
   | { readonly lesson: string }
   | { readonly scenario: string }
   | {
@@ -20,10 +20,10 @@ export const agendaItems = (page: Page): Locator =>
   page.getByRole('list', { name: 'Items' }).getByRole('listitem');
 
 async function choose(page: Page, button: string, title: string): Promise<void> {
-  await press(lever(page, button));
+  await press(buttonNamed(page, button));
   await page.getByRole('searchbox').fill(title);
-  await press(lever(page, `Add ${title}`));
-  await press(lever(page, 'Done'));
+  await press(buttonNamed(page, `Add ${title}`));
+  await press(buttonNamed(page, 'Done'));
   await press(
     agendaItems(page)
       .last()
@@ -31,16 +31,16 @@ async function choose(page: Page, button: string, title: string): Promise<void> 
   );
 }
 
-async function add(page: Page, item: Planned): Promise<void> {
+async function add(page: Page, item: AgendaItemSpec): Promise<void> {
   const field = (name: string) => agendaItems(page).last().getByRole('textbox', { name });
   if ('lesson' in item) await choose(page, 'Add lessons', item.lesson);
   else if ('scenario' in item) await choose(page, 'Add scenarios', item.scenario);
   else if ('sentence' in item) {
-    await press(lever(page, 'Add a sentence'));
+    await press(buttonNamed(page, 'Add a sentence'));
     await field('Sentence').fill(item.sentence);
   } else {
     const card = agendaItems(page).last();
-    await press(lever(page, 'Add a question'));
+    await press(buttonNamed(page, 'Add a question'));
     await field('Question').fill(item.question);
     for (const [i, answer] of item.answers.entries()) {
       if (i >= 2) await press(card.getByRole('button', { name: 'Add an answer' }));
@@ -56,17 +56,17 @@ async function add(page: Page, item: Planned): Promise<void> {
 export async function makeAgenda(
   page: Page,
   title: string,
-  items: readonly Planned[],
+  items: readonly AgendaItemSpec[],
 ): Promise<void> {
   await page.goto('/#/agendas');
-  await press(lever(page, 'New agenda'));
+  await press(buttonNamed(page, 'New agenda'));
   await page.getByLabel('Title').fill(title);
   for (const item of items) await add(page, item);
 }
 
 /** From the editor or from a link into the lobby of a new room, as Ana. Returns the room's code. */
 export async function startRoomWithAgenda(page: Page): Promise<string> {
-  await press(lever(page, 'Start a room with it'));
+  await press(buttonNamed(page, 'Start a room with it'));
   const form = page.locator('form:has(#starter)');
   await form.getByLabel('Your name').fill('Ana');
   await press(form.getByRole('button'));
@@ -76,7 +76,7 @@ export async function startRoomWithAgenda(page: Page): Promise<string> {
 
 /** In that lobby: starts its first item. */
 export async function startAgenda(page: Page, { isScored = false } = {}): Promise<void> {
-  await press(lever(page, 'Your agenda'));
+  await press(buttonNamed(page, 'Your agenda'));
   if (isScored) await page.getByLabel('Keep a score').check();
-  await press(lever(page, 'Start the agenda'));
+  await press(buttonNamed(page, 'Start the agenda'));
 }

@@ -10,7 +10,7 @@ import {
   startRoom,
   type RoomOptions,
 } from './room.ts';
-import { vitals } from './screen.ts';
+import { quorumLine } from './screen.ts';
 
 /** Ana opens a room, and starts it with bots. Resolves to its code when all replicas run. */
 export async function startWithBots(
@@ -20,11 +20,14 @@ export async function startWithBots(
 ): Promise<string> {
   const code = await startRoom(page, 'Ana');
   await expect(page.getByRole('heading', { name: '1 here' })).toBeVisible();
-  await page.evaluate((pace) => globalThis.synod.screen?.orders.chooseProfile(pace), profile);
+  await page.evaluate(
+    (pace) => globalThis.synod.screen?.facilitatorActions.chooseProfile(pace),
+    profile,
+  );
   if (protocol !== 'raft') await chooseProtocol(page, protocol);
   await fillUpWithBots(page, seats);
   await startEpoch({ tabs: [{ name: 'Ana', page }] });
-  await expect(vitals(page)).toContainText(`${seats} heard`);
+  await expect(quorumLine(page)).toContainText(`${seats} heard`);
   return code;
 }
 
@@ -55,12 +58,12 @@ export const putAt = (page: Page, place: number, key: string, value: string): Pr
 export const writeElsewhere = (page: Page, key: string, value: string): Promise<void> =>
   page.evaluate(
     (pair) => {
-      const { all, shown } = globalThis.synod.screens;
-      const session = all.find((screen) => screen !== shown)?.session;
+      const { all, current } = globalThis.synod.screens;
+      const session = all.find((screen) => screen !== current)?.session;
       if (!session?.run) throw new Error('this tab has no other member that runs');
       const id = session.run.submit({ op: 'put', ...pair });
       return new Promise<void>((resolve) => {
-        session.listen((news) => news.type === 'settled' && news.id === id && resolve());
+        session.listen((event) => event.type === 'settled' && event.id === id && resolve());
       });
     },
     { key, value },

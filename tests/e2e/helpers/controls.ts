@@ -2,24 +2,24 @@
 import type { Locator, Page } from '@playwright/test';
 import { trueClock, type ClockRate } from '#protocols/shared/contract/device-clock.ts';
 import { expect } from './expect.ts';
-import { myLinks, press, type Tab } from './room.ts';
+import { openMyLinks, press, type NamedTab } from './room.ts';
 
-export function myReplica(page: Page): Locator {
+export function myReplicaPanel(page: Page): Locator {
   return page.getByRole('region', { name: 'My replica' });
 }
 
-/** A button of the panel *My replica*, by its whole label: `Cut`, `Heal`, `Clock…`. */
-export function control(page: Page, label: string): Locator {
-  return myReplica(page).getByRole('button', { name: label, exact: true });
+/** A button of the panel *My replica*, by its whole label: `ConsistentCut`, `Heal`, `Clock…`. */
+export function controlButton(page: Page, label: string): Locator {
+  return myReplicaPanel(page).getByRole('button', { name: label, exact: true });
 }
 
 /** Ends the faults of all links of `page`, also if only some are cut. */
 export async function healMyLinks(page: Page): Promise<void> {
-  await press((await myLinks(page)).getByRole('button', { name: 'Heal all my links' }));
+  await press((await openMyLinks(page)).getByRole('button', { name: 'Heal all my links' }));
 }
 
 /** Sets the clocks of `tabs`, without their buttons. Slow clocks keep timers from expiring while the machine stalls. */
-export async function setClockRate(tabs: readonly Tab[], rate: ClockRate): Promise<void> {
+export async function setClockRate(tabs: readonly NamedTab[], rate: ClockRate): Promise<void> {
   for (const { page } of tabs) {
     await page.evaluate(
       (clock) => {
@@ -36,33 +36,33 @@ type MenuName = 'Room' | 'Menu';
 const tools = (page: Page): Locator => page.getByRole('navigation', { name: 'Tools' });
 
 /** The tool that opens a menu of the bar. */
-export const menu = (page: Page, name: MenuName): Locator =>
+export const menuButton = (page: Page, name: MenuName): Locator =>
   tools(page).getByRole('button', { name: new RegExp(`^${name}\\b`) });
 
 /** Opens a menu of the bar, and finds the button in it whose label contains `label`. */
-export async function inMenu(page: Page, name: MenuName, label: string): Promise<Locator> {
-  const opener = menu(page, name);
+export async function openMenuItem(page: Page, name: MenuName, label: string): Promise<Locator> {
+  const opener = menuButton(page, name);
   if ((await opener.getAttribute('aria-expanded')) === 'false') await press(opener);
   return tools(page).getByRole('group', { name }).getByRole('button', { name: label });
 }
 
 /** As the facilitator of a running room: presses a button under *Room*. */
-export async function order(page: Page, label: string): Promise<void> {
-  await press(await inMenu(page, 'Room', label));
+export async function pressInRoomMenu(page: Page, label: string): Promise<void> {
+  await press(await openMenuItem(page, 'Room', label));
 }
 
 /** The smallest laptop and the smallest phone for which the controls are made. */
-export const smallScreens = [
+export const smallViewports = [
   { width: 1366, height: 768 },
   { width: 360, height: 640 },
 ] as const;
 
 /** Runs in the page. The labels of the buttons whose corners are all in the window, with nothing above them. */
-function labelsInSight(buttons: Element[]): string[] {
+function visibleLabels(buttons: Element[]): string[] {
   // An earlier press may have scrolled, and so may a drawing after the window has changed.
   scrollTo(0, 0);
   document.querySelector('[aria-label=Controls]')?.scrollTo(0, 0);
-  const isInSight = (button: Element): boolean => {
+  const isInViewport = (button: Element): boolean => {
     const { left, right, top, bottom } = button.getBoundingClientRect();
     // The corners are round.
     const corners = [left + 4, right - 4].flatMap((x) => [
@@ -71,20 +71,20 @@ function labelsInSight(buttons: Element[]): string[] {
     ]);
     return corners.every((hit) => button.contains(hit));
   };
-  return buttons.filter(isInSight).map((button) => (button.textContent ?? '').trim());
+  return buttons.filter(isInViewport).map((button) => (button.textContent ?? '').trim());
 }
 
 const usualLabels = ['Crash', 'Pause', 'Cut', 'Lie…', 'Clock…', 'Disk…'];
 export const crashedLabels = ['Restart from its disk', ...usualLabels.slice(2)];
 
 /** On both small screens, the buttons with `labels` are in sight without scrolling, and none is disabled. */
-export async function expectControlsInSight(page: Page, labels = usualLabels): Promise<void> {
+export async function expectControlsVisible(page: Page, labels = usualLabels): Promise<void> {
   const before = page.viewportSize();
   const buttons = page.locator('[data-control]:enabled');
   await page.bringToFront();
-  for (const size of smallScreens) {
+  for (const size of smallViewports) {
     await page.setViewportSize(size);
-    await expect.poll(() => buttons.evaluateAll(labelsInSight)).toEqual(labels);
+    await expect.poll(() => buttons.evaluateAll(visibleLabels)).toEqual(labels);
   }
   if (before) await page.setViewportSize(before);
 }

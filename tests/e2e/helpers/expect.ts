@@ -4,7 +4,7 @@
  * the page itself. `waitFor` does not do this.
  */
 import { expect as base, type ExpectMatcherState, type Locator } from '@playwright/test';
-import { patienceMs } from './patience.ts';
+import { waitTimeoutMs } from './timeout.ts';
 
 type Texts = string | RegExp | readonly (string | RegExp)[];
 type Options = { readonly timeout?: number };
@@ -23,7 +23,7 @@ const matcherOfText = (name: 'toContainText' | 'toHaveText') =>
     return { pass: !this.isNot, message: () => '' };
   };
 
-export const expect = base.configure({ timeout: patienceMs }).extend({
+export const expect = base.configure({ timeout: waitTimeoutMs }).extend({
   async toBeVisible(locator: Locator, options: Options = {}) {
     const state = this.isNot ? 'hidden' : 'visible';
     await locator.waitFor({ state, timeout: this.timeout, ...options });

@@ -9,7 +9,7 @@ declare global {
   }
 }
 
-export async function loadOf(page: Page, url: string) {
+export async function measurePageLoad(page: Page, url: string) {
   await page.addInitScript(() => {
     const stands = (): void => {
       if (window.stoodAt || !document.querySelector('form')) return;

@@ -1,9 +1,9 @@
 /** Shared fixtures: a server for each test, and a check that the consoles of all pages stay clean. */
 import { test as base, expect, type BrowserContext, type Page } from '@playwright/test';
 import { ServerProcess } from '../../setup/server-process.ts';
-import { describeTabs } from './failure.ts';
+import { describeTabs } from './failure-report.ts';
 import { checkTabCount } from './tab-count.ts';
-import { keepStalling } from './stalls.ts';
+import { stallRepeatedly } from './stalls.ts';
 
 export { expect } from './expect.ts';
 export { ServerProcess } from '../../setup/server-process.ts';
@@ -19,21 +19,21 @@ export function collectErrors(page: Page): string[] {
 }
 
 /** What a tab says on its console when it mutes a member. No honest tab may cause this. */
-export const muted = /sent too much/;
+export const mutedWarning = /sent too much/;
 
 /** Console errors, uncaught exceptions and muted members of every page of the contexts it watches, popups too. */
-export class Complaints {
-  readonly #heard: string[] = [];
+export class ConsoleErrorCollector {
+  readonly #errors: string[] = [];
   /** A facilitator's tab asks for the newest version at any time, also while a test stops the server. */
   readonly #expected: RegExp[] = [/net::ERR_.*\/_app\/version\.json/];
 
   watch(context: BrowserContext): void {
     context.on('console', (message) => {
       const { url } = message.location();
-      const isComplaint = message.type() === 'error' || muted.test(message.text());
-      if (isComplaint) this.#heard.push(`${message.text()} (${url})`);
+      const isComplaint = message.type() === 'error' || mutedWarning.test(message.text());
+      if (isComplaint) this.#errors.push(`${message.text()} (${url})`);
     });
-    context.on('weberror', (error) => this.#heard.push(String(error.error())));
+    context.on('weberror', (error) => this.#errors.push(String(error.error())));
   }
 
   /** An error that the test causes on purpose, such as a lost server. */
@@ -42,7 +42,7 @@ export class Complaints {
   }
 
   get unexpected(): readonly string[] {
-    return this.#heard.filter((text) => !this.#expected.some((pattern) => pattern.test(text)));
+    return this.#errors.filter((text) => !this.#expected.some((pattern) => pattern.test(text)));
   }
 }
 
@@ -57,7 +57,7 @@ interface Fixtures {
   /** A server of this test's own, on a free port; the test may kill and restart it. */
   readonly server: ServerProcess;
   /** Fails the test for every error that a page of it reports. */
-  readonly complaints: Complaints;
+  readonly consoleErrors: ConsoleErrorCollector;
   /** After a failure, prints what the tabs knew. A rare failure cannot be repeated to look at it. */
   readonly failureReport: undefined;
   /** Fails a test that has several tabs open and no tag that says so. */
@@ -73,7 +73,7 @@ export const test = base.extend<Fixtures, WorkerFixtures>({
   stalls: [
     async ({ browser }, use) => {
       const seconds = Number(process.env['SYNOD_STALL_EVERY']);
-      const end = seconds > 0 ? keepStalling(browser, seconds * 1_000) : null;
+      const end = seconds > 0 ? stallRepeatedly(browser, seconds * 1_000) : null;
       await use(undefined);
       await end?.();
     },
@@ -93,13 +93,13 @@ export const test = base.extend<Fixtures, WorkerFixtures>({
     atEnd(() => server.kill());
     await use(server);
   },
-  complaints: [
+  consoleErrors: [
     // It asks for `atEnd`, so that those tasks run after its check.
     async ({ atEnd: _atEnd, context }, use) => {
-      const complaints = new Complaints();
-      complaints.watch(context);
-      await use(complaints);
-      expect(complaints.unexpected).toEqual([]);
+      const consoleErrors = new ConsoleErrorCollector();
+      consoleErrors.watch(context);
+      await use(consoleErrors);
+      expect(consoleErrors.unexpected).toEqual([]);
     },
     { auto: true },
   ],

@@ -2,14 +2,14 @@
 import { readFileSync } from 'node:fs';
 import { spawnSync } from 'node:child_process';
 import type { Page } from '@playwright/test';
-import { control } from './controls.ts';
+import { controlButton } from './controls.ts';
 import { expect } from './expect.ts';
 import type { TranscriptLine } from '#protocols/shared/kit/evidence/transcript.ts';
 import type { ForensicsView } from '#ui/cluster/lies/forensics.ts';
-import { press, type Tab } from './room.ts';
-import { drawMs, view } from './screen.ts';
+import { press, type NamedTab } from './room.ts';
+import { drawIntervalMs, readView } from './screen.ts';
 
-export interface Primary extends Tab {
+export interface PrimaryTab extends NamedTab {
   readonly view: number;
 }
 
@@ -18,15 +18,17 @@ export interface Primary extends Tab {
  * have left the view: after a stall, one backup of PBFT can time out alone, and it waits until the next view change.
  */
 export async function waitForPrimary(
-  tabs: readonly Tab[],
-  all: readonly Tab[] = tabs,
-): Promise<Primary> {
-  let found: Primary | null = null;
+  tabs: readonly NamedTab[],
+  all: readonly NamedTab[] = tabs,
+): Promise<PrimaryTab> {
+  let found: PrimaryTab | null = null;
   const look = async (): Promise<string> => {
     const own = await Promise.all(
-      tabs.map(async ({ page }) => (await view(page, 'seats')).find(({ mine }) => mine)?.summary),
+      tabs.map(
+        async ({ page }) => (await readView(page, 'seats')).find(({ mine }) => mine)?.summary,
+      ),
     );
-    const seats = await view((tabs[0] as Tab).page, 'seats');
+    const seats = await readView((tabs[0] as NamedTab).page, 'seats');
     const staying = own.filter((it) => it?.role !== 'candidate');
     const [first] = staying;
     const name = seats.find(({ id }) => id === first?.leader)?.name;
@@ -37,20 +39,20 @@ export async function waitForPrimary(
     found = first && tab && agreed ? { ...tab, view: first.term } : null;
     return found ? 'one primary' : JSON.stringify(own.map((it) => [it?.term, it?.leader]));
   };
-  await expect.poll(look, { intervals: [drawMs] }).toBe('one primary');
-  return found as unknown as Primary;
+  await expect.poll(look, { intervals: [drawIntervalMs] }).toBe('one primary');
+  return found as unknown as PrimaryTab;
 }
 
 /** Makes the replica of `page` lie, in addition to its present lies. */
-export async function lie(
+export async function startLying(
   page: Page,
   what: string,
   { to = [], along = [] }: { to?: readonly string[]; along?: readonly string[] } = {},
 ): Promise<void> {
   // Just after a restart, the screen may still show the crash, and refuse the press.
-  await expect(control(page, 'Crash')).toBeVisible();
+  await expect(controlButton(page, 'Crash')).toBeVisible();
   const add = page.getByRole('button', { name: 'Add a lie' });
-  await press(control(page, 'Lie…').or(add));
+  await press(controlButton(page, 'Lie…').or(add));
   await press(page.getByRole('button', { name: 'More lies' }));
   await press(page.locator(`input[type=radio][value=${what}]`));
   for (const [group, names] of [
@@ -72,7 +74,7 @@ export async function expectLying(page: Page, what: string): Promise<void> {
 }
 
 /** Sends `put key = value` without the form, and does not wait for the answer. */
-export const put = ({ page }: Tab, key: string, value: string): Promise<void> =>
+export const sendPut = ({ page }: NamedTab, key: string, value: string): Promise<void> =>
   page.evaluate(
     (pair) =>
       globalThis.synod.screen?.session.controls.perform({
@@ -83,35 +85,37 @@ export const put = ({ page }: Tab, key: string, value: string): Promise<void> =>
   );
 
 export async function forensicsOf(page: Page): Promise<ForensicsView> {
-  const forensics = await view(page, 'forensics');
+  const forensics = await readView(page, 'forensics');
   if (!forensics) throw new Error('no epoch runs');
   return forensics;
 }
 
 /** What `page` shows as declared: `Ben lies (G2)`. */
-export async function declared(page: Page): Promise<string[]> {
+export async function declaredFaults(page: Page): Promise<string[]> {
   return (await forensicsOf(page)).budget.declared.map(({ name, what }) => `${name} ${what}`);
 }
 
 /** Waits until each screen of `tabs` counts the declared faults so: `1 of f = 1 declared`. */
-export async function expectBudget(tabs: readonly Tab[], text: string): Promise<void> {
+export async function expectFaultBudget(tabs: readonly NamedTab[], text: string): Promise<void> {
   for (const { page } of tabs) {
     await expect.poll(async () => (await forensicsOf(page)).budget.text).toBe(text);
   }
 }
 
 /** Everybody whom the screen of `page` shows as convicted, each once, in alphabetical order. */
-export async function convicted(page: Page): Promise<string[]> {
+export async function convictedNames(page: Page): Promise<string[]> {
   const names = (await forensicsOf(page)).convictions.map(({ name }) => name);
   return [...new Set(names)].sort();
 }
 
 export async function expectConvicted(
-  tabs: readonly Tab[],
+  tabs: readonly NamedTab[],
   names: readonly string[],
 ): Promise<void> {
   for (const { page } of tabs) {
-    await expect.poll(() => convicted(page), { intervals: [drawMs] }).toEqual([...names].sort());
+    await expect
+      .poll(() => convictedNames(page), { intervals: [drawIntervalMs] })
+      .toEqual([...names].sort());
   }
 }
 
@@ -132,14 +136,14 @@ export async function savedStatements(page: Page) {
     .flatMap((line) => (line.type === 'statement' ? line.statement : []));
 }
 
-export interface Verified {
+export interface VerifyOutput {
   readonly status: number | null;
   readonly report: string;
   readonly lines: number;
 }
 
 /** Saves the transcript from the screen of `page` and has `npm run synod -- verify` check it. */
-export async function verifyTranscript(page: Page): Promise<Verified> {
+export async function verifyTranscript(page: Page): Promise<VerifyOutput> {
   const path = await saveTranscript(page);
   const lines = readFileSync(path, 'utf8').trimEnd().split('\n').length;
   const { status, stdout } = spawnSync('npm', ['run', '--silent', 'synod', '--', 'verify', path], {

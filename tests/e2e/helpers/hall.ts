@@ -1,8 +1,8 @@
 /** Rooms with a hall, through the screen. */
 import type { Page } from '@playwright/test';
-import type { ScriptedPlace } from '../../runtime/hall/scripted-line.ts';
+import type { ScriptedRoomAddress } from '../../runtime/hall/scripted-connection.ts';
 import { expect } from './expect.ts';
-import { giveName, press, startRoom } from './room.ts';
+import { enterName, press, startRoom } from './room.ts';
 import { builtVersion } from './upgrade.ts';
 
 export const hallSwitch = (page: Page) => page.getByRole('checkbox', { name: /^Open a hall/ });
@@ -21,12 +21,12 @@ export async function startHall(wall: Page, url = ''): Promise<string> {
 /** Opens `link` and gives a name. Resolves when the lecturer's tab has greeted this guest. */
 export async function enterHall(page: Page, link: string, name: string): Promise<void> {
   await page.goto(link);
-  await giveName(page, name);
+  await enterName(page, name);
   await expect(page).toHaveTitle(new RegExp(`^${name} in room`));
 }
 
 /** Where scripted guests find the room that `wall` shows. */
-export async function placeForScripts(wall: Page): Promise<ScriptedPlace> {
+export async function scriptedGuestTarget(wall: Page): Promise<ScriptedRoomAddress> {
   const names = await wall.evaluate(() => {
     const session = globalThis.synod.screen?.session;
     if (!session) throw new Error('the wall has no room');

@@ -3,7 +3,7 @@ import type { Locator } from '@playwright/test';
 import { expect } from './expect.ts';
 
 /** Presses Tab until `target` has the focus, and then Enter. Throws if `tabsMax` presses do not reach it. */
-export async function byKeyboard(target: Locator, tabsMax = 20): Promise<void> {
+export async function pressByKeyboard(target: Locator, tabsMax = 20): Promise<void> {
   const { keyboard } = target.page();
   await expect(target).toBeVisible();
   for (let tabs = 0; !(await target.evaluate((node) => node === document.activeElement)); tabs++) {

@@ -4,7 +4,7 @@ import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import { expect } from './expect.ts';
 
 /** Nothing of the cluster is in the page, and no key opens it. */
-export async function expectHidden(page: Page): Promise<void> {
+export async function expectClusterHidden(page: Page): Promise<void> {
   await page.keyboard.press('w');
   await expect(
     page.locator('[aria-label=Cluster], [aria-label="Time bar"], table, dialog'),

@@ -1,11 +1,11 @@
 /** A lecturer's phone as the remote of a wall. */
 import type { Page } from '@playwright/test';
 import { expect } from './expect.ts';
-import { lever, press } from './room.ts';
+import { buttonNamed, press } from './room.ts';
 
 /** The phone opens the address in the QR code, and the lecturer compares two numbers. */
 export async function pairRemote(wall: Page, code: string): Promise<Page> {
-  await press(lever(wall, 'Lead from your phone'));
+  await press(buttonNamed(wall, 'Lead from your phone'));
   const device = await wall.locator('[data-device-code]').innerText();
   const remote = await wall.context().newPage();
   await remote.setViewportSize({ width: 360, height: 720 });
@@ -13,6 +13,6 @@ export async function pairRemote(wall: Page, code: string): Promise<Page> {
   const number = remote.locator('[data-device-number]');
   await expect(number).toBeVisible();
   await expect(wall.locator('[data-device-number]')).toHaveText(await number.innerText());
-  await press(lever(wall, 'Yes, the same'));
+  await press(buttonNamed(wall, 'Yes, the same'));
   return remote;
 }

@@ -3,17 +3,17 @@ import type { BrowserContext, Locator, Page } from '@playwright/test';
 import { timingOf, type PaceChoice } from '#protocols/shared/contract/timing.ts';
 import { familyOf, type RoomProtocolName } from '#protocols/registry.ts';
 import { expect } from './expect.ts';
-import { patienceMs } from './patience.ts';
-import { drawMs, leader, memberId, view } from './screen.ts';
+import { waitTimeoutMs } from './timeout.ts';
+import { drawIntervalMs, leaderNode, memberId, readView } from './screen.ts';
 
 /** The first opens the room. */
 const names = ['Ana', 'Ben', 'Cleo', 'Dan', 'Eva', 'Finn', 'Gus'] as const;
 
 /** Names with invisible joiners: an emoji, and a Persian half-space. */
-export const joinedNames = ['👩\u200d🚀 Zoe', 'علی\u200cرضا'] as const;
+export const namesWithJoiners = ['👩\u200d🚀 Zoe', 'علی\u200cرضا'] as const;
 
 /** For `waitForFunction`, which otherwise looks once a frame: a background tab has few. */
-const promptly = { polling: 50, timeout: patienceMs };
+const promptly = { polling: 50, timeout: waitTimeoutMs };
 
 /**
  * Brings the tab of `what` to the front and presses it. Chromium draws a background tab only once a second, and
@@ -21,11 +21,12 @@ const promptly = { polling: 50, timeout: patienceMs };
  */
 export async function press(what: Locator): Promise<void> {
   await what.page().bringToFront();
-  await what.click({ timeout: patienceMs });
+  await what.click({ timeout: waitTimeoutMs });
 }
 
 /** Longest election timeout of a pace, in ms. */
-export const electionMs = (profile: PaceChoice): number => timingOf(profile).electionTicksMax;
+export const electionTimeoutMs = (profile: PaceChoice): number =>
+  timingOf(profile).electionTicksMax;
 
 /**
  * A pace whose election timeouts, 4 to 8 s, outlast a stall. Slow clocks would not keep a leader of Raft: it steps down
@@ -33,17 +34,17 @@ export const electionMs = (profile: PaceChoice): number => timingOf(profile).ele
  */
 export const steadyPace: PaceChoice = { tripMs: 380 };
 
-export interface Tab {
+export interface NamedTab {
   readonly name: string;
   readonly page: Page;
 }
 
-export interface Room {
+export interface TabRoom {
   readonly code: string;
   /** Of the server, without a slash; empty for the configured one. */
   readonly url: string;
   /** In the order of the roster. */
-  readonly tabs: readonly Tab[];
+  readonly tabs: readonly NamedTab[];
 }
 
 export interface RoomOptions {
@@ -69,34 +70,34 @@ export async function startRoom(page: Page, name: string, url = ''): Promise<str
 }
 
 /** Enters a name on a page that asks for one. */
-export async function giveName(page: Page, name: string): Promise<void> {
+export async function enterName(page: Page, name: string): Promise<void> {
   const join = page.locator('form:has(#guest)');
   await join.getByLabel('Your name').fill(name);
   await press(join.getByRole('button'));
 }
 
 /** Types a code or a link into the form for it, and sends it. */
-export async function giveCode(page: Page, typed: string): Promise<void> {
+export async function enterCode(page: Page, typed: string): Promise<void> {
   await page.getByLabel('Room code').fill(typed);
-  await press(lever(page, 'Join the room'));
+  await press(buttonNamed(page, 'Join the room'));
 }
 
-export async function openLink(page: Page, { url, code }: Pick<Room, 'code' | 'url'>) {
+export async function openLink(page: Page, { url, code }: Pick<TabRoom, 'code' | 'url'>) {
   await page.goto(`${url}/#/r/${code}`);
 }
 
 /** Enters a name. If the browser keeps free seats of the room, the page offers those first. */
-export async function joinAnew(page: Page, name: string): Promise<void> {
-  const anew = lever(page, 'Join as somebody new');
-  await expect(anew.or(lever(page, 'Join'))).toBeVisible();
+export async function joinAsNewMember(page: Page, name: string): Promise<void> {
+  const anew = buttonNamed(page, 'Join as somebody new');
+  await expect(anew.or(buttonNamed(page, 'Join'))).toBeVisible();
   if (await anew.isVisible()) await press(anew);
-  await giveName(page, name);
+  await enterName(page, name);
 }
 
 /** Opens the link of a room and gives a name. */
-export async function joinRoom(page: Page, room: Pick<Room, 'code' | 'url'>, name: string) {
+export async function joinRoom(page: Page, room: Pick<TabRoom, 'code' | 'url'>, name: string) {
   await openLink(page, room);
-  await giveName(page, name);
+  await enterName(page, name);
 }
 
 /**
@@ -116,8 +117,8 @@ export async function openLobby(
   context: BrowserContext,
   n: number,
   { protocol = 'raft', profile = 'wifi', url = '' }: RoomOptions = {},
-): Promise<Room> {
-  const tabs: Tab[] = [];
+): Promise<TabRoom> {
+  const tabs: NamedTab[] = [];
   for (const name of names.slice(0, n)) tabs.push({ name, page: await context.newPage() });
   const [first, ...others] = tabs;
   if (!first) throw new Error('a room needs a tab');
@@ -125,7 +126,7 @@ export async function openLobby(
   const room = { code, url, tabs };
   await Promise.all(others.map(({ page }) => openLink(page, room)));
   for (const [i, { page, name }] of others.entries()) {
-    await giveName(page, name);
+    await enterName(page, name);
     await expectArrived(first.page, i + 2);
   }
   if (profile !== 'wifi') await choosePace(first.page, profile);
@@ -137,7 +138,10 @@ export async function openLobby(
 /** The lobby has a button only for the pace that it has measured itself. */
 function choosePace(page: Page, pace: PaceChoice): Promise<void> {
   if (typeof pace === 'string') return press(page.getByRole('radio', { name: paceTitles[pace] }));
-  return page.evaluate((chosen) => globalThis.synod.screen?.orders.chooseProfile(chosen), pace);
+  return page.evaluate(
+    (chosen) => globalThis.synod.screen?.facilitatorActions.chooseProfile(chosen),
+    pace,
+  );
 }
 
 /** Chooses a protocol as the facilitator, in the lobby or for the next epoch. */
@@ -157,7 +161,7 @@ export async function unfoldDetails(page: Page): Promise<void> {
 }
 
 /** Turns on the option of the protocol whose title begins so. Its box is checked once the room has the choice. */
-export async function turnOn(page: Page, title: string): Promise<void> {
+export async function turnOnOption(page: Page, title: string): Promise<void> {
   await unfoldDetails(page);
   const box = page.getByRole('checkbox', { name: new RegExp(`^${title}`) });
   await press(box);
@@ -166,12 +170,12 @@ export async function turnOn(page: Page, title: string): Promise<void> {
 
 /** Gives the free ones of so many `seats` to bots, as the facilitator in the lobby. */
 export async function fillUpWithBots(page: Page, seats: number): Promise<void> {
-  await press(lever(page, `Fill up to ${seats} seats`));
+  await press(buttonNamed(page, `Fill up to ${seats} seats`));
   await expect(page.getByText(new RegExp(`bots?, ${seats} seats`))).toBeVisible();
 }
 
 /** Opens a folded line of a guest's lobby. */
-export const unfold = (page: Page, title: 'Connection' | 'More'): Promise<void> =>
+export const unfoldSection = (page: Page, title: 'Connection' | 'More'): Promise<void> =>
   press(page.getByRole('button', { name: `${title}:` }));
 
 /** The lobby shows `n` members, all connected with each other. */
@@ -183,8 +187,8 @@ export async function expectLinked(page: Page, n: number): Promise<void> {
 }
 
 /** Presses Start and waits until every tab has left the lobby. */
-export async function startEpoch({ tabs }: Pick<Room, 'tabs'>): Promise<void> {
-  await press(at(tabs, 0).page.getByRole('button', { name: /^Start (?!without)/ }));
+export async function startEpoch({ tabs }: Pick<TabRoom, 'tabs'>): Promise<void> {
+  await press(tabAt(tabs, 0).page.getByRole('button', { name: /^Start (?!without)/ }));
   for (const { page } of tabs) await expectEpoch(page, 1);
 }
 
@@ -198,22 +202,22 @@ export async function openRoom(
   context: BrowserContext,
   n: number,
   options: RoomOptions = {},
-): Promise<Room> {
+): Promise<TabRoom> {
   const room = await openLobby(context, n, options);
   await startEpoch(room);
   await waitForLeader(room.tabs);
   return room;
 }
 
-export interface Leadership extends Tab {
+export interface LeaderTab extends NamedTab {
   readonly term: number;
 }
 
 /** Waits until the screens of all of `tabs` name the same leader, one of them, with its term. */
-export async function waitForLeader(tabs: readonly Tab[], timeout = patienceMs) {
-  let found: Leadership | null = null;
+export async function waitForLeader(tabs: readonly NamedTab[], timeout = waitTimeoutMs) {
+  let found: LeaderTab | null = null;
   const look = async (): Promise<string> => {
-    const seen = await Promise.all(tabs.map(({ page }) => leader(page)));
+    const seen = await Promise.all(tabs.map(({ page }) => leaderNode(page)));
     const [first] = seen;
     const tab = tabs.find(({ name }) => name === first?.name);
     const agreed = seen.every(
@@ -222,15 +226,17 @@ export async function waitForLeader(tabs: readonly Tab[], timeout = patienceMs) 
     found = first && tab && agreed ? { ...tab, term: first.term } : null;
     return found ? 'one leader' : JSON.stringify(seen);
   };
-  await expect.poll(look, { timeout, intervals: [drawMs] }).toBe('one leader');
-  return found as unknown as Leadership;
+  await expect.poll(look, { timeout, intervals: [drawIntervalMs] }).toBe('one leader');
+  return found as unknown as LeaderTab;
 }
 
-export const without = (tabs: readonly Tab[], ...gone: readonly Tab[]): readonly Tab[] =>
-  tabs.filter(({ name }) => !gone.some((tab) => tab.name === name));
+export const tabsExcept = (
+  tabs: readonly NamedTab[],
+  ...gone: readonly NamedTab[]
+): readonly NamedTab[] => tabs.filter(({ name }) => !gone.some((tab) => tab.name === name));
 
 /** The tab at `index`, which must be there. */
-export function at<T extends object>(tabs: readonly T[], index: number): T {
+export function tabAt<T extends object>(tabs: readonly T[], index: number): T {
   const tab = tabs[index];
   if (!tab) throw new Error(`there is no tab ${index}`);
   return tab;
@@ -239,7 +245,7 @@ export function at<T extends object>(tabs: readonly T[], index: number): T {
 // Tests send many commands and look for them on every tab. Searching by role would take a third of their time.
 
 /** Types a command and sends it. */
-export async function send(page: Page, command: string): Promise<void> {
+export async function sendCommand(page: Page, command: string): Promise<void> {
   const form = page.locator('form:has(input[data-command])');
   await form.locator('input').fill(command);
   await press(form.locator('button'));
@@ -252,9 +258,9 @@ export const commandLine = (page: Page, command: string): Locator =>
   page.locator(commandLines).filter({ hasText: command });
 
 /** Sends `put key = value` and waits for the answer. */
-export async function write(page: Page, key: string, value: string): Promise<void> {
+export async function writeKey(page: Page, key: string, value: string): Promise<void> {
   const newest = await page.evaluateHandle((lines) => document.querySelector(lines), commandLines);
-  await send(page, `put ${key} = ${value}`);
+  await sendCommand(page, `put ${key} = ${value}`);
   // Until its line is drawn, an equal command that is done already would count, also one of an earlier epoch.
   await page.waitForFunction(
     ({ lines, before }) => document.querySelector(lines) !== before,
@@ -269,52 +275,52 @@ export async function expectDone(page: Page, command: string): Promise<void> {
 }
 
 /** The value of `key` in the replicated state on this screen. */
-export const stored = (page: Page, key: string): Locator =>
+export const storedValue = (page: Page, key: string): Locator =>
   page
     .locator(`table:has(caption:has-text("Keys and values")) tr:has(th:text-is("${key}")) td`)
     .filter({ visible: true });
 
 /** Waits until every one of `tabs` shows `key = value` in its state. */
 export async function waitCommitted(
-  tabs: readonly Tab[],
+  tabs: readonly NamedTab[],
   key: string,
   value: string,
 ): Promise<void> {
   for (const { page } of tabs) {
-    await expect(stored(page, key)).toHaveText(value);
+    await expect(storedValue(page, key)).toHaveText(value);
   }
 }
 
-export const lever = (page: Page, name: string): Locator =>
+export const buttonNamed = (page: Page, name: string): Locator =>
   page.getByRole('button', { name, exact: true });
 
 /** Unfolds *My links*, which stays open. */
-export async function myLinks(page: Page): Promise<Locator> {
-  const row = lever(page, 'My links');
+export async function openMyLinks(page: Page): Promise<Locator> {
+  const row = buttonNamed(page, 'My links');
   if ((await row.getAttribute('aria-expanded')) === 'false') await press(row);
   return page.getByRole('region', { name: 'My links' });
 }
 
 /** Cuts the links of `page` to `others`, on its own screen. */
-export async function cutOff(page: Page, others: readonly Tab[]): Promise<void> {
-  await myLinks(page);
-  for (const { name } of others) await press(lever(page, `Cut off ${name}`));
+export async function cutOff(page: Page, others: readonly NamedTab[]): Promise<void> {
+  await openMyLinks(page);
+  for (const { name } of others) await press(buttonNamed(page, `Cut off ${name}`));
 }
 
 /** Adds a latecomer, who is an observer, to a running room. */
-export async function comeLate(room: Room, page: Page, name: string): Promise<Tab> {
+export async function joinLate(room: TabRoom, page: Page, name: string): Promise<NamedTab> {
   await openLink(page, room);
-  await joinAnew(page, name);
+  await joinAsNewMember(page, name);
   await expect(page.getByText('You watch.')).toBeVisible();
   return { name, page };
 }
 
 /** Waits until the facilitator's `page` has the key of `guest`. Without it, the guest gets no seat in the next epoch. */
-export async function expectKnown(page: Page, guest: Page): Promise<void> {
+export async function expectGuestKnown(page: Page, guest: Page): Promise<void> {
   const id = await memberId(guest);
   const isKnown = async () =>
-    (await view(page, 'members')).some((one) => one.id === id && one.hasLinked);
-  await expect.poll(isKnown, { intervals: [drawMs] }).toBe(true);
+    (await readView(page, 'members')).some((one) => one.id === id && one.hasLinked);
+  await expect.poll(isKnown, { intervals: [drawIntervalMs] }).toBe(true);
 }
 
 /** Closes a tab, and waits in `other` until its seat is free. A page looks only once for the seats that it offers. */

@@ -1,7 +1,7 @@
 /** Reads what a screen says about the room. Where its words are too coarse, reads the published view. */
 import type { Locator, Page } from '@playwright/test';
 import { expect } from './expect.ts';
-import { patienceMs } from './patience.ts';
+import { waitTimeoutMs } from './timeout.ts';
 import { batchText } from '#ui/cluster/model/batch-text.ts';
 import type { App } from '#app/shell/app.svelte.ts';
 import type { RoomView } from '#ui/screens/room/view.ts';
@@ -12,10 +12,10 @@ declare global {
 }
 
 /** Screens draw at most this often, so it is useless to look more often. */
-export const drawMs = 250;
+export const drawIntervalMs = 250;
 
 /** One node of the ring, as described by its label. */
-export interface Node {
+export interface RingNode {
   readonly name: string;
   /** `leader`, `backup`, `crashed`, `stale 4.1 s`. */
   readonly standing: string;
@@ -28,7 +28,7 @@ const nodeLabel =
   /^(.+?)(?: \(.+?\))?, (.+?)(?:, (?:term|view|slot|epoch) (\d+).*, (?:log|slots|chain) to (\d+), (?:committed|executed) to (\d+))?$/;
 
 /** The nodes of the ring. */
-export async function nodes(page: Page): Promise<Node[]> {
+export async function ringNodes(page: Page): Promise<RingNode[]> {
   // Waiting tests call this many times a second, and searching by role takes ten times as long.
   const labels = await page.evaluate(() => {
     const ring = 'section[aria-label=Cluster] :is([role=button], [role=img])[aria-label]';
@@ -43,26 +43,27 @@ export async function nodes(page: Page): Promise<Node[]> {
 }
 
 /** The leader on the screen; of two, the one with the newer term. */
-export async function leader(page: Page): Promise<Node | null> {
-  const leading = (await nodes(page)).filter(({ standing }) =>
+export async function leaderNode(page: Page): Promise<RingNode | null> {
+  const leading = (await ringNodes(page)).filter(({ standing }) =>
     /^(leader|coordinator)/.test(standing),
   );
   return leading.sort((a, b) => b.term - a.term)[0] ?? null;
 }
 
 /** Waits until the screen shows `standing` for `name`. */
-export async function expectStanding(
+export async function expectNodeStatus(
   page: Page,
   name: string,
   standing: RegExp,
-  timeout = patienceMs,
+  timeout = waitTimeoutMs,
 ): Promise<void> {
-  const look = async () => (await nodes(page)).find((node) => node.name === name)?.standing ?? '';
-  await expect.poll(look, { timeout, intervals: [drawMs] }).toMatch(standing);
+  const look = async () =>
+    (await ringNodes(page)).find((node) => node.name === name)?.standing ?? '';
+  await expect.poll(look, { timeout, intervals: [drawIntervalMs] }).toMatch(standing);
 }
 
 /** One part of the published view, once there is one. It travels as JSON, because Playwright copies large objects slowly. */
-export async function view<Part extends keyof RoomView>(page: Page, part: Part) {
+export async function readView<Part extends keyof RoomView>(page: Page, part: Part) {
   const json = await page.evaluate(async (key) => {
     // A page that has just loaded has no view yet, and an error would end the `poll` that asks.
     while (!globalThis.synod?.screen?.view) await new Promise((resolve) => setTimeout(resolve, 50));
@@ -79,8 +80,8 @@ export const memberId = (page: Page): Promise<string> =>
 export const epochOf = (page: Page): Promise<number | undefined> =>
   page.evaluate(() => globalThis.synod.screen?.session.run?.genesis.epoch);
 
-export async function seat(page: Page, name: string): Promise<SeatView> {
-  const found = (await view(page, 'seats')).find((one) => one.name === name);
+export async function readSeat(page: Page, name: string): Promise<SeatView> {
+  const found = (await readView(page, 'seats')).find((one) => one.name === name);
   if (!found) throw new Error(`${name} has no seat`);
   return found;
 }
@@ -90,7 +91,7 @@ export async function seat(page: Page, name: string): Promise<SeatView> {
  * newest snapshot, because a replica that was sent a snapshot never held the entries before it.
  */
 async function committedLogs(pages: readonly Page[]): Promise<string[][]> {
-  const seats = (await Promise.all(pages.map((page) => view(page, 'seats')))).flat();
+  const seats = (await Promise.all(pages.map((page) => readView(page, 'seats')))).flat();
   const compacted = Math.max(...seats.map(({ summary }) => summary?.snapshotIndex ?? 0));
   return seats.map(({ summary }) =>
     (summary?.log ?? [])
@@ -104,7 +105,7 @@ export async function expectSameLogs(pages: readonly Page[]): Promise<string[]> 
   let log: string[] = [];
   const look = async (): Promise<string> => {
     const logs = await committedLogs(pages);
-    const ends = (await Promise.all(pages.map(nodes))).flat();
+    const ends = (await Promise.all(pages.map(ringNodes))).flat();
     log = logs[0] ?? [];
     const same = logs.every((other) => other.join('\n') === log.join('\n'));
     // A log that ends at a checkpoint may be empty.
@@ -112,17 +113,17 @@ export async function expectSameLogs(pages: readonly Page[]): Promise<string[]> 
     const whole = ends.every((one) => one.lastIndex === end && one.commitIndex === end);
     return same && whole && end > 0 ? 'the same' : JSON.stringify({ logs, ends });
   };
-  await expect.poll(look, { intervals: [drawMs] }).toBe('the same');
+  await expect.poll(look, { intervals: [drawIntervalMs] }).toBe('the same');
   return log;
 }
 
 /** The list of events. */
-export const events = (page: Page): Locator => page.getByRole('log', { name: 'Events' });
+export const eventList = (page: Page): Locator => page.getByRole('log', { name: 'Events' });
 
 /** The outcome of this tab's last request to a leader. */
-export const asked = (page: Page): Locator =>
+export const leaderRequestStatus = (page: Page): Locator =>
   page.locator('section', { hasText: 'You asked' }).getByRole('status');
 
 /** The line at the top: how many seats are heard and needed. */
-export const vitals = (page: Page): Locator =>
+export const quorumLine = (page: Page): Locator =>
   page.locator('p', { hasText: /\d+ seats?, \d+ heard/ }).first();

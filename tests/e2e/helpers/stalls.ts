@@ -33,7 +33,7 @@ export async function stopBrowser(browser: Browser): Promise<() => void> {
  * Stalls `browser` again and again. Returns a function that ends this.
  * @param everyMs the mean time between two stalls; each is between a half and one and a half of it
  */
-export function keepStalling(browser: Browser, everyMs: number): () => Promise<void> {
+export function stallRepeatedly(browser: Browser, everyMs: number): () => Promise<void> {
   const ended = new AbortController();
   const { signal } = ended;
   const pause = (): Promise<boolean> =>

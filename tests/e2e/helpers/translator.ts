@@ -11,25 +11,25 @@ declare global {
 }
 
 /** Lets the other functions read `page`, which stays English. */
-export const prepare = (page: Page): Promise<void> => page.evaluate(translatorScript);
+export const injectTranslator = (page: Page): Promise<void> => page.evaluate(translatorScript);
 
 /** Translates `page` now, and after each change. */
-export async function translate(page: Page, engine: imitation.Engine): Promise<void> {
-  await prepare(page);
+export async function translatePage(page: Page, engine: imitation.TranslatorEngine): Promise<void> {
+  await injectTranslator(page);
   await page.evaluate((one) => {
     globalThis.translator = startTranslator(one, document.body);
   }, engine);
 }
 
 /** What `part` says, in English. */
-export const meaningOf = (part: Locator): Promise<string> =>
+export const englishTextOf = (part: Locator): Promise<string> =>
   part.evaluateAll((all) => all.map(readBack).join('\n').replace(/\s+/g, ' ').trim());
 
-export const expectMeaning = (part: Locator, meaning: string | RegExp): Promise<void> =>
-  expect.poll(() => meaningOf(part)).toMatch(meaning);
+export const expectEnglishText = (part: Locator, meaning: string | RegExp): Promise<void> =>
+  expect.poll(() => englishTextOf(part)).toMatch(meaning);
 
 /** Presses the first button or link whose text means `label`. */
-export async function pressMeaning(page: Page, label: RegExp): Promise<void> {
+export async function pressByEnglishText(page: Page, label: RegExp): Promise<void> {
   await page.bringToFront();
   const isPressed = (pattern: RegExp): boolean => {
     const all = [...document.querySelectorAll<HTMLElement>('a, button:enabled')];

@@ -7,8 +7,8 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { filesAt } from '#cli/setup/files.mjs';
-import { createSite } from '#signaling/network/site.ts';
-import { createSignaling } from '#signaling/server/server.ts';
+import { createSiteHandler } from '#signaling/network/site.ts';
+import { createSignalingServer } from '#signaling/server/server.ts';
 import { freePort } from '../../setup/server-process.ts';
 import { expect } from './expect.ts';
 
@@ -58,8 +58,8 @@ function writeNextBuild(folder: string): void {
 /** Resolves to a function that stops the server. */
 async function serve(folder: string, port: number): Promise<() => Promise<void>> {
   const server = createServer();
-  const signaling = createSignaling({ server });
-  server.on('request', createSite({ folder, ...signaling, lanUrls: () => [] }));
+  const signaling = createSignalingServer({ server });
+  server.on('request', createSiteHandler({ folder, ...signaling, lanUrls: () => [] }));
   await once(server.listen(port), 'listening');
   return async () => {
     server.close();
@@ -95,12 +95,12 @@ export async function upgradableServer(): Promise<UpgradableServer> {
 }
 
 /** Waits until the browser has the whole copy of `version`, and the service worker with it serves `page`. */
-export async function expectCopy(page: Page, version: string): Promise<void> {
+export async function expectCachedVersion(page: Page, version: string): Promise<void> {
   const serving = () =>
     page.evaluate(() => decodeURIComponent(navigator.serviceWorker.controller?.scriptURL ?? ''));
   await expect.poll(serving, { timeout: 60_000 }).toContain(version);
 }
 
 /** The versions of which the browser has a copy. */
-export const copiesOf = (page: Page): Promise<string[]> =>
+export const cachedVersionsOf = (page: Page): Promise<string[]> =>
   page.evaluate(async () => (await caches.keys()).map((name) => name.replace(/.* /, '')));

@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test';
 import { expect } from './expect.ts';
 
-export const projector = { width: 1920, height: 1080 } as const;
+export const projectorViewport = { width: 1920, height: 1080 } as const;
 const textPxMin = 24;
 
 /** Labels that only an expert understands, and names of those who are slow. */
@@ -99,7 +99,7 @@ async function wallFaults(page: Page, unsaid: readonly RegExp[]): Promise<string
  */
 export async function expectReadableWall(page: Page, ...unsaid: readonly RegExp[]): Promise<void> {
   await page.bringToFront();
-  await page.setViewportSize(projector);
+  await page.setViewportSize(projectorViewport);
   await expect(page.locator('.slide.wall')).toBeVisible();
   await expect.poll(() => wallFaults(page, unsaid)).toEqual([]);
 }

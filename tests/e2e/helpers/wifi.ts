@@ -1,17 +1,21 @@
 /** Two devices on one Wi-Fi, with a server in it: network namespaces, each with a browser of its own. */
 import type { Browser, BrowserContext } from '@playwright/test';
-import { createNetwork, settled, type Network } from '../../setup/network.ts';
+import {
+  createNetwork,
+  waitForNetworkSettle,
+  type NamespaceNetwork,
+} from '../../setup/network-namespaces.ts';
 import { test as base } from './fixtures.ts';
 
-export interface WiFi {
-  readonly network: Network;
+export interface WiFiFixture {
+  readonly network: NamespaceNetwork;
   /** One on each device. */
   readonly contexts: readonly BrowserContext[];
   readonly url: string;
 }
 
-export const test = base.extend<{ readonly wifi: WiFi }>({
-  wifi: async ({ playwright, launchOptions, server, complaints }, use) => {
+export const test = base.extend<{ readonly wifi: WiFiFixture }>({
+  wifi: async ({ playwright, launchOptions, server, consoleErrors }, use) => {
     const made = createNetwork(2);
     const why = typeof made === 'string' ? made : '';
     base.skip(why !== '', `needs root and the ip command for network namespaces: ${why}`);
@@ -24,10 +28,10 @@ export const test = base.extend<{ readonly wifi: WiFi }>({
       const browser = await playwright.chromium.launch({ ...launchOptions, executablePath });
       browsers.push(browser);
       const context = await browser.newContext({ reducedMotion: 'reduce' });
-      complaints.watch(context);
+      consoleErrors.watch(context);
       contexts.push(context);
     }
-    await settled();
+    await waitForNetworkSettle();
     await use({ network: made, contexts, url: `http://${made.hostAddress}:${server.port}` });
     for (const browser of browsers) await browser.close();
     made.remove();

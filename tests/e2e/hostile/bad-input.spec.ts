@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test';
 import { expectDirectLinks } from '../helpers/direct-links.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { at, openRoom, press, waitCommitted, write } from '../helpers/room.ts';
+import { tabAt, openRoom, press, waitCommitted, writeKey } from '../helpers/room.ts';
 
 declare global {
   /** Every data channel on which this page has sent. */
@@ -28,8 +28,8 @@ test(
   async ({ context }) => {
     await context.addInitScript(rememberChannels);
     const { tabs } = await openRoom(context, 2);
-    const ana = at(tabs, 0);
-    const ben = at(tabs, 1);
+    const ana = tabAt(tabs, 0);
+    const ben = tabAt(tabs, 1);
     await expectDirectLinks(ben.page, 1);
     const before = await linksMade(ben.page);
     const sent = await ben.page.evaluate(() => {
@@ -63,7 +63,7 @@ test(
     const shown = async () => Number(/Ben\D*(\d+)/.exec(await line.innerText())?.[1]);
     await expect.poll(shown).toBeGreaterThanOrEqual(sent);
     await press(panel.getByRole('button', { name: 'Close' }));
-    await write(ben.page, 'still', 'linked');
+    await writeKey(ben.page, 'still', 'linked');
     await waitCommitted(tabs, 'still', 'linked');
     await expect(ben.page.getByText('server connected')).toBeVisible();
     expect(await linksMade(ben.page)).toEqual(before);

@@ -6,14 +6,14 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Page } from '@playwright/test';
-import { codeLink } from '#features/own-code/judge/link.ts';
+import { codeLink } from '#features/own-code/judge/code-link.ts';
 import { sampleSource } from '#protocols/own/sample.ts';
-import { createSite } from '#signaling/network/site.ts';
+import { createSiteHandler } from '#signaling/network/site.ts';
 import { hostileFiles, leakPath, secretName } from '../../runtime/sandbox/hostile-files.ts';
-import { callOf, type EnginePage, openFirefox } from '../../setup/firefox.ts';
+import { callExpressionOf, type EnginePage, openFirefox } from '../../setup/firefox.ts';
 import { nonEmpty, present } from '../../setup/present.ts';
-import { lacking } from '../../setup/programs.mjs';
-import { noWebKit, WebKit } from '../../setup/webkit.ts';
+import { missingPackages } from '../../setup/programs.mjs';
+import { missingWebKitPackages, WebKit } from '../../setup/webkit.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 
 declare global {
@@ -32,7 +32,7 @@ const linkTo = (source: string) => present(codeLink({ source, stage: 1 }));
 async function openChromium(url: string, page: Page): Promise<EnginePage> {
   await page.goto(url);
   return {
-    evaluate: (run, ...args) => page.evaluate(callOf(run, args)),
+    evaluate: (run, ...args) => page.evaluate(callExpressionOf(run, args)),
     type: (text) => page.keyboard.type(text),
     close: () => page.close(),
   };
@@ -40,13 +40,18 @@ async function openChromium(url: string, page: Page): Promise<EnginePage> {
 
 const engines = [
   { name: 'Chromium', open: openChromium, lacks: '', tag: [] },
-  { name: 'Firefox', open: openFirefox, lacks: lacking(['firefox']), tag: ['@tabs'] },
-  { name: 'WebKit', open: (url: string) => WebKit.open(url), lacks: noWebKit, tag: ['@tabs'] },
+  { name: 'Firefox', open: openFirefox, lacks: missingPackages(['firefox']), tag: ['@tabs'] },
+  {
+    name: 'WebKit',
+    open: (url: string) => WebKit.open(url),
+    lacks: missingWebKitPackages,
+    tag: ['@tabs'],
+  },
 ];
 
 async function serveSite() {
   const requests: string[] = [];
-  const site = createSite({
+  const site = createSiteHandler({
     folder: 'build',
     stats: () => ({}),
     metrics: () => '',
@@ -151,7 +156,7 @@ for (const { name, open, lacks, tag } of engines) {
         await resultShows(page, 'Not checked yet');
         expect(await page.evaluate(() => window.judges), file.name).toBe(0);
         await press(page, 'Check');
-        await resultShows(page, file.says);
+        await resultShows(page, file.expectedText);
         await resultShows(page, `Line ${file.line}:`);
         expect(await page.evaluate(() => window.judges), file.name).toBe(1);
         await editorShows(page, `// Hostile: ${file.name}`);

@@ -2,8 +2,8 @@
 import { deflateRawSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import { expectDirectLinks } from '../helpers/direct-links.ts';
-import { expect, muted, test } from '../helpers/fixtures.ts';
-import { at, comeLate, openRoom, press, write } from '../helpers/room.ts';
+import { expect, mutedWarning, test } from '../helpers/fixtures.ts';
+import { tabAt, joinLate, openRoom, press, writeKey } from '../helpers/room.ts';
 import { memberId } from '../helpers/screen.ts';
 
 /** `text` in the packing of host/packing.ts. */
@@ -28,18 +28,18 @@ function flood(page: Page, given: { to: string; bytes: readonly number[] }): Pro
 test(
   '[T5] a watcher that floods is no longer heard, and the facilitator sees who it is',
   { tag: '@tabs' },
-  async ({ context, complaints }) => {
-    complaints.expect(muted);
+  async ({ context, consoleErrors }) => {
+    consoleErrors.expect(mutedWarning);
     const room = await openRoom(context, 1);
-    const { page } = at(room.tabs, 0);
-    const eve = await comeLate(room, await context.newPage(), 'Eve');
+    const { page } = tabAt(room.tabs, 0);
+    const eve = await joinLate(room, await context.newPage(), 'Eve');
     await expectDirectLinks(eve.page, 1);
 
     // 8 MB of JSON in 8 kB.
     const head = [...Buffer.from('{"type":"evidence"')];
     const bomb = [...head, ...packed(`[${'{},'.repeat(2_700_000)}0]`)];
     await flood(eve.page, { to: await memberId(page), bytes: bomb });
-    await write(page, 'during', 'the flood');
+    await writeKey(page, 'during', 'the flood');
     await press(page.getByRole('button', { name: 'People, 1 sent too much' }));
     const row = page.getByRole('dialog').getByRole('listitem').first();
     await expect(row).toContainText(/Eve.*Your tab does not listen to this person for a while\./s);

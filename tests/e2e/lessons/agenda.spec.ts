@@ -1,18 +1,18 @@
 /** An own agenda: made in the page, passed on, played as homework, and shown on a wall. */
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { oneList } from '#features/workshop/lessons/content/basics/one-list.ts';
-import { threeOfFive } from '#features/workshop/lessons/content/crashes/three-of-five.ts';
-import { twoAreLeft } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
+import { oneListLesson } from '#features/workshop/lessons/content/basics/one-list.ts';
+import { threeOfFiveLesson } from '#features/workshop/lessons/content/crashes/three-of-five.ts';
+import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import { agendaItems, makeAgenda, startAgenda, startRoomWithAgenda } from '../helpers/agenda.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { jumpToResult } from '../helpers/lessons.ts';
-import { answerOf, questionOf } from '../../features/workshop/lessons/words.ts';
-import { lever, press } from '../helpers/room.ts';
+import { answerTextOf, lessonQuestionOf } from '../../features/workshop/lessons/lesson-text.ts';
+import { buttonNamed, press } from '../helpers/room.ts';
 import { expectReadableWall } from '../helpers/wall.ts';
 
-const tap = (page: Page, name: string) => press(lever(page, name));
+const tap = (page: Page, name: string) => press(buttonNamed(page, name));
 const main = (page: Page) => page.getByRole('main');
 const now = (page: Page) => page.getByRole('region', { name: 'Now' });
 const phone = { width: 360, height: 720 };
@@ -36,14 +36,14 @@ test('an agenda is made in the page, and becomes a file, a handout, a link and h
   page,
 }) => {
   await makeAgenda(page, 'Woche 3', [
-    { lesson: twoAreLeft.title },
+    { lesson: twoAreLeftLesson.title },
     question,
     { sentence },
     { scenario },
   ]);
   const items = agendaItems(page);
-  await expect(items.first()).toContainText(`It assumes “${oneList.title}”`);
-  await lever(page, 'Move item 3 up').press('Enter');
+  await expect(items.first()).toContainText(`It assumes “${oneListLesson.title}”`);
+  await buttonNamed(page, 'Move item 3 up').press('Enter');
   await page.keyboard.press('Alt+ArrowUp');
   await tap(page, 'Remove item 3');
   await tap(page, 'Undo the removal');
@@ -51,19 +51,19 @@ test('an agenda is made in the page, and becomes a file, a handout, a link and h
   await page.reload();
   await expect(items.getByRole('heading')).toHaveText([
     sentence,
-    twoAreLeft.title,
+    twoAreLeftLesson.title,
     question.question,
     scenario,
   ]);
-  await expect(main(page)).toContainText(`4 items, ${twoAreLeft.minutes + 7} minutes`);
+  await expect(main(page)).toContainText(`4 items, ${twoAreLeftLesson.minutes + 7} minutes`);
 
   await tap(page, 'Handout');
-  await expect(main(page)).toContainText(questionOf(twoAreLeft, 0).text);
+  await expect(main(page)).toContainText(lessonQuestionOf(twoAreLeftLesson, 0).text);
   await expect(main(page)).not.toContainText(/\(right\)|Hälfte|schweigen/);
   await press(page.getByRole('radio', { name: 'For the lecturer' }));
   await expect(main(page)).toContainText(/Drei \{A\}\s*\(right\).*Hälfte.*schweigen/s);
   await page.emulateMedia({ media: 'print', colorScheme: 'dark' });
-  await expect(lever(page, 'Print')).toBeHidden();
+  await expect(buttonNamed(page, 'Print')).toBeHidden();
   await page.emulateMedia({ media: 'screen', colorScheme: 'light' });
   await tap(page, 'Back');
 
@@ -88,7 +88,7 @@ test('an agenda is made in the page, and becomes a file, a handout, a link and h
   await tap(page, 'Play it alone');
   await expect(page.getByRole('heading', { name: sentence })).toHaveAttribute('dir', 'auto');
   await tap(page, 'Next item');
-  const guess = answerOf(twoAreLeft, 0, 'wrong');
+  const guess = answerTextOf(twoAreLeftLesson, 0, 'wrong');
   await tap(page, guess);
   await page.reload();
   await press(page.getByRole('button', { name: /: Crash$/ }));
@@ -117,7 +117,7 @@ test('a wall shows each kind of own item', async ({ page: wall }) => {
     question,
     { sentence },
     { scenario },
-    { lesson: threeOfFive.title },
+    { lesson: threeOfFiveLesson.title },
   ]);
   await startRoomWithAgenda(wall);
   await press(wall.getByRole('radio', { name: /Be a screen/ }));
@@ -137,8 +137,8 @@ test('a wall shows each kind of own item', async ({ page: wall }) => {
   await expect(wall.getByRole('banner')).toContainText('step 2 of 3');
   await expectReadableWall(wall);
   await tap(wall, 'Next step');
-  await tap(wall, `Next: ${threeOfFive.title}`);
-  await expect(main(wall)).toContainText(`#/lessons/${threeOfFive.id}`);
+  await tap(wall, `Next: ${threeOfFiveLesson.title}`);
+  await expect(main(wall)).toContainText(`#/lessons/${threeOfFiveLesson.id}`);
   await tap(wall, 'Finish');
   await expect(wall.getByRole('heading', { name: 'What we have seen' })).toBeVisible();
   await expect(main(wall)).toContainText(question.question);

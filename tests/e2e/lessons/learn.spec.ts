@@ -1,10 +1,10 @@
 /** The page Learn, and the pages of the protocols. */
-import { oneList } from '#features/workshop/lessons/content/basics/one-list.ts';
-import { whoTakesOver } from '#features/workshop/lessons/content/crashes/who-takes-over.ts';
+import { oneListLesson } from '#features/workshop/lessons/content/basics/one-list.ts';
+import { whoTakesOverLesson } from '#features/workshop/lessons/content/crashes/who-takes-over.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { expectStep, jumpToResult } from '../helpers/lessons.ts';
-import { actLabel, answerOf } from '../../features/workshop/lessons/words.ts';
-import { lever, press } from '../helpers/room.ts';
+import { actButtonLabel, answerTextOf } from '../../features/workshop/lessons/lesson-text.ts';
+import { buttonNamed, press } from '../helpers/room.ts';
 
 test('a visitor comes back to where they stopped, and a lesson ends with the next', async ({
   page,
@@ -12,28 +12,28 @@ test('a visitor comes back to where they stopped, and a lesson ends with the nex
   const path = page.getByRole('region', { name: 'The short path' });
   const stop = (title: string) => path.getByRole('link', { name: title });
   await page.goto('/#/learn');
-  await expect(stop(whoTakesOver.title)).toContainText('Start here');
-  await stop(whoTakesOver.title).click();
-  await press(lever(page, answerOf(whoTakesOver, 0, 'wrong')));
-  await press(lever(page, `Ana: ${actLabel(whoTakesOver, 0)}`));
+  await expect(stop(whoTakesOverLesson.title)).toContainText('Start here');
+  await stop(whoTakesOverLesson.title).click();
+  await press(buttonNamed(page, answerTextOf(whoTakesOverLesson, 0, 'wrong')));
+  await press(buttonNamed(page, `Ana: ${actButtonLabel(whoTakesOverLesson, 0)}`));
   await jumpToResult(page);
-  await press(lever(page, 'Next step'));
-  await expectStep(page, whoTakesOver, 1);
+  await press(buttonNamed(page, 'Next step'));
+  await expectStep(page, whoTakesOverLesson, 1);
 
   await page.getByRole('link', { name: 'All lessons' }).click();
-  await expect(stop(whoTakesOver.title)).toContainText('Continue');
+  await expect(stop(whoTakesOverLesson.title)).toContainText('Continue');
   await page.reload();
-  await stop(whoTakesOver.title).click();
-  await expectStep(page, whoTakesOver, 1);
-  await press(lever(page, answerOf(whoTakesOver, 1, 'right')));
-  await press(lever(page, `Ana: ${actLabel(whoTakesOver, 1)}`));
-  await press(lever(page, 'See the verdict'));
+  await stop(whoTakesOverLesson.title).click();
+  await expectStep(page, whoTakesOverLesson, 1);
+  await press(buttonNamed(page, answerTextOf(whoTakesOverLesson, 1, 'right')));
+  await press(buttonNamed(page, `Ana: ${actButtonLabel(whoTakesOverLesson, 1)}`));
+  await press(buttonNamed(page, 'See the verdict'));
   await expect(page.getByText('You have finished 1 of 5 lessons of the short path.')).toBeVisible();
-  await press(lever(page, `Next: ${oneList.title}`));
-  await expect(page.getByRole('heading', { name: oneList.title })).toBeVisible();
+  await press(buttonNamed(page, `Next: ${oneListLesson.title}`));
+  await expect(page.getByRole('heading', { name: oneListLesson.title })).toBeVisible();
 
   await page.getByRole('link', { name: 'All lessons' }).click();
-  await expect(stop(whoTakesOver.title)).toContainText('Done');
+  await expect(stop(whoTakesOverLesson.title)).toContainText('Done');
   await expect(page.getByText(/^1 of \d+ lessons done$/)).toBeVisible();
   await page.getByRole('button', { name: 'Forget me' }).click();
   await page.getByRole('button', { name: /^Delete all/ }).click();

@@ -5,22 +5,26 @@
 import { readFile } from 'node:fs/promises';
 import { pathToFileURL } from 'node:url';
 import type { Download, Locator, Page } from '@playwright/test';
-import { twoAreLeft } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
-import { whoTakesOver } from '#features/workshop/lessons/content/crashes/who-takes-over.ts';
+import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
+import { whoTakesOverLesson } from '#features/workshop/lessons/content/crashes/who-takes-over.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { byKeyboard } from '../helpers/keyboard.ts';
-import { expectHidden, jumpToResult } from '../helpers/lessons.ts';
-import { actLabel, answerOf, questionOf } from '../../features/workshop/lessons/words.ts';
-import { at, lever, openLobby, press, type Tab } from '../helpers/room.ts';
-import { expectStanding } from '../helpers/screen.ts';
+import { pressByKeyboard } from '../helpers/keyboard.ts';
+import { expectClusterHidden, jumpToResult } from '../helpers/lessons.ts';
+import {
+  actButtonLabel,
+  answerTextOf,
+  lessonQuestionOf,
+} from '../../features/workshop/lessons/lesson-text.ts';
+import { tabAt, buttonNamed, openLobby, press, type NamedTab } from '../helpers/room.ts';
+import { expectNodeStatus } from '../helpers/screen.ts';
 import { expectReadableWall } from '../helpers/wall.ts';
 import { isFullSize } from '../../setup/size.ts';
 
 const phone = { width: 390, height: 720 };
 const now = (page: Page): Locator => page.getByRole('region', { name: 'Now' });
 const says = (page: Page, text: string | RegExp) => expect(now(page)).toContainText(text);
-const tap = (page: Page, name: string) => press(lever(page, name));
+const tap = (page: Page, name: string) => press(buttonNamed(page, name));
 /** The line of an answer below a result, with its votes and its tags. */
 const prediction = (page: Page, answer: string): Locator =>
   page.getByRole('list', { name: 'Predictions' }).getByRole('listitem').filter({ hasText: answer });
@@ -33,37 +37,37 @@ test(
   'alone, from the first page to the verdict, by keyboard',
   { tag: '@quick' },
   async ({ page }) => {
-    const guess = answerOf(whoTakesOver, 0, 'wrong');
-    const restart = `Ana: ${actLabel(whoTakesOver, 1)}`;
+    const guess = answerTextOf(whoTakesOverLesson, 0, 'wrong');
+    const restart = `Ana: ${actButtonLabel(whoTakesOverLesson, 1)}`;
     await page.setViewportSize(phone);
     await page.goto('/');
     await page.getByRole('link', { name: /^Start here/ }).press('Enter');
-    await byKeyboard(lever(page, guess));
-    await expectStanding(page, 'Ana', /leader/);
+    await pressByKeyboard(buttonNamed(page, guess));
+    await expectNodeStatus(page, 'Ana', /leader/);
     if (isFullSize) await expectAccessible(page);
-    await byKeyboard(lever(page, `Ana: ${actLabel(whoTakesOver, 0)}`));
+    await pressByKeyboard(buttonNamed(page, `Ana: ${actButtonLabel(whoTakesOverLesson, 0)}`));
     await jumpToResult(page);
     await says(page, /leads term \d/);
-    await says(page, questionOf(whoTakesOver, 0).why);
+    await says(page, lessonQuestionOf(whoTakesOverLesson, 0).why);
     await expect(prediction(page, guess)).toContainText('your answer');
-    await byKeyboard(lever(page, 'Next step'));
-    await byKeyboard(lever(page, answerOf(whoTakesOver, 1, 'right')));
-    await byKeyboard(lever(page, restart));
+    await pressByKeyboard(buttonNamed(page, 'Next step'));
+    await pressByKeyboard(buttonNamed(page, answerTextOf(whoTakesOverLesson, 1, 'right')));
+    await pressByKeyboard(buttonNamed(page, restart));
     await says(page, /✓ right\s+your answer/);
-    await byKeyboard(lever(page, 'Back'));
-    await byKeyboard(lever(page, answerOf(whoTakesOver, 1, 'wrong')));
-    await expectStanding(page, 'Ana', /crashed/);
-    await byKeyboard(lever(page, restart));
-    await byKeyboard(lever(page, 'See the verdict'));
-    await says(page, whoTakesOver.verdict);
+    await pressByKeyboard(buttonNamed(page, 'Back'));
+    await pressByKeyboard(buttonNamed(page, answerTextOf(whoTakesOverLesson, 1, 'wrong')));
+    await expectNodeStatus(page, 'Ana', /crashed/);
+    await pressByKeyboard(buttonNamed(page, restart));
+    await pressByKeyboard(buttonNamed(page, 'See the verdict'));
+    await says(page, whoTakesOverLesson.verdict);
     if (isFullSize) await expectAccessible(page);
     await page.getByRole('link', { name: 'Explore this run' }).press('Enter');
-    await expectStanding(page, 'Ana', /follower/);
+    await expectNodeStatus(page, 'Ana', /follower/);
   },
 );
 
-const right = answerOf(twoAreLeft, 0, 'right');
-const wrong = answerOf(twoAreLeft, 0, 'wrong');
+const right = answerTextOf(twoAreLeftLesson, 0, 'right');
+const wrong = answerTextOf(twoAreLeftLesson, 0, 'wrong');
 
 async function vote(page: Page, answer: string): Promise<void> {
   await tap(page, answer);
@@ -75,16 +79,16 @@ async function beginByName(wall: Page, ben: Page): Promise<void> {
   const notice = ben.getByText('The lecturer can save your answer with your name.');
   await tap(wall, 'Lessons');
   await wall.getByLabel('Keep a score').check();
-  await press(wall.getByRole('button', { name: whoTakesOver.title }));
-  await vote(ben, answerOf(whoTakesOver, 0, 'right'));
+  await press(wall.getByRole('button', { name: whoTakesOverLesson.title }));
+  await vote(ben, answerTextOf(whoTakesOverLesson, 0, 'right'));
   await tap(wall, 'Results');
   await wall.getByLabel('save answers by name').check();
-  await expect(lever(wall, 'Save by person (CSV)')).toBeDisabled();
+  await expect(buttonNamed(wall, 'Save by person (CSV)')).toBeDisabled();
   await expectAccessible(wall);
   await wall.keyboard.press('Escape');
   await expect(notice).toHaveCount(0);
   await tap(wall, 'Lessons');
-  await press(wall.getByRole('button', { name: twoAreLeft.title }));
+  await press(wall.getByRole('button', { name: twoAreLeftLesson.title }));
   await expect(notice).toBeVisible();
 }
 
@@ -92,7 +96,7 @@ async function voteTwice(wall: Page, ben: Page, cleo: Page): Promise<void> {
   await vote(ben, wrong);
   await expect(wall.getByText('1 of 2 have answered.')).toBeVisible();
   await expectReadableWall(wall, /answered.*Cleo/);
-  await expectHidden(ben);
+  await expectClusterHidden(ben);
   await expectAccessible(ben);
   await vote(cleo, wrong);
   await tap(wall, 'Ask again');
@@ -104,13 +108,13 @@ async function voteTwice(wall: Page, ben: Page, cleo: Page): Promise<void> {
 }
 
 async function crash(wall: Page, ben: Page): Promise<void> {
-  await tap(ben, actLabel(twoAreLeft, 0));
+  await tap(ben, actButtonLabel(twoAreLeftLesson, 0));
   await expect(ben.getByRole('columnheader', { name: 'Ben crashed' })).toBeVisible();
-  await expectStanding(wall, 'Ben', /crashed/);
+  await expectNodeStatus(wall, 'Ben', /crashed/);
   await expectReadableWall(wall, /term|no-op/);
   await tap(ben, 'Undo');
-  await expectStanding(wall, 'Ben', /follower|candidate|leader/);
-  await tap(ben, actLabel(twoAreLeft, 0));
+  await expectNodeStatus(wall, 'Ben', /follower|candidate|leader/);
+  await tap(ben, actButtonLabel(twoAreLeftLesson, 0));
   await tap(wall, 'Let a bot do it');
   await says(wall, /2 of 4.*A bot did it for 1 player\./s);
   await expect(prediction(wall, right)).toContainText(/1 ×.*✓ right/s);
@@ -120,9 +124,11 @@ async function crash(wall: Page, ben: Page): Promise<void> {
 }
 
 /** The roles are drawn, so either phone may get the button. Resolves to that one, and then the other. */
-async function restartOne(phones: readonly [Tab, Tab]): Promise<readonly [Tab, Tab]> {
-  const label = actLabel(twoAreLeft, 1);
-  const counts = () => Promise.all(phones.map(({ page }) => lever(page, label).count()));
+async function restartOne(
+  phones: readonly [NamedTab, NamedTab],
+): Promise<readonly [NamedTab, NamedTab]> {
+  const label = actButtonLabel(twoAreLeftLesson, 1);
+  const counts = () => Promise.all(phones.map(({ page }) => buttonNamed(page, label).count()));
   await expect.poll(counts).toContain(1);
   const [first, second] = phones;
   const ordered = (await counts())[0] === 1 ? phones : ([second, first] as const);
@@ -159,17 +165,17 @@ async function saved(button: Locator): Promise<Download> {
 /** Saves both tables, and the workshop's file as `path`. */
 async function saveResults(wall: Page, path: string): Promise<void> {
   const table = async (by: string) =>
-    readFile(await (await saved(lever(wall, `Save by ${by} (CSV)`))).path(), 'utf8');
+    readFile(await (await saved(buttonNamed(wall, `Save by ${by} (CSV)`))).path(), 'utf8');
   await tap(wall, 'Results');
   expect(await table('question')).toContain(`"${right}","yes",0,1\r\n`);
   expect(await table('person')).toContain(`"Ben",1,"${wrong}","${right}"\r\n`);
-  const fromSheet = await saved(lever(wall, 'Save the workshop'));
-  expect(await readFile(await fromSheet.path(), 'utf8')).toContain(twoAreLeft.title);
+  const fromSheet = await saved(buttonNamed(wall, 'Save the workshop'));
+  expect(await readFile(await fromSheet.path(), 'utf8')).toContain(twoAreLeftLesson.title);
   await wall.keyboard.press('Escape');
   await tap(wall, 'Finish');
-  await expect(lever(wall, 'Play freely')).toBeVisible();
+  await expect(buttonNamed(wall, 'Play freely')).toBeVisible();
   await expectReadableWall(wall);
-  await (await saved(lever(wall, 'Save the workshop'))).saveAs(path);
+  await (await saved(buttonNamed(wall, 'Save the workshop'))).saveAs(path);
 }
 
 /** The names of those whose log has committed `command`. A command that was sent again can be in a log twice. */
@@ -199,9 +205,9 @@ test(
   { tag: '@tabs' },
   async ({ context }, { outputDir }) => {
     const { tabs } = await openLobby(context, 3);
-    const wall = at(tabs, 0).page;
-    const ben = at(tabs, 1).page;
-    const cleo = at(tabs, 2).page;
+    const wall = tabAt(tabs, 0).page;
+    const ben = tabAt(tabs, 1).page;
+    const cleo = tabAt(tabs, 2).page;
     const path = `${outputDir}/workshop.html`;
     for (const page of [ben, cleo]) await page.setViewportSize(phone);
     await press(wall.getByRole('radio', { name: /Be a screen/ }));
@@ -209,17 +215,17 @@ test(
     await voteTwice(wall, ben, cleo);
     await crash(wall, ben);
     await tap(wall, 'Next step');
-    const [back, down] = await restartOne([at(tabs, 1), at(tabs, 2)]);
+    const [back, down] = await restartOne([tabAt(tabs, 1), tabAt(tabs, 2)]);
     await lookCloser(wall, back.page, down.name);
     await tap(wall, 'See the verdict');
-    await says(cleo, twoAreLeft.verdict);
+    await says(cleo, twoAreLeftLesson.verdict);
     await expect(wall.getByText('Right answers so far: Ben 1')).toBeVisible();
     await expect(ben.getByText('Your right answers: 1')).toBeVisible();
     await expectReadableWall(wall);
 
     await saveResults(wall, path);
     await tap(wall, 'Play freely');
-    await expect(lever(cleo, 'Crash')).toBeVisible();
+    await expect(buttonNamed(cleo, 'Crash')).toBeVisible();
     await expectAccessible(wall);
     await tap(wall, 'Lessons');
     await expectAccessible(wall);

@@ -5,7 +5,7 @@
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { enterHall, startHall } from '../helpers/hall.ts';
-import { giveName, lever, press } from '../helpers/room.ts';
+import { enterName, buttonNamed, press } from '../helpers/room.ts';
 
 test(
   'a guest on another device gets the name only when the lecturer agrees',
@@ -20,14 +20,14 @@ test(
 
     const second = await device();
     await second.goto(link);
-    await giveName(second, 'Ben');
+    await enterName(second, 'Ben');
     await press(second.getByRole('button', { name: 'That is me, on another device' }));
     await expect(second).toHaveTitle(/^Ben \(2\) in room/);
 
     await press(wall.getByRole('button', { name: /^People/ }));
     await expect(wall.getByText('The first device is gone.')).toBeVisible();
     await expectAccessible(wall);
-    await press(lever(wall, 'Give name and score of Ben'));
+    await press(buttonNamed(wall, 'Give name and score of Ben'));
     await expect(second).toHaveTitle(/^Ben in room/);
     await expect(wall.getByText('Back on another device?')).toHaveCount(0);
     await second.context().close();

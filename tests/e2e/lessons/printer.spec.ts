@@ -1,15 +1,15 @@
 /** The printer alone. */
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { byKeyboard } from '../helpers/keyboard.ts';
-import { lastPage, tap } from '../helpers/printer.ts';
-import { lever, press } from '../helpers/room.ts';
+import { pressByKeyboard } from '../helpers/keyboard.ts';
+import { lastPrintedPage, tapButton } from '../helpers/printer.ts';
+import { buttonNamed, press } from '../helpers/room.ts';
 
 test('alone, everybody prints without a lock, and the pages are mixed', async ({ page }) => {
   await page.goto('/#/learn');
   await press(page.getByRole('link', { name: /^The printer/ }));
   await press(page.getByRole('radio', { name: 'No lock' }));
-  await tap(page, 'Everybody prints');
+  await tapButton(page, 'Everybody prints');
   await expect(page.getByText('4 pages, 1 mixed.')).toBeVisible();
   await expectAccessible(page);
 });
@@ -18,19 +18,21 @@ test('alone, the hints lead to a mixed page, by keyboard', async ({ page }) => {
   const hints = (text: string) => expect(page.getByText(text)).toBeVisible();
   const tabsMax = 40;
   const choose = async (chosen: string, arrow: string): Promise<void> => {
-    await byKeyboard(page.getByRole('radio', { name: chosen }), tabsMax);
+    await pressByKeyboard(page.getByRole('radio', { name: chosen }), tabsMax);
     await page.keyboard.press(arrow);
   };
   await page.goto('/#/printer');
-  await byKeyboard(lever(page, 'Fall asleep during my page'), tabsMax);
-  await byKeyboard(lever(page, 'Print my page'), tabsMax);
+  await pressByKeyboard(buttonNamed(page, 'Fall asleep during my page'), tabsMax);
+  await pressByKeyboard(buttonNamed(page, 'Print my page'), tabsMax);
   await hints('Ana sleeps with the lock. Choose Ben');
   await choose('Ana', 'ArrowRight');
-  await byKeyboard(lever(page, 'Print my page'), tabsMax);
+  await pressByKeyboard(buttonNamed(page, 'Print my page'), tabsMax);
   await hints('Choose Ana, and press “Wake up”');
   await choose('Ben', 'ArrowLeft');
-  await byKeyboard(lever(page, 'Wake up'), tabsMax);
+  await pressByKeyboard(buttonNamed(page, 'Wake up'), tabsMax);
   await hints('Line 3 of Ana, with ticket 1, is on a wrong page.');
-  await expect(lastPage(page)).toContainText(/mixed.*Ben.*ticket 2.*Ana.*line 3\s*ticket 1/s);
+  await expect(lastPrintedPage(page)).toContainText(
+    /mixed.*Ben.*ticket 2.*Ana.*line 3\s*ticket 1/s,
+  );
   await hints('Choose “Lock and fencing”');
 });

@@ -1,24 +1,24 @@
 /**
  * A lecturer's own agenda, led from a phone or by the keys of a clicker. A remote needs another tab as its wall. The
- * stories in lesson-lead.test.ts have the behaviour.
+ * stories in lesson-presenter.test.ts have the behaviour.
  */
 import type { Page } from '@playwright/test';
-import { twoAreLeft } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
+import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import { makeAgenda, startRoomWithAgenda } from '../helpers/agenda.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { pairRemote } from '../helpers/remote.ts';
-import { joinRoom, lever, press } from '../helpers/room.ts';
+import { joinRoom, buttonNamed, press } from '../helpers/room.ts';
 import { epochOf } from '../helpers/screen.ts';
 
 const question = 'Wie viele von fünf bilden ein Quorum?';
 const note = 'Let them talk in pairs.';
 const ownQuestion = { question, answers: ['Zwei', 'Drei'], right: 1, note };
-const lesson = { lesson: twoAreLeft.title };
+const lesson = { lesson: twoAreLeftLesson.title };
 const scenario = 'Two stand for election at the same moment';
 const sentence = 'Danke fürs Mitmachen.';
 
-const tap = (page: Page, name: string) => press(lever(page, name));
+const tap = (page: Page, name: string) => press(buttonNamed(page, name));
 const shows = (page: Page, text: string | RegExp) =>
   expect(page.locator('main')).toContainText(text);
 
@@ -26,7 +26,7 @@ async function askTwice(remote: Page, wall: Page, ben: Page): Promise<void> {
   const votesSoFar = remote.getByRole('list', { name: 'Votes so far' });
   await shows(wall, question);
   await expect(remote.getByRole('region', { name: 'Notes' })).toContainText(note);
-  await expect(lever(wall, 'Notes')).toHaveCount(0);
+  await expect(buttonNamed(wall, 'Notes')).toHaveCount(0);
   await expect(wall.locator('body')).not.toContainText(note);
   await tap(ben, 'Zwei');
   await tap(remote, 'Ask again');
@@ -51,7 +51,7 @@ async function takeOver(remote: Page, wall: Page): Promise<void> {
   await tap(remote, 'Show the room instead');
   await tap(remote, 'Lead instead of Ana');
   await press(wall.getByRole('button', { name: /^Lead instead of Remote/ }));
-  await expect(lever(remote, 'Lead instead of Ana')).toBeVisible();
+  await expect(buttonNamed(remote, 'Lead instead of Ana')).toBeVisible();
   await tap(remote, 'Use as a remote');
   await wall.close();
   await shows(remote, 'Not connected to the wall');
@@ -79,11 +79,11 @@ test(
 
     await tap(remote, 'Start the agenda');
     await askTwice(remote, wall, ben);
-    await tap(remote, `Next: ${twoAreLeft.title}`);
+    await tap(remote, `Next: ${twoAreLeftLesson.title}`);
     // The lesson's cluster starts a moment after its question, and a new epoch ends a freeze.
     await expect.poll(() => epochOf(remote)).toBe(1);
     await tap(remote, 'Freeze');
-    await expect(lever(wall, 'Unfreeze')).toBeVisible();
+    await expect(buttonNamed(wall, 'Unfreeze')).toBeVisible();
     await tap(remote, 'Unfreeze');
     await tap(remote, 'Blank the wall');
     await shows(wall, 'We will be back in a moment');
@@ -92,7 +92,7 @@ test(
     await jumpTo(remote, scenario);
     const link = ben.getByRole('link', { name: 'Play it in a new tab' });
     await expect(link).toHaveAttribute('href', '#/scenarios/raft/split-vote');
-    await expect(lever(remote, 'Next step')).toBeEnabled();
+    await expect(buttonNamed(remote, 'Next step')).toBeEnabled();
     await jumpTo(remote, sentence);
     await shows(ben, sentence);
     await takeOver(remote, wall);
@@ -104,7 +104,7 @@ test(
 /** Waits until the next step is possible, and holds the key down. */
 async function holdKey(wall: Page, label: string): Promise<void> {
   await wall.bringToFront();
-  await expect(lever(wall, label)).toBeEnabled();
+  await expect(buttonNamed(wall, label)).toBeEnabled();
   await wall.keyboard.down('PageDown');
   await wall.keyboard.down('PageDown');
   await wall.keyboard.up('PageDown');
@@ -121,7 +121,7 @@ test('the keys of a clicker lead a wall, and a held key skips nothing', async ({
   await shows(wall, /\d+ s left/);
   await holdKey(wall, 'Close the vote');
   await holdKey(wall, 'Go on');
-  await expect(lever(wall, 'Next step')).toBeEnabled();
+  await expect(buttonNamed(wall, 'Next step')).toBeEnabled();
   await wall.keyboard.press('F5');
   await wall.keyboard.press('ArrowRight');
   await expect(wall.getByText('step 2 of 2')).toBeVisible();

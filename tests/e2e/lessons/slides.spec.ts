@@ -1,20 +1,20 @@
 /** The pictures of lessons in a room, in one tab. Bots play the other roles. */
 import type { Page } from '@playwright/test';
-import { bothSides } from '#features/workshop/lessons/content/basics/both-sides.ts';
-import { findTheLiar } from '#features/workshop/lessons/content/byzantine/find-the-liar.ts';
-import { theDiskThatLied } from '#features/workshop/lessons/content/incidents/the-disk-that-lied.ts';
-import { theStorm } from '#features/workshop/lessons/content/incidents/the-storm.ts';
-import { whoHasThePrinter } from '#features/workshop/lessons/content/practice/who-has-the-printer.ts';
-import { whoIsHere } from '#features/workshop/lessons/content/practice/who-is-here.ts';
+import { bothSidesLesson } from '#features/workshop/lessons/content/basics/both-sides.ts';
+import { findTheLiarLesson } from '#features/workshop/lessons/content/byzantine/find-the-liar.ts';
+import { theDiskThatLiedLesson } from '#features/workshop/lessons/content/incidents/the-disk-that-lied.ts';
+import { theStormLesson } from '#features/workshop/lessons/content/incidents/the-storm.ts';
+import { whoHasThePrinterLesson } from '#features/workshop/lessons/content/practice/who-has-the-printer.ts';
+import { whoIsHereLesson } from '#features/workshop/lessons/content/practice/who-is-here.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import { present } from '../../setup/present.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { expectHidden } from '../helpers/lessons.ts';
-import { actLabel } from '../../features/workshop/lessons/words.ts';
-import { lever, press, startRoom } from '../helpers/room.ts';
+import { expectClusterHidden } from '../helpers/lessons.ts';
+import { actButtonLabel } from '../../features/workshop/lessons/lesson-text.ts';
+import { buttonNamed, press, startRoom } from '../helpers/room.ts';
 import { expectReadableWall } from '../helpers/wall.ts';
 
-const tap = (page: Page, name: string) => press(lever(page, name));
+const tap = (page: Page, name: string) => press(buttonNamed(page, name));
 const held = (page: Page) => page.getByRole('region', { name: 'Picture of the result' });
 
 async function choose(page: Page, { title }: Lesson): Promise<void> {
@@ -31,9 +31,9 @@ async function openWall(wall: Page, lesson: Lesson): Promise<void> {
 /** Ends each phase at once. With the buttons, each page would stand for a while. */
 async function hurryToVerdict(page: Page): Promise<void> {
   const goOn = (): boolean => {
-    const conducting = globalThis.synod.screen?.lessons.conducting;
-    if (conducting?.run?.phase === 'verdict') return true;
-    conducting?.next();
+    const controller = globalThis.synod.screen?.lessons.controller;
+    if (controller?.run?.phase === 'verdict') return true;
+    controller?.next();
     return false;
   };
   await page.waitForFunction(goOn, null, { polling: 100 });
@@ -43,14 +43,14 @@ async function hurryToVerdict(page: Page): Promise<void> {
 async function skipVote(page: Page): Promise<void> {
   await expect(page.getByRole('group', { name: 'Answers' })).toBeVisible();
   await page.evaluate(() => {
-    const conducting = globalThis.synod.screen?.lessons.conducting;
-    conducting?.next();
-    conducting?.next();
+    const controller = globalThis.synod.screen?.lessons.controller;
+    controller?.next();
+    controller?.next();
   });
 }
 
 test('a wall shows a partition, held and live', async ({ page: wall }) => {
-  await openWall(wall, bothSides);
+  await openWall(wall, bothSidesLesson);
   await skipVote(wall);
   await expect(held(wall).getByRole('img')).toHaveAccessibleName(
     /^These sides cannot reach each other.*soup \(committed\)/,
@@ -65,13 +65,13 @@ test('a wall shows a partition, held and live', async ({ page: wall }) => {
 });
 
 test('a wall hides the liar, and then shows the evidence', async ({ page: wall }) => {
-  await openWall(wall, findTheLiar);
+  await openWall(wall, findTheLiarLesson);
   await tap(wall, 'Draw at random');
   await skipVote(wall);
   await tap(wall, 'Next step');
   await expect(wall.getByRole('heading', { name: 'Who is the liar?' })).toBeVisible();
   await expect(wall.getByText('Your secret card')).toHaveCount(0);
-  await expectHidden(wall);
+  await expectClusterHidden(wall);
   await skipVote(wall);
   await expect(held(wall).getByRole('img')).toHaveAccessibleName(/^Bot \d told .*caught lying/);
   await expectReadableWall(wall);
@@ -80,22 +80,22 @@ test('a wall hides the liar, and then shows the evidence', async ({ page: wall }
 test('a player opens the secret card, and the next step covers it again', async ({ page }) => {
   const card = page.getByText(/^You are (the liar|honest)\./);
   await startRoom(page, 'Ana');
-  await choose(page, findTheLiar);
+  await choose(page, findTheLiarLesson);
   await tap(page, 'Draw at random');
   await skipVote(page);
   await tap(page, 'Show my card');
   await expect(card).toBeVisible();
-  await tap(page, actLabel(findTheLiar, 0));
+  await tap(page, actButtonLabel(findTheLiarLesson, 0));
   await tap(page, 'Next step');
   await expect(page.getByRole('heading', { name: 'Who is the liar?' })).toBeVisible();
   await expect(card).toBeHidden();
   await page.locator('summary', { hasText: 'Your secret card' }).press('Enter');
   await expect(card).toBeVisible();
-  await expectHidden(page);
+  await expectClusterHidden(page);
 });
 
 test('a wall shows the bars and the slow disks of an incident', async ({ page: wall }) => {
-  await openWall(wall, theStorm);
+  await openWall(wall, theStormLesson);
   await tap(wall, 'Next step');
   await expect(held(wall)).toContainText('Entries with soup');
   await expectReadableWall(wall);
@@ -107,19 +107,19 @@ test('a wall shows the bars and the slow disks of an incident', async ({ page: w
 });
 
 test('a wall shows the real case of an incident', async ({ page: wall }) => {
-  const { text, model } = present(theDiskThatLied.realCase);
+  const { text, model } = present(theDiskThatLiedLesson.realCase);
   const realCase = wall.getByRole('group', { name: 'The real case' });
-  await openWall(wall, theDiskThatLied);
+  await openWall(wall, theDiskThatLiedLesson);
   await hurryToVerdict(wall);
   for (const words of [text, model]) await expect(realCase.getByText(words)).toBeVisible();
   await expectReadableWall(wall);
 });
 
 test('a wall shows the paper of the printer, and who is here', async ({ page: wall }) => {
-  await openWall(wall, whoHasThePrinter);
+  await openWall(wall, whoHasThePrinterLesson);
   await expect(held(wall)).toContainText('mixed');
   await expectReadableWall(wall);
-  await choose(wall, whoIsHere);
+  await choose(wall, whoIsHereLesson);
   await skipVote(wall);
   await expect(wall.getByRole('region', { name: 'Who is here' })).toContainText('of 5');
   await expectReadableWall(wall);

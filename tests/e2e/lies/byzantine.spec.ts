@@ -3,36 +3,36 @@
  * holds its seat, and can become its twin.
  */
 import { startWithBots } from '../helpers/bots.ts';
-import { control, order } from '../helpers/controls.ts';
+import { controlButton, pressInRoomMenu } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { declared, expectLying, lie } from '../helpers/forensics.ts';
-import { holdBack } from '../helpers/hold-back.ts';
-import { commandLine, lever, press, send, write } from '../helpers/room.ts';
-import { expectStanding } from '../helpers/screen.ts';
+import { declaredFaults, expectLying, startLying } from '../helpers/forensics.ts';
+import { blockRequests } from '../helpers/block-requests.ts';
+import { commandLine, buttonNamed, press, sendCommand, writeKey } from '../helpers/room.ts';
+import { expectNodeStatus } from '../helpers/screen.ts';
 
 test('[G13] a replica loads its lie and tells it, until the facilitator forbids lies', async ({
   page,
 }) => {
   await startWithBots(page, 4, { protocol: 'pbft' });
-  await write(page, 'colour', 'teal');
-  const release = await holdBack(page, '**/workers/**');
+  await writeKey(page, 'colour', 'teal');
+  const release = await blockRequests(page, '**/workers/**');
   const loading = expect(page.getByText('Your replica loads its lie')).toBeVisible();
-  await Promise.all([lie(page, 'G13'), loading.then(release)]);
-  await send(page, 'get colour');
+  await Promise.all([startLying(page, 'G13'), loading.then(release)]);
+  await sendCommand(page, 'get colour');
   await expect(commandLine(page, 'get colour')).toContainText('= teal');
   await expect(page.getByRole('list', { name: 'Lies told' })).toContainText('sent answer');
-  await expectStanding(page, 'Ana', /says it lies/);
+  await expectNodeStatus(page, 'Ana', /says it lies/);
 
   const refusal = page.getByText('The facilitator does not allow lies.');
-  await order(page, 'Forbid lies');
+  await pressInRoomMenu(page, 'Forbid lies');
   await expect(page.getByText('Your replica is honest again')).toBeVisible();
   await expect(page.getByText('No lies', { exact: true })).toBeVisible();
-  await press(control(page, 'Lie…'));
+  await press(controlButton(page, 'Lie…'));
   await expect(refusal).toBeVisible();
-  await order(page, 'Allow lies');
+  await pressInRoomMenu(page, 'Allow lies');
   await expect(refusal).toBeHidden();
-  await press(control(page, 'Lie…'));
-  await expect(lever(page, 'Start lying')).toBeVisible();
+  await press(controlButton(page, 'Lie…'));
+  await expect(buttonNamed(page, 'Start lying')).toBeVisible();
 });
 
 test(
@@ -46,6 +46,8 @@ test(
     await press(copy.getByRole('button', { name: 'Be its twin' }));
     await expect(copy.getByRole('heading', { level: 1 })).toHaveText('You are twins now');
     await expectLying(page, 'G9');
-    expect(await declared(page)).toEqual([expect.stringContaining('Ana runs twice with one key')]);
+    expect(await declaredFaults(page)).toEqual([
+      expect.stringContaining('Ana runs twice with one key'),
+    ]);
   },
 );

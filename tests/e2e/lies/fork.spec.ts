@@ -4,18 +4,18 @@ import { gunzipSync, gzipSync } from 'node:zlib';
 import type { Locator, Page } from '@playwright/test';
 import { performAt, putAt, startWithBots } from '../helpers/bots.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { lie, verifyTranscript } from '../helpers/forensics.ts';
+import { startLying, verifyTranscript } from '../helpers/forensics.ts';
 import { steadyPace } from '../helpers/room.ts';
-import { playInPage, saveRun, watchRoom } from '../helpers/saved.ts';
-import { events, expectStanding, view } from '../helpers/screen.ts';
+import { replayInPage, saveRun, watchRoom } from '../helpers/saved-run.ts';
+import { eventList, expectNodeStatus, readView } from '../helpers/screen.ts';
 
 /** Ana is the primary. She and the bot of the second seat fork the other two. Resolves to the name of that bot. */
 async function fork(page: Page): Promise<string> {
-  const [, partner = '', , victim = ''] = (await view(page, 'seats')).map(({ name }) => name);
+  const [, partner = '', , victim = ''] = (await readView(page, 'seats')).map(({ name }) => name);
   const behaviours = [{ what: 'PB5', to: null, with: [0], when: null }];
   await performAt(page, 1, { type: 'behave', behaviours });
-  await lie(page, 'PB5', { along: [partner] });
-  await lie(page, 'PB1', { to: [victim], along: [partner] });
+  await startLying(page, 'PB5', { along: [partner] });
+  await startLying(page, 'PB1', { to: [victim], along: [partner] });
   await expect(page.getByRole('region', { name: 'Your lies' })).toContainText('More than PBFT');
   await Promise.all([putAt(page, 2, 'two', 'stories'), putAt(page, 3, 'two', 'lists')]);
   return partner;
@@ -51,20 +51,20 @@ test('[V2] two ledgers and their two liars are shown in the room, in its transcr
   expect(status).toBe(0);
 
   const file = await saveRun(page);
-  await playInPage(page, file);
+  await replayInPage(page, file);
   await watchRoom(page);
   const evidence = page.getByRole('complementary', { name: 'Evidence' });
   await expect(evidence).toContainText('nobody yet');
   await page.keyboard.press('End');
   await expectLedgers(evidence, liars(' and '));
-  await expect(events(page)).toContainText('Ana is convicted');
-  await expectStanding(page, partner, /caught lying/);
+  await expect(eventList(page)).toContainText('Ana is convicted');
+  await expectNodeStatus(page, partner, /caught lying/);
 
   // With false signatures, the same claims prove nothing.
   forgeSignatures(file);
-  await playInPage(page, file);
+  await replayInPage(page, file);
   await watchRoom(page);
   await expect(evidence).toBeHidden();
   await page.keyboard.press('End');
-  await expectStanding(page, partner, /says it lies/);
+  await expectNodeStatus(page, partner, /says it lies/);
 });

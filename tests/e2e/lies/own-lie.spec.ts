@@ -1,16 +1,20 @@
 /** A lie that a person types: in a room of one tab with bots, in its saved run, and in a challenge of the page. */
 import type { Page } from '@playwright/test';
-import { lieLink } from '#features/own-code/ui/own-lie/link.ts';
-import { forkingPbft, lieOf, slowingHotStuff } from '../../runtime/lie/solutions.ts';
+import { lieLink } from '#features/own-code/ui/own-lie/lie-link.ts';
+import {
+  lieThatForksPbft,
+  lieSourceOf,
+  lieThatSlowsHotStuff,
+} from '../../runtime/lie/solutions.ts';
 import { present } from '../../setup/present.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { startWithBots } from '../helpers/bots.ts';
-import { control, order } from '../helpers/controls.ts';
+import { controlButton, pressInRoomMenu } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { loadAnew } from '../helpers/links.ts';
-import { lever, press, stored, write } from '../helpers/room.ts';
-import { saveRun, watchRoom } from '../helpers/saved.ts';
-import { expectStanding } from '../helpers/screen.ts';
+import { loadFresh } from '../helpers/navigation.ts';
+import { buttonNamed, press, storedValue, writeKey } from '../helpers/room.ts';
+import { saveRun, watchRoom } from '../helpers/saved-run.ts';
+import { expectNodeStatus } from '../helpers/screen.ts';
 
 const editorOf = (page: Page) => page.getByRole('textbox', { name: 'lie.ts' });
 const myLies = (page: Page) => page.getByRole('region', { name: 'Your lies' });
@@ -21,8 +25,8 @@ async function type(page: Page, source: string): Promise<void> {
 }
 
 async function openEditor(page: Page): Promise<void> {
-  await press(control(page, 'Lie…'));
-  await press(lever(page, 'Write your own lie…'));
+  await press(controlButton(page, 'Lie…'));
+  await press(buttonNamed(page, 'Write your own lie…'));
 }
 
 async function startLying(page: Page, source: string): Promise<void> {
@@ -37,35 +41,35 @@ test('an own lie is typed in a room, shows its messages, ends when lies are forb
 }) => {
   await startWithBots(page, 4, { protocol: 'pbft' });
   await openEditor(page);
-  await type(page, lieOf('message.soup = 1;\nreturn [message];'));
+  await type(page, lieSourceOf('message.soup = 1;\nreturn [message];'));
   await press(page.getByRole('dialog').getByRole('button', { name: 'Start lying' }));
   await expect(page.getByRole('alert')).toContainText(/^Line 3: .* has no field soup/);
 
-  const twoVotes = lieOf(`  if (message.type !== 'COMMIT') return [message];
+  const twoVotes = lieSourceOf(`  if (message.type !== 'COMMIT') return [message];
   const other = JSON.parse(JSON.stringify(message));
   other.statement.body.digest = digestOf('a secret soup');
   return [message, other];`);
   await startLying(page, twoVotes);
-  await write(page, 'lunch', 'pizza');
-  await expectStanding(page, 'Ana', /caught lying/);
-  await order(page, 'Forbid lies');
+  await writeKey(page, 'lunch', 'pizza');
+  await expectNodeStatus(page, 'Ana', /caught lying/);
+  await pressInRoomMenu(page, 'Forbid lies');
   await expect(myLies(page)).toContainText('Your replica is honest again');
-  await press(lever(page, 'Edit it, and see its messages'));
+  await press(buttonNamed(page, 'Edit it, and see its messages'));
   const messages = page.getByRole('region', { name: 'Messages', exact: true });
   await expect(messages).toContainText('What your replica has sent');
   await expect(messages).toContainText(/statement\.body\.digest\s+\w{8}…\s*\(differs\)/);
   await expect(page.getByRole('dialog')).toContainText('The facilitator does not allow lies.');
   await press(page.getByRole('button', { name: 'Close' }));
-  await order(page, 'Allow lies');
+  await pressInRoomMenu(page, 'Allow lies');
 
   const file = await saveRun(page);
-  await loadAnew(page, '/#/rooms');
+  await loadFresh(page, '/#/rooms');
   await page.getByLabel('Play a saved run again').setInputFiles(file);
-  await press(lever(page, 'Run the code and replay'));
+  await press(buttonNamed(page, 'Run the code and replay'));
   await expect(page.getByText(/every effect and every write is equal/)).toBeVisible();
   await watchRoom(page);
   await page.keyboard.press('End');
-  await expectStanding(page, 'Ana', /caught lying/);
+  await expectNodeStatus(page, 'Ana', /caught lying/);
 });
 
 test('an own lie that hangs in a real worker ends with its line, and its replica goes on', async ({
@@ -74,14 +78,14 @@ test('an own lie that hangs in a real worker ends with its line, and its replica
   await startWithBots(page, 4, { protocol: 'pbft' });
   await openEditor(page);
   // In the trial, no replica has a key that begins like a real one.
-  const hanging = lieOf(`  const isLive = !signerOf(me).startsWith('00000000');
+  const hanging = lieSourceOf(`  const isLive = !signerOf(me).startsWith('00000000');
   while (isLive && message.type === 'COMMIT');
   return [message];`);
   await startLying(page, hanging);
-  await write(page, 'lunch', 'rice');
+  await writeKey(page, 'lunch', 'rice');
   await expect(myLies(page)).toContainText(/Your own lie has ended\. Line 3: .* does not end/);
-  await write(page, 'drink', 'milk');
-  await expect(stored(page, 'drink')).toHaveText('milk');
+  await writeKey(page, 'drink', 'milk');
+  await expect(storedValue(page, 'drink')).toHaveText('milk');
 });
 
 test('a challenge is solved in the page, and a lie from a link runs only after a press', async ({
@@ -91,9 +95,9 @@ test('a challenge is solved in the page, and a lie from a link runs only after a
   await press(page.getByRole('link', { name: '2. Fork PBFT' }));
   const goals = page.getByRole('list', { name: 'Goals' });
   await expect(goals).toContainText('Not yet');
-  await press(lever(page, 'Show a hint'));
-  await type(page, forkingPbft());
-  await press(lever(page, 'Try it'));
+  await press(buttonNamed(page, 'Show a hint'));
+  await type(page, lieThatForksPbft());
+  await press(buttonNamed(page, 'Try it'));
   await expect(page.getByText('Solved.')).toBeVisible();
   await expect(page.getByText('S3 and S4 have decided slot 1 differently.')).toBeVisible();
   await expect(page.getByText('No type errors')).toBeVisible();
@@ -102,7 +106,9 @@ test('a challenge is solved in the page, and a lie from a link runs only after a
   await expect(editorOf(page)).toContainText('digestOf([])');
   await expect(page.getByRole('link', { name: /Fork PBFT.*solved/ })).toBeVisible();
 
-  const link = present(lieLink({ subject: 'slow-hotstuff', liars: [], source: slowingHotStuff }));
+  const link = present(
+    lieLink({ subject: 'slow-hotstuff', liars: [], source: lieThatSlowsHotStuff }),
+  );
   const workers: string[] = [];
   await page.goto('about:blank');
   page.on('worker', (worker) => workers.push(worker.url()));
@@ -110,6 +116,6 @@ test('a challenge is solved in the page, and a lie from a link runs only after a
   await expect(page.getByText('It runs only when you press a button.')).toBeVisible();
   await expect(editorOf(page)).toContainText('PROPOSAL');
   expect(workers).toEqual([]);
-  await press(lever(page, 'Try it'));
+  await press(buttonNamed(page, 'Try it'));
   await expect(page.getByText('Solved.')).toBeVisible();
 });

@@ -2,9 +2,9 @@
 import { once } from 'node:events';
 import { connect, createServer, type AddressInfo } from 'node:net';
 import type { Page } from '@playwright/test';
-import { urlsOf } from '#signaling/network/listen.ts';
+import { serverUrlsOf } from '#signaling/network/listen.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { loadAnew } from '../helpers/links.ts';
+import { loadFresh } from '../helpers/navigation.ts';
 import { expectLinked, startRoom } from '../helpers/room.ts';
 import { memberId } from '../helpers/screen.ts';
 import { hostBuild } from '../helpers/static-host.ts';
@@ -28,7 +28,7 @@ const onlyHere = /^Other devices cannot open this link/;
 
 /** The invitation loads the page, which finds the server and enters the room. */
 async function expectWayBack(page: Page, link: string): Promise<void> {
-  await loadAnew(page, link);
+  await loadFresh(page, link);
   await expectLinked(page, 1);
   await expect(page.getByText('server connected')).toBeVisible();
 }
@@ -49,7 +49,7 @@ test('an invitation has the port that the page was opened with', async ({
   await expectWayBack(page, link);
 });
 
-const [lan] = urlsOf(0).lan.map((url) => new URL(url).hostname);
+const [lan] = serverUrlsOf(0).lan.map((url) => new URL(url).hostname);
 
 test('an invitation from localhost has the address that others can reach', async ({
   page,
@@ -73,10 +73,10 @@ test('an invitation from localhost has the address that others can reach', async
 test('the page runs under any path of our server, with or without the last slash', async ({
   page,
   server,
-  complaints,
+  consoleErrors,
   atEnd,
 }) => {
-  complaints.expect(/404.*\/addresses/);
+  consoleErrors.expect(/404.*\/addresses/);
   const host = await hostBuild('/some/synod/');
   atEnd(host.close);
   await page.goto(`${host.url}?from=a#/about`);

@@ -1,8 +1,8 @@
 /** Synod as signaling/hosting describes it: behind nginx with https, beside coturn. Real tabs meet through both. */
-import { noHosting, startHosting } from '../../setup/hosting.ts';
+import { missingHostingPackages, startHosting } from '../../setup/hosting.ts';
 import { startTurn } from '../../setup/turn.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { at, openRoom, waitCommitted, write } from '../helpers/room.ts';
+import { tabAt, openRoom, waitCommitted, writeKey } from '../helpers/room.ts';
 
 test.use({ ignoreHTTPSErrors: true });
 
@@ -10,7 +10,7 @@ test(
   'through a proxy with https, the preflight finds the TURN server, and a room commits',
   { tag: '@tabs' },
   async ({ context, page, atEnd }) => {
-    test.skip(noHosting !== '', `needs ${noHosting}`);
+    test.skip(missingHostingPackages !== '', `needs ${missingHostingPackages}`);
     const turn = await startTurn('127.0.0.1');
     atEnd(() => turn.stop());
     const hosting = await startHosting(turn.settings);
@@ -19,7 +19,7 @@ test(
     await expect(page.getByText('Only people in a room may use it')).toBeVisible();
     await page.close();
     const { tabs } = await openRoom(context, 2, { url: hosting.url });
-    await write(at(tabs, 1).page, 'over', 'https');
+    await writeKey(tabAt(tabs, 1).page, 'over', 'https');
     await waitCommitted(tabs, 'over', 'https');
   },
 );

@@ -1,9 +1,9 @@
 /** Real tabs over `http://` and a LAN address. This is no secure context: no WebCrypto, no Web Locks, no clipboard. */
 import type { BrowserContext } from '@playwright/test';
 import { expect, test as base } from '../helpers/fixtures.ts';
-import { createNetwork, settled } from '../../setup/network.ts';
-import { at, openRoom, waitCommitted, write } from '../helpers/room.ts';
-import { events, memberId } from '../helpers/screen.ts';
+import { createNetwork, waitForNetworkSettle } from '../../setup/network-namespaces.ts';
+import { tabAt, openRoom, waitCommitted, writeKey } from '../helpers/room.ts';
+import { eventList, memberId } from '../helpers/screen.ts';
 
 interface Lan {
   readonly context: BrowserContext;
@@ -12,7 +12,7 @@ interface Lan {
 }
 
 const test = base.extend<{ readonly lan: Lan }>({
-  lan: async ({ playwright, launchOptions, server, complaints }, use) => {
+  lan: async ({ playwright, launchOptions, server, consoleErrors }, use) => {
     const made = createNetwork(1);
     const why = typeof made === 'string' ? made : '';
     base.skip(why !== '', `needs root and the ip command for a network namespace: ${why}`);
@@ -21,8 +21,8 @@ const test = base.extend<{ readonly lan: Lan }>({
     const executablePath = made.machines[0]?.wrap(executable) ?? executable;
     const browser = await playwright.chromium.launch({ ...launchOptions, executablePath });
     const context = await browser.newContext({ reducedMotion: 'reduce' });
-    complaints.watch(context);
-    await settled();
+    consoleErrors.watch(context);
+    await waitForNetworkSettle();
     await use({ context, url: `http://${made.hostAddress}:${server.port}` });
     await browser.close();
     made.remove();
@@ -35,13 +35,13 @@ test(
   async ({ lan: { context, url } }) => {
     const { tabs } = await openRoom(context, 2, { url });
     for (const { page } of tabs) expect(await page.evaluate(() => isSecureContext)).toBe(false);
-    const tab = at(tabs, 1);
-    await write(tab.page, 'over', 'http');
+    const tab = tabAt(tabs, 1);
+    await writeKey(tab.page, 'over', 'http');
     await waitCommitted(tabs, 'over', 'http');
 
     const id = await memberId(tab.page);
     await tab.page.reload();
-    await expect(events(tab.page)).toContainText(`${tab.name} is back with term`);
+    await expect(eventList(tab.page)).toContainText(`${tab.name} is back with term`);
     expect(await memberId(tab.page)).toBe(id);
     await waitCommitted(tabs, 'over', 'http');
 

@@ -1,25 +1,25 @@
 /** After one visit, all that a person does alone works without a network. */
 import { filesAt } from '#cli/setup/files.mjs';
-import { onDemandFiles } from '../helpers/code.ts';
+import { onDemandFiles } from '../helpers/code-page.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { loadAnew } from '../helpers/links.ts';
-import { giveName } from '../helpers/room.ts';
+import { loadFresh } from '../helpers/navigation.ts';
+import { enterName } from '../helpers/room.ts';
 import { hostBuild } from '../helpers/static-host.ts';
-import { builtVersion, expectCopy } from '../helpers/upgrade.ts';
+import { builtVersion, expectCachedVersion } from '../helpers/upgrade.ts';
 
 test.use({ serviceWorkers: 'allow' });
 
 test('after one visit under a path of a static host, a reload works offline, and a room says what it needs', async ({
   context,
   page,
-  complaints,
+  consoleErrors,
 }) => {
-  complaints.expect(/\/addresses/);
-  for (const path of onDemandFiles()) complaints.expect(new RegExp(path));
+  consoleErrors.expect(/\/addresses/);
+  for (const path of onDemandFiles()) consoleErrors.expect(new RegExp(path));
   const host = await hostBuild('/teach/synod/');
   try {
     await page.goto(`${host.url}/#/about`);
-    await expectCopy(page, builtVersion());
+    await expectCachedVersion(page, builtVersion());
     const session = await context.newCDPSession(page);
     const { errors, data } = await session.send('Page.getAppManifest');
     expect(errors).toEqual([]);
@@ -33,9 +33,9 @@ test('after one visit under a path of a static host, a reload works offline, and
 
   await page.reload();
   await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
-  await loadAnew(page, `${host.url}/#/scenarios/raft/lost-write`);
+  await loadFresh(page, `${host.url}/#/scenarios/raft/lost-write`);
   await expect(page.getByRole('radio', { name: 'Healed' })).toBeVisible();
-  await loadAnew(page, `${host.url}/#/lessons/who-takes-over`);
+  await loadFresh(page, `${host.url}/#/lessons/who-takes-over`);
   await expect(page.getByRole('button', { name: 'Skip', exact: true })).toBeVisible();
 
   // The code of every other protocol, lie, lesson and worker is there too, and no answer of a server.
@@ -45,10 +45,10 @@ test('after one visit under a path of a static host, a reload works offline, and
     const answers = await Promise.all(paths.map((path) => fetch(path).catch(() => null)));
     return paths.filter((_, i) => !answers[i]?.ok);
   }, paths);
-  // Only somebody who writes code gets the files for that: code/bytes.spec.ts.
+  // Only somebody who writes code gets the files for that: code/lazy-loading.spec.ts.
   expect(missing.toSorted()).toEqual([...onDemandFiles(), 'addresses'].toSorted());
 
-  await loadAnew(page, `${host.url}/#/r/K7PQ2X`);
-  await giveName(page, 'Ana');
+  await loadFresh(page, `${host.url}/#/r/K7PQ2X`);
+  await enterName(page, 'Ana');
   await expect(page.getByText('A room needs a network')).toBeVisible();
 });

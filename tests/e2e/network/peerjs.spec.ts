@@ -6,14 +6,14 @@ import { expect, ServerProcess, test } from '../helpers/fixtures.ts';
 import {
   expectEpoch,
   expectLinked,
-  giveCode,
-  giveName,
-  joinedNames,
+  enterCode,
+  enterName,
+  namesWithJoiners,
   press,
   startEpoch,
   waitCommitted,
   waitForLeader,
-  write,
+  writeKey,
 } from '../helpers/room.ts';
 import { memberId } from '../helpers/screen.ts';
 import { hostBuild } from '../helpers/static-host.ts';
@@ -21,16 +21,16 @@ import { hostBuild } from '../helpers/static-host.ts';
 test(
   'a room of Raft meets through a PeerServer, and outlives the tab that hosted signaling',
   { tag: '@tabs' },
-  async ({ context, complaints, atEnd }) => {
+  async ({ context, consoleErrors, atEnd }) => {
     // A static host cannot tell its address on the network.
-    complaints.expect(/404.*\/addresses/);
+    consoleErrors.expect(/404.*\/addresses/);
     const host = await hostBuild('/some/sub/path/');
     atEnd(host.close);
     const peers = await ServerProcess.start({ PEERJS: '1', ORIGINS: host.origin });
     atEnd(() => peers.kill());
     // Signaling passes through a tab here, and must carry every valid name (T6).
     const ana = { name: 'Ana', page: await context.newPage() };
-    const ben = { name: joinedNames[0], page: await context.newPage() };
+    const ben = { name: namesWithJoiners[0], page: await context.newPage() };
     const tabs = [ana, ben];
 
     await ana.page.goto(`${host.url}/#/rooms`);
@@ -44,11 +44,11 @@ test(
     await press(start.getByRole('button'));
     await expect(ana.page).toHaveURL(/#\/r\/[0-9A-Z]{6}\?peers=/);
     await ben.page.goto(ana.page.url());
-    await giveName(ben.page, ben.name);
+    await enterName(ben.page, ben.name);
     for (const { page } of tabs) await expectLinked(page, 2);
     await startEpoch({ tabs });
     await waitForLeader(tabs);
-    await write(ben.page, 'by', 'PeerJS');
+    await writeKey(ben.page, 'by', 'PeerJS');
     await waitCommitted(tabs, 'by', 'PeerJS');
 
     // The first tab opened the room, so it hosts signaling. It gets its place back when it returns.
@@ -62,7 +62,7 @@ test(
     expect(await memberId(ana.page)).toBe(id);
     await expect(ana.page.getByText('server connected')).toBeVisible();
     await waitForLeader(tabs);
-    await write(ana.page, 'after', 'the reload');
+    await writeKey(ana.page, 'after', 'the reload');
     await waitCommitted(tabs, 'after', 'the reload');
     expect(places[0]).toMatch(/^synod-[0-9A-Z]{6}-1$/);
 
@@ -71,8 +71,8 @@ test(
     await late.goto(`${host.url}/#/rooms`);
     await late.getByLabel('PeerServer', { exact: true }).fill(`${peers.url}/peerjs`);
     await late.getByLabel('STUN').fill('');
-    await giveCode(late, /#\/r\/(\w+)/.exec(ben.page.url())?.[1] ?? '');
-    await giveName(late, joinedNames[1]);
+    await enterCode(late, /#\/r\/(\w+)/.exec(ben.page.url())?.[1] ?? '');
+    await enterName(late, namesWithJoiners[1]);
     await expect(late.getByText('You watch.')).toBeVisible();
   },
 );

@@ -1,5 +1,5 @@
 /** The preflight of one device, and what two real tabs measure of their WebRTC link. */
-import { press, openLobby, at, startEpoch, unfold } from '../helpers/room.ts';
+import { press, openLobby, tabAt, startEpoch, unfoldSection } from '../helpers/room.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 
@@ -33,7 +33,7 @@ test(
   { tag: '@tabs' },
   async ({ context }) => {
     const { tabs } = await openLobby(context, 2);
-    const { page } = at(tabs, 0);
+    const { page } = tabAt(tabs, 0);
     const strip = page.getByRole('region', { name: 'Network between these devices' });
     await expect(strip.getByRole('status')).toContainText(verdict);
     const row = strip
@@ -42,8 +42,10 @@ test(
     await expect(row.first().getByRole('cell').filter({ hasText: /^\d+$/ })).toHaveCount(1);
     await press(strip.getByText('What each device can do'));
     await expect(row.last()).toContainText(/yes\s*own/);
-    await unfold(at(tabs, 1).page, 'Connection');
-    const guest = at(tabs, 1).page.getByRole('region', { name: 'Network between these devices' });
+    await unfoldSection(tabAt(tabs, 1).page, 'Connection');
+    const guest = tabAt(tabs, 1).page.getByRole('region', {
+      name: 'Network between these devices',
+    });
     await expect(guest.getByRole('status')).toContainText(verdict);
     await expect(guest.getByRole('button')).toHaveCount(0);
 

@@ -1,15 +1,15 @@
 /** What a page shows of its server. The stories of `room-simulation` have a room that goes on without it. */
 import { expect, test } from '../helpers/fixtures.ts';
-import { loadAnew } from '../helpers/links.ts';
-import { giveCode, startEpoch, startRoom, stored, write } from '../helpers/room.ts';
+import { loadFresh } from '../helpers/navigation.ts';
+import { enterCode, startEpoch, startRoom, storedValue, writeKey } from '../helpers/room.ts';
 
 test('a room shows that its server is gone and that it is back, and then its code works again', async ({
   server,
   page,
-  complaints,
+  consoleErrors,
 }) => {
   // The tab may also be loading a part when the server goes.
-  complaints.expect(/WebSocket connection to .* failed|net::ERR_/);
+  consoleErrors.expect(/WebSocket connection to .* failed|net::ERR_/);
   const code = await startRoom(page, 'Ana', server.url);
   await startEpoch({ tabs: [{ name: 'Ana', page }] });
   await server.kill();
@@ -17,8 +17,8 @@ test('a room shows that its server is gone and that it is back, and then its cod
   await server.restart();
   await expect(page.getByText('server connected')).toBeVisible();
 
-  await loadAnew(page, `${server.url}/`);
-  await giveCode(page, code.toLowerCase());
+  await loadFresh(page, `${server.url}/`);
+  await enterCode(page, code.toLowerCase());
   await expect(page).toHaveURL(new RegExp(`#/r/${code}$`));
   await expect(page.getByText('server connected')).toBeVisible();
 });
@@ -26,9 +26,9 @@ test('a room shows that its server is gone and that it is back, and then its cod
 test('the first epoch begins although the server has gone while the room was in its lobby', async ({
   server,
   page,
-  complaints,
+  consoleErrors,
 }) => {
-  complaints.expect(/WebSocket connection to .* failed|net::ERR_/);
+  consoleErrors.expect(/WebSocket connection to .* failed|net::ERR_/);
   const prefetched = ['replica', 'client'].map((worker) =>
     page.waitForEvent('requestfinished', (request) => request.url().includes(`/${worker}.worker`)),
   );
@@ -36,6 +36,6 @@ test('the first epoch begins although the server has gone while the room was in 
   await Promise.all(prefetched);
   await server.kill();
   await startEpoch({ tabs: [{ name: 'Ana', page }] });
-  await write(page, 'lunch', 'soup');
-  await expect(stored(page, 'lunch')).toHaveText('soup');
+  await writeKey(page, 'lunch', 'soup');
+  await expect(storedValue(page, 'lunch')).toHaveText('soup');
 });

@@ -2,35 +2,35 @@
 import type { Page } from '@playwright/test';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test as base } from '../helpers/fixtures.ts';
-import { declared, lie } from '../helpers/forensics.ts';
-import { follow } from '../helpers/links.ts';
+import { declaredFaults, startLying } from '../helpers/forensics.ts';
+import { followLink } from '../helpers/navigation.ts';
 import {
-  at,
+  tabAt,
   expectEpoch,
-  giveName,
+  enterName,
   joinRoom,
-  lever,
+  buttonNamed,
   openLink,
   openLobby,
   openRoom,
   press,
   startEpoch,
   waitCommitted,
-  write,
+  writeKey,
 } from '../helpers/room.ts';
 import {
   builtVersion,
-  copiesOf,
-  expectCopy,
+  cachedVersionsOf,
+  expectCachedVersion,
   nextVersion,
   upgradableServer,
   type UpgradableServer,
 } from '../helpers/upgrade.ts';
 
 const test = base.extend<{ site: UpgradableServer }>({
-  site: async ({ complaints, atEnd }, use) => {
+  site: async ({ consoleErrors, atEnd }, use) => {
     // Nothing answers while the server restarts.
-    complaints.expect(/WebSocket connection to .* failed|net::ERR_CONNECTION_/);
+    consoleErrors.expect(/WebSocket connection to .* failed|net::ERR_CONNECTION_/);
     const site = await upgradableServer();
     atEnd(() => site.close());
     await use(site);
@@ -48,7 +48,7 @@ async function upgrade(site: UpgradableServer, page: Page): Promise<void> {
   await (await page.context().newCDPSession(page)).send('Network.clearBrowserCache');
 }
 
-async function reload(page: Page, button = lever(page, 'Reload')): Promise<void> {
+async function reload(page: Page, button = buttonNamed(page, 'Reload')): Promise<void> {
   const loaded = page.waitForEvent('load');
   await press(button);
   await loaded;
@@ -66,31 +66,31 @@ test.describe('with a service worker', () => {
     { tag: '@tabs' },
     async ({ context, site }) => {
       const { tabs } = await openRoom(context, 2, { url: site.url });
-      const ben = at(tabs, 1).page;
-      await expectCopy(ben, builtVersion());
+      const ben = tabAt(tabs, 1).page;
+      await expectCachedVersion(ben, builtVersion());
       await upgrade(site, ben);
       const fresh = await context.newPage();
       await fresh.goto(`${site.url}/#/about`);
-      await expectCopy(fresh, nextVersion);
-      await expectCopy(ben, nextVersion);
+      await expectCachedVersion(fresh, nextVersion);
+      await expectCachedVersion(ben, nextVersion);
 
-      await lie(ben, 'G1');
+      await startLying(ben, 'G1');
       // A follower lies when it would answer a heartbeat, and a leader when it would send one.
       await ben.waitForFunction(() => globalThis.synod.screen?.session.forensics.lies.length);
-      await press(lever(ben, 'Crash'));
+      await press(buttonNamed(ben, 'Crash'));
       const started = ben.waitForResponse(/replica\.worker/);
-      await press(lever(ben, 'Restart from its disk'));
+      await press(buttonNamed(ben, 'Restart from its disk'));
       expect((await started).headers()['content-security-policy']).toContain("default-src 'none'");
       await expect.poll(() => conditionOf(ben)).toBe('running');
       await expect(note(ben)).toBeHidden();
-      expect(await copiesOf(fresh)).toEqual([builtVersion(), nextVersion]);
+      expect(await cachedVersionsOf(fresh)).toEqual([builtVersion(), nextVersion]);
 
       for (const { page } of tabs) await page.close();
       await fresh.reload();
-      await expect.poll(() => copiesOf(fresh)).toEqual([nextVersion]);
-      await press(lever(fresh, 'Forget me'));
-      await press(lever(fresh, 'Delete all of it?'));
-      await expect.poll(() => copiesOf(fresh)).toEqual([]);
+      await expect.poll(() => cachedVersionsOf(fresh)).toEqual([nextVersion]);
+      await press(buttonNamed(fresh, 'Forget me'));
+      await press(buttonNamed(fresh, 'Delete all of it?'));
+      await expect.poll(() => cachedVersionsOf(fresh)).toEqual([]);
     },
   );
 });
@@ -98,14 +98,14 @@ test.describe('with a service worker', () => {
 test(
   'without a service worker, each tab learns who must reload, and the room goes on after that',
   { tag: '@tabs' },
-  async ({ context, site, complaints }) => {
-    complaints.expect(
+  async ({ context, site, consoleErrors }) => {
+    consoleErrors.expect(
       /404|Failed to fetch dynamically imported module|Unable to preload|Refused to apply style/,
     );
     const room = await openLobby(context, 2, { url: site.url });
-    const [ana, ben] = [at(room.tabs, 0).page, at(room.tabs, 1).page] as const;
+    const [ana, ben] = [tabAt(room.tabs, 0).page, tabAt(room.tabs, 1).page] as const;
     await startEpoch(room);
-    await write(ana, 'before', 'old');
+    await writeKey(ana, 'before', 'old');
     const stale = await context.newPage();
     await openLink(stale, room);
     await stale.waitForFunction(() => globalThis.synod?.place.at === 'name');
@@ -115,7 +115,7 @@ test(
     await upgrade(site, ben);
 
     // The code of a page that is gone comes with a reload.
-    await follow(reader, '#/generals');
+    await followLink(reader, '#/generals');
     await expect(reader.locator('meta[name=version]')).toHaveAttribute('content', nextVersion);
     await expect(reader).toHaveURL(/#\/generals$/);
 
@@ -127,7 +127,7 @@ test(
       ]),
     );
     await expectNote(ben, 'The facilitator must reload first');
-    await expect.poll(() => declared(ben)).toEqual([]);
+    await expect.poll(() => declaredFaults(ben)).toEqual([]);
 
     await joinRoom(reader, room, 'Cleo');
     await expectHeading(reader, 'The room runs another version of Synod');
@@ -135,12 +135,12 @@ test(
     await reload(ana);
     await expectNote(ana, 'Ask everybody who is still in the room to reload');
     await expectNote(ben, 'Reload the page. You keep your seat.');
-    await giveName(stale, 'Dan');
+    await enterName(stale, 'Dan');
     await expectHeading(stale, 'Reload this page to enter');
 
     await reload(ben);
     await expectEpoch(ben, 1);
-    await write(ben, 'after', 'new');
+    await writeKey(ben, 'after', 'new');
     await waitCommitted(room.tabs, 'before', 'old');
     await expect(note(ben)).toBeHidden();
   },

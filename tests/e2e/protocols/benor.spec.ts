@@ -1,20 +1,20 @@
 /** Ben-Or's coin, and the game "You are the network". */
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { lever, press, turnOn } from '../helpers/room.ts';
-import { events } from '../helpers/screen.ts';
+import { buttonNamed, press, turnOnOption } from '../helpers/room.ts';
+import { eventList } from '../helpers/screen.ts';
 
 test('a person flips the coin by hand', async ({ page }) => {
   await page.goto('/#/alone/benor');
-  await press(lever(page, 'New epoch'));
-  await turnOn(page, 'Flip by hand');
-  await press(lever(page, 'Start epoch 2'));
+  await press(buttonNamed(page, 'New epoch'));
+  await turnOnOption(page, 'Flip by hand');
+  await press(buttonNamed(page, 'Start epoch 2'));
   await page.getByLabel(/^Speed/).press('End');
   await expect(page.getByText('so chance decides what you want')).toBeVisible();
   await expect(page.getByRole('table', { name: 'Votes' })).toContainText(/\d of \d: (tea|soup)/);
   await expectAccessible(page);
-  await press(lever(page, 'Flip my coin'));
-  await expect(events(page)).toContainText('Ana flips a coin in phase');
+  await press(buttonNamed(page, 'Flip my coin'));
+  await expect(eventList(page)).toContainText('Ana flips a coin in phase');
   // The others have not flipped theirs.
   await expect(page.getByText(/Not heard yet: Ben/)).toBeVisible();
 });

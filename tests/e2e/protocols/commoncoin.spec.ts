@@ -1,41 +1,41 @@
 /** The common coin: real threshold keys in real workers, and the attack on it. */
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { patienceMs } from '../helpers/patience.ts';
+import { waitTimeoutMs } from '../helpers/timeout.ts';
 import {
   chooseProtocol,
   fillUpWithBots,
-  lever,
+  buttonNamed,
   press,
   startEpoch,
   startRoom,
-  turnOn,
+  turnOnOption,
 } from '../helpers/room.ts';
 
 test('bots are dealt their parts too, and give their shares by themselves', async ({ page }) => {
   await startRoom(page, 'Leo');
   await chooseProtocol(page, 'commoncoin');
   await expect(page.getByText('could know all coins')).toBeVisible();
-  await turnOn(page, 'People give their shares by hand');
+  await turnOnOption(page, 'People give their shares by hand');
   await fillUpWithBots(page, 4);
   await startEpoch({ tabs: [{ name: 'Leo', page }] });
   const myCoin = page.getByRole('region', { name: 'My coin' });
   const soup = page.getByRole('group', { name: 'My input' }).getByRole('button', { name: 'soup' });
   await expect(soup).toHaveAttribute('aria-disabled', 'false');
   await press(soup);
-  await expect(page.getByText(/^Your replica decided/)).toBeVisible({ timeout: 2 * patienceMs });
+  await expect(page.getByText(/^Your replica decided/)).toBeVisible({ timeout: 2 * waitTimeoutMs });
   await expect(myCoin).toContainText('you: no share yet');
 });
 
 test('a person gives a share by hand', async ({ page }) => {
   const myCoin = page.getByRole('region', { name: 'My coin' });
   await page.goto('/#/alone/commoncoin');
-  await press(lever(page, 'New epoch'));
-  await turnOn(page, 'People give their shares by hand');
-  await press(lever(page, 'Start epoch 2'));
+  await press(buttonNamed(page, 'New epoch'));
+  await turnOnOption(page, 'People give their shares by hand');
+  await press(buttonNamed(page, 'Start epoch 2'));
   await page.getByLabel(/^Speed/).press('End');
-  await expect(lever(page, 'Give my share')).toHaveAttribute('aria-disabled', 'false');
-  await press(lever(page, 'Give my share'));
+  await expect(buttonNamed(page, 'Give my share')).toHaveAttribute('aria-disabled', 'false');
+  await press(buttonNamed(page, 'Give my share'));
   await expect(myCoin).toContainText('Round 1: One more share opens the coin.');
   await expect(myCoin).toContainText('you: share given');
   await expectAccessible(page);

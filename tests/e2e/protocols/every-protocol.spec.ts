@@ -6,41 +6,41 @@ import type { Page } from '@playwright/test';
 import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
 import { present } from '../../setup/present.ts';
 import { startWithBots } from '../helpers/bots.ts';
-import { expectControlsInSight, order } from '../helpers/controls.ts';
-import { orderEpoch } from '../helpers/epochs.ts';
+import { expectControlsVisible, pressInRoomMenu } from '../helpers/controls.ts';
+import { startEmptyEpoch } from '../helpers/epochs.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { patienceMs } from '../helpers/patience.ts';
-import { expectEpoch, lever, press, stored, write } from '../helpers/room.ts';
-import { vitals } from '../helpers/screen.ts';
+import { waitTimeoutMs } from '../helpers/timeout.ts';
+import { expectEpoch, buttonNamed, press, storedValue, writeKey } from '../helpers/room.ts';
+import { quorumLine } from '../helpers/screen.ts';
 import { expectReadableWall } from '../helpers/wall.ts';
 
 async function beginEpoch(page: Page, protocol: ProtocolName): Promise<void> {
-  await expectEpoch(page, await orderEpoch(page, { protocol }));
+  await expectEpoch(page, await startEmptyEpoch(page, { protocol }));
   // The generals never repeat a message, so all replicas must run before the first input.
-  await expect(vitals(page)).toContainText('4 heard');
+  await expect(quorumLine(page)).toContainText('4 heard');
 }
 
 async function expectAgreement(page: Page, protocol: ProtocolName): Promise<void> {
   const { instances } = protocolNamed(protocol);
   if (!instances) {
-    await write(page, 'protocol', protocol);
-    return expect(stored(page, 'protocol')).toHaveText(protocol);
+    await writeKey(page, 'protocol', protocol);
+    return expect(storedValue(page, 'protocol')).toHaveText(protocol);
   }
   const inputs = page.getByRole('group', { name: 'My input' });
   await press(inputs.getByRole('button', { name: instances.values[1] }));
   // Bots choose inputs of their own, and coins may decide how many rounds it takes.
   await expect(page.getByText(/Your replica decided \w+ in instance\s+1\./)).toBeVisible({
-    timeout: 3 * patienceMs,
+    timeout: 3 * waitTimeoutMs,
   });
 }
 
 async function expectWall(page: Page): Promise<void> {
   const laptop = present(page.viewportSize());
-  await order(page, 'Wall screen');
+  await pressInRoomMenu(page, 'Wall screen');
   await expect(page.getByRole('region', { name: 'What decides' })).toContainText('Bot 3');
   await expectReadableWall(page, /no-op/);
   await page.setViewportSize(laptop);
-  await press(lever(page, 'Controls'));
+  await press(buttonNamed(page, 'Controls'));
 }
 
 test('every protocol decides in real workers, with its controls in sight and a readable wall', async ({
@@ -52,7 +52,7 @@ test('every protocol decides in real workers, with its controls in sight and a r
     await test.step(protocol, async () => {
       await beginEpoch(page, protocol);
       await expectAgreement(page, protocol);
-      await expectControlsInSight(page);
+      await expectControlsVisible(page);
       await expectWall(page);
     });
   }

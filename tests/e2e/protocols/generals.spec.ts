@@ -1,25 +1,25 @@
 /** The generals in a tab with bots, and their exhibit. */
 import type { Page } from '@playwright/test';
 import { expectAccessible } from '../helpers/axe.ts';
-import { menu, order } from '../helpers/controls.ts';
+import { menuButton, pressInRoomMenu } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import {
-  at,
+  tabAt,
   chooseProtocol,
   expectEpoch,
   fillUpWithBots,
-  lever,
+  buttonNamed,
   openLobby,
   press,
   startEpoch,
-  type Tab,
+  type NamedTab,
 } from '../helpers/room.ts';
 
 /** `choose` changes the plan. The state is carried over. */
-async function nextEpoch(tabs: readonly Tab[], epoch: number, choose: () => Promise<void>) {
-  await order(at(tabs, 0).page, 'New epoch');
+async function nextEpoch(tabs: readonly NamedTab[], epoch: number, choose: () => Promise<void>) {
+  await pressInRoomMenu(tabAt(tabs, 0).page, 'New epoch');
   await choose();
-  await press(lever(at(tabs, 0).page, `Start epoch ${epoch}`));
+  await press(buttonNamed(tabAt(tabs, 0).page, `Start epoch ${epoch}`));
   for (const { page } of tabs) await expectEpoch(page, epoch);
 }
 
@@ -37,7 +37,7 @@ const decided = (page: Page, order: string) =>
 
 test('without a log, bots follow a person into an instance', async ({ context }) => {
   const room = await openLobby(context, 1, { protocol: 'benor' });
-  const { page } = at(room.tabs, 0);
+  const { page } = tabAt(room.tabs, 0);
   await fillUpWithBots(page, 3);
   await startEpoch(room);
   for (const instance of [1, 2]) {
@@ -51,7 +51,7 @@ test('the screen of the generals speaks of no log; a look back into their epoch 
   context,
 }) => {
   const room = await openLobby(context, 1, { protocol: 'generals' });
-  const { page } = at(room.tabs, 0);
+  const { page } = tabAt(room.tabs, 0);
   await fillUpWithBots(page, 4);
   await startEpoch(room);
   await orderAttack(page);
@@ -65,8 +65,8 @@ test('the screen of the generals speaks of no log; a look back into their epoch 
 
   await press(page.getByText(/^Bot \d tells Bot \d/).first());
   await expect(page.getByRole('region', { name: 'Who heard what' })).toContainText('attack');
-  await press(lever(page, 'Back to live'));
-  await expect(menu(page, 'Room')).toBeEnabled();
+  await press(buttonNamed(page, 'Back to live'));
+  await expect(menuButton(page, 'Room')).toBeEnabled();
 });
 
 test('on a phone, the exhibit asks first, and then shows both worlds and both ways out', async ({
@@ -91,7 +91,7 @@ test('on a phone, the exhibit asks first, and then shows both worlds and both wa
   await expect(world('Ben')).toContainText('not signed by Ana');
   await expect(page.getByText('You see a difference')).toBeVisible();
 
-  await press(lever(page, 'Try all 16 rules'));
+  await press(buttonNamed(page, 'Try all 16 rules'));
   await expect(page.getByText('16 of 16 fail.')).toBeVisible();
   await press(page.getByRole('button', { name: /3,609/ }));
   await expect(page.getByText('You get 401 of the messages')).toBeVisible();

@@ -1,20 +1,20 @@
 /** HotStuff in one page: its tree by keyboard and on a phone, its options, and BLS aggregates in real workers. */
 import { expect, test } from '../helpers/fixtures.ts';
 import {
-  at,
+  tabAt,
   expectDone,
   fillUpWithBots,
-  lever,
+  buttonNamed,
   openLobby,
   press,
-  send,
+  sendCommand,
   startEpoch,
-  stored,
-  turnOn,
-  write,
+  storedValue,
+  turnOnOption,
+  writeKey,
 } from '../helpers/room.ts';
-import { expectStanding, nodes } from '../helpers/screen.ts';
-import { convicted } from '../helpers/forensics.ts';
+import { expectNodeStatus, ringNodes } from '../helpers/screen.ts';
+import { convictedNames } from '../helpers/forensics.ts';
 
 test('[C5] [C6] the blocks of the tree are reached by keyboard, and fit a phone', async ({
   page,
@@ -22,13 +22,13 @@ test('[C5] [C6] the blocks of the tree are reached by keyboard, and fit a phone'
   const tree = page.getByRole('region', { name: 'Block tree' });
   const blocks = tree.getByRole('list', { name: 'Blocks, oldest first' });
   await page.goto('/#/alone/hotstuff');
-  await press(lever(page, 'Stop writing'));
-  await press(lever(page, 'New epoch'));
+  await press(buttonNamed(page, 'Stop writing'));
+  await press(buttonNamed(page, 'New epoch'));
   await page.getByRole('checkbox', { name: /^Write the keys/ }).uncheck();
-  await press(lever(page, 'Start epoch 2'));
+  await press(buttonNamed(page, 'Start epoch 2'));
   await expect(tree).toContainText('Ben will lead view 1');
   await page.getByLabel(/^Speed/).press('End');
-  await send(page, 'put colour = teal');
+  await sendCommand(page, 'put colour = teal');
   await expectDone(page, 'put colour = teal');
   await expect(tree).toContainText('Nothing to order: the chain rests.');
 
@@ -55,26 +55,26 @@ test('a person and three bots commit with certificates that are BLS aggregates, 
   context,
 }) => {
   const room = await openLobby(context, 1, { protocol: 'hotstuff' });
-  const { page } = at(room.tabs, 0);
-  await turnOn(page, 'Certificates as BLS aggregates');
+  const { page } = tabAt(room.tabs, 0);
+  await turnOnOption(page, 'Certificates as BLS aggregates');
   await fillUpWithBots(page, 4);
   await startEpoch(room);
-  await write(page, 'first', 'signed together');
+  await writeKey(page, 'first', 'signed together');
   await press(page.getByText('Certificates: aggregates of 3 shares'));
   const form = (name: string) => page.getByRole('row', { name: new RegExp(`^${name}`) });
   await expect(form('List')).toHaveText(/3 by Ed25519\s*193$/);
   await expect(form('Aggregate, here')).toHaveText(/of 3 shares\s*49$/);
   await expect(page.getByText('could name nobody')).toBeVisible();
-  expect(await convicted(page)).toEqual([]);
+  expect(await convictedNames(page)).toEqual([]);
 });
 
 test('[C28] on a phone, a form and a rotation are chosen, and conflicting choices are never both on', async ({
   context,
 }) => {
-  const { page } = at((await openLobby(context, 1, { protocol: 'jolteon' })).tabs, 0);
+  const { page } = tabAt((await openLobby(context, 1, { protocol: 'jolteon' })).tabs, 0);
   await page.setViewportSize({ width: 390, height: 740 });
-  await turnOn(page, 'Leaders by reputation');
-  await turnOn(page, 'Steady leaders');
+  await turnOnOption(page, 'Leaders by reputation');
+  await turnOnOption(page, 'Steady leaders');
   await expect(page.getByRole('checkbox', { name: /^Leaders by reputation/ })).not.toBeChecked();
   await expect(page.getByText('Details: Jolteon, Steady leaders.')).toBeVisible();
   const wide = () => page.evaluate(() => document.documentElement.scrollWidth);
@@ -86,16 +86,16 @@ test('alone: four replicas of HotStuff in one tab; one crashes, the others commi
 }) => {
   await page.goto('/#/alone/hotstuff');
   await page.getByLabel(/^Speed/).press('End');
-  await expect(stored(page, 'lunch')).toBeVisible();
-  expect(await nodes(page)).toHaveLength(4);
+  await expect(storedValue(page, 'lunch')).toBeVisible();
+  expect(await ringNodes(page)).toHaveLength(4);
   const choose = (name: string) => press(page.getByRole('radio', { name, exact: true }));
   await choose('Ben');
-  await press(lever(page, 'Crash'));
-  await expectStanding(page, 'Ben', /^crashed/);
+  await press(buttonNamed(page, 'Crash'));
+  await expectNodeStatus(page, 'Ben', /^crashed/);
   await choose('Ana');
-  await send(page, 'put three = enough');
+  await sendCommand(page, 'put three = enough');
   await expectDone(page, 'put three = enough');
   await choose('Ben');
-  await press(lever(page, 'Restart from its disk'));
-  await expect(stored(page, 'three')).toHaveText('enough');
+  await press(buttonNamed(page, 'Restart from its disk'));
+  await expect(storedValue(page, 'three')).toHaveText('enough');
 });

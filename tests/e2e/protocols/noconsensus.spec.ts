@@ -1,9 +1,17 @@
 /** The screen of the store without consensus, in a tab with bots: lost writes, the check of the answers, and the wall. */
 import { expectAccessible } from '../helpers/axe.ts';
 import { performAt, startWithBots } from '../helpers/bots.ts';
-import { healMyLinks, order } from '../helpers/controls.ts';
+import { healMyLinks, pressInRoomMenu } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { commandLine, lever, myLinks, press, send, stored, write } from '../helpers/room.ts';
+import {
+  commandLine,
+  buttonNamed,
+  openMyLinks,
+  press,
+  sendCommand,
+  storedValue,
+  writeKey,
+} from '../helpers/room.ts';
 import { expectReadableWall } from '../helpers/wall.ts';
 
 test('[NCS1] [NCS2] both sides sell the car: the screen shows the lost write and the violation', async ({
@@ -11,22 +19,22 @@ test('[NCS1] [NCS2] both sides sell the car: the screen shows the lost write and
 }) => {
   await startWithBots(page, 2, { protocol: 'noconsensus' });
   const copies = page.locator('[data-panel="log"]');
-  await write(page, 'car', 'free');
+  await writeKey(page, 'car', 'free');
   await expect(copies.locator('.cell', { hasText: 'free' })).toHaveCount(2);
-  await myLinks(page);
-  await press(lever(page, 'Cut off Bot 1'));
-  await send(page, 'cas car = free -> mine');
+  await openMyLinks(page);
+  await press(buttonNamed(page, 'Cut off Bot 1'));
+  await sendCommand(page, 'cas car = free -> mine');
   await expect(commandLine(page, 'cas car')).toContainText('written');
   const command = { op: 'cas', key: 'car', expected: 'free', value: 'sold' } as const;
   await performAt(page, 1, { type: 'send', command });
   // Ana is cut off, so only the screen of a bot shows the other side.
   await page.evaluate(() => synod.screens.choose(1));
-  await expect(stored(page, 'car')).toHaveText('sold');
+  await expect(storedValue(page, 'car')).toHaveText('sold');
   await page.evaluate(() => synod.screens.choose(0));
-  await expect(stored(page, 'car')).toHaveText('mine');
+  await expect(storedValue(page, 'car')).toHaveText('mine');
 
   await healMyLinks(page);
-  await expect(stored(page, 'car')).toHaveText('sold');
+  await expect(storedValue(page, 'car')).toHaveText('sold');
   await expect(copies).toContainText('copies are equal.');
   await expect(copies).toContainText(/car: Your “mine” lost to Bot \d’s “sold”\./);
   await expect(page.getByRole('status', { name: 'My lost writes' })).toContainText(
@@ -34,13 +42,13 @@ test('[NCS1] [NCS2] both sides sell the car: the screen shows the lost write and
   );
   await expectAccessible(page);
 
-  await press(lever(page, 'Find out'));
-  await press(lever(page, 'Check what clients saw'));
+  await press(buttonNamed(page, 'Find out'));
+  await press(buttonNamed(page, 'Check what clients saw'));
   await expect(page.getByRole('dialog')).toContainText('Violation.');
   await expect(page.getByRole('list', { name: /no order explains/ })).toContainText('cas "free"');
   await page.keyboard.press('Escape');
 
-  await order(page, 'Wall screen');
+  await pressInRoomMenu(page, 'Wall screen');
   await expect(page.getByRole('region', { name: 'What decides' })).toContainText('sold');
   const cell = page.locator('.cell', { hasText: 'sold' }).first();
   await expect(cell).not.toHaveCSS('background-color', 'rgba(0, 0, 0, 0)');

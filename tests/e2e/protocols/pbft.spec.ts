@@ -1,26 +1,26 @@
 /** PBFT in a tab with bots: its lobby, its options and its words. */
-import { control, order } from '../helpers/controls.ts';
+import { controlButton, pressInRoomMenu } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import {
-  at,
+  tabAt,
   expectEpoch,
   fillUpWithBots,
-  lever,
+  buttonNamed,
   openLobby,
   press,
-  send,
+  sendCommand,
   startEpoch,
   steadyPace,
-  turnOn,
+  turnOnOption,
   unfoldDetails,
-  write,
+  writeKey,
 } from '../helpers/room.ts';
-import { events } from '../helpers/screen.ts';
+import { eventList } from '../helpers/screen.ts';
 
 test('the lobby calculates n, f and quorum, and explains them', async ({ context }) => {
-  const { page } = at((await openLobby(context, 1, { protocol: 'pbft' })).tabs, 0);
+  const { page } = tabAt((await openLobby(context, 1, { protocol: 'pbft' })).tabs, 0);
   const changeBots = async (button: string, bots: number): Promise<void> => {
-    await press(lever(page, button));
+    await press(buttonNamed(page, button));
     await expect(page.getByText(`${bots} bots`, { exact: true })).toBeVisible();
   };
   const expectWords = (words: string) => expect(page.getByText(words)).toBeVisible();
@@ -42,24 +42,24 @@ test('the screen never mentions terms, leaders or logs, and counts faults agains
 }) => {
   // At this pace the view does not change.
   const room = await openLobby(context, 1, { protocol: 'pbft', profile: steadyPace });
-  const { page } = at(room.tabs, 0);
+  const { page } = tabAt(room.tabs, 0);
   await fillUpWithBots(page, 4);
   await startEpoch(room);
   await expect(page.getByText('4 seats, 4 heard')).toBeVisible();
-  await send(page, 'put colour = plum');
-  await expect(events(page)).toContainText('Ana proposes “put colour = plum” for slot 1');
-  await expect(events(page)).toContainText('replicas agree on slot 1: it is prepared');
-  await expect(events(page)).toContainText('Agreed and executed: put colour = plum (command 1)');
+  await sendCommand(page, 'put colour = plum');
+  await expect(eventList(page)).toContainText('Ana proposes “put colour = plum” for slot 1');
+  await expect(eventList(page)).toContainText('replicas agree on slot 1: it is prepared');
+  await expect(eventList(page)).toContainText('Agreed and executed: put colour = plum (command 1)');
   await expect(page.getByRole('button', { name: /^Ana.*, primary, view 0/ })).toBeVisible();
   await expect(page.getByText('Ana is the primary of view 0.')).toBeVisible();
-  await press(lever(page, 'Legend'));
+  await press(buttonNamed(page, 'Legend'));
   await expect(page.getByRole('dialog', { name: 'Legend' })).toContainText(
     'pre-prepare: the primary proposes a batch for a slot',
   );
   const words = await page.evaluate(() => document.body.innerText);
   expect(words).not.toMatch(/\b(terms?|leaders?|followers?|candidate|logs?|elections?)\b/i);
   await page.keyboard.press('Escape');
-  await press(control(page, 'Crash'));
+  await press(controlButton(page, 'Crash'));
   await expect(page.getByTitle(/^Fault budget/)).toContainText('f = 1: 1 fault (Ana is away)');
 });
 
@@ -67,24 +67,25 @@ test('[PS34] options are chosen in the lobby, shown in the room, and kept or tur
   context,
 }) => {
   const room = await openLobby(context, 1, { protocol: 'pbft' });
-  const { page } = at(room.tabs, 0);
+  const { page } = tabAt(room.tabs, 0);
   const badge = (title: string) => page.getByText(title, { exact: true });
   await fillUpWithBots(page, 4);
-  for (const title of ['Tentative execution', 'Read-only requests']) await turnOn(page, title);
+  for (const title of ['Tentative execution', 'Read-only requests'])
+    await turnOnOption(page, title);
   await expect(
     page.getByText('Details: Tentative execution and Read-only requests.'),
   ).toBeVisible();
   await startEpoch(room);
   await expect(badge('Tentative execution')).toBeVisible();
-  await write(page, 'colour', 'teal');
+  await writeKey(page, 'colour', 'teal');
 
-  await order(page, 'New epoch');
+  await pressInRoomMenu(page, 'New epoch');
   await unfoldDetails(page);
   await expect(page.getByRole('checkbox', { name: /^Read-only requests/ })).toBeChecked();
   const tentative = page.getByRole('checkbox', { name: /^Tentative execution/ });
   await expect(tentative).toBeChecked();
   await press(tentative);
-  await press(lever(page, 'Start epoch 2'));
+  await press(buttonNamed(page, 'Start epoch 2'));
   await expectEpoch(page, 2);
   await expect(badge('Read-only requests')).toBeVisible();
   await expect(badge('Tentative execution')).toHaveCount(0);

@@ -1,18 +1,22 @@
 /** Each protocol's own pictures are drawn in a real page, with a simulated cluster. A new picture needs a line here. */
 import type { Locator, Page } from '@playwright/test';
 import { protocolNames, type ProtocolName } from '#protocols/registry.ts';
-import { screenOf } from '#ui/cluster/protocols/registry.ts';
+import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { startWithBots } from '../helpers/bots.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { lever, press } from '../helpers/room.ts';
+import { buttonNamed, press } from '../helpers/room.ts';
 
 /** The role and the name of a picture, and words that it shows once the cluster has worked. */
-type Sight = readonly [role: Parameters<Page['getByRole']>[0], name: RegExp, words: RegExp];
+type ExpectedElement = readonly [
+  role: Parameters<Page['getByRole']>[0],
+  name: RegExp,
+  words: RegExp,
+];
 
 /** `losses` is drawn only in a room (noconsensus.spec.ts), and `wall` is in every-protocol.spec.ts. */
 const parts = ['closeUp', 'copies', 'mine'] as const;
-type Sights = Partial<Record<(typeof parts)[number], Sight>>;
+type Sights = Partial<Record<(typeof parts)[number], ExpectedElement>>;
 
 const ballots: Sights = { closeUp: ['region', /^Ballots of slot \d+$/, /chosen here/] };
 const tree: Sights = { closeUp: ['region', /^Block tree$/, /put \w+ = \w+\s*committed/] };
@@ -52,7 +56,7 @@ test('every picture of the registry has its line', () => {
     protocolNames.flatMap((name) =>
       parts.filter((part) => of(name)[part]).map((part) => `${name} ${part}`),
     );
-  expect(having((name) => sights[name] ?? {})).toEqual(having(screenOf));
+  expect(having((name) => sights[name] ?? {})).toEqual(having(protocolUiOf));
 });
 
 /** The check takes seconds, so it is made only for pictures with much markup of their own. */
@@ -80,7 +84,7 @@ test('the ballots of Paxos lead back to an earlier slot', async ({ page }) => {
   const shown = await page
     .getByRole('region', { name: /^Ballots of slot/ })
     .getAttribute('aria-label');
-  await press(lever(page, 'Earlier slot'));
+  await press(buttonNamed(page, 'Earlier slot'));
   await expect(ballotsOf(Number(shown?.split(' ').at(-1)) - 1)).toContainText('chosen here');
 });
 

@@ -1,16 +1,16 @@
 /** A protocol of the tests runs in a real tab. It needs only its folder and one line. */
 import { expect, test } from '../helpers/fixtures.ts';
 import {
-  at,
+  tabAt,
   fillUpWithBots,
   openLobby,
   press,
   startEpoch,
-  stored,
-  write,
+  storedValue,
+  writeKey,
 } from '../helpers/room.ts';
 import { performAt } from '../helpers/bots.ts';
-import { expectStanding, leader, seat } from '../helpers/screen.ts';
+import { expectNodeStatus, leaderNode, readSeat } from '../helpers/screen.ts';
 import { present } from '../../setup/present.ts';
 
 test('a person and two bots run the small protocol of the tests, and survive a crash of their leader', async ({
@@ -22,18 +22,18 @@ test('a person and two bots run the small protocol of the tests, and survive a c
   await first.waitForFunction(() => 'synod' in globalThis);
   await first.close();
   const room = await openLobby(context, 1);
-  const { page } = at(room.tabs, 0);
+  const { page } = tabAt(room.tabs, 0);
   await press(page.getByRole('radio', { name: /^Small protocol/ }));
   await expect(page.getByRole('button', { name: /^Start Small protocol/ })).toBeVisible();
   await fillUpWithBots(page, 3);
   await startEpoch(room);
   await expect(page.getByText(/Epoch 1, Small protocol/)).toBeVisible();
-  await write(page, 'chosen', 'once');
-  await expect(stored(page, 'chosen')).toHaveText('once');
-  await expect.poll(() => leader(page)).not.toBeNull();
-  const { name } = present(await leader(page));
-  await performAt(page, (await seat(page, name)).index, { type: 'crash' });
-  await expectStanding(page, name, /^crashed/);
-  await write(page, 'without', 'the leader');
-  await expect.poll(async () => (await leader(page))?.name ?? name).not.toBe(name);
+  await writeKey(page, 'chosen', 'once');
+  await expect(storedValue(page, 'chosen')).toHaveText('once');
+  await expect.poll(() => leaderNode(page)).not.toBeNull();
+  const { name } = present(await leaderNode(page));
+  await performAt(page, (await readSeat(page, name)).index, { type: 'crash' });
+  await expectNodeStatus(page, name, /^crashed/);
+  await writeKey(page, 'without', 'the leader');
+  await expect.poll(async () => (await leaderNode(page))?.name ?? name).not.toBe(name);
 });

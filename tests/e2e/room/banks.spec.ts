@@ -5,13 +5,13 @@
 import type { Locator, Page } from '@playwright/test';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { byKeyboard } from '../helpers/keyboard.ts';
+import { pressByKeyboard } from '../helpers/keyboard.ts';
 import { pairRemote } from '../helpers/remote.ts';
-import { at, lever, openLobby, press } from '../helpers/room.ts';
-import { expectReadableWall, projector } from '../helpers/wall.ts';
+import { tabAt, buttonNamed, openLobby, press } from '../helpers/room.ts';
+import { expectReadableWall, projectorViewport } from '../helpers/wall.ts';
 
-const tap = (page: Page, name: string) => press(lever(page, name));
-const tabTo = (page: Page, name: string) => byKeyboard(lever(page, name), 40);
+const tap = (page: Page, name: string) => press(buttonNamed(page, name));
+const tabTo = (page: Page, name: string) => pressByKeyboard(buttonNamed(page, name), 40);
 const now = (page: Page): Locator => page.getByRole('region', { name: 'Now' });
 const account = (page: Page): Locator => page.getByRole('region', { name: 'Your account' });
 const bank = (page: Page, name: string): Locator => page.getByRole('group', { name, exact: true });
@@ -44,7 +44,7 @@ test(
   { tag: '@tabs' },
   async ({ context }) => {
     const { tabs, code } = await openLobby(context, 5);
-    const page = (i: number): Page => at(tabs, i).page;
+    const page = (i: number): Page => tabAt(tabs, i).page;
     // Ben and Dan are in the first bank, and Cleo and Eva in the second. Ben and Cleo have the bots.
     const wall = page(0);
     const ben = page(1);
@@ -55,7 +55,7 @@ test(
     const second = wall.getByRole('radiogroup', { name: 'Protocol of Hill Bank' });
     await press(second.getByRole('radio', { name: 'Zab' }));
     await tabTo(wall, 'Open the banks');
-    await wall.setViewportSize(projector);
+    await wall.setViewportSize(projectorViewport);
     await ben.setViewportSize({ width: 360, height: 640 });
     await expect(bank(wall, 'River Bank')).toContainText(/Raft.*Ben.*Dan/s);
     await expect(bank(wall, 'Hill Bank')).toContainText(/Zab.*Cleo.*Eva/s);
@@ -65,7 +65,7 @@ test(
     await expectReadableWall(wall);
 
     await wall.keyboard.press('PageDown');
-    await expect(lever(ben, 'Pay 10 to')).toBeEnabled();
+    await expect(buttonNamed(ben, 'Pay 10 to')).toBeEnabled();
     await tabTo(ben, 'Pay 10 to');
     await expect(account(ben)).toContainText(/You paid .?Cleo/);
     await expect(bank(wall, 'Hill Bank')).toContainText(/Cleo.?\s*110/);
@@ -109,7 +109,7 @@ test('alone and by keyboard, a person predicts, pays, and walks away from two-ph
   page,
 }) => {
   await page.goto('/#/banks');
-  await byKeyboard(lever(page, 'Yes, always'));
+  await pressByKeyboard(buttonNamed(page, 'Yes, always'));
   for (const [button, text] of [
     ['Try it', 'anything from'],
     ['Verdict', 'You said: “Yes, always”'],
@@ -117,11 +117,11 @@ test('alone and by keyboard, a person predicts, pays, and walks away from two-ph
     ['Try it', 'The teller alone decides'],
     ['Pay 10 to Ben', 'Held now: Ana and Ben'],
   ] as const) {
-    await expect(lever(page, button)).toBeEnabled();
-    await byKeyboard(lever(page, button), 40);
+    await expect(buttonNamed(page, button)).toBeEnabled();
+    await pressByKeyboard(buttonNamed(page, button), 40);
     await expect(now(page)).toContainText(text);
   }
-  await byKeyboard(lever(page, 'Walk away'));
+  await pressByKeyboard(buttonNamed(page, 'Walk away'));
   await expect(page.getByRole('list', { name: 'Last transfers' })).toContainText(
     /teller is gone.*waits for a hold/s,
   );

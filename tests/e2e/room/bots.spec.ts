@@ -1,26 +1,26 @@
 /** Bots in the facilitator's tab hold free seats. */
 import type { Page } from '@playwright/test';
-import { order } from '../helpers/controls.ts';
+import { pressInRoomMenu } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { freeze, waiting } from '../helpers/hand.ts';
-import { lie } from '../helpers/forensics.ts';
+import { freezeRoom, pendingMessage } from '../helpers/frozen-room.ts';
+import { startLying } from '../helpers/forensics.ts';
 import {
   chooseProtocol,
   expectEpoch,
   fillUpWithBots,
-  lever,
+  buttonNamed,
   press,
-  send,
+  sendCommand,
   startEpoch,
   startRoom,
-  stored,
-  write,
+  storedValue,
+  writeKey,
 } from '../helpers/room.ts';
 import { showScreenOf } from '../helpers/bots.ts';
-import { events, expectStanding, view } from '../helpers/screen.ts';
+import { eventList, expectNodeStatus, readView } from '../helpers/screen.ts';
 
 async function seatIds(page: Page): Promise<readonly string[]> {
-  return (await view(page, 'seats')).map(({ id }) => id);
+  return (await readView(page, 'seats')).map(({ id }) => id);
 }
 
 test('a lone person runs PBFT with three bots, sees their screens, steps them by hand, and still has them and their partition after a reload', async ({
@@ -33,40 +33,40 @@ test('a lone person runs PBFT with three bots, sees their screens, steps them by
   await startEpoch({ tabs: [{ name: 'Leo', page }] });
   await expect(page.getByText('4 seats, 4 heard, 3 needed')).toBeVisible();
   await expect(page.getByText('Choose one of 4 screens')).toBeVisible();
-  await freeze(page);
-  await order(page, 'Hand time to the people');
-  await send(page, 'put one = person');
-  await press(waiting(page, 'A command of Leo'));
+  await freezeRoom(page);
+  await pressInRoomMenu(page, 'Hand time to the people');
+  await sendCommand(page, 'put one = person');
+  await press(pendingMessage(page, 'A command of Leo'));
   await showScreenOf(page, 'Bot 1');
-  await press(waiting(page, 'Leo proposes a batch'));
+  await press(pendingMessage(page, 'Leo proposes a batch'));
   await showScreenOf(page, 'Leo');
-  await expect(waiting(page, 'Bot 1 accepts the proposal')).toBeVisible();
-  await expect(waiting(page, 'Bot 2 accepts the proposal')).toBeHidden();
-  await press(lever(page, 'Unfreeze'));
-  await expect(stored(page, 'one')).toHaveText('person');
+  await expect(pendingMessage(page, 'Bot 1 accepts the proposal')).toBeVisible();
+  await expect(pendingMessage(page, 'Bot 2 accepts the proposal')).toBeHidden();
+  await press(buttonNamed(page, 'Unfreeze'));
+  await expect(storedValue(page, 'one')).toHaveText('person');
   await showScreenOf(page, 'Bot 2');
-  await press(lever(page, 'Crash'));
-  await expectStanding(page, 'Bot 2', /^crashed/);
-  await press(lever(page, 'Restart from its disk'));
-  await expect(stored(page, 'one')).toHaveText('person');
-  await lie(page, 'G1');
+  await press(buttonNamed(page, 'Crash'));
+  await expectNodeStatus(page, 'Bot 2', /^crashed/);
+  await press(buttonNamed(page, 'Restart from its disk'));
+  await expect(storedValue(page, 'one')).toHaveText('person');
+  await startLying(page, 'G1');
   await showScreenOf(page, 'Leo');
-  await write(page, 'despite', 'a silent bot');
+  await writeKey(page, 'despite', 'a silent bot');
 
   const before = await seatIds(page);
-  await order(page, 'Cut the network in two…');
-  for (const name of ['Leo', 'Bot 1']) await press(lever(page, `${name}, on the right`));
+  await pressInRoomMenu(page, 'Cut the network in two…');
+  for (const name of ['Leo', 'Bot 1']) await press(buttonNamed(page, `${name}, on the right`));
   await expect(page.getByRole('dialog')).toContainText('Leo and Bot 1 must wait: 2 can take part');
-  await press(lever(page, 'Cut 2 | 2'));
-  await expect(events(page)).toContainText('Leo cut the network in two: Leo and Bot 1 | Bot');
+  await press(buttonNamed(page, 'Cut 2 | 2'));
+  await expect(eventList(page)).toContainText('Leo cut the network in two: Leo and Bot 1 | Bot');
   await page.reload();
   await expectEpoch(page, 1);
   await showScreenOf(page, 'Bot 3');
   await expect(page.getByText('4 seats, 2 heard, 3 needed')).toBeVisible();
-  await expect.poll(async () => await view(page, 'faults')).toHaveLength(2);
+  await expect.poll(async () => await readView(page, 'faults')).toHaveLength(2);
   await showScreenOf(page, 'Leo');
-  await order(page, 'Heal all links');
+  await pressInRoomMenu(page, 'Heal all links');
   await expect(page.getByText('4 seats, 4 heard, 3 needed')).toBeVisible();
   expect(await seatIds(page)).toEqual(before);
-  await write(page, 'after', 'a reload');
+  await writeKey(page, 'after', 'a reload');
 });

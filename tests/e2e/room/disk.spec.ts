@@ -1,52 +1,52 @@
 /** The pictures of a disk that lies, in one tab with bots. With Bot 2 down, every commit needs Ana and Bot 1. */
 import { present } from '../../setup/present.ts';
-import { control, myReplica } from '../helpers/controls.ts';
+import { controlButton, myReplicaPanel } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { commandLine, press, send, stored, write } from '../helpers/room.ts';
+import { commandLine, press, sendCommand, storedValue, writeKey } from '../helpers/room.ts';
 import { showScreenOf, startWithBots } from '../helpers/bots.ts';
-import { replayed, saveRun } from '../helpers/saved.ts';
-import { expectSameLogs, expectStanding } from '../helpers/screen.ts';
+import { replayFile, saveRun } from '../helpers/saved-run.ts';
+import { expectSameLogs, expectNodeStatus } from '../helpers/screen.ts';
 
 test('[DKS5] the screen shows what a lying disk keeps and loses, and the saved run plays the same', async ({
   page,
 }) => {
   const pressAs = async (name: string, label: string): Promise<void> => {
     await showScreenOf(page, name);
-    await press(control(page, label));
+    await press(controlButton(page, label));
   };
   await startWithBots(page, 3);
-  await write(page, 'lunch', 'tea');
+  await writeKey(page, 'lunch', 'tea');
   await expectSameLogs([page]);
   await pressAs('Bot 2', 'Crash');
   await pressAs('Ana', 'Disk…');
-  await expect(myReplica(page)).toContainText('a decided value may be lost');
-  await press(control(page, 'Make my disk lie'));
-  await write(page, 'lunch', 'pizza');
-  await expect(stored(page, 'lunch')).toHaveText('pizza');
-  const tray = page.getByRole('group', { name: 'Lying disk' });
-  await expect(tray).toContainText(/\d+ writes? exists? only in memory/);
+  await expect(myReplicaPanel(page)).toContainText('a decided value may be lost');
+  await press(controlButton(page, 'Make my disk lie'));
+  await writeKey(page, 'lunch', 'pizza');
+  await expect(storedValue(page, 'lunch')).toHaveText('pizza');
+  const diskPanel = page.getByRole('group', { name: 'Lying disk' });
+  await expect(diskPanel).toContainText(/\d+ writes? exists? only in memory/);
   const laptop = present(page.viewportSize());
   await page.setViewportSize({ width: 360, height: 640 });
-  await expect(myReplica(page).getByRole('group', { name: 'Lying disk' })).toBeInViewport();
+  await expect(myReplicaPanel(page).getByRole('group', { name: 'Lying disk' })).toBeInViewport();
   await page.setViewportSize(laptop);
   await expect(page.getByTitle(/^Ana, .*only in memory: .*pizza/).first()).toBeVisible();
   await expect(page.getByTitle(/^Bot 1, .*only in memory/)).toHaveCount(0);
 
   for (const name of ['Bot 1', 'Ana']) await pressAs(name, 'Crash');
-  await expect(tray).toContainText(/The crash lost \d+ write/);
+  await expect(diskPanel).toContainText(/The crash lost \d+ write/);
   for (const name of ['Bot 2', 'Ana']) await pressAs(name, 'Restart from its disk');
-  await send(page, 'get lunch');
+  await sendCommand(page, 'get lunch');
   await expect(commandLine(page, 'get lunch')).toContainText('= tea');
   await expect(page.getByRole('group', { name: 'Replicas disagree' })).toBeVisible();
-  await expectStanding(page, 'Ana', /lying disk.*lost writes/);
+  await expectNodeStatus(page, 'Ana', /lying disk.*lost writes/);
 
-  const { lives } = await replayed(await saveRun(page));
-  expect(lives.map(({ problem, difference }) => problem ?? difference)).toEqual(
+  const { incarnations } = await replayFile(await saveRun(page));
+  expect(incarnations.map(({ problem, difference }) => problem ?? difference)).toEqual(
     Array(5).fill(null),
   );
-  expect(lives.filter(({ head }) => head.hasLostWrites).map(({ head }) => head.name)).toEqual([
-    'Ana',
-  ]);
-  await press(control(page, 'Repair disk'));
-  await expect(tray).toBeHidden();
+  expect(
+    incarnations.filter(({ head }) => head.hasLostWrites).map(({ head }) => head.name),
+  ).toEqual(['Ana']);
+  await press(controlButton(page, 'Repair disk'));
+  await expect(diskPanel).toBeHidden();
 });

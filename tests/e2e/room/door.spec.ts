@@ -4,24 +4,24 @@
  */
 import type { Page } from '@playwright/test';
 import { signalPath } from '#signaling/rules/messages.ts';
-import { identity } from '../../signaling/identity.ts';
-import { Tab as Socket } from '../../signaling/live.ts';
+import { testIdentity } from '../../signaling/test-identity.ts';
+import { TestTab as Socket } from '../../signaling/live-server.ts';
 import { expectAccessible } from '../helpers/axe.ts';
-import { order } from '../helpers/controls.ts';
+import { pressInRoomMenu } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import {
   expectEpoch,
-  expectKnown,
+  expectGuestKnown,
   fillUpWithBots,
-  giveCode,
-  joinAnew,
-  lever,
+  enterCode,
+  joinAsNewMember,
+  buttonNamed,
   openLink,
   press,
   startEpoch,
   startRoom,
 } from '../helpers/room.ts';
-import { expectStanding } from '../helpers/screen.ts';
+import { expectNodeStatus } from '../helpers/screen.ts';
 import { builtVersion } from '../helpers/upgrade.ts';
 
 const heading = (page: Page) => page.getByRole('heading', { level: 1 });
@@ -30,7 +30,7 @@ const chooseEntry = (page: Page, name: string) => press(page.getByRole('radio', 
 
 /** A screen shows an order before it is stored, and only then is it sent to the server. An empty one waits its turn. */
 const ordersSent = (page: Page) =>
-  page.evaluate(() => globalThis.synod.screen?.session.configStore.order(() => ({})));
+  page.evaluate(() => globalThis.synod.screen?.session.configStore.update(() => ({})));
 
 test(
   '[T7] a guest waits for approval, gets the seat of a bot, is removed, and comes back into the locked room',
@@ -47,25 +47,25 @@ test(
     await ana.keyboard.press('Escape');
     const ben = await context.newPage();
     await ben.goto('/#/rooms');
-    await giveCode(ben, `${new URL(ana.url()).origin}/${new URL(link).hash}`);
-    await joinAnew(ben, 'Ben');
+    await enterCode(ben, `${new URL(ana.url()).origin}/${new URL(link).hash}`);
+    await joinAsNewMember(ben, 'Ben');
     await expect(heading(ben)).toHaveText('Wait until the facilitator lets you in');
     const number = /number \d{4}/.exec(await ben.getByText('You are Ben').innerText())?.[0];
-    await press(lever(ana, 'People, 1 waiting'));
+    await press(buttonNamed(ana, 'People, 1 waiting'));
     await expect(ana.getByText(number ?? 'no number')).toBeVisible();
     await expectAccessible(ana);
-    await press(lever(ana, 'Let Ben in'));
+    await press(buttonNamed(ana, 'Let Ben in'));
     await expect(ben.getByText('This epoch began without you')).toBeVisible();
 
     await chooseEntry(ana, 'Locked');
     await expect(ben.getByText('Locked', { exact: true })).toBeVisible();
     await ana.keyboard.press('Escape');
-    await expectKnown(ana, ben);
-    await order(ana, '’s seat to Ben');
-    await expectStanding(ben, 'Ben', /^(follower|leader)/);
+    await expectGuestKnown(ana, ben);
+    await pressInRoomMenu(ana, '’s seat to Ben');
+    await expectNodeStatus(ben, 'Ben', /^(follower|leader)/);
     const stranger = await context.newPage();
     await openLink(stranger, { code, url: '' });
-    await joinAnew(stranger, 'Eve');
+    await joinAsNewMember(stranger, 'Eve');
     await expect(heading(stranger)).toHaveText('This room is locked');
 
     await openPeople(ana);
@@ -77,7 +77,7 @@ test(
     await press(ana.getByRole('button', { name: /^Undo the removal/ }));
     await expect(remove).toBeVisible();
     await ordersSent(ana);
-    await press(lever(ben, 'Try again'));
+    await press(buttonNamed(ben, 'Try again'));
     await expect(ben.getByText('Locked', { exact: true })).toBeVisible();
   },
 );
@@ -87,21 +87,21 @@ test('[T7] silent sockets do not block Start, and two presses remove them', asyn
   baseURL,
 }) => {
   const code = await startRoom(page, 'Ana');
-  const eve = identity('Eve');
+  const eve = testIdentity('Eve');
   const sockets: Socket[] = [];
-  for (const guest of [eve, identity('Max'), identity('Zed')]) {
+  for (const guest of [eve, testIdentity('Max'), testIdentity('Zed')]) {
     const url = `${(baseURL ?? '').replace('http', 'ws')}${signalPath}`;
     const socket = await Socket.connect(url, { version: builtVersion() });
     await socket.join(code, guest);
     sockets.push(socket);
   }
   await expect(page.getByText('There is no link to Eve and 2 others')).toBeVisible();
-  await press(lever(page, 'Start without Eve and 2 others'));
+  await press(buttonNamed(page, 'Start without Eve and 2 others'));
   await expectEpoch(page, 1);
 
   await openPeople(page);
   await page.getByLabel('Remove all who came after').selectOption(eve.member.id);
-  await press(lever(page, 'Remove 2'));
+  await press(buttonNamed(page, 'Remove 2'));
   await expect(page.getByRole('radio', { name: 'Approve each' })).toBeChecked();
   await Promise.all(sockets.slice(1).map((socket) => socket.ended()));
   for (const { socket } of sockets) socket.terminate();

@@ -1,23 +1,23 @@
 /** Every error is shown as a sentence that says what to do. Only a real tab can be without WebRTC. */
 import type { Page } from '@playwright/test';
 import { signalingLimits } from '#signaling/rules/messages.ts';
-import { identity } from '../../signaling/identity.ts';
-import { codeIn, Tab } from '../../signaling/live.ts';
+import { testIdentity } from '../../signaling/test-identity.ts';
+import { joinedRoomCode, TestTab } from '../../signaling/live-server.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { loadAnew } from '../helpers/links.ts';
+import { loadFresh } from '../helpers/navigation.ts';
 import {
-  at,
+  tabAt,
   expectLinked,
-  giveCode,
-  giveName,
+  enterCode,
+  enterName,
   joinRoom,
   openLobby,
   press,
   startEpoch,
-  unfold,
+  unfoldSection,
   waitCommitted,
-  write,
+  writeKey,
 } from '../helpers/room.ts';
 import { startWithBots } from '../helpers/bots.ts';
 import { memberId } from '../helpers/screen.ts';
@@ -25,7 +25,7 @@ import { builtVersion } from '../helpers/upgrade.ts';
 
 const heading = (page: Page) => page.getByRole('heading', { level: 1 });
 const socketTo = (url = '') =>
-  Tab.connect(`${url.replace('http', 'ws')}/signal`, { version: builtVersion() });
+  TestTab.connect(`${url.replace('http', 'ws')}/signal`, { version: builtVersion() });
 
 test('an unknown room code', async ({ page }) => {
   await joinRoom(page, { code: 'ZZZZZZ', url: '' }, 'Ana');
@@ -37,17 +37,17 @@ test('an unknown room code', async ({ page }) => {
 
 test('an invalid room code', async ({ page }) => {
   await page.goto('/#/rooms');
-  await giveCode(page, 'O0I1');
+  await enterCode(page, 'O0I1');
   await expect(page.getByRole('alert')).toContainText('A room code has six letters and digits');
 });
 
 test('a name that is already taken', async ({ page, baseURL }) => {
   const host = await socketTo(baseURL);
-  const code = codeIn(await host.create(identity('Ana')));
+  const code = joinedRoomCode(await host.create(testIdentity('Ana')));
   await joinRoom(page, { code, url: '' }, 'Ana');
   await expect(heading(page)).toHaveText('Somebody in this room has this name');
   await press(page.getByRole('button', { name: 'Choose another name' }));
-  await giveName(page, 'Ben');
+  await enterName(page, 'Ben');
   await expect(page.getByRole('heading', { name: '2 here' })).toBeVisible();
   host.socket.terminate();
 });
@@ -57,17 +57,17 @@ test('a room that is full sends a newcomer to the hall, until a place is free', 
   baseURL,
 }) => {
   const tabs = [await socketTo(baseURL)];
-  const code = codeIn(await at(tabs, 0).create(identity('Host')));
+  const code = joinedRoomCode(await tabAt(tabs, 0).create(testIdentity('Host')));
   for (let n = 1; n < signalingLimits.membersPerRoomMax; n++) {
     const tab = await socketTo(baseURL);
-    const guest = identity(`Guest ${n}`);
+    const guest = testIdentity(`Guest ${n}`);
     tabs.push(tab);
     await tab.join(code, guest);
   }
   await joinRoom(page, { code, url: '' }, 'Late');
   await expect(page.getByRole('heading', { name: 'Entering the hall' })).toBeVisible();
-  at(tabs, 1).send({ type: 'leave' });
-  await at(tabs, 1).settle();
+  tabAt(tabs, 1).send({ type: 'leave' });
+  await tabAt(tabs, 1).settle();
   await page.reload();
   await expect(page.getByRole('heading', { name: '64 here' })).toBeVisible();
   for (const { socket } of tabs) socket.terminate();
@@ -76,22 +76,22 @@ test('a room that is full sends a newcomer to the hall, until a place is free', 
 test(
   'a browser without WebRTC takes its seat through the server',
   { tag: '@tabs' },
-  async ({ context, browser, complaints }) => {
+  async ({ context, browser, consoleErrors }) => {
     const bare = await browser.newContext({ reducedMotion: 'reduce' });
-    complaints.watch(bare);
+    consoleErrors.watch(bare);
     await bare.addInitScript(() => Reflect.deleteProperty(globalThis, 'RTCPeerConnection'));
     const room = await openLobby(context, 1);
-    const ana = at(room.tabs, 0);
+    const ana = tabAt(room.tabs, 0);
     const ben = { name: 'Ben', page: await bare.newPage() };
     await joinRoom(ben.page, room, 'Ben');
-    await unfold(ben.page, 'Connection');
+    await unfoldSection(ben.page, 'Connection');
     const tabs = [ana, ben];
     for (const { page } of tabs) {
       await expectLinked(page, 2);
       await expect(page.getByText(/connected through the server/)).toBeVisible();
     }
     await startEpoch({ tabs });
-    await write(ben.page, 'without', 'WebRTC');
+    await writeKey(ben.page, 'without', 'WebRTC');
     await waitCommitted(tabs, 'without', 'WebRTC');
     await bare.close();
   },
@@ -101,7 +101,7 @@ test('“Forget me” deletes every key and log of this browser', async ({ page 
   await startWithBots(page, 3);
   const { hash } = new URL(page.url());
   const lock = `synod-seat-${await memberId(page)}`;
-  await loadAnew(page, '/#/about');
+  await loadFresh(page, '/#/about');
   // A page looks only once for the seats that it offers.
   await page.evaluate((name) => navigator.locks.request(name, () => undefined), lock);
   await page.goto('/#/rooms');

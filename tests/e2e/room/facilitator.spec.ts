@@ -1,29 +1,34 @@
 /** The facilitator's buttons for epochs and time, in one tab with bots. */
 import type { Page } from '@playwright/test';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
-import { replayWords } from '#runtime/replay/words.ts';
+import { replayReportOf } from '#runtime/replay/report.ts';
 import { expectAccessible } from '../helpers/axe.ts';
-import { control, expectControlsInSight, myReplica, order } from '../helpers/controls.ts';
+import {
+  controlButton,
+  expectControlsVisible,
+  myReplicaPanel,
+  pressInRoomMenu,
+} from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { freeze, waiting } from '../helpers/hand.ts';
+import { freezeRoom, pendingMessage } from '../helpers/frozen-room.ts';
 import {
   chooseProtocol,
   expectDone,
   expectEpoch,
-  lever,
+  buttonNamed,
   press,
-  send,
+  sendCommand,
   startEpoch,
   startRoom,
-  stored,
-  write,
+  storedValue,
+  writeKey,
 } from '../helpers/room.ts';
 import { showScreenOf, startWithBots } from '../helpers/bots.ts';
-import { replayed, saveRun } from '../helpers/saved.ts';
-import { expectStanding, leader, vitals } from '../helpers/screen.ts';
+import { replayFile, saveRun } from '../helpers/saved-run.ts';
+import { expectNodeStatus, leaderNode, quorumLine } from '../helpers/screen.ts';
 
 async function planEpoch(page: Page, epoch: number) {
-  await order(page, 'New epoch');
+  await pressInRoomMenu(page, 'New epoch');
   return page.getByRole('dialog', { name: `Epoch ${epoch}` });
 }
 
@@ -31,7 +36,7 @@ test('the lobby offers every protocol', async ({ page }) => {
   await startRoom(page, 'Ana');
   for (const protocol of protocolNames) {
     await chooseProtocol(page, protocol);
-    await expect(lever(page, `Start ${protocolNamed(protocol).title}`)).toBeVisible();
+    await expect(buttonNamed(page, `Start ${protocolNamed(protocol).title}`)).toBeVisible();
   }
 });
 
@@ -39,37 +44,37 @@ test('a new epoch waits for a quorum and keeps the state; the next is an empty l
   page,
 }) => {
   await startWithBots(page, 3);
-  await write(page, 'kept', 'state');
+  await writeKey(page, 'kept', 'state');
   for (const name of ['Bot 1', 'Ana']) {
     await showScreenOf(page, name);
-    await press(control(page, 'Crash'));
+    await press(controlButton(page, 'Crash'));
   }
-  await expect(vitals(page)).toContainText('cannot commit');
+  await expect(quorumLine(page)).toContainText('cannot commit');
   await expect(await planEpoch(page, 2)).toContainText('cannot commit its end now');
-  await press(lever(page, 'Start epoch 2'));
+  await press(buttonNamed(page, 'Start epoch 2'));
   const note = page.getByText('Epoch 2 waits until a quorum');
   await expect(note).toContainText('starts empty begins at once');
-  await press(control(page, 'Restart from its disk'));
+  await press(controlButton(page, 'Restart from its disk'));
   await expectEpoch(page, 2);
   await expect(note).toHaveCount(0);
-  await expect(stored(page, 'kept')).toHaveText('state');
+  await expect(storedValue(page, 'kept')).toHaveText('state');
 
   const sheet = await planEpoch(page, 3);
   await sheet.getByRole('checkbox', { name: /^Ana/ }).uncheck();
   await press(sheet.getByRole('radio', { name: /Fast/ }));
   await press(sheet.getByRole('radio', { name: /Started empty/ }));
-  await press(lever(page, 'Plant a bug in every replica…'));
+  await press(buttonNamed(page, 'Plant a bug in every replica…'));
   await sheet
     .getByLabel('The mistake that every replica makes')
     .selectOption('no-entry-of-its-own');
-  await press(lever(page, 'Start epoch 3'));
+  await press(buttonNamed(page, 'Start epoch 3'));
   await expectEpoch(page, 3);
   for (const words of ['Lab: no-entry-of-its-own', 'You watch.', 'fast pace'])
     await expect(page.getByText(words)).toBeVisible();
-  await expect(stored(page, 'kept')).toHaveCount(0);
+  await expect(storedValue(page, 'kept')).toHaveCount(0);
 
   await press((await planEpoch(page, 4)).getByRole('radio', { name: /Started empty/ }));
-  await press(lever(page, 'Start epoch 4'));
+  await press(buttonNamed(page, 'Start epoch 4'));
   await expectEpoch(page, 4);
   await expect(page.getByText(/^Lab:/)).toHaveCount(0);
 });
@@ -77,37 +82,37 @@ test('a new epoch waits for a quorum and keeps the state; the next is an empty l
 test('a frozen room says so, and keeps the controls in sight', async ({ page }) => {
   await startRoom(page, 'Ana');
   await startEpoch({ tabs: [{ name: 'Ana', page }] });
-  await freeze(page);
+  await freezeRoom(page);
   await expect(page.getByText('Frozen', { exact: true }).first()).toBeVisible();
   await expect(page.getByText(/^The room is frozen: clocks stop/)).toBeVisible();
   // That note stands above the ring.
-  await expectControlsInSight(page);
-  await press(control(page, 'Pause'));
-  await expect(myReplica(page)).toContainText('all clocks stand still already');
+  await expectControlsVisible(page);
+  await press(controlButton(page, 'Pause'));
+  await expect(myReplicaPanel(page)).toContainText('all clocks stand still already');
 });
 
 test('a person takes steps by hand, and the saved run plays the same', async ({ page }) => {
   await startWithBots(page, 3);
-  await write(page, 'before', 'freeze');
-  await freeze(page);
-  await order(page, 'Hand time to the people');
-  await send(page, 'put by = hand');
-  await expect(lever(page, 'Let it expire: Send commands again')).toBeVisible();
+  await writeKey(page, 'before', 'freeze');
+  await freezeRoom(page);
+  await pressInRoomMenu(page, 'Hand time to the people');
+  await sendCommand(page, 'put by = hand');
+  await expect(buttonNamed(page, 'Let it expire: Send commands again')).toBeVisible();
   // Of two replicas, at least one does not lead.
-  const candidate = (await leader(page))?.name === 'Ana' ? 'Bot 1' : 'Ana';
+  const candidate = (await leaderNode(page))?.name === 'Ana' ? 'Bot 1' : 'Ana';
   await showScreenOf(page, candidate);
-  await press(lever(page, 'Let it expire: Stand for election'));
-  await expectStanding(page, 'Bot 2', /\d+ waiting/);
+  await press(buttonNamed(page, 'Let it expire: Stand for election'));
+  await expectNodeStatus(page, 'Bot 2', /\d+ waiting/);
   await showScreenOf(page, 'Bot 2');
-  const request = waiting(page, `${candidate} asks if you would vote`);
+  const request = pendingMessage(page, `${candidate} asks if you would vote`);
   await expect(request).toBeVisible();
   await expectAccessible(page);
   await press(request);
   await expect(request).toBeHidden();
   await showScreenOf(page, 'Ana');
-  await press(lever(page, 'Unfreeze'));
+  await press(buttonNamed(page, 'Unfreeze'));
   await expectDone(page, 'put by = hand');
 
-  const run = await replayed(await saveRun(page));
-  expect(replayWords(run, '')).toMatchObject({ state: 'equal', gaps: [] });
+  const run = await replayFile(await saveRun(page));
+  expect(replayReportOf(run, '')).toMatchObject({ state: 'equal', gaps: [] });
 });

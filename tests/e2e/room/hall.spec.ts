@@ -3,15 +3,15 @@
  * no worker. The rules are in room-simulation/stories/hall.test.ts.
  */
 import type { Page } from '@playwright/test';
-import { twoAreLeft } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
+import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { enterHall, startHall } from '../helpers/hall.ts';
-import { answerOf } from '../../features/workshop/lessons/words.ts';
-import { expectEpoch, lever, press } from '../helpers/room.ts';
+import { answerTextOf } from '../../features/workshop/lessons/lesson-text.ts';
+import { expectEpoch, buttonNamed, press } from '../helpers/room.ts';
 
 const phone = { width: 360, height: 720 };
-const tap = (page: Page, name: string) => press(lever(page, name));
+const tap = (page: Page, name: string) => press(buttonNamed(page, name));
 const openPeople = (wall: Page) => press(wall.getByRole('button', { name: /^People/ }));
 
 /** A phone that counts its attempts to make a link or a worker. */
@@ -55,7 +55,7 @@ async function writeAndRaiseHand(guest: Page): Promise<void> {
 test(
   'a guest enters the hall, gets a seat, goes back and writes; a latecomer votes and sees the result',
   { tag: '@tabs' },
-  async ({ page: wall, server, complaints }) => {
+  async ({ page: wall, server, consoleErrors }) => {
     const link = `${server.url}/${await startHall(wall, server.url)}`;
     const ben = await phoneOf(wall);
     await enterHall(ben, link, 'Ben');
@@ -68,8 +68,8 @@ test(
     await expect(screen.getByRole('heading', { name: '1 person has come' })).toBeVisible();
     await expect(screen.getByRole('button')).toHaveCount(0);
 
-    await wall.evaluate(() => globalThis.synod.screen?.orders.addBots(3));
-    await wall.evaluate(() => globalThis.synod.screen?.orders.start());
+    await wall.evaluate(() => globalThis.synod.screen?.facilitatorActions.addBots(3));
+    await wall.evaluate(() => globalThis.synod.screen?.facilitatorActions.start());
     await expectEpoch(ben, 1);
     const made = async () => (await costOf(ben)).made;
     await expect.poll(made).toEqual(['made RTCPeerConnection', 'made Worker']);
@@ -87,14 +87,14 @@ test(
 
     await wall.evaluate((lesson) => {
       const plan = { isScored: true, isByName: false, holder: null };
-      return globalThis.synod.screen?.lessons.conducting?.start({ lesson }, plan);
-    }, twoAreLeft.id);
+      return globalThis.synod.screen?.lessons.controller?.start({ lesson }, plan);
+    }, twoAreLeftLesson.id);
     const cleo = await phoneOf(wall);
     await enterHall(cleo, link, 'Cleo');
-    const right = answerOf(twoAreLeft, 0, 'right');
+    const right = answerTextOf(twoAreLeftLesson, 0, 'right');
     await tap(cleo, right);
     await expect(cleo.getByText('Your answer is counted.')).toBeVisible();
-    await expect(lever(cleo, right)).toHaveAttribute('aria-pressed', 'true');
+    await expect(buttonNamed(cleo, right)).toHaveAttribute('aria-pressed', 'true');
     await tap(ben, right);
     await tap(wall, 'Go on');
     await expect(cleo.getByRole('img', { name: /Ben: / })).toBeVisible();
@@ -104,7 +104,7 @@ test(
     await expectAccessible(cleo);
     expect(await costOf(cleo)).toEqual(nothing);
 
-    complaints.expect(/WebSocket|net::ERR_/);
+    consoleErrors.expect(/WebSocket|net::ERR_/);
     await server.kill();
     await expect(cleo.getByText('This device is not connected to the room.')).toBeVisible();
   },

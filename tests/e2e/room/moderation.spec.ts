@@ -4,26 +4,26 @@
  */
 import type { Locator, Page } from '@playwright/test';
 import { signalPath } from '#signaling/rules/messages.ts';
-import { twoAreLeft } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
-import { identity } from '../../signaling/identity.ts';
-import { Tab as Socket } from '../../signaling/live.ts';
+import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
+import { testIdentity } from '../../signaling/test-identity.ts';
+import { TestTab as Socket } from '../../signaling/live-server.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { questionOf } from '../../features/workshop/lessons/words.ts';
+import { lessonQuestionOf } from '../../features/workshop/lessons/lesson-text.ts';
 import {
   expectDone,
   expectLinked,
-  joinedNames,
+  namesWithJoiners,
   joinRoom,
-  lever,
+  buttonNamed,
   press,
-  send,
+  sendCommand,
   startEpoch,
   startRoom,
   waitCommitted,
-  write,
+  writeKey,
 } from '../helpers/room.ts';
-import { expectStanding, view } from '../helpers/screen.ts';
+import { expectNodeStatus, readView } from '../helpers/screen.ts';
 import { builtVersion } from '../helpers/upgrade.ts';
 
 const sheetOf = (page: Page): Locator => page.getByRole('dialog', { name: 'People' });
@@ -45,18 +45,18 @@ async function expectNoTrace(page: Page, word: string): Promise<void> {
 async function expectNoTraceAnywhere(page: Page, word: string): Promise<void> {
   await expectNoTrace(page, word);
   for (const sheet of ['Steps and messages', 'Measured', 'Health']) {
-    await press(lever(page, sheet));
+    await press(buttonNamed(page, sheet));
     await expect(page.getByRole('dialog')).toBeVisible();
     await expectNoTrace(page, word);
     await page.keyboard.press('Escape');
   }
-  const events = (await view(page, 'events')) ?? [];
+  const events = (await readView(page, 'events')) ?? [];
   const moment = events.findLast(({ tone }) => tone === 'commit')?.moment ?? 0;
-  await page.evaluate((to) => synod.screen?.lookBack.show(to), moment);
+  await page.evaluate((to) => synod.screen?.timeTravel.show(to), moment);
   await expectNoTrace(page, word);
-  const past = await page.evaluate(() => JSON.stringify(synod.screen?.lookBack.run));
+  const past = await page.evaluate(() => JSON.stringify(synod.screen?.timeTravel.run));
   expect(past).not.toMatch(new RegExp(word));
-  await page.evaluate(() => synod.screen?.lookBack.live());
+  await page.evaluate(() => synod.screen?.timeTravel.live());
 }
 
 test(
@@ -64,27 +64,27 @@ test(
   { tag: '@tabs' },
   async ({ page, context }) => {
     const ana = { name: 'Ana', page };
-    const zoe = { name: joinedNames[0], page: await context.newPage() };
+    const zoe = { name: namesWithJoiners[0], page: await context.newPage() };
     const eve = { name: 'RUDE NAME', page: await context.newPage() };
     const code = await startRoom(ana.page, ana.name);
     for (const guest of [zoe, eve]) await joinRoom(guest.page, { code, url: '' }, guest.name);
     await expectLinked(ana.page, 3);
     await startEpoch({ tabs: [ana, zoe, eve] });
-    for (const { name } of [zoe, eve]) await expectStanding(zoe.page, name, /./);
-    await send(eve.page, 'append chat = RUDE');
+    for (const { name } of [zoe, eve]) await expectNodeStatus(zoe.page, name, /./);
+    await sendCommand(eve.page, 'append chat = RUDE');
     await expectDone(eve.page, 'append chat = RUDE');
-    await press(lever(zoe.page, 'Use fields'));
+    await press(buttonNamed(zoe.page, 'Use fields'));
     await zoe.page.getByLabel('Operation').selectOption('append');
     await zoe.page.getByLabel('Key', { exact: true }).fill('chat');
     await zoe.page.getByLabel('Text to add').fill(' hello');
-    await press(lever(zoe.page, 'Send'));
-    await press(lever(zoe.page, 'Type a line'));
+    await press(buttonNamed(zoe.page, 'Send'));
+    await press(buttonNamed(zoe.page, 'Type a line'));
     await waitCommitted([ana, zoe], 'chat', 'RUDE hello');
-    await write(eve.page, 'RUDEKEY', 'RUDE VALUE');
-    await write(zoe.page, 'note', 'OOPS');
+    await writeKey(eve.page, 'RUDEKEY', 'RUDE VALUE');
+    await writeKey(zoe.page, 'note', 'OOPS');
     await waitCommitted([ana, zoe], 'note', 'OOPS');
 
-    await press(lever(ana.page, 'People'));
+    await press(buttonNamed(ana.page, 'People'));
     await expect(sheetOf(ana.page)).toContainText('value by RUDE NAME');
     await press(buttonIn(ana.page, 'Hide OOPS'));
     await waitCommitted([zoe], 'note', '(hidden)');
@@ -102,18 +102,18 @@ test('[T6] in the middle of a lesson, two presses rename, blank the wall and dra
 }) => {
   const code = await startRoom(wall, 'Ana');
   await press(wall.getByRole('radio', { name: /Be a screen/ }));
-  await press(lever(wall, 'Lessons'));
-  await press(wall.getByRole('button', { name: twoAreLeft.title }));
-  const question = wall.getByText(questionOf(twoAreLeft, 0).text).first();
+  await press(buttonNamed(wall, 'Lessons'));
+  await press(wall.getByRole('button', { name: twoAreLeftLesson.title }));
+  const question = wall.getByText(lessonQuestionOf(twoAreLeftLesson, 0).text).first();
   await expect(question).toBeVisible();
   for (const name of ['Ben', 'RUDE NAME']) {
     const url = `${(baseURL ?? '').replace('http', 'ws')}${signalPath}`;
     const guest = await Socket.connect(url, { version: builtVersion() });
     atEnd(() => guest.socket.terminate());
-    await guest.join(code, identity(name));
+    await guest.join(code, testIdentity(name));
   }
 
-  await press(lever(wall, 'People'));
+  await press(buttonNamed(wall, 'People'));
   await expect(sheetOf(wall)).toContainText('RUDE NAME');
   await press(buttonIn(wall, 'Blank the wall'));
   await expect(question).toBeHidden();

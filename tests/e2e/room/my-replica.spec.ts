@@ -1,10 +1,10 @@
 /** The controls of one's own replica and links, in one tab with bots. */
 import type { Page } from '@playwright/test';
-import { control, healMyLinks, myReplica } from '../helpers/controls.ts';
+import { controlButton, healMyLinks, myReplicaPanel } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { cutOff, electionMs, myLinks, press, write } from '../helpers/room.ts';
+import { cutOff, electionTimeoutMs, openMyLinks, press, writeKey } from '../helpers/room.ts';
 import { startWithBots } from '../helpers/bots.ts';
-import { events, expectStanding, memberId, vitals } from '../helpers/screen.ts';
+import { eventList, expectNodeStatus, memberId, quorumLine } from '../helpers/screen.ts';
 
 /** The longest timer in the replica's worker, in true ms. A worker tells its timers only while it is frozen. */
 async function longestTimerMs(page: Page): Promise<number> {
@@ -22,17 +22,17 @@ async function longestTimerMs(page: Page): Promise<number> {
 
 test('a person pauses the replica, cuts it off, and gives a link faults', async ({ page }) => {
   await startWithBots(page, 3);
-  await press(control(page, 'Pause'));
-  await expectStanding(page, 'Ana', /^paused/);
-  await press(control(page, 'Wake'));
-  await press(control(page, 'Cut'));
-  await expect(vitals(page)).toContainText('cannot commit');
-  await expectStanding(page, 'Bot 1', /^stale/);
-  await press(control(page, 'Heal'));
-  await expect(vitals(page)).toContainText('3 seats, 3 heard, 2 needed');
+  await press(controlButton(page, 'Pause'));
+  await expectNodeStatus(page, 'Ana', /^paused/);
+  await press(controlButton(page, 'Wake'));
+  await press(controlButton(page, 'Cut'));
+  await expect(quorumLine(page)).toContainText('cannot commit');
+  await expectNodeStatus(page, 'Bot 1', /^stale/);
+  await press(controlButton(page, 'Heal'));
+  await expect(quorumLine(page)).toContainText('3 seats, 3 heard, 2 needed');
 
   await cutOff(page, [{ name: 'Bot 1', page }]);
-  const links = await myLinks(page);
+  const links = await openMyLinks(page);
   await expect(links.getByRole('button', { name: 'Heal the cut to Bot 1' })).toBeVisible();
   await press(links.getByRole('button', { name: 'Bot 2 no fault' }));
   // All dials move before the screen is drawn again, and none may undo another.
@@ -52,19 +52,19 @@ test('[CK3] a reload keeps the seat, its log and the slow clock of its worker', 
   page,
 }) => {
   await startWithBots(page, 3);
-  await write(page, 'lunch', 'tea');
+  await writeKey(page, 'lunch', 'tea');
   await expect(page.getByRole('region', { name: 'Logs' })).toContainText('tea');
-  await press(control(page, 'Clock…'));
-  await press(myReplica(page).getByRole('radio', { name: '1/100×' }));
-  await expect(myReplica(page)).toContainText('a read by lease may be stale');
-  await press(control(page, 'Run my clock at 1/100×'));
-  await expectStanding(page, 'Ana', /slow clock 1\/100×/);
+  await press(controlButton(page, 'Clock…'));
+  await press(myReplicaPanel(page).getByRole('radio', { name: '1/100×' }));
+  await expect(myReplicaPanel(page)).toContainText('a read by lease may be stale');
+  await press(controlButton(page, 'Run my clock at 1/100×'));
+  await expectNodeStatus(page, 'Ana', /slow clock 1\/100×/);
 
   const id = await memberId(page);
   await page.reload();
-  await expect(events(page)).toContainText(/Ana is back with term [1-9]\d* and [1-9]\d* entr/);
+  await expect(eventList(page)).toContainText(/Ana is back with term [1-9]\d* and [1-9]\d* entr/);
   expect(await memberId(page)).toBe(id);
-  expect(await longestTimerMs(page)).toBeGreaterThanOrEqual(25 * electionMs('wifi'));
-  await press(control(page, 'Reset clock'));
-  await expectStanding(page, 'Ana', /^(?!.*clock)./);
+  expect(await longestTimerMs(page)).toBeGreaterThanOrEqual(25 * electionTimeoutMs('wifi'));
+  await press(controlButton(page, 'Reset clock'));
+  await expectNodeStatus(page, 'Ana', /^(?!.*clock)./);
 });

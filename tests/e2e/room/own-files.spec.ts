@@ -4,29 +4,33 @@ import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import type { Locator, Page } from '@playwright/test';
 import { sampleSource } from '#protocols/own/sample.ts';
-import { draftKey, sourceDigest, type DraftNote } from '#features/own-code/ui/editor/stored.ts';
-import { rightFiles, wrongFiles } from '../../features/own-code/judge/files/index.ts';
+import {
+  draftStorageKey,
+  sourceDigest,
+  type DraftRecord,
+} from '#features/own-code/ui/editor/draft-storage.ts';
+import { correctRaftFiles, buggyRaftFiles } from '../../features/own-code/judge/files/index.ts';
 import { hostileFiles, leakPath } from '../../runtime/sandbox/hostile-files.ts';
 import { nonEmpty } from '../../setup/present.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { startWithBots } from '../helpers/bots.ts';
-import { order } from '../helpers/controls.ts';
+import { pressInRoomMenu } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { loadAnew } from '../helpers/links.ts';
+import { loadFresh } from '../helpers/navigation.ts';
 import {
   chooseProtocol,
   expectEpoch,
   fillUpWithBots,
-  lever,
+  buttonNamed,
   openRoom,
   press,
   startEpoch,
   startRoom,
-  stored,
+  storedValue,
   waitCommitted,
-  write,
+  writeKey,
 } from '../helpers/room.ts';
-import { saveRun, watchRoom } from '../helpers/saved.ts';
+import { saveRun, watchRoom } from '../helpers/saved-run.ts';
 import { expectReadableWall } from '../helpers/wall.ts';
 
 const myFile = (page: Page): Locator => page.getByRole('group', { name: 'My file' });
@@ -34,7 +38,7 @@ const myReplica = (page: Page): Locator => page.getByRole('region', { name: 'My 
 const prints = (page: Page): Locator => page.getByRole('region', { name: 'Prints' });
 
 function sourceOf(name: string): string {
-  const file = [...rightFiles, ...wrongFiles].find((one) => one.name === name);
+  const file = [...correctRaftFiles, ...buggyRaftFiles].find((one) => one.name === name);
   if (!file) throw new Error(`there is no file ${name}`);
   return file.source;
 }
@@ -43,7 +47,7 @@ const greeting = (name: string): string => `${sourceOf(name)}\nconsole.log('hell
 
 async function giveFile(page: Page, button: string, source: string): Promise<void> {
   const choosing = page.waitForEvent('filechooser');
-  await press(lever(page, button));
+  await press(buttonNamed(page, button));
   const file = { name: 'replica.ts', mimeType: 'text/plain', buffer: Buffer.from(source) };
   await (await choosing).setFiles(file);
 }
@@ -51,8 +55,8 @@ async function giveFile(page: Page, button: string, source: string): Promise<voi
 /** Stores a draft as the page *Write code* does. */
 async function storeDraft(page: Page, source: string, stages: readonly number[]): Promise<void> {
   const passed = Object.fromEntries(stages.map((stage) => [stage, sourceDigest(source)]));
-  const note: DraftNote = { source, isForeign: false, earlier: [], passed };
-  const stored = { key: draftKey('raft'), text: JSON.stringify(note) };
+  const note: DraftRecord = { source, isForeign: false, earlier: [], passed };
+  const stored = { key: draftStorageKey('raft'), text: JSON.stringify(note) };
   await page.evaluate(({ key, text }) => {
     localStorage.setItem(key, text);
     dispatchEvent(new StorageEvent('storage'));
@@ -72,7 +76,7 @@ test('a room with a student’s draft commits, and its saved run plays only afte
   await expectAccessible(page);
   await startEpoch({ tabs: [{ name: 'Ana', page }] });
   await expect(prints(page)).toHaveText('hello from textbook');
-  await write(page, 'drink', 'tea');
+  await writeKey(page, 'drink', 'tea');
   await expect(page.getByText('No replica reports a broken rule.')).toBeVisible();
   await expectAccessible(page);
 
@@ -90,9 +94,9 @@ test('a room with a student’s draft commits, and its saved run plays only afte
   );
   await page.goto('/#/rooms');
   await page.getByLabel('Play a saved run again').setInputFiles(file);
-  await expect(lever(page, 'Run the code and replay')).toBeVisible();
+  await expect(buttonNamed(page, 'Run the code and replay')).toBeVisible();
   expect(engines).toEqual([]);
-  await press(lever(page, 'Run the code and replay'));
+  await press(buttonNamed(page, 'Run the code and replay'));
   await expect(page.getByText(/every effect and every write is equal/)).toBeVisible();
   await watchRoom(page);
   await page.keyboard.press('End');
@@ -106,19 +110,19 @@ test('an offered file is accepted by a press, and the wall names the replica tha
 }) => {
   await startWithBots(page, 3, { protocol: 'own' });
   await giveFile(page, 'Open a file', sourceOf('textbook'));
-  await press(lever(page, 'Everybody’s files'));
+  await press(buttonNamed(page, 'Everybody’s files'));
   await expect(page.getByRole('row', { name: /^Ana .* opened file/ })).toBeVisible();
   await giveFile(page, 'Offer a file to all', sourceOf('leads-at-once'));
   await expect(myFile(page)).toContainText('offers a file');
   await expect(myFile(page)).toContainText('Your replica runs the file that you opened');
-  await press(lever(page, 'Cut'));
-  await press(lever(page, 'Use the offered file'));
+  await press(buttonNamed(page, 'Cut'));
+  await press(buttonNamed(page, 'Use the offered file'));
   await expect(page.getByRole('row', { name: /^Ana .* offered file/ })).toBeVisible();
   const sentence = /Ana.?’s replica led term \d+ without the votes of a majority/;
   await expect(page.getByRole('region', { name: 'Broken rules' })).toContainText(sentence);
-  await press(lever(page, 'Heal'));
+  await press(buttonNamed(page, 'Heal'));
 
-  await order(page, 'Wall screen');
+  await pressInRoomMenu(page, 'Wall screen');
   await expect(page.locator('.slide.wall').getByText(sentence)).toBeVisible();
   await expectReadableWall(page);
 });
@@ -135,22 +139,22 @@ function onTimer(name) { for (let i = 0; i < 50_000; i++); setTimer(name, 1); }
 function onMessage() {}
 function status() { return { role: 'follower', term: 0, leader: null }; }`;
   await giveFile(page, 'Open a file', busy);
-  await write(page, 'lunch', 'soup');
+  await writeKey(page, 'lunch', 'soup');
   await expect(myReplica(page)).toContainText('kept its worker busy for too long');
 
   await giveFile(page, 'Open a file', `console.log('before');\nfor (;;);\n${sampleSource}`);
   await expect(myReplica(page)).toContainText('Line 2: This code does not end');
   await expect(prints(page)).toHaveText('before');
-  await write(page, 'drink', 'tea');
+  await writeKey(page, 'drink', 'tea');
 
-  await press(lever(page, 'Edit line 2'));
+  await press(buttonNamed(page, 'Edit line 2'));
   await press(page.locator('.cm-line', { hasText: 'for (;;);' }));
   await page.keyboard.press('Home');
   await page.keyboard.type('// ');
-  await press(lever(page, 'Restart with this text'));
+  await press(buttonNamed(page, 'Restart with this text'));
   await expect(myFile(page)).toContainText('Your replica runs your draft');
-  await expect(stored(page, 'lunch')).toHaveText('soup');
-  await expect(stored(page, 'drink')).toHaveText('tea');
+  await expect(storedValue(page, 'lunch')).toHaveText('soup');
+  await expect(storedValue(page, 'drink')).toHaveText('tea');
 });
 
 /** The secret keys of all seats of this browser, in hex. */
@@ -176,12 +180,12 @@ test('hostile files in a seat leave its key unread', async ({ context, page }) =
   const seen: string[] = [];
   context.on('request', (request) => seen.push(request.url()));
 
-  for (const { name, source, says } of nonEmpty(hostileFiles)) {
+  for (const { name, source, expectedText } of nonEmpty(hostileFiles)) {
     // Two files in a row can end with the same sentence.
     await giveFile(page, 'Open a file', `${sampleSource}\nconsole.log('before ${name}');`);
     await expect(prints(page)).toContainText(`before ${name}`);
     await giveFile(page, 'Open a file', source);
-    await expect(myReplica(page), name).toContainText(says);
+    await expect(myReplica(page), name).toContainText(expectedText);
     seen.push(await page.content());
   }
   expect(seen.filter((text) => text.startsWith('http') && text.includes(leakPath))).toEqual([]);
@@ -192,21 +196,21 @@ test('hostile files in a seat leave its key unread', async ({ context, page }) =
 test('Take it to a room starts a room in which the seat runs the draft', async ({ page }) => {
   await page.goto('/#/rooms');
   await storeDraft(page, greeting('states'), []);
-  await loadAnew(page, '/#/code');
+  await loadFresh(page, '/#/code');
   await press(page.getByRole('link', { name: 'Take it to a room' }));
   await expect(page.getByText('Your seat will run your file')).toBeVisible();
   await page.getByLabel('Your name').fill('Ana');
-  await press(lever(page, 'Start a room'));
+  await press(buttonNamed(page, 'Start a room'));
   await expect(myFile(page)).toContainText('will run your draft');
   await fillUpWithBots(page, 3);
   const tabs = [{ name: 'Ana', page }];
   await startEpoch({ tabs });
   await expect(prints(page)).toHaveText('hello from states');
-  await write(page, 'lunch', 'soup');
+  await writeKey(page, 'lunch', 'soup');
 
-  await order(page, 'New epoch');
+  await pressInRoomMenu(page, 'New epoch');
   await chooseProtocol(page, 'raft');
-  await press(lever(page, 'Start epoch 2'));
+  await press(buttonNamed(page, 'Start epoch 2'));
   await expectEpoch(page, 2);
   await expect(myFile(page)).toBeHidden();
   await waitCommitted(tabs, 'lunch', 'soup');

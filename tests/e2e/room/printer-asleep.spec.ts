@@ -2,11 +2,11 @@
  * A phone is really stopped while it prints: it has a browser of its own, whose processes stand still. Only real tabs
  * show that its worker and its data channels go on afterwards. A guest in the hall sees the paper.
  */
-import { lightLaunch } from '../../setup/chromium.ts';
+import { lightLaunchOptions } from '../../setup/chromium.ts';
 import { setClockRate } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { enterHall, startHall } from '../helpers/hall.ts';
-import { desk, lastPage, tap } from '../helpers/printer.ts';
+import { yourPageRegion, lastPrintedPage, tapButton } from '../helpers/printer.ts';
 import { stopBrowser } from '../helpers/stalls.ts';
 
 test(
@@ -14,7 +14,7 @@ test(
   { tag: '@tabs' },
   async ({ context, page: wall, playwright, baseURL, atEnd }) => {
     const link = `${baseURL}/${await startHall(wall)}`;
-    const browser = await playwright.chromium.launch(lightLaunch);
+    const browser = await playwright.chromium.launch(lightLaunchOptions);
     atEnd(() => browser.close());
     const eva = { name: 'Eva', page: await browser.newPage() };
     // The start gives Eva a seat.
@@ -22,8 +22,8 @@ test(
     await wall.evaluate(async () => {
       const { screen } = globalThis.synod;
       if (!screen) throw new Error('this tab is in no room');
-      await screen.orders.addBots(2);
-      await screen.orders.start();
+      await screen.facilitatorActions.addBots(2);
+      await screen.facilitatorActions.start();
       const tab = screen.session.id;
       await screen.activities.printer.set(() => ({
         tab,
@@ -37,12 +37,12 @@ test(
 
     // At half speed, a page takes long enough to be stopped in the middle.
     await setClockRate([eva], 0.5);
-    await tap(eva.page, 'Print my page');
-    await expect(lastPage(wall)).toContainText(/Page 1.*Eva/s);
+    await tapButton(eva.page, 'Print my page');
+    await expect(lastPrintedPage(wall)).toContainText(/Page 1.*Eva/s);
     const wake = await stopBrowser(browser);
     try {
       await wall.evaluate(() =>
-        globalThis.synod.screens.all[1]?.activities.printer.instance?.desk?.perform({
+        globalThis.synod.screens.all[1]?.activities.printer.instance?.printClient?.perform({
           type: 'print',
         }),
       );
@@ -54,8 +54,10 @@ test(
     } finally {
       wake();
     }
-    await expect(lastPage(wall)).toContainText(/Page 2.*Bot.*ticket 2.*Eva.*refused\s*ticket 1/s);
-    await expect(desk(eva.page)).toContainText(/Your lease has ended|Your page is sent/);
+    await expect(lastPrintedPage(wall)).toContainText(
+      /Page 2.*Bot.*ticket 2.*Eva.*refused\s*ticket 1/s,
+    );
+    await expect(yourPageRegion(eva.page)).toContainText(/Your lease has ended|Your page is sent/);
     await expect(here).toContainText('3 of 3');
   },
 );

@@ -1,15 +1,15 @@
 /** The printer's screens in a room of one tab with bots. The stories in printer.test.ts have the behaviour. */
 import type { Page } from '@playwright/test';
 import { expectAccessible } from '../helpers/axe.ts';
-import { order } from '../helpers/controls.ts';
+import { pressInRoomMenu } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { byKeyboard } from '../helpers/keyboard.ts';
-import { desk, lastPage, now, tap } from '../helpers/printer.ts';
-import { expectEpoch, lever, press, startRoom } from '../helpers/room.ts';
+import { pressByKeyboard } from '../helpers/keyboard.ts';
+import { yourPageRegion, lastPrintedPage, statusRegion, tapButton } from '../helpers/printer.ts';
+import { expectEpoch, buttonNamed, press, startRoom } from '../helpers/room.ts';
 import { expectReadableWall } from '../helpers/wall.ts';
 
 async function addBotsAndStart(page: Page): Promise<void> {
-  await page.evaluate(() => globalThis.synod.screen?.orders.addBots(3));
+  await page.evaluate(() => globalThis.synod.screen?.facilitatorActions.addBots(3));
   await press(page.getByRole('button', { name: /^Start (?!without)/ }));
 }
 
@@ -18,9 +18,9 @@ const sendLine = (page: Page, token: number): Promise<void> =>
   page.evaluate((ticket) => {
     const printer = globalThis.synod.screens.all[1]?.activities.printer;
     if (!printer?.config) throw new Error('this tab has no bot with a printer');
-    const slip = { epoch: 1, believes: true, lines: [{ serial: 1, number: 1, token: ticket }] };
-    const message = { type: 'printerSlip', printer: printer.config.id, slip };
-    printer.visit.session.router.channel(printer.ui.activity).send(printer.config.tab, message);
+    const request = { epoch: 1, believes: true, lines: [{ serial: 1, number: 1, token: ticket }] };
+    const message = { type: 'printRequest', printer: printer.config.id, request };
+    printer.handle.session.router.channel(printer.ui.activity).send(printer.config.tab, message);
   }, token);
 
 test('by keyboard, the facilitator turns fencing on, prints, and puts the printer away', async ({
@@ -30,36 +30,38 @@ test('by keyboard, the facilitator turns fencing on, prints, and puts the printe
   await startRoom(page, 'Ana');
   await addBotsAndStart(page);
   await expectEpoch(page, 1);
-  await order(page, 'Printer');
+  await pressInRoomMenu(page, 'Printer');
   await expect(page.getByRole('region', { name: 'Who is here' })).toContainText('4 of 4');
-  await byKeyboard(lever(page, 'Printer'), tabsMax);
-  await byKeyboard(page.getByRole('radio', { name: 'Lock', exact: true }));
+  await pressByKeyboard(buttonNamed(page, 'Printer'), tabsMax);
+  await pressByKeyboard(page.getByRole('radio', { name: 'Lock', exact: true }));
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('Escape');
-  await expect(now(page)).toContainText('The printer refuses');
+  await expect(statusRegion(page)).toContainText('The printer refuses');
 
-  await byKeyboard(lever(page, 'Print my page'), tabsMax);
-  await expect(desk(page)).toContainText('Your page is sent');
-  await expect(lastPage(page)).toContainText(/Ana.*line 5\s*ticket 1$/s);
-  await press(desk(page).getByRole('button', { name: /^More/ }));
-  await expect(desk(page)).toContainText('Ana takes the lock, ticket 1');
+  await pressByKeyboard(buttonNamed(page, 'Print my page'), tabsMax);
+  await expect(yourPageRegion(page)).toContainText('Your page is sent');
+  await expect(lastPrintedPage(page)).toContainText(/Ana.*line 5\s*ticket 1$/s);
+  await press(yourPageRegion(page).getByRole('button', { name: /^More/ }));
+  await expect(yourPageRegion(page)).toContainText('Ana takes the lock, ticket 1');
   await sendLine(page, 10 ** 12);
   await expect(page.getByRole('alert')).toContainText(/Bot 1.* sent ticket 1000000000000/);
   await expectAccessible(page);
-  await byKeyboard(lever(page, 'Printer'), tabsMax);
-  await byKeyboard(lever(page, 'Put the printer away'));
-  await expect(desk(page)).toHaveCount(0);
+  await pressByKeyboard(buttonNamed(page, 'Printer'), tabsMax);
+  await pressByKeyboard(buttonNamed(page, 'Put the printer away'));
+  await expect(yourPageRegion(page)).toHaveCount(0);
 });
 
 test('a wall shows the printer', async ({ page: wall }) => {
   await startRoom(wall, 'Ana');
   await press(wall.getByRole('radio', { name: /Be a screen/ }));
   await addBotsAndStart(wall);
-  await tap(wall, 'Printer');
+  await tapButton(wall, 'Printer');
   await expect(wall.getByRole('region', { name: 'Who is here' })).toContainText('3 of 3');
   await wall.evaluate(() =>
-    globalThis.synod.screens.all[1]?.activities.printer.instance?.desk?.perform({ type: 'print' }),
+    globalThis.synod.screens.all[1]?.activities.printer.instance?.printClient?.perform({
+      type: 'print',
+    }),
   );
-  await expect(now(wall)).toContainText('1 page, 0 mixed.');
+  await expect(statusRegion(wall)).toContainText('1 page, 0 mixed.');
   await expectReadableWall(wall);
 });

@@ -8,23 +8,23 @@ import { join } from 'node:path';
 import type { BrowserContext, Page } from '@playwright/test';
 import { expect, test } from '../helpers/fixtures.ts';
 import {
-  at,
+  tabAt,
   closeTab,
   expectEpoch,
   expectLinked,
-  giveName,
-  lever,
+  enterName,
+  buttonNamed,
   openLink,
   openLobby,
   openRoom,
   press,
   startEpoch,
   startRoom,
-  stored,
+  storedValue,
   waitForLeader,
-  write,
+  writeKey,
 } from '../helpers/room.ts';
-import { expectSameLogs, expectStanding, memberId } from '../helpers/screen.ts';
+import { expectSameLogs, expectNodeStatus, memberId } from '../helpers/screen.ts';
 
 const heading = (page: Page) => page.getByRole('heading', { level: 1 });
 
@@ -63,12 +63,12 @@ test(
     const id = await memberId(page);
     const other = await context.newPage();
     await openLink(other, { code, url: '' });
-    await expect(lever(other, 'Join')).toBeVisible();
+    await expect(buttonNamed(other, 'Join')).toBeVisible();
     await closeTab(page, other);
     await other.reload();
     await expect(heading(other)).toHaveText('You were here before');
     await expect(other.getByRole('button', { name: /^Come back as/ })).toHaveCount(1);
-    await press(lever(other, 'Come back as Ana'));
+    await press(buttonNamed(other, 'Come back as Ana'));
     await expectLinked(other, 1);
     expect(await memberId(other)).toBe(id);
   },
@@ -81,8 +81,8 @@ test(
     await startRoom(page, 'Ana');
     const id = await memberId(page);
     const copy = await duplicate(context, page);
-    await press(lever(copy, 'Take a new seat'));
-    await giveName(copy, 'Zoe');
+    await press(buttonNamed(copy, 'Take a new seat'));
+    await enterName(copy, 'Zoe');
     await expectLinked(copy, 2);
     await holdAfterRelease(copy, id);
     await page.reload();
@@ -97,13 +97,13 @@ test(
   async ({ context, page }) => {
     await startRoom(page, 'Ana');
     await startEpoch({ tabs: [{ name: 'Ana', page }] });
-    await write(page, 'moved', 'with its log');
+    await writeKey(page, 'moved', 'with its log');
     const id = await memberId(page);
     const copy = await duplicate(context, page);
-    await press(lever(copy, 'Move the replica here'));
+    await press(buttonNamed(copy, 'Move the replica here'));
     await expect(heading(page)).toHaveText('Your replica is in another tab now');
     await expect(page.getByText(/did not work|Try again/)).toHaveCount(0);
-    await expect(stored(copy, 'moved')).toHaveText('with its log');
+    await expect(storedValue(copy, 'moved')).toHaveText('with its log');
     expect(await memberId(copy)).toBe(id);
   },
 );
@@ -115,14 +115,14 @@ test(
   async ({ context }) => {
     const room = await openLobby(context, 2);
     await startEpoch(room);
-    const { page } = at(room.tabs, 1);
+    const { page } = tabAt(room.tabs, 1);
     const oldId = await memberId(page);
-    await press(lever(page, 'Disk…'));
+    await press(buttonNamed(page, 'Disk…'));
     await press(page.getByRole('radio', { name: 'Wiped' }));
-    await press(lever(page, 'Wipe the disk and come back'));
-    await press(lever(page, 'Really wipe the disk?'));
+    await press(buttonNamed(page, 'Wipe the disk and come back'));
+    await press(buttonNamed(page, 'Really wipe the disk?'));
     await expect(page.getByText('You watch. Your disk was wiped')).toBeVisible();
-    await expectStanding(at(room.tabs, 0).page, 'Ben', /^disk wiped/);
+    await expectNodeStatus(tabAt(room.tabs, 0).page, 'Ben', /^disk wiped/);
     const databases = (await page.evaluate(() => indexedDB.databases())).map(({ name }) => name);
     expect(databases).toContain(`synod-seat-${await memberId(page)}`);
     expect(databases).not.toContain(`synod-seat-${oldId}`);
@@ -135,13 +135,13 @@ test('a page notices a disk that is lost under its running replica, and so does 
   const gone = () => expect(heading(page)).toHaveText('The disk of your replica is gone');
   await startRoom(page, 'Ana');
   await startEpoch({ tabs: [{ name: 'Ana', page }] });
-  await write(page, 'on', 'the disk');
+  await writeKey(page, 'on', 'the disk');
   await loseDisk(page, await memberId(page));
   await gone();
   await page.reload();
   await gone();
   await press(page.getByRole('button', { name: 'Come back with a new name' }));
-  await expect(lever(page, 'Join')).toBeVisible();
+  await expect(buttonNamed(page, 'Join')).toBeVisible();
 });
 
 test('a seat and an agenda of another version each get a sentence on their pages', async ({
@@ -162,7 +162,7 @@ test('a seat and an agenda of another version each get a sentence on their pages
   await expect(heading(page)).toHaveText('This version of Synod cannot open your seat');
   await expect(ofSeat).toBeVisible();
   await press(page.getByRole('button', { name: 'Join as somebody new' }));
-  await expect(lever(page, 'Join')).toBeVisible();
+  await expect(buttonNamed(page, 'Join')).toBeVisible();
 
   const ofAgenda = page.getByText('This agenda is from a newer version of Synod');
   await page.goto('/#/agendas');
@@ -175,18 +175,18 @@ test('a seat and an agenda of another version each get a sentence on their pages
 test(
   'a browser that was closed finds its seat and its log again',
   { tag: '@tabs' },
-  async ({ complaints, playwright, launchOptions, baseURL }) => {
+  async ({ consoleErrors, playwright, launchOptions, baseURL }) => {
     const folder = mkdtempSync(join(tmpdir(), 'synod-profile-'));
     const open = async () => {
       const options = { ...launchOptions, reducedMotion: 'reduce' } as const;
       const context = await playwright.chromium.launchPersistentContext(folder, options);
-      complaints.watch(context);
+      consoleErrors.watch(context);
       return context;
     };
     const before = await open();
     const room = await openRoom(before, 1, { url: baseURL ?? '' });
-    const first = at(room.tabs, 0).page;
-    await write(first, 'outlives', 'the browser');
+    const first = tabAt(room.tabs, 0).page;
+    await writeKey(first, 'outlives', 'the browser');
     const log = await expectSameLogs([first]);
     const id = await memberId(first);
     await before.close();
@@ -194,11 +194,11 @@ test(
     const after = await open();
     const page = await after.newPage();
     await openLink(page, room);
-    await press(lever(page, 'Come back as Ana'));
+    await press(buttonNamed(page, 'Come back as Ana'));
     await expectEpoch(page, 1);
     expect(await memberId(page)).toBe(id);
     expect((await waitForLeader([{ name: 'Ana', page }])).term).toBeGreaterThan(1);
-    await expect(stored(page, 'outlives')).toHaveText('the browser');
+    await expect(storedValue(page, 'outlives')).toHaveText('the browser');
     expect((await expectSameLogs([page])).slice(0, log.length)).toEqual(log);
     await after.close();
     rmSync(folder, { recursive: true, force: true });

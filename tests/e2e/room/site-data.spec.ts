@@ -3,25 +3,33 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { BrowserContext } from '@playwright/test';
-import { chromiumLaunch } from '../../setup/chromium.ts';
+import { chromiumLaunchOptions } from '../../setup/chromium.ts';
 import { expect, test as base } from '../helpers/fixtures.ts';
-import { at, giveName, openLobby, openRoom, press, waitCommitted, write } from '../helpers/room.ts';
-import { events, memberId } from '../helpers/screen.ts';
+import {
+  tabAt,
+  enterName,
+  openLobby,
+  openRoom,
+  press,
+  waitCommitted,
+  writeKey,
+} from '../helpers/room.ts';
+import { eventList, memberId } from '../helpers/screen.ts';
 
 // The light Chromium has no settings and no page with its disks.
-base.use({ launchOptions: chromiumLaunch });
+base.use({ launchOptions: chromiumLaunchOptions });
 
 /** Chromium's value for "block" in its setting "On-device site data". */
 const blocked = { profile: { default_content_setting_values: { cookies: 2 } } };
 
 const test = base.extend<{ readonly bare: BrowserContext }>({
-  bare: async ({ playwright, launchOptions, contextOptions, baseURL, complaints }, use) => {
+  bare: async ({ playwright, launchOptions, contextOptions, baseURL, consoleErrors }, use) => {
     const folder = mkdtempSync(join(tmpdir(), 'synod-bare-'));
     mkdirSync(join(folder, 'Default'));
     writeFileSync(join(folder, 'Default/Preferences'), JSON.stringify(blocked));
     const options = { ...launchOptions, ...contextOptions, baseURL: baseURL ?? '' };
     const context = await playwright.chromium.launchPersistentContext(folder, options);
-    complaints.watch(context);
+    consoleErrors.watch(context);
     await use(context);
     await context.close();
     rmSync(folder, { recursive: true, force: true });
@@ -62,11 +70,11 @@ test(
     const room = await openLobby(context, 1);
     await page.goto(`/#/r/${room.code}`);
     await expect(page.getByRole('alert')).toContainText(remedy);
-    await giveName(page, 'Ben');
+    await enterName(page, 'Ben');
     await says();
     await page.goto(`/#/watch/${room.code}`);
     await says();
-    await expect(at(room.tabs, 0).page.getByRole('heading', { name: '1 here' })).toBeVisible();
+    await expect(tabAt(room.tabs, 0).page.getByRole('heading', { name: '1 here' })).toBeVisible();
   },
 );
 
@@ -75,15 +83,15 @@ test(
   { tag: '@tabs' },
   async ({ context }) => {
     const { tabs } = await openRoom(context, 1);
-    const { page } = at(tabs, 0);
-    await write(page, 'before', 'the sleep');
+    const { page } = tabAt(tabs, 0);
+    await writeKey(page, 'before', 'the sleep');
     const id = await memberId(page);
     const internals = await context.newPage();
     await internals.goto('chrome://indexeddb-internals');
     await press(internals.getByText('Force close'));
     await internals.close();
-    await expect(events(page)).toContainText('is back with');
-    await write(page, 'after', 'the sleep');
+    await expect(eventList(page)).toContainText('is back with');
+    await writeKey(page, 'after', 'the sleep');
     for (const key of ['before', 'after']) await waitCommitted(tabs, key, 'the sleep');
     expect(await memberId(page)).toBe(id);
   },

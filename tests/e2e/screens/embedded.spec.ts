@@ -6,7 +6,7 @@ import type { Frame, Page } from '@playwright/test';
 import { present } from '../../setup/present.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { lever, press } from '../helpers/room.ts';
+import { buttonNamed, press } from '../helpers/room.ts';
 import { hostBuild } from '../helpers/static-host.ts';
 
 // Playwright's script against service workers throws in a sandbox.
@@ -28,14 +28,14 @@ async function foreignPage(page: Page, html: string): Promise<Frame[]> {
 
 async function sharedIframe(page: Page, address: string): Promise<string> {
   await page.goto(address);
-  await press(lever(page, 'Share'));
+  await press(buttonNamed(page, 'Share'));
   return page.getByLabel('This HTML shows it').inputValue();
 }
 
 test(
   'the iframe of Share plays a scenario in a sandbox, and can reach no room and no seat',
   { tag: '@tabs' },
-  async ({ context, page, complaints }) => {
+  async ({ context, page, consoleErrors }) => {
     const html = await sharedIframe(page, '/#/scenarios/raft/lost-write');
     await expectAccessible(page);
     const sandbox = 'sandbox="allow-scripts allow-popups allow-popups-to-escape-sandbox"';
@@ -57,7 +57,7 @@ test(
 
     await frame.evaluate(() => (location.hash = '#/r/K7PQ2X'));
     await expect(frame.getByText('Only a scenario, a lesson or a run')).toBeVisible();
-    complaints.expect(/Content Security Policy/);
+    consoleErrors.expect(/Content Security Policy/);
     const blocked = await frame.evaluate(
       () =>
         new Promise((resolve) => {
@@ -75,9 +75,9 @@ test('on a static host, a lesson plays in a frame without taking the focus, and 
   page,
   atEnd,
   baseURL,
-  complaints,
+  consoleErrors,
 }) => {
-  complaints.expect(/404.*\/addresses|frame-ancestors/);
+  consoleErrors.expect(/404.*\/addresses|frame-ancestors/);
   const host = await hostBuild('/synod/');
   atEnd(host.close);
   const html = await sharedIframe(page, `${host.url}/#/lessons/who-takes-over`);

@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { brotliOf } from '#cli/setup/compress.mjs';
 import { filesAt } from '#cli/setup/files.mjs';
 import { nonEmpty } from '../../setup/present.ts';
-import { loadOf } from '../helpers/first-screen.ts';
+import { measurePageLoad } from '../helpers/first-screen.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 
 const firstScreenBytesMax = 100_000;
@@ -25,7 +25,7 @@ for (const [screen, url, allBytesMax] of [
   test(`${screen} takes less than 100 kB until its text and its form show, and loads the rest then`, async ({
     page,
   }) => {
-    const { firstBytes, paths } = await loadOf(page, url);
+    const { firstBytes, paths } = await measurePageLoad(page, url);
     const loaded = filesAt('build').filter((file) => paths.includes(file.slice('build'.length)));
     const allBytes = await releaseBytesOf(loaded);
     console.log(

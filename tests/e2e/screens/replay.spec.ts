@@ -9,17 +9,17 @@ import type { BrowserContext } from '@playwright/test';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import {
-  at,
+  tabAt,
   fillUpWithBots,
-  lever,
+  buttonNamed,
   openLobby,
   press,
   startEpoch,
   waitCommitted,
-  write,
+  writeKey,
 } from '../helpers/room.ts';
-import { playInPage, replayed, saveRun, watchRoom } from '../helpers/saved.ts';
-import { events, expectStanding, nodes } from '../helpers/screen.ts';
+import { replayInPage, replayFile, saveRun, watchRoom } from '../helpers/saved-run.ts';
+import { eventList, expectNodeStatus, ringNodes } from '../helpers/screen.ts';
 
 function replay(file: string) {
   const options = { encoding: 'utf8' } as const;
@@ -29,18 +29,18 @@ function replay(file: string) {
 /** Ben crashes and restarts, in a room of PBFT with Ana and two bots. Resolves to the file that Ana saves. */
 async function runWithCrash(context: BrowserContext): Promise<string> {
   const { tabs } = await openLobby(context, 2, { protocol: 'pbft' });
-  const ana = at(tabs, 0);
-  const ben = at(tabs, 1);
+  const ana = tabAt(tabs, 0);
+  const ben = tabAt(tabs, 1);
   await fillUpWithBots(ana.page, 4);
   await startEpoch({ tabs });
-  await write(ana.page, 'before', 'the crash');
+  await writeKey(ana.page, 'before', 'the crash');
   // Three are a quorum, so Ben's replica may not have taken a step yet.
   await waitCommitted(tabs, 'before', 'the crash');
-  await press(lever(ben.page, 'Crash'));
-  await expectStanding(ana.page, 'Ben', /crashed/);
-  await write(ana.page, 'with three', 'during the crash');
-  await press(lever(ben.page, 'Restart from its disk'));
-  await write(ana.page, 'at', 'the end');
+  await press(buttonNamed(ben.page, 'Crash'));
+  await expectNodeStatus(ana.page, 'Ben', /crashed/);
+  await writeKey(ana.page, 'with three', 'during the crash');
+  await press(buttonNamed(ben.page, 'Restart from its disk'));
+  await writeKey(ana.page, 'at', 'the end');
   await waitCommitted(tabs, 'at', 'the end');
   const file = await saveRun(ana.page);
   for (const { page } of tabs) await page.close();
@@ -54,13 +54,13 @@ async function expectEqualInNode(file: string): Promise<void> {
   expect(status).toBe(0);
 
   // The crash lost no step of which another replica has heard.
-  const { lives } = await replayed(file);
-  const [crashed, restarted] = lives.filter(({ head }) => head.name === 'Ben');
-  const before = lives
+  const { incarnations } = await replayFile(file);
+  const [crashed, restarted] = incarnations.filter(({ head }) => head.name === 'Ben');
+  const before = incarnations
     .flatMap(({ marks }) => marks)
     .filter((mark) => mark.at < (restarted?.marks[0]?.at ?? 0));
-  const known = before.flatMap(({ heard }) =>
-    heard && heard.from === crashed?.head.member ? heard.steps : [],
+  const known = before.flatMap(({ received }) =>
+    received && received.from === crashed?.head.member ? received.steps : [],
   );
   expect(known).not.toEqual([]);
   expect(crashed?.steps).toBeGreaterThanOrEqual(Math.max(...known));
@@ -82,7 +82,7 @@ test(
     await expectEqualInNode(file);
 
     const page = await context.newPage();
-    await playInPage(page, file);
+    await replayInPage(page, file);
     await expect(page.getByText(/^Ben, start 2/)).toBeVisible();
 
     await expectAccessible(page);
@@ -90,13 +90,13 @@ test(
     // On a busy machine, a change of view may have come before the crash.
     const later = async (): Promise<string> => {
       await press(page.getByRole('button', { name: 'Later important event' }));
-      return (await nodes(page)).find(({ name }) => name === 'Ben')?.standing ?? '';
+      return (await ringNodes(page)).find(({ name }) => name === 'Ben')?.standing ?? '';
     };
     await expect.poll(later).toBe('crashed');
-    await expect(events(page)).toContainText("Ben's replica crashed");
+    await expect(eventList(page)).toContainText("Ben's replica crashed");
     await expectAccessible(page);
     await page.keyboard.press('End');
-    await expectStanding(page, 'Ben', /^(backup|primary)/);
+    await expectNodeStatus(page, 'Ben', /^(backup|primary)/);
     await expect(page.getByRole('row', { name: /^at the end/ })).toBeVisible();
     await press(page.getByRole('button', { name: 'Steps and messages' }));
     const executed = { name: /has executed up to command \d+/ };
@@ -110,20 +110,20 @@ test(
     await expectAccessible(page);
     // The view change needs the real signatures of the past, and simulated new ones.
     await page.keyboard.press('Escape');
-    await press(lever(page, 'Carry on from here'));
+    await press(buttonNamed(page, 'Carry on from here'));
     const primary = async () =>
-      (await nodes(page)).find(({ standing }) => standing === 'primary')?.name ?? '';
+      (await ringNodes(page)).find(({ standing }) => standing === 'primary')?.name ?? '';
     await page.getByText('Each replica has its recorded state').waitFor();
     await expect.poll(primary).not.toBe('');
     const old = await primary();
     await press(page.getByRole('radio', { name: old, exact: true }));
-    await press(lever(page, 'Crash'));
+    await press(buttonNamed(page, 'Crash'));
     await press(
       page.getByRole('radio', { name: old === 'Bot 2' ? 'Bot 1' : 'Bot 2', exact: true }),
     );
     await page.getByLabel(/^Speed/).press('End');
-    await press(lever(page, 'Play'));
-    await write(page, 'carried', 'on');
+    await press(buttonNamed(page, 'Play'));
+    await writeKey(page, 'carried', 'on');
     expect(await primary()).not.toBe(old);
     await expect(page.getByRole('row', { name: /^at the end/ })).toBeVisible();
   },

@@ -2,9 +2,9 @@
 import type { Page } from '@playwright/test';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { follow, loadAnew } from '../helpers/links.ts';
+import { followLink, loadFresh } from '../helpers/navigation.ts';
 import { pagesByRoute } from '../helpers/pages.ts';
-import { lever, press } from '../helpers/room.ts';
+import { buttonNamed, press } from '../helpers/room.ts';
 
 /** How many pixels the page is wider than the window. */
 const overhang = (page: Page): Promise<number> =>
@@ -20,8 +20,8 @@ test('every page has a title of its own, fits a phone, and is accessible in ligh
     await test.step(address, async () => {
       // The many pages of protocols are reached by a link, which saves loading the site and axe again.
       if (address.startsWith('/protocols/') && page.url().includes('#/protocols/'))
-        await follow(page, `#${address}`);
-      else await loadAnew(page, `/#${address}`);
+        await followLink(page, `#${address}`);
+      else await loadFresh(page, `/#${address}`);
       await expect(page).not.toHaveTitle(titles.at(-1) ?? 'Synod');
       await expect(page).toHaveTitle(title);
       titles.push(await page.title());
@@ -42,7 +42,7 @@ test('every page has a title of its own, fits a phone, and is accessible in ligh
 
 test('the header skips to the content, and leads to the field for a code', async ({ page }) => {
   await page.goto('/#/about');
-  await lever(page, 'Skip to the content').press('Enter');
+  await buttonNamed(page, 'Skip to the content').press('Enter');
   await expect(page.locator('main')).toBeFocused();
   await press(page.getByRole('link', { name: 'Join a room' }));
   await expect(page.getByLabel('Room code')).toBeFocused();
@@ -117,11 +117,11 @@ test('the first page’s cluster loads into its place, loses its leader to a cli
 
 test('the first page continues where its visitor stopped, until “Forget me”', async ({ page }) => {
   await page.goto('/#/lessons/who-takes-over');
-  await press(lever(page, 'Nobody, until Ana is back.'));
-  await loadAnew(page, '/#/');
+  await press(buttonNamed(page, 'Nobody, until Ana is back.'));
+  await loadFresh(page, '/#/');
   const resume = page.getByRole('link', { name: 'Continue: Who takes over?' });
   await expect(resume).toHaveAttribute('href', '#/lessons/who-takes-over');
-  await press(lever(page, 'Forget me'));
-  await press(lever(page, 'Delete all of it?'));
+  await press(buttonNamed(page, 'Forget me'));
+  await press(buttonNamed(page, 'Delete all of it?'));
   await expect(page.getByRole('link', { name: /^Start here/ })).toBeVisible();
 });

@@ -2,13 +2,13 @@
 import { startWithBots } from '../helpers/bots.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { press } from '../helpers/room.ts';
-import { events } from '../helpers/screen.ts';
+import { eventList } from '../helpers/screen.ts';
 
 test('steps and messages: an election is found, explained by its recording, and shown again', async ({
   page,
 }) => {
   await startWithBots(page, 3);
-  await expect(events(page)).toContainText('leads term');
+  await expect(eventList(page)).toContainText('leads term');
   await page.keyboard.press('w');
   const diagram = page.getByRole('dialog', { name: 'Steps and messages' });
   const elected = diagram.getByRole('button', { name: /leads term \d+, elected by/ });

@@ -1,25 +1,29 @@
 /** The banks on the worst store, with new epochs at random times. */
 import { expect, test } from 'vitest';
-import { auditor } from '#features/banks/program/auditor.ts';
-import { programOf, type Routine } from '#features/banks/program/routine.ts';
+import { auditorCoroutine } from '#features/banks/program/auditor.ts';
+import { programFromCoroutine, type Coroutine } from '#features/banks/program/coroutine.ts';
 import { bankRules } from '#features/banks/program/rules.ts';
-import { teller } from '#features/banks/program/teller.ts';
-import { bankOf, type Bank } from '#features/banks/program/texts.ts';
-import { amount } from '#features/banks/device/game.ts';
-import { BankChecker, type Judging } from '#features/banks/simulation/checker.ts';
+import { tellerCoroutine } from '#features/banks/program/teller.ts';
+import { bankOf, type BankIndex } from '#features/banks/program/account-encoding.ts';
+import { paymentAmount } from '#features/banks/device/game.ts';
+import { BankChecker, type BankCheckInput } from '#features/banks/simulation/checker.ts';
 import { present } from '../../setup/present.ts';
-import { size } from '../../setup/size.ts';
-import { Device, World, WorstStore } from '../../protocols/shared/programs/worst-store.ts';
+import { bySuiteSize } from '../../setup/size.ts';
+import {
+  StoreClientDevice,
+  RandomScheduler,
+  AdversarialStore,
+} from '../../protocols/shared/programs/adversarial-store.ts';
 
-const seeds = Array.from({ length: size({ quick: 1, full: 10 }) }, (_, i) => i + 1);
-const runTicks = size({ quick: 200_000, full: 500_000 });
+const seeds = Array.from({ length: bySuiteSize({ quick: 1, full: 10 }) }, (_, i) => i + 1);
+const runTicks = bySuiteSize({ quick: 200_000, full: 500_000 });
 
 test.each(seeds)('[SHI1 to SHI6] hold across epochs that carry their data: %i', (seed) => {
-  const world = new World(seed);
+  const world = new RandomScheduler(seed);
   const { random, queue } = world;
   const accounts = 6;
-  const stores = [new WorstStore(world), new WorstStore(world)] as const;
-  const history: Judging['history'][number][] = [];
+  const stores = [new AdversarialStore(world), new AdversarialStore(world)] as const;
+  const history: BankCheckInput['history'][number][] = [];
   for (const store of stores)
     store.onExecuted = (command, result) => history.push({ command, result });
   const rules = { ...bankRules, patience: () => 2_000 };
@@ -32,14 +36,21 @@ test.each(seeds)('[SHI1 to SHI6] hold across epochs that carry their data: %i', 
     rules,
   };
   const checker = new BankChecker(accounts);
-  const devices = Array.from({ length: accounts }, (_, i) => new Device(stores[bankOf(i)]));
-  function run<Output>(account: number, routine: Routine<Output>, output: (said: Output) => void) {
+  const devices = Array.from(
+    { length: accounts },
+    (_, i) => new StoreClientDevice(stores[bankOf(i)]),
+  );
+  function run<Output>(
+    account: number,
+    coroutine: Coroutine<Output>,
+    output: (output: Output) => void,
+  ) {
     const offsetMs = random.pick([-100, 100]);
-    return present(devices[account]).run(programOf(routine, bankOf(account)), {
+    return present(devices[account]).run(programFromCoroutine(coroutine, bankOf(account)), {
       output,
       timeOfDay: () => queue.now + offsetMs,
-      wayTo: (bank) => (command, answer) => {
-        const store = stores[Number(bank) as Bank];
+      routeTo: (bank) => (command, answer) => {
+        const store = stores[Number(bank) as BankIndex];
         do store.send(store.epoch, command, answer);
         while (random.chance(150));
       },
@@ -47,18 +58,22 @@ test.each(seeds)('[SHI1 to SHI6] hold across epochs that carry their data: %i', 
   }
   function audit(): void {
     const beganAt = queue.now;
-    run(random.between(0, accounts - 1), auditor(ledger), (found) =>
+    run(random.between(0, accounts - 1), auditorCoroutine(ledger), (found) =>
       checker.onAudit(found, beganAt),
     );
   }
-  const stormTicks = runTicks;
+  const faultTicks = runTicks;
   const unfinished = new Set<object>();
   const during = (mean: number, act: () => void) =>
-    world.repeat(mean, () => queue.now < stormTicks && act());
+    world.repeat(mean, () => queue.now < faultTicks && act());
   during(3_000, () => {
     const from = random.between(0, accounts - 1);
-    const payment = { from, to: (from + random.between(1, accounts - 1)) % accounts, amount };
-    const runner = run(from, teller(ledger, payment), (progress) => {
+    const payment = {
+      from,
+      to: (from + random.between(1, accounts - 1)) % accounts,
+      amount: paymentAmount,
+    };
+    const runner = run(from, tellerCoroutine(ledger, payment), (progress) => {
       checker.onProgress(progress, payment, queue.now);
       if (progress.step === 'done') unfinished.delete(payment);
     });
@@ -68,7 +83,7 @@ test.each(seeds)('[SHI1 to SHI6] hold across epochs that carry their data: %i', 
   during(5_000, audit);
   during(10_000, () => random.pick(devices).pause(random.exponential(3_000)));
   during(10_000, () => random.pick(stores).beginEpoch({ isEmpty: false }));
-  world.pass(stormTicks + 100_000);
+  world.pass(faultTicks + 100_000);
   audit();
   world.pass(100_000);
   expect(checker.judge({ ledger: 1, history, isSettled: true, trustsClocks: true })).toEqual([]);

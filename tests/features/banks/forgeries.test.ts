@@ -1,11 +1,15 @@
 /** Well-formed texts that no teller has written, a full bank, and a link that gets slow. None may stop the others. */
 import { expect, test } from 'vitest';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { accountKey, accountText, type Account } from '#features/banks/program/texts.ts';
-import { honestSkew } from '#features/banks/device/game.ts';
+import {
+  accountKey,
+  encodeAccount,
+  type Account,
+} from '#features/banks/program/account-encoding.ts';
+import { honestClockSkew } from '#features/banks/device/game.ts';
 import { present } from '../../setup/present.ts';
-import { isFullSize, size } from '../../setup/size.ts';
-import { ana, ben, cleo, dan, Town } from './town.ts';
+import { isFullSize, bySuiteSize } from '../../setup/size.ts';
+import { ana, ben, cleo, dan, BanksFixture } from './banks-fixture.ts';
 
 const forgeries: readonly (readonly [string, Partial<Account>, string])[] = [
   ['a hold without a record', { hold: { transfer: '0-none', amount: 5 } }, 'paid'],
@@ -15,51 +19,53 @@ const forgeries: readonly (readonly [string, Partial<Account>, string])[] = [
   ['only a version in the far future', { versions: [[9_999_999_999, 100]] }, 'refused'],
 ];
 
-test.each(size({ quick: forgeries.slice(0, 1), full: forgeries }))(
+test.each(bySuiteSize({ quick: forgeries.slice(0, 1), full: forgeries }))(
   'with %s, a transfer ends, and the audits go on',
   (_, change, outcome) => {
-    const town = new Town();
+    const fixture = new BanksFixture();
     const forged: Account = { revision: 1, hold: null, versions: [[0, 100]], ...change };
-    const value = present(accountText(forged));
-    town.banks.simulationOf(1).clients.ask(0, { op: 'put', key: accountKey(1, ben), value });
-    town.banks.pass(500);
-    expect(town.pay(ana, ben).outcome).toBe(outcome);
-    const { count } = town.banks.hub.board.audits;
-    town.until(() => town.banks.hub.board.audits.count >= count + 2);
-    expect(town.pay(ana, dan).outcome).toBe('paid');
+    const value = present(encodeAccount(forged));
+    fixture.banks.simulationOf(1).clients.ask(0, { op: 'put', key: accountKey(1, ben), value });
+    fixture.banks.pass(500);
+    expect(fixture.pay(ana, ben).outcome).toBe(outcome);
+    const { count } = fixture.banks.hub.board.audits;
+    fixture.until(() => fixture.banks.hub.board.audits.count >= count + 2);
+    expect(fixture.pay(ana, dan).outcome).toBe('paid');
   },
 );
 
 if (isFullSize) {
   test('[SH6] a bank that fills up after both holds still settles, and then refuses new transfers', () => {
-    const town = new Town();
-    town.payUntil(ana, ben, 'decide');
-    const { clients } = town.banks.simulationOf(0);
+    const fixture = new BanksFixture();
+    fixture.payUntil(ana, ben, 'decide');
+    const { clients } = fixture.banks.simulationOf(0);
     for (let length = limits.valueCharactersMax; length >= 1; length /= 2) {
       const value = 'x'.repeat(length);
       for (let i = 0; i < (length === limits.valueCharactersMax ? 32 : 2); i++) {
         clients.ask(1, { op: 'put', key: `${length}/${i}`, value });
       }
     }
-    town.banks.pass(1_000);
-    expect(town.finish(ana).outcome).toBe('paid');
-    expect([town.pay(ana, ben).outcome, town.pay(dan, cleo).outcome]).toEqual([
+    fixture.banks.pass(1_000);
+    expect(fixture.finish(ana).outcome).toBe('paid');
+    expect([fixture.pay(ana, ben).outcome, fixture.pay(dan, cleo).outcome]).toEqual([
       'refused',
       'refused',
     ]);
-    expect(town.balances).toBe('90 110 100 100');
-    expect(town.violated()).toEqual([]);
+    expect(fixture.balances).toBe('90 110 100 100');
+    expect(fixture.violated()).toEqual([]);
   });
 
   test('[SH15] if the link gets slow during a transfer, its commit wait grows', () => {
     let toHubTicks = 1;
-    const town = new Town({ delaysOf: ({ type }) => [type === 'bankReport' ? toHubTicks : 1] });
-    town.phone(ana).skew = honestSkew;
-    town.payUntil(ana, ben, 'firstHold');
+    const fixture = new BanksFixture({
+      delaysOf: ({ type }) => [type === 'bankReport' ? toHubTicks : 1],
+    });
+    fixture.phone(ana).skew = honestClockSkew;
+    fixture.payUntil(ana, ben, 'firstHold');
     // Only one direction is slow, so the phone's estimate of the room's time is 400 ms ahead.
     toHubTicks = 800;
-    town.banks.pass(25_000);
-    const { timestamp } = town.finish(ana);
-    expect(present(timestamp)).toBeLessThan(town.banks.now);
+    fixture.banks.pass(25_000);
+    const { timestamp } = fixture.finish(ana);
+    expect(present(timestamp)).toBeLessThan(fixture.banks.now);
   });
 }

@@ -2,11 +2,11 @@
 import { hasLog } from '#protocols/shared/contract/protocol.ts';
 import { bankBugs, type BankBug } from '#features/banks/program/testing/bugs.ts';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
-import { runBankStorm, type BankStormOptions } from '#features/banks/simulation/storm.ts';
-import { printLines, showProgress } from '#cli/command.ts';
-import { oneOf, type SeedRange } from '#cli/options.ts';
+import { runBanksFuzz, type BanksFuzzOptions } from '#features/banks/simulation/fuzz-run.ts';
+import { printLines, showProgress } from '#cli/command-support.ts';
+import { parseChoiceOption, type SeedRange } from '#cli/options.ts';
 
-type Plan = Omit<BankStormOptions, 'seed'> & { readonly seeds: SeedRange };
+type Plan = Omit<BanksFuzzOptions, 'seed'> & { readonly seeds: SeedRange };
 
 interface FuzzOptions {
   readonly first: string;
@@ -20,7 +20,7 @@ interface FuzzOptions {
 function* runs({ seeds: [first, last], ...options }: Plan) {
   for (let seed = first; seed <= last; seed++) {
     showProgress(`${options.bug?.name ?? 'run'}: seed ${seed} of ${first}..${last}`);
-    yield { seed, ...runBankStorm({ ...options, seed }) };
+    yield { seed, ...runBanksFuzz({ ...options, seed }) };
   }
 }
 
@@ -28,8 +28,8 @@ function check(plan: Plan): number {
   const sums: Record<string, number> = {};
   for (const { seed, violations, events, counts, isSettled, trustsClocks } of runs(plan)) {
     for (const { id, text } of violations) printLines(`seed ${seed}: ${id}: ${text}`);
-    const facts = { runs: 1, violations: violations.length, events, isSettled, trustsClocks };
-    for (const [name, count] of Object.entries({ ...facts, ...counts })) {
+    const conditions = { runs: 1, violations: violations.length, events, isSettled, trustsClocks };
+    for (const [name, count] of Object.entries({ ...conditions, ...counts })) {
       sums[name] = (sums[name] ?? 0) + Number(count);
     }
   }
@@ -41,7 +41,7 @@ in ${sums['isSettled']} runs both banks recovered, so that all holds and balance
 }
 
 /** Returns whether it was found. */
-function hunt(plan: Plan, bug: BankBug): boolean {
+function findBug(plan: Plan, bug: BankBug): boolean {
   for (const { seed, violations } of runs({ ...plan, bug })) {
     const violation = violations.find(({ id }) => id === bug.breaks);
     if (!violation) continue;
@@ -56,7 +56,7 @@ function hunt(plan: Plan, bug: BankBug): boolean {
 export async function fuzzBanks(options: FuzzOptions): Promise<number> {
   const withLog = protocolNames.filter((name) => hasLog(protocolNamed(name)));
   const harnessOf = (bank: 'first' | 'second') =>
-    protocolNamed(oneOf(`--${bank}`, options[bank], withLog)).harness();
+    protocolNamed(parseChoiceOption(`--${bank}`, options[bank], withLog)).harness();
   const plan: Plan = {
     harnesses: [await harnessOf('first'), await harnessOf('second')],
     nodes: options.nodes,
@@ -64,5 +64,5 @@ export async function fuzzBanks(options: FuzzOptions): Promise<number> {
     eventsMax: options.events,
   };
   if (!options.bugs) return check(plan);
-  return bankBugs.filter((bug) => !hunt(plan, bug)).length > 0 ? 1 : 0;
+  return bankBugs.filter((bug) => !findBug(plan, bug)).length > 0 ? 1 : 0;
 }

@@ -1,17 +1,23 @@
 /** Bots play the three rounds of two banks, and each verdict must be what the board has shown. */
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
-import { openingBoard } from '#features/banks/device/board.ts';
-import { atScene, firstGame, recast, scenes, type SceneName } from '#features/banks/device/game.ts';
+import { initialBanksBoard } from '#features/banks/device/status-board.ts';
+import {
+  gameAtScene,
+  initialBankGame,
+  withNextParticipants,
+  bankScenes,
+  type BankSceneName,
+} from '#features/banks/device/game.ts';
 import {
   bankingLimits,
   bankingMessages,
   type BankingMessage,
 } from '#features/banks/device/messages.ts';
 import { bankDictionary } from '#features/banks/ui/glossary.ts';
-import { piecesOf } from '#ui/base/kit/glossary/glossary.ts';
-import { sceneWords } from '#features/banks/ui/rounds.ts';
-import { ben, cleo, dan, Town } from './town.ts';
+import { splitAtGlossaryWords } from '#ui/base/kit/glossary/glossary.ts';
+import { describeBankScene } from '#features/banks/ui/round-text.ts';
+import { ben, cleo, dan, BanksFixture } from './banks-fixture.ts';
 
 const names = ['Ana', 'Ben', 'Cleo', 'Dan'];
 const fits = (message: BankingMessage): boolean =>
@@ -21,24 +27,27 @@ const fits = (message: BankingMessage): boolean =>
   );
 
 /** Lets the phones play a scene for `ticks`. Returns the sentence below the caption, and the states of the transfers. */
-function play(name: SceneName, ticks: number) {
+function play(name: BankSceneName, ticks: number) {
   const unfit: BankingMessage[] = [];
   const delaysOf = (message: BankingMessage): number[] => {
     if (!fits(message)) unfit.push(message);
     return [10];
   };
-  const { banks } = new Town({ delaysOf });
-  const scene = scenes.findIndex((one) => one.name === name);
-  const game = { ...atScene(firstGame, scene, [true, true, true, true]), isAutomatic: true };
-  banks.follow(game);
+  const { banks } = new BanksFixture({ delaysOf });
+  const scene = bankScenes.findIndex((one) => one.name === name);
+  const game = {
+    ...gameAtScene(initialBankGame, scene, [true, true, true, true]),
+    isAutomatic: true,
+  };
+  banks.update(game);
   banks.pass(ticks);
   const { board } = banks.hub;
-  const { result } = sceneWords({
+  const { result } = describeBankScene({
     game,
     board,
     names,
     phone: null,
-    leads: true,
+    controlsGame: true,
     isAlone: true,
     problem: '',
   });
@@ -70,38 +79,46 @@ test('round 3: timestamps cross without the wait, which takes twice ε', () => {
 });
 
 test('both scripted payers are here, if two people are', () => {
-  expect(atScene(firstGame, 4, [false, true, false, true]).cast).toEqual([1, 0, 3, 2]);
-  expect(atScene(firstGame, 4, [false, true, true, true, true]).cast).toEqual([1, 2, 3, 4]);
+  expect(gameAtScene(initialBankGame, 4, [false, true, false, true]).participants).toEqual([
+    1, 0, 3, 2,
+  ]);
+  expect(gameAtScene(initialBankGame, 4, [false, true, true, true, true]).participants).toEqual([
+    1, 2, 3, 4,
+  ]);
 });
 
 test('other people can take a step, and they keep the next one', () => {
   const here = [true, true, true, true, true];
-  const again = recast(atScene(firstGame, 4, here), here);
-  expect([again.cast, atScene(again, 5, here).cast]).toEqual([
+  const again = withNextParticipants(gameAtScene(initialBankGame, 4, here), here);
+  expect([again.participants, gameAtScene(again, 5, here).participants]).toEqual([
     [1, 2, 3, 4],
     [1, 2, 3, 4],
   ]);
 });
 
 test('[SH12] the audit does not abort a teller that only waits for an abandoned hold', () => {
-  const town = new Town();
-  const { hub } = town.banks;
+  const fixture = new BanksFixture();
+  const { hub } = fixture.banks;
   const { count } = hub.board.audits;
   // Both holds come between two audits, so the next audit meets them at once.
-  town.until(() => hub.board.audits.count > count);
-  town.payUntil(cleo, dan, 'wait');
-  town.phone(cleo).walkAway();
-  town.payUntil(ben, dan, 'secondHold');
-  town.banks.pass(2_000);
+  fixture.until(() => hub.board.audits.count > count);
+  fixture.payUntil(cleo, dan, 'wait');
+  fixture.phone(cleo).walkAway();
+  fixture.payUntil(ben, dan, 'secondHold');
+  fixture.banks.pass(2_000);
   // The bank with the abandoned record is away for a while.
-  const heal = () => town.banks.inject(0, { type: 'heal', core: [0, 1, 2] });
-  for (const machine of [0, 1, 2]) town.banks.inject(0, { type: 'crash', machine, write: 'lost' });
-  town.banks.after(10_000, heal);
-  expect(town.finish(ben).outcome).toBe('paid');
+  const heal = () => fixture.banks.inject(0, { type: 'heal', core: [0, 1, 2] });
+  for (const machine of [0, 1, 2])
+    fixture.banks.inject(0, { type: 'crash', machine, write: 'lost' });
+  fixture.banks.after(10_000, heal);
+  expect(fixture.finish(ben).outcome).toBe('paid');
 });
 
 test('the glossary does not read commit wait or two-phase commit as a commit', () => {
-  const pieces = piecesOf('Commit wait, two-phase commit, and a commit', bankDictionary);
+  const pieces = splitAtGlossaryWords(
+    'Commit wait, two-phase commit, and a commit',
+    bankDictionary,
+  );
   expect(pieces.flatMap(({ word }) => word?.name ?? [])).toEqual([
     'commit wait',
     'two-phase commit',
@@ -111,7 +128,7 @@ test('the glossary does not read commit wait or two-phase commit as a commit', (
 
 test('[T3] no report can make the board of a full room too large for its row', () => {
   const huge = -Number.MAX_SAFE_INTEGER;
-  const empty = openingBoard(bankingLimits.peopleMax);
+  const empty = initialBanksBoard(bankingLimits.peopleMax);
   const hold = { amount: -999_999, payer: 99 };
   const cluster = { protocol: '\u0001'.repeat(24), seats: 31, leader: null };
   const times = { beganAt: huge, answeredAt: huge, timestamp: huge };

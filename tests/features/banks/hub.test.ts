@@ -1,11 +1,16 @@
 /** The hub's board, against phones that reload or lie. */
 import { expect, test } from 'vitest';
 import { bankRules } from '#features/banks/program/rules.ts';
-import { accountKey } from '#features/banks/program/texts.ts';
-import { atScene, firstGame, scenes, type SceneName } from '#features/banks/device/game.ts';
-import { Hub } from '#features/banks/device/hub.ts';
-import type { Report, ReportedTransfer } from '#features/banks/device/messages.ts';
-import { troubleOf } from '#features/banks/ui/view.ts';
+import { accountKey } from '#features/banks/program/account-encoding.ts';
+import {
+  gameAtScene,
+  initialBankGame,
+  bankScenes,
+  type BankSceneName,
+} from '#features/banks/device/game.ts';
+import { BanksHub } from '#features/banks/device/hub.ts';
+import type { PhoneReport, ReportedTransfer } from '#features/banks/device/messages.ts';
+import { describeBanksProblem } from '#features/banks/ui/view.ts';
 
 const names = ['Ana', 'Ben', 'Cleo', 'Dan', 'Eva', 'Finn'];
 const cluster = { protocol: 'raft', seats: 3, leader: 0 };
@@ -18,29 +23,29 @@ const running: ReportedTransfer = {
 };
 
 /** Everybody but `absent` has reported. The hub's own programs do not run. */
-function openHub(name: SceneName, absent?: number) {
-  const scene = scenes.findIndex((one) => one.name === name);
-  const game = atScene(
-    firstGame,
+function openHub(name: BankSceneName, absent?: number) {
+  const scene = bankScenes.findIndex((one) => one.name === name);
+  const game = gameAtScene(
+    initialBankGame,
     scene,
     names.map(() => true),
   );
   const { ledger } = game;
-  const errands: number[] = [];
+  const forwardedCommands: number[] = [];
   const time = { now: 0 };
-  const hub = new Hub(
+  const hub = new BanksHub(
     {
       accounts: names.length,
       rules: bankRules,
       now: () => time.now,
       random: () => 0,
       run: () => expect.unreachable(),
-      say: (to, { type }) => void (type === 'bankErrand' && errands.push(to)),
+      send: (to, { type }) => void (type === 'bankRouted' && forwardedCommands.push(to)),
       broadcast: () => undefined,
     },
     game,
   );
-  const report = (from: number, change: Partial<Report> = {}): void => {
+  const report = (from: number, change: Partial<PhoneReport> = {}): void => {
     const epoch = { number: 1, isCarried: false };
     const whole = { cluster, epoch, votes: [null, null, null], transfers: [], ...change };
     hub.onMessage(from, { type: 'bankReport', ledger, sentAt: 0, report: whole });
@@ -49,18 +54,18 @@ function openHub(name: SceneName, absent?: number) {
     const command = { op: 'get', key: accountKey(ledger, account) } as const;
     hub.onMessage(from, { type: 'bankCommand', ledger, id: 1, command });
   };
-  const trouble = (): string =>
-    troubleOf({
+  const problem = (): string =>
+    describeBanksProblem({
       game,
       board: hub.board,
       names,
       phone: null,
-      leads: true,
+      controlsGame: true,
       isAlone: false,
       problem: '',
     });
   for (const account of names.keys()) if (account !== absent) report(account);
-  return { hub, errands, time, report, ask, trouble };
+  return { hub, forwardedCommands, time, report, ask, trouble: problem };
 }
 
 test('after a reload, a vote still counts, and the teller is gone', () => {
@@ -74,23 +79,23 @@ test('after a reload, a vote still counts, and the teller is gone', () => {
 test.each(['noWait', 'orderVerdict'] as const)(
   'in %s, only the scripted payers send commands and report transfers',
   (name) => {
-    const { hub, errands, report, ask } = openHub(name);
+    const { hub, forwardedCommands, report, ask } = openHub(name);
     for (const from of [0, 4]) {
       report(from, { transfers: [running] });
       ask(from, 1);
     }
     expect(hub.board.transfers.map(({ from }) => from)).toEqual([0]);
-    expect(errands).toHaveLength(1);
+    expect(forwardedCommands).toHaveLength(1);
   },
 );
 
 test('one reporter neither renames its bank nor empties it, and most of them do', () => {
-  const { hub, report, trouble } = openHub('free');
+  const { hub, report, trouble: problem } = openHub('free');
   const epoch = { number: 2, isCarried: false };
   report(0, { cluster: { protocol: 'pbft', seats: 31, leader: 30 }, epoch });
-  expect([hub.board.clusters[0], trouble()]).toEqual([cluster, '']);
+  expect([hub.board.clusters[0], problem()]).toEqual([cluster, '']);
   report(2, { epoch });
-  expect(trouble()).toMatch(/^River Bank has started empty/);
+  expect(problem()).toMatch(/^River Bank has started empty/);
 });
 
 test('the screens name a missing payer, and the missing tab of a silent bank', () => {

@@ -3,14 +3,14 @@ import { hasLog } from '#protocols/shared/contract/protocol.ts';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 import { printingBugs, type PrintingBug } from '#features/printer/simulation/bugs.ts';
 import {
-  runStorm,
-  type StormOptions,
-  type StormOutcome,
-} from '#features/printer/simulation/storm.ts';
-import { printLines, showProgress } from '#cli/command.ts';
-import { oneOf, type SeedRange } from '#cli/options.ts';
+  runPrinterFuzz,
+  type PrinterFuzzOptions,
+  type PrinterFuzzOutcome,
+} from '#features/printer/simulation/fuzz-run.ts';
+import { printLines, showProgress } from '#cli/command-support.ts';
+import { parseChoiceOption, type SeedRange } from '#cli/options.ts';
 
-type Plan = Omit<StormOptions, 'seed'> & { readonly seeds: SeedRange };
+type Plan = Omit<PrinterFuzzOptions, 'seed'> & { readonly seeds: SeedRange };
 
 interface FuzzOptions {
   readonly protocol: string;
@@ -20,10 +20,13 @@ interface FuzzOptions {
   readonly bugs?: boolean;
 }
 
-function* runs({ seeds: [first, last], ...options }: Plan): Generator<[number, StormOutcome]> {
+function* runs({
+  seeds: [first, last],
+  ...options
+}: Plan): Generator<[number, PrinterFuzzOutcome]> {
   for (let seed = first; seed <= last; seed++) {
     showProgress(`${options.bug?.name ?? 'run'}: seed ${seed} of ${first}..${last}`);
-    yield [seed, runStorm({ ...options, seed })];
+    yield [seed, runPrinterFuzz({ ...options, seed })];
   }
 }
 
@@ -48,7 +51,7 @@ ${takeovers.length} runs recovered; there a waiter had the lock after at most ${
 }
 
 /** Returns whether it was found. */
-function hunt(plan: Plan, bug: PrintingBug): boolean {
+function findBug(plan: Plan, bug: PrintingBug): boolean {
   for (const [seed, { violation }] of runs({ ...plan, bug })) {
     if (violation?.id !== bug.breaks) continue;
     printLines(`${bug.name.padEnd(22)} seed ${seed}: ${violation.id}: ${violation.text}`);
@@ -62,11 +65,13 @@ function hunt(plan: Plan, bug: PrintingBug): boolean {
 export async function fuzzPrinter(options: FuzzOptions): Promise<number> {
   const withLog = protocolNames.filter((name) => hasLog(protocolNamed(name)));
   const plan = {
-    harness: await protocolNamed(oneOf('--protocol', options.protocol, withLog)).harness(),
+    harness: await protocolNamed(
+      parseChoiceOption('--protocol', options.protocol, withLog),
+    ).harness(),
     nodes: options.nodes,
     seeds: options.seeds,
     eventsMax: options.events,
   };
   if (!options.bugs) return check(plan);
-  return printingBugs.filter((bug) => !hunt(plan, bug)).length > 0 ? 1 : 0;
+  return printingBugs.filter((bug) => !findBug(plan, bug)).length > 0 ? 1 : 0;
 }

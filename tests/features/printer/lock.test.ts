@@ -1,6 +1,6 @@
 /** The lock's program across epochs, which the simulator does not have. */
 import { expect, test } from 'vitest';
-import { PageProgram, type PageInput } from '#features/printer/program/page.ts';
+import { PrintPageProgram, type PageProgramInput } from '#features/printer/program/page-program.ts';
 import { lockRules } from '#features/printer/program/rules.ts';
 import type { ProgramEvent } from '#protocols/shared/programs/program.ts';
 
@@ -9,12 +9,12 @@ const mine = `${holder} 8 0`;
 
 /** A program whose take of `free 7` is in flight since 0. */
 function taking() {
-  const program = new PageProgram({ key: 'k', holder, ttl: 10_000, rules: lockRules });
-  const sent = (now: number, event: ProgramEvent<PageInput>) =>
+  const program = new PrintPageProgram({ key: 'k', holder, ttl: 10_000, rules: lockRules });
+  const sent = (now: number, event: ProgramEvent<PageProgramInput>) =>
     program
       .step(event, { now, timeOfDay: 0, random: 0 })
       .flatMap((effect) => (effect.type === 'send' ? effect.command : []));
-  sent(0, { type: 'input', input: { type: 'seen', key: 'k', text: 'free 7' } });
+  sent(0, { type: 'input', input: { type: 'observed', key: 'k', text: 'free 7' } });
   const take = sent(0, {
     type: 'input',
     input: { type: 'print', isLocked: true, waitsAtRandom: true },

@@ -1,8 +1,8 @@
 import { integerOption } from '#cli/options.ts';
-import { subcommand } from '#cli/program.ts';
+import { defineSubcommand } from '#cli/program.ts';
 
-export const phasesCommand = () =>
-  subcommand('benor-phases', {
+export const benOrPhasesCommand = () =>
+  defineSubcommand('benor-phases', {
     summary: "Compares Ben-Or's phases with their exact distribution",
     example: 'npm run lab -- benor-phases --runs 20000',
     exitStatus: { 0: 'the real replicas agree with the distribution', 1: 'they differ' },

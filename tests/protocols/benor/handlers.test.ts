@@ -13,25 +13,32 @@ import { resultsMax } from '#protocols/benor/state.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { r } from '../fixtures/ids.ts';
-import { Bench, notesIn, said, sentIn, timersIn, type Effects } from './bench.ts';
+import {
+  BenOrTestBench,
+  notesIn,
+  signedMessage,
+  sentIn,
+  timersIn,
+  type Effects,
+} from './test-bench.ts';
 
-const withLiars = () => new Bench(6, ['byzantine']);
+const withLiars = () => new BenOrTestBench(6, ['byzantine']);
 const five = (value: Bit | null) => Array<Bit | null>(5).fill(value);
 const asksForFlip = (effects: Effects) => effects.filter(({ type }) => type === 'ask');
 const toss = { type: 'operate', operation: { type: 'toss' } } as const;
 const wake = { type: 'wake', elapsedTicks: 9_000 } as const;
 
 /** Three replicas with the input 0, after the reports 0 and 1. */
-function split(switches: string[] = []): Bench {
-  const bench = new Bench(3, switches);
+function split(switches: string[] = []): BenOrTestBench {
+  const bench = new BenOrTestBench(3, switches);
   bench.input(0);
   bench.votes('REPORT', 1, 0, 1);
   return bench;
 }
 
 /** Three replicas that have adopted 1 up to the beginning of `last`. */
-function inPhase(last: number): Bench {
-  const bench = new Bench();
+function inPhase(last: number): BenOrTestBench {
+  const bench = new BenOrTestBench();
   bench.input(1);
   for (let phase = 1; phase < last; phase++) {
     bench.votes('REPORT', phase, 1, 1);
@@ -83,9 +90,9 @@ describe('a vote', () => {
   const report = { kind: 'REPORT', instance: 1, phase: 1, value: 1 } as const;
 
   test('[BO1] [BO7] is written, then sent to all, and starts the short timer', () => {
-    const bench = new Bench();
-    expect(timersIn(bench.born)).toEqual(['status 600']);
-    expect(sentIn(bench.born)).toEqual([]);
+    const bench = new BenOrTestBench();
+    expect(timersIn(bench.startEffects)).toEqual(['status 600']);
+    expect(sentIn(bench.startEffects)).toEqual([]);
     const effects = bench.input(1);
     expect([sentIn(effects), timersIn(effects)]).toEqual([['REPORT 1.1=1 to 012'], ['status 150']]);
     const types = effects.map(({ type }) => type);
@@ -94,42 +101,42 @@ describe('a vote', () => {
   });
 
   test('[K4] of all others is not enough before the own one has come back', () => {
-    const bench = new Bench();
+    const bench = new BenOrTestBench();
     bench.input(1);
-    expect([...bench.hear(1, report), ...bench.hear(2, report)]).toEqual([]);
-    const effects = bench.hear(0, report);
+    expect([...bench.receive(1, report), ...bench.receive(2, report)]).toEqual([]);
+    const effects = bench.receive(0, report);
     expect(sentIn(effects)).toEqual(['PROPOSAL 1.1=1 to 012']);
     expect(notesIn(effects)).toEqual([{ note: 'proposed', instance: 1, phase: 1, value: 1 }]);
   });
 
   test.each([
-    ['of a stranger', 9, said(9, report)],
-    ['that another replica passes on', 2, said(1, report)],
-    ['of an earlier instance', 1, said(1, { ...report, instance: 0 })],
-    ['of the next instance', 1, said(1, { ...report, instance: 2 })],
-    ['of an earlier phase', 1, said(1, { ...report, phase: 0 })],
-    ['of a later phase', 1, said(1, { ...report, phase: 2 })],
-    ['of the next step', 1, said(1, { ...report, kind: 'PROPOSAL' })],
+    ['of a stranger', 9, signedMessage(9, report)],
+    ['that another replica passes on', 2, signedMessage(1, report)],
+    ['of an earlier instance', 1, signedMessage(1, { ...report, instance: 0 })],
+    ['of the next instance', 1, signedMessage(1, { ...report, instance: 2 })],
+    ['of an earlier phase', 1, signedMessage(1, { ...report, phase: 0 })],
+    ['of a later phase', 1, signedMessage(1, { ...report, phase: 2 })],
+    ['of the next step', 1, signedMessage(1, { ...report, kind: 'PROPOSAL' })],
   ])('[BO5] [K9] %s does not count now', (_, from, message) => {
-    const bench = new Bench();
+    const bench = new BenOrTestBench();
     bench.input(1);
-    bench.hear(0, report);
+    bench.receive(0, report);
     expect(bench.step({ type: 'receive', from: r(from), message })).toEqual([]);
     expect(bench.open?.tallies[0]?.votes).toEqual([{ from: r(0), value: 1 }]);
   });
 
   test('[BO5] [K10] counts only if it is the first of its sender', () => {
-    const bench = new Bench();
-    bench.hear(1, { ...report, value: 0 });
-    bench.hear(1, report);
+    const bench = new BenOrTestBench();
+    bench.receive(1, { ...report, value: 0 });
+    bench.receive(1, report);
     bench.input(1);
-    expect(sentIn(bench.hear(0, report))).toEqual(['PROPOSAL 1.1=null to 012']);
-    expect(bench.hear(2, report)).toEqual([]);
+    expect(sentIn(bench.receive(0, report))).toEqual(['PROPOSAL 1.1=null to 012']);
+    expect(bench.receive(2, report)).toEqual([]);
   });
 
   test('[BO5] of the next instance waits for it, whatever the present phase', () => {
     const bench = inPhase(3);
-    bench.hear(1, { ...report, instance: 2 });
+    bench.receive(1, { ...report, instance: 2 });
     bench.announce(1, 1, 1);
     bench.input(1);
     expect(sentIn(bench.votes('REPORT', 1, 1))).toEqual(['PROPOSAL 2.1=1 to 012']);
@@ -138,12 +145,12 @@ describe('a vote', () => {
   test('[BO5] [K11] is dropped when its phase or its instance is over', () => {
     const bench = inPhase(3);
     const { heard } = bench.replica.state;
-    bench.hear(2, report);
-    bench.hear(2, { ...report, phase: 3 });
+    bench.receive(2, report);
+    bench.receive(2, { ...report, phase: 3 });
     expect([...(heard.get(1)?.keys() ?? [])]).toEqual([3]);
     bench.announce(1, 1, 1);
-    bench.hear(2, report);
-    bench.hear(2, { ...report, instance: 4 });
+    bench.receive(2, report);
+    bench.receive(2, { ...report, instance: 4 });
     expect(heard.size).toBe(0);
   });
 
@@ -155,7 +162,7 @@ describe('a vote', () => {
           : [],
       );
     const bench = withLiars();
-    bench.hear(1, { ...report, kind: 'PROPOSAL' });
+    bench.receive(1, { ...report, kind: 'PROPOSAL' });
     expect(sawIn(bench.input(1))).toEqual(['']);
     expect(sawIn(bench.votes('REPORT', 1, ...five(1)))).toEqual(['R1R2R3R4']);
     expect(sawIn(bench.votes('PROPOSAL', 1, ...five(1)))).toEqual(['P1P2P3P4', 'P1P2P3P4']);
@@ -185,10 +192,10 @@ describe('the coin', () => {
   });
 
   test('is named on screens only while the value comes from it', () => {
-    const hasFlipped = (bench: Bench) => detailOf(bench.summary)?.hasFlipped;
+    const hasFlipped = (bench: BenOrTestBench) => detailOf(bench.summary)?.hasFlipped;
     const adopting = split();
     const leaving = split();
-    expect(hasFlipped(new Bench())).toBe(false);
+    expect(hasFlipped(new BenOrTestBench())).toBe(false);
     for (const bench of [adopting, leaving]) {
       bench.votes('PROPOSAL', 1, null, null);
       bench.flipped(1);
@@ -210,7 +217,7 @@ describe('the coin', () => {
       expect(notesIn(waiting)).toEqual([{ note: 'tossAwaited', instance: 1, phase: 1 }]);
       expect(timersIn(waiting)).toEqual(['toss 1800', 'status 600']);
       expect(timersIn(bench.step(wake))).toEqual(['toss 1800', 'status 600']);
-      expect(asksForFlip([...waiting, ...bench.ring('status'), ...bench.input(1)])).toEqual([]);
+      expect(asksForFlip([...waiting, ...bench.timeout('status'), ...bench.input(1)])).toEqual([]);
       const effects = bench.step(event);
       expect([timersIn(effects), asksForFlip(effects).length]).toEqual([['no toss'], 1]);
       expect(bench.step(event)).toEqual([]);
@@ -289,14 +296,14 @@ describe('the end of an instance', () => {
   });
 
   test('[K7] it never goes to an instance that no message could name', () => {
-    const bench = new Bench();
+    const bench = new BenOrTestBench();
     expect(bench.announce(limits.integerMax, 1, 1)).toEqual([]);
     bench.announce(limits.integerMax - 1, 1, 1);
     expect(bench.open?.instance).toBe(limits.integerMax);
   });
 
   test('[K11] the histogram keeps the newest results', () => {
-    const bench = new Bench();
+    const bench = new BenOrTestBench();
     for (let instance = 1; instance <= 60; instance++) bench.announce(instance, 1, 1);
     const results = detailOf(bench.summary)?.results;
     expect([results?.length, results?.at(-1)]).toEqual([resultsMax, [60, null, 0]]);
@@ -306,14 +313,14 @@ describe('the end of an instance', () => {
 describe('a restart', () => {
   test('[BO7] after a report repeats it, and waits for reports', () => {
     const bench = inPhase(3).restarted();
-    expect(notesIn(bench.born)).toEqual([{ note: 'recovered', instance: 1, phase: 3 }]);
-    expect(sentIn(bench.born)).toEqual(['REPORT 1.3=1 to 012', 'STATUS 1.3 to 12']);
+    expect(notesIn(bench.startEffects)).toEqual([{ note: 'recovered', instance: 1, phase: 3 }]);
+    expect(sentIn(bench.startEffects)).toEqual(['REPORT 1.3=1 to 012', 'STATUS 1.3 to 12']);
     expect(sentIn(bench.votes('REPORT', 3, 1, 1))).toEqual(['PROPOSAL 1.3=1 to 012']);
   });
 
   test('[BO7] after a proposal repeats both votes, and makes no other proposal', () => {
     const bench = split().restarted();
-    expect(sentIn(bench.born)).toEqual([
+    expect(sentIn(bench.startEffects)).toEqual([
       'REPORT 1.1=0 to 012',
       'PROPOSAL 1.1=null to 012',
       'STATUS 1.1 to 12',
@@ -323,20 +330,20 @@ describe('a restart', () => {
   });
 
   test('[BO8] between two instances only asks what it has missed', () => {
-    const bench = new Bench();
+    const bench = new BenOrTestBench();
     bench.announce(1, 1, 1);
-    const { born } = bench.restarted();
-    expect([sentIn(born), notesIn(born)]).toEqual([['STATUS 2.0 to 12'], []]);
+    const { startEffects } = bench.restarted();
+    expect([sentIn(startEffects), notesIn(startEffects)]).toEqual([['STATUS 2.0 to 12'], []]);
   });
 });
 
 describe('lost messages', () => {
   test('[BO8] [K13] a replica asks for them at its timer, and after a sleep', () => {
     const bench = inPhase(2);
-    for (const effects of [bench.ring('status'), bench.step(wake)]) {
+    for (const effects of [bench.timeout('status'), bench.step(wake)]) {
       expect([sentIn(effects), timersIn(effects)]).toEqual([['STATUS 1.2 to 12'], ['status 150']]);
     }
-    expect(bench.ring('answers')).toEqual([]);
+    expect(bench.timeout('answers')).toEqual([]);
   });
 
   test('[BO8] the answer has the votes of four phases, as far as there are any', () => {
@@ -351,7 +358,7 @@ describe('lost messages', () => {
   });
 
   test('[BO8] a replica in another instance gets decisions, and no votes', () => {
-    const bench = new Bench();
+    const bench = new BenOrTestBench();
     bench.announce(1, 1, 1);
     bench.announce(2, 0, 1);
     bench.input(1);
@@ -369,7 +376,7 @@ describe('lost messages', () => {
       expect([answers(1, 2), answers(1, 2), answers(1, 2), answers(1), answers(2)]).toEqual([
         2, 2, 0, 2, 4,
       ]);
-      bench.ring('status');
+      bench.timeout('status');
       expect(answers(1, 2)).toBe(0);
       bench.step(event);
       expect(answers(1, 2)).toBe(2);

@@ -2,12 +2,19 @@
 import { expect, test } from 'vitest';
 import { pastMean, splitterMean, splitterSurvives } from '#protocols/benor/chances.ts';
 import { variantNamed } from '#protocols/shared/checking/harness.ts';
-import { phasesExpected } from '#features/workshop/lessons/content/randomized/toss-for-it.ts';
+import { benOrExpectedPhases } from '#features/workshop/lessons/content/randomized/toss-for-it.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';
-import { cases, chiSquare, exact, meanOf, played, type Case } from './distribution.ts';
-import { size } from '../../setup/size.ts';
+import {
+  distributionCases,
+  chiSquare,
+  exactDistribution,
+  meanPhaseOf,
+  sampledDistribution,
+  type DistributionCase,
+} from './phase-distribution.ts';
+import { bySuiteSize } from '../../setup/size.ts';
 
-const runs = size({ quick: 500, full: 2_000 });
+const runs = bySuiteSize({ quick: 500, full: 2_000 });
 
 /** Calculated independently: phases 1 to 5, and the mean. */
 const table = [
@@ -18,39 +25,51 @@ const table = [
   [0, 0.0517, 0.2259, 0.2136, 0.1566, 5.313],
 ];
 
-test.each(cases)('n = $n, f = $f: a fair network gives the exact distribution', (one) => {
-  const chances = exact(one);
-  const rounded = [...chances.slice(0, 5).map((p) => p.toFixed(4)), meanOf(chances).toFixed(3)];
-  expect(rounded.map(Number)).toEqual(table[cases.indexOf(one)]);
-  const { value, limit } = chiSquare(chances, played(one, 'fair', runs), runs);
-  expect(value).toBeLessThan(limit);
-});
+test.each(distributionCases)(
+  'n = $n, f = $f: a fair network gives the exact distribution',
+  (one) => {
+    const chances = exactDistribution(one);
+    const rounded = [
+      ...chances.slice(0, 5).map((p) => p.toFixed(4)),
+      meanPhaseOf(chances).toFixed(3),
+    ];
+    expect(rounded.map(Number)).toEqual(table[distributionCases.indexOf(one)]);
+    const { value, limit } = chiSquare(chances, sampledDistribution(one, 'fair', runs), runs);
+    expect(value).toBeLessThan(limit);
+  },
+);
 
 test('the lesson names the exact means', () => {
-  const means = [4, 5, 6, 7].map((n) => meanOf(exact({ n, f: (n - 1) >> 1, ones: n >> 1 })));
-  expect(Object.values(phasesExpected)).toEqual(means.map((mean) => Number(mean.toFixed(1))));
+  const means = [4, 5, 6, 7].map((n) =>
+    meanPhaseOf(exactDistribution({ n, f: (n - 1) >> 1, ones: n >> 1 })),
+  );
+  expect(Object.values(benOrExpectedPhases)).toEqual(means.map((mean) => Number(mean.toFixed(1))));
 });
 
 test('the test notices a coin that shows 1 in two of three flips', () => {
-  const one = cases[1] as Case;
-  const { value, limit } = chiSquare(exact(one), played(one, 'fair', runs, 667), runs);
+  const one = distributionCases[1] as DistributionCase;
+  const { value, limit } = chiSquare(
+    exactDistribution(one),
+    sampledDistribution(one, 'fair', runs, 667),
+    runs,
+  );
   expect(value).toBeGreaterThan(limit);
 });
 
-test.each(size({ quick: [3], full: [3, 5] }))(
+test.each(bySuiteSize({ quick: [3], full: [3, 5] }))(
   'against the splitter, %i replicas need 1 + 2^(n − 1) phases',
   (n) => {
     const p = splitterSurvives(n);
     const chances = Array.from({ length: 600 }, (_, i) => (i === 0 ? 0 : (1 - p) * p ** (i - 1)));
-    expect(meanOf(chances)).toBeCloseTo(splitterMean(n), 6);
-    const shares = played({ n, f: (n - 1) / 2, ones: 1 }, 'splitter', 500);
+    expect(meanPhaseOf(chances)).toBeCloseTo(splitterMean(n), 6);
+    const shares = sampledDistribution({ n, f: (n - 1) / 2, ones: 1 }, 'splitter', 500);
     const { value, limit } = chiSquare(chances, shares, 500);
     expect(value).toBeLessThan(limit);
   },
 );
 
 test('a network that keeps one of three in the past lasts longer than the splitter', () => {
-  const mean = meanOf(played({ n: 3, f: 1, ones: 1 }, 'past', 1_000));
+  const mean = meanPhaseOf(sampledDistribution({ n: 3, f: 1, ones: 1 }, 'past', 1_000));
   // About five standard errors.
   expect(Math.abs(mean - pastMean)).toBeLessThan(2);
 });

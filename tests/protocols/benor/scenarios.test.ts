@@ -20,14 +20,14 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import { Service } from '#protocols/shared/contract/service.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import { toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
-import { MessageTally } from '#runtime/host/tally.ts';
+import { MessageTally } from '#runtime/host/message-tally.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
 import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
 import { runSeed } from '#runtime/simulator/run.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';
 import { r, roster } from '../fixtures/ids.ts';
-import { safeRuns, seedsUpTo } from '../../runtime/simulator/runs.ts';
-import { size } from '../../setup/size.ts';
+import { expectSafeRuns, seedsUpTo } from '../../runtime/simulator/checked-runs.ts';
+import { bySuiteSize } from '../../setup/size.ts';
 
 const harness = harnessOf('benor');
 const byzantine = ['byzantine'];
@@ -61,7 +61,7 @@ function run(script: Script) {
         .join(' '),
     );
   const of = (i: number) => simulation.summary(i)?.instances;
-  return { all, of, sent: tally.totals, violation: simulation.watch.violation };
+  return { all, of, sent: tally.totals, violation: simulation.monitor.violation };
 }
 
 const crash = (...machines: number[]): ScriptAction[] =>
@@ -143,9 +143,9 @@ describe('scenarios', () => {
       liars: 1,
       switches: byzantine,
     } as const;
-    safeRuns(
+    expectSafeRuns(
       plotting,
-      seedsUpTo(size({ quick: 3, full: 12 })).map((seed) => ({ ...plan, seed })),
+      seedsUpTo(bySuiteSize({ quick: 3, full: 12 })).map((seed) => ({ ...plan, seed })),
     );
   });
 
@@ -305,7 +305,7 @@ describe('rules', () => {
     const values = new Set<unknown>();
     const kind = what === 'OL1' ? 'REPORT' : 'PROPOSAL';
     const playback = playbackOf(script, harness, {
-      hears(self, { signer, body }) {
+      onStatement(self, { signer, body }) {
         const { phase, value } = body as { kind: string; phase?: number; value?: Bit };
         const isLie = parseInt(signer, 16) === 0 && body.kind === kind && phase === 1;
         if (isLie && parseInt(self, 16) === 1) values.add(value);
@@ -346,32 +346,32 @@ describe('random runs', () => {
     { nodes: 6, switches: byzantine },
   ];
   test.each(sizes)('$nodes replicas $switches agree, and decide after the healing', (cluster) => {
-    for (let seed = 1; seed <= size({ quick: 3, full: 12 }); seed++) {
-      const told = {
+    for (let seed = 1; seed <= bySuiteSize({ quick: 3, full: 12 }); seed++) {
+      const options = {
         ...cluster,
         seed,
         mode: 'liveness',
         eventsMax: 600,
         liars: 'tolerated',
       } as const;
-      const { violation, commits } = runSeed({ harness }, told);
+      const { violation, commits } = runSeed({ harness }, options);
       expect(violation).toBeNull();
       expect(commits).toBeGreaterThan(0);
     }
   });
 
   test('a liar that forges names and changes values signs only in its own name', () => {
-    const told = { seed: 423, nodes: 6, mode: 'safety', eventsMax: 400, liars: 1 } as const;
-    const { violation, lies } = runSeed({ harness }, { ...told, switches: byzantine });
+    const options = { seed: 423, nodes: 6, mode: 'safety', eventsMax: 400, liars: 1 } as const;
+    const { violation, lies } = runSeed({ harness }, { ...options, switches: byzantine });
     expect([violation, 'G5' in lies]).toEqual([null, true]);
   });
 
   test('a random run without a coin ends as unlucky or stuck', () => {
     const bug = variantNamed(harness, 'coin-is-own-value') ?? null;
-    const told = { nodes: 3, mode: 'liveness', eventsMax: 100 } as const;
+    const options = { nodes: 3, mode: 'liveness', eventsMax: 100 } as const;
     let violation = null;
     for (let seed = 1; seed <= 100 && violation === null; seed++) {
-      violation = runSeed({ harness, bug }, { ...told, seed }).violation;
+      violation = runSeed({ harness, bug }, { ...options, seed }).violation;
     }
     expect(violation?.text).toContain('unlucky or stuck');
   });

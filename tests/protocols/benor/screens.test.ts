@@ -17,7 +17,7 @@ import { summarySchema } from '#protocols/shared/contract/summary.ts';
 import { votersMinOf } from '#protocols/shared/contract/switches.ts';
 import type { VerificationContext } from '#protocols/shared/kit/evidence/evidence.ts';
 import { r } from '../fixtures/ids.ts';
-import { Bench, said, signed } from './bench.ts';
+import { BenOrTestBench, signedMessage, signedStatement } from './test-bench.ts';
 
 const report = { kind: 'REPORT', instance: 2, phase: 3, value: 1 } as const;
 const proposal = { ...report, kind: 'PROPOSAL', value: null } as const;
@@ -28,16 +28,22 @@ const byzantine = ['byzantine'];
 test('[K7] [K8] a message has a statement of its own kind, and has seen at most eleven', () => {
   const isValid = (message: object) => v.is(benOr.message, message);
   const seeing = (count: number) => ({
-    ...said(1, report),
-    saw: Array(count).fill(signed(2, proposal)),
+    ...signedMessage(1, report),
+    saw: Array(count).fill(signedStatement(2, proposal)),
   });
-  const good = [said(1, report), said(1, proposal), said(1, decided), status, seeing(11)];
+  const good = [
+    signedMessage(1, report),
+    signedMessage(1, proposal),
+    signedMessage(1, decided),
+    status,
+    seeing(11),
+  ];
   const bad = [
     seeing(12),
-    { ...said(1, report), type: 'PROPOSAL' },
-    { ...said(1, decided), type: 'REPORT' },
-    said(1, { ...report, value: null as never }),
-    said(1, { ...decided, value: 2 as never }),
+    { ...signedMessage(1, report), type: 'PROPOSAL' },
+    { ...signedMessage(1, decided), type: 'REPORT' },
+    signedMessage(1, { ...report, value: null as never }),
+    signedMessage(1, { ...decided, value: 2 as never }),
   ];
   expect(good.filter((one) => !isValid(one))).toEqual([]);
   expect(bad.filter(isValid)).toEqual([]);
@@ -73,11 +79,11 @@ test('people give inputs and flip coins, and read nothing', () => {
 });
 
 test('the summary shows the counted votes, and whose votes the replica waits for', () => {
-  const bench = new Bench(5);
-  bench.hear(3, { ...proposal, instance: 1, phase: 1 });
+  const bench = new BenOrTestBench(5);
+  bench.receive(3, { ...proposal, instance: 1, phase: 1 });
   expect(bench.open).toMatchObject({ value: null, waitsFor: [] });
   bench.input(1);
-  bench.hear(2, { ...report, instance: 1, phase: 1, value: 0 });
+  bench.receive(2, { ...report, instance: 1, phase: 1, value: 0 });
   expect(bench.open).toMatchObject({
     value: 1,
     waitsFor: [r(1), r(3), r(4)],
@@ -91,13 +97,13 @@ test('the summary shows the counted votes, and whose votes the replica waits for
 });
 
 test('the summary fits its schema in every step, and after a decision', () => {
-  const bench = new Bench(3, ['toss-by-hand']);
+  const bench = new BenOrTestBench(3, ['toss-by-hand']);
   const moves = [
     () => [],
     () => bench.input(0),
     () => bench.votes('REPORT', 1, 0, 1),
     () => bench.votes('PROPOSAL', 1, null, null),
-    () => bench.ring('toss'),
+    () => bench.timeout('toss'),
     () => bench.announce(1, 1, 1),
   ];
   const steps = moves.map((move) => {
@@ -108,8 +114,8 @@ test('the summary fits its schema in every step, and after a decision', () => {
 });
 
 test.each<[BenOrMessage, number | null, boolean]>([
-  [said(1, report), 3, true],
-  [said(1, decided), null, true],
+  [signedMessage(1, report), 3, true],
+  [signedMessage(1, decided), null, true],
   [status, null, false],
 ])('a message is drawn with its phase: %#', (message, term, heavy) => {
   expect(benOr.summarizeMessage(message)).toEqual({
@@ -124,15 +130,19 @@ test('messages are counted for each phase, and answers to a STATUS apart', () =>
   const sorter = counts.sorter();
   const kindAfter = (message: BenOrMessage | null) => {
     sorter.begin(message && { from: r(1), message });
-    return sorter.sort(r(1), said(0, report));
+    return sorter.sort(r(1), signedMessage(0, report));
   };
-  expect(sorter.sort(r(1), said(0, report))).toBe('REPORT');
-  expect([status, null, said(1, report)].map(kindAfter)).toEqual(['STATUS', 'REPORT', 'REPORT']);
+  expect(sorter.sort(r(1), signedMessage(0, report))).toBe('REPORT');
+  expect([status, null, signedMessage(1, report)].map(kindAfter)).toEqual([
+    'STATUS',
+    'REPORT',
+    'REPORT',
+  ]);
   const ids = [counts.kinds, counts.apart].map((kinds) => kinds.map(({ id }) => id));
   expect([counts.per, ...ids]).toEqual(['phase', ['REPORT', 'PROPOSAL'], ['DECIDED', 'STATUS']]);
   expect(counts.kinds.map(({ title }) => title)).toEqual(['reports', 'proposals']);
   expect(counts.formulas[0]?.perDecision(4)).toEqual({ REPORT: 12, PROPOSAL: 12 });
-  const bench = new Bench();
+  const bench = new BenOrTestBench();
   bench.input(1);
   bench.announce(1, 1, 1);
   bench.input(1);
@@ -162,7 +172,7 @@ describe('[E2] evidence', () => {
   const [kind] = accountability.kinds;
   const claimOf = (...parts: [number, BenOrStatement][]) =>
     kind?.convicts(
-      parts.map(([by, body]) => signed(by, body)),
+      parts.map(([by, body]) => signedStatement(by, body)),
       {} as VerificationContext,
     );
   const other = { ...report, value: 0 } as const;

@@ -1,7 +1,7 @@
-import { subcommand } from '#cli/program.ts';
+import { defineSubcommand } from '#cli/program.ts';
 
 export const coinAttackCommand = () =>
-  subcommand('coin-attack', {
+  defineSubcommand('coin-attack', {
     summary: 'Plays the attack on the common coin',
     details:
       'It plays CCS1 against the real core, without the CONF phase and with it, on the same coins.',

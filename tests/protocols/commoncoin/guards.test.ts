@@ -20,8 +20,8 @@ import type { Json, OperatorRequest } from '#protocols/shared/contract/replica.t
 import { agreementKey } from '#protocols/shared/kit/agreement/agreement.ts';
 import { type AgreementStatement, messageOf } from '#protocols/shared/kit/agreement/messages.ts';
 import { r } from '../fixtures/ids.ts';
-import { type Placed, ReplicaBench } from '../fixtures/replica-bench.ts';
-import { signIn } from '../pbft/statements.ts';
+import { type ReplicaBenchOptions, ReplicaTestBench } from '../fixtures/replica-test-bench.ts';
+import { signAll } from '../pbft/statements.ts';
 import { nonEmpty } from '../../setup/present.ts';
 
 type Effects = readonly CoinEffect[];
@@ -34,7 +34,7 @@ const vote = <Kind extends 'BVAL' | 'AUX' | 'DECIDED'>(
   round = 1,
 ) => ({ kind, instance, round, value });
 const share = (instance = 1, round = 1) => ({ kind: 'COIN', instance, round }) as const;
-const from = (by: number, body: AgreementStatement) => signIn(r(by), messageOf(r(by), body));
+const from = (by: number, body: AgreementStatement) => signAll(r(by), messageOf(r(by), body));
 const again = (instance: number) => ({ type: 'AGAIN', instance }) as const;
 
 /** `BVAL 2 to 0123`: each message, its instance, and the places of its receivers. */
@@ -48,8 +48,8 @@ const sent = (effects: Effects): string[] =>
 const isArmed = (effects: Effects) => effects.some(({ type }) => type === 'setTimer');
 
 /** Replica 0 of four. */
-class Bench extends ReplicaBench<CoinMessage, CoinState, CoinNote> {
-  constructor(placed: Partial<Placed> = {}) {
+class Bench extends ReplicaTestBench<CoinMessage, CoinState, CoinNote> {
+  constructor(placed: Partial<ReplicaBenchOptions> = {}) {
     super({ n: 4, self: r(0), ...placed }, createReplica);
   }
 
@@ -61,7 +61,7 @@ class Bench extends ReplicaBench<CoinMessage, CoinState, CoinNote> {
     return this.step({ type: 'receive', from: r(by), message });
   }
 
-  hear(signers: readonly number[], ...bodies: AgreementStatement[]): Effects {
+  receive(signers: readonly number[], ...bodies: AgreementStatement[]): Effects {
     return bodies.flatMap((body) => signers.flatMap((by) => this.get(by, from(by, body))));
   }
 
@@ -80,7 +80,7 @@ class Bench extends ReplicaBench<CoinMessage, CoinState, CoinNote> {
   /** Two others vote for 1, until its share is due. */
   reachShare(instance = 1, round = 1): Effects {
     const conf = { kind: 'CONF', instance, round, values: [1] } as const;
-    return this.hear(
+    return this.receive(
       [1, 2],
       vote('BVAL', 1, instance, round),
       vote('AUX', 1, instance, round),
@@ -91,12 +91,12 @@ class Bench extends ReplicaBench<CoinMessage, CoinState, CoinNote> {
   runRound(round: number, coin: Bit, instance = 1): Effects {
     const body = share(instance, round);
     this.reachShare(instance, round);
-    this.hear([1, 2], body);
+    this.receive([1, 2], body);
     return this.step({ type: 'answer', answer: { type: 'coin', body, coin } });
   }
 
   halt(instance: number): Effects {
-    return this.hear([1, 2], vote('DECIDED', 1, instance));
+    return this.receive([1, 2], vote('DECIDED', 1, instance));
   }
 }
 
@@ -114,7 +114,7 @@ describe('what a replica hears', () => {
 
   test('[CC13] [K11] it runs agreements near its open instance only, and none for instance 0', () => {
     const runs = (bench: Bench, instance: number) => {
-      bench.hear([3], vote('AUX', 1, instance));
+      bench.receive([3], vote('AUX', 1, instance));
       return bench.state.agreements.has(instance);
     };
     const bench = new Bench();
@@ -125,11 +125,11 @@ describe('what a replica hears', () => {
 
   test('[CC13] it skips to a far instance only for f + 1 equal DECIDED, and asks for that one', () => {
     const bench = new Bench();
-    bench.hear([1, 2, 3], vote('AUX', 1, 20));
-    bench.hear([1, 1], vote('DECIDED', 1, 20));
-    bench.hear([2], vote('DECIDED', 0, 20));
+    bench.receive([1, 2, 3], vote('AUX', 1, 20));
+    bench.receive([1, 1], vote('DECIDED', 1, 20));
+    bench.receive([2], vote('DECIDED', 0, 20));
     expect(bench.state.open.instance).toBe(1);
-    expect(sent(bench.hear([3], vote('DECIDED', 1, 20)))).toEqual(['AGAIN 20 to 123']);
+    expect(sent(bench.receive([3], vote('DECIDED', 1, 20)))).toEqual(['AGAIN 20 to 123']);
   });
 
   test('an answer for an unknown instance, or about no coin, changes nothing', () => {
@@ -143,13 +143,13 @@ describe('[CC13] an instance', () => {
   test('is decided once, and stays open until its agreement halts', () => {
     const bench = new Bench();
     bench.runRound(1, 0);
-    const notes = [...bench.runRound(2, 1), ...bench.hear([1], vote('DECIDED', 1))].flatMap(
+    const notes = [...bench.runRound(2, 1), ...bench.receive([1], vote('DECIDED', 1))].flatMap(
       (effect) =>
         effect.type === 'note' && effect.note.note === 'instanceDecided' ? effect.note : [],
     );
     expect(notes).toEqual([{ note: 'instanceDecided', instance: 1, value: 1, phase: 2 }]);
     expect(bench.state.open.instance).toBe(1);
-    bench.hear([2], vote('DECIDED', 1));
+    bench.receive([2], vote('DECIDED', 1));
     expect(bench.state).toMatchObject({ open: { instance: 2 }, roundsEnded: 2 });
   });
 
@@ -183,7 +183,7 @@ describe('[CC13] an instance', () => {
 
 describe('[CC12] lost messages', () => {
   test('a new replica only starts its timer', () => {
-    expect(new Bench().born).toEqual([
+    expect(new Bench().startEffects).toEqual([
       { type: 'setTimer', timer: 'again', ticksMin: 300, ticksMax: 600 },
     ]);
   });
@@ -229,13 +229,13 @@ describe('[CC12] lost messages', () => {
 
   test('after a restart it repeats the agreements that run, to itself too, and asks', () => {
     const bench = new Bench({ disk: inInstance3().disk });
-    expect(sent(bench.born)).toEqual(['BVAL 3 to 0123', 'AGAIN 3 to 123']);
+    expect(sent(bench.startEffects)).toEqual(['BVAL 3 to 0123', 'AGAIN 3 to 123']);
     expect(sent(bench.get(3, again(2)))).toEqual(['DECIDED 2 to 3', 'BVAL 3 to 3']);
   });
 
   test('with a damaged agreement on its disk, it takes part in nothing', () => {
     const bench = new Bench({ disk: new Map<string, Json>([[agreementKey(1), 7]]) });
-    expect([bench.born, bench.propose(1), bench.halt(1)]).toEqual([[], [], []]);
+    expect([bench.startEffects, bench.propose(1), bench.halt(1)]).toEqual([[], [], []]);
     expect(bench.summary).toMatchObject({
       role: 'stopped',
       assumptionBroken: expect.stringContaining('agreement'),
@@ -295,7 +295,7 @@ describe('the summary', () => {
 
   test('has no round before the replica takes part', () => {
     const bench = new Bench();
-    bench.hear([1], vote('BVAL', 1));
+    bench.receive([1], vote('BVAL', 1));
     expect(openOf(bench)).toMatchObject({ phase: 0, value: null, tallies: [], waitsFor: [] });
     expect(openOf(bench)).not.toHaveProperty('wantsToss');
     expect(bench.summary).toMatchObject({ role: 'follower', assumptionBroken: null });
@@ -306,13 +306,13 @@ describe('the summary', () => {
   test('has the votes of each step, and those that the present step still waits for', () => {
     const bench = new Bench();
     bench.propose(0);
-    bench.hear([1], vote('BVAL', 1));
+    bench.receive([1], vote('BVAL', 1));
     expect(openOf(bench)).toMatchObject({ phase: 1, value: 0, waitsFor: [r(2), r(3)] });
-    bench.hear([2, 3], vote('BVAL', 1));
-    bench.hear([3], vote('AUX', 0));
+    bench.receive([2, 3], vote('BVAL', 1));
+    bench.receive([3], vote('AUX', 0));
     expect(openOf(bench)?.waitsFor).toEqual([r(1), r(2)]);
     bench.reachShare();
-    bench.hear([2], share());
+    bench.receive([2], share());
     expect(openOf(bench)?.tallies).toEqual([
       { name: 'BVAL', needed: 3, votes: votes(null, 1, 1, 1) },
       { name: 'AUX', needed: 3, votes: votes(1, 1, 1, 0) },
@@ -333,7 +333,7 @@ describe('the summary', () => {
     expect(openOf(held)?.waitsFor).toEqual([r(1), r(2), r(3)]);
     const bench = new Bench();
     bench.runRound(1, 1);
-    bench.hear([3], vote('DECIDED', 1));
+    bench.receive([3], vote('DECIDED', 1));
     expect(openOf(bench)?.waitsFor).toEqual([r(1), r(2)]);
   });
 
@@ -343,7 +343,7 @@ describe('the summary', () => {
     const blank = { round: 1, left: [], alone: null, shares: [], falseShares: [], coin: null };
     expect(roundsOf(bench)).toEqual([blank]);
     bench.reachShare();
-    bench.hear([1, 2], share());
+    bench.receive([1, 2], share());
     bench.step({ type: 'answer', answer: { type: 'falseShares', body: share(), signers: [r(1)] } });
     const asked = { ...blank, left: [1], alone: [1], shares: [r(0), r(2)], falseShares: [r(1)] };
     expect(roundsOf(bench)).toEqual([asked]);
@@ -358,8 +358,8 @@ describe('the summary', () => {
 
   test('[CCI5] names the values that stood alone in a CONF, and none without CONF', () => {
     const bench = new Bench();
-    bench.hear([1, 2], vote('BVAL', 1), vote('BVAL', 0), vote('AUX', 1));
-    bench.hear([1, 2], { kind: 'CONF', instance: 1, round: 1, values: [0, 1] });
+    bench.receive([1, 2], vote('BVAL', 1), vote('BVAL', 0), vote('AUX', 1));
+    bench.receive([1, 2], { kind: 'CONF', instance: 1, round: 1, values: [0, 1] });
     expect(roundsOf(bench)).toMatchObject([{ left: [0, 1], alone: [1] }]);
     expect(v.is(detailSchema, bench.summary.detail)).toBe(true);
     const early = new Bench({ switches: ['without-conf'] });
@@ -381,7 +381,7 @@ describe('the summary', () => {
     for (let round = 1; round <= 7; round++) bench.runRound(round, 0);
     expect(counts.decided(bench.summary)).toBe(8);
     bench.halt(1);
-    bench.hear([3], vote('BVAL', 1, 2));
+    bench.receive([3], vote('BVAL', 1, 2));
     expect(detailOf(bench.summary)?.instance).toBe(1);
     expect(roundsOf(bench)?.map(({ round }) => round)).toEqual([3, 4, 5, 6, 7, 8]);
     expect(v.is(detailSchema, bench.summary.detail)).toBe(true);

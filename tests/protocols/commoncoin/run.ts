@@ -1,16 +1,16 @@
 /** `npm run lab -- coin-attack`: plays CCS1 against the real core, without the CONF phase and with it, on the same coins. */
-import { print, printLines, showProgress } from '#cli/command.ts';
+import { printLine, printLines, showProgress } from '#cli/command-support.ts';
 import { createReplica } from '#protocols/commoncoin/replica.ts';
 import { instances, withoutConf } from '#protocols/commoncoin/setting.ts';
 import { Attack, coinSeries, lassoOf } from '#protocols/commoncoin/testing/attack.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
-import { Random } from '#runtime/simulator/random.ts';
+import { SeededRandom } from '#runtime/simulator/random.ts';
 
 const runs = 200;
 const roundsMax = 40;
 const roundsShown = 6;
 const coinsOf = (seed: number) => (round: number) =>
-  new Random(seed, `coin/${round}`).between(0, 1) as Bit;
+  new SeededRandom(seed, `coin/${round}`).between(0, 1) as Bit;
 const wordFor = (value: Bit | null): string =>
   (value === null ? '–' : instances.values[value]).padEnd(4);
 
@@ -20,7 +20,7 @@ function printAttack(switches: string[]): void {
   while (shown.round < roundsShown && !shown.isDecided) {
     const before = shown.estimates.map(wordFor).join(' ');
     const end = shown.play() === null ? ': decided' : '';
-    print(
+    printLine(
       `  round ${shown.round}: they want ${before}, the coin shows ${wordFor(coinsOf(1)(shown.round))}${end}`,
     );
   }
@@ -33,13 +33,13 @@ function printAttack(switches: string[]): void {
   }
   const mean = decided.reduce((sum, round) => sum + round, 0) / decided.length;
   const after = decided.length > 0 ? `, after ${mean.toFixed(2)} rounds on average` : '';
-  print(`  ${decided.length} of ${runs} runs decide within ${roundsMax} rounds${after}`);
+  printLine(`  ${decided.length} of ${runs} runs decide within ${roundsMax} rounds${after}`);
   for (const [name, coinOf] of Object.entries(coinSeries)) {
     const lasso = lassoOf(createReplica, coinOf, switches);
     const end =
       lasso &&
       `the state after round ${lasso.stem + 1} returns after round ${lasso.stem + 1 + lasso.loop}, so it loops for ever`;
-    print(`  coins ${name}: ${end ?? 'no loop, it decides'}`);
+    printLine(`  coins ${name}: ${end ?? 'no loop, it decides'}`);
   }
 }
 

@@ -9,7 +9,7 @@ import { onlyAnaHasTea } from '#protocols/commoncoin/testing/schedules.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { messageOf, type AgreementStatement } from '#protocols/shared/kit/agreement/messages.ts';
-import { Random } from '#runtime/simulator/random.ts';
+import { SeededRandom } from '#runtime/simulator/random.ts';
 import { r } from '../fixtures/ids.ts';
 
 const made: Cluster[] = [];
@@ -29,7 +29,7 @@ function clusterOf(
 }
 
 const seeded = (seed: number) => (round: number) =>
-  new Random(seed, `coin/${round}`).between(0, 1) as Bit;
+  new SeededRandom(seed, `coin/${round}`).between(0, 1) as Bit;
 const lie = (what: string, to: number[] | null = null) => ({ what, to, with: [], when: null });
 const without =
   (i: number) =>
@@ -42,7 +42,7 @@ function flow(cluster: Cluster, passes: (packet: Packet) => boolean = () => true
   while (cluster.deliver(passes));
 }
 
-function shuffle(cluster: Cluster, random: Random): void {
+function shuffle(cluster: Cluster, random: SeededRandom): void {
   while (cluster.packets.length > 0) {
     const next = random.between(0, cluster.packets.length - 1);
     cluster.deliver((_, place) => place === next);
@@ -153,7 +153,7 @@ test('[CCS5] [CL4] the coin opens although the liar keeps its share, and an hone
 
 test('[CCS6] [CCI3] in any order and with any lie, all accept the same values and decide the same', () => {
   for (let seed = 1; seed <= 240; seed++) {
-    const random = new Random(seed, 'order');
+    const random = new SeededRandom(seed, 'order');
     const n = [4, 4, 5, 7][seed % 4] as number;
     const switches = seed % 5 === 0 ? [fixedCoins.name] : [];
     const cluster = clusterOf([], [], { n, switches, coinOf: ({ round }) => seeded(seed)(round) });

@@ -15,7 +15,7 @@ import type { TraceEvent } from '#runtime/host/trace.ts';
 import { runScript } from '#runtime/simulator/run.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';
 import { present } from '../../setup/present.ts';
-import { size } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/size.ts';
 
 const harness = harnessOf('commoncoin');
 const proposing = (values: readonly Bit[]): ScriptAction[] =>
@@ -66,7 +66,7 @@ test.each([4, 7, 10])(
 );
 
 test('[CCI7] with equal inputs, round r decides with a chance of 2^-r, whatever the order of messages', () => {
-  const instances = size({ quick: 160, full: 400 });
+  const instances = bySuiteSize({ quick: 160, full: 400 });
   const ticks = 1_500;
   const steps = Array.from({ length: instances }, (_, i) =>
     stepsAt(i * ticks, ...proposing([1, 1, 1, 1])),

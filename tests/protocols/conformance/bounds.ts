@@ -3,8 +3,15 @@ import * as v from 'valibot';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
 import { applyWrites } from '#runtime/host/storage.ts';
-import { usualLives, type Check, type Life } from './cluster.ts';
-import { hasCommands, inputsOf, nameOf, Replay, withEachNumber, type Received } from './replay.ts';
+import { standardRunOf, type ConformanceCheck, type Incarnation } from './cluster.ts';
+import {
+  hasCommands,
+  inputEventsOf,
+  messageNameOf,
+  CoreReplay,
+  numberMutationsOf,
+  type ReceiveEvent,
+} from './replay.ts';
 
 /** The number of values that can be reached from `root`. */
 function sizeOf(root: unknown): number {
@@ -29,23 +36,23 @@ const widthMax = 4_096;
  * One member sends each kind of message that it sent in the standard run again and again. Each time, one of its numbers is
  * higher. The flood doubles until the replica's memory and disk stop growing with it.
  */
-export const floodsFillNothing: Check = (subject) => {
-  const life = usualLives(subject).reduce((a: Life, b) =>
+export const floodsUseBoundedMemory: ConformanceCheck = (subject) => {
+  const incarnation = standardRunOf(subject).reduce((a: Incarnation, b) =>
     b.steps.length > a.steps.length ? b : a,
   );
-  const inputs = inputsOf(life);
-  const received = inputs.filter((event): event is Received => event.type === 'receive');
+  const inputs = inputEventsOf(incarnation);
+  const received = inputs.filter((event): event is ReceiveEvent => event.type === 'receive');
   // A protocol for crashes trusts its members, and logs all commands that they bring.
   const sent = received.filter(
     ({ message }) => subject.harness.protocol.signed || !hasCommands(message),
   );
-  const lastOfEach = new Map(sent.map((one) => [nameOf(subject, one.message), one]));
+  const lastOfEach = new Map(sent.map((one) => [messageNameOf(subject, one.message), one]));
   return [...lastOfEach].flatMap(([name, { from, message }]) => {
-    const replay = new Replay(subject, life).play(inputs);
+    const replay = new CoreReplay(subject, incarnation).play(inputs);
     const disk = new Map<string, Json>();
     const sizeAfter = (first: number, count: number): number => {
       for (let by = first; by < first + count; by++) {
-        const all = withEachNumber(message, (number) => number + by, numbersMax);
+        const all = numberMutationsOf(message, (number) => number + by, numbersMax);
         const valid = all.filter((one) => v.is(subject.harness.protocol.message, one));
         replay.play(valid.map((one) => ({ type: 'receive', from, message: one })));
       }
@@ -87,13 +94,13 @@ function* beyondLimits(value: unknown, path: string): Generator<[string, unknown
 }
 
 /** K7: the schema refuses the longest message of each kind in the standard run, if any part of it is out of bounds. */
-export const everyPartIsLimited: Check = (subject) => {
-  const messages = usualLives(subject)
-    .flatMap(inputsOf)
+export const everyFieldIsBounded: ConformanceCheck = (subject) => {
+  const messages = standardRunOf(subject)
+    .flatMap(inputEventsOf)
     .flatMap((event) => (event.type === 'receive' ? JSON.stringify(event.message) : []))
     .sort((a, b) => a.length - b.length)
     .map((text): unknown => JSON.parse(text));
-  const longest = new Map(messages.map((message) => [nameOf(subject, message), message]));
+  const longest = new Map(messages.map((message) => [messageNameOf(subject, message), message]));
   return [...longest].flatMap(([name, message]) =>
     [...beyondLimits(message, name)]
       .filter(([, bad]) => v.is(subject.harness.protocol.message, bad))

@@ -8,11 +8,11 @@ import {
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Effect, Event, Replica, Ticks } from '#protocols/shared/contract/replica.ts';
 import { votersMinOf } from '#protocols/shared/contract/switches.ts';
-import { recordOf } from '#runtime/simulator/checks/forensics.ts';
-import type { Transit } from '#runtime/simulator/packets.ts';
-import { Playback, sourceOf } from '#runtime/simulator/scripts/playback.ts';
+import { forensicRecordOf } from '#runtime/simulator/checks/forensics.ts';
+import type { PacketInTransit } from '#runtime/simulator/packets.ts';
+import { ScriptPlayback, stepSourceOf } from '#runtime/simulator/scripts/playback.ts';
 import type { Simulation } from '#runtime/simulator/simulation.ts';
-import { injectInto, must } from '../fixtures/driving.ts';
+import { injectInto, assertNoViolation } from '../fixtures/simulation-driver.ts';
 import { put } from '../fixtures/ids.ts';
 
 export type AnyEvent = Event<unknown>;
@@ -20,76 +20,85 @@ export type AnyEffect = Effect<unknown, unknown>;
 export type AnyReplica = Replica<unknown, unknown, unknown>;
 
 /** A protocol with some switches on. */
-export interface Subject {
+export interface ProtocolUnderTest {
   readonly harness: AnyHarness;
   readonly switches: readonly string[];
 }
 
 /** A check returns a sentence for each thing that breaks its rule. */
-export type Check = (subject: Subject) => string[];
+export type ConformanceCheck = (subject: ProtocolUnderTest) => string[];
 
-export interface Step {
+export interface RecordedStep {
   readonly event: AnyEvent;
   readonly effects: readonly AnyEffect[];
 }
 
 /** One replica from its start to its crash. */
-export interface Life {
+export interface Incarnation {
   readonly self: ReplicaId;
-  readonly born: Parameters<AnyHarness['create']>;
-  readonly steps: Step[];
+  readonly createArgs: Parameters<AnyHarness['create']>;
+  readonly steps: RecordedStep[];
 }
 
 /** What a test puts between the host and each replica. */
-export type Wrapper = (replica: AnyReplica, ...born: Life['born']) => AnyReplica['step'];
+export type ReplicaWrapper = (
+  replica: AnyReplica,
+  ...createArgs: Incarnation['createArgs']
+) => AnyReplica['step'];
 
-export function wrapped({ harness, switches }: Subject, wrapper: Wrapper): Subject {
-  const create: AnyHarness['create'] = (...born) => {
-    const replica = harness.create(...born);
-    return { state: replica.state, step: wrapper(replica, ...born) };
+export function withWrapper(
+  { harness, switches }: ProtocolUnderTest,
+  wrapper: ReplicaWrapper,
+): ProtocolUnderTest {
+  const create: AnyHarness['create'] = (...createArgs) => {
+    const replica = harness.create(...createArgs);
+    return { state: replica.state, step: wrapper(replica, ...createArgs) };
   };
   return { harness: { ...harness, create }, switches };
 }
 
-/** `subject`, with each incarnation of its replicas added to `lives`. */
-export const recorded = (subject: Subject, lives: Life[]): Subject =>
-  wrapped(subject, (replica, ...born) => {
-    const life: Life = { self: born[0].self, born, steps: [] };
-    lives.push(life);
+/** `subject`, with each incarnation of its replicas added to `incarnations`. */
+export const withRecording = (
+  subject: ProtocolUnderTest,
+  incarnations: Incarnation[],
+): ProtocolUnderTest =>
+  withWrapper(subject, (replica, ...createArgs) => {
+    const incarnation: Incarnation = { self: createArgs[0].self, createArgs, steps: [] };
+    incarnations.push(incarnation);
     return (event) => {
       const effects = replica.step(event);
-      life.steps.push({ event, effects });
+      incarnation.steps.push({ event, effects });
       return effects;
     };
   });
 
-export class Cluster {
+export class RecordingCluster {
   readonly simulation: Simulation;
-  readonly lives: Life[] = [];
+  readonly incarnations: Incarnation[] = [];
   readonly seats: readonly number[];
   /** Sees each packet that reaches its receiver. */
-  onArrival: ((transit: Transit) => void) | null = null;
-  readonly #playback: Playback;
+  onArrival: ((transit: PacketInTransit) => void) | null = null;
+  readonly #playback: ScriptPlayback;
   /** The operations so far. */
   #asked = 0;
 
   /** Four replicas by default, so that no quorum consists of two. */
-  constructor(subject: Subject, world: Partial<ScriptWorld> = {}) {
-    const { harness } = recorded(subject, this.lives);
+  constructor(subject: ProtocolUnderTest, world: Partial<ScriptWorld> = {}) {
+    const { harness } = withRecording(subject, this.incarnations);
     const switches = [...subject.switches];
-    const nodes = world.nodes ?? sizeOf(subject);
-    this.#playback = new Playback(
+    const nodes = world.nodes ?? clusterSizeOf(subject);
+    this.#playback = new ScriptPlayback(
       {
         harness,
         world: { ...quietWorld, nodes, switches, ...world },
         hasForensics: true,
         arrived: (transit) => this.onArrival?.(transit),
       },
-      () => sourceOf([]),
+      () => stepSourceOf([]),
     );
     this.simulation = this.#playback.simulation;
     this.seats = this.simulation.machines.map((_, seat) => seat);
-    must(this.simulation.start());
+    assertNoViolation(this.simulation.start());
   }
 
   /** The longest election timeout. */
@@ -99,7 +108,7 @@ export class Cluster {
 
   /** The replicas that their own signatures convict. */
   get convicted(): readonly string[] {
-    return recordOf(this.#playback.forensics)?.framed ?? [];
+    return forensicRecordOf(this.#playback.forensics)?.framed ?? [];
   }
 
   act(action: ScriptAction): void {
@@ -119,7 +128,7 @@ export class Cluster {
         queue.now = end;
         return false;
       }
-      must(this.simulation.runNext());
+      assertNoViolation(this.simulation.runNext());
     }
     return true;
   }
@@ -163,19 +172,19 @@ export class Cluster {
 }
 
 /** The fewest replicas, from four on, of which one may fail. */
-export function sizeOf({ harness, switches }: Subject): number {
+export function clusterSizeOf({ harness, switches }: ProtocolUnderTest): number {
   let nodes = Math.max(4, votersMinOf(harness.protocol, switches));
   while (harness.faultsTolerated(nodes, switches) === 0) nodes++;
   return nodes;
 }
 
-const usual = new WeakMap<Subject, readonly Life[]>();
+const usual = new WeakMap<ProtocolUnderTest, readonly Incarnation[]>();
 
 /** The standard run: decisions, a crash of the leader, more decisions, and its return. Snapshots are frequent. */
-export function usualLives(subject: Subject): readonly Life[] {
+export function standardRunOf(subject: ProtocolUnderTest): readonly Incarnation[] {
   const known = usual.get(subject);
   if (known) return known;
-  const cluster = new Cluster(subject, { snapshots: { every: 4, kept: 0 } });
+  const cluster = new RecordingCluster(subject, { snapshots: { every: 4, kept: 0 } });
   const decide = (times: number): void => {
     for (let i = 0; i < times; i++) {
       if (!cluster.decides()) throw new Error('The usual run is stuck.');
@@ -188,6 +197,6 @@ export function usualLives(subject: Subject): readonly Life[] {
   cluster.act({ type: 'restart', machine });
   decide(1);
   cluster.run(cluster.timeout);
-  usual.set(subject, cluster.lives);
-  return cluster.lives;
+  usual.set(subject, cluster.incarnations);
+  return cluster.incarnations;
 }

@@ -6,17 +6,17 @@ import { votersMinOf } from '#protocols/shared/contract/switches.ts';
 import { canonical } from '#protocols/shared/kit/encoding/canonical.ts';
 import { applyWrites } from '#runtime/host/storage.ts';
 import {
-  Cluster,
-  recorded,
-  sizeOf,
-  usualLives,
-  wrapped,
+  RecordingCluster,
+  withRecording,
+  clusterSizeOf,
+  standardRunOf,
+  withWrapper,
   type AnyEffect,
-  type Check,
-  type Life,
-  type Subject,
+  type ConformanceCheck,
+  type Incarnation,
+  type ProtocolUnderTest,
 } from './cluster.ts';
-import { isVote, nameOf, statementsBy } from './replay.ts';
+import { isVote, messageNameOf, statementsBy } from './replay.ts';
 
 const isWrite = ({ type }: AnyEffect): boolean => type === 'persist';
 
@@ -25,10 +25,10 @@ const beforeTheWrite = (effects: readonly AnyEffect[]): readonly AnyEffect[] =>
   effects.some(isWrite) ? effects.slice(0, effects.findIndex(isWrite)) : effects;
 
 /** K2, K4: in a step that writes, no new vote leaves before the write, also not to the replica itself. */
-export const writesComeFirst: Check = (subject) => {
+export const writesComeFirst: ConformanceCheck = (subject) => {
   const found = new Set<string>();
-  const said = new Set<string>();
-  for (const { self, steps } of usualLives(subject)) {
+  const sent = new Set<string>();
+  for (const { self, steps } of standardRunOf(subject)) {
     for (const { effects } of steps) {
       const early = effects.some(isWrite) ? beforeTheWrite(effects) : [];
       for (const effect of effects) {
@@ -36,10 +36,10 @@ export const writesComeFirst: Check = (subject) => {
         const bodies = statementsBy(self, effect.message).map(({ body }) => body);
         for (const vote of bodies.length > 0 ? bodies : [effect.message]) {
           const text = `${self} ${canonical(vote as Json)}`;
-          if (!said.has(text) && early.includes(effect)) {
-            found.add(`${nameOf(subject, effect.message)} leaves before the write.`);
+          if (!sent.has(text) && early.includes(effect)) {
+            found.add(`${messageNameOf(subject, effect.message)} leaves before the write.`);
           }
-          said.add(text);
+          sent.add(text);
         }
       }
     }
@@ -48,15 +48,17 @@ export const writesComeFirst: Check = (subject) => {
 };
 
 /** A disk that takes ten times as long as a link, and replicas that crash as soon as one of their votes has arrived. */
-function crashingCluster(subject: Subject): Cluster {
-  const cluster = new Cluster(subject, { disk: { delayMin: 20, delayMean: 0, lieTicks: 0 } });
+function crashingCluster(subject: ProtocolUnderTest): RecordingCluster {
+  const cluster = new RecordingCluster(subject, {
+    disk: { delayMin: 20, delayMean: 0, lieTicks: 0 },
+  });
   const { queue, idOf } = cluster.simulation;
   /** Each replica crashes once for each kind of vote. */
   const crashed = new Set<string>();
   const due: number[] = [];
   cluster.onArrival = ({ from, packet }) => {
     for (const message of packet.type === 'envelope' ? packet.envelope.messages : []) {
-      const key = `${from} ${nameOf(subject, message)}`;
+      const key = `${from} ${messageNameOf(subject, message)}`;
       if (!isVote(subject, idOf(from), message) || crashed.has(key)) continue;
       crashed.add(key);
       due.push(from);
@@ -79,7 +81,7 @@ function crashingCluster(subject: Subject): Cluster {
 }
 
 /** K2: after such crashes the invariants hold, no signature convicts its signer, and no decision is forgotten. */
-export const crashesLoseNothing: Check = (subject) => {
+export const crashesLoseNothing: ConformanceCheck = (subject) => {
   const cluster = crashingCluster(subject);
   cluster.onArrival = null;
   cluster.run(cluster.timeout);
@@ -102,9 +104,9 @@ export const crashesLoseNothing: Check = (subject) => {
 };
 
 /** From `stall()` on, the next write of that replica never ends. So its host releases and steps nothing further. */
-function withStallingDisk(subject: Subject) {
+function withStallingDisk(subject: ProtocolUnderTest) {
   let stalls: ReplicaId | null = null;
-  const stalling = wrapped(subject, (replica, { self }) => {
+  const stalling = withWrapper(subject, (replica, { self }) => {
     let isStalled = false;
     return (event) => {
       if (isStalled) return [];
@@ -120,17 +122,17 @@ function withStallingDisk(subject: Subject) {
 }
 
 /** Whether exactly a quorum of `nodes` makes a new decision although the disk of `seat` stalls. */
-function decidesWithoutDisk(subject: Subject, nodes: number, seat: number): boolean {
+function decidesWithoutDisk(subject: ProtocolUnderTest, nodes: number, seat: number): boolean {
   const { stalling, stall } = withStallingDisk(subject);
   const unchecked = { ...stalling.harness, createChecker: () => noChecker };
-  const cluster = new Cluster({ ...stalling, harness: unchecked }, { nodes });
-  const { watch, idOf } = cluster.simulation;
+  const cluster = new RecordingCluster({ ...stalling, harness: unchecked }, { nodes });
+  const { monitor, idOf } = cluster.simulation;
   const quorum = subject.harness.protocol.quorum(nodes, subject.switches);
   for (const machine of cluster.seats.slice(quorum)) cluster.crash(machine);
   if (!cluster.decides()) throw new Error('A quorum does not decide.');
   stall(idOf(seat));
   const decisions = () =>
-    watch.applied.filter(({ command }) => command).length + watch.decided.size;
+    monitor.applied.filter(({ command }) => command).length + monitor.decided.size;
   const before = decisions();
   const isAnswered = cluster.ask();
   return cluster.run(2 * cluster.timeout, () => isAnswered() || decisions() > before);
@@ -145,8 +147,8 @@ export const noChecker = {
 };
 
 /** K2, K4: if only a quorum is up, nothing is decided until the disk of each one has written. */
-export const everyDiskCounts: Check = (subject) => {
-  const nodes = sizeOf(subject);
+export const everyDiskCounts: ConformanceCheck = (subject) => {
+  const nodes = clusterSizeOf(subject);
   const seats = [...Array(subject.harness.protocol.quorum(nodes, subject.switches)).keys()];
   return seats
     .filter((seat) => decidesWithoutDisk(subject, nodes, seat))
@@ -154,9 +156,9 @@ export const everyDiskCounts: Check = (subject) => {
 };
 
 /** K5: no request is executed in the step that brings it, and the smallest cluster waits for its disk too. */
-export const noCommitInOneStep: Check = (subject) => {
+export const noCommitInOneStep: ConformanceCheck = (subject) => {
   const nodes = votersMinOf(subject.harness.protocol, subject.switches);
-  const isAtOnce = usualLives(subject).some(({ steps }) =>
+  const isAtOnce = standardRunOf(subject).some(({ steps }) =>
     steps.some(
       ({ event, effects }) =>
         event.type === 'request' && effects.some(({ type }) => type === 'apply'),
@@ -171,7 +173,7 @@ export const noCommitInOneStep: Check = (subject) => {
 const textOf = (disk: ReadonlyMap<string, Json>): string => canonical(Object.fromEntries(disk));
 
 /** The disks that a replica may find after this incarnation: those after a whole number of steps. */
-function disksAfter({ steps }: Life): Set<string> {
+function disksAfter({ steps }: Incarnation): Set<string> {
   const start = steps[0]?.event;
   const disk = new Map(start?.type === 'start' ? start.durable : []);
   const disks = new Set([textOf(disk)]);
@@ -183,9 +185,12 @@ function disksAfter({ steps }: Life): Set<string> {
 }
 
 /** K6: whatever becomes of the write that a crash interrupts, the disk holds whole steps. */
-export function stepsAreAtomic(subject: Subject, host = (honest: Subject) => honest): string[] {
-  const lives: Life[] = [];
-  const cluster = new Cluster(host(recorded(subject, lives)), {
+export function stepsAreAtomic(
+  subject: ProtocolUnderTest,
+  host = (honest: ProtocolUnderTest) => honest,
+): string[] {
+  const incarnations: Incarnation[] = [];
+  const cluster = new RecordingCluster(host(withRecording(subject, incarnations)), {
     disk: { delayMin: 5, delayMean: 0, lieTicks: 0 },
   });
   const { machines } = cluster.simulation;
@@ -199,8 +204,8 @@ export function stepsAreAtomic(subject: Subject, host = (honest: Subject) => hon
     cluster.act({ type: 'restart', machine });
     cluster.run(30 * cluster.timeout, isDone);
   }
-  return lives.flatMap(({ self, steps: [first] }, i) => {
-    const before = lives.slice(0, i).findLast((life) => life.self === self);
+  return incarnations.flatMap(({ self, steps: [first] }, i) => {
+    const before = incarnations.slice(0, i).findLast((incarnation) => incarnation.self === self);
     if (!before || first?.event.type !== 'start') return [];
     const isWhole = disksAfter(before).has(textOf(first.event.durable));
     return isWhole ? [] : 'After a crash, a disk holds a part of a step.';

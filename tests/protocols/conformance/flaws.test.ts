@@ -4,29 +4,38 @@ import { expect, test } from 'vitest';
 import { variantNamed } from '#protocols/shared/checking/harness.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
-import { Violated } from '../fixtures/driving.ts';
+import { ViolationError } from '../fixtures/simulation-driver.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';
 import { r } from '../fixtures/ids.ts';
-import { everyPartIsLimited, floodsFillNothing } from './bounds.ts';
-import { wrapped, type AnyEffect, type Check, type Subject, type Wrapper } from './cluster.ts';
-import * as counting from './counting.ts';
+import { everyFieldIsBounded, floodsUseBoundedMemory } from './bounds.ts';
+import {
+  withWrapper,
+  type AnyEffect,
+  type ConformanceCheck,
+  type ProtocolUnderTest,
+  type ReplicaWrapper,
+} from './cluster.ts';
+import * as counting from './vote-counting.ts';
 import * as durability from './durability.ts';
-import { sentBy, type Received } from './replay.ts';
-import { rules } from './rules.ts';
-import { sleepersGoOn, timersAreSetAgain } from './sleep.ts';
-import { size } from '../../setup/size.ts';
+import { withSender, type ReceiveEvent } from './replay.ts';
+import { conformanceRules } from './rules.ts';
+import { resumesAfterSleep, timersAreSetAgain } from './sleep.ts';
+import { bySuiteSize } from '../../setup/size.ts';
 
-const honest = (name: ProtocolName): Subject => ({ harness: harnessOf(name), switches: [] });
+const honest = (name: ProtocolName): ProtocolUnderTest => ({
+  harness: harnessOf(name),
+  switches: [],
+});
 const isWrite = ({ type }: AnyEffect) => type === 'persist';
 
 /** Without checkers, so that only the check itself can notice. */
-function flawed(name: ProtocolName, flaw: Wrapper): Subject {
-  const { harness, switches } = wrapped(honest(name), flaw);
+function flawed(name: ProtocolName, flaw: ReplicaWrapper): ProtocolUnderTest {
+  const { harness, switches } = withWrapper(honest(name), flaw);
   return { harness: { ...harness, createChecker: () => durability.noChecker }, switches };
 }
 
 const editing =
-  (edit: (effects: readonly AnyEffect[]) => readonly AnyEffect[]): Wrapper =>
+  (edit: (effects: readonly AnyEffect[]) => readonly AnyEffect[]): ReplicaWrapper =>
   (replica) =>
   (event) =>
     edit(replica.step(event));
@@ -34,8 +43,8 @@ const editing =
 /** A replica that changes each message before it handles it. */
 const mishearing =
   (
-    begin: (self: ReplicaId, voters: readonly ReplicaId[]) => (heard: Received) => Received,
-  ): Wrapper =>
+    begin: (self: ReplicaId, voters: readonly ReplicaId[]) => (heard: ReceiveEvent) => ReceiveEvent,
+  ): ReplicaWrapper =>
   (replica, { self, voters }) => {
     const mishear = begin(self, voters);
     return (event) => replica.step(event.type === 'receive' ? mishear(event) : event);
@@ -47,7 +56,7 @@ const writesLast = editing((effects) => [
 ]);
 const neverWrites = editing((effects) => effects.filter((effect) => !isWrite(effect)));
 
-const hearsItselfAtOnce: Wrapper = (replica, { self }) =>
+const hearsItselfAtOnce: ReplicaWrapper = (replica, { self }) =>
   function step(event): AnyEffect[] {
     return replica.step(event).flatMap((effect) => {
       if (effect.type !== 'send' || !effect.to.includes(self)) return effect;
@@ -56,7 +65,7 @@ const hearsItselfAtOnce: Wrapper = (replica, { self }) =>
     });
   };
 
-const ignoresTheTerm: Wrapper = (replica) => (event) => {
+const ignoresTheTerm: ReplicaWrapper = (replica) => (event) => {
   if (event.type !== 'receive') return replica.step(event);
   const message = event.message as { readonly type: string };
   const { term } = harnessOf('raft').protocol.summarize(replica.state);
@@ -85,7 +94,7 @@ const ignoresTheDigest = mishearing(() => {
 
 const takesStrangersForMembers = mishearing((_, voters) => (heard) => {
   const isMember = voters.includes(heard.from);
-  return isMember ? heard : sentBy(r(parseInt(heard.from, 16) - 100), heard);
+  return isMember ? heard : withSender(r(parseInt(heard.from, 16) - 100), heard);
 });
 
 /** Counts a repeated message for another member. */
@@ -96,12 +105,12 @@ const countsMessages = mishearing((self, voters) => {
     const isRepeated = text === last && heard.from !== self;
     last = text;
     const other = voters.findLast((id) => id !== self && id !== heard.from) as ReplicaId;
-    return isRepeated ? sentBy(other, heard) : heard;
+    return isRepeated ? withSender(other, heard) : heard;
   };
 });
 
 /** Stops at the first packet that comes twice. */
-const failsAtDuplicates: Wrapper = (replica) => {
+const failsAtDuplicates: ReplicaWrapper = (replica) => {
   const seen = new Set<unknown>();
   let hasFailed = false;
   return (event) => {
@@ -113,7 +122,7 @@ const failsAtDuplicates: Wrapper = (replica) => {
   };
 };
 
-const keepsEverything: Wrapper = (replica) => {
+const keepsEverything: ReplicaWrapper = (replica) => {
   let count = 0;
   return (event) => {
     const writes = [{ type: 'put', key: `~${count++}`, value: 0 }] as const;
@@ -121,11 +130,11 @@ const keepsEverything: Wrapper = (replica) => {
   };
 };
 
-const ignoresWake: Wrapper = (replica) => (event) =>
+const ignoresWake: ReplicaWrapper = (replica) => (event) =>
   event.type === 'wake' ? [] : replica.step(event);
 
 /** Believes for ever that its timers from before a sleep still run. */
-const countsOnOldTimers: Wrapper = (replica) => {
+const countsOnOldTimers: ReplicaWrapper = (replica) => {
   let hasSlept = false;
   return (event) => {
     hasSlept ||= event.type === 'wake';
@@ -134,9 +143,9 @@ const countsOnOldTimers: Wrapper = (replica) => {
 };
 
 /** A host that performs only the last write of each step. */
-const halfSteps: Check = (subject) =>
+const halfSteps: ConformanceCheck = (subject) =>
   durability.stepsAreAtomic(subject, (recording) =>
-    wrapped(
+    withWrapper(
       recording,
       editing((effects) =>
         effects.filter((one) => !isWrite(one) || one === effects.findLast(isWrite)),
@@ -144,7 +153,7 @@ const halfSteps: Check = (subject) =>
     ),
   );
 
-function withBug(name: ProtocolName, bug: string): Subject {
+function withBug(name: ProtocolName, bug: string): ProtocolUnderTest {
   const harness = harnessOf(name);
   const create = variantNamed(harness, bug)?.create;
   if (!create) throw new Error(`${name} has no bug ${bug}`);
@@ -152,13 +161,13 @@ function withBug(name: ProtocolName, bug: string): Subject {
 }
 
 /** Its hosts neither sign nor verify. */
-function unverified(name: ProtocolName): Subject {
+function unverified(name: ProtocolName): ProtocolUnderTest {
   const { harness, switches } = honest(name);
   return { harness: { ...harness, protocol: { ...harness.protocol, signed: false } }, switches };
 }
 
 /** Ben-Or, if its schema does not tie the type of a message to the signed kind. */
-function withAnyType(): Subject {
+function withAnyType(): ProtocolUnderTest {
   const { harness, switches } = honest('benor');
   const types = ['REPORT', 'PROPOSAL', 'DECIDED'];
   const loose = types.map((type) => v.looseObject({ type: v.literal(type) }));
@@ -169,7 +178,7 @@ function withAnyType(): Subject {
   return { harness: { ...harness, protocol: { ...harness.protocol, message } }, switches };
 }
 
-const flaws: readonly [string, Check, () => Subject, RegExp][] = [
+const flaws: readonly [string, ConformanceCheck, () => ProtocolUnderTest, RegExp][] = [
   [
     'Raft writes last',
     durability.writesComeFirst,
@@ -224,7 +233,12 @@ const flaws: readonly [string, Check, () => Subject, RegExp][] = [
     () => unverified('benor'),
     /No host checks/,
   ],
-  ['any content fits', everyPartIsLimited, withAnyType, /REPORT.statement.body.phase has no limit/],
+  [
+    'any content fits',
+    everyFieldIsBounded,
+    withAnyType,
+    /REPORT.statement.body.phase has no limit/,
+  ],
   ['any type fits', counting.statementsKeepTheirKind, withAnyType, /REPORT/],
   [
     'Paxos counts strangers',
@@ -258,13 +272,13 @@ const flaws: readonly [string, Check, () => Subject, RegExp][] = [
   ],
   [
     'Ben-Or keeps everything',
-    floodsFillNothing,
+    floodsUseBoundedMemory,
     () => flawed('benor', keepsEverything),
     /without end/,
   ],
   [
     'the generals ignore their sleep',
-    sleepersGoOn,
+    resumesAfterSleep,
     () => flawed('generals', ignoresWake),
     /no decision/,
   ],
@@ -283,23 +297,26 @@ const flaws: readonly [string, Check, () => Subject, RegExp][] = [
 ];
 
 /** What the check finds, or the invariant that fails while it runs. */
-function findings(check: Check, subject: Subject): string {
+function findings(check: ConformanceCheck, subject: ProtocolUnderTest): string {
   try {
     return check(subject).join(' ');
   } catch (error) {
-    if (error instanceof Violated) return error.message;
+    if (error instanceof ViolationError) return error.message;
     throw error;
   }
 }
 
 // A flood must exceed the limits of a replica, which takes seconds.
-const cheapFlaws = flaws.filter(([, check]) => check !== floodsFillNothing);
+const cheapFlaws = flaws.filter(([, check]) => check !== floodsUseBoundedMemory);
 
-test.each(size({ quick: cheapFlaws, full: flaws }))('found: %s', (_, check, subject, expected) => {
-  expect(findings(check, subject())).toMatch(expected);
-});
+test.each(bySuiteSize({ quick: cheapFlaws, full: flaws }))(
+  'found: %s',
+  (_, check, subject, expected) => {
+    expect(findings(check, subject())).toMatch(expected);
+  },
+);
 
 test('every check has a flaw that it finds', () => {
   const proved = [durability.stepsAreAtomic, ...flaws.map(([, check]) => check)];
-  expect(rules.filter(({ check }) => !proved.includes(check))).toEqual([]);
+  expect(conformanceRules.filter(({ check }) => !proved.includes(check))).toEqual([]);
 });

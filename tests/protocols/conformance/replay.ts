@@ -2,17 +2,17 @@
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { Service } from '#protocols/shared/contract/service.ts';
 import { isSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
-import { claimsIn } from '#runtime/host/crypto/claims.ts';
-import { signIn } from '../pbft/statements.ts';
-import type { AnyEffect, AnyEvent, AnyReplica, Life, Subject } from './cluster.ts';
+import { signatureClaimsIn } from '#runtime/host/crypto/signature-claims.ts';
+import { signAll } from '../pbft/statements.ts';
+import type { AnyEffect, AnyEvent, AnyReplica, Incarnation, ProtocolUnderTest } from './cluster.ts';
 
-export type Received = Extract<AnyEvent, { type: 'receive' }>;
+export type ReceiveEvent = Extract<AnyEvent, { type: 'receive' }>;
 
-/** The events of `life` that come from outside. A replay makes the replica's messages to itself anew. */
-export const inputsOf = ({ self, steps }: Life): AnyEvent[] =>
+/** The events of `incarnation` that come from outside. A replay makes the replica's messages to itself anew. */
+export const inputEventsOf = ({ self, steps }: Incarnation): AnyEvent[] =>
   steps.map(({ event }) => event).filter((event) => !('from' in event) || event.from !== self);
 
-export class Replay {
+export class CoreReplay {
   readonly replica: AnyReplica;
   readonly effects: AnyEffect[] = [];
   /** The timers that run. */
@@ -20,7 +20,10 @@ export class Replay {
   readonly #self: ReplicaId;
   #jobs = 0;
 
-  constructor({ harness }: Subject, { self, born: [context, snapshots] }: Life) {
+  constructor(
+    { harness }: ProtocolUnderTest,
+    { self, createArgs: [context, snapshots] }: Incarnation,
+  ) {
     this.replica = harness.create({ ...context, service: new Service() }, snapshots);
     this.#self = self;
   }
@@ -47,7 +50,7 @@ export class Replay {
         if (effect.type === 'setTimer') this.timers.add(effect.timer);
         if (effect.type === 'cancelTimer') this.timers.delete(effect.timer);
         if (effect.type !== 'send' || !effect.to.includes(from)) continue;
-        due.push({ type: 'receive', from, message: signIn(from, effect.message) });
+        due.push({ type: 'receive', from, message: signAll(from, effect.message) });
       }
     }
   }
@@ -55,26 +58,26 @@ export class Replay {
 
 /** The statements that `from` makes in its message, without those that it passes on. */
 export const statementsBy = (from: ReplicaId, message: unknown): Signed[] =>
-  claimsIn(message).statements.filter(({ signer }) => signer === from);
+  signatureClaimsIn(message).statements.filter(({ signer }) => signer === from);
 
 /** Whether screens show the message as a yes within a term, view or ballot. */
-export function isAcknowledgement({ harness }: Subject, message: unknown): boolean {
+export function isAcknowledgement({ harness }: ProtocolUnderTest, message: unknown): boolean {
   const { shape, term } = harness.protocol.summarizeMessage(message);
   return shape === 'granted' && term !== null;
 }
 
 /** Whether the message may count towards a quorum: an acknowledgement, or a statement of its sender. */
-export const isVote = (subject: Subject, from: ReplicaId, message: unknown): boolean =>
+export const isVote = (subject: ProtocolUnderTest, from: ReplicaId, message: unknown): boolean =>
   isAcknowledgement(subject, message) || statementsBy(from, message).length > 0;
 
 export const hasCommands = (message: unknown): boolean =>
   JSON.stringify(message).includes('"command":{');
 
-export const nameOf = ({ harness }: Subject, message: unknown): string =>
+export const messageNameOf = ({ harness }: ProtocolUnderTest, message: unknown): string =>
   harness.protocol.summarizeMessage(message).name;
 
 /** The same message from `as`: on its link, and with its signature in place of the sender's. Other fields stay. */
-export function sentBy(as: ReplicaId, { from, message }: Received): Received {
+export function withSender(as: ReplicaId, { from, message }: ReceiveEvent): ReceiveEvent {
   const text = JSON.stringify(message, (_, part: unknown) => {
     const isOwn = typeof part === 'object' && part && isSigned(part) && part.signer === from;
     return isOwn ? { ...part, signer: as } : part;
@@ -83,7 +86,7 @@ export function sentBy(as: ReplicaId, { from, message }: Received): Received {
 }
 
 /** Every copy of `message` in which one of the first `most` numbers is changed. */
-export function withEachNumber(
+export function numberMutationsOf(
   message: unknown,
   change: (number: number) => number,
   most = Infinity,
@@ -97,19 +100,23 @@ export function withEachNumber(
 }
 
 /** What a replica does only after it has counted votes: it executes, leads, decides, or votes in a next step. */
-export function deedsOf(subject: Subject, self: ReplicaId, effects: readonly AnyEffect[]) {
+export function quorumActionsOf(
+  subject: ProtocolUnderTest,
+  self: ReplicaId,
+  effects: readonly AnyEffect[],
+) {
   const { protocol, milestoneOf } = subject.harness;
-  const deeds = new Set<string>();
+  const actions = new Set<string>();
   for (const effect of effects) {
-    if (effect.type === 'apply') deeds.add(`executes ${effect.index}`);
+    if (effect.type === 'apply') actions.add(`executes ${effect.index}`);
     if (effect.type === 'note') {
       const milestone = milestoneOf(effect.note);
-      if (milestone) deeds.add(`reaches ${Object.values(milestone).join(' ')}`);
+      if (milestone) actions.add(`reaches ${Object.values(milestone).join(' ')}`);
     }
     if (effect.type === 'send' && isVote(subject, self, effect.message)) {
       const { name, term } = protocol.summarizeMessage(effect.message);
-      deeds.add(`sends ${name} in ${term}`);
+      actions.add(`sends ${name} in ${term}`);
     }
   }
-  return deeds;
+  return actions;
 }

@@ -2,26 +2,26 @@
 import { withSwitch } from '#protocols/shared/contract/switches.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';
-import { everyPartIsLimited, floodsFillNothing } from './bounds.ts';
-import type { Check, Subject } from './cluster.ts';
-import * as counting from './counting.ts';
+import { everyFieldIsBounded, floodsUseBoundedMemory } from './bounds.ts';
+import type { ConformanceCheck, ProtocolUnderTest } from './cluster.ts';
+import * as counting from './vote-counting.ts';
 import * as durability from './durability.ts';
-import { sleepersGoOn, timersAreSetAgain } from './sleep.ts';
+import { resumesAfterSleep, timersAreSetAgain } from './sleep.ts';
 
-export interface Rule {
+export interface ConformanceRule {
   readonly title: string;
-  readonly check: Check;
+  readonly check: ConformanceCheck;
   /** The protocols for which the rule means something; all by default. */
-  readonly appliesTo?: (subject: Subject) => boolean;
+  readonly appliesTo?: (subject: ProtocolUnderTest) => boolean;
 }
 
-const hasDisk = ({ harness, switches }: Subject): boolean => !harness.forgets(switches);
-const isSigned = ({ harness }: Subject): boolean => harness.protocol.signed;
+const hasDisk = ({ harness, switches }: ProtocolUnderTest): boolean => !harness.forgets(switches);
+const isSigned = ({ harness }: ProtocolUnderTest): boolean => harness.protocol.signed;
 /** A synchronous protocol decides when its time is over, also without a quorum. */
-const waitsForQuorum = (subject: Subject): boolean =>
+const waitsForQuorum = (subject: ProtocolUnderTest): boolean =>
   hasDisk(subject) && subject.harness.timing !== 'synchronous';
 
-export const rules: readonly Rule[] = [
+export const conformanceRules: readonly ConformanceRule[] = [
   {
     title: '[K2] [K4] no new vote leaves before the write of its step',
     check: durability.writesComeFirst,
@@ -55,7 +55,7 @@ export const rules: readonly Rule[] = [
     check: durability.stepsAreAtomic,
     appliesTo: hasDisk,
   },
-  { title: '[K7] every number, text and list in a message is limited', check: everyPartIsLimited },
+  { title: '[K7] every number, text and list in a message is limited', check: everyFieldIsBounded },
   {
     title: '[K8] its statements are invalid in another protocol, version, cluster or epoch',
     check: counting.statementsStayInTheirDomain,
@@ -76,14 +76,14 @@ export const rules: readonly Rule[] = [
   },
   {
     title: '[K11] a flood of one member fills neither memory nor disk',
-    check: floodsFillNothing,
+    check: floodsUseBoundedMemory,
   },
-  { title: '[K13] replicas that all sleep are told once, and go on', check: sleepersGoOn },
+  { title: '[K13] replicas that all sleep are told once, and go on', check: resumesAfterSleep },
   { title: '[K13] after a sleep, a replica sets its timers again', check: timersAreSetAgain },
 ];
 
 /** The protocol with all switches off, and with as many on as fit together. */
-export function subjectsOf(name: ProtocolName): Subject[] {
+export function switchVariantsOf(name: ProtocolName): ProtocolUnderTest[] {
   const harness = harnessOf(name);
   const offered = harness.protocol.switches;
   const all = offered.reduce<string[]>((on, one) => withSwitch(on, one.name, true, offered), []);

@@ -2,18 +2,26 @@
 import { describe, expect, test } from 'vitest';
 import { attack, choice, instancesKept, majority, retreat } from '#protocols/generals/rules.ts';
 import { r } from '../fixtures/ids.ts';
-import { Bench, notesIn, oral, sentIn, signed, timersIn, toldIn } from './bench.ts';
+import {
+  GeneralsTestBench,
+  notesIn,
+  oralOrder,
+  sentIn,
+  signedOrder,
+  timersIn,
+  reasonsIn,
+} from './test-bench.ts';
 
-const ofSeven = () => new Bench(7, ['two-liars']);
-const signing = (...more: string[]) => new Bench(4, ['signed', ...more]);
-const commander = (...switches: string[]) => new Bench(4, switches, 0);
+const ofSeven = () => new GeneralsTestBench(7, ['two-liars']);
+const signing = (...more: string[]) => new GeneralsTestBench(4, ['signed', ...more]);
+const commander = (...switches: string[]) => new GeneralsTestBench(4, switches, 0);
 const wake = { type: 'wake', elapsedTicks: 9_000 } as const;
 const upTo = (last: number, first = 1) =>
   Array.from({ length: last - first + 1 }, (_, i) => first + i);
 
 /** Lets lieutenant 1 of four decide an oral order. */
-function decide(bench: Bench, instance: number): void {
-  for (const path of ['0', '02', '03']) bench.hear(path, attack, instance);
+function decide(bench: GeneralsTestBench, instance: number): void {
+  for (const path of ['0', '02', '03']) bench.receiveOrder(path, attack, instance);
   bench.endRound(instance);
 }
 
@@ -36,7 +44,7 @@ describe('the commander', () => {
       expect(notesIn(ends)).toMatchObject([
         { note: 'instanceDecided', instance: 1, value: attack },
       ]);
-      expect([1, 3, 2].flatMap((number) => toldIn(bench.command(number)))).toEqual([
+      expect([1, 3, 2].flatMap((number) => reasonsIn(bench.command(number)))).toEqual([
         'not-open',
         'not-open',
         'inputTaken',
@@ -45,7 +53,7 @@ describe('the commander', () => {
   );
 
   test('alone gives orders, and does nothing else on request', () => {
-    expect(toldIn(new Bench().command(1))).toEqual(['not-asked']);
+    expect(reasonsIn(new GeneralsTestBench().command(1))).toEqual(['not-asked']);
     expect(commander().step({ type: 'operate', operation: { type: 'toss' } })).toEqual([]);
   });
 
@@ -69,57 +77,63 @@ describe('who may speak', () => {
     [2, '0342'],
     [0, ''],
   ])('[BG1] [BG8] from %i, the path “%s” is refused', (from, path) => {
-    expect(notesIn(ofSeven().receive(oral(path), from))).toEqual([
+    expect(notesIn(ofSeven().receive(oralOrder(path), from))).toEqual([
       { note: 'orderRefused', from: r(from) },
     ]);
   });
 
   test('[BG8] a third general on the path is refused if there are two rounds', () => {
-    expect(toldIn(new Bench().hear('032'))).toEqual(['orderRefused']);
+    expect(reasonsIn(new GeneralsTestBench().receiveOrder('032'))).toEqual(['orderRefused']);
   });
 
   test('[K9] a stranger is not heard, and a general without a seat does nothing', () => {
-    expect(new Bench().receive(oral('0'), 9)).toEqual([]);
-    expect(new Bench(4, [], 9).hear('0')).toEqual([]);
+    expect(new GeneralsTestBench().receive(oralOrder('0'), 9)).toEqual([]);
+    expect(new GeneralsTestBench(4, [], 9).receiveOrder('0')).toEqual([]);
   });
 
   test('[BG5] a chain must cover its order, its instance and its signers', () => {
-    const [first, second] = signed('02').chain;
-    const [byOther, afterOther] = signed('32').chain;
+    const [first, second] = signedOrder('02').chain;
+    const [byOther, afterOther] = signedOrder('32').chain;
     const chains = [
       [first, second],
       [],
       [first],
       [byOther, second],
       [first, afterOther],
-      [signed('0', retreat).chain[0], second],
-      [first, signed('02', attack, 2).chain[1]],
+      [signedOrder('0', retreat).chain[0], second],
+      [first, signedOrder('02', attack, 2).chain[1]],
     ];
     const told = chains.map((chain) =>
-      toldIn(signing().receive({ ...oral('02'), chain: chain as never })),
+      reasonsIn(signing().receive({ ...oralOrder('02'), chain: chain as never })),
     );
     expect(told.flat()).toEqual(['heard', ...Array(6).fill('orderRefused')]);
-    expect(toldIn(new Bench().receive(signed('0')))).toEqual(['orderRefused']);
+    expect(reasonsIn(new GeneralsTestBench().receive(signedOrder('0')))).toEqual(['orderRefused']);
   });
 });
 
 describe('oral orders', () => {
   test('[BG2] [K2] the commander’s order is written, and then passed on', () => {
-    const effects = new Bench().hear('0');
+    const effects = new GeneralsTestBench().receiveOrder('0');
     expect(notesIn(effects)).toEqual([
       { note: 'heard', instance: 1, order: attack, from: r(0), about: null },
     ]);
     expect(effects.map(({ type }) => type)).toEqual(['note', 'persist', 'send']);
-    expect(effects.at(-1)).toEqual({ type: 'send', to: [r(2), r(3)], message: oral('01') });
+    expect(effects.at(-1)).toEqual({ type: 'send', to: [r(2), r(3)], message: oralOrder('01') });
   });
 
   test('[BG2] a report is passed on only if a round is left, and only to those who are not on its path', () => {
-    const four = new Bench();
+    const four = new GeneralsTestBench();
     const seven = ofSeven();
-    const three = new Bench(3, ['two-liars']);
-    for (const bench of [four, seven, three]) bench.hear('0');
-    expect(sentIn([...four.hear('02'), ...three.hear('02'), ...seven.hear('032')])).toEqual([]);
-    const effects = seven.hear('03', retreat);
+    const three = new GeneralsTestBench(3, ['two-liars']);
+    for (const bench of [four, seven, three]) bench.receiveOrder('0');
+    expect(
+      sentIn([
+        ...four.receiveOrder('02'),
+        ...three.receiveOrder('02'),
+        ...seven.receiveOrder('032'),
+      ]),
+    ).toEqual([]);
+    const effects = seven.receiveOrder('03', retreat);
     expect(sentIn(effects)).toEqual(['031=0 to 2456']);
     expect(notesIn(effects)).toEqual([
       { note: 'heard', instance: 1, order: retreat, from: r(3), about: r(0) },
@@ -127,26 +141,26 @@ describe('oral orders', () => {
   });
 
   test('[K10] only the first word on a path counts, also while it waits', () => {
-    const bench = new Bench();
-    expect([...bench.hear('02', retreat), ...bench.hear('02')]).toEqual([]);
+    const bench = new GeneralsTestBench();
+    expect([...bench.receiveOrder('02', retreat), ...bench.receiveOrder('02')]).toEqual([]);
     expect(bench.general.state.waiting[2]?.get(1)).toHaveLength(1);
-    expect(notesIn(bench.hear('0'))).toMatchObject([{ order: attack }, { order: retreat }]);
-    expect([...bench.hear('0', retreat), ...bench.hear('02')]).toEqual([]);
+    expect(notesIn(bench.receiveOrder('0'))).toMatchObject([{ order: attack }, { order: retreat }]);
+    expect([...bench.receiveOrder('0', retreat), ...bench.receiveOrder('02')]).toEqual([]);
     expect(bench.general.state.waiting.map(({ size }) => size)).toEqual([0, 0, 0, 0]);
   });
 
   test('[BG7] m + 1 lieutenants begin an instance, and then it waits Δ for the commander', () => {
     const bench = ofSeven();
     const early = [
-      bench.hear('02'),
-      bench.hear('032'),
-      bench.hear('03'),
-      bench.hear('04', attack, 2),
+      bench.receiveOrder('02'),
+      bench.receiveOrder('032'),
+      bench.receiveOrder('03'),
+      bench.receiveOrder('04', attack, 2),
     ];
     expect(early.flat()).toEqual([]);
-    const effects = bench.hear('04');
-    expect([toldIn(effects).length, timersIn(effects)]).toEqual([4, ['round 100']]);
-    const ordered = bench.hear('0');
+    const effects = bench.receiveOrder('04');
+    expect([reasonsIn(effects).length, timersIn(effects)]).toEqual([4, ['round 100']]);
+    const ordered = bench.receiveOrder('0');
     expect([sentIn(ordered), timersIn(ordered)]).toEqual([
       ['01=1 to 23456'],
       ['no round', 'round 400'],
@@ -155,47 +169,50 @@ describe('oral orders', () => {
 
   test('[BG7] the commander begins an instance, also if one report came first', () => {
     const bench = ofSeven();
-    bench.hear('02');
-    expect(sentIn(bench.hear('0'))).toEqual(['01=1 to 23456', '021=1 to 3456']);
+    bench.receiveOrder('02');
+    expect(sentIn(bench.receiveOrder('0'))).toEqual(['01=1 to 23456', '021=1 to 3456']);
   });
 
   test('[BG7] among three, the other lieutenant is enough', () => {
-    expect(timersIn(new Bench(3).hear('02'))).toEqual(['round 100']);
+    expect(timersIn(new GeneralsTestBench(3).receiveOrder('02'))).toEqual(['round 100']);
   });
 
   test('[BG7] round 2 is timed once, when n − m generals have spoken in the first two rounds', () => {
     const bench = ofSeven();
     const timers = ['0', '02', '03', '032', '04', '05'].map((path) =>
-      timersIn(bench.hear(path)).join(),
+      timersIn(bench.receiveOrder(path)).join(),
     );
     expect(timers).toEqual(['', '', '', '', 'round 400', '']);
     expect(timersIn(bench.endRound())).toEqual(['no round', 'round 400']);
   });
 
   test('[BG3] [BG7] a silent commander counts as retreat, but not as a speaker', () => {
-    const bench = new Bench(5);
-    bench.hear('02');
-    bench.hear('03');
+    const bench = new GeneralsTestBench(5);
+    bench.receiveOrder('02');
+    bench.receiveOrder('03');
     const effects = bench.endRound();
     expect(notesIn(effects)).toEqual([{ note: 'silence', instance: 1, round: 1, from: [r(0)] }]);
     expect([sentIn(effects), timersIn(effects)]).toEqual([['01=0 to 234'], ['no round']]);
-    expect(bench.hear('0')).toEqual([
+    expect(bench.receiveOrder('0')).toEqual([
       { type: 'note', note: { note: 'late', instance: 1, order: attack, from: r(0), about: null } },
     ]);
-    expect(timersIn(bench.hear('04'))).toEqual(['round 400']);
+    expect(timersIn(bench.receiveOrder('04'))).toEqual(['round 400']);
   });
 
   test('[BG3] [BG4] the last round ends with the majority, and no further timer', () => {
-    const bench = new Bench();
-    bench.hear('0');
-    bench.hear('02');
+    const bench = new GeneralsTestBench();
+    bench.receiveOrder('0');
+    bench.receiveOrder('02');
     expect(bench.step({ type: 'timeout', timer: 'round-2' })).toEqual([]);
     const effects = bench.endRound();
     expect(notesIn(effects)).toEqual([
       { note: 'silence', instance: 1, round: 2, from: [r(3)] },
       { note: 'instanceDecided', instance: 1, value: attack, phase: 2 },
     ]);
-    expect([timersIn(effects), toldIn(bench.hear('03'))]).toEqual([['no round'], ['late']]);
+    expect([timersIn(effects), reasonsIn(bench.receiveOrder('03'))]).toEqual([
+      ['no round'],
+      ['late'],
+    ]);
   });
 
   test('[BG4] a tie is retreat', () => {
@@ -210,31 +227,30 @@ describe('oral orders', () => {
 describe('signed orders', () => {
   test('[BG5] [BG7] a new order starts the clock, and is passed on with one more signature', () => {
     const bench = signing('two-liars');
-    const effects = bench.hear('02');
+    const effects = bench.receiveOrder('02');
     expect([sentIn(effects), timersIn(effects)]).toEqual([['021=1 to 3'], ['round 200']]);
-    const chain = signed('021').chain.map(({ signer, body }) => ({ signer, body }));
+    const chain = signedOrder('021').chain.map(({ signer, body }) => ({ signer, body }));
     expect(effects.at(-1)).toMatchObject({ message: { chain } });
-    expect(bench.hear('0')).toEqual([]);
-    expect(toldIn(bench.hear('023', retreat))).toEqual(['heard']);
+    expect(bench.receiveOrder('0')).toEqual([]);
+    expect(reasonsIn(bench.receiveOrder('023', retreat))).toEqual(['heard']);
   });
 
   test('[BG5] an order with k signatures counts until round k ends', () => {
     const bench = signing();
-    bench.hear('0');
+    bench.receiveOrder('0');
     expect(notesIn(bench.endRound())).toEqual([]);
-    expect(toldIn([...bench.hear('0', retreat), ...bench.hear('02', retreat)])).toEqual([
-      'late',
-      'heard',
-    ]);
+    expect(
+      reasonsIn([...bench.receiveOrder('0', retreat), ...bench.receiveOrder('02', retreat)]),
+    ).toEqual(['late', 'heard']);
     expect(notesIn(bench.endRound())).toMatchObject([{ note: 'instanceDecided', value: retreat }]);
   });
 
   test('[BG6] nothing counts after the decision', () => {
     const bench = signing();
-    bench.hear('0');
+    bench.receiveOrder('0');
     bench.endRound();
     expect(notesIn(bench.endRound())).toMatchObject([{ value: attack }]);
-    expect(toldIn(bench.hear('02', retreat))).toEqual(['late']);
+    expect(reasonsIn(bench.receiveOrder('02', retreat))).toEqual(['late']);
     expect(choice([])).toBe(retreat);
   });
 });
@@ -243,122 +259,126 @@ describe('many orders', () => {
   test.each([3, 4])(
     '[BG9] of %i, four are open on the commander’s word; a witness adds one',
     (n) => {
-      const bench = new Bench(n);
-      for (const number of upTo(4)) bench.hear('0', attack, number);
-      expect(notesIn(bench.hear('0', attack, 5))).toEqual([
+      const bench = new GeneralsTestBench(n);
+      for (const number of upTo(4)) bench.receiveOrder('0', attack, number);
+      expect(notesIn(bench.receiveOrder('0', attack, 5))).toEqual([
         { note: 'notBegun', instance: 5, reason: 'many' },
       ]);
       expect(bench.numbers).toEqual(upTo(4));
-      expect(sentIn(bench.hear('02', attack, 5))).toHaveLength(1);
+      expect(sentIn(bench.receiveOrder('02', attack, 5))).toHaveLength(1);
     },
   );
 
   test('[BG9] orders without speakers stop counting when a higher one is decided, or at a restart', () => {
-    const bench = new Bench();
-    for (const number of [1, 2, 7, 8]) bench.hear('0', attack, number);
-    expect(toldIn(bench.restarted().hear('0', attack, 9))).toEqual(['heard']);
+    const bench = new GeneralsTestBench();
+    for (const number of [1, 2, 7, 8]) bench.receiveOrder('0', attack, number);
+    expect(reasonsIn(bench.restarted().receiveOrder('0', attack, 9))).toEqual(['heard']);
     decide(bench, 2);
-    const told = [9, 10, 11].flatMap((number) => toldIn(bench.hear('0', attack, number)));
+    const told = [9, 10, 11].flatMap((number) =>
+      reasonsIn(bench.receiveOrder('0', attack, number)),
+    );
     expect(told).toEqual(['heard', 'heard', 'many']);
   });
 
   test('[BG9] an order counts while its clock runs, also below a decided one', () => {
     const bench = signing();
-    for (const number of upTo(4)) bench.hear('0', attack, number);
+    for (const number of upTo(4)) bench.receiveOrder('0', attack, number);
     bench.endRound(4);
     bench.endRound(4);
-    expect([5, 6].flatMap((number) => toldIn(bench.hear('0', attack, number)))).toEqual([
+    expect([5, 6].flatMap((number) => reasonsIn(bench.receiveOrder('0', attack, number)))).toEqual([
       'heard',
       'many',
     ]);
   });
 
   test('[BG9] the commander’s word counts for nothing below an order whose clock has run', () => {
-    const bench = new Bench();
-    bench.hear('0', attack, 5);
-    expect(toldIn(bench.hear('0', attack, 4))).toEqual(['heard']);
-    bench.hear('02', attack, 5);
-    expect(notesIn(bench.hear('0', attack, 3))).toEqual([
+    const bench = new GeneralsTestBench();
+    bench.receiveOrder('0', attack, 5);
+    expect(reasonsIn(bench.receiveOrder('0', attack, 4))).toEqual(['heard']);
+    bench.receiveOrder('02', attack, 5);
+    expect(notesIn(bench.receiveOrder('0', attack, 3))).toEqual([
       { note: 'notBegun', instance: 3, reason: 'old' },
     ]);
     bench.endRound(5);
-    expect(toldIn([...bench.hear('0', attack, 2), ...bench.hear('02', attack, 2)])).toEqual([
-      'old',
-    ]);
-    bench.hear('03', attack, 2);
+    expect(
+      reasonsIn([...bench.receiveOrder('0', attack, 2), ...bench.receiveOrder('02', attack, 2)]),
+    ).toEqual(['old']);
+    bench.receiveOrder('03', attack, 2);
     expect(bench.numbers).toEqual([2, 4, 5]);
   });
 
   test('[BG9] signed, m = 2: each lieutenant has a share of eight, and three signatures need none', () => {
     const bench = signing('two-liars');
-    for (const number of upTo(20)) for (const path of ['0', '02']) bench.hear(path, attack, number);
+    for (const number of upTo(20))
+      for (const path of ['0', '02']) bench.receiveOrder(path, attack, number);
     expect(bench.numbers).toEqual(upTo(12));
-    bench.hear('03', attack, 13);
-    for (const number of upTo(40, 14)) bench.hear('023', attack, number);
+    bench.receiveOrder('03', attack, 13);
+    for (const number of upTo(40, 14)) bench.receiveOrder('023', attack, number);
     expect(bench.numbers).toEqual(upTo(40));
   });
 
   test('[BG9] signed, m = 2: the more signatures, the later a lower order may come', () => {
     const bench = signing('two-liars');
-    bench.hear('0', attack, 9);
-    expect(toldIn([...bench.hear('0', attack, 1), ...bench.hear('02', attack, 2)])).toEqual([
-      'old',
-      'heard',
-    ]);
+    bench.receiveOrder('0', attack, 9);
+    expect(
+      reasonsIn([...bench.receiveOrder('0', attack, 1), ...bench.receiveOrder('02', attack, 2)]),
+    ).toEqual(['old', 'heard']);
     for (let round = 1; round <= 3; round++) bench.endRound(9);
-    expect(toldIn([...bench.hear('02', attack, 3), ...bench.hear('023', attack, 4)])).toEqual([
-      'old',
-      'heard',
-    ]);
+    expect(
+      reasonsIn([...bench.receiveOrder('02', attack, 3), ...bench.receiveOrder('023', attack, 4)]),
+    ).toEqual(['old', 'heard']);
   });
 
   test('[BG10] the lowest instance is forgotten for good, with its timer', () => {
     const bench = signing();
     const most = instancesKept(4);
-    bench.hear('0', attack, 5);
+    bench.receiveOrder('0', attack, 5);
     const timers = upTo(most + 4, 6).flatMap((number) =>
-      timersIn(bench.hear('02', attack, number)),
+      timersIn(bench.receiveOrder('02', attack, number)),
     );
     expect(new Set(timers).size).toBe(most - 1);
-    expect(timersIn(bench.hear('02', attack, most + 5))).toEqual([
+    expect(timersIn(bench.receiveOrder('02', attack, most + 5))).toEqual([
       `round-${most + 1} 200`,
       'no round',
     ]);
     expect(bench.general.state.begunOn.size).toBe(0);
     for (const one of [bench, bench.restarted()]) {
-      expect([...one.hear('02', attack, 5), ...one.hear('02', attack, 4)]).toEqual([]);
+      expect([...one.receiveOrder('02', attack, 5), ...one.receiveOrder('02', attack, 4)]).toEqual(
+        [],
+      );
       expect(one.numbers).toEqual(upTo(most + 5, 6));
     }
   });
 
   test('[BG10] ten generals have a timer for each instance', () => {
-    const bench = new Bench(10, ['signed']);
+    const bench = new GeneralsTestBench(10, ['signed']);
     const all = upTo(instancesKept(10) + 1).map(
-      (number) => timersIn(bench.hear('02', attack, number))[0],
+      (number) => timersIn(bench.receiveOrder('02', attack, number))[0],
     );
     expect(all.filter((timer) => !timer?.startsWith('round'))).toEqual([]);
   });
 
   test('[BG10] [K11] of each sender, only the highest instances wait', () => {
-    const bench = new Bench();
-    for (const number of upTo(instancesKept(4) + 1).reverse()) bench.hear('02', attack, number);
-    for (const number of [1, 2]) bench.hear('03', attack, number);
+    const bench = new GeneralsTestBench();
+    for (const number of upTo(instancesKept(4) + 1).reverse())
+      bench.receiveOrder('02', attack, number);
+    for (const number of [1, 2]) bench.receiveOrder('03', attack, number);
     expect(bench.numbers).toEqual([2]);
   });
 });
 
 describe('a general that was away', () => {
-  function busy(): Bench {
-    const bench = new Bench();
+  function busy(): GeneralsTestBench {
+    const bench = new GeneralsTestBench();
     decide(bench, 1);
-    bench.hear('0', retreat, 10);
-    for (const path of ['0', '02']) bench.hear(path, attack, 2);
+    bench.receiveOrder('0', retreat, 10);
+    for (const path of ['0', '02']) bench.receiveOrder(path, attack, 2);
     return bench;
   }
 
   test('[K2] repeats its words in the open instances after a restart, and begins their rounds again', () => {
     const bench = busy().restarted();
-    expect([sentIn(bench.born), timersIn(bench.born)]).toEqual([
+    expect([sentIn(bench.startEffects), timersIn(bench.startEffects)]).toEqual([
       ['01=1 to 23', '01=0 to 23'],
       ['round 400'],
     ]);
@@ -372,11 +392,11 @@ describe('a general that was away', () => {
   });
 
   test('[K6] never changes a record that it has handed to its host', () => {
-    const bench = new Bench();
-    bench.hear('0');
+    const bench = new GeneralsTestBench();
+    bench.receiveOrder('0');
     const [record] = bench.disk.values();
-    bench.restarted().hear('02');
-    bench.hear('03');
+    bench.restarted().receiveOrder('02');
+    bench.receiveOrder('03');
     expect(record).toMatchObject({ heard: [{ path: '0' }] });
   });
 });

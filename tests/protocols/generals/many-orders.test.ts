@@ -12,7 +12,7 @@ import type { GeneralsState } from '#protocols/generals/state.ts';
 import { ana, attackWith, ben, ida, lie } from '#protocols/generals/testing/schedules.ts';
 import { toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
 import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
-import { Random } from '#runtime/simulator/random.ts';
+import { SeededRandom } from '#runtime/simulator/random.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';
 
 type Kind = BehaviourKind<OrderMessage, GeneralsState, GeneralsNote>;
@@ -50,7 +50,7 @@ function play(script: Script, begin: Kind['begin'], harness: AnyHarness = honest
   const { simulation } = playback;
   simulation.start();
   while (playback.next < Infinity) playback.runNext();
-  return { decided: decided.map((all) => all.sort()), violation: simulation.watch.violation };
+  return { decided: decided.map((all) => all.sort()), violation: simulation.monitor.violation };
 }
 
 /** Before its first order, the commander gives Ida `count` later ones. */
@@ -90,9 +90,9 @@ test('[BGI6] the checker notices a lieutenant that forgets an order which the ot
 });
 
 test('[BGI6] the checker notices that nobody carries out the order of a loyal commander', () => {
-  const create: AnyHarness['create'] = (...born) => {
-    const { state, step } = honest.create(...born);
-    const isLieutenant = born[0].self !== born[0].voters[0];
+  const create: AnyHarness['create'] = (...createArgs) => {
+    const { state, step } = honest.create(...createArgs);
+    const isLieutenant = createArgs[0].self !== createArgs[0].voters[0];
     return {
       state,
       step: (event) => step(event).filter(({ type }) => !isLieutenant || type !== 'setTimer'),
@@ -113,11 +113,11 @@ test('[BGI6] the checker does not blame a lieutenant that sleeps', () => {
  * Every 0.4 s a liar speaks of `atOnce` instances, each to a few lieutenants. The numbers rise, but some are old. A lying
  * lieutenant passes on signed orders to a few, and invents oral ones.
  */
-const storm =
+const randomLiar =
   (seed: number, bursts: number, atOnce: number): Kind['begin'] =>
   (_, liar) => {
     const { self, voters, state } = liar;
-    const random = new Random(seed, self);
+    const random = new SeededRandom(seed, self);
     const isCommander = state.place.self === ana;
     const again = { type: 'setTimer', timer: 'storm', ticksMin: 1, ticksMax: 800 } as const;
     const toSome = (message: OrderMessage): Effects => {
@@ -150,7 +150,7 @@ test.each([
 ])(
   '[BG9] [BG10] $n generals with $switches decide the same orders of a random liar',
   ({ n, switches, liars, bursts, least }) => {
-    const random = new Random(n, 'links');
+    const random = new SeededRandom(n, 'links');
     const all = Array.from({ length: n }, (_, i) => i);
     // Every link takes 100 ms, or 490 of the 500 that are assumed.
     const faults = { delay: 390, jitter: 0, loss: 0, duplicate: 0, reorder: 0 };
@@ -159,7 +159,7 @@ test.each([
       return { type: 'link', machine, peers, cut: null, faults };
     });
     const script = attackWith('', n, switches, [...liars.map((one) => lie(one, 'X1')), ...links]);
-    const { decided, violation } = play(script, storm(n, bursts, 8));
+    const { decided, violation } = play(script, randomLiar(n, bursts, 8));
     const loyal = decided.slice(liars.length);
     expect(violation).toBeNull();
     expect(loyal).toEqual(loyal.map(() => loyal[0]));
@@ -172,7 +172,7 @@ test('[BG7] [BG10] a lieutenant that invents orders cannot disturb a loyal comma
   const next = stepsAt(4_000, { type: 'propose', machine: ana, value: 0 });
   const { decided, violation } = play(
     { ...script, steps: [...script.steps, ...next] },
-    storm(1, 12, 100),
+    randomLiar(1, 12, 100),
   );
   expect(violation).toBeNull();
   expect(decided.slice(2)).toEqual(Array(2).fill(['1:1', '2:0']));

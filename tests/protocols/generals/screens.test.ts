@@ -11,17 +11,17 @@ import { attack, pathsOf, retreat } from '#protocols/generals/rules.ts';
 import { counts, detailOf } from '#protocols/generals/summary.ts';
 import type { VerificationContext } from '#protocols/shared/kit/evidence/evidence.ts';
 import { r, roster } from '../fixtures/ids.ts';
-import { Bench, oral, signed } from './bench.ts';
+import { GeneralsTestBench, oralOrder, signedOrder } from './test-bench.ts';
 
 test('[K7] [BG8] a message names an instance from 1, and at most three of ten generals', () => {
   const isValid = (message: OrderMessage) => v.is(generals.message, message);
   const bad = [
-    oral('0', attack, 0),
-    oral('0123'),
-    { ...oral('0'), path: [10] },
-    { ...signed('012'), chain: signed('0123').chain },
+    oralOrder('0', attack, 0),
+    oralOrder('0123'),
+    { ...oralOrder('0'), path: [10] },
+    { ...signedOrder('012'), chain: signedOrder('0123').chain },
   ];
-  expect([oral('0'), signed('098')].map(isValid)).toEqual([true, true]);
+  expect([oralOrder('0'), signedOrder('098')].map(isValid)).toEqual([true, true]);
   expect(bad.filter(isValid)).toEqual([]);
 });
 
@@ -59,7 +59,7 @@ describe('the summary', () => {
   const idle = { input: null, decision: null, phase: 0, value: null, tallies: [], waitsFor: [] };
 
   test('of a new lieutenant names the commander, and no log', () => {
-    expect(new Bench().summary).toEqual({
+    expect(new GeneralsTestBench().summary).toEqual({
       role: 'follower',
       term: 0,
       leader: r(0),
@@ -79,7 +79,7 @@ describe('the summary', () => {
   });
 
   test('of the commander shows its order, and when it takes the next one', () => {
-    const bench = new Bench(4, [], 0);
+    const bench = new GeneralsTestBench(4, [], 0);
     bench.command(1, retreat);
     const order = { instance: 1, input: retreat, phase: 2 };
     expect(bench.summary).toMatchObject({
@@ -98,11 +98,11 @@ describe('the summary', () => {
   });
 
   test('of a lieutenant shows what it heard, and for whom it waits with oral orders', () => {
-    const bench = new Bench(5);
-    const signing = new Bench(5, ['signed']);
-    bench.hear('0', attack, 7);
-    bench.hear('03', retreat, 7);
-    signing.hear('02');
+    const bench = new GeneralsTestBench(5);
+    const signing = new GeneralsTestBench(5, ['signed']);
+    bench.receiveOrder('0', attack, 7);
+    bench.receiveOrder('03', retreat, 7);
+    signing.receiveOrder('02');
     expect(bench.summary.instances?.open).toMatchObject({
       instance: 7,
       input: null,
@@ -119,17 +119,17 @@ describe('the summary', () => {
   });
 
   test('of a lieutenant in round 1 waits for the commander', () => {
-    const bench = new Bench();
-    bench.hear('02');
-    bench.hear('03');
+    const bench = new GeneralsTestBench();
+    bench.receiveOrder('02');
+    bench.receiveOrder('03');
     expect(bench.summary.instances?.open.waitsFor).toEqual([r(0)]);
   });
 
   test('fits its schema with ten generals, many orders and the highest number', () => {
-    const bench = new Bench(10, ['two-liars']);
+    const bench = new GeneralsTestBench(10, ['two-liars']);
     const paths = [1, 2, 3].flatMap((round) => pathsOf(round, bench.general.state.place));
     for (let number = limits.integerMax - 9; number <= limits.integerMax; number++) {
-      for (const path of paths.slice(0, -1)) bench.hear(path, attack, number);
+      for (const path of paths.slice(0, -1)) bench.receiveOrder(path, attack, number);
       bench.endRound(number);
       bench.endRound(number);
     }
@@ -141,20 +141,20 @@ describe('the summary', () => {
 });
 
 test('a message is drawn and counted by its round', () => {
-  expect(generals.summarizeMessage(oral('02'))).toEqual({
+  expect(generals.summarizeMessage(oralOrder('02'))).toEqual({
     name: 'ATTACK',
     term: 2,
     shape: 'request',
     heavy: true,
   });
-  expect(generals.summarizeMessage(oral('0', retreat)).name).toBe('RETREAT');
-  const kinds = ['0', '02', '023'].map((path) => counts.sorter().sort(r(1), oral(path)));
+  expect(generals.summarizeMessage(oralOrder('0', retreat)).name).toBe('RETREAT');
+  const kinds = ['0', '02', '023'].map((path) => counts.sorter().sort(r(1), oralOrder(path)));
   expect([kinds, counts.apart]).toEqual([counts.kinds.map(({ id }) => id), []]);
   expect(counts.formulas.map((formula) => formula.perDecision(7))).toEqual([
     { 1: 6, 2: 30, 3: 120 },
     { 1: 6, 2: 30 },
   ]);
-  expect(counts.decided({ ...new Bench().summary, commitIndex: 4 })).toBe(4);
+  expect(counts.decided({ ...new GeneralsTestBench().summary, commitIndex: 4 })).toBe(4);
 });
 
 const told = { instance: 2, order: attack, from: r(2) } as const;
@@ -203,7 +203,7 @@ describe('[E1] evidence', () => {
     kind?.convicts(messages.map(lastOf), { voters: roster(4) } as unknown as VerificationContext);
 
   test('two orders of the commander for one instance convict it', () => {
-    expect([kind?.id, claimOf(signed('0'), signed('0', retreat))]).toEqual([
+    expect([kind?.id, claimOf(signedOrder('0'), signedOrder('0', retreat))]).toEqual([
       'E1',
       'signed both attack and retreat in instance 1',
     ]);
@@ -211,24 +211,26 @@ describe('[E1] evidence', () => {
 
   test.each<[string, ...OrderMessage[]]>([
     ['no order'],
-    ['one order', signed('0')],
-    ['the same order twice', signed('0'), signed('0')],
-    ['two instances', signed('0'), signed('0', retreat, 2)],
-    ['a lieutenant signs first', signed('01'), signed('0', retreat)],
-    ['a lieutenant signs second', signed('0'), signed('01', retreat)],
+    ['one order', signedOrder('0')],
+    ['the same order twice', signedOrder('0'), signedOrder('0')],
+    ['two instances', signedOrder('0'), signedOrder('0', retreat, 2)],
+    ['a lieutenant signs first', signedOrder('01'), signedOrder('0', retreat)],
+    ['a lieutenant signs second', signedOrder('0'), signedOrder('01', retreat)],
   ])('%s: nobody is convicted', (_, ...messages) => {
     expect(claimOf(...messages)).toBeNull();
   });
 
   test('screens name the commander’s statement a proposal, and a lieutenant’s a vote', () => {
     const name = { place: 'instance 1', digest: 'attack' };
-    expect(['0', '01'].map((path) => accountability.subjectOf(lastOf(signed(path)).body))).toEqual([
+    expect(
+      ['0', '01'].map((path) => accountability.subjectOf(lastOf(signedOrder(path)).body)),
+    ).toEqual([
       { ...name, act: 'proposal' },
       { ...name, act: 'vote' },
     ]);
-    const bench = new Bench();
-    bench.hear('0');
-    bench.hear('02');
+    const bench = new GeneralsTestBench();
+    bench.receiveOrder('0');
+    bench.receiveOrder('02');
     bench.endRound();
     expect(accountability.proposalsIn(bench.summary)).toEqual([
       { ...name, batch: { label: 'attack' }, isReceived: true },

@@ -4,23 +4,29 @@ import { stepsAt, type ScriptAction, type Script } from '#protocols/shared/check
 import type { GeneralsState } from '#protocols/generals/state.ts';
 import * as schedules from '#protocols/generals/testing/schedules.ts';
 import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
-import { Random } from '#runtime/simulator/random.ts';
+import { SeededRandom } from '#runtime/simulator/random.ts';
 import type { SeedOptions } from '#runtime/simulator/run.ts';
-import { countsAt } from '#ui/screens/alone/measures.ts';
-import { played } from '../../ui/screens/alone/played.ts';
+import { messageCountsAt } from '#ui/screens/alone/measurements.ts';
+import { playTimeline } from '../../ui/screens/alone/timeline-helpers.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';
-import { safeRuns, seedsUpTo, total } from '../../runtime/simulator/runs.ts';
-import { size } from '../../setup/size.ts';
+import {
+  expectSafeRuns,
+  seedsUpTo,
+  sumOverOutcomes,
+} from '../../runtime/simulator/checked-runs.ts';
+import { bySuiteSize } from '../../setup/size.ts';
 
 const { ana, ben, eva, ida, attackWith, lie, slow } = schedules;
 const harness = harnessOf('generals');
 
 /** The first decision of each general, the violated invariant, and the places of the convicted. */
 async function endOf(script: Script) {
-  const { last, story } = await played(script);
+  const { last, observer } = await playTimeline(script);
   const decisions = last.replicas.map(({ summary }) => summary?.instances?.past[0]?.decision);
-  const convicted = last.convictions.map(({ accused, kind }) => `${kind} ${story.name(accused)}`);
-  return [decisions.map((one) => one ?? '-').join(''), story.violation?.id, ...convicted];
+  const convicted = last.convictions.map(
+    ({ accused, kind }) => `${kind} ${observer.name(accused)}`,
+  );
+  return [decisions.map((one) => one ?? '-').join(''), observer.violation?.id, ...convicted];
 }
 
 const andThen = (script: Script, at: number, ...actions: ScriptAction[]): Script => ({
@@ -78,7 +84,7 @@ describe('the cards', () => {
     const { simulation } = playback;
     simulation.start();
     while (playback.next < Infinity) playback.runNext();
-    expect(simulation.watch.violation).toBeNull();
+    expect(simulation.monitor.violation).toBeNull();
     const honest = simulation.machines.filter((_, i) => i !== ana && i !== liar);
     const firsts = honest.map(({ state }) => (state as GeneralsState).instances[0]);
     return [...new Set(firsts.map((one) => (one?.number === 1 ? one.decision : null)))];
@@ -119,7 +125,7 @@ test('an order that nobody heard does not stop the next one', async () => {
   const cut: ScriptAction = { type: 'cut', from: [ana], to: [eva, ida], bothWays: true };
   const mend: ScriptAction = { type: 'mend', from: [ana], to: [eva, ida] };
   const next: ScriptAction = { type: 'propose', machine: ana, value: 0 };
-  const { last } = await played(andThen(attackWith('', 4, [], [cut]), 3_000, mend, next));
+  const { last } = await playTimeline(andThen(attackWith('', 4, [], [cut]), 3_000, mend, next));
   expect(last.replicas.map(({ summary }) => summary?.commitIndex)).toEqual([2, 2, 2, 2]);
 });
 
@@ -128,8 +134,8 @@ test.each([
   [7, ['two-liars'], 156],
   [7, ['signed', 'two-liars'], 36],
 ])('[BGI4] the screen measures %i generals with %j at %i messages', async (n, switches, all) => {
-  const timeline = await played(attackWith('', n, switches, []));
-  expect(countsAt(timeline, timeline.last)).toMatchObject({ decisions: 1, all });
+  const timeline = await playTimeline(attackWith('', n, switches, []));
+  expect(messageCountsAt(timeline, timeline.last)).toMatchObject({ decisions: 1, all });
 });
 
 test('[V1] signed orders keep their invariants against two liars in random runs', () => {
@@ -138,7 +144,9 @@ test('[V1] signed orders keep their invariants against two liars in random runs'
     const mode = seed % 2 ? 'safety' : 'liveness';
     return { seed, nodes: 4, switches, mode, eventsMax: 200, liars: 'tolerated' };
   });
-  expect(total(safeRuns(harness, plans), ({ commits }) => commits)).toBeGreaterThanOrEqual(12);
+  expect(
+    sumOverOutcomes(expectSafeRuns(harness, plans), ({ commits }) => commits),
+  ).toBeGreaterThanOrEqual(12);
 });
 
 test.each([
@@ -148,8 +156,8 @@ test.each([
 ])('[BG7] %i generals with %j all decide alike if links take up to Δ', (n, switches, m) => {
   const all = Array.from({ length: n }, (_, i) => i);
   const told = new Set<string>();
-  for (let seed = 1; seed <= size({ quick: 40, full: 160 }) / n; seed++) {
-    const random = new Random(seed, 'links');
+  for (let seed = 1; seed <= bySuiteSize({ quick: 40, full: 160 }) / n; seed++) {
+    const random = new SeededRandom(seed, 'links');
     const some = () => ({ to: all.filter(() => random.chance(500)) });
     const lies = all
       .slice(0, m)
@@ -165,7 +173,7 @@ test.each([
     simulation.start();
     while (playback.next < 60_000) playback.runNext();
     const ends = all.slice(m).map((i) => simulation.summary(i)?.instances?.past[0]?.decision);
-    expect(simulation.watch.violation).toBeNull();
+    expect(simulation.monitor.violation).toBeNull();
     expect([[0], [1]]).toContainEqual([...new Set(ends)]);
     for (const what of Object.keys(simulation.liars.lies)) told.add(what);
   }

@@ -12,8 +12,8 @@ import type { VerificationContext } from '#protocols/shared/kit/evidence/evidenc
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import { r, roster } from '../fixtures/ids.ts';
-import { by, digest, verificationContextOf } from '../pbft/testimony.ts';
-import { proposal, timeout, vote } from './testimony.ts';
+import { signedBy, digest, verificationContextOf } from '../pbft/forensic-statements.ts';
+import { proposal, timeout, vote } from './forensic-statements.ts';
 
 type Part = Signed<HotStuffStatement>;
 const accountability = accountabilityOf(threeChain);
@@ -29,21 +29,32 @@ const verification: VerificationContext = {
 const convicts = (id: string, parts: readonly Part[], context = verification) =>
   accountability.kinds.find((kind) => kind.id === id)?.convicts(parts, context);
 
-const withShare = (body: HotStuffStatement): Part => ({ ...by(1, body), share: 'a'.repeat(96) });
+const withShare = (body: HotStuffStatement): Part => ({
+  ...signedBy(1, body),
+  share: 'a'.repeat(96),
+});
 
 describe.each<[string, Part[], string]>([
-  ['E1', [by(1, proposal(1, 'a')), by(1, proposal(1, 'b'))], `proposed ${a} and ${b}`],
-  ['E2', [by(1, vote(5, 'a')), by(1, vote(5, 'b'))], `voted for ${a} and ${b}`],
-  ['E2', [by(1, vote(5, 'a')), by(1, vote(5, 'a', 1))], `two stories of ${a}`],
+  ['E1', [signedBy(1, proposal(1, 'a')), signedBy(1, proposal(1, 'b'))], `proposed ${a} and ${b}`],
+  ['E2', [signedBy(1, vote(5, 'a')), signedBy(1, vote(5, 'b'))], `voted for ${a} and ${b}`],
+  ['E2', [signedBy(1, vote(5, 'a')), signedBy(1, vote(5, 'a', 1))], `two stories of ${a}`],
   [
     'E10',
-    [by(1, vote(5, 'a')), by(1, vote(6, 'b', 2))],
+    [signedBy(1, vote(5, 'a')), signedBy(1, vote(6, 'b', 2))],
     'locked on view 3 when it voted in view 5',
   ],
-  ['E11', [by(1, vote(5, 'a')), by(1, timeout(5, 2))], 'view 4, and gave up view 5 as if 2'],
-  ['E11', [by(1, timeout(6, 2)), by(1, timeout(5, 4))], 'view 4, and gave up view 6 as if 2'],
-  ['E12', [by(1, proposal(5, 'a', 2, 3))], 'upon view 2'],
-  ['E13', [by(1, proposal(2, 'a'))], 'in view 2'],
+  [
+    'E11',
+    [signedBy(1, vote(5, 'a')), signedBy(1, timeout(5, 2))],
+    'view 4, and gave up view 5 as if 2',
+  ],
+  [
+    'E11',
+    [signedBy(1, timeout(6, 2)), signedBy(1, timeout(5, 4))],
+    'view 4, and gave up view 6 as if 2',
+  ],
+  ['E12', [signedBy(1, proposal(5, 'a', 2, 3))], 'upon view 2'],
+  ['E13', [signedBy(1, proposal(2, 'a'))], 'in view 2'],
   ['E17', [withShare(vote(5, 'a'))], `${a} in view 5`],
 ])('[%s]', (id, parts, words) => {
   const [first, ...rest] = parts as [Part, ...Part[]];
@@ -61,7 +72,7 @@ describe.each<[string, Part[], string]>([
       [other, ...rest],
       [...parts.slice(0, -1), other],
     ];
-    if (rest.length > 0) wrong.push([by(3, first.body), ...rest], [first, first]);
+    if (rest.length > 0) wrong.push([signedBy(3, first.body), ...rest], [first, first]);
     expect(wrong.map((some) => convicts(id, some))).toEqual(wrong.map(() => null));
   });
 });
@@ -69,15 +80,15 @@ describe.each<[string, Part[], string]>([
 test('[E17] [V1] needs a share, aggregates, and a check of the share that fails', () => {
   const shared = [withShare(vote(5, 'a'))];
   expect([
-    convicts('E17', [by(1, vote(5, 'a'))]),
+    convicts('E17', [signedBy(1, vote(5, 'a'))]),
     convicts('E17', shared, { ...verification, switches: [] }),
     convicts('E17', shared, { ...verification, falseShares: () => [] }),
   ]).toEqual([null, null, null]);
 });
 
 test.each<[string, string, Part[]]>([
-  ['E1', 'two views', [by(1, proposal(1, 'a')), by(1, proposal(5, 'b'))]],
-  ['E10', 'one view', [by(1, vote(5, 'a')), by(1, vote(5, 'b', 2))]],
+  ['E1', 'two views', [signedBy(1, proposal(1, 'a')), signedBy(1, proposal(5, 'b'))]],
+  ['E10', 'one view', [signedBy(1, vote(5, 'a')), signedBy(1, vote(5, 'b', 2))]],
 ])('[%s] does not follow from %s', (id, _what, parts) => {
   expect(convicts(id, parts)).toBeNull();
 });
@@ -95,7 +106,7 @@ test('proposals and votes have a subject, only votes decide, and no statement ho
     expect.stringContaining(digest('a')),
     null,
   ]);
-  for (const statement of bodies.map((body) => by(1, body))) {
+  for (const statement of bodies.map((body) => signedBy(1, body))) {
     expect([...accountability.statementsIn(statement)]).toEqual([
       v.parse(accountability.statement, statement),
     ]);

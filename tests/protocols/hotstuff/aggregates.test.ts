@@ -13,10 +13,10 @@ import { isCertificate } from '#protocols/hotstuff/rules.ts';
 import { type HotStuffEffect } from '#protocols/hotstuff/state.ts';
 import { settingOf } from '#protocols/hotstuff/setting.ts';
 import { r, roster } from '../fixtures/ids.ts';
-import { verificationContextOf } from '../pbft/testimony.ts';
-import { Bench, notesOf, sentOf } from './bench.ts';
+import { verificationContextOf } from '../pbft/forensic-statements.ts';
+import { HotStuffTestBench, notesOf, sentOf } from './test-bench.ts';
 import { certificate, chain, vote, votesIn } from './statements.ts';
-import { timeout, timeouts, vote as voteFor } from './testimony.ts';
+import { timeout, timeouts, vote as voteFor } from './forensic-statements.ts';
 
 const options = { certificates: 'aggregate' } as const;
 const setting = settingOf(roster(4), options);
@@ -32,8 +32,8 @@ const whole = (...by: number[]): Certificate => {
 };
 
 /** Number 2, which counts the votes of view 1. */
-const born = () => new Bench({ self: r(2), options });
-const carry = (bench: Bench, statement: Signed<Vote>) =>
+const newBench = () => new HotStuffTestBench({ self: r(2), options });
+const carry = (bench: HotStuffTestBench, statement: Signed<Vote>) =>
   bench.receive({ type: 'VOTE', statement }, statement.signer);
 const asked = (effects: readonly HotStuffEffect[]) =>
   effects.flatMap((e) =>
@@ -44,7 +44,7 @@ const asked = (effects: readonly HotStuffEffect[]) =>
 
 describe('a quorum of votes with shares', () => {
   test('is combined by the host, once, and becomes a certificate when the host answers', () => {
-    const bench = born();
+    const bench = newBench();
     expect(asked([0, 1].flatMap((by) => carry(bench, shared(by))))).toEqual([]);
     const effects = carry(bench, shared(3));
     expect(asked(effects)).toEqual([[r(0), r(1), r(3)]]);
@@ -59,7 +59,7 @@ describe('a quorum of votes with shares', () => {
   });
 
   test('drops votes with false shares, and asks about the others with the next vote', () => {
-    const bench = born();
+    const bench = newBench();
     for (const by of [0, 1, 3]) carry(bench, shared(by));
     const { body } = shared(1);
     const answer = { type: 'falseShares', body, signers: [r(1)] } as const;
@@ -71,7 +71,7 @@ describe('a quorum of votes with shares', () => {
   });
 
   test('is asked about again at once, if enough other votes have arrived meanwhile', () => {
-    const bench = born();
+    const bench = newBench();
     for (const by of [0, 1, 3, 2]) carry(bench, shared(by));
     const { body } = shared(1);
     const answer = { type: 'falseShares', body, signers: [r(1)] } as const;
@@ -79,16 +79,16 @@ describe('a quorum of votes with shares', () => {
   });
 
   test('does not count votes without a share, nor votes with one if certificates are lists', () => {
-    const bench = born();
+    const bench = newBench();
     for (const by of [0, 1, 3]) carry(bench, vote(by, block));
     expect(bench.state.votes.size).toBe(0);
-    const lists = new Bench({ self: r(2) });
+    const lists = new HotStuffTestBench({ self: r(2) });
     for (const by of [0, 1, 3]) carry(lists, shared(by));
     expect(lists.state.votes.size).toBe(0);
   });
 
   test('a vote leaves with a share for the host to make', () => {
-    const [sent] = sentOf(new Bench({ options }).propose(block), 'VOTE');
+    const [sent] = sentOf(new HotStuffTestBench({ options }).propose(block), 'VOTE');
     expect(sent?.statement).toMatchObject({ signature: '', share: '' });
   });
 });

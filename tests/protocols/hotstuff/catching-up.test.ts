@@ -7,10 +7,10 @@ import {
   hotStuffHarness,
   jolteonHarness,
 } from '#protocols/hotstuff/testing/index.ts';
-import { injectInto } from '../fixtures/driving.ts';
+import { injectInto } from '../fixtures/simulation-driver.ts';
 import { put } from '../fixtures/ids.ts';
-import { HotStuffWorld, type WorldOptions } from './world.ts';
-import { isFullSize, size } from '../../setup/size.ts';
+import { HotStuffTestCluster, type HotStuffClusterOptions } from './test-cluster.ts';
+import { isFullSize, bySuiteSize } from '../../setup/size.ts';
 
 const times = (count: number, command: (i: number) => Command): Command[] =>
   Array.from({ length: count }, (_, i) => command(i));
@@ -22,7 +22,7 @@ const written: readonly [string, readonly Command[]][] = [
   ['texts that take six bytes a character', times(25, (i) => put(`k${i}`, long('\u0001')))],
   [
     'many short texts',
-    times(size({ quick: 1_000, full: 3_000 }), (i) => put(`k${i % 40}`, 'short')),
+    times(bySuiteSize({ quick: 1_000, full: 3_000 }), (i) => put(`k${i % 40}`, 'short')),
   ],
 ];
 
@@ -32,40 +32,41 @@ const variants = [
   ['basichotstuff', basicHotStuffHarness],
 ] as const;
 
-describe.each(size({ quick: variants.slice(0, 1), full: [...variants] }))(
+describe.each(bySuiteSize({ quick: variants.slice(0, 1), full: [...variants] }))(
   '%s',
   (_name, harness) => {
     /** The last replica hears nobody, no client either, while `commands` are executed. */
-    function left(n: number, commands: readonly Command[], drawn: WorldOptions = {}) {
-      const world = new HotStuffWorld(n, { harness, ...drawn });
+    function left(n: number, commands: readonly Command[], drawn: HotStuffClusterOptions = {}) {
+      const cluster = new HotStuffTestCluster(n, { harness, ...drawn });
       const [away, ...others] = [n - 1, ...Array.from({ length: n - 1 }, (_, i) => i), n];
-      injectInto(world.simulation, { type: 'cut', from: [away], to: others, bothWays: true });
-      world.simulation.clients.ask(0, ...commands);
-      world.run(10_000);
-      expect(world.settled.size).toBe(commands.length);
-      expect(world.state(away).index).toBe(0);
-      world.sent.length = 0;
+      injectInto(cluster.simulation, { type: 'cut', from: [away], to: others, bothWays: true });
+      cluster.simulation.clients.ask(0, ...commands);
+      cluster.run(10_000);
+      expect(cluster.settled.size).toBe(commands.length);
+      expect(cluster.state(away).index).toBe(0);
+      cluster.sent.length = 0;
       return {
-        world,
-        mend: () => injectInto(world.simulation, { type: 'mend', from: [away], to: others }),
+        world: cluster,
+        mend: () => injectInto(cluster.simulation, { type: 'mend', from: [away], to: others }),
       };
     }
 
-    const isLevel = (world: HotStuffWorld): boolean => new Set(world.digests()).size === 1;
-    const questions = ({ sent }: HotStuffWorld): number =>
+    const isLevel = (cluster: HotStuffTestCluster): boolean =>
+      new Set(cluster.digests()).size === 1;
+    const questions = ({ sent }: HotStuffTestCluster): number =>
       sent.filter(({ message }) => message.type === 'FETCH').length;
 
     test.each(written)(
       'has caught up after %s, even if nobody writes any more',
       (_what, commands) => {
-        const { world, mend } = left(4, commands);
+        const { world: cluster, mend } = left(4, commands);
         mend();
-        world.run(1_500);
-        expect(isLevel(world)).toBe(true);
-        expect(questions(world)).toBeLessThan(20);
-        world.sent.length = 0;
-        world.run(10_000);
-        expect(world.sent).toEqual([]);
+        cluster.run(1_500);
+        expect(isLevel(cluster)).toBe(true);
+        expect(questions(cluster)).toBeLessThan(20);
+        cluster.sent.length = 0;
+        cluster.run(10_000);
+        expect(cluster.sent).toEqual([]);
       },
     );
 
@@ -74,31 +75,31 @@ describe.each(size({ quick: variants.slice(0, 1), full: [...variants] }))(
       ['certificates as aggregates', 4, ['aggregate-certificates']],
       ['leaders by reputation', 4, ['reputation']],
     ])('is level with %s', (_what, n, switches) => {
-      const { world, mend } = left(n, written[0]?.[1] ?? [], { switches: [...switches] });
+      const { world: cluster, mend } = left(n, written[0]?.[1] ?? [], { switches: [...switches] });
       mend();
-      world.run(1_500);
-      expect(isLevel(world)).toBe(true);
+      cluster.run(1_500);
+      expect(isLevel(cluster)).toBe(true);
     });
 
     if (isFullSize) {
       test('catches up while others write, even if checkpoints come faster than a state', () => {
         const texts = times(40, (i) => put(`k${i}`, 'x'.repeat(12_000)));
         const often = { snapshots: { every: 3, kept: 0 }, checkers: 'off' } as const;
-        const { world, mend } = left(size({ quick: 4, full: 7 }), texts, often);
-        const { network, clients } = world.simulation;
+        const { world: cluster, mend } = left(bySuiteSize({ quick: 4, full: 7 }), texts, often);
+        const { network, clients } = cluster.simulation;
         const writeOn = (): void => {
           for (const text of [...texts, ...texts]) {
             clients.ask(0, text);
-            world.run(40);
+            cluster.run(40);
           }
         };
         network.options = { ...network.options, delayMin: 20 };
         writeOn();
         mend();
         writeOn();
-        const heights = world.heights();
+        const heights = cluster.heights();
         expect(Math.max(...heights) - (heights.at(-1) ?? 0)).toBeLessThanOrEqual(4);
-        expect(world.notes.some(({ note }) => note.note === 'stateInstalled')).toBe(true);
+        expect(cluster.notes.some(({ note }) => note.note === 'stateInstalled')).toBe(true);
       });
     }
   },

@@ -9,24 +9,24 @@ import type { Block, Phase } from '#protocols/hotstuff/messages.ts';
 import { basicHotStuff, hotStuff, jolteon } from '#protocols/hotstuff/protocol.ts';
 import * as rules from '#protocols/hotstuff/rules.ts';
 import { settingOf } from '#protocols/hotstuff/setting.ts';
-import { notes, timer } from '../fixtures/effects-in-words.ts';
+import { noteLines, timerLines } from '../fixtures/format-effects.ts';
 import { r, roster } from '../fixtures/ids.ts';
 import { batch } from '../pbft/statements.ts';
-import { Bench, sentOf, votesOf } from './bench.ts';
+import { HotStuffTestBench, sentOf, votesOf } from './test-bench.ts';
 import {
-  basic,
-  certified,
-  five,
-  four,
-  having,
-  lacking,
-  one,
-  sync,
-  three,
-  two,
-} from './situations.ts';
+  basicBench,
+  phaseCertificate,
+  block5,
+  block4,
+  benchWith,
+  benchMissing,
+  block1,
+  syncMessage,
+  block3,
+  block2,
+} from './fixtures.ts';
 import { blockOf, certificate, chain, digestOf, proposalOf, timeouts, vote } from './statements.ts';
-import { phaseVote, votes } from './testimony.ts';
+import { phaseVote, votes } from './forensic-statements.ts';
 
 const setting = settingOf(roster(4), {});
 
@@ -35,16 +35,16 @@ test.each([
   ['a stranger for one of the quorum', [1, 2, 9]],
   ['nobody', []],
 ])('[H2] [C20] [K10] %s make no certificate and end no view', (_what, by) => {
-  expect(rules.isCertificate(certificate(one, by), setting)).toBe(false);
-  expect(rules.viewEndedBy(timeouts(1, by), certificate(one), setting)).toBeNull();
+  expect(rules.isCertificate(certificate(block1, by), setting)).toBe(false);
+  expect(rules.viewEndedBy(timeouts(1, by), certificate(block1), setting)).toBeNull();
 });
 
 test.each([
   [limits.integerMax - 1, true],
   [limits.integerMax, false],
 ])('[BH15] [K7] view %i can end, since the next has a valid number: %s', (view, ends) => {
-  expect(rules.isCertificate(certificate({ ...one, view }), setting)).toBe(ends);
-  expect(rules.viewEndedBy(timeouts(view), certificate(one), setting)).toBe(ends ? view : null);
+  expect(rules.isCertificate(certificate({ ...block1, view }), setting)).toBe(ends);
+  expect(rules.viewEndedBy(timeouts(view), certificate(block1), setting)).toBe(ends ? view : null);
 });
 
 test.each<[number, Phase, boolean]>([
@@ -54,25 +54,27 @@ test.each<[number, Phase, boolean]>([
 ])(
   '[K11] a vote of view %i to %s replaces one of view 2 to pre-commit: %s',
   (view, phase, replaces) => {
-    const held = vote(0, two, { phase: 'pre-commit' });
-    expect(rules.replacesVote(vote(0, two, { view, phase }), held)).toBe(replaces);
+    const held = vote(0, block2, { phase: 'pre-commit' });
+    expect(rules.replacesVote(vote(0, block2, { view, phase }), held)).toBe(replaces);
   },
 );
 
 test('[C4] another certificate of the same view does not replace the highest', () => {
-  const bench = lacking(one);
-  expect(lacking({ ...one, batch: batch(1) }, bench).state.highQC.block).toBe(digestOf(one));
+  const bench = benchMissing(block1);
+  expect(benchMissing({ ...block1, batch: batch(1) }, bench).state.highQC.block).toBe(
+    digestOf(block1),
+  );
 });
 
 test('[C3] voting is open only in the current view', () => {
-  const { state } = lacking(two);
+  const { state } = benchMissing(block2);
   expect([2, 3, 4].map((view) => rules.isVotingOpen(view, state))).toEqual([false, true, false]);
 });
 
 test('[H3] [C1] a block stands only on the block of its certificate, of an earlier view', () => {
-  const parent = having(one).state.nodes.get(digestOf(one));
-  const onRival = { ...two, justify: certificate({ ...one, batch: batch(1) }) };
-  const stands = [two, onRival, blockOf(1, one)].map(
+  const parent = benchWith(block1).state.nodes.get(digestOf(block1));
+  const onRival = { ...block2, justify: certificate({ ...block1, batch: batch(1) }) };
+  const stands = [block2, onRival, blockOf(1, block1)].map(
     (block) => parent && rules.mayStandOn(parent, block, setting),
   );
   expect(stands).toEqual([true, false, false]);
@@ -94,14 +96,14 @@ test('[HI2] certificates of one view conflict only in one phase and for two bloc
 
 test('[C6] fetched blocks commit by the certificates inside them, also below a gap', () => {
   const blocks = chain(1, 2, 3, 6);
-  const bench = lacking(blocks[3] as Block);
+  const bench = benchMissing(blocks[3] as Block);
   bench.receive({ type: 'BLOCKS', blocks, lastQC: null });
   expect(bench.state.committed.view).toBe(1);
 });
 
 test('executed blocks are reported above a height, oldest first', () => {
-  const { state } = having(one, two, three, four, five);
-  const slots = [one, two].map((block) => ({
+  const { state } = benchWith(block1, block2, block3, block4, block5);
+  const slots = [block1, block2].map((block) => ({
     n: block.height,
     digest: digestOf(block),
     history: digestOf(block),
@@ -114,74 +116,79 @@ test('executed blocks are reported above a height, oldest first', () => {
 });
 
 test('[C19] the timer runs until the head proves that the last commands are committed, although no request waits', () => {
-  const blocks = [{ ...one, batch: batch(1) }];
+  const blocks = [{ ...block1, batch: batch(1) }];
   for (const view of [2, 3]) blocks.push(blockOf(view, blocks.at(-1) as Block));
-  const bench = lacking(blocks[2] as Block, having(...blocks));
+  const bench = benchMissing(blocks[2] as Block, benchWith(...blocks));
   expect([bench.state.requests.size, bench.state.timedView]).toEqual([0, null]);
   // A later certificate leaves out the block that committed them.
   const branch = blockOf(6, blocks[1] as Block);
-  lacking(branch, bench).propose(branch);
+  benchMissing(branch, bench).propose(branch);
   expect([bench.state.requests.size, bench.state.timedView]).toEqual([0, 7]);
 });
 
 test('[C25] after 2f + 1 views without a commit, both ends of the timer double', () => {
-  const bench = new Bench({ self: r(0) });
+  const bench = new HotStuffTestBench({ self: r(0) });
   bench.request(1);
   const lengths = [1, 2, 3].map((view) => {
     bench.timeout('view');
-    return timer('view', bench.receive(sync({ highTC: timeouts(view) })));
+    return timerLines('view', bench.receive(syncMessage({ highTC: timeouts(view) })));
   });
   expect(lengths).toEqual([['300 to 600'], ['300 to 600'], ['600 to 1200']]);
 });
 
 test('[C28] by reputation, the leader after a certificate is one that signed and did not just lead', () => {
-  const bench = new Bench({ self: r(0), options: { rotation: { type: 'reputation' } } });
-  bench.propose(one, two, three, four);
+  const bench = new HotStuffTestBench({
+    self: r(0),
+    options: { rotation: { type: 'reputation' } },
+  });
+  bench.propose(block1, block2, block3, block4);
   // Replicas 0, 1 and 2 signed, and replica 1 proposed the last committed block. View 5 takes the second of the rest.
-  expect(leaderNow(lacking(four, bench).state)).toBe(r(2));
-  expect(votesOf(bench.propose(five))).toEqual([]);
-  expect(votesOf(bench.propose({ ...five, proposer: r(2) }))).toHaveLength(1);
+  expect(leaderNow(benchMissing(block4, bench).state)).toBe(r(2));
+  expect(votesOf(bench.propose(block5))).toEqual([]);
+  expect(votesOf(bench.propose({ ...block5, proposer: r(2) }))).toHaveLength(1);
 });
 
 describe('with phases', () => {
   test('[H6] a prepare certificate of a view that has not begun is refused', () => {
-    const effects = basic().receive(sync({ highQC: certified('prepare', two) }));
-    expect(notes(effects)).toEqual(['certificateRefused from=2']);
+    const effects = basicBench().receive(
+      syncMessage({ highQC: phaseCertificate('prepare', block2) }),
+    );
+    expect(noteLines(effects)).toEqual(['certificateRefused from=2']);
   });
 
   test('[C15] the prepare certificate makes a checkpoint stable, and is its proof', () => {
-    const bench = basic({ options: { checkpointEvery: 1 } });
-    bench.propose(one);
-    bench.receive({ type: 'DECIDE', certificate: certified('commit', one) });
+    const bench = basicBench({ options: { checkpointEvery: 1 } });
+    bench.propose(block1);
+    bench.receive({ type: 'DECIDE', certificate: phaseCertificate('commit', block1) });
     const checkpoint = { height: 1, digest: bench.state.checkpoints.get(1) ?? '' };
-    const naming = { ...two, justify: certified('prepare', one), checkpoint };
-    bench.receive({ ...proposalOf(naming), decided: certified('commit', one) });
-    bench.receive({ type: 'PRE-COMMIT', certificate: certified('prepare', naming) });
+    const naming = { ...block2, justify: phaseCertificate('prepare', block1), checkpoint };
+    bench.receive({ ...proposalOf(naming), decided: phaseCertificate('commit', block1) });
+    bench.receive({ type: 'PRE-COMMIT', certificate: phaseCertificate('prepare', naming) });
     expect(bench.state.stable?.certificate).toMatchObject({ phase: 'prepare', view: 2 });
   });
 });
 
 test('the host combines the shares of a later view, although it has not answered for an earlier one', () => {
-  const bench = new Bench({ options: { certificates: 'aggregate' } });
+  const bench = new HotStuffTestBench({ options: { certificates: 'aggregate' } });
   const asked = (block: Block, by: number[]) =>
     by
       .flatMap((i) =>
         bench.receive({ type: 'VOTE', statement: { ...vote(i, block), share: 'a'.repeat(96) } }),
       )
       .filter(({ type }) => type === 'ask').length;
-  expect([asked(one, [0, 1, 2]), asked(two, [0, 1, 2])]).toEqual([1, 1]);
+  expect([asked(block1, [0, 1, 2]), asked(block2, [0, 1, 2])]).toEqual([1, 1]);
   bench.step({
     type: 'answer',
-    answer: { type: 'falseShares', body: vote(0, one).body, signers: [] },
+    answer: { type: 'falseShares', body: vote(0, block1).body, signers: [] },
   });
-  expect(asked(two, [3])).toBe(0);
+  expect(asked(block2, [3])).toBe(0);
 });
 
 test('[E1] a HEARD changes nothing', () => {
-  const [statement] = sentOf(new Bench({ self: r(1) }).request(1), 'PROPOSAL').map(
+  const [statement] = sentOf(new HotStuffTestBench({ self: r(1) }).request(1), 'PROPOSAL').map(
     (sent) => sent.statement,
   );
-  expect(statement && new Bench().receive({ type: 'HEARD', statement })).toEqual([]);
+  expect(statement && new HotStuffTestBench().receive({ type: 'HEARD', statement })).toEqual([]);
 });
 
 test('[K8] each form has its own name, and its replicas follow the switches of the epoch', () => {

@@ -5,17 +5,17 @@ import type { Block, Certificate, HotStuffMessage } from '#protocols/hotstuff/me
 import type { HotStuffEffect } from '#protocols/hotstuff/state.ts';
 import { put, r } from '../fixtures/ids.ts';
 import { signedRequest } from '../pbft/statements.ts';
-import { Bench, notesOf, reasonsOf, sentOf, votesOf } from './bench.ts';
+import { HotStuffTestBench, notesOf, reasonsOf, sentOf, votesOf } from './test-bench.ts';
 import { blockOf, certificate } from './statements.ts';
 import { isFullSize } from '../../setup/size.ts';
 
 const every = 4;
-const born = (self = r(3), disk: ReadonlyMap<string, Json> = new Map()): Bench =>
-  new Bench({ self, disk, options: { checkpointEvery: every } });
+const newBench = (self = r(3), disk: ReadonlyMap<string, Json> = new Map()): HotStuffTestBench =>
+  new HotStuffTestBench({ self, disk, options: { checkpointEvery: every } });
 
 /** A replica that accepted `count` blocks, each with a large value and the latest checkpoint, and these blocks. */
-function grown(count: number, self = r(2)): { giver: Bench; blocks: Block[] } {
-  const giver = born(self);
+function grown(count: number, self = r(2)): { giver: HotStuffTestBench; blocks: Block[] } {
+  const giver = newBench(self);
   const blocks: Block[] = [];
   for (let view = 1; view <= count; view++) {
     const [height, digest] = [...giver.state.checkpoints].at(-1) ?? [];
@@ -28,7 +28,7 @@ function grown(count: number, self = r(2)): { giver: Bench; blocks: Block[] } {
   return { giver, blocks };
 }
 
-const blocksOn = ({ disk }: Bench): number =>
+const blocksOn = ({ disk }: HotStuffTestBench): number =>
   [...disk.keys()].filter((key) => key.startsWith('block/')).length;
 
 describe('[C15] a checkpoint', () => {
@@ -96,7 +96,7 @@ describe('[C14] pruning', () => {
 
   test('[CS19] a restart continues from the checkpoint, with the same lock, commit and state', () => {
     const { giver, blocks } = grown(30);
-    const again = born(r(2), giver.disk);
+    const again = newBench(r(2), giver.disk);
     const { committed, index, lock, highQC, view } = giver.state;
     expect(again.state).toMatchObject({ index, lock, highQC, view });
     expect(again.state.committed.digest).toBe(committed.digest);
@@ -133,14 +133,14 @@ describe('[C14] pruning', () => {
     const key = [...giver.disk.keys()].find((name) => name.startsWith('stable/')) ?? '';
     const disk = new Map(giver.disk);
     disk.set(key, `${String(disk.get(key))} `);
-    expect(born(r(2), disk).state.stopped).toContain('stable');
+    expect(newBench(r(2), disk).state.stopped).toContain('stable');
   });
 });
 
 /** Answers the requests of `bench` until it asks no more or `last` was sent. All others have what `giver` has. */
 function served(
-  bench: Bench,
-  giver: Bench,
+  bench: HotStuffTestBench,
+  giver: HotStuffTestBench,
   effects: readonly HotStuffEffect[],
   last?: HotStuffMessage['type'],
 ): HotStuffMessage['type'][] {
@@ -165,8 +165,8 @@ describe('[C15] a state for a replica that is far behind', () => {
   const stable = giver.state.stable as NonNullable<typeof giver.state.stable>;
 
   /** A replica that hears of the last block, and asks for those below. */
-  function behind(): { bench: Bench; asks: readonly HotStuffEffect[] } {
-    const bench = born();
+  function behind(): { bench: HotStuffTestBench; asks: readonly HotStuffEffect[] } {
+    const bench = newBench();
     giver.timeout('answers');
     return { bench, asks: bench.propose(last) };
   }
@@ -178,7 +178,7 @@ describe('[C15] a state for a replica that is far behind', () => {
   };
 
   /** A replica that knows the proof, and maybe the list of pieces. */
-  function promised(listed: boolean): Bench {
+  function promised(listed: boolean): HotStuffTestBench {
     const { bench } = behind();
     bench.receive(proof, bench.state.helper);
     const { height, snapshot } = stable;
@@ -197,7 +197,7 @@ describe('[C15] a state for a replica that is far behind', () => {
     expect(bench.service.digest()).toBe(giver.service.digest());
     expect(bench.state.index).toBe(giver.state.index);
     expect(blocksOn(bench)).toBe(blocksOn(giver));
-    const again = born(r(3), bench.disk);
+    const again = newBench(r(3), bench.disk);
     expect(again.service.digest()).toBe(giver.service.digest());
   });
 
@@ -206,9 +206,9 @@ describe('[C15] a state for a replica that is far behind', () => {
     served(bench, giver, asks, 'DATA');
     giver.timeout('answers');
     expect(bench.state.incoming?.download?.missing).toBe(stable.snapshot.pieces.length - 1);
-    const again = born(r(3), bench.disk);
+    const again = newBench(r(3), bench.disk);
     expect(again.state).toMatchObject({ index: 0, stable: null, incoming: null });
-    served(again, giver, [...again.born, ...again.propose(last)]);
+    served(again, giver, [...again.startEffects, ...again.propose(last)]);
     expect(again.service.digest()).toBe(giver.service.digest());
   });
 
@@ -231,7 +231,7 @@ describe('[C15] a state for a replica that is far behind', () => {
   });
 
   test('is not requested if no block is missing, or if the state is older', () => {
-    const bench = born();
+    const bench = newBench();
     expect(bench.receive(proof)).toEqual([]);
     const ahead = grown(45).giver;
     ahead.receive({

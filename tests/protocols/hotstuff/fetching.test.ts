@@ -3,24 +3,24 @@ import { describe, expect, test } from 'vitest';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Block, HotStuffMessage } from '#protocols/hotstuff/messages.ts';
 import type { StableCheckpoint } from '#protocols/hotstuff/state.ts';
-import { keysOf, notes, sends, timer } from '../fixtures/effects-in-words.ts';
+import { diskKeysOf, noteLines, sendLines, timerLines } from '../fixtures/format-effects.ts';
 import { put, r } from '../fixtures/ids.ts';
 import { batch, signedRequest } from '../pbft/statements.ts';
-import { Bench, sentOf, votesOf } from './bench.ts';
+import { HotStuffTestBench, sentOf, votesOf } from './test-bench.ts';
 import {
-  basic,
-  certified,
-  five,
-  four,
-  grow,
-  having,
-  lacking,
-  often,
-  one,
-  sync,
-  three,
-  two,
-} from './situations.ts';
+  basicBench,
+  phaseCertificate,
+  block5,
+  block4,
+  growChain,
+  benchWith,
+  benchMissing,
+  frequentCheckpoints,
+  block1,
+  syncMessage,
+  block3,
+  block2,
+} from './fixtures.ts';
 import { blockOf, certificate, chain, digestOf } from './statements.ts';
 import { isFullSize } from '../../setup/size.ts';
 
@@ -32,21 +32,24 @@ const answering = (blocks: Block[], lastQC = null as Block | null): HotStuffMess
 
 describe('[C13] a replica that lacks a certified block', () => {
   test('asks one signer, once, and cancels its timer when the block is here', () => {
-    const bench = new Bench();
-    const effects = bench.receive(sync({ highQC: certificate(one, [1, 2, 3]) }));
+    const bench = new HotStuffTestBench();
+    const effects = bench.receive(syncMessage({ highQC: certificate(block1, [1, 2, 3]) }));
     expect(sentOf(effects, 'FETCH')).toEqual([
-      { type: 'FETCH', to: [r(1)], block: digestOf(one), above: 0 },
+      { type: 'FETCH', to: [r(1)], block: digestOf(block1), above: 0 },
     ]);
-    expect(notes(effects)).toContain('blocksFetched from=1 height=0');
-    expect([timer('fetch', effects), timer('view', effects)]).toEqual([['150'], ['300 to 600']]);
-    expect(sends(bench.receive(sync({ highQC: certificate(one) })))).toEqual([]);
-    expect(timer('fetch', bench.receive(answering([one])))).toEqual(['cancelled']);
+    expect(noteLines(effects)).toContain('blocksFetched from=1 height=0');
+    expect([timerLines('fetch', effects), timerLines('view', effects)]).toEqual([
+      ['150'],
+      ['300 to 600'],
+    ]);
+    expect(sendLines(bench.receive(syncMessage({ highQC: certificate(block1) })))).toEqual([]);
+    expect(timerLines('fetch', bench.receive(answering([block1])))).toEqual(['cancelled']);
     expect(bench.timeout('fetch')).toEqual([]);
   });
 
   test('asks the signers in turn, from ever lower heights, and waits longer after f + 1 of them', () => {
     const blocks = chain(1, 3, 5, 7, 9, 11, 13);
-    const bench = lacking(blocks[6] as Block);
+    const bench = benchMissing(blocks[6] as Block);
     bench.receive(answering(blocks.slice(0, 5), blocks[4]));
     const effects = [1, 2, 3, 4, 5].flatMap(() => bench.timeout('fetch'));
     expect(sentOf(effects, 'FETCH').map(({ to, above }) => [to[0], above])).toEqual([
@@ -56,66 +59,68 @@ describe('[C13] a replica that lacks a certified block', () => {
       [r(1), 0],
       [r(2), 0],
     ]);
-    expect(timer('fetch', effects)).toEqual(['150', '300', '300', '600', '600']);
+    expect(timerLines('fetch', effects)).toEqual(['150', '300', '300', '600', '600']);
   });
 
   test('asks the same replica for the rest after a part, but not after a late copy of it', () => {
-    const bench = lacking(four);
-    const part = answering([one, two], two);
+    const bench = benchMissing(block4);
+    const part = answering([block1, block2], block2);
     expect(sentOf(bench.receive(part), 'FETCH')).toMatchObject([{ to: [r(0)], above: 2 }]);
     expect(bench.receive(part)).toEqual([]);
   });
 
   test('[K13] asks the next signer after a sleep', () => {
-    expect(sends(lacking(one).step({ type: 'wake', elapsedTicks: 1 }))).toContain('FETCH to 1');
+    expect(sendLines(benchMissing(block1).step({ type: 'wake', elapsedTicks: 1 }))).toContain(
+      'FETCH to 1',
+    );
   });
 
-  const onUnproven = { ...two, justify: certificate(one, [0, 1]) };
-  const tooHigh = { ...two, height: 3 };
-  const tooEarly = { ...two, view: 1 };
+  const onUnproven = { ...block2, justify: certificate(block1, [0, 1]) };
+  const tooHigh = { ...block2, height: 3 };
+  const tooEarly = { ...block2, view: 1 };
 
   test.each<[string, Block, HotStuffMessage]>([
-    ['a parent that is missing', three, answering([three])],
+    ['a parent that is missing', block3, answering([block3])],
     ['a parent without a certificate', onUnproven, answering([onUnproven])],
     ['a false height', tooHigh, answering([tooHigh])],
-    ['the view of its parent', three, answering([tooEarly], tooEarly)],
-    ['no certificate for a block that was not asked for', three, answering([two])],
-    ['the certificate of another block', three, answering([two], one)],
+    ['the view of its parent', block3, answering([tooEarly], tooEarly)],
+    ['no certificate for a block that was not asked for', block3, answering([block2])],
+    ['the certificate of another block', block3, answering([block2], block1)],
   ])('refuses an answer with %s', (_what, wanted, message) => {
-    const bench = lacking(wanted, having(one));
-    expect(notes(bench.receive(message))).toEqual(['blocksRefused from=2']);
+    const bench = benchMissing(wanted, benchWith(block1));
+    expect(noteLines(bench.receive(message))).toEqual(['blocksRefused from=2']);
     expect(bench.state.nodes.size).toBe(2);
   });
 
   test('[C12] keeps the first proposal of the leader until its parent is here, and no other', () => {
-    const bench = new Bench({ self: r(0) });
-    const rival = { ...two, batch: batch(1) };
-    bench.propose({ ...two, proposer: r(1) }, two, rival);
-    const [given] = sentOf(bench.receive(answering([one])), 'VOTE');
-    expect([given?.statement.body.block, bench.state.suspended]).toEqual([digestOf(two), null]);
+    const bench = new HotStuffTestBench({ self: r(0) });
+    const rival = { ...block2, batch: batch(1) };
+    bench.propose({ ...block2, proposer: r(1) }, block2, rival);
+    const [given] = sentOf(bench.receive(answering([block1])), 'VOTE');
+    expect([given?.statement.body.block, bench.state.suspended]).toEqual([digestOf(block2), null]);
   });
 
   test('[C12] [C28] keeps the proposal of any replica where the missing block decides who leads', () => {
-    const bench = new Bench({ options: { rotation: { type: 'reputation' } } });
-    expect(notes(bench.propose({ ...two, proposer: r(1) }))).toContain(
+    const bench = new HotStuffTestBench({ options: { rotation: { type: 'reputation' } } });
+    expect(noteLines(bench.propose({ ...block2, proposer: r(1) }))).toContain(
       'viewEntered by=certificate leader=null view=2',
     );
     expect(bench.state.suspended?.block.proposer).toBe(r(1));
   });
 
   test('[C12] keeps no proposal of a view that has ended', () => {
-    const bench = having(two);
-    expect(lacking(two, bench).state.suspended).toBeNull();
-    bench.propose(two);
-    expect([bench.state.suspended, votesOf(bench.propose(one))]).toEqual([null, []]);
+    const bench = benchWith(block2);
+    expect(benchMissing(block2, bench).state.suspended).toBeNull();
+    bench.propose(block2);
+    expect([bench.state.suspended, votesOf(bench.propose(block1))]).toEqual([null, []]);
   });
 
   test('[H4] does not propose before the block of a decision is here', () => {
-    const bench = basic({ self: r(2) });
+    const bench = basicBench({ self: r(2) });
     bench.request(1);
     const info = {
       highQC: blockOf(1, null).justify,
-      decided: certified('commit', one),
+      decided: phaseCertificate('commit', block1),
       highTC: null,
     };
     const effects = [0, 1].flatMap((i) =>
@@ -126,36 +131,36 @@ describe('[C13] a replica that lacks a certified block', () => {
 });
 
 describe('[C13] a question for blocks', () => {
-  const asked = (bench: Bench, block: Block, above: number) =>
+  const asked = (bench: HotStuffTestBench, block: Block, above: number) =>
     sentOf(bench.receive({ type: 'FETCH', block: digestOf(block), above }, r(0)), 'BLOCKS');
 
   test('brings those above the height, lowest first; [K11] each once in a period', () => {
-    const bench = having(one, two, three, four);
-    expect(asked(bench, four, 2)).toEqual([{ to: [r(0)], ...answering([three, four]) }]);
-    expect(asked(bench, four, 2)).toEqual([]);
-    expect(asked(bench, four, 0)).toMatchObject([answering([one, two], two)]);
+    const bench = benchWith(block1, block2, block3, block4);
+    expect(asked(bench, block4, 2)).toEqual([{ to: [r(0)], ...answering([block3, block4]) }]);
+    expect(asked(bench, block4, 2)).toEqual([]);
+    expect(asked(bench, block4, 0)).toMatchObject([answering([block1, block2], block2)]);
     bench.timeout('answers');
-    expect(asked(bench, four, 3)).toHaveLength(1);
+    expect(asked(bench, block4, 3)).toHaveLength(1);
     bench.step({ type: 'wake', elapsedTicks: 1 });
-    expect(asked(bench, four, 3)).toHaveLength(1);
+    expect(asked(bench, block4, 3)).toHaveLength(1);
   });
 
   test('brings nothing for an unknown block, or above its height', () => {
-    const bench = having(one, two);
-    expect([...asked(bench, five, 0), ...asked(bench, two, 2)]).toEqual([]);
+    const bench = benchWith(block1, block2);
+    expect([...asked(bench, block5, 0), ...asked(bench, block2, 2)]).toEqual([]);
   });
 
   test('[K7] brings no more blocks than a message may have', () => {
     const blocks = chain(
       ...Array.from({ length: limits.blocksPerMessageMax + 1 }, (_, i) => i + 1),
     );
-    const [answer] = asked(having(...blocks), blocks.at(-1) as Block, 0);
+    const [answer] = asked(benchWith(...blocks), blocks.at(-1) as Block, 0);
     expect([answer?.blocks.length, answer?.lastQC?.view]).toEqual([64, 64]);
   });
 
   test('[K11] brings a limited number of bytes in a period, however it varies', () => {
-    const bench = new Bench();
-    const last = grow(bench, 130, 16_000).at(-1) as Block;
+    const bench = new HotStuffTestBench();
+    const last = growChain(bench, 130, 16_000).at(-1) as Block;
     const counts = Array.from(
       { length: 13 },
       (_, i) => asked(bench, last, 10 * i)[0]?.blocks.length ?? 0,
@@ -166,8 +171,8 @@ describe('[C13] a question for blocks', () => {
 
 describe('[C15] a state', () => {
   function giverAt(view: number) {
-    const bench = new Bench({ self: r(0), ...often });
-    const blocks = grow(bench, view, limits.chunkCharactersMax);
+    const bench = new HotStuffTestBench({ self: r(0), ...frequentCheckpoints });
+    const blocks = growChain(bench, view, limits.chunkCharactersMax);
     return { bench, blocks, stable: bench.state.stable as StableCheckpoint };
   }
   const offerOf = ({ block, certificate: proof }: StableCheckpoint): HotStuffMessage => ({
@@ -181,9 +186,10 @@ describe('[C15] a state', () => {
   const list = { type: 'STATE', height, pieces: snapshot.pieceDigests } as const;
   const piece = (i: number) =>
     ({ type: 'DATA', height, piece: i, data: snapshot.pieces[i] ?? '' }) as const;
-  const behind = (): Bench => lacking(blocks.at(-1) as Block, new Bench(often));
+  const behind = (): HotStuffTestBench =>
+    benchMissing(blocks.at(-1) as Block, new HotStuffTestBench(frequentCheckpoints));
 
-  function after(...messages: HotStuffMessage[]): Bench {
+  function after(...messages: HotStuffMessage[]): HotStuffTestBench {
     const bench = behind();
     for (const message of messages) bench.receive(message, r(0));
     return bench;
@@ -191,7 +197,9 @@ describe('[C15] a state', () => {
 
   test('that the helper offers is asked for: first its list, then eight pieces, then one for each that comes', () => {
     const bench = behind();
-    expect(notes(bench.receive(offerOf(stable), r(0)))).toEqual(['stateFetched from=0 height=12']);
+    expect(noteLines(bench.receive(offerOf(stable), r(0)))).toEqual([
+      'stateFetched from=0 height=12',
+    ]);
     const effects = [list, ...snapshot.pieces.slice(1).map((_, i) => piece(i))].flatMap((message) =>
       bench.receive(message, r(1)),
     );
@@ -200,8 +208,8 @@ describe('[C15] a state', () => {
       [0, 1, 2, 3, 4, 5, 6, 7],
       ...rest,
     ]);
-    expect(new Set(sends(effects))).toEqual(new Set(['FETCH-STATE to 0']));
-    expect(timer('fetch', effects)).toHaveLength(snapshot.pieces.length);
+    expect(new Set(sendLines(effects))).toEqual(new Set(['FETCH-STATE to 0']));
+    expect(timerLines('fetch', effects)).toHaveLength(snapshot.pieces.length);
   });
 
   test('is installed with its last piece: service, chain, pool and disk at once', () => {
@@ -210,7 +218,7 @@ describe('[C15] a state', () => {
     bench.receive(answering(blocks.slice(0, 1), blocks[0]));
     for (const message of [offerOf(stable), list]) bench.receive(message, r(0));
     const effects = snapshot.pieces.flatMap((_, i) => bench.receive(piece(i)));
-    expect(notes(effects)).toEqual([
+    expect(noteLines(effects)).toEqual([
       'stateInstalled from=0 height=12',
       'blocksFetched from=0 height=12',
     ]);
@@ -226,7 +234,7 @@ describe('[C15] a state', () => {
       bench.state.requests.size,
       [...bench.state.checkpoints],
     ]).toEqual([1, 1, [[12, stable.digest]]]);
-    expect(keysOf(bench.disk).filter((key) => key.startsWith('block'))).toEqual([]);
+    expect(diskKeysOf(bench.disk).filter((key) => key.startsWith('block'))).toEqual([]);
   });
 
   test.each<[string, HotStuffMessage[], HotStuffMessage, number]>([
@@ -234,7 +242,7 @@ describe('[C15] a state', () => {
     [
       'an offer without a checkpoint',
       [],
-      { type: 'STABLE', block: one, certificate: certificate(one) },
+      { type: 'STABLE', block: block1, certificate: certificate(block1) },
       0,
     ],
     ['the same offer again', [offerOf(stable)], offerOf(stable), 0],
@@ -263,7 +271,7 @@ describe('[C15] a state', () => {
 
   test('is waited for longer after f + 1 replicas were asked in vain, so that a slow link gets it too', () => {
     const bench = after(offerOf(stable));
-    expect([1, 2, 3, 4].flatMap(() => timer('fetch', bench.timeout('fetch')))).toEqual([
+    expect([1, 2, 3, 4].flatMap(() => timerLines('fetch', bench.timeout('fetch')))).toEqual([
       '150',
       '300',
       '300',
@@ -274,7 +282,7 @@ describe('[C15] a state', () => {
   test('is dropped once no block is missing', () => {
     const bench = after(offerOf(stable));
     const rival = blockOf(30, null);
-    lacking(rival, bench).propose(rival);
+    benchMissing(rival, bench).propose(rival);
     expect(bench.state.incoming).toBeNull();
   });
 
@@ -305,25 +313,25 @@ describe('[C15] a state', () => {
       { type: 'FETCH', block: 'e'.repeat(64), above: 0 },
       { type: 'FETCH-STATE', height: 4, pieces: [] },
     ])('[C14] that $type has asked for is kept with its blocks for 512 more', (question) => {
-      const bench = new Bench({ self: r(0), ...often });
-      grow(bench, 9);
+      const bench = new HotStuffTestBench({ self: r(0), ...frequentCheckpoints });
+      growChain(bench, 9);
       bench.receive(question, r(3));
-      grow(bench, 521);
+      growChain(bench, 521);
       expect([bench.state.stable?.height, bench.state.root.height]).toEqual([516, 4]);
-      expect(sends(bench.receive({ type: 'FETCH-STATE', height: 4, pieces: [0] }, r(1)))).toEqual([
-        'DATA to 1',
-      ]);
-      grow(bench, 525);
+      expect(
+        sendLines(bench.receive({ type: 'FETCH-STATE', height: 4, pieces: [0] }, r(1))),
+      ).toEqual(['DATA to 1']);
+      growChain(bench, 525);
       expect([bench.state.offered, bench.state.root.height]).toEqual([null, 516]);
     });
   }
 
   test('from the disk reports the end of the epoch if it includes it', () => {
-    const bench = new Bench(often);
-    bench.propose({ ...one, batch: [signedRequest(100, { op: 'stop', successor: 's' })] });
-    grow(bench, 9);
-    const { born } = new Bench({ ...often, disk: bench.disk });
-    expect(notes(born).filter((line) => line.startsWith('epochEnded'))).toEqual([
+    const bench = new HotStuffTestBench(frequentCheckpoints);
+    bench.propose({ ...block1, batch: [signedRequest(100, { op: 'stop', successor: 's' })] });
+    growChain(bench, 9);
+    const { startEffects } = new HotStuffTestBench({ ...frequentCheckpoints, disk: bench.disk });
+    expect(noteLines(startEffects).filter((line) => line.startsWith('epochEnded'))).toEqual([
       `epochEnded digest=${bench.service.digest()} index=1`,
     ]);
   });
@@ -331,18 +339,18 @@ describe('[C15] a state', () => {
 
 describe('[C14] a checkpoint', () => {
   test('is reported and stored once, when it becomes stable', () => {
-    const bench = new Bench(often);
-    const last = grow(bench, 8).at(-1) as Block;
-    const effects = bench.receive(sync({ highQC: certificate(last) }));
-    expect(notes(effects)).toContain('checkpointStable height=4');
+    const bench = new HotStuffTestBench(frequentCheckpoints);
+    const last = growChain(bench, 8).at(-1) as Block;
+    const effects = bench.receive(syncMessage({ highQC: certificate(last) }));
+    expect(noteLines(effects)).toContain('checkpointStable height=4');
     expect([
       bench.state.snapshots.size,
-      keysOf(bench.disk).filter((key) => /^(stable|block)/.test(key)),
+      diskKeysOf(bench.disk).filter((key) => /^(stable|block)/.test(key)),
     ]).toEqual([0, ['block/5', 'block/6', 'block/7', 'block/8', 'stable', 'stable/0']]);
   });
 
   test('[K11] that no block names is kept as a state twice, and as a digest eight times', () => {
-    const bench = new Bench({ options: { checkpointEvery: 1 } });
+    const bench = new HotStuffTestBench({ options: { checkpointEvery: 1 } });
     bench.propose(...chain(...Array.from({ length: 13 }, (_, i) => i + 1)));
     expect([[...bench.state.snapshots.keys()], [...bench.state.checkpoints.keys()][0]]).toEqual([
       [9, 10],
@@ -351,13 +359,13 @@ describe('[C14] a checkpoint', () => {
   });
 
   test('leaves no piece of a larger state on the disk', () => {
-    const bench = new Bench(often);
-    bench.propose({ ...one, batch: [signedRequest(100, put('k5', 'x'.repeat(16_000)))] });
-    grow(bench, 9);
-    const count = () => keysOf(bench.disk).filter((key) => key.startsWith('stable/')).length;
+    const bench = new HotStuffTestBench(frequentCheckpoints);
+    bench.propose({ ...block1, batch: [signedRequest(100, put('k5', 'x'.repeat(16_000)))] });
+    growChain(bench, 9);
+    const count = () => diskKeysOf(bench.disk).filter((key) => key.startsWith('stable/')).length;
     const before = count();
     bench.disk.set('stable/0000000000000099', '');
-    grow(bench, 13);
+    growChain(bench, 13);
     expect([before > 1, count()]).toEqual([true, bench.state.stable?.snapshot.pieces.length]);
   });
 });

@@ -9,8 +9,8 @@ import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { accountabilityOf } from '#protocols/hotstuff/evidence.ts';
 import { phased, threeChain, twoChain } from '#protocols/hotstuff/certificates.ts';
 import type { HotStuffStatement, Vote } from '#protocols/hotstuff/messages.ts';
-import { by, digest, verificationContextOf } from '../pbft/testimony.ts';
-import { phaseVote, timeout, timeouts, vote, votes } from './testimony.ts';
+import { signedBy, digest, verificationContextOf } from '../pbft/forensic-statements.ts';
+import { phaseVote, timeout, timeouts, vote, votes } from './forensic-statements.ts';
 
 type Rules = Accountability<HotStuffStatement>;
 type Statement = Signed<HotStuffStatement>;
@@ -92,7 +92,11 @@ describe('in two views, three chains', () => {
   test('[V2] commits far apart: the first conflicting certificate is found among the statements at hand', () => {
     const much = votes([0, 1, 2], vote(13, 'z', 12, 11));
     expect(chained.conflictOf(before, much)).toBeNull();
-    const atHand = [...votes([0, 1, 2], vote(12, 'y', 11, 9)), ...after, by(1, vote(7, 'q', 6, 5))];
+    const atHand = [
+      ...votes([0, 1, 2], vote(12, 'y', 11, 9)),
+      ...after,
+      signedBy(1, vote(7, 'q', 6, 5)),
+    ];
     const verdict = judge(chained, { certificates: [before, much], atHand });
     expect(verdict.verdict).toBe('liars');
     expect(named(verdict)).toEqual(['E10 2', 'E10 3']);
@@ -168,7 +172,7 @@ describe('with phases', () => {
   test('[E9, V2] two decisions: the votes to prepare against the first are found among the statements at hand', () => {
     const decided = votes([0, 1, 2], phaseVote('commit', 8, 'x', 4));
     expect(basic.conflictOf(committed, decided)).toBe('view 5');
-    const atHand = [...prepared, by(1, phaseVote('prepare', 6, 'q'))];
+    const atHand = [...prepared, signedBy(1, phaseVote('prepare', 6, 'q'))];
     const verdict = judge(basic, { certificates: [committed, decided], atHand });
     expect(verdict.verdict).toBe('liars');
     expect(named(verdict)).toEqual(['E9 2', 'E9 3']);
@@ -263,9 +267,9 @@ describe('cannot tell', () => {
 test.each<[string, Statement[], string]>([
   ['too few', votes([0, 1], vote(7, 'a')), '2 signers'],
   ['one twice', votes([0, 1, 1], vote(7, 'a')), '2 signers'],
-  ['two blocks', [...votes([0, 1], vote(7, 'a')), by(2, vote(7, 'b'))], 'not equal'],
-  ['two stories', [...votes([0, 1], vote(7, 'a', 6)), by(2, vote(7, 'a', 5))], 'not equal'],
-  ['a timeout', [...votes([0, 1], vote(7, 'a')), by(2, timeout(7))], 'other than VOTEs'],
+  ['two blocks', [...votes([0, 1], vote(7, 'a')), signedBy(2, vote(7, 'b'))], 'not equal'],
+  ['two stories', [...votes([0, 1], vote(7, 'a', 6)), signedBy(2, vote(7, 'a', 5))], 'not equal'],
+  ['a timeout', [...votes([0, 1], vote(7, 'a')), signedBy(2, timeout(7))], 'other than VOTEs'],
   ['nothing', [], 'no VOTE'],
   ['a stranger', votes([0, 1, 4], vote(7, 'a')), 'roster'],
 ])('[CI6] %s is no certificate', (_what, certificate, reason) => {

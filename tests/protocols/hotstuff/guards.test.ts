@@ -15,27 +15,33 @@ import {
 } from '#protocols/hotstuff/messages.ts';
 import { basicHotStuff, hotStuff, jolteon } from '#protocols/hotstuff/protocol.ts';
 import { certificatesOf, checkpointing, rotationOf } from '#protocols/hotstuff/setting.ts';
-import { notes, replies, sends, timer, writtenBefore } from '../fixtures/effects-in-words.ts';
+import {
+  noteLines,
+  replyLines,
+  sendLines,
+  timerLines,
+  writtenBefore,
+} from '../fixtures/format-effects.ts';
 import { c, put, r, request } from '../fixtures/ids.ts';
 import { batch, signedRequest } from '../pbft/statements.ts';
-import { Bench, sentOf, votesOf } from './bench.ts';
+import { HotStuffTestBench, sentOf, votesOf } from './test-bench.ts';
 import {
-  basic,
-  certified,
-  four,
-  grow,
-  having,
-  lacking,
-  one,
-  sync,
-  three,
-  two,
-} from './situations.ts';
+  basicBench,
+  phaseCertificate,
+  block4,
+  growChain,
+  benchWith,
+  benchMissing,
+  block1,
+  syncMessage,
+  block3,
+  block2,
+} from './fixtures.ts';
 import {
   blockOf,
   certificate,
   digestOf,
-  noSync,
+  genesisSyncInfo,
   proposalOf,
   quorum,
   timeout,
@@ -59,32 +65,32 @@ const many = (from: number, length: number) =>
 
 describe('[H8] a request', () => {
   test('goes to all others once, and starts the timer; nothing else does in an idle cluster', () => {
-    const bench = new Bench();
+    const bench = new HotStuffTestBench();
     const effects = bench.request(1);
-    expect([sends(effects), notes(effects), timer('view', effects)]).toEqual([
+    expect([sendLines(effects), noteLines(effects), timerLines('view', effects)]).toEqual([
       [toOthers('REQUEST')],
       [],
       ['300 to 600'],
     ]);
-    expect([bench.born, bench.request(1)]).toEqual([[], []]);
+    expect([bench.startEffects, bench.request(1)]).toEqual([[], []]);
   });
 
   test('without a signature is reported', () => {
     const query = { client: c(0), query: 1, key: 'x', read: 'quorum', minIndex: 0 } as const;
-    const effects = new Bench().step({
+    const effects = new HotStuffTestBench().step({
       type: 'request',
       requests: [request(1), query, signedRequest(2)],
     });
-    expect(notes(effects)).toEqual(['requestsRefused count=2 reason=unsigned']);
+    expect(noteLines(effects)).toEqual(['requestsRefused count=2 reason=unsigned']);
   });
 
   test('[K11] is refused beyond the share of its member, and that of another member is not', () => {
-    const bench = new Bench();
+    const bench = new HotStuffTestBench();
     const effects = bench.step({
       type: 'request',
       requests: [...many(1, share + 1), signedRequest(1, put('y', ''), c(1))],
     });
-    expect([replies(effects), notes(effects)]).toEqual([
+    expect([replyLines(effects), noteLines(effects)]).toEqual([
       [`overloaded ${share + 1}`],
       ['requestsRefused count=1 reason=overloaded'],
     ]);
@@ -94,8 +100,8 @@ describe('[H8] a request', () => {
   });
 
   test('[K11] that another replica forwards waits unless it has executed, and brings no message', () => {
-    const bench = new Bench();
-    grow(bench, 4);
+    const bench = new HotStuffTestBench();
+    growChain(bench, 4);
     expect(bench.receive({ type: 'REQUEST', requests: [...batch(1), ...batch(9)] })).toEqual([]);
     expect([1, 9].map((seq) => bench.state.requests.has(signedRequest(seq)))).toEqual([
       false,
@@ -104,7 +110,7 @@ describe('[H8] a request', () => {
   });
 
   test('[K11] of a second member is in the next block, however many the first has', () => {
-    const bench = new Bench({ self: r(1) });
+    const bench = new HotStuffTestBench({ self: r(1) });
     const effects = bench.step({
       type: 'request',
       requests: [...many(1, 3), signedRequest(77, put('y', ''), c(1))],
@@ -115,14 +121,14 @@ describe('[H8] a request', () => {
   });
 
   test('[C21] goes to all again with each timeout of its own, but not if the replica only joins others', () => {
-    const bench = new Bench();
+    const bench = new HotStuffTestBench();
     bench.request(1);
     const own = ['TIMEOUT to 0 1 2 3', toOthers('REQUEST')];
-    expect([1, 2].map(() => sends(bench.timeout('view')))).toEqual([own, own]);
-    const joining = new Bench();
+    expect([1, 2].map(() => sendLines(bench.timeout('view')))).toEqual([own, own]);
+    const joining = new HotStuffTestBench();
     joining.request(1);
     const effects = [0, 1].flatMap((i) => joining.receive(timeoutMessage(i, 1), r(i)));
-    expect([sentOf(effects, 'REQUEST'), notes(effects)]).toEqual([
+    expect([sentOf(effects, 'REQUEST'), noteLines(effects)]).toEqual([
       [],
       ['timedOut leader=1 reason=others view=1', 'viewEntered by=timeouts leader=2 view=2'],
     ]);
@@ -131,8 +137,8 @@ describe('[H8] a request', () => {
 
 describe('[C7] a commit', () => {
   function committing(requests: Block['batch']) {
-    const bench = new Bench();
-    const blocks = [{ ...one, batch: requests }];
+    const bench = new HotStuffTestBench();
+    const blocks = [{ ...block1, batch: requests }];
     for (const view of [2, 3, 4]) blocks.push(blockOf(view, blocks.at(-1) as Block));
     bench.propose(...blocks.slice(0, 3));
     return { bench, effects: bench.propose(blocks[3] as Block) };
@@ -144,12 +150,12 @@ describe('[C7] a commit', () => {
       { index: 1, command: put('x', '1') },
       { index: 2 },
     ]);
-    expect([replies(effects), timer('view', effects), bench.state.requests.size]).toEqual([
+    expect([replyLines(effects), timerLines('view', effects), bench.state.requests.size]).toEqual([
       ['done 1', 'done 1'],
       ['cancelled'],
       0,
     ]);
-    expect(notes(effects).slice(1)).toEqual([
+    expect(noteLines(effects).slice(1)).toEqual([
       'repeated first=1 index=2',
       'committed height=1 view=1',
     ]);
@@ -161,31 +167,31 @@ describe('[C7] a commit', () => {
       signedRequest(1, { op: 'stop', successor: 's' }),
       ...batch(2),
     ]);
-    expect(notes(effects).filter((line) => line.startsWith('epochEnded'))).toEqual([
+    expect(noteLines(effects).filter((line) => line.startsWith('epochEnded'))).toEqual([
       `epochEnded digest=${bench.service.digest()} index=1`,
     ]);
   });
 
   test('[H7] of a higher block on another branch stops the replica', () => {
-    const bench = having(one, two, three, four);
+    const bench = benchWith(block1, block2, block3, block4);
     const rival = [blockOf(10, null)];
     for (const view of [12, 13, 14]) rival.push(blockOf(view, rival.at(-1) as Block));
-    lacking(rival[3] as Block, bench).receive({ type: 'BLOCKS', blocks: rival, lastQC: null });
+    benchMissing(rival[3] as Block, bench).receive({ type: 'BLOCKS', blocks: rival, lastQC: null });
     expect(bench.state.stopped).toContain('conflicts');
   });
 });
 
 describe('a proposal', () => {
   test('[H1] [K2] is stored with its block before it is sent, and is made once in a view', () => {
-    const bench = new Bench({ self: r(1) });
+    const bench = new HotStuffTestBench({ self: r(1) });
     const effects = bench.request(1);
     expect(writtenBefore('PROPOSAL', effects)).toEqual(['block/1', 'proposal']);
-    expect(notes(effects)).toEqual(['proposed commands=1 view=1']);
+    expect(noteLines(effects)).toEqual(['proposed commands=1 view=1']);
     expect(sentOf(bench.request(2), 'PROPOSAL')).toEqual([]);
   });
 
   test('[C9] is not made in a view that its leader has given up', () => {
-    const bench = new Bench({ n: 7, self: r(1) });
+    const bench = new HotStuffTestBench({ n: 7, self: r(1) });
     for (const i of [0, 2, 3]) bench.receive(timeoutMessage(i, 1), r(i));
     expect(sentOf(bench.request(1), 'PROPOSAL')).toEqual([]);
   });
@@ -194,25 +200,25 @@ describe('a proposal', () => {
     const { statement } = message;
     return { ...message, statement: { ...statement, body: { ...statement.body, ...change } } };
   };
-  const skipping = blockOf(4, one);
+  const skipping = blockOf(4, block1);
 
   test.each<[string, HotStuffMessage, string]>([
-    ['another signer than its proposer', proposalOf(two, { by: r(1) }), 'not-leader'],
-    ['a false height', proposalOf({ ...two, height: 3 }), 'not-leader'],
+    ['another signer than its proposer', proposalOf(block2, { by: r(1) }), 'not-leader'],
+    ['a false height', proposalOf({ ...block2, height: 3 }), 'not-leader'],
     [
       'a certificate of another phase',
-      proposalOf({ ...two, justify: certified('prepare', one) }),
+      proposalOf({ ...block2, justify: phaseCertificate('prepare', block1) }),
       'no-certificate',
     ],
     [
       'an invalid decision',
-      { ...proposalOf(two), decided: certified('commit', one, [0]) },
+      { ...proposalOf(block2), decided: phaseCertificate('commit', block1, [0]) },
       'no-certificate',
     ],
-    ['a signature for another view', signing(proposalOf(two), { view: 6 }), 'other-block'],
+    ['a signature for another view', signing(proposalOf(block2), { view: 6 }), 'other-block'],
     [
       'a signature for another certificate',
-      signing(proposalOf(two), { justifyView: 0 }),
+      signing(proposalOf(block2), { justifyView: 0 }),
       'other-block',
     ],
     [
@@ -220,48 +226,51 @@ describe('a proposal', () => {
       signing(proposalOf(skipping), { highView: 0 }),
       'other-block',
     ],
-    ['a certificate of its own view', proposalOf(blockOf(1, one), { tc: null }), 'other-block'],
+    ['a certificate of its own view', proposalOf(blockOf(1, block1), { tc: null }), 'other-block'],
     ['timeouts of an earlier view', proposalOf(skipping, { tc: timeouts(2) }), 'unproven-view'],
     [
       'a certificate that names another view for its parent',
       proposalOf({
-        ...blockOf(6, one),
+        ...blockOf(6, block1),
         justify: {
-          ...certificate(one),
+          ...certificate(block1),
           view: 5,
-          votes: quorum().map((i) => vote(i, one, { view: 5 })),
+          votes: quorum().map((i) => vote(i, block1, { view: 5 })),
         },
       }),
       'not-leader',
     ],
   ])('[C8] with %s is refused', (_what, message, reason) => {
-    const effects = having(one).receive(message);
-    expect(notes(effects).at(-1)).toMatch(new RegExp(`^proposalRefused .*reason=${reason}`));
+    const effects = benchWith(block1).receive(message);
+    expect(noteLines(effects).at(-1)).toMatch(new RegExp(`^proposalRefused .*reason=${reason}`));
     expect(votesOf(effects)).toEqual([]);
   });
 
   test('[K10] that comes again changes nothing, and one of an earlier view is not kept', () => {
-    const bench = having(one, two);
-    expect(bench.propose(two, { ...one, batch: batch(1) })).toEqual([]);
+    const bench = benchWith(block1, block2);
+    expect(bench.propose(block2, { ...block1, batch: batch(1) })).toEqual([]);
   });
 
   test('that comes after its certificate is kept without a vote, and leaves room for the proposal of this view', () => {
-    const bench = lacking(one, new Bench({ self: r(0) }));
-    expect([notes(bench.propose(one)), votesOf(bench.propose(two))]).toEqual([[], [[2, r(3)]]]);
+    const bench = benchMissing(block1, new HotStuffTestBench({ self: r(0) }));
+    expect([noteLines(bench.propose(block1)), votesOf(bench.propose(block2))]).toEqual([
+      [],
+      [[2, r(3)]],
+    ]);
   });
 
   test('[C9] after the own timeout gets no vote, with its reason', () => {
-    const bench = new Bench();
+    const bench = new HotStuffTestBench();
     bench.request(1);
     bench.timeout('view');
-    expect(notes(bench.propose(one))).toEqual(['voteWithheld from=1 reason=voted view=1']);
+    expect(noteLines(bench.propose(block1))).toEqual(['voteWithheld from=1 reason=voted view=1']);
   });
 
   test('[C10] of Jolteon locks its parent, and its vote says so', () => {
-    const bench = new Bench({ self: r(0), rules: jolteonRules });
-    const [, second] = sentOf(bench.propose(one, two), 'VOTE');
+    const bench = new HotStuffTestBench({ self: r(0), rules: jolteonRules });
+    const [, second] = sentOf(bench.propose(block1, block2), 'VOTE');
     expect([bench.state.lock, second?.statement.body.lockView]).toEqual([
-      { view: 1, block: digestOf(one) },
+      { view: 1, block: digestOf(block1) },
       1,
     ]);
   });
@@ -272,16 +281,16 @@ describe('a proposal', () => {
   ])(
     '[C15] of %s names the last checkpoint that its certificate commits',
     (_name, rules, height) => {
-      const bench = new Bench({
+      const bench = new HotStuffTestBench({
         self: r(0),
         ...(rules && { rules }),
         options: { checkpointEvery: 1 },
       });
-      bench.propose(one, two, three);
+      bench.propose(block1, block2, block3);
       bench.request(1);
       expect(
-        sentOf(bench.receive(sync({ highQC: certificate(three) })), 'PROPOSAL')[0]?.block.checkpoint
-          ?.height,
+        sentOf(bench.receive(syncMessage({ highQC: certificate(block3) })), 'PROPOSAL')[0]?.block
+          .checkpoint?.height,
       ).toBe(height);
     },
   );
@@ -289,30 +298,30 @@ describe('a proposal', () => {
 
 describe('votes', () => {
   test('[H2] of a quorum are reported once, and make a certificate of no more than a quorum', () => {
-    const bench = new Bench({ self: r(2) });
-    const effects = [0, 1, 3, 2].flatMap((i) => bench.receive(voting(i, one)));
-    expect(notes(effects).slice(0, 2)).toEqual([
-      `certified block=${digestOf(one)} phase=generic view=1`,
+    const bench = new HotStuffTestBench({ self: r(2) });
+    const effects = [0, 1, 3, 2].flatMap((i) => bench.receive(voting(i, block1)));
+    expect(noteLines(effects).slice(0, 2)).toEqual([
+      `certified block=${digestOf(block1)} phase=generic view=1`,
       'viewEntered by=certificate leader=2 view=2',
     ]);
     expect([bench.state.highQC.votes, bench.state.votes.size]).toEqual([
-      [0, 1, 3].map((i) => vote(i, one)),
+      [0, 1, 3].map((i) => vote(i, block1)),
       3,
     ]);
   });
 
   test('[K11] are kept once for each voter: the first of its highest view', () => {
-    const bench = new Bench();
-    for (const block of [one, three, two, { ...three, batch: batch(1) }])
+    const bench = new HotStuffTestBench();
+    for (const block of [block1, block3, block2, { ...block3, batch: batch(1) }])
       bench.receive(voting(0, block));
-    bench.receive(voting(9, one));
-    expect([...bench.state.votes.values()]).toEqual([vote(0, three)]);
+    bench.receive(voting(9, block1));
+    expect([...bench.state.votes.values()]).toEqual([vote(0, block3)]);
   });
 
   test('[C27] go with a timeout only while they have no certificate, and only without phases', () => {
-    const certain = lacking(one, having(one));
-    const phased = basic();
-    phased.propose(one);
+    const certain = benchMissing(block1, benchWith(block1));
+    const phased = basicBench();
+    phased.propose(block1);
     for (const bench of [certain, phased]) {
       bench.request(1);
       expect(sentOf(bench.timeout('view'), 'TIMEOUT')[0]?.vote).toBeNull();
@@ -322,13 +331,18 @@ describe('votes', () => {
 
 describe('with phases', () => {
   function leading() {
-    const bench = basic({ self: r(1) });
+    const bench = basicBench({ self: r(1) });
     const block = sentOf(bench.request(1), 'PROPOSAL')[0]?.block as Block;
     return { bench, block };
   }
-  const counted = (bench: Bench, block: Block, phase: Phase, by = [0, 2, 3]): string[] =>
+  const counted = (
+    bench: HotStuffTestBench,
+    block: Block,
+    phase: Phase,
+    by = [0, 2, 3],
+  ): string[] =>
     by.flatMap((i) =>
-      sends(
+      sendLines(
         bench.receive({
           type: 'VOTE',
           statement: vote(i, block, { phase, lockView: Number(phase === 'commit') }),
@@ -348,63 +362,67 @@ describe('with phases', () => {
   });
 
   test('a replica that does not lead announces nothing, nor does the leader for a later view', () => {
-    expect(counted(basic(), one, 'prepare', [0, 1, 2])).not.toContain('PRE-COMMIT to 0 1 2 3');
-    expect(counted(basic({ self: r(1) }), blockOf(5, null), 'prepare')).not.toContain(
+    expect(counted(basicBench(), block1, 'prepare', [0, 1, 2])).not.toContain(
+      'PRE-COMMIT to 0 1 2 3',
+    );
+    expect(counted(basicBench({ self: r(1) }), blockOf(5, null), 'prepare')).not.toContain(
       'PRE-COMMIT to 0 1 2 3',
     );
   });
 
   test('[HI4] a leader that lost its prepare certificate in a crash does not lock on the votes of the next phase', () => {
     const { bench, block } = leading();
-    const again = basic({ self: r(1), disk: bench.disk });
+    const again = basicBench({ self: r(1), disk: bench.disk });
     expect([counted(again, block, 'pre-commit'), again.state.lock.view]).toEqual([[], 0]);
   });
 
   test('[HI4] the certificate of another block of the view, or of an earlier view, gets no vote', () => {
-    const bench = basic();
-    bench.propose(one);
-    bench.receive(stage('PRE-COMMIT', certified('prepare', one)));
-    bench.receive(stage('COMMIT', certified('pre-commit', { ...one, batch: batch(1) })));
-    bench.receive(sync({ highQC: certified('prepare', one), highTC: timeouts(1) }));
+    const bench = basicBench();
+    bench.propose(block1);
+    bench.receive(stage('PRE-COMMIT', phaseCertificate('prepare', block1)));
+    bench.receive(stage('COMMIT', phaseCertificate('pre-commit', { ...block1, batch: batch(1) })));
+    bench.receive(
+      syncMessage({ highQC: phaseCertificate('prepare', block1), highTC: timeouts(1) }),
+    );
     expect([
-      votesOf(bench.receive(stage('COMMIT', certified('pre-commit', one)))),
+      votesOf(bench.receive(stage('COMMIT', phaseCertificate('pre-commit', block1)))),
       bench.state.lock.view,
     ]).toEqual([[], 0]);
   });
 
   test('[H4] a replica without the block gives no vote; one that missed the proposal and fetched it does', () => {
-    const bench = basic();
-    const prepared = stage('PRE-COMMIT', certified('prepare', one));
-    expect(sends(bench.receive(prepared))).toEqual(['FETCH to 0']);
-    bench.receive({ type: 'BLOCKS', blocks: [one], lastQC: null });
-    expect(sends(bench.receive(prepared))).toEqual(['VOTE to 1']);
+    const bench = basicBench();
+    const prepared = stage('PRE-COMMIT', phaseCertificate('prepare', block1));
+    expect(sendLines(bench.receive(prepared))).toEqual(['FETCH to 0']);
+    bench.receive({ type: 'BLOCKS', blocks: [block1], lastQC: null });
+    expect(sendLines(bench.receive(prepared))).toEqual(['VOTE to 1']);
   });
 
   test('[H2] the certificate of genesis ends no phase, and a chain has no such messages', () => {
     const refused = [
-      basic().receive(stage('DECIDE', genesisCertificate)),
-      new Bench().receive(stage('DECIDE', certified('commit', one))),
+      basicBench().receive(stage('DECIDE', genesisCertificate)),
+      new HotStuffTestBench().receive(stage('DECIDE', phaseCertificate('commit', block1))),
     ];
-    expect(refused.map(notes)).toEqual([
+    expect(refused.map(noteLines)).toEqual([
       ['certificateRefused from=2'],
       ['certificateRefused from=2'],
     ]);
   });
 
   test('[H6] a proposal proves its view by the decision before it, and by no other', () => {
-    const second = { ...two, justify: certified('prepare', one) };
+    const second = { ...block2, justify: phaseCertificate('prepare', block1) };
     const reply = (decided: Certificate | null) => {
-      const bench = basic();
-      bench.propose(one);
+      const bench = basicBench();
+      bench.propose(block1);
       const effects = bench.receive({ ...proposalOf(second), decided });
       return [votesOf(effects).length, bench.state.committed.height];
     };
     expect(
       [
-        certified('commit', one),
+        phaseCertificate('commit', block1),
         null,
         genesisCertificate,
-        certified('commit', blockOf(5, null)),
+        phaseCertificate('commit', blockOf(5, null)),
       ].map(reply),
     ).toEqual([
       [1, 1],
@@ -415,20 +433,20 @@ describe('with phases', () => {
   });
 
   test('[C4] a lower decision does not replace a higher one', () => {
-    const bench = basic();
-    for (const block of [blockOf(5, null), one])
-      bench.receive(stage('DECIDE', certified('commit', block)));
+    const bench = basicBench();
+    for (const block of [blockOf(5, null), block1])
+      bench.receive(stage('DECIDE', phaseCertificate('commit', block)));
     expect(bench.state.decided?.view).toBe(5);
   });
 
   test('[H5] [K9] the highest NEW-VIEW of each voter counts, and none of a stranger', () => {
-    const bench = basic();
+    const bench = basicBench();
     for (const [view, from] of [
       [3, 0],
       [2, 0],
       [3, 9],
     ] as const)
-      bench.receive({ type: 'NEW-VIEW', view, sync: noSync }, r(from));
+      bench.receive({ type: 'NEW-VIEW', view, sync: genesisSyncInfo }, r(from));
     expect([...bench.state.newViews]).toEqual([[r(0), 3]]);
   });
 
@@ -436,26 +454,26 @@ describe('with phases', () => {
     const needs = (height: number) =>
       basicRules.needsEmptyBlock(
         { commandHeight: 1, committedHeight: 0 },
-        { ...basic().state, committed: { ...basic().state.committed, height } },
+        { ...basicBench().state, committed: { ...basicBench().state.committed, height } },
       );
     expect([needs(0), needs(1)]).toEqual([true, false]);
   });
 
   test('[CS19] a restart keeps the decision and the state', () => {
-    const bench = basic();
-    const block = { ...one, batch: batch(1) };
+    const bench = basicBench();
+    const block = { ...block1, batch: batch(1) };
     bench.propose(block);
-    bench.receive(stage('DECIDE', certified('commit', block)));
+    bench.receive(stage('DECIDE', phaseCertificate('commit', block)));
     bench.request(2);
     bench.timeout('view');
-    expect(basic({ disk: bench.disk }).state).toMatchObject({ view: 2, index: 1 });
+    expect(basicBench({ disk: bench.disk }).state).toMatchObject({ view: 2, index: 1 });
   });
 });
 
 test('an operation is refused with a note', () => {
-  expect(notes(new Bench().step({ type: 'operate', operation: { type: 'toss' } }))).toEqual([
-    'operationRefused operation=toss',
-  ]);
+  expect(
+    noteLines(new HotStuffTestBench().step({ type: 'operate', operation: { type: 'toss' } })),
+  ).toEqual(['operationRefused operation=toss']);
 });
 
 test.each([
@@ -502,13 +520,16 @@ test.each([hotStuff, jolteon, basicHotStuff])(
 );
 
 test.each<[string, object]>([
-  ['a vote of view 0', voting(0, { ...one, view: 0 })],
+  ['a vote of view 0', voting(0, { ...block1, view: 0 })],
   ['the state at height 0', { type: 'FETCH-STATE', height: 0, pieces: [] }],
   ['too many pieces at once', { type: 'FETCH-STATE', height: 1, pieces: new Array(9).fill(0) }],
   ['too long a piece', { type: 'DATA', height: 1, piece: 0, data: 'x'.repeat(4_097) }],
-  ['too long a list', { type: 'STATE', height: 1, pieces: new Array(4_225).fill(digestOf(one)) }],
-  ['too many blocks', { type: 'BLOCKS', blocks: new Array(65).fill(one), lastQC: null }],
-  ['too many timeouts', sync({ highTC: new Array(32).fill(timeout(0, 1)) })],
+  [
+    'too long a list',
+    { type: 'STATE', height: 1, pieces: new Array(4_225).fill(digestOf(block1)) },
+  ],
+  ['too many blocks', { type: 'BLOCKS', blocks: new Array(65).fill(block1), lastQC: null }],
+  ['too many timeouts', syncMessage({ highTC: new Array(32).fill(timeout(0, 1)) })],
 ])('[K7] the schema refuses %s', (_what, message) => {
   expect(v.is(messageSchema, message)).toBe(false);
 });

@@ -7,30 +7,30 @@ import {
   jolteonHarness,
 } from '#protocols/hotstuff/testing/index.ts';
 import { batch } from '../pbft/statements.ts';
-import { Bench } from './bench.ts';
+import { HotStuffTestBench } from './test-bench.ts';
 import { blockOf, chain, digestOf } from './statements.ts';
-import { HotStuffWorld } from './world.ts';
+import { HotStuffTestCluster } from './test-cluster.ts';
 import { nonEmpty, present } from '../../setup/present.ts';
 
 describe.each([hotStuffHarness, jolteonHarness, basicHotStuffHarness])(
   '[CI1] the history of $protocol.name',
   (harness) => {
     test('is the same at the same height, even after a crash and a partition', () => {
-      const world = new HotStuffWorld(4, { harness });
-      world.writeEach(5);
-      world.cutOff(3);
-      world.writeEach(10);
-      world.crash(2);
-      world.restart(2);
-      world.mend();
-      world.writeEach(1);
-      world.run(8_000);
-      const ledgers = world.states().map((state) => executedAbove(state, 0));
+      const cluster = new HotStuffTestCluster(4, { harness });
+      cluster.writeEach(5);
+      cluster.cutOff(3);
+      cluster.writeEach(10);
+      cluster.crash(2);
+      cluster.restart(2);
+      cluster.mend();
+      cluster.writeEach(1);
+      cluster.run(8_000);
+      const ledgers = cluster.states().map((state) => executedAbove(state, 0));
       const shortest = Math.min(...ledgers.map(({ length }) => length));
       expect(shortest).toBeGreaterThanOrEqual(16);
       const seen = ledgers.map((slots) => JSON.stringify(slots.slice(0, shortest)));
       expect(new Set(seen).size).toBe(1);
-      for (const [i, state] of nonEmpty(world.states()).entries()) {
+      for (const [i, state] of nonEmpty(cluster.states()).entries()) {
         const last = ledgers[i]?.at(-1);
         expect(harness.protocol.summarize(state).executed).toEqual({
           n: last?.n,
@@ -42,8 +42,8 @@ describe.each([hotStuffHarness, jolteonHarness, basicHotStuffHarness])(
 );
 
 test('[CI1] after a fork, two chains differ at every height', () => {
-  const one = new Bench();
-  const other = new Bench();
+  const one = new HotStuffTestBench();
+  const other = new HotStuffTestBench();
   const blocks = chain(1, 2, 3, 4, 5, 6);
   one.propose(...blocks);
   const [first] = blocks;
@@ -59,7 +59,7 @@ test('[CI1] after a fork, two chains differ at every height', () => {
 });
 
 test('only blocks above the known height are reported, oldest first', () => {
-  const bench = new Bench();
+  const bench = new HotStuffTestBench();
   const blocks = chain(1, 2, 3, 4, 5, 6);
   bench.propose(...blocks);
   expect(executedAbove(bench.state, 1)).toEqual(

@@ -8,19 +8,19 @@ import type { Block, Certificate, HotStuffMessage, Phase } from '#protocols/hots
 import type { Rules } from '#protocols/hotstuff/rules.ts';
 import { r } from '../fixtures/ids.ts';
 import { batch } from '../pbft/statements.ts';
-import { Bench, notesOf, reasonsOf, sentOf } from './bench.ts';
+import { HotStuffTestBench, notesOf, reasonsOf, sentOf } from './test-bench.ts';
 import {
   blockOf,
   digestOf,
   proposalOf,
   quorum,
-  showing,
+  syncInfoOf,
   timeoutMessage,
   timeouts,
   vote,
 } from './statements.ts';
-import { Twins } from './twins/lockstep.ts';
-import { HotStuffWorld } from './world.ts';
+import { TwinsRun } from './twins/lockstep.ts';
+import { HotStuffTestCluster } from './test-cluster.ts';
 
 const certified = (phase: Phase, block: Block): Certificate => ({
   phase,
@@ -32,24 +32,24 @@ const one = blockOf(1, null, { batch: batch(1) });
 
 describe('[BH2] a leader stops when only one replica has the prepare certificate', () => {
   test('the others continue, and all decide the same', () => {
-    const world = new HotStuffWorld(4, { harness: basicHotStuffHarness });
-    world.stop = (from, to, message) =>
+    const cluster = new HotStuffTestCluster(4, { harness: basicHotStuffHarness });
+    cluster.stop = (from, to, message) =>
       from === r(1) && message.type === 'PRE-COMMIT' && to !== r(0);
-    world.write();
-    world.run(20);
-    expect(world.states().map(({ highQC }) => highQC.view)).toEqual([1, 1, 0, 0]);
-    world.crash(1);
-    world.run(5_000);
-    expect(world.settled.size).toBe(1);
-    expect(new Set(world.digests()).size).toBe(1);
+    cluster.write();
+    cluster.run(20);
+    expect(cluster.states().map(({ highQC }) => highQC.view)).toEqual([1, 1, 0, 0]);
+    cluster.crash(1);
+    cluster.run(5_000);
+    expect(cluster.settled.size).toBe(1);
+    expect(new Set(cluster.digests()).size).toBe(1);
   });
 
   test('the next leader builds on it if one of the n - f reports includes it', () => {
-    const bench = new Bench({ self: r(2), rules: basicRules });
+    const bench = new HotStuffTestBench({ self: r(2), rules: basicRules });
     bench.step({ type: 'request', requests: batch(2) });
     bench.propose(one);
     bench.timeout('view');
-    const key = showing(certified('prepare', one));
+    const key = syncInfoOf(certified('prepare', one));
     bench.receive(timeoutMessage(0, 1, { sync: key }), r(0));
     bench.receive(timeoutMessage(3, 1), r(3));
     expect(bench.state.view).toBe(2);
@@ -69,11 +69,11 @@ describe('[BH4] a lock that only its holder knows of', () => {
 
   /** One replica alone gets the prepare certificate of view 1; the leader of view 2 hears n - f others. */
   function afterwards(rules: Rules): string[] {
-    const bench = new Bench({ rules });
+    const bench = new HotStuffTestBench({ rules });
     bench.propose(one);
     bench.receive({ type: 'PRE-COMMIT', certificate: certified('prepare', one) }, r(1));
     bench.receive(
-      { type: 'SYNC', sync: showing(certified('prepare', one), timeouts(1)), asks: false },
+      { type: 'SYNC', sync: syncInfoOf(certified('prepare', one), timeouts(1)), asks: false },
       r(0),
     );
     expect(bench.state.view).toBe(2);
@@ -90,17 +90,17 @@ describe('[BH4] a lock that only its holder knows of', () => {
 });
 
 test('[BH9] [HB1] two blocks to two halves of four: at most one is prepared, and the next view decides', () => {
-  const world = new HotStuffWorld(4, { harness: basicHotStuffHarness });
-  world.turn(1, 'HB1');
-  world.writeEach(3);
-  expect(world.settled.size).toBe(3);
-  const voted = world.sent.flatMap(({ message }) =>
+  const cluster = new HotStuffTestCluster(4, { harness: basicHotStuffHarness });
+  cluster.turn(1, 'HB1');
+  cluster.writeEach(3);
+  expect(cluster.settled.size).toBe(3);
+  const voted = cluster.sent.flatMap(({ message }) =>
     message.type === 'VOTE' && message.statement.body.view === 1
       ? [message.statement.body.block]
       : [],
   );
   expect(new Set(voted).size).toBe(2);
-  const prepared = world.notes.flatMap(({ note }) =>
+  const prepared = cluster.notes.flatMap(({ note }) =>
     note.note === 'certified' && note.view === 1 && note.phase === 'prepare' ? [note.block] : [],
   );
   expect(new Set(prepared).size).toBeLessThanOrEqual(1);
@@ -109,12 +109,12 @@ test('[BH9] [HB1] two blocks to two halves of four: at most one is prepared, and
 describe('[BH14] a leader under a flood of old NEW-VIEWs', () => {
   const two = { ...blockOf(2, one), justify: certified('prepare', one) };
 
-  function leading(): Bench {
-    const bench = new Bench({ self: r(3), rules: basicRules });
+  function leading(): HotStuffTestBench {
+    const bench = new HotStuffTestBench({ self: r(3), rules: basicRules });
     bench.step({ type: 'request', requests: batch(2) });
     bench.receive({
       type: 'SYNC',
-      sync: showing(certified('prepare', one), timeouts(2, quorum(), 1)),
+      sync: syncInfoOf(certified('prepare', one), timeouts(2, quorum(), 1)),
       asks: false,
     });
     bench.receive({ type: 'BLOCKS', blocks: [one], lastQC: null }, r(1));
@@ -127,7 +127,7 @@ describe('[BH14] a leader under a flood of old NEW-VIEWs', () => {
     const old = (view: number): HotStuffMessage => ({
       type: 'NEW-VIEW',
       view,
-      sync: showing(one.justify),
+      sync: syncInfoOf(one.justify),
     });
     for (let i = 0; i < 50; i++) bench.receive(old(1 + (i % 3)), r(0));
     expect(bench.state.newViews.size).toBeLessThanOrEqual(2);
@@ -139,7 +139,7 @@ describe('[BH14] a leader under a flood of old NEW-VIEWs', () => {
   test('refuses one with an invalid certificate', () => {
     const bench = leading();
     const few = { ...certified('prepare', two), votes: [] };
-    const effects = bench.receive({ type: 'NEW-VIEW', view: 3, sync: showing(few) }, r(0));
+    const effects = bench.receive({ type: 'NEW-VIEW', view: 3, sync: syncInfoOf(few) }, r(0));
     expect(notesOf(effects)).toContainEqual({ note: 'certificateRefused', from: r(0) });
     expect(bench.state.newViews.has(r(0))).toBe(false);
   });
@@ -150,12 +150,12 @@ describe('twins in lock step', () => {
 
   test('[CS2] a twin that never leads, all connected, four views: one commit, and one more by the last votes', () => {
     const scenario = { ...calm, keeps: 2, twinned: 3, splits: [0, 0, 0, 0] };
-    expect(new Twins(chainedRules, scenario).run()).toEqual({ conflict: false, committed: 2 });
+    expect(new TwinsRun(chainedRules, scenario).run()).toEqual({ conflict: false, committed: 2 });
   });
 
   test('[CS5] twins lead view 1 with a block each, in a partition of two and three: one block commits', () => {
     const scenario = { ...calm, keeps: 1, twinned: 1, splits: [0b11000, 0, 0, 0, 0, 0] };
-    const { conflict, committed } = new Twins(chainedRules, scenario).run();
+    const { conflict, committed } = new TwinsRun(chainedRules, scenario).run();
     expect(conflict).toBe(false);
     expect(committed).toBeGreaterThan(0);
   });
@@ -164,16 +164,16 @@ describe('twins in lock step', () => {
 describe('[CS27] [C25] an attack that makes the timers double', () => {
   /** Ticks that five requests take after a minute in which no proposal arrived. */
   function afterAttack(bug: (typeof bugs)[number] | null): number {
-    const world = new HotStuffWorld(4, { harness: hotStuffHarness, ...(bug && { bug }) });
-    world.stop = (_from, _to, message) => message.type === 'PROPOSAL';
-    world.write();
-    world.run(60_000);
-    world.stop = () => false;
-    world.run(60_000);
-    world.crash(2);
-    const begun = world.now;
-    world.writeEach(5);
-    return world.now - begun;
+    const cluster = new HotStuffTestCluster(4, { harness: hotStuffHarness, ...(bug && { bug }) });
+    cluster.stop = (_from, _to, message) => message.type === 'PROPOSAL';
+    cluster.write();
+    cluster.run(60_000);
+    cluster.stop = () => false;
+    cluster.run(60_000);
+    cluster.crash(2);
+    const begun = cluster.now;
+    cluster.writeEach(5);
+    return cluster.now - begun;
   }
 
   test('lasts no longer than the cap, and the first commit ends it', () => {

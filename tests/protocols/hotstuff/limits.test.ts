@@ -6,20 +6,20 @@ import { basicHotStuff } from '#protocols/hotstuff/protocol.ts';
 import * as rules from '#protocols/hotstuff/rules.ts';
 import { r } from '../fixtures/ids.ts';
 import { batch } from '../pbft/statements.ts';
-import { Bench, notesOf, reasonsOf, sentOf, votesOf } from './bench.ts';
+import { HotStuffTestBench, notesOf, reasonsOf, sentOf, votesOf } from './test-bench.ts';
 import {
-  basic,
-  certified,
-  five,
-  four,
-  grow,
-  having,
-  one,
-  stopped,
-  sync,
-  three,
-  two,
-} from './situations.ts';
+  basicBench,
+  phaseCertificate,
+  block5,
+  block4,
+  growChain,
+  benchWith,
+  block1,
+  stoppedBench,
+  syncMessage,
+  block3,
+  block2,
+} from './fixtures.ts';
 import {
   blockOf,
   certificate,
@@ -40,18 +40,18 @@ test('[HI5] each phase is later than exactly those before it', () => {
 });
 
 test('[C20] a certificate of timeouts has a quorum of them, however many have come', () => {
-  const { state } = new Bench();
+  const { state } = new HotStuffTestBench();
   for (const by of [0, 1, 2, 3]) state.timeouts.set(r(by), timeout(by, 1));
   expect(rules.timeoutsWith(1, state)).toHaveLength(3);
 });
 
 test('with phases, a proposal proves everything that its leader has committed', () => {
-  const { state } = having(one, two, three, four, five);
+  const { state } = benchWith(block1, block2, block3, block4, block5);
   expect(basicRules.provenCommittedHeight(state.committed, state)).toBe(2);
 });
 
 test('[A1] a replica that has stopped signing joins no timeout, and enters no view by them', () => {
-  const bench = stopped();
+  const bench = stoppedBench();
   const { view } = bench.state;
   for (const by of [0, 1, 3]) bench.state.timeouts.set(r(by), timeout(by, view));
   const effects = bench.receive(timeoutMessage(0, view), r(0));
@@ -59,29 +59,29 @@ test('[A1] a replica that has stopped signing joins no timeout, and enters no vi
 });
 
 test('[K11] a replica reports only its newest 1,024 executed blocks', () => {
-  const bench = new Bench({ options: { checkpointEvery: 2_000 } });
-  grow(bench, 1_030);
+  const bench = new HotStuffTestBench({ options: { checkpointEvery: 2_000 } });
+  growChain(bench, 1_030);
   const told = executedAbove(bench.state, 0);
   expect([told.length, told.at(-1)?.n]).toEqual([1_024, 1_027]);
 });
 
 test('[HI4] only a prepare certificate becomes the highest one', () => {
-  const bench = basic();
-  bench.receive(sync({ decided: certified('commit', one) }));
+  const bench = basicBench();
+  bench.receive(syncMessage({ decided: phaseCertificate('commit', block1) }));
   expect([bench.state.decided?.view, bench.state.highQC.view]).toEqual([1, 0]);
 });
 
 test('[K11] with phases, a vote of a view that is over is not verified', () => {
-  const bench = basic({ self: r(1) });
-  const message = { type: 'VOTE', statement: vote(0, one, { phase: 'prepare' }) } as const;
+  const bench = basicBench({ self: r(1) });
+  const message = { type: 'VOTE', statement: vote(0, block1, { phase: 'prepare' }) } as const;
   expect(present(basicHotStuff.relevanceOf)(bench.state, message)).not.toBe('settled');
   Object.assign(bench.state, { view: 2 });
   expect(basicHotStuff.relevanceOf?.(bench.state, message)).toBe('settled');
 });
 
 test('[K11] a replica shows the proposal that it heard once, however many rival certificates come', () => {
-  const bench = having(one);
-  const rival = sync({ highQC: certificate(blockOf(1, null, { batch: batch(1) })) });
+  const bench = benchWith(block1);
+  const rival = syncMessage({ highQC: certificate(blockOf(1, null, { batch: batch(1) })) });
   const told = [1, 2, 3].map(() => sentOf(bench.receive(rival), 'HEARD').length);
   expect(told).toEqual([1, 0, 0]);
 });
@@ -90,13 +90,13 @@ test.each([
   ['repeats its vote of the view before', 2, [1]],
   ['does not repeat an older vote', 4, []],
 ])('[CS19] after a restart, a replica %s', (_what, view, repeated) => {
-  const before = having(one);
-  before.receive(sync({ highTC: timeouts(view - 1) }));
+  const before = benchWith(block1);
+  before.receive(syncMessage({ highTC: timeouts(view - 1) }));
   before.request(1);
   before.timeout('view');
-  const again = new Bench({ disk: before.disk });
+  const again = new HotStuffTestBench({ disk: before.disk });
   expect(again.state.view).toBe(view);
-  expect(votesOf(again.born).map(([voted]) => voted)).toEqual(repeated);
+  expect(votesOf(again.startEffects).map(([voted]) => voted)).toEqual(repeated);
 });
 
 test.each([
@@ -105,9 +105,9 @@ test.each([
 ])(
   '[C8] with phases, a proposal shows a decision of the view before by %s',
   (_who, by, reasons) => {
-    const bench = basic();
-    const block = blockOf(2, one, { justify: certified('prepare', one) });
-    const proposal = { ...proposalOf(block), decided: certified('commit', one, by) };
+    const bench = basicBench();
+    const block = blockOf(2, block1, { justify: phaseCertificate('prepare', block1) });
+    const proposal = { ...proposalOf(block), decided: phaseCertificate('commit', block1, by) };
     expect(reasonsOf(bench.receive(proposal, block.proposer))).toEqual(reasons);
   },
 );

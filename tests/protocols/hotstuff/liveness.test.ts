@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 import { hotStuffHarness, jolteonHarness } from '#protocols/hotstuff/testing/index.ts';
 import type { Rotation } from '#protocols/hotstuff/rules.ts';
-import { HotStuffWorld, rotating } from './world.ts';
-import { size } from '../../setup/size.ts';
+import { HotStuffTestCluster, harnessWithRotation } from './test-cluster.ts';
+import { bySuiteSize } from '../../setup/size.ts';
 import { nonEmpty } from '../../setup/present.ts';
 
 /** All sets of `count` replicas out of `n`. */
@@ -19,24 +19,24 @@ function placements(n: number, count: number, from = 0): number[][] {
 
 /** Three requests, one after the other, while these are down. */
 function writeWithout(crashed: readonly number[], n: number, harness = hotStuffHarness) {
-  const world = new HotStuffWorld(n, { harness });
-  for (const i of crashed) world.crash(i);
-  world.writeEach(3);
-  return world;
+  const cluster = new HotStuffTestCluster(n, { harness });
+  for (const i of crashed) cluster.crash(i);
+  cluster.writeEach(3);
+  return cluster;
 }
 
-describe.each(size({ quick: [4], full: [4, 7] }))('n = %i', (n) => {
+describe.each(bySuiteSize({ quick: [4], full: [4, 7] }))('n = %i', (n) => {
   test.each(placements(n, faultsTolerated(n)).map((gone) => [gone]))(
     '[CS12] [CI10] chained, without %o',
     (gone) => {
-      const world = writeWithout(gone, n);
-      expect(world.settled.size).toBe(3);
+      const cluster = writeWithout(gone, n);
+      expect(cluster.settled.size).toBe(3);
     },
   );
 });
 
 test('[CI10] n = 10: placements of three', () => {
-  const all = size({
+  const all = bySuiteSize({
     quick: [
       [0, 1, 2],
       [1, 4, 7],
@@ -59,7 +59,7 @@ test.each<[string, Rotation]>([
   ['four views each', { type: 'round-robin', views: 4 }],
   ['reputation', { type: 'reputation' }],
 ])('[C28] [CI10] %s: placements of f of 7', (_name, rotation) => {
-  const all = size({
+  const all = bySuiteSize({
     quick: [
       [0, 1],
       [2, 5],
@@ -67,17 +67,17 @@ test.each<[string, Rotation]>([
     full: placements(7, 2),
   });
   for (const gone of nonEmpty(all)) {
-    expect(writeWithout(gone, 7, rotating(rotation)).settled.size).toBe(3);
+    expect(writeWithout(gone, 7, harnessWithRotation(rotation)).settled.size).toBe(3);
   }
 });
 
 test('[C28] reputation skips a crashed replica: it costs views once, not in every turn', () => {
   const timeoutsOf = (rotation: Rotation): number => {
-    const world = new HotStuffWorld(4, { harness: rotating(rotation) });
-    world.writeEach(2);
-    world.crash(2);
-    world.writeEach(20);
-    return world.notes.filter(({ note }) => note.note === 'timedOut').length;
+    const cluster = new HotStuffTestCluster(4, { harness: harnessWithRotation(rotation) });
+    cluster.writeEach(2);
+    cluster.crash(2);
+    cluster.writeEach(20);
+    return cluster.notes.filter(({ note }) => note.note === 'timedOut').length;
   };
   expect(timeoutsOf({ type: 'reputation' })).toBeLessThan(
     timeoutsOf({ type: 'round-robin', views: 1 }) / 4,

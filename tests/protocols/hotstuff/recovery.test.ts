@@ -5,7 +5,7 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Block, HotStuffMessage } from '#protocols/hotstuff/messages.ts';
 import { r } from '../fixtures/ids.ts';
 import { batch } from '../pbft/statements.ts';
-import { Bench, notesOf, sentOf, votesOf } from './bench.ts';
+import { HotStuffTestBench, notesOf, sentOf, votesOf } from './test-bench.ts';
 import { blockOf, certificate, chain, digestOf, proposalOf, timeoutMessage } from './statements.ts';
 import { present } from '../../setup/present.ts';
 
@@ -15,8 +15,8 @@ describe('[C13] [CS21] missing blocks', () => {
   const blocks = chain(1, 2, 3, 4, 5);
   const last = blocks.at(-1) as Block;
 
-  function behind(): { bench: Bench; asked: ReturnType<typeof sentOf<'FETCH'>> } {
-    const bench = new Bench();
+  function behind(): { bench: HotStuffTestBench; asked: ReturnType<typeof sentOf<'FETCH'>> } {
+    const bench = new HotStuffTestBench();
     return { bench, asked: sentOf(bench.propose(last), 'FETCH') };
   }
 
@@ -64,9 +64,9 @@ describe('[C13] [CS21] missing blocks', () => {
 
   test('come in parts if there are many', () => {
     const long = chain(...views(limits.blocksPerMessageMax + 10));
-    const giver = new Bench({ self: r(2) });
+    const giver = new HotStuffTestBench({ self: r(2) });
     giver.propose(...long);
-    const bench = new Bench();
+    const bench = new HotStuffTestBench();
     let due = sentOf(bench.propose(long.at(-1) as Block), 'FETCH');
     for (let rounds = 0; due.length > 0 && rounds < 5; rounds++) {
       const { block, above } = due[0] as (typeof due)[number];
@@ -77,7 +77,7 @@ describe('[C13] [CS21] missing blocks', () => {
   });
 
   test('are ignored if nobody asked for them', () => {
-    const bench = new Bench();
+    const bench = new HotStuffTestBench();
     expect(bench.receive({ type: 'BLOCKS', blocks, lastQC: null })).toEqual([]);
     expect(bench.state.nodes.size).toBe(1);
   });
@@ -86,7 +86,7 @@ describe('[C13] [CS21] missing blocks', () => {
     const { bench } = behind();
     bench.propose(...blocks.slice(0, 3));
     expect(bench.state.nodes.size).toBe(1);
-    const four = new Bench();
+    const four = new HotStuffTestBench();
     four.propose(...blocks.slice(0, 3), last);
     expect(votesOf(four.propose(blocks[3] as Block)).map(([view]) => view)).toEqual([5]);
   });
@@ -96,10 +96,10 @@ describe('[CS19] a restart', () => {
   const blocks = chain(1, 2, 3, 4);
 
   test('[CI3] votes in no view twice, and repeats its last vote', () => {
-    const bench = new Bench();
+    const bench = new HotStuffTestBench();
     bench.propose(...blocks);
-    const again = new Bench({ disk: bench.disk });
-    const [said] = sentOf(again.born, 'VOTE');
+    const again = new HotStuffTestBench({ disk: bench.disk });
+    const [said] = sentOf(again.startEffects, 'VOTE');
     expect(said).toMatchObject({ to: [r(1)], statement: { body: { view: 4 } } });
     expect(again.state).toMatchObject({ view: 4, lastVoted: 4, lock: bench.state.lock });
     expect(again.state.committed.digest).toBe(bench.state.committed.digest);
@@ -109,41 +109,41 @@ describe('[CS19] a restart', () => {
   });
 
   test('[C9] gives no vote in the view that it gave up, and repeats its timeout', () => {
-    const bench = new Bench();
+    const bench = new HotStuffTestBench();
     bench.step({ type: 'request', requests: batch(1) });
     bench.timeout('view');
-    const again = new Bench({ disk: bench.disk });
-    expect(sentOf(again.born, 'TIMEOUT')).toHaveLength(1);
+    const again = new HotStuffTestBench({ disk: bench.disk });
+    expect(sentOf(again.startEffects, 'TIMEOUT')).toHaveLength(1);
     expect(votesOf(again.propose(blocks[0] as Block))).toEqual([]);
   });
 
   test('[E1] a leader repeats its block, and makes no other', () => {
-    const bench = new Bench({ self: r(1) });
+    const bench = new HotStuffTestBench({ self: r(1) });
     const [said] = sentOf(bench.step({ type: 'request', requests: batch(1) }), 'PROPOSAL');
     const disk = new Map(bench.disk);
     disk.delete('safety');
-    const again = new Bench({ self: r(1), disk });
-    const [repeated, ...others] = sentOf(again.born, 'PROPOSAL');
+    const again = new HotStuffTestBench({ self: r(1), disk });
+    const [repeated, ...others] = sentOf(again.startEffects, 'PROPOSAL');
     expect(repeated?.statement.body).toEqual(present(said).statement.body);
     expect(others).toEqual([]);
     expect(sentOf(again.step({ type: 'request', requests: batch(2) }), 'PROPOSAL')).toEqual([]);
   });
 
   test('stays in a view that timeouts began', () => {
-    const bench = new Bench();
+    const bench = new HotStuffTestBench();
     bench.step({ type: 'request', requests: batch(1) });
     bench.timeout('view');
     bench.receive(timeoutMessage(0, 1));
     bench.receive(timeoutMessage(1, 1));
     bench.timeout('view');
-    expect(new Bench({ disk: bench.disk }).state.view).toBe(2);
+    expect(new HotStuffTestBench({ disk: bench.disk }).state.view).toBe(2);
   });
 
   test('asks the other replicas', () => {
-    const bench = new Bench();
+    const bench = new HotStuffTestBench();
     bench.propose(...blocks);
-    const again = new Bench({ disk: bench.disk });
-    expect(sentOf(again.born, 'SYNC').map(({ to }) => to)).toEqual([[r(0), r(1), r(2)]]);
+    const again = new HotStuffTestBench({ disk: bench.disk });
+    expect(sentOf(again.startEffects, 'SYNC').map(({ to }) => to)).toEqual([[r(0), r(1), r(2)]]);
   });
 
   test.each<[string, string, Json]>([
@@ -151,7 +151,7 @@ describe('[CS19] a restart', () => {
     ['a negative view', 'proposal', { kind: 'PROPOSAL', view: -1, block: 'e'.repeat(64) }],
     ['no block', `block/0000000000000001/${'e'.repeat(64)}`, 'nothing'],
   ])('with %s on its disk signs nothing any more', (_name, key, value) => {
-    const bench = new Bench({ disk: new Map([[key, value]]) });
+    const bench = new HotStuffTestBench({ disk: new Map([[key, value]]) });
     expect(bench.state.stopped).toContain(key);
     expect(bench.propose(...blocks)).toEqual([]);
   });

@@ -11,13 +11,13 @@ import { profiles } from '#protocols/shared/contract/timing.ts';
 import type { HotStuffMessage } from '#protocols/hotstuff/messages.ts';
 import { hotStuff } from '#protocols/hotstuff/protocol.ts';
 import type { HotStuffState } from '#protocols/hotstuff/state.ts';
-import type { Environment } from '#runtime/host/environment.ts';
-import { Host } from '#runtime/host/host.ts';
-import { Intake } from '#runtime/host/intake.ts';
+import type { HostEnvironment } from '#runtime/host/environment.ts';
+import { ReplicaHost } from '#runtime/host/host.ts';
+import { InboundVerifier } from '#runtime/host/inbound-verifier.ts';
 import { createEpochSigner, EpochVerifier } from '#runtime/host/crypto/signatures.ts';
-import { inTurn } from '#runtime/host/turns.ts';
+import { runInTimeSlice } from '#runtime/host/time-slices.ts';
 import { nonEmpty } from '../../setup/present.ts';
-import { size } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/size.ts';
 
 const cluster = 'ab'.repeat(32);
 const domain = { protocol: 'hotstuff', version: hotStuff.version, cluster, epoch: 1 };
@@ -37,7 +37,7 @@ class Cluster {
   readonly states = new Map<ReplicaId, Readonly<HotStuffState>>();
   /** By replica: texts of the statements that it checked. */
   readonly verified = new Map<ReplicaId, string[]>();
-  readonly intakes = new Map<ReplicaId, Intake<HotStuffMessage>>();
+  readonly intakes = new Map<ReplicaId, InboundVerifier<HotStuffMessage>>();
   /** Everything that was sent, with its sender. */
   readonly sent: { readonly from: ReplicaId; readonly message: HotStuffMessage }[] = [];
   /** Statements that a replica checked although it had signed them itself. */
@@ -99,35 +99,35 @@ class Cluster {
       if (isStatement && bytesToHex(key) === bytesToHex(publicKey)) this.ownVerified++;
       return Promise.resolve(true);
     };
-    const verifier = new EpochVerifier(domain, keys, { verify, inTurn });
+    const verifier = new EpochVerifier(domain, keys, { verify, runInTimeSlice });
     const sign = (text: Uint8Array) => {
       const short = utf8ToBytes(`${self} ${new TextDecoder().decode(text).slice(-60)}`);
       return Promise.resolve(Uint8Array.from({ length: 64 }, (_, i) => short[i] ?? 0));
     };
-    const host = new Host(replica, this.#environment(self), {
+    const host = new ReplicaHost(replica, this.#environment(self), {
       self,
       voters,
       cluster: cluster.slice(0, 16),
       incarnation: 1,
       stallTicks: Infinity,
       signer: createEpochSigner({ self, publicKey, sign }, domain, verifier),
-      watch: null,
+      onStatement: null,
       turnEnded: () => intake.turnEnded(),
     });
-    const intake = new Intake<HotStuffMessage>({
+    const intake = new InboundVerifier<HotStuffMessage>({
       verifier,
       deliver: (arrival) => host.receive(arrival),
       refused: (from, why) => {
         throw new Error(`from ${from}: ${why}`);
       },
       relevanceOf: (message) => hotStuff.relevanceOf?.(replica.state, message) ?? 'needed',
-      watch: null,
+      onStatement: null,
     });
     this.intakes.set(self, intake);
     host.start(new Map());
   }
 
-  #environment(self: ReplicaId): Environment<HotStuffMessage, never> {
+  #environment(self: ReplicaId): HostEnvironment<HotStuffMessage, never> {
     return {
       now: () => 0,
       setAlarm: () => undefined,
@@ -157,7 +157,7 @@ function countBy(texts: readonly string[]): Map<string, number> {
   return counts;
 }
 
-test.each(size({ quick: [4], full: [4, 16, 31] }))(
+test.each(bySuiteSize({ quick: [4], full: [4, 16, 31] }))(
   '%i replicas: for a block each checks a quorum of votes once, and the proposal',
   async (n) => {
     const quorum = byzantineQuorum(n);

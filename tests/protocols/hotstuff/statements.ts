@@ -104,15 +104,21 @@ export function proposalOf(
 export function timeoutMessage(
   by: number,
   view: number,
-  { sync = noSync, vote: last = null }: { sync?: SyncInfo; vote?: Signed<Vote> | null } = {},
+  {
+    sync = genesisSyncInfo,
+    vote: last = null,
+  }: { sync?: SyncInfo; vote?: Signed<Vote> | null } = {},
 ): HotStuffMessage {
   const statement = timeout(by, view, Math.min(sync.highQC.view, view - 1));
   return { type: 'TIMEOUT', statement, sync, vote: last };
 }
 
 /** Sync info with only this certificate. */
-export function showing(highQC: Certificate, highTC: TimeoutCertificate | null = null): SyncInfo {
+export function syncInfoOf(
+  highQC: Certificate,
+  highTC: TimeoutCertificate | null = null,
+): SyncInfo {
   return { highQC, decided: null, highTC };
 }
 
-export const noSync = showing(genesisCertificate);
+export const genesisSyncInfo = syncInfoOf(genesisCertificate);

@@ -18,20 +18,29 @@ import { genesisDigest } from '#protocols/hotstuff/certificates.ts';
 import { basicHotStuffHarness } from '#protocols/hotstuff/testing/index.ts';
 import { hotStuff } from '#protocols/hotstuff/protocol.ts';
 import type { HotStuffState } from '#protocols/hotstuff/state.ts';
-import { r, roster, shownPut } from '../fixtures/ids.ts';
+import { r, roster, putSummary } from '../fixtures/ids.ts';
 import { batch } from '../pbft/statements.ts';
-import { Bench } from './bench.ts';
-import { basic, certified, grow, having, lacking, often, stopped, sync } from './situations.ts';
+import { HotStuffTestBench } from './test-bench.ts';
+import {
+  basicBench,
+  phaseCertificate,
+  growChain,
+  benchWith,
+  benchMissing,
+  frequentCheckpoints,
+  stoppedBench,
+  syncMessage,
+} from './fixtures.ts';
 import {
   blockOf,
   chain,
   digestOf,
-  noSync,
+  genesisSyncInfo,
   proposalOf,
   timeoutMessage,
   vote,
 } from './statements.ts';
-import { HotStuffWorld } from './world.ts';
+import { HotStuffTestCluster } from './test-cluster.ts';
 import { nonEmpty } from '../../setup/present.ts';
 
 const summary = ({ state }: { readonly state: Readonly<HotStuffState> }) =>
@@ -42,7 +51,7 @@ const named = (block: Block) => shortDigest(digestOf(block));
 const genesis = { view: 0, block: shortDigest(genesisDigest) };
 
 test('[C2] [C5] [C6] blocks with their certificates, the lock and what is committed', () => {
-  const bench = new Bench();
+  const bench = new HotStuffTestBench();
   const [one, two, three, four] = chain(1, 2, 3, 4) as [Block, Block, Block, Block];
   bench.propose(one, two, three, { ...four, batch: [...batch(1), ...batch(2)] });
   const { blocks, highQC, lock, committed, vote: last } = tree(bench);
@@ -61,7 +70,7 @@ test('[C2] [C5] [C6] blocks with their certificates, the lock and what is commit
     {},
     {},
     {},
-    { ...shownPut('x', '1'), more: 1 },
+    { ...putSummary('x', '1'), more: 1 },
   ]);
   expect(blocks.map(({ certificate }) => certificate?.signers)).toEqual([
     [0, 1, 2],
@@ -82,7 +91,7 @@ test('[C2] [C5] [C6] blocks with their certificates, the lock and what is commit
 });
 
 test('branches are shown with the chain, and older blocks are left out', () => {
-  const bench = new Bench();
+  const bench = new HotStuffTestBench();
   const blocks = chain(...Array.from({ length: 20 }, (_, i) => i + 1));
   const fork = blockOf(22, blocks[18] as Block);
   bench.propose(...blocks, fork, blockOf(23, fork));
@@ -98,7 +107,7 @@ test('branches are shown with the chain, and older blocks are left out', () => {
 });
 
 test('[C27] votes that do not make a certificate yet', () => {
-  const bench = new Bench();
+  const bench = new HotStuffTestBench();
   const [one, two] = chain(1, 2) as [Block, Block];
   expect(tree(bench)).toMatchObject({ collected: null, vote: null, lock: genesis });
   bench.propose(one, two);
@@ -115,7 +124,7 @@ test('[C27] votes that do not make a certificate yet', () => {
 });
 
 test('[C20] [C21] timeouts of a view, and the certificate that began the next', () => {
-  const bench = new Bench();
+  const bench = new HotStuffTestBench();
   bench.propose(...chain(1, 2));
   bench.receive(timeoutMessage(2, 2), r(2));
   expect(tree(bench)).toMatchObject({
@@ -140,19 +149,19 @@ test('[C20] [C21] timeouts of a view, and the certificate that began the next', 
 });
 
 test('[C28] by reputation only the leader of this view is known', () => {
-  expect(tree(new Bench()).leaders).toHaveLength(leadersMax);
+  expect(tree(new HotStuffTestBench()).leaders).toHaveLength(leadersMax);
   const options = { rotation: { type: 'reputation' } } as const;
-  expect(tree(new Bench({ options })).leaders).toEqual([1]);
+  expect(tree(new HotStuffTestBench({ options })).leaders).toEqual([1]);
 });
 
 test('[C19] a chain with nothing to order rests', () => {
-  const world = new HotStuffWorld(4);
-  expect(tree({ state: world.state(0) }).resting).toBe(true);
-  world.write();
-  world.run(3);
-  expect(tree({ state: world.state(0) }).resting).toBe(false);
-  world.run(2_000);
-  for (const state of nonEmpty(world.states())) {
+  const cluster = new HotStuffTestCluster(4);
+  expect(tree({ state: cluster.state(0) }).resting).toBe(true);
+  cluster.write();
+  cluster.run(3);
+  expect(tree({ state: cluster.state(0) }).resting).toBe(false);
+  cluster.run(2_000);
+  for (const state of nonEmpty(cluster.states())) {
     const { resting, blocks } = tree({ state });
     expect(resting).toBe(true);
     expect(blocks.find((block) => block.batch.command)?.committed).toBe(true);
@@ -160,19 +169,19 @@ test('[C19] a chain with nothing to order rests', () => {
 });
 
 test('basic: the last certificate of a block is that of its last phase', () => {
-  const world = new HotStuffWorld(4, { harness: basicHotStuffHarness });
-  world.write();
-  world.run(2_000);
-  const { blocks, committed } = tree({ state: world.state(0) });
+  const cluster = new HotStuffTestCluster(4, { harness: basicHotStuffHarness });
+  cluster.write();
+  cluster.run(2_000);
+  const { blocks, committed } = tree({ state: cluster.state(0) });
   expect(blocks.map(({ certificate }) => certificate?.phase)).toEqual(['commit']);
   expect(committed).toMatchObject({ view: 1, block: blocks[0]?.digest });
 });
 
 test('fits a message to other screens, even with 31 replicas', () => {
-  const world = new HotStuffWorld(31);
-  world.write(40);
-  world.run(2_000);
-  const summarized = hotStuff.summarize(world.state(0));
+  const cluster = new HotStuffTestCluster(31);
+  cluster.write(40);
+  cluster.run(2_000);
+  const summarized = hotStuff.summarize(cluster.state(0));
   expect(treeOf(summarized)?.blocks.at(-2)?.certificate?.signers).toHaveLength(21);
   const told = {
     type: 'steps',
@@ -192,7 +201,7 @@ test('fits a message to other screens, even with 31 replicas', () => {
 
 describe('the summary of', () => {
   test('a new replica', () => {
-    expect(summary(new Bench())).toEqual({
+    expect(summary(new HotStuffTestBench())).toEqual({
       role: 'follower',
       term: 1,
       leader: r(1),
@@ -211,14 +220,13 @@ describe('the summary of', () => {
   });
 
   test('a leader, and of a replica that has stopped', () => {
-    expect([new Bench({ self: r(1) }), stopped()].map((bench) => summary(bench).role)).toEqual([
-      'leader',
-      'stopped',
-    ]);
+    expect(
+      [new HotStuffTestBench({ self: r(1) }), stoppedBench()].map((bench) => summary(bench).role),
+    ).toEqual(['leader', 'stopped']);
   });
 
   test('a replica that gave up names those that gave up the same view, until the next begins', () => {
-    const bench = new Bench();
+    const bench = new HotStuffTestBench();
     bench.receive(timeoutMessage(0, 1));
     bench.receive(timeoutMessage(2, 4));
     expect(summary(bench).votes).toEqual([]);
@@ -232,7 +240,7 @@ describe('the summary of', () => {
 
   test('a chain that rests shows the last proposer; with a request or a proposal, the leader of the view', () => {
     const [first, second] = chain(1, 2) as [Block, Block];
-    const resting = (): Bench => lacking(first, having(first));
+    const resting = (): HotStuffTestBench => benchMissing(first, benchWith(first));
     const asked = resting();
     const proposed = resting();
     asked.request(1);
@@ -254,22 +262,22 @@ describe('the summary of', () => {
         blockOf(view, blocks.at(-1) ?? null, { batch: view % 2 === 1 ? batch(view) : [] }),
       );
     }
-    expect(summary(having(...blocks))).toMatchObject({
+    expect(summary(benchWith(...blocks))).toMatchObject({
       commitIndex: 1,
       lastIndex: 3,
       log: [
-        { index: 1, term: 1, kind: 'command', batch: shownPut('x', '1') },
+        { index: 1, term: 1, kind: 'command', batch: putSummary('x', '1') },
         { index: 2, term: 2, kind: 'noop', batch: {} },
-        { index: 3, term: 3, kind: 'command', batch: shownPut('x', '3') },
+        { index: 3, term: 3, kind: 'command', batch: putSummary('x', '3') },
       ],
     });
   });
 
   test('a long chain has its newest entries, and its stable checkpoint', () => {
-    const long = new Bench();
-    const pruned = new Bench(often);
-    grow(long, logTailMax + 5);
-    grow(pruned, 9);
+    const long = new HotStuffTestBench();
+    const pruned = new HotStuffTestBench(frequentCheckpoints);
+    growChain(long, logTailMax + 5);
+    growChain(pruned, 9);
     expect([
       summary(long).log.length,
       summary(long).log[0]?.index,
@@ -279,7 +287,7 @@ describe('the summary of', () => {
   });
 
   test('[C27] collected votes are those of the highest view and last phase that are equal and have no certificate', () => {
-    const bench = basic();
+    const bench = basicBench();
     const [first, second] = chain(1, 2) as [Block, Block];
     const collected = (by: number, block: Block, phase: Phase) => {
       bench.receive({ type: 'VOTE', statement: vote(by, block, { phase }) });
@@ -308,20 +316,20 @@ describe('the summary of', () => {
     ['pre-commit', 'COMMIT'],
     ['commit', 'DECIDE'],
   ] as const)('votes to %s are shown until %s brings their certificate', (phase, type) => {
-    const bench = basic();
+    const bench = basicBench();
     const block = blockOf(1, null);
     bench.propose(block);
     bench.receive({ type: 'VOTE', statement: vote(0, block, { phase }) });
     if (phase !== 'prepare')
-      bench.receive({ type: 'PRE-COMMIT', certificate: certified('prepare', block) });
+      bench.receive({ type: 'PRE-COMMIT', certificate: phaseCertificate('prepare', block) });
     expect(v.parse(detailSchema, tree(bench)).collected?.phase).toBe(phase);
-    bench.receive({ type, certificate: certified(phase, block) });
+    bench.receive({ type, certificate: phaseCertificate(phase, block) });
     expect(tree(bench).collected).toBeNull();
   });
 
   test('a block says whether it came with its proposal, and so does the list of proposals for evidence', () => {
     const [first, second] = chain(1, 2) as [Block, Block];
-    const bench = lacking(first);
+    const bench = benchMissing(first);
     bench.receive({ type: 'BLOCKS', blocks: [first], lastQC: null });
     bench.propose(second);
     expect(hotStuff.accountability?.proposalsIn(summary(bench))).toEqual([
@@ -332,7 +340,7 @@ describe('the summary of', () => {
 });
 
 const second = blockOf(2, null);
-const shown = certified('prepare', second);
+const shown = phaseCertificate('prepare', second);
 
 test.each<[HotStuffMessage, number | null, boolean, string]>([
   [proposalOf(second), 2, false, 'PROPOSAL'],
@@ -341,11 +349,11 @@ test.each<[HotStuffMessage, number | null, boolean, string]>([
   [{ type: 'PRE-COMMIT', certificate: shown }, 2, true, 'PRE-COMMIT'],
   [{ type: 'COMMIT', certificate: shown }, 2, true, 'COMMIT'],
   [{ type: 'DECIDE', certificate: shown }, 2, true, 'DECIDE'],
-  [{ type: 'NEW-VIEW', view: 2, sync: noSync }, 2, false, 'NEW-VIEW'],
+  [{ type: 'NEW-VIEW', view: 2, sync: genesisSyncInfo }, 2, false, 'NEW-VIEW'],
   [timeoutMessage(0, 2), 2, true, 'timeout'],
   [{ type: 'REQUEST', requests: [] }, null, true, 'client'],
   [{ type: 'HEARD', statement: proposalOf(second).statement }, 2, true, 'help'],
-  [sync({ highQC: shown }), 2, false, 'help'],
+  [syncMessage({ highQC: shown }), 2, false, 'help'],
   [{ type: 'FETCH', block: '', above: 0 }, null, false, 'help'],
   [{ type: 'BLOCKS', blocks: [], lastQC: null }, null, true, 'help'],
   [{ type: 'STABLE', block: second, certificate: shown }, null, false, 'help'],

@@ -3,15 +3,15 @@ import { describe, expect, test } from 'vitest';
 import type { Block, HotStuffMessage } from '#protocols/hotstuff/messages.ts';
 import { r } from '../fixtures/ids.ts';
 import { batch } from '../pbft/statements.ts';
-import { Bench, notesOf, sentOf, votesOf } from './bench.ts';
+import { HotStuffTestBench, notesOf, sentOf, votesOf } from './test-bench.ts';
 import {
   blockOf,
   certificate,
   chain,
-  noSync,
+  genesisSyncInfo,
   proposalOf,
   quorum,
-  showing,
+  syncInfoOf,
   timeout,
   timeoutMessage,
   timeouts,
@@ -21,20 +21,20 @@ import {
 import { present } from '../../setup/present.ts';
 
 /** A replica with a request to commit. */
-function busy(blocks: readonly Block[] = []): Bench {
-  const bench = new Bench();
+function busy(blocks: readonly Block[] = []): HotStuffTestBench {
+  const bench = new HotStuffTestBench();
   bench.step({ type: 'request', requests: batch(9) });
   bench.propose(...blocks);
   return bench;
 }
 
-const timersOf = (effects: ReturnType<Bench['step']>) =>
+const timersOf = (effects: ReturnType<HotStuffTestBench['step']>) =>
   effects.filter((e) => e.type === 'setTimer' || e.type === 'cancelTimer');
 
 describe('[C21] a view', () => {
   test('is timed while there is something to commit, and no longer (C19)', () => {
-    const bench = new Bench();
-    expect(timersOf(bench.born)).toEqual([]);
+    const bench = new HotStuffTestBench();
+    expect(timersOf(bench.startEffects)).toEqual([]);
     const one = blockOf(1, null, { batch: batch(1) });
     expect(timersOf(bench.propose(one))).toMatchObject([{ type: 'setTimer', timer: 'view' }]);
     const two = blockOf(2, one);
@@ -58,7 +58,7 @@ describe('[C21] a view', () => {
   test('[C27] [CS18] its timeout carries the last vote, as long as nobody has the certificate', () => {
     const bench = busy(chain(1));
     expect(sentOf(bench.timeout('view'), 'TIMEOUT')[0]?.vote?.body).toMatchObject({ view: 1 });
-    bench.receive(timeoutMessage(0, 1, { sync: showing(certificate(chain(1)[0] as Block)) }));
+    bench.receive(timeoutMessage(0, 1, { sync: syncInfoOf(certificate(chain(1)[0] as Block)) }));
     expect(bench.state.view).toBe(2);
     expect(sentOf(bench.timeout('view'), 'TIMEOUT')[0]?.vote).toBeNull();
   });
@@ -114,7 +114,7 @@ describe('[C20] timeouts', () => {
     const message: HotStuffMessage = {
       type: 'TIMEOUT',
       statement: timeout(0, 5, 4),
-      sync: noSync,
+      sync: genesisSyncInfo,
       vote: null,
     };
     expect(notesOf(bench.receive(message))).toContainEqual({
@@ -130,27 +130,35 @@ describe('[C23] [C24] sync info', () => {
 
   test('[CS20] moves a replica forward by many views in one step', () => {
     const bench = busy();
-    bench.receive({ type: 'SYNC', sync: showing(highQC, timeouts(40, quorum(), 3)), asks: false });
+    bench.receive({
+      type: 'SYNC',
+      sync: syncInfoOf(highQC, timeouts(40, quorum(), 3)),
+      asks: false,
+    });
     expect(bench.state.view).toBe(41);
   });
 
   test('[CS20] is sent only to replicas that show less', () => {
-    const bench = new Bench();
-    bench.receive({ type: 'SYNC', sync: showing(highQC, timeouts(4, quorum(), 3)), asks: false });
+    const bench = new HotStuffTestBench();
+    bench.receive({
+      type: 'SYNC',
+      sync: syncInfoOf(highQC, timeouts(4, quorum(), 3)),
+      asks: false,
+    });
     const late = bench.receive(timeoutMessage(2, 2), r(2));
     expect(sentOf(late, 'SYNC')).toMatchObject([{ to: [r(2)], sync: { highQC: { view: 3 } } }]);
-    const older = showing(certificate(chain(1)[0] as Block));
+    const older = syncInfoOf(certificate(chain(1)[0] as Block));
     expect(
       sentOf(bench.receive({ type: 'SYNC', sync: older, asks: false }, r(1)), 'SYNC'),
     ).toHaveLength(1);
-    const equal = showing(highQC, timeouts(4, quorum(), 3));
+    const equal = syncInfoOf(highQC, timeouts(4, quorum(), 3));
     expect(sentOf(bench.receive({ type: 'SYNC', sync: equal, asks: false }), 'SYNC')).toEqual([]);
   });
 
   test.each([
-    ['a certificate of too few', showing({ ...highQC, votes: votesIn(highQC).slice(1) })],
-    ['timeouts of too few', showing(highQC, timeouts(40, [0, 1]))],
-    ['timeouts that know of a higher certificate', showing(highQC, timeouts(40, quorum(), 7))],
+    ['a certificate of too few', syncInfoOf({ ...highQC, votes: votesIn(highQC).slice(1) })],
+    ['timeouts of too few', syncInfoOf(highQC, timeouts(40, [0, 1]))],
+    ['timeouts that know of a higher certificate', syncInfoOf(highQC, timeouts(40, quorum(), 7))],
   ])('is refused with %s', (_name, sync) => {
     const bench = busy();
     const effects = bench.receive({ type: 'SYNC', sync, asks: false });
@@ -186,7 +194,7 @@ describe('[C25] a timer', () => {
 });
 
 test('[C26] a proposal of a later view comes with the proof for that view, and gets a vote at once', () => {
-  const bench = new Bench();
+  const bench = new HotStuffTestBench();
   const [one] = chain(1) as [Block];
   bench.propose(one);
   const nine = blockOf(9, one);

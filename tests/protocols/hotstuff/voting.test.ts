@@ -4,7 +4,7 @@ import type { Block, Proposal } from '#protocols/hotstuff/messages.ts';
 import { c, r } from '../fixtures/ids.ts';
 import { signersOf } from '#protocols/hotstuff/certificates.ts';
 import { batch, signedRequest } from '../pbft/statements.ts';
-import { Bench, notesOf, reasonsOf, sentOf, votesOf } from './bench.ts';
+import { HotStuffTestBench, notesOf, reasonsOf, sentOf, votesOf } from './test-bench.ts';
 import {
   blockOf,
   certificate,
@@ -21,7 +21,7 @@ const carried = (block: Block, by: number) =>
 
 describe('[C3] a vote', () => {
   test('goes to the leader of the next view, after lock, vote and certificate are stored in one record', () => {
-    const bench = new Bench();
+    const bench = new HotStuffTestBench();
     const blocks = chain(1, 2, 3);
     expect(votesOf(bench.propose(...blocks.slice(0, 2)))).toEqual([
       [1, r(2)],
@@ -39,12 +39,12 @@ describe('[C3] a vote', () => {
   });
 
   test('[H9] names the views of the certificate and of the lock', () => {
-    const [, , , statement] = sentOf(new Bench().propose(...chain(1, 2, 4, 5)), 'VOTE');
+    const [, , , statement] = sentOf(new HotStuffTestBench().propose(...chain(1, 2, 4, 5)), 'VOTE');
     expect(statement?.statement.body).toMatchObject({ view: 5, justifyView: 4, lockView: 2 });
   });
 
   test('[CS16] is given once a view, and never in an earlier view', () => {
-    const bench = new Bench();
+    const bench = new HotStuffTestBench();
     const [one] = chain(1);
     bench.propose(one as Block);
     expect(bench.propose(one as Block)).toEqual([]);
@@ -53,7 +53,7 @@ describe('[C3] a vote', () => {
   });
 
   test('[HB1] is not given to a second block of a view', () => {
-    const bench = new Bench();
+    const bench = new HotStuffTestBench();
     bench.propose(...chain(1));
     const effects = bench.propose(blockOf(1, null, { batch: batch(1) }));
     expect(reasonsOf(effects)).toEqual(['second-block']);
@@ -62,7 +62,7 @@ describe('[C3] a vote', () => {
   });
 
   test('[C9] [CS18] is not given in a view that was given up', () => {
-    const bench = new Bench();
+    const bench = new HotStuffTestBench();
     bench.step({ type: 'request', requests: batch(1) });
     bench.timeout('view');
     const effects = bench.propose(...chain(1));
@@ -71,7 +71,7 @@ describe('[C3] a vote', () => {
   });
 
   test('[BH5] [C3] is not given against the lock until a certificate is higher', () => {
-    const bench = new Bench();
+    const bench = new HotStuffTestBench();
     const [one, two, three] = chain(1, 2, 3) as [Block, Block, Block];
     bench.propose(one, two, three);
     // Its certificate is of view 1: the leader has not heard of view 2.
@@ -154,7 +154,7 @@ describe('[C8] a proposal is refused', () => {
       'other-block',
     ],
   ])('%s', (_name, message, reason) => {
-    const bench = new Bench();
+    const bench = new HotStuffTestBench();
     bench.propose(one);
     const effects = bench.receive(message, message.block.proposer);
     expect(reasonsOf(effects).at(-1)).toBe(reason);
@@ -163,7 +163,7 @@ describe('[C8] a proposal is refused', () => {
   });
 
   test('[CS17] but accepted with timeouts of the previous view', () => {
-    const bench = new Bench();
+    const bench = new HotStuffTestBench();
     expect(votesOf(bench.propose(blockOf(5, null)))).toEqual([[5, r(2)]]);
     expect(bench.state.view).toBe(5);
   });
@@ -173,7 +173,7 @@ describe('[C20] votes of a quorum', () => {
   const [one, two] = chain(1, 2) as [Block, Block];
 
   test('make a certificate, and the next leader proposes on it at once', () => {
-    const bench = new Bench({ self: r(2) });
+    const bench = new HotStuffTestBench({ self: r(2) });
     bench.step({ type: 'request', requests: batch(1) });
     bench.propose(one);
     expect(bench.state.view).toBe(1);
@@ -189,7 +189,7 @@ describe('[C20] votes of a quorum', () => {
   });
 
   test('[HB15] [K10] are of distinct members, and each counts once', () => {
-    const bench = new Bench({ self: r(2) });
+    const bench = new HotStuffTestBench({ self: r(2) });
     bench.propose(one);
     for (let i = 0; i < 5; i++) bench.receive(carried(one, 0));
     bench.receive({ type: 'VOTE', statement: vote(9, one) });
@@ -198,7 +198,7 @@ describe('[C20] votes of a quorum', () => {
   });
 
   test('count for one block and one lock only', () => {
-    const bench = new Bench({ self: r(2) });
+    const bench = new HotStuffTestBench({ self: r(2) });
     bench.propose(one);
     bench.receive(carried(blockOf(1, null, { batch: batch(1) }), 0));
     bench.receive({ type: 'VOTE', statement: vote(1, one, { lockView: 1 }) });
@@ -207,7 +207,7 @@ describe('[C20] votes of a quorum', () => {
   });
 
   test('[C16] for a missing block begin the next view, and the block is fetched', () => {
-    const bench = new Bench();
+    const bench = new HotStuffTestBench();
     const effects = [0, 1, 2].flatMap((by) => bench.receive(carried(two, by)));
     expect(bench.state.view).toBe(3);
     expect(sentOf(effects, 'FETCH')).toMatchObject([{ block: digestOf(two), above: 0 }]);
@@ -219,7 +219,7 @@ describe('[C7] [C17] executing', () => {
   const pool = [signedRequest(1), signedRequest(2), signedRequest(3)];
 
   test('[CS22] runs oldest first, and runs a command in three blocks once', () => {
-    const bench = new Bench();
+    const bench = new HotStuffTestBench();
     const one = blockOf(1, null, { batch: pool.slice(0, 2) });
     const two = blockOf(2, one, { batch: pool.slice(0, 1) });
     const three = blockOf(3, two, { batch: pool });
@@ -234,7 +234,7 @@ describe('[C7] [C17] executing', () => {
   });
 
   test('[C6] waits for the three-chain', () => {
-    const bench = new Bench();
+    const bench = new HotStuffTestBench();
     const one = blockOf(1, null, { batch: batch(1) });
     const two = blockOf(2, one);
     const three = blockOf(3, two);
@@ -245,7 +245,7 @@ describe('[C7] [C17] executing', () => {
   });
 
   test('[H7] a commit that conflicts with an earlier one stops a replica, also after a restart', () => {
-    const bench = new Bench();
+    const bench = new HotStuffTestBench();
     bench.propose(...chain(1, 2, 3, 4));
     expect(bench.state.committed.height).toBe(1);
     const other = blockOf(5, null);
@@ -254,13 +254,13 @@ describe('[C7] [C17] executing', () => {
     const effects = bench.propose(other, six, seven, blockOf(8, seven));
     expect(notesOf(effects).at(-1)?.note).toBe('assumptionBroken');
     expect(votesOf(effects).at(-1)?.[0]).toBeLessThan(8);
-    const again = new Bench({ disk: bench.disk });
+    const again = new HotStuffTestBench({ disk: bench.disk });
     expect(again.state.stopped).toBe(bench.state.stopped);
     expect(again.propose(blockOf(9, blockOf(8, seven)))).toEqual([]);
   });
 
   test('[C17] [C18] a block leaves out commands of uncommitted blocks below it; those of an abandoned block return', () => {
-    const bench = new Bench({ self: r(2) });
+    const bench = new HotStuffTestBench({ self: r(2) });
     bench.step({ type: 'request', requests: pool.slice(0, 2) });
     const one = blockOf(1, null, { batch: pool.slice(0, 1) });
     bench.propose(one);
@@ -276,7 +276,7 @@ describe('[C7] [C17] executing', () => {
   });
 
   test('[H8] a request is sent to everybody once, and an executed one is answered again', () => {
-    const bench = new Bench();
+    const bench = new HotStuffTestBench();
     const asked = bench.step({ type: 'request', requests: batch(1) });
     expect(sentOf(asked, 'REQUEST').map(({ to }) => to)).toEqual([[r(0), r(1), r(2)]]);
     expect(sentOf(bench.step({ type: 'request', requests: batch(1) }), 'REQUEST')).toEqual([]);

@@ -12,8 +12,8 @@ import { noConsensus } from '#protocols/noconsensus/protocol.ts';
 import { compareStamps, mergedBytesMax } from '#protocols/noconsensus/rules.ts';
 import { heartbeatTimer, type StoreEffect } from '#protocols/noconsensus/state.ts';
 import { applyWrites } from '#runtime/host/storage.ts';
-import { seated } from '../shared/client/options.ts';
-import { c, put, r, roster, shownPut } from '../fixtures/ids.ts';
+import { clientOptionsFor } from '../shared/client/options.ts';
+import { c, put, r, roster, putSummary } from '../fixtures/ids.ts';
 import { isFullSize } from '../../setup/size.ts';
 
 class Seat {
@@ -41,14 +41,14 @@ class Seat {
   ask(time: number, command: StoreCommand, seq = time): StoreEffect[] {
     const request = { client: c(this.i), seq, ackedBelow: 1, command, time };
     const effects = this.replica.step({ type: 'request', requests: [request] });
-    return [...effects, ...sentTo(this.i, effects).flatMap((own) => this.hear(this.i, own))];
+    return [...effects, ...sentTo(this.i, effects).flatMap((own) => this.receive(this.i, own))];
   }
 
   put(time: number, value: string, key = 'lunch'): StoreEffect[] {
     return this.ask(time, { op: 'put', key, value });
   }
 
-  hear(from: number, message: StoreMessage): readonly StoreEffect[] {
+  receive(from: number, message: StoreMessage): readonly StoreEffect[] {
     return this.replica.step({ type: 'receive', from: r(from), message });
   }
 
@@ -70,7 +70,7 @@ const notes = (effects: readonly StoreEffect[]) =>
 
 /** Carries what `from` sent to `to`, and all answers. Returns the messages. */
 function carry(from: Seat, to: Seat, effects: readonly StoreEffect[]): StoreMessage[] {
-  return sentTo(to.i, effects).flatMap((one) => [one, ...carry(to, from, to.hear(from.i, one))]);
+  return sentTo(to.i, effects).flatMap((one) => [one, ...carry(to, from, to.receive(from.i, one))]);
 }
 
 const repair = (a: Seat, b: Seat, heartbeats: number): StoreMessage[] =>
@@ -100,7 +100,7 @@ test('[NC1] stamps compare by time, then by client, then by number', () => {
 });
 
 test('[NC2] a retry keeps its stamp, and a clock that is set back lowers no stamp', () => {
-  const client = new Client(seated(3));
+  const client = new Client(clientOptionsFor(3));
   client.submit([put('x', 'a')], 5_000);
   client.submit([put('x', 'b')], 1_000);
   client.submit([put('x', 'c')], 6_000);
@@ -114,9 +114,9 @@ test('[NC2] a retry keeps its stamp, and a clock that is set back lowers no stam
 
 test('[NC3] a replica confirms a higher version after its disk, and a lower one without taking it', () => {
   const seat = new Seat(0);
-  const higher = seat.hear(1, { type: 'Write', version: version(5, 'soup') });
+  const higher = seat.receive(1, { type: 'Write', version: version(5, 'soup') });
   expect([higher[0]?.type, higher.at(-1)?.type]).toEqual(['persist', 'send']);
-  const lower = seat.hear(1, { type: 'Write', version: version(4, 'pizza') });
+  const lower = seat.receive(1, { type: 'Write', version: version(4, 'pizza') });
   expect(sentTo(1, lower)).toMatchObject([{ type: 'Written' }]);
   expect(seat.lunch).toBe('soup');
 });
@@ -124,8 +124,8 @@ test('[NC3] a replica confirms a higher version after its disk, and a lower one 
 test('[NC3] two values with one stamp become equal', () => {
   const a = new Seat(0);
   const b = new Seat(1);
-  a.hear(1, { type: 'Write', version: version(5, 'a!') });
-  b.hear(0, { type: 'Write', version: version(5, 'b!') });
+  a.receive(1, { type: 'Write', version: version(5, 'a!') });
+  b.receive(0, { type: 'Write', version: version(5, 'b!') });
   repair(a, b, 1);
   expect([a.lunch, b.lunch]).toEqual(['b!', 'b!']);
 });
@@ -133,9 +133,12 @@ test('[NC3] two values with one stamp become equal', () => {
 test('[NC4] [K9] [K10] a write waits for W different members', () => {
   const seat = new Seat(0, { n: 5, switches: ['majorities'] });
   const written = { type: 'Written', client: c(0), seq: 1 } as const;
-  const early = [...seat.put(1, 'soup'), ...[1, 1, 9].flatMap((from) => seat.hear(from, written))];
+  const early = [
+    ...seat.put(1, 'soup'),
+    ...[1, 1, 9].flatMap((from) => seat.receive(from, written)),
+  ];
   expect(results(early)).toEqual([]);
-  expect(results(seat.hear(2, written))).toEqual([{ ok: true, value: 'soup' }]);
+  expect(results(seat.receive(2, written))).toEqual([{ ok: true, value: 'soup' }]);
 });
 
 test('[NC4] [NC5] a read gives the highest version among R, and writes nothing back', () => {
@@ -143,8 +146,8 @@ test('[NC4] [NC5] a read gives the highest version among R, and writes nothing b
   const found = (time: number, value: string) =>
     ({ type: 'Found', client: c(0), seq: 9, version: version(time, value) }) as const;
   seat.ask(9, { op: 'get', key: 'lunch' });
-  expect(results(seat.hear(1, found(3, 'new')))).toEqual([]);
-  expect(results(seat.hear(2, found(2, 'old')))).toEqual([{ ok: true, value: 'new' }]);
+  expect(results(seat.receive(1, found(3, 'new')))).toEqual([]);
+  expect(results(seat.receive(2, found(2, 'old')))).toEqual([{ ok: true, value: 'new' }]);
   expect(seat.lunch).toBeNull();
 });
 
@@ -199,9 +202,9 @@ if (isFullSize) {
   test('[NC8] [K11] a seat that breaks the limit cannot fill the memory of another', () => {
     const seat = new Seat(0);
     for (let i = 0; i < 140; i++)
-      seat.hear(1, { type: 'Write', version: version(1, longest, `${i}`) });
+      seat.receive(1, { type: 'Write', version: version(1, longest, `${i}`) });
     expect(seat.replica.state.versions.bytes).toBeLessThanOrEqual(mergedBytesMax(2));
-    expect(seat.hear(1, { type: 'Write', version: version(1, longest, 'more') })).toEqual([]);
+    expect(seat.receive(1, { type: 'Write', version: version(1, longest, 'more') })).toEqual([]);
   });
 }
 
@@ -228,10 +231,12 @@ test('[NC7] [K11] repeated digests draw one repair in a heartbeat, and a repair 
   const digests = sentTo(0, b.beat());
   const parts = sentTo(
     1,
-    [...digests, ...digests].flatMap((one) => a.hear(1, one)),
+    [...digests, ...digests].flatMap((one) => a.receive(1, one)),
   );
   expect(parts).toHaveLength(1);
-  expect(parts.flatMap((one) => a.hear(1, { ...one, versions: [] } as StoreMessage))).toEqual([]);
+  expect(parts.flatMap((one) => a.receive(1, { ...one, versions: [] } as StoreMessage))).toEqual(
+    [],
+  );
 });
 
 test('[NC9] a write is lost only if the winner was written without knowledge of it', () => {
@@ -241,10 +246,10 @@ test('[NC9] a write is lost only if the winner was written without knowledge of 
   a.put(2, 'soup');
   const [write] = sentTo(1, a.put(5, 'cake'));
   expect(notes(b.put(3, 'pizza'))).toMatchObject([{}, { note: 'overwritten', lead: 2 }]);
-  expect(notes(b.hear(0, write as StoreMessage)).at(-1)).toMatchObject({
+  expect(notes(b.receive(0, write as StoreMessage)).at(-1)).toMatchObject({
     note: 'lost',
-    losingWrite: shownPut('lunch', 'pizza'),
-    winningWrite: shownPut('lunch', 'cake'),
+    losingWrite: putSummary('lunch', 'pizza'),
+    winningWrite: putSummary('lunch', 'cake'),
     time: 3,
     lead: 2,
   });

@@ -4,8 +4,8 @@ import { quietWorld, type Script, type ScriptStep } from '#protocols/shared/chec
 import { detailOf } from '#protocols/noconsensus/summary.ts';
 import { noConsensusHarness } from '#protocols/noconsensus/testing/index.ts';
 import * as schedules from '#protocols/noconsensus/testing/schedules.ts';
-import { reachedIn, campaign } from '#runtime/simulator/campaign.ts';
-import { judgeAnswers, notLinearizable } from '#runtime/simulator/checks/history.ts';
+import { countDeepStates, runCampaign } from '#runtime/simulator/campaign.ts';
+import { checkClientAnswers, notLinearizableTitle } from '#runtime/simulator/checks/history.ts';
 import { runSeed } from '#runtime/simulator/run.ts';
 import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';
@@ -19,7 +19,7 @@ function playedTo(script: Script, until: number) {
   const { simulation } = playback;
   simulation.start();
   while (playback.next <= until) playback.runNext();
-  expect(simulation.watch.violation).toBeNull();
+  expect(simulation.monitor.violation).toBeNull();
   const stores = simulation.machines.map(({ service }) => service?.store);
   return {
     simulation,
@@ -57,14 +57,14 @@ test('[NCS2] both sides buy the one car, and the checker finds no order for that
   ]);
   const healed = atStop(schedules.oneCar, 1);
   expect(healed.copies('car')).toEqual(five('sold to S3'));
-  expect(judgeAnswers(healed.simulation)).toMatchObject({ id: 'I16' });
+  expect(checkClientAnswers(healed.simulation)).toMatchObject({ id: 'I16' });
 });
 
 test('[NC2] without any fault, a write loses to an older one whose clock is ahead', () => {
   expect(atStop(schedules.clockAhead, 0).copies('lunch')).toEqual(five('soup'));
   const later = atStop(schedules.clockAhead, 1);
   expect(later.answers).toEqual([ok('soup'), ok('pizza'), ok('soup')]);
-  expect(judgeAnswers(later.simulation)).toMatchObject({ id: 'I16' });
+  expect(checkClientAnswers(later.simulation)).toMatchObject({ id: 'I16' });
 });
 
 test('[NCS3] with majorities, the smaller side waits until the network heals', () => {
@@ -80,10 +80,10 @@ test('[NCS4] with majorities, a read finds the new value and a later one the old
   const first = atStop(schedules.newThenOld, 0);
   expect(first.copies('lunch')).toEqual(['pizza', 'soup', 'soup']);
   expect(first.answers).toEqual([ok('soup'), null, ok('pizza')]);
-  expect(judgeAnswers(first.simulation)).toBe('ok');
+  expect(checkClientAnswers(first.simulation)).toBe('ok');
   const second = atStop(schedules.newThenOld, 1);
   expect(second.answers.at(-1)).toEqual(ok('soup'));
-  expect(judgeAnswers(second.simulation)).toMatchObject({ id: 'I16' });
+  expect(checkClientAnswers(second.simulation)).toMatchObject({ id: 'I16' });
 });
 
 test('[NCS5] a chat whose lines have their own keys loses nothing', () => {
@@ -137,8 +137,8 @@ if (isFullSize) {
 test('a campaign counts the runs that are not linearizable, and none of them fails', () => {
   const plan = { outsiders: 'away', liars: 0, switches: [], tactics: [], mode: 'safety' } as const;
   const sizes = { nodes: [3], seeds: [1, 3], eventsMax: 800 } as const;
-  const summaries = campaign({ harness }, { ...plan, ...sizes }, () => undefined);
+  const summaries = runCampaign({ harness }, { ...plan, ...sizes }, () => undefined);
   expect(summaries[0]?.failures).toEqual([]);
-  expect(reachedIn(harness, [], summaries)[notLinearizable]).toBeGreaterThan(0);
-  expect(reachedIn(harness, [], [])[notLinearizable]).toBe(0);
+  expect(countDeepStates(harness, [], summaries)[notLinearizableTitle]).toBeGreaterThan(0);
+  expect(countDeepStates(harness, [], [])[notLinearizableTitle]).toBe(0);
 });

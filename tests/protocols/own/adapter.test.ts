@@ -10,8 +10,8 @@ import type { OwnMessage } from '#protocols/own/messages.ts';
 import { type OwnNote, ownOutline } from '#protocols/own/protocol.ts';
 import { sampleSource } from '#protocols/own/sample.ts';
 import type { OwnState } from '#protocols/own/state.ts';
-import { sandbox } from '../../runtime/sandbox/files.ts';
-import { isFullSize, size } from '../../setup/size.ts';
+import { sandbox } from '../../runtime/sandbox/sandbox-fixtures.ts';
+import { isFullSize, bySuiteSize } from '../../setup/size.ts';
 
 function run(open: OpenFile, seed: number, isTraced = false) {
   const unused = () => Promise.reject(new Error('not used'));
@@ -22,14 +22,14 @@ function run(open: OpenFile, seed: number, isTraced = false) {
     harness: unused,
   };
   const harness = harnessOf(protocol, {}) as AnyHarness;
-  const eventsMax = size({ quick: 1_000, full: 3_000 });
+  const eventsMax = bySuiteSize({ quick: 1_000, full: 3_000 });
   return runSeed({ harness }, { seed, nodes: 3, mode: 'safety', eventsMax });
 }
 
 const sample = compileRaft(sandbox, sampleSource);
 
 test('the sample serves clients under faults', () => {
-  const outcomes = size({ quick: [2], full: [1, 2, 3, 4] }).map((seed) => run(sample, seed));
+  const outcomes = bySuiteSize({ quick: [2], full: [1, 2, 3, 4] }).map((seed) => run(sample, seed));
   expect(outcomes.flatMap(({ violation }) => violation ?? [])).toEqual([]);
   expect(Math.max(...outcomes.map(({ commits }) => commits))).toBeGreaterThan(5);
 });

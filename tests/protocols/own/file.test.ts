@@ -6,7 +6,11 @@ import type { OwnMessage } from '#protocols/own/messages.ts';
 import { logIn, logWrites } from '#protocols/own/records.ts';
 import { sampleSource } from '#protocols/own/sample.ts';
 import { isFullSize } from '../../setup/size.ts';
-import { failureOf, sandbox, setting } from '../../runtime/sandbox/files.ts';
+import {
+  startupFailureOf,
+  sandbox,
+  testFileSetting,
+} from '../../runtime/sandbox/sandbox-fixtures.ts';
 
 const status = `function status() { return { role: 'follower', term: 0, leader: null }; }`;
 const entry = (term: number) => ({ term, command: `c${term}` });
@@ -17,14 +21,14 @@ const printsOf = ({ actions }: FileStep) =>
 function afterCrash(first: string, change: string) {
   const source = `const saved = disk(${first}); console.log(saved);\nfunction onTimer() {\n${change}\n}\n${status}`;
   const open = compileRaft(sandbox, source);
-  const file = open(setting);
+  const file = open(testFileSetting);
   const steps = [file.call({ type: 'start' }), file.call({ type: 'timer', name: 'a' })] as const;
   file.close();
   const records = new Map<string, Json>();
   for (const write of steps.flatMap(({ writes }) => writes)) {
     if (write.type === 'put') records.set(write.key, write.value);
   }
-  const next = open({ ...setting, records });
+  const next = open({ ...testFileSetting, records });
   const restart = next.call({ type: 'start' });
   next.close();
   return {
@@ -135,7 +139,10 @@ test.each([
   ['disk([])', 'Give disk() an object'],
   [`Object.prototype.toJSON = () => 5; cancelTimer('a')`, 'has changed built-in objects'],
 ])('%s has a sentence and its line', (call, says) => {
-  expect(failureOf(`${status}\n${call}`)).toEqual({ text: expect.stringContaining(says), line: 2 });
+  expect(startupFailureOf(`${status}\n${call}`)).toEqual({
+    text: expect.stringContaining(says),
+    line: 2,
+  });
 });
 
 test.each([
@@ -143,12 +150,12 @@ test.each([
   [`{ role: 'leader', term: 0, leader: 9 }`, 'no replica has this number'],
   ['undefined', 'In status(), role must be'],
 ])('the status %s is refused', (value, says) => {
-  const failure = failureOf(`function status() {\n  return ${value};\n}`);
+  const failure = startupFailureOf(`function status() {\n  return ${value};\n}`);
   expect(failure).toEqual({ text: expect.stringContaining(says), line: 2 });
 });
 
 test('a missing function is named when it is needed', () => {
-  const file = compileRaft(sandbox, status)(setting);
+  const file = compileRaft(sandbox, status)(testFileSetting);
   expect(file.call({ type: 'start' }).failure).toBeNull();
   expect(file.call({ type: 'timer', name: 'a' }).failure).toEqual({
     text: 'The file must declare a function onTimer.',
@@ -158,14 +165,14 @@ test('a missing function is named when it is needed', () => {
 
 test('a call that fails keeps its prints and lines, and sends nothing', () => {
   const source = `console.log('votes', new Set([1]));\nsend(2, { type: 'Vote', term: 1, granted: true });\nnull.a;\n1;`;
-  const step = compileRaft(sandbox, source)(setting).call({ type: 'start' });
+  const step = compileRaft(sandbox, source)(testFileSetting).call({ type: 'start' });
   expect(step.actions).toEqual([{ type: 'print', text: 'votes [1]', line: 1 }]);
   expect(step.lines).toEqual([1, 2, 3]);
 });
 
 test('a message has the line of its send, and status() is not among the lines that ran', () => {
   const source = `${status}\nconst one = () => 1;\nsend(2, {\n  type: 'Vote', term: one(), granted: true,\n});`;
-  const step = compileRaft(sandbox, source)(setting).call({ type: 'start' });
+  const step = compileRaft(sandbox, source)(testFileSetting).call({ type: 'start' });
   expect(step).toMatchObject({ actions: [{ type: 'send', line: 3 }], lines: [2, 3] });
 });
 
@@ -181,7 +188,7 @@ if (isFullSize) {
     const puts = logWrites(0, log).flatMap((write) =>
       write.type === 'put' ? [[write.key, write.value] as const] : [],
     );
-    const file = compileRaft(sandbox, sampleSource)({ ...setting, records: new Map(puts) });
+    const file = compileRaft(sandbox, sampleSource)({ ...testFileSetting, records: new Map(puts) });
     expect(file.call({ type: 'start' }).failure).toBeNull();
     const message = {
       type: 'Append',

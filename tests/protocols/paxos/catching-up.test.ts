@@ -11,108 +11,108 @@ import { r } from '../fixtures/ids.ts';
 import {
   accept,
   decided,
-  following,
-  leading,
+  followerBench,
+  leaderBench,
   longRequests,
-  OWN,
+  ownValue,
   prepare,
-  Seat,
+  PaxosTestBench,
   vote,
   X,
   Y,
-} from './seat.ts';
+} from './test-bench.ts';
 
 const fetch = (slot: number, of = 0, offset = 0) => ({ type: 'Fetch', slot, of, offset }) as const;
 const knows = (decidedUpTo: number) => ({ type: 'Decided', votes: [], decidedUpTo }) as const;
 const large = { taker: 2, requests: longRequests(10, 2) };
 
 /** It has executed these values, and has taken a snapshot after each `every` commands. */
-function knowing(values: readonly Value[], every = 0): Seat {
-  const seat = new Seat(paxos, { snapshots: { every, kept: 0 } });
-  for (const [i, value] of values.entries()) seat.hear(2, decided(vote(i + 1, 2, value)));
-  return seat;
+function knowing(values: readonly Value[], every = 0): PaxosTestBench {
+  const bench = new PaxosTestBench(paxos, { snapshots: { every, kept: 0 } });
+  for (const [i, value] of values.entries()) bench.receive(2, decided(vote(i + 1, 2, value)));
+  return bench;
 }
 
 /** The snapshot of slot 2, with three commands, in two pieces. */
 function pieces() {
-  const giver = knowing([X, { taker: 2, requests: [...Y.requests, ...OWN.requests] }], 3);
-  const [whole = expect.fail()] = giver.hear(0, fetch(1)).of('Snapshot');
+  const giver = knowing([X, { taker: 2, requests: [...Y.requests, ...ownValue.requests] }], 3);
+  const [whole = expect.fail()] = giver.receive(0, fetch(1)).of('Snapshot');
   const first = { ...whole, data: whole.data.slice(0, 10), done: false };
   return { giver, whole, first, second: { ...whole, offset: 10, data: whole.data.slice(10) } };
 }
 
 describe('a replica that lacks decisions', () => {
   test('has one question on its way, until it makes progress or the answer is overdue', () => {
-    const seat = new Seat(paxos);
-    expect(seat.hear(0, knows(0)).effects).toEqual([]);
-    const { sent, timers: set } = seat.hear(0, knows(3));
+    const bench = new PaxosTestBench(paxos);
+    expect(bench.receive(0, knows(0)).effects).toEqual([]);
+    const { sent, timers: set } = bench.receive(0, knows(3));
     expect([sent, set]).toEqual([
       [{ ...fetch(1), to: [0] }],
       { fetch: Array(2).fill(2 * profiles.fast.heartbeatTicks) },
     ]);
-    expect(seat.hear(2, knows(3)).effects).toEqual([]);
-    seat.ring(timers.fetch);
-    expect(seat.hear(2, knows(3)).sent).toEqual([{ ...fetch(1), to: [2] }]);
-    expect(seat.hear(2, { ...knows(3), votes: [vote(1, 2, X)] }).sent).toEqual([
+    expect(bench.receive(2, knows(3)).effects).toEqual([]);
+    bench.timeout(timers.fetch);
+    expect(bench.receive(2, knows(3)).sent).toEqual([{ ...fetch(1), to: [2] }]);
+    expect(bench.receive(2, { ...knows(3), votes: [vote(1, 2, X)] }).sent).toEqual([
       { ...fetch(2), to: [2] },
     ]);
   });
 
   test('collects the pieces of a snapshot in order, from any replica, and stores it', () => {
     const { giver, first, second } = pieces();
-    const seat = new Seat(paxos);
-    expect(seat.hear(0, second).effects).toEqual([]);
-    expect(seat.hear(0, first).sent).toEqual([{ ...fetch(1, 2, 10), to: [0] }]);
+    const bench = new PaxosTestBench(paxos);
+    expect(bench.receive(0, second).effects).toEqual([]);
+    expect(bench.receive(0, first).sent).toEqual([{ ...fetch(1, 2, 10), to: [0] }]);
     for (const wrong of [first, { ...second, of: 3 }])
-      expect(seat.hear(0, wrong).effects).toEqual([]);
-    seat.hear(0, knows(0));
-    const { notes, sent } = seat.hear(2, second);
+      expect(bench.receive(0, wrong).effects).toEqual([]);
+    bench.receive(0, knows(0));
+    const { notes, sent } = bench.receive(2, second);
     expect([notes, sent]).toEqual([
       [{ note: 'snapshotRestored', lastIncludedIndex: 2, from: r(2) }],
       [{ ...fetch(3), to: [2] }],
     ]);
-    expect(seat.restarted().state).toMatchObject({ decidedUpTo: 2, lastApplied: 3 });
-    expect(seat.service.digest()).toBe(giver.service.digest());
+    expect(bench.restarted().state).toMatchObject({ decidedUpTo: 2, lastApplied: 3 });
+    expect(bench.service.digest()).toBe(giver.service.digest());
   });
 
   test('begins anew with the first piece of another snapshot, and drops pieces that decisions have overtaken', () => {
     const { first } = pieces();
-    const seat = new Seat(paxos);
-    seat.hear(0, { ...first, of: 5 });
-    expect(seat.hear(0, first).sent).toMatchObject([fetch(1, 2, 10)]);
-    seat.hear(0, decided(vote(1, 2, X), vote(2, 2, Y)));
-    expect([seat.hear(0, first).effects, seat.state.incoming]).toEqual([[], null]);
+    const bench = new PaxosTestBench(paxos);
+    bench.receive(0, { ...first, of: 5 });
+    expect(bench.receive(0, first).sent).toMatchObject([fetch(1, 2, 10)]);
+    bench.receive(0, decided(vote(1, 2, X), vote(2, 2, Y)));
+    expect([bench.receive(0, first).effects, bench.state.incoming]).toEqual([[], null]);
   });
 
   test.each([
     ['that no replica can have written', { data: '{}' }],
     ['that has no more commands than it has executed', { index: 1 }],
   ])('loads no snapshot %s', (_, change) => {
-    const seat = knowing([X]);
+    const bench = knowing([X]);
     expect([
-      seat.hear(0, { ...pieces().whole, ...change }).effects,
-      seat.state.decidedUpTo,
+      bench.receive(0, { ...pieces().whole, ...change }).effects,
+      bench.state.decidedUpTo,
     ]).toEqual([[], 1]);
   });
 
   test('forgets what it had of the slots of a snapshot, and executes the decisions after it', () => {
-    const seat = new Seat(paxos);
-    seat.write();
-    for (const slot of [2, 4]) seat.hear(2, accept(2, slot, [Y]));
-    seat.hear(0, decided(vote(2, 2, Y), vote(3, 2, noop)));
-    expect(seat.hear(0, pieces().whole).of('Prepare')).toMatchObject([prepare(4, 4)]);
-    const { accepted, promises, decided: known } = seat.state;
+    const bench = new PaxosTestBench(paxos);
+    bench.write();
+    for (const slot of [2, 4]) bench.receive(2, accept(2, slot, [Y]));
+    bench.receive(0, decided(vote(2, 2, Y), vote(3, 2, noop)));
+    expect(bench.receive(0, pieces().whole).of('Prepare')).toMatchObject([prepare(4, 4)]);
+    const { accepted, promises, decided: known } = bench.state;
     expect([accepted.keys(), [...promises.keys()], known.keys()]).toEqual([[4], [4], [3]]);
   });
 
   test('polls the others although a question is on its way, but not while a snapshot arrives', () => {
-    const seat = new Seat(paxos);
-    seat.hear(2, knows(3));
-    expect(seat.ring(timers.poll).names).toEqual(['Fetch']);
-    seat.hear(2, pieces().first);
-    expect(seat.ring(timers.poll).names).toEqual([]);
-    seat.ring(timers.fetch);
-    expect(seat.ring(timers.poll).names).toEqual(['Fetch']);
+    const bench = new PaxosTestBench(paxos);
+    bench.receive(2, knows(3));
+    expect(bench.timeout(timers.poll).names).toEqual(['Fetch']);
+    bench.receive(2, pieces().first);
+    expect(bench.timeout(timers.poll).names).toEqual([]);
+    bench.timeout(timers.fetch);
+    expect(bench.timeout(timers.poll).names).toEqual(['Fetch']);
   });
 
   test('[K7] takes no snapshot whose numbers leave no room to count on', () => {
@@ -122,14 +122,14 @@ describe('a replica that lacks decisions', () => {
   });
 
   test('[FP9] offers its value again above a snapshot', () => {
-    const seat = following(fastPaxos);
-    seat.write();
-    expect(seat.hear(0, pieces().whole).of('Propose')).toMatchObject([{ vote: { slot: 3 } }]);
-    expect([...seat.state.tallies.keys()]).toEqual([3]);
+    const bench = followerBench(fastPaxos);
+    bench.write();
+    expect(bench.receive(0, pieces().whole).of('Propose')).toMatchObject([{ vote: { slot: 3 } }]);
+    expect([...bench.state.tallies.keys()]).toEqual([3]);
   });
 
   test('[MP8] steps down if it leads', () => {
-    expect(leading().hear(0, pieces().whole).notes).toContainEqual({
+    expect(leaderBench().receive(0, pieces().whole).notes).toContainEqual({
       note: 'steppedDown',
       ballot: 1,
       reason: 'outbid',
@@ -138,20 +138,20 @@ describe('a replica that lacks decisions', () => {
 });
 
 describe('a replica that is asked', () => {
-  const slotsIn = (seat: Seat, from: number) =>
-    seat
-      .hear(0, fetch(from))
+  const slotsIn = (bench: PaxosTestBench, from: number) =>
+    bench
+      .receive(0, fetch(from))
       .of('Decided')
       .flatMap(({ votes }) => votes.map(({ slot }) => slot));
 
   test('sends the executed slots from there on, and nothing above a gap', () => {
-    const seat = knowing([X, Y, noop]);
-    seat.hear(2, decided(vote(5, 2, X)));
-    expect([2, 3, 4, 5, 0].map((from) => slotsIn(seat, from))).toEqual([[2, 3], [3], [], [], []]);
+    const bench = knowing([X, Y, noop]);
+    bench.receive(2, decided(vote(5, 2, X)));
+    expect([2, 3, 4, 5, 0].map((from) => slotsIn(bench, from))).toEqual([[2, 3], [3], [], [], []]);
   });
 
   test('sends no snapshot to a replica that lacks nothing', () => {
-    expect(knowing([X], 1).hear(0, fetch(2)).effects).toEqual([]);
+    expect(knowing([X], 1).receive(0, fetch(2)).effects).toEqual([]);
   });
 
   test('sends as many as fit a message', () => {
@@ -169,27 +169,27 @@ describe('a replica that is asked', () => {
   ])(
     '[K11] gives the same %s only a few times in a period, and again after it or after a sleep',
     (_, every) => {
-      const seat = knowing([large, large], every);
+      const bench = knowing([large, large], every);
       const answers = () =>
-        Array.from({ length: 30 }, () => seat.hear(0, fetch(1)).sent).flat().length;
+        Array.from({ length: 30 }, () => bench.receive(0, fetch(1)).sent).flat().length;
       expect(answers()).toBeLessThan(15);
-      seat.ring(transfersTimer);
+      bench.timeout(transfersTimer);
       expect(answers()).toBeGreaterThan(0);
-      seat.on({ type: 'wake', elapsedTicks: 1 });
+      bench.on({ type: 'wake', elapsedTicks: 1 });
       expect(answers()).toBeGreaterThan(0);
     },
   );
 
   test('goes on with a snapshot where the asker is, and keeps the slots after it meanwhile', () => {
-    const seat = knowing([X], 1);
-    expect(seat.hear(0, fetch(1, 1, 10)).sent).toMatchObject([
+    const bench = knowing([X], 1);
+    expect(bench.receive(0, fetch(1, 1, 10)).sent).toMatchObject([
       { type: 'Snapshot', of: 1, index: 1, offset: 10, to: [0] },
     ]);
-    for (const slot of [2, 3]) seat.hear(2, decided(vote(slot, 2, noop)));
-    expect(seat.hear(0, fetch(1)).sent).toMatchObject([{ type: 'Snapshot', of: 1, offset: 0 }]);
-    expect(slotsIn(seat, 2)).toEqual([2, 3]);
-    seat.hear(2, decided(vote(4, 2, noop)));
-    expect(slotsIn(seat, 2)).toEqual([2, 3, 4]);
-    expect(seat.hear(0, fetch(1)).sent).toMatchObject([{ type: 'Snapshot', of: 4 }]);
+    for (const slot of [2, 3]) bench.receive(2, decided(vote(slot, 2, noop)));
+    expect(bench.receive(0, fetch(1)).sent).toMatchObject([{ type: 'Snapshot', of: 1, offset: 0 }]);
+    expect(slotsIn(bench, 2)).toEqual([2, 3]);
+    bench.receive(2, decided(vote(4, 2, noop)));
+    expect(slotsIn(bench, 2)).toEqual([2, 3, 4]);
+    expect(bench.receive(0, fetch(1)).sent).toMatchObject([{ type: 'Snapshot', of: 4 }]);
   });
 });

@@ -9,60 +9,60 @@ import {
   accept,
   accepted,
   decided,
-  following,
-  leading,
+  followerBench,
+  leaderBench,
   longRequests,
-  OWN,
+  ownValue,
   prepare,
   promise,
-  sorted,
+  groupEffects,
   valueOf,
   vote,
   X,
   Y,
-  type Seat,
-} from './seat.ts';
-import { shownPut } from '../fixtures/ids.ts';
+  type PaxosTestBench,
+} from './test-bench.ts';
+import { putSummary } from '../fixtures/ids.ts';
 
 const all = [0, 1, 2, 3, 4];
-const acceptor = (switches: string[] = []) => following(fastPaxos, { n: 5, switches });
-const coordinator = (switches: string[] = []) => leading(fastPaxos, { n: 5, switches });
+const acceptor = (switches: string[] = []) => followerBench(fastPaxos, { n: 5, switches });
+const coordinator = (switches: string[] = []) => leaderBench(fastPaxos, { n: 5, switches });
 const propose = (one: Vote) => ({ type: 'Propose', vote: one }) as const;
 
 /** Replicas 0, 2, 3 and 4 vote for these values in the seat's ballot. Returns the effects of all votes. */
-function votes(seat: Seat, values: readonly Value[], slot = 1, step = 0) {
-  const ballot = seat.state.currentTerm;
-  return sorted(
+function votes(bench: PaxosTestBench, values: readonly Value[], slot = 1, step = 0) {
+  const ballot = bench.state.currentTerm;
+  return groupEffects(
     values.flatMap(
       (value, i) =>
-        seat.hear(i === 0 ? 0 : i + 1, { type: 'Vote', vote: vote(slot, ballot, value, step) })
+        bench.receive(i === 0 ? 0 : i + 1, { type: 'Vote', vote: vote(slot, ballot, value, step) })
           .effects,
     ),
   );
 }
 
 /** The coordinator looks at the slots that take too long. */
-function overdue(seat: Seat) {
-  for (let i = 0; i < 3; i++) seat.ring(timers.heartbeat);
-  return seat.ring(timers.heartbeat);
+function overdue(bench: PaxosTestBench) {
+  for (let i = 0; i < 3; i++) bench.timeout(timers.heartbeat);
+  return bench.timeout(timers.heartbeat);
 }
 
 describe('an acceptor', () => {
   test('[FP2] [K2] votes for the first value, on its disk before all hear of it', () => {
-    const seat = acceptor();
-    const { effects, sent } = seat.hear(0, propose(vote(1, 2, X)));
+    const bench = acceptor();
+    const { effects, sent } = bench.receive(0, propose(vote(1, 2, X)));
     expect([effects[0]?.type, sent]).toEqual([
       'persist',
       [{ type: 'Vote', vote: vote(1, 2, X), to: all }],
     ]);
-    expect(seat.hear(3, propose(vote(1, 2, Y))).effects).toEqual([]);
+    expect(bench.receive(3, propose(vote(1, 2, Y))).effects).toEqual([]);
   });
 
   test('[FP2] [K11] repeats its vote to the coordinator; a large one only three times in a period', () => {
-    const seat = acceptor();
+    const bench = acceptor();
     const large = vote(1, 2, { taker: 0, requests: longRequests(1, 0) });
-    expect(seat.hear(2, propose(large)).sent).toHaveLength(1);
-    const answers = [1, 2, 3, 4].map(() => seat.hear(2, propose(vote(1, 2, noop))).sent);
+    expect(bench.receive(2, propose(large)).sent).toHaveLength(1);
+    const answers = [1, 2, 3, 4].map(() => bench.receive(2, propose(vote(1, 2, noop))).sent);
     expect(answers).toEqual([...Array(3).fill([{ type: 'Vote', vote: large, to: [2] }]), []]);
   });
 
@@ -73,57 +73,57 @@ describe('an acceptor', () => {
     ['below the first fast slot', vote(2, 2, X)],
     ['beyond the window', vote(limits.slotsUndecidedMax + 1, 2, X)],
   ])('[FP1] neither casts nor counts a vote %s', (_, one) => {
-    const seat = acceptor();
-    seat.hear(2, accept(2, 1, [], { anyFrom: 3 }));
-    expect(seat.hear(2, propose(one)).effects).toEqual([]);
-    seat.hear(0, { type: 'Vote', vote: one });
-    expect(seat.state.tallies.size).toBe(0);
+    const bench = acceptor();
+    bench.receive(2, accept(2, 1, [], { anyFrom: 3 }));
+    expect(bench.receive(2, propose(one)).effects).toEqual([]);
+    bench.receive(0, { type: 'Vote', vote: one });
+    expect(bench.state.tallies.size).toBe(0);
   });
 
   test('[FP1] casts no fast vote unless the coordinator of its promise has allowed that', () => {
     const promised = acceptor();
     const closed = acceptor();
-    const multi = following(multiPaxos);
-    promised.hear(2, prepare(7));
-    closed.hear(2, accept(7, 1, []));
-    multi.hear(2, accept(2, 1, [], { anyFrom: 1 }));
-    for (const seat of [promised, closed])
-      expect(seat.hear(0, propose(vote(1, 7, X))).effects).toEqual([]);
+    const multi = followerBench(multiPaxos);
+    promised.receive(2, prepare(7));
+    closed.receive(2, accept(7, 1, []));
+    multi.receive(2, accept(2, 1, [], { anyFrom: 1 }));
+    for (const bench of [promised, closed])
+      expect(bench.receive(0, propose(vote(1, 7, X))).effects).toEqual([]);
     expect(multi.write().names).toEqual(['ForwardRequests']);
   });
 
   test('[SP12] tells a late contact how many slots are decided', () => {
-    const seat = acceptor();
-    votes(seat, [X, X, X, X]);
-    expect(seat.hear(3, propose(vote(1, 2, Y))).sent).toEqual([
+    const bench = acceptor();
+    votes(bench, [X, X, X, X]);
+    expect(bench.receive(3, propose(vote(1, 2, Y))).sent).toEqual([
       { type: 'Decided', votes: [], decidedUpTo: 1, to: [3] },
     ]);
-    expect(seat.state.tallies.size).toBe(0);
+    expect(bench.state.tallies.size).toBe(0);
   });
 
   test('[FP3] counts distinct acceptors, and forgets their votes with a new ballot', () => {
-    const seat = acceptor();
-    for (let i = 0; i < 2; i++) votes(seat, [X, X, X]);
-    seat.hear(2, accept(7, 1, [], { anyFrom: 1 }));
-    seat.hear(4, { type: 'Vote', vote: vote(1, 7, X) });
-    expect(seat.state.decidedUpTo).toBe(0);
+    const bench = acceptor();
+    for (let i = 0; i < 2; i++) votes(bench, [X, X, X]);
+    bench.receive(2, accept(7, 1, [], { anyFrom: 1 }));
+    bench.receive(4, { type: 'Vote', vote: vote(1, 7, X) });
+    expect(bench.state.decidedUpTo).toBe(0);
   });
 
   test('[FP5] reports a collision once, when no value can get four votes; and not in a decided slot', () => {
-    const seat = acceptor();
-    expect(votes(seat, [X, Y, Y]).effects).toEqual([]);
-    expect(votes(seat, [X, Y, Y, X]).effects).toEqual([
+    const bench = acceptor();
+    expect(votes(bench, [X, Y, Y]).effects).toEqual([]);
+    expect(votes(bench, [X, Y, Y, X]).effects).toEqual([
       { type: 'note', note: { note: 'collided', slot: 1, ballot: 2, needed: 4 } },
     ]);
-    expect(votes(seat, [X, Y, Y, X]).effects).toEqual([]);
-    seat.hear(0, decided(vote(3, 2, X)));
-    expect(votes(seat, [X, Y, OWN], 3).effects).toEqual([]);
+    expect(votes(bench, [X, Y, Y, X]).effects).toEqual([]);
+    bench.receive(0, decided(vote(3, 2, X)));
+    expect(votes(bench, [X, Y, ownValue], 3).effects).toEqual([]);
   });
 
   test('[FP7] recovers only with the votes of a classic quorum', () => {
-    const seat = following(fastPaxos, { n: 7, switches: ['uncoordinated'] });
-    expect(votes(seat, [X, Y, OWN]).effects).toEqual([]);
-    expect(votes(seat, [X, Y, OWN, Y]).sent).toMatchObject([
+    const bench = followerBench(fastPaxos, { n: 7, switches: ['uncoordinated'] });
+    expect(votes(bench, [X, Y, ownValue]).effects).toEqual([]);
+    expect(votes(bench, [X, Y, ownValue, Y]).sent).toMatchObject([
       { type: 'Vote', vote: vote(1, 2, X, 1) },
     ]);
   });
@@ -131,98 +131,98 @@ describe('an acceptor', () => {
 
 describe('[FP9] a contact', () => {
   test('offers its value in the lowest slot without a vote of this ballot or a decision, and repeats that', () => {
-    const seat = acceptor();
-    seat.hear(0, propose(vote(3, 2, Y)));
-    seat.hear(2, accept(7, 1, [], { anyFrom: 1 }));
-    seat.hear(0, propose(vote(1, 7, X)));
-    seat.hear(0, decided(vote(2, 2, noop)));
-    const offer = { ...propose(vote(3, 7, OWN)), to: all };
-    const first = seat.write();
+    const bench = acceptor();
+    bench.receive(0, propose(vote(3, 2, Y)));
+    bench.receive(2, accept(7, 1, [], { anyFrom: 1 }));
+    bench.receive(0, propose(vote(1, 7, X)));
+    bench.receive(0, decided(vote(2, 2, noop)));
+    const offer = { ...propose(vote(3, 7, ownValue)), to: all };
+    const first = bench.write();
     expect([first.of('Propose'), first.timers]).toEqual([[offer], { retry: [300, 600] }]);
-    expect(seat.write(valueOf(1, 2)).sent).toEqual([]);
-    expect(seat.hear(0, decided(vote(1, 7, X))).notes).toEqual([]);
-    expect(seat.ring(timers.retry).sent).toEqual([offer]);
+    expect(bench.write(valueOf(1, 2)).sent).toEqual([]);
+    expect(bench.receive(0, decided(vote(1, 7, X))).notes).toEqual([]);
+    expect(bench.timeout(timers.retry).sent).toEqual([offer]);
   });
 
   test('goes on to the next slot if another value wins', () => {
-    const seat = acceptor();
-    seat.write();
-    const step = votes(seat, [X, X, X, X]);
+    const bench = acceptor();
+    bench.write();
+    const step = votes(bench, [X, X, X, X]);
     expect(step.notes).toEqual([
-      { note: 'slotLost', slot: 1, wanted: shownPut('k', 'own'), value: shownPut('k', 'x') },
+      { note: 'slotLost', slot: 1, wanted: putSummary('k', 'own'), value: putSummary('k', 'x') },
     ]);
     expect([step.of('Help'), step.of('Propose')]).toMatchObject([
-      [{ value: OWN }],
-      [propose(vote(2, 2, OWN))],
+      [{ value: ownValue }],
+      [propose(vote(2, 2, ownValue))],
     ]);
   });
 
   test('stops offering a value that has won another slot', () => {
-    const seat = acceptor();
-    seat.hear(0, propose(vote(1, 2, X)));
-    seat.write();
-    expect(seat.hear(0, decided(vote(1, 2, OWN))).timers).toMatchObject({ retry: null });
+    const bench = acceptor();
+    bench.receive(0, propose(vote(1, 2, X)));
+    bench.write();
+    expect(bench.receive(0, decided(vote(1, 2, ownValue))).timers).toMatchObject({ retry: null });
   });
 
   test('offers its value again in a new ballot', () => {
-    const seat = acceptor();
-    seat.write();
-    seat.hear(2, prepare(7));
-    expect(seat.ring(timers.retry).sent).toEqual([]);
-    expect(seat.hear(2, accept(7, 1, [], { anyFrom: 1 })).of('Propose')).toMatchObject([
-      propose(vote(1, 7, OWN)),
+    const bench = acceptor();
+    bench.write();
+    bench.receive(2, prepare(7));
+    expect(bench.timeout(timers.retry).sent).toEqual([]);
+    expect(bench.receive(2, accept(7, 1, [], { anyFrom: 1 })).of('Propose')).toMatchObject([
+      propose(vote(1, 7, ownValue)),
     ]);
   });
 
   test('[FP8] forwards its requests while the slots are classic', () => {
-    const seat = acceptor();
-    seat.hear(2, accept(7, 1, [], { anyFrom: 2 }));
-    expect(seat.write().names).toEqual(['ForwardRequests']);
+    const bench = acceptor();
+    bench.receive(2, accept(7, 1, [], { anyFrom: 2 }));
+    expect(bench.write().names).toEqual(['ForwardRequests']);
   });
 
   test('[MP5] offers nothing beyond its window', () => {
-    const seat = acceptor();
-    seat.hear(2, accept(2, 1, Array(limits.slotsUndecidedMax).fill(noop), { anyFrom: 1 }));
-    expect(seat.write().sent).toEqual([]);
+    const bench = acceptor();
+    bench.receive(2, accept(2, 1, Array(limits.slotsUndecidedMax).fill(noop), { anyFrom: 1 }));
+    expect(bench.write().sent).toEqual([]);
   });
 });
 
 describe('the coordinator', () => {
   test('[FP5] proposes once after a collision, in the classic step', () => {
-    const seat = coordinator();
-    expect(votes(seat, [Y, X, OWN, Y]).of('Accept')).toMatchObject([
+    const bench = coordinator();
+    expect(votes(bench, [Y, X, ownValue, Y]).of('Accept')).toMatchObject([
       { slot: 1, values: [X], to: all },
     ]);
-    expect(seat.state.accepted.get(1)).toEqual(vote(1, 1, X, 1));
+    expect(bench.state.accepted.get(1)).toEqual(vote(1, 1, X, 1));
   });
 
   test('[MP8] goes on leading when a fast step decides a value that it has not proposed', () => {
-    const seat = coordinator();
-    votes(seat, [X, X, X, X]);
-    expect([seat.state.decidedUpTo, seat.state.role.name]).toEqual([1, 'leader']);
+    const bench = coordinator();
+    votes(bench, [X, X, X, X]);
+    expect([bench.state.decidedUpTo, bench.state.role.name]).toEqual([1, 'leader']);
   });
 
   test('asks for the votes of slots that stay open, with a no-op where it knows none', () => {
-    const seat = coordinator();
-    votes(seat, [Y, X], 2);
-    expect(overdue(seat).of('Propose')).toEqual(
+    const bench = coordinator();
+    votes(bench, [Y, X], 2);
+    expect(overdue(bench).of('Propose')).toEqual(
       [vote(1, 1, noop), vote(2, 1, Y)].map((one) => ({ ...propose(one), to: all })),
     );
   });
 
   test('[K11] learns of open slots from the answers to its heartbeats, within its window', () => {
-    const seat = coordinator();
+    const bench = coordinator();
     const hears = (last: number) => {
-      seat.hear(0, accepted(1, 1, { count: 0, last }));
-      return seat.state.multiProposer?.last;
+      bench.receive(0, accepted(1, 1, { count: 0, last }));
+      return bench.state.multiProposer?.last;
     };
     expect([1, 3, 2, 10 ** 9].map(hears)).toEqual([1, 3, 3, limits.slotsUndecidedMax]);
   });
 
   test('[MP5] a leader without fast steps takes no such number', () => {
-    const seat = leading();
-    seat.hear(0, accepted(1, 1, { count: 0, last: 5 }));
-    expect(seat.write().of('Accept')).toMatchObject([{ slot: 1 }]);
+    const bench = leaderBench();
+    bench.receive(0, accepted(1, 1, { count: 0, last: 5 }));
+    expect(bench.write().of('Accept')).toMatchObject([{ slot: 1 }]);
   });
 
   test.each([
@@ -231,9 +231,9 @@ describe('the coordinator', () => {
   ])(
     '[FP7] with the switches %j, a classic quorum of votes takes a slow slot to the next step',
     (switches, next) => {
-      const seat = coordinator(switches);
-      votes(seat, [X, Y, Y]);
-      expect(overdue(seat).sent[1]).toMatchObject(next);
+      const bench = coordinator(switches);
+      votes(bench, [X, Y, Y]);
+      expect(overdue(bench).sent[1]).toMatchObject(next);
     },
   );
 
@@ -248,26 +248,26 @@ describe('the coordinator', () => {
   });
 
   test('[FP8] after two collisions it orders 100 slots itself, in a new ballot', () => {
-    const seat = coordinator();
-    votes(seat, [X, Y, OWN]);
-    const step = votes(seat, [X, Y, OWN], 2);
+    const bench = coordinator();
+    votes(bench, [X, Y, ownValue]);
+    const step = votes(bench, [X, Y, ownValue], 2);
     expect(step.notes).toContainEqual({ note: 'fastPathClosed', reason: 'collisions', slots: 100 });
     expect([step.of('Prepare'), step.of('Accept')]).toMatchObject([[prepare(6)], []]);
     expect(step.notes).not.toContainEqual(expect.objectContaining({ note: 'steppedDown' }));
-    expect(seat.fromMajority(promise(6)).of('Accept')).toMatchObject([
+    expect(bench.fromMajority(promise(6)).of('Accept')).toMatchObject([
       { values: [X], anyFrom: 102 },
     ]);
-    seat.hear(0, accepted(6, 1, { last: 101 }));
-    expect(seat.write().of('Accept')).toMatchObject([{ slot: 2, values: [OWN] }]);
-    seat.hear(2, accepted(6, 1));
-    expect(seat.ring(timers.checkQuorum).notes).toEqual([]);
+    bench.receive(0, accepted(6, 1, { last: 101 }));
+    expect(bench.write().of('Accept')).toMatchObject([{ slot: 2, values: [ownValue] }]);
+    bench.receive(2, accepted(6, 1));
+    expect(bench.timeout(timers.checkQuorum).notes).toEqual([]);
   });
 
   test('[FP8] a slot that collides and then takes too long has failed once', () => {
-    const seat = coordinator(['uncoordinated']);
-    votes(seat, [X, Y, OWN]);
-    votes(seat, [X, X], 1, 1);
-    const { notes, of } = overdue(seat);
+    const bench = coordinator(['uncoordinated']);
+    votes(bench, [X, Y, ownValue]);
+    votes(bench, [X, X], 1, 1);
+    const { notes, of } = overdue(bench);
     expect([notes, of('Accept').at(-1)]).toMatchObject([[], { values: [X] }]);
   });
 
@@ -275,9 +275,9 @@ describe('the coordinator', () => {
     const once = coordinator(['uncoordinated']);
     votes(once, [X, X, X]);
     expect([overdue(once).notes, overdue(once).notes]).toEqual([[], []]);
-    const seat = coordinator();
-    for (const slot of [1, 2, 3]) votes(seat, [X, X, X], slot);
-    const { notes, of } = overdue(seat);
+    const bench = coordinator();
+    for (const slot of [1, 2, 3]) votes(bench, [X, X, X], slot);
+    const { notes, of } = overdue(bench);
     expect(notes[0]).toEqual({ note: 'fastPathClosed', reason: 'too-slow', slots: 100 });
     expect([of('Prepare').length, of('Propose')]).toEqual([1, []]);
   });
@@ -286,13 +286,13 @@ describe('the coordinator', () => {
     [[0, 2], [{ note: 'fastPathClosed', reason: 'too-few', slots: 100 }]],
     [[0, 2, 3], []],
   ])('[FP8] it needs answers of a fast quorum: from %j', (others, notes) => {
-    const seat = coordinator();
-    for (const from of others) seat.hear(from, accepted(1, 1, { count: 0 }));
-    expect(seat.ring(timers.checkQuorum).notes.slice(0, 1)).toEqual(notes);
+    const bench = coordinator();
+    for (const from of others) bench.receive(from, accepted(1, 1, { count: 0 }));
+    expect(bench.timeout(timers.checkQuorum).notes.slice(0, 1)).toEqual(notes);
   });
 
   test('[FP1] its own requests go into the first fast slot above those that it has recovered', () => {
-    const seat = coordinator();
-    expect(seat.write().of('Propose')).toMatchObject([propose(vote(1, 1, OWN))]);
+    const bench = coordinator();
+    expect(bench.write().of('Propose')).toMatchObject([propose(vote(1, 1, ownValue))]);
   });
 });

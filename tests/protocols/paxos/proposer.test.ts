@@ -9,29 +9,29 @@ import {
   accept,
   accepted,
   decided,
-  OWN,
+  ownValue,
   prepare,
   promise,
   refused,
-  Seat,
+  PaxosTestBench,
   valueOf,
   vote,
   X,
   Y,
-} from './seat.ts';
+} from './test-bench.ts';
 import { nonEmpty } from '../../setup/present.ts';
-import { shownPut } from '../fixtures/ids.ts';
+import { putSummary } from '../fixtures/ids.ts';
 
-function preparing(n = 3): Seat {
-  const seat = new Seat(paxos, { n });
-  seat.write();
-  return seat;
+function preparing(n = 3): PaxosTestBench {
+  const bench = new PaxosTestBench(paxos, { n });
+  bench.write();
+  return bench;
 }
 
-function proposing(n = 3): Seat {
-  const seat = preparing(n);
-  seat.fromMajority(promise(1));
-  return seat;
+function proposing(n = 3): PaxosTestBench {
+  const bench = preparing(n);
+  bench.fromMajority(promise(1));
+  return bench;
 }
 
 test('the next ballot is the least own one above a number', () => {
@@ -56,20 +56,20 @@ test.each([
 
 describe('phase 1', () => {
   test('[SPI4] its ballot is on its disk before the Prepare leaves, and each phase has its own time', () => {
-    const seat = new Seat(paxos);
-    const first = seat.write();
+    const bench = new PaxosTestBench(paxos);
+    const first = bench.write();
     expect(first.effects[0]).toMatchObject({ type: 'persist', writes: [{ value: 1 }] });
     expect(first.sent[0]).toEqual({ ...prepare(1), to: [0, 1, 2] });
     expect(first.notes).toEqual([
-      { note: 'prepared', slot: 1, ballot: 1, wanted: shownPut('k', 'own') },
+      { note: 'prepared', slot: 1, ballot: 1, wanted: putSummary('k', 'own') },
     ]);
-    const second = seat.hear(0, promise(1));
-    expect(second.of('Accept')).toEqual([{ ...accept(1, 1, [OWN]), to: [0, 1, 2] }]);
+    const second = bench.receive(0, promise(1));
+    expect(second.of('Accept')).toEqual([{ ...accept(1, 1, [ownValue]), to: [0, 1, 2] }]);
     expect(second.notes[0]).toEqual({
       note: 'proposed',
       slot: 1,
       ballot: 1,
-      value: shownPut('k', 'own'),
+      value: putSummary('k', 'own'),
     });
     expect([first.timers, second.timers]).toEqual(Array(2).fill({ retry: [300, 600] }));
   });
@@ -80,41 +80,41 @@ describe('phase 1', () => {
     ['that lacks a piece', promise(1, [], { count: 1 })],
     ['whose vote is for a slot that it calls decided', promise(1, [vote(0, 1, X)])],
   ])('[SP3] a promise %s does not count', (_, message) => {
-    expect(preparing().hear(0, message).sent).toEqual([]);
+    expect(preparing().receive(0, message).sent).toEqual([]);
   });
 
   test('[SP3] a promise means nothing without a ballot, or after phase 1', () => {
-    expect(new Seat(paxos).hear(0, promise(1)).effects).toEqual([]);
-    expect(proposing().hear(2, promise(1, [], { decidedUpTo: 1 })).effects).toEqual([]);
+    expect(new PaxosTestBench(paxos).receive(0, promise(1)).effects).toEqual([]);
+    expect(proposing().receive(2, promise(1, [], { decidedUpTo: 1 })).effects).toEqual([]);
   });
 
   test('[SP4] its own value in a report is not inherited', () => {
-    const { notes } = preparing().hear(0, promise(1, [vote(1, 0, OWN)]));
+    const { notes } = preparing().receive(0, promise(1, [vote(1, 0, ownValue)]));
     expect(notes[0]).toMatchObject({ note: 'proposed' });
   });
 
   test('[K7] it begins no ballot beyond the largest number', () => {
-    const seat = preparing();
-    seat.hear(0, refused(1, limits.integerMax));
-    expect(seat.ring(timers.retry).sent).toEqual([]);
+    const bench = preparing();
+    bench.receive(0, refused(1, limits.integerMax));
+    expect(bench.timeout(timers.retry).sent).toEqual([]);
   });
 });
 
 describe('phase 2', () => {
   test('[SP6] with a majority it executes, answers, tells the others, and rests', () => {
-    const seat = proposing();
-    const step = seat.hear(0, accepted(1, 1));
+    const bench = proposing();
+    const step = bench.receive(0, accepted(1, 1));
     expect(step.sent).toEqual([
-      { type: 'Decided', votes: [vote(1, 1, OWN)], decidedUpTo: 1, to: [0, 2] },
+      { type: 'Decided', votes: [vote(1, 1, ownValue)], decidedUpTo: 1, to: [0, 2] },
     ]);
     expect(step.notes).toEqual([
-      { note: 'chosen', slot: 1, ballot: 1, value: shownPut('k', 'own') },
+      { note: 'chosen', slot: 1, ballot: 1, value: putSummary('k', 'own') },
     ]);
     expect([step.replies, step.timers]).toMatchObject([
       [{ type: 'done', seq: 1, index: 1 }],
       { retry: null },
     ]);
-    expect(seat.hear(2, accepted(1, 1)).effects).toEqual([]);
+    expect(bench.receive(2, accepted(1, 1)).effects).toEqual([]);
   });
 
   test.each([
@@ -128,17 +128,17 @@ describe('phase 2', () => {
       accepted(1, 1 - limits.slotsUndecidedMax, { count: 2 ** 40 }),
     ],
   ])('[SP6] an acceptance %s does not count', (_, message) => {
-    expect(proposing().hear(0, message).effects).toEqual([]);
+    expect(proposing().receive(0, message).effects).toEqual([]);
   });
 });
 
 describe('[SP7] a lost ballot', () => {
   test('after a refusal it waits, and then outbids the ballot that it was told of', () => {
-    const seat = preparing();
-    const { notes, sent, timers: set } = seat.hear(0, refused(1, 8));
+    const bench = preparing();
+    const { notes, sent, timers: set } = bench.receive(0, refused(1, 8));
     expect(notes).toEqual([{ note: 'ballotLost', slot: 1, ballot: 1, by: 8 }]);
     expect([sent, set]).toEqual([[], { retry: [300, 600] }]);
-    expect(seat.ring(timers.retry).sent[0]).toMatchObject(prepare(10));
+    expect(bench.timeout(timers.retry).sent[0]).toMatchObject(prepare(10));
   });
 
   test.each([
@@ -146,30 +146,30 @@ describe('[SP7] a lost ballot', () => {
     ['of another slot', refused(1, 8, 2)],
     ['without a higher promise', refused(1, 1)],
   ])('a refusal %s changes nothing', (_, message) => {
-    const seat = preparing();
-    expect([seat.hear(0, message).effects, seat.state.seen]).toEqual([[], 0]);
+    const bench = preparing();
+    expect([bench.receive(0, message).effects, bench.state.seen]).toEqual([[], 0]);
   });
 
   test('each ballot of another begins the wait again; one for a later slot does not', () => {
-    const seat = preparing();
-    expect(seat.hear(2, prepare(2, 2)).timers).not.toHaveProperty(timers.retry);
-    expect(seat.hear(2, prepare(2)).notes).toMatchObject([{ note: 'ballotLost', by: 2 }]);
-    const { notes, timers: set } = seat.hear(0, prepare(3));
+    const bench = preparing();
+    expect(bench.receive(2, prepare(2, 2)).timers).not.toHaveProperty(timers.retry);
+    expect(bench.receive(2, prepare(2)).notes).toMatchObject([{ note: 'ballotLost', by: 2 }]);
+    const { notes, timers: set } = bench.receive(0, prepare(3));
     expect([notes, set]).toEqual([[], { retry: [300, 600] }]);
   });
 
   test('a replica without a request waits for nothing', () => {
-    expect(new Seat(paxos).hear(2, prepare(2)).timers).toEqual({});
+    expect(new PaxosTestBench(paxos).receive(2, prepare(2)).timers).toEqual({});
   });
 
   test('if too few answer, the next ballot has more time; the next slot begins anew', () => {
-    const seat = preparing();
-    seat.hear(0, refused(1, 5));
-    seat.ring(timers.retry);
-    const { notes, timers: set } = seat.ring(timers.retry);
+    const bench = preparing();
+    bench.receive(0, refused(1, 5));
+    bench.timeout(timers.retry);
+    const { notes, timers: set } = bench.timeout(timers.retry);
     expect(notes[0]).toEqual({ note: 'ballotLost', slot: 1, ballot: 7, by: null });
     expect(set).toEqual({ retry: [1_200, 2_400] });
-    const next = seat.hear(0, decided(vote(1, 5, X)));
+    const next = bench.receive(0, decided(vote(1, 5, X)));
     expect([next.of('Prepare'), next.timers[timers.retry]]).toMatchObject([
       [prepare(1, 2)],
       [300, 600],
@@ -178,32 +178,32 @@ describe('[SP7] a lost ballot', () => {
 });
 
 describe('[SP8] polls', () => {
-  const polls = (seat: Seat, count: number) =>
-    Array.from({ length: count }, () => seat.ring(timers.poll));
+  const polls = (bench: PaxosTestBench, count: number) =>
+    Array.from({ length: count }, () => bench.timeout(timers.poll));
 
   test('it asks the others in turn, and begins no ballot without a vote', () => {
-    const steps = polls(new Seat(paxos), 10);
+    const steps = polls(new PaxosTestBench(paxos), 10);
     expect(steps.slice(0, 3).map(({ sent }) => sent[0]?.to)).toEqual([[0], [2], [0]]);
     for (const step of nonEmpty(steps))
       expect([step.names, step.timers]).toEqual([['Fetch'], { poll: [300, 600] }]);
   });
 
   test('it runs a ballot at the eighth poll with an undecided vote, and again eight polls later', () => {
-    const seat = new Seat(paxos);
-    polls(seat, 3);
-    seat.hear(2, accept(2, 1, [Y]));
+    const bench = new PaxosTestBench(paxos);
+    polls(bench, 3);
+    bench.receive(2, accept(2, 1, [Y]));
     const begins = (count: number) =>
-      polls(seat, count).flatMap(({ names }, i) => (names.includes('Prepare') ? i + 1 : []));
+      polls(bench, count).flatMap(({ names }, i) => (names.includes('Prepare') ? i + 1 : []));
     expect(begins(8)).toEqual([8]);
-    seat.ring(timers.retry);
+    bench.timeout(timers.retry);
     expect(begins(20)).toEqual([8]);
   });
 
   test('the polls count anew in each slot', () => {
-    const seat = new Seat(paxos);
-    for (const slot of [1, 2]) seat.hear(2, accept(2, slot, [valueOf(2, slot)]));
-    polls(seat, 7);
-    seat.hear(2, decided(vote(1, 2, noop)));
-    expect(polls(seat, 7).flatMap((step) => step.of('Prepare'))).toEqual([]);
+    const bench = new PaxosTestBench(paxos);
+    for (const slot of [1, 2]) bench.receive(2, accept(2, slot, [valueOf(2, slot)]));
+    polls(bench, 7);
+    bench.receive(2, decided(vote(1, 2, noop)));
+    expect(polls(bench, 7).flatMap((step) => step.of('Prepare'))).toEqual([]);
   });
 });

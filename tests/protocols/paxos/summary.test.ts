@@ -10,31 +10,31 @@ import { codec, noop, type PaxosMessage } from '#protocols/paxos/messages.ts';
 import { fastPaxos, multiPaxos, paxos } from '#protocols/paxos/protocol.ts';
 import { deedsMax, timers } from '#protocols/paxos/state.ts';
 import { detailOf, summarize, summarizeMessage, summarizeValue } from '#protocols/paxos/summary.ts';
-import { c, r, request, roster, writer, shownPut } from '../fixtures/ids.ts';
+import { c, r, request, roster, firstClientOwner, putSummary } from '../fixtures/ids.ts';
 import {
   accept,
   accepted,
   decided,
-  following,
-  leading,
-  OWN,
+  followerBench,
+  leaderBench,
+  ownValue,
   prepare,
   promise,
   refused,
-  Seat,
+  PaxosTestBench,
   valueOf,
   vote,
   X,
   Y,
-} from './seat.ts';
+} from './test-bench.ts';
 import { nonEmpty, present } from '../../setup/present.ts';
 
-const shown = (seat: Seat) => summarize(seat.state);
-const details = (seat: Seat) => detailOf(shown(seat));
+const shown = (bench: PaxosTestBench) => summarize(bench.state);
+const details = (bench: PaxosTestBench) => detailOf(shown(bench));
 
 describe('the summary of a replica', () => {
   test('a value is named by its first command', () => {
-    const three = { taker: 0, requests: [X, Y, OWN].flatMap(({ requests }) => requests) };
+    const three = { taker: 0, requests: [X, Y, ownValue].flatMap(({ requests }) => requests) };
     const said = [noop, X, three].map((value) => {
       const note = { note: 'chosen', slot: 1, ballot: 1, value: summarizeValue(value) } as const;
       const line = paxosEvents.tell(note, { who: r(0), nameOf: () => 'Ana', waited: '' });
@@ -44,11 +44,11 @@ describe('the summary of a replica', () => {
   });
 
   test('a follower shows its leader, its decisions and its votes, with gaps', () => {
-    const seat = following();
-    seat.hear(2, accept(2, 1, [X, noop]));
-    seat.hear(2, accept(2, 5, [Y], { decidedUpTo: 1 }));
-    seat.hear(2, decided(vote(4, 0, OWN)));
-    expect(shown(seat)).toEqual({
+    const bench = followerBench();
+    bench.receive(2, accept(2, 1, [X, noop]));
+    bench.receive(2, accept(2, 5, [Y], { decidedUpTo: 1 }));
+    bench.receive(2, decided(vote(4, 0, ownValue)));
+    expect(shown(bench)).toEqual({
       role: 'follower',
       term: 2,
       leader: r(2),
@@ -57,20 +57,26 @@ describe('the summary of a replica', () => {
       commitIndex: 1,
       lastIndex: 5,
       log: [
-        { index: 1, term: 2, kind: 'command', batch: shownPut('k', 'x'), writer },
+        {
+          index: 1,
+          term: 2,
+          kind: 'command',
+          batch: putSummary('k', 'x'),
+          writer: firstClientOwner,
+        },
         { index: 2, term: 2, kind: 'noop', batch: {} },
         {
           index: 4,
           term: 0,
           kind: 'command',
-          batch: shownPut('k', 'own'),
+          batch: putSummary('k', 'own'),
           writer: expect.any(String),
         },
         {
           index: 5,
           term: 2,
           kind: 'command',
-          batch: shownPut('k', 'y'),
+          batch: putSummary('k', 'y'),
           writer: expect.any(String),
         },
       ],
@@ -90,73 +96,76 @@ describe('the summary of a replica', () => {
   });
 
   test('a vote of an older ballot shows only until a new leader is known', () => {
-    const seat = following();
-    seat.hear(2, accept(2, 1, [X]));
-    seat.hear(2, prepare(5));
-    expect(shown(seat).lastIndex).toBe(1);
-    seat.hear(2, accept(5, 1, []));
-    expect(shown(seat).lastIndex).toBe(0);
+    const bench = followerBench();
+    bench.receive(2, accept(2, 1, [X]));
+    bench.receive(2, prepare(5));
+    expect(shown(bench).lastIndex).toBe(1);
+    bench.receive(2, accept(5, 1, []));
+    expect(shown(bench).lastIndex).toBe(0);
   });
 
   test('a candidate shows who has answered in its present phase', () => {
-    const seat = new Seat(multiPaxos, { n: 5 });
-    expect(shown(seat)).toMatchObject({ role: 'follower', term: 0, votedFor: null });
-    seat.ring(timers.election);
-    seat.hear(4, { type: 'PreVoteResponse', ballot: 1, promised: 0 });
-    expect(shown(seat)).toMatchObject({ role: 'candidate', votes: [r(1), r(4)] });
-    seat.stand();
-    seat.hear(3, promise(1));
-    expect(shown(seat).votes).toEqual([r(1), r(3)]);
-    expect(shown(leading())).toMatchObject({ role: 'leader', votes: [] });
+    const bench = new PaxosTestBench(multiPaxos, { n: 5 });
+    expect(shown(bench)).toMatchObject({ role: 'follower', term: 0, votedFor: null });
+    bench.timeout(timers.election);
+    bench.receive(4, { type: 'PreVoteResponse', ballot: 1, promised: 0 });
+    expect(shown(bench)).toMatchObject({ role: 'candidate', votes: [r(1), r(4)] });
+    bench.stand();
+    bench.receive(3, promise(1));
+    expect(shown(bench).votes).toEqual([r(1), r(3)]);
+    expect(shown(leaderBench())).toMatchObject({ role: 'leader', votes: [] });
   });
 
   test('a proposer shows its promise for the next slot, its deeds, its acceptors, and its wait', () => {
-    const seat = new Seat(paxos, { n: 5 });
-    seat.hear(0, decided(vote(1, 5, X)));
-    seat.write();
-    seat.fromMajority(promise(1, [], { slot: 2 }));
-    seat.hear(4, accepted(1, 2));
-    expect(shown(seat)).toMatchObject({ role: 'candidate', term: 1, votes: [r(1), r(4)] });
+    const bench = new PaxosTestBench(paxos, { n: 5 });
+    bench.receive(0, decided(vote(1, 5, X)));
+    bench.write();
+    bench.fromMajority(promise(1, [], { slot: 2 }));
+    bench.receive(4, accepted(1, 2));
+    expect(shown(bench)).toMatchObject({ role: 'candidate', term: 1, votes: [r(1), r(4)] });
     const place = { slot: 2, ballot: 1, step: 0 };
-    const value = { key: expect.stringMatching(/./), batch: shownPut('k', 'own') };
-    expect(details(seat)).toMatchObject({ steps: 0, promised: 0, backsOff: false });
-    expect(details(seat)?.deeds).toEqual([
+    const value = { key: expect.stringMatching(/./), batch: putSummary('k', 'own') };
+    expect(details(bench)).toMatchObject({ steps: 0, promised: 0, backsOff: false });
+    expect(details(bench)?.deeds).toEqual([
       { did: 'promise', ...place, key: '', batch: {} },
       { did: 'want', ...place, ...value },
       { did: 'accept', ...place, ...value },
     ]);
-    expect(v.is(paxos.detail ?? v.never(), details(seat))).toBe(true);
-    seat.hear(2, refused(1, 2, 2));
-    expect(details(seat)?.backsOff).toBe(true);
-    seat.ring(timers.retry);
-    expect(details(seat)?.backsOff).toBe(false);
+    expect(v.is(paxos.detail ?? v.never(), details(bench))).toBe(true);
+    bench.receive(2, refused(1, 2, 2));
+    expect(details(bench)?.backsOff).toBe(true);
+    bench.timeout(timers.retry);
+    expect(details(bench)?.backsOff).toBe(false);
   });
 
   test('different values have different keys', () => {
-    const seat = following();
+    const bench = followerBench();
     const otherClient = { ...X, requests: [request(1, undefined, clientId(r(0), 'ffffffff'))] };
     const longer = { ...X, requests: [...X.requests, ...Y.requests] };
-    seat.hear(2, accept(2, 1, [X, { ...X, taker: 2 }, otherClient, valueOf(0, 2), longer, noop]));
-    const keys = details(seat)?.deeds.flatMap(({ key }) => key || []);
+    bench.receive(
+      2,
+      accept(2, 1, [X, { ...X, taker: 2 }, otherClient, valueOf(0, 2), longer, noop]),
+    );
+    const keys = details(bench)?.deeds.flatMap(({ key }) => key || []);
     expect(new Set(keys).size).toBe(6);
   });
 
   test('a long history is cut to its newest part, which the schema accepts', () => {
-    const seat = following(fastPaxos, { snapshots: { every: 50, kept: 50 } });
-    seat.hear(2, accept(2, 1, Array(100).fill(X)));
-    seat.hear(2, { type: 'Commit', ballot: 2, decidedUpTo: 60 });
-    const { log, snapshotIndex, detail } = shown(seat);
+    const bench = followerBench(fastPaxos, { snapshots: { every: 50, kept: 50 } });
+    bench.receive(2, accept(2, 1, Array(100).fill(X)));
+    bench.receive(2, { type: 'Commit', ballot: 2, decidedUpTo: 60 });
+    const { log, snapshotIndex, detail } = shown(bench);
     expect([log.length, log.at(-1)?.index, snapshotIndex]).toEqual([logTailMax, 100, 60]);
-    expect(details(seat)?.deeds.map(({ slot }) => slot)).toEqual(
+    expect(details(bench)?.deeds.map(({ slot }) => slot)).toEqual(
       Array.from({ length: deedsMax }, (_, i) => 101 - deedsMax + i),
     );
-    expect([details(seat)?.steps, seat.state.deeds.length <= 2 * deedsMax]).toEqual([2, true]);
+    expect([details(bench)?.steps, bench.state.deeds.length <= 2 * deedsMax]).toEqual([2, true]);
     expect(v.parse(fastPaxos.detail ?? v.never(), detail)).toEqual(detail);
   });
 
   test('a stopped replica says why', () => {
-    const seat = new Seat(paxos, { disk: new Map([['decided', 1]]) });
-    expect(shown(seat)).toMatchObject({
+    const bench = new PaxosTestBench(paxos, { disk: new Map([['decided', 1]]) });
+    expect(shown(bench)).toMatchObject({
       role: 'stopped',
       assumptionBroken: expect.stringContaining('slot 1'),
     });
@@ -249,7 +258,7 @@ describe('messages', () => {
       ['Accept Accepted Commit', 'ballot heartbeat fetch client'],
       ['Propose Vote', 'ballot heartbeat classic fetch client'],
     ]);
-    expect(paxos.counts?.decided({ ...shown(leading()), commitIndex: 7 })).toBe(7);
+    expect(paxos.counts?.decided({ ...shown(leaderBench()), commitIndex: 7 })).toBe(7);
   });
 
   test.each(messages)('[K7] %# passes the schema, but not with a field more or less', (message) => {
@@ -313,24 +322,24 @@ test('the three forms: unsigned, one answer is enough, and only Multi-Paxos read
 const place = { slot: 4, ballot: 2 };
 
 test.each<[PaxosNote, string]>([
-  [{ note: 'prepared', ...place, wanted: shownPut('k', 'x') }, 'election 4 null'],
-  [{ note: 'proposed', ...place, value: shownPut('k', 'x') }, 'plain 4 null'],
+  [{ note: 'prepared', ...place, wanted: putSummary('k', 'x') }, 'election 4 null'],
+  [{ note: 'proposed', ...place, value: putSummary('k', 'x') }, 'plain 4 null'],
   [
     {
       note: 'inherited',
       ...place,
-      wanted: shownPut('k', 'x'),
-      value: shownPut('k', 'y'),
+      wanted: putSummary('k', 'x'),
+      value: putSummary('k', 'y'),
       acceptedIn: 1,
     },
     'warning 4 null',
   ],
   [{ note: 'accepted', ...place }, 'plain 4 null'],
-  [{ note: 'chosen', ...place, value: shownPut('k', 'x') }, 'commit 4 null'],
+  [{ note: 'chosen', ...place, value: putSummary('k', 'x') }, 'commit 4 null'],
   [{ note: 'ballotRefused', from: r(0), ballot: 2, promised: 3 }, 'election 2 null'],
   [{ note: 'ballotLost', ...place, by: 3 }, 'election 4 null'],
   [
-    { note: 'slotLost', slot: 4, wanted: shownPut('k', 'x'), value: shownPut('k', 'y') },
+    { note: 'slotLost', slot: 4, wanted: putSummary('k', 'x'), value: putSummary('k', 'y') },
     'plain 4 null',
   ],
   [{ note: 'preVoteStarted', ballot: 2 }, 'election null null'],

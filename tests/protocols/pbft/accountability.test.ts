@@ -6,11 +6,11 @@ import { pbftAccountability as accountability } from '#protocols/pbft/evidence.t
 import type { PbftStatement, ViewChange } from '#protocols/pbft/messages.ts';
 import { pbft } from '#protocols/pbft/protocol.ts';
 import { digestOf } from '#protocols/shared/slots/messages.ts';
-import { r, shownPut } from '../fixtures/ids.ts';
-import { inView } from './situations.ts';
+import { r, putSummary } from '../fixtures/ids.ts';
+import { benchInView } from './fixtures.ts';
 import * as made from './statements.ts';
 import {
-  by,
+  signedBy,
   certificate,
   checkpoint,
   commit,
@@ -20,7 +20,7 @@ import {
   prePrepare,
   verificationContextOf,
   viewChange,
-} from './testimony.ts';
+} from './forensic-statements.ts';
 
 type Part = Signed<PbftStatement>;
 const verification = verificationContextOf(4);
@@ -30,31 +30,39 @@ const convicts = (id: string, parts: readonly Part[]): string | null | undefined
   accountability.kinds.find((kind) => kind.id === id)?.convicts(parts, verification);
 
 const seen = certificate(0, 1, 'a');
-const V = [0, 1, 2].map((i) => by(i, viewChange(1)));
+const V = [0, 1, 2].map((i) => signedBy(i, viewChange(1)));
 
 describe.each<[string, Part[], string]>([
-  ['E1', [by(0, prePrepare(0, 1, 'a')), by(0, prePrepare(0, 1, 'b'))], `proposed ${a} and ${b}`],
-  ['E2', [by(1, prepare(0, 1, 'a')), by(1, prepare(0, 1, 'b'))], `PREPARE for ${a} and ${b}`],
+  [
+    'E1',
+    [signedBy(0, prePrepare(0, 1, 'a')), signedBy(0, prePrepare(0, 1, 'b'))],
+    `proposed ${a} and ${b}`,
+  ],
   [
     'E2',
-    [by(1, prepare(0, 1, 'a')), by(1, commit(0, 1, 'b'))],
+    [signedBy(1, prepare(0, 1, 'a')), signedBy(1, prepare(0, 1, 'b'))],
+    `PREPARE for ${a} and ${b}`,
+  ],
+  [
+    'E2',
+    [signedBy(1, prepare(0, 1, 'a')), signedBy(1, commit(0, 1, 'b'))],
     `PREPARE for ${a} and COMMIT for ${b}`,
   ],
-  ['E4', [by(1, newView(1, []))], 'too few view changes'],
-  ['E5', [by(1, viewChange(1, { stable: 16 }))], 'an unproven checkpoint'],
-  ['E6', [by(1, newView(1, V)), by(1, newView(1, V.toReversed()))], 'view 1'],
-  ['E7', [by(2, commit(0, 1, 'a')), by(2, viewChange(1))], `COMMIT for ${a}`],
-  ['E8', [by(3, viewChange(1)), by(3, viewChange(1, { prepared: [seen] }))], 'view 1'],
+  ['E4', [signedBy(1, newView(1, []))], 'too few view changes'],
+  ['E5', [signedBy(1, viewChange(1, { stable: 16 }))], 'an unproven checkpoint'],
+  ['E6', [signedBy(1, newView(1, V)), signedBy(1, newView(1, V.toReversed()))], 'view 1'],
+  ['E7', [signedBy(2, commit(0, 1, 'a')), signedBy(2, viewChange(1))], `COMMIT for ${a}`],
+  ['E8', [signedBy(3, viewChange(1)), signedBy(3, viewChange(1, { prepared: [seen] }))], 'view 1'],
 ])('[%s]', (id, parts, words) => {
   const [first, ...rest] = parts as [Part, ...Part[]];
-  const stranger = by(first.signer === r(3) ? 2 : 3, first.body);
+  const stranger = signedBy(first.signer === r(3) ? 2 : 3, first.body);
 
   test(`says: ${words}`, () => {
     expect(convicts(id, parts)).toContain(words);
   });
 
   test('needs exactly its statements, of one signer, of the right kinds', () => {
-    const other = by(parseInt(first.signer, 16), checkpoint(1, 'c'));
+    const other = signedBy(parseInt(first.signer, 16), checkpoint(1, 'c'));
     const wrong = [
       [],
       parts.slice(0, -1),
@@ -69,14 +77,18 @@ describe.each<[string, Part[], string]>([
 });
 
 test.each<[string, string, Part[]]>([
-  ['E1', 'two slots', [by(0, prePrepare(0, 1, 'a')), by(0, prePrepare(0, 2, 'b'))]],
-  ['E1', 'two views', [by(0, prePrepare(0, 1, 'a')), by(0, prePrepare(4, 1, 'b'))]],
-  ['E1', 'two votes', [by(0, commit(0, 1, 'a')), by(0, commit(0, 1, 'b'))]],
-  ['E2', 'two slots', [by(1, commit(0, 1, 'a')), by(1, commit(0, 2, 'b'))]],
-  ['E4', 'a signer that is not the primary', [by(2, newView(1, []))]],
-  ['E6', 'two views', [by(1, newView(1, V)), by(1, newView(5, V))]],
-  ['E6', 'a signer that is not the primary', [by(2, newView(1, V)), by(2, newView(1, []))]],
-  ['E8', 'two views', [by(3, viewChange(1)), by(3, viewChange(2))]],
+  ['E1', 'two slots', [signedBy(0, prePrepare(0, 1, 'a')), signedBy(0, prePrepare(0, 2, 'b'))]],
+  ['E1', 'two views', [signedBy(0, prePrepare(0, 1, 'a')), signedBy(0, prePrepare(4, 1, 'b'))]],
+  ['E1', 'two votes', [signedBy(0, commit(0, 1, 'a')), signedBy(0, commit(0, 1, 'b'))]],
+  ['E2', 'two slots', [signedBy(1, commit(0, 1, 'a')), signedBy(1, commit(0, 2, 'b'))]],
+  ['E4', 'a signer that is not the primary', [signedBy(2, newView(1, []))]],
+  ['E6', 'two views', [signedBy(1, newView(1, V)), signedBy(1, newView(5, V))]],
+  [
+    'E6',
+    'a signer that is not the primary',
+    [signedBy(2, newView(1, V)), signedBy(2, newView(1, []))],
+  ],
+  ['E8', 'two views', [signedBy(3, viewChange(1)), signedBy(3, viewChange(2))]],
 ])('[%s] [V1] does not follow from %s', (id, _what, parts) => {
   expect(convicts(id, parts)).toBeNull();
 });
@@ -85,7 +97,9 @@ test.each<[string, Partial<ViewChange>]>([
   ['another slot', { prepared: [certificate(1, 2, 'a')] }],
   ['that slot in an earlier view', { prepared: [certificate(0, 1, 'a')] }],
 ])('[E7] a certificate for %s does not excuse a hidden commit', (_what, shown) => {
-  expect(convicts('E7', [by(2, commit(1, 1, 'a')), by(2, viewChange(2, shown))])).not.toBeNull();
+  expect(
+    convicts('E7', [signedBy(2, commit(1, 1, 'a')), signedBy(2, viewChange(2, shown))]),
+  ).not.toBeNull();
 });
 
 test('a watch finds a contradiction after other statements of the same kind', () => {
@@ -99,14 +113,14 @@ test('a watch finds a contradiction after other statements of the same kind', ()
   ];
   const lies = [checkpoint(8, 'b'), viewChange(1, { prepared: [seen] })];
   expect(
-    [...honest, ...lies].flatMap((body) => watch.see(by(3, body))).map(({ kind }) => kind),
+    [...honest, ...lies].flatMap((body) => watch.see(signedBy(3, body))).map(({ kind }) => kind),
   ).toEqual(['E3', 'E8']);
 });
 
 test('a NEW-VIEW holds its view changes with their certificates, and its proposals', () => {
-  const inner = by(0, viewChange(1, { prepared: [seen] }));
-  const proposal = by(1, prePrepare(1, 1, 'a'));
-  const whole = by(1, newView(1, [inner], [proposal]));
+  const inner = signedBy(0, viewChange(1, { prepared: [seen] }));
+  const proposal = signedBy(1, prePrepare(1, 1, 'a'));
+  const whole = signedBy(1, newView(1, [inner], [proposal]));
   expect([...accountability.statementsIn(whole)]).toEqual([
     seen.prePrepare,
     ...seen.prepares,
@@ -129,21 +143,22 @@ test('proposals and votes have a subject, and only COMMITs decide', () => {
 });
 
 test('a summary lists the proposals whose batch is known', () => {
-  const bench = inView(2, { prepared: [made.certificate(0, 1, made.batch(1))] });
+  const bench = benchInView(2, { prepared: [made.certificate(0, 1, made.batch(1))] });
   bench.prePrepare(2, 2, made.batch(2));
   bench.commit([3], 2, 3, []);
   expect(accountability.proposalsIn(pbft.summarize(bench.state))).toEqual([
     {
       place: 'slot 2 in view 2',
       digest: shortDigest(digestOf(made.batch(2))),
-      batch: shownPut('x', '2'),
+      batch: putSummary('x', '2'),
       isReceived: true,
     },
   ]);
 });
 
 describe('certificates', () => {
-  const of = (body: PbftStatement, signers = [0, 1, 2]): Part[] => signers.map((i) => by(i, body));
+  const of = (body: PbftStatement, signers = [0, 1, 2]): Part[] =>
+    signers.map((i) => signedBy(i, body));
   const decided = of(commit(0, 1, 'a'));
   const prepares = of(prepare(0, 1, 'b'));
 
@@ -156,7 +171,7 @@ describe('certificates', () => {
     '[P9] have no room for a $kind of slot $n in view $view',
     (body) => {
       expect(
-        accountability.certificateProblem([...decided, by(3, body)], verification),
+        accountability.certificateProblem([...decided, signedBy(3, body)], verification),
       ).not.toBeNull();
     },
   );
@@ -186,7 +201,7 @@ describe('certificates', () => {
   describe('[V2] of views 1 and 3', () => {
     const pair = [of(commit(1, 1, 'a')), of(commit(3, 1, 'b'))] as const;
     const dropping = (view: number) =>
-      by(view % 4, newView(view, of(viewChange(view)) as typeof V));
+      signedBy(view % 4, newView(view, of(viewChange(view)) as typeof V));
     const verdictWith = (...atHand: Part[]) => accountability.whoLied(pair, atHand, verification);
 
     test('rest on the first NEW-VIEW after the first that gives up the slot', () => {
@@ -198,7 +213,7 @@ describe('certificates', () => {
 
     test('are explained by no NEW-VIEW before or after them, and by none that keeps the slot', () => {
       const kept = of(viewChange(2, { prepared: [certificate(1, 1, 'a')] })) as typeof V;
-      const keeping = by(2, newView(2, kept, [by(2, prePrepare(2, 1, 'a'))]));
+      const keeping = signedBy(2, newView(2, kept, [signedBy(2, prePrepare(2, 1, 'a'))]));
       expect(verdictWith(dropping(1), dropping(4), keeping)).toEqual({
         verdict: 'cannot tell',
         evidence: [],

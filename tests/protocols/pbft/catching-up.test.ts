@@ -1,26 +1,31 @@
 /** P12: a replica that was away catches up during 25 writes a second, with a state of 480,000 characters. */
 import { expect, test } from 'vitest';
-import { injectInto } from '../fixtures/driving.ts';
+import { injectInto } from '../fixtures/simulation-driver.ts';
 import { put, r } from '../fixtures/ids.ts';
-import { altered, mislisting, poisoning } from './liars.ts';
-import { PbftWorld, type PbftWorldOptions } from './world.ts';
+import { liarThatRewrites, falseDigestsLiar, falseStateLiar } from './liars.ts';
+import { PbftTestCluster, type PbftClusterOptions } from './test-cluster.ts';
 import { isFullSize } from '../../setup/size.ts';
 
 const network = { delayMin: 20, delayMean: 0, lossPerMille: 0, repeatPerMille: 0, pathCapacity: 0 };
 
 /** The last replica misses 150 writes and comes back during others. Returns its lag after one second and four. */
-function comeBack(n: number, options: PbftWorldOptions = {}) {
-  const world = new PbftWorld(n, { network, checkers: 'off', ...options });
+function comeBack(n: number, options: PbftClusterOptions = {}) {
+  const cluster = new PbftTestCluster(n, { network, checkers: 'off', ...options });
   const away = n - 1;
-  const lag = () => world.state(2).executed - world.state(away).executed;
-  world.writeOn(75);
-  world.cutOff(away);
-  world.writeOn(150);
-  world.mend();
-  world.writeOn(25);
+  const lag = () => cluster.state(2).executed - cluster.state(away).executed;
+  cluster.writeOn(75);
+  cluster.cutOff(away);
+  cluster.writeOn(150);
+  cluster.mend();
+  cluster.writeOn(25);
   const soon = lag();
-  world.writeOn(75);
-  return { soon, later: lag(), installed: world.noted(away, 'stateInstalled').length, world };
+  cluster.writeOn(75);
+  return {
+    soon,
+    later: lag(),
+    installed: cluster.noted(away, 'stateInstalled').length,
+    world: cluster,
+  };
 }
 
 if (isFullSize) {
@@ -38,7 +43,7 @@ if (isFullSize) {
 }
 
 /** Repeatedly sends the proof of its stable checkpoint to every replica. */
-const announcing = altered((send, { state }) => {
+const announcing = liarThatRewrites((send, { state }) => {
   const { checkpoints } = state.stable;
   if (send.message.type !== 'COMMIT' || checkpoints.length === 0) return [send];
   return [send, { ...send, message: { type: 'STABLE', checkpoints } }];
@@ -46,8 +51,8 @@ const announcing = altered((send, { state }) => {
 
 if (isFullSize) {
   test.each([
-    ['gives false pieces', poisoning],
-    ['gives a false list', mislisting],
+    ['gives false pieces', falseStateLiar],
+    ['gives a false list', falseDigestsLiar],
     ['announces checkpoints', announcing],
   ])('it catches up if the first replica that it asks %s', (_, liar) => {
     const { later, installed } = comeBack(4, { liars: new Map([[r(0), liar]]) });
@@ -57,7 +62,7 @@ if (isFullSize) {
 }
 
 /** Takes part in everything, but never helps others to catch up. */
-const unhelpful = altered((send) =>
+const unhelpful = liarThatRewrites((send) =>
   ['DECIDED', 'STABLE', 'STATE', 'DATA'].includes(send.message.type) ? [] : [send],
 );
 
@@ -81,17 +86,17 @@ test.each([
   ['decisions', 200, 40, 400],
   ['a state, although an answer takes longer than a timeout', 100, 4_000, 300],
 ])('it catches up over a slow link with %s', (_, delay, characters, missed) => {
-  const world = new PbftWorld(4, { checkers: 'off', pace: delay > 100 ? 'wifi' : 'fast' });
-  const { simulation } = world;
+  const cluster = new PbftTestCluster(4, { checkers: 'off', pace: delay > 100 ? 'wifi' : 'fast' });
+  const { simulation } = cluster;
   const writeOn = (count: number): void => {
     for (let i = 0; i < count; i++) {
       simulation.clients.ask(0, put(`k${i % 10}`, 'v'.repeat(characters)));
-      world.run(25);
+      cluster.run(25);
     }
   };
-  world.cutOff(3);
+  cluster.cutOff(3);
   writeOn(missed);
-  world.mend();
+  cluster.mend();
   const faults = { delay, jitter: 0, loss: 0, duplicate: 0, reorder: 0 };
   for (const machine of [0, 1, 2, 3]) {
     const peers = machine === 3 ? [0, 1, 2] : [3];
@@ -99,17 +104,17 @@ test.each([
   }
   writeOn(200);
   // The decisions that are on their way to it.
-  expect(world.state(2).executed - world.state(3).executed).toBeLessThanOrEqual(delay / 25 + 1);
+  expect(cluster.state(2).executed - cluster.state(3).executed).toBeLessThanOrEqual(delay / 25 + 1);
 });
 
 if (isFullSize) {
   test('[K11] old states are kept only while a replica is away, and no more than two stretches', () => {
-    const world = new PbftWorld(4, { network, checkers: 'off' });
-    world.writeOn(100);
-    expect(world.state(0).past.map(({ decided }) => decided.size)).toEqual([0]);
-    world.cutOff(3);
-    world.writeOn(300);
-    const { past } = world.state(0);
+    const cluster = new PbftTestCluster(4, { network, checkers: 'off' });
+    cluster.writeOn(100);
+    expect(cluster.state(0).past.map(({ decided }) => decided.size)).toEqual([0]);
+    cluster.cutOff(3);
+    cluster.writeOn(300);
+    const { past } = cluster.state(0);
     expect(past.length).toBe(2);
     expect(past.reduce((sum, { decided }) => sum + decided.size, 0)).toBeLessThan(150);
   });

@@ -6,13 +6,20 @@ import * as rules from '#protocols/pbft/rules.ts';
 import { type PbftState, type Slot, slotAt } from '#protocols/pbft/state.ts';
 import { counts, messagesPer } from '#protocols/pbft/summary.ts';
 import { digestOf } from '#protocols/shared/slots/messages.ts';
-import { notes, replies, sends } from '../fixtures/effects-in-words.ts';
+import { noteLines, replyLines, sendLines } from '../fixtures/format-effects.ts';
 import { c, r, roster } from '../fixtures/ids.ts';
-import { applied, Bench, sentOf } from './bench.ts';
-import { inView, leaving, narrow, proofOf, stableAtTwo, status } from './situations.ts';
+import { appliedIndices, PbftTestBench, sentOf } from './test-bench.ts';
+import {
+  benchInView,
+  benchInViewChange,
+  narrowWindow,
+  checkpointProof,
+  benchStableAtTwo,
+  statusMessage,
+} from './fixtures.ts';
 import {
   batch,
-  carrying,
+  messageWith,
   certificate,
   checkpoint,
   commit,
@@ -24,55 +31,57 @@ test.each([
   ['another digest', 0, 2],
   ['a later view', 4, 1],
 ])('[P7] [P9] votes with %s complete no quorum', (_what, view, seq) => {
-  const accepted = new Bench();
-  const prepared = new Bench();
+  const accepted = new PbftTestBench();
+  const prepared = new PbftTestBench();
   for (const bench of [accepted, prepared]) bench.prePrepare(0, 1, batch(1));
   expect(sentOf(accepted.prepare([2, 3], view, 1, batch(seq)), 'COMMIT')).toEqual([]);
   prepared.prepare([2], 0, 1, batch(1));
   prepared.commit([0], 0, 1, batch(1));
-  expect(applied(prepared.commit([2, 3], view, 1, batch(seq)))).toEqual([]);
+  expect(appliedIndices(prepared.commit([2, 3], view, 1, batch(seq)))).toEqual([]);
 });
 
 test('[P9] a proof with a quorum and one of its commits again is refused', () => {
   const commits = [0, 2, 3, 3].map((i) => commit(r(i), 0, 1, batch(1)));
-  expect(notes(new Bench().receive({ type: 'DECIDED', batch: batch(1), commits }))).toEqual([
-    'proofRefused from=3',
-  ]);
+  expect(
+    noteLines(new PbftTestBench().receive({ type: 'DECIDED', batch: batch(1), commits })),
+  ).toEqual(['proofRefused from=3']);
 });
 
 describe('[P13] a replica that changes the view', () => {
   test('counts no commits of two earlier views together, and learns from a quorum of one', () => {
-    const bench = leaving(inView(2));
+    const bench = benchInViewChange(benchInView(2));
     bench.prePrepare(2, 1, batch(1));
     bench.commit([1], 0, 1, batch(1));
-    expect(notes(bench.commit([0, 2], 2, 1, batch(1)))).toEqual([]);
-    expect(applied(bench.commit([3], 2, 1, batch(1)))).toEqual([1]);
+    expect(noteLines(bench.commit([0, 2], 2, 1, batch(1)))).toEqual([]);
+    expect(appliedIndices(bench.commit([3], 2, 1, batch(1)))).toEqual([1]);
   });
 
   test('decides nothing by the votes of the next view before its NEW-VIEW', () => {
-    const bench = leaving(inView(2));
+    const bench = benchInViewChange(benchInView(2));
     bench.prePrepare(2, 1, batch(1));
-    expect(applied(bench.commit([0, 2, 3], 3, 1, batch(1)))).toEqual([]);
+    expect(appliedIndices(bench.commit([0, 2, 3], 3, 1, batch(1)))).toEqual([]);
   });
 
   test('refuses a proposal of the next view that is far away', () => {
-    expect(notes(leaving(inView(2)).prePrepare(3, 99, batch(1)))).toEqual([
+    expect(noteLines(benchInViewChange(benchInView(2)).prePrepare(3, 99, batch(1)))).toEqual([
       'prePrepareRefused from=3 n=99 reason=view-changing view=3',
     ]);
   });
 
   test('[K13] forwards no request after a sleep', () => {
-    expect(sends(leaving().step({ type: 'wake', elapsedTicks: 1 }))).toEqual(['STATUS to 0 2 3']);
+    expect(sendLines(benchInViewChange().step({ type: 'wake', elapsedTicks: 1 }))).toEqual([
+      'STATUS to 0 2 3',
+    ]);
   });
 });
 
 test('[P5] an early pre-prepare is dropped without a note once its slot is below h', () => {
-  const bench = new Bench(narrow);
+  const bench = new PbftTestBench(narrowWindow);
   bench.prePrepare(2, 1, batch(7));
   for (const n of [1, 2]) bench.decide(n, batch(n));
   const digest = bench.state.snapshots.get(2)?.digest ?? '';
-  const effects = [0, 2].flatMap((i) => bench.receive(carrying(checkpoint(r(i), 2, digest))));
-  expect([notes(effects), bench.state.early.size]).toEqual([['checkpointStable n=2'], 0]);
+  const effects = [0, 2].flatMap((i) => bench.receive(messageWith(checkpoint(r(i), 2, digest))));
+  expect([noteLines(effects), bench.state.early.size]).toEqual([['checkpointStable n=2'], 0]);
 });
 
 test.each([
@@ -86,7 +95,7 @@ test.each([
 });
 
 test('[P9] [P10] the rules need more than votes: a prepared slot, a decision, and all slots below executed', () => {
-  const bench = new Bench({ switches: ['tentative-execution'] });
+  const bench = new PbftTestBench({ switches: ['tentative-execution'] });
   for (const n of [2, 3]) bench.prePrepare(0, n, batch(n));
   bench.prepare([2], 0, 2, batch(2));
   bench.commit([0, 2, 3], 0, 3, batch(3));
@@ -119,12 +128,12 @@ test('[P9] [P10] the rules need more than votes: a prepared slot, a decision, an
 
 test('[P20] its own view change is none of the f + 1', () => {
   const V = [1, 2].map((i) => viewChange(r(i), 3));
-  expect(rules.viewToJoin(V, new Bench().state)).toBeNull();
+  expect(rules.viewToJoin(V, new PbftTestBench().state)).toBeNull();
 });
 
 test('[P17] the highest checkpoint of the view changes counts, in any order', () => {
   const V = [32, 16].map((stable, i) =>
-    viewChange(r(i), 1, { stable, checkpoints: proofOf(stable) }),
+    viewChange(r(i), 1, { stable, checkpoints: checkpointProof(stable) }),
   );
   expect([V, V.toReversed()].map((all) => rules.newViewPrePrepares(all).minStable?.n)).toEqual([
     32, 32,
@@ -132,42 +141,42 @@ test('[P17] the highest checkpoint of the view changes counts, in any order', ()
 });
 
 test('[P22] a primary that crashed before its NEW-VIEW came back makes no second one', () => {
-  const bench = leaving();
+  const bench = benchInViewChange();
   const V = [1, 2, 3].map((i) => viewChange(r(i), 1));
   const disk = new Map(bench.disk).set(
     'newViewSaid',
     JSON.parse(JSON.stringify({ view: 1, viewChanges: V })),
   );
-  const again = new Bench({ disk });
-  expect([again.state.newViewSaid, sentOf(again.born, 'NEW-VIEW').length]).toEqual([1, 1]);
+  const again = new PbftTestBench({ disk });
+  expect([again.state.newViewSaid, sentOf(again.startEffects, 'NEW-VIEW').length]).toEqual([1, 1]);
 });
 
 test('[P22] [K4] after a restart the own pre-prepare counts only with its signature, and an old view change not at all', () => {
-  const bench = inView(1, {}, leaving());
-  const { state } = new Bench({ disk: bench.disk });
+  const bench = benchInView(1, {}, benchInViewChange());
+  const { state } = new PbftTestBench({ disk: bench.disk });
   expect([state.slots.get(1)?.prePrepare?.signature.length, state.viewChange]).toEqual([128, null]);
 });
 
 test('[P3] a backup queues nothing', () => {
-  const bench = new Bench();
+  const bench = new PbftTestBench();
   bench.request(1);
   expect(bench.state.queue.size).toBe(0);
 });
 
 test('a STATUS that asks all wants a STATUS back, and only a CHECKPOINT tells a checkpoint', () => {
-  const bench = new Bench();
+  const bench = new PbftTestBench();
   bench.request(1);
-  expect(sentOf(bench.timeout('status'), 'STATUS')).toEqual([status({ reply: false })]);
-  bench.step({ type: 'unverified', from: r(3), message: carrying(commit(r(3), 0, 16, [])) });
+  expect(sentOf(bench.timeout('status'), 'STATUS')).toEqual([statusMessage({ reply: false })]);
+  bench.step({ type: 'unverified', from: r(3), message: messageWith(commit(r(3), 0, 16, [])) });
   expect(bench.state.reached.size).toBe(0);
 });
 
 describe('[P7] the PREPAREs that are still wanted', () => {
-  const relevance = (bench: Bench, view: number) =>
-    pbft.relevanceOf?.(bench.state, carrying(prepare(r(3), view, 1, batch(1))));
+  const relevance = (bench: PbftTestBench, view: number) =>
+    pbft.relevanceOf?.(bench.state, messageWith(prepare(r(3), view, 1, batch(1))));
 
   test('are those with the same view, slot and digest', () => {
-    const bench = new Bench({ self: r(0) });
+    const bench = new PbftTestBench({ self: r(0) });
     bench.prepare([2], 0, 1, batch(2));
     expect(relevance(bench, 0)).toEqual({
       countsFor: `PREPARE 0 1 ${digestOf(batch(1))}`,
@@ -176,13 +185,15 @@ describe('[P7] the PREPAREs that are still wanted', () => {
   });
 
   test('do not include its own while the batch is missing', () => {
-    expect(relevance(inView(2, { prepared: [certificate(0, 1, batch(1))] }), 2)).toMatchObject({
-      wanted: 2,
-    });
+    expect(relevance(benchInView(2, { prepared: [certificate(0, 1, batch(1))] }), 2)).toMatchObject(
+      {
+        wanted: 2,
+      },
+    );
   });
 
   test('every message that is no vote is needed', () => {
-    expect(pbft.relevanceOf?.(new Bench().state, status())).toBe('needed');
+    expect(pbft.relevanceOf?.(new PbftTestBench().state, statusMessage())).toBe('needed');
   });
 });
 
@@ -192,25 +203,26 @@ describe('with tentative execution', () => {
   test.each([3, 7])(
     '[PS34] a rollback after slot %i returns to that slot, from the newest checkpoint',
     (last) => {
-      const bench = stableAtTwo(3, { switches });
+      const bench = benchStableAtTwo(3, { switches });
       for (let n = 4; n <= last; n++) {
         bench.decide(n, batch(n));
         const digest = bench.state.snapshots.get(4)?.digest ?? '';
-        if (n === 6) for (const i of [0, 2]) bench.receive(carrying(checkpoint(r(i), 4, digest)));
+        if (n === 6)
+          for (const i of [0, 2]) bench.receive(messageWith(checkpoint(r(i), 4, digest)));
       }
       const before = bench.service.digest();
       bench.prePrepare(0, last + 1, batch(50));
       bench.prepare([2], 0, last + 1, batch(50));
       expect(bench.service.digest()).not.toBe(before);
-      expect(leaving(bench).service.digest()).toBe(before);
+      expect(benchInViewChange(bench).service.digest()).toBe(before);
     },
   );
 
   test('a read does not wait for a slot that has not prepared', () => {
-    const bench = new Bench({ switches });
+    const bench = new PbftTestBench({ switches });
     bench.prePrepare(0, 1, batch(1));
     const query = { client: c(0), query: 1, key: 'x', read: 'quorum', minIndex: 0 } as const;
-    expect(replies(bench.step({ type: 'request', requests: [query] }))).toEqual(['read 1']);
+    expect(replyLines(bench.step({ type: 'request', requests: [query] }))).toEqual(['read 1']);
   });
 });
 
@@ -224,7 +236,7 @@ test('[PS1] the formulas for seven replicas', () => {
     { CHECKPOINT: 42 },
     { 'VIEW-CHANGE': 36, 'NEW-VIEW': 6 },
   ]);
-  expect(counts.decided(pbft.summarize(stableAtTwo(3).state))).toBe(3);
+  expect(counts.decided(pbft.summarize(benchStableAtTwo(3).state))).toBe(3);
 });
 
 test('[P19] the forecast is one timeout for each absent primary in a row', () => {

@@ -5,21 +5,21 @@ import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { pbftAccountability as pbft } from '#protocols/pbft/evidence.ts';
 import type { Commit, PbftStatement } from '#protocols/pbft/messages.ts';
 import {
-  by,
+  signedBy,
   certificate,
   commit,
   verificationContextOf,
   newView,
   prepare,
   prePrepare,
-  stableAt,
+  stableCheckpoints,
   viewChange,
-} from './testimony.ts';
+} from './forensic-statements.ts';
 
 type Statement = Signed<PbftStatement>;
 
 const commits = (signers: readonly number[], body: Commit): Signed<Commit>[] =>
-  signers.map((i) => by(i, body));
+  signers.map((i) => signedBy(i, body));
 
 function judge(
   [first, second]: readonly [Signed<Commit>[], Signed<Commit>[]],
@@ -41,7 +41,7 @@ const named = ({ evidence }: ForkVerdict<PbftStatement>): string[] =>
   evidence.map(({ kind, accused }) => `${kind} ${Number(`0x${accused}`)}`).sort();
 
 /** O of a new view that proposes `name` in slot 1. */
-const O = (view: number, name: string) => [by(view % 4, prePrepare(view, 1, name))];
+const O = (view: number, name: string) => [signedBy(view % 4, prePrepare(view, 1, name))];
 
 describe('in one view', () => {
   test('[PS36, V2] two of four sign both certificates: both are named, honest replicas are not', () => {
@@ -77,24 +77,24 @@ describe('in one view', () => {
 
 describe('in two views', () => {
   const before = commits([0, 2, 3], commit(0, 1, 'a'));
-  const honest = by(1, viewChange(1));
-  const hiding = [by(2, viewChange(1)), by(3, viewChange(1))];
+  const honest = signedBy(1, viewChange(1));
+  const hiding = [signedBy(2, viewChange(1)), signedBy(3, viewChange(1))];
   const showing = viewChange(1, { prepared: [certificate(0, 1, 'a')] });
   const after = commits([1, 2, 3], commit(1, 1, 'b'));
 
   test('[E7, V2] replicas that hid the commit from the new primary are named', () => {
-    const verdict = judge([before, after], [by(1, newView(1, [honest, ...hiding]))]);
+    const verdict = judge([before, after], [signedBy(1, newView(1, [honest, ...hiding]))]);
     expect(verdict.verdict).toBe('liars');
     expect(named(verdict)).toEqual(['E7 2', 'E7 3']);
-    expect(named(judge([after, before], [by(1, newView(1, [honest, ...hiding]))]))).toEqual([
+    expect(named(judge([after, before], [signedBy(1, newView(1, [honest, ...hiding]))]))).toEqual([
       'E7 2',
       'E7 3',
     ]);
   });
 
   test('[E4, V2] a new primary that ignored its view changes is named', () => {
-    const V = [honest, by(2, showing), by(3, viewChange(1))];
-    const verdict = judge([before, after], [by(1, newView(1, V))]);
+    const V = [honest, signedBy(2, showing), signedBy(3, viewChange(1))];
+    const verdict = judge([before, after], [signedBy(1, newView(1, V))]);
     expect(named(verdict)).toEqual(['E4 1', 'E7 3']);
     expect(verdict.verdict).toBe('liars');
   });
@@ -102,25 +102,28 @@ describe('in two views', () => {
   test('[V2] the first new view that gives the slot up counts', () => {
     const later = commits([0, 2, 3], commit(2, 1, 'b'));
     const shown = viewChange(2, { prepared: [certificate(1, 1, 'b')] });
-    const second = by(
+    const second = signedBy(
       2,
       newView(
         2,
-        [1, 2, 3].map((i) => by(i, shown)),
+        [1, 2, 3].map((i) => signedBy(i, shown)),
         O(2, 'b'),
       ),
     );
-    const first = by(1, newView(1, [honest, ...hiding]));
+    const first = signedBy(1, newView(1, [honest, ...hiding]));
     expect(named(judge([before, later], [second, first]))).toEqual(['E7 2', 'E7 3']);
   });
 
   test('[V2] a new view that keeps the slot accuses nobody', () => {
-    const kept = by(1, newView(1, [honest, by(2, showing), by(3, showing)], O(1, 'a')));
-    const given = by(
+    const kept = signedBy(
+      1,
+      newView(1, [honest, signedBy(2, showing), signedBy(3, showing)], O(1, 'a')),
+    );
+    const given = signedBy(
       2,
       newView(
         2,
-        [0, 2, 3].map((i) => by(i, viewChange(2))),
+        [0, 2, 3].map((i) => signedBy(i, viewChange(2))),
       ),
     );
     const later = commits([1, 2, 3], commit(2, 1, 'b'));
@@ -129,10 +132,10 @@ describe('in two views', () => {
   });
 
   test('[E4, V2] an invalid new view accuses its primary, and does not count as the one that gave the slot up', () => {
-    const shows = [by(0, showing), by(2, showing), by(3, showing)];
-    const refused = by(1, newView(1, shows));
-    const V = [1, 2, 3].map((i) => by(i, viewChange(2)));
-    const given = by(2, newView(2, V));
+    const shows = [signedBy(0, showing), signedBy(2, showing), signedBy(3, showing)];
+    const refused = signedBy(1, newView(1, shows));
+    const V = [1, 2, 3].map((i) => signedBy(i, viewChange(2)));
+    const given = signedBy(2, newView(2, V));
     const verdict = judge([before, commits([1, 2, 3], commit(2, 1, 'b'))], [refused, given]);
     expect(named(verdict)).toEqual(['E4 1', 'E7 2', 'E7 3']);
     expect(verdict.because).toContain('the NEW-VIEW of view 2 gives up slot 1');
@@ -140,19 +143,19 @@ describe('in two views', () => {
 
   test('[E2, V2] replicas that prepared the rival and signed the commit are named by the two certificates', () => {
     const rival = viewChange(1, { prepared: [certificate(0, 1, 'b')] });
-    const V = [1, 2, 3].map((i) => by(i, rival));
-    const verdict = judge([before, after], [by(1, newView(1, V, O(1, 'b')))]);
+    const V = [1, 2, 3].map((i) => signedBy(i, rival));
+    const verdict = judge([before, after], [signedBy(1, newView(1, V, O(1, 'b')))]);
     expect(verdict.verdict).toBe('liars');
     expect(named(verdict)).toEqual(['E2 0', 'E2 2']);
   });
 
   test('[E2] a rival certificate of the same view convicts its signers', () => {
     const rival = viewChange(1, { prepared: [certificate(0, 1, 'b')] });
-    const V = [by(1, rival), by(2, rival), by(3, rival)];
-    const votes: Statement[] = [1, 2, 3].map((i) => by(i, prepare(0, 1, 'a')));
+    const V = [signedBy(1, rival), signedBy(2, rival), signedBy(3, rival)];
+    const votes: Statement[] = [1, 2, 3].map((i) => signedBy(i, prepare(0, 1, 'a')));
     const verdict = judge(
       [commits([0, 2, 3], commit(0, 1, 'a')), after],
-      [by(1, newView(1, V, O(1, 'b'))), by(0, prePrepare(0, 1, 'a')), ...votes],
+      [signedBy(1, newView(1, V, O(1, 'b'))), signedBy(0, prePrepare(0, 1, 'a')), ...votes],
     );
     expect(named(verdict)).toEqual(['E2 0', 'E2 1', 'E2 2']);
   });
@@ -169,10 +172,10 @@ describe('cannot tell', () => {
 
   test('[V2] three of four lie: a quorum of liars can forge a certificate of a view that never existed', () => {
     const shown = viewChange(2, { prepared: [certificate(1, 1, 'b')] });
-    const V = [1, 2, 3].map((i) => by(i, shown));
+    const V = [1, 2, 3].map((i) => signedBy(i, shown));
     const verdict = judge(
       [before, commits([1, 2, 3], commit(2, 1, 'b'))],
-      [by(2, newView(2, V, O(2, 'b')))],
+      [signedBy(2, newView(2, V, O(2, 'b')))],
     );
     expect(verdict).toMatchObject({ verdict: 'cannot tell', evidence: [] });
   });
@@ -184,9 +187,12 @@ describe('cannot tell', () => {
   });
 
   test('a new view whose checkpoint covers the slot accuses nobody', () => {
-    const covered = viewChange(1, { stable: 8, checkpoints: stableAt(8) });
-    const V = [1, 2, 3].map((i) => by(i, covered));
-    const verdict = judge([before, commits([1, 2, 3], commit(1, 1, 'b'))], [by(1, newView(1, V))]);
+    const covered = viewChange(1, { stable: 8, checkpoints: stableCheckpoints(8) });
+    const V = [1, 2, 3].map((i) => signedBy(i, covered));
+    const verdict = judge(
+      [before, commits([1, 2, 3], commit(1, 1, 'b'))],
+      [signedBy(1, newView(1, V))],
+    );
     expect(verdict).toMatchObject({ verdict: 'cannot tell', evidence: [] });
   });
 });
@@ -198,7 +204,7 @@ test.each([
   ['nothing', [], 'no COMMIT'],
   [
     'two digests',
-    [...commits([0, 1], commit(0, 1, 'a')), by(2, commit(0, 1, 'b'))],
+    [...commits([0, 1], commit(0, 1, 'a')), signedBy(2, commit(0, 1, 'b'))],
     'do not match',
   ],
 ])('[P9] no certificate: %s', (_what, votes, reason) => {

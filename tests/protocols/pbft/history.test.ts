@@ -2,44 +2,44 @@
 import { describe, expect, test } from 'vitest';
 import { r } from '../fixtures/ids.ts';
 import { executedAbove, historyOf } from '#protocols/shared/slots/execution.ts';
-import { Bench } from './bench.ts';
-import { batch, carrying, checkpoint, signedRequest } from './statements.ts';
-import { PbftWorld } from './world.ts';
+import { PbftTestBench } from './test-bench.ts';
+import { batch, messageWith, checkpoint, signedRequest } from './statements.ts';
+import { PbftTestCluster } from './test-cluster.ts';
 import { present } from '../../setup/present.ts';
 
 const every2 = { options: { checkpointEvery: 2 } };
 
 describe('[PI8] the history', () => {
   test('[PI1] is equal at the same slot, even after a crash or a fetched state', () => {
-    const world = new PbftWorld(4);
-    world.writeEach(5);
-    world.cutOff(3);
-    world.writeOn(150);
-    world.crash(2);
-    world.restart(2);
-    world.mend();
-    world.writeEach(1);
-    world.run(8_000);
-    const states = [0, 1, 2, 3].map((i) => world.state(i));
+    const cluster = new PbftTestCluster(4);
+    cluster.writeEach(5);
+    cluster.cutOff(3);
+    cluster.writeOn(150);
+    cluster.crash(2);
+    cluster.restart(2);
+    cluster.mend();
+    cluster.writeEach(1);
+    cluster.run(8_000);
+    const states = [0, 1, 2, 3].map((i) => cluster.state(i));
     expect(new Set(states.map(({ executed }) => executed)).size).toBe(1);
     expect(new Set(states.map(historyOf)).size).toBe(1);
-    const fetched = executedAbove(world.state(3), 0)[0];
+    const fetched = executedAbove(cluster.state(3), 0)[0];
     expect(fetched?.digest).toBeNull();
-    expect(executedAbove(world.state(0), fetched?.n ?? 0)).toEqual(
-      executedAbove(world.state(3), fetched?.n ?? 0),
+    expect(executedAbove(cluster.state(0), fetched?.n ?? 0)).toEqual(
+      executedAbove(cluster.state(3), fetched?.n ?? 0),
     );
   });
 
   test('stays different after one different slot, even if the states are equal again', () => {
     const put = (seq: number, value: string) => signedRequest(seq, { op: 'put', key: 'x', value });
-    const one = new Bench(every2);
-    const other = new Bench(every2);
+    const one = new PbftTestBench(every2);
+    const other = new PbftTestBench(every2);
     const requests = [put(1, 'a'), signedRequest(2, { op: 'get', key: 'y' })];
     one.decide(1, requests);
     one.decide(2, []);
     other.decide(1, []);
     other.decide(2, requests);
-    const service = ({ state }: Bench) =>
+    const service = ({ state }: PbftTestBench) =>
       (JSON.parse(state.snapshots.get(2)?.pieces.join('') ?? '{}') as { service?: unknown })
         .service;
     expect(service(one)).toEqual(service(other));
@@ -52,12 +52,12 @@ describe('[PI8] the history', () => {
   });
 
   test('[PI6] remembers two windows of slots, each with its digest', () => {
-    const bench = new Bench(every2);
+    const bench = new PbftTestBench(every2);
     for (let n = 1; n <= 30; n++) {
       bench.decide(n, batch(n));
       const digest = bench.state.snapshots.get(n)?.digest;
       if (digest === undefined) continue;
-      for (const i of [2, 3]) bench.receive(carrying(checkpoint(r(i), n, digest)));
+      for (const i of [2, 3]) bench.receive(messageWith(checkpoint(r(i), n, digest)));
     }
     const remembered = executedAbove(bench.state, 0).map(({ n }) => n);
     expect(remembered).toEqual([23, 24, 25, 26, 27, 28, 29, 30]);

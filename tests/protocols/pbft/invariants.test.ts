@@ -12,7 +12,7 @@ import { settingOf } from '#protocols/pbft/setting.ts';
 import { c, r, roster } from '../fixtures/ids.ts';
 import {
   batch,
-  carrying,
+  messageWith,
   certificate,
   checkpoint,
   commit,
@@ -80,7 +80,7 @@ test('[P9] a decision rests on a quorum of equal commits of distinct voters', ()
 
 test('[P9] a vote before its proposal is kept', () => {
   for (const vote of [prepare(r(2), 0, 1, batch(1)), commit(r(2), 3, 1, batch(1))]) {
-    const event: Event<PbftMessage> = { type: 'receive', from: r(3), message: carrying(vote) };
+    const event: Event<PbftMessage> = { type: 'receive', from: r(3), message: messageWith(vote) };
     const state = replica(1);
     expect(cluster()(state, { event })).toEqual(['P9']);
     const { prepares, commits } = slotAt(state, 1);
@@ -98,7 +98,7 @@ test('[P9] votes of earlier views, far outside the window, or of the primary nee
     commit(r(3), 2, state.setting.window + 33, batch(1)),
     prepare(r(2), 2, 1, batch(1)),
   ]) {
-    const event: Event<PbftMessage> = { type: 'receive', from: r(3), message: carrying(vote) };
+    const event: Event<PbftMessage> = { type: 'receive', from: r(3), message: messageWith(vote) };
     expect(cluster()(state, { event })).toEqual([]);
   }
 });

@@ -12,7 +12,7 @@ type Pbft = Replica<PbftMessage, PbftState, PbftNote>;
 type Send = Extract<PbftEffect, { type: 'send' }>;
 
 /** An honest replica, but `change` replaces each message that it sends. */
-export function altered(change: (send: Send, self: Pbft) => readonly Send[]) {
+export function liarThatRewrites(change: (send: Send, self: Pbft) => readonly Send[]) {
   return (context: ReplicaContext): Pbft => {
     const honest = createReplica(context);
     return {
@@ -28,10 +28,10 @@ export function altered(change: (send: Send, self: Pbft) => readonly Send[]) {
 }
 
 /** Sends nothing. */
-export const silent = altered(() => []);
+export const silentLiar = liarThatRewrites(() => []);
 
 /** As primary it sends every second backup another batch (PB1). */
-export const equivocating = altered((send, { state }) => {
+export const equivocatingLiar = liarThatRewrites((send, { state }) => {
   const { message } = send;
   if (message.type !== 'PRE-PREPARE' || message.statement.signer !== state.self) return [send];
   const { view, n } = message.statement.body;
@@ -46,26 +46,26 @@ export const equivocating = altered((send, { state }) => {
 });
 
 /** As primary it orders nothing (PB13, G11). */
-export const censoring = altered((send, { state }) =>
+export const censoringLiar = liarThatRewrites((send, { state }) =>
   send.message.type === 'PRE-PREPARE' && send.message.statement.signer === state.self ? [] : [send],
 );
 
 /** Sends false pieces of a state (PB17). */
-export const poisoning = altered((send) => {
+export const falseStateLiar = liarThatRewrites((send) => {
   const { message } = send;
   if (message.type !== 'DATA') return [send];
   return [{ ...send, message: { ...message, data: '{"index":9}' } }];
 });
 
 /** Sends a false list of the digests of all pieces (PB17). */
-export const mislisting = altered((send) => {
+export const falseDigestsLiar = liarThatRewrites((send) => {
   const { message } = send;
   if (message.type !== 'STATE') return [send];
   return [{ ...send, message: { ...message, pieces: message.pieces.map(() => '0'.repeat(64)) } }];
 });
 
 /** Its VIEW-CHANGEs contain no certificates (PB8). */
-export const forgetful = altered((send, { state }) => {
+export const emptyViewChangeLiar = liarThatRewrites((send, { state }) => {
   const { message } = send;
   if (message.type !== 'VIEW-CHANGE' || message.statement.signer !== state.self) return [send];
   const body = { ...message.statement.body, prepared: [] };
@@ -73,7 +73,7 @@ export const forgetful = altered((send, { state }) => {
 });
 
 /** Sends each vote many times, with false signatures (G5, G15). */
-export const forging = altered((send, { state }) => {
+export const forgingLiar = liarThatRewrites((send, { state }) => {
   const { message } = send;
   if (message.type !== 'PREPARE' && message.type !== 'COMMIT') return [send];
   const statement = { ...message.statement, signature: 'f'.repeat(128) };

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { ClientReply } from '#protocols/shared/contract/client.ts';
 import { put } from '../fixtures/ids.ts';
 import type { PbftEffect } from '#protocols/pbft/state.ts';
-import { applied, Bench, sentOf } from './bench.ts';
+import { appliedIndices, PbftTestBench, sentOf } from './test-bench.ts';
 import { signedRequest } from './statements.ts';
 
 const [heads, tails] = ['heads', 'tails'].map((side) => [signedRequest(1, put('coin', side))]);
@@ -13,9 +13,9 @@ const answers = (effects: readonly PbftEffect[]): ClientReply[] =>
   effects.flatMap((effect) => (effect.type === 'reply' ? [effect.reply] : []));
 
 test('[PB19] [P2] the command that is ordered wins, and a request for the other gets its result', () => {
-  const bench = new Bench();
+  const bench = new PbftTestBench();
   bench.step({ type: 'request', requests: heads });
-  expect(applied(bench.decide(1, tails))).toEqual([1]);
+  expect(appliedIndices(bench.decide(1, tails))).toEqual([1]);
   expect(answers(bench.step({ type: 'request', requests: heads }))).toMatchObject([
     { seq: 1, index: 1, result: { value: 'tails' } },
   ]);
@@ -23,14 +23,14 @@ test('[PB19] [P2] the command that is ordered wins, and a request for the other 
 });
 
 test('[PB19] [PI5] if a primary orders both, only one is executed', () => {
-  const bench = new Bench();
+  const bench = new PbftTestBench();
   bench.decide(1, heads);
   bench.decide(2, tails);
   expect(bench.service.query('coin').value).toBe('heads');
 });
 
 test('[PB19] [P14] a replica stops waiting for the other command, so such a client changes no view', () => {
-  const bench = new Bench();
+  const bench = new PbftTestBench();
   bench.step({ type: 'request', requests: heads });
   bench.decide(1, tails);
   expect(bench.state.requests.size).toBe(0);
@@ -38,7 +38,7 @@ test('[PB19] [P14] a replica stops waiting for the other command, so such a clie
 });
 
 test('[PB19] with tentative execution on, both get the same tentative answer', () => {
-  const bench = new Bench({ switches: ['tentative-execution'] });
+  const bench = new PbftTestBench({ switches: ['tentative-execution'] });
   bench.prePrepare(0, 1, tails);
   bench.prepare([2], 0, 1, tails);
   expect(answers(bench.step({ type: 'request', requests: heads }))).toMatchObject([

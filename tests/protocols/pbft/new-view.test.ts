@@ -8,17 +8,22 @@ import {
   reasonToRefuseNewView,
 } from '#protocols/pbft/rules.ts';
 import { r } from '../fixtures/ids.ts';
-import { applied, Bench, notesOf, reasonsOf, sentOf } from './bench.ts';
+import { appliedIndices, PbftTestBench, notesOf, reasonsOf, sentOf } from './test-bench.ts';
 import {
   batch,
-  carrying,
+  messageWith,
   certificate,
   newView,
   prePrepare,
   signedRequest,
   viewChange,
 } from './statements.ts';
-import { empty, proof, receiveAll, setting } from './view-changes.ts';
+import {
+  emptyViewChanges,
+  stableProof,
+  receiveAll,
+  settingOfFour,
+} from './view-change-fixtures.ts';
 import { present } from '../../setup/present.ts';
 
 describe('[P17] the new primary', () => {
@@ -40,7 +45,7 @@ describe('[P17] the new primary', () => {
       viewChange(r(1), 1, {
         prepared: [certificate(0, 16, batch(1)), certificate(0, 17, batch(2))],
       }),
-      viewChange(r(2), 1, { stable: 16, checkpoints: proof(16) }),
+      viewChange(r(2), 1, { stable: 16, checkpoints: stableProof(16) }),
       viewChange(r(3), 1),
     ];
     const { minStable, slots } = newViewPrePrepares(list);
@@ -49,12 +54,12 @@ describe('[P17] the new primary', () => {
   });
 
   test('[PS13] sends nothing with 2f view changes, even if one of them arrives twice', () => {
-    const bench = new Bench();
+    const bench = new PbftTestBench();
     bench.step({ type: 'request', requests: batch(1) });
     bench.timeout('request');
-    const effects = receiveAll(bench, empty(1, [2, 2, 2]));
+    const effects = receiveAll(bench, emptyViewChanges(1, [2, 2, 2]));
     expect(sentOf(effects, 'NEW-VIEW')).toEqual([]);
-    const [said] = sentOf(receiveAll(bench, empty(1, [3])), 'NEW-VIEW');
+    const [said] = sentOf(receiveAll(bench, emptyViewChanges(1, [3])), 'NEW-VIEW');
     expect(said?.statement.body.viewChanges.map(({ signer }) => signer)).toEqual([
       r(1),
       r(2),
@@ -64,11 +69,11 @@ describe('[P17] the new primary', () => {
   });
 
   test('[P22] sends only one NEW-VIEW, however many view changes follow; a late one is answered with it', () => {
-    const bench = new Bench();
+    const bench = new PbftTestBench();
     bench.step({ type: 'request', requests: batch(1) });
     bench.timeout('request');
-    const [said] = sentOf(receiveAll(bench, empty(1, [2, 3])), 'NEW-VIEW');
-    const late = bench.receive(carrying(viewChange(r(0), 1)), r(0));
+    const [said] = sentOf(receiveAll(bench, emptyViewChanges(1, [2, 3])), 'NEW-VIEW');
+    const late = bench.receive(messageWith(viewChange(r(0), 1)), r(0));
     const sends = late.filter(({ type }) => type === 'send');
     expect(sends).toMatchObject([{ to: [r(0)], message: { type: 'NEW-VIEW' } }]);
     expect(sentOf(late, 'NEW-VIEW')[0]?.statement.body.viewChanges).toEqual(
@@ -77,7 +82,7 @@ describe('[P17] the new primary', () => {
   });
 
   test('orders waiting requests, with numbers after those of O', () => {
-    const bench = new Bench();
+    const bench = new PbftTestBench();
     bench.step({ type: 'request', requests: [signedRequest(1), signedRequest(9)] });
     bench.timeout('request');
     const effects = receiveAll(bench, [
@@ -99,10 +104,10 @@ describe('[P18] [PS11] a new view', () => {
   const good = newView(1, list);
   const { prePrepares } = good.body;
   const reason = (rest: Parameters<typeof newView>[2], by = r(1), of = list) =>
-    reasonToRefuseNewView(newView(1, of, rest, by), setting);
+    reasonToRefuseNewView(newView(1, of, rest, by), settingOfFour);
 
   test('whose O follows from V is valid', () => {
-    expect(isValidNewView(good, setting)).toBe(true);
+    expect(isValidNewView(good, settingOfFour)).toBe(true);
     expect(prePrepares.map(({ body }) => body.digest === nullDigest)).toEqual([false, true, false]);
   });
 
@@ -158,10 +163,10 @@ describe('[P18] [PS11] a new view', () => {
   });
 
   test('[P13] drops the votes of the view before it, even those that arrive late', () => {
-    const bench = new Bench({ self: r(3) });
+    const bench = new PbftTestBench({ self: r(3) });
     bench.prePrepare(0, 5, batch(5));
     bench.prepare([1], 0, 5, batch(5));
-    bench.receive(carrying(good));
+    bench.receive(messageWith(good));
     bench.prepare([2], 0, 5, batch(5));
     bench.commit([0, 1, 2], 0, 5, batch(5));
     const slot = bench.state.slots.get(5);
@@ -169,24 +174,24 @@ describe('[P18] [PS11] a new view', () => {
   });
 
   test('is not entered if it is refused', () => {
-    const bench = new Bench({ self: r(3) });
+    const bench = new PbftTestBench({ self: r(3) });
     const bad = newView(1, list, { prePrepares: [] });
-    expect(reasonsOf(bench.receive(carrying(bad)))).toEqual(['wrong-pre-prepares']);
+    expect(reasonsOf(bench.receive(messageWith(bad)))).toEqual(['wrong-pre-prepares']);
     expect(bench.state.view).toBe(0);
   });
 
   test('is entered even by a replica that did not ask for it, however far ahead: a quorum proves it', () => {
-    const bench = new Bench({ self: r(3) });
-    const effects = bench.receive(carrying(newView(9, empty(9, [0, 1, 2]))), r(2));
+    const bench = new PbftTestBench({ self: r(3) });
+    const effects = bench.receive(messageWith(newView(9, emptyViewChanges(9, [0, 1, 2]))), r(2));
     expect(notesOf(effects)).toMatchObject([{ note: 'viewEntered', view: 9, primary: r(1) }]);
   });
 
   test('prepares and commits its slots again, fetches missing batches by digest, and executes nothing twice', () => {
-    const bench = new Bench({ self: r(3) });
+    const bench = new PbftTestBench({ self: r(3) });
     bench.prePrepare(0, 1, batch(1));
     bench.prepare([1, 2], 0, 1, batch(1));
-    expect(applied(bench.commit([0, 1], 0, 1, batch(1)))).toEqual([1]);
-    const effects = bench.receive(carrying(good));
+    expect(appliedIndices(bench.commit([0, 1], 0, 1, batch(1)))).toEqual([1]);
+    const effects = bench.receive(messageWith(good));
     expect(sentOf(effects, 'PREPARE').map(({ statement }) => statement.body.n)).toEqual([1, 2]);
     expect(sentOf(effects, 'FETCH-BATCH')).toMatchObject([{ n: 3, digest: digestOf(batch(3)) }]);
     expect(bench.receive({ type: 'BATCH', n: 3, batch: batch(4) })).toEqual([]);
@@ -197,32 +202,32 @@ describe('[P18] [PS11] a new view', () => {
       return [...bench.prepare([0, 2], 1, n, of), ...bench.commit([0, 1], 1, n, of)];
     });
     expect(sentOf(rest, 'COMMIT')).toHaveLength(3);
-    expect(applied(rest)).toEqual([2]);
+    expect(appliedIndices(rest)).toEqual([2]);
     expect(bench.state.executed).toBe(3);
   });
 
   test('[PS21] a decision that arrives both with its proof and by the view change is executed once', () => {
-    const bench = new Bench({ self: r(3) });
+    const bench = new PbftTestBench({ self: r(3) });
     const commits = [0, 1, 2].map((i) => ({
       body: { kind: 'COMMIT', view: 0, n: 1, digest: digestOf(batch(1)) } as const,
       signer: r(i),
       signature: r(i).repeat(4),
     }));
     const decided = { type: 'DECIDED', batch: batch(1), commits } as const;
-    expect(applied(bench.receive(decided))).toEqual([1]);
-    bench.receive(carrying(good));
+    expect(appliedIndices(bench.receive(decided))).toEqual([1]);
+    bench.receive(messageWith(good));
     bench.prepare([0, 2], 1, 1, batch(1));
-    expect(applied(bench.commit([0, 1, 2], 1, 1, batch(1)))).toEqual([]);
-    expect(applied(bench.receive(decided))).toEqual([]);
+    expect(appliedIndices(bench.commit([0, 1, 2], 1, 1, batch(1)))).toEqual([]);
+    expect(appliedIndices(bench.receive(decided))).toEqual([]);
     expect(bench.state.index).toBe(1);
   });
 
   test('[P15] a certificate of an earlier view is shown again, even if the next view did not prepare the slot', () => {
-    const bench = new Bench({ self: r(3) });
+    const bench = new PbftTestBench({ self: r(3) });
     bench.prePrepare(0, 2, batch(2));
     bench.prepare([1, 2], 0, 2, batch(2));
     // V need not contain its own view change.
-    bench.receive(carrying(newView(1, empty(1, [0, 1, 2]))));
+    bench.receive(messageWith(newView(1, emptyViewChanges(1, [0, 1, 2]))));
     bench.step({ type: 'request', requests: batch(5) });
     const [said] = sentOf(bench.timeout('request'), 'VIEW-CHANGE');
     expect(said?.statement.body.prepared).toMatchObject([
@@ -231,14 +236,14 @@ describe('[P18] [PS11] a new view', () => {
   });
 
   test('stops this replica if it contradicts an executed slot: more than f replicas lie', () => {
-    const bench = new Bench({ self: r(3) });
+    const bench = new PbftTestBench({ self: r(3) });
     bench.prePrepare(0, 1, batch(1));
     bench.prepare([1, 2], 0, 1, batch(1));
     bench.commit([0, 1], 0, 1, batch(1));
     const other = viewChange(r(2), 1, { prepared: [certificate(0, 1, batch(2))] });
-    const effects = bench.receive(carrying(newView(1, [other, ...empty(1, [0, 1])])));
+    const effects = bench.receive(messageWith(newView(1, [other, ...emptyViewChanges(1, [0, 1])])));
     expect(notesOf(effects).at(-1)?.note).toBe('assumptionBroken');
-    expect(bench.receive(carrying(viewChange(r(2), 5)))).toEqual([]);
+    expect(bench.receive(messageWith(viewChange(r(2), 5)))).toEqual([]);
   });
 });
 
@@ -246,24 +251,24 @@ describe('[P17] at or below the checkpoint of a new view', () => {
   const began = (view: number) =>
     newView(view, [
       viewChange(r(1), view),
-      viewChange(r(2), view, { stable: 16, checkpoints: proof(16) }),
+      viewChange(r(2), view, { stable: 16, checkpoints: stableProof(16) }),
       viewChange(r(3), view),
     ]);
 
   test('a replica that lacks its state prepares nothing, even after a restart', () => {
-    const bench = new Bench();
-    bench.receive(carrying(began(2)));
+    const bench = new PbftTestBench();
+    bench.receive(messageWith(began(2)));
     expect(bench.state).toMatchObject({ view: 2, active: true, stable: { n: 0 }, minStable: 16 });
     expect(reasonsOf(bench.prePrepare(2, 16, batch(1)))).toEqual(['outside-window']);
-    const again = new Bench({ disk: bench.disk });
+    const again = new PbftTestBench({ disk: bench.disk });
     expect(reasonsOf(again.prePrepare(2, 1, batch(1)))).toEqual(['outside-window']);
     expect(sentOf(again.prePrepare(2, 17, batch(1)), 'PREPARE')).toHaveLength(1);
   });
 
   test('its primary proposes nothing, even after a restart', () => {
-    const first = new Bench();
-    first.receive(carrying(began(1)));
-    for (const bench of [first, new Bench({ disk: first.disk })]) {
+    const first = new PbftTestBench();
+    first.receive(messageWith(began(1)));
+    for (const bench of [first, new PbftTestBench({ disk: first.disk })]) {
       const effects = bench.step({ type: 'request', requests: batch(1) });
       expect(bench.state.queue.size).toBe(1);
       expect(sentOf(effects, 'PRE-PREPARE')).toEqual([]);

@@ -5,15 +5,20 @@ import { bugs } from '#protocols/pbft/testing/bugs.ts';
 import { mayAnswerRead } from '#protocols/pbft/rules.ts';
 import type { PbftEffect } from '#protocols/pbft/state.ts';
 import { c, r } from '../fixtures/ids.ts';
-import { Bench, sent, type Born } from './bench.ts';
-import { batch, carrying, viewChange } from './statements.ts';
-import { PbftWorld } from './world.ts';
+import { PbftTestBench, sentMessages, type PbftBenchOptions } from './test-bench.ts';
+import { batch, messageWith, viewChange } from './statements.ts';
+import { PbftTestCluster } from './test-cluster.ts';
 
 const readOnly = ['read-only'];
 const both = ['read-only', 'tentative-execution'];
-const bench = (switches = readOnly, born: Born = {}) => new Bench({ switches, ...born });
+const bench = (switches = readOnly, setup: PbftBenchOptions = {}) =>
+  new PbftTestBench({ switches, ...setup });
 
-function ask(on: Bench, query: number, more: Partial<ClientQuery> = {}): readonly PbftEffect[] {
+function ask(
+  on: PbftTestBench,
+  query: number,
+  more: Partial<ClientQuery> = {},
+): readonly PbftEffect[] {
   const asked = { client: c(0), query, key: 'x', read: 'quorum', minIndex: 0, ...more } as const;
   return on.step({ type: 'request', requests: [asked] });
 }
@@ -27,7 +32,7 @@ function reads(effects: readonly PbftEffect[]): string[] {
   });
 }
 
-function prepared(on: Bench, n: number): readonly PbftEffect[] {
+function prepared(on: PbftTestBench, n: number): readonly PbftEffect[] {
   return [...on.prePrepare(0, n, batch(n)), ...on.prepare([2], 0, n, batch(n))];
 }
 
@@ -37,7 +42,7 @@ describe('a read is answered', () => {
     on.decide(1, batch(1));
     const effects = ask(on, 1);
     expect(reads(effects)).toEqual(['1 1 1']);
-    expect(sent(effects)).toEqual([]);
+    expect(sentMessages(effects)).toEqual([]);
     expect(on.state.index).toBe(1);
   });
 
@@ -71,7 +76,7 @@ describe('a read is answered', () => {
   test('not after a view change rolled back a write that its client may count as done', () => {
     const on = bench(both);
     prepared(on, 1);
-    for (const i of [2, 3]) on.receive(carrying(viewChange(r(i), 1)), r(i));
+    for (const i of [2, 3]) on.receive(messageWith(viewChange(r(i), 1)), r(i));
     expect(on.state.tentative).toBeNull();
     expect(reads(ask(on, 1))).toEqual([]);
   });
@@ -88,7 +93,7 @@ describe('a read is answered', () => {
   });
 
   test('never if the switch is off', () => {
-    const on = new Bench();
+    const on = new PbftTestBench();
     on.decide(1, batch(1));
     expect(ask(on, 1)).toEqual([]);
     expect(on.disk.has('executed')).toBe(false);
@@ -97,28 +102,28 @@ describe('a read is answered', () => {
 
 describe('a cluster', () => {
   test('a read takes two delays, and no message between replicas', () => {
-    const world = new PbftWorld(4, { switches: readOnly });
-    world.writeEach(1);
-    world.run(100);
-    const before = world.sent.length;
-    world.read();
-    world.run(2);
-    expect(world.simulation.clients.history.at(-1)).toMatchObject({ served: 'quorum', index: 1 });
-    expect(world.sent).toHaveLength(before);
+    const cluster = new PbftTestCluster(4, { switches: readOnly });
+    cluster.writeEach(1);
+    cluster.run(100);
+    const before = cluster.sent.length;
+    cluster.read();
+    cluster.run(2);
+    expect(cluster.simulation.clients.history.at(-1)).toMatchObject({ served: 'quorum', index: 1 });
+    expect(cluster.sent).toHaveLength(before);
   });
 
   test('a read with only f + 1 equal answers is ordered after a while', () => {
-    const world = new PbftWorld(4, { switches: readOnly });
-    world.writeEach(1);
-    world.crash(2);
-    world.crash(3);
-    world.read();
-    world.run(300);
-    expect(world.simulation.clients.history.at(-1)?.result).toBeNull();
-    world.restart(2);
-    world.restart(3);
-    world.run(10_000);
-    expect(world.simulation.clients.history.at(-1)).toMatchObject({ served: 'log', index: 2 });
+    const cluster = new PbftTestCluster(4, { switches: readOnly });
+    cluster.writeEach(1);
+    cluster.crash(2);
+    cluster.crash(3);
+    cluster.read();
+    cluster.run(300);
+    expect(cluster.simulation.clients.history.at(-1)?.result).toBeNull();
+    cluster.restart(2);
+    cluster.restart(3);
+    cluster.run(10_000);
+    expect(cluster.simulation.clients.history.at(-1)).toMatchObject({ served: 'log', index: 2 });
   });
 });
 
@@ -126,29 +131,29 @@ describe('a cluster', () => {
 describe('[PS33] [PB14] the trap of Berger, Reiser and Bessani', () => {
   const bug = bugs.find(({ name }) => name === 'left-out-stay-behind');
 
-  function trapped(switches: readonly string[], asPublished: boolean): PbftWorld {
-    const world = new PbftWorld(4, {
+  function trapped(switches: readonly string[], asPublished: boolean): PbftTestCluster {
+    const cluster = new PbftTestCluster(4, {
       switches: [...switches],
       ...(asPublished && bug ? { bug } : {}),
     });
-    world.turn(0, 'PB14');
-    world.write();
-    world.run(20_000);
-    world.read();
-    world.run(20_000);
-    return world;
+    cluster.turn(0, 'PB14');
+    cluster.write();
+    cluster.run(20_000);
+    cluster.read();
+    cluster.run(20_000);
+    return cluster;
   }
 
-  const answered = ({ simulation }: PbftWorld): number =>
+  const answered = ({ simulation }: PbftTestCluster): number =>
     simulation.clients.history.filter(({ answeredAt }) => answeredAt !== null).length;
 
   test('with read-only requests on and nothing passed on, the client waits for ever, even for its write, and no view changes', () => {
-    const world = trapped(readOnly, true);
-    expect(answered(world)).toBe(0);
-    expect([1, 2, 3].map((i) => world.state(i).executed)).toEqual([2, 2, 0]);
+    const cluster = trapped(readOnly, true);
+    expect(answered(cluster)).toBe(0);
+    expect([1, 2, 3].map((i) => cluster.state(i).executed)).toEqual([2, 2, 0]);
     // The read was ordered after a while, in vain. The replica left out asks for a new view, but f are not f + 1.
-    expect([1, 2].map((i) => world.state(i).view)).toEqual([0, 0]);
-    expect(world.state(3).active).toBe(false);
+    expect([1, 2].map((i) => cluster.state(i).view)).toEqual([0, 0]);
+    expect(cluster.state(3).active).toBe(false);
   });
 
   test('with read-only requests off, f + 1 answers are enough', () => {
@@ -156,8 +161,8 @@ describe('[PS33] [PB14] the trap of Berger, Reiser and Bessani', () => {
   });
 
   test('with read-only requests on, and decisions passed on with their proof, the client gets its answer', () => {
-    const world = trapped(readOnly, false);
-    expect(answered(world)).toBe(2);
-    expect(world.state(3).executed).toBeGreaterThanOrEqual(1);
+    const cluster = trapped(readOnly, false);
+    expect(answered(cluster)).toBe(2);
+    expect(cluster.state(3).executed).toBeGreaterThanOrEqual(1);
   });
 });

@@ -26,10 +26,10 @@ export function signed<B extends Statement>(signer: ReplicaId, body: B): Signed<
 }
 
 /** `value`, with every unsigned statement signed by `self`. */
-export function signIn<T>(self: ReplicaId, value: T): T {
+export function signAll<T>(self: ReplicaId, value: T): T {
   if (typeof value !== 'object' || value === null) return value;
-  if (Array.isArray(value)) return value.map((item: unknown) => signIn(self, item)) as T;
-  const entries = Object.entries(value).map(([key, part]) => [key, signIn(self, part as unknown)]);
+  if (Array.isArray(value)) return value.map((item: unknown) => signAll(self, item)) as T;
+  const entries = Object.entries(value).map(([key, part]) => [key, signAll(self, part as unknown)]);
   type Said = { signature?: string; signer?: string; share?: string };
   const copy = Object.fromEntries(entries) as T & Said;
   if (copy.signature !== notYetSigned) return copy;
@@ -102,7 +102,7 @@ export function newView(
 }
 
 /** A message that carries only this statement. */
-export function carrying(
+export function messageWith(
   statement: Signed<Prepare | Commit | Checkpoint | ViewChange | NewView>,
 ): PbftMessage {
   return { type: statement.body.kind, statement } as PbftMessage;

@@ -1,22 +1,22 @@
 /** When a replica sends STATUS, what it says there, and what the others answer. Replica 1 of four. */
 import { describe, expect, test } from 'vitest';
 import type { Status } from '#protocols/pbft/messages.ts';
-import { sends, timer } from '../fixtures/effects-in-words.ts';
+import { sendLines, timerLines } from '../fixtures/format-effects.ts';
 import { put, r } from '../fixtures/ids.ts';
-import { Bench, sentOf } from './bench.ts';
+import { PbftTestBench, sentOf } from './test-bench.ts';
 import {
-  inView,
-  leaving,
-  narrow,
-  otherState,
-  proofOf,
-  stableAtTwo,
-  status,
-  stopped,
-} from './situations.ts';
+  benchInView,
+  benchInViewChange,
+  narrowWindow,
+  unknownDigest,
+  checkpointProof,
+  benchStableAtTwo,
+  statusMessage,
+  stoppedBench,
+} from './fixtures.ts';
 import {
   batch,
-  carrying,
+  messageWith,
   certificate,
   checkpoint,
   signedRequest,
@@ -26,14 +26,14 @@ import {
 const toAll = 'STATUS to 0 2 3';
 
 /** What it sends after a whole period without progress. */
-function whenStill(bench: Bench): string[] {
-  const first = sends(bench.timeout('status'));
-  return first.length > 0 ? first : sends(bench.timeout('status'));
+function whenStill(bench: PbftTestBench): string[] {
+  const first = sendLines(bench.timeout('status'));
+  return first.length > 0 ? first : sendLines(bench.timeout('status'));
 }
 
 /** It has executed slot 1, and knows that all others have too. */
-function level(): Bench {
-  const bench = new Bench();
+function level(): PbftTestBench {
+  const bench = new PbftTestBench();
   bench.decide(1, batch(1));
   bench.commit([0], 0, 1, batch(1));
   return bench;
@@ -41,20 +41,20 @@ function level(): Bench {
 
 describe('the status timer', () => {
   test('runs only while something is outstanding, and is set once', () => {
-    const bench = new Bench();
-    expect(bench.born).toEqual([]);
-    expect(timer('status', [...bench.request(1), ...bench.request(2)])).toEqual(['150']);
+    const bench = new PbftTestBench();
+    expect(bench.startEffects).toEqual([]);
+    expect(timerLines('status', [...bench.request(1), ...bench.request(2)])).toEqual(['150']);
     expect(level().timeout('status')).toEqual([]);
   });
 
   test('doubles three times without progress', () => {
-    const bench = new Bench();
+    const bench = new PbftTestBench();
     bench.request(1);
-    const lengths = [1, 2, 3, 4].flatMap(() => timer('status', bench.timeout('status')));
+    const lengths = [1, 2, 3, 4].flatMap(() => timerLines('status', bench.timeout('status')));
     expect(lengths).toEqual(['300', '600', '1200', '1200']);
   });
 
-  test.each<[string, (bench: Bench) => unknown, (bench: Bench) => unknown]>([
+  test.each<[string, (bench: PbftTestBench) => unknown, (bench: PbftTestBench) => unknown]>([
     ['a pre-prepare', () => null, (bench) => bench.prePrepare(0, 1, batch(1))],
     [
       'a prepared slot',
@@ -68,37 +68,41 @@ describe('the status timer', () => {
       (bench) => bench.prePrepare(0, 2, batch(2)),
     ],
   ])('sends nothing after %s: that is progress', (_what, before, progress) => {
-    const bench = new Bench();
+    const bench = new PbftTestBench();
     bench.request(9);
     before(bench);
     bench.timeout('status');
     progress(bench);
     const effects = bench.timeout('status');
-    expect([sends(effects), timer('status', effects)]).toEqual([[], ['150']]);
+    expect([sendLines(effects), timerLines('status', effects)]).toEqual([[], ['150']]);
   });
 
   test('is short again when another replica gets further, and only then', () => {
-    const bench = new Bench();
+    const bench = new PbftTestBench();
     bench.request(1);
-    expect(timer('status', bench.receive(status({ executed: 1 })))).toEqual([]);
+    expect(timerLines('status', bench.receive(statusMessage({ executed: 1 })))).toEqual([]);
     bench.timeout('status');
-    expect(timer('status', bench.receive(status({ view: 1, executed: 1 })))).toEqual([]);
-    expect(timer('status', bench.receive(status({ view: 1, executed: 2 })))).toEqual(['150']);
+    expect(timerLines('status', bench.receive(statusMessage({ view: 1, executed: 1 })))).toEqual(
+      [],
+    );
+    expect(timerLines('status', bench.receive(statusMessage({ view: 1, executed: 2 })))).toEqual([
+      '150',
+    ]);
   });
 });
 
 describe('without progress a replica', () => {
-  test.each<[string, (bench: Bench) => unknown, string[]]>([
+  test.each<[string, (bench: PbftTestBench) => unknown, string[]]>([
     ['a request waits', (bench) => bench.request(2), [toAll, 'REQUEST to 0']],
     ['it has a vote for a later slot', (bench) => bench.commit([2], 0, 2, batch(2)), [toAll]],
     ['another prepares in a later view', (bench) => bench.prepare([3], 2, 1, batch(1)), [toAll]],
     ['another commits in a later view', (bench) => bench.commit([3], 2, 1, batch(1)), [toAll]],
     [
       'a later checkpoint is proven',
-      (bench) => proofOf(16).map((one) => bench.receive(carrying(one))),
+      (bench) => checkpointProof(16).map((one) => bench.receive(messageWith(one))),
       [toAll, 'FETCH-DECIDED to 2'],
     ],
-    ['it changes the view', leaving, ['VIEW-CHANGE to 0 1 2 3', toAll]],
+    ['it changes the view', benchInViewChange, ['VIEW-CHANGE to 0 1 2 3', toAll]],
   ])('asks all if %s', (_what, act, expected) => {
     const bench = level();
     act(bench);
@@ -106,31 +110,31 @@ describe('without progress a replica', () => {
   });
 
   test('asks all while it changes the view, although no request waits', () => {
-    const bench = new Bench();
-    for (const i of [2, 3]) bench.receive(carrying(viewChange(r(i), 2)));
+    const bench = new PbftTestBench();
+    for (const i of [2, 3]) bench.receive(messageWith(viewChange(r(i), 2)));
     expect(whenStill(bench)).toContain(toAll);
   });
 
   test('asks all again for a missing batch', () => {
-    const bench = inView(2, { prepared: [certificate(0, 1, batch(1))] });
+    const bench = benchInView(2, { prepared: [certificate(0, 1, batch(1))] });
     expect(whenStill(bench)).toEqual([toAll, 'FETCH-BATCH to 0 2 3']);
   });
 
   test('that lacks nothing asks only those that are behind it, by slot or by view', () => {
-    const bench = new Bench();
+    const bench = new PbftTestBench();
     bench.decide(1, batch(1));
     expect(whenStill(bench)).toEqual(['STATUS to 0']);
-    inView(2, {}, bench);
-    bench.receive(status({ view: 2, executed: 1 }), r(0));
-    bench.receive(status({ view: 3 }), r(2));
+    benchInView(2, {}, bench);
+    bench.receive(statusMessage({ view: 2, executed: 1 }), r(0));
+    bench.receive(statusMessage({ view: 3 }), r(2));
     const effects = [...bench.timeout('status'), ...bench.timeout('status')];
-    expect(sends(effects)[0]).toBe('STATUS to 3');
+    expect(sendLines(effects)[0]).toBe('STATUS to 3');
     expect(sentOf(effects, 'STATUS')[0]?.reply).toBe(false);
   });
 });
 
 test('[K9] a position moves only forward, and only for another voter', () => {
-  const bench = new Bench();
+  const bench = new PbftTestBench();
   const told = [
     [0, 5],
     [1, 2],
@@ -138,48 +142,52 @@ test('[K9] a position moves only forward, and only for another voter', () => {
     [1, 1],
     [1, 3],
   ].map(([view = 0, executed = 0]) => {
-    for (const from of [1, 3, 9]) bench.receive(status({ view, executed }), r(from));
+    for (const from of [1, 3, 9]) bench.receive(statusMessage({ view, executed }), r(from));
     return bench.state.positions.get(r(3))?.n;
   });
   expect([told, bench.state.positions.size]).toEqual([[5, 2, 2, 2, 3], 1]);
-  bench.receive(carrying(viewChange(r(0), 4)), r(2));
+  bench.receive(messageWith(viewChange(r(0), 4)), r(2));
   expect(bench.state.positions.get(r(0))).toEqual({ view: 4, n: 0 });
 });
 
 test('an unverified message counts for nothing; a CHECKPOINT shows how far its sender is', () => {
-  const bench = new Bench();
+  const bench = new PbftTestBench();
   bench.step({
     type: 'unverified',
     from: r(3),
-    message: carrying(checkpoint(r(3), 16, otherState)),
+    message: messageWith(checkpoint(r(3), 16, unknownDigest)),
   });
   expect([[...bench.state.reached], bench.state.positions.size]).toEqual([[[r(3), 16]], 0]);
 });
 
 describe('a STATUS', () => {
   /** Slot 1 is executed, slot 2 prepared, slot 3 accepted, and slot 4 has one vote. */
-  function busy(): Bench {
-    const bench = new Bench();
+  function busy(): PbftTestBench {
+    const bench = new PbftTestBench();
     bench.decide(1, batch(1));
     for (const n of [3, 2]) bench.prePrepare(0, n, batch(n));
     for (const n of [2, 4]) bench.prepare([2], 0, n, batch(n));
     return bench;
   }
-  const answerOf = (bench: Bench, rest: Partial<Status>): string =>
-    sends(bench.receive(status(rest)))
+  const answerOf = (bench: PbftTestBench, rest: Partial<Status>): string =>
+    sendLines(bench.receive(statusMessage(rest)))
       .join(' ')
       .replaceAll(' to 3', '');
 
   test('names the slots that its sender has accepted and prepared, and gets a STATUS back only once', () => {
-    const effects = busy().receive(status({ executed: 9, reply: false }));
+    const effects = busy().receive(statusMessage({ executed: 9, reply: false }));
     expect(sentOf(effects, 'STATUS')).toEqual([
-      status({ executed: 1, prePrepared: [2, 3], prepared: [2] }),
+      statusMessage({ executed: 1, prePrepared: [2, 3], prepared: [2] }),
     ]);
   });
 
   test('does not name a slot as prepared that prepared in an earlier view', () => {
-    const bench = inView(2, { prepared: [1, 2].map((n) => certificate(0, n, batch(n))) }, busy());
-    const [own] = sentOf(bench.receive(status({ reply: false })), 'STATUS');
+    const bench = benchInView(
+      2,
+      { prepared: [1, 2].map((n) => certificate(0, n, batch(n))) },
+      busy(),
+    );
+    const [own] = sentOf(bench.receive(statusMessage({ reply: false })), 'STATUS');
     expect(own).toMatchObject({ view: 2, prePrepared: [2], prepared: [] });
   });
 
@@ -203,9 +211,9 @@ describe('a STATUS', () => {
   ])(
     'with %j brings “%s” of a replica that asks for view 1, and “%s” of one in view 2',
     (rest, asking, entered) => {
-      const bench = new Bench();
+      const bench = new PbftTestBench();
       bench.prePrepare(0, 1, batch(1));
-      expect([answerOf(leaving(bench), rest), answerOf(inView(2), rest)]).toEqual([
+      expect([answerOf(benchInViewChange(bench), rest), answerOf(benchInView(2), rest)]).toEqual([
         asking,
         entered,
       ]);
@@ -213,15 +221,17 @@ describe('a STATUS', () => {
   );
 
   test('brings the proof of a later checkpoint', () => {
-    expect(answerOf(stableAtTwo(), {})).toBe('STABLE');
+    expect(answerOf(benchStableAtTwo(), {})).toBe('STABLE');
   });
 
   test('brings no pre-prepare whose batch is missing', () => {
-    expect(answerOf(inView(2, { prepared: [certificate(0, 1, batch(1))] }), { view: 2 })).toBe('');
+    expect(answerOf(benchInView(2, { prepared: [certificate(0, 1, batch(1))] }), { view: 2 })).toBe(
+      '',
+    );
   });
 
   test('[K11] brings little more than one message of batches', () => {
-    const bench = new Bench();
+    const bench = new PbftTestBench();
     const texts = (n: number) =>
       [0, 1, 2, 3].map((i) => signedRequest(4 * n + i, put('k', 'x'.repeat(16_000))));
     for (const n of [1, 2, 3, 4]) bench.decide(n, texts(n));
@@ -230,14 +240,14 @@ describe('a STATUS', () => {
 });
 
 describe('[K13] after a sleep a replica', () => {
-  const wake = (bench: Bench) => bench.step({ type: 'wake', elapsedTicks: 9_000 });
+  const wake = (bench: PbftTestBench) => bench.step({ type: 'wake', elapsedTicks: 9_000 });
 
   test('asks all, forwards its requests again, and sets its timers again', () => {
-    const bench = new Bench();
+    const bench = new PbftTestBench();
     bench.request(1);
     const effects = wake(bench);
-    expect(sends(effects)).toEqual([toAll, 'REQUEST to 0']);
-    expect(['request', 'status', 'new view'].map((name) => timer(name, effects))).toEqual([
+    expect(sendLines(effects)).toEqual([toAll, 'REQUEST to 0']);
+    expect(['request', 'status', 'new view'].map((name) => timerLines(name, effects))).toEqual([
       ['300 to 600'],
       ['150'],
       [],
@@ -246,33 +256,33 @@ describe('[K13] after a sleep a replica', () => {
   });
 
   test('waits for the NEW-VIEW again', () => {
-    const bench = new Bench();
-    for (const i of [2, 3]) bench.receive(carrying(viewChange(r(i), 2)));
-    expect(timer('new view', wake(bench))).toEqual(['300 to 600']);
+    const bench = new PbftTestBench();
+    for (const i of [2, 3]) bench.receive(messageWith(viewChange(r(i), 2)));
+    expect(timerLines('new view', wake(bench))).toEqual(['300 to 600']);
   });
 });
 
 test('a replica that stopped signing cancels its timers, and no event brings a message or a timer', () => {
-  const bench = new Bench(narrow);
+  const bench = new PbftTestBench(narrowWindow);
   bench.request(9);
   for (const n of [1, 2]) bench.decide(n, batch(n));
-  expect(timer('request', bench.receive({ type: 'STABLE', checkpoints: proofOf(2) }))).toEqual([
-    'cancelled',
-  ]);
+  expect(
+    timerLines('request', bench.receive({ type: 'STABLE', checkpoints: checkpointProof(2) })),
+  ).toEqual(['cancelled']);
   const late = {
     type: 'unverified',
     from: r(3),
-    message: carrying(checkpoint(r(3), 16, otherState)),
+    message: messageWith(checkpoint(r(3), 16, unknownDigest)),
   } as const;
   const effects = [
     bench.timeout('status'),
     bench.step({ type: 'wake', elapsedTicks: 1 }),
-    bench.receive(status()),
+    bench.receive(statusMessage()),
     bench.step(late),
   ];
   expect([effects.flat(), bench.state.reached.has(r(3))]).toEqual([[], false]);
   expect(
-    stopped()
+    stoppedBench()
       .request(5)
       .map(({ type }) => type),
   ).toEqual(['note', 'reply']);

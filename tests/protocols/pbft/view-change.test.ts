@@ -3,21 +3,26 @@ import { describe, expect, test } from 'vitest';
 import type { ViewChange } from '#protocols/pbft/messages.ts';
 import { isValidViewChange, reasonToRefuseViewChange } from '#protocols/pbft/rules.ts';
 import { r } from '../fixtures/ids.ts';
-import { Bench, reasonsOf, sent, sentOf } from './bench.ts';
+import { PbftTestBench, reasonsOf, sentMessages, sentOf } from './test-bench.ts';
 import {
   batch,
-  carrying,
+  messageWith,
   certificate,
   checkpoint,
   prepare,
   prePrepare,
   viewChange,
 } from './statements.ts';
-import { empty, proof, receiveAll, setting } from './view-changes.ts';
+import {
+  emptyViewChanges,
+  stableProof,
+  receiveAll,
+  settingOfFour,
+} from './view-change-fixtures.ts';
 
 describe('leaving a view', () => {
   test('[P14] [P22] if a request is not executed in time, VIEW-CHANGE to the next view is stored and sent', () => {
-    const bench = new Bench();
+    const bench = new PbftTestBench();
     bench.step({ type: 'request', requests: batch(1) });
     bench.prePrepare(0, 1, batch(2));
     bench.prepare([2], 0, 1, batch(2));
@@ -33,7 +38,7 @@ describe('leaving a view', () => {
   });
 
   test('[P14] a timer for a request that has executed changes nothing', () => {
-    const bench = new Bench();
+    const bench = new PbftTestBench();
     bench.step({ type: 'request', requests: batch(1) });
     bench.decide(1, batch(1));
     expect(bench.timeout('request')).toEqual([]);
@@ -41,19 +46,19 @@ describe('leaving a view', () => {
   });
 
   test('[P13] votes of the earlier view do not count any more, checkpoints do', () => {
-    const bench = new Bench({ options: { checkpointEvery: 1 } });
+    const bench = new PbftTestBench({ options: { checkpointEvery: 1 } });
     bench.step({ type: 'request', requests: batch(5) });
     bench.prePrepare(0, 1, batch(1));
     bench.timeout('request');
-    expect(sent(bench.prePrepare(0, 2, batch(2)))).toEqual([]);
+    expect(sentMessages(bench.prePrepare(0, 2, batch(2)))).toEqual([]);
     bench.prepare([2, 3], 0, 1, batch(1));
     expect(bench.state.slots.get(1)?.prepared).toBeNull();
-    for (const each of proof(1, [0, 2, 3])) bench.receive(carrying(each));
+    for (const each of stableProof(1, [0, 2, 3])) bench.receive(messageWith(each));
     expect(bench.state.proven?.n).toBe(1);
   });
 
   test('[PS14] [P20] after f + 1 view changes to later views, it joins the lowest at once', () => {
-    const bench = new Bench();
+    const bench = new PbftTestBench();
     receiveAll(bench, [viewChange(r(2), 7)]);
     const effects = receiveAll(bench, [viewChange(r(3), 4)]);
     expect(sentOf(effects, 'VIEW-CHANGE')[0]?.statement.body.view).toBe(4);
@@ -61,16 +66,16 @@ describe('leaving a view', () => {
   });
 
   test('[PS15] [P21] f of them move no replica, however often and however far', () => {
-    const bench = new Bench();
+    const bench = new PbftTestBench();
     for (const view of [1, 2, 9, 1_000_000]) receiveAll(bench, [viewChange(r(3), view)]);
     expect(bench.state.view).toBe(0);
     expect(bench.state.viewChanges.size).toBe(1);
   });
 
   test('[PS16] [P19] with a quorum of view changes the timer runs, and doubles with every f + 1 silent primaries', () => {
-    const bench = new Bench();
+    const bench = new PbftTestBench();
     const ticks = (view: number) => {
-      const effects = receiveAll(bench, empty(view, [0, 2, 3]));
+      const effects = receiveAll(bench, emptyViewChanges(view, [0, 2, 3]));
       const timer = effects.find((e) => e.type === 'setTimer' && e.timer === 'new view');
       return timer?.type === 'setTimer' ? [timer.ticksMin, timer.ticksMax] : [];
     };
@@ -88,7 +93,7 @@ describe('leaving a view', () => {
   });
 
   test('[P19] view changes to later views count too: two thirds do not wait for ever for the rest', () => {
-    const bench = new Bench();
+    const bench = new PbftTestBench();
     bench.step({ type: 'request', requests: batch(1) });
     bench.timeout('request');
     receiveAll(bench, [viewChange(r(2), 1)]);
@@ -100,12 +105,12 @@ describe('leaving a view', () => {
 
 describe('[P16] [PS12] a view change', () => {
   const one = (rest: Partial<ViewChange>, by = r(3)) =>
-    reasonToRefuseViewChange(viewChange(by, 2, rest), setting);
+    reasonToRefuseViewChange(viewChange(by, 2, rest), settingOfFour);
   const good = certificate(1, 18, batch(1));
 
   test('with proofs is valid', () => {
-    expect(one({ stable: 16, checkpoints: proof(16), prepared: [good] })).toBeNull();
-    expect(isValidViewChange(viewChange(r(3), 1), setting)).toBe(true);
+    expect(one({ stable: 16, checkpoints: stableProof(16), prepared: [good] })).toBeNull();
+    expect(isValidViewChange(viewChange(r(3), 1), settingOfFour)).toBe(true);
   });
 
   test('of a stranger is not', () => {
@@ -115,13 +120,13 @@ describe('[P16] [PS12] a view change', () => {
   test('[PS28] with a checkpoint that 2f signed, or one twice, or two different, is not', () => {
     const refused = 'unproven-checkpoint';
     expect(one({ stable: 16 })).toBe(refused);
-    expect(one({ stable: 16, checkpoints: proof(16, [0, 1]) })).toBe(refused);
-    expect(one({ stable: 16, checkpoints: proof(16, [0, 1, 1]) })).toBe(refused);
-    expect(one({ stable: 16, checkpoints: proof(16, [0, 1, 9]) })).toBe(refused);
-    expect(one({ stable: 32, checkpoints: proof(16) })).toBe(refused);
-    expect(one({ stable: 0, checkpoints: proof(16) })).toBe(refused);
+    expect(one({ stable: 16, checkpoints: stableProof(16, [0, 1]) })).toBe(refused);
+    expect(one({ stable: 16, checkpoints: stableProof(16, [0, 1, 1]) })).toBe(refused);
+    expect(one({ stable: 16, checkpoints: stableProof(16, [0, 1, 9]) })).toBe(refused);
+    expect(one({ stable: 32, checkpoints: stableProof(16) })).toBe(refused);
+    expect(one({ stable: 0, checkpoints: stableProof(16) })).toBe(refused);
     const other = checkpoint(r(2), 16, 'f'.repeat(64));
-    expect(one({ stable: 16, checkpoints: [...proof(16, [0, 1]), other] })).toBe(refused);
+    expect(one({ stable: 16, checkpoints: [...stableProof(16, [0, 1]), other] })).toBe(refused);
   });
 
   test.each<[string, ReturnType<typeof certificate>]>([
@@ -137,7 +142,7 @@ describe('[P16] [PS12] a view change', () => {
     ],
     ['a certificate of the new view itself', certificate(2, 18, batch(1))],
   ])('with %s is not', (_, prepared) => {
-    expect(one({ stable: 16, checkpoints: proof(16), prepared: [prepared] })).toBe(
+    expect(one({ stable: 16, checkpoints: stableProof(16), prepared: [prepared] })).toBe(
       'unproven-prepared',
     );
   });
@@ -146,7 +151,7 @@ describe('[P16] [PS12] a view change', () => {
     const at = (...slots: number[]) =>
       one({
         stable: 16,
-        checkpoints: proof(16),
+        checkpoints: stableProof(16),
         prepared: slots.map((n) => certificate(1, n, batch(1))),
       });
     expect(at(17, 20, 48)).toBeNull();
@@ -154,7 +159,7 @@ describe('[P16] [PS12] a view change', () => {
   });
 
   test('does not count if it is refused', () => {
-    const bench = new Bench();
+    const bench = new PbftTestBench();
     const bad = viewChange(r(2), 1, { prepared: [certificate(0, 1, batch(1), [r(2), r(2)])] });
     const effects = receiveAll(bench, [bad, viewChange(r(3), 1)]);
     expect(reasonsOf(effects)).toEqual(['unproven-prepared']);

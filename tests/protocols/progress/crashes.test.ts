@@ -4,31 +4,31 @@ import { lyingDisk } from '#protocols/shared/contract/disk-fault.ts';
 import type { PaceChoice } from '#protocols/shared/contract/timing.ts';
 import { seatsEnough } from '#protocols/registry.ts';
 import type { ClientCall } from '#runtime/simulator/clients.ts';
-import { harnessOf, sampled, withLog } from '../fixtures/harnesses.ts';
-import { forCrashes, Room, upTo } from './room.ts';
-import { size } from '../../setup/size.ts';
+import { harnessOf, sampleProtocols, logProtocols } from '../fixtures/harnesses.ts';
+import { crashFaultProtocols, ProgressCluster, range } from './cluster.ts';
+import { bySuiteSize } from '../../setup/size.ts';
 
-const withLeader = forCrashes.filter((name) => harnessOf(name).convergence !== 'none');
-const paces = size<PaceChoice[]>({
+const withLeader = crashFaultProtocols.filter((name) => harnessOf(name).convergence !== 'none');
+const paces = bySuiteSize<PaceChoice[]>({
   quick: ['wifi'],
   full: ['fast', 'wifi', 'lecture', { tripMs: 60 }],
 });
 
 /** When the guest writes, in ticks after the crash. */
-const moments: Record<string, (room: Room) => number> = {
+const moments: Record<string, (cluster: ProgressCluster) => number> = {
   'just before the crash': ({ roundTrip }) => -Math.round(0.75 * roundTrip),
   'at the crash': () => 0,
   'shortly before the election': ({ timeout }) => Math.round(0.45 * timeout),
 };
 
-type End = (room: Room, leader: number) => void;
-const crashes: End = (room, leader) => room.crash(leader);
+type End = (cluster: ProgressCluster, leader: number) => void;
+const crashes: End = (cluster, leader) => cluster.crash(leader);
 
 /** How the leader goes away. */
 const ends: Record<string, End> = {
   crashes,
-  'falls asleep': (room, machine) => room.act({ type: 'pause', machine }),
-  'loses its links': (room, leader) => room.setAway(leader, 'both'),
+  'falls asleep': (cluster, machine) => cluster.act({ type: 'pause', machine }),
+  'loses its links': (cluster, leader) => cluster.setAway(leader, 'both'),
 };
 
 /**
@@ -36,31 +36,36 @@ const ends: Record<string, End> = {
  *
  * @param moment when the guest asks, in ticks after the leader's end
  */
-function roundTripsLate(room: Room, end: End, moment: number, ask: () => ClientCall): number {
-  const { leader, simulation } = room;
+function roundTripsLate(
+  cluster: ProgressCluster,
+  end: End,
+  moment: number,
+  ask: () => ClientCall,
+): number {
+  const { leader, simulation } = cluster;
   const early = moment < 0 ? ask() : null;
-  room.run(Math.max(0, -moment));
-  end(room, leader);
-  room.run(Math.max(0, moment));
+  cluster.run(Math.max(0, -moment));
+  end(cluster, leader);
+  cluster.run(Math.max(0, moment));
   const asked = early ?? ask();
-  room.run(20 * room.timeout, () => ![-1, leader].includes(simulation.leader()));
-  const electedAt = room.now;
-  return (asked.calledAt + room.waitFor(asked) - electedAt) / room.roundTrip;
+  cluster.run(20 * cluster.timeout, () => ![-1, leader].includes(simulation.leader()));
+  const electedAt = cluster.now;
+  return (asked.calledAt + cluster.waitFor(asked) - electedAt) / cluster.roundTrip;
 }
 
-describe.each(sampled(withLeader))('%s', (name) => {
+describe.each(sampleProtocols(withLeader))('%s', (name) => {
   test.each(Object.entries(moments))(
     '[K14] a write %s is answered within three round trips after the election',
     (_when, momentIn) => {
       const cases = paces.flatMap((pace) =>
-        [3, 5].flatMap((nodes) => upTo(nodes - 1).map((i) => ({ pace, nodes, place: i + 1 }))),
+        [3, 5].flatMap((nodes) => range(nodes - 1).map((i) => ({ pace, nodes, place: i + 1 }))),
       );
       const results = cases.map(({ pace, nodes, place }, seed) => {
-        const room = new Room(name, { nodes, pace, seed });
-        const guest = room.afterLeader(place);
-        room.write(guest);
-        room.run(room.timeout);
-        const late = roundTripsLate(room, crashes, momentIn(room), () => room.ask(guest));
+        const cluster = new ProgressCluster(name, { nodes, pace, seed });
+        const guest = cluster.afterLeader(place);
+        cluster.write(guest);
+        cluster.run(cluster.timeout);
+        const late = roundTripsLate(cluster, crashes, momentIn(cluster), () => cluster.ask(guest));
         return { pace, nodes, place, seed, late };
       });
       expect(results.filter(({ late }) => late > 3)).toEqual([]);
@@ -79,10 +84,10 @@ describe.each(sampled(withLeader))('%s', (name) => {
         ].map((guest) => ({ ...guest, what })),
       );
       const results = cases.map(({ place, hasSeat, what }, seed) => {
-        const room = new Room(name, { nodes, clients: 2 * nodes, seed });
+        const cluster = new ProgressCluster(name, { nodes, clients: 2 * nodes, seed });
         // A client without a seat prefers the same replica as the client `nodes` before it.
-        const guest = room.afterLeader(place) + (hasSeat ? 0 : nodes);
-        const late = roundTripsLate(room, end, 0, () => room[what](guest));
+        const guest = cluster.afterLeader(place) + (hasSeat ? 0 : nodes);
+        const late = roundTripsLate(cluster, end, 0, () => cluster[what](guest));
         return { place, hasSeat, what, late };
       });
       expect(results.filter(({ late }) => late > 3)).toEqual([]);
@@ -90,41 +95,41 @@ describe.each(sampled(withLeader))('%s', (name) => {
   );
 });
 
-describe.each(sampled(withLog))('%s', (name) => {
+describe.each(sampleProtocols(logProtocols))('%s', (name) => {
   const harness = harnessOf(name);
 
   test.each([1, 5])(
     '[K15, DK4] a replica whose disk lost %i acknowledged writes catches up',
     (lost) => {
-      const room = new Room(name, { nodes: seatsEnough(name) });
-      room.write(0);
-      room.run(room.timeout);
-      const forgetful = room.afterLeader(1);
-      const other = room.afterLeader(2);
-      room.act({ type: 'disk', machine: forgetful, disk: lyingDisk });
-      for (let i = 0; i < lost; i++) room.write(0);
-      room.run(10 * room.roundTrip);
-      const committed = room.commitIndex(forgetful);
-      room.crash(forgetful);
-      room.act({ type: 'restart', machine: forgetful });
-      expect(room.commitIndex(forgetful)).toBeLessThan(committed);
+      const cluster = new ProgressCluster(name, { nodes: seatsEnough(name) });
+      cluster.write(0);
+      cluster.run(cluster.timeout);
+      const forgetful = cluster.afterLeader(1);
+      const other = cluster.afterLeader(2);
+      cluster.act({ type: 'disk', machine: forgetful, disk: lyingDisk });
+      for (let i = 0; i < lost; i++) cluster.write(0);
+      cluster.run(10 * cluster.roundTrip);
+      const committed = cluster.commitIndex(forgetful);
+      cluster.crash(forgetful);
+      cluster.act({ type: 'restart', machine: forgetful });
+      expect(cluster.commitIndex(forgetful)).toBeLessThan(committed);
 
-      room.run(2 * room.timeout);
-      expect(room.commitIndex(forgetful)).toBeGreaterThanOrEqual(committed);
-      room.crash(other);
-      expect(room.write(forgetful)).toBeLessThan(5 * room.timeout);
+      cluster.run(2 * cluster.timeout);
+      expect(cluster.commitIndex(forgetful)).toBeGreaterThanOrEqual(committed);
+      cluster.crash(other);
+      expect(cluster.write(forgetful)).toBeLessThan(5 * cluster.timeout);
     },
   );
 
-  test.each(size({ quick: [7], full: [7, 13] }))(
+  test.each(bySuiteSize({ quick: [7], full: [7, 13] }))(
     '[K17] of %i seats, f dead neighbours cost a timeout each at most',
     (nodes) => {
       const f = harness.faultsTolerated(nodes);
-      const room = new Room(name, { nodes }, { checkers: 'off' });
-      const guest = room.afterLeader(f);
-      const dead = upTo(f).map((places) => room.afterLeader(places));
-      for (const seat of dead) room.crash(seat);
-      const waited = room.write(guest) / room.timeout;
+      const cluster = new ProgressCluster(name, { nodes }, { checkers: 'off' });
+      const guest = cluster.afterLeader(f);
+      const dead = range(f).map((places) => cluster.afterLeader(places));
+      for (const seat of dead) cluster.crash(seat);
+      const waited = cluster.write(guest) / cluster.timeout;
       expect(waited).toBeLessThanOrEqual(f + 1);
     },
   );

@@ -2,14 +2,14 @@
 import * as v from 'valibot';
 import type { Effect } from '#protocols/shared/contract/replica.ts';
 import type { AnyProtocol } from '#protocols/registry.ts';
-import { signIn } from '../pbft/statements.ts';
-import { type Liar, upTo } from './room.ts';
+import { signAll } from '../pbft/statements.ts';
+import { type Liar, range } from './cluster.ts';
 
 type Send = Extract<Effect<unknown, unknown>, { type: 'send' }>;
 type Path = readonly string[];
 
 /** Neither sends nor takes the messages of one name. */
-export function withholding({ summarizeMessage }: AnyProtocol, name: string): Liar {
+export function withholdingLiar({ summarizeMessage }: AnyProtocol, name: string): Liar {
   const isIt = (one: object) => 'message' in one && summarizeMessage(one.message).name === name;
   return () => (event, step) => (isIt(event) ? [] : step(event).filter((one) => !isIt(one)));
 }
@@ -65,14 +65,14 @@ function repeating(vary: Variation): (protocol: AnyProtocol) => Liar {
       const copyOf = (send: Send, number: number): Send => {
         const message = vary(send.message, number, summarizeMessage(send.message));
         // One malformed message would spoil its whole envelope.
-        const isUsable = message === send.message || v.is(schema, signIn(self, message));
+        const isUsable = message === send.message || v.is(schema, signAll(self, message));
         return isUsable ? { ...send, message } : send;
       };
       const round = (): Send[] => {
         turn++;
         return [...kept.values()].map((send) => copyOf(send, turn));
       };
-      const copies = () => [...upTo(copiesAtOnce).flatMap(round), timer];
+      const copies = () => [...range(copiesAtOnce).flatMap(round), timer];
 
       return (event, step) => {
         if (event.type === 'timeout' && event.timer === timer.timer) return copies();
@@ -89,7 +89,7 @@ function repeating(vary: Variation): (protocol: AnyProtocol) => Liar {
     };
 }
 
-export const repeaters = {
+export const repeatingLiars = {
   'as they are': repeating((message) => message),
   'with lower numbers': repeating(varying('others', (number, turn) => turn % (number + 1))),
   'with higher numbers': repeating(varying('others', (number, turn) => number + turn)),

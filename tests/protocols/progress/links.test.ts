@@ -3,10 +3,10 @@ import { describe, expect, test } from 'vitest';
 import { quietWorld, type ScriptWorld } from '#protocols/shared/checking/schedule.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
 import { type ProtocolName, seatsEnough } from '#protocols/registry.ts';
-import { Random } from '#runtime/simulator/random.ts';
-import { withLog, sampled } from '../fixtures/harnesses.ts';
-import { forCrashes, Room, upTo } from './room.ts';
-import { size } from '../../setup/size.ts';
+import { SeededRandom } from '#runtime/simulator/random.ts';
+import { logProtocols, sampleProtocols } from '../fixtures/harnesses.ts';
+import { crashFaultProtocols, ProgressCluster, range } from './cluster.ts';
+import { bySuiteSize } from '../../setup/size.ts';
 
 /** Two seats, counted from the leader's. */
 type Link = readonly [from: number, to: number];
@@ -18,14 +18,14 @@ interface Pattern {
 }
 
 function subsetsOf<T>(items: readonly T[]): T[][] {
-  return upTo(2 ** items.length).map((bits) => items.filter((_, i) => (bits >> i) & 1));
+  return range(2 ** items.length).map((bits) => items.filter((_, i) => (bits >> i) & 1));
 }
 
 /** All sets of cuts that leave a majority fully linked. */
 function patternsOf(nodes: number, cut: 'both' | 'out'): Pattern[] {
-  const pairs = upTo(nodes).flatMap((from) => upTo(nodes).map((to): Link => [from, to]));
+  const pairs = range(nodes).flatMap((from) => range(nodes).map((to): Link => [from, to]));
   const links = pairs.filter(([from, to]) => (cut === 'both' ? from < to : from !== to));
-  const majorities = subsetsOf(upTo(nodes)).filter(({ length }) => length === majority(nodes));
+  const majorities = subsetsOf(range(nodes)).filter(({ length }) => length === majority(nodes));
   return subsetsOf(links).flatMap((cuts) => {
     const linked = majorities.filter(
       (seats) => !cuts.some((link) => link.every((seat) => seats.includes(seat))),
@@ -35,8 +35,8 @@ function patternsOf(nodes: number, cut: 'both' | 'out'): Pattern[] {
 }
 
 function someOf<T>(items: readonly T[], count: number): T[] {
-  const random = new Random(1, 'patterns');
-  return upTo(count).map(() => items[random.between(0, items.length - 1)] as T);
+  const random = new SeededRandom(1, 'patterns');
+  return range(count).map(() => items[random.between(0, items.length - 1)] as T);
 }
 
 const families = [
@@ -46,33 +46,35 @@ const families = [
     'drawn patterns of cuts',
     5,
     'both',
-    someOf(patternsOf(5, 'both'), size({ quick: 5, full: 40 })),
+    someOf(patternsOf(5, 'both'), bySuiteSize({ quick: 5, full: 40 })),
   ],
   ['every pattern of one-way cuts', 3, 'out', patternsOf(3, 'out')],
   [
     'drawn patterns of one-way cuts',
     4,
     'out',
-    someOf(patternsOf(4, 'out'), size({ quick: 5, full: 30 })),
+    someOf(patternsOf(4, 'out'), bySuiteSize({ quick: 5, full: 30 })),
   ],
 ] as const;
 
-describe.each(sampled(forCrashes))('%s', (name) => {
+describe.each(sampleProtocols(crashFaultProtocols))('%s', (name) => {
   test.each(families)('[K16] under %s among %i, a linked majority serves', (_, nodes, cut, all) => {
     const results = all.map(({ cuts, served }, seed) => {
-      const room = new Room(name, { nodes, seed, pace: 'fast' });
-      room.write(0);
-      const seats = room.seats.map((places) => room.afterLeader(places));
+      const cluster = new ProgressCluster(name, { nodes, seed, pace: 'fast' });
+      cluster.write(0);
+      const seats = cluster.seats.map((places) => cluster.afterLeader(places));
       for (const [from, to] of cuts) {
         // A client is cut off together with its seat.
         const ends = (place: number) => [0, nodes].map((first) => first + (seats[place] as number));
-        room.act({ type: 'cut', from: ends(from), to: ends(to), bothWays: cut === 'both' });
+        cluster.act({ type: 'cut', from: ends(from), to: ends(to), bothWays: cut === 'both' });
       }
       // The second writes show that the service lasts.
       const waits = [1, 2].flatMap(() =>
-        served.map((place) => room.ask(seats[place] as number)).map((one) => room.waitFor(one)),
+        served
+          .map((place) => cluster.ask(seats[place] as number))
+          .map((one) => cluster.waitFor(one)),
       );
-      return { cuts: cuts.join(' '), seed, timeouts: Math.max(...waits) / room.timeout };
+      return { cuts: cuts.join(' '), seed, timeouts: Math.max(...waits) / cluster.timeout };
     });
     expect(results.filter(({ timeouts }) => timeouts > 5)).toEqual([]);
   });
@@ -122,7 +124,7 @@ const absences: Record<string, Absence> = {
 function secondsUntilLevel(name: ProtocolName, absence: Absence): number {
   const { world, writesPerSecond, characters, secondsAway, delay, lossPerMille } = absence;
   const restored = new Set<string>();
-  const room = new Room(
+  const cluster = new ProgressCluster(
     name,
     { ...world, nodes: seatsEnough(name) },
     {
@@ -132,35 +134,35 @@ function secondsUntilLevel(name: ProtocolName, absence: Absence): number {
       },
     },
   );
-  const writer = room.afterLeader(0);
-  const away = room.afterLeader(2);
+  const writer = cluster.afterLeader(0);
+  const away = cluster.afterLeader(2);
   let written = 0;
   function writeForASecond(): void {
     for (let i = 0; i < writesPerSecond; i++) {
-      room.ask(writer, `k${written++ % 100}`, characters);
-      room.run(1_000 / writesPerSecond);
+      cluster.ask(writer, `k${written++ % 100}`, characters);
+      cluster.run(1_000 / writesPerSecond);
     }
   }
 
-  room.setAway(away, 'both');
+  cluster.setAway(away, 'both');
   for (let i = 0; i < secondsAway; i++) writeForASecond();
-  room.delay(away, room.others(away), delay, lossPerMille);
-  for (const other of room.others(away)) room.delay(other, [away], delay, lossPerMille);
+  cluster.delay(away, cluster.others(away), delay, lossPerMille);
+  for (const other of cluster.others(away)) cluster.delay(other, [away], delay, lossPerMille);
   let levelSince = 0;
   for (let second = 1; second <= 20; second++) {
-    const before = room.commitIndex(writer);
+    const before = cluster.commitIndex(writer);
     restored.clear();
     writeForASecond();
-    const isLevel = room.commitIndex(away) >= before && room.commitIndex(writer) > before;
-    if (!isLevel || restored.has(room.simulation.idOf(away))) levelSince = second;
+    const isLevel = cluster.commitIndex(away) >= before && cluster.commitIndex(writer) > before;
+    if (!isLevel || restored.has(cluster.simulation.idOf(away))) levelSince = second;
     if (second === levelSince + 3) return levelSince;
   }
   return Infinity;
 }
 
-describe.each(sampled(withLog))('%s', (name) => {
+describe.each(sampleProtocols(logProtocols))('%s', (name) => {
   const all = Object.entries(absences);
-  test.each(size({ quick: all.slice(0, 1), full: all }))(
+  test.each(bySuiteSize({ quick: all.slice(0, 1), full: all }))(
     '[K18] a replica that comes back %s gets level while people write',
     (_, absence) => {
       const seconds = secondsUntilLevel(name, absence);
@@ -172,29 +174,29 @@ describe.each(sampled(withLog))('%s', (name) => {
     '[K18] it also gets level if the others sleep in the middle (snapshots: %i)',
     (every) => {
       const nodes = seatsEnough(name);
-      const room = new Room(name, { nodes, snapshots: { every, kept: 0 } });
-      const writer = room.afterLeader(0);
-      const away = room.afterLeader(2);
-      room.setAway(away, 'both');
-      for (const i of upTo(12)) room.waitFor(room.ask(writer, `k${i}`, 16_000));
-      const committed = room.commitIndex(writer);
+      const cluster = new ProgressCluster(name, { nodes, snapshots: { every, kept: 0 } });
+      const writer = cluster.afterLeader(0);
+      const away = cluster.afterLeader(2);
+      cluster.setAway(away, 'both');
+      for (const i of range(12)) cluster.waitFor(cluster.ask(writer, `k${i}`, 16_000));
+      const committed = cluster.commitIndex(writer);
       // The first answers are lost, and have used up its share of this period.
       let isAnswered = false;
-      room.onEnvelope = ({ to }, messages) => {
+      cluster.onEnvelope = ({ to }, messages) => {
         isAnswered ||= to === away && JSON.stringify(messages).length > 16_000;
-        if (isAnswered) room.crash(away);
+        if (isAnswered) cluster.crash(away);
       };
-      room.setAway(away, null);
-      room.ask(writer);
-      room.run(4 * room.timeout, () => isAnswered);
-      room.onEnvelope = undefined;
-      for (const machine of room.others(away)) room.act({ type: 'pause', machine });
-      room.run(room.timeout);
-      for (const machine of room.others(away)) room.act({ type: 'wake', machine });
-      room.act({ type: 'restart', machine: away });
-      room.run(4 * room.timeout, () => room.commitIndex(away) >= committed);
+      cluster.setAway(away, null);
+      cluster.ask(writer);
+      cluster.run(4 * cluster.timeout, () => isAnswered);
+      cluster.onEnvelope = undefined;
+      for (const machine of cluster.others(away)) cluster.act({ type: 'pause', machine });
+      cluster.run(cluster.timeout);
+      for (const machine of cluster.others(away)) cluster.act({ type: 'wake', machine });
+      cluster.act({ type: 'restart', machine: away });
+      cluster.run(4 * cluster.timeout, () => cluster.commitIndex(away) >= committed);
       expect(isAnswered).toBe(true);
-      expect(room.commitIndex(away)).toBeGreaterThanOrEqual(committed);
+      expect(cluster.commitIndex(away)).toBeGreaterThanOrEqual(committed);
     },
   );
 
@@ -203,20 +205,21 @@ describe.each(sampled(withLog))('%s', (name) => {
     { who: 'a seat that is 100 ms away', place: 1, isSlowBothWays: true, rivals: 3 },
     { who: 'a leader that sends 100 ms late', place: 0, isSlowBothWays: false, rivals: 1 },
   ])('[K19] $who is served within ten of its round trips', ({ place, isSlowBothWays, rivals }) => {
-    const room = new Room(name, { nodes: 4 }, { checkers: 'off' });
-    room.write(0);
-    const slow = room.afterLeader(place);
-    room.delay(slow, room.others(slow), 100);
-    if (isSlowBothWays) for (const other of room.others(slow)) room.delay(other, [slow], 100);
-    const roundTrip = room.roundTrip + (isSlowBothWays ? 200 : 100);
+    const cluster = new ProgressCluster(name, { nodes: 4 }, { checkers: 'off' });
+    cluster.write(0);
+    const slow = cluster.afterLeader(place);
+    cluster.delay(slow, cluster.others(slow), 100);
+    if (isSlowBothWays) for (const other of cluster.others(slow)) cluster.delay(other, [slow], 100);
+    const roundTrip = cluster.roundTrip + (isSlowBothWays ? 200 : 100);
 
     // Each rival writes one command after the other.
-    const rivalSeats = room.others(slow).slice(0, rivals);
-    const open = new Map(rivalSeats.map((seat) => [seat, room.ask(seat)]));
+    const rivalSeats = cluster.others(slow).slice(0, rivals);
+    const open = new Map(rivalSeats.map((seat) => [seat, cluster.ask(seat)]));
     for (let i = 0; i < 4; i++) {
-      const asked = room.ask(slow);
-      room.run(10 * roundTrip, () => {
-        for (const [seat, one] of open) if (one.answeredAt !== null) open.set(seat, room.ask(seat));
+      const asked = cluster.ask(slow);
+      cluster.run(10 * roundTrip, () => {
+        for (const [seat, one] of open)
+          if (one.answeredAt !== null) open.set(seat, cluster.ask(seat));
         return asked.answeredAt !== null;
       });
       expect(asked.answeredAt).not.toBeNull();

@@ -1,7 +1,14 @@
 /** Log replication, the follower’s part, rule by rule (§5.3). */
 import { describe, expect, test } from 'vitest';
 import * as rules from '#protocols/raft/rules.ts';
-import { append, ask, Bench, notesOf, sentTo, types } from '../fixtures/bench.ts';
+import {
+  append,
+  requestVote,
+  RaftTestBench,
+  notesOf,
+  sentTo,
+  effectTypes,
+} from '../fixtures/raft-test-bench.ts';
 import { r } from '../fixtures/ids.ts';
 
 const ben = r(1);
@@ -12,7 +19,7 @@ describe('follower', () => {
     ['the entry before is missing', [1], append(3, [2, 1], [3]), { index: 1, term: 1 }],
     ['the entry before has another term', [1, 2], append(3, [2, 1], [3]), { index: 1, term: 1 }],
   ])('[R12] refuses when %s', (_why, terms, message, hint) => {
-    const bench = new Bench({ term: 2, terms });
+    const bench = new RaftTestBench({ term: 2, terms });
     const effects = bench.receive(ben, message);
     expect(sentTo(effects, ben)).toMatchObject([
       { success: false, prevLogIndex: message.prevLogIndex, hint },
@@ -37,7 +44,7 @@ describe('follower', () => {
     ['only what is missing is appended', append(3, [1, 1], [1, 2, 3]), [1, 1, 2, 3]],
   ])('[R13] %s', (_what, message, expected) => {
     const terms = [1, 1, 2];
-    const bench = new Bench({ term: 2, terms });
+    const bench = new RaftTestBench({ term: 2, terms });
     const effects = bench.receive(ben, message);
     expect(bench.terms).toEqual(expected);
     const matchIndex = message.prevLogIndex + message.entries.length;
@@ -45,7 +52,7 @@ describe('follower', () => {
   });
 
   test('[R13] a truncation is one range delete, before the new entries, before the answer', () => {
-    const bench = new Bench({ term: 2, terms: [1, 1, 2, 2] });
+    const bench = new RaftTestBench({ term: 2, terms: [1, 1, 2, 2] });
     const effects = bench.receive(ben, append(3, [2, 1], [3]));
     expect(effects.findLast(({ type }) => type === 'persist')).toMatchObject({
       writes: [
@@ -53,7 +60,9 @@ describe('follower', () => {
         { type: 'put', key: 'log/0000000000000003' },
       ],
     });
-    expect(types(effects).lastIndexOf('persist')).toBeLessThan(types(effects).indexOf('send'));
+    expect(effectTypes(effects).lastIndexOf('persist')).toBeLessThan(
+      effectTypes(effects).indexOf('send'),
+    );
     expect(notesOf(effects)).toContainEqual({ note: 'truncated', from: 3, to: 4, leader: ben });
   });
 
@@ -61,7 +70,7 @@ describe('follower', () => {
     ['contradicts', append(3, [1, 1], [3])],
     ['lacks', append(3, [2, 2], [3])],
   ])('[R13] a leader that %s a committed entry breaks the assumption', (_how, message) => {
-    const bench = new Bench({ term: 2, terms: [1, 1] });
+    const bench = new RaftTestBench({ term: 2, terms: [1, 1] });
     bench.receive(ben, append(2, [2, 1], [], 2));
     expect(bench.state.commitIndex).toBe(2);
     const effects = bench.receive(eva, message);
@@ -74,7 +83,7 @@ describe('follower', () => {
     expect(bench.terms).toEqual([1, 1]);
     expect(bench.state.role.name).toBe('stopped');
     // It tells clients so, and answers no vote request.
-    expect(bench.receive(eva, ask(9, [9, 9]))).toEqual([]);
+    expect(bench.receive(eva, requestVote(9, [9, 9]))).toEqual([]);
     expect(bench.timeout('election')).toEqual([]);
     expect(bench.step({ type: 'wake', elapsedTicks: 9_999 })).toEqual([]);
     expect(bench.request()).toMatchObject([
@@ -84,20 +93,20 @@ describe('follower', () => {
   });
 
   test('[R14, RS12] an empty append vouches for its own last index only', () => {
-    const bench = new Bench({ term: 2, terms: [1, 1, 2] });
+    const bench = new RaftTestBench({ term: 2, terms: [1, 1, 2] });
     bench.receive(ben, append(3, [1, 1], [], 3));
     expect(bench.state.commitIndex).toBe(1);
   });
 
   test('[R14] commitIndex never goes down', () => {
-    const bench = new Bench({ term: 1, terms: [1, 1, 1] });
+    const bench = new RaftTestBench({ term: 1, terms: [1, 1, 1] });
     bench.receive(ben, append(1, [3, 1], [], 3));
     bench.receive(ben, append(1, [1, 1], [], 1));
     expect(bench.state.commitIndex).toBe(3);
   });
 
   test('[RS11] repeated and reordered appends end in the same log', () => {
-    const bench = new Bench({ term: 1 });
+    const bench = new RaftTestBench({ term: 1 });
     const first = append(1, [0, 0], [1, 1]);
     const second = append(1, [2, 1], [1]);
     expect(sentTo(bench.receive(ben, second), ben)).toMatchObject([{ success: false }]);
@@ -108,9 +117,9 @@ describe('follower', () => {
   });
 
   test('a repeated append writes nothing', () => {
-    const bench = new Bench({ term: 1 });
+    const bench = new RaftTestBench({ term: 1 });
     bench.receive(ben, append(1, [0, 0], [1]));
-    expect(types(bench.receive(ben, append(1, [0, 0], [1])))).not.toContain('persist');
+    expect(effectTypes(bench.receive(ben, append(1, [0, 0], [1])))).not.toContain('persist');
   });
 
   test.each([
@@ -120,7 +129,7 @@ describe('follower', () => {
     ['an entry newer than the message', append(2, [1, 1], [3])],
     ['a predecessor newer than the message', append(2, [1, 3])],
   ])('no leader can have sent %s, and nobody takes it', (_what, message) => {
-    const bench = new Bench({ term: 1, terms: [1] });
+    const bench = new RaftTestBench({ term: 1, terms: [1] });
     const effects = bench.receive(ben, message);
     expect(notesOf(effects)).toMatchObject([{ note: 'appendRuledOut', reason: 'impossible' }]);
     expect(bench.state).toMatchObject({ currentTerm: 1, leaderId: null });
@@ -128,15 +137,15 @@ describe('follower', () => {
   });
 
   test('a second leader of one term is refused by followers and by the first', () => {
-    const bench = new Bench({ term: 1 });
+    const bench = new RaftTestBench({ term: 1 });
     bench.receive(ben, append(2, [0, 0], [2]));
     expect(notesOf(bench.receive(eva, append(2, [0, 0], [1, 1])))).toMatchObject([
       { note: 'appendRuledOut', reason: 'second-leader' },
     ]);
     expect(bench.terms).toEqual([2]);
-    const leader = new Bench();
+    const leader = new RaftTestBench();
     leader.lead();
-    expect(types(leader.receive(eva, append(1, [0, 0])))).toEqual(['note']);
+    expect(effectTypes(leader.receive(eva, append(1, [0, 0])))).toEqual(['note']);
     expect(leader.state.role.name).toBe('leader');
   });
 });

@@ -19,7 +19,7 @@ const client = fc.nat(2).map(c);
 const text = fc.string({ unit: 'grapheme', maxLength: 4 });
 const key = fc.constantFrom('x', 'y', '__proto__');
 
-export const command: fc.Arbitrary<Command> = fc.oneof(
+export const arbitraryCommand: fc.Arbitrary<Command> = fc.oneof(
   fc.record({ op: fc.constant('put' as const), key, value: text }),
   fc.record({ op: fc.constant('get' as const), key }),
   fc.record({ op: fc.constant('cas' as const), key, expected: fc.option(text), value: text }),
@@ -27,14 +27,14 @@ export const command: fc.Arbitrary<Command> = fc.oneof(
   fc.record({ op: fc.constant('stop' as const), successor: key }),
 );
 
-export const clientRequest: fc.Arbitrary<ClientRequest> = fc.record({
+export const arbitraryRequest: fc.Arbitrary<ClientRequest> = fc.record({
   client,
   seq: hostileInteger,
   ackedBelow: hostileInteger,
-  command,
+  command: arbitraryCommand,
 });
 
-export const clientQuery: fc.Arbitrary<ClientQuery> = fc.record({
+export const arbitraryQuery: fc.Arbitrary<ClientQuery> = fc.record({
   client,
   query: hostileInteger,
   key,
@@ -84,7 +84,7 @@ const configuration: fc.Arbitrary<Configuration> = fc.record({
 /** The text of a snapshot: complete, a part of it, or nonsense. */
 const snapshotText: fc.Arbitrary<string> = fc.oneof(
   fc.constantFrom('', '{', 'null', JSON.stringify(new Service().checkpoint())),
-  clientRequest.map((request) => {
+  arbitraryRequest.map((request) => {
     const service = new Service();
     service.execute(request, 1);
     return JSON.stringify(service.checkpoint());
@@ -97,11 +97,11 @@ const entry: fc.Arbitrary<LogEntry> = fc.oneof(
   fc.record({
     kind: fc.constant('command' as const),
     term: hostileInteger,
-    request: clientRequest,
+    request: arbitraryRequest,
   }),
 );
 
-export const raftMessage: fc.Arbitrary<RaftMessage> = fc.oneof(
+export const arbitraryRaftMessage: fc.Arbitrary<RaftMessage> = fc.oneof(
   fc.record({
     type: fc.constant('RequestVote' as const),
     term: hostileInteger,
@@ -180,7 +180,7 @@ export const raftMessage: fc.Arbitrary<RaftMessage> = fc.oneof(
   }),
   fc.record({
     type: fc.constant('ForwardRequests' as const),
-    requests: fc.array(clientRequest, { maxLength: 3 }),
+    requests: fc.array(arbitraryRequest, { maxLength: 3 }),
   }),
   fc.record({
     type: fc.constant('ForwardReplies' as const),

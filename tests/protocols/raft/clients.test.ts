@@ -1,21 +1,28 @@
 /** Clients' requests and the replica that receives them (§8). */
 import { expect, test } from 'vitest';
-import { acknowledge, append, Bench, notesOf, sentTo, types } from '../fixtures/bench.ts';
+import {
+  appendAck,
+  append,
+  RaftTestBench,
+  notesOf,
+  sentTo,
+  effectTypes,
+} from '../fixtures/raft-test-bench.ts';
 import { c, r, request } from '../fixtures/ids.ts';
 
 const ana = r(0);
 const ben = r(1);
 const eva = r(2);
 
-function leading(): Bench {
-  const bench = new Bench();
+function leading(): RaftTestBench {
+  const bench = new RaftTestBench();
   bench.lead();
-  for (const id of [ben, eva]) bench.receive(id, acknowledge(1, 1));
+  for (const id of [ben, eva]) bench.receive(id, appendAck(1, 1));
   return bench;
 }
 
 test('a follower hands requests to its leader, and its leader’s answers to their clients', () => {
-  const bench = new Bench();
+  const bench = new RaftTestBench();
   bench.receive(ben, append(1, [0, 0]));
   const requests = [request(1), request(2)];
   const effects = bench.step({ type: 'request', requests });
@@ -42,13 +49,13 @@ test('[R13] a write that was removed from the log and sent again is noted as suc
 });
 
 test('without a leader it refuses and says so', () => {
-  const effects = new Bench().request(3);
+  const effects = new RaftTestBench().request(3);
   expect(notesOf(effects)).toEqual([{ note: 'requestsRefused', reason: 'no-leader', count: 3 }]);
   expect(effects.filter(({ type }) => type === 'reply')).toHaveLength(3);
 });
 
 test('a candidate knows no leader, and sends no request to the last one', () => {
-  const bench = new Bench();
+  const bench = new RaftTestBench();
   bench.receive(ben, append(1, [0, 0]));
   bench.stand();
   const effects = bench.request();
@@ -60,7 +67,7 @@ test('a candidate knows no leader, and sends no request to the last one', () => 
 });
 
 test('forwarded requests are not forwarded again: outdated hints cannot cause a loop', () => {
-  const bench = new Bench();
+  const bench = new RaftTestBench();
   bench.receive(ben, append(1, [0, 0]));
   const effects = bench.receive(eva, { type: 'ForwardRequests', requests: [request(1)] });
   expect(sentTo(effects, ben)).toEqual([]);
@@ -80,7 +87,7 @@ test('the leader answers each contact’s requests in one message', () => {
   const forwarded = [request(1, undefined, c(1)), request(2, undefined, c(1))];
   const taken = bench.receive(eva, { type: 'ForwardRequests', requests: forwarded });
   bench.loopback([...own, ...taken]);
-  const effects = bench.receive(ben, acknowledge(1, 4));
+  const effects = bench.receive(ben, appendAck(1, 4));
   expect(effects.filter(({ type }) => type === 'reply')).toMatchObject([{ to: c(0) }]);
   const replies = sentTo(effects, eva).filter(({ type }) => type === 'ForwardReplies');
   // Answered requests are forgotten.
@@ -102,7 +109,7 @@ test('[RS32] a request sent again executes once and is answered the same', () =>
     const committed = [
       ...effects,
       ...bench.loopback(effects),
-      ...bench.receive(ben, acknowledge(1, bench.terms.length)),
+      ...bench.receive(ben, appendAck(1, bench.terms.length)),
     ];
     return committed.flatMap((effect) => (effect.type === 'reply' ? [effect.reply] : []));
   });
@@ -113,18 +120,18 @@ test('[RS32] a request sent again executes once and is answered the same', () =>
 });
 
 test('a leader answers only for what was taken in during its own term', () => {
-  const bench = new Bench({ term: 1, terms: [1, 1] });
+  const bench = new RaftTestBench({ term: 1, terms: [1, 1] });
   const elected = bench.lead();
-  const effects = [...bench.receive(ben, acknowledge(2, 3)), ...elected];
+  const effects = [...bench.receive(ben, appendAck(2, 3)), ...elected];
   expect(bench.state.lastApplied).toBe(3);
-  expect(types(effects)).not.toContain('reply');
+  expect(effectTypes(effects)).not.toContain('reply');
 });
 
 test('a stop ends the epoch: noted with the digest, and nothing after it executes', () => {
   const bench = leading();
   const stop = request(1, { op: 'stop', successor: 'pbft' });
   bench.loopback(bench.step({ type: 'request', requests: [stop, request(2)] }));
-  const effects = bench.receive(ben, acknowledge(1, 3));
+  const effects = bench.receive(ben, appendAck(1, 3));
   const digest = bench.service.digest();
   expect(notesOf(effects)).toEqual([{ note: 'epochEnded', index: 2, digest }]);
   expect(effects.filter(({ type }) => type === 'reply')).toMatchObject([
@@ -136,6 +143,6 @@ test('a stop ends the epoch: noted with the digest, and nothing after it execute
 test('the leader hint of an answer is the leader', () => {
   const bench = leading();
   bench.loopback(bench.request());
-  const effects = bench.receive(ben, acknowledge(1, 2));
+  const effects = bench.receive(ben, appendAck(1, 2));
   expect(effects.find(({ type }) => type === 'reply')).toMatchObject({ reply: { leader: ana } });
 });

@@ -5,9 +5,9 @@ import { Reader, Writer } from '#protocols/shared/kit/encoding/binary.ts';
 import type { Command } from '#protocols/shared/contract/commands.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { type AppendEntries, codec, type RaftMessage } from '#protocols/raft/messages.ts';
-import { acknowledge, refuse } from '../fixtures/bench.ts';
+import { appendAck, appendRefusal } from '../fixtures/raft-test-bench.ts';
 import { c, request } from '../fixtures/ids.ts';
-import { raftMessage } from './arbitrary.ts';
+import { arbitraryRaftMessage } from './arbitrary.ts';
 
 const hasConfiguration = (message: RaftMessage) =>
   message.type === 'AppendEntries' && message.entries.some(({ kind }) => kind === 'config');
@@ -56,7 +56,7 @@ function decode(bytes: Uint8Array) {
 }
 const whole = (value: RaftMessage) => ({ value, error: null, left: 0 });
 
-test.each([acknowledge(1, 2), refuse(1, 2, [0, 0])])(
+test.each([appendAck(1, 2), appendRefusal(1, 2, [0, 0])])(
   'an answer to an append has bytes: %j',
   (answer) => {
     expect(bytesOf(answer)).not.toBeNull();
@@ -66,7 +66,7 @@ test.each([acknowledge(1, 2), refuse(1, 2, [0, 0])])(
 describe('decoding returns what was encoded', () => {
   test('every hot message; the others have no bytes', () => {
     fc.assert(
-      fc.property(raftMessage, (message) => {
+      fc.property(arbitraryRaftMessage, (message) => {
         const bytes = encode(message);
         expect(bytes !== null).toBe(isHot(message));
         if (bytes) expect(decode(bytes)).toEqual(whole(message));

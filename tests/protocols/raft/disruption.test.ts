@@ -3,39 +3,45 @@ import { describe, expect, test } from 'vitest';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import * as honest from '#protocols/raft/rules.ts';
-import { delays, RaftWorld } from '../fixtures/raft-world.ts';
-import { size } from '../../setup/size.ts';
+import { networkDelays, RaftTestCluster } from '../fixtures/raft-test-cluster.ts';
+import { bySuiteSize } from '../../setup/size.ts';
 
 const blind: honest.Rules = { ...honest, mustKeepLeader: () => false };
 const deaf: honest.Rules = { ...honest, hearsQuorum: () => true };
 
 /** A world with a leader that has just committed something. */
-function settled(n: number, seed: number, rules: honest.Rules = honest): RaftWorld {
-  const world = new RaftWorld({ nodes: n, clients: n, seed, ...delays(1, 2), rules });
-  world.run(2_000);
-  world.write(0);
-  world.run(1_000);
-  expect(world.unanswered()).toBe(0);
-  world.notes.length = 0;
-  return world;
+function settled(n: number, seed: number, rules: honest.Rules = honest): RaftTestCluster {
+  const cluster = new RaftTestCluster({
+    nodes: n,
+    clients: n,
+    seed,
+    ...networkDelays(1, 2),
+    rules,
+  });
+  cluster.run(2_000);
+  cluster.write(0);
+  cluster.run(1_000);
+  expect(cluster.unanswered()).toBe(0);
+  cluster.notes.length = 0;
+  return cluster;
 }
 
 /** The number of elections in ten seconds. */
-function electionsIn(world: RaftWorld): number {
-  world.run(10_000);
-  return world.notes.filter(({ note }) => note.note === 'becameLeader').length;
+function electionsIn(cluster: RaftTestCluster): number {
+  cluster.run(10_000);
+  return cluster.notes.filter(({ note }) => note.note === 'becameLeader').length;
 }
 
 describe('CheckQuorum', () => {
   test('[RS17] a leader cut off steps down within one election timeout of the last answer', () => {
     const { electionTicksMin, electionTicksMax } = profiles.fast;
     for (let seed = 0; seed < 20; seed++) {
-      const world = settled(3, seed);
-      const leader = world.leader();
-      world.part([leader.self], world.ids);
-      world.run(electionTicksMin - 10);
+      const cluster = settled(3, seed);
+      const leader = cluster.leader();
+      cluster.part([leader.self], cluster.ids);
+      cluster.run(electionTicksMin - 10);
       expect(leader.role.name).toBe('leader');
-      world.run(electionTicksMax - electionTicksMin + 20);
+      cluster.run(electionTicksMax - electionTicksMin + 20);
       expect(leader.role.name).not.toBe('leader');
     }
   });
@@ -46,14 +52,15 @@ describe('disruption', () => {
     let deposedBlindly = 0;
     for (let seed = 0; seed < 20; seed++) {
       for (const rules of [honest, blind]) {
-        const world = settled(3, seed, rules);
-        const { self, currentTerm } = world.leader();
-        const lost = world.ids.find((id) => id !== self) as ReplicaId;
-        world.part([lost], world.ids);
-        world.run(4_000);
-        world.mend();
-        world.run(4_000);
-        const isSame = world.leader().self === self && world.leader().currentTerm === currentTerm;
+        const cluster = settled(3, seed, rules);
+        const { self, currentTerm } = cluster.leader();
+        const lost = cluster.ids.find((id) => id !== self) as ReplicaId;
+        cluster.part([lost], cluster.ids);
+        cluster.run(4_000);
+        cluster.mend();
+        cluster.run(4_000);
+        const isSame =
+          cluster.leader().self === self && cluster.leader().currentTerm === currentTerm;
         if (rules === honest) expect(isSame).toBe(true);
         else if (!isSame) deposedBlindly++;
       }
@@ -64,30 +71,30 @@ describe('disruption', () => {
 
   test('[RS13] of two that ask at once one leads, and only real elections raise the term', () => {
     for (let seed = 0; seed < 20; seed++) {
-      const world = settled(3, seed);
-      const { self } = world.leader();
-      world.crash(self);
-      for (const { self: id } of world.states()) world.endTimer(id, 'election');
-      world.run(3_000);
-      const stood = world.notes.filter(({ note }) => note.note === 'electionStarted');
-      const first = world.invariants.committed[0]?.term ?? 0;
-      expect(world.leader().currentTerm).toBeLessThanOrEqual(first + stood.length);
+      const cluster = settled(3, seed);
+      const { self } = cluster.leader();
+      cluster.crash(self);
+      for (const { self: id } of cluster.states()) cluster.endTimer(id, 'election');
+      cluster.run(3_000);
+      const stood = cluster.notes.filter(({ note }) => note.note === 'electionStarted');
+      const first = cluster.invariants.committed[0]?.term ?? 0;
+      expect(cluster.leader().currentTerm).toBeLessThanOrEqual(first + stood.length);
     }
   });
 
   test('[RS18, R2] a replica stuck in a high term joins the others again', () => {
-    const world = settled(3, 1);
-    const stuck = world.ids.find((id) => id !== world.leader().self) as ReplicaId;
-    world.crash(stuck);
-    world.overwrite(stuck, [
+    const cluster = settled(3, 1);
+    const stuck = cluster.ids.find((id) => id !== cluster.leader().self) as ReplicaId;
+    cluster.crash(stuck);
+    cluster.overwrite(stuck, [
       { type: 'put', key: 'term', value: 90 },
       { type: 'put', key: 'vote', value: null },
     ]);
-    world.restart(stuck);
-    world.run(4_000);
-    expect(world.leader().currentTerm).toBeGreaterThanOrEqual(90);
-    const { commitIndex } = world.leader();
-    expect(world.state(stuck).commitIndex).toBe(commitIndex);
+    cluster.restart(stuck);
+    cluster.run(4_000);
+    expect(cluster.leader().currentTerm).toBeGreaterThanOrEqual(90);
+    const { commitIndex } = cluster.leader();
+    expect(cluster.state(stuck).commitIndex).toBe(commitIndex);
   });
 
   test('[R26] old leader 4 reaches only 2, and 5 is down: without CheckQuorum nobody can be elected', () => {
@@ -95,17 +102,17 @@ describe('disruption', () => {
       [honest, true],
       [deaf, false],
     ] as const) {
-      const world = settled(5, 3, rules);
-      const four = world.leader().self;
-      const [two, one, three, five] = world.ids.filter((id) => id !== four) as ReplicaId[];
+      const cluster = settled(5, 3, rules);
+      const four = cluster.leader().self;
+      const [two, one, three, five] = cluster.ids.filter((id) => id !== four) as ReplicaId[];
       if (!one || !two || !three || !five) throw new Error('five are needed');
-      world.crash(five);
-      world.part([four], [one, three]);
-      world.run(5_000);
-      world.write(world.ids.indexOf(one));
-      world.run(5_000);
-      expect(world.unanswered() === 0).toBe(commits);
-      expect(world.leader().self === four).toBe(!commits);
+      cluster.crash(five);
+      cluster.part([four], [one, three]);
+      cluster.run(5_000);
+      cluster.write(cluster.ids.indexOf(one));
+      cluster.run(5_000);
+      expect(cluster.unanswered() === 0).toBe(commits);
+      expect(cluster.leader().self === four).toBe(!commits);
     }
   });
 
@@ -114,12 +121,12 @@ describe('disruption', () => {
       [honest, [0, 0]],
       [blind, [1, Infinity]],
     ] as const) {
-      const world = settled(5, 4, rules);
-      const { self } = world.leader();
-      const others = world.ids.filter((id) => id !== self);
-      world.part([self], others.slice(2));
-      world.part(others.slice(2, 3), others.slice(3));
-      const count = electionsIn(world);
+      const cluster = settled(5, 4, rules);
+      const { self } = cluster.leader();
+      const others = cluster.ids.filter((id) => id !== self);
+      cluster.part([self], others.slice(2));
+      cluster.part(others.slice(2, 3), others.slice(3));
+      const count = electionsIn(cluster);
       expect(count).toBeGreaterThanOrEqual(elections[0]);
       expect(count).toBeLessThanOrEqual(elections[1]);
     }
@@ -131,23 +138,23 @@ describe('disruption', () => {
     ['follower', 'send'],
     ['follower', 'receive'],
   ])('[RS20] a %s that can only %s disrupts nobody for long', (role, can) => {
-    const seeds = size({ quick: 2, full: 10 });
+    const seeds = bySuiteSize({ quick: 2, full: 10 });
     for (let seed = 0; seed < seeds; seed++) {
-      const world = settled(5, seed);
-      const { self, currentTerm } = world.leader();
-      const odd = role === 'leader' ? self : (world.ids.find((id) => id !== self) as ReplicaId);
-      if (can === 'send') world.cut(world.ids, [odd]);
-      else world.cut([odd], world.ids);
-      world.run(4_000);
-      const working = world.ids.findIndex((id) => id !== odd);
-      world.write(working);
-      world.run(2_000);
-      expect(world.unanswered()).toBe(0);
-      if (role === 'follower') expect(world.leader()).toMatchObject({ self, currentTerm });
-      else expect(world.leader().self).not.toBe(odd);
-      world.mend();
-      world.notes.length = 0;
-      expect(electionsIn(world)).toBe(0);
+      const cluster = settled(5, seed);
+      const { self, currentTerm } = cluster.leader();
+      const odd = role === 'leader' ? self : (cluster.ids.find((id) => id !== self) as ReplicaId);
+      if (can === 'send') cluster.cut(cluster.ids, [odd]);
+      else cluster.cut([odd], cluster.ids);
+      cluster.run(4_000);
+      const working = cluster.ids.findIndex((id) => id !== odd);
+      cluster.write(working);
+      cluster.run(2_000);
+      expect(cluster.unanswered()).toBe(0);
+      if (role === 'follower') expect(cluster.leader()).toMatchObject({ self, currentTerm });
+      else expect(cluster.leader().self).not.toBe(odd);
+      cluster.mend();
+      cluster.notes.length = 0;
+      expect(electionsIn(cluster)).toBe(0);
     }
   });
 });

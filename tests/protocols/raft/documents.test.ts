@@ -1,7 +1,7 @@
 /** Every test that the protocol's documents name exists under that title, and every planted mistake is listed. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { filesAt, namesIn } from '#cli/setup/files.mjs';
+import { filesAt, listFolder } from '#cli/setup/files.mjs';
 import { bugs } from '#protocols/raft/testing/bugs.ts';
 
 const folder = new URL('../../../', import.meta.url);
@@ -57,7 +57,7 @@ test('the table of classic mistakes names every planted bug once, and no other',
 
 test('every function, type and file that the guide for readers names exists', () => {
   const files = ['protocols/raft/', 'protocols/shared/log/'].flatMap((area) =>
-    namesIn(area)
+    listFolder(area)
       .filter((name) => name.endsWith('.ts'))
       .map((name) => area + name),
   );

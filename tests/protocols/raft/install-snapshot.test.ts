@@ -7,16 +7,16 @@ import type { InstallSnapshot, InstallSnapshotResponse } from '#protocols/raft/m
 import * as rules from '#protocols/raft/rules.ts';
 import { slicesOf } from '#protocols/shared/kit/encoding/slices.ts';
 import {
-  acknowledge,
+  appendAck,
   append,
-  Bench,
+  RaftTestBench,
   notesOf,
   progressOf,
-  refuse,
+  appendRefusal,
   sentTo,
-  stale,
-  types,
-} from '../fixtures/bench.ts';
+  staleTerm,
+  effectTypes,
+} from '../fixtures/raft-test-bench.ts';
 import { c, put, r, request, roster } from '../fixtures/ids.ts';
 import { nonEmpty } from '../../setup/present.ts';
 
@@ -53,7 +53,11 @@ function pieces(term: number, index: number, data = dataOf(3)): InstallSnapshot[
 }
 
 const [first, ...others] = pieces(3, 10) as [InstallSnapshot, ...InstallSnapshot[]];
-const answers = (bench: Bench, message: InstallSnapshot, from = ben): InstallSnapshotResponse => {
+const answers = (
+  bench: RaftTestBench,
+  message: InstallSnapshot,
+  from = ben,
+): InstallSnapshotResponse => {
   const [answer] = sentTo(bench.receive(from, message), from);
   if (answer?.type !== 'InstallSnapshotResponse') throw new Error('no answer');
   return answer;
@@ -61,7 +65,7 @@ const answers = (bench: Bench, message: InstallSnapshot, from = ben): InstallSna
 
 describe('follower', () => {
   test('[R35] a snapshot comes in pieces; the last one puts it and its configuration in force', () => {
-    const bench = new Bench({ term: 2, terms: [2, 2] });
+    const bench = new RaftTestBench({ term: 2, terms: [2, 2] });
     const voters = roster(5);
     const joint = { voters, votersOld: roster(3), learners: [r(7)] };
     expect(answers(bench, { ...first, configuration: joint })).toMatchObject({
@@ -77,7 +81,7 @@ describe('follower', () => {
     });
     expect(bench.service.store.snapshot()).toHaveLength(3);
     // Durable before the answer is sent.
-    expect(types(effects).slice(-6)).toEqual([
+    expect(effectTypes(effects).slice(-6)).toEqual([
       'setTimer',
       'restore',
       'persist',
@@ -92,7 +96,7 @@ describe('follower', () => {
   });
 
   test('[RS27] a repeated piece, and one out of order, changes nothing', () => {
-    const bench = new Bench({ term: 2 });
+    const bench = new RaftTestBench({ term: 2 });
     const offset = first.data.length;
     expect(answers(bench, others[1] as InstallSnapshot)).toMatchObject({ offset: 0 });
     expect(answers(bench, first)).toMatchObject({ offset, installed: false });
@@ -108,7 +112,7 @@ describe('follower', () => {
   });
 
   test('[RS27] a snapshot begun again begins at nothing, by another leader too', () => {
-    const bench = new Bench({ term: 2 });
+    const bench = new RaftTestBench({ term: 2 });
     answers(bench, first);
     const [again, ...rest] = pieces(4, 10) as [InstallSnapshot, ...InstallSnapshot[]];
     expect(answers(bench, rest[0] as InstallSnapshot, eva)).toMatchObject({ offset: 0 });
@@ -119,7 +123,7 @@ describe('follower', () => {
   });
 
   test('[RS27, I10] an older snapshot that comes late is acknowledged and ignored', () => {
-    const bench = new Bench({ term: 2 });
+    const bench = new RaftTestBench({ term: 2 });
     for (const piece of pieces(3, 10)) bench.receive(ben, piece);
     const digest = bench.service.digest();
     for (const index of [9, 10]) {
@@ -133,27 +137,27 @@ describe('follower', () => {
   });
 
   test('an older snapshot does not replace a newer one that has arrived in part', () => {
-    const bench = new Bench({ term: 2 });
+    const bench = new RaftTestBench({ term: 2 });
     answers(bench, first);
     expect(answers(bench, pieces(3, 8)[0] as InstallSnapshot)).toMatchObject({ offset: 0 });
     expect(bench.state.incoming?.position.index).toBe(10);
   });
 
   test('the log is kept if it holds the last included entry, and dropped otherwise', () => {
-    const keeps = new Bench({ term: 1, terms: [1, 1, 1] });
+    const keeps = new RaftTestBench({ term: 1, terms: [1, 1, 1] });
     expect(answers(keeps, { ...first, lastIncludedIndex: 2 })).toMatchObject({ installed: true });
     expect(keeps.terms).toEqual([1, 1, 1]);
     expect(keeps.state).toMatchObject({ commitIndex: 2, lastApplied: 2, snapshot: null });
 
-    const drops = new Bench({ term: 2, terms: [1, 2, 2] });
+    const drops = new RaftTestBench({ term: 2, terms: [1, 2, 2] });
     for (const piece of pieces(3, 2)) drops.receive(ben, piece);
     expect(drops.terms).toEqual([]);
     expect(drops.state).toMatchObject({ commitIndex: 2, log: { baseIndex: 2, baseTerm: 1 } });
   });
 
   test('[R1, R2] a snapshot brings its leader’s term, and never lowers it', () => {
-    const bench = new Bench({ term: 5 });
-    expect(sentTo(bench.receive(ben, first), ben)).toEqual([stale(5)]);
+    const bench = new RaftTestBench({ term: 5 });
+    expect(sentTo(bench.receive(ben, first), ben)).toEqual([staleTerm(5)]);
     expect(bench.state).toMatchObject({ currentTerm: 5, incoming: null, leaderId: null });
     for (const piece of pieces(6, 10)) bench.receive(ben, piece);
     expect(bench.state).toMatchObject({ currentTerm: 6, leaderId: ben, log: { baseTerm: 1 } });
@@ -164,7 +168,7 @@ describe('follower', () => {
     ['at an index that nobody can have counted to', { ...first, lastIncludedIndex: 2 ** 52 }],
     ['with a text that is none', { ...first, data: '{', done: true }],
   ])('[K11] a snapshot %s is refused', (_what, message) => {
-    const bench = new Bench({ term: 2 });
+    const bench = new RaftTestBench({ term: 2 });
     expect(notesOf(bench.receive(ben, message)).at(-1)).toMatchObject({
       note: 'snapshotRefused',
       reason: 'impossible',
@@ -173,7 +177,7 @@ describe('follower', () => {
   });
 
   test('[K11] a replica keeps a liar’s pieces only up to a bound', () => {
-    const bench = new Bench({ term: 2 });
+    const bench = new RaftTestBench({ term: 2 });
     const data = '.'.repeat(limits.chunkCharactersMax);
     const count = limits.snapshotCharactersMax / data.length;
     for (let i = 0; i < count + 5; i++) {
@@ -185,7 +189,7 @@ describe('follower', () => {
   test('a stop within the epoch survives its snapshot', () => {
     const before = new Service();
     before.execute(request(1, { op: 'stop', successor: 'pbft' }), 7);
-    const bench = new Bench({ term: 2 });
+    const bench = new RaftTestBench({ term: 2 });
     const [piece] = pieces(3, 9, JSON.stringify(before.checkpoint()));
     const effects = bench.receive(ben, piece as InstallSnapshot);
     expect(bench.service.stoppedAt).toBe(7);
@@ -200,8 +204,8 @@ describe('follower', () => {
 
 describe('leader', () => {
   /** Leads term 2 with a log that begins at 5, a snapshot of 6, and a last index of 8. */
-  function leader(): Bench {
-    const bench = new Bench({ rules: compacting(rules, { every: 6, kept: 1 }) });
+  function leader(): RaftTestBench {
+    const bench = new RaftTestBench({ rules: compacting(rules, { every: 6, kept: 1 }) });
     bench.service.execute(request(1, put('long', 'v'.repeat(16_000)), c(1)), 1);
     bench.receive(eva, append(1, [0, 0], [1, 1, 1, 1, 1, 1, 1], 6));
     bench.lead();
@@ -219,7 +223,7 @@ describe('leader', () => {
 
   test('[R15] only a follower that has installed the snapshot holds its entries', () => {
     const bench = leader();
-    bench.receive(ben, refuse(2, 7, [3, 1]));
+    bench.receive(ben, appendRefusal(2, 7, [3, 1]));
     bench.receive(ben, held(5));
     expect(progressOf(bench, ben)).toMatchObject({ matchIndex: 0, transfer: { held: 5 } });
     bench.receive(ben, held(limits.snapshotCharactersMax));
@@ -230,26 +234,26 @@ describe('leader', () => {
 
   test('a snapshot is sent to its end, even if the leader takes a newer one', () => {
     const bench = leader();
-    bench.receive(ben, refuse(2, 7, [3, 1]));
+    bench.receive(ben, appendRefusal(2, 7, [3, 1]));
     bench.receive(ben, held(5));
     bench.loopback(bench.request(4));
-    bench.receive(eva, acknowledge(2, 12));
+    bench.receive(eva, appendAck(2, 12));
     expect(bench.state.snapshot?.lastIncludedIndex).toBe(12);
     refused(bench);
     expect(progressOf(bench, ben).transfer).toMatchObject({ snapshot: { lastIncludedIndex: 6 } });
   });
 
   /** The messages to Ben after he refuses the next heartbeat. */
-  function refused(bench: Bench) {
+  function refused(bench: RaftTestBench) {
     bench.timeout('heartbeat');
     const { role } = bench.state;
     const round = role.name === 'leader' ? role.round : 0;
-    return sentTo(bench.receive(ben, refuse(2, 6, [3, 1], round)), ben);
+    return sentTo(bench.receive(ben, appendRefusal(2, 6, [3, 1], round)), ben);
   }
 
   test('[R16] a follower behind the log’s beginning gets the snapshot, the rest with its answers', () => {
     const bench = leader();
-    const sent = sentTo(bench.receive(ben, refuse(2, 7, [3, 1])), ben);
+    const sent = sentTo(bench.receive(ben, appendRefusal(2, 7, [3, 1])), ben);
     expect(sent.length).toBeGreaterThan(3);
     expect(nonEmpty(sent).every(({ type }) => type === 'InstallSnapshot')).toBe(true);
     expect(sent[0]).toMatchObject({ lastIncludedIndex: 6, lastIncludedTerm: 1, offset: 0 });
@@ -260,20 +264,22 @@ describe('leader', () => {
     const effects = bench.receive(ben, held(0, true));
     expect(progressOf(bench, ben)).toMatchObject({ mode: 'probe', matchIndex: 6, nextIndex: 7 });
     expect(sentTo(effects, ben)).toMatchObject([{ type: 'AppendEntries', prevLogIndex: 6 }]);
-    bench.receive(ben, acknowledge(2, 8));
+    bench.receive(ben, appendAck(2, 8));
     expect(bench.state.commitIndex).toBe(8);
   });
 
   test('one within the tail needs no snapshot', () => {
     const bench = leader();
-    const sent = sentTo(bench.receive(ben, refuse(2, 7, [5, 1])), ben);
+    const sent = sentTo(bench.receive(ben, appendRefusal(2, 7, [5, 1])), ben);
     expect(sent).toMatchObject([{ type: 'AppendEntries', prevLogIndex: 5 }]);
-    expect(sentTo(bench.receive(ben, refuse(2, 5, [5, 1])), ben)[0]).toMatchObject({ offset: 0 });
+    expect(sentTo(bench.receive(ben, appendRefusal(2, 5, [5, 1])), ben)[0]).toMatchObject({
+      offset: 0,
+    });
   });
 
   test('[R21] pieces are bounded in flight; what is lost is sent again when heartbeats show it', () => {
     const bench = leader();
-    bench.receive(ben, refuse(2, 7, [3, 1]));
+    bench.receive(ben, appendRefusal(2, 7, [3, 1]));
     const transfer = progressOf(bench, ben).transfer;
     expect(transfer?.sent).toBeLessThanOrEqual(
       limits.chunksInFlightMax * limits.chunkCharactersMax,
@@ -291,7 +297,7 @@ describe('leader', () => {
     const bench = leader();
     for (let i = 0; i < 100; i++) bench.timeout('heartbeat');
     const sent = Array.from({ length: 100 }, (_, round) => {
-      return sentTo(bench.receive(ben, refuse(2, round === 0 ? 7 : 6, [3, 1], round)), ben);
+      return sentTo(bench.receive(ben, appendRefusal(2, round === 0 ? 7 : 6, [3, 1], round)), ben);
     }).flat();
     expect(sent.length).toBeGreaterThan(3);
     expect(new Set(sent.map((message) => JSON.stringify(message))).size).toBe(sent.length);
@@ -299,15 +305,15 @@ describe('leader', () => {
 
   test('a heartbeat asks about the snapshot, and a silent replica is sent no pieces', () => {
     const bench = leader();
-    bench.receive(ben, refuse(2, 7, [3, 1]));
+    bench.receive(ben, appendRefusal(2, 7, [3, 1]));
     const sent = sentTo(bench.timeout('heartbeat'), ben);
     expect(sent).toMatchObject([{ type: 'AppendEntries', prevLogIndex: 6, prevLogTerm: 1 }]);
   });
 
   test('[snapshot_succeed_via_app_resp] an acknowledgement of entries ends the snapshot too', () => {
     const bench = leader();
-    bench.receive(ben, refuse(2, 7, [3, 1]));
-    bench.receive(ben, acknowledge(2, 6));
+    bench.receive(ben, appendRefusal(2, 7, [3, 1]));
+    bench.receive(ben, appendAck(2, 6));
     expect(progressOf(bench, ben)).toMatchObject({
       mode: 'replicate',
       matchIndex: 6,
@@ -317,7 +323,7 @@ describe('leader', () => {
 
   test('[R15] answers about an older snapshot, or one never sent, move nothing back or beyond', () => {
     const bench = leader();
-    bench.receive(ben, acknowledge(2, 8));
+    bench.receive(ben, appendAck(2, 8));
     bench.receive(ben, held(0, true, 3));
     bench.receive(ben, held(0, true, 99));
     expect(progressOf(bench, ben)).toMatchObject({

@@ -3,44 +3,50 @@ import { expect, test } from 'vitest';
 import { quietWorld } from '#protocols/shared/checking/schedule.ts';
 import { raftHarness } from '#protocols/raft/testing/index.ts';
 import { Simulation } from '#runtime/simulator/simulation.ts';
-import { acknowledge, appendTo, notesOf, progressOf, refuse } from '../fixtures/bench.ts';
-import { injectInto, runUntil } from '../fixtures/driving.ts';
+import {
+  appendAck,
+  lastAppendTo,
+  notesOf,
+  progressOf,
+  appendRefusal,
+} from '../fixtures/raft-test-bench.ts';
+import { injectInto, runUntil } from '../fixtures/simulation-driver.ts';
 import { put, r } from '../fixtures/ids.ts';
-import { leading } from '../fixtures/reading.ts';
+import { leaderBench } from '../fixtures/raft-reads.ts';
 
 const ben = r(1);
 
 test('[R42] the refusal of a later round proves the loss: the leader begins again, and its commit index stays', () => {
-  const bench = leading();
+  const bench = leaderBench();
   bench.timeout('heartbeat');
-  const effects = bench.receive(ben, refuse(1, 2, [0, 0], 1));
+  const effects = bench.receive(ben, appendRefusal(1, 2, [0, 0], 1));
   expect(notesOf(effects)).toEqual([{ note: 'entriesLost', from: ben, matchIndex: 2 }]);
-  expect(appendTo(effects, ben)).toMatchObject({ prevLogIndex: 0, entries: { length: 2 } });
+  expect(lastAppendTo(effects, ben)).toMatchObject({ prevLogIndex: 0, entries: { length: 2 } });
   expect(progressOf(bench, ben)).toMatchObject({ matchIndex: 0, mode: 'probe' });
   expect(bench.state.commitIndex).toBe(2);
 });
 
 test.each([
-  ['of the round in which it acknowledged', refuse(1, 3, [0, 0], 1)],
-  ['of a round that has not begun', refuse(1, 3, [0, 0], 3)],
-  ['of an entry that it never acknowledged', refuse(1, 4, [3, 1], 2)],
-  ['of the empty log', refuse(1, 0, [0, 0], 2)],
-  ['of an older term', refuse(0, 3, [0, 0], 2)],
+  ['of the round in which it acknowledged', appendRefusal(1, 3, [0, 0], 1)],
+  ['of a round that has not begun', appendRefusal(1, 3, [0, 0], 3)],
+  ['of an entry that it never acknowledged', appendRefusal(1, 4, [3, 1], 2)],
+  ['of the empty log', appendRefusal(1, 0, [0, 0], 2)],
+  ['of an older term', appendRefusal(0, 3, [0, 0], 2)],
 ])('[R42] a refusal %s proves no loss', (_what, refusal) => {
-  const bench = leading();
+  const bench = leaderBench();
   bench.request(2);
   bench.timeout('heartbeat');
-  bench.receive(ben, acknowledge(1, 3));
+  bench.receive(ben, appendAck(1, 3));
   bench.timeout('heartbeat');
   expect(notesOf(bench.receive(ben, refusal))).toEqual([]);
   expect(progressOf(bench, ben).matchIndex).toBe(3);
 });
 
 test('[R42] an acknowledgement that is repeated late does not hide the loss', () => {
-  const bench = leading();
+  const bench = leaderBench();
   bench.timeout('heartbeat');
-  bench.receive(ben, acknowledge(1, 2));
-  expect(notesOf(bench.receive(ben, refuse(1, 2, [1, 1], 1)))).toHaveLength(1);
+  bench.receive(ben, appendAck(1, 2));
+  expect(notesOf(bench.receive(ben, appendRefusal(1, 2, [1, 1], 1)))).toHaveLength(1);
   expect(progressOf(bench, ben).nextIndex).toBe(2);
 });
 

@@ -8,15 +8,15 @@ import { configurationOf } from '#protocols/raft/state.ts';
 import { quorumsIntersect } from '#protocols/raft/voters.ts';
 import * as rules from '#protocols/raft/rules.ts';
 import {
-  acknowledge,
+  appendAck,
   append,
-  ask,
-  Bench,
+  requestVote,
+  RaftTestBench,
   notesOf,
   sentTo,
-  types,
-  vote,
-} from '../fixtures/bench.ts';
+  effectTypes,
+  voteResponse,
+} from '../fixtures/raft-test-bench.ts';
 import { r, roster } from '../fixtures/ids.ts';
 
 const ana = r(0);
@@ -33,16 +33,20 @@ function config(
   return { kind: 'config', term, configuration: { votersOld: [], learners: [], ...more, voters } };
 }
 
-function change(bench: Bench, voters: readonly ReplicaId[], learners: readonly ReplicaId[] = []) {
+function change(
+  bench: RaftTestBench,
+  voters: readonly ReplicaId[],
+  learners: readonly ReplicaId[] = [],
+) {
   const operation = { type: 'changeMembership', voters, learners } as const;
   return bench.step({ type: 'operate', operation });
 }
 
 /** A leader whose no-op is committed. */
-function settled(n = 3): Bench {
-  const bench = new Bench({ n });
+function settled(n = 3): RaftTestBench {
+  const bench = new RaftTestBench({ n });
   bench.lead();
-  for (let i = 1; i < n; i++) bench.receive(r(i), acknowledge(1, 1));
+  for (let i = 1; i < n; i++) bench.receive(r(i), appendAck(1, 1));
   expect(bench.state.commitIndex).toBe(1);
   return bench;
 }
@@ -57,12 +61,12 @@ function appendOf(
   return { ...append(term, prev, [], leaderCommit), entries };
 }
 
-const refusalOf = (effects: ReturnType<Bench['step']>) =>
+const refusalOf = (effects: ReturnType<RaftTestBench['step']>) =>
   notesOf(effects).flatMap((note) => (note.note === 'operationRefused' ? [note.reason] : []));
 
 describe('configurations are entries', () => {
   test('[R27] the latest one in the log counts, committed or not', () => {
-    const bench = new Bench({ term: 1, terms: [1] });
+    const bench = new RaftTestBench({ term: 1, terms: [1] });
     const effects = bench.receive(ben, appendOf(1, [1, 1], [config(1, roster(5))]));
     expect(bench.state.commitIndex).toBe(0);
     expect(configurationOf(bench.state).voters).toEqual(roster(5));
@@ -74,15 +78,15 @@ describe('configurations are entries', () => {
       learners: [],
     });
     bench.stand();
-    bench.receive(ben, vote(2));
+    bench.receive(ben, voteResponse(2));
     expect(bench.state.role.name).toBe('candidate');
-    bench.receive(mia, vote(2));
+    bench.receive(mia, voteResponse(2));
     expect(bench.state.role.name).toBe('leader');
   });
 
   test('[R27, RS25] if it is truncated, the one before is in force again', () => {
     const entries = [config(1, roster(4)), config(1, roster(5))];
-    const bench = new Bench({ term: 1, entries });
+    const bench = new RaftTestBench({ term: 1, entries });
     expect(configurationOf(bench.state).voters).toEqual(roster(5));
     bench.receive(ben, appendOf(2, [1, 1], [{ kind: 'noop', term: 2 }]));
     expect(configurationOf(bench.state).voters).toEqual(roster(4));
@@ -91,56 +95,56 @@ describe('configurations are entries', () => {
   });
 
   test('[R27] it comes back from the disk', () => {
-    const bench = new Bench({ term: 1, entries: [config(1, [ana], { learners: [ben] })] });
+    const bench = new RaftTestBench({ term: 1, entries: [config(1, [ana], { learners: [ben] })] });
     expect(configurationOf(bench.state)).toMatchObject({ voters: [ana], learners: [ben] });
   });
 
   test('[R28] leaders and candidates outside the configuration are accepted too', () => {
-    const bench = new Bench();
+    const bench = new RaftTestBench();
     expect(sentTo(bench.receive(mia, append(1, [0, 0], [1])), mia)).toMatchObject([
       { success: true },
     ]);
     bench.timeout('leader heard');
-    const asked = bench.receive(leo, ask(2, [1, 1]));
+    const asked = bench.receive(leo, requestVote(2, [1, 1]));
     expect(sentTo(asked, leo)).toMatchObject([{ voteGranted: true }]);
   });
 
   test('[R28, RS24] a learner votes if asked, even if it does not know of its promotion', () => {
-    const bench = new Bench({
+    const bench = new RaftTestBench({
       self: leo,
       term: 1,
       entries: [config(1, [ana], { learners: [leo] })],
     });
     bench.timeout('leader heard');
-    const asked = bench.receive(eva, ask(2, [2, 1]));
+    const asked = bench.receive(eva, requestVote(2, [2, 1]));
     expect(sentTo(asked, eva)).toMatchObject([{ voteGranted: true }]);
   });
 
-  test.each<[string, Bench]>([
-    ['a newcomer', new Bench({ self: leo })],
+  test.each<[string, RaftTestBench]>([
+    ['a newcomer', new RaftTestBench({ self: leo })],
     [
       'a learner',
-      new Bench({ self: leo, term: 1, entries: [config(1, [ana], { learners: [leo] })] }),
+      new RaftTestBench({ self: leo, term: 1, entries: [config(1, [ana], { learners: [leo] })] }),
     ],
   ])('%s does not stand for election', (_who, bench) => {
     const before = bench.state.currentTerm;
     const effects = bench.timeout('election');
-    expect(types(effects)).toEqual(['setTimer']);
+    expect(effectTypes(effects)).toEqual(['setTimer']);
     expect(bench.state).toMatchObject({ role: { name: 'follower' }, currentTerm: before });
   });
 
   test('[R33] a removed voter may stand until its removal is committed, without its own vote', () => {
     const entries = [config(1, [ben, eva])];
-    const bench = new Bench({ term: 1, entries });
+    const bench = new RaftTestBench({ term: 1, entries });
     bench.stand();
-    bench.receive(ben, vote(2));
+    bench.receive(ben, voteResponse(2));
     expect(bench.state.role.name).toBe('candidate');
-    bench.receive(eva, vote(2));
+    bench.receive(eva, voteResponse(2));
     expect(bench.state.role.name).toBe('leader');
 
-    const gone = new Bench({ term: 1, entries });
+    const gone = new RaftTestBench({ term: 1, entries });
     gone.receive(ben, append(1, [1, 1], [], 1));
-    expect(types(gone.timeout('election'))).toEqual(['setTimer']);
+    expect(effectTypes(gone.timeout('election'))).toEqual(['setTimer']);
   });
 });
 
@@ -156,14 +160,14 @@ describe('a change', () => {
   });
 
   test('is the leader’s to make', () => {
-    expect(refusalOf(change(new Bench(), [ana]))).toEqual(['not-leader']);
+    expect(refusalOf(change(new RaftTestBench(), [ana]))).toEqual(['not-leader']);
   });
 
   test('[R30] waits until the leader has committed an entry of its own term', () => {
-    const bench = new Bench();
+    const bench = new RaftTestBench();
     bench.lead();
     expect(refusalOf(change(bench, [ana, ben]))).toEqual(['nothing-committed']);
-    bench.receive(ben, acknowledge(1, 1));
+    bench.receive(ben, appendAck(1, 1));
     expect(refusalOf(change(bench, [ana, ben]))).toEqual([]);
   });
 
@@ -172,7 +176,7 @@ describe('a change', () => {
     const effects = change(bench, [ana, ben]);
     expect(refusalOf(change(bench, [ana]))).toEqual(['change-under-way']);
     bench.loopback(effects);
-    bench.receive(ben, acknowledge(1, 2));
+    bench.receive(ben, appendAck(1, 2));
     expect(bench.state.commitIndex).toBe(2);
     expect(refusalOf(change(bench, [ana]))).toEqual([]);
   });
@@ -204,16 +208,16 @@ describe('a change', () => {
     expect(configurationOf(bench.state)).toMatchObject({ voters: roster(3), learners: [leo] });
     expect(sentTo(effects, leo)).toMatchObject([{ type: 'AppendEntries', prevLogIndex: 1 }]);
     bench.loopback(effects);
-    bench.receive(ben, acknowledge(1, 2));
+    bench.receive(ben, appendAck(1, 2));
     expect(configurationOf(bench.state).voters).toEqual(roster(3));
-    const promoted = bench.receive(leo, acknowledge(1, 2));
+    const promoted = bench.receive(leo, appendAck(1, 2));
     expect(notesOf(promoted)).toContainEqual({ note: 'learnerCaughtUp', learner: leo, rounds: 1 });
     expect(configurationOf(bench.state)).toMatchObject({ voters: roster(4), learners: [] });
     // A majority is now three of four.
     bench.loopback(promoted);
-    bench.receive(ben, acknowledge(1, 3));
+    bench.receive(ben, appendAck(1, 3));
     expect(bench.state.commitIndex).toBe(2);
-    const done = bench.receive(leo, acknowledge(1, 3));
+    const done = bench.receive(leo, appendAck(1, 3));
     expect(notesOf(done)).toContainEqual({
       note: 'membershipChanged',
       index: 3,
@@ -226,22 +230,22 @@ describe('a change', () => {
   test('[R32] a learner does not count towards a majority', () => {
     const bench = settled();
     bench.loopback(change(bench, roster(3), [leo, mia]));
-    for (const learner of [leo, mia]) bench.receive(learner, acknowledge(1, 2));
+    for (const learner of [leo, mia]) bench.receive(learner, appendAck(1, 2));
     expect(bench.state.commitIndex).toBe(1);
-    bench.receive(ben, acknowledge(1, 2));
+    bench.receive(ben, appendAck(1, 2));
     expect(bench.state.commitIndex).toBe(2);
   });
 
   test('[R32] after a round as long as an election timeout comes another, ten at most', () => {
     const bench = settled();
     bench.loopback(change(bench, roster(4)));
-    bench.receive(ben, acknowledge(1, 2));
+    bench.receive(ben, appendAck(1, 2));
     const { electionTicksMin, heartbeatTicks } = profiles.fast;
     const notes = [];
     for (let round = 0; round < 10; round++) {
       for (let i = 0; i * heartbeatTicks < electionTicksMin; i++) bench.timeout('heartbeat');
       bench.loopback(bench.request());
-      notes.push(...notesOf(bench.receive(leo, acknowledge(1, 2 + round))));
+      notes.push(...notesOf(bench.receive(leo, appendAck(1, 2 + round))));
     }
     expect(notes.filter(({ note }) => note === 'learnerCaughtUp')).toEqual([]);
     expect(notes.at(-1)).toMatchObject({ learners: [] });
@@ -256,16 +260,16 @@ describe('a change', () => {
     const notes = [];
     for (let i = 0; i < 60; i++) notes.push(...notesOf(bench.timeout('heartbeat')));
     expect(notes).toContainEqual({ note: 'changeAbandoned', newcomer: leo, reason: 'no-answer' });
-    bench.receive(ben, acknowledge(1, 2));
+    bench.receive(ben, appendAck(1, 2));
     expect(configurationOf(bench.state)).toMatchObject({ voters: roster(3), learners: [] });
   });
 
   test('[R33] a leader that is removed does not count itself, and steps down at the commit', () => {
     const bench = settled();
     bench.loopback(change(bench, [ben, eva]));
-    bench.receive(ben, acknowledge(1, 2));
+    bench.receive(ben, appendAck(1, 2));
     expect(bench.state).toMatchObject({ role: { name: 'leader' }, commitIndex: 1 });
-    const effects = bench.receive(eva, acknowledge(1, 2));
+    const effects = bench.receive(eva, appendAck(1, 2));
     expect(bench.state).toMatchObject({ role: { name: 'follower' }, commitIndex: 2 });
     expect(notesOf(effects)).toContainEqual({
       note: 'steppedDown',
@@ -283,9 +287,9 @@ describe('a change', () => {
     const bench = settled();
     const effects = change(bench, [ana, ben]);
     expect(sentTo(effects, eva)).toMatchObject([{ type: 'AppendEntries' }]);
-    bench.receive(eva, acknowledge(1, 2));
+    bench.receive(eva, appendAck(1, 2));
     bench.loopback(effects);
-    const done = bench.receive(ben, acknowledge(1, 2));
+    const done = bench.receive(ben, appendAck(1, 2));
     expect(sentTo(done, eva)).toMatchObject([{ prevLogIndex: 2, leaderCommit: 2 }]);
     expect(sentTo(bench.request(), eva)).toEqual([]);
   });
@@ -309,8 +313,8 @@ describe('a change whose leader no longer leads', () => {
   test('[R32] is continued by the next leader if an earlier entry still names it', () => {
     const bench = settled();
     bench.loopback(change(bench, roster(4)));
-    bench.receive(ben, acknowledge(1, 2));
-    bench.receive(leo, acknowledge(1, 2));
+    bench.receive(ben, appendAck(1, 2));
+    bench.receive(leo, appendAck(1, 2));
     expect(configurationOf(bench.state).voters).toEqual(roster(4));
     const overwritten = notesOf(bench.receive(eva, appendOf(2, [2, 1], [noop])));
     expect(configurationOf(bench.state).voters).toEqual(roster(3));

@@ -2,16 +2,16 @@
 import { describe, expect, test } from 'vitest';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import {
-  acknowledge,
+  appendAck,
   append,
-  ask,
-  Bench,
+  requestVote,
+  RaftTestBench,
   notesOf,
   sentTo,
-  stale,
-  types,
-  vote,
-} from '../fixtures/bench.ts';
+  staleTerm,
+  effectTypes,
+  voteResponse,
+} from '../fixtures/raft-test-bench.ts';
 import { r } from '../fixtures/ids.ts';
 
 const ana = r(0);
@@ -22,10 +22,10 @@ const preNo = { preVote: true, voteGranted: false };
 
 describe('pre-votes', () => {
   test('[R23] asking for pre-votes changes neither term nor vote nor disk', () => {
-    const bench = new Bench({ term: 4, vote: ben, terms: [1, 3] });
+    const bench = new RaftTestBench({ term: 4, vote: ben, terms: [1, 3] });
     const effects = bench.timeout('election');
-    expect(sentTo(effects, ben)).toEqual([ask(5, [2, 3], preVote)]);
-    expect(types(effects)).not.toContain('persist');
+    expect(sentTo(effects, ben)).toEqual([requestVote(5, [2, 3], preVote)]);
+    expect(effectTypes(effects)).not.toContain('persist');
     expect(bench.state).toMatchObject({
       role: { name: 'preCandidate' },
       currentTerm: 4,
@@ -35,24 +35,26 @@ describe('pre-votes', () => {
   });
 
   test('[R23, R6] granting a pre-vote changes nothing either, and does not re-arm the timer', () => {
-    const bench = new Bench({ term: 4, vote: eva });
+    const bench = new RaftTestBench({ term: 4, vote: eva });
     const before = JSON.stringify(bench.state);
-    const effects = bench.receive(ben, ask(5, [0, 0], preVote));
-    expect(sentTo(effects, ben)).toEqual([vote(5, preVote)]);
-    expect(types(effects).sort()).toEqual(['note', 'send']);
+    const effects = bench.receive(ben, requestVote(5, [0, 0], preVote));
+    expect(sentTo(effects, ben)).toEqual([voteResponse(5, preVote)]);
+    expect(effectTypes(effects).sort()).toEqual(['note', 'send']);
     expect(JSON.stringify(bench.state)).toBe(before);
     // It may grant many pre-votes.
-    expect(sentTo(bench.receive(eva, ask(5, [0, 0], preVote)), eva)).toEqual([vote(5, preVote)]);
+    expect(sentTo(bench.receive(eva, requestVote(5, [0, 0], preVote)), eva)).toEqual([
+      voteResponse(5, preVote),
+    ]);
   });
 
   test.each([
-    [[2, 2], 3, vote(3, preVote)],
-    [[1, 1], 3, vote(2, preNo)],
-    [[2, 2], 2, stale(2)],
-    [[2, 2], 1, stale(2)],
+    [[2, 2], 3, voteResponse(3, preVote)],
+    [[1, 1], 3, voteResponse(2, preNo)],
+    [[2, 2], 2, staleTerm(2)],
+    [[2, 2], 1, staleTerm(2)],
   ] as const)('[R23] it says what its vote would be: log %j, term %i: %j', (last, term, answer) => {
-    const bench = new Bench({ term: 2, vote: eva, terms: [1, 2] });
-    expect(sentTo(bench.receive(ben, ask(term, last, preVote)), ben)).toEqual([answer]);
+    const bench = new RaftTestBench({ term: 2, vote: eva, terms: [1, 2] });
+    expect(sentTo(bench.receive(ben, requestVote(term, last, preVote)), ben)).toEqual([answer]);
   });
 
   test.each([
@@ -63,48 +65,50 @@ describe('pre-votes', () => {
     [5, [preVote, preNo], 'preCandidate'],
     [1, [], 'leader'],
   ])('[RS2, R8] of %i voters %j answer: %s', (n, answers, role) => {
-    const bench = new Bench({ n });
+    const bench = new RaftTestBench({ n });
     bench.timeout('election');
     answers.forEach((answer, i) =>
-      bench.receive(r(i + 1), vote('voteGranted' in answer ? 0 : 1, answer)),
+      bench.receive(r(i + 1), voteResponse('voteGranted' in answer ? 0 : 1, answer)),
     );
     expect(bench.state.role.name).toBe(role);
     expect(bench.state.currentTerm).toBe(role === 'candidate' || role === 'leader' ? 1 : 0);
   });
 
   test('[R1] no replica adopts the term of a pre-vote', () => {
-    const bench = new Bench({ term: 2 });
-    bench.receive(ben, ask(9, [0, 0], preVote));
-    bench.receive(ben, vote(9, preVote));
+    const bench = new RaftTestBench({ term: 2 });
+    bench.receive(ben, requestVote(9, [0, 0], preVote));
+    bench.receive(ben, voteResponse(9, preVote));
     expect(bench.state.currentTerm).toBe(2);
   });
 
   test('[R2] a refused pre-vote tells the candidate the newer term', () => {
-    const voter = new Bench({ term: 7 });
-    expect(sentTo(voter.receive(ben, ask(3, [0, 0], preVote)), ben)).toEqual([stale(7)]);
-    const bench = new Bench({ term: 2 });
+    const voter = new RaftTestBench({ term: 7 });
+    expect(sentTo(voter.receive(ben, requestVote(3, [0, 0], preVote)), ben)).toEqual([
+      staleTerm(7),
+    ]);
+    const bench = new RaftTestBench({ term: 2 });
     bench.timeout('election');
-    const effects = bench.receive(ben, stale(7));
+    const effects = bench.receive(ben, staleTerm(7));
     expect(bench.state).toMatchObject({ role: { name: 'follower' }, currentTerm: 7 });
     expect(notesOf(effects)).toMatchObject([{ note: 'steppedDown', from: 'preCandidate' }]);
   });
 
   test('[R9] answers of one kind do not count for the other', () => {
-    const bench = new Bench({ n: 5 });
+    const bench = new RaftTestBench({ n: 5 });
     bench.timeout('election');
-    for (const id of [ben, eva]) bench.receive(id, vote(0));
+    for (const id of [ben, eva]) bench.receive(id, voteResponse(0));
     expect(bench.state.role.name).toBe('preCandidate');
-    for (const id of [ben, eva]) bench.receive(id, vote(1, preVote));
+    for (const id of [ben, eva]) bench.receive(id, voteResponse(1, preVote));
     expect(bench.state.role.name).toBe('candidate');
     // Late pre-votes of the same campaign, for this very term.
-    for (const id of [r(3), r(4)]) bench.receive(id, vote(1, preVote));
+    for (const id of [r(3), r(4)]) bench.receive(id, voteResponse(1, preVote));
     expect(bench.state.role.name).toBe('candidate');
-    for (const id of [r(3), r(4)]) bench.receive(id, vote(1));
+    for (const id of [r(3), r(4)]) bench.receive(id, voteResponse(1));
     expect(bench.state.role.name).toBe('leader');
   });
 
   test('[RS4] a pre-candidate that hears the leader of its term follows it', () => {
-    const bench = new Bench({ term: 2, vote: ben });
+    const bench = new RaftTestBench({ term: 2, vote: ben });
     bench.timeout('election');
     bench.receive(eva, append(2, [0, 0]));
     expect(bench.state).toMatchObject({ role: { name: 'follower' }, votedFor: ben, leaderId: eva });
@@ -112,19 +116,21 @@ describe('pre-votes', () => {
 });
 
 describe('stickiness', () => {
-  function following(): Bench {
-    const bench = new Bench({ term: 1 });
+  function following(): RaftTestBench {
+    const bench = new RaftTestBench({ term: 1 });
     bench.receive(ben, append(1, [0, 0]));
     return bench;
   }
 
   test('[R24] a replica that heard its leader recently ignores candidates', () => {
     const bench = following();
-    const effects = bench.receive(eva, ask(9));
-    expect(types(effects)).toEqual(['note']);
+    const effects = bench.receive(eva, requestVote(9));
+    expect(effectTypes(effects)).toEqual(['note']);
     expect(notesOf(effects)).toMatchObject([{ note: 'voteRefused', reason: 'leader-heard' }]);
     expect(bench.state).toMatchObject({ currentTerm: 1, leaderId: ben });
-    expect(sentTo(bench.receive(eva, ask(2, [0, 0], preVote)), eva)).toEqual([vote(1, preNo)]);
+    expect(sentTo(bench.receive(eva, requestVote(2, [0, 0], preVote)), eva)).toEqual([
+      voteResponse(1, preNo),
+    ]);
   });
 
   test('[R24] each message of the leader restarts the timer of one shortest election timeout', () => {
@@ -137,27 +143,31 @@ describe('stickiness', () => {
       ticksMax: ticks,
     });
     bench.timeout('leader heard');
-    expect(sentTo(bench.receive(eva, ask(2)), eva)).toEqual([vote(2)]);
+    expect(sentTo(bench.receive(eva, requestVote(2)), eva)).toEqual([voteResponse(2)]);
   });
 
   test('[R24] with the leader’s permission it votes at once', () => {
     const bench = following();
-    expect(sentTo(bench.receive(eva, ask(2, [0, 0], { transfer: true })), eva)).toEqual([vote(2)]);
+    expect(sentTo(bench.receive(eva, requestVote(2, [0, 0], { transfer: true })), eva)).toEqual([
+      voteResponse(2),
+    ]);
   });
 
   test('[R24] a leader ignores candidates', () => {
-    const bench = new Bench();
+    const bench = new RaftTestBench();
     bench.lead();
-    expect(types(bench.receive(ben, ask(5, [9, 4])))).toEqual(['note']);
-    expect(sentTo(bench.receive(ben, ask(2, [9, 4], preVote)), ben)).toEqual([vote(1, preNo)]);
+    expect(effectTypes(bench.receive(ben, requestVote(5, [9, 4])))).toEqual(['note']);
+    expect(sentTo(bench.receive(ben, requestVote(2, [9, 4], preVote)), ben)).toEqual([
+      voteResponse(1, preNo),
+    ]);
     expect(bench.state.role.name).toBe('leader');
   });
 
   test('[R24, R39] a restarted replica still ignores candidates at first', () => {
-    const bench = new Bench({ term: 1, isFresh: true });
-    expect(types(bench.receive(eva, ask(2)))).toEqual(['note']);
+    const bench = new RaftTestBench({ term: 1, isFresh: true });
+    expect(effectTypes(bench.receive(eva, requestVote(2)))).toEqual(['note']);
     bench.timeout('leader heard');
-    expect(sentTo(bench.receive(eva, ask(2)), eva)).toEqual([vote(2)]);
+    expect(sentTo(bench.receive(eva, requestVote(2)), eva)).toEqual([voteResponse(2)]);
   });
 
   test('[R24, K13] after sleeping for an election timeout a replica is no longer sticky', () => {
@@ -175,14 +185,14 @@ describe('stickiness', () => {
 
 describe('CheckQuorum', () => {
   test('[R25] a leader that nobody answers steps down, in its term, and leaves its clients without an answer', () => {
-    const bench = new Bench();
+    const bench = new RaftTestBench();
     bench.lead();
     bench.request();
     const effects = bench.timeout('check quorum');
     expect(notesOf(effects)).toEqual([
       { note: 'steppedDown', from: 'leader', term: 1, reason: 'quorum-lost' },
     ]);
-    expect(types(effects)).not.toContain('reply');
+    expect(effectTypes(effects)).not.toContain('reply');
     expect(bench.state).toMatchObject({
       role: { name: 'follower' },
       currentTerm: 1,
@@ -191,18 +201,18 @@ describe('CheckQuorum', () => {
   });
 
   test('[R25] a majority must answer at least once in every period', () => {
-    const bench = new Bench();
+    const bench = new RaftTestBench();
     bench.lead();
-    bench.receive(ben, acknowledge(1, 0));
-    expect(types(bench.timeout('check quorum'))).toEqual(['setTimer']);
+    bench.receive(ben, appendAck(1, 0));
+    expect(effectTypes(bench.timeout('check quorum'))).toEqual(['setTimer']);
     bench.timeout('check quorum');
     expect(bench.state.role.name).toBe('follower');
   });
 
   test('[R25, K10] a voter that answers often counts once', () => {
-    const bench = new Bench({ n: 5 });
+    const bench = new RaftTestBench({ n: 5 });
     bench.lead();
-    for (let i = 0; i < 9; i++) bench.receive(ben, acknowledge(1, 0));
+    for (let i = 0; i < 9; i++) bench.receive(ben, appendAck(1, 0));
     bench.timeout('check quorum');
     expect(bench.state.role.name).toBe('follower');
   });

@@ -4,24 +4,28 @@ import type { ReadMode } from '#protocols/shared/contract/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import * as honest from '#protocols/raft/rules.ts';
 import { r } from '../fixtures/ids.ts';
-import { delays, RaftWorld, type WorldOptions } from '../fixtures/raft-world.ts';
+import {
+  networkDelays,
+  RaftTestCluster,
+  type RaftClusterOptions,
+} from '../fixtures/raft-test-cluster.ts';
 
 describe('in a cluster', () => {
-  function settled(options: WorldOptions): RaftWorld {
-    const world = new RaftWorld({ clients: 3, ...delays(1, 2), ...options });
-    world.run(2_000);
-    world.write(0, 2);
-    world.run(500);
-    return world;
+  function settled(options: RaftClusterOptions): RaftTestCluster {
+    const cluster = new RaftTestCluster({ clients: 3, ...networkDelays(1, 2), ...options });
+    cluster.run(2_000);
+    cluster.write(0, 2);
+    cluster.run(500);
+    return cluster;
   }
   /** The old leader is cut off; the others elect one and commit more, while it still believes it leads. */
-  function deposed(world: RaftWorld): ReplicaId {
-    const { self } = world.leader();
-    world.part([self], world.ids);
-    world.run(700);
-    const other = world.ids.findIndex((id) => id !== self);
-    for (let i = 0; i < 3; i++) world.write(other);
-    world.run(1_500);
+  function deposed(cluster: RaftTestCluster): ReplicaId {
+    const { self } = cluster.leader();
+    cluster.part([self], cluster.ids);
+    cluster.run(700);
+    const other = cluster.ids.findIndex((id) => id !== self);
+    for (let i = 0; i < 3; i++) cluster.write(other);
+    cluster.run(1_500);
     return self;
   }
 
@@ -30,24 +34,24 @@ describe('in a cluster', () => {
     (mode) => {
       for (let seed = 0; seed < 10; seed++) {
         // Links are so slow that replicas learn of commits at very different times.
-        const world = settled({ seed, ...delays(1, 15) });
+        const cluster = settled({ seed, ...networkDelays(1, 15) });
         for (let step = 0; step < 30; step++) {
-          world.write(step % 3);
-          world.read((step + 1) % 3, mode);
-          world.run(world.draw(0, 40));
+          cluster.write(step % 3);
+          cluster.read((step + 1) % 3, mode);
+          cluster.run(cluster.draw(0, 40));
         }
-        world.run(1_000);
-        expect(world.unanswered()).toBe(0);
-        expect(world.reads).toHaveLength(30);
-        expect(world.historyProblem()).toBeNull();
+        cluster.run(1_000);
+        expect(cluster.unanswered()).toBe(0);
+        expect(cluster.reads).toHaveLength(30);
+        expect(cluster.historyProblem()).toBeNull();
       }
     },
   );
 
   /** A read is stale if it misses a write that was already answered when it was sent. */
-  function expectStale(world: RaftWorld, isStale: boolean): void {
-    if (isStale) expect(world.historyProblem()).toMatch(/^query .* was known$/);
-    else expect(world.historyProblem()).toBeNull();
+  function expectStale(cluster: RaftTestCluster, isStale: boolean): void {
+    if (isStale) expect(cluster.historyProblem()).toMatch(/^query .* was known$/);
+    else expect(cluster.historyProblem()).toBeNull();
   }
 
   const believing: Partial<honest.Rules> = { hearsQuorum: () => true };
@@ -61,14 +65,14 @@ describe('in a cluster', () => {
       true,
     ],
   ])('%s', (_title, replaced, mode, isStale) => {
-    const world = settled({ seed: 1, rules: { ...honest, ...replaced } });
-    const old = deposed(world);
-    world.read(world.ids.indexOf(old), mode);
-    world.run(100);
-    expectStale(world, isStale);
-    world.mend();
-    world.run(3_000);
-    expect(world.unanswered()).toBe(0);
+    const cluster = settled({ seed: 1, rules: { ...honest, ...replaced } });
+    const old = deposed(cluster);
+    cluster.read(cluster.ids.indexOf(old), mode);
+    cluster.run(100);
+    expectStale(cluster, isStale);
+    cluster.mend();
+    cluster.run(3_000);
+    expect(cluster.unanswered()).toBe(0);
   });
 
   test.each([
@@ -79,36 +83,36 @@ describe('in a cluster', () => {
     const still: Partial<honest.Rules> = isStale
       ? { ...believing, leaseTicks: () => 1_000_000 }
       : believing;
-    const world = settled({ seed: 2, rules: { ...honest, ...still } });
-    const { self } = world.leader();
-    world.read(world.ids.indexOf(self), 'lease');
-    world.run(50);
-    expect(world.reads).toHaveLength(1);
-    deposed(world);
-    world.read(world.ids.indexOf(self), 'lease');
-    world.run(100);
-    expect(world.reads.some(({ served }) => served === 'lease')).toBe(isStale);
-    expectStale(world, isStale);
+    const cluster = settled({ seed: 2, rules: { ...honest, ...still } });
+    const { self } = cluster.leader();
+    cluster.read(cluster.ids.indexOf(self), 'lease');
+    cluster.run(50);
+    expect(cluster.reads).toHaveLength(1);
+    deposed(cluster);
+    cluster.read(cluster.ids.indexOf(self), 'lease');
+    cluster.run(100);
+    expect(cluster.reads.some(({ served }) => served === 'lease')).toBe(isStale);
+    expectStale(cluster, isStale);
   });
 
   test.each([
     ['stick to', honest.mustKeepLeader, false],
     ['do not stick to', () => false, true],
   ])('[R39, R24] a lease read when voters %s their leader', (_how, rule, isStale) => {
-    const world = settled({ seed: 2, rules: { ...honest, mustKeepLeader: rule } });
-    const { self } = world.leader();
-    const other = world.ids.findIndex((id) => id !== self);
-    world.read(world.ids.indexOf(self), 'lease');
-    world.run(50);
-    world.part([self], world.ids);
+    const cluster = settled({ seed: 2, rules: { ...honest, mustKeepLeader: rule } });
+    const { self } = cluster.leader();
+    const other = cluster.ids.findIndex((id) => id !== self);
+    cluster.read(cluster.ids.indexOf(self), 'lease');
+    cluster.run(50);
+    cluster.part([self], cluster.ids);
     // The candidate does not wait for its election timer, since the lease lasts for most of that time.
-    world.endTimer(r(other), 'election');
-    world.run(50);
-    world.write(other, 5);
-    world.run(50);
-    world.read(world.ids.indexOf(self), 'lease');
-    world.run(10);
-    expect(world.reads.map(({ served }) => served)).toEqual(['index', 'lease']);
-    expectStale(world, isStale);
+    cluster.endTimer(r(other), 'election');
+    cluster.run(50);
+    cluster.write(other, 5);
+    cluster.run(50);
+    cluster.read(cluster.ids.indexOf(self), 'lease');
+    cluster.run(10);
+    expect(cluster.reads.map(({ served }) => served)).toEqual(['index', 'lease']);
+    expectStale(cluster, isStale);
   });
 });

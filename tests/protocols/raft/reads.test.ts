@@ -2,97 +2,115 @@
 import { describe, expect, test } from 'vitest';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import * as honest from '#protocols/raft/rules.ts';
-import { acknowledge, append, Bench, notesOf, refuse, sentTo, types } from '../fixtures/bench.ts';
+import {
+  appendAck,
+  append,
+  RaftTestBench,
+  notesOf,
+  appendRefusal,
+  sentTo,
+  effectTypes,
+} from '../fixtures/raft-test-bench.ts';
 import { c, r } from '../fixtures/ids.ts';
-import { ask, leading, query, reads, refusals, rounds } from '../fixtures/reading.ts';
+import {
+  sendQueries,
+  leaderBench,
+  readQuery,
+  readReplies,
+  readRefusals,
+  heartbeatRounds,
+} from '../fixtures/raft-reads.ts';
 
 const ben = r(1);
 const eva = r(2);
 
 describe('index', () => {
   test('[R36] a read waits for a round begun after it came, and shows what was committed then', () => {
-    const bench = leading();
-    const effects = ask(bench, query(1, 'index'));
-    expect(rounds(effects)).toEqual([1]);
-    expect(types(effects)).not.toContain('persist');
+    const bench = leaderBench();
+    const effects = sendQueries(bench, readQuery(1, 'index'));
+    expect(heartbeatRounds(effects)).toEqual([1]);
+    expect(effectTypes(effects)).not.toContain('persist');
     // An answer from before the round proves nothing.
-    expect(reads(bench.receive(ben, acknowledge(1, 2, 0)))).toEqual([]);
-    expect(reads(bench.receive(ben, acknowledge(1, 2, 1)))).toEqual(['1 index 2']);
-    expect(reads(bench.receive(eva, acknowledge(1, 2, 1)))).toEqual([]);
+    expect(readReplies(bench.receive(ben, appendAck(1, 2, 0)))).toEqual([]);
+    expect(readReplies(bench.receive(ben, appendAck(1, 2, 1)))).toEqual(['1 index 2']);
+    expect(readReplies(bench.receive(eva, appendAck(1, 2, 1)))).toEqual([]);
   });
 
   test('[R36] a round begun before the read is not enough; the next heartbeat is', () => {
-    const bench = leading();
+    const bench = leaderBench();
     bench.timeout('heartbeat');
-    expect(rounds(ask(bench, query(1, 'index')))).toEqual([2]);
-    expect(reads(bench.receive(ben, acknowledge(1, 2, 1)))).toEqual([]);
+    expect(heartbeatRounds(sendQueries(bench, readQuery(1, 'index')))).toEqual([2]);
+    expect(readReplies(bench.receive(ben, appendAck(1, 2, 1)))).toEqual([]);
     // Its own round is lost, but a later one confirms it.
     bench.timeout('heartbeat');
-    expect(reads(bench.receive(eva, acknowledge(1, 2, 3)))).toEqual(['1 index 2']);
+    expect(readReplies(bench.receive(eva, appendAck(1, 2, 3)))).toEqual(['1 index 2']);
   });
 
   test('[R36] reads that arrive during a round share the next one', () => {
-    const bench = leading();
-    expect(rounds(ask(bench, query(1, 'index'), query(2, 'index')))).toEqual([1]);
-    for (const number of [3, 4]) expect(rounds(ask(bench, query(number, 'index')))).toEqual([]);
-    const effects = bench.receive(ben, acknowledge(1, 2, 1));
-    expect(reads(effects)).toEqual(['1 index 2', '2 index 2']);
-    expect(rounds(effects)).toEqual([2]);
-    expect(reads(bench.receive(eva, acknowledge(1, 2, 2)))).toEqual(['3 index 2', '4 index 2']);
+    const bench = leaderBench();
+    expect(
+      heartbeatRounds(sendQueries(bench, readQuery(1, 'index'), readQuery(2, 'index'))),
+    ).toEqual([1]);
+    for (const number of [3, 4])
+      expect(heartbeatRounds(sendQueries(bench, readQuery(number, 'index')))).toEqual([]);
+    const effects = bench.receive(ben, appendAck(1, 2, 1));
+    expect(readReplies(effects)).toEqual(['1 index 2', '2 index 2']);
+    expect(heartbeatRounds(effects)).toEqual([2]);
+    expect(readReplies(bench.receive(eva, appendAck(1, 2, 2)))).toEqual(['3 index 2', '4 index 2']);
   });
 
   test('[R36] a refusal in the same term also confirms: its sender still follows', () => {
-    const bench = leading();
-    ask(bench, query(1, 'index'));
-    const effects = bench.receive(ben, refuse(1, 2, [0, 0], 1));
-    expect(reads(effects)).toEqual(['1 index 2']);
+    const bench = leaderBench();
+    sendQueries(bench, readQuery(1, 'index'));
+    const effects = bench.receive(ben, appendRefusal(1, 2, [0, 0], 1));
+    expect(readReplies(effects)).toEqual(['1 index 2']);
   });
 
   test.each(['index', 'lease'] as const)(
     '[R2, R36] the refusal of a heartbeat of an older term confirms no round: %s',
     (read) => {
-      const bench = new Bench({ term: 1 });
+      const bench = new RaftTestBench({ term: 1 });
       bench.lead();
-      bench.receive(ben, acknowledge(2, 1));
-      expect(rounds(ask(bench, query(1, read)))).toEqual([1]);
-      const follower = new Bench({ self: ben, term: 2 });
+      bench.receive(ben, appendAck(2, 1));
+      expect(heartbeatRounds(sendQueries(bench, readQuery(1, read)))).toEqual([1]);
+      const follower = new RaftTestBench({ self: ben, term: 2 });
       const late = sentTo(follower.receive(r(0), { ...append(1, [0, 0]), round: 1 }), r(0));
       expect(late).toHaveLength(1);
-      expect(reads(late.flatMap((refusal) => bench.receive(ben, refusal)))).toEqual([]);
-      expect(reads(ask(bench, query(2, read)))).toEqual([]);
+      expect(readReplies(late.flatMap((refusal) => bench.receive(ben, refusal)))).toEqual([]);
+      expect(readReplies(sendQueries(bench, readQuery(2, read)))).toEqual([]);
     },
   );
 
   test('[R37] a majority of voters confirms, each counted once, and only rounds that were begun', () => {
-    const bench = leading(5);
-    ask(bench, query(1, 'index'));
-    for (const from of [ben, ben, r(99)]) bench.receive(from, acknowledge(1, 2, 1));
-    expect(reads(bench.receive(eva, acknowledge(1, 2, 99)))).toEqual([]);
-    expect(reads(bench.receive(r(3), acknowledge(1, 2, 1)))).toEqual(['1 index 2']);
+    const bench = leaderBench(5);
+    sendQueries(bench, readQuery(1, 'index'));
+    for (const from of [ben, ben, r(99)]) bench.receive(from, appendAck(1, 2, 1));
+    expect(readReplies(bench.receive(eva, appendAck(1, 2, 99)))).toEqual([]);
+    expect(readReplies(bench.receive(r(3), appendAck(1, 2, 1)))).toEqual(['1 index 2']);
   });
 
   test('[RS28, R36] a fresh leader waits for an entry of its own term', () => {
-    const bench = new Bench({ term: 1, terms: [1, 1] });
+    const bench = new RaftTestBench({ term: 1, terms: [1, 1] });
     bench.lead();
-    expect(rounds(ask(bench, query(1, 'index')))).toEqual([]);
-    const effects = bench.receive(ben, acknowledge(2, 3));
-    expect(rounds(effects).at(-1)).toBe(1);
-    expect(reads(bench.receive(ben, acknowledge(2, 3, 1)))).toEqual(['1 index 3']);
+    expect(heartbeatRounds(sendQueries(bench, readQuery(1, 'index')))).toEqual([]);
+    const effects = bench.receive(ben, appendAck(2, 3));
+    expect(heartbeatRounds(effects).at(-1)).toBe(1);
+    expect(readReplies(bench.receive(ben, appendAck(2, 3, 1)))).toEqual(['1 index 3']);
   });
 
   test('a single voter answers at once', () => {
-    const bench = new Bench({ n: 1 });
+    const bench = new RaftTestBench({ n: 1 });
     bench.loopback(bench.timeout('election'));
-    expect(reads(ask(bench, query(1, 'index')))).toEqual(['1 index 1']);
+    expect(readReplies(sendQueries(bench, readQuery(1, 'index')))).toEqual(['1 index 1']);
   });
 
   test('[R25] a leader that steps down refuses: nothing executed, so nothing is unknown', () => {
-    const bench = leading();
-    ask(bench, query(1, 'index'));
+    const bench = leaderBench();
+    sendQueries(bench, readQuery(1, 'index'));
     // There were answers in the first period.
-    expect(refusals(bench.timeout('check quorum'))).toEqual([]);
-    expect(refusals(bench.timeout('check quorum'))).toEqual(['1 no-leader']);
-    expect(refusals(ask(bench, query(2, 'index')))).toEqual(['2 no-leader']);
+    expect(readRefusals(bench.timeout('check quorum'))).toEqual([]);
+    expect(readRefusals(bench.timeout('check quorum'))).toEqual(['1 no-leader']);
+    expect(readRefusals(sendQueries(bench, readQuery(2, 'index')))).toEqual(['2 no-leader']);
     // Their clients may try elsewhere, but the next leader is asked all the same.
     expect(sentTo(bench.receive(ben, append(2, [2, 1])), ben)).toContainEqual(
       expect.objectContaining({ type: 'ReadIndex' }),
@@ -100,21 +118,21 @@ describe('index', () => {
   });
 
   test('[RS37] a leader that slept for minutes steps down before it answers', () => {
-    const bench = leading();
-    ask(bench, query(1, 'index'));
+    const bench = leaderBench();
+    sendQueries(bench, readQuery(1, 'index'));
     const woken = bench.step({ type: 'wake', elapsedTicks: 180_000 });
-    expect(refusals(woken)).toEqual(['1 no-leader']);
-    expect(reads(bench.receive(ben, acknowledge(1, 2, 1)))).toEqual([]);
+    expect(readRefusals(woken)).toEqual(['1 no-leader']);
+    expect(readReplies(bench.receive(ben, appendAck(1, 2, 1)))).toEqual([]);
   });
 
   test('after a stop no value is read: the next epoch may have a newer one', () => {
-    const bench = leading();
+    const bench = leaderBench();
     bench.service.execute(
       { client: c(5), seq: 1, ackedBelow: 1, command: { op: 'stop', successor: 'x' } },
       3,
     );
-    ask(bench, query(1, 'index'));
-    expect(bench.receive(ben, acknowledge(1, 2, 1))).toContainEqual(
+    sendQueries(bench, readQuery(1, 'index'));
+    expect(bench.receive(ben, appendAck(1, 2, 1))).toContainEqual(
       expect.objectContaining({
         reply: expect.objectContaining({
           result: { ok: false, error: 'epoch-ended', value: null },
@@ -124,8 +142,8 @@ describe('index', () => {
   });
 
   test('notes tell what was refused', () => {
-    const bench = new Bench();
-    expect(notesOf(ask(bench, query(1, 'index'), query(2, 'index')))).toEqual([
+    const bench = new RaftTestBench();
+    expect(notesOf(sendQueries(bench, readQuery(1, 'index'), readQuery(2, 'index')))).toEqual([
       { note: 'queriesRefused', reason: 'no-leader', count: 2 },
     ]);
   });
@@ -142,65 +160,65 @@ describe('at a follower', () => {
       index,
     }) as const;
 
-  function following(): Bench {
-    const bench = new Bench({ term: 1 });
+  function following(): RaftTestBench {
+    const bench = new RaftTestBench({ term: 1 });
     bench.receive(ben, append(1, [0, 0], [1], 1));
     return bench;
   }
 
   test('[R38] it asks the leader once per turn, and answers when it has applied the index', () => {
     const bench = following();
-    const effects = ask(bench, query(1, 'index'), query(2, 'index'));
+    const effects = sendQueries(bench, readQuery(1, 'index'), readQuery(2, 'index'));
     expect(sentTo(effects, ben)).toEqual([{ type: 'ReadIndex', context, read: 'index' }]);
-    expect(reads(bench.receive(ben, given(2)))).toEqual([]);
-    expect(reads(bench.receive(ben, append(1, [1, 1], [1], 2)))).toEqual([
+    expect(readReplies(bench.receive(ben, given(2)))).toEqual([]);
+    expect(readReplies(bench.receive(ben, append(1, [1, 1], [1], 2)))).toEqual([
       '1 index 2',
       '2 index 2',
     ]);
   });
 
   test('[R38] the leader confirms a round for it, as for its own reads', () => {
-    const bench = leading();
+    const bench = leaderBench();
     const effects = bench.receive(eva, { type: 'ReadIndex', context, read: 'index' });
-    expect(rounds(effects)).toEqual([1]);
-    expect(sentTo(bench.receive(ben, acknowledge(1, 2, 1)), eva)).toContainEqual(given(2));
+    expect(heartbeatRounds(effects)).toEqual([1]);
+    expect(sentTo(bench.receive(ben, appendAck(1, 2, 1)), eva)).toContainEqual(given(2));
   });
 
   test('[R38] a replica that does not lead says so, and the query is refused', () => {
-    const effects = new Bench().receive(eva, { type: 'ReadIndex', context, read: 'index' });
+    const effects = new RaftTestBench().receive(eva, { type: 'ReadIndex', context, read: 'index' });
     const none = { type: 'ReadIndexResponse', success: false, context } as const;
     expect(sentTo(effects, eva)).toEqual([none]);
     const bench = following();
-    ask(bench, query(1, 'index'));
-    expect(refusals(bench.receive(ben, none))).toEqual(['1 not-leader']);
+    sendQueries(bench, readQuery(1, 'index'));
+    expect(readRefusals(bench.receive(ben, none))).toEqual(['1 not-leader']);
   });
 
   test('an index for an earlier incarnation or another question, or from another replica, is ignored', () => {
     const bench = following();
-    ask(bench, query(1, 'index'));
+    sendQueries(bench, readQuery(1, 'index'));
     expect(bench.receive(ben, given(1, 1, 0))).toEqual([]);
     expect(bench.receive(ben, given(1, 2))).toEqual([]);
     expect(bench.receive(eva, given(1))).toEqual([]);
-    expect(reads(bench.receive(ben, given(1)))).toEqual(['1 index 1']);
+    expect(readReplies(bench.receive(ben, given(1)))).toEqual(['1 index 1']);
   });
 
   test('without a leader, the query is refused at once', () => {
     const bench = following();
-    ask(bench, query(1, 'index'));
-    expect(refusals(bench.timeout('election'))).toEqual(['1 no-leader']);
+    sendQueries(bench, readQuery(1, 'index'));
+    expect(readRefusals(bench.timeout('election'))).toEqual(['1 no-leader']);
   });
 
   test.each([ben, eva])(
     '[R41] the leader of a new term is asked, and only its answer counts',
     (next) => {
       const bench = following();
-      ask(bench, query(1, 'index'));
+      sendQueries(bench, readQuery(1, 'index'));
       const effects = bench.receive(next, append(2, [1, 1]));
-      expect(refusals(effects)).toEqual([]);
+      expect(readRefusals(effects)).toEqual([]);
       const again = { type: 'ReadIndex', context: { ...context, number: 2 }, read: 'index' };
       expect(sentTo(effects, next)).toContainEqual(again);
       expect(bench.receive(ben, given(1))).toEqual([]);
-      expect(reads(bench.receive(next, given(1, 2)))).toEqual(['1 index 1']);
+      expect(readReplies(bench.receive(next, given(1, 2)))).toEqual(['1 index 1']);
     },
   );
 
@@ -208,43 +226,45 @@ describe('at a follower', () => {
     const bench = following();
     const never = limits.integerMax;
     const many = Array.from({ length: limits.queriesWaitingMax }, (_, i) =>
-      query(i + 1, 'local', never),
+      readQuery(i + 1, 'local', never),
     );
-    expect(ask(bench, ...many)).toEqual([]);
-    expect(ask(bench, query(1, 'local', never))).toEqual([]);
-    const effects = ask(bench, query(9_999, 'local', never));
-    expect(refusals(effects)).toEqual(['2 overloaded']);
+    expect(sendQueries(bench, ...many)).toEqual([]);
+    expect(sendQueries(bench, readQuery(1, 'local', never))).toEqual([]);
+    const effects = sendQueries(bench, readQuery(9_999, 'local', never));
+    expect(readRefusals(effects)).toEqual(['2 overloaded']);
     expect(bench.state.queries.size).toBe(limits.queriesWaitingMax);
   });
 });
 
 describe('local', () => {
   test('a local read shows what this replica has executed, leader or not', () => {
-    expect(reads(ask(new Bench(), query(1, 'local')))).toEqual(['1 local 0']);
-    expect(reads(ask(leading(), query(1, 'local')))).toEqual(['1 local 2']);
+    expect(readReplies(sendQueries(new RaftTestBench(), readQuery(1, 'local')))).toEqual([
+      '1 local 0',
+    ]);
+    expect(readReplies(sendQueries(leaderBench(), readQuery(1, 'local')))).toEqual(['1 local 2']);
   });
 
   test('[R40] it waits until it has executed what the client has seen', () => {
-    const bench = new Bench({ term: 1 });
+    const bench = new RaftTestBench({ term: 1 });
     bench.receive(ben, append(1, [0, 0], [1, 1], 1));
-    expect(reads(ask(bench, query(1, 'local', 2)))).toEqual([]);
-    expect(reads(bench.receive(ben, append(1, [2, 1], [], 2)))).toEqual(['1 local 2']);
+    expect(readReplies(sendQueries(bench, readQuery(1, 'local', 2)))).toEqual([]);
+    expect(readReplies(bench.receive(ben, append(1, [2, 1], [], 2)))).toEqual(['1 local 2']);
   });
 
   test('a replica that stopped voting answers nothing', () => {
-    const bench = leading();
+    const bench = leaderBench();
     bench.step({ type: 'wake', elapsedTicks: 9_999 });
     bench.receive(ben, append(2, [1, 2]));
     expect(bench.state.role.name).toBe('stopped');
-    expect(refusals(ask(bench, query(1, 'local')))).toEqual(['1 stopped-voting']);
+    expect(readRefusals(sendQueries(bench, readQuery(1, 'local')))).toEqual(['1 stopped-voting']);
   });
 });
 
 describe('lease', () => {
   /** A leader that holds a lease after the round of its first lease read. */
-  function leasing(): Bench {
-    const bench = leading();
-    const effects = ask(bench, query(1, 'lease'));
+  function leasing(): RaftTestBench {
+    const bench = leaderBench();
+    const effects = sendQueries(bench, readQuery(1, 'lease'));
     const ticks = honest.leaseTicks(bench.timing.electionTicksMin);
     expect(ticks).toBeLessThan(bench.timing.electionTicksMin);
     expect(effects).toContainEqual({
@@ -253,43 +273,43 @@ describe('lease', () => {
       ticksMin: ticks,
       ticksMax: ticks,
     });
-    expect(reads(bench.receive(ben, acknowledge(1, 2, 1)))).toEqual(['1 index 2']);
+    expect(readReplies(bench.receive(ben, appendAck(1, 2, 1)))).toEqual(['1 index 2']);
     return bench;
   }
 
   test('[R39] the first read costs a round; while the lease lasts the next cost nothing', () => {
     const bench = leasing();
     for (const number of [2, 3]) {
-      const effects = ask(bench, query(number, 'lease'));
-      expect(reads(effects)).toEqual([`${number} lease 2`]);
-      expect(types(effects)).not.toContain('send');
+      const effects = sendQueries(bench, readQuery(number, 'lease'));
+      expect(readReplies(effects)).toEqual([`${number} lease 2`]);
+      expect(effectTypes(effects)).not.toContain('send');
     }
     bench.timeout('lease');
-    expect(rounds(ask(bench, query(4, 'lease')))).toEqual([2]);
+    expect(heartbeatRounds(sendQueries(bench, readQuery(4, 'lease')))).toEqual([2]);
   });
 
   test('[R39] an unconfirmed round gives no lease, and an index read does not use one', () => {
-    const bench = leading();
-    ask(bench, query(1, 'lease'));
-    expect(reads(ask(bench, query(2, 'lease')))).toEqual([]);
-    expect(reads(ask(leasing(), query(2, 'index')))).toEqual([]);
+    const bench = leaderBench();
+    sendQueries(bench, readQuery(1, 'lease'));
+    expect(readReplies(sendQueries(bench, readQuery(2, 'lease')))).toEqual([]);
+    expect(readReplies(sendQueries(leasing(), readQuery(2, 'index')))).toEqual([]);
   });
 
   test('[R39] it is given up before a transfer, and not taken again after a TimeoutNow was sent', () => {
     const bench = leasing();
     bench.operate({ type: 'transferLeadership', to: ben });
-    expect(reads(ask(bench, query(2, 'lease')))).toEqual([]);
-    bench.receive(eva, acknowledge(1, 2, 2));
+    expect(readReplies(sendQueries(bench, readQuery(2, 'lease')))).toEqual([]);
+    bench.receive(eva, appendAck(1, 2, 2));
     bench.timeout('transfer');
     // The TimeoutNow may still reach Ben, and even voters that just heard this leader may elect him.
-    ask(bench, query(3, 'lease'));
-    expect(reads(bench.receive(eva, acknowledge(1, 2, 3)))).toEqual(['3 index 2']);
-    expect(reads(ask(bench, query(4, 'lease')))).toEqual([]);
+    sendQueries(bench, readQuery(3, 'lease'));
+    expect(readReplies(bench.receive(eva, appendAck(1, 2, 3)))).toEqual(['3 index 2']);
+    expect(readReplies(sendQueries(bench, readQuery(4, 'lease')))).toEqual([]);
   });
 
   test('[R39, K13] it does not outlast sleep', () => {
     const bench = leasing();
     bench.step({ type: 'wake', elapsedTicks: 1 });
-    expect(reads(ask(bench, query(2, 'lease')))).toEqual([]);
+    expect(readReplies(sendQueries(bench, readQuery(2, 'lease')))).toEqual([]);
   });
 });

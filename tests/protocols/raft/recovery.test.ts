@@ -6,19 +6,19 @@ import { Service } from '#protocols/shared/contract/service.ts';
 import { profiles, timingProblem } from '#protocols/shared/contract/timing.ts';
 import { raft } from '#protocols/raft/protocol.ts';
 import {
-  acknowledge,
+  appendAck,
   append,
-  ask,
-  Bench,
+  requestVote,
+  RaftTestBench,
   notesOf,
   sentTo,
-  types,
-  vote,
-} from '../fixtures/bench.ts';
+  effectTypes,
+  voteResponse,
+} from '../fixtures/raft-test-bench.ts';
 import { r, request, roster } from '../fixtures/ids.ts';
-import { delays, RaftWorld, writes } from '../fixtures/raft-world.ts';
+import { networkDelays, RaftTestCluster, diskDelays } from '../fixtures/raft-test-cluster.ts';
 import { nonEmpty } from '../../setup/present.ts';
-import { size } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/size.ts';
 
 const ana = r(0);
 const ben = r(1);
@@ -34,22 +34,24 @@ function start(records: readonly (readonly [string, Json])[]) {
 
 describe('restart', () => {
   test('[R5] term, vote and log come back; commitIndex is learnt again', () => {
-    const bench = new Bench({ term: 4, vote: ben, terms: [1, 3] });
-    expect(notesOf(bench.born)).toEqual([{ note: 'recovered', term: 4, lastIndex: 2 }]);
+    const bench = new RaftTestBench({ term: 4, vote: ben, terms: [1, 3] });
+    expect(notesOf(bench.startEffects)).toEqual([{ note: 'recovered', term: 4, lastIndex: 2 }]);
     expect(bench.state).toMatchObject({ currentTerm: 4, votedFor: ben, commitIndex: 0 });
     expect(bench.terms).toEqual([1, 3]);
-    expect(sentTo(bench.receive(eva, ask(4, [9, 3])), eva)).toMatchObject([{ voteGranted: false }]);
+    expect(sentTo(bench.receive(eva, requestVote(4, [9, 3])), eva)).toMatchObject([
+      { voteGranted: false },
+    ]);
   });
 
   test('a replica recovers exactly what it wrote', () => {
-    const world = new RaftWorld({ seed: 7, ...writes(0, 3) });
-    world.run(2_000);
-    world.write(0, 20);
-    world.run(1_000);
-    const before = JSON.stringify(world.state(ben).log);
-    world.crash(ben);
-    world.restart(ben);
-    expect(JSON.stringify(world.state(ben).log)).toBe(before);
+    const cluster = new RaftTestCluster({ seed: 7, ...diskDelays(0, 3) });
+    cluster.run(2_000);
+    cluster.write(0, 20);
+    cluster.run(1_000);
+    const before = JSON.stringify(cluster.state(ben).log);
+    cluster.crash(ben);
+    cluster.restart(ben);
+    expect(JSON.stringify(cluster.state(ben).log)).toBe(before);
   });
 
   test.each<[string, [string, Json][]]>([
@@ -63,7 +65,7 @@ describe('restart', () => {
     const { replica, effects } = start(records);
     expect(replica.state.role.name).toBe('stopped');
     expect(notesOf(effects)).toMatchObject([{ note: 'assumptionBroken' }]);
-    expect(types(effects)).not.toContain('setTimer');
+    expect(effectTypes(effects)).not.toContain('setTimer');
   });
 
   test('a broken assumption is not forgotten with a restart', () => {
@@ -73,105 +75,105 @@ describe('restart', () => {
   });
 
   test('at the highest possible term a candidate stops, and says so', () => {
-    const bench = new Bench();
-    bench.receive(ben, vote(limits.integerMax, { voteGranted: false }));
+    const bench = new RaftTestBench();
+    bench.receive(ben, voteResponse(limits.integerMax, { voteGranted: false }));
     expect(notesOf(bench.timeout('election'))).toMatchObject([{ note: 'assumptionBroken' }]);
   });
 });
 
 describe('disks', () => {
   test('[K4] the leader’s own entry counts only when durable', () => {
-    const bench = new Bench({ n: 5 });
+    const bench = new RaftTestBench({ n: 5 });
     bench.lead();
-    for (const id of [ben, eva]) bench.receive(id, acknowledge(1, 1));
+    for (const id of [ben, eva]) bench.receive(id, appendAck(1, 1));
     const requested = bench.request();
-    bench.receive(ben, acknowledge(1, 2));
-    bench.receive(eva, acknowledge(1, 2));
+    bench.receive(ben, appendAck(1, 2));
+    bench.receive(eva, appendAck(1, 2));
     expect(bench.state.commitIndex).toBe(1);
     bench.loopback(requested);
     expect(bench.state.commitIndex).toBe(2);
   });
 
   test('[K5, RS40] a single voter commits nothing before its own write is done', () => {
-    const bench = new Bench({ n: 1 });
+    const bench = new RaftTestBench({ n: 1 });
     const elected = bench.timeout('election');
     expect(bench.state.role.name).toBe('leader');
-    expect(types(elected)).not.toContain('apply');
+    expect(effectTypes(elected)).not.toContain('apply');
     bench.loopback(elected);
     const effects = bench.request();
-    expect(types(effects)).toEqual(['persist', 'send']);
+    expect(effectTypes(effects)).toEqual(['persist', 'send']);
     const done = bench.loopback(effects);
-    expect(types(done)).toEqual(['apply', 'reply']);
+    expect(effectTypes(done)).toEqual(['apply', 'reply']);
   });
 
   test('[I3] a single voter that crashes before its first write leads the same term again', () => {
-    const world = new RaftWorld({ nodes: 1, ...writes(100, 0) });
-    const [alone] = world.ids as [typeof ana];
+    const cluster = new RaftTestCluster({ nodes: 1, ...diskDelays(100, 0) });
+    const [alone] = cluster.ids as [typeof ana];
     // The machine is slow: its election timeout and a request are handled in the same turn.
-    world.inject({ type: 'slow', machine: 0, ticks: 100 });
+    cluster.inject({ type: 'slow', machine: 0, ticks: 100 });
     for (let life = 0; life < 2; life++) {
-      world.crash(alone);
-      world.restart(alone);
-      while (world.state(alone).role.name !== 'leader') {
-        world.deliver(alone, [request(life + 1)]);
-        world.run(1);
+      cluster.crash(alone);
+      cluster.restart(alone);
+      while (cluster.state(alone).role.name !== 'leader') {
+        cluster.deliver(alone, [request(life + 1)]);
+        cluster.run(1);
       }
-      expect(world.state(alone).log.entries).toHaveLength(2);
-      expect(world.disk(alone).has('term')).toBe(false);
+      expect(cluster.state(alone).log.entries).toHaveLength(2);
+      expect(cluster.disk(alone).has('term')).toBe(false);
     }
-    world.run(1_000);
-    expect(world.state(alone)).toMatchObject({ currentTerm: 1, role: { name: 'leader' } });
-    expect(world.invariants.committed.length).toBeGreaterThan(1);
+    cluster.run(1_000);
+    expect(cluster.state(alone)).toMatchObject({ currentTerm: 1, role: { name: 'leader' } });
+    expect(cluster.invariants.committed.length).toBeGreaterThan(1);
   });
 
   test('[K3, RS35] an acknowledgement does not count once its write was overwritten', () => {
-    const bench = new Bench();
+    const bench = new RaftTestBench();
     bench.lead();
     const stale = bench.request();
     // Ben leads term 2 and overwrites entry 2; then Ana leads term 3, before her first write was acknowledged.
     bench.receive(ben, append(2, [0, 0], [2, 2]));
     const elected = bench.stand();
-    bench.receive(eva, vote(3));
+    bench.receive(eva, voteResponse(3));
     expect(bench.state).toMatchObject({ role: { name: 'leader' }, currentTerm: 3 });
     expect(bench.loopback([...stale, ...elected])).toEqual([]);
     expect(bench.state.commitIndex).toBe(0);
   });
 
   test('[RS34] no vote and no acknowledgement leaves before it is durable, whenever a crash comes', () => {
-    const seeds = size({ quick: 3, full: 30 });
+    const seeds = bySuiteSize({ quick: 3, full: 30 });
     for (let seed = 0; seed < seeds; seed++) {
       // The invariants check every message that leaves a machine (K2, I12).
-      const world = new RaftWorld({ seed, ...writes(5, 18), ...delays(1, 10) });
+      const cluster = new RaftTestCluster({ seed, ...diskDelays(5, 18), ...networkDelays(1, 10) });
       for (let step = 0; step < 40; step++) {
-        world.write(0);
-        world.run(world.draw(20, 120));
-        const id = r(world.draw(0, 2));
-        world.crash(id, world.draw(0, 1) === 0 ? 'lost' : 'kept');
-        world.restart(id);
+        cluster.write(0);
+        cluster.run(cluster.draw(20, 120));
+        const id = r(cluster.draw(0, 2));
+        cluster.crash(id, cluster.draw(0, 1) === 0 ? 'lost' : 'kept');
+        cluster.restart(id);
       }
-      world.run(5_000);
-      expect(world.unanswered()).toBe(0);
+      cluster.run(5_000);
+      expect(cluster.unanswered()).toBe(0);
     }
   });
 
   test('[RS32] a command committed by a leader that crashed before it replied executes once', () => {
-    const world = new RaftWorld({ seed: 3, ...delays(5, 0) });
-    world.run(2_000);
-    const leader = world.leader();
+    const cluster = new RaftTestCluster({ seed: 3, ...networkDelays(5, 0) });
+    cluster.run(2_000);
+    const leader = cluster.leader();
     const before = leader.commitIndex;
-    world.write(0);
+    cluster.write(0);
     // Until the leader has sent the entry but has no answer yet; a forwarded request takes one hop more.
-    while (leader.log.entries.length === before) world.run(1);
-    world.run(1);
-    world.crash(leader.self);
-    world.run(5_000);
-    world.restart(leader.self);
-    world.run(5_000);
-    expect(world.unanswered()).toBe(0);
-    expect(world.answers).toHaveLength(1);
-    expect(world.historyProblem()).toBeNull();
+    while (leader.log.entries.length === before) cluster.run(1);
+    cluster.run(1);
+    cluster.crash(leader.self);
+    cluster.run(5_000);
+    cluster.restart(leader.self);
+    cluster.run(5_000);
+    expect(cluster.unanswered()).toBe(0);
+    expect(cluster.answers).toHaveLength(1);
+    expect(cluster.historyProblem()).toBeNull();
     // The log holds it twice: once as the crashed leader sent it, once as the client sent it again.
-    const { committed } = world.invariants;
+    const { committed } = cluster.invariants;
     expect(committed.filter(({ kind }) => kind === 'command')).toHaveLength(2);
   });
 });
@@ -180,13 +182,13 @@ describe('sleep', () => {
   const { electionTicksMin } = profiles.fast;
 
   test('[K13] a leader that slept an election timeout steps down before anything else', () => {
-    const bench = new Bench();
+    const bench = new RaftTestBench();
     bench.lead();
     const effects = bench.step({ type: 'wake', elapsedTicks: electionTicksMin });
     expect(notesOf(effects)).toMatchObject([
       { note: 'steppedDown', from: 'leader', reason: 'slept' },
     ]);
-    expect(new Set(types(effects))).toEqual(new Set(['note', 'cancelTimer', 'setTimer']));
+    expect(new Set(effectTypes(effects))).toEqual(new Set(['note', 'cancelTimer', 'setTimer']));
     expect(bench.state).toMatchObject({
       role: { name: 'follower' },
       currentTerm: 1,
@@ -195,25 +197,29 @@ describe('sleep', () => {
   });
 
   test('[K13] a leader that slept less speaks at once', () => {
-    const bench = new Bench();
+    const bench = new RaftTestBench();
     bench.lead();
     const effects = bench.step({ type: 'wake', elapsedTicks: electionTicksMin - 1 });
-    expect(types(effects)).toEqual(['send', 'setTimer', 'setTimer']);
+    expect(effectTypes(effects)).toEqual(['send', 'setTimer', 'setTimer']);
   });
 
   test('[K13] everyone else re-arms one timer, however long it was', () => {
-    const bench = new Bench();
-    expect(types(bench.step({ type: 'wake', elapsedTicks: 9_999_999 }))).toEqual(['setTimer']);
+    const bench = new RaftTestBench();
+    expect(effectTypes(bench.step({ type: 'wake', elapsedTicks: 9_999_999 }))).toEqual([
+      'setTimer',
+    ]);
     bench.stand();
-    expect(types(bench.step({ type: 'wake', elapsedTicks: 9_999_999 }))).toEqual(['setTimer']);
+    expect(effectTypes(bench.step({ type: 'wake', elapsedTicks: 9_999_999 }))).toEqual([
+      'setTimer',
+    ]);
   });
 
   test('a leader that steps down leaves its clients without an answer, not with a wrong one', () => {
-    const bench = new Bench();
+    const bench = new RaftTestBench();
     bench.lead();
     bench.step({ type: 'request', requests: [request(1)] });
     const effects = bench.receive(ben, append(2, [0, 0]));
-    expect(types(effects)).not.toContain('reply');
+    expect(effectTypes(effects)).not.toContain('reply');
   });
 
   test('[RS41] heartbeats no shorter than half an election timeout are refused', () => {

@@ -3,15 +3,15 @@ import { describe, expect, test } from 'vitest';
 import { initialProgress, type Progress } from '#protocols/raft/state.ts';
 import * as rules from '#protocols/raft/rules.ts';
 import {
-  acknowledge,
-  appendTo,
-  Bench,
+  appendAck,
+  lastAppendTo,
+  RaftTestBench,
   notesOf,
   progressOf,
-  refuse,
+  appendRefusal,
   sentTo,
-  types,
-} from '../fixtures/bench.ts';
+  effectTypes,
+} from '../fixtures/raft-test-bench.ts';
 import { r } from '../fixtures/ids.ts';
 
 const ana = r(0);
@@ -20,9 +20,9 @@ const eva = r(2);
 
 describe('leader', () => {
   test('[R11] appends a no-op of its own term at once', () => {
-    const bench = new Bench({ term: 1, terms: [1] });
+    const bench = new RaftTestBench({ term: 1, terms: [1] });
     const effects = bench.lead();
-    expect(appendTo(effects, ben)).toMatchObject({
+    expect(lastAppendTo(effects, ben)).toMatchObject({
       term: 2,
       prevLogIndex: 1,
       prevLogTerm: 1,
@@ -31,11 +31,11 @@ describe('leader', () => {
   });
 
   test('[K4] appends leave before its own write, its acknowledgement after it', () => {
-    const bench = new Bench();
+    const bench = new RaftTestBench();
     bench.lead();
-    for (const id of [ben, eva]) bench.receive(id, acknowledge(1, 1));
+    for (const id of [ben, eva]) bench.receive(id, appendAck(1, 1));
     const effects = bench.request();
-    expect(types(effects)).toEqual(['send', 'persist', 'send']);
+    expect(effectTypes(effects)).toEqual(['send', 'persist', 'send']);
     expect(effects[0]).toMatchObject({ to: [ben, eva], message: { type: 'AppendEntries' } });
     expect(effects[2]).toMatchObject({ to: [ana], message: { success: true, matchIndex: 2 } });
     expect(progressOf(bench, ana).matchIndex).toBe(1);
@@ -44,21 +44,21 @@ describe('leader', () => {
   });
 
   test('all requests of one event travel in one append', () => {
-    const bench = new Bench();
+    const bench = new RaftTestBench();
     bench.lead();
-    for (const id of [ben, eva]) bench.receive(id, acknowledge(1, 1));
+    for (const id of [ben, eva]) bench.receive(id, appendAck(1, 1));
     const effects = bench.request(10);
     expect(sentTo(effects, ben)).toHaveLength(1);
-    expect(appendTo(effects, ben).entries).toHaveLength(10);
+    expect(lastAppendTo(effects, ben).entries).toHaveLength(10);
   });
 
   test('[R15, K10] a repeated or overtaken acknowledgement moves nothing back', () => {
-    const bench = new Bench();
+    const bench = new RaftTestBench();
     bench.lead();
-    bench.receive(ben, acknowledge(1, 1));
+    bench.receive(ben, appendAck(1, 1));
     bench.request(5);
-    bench.receive(ben, acknowledge(1, 6));
-    bench.receive(ben, acknowledge(1, 1));
+    bench.receive(ben, appendAck(1, 6));
+    bench.receive(ben, appendAck(1, 1));
     expect(progressOf(bench, ben)).toMatchObject({
       matchIndex: 6,
       nextIndex: 7,
@@ -67,36 +67,36 @@ describe('leader', () => {
   });
 
   test('[R9] an acknowledgement of an older term does not count', () => {
-    const bench = new Bench({ term: 1, terms: [1, 1] });
+    const bench = new RaftTestBench({ term: 1, terms: [1, 1] });
     bench.lead();
-    expect(bench.receive(ben, acknowledge(1, 2))).toEqual([]);
+    expect(bench.receive(ben, appendAck(1, 2))).toEqual([]);
     expect(progressOf(bench, ben).matchIndex).toBe(0);
   });
 
   test('[K3] nor one for entries this leader never had', () => {
-    const bench = new Bench();
+    const bench = new RaftTestBench();
     bench.lead();
-    expect(notesOf(bench.receive(ben, acknowledge(1, 7)))).toMatchObject([
+    expect(notesOf(bench.receive(ben, appendAck(1, 7)))).toMatchObject([
       { note: 'acknowledgementIgnored', matchIndex: 7 },
     ]);
     expect(progressOf(bench, ben).matchIndex).toBe(0);
   });
 
   test('[R16] a refusal moves the probe down past the conflicting terms of both logs', () => {
-    const bench = new Bench({ term: 6, terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6] });
+    const bench = new RaftTestBench({ term: 6, terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6] });
     bench.lead();
     // Ben's log is 1 1 1 2 2 2 3 3 3 3 3: the last of his entries that may match is index 10.
-    const effects = bench.receive(ben, refuse(7, 10, [10, 3]));
-    expect(appendTo(effects, ben)).toMatchObject({ prevLogIndex: 3, prevLogTerm: 1 });
+    const effects = bench.receive(ben, appendRefusal(7, 10, [10, 3]));
+    expect(lastAppendTo(effects, ben)).toMatchObject({ prevLogIndex: 3, prevLogTerm: 1 });
     // The same refusal again is stale: the leader now probes elsewhere.
-    expect(bench.receive(ben, refuse(7, 10, [10, 3]))).toEqual([]);
+    expect(bench.receive(ben, appendRefusal(7, 10, [10, 3]))).toEqual([]);
   });
 
   test('[R16] never at or below what is known to match', () => {
     const progress: Progress = { ...initialProgress(10), matchIndex: 5, nextIndex: 9 };
-    const { log } = new Bench({ term: 1, terms: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1] }).state;
+    const { log } = new RaftTestBench({ term: 1, terms: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1] }).state;
     const reject = (prev: number, hint: [number, number]) =>
-      rules.nextIndexAfterReject(log, progress, refuse(1, prev, hint));
+      rules.nextIndexAfterReject(log, progress, appendRefusal(1, prev, hint));
     expect(reject(8, [2, 1])).toBe(6);
     expect(reject(5, [2, 1])).toBeNull();
     expect(reject(7, [2, 1])).toBeNull();
@@ -119,10 +119,10 @@ describe('leader', () => {
       [1, 1, 1, 4, 4, 4, 4],
       [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],
     ];
-    const leader = new Bench({ n: 7, term: 7, terms: leaderTerms });
+    const leader = new RaftTestBench({ n: 7, term: 7, terms: leaderTerms });
     let pending = leader.lead();
     const benches = followers.map((terms, i) => {
-      return new Bench({ n: 7, self: r(i + 1), term: 7, terms });
+      return new RaftTestBench({ n: 7, self: r(i + 1), term: 7, terms });
     });
     let messages = 0;
     for (let round = 0; round < 10 && pending.length > 0; round++) {
@@ -141,67 +141,75 @@ describe('leader', () => {
   });
 
   test('[R17, RS8] an old-term entry on a majority is not committed', () => {
-    const bench = new Bench({ n: 5, term: 3, terms: [1, 2] });
+    const bench = new RaftTestBench({ n: 5, term: 3, terms: [1, 2] });
     bench.lead();
-    bench.receive(ben, acknowledge(4, 2));
-    bench.receive(eva, acknowledge(4, 2));
+    bench.receive(ben, appendAck(4, 2));
+    bench.receive(eva, appendAck(4, 2));
     expect(bench.state.commitIndex).toBe(0);
   });
 
   test('[R17, RS9] it is committed with the first entry of the leader’s own term', () => {
-    const bench = new Bench({ n: 5, term: 3, terms: [1, 2] });
+    const bench = new RaftTestBench({ n: 5, term: 3, terms: [1, 2] });
     bench.lead();
-    bench.receive(ben, acknowledge(4, 3));
-    const effects = bench.receive(eva, acknowledge(4, 3));
+    bench.receive(ben, appendAck(4, 3));
+    const effects = bench.receive(eva, appendAck(4, 3));
     expect(bench.state.commitIndex).toBe(3);
     expect(effects.flatMap((e) => (e.type === 'apply' ? [e.index] : []))).toEqual([1, 2, 3]);
   });
 
   test('[R19] a heartbeat tells each follower no more than it acknowledged', () => {
-    const bench = new Bench();
+    const bench = new RaftTestBench();
     bench.lead();
-    bench.receive(ben, acknowledge(1, 1));
+    bench.receive(ben, appendAck(1, 1));
     expect(bench.state.commitIndex).toBe(1);
     const effects = bench.timeout('heartbeat');
-    expect(appendTo(effects, ben)).toMatchObject({ entries: [], leaderCommit: 1, prevLogIndex: 1 });
-    expect(appendTo(effects, eva)).toMatchObject({ entries: [], leaderCommit: 0, prevLogIndex: 0 });
+    expect(lastAppendTo(effects, ben)).toMatchObject({
+      entries: [],
+      leaderCommit: 1,
+      prevLogIndex: 1,
+    });
+    expect(lastAppendTo(effects, eva)).toMatchObject({
+      entries: [],
+      leaderCommit: 0,
+      prevLogIndex: 0,
+    });
   });
 
   test('[R20] the news of a commit gets its own message, once, if no append comes in time', () => {
-    const bench = new Bench();
+    const bench = new RaftTestBench();
     bench.lead();
-    bench.receive(ben, acknowledge(1, 1));
+    bench.receive(ben, appendAck(1, 1));
     // The leader was still probing Eva when the no-op was committed.
-    bench.receive(eva, acknowledge(1, 1));
-    expect(appendTo(bench.timeout('commit news'), eva).leaderCommit).toBe(1);
+    bench.receive(eva, appendAck(1, 1));
+    expect(lastAppendTo(bench.timeout('commit news'), eva).leaderCommit).toBe(1);
     bench.loopback(bench.request());
-    const committed = bench.receive(ben, acknowledge(1, 2));
+    const committed = bench.receive(ben, appendAck(1, 2));
     expect(sentTo(committed, ben)).toEqual([]);
     expect(committed).toContainEqual(expect.objectContaining({ timer: 'commit news' }));
     const news = bench.timeout('commit news');
-    expect(appendTo(news, ben)).toMatchObject({ entries: [], leaderCommit: 2 });
-    expect(appendTo(news, eva)).toMatchObject({ entries: [], leaderCommit: 2 });
-    expect(bench.receive(eva, acknowledge(1, 2))).toEqual([]);
+    expect(lastAppendTo(news, ben)).toMatchObject({ entries: [], leaderCommit: 2 });
+    expect(lastAppendTo(news, eva)).toMatchObject({ entries: [], leaderCommit: 2 });
+    expect(bench.receive(eva, appendAck(1, 2))).toEqual([]);
     expect(bench.timeout('commit news')).toEqual([]);
   });
 
   test('[R20] the news of a commit goes with the next append, if it comes soon', () => {
-    const bench = new Bench();
+    const bench = new RaftTestBench();
     bench.lead();
-    bench.receive(ben, acknowledge(1, 1));
-    expect(appendTo(bench.request(), ben).leaderCommit).toBe(1);
+    bench.receive(ben, appendAck(1, 1));
+    expect(lastAppendTo(bench.request(), ben).leaderCommit).toBe(1);
     expect(sentTo(bench.timeout('commit news'), ben)).toEqual([]);
   });
 
   test('[R22] applies in order, once each, and answers after it', () => {
-    const bench = new Bench();
+    const bench = new RaftTestBench();
     bench.lead();
-    for (const id of [ben, eva]) bench.receive(id, acknowledge(1, 1));
+    for (const id of [ben, eva]) bench.receive(id, appendAck(1, 1));
     bench.loopback(bench.request(3));
-    const effects = bench.receive(ben, acknowledge(1, 4));
+    const effects = bench.receive(ben, appendAck(1, 4));
     const told = effects.filter(({ type }) => type === 'apply' || type === 'reply');
-    expect(types(told)).toEqual(['apply', 'apply', 'apply', 'reply', 'reply', 'reply']);
+    expect(effectTypes(told)).toEqual(['apply', 'apply', 'apply', 'reply', 'reply', 'reply']);
     expect(told.flatMap((e) => (e.type === 'apply' ? [e.index] : []))).toEqual([2, 3, 4]);
-    expect(types(bench.receive(ben, acknowledge(1, 4)))).not.toContain('apply');
+    expect(effectTypes(bench.receive(ben, appendAck(1, 4)))).not.toContain('apply');
   });
 });

@@ -4,8 +4,8 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
 import { type Configuration, lastIndexOf } from '#protocols/shared/log/log.ts';
 import * as honest from '#protocols/raft/rules.ts';
-import { Violated } from '../fixtures/driving.ts';
-import { storm } from '../fixtures/storm.ts';
+import { ViolationError } from '../fixtures/simulation-driver.ts';
+import { fuzzRaft } from '../fixtures/raft-fuzz-run.ts';
 
 type Rules = honest.Rules;
 const seedsMax = 400;
@@ -70,10 +70,10 @@ test.each<[string, Partial<Rules>, string[], number?]>([
   const rules: Rules = { ...honest, ...replaced };
   for (let i = 0; i < seedsMax; i++) {
     try {
-      const problem = storm((firstSeed + i) % seedsMax, 0, rules).historyProblem();
-      if (problem !== null) throw new Violated({ id: 'I16', text: problem });
+      const problem = fuzzRaft((firstSeed + i) % seedsMax, 0, rules).historyProblem();
+      if (problem !== null) throw new ViolationError({ id: 'I16', text: problem });
     } catch (error) {
-      if (!(error instanceof Violated)) throw error;
+      if (!(error instanceof ViolationError)) throw error;
       expect(expected).toContain(error.violation.id);
       return;
     }

@@ -6,9 +6,17 @@ import type { RaftMessage } from '#protocols/raft/messages.ts';
 import { raft } from '#protocols/raft/protocol.ts';
 import { timers } from '#protocols/raft/state.ts';
 import { counts } from '#protocols/raft/summary.ts';
-import { acknowledge, append, ask, Bench, refuse, stale, vote } from '../fixtures/bench.ts';
+import {
+  appendAck,
+  append,
+  requestVote,
+  RaftTestBench,
+  appendRefusal,
+  staleTerm,
+  voteResponse,
+} from '../fixtures/raft-test-bench.ts';
 import { r, roster } from '../fixtures/ids.ts';
-import { leading } from '../fixtures/reading.ts';
+import { leaderBench } from '../fixtures/raft-reads.ts';
 import { nonEmpty } from '../../setup/present.ts';
 
 const ana = r(0);
@@ -41,7 +49,7 @@ test('[R39] by hand, no timer that allows an election can end before a lease', (
 });
 
 describe('a replica', () => {
-  const after = (act: (bench: Bench) => unknown, bench = new Bench()) => {
+  const after = (act: (bench: RaftTestBench) => unknown, bench = new RaftTestBench()) => {
     act(bench);
     return raft.summarize(bench.state);
   };
@@ -49,7 +57,9 @@ describe('a replica', () => {
 
   test('shows its role, its vote, and the votes that it has', () => {
     const follower = { ...plain, role: 'follower', votedFor: ben };
-    expect(after((bench) => bench.receive(ben, ask(1)))).toEqual(expect.objectContaining(follower));
+    expect(after((bench) => bench.receive(ben, requestVote(1)))).toEqual(
+      expect.objectContaining(follower),
+    );
     const asking = { role: 'candidate', term: 0, votedFor: null, votes: [ana] };
     expect(after((bench) => bench.timeout('election'))).toMatchObject(asking);
     const standing = { role: 'candidate', term: 1, votedFor: ana, votes: [ana] };
@@ -58,10 +68,10 @@ describe('a replica', () => {
 
   test('shows the match indices if it leads, and the reason if it has stopped', () => {
     const match = { [ben]: 2, [eva]: 2 };
-    expect(raft.summarize(leading().state)).toEqual(
+    expect(raft.summarize(leaderBench().state)).toEqual(
       expect.objectContaining({ ...plain, role: 'leader', match }),
     );
-    expect(raft.summarize(new Bench({ disk: [['term', 'x']] }).state)).toMatchObject({
+    expect(raft.summarize(new RaftTestBench({ disk: [['term', 'x']] }).state)).toMatchObject({
       role: 'stopped',
       assumptionBroken: expect.stringContaining('term'),
     });
@@ -69,18 +79,18 @@ describe('a replica', () => {
 });
 
 test.each<[RaftMessage, string, number | null, string, boolean]>([
-  [ask(3), 'RequestVote', 3, 'request', true],
-  [ask(3, [0, 0], preVote), 'PreVote', null, 'request', true],
-  [vote(3), 'RequestVoteResponse', 3, 'granted', true],
-  [vote(3, { ...preVote, voteGranted: false }), 'PreVoteResponse', null, 'refused', true],
+  [requestVote(3), 'RequestVote', 3, 'request', true],
+  [requestVote(3, [0, 0], preVote), 'PreVote', null, 'request', true],
+  [voteResponse(3), 'RequestVoteResponse', 3, 'granted', true],
+  [voteResponse(3, { ...preVote, voteGranted: false }), 'PreVoteResponse', null, 'refused', true],
   [append(3, [0, 0], [3]), 'AppendEntries', 3, 'request', true],
   [append(3, [0, 0]), 'AppendEntries', 3, 'request', false],
-  [acknowledge(3, 1), 'AppendEntriesResponse', 3, 'granted', false],
-  [refuse(3, 1, [0, 0]), 'AppendEntriesResponse', 3, 'refused', true],
+  [appendAck(3, 1), 'AppendEntriesResponse', 3, 'granted', false],
+  [appendRefusal(3, 1, [0, 0]), 'AppendEntriesResponse', 3, 'refused', true],
   [piece, 'InstallSnapshot', 3, 'request', true],
   [held, 'InstallSnapshotResponse', 3, 'granted', false],
   [timeoutNow, 'TimeoutNow', 3, 'request', true],
-  [stale(3), 'StaleTerm', 3, 'refused', true],
+  [staleTerm(3), 'StaleTerm', 3, 'refused', true],
   [{ type: 'ReadIndex', context, read: 'index' }, 'ReadIndex', null, 'request', true],
 ])('message %# is shown by name, term and shape', (message, ...shown) => {
   const [name, term, shape, heavy] = shown;
@@ -89,10 +99,21 @@ test.each<[RaftMessage, string, number | null, string, boolean]>([
 
 test('each message of an election or of replication has its own words', () => {
   const answers = [true, false].flatMap((voteGranted) =>
-    [true, false].map((isPreVote) => vote(1, { voteGranted, preVote: isPreVote })),
+    [true, false].map((isPreVote) => voteResponse(1, { voteGranted, preVote: isPreVote })),
   );
-  const questions = [ask(1), ask(1, [0, 0], preVote), append(1, [0, 0]), append(1, [0, 0], [1])];
-  const messages = [...questions, ...answers, acknowledge(1, 1), refuse(1, 1, [0, 0]), stale(1)];
+  const questions = [
+    requestVote(1),
+    requestVote(1, [0, 0], preVote),
+    append(1, [0, 0]),
+    append(1, [0, 0], [1]),
+  ];
+  const messages = [
+    ...questions,
+    ...answers,
+    appendAck(1, 1),
+    appendRefusal(1, 1, [0, 0]),
+    staleTerm(1),
+  ];
   const words = messages.map((message) => raft.terms.says?.(raft.summarizeMessage(message)) ?? '');
   expect(new Set([...words, '']).size).toBe(messages.length + 1);
   const refusals = words.filter((text) => /refuses|not/.test(text));
@@ -126,14 +147,14 @@ describe('the purpose of a message', () => {
     const sorter = counts.sorter();
     for (const [message, , purpose] of stream) {
       sorter.begin({ from: ben, message });
-      sorter.begin({ from: ben, message: ask(9) });
+      sorter.begin({ from: ben, message: requestVote(9) });
       sorter.begin(null);
-      expect(sorter.sort(ben, acknowledge(1, 0))).toBe(purpose);
+      expect(sorter.sort(ben, appendAck(1, 0))).toBe(purpose);
     }
   });
 
   const others: [string, RaftMessage[]][] = [
-    ['election', [ask(1), vote(1), timeoutNow, stale(1)]],
+    ['election', [requestVote(1), voteResponse(1), timeoutNow, staleTerm(1)]],
     ['snapshot', [piece, held]],
     [
       'client',
@@ -164,7 +185,7 @@ describe('the purpose of a message', () => {
       { append: 4, answer: 4, news: 4, newsAnswer: 4 },
       { append: 4, answer: 4 },
     ]);
-    expect(counts.decided(raft.summarize(leading().state))).toBe(2);
+    expect(counts.decided(raft.summarize(leaderBench().state))).toBe(2);
   });
 });
 

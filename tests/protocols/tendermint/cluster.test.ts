@@ -9,9 +9,9 @@ import { tendermintHarness } from '#protocols/tendermint/testing/index.ts';
 import { Adversary, findLivelock } from '#protocols/tendermint/testing/livelock.ts';
 import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
 import { runSeed } from '#runtime/simulator/run.ts';
-import { countByKind, inTotal } from '../fixtures/counts.ts';
+import { countByKind, sumCounts } from '../fixtures/message-counts.ts';
 import { put } from '../fixtures/ids.ts';
-import { playLies } from '../../runtime/simulator/runs.ts';
+import { runScriptExpectingLies } from '../../runtime/simulator/checked-runs.ts';
 import { present } from '../../setup/present.ts';
 import { isFullSize } from '../../setup/size.ts';
 
@@ -72,7 +72,7 @@ function watched(script: Script) {
   });
   playback.simulation.start();
   while (playback.next < script.until) playback.runNext();
-  expect(playback.simulation.watch.violation).toBeNull();
+  expect(playback.simulation.monitor.violation).toBeNull();
   return { sent, notes, applied, steps, simulation: playback.simulation };
 }
 
@@ -84,7 +84,7 @@ describe.each([
   test(`[TMS1] a decision takes ${total} messages, and nothing else is sent; the idle chain is silent [TM17]`, () => {
     const { sent, steps } = watched(scriptOf(n, writes(16, 100), 60_000));
     const others = { REQUEST: 16 * (n - 1), CHECKPOINT: n * (n - 1) };
-    expect(countByKind(sent)).toEqual(inTotal([messagesPer('decision', n), 16], [others, 1]));
+    expect(countByKind(sent)).toEqual(sumCounts([messagesPer('decision', n), 16], [others, 1]));
     expect(Object.values(messagesPer('decision', n)).reduce((a, b) => a + b)).toBe(total);
     expect(steps.at(-1)).toBeLessThan(2_000);
   });
@@ -192,7 +192,7 @@ test.each([
     [turn, ...writes(12, 70), { type: 'heal', at: 1_000, core: [1, 2, 3] }],
     1_000,
   );
-  const { violation, forensics, commits } = playLies({ harness, bug: null }, script);
+  const { violation, forensics, commits } = runScriptExpectingLies({ harness, bug: null }, script);
   expect([violation, Object.keys(present(forensics).evidence), commits >= 12]).toEqual([
     null,
     kinds,

@@ -7,8 +7,8 @@ import { digestOf } from '#protocols/shared/slots/messages.ts';
 import { tendermintAccountability as rules } from '#protocols/tendermint/evidence.ts';
 import type { Prevote, TendermintStatement } from '#protocols/tendermint/messages.ts';
 import { r } from '../fixtures/ids.ts';
-import { by, checkpoint, verificationContextOf } from '../pbft/testimony.ts';
-import { A, B, precommit, prevote, proofOf, proposal } from './bench.ts';
+import { signedBy, checkpoint, verificationContextOf } from '../pbft/forensic-statements.ts';
+import { A, B, precommit, prevote, proofOf, proposal } from './test-bench.ts';
 
 type Parts = readonly Signed<TendermintStatement>[];
 const verification = verificationContextOf(4);
@@ -124,7 +124,7 @@ describe('after a fork: replica 0 has decided A in round 0, and replica 1 has de
 describe('evidence that another replica shows', () => {
   const claim = (id: string, parts: Parts) =>
     rules.kinds.find((kind) => kind.id === id)?.convicts(parts, verification);
-  const stable = by(1, checkpoint(16, 'state'));
+  const stable = signedBy(1, checkpoint(16, 'state'));
 
   test.each<[string, string, Parts]>([
     ['E1', 'one proposal', [proposal(0, A)]],
@@ -137,7 +137,7 @@ describe('evidence that another replica shows', () => {
     ['E2', 'two signers', [prevote(1, 0, A), prevote(2, 0, B)]],
     ['E2', 'two kinds', [prevote(1, 0, A), precommit(1, 0, B)]],
     ['E2', 'two heights', [precommit(1, 0, A), precommit(1, 0, B, 2)]],
-    ['E2', 'two checkpoints', [stable, by(1, checkpoint(16, 'other'))]],
+    ['E2', 'two checkpoints', [stable, signedBy(1, checkpoint(16, 'other'))]],
     ['E13', 'nothing', []],
     ['E13', 'a vote', [prevote(1, 0, A)]],
     ['E13', 'a second part', [proposal(0, A, [], { by: 2 }), stable]],
@@ -171,7 +171,11 @@ describe('evidence that another replica shows', () => {
   });
 
   test('[E3] the watch compares checkpoints of one height', () => {
-    const parts = [by(1, checkpoint(32, 'later')), stable, by(1, checkpoint(16, 'other'))];
+    const parts = [
+      signedBy(1, checkpoint(32, 'later')),
+      stable,
+      signedBy(1, checkpoint(16, 'other')),
+    ];
     expect(kindsFound(parts)).toEqual(['E3']);
   });
 
@@ -182,7 +186,7 @@ describe('evidence that another replica shows', () => {
 
   test('[E2] the watch keeps the votes of round 0 while many later ones come', () => {
     const heights = Array.from({ length: 20 }, (_, i) =>
-      by<Prevote>(1, { ...prevote(1, 0, A).body, height: i + 1 }),
+      signedBy<Prevote>(1, { ...prevote(1, 0, A).body, height: i + 1 }),
     );
     expect(kindsFound([...heights, prevote(1, 0, B)])).toEqual(['E2']);
   });
@@ -252,7 +256,7 @@ describe('certificates', () => {
 
   test('double prevotes of another height or round are not part of the fork', () => {
     const elsewhere = [A, B].flatMap((value) =>
-      proofOf(0, value).map(({ body }, i) => by<Prevote>(i, { ...body, height: 2 })),
+      proofOf(0, value).map(({ body }, i) => signedBy<Prevote>(i, { ...body, height: 2 })),
     );
     const later = [0, 1].flatMap((i) => [prevote(i, 1, A), prevote(i, 1, null)]);
     expect(

@@ -8,7 +8,7 @@ import { batch } from '../pbft/statements.ts';
 import {
   A,
   B,
-  Bench,
+  TendermintTestBench,
   decision,
   messagesIn,
   notesIn,
@@ -17,10 +17,10 @@ import {
   proofOf,
   proposal,
   reasonsIn,
-  sent,
-  status,
+  sentLines,
+  emptyStatus,
   timersIn,
-} from './bench.ts';
+} from './test-bench.ts';
 
 describe('proposing and prevoting', () => {
   test('[TM1] the proposer changes with every round and every height', () => {
@@ -29,34 +29,38 @@ describe('proposing and prevoting', () => {
   });
 
   test('[TM1] [TM17] a request goes to all; the proposer proposes it, and the others start a timer', () => {
-    expect(sent(new Bench(0).request())).toEqual(['REQUEST', 'PROPOSAL 0 A', 'PREVOTE 0 A']);
-    const other = new Bench();
+    expect(sentLines(new TendermintTestBench(0).request())).toEqual([
+      'REQUEST',
+      'PROPOSAL 0 A',
+      'PREVOTE 0 A',
+    ]);
+    const other = new TendermintTestBench();
     expect(timersIn(other.request())).toEqual(['propose 300']);
-    expect(sent(other.request())).toEqual([]);
+    expect(sentLines(other.request())).toEqual([]);
   });
 
   test('[TM2] only the first proposal of the proposer counts', () => {
-    const bench = new Bench();
+    const bench = new TendermintTestBench();
     expect(reasonsIn(bench.proposed(proposal(0, B, [], { by: 1 }), B))).toEqual(['not-proposer']);
-    expect(sent(bench.offer(0, A))).toEqual(['PREVOTE 0 A']);
+    expect(sentLines(bench.offer(0, A))).toEqual(['PREVOTE 0 A']);
     const second = bench.offer(0, B);
-    expect([reasonsIn(second), sent(second)]).toEqual([['second-digest'], []]);
+    expect([reasonsIn(second), sentLines(second)]).toEqual([['second-digest'], []]);
   });
 
   test('[TM2] [TM6] a wrong batch from the proposer gets nil; from another replica it changes nothing', () => {
-    const bench = new Bench();
-    expect(bench.hear(1, { type: 'PROPOSAL', statement: proposal(0, A), batch: B })).toEqual([]);
-    expect(sent(bench.proposed(proposal(0, A), B))).toEqual(['PREVOTE 0 nil']);
+    const bench = new TendermintTestBench();
+    expect(bench.receive(1, { type: 'PROPOSAL', statement: proposal(0, A), batch: B })).toEqual([]);
+    expect(sentLines(bench.proposed(proposal(0, A), B))).toEqual(['PREVOTE 0 nil']);
   });
 
   test('[TM3] [TMS3] a locked replica prevotes nil for a new value, also after it has precommitted nil', () => {
-    const bench = new Bench().lock(0, A);
+    const bench = new TendermintTestBench().lock(0, A);
     bench.drawInto(1);
     bench.expire('propose');
-    expect(sent(bench.prevotes([0, 1], 1, null))).toEqual(['PRECOMMIT 1 nil']);
+    expect(sentLines(bench.prevotes([0, 1], 1, null))).toEqual(['PRECOMMIT 1 nil']);
     bench.drawInto(2);
     const effects = bench.offer(2, B);
-    expect([sent(effects), reasonsIn(effects)]).toEqual([['PREVOTE 2 nil'], ['locked']]);
+    expect([sentLines(effects), reasonsIn(effects)]).toEqual([['PREVOTE 2 nil'], ['locked']]);
   });
 
   test.each([
@@ -65,20 +69,20 @@ describe('proposing and prevoting', () => {
   ])(
     '[TM4] locked on A in round 1, a proof for A from round %i gets the prevote %s [TM5]',
     (round, vote) => {
-      const bench = new Bench().lock(1, A);
+      const bench = new TendermintTestBench().lock(1, A);
       bench.drawInto(2);
-      expect(sent(bench.offer(2, A, proofOf(round, A)))).toEqual([`PREVOTE 2 ${vote}`]);
+      expect(sentLines(bench.offer(2, A, proofOf(round, A)))).toEqual([`PREVOTE 2 ${vote}`]);
     },
   );
 
   test('[TM5] the locked value itself gets nil if it comes without a proof', () => {
-    const bench = new Bench().lock(0, A);
+    const bench = new TendermintTestBench().lock(0, A);
     bench.drawInto(1);
-    expect(sent(bench.offer(1, A))).toEqual(['PREVOTE 1 nil']);
+    expect(sentLines(bench.offer(1, A))).toEqual(['PREVOTE 1 nil']);
   });
 
   test('[TM4] a newer proof opens the lock, and the prevote names its round', () => {
-    const bench = new Bench().lock(0, A);
+    const bench = new TendermintTestBench().lock(0, A);
     bench.drawInto(2);
     const effects = bench.offer(2, B, proofOf(1, B));
     expect(messagesIn(effects)).toMatchObject([
@@ -89,7 +93,7 @@ describe('proposing and prevoting', () => {
   });
 
   test('[TM4] [TMS5] an older proof opens no lock, whether it comes alone or with a proposal', () => {
-    const bench = new Bench().lock(2, B);
+    const bench = new TendermintTestBench().lock(2, B);
     bench.offer(1, A);
     bench.prevotes([0, 1, 2], 1, A);
     bench.drawInto(4);
@@ -108,19 +112,19 @@ describe('proposing and prevoting', () => {
     ['two rounds', proposal(1, A, [...proofOf(0, A, [0, 1]), prevote(2, 1, A)])],
     ['two vr', proposal(1, A, [...proofOf(0, A, [0, 1]), prevote(2, 0, A, 0)])],
   ])('[TM6] [TMS10] a proof with %s gets nil at once', (_what, statement) => {
-    const bench = new Bench();
+    const bench = new TendermintTestBench();
     bench.drawInto(1);
-    expect(sent(bench.proposed(statement, A))[0]).toBe('PREVOTE 1 nil');
+    expect(sentLines(bench.proposed(statement, A))[0]).toBe('PREVOTE 1 nil');
   });
 });
 
 describe('locking and precommitting', () => {
   test('[TM7] a quorum of prevotes locks, and the lock is on the disk before the precommit leaves [K2]', () => {
-    const bench = new Bench();
+    const bench = new TendermintTestBench();
     bench.offer(0, A);
     expect(bench.prevotes([0], 0, A)).toEqual([]);
     const effects = bench.prevotes([1], 0, A);
-    expect(sent(effects)).toEqual(['PRECOMMIT 0 A']);
+    expect(sentLines(effects)).toEqual(['PRECOMMIT 0 A']);
     expect(effects.findLastIndex(({ type }) => type === 'persist')).toBeLessThan(
       effects.findIndex(({ type }) => type === 'send'),
     );
@@ -128,7 +132,7 @@ describe('locking and precommitting', () => {
   });
 
   test('[TM7] [TMS4] a proof of the current round moves the lock; its precommit carries the proof [TM14]', () => {
-    const bench = new Bench().lock(0, A);
+    const bench = new TendermintTestBench().lock(0, A);
     bench.drawInto(1);
     bench.offer(1, B);
     const effects = bench.prevotes([0, 1, 2], 1, B);
@@ -137,34 +141,34 @@ describe('locking and precommitting', () => {
   });
 
   test('[TM7] [TM9] [TMS6] a proof after its nil precommit becomes the valid value, which it proposes in its turn [TM1]', () => {
-    const bench = new Bench();
+    const bench = new TendermintTestBench();
     bench.offer(0, A);
     expect(timersIn([...bench.prevotes([0], 0, A), ...bench.prevotes([1], 0, null)])).toEqual([
       'prevote 150',
     ]);
-    expect(sent(bench.expire('prevote'))).toEqual(['PRECOMMIT 0 nil']);
-    expect(sent(bench.prevotes([2], 0, A))).toEqual([]);
+    expect(sentLines(bench.expire('prevote'))).toEqual(['PRECOMMIT 0 nil']);
+    expect(sentLines(bench.prevotes([2], 0, A))).toEqual([]);
     expect(bench.lockedOn).toBeNull();
     const [proposed] = messagesIn(bench.restarted().drawInto(3));
     expect(proposed).toMatchObject({ batch: A, statement: { body: { round: 3, validRound: 0 } } });
   });
 
   test('[TM7] [TMS7] without the batch it does not lock; it fetches the batch, and the value becomes valid', () => {
-    const bench = new Bench();
+    const bench = new TendermintTestBench();
     bench.prevotes([0, 1, 2], 0, A);
-    expect(sent(bench.expire('propose'))).toEqual(['PREVOTE 0 nil', 'FETCH-BATCH']);
+    expect(sentLines(bench.expire('propose'))).toEqual(['PREVOTE 0 nil', 'FETCH-BATCH']);
     bench.expire('prevote');
-    bench.hear(2, { type: 'BATCH', batch: B });
+    bench.receive(2, { type: 'BATCH', batch: B });
     expect(bench.state.current.valid).toBeNull();
-    bench.hear(2, { type: 'BATCH', batch: A });
+    bench.receive(2, { type: 'BATCH', batch: A });
     expect([bench.lockedOn, bench.state.current.valid?.digest]).toEqual([null, digestOf(A)]);
   });
 
   test('[TM6] [TM8] [TM10] [TM15] [TMS2] without a proposal: nil, nil, a wait, and the next round', () => {
-    const bench = new Bench();
+    const bench = new TendermintTestBench();
     bench.request();
-    expect(sent(bench.expire('propose'))).toEqual(['PREVOTE 0 nil']);
-    expect(sent(bench.prevotes([1, 2], 0, null))).toEqual(['PRECOMMIT 0 nil']);
+    expect(sentLines(bench.expire('propose'))).toEqual(['PREVOTE 0 nil']);
+    expect(sentLines(bench.prevotes([1, 2], 0, null))).toEqual(['PRECOMMIT 0 nil']);
     expect(timersIn(bench.precommits([1, 2], 0, null))).toEqual(['precommit 150']);
     expect(timersIn(bench.precommits([0], 0, null))).toEqual([]);
     expect(bench.state.current.round).toBe(0);
@@ -176,7 +180,7 @@ describe('locking and precommitting', () => {
   });
 
   test('[TM13] [TMS12] a proof counts as a whole, although one signer sent another vote first', () => {
-    const bench = new Bench();
+    const bench = new TendermintTestBench();
     bench.drawInto(1);
     bench.offer(1, A);
     bench.prevotes([0], 1, B);
@@ -187,13 +191,18 @@ describe('locking and precommitting', () => {
   });
 
   test('[TM18] [TMS13] after a restart it sends the same statements again, and is still locked', () => {
-    const bench = new Bench(1);
+    const bench = new TendermintTestBench(1);
     bench.request(B);
     const before = [...bench.drawInto(1), ...bench.prevotes([0, 2], 1, B)];
     const again = bench.restarted();
-    expect(sent(again.born)).toEqual(['PROPOSAL 1 B', 'PREVOTE 1 B', 'PRECOMMIT 1 B', 'STATUS']);
-    expect(messagesIn(again.born).slice(0, 3)).toEqual(messagesIn(before));
-    expect(sent(again.request(A))).toEqual(['REQUEST']);
+    expect(sentLines(again.startEffects)).toEqual([
+      'PROPOSAL 1 B',
+      'PREVOTE 1 B',
+      'PRECOMMIT 1 B',
+      'STATUS',
+    ]);
+    expect(messagesIn(again.startEffects).slice(0, 3)).toEqual(messagesIn(before));
+    expect(sentLines(again.request(A))).toEqual(['REQUEST']);
     expect(again.lockedOn).toEqual([1, B]);
     const { said } = again.state.current;
     expect([B, null].map((value) => maySign(precommit(1, 1, value).body, said))).toEqual([
@@ -205,7 +214,7 @@ describe('locking and precommitting', () => {
   test.each(['voting', 'batch', 'decision'])(
     'a replica whose record %s is damaged stops signing',
     (name) => {
-      const bench = new Bench().lock(0, A);
+      const bench = new TendermintTestBench().lock(0, A);
       bench.precommits([0, 1], 0, A);
       for (const key of bench.disk.keys()) if (key.startsWith(name)) bench.disk.set(key, 7);
       expect(bench.restarted().state.stopped).toContain('the disk does not hold');
@@ -215,7 +224,7 @@ describe('locking and precommitting', () => {
 
 describe('deciding, and later rounds', () => {
   test('[TM11] [TM16] [TMS8] a precommit of round 0 decides in round 2, and the next height has no lock', () => {
-    const bench = new Bench().lock(0, A);
+    const bench = new TendermintTestBench().lock(0, A);
     bench.precommits([0], 0, A);
     bench.drawInto(2);
     expect(bench.precommits([1], 0, A)).toContainEqual(
@@ -228,12 +237,12 @@ describe('deciding, and later rounds', () => {
   test.each([6, 500])(
     '[TM12] [TMS9] it stays for f replicas in round %i, and follows f + 1',
     (round) => {
-      const bench = new Bench();
+      const bench = new TendermintTestBench();
       bench.prevotes([0], round, null);
       expect(timersIn(bench.precommits([0], round, null))).toEqual([]);
       expect(bench.state.current.round).toBe(0);
       const effects = bench.precommits([2], round, null);
-      expect([bench.state.current.round, sent(effects), timersIn(effects)]).toEqual([
+      expect([bench.state.current.round, sentLines(effects), timersIn(effects)]).toEqual([
         round,
         [],
         [`propose ${300 + 150 * round}`],
@@ -242,17 +251,17 @@ describe('deciding, and later rounds', () => {
   );
 
   test('[TM12] a proposal counts as a message of its round', () => {
-    const bench = new Bench();
+    const bench = new TendermintTestBench();
     bench.offer(1, A);
-    expect(sent(bench.prevotes([2], 1, null))).toEqual(['PREVOTE 1 A']);
+    expect(sentLines(bench.prevotes([2], 1, null))).toEqual(['PREVOTE 1 A']);
   });
 
   test('[TM16] [K11] a flood of rounds and heights is not kept', () => {
-    const bench = new Bench();
+    const bench = new TendermintTestBench();
     for (let i = 1; i < 200; i++) {
       bench.prevotes([1], i, A);
       bench.offer(4 * i + 1, batch(i));
-      bench.hear(1, { type: 'PRECOMMIT', statement: precommit(1, i, B, i), proof: [] });
+      bench.receive(1, { type: 'PRECOMMIT', statement: precommit(1, i, B, i), proof: [] });
     }
     const sizes = [bench.state.current, bench.state.next].map(({ rounds, far, batches }) => [
       rounds.size,
@@ -266,15 +275,15 @@ describe('deciding, and later rounds', () => {
   });
 
   test('[TM16] [TM19] votes of the next height wait; a later one makes it ask once; decisions execute in order', () => {
-    const bench = new Bench();
-    const hear = (i: number, height: number) =>
-      bench.hear(i, { type: 'PRECOMMIT', statement: precommit(i, 0, B, height), proof: [] });
+    const bench = new TendermintTestBench();
+    const receive = (i: number, height: number) =>
+      bench.receive(i, { type: 'PRECOMMIT', statement: precommit(i, 0, B, height), proof: [] });
     bench.proposed(proposal(0, B, [], { by: 1, height: 2 }), B);
-    expect(sent([0, 1, 2].flatMap((i) => hear(i, 2)))).toEqual([]);
-    expect(sent([...hear(0, 4), ...hear(1, 4)])).toEqual(['STATUS']);
-    bench.hear(0, decision(3));
+    expect(sentLines([0, 1, 2].flatMap((i) => receive(i, 2)))).toEqual([]);
+    expect(sentLines([...receive(0, 4), ...receive(1, 4)])).toEqual(['STATUS']);
+    bench.receive(0, decision(3));
     expect(bench.state.executed).toBe(0);
-    bench.hear(0, decision(1));
+    bench.receive(0, decision(1));
     expect(bench.state.executed).toBe(3);
   });
 
@@ -287,13 +296,15 @@ describe('deciding, and later rounds', () => {
       { ...decision(1), precommits: [0, 1, 2].map((i) => precommit(i, 0, null)) },
     ],
   ])('[TM13] a decision with %s is refused', (_what, message) => {
-    expect(notesIn(new Bench().hear(0, message))).toEqual([{ note: 'proofRefused', from: r(0) }]);
+    expect(notesIn(new TendermintTestBench().receive(0, message))).toEqual([
+      { note: 'proofRefused', from: r(0) },
+    ]);
   });
 
   test('[TM17] an idle replica sets no timer, also if f replicas vote; f + 1 begin the height', () => {
-    const bench = new Bench();
+    const bench = new TendermintTestBench();
     expect([
-      ...bench.born,
+      ...bench.startEffects,
       ...bench.prevotes([1], 0, null),
       ...bench.precommits([1], 0, null),
     ]).toEqual([]);
@@ -301,7 +312,7 @@ describe('deciding, and later rounds', () => {
   });
 
   test('only the votes that a quorum needs are verified, and all that could convict', () => {
-    const bench = new Bench();
+    const bench = new TendermintTestBench();
     bench.offer(0, A);
     const of = (round: number, value: typeof A | null) =>
       relevanceOf(bench.state, { type: 'PREVOTE', statement: prevote(2, round, value) });
@@ -313,36 +324,36 @@ describe('deciding, and later rounds', () => {
 
 describe('[TM14] a replica that is stuck', () => {
   test('asks, and forwards its requests again', () => {
-    const bench = new Bench();
+    const bench = new TendermintTestBench();
     bench.request();
-    expect(sent(bench.expire('status'))).toEqual([]);
+    expect(sentLines(bench.expire('status'))).toEqual([]);
     bench.expire('propose');
-    expect(sent(bench.expire('status'))).toEqual(['STATUS', 'REQUEST']);
+    expect(sentLines(bench.expire('status'))).toEqual(['STATUS', 'REQUEST']);
   });
 
   test('gets the precommits that ended its round from a single replica, also after that one has restarted', () => {
-    const ahead = new Bench(2);
+    const ahead = new TendermintTestBench(2);
     ahead.precommits([0, 1, 3], 0, null);
     ahead.expire('precommit');
-    const behind = new Bench();
-    for (const message of messagesIn(ahead.restarted().hear(3, status))) behind.hear(2, message);
+    const behind = new TendermintTestBench();
+    for (const message of messagesIn(ahead.restarted().receive(3, emptyStatus)))
+      behind.receive(2, message);
     behind.expire('precommit');
     expect(behind.state.current.round).toBe(1);
   });
 
   test('gets the proposal, the proof and the votes of a round far ahead', () => {
-    const ahead = new Bench().lock(20, A);
-    const behind = new Bench(1);
-    for (const message of messagesIn(ahead.hear(1, status))) behind.hear(3, message);
+    const ahead = new TendermintTestBench().lock(20, A);
+    const behind = new TendermintTestBench(1);
+    for (const message of messagesIn(ahead.receive(1, emptyStatus))) behind.receive(3, message);
     expect(behind.lockedOn).toEqual([20, A]);
   });
 
   test('gets the decisions that it lacks, each once in a period [K11]', () => {
-    const ahead = new Bench();
-    for (const height of [1, 2]) ahead.hear(0, decision(height));
-    expect(sent([...ahead.hear(1, status), ...ahead.hear(1, status)])).toEqual([
-      'DECISION',
-      'DECISION',
-    ]);
+    const ahead = new TendermintTestBench();
+    for (const height of [1, 2]) ahead.receive(0, decision(height));
+    expect(sentLines([...ahead.receive(1, emptyStatus), ...ahead.receive(1, emptyStatus)])).toEqual(
+      ['DECISION', 'DECISION'],
+    );
   });
 });

@@ -15,18 +15,28 @@ import {
   summarize,
   summarizeMessage,
 } from '#protocols/tendermint/summary.ts';
-import { r, roster, writer, shownPut } from '../fixtures/ids.ts';
+import { r, roster, firstClientOwner, putSummary } from '../fixtures/ids.ts';
 import { batch } from '../pbft/statements.ts';
-import { by, checkpoint } from '../pbft/testimony.ts';
-import { A, B, Bench, decision, precommit, prevote, proofOf, proposal, status } from './bench.ts';
+import { signedBy, checkpoint } from '../pbft/forensic-statements.ts';
+import {
+  A,
+  B,
+  TendermintTestBench,
+  decision,
+  precommit,
+  prevote,
+  proofOf,
+  proposal,
+  emptyStatus,
+} from './test-bench.ts';
 import { present } from '../../setup/present.ts';
 
 const short = (value: typeof A) => shortDigest(digestOf(value));
-const heightsOf = (bench: Bench) => detailOf(summarize(bench.state))?.heights ?? [];
+const heightsOf = (bench: TendermintTestBench) => detailOf(summarize(bench.state))?.heights ?? [];
 
 describe('the summary of a replica', () => {
   test('has its lock, and the proposal and the votes of each round that it has reached', () => {
-    const bench = new Bench().lock(0, A);
+    const bench = new TendermintTestBench().lock(0, A);
     bench.drawInto(1);
     bench.offer(1, B);
     bench.prevotes([2], 1, batch(3));
@@ -40,7 +50,15 @@ describe('the summary of a replica', () => {
       votes: [],
       commitIndex: 0,
       lastIndex: 1,
-      log: [{ index: 1, term: 1, kind: 'command', batch: shownPut('x', '1'), writer }],
+      log: [
+        {
+          index: 1,
+          term: 1,
+          kind: 'command',
+          batch: putSummary('x', '1'),
+          writer: firstClientOwner,
+        },
+      ],
       match: {},
       snapshotIndex: 0,
       configuration: { voters: roster(4), votersOld: [], learners: [] },
@@ -52,8 +70,8 @@ describe('the summary of a replica', () => {
       n: 1,
       round: 1,
       values: [
-        { letter: 'a', digest: short(A), batch: shownPut('x', '1') },
-        { letter: 'b', digest: short(B), batch: shownPut('x', '2') },
+        { letter: 'a', digest: short(A), batch: putSummary('x', '1') },
+        { letter: 'b', digest: short(B), batch: putSummary('x', '2') },
         { letter: 'c', digest: short(batch(3)), batch: null },
       ],
       locked: lock,
@@ -79,7 +97,7 @@ describe('the summary of a replica', () => {
   });
 
   test('shows its own statements before they are durable, in their round only', () => {
-    const bench = new Bench(1);
+    const bench = new TendermintTestBench(1);
     bench.request();
     for (const i of [0, 2])
       bench.replica.step({
@@ -91,21 +109,21 @@ describe('the summary of a replica', () => {
       { proposal: null },
       { proposal: { value: 'a' }, prevotes: '-.-.' },
     ]);
-    const voter = new Bench();
+    const voter = new TendermintTestBench();
     voter.replica.step({
       type: 'receive',
       from: r(0),
       message: { type: 'PROPOSAL', statement: proposal(0, A), batch: A },
     });
     expect(heightsOf(voter)[0]?.rounds).toMatchObject([{ prevotes: '...a', precommits: '....' }]);
-    expect(summarize(voter.state).log).toMatchObject([{ index: 1, batch: shownPut('x', '1') }]);
+    expect(summarize(voter.state).log).toMatchObject([{ index: 1, batch: putSummary('x', '1') }]);
   });
 
   test('of the proposer has the positions of the others, and the last decided height', () => {
-    const bench = new Bench(1);
-    bench.hear(0, decision(1, []));
-    bench.hear(0, decision(3));
-    bench.hear(2, { ...status, height: 2 });
+    const bench = new TendermintTestBench(1);
+    bench.receive(0, decision(1, []));
+    bench.receive(0, decision(3));
+    bench.receive(2, { ...emptyStatus, height: 2 });
     const summary = summarize(bench.state);
     expect(summary).toMatchObject({
       role: 'leader',
@@ -122,7 +140,7 @@ describe('the summary of a replica', () => {
   });
 
   test('has only the newest heights, and none below the stable checkpoint', () => {
-    const bench = new Bench().decideUpTo(16);
+    const bench = new TendermintTestBench().decideUpTo(16);
     bench.confirm(16);
     expect(summarize(bench.state)).toMatchObject({ log: [], lastIndex: 16, snapshotIndex: 16 });
     const { log } = summarize(bench.decideUpTo(46).state);
@@ -130,7 +148,7 @@ describe('the summary of a replica', () => {
   });
 
   test('has the newest six rounds in order, and letters for sixteen values', () => {
-    const bench = new Bench();
+    const bench = new TendermintTestBench();
     bench.drawInto(6);
     for (let round = 6; round >= 0; round--)
       for (const i of [0, 1, 2]) bench.prevotes([i], round, batch(10 * round + i + 1));
@@ -142,7 +160,7 @@ describe('the summary of a replica', () => {
   });
 
   test('of a stopped replica says why', () => {
-    const summary = summarize(new Bench(3, new Map([['voting', 7]])).state);
+    const summary = summarize(new TendermintTestBench(3, new Map([['voting', 7]])).state);
     expect(summary).toMatchObject({
       role: 'stopped',
       assumptionBroken: expect.stringContaining('voting'),
@@ -157,14 +175,14 @@ describe('messages', () => {
     [{ type: 'PROPOSAL', statement: proposal(0, A), batch: A }, '1 request heavy PROPOSAL'],
     [voted, '1 granted heavy PREVOTE'],
     [{ type: 'PRECOMMIT', statement: precommit(0, 0, null, 2), proof: [] }, '2 refused heavy nil'],
-    [status, '1 request light help'],
+    [emptyStatus, '1 request light help'],
     [{ type: 'FETCH-BATCH', height: 3, digest: digestOf(A) }, '3 request light help'],
     [{ type: 'RELAY', statements: [] }, 'null request heavy help'],
     [decision(1), 'null request heavy help'],
     [{ type: 'BATCH', batch: A }, 'null request heavy help'],
     [{ type: 'REQUEST', requests: A }, 'null request heavy client'],
     [
-      { type: 'CHECKPOINT', statement: by(0, checkpoint(16, 's')) },
+      { type: 'CHECKPOINT', statement: signedBy(0, checkpoint(16, 's')) },
       'null granted light checkpoint',
     ],
   ])('%# on screens and in counts', (message, expected) => {
@@ -178,7 +196,7 @@ describe('messages', () => {
 
   test('a vote counts for its decision once for each receiver, and not as the answer to a STATUS', () => {
     const sorter = counts.sorter();
-    sorter.begin({ from: r(1), message: status });
+    sorter.begin({ from: r(1), message: emptyStatus });
     expect(sorter.sort(r(1), voted)).toBe('help');
     sorter.begin(null);
     expect([1, 2, 1].map((to) => sorter.sort(r(to), voted))).toEqual([
@@ -204,7 +222,7 @@ describe('statements', () => {
     prevote(0, 2, A),
     precommit(0, 2, A),
     precommit(0, 2, null),
-    by(0, checkpoint(16, 's')),
+    signedBy(0, checkpoint(16, 's')),
   ].map(({ body }) => body);
 
   test('a proposal and a vote for a value have a subject', () => {
@@ -224,15 +242,15 @@ describe('statements', () => {
   });
 
   test('a replica holds the proposals that it got, and the value that it decided', () => {
-    const bench = new Bench();
+    const bench = new TendermintTestBench();
     bench.offer(0, B);
     bench.prevotes([0], 0, batch(3));
     bench.drawInto(1);
-    bench.hear(0, decision(1, A));
+    bench.receive(0, decision(1, A));
     const place = 'height 1, round 0';
     expect(accountability.proposalsIn(summarize(bench.state))).toEqual([
-      { place, digest: short(A), batch: shownPut('x', '1'), isReceived: false },
-      { place, digest: short(B), batch: shownPut('x', '2'), isReceived: true },
+      { place, digest: short(A), batch: putSummary('x', '1'), isReceived: false },
+      { place, digest: short(B), batch: putSummary('x', '2'), isReceived: true },
     ]);
   });
 
@@ -257,17 +275,17 @@ test('Tendermint signs, needs f + 1 answers, and has no switches, operations or 
 const place = { height: 4, round: 2 };
 
 test.each<[TendermintNote, string]>([
-  [{ note: 'proposed', ...place, validRound: 1, batch: shownPut('x', '1') }, 'plain 4 2'],
+  [{ note: 'proposed', ...place, validRound: 1, batch: putSummary('x', '1') }, 'plain 4 2'],
   [{ note: 'proposalRefused', ...place, from: r(0), reason: 'not-proposer' }, 'warning null'],
   [
     { note: 'prevotedNil', ...place, proposer: r(0), lockedRound: 1, reason: 'locked' },
     'warning null',
   ],
   [
-    { note: 'lockOpened', ...place, lockedRound: 0, validRound: 1, batch: shownPut('x', '1') },
+    { note: 'lockOpened', ...place, lockedRound: 0, validRound: 1, batch: putSummary('x', '1') },
     'election null',
   ],
-  [{ note: 'locked', ...place, batch: shownPut('x', '1') }, 'plain 4 2'],
+  [{ note: 'locked', ...place, batch: putSummary('x', '1') }, 'plain 4 2'],
   [{ note: 'precommittedNil', ...place, reason: 'no-quorum' }, 'plain null'],
   [{ note: 'roundBegan', ...place, proposer: r(0), reason: 'undecided' }, 'election null'],
   [{ note: 'voteIgnored', ...place, from: r(0), kind: 'PRECOMMIT' }, 'warning null'],

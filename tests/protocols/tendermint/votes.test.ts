@@ -14,14 +14,14 @@ import {
   timeoutOf,
 } from '#protocols/tendermint/rules.ts';
 import { missingBatches, relevanceOf } from '#protocols/tendermint/votes.ts';
-import { r, roster, shownPut } from '../fixtures/ids.ts';
+import { r, roster, putSummary } from '../fixtures/ids.ts';
 import { batch } from '../pbft/statements.ts';
-import { by, checkpoint } from '../pbft/testimony.ts';
+import { signedBy, checkpoint } from '../pbft/forensic-statements.ts';
 import {
   A,
-  addressed,
+  addressedMessages,
   B,
-  Bench,
+  TendermintTestBench,
   decision,
   messagesIn,
   notesIn,
@@ -30,18 +30,18 @@ import {
   proofOf,
   proposal,
   reasonsIn,
-  sent,
-  status,
+  sentLines,
+  emptyStatus,
   timersIn,
-} from './bench.ts';
+} from './test-bench.ts';
 import { nonEmpty } from '../../setup/present.ts';
 
 const four = { voters: roster(4) };
 const relay = (...statements: Extract<TendermintMessage, { type: 'RELAY' }>['statements']) =>
   ({ type: 'RELAY', statements }) as const;
 const atHeight = (height: number, votes = proofOf(0, A)) =>
-  votes.map(({ body }, i) => by<Prevote>(i, { ...body, height }));
-const cancelled = (effects: ReturnType<Bench['step']>) =>
+  votes.map(({ body }, i) => signedBy<Prevote>(i, { ...body, height }));
+const cancelled = (effects: ReturnType<TendermintTestBench['step']>) =>
   effects.flatMap((effect) => (effect.type === 'cancelTimer' ? effect.timer : []));
 
 describe('rules', () => {
@@ -76,7 +76,7 @@ describe('rules', () => {
   });
 
   test('[TM7] only a proof of the current round locks, and only in step prevote', () => {
-    const bench = new Bench();
+    const bench = new TendermintTestBench();
     bench.drawInto(1);
     bench.offer(1, A);
     const locks = (round: number) =>
@@ -108,13 +108,13 @@ describe('rules', () => {
 
 describe('[TM2] proposals', () => {
   test('a refusal names the signer and the place; a copy is not refused', () => {
-    const bench = new Bench();
+    const bench = new TendermintTestBench();
     const message = {
       type: 'PROPOSAL',
       statement: proposal(2, A, [], { by: 1 }),
       batch: A,
     } as const;
-    expect(notesIn(bench.hear(0, message))).toEqual([
+    expect(notesIn(bench.receive(0, message))).toEqual([
       { note: 'proposalRefused', from: r(1), height: 1, round: 2, reason: 'not-proposer' },
     ]);
     bench.offer(0, A);
@@ -122,29 +122,29 @@ describe('[TM2] proposals', () => {
   });
 
   test('the first proposal stays, also if a second has the same value', () => {
-    const bench = new Bench();
+    const bench = new TendermintTestBench();
     bench.offer(1, A);
     bench.offer(1, A, proofOf(0, A));
     expect(bench.state.current.rounds.get(1)?.proposal?.body.validRound).toBeNull();
   });
 
   test('a second proposal brings the batch that a proof lacks', () => {
-    const bench = new Bench();
+    const bench = new TendermintTestBench();
     bench.offer(0, A);
     bench.prevotes([0, 1, 2], 0, B);
-    expect(sent(bench.offer(0, B))).toEqual(['PRECOMMIT 0 B']);
+    expect(sentLines(bench.offer(0, B))).toEqual(['PRECOMMIT 0 B']);
   });
 
   test('a proposal counts without its batch if the batch is here already', () => {
-    const bench = new Bench();
+    const bench = new TendermintTestBench();
     bench.offer(1, A);
-    expect(sent(bench.hear(2, { type: 'PROPOSAL', statement: proposal(0, A), batch: [] }))).toEqual(
-      ['PREVOTE 0 A'],
-    );
+    expect(
+      sentLines(bench.receive(2, { type: 'PROPOSAL', statement: proposal(0, A), batch: [] })),
+    ).toEqual(['PREVOTE 0 A']);
   });
 
   test('[TM6] a prevote for nil says why', () => {
-    const bench = new Bench();
+    const bench = new TendermintTestBench();
     expect(notesIn(bench.proposed(proposal(0, A), B))).toEqual([
       {
         note: 'prevotedNil',
@@ -155,14 +155,14 @@ describe('[TM2] proposals', () => {
         reason: 'wrong-digest',
       },
     ]);
-    const locked = new Bench().lock(1, A);
+    const locked = new TendermintTestBench().lock(1, A);
     locked.drawInto(2);
     const effects = locked.proposed(proposal(2, A, [], { validRound: 1 }), A);
     expect(notesIn(effects)).toMatchObject([{ reason: 'unproven', lockedRound: 1 }]);
   });
 
   test('[TM4] a proof for the locked value opens no lock, and neither does one without a lock', () => {
-    for (const bench of [new Bench().lock(0, A), new Bench()]) {
+    for (const bench of [new TendermintTestBench().lock(0, A), new TendermintTestBench()]) {
       bench.drawInto(2);
       expect(notesIn(bench.offer(2, A, proofOf(1, A)))).toEqual([]);
       expect(bench.state.current.valid?.round).toBe(1);
@@ -170,18 +170,21 @@ describe('[TM2] proposals', () => {
   });
 
   test('[TM1] the proposer stores its batch before it sends it, and proposes once in a round', () => {
-    const bench = new Bench(0);
+    const bench = new TendermintTestBench(0);
     const effects = bench.request();
     expect(notesIn(effects)).toEqual([
-      { note: 'proposed', height: 1, round: 0, validRound: null, batch: shownPut('x', '1') },
+      { note: 'proposed', height: 1, round: 0, validRound: null, batch: putSummary('x', '1') },
     ]);
-    expect([timersIn(effects), sent(bench.request(B))]).toEqual([[], ['REQUEST']]);
-    expect(messagesIn(bench.restarted().born)[0]).toMatchObject({ type: 'PROPOSAL', batch: A });
+    expect([timersIn(effects), sentLines(bench.request(B))]).toEqual([[], ['REQUEST']]);
+    expect(messagesIn(bench.restarted().startEffects)[0]).toMatchObject({
+      type: 'PROPOSAL',
+      batch: A,
+    });
   });
 
   test('[TM1] it proposes a value whose proof arrives together with its round', () => {
-    const bench = new Bench(1);
-    bench.hear(0, { type: 'PROPOSAL', statement: proposal(2, A), batch: A });
+    const bench = new TendermintTestBench(1);
+    bench.receive(0, { type: 'PROPOSAL', statement: proposal(2, A), batch: A });
     bench.prevotes([0, 2, 3], 0, A);
     const effects = bench.drawInto(1);
     expect(messagesIn(effects)[0]).toMatchObject({
@@ -192,35 +195,35 @@ describe('[TM2] proposals', () => {
   });
 
   test('[TM17] without a request it proposes an empty batch once f + 1 have begun', () => {
-    const effects = new Bench(0).prevotes([1, 2], 0, null);
+    const effects = new TendermintTestBench(0).prevotes([1, 2], 0, null);
     expect(messagesIn(effects)[0]).toMatchObject({ type: 'PROPOSAL', batch: [] });
   });
 
   test('a replica that prevotes another value is shown the proposal, but not by the proposer, and not for nil', () => {
-    const bench = new Bench();
+    const bench = new TendermintTestBench();
     bench.offer(0, A);
-    expect(addressed(bench.prevotes([1], 0, B))).toEqual([
+    expect(addressedMessages(bench.prevotes([1], 0, B))).toEqual([
       { type: 'PROPOSAL', statement: proposal(0, A), batch: A, to: [1] },
     ]);
     expect(
-      sent([
+      sentLines([
         ...bench.prevotes([1], 0, B),
         ...bench.prevotes([2], 0, null),
         ...bench.precommits([2], 0, B),
       ]),
     ).toEqual([]);
-    const proposer = new Bench(0);
+    const proposer = new TendermintTestBench(0);
     proposer.request();
-    const withoutBatch = new Bench();
+    const withoutBatch = new TendermintTestBench();
     withoutBatch.proposed(proposal(0, A), B);
     for (const other of [proposer, withoutBatch])
-      expect(sent(other.prevotes([1], 0, B))).toEqual([]);
+      expect(sentLines(other.prevotes([1], 0, B))).toEqual([]);
   });
 });
 
 describe('[TM16] votes', () => {
   test('[K9] [K10] a stranger’s vote and a copy do not count; a second vote is noted', () => {
-    const bench = new Bench();
+    const bench = new TendermintTestBench();
     bench.offer(0, A);
     expect(bench.prevotes([7, 0, 0], 0, A)).toEqual([]);
     expect(notesIn(bench.prevotes([0], 0, null))).toEqual([
@@ -229,14 +232,16 @@ describe('[TM16] votes', () => {
   });
 
   test('[TM7] a lock is noted, and its precommit of round 0 carries no proof; one for nil never does', () => {
-    const bench = new Bench();
+    const bench = new TendermintTestBench();
     bench.offer(0, A);
     const effects = bench.prevotes([0, 1], 0, A);
     expect(notesIn(effects)).toEqual([
-      { note: 'locked', height: 1, round: 0, batch: shownPut('x', '1') },
+      { note: 'locked', height: 1, round: 0, batch: putSummary('x', '1') },
     ]);
-    expect(addressed(effects)).toMatchObject([{ type: 'PRECOMMIT', proof: [], to: [0, 1, 2, 3] }]);
-    const later = new Bench().lock(1, A);
+    expect(addressedMessages(effects)).toMatchObject([
+      { type: 'PRECOMMIT', proof: [], to: [0, 1, 2, 3] },
+    ]);
+    const later = new TendermintTestBench().lock(1, A);
     later.drawInto(2);
     later.expire('propose');
     const nil = later.prevotes([0, 1], 2, null);
@@ -244,15 +249,15 @@ describe('[TM16] votes', () => {
   });
 
   test('[TM7] in step propose a proof neither locks nor becomes the valid value; nor does one of a later round', () => {
-    const bench = new Bench();
+    const bench = new TendermintTestBench();
     bench.offer(1, A);
     bench.prevotes([0, 1, 2], 0, A);
     expect([bench.lockedOn, bench.state.current.valid]).toEqual([null, null]);
-    expect(sent(bench.expire('propose'))).toEqual(['PREVOTE 0 nil', 'PRECOMMIT 0 A']);
+    expect(sentLines(bench.expire('propose'))).toEqual(['PREVOTE 0 nil', 'PRECOMMIT 0 A']);
   });
 
   test('[TM11] only equal precommits decide', () => {
-    const bench = new Bench();
+    const bench = new TendermintTestBench();
     bench.offer(0, A);
     bench.precommits([0, 1], 0, A);
     bench.precommits([2], 0, B);
@@ -260,7 +265,7 @@ describe('[TM16] votes', () => {
   });
 
   test('[K11] beyond eight rounds it keeps the highest vote of each signer, and counts it when the round comes near', () => {
-    const bench = new Bench();
+    const bench = new TendermintTestBench();
     for (const round of [8, 9, 11, 10]) bench.prevotes([0], round, null);
     bench.precommits([0], 11, null);
     bench.prevotes([1], 30, null);
@@ -279,7 +284,7 @@ describe('[TM16] votes', () => {
     ['of too few', proofOf(0, A, [0, 1])],
     ['for nil', [0, 1, 2].map((i) => prevote(i, 0, null))],
   ])('[TM13] a proof %s is not kept', (_, proof) => {
-    const bench = new Bench();
+    const bench = new TendermintTestBench();
     bench.precommits([0], 0, null, proof);
     const { current, next } = bench.state;
     expect(
@@ -288,7 +293,7 @@ describe('[TM16] votes', () => {
   });
 
   test('[TM13] the first proof of a round stays', () => {
-    const bench = new Bench();
+    const bench = new TendermintTestBench();
     bench.precommits([0], 0, null, proofOf(0, A));
     bench.precommits([1], 0, null, proofOf(0, B));
     bench.prevotes([0, 1, 2], 0, B);
@@ -296,14 +301,14 @@ describe('[TM16] votes', () => {
   });
 
   test('[TM13] a relayed proof counts as a whole; a relayed proposal is no vote', () => {
-    const bench = new Bench();
+    const bench = new TendermintTestBench();
     bench.offer(0, A);
     bench.prevotes([0], 0, null);
     bench.prevotes([1], 0, null);
-    expect(sent(bench.hear(2, relay(...proofOf(0, A))))).toEqual(['PRECOMMIT 0 A']);
-    bench.hear(2, relay(proposal(0, A)));
+    expect(sentLines(bench.receive(2, relay(...proofOf(0, A))))).toEqual(['PRECOMMIT 0 A']);
+    bench.receive(2, relay(proposal(0, A)));
     expect([
-      bench.hear(2, relay()),
+      bench.receive(2, relay()),
       [...(bench.state.current.rounds.get(0)?.precommits.keys() ?? [])],
     ]).toEqual([[], [r(3)]]);
   });
@@ -316,32 +321,32 @@ describe('[TM12] later rounds', () => {
     ['two rounds', [prevote(0, 20, null), prevote(1, 21, null)]],
     ['another height', [precommit(0, 20, null), precommit(1, 20, null, 2)]],
   ])('a relay with %s moves nobody', (_, statements) => {
-    const bench = new Bench();
-    bench.hear(0, relay(...statements));
+    const bench = new TendermintTestBench();
+    bench.receive(0, relay(...statements));
     expect(bench.state.current.round).toBe(0);
   });
 
   test('f + 1 in one far round move it, although another replica is in another far round', () => {
-    const bench = new Bench();
+    const bench = new TendermintTestBench();
     bench.prevotes([0], 20, null);
     bench.prevotes([1, 2], 30, null);
     expect(bench.state.current.round).toBe(30);
   });
 
   test('a proof of a later round moves it there; the round is on the disk, and never begins again', () => {
-    const bench = new Bench();
+    const bench = new TendermintTestBench();
     expect(notesIn(bench.precommits([0], 2, A, proofOf(2, A)))).toEqual([
       { note: 'roundBegan', height: 1, round: 2, proposer: r(2), reason: 'others-ahead' },
     ]);
     expect(bench.restarted().state.current.round).toBe(2);
     for (const round of [1, 2])
-      expect(notesIn(bench.hear(0, relay(...proofOf(round, A))))).toEqual([]);
+      expect(notesIn(bench.receive(0, relay(...proofOf(round, A))))).toEqual([]);
   });
 });
 
 describe('timers', () => {
   test('[TM6] [TM9] the timer of a step ends with the step, and does nothing afterwards', () => {
-    const bench = new Bench();
+    const bench = new TendermintTestBench();
     bench.request();
     expect(cancelled(bench.offer(0, A))).toEqual(['propose']);
     bench.prevotes([0], 0, A);
@@ -352,7 +357,7 @@ describe('timers', () => {
   });
 
   test('[TM9] no prevote timer runs before its own prevote; at its end, the reason is the missing quorum', () => {
-    const bench = new Bench();
+    const bench = new TendermintTestBench();
     expect(timersIn([...bench.prevotes([0, 1], 0, A), ...bench.prevotes([2], 0, B)])).toEqual([
       'propose 300',
     ]);
@@ -364,63 +369,63 @@ describe('timers', () => {
 
   test('[TM10] the timers of a round end with it, and with its height', () => {
     for (const end of [
-      (bench: Bench) => bench.drawInto(2),
-      (bench: Bench) => bench.hear(0, decision(1)),
+      (bench: TendermintTestBench) => bench.drawInto(2),
+      (bench: TendermintTestBench) => bench.receive(0, decision(1)),
     ]) {
-      const bench = new Bench();
+      const bench = new TendermintTestBench();
       bench.precommits([0, 1, 2], 0, null);
       expect(cancelled(end(bench))).toEqual(['propose', 'precommit']);
     }
   });
 
   test('[K13] after a sleep it sets its timers again, repeats its statements, and asks', () => {
-    const bench = new Bench();
+    const bench = new TendermintTestBench();
     bench.offer(0, A);
     bench.precommits([0, 1, 2], 0, null);
-    bench.hear(1, status);
+    bench.receive(1, emptyStatus);
     const effects = bench.step({ type: 'wake', elapsedTicks: 9_000 });
-    expect([sent(effects), timersIn(effects)]).toEqual([
+    expect([sentLines(effects), timersIn(effects)]).toEqual([
       ['PREVOTE 0 A', 'STATUS'],
       ['precommit 150'],
     ]);
     expect(effects.filter(({ type }) => type === 'persist')).toEqual([]);
-    expect(addressed(effects).at(-1)).toMatchObject({ reply: false, to: [0, 1, 2] });
-    expect(sent(bench.hear(1, status))).toContain('PROPOSAL 0 A');
+    expect(addressedMessages(effects).at(-1)).toMatchObject({ reply: false, to: [0, 1, 2] });
+    expect(sentLines(bench.receive(1, emptyStatus))).toContain('PROPOSAL 0 A');
   });
 });
 
 describe('missing batches', () => {
   test('[TM7] are those of newer proofs, each once; or only that of the decision', () => {
-    const bench = new Bench().lock(1, A);
+    const bench = new TendermintTestBench().lock(1, A);
     const missing = () => missingBatches(bench.state.current);
-    bench.hear(0, relay(...proofOf(0, batch(3))));
+    bench.receive(0, relay(...proofOf(0, batch(3))));
     expect(missing()).toEqual([]);
     for (const [round, value] of [
       [2, B],
       [3, A],
       [4, B],
     ] as const)
-      bench.hear(0, relay(...proofOf(round, value)));
+      bench.receive(0, relay(...proofOf(round, value)));
     expect(missing()).toEqual([digestOf(B)]);
     bench.precommits([0, 1, 2], 0, batch(3));
     expect(missing()).toEqual([digestOf(batch(3))]);
   });
 
   test('[K11] a batch that is not missing is not kept', () => {
-    const bench = new Bench();
-    bench.hear(0, { type: 'BATCH', batch: A });
+    const bench = new TendermintTestBench();
+    bench.receive(0, { type: 'BATCH', batch: A });
     bench.prevotes([0, 1, 2], 0, B);
-    bench.hear(0, { type: 'BATCH', batch: A });
+    bench.receive(0, { type: 'BATCH', batch: A });
     expect(bench.state.current.batches.size).toBe(0);
   });
 });
 
 describe('which votes are verified', () => {
-  const of = (bench: Bench, statement: ReturnType<typeof precommit>) =>
+  const of = (bench: TendermintTestBench, statement: ReturnType<typeof precommit>) =>
     relevanceOf(bench.state, { type: 'PRECOMMIT', statement, proof: [] });
 
   test('as many equal precommits as the quorum lacks; its own counts once', () => {
-    const bench = new Bench();
+    const bench = new TendermintTestBench();
     expect(of(bench, precommit(0, 0, A))).toMatchObject({ wanted: 3 });
     bench.lock(0, A);
     bench.precommits([0], 0, A);
@@ -432,30 +437,30 @@ describe('which votes are verified', () => {
   });
 
   test('a vote of round 0 counts also in a later round', () => {
-    const bench = new Bench();
+    const bench = new TendermintTestBench();
     bench.drawInto(1);
     expect(of(bench, precommit(0, 0, A))).toMatchObject({ wanted: 3 });
   });
 
   test('votes count for one thing only if they match', () => {
-    const { state } = new Bench();
+    const { state } = new TendermintTestBench();
     const prevotes = [prevote(0, 0, A), prevote(1, 0, A), prevote(0, 0, B), prevote(0, 0, A, 0)];
     const relevances = [
-      of(new Bench(), precommit(0, 0, A)),
+      of(new TendermintTestBench(), precommit(0, 0, A)),
       ...prevotes.map((statement) => relevanceOf(state, { type: 'PREVOTE', statement })),
     ];
     expect(new Set(relevances.map((one) => JSON.stringify(one))).size).toBe(4);
   });
 
   test('none of a decided height, all of later ones, and all other messages', () => {
-    const bench = new Bench().decideUpTo(1);
+    const bench = new TendermintTestBench().decideUpTo(1);
     expect([1, 3].map((height) => of(bench, precommit(0, 0, A, height)))).toEqual([
       'settled',
       'needed',
     ]);
     expect(relevanceOf(bench.state, decision(1))).toBe('needed');
     expect(
-      relevanceOf(bench.state, { type: 'CHECKPOINT', statement: by(0, checkpoint(16, 's')) }),
+      relevanceOf(bench.state, { type: 'CHECKPOINT', statement: signedBy(0, checkpoint(16, 's')) }),
     ).toMatchObject({ wanted: 3 });
   });
 });
@@ -469,7 +474,7 @@ describe('[K7] the schema', () => {
     { type: 'PRECOMMIT', statement: precommit(0, 1, null), proof: proofOf(0, A) },
     relay(proposal(0, A), prevote(0, 0, A), precommit(0, 0, A)),
     decision(1),
-    status,
+    emptyStatus,
     { type: 'FETCH-BATCH', height: 1, digest },
     { type: 'BATCH', batch: A },
     { type: 'REQUEST', requests: A },

@@ -7,44 +7,44 @@ import { codec, type VrMessage } from '#protocols/vr/messages.ts';
 import { vr } from '#protocols/vr/protocol.ts';
 import { counts, type Detail, detailSchema } from '#protocols/vr/summary.ts';
 import { c, r, request } from '../fixtures/ids.ts';
-import { part } from '../fixtures/log-desk.ts';
-import { expectRoundTrip, expectStrict } from '../fixtures/wire.ts';
+import { catchUpPart } from '../fixtures/log-test-bench.ts';
+import { expectRoundTrip, expectStrictSchema } from '../fixtures/wire-assertions.ts';
 import {
-  backup,
-  changing,
-  entered,
+  backupBench,
+  viewChangeBench,
+  enteredViewChange,
   getState,
   heartbeat,
   newState,
-  offer,
-  ok,
+  doViewChange,
+  prepareOk,
   prepare,
-  primary,
+  primaryBench,
   recovery,
-  response,
+  recoveryResponse,
   startView,
-  askingFor,
-} from './desk.ts';
+  startViewChange,
+} from './test-bench.ts';
 
-const log = part(0, [1]);
+const log = catchUpPart(0, [1]);
 
 describe.each<[VrMessage, string, number | null, string, boolean]>([
   [prepare(3, 1), 'prepare', 3, 'request', true],
-  [ok(3, 1), 'transfer', 3, 'granted', false],
+  [prepareOk(3, 1), 'transfer', 3, 'granted', false],
   [heartbeat(3, 2, 1, 4), 'heartbeat', 3, 'request', false],
   [heartbeat(3, 2, 1, 0), 'news', 3, 'request', false],
-  [askingFor(3), 'viewChange', 3, 'request', true],
-  [offer(3, 1, log, [1]), 'viewChange', 3, 'request', true],
+  [startViewChange(3), 'viewChange', 3, 'request', true],
+  [doViewChange(3, 1, log, [1]), 'viewChange', 3, 'request', true],
   [startView(3, log), 'viewChange', 3, 'request', true],
   [getState(3, 1), 'transfer', 3, 'request', true],
   [newState(3, log), 'transfer', 3, 'granted', true],
   [recovery(1, [1]), 'transfer', null, 'request', true],
-  [response(3, log, 1, [1]), 'transfer', 3, 'granted', true],
+  [recoveryResponse(3, log, 1, [1]), 'transfer', 3, 'granted', true],
   [{ type: 'ForwardRequests', requests: [] }, 'client', null, 'request', true],
 ])('$type', (message, kind, ...drawn) => {
   const [term, shape, heavy] = drawn;
 
-  test('[K7] is checked in every field', () => expectStrict(vr.message, message));
+  test('[K7] is checked in every field', () => expectStrictSchema(vr.message, message));
 
   test(`is drawn as a ${shape}, and counted as ${kind}`, () => {
     expect(vr.summarizeMessage(message)).toEqual({ name: message.type, term, shape, heavy });
@@ -60,11 +60,11 @@ test.each<[VrMessage, string]>([
 ])('an acknowledgement of a $type is counted with it', (message, kind) => {
   const sorter = counts.sorter();
   sorter.begin({ from: r(0), message });
-  expect(sorter.sort(r(0), ok(1, 1))).toBe(kind);
+  expect(sorter.sort(r(0), prepareOk(1, 1))).toBe(kind);
   expect([...counts.kinds, ...counts.apart].map(({ id }) => id)).toContain(kind);
   expect(sorter.sort(r(0), getState(1, 0))).toBe(kind === 'viewChange' ? kind : 'transfer');
   sorter.begin(null);
-  expect(sorter.sort(r(0), ok(1, 1))).toBe('transfer');
+  expect(sorter.sort(r(0), prepareOk(1, 1))).toBe('transfer');
 });
 
 test('a request takes 3(n − 1) messages by itself, and 2(n − 1) in a stream', () => {
@@ -80,7 +80,7 @@ test('[K7] a message names at most one life for each voter', () => {
   expect(v.is(vr.message, lives(limits.votersMax + 1))).toBe(false);
 });
 
-test.each([prepare(3, 5, 2, 4), ok(3, 2, 1), heartbeat(4, 3, 2, 1)])(
+test.each([prepare(3, 5, 2, 4), prepareOk(3, 2, 1), heartbeat(4, 3, 2, 1)])(
   '$type has a binary form',
   (message) => expectRoundTrip<VrMessage>(codec, message),
 );
@@ -102,40 +102,40 @@ test('a client may write and read, but not by a lease, and believes one answer',
 
 describe('the summary', () => {
   test('of a backup, and of one that asks for the next view', () => {
-    const desk = backup(0, 1, [1], 5);
-    desk.receive(1, heartbeat(1, 1, 1));
-    desk.receive(3, askingFor(2));
+    const bench = backupBench(0, 1, [1], 5);
+    bench.receive(1, heartbeat(1, 1, 1));
+    bench.receive(3, startViewChange(2));
     const detail = { lastNormal: 1, isChanging: false, compared: [] };
-    expect(desk.summary).toMatchObject({
+    expect(bench.summary).toMatchObject({
       role: 'follower',
       votes: [],
       assumptionBroken: null,
       detail,
     });
-    expect(desk.summary.match).toEqual({});
-    expect(desk.summary).not.toHaveProperty('isRecovering');
-    expect(counts.decided(desk.summary)).toBe(1);
-    desk.timeout('patience');
-    expect(desk.summary).toMatchObject({ role: 'candidate', votes: [r(3), r(0)] });
+    expect(bench.summary.match).toEqual({});
+    expect(bench.summary).not.toHaveProperty('isRecovering');
+    expect(counts.decided(bench.summary)).toBe(1);
+    bench.timeout('patience');
+    expect(bench.summary).toMatchObject({ role: 'candidate', votes: [r(3), r(0)] });
   });
 
   test('of a replica that changes views names those whose logs it has', () => {
-    const desk = changing(1, [1, 0], [], 5);
-    desk.receive(3, offer(1, 0, part(0, [])));
-    expect(desk.summary).toMatchObject({
+    const bench = viewChangeBench(1, [1, 0], [], 5);
+    bench.receive(3, doViewChange(1, 0, catchUpPart(0, [])));
+    expect(bench.summary).toMatchObject({
       role: 'candidate',
       votes: [r(1), r(3)],
       detail: { isChanging: true },
     });
-    expect(changing(0, [1, 0]).summary.votes).toEqual([r(0)]);
+    expect(viewChangeBench(0, [1, 0]).summary.votes).toEqual([r(0)]);
   });
 
   test('of a primary has the last four operations of each log that it compared', () => {
-    const desk = backup(1, 2, [0, 0, 0, 2]);
-    desk.receive(2, heartbeat(2, 4, 3));
-    desk.receive(2, entered(4));
-    desk.receive(0, offer(4, 0, part(2, [0, 0, 0], { commit: 2 })));
-    const detail = desk.summary.detail as Detail;
+    const bench = backupBench(1, 2, [0, 0, 0, 2]);
+    bench.receive(2, heartbeat(2, 4, 3));
+    bench.receive(2, enteredViewChange(4));
+    bench.receive(0, doViewChange(4, 0, catchUpPart(2, [0, 0, 0], { commit: 2 })));
+    const detail = bench.summary.detail as Detail;
     expect(detail.compared).toMatchObject([
       { from: r(1), lastNormal: 2, op: 4, commit: 3 },
       { from: r(0), lastNormal: 0, op: 5, commit: 2 },
@@ -144,9 +144,9 @@ describe('the summary', () => {
       tail.map(({ index, term }) => `${index}/${term}`).join(' '),
     );
     expect(tails).toEqual(['1/0 2/0 3/0 4/2', '2/0 3/0 4/0 5/0']);
-    expectStrict(detailSchema, detail);
-    expect(primary().summary.match).toEqual({ [r(0)]: 0, [r(2)]: 0 });
-    expect(primary().summary.role).toBe('leader');
+    expectStrictSchema(detailSchema, detail);
+    expect(primaryBench().summary.match).toEqual({ [r(0)]: 0, [r(2)]: 0 });
+    expect(primaryBench().summary.role).toBe('leader');
   });
 });
 

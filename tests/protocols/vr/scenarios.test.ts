@@ -5,9 +5,9 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import { putValueOf } from '#ui/cluster/model/batch-text.ts';
 import { Service } from '#protocols/shared/contract/service.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
-import { ClusterWorld, type WorldOptions } from '../fixtures/cluster-world.ts';
-import { countByKind } from '../fixtures/counts.ts';
-import { injectInto } from '../fixtures/driving.ts';
+import { TestCluster, type TestClusterOptions } from '../fixtures/test-cluster.ts';
+import { countByKind } from '../fixtures/message-counts.ts';
+import { injectInto } from '../fixtures/simulation-driver.ts';
 import { put, r } from '../fixtures/ids.ts';
 import { lastIndexOf } from '#protocols/shared/log/log.ts';
 import type { VrNote } from '#protocols/vr/events.ts';
@@ -31,8 +31,8 @@ import {
 
 const { electionTicksMin, electionTicksMax } = profiles.fast;
 
-class World extends ClusterWorld<VrMessage, VrState, VrNote> {
-  constructor(n: number, options: WorldOptions<VrMessage, VrState, VrNote> = {}) {
+class World extends TestCluster<VrMessage, VrState, VrNote> {
+  constructor(n: number, options: TestClusterOptions<VrMessage, VrState, VrNote> = {}) {
     super(n, vrHarness, { clients: n, ...options });
   }
 

@@ -15,7 +15,7 @@ import {
   write,
 } from '#protocols/vr/testing/schedules.ts';
 import { nonEmpty } from '../../setup/present.ts';
-import { playLies } from '../../runtime/simulator/runs.ts';
+import { runScriptExpectingLies } from '../../runtime/simulator/checked-runs.ts';
 
 const harness = harnessOf('vr');
 
@@ -57,7 +57,7 @@ test.each([
     20: [turn, { type: 'query', client: 2, key: 'lunch' }],
     200: [crash(0), ...suspect(1, 2)],
   });
-  expect(playLies({ harness }, script).violation?.id ?? 'nothing').toBe(id);
+  expect(runScriptExpectingLies({ harness }, script).violation?.id ?? 'nothing').toBe(id);
 });
 
 test('[VB6] one liar forces view changes without end', () => {
@@ -66,7 +66,7 @@ test('[VB6] one liar forces view changes without end', () => {
     5: [{ type: 'turn', machine: 2, behaviour }],
     300: [write(0, 'pizza')],
   });
-  expect(playLies({ harness }, script).leaders).toBeGreaterThan(5);
+  expect(runScriptExpectingLies({ harness }, script).leaders).toBeGreaterThan(5);
 });
 
 test('the README has every rule, its functions and tests, and every bug', () => {

@@ -5,29 +5,29 @@ import { codec, type ZabMessage } from '#protocols/zab/messages.ts';
 import { zab } from '#protocols/zab/protocol.ts';
 import { counts, detailSchema } from '#protocols/zab/summary.ts';
 import { c, r, request } from '../fixtures/ids.ts';
-import { part } from '../fixtures/log-desk.ts';
-import { expectRoundTrip, expectStrict } from '../fixtures/wire.ts';
+import { catchUpPart } from '../fixtures/log-test-bench.ts';
+import { expectRoundTrip, expectStrictSchema } from '../fixtures/wire-assertions.ts';
 import {
   ack,
   ackEpoch,
   ackNewLeader,
   commit,
-  follower,
+  followerBench,
   followerInfo,
   getHistory,
   invitation,
-  leader,
-  looking,
+  leaderBench,
+  lookingBench,
   newEpoch,
   newLeader,
   ping,
-  promised,
+  promisedBench,
   propose,
-  synchronising,
+  synchronisingBench,
   upToDate,
   vote,
   wouldFollow,
-} from './desk.ts';
+} from './test-bench.ts';
 
 describe.each<[ZabMessage, string, number | null, string, boolean]>([
   [vote(1, 1), 'election', null, 'request', true],
@@ -36,7 +36,7 @@ describe.each<[ZabMessage, string, number | null, string, boolean]>([
   [followerInfo(3), 'recovery', null, 'request', true],
   [newEpoch(3), 'recovery', 3, 'request', true],
   [ackEpoch(3), 'recovery', 3, 'granted', false],
-  [newLeader(3, 0, part(0, [1])), 'recovery', 3, 'request', true],
+  [newLeader(3, 0, catchUpPart(0, [1])), 'recovery', 3, 'request', true],
   [getHistory(3, 0), 'recovery', 3, 'request', false],
   [ackNewLeader(3, 1), 'recovery', 3, 'granted', false],
   [upToDate(3, 1), 'recovery', 3, 'request', false],
@@ -49,7 +49,7 @@ describe.each<[ZabMessage, string, number | null, string, boolean]>([
 ])('$type', (message, kind, ...drawn) => {
   const [term, shape, heavy] = drawn;
 
-  test('[K7] is checked in every field', () => expectStrict(zab.message, message));
+  test('[K7] is checked in every field', () => expectStrictSchema(zab.message, message));
 
   test(`is drawn as a ${shape}, and counted as ${kind}`, () => {
     expect(zab.summarizeMessage(message)).toEqual({ name: message.type, term, shape, heavy });
@@ -78,29 +78,29 @@ test('a client may write and read, but not by a lease, and believes one answer',
 
 describe('the summary', () => {
   test('of a follower names the replica that has its promise', () => {
-    expect(promised().summary).toMatchObject({ votedFor: r(2), votes: [] });
+    expect(promisedBench().summary).toMatchObject({ votedFor: r(2), votes: [] });
   });
 
   test('of a looking replica has its candidate, and the votes for it only if that is itself', () => {
-    const desk = looking(1, [], 5);
-    desk.receive(0, vote(1, 1));
-    desk.receive(2, vote(1, 0));
-    expect(desk.summary).toMatchObject({ role: 'candidate', votedFor: r(1), votes: [r(1), r(0)] });
-    desk.receive(4, vote(1, 4));
-    expect(desk.summary).toMatchObject({ votedFor: r(4), votes: [], assumptionBroken: null });
+    const bench = lookingBench(1, [], 5);
+    bench.receive(0, vote(1, 1));
+    bench.receive(2, vote(1, 0));
+    expect(bench.summary).toMatchObject({ role: 'candidate', votedFor: r(1), votes: [r(1), r(0)] });
+    bench.receive(4, vote(1, 4));
+    expect(bench.summary).toMatchObject({ votedFor: r(4), votes: [], assumptionBroken: null });
   });
 
   test.each([
-    ['candidate', 'election', 1, () => looking(0, [1])],
-    ['follower', 'discovery', 1, () => promised([1])],
-    ['candidate', 'synchronisation', 2, synchronising],
-    ['follower', 'broadcast', 3, follower],
-    ['leader', 'broadcast', 2, leader],
-  ])('of a %s in %s has the label %i', (role, phase, label, desk) => {
-    const { summary } = desk();
+    ['candidate', 'election', 1, () => lookingBench(0, [1])],
+    ['follower', 'discovery', 1, () => promisedBench([1])],
+    ['candidate', 'synchronisation', 2, synchronisingBench],
+    ['follower', 'broadcast', 3, followerBench],
+    ['leader', 'broadcast', 2, leaderBench],
+  ])('of a %s in %s has the label %i', (role, phase, label, bench) => {
+    const { summary } = bench();
     expect(summary).toMatchObject({ role, detail: { phase, label } });
     expect(summary.match).toEqual(role === 'leader' ? { [r(0)]: 2 } : {});
     expect(counts.decided(summary)).toBe(role === 'leader' ? 2 : 0);
-    expectStrict(detailSchema, summary.detail);
+    expectStrictSchema(detailSchema, summary.detail);
   });
 });

@@ -3,29 +3,29 @@ import { describe, expect, test } from 'vitest';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { logKey } from '#protocols/shared/log/durable.ts';
 import { put, r, request } from '../fixtures/ids.ts';
-import { part, snapshotPart } from '../fixtures/log-desk.ts';
+import { catchUpPart, snapshotPart } from '../fixtures/log-test-bench.ts';
 import {
   ack,
   ackEpoch,
   ackNewLeader,
   commit,
-  discovering,
-  follower,
+  discoveryBench,
+  followerBench,
   followerInfo,
   getHistory,
   history,
-  leader,
-  looking,
+  leaderBench,
+  lookingBench,
   newEpoch,
   newLeader,
   ping,
-  promised,
+  promisedBench,
   propose,
-  prospect,
-  started,
-  synchronising,
+  electedBench,
+  startBench,
+  synchronisingBench,
   upToDate,
-} from './desk.ts';
+} from './test-bench.ts';
 
 const looks = (reason: string) => [{ note: 'looking', reason }];
 const longRequests = (count: number) =>
@@ -35,116 +35,118 @@ const longRequests = (count: number) =>
 
 describe('discovery at the leader', () => {
   test('[ZB1] with the epochs of a majority, it writes the next one down, and then proposes it', () => {
-    const desk = prospect(5);
-    desk.receive(0, followerInfo(6));
-    expect(desk.receive(0, followerInfo(6)).order).toEqual([]);
-    const did = desk.receive(3, followerInfo(0));
-    expect(did.order).toEqual(['persist', 'NewEpoch', 'AckEpoch']);
-    expect(did.sent).toEqual([
+    const bench = electedBench(5);
+    bench.receive(0, followerInfo(6));
+    expect(bench.receive(0, followerInfo(6)).order).toEqual([]);
+    const result = bench.receive(3, followerInfo(0));
+    expect(result.order).toEqual(['persist', 'NewEpoch', 'AckEpoch']);
+    expect(result.sent).toEqual([
       { ...newEpoch(7), to: [0, 3] },
       { ...ackEpoch(7, history(1, 2)), to: [2] },
     ]);
-    expect(did.notes).toEqual([{ note: 'epochProposed', epoch: 7 }]);
-    expect(desk.written).toMatchObject({ acceptedEpoch: 7, promisedTo: r(2), currentEpoch: 1 });
-    expect(desk.receive(4, followerInfo(7)).sent).toEqual([{ ...newEpoch(7), to: [4] }]);
+    expect(result.notes).toEqual([{ note: 'epochProposed', epoch: 7 }]);
+    expect(bench.written).toMatchObject({ acceptedEpoch: 7, promisedTo: r(2), currentEpoch: 1 });
+    expect(bench.receive(4, followerInfo(7)).sent).toEqual([{ ...newEpoch(7), to: [4] }]);
   });
 
   test('[ZB1] its own epoch counts, and epochs end at the highest number', () => {
-    expect(prospect().receive(0, followerInfo(0)).sent[0]).toMatchObject(newEpoch(2));
+    expect(electedBench().receive(0, followerInfo(0)).sent[0]).toMatchObject(newEpoch(2));
     const highest = limits.integerMax;
-    expect(prospect().receive(0, followerInfo(highest)).sent[0]).toMatchObject(newEpoch(highest));
+    expect(electedBench().receive(0, followerInfo(highest)).sent[0]).toMatchObject(
+      newEpoch(highest),
+    );
   });
 
   test('[ZB1] it accepts a higher epoch that it hears of later, and gives up', () => {
-    const desk = leader();
-    expect(desk.receive(1, followerInfo(3)).notes).toEqual(looks('higher-epoch'));
-    expect(desk.written).toMatchObject({ acceptedEpoch: 3, promisedTo: null });
-    expect(desk.state).toMatchObject({ leaderId: null, phase: 'election' });
-    expect(Object.keys(desk.timers).sort()).toEqual(['loans', 'retry']);
+    const bench = leaderBench();
+    expect(bench.receive(1, followerInfo(3)).notes).toEqual(looks('higher-epoch'));
+    expect(bench.written).toMatchObject({ acceptedEpoch: 3, promisedTo: null });
+    expect(bench.state).toMatchObject({ leaderId: null, phase: 'election' });
+    expect(Object.keys(bench.timers).sort()).toEqual(['loans', 'retry']);
   });
 
   test('[ZB3] [K4] it needs the promises of a majority, and then sends its history to all that answered', () => {
-    const desk = prospect();
-    desk.ignores(0, ackEpoch(1));
-    desk.receive(0, followerInfo(1));
-    desk.ignores(0, ackEpoch(1));
-    desk.ignores(0, ackEpoch(3));
-    desk.ignores(0, getHistory(2, 0));
-    desk.ignores(0, ackNewLeader(2, 2));
-    desk.receive(1, ackEpoch(2, history(1, 1), false));
-    expect(desk.receive(0, ackEpoch(2, history(1, 2))).order).toEqual([]);
-    expect(desk.summary).toMatchObject({ role: 'candidate', votes: [r(0)], votedFor: r(2) });
-    const did = desk.loopback();
-    expect(did.order).toEqual(['persist', 'AckNewLeader', 'NewLeader', 'NewLeader']);
-    expect(did.sent).toEqual([
+    const bench = electedBench();
+    bench.ignores(0, ackEpoch(1));
+    bench.receive(0, followerInfo(1));
+    bench.ignores(0, ackEpoch(1));
+    bench.ignores(0, ackEpoch(3));
+    bench.ignores(0, getHistory(2, 0));
+    bench.ignores(0, ackNewLeader(2, 2));
+    bench.receive(1, ackEpoch(2, history(1, 1), false));
+    expect(bench.receive(0, ackEpoch(2, history(1, 2))).order).toEqual([]);
+    expect(bench.summary).toMatchObject({ role: 'candidate', votes: [r(0)], votedFor: r(2) });
+    const result = bench.loopback();
+    expect(result.order).toEqual(['persist', 'AckNewLeader', 'NewLeader', 'NewLeader']);
+    expect(result.sent).toEqual([
       { ...ackNewLeader(2, 2), to: [2] },
-      { ...newLeader(2, 1, part(1, [1])), to: [1] },
-      { ...newLeader(2, 1, part(2, [])), to: [0] },
+      { ...newLeader(2, 1, catchUpPart(1, [1])), to: [1] },
+      { ...newLeader(2, 1, catchUpPart(2, [])), to: [0] },
     ]);
-    expect(did.notes).toEqual([{ note: 'discovered', epoch: 2 }]);
-    expect(did.armed).toContain('quorum');
-    expect(desk.disk.get('currentEpoch')).toBe(2);
+    expect(result.notes).toEqual([{ note: 'discovered', epoch: 2 }]);
+    expect(result.armed).toContain('quorum');
+    expect(bench.disk.get('currentEpoch')).toBe(2);
   });
 
   test('[ZB3] a better history makes it give up only before a majority has promised', () => {
-    const desk = prospect();
-    desk.receive(0, followerInfo(1));
-    expect(desk.receive(0, ackEpoch(2, history(1, 3))).notes).toEqual(looks('better-history'));
-    expect(synchronising().receive(1, ackEpoch(2, history(1, 3))).sent).toMatchObject([
-      newLeader(2, 1, part(2, [])),
+    const bench = electedBench();
+    bench.receive(0, followerInfo(1));
+    expect(bench.receive(0, ackEpoch(2, history(1, 3))).notes).toEqual(looks('better-history'));
+    expect(synchronisingBench().receive(1, ackEpoch(2, history(1, 3))).sent).toMatchObject([
+      newLeader(2, 1, catchUpPart(2, [])),
     ]);
   });
 
   test('[ZB8] it gives up if discovery or synchronisation takes too long', () => {
-    expect(prospect().timers).toEqual({ quorum: [600, 600] });
-    for (const desk of [prospect(), synchronising()]) {
-      expect(desk.step({ type: 'timeout', timer: 'heartbeat' }).order).toEqual([]);
-      expect(desk.timeout('quorum').notes).toEqual(looks('no-majority'));
+    expect(electedBench().timers).toEqual({ quorum: [600, 600] });
+    for (const bench of [electedBench(), synchronisingBench()]) {
+      expect(bench.step({ type: 'timeout', timer: 'heartbeat' }).order).toEqual([]);
+      expect(bench.timeout('quorum').notes).toEqual(looks('no-majority'));
     }
   });
 });
 
 describe('synchronisation and broadcast at the leader', () => {
   test('[ZB5] [ZB9] it commits its history and serves once a majority holds it', () => {
-    const desk = synchronising();
-    expect(desk.state).toMatchObject({ commitIndex: 0, leaderId: null, phase: 'synchronisation' });
-    const did = desk.receive(0, ackNewLeader(2, 2));
-    expect(did.sent).toEqual([{ ...upToDate(2, 2), to: [0] }]);
-    expect(did.notes).toEqual([{ note: 'established', epoch: 2, last: 2 }]);
-    expect(desk.state).toMatchObject({ lastApplied: 2, leaderId: r(2), phase: 'broadcast' });
-    expect(desk.receive(1, ackNewLeader(2, 2)).sent).toEqual([{ ...upToDate(2, 2), to: [1] }]);
+    const bench = synchronisingBench();
+    expect(bench.state).toMatchObject({ commitIndex: 0, leaderId: null, phase: 'synchronisation' });
+    const result = bench.receive(0, ackNewLeader(2, 2));
+    expect(result.sent).toEqual([{ ...upToDate(2, 2), to: [0] }]);
+    expect(result.notes).toEqual([{ note: 'established', epoch: 2, last: 2 }]);
+    expect(bench.state).toMatchObject({ lastApplied: 2, leaderId: r(2), phase: 'broadcast' });
+    expect(bench.receive(1, ackNewLeader(2, 2)).sent).toEqual([{ ...upToDate(2, 2), to: [1] }]);
   });
 
   test('[ZB5] its own acknowledgement may come last, and gets no answer', () => {
-    const desk = prospect();
-    desk.receive(0, followerInfo(1));
-    desk.loopback();
-    desk.receive(0, ackEpoch(2));
-    desk.receive(0, ackNewLeader(2, 2));
-    expect(desk.receive(1, ackNewLeader(2, 2)).notes).toMatchObject([{ note: 'established' }]);
-    expect(desk.loopback().sent).toEqual([]);
+    const bench = electedBench();
+    bench.receive(0, followerInfo(1));
+    bench.loopback();
+    bench.receive(0, ackEpoch(2));
+    bench.receive(0, ackNewLeader(2, 2));
+    expect(bench.receive(1, ackNewLeader(2, 2)).notes).toMatchObject([{ note: 'established' }]);
+    expect(bench.loopback().sent).toEqual([]);
   });
 
   test('[ZB7] [K4] it proposes before its write, and commits what a majority has written', () => {
-    const desk = leader();
-    const did = desk.request(request(203), request(204));
-    expect(did.order).toEqual(['Propose', 'persist', 'Ack']);
-    expect(did.sent).toEqual([
+    const bench = leaderBench();
+    const result = bench.request(request(203), request(204));
+    expect(result.order).toEqual(['Propose', 'persist', 'Ack']);
+    expect(result.sent).toEqual([
       { ...propose(2, 2, 2), to: [0, 1] },
       { ...ack(2, 4), to: [2] },
     ]);
-    expect([3, 4, 5].map((index) => desk.disk.has(logKey(index)))).toEqual([true, true, false]);
-    expect(desk.receive(0, ack(2, 3)).sent).toEqual([]);
-    desk.receive(0, ack(2, 2));
-    expect(desk.summary.match).toEqual({ [r(0)]: 3 });
-    expect(desk.loopback()).toMatchObject({
+    expect([3, 4, 5].map((index) => bench.disk.has(logKey(index)))).toEqual([true, true, false]);
+    expect(bench.receive(0, ack(2, 3)).sent).toEqual([]);
+    bench.receive(0, ack(2, 2));
+    expect(bench.summary.match).toEqual({ [r(0)]: 3 });
+    expect(bench.loopback()).toMatchObject({
       sent: [{ ...commit(2, 3), to: [0, 1] }],
       replies: [{ seq: 203 }],
     });
   });
 
   test('it cuts a long list of transactions into several proposals', () => {
-    expect(leader().request(...longRequests(12)).sent).toMatchObject([
+    expect(leaderBench().request(...longRequests(12)).sent).toMatchObject([
       { after: 2, entries: { length: 10 } },
       { after: 12, entries: { length: 2 } },
       ack(2, 14),
@@ -157,232 +159,238 @@ describe('synchronisation and broadcast at the leader', () => {
     ['of a transaction that it has not proposed', ack(2, 3)],
     ['of a ping that it has not sent', ack(2, 2, 1)],
   ])('[ZB7] it ignores an acknowledgement %s', (_, message) => {
-    leader().ignores(1, message);
-    synchronising().ignores(1, message);
+    leaderBench().ignores(1, message);
+    synchronisingBench().ignores(1, message);
   });
 
   test('it numbers its pings, and answers a read once a majority has answered a later one', () => {
-    const desk = leader();
-    expect(desk.timeout('heartbeat').sent).toEqual([{ ...ping(2, 2, 2, 1), to: [0, 1] }]);
-    expect(desk.timers['heartbeat']).toEqual([50, 50]);
-    expect(desk.query().sent).toMatchObject([ping(2, 2, 2, 2)]);
-    expect(desk.receive(0, ack(2, 2, 1)).replies).toEqual([]);
-    expect(desk.receive(1, ack(2, 2, 2)).replies).toMatchObject([{ type: 'read' }]);
-    desk.receive(1, ack(2, 2, 0));
-    expect(desk.query(2).sent).toMatchObject([ping(2, 2, 2, 3)]);
+    const bench = leaderBench();
+    expect(bench.timeout('heartbeat').sent).toEqual([{ ...ping(2, 2, 2, 1), to: [0, 1] }]);
+    expect(bench.timers['heartbeat']).toEqual([50, 50]);
+    expect(bench.query().sent).toMatchObject([ping(2, 2, 2, 2)]);
+    expect(bench.receive(0, ack(2, 2, 1)).replies).toEqual([]);
+    expect(bench.receive(1, ack(2, 2, 2)).replies).toMatchObject([{ type: 'read' }]);
+    bench.receive(1, ack(2, 2, 0));
+    expect(bench.query(2).sent).toMatchObject([ping(2, 2, 2, 3)]);
   });
 
   test.each([ack(2, 2), getHistory(2, 0)])(
     '[ZB8] it stays while a follower sends $type',
     (message) => {
-      const desk = leader();
-      desk.timeout('quorum');
-      desk.receive(1, message);
-      expect(desk.timeout('quorum').notes).toEqual([]);
-      expect(desk.timeout('quorum').notes).toEqual(looks('no-majority'));
+      const bench = leaderBench();
+      bench.timeout('quorum');
+      bench.receive(1, message);
+      expect(bench.timeout('quorum').notes).toEqual([]);
+      expect(bench.timeout('quorum').notes).toEqual(looks('no-majority'));
     },
   );
 
   test('it gives its history in its own epoch only, and nobody else does', () => {
-    expect(leader().receive(1, getHistory(2, 0)).sent).toEqual([
-      { ...newLeader(2, 0, part(0, [1, 1], { commit: 2 })), to: [1] },
+    expect(leaderBench().receive(1, getHistory(2, 0)).sent).toEqual([
+      { ...newLeader(2, 0, catchUpPart(0, [1, 1], { commit: 2 })), to: [1] },
     ]);
-    leader().ignores(1, getHistory(1, 0));
-    leader().ignores(1, getHistory(3, 0));
+    leaderBench().ignores(1, getHistory(1, 0));
+    leaderBench().ignores(1, getHistory(3, 0));
     for (const message of [getHistory(3, 0), followerInfo(0), ackEpoch(3), ack(3, 0)])
-      follower().ignores(1, message);
+      followerBench().ignores(1, message);
   });
 
   test('[K11] repeated questions of either kind draw two full answers in a period', () => {
-    const desk = leader();
-    desk.request(...longRequests(10));
+    const bench = leaderBench();
+    bench.request(...longRequests(10));
     const questions = [getHistory(2, 0), ackEpoch(2), getHistory(2, 1), ackEpoch(2, history(1, 2))];
-    const answers = () => questions.flatMap((question) => desk.receive(1, question).sent).length;
+    const answers = () => questions.flatMap((question) => bench.receive(1, question).sent).length;
     expect(answers()).toBe(3);
-    desk.timeout('loans');
+    bench.timeout('loans');
     expect(answers()).toBe(2);
-    expect(desk.step({ type: 'wake', elapsedTicks: 1 }).armed).toContain('loans');
+    expect(bench.step({ type: 'wake', elapsedTicks: 1 }).armed).toContain('loans');
   });
 });
 
 describe('a follower', () => {
   test('repeats its question until broadcast begins, and gives up on a silent leader', () => {
-    for (const desk of [discovering([1]), promised([1])]) {
-      const asks = [{ ...followerInfo(desk.state.currentTerm), to: [2] }];
-      expect(desk.timeout('retry')).toMatchObject({ sent: asks, armed: ['retry'] });
-      expect(desk.timeout('election').notes).toEqual(looks('no-leader'));
+    for (const bench of [discoveryBench([1]), promisedBench([1])]) {
+      const asks = [{ ...followerInfo(bench.state.currentTerm), to: [2] }];
+      expect(bench.timeout('retry')).toMatchObject({ sent: asks, armed: ['retry'] });
+      expect(bench.timeout('election').notes).toEqual(looks('no-leader'));
     }
-    expect(follower().timeout('retry')).toMatchObject({ sent: [], armed: [], notes: [] });
+    expect(followerBench().timeout('retry')).toMatchObject({ sent: [], armed: [], notes: [] });
   });
 
-  test.each([newEpoch(4), newLeader(3, 0, part(0, [3])), propose(3, 0), ping(3, 0), commit(3, 1)])(
-    'takes $type only from its leader',
-    (message) => {
-      follower([1]).ignores(1, message);
-      if (message.type !== 'Ping') looking(0).ignores(2, message);
-    },
-  );
+  test.each([
+    newEpoch(4),
+    newLeader(3, 0, catchUpPart(0, [3])),
+    propose(3, 0),
+    ping(3, 0),
+    commit(3, 1),
+  ])('takes $type only from its leader', (message) => {
+    followerBench([1]).ignores(1, message);
+    if (message.type !== 'Ping') lookingBench(0).ignores(2, message);
+  });
 
   test('[ZB2] writes its promise before it gives it, and repeats it', () => {
-    const desk = discovering([1]);
-    const did = desk.receive(2, newEpoch(3));
-    expect(did).toMatchObject({
+    const bench = discoveryBench([1]);
+    const result = bench.receive(2, newEpoch(3));
+    expect(result).toMatchObject({
       order: ['persist', 'AckEpoch'],
       notes: [{ note: 'promised', epoch: 3, leader: r(2) }],
     });
-    expect(did.sent).toEqual([{ ...ackEpoch(3, history(1, 1)), to: [2] }]);
-    expect(desk.receive(2, newEpoch(3))).toMatchObject({
+    expect(result.sent).toEqual([{ ...ackEpoch(3, history(1, 1)), to: [2] }]);
+    expect(bench.receive(2, newEpoch(3))).toMatchObject({
       order: ['AckEpoch'],
-      sent: did.sent,
+      sent: result.sent,
       armed: ['election', 'retry'],
     });
-    desk.ignores(2, newEpoch(2));
+    bench.ignores(2, newEpoch(2));
   });
 
   test('[ZB2] gives no promise to another leader of the same epoch, also after a restart', () => {
-    const desk = started({ self: 0, disk: promised().written });
-    desk.receive(1, ping(3, 0));
-    expect(desk.receive(1, newEpoch(3)).sent).toMatchObject([ackEpoch(3, history(), false)]);
+    const bench = startBench({ self: 0, disk: promisedBench().written });
+    bench.receive(1, ping(3, 0));
+    expect(bench.receive(1, newEpoch(3)).sent).toMatchObject([ackEpoch(3, history(), false)]);
   });
 
   test('[ZB2] a newer epoch of its leader ends broadcast', () => {
-    const desk = follower();
-    desk.receive(2, propose(3, 1));
-    desk.receive(2, newEpoch(4));
-    expect(desk.state).toMatchObject({ phase: 'discovery', leaderId: null, role: { copy: null } });
-    desk.ignores(2, propose(3, 0));
-    expect(follower().receive(2, ping(4, 0)).sent).toMatchObject([followerInfo(3)]);
-    promised().ignores(2, ping(4, 0));
+    const bench = followerBench();
+    bench.receive(2, propose(3, 1));
+    bench.receive(2, newEpoch(4));
+    expect(bench.state).toMatchObject({ phase: 'discovery', leaderId: null, role: { copy: null } });
+    bench.ignores(2, propose(3, 0));
+    expect(followerBench().receive(2, ping(4, 0)).sent).toMatchObject([followerInfo(3)]);
+    promisedBench().ignores(2, ping(4, 0));
   });
 
   test('[ZB4] writes history and label at once, and then acknowledges', () => {
-    const desk = promised([1, 1, 1]);
-    const did = desk.receive(2, newLeader(3, 1, part(1, [2])));
-    expect(did).toMatchObject({ order: ['persist', 'AckNewLeader'], armed: ['election', 'retry'] });
-    expect(did.sent).toEqual([{ ...ackNewLeader(3, 2), to: [2] }]);
-    expect(did.notes.at(-1)).toEqual({ note: 'synchronised', epoch: 3, last: 2 });
-    expect(desk.state).toMatchObject({
+    const bench = promisedBench([1, 1, 1]);
+    const result = bench.receive(2, newLeader(3, 1, catchUpPart(1, [2])));
+    expect(result).toMatchObject({
+      order: ['persist', 'AckNewLeader'],
+      armed: ['election', 'retry'],
+    });
+    expect(result.sent).toEqual([{ ...ackNewLeader(3, 2), to: [2] }]);
+    expect(result.notes.at(-1)).toEqual({ note: 'synchronised', epoch: 3, last: 2 });
+    expect(bench.state).toMatchObject({
       phase: 'synchronisation',
       leaderId: null,
       role: { copy: null },
     });
-    const restarted = started({ self: 0, disk: desk.written });
+    const restarted = startBench({ self: 0, disk: bench.written });
     expect([restarted.terms, restarted.state.currentEpoch]).toEqual([[1, 2], 3]);
   });
 
   test('[ZB4] asks for all after its commit index if it does not share the zxid before the part', () => {
-    const desk = promised([1, 1]);
-    const first = newLeader(3, 2, part(2, [2]));
-    expect(desk.receive(2, first).sent).toEqual([{ ...getHistory(3, 0), to: [2] }]);
-    expect(desk.receive(2, first).sent).toEqual([]);
-    expect(desk.timeout('retry').sent).toMatchObject([getHistory(3, 0)]);
-    expect(desk.receive(2, newLeader(3, 0, part(0, [1, 2], { last: 3 }))).sent).toMatchObject([
-      getHistory(3, 2),
-    ]);
-    expect([desk.terms, desk.state.currentEpoch]).toEqual([[1, 1], 1]);
-    desk.receive(2, first);
-    expect([desk.terms, desk.state.currentEpoch]).toEqual([[1, 2, 2], 3]);
+    const bench = promisedBench([1, 1]);
+    const first = newLeader(3, 2, catchUpPart(2, [2]));
+    expect(bench.receive(2, first).sent).toEqual([{ ...getHistory(3, 0), to: [2] }]);
+    expect(bench.receive(2, first).sent).toEqual([]);
+    expect(bench.timeout('retry').sent).toMatchObject([getHistory(3, 0)]);
+    expect(
+      bench.receive(2, newLeader(3, 0, catchUpPart(0, [1, 2], { last: 3 }))).sent,
+    ).toMatchObject([getHistory(3, 2)]);
+    expect([bench.terms, bench.state.currentEpoch]).toEqual([[1, 1], 1]);
+    bench.receive(2, first);
+    expect([bench.terms, bench.state.currentEpoch]).toEqual([[1, 2, 2], 3]);
   });
 
   test('[ZB4] takes no history of another epoch, and no damaged snapshot', () => {
-    const desk = promised([1]);
-    desk.ignores(2, newLeader(2, 0, part(0, [])));
-    desk.ignores(2, newLeader(4, 0, part(0, [])));
-    expect(desk.receive(2, newLeader(3, 0, snapshotPart(5, 2, 'no snapshot'))).order).toEqual([]);
-    expect(desk.receive(2, newLeader(3, 0, snapshotPart(5, 2))).sent).toMatchObject([
+    const bench = promisedBench([1]);
+    bench.ignores(2, newLeader(2, 0, catchUpPart(0, [])));
+    bench.ignores(2, newLeader(4, 0, catchUpPart(0, [])));
+    expect(bench.receive(2, newLeader(3, 0, snapshotPart(5, 2, 'no snapshot'))).order).toEqual([]);
+    expect(bench.receive(2, newLeader(3, 0, snapshotPart(5, 2))).sent).toMatchObject([
       ackNewLeader(3, 5),
     ]);
   });
 
   test('[ZB4] a late NewLeader does not shorten what it has acknowledged', () => {
-    const desk = follower([1, 3]);
-    expect(desk.receive(2, newLeader(3, 0, part(0, [1])))).toMatchObject({
+    const bench = followerBench([1, 3]);
+    expect(bench.receive(2, newLeader(3, 0, catchUpPart(0, [1])))).toMatchObject({
       sent: [ackNewLeader(3, 2)],
       notes: [],
     });
-    expect(desk.state.phase).toBe('broadcast');
+    expect(bench.state.phase).toBe('broadcast');
   });
 
   test.each([propose(3, 1), ping(3, 1), commit(3, 1), upToDate(3, 1)])(
     '[ZB4] takes no $type before the history',
     (message) => {
-      promised([1]).ignores(2, message);
-      follower([1]).ignores(2, { ...message, epoch: 2 });
+      promisedBench([1]).ignores(2, message);
+      followerBench([1]).ignores(2, { ...message, epoch: 2 });
     },
   );
 
   test('[ZB6] [ZB7] writes the proposals that it lacks, and then acknowledges', () => {
-    const desk = follower([3]);
-    const did = desk.receive(2, propose(3, 0, 3));
-    expect(did).toMatchObject({
+    const bench = followerBench([3]);
+    const result = bench.receive(2, propose(3, 0, 3));
+    expect(result).toMatchObject({
       order: ['persist', 'Ack'],
       sent: [{ ...ack(3, 3), to: [2] }],
       armed: ['election'],
     });
-    expect(started({ self: 0, disk: desk.written }).state.log.entries).toEqual(
+    expect(startBench({ self: 0, disk: bench.written }).state.log.entries).toEqual(
       propose(3, 0, 3).entries,
     );
-    expect(desk.receive(2, propose(3, 1)).order).toEqual([]);
-    expect(desk.state).toMatchObject({ commitIndex: 0, leaderId: r(2) });
+    expect(bench.receive(2, propose(3, 1)).order).toEqual([]);
+    expect(bench.state).toMatchObject({ commitIndex: 0, leaderId: r(2) });
   });
 
   test.each([commit, upToDate])(
     '[ZB7] commits up to the end of its history, and never less than before',
     (tells) => {
-      const desk = follower([3, 3]);
-      expect(desk.receive(2, tells(3, 5)).order).toEqual([]);
-      desk.receive(2, tells(3, 1));
-      expect(desk.state).toMatchObject({ commitIndex: 2, lastApplied: 2 });
+      const bench = followerBench([3, 3]);
+      expect(bench.receive(2, tells(3, 5)).order).toEqual([]);
+      bench.receive(2, tells(3, 1));
+      expect(bench.state).toMatchObject({ commitIndex: 2, lastApplied: 2 });
     },
   );
 
   test('answers a ping with its round', () => {
-    const desk = follower([3, 3]);
-    expect(desk.receive(2, ping(3, 2, 1, 7)).sent).toEqual([{ ...ack(3, 2, 7), to: [2] }]);
-    expect(desk.state.commitIndex).toBe(1);
+    const bench = followerBench([3, 3]);
+    expect(bench.receive(2, ping(3, 2, 1, 7)).sent).toEqual([{ ...ack(3, 2, 7), to: [2] }]);
+    expect(bench.state.commitIndex).toBe(1);
   });
 
   test.each([propose(3, 2, 2), ping(3, 2)])(
     '[ZB6] asks once for a gap that a $type shows',
     (message) => {
-      const desk = follower([3]);
-      const asks = () => desk.receive(2, message).sent.filter(({ type }) => type === 'GetHistory');
+      const bench = followerBench([3]);
+      const asks = () => bench.receive(2, message).sent.filter(({ type }) => type === 'GetHistory');
       expect(asks()).toEqual([{ ...getHistory(3, 1), to: [2] }]);
       expect(asks()).toEqual([]);
-      expect(desk.terms).toEqual([3]);
-      expect(desk.receive(2, newLeader(3, 3, part(1, [3]))).sent).toMatchObject([
+      expect(bench.terms).toEqual([3]);
+      expect(bench.receive(2, newLeader(3, 3, catchUpPart(1, [3]))).sent).toMatchObject([
         ackNewLeader(3, message.type === 'Ping' ? 2 : 4),
       ]);
     },
   );
 
-  test.each([promised, follower])(
+  test.each([promisedBench, followerBench])(
     '[ZB6] needs to fetch only its gap, since it keeps the proposals that follow it',
     (make) => {
-      const desk = make();
-      desk.receive(2, newLeader(3, 0, part(0, [3], { last: 2 })));
-      desk.receive(2, propose(3, 2, 2));
-      desk.receive(2, propose(2, 4));
-      desk.receive(2, commit(3, 0));
-      expect(desk.receive(2, newLeader(3, 3, part(1, [3]))).sent).toMatchObject([
+      const bench = make();
+      bench.receive(2, newLeader(3, 0, catchUpPart(0, [3], { last: 2 })));
+      bench.receive(2, propose(3, 2, 2));
+      bench.receive(2, propose(2, 4));
+      bench.receive(2, commit(3, 0));
+      expect(bench.receive(2, newLeader(3, 3, catchUpPart(1, [3]))).sent).toMatchObject([
         ackNewLeader(3, 4),
       ]);
-      expect(desk.state.log.entries).toEqual(propose(3, 0, 4).entries);
+      expect(bench.state.log.entries).toEqual(propose(3, 0, 4).entries);
     },
   );
 
   test('[ZB6] keeps proposals that fill the gap before the answer does', () => {
-    const desk = follower();
-    desk.receive(2, ping(3, 1));
-    desk.receive(2, propose(3, 0, 2));
-    desk.receive(2, newLeader(3, 0, part(0, [3])));
-    expect(desk.terms).toEqual([3, 3]);
+    const bench = followerBench();
+    bench.receive(2, ping(3, 1));
+    bench.receive(2, propose(3, 0, 2));
+    bench.receive(2, newLeader(3, 0, catchUpPart(0, [3])));
+    expect(bench.terms).toEqual([3, 3]);
   });
 
   test('forwards the requests of its clients to its leader, and hands the answers back', () => {
-    const desk = follower();
+    const bench = followerBench();
     const asked = request(1);
-    expect(desk.request(asked).sent).toEqual([
+    expect(bench.request(asked).sent).toEqual([
       { type: 'ForwardRequests', requests: [asked], to: [2] },
     ]);
     const reply = {
@@ -393,7 +401,7 @@ describe('a follower', () => {
       leader: r(2),
     } as const;
     expect(
-      desk.receive(2, { type: 'ForwardReplies', replies: [{ client: asked.client, reply }] })
+      bench.receive(2, { type: 'ForwardReplies', replies: [{ client: asked.client, reply }] })
         .replies,
     ).toEqual([reply]);
   });

@@ -4,23 +4,23 @@ import { stepsAt, type Script } from '#protocols/shared/checking/schedule.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import { zabHarness } from '#protocols/zab/testing/index.ts';
 import * as schedules from '#protocols/zab/testing/schedules.ts';
-import { modes, runScript } from '#runtime/simulator/run.ts';
-import { measure } from '#features/reference/exhibits/comparison/comparison.ts';
-import { faults } from '#features/reference/exhibits/comparison/faults.ts';
-import { logsOf, played } from '../../ui/screens/alone/played.ts';
-import { ClusterWorld } from '../fixtures/cluster-world.ts';
+import { simulationModes, runScript } from '#runtime/simulator/run.ts';
+import { measureProtocol } from '#features/reference/exhibits/comparison/measure-protocol.ts';
+import { comparisonFaults } from '#features/reference/exhibits/comparison/faults.ts';
+import { formatLogs, playTimeline } from '../../ui/screens/alone/timeline-helpers.ts';
+import { TestCluster } from '../fixtures/test-cluster.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';
 import { r } from '../fixtures/ids.ts';
-import { playLies, safeRuns } from '../../runtime/simulator/runs.ts';
+import { runScriptExpectingLies, expectSafeRuns } from '../../runtime/simulator/checked-runs.ts';
 
 const harness = harnessOf('zab');
 const { byHand, crash, deliver, deliverAll, dropAll, restart, ring, write } = schedules;
 
 /** The logs at the end of `script`, and all events in words. No invariant may be violated. */
 async function ending(script: Script) {
-  const { last, run, story } = await played(script);
-  expect(story.violation).toBeNull();
-  return { logs: logsOf(last), told: run.events.map(({ text }) => text).join('\n') };
+  const { last, run, observer } = await playTimeline(script);
+  expect(observer.violation).toBeNull();
+  return { logs: formatLogs(last), told: run.events.map(({ text }) => text).join('\n') };
 }
 
 /** S3 leads epoch 1, and has committed “tea”. */
@@ -150,22 +150,22 @@ describe('scenarios', () => {
       4,
     ],
   ])('[ZB10] %s', (_, cuts, leader) => {
-    const world = new ClusterWorld(5, zabHarness);
-    world.stop = (from, to) =>
+    const cluster = new TestCluster(5, zabHarness);
+    cluster.stop = (from, to) =>
       cuts.some((ends) => ends.map(r).includes(from) && ends.map(r).includes(to));
     for (let i = 0; i < 5; i++) {
-      world.crash(i);
-      world.restart(i);
+      cluster.crash(i);
+      cluster.restart(i);
     }
-    world.run(4 * profiles.fast.electionTicksMax);
-    expect(world.simulation.leader()).toBe(leader);
+    cluster.run(4 * profiles.fast.electionTicksMax);
+    expect(cluster.simulation.leader()).toBe(leader);
   });
 });
 
 test.each([3, 5, 7])(
   '%i replicas send 3(n − 1) messages for a command, and 6 for each follower of a new leader',
   (nodes) => {
-    const work = measure(harness, { fault: faults[0], nodes, seed: 1 });
+    const work = measureProtocol(harness, { fault: comparisonFaults[0], nodes, seed: 1 });
     let next = work.next();
     while (!next.done) next = work.next();
     const { alone, streamed, extra } = next.value;
@@ -179,8 +179,8 @@ test.each([3, 5, 7])(
   },
 );
 
-test.each(modes)('a single replica decides under random faults in mode %s', (mode) => {
-  safeRuns(harness, [{ seed: 1, nodes: 1, mode, eventsMax: 3_000 }]);
+test.each(simulationModes)('a single replica decides under random faults in mode %s', (mode) => {
+  expectSafeRuns(harness, [{ seed: 1, nodes: 1, mode, eventsMax: 3_000 }]);
 });
 
 describe('one liar is enough', () => {
@@ -213,6 +213,6 @@ describe('one liar is enough', () => {
     ['ZL3', 'ZBI3', [turn(2, 'ZL3'), write(2, 'pizza'), deliverAll]],
   ])('%s violates %s', (_, id, moves) => {
     const script = byHand('a test', 3, [...begun, ...moves]);
-    expect(playLies({ harness }, script).violation?.id).toBe(id);
+    expect(runScriptExpectingLies({ harness }, script).violation?.id).toBe(id);
   });
 });

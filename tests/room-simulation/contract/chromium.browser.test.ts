@@ -1,21 +1,21 @@
 import { onTestFinished, test } from 'vitest';
-import { browserMember } from '#runtime/platform/browser-member.ts';
-import { openPage } from '../../runtime/room/pages.ts';
+import { browserMemberPlatform } from '#runtime/platform/browser-member.ts';
+import { openIframePage } from '../../runtime/room/iframe-pages.ts';
 import type * as memberPage from './member-page.ts';
 import { platformSuite } from './platform-suite.ts';
-import type { Rig } from './rig.ts';
+import type { PlatformTestRig } from './rig.ts';
 
 const pageUrl = new URL('./member-page.ts', import.meta.url).href;
 
-const rig: Rig = {
-  platform: browserMember,
+const rig: PlatformTestRig = {
+  platform: browserMemberPlatform,
   // Vite's server has the signaling server as a plugin.
   origin: location.origin,
   async openPage() {
-    const page = await openPage<typeof memberPage>(pageUrl);
+    const page = await openIframePage<typeof memberPage>(pageUrl);
     const end = (): void => page.close();
     onTestFinished(end);
-    return { platform: page.module.browserMember, end };
+    return { platform: page.module.browserMemberPlatform, end };
   },
   // No service uses this port, and browsers do not block it.
   originWithoutServer: () => 'http://127.0.0.1:4',

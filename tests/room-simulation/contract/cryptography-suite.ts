@@ -1,17 +1,17 @@
 /** The contract of signatures, shared secrets and randomness. noble is the reference. */
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { expect } from 'vitest';
-import { pairSecret } from '#runtime/host/crypto/pair-secret.ts';
+import { sharedSecretOf } from '#runtime/host/crypto/key-agreement.ts';
 import { createIdentity } from '#runtime/room/seats/identity.ts';
 import { present } from '../../setup/present.ts';
-import { range, type RigTest } from './rig.ts';
+import { range, type ContractTest } from './rig.ts';
 
 const message = Uint8Array.of(1, 2, 3);
 /** No point of the curve has y = 2. */
 const offCurveKey = Uint8Array.of(2, ...new Uint8Array(31));
 const smallOrderKey = ed25519.Point.ZERO.toBytes();
 
-export function cryptographySuite(test: RigTest): void {
+export function cryptographySuite(test: ContractTest): void {
   test("noble accepts its signatures, and it accepts its own and noble's", async ({ platform }) => {
     const { crypto } = platform;
     const ana = createIdentity(platform);
@@ -45,7 +45,7 @@ export function cryptographySuite(test: RigTest): void {
     const ben = createIdentity(platform);
     const agreeAsAna = platform.crypto.createAgree(ana.secretKey);
     const agreeAsBen = platform.crypto.createAgree(ben.secretKey);
-    const secret = present(pairSecret(ana.secretKey, ben.publicKey));
+    const secret = present(sharedSecretOf(ana.secretKey, ben.publicKey));
     expect(await agreeAsAna(ben.publicKey)).toEqual(secret);
     expect(await agreeAsBen(ana.publicKey)).toEqual(secret);
     expect([await agreeAsAna(offCurveKey), await agreeAsAna(smallOrderKey)]).toEqual([null, null]);
@@ -53,7 +53,7 @@ export function cryptographySuite(test: RigTest): void {
 
   test('slow work runs later, and in order', async ({ platform }) => {
     const done: number[] = [];
-    const turns = range(3).map((i) => platform.crypto.inTurn(() => done.push(i)));
+    const turns = range(3).map((i) => platform.crypto.runInTimeSlice(() => done.push(i)));
     expect(done).toEqual([]);
     expect(await Promise.all(turns)).toEqual([1, 2, 3]);
   });

@@ -1,20 +1,23 @@
 /** The contract of data channels. The test carries their offers and answers. */
 import { expect } from 'vitest';
-import type { Attempt, AttemptOptions } from '#runtime/mesh/webrtc/attempt.ts';
+import type {
+  ChannelAttempt,
+  ChannelAttemptOptions,
+} from '#runtime/mesh/webrtc/channel-attempt.ts';
 import type { MemberPlatform } from '#runtime/platform/platform.ts';
 import { r } from '../../protocols/fixtures/ids.ts';
 import { present } from '../../setup/present.ts';
-import { quietMs, range, until, type Rig, type RigTest } from './rig.ts';
+import { quietPeriodMs, range, waitUntil, type PlatformTestRig, type ContractTest } from './rig.ts';
 
 const frameBytes = 16_000;
 
 /** One end of a channel, which keeps its events. Candidates are left out, because their number varies. */
 export class ChannelEnd {
-  readonly attempt: Attempt;
+  readonly attempt: ChannelAttempt;
   readonly events: string[] = [];
   other: ChannelEnd | null = null;
 
-  constructor({ webRtc }: MemberPlatform, role: AttemptOptions['role']) {
+  constructor({ webRtc }: MemberPlatform, role: ChannelAttemptOptions['role']) {
     const peer = r(role === 'dialling' ? 1 : 0);
     this.attempt = webRtc.start(
       { peer, id: '0'.repeat(16), role, iceServers: [] },
@@ -50,8 +53,8 @@ export class ChannelEnd {
     for (const i of range(count)) this.attempt.send(new Uint8Array(bytes).fill(i));
   }
 
-  pulse(): Promise<number | null> {
-    return present(this.attempt.pulse?.());
+  iceResponses(): Promise<number | null> {
+    return present(this.attempt.iceResponses?.());
   }
 }
 
@@ -67,15 +70,15 @@ export function dial(near: MemberPlatform, far: MemberPlatform): Ends {
 }
 
 /** Resolves when both ends are open. */
-export async function connect(rig: Rig, far = rig.platform): Promise<Ends> {
+export async function connect(rig: PlatformTestRig, far = rig.platform): Promise<Ends> {
   const ends = dial(rig.platform, far);
-  await until(rig, () => ends.every(({ events }) => events.includes('opened')));
+  await waitUntil(rig, () => ends.every(({ events }) => events.includes('opened')));
   return ends;
 }
 
 /** Declares a test with an open channel, and closes that afterwards. */
-function withChannel(test: RigTest) {
-  return (title: string, body: (rig: Rig, ends: Ends) => Promise<void>): void =>
+function withChannel(test: ContractTest) {
+  return (title: string, body: (rig: PlatformTestRig, ends: Ends) => Promise<void>): void =>
     test(title, async (rig) => {
       const ends = await connect(rig);
       await body(rig, ends);
@@ -83,7 +86,7 @@ function withChannel(test: RigTest) {
     });
 }
 
-export function dataChannelSuite(test: RigTest): void {
+export function dataChannelSuite(test: ContractTest): void {
   openChannelTests(withChannel(test));
   endTests(test);
 }
@@ -92,7 +95,7 @@ function openChannelTests(test: ReturnType<typeof withChannel>): void {
   test('an offer and an answer open both ends, on a direct path', async (rig, [near, far]) => {
     expect(near.events).toEqual(['made', 'offer', 'opened']);
     expect(far.events).toEqual(['made', 'answer', 'opened']);
-    await until(rig, () => near.attempt.path !== null);
+    await waitUntil(rig, () => near.attempt.path !== null);
     expect(near.attempt).toMatchObject({ isOpening: false, peer: r(1), path: 'direct' });
   });
 
@@ -110,15 +113,15 @@ function openChannelTests(test: ReturnType<typeof withChannel>): void {
     const inboxes = ends.map((end) => end.listen());
     for (const end of ends) end.sendNumbered(100);
     expect(inboxes).toEqual([[], []]);
-    await until(rig, () => inboxes.flat().length === 200);
+    await waitUntil(rig, () => inboxes.flat().length === 200);
     expect(inboxes).toEqual([range(100), range(100)]);
   });
 
   test('early messages wait for a receiver', async (rig, [near, far]) => {
     near.sendNumbered(3);
-    await rig.wait(quietMs);
+    await rig.wait(quietPeriodMs);
     const inbox = far.listen();
-    await until(rig, () => inbox.length === 3);
+    await waitUntil(rig, () => inbox.length === 3);
     expect(inbox).toEqual(range(3));
   });
 
@@ -129,22 +132,22 @@ function openChannelTests(test: ReturnType<typeof withChannel>): void {
     attempt.onDrain(() => drains.push(attempt.bufferedAmount));
     near.sendNumbered(10, frameBytes);
     expect([attempt.bufferedAmount, drains]).toEqual([10 * frameBytes, []]);
-    await until(rig, () => attempt.bufferedAmount === 0 && drains.length > 0);
+    await waitUntil(rig, () => attempt.bufferedAmount === 0 && drains.length > 0);
     expect(drains).toHaveLength(1);
     expect(drains[0]).toBeLessThanOrEqual(frameBytes);
   });
 
   test('the pulse rises without messages, and ends with the channel', async (rig, [near]) => {
-    await until(rig, async () => (await near.pulse()) !== null);
-    const first = present(await near.pulse());
-    await until(rig, async () => present(await near.pulse()) > first);
+    await waitUntil(rig, async () => (await near.iceResponses()) !== null);
+    const first = present(await near.iceResponses());
+    await waitUntil(rig, async () => present(await near.iceResponses()) > first);
     near.attempt.close();
-    await until(rig, async () => (await near.pulse()) === null);
+    await waitUntil(rig, async () => (await near.iceResponses()) === null);
     expect(near.eventsSinceOpen).toEqual(['over']);
   });
 }
 
-function endTests(test: RigTest): void {
+function endTests(test: ContractTest): void {
   test('`close` sends what is buffered, and calls `onClose` only at the other end', async (rig) => {
     const [near, far] = await connect(rig);
     const atNear = near.listen();
@@ -154,18 +157,18 @@ function endTests(test: RigTest): void {
     expect(near.eventsSinceOpen).toEqual(['over']);
     for (const end of [near, far]) end.sendNumbered(1);
     near.attempt.close();
-    await until(rig, () => far.events.includes('closed'));
-    await rig.wait(quietMs);
+    await waitUntil(rig, () => far.events.includes('closed'));
+    await rig.wait(quietPeriodMs);
     expect({ atNear, atFar }).toEqual({ atNear: [], atFar: range(3) });
     expect([near.eventsSinceOpen, far.eventsSinceOpen]).toEqual([['over'], ['over', 'closed']]);
   });
 
   test('an attempt without an answer has no pulse, and no event after `close`', async (rig) => {
     const end = new ChannelEnd(rig.platform, 'dialling');
-    await until(rig, () => end.events.includes('offer'));
-    expect([end.attempt.isOpening, await end.pulse()]).toEqual([true, null]);
+    await waitUntil(rig, () => end.events.includes('offer'));
+    expect([end.attempt.isOpening, await end.iceResponses()]).toEqual([true, null]);
     end.attempt.close();
-    await rig.wait(quietMs);
+    await rig.wait(quietPeriodMs);
     expect([end.attempt.isOpening, end.events]).toEqual([false, ['made', 'offer']]);
   });
 
@@ -173,7 +176,7 @@ function endTests(test: RigTest): void {
     const other = await rig.openPage();
     const [near] = await connect(rig, other.platform);
     other.end();
-    await until(rig, () => near.events.includes('closed'));
+    await waitUntil(rig, () => near.events.includes('closed'));
     expect(near.eventsSinceOpen).toEqual(['over', 'closed']);
   });
 }

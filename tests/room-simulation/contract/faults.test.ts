@@ -4,7 +4,7 @@ import { delay } from '#runtime/tab/clock.ts';
 import { present } from '../../setup/present.ts';
 import { connect, dial } from './data-channel-suite.ts';
 import { createSeat } from './indexed-db-suite.ts';
-import { inboxOf, range, until } from './rig.ts';
+import { inboxOf, range, waitUntil } from './rig.ts';
 import { TestSocket } from './server-suite.ts';
 import { simulatedTest as test, type SimulatedRig } from './simulated-rig.ts';
 
@@ -55,11 +55,11 @@ describe('a data channel', () => {
     const [near, far] = await connect(rig, rig.openDevice('Ben').platform);
     const inbox = far.listen();
     present(rig.page.channels[0]).dieSilently();
-    const pulse = present(await near.pulse());
+    const iceResponses = present(await near.iceResponses());
     near.sendNumbered(1);
     await rig.wait(minuteMs);
     expect([inbox, near.eventsSinceOpen, far.eventsSinceOpen]).toEqual([[], [], []]);
-    expect(await near.pulse()).toBe(pulse);
+    expect(await near.iceResponses()).toBe(iceResponses);
   });
 
   test('outlasts a short sleep of the other device, but no long one', async (rig) => {
@@ -77,13 +77,13 @@ describe('a data channel', () => {
     const [near, far] = await connect(rig, platform);
     const inbox = far.listen();
     thread.freeze();
-    const pulse = present(await near.pulse());
+    const iceResponses = present(await near.iceResponses());
     near.sendNumbered(3);
     await rig.wait(minuteMs);
     expect(inbox).toEqual([]);
-    expect(await near.pulse()).toBeGreaterThan(pulse);
+    expect(await near.iceResponses()).toBeGreaterThan(iceResponses);
     thread.resume();
-    await until(rig, () => inbox.length === 3);
+    await waitUntil(rig, () => inbox.length === 3);
     expect(inbox).toEqual(range(3));
   });
 
@@ -143,7 +143,7 @@ describe('the disk of a seat', () => {
   test("is reported as lost when the site's data is cleared", async (rig) => {
     const { losses } = await createSeat(rig.platform);
     rig.tab.browser.clearData();
-    await until(rig, () => losses.length > 0);
+    await waitUntil(rig, () => losses.length > 0);
     expect(losses).toEqual([expect.stringContaining('may have been cleared')]);
     expect(await rig.platform.indexedDB().databases()).toEqual([]);
   });

@@ -4,10 +4,10 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 import { createIdentity } from '#runtime/room/seats/identity.ts';
 import { SeatConnection } from '#runtime/tab/storage/seat-connection.ts';
-import { deleteSeatDb, openSeatDb, reportedSeats } from '#runtime/tab/storage/seat-db.ts';
-import { formats } from '#runtime/version/formats.ts';
+import { deleteSeatDb, openSeatDb, listSeatDatabases } from '#runtime/tab/storage/seat-db.ts';
+import { storedFormats } from '#runtime/version/formats.ts';
 import { dumpDisk, restoreDisk } from '../../formats/seat-disk.ts';
-import { until, type RigTest } from './rig.ts';
+import { waitUntil, type ContractTest } from './rig.ts';
 
 export interface TestSeat {
   readonly id: MemberId;
@@ -27,13 +27,13 @@ export async function createSeat(platform: Platform): Promise<TestSeat> {
 const resultOf = <T>(request: IDBRequest<T>): Promise<T> =>
   new Promise((resolve) => request.addEventListener('success', () => resolve(request.result)));
 
-export function indexedDbSuite(test: RigTest): void {
+export function indexedDbSuite(test: ContractTest): void {
   transactionTests(test);
   connectionTests(test);
   versionTests(test);
 }
 
-function transactionTests(test: RigTest): void {
+function transactionTests(test: ContractTest): void {
   test('a committed write is a copy, and a new connection reads it', async ({ platform }) => {
     const { id, connection } = await createSeat(platform);
     const value = { term: 1 };
@@ -97,15 +97,15 @@ function transactionTests(test: RigTest): void {
   });
 }
 
-function connectionTests(test: RigTest): void {
+function connectionTests(test: ContractTest): void {
   test('a deletion tells open connections, and the seat does not come back', async (rig) => {
     const { platform } = rig;
     const { id, losses } = await createSeat(platform);
-    expect(await reportedSeats(platform)).toContain(id);
-    await until(rig, async () => (await deleteSeatDb(platform, id)).ok);
+    expect(await listSeatDatabases(platform)).toContain(id);
+    await waitUntil(rig, async () => (await deleteSeatDb(platform, id)).ok);
     expect(losses).toEqual([expect.stringContaining('deleted in another tab')]);
     expect(await openSeatDb(platform, id, 'existing')).toMatchObject({ ok: false, why: 'lost' });
-    expect(await reportedSeats(platform)).not.toContain(id);
+    expect(await listSeatDatabases(platform)).not.toContain(id);
   });
 
   test('a closed connection throws InvalidStateError, and a seat opens it again', async (rig) => {
@@ -130,19 +130,22 @@ function connectionTests(test: RigTest): void {
     for (const type of ['blocked', 'success']) {
       deletion.addEventListener(type, () => events.push(type));
     }
-    await until(rig, () => events.length >= 2);
+    await waitUntil(rig, () => events.length >= 2);
     expect(events).toEqual(['versionchange', 'blocked']);
     other.end();
-    await until(rig, () => events.includes('success'));
+    await waitUntil(rig, () => events.includes('success'));
   });
 }
 
-function versionTests(test: RigTest): void {
+function versionTests(test: ContractTest): void {
   test('a disk of another version stays as it is, and open in the tab that uses it', async (rig) => {
     const { platform } = rig;
     const factory = platform.indexedDB();
     const { id } = createIdentity(platform);
-    for (const version of [formats.seatDisk.version - 1, formats.seatDisk.version + 1]) {
+    for (const version of [
+      storedFormats.seatDisk.version - 1,
+      storedFormats.seatDisk.version + 1,
+    ]) {
       const disk = { version, stores: { identity: [['seat', 'its key']] } } as const;
       const inUse = await restoreDisk(factory, id, disk);
       const events: string[] = [];

@@ -3,12 +3,12 @@ import { describe } from 'vitest';
 import { cryptographySuite } from './cryptography-suite.ts';
 import { dataChannelSuite } from './data-channel-suite.ts';
 import { indexedDbSuite } from './indexed-db-suite.ts';
-import type { RigTest } from './rig.ts';
+import type { ContractTest } from './rig.ts';
 import { fetchSuite, socketSuite } from './server-suite.ts';
 import { broadcastSuite, lockSuite, notesSuite } from './tabs-suite.ts';
 import { clockSuite, portSuite, workerSuite } from './threads-suite.ts';
 
-export function platformSuite(test: RigTest): void {
+export function platformSuite(test: ContractTest): void {
   describe('the clock', () => clockSuite(test));
   describe('ports', () => portSuite(test));
   describe('workers', () => workerSuite(test));

@@ -7,7 +7,7 @@ export interface OtherPage {
   end(): void;
 }
 
-export interface Rig {
+export interface PlatformTestRig {
   /** Of the page that runs the test. */
   readonly platform: MemberPlatform;
   /** The origin of a signaling server. */
@@ -20,14 +20,20 @@ export interface Rig {
 }
 
 /** Declares a test. Time passes while `body` waits. */
-export type RigTest<R = Rig> = (title: string, body: (rig: R) => Promise<void>) => void;
+export type ContractTest<R = PlatformTestRig> = (
+  title: string,
+  body: (rig: R) => Promise<void>,
+) => void;
 
 const pollMs = 10;
 /** Time for an event that must not come, in ms. A slow machine can only make such a test pass. */
-export const quietMs = 200;
+export const quietPeriodMs = 200;
 
 /** Waits until `isDone`. Only the time limit of the test ends a wait in vain. */
-export async function until(rig: Rig, isDone: () => boolean | Promise<boolean>): Promise<void> {
+export async function waitUntil(
+  rig: PlatformTestRig,
+  isDone: () => boolean | Promise<boolean>,
+): Promise<void> {
   while (!(await isDone())) await rig.wait(pollMs);
 }
 

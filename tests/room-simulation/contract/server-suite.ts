@@ -3,17 +3,17 @@ import { bytesToHex, concatBytes, hexToBytes, utf8ToBytes } from '@noble/hashes/
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { expect } from 'vitest';
 import {
-  closeReasons,
-  proofText,
+  socketCloseCodes,
+  keyProofText,
   signalingLimits,
   signalPath,
-  type ToServer,
-  type ToTab,
+  type MessageToServer,
+  type MessageToTab,
 } from '#signaling/rules/messages.ts';
 import type { MemberPlatform, Socket } from '#runtime/platform/platform.ts';
 import { createIdentity, type Identity } from '#runtime/room/seats/identity.ts';
 import { present } from '../../setup/present.ts';
-import { quietMs, range, until, type Rig, type RigTest } from './rig.ts';
+import { quietPeriodMs, range, waitUntil, type PlatformTestRig, type ContractTest } from './rig.ts';
 
 /** RFC 6455 §7.4.1. */
 const abnormalClosure = 1006;
@@ -22,16 +22,16 @@ const messageTooBig = 1009;
 /** A socket that keeps its events. */
 export class TestSocket {
   readonly socket: Socket;
-  readonly texts: ToTab[] = [];
+  readonly texts: MessageToTab[] = [];
   readonly binaries: unknown[] = [];
   readonly closeCodes: number[] = [];
-  readonly #rig: Rig;
+  readonly #rig: PlatformTestRig;
 
-  constructor(rig: Rig, platform: MemberPlatform = rig.platform, origin = rig.origin) {
+  constructor(rig: PlatformTestRig, platform: MemberPlatform = rig.platform, origin = rig.origin) {
     this.#rig = rig;
     this.socket = platform.openSocket(origin.replace('http', 'ws') + signalPath, {
       message: (data) => {
-        if (typeof data === 'string') this.texts.push(JSON.parse(data) as ToTab);
+        if (typeof data === 'string') this.texts.push(JSON.parse(data) as MessageToTab);
         else this.binaries.push(data);
       },
       close: (code) => this.closeCodes.push(code),
@@ -42,27 +42,29 @@ export class TestSocket {
     return this.texts.map(({ type }) => type);
   }
 
-  send(message: ToServer): void {
+  send(message: MessageToServer): void {
     this.socket.send(JSON.stringify(message));
   }
 
   /** Waits for the first message of this type. */
-  async first<T extends ToTab['type']>(type: T): Promise<Extract<ToTab, { type: T }>> {
-    await until(this.#rig, () => this.types.includes(type));
+  async first<T extends MessageToTab['type']>(
+    type: T,
+  ): Promise<Extract<MessageToTab, { type: T }>> {
+    await waitUntil(this.#rig, () => this.types.includes(type));
     return present(
-      this.texts.find((text): text is Extract<ToTab, { type: T }> => text.type === type),
+      this.texts.find((text): text is Extract<MessageToTab, { type: T }> => text.type === type),
     );
   }
 
   async untilClosed(): Promise<number[]> {
-    await until(this.#rig, () => this.closeCodes.length > 0);
+    await waitUntil(this.#rig, () => this.closeCodes.length > 0);
     return this.closeCodes;
   }
 
   /** Enters the room with `code`, or opens one. Resolves to its code. */
   async enter({ id, publicKey, secretKey }: Identity, code = ''): Promise<string> {
     const { nonce } = await this.first('welcome');
-    const proof = bytesToHex(ed25519.sign(utf8ToBytes(proofText(nonce, code, id)), secretKey));
+    const proof = bytesToHex(ed25519.sign(utf8ToBytes(keyProofText(nonce, code, id)), secretKey));
     const member = { id, publicKey: bytesToHex(publicKey), name: code ? 'Ben' : 'Ana' };
     const entry = { member, proof, version: '' };
     this.send(code ? { type: 'join', code, ...entry } : { type: 'create', ...entry });
@@ -71,7 +73,7 @@ export class TestSocket {
 }
 
 /** A room with two members. The guest is on `guestPlatform`. */
-async function openRoom(rig: Rig, guestPlatform = rig.platform) {
+async function openRoom(rig: PlatformTestRig, guestPlatform = rig.platform) {
   const founder = new TestSocket(rig);
   const guest = new TestSocket(rig, guestPlatform);
   const ana = createIdentity(rig.platform);
@@ -80,12 +82,12 @@ async function openRoom(rig: Rig, guestPlatform = rig.platform) {
   return { founder, guest, ana, ben };
 }
 
-export function socketSuite(test: RigTest): void {
+export function socketSuite(test: ContractTest): void {
   messageTests(test);
   closeTests(test);
 }
 
-function messageTests(test: RigTest): void {
+function messageTests(test: ContractTest): void {
   test('the server welcomes a socket, and answers in order', async (rig) => {
     const line = new TestSocket(rig);
     expect(line.types).toEqual([]);
@@ -93,7 +95,7 @@ function messageTests(test: RigTest): void {
     line.send({ type: 'ping' });
     line.socket.send('malformed');
     line.send({ type: 'ping' });
-    await until(rig, () => line.texts.length === 4);
+    await waitUntil(rig, () => line.texts.length === 4);
     expect(line.types).toEqual(['welcome', 'pong', 'error', 'pong']);
   });
 
@@ -111,7 +113,7 @@ function messageTests(test: RigTest): void {
       guest.socket.send(bytes);
       bytes.fill(0);
     }
-    await until(rig, () => founder.binaries.length === 20);
+    await waitUntil(rig, () => founder.binaries.length === 20);
     const received = founder.binaries.map(
       (data) => data instanceof ArrayBuffer && new Uint8Array(data),
     );
@@ -119,7 +121,7 @@ function messageTests(test: RigTest): void {
   });
 }
 
-function closeTests(test: RigTest): void {
+function closeTests(test: ContractTest): void {
   test('`close` comes after what was sent before, and no event follows', async (rig) => {
     const { founder, guest, ana } = await openRoom(rig);
     guest.send({ type: 'ping' });
@@ -127,7 +129,7 @@ function closeTests(test: RigTest): void {
     guest.socket.close();
     guest.send({ type: 'signal', to: ana.id, data: 'after' });
     await founder.first('departed');
-    await rig.wait(quietMs);
+    await rig.wait(quietPeriodMs);
     expect(founder.texts.slice(-2)).toMatchObject([{ data: 'before' }, { type: 'departed' }]);
     expect(guest.types).not.toContain('pong');
     expect(guest.closeCodes).toEqual([]);
@@ -137,7 +139,7 @@ function closeTests(test: RigTest): void {
     const line = new TestSocket(rig);
     line.socket.close();
     line.send({ type: 'ping' });
-    await rig.wait(quietMs);
+    await rig.wait(quietPeriodMs);
     expect([line.texts, line.closeCodes]).toEqual([[], []]);
   });
 
@@ -145,7 +147,7 @@ function closeTests(test: RigTest): void {
     const line = new TestSocket(rig);
     await line.first('welcome');
     for (const i of range(20)) line.socket.send(`malformed ${i}`);
-    expect(await line.untilClosed()).toEqual([closeReasons.misbehaved]);
+    expect(await line.untilClosed()).toEqual([socketCloseCodes.misbehaved]);
     expect(line.types).toEqual(['welcome', ...range(16).map(() => 'error')]);
     line.send({ type: 'ping' });
   });
@@ -172,7 +174,7 @@ function closeTests(test: RigTest): void {
   });
 }
 
-export function fetchSuite(test: RigTest): void {
+export function fetchSuite(test: ContractTest): void {
   test('the server lists its addresses', async ({ platform, origin }) => {
     const answer = await platform.fetch(new URL('addresses', origin));
     expect(answer.status).toBe(200);

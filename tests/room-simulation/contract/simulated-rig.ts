@@ -2,29 +2,29 @@
 import { expect, inject, test } from 'vitest';
 import type { MemberPlatform } from '#runtime/platform/platform.ts';
 import type { DeviceTraits } from '../world/device.ts';
-import { Page, type PageHost } from '../world/page.ts';
-import { World } from '../world/world.ts';
-import type { OtherPage, Rig, RigTest } from './rig.ts';
+import { SimulatedPage, type PageHost } from '../world/page.ts';
+import { SimulatedWorld } from '../world/world.ts';
+import type { OtherPage, PlatformTestRig, ContractTest } from './rig.ts';
 
 /** Virtual time for one test, in ms. */
 const testMsMax = 600_000;
 const stepMs = 250;
 
-export class SimulatedRig implements Rig {
+export class SimulatedRig implements PlatformTestRig {
   readonly origin = 'https://synod.test';
-  readonly world = new World(inject('seed'));
+  readonly world = new SimulatedWorld(inject('seed'));
   readonly tab = this.#addTab('Ana', {});
-  readonly page = new Page(this.world, this.tab);
+  readonly page = new SimulatedPage(this.world, this.tab);
   readonly platform: MemberPlatform = this.page.platform;
 
   async openPage(): Promise<OtherPage> {
-    const { platform, thread } = new Page(this.world, this.tab);
+    const { platform, thread } = new SimulatedPage(this.world, this.tab);
     return { platform, end: () => thread.end() };
   }
 
   /** Opens a page on a new device. */
-  openDevice(name: string, traits: Partial<DeviceTraits> = {}): Page {
-    return new Page(this.world, this.#addTab(name, traits));
+  openDevice(name: string, traits: Partial<DeviceTraits> = {}): SimulatedPage {
+    return new SimulatedPage(this.world, this.#addTab(name, traits));
   }
 
   originWithoutServer(): string {
@@ -48,7 +48,7 @@ export class SimulatedRig implements Rig {
   }
 }
 
-export const simulatedTest: RigTest<SimulatedRig> = (title, body) =>
+export const simulatedTest: ContractTest<SimulatedRig> = (title, body) =>
   test(title, async () => {
     const rig = new SimulatedRig();
     const { scheduler } = rig.world;

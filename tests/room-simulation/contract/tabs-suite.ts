@@ -2,7 +2,7 @@
 import { expect } from 'vitest';
 import type { MemberPlatform } from '#runtime/platform/platform.ts';
 import { present } from '../../setup/present.ts';
-import { inboxOf, quietMs, range, until, type RigTest } from './rig.ts';
+import { inboxOf, quietPeriodMs, range, waitUntil, type ContractTest } from './rig.ts';
 
 interface LockRequest {
   /** `refused` stands with the name of the error. */
@@ -34,12 +34,12 @@ async function isHeld(platform: MemberPlatform, name: string): Promise<boolean> 
   return present(held).some((lock) => lock.name === name);
 }
 
-export function lockSuite(test: RigTest): void {
+export function lockSuite(test: ContractTest): void {
   test('a lock has one holder, and the others get it in the order of their requests', async (rig) => {
     const requests = range(3).map(() => requestLock(rig.platform, 'queue'));
     const states: string[] = [];
     for (const request of requests) {
-      await until(rig, () => request.state === 'held');
+      await waitUntil(rig, () => request.state === 'held');
       await rig.wait(20);
       states.push(requests.map(({ state }) => state).join(' '));
       request.release();
@@ -56,13 +56,13 @@ export function lockSuite(test: RigTest): void {
     const holder = ask();
     const aborted = ask();
     const last = ask();
-    await until(rig, () => holder.state === 'held');
+    await waitUntil(rig, () => holder.state === 'held');
     holder.abort();
     aborted.abort();
-    await rig.wait(quietMs);
+    await rig.wait(quietPeriodMs);
     expect([holder.state, last.state]).toEqual(['held', 'waiting']);
     holder.release();
-    await until(rig, () => last.state === 'held');
+    await waitUntil(rig, () => last.state === 'held');
     last.release();
     expect(aborted.state).toBe('refused: AbortError');
   });
@@ -71,7 +71,7 @@ export function lockSuite(test: RigTest): void {
     const aborted = requestLock(rig.platform, 'free');
     aborted.abort();
     const next = requestLock(rig.platform, 'free');
-    await until(rig, () => next.state === 'held' || aborted.state === 'held');
+    await waitUntil(rig, () => next.state === 'held' || aborted.state === 'held');
     next.release();
     expect(aborted.state).toBe('refused: AbortError');
   });
@@ -79,21 +79,21 @@ export function lockSuite(test: RigTest): void {
   test('another page sees a lock, and gets it when the page of its holder ends', async (rig) => {
     const other = await rig.openPage();
     const holder = requestLock(other.platform, 'page');
-    await until(rig, () => holder.state === 'held');
+    await waitUntil(rig, () => holder.state === 'held');
     const next = requestLock(rig.platform, 'page');
     const unrelated = requestLock(rig.platform, 'other');
-    await until(rig, () => unrelated.state === 'held');
+    await waitUntil(rig, () => unrelated.state === 'held');
     unrelated.release();
     expect(await isHeld(rig.platform, 'page')).toBe(true);
     expect(next.state).toBe('waiting');
     other.end();
-    await until(rig, () => next.state === 'held');
+    await waitUntil(rig, () => next.state === 'held');
     next.release();
-    await until(rig, async () => !(await isHeld(rig.platform, 'page')));
+    await waitUntil(rig, async () => !(await isHeld(rig.platform, 'page')));
   });
 }
 
-export function broadcastSuite(test: RigTest): void {
+export function broadcastSuite(test: ContractTest): void {
   const open = (platform: MemberPlatform, name: string) => present(platform.openChannel(name));
 
   test('all other channels of that name get copies, in order', async (rig) => {
@@ -102,8 +102,8 @@ export function broadcastSuite(test: RigTest): void {
     const inboxes = channels.map((channel) => inboxOf(channel));
     const message = { count: 0 };
     while (message.count++ < 2) sender.postMessage(message);
-    await until(rig, () => inboxes.flat().length >= 2);
-    await rig.wait(quietMs);
+    await waitUntil(rig, () => inboxes.flat().length >= 2);
+    await rig.wait(quietPeriodMs);
     for (const channel of channels) channel.close();
     expect(inboxes).toEqual([[], [{ count: 1 }, { count: 2 }], []]);
   });
@@ -113,10 +113,10 @@ export function broadcastSuite(test: RigTest): void {
     const inbox = inboxOf(open(other.platform, 'pages'));
     // A channel of another page listens only when the browser has heard of it.
     const sender = open(rig.platform, 'pages');
-    await until(rig, () => (sender.postMessage('hello'), inbox.length > 0));
+    await waitUntil(rig, () => (sender.postMessage('hello'), inbox.length > 0));
     sender.postMessage('last');
     sender.close();
-    await until(rig, () => inbox.includes('last'));
+    await waitUntil(rig, () => inbox.includes('last'));
     expect(inbox.at(-1)).toBe('last');
   });
 
@@ -126,14 +126,14 @@ export function broadcastSuite(test: RigTest): void {
     const inbox = inboxOf(closed);
     sender.postMessage('in flight');
     closed.close();
-    await rig.wait(quietMs);
+    await rig.wait(quietPeriodMs);
     sender.close();
     expect(inbox).toEqual([]);
     expect(() => closed.postMessage('late')).toThrow('Channel is closed');
   });
 }
 
-export function notesSuite(test: RigTest): void {
+export function notesSuite(test: ContractTest): void {
   for (const [kind, otherKind] of [
     ['browserStorage', 'tabStorage'],
     ['tabStorage', 'browserStorage'],

@@ -3,23 +3,26 @@ import { expect } from 'vitest';
 import type { HistoryOperation } from '#protocols/shared/checking/linearizability/index.ts';
 import { clientId } from '#protocols/shared/contract/ids.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
-import { judge, type FromJudge } from '#runtime/tab/client/judge.ts';
+import {
+  checkHistoryInWorker,
+  type FromHistoryWorker,
+} from '#runtime/tab/client/history-worker-client.ts';
 import { delay, WorkerClock } from '#runtime/tab/clock.ts';
-import type { EpochSetting, ToClient } from '#runtime/tab/worker-messages.ts';
+import type { EpochConfig, ToClientWorker } from '#runtime/tab/worker-messages.ts';
 import { r } from '../../protocols/fixtures/ids.ts';
-import { inboxOf, quietMs, range, until, type RigTest } from './rig.ts';
+import { inboxOf, quietPeriodMs, range, waitUntil, type ContractTest } from './rig.ts';
 
 /** Browsers blur their clocks by less than this, in ms. */
 const blurMs = 1;
 const hourMs = 3_600_000;
 
-export function clockSuite(test: RigTest): void {
+export function clockSuite(test: ContractTest): void {
   test('a timer fires once, and never early', async (rig) => {
     const { clock } = rig.platform;
     const start = clock.now();
     const elapsed: number[] = [];
     clock.setTimeout(() => elapsed.push(clock.now() - start), 50);
-    await delay(clock, quietMs);
+    await delay(clock, quietPeriodMs);
     expect(elapsed).toHaveLength(1);
     expect(elapsed[0]).toBeGreaterThan(50 - blurMs);
   });
@@ -58,7 +61,7 @@ export function clockSuite(test: RigTest): void {
   test('the time of day is in whole milliseconds since 1970, and goes on', async (rig) => {
     const { clock } = rig.platform;
     const start = clock.wallClock();
-    await until(rig, () => clock.wallClock() > start);
+    await waitUntil(rig, () => clock.wallClock() > start);
     expect(clock.wallClock()).toSatisfy(Number.isInteger);
     expect(start).toBeGreaterThan(Date.UTC(2020, 0));
   });
@@ -69,12 +72,12 @@ export function clockSuite(test: RigTest): void {
     await delay(other.platform.clock, 1);
     other.platform.clock.setTimeout(() => fired.push('late'), 1);
     other.end();
-    await rig.wait(quietMs);
+    await rig.wait(quietPeriodMs);
     expect(fired).toEqual([]);
   });
 }
 
-export function portSuite(test: RigTest): void {
+export function portSuite(test: ContractTest): void {
   test('messages arrive later, in order, and only at the other end', async (rig) => {
     const [near, far] = rig.platform.createPorts();
     const atNear = inboxOf(near);
@@ -82,7 +85,7 @@ export function portSuite(test: RigTest): void {
     for (const i of range(50)) near.postMessage(i);
     await Promise.resolve();
     expect(atFar).toEqual([]);
-    await until(rig, () => atFar.length === 50);
+    await waitUntil(rig, () => atFar.length === 50);
     expect({ atNear, atFar }).toEqual({ atNear: [], atFar: range(50) });
   });
 
@@ -94,7 +97,7 @@ export function portSuite(test: RigTest): void {
     message.bytes.fill(0);
     message.map.clear();
     expect(() => near.postMessage({ call: () => 1 })).toThrow('could not be cloned');
-    await until(rig, () => inbox.length > 0);
+    await waitUntil(rig, () => inbox.length > 0);
     expect(inbox).toEqual([{ bytes: Uint8Array.of(1), map: new Map([['k', 'v']]) }]);
   });
 
@@ -104,7 +107,7 @@ export function portSuite(test: RigTest): void {
     const bytes = Uint8Array.of(1, 2);
     near.postMessage(bytes, [bytes.buffer]);
     expect(bytes).toHaveLength(0);
-    await until(rig, () => inbox.length > 0);
+    await waitUntil(rig, () => inbox.length > 0);
     expect(inbox).toEqual([Uint8Array.of(1, 2)]);
   });
 
@@ -119,7 +122,7 @@ export function portSuite(test: RigTest): void {
     trigger.postMessage(null);
     near.postMessage('late');
     const inbox = await listening;
-    await until(rig, () => inbox.length === 2);
+    await waitUntil(rig, () => inbox.length === 2);
     expect(inbox).toEqual(['early', 'late']);
   });
 
@@ -131,8 +134,8 @@ export function portSuite(test: RigTest): void {
     near.close();
     near.postMessage('after');
     far.postMessage('back');
-    await until(rig, () => atFar.length > 0);
-    await rig.wait(quietMs);
+    await waitUntil(rig, () => atFar.length > 0);
+    await rig.wait(quietPeriodMs);
     expect({ atNear, atFar }).toEqual({ atNear: [], atFar: ['before'] });
   });
 }
@@ -146,18 +149,18 @@ const read = (key: string, value: string | null): HistoryOperation => ({
 });
 
 /** Starts a client whose own replica is the only one. */
-const clientBoot: ToClient = {
+const clientBoot: ToClientWorker = {
   type: 'boot',
   self: clientId(r(0), '00000001'),
   secretKey: new Uint8Array(32),
-  epoch: { cluster: 'c', voters: [r(0)], timing: profiles.wifi } as unknown as EpochSetting,
+  epoch: { cluster: 'c', voters: [r(0)], timing: profiles.wifi } as unknown as EpochConfig,
   domain: null,
   backupsWatchRequests: false,
   repliesNeeded: 1,
   quorum: 1,
 };
 
-export function workerSuite(test: RigTest): void {
+export function workerSuite(test: ContractTest): void {
   test('the program `clock` drives timers, in order and never early', async (rig) => {
     const clock = new WorkerClock(rig.platform);
     const start = clock.now();
@@ -166,7 +169,7 @@ export function workerSuite(test: RigTest): void {
     for (const ms of delays) {
       clock.setTimeout(() => fired.push({ ms, isEarly: clock.now() < start + ms }), ms);
     }
-    await until(rig, () => fired.length === delays.length);
+    await waitUntil(rig, () => fired.length === delays.length);
     clock.close();
     expect(fired).toEqual(delays.map((ms) => ({ ms, isEarly: false })));
   });
@@ -175,22 +178,24 @@ export function workerSuite(test: RigTest): void {
     const progress: number[] = [];
     const operations = [read('a', 'old'), read('b', null), read('c', 'never written')];
     const question = { operations, initial: new Map([['a', 'old']]) };
-    const answer = await judge(rig.platform, question, (checked) => progress.push(checked));
+    const answer = await checkHistoryInWorker(rig.platform, question, (checked) =>
+      progress.push(checked),
+    );
     expect(answer).toMatchObject({ verdict: { verdict: 'violation' }, keys: 3 });
     expect(progress).toEqual([1, 2]);
   });
 
   test('nothing arrives after `terminate`, not even what the worker has posted', async (rig) => {
     const worker = rig.platform.startWorker('history');
-    const inbox: FromJudge[] = [];
-    worker.onmessage = ({ data }: MessageEvent<FromJudge>) => {
+    const inbox: FromHistoryWorker[] = [];
+    worker.onmessage = ({ data }: MessageEvent<FromHistoryWorker>) => {
       inbox.push(data);
       worker.terminate();
     };
     const operations = range(20).map((i) => read(`key ${i}`, null));
     worker.postMessage({ operations, initial: new Map() });
-    await until(rig, () => inbox.length > 0);
-    await rig.wait(quietMs);
+    await waitUntil(rig, () => inbox.length > 0);
+    await rig.wait(quietPeriodMs);
     expect(inbox).toEqual([{ type: 'progress', checked: 1, keys: 20 }]);
   });
 
@@ -201,12 +206,12 @@ export function workerSuite(test: RigTest): void {
     const fromPort = inboxOf(near);
     const command = { op: 'get', key: 'k' } as const;
     worker.postMessage(clientBoot);
-    worker.postMessage({ type: 'replica', port } satisfies ToClient, [port]);
-    worker.postMessage({ type: 'submit', id: 7, command } satisfies ToClient);
-    await until(rig, () => fromPort.length > 0);
+    worker.postMessage({ type: 'replica', port } satisfies ToClientWorker, [port]);
+    worker.postMessage({ type: 'submit', id: 7, command } satisfies ToClientWorker);
+    await waitUntil(rig, () => fromPort.length > 0);
     const result = { ok: true, value: 'v' };
     near.postMessage([{ reply: { type: 'done', seq: 1, index: 1, result, leader: null } }]);
-    await until(rig, () => fromWorker.length > 0);
+    await waitUntil(rig, () => fromWorker.length > 0);
     worker.terminate();
     expect(fromWorker).toMatchObject([{ type: 'settled', id: 7, result }]);
   });

@@ -1,9 +1,9 @@
 /** Many seeds: what each has shown, and the report over all of them. */
-import { actNames, type ActName } from './acts/index.ts';
-import { textOfPlan } from './plan.ts';
+import { fuzzActNames, type FuzzActName } from './acts/index.ts';
+import { formatPlan } from './plan.ts';
 import { playSeed, type RoomRun, type SeedOptions } from './play.ts';
 import { rareStateNames, type RareState } from './rare-states.ts';
-import { shrink } from './shrink.ts';
+import { shrinkPlan } from './shrink.ts';
 
 /** A smaller campaign may miss a rare state by chance. */
 const seedsForCoverage = 300;
@@ -11,7 +11,7 @@ const seedsForCoverage = 300;
 export interface SeedOutcome extends Pick<RoomRun, 'recovered' | 'digest'> {
   readonly seed: number;
   readonly protocol: string;
-  readonly acts: readonly ActName[];
+  readonly acts: readonly FuzzActName[];
   readonly reached: readonly RareState[];
   /** The lines that explain a failure; `null` if the room has kept its promises. */
   readonly failure: readonly string[] | null;
@@ -21,16 +21,16 @@ export interface CampaignOptions extends SeedOptions {
   readonly shrinks: boolean;
 }
 
-export async function outcomeOf(seed: number, options: CampaignOptions): Promise<SeedOutcome> {
+export async function seedOutcomeOf(seed: number, options: CampaignOptions): Promise<SeedOutcome> {
   const { happened, ...run } = await playSeed(seed, options);
   const { recovered, digest, reached, plan } = run;
-  const failure = run.failure && failureLines(options.shrinks ? await shrink(run) : run);
+  const failure = run.failure && failureLines(options.shrinks ? await shrinkPlan(run) : run);
   const acts = happened.map(({ act }) => act);
   return { seed, protocol: plan.setup.protocol, acts, reached, recovered, digest, failure };
 }
 
 export function failureLines({ failure, plan }: RoomRun): readonly string[] {
-  const command = `npm run lab -- fuzz-rooms --verbose --plan "${textOfPlan(plan)}"`;
+  const command = `npm run lab -- fuzz-rooms --verbose --plan "${formatPlan(plan)}"`;
   return [...(failure?.message.split('\n') ?? []), command];
 }
 
@@ -42,14 +42,14 @@ export function progressLine({ seed, protocol, digest, recovered }: SeedOutcome)
 }
 
 /** The report, and whether the campaign has passed. */
-export function reportOf(outcomes: readonly SeedOutcome[]) {
+export function campaignReportOf(outcomes: readonly SeedOutcome[]) {
   const counts = <Name extends string>(
     names: readonly Name[],
     of: (one: SeedOutcome) => readonly Name[],
   ) =>
     names.map((name) => [name, outcomes.filter((one) => of(one).includes(name)).length] as const);
   const protocols = [...new Set(outcomes.map(({ protocol }) => protocol))].sort();
-  const acts = counts(actNames, (one) => one.acts);
+  const acts = counts(fuzzActNames, (one) => one.acts);
   const states = [
     ...counts(rareStateNames, (one) => one.reached),
     [

@@ -1,9 +1,9 @@
 /** One process of a campaign: gets a seed, plays it, shrinks a failure, and answers with the outcome. */
-import { jobConfig } from '#cli/simulation/jobs.ts';
-import { outcomeOf, type CampaignOptions } from './campaign.ts';
+import { readWorkerConfig } from '#cli/simulation/process-pool.ts';
+import { seedOutcomeOf, type CampaignOptions } from './campaign.ts';
 
-const options = jobConfig<CampaignOptions>();
+const options = readWorkerConfig<CampaignOptions>();
 
 process.on('message', (seed: number) => {
-  void outcomeOf(seed, options).then((outcome) => process.send?.(outcome));
+  void seedOutcomeOf(seed, options).then((outcome) => process.send?.(outcome));
 });

@@ -5,14 +5,14 @@ import {
   seatsEnough,
   type RoomProtocolName,
 } from '#protocols/registry.ts';
-import { Random } from '#runtime/simulator/random.ts';
+import { SeededRandom } from '#runtime/simulator/random.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
-import { BadArguments } from '#cli/command.ts';
-import { integer, oneOf } from '#cli/options.ts';
-import { personNames, type RoomSetup } from '../classroom.ts';
+import { BadArguments } from '#cli/command-support.ts';
+import { parseIntegerOption, parseChoiceOption } from '#cli/options.ts';
+import { personNames, type RoomSetup } from '../simulated-room.ts';
 import { plainDevice, type DeviceTraits } from '../world/device.ts';
-import { drawTraits } from './acts/devices.ts';
-import { actNames, acts, type ActName } from './acts/index.ts';
+import { randomDeviceTraits } from './acts/devices.ts';
+import { fuzzActNames, fuzzActs, type FuzzActName } from './acts/index.ts';
 
 const mainProtocols: readonly RoomProtocolName[] = ['raft', 'pbft', 'hotstuff'];
 const otherProtocols = roomProtocolNames.filter((name) => !mainProtocols.includes(name));
@@ -25,9 +25,9 @@ const pauses = [
 
 /** Some acts need others before them. So a seed has a theme, whose acts come more often. */
 interface Theme {
-  readonly acts: readonly ActName[];
+  readonly acts: readonly FuzzActName[];
   /** The first acts. */
-  readonly opening?: readonly ActName[];
+  readonly opening?: readonly FuzzActName[];
   /** The least number of people. */
   readonly people?: number;
 }
@@ -78,10 +78,10 @@ const themes: readonly Theme[] = [
 /** Each act of the theme counts with this weight. */
 const themeWeight = 14;
 
-const themeOf = (seed: number): Theme => new Random(seed, 'theme').pick(themes);
+const themeOf = (seed: number): Theme => new SeededRandom(seed, 'theme').pick(themes);
 
-export interface Step {
-  readonly act: ActName;
+export interface FuzzStep {
+  readonly act: FuzzActName;
   /** The person, modulo the number of those who can do it. */
   readonly who: number;
   /** The seed of its details. */
@@ -92,14 +92,14 @@ export interface Step {
   readonly pauseMs: number;
 }
 
-export interface Plan {
+export interface FuzzPlan {
   readonly seed: number;
   readonly setup: RoomSetup;
-  readonly steps: readonly Step[];
+  readonly steps: readonly FuzzStep[];
 }
 
 /** Odd seeds take Raft, PBFT and HotStuff in turn, and even seeds the rest of the registry. */
-export function protocolOf(seed: number): RoomProtocolName {
+export function protocolOfSeed(seed: number): RoomProtocolName {
   const names = seed % 2 === 1 ? mainProtocols : otherProtocols;
   return names[Math.floor(seed / 2) % names.length] as RoomProtocolName;
 }
@@ -108,8 +108,8 @@ export function protocolOf(seed: number): RoomProtocolName {
 const keepsPromises = (protocol: RoomProtocolName, name: string): boolean =>
   !/^memory-only$|^without-|-by-hand$/.test(name) && seatsEnough(protocol, [name]) <= 5;
 
-export function setupOf(seed: number, protocol = protocolOf(seed)): RoomSetup {
-  const random = new Random(seed, 'setup');
+export function setupOfSeed(seed: number, protocol = protocolOfSeed(seed)): RoomSetup {
+  const random = new SeededRandom(seed, 'setup');
   const offered = protocolNamed(protocol)
     .switches.map(({ name }) => name)
     .filter((name) => keepsPromises(protocol, name));
@@ -121,7 +121,7 @@ export function setupOf(seed: number, protocol = protocolOf(seed)): RoomSetup {
   );
   const bots = seats > 2 && random.chance(300) ? random.between(1, seats - 2) : 0;
   const people = Array.from({ length: Math.max(seats - bots, themeOf(seed).people ?? 0) }, () =>
-    drawTraits(random),
+    randomDeviceTraits(random),
   );
   const pace = random.pick([
     'wifi',
@@ -137,11 +137,11 @@ export function setupOf(seed: number, protocol = protocolOf(seed)): RoomSetup {
 }
 
 /** Draws steps without end. Each seed leaves out half of the acts, so that the others meet more often (swarm testing). */
-export function* stepsOf(seed: number): Generator<Step, never> {
-  const random = new Random(seed, 'steps');
-  const chosen = actNames.filter((name) => name === 'write' || random.chance(500));
-  const bag = chosen.flatMap((name) => Array<ActName>(acts[name].weight).fill(name));
-  bag.push(...themeOf(seed).acts.flatMap((name) => Array<ActName>(themeWeight).fill(name)));
+export function* stepsOfSeed(seed: number): Generator<FuzzStep, never> {
+  const random = new SeededRandom(seed, 'steps');
+  const chosen = fuzzActNames.filter((name) => name === 'write' || random.chance(500));
+  const bag = chosen.flatMap((name) => Array<FuzzActName>(fuzzActs[name].weight).fill(name));
+  bag.push(...themeOf(seed).acts.flatMap((name) => Array<FuzzActName>(themeWeight).fill(name)));
   for (const act of themeOf(seed).opening ?? []) {
     yield { act, who: 0, choice: random.between(0, 999), isDouble: false, pauseMs: 3_000 };
   }
@@ -177,7 +177,7 @@ function textOfPerson(traits: Partial<DeviceTraits>, index: number): string {
   ].join(' ');
 }
 
-export function textOfPlan({ seed, setup, steps }: Plan): string {
+export function formatPlan({ seed, setup, steps }: FuzzPlan): string {
   const head = [seed, setup.protocol, setup.pace, ...setup.switches].join(' ');
   const seats = [...setup.people.map(textOfPerson), ...Array<string>(setup.bots).fill('bot')];
   const acts = steps.map(({ act, who, choice, pauseMs, isDouble }) =>
@@ -190,21 +190,27 @@ function traitsOfText(text: string): Partial<DeviceTraits> {
   const words = text.split(' ').slice(1);
   const known = Object.keys(traitWords) as (keyof typeof traitWords)[];
   const traitOf = (word: string) =>
-    /^-?\d+$/.test(word) ? { skewMs: Number(word) } : traitWords[oneOf('A device', word, known)];
+    /^-?\d+$/.test(word)
+      ? { skewMs: Number(word) }
+      : traitWords[parseChoiceOption('A device', word, known)];
   return Object.assign({}, ...words.map(traitOf)) as Partial<DeviceTraits>;
 }
 
-function stepOfText(text: string): Step {
+function stepOfText(text: string): FuzzStep {
   const [, act, who, choice, pauseMs, twice] =
     /^(\D+) (\d+) (\d+) (\d+)( twice)?$/.exec(text) ?? [];
   if (act === undefined)
     throw new BadArguments(`A step is like "crash 0 412 1000", not "${text}".`);
   const numbers = { who: Number(who), choice: Number(choice), pauseMs: Number(pauseMs) };
-  return { act: oneOf('A step', act, actNames), ...numbers, isDouble: twice !== undefined };
+  return {
+    act: parseChoiceOption('A step', act, fuzzActNames),
+    ...numbers,
+    isDouble: twice !== undefined,
+  };
 }
 
-/** @throws BadArguments if `text` is not what {@link textOfPlan} writes */
-export function planOfText(text: string): Plan {
+/** @throws BadArguments if `text` is not what {@link formatPlan} writes */
+export function parsePlan(text: string): FuzzPlan {
   const listOf = (part = ''): string[] => part.split(',').flatMap((item) => item.trim() || []);
   const [head = '', seatList, stepList] = text.split(';');
   const [seed = '', protocol = '', pace = '', ...switches] = head.trim().split(' ');
@@ -214,10 +220,10 @@ export function planOfText(text: string): Plan {
     throw new BadArguments(`A plan has 1 to ${personNames.length} people.`);
   }
   return {
-    seed: integer("A plan's seed", seed, 0, Number.MAX_SAFE_INTEGER),
+    seed: parseIntegerOption("A plan's seed", seed, 0, Number.MAX_SAFE_INTEGER),
     setup: {
-      protocol: oneOf("A plan's protocol", protocol, roomProtocolNames),
-      pace: oneOf("A plan's pace", pace, ['wifi', 'lecture', 'fast']),
+      protocol: parseChoiceOption("A plan's protocol", protocol, roomProtocolNames),
+      pace: parseChoiceOption("A plan's pace", pace, ['wifi', 'lecture', 'fast']),
       switches,
       people,
       bots: seats.length - people.length,

@@ -1,13 +1,13 @@
 /** Plays one room: opens it, lets its people act, ends the faults, and checks its promises. */
-import { Random } from '#runtime/simulator/random.ts';
-import { Classroom, RoomFailure } from '../classroom.ts';
+import { SeededRandom } from '#runtime/simulator/random.ts';
+import { SimulatedRoom, RoomFailure } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
-import { acts } from './acts/index.ts';
-import { Ledger } from './ledger.ts';
-import { detailsOf } from './pictures.ts';
-import { setupOf, stepsOf, type Plan, type Step } from './plan.ts';
+import { fuzzActs } from './acts/index.ts';
+import { FuzzOracle } from './oracle.ts';
+import { describeScreen } from './screen-snapshots.ts';
+import { setupOfSeed, stepsOfSeed, type FuzzPlan, type FuzzStep } from './plan.ts';
 import { rareStateNames, rareStates, type RareState } from './rare-states.ts';
-import { Recovery, type Recovered } from './recovery.ts';
+import { RecoveryCheck, type RecoveryResult } from './recovery.ts';
 
 /** Somebody who is away comes back for their step, and waits this long for the screen, in ms. */
 const returnMs = 3_000;
@@ -17,76 +17,76 @@ const drawsMax = 1_000;
 
 export interface RoomRun {
   /** With the steps that were possible. It plays the same run again. */
-  readonly plan: Plan;
+  readonly plan: FuzzPlan;
   readonly failure: { readonly kind: string; readonly message: string } | null;
-  readonly recovered: Recovered | null;
+  readonly recovered: RecoveryResult | null;
   readonly reached: readonly RareState[];
   /** Equal in equal runs. */
   readonly digest: string;
 }
 
 /** Gets a line for each step, and the screens at the end. */
-export type Narrator = (line: string) => void;
+export type StepLogger = (line: string) => void;
 
 class Player {
-  readonly taken: Step[] = [];
+  readonly taken: FuzzStep[] = [];
   readonly reached = new Set<RareState>();
-  readonly #room: Classroom;
-  readonly #ledger: Ledger;
-  readonly #narrate: Narrator | undefined;
+  readonly #room: SimulatedRoom;
+  readonly #oracle: FuzzOracle;
+  readonly #narrate: StepLogger | undefined;
 
-  constructor(room: Classroom, narrate?: Narrator) {
+  constructor(room: SimulatedRoom, narrate?: StepLogger) {
     this.#room = room;
-    this.#ledger = new Ledger(room);
+    this.#oracle = new FuzzOracle(room);
     this.#narrate = narrate;
-    room.onGlance = () => {
-      this.#ledger.look();
+    room.onPoll = () => {
+      this.#oracle.look();
       for (const name of rareStateNames)
         if (room.people.some(rareStates[name])) this.reached.add(name);
     };
   }
 
   /** Takes `step` if it is possible, or if its person had to come back for it. Otherwise nothing happens. */
-  async take(step: Step): Promise<boolean> {
+  async take(step: FuzzStep): Promise<boolean> {
     const room = this.#room;
     const person = this.#personFor(step);
-    const wasAway = !person.isLooking && acts[step.act].by !== 'whoever';
+    const wasAway = !person.isLooking && fuzzActs[step.act].by !== 'whoever';
     if (wasAway) {
       this.taken.push(step);
       this.#tell(`${person.name} comes back`);
       person.comeBack();
       await room.until(returnMs, () => person.view ?? person.guest);
     }
-    const context = { room, ledger: this.#ledger, person };
+    const context = { room, oracle: this.#oracle, person };
     const act = (): boolean =>
-      acts[step.act].run({ ...context, random: new Random(step.choice, '') });
+      fuzzActs[step.act].run({ ...context, random: new SeededRandom(step.choice, '') });
     if (!act()) return false;
     if (!wasAway) this.taken.push(step);
     this.#tell(
-      `${acts[step.act].by === 'whoever' ? 'somebody' : person.name}: ${step.act}${step.isDouble ? ', twice' : ''}`,
+      `${fuzzActs[step.act].by === 'whoever' ? 'somebody' : person.name}: ${step.act}${step.isDouble ? ', twice' : ''}`,
     );
     if (step.isDouble) await room.pass(doublePressMs);
     if (step.isDouble && person.isLooking) act();
-    await room.pass(Math.max(step.pauseMs, acts[step.act].lastsMs ?? 0));
+    await room.pass(Math.max(step.pauseMs, fuzzActs[step.act].lastsMs ?? 0));
     return true;
   }
 
-  recover(): Promise<Recovered> {
+  recover(): Promise<RecoveryResult> {
     this.#tell('the faults end');
-    return new Recovery(this.#room, this.#ledger).run();
+    return new RecoveryCheck(this.#room, this.#oracle).run();
   }
 
   tellScreens(): void {
     for (const { name, view, place } of this.#room.people) {
       this.#tell(`${name} sees ${view ? '' : `the page “${place?.at}”`}`);
-      if (view) for (const line of detailsOf(view)) this.#narrate?.(`             ${line}`);
+      if (view) for (const line of describeScreen(view)) this.#narrate?.(`             ${line}`);
     }
   }
 
-  #personFor({ act, who }: Step): Person {
+  #personFor({ act, who }: FuzzStep): Person {
     const { people, founder } = this.#room;
     const leads = (person: Person) => person === founder || person.view?.header.facilitator;
-    const able = acts[act].by === 'facilitator' ? people.filter(leads) : people;
+    const able = fuzzActs[act].by === 'facilitator' ? people.filter(leads) : people;
     return able[who % able.length] as Person;
   }
 
@@ -95,12 +95,12 @@ class Player {
   }
 }
 
-type Script = Omit<Plan, 'steps'> & { act(player: Player): Promise<void> };
+type Script = Omit<FuzzPlan, 'steps'> & { act(player: Player): Promise<void> };
 
-function play({ seed, setup, act }: Script, narrate?: Narrator): Promise<RoomRun> {
-  return Classroom.play(seed, async (room) => {
+function play({ seed, setup, act }: Script, narrate?: StepLogger): Promise<RoomRun> {
+  return SimulatedRoom.play(seed, async (room) => {
     const player = new Player(room, narrate);
-    let recovered: Recovered | null = null;
+    let recovered: RecoveryResult | null = null;
     let failure: RoomRun['failure'] = null;
     try {
       await room.start(setup);
@@ -117,7 +117,7 @@ function play({ seed, setup, act }: Script, narrate?: Narrator): Promise<RoomRun
   });
 }
 
-export function playPlan(plan: Plan, narrate?: Narrator): Promise<RoomRun> {
+export function playPlan(plan: FuzzPlan, narrate?: StepLogger): Promise<RoomRun> {
   const act = async (player: Player): Promise<void> => {
     for (const step of plan.steps) await player.take(step);
   };
@@ -127,20 +127,20 @@ export function playPlan(plan: Plan, narrate?: Narrator): Promise<RoomRun> {
 export interface SeedOptions {
   /** How many acts must really happen. */
   readonly acts: number;
-  readonly protocol?: Plan['setup']['protocol'] | undefined;
+  readonly protocol?: FuzzPlan['setup']['protocol'] | undefined;
 }
 
 /** Also resolves to the acts that happened. */
-export async function playSeed(seed: number, options: SeedOptions, narrate?: Narrator) {
-  const happened: Step[] = [];
+export async function playSeed(seed: number, options: SeedOptions, narrate?: StepLogger) {
+  const happened: FuzzStep[] = [];
   const act = async (player: Player): Promise<void> => {
-    const steps = stepsOf(seed);
+    const steps = stepsOfSeed(seed);
     for (let draws = 0; happened.length < options.acts; draws++) {
       if (draws === drawsMax) throw new RoomFailure('stuck', 'nobody can do anything');
       const step = steps.next().value;
       if (await player.take(step)) happened.push(step);
     }
   };
-  const run = await play({ seed, setup: setupOf(seed, options.protocol), act }, narrate);
+  const run = await play({ seed, setup: setupOfSeed(seed, options.protocol), act }, narrate);
   return { ...run, happened };
 }

@@ -1,11 +1,11 @@
 /** States that only some runs reach. A campaign counts them, so that the fuzzer cannot grow shallow unnoticed. */
-import type { PageProblem } from '#app/shell/place.ts';
+import type { PageProblem } from '#app/shell/tab-location.ts';
 import type { Person } from '../person.ts';
 
 const sees =
-  (trouble: PageProblem) =>
+  (notice: PageProblem) =>
   ({ place }: Person): boolean =>
-    place?.at === 'trouble' && place.trouble === trouble;
+    place?.at === 'notice' && place.notice === notice;
 
 export const rareStates = {
   'a link through the server': ({ view }) =>
@@ -13,7 +13,7 @@ export const rareStates = {
   'a page that is slow, not dead': ({ view }) =>
     view?.members.some(({ link }) => link?.deviceAnswers),
   'no line to the server': ({ view }) => view?.header.signaling.state === 'reconnecting',
-  'an abandoned room': ({ screen }) => screen?.session.attendance.isAbandoned,
+  'an abandoned room': ({ screen }) => screen?.session.facilitatorPresence.isAbandoned,
   'no quorum on a screen': ({ view }) =>
     view?.header.phase === 'running' &&
     view.header.unheard === 0 &&

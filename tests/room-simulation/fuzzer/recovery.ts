@@ -2,15 +2,15 @@
 import { protocolNamed } from '#protocols/registry.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import { hiddenText } from '#ui/cluster/model/foreign/filter.ts';
-import { lineOf, put, RoomFailure, type Classroom } from '../classroom.ts';
+import { commandLineOf, sendPut, RoomFailure, type SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
-import { propose } from './acts/controls.ts';
-import { epochOf } from './acts/orders.ts';
-import type { Ledger } from './ledger.ts';
-import { differenceOf, pictureOf } from './pictures.ts';
+import { proposeIfWaiting } from './acts/controls.ts';
+import { epochChoiceOf } from './acts/facilitator.ts';
+import type { FuzzOracle } from './oracle.ts';
+import { describeDifference, screenSnapshotOf } from './screen-snapshots.ts';
 
 /** What a room promises once the faults have ended, in ms. */
-export const promises = {
+export const recoveryDeadlines = {
   /** Everybody is in the room again, and all screens show the same people. */
   returnMs: 60_000,
   /** From then on, everybody's write is answered. */
@@ -25,40 +25,43 @@ const undoEveryMs = 2_000;
 /** A synchronous protocol loses an instance that begins before all links are up. People begin another after this long. */
 const instanceMsMax = 20_000;
 
-export interface Recovered {
+export interface RecoveryResult {
   /** From the end of the faults to the last answer, in ms. */
   readonly tookMs: number;
   /** Whether too few disks were left, so that the facilitator began an empty epoch. */
   readonly hadNoQuorum: boolean;
 }
 
-export class Recovery {
-  readonly #room: Classroom;
-  readonly #ledger: Ledger;
+export class RecoveryCheck {
+  readonly #room: SimulatedRoom;
+  readonly #oracle: FuzzOracle;
   #undoneAt = -Infinity;
 
-  constructor(room: Classroom, ledger: Ledger) {
+  constructor(room: SimulatedRoom, oracle: FuzzOracle) {
     this.#room = room;
-    this.#ledger = ledger;
+    this.#oracle = oracle;
   }
 
-  /** @throws RoomFailure if the room breaks one of its {@link promises} */
-  async run(): Promise<Recovered> {
+  /** @throws RoomFailure if the room breaks one of its {@link recoveryDeadlines} */
+  async run(): Promise<RecoveryResult> {
     const room = this.#room;
     room.world.server.start();
     const begun = room.now;
     this.#undo([room.founder]);
     await room.pass(300);
     // *Heal all* comes while the others are still away. It alone must end their cuts, clocks and disks.
-    await this.#expect('outside', promises.returnMs, () => this.#whoIsOutside([room.founder]), [
-      room.founder,
-    ]);
-    void room.orders.healAll();
+    await this.#expect(
+      'outside',
+      recoveryDeadlines.returnMs,
+      () => this.#whoIsOutside([room.founder]),
+      [room.founder],
+    );
+    void room.facilitatorActions.healAll();
     await room.pass(300);
     this.#undoneAt = -Infinity;
     await this.#expect(
       'outside',
-      promises.returnMs,
+      recoveryDeadlines.returnMs,
       () =>
         this.#whoIsOutside(this.#admitted) ??
         this.#differs(['epoch', 'people']) ??
@@ -68,10 +71,10 @@ export class Recovery {
     const tookMs = room.now - begun;
     await this.#expect(
       'screens differ',
-      promises.agreeMs,
+      recoveryDeadlines.agreeMs,
       () => this.#differs() ?? this.#faultLeft(),
     );
-    await this.#expect('lost write', promises.agreeMs, () => this.#lostWrites());
+    await this.#expect('lost write', recoveryDeadlines.agreeMs, () => this.#lostWrites());
     this.#checkSafety();
     return { tookMs, hadNoQuorum };
   }
@@ -79,7 +82,7 @@ export class Recovery {
   /** Everybody whom no facilitator has removed. */
   get #admitted(): readonly Person[] {
     return this.#room.people.filter(
-      ({ place }) => place?.at !== 'trouble' || place.trouble !== 'removed',
+      ({ place }) => place?.at !== 'notice' || place.notice !== 'removed',
     );
   }
 
@@ -94,31 +97,34 @@ export class Recovery {
   /** Gets everybody's write answered, in an empty epoch if the running one promises nothing. Returns whether it had no quorum. */
   async #serve(): Promise<boolean> {
     let hadNoQuorum = false;
-    if (!this.#ledger.isHarmed) {
+    if (!this.#oracle.isHarmed) {
       const check = this.#answerCheck();
-      await this.#expect('no answer', promises.answerMs, () =>
+      await this.#expect('no answer', recoveryDeadlines.answerMs, () =>
         this.#hasQuorum() ? check() : null,
       );
       if (this.#hasQuorum()) return false;
       hadNoQuorum = true;
-      await this.#expect('no quorum, and not shown', promises.agreeMs, () => this.#whoSeesQuorum());
+      await this.#expect('no quorum, and not shown', recoveryDeadlines.agreeMs, () =>
+        this.#whoSeesQuorum(),
+      );
     }
     await this.#startEmpty();
-    await this.#expect('no answer', promises.answerMs, this.#answerCheck());
+    await this.#expect('no answer', recoveryDeadlines.answerMs, this.#answerCheck());
     return hadNoQuorum;
   }
 
   async #startEmpty(): Promise<void> {
-    const { founder, orders } = this.#room;
+    const { founder, facilitatorActions } = this.#room;
     const epoch = this.#session?.run?.genesis.epoch ?? 0;
     founder.screen?.session.setWantsSeat(true);
     await this.#room.pass(1_000);
     const { view } = founder;
     const choice =
-      view && (epochOf(view, view.header.protocol, 'empty') ?? epochOf(view, 'raft', 'empty'));
-    if (choice) void orders.newEpoch(choice);
+      view &&
+      (epochChoiceOf(view, view.header.protocol, 'empty') ?? epochChoiceOf(view, 'raft', 'empty'));
+    if (choice) void facilitatorActions.newEpoch(choice);
     const isNew = () => (founder.view?.header.epoch ?? 0) > epoch;
-    await this.#expect('no new epoch', promises.agreeMs, () =>
+    await this.#expect('no new epoch', recoveryDeadlines.agreeMs, () =>
       isNew() ? this.#differs(['epoch']) : `the founder sees “${founder.view?.header.problem}”`,
     );
   }
@@ -161,10 +167,10 @@ export class Recovery {
       const sent = keys.get(person);
       const state = sent && sent.by === (guest ?? screen) ? stateOf(person, sent.key) : 'unknown';
       if (state === 'done' || state === 'waiting') return state === 'done';
-      if (guest ? !guest.state.isHostHeard : !view) return false;
-      const key = this.#ledger.newKey();
+      if (guest ? !guest.state.isHostReachable : !view) return false;
+      const key = this.#oracle.newKey();
       if (guest) guest.write({ key, value: 'x' });
-      else put(person, key);
+      else sendPut(person, key);
       keys.set(person, { key, by: guest ?? screen });
       return false;
     };
@@ -190,7 +196,7 @@ export class Recovery {
     const last = Math.max(
       ...[...before].flatMap(([key, at]) => (key.startsWith(`${view.header.epoch} `) ? at : [])),
     );
-    if (open.instance <= last || open.wantsToss) propose(screen.session, view, 1);
+    if (open.instance <= last || open.wantsToss) proposeIfWaiting(screen.session, view, 1);
     return open.instance > last || (open.instance === last && open.decision !== null);
   }
 
@@ -198,11 +204,11 @@ export class Recovery {
     const isInside = ({ view, guest, isLooking }: Person): boolean =>
       isLooking &&
       (guest
-        ? guest.state.isHostHeard
+        ? guest.state.isHostReachable
         : view?.header.signaling.state === 'connected' && !view.header.group);
     const outside = people.filter((person) => !isInside(person));
     const words = outside.map(({ name, place, tab }) => {
-      const where = place?.at === 'trouble' ? `${place.trouble} ${place.detail}` : place?.at;
+      const where = place?.at === 'notice' ? `${place.notice} ${place.detail}` : place?.at;
       return `${name} (${where}; server: ${tab.app?.signaling.state})`;
     });
     return outside.length > 0 ? words.join(', ') : null;
@@ -218,11 +224,11 @@ export class Recovery {
     return missing ? `no screen shows ${missing.options.seat.name}` : null;
   }
 
-  #differs(parts?: Parameters<typeof differenceOf>[1]): string | null {
+  #differs(parts?: Parameters<typeof describeDifference>[1]): string | null {
     const pictures = this.#members.map(
-      ({ name, view }) => [name, view && pictureOf(view)] as const,
+      ({ name, view }) => [name, view && screenSnapshotOf(view)] as const,
     );
-    return differenceOf(pictures, parts);
+    return describeDifference(pictures, parts);
   }
 
   /** What *Heal all* and the people's own presses should have ended. */
@@ -236,13 +242,13 @@ export class Recovery {
       return here.has(id) && (hasFault || liar === 'declared');
     });
     return faulty
-      ? `the seat of ${faulty.name} still has a fault: ${pictureOf(view).faults}`
+      ? `the seat of ${faulty.name} still has a fault: ${screenSnapshotOf(view).faults}`
       : null;
   }
 
   #checkSafety(): void {
     const seats = this.#members.flatMap(({ view }) => view?.seats ?? []);
-    const accused = seats.find(({ id, liar }) => liar === 'convicted' && id !== this.#ledger.liar);
+    const accused = seats.find(({ id, liar }) => liar === 'convicted' && id !== this.#oracle.liar);
     if (accused) throw new RoomFailure('false conviction', accused.name);
     if (seats.some(({ fork }) => fork)) throw new RoomFailure('fork', 'with at most one liar');
   }
@@ -253,7 +259,7 @@ export class Recovery {
     const stored = this.#room.founder.view?.store.entries.map(({ key }) => key) ?? [];
     // Screens hide what a removed person has written.
     const hidden = stored.filter((key) => key.includes(hiddenText));
-    const lost = this.#ledger.owedBy(genesis).filter((key) => !stored.includes(key));
+    const lost = this.#oracle.owedBy(genesis).filter((key) => !stored.includes(key));
     return lost.length > hidden.length ? lost.join(', ') : null;
   }
 
@@ -275,8 +281,8 @@ export class Recovery {
 
   /** An order that keeps the room from serving. A deputy's order may arrive at any time. */
   #orderLeft(): string | null {
-    const { frozen, partition, split, conductor, activities } = this.#session?.roomConfig ?? {};
-    const left = Object.entries({ frozen, partition, split, conductor, ...activities }).find(
+    const { frozen, partition, split, presenter, activities } = this.#session?.roomConfig ?? {};
+    const left = Object.entries({ frozen, partition, split, presenter, ...activities }).find(
       ([, value]) => value,
     );
     return left ? `the room config still has ${left[0]}` : null;
@@ -296,14 +302,14 @@ export class Recovery {
     const { screen, view } = room.founder;
     const roomConfig = screen?.session.roomConfig;
     if (!screen || !roomConfig) return;
-    const { orders, lessons } = screen;
-    if (roomConfig.frozen !== null) void orders.freeze(false);
-    if (roomConfig.partition) void orders.healAll();
-    if (roomConfig.split) void orders.callBack();
-    if (roomConfig.conductor) void lessons.lead.give({ type: 'leave' });
+    const { facilitatorActions, lessons } = screen;
+    if (roomConfig.frozen !== null) void facilitatorActions.freeze(false);
+    if (roomConfig.partition) void facilitatorActions.healAll();
+    if (roomConfig.split) void facilitatorActions.callBack();
+    if (roomConfig.presenter) void lessons.controls.dispatch({ type: 'leave' });
     else void screen.runningActivity('room')?.set(() => null);
-    if (view?.door?.entry !== 'open') void orders.setEntry('open');
-    if (view?.people.isBlank) void orders.blankWall(false);
+    if (view?.door?.entry !== 'open') void facilitatorActions.setEntry('open');
+    if (view?.people.isBlank) void facilitatorActions.blankWall(false);
   }
 }
 
@@ -311,7 +317,7 @@ export class Recovery {
 function findRoom(person: Person): void {
   const { tab, view, place, link } = person;
   const { mayMove, wayBack } = view?.header.facilitation ?? {};
-  const isLost = place?.at === 'trouble' && place.trouble === 'unknownRoom';
+  const isLost = place?.at === 'notice' && place.notice === 'unknownRoom';
   const isAlone = mayMove && view?.header.phase === 'joining';
   if (tab.state === 'open' && (person.hasMoved || isLost || isAlone)) {
     person.hasMoved = false;
@@ -328,7 +334,7 @@ function undoPresses({ machine, controls, forensics }: RoomSession): void {
 
 /** A write that is not on the screen yet is waiting. */
 function stateOf(person: Person, key: string): 'waiting' | 'done' | 'refused' | 'unknown' {
-  if (!person.guest) return lineOf(person, key)?.state ?? 'waiting';
+  if (!person.guest) return commandLineOf(person, key)?.state ?? 'waiting';
   const outcome = person.guest.state.writes.find((write) => write.key === key)?.outcome;
   if (outcome?.type === 'answered') return outcome.result.ok ? 'done' : 'refused';
   return outcome?.type ?? 'unknown';

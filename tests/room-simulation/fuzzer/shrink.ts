@@ -1,13 +1,14 @@
 /** Makes the plan of a failed run as short and plain as it can be while it fails in the same way. */
-import type { Plan, Step } from './plan.ts';
+import type { FuzzPlan, FuzzStep } from './plan.ts';
 import { playPlan, type RoomRun } from './play.ts';
 
 /** Plans with one thing less than `plan`, the boldest first. */
-function* smallerThan(plan: Plan): Generator<(plan: Plan) => Plan | null> {
-  const withSteps = (change: (steps: readonly Step[]) => readonly Step[] | null) => (now: Plan) => {
-    const steps = change(now.steps);
-    return steps && { ...now, steps };
-  };
+function* smallerThan(plan: FuzzPlan): Generator<(plan: FuzzPlan) => FuzzPlan | null> {
+  const withSteps =
+    (change: (steps: readonly FuzzStep[]) => readonly FuzzStep[] | null) => (now: FuzzPlan) => {
+      const steps = change(now.steps);
+      return steps && { ...now, steps };
+    };
   for (const size of [8, 4, 2, 1, 1]) {
     for (let end = plan.steps.length; end >= size; end -= size) {
       yield withSteps((steps) => (end <= steps.length ? steps.toSpliced(end - size, size) : null));
@@ -26,7 +27,7 @@ function* smallerThan(plan: Plan): Generator<(plan: Plan) => Plan | null> {
 }
 
 /** @param failed a run with a failure */
-export async function shrink(failed: RoomRun): Promise<RoomRun> {
+export async function shrinkPlan(failed: RoomRun): Promise<RoomRun> {
   let best = failed;
   for (const change of smallerThan(failed.plan)) {
     const plan = change(best.plan);

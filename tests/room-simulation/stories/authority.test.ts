@@ -1,21 +1,21 @@
 /** Authority comes only from the founder: what guests, deputies, a second device and the server can do. */
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { expect, test } from 'vitest';
-import { orderText, type SignedOrder } from '#signaling/rules/authority.ts';
-import type { ToTab } from '#signaling/rules/messages.ts';
-import { abandonedAfterMs } from '#runtime/room/config/attendance.ts';
-import { absenceSentence, thawSentence } from '#ui/cluster/status/words.ts';
+import { policyText, type SignedPolicy } from '#signaling/rules/signed-policy.ts';
+import type { MessageToTab } from '#signaling/rules/messages.ts';
+import { abandonedAfterMs } from '#runtime/room/config/facilitator-presence.ts';
+import { describeFacilitatorAbsence, describeFreeze } from '#ui/cluster/status/status-text.ts';
 import { present } from '../../setup/present.ts';
-import type { Classroom } from '../classroom.ts';
+import type { SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
-import { write } from './helpers/actions.ts';
+import { writeKey } from './helpers/actions.ts';
 import { epochOn, namesOn, sessionOf, viewOf } from './helpers/screen.ts';
 import { expectOnScreens, inLobby, inRoom, waitFor } from './helpers/story.ts';
 
 const facilitatorsOn = ({ view }: Person) =>
   view?.header.facilitation.facilitators.map(({ name }) => name);
 const pairingOn = (person: Person) => viewOf(person).header.facilitation.pairing;
-const ordersOf = ({ screen }: Person) => present(screen).orders;
+const ordersOf = ({ screen }: Person) => present(screen).facilitatorActions;
 const isFrozenOn = ({ view }: Person) => view?.header.frozen;
 
 test('[T1] a guest cannot throw the founder out, by an order or by a goodbye', () =>
@@ -27,13 +27,13 @@ test('[T1] a guest cannot throw the founder out, by an order or by a goodbye', (
     const real = await waitFor(room, 1_000, () => session.configStore.newest);
     void ordersOf(cleo).delegate(session.id);
     void ordersOf(cleo).remove(session.founder);
-    const door = { ...real.order.door, removed: [session.founder] };
-    const delegation = { ...real.order.delegation, edition: 9, deputies: [session.id] };
-    for (const order of [
-      { ...real.order, number: 999, door },
-      { ...real.order, delegation },
+    const door = { ...real.policy.door, removed: [session.founder] };
+    const delegation = { ...real.policy.delegation, edition: 9, deputies: [session.id] };
+    for (const policy of [
+      { ...real.policy, number: 999, door },
+      { ...real.policy, delegation },
     ]) {
-      session.router.broadcast({ type: 'roomConfig', signed: { ...real, order } });
+      session.router.broadcast({ type: 'roomConfig', signed: { ...real, policy } });
     }
     const refusedOn = (person: Person) => sessionOf(person).guard.budgets.refused.get(session.id);
     await expectOnScreens(room, [ana, ben], refusedOn, 2);
@@ -44,9 +44,9 @@ test('[T1] a guest cannot throw the founder out, by an order or by a goodbye', (
   }));
 
 /** The room's next order, signed by `signer`. It opens the hall, and only facilitators stay members. */
-async function hallOrderBy(room: Classroom, signer: Person): Promise<SignedOrder> {
-  const { order, options } = sessionOf(signer);
-  const { delegation, number, door, roomConfig } = present(order);
+async function hallOrderBy(room: SimulatedRoom, signer: Person): Promise<SignedPolicy> {
+  const { policy, options } = sessionOf(signer);
+  const { delegation, number, door, roomConfig } = present(policy);
   const unsigned = {
     delegation,
     number: number + 1,
@@ -54,7 +54,7 @@ async function hallOrderBy(room: Classroom, signer: Person): Promise<SignedOrder
     roomConfig,
     signerKey: bytesToHex(options.seat.signer.publicKey),
   };
-  const signing = options.seat.signer.sign(utf8ToBytes(orderText(unsigned)));
+  const signing = options.seat.signer.sign(utf8ToBytes(policyText(unsigned)));
   await room.pass(10);
   return { ...unsigned, signature: bytesToHex(await signing) };
 }
@@ -62,27 +62,27 @@ async function hallOrderBy(room: Classroom, signer: Person): Promise<SignedOrder
 test('[T1] a member follows the server into the hall only for an order that a facilitator has signed', () =>
   inRoom(async (room, [ana, ben, cleo]) => {
     const session = sessionOf(ben);
-    const sendToHall = async (order: SignedOrder): Promise<void> => {
+    const sendToHall = async (policy: SignedPolicy): Promise<void> => {
       const { founder, options } = session;
-      const message: ToTab = { type: 'inHall', code: options.code, founder, order };
+      const message: MessageToTab = { type: 'inHall', code: options.code, founder, policy };
       const socket = present(present(ben.tab.page).sockets.findLast(({ isOpen }) => isOpen));
       socket.far.send(JSON.stringify(message));
       await room.pass(2_000);
     };
     const forged = await hallOrderBy(room, cleo);
     const real = await hallOrderBy(room, ana);
-    for (const order of [forged, { ...forged, signerKey: real.signerKey }]) {
-      await sendToHall(order);
+    for (const policy of [forged, { ...forged, signerKey: real.signerKey }]) {
+      await sendToHall(policy);
       expect(ben.sessions.includes(session)).toBe(true);
     }
-    await write(room, ben, 'stayed');
+    await writeKey(room, ben, 'stayed');
     await sendToHall(real);
     expect(ben.sessions.includes(session)).toBe(false);
   }));
 
 test('[T1] a second device and a deputy lead at once, until the founder withdraws them', () =>
   inLobby(async (room, [ana, ben, phone]) => {
-    room.orders.offerPairing();
+    room.facilitatorActions.offerPairing();
     const code = await waitFor(room, 1_000, () => {
       const pairing = pairingOn(ana);
       return pairing.step === 'offering' && pairing.code;
@@ -93,17 +93,17 @@ test('[T1] a second device and a deputy lead at once, until the founder withdraw
       return pairing.step === 'comparing' && pairing.number;
     });
     await expectOnScreens(room, [ana], pairingOn, { step: 'confirming', name: phone.name, number });
-    void room.orders.confirmPairing();
+    void room.facilitatorActions.confirmPairing();
     await expectOnScreens(room, [ana, phone], pairingOn, { step: 'idle' });
     void ordersOf(phone).start();
     await expectOnScreens(room, room.people, epochOn, 1);
 
-    void room.orders.delegate(sessionOf(ben).id);
+    void room.facilitatorActions.delegate(sessionOf(ben).id);
     await expectOnScreens(room, room.people, ({ view }) => view?.header.facilitator, true);
     void ordersOf(ben).freeze(true);
     await expectOnScreens(room, room.people, isFrozenOn, true);
 
-    for (const deputy of [ben, phone]) void room.orders.withdraw(sessionOf(deputy).id);
+    for (const deputy of [ben, phone]) void room.facilitatorActions.withdraw(sessionOf(deputy).id);
     await expectOnScreens(room, room.people, facilitatorsOn, ['Ana']);
     await expectOnScreens(room, [ben, phone], ({ view }) => view?.header.facilitator, false);
     void ordersOf(ben).freeze(false);
@@ -114,19 +114,19 @@ test('[T1] a second device and a deputy lead at once, until the founder withdraw
 test('[T1] without facilitators the cluster runs on, nobody leads it, and people move together', () =>
   inRoom(async (room, [ana, ben, cleo]) => {
     const { code } = viewOf(ana).header;
-    void room.orders.freeze(true);
+    void room.facilitatorActions.freeze(true);
     await expectOnScreens(room, [ben, cleo], isFrozenOn, true);
-    expect(thawSentence(viewOf(cleo).header)).toMatch(/^The room is frozen: .* Ana unfreezes it/);
+    expect(describeFreeze(viewOf(cleo).header)).toMatch(/^The room is frozen: .* Ana unfreezes it/);
     ana.tab.close();
     await room.pass(abandonedAfterMs);
     const mayMove = ({ view }: Person) => view?.header.facilitation.mayMove;
     await expectOnScreens(room, [ben, cleo], mayMove, true);
     for (const { header } of [viewOf(ben), viewOf(cleo)]) {
-      expect(absenceSentence(present(header.facilitation.absences[0]), header)).toMatch(
+      expect(describeFacilitatorAbsence(present(header.facilitation.absences[0]), header)).toMatch(
         /^Ana, who runs this room, has been gone for .* The freeze has ended. The cluster runs on/,
       );
     }
-    await write(room, cleo, 'without', 15_000);
+    await writeKey(room, cleo, 'without', 15_000);
     expect([ben, cleo].map(facilitatorsOn)).toEqual([['Ana'], ['Ana']]);
 
     void ben.tab.app?.openNewRoom();

@@ -1,43 +1,48 @@
 /** Two banks in a room. Ana's screen is the wall. Ben and Dan are in the first bank; Ben and Cleo have the bots. */
 import { render } from 'svelte/server';
 import { describe, expect, test } from 'vitest';
-import { totalOf } from '#features/banks/device/board.ts';
+import { sumBalances } from '#features/banks/device/status-board.ts';
 import {
-  atScene,
-  firstGame,
-  recast,
-  sceneIn,
-  scenes,
-  type SceneName,
+  gameAtScene,
+  initialBankGame,
+  withNextParticipants,
+  currentSceneOf,
+  bankScenes,
+  type BankSceneName,
 } from '#features/banks/device/game.ts';
 import { openBanks } from '#features/banks/ui/controller.ts';
 import PhonePanel from '#features/banks/ui/PhonePanel.svelte';
-import { sceneWords } from '#features/banks/ui/rounds.ts';
-import { presenceOf, transferSentence, troubleOf, type Offered } from '#features/banks/ui/view.ts';
+import { describeBankScene } from '#features/banks/ui/round-text.ts';
+import {
+  presenceByAccount,
+  describeTransfer,
+  describeBanksProblem,
+  type BankProtocolName,
+} from '#features/banks/ui/view.ts';
 import { present } from '../../setup/present.ts';
 import { isFullSize } from '../../setup/size.ts';
-import type { Classroom } from '../classroom.ts';
+import type { SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
 import { roomsAddress } from '../world/tab.ts';
-import { orderEpoch } from './helpers/actions.ts';
+import { requestEpoch } from './helpers/actions.ts';
 import { pairRemote } from './helpers/lessons.ts';
 import { sessionOf, viewOf, screenOn } from './helpers/screen.ts';
 import {
   expectOnScreens,
   expectText,
   inLobby,
-  people,
-  screensMsMax,
+  plainDevices,
+  screenWaitMsMax,
   waitFor,
 } from './helpers/story.ts';
 
 /** Time for a helper to abort a transfer. */
 const sceneMsMax = 25_000;
-const fourPhones = { people: people(5) };
+const fourPhones = { people: plainDevices(5) };
 
 const tableOf = ({ screen }: Person) => present(screen?.activities.banks.instance);
 const banksOn = ({ screen }: Person) => screen?.activities.banks.instance?.view;
-const sceneOn = (person: Person) => sceneIn(tableOf(person).view.game).name;
+const sceneOn = (person: Person) => currentSceneOf(tableOf(person).view.game).name;
 const balancesOn = (one: Person) => banksOn(one)?.board.accounts.map(({ balance }) => balance);
 const protocolsOn = (one: Person) => banksOn(one)?.board.clusters.map((bank) => bank?.protocol);
 
@@ -45,62 +50,69 @@ const protocolsOn = (one: Person) => banksOn(one)?.board.clusters.map((bank) => 
 function captionOn(person: Person): string {
   const view = banksOn(person);
   if (!view) return '';
-  const { text, result } = sceneWords(view);
-  return `${text} ${troubleOf(view) || result}`;
+  const { text, result } = describeBankScene(view);
+  return `${text} ${describeBanksProblem(view) || result}`;
 }
 
 function transferOn(person: Person): string {
   const view = banksOn(person);
-  return view?.phone?.transfer ? transferSentence(view.phone.transfer, view.names) : '';
+  return view?.phone?.transfer ? describeTransfer(view.phone.transfer, view.names) : '';
 }
 
 /** The markup of *Your account*. */
 function accountOn(person: Person): string {
-  const table = tableOf(person);
-  return render(PhonePanel, { props: { table, phone: present(table.view.phone) } }).body;
+  const model = tableOf(person);
+  return render(PhonePanel, { props: { model, phone: present(model.view.phone) } }).body;
 }
 
 /** The audited sum, and that of the newest balances. */
-const sumsOn = (one: Person) => [banksOn(one)?.board.audits.sum, totalOf(balancesOn(one) ?? [])];
+const sumsOn = (one: Person) => [
+  banksOn(one)?.board.audits.sum,
+  sumBalances(balancesOn(one) ?? []),
+];
 
-const expectCaption = (room: Classroom, viewer: Person, words: string) =>
+const expectCaption = (room: SimulatedRoom, viewer: Person, words: string) =>
   expectText(room, () => captionOn(viewer), words, sceneMsMax);
-const expectTransfer = (room: Classroom, payer: Person, words: string) =>
+const expectTransfer = (room: SimulatedRoom, payer: Person, words: string) =>
   expectText(room, () => transferOn(payer), words, sceneMsMax);
 
 /** Opens the banks at `scene`, and waits until both work. The second has `protocol`, and the first Raft. */
-async function startBanks(room: Classroom, scene: SceneName, protocol: Offered = 'raft') {
+async function startBanks(
+  room: SimulatedRoom,
+  scene: BankSceneName,
+  protocol: BankProtocolName = 'raft',
+) {
   const placeOf = ({ id }: { id: string }) =>
     room.people.findIndex((one) => sessionOf(one).id === id);
   const drawable = viewOf(room.founder).split.drawable.toSorted((a, b) => placeOf(a) - placeOf(b));
-  const place = scenes.findIndex(({ name }) => name === scene);
-  const game = atScene(firstGame, place, Array<boolean>(drawable.length).fill(true));
+  const place = bankScenes.findIndex(({ name }) => name === scene);
+  const game = gameAtScene(initialBankGame, place, Array<boolean>(drawable.length).fill(true));
   void openBanks(present(room.founder.screen).activities.banks, drawable, {
     protocols: ['raft', protocol],
     game,
   });
   await expectOnScreens(room, [room.founder], protocolsOn, ['raft', protocol]);
-  await waitFor(room, screensMsMax, () => banksOn(room.founder)?.board.audits.sum);
+  await waitFor(room, screenWaitMsMax, () => banksOn(room.founder)?.board.audits.sum);
 }
 
 /** Goes to the next scene, which must be `scene` on all screens. */
-async function turn(room: Classroom, lecturer: Person, scene: SceneName): Promise<void> {
+async function turn(room: SimulatedRoom, lecturer: Person, scene: BankSceneName): Promise<void> {
   tableOf(lecturer).turn('next');
   await expectOnScreens(room, room.people, sceneOn, scene);
 }
 
 const pressForEverybody = (lecturer: Person): void =>
-  tableOf(lecturer).lead((game) => ({ ...game, isAutomatic: true }));
+  tableOf(lecturer).updateGame((game) => ({ ...game, isAutomatic: true }));
 
-function recastScene(lecturer: Person): void {
-  const { view, lead } = tableOf(lecturer);
-  lead((game) => recast(game, presenceOf(view.board)));
+function replaceParticipants(lecturer: Person): void {
+  const { view, updateGame } = tableOf(lecturer);
+  updateGame((game) => withNextParticipants(game, presenceByAccount(view.board)));
 }
 
 /** Waits until `payer` may pay, and resolves to the function that presses a button of that phone. */
-async function phoneOf(room: Classroom, payer: Person) {
-  await waitFor(room, screensMsMax, () => banksOn(payer)?.phone?.mayPay);
-  return tableOf(payer).press;
+async function phoneOf(room: SimulatedRoom, payer: Person) {
+  await waitFor(room, screenWaitMsMax, () => banksOn(payer)?.phone?.mayPay);
+  return tableOf(payer).withPhone;
 }
 
 describe('the rounds', () => {
@@ -111,7 +123,7 @@ describe('the rounds', () => {
       expect(banksOn(wall)?.names).toEqual(['Ben', 'Cleo', 'Dan', 'Eva']);
       const groups = [ben, cleo, dan, eva].map(({ view }) => view?.header.protocol);
       expect(groups).toEqual(['raft', 'zab', 'raft', 'zab']);
-      tableOf(ben).press((phone) => (phone.votes[0] = 0));
+      tableOf(ben).withPhone((phone) => (phone.votes[0] = 0));
       await expectOnScreens(room, [wall], (one) => banksOn(one)?.board.votes[0], [1, 0, 0]);
 
       await turn(room, wall, 'everybodyPays');
@@ -121,7 +133,7 @@ describe('the rounds', () => {
       await turn(room, wall, 'sumVerdict');
       expect(banksOn(wall)?.board.votes[0]).toEqual([1, 0, 0]);
 
-      void room.orders.callBack();
+      void room.facilitatorActions.callBack();
       await expectOnScreens(
         room,
         room.people,
@@ -160,9 +172,9 @@ describe('people who come and go', () => {
         const late = room.invite();
         await expectOnScreens(room, [late], sumsOn, [500, 500]);
         const names = ['Ben', 'Cleo', 'Dan', 'Eva', 'Finn'];
-        expect(banksOn(late)).toMatchObject({ names, phone: null, leads: false });
+        expect(banksOn(late)).toMatchObject({ names, phone: null, controlsGame: false });
       },
-      { people: people(6) },
+      { people: plainDevices(6) },
     ));
 
   test('a remote leads the game, and connects the banks when the wall is gone', () =>
@@ -176,7 +188,7 @@ describe('people who come and go', () => {
       tableOf(remote).takeOver();
       await expectCaption(room, remote, 'No account is held');
       await expectOnScreens(room, [remote], sumsOn, [400, 400]);
-      recastScene(remote);
+      replaceParticipants(remote);
       await expectCaption(room, dan, 'Cleo walks away again');
     }, fourPhones));
 
@@ -199,10 +211,10 @@ if (isFullSize)
         await startBanks(room, 'free', 'zab');
         wall.tab.reload();
         await expectCaption(room, wall, 'No account is held');
-        const press = await phoneOf(room, dan);
-        press((phone) => phone.pay(3, 'after each step'));
+        const withPhone = await phoneOf(room, dan);
+        withPhone((phone) => phone.pay(3, 'after each step'));
         await expectTransfer(room, dan, 'Next it holds the second account');
-        press((phone) => phone.goOn());
+        withPhone((phone) => phone.resume());
         await expectTransfer(room, dan, 'Next it takes a timestamp');
         dan.tab.close();
         (await phoneOf(room, cleo))((phone) => phone.pay(3, 'nowhere'));
@@ -218,7 +230,7 @@ if (isFullSize)
       inLobby(async (room, [wall, ben, cleo]) => {
         await startBanks(room, 'withRecord', 'pbft');
         expect(tableOf(cleo).hasBots).toBe(true);
-        (await phoneOf(room, ben))((phone) => phone.payOnCue());
+        (await phoneOf(room, ben))((phone) => phone.payAsScripted());
         await expectTransfer(room, ben, 'Your teller has stopped');
         ben.tab.reload();
         await expectCaption(room, wall, 'A helper has aborted the transfer of Ben');
@@ -228,11 +240,11 @@ if (isFullSize)
     test('[SH5] a bank that starts empty is noticed, also after a reload of the hub, and the step starts again', () =>
       inLobby(async (room, [wall, ben]) => {
         await startBanks(room, 'withRecord');
-        orderEpoch(ben, { state: 'empty' });
+        requestEpoch(ben, { state: 'empty' });
         await expectCaption(room, wall, 'River Bank has started empty');
         wall.tab.reload();
         await expectCaption(room, wall, 'River Bank has started empty');
-        recastScene(wall);
+        replaceParticipants(wall);
         await expectCaption(room, wall, 'No account is held');
         pressForEverybody(wall);
         await expectCaption(room, wall, 'A helper has aborted');

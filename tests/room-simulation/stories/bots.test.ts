@@ -1,17 +1,17 @@
 /** Bots in the facilitator's tab hold free seats until people take them over. */
 import { expect, test } from 'vitest';
-import { hereWords } from '#ui/screens/lobby/lobby-words.ts';
+import { describeAttendance } from '#ui/screens/lobby/lobby-text.ts';
 import { present } from '../../setup/present.ts';
 import type { Person } from '../person.ts';
-import { press, write } from './helpers/actions.ts';
-import { epochOn, keysOn, standingOn, viewOf, vitalsOn } from './helpers/screen.ts';
-import { expectOnScreens, inLobby, inRoom, people, waitFor } from './helpers/story.ts';
+import { press, writeKey } from './helpers/actions.ts';
+import { epochOn, keysOn, nodeStatusOn, viewOf, quorumLineOn } from './helpers/screen.ts';
+import { expectOnScreens, inLobby, inRoom, plainDevices, waitFor } from './helpers/story.ts';
 
-const twoWithBots = { protocol: 'hotstuff', people: people(2), bots: 2 } as const;
+const twoWithBots = { protocol: 'hotstuff', people: plainDevices(2), bots: 2 } as const;
 
 test('the lobby of a guest counts the bots, and says in whose tab they are', () =>
   inLobby(async (room, [, ben]) => {
-    const hereOn = ({ view }: Person) => view && hereWords(view.members, view.hall);
+    const hereOn = ({ view }: Person) => view && describeAttendance(view.members, view.hall);
     await expectOnScreens(room, room.people, hereOn, '2 here and 2 bots, 4 seats');
     const bots = viewOf(ben).members.flatMap(({ bot }) => bot || []);
     expect(bots).toEqual(['a bot in Ana’s tab', 'a bot in Ana’s tab']);
@@ -19,23 +19,23 @@ test('the lobby of a guest counts the bots, and says in whose tab they are', () 
 
 test('bots vote over the link to their tab, also while the replica of its person is down', () =>
   inRoom(async (room, [ana, ben]) => {
-    await expectOnScreens(room, room.people, vitalsOn, '4 seats, 4 heard, 3 needed');
+    await expectOnScreens(room, room.people, quorumLineOn, '4 seats, 4 heard, 3 needed');
     await press(room, ana, 'Crash');
-    await expectOnScreens(room, [ben], (viewer) => standingOn(viewer, ana), 'crashed');
-    await write(room, ben, 'without', 30_000);
+    await expectOnScreens(room, [ben], (viewer) => nodeStatusOn(viewer, ana), 'crashed');
+    await writeKey(room, ben, 'without', 30_000);
     await press(room, ana, 'Restart from its disk');
     await expectOnScreens(room, room.people, keysOn, ['without']);
   }, twoWithBots));
 
 test('a latecomer gets the seat of a bot in the next epoch', () =>
   inRoom(async (room, [ana, ben]) => {
-    await write(room, ben, 'before');
+    await writeKey(room, ben, 'before');
     const cleo = room.invite();
     const isLinked = () => viewOf(ana).members.some((one) => one.name === 'Cleo' && one.hasLinked);
     await waitFor(room, 5_000, isLinked);
-    void room.orders.giveSeat(present(viewOf(ana).gifts[0]));
+    void room.facilitatorActions.giveSeat(present(viewOf(ana).seatTransfers[0]));
     await expectOnScreens(room, room.people, epochOn, 2);
-    await write(room, cleo, 'after', 15_000);
+    await writeKey(room, cleo, 'after', 15_000);
     await expectOnScreens(room, room.people, keysOn, ['after', 'before']);
     const seats = viewOf(cleo).seats.map(({ name, bot }) => (bot ? 'a bot' : name));
     expect(seats).toEqual(['Ana', 'Ben', 'a bot', 'Cleo']);

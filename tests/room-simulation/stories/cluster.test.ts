@@ -1,71 +1,88 @@
 /** Tabs are a cluster: they elect a leader, commit, and survive what people do to their own replicas and links. */
 import { expect, test } from 'vitest';
 import { timingOf } from '#protocols/shared/contract/timing.ts';
-import { faultWords } from '#ui/cluster/model/link-words.ts';
+import { describeLinkFault } from '#ui/cluster/model/link-text.ts';
 import type { SeatView } from '#ui/cluster/model/seat.ts';
 import { present } from '../../setup/present.ts';
-import type { Classroom } from '../classroom.ts';
+import type { SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
-import { ask, cutOff, perform, press, send, write } from './helpers/actions.ts';
 import {
-  deviceOn,
+  runCommand,
+  cutOff,
+  performAction,
+  press,
+  sendCommand,
+  writeKey,
+} from './helpers/actions.ts';
+import {
+  deviceFaultsOn,
   eventsOn,
   expectSameLogs,
   keysOn,
-  lineOn,
-  outlookOn,
+  commandLineOn,
+  toleranceTextOn,
   seatOn,
   sessionOf,
-  standingOn,
+  nodeStatusOn,
   storeOn,
   viewOf,
-  vitalsOn,
+  quorumLineOn,
   waitForLeader,
-  without,
+  peopleExcept,
 } from './helpers/screen.ts';
-import { expectOnScreens, inRoom, people, screensMsMax, waitFor } from './helpers/story.ts';
+import {
+  expectOnScreens,
+  inRoom,
+  plainDevices,
+  screenWaitMsMax,
+  waitFor,
+} from './helpers/story.ts';
 
-const five = { people: people(5) };
+const five = { people: plainDevices(5) };
 const { electionTicksMax: electionMs } = timingOf('wifi');
 
 const ownSeat = (person: Person): SeatView => present(seatOn(person, person));
 const termOf = (person: Person): number => present(ownSeat(person).summary).term;
-const otherThan = (room: Classroom, ...some: Person[]): Person =>
-  present(without(room.people, ...some)[0]);
+const otherThan = (room: SimulatedRoom, ...some: Person[]): Person =>
+  present(peopleExcept(room.people, ...some)[0]);
 
-const expectStanding = (room: Classroom, viewers: Person[], owner: Person, words: string) =>
-  expectOnScreens(room, viewers, (viewer) => standingOn(viewer, owner), words);
+const expectStanding = (room: SimulatedRoom, viewers: Person[], owner: Person, words: string) =>
+  expectOnScreens(room, viewers, (viewer) => nodeStatusOn(viewer, owner), words);
 
 /** Waits until the replica says that it has restarted, with the term and the entries of `before`. */
-async function expectBackWith(room: Classroom, person: Person, before: SeatView): Promise<void> {
+async function expectBackWith(
+  room: SimulatedRoom,
+  person: Person,
+  before: SeatView,
+): Promise<void> {
   const { term, lastIndex } = present(before.summary);
   const back = `${person.name} is back with term ${term} and ${lastIndex} entries on its disk`;
-  await waitFor(room, screensMsMax, () => eventsOn(person).some((text) => text.includes(back)));
+  await waitFor(room, screenWaitMsMax, () => eventsOn(person).some((text) => text.includes(back)));
 }
 
 test('five tabs elect a leader and commit what any of them writes', () =>
   inRoom(async (room) => {
     const names = room.people.map(({ name }) => name);
     await waitForLeader(room, room.people);
-    for (const person of room.people) await write(room, person, person.name);
+    for (const person of room.people) await writeKey(room, person, person.name);
     await expectOnScreens(room, room.people, keysOn, names);
     const log = await expectSameLogs(room, room.people);
     expect(log.flatMap((entry) => /put (\w+) = x/.exec(entry)?.[1] ?? [])).toEqual(names);
-    await expectOnScreens(room, room.people, vitalsOn, '5 seats, 5 heard, 3 needed');
+    await expectOnScreens(room, room.people, quorumLineOn, '5 seats, 5 heard, 3 needed');
   }, five));
 
 test('the room survives a crash of its leader, which comes back with its disk', () =>
   inRoom(async (room, [ana]) => {
-    await write(room, ana, 'before', screensMsMax);
+    await writeKey(room, ana, 'before', screenWaitMsMax);
     await expectSameLogs(room, room.people);
     const old = await waitForLeader(room, room.people);
     const before = ownSeat(old);
     await press(room, old, 'Crash');
-    const next = await waitForLeader(room, without(room.people, old));
+    const next = await waitForLeader(room, peopleExcept(room.people, old));
     expect(termOf(next)).toBeGreaterThan(present(before.summary).term);
     await expectStanding(room, room.people, old, 'crashed');
-    await expectOnScreens(room, room.people, vitalsOn, '3 seats, 2 heard, 2 needed');
-    await write(room, otherThan(room, old, next), 'after');
+    await expectOnScreens(room, room.people, quorumLineOn, '3 seats, 2 heard, 2 needed');
+    await writeKey(room, otherThan(room, old, next), 'after');
     await press(room, old, 'Restart from its disk');
     await expectOnScreens(room, room.people, keysOn, ['after', 'before']);
     await expectSameLogs(room, room.people);
@@ -75,27 +92,32 @@ test('the room survives a crash of its leader, which comes back with its disk', 
 test('a 3–2 partition commits on the side of three only, and heals without a loss', () =>
   inRoom(async (room) => {
     const old = await waitForLeader(room, room.people);
-    await write(room, old, 'before');
+    await writeKey(room, old, 'before');
     await expectOnScreens(room, room.people, keysOn, ['before']);
     const term = termOf(old);
     const few = [old, otherThan(room, old)];
-    const many = without(room.people, ...few);
+    const many = peopleExcept(room.people, ...few);
     for (const person of few) cutOff(person, many);
-    send(old, 'put few = x');
+    sendCommand(old, 'put few = x');
     const next = await waitForLeader(room, many);
     expect(termOf(next)).toBeGreaterThan(term);
-    await write(room, otherThan(room, ...few, next), 'many');
+    await writeKey(room, otherThan(room, ...few, next), 'many');
     await expectOnScreens(room, many, keysOn, ['before', 'many']);
-    await expectOnScreens(room, few, outlookOn, 'cannot commit: 1 more must be heard');
+    await expectOnScreens(room, few, toleranceTextOn, 'cannot commit: 1 more must be heard');
     // No screen claims to know the other side.
     for (const other of many) await expectStanding(room, few, other, 'stale');
     await expectStanding(room, many, old, 'stale');
-    await waitFor(room, screensMsMax, () => standingOn(old, old) !== 'leader');
-    expect(lineOn(old, 'put few = x')).toMatchObject({ state: 'waiting' });
+    await waitFor(room, screenWaitMsMax, () => nodeStatusOn(old, old) !== 'leader');
+    expect(commandLineOn(old, 'put few = x')).toMatchObject({ state: 'waiting' });
     expect(few.map(keysOn)).toEqual([['before'], ['before']]);
 
-    for (const person of few) perform(person, { type: 'healLinks' });
-    await expectOnScreens(room, [old], (viewer) => lineOn(viewer, 'put few = x')?.state, 'done');
+    for (const person of few) performAction(person, { type: 'healLinks' });
+    await expectOnScreens(
+      room,
+      [old],
+      (viewer) => commandLineOn(viewer, 'put few = x')?.state,
+      'done',
+    );
     await expectOnScreens(room, room.people, keysOn, ['before', 'few', 'many']);
     await expectSameLogs(room, room.people);
   }, five));
@@ -106,9 +128,9 @@ test('a leader and a follower that slept past their timeouts disturb nobody when
     const sleepers = [old, otherThan(room, old)];
     for (const sleeper of sleepers) await press(room, sleeper, 'Pause');
     await room.pass(electionMs);
-    const next = await waitForLeader(room, without(room.people, ...sleepers));
+    const next = await waitForLeader(room, peopleExcept(room.people, ...sleepers));
     for (const sleeper of sleepers) await expectStanding(room, room.people, sleeper, 'paused');
-    await write(room, next, 'asleep');
+    await writeKey(room, next, 'asleep');
     const term = termOf(next);
     const newest = sleepers.map((sleeper) => present(viewOf(sleeper).events.at(-1)).id);
 
@@ -130,16 +152,16 @@ test('closing the tab of the leader for good leaves a working room', () =>
   inRoom(async (room) => {
     const gone = await waitForLeader(room, room.people);
     gone.tab.close();
-    const rest = without(room.people, gone);
+    const rest = peopleExcept(room.people, gone);
     const next = await waitForLeader(room, rest);
     await expectStanding(room, rest, gone, 'stale');
-    await expectOnScreens(room, rest, vitalsOn, '3 seats, 2 heard, 2 needed');
-    await write(room, otherThan(room, gone, next), 'enough');
+    await expectOnScreens(room, rest, quorumLineOn, '3 seats, 2 heard, 2 needed');
+    await writeKey(room, otherThan(room, gone, next), 'enough');
     await expectOnScreens(room, rest, keysOn, ['enough']);
   }));
 
 /** The longest timer in the replica's worker, in true ms. A worker tells its timers only while it is frozen. */
-async function longestTimerMs(room: Classroom, person: Person): Promise<number> {
+async function longestTimerMs(room: SimulatedRoom, person: Person): Promise<number> {
   const run = present(sessionOf(person).run);
   run.setFrozen(true);
   const longest = await waitFor(room, 1_000, () => run.waiting?.timers.at(-1)?.ticks);
@@ -150,21 +172,21 @@ async function longestTimerMs(room: Classroom, person: Person): Promise<number> 
 test('[LKS6, CK3] a slow clock makes a read by lease stale; a reload keeps it, with the seat and its log', () =>
   inRoom(async (room) => {
     const old = await waitForLeader(room, room.people);
-    const rest = without(room.people, old);
+    const rest = peopleExcept(room.people, old);
     const lunchOn = (viewer: Person) => storeOn(viewer)['lunch'];
-    const clockOn = (viewer: Person) => deviceOn(viewer, old);
-    await ask(room, old, 'put lunch = tea');
+    const clockOn = (viewer: Person) => deviceFaultsOn(viewer, old);
+    await runCommand(room, old, 'put lunch = tea');
     await expectOnScreens(room, room.people, lunchOn, 'tea');
     // A slow leader alone would be replaced.
     for (const person of room.people)
-      perform(person, { type: 'setDevice', device: { clock: { rate: 0.01, offsetMs: 0 } } });
+      performAction(person, { type: 'setDevice', device: { clock: { rate: 0.01, offsetMs: 0 } } });
     await expectOnScreens(room, room.people, clockOn, ['slow clock 1/100×']);
-    expect(await ask(room, old, 'get dinner by lease')).toMatchObject({ state: 'done' });
+    expect(await runCommand(room, old, 'get dinner by lease')).toMatchObject({ state: 'done' });
     await press(room, old, 'Cut');
     for (const person of rest) await press(room, person, 'Reset clock');
     const next = await waitForLeader(room, rest);
-    expect(await ask(room, next, 'put lunch = soup')).toMatchObject({ state: 'done' });
-    const stale = await ask(room, old, 'get lunch by lease');
+    expect(await runCommand(room, next, 'put lunch = soup')).toMatchObject({ state: 'done' });
+    const stale = await runCommand(room, old, 'get lunch by lease');
     expect(stale).toMatchObject({ state: 'done', outcome: '= tea' });
 
     const before = ownSeat(old);
@@ -186,14 +208,14 @@ test('writes survive links that delay, lose, duplicate and reorder messages', ()
     // Whoever leads from now on, every commit needs the bad link.
     await press(room, down, 'Crash');
     const fault = { peer, delayMs: 50, jitterMs: 50, loss: 250, duplicate: 250, reorder: 250 };
-    perform(leader, { type: 'setLink', fault });
+    performAction(leader, { type: 'setLink', fault });
     const shown = await waitFor(room, 1_000, () => viewOf(leader).faults[0]);
-    expect(faultWords(shown)).toContain('loses 25 %');
+    expect(describeLinkFault(shown)).toContain('loses 25 %');
     const keys = ['n1', 'n2', 'n3', 'n4', 'n5'];
-    for (const key of keys) send(leader, `put ${key} = x`);
+    for (const key of keys) sendCommand(leader, `put ${key} = x`);
     const statesOn = (viewer: Person) => viewOf(viewer).commands.map(({ state }) => state);
     await expectOnScreens(room, [leader], statesOn, Array(5).fill('done'));
-    perform(leader, { type: 'healLinks' });
+    performAction(leader, { type: 'healLinks' });
     await press(room, down, 'Restart from its disk');
     await expectOnScreens(room, room.people, keysOn, keys);
     await expectSameLogs(room, room.people);

@@ -6,12 +6,12 @@
 import { expect, test } from 'vitest';
 import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
 import { present } from '../../setup/present.ts';
-import { size } from '../../setup/size.ts';
-import type { Classroom } from '../classroom.ts';
+import { bySuiteSize } from '../../setup/size.ts';
+import type { SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
-import { lie, load, perform, press } from './helpers/actions.ts';
-import { convictedOn, sessionOf, viewOf, without } from './helpers/screen.ts';
-import { expectOnScreens, inRoom, people } from './helpers/story.ts';
+import { startLying, runLoad, performAction, press } from './helpers/actions.ts';
+import { convictedOn, sessionOf, viewOf, peopleExcept } from './helpers/screen.ts';
+import { expectOnScreens, inRoom, plainDevices } from './helpers/story.ts';
 
 /** Some lies need several requests in one turn of the liar, or a proposal that comes after its view. */
 const roundsMax = 4;
@@ -26,18 +26,18 @@ const declaredOn = (viewer: Person) =>
   ]);
 
 /** All write during the lie `what`. Resolves to whether it has changed a message. */
-async function endure(room: Classroom, liar: Person, what: string): Promise<boolean> {
-  const honest = without(room.people, liar);
+async function endure(room: SimulatedRoom, liar: Person, what: string): Promise<boolean> {
+  const honest = peopleExcept(room.people, liar);
   const late = present(honest[0]);
   const toldBefore = liesToldBy(liar);
-  await lie(room, liar, { what });
+  await startLying(room, liar, { what });
   await expectOnScreens(room, honest, declaredOn, [[liar.name, what]]);
-  await load(room, room.people, { inFlight: 2 });
+  await runLoad(room, room.people, { inFlight: 2 });
   for (let round = 1; round < roundsMax && liesToldBy(liar) === toldBefore; round++) {
-    perform(late, { type: 'setLink', fault: { peer: sessionOf(liar).id, delayMs: lateMs } });
-    await load(room, room.people, { inFlight: 6 });
+    performAction(late, { type: 'setLink', fault: { peer: sessionOf(liar).id, delayMs: lateMs } });
+    await runLoad(room, room.people, { inFlight: 6 });
   }
-  perform(late, { type: 'healLinks' });
+  performAction(late, { type: 'healLinks' });
   await press(room, liar, 'Stop lying');
   await expectOnScreens(room, room.people, declaredOn, []);
   return liesToldBy(liar) > toldBefore;
@@ -48,11 +48,11 @@ test('hotstuff: the room goes on, mutes nobody, and convicts only the liar', () 
     async (room, [, ben]) => {
       const menu = harnessOf('hotstuff').behaviours.map(({ id }) => id);
       const untold: string[] = [];
-      for (const what of size({ quick: ['HB1', 'G1'], full: menu })) {
+      for (const what of bySuiteSize({ quick: ['HB1', 'G1'], full: menu })) {
         if (!(await endure(room, ben, what))) untold.push(what);
       }
       expect(untold).toEqual([]);
-      await expectOnScreens(room, without(room.people, ben), convictedOn, ['Ben']);
+      await expectOnScreens(room, peopleExcept(room.people, ben), convictedOn, ['Ben']);
     },
-    { protocol: 'hotstuff', pace: 'fast', people: people(4) },
+    { protocol: 'hotstuff', pace: 'fast', people: plainDevices(4) },
   ));

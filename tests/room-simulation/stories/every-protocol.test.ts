@@ -2,11 +2,11 @@
 import { describe, expect, test } from 'vitest';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 import { isLeading } from '#ui/cluster/model/seat.ts';
-import { begunBy } from '#ui/cluster/model/instances.ts';
+import { startedInstancesOf } from '#ui/cluster/model/instances.ts';
 import { present } from '../../setup/present.ts';
-import { propose } from '../fuzzer/acts/controls.ts';
+import { proposeIfWaiting } from '../fuzzer/acts/controls.ts';
 import type { Person } from '../person.ts';
-import { load, press, send, write } from './helpers/actions.ts';
+import { runLoad, press, sendCommand, writeKey } from './helpers/actions.ts';
 import {
   convictedOn,
   expectSameScreens,
@@ -14,9 +14,15 @@ import {
   seatOn,
   sessionOf,
   viewOf,
-  without,
+  peopleExcept,
 } from './helpers/screen.ts';
-import { expectOnScreens, expectWithin, inRoom, people, screensMsMax } from './helpers/story.ts';
+import {
+  expectOnScreens,
+  expectWithin,
+  inRoom,
+  plainDevices,
+  screenWaitMsMax,
+} from './helpers/story.ts';
 
 const withCommands = protocolNames.filter((name) => !protocolNamed(name).instances);
 const withInstances = protocolNames.filter((name) => protocolNamed(name).instances);
@@ -34,35 +40,35 @@ describe.each(withCommands)('%s', (protocol) => {
     inRoom(
       async (room) => {
         const all = room.people;
-        await load(room, all);
+        await runLoad(room, all);
         const crashed = mostNeeded(all);
-        const rest = without(all, crashed);
-        send(present(rest[0]), 'put during = x');
+        const rest = peopleExcept(all, crashed);
+        sendCommand(present(rest[0]), 'put during = x');
         await room.pass(inFlightMs);
         await press(room, crashed, 'Crash');
-        await load(room, rest);
+        await runLoad(room, rest);
         await expectOnScreens(room, all, (one) => seatOn(one, crashed)?.condition, 'crashed');
 
         await press(room, crashed, 'Restart from its disk');
-        await write(room, crashed, 'back', screensMsMax);
+        await writeKey(room, crashed, 'back', screenWaitMsMax);
         await expectStored(room, [crashed], { during: 'x' });
         await expectSameScreens(room, all);
 
         const gone = mostNeeded(all);
-        const left = without(all, gone);
+        const left = peopleExcept(all, gone);
         gone.tab.close();
-        await load(room, left);
-        await write(room, present(left[0]), 'last', screensMsMax);
+        await runLoad(room, left);
+        await writeKey(room, present(left[0]), 'last', screenWaitMsMax);
         await expectStored(room, left, { last: 'x' });
         expect(left.map(convictedOn)).toEqual([[], [], []]);
       },
-      { protocol, people: people(4) },
+      { protocol, people: plainDevices(4) },
     ));
 });
 
 describe.each(withInstances)('%s', (protocol) => {
   const decisionOn = (person: Person) =>
-    begunBy(seatOn(person, person)?.summary ?? null)[0]?.decision;
+    startedInstancesOf(seatOn(person, person)?.summary ?? null)[0]?.decision;
 
   test('all inputs are equal, and every replica decides that value', () =>
     inRoom(
@@ -71,11 +77,11 @@ describe.each(withInstances)('%s', (protocol) => {
         await expectOnScreens(room, room.people, ({ view }) => view?.header.alive, 4);
         const { inputs } = present(protocolNamed(protocol).instances);
         for (const person of inputs === 'all' ? room.people : [ana]) {
-          expect(propose(sessionOf(person), viewOf(person), 1)).toBe(true);
+          expect(proposeIfWaiting(sessionOf(person), viewOf(person), 1)).toBe(true);
         }
         // Coins may decide how many rounds it takes.
         await expectWithin(room, 60_000, () => room.people.map(decisionOn), [1, 1, 1, 1]);
       },
-      { protocol, people: people(4) },
+      { protocol, people: plainDevices(4) },
     ));
 });

@@ -1,75 +1,85 @@
 /** What the facilitator controls: epochs, time and healing. */
 import { describe, expect, test } from 'vitest';
 import { timingOf } from '#protocols/shared/contract/timing.ts';
-import { stepByHand } from '#ui/panels/controls/hand/hand.ts';
-import { nextEpochSentence } from '#ui/cluster/status/words.ts';
+import { stepByHand } from '#ui/panels/controls/by-hand/room-steps.ts';
+import { nextEpochSentence } from '#ui/cluster/status/status-text.ts';
 import { present } from '../../setup/present.ts';
-import type { Classroom } from '../classroom.ts';
+import type { SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
-import { ask, orderEpoch, perform, press, send, write } from './helpers/actions.ts';
+import {
+  runCommand,
+  requestEpoch,
+  performAction,
+  press,
+  sendCommand,
+  writeKey,
+} from './helpers/actions.ts';
 import {
   epochOn,
   expectSameLogs,
   keysOn,
-  lineOn,
-  outlookOn,
+  commandLineOn,
+  toleranceTextOn,
   seatOn,
   sessionOf,
-  standingOn,
+  nodeStatusOn,
   viewOf,
-  vitalsOn,
+  quorumLineOn,
   waitForLeader,
-  without,
+  peopleExcept,
 } from './helpers/screen.ts';
-import { expectOnScreens, inRoom, screensMsMax, waitFor } from './helpers/story.ts';
+import { expectOnScreens, inRoom, screenWaitMsMax, waitFor } from './helpers/story.ts';
 
 const cannotCommit = 'cannot commit: 1 more must be heard';
 
-const expectLine = (room: Classroom, person: Person, typed: string, state: string) =>
-  expectOnScreens<unknown>(room, [person], (viewer) => lineOn(viewer, typed)?.state, state);
+const expectLine = (room: SimulatedRoom, person: Person, typed: string, state: string) =>
+  expectOnScreens<unknown>(room, [person], (viewer) => commandLineOn(viewer, typed)?.state, state);
 
 describe('epochs', () => {
   test('a latecomer watches and sends commands; a new epoch has another roster and pace, and keeps the state', () =>
     inRoom(async (room, [ana, ben, cleo]) => {
-      await write(room, ben, 'carried', screensMsMax);
+      await writeKey(room, ben, 'carried', screenWaitMsMax);
       const dan = room.invite();
-      await expectOnScreens(room, [dan], vitalsOn, '3 seats, 3 heard, 2 needed');
+      await expectOnScreens(room, [dan], quorumLineOn, '3 seats, 3 heard, 2 needed');
       expect(viewOf(dan).header.unseatedBecause).toMatch(/^This epoch began without you/);
       expect((await expectSameLogs(room, [dan])).join()).toContain('put carried = x');
-      await write(room, dan, 'guest');
+      await writeKey(room, dan, 'guest');
 
       const voters = [ana, cleo, dan];
-      orderEpoch(ana, { profile: 'fast', seats: voters.map((one) => sessionOf(one).id) });
+      requestEpoch(ana, { profile: 'fast', seats: voters.map((one) => sessionOf(one).id) });
       await expectOnScreens(room, room.people, epochOn, 2);
       await waitForLeader(room, room.people);
-      await expectOnScreens(room, room.people, vitalsOn, '3 seats, 3 heard, 2 needed');
+      await expectOnScreens(room, room.people, quorumLineOn, '3 seats, 3 heard, 2 needed');
       expect(room.people.filter(({ view }) => view?.header.seated).map(({ name }) => name)).toEqual(
         ['Ana', 'Cleo', 'Dan'],
       );
-      await write(room, dan, 'votes');
+      await writeKey(room, dan, 'votes');
       await expectOnScreens(room, voters, keysOn, ['carried', 'guest', 'votes']);
-      expect(await ask(room, ben, 'get carried')).toMatchObject({ state: 'done', outcome: '= x' });
-      expect(lineOn(ben, 'put carried = x')).toMatchObject({ outcome: 'written' });
+      expect(await runCommand(room, ben, 'get carried')).toMatchObject({
+        state: 'done',
+        outcome: '= x',
+      });
+      expect(commandLineOn(ben, 'put carried = x')).toMatchObject({ outcome: 'written' });
       expect(viewOf(ben).header.profile).toBe('fast');
     }));
 
   test('a new epoch may start empty, even when the old one has no majority, and may be a lab with one bug in every replica', () =>
     inRoom(async (room, [ana, ben, cleo]) => {
       const labOn = ({ view }: Person) => [view?.header.epoch, view?.header.bug];
-      await write(room, ana, 'old', screensMsMax);
+      await writeKey(room, ana, 'old', screenWaitMsMax);
       for (const person of [ben, cleo]) await press(room, person, 'Crash');
-      await expectOnScreens(room, [ana], outlookOn, cannotCommit);
-      orderEpoch(ana, { state: 'empty', bug: 'no-entry-of-its-own' });
+      await expectOnScreens(room, [ana], toleranceTextOn, cannotCommit);
+      requestEpoch(ana, { state: 'empty', bug: 'no-entry-of-its-own' });
       await expectOnScreens(room, room.people, labOn, [2, 'no-entry-of-its-own']);
-      await write(room, cleo, 'first', screensMsMax);
+      await writeKey(room, cleo, 'first', screenWaitMsMax);
       await expectOnScreens(room, room.people, keysOn, ['first']);
       // The bug: a new leader appends no entry of its own term (R11), so the first one is a command.
       const [first] = await expectSameLogs(room, room.people);
       expect(first).toMatch(/^1\/\d+ .*first/);
 
-      orderEpoch(ana);
+      requestEpoch(ana);
       await expectOnScreens(room, room.people, labOn, [3, null]);
-      await write(room, cleo, 'second', screensMsMax);
+      await writeKey(room, cleo, 'second', screenWaitMsMax);
       await expectOnScreens(room, room.people, keysOn, ['first', 'second']);
     }));
 
@@ -79,9 +89,9 @@ describe('epochs', () => {
         view?.header.nextEpoch?.isLate && nextEpochSentence(view.header.nextEpoch, view.header);
       const waits =
         'Epoch 2 waits until a quorum of the running cluster commits the end of epoch 1.';
-      await write(room, ana, 'kept', screensMsMax);
+      await writeKey(room, ana, 'kept', screenWaitMsMax);
       for (const person of [ben, cleo]) await press(room, person, 'Crash');
-      orderEpoch(ana);
+      requestEpoch(ana);
       await expectOnScreens(room, [ben, cleo], noteOn, waits);
       ana.tab.reload();
       await expectOnScreens(
@@ -99,28 +109,28 @@ describe('epochs', () => {
 
 describe('time', () => {
   /** Freezes the room when all have the leader's log. Resolves to the leader, and then the followers. */
-  async function freeze(room: Classroom) {
+  async function freeze(room: SimulatedRoom) {
     const leader = await waitForLeader(room, room.people);
     await expectSameLogs(room, room.people);
-    void room.orders.freeze(true);
+    void room.facilitatorActions.freeze(true);
     const conditionsOn = ({ view }: Person) => view?.seats.map(({ condition }) => condition);
     await expectOnScreens(room, room.people, conditionsOn, ['frozen', 'frozen', 'frozen']);
-    const [first, second] = without(room.people, leader);
+    const [first, second] = peopleExcept(room.people, leader);
     return [leader, present(first), present(second)] as const;
   }
 
   const waitingOn = (person: Person, title: string) =>
-    person.view?.hand?.messages.find((message) => message.title.startsWith(title));
+    person.view?.pendingSteps?.messages.find((message) => message.title.startsWith(title));
 
   /** Delivers the oldest message whose title begins so, and waits until the screen no longer offers it. */
-  async function deliver(room: Classroom, person: Person, title: string): Promise<void> {
+  async function deliver(room: SimulatedRoom, person: Person, title: string): Promise<void> {
     const message = await waitFor(room, 3_000, () => waitingOn(person, title));
     stepByHand(sessionOf(person), present(message.deliver));
     await waitFor(room, 3_000, () => waitingOn(person, title)?.id !== message.id);
   }
 
-  async function expire(room: Classroom, person: Person, does: string): Promise<void> {
-    const offered = () => person.view?.hand?.timers.find((timer) => timer.does === does);
+  async function expire(room: SimulatedRoom, person: Person, does: string): Promise<void> {
+    const offered = () => person.view?.pendingSteps?.timers.find((timer) => timer.does === does);
     stepByHand(sessionOf(person), (await waitFor(room, 3_000, offered)).expire);
   }
 
@@ -133,13 +143,13 @@ describe('time', () => {
       expect(viewOf(guest).replica?.buttons.find(({ label }) => label === 'Pause')).toMatchObject({
         press: { why: 'The room is frozen: all clocks stand still already.' },
       });
-      send(guest, 'put frozen = x');
+      sendCommand(guest, 'put frozen = x');
       await room.pass(2 * timingOf('wifi').electionTicksMax);
-      expect(lineOn(guest, 'put frozen = x')).toMatchObject({ state: 'waiting' });
+      expect(commandLineOn(guest, 'put frozen = x')).toMatchObject({ state: 'waiting' });
       expect(states()).toEqual(before);
 
       await press(room, away, 'Cut');
-      void room.orders.freeze(false);
+      void room.facilitatorActions.freeze(false);
       await expectOnScreens(room, room.people, (one) => seatOn(one, away)?.condition, 'running');
       await expectLine(room, guest, 'put frozen = x', 'done');
       await press(room, away, 'Heal');
@@ -149,7 +159,7 @@ describe('time', () => {
   test('in a frozen room, each person delivers by hand until something is committed', () =>
     inRoom(async (room) => {
       const [old, next, voter] = await freeze(room);
-      void room.orders.playByHand();
+      void room.facilitatorActions.playByHand();
       await expire(room, next, 'Stand for election');
       await expire(room, voter, 'Allow an election');
       await deliver(room, voter, `${next.name} asks if you would vote`);
@@ -157,16 +167,16 @@ describe('time', () => {
       await deliver(room, voter, `${next.name} asks for your vote`);
       await deliver(room, next, `${voter.name} votes for you`);
       // The old leader has let nothing in, and everybody sees that.
-      const leadersOn = (viewer: Person) => [old, next].map((one) => standingOn(viewer, one));
+      const leadersOn = (viewer: Person) => [old, next].map((one) => nodeStatusOn(viewer, one));
       await expectOnScreens(room, room.people, leadersOn, ['leader', 'leader']);
       expect(present(seatOn(voter, old)).waiting).toBeGreaterThan(0);
 
-      send(next, 'put hand = x');
+      sendCommand(next, 'put hand = x');
       await deliver(room, next, `A command of ${next.name}`);
       // The client's timer stands still, too.
       const offers = () => room.people.filter((person) => waitingOn(person, 'A command')).length;
       await room.pass(2 * timingOf('wifi').clientRetryTicks);
-      expect([offers(), lineOn(next, 'put hand = x')?.state]).toEqual([0, 'waiting']);
+      expect([offers(), commandLineOn(next, 'put hand = x')?.state]).toEqual([0, 'waiting']);
       await expire(room, next, 'Send commands again');
       await waitFor(room, 3_000, offers);
       // First the no-op of the new term, then the command.
@@ -176,7 +186,7 @@ describe('time', () => {
       }
       await expectLine(room, next, 'put hand = x', 'done');
       expect(keysOn(voter)).toEqual([]);
-      void room.orders.freeze(false);
+      void room.facilitatorActions.freeze(false);
       await expectOnScreens(room, room.people, keysOn, ['hand']);
     }));
 });
@@ -186,11 +196,11 @@ test('healing all links ends every fault that anybody set', () =>
     const faultsOn = ({ view }: Person) => view?.faults.length;
     await waitForLeader(room, room.people);
     await press(room, ben, 'Cut');
-    perform(cleo, { type: 'setLink', fault: { peer: sessionOf(ana).id, cut: 'both' } });
-    await expectOnScreens(room, room.people, outlookOn, cannotCommit);
+    performAction(cleo, { type: 'setLink', fault: { peer: sessionOf(ana).id, cut: 'both' } });
+    await expectOnScreens(room, room.people, toleranceTextOn, cannotCommit);
     expect(room.people.map(faultsOn)).toEqual([0, 2, 1]);
-    void room.orders.healAll();
-    await write(room, cleo, 'healed', screensMsMax);
+    void room.facilitatorActions.healAll();
+    await writeKey(room, cleo, 'healed', screenWaitMsMax);
     await expectOnScreens(room, room.people, keysOn, ['healed']);
     await expectSameLogs(room, room.people);
     await expectOnScreens(room, room.people, faultsOn, 0);

@@ -1,13 +1,13 @@
 /** The bar of a room warns only if a replica is really away, and not while a screen has yet to hear of it. */
 import { expect, test } from 'vitest';
-import { lyingOf, spendingOf } from '#ui/cluster/lies/budget.ts';
-import { screenOf } from '#ui/cluster/protocols/registry.ts';
+import { countActiveLiars, faultBudgetUsageOf } from '#ui/cluster/lies/fault-budget.ts';
+import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
 import type { RoomView } from '#ui/screens/room/view.ts';
-import { outlook } from '#ui/cluster/status/words.ts';
-import type { Classroom } from '../classroom.ts';
+import { describeFaultMargin } from '#ui/cluster/status/status-text.ts';
+import type { SimulatedRoom } from '../simulated-room.ts';
 import { nextEpoch, press } from './helpers/actions.ts';
 import { viewOf, waitForLeader } from './helpers/screen.ts';
-import { expectOnScreens, inLobby, people } from './helpers/story.ts';
+import { expectOnScreens, inLobby, plainDevices } from './helpers/story.ts';
 
 /** More often than a screen draws, in ms. */
 const lookMs = 10;
@@ -16,8 +16,12 @@ const lookMs = 10;
 function alarmsIn({ header, seats, forensics }: RoomView): string[] {
   if (header.phase !== 'running') return [];
   const budget = forensics?.budget ?? null;
-  const { text } = outlook(header, screenOf(header.protocol).terms, lyingOf(budget, seats));
-  const spending = budget ? spendingOf(budget, seats, header.protocolTitle).text : '';
+  const { text } = describeFaultMargin(
+    header,
+    protocolUiOf(header.protocol).terms,
+    countActiveLiars(budget, seats),
+  );
+  const spending = budget ? faultBudgetUsageOf(budget, seats, header.protocolTitle).text : '';
   return [text, spending].filter((said) => /cannot commit|More than/.test(said));
 }
 
@@ -25,7 +29,7 @@ const showsAbsence = ({ seats }: RoomView): boolean =>
   seats.some(({ summary, stale, condition }) => summary && (stale || condition !== 'running'));
 
 /** From now on, collects each warning of a screen on which all known replicas are present. */
-function collectFalseAlarms(room: Classroom): ReadonlySet<string> {
+function collectFalseAlarms(room: SimulatedRoom): ReadonlySet<string> {
   const alarms = new Set<string>();
   const look = (): void => {
     for (const { name, view } of room.people) {
@@ -43,7 +47,7 @@ test('a start, a reload or a new epoch causes no false alarm, and a crash causes
     async (room, [ana, ben]) => {
       const both = [ana, ben];
       const falseAlarms = collectFalseAlarms(room);
-      void room.orders.start();
+      void room.facilitatorActions.start();
       await waitForLeader(room, both);
       ben.tab.reload();
       await waitForLeader(room, both);
@@ -55,5 +59,5 @@ test('a start, a reload or a new epoch causes no false alarm, and a crash causes
       await press(room, ben, 'Crash');
       await expectOnScreens(room, both, (person) => alarmsIn(viewOf(person)).length, 2);
     },
-    { people: people(2) },
+    { people: plainDevices(2) },
   ));

@@ -1,21 +1,21 @@
 /** One draw splits a big room into groups. Each is a cluster, and all can be called back. */
 import { expect, test } from 'vitest';
-import { groupWords, hereWords } from '#ui/screens/lobby/lobby-words.ts';
+import { describeOwnGroup, describeAttendance } from '#ui/screens/lobby/lobby-text.ts';
 import { present } from '../../setup/present.ts';
-import type { Classroom } from '../classroom.ts';
+import type { SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
-import { write } from './helpers/actions.ts';
+import { writeKey } from './helpers/actions.ts';
 import { epochOn, keysOn, namesOn, sessionOf, viewOf } from './helpers/screen.ts';
-import { expectOnScreens, inLobby, people, screensMsMax } from './helpers/story.ts';
+import { expectOnScreens, inLobby, plainDevices, screenWaitMsMax } from './helpers/story.ts';
 
-const five = { people: people(5) };
+const five = { people: plainDevices(5) };
 
-const hereOn = ({ view }: Person) => view && hereWords(view.members, view.hall);
+const hereOn = ({ view }: Person) => view && describeAttendance(view.members, view.hall);
 const idsOf = (some: readonly Person[]) => some.map((person) => sessionOf(person).id);
 const drawOf = (groups: readonly (readonly Person[])[]) =>
   groups.map((group) => group.map((one) => ({ id: sessionOf(one).id, name: one.name })));
 
-function expectTogether(room: Classroom, group: readonly Person[]): Promise<void> {
+function expectTogether(room: SimulatedRoom, group: readonly Person[]): Promise<void> {
   const linkedOn = ({ view }: Person) =>
     view?.members.flatMap(({ name, mine, link }) => (mine || link?.state === 'up' ? name : []));
   const names = group.map(({ name }) => name);
@@ -30,25 +30,25 @@ test('one draw makes two clusters, and one press calls everybody back', () =>
       [ben, cleo],
       [dan, eva],
     ] as const;
-    void room.orders.split(drawOf(groups));
+    void room.facilitatorActions.split(drawOf(groups));
     for (const group of groups) await expectTogether(room, group);
     expect(idsOf(room.people)).toEqual(ids);
     // The address stays that of the big room, which outlives the group.
     for (const { tab } of [ben, cleo, dan, eva]) expect(tab.address).toMatch(`#/r/${code}`);
     // The first drawn runs its room.
-    expect(groupWords(viewOf(ben).header)).toMatch(/^Group 1 of 2. You facilitate it/);
-    expect(groupWords(viewOf(eva).header)).toMatch(/^Group 2 of 2. Dan facilitates it/);
-    void present(ben.screen).orders.addBots(1);
+    expect(describeOwnGroup(viewOf(ben).header)).toMatch(/^Group 1 of 2. You facilitate it/);
+    expect(describeOwnGroup(viewOf(eva).header)).toMatch(/^Group 2 of 2. Dan facilitates it/);
+    void present(ben.screen).facilitatorActions.addBots(1);
     await expectOnScreens(room, [ben, cleo], hereOn, '2 here and 1 bot, 3 seats');
 
-    for (const [runner] of groups) void present(runner.screen).orders.start();
+    for (const [runner] of groups) void present(runner.screen).facilitatorActions.start();
     await expectOnScreens(room, groups.flat(), epochOn, 1);
-    for (const [runner, guest] of groups) await write(room, guest, runner.name, screensMsMax);
+    for (const [runner, guest] of groups) await writeKey(room, guest, runner.name, screenWaitMsMax);
     for (const group of groups) await expectOnScreens(room, group, keysOn, [group[0].name]);
     cleo.tab.reload();
     await expectOnScreens(room, [cleo], keysOn, ['Ben']);
 
-    void room.orders.callBack();
+    void room.facilitatorActions.callBack();
     await expectTogether(room, room.people);
     // Bots belong to the group only: they do not come to the big room.
     await expectOnScreens(room, room.people, hereOn, '5 here, 5 seats');
@@ -65,7 +65,7 @@ test("a member who is away during the draw finds its group by the big room's lin
     ]);
     eva.tab.close();
     await expectOnScreens(room, [ana], namesOn, ['Ana', 'Ben', 'Cleo', 'Dan']);
-    void room.orders.split(draw);
+    void room.facilitatorActions.split(draw);
     const awayOn = ({ view }: Person) =>
       view?.split.groups?.map(({ members }) =>
         members.flatMap((one) => (one.here ? [] : one.name)),

@@ -1,34 +1,34 @@
 /** The path of a guest in the hall. */
 import { expect, test } from 'vitest';
 import { signalingLimits } from '#signaling/rules/messages.ts';
-import { twoAreLeft } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
+import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import { ownAnswer } from '#features/workshop/lessons/public-view.ts';
-import { troubleWords, writeWords } from '#features/workshop/ui/hall/words.ts';
-import { arrivalsOf } from '#ui/screens/lobby/lobby-words.ts';
+import { connectionProblemText, describeHallWrite } from '#features/workshop/ui/hall/hall-text.ts';
+import { presentGuestNames } from '#ui/screens/lobby/lobby-text.ts';
 import { present } from '../../setup/present.ts';
 import { isFullSize } from '../../setup/size.ts';
-import { identity } from '../../signaling/identity.ts';
-import type { Classroom } from '../classroom.ts';
+import { testIdentity } from '../../signaling/test-identity.ts';
+import type { SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
-import { inviteAs, pageOn, SilentSocket } from './helpers/guests.ts';
+import { inviteAs, entryPageOn, SilentSocket } from './helpers/guests.ts';
 import { epochOn, guestOf, namesOn, sessionOf, storeOn, viewOf } from './helpers/screen.ts';
 import {
   expectOnScreens,
   expectWithin,
   inLobby,
-  people,
-  screensMsMax,
+  plainDevices,
+  screenWaitMsMax,
   waitFor,
 } from './helpers/story.ts';
 
-const alone = { people: people(1) };
+const alone = { people: plainDevices(1) };
 
-const greetedAs = ({ guest }: Person) => guest?.state.isHostHeard && guest.state.name;
+const greetedAs = ({ guest }: Person) => guest?.state.isHostReachable && guest.state.name;
 const hallOn = ({ view }: Person) => ({ here: view?.hall.count, hands: view?.hall.hands.length });
 
 /** The founder opens the hall, and is only a screen. Resolves to the invitation, from `#` on. */
-async function openHall(room: Classroom): Promise<string> {
-  void room.orders.setHall(true);
+async function openHall(room: SimulatedRoom): Promise<string> {
+  void room.facilitatorActions.setHall(true);
   sessionOf(room.founder).setWantsSeat(false);
   await room.pass(1_000);
   const { hash } = new URL(viewOf(room.founder).header.inviteUrl);
@@ -37,33 +37,33 @@ async function openHall(room: Classroom): Promise<string> {
 }
 
 /** Resolves when the founder's tab has greeted the guest. */
-async function enter(room: Classroom, name: string, link: string): Promise<Person> {
+async function enter(room: SimulatedRoom, name: string, link: string): Promise<Person> {
   const person = inviteAs(room, name, link);
   await expectOnScreens(room, [person], greetedAs, name);
   return person;
 }
 
 /** Writes from the hall, and resolves to the words about the outcome. */
-async function writeFromHall(room: Classroom, person: Person, key: string): Promise<string> {
+async function writeFromHall(room: SimulatedRoom, person: Person, key: string): Promise<string> {
   const guest = guestOf(person);
   guest.write({ key, value: 'soup' });
   const settled = () =>
     guest.state.writes.find((one) => one.key === key && one.outcome.type !== 'waiting');
-  return writeWords(await waitFor(room, screensMsMax, settled), guest.state.cluster);
+  return describeHallWrite(await waitFor(room, screenWaitMsMax, settled), guest.state.cluster);
 }
 
 test('a guest enters the hall, gets a seat, goes back, writes, and gets a seat for a raised hand', () =>
   inLobby(
     async (room, [ana]) => {
       const ben = await enter(room, 'Ben', await openHall(room));
-      await expectOnScreens(room, [ana], (viewer) => arrivalsOf(viewOf(viewer)), ['Ben']);
+      await expectOnScreens(room, [ana], (viewer) => presentGuestNames(viewOf(viewer)), ['Ben']);
       expect([ben.tab.app?.memberCode, ben.tab.page?.channels]).toEqual([null, []]);
-      void room.orders.start();
+      void room.facilitatorActions.start();
       await expectOnScreens(room, [ben], epochOn, 1);
       expect(viewOf(ben).header.seated).toBe(true);
 
       const { id } = sessionOf(ben);
-      void room.orders.sendToHall(id);
+      void room.facilitatorActions.sendToHall(id);
       await expectOnScreens(room, [ben], ({ guest }) => guest?.state.writing, 'open');
       expect(await writeFromHall(room, ben, 'lunch')).toMatch(/^Done\./);
       expect(await writeFromHall(room, ben, 'tea')).toBe('Not sent. You wrote a moment ago.');
@@ -72,7 +72,7 @@ test('a guest enters the hall, gets a seat, goes back, writes, and gets a seat f
 
       guestOf(ben).raiseHand(true);
       await expectOnScreens(room, [ana], hallOn, { here: 1, hands: 1 });
-      void room.orders.giveSeats(viewOf(ana).hall.hands);
+      void room.facilitatorActions.giveSeats(viewOf(ana).hall.hands);
       await expectOnScreens(room, [ben], epochOn, 3);
       await expectOnScreens(room, [ben], storeOn, { lunch: 'soup' });
       expect([sessionOf(ben).id, viewOf(ben).header.seated]).toEqual([id, true]);
@@ -83,9 +83,15 @@ test('a guest enters the hall, gets a seat, goes back, writes, and gets a seat f
 test('a latecomer votes from the hall, keeps the vote through a reload, and sees the result', () =>
   inLobby(async (room, [ana]) => {
     const link = await openHall(room);
-    const { lead } = present(ana.screen).lessons;
-    const choice = { lesson: twoAreLeft.id };
-    void lead.give({ type: 'start', choice, isScored: true, isByName: false, holder: null });
+    const { controls } = present(ana.screen).lessons;
+    const choice = { lesson: twoAreLeftLesson.id };
+    void controls.dispatch({
+      type: 'start',
+      choice,
+      isScored: true,
+      isByName: false,
+      holder: null,
+    });
     await expectOnScreens(room, [ana], epochOn, 1);
     const ben = await enter(room, 'Ben', link);
     const lessonOn = ({ guest }: Person) => guest?.state.view.lesson;
@@ -93,7 +99,7 @@ test('a latecomer votes from the hall, keeps the vote through a reload, and sees
       const { view, own, sent } = guest?.state ?? {};
       return view?.lesson && own && ownAnswer(view.lesson, own, sent ?? null);
     };
-    const { turn } = await waitFor(room, screensMsMax, () => lessonOn(ben)?.question);
+    const { turn } = await waitFor(room, screenWaitMsMax, () => lessonOn(ben)?.question);
     guestOf(ben).vote({ turn, answer: 1 });
     await expectOnScreens(room, [ben], (viewer) => answerOn(viewer)?.isCounted, true);
     ben.tab.reload();
@@ -103,7 +109,7 @@ test('a latecomer votes from the hall, keeps the vote through a reload, and sees
     await expectOnScreens(room, [ben], (viewer) => lessonOn(viewer)?.phase, 'voted');
     // A new page ignores a press that comes at once.
     await room.pass(1_500);
-    void lead.give({ type: 'next' });
+    void controls.dispatch({ type: 'next' });
     await expectOnScreens(room, [ben], (viewer) => lessonOn(viewer)?.scene?.seats.length, 4);
     await waitFor(room, 30_000, () => answerOn(ben)?.isRight);
     const { caption, scene } = present(lessonOn(ben));
@@ -121,7 +127,7 @@ test('a guest with a typed address outlasts the server, and a screen that watche
     const wall = inviteAs(room, 'Wall', link.replace('/r/', '/watch/'));
     await expectOnScreens(room, [ben, wall], ({ guest }) => guest?.state.people, 1);
     const troubleOn = (person: Person) =>
-      troubleWords(present(person.tab.app).signaling, guestOf(person).state);
+      connectionProblemText(present(person.tab.app).signaling, guestOf(person).state);
 
     room.world.server.stop('killed');
     const notConnected = 'This device is not connected to the room. It tries again by itself.';
@@ -135,24 +141,24 @@ test('[T7] the door holds for the hall', () =>
   inLobby(async (room, [ana]) => {
     const link = await openHall(room);
     const ben = await enter(room, 'Ben', link);
-    void room.orders.setEntry('locked');
+    void room.facilitatorActions.setEntry('locked');
     await room.pass(1_000);
-    const stranger = new SilentSocket(room, identity('Eve'));
+    const stranger = new SilentSocket(room, testIdentity('Eve'));
     expect(await stranger.answer(room)).toMatchObject({ error: 'room-locked' });
     ben.tab.reload();
     await expectOnScreens(room, [ben], greetedAs, 'Ben');
 
-    void room.orders.setEntry('approval');
+    void room.facilitatorActions.setEntry('approval');
     await room.pass(1_000);
     const cleo = inviteAs(room, 'Cleo', link);
-    await expectOnScreens(room, [cleo], pageOn, 'waiting');
+    await expectOnScreens(room, [cleo], entryPageOn, 'waiting');
     const waiting = await waitFor(room, 3_000, () => ana.view?.door?.waiting[0]);
-    void room.orders.admit([waiting.id]);
+    void room.facilitatorActions.admit([waiting.id]);
     await expectOnScreens(room, [cleo], greetedAs, 'Cleo');
 
     const { id } = present(viewOf(ana).hall.guests.find(({ name }) => name === 'Ben'));
-    void room.orders.remove(id);
-    await expectOnScreens(room, [ben], pageOn, 'removed');
+    void room.facilitatorActions.remove(id);
+    await expectOnScreens(room, [ben], entryPageOn, 'removed');
     const stateOn = ({ view }: Person) => view?.people.all.find((one) => one.id === id)?.state;
     await expectOnScreens(room, [ana], stateOn, 'removed');
   }, alone));
@@ -164,7 +170,7 @@ if (isFullSize) {
       const places = signalingLimits.membersPerRoomMax;
       const sockets = Array.from(
         { length: places - 1 },
-        (_, i) => new SilentSocket(room, identity(`Guest ${i}`)),
+        (_, i) => new SilentSocket(room, testIdentity(`Guest ${i}`)),
       );
       await expectOnScreens(room, [ana], (viewer) => namesOn(viewer).length, places);
       expect(viewOf(ana).hall.isOpen).toBe(false);

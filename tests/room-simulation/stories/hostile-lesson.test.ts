@@ -1,25 +1,31 @@
 /** A guest or a deputy with a console, during a lesson. */
 import { expect, test } from 'vitest';
 import { lessonChannelOf } from '#features/workshop/activity.ts';
-import { deadOrSlow } from '#features/workshop/lessons/content/basics/dead-or-slow.ts';
-import { twoAreLeft } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
-import { answerOf, questionOf } from '../../features/workshop/lessons/words.ts';
+import { deadOrSlowLesson } from '#features/workshop/lessons/content/basics/dead-or-slow.ts';
+import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
+import { answerTextOf, lessonQuestionOf } from '../../features/workshop/lessons/lesson-text.ts';
 import { present } from '../../setup/present.ts';
 import type { Person } from '../person.ts';
 import {
-  goOn,
+  pressNext,
   lessonsOf,
   questionOn,
   skipVote,
   slideOn,
-  start,
+  startLesson,
   turnoutOn,
-  vote,
+  castVote,
   votesOn,
   waitForResult,
 } from './helpers/lessons.ts';
 import { sessionOf } from './helpers/screen.ts';
-import { expectOnScreens, inLobby, people, screensMsMax, waitFor } from './helpers/story.ts';
+import {
+  expectOnScreens,
+  inLobby,
+  plainDevices,
+  screenWaitMsMax,
+  waitFor,
+} from './helpers/story.ts';
 
 const highestVersion = 2 ** 50;
 
@@ -29,48 +35,48 @@ const cardOn = (person: Person) => slideOn(person)?.own?.secrets[0];
 function listenForFaults(person: Person): ReadonlySet<string> {
   const told = new Set<string>();
   const session = sessionOf(person);
-  session.listen((news) => {
+  session.listen((event) => {
     const isFault =
-      (news.type === 'machine' && ['crashed', 'paused'].includes(news.report.condition)) ||
-      (news.type === 'machine' && news.report.faults.length > 0) ||
-      (news.type === 'faults' && news.faults.length > 0);
-    if (isFault && news.from !== session.id) told.add(news.from);
+      (event.type === 'machine' && ['crashed', 'paused'].includes(event.report.condition)) ||
+      (event.type === 'machine' && event.report.faults.length > 0) ||
+      (event.type === 'faults' && event.faults.length > 0);
+    if (isFault && event.from !== session.id) told.add(event.from);
   });
   return told;
 }
 
 /** Sends an order that ends the lesson, and a vote that it has not sealed. */
 function forge(person: Person): void {
-  const { conductor } = sessionOf(person);
+  const { presenter } = sessionOf(person);
   const channel = lessonChannelOf(sessionOf(person));
   const { progress } = present(slideOn(person));
   const workshop = { ...present(lessonsOf(person).workshop), run: null };
   channel.broadcast({ type: 'lesson', version: highestVersion, workshop, progress });
-  channel.send(present(conductor), { type: 'lessonVote', sealed: 'ab'.repeat(136) });
+  channel.send(present(presenter), { type: 'lessonVote', sealed: 'ab'.repeat(136) });
 }
 
 test('[T6] a console learns no secret role, and its forged orders and votes count for nothing', () =>
   inLobby(
     async (room, [ana, ben, cleo, dan]) => {
-      const { text } = questionOf(deadOrSlow, 1);
+      const { text } = lessonQuestionOf(deadOrSlowLesson, 1);
       // Dan has no seat, so no card cuts his links.
       sessionOf(dan).setWantsSeat(false);
       await room.pass(500);
       const told = listenForFaults(dan);
-      await start(room, ana, deadOrSlow);
-      const card = await waitFor(room, screensMsMax, () => cardOn(cleo) && cardOn(ben));
+      await startLesson(room, ana, deadOrSlowLesson);
+      const card = await waitFor(room, screenWaitMsMax, () => cardOn(cleo) && cardOn(ben));
       const cast = present(lessonsOf(cleo).workshop?.run).cast.map(({ id }) => id);
       const seats = sessionOf(cleo).run?.setting.voters;
       expect([cast, seats]).toEqual([cast.toSorted(), cast.toSorted()]);
 
-      await goOn(room, ana, 'Let a bot do it');
+      await pressNext(room, ana, 'Let a bot do it');
       await expectOnScreens(room, room.people, questionOn, text);
       forge(cleo);
       await room.pass(1_000);
       expect([ana, ben, dan].map(questionOn)).toEqual([text, text, text]);
       for (const { tab } of [ana, ben]) tab.reload();
       await expectOnScreens(room, [ben], cardOn, card);
-      await vote(room, ben, 'Cleo');
+      await castVote(room, ben, 'Cleo');
       await expectOnScreens(room, [ana], turnoutOn, '1 of 3');
       expect([...told]).toEqual([]);
 
@@ -80,7 +86,7 @@ test('[T6] a console learns no secret role, and its forged orders and votes coun
       expect(votesOn(ben)).toMatchObject([{ text: 'Cleo', count: 1 }]);
       await expectOnScreens(room, [dan], () => told.size, 3);
     },
-    { people: people(4) },
+    { people: plainDevices(4) },
   ));
 
 /** The tab stops presenting, and sends a false summary with the highest version. */
@@ -101,19 +107,19 @@ test('[T1] a deputy leads instead of the founder, and nothing that it sent outla
     const summaryOn = (one: Person) =>
       lessonsOf(one).workshop?.past.map(({ title }) => title) ?? [];
     const { id } = sessionOf(ben);
-    void room.orders.delegate(id);
-    await start(room, ana, twoAreLeft);
+    void room.facilitatorActions.delegate(id);
+    await startLesson(room, ana, twoAreLeftLesson);
     await expectOnScreens(room, [ben], (one) => one.view?.header.epoch, 1);
-    void lessonsOf(ben).conducting?.takeOver();
-    await expectOnScreens(room, room.people, (one) => lessonsOf(one).conductorName, 'Ben');
-    await vote(room, cleo, answerOf(twoAreLeft, 0, 'right'));
+    void lessonsOf(ben).controller?.takeOver();
+    await expectOnScreens(room, room.people, (one) => lessonsOf(one).presenterName, 'Ben');
+    await castVote(room, cleo, answerTextOf(twoAreLeftLesson, 0, 'right'));
     await expectOnScreens(room, [ben], turnoutOn, '1 of 3');
 
     sendFalseSummary(ben);
     await expectOnScreens(room, [ana, cleo], summaryOn, ['RUDE']);
-    void room.orders.withdraw(id);
+    void room.facilitatorActions.withdraw(id);
     await expectOnScreens(room, [ana, cleo], summaryOn, []);
-    await start(room, ana, twoAreLeft);
-    await expectOnScreens(room, [cleo], questionOn, questionOf(twoAreLeft, 0).text);
+    await startLesson(room, ana, twoAreLeftLesson);
+    await expectOnScreens(room, [cleo], questionOn, lessonQuestionOf(twoAreLeftLesson, 0).text);
     expect(lessonsOf(cleo).workshop?.past).toEqual([]);
   }));

@@ -1,33 +1,33 @@
 /** A guest with a console attacks the room. Bad input is dropped, counted and shown, and the room goes on. */
 import { deflateRawSync } from 'node:zlib';
 import { describe, expect, test, vi } from 'vitest';
-import type { SectionKind } from '#runtime/mesh/transport.ts';
+import type { FrameSectionKind } from '#runtime/mesh/transport.ts';
 import FloodNote from '#ui/panels/people/FloodNote.svelte';
-import { screenOf } from '#ui/cluster/protocols/registry.ts';
-import { leaderSentence } from '#ui/cluster/stage/words.ts';
+import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
+import { leaderSentence } from '#ui/cluster/stage/captions.ts';
 import { present } from '../../setup/present.ts';
-import type { Classroom } from '../classroom.ts';
+import type { SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
-import { nextEpoch, send, write } from './helpers/actions.ts';
+import { nextEpoch, sendCommand, writeKey } from './helpers/actions.ts';
 import {
   eventsOn,
   expectSameScreens,
   keysOn,
-  lineOn,
+  commandLineOn,
   sessionOf,
   storeOn,
   viewOf,
   waitForLeader,
-  without,
+  peopleExcept,
 } from './helpers/screen.ts';
-import { textOf } from './helpers/components.ts';
-import { expectOnScreens, expectWithin, inRoom, people, waitFor } from './helpers/story.ts';
+import { renderToText } from './helpers/components.ts';
+import { expectOnScreens, expectWithin, inRoom, plainDevices, waitFor } from './helpers/story.ts';
 
 const encode = (text: string) => new TextEncoder().encode(text);
 const runOf = (person: Person) => present(sessionOf(person).run);
 
 /** Somebody comes late, has no seat, and is linked with everybody. */
-async function comeLate(room: Classroom): Promise<Person> {
+async function comeLate(room: SimulatedRoom): Promise<Person> {
   const late = room.invite();
   const links = () => late.view?.members.filter(({ link }) => link?.state === 'up').length;
   await expectWithin(room, 5_000, links, room.people.length - 1);
@@ -73,7 +73,7 @@ function hostileTexts(cluster: string, voters: number): readonly string[] {
 describe('bad input', () => {
   test('malformed messages of a voter are dropped, counted and shown', () =>
     inRoom(async (room, [ana, ben, cleo]) => {
-      await write(room, ana, 'before');
+      await writeKey(room, ana, 'before');
       const terms = () => viewOf(ana).seats.map(({ summary }) => present(summary).term);
       await expectSameScreens(room, room.people);
       const termsBefore = terms();
@@ -90,7 +90,7 @@ describe('bad input', () => {
         { peer: 'Ben', count: sections.length },
       ]);
       expect('polluted' in {}).toBe(false);
-      await write(room, ben, 'after');
+      await writeKey(room, ben, 'after');
       await expectOnScreens(room, room.people, keysOn, ['after', 'before']);
       await expectSameScreens(room, room.people);
       expect(terms()).toEqual(termsBefore);
@@ -109,23 +109,23 @@ describe('bad input', () => {
         await waitFor(room, 15_000, () => sockets.some(({ isOpen }) => isOpen));
         await room.pass(1_000);
         expect(viewOf(ben).header.signaling.state).toBe('connected');
-        await write(room, ben, 'back');
+        await writeKey(room, ben, 'back');
         await expectOnScreens(room, room.people, keysOn, ['back']);
       },
-      { people: people(2) },
+      { people: plainDevices(2) },
     ));
 
   test('[T1] only a facilitator ends an epoch', () =>
     inRoom(
       async (room, [, ben]) => {
-        await write(room, ben, 'before');
+        await writeKey(room, ben, 'before');
         runOf(ben).submit({ op: 'stop', successor: 'mine' });
-        await write(room, ben, 'lunch');
+        await writeKey(room, ben, 'lunch');
         await nextEpoch(room);
         await expectOnScreens(room, [ben], (one) => viewOf(one).header.epoch, 2);
         await expectOnScreens(room, room.people, keysOn, ['before', 'lunch']);
       },
-      { people: people(2) },
+      { people: plainDevices(2) },
     ));
 });
 
@@ -138,9 +138,9 @@ function packed(text: string): Buffer {
 
 /** Sends the section again and again, until the victim has closed the link. The victim must say so on its console. */
 async function flood(
-  room: Classroom,
+  room: SimulatedRoom,
   [sender, victim]: readonly [Person, Person],
-  { kind, bytes }: { readonly kind: SectionKind; readonly bytes: Buffer },
+  { kind, bytes }: { readonly kind: FrameSectionKind; readonly bytes: Buffer },
 ): Promise<void> {
   const warn = vi.spyOn(sessionOf(victim).options.platform, 'warn').mockReturnValue();
   const sections = [{ kind, bytes: new Uint8Array(bytes) }];
@@ -152,7 +152,7 @@ async function flood(
 /** What the sheet *People* says below the name of `person`; empty if it says nothing. */
 function floodNoteOn(viewer: Person, person: Person): string {
   const flood = viewOf(viewer).people.all.find(({ name }) => name === person.name)?.flood;
-  return flood ? textOf(FloodNote, { flood, isCovered: false }).trim() : '';
+  return flood ? renderToText(FloodNote, { flood, isMasked: false }).trim() : '';
 }
 
 describe('floods', () => {
@@ -169,15 +169,20 @@ describe('floods', () => {
           command: { op: 'put', key: 'flood', value: 'x'.repeat(16_000) },
         }));
         const bytes = packed(JSON.stringify({ cluster: setting.cluster, requests }));
-        send(ben, 'put during = x');
+        sendCommand(ben, 'put during = x');
         await flood(room, [cleo, ben], { kind: 'request', bytes });
-        await expectOnScreens(room, [ben], (one) => lineOn(one, 'put during = x')?.state, 'done');
+        await expectOnScreens(
+          room,
+          [ben],
+          (one) => commandLineOn(one, 'put during = x')?.state,
+          'done',
+        );
         expect(sessionOf(ben).guard.budgets.isMuted(sessionOf(cleo).id)).toBe(true);
         expect(viewOf(ben).vitals.refusedByPeer).toEqual([]);
         const note = 'Sent too much, says Ben. Your tab did not see it.';
         await expectOnScreens(room, [ana], (one) => floodNoteOn(one, cleo), note);
       },
-      { people: people(2) },
+      { people: plainDevices(2) },
     ));
 
   test('[T5] the facilitator stops listening to a watcher that packs 8 MB of JSON into 8 kB, and removes it', () =>
@@ -189,12 +194,12 @@ describe('floods', () => {
         await flood(room, [cleo, ana], { kind: 'room', bytes });
         const note = 'Sent too much. Your tab does not listen to this person for a while.';
         await expectOnScreens(room, [ana], (one) => floodNoteOn(one, cleo), note);
-        void room.orders.remove(sessionOf(cleo).id);
+        void room.facilitatorActions.remove(sessionOf(cleo).id);
         await expectOnScreens(room, [ana, ben], (one) => floodNoteOn(one, cleo), '');
-        await write(room, ana, 'after');
+        await writeKey(room, ana, 'after');
         await expectOnScreens(room, [ana, ben], (one) => storeOn(one)['after'], 'x');
       },
-      { people: people(2) },
+      { people: plainDevices(2) },
     ));
 });
 
@@ -221,7 +226,7 @@ function forgeTraces(forger: Person): void {
     Array.from({ length: 6_000 }, (_, i) => [i.toString(36), [1, 1]]),
   );
   const messages = [
-    ['room', { type: 'seats', cluster, placed: { configuration, term: huge, index: huge } }],
+    ['room', { type: 'seats', cluster, latest: { configuration, term: huge, index: huge } }],
     ['trace', { type: 'store', cluster, entries: [['tea', 'RUDE']], writers: [null], total: 1 }],
     ['trace', { ...batch, heard }],
     ['trace', { ...batch, heard }],
@@ -238,9 +243,9 @@ test('[T4] false traces spoil only the circle of their sender, until it is remov
   inRoom(async (room, [ana, ben, cleo]) => {
     const wall = await comeLate(room);
     const watcher = await comeLate(room);
-    await write(room, ana, 'tea');
+    await writeKey(room, ana, 'tea');
     await expectOnScreens(room, room.people, storeOn, { tea: 'x' });
-    const liar = present(without([ben, cleo], await waitForLeader(room, [ana, ben, cleo]))[0]);
+    const liar = present(peopleExcept([ben, cleo], await waitForLeader(room, [ana, ben, cleo]))[0]);
     const { name } = liar;
 
     forgeTraces(watcher);
@@ -249,18 +254,20 @@ test('[T4] false traces spoil only the circle of their sender, until it is remov
     for (const viewer of [ana, wall]) {
       const { seats } = viewOf(viewer);
       expect(eventsOn(viewer).join()).toContain(`${name} says: ${name} leads term`);
-      expect(leaderSentence(seats, screenOf('raft').terms)).toContain(`${name} says that it leads`);
+      expect(leaderSentence(seats, protocolUiOf('raft').terms)).toContain(
+        `${name} says that it leads`,
+      );
       expect(storeOn(viewer)).toEqual({ tea: 'x' });
       expect(seats.map((seat) => seat.name).sort()).toEqual(['Ana', 'Ben', 'Cleo']);
     }
-    await write(room, wall, 'coffee');
+    await writeKey(room, wall, 'coffee');
     await waitFor(room, 3_000, () => eventsOn(wall).join().includes('put coffee = x'));
     expect([ana, wall].flatMap(eventsOn).join()).not.toContain('RUDE');
 
     const showsLie = () => JSON.stringify(viewOf(wall)).includes(String(huge));
     expect(showsLie()).toBe(true);
     const { id } = sessionOf(liar);
-    void room.orders.remove(id);
+    void room.facilitatorActions.remove(id);
     const seat = () => present(viewOf(wall).seats.find((one) => one.id === id));
     await expectWithin(room, 3_000, () => seat().condition, 'removed');
     expect(seat().summary).toBeNull();

@@ -2,49 +2,56 @@
 import { expect, test } from 'vitest';
 import { openPrinter } from '#features/printer/ui/controller.ts';
 import type { Agenda } from '#features/workshop/lessons/agenda.ts';
-import { whoseValueWins } from '#features/workshop/lessons/content/crashes/whose-value-wins.ts';
+import { whoseValueWinsLesson } from '#features/workshop/lessons/content/crashes/whose-value-wins.ts';
 import { present } from '../../setup/present.ts';
-import type { Classroom } from '../classroom.ts';
+import type { SimulatedRoom } from '../simulated-room.ts';
 import { Person } from '../person.ts';
-import { beWall, give, goOn, lessonsOf, pairRemote, start } from './helpers/lessons.ts';
+import {
+  becomeWall,
+  giveCommand,
+  pressNext,
+  lessonsOf,
+  pairRemote,
+  startLesson,
+} from './helpers/lessons.ts';
 import { guestOf, storeOn, viewOf } from './helpers/screen.ts';
 import { printerOf } from './helpers/printer.ts';
 import {
   expectOnScreens,
   expectWithin,
   inLobby,
-  people,
-  screensMsMax,
+  plainDevices,
+  screenWaitMsMax,
   waitFor,
 } from './helpers/story.ts';
 
-const onlyTheWall = { people: people(1) };
+const onlyTheWall = { people: plainDevices(1) };
 const withBots = { ...onlyTheWall, bots: 3 };
 
 const nameOn = ({ guest }: Person) => guest?.state.name;
 
-async function openHall(room: Classroom): Promise<void> {
-  void room.orders.setHall(true);
-  await beWall(room);
+async function openHall(room: SimulatedRoom): Promise<void> {
+  void room.facilitatorActions.setHall(true);
+  await becomeWall(room);
 }
 
-async function enterHall(room: Classroom): Promise<Person> {
+async function enterHall(room: SimulatedRoom): Promise<Person> {
   const guest = room.invite();
   await expectOnScreens(room, [guest], nameOn, guest.name);
   return guest;
 }
 
-async function startCluster(room: Classroom): Promise<void> {
-  void room.orders.start();
+async function startCluster(room: SimulatedRoom): Promise<void> {
+  void room.facilitatorActions.start();
   await expectOnScreens(room, [room.founder], ({ view }) => view?.header.epoch, 1);
 }
 
 test('people get seats before bots do, raised hands first, and then those who had none, also after a reload', () =>
   inLobby(async (room, [wall]) => {
     const play = async (): Promise<readonly string[]> => {
-      await start(room, wall, whoseValueWins);
-      const { conducting, nameOf } = lessonsOf(wall);
-      return present(conducting?.workshop.run).cast.map(({ id }) => nameOf(id));
+      await startLesson(room, wall, whoseValueWinsLesson);
+      const { controller, nameOf } = lessonsOf(wall);
+      return present(controller?.workshop.run).cast.map(({ id }) => nameOf(id));
     };
     await openHall(room);
     const ben = await enterHall(room);
@@ -54,29 +61,29 @@ test('people get seats before bots do, raised hands first, and then those who ha
       await room.pass(250);
     }
     const hall = () => [wall.view?.hall.count, wall.view?.hall.hands.length];
-    await expectWithin(room, screensMsMax, hall, [4, 3]);
+    await expectWithin(room, screenWaitMsMax, hall, [4, 3]);
     expect(await play()).toEqual(['Cleo', 'Dan', 'Eva']);
 
     await room.pass(1_000);
     wall.tab.reload();
-    await expectWithin(room, screensMsMax, hall, [1, 0]);
+    await expectWithin(room, screenWaitMsMax, hall, [1, 0]);
     await room.pass(2_000);
     const second = await play();
     const guests = [ben, ...eager];
     expect(second).toContain('Ben');
     expect(guests.filter(({ name }) => second.includes(name))).toHaveLength(3);
     const places = guests.map(({ name }) => (second.includes(name) ? 'room' : 'hall'));
-    await expectWithin(room, screensMsMax, () => guests.map(({ place }) => place?.at), places);
+    await expectWithin(room, screenWaitMsMax, () => guests.map(({ place }) => place?.at), places);
   }, onlyTheWall));
 
 /** `person` opens the invitation on another device, and says so when the name is taken. */
-async function changeDevice(room: Classroom, person: Person): Promise<Person> {
+async function changeDevice(room: SimulatedRoom, person: Person): Promise<Person> {
   const browser = room.world.addBrowser(`The laptop of ${person.name}`, {});
   const laptop = new Person(room.world, browser, person.link);
   const { code } = viewOf(room.founder).header;
-  await waitFor(room, screensMsMax, () => laptop.place?.at === 'name');
+  await waitFor(room, screenWaitMsMax, () => laptop.place?.at === 'name');
   void laptop.tab.app?.join(code, person.name);
-  await waitFor(room, screensMsMax, () => laptop.place?.at === 'trouble');
+  await waitFor(room, screenWaitMsMax, () => laptop.place?.at === 'notice');
   void laptop.tab.app?.joinOnAnotherDevice(code);
   return laptop;
 }
@@ -91,28 +98,28 @@ test('a guest on another device gets name and score only when the lecturer agree
     const scoreOn = ({ guest }: Person) => guest?.state.own.score;
     await openHall(room);
     const ben = await enterHall(room);
-    await start(room, wall, { agenda, index: 0 }, { isScored: true });
+    await startLesson(room, wall, { agenda, index: 0 }, { isScored: true });
     const { turn } = await waitFor(
       room,
-      screensMsMax,
+      screenWaitMsMax,
       () => ben.guest?.state.view.lesson?.question,
     );
     guestOf(ben).vote({ turn, answer: 1 });
-    await goOn(room, wall, 'Go on');
-    await give(room, wall, { type: 'finish' });
+    await pressNext(room, wall, 'Go on');
+    await giveCommand(room, wall, { type: 'finish' });
     await expectOnScreens(room, [ben], scoreOn, 1);
     ben.tab.close();
 
     const laptop = await changeDevice(room, ben);
     await expectOnScreens(room, [laptop], nameOn, 'Ben (2)');
     await room.pass(3_000);
-    expect(guestOf(laptop).state.view.summary?.best).toMatchObject([{ name: 'Ben', sum: 1 }]);
+    expect(guestOf(laptop).state.view.summary?.topScores).toMatchObject([{ name: 'Ben', sum: 1 }]);
     expect(scoreOn(laptop)).toBeNull();
-    const { was, id, ...shown } = present(room.orders.returners()[0]);
-    expect(shown).toEqual({ name: 'Ben (2)', nameBefore: 'Ben', isStillHere: false });
-    void room.orders.passOn(was, id);
+    const { was, id, ...details } = present(room.facilitatorActions.returners()[0]);
+    expect(details).toEqual({ name: 'Ben (2)', nameBefore: 'Ben', isStillHere: false });
+    void room.facilitatorActions.passOn(was, id);
     await expectOnScreens(room, [laptop], (one) => [nameOn(one), scoreOn(one)], ['Ben', 1]);
-    expect(room.orders.returners()).toEqual([]);
+    expect(room.facilitatorActions.returners()).toEqual([]);
   }, onlyTheWall));
 
 test('a remote shows the hands of the hall, and gives one a seat', () =>
@@ -124,9 +131,9 @@ test('a remote shows the hands of the hall, and gives one a seat', () =>
     guestOf(guest).raiseHand(true);
     await expectOnScreens(room, [remote], ({ view }) => view?.hall.hands.length, 1);
     const { hands, count } = viewOf(remote).hall;
-    const { lead, nameOf } = lessonsOf(remote);
-    expect([count, lead.desk?.hands, hands.map(nameOf)]).toEqual([1, 1, [guest.name]]);
-    void remote.screen?.orders.giveSeats(hands);
+    const { controls, nameOf } = lessonsOf(remote);
+    expect([count, controls.status?.hands, hands.map(nameOf)]).toEqual([1, 1, [guest.name]]);
+    void remote.screen?.facilitatorActions.giveSeats(hands);
     const seatOn = ({ view }: Person) => [view?.header.epoch, view?.header.seated];
     await expectOnScreens(room, [guest], seatOn, [2, true]);
   }, withBots));
@@ -139,17 +146,19 @@ test('a remote names the guest who wrote a value, and removes both', () =>
     const reader = await enterHall(room);
     const writer = await enterHall(room);
     const screen = present(remote.screen);
-    const shown = () => JSON.stringify([reader.guest?.state.cluster, storeOn(wall)]);
+    const details = () => JSON.stringify([reader.guest?.state.cluster, storeOn(wall)]);
     guestOf(writer).write({ key: 'lunch', value: 'rude' });
     const entries = () => reader.guest?.state.cluster?.entries;
-    await expectWithin(room, screensMsMax, entries, [['lunch', 'rude']]);
-    const by = () => screen.shown(screen.orders.written()).find(({ text }) => text === 'rude')?.by;
-    await expectWithin(room, screensMsMax, by, `by ${writer.name} (says Ana)`);
+    await expectWithin(room, screenWaitMsMax, entries, [['lunch', 'rude']]);
+    const by = () =>
+      screen.filterText(screen.facilitatorActions.written()).find(({ text }) => text === 'rude')
+        ?.by;
+    await expectWithin(room, screenWaitMsMax, by, `by ${writer.name} (says Ana)`);
 
     const { id } = present(viewOf(remote).hall.guests.find(({ name }) => name === writer.name));
-    void screen.orders.remove(id);
-    await expectWithin(room, screensMsMax, () => shown().includes('rude'), false);
-    expect(writer.place).toMatchObject({ at: 'trouble', trouble: 'removed' });
+    void screen.facilitatorActions.remove(id);
+    await expectWithin(room, screenWaitMsMax, () => details().includes('rude'), false);
+    expect(writer.place).toMatchObject({ at: 'notice', notice: 'removed' });
   }, withBots));
 
 test('the hall sees the paper of the printer', () =>

@@ -1,25 +1,31 @@
 /** A facilitator takes rude names and values off all screens (T6). */
 import { expect, test } from 'vitest';
-import { twoAreLeft } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
+import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import { present } from '../../setup/present.ts';
-import type { Classroom } from '../classroom.ts';
+import type { SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
-import { ask, nextEpoch, perform, write } from './helpers/actions.ts';
+import { runCommand, nextEpoch, performAction, writeKey } from './helpers/actions.ts';
 import { inviteAs } from './helpers/guests.ts';
 import { epochOn, sessionOf, storeOn, viewOf, screenOn } from './helpers/screen.ts';
-import { expectOnScreens, inLobby, people, screensMsMax, waitFor } from './helpers/story.ts';
+import {
+  expectOnScreens,
+  inLobby,
+  plainDevices,
+  screenWaitMsMax,
+  waitFor,
+} from './helpers/story.ts';
 
-const alone = { people: people(1) };
+const alone = { people: plainDevices(1) };
 /** Names with invisible joiners: an emoji, and a Persian half-space. */
 const joinedNames = ['👩\u200d🚀 Zoe', 'علی\u200cرضا'] as const;
 /** The tag of a foreign text begins with it. It must never reach a screen. */
 const tagMark = '\ufdd0';
 
 /** Resolves when the founder has a link to the guest. */
-async function admit(room: Classroom, name: string): Promise<Person> {
+async function admit(room: SimulatedRoom, name: string): Promise<Person> {
   const person = inviteAs(room, name);
   const members = () => viewOf(room.founder).members;
-  await waitFor(room, screensMsMax, () =>
+  await waitFor(room, screenWaitMsMax, () =>
     members().some((one) => one.name === name && one.hasLinked),
   );
   return person;
@@ -27,18 +33,18 @@ async function admit(room: Classroom, name: string): Promise<Person> {
 
 /** The first of `words` that the room, its past or its lesson has on this screen, with what surrounds it. */
 function traceOn({ screen }: Person, words: string): string | null {
-  const { view, lookBack, lessons, shown } = present(screen);
+  const { view, timeTravel, lessons, filterText } = present(screen);
   // No picture of the past draws the invitation of that time.
-  const past = JSON.stringify(lookBack.run, (key, value) => (key === 'inviteUrl' ? '' : value));
-  const all = JSON.stringify([view, shown(lessons.view)]) + past;
+  const past = JSON.stringify(timeTravel.run, (key, value) => (key === 'inviteUrl' ? '' : value));
+  const all = JSON.stringify([view, filterText(lessons.view)]) + past;
   const index = all.search(new RegExp(`${words}|${tagMark}`));
   return index < 0 ? null : all.slice(Math.max(0, index - 60), index + 60);
 }
 
-const expectNoTrace = (room: Classroom, viewers: readonly Person[], words: string) =>
+const expectNoTrace = (room: SimulatedRoom, viewers: readonly Person[], words: string) =>
   expectOnScreens(room, viewers, (viewer) => traceOn(viewer, words), null);
 
-const expectTrace = (room: Classroom, viewers: readonly Person[], words: string) =>
+const expectTrace = (room: SimulatedRoom, viewers: readonly Person[], words: string) =>
   expectOnScreens(room, viewers, (viewer) => traceOn(viewer, words)?.includes(words), true);
 
 test('[T6] all screens show names with invisible joiners, and no guest can take the name of another', () =>
@@ -47,7 +53,7 @@ test('[T6] all screens show names with invisible joiners, and no guest can take 
     const theft = { type: 'member', name: 'Ana', wantsSeat: true, linkedWith: [] };
     sessionOf(present(room.people.at(-1))).router.broadcast(theft as never);
     await room.pass(500);
-    void room.orders.start();
+    void room.facilitatorActions.start();
     const seatsOn = ({ view }: Person) => view?.seats.map(({ name }) => name);
     await expectOnScreens(room, room.people, seatsOn, ['Ana', ...joinedNames]);
   }, alone));
@@ -56,24 +62,24 @@ test('[T6] no screen keeps the name or the values of a removed guest', () =>
   inLobby(
     async (room, [ana, ben]) => {
       const eve = await admit(room, 'RUDE NAME');
-      void room.orders.start();
+      void room.facilitatorActions.start();
       await expectOnScreens(room, room.people, epochOn, 1);
-      await ask(room, eve, 'put lunch = soup');
-      await ask(room, ben, 'put lunch = soup');
-      await ask(room, eve, 'append chat = RUDE');
-      perform(ben, { type: 'send', command: { op: 'append', key: 'chat', value: ' hello' } });
-      await ask(room, eve, 'put RUDEKEY = RUDE VALUE');
-      await ask(room, ben, 'put note = OOPS');
+      await runCommand(room, eve, 'put lunch = soup');
+      await runCommand(room, ben, 'put lunch = soup');
+      await runCommand(room, eve, 'append chat = RUDE');
+      performAction(ben, { type: 'send', command: { op: 'append', key: 'chat', value: ' hello' } });
+      await runCommand(room, eve, 'put RUDEKEY = RUDE VALUE');
+      await runCommand(room, ben, 'put note = OOPS');
       const written = { lunch: 'soup', chat: 'RUDE hello', RUDEKEY: 'RUDE VALUE', note: 'OOPS' };
       await expectOnScreens(room, [ana, ben], storeOn, written);
 
-      const rows = present(ana.screen).shown(room.orders.written());
+      const rows = present(ana.screen).filterText(room.facilitatorActions.written());
       const rowOf = (text: string) => present(rows.find((row) => row.text === text));
       expect(rowOf('RUDE VALUE')).toMatchObject({ kind: 'value', by: 'by RUDE NAME' });
-      void room.orders.hide(rowOf('OOPS').fingerprints, true);
+      void room.facilitatorActions.hide(rowOf('OOPS').fingerprints, true);
       await expectOnScreens(room, [ana, ben], storeOn, { ...written, note: '(hidden)' });
       await expectTrace(room, [ana, ben], 'RUDE NAME');
-      void room.orders.remove(sessionOf(eve).id);
+      void room.facilitatorActions.remove(sessionOf(eve).id);
       await expectNoTrace(room, [ana, ben], 'RUDE|OOPS');
       for (const viewer of [ana, ben])
         expect(storeOn(viewer)).toMatchObject({ lunch: 'soup', chat: '(hidden) hello' });
@@ -81,12 +87,12 @@ test('[T6] no screen keeps the name or the values of a removed guest', () =>
       await nextEpoch(room);
       ben.tab.reload();
       const dan = await admit(room, 'Dan');
-      await write(room, ana, 'tea', screensMsMax);
+      await writeKey(room, ana, 'tea', screenWaitMsMax);
       const mealsOn = (viewer: Person) => [storeOn(viewer)['lunch'], storeOn(viewer)['tea']];
       await expectOnScreens(room, [ana, ben, dan], mealsOn, ['soup', 'x']);
       expect([ana, ben, dan].map((one) => traceOn(one, 'RUDE|OOPS'))).toEqual([null, null, null]);
     },
-    { people: people(2) },
+    { people: plainDevices(2) },
   ));
 
 test('[T6] in the middle of a lesson, the facilitator blanks the wall, renames a guest and draws all names', () =>
@@ -95,8 +101,8 @@ test('[T6] in the middle of a lesson, the facilitator blanks the wall, renames a
       const eve = await admit(room, 'RUDE NAME');
       sessionOf(ana).setWantsSeat(false);
       const { lessons } = present(ana.screen);
-      const choice = { lesson: twoAreLeft.id };
-      void lessons.lead.give({
+      const choice = { lesson: twoAreLeftLesson.id };
+      void lessons.controls.dispatch({
         type: 'start',
         choice,
         isScored: false,
@@ -109,22 +115,22 @@ test('[T6] in the middle of a lesson, the facilitator blanks the wall, renames a
       await expectOnScreens(room, room.people, phaseOn, 'voted');
       // A new page ignores a press that comes at once.
       await room.pass(1_500);
-      void lessons.lead.give({ type: 'next' });
+      void lessons.controls.dispatch({ type: 'next' });
       await expectOnScreens(room, room.people, phaseOn, 'act');
       await expectTrace(room, room.people, 'RUDE NAME');
       expect(viewOf(ben).header.facilitator).toBe(false);
 
       const isBlankOn = ({ view }: Person) => view?.people.isBlank;
-      void room.orders.blankWall(true);
+      void room.facilitatorActions.blankWall(true);
       await expectOnScreens(room, room.people, isBlankOn, true);
       expect([ana, ben, eve].map(screenOn)).toEqual(['blank', 'lesson', 'lesson']);
-      void room.orders.drawName(sessionOf(eve).id);
-      void room.orders.blankWall(false);
+      void room.facilitatorActions.drawName(sessionOf(eve).id);
+      void room.facilitatorActions.blankWall(false);
       await expectOnScreens(room, room.people, isBlankOn, false);
       await expectNoTrace(room, room.people, 'RUDE');
       await expectTrace(room, room.people, 'Ben');
-      void room.orders.drawNames(true);
+      void room.facilitatorActions.drawNames(true);
       await expectNoTrace(room, room.people, String.raw`\b(Ana|Ben)\b`);
     },
-    { people: people(2) },
+    { people: plainDevices(2) },
   ));

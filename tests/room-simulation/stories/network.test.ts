@@ -1,18 +1,23 @@
 /** What a room needs of its server and its network, and what it measures there. */
 import { expect, test } from 'vitest';
 import { timingOf } from '#protocols/shared/contract/timing.ts';
-import { linkVerdictOf, pairsOf, proposedPace, tripText } from '#ui/screens/lobby/link-quality.ts';
+import {
+  linkVerdictOf,
+  pairQualitiesOf,
+  proposedTimingProfile,
+  formatRoundTrip,
+} from '#ui/screens/lobby/link-quality.ts';
 import { present } from '../../setup/present.ts';
 import type { Person } from '../person.ts';
-import { ask, write } from './helpers/actions.ts';
+import { runCommand, writeKey } from './helpers/actions.ts';
 import { eventsOn, keysOn, seatOn, sessionOf, viewOf } from './helpers/screen.ts';
 import {
   expectOnScreens,
   expectWithin,
   inLobby,
   inRoom,
-  people,
-  screensMsMax,
+  plainDevices,
+  screenWaitMsMax,
   waitFor,
 } from './helpers/story.ts';
 
@@ -23,31 +28,31 @@ test('a room goes on without its server, and people can join again when it is ba
       const serverOn = (person: Person) => viewOf(person).header.signaling.state;
       room.world.server.stop('killed');
       await expectOnScreens(room, both, serverOn, 'reconnecting');
-      for (const person of both) await write(room, person, person.name);
+      for (const person of both) await writeKey(room, person, person.name);
       await expectOnScreens(room, both, keysOn, ['Ana', 'Ben']);
 
       room.world.server.start();
       await expectOnScreens(room, both, serverOn, 'connected');
       const late = room.invite();
-      await expectWithin(room, screensMsMax, () => late.view?.header.epoch, 1);
+      await expectWithin(room, screenWaitMsMax, () => late.view?.header.epoch, 1);
       expect(viewOf(late).header.seated).toBe(false);
-      const { state, outcome } = await ask(room, late, 'get Ana');
+      const { state, outcome } = await runCommand(room, late, 'get Ana');
       expect([state, outcome]).toEqual(['done', expect.stringContaining('= x')]);
-      await write(room, ana, 'after');
+      await writeKey(room, ana, 'after');
       expect(both.flatMap(eventsOn).join('\n')).not.toContain('is gone');
     },
-    { people: people(2) },
+    { people: plainDevices(2) },
   ));
 
 test('a tab whose network changes replaces its links, and nobody sees one go down', () =>
   inRoom(async (room, [ana, ben, cleo]) => {
     const linksOfAna = () => [ben, cleo].map((other) => present(seatOn(ana, other)?.link));
-    await write(room, ana, 'before');
+    await writeKey(room, ana, 'before');
     const replaced = linksOfAna().map(({ connections }) => ['up', connections + 1]);
     ana.tab.emit({ type: 'online' });
     const links = () => linksOfAna().map(({ state, connections }) => [state, connections]);
-    await expectWithin(room, screensMsMax, links, replaced);
-    await write(room, ana, 'after');
+    await expectWithin(room, screenWaitMsMax, links, replaced);
+    await writeKey(room, ana, 'after');
     await expectOnScreens(room, room.people, keysOn, ['after', 'before']);
     expect(room.people.flatMap(eventsOn).join('\n')).not.toContain('is gone');
   }));
@@ -55,18 +60,18 @@ test('a tab whose network changes replaces its links, and nobody sees one go dow
 test('every lobby has the round trip of every pair, and the measured pace becomes that of all replicas', () =>
   inLobby(async (room, [ana]) => {
     const all = room.people;
-    const pairsOn = (person: Person) => pairsOf(viewOf(person).members);
+    const pairsOn = (person: Person) => pairQualitiesOf(viewOf(person).members);
     const measured = (person: Person) =>
-      pairsOn(person).filter((pair) => /^\d+$/.test(tripText(pair))).length;
+      pairsOn(person).filter((pair) => /^\d+$/.test(formatRoundTrip(pair))).length;
     await expectOnScreens(room, all, measured, 3);
     const verdict = /All pairs are connected directly|is the slowest pair/;
     await expectOnScreens(room, all, (one) => verdict.test(linkVerdictOf(pairsOn(one)).text), true);
 
-    const pace = present(proposedPace(pairsOn(ana)));
-    void room.orders.chooseProfile(pace);
+    const pace = present(proposedTimingProfile(pairsOn(ana)));
+    void room.facilitatorActions.chooseProfile(pace);
     await expectOnScreens(room, all, (person) => viewOf(person).header.profile, pace);
-    void room.orders.start();
-    await waitFor(room, screensMsMax, () => all.every(({ view }) => view?.header.epoch === 1));
+    void room.facilitatorActions.start();
+    await waitFor(room, screenWaitMsMax, () => all.every(({ view }) => view?.header.epoch === 1));
     const timing = timingOf(pace);
     await expectOnScreens(room, all, (person) => sessionOf(person).run?.setting.timing, timing);
     expect(timing.electionTicksMin).toBeGreaterThanOrEqual(300);

@@ -2,18 +2,31 @@
 import { expect, test } from 'vitest';
 import { sampleSource } from '#protocols/own/sample.ts';
 import type { ChosenFile } from '#runtime/room/files/seat-file.ts';
-import { breachesOf } from '#ui/cluster/protocols/own/breaches.ts';
-import { rightFiles, wrongFiles } from '../../features/own-code/judge/files/index.ts';
+import { ruleBreachesOf } from '#ui/cluster/protocols/own/rule-breaches.ts';
+import { correctRaftFiles, buggyRaftFiles } from '../../features/own-code/judge/files/index.ts';
 import { present } from '../../setup/present.ts';
 import { isFullSize } from '../../setup/size.ts';
 import type { Person } from '../person.ts';
-import { press, write } from './helpers/actions.ts';
-import { replayWordsOf, saveRun } from './helpers/saved.ts';
-import { keysOn, seatOn, sessionOf, viewOf, waitForLeader, without } from './helpers/screen.ts';
-import { expectOnScreens, inLobby, inRoom, people, screensMsMax } from './helpers/story.ts';
+import { press, writeKey } from './helpers/actions.ts';
+import { replaySummaryOf, saveRun } from './helpers/saved-run.ts';
+import {
+  keysOn,
+  seatOn,
+  sessionOf,
+  viewOf,
+  waitForLeader,
+  peopleExcept,
+} from './helpers/screen.ts';
+import {
+  expectOnScreens,
+  inLobby,
+  inRoom,
+  plainDevices,
+  screenWaitMsMax,
+} from './helpers/story.ts';
 
 const sourceOf = (name: string): string =>
-  present([...rightFiles, ...wrongFiles].find((one) => one.name === name)).source;
+  present([...correctRaftFiles, ...buggyRaftFiles].find((one) => one.name === name)).source;
 
 const greeting = (name: string): string => `${sourceOf(name)}\nconsole.log('hello from ${name}');`;
 
@@ -23,7 +36,8 @@ function choose(person: Person, source: string, origin: ChosenFile['origin'] = '
 
 const printsOn = ({ view }: Person) => view?.files.prints ?? [];
 const greetingsOn = (viewer: Person) => printsOn(viewer).filter((line) => line.startsWith('hello'));
-const breachesOn = (viewer: Person) => breachesOf(viewOf(viewer).seats).map((one) => one.sentence);
+const breachesOn = (viewer: Person) =>
+  ruleBreachesOf(viewOf(viewer).seats).map((one) => one.sentence);
 
 /** The kind of file that `owner` runs, in the facilitator's table. */
 const originOn = (facilitator: Person, owner: Person) =>
@@ -32,29 +46,29 @@ const originOn = (facilitator: Person, owner: Person) =>
 if (isFullSize)
   test('three seats with three different files commit, survive a crash and a reload, and replay', () =>
     inLobby(async (room, [ana, ben, cleo]) => {
-      void room.orders.chooseProtocol('own');
-      void room.orders.chooseProfile('wifi');
+      void room.facilitatorActions.chooseProtocol('own');
+      void room.facilitatorActions.chooseProfile('wifi');
       choose(ana, greeting('textbook'));
       choose(ben, greeting('class'));
       choose(cleo, greeting('ticking'));
       await expectOnScreens(room, [ana], (one) => originOn(one, cleo), 'opened');
-      void room.orders.start();
+      void room.facilitatorActions.start();
       const first = await waitForLeader(room, room.people);
       expect(room.people.map(greetingsOn)).toEqual([
         ['hello from textbook'],
         ['hello from class'],
         ['hello from ticking'],
       ]);
-      await write(room, ben, 'lunch');
+      await writeKey(room, ben, 'lunch');
       await expectOnScreens(room, room.people, keysOn, ['lunch']);
 
       await press(room, first, 'Crash');
-      await write(room, await waitForLeader(room, without(room.people, first)), 'drink');
+      await writeKey(room, await waitForLeader(room, peopleExcept(room.people, first)), 'drink');
       await press(room, first, 'Restart from its disk');
       await expectOnScreens(room, room.people, keysOn, ['drink', 'lunch']);
       expect(breachesOn(ana)).toEqual([]);
 
-      const { title } = await replayWordsOf((await saveRun(room, ana)).file, 'run');
+      const { title } = await replaySummaryOf((await saveRun(room, ana)).file, 'run');
       expect(title).toMatch(/4 recordings: every effect and every write is equal/);
       cleo.tab.reload();
       await expectOnScreens(room, [cleo], greetingsOn, ['hello from ticking']);
@@ -65,7 +79,7 @@ test('an offered file runs only when a guest accepts it, and all screens name th
     async (room, [ana, ben]) => {
       const textbook = sourceOf('textbook');
       choose(ben, textbook);
-      await write(room, ben, 'lunch', screensMsMax);
+      await writeKey(room, ben, 'lunch', screenWaitMsMax);
       const source = sourceOf('leads-at-once');
       sessionOf(ana).files.offer(source);
       const offer = { from: sessionOf(ana).id, source };
@@ -81,7 +95,7 @@ test('an offered file runs only when a guest accepts it, and all screens name th
       await press(room, ben, 'Heal');
       await expectOnScreens(room, [ana], namesBen, [true]);
     },
-    { protocol: 'own', people: people(2), bots: 1 },
+    { protocol: 'own', people: plainDevices(2), bots: 1 },
   ));
 
 test('a file that does not end stops only its replica, which catches up when it is mended', () =>
@@ -92,8 +106,8 @@ test('a file that does not end stops only its replica, which catches up when it 
       await expectOnScreens(room, room.people, (one) => seatOn(one, cleo)?.condition, 'halted');
       expect(printsOn(cleo)).toEqual(['before']);
       await waitForLeader(room, [ana, ben]);
-      await write(room, cleo, 'lunch');
-      await write(room, ben, 'drink');
+      await writeKey(room, cleo, 'lunch');
+      await writeKey(room, ben, 'drink');
       choose(cleo, looping.replace('for (;;);', ''));
       await expectOnScreens(room, room.people, keysOn, ['drink', 'lunch']);
     },
@@ -108,7 +122,7 @@ test('a file puts no word on another screen', () =>
       const rude = sampleSource.replaceAll("'election'", `'${word}'`);
       choose(cleo, `${rude}\nsetTimer('${word}', 1);\nconsole.log('${word}');`);
       await expectOnScreens(room, [cleo], printsOn, [word]);
-      await write(room, ben, 'lunch', screensMsMax);
+      await writeKey(room, ben, 'lunch', screenWaitMsMax);
       await expectOnScreens(room, room.people, keysOn, ['lunch']);
       for (const viewer of [ana, ben]) {
         const shown = JSON.stringify(viewOf(viewer));

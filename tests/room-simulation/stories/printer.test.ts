@@ -4,36 +4,41 @@ import type { WatchEvent } from '#protocols/shared/programs/watch.ts';
 import type { PrinterGuard } from '#features/printer/device/messages.ts';
 import { printerActivity } from '#features/printer/activity.ts';
 import { openPrinter } from '#features/printer/ui/controller.ts';
-import { roomView } from '#features/printer/ui/room-view.ts';
-import { deskSentences, ignoredSentence, paperSentence } from '#features/printer/ui/view.ts';
+import { printerRoomView } from '#features/printer/ui/room-view.ts';
+import {
+  describePrintClient,
+  describeIgnoredSender,
+  describePaper,
+} from '#features/printer/ui/view.ts';
 import { present } from '../../setup/present.ts';
-import { isFullSize, size } from '../../setup/size.ts';
-import type { Classroom } from '../classroom.ts';
+import { isFullSize, bySuiteSize } from '../../setup/size.ts';
+import type { SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
-import { nextEpoch, perform } from './helpers/actions.ts';
+import { nextEpoch, performAction } from './helpers/actions.ts';
 import { printerOf } from './helpers/printer.ts';
 import { sessionOf } from './helpers/screen.ts';
 import {
   expectOnScreens,
   expectWithin,
   inRoom,
-  people,
-  screensMsMax,
+  plainDevices,
+  screenWaitMsMax,
   waitFor,
 } from './helpers/story.ts';
 
 /** Time for a lease to end, and for the next page. */
 const takeOverMsMax = 30_000;
 
-const printerOn = (person: Person) => roomView(printerOf(person));
-const deskOf = ({ screen }: Person) => present(screen?.activities.printer.instance?.desk);
-const paperOn = (person: Person) => (person.screen ? paperSentence(printerOn(person).board) : '');
-const print = (person: Person): void => deskOf(person).perform({ type: 'print' });
+const printerOn = (person: Person) => printerRoomView(printerOf(person));
+const printClientOf = ({ screen }: Person) =>
+  present(screen?.activities.printer.instance?.printClient);
+const paperOn = (person: Person) => (person.screen ? describePaper(printerOn(person).board) : '');
+const print = (person: Person): void => printClientOf(person).perform({ type: 'print' });
 
 /** The two sentences of a desk. */
-function deskOn(person: Person): string {
-  const { desk, people: all } = printerOn(person);
-  return deskSentences(present(desk), all).join('. ');
+function clientTextOn(person: Person): string {
+  const { printClient, people: all } = printerOn(person);
+  return describePrintClient(present(printClient), all).join('. ');
 }
 
 /** The lines of the newest page: `Ben 3, ticket 1, mixed`. */
@@ -57,26 +62,26 @@ function hereOn(person: Person): string[] {
   return board.here.map(all.nameOf).sort();
 }
 
-async function startPrinter(room: Classroom, guard: PrinterGuard): Promise<void> {
+async function startPrinter(room: SimulatedRoom, guard: PrinterGuard): Promise<void> {
   void openPrinter(printerOf(room.founder), guard);
   await expectOnScreens(room, room.people, (one) => hereOn(one).length, room.people.length);
 }
 
-const waitForDesk = (room: Classroom, person: Person, words: string) =>
-  waitFor(room, takeOverMsMax, () => deskOn(person).includes(words));
+const waitForClientText = (room: SimulatedRoom, person: Person, words: string) =>
+  waitFor(room, takeOverMsMax, () => clientTextOn(person).includes(words));
 
 /** LKS3: `sleeper` stops after a check, and wakes when `next` has printed a whole page. */
-async function oversleep(room: Classroom, sleeper: Person, next: Person): Promise<void> {
-  deskOf(sleeper).perform({ type: 'sleep', line: 3 });
+async function oversleep(room: SimulatedRoom, sleeper: Person, next: Person): Promise<void> {
+  printClientOf(sleeper).perform({ type: 'sleep', line: 3 });
   print(sleeper);
-  await waitForDesk(room, sleeper, 'prints line 3 when it wakes');
+  await waitForClientText(room, sleeper, 'prints line 3 when it wakes');
   print(next);
-  await waitForDesk(room, next, 'You wait for the printer');
-  await waitForDesk(room, next, 'Your page is sent');
+  await waitForClientText(room, next, 'You wait for the printer');
+  await waitForClientText(room, next, 'Your page is sent');
   // Its last line is still on its way to the printer.
   await room.pass(500);
-  deskOf(sleeper).perform({ type: 'wake' });
-  await waitForDesk(room, sleeper, 'Your lease has ended');
+  printClientOf(sleeper).perform({ type: 'wake' });
+  await waitForClientText(room, sleeper, 'Your lease has ended');
 }
 
 const clusters = [
@@ -84,7 +89,7 @@ const clusters = [
   ['pbft', 4],
 ] as const;
 
-test.each(size({ quick: clusters.slice(0, 1), full: [...clusters] }))(
+test.each(bySuiteSize({ quick: clusters.slice(0, 1), full: [...clusters] }))(
   '[LKS3] under %s, a sleeper mixes a page, until the printer checks the token',
   (protocol, count) =>
     inRoom(
@@ -105,15 +110,15 @@ test.each(size({ quick: clusters.slice(0, 1), full: [...clusters] }))(
         await expectOnScreens(room, room.people, paperOn, '4 pages, 1 mixed, 1 line refused.');
         expect(lastPageOn(cleo)).toEqual([...pageOf(cleo, 4), 'Ben 3, ticket 3, refused']);
         void printerOf(room.founder).set(() => null);
-        await expectOnScreens(room, room.people, (one) => printerOn(one).desk, null);
+        await expectOnScreens(room, room.people, (one) => printerOn(one).printClient, null);
       },
-      { protocol, people: people(count) },
+      { protocol, people: plainDevices(count) },
     ),
 );
 
 test('[LK7, LK11] tickets and watches go on in an epoch that carries its data, and begin anew in an empty one', () =>
   inRoom(async (room, [ana, ben, cleo]) => {
-    const watchedLock = (one: Person) => deskOf(one).sight.watch.values.get('printer');
+    const watchedLock = (one: Person) => printClientOf(one).lockView.watch.values.get('printer');
     const expectTicket = async (ticket: number): Promise<void> => {
       const epoch = ana.view?.header.epoch;
       await expectOnScreens(room, room.people, ({ view }) => view?.header.epoch, epoch);
@@ -134,12 +139,17 @@ test('[LK13] a console sends a huge token: the room sees who it was, and prints 
   inRoom(async (room, [ana, ben, cleo]) => {
     await startPrinter(room, 'fencing');
     const { tab, id } = present(cleo.screen?.activities.printer.config);
-    const slip = { epoch: 1, believes: true, lines: [{ serial: 1, number: 1, token: 10 ** 12 }] };
+    const request = {
+      epoch: 1,
+      believes: true,
+      lines: [{ serial: 1, number: 1, token: 10 ** 12 }],
+    };
     sessionOf(cleo)
       .router.channel(printerActivity)
-      .send(tab, { type: 'printerSlip', printer: id, slip });
-    const alertOn = (one: Person) => ignoredSentence(printerOn(one).board, printerOn(one).people);
-    expect(await waitFor(room, screensMsMax, () => alertOn(ben))).toMatch(
+      .send(tab, { type: 'printRequest', printer: id, request });
+    const alertOn = (one: Person) =>
+      describeIgnoredSender(printerOn(one).board, printerOn(one).people);
+    expect(await waitFor(room, screenWaitMsMax, () => alertOn(ben))).toMatch(
       /^Cleo sent ticket 1000000000000/,
     );
     print(ben);
@@ -149,13 +159,13 @@ test('[LK13] a console sends a huge token: the room sees who it was, and prints 
 
 describe('a phone that is locked while it prints', () => {
   /** The device of `sleeper` stands still from its second line on, until Ben has printed a page. */
-  async function lockDuringPage(room: Classroom, sleeper: Person, ben: Person): Promise<void> {
+  async function lockDuringPage(room: SimulatedRoom, sleeper: Person, ben: Person): Promise<void> {
     print(sleeper);
-    await waitForDesk(room, sleeper, 'Line 2 of 5');
+    await waitForClientText(room, sleeper, 'Line 2 of 5');
     sleeper.device.sleep();
     print(ben);
-    await waitForDesk(room, ben, 'You wait for the printer');
-    await waitForDesk(room, ben, 'Your page is sent');
+    await waitForClientText(room, ben, 'You wait for the printer');
+    await waitForClientText(room, ben, 'Your page is sent');
   }
 
   test.each([
@@ -173,7 +183,7 @@ describe('a phone that is locked while it prints', () => {
           ...pageOf(ben, 2),
           `Cleo 2, ticket 1, ${fate}`,
         ]);
-        await waitForDesk(room, cleo, 'Your lease has ended');
+        await waitForClientText(room, cleo, 'Your lease has ended');
         await expectOnScreens(room, [ana], hereOn, ['Ana', 'Ben', 'Cleo']);
         expect(paperOn(ana)).toBe(paper);
       }),
@@ -184,12 +194,12 @@ describe('a phone that is locked while it prints', () => {
       async (room, [ana, ben]) => {
         await startPrinter(room, 'lock');
         const cleo = room.invite();
-        const desk = await waitFor(
+        const printClient = await waitFor(
           room,
-          screensMsMax,
-          () => cleo.screen?.activities.printer.instance?.desk,
+          screenWaitMsMax,
+          () => cleo.screen?.activities.printer.instance?.printClient,
         );
-        expect(desk.view.watch).toBeNull();
+        expect(printClient.view.watch).toBeNull();
         await lockDuringPage(room, cleo, ben);
         cleo.device.wake();
         await expectOnScreens(room, [ana], lastPageOn, [
@@ -199,17 +209,17 @@ describe('a phone that is locked while it prints', () => {
         ana.tab.reload();
         await expectOnScreens(room, [ana], paperOn, '2 pages, 1 mixed.');
       },
-      { people: people(2) },
+      { people: plainDevices(2) },
     ));
 });
 
 /** From now on, collects every event of the watch of `person`. */
 function listen(person: Person): readonly WatchEvent[] {
-  const desk = deskOf(person);
-  const events = [...present(desk.view.watch).heard];
-  const onWatch = desk.onWatch.bind(desk);
-  desk.onWatch = (news) => {
-    const fresh = onWatch(news);
+  const printClient = printClientOf(person);
+  const events = [...present(printClient.view.watch).recentEvents];
+  const onWatch = printClient.onWatch.bind(printClient);
+  printClient.onWatch = (event) => {
+    const fresh = onWatch(event);
     events.push(...fresh);
     return fresh;
   };
@@ -247,14 +257,14 @@ function expectNothingMissed(some: readonly WatchEvent[], all: readonly WatchEve
 }
 
 /** Writes `count` values of so many characters. Fewer long ones are under way at a time. */
-async function writeMany(room: Classroom, count: number, characters: number): Promise<void> {
+async function writeMany(room: SimulatedRoom, count: number, characters: number): Promise<void> {
   const session = sessionOf(room.founder);
   const command = { op: 'put', key: 'other', value: 'x'.repeat(characters) } as const;
   const waiting = new Set<number>();
   let sent = 0;
   const submit = (): void =>
     void (sent++ < count && waiting.add(present(session.run).submit(command)));
-  session.listen((news) => news.type === 'settled' && waiting.delete(news.id) && submit());
+  session.listen((event) => event.type === 'settled' && waiting.delete(event.id) && submit());
   for (let i = 0; i < (characters > 1_000 ? 4 : 256); i++) submit();
   await expectWithin(room, 120_000, () => waiting.size, 0);
 }
@@ -274,19 +284,19 @@ if (isFullSize)
           const crashed = listen(cleo);
           const newest = (events: readonly WatchEvent[]) => present(events.at(-1)).index;
           const crashDuring = async (meanwhile: () => Promise<void>): Promise<void> => {
-            perform(cleo, { type: 'crash' });
+            performAction(cleo, { type: 'crash' });
             await meanwhile();
-            await waitFor(room, screensMsMax, () => newest(all) > newest(crashed));
+            await waitFor(room, screenWaitMsMax, () => newest(all) > newest(crashed));
             const missed = newest(all);
-            perform(cleo, { type: 'restart' });
+            performAction(cleo, { type: 'restart' });
             await waitFor(room, takeOverMsMax, () => newest(crashed) > missed);
           };
           await crashDuring(() => room.pass(3_000));
           await crashDuring(() => writeMany(room, count, characters));
-          await waitFor(room, screensMsMax, () => newest(all) >= newest(crashed));
+          await waitFor(room, screenWaitMsMax, () => newest(all) >= newest(crashed));
           expectNothingMissed(crashed, all);
           expect(crashed.filter(({ type }) => type === 'gap').length).toBeGreaterThan(1);
         },
-        { protocol, people: people(seats) },
+        { protocol, people: plainDevices(seats) },
       ),
   );

@@ -1,11 +1,17 @@
 /** A room with more people than seats: watchers have few links, but still see everything and can send commands. */
 import { test } from 'vitest';
 import { present } from '../../setup/present.ts';
-import type { Classroom } from '../classroom.ts';
+import type { SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
-import { write } from './helpers/actions.ts';
-import { epochOn, keysOn, sessionOf, vitalsOn, without } from './helpers/screen.ts';
-import { expectOnScreens, expectWithin, inRoom, people, screensMsMax } from './helpers/story.ts';
+import { writeKey } from './helpers/actions.ts';
+import { epochOn, keysOn, sessionOf, quorumLineOn, peopleExcept } from './helpers/screen.ts';
+import {
+  expectOnScreens,
+  expectWithin,
+  inRoom,
+  plainDevices,
+  screenWaitMsMax,
+} from './helpers/story.ts';
 
 const parentOf = (person: Person) => sessionOf(person).relays.messenger.parent;
 const linksOf = (person: Person): number =>
@@ -14,7 +20,7 @@ const linksOf = (person: Person): number =>
     .filter(({ state }) => state === 'up').length;
 
 /** Every watcher but one has another as its parent, every voter has a watcher, and there are no other links. */
-function expectTree(room: Classroom, voters: readonly Person[], watchers: readonly Person[]) {
+function expectTree(room: SimulatedRoom, voters: readonly Person[], watchers: readonly Person[]) {
   const all = [...voters, ...watchers];
   const ids = watchers.map((watcher) => sessionOf(watcher).id);
   const look = () => ({
@@ -36,24 +42,24 @@ test('watchers get all broadcasts along a tree, which repairs itself when one le
     async (room, [ana, ben]) => {
       const voters = [...room.people];
       // The facilitator's tab does this by itself once there are too many people for all links.
-      void sessionOf(ana).configStore.order(() => ({ relayed: true }));
+      void sessionOf(ana).configStore.update(() => ({ relayed: true }));
       const watchers = [room.invite(), room.invite(), room.invite()];
       await expectOnScreens(room, watchers, epochOn, 1);
       await expectTree(room, voters, watchers);
       const keys = watchers.map(({ name }) => name);
-      for (const watcher of watchers) await write(room, watcher, watcher.name, screensMsMax);
+      for (const watcher of watchers) await writeKey(room, watcher, watcher.name, screenWaitMsMax);
       await expectOnScreens(room, watchers, keysOn, keys);
 
       const top = present(watchers.find((watcher) => parentOf(watcher) === null));
       top.tab.close();
-      const left = without(watchers, top);
+      const left = peopleExcept(watchers, top);
       for (const writer of [...left, ben]) {
         keys.push(`later${writer.name}`);
-        await write(room, writer, `later${writer.name}`, screensMsMax);
+        await writeKey(room, writer, `later${writer.name}`, screenWaitMsMax);
       }
       await expectOnScreens(room, left, keysOn, keys.sort());
       await expectTree(room, voters, left);
-      await expectOnScreens(room, left, vitalsOn, '4 seats, 4 heard, 3 needed');
+      await expectOnScreens(room, left, quorumLineOn, '4 seats, 4 heard, 3 needed');
     },
-    { protocol: 'pbft', people: people(4) },
+    { protocol: 'pbft', people: plainDevices(4) },
   ));

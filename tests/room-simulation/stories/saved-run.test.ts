@@ -3,52 +3,52 @@ import { gzipSync } from 'node:zlib';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { render } from 'svelte/server';
 import { expect, test, vi } from 'vitest';
-import { missingWords } from '#runtime/room/recording/lines.ts';
-import { textOf } from '#runtime/room/recording/text.ts';
+import { describeMissingRecording } from '#runtime/room/recording/saved-run-format.ts';
+import { toJsonLine } from '#runtime/room/recording/gzip-lines.ts';
 import SaveRun from '#ui/screens/saved-run/SaveRun.svelte';
 import { present } from '../../setup/present.ts';
-import { lie, perform, press, write } from './helpers/actions.ts';
-import { replayed, replayWordsOf, saveRun, textIn } from './helpers/saved.ts';
+import { startLying, performAction, press, writeKey } from './helpers/actions.ts';
+import { replayFile, replaySummaryOf, saveRun, gunzipText } from './helpers/saved-run.ts';
 import { keysOn, seatOn, sessionOf, viewOf } from './helpers/screen.ts';
-import { expectOnScreens, inRoom, people } from './helpers/story.ts';
+import { expectOnScreens, inRoom, plainDevices } from './helpers/story.ts';
 
 test('a run with a crash, a cut and a lie is saved without a secret key, and every step is equal when it plays again', () =>
   inRoom(
     async (room, [ana, ben, cleo, dan]) => {
-      await write(room, ana, 'before');
+      await writeKey(room, ana, 'before');
       await press(room, dan, 'Crash');
       await expectOnScreens(room, [ana], (one) => seatOn(one, dan)?.condition, 'crashed');
-      await write(room, ana, 'during');
+      await writeKey(room, ana, 'during');
       await press(room, dan, 'Restart from its disk');
       await expectOnScreens(room, [dan], keysOn, ['before', 'during']);
       const peer = sessionOf(ben).id;
-      perform(cleo, { type: 'setLink', fault: { peer, cut: 'both' } });
-      await lie(room, ben, { what: 'G9' });
-      await write(room, cleo, 'lie', 15_000);
-      perform(cleo, { type: 'healLinks' });
-      await write(room, ana, 'end', 15_000);
+      performAction(cleo, { type: 'setLink', fault: { peer, cut: 'both' } });
+      await startLying(room, ben, { what: 'G9' });
+      await writeKey(room, cleo, 'lie', 15_000);
+      performAction(cleo, { type: 'healLinks' });
+      await writeKey(room, ana, 'end', 15_000);
       await expectOnScreens(room, [ana, cleo, dan], keysOn, ['before', 'during', 'end', 'lie']);
 
       const { file, missing } = await saveRun(room, ana);
-      const text = textIn(file);
+      const text = gunzipText(file);
       const secrets = room.people.map((one) => sessionOf(one).options.seat.identity.secretKey);
       expect(secrets.map(({ length }) => length)).toEqual([32, 32, 32, 32]);
       expect(secrets.map(bytesToHex).filter((secret) => text.includes(secret))).toEqual([]);
       expect(missing).toEqual([]);
       expect(text).toContain('"type":"lies"');
-      const { title, lives } = await replayWordsOf(file);
+      const { title, incarnations } = await replaySummaryOf(file);
       expect(title).toMatch(/steps of 5 recordings: every effect and every write is equal/);
-      expect(lives.map((life) => life.title)).toContain('Dan, start 2: PBFT, epoch 1');
+      expect(incarnations.map((life) => life.title)).toContain('Dan, start 2: PBFT, epoch 1');
     },
-    { protocol: 'pbft', people: people(4) },
+    { protocol: 'pbft', people: plainDevices(4) },
   ));
 
 test('[T4] a guest saves only their own recording, and the screen says so', () =>
   inRoom(
     async (room, [ana, ben]) => {
-      await write(room, ana, 'lunch');
-      const { lives } = await replayed((await saveRun(room, ben)).file);
-      expect(lives.map(({ head }) => head.name)).toEqual(['Ben']);
+      await writeKey(room, ana, 'lunch');
+      const { incarnations } = await replayFile((await saveRun(room, ben)).file);
+      expect(incarnations.map(({ head }) => head.name)).toEqual(['Ben']);
       const isWarned = [ana, ben].map((one) => {
         const { recorded, facilitator } = viewOf(one).header;
         const props = { recorded, isFacilitator: facilitator, onSave: async () => [] };
@@ -56,25 +56,27 @@ test('[T4] a guest saves only their own recording, and the screen says so', () =
       });
       expect(isWarned).toEqual([false, true]);
     },
-    { people: people(2) },
+    { people: plainDevices(2) },
   ));
 
 test('[T4] a false answer to Save this run counts against its sender', () =>
   inRoom(async (room, [ana, ben, cleo]) => {
-    await write(room, ana, 'lunch');
+    await writeKey(room, ana, 'lunch');
     const headOf = async (saver: typeof ana) =>
-      present((await replayed((await saveRun(room, saver)).file)).lives[0]).head;
+      present((await replayFile((await saveRun(room, saver)).file)).incarnations[0]).head;
     // Cleo answers with her true head, and then speaks for Ben.
-    const bytes = new Uint8Array(gzipSync(textOf(await headOf(cleo)) + textOf(await headOf(ben))));
+    const bytes = new Uint8Array(
+      gzipSync(toJsonLine(await headOf(cleo)) + toJsonLine(await headOf(ben))),
+    );
     const answer = { first: 0, total: bytes.length, bytes };
-    vi.spyOn(sessionOf(cleo).recordings.lives, 'read').mockResolvedValue(answer);
+    vi.spyOn(sessionOf(cleo).recordings.incarnations, 'read').mockResolvedValue(answer);
 
     const { file, missing } = await saveRun(room, ana);
-    expect(missing.map(missingWords)).toEqual([
+    expect(missing.map(describeMissingRecording)).toEqual([
       expect.stringContaining('The recording of Cleo is missing or incomplete'),
     ]);
-    const { lives } = await replayWordsOf(file);
-    expect(lives.filter(({ title }) => title.startsWith('Ben'))).toMatchObject([
+    const { incarnations } = await replaySummaryOf(file);
+    expect(incarnations.filter(({ title }) => title.startsWith('Ben'))).toMatchObject([
       { state: 'equal', result: expect.stringContaining('all equal') },
     ]);
   }));
@@ -82,13 +84,13 @@ test('[T4] a false answer to Save this run counts against its sender', () =>
 test('a run that leaves out names has no code, name, key, value, id or public key', () =>
   inRoom(
     async (room, [ana]) => {
-      perform(ana, { type: 'send', command: { op: 'put', key: 'lunch', value: 'soup' } });
+      performAction(ana, { type: 'send', command: { op: 'put', key: 'lunch', value: 'soup' } });
       await expectOnScreens(room, room.people, keysOn, ['lunch']);
       const { roster } = present(sessionOf(ana).run).genesis;
       const ofMembers = roster.flatMap(({ id, publicKey, name }) => [id, publicKey, name]);
       const secrets = [viewOf(ana).header.code, 'lunch', 'soup', ...ofMembers];
       const secretsIn = async (anonymous: boolean) => {
-        const text = textIn((await saveRun(room, ana, { anonymous })).file);
+        const text = gunzipText((await saveRun(room, ana, { anonymous })).file);
         return secrets.filter((secret) => text.includes(secret));
       };
       expect(await secretsIn(false)).toEqual(secrets);

@@ -3,20 +3,20 @@ import { describe, expect, test } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { delay } from '#runtime/tab/clock.ts';
 import { deleteSeatDb } from '#runtime/tab/storage/seat-db.ts';
-import { formats } from '#runtime/version/formats.ts';
-import { notices } from '#ui/base/kit/words/notices.ts';
+import { storedFormats } from '#runtime/version/formats.ts';
+import { noticeTexts } from '#ui/base/kit/text/notices.ts';
 import { dumpDisk, restoreDisk } from '../../formats/seat-disk.ts';
 import { nonEmpty, present } from '../../setup/present.ts';
-import type { Classroom } from '../classroom.ts';
+import type { SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
-import { roomsAddress, Tab } from '../world/tab.ts';
-import { nextEpoch, perform, write } from './helpers/actions.ts';
+import { roomsAddress, SimulatedTab } from '../world/tab.ts';
+import { nextEpoch, performAction, writeKey } from './helpers/actions.ts';
 import {
   eventsOn,
   expectSameScreens,
   keysOn,
   sessionOf,
-  standingOn,
+  nodeStatusOn,
   viewOf,
   waitForLeader,
 } from './helpers/screen.ts';
@@ -24,48 +24,52 @@ import {
   expectOnScreens,
   expectWithin,
   inRoom,
-  people,
-  screensMsMax,
+  plainDevices,
+  screenWaitMsMax,
   waitFor,
 } from './helpers/story.ts';
 
-const two = { people: people(2) };
+const two = { people: plainDevices(2) };
 const duplicated = 'This replica already runs in another tab';
 const diskIsGone = 'The disk of your replica is gone';
 
 /** Another tab in the browser of `person`. Nobody presses its buttons, unless the story does. */
-async function openTab(room: Classroom, person: Person, address: string): Promise<Tab> {
-  const tab = new Tab(room.world, person.browser, address);
+async function openTab(
+  room: SimulatedRoom,
+  person: Person,
+  address: string,
+): Promise<SimulatedTab> {
+  const tab = new SimulatedTab(room.world, person.browser, address);
   await waitFor(room, 1_000, () => tab.app);
   return tab;
 }
 
-const appOf = ({ app }: Tab) => present(app);
-const codeOf = ({ founder }: Classroom): string => viewOf(founder).header.code;
+const appOf = ({ app }: SimulatedTab) => present(app);
+const codeOf = ({ founder }: SimulatedRoom): string => viewOf(founder).header.code;
 
 /** The heading of the page that keeps `tab` out of the room, or else the kind of its place. */
-function pageIn({ app }: Tab): string {
+function pageIn({ app }: SimulatedTab): string {
   if (!app) return 'loading';
-  return app.place.at === 'trouble' ? notices[app.place.trouble].title : app.place.at;
+  return app.place.at === 'notice' ? noticeTexts[app.place.notice].title : app.place.at;
 }
 
-const expectPage = (room: Classroom, tab: Tab, page: string): Promise<void> =>
+const expectPage = (room: SimulatedRoom, tab: SimulatedTab, page: string): Promise<void> =>
   expectWithin(room, 5_000, () => pageIn(tab), page);
 
 /** Waits until `tab` shows the running room. Resolves to the id of its member. */
-async function waitForEpoch(room: Classroom, tab: Tab): Promise<MemberId> {
-  await expectWithin(room, screensMsMax, () => tab.view?.header.epoch, 1);
+async function waitForEpoch(room: SimulatedRoom, tab: SimulatedTab): Promise<MemberId> {
+  await expectWithin(room, screenWaitMsMax, () => tab.view?.header.epoch, 1);
   return present(tab.screen).session.id;
 }
 
 /** A busy page gives its seat back late. Here another tab is next in the queue for the lock, and holds it for 2 s. */
-async function delayRelease(room: Classroom, person: Person, id: MemberId): Promise<void> {
+async function delayRelease(room: SimulatedRoom, person: Person, id: MemberId): Promise<void> {
   const { platform } = present((await openTab(room, person, roomsAddress)).page);
   const hold = () => delay(platform.clock, 2_000);
   void present(platform.locks()).request(`synod-seat-${id}`, {}, hold);
 }
 
-async function duplicate(room: Classroom, { tab }: Person): Promise<Tab> {
+async function duplicate(room: SimulatedRoom, { tab }: Person): Promise<SimulatedTab> {
   const copy = tab.duplicate();
   await expectPage(room, copy, duplicated);
   return copy;
@@ -75,7 +79,7 @@ describe('a closed tab', () => {
   test('is offered its seat by the link of the room, and has its store again', () =>
     inRoom(async (room, [ana, ben]) => {
       const { id } = sessionOf(ben);
-      await write(room, ana, 'kept');
+      await writeKey(room, ana, 'kept');
       ben.tab.close();
       const tab = await openTab(room, ben, ben.link);
       await expectPage(room, tab, 'You were here before');
@@ -104,7 +108,7 @@ describe('a closed tab', () => {
     inRoom(async (room, [ana, ben]) => {
       const ids = () => [ana, ben].map(({ screen }) => screen?.session.id);
       const summaries = ({ view }: Person) => view?.seats.map(({ summary }) => summary) ?? [];
-      await write(room, ana, 'kept');
+      await writeKey(room, ana, 'kept');
       await expectSameScreens(room, [ana, ben]);
       const idsBefore = ids();
       const { log, term } = present(summaries(ana)[0]);
@@ -128,7 +132,7 @@ describe('a reload', () => {
       const { id } = sessionOf(ben);
       await delayRelease(room, ben, id);
       const pages = new Set<string>();
-      room.onGlance = () => pages.add(pageIn(ben.tab));
+      room.onPoll = () => pages.add(pageIn(ben.tab));
       ben.tab.reload();
       expect(await waitForEpoch(room, ben.tab)).toBe(id);
       expect([...pages].slice(-2)).toEqual(['entering', 'room']);
@@ -158,9 +162,9 @@ describe('a duplicated tab', () => {
           expect(newId).not.toBe(id);
           expect(present(copy.view).header.seated).toBe(false);
           ben.tab = copy;
-          await write(room, ben, 'copy', screensMsMax);
+          await writeKey(room, ben, 'copy', screenWaitMsMax);
           ben.tab = first;
-          await write(room, ben, 'first');
+          await writeKey(room, ben, 'first');
           await expectOnScreens(room, [ana, ben], keysOn, ['copy', 'first']);
           copy.reload();
           expect(await waitForEpoch(room, copy)).toBe(newId);
@@ -174,7 +178,7 @@ describe('a duplicated tab', () => {
     inRoom(async (room, [ana, ben]) => {
       const first = ben.tab;
       const { id } = sessionOf(ben);
-      await write(room, ben, 'before');
+      await writeKey(room, ben, 'before');
       const copy = await duplicate(room, ben);
       await delayRelease(room, ben, id);
       void appOf(copy).takeOver({ code: codeOf(room), founder: null });
@@ -182,7 +186,7 @@ describe('a duplicated tab', () => {
       expect([pageIn(first), first.screen]).toEqual(['Your replica is in another tab now', null]);
       ben.tab = copy;
       await waitForLeader(room, [ana, ben]);
-      await write(room, ben, 'after');
+      await writeKey(room, ben, 'after');
       await expectOnScreens(room, [ana, ben], keysOn, ['after', 'before']);
       await expectSameScreens(room, [ana, ben]);
     }, two));
@@ -190,10 +194,10 @@ describe('a duplicated tab', () => {
 
 describe('a wiped replica', () => {
   /** Resolves to the id of the new member. */
-  async function wipe(room: Classroom, person: Person): Promise<MemberId> {
-    perform(person, { type: 'crash' });
-    perform(person, { type: 'restartWiped' });
-    await waitFor(room, screensMsMax, () =>
+  async function wipe(room: SimulatedRoom, person: Person): Promise<MemberId> {
+    performAction(person, { type: 'crash' });
+    performAction(person, { type: 'restartWiped' });
+    await waitFor(room, screenWaitMsMax, () =>
       person.view?.header.unseatedBecause.startsWith('Your disk was wiped'),
     );
     return sessionOf(person).id;
@@ -203,10 +207,10 @@ describe('a wiped replica', () => {
     inRoom(async (room, [ana, ben, cleo]) => {
       const { id } = sessionOf(cleo);
       expect(await wipe(room, cleo)).not.toBe(id);
-      await write(room, cleo, 'stranger', screensMsMax);
+      await writeKey(room, cleo, 'stranger', screenWaitMsMax);
       await expectOnScreens(room, [ana, ben], keysOn, ['stranger']);
       const late = room.invite();
-      await expectOnScreens(room, [ana, ben, late], (one) => standingOn(one, cleo), 'disk wiped');
+      await expectOnScreens(room, [ana, ben, late], (one) => nodeStatusOn(one, cleo), 'disk wiped');
     }));
 
   test('keeps its name, even if the server hears late that the old seat has left', () =>
@@ -220,20 +224,20 @@ describe('a wiped replica', () => {
   test('is asked for another name if the server never hears that', () =>
     inRoom(async (room, [, ben]) => {
       for (const { connection } of present(ben.tab.page).sockets) connection.cut();
-      perform(ben, { type: 'crash' });
-      perform(ben, { type: 'restartWiped' });
+      performAction(ben, { type: 'crash' });
+      performAction(ben, { type: 'restartWiped' });
       // Nobody presses a button in a hidden tab.
       ben.tab.setHidden(true);
       const page = () => pageIn(ben.tab);
-      await expectWithin(room, screensMsMax, page, 'Somebody in this room has this name');
+      await expectWithin(room, screenWaitMsMax, page, 'Somebody in this room has this name');
     }, two));
 
   test('does not vote until the next epoch admits it', () =>
     inRoom(async (room, [ana, ben, cleo]) => {
       const all = [ana, ben, cleo];
-      await write(room, ana, 'before');
+      await writeKey(room, ana, 'before');
       const newId = await wipe(room, cleo);
-      await waitFor(room, screensMsMax, () =>
+      await waitFor(room, screenWaitMsMax, () =>
         viewOf(ana).members.some(({ id, hasLinked }) => id === newId && hasLinked),
       );
       await nextEpoch(room);
@@ -251,7 +255,7 @@ describe('a wiped replica', () => {
 
 describe('a lost disk', () => {
   /** Resolves to a function that deletes the database of this person's seat, from another tab in front of the first. */
-  async function prepareDeletion(room: Classroom, person: Person): Promise<() => void> {
+  async function prepareDeletion(room: SimulatedRoom, person: Person): Promise<() => void> {
     const { id } = sessionOf(person);
     const { platform } = present((await openTab(room, person, roomsAddress)).page);
     person.tab.setHidden(true);
@@ -265,7 +269,7 @@ describe('a lost disk', () => {
       deleteDisk();
       await expectPage(room, cleo.tab, diskIsGone);
       await waitForLeader(room, [ana, ben]);
-      await write(room, ana, 'without');
+      await writeKey(room, ana, 'without');
       cleo.tab.reload();
       await expectPage(room, cleo.tab, diskIsGone);
 
@@ -275,9 +279,9 @@ describe('a lost disk', () => {
       cleo.tab.show();
       expect(await waitForEpoch(room, cleo.tab)).not.toBe(id);
       expect(viewOf(cleo).header.seated).toBe(false);
-      await write(room, cleo, 'stranger', screensMsMax);
+      await writeKey(room, cleo, 'stranger', screenWaitMsMax);
       await expectOnScreens(room, [ana, ben], keysOn, ['stranger', 'without']);
-      await expectOnScreens(room, [ana, ben], (one) => standingOn(one, cleo), 'stale');
+      await expectOnScreens(room, [ana, ben], (one) => nodeStatusOn(one, cleo), 'stale');
     }));
 
   test('is noticed by a tab that was away meanwhile', () =>
@@ -290,7 +294,7 @@ describe('a lost disk', () => {
 });
 
 /** Lets time pass until `work` is done. */
-async function finish<T>(room: Classroom, work: Promise<T>): Promise<T> {
+async function finish<T>(room: SimulatedRoom, work: Promise<T>): Promise<T> {
   let isDone = false;
   const watched = work.finally(() => (isDone = true));
   await waitFor(room, 1_000, () => isDone);
@@ -298,14 +302,14 @@ async function finish<T>(room: Classroom, work: Promise<T>): Promise<T> {
 }
 
 test.each([
-  ['an older', formats.seatDisk.version - 1],
-  ['a newer', formats.seatDisk.version + 1],
+  ['an older', storedFormats.seatDisk.version - 1],
+  ['a newer', storedFormats.seatDisk.version + 1],
 ])(
   'a disk of %s version gets a sentence and stays as it is; its person joins with a new key',
   (which, version) =>
     inRoom(async (room, [ana, , cleo]) => {
       const { id } = sessionOf(cleo);
-      await write(room, cleo, 'before');
+      await writeKey(room, cleo, 'before');
       cleo.tab.close();
       const rooms = await openTab(room, cleo, roomsAddress);
       const factory = present(rooms.page).platform.indexedDB();
@@ -319,7 +323,7 @@ test.each([
       expect(appOf(rooms).seatVersionProblem).toContain(sentence);
 
       // The same tab as before, after an upgrade of the site.
-      const tab = new Tab(room.world, cleo.browser, cleo.tab.address, cleo.tab.notes);
+      const tab = new SimulatedTab(room.world, cleo.browser, cleo.tab.address, cleo.tab.notes);
       await expectPage(room, tab, 'This version of Synod cannot open your seat');
       expect(appOf(tab).place).toMatchObject({ detail: expect.stringContaining(sentence) });
 
@@ -327,7 +331,7 @@ test.each([
       void appOf(tab).join(codeOf(room), 'Cleo again');
       expect(await waitForEpoch(room, tab)).not.toBe(id);
       cleo.tab = tab;
-      await write(room, cleo, 'after', screensMsMax);
+      await writeKey(room, cleo, 'after', screenWaitMsMax);
       await expectOnScreens(room, [ana], keysOn, ['after', 'before']);
       expect(await finish(room, dumpDisk(factory, id))).toEqual(disk);
     }),
@@ -338,13 +342,13 @@ test('browsers that close the disks of their tabs, as iPhones do when they sleep
     const all = [ana, ben, cleo];
     const ids = () => all.map((person) => sessionOf(person).id);
     const idsBefore = ids();
-    await write(room, ben, 'before');
+    await writeKey(room, ben, 'before');
     for (const { browser } of all) browser.closeConnections();
     const isBack = (person: Person) =>
       eventsOn(person).some((text) => text.startsWith(`${person.name} is back with`));
     await expectOnScreens(room, all, isBack, true);
     await waitForLeader(room, all);
-    await write(room, ben, 'after');
+    await writeKey(room, ben, 'after');
     await expectOnScreens(room, all, keysOn, ['after', 'before']);
     expect(ids()).toEqual(idsBefore);
   }));

@@ -1,8 +1,8 @@
 /** What the tabs of one browser share: IndexedDB, notes, Web Locks and broadcast channels. */
 import * as fakeIndexedDb from 'fake-indexeddb';
-import type { Locks, KeyValueStorage, TabChannel } from '#runtime/platform/platform.ts';
-import type { Device } from './device.ts';
-import type { Thread } from './thread.ts';
+import type { WebLocks, KeyValueStorage, TabChannel } from '#runtime/platform/platform.ts';
+import type { SimulatedDevice } from './device.ts';
+import type { SimulatedThread } from './thread.ts';
 
 // The package `idb` finds IndexedDB's classes by their global names. They have no state: each browser has its own factory.
 for (const [name, value] of Object.entries(fakeIndexedDb)) {
@@ -13,7 +13,10 @@ for (const [name, value] of Object.entries(fakeIndexedDb)) {
 const hopMs = 1;
 
 /** A page that has ended writes nothing. */
-export const notesOf = (texts: Map<string, string>, page: Thread): KeyValueStorage => ({
+export const keyValueStorageOf = (
+  texts: Map<string, string>,
+  page: SimulatedThread,
+): KeyValueStorage => ({
   get: (key) => texts.get(key) ?? null,
   set: (key, value) => page.isAlive && Boolean(texts.set(key, value)),
   drop: (key) => void (page.isAlive && texts.delete(key)),
@@ -28,7 +31,7 @@ interface LockRequest {
 
 interface OpenChannel extends TabChannel {
   readonly name: string;
-  readonly page: Thread;
+  readonly page: SimulatedThread;
 }
 
 /** The private parts of fake-indexeddb that {@link abortUncommitted} needs. */
@@ -51,22 +54,22 @@ function abortUncommitted(db: IDBDatabase): void {
   }
 }
 
-export class Browser {
-  readonly device: Device;
+export class SimulatedBrowser {
+  readonly device: SimulatedDevice;
   readonly notes = new Map<string, string>();
   #factory = new fakeIndexedDb.IDBFactory();
   /** The open connections to its databases, with their threads. */
-  readonly #connections = new Map<IDBDatabase, Thread>();
+  readonly #connections = new Map<IDBDatabase, SimulatedThread>();
   /** Earliest first. The first request for each name holds that lock. */
   #locks: LockRequest[] = [];
   readonly #channels = new Set<OpenChannel>();
 
-  constructor(device: Device) {
+  constructor(device: SimulatedDevice) {
     this.device = device;
   }
 
   /** IndexedDB for `thread`. Its connections close when it ends. */
-  indexedDbFor(thread: Thread): IDBFactory {
+  indexedDbFor(thread: SimulatedThread): IDBFactory {
     // Promises of a thread that has ended still settle here. What they do must not reach the disk.
     const factory = thread.isAlive ? this.#factory : new fakeIndexedDb.IDBFactory();
     const open = (name: string, version?: number): IDBOpenDBRequest => {
@@ -78,7 +81,7 @@ export class Browser {
   }
 
   /** Closes the connections of the threads that `isMeant` without an event, as an iPhone does to a tab that slept. */
-  dropConnections(isMeant: (thread: Thread) => boolean): void {
+  dropConnections(isMeant: (thread: SimulatedThread) => boolean): void {
     for (const [db, thread] of this.#connections) if (isMeant(thread)) db.close();
   }
 
@@ -96,7 +99,7 @@ export class Browser {
     }
   }
 
-  #noteConnection(db: IDBDatabase, thread: Thread): void {
+  #noteConnection(db: IDBDatabase, thread: SimulatedThread): void {
     if (!thread.isAlive) return db.close();
     this.#connections.set(db, thread);
     thread.onEnd(() => {
@@ -107,7 +110,7 @@ export class Browser {
   }
 
   /** Exclusive Web Locks for `page`. They are released when it ends. */
-  locksFor(page: Thread): Locks {
+  locksFor(page: SimulatedThread): WebLocks {
     const request = (name: string, { signal }: LockOptions, use: () => Promise<unknown>) =>
       new Promise((resolve, reject) => {
         const release = (): void => this.#release(asked);
@@ -133,7 +136,7 @@ export class Browser {
         const held = () => this.#locks.filter(({ isGranted }) => isGranted);
         page.post(hopMs, () => resolve({ held: held().map(({ name }) => ({ name })) }));
       });
-    return { request, query } as Locks;
+    return { request, query } as WebLocks;
   }
 
   #release(request: LockRequest): void {
@@ -150,7 +153,7 @@ export class Browser {
     }
   }
 
-  openChannel(page: Thread, name: string): TabChannel {
+  openChannel(page: SimulatedThread, name: string): TabChannel {
     const channel: OpenChannel = {
       name,
       page,

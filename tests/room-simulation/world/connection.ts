@@ -1,17 +1,17 @@
 /** An ordered, reliable connection between two devices, such as TCP or SCTP. Sockets and data channels are made of it. */
-import type { Random } from '#runtime/simulator/random.ts';
-import type { Device } from './device.ts';
+import type { SeededRandom } from '#runtime/simulator/random.ts';
+import type { SimulatedDevice } from './device.ts';
 
 /** A packet that did not arrive is sent again after this long, in ms. */
 const retransmitMs = 400;
 
 /** One direction. */
 class Pipe {
-  readonly #connection: Connection;
-  readonly #random: Random;
+  readonly #connection: SimulatedConnection;
+  readonly #random: SeededRandom;
   #waiting: (() => void)[] = [];
 
-  constructor(connection: Connection, random: Random) {
+  constructor(connection: SimulatedConnection, random: SeededRandom) {
     this.#connection = connection;
     this.#random = random;
   }
@@ -32,9 +32,9 @@ class Pipe {
   }
 }
 
-export class Connection {
-  readonly near: Device;
-  readonly far: Device;
+export class SimulatedConnection {
+  readonly near: SimulatedDevice;
+  readonly far: SimulatedDevice;
   /** From `near` to `far`, and back. */
   readonly out: Pipe;
   readonly back: Pipe;
@@ -42,7 +42,7 @@ export class Connection {
   #isCut = false;
   #stalledUntil = 0;
 
-  constructor(near: Device, far: Device) {
+  constructor(near: SimulatedDevice, far: SimulatedDevice) {
     this.near = near;
     this.far = far;
     this.#addresses = [near.address, far.address];

@@ -1,6 +1,6 @@
 /** A phone, a laptop or the server's machine: its clocks, its sleep, and its place in the network. */
-import { Random } from '#runtime/simulator/random.ts';
-import type { Scheduler } from './scheduler.ts';
+import { SeededRandom } from '#runtime/simulator/random.ts';
+import type { VirtualScheduler } from './scheduler.ts';
 
 /** When every world begins, in ms since 1970. */
 const firstMoment = Date.UTC(2027, 0, 15, 9);
@@ -23,9 +23,9 @@ export const plainDevice: DeviceTraits = {
   isSecure: true,
 };
 
-export class Device {
+export class SimulatedDevice {
   readonly name: string;
-  readonly scheduler: Scheduler;
+  readonly scheduler: VirtualScheduler;
   readonly traits: DeviceTraits;
   /** `offline`: the device knows that it has no network. `silent`: it does not know. */
   network: 'online' | 'offline' | 'silent' = 'online';
@@ -36,7 +36,11 @@ export class Device {
   #sleep: { readonly since: number; readonly tasks: (() => void)[] } | null = null;
   #uncountedMs = 0;
 
-  constructor(name: string, world: { scheduler: Scheduler; seed: number }, traits: DeviceTraits) {
+  constructor(
+    name: string,
+    world: { scheduler: VirtualScheduler; seed: number },
+    traits: DeviceTraits,
+  ) {
     this.name = name;
     this.scheduler = world.scheduler;
     this.traits = traits;
@@ -44,10 +48,10 @@ export class Device {
   }
 
   /** A new generator. The draws of other devices and purposes do not change it, so a run with fewer steps stays alike. */
-  randomFor(purpose: string): Random {
+  randomFor(purpose: string): SeededRandom {
     const count = this.#draws.get(purpose) ?? 0;
     this.#draws.set(purpose, count + 1);
-    return new Random(this.#seed, `${this.name}/${purpose}/${count}`);
+    return new SeededRandom(this.#seed, `${this.name}/${purpose}/${count}`);
   }
 
   /** The monotonic clock, in ms. */

@@ -2,8 +2,8 @@
 import { createPrivateKey, createPublicKey, hash, sign } from 'node:crypto';
 import { ed25519 } from '@noble/curves/ed25519.js';
 import type { Cryptography } from '#runtime/host/crypto/cryptography.ts';
-import { pairSecret } from '#runtime/host/crypto/pair-secret.ts';
-import type { Thread } from './thread.ts';
+import { sharedSecretOf } from '#runtime/host/crypto/key-agreement.ts';
+import type { SimulatedThread } from './thread.ts';
 
 /** RFC 8410 §7, up to the key itself. */
 const pkcs8Head = Buffer.from('302e020100300506032b657004220420', 'hex');
@@ -13,12 +13,12 @@ const turnMs = 4;
 
 const digestOf = (...parts: Uint8Array[]): string => hash('sha1', Buffer.concat(parts), 'base64');
 
-export class Keys {
+export class SimulatedKeys {
   /** Digests of key, signature and message. */
   readonly #made = new Set<string>();
 
   /** Each result comes in a later task of `thread`, as WebCrypto's do. */
-  cryptographyFor(thread: Thread): Cryptography {
+  cryptographyFor(thread: SimulatedThread): Cryptography {
     const later = <T>(ms: number, compute: () => T): Promise<T> =>
       new Promise((resolve) => thread.post(ms, () => resolve(compute())));
     return {
@@ -30,8 +30,8 @@ export class Keys {
       verify: (publicKey, message, signature) =>
         later(signatureMs, () => this.#isValid(publicKey, message, signature)),
       createAgree: (secretKey) => (publicKey) =>
-        later(signatureMs, () => pairSecret(secretKey, publicKey)),
-      inTurn: (compute) => later(turnMs, compute),
+        later(signatureMs, () => sharedSecretOf(secretKey, publicKey)),
+      runInTimeSlice: (compute) => later(turnMs, compute),
     };
   }
 

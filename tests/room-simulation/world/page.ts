@@ -1,44 +1,44 @@
 /** One load of a page in a simulated browser: the {@link MemberPlatform} that the real code of a room runs on. */
-import type { WebRtc } from '#runtime/mesh/webrtc/attempt.ts';
+import type { WebRtcDriver } from '#runtime/mesh/webrtc/channel-attempt.ts';
 import type { MemberPlatform, Platform } from '#runtime/platform/platform.ts';
 import type { TabEvent } from '#runtime/tab/lifecycle.ts';
-import { notesOf, type Browser } from './browser.ts';
+import { keyValueStorageOf, type SimulatedBrowser } from './browser.ts';
 import type { SocketLink } from './server.ts';
-import { Thread } from './thread.ts';
-import { SimulatedAttempt } from './web-rtc.ts';
-import { Port, startWorker } from './workers.ts';
-import type { World } from './world.ts';
+import { SimulatedThread } from './thread.ts';
+import { SimulatedPeerConnection } from './web-rtc.ts';
+import { SimulatedPort, startWorker } from './workers.ts';
+import type { SimulatedWorld } from './world.ts';
 
 /** What a page knows of its tab. */
 export interface PageHost {
-  readonly browser: Browser;
+  readonly browser: SimulatedBrowser;
   readonly notes: Map<string, string>;
   readonly href: string;
   readonly isHidden: boolean;
   reload(): void;
 }
 
-export class Page {
-  readonly thread: Thread;
+export class SimulatedPage {
+  readonly thread: SimulatedThread;
   readonly platform: MemberPlatform;
   readonly sockets: SocketLink[] = [];
-  readonly channels: SimulatedAttempt[] = [];
-  readonly #world: World;
-  readonly #browser: Browser;
+  readonly channels: SimulatedPeerConnection[] = [];
+  readonly #world: SimulatedWorld;
+  readonly #browser: SimulatedBrowser;
   readonly #listeners = new Set<(event: TabEvent) => void>();
 
-  constructor(world: World, tab: PageHost, { isReloaded } = { isReloaded: false }) {
+  constructor(world: SimulatedWorld, tab: PageHost, { isReloaded } = { isReloaded: false }) {
     const { browser } = tab;
     const { device } = browser;
-    const thread = new Thread(device);
+    const thread = new SimulatedThread(device);
     const locks = device.traits.isSecure ? browser.locksFor(thread) : null;
     this.#world = world;
     this.#browser = browser;
     this.thread = thread;
     this.platform = {
       ...this.#platformOf(thread),
-      browserStorage: notesOf(browser.notes, thread),
-      tabStorage: notesOf(tab.notes, thread),
+      browserStorage: keyValueStorageOf(browser.notes, thread),
+      tabStorage: keyValueStorageOf(tab.notes, thread),
       locks: () => locks,
       openChannel: (name) => browser.openChannel(thread, name),
       openSocket: (_, events) => {
@@ -58,9 +58,10 @@ export class Page {
       },
       persistStorage: () => Promise.resolve(false),
       startWorker: (program) => startWorker(thread, program, (own) => this.#platformOf(own)),
-      createPorts: () => Port.pair(thread, thread) as unknown as [MessagePort, MessagePort],
+      createPorts: () =>
+        SimulatedPort.pair(thread, thread) as unknown as [MessagePort, MessagePort],
       webRtc: this.#webRtc(),
-      deviceFacts: async () => {
+      deviceCapabilities: async () => {
         const secure = device.traits.isSecure;
         return { webRtc: true, candidates: ['host'], secure, persisted: false };
       },
@@ -71,7 +72,7 @@ export class Page {
     for (const listener of [...this.#listeners]) listener(event);
   }
 
-  #platformOf(thread: Thread): Platform {
+  #platformOf(thread: SimulatedThread): Platform {
     const { scheduler, name } = thread.device;
     const random = thread.device.randomFor('thread');
     return {
@@ -90,11 +91,11 @@ export class Page {
     };
   }
 
-  #webRtc(): WebRtc {
+  #webRtc(): WebRtcDriver {
     return {
       isAvailable: () => true,
       start: (options, events) => {
-        const attempt = new SimulatedAttempt(this.#world, this.thread, options, events);
+        const attempt = new SimulatedPeerConnection(this.#world, this.thread, options, events);
         this.channels.push(attempt);
         return attempt;
       },

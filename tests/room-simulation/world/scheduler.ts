@@ -1,6 +1,6 @@
 /** The one virtual clock of a simulated world. It runs one task at a time, and all its microtasks before the next. */
 import { setImmediate as realTurn } from 'node:timers/promises';
-import { EventQueue } from '#runtime/simulator/queue.ts';
+import { EventQueue } from '#runtime/simulator/event-queue.ts';
 
 /** Time that one step of a disk takes, in ms. A write has about four. */
 const diskStepMs = 0.5;
@@ -8,7 +8,7 @@ const diskStepMs = 0.5;
 /** Node runs a tick that a microtask has asked for only after all other microtasks. */
 const microtasksDone = (): Promise<void> => new Promise((resolve) => process.nextTick(resolve));
 
-export class Scheduler {
+export class VirtualScheduler {
   /** What tasks have thrown, and what nobody has caught. */
   readonly errors: string[] = [];
   tasks = 0;

@@ -3,15 +3,15 @@ import { EventEmitter } from 'node:events';
 import type { IncomingMessage, Server as HttpServer } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { WebSocket } from 'ws';
-import type { Upgrade } from '#signaling/network/sockets.ts';
+import type { UpgradeRequest } from '#signaling/network/socket-scheduler.ts';
 import { signalingLimits, signalPath } from '#signaling/rules/messages.ts';
 import type { ServerPlatform } from '#signaling/server/platform.ts';
-import { createSignaling } from '#signaling/server/server.ts';
+import { createSignalingServer } from '#signaling/server/server.ts';
 import type { Socket, SocketEvents } from '#runtime/platform/platform.ts';
-import { Connection } from './connection.ts';
-import type { Device } from './device.ts';
-import { Thread } from './thread.ts';
-import type { World } from './world.ts';
+import { SimulatedConnection } from './connection.ts';
+import type { SimulatedDevice } from './device.ts';
+import { SimulatedThread } from './thread.ts';
+import type { SimulatedWorld } from './world.ts';
 
 /** The close codes for a connection that broke, a close without a code, and a message above the limit (RFC 6455 §7.4.1). */
 const abnormalClosure = 1006;
@@ -60,22 +60,22 @@ class ServerSocket extends EventEmitter {
 
 /** One WebSocket with both its ends. */
 export class SocketLink implements Socket {
-  readonly connection: Connection;
-  readonly page: Thread;
-  readonly server: Thread;
+  readonly connection: SimulatedConnection;
+  readonly page: SimulatedThread;
+  readonly server: SimulatedThread;
   readonly far = new ServerSocket(this);
-  readonly #world: World;
+  readonly #world: SimulatedWorld;
   /** `null` once the tab's end has closed. */
   #events: SocketEvents | null;
   /** The server speaks first, so its first message stands for the end of the handshake. */
   #isConnecting = true;
 
-  constructor(world: World, page: Thread, events: SocketEvents) {
+  constructor(world: SimulatedWorld, page: SimulatedThread, events: SocketEvents) {
     this.#world = world;
     this.page = page;
     this.server = world.server.thread;
     this.#events = events;
-    this.connection = new Connection(page.device, this.server.device);
+    this.connection = new SimulatedConnection(page.device, this.server.device);
     // The system closes the sockets of a process that ends.
     page.onEnd(() => this.close());
     this.server.onEnd(() => this.far.terminate());
@@ -125,13 +125,13 @@ export class SocketLink implements Socket {
 }
 
 export class SimulatedServer {
-  readonly #world: World;
-  readonly #device: Device;
-  thread: Thread;
+  readonly #world: SimulatedWorld;
+  readonly #device: SimulatedDevice;
+  thread: SimulatedThread;
   #http = new EventEmitter();
   #sockets: SocketLink[] = [];
 
-  constructor(world: World, device: Device) {
+  constructor(world: SimulatedWorld, device: SimulatedDevice) {
     this.#world = world;
     this.#device = device;
     this.thread = this.#boot();
@@ -154,7 +154,7 @@ export class SimulatedServer {
   }
 
   /** Opens a WebSocket from `page`. */
-  connect(page: Thread, events: SocketEvents): SocketLink {
+  connect(page: SimulatedThread, events: SocketEvents): SocketLink {
     const link = new SocketLink(this.#world, page, events);
     if (page.device.network === 'offline' || !this.isUp) page.post(20, () => link.fail());
     else {
@@ -169,11 +169,11 @@ export class SimulatedServer {
     return link;
   }
 
-  #boot(): Thread {
-    const thread = new Thread(this.#device);
+  #boot(): SimulatedThread {
+    const thread = new SimulatedThread(this.#device);
     const { noteError } = this.#device.scheduler;
     this.#http = new EventEmitter();
-    createSignaling({
+    createSignalingServer({
       server: this.#http as HttpServer,
       platform: platformOf(thread),
       log: { info: () => undefined, warn: noteError, error: (_, error) => noteError(error) },
@@ -182,10 +182,10 @@ export class SimulatedServer {
   }
 }
 
-const socketOf = ({ stream }: Upgrade): WebSocket =>
+const socketOf = ({ stream }: UpgradeRequest): WebSocket =>
   (stream as Duplex & { socket: WebSocket }).socket;
 
-function platformOf(thread: Thread): ServerPlatform {
+function platformOf(thread: SimulatedThread): ServerPlatform {
   const random = thread.device.randomFor('server');
   return {
     now: () => thread.now(),

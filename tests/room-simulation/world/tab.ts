@@ -1,17 +1,17 @@
 /** A tab of a simulated browser, with the real {@link App} in its page. It does what the routes and components would do. */
-import { founderIn } from '#ui/base/addresses/addresses.ts';
-import { leadsToRemote } from '#ui/base/addresses/room-name.ts';
+import { parseFounderId } from '#ui/base/addresses/addresses.ts';
+import { isRemoteInvitation } from '#ui/base/addresses/invitation-params.ts';
 import { App } from '#app/shell/app.svelte.ts';
-import * as memberCode from '#app/shell/member-code.ts';
-import type { TabScreen } from '#app/shell/select-screen.ts';
+import * as memberCode from '#app/room/member-modules.ts';
+import type { TabScreen } from '#app/room/select-screen.ts';
 import type { MemberPlatform } from '#runtime/platform/platform.ts';
-import { repeat } from '#runtime/tab/clock.ts';
+import { repeatOnClock } from '#runtime/tab/clock.ts';
 import type { TabEvent } from '#runtime/tab/lifecycle.ts';
 import type { RoomScreen } from '#app/room/room-screen.svelte.ts';
 import type { RoomView } from '#ui/screens/room/view.ts';
-import type { Browser } from './browser.ts';
-import { Page, type PageHost } from './page.ts';
-import type { World } from './world.ts';
+import type { SimulatedBrowser } from './browser.ts';
+import { SimulatedPage, type PageHost } from './page.ts';
+import type { SimulatedWorld } from './world.ts';
 
 const site = 'https://synod.test/';
 export const roomsAddress = '#/rooms';
@@ -21,22 +21,27 @@ const pageLoadMs = 250;
 export type SimulatedApp = App<typeof memberCode & { readonly platform: MemberPlatform }>;
 
 /** What the others get of a page that ends: its goodbye in time or after `lateMs`, only closed sockets, or nothing. */
-export type Ending = 'goodbye' | { readonly lateMs: number } | 'killed' | 'vanished';
+export type UnloadMode = 'goodbye' | { readonly lateMs: number } | 'killed' | 'vanished';
 
 const roomIn = (address: string) => /^#\/(r|watch)\/(\w+)/.exec(address);
 
-export class Tab implements PageHost {
-  readonly browser: Browser;
+export class SimulatedTab implements PageHost {
+  readonly browser: SimulatedBrowser;
   readonly notes: Map<string, string>;
   /** The part of the address from `#` on. */
   address: string;
   isHidden = false;
   /** `cached`: the person is on another site, and the browser keeps this page for Back. */
   state: 'loading' | 'open' | 'frozen' | 'cached' | 'closed' = 'loading';
-  #loaded: { readonly page: Page; readonly app: SimulatedApp } | null = null;
-  readonly #world: World;
+  #loaded: { readonly page: SimulatedPage; readonly app: SimulatedApp } | null = null;
+  readonly #world: SimulatedWorld;
 
-  constructor(world: World, browser: Browser, address: string, notes = new Map<string, string>()) {
+  constructor(
+    world: SimulatedWorld,
+    browser: SimulatedBrowser,
+    address: string,
+    notes = new Map<string, string>(),
+  ) {
     this.#world = world;
     this.browser = browser;
     this.address = address;
@@ -49,7 +54,7 @@ export class Tab implements PageHost {
   }
 
   /** `null` while no page is loaded. */
-  get page(): Page | null {
+  get page(): SimulatedPage | null {
     return this.#loaded?.page ?? null;
   }
 
@@ -80,21 +85,21 @@ export class Tab implements PageHost {
     if (roomIn(address) || wasInRoom) this.#route();
   }
 
-  reload(ending: Ending = 'goodbye'): void {
+  reload(ending: UnloadMode = 'goodbye'): void {
     if (!this.#loaded) return;
     this.#unload(ending);
     this.state = 'loading';
     this.#loadSoon(true);
   }
 
-  close(ending: Ending = 'goodbye'): void {
+  close(ending: UnloadMode = 'goodbye'): void {
     this.#unload(ending);
     this.state = 'closed';
   }
 
   /** The copy has the same address, and a copy of the tab's notes. */
-  duplicate(): Tab {
-    return new Tab(this.#world, this.browser, this.address, new Map(this.notes));
+  duplicate(): SimulatedTab {
+    return new SimulatedTab(this.#world, this.browser, this.address, new Map(this.notes));
   }
 
   setHidden(isHidden: boolean): void {
@@ -143,7 +148,7 @@ export class Tab implements PageHost {
   #loadSoon(isReloaded: boolean): void {
     this.#world.scheduler.after(pageLoadMs, () => {
       if (this.state !== 'loading') return;
-      const page = new Page(this.#world, this, { isReloaded });
+      const page = new SimulatedPage(this.#world, this, { isReloaded });
       const { platform } = page;
       const app = new App(platform, async () => ({ ...memberCode, platform }));
       this.#loaded = { page, app };
@@ -151,8 +156,8 @@ export class Tab implements PageHost {
       app.onEntered = (code, address) => {
         if (roomIn(this.address)?.[2] !== code) this.navigate(address);
       };
-      void app.rendezvous.learn();
-      repeat(page.thread, 250, () => {
+      void app.rendezvous.discover();
+      repeatOnClock(page.thread, 250, () => {
         if (this.screen) this.screen.session.controls.onWipe = () => void app.wipe();
       });
       this.#route();
@@ -162,12 +167,12 @@ export class Tab implements PageHost {
   #route(): void {
     const [, route, code] = roomIn(this.address) ?? [];
     if (!code) return void this.app?.goHome();
-    const link = { code, founder: founderIn(this.address) };
-    if (leadsToRemote(this.address)) return void this.app?.watch(link, null, true);
+    const link = { code, founder: parseFounderId(this.address) };
+    if (isRemoteInvitation(this.address)) return void this.app?.watch(link, null, true);
     void (route === 'watch' ? this.app?.watch(link, null) : this.app?.arrive(link, null));
   }
 
-  #unload(ending: Ending): void {
+  #unload(ending: UnloadMode): void {
     const { page } = this;
     if (!page) return;
     for (const { connection } of [...page.sockets, ...page.channels]) {

@@ -1,13 +1,13 @@
 /** A page, a worker or the server, as the scheduler sees it: something that has timers, and can be stopped or ended. */
 import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
-import type { Device } from './device.ts';
+import type { SimulatedDevice } from './device.ts';
 
-export class Thread implements Clock {
-  readonly device: Device;
+export class SimulatedThread implements Clock {
+  readonly device: SimulatedDevice;
   isAlive = true;
   /** Its timers fire only at multiples of this, in ms, as those of a hidden page do. */
   timerStepMs = 0;
-  readonly #parent: Thread | null;
+  readonly #parent: SimulatedThread | null;
   readonly #startedAt: number;
   readonly #timers = new Set<TimerHandle>();
   #lastTimer = 0;
@@ -17,7 +17,7 @@ export class Thread implements Clock {
   #held: (() => void)[] = [];
 
   /** A thread with a `parent` is frozen with it, and ends with it. */
-  constructor(device: Device, parent: Thread | null = null) {
+  constructor(device: SimulatedDevice, parent: SimulatedThread | null = null) {
     this.device = device;
     this.#parent = parent;
     this.#startedAt = device.uptime;

@@ -1,11 +1,15 @@
 /** The stand-in for one RTCPeerConnection with its data channel, as simple-peer makes it. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { Inlet } from '#runtime/mesh/channel.ts';
-import type { IntroductionStep } from '#runtime/mesh/signaling.ts';
-import type { Attempt, AttemptEvents, AttemptOptions } from '#runtime/mesh/webrtc/attempt.ts';
-import { Connection, type Pipe } from './connection.ts';
-import type { Thread } from './thread.ts';
-import type { World } from './world.ts';
+import { ChannelInbox } from '#runtime/mesh/channel.ts';
+import type { NegotiationStep } from '#runtime/mesh/signaling.ts';
+import type {
+  ChannelAttempt,
+  ChannelAttemptEvents,
+  ChannelAttemptOptions,
+} from '#runtime/mesh/webrtc/channel-attempt.ts';
+import { SimulatedConnection, type Pipe } from './connection.ts';
+import type { SimulatedThread } from './thread.ts';
+import type { SimulatedWorld } from './world.ts';
 
 /** Time to make an offer or an answer, in ms. */
 const describeMs = 15;
@@ -13,28 +17,33 @@ const describeMs = 15;
 const checkMs = 2_000;
 const missesMax = 8;
 
-export class SimulatedAttempt implements Attempt {
+export class SimulatedPeerConnection implements ChannelAttempt {
   readonly peer: MemberId;
   readonly id: string;
   readonly path = 'direct';
   binding = '';
   bufferedAmount = 0;
   /** `null` until the dialling side has the answer. */
-  connection: Connection | null = null;
-  readonly #world: World;
-  readonly #page: Thread;
-  readonly #role: AttemptOptions['role'];
-  readonly #events: AttemptEvents;
-  readonly #inlet = new Inlet();
+  connection: SimulatedConnection | null = null;
+  readonly #world: SimulatedWorld;
+  readonly #page: SimulatedThread;
+  readonly #role: ChannelAttemptOptions['role'];
+  readonly #events: ChannelAttemptEvents;
+  readonly #inlet = new ChannelInbox();
   #state: 'opening' | 'open' | 'closed' = 'opening';
-  #other: { readonly attempt: SimulatedAttempt; readonly pipe: Pipe } | null = null;
+  #other: { readonly attempt: SimulatedPeerConnection; readonly pipe: Pipe } | null = null;
   #answers = 0;
   #noticesFailure = true;
   #notifyBelow = 0;
   #drained: () => void = () => undefined;
   #closed: (why: string) => void = () => undefined;
 
-  constructor(world: World, page: Thread, options: AttemptOptions, events: AttemptEvents) {
+  constructor(
+    world: SimulatedWorld,
+    page: SimulatedThread,
+    options: ChannelAttemptOptions,
+    events: ChannelAttemptEvents,
+  ) {
     this.#world = world;
     this.#page = page;
     this.peer = options.peer;
@@ -55,7 +64,7 @@ export class SimulatedAttempt implements Attempt {
     return this.#state === 'open';
   }
 
-  signal(signal: IntroductionStep['signal']): void {
+  signal(signal: NegotiationStep['signal']): void {
     if (!this.isOpening) return;
     if (signal.type === 'offer' && this.#role === 'answering') this.#describe('answer');
     if (signal.type !== 'answer' || this.#role !== 'dialling' || this.connection) return;
@@ -91,7 +100,7 @@ export class SimulatedAttempt implements Attempt {
     this.#closed = closed;
   }
 
-  pulse(): Promise<number | null> {
+  iceResponses(): Promise<number | null> {
     return Promise.resolve(this.isOpen ? this.#answers : null);
   }
 
@@ -114,10 +123,10 @@ export class SimulatedAttempt implements Attempt {
     this.#page.post(describeMs, () => this.isOpening && this.#events.signal({ type, sdp }));
   }
 
-  #connect(other: SimulatedAttempt, binding: string): void {
+  #connect(other: SimulatedPeerConnection, binding: string): void {
     const near = this.#page.device;
     const far = other.#page.device;
-    const connection = new Connection(near, far);
+    const connection = new SimulatedConnection(near, far);
     if (near !== far && (near.traits.isIsolated || far.traits.isIsolated)) connection.cut();
     this.#other = { attempt: other, pipe: connection.out };
     other.#other = { attempt: this, pipe: connection.back };

@@ -2,10 +2,10 @@
 import type { Platform, WorkerHandle, WorkerProgram } from '#runtime/platform/platform.ts';
 import { ClientProcess } from '#runtime/tab/client/client-process.ts';
 import { checkHistory } from '#runtime/tab/client/history-check.ts';
-import { clockProgram } from '#runtime/tab/clock.ts';
+import { createClockWorkerHandler } from '#runtime/tab/clock.ts';
 import { ReplicaProcess } from '#runtime/tab/replica/replica-process.ts';
-import { transferable } from '#runtime/tab/worker-messages.ts';
-import { Thread } from './thread.ts';
+import { transferablesOf } from '#runtime/tab/worker-messages.ts';
+import { SimulatedThread } from './thread.ts';
 
 /** Time for a message between two threads, in ms. */
 const hopMs = 0.125;
@@ -13,18 +13,21 @@ const hopMs = 0.125;
 type Receiver = (event: { readonly data: never }) => void;
 
 /** One end of a MessageChannel. It keeps its messages until it has a receiver. */
-export class Port {
-  #thread: Thread;
-  #other: Port | null = null;
+export class SimulatedPort {
+  #thread: SimulatedThread;
+  #other: SimulatedPort | null = null;
   #receiver: Receiver | null = null;
   readonly #inbox: unknown[] = [];
 
-  private constructor(thread: Thread) {
+  private constructor(thread: SimulatedThread) {
     this.#thread = thread;
   }
 
-  static pair(near: Thread, far: Thread): readonly [Port, Port] {
-    const ports = [new Port(near), new Port(far)] as const;
+  static pair(
+    near: SimulatedThread,
+    far: SimulatedThread,
+  ): readonly [SimulatedPort, SimulatedPort] {
+    const ports = [new SimulatedPort(near), new SimulatedPort(far)] as const;
     ports[0].#other = ports[1];
     ports[1].#other = ports[0];
     return ports;
@@ -39,7 +42,7 @@ export class Port {
   postMessage(message: unknown, transfer: readonly unknown[] = []): void {
     const other = this.#other;
     if (!other || !this.#thread.isAlive) return;
-    const port = transfer.find((item) => item instanceof Port);
+    const port = transfer.find((item) => item instanceof SimulatedPort);
     if (port) port.#thread = other.#thread;
     const data = port
       ? { ...(message as object), port }
@@ -76,9 +79,11 @@ type Program = (
 ) => (data: never) => void;
 
 const programs: Readonly<Record<WorkerProgram, Program>> = {
-  clock: ({ clock }, post) => clockProgram(clock, () => post(null)),
+  clock: ({ clock }, post) => createClockWorkerHandler(clock, () => post(null)),
   replica(platform, post) {
-    const replica = new ReplicaProcess(platform, (message) => post(message, transferable(message)));
+    const replica = new ReplicaProcess(platform, (message) =>
+      post(message, transferablesOf(message)),
+    );
     return (data) => replica.onMessage(data);
   },
   client(platform, post) {
@@ -90,12 +95,12 @@ const programs: Readonly<Record<WorkerProgram, Program>> = {
 
 /** Starts `program` in a new thread below `page`. After `terminate`, the page gets no message from it. */
 export function startWorker(
-  page: Thread,
+  page: SimulatedThread,
   program: WorkerProgram,
-  platformOf: (thread: Thread) => Platform,
+  platformOf: (thread: SimulatedThread) => Platform,
 ): WorkerHandle {
-  const thread = new Thread(page.device, page);
-  const [outer, inner] = Port.pair(page, thread);
+  const thread = new SimulatedThread(page.device, page);
+  const [outer, inner] = SimulatedPort.pair(page, thread);
   const loadMs = page.device.randomFor(`${program} worker`).between(10, 150);
   thread.post(loadMs, () => {
     const receive = programs[program](platformOf(thread), (message, transfer) =>

@@ -1,29 +1,29 @@
 /** A signaling server and any number of devices in one process, under one virtual clock and one seed. */
 import { createHash } from 'node:crypto';
-import { Browser } from './browser.ts';
-import { Device, plainDevice, type DeviceTraits } from './device.ts';
-import { Keys } from './keys.ts';
-import { Scheduler } from './scheduler.ts';
+import { SimulatedBrowser } from './browser.ts';
+import { SimulatedDevice, plainDevice, type DeviceTraits } from './device.ts';
+import { SimulatedKeys } from './keys.ts';
+import { VirtualScheduler } from './scheduler.ts';
 import { SimulatedServer } from './server.ts';
-import type { SimulatedAttempt } from './web-rtc.ts';
+import type { SimulatedPeerConnection } from './web-rtc.ts';
 
-export class World {
+export class SimulatedWorld {
   readonly seed: number;
-  readonly scheduler = new Scheduler();
-  readonly keys = new Keys();
+  readonly scheduler = new VirtualScheduler();
+  readonly keys = new SimulatedKeys();
   readonly server: SimulatedServer;
   /** By the numbers that stand for their offers and answers. */
-  readonly attempts: SimulatedAttempt[] = [];
+  readonly attempts: SimulatedPeerConnection[] = [];
   readonly #trace = createHash('sha1');
 
   constructor(seed: number) {
     this.seed = seed;
-    this.server = new SimulatedServer(this, new Device('server', this, plainDevice));
+    this.server = new SimulatedServer(this, new SimulatedDevice('server', this, plainDevice));
   }
 
   /** A browser on a new device. `name` must be new too. */
-  addBrowser(name: string, traits: Partial<DeviceTraits> = {}): Browser {
-    return new Browser(new Device(name, this, { ...plainDevice, ...traits }));
+  addBrowser(name: string, traits: Partial<DeviceTraits> = {}): SimulatedBrowser {
+    return new SimulatedBrowser(new SimulatedDevice(name, this, { ...plainDevice, ...traits }));
   }
 
   /** A message of this size enters the network now. */

@@ -9,13 +9,13 @@ test('a worker that reports or is not watched is left alone, and a silent one is
   let ends = 0;
   const watchdog = new Watchdog(2_000, () => ends++, Date.now);
   for (let i = 0; i < 5; i++) {
-    watchdog.expect();
+    watchdog.arm();
     vi.advanceTimersByTime(1_500);
   }
-  watchdog.rest();
+  watchdog.disarm();
   vi.advanceTimersByTime(60_000);
   expect(ends).toBe(0);
-  watchdog.expect();
+  watchdog.arm();
   vi.advanceTimersByTime(60_000);
   expect(ends).toBe(1);
 });
@@ -24,7 +24,7 @@ test('a device that slept does not blame its worker', ({ onTestFinished }) => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   let ends = 0;
-  new Watchdog(2_000, () => ends++, Date.now).expect();
+  new Watchdog(2_000, () => ends++, Date.now).arm();
   vi.setSystemTime(Date.now() + 60_000);
   vi.advanceTimersByTime(1_000);
   expect(ends).toBe(0);

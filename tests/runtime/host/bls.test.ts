@@ -14,8 +14,12 @@ import {
   type Signed,
   type SigningDomain,
 } from '#protocols/shared/kit/signatures/signed.ts';
-import { putTogether } from '#runtime/host/crypto/aggregating.ts';
-import { BlsScheme, isPossessed, shareHolder } from '#runtime/host/crypto/bls.ts';
+import { aggregateShares } from '#runtime/host/crypto/aggregation.ts';
+import {
+  BlsScheme,
+  isValidPossessionProof,
+  createBlsShareSigner,
+} from '#runtime/host/crypto/bls.ts';
 import { identityOf } from '#runtime/room/seats/identity.ts';
 import { nonEmpty } from '../../setup/present.ts';
 
@@ -24,7 +28,7 @@ const body = { kind: 'VOTE', view: 7, block: 'b'.repeat(64) };
 const identities = [1, 2, 3, 4].map((seed) => identityOf(new Uint8Array(32).fill(seed)));
 const voters = identities.map(({ id }) => id);
 const owners = identities.map(({ publicKey }) => bytesToHex(publicKey));
-const holders = identities.map(({ secretKey }) => shareHolder(secretKey));
+const holders = identities.map(({ secretKey }) => createBlsShareSigner(secretKey));
 const keys = holders.map(({ publicKey }) => publicKey);
 /** What is there: no place here is beyond the roster. */
 const at = <T>(list: readonly T[], place: number): T => list[place] as T;
@@ -37,7 +41,7 @@ const shareOf = (place: number): Signed =>
   signed(place, at(holders, place).share(shareText(domain, body)));
 
 function together(...places: number[]): Aggregate {
-  const answer = putTogether(scheme, places.map(shareOf));
+  const answer = aggregateShares(scheme, places.map(shareOf));
   if (answer.type !== 'aggregate') throw new Error('a share of these is false');
   return answer.aggregate;
 }
@@ -78,16 +82,16 @@ describe('an aggregate of three of four', () => {
 });
 
 describe('adding shares', () => {
-  const lie = shareHolder(new Uint8Array(32).fill(9)).share(shareText(domain, body));
+  const lie = createBlsShareSigner(new Uint8Array(32).fill(9)).share(shareText(domain, body));
 
   test('a false share and its signer are found by bisection', () => {
-    const answer = putTogether(scheme, [shareOf(0), shareOf(1), signed(2, lie), shareOf(3)]);
+    const answer = aggregateShares(scheme, [shareOf(0), shareOf(1), signed(2, lie), shareOf(3)]);
     expect(answer).toEqual({ type: 'falseShares', body, signers: [voters[2]] });
   });
 
   test('two false shares are found, and one that is no point', () => {
     const shares = [signed(0, lie), shareOf(1), signed(2, 'f'.repeat(96)), signed(3, lie)];
-    const answer = putTogether(scheme, shares);
+    const answer = aggregateShares(scheme, shares);
     const signers = answer.type === 'falseShares' ? [...answer.signers].sort() : [];
     expect(signers).toEqual([voters[0], voters[2], voters[3]].sort());
   });
@@ -103,7 +107,7 @@ describe('adding shares', () => {
         return scheme.isGood(aggregate);
       },
     });
-    expect(putTogether(counting, [0, 1, 2, 3].map(shareOf)).type).toBe('aggregate');
+    expect(aggregateShares(counting, [0, 1, 2, 3].map(shareOf)).type).toBe('aggregate');
     expect(looks).toBe(1);
   });
 });
@@ -134,19 +138,21 @@ describe('[rogue keys] a key computed from the keys of others', () => {
   test('cannot have a proof of possession', () => {
     const tag = 'BLS_POP_BLS12381G1_XMD:SHA-256_SSWU_RO_POP_';
     const text = `synod/possession/1 ${owner} ${rogue}`;
-    expect(isPossessed(rogue, owner, sign(text, tag))).toBe(false);
+    expect(isValidPossessionProof(rogue, owner, sign(text, tag))).toBe(false);
   });
 
   test('a copied key with its proof does not belong to the copier', () => {
     const ana = at(owners, 0);
     const possession = at(holders, 0).possession(ana);
-    expect(isPossessed(at(keys, 0), ana, possession)).toBe(true);
-    expect(isPossessed(at(keys, 0), owner, possession)).toBe(false);
+    expect(isValidPossessionProof(at(keys, 0), ana, possession)).toBe(true);
+    expect(isValidPossessionProof(at(keys, 0), owner, possession)).toBe(false);
   });
 
   test('a value that is no point of the group is no key', () => {
     const possession = at(holders, 0).possession(owner);
-    expect(isPossessed('f'.repeat(192), owner, possession)).toBe(false);
-    expect(isPossessed(`c0${'0'.repeat(190)}`, owner, `c0${'0'.repeat(94)}`)).toBe(false);
+    expect(isValidPossessionProof('f'.repeat(192), owner, possession)).toBe(false);
+    expect(isValidPossessionProof(`c0${'0'.repeat(190)}`, owner, `c0${'0'.repeat(94)}`)).toBe(
+      false,
+    );
   });
 });

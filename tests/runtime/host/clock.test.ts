@@ -1,23 +1,23 @@
 /** A host whose device has a wrong clock. Its world counts true time; a stall is 300 ticks. */
 import { expect, test } from 'vitest';
 import { clockRates, type ClockRate } from '#protocols/shared/contract/device-clock.ts';
-import { World } from './world.ts';
+import { TestHostEnvironment } from './test-environment.ts';
 
 /** Its core sets one timer of 1,000 ticks when it starts. */
-function started(rate: ClockRate): World {
+function started(rate: ClockRate): TestHostEnvironment {
   const timer = { type: 'setTimer', timer: 'election', ticksMin: 1_000, ticksMax: 1_000 } as const;
-  const world = new World(({ type }) => (type === 'start' ? [timer] : []));
+  const world = new TestHostEnvironment(({ type }) => (type === 'start' ? [timer] : []));
   world.host.setClockRate(rate);
   return world.start();
 }
 
 /** Time passes tick by tick, so no alarm is late. */
-function run(world: World, ticks: number): void {
+function run(world: TestHostEnvironment, ticks: number): void {
   for (let i = 0; i < ticks; i++) world.pass(1);
 }
 
 /** The true ticks until the core gets its next event. */
-function untilEvent(world: World): number {
+function untilEvent(world: TestHostEnvironment): number {
   const { time, events } = world;
   const { length } = events;
   while (events.length === length && world.time - time < 1e6) world.pass(1);

@@ -5,14 +5,14 @@ import { lyingDisk, slowDisk, type DiskFault } from '#protocols/shared/contract/
 import type { Json, Write } from '#protocols/shared/contract/replica.ts';
 import { FaultyStorage } from '#runtime/host/faulty-storage.ts';
 import { applyWrites, inKeyOrder, type PersistOutcome } from '#runtime/host/storage.ts';
-import { start, write, type TestDisk } from './storage-contract.ts';
-import { put } from './storage-entries.ts';
+import { startOnDisk, writeArbitrary, type TestDisk } from './storage-contract.ts';
+import { putWrite } from './storage-entries.ts';
 
 type Disk = Pick<TestDisk, 'open'>;
 
 /** Its delays end only when the test lets them. */
 async function started(disk: Disk, fault: DiskFault) {
-  const { storage: real } = await start(disk);
+  const { storage: real } = await startOnDisk(disk);
   const delays: { readonly ms: number; readonly run: () => void }[] = [];
   const storage = new FaultyStorage({
     real,
@@ -25,7 +25,7 @@ async function started(disk: Disk, fault: DiskFault) {
   /** Resolves to what the next start finds. */
   const crash = async () => {
     real.close();
-    const next = await start(disk);
+    const next = await startOnDisk(disk);
     next.storage.close();
     return next.found;
   };
@@ -42,15 +42,18 @@ export function faultyStorageContract(name: string, newDisk: () => Promise<Disk>
   describe(name, () => {
     test('[DK2] a crash loses what a lying disk has acknowledged, and nothing from before', async () => {
       const { storage, persist, crash } = await started(await newDisk(), null);
-      await persist(put('term', 1));
+      await persist(putWrite('term', 1));
       storage.setFault(lyingDisk);
-      expect(await persist(put('term', 2), put('vote', 'ana'))).toEqual({ ok: true });
-      expect(storage.keptWrites).toBe(1);
+      expect(await persist(putWrite('term', 2), putWrite('vote', 'ana'))).toEqual({ ok: true });
+      expect(storage.cachedWrites).toBe(1);
       expect(await crash()).toEqual([['term', 1]]);
     });
 
     test('[DK2] whenever lies begin and end, a crash leaves all writes up to the last lie', async () => {
-      const call = fc.record({ lies: fc.boolean(), writes: fc.array(write, { maxLength: 4 }) });
+      const call = fc.record({
+        lies: fc.boolean(),
+        writes: fc.array(writeArbitrary, { maxLength: 4 }),
+      });
       const holds = fc.asyncProperty(
         fc.array(call, { minLength: 6, maxLength: 12 }),
         async (calls) => {
@@ -61,7 +64,7 @@ export function faultyStorageContract(name: string, newDisk: () => Promise<Disk>
           });
           await Promise.all(answers);
           const stored = calls.slice(0, calls.findLastIndex(({ lies }) => !lies) + 1);
-          expect(storage.keptWrites).toBe(calls.length - stored.length);
+          expect(storage.cachedWrites).toBe(calls.length - stored.length);
           expect(await crash()).toEqual(stateAfter(stored.map(({ writes }) => writes)));
         },
       );
@@ -70,7 +73,7 @@ export function faultyStorageContract(name: string, newDisk: () => Promise<Disk>
 
     test('[DK2] a repair stores the cached writes, although no other write follows', async () => {
       const { storage, persist, crash } = await started(await newDisk(), lyingDisk);
-      await persist(put('term', 1));
+      await persist(putWrite('term', 1));
       storage.setFault(null);
       await vi.waitUntil(() => storage.unstored === null, { timeout: 10_000, interval: 1 });
       expect(await crash()).toEqual([['term', 1]]);
@@ -78,12 +81,12 @@ export function faultyStorageContract(name: string, newDisk: () => Promise<Disk>
 
     test('[DK1] a slow disk writes and answers only after its time', async () => {
       const { delays, persist, crash } = await started(await newDisk(), slowDisk(200));
-      const first = persist(put('term', 1));
+      const first = persist(putWrite('term', 1));
       expect(delays.map(({ ms }) => ms)).toEqual([200]);
       delays[0]?.run();
       expect(await first).toEqual({ ok: true });
       const second = vi.fn();
-      void persist(put('term', 2)).then(second);
+      void persist(putWrite('term', 2)).then(second);
       expect(await crash()).toEqual([['term', 1]]);
       expect(second).not.toHaveBeenCalled();
     });
@@ -94,7 +97,7 @@ export function faultyStorageContract(name: string, newDisk: () => Promise<Disk>
         slowDisk(5_000),
       );
       const written = vi.spyOn(real, 'persist');
-      const answer = persist(put('term', 1));
+      const answer = persist(putWrite('term', 1));
       storage.setFault(null);
       await answer;
       delays[0]?.run();
@@ -104,12 +107,12 @@ export function faultyStorageContract(name: string, newDisk: () => Promise<Disk>
 
     test('once the real disk has refused a write, no lie acknowledges a later one', async () => {
       const { storage, real, persist } = await started(await newDisk(), lyingDisk);
-      await persist(put('term', 1));
+      await persist(putWrite('term', 1));
       real.close();
       storage.setFault(null);
       storage.setFault(lyingDisk);
-      expect(await persist(put('term', 2))).toMatchObject({ ok: false });
-      expect(storage.keptWrites).toBe(1);
+      expect(await persist(putWrite('term', 2))).toMatchObject({ ok: false });
+      expect(storage.cachedWrites).toBe(1);
     });
   });
 }

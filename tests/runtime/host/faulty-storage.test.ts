@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { DiskCache, storedIndexOf, type LogSummary } from '#runtime/host/disk-cache.ts';
 import { MemoryStorage, type MemoryDisk } from '#runtime/host/storage.ts';
 import { faultyStorageContract } from './faulty-storage-contract.ts';
-import { deleteRange, entry, put } from './storage-entries.ts';
+import { deleteRangeWrite, logEntryKey, putWrite } from './storage-entries.ts';
 
 function inMemory() {
   const disk: MemoryDisk = new Map();
@@ -15,13 +15,14 @@ faultyStorageContract('a faulty disk in memory', inMemory, 40);
 test('[DK2] a lying disk keeps no more than the state, however long it lies', () => {
   const cache = new DiskCache();
   for (let index = 1; index <= 2_000; index++) {
-    cache.add([put('term', index), put(entry(index), 'x')]);
-    if (index % 10 === 0) cache.add([deleteRange(entry(index - 10), entry(index))]);
+    cache.add([putWrite('term', index), putWrite(logEntryKey(index), 'x')]);
+    if (index % 10 === 0)
+      cache.add([deleteRangeWrite(logEntryKey(index - 10), logEntryKey(index))]);
   }
   expect(cache.writes).toEqual([
-    deleteRange(entry(0), entry(2_000)),
-    put('term', 2_000),
-    put(entry(2_000), 'x'),
+    deleteRangeWrite(logEntryKey(0), logEntryKey(2_000)),
+    putWrite('term', 2_000),
+    putWrite(logEntryKey(2_000), 'x'),
   ]);
 });
 

@@ -2,9 +2,15 @@ import { describe, expect, test } from 'vitest';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Effect, Write } from '#protocols/shared/contract/replica.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import type { Arrival } from '#runtime/host/environment.ts';
-import { Gate } from '#runtime/host/gate.ts';
-import { peer, self, third, World, type Script } from './world.ts';
+import type { ReplicaInput } from '#runtime/host/environment.ts';
+import { InputGate } from '#runtime/host/input-gate.ts';
+import {
+  peerId,
+  selfId,
+  thirdId,
+  TestHostEnvironment,
+  type ScriptedStep,
+} from './test-environment.ts';
 
 const put = (key: string): Write => ({ type: 'put', key, value: 1 });
 const send = (message: string, ...to: ReplicaId[]): Effect<string, string> => ({
@@ -20,28 +26,28 @@ const timer = (name: string, ticks: number): Effect<string, string> => ({
   ticksMax: ticks,
 });
 
-const from = (message: string, incarnation = 1, cluster = 'c'): Arrival<string> => ({
+const from = (message: string, incarnation = 1, cluster = 'c'): ReplicaInput<string> => ({
   type: 'envelope',
-  from: peer,
+  from: peerId,
   envelope: { cluster, incarnation, lamport: 5, clock: [0, 7, 0], messages: [message] },
 });
 
 /** Freezes as a replica's worker does. */
-function freeze({ host }: World): Gate<string> {
-  const gate = new Gate<string>((_, arrival) => host.receive(arrival));
+function freeze({ host }: TestHostEnvironment): InputGate<string> {
+  const gate = new InputGate<string>((_, arrival) => host.receive(arrival));
   gate.close();
   host.freeze();
   return gate;
 }
 
-const kinds = (world: World): string[] => world.events.map(({ type }) => type);
-const received = (world: World): string[] =>
+const kinds = (world: TestHostEnvironment): string[] => world.events.map(({ type }) => type);
+const received = (world: TestHostEnvironment): string[] =>
   world.events.flatMap((event) => (event.type === 'receive' ? [event.message] : []));
 
 describe('effects', () => {
   test('[K2] messages before the first persist leave at once, later ones wait for the disk', () => {
-    const world = new World(({ type }) =>
-      type === 'receive' ? [send('early', peer), persist('a'), send('late', peer)] : [],
+    const world = new TestHostEnvironment(({ type }) =>
+      type === 'receive' ? [send('early', peerId), persist('a'), send('late', peerId)] : [],
     ).start();
     world.host.receive(from('x'));
     expect(world.log).toEqual(['2: early', 'write a']);
@@ -50,8 +56,10 @@ describe('effects', () => {
   });
 
   test('a turn makes one write; events that come meanwhile wait for it', () => {
-    const world = new World((event) =>
-      event.type === 'receive' ? [persist(event.message), send(`ack ${event.message}`, peer)] : [],
+    const world = new TestHostEnvironment((event) =>
+      event.type === 'receive'
+        ? [persist(event.message), send(`ack ${event.message}`, peerId)]
+        : [],
     ).start();
     for (const message of ['a', 'b', 'c']) world.host.receive(from(message));
     expect(world.log).toEqual(['write a']);
@@ -62,8 +70,10 @@ describe('effects', () => {
   });
 
   test('[K4] a replica receives its own message after the write is durable, and before its inbox', () => {
-    const world = new World((event) =>
-      event.type === 'receive' && event.message === 'go' ? [persist('a'), send('mine', self)] : [],
+    const world = new TestHostEnvironment((event) =>
+      event.type === 'receive' && event.message === 'go'
+        ? [persist('a'), send('mine', selfId)]
+        : [],
     ).start();
     world.host.receive(from('go'));
     world.host.receive(from('next'));
@@ -73,16 +83,16 @@ describe('effects', () => {
   });
 
   test('receivers of the same message share one envelope', () => {
-    const world = new World((event) =>
-      event.type === 'receive' ? [send('all', peer, third), send('one', third)] : [],
+    const world = new TestHostEnvironment((event) =>
+      event.type === 'receive' ? [send('all', peerId, thirdId), send('one', thirdId)] : [],
     ).start();
     world.host.receive(from('x'));
     expect(world.log).toEqual(['2: all', '3: all one']);
   });
 
   test('a failed write halts the replica visibly, and no dependent message leaves', () => {
-    const world = new World(({ type }) =>
-      type === 'receive' ? [persist('a'), send('late', peer), timer('t', 10)] : [],
+    const world = new TestHostEnvironment(({ type }) =>
+      type === 'receive' ? [persist('a'), send('late', peerId), timer('t', 10)] : [],
     ).start();
     world.host.receive(from('x'));
     world.written({ ok: false, error: 'disk full' });
@@ -96,16 +106,18 @@ describe('effects', () => {
 
 describe('order within a turn', () => {
   test('due timers go before the inbox', () => {
-    const world = new World((event) => (event.type === 'start' ? [timer('t', 10)] : [])).start();
+    const world = new TestHostEnvironment((event) =>
+      event.type === 'start' ? [timer('t', 10)] : [],
+    ).start();
     world.time += 10;
     world.host.receive(from('x'));
     expect(kinds(world)).toEqual(['start', 'timeout', 'receive']);
   });
 
   test('client requests go after the inbox, in one batch per turn', () => {
-    const world = new World(() => []).start();
+    const world = new TestHostEnvironment(() => []).start();
     const command = { op: 'get', key: 'k' } as const;
-    const request = { client: `${peer}/00000000` as never, ackedBelow: 1, command };
+    const request = { client: `${peerId}/00000000` as never, ackedBelow: 1, command };
     world.host.pause();
     world.host.receive({ type: 'requests', requests: [{ ...request, seq: 1 }] });
     world.host.receive(from('x'));
@@ -116,7 +128,7 @@ describe('order within a turn', () => {
   });
 
   test('a timer that was cancelled or reset in the same turn does not fire', () => {
-    const world = new World((event) => {
+    const world = new TestHostEnvironment((event) => {
       if (event.type === 'start') return [timer('a', 10), timer('b', 10)];
       if (event.type !== 'timeout') return [];
       return [{ type: 'cancelTimer', timer: event.timer === 'a' ? 'b' : 'a' }];
@@ -127,11 +139,11 @@ describe('order within a turn', () => {
 });
 
 describe('stopped time', () => {
-  const ticking: Script<string> = ({ type }) =>
+  const ticking: ScriptedStep<string> = ({ type }) =>
     type === 'start' || type === 'timeout' || type === 'wake' ? [timer('t', 100)] : [];
 
   test('[K13] a pause becomes one wake with its length, not a burst of timeouts', () => {
-    const world = new World(ticking).start();
+    const world = new TestHostEnvironment(ticking).start();
     world.host.pause();
     world.pass(60_000);
     expect(kinds(world)).toEqual(['start']);
@@ -142,23 +154,23 @@ describe('stopped time', () => {
   });
 
   test('[K13] a suspended machine is noticed at the first event after it', () => {
-    const world = new World(ticking).start();
+    const world = new TestHostEnvironment(ticking).start();
     world.time += 5_000;
     world.host.receive(from('stale'));
     expect(kinds(world)).toEqual(['start', 'wake', 'receive']);
   });
 
   test('a timer that is only a little late is a timeout', () => {
-    const world = new World(ticking).start();
+    const world = new TestHostEnvironment(ticking).start();
     world.pass(150);
     expect(kinds(world)).toEqual(['start', 'timeout']);
   });
 
   test('a freeze stops the clock: afterwards the timer has the same time left', () => {
-    const world = new World(ticking).start();
+    const world = new TestHostEnvironment(ticking).start();
     world.pass(60);
     const gate = freeze(world);
-    gate.receive(peer, from('held'));
+    gate.receive(peerId, from('held'));
     world.pass(10_000);
     expect(kinds(world)).toEqual(['start']);
     world.host.unfreeze();
@@ -174,7 +186,7 @@ describe('stopped time', () => {
 
 describe('checks of incoming messages', () => {
   test('messages of another epoch or an earlier incarnation are dropped and counted', () => {
-    const world = new World(() => []).start();
+    const world = new TestHostEnvironment(() => []).start();
     world.host.receive(from('new life', 3));
     world.host.receive(from('old life', 2));
     world.host.receive(from('other epoch', 4, 'd'));
@@ -183,7 +195,7 @@ describe('checks of incoming messages', () => {
   });
 
   test('a paused replica keeps only the newest messages', () => {
-    const world = new World(() => []).start();
+    const world = new TestHostEnvironment(() => []).start();
     world.host.pause();
     for (let i = 0; i <= limits.inboxEnvelopesMax; i++) world.host.receive(from(String(i)));
     world.host.wake();
@@ -193,28 +205,28 @@ describe('checks of incoming messages', () => {
   });
 
   test('the trace counts every step, and carries Lamport and vector clock', () => {
-    const world = new World(() => []).start();
+    const world = new TestHostEnvironment(() => []).start();
     world.host.receive(from('x'));
     expect(world.traces).toMatchObject([
       { number: 1, lamport: 1, clock: [1, 0, 0], cause: { type: 'start' } },
-      { number: 2, lamport: 6, clock: [2, 7, 0], cause: { type: 'receive', from: peer } },
+      { number: 2, lamport: 6, clock: [2, 7, 0], cause: { type: 'receive', from: peerId } },
     ]);
   });
 });
 
 describe('by hand, during a freeze', () => {
-  const script: Script<string> = (event) => {
+  const script: ScriptedStep<string> = (event) => {
     if (event.type === 'start') return [timer('a', 100), timer('b', 200), timer('c', 50)];
     const isAsked = event.type === 'receive' && event.message === 'ask';
-    return isAsked ? [persist('vote'), send('yes', peer, self)] : [];
+    return isAsked ? [persist('vote'), send('yes', peerId, selfId)] : [];
   };
 
   test('one message of an envelope passes once, and the others keep their order', () => {
-    const world = new World(script).start();
+    const world = new TestHostEnvironment(script).start();
     const gate = freeze(world);
     const head = { cluster: 'c', incarnation: 1, lamport: 5, clock: [] };
     const envelope = { ...head, messages: ['x', 'y', 'z'] };
-    gate.receive(peer, { type: 'envelope', from: peer, envelope });
+    gate.receive(peerId, { type: 'envelope', from: peerId, envelope });
     gate.pass([2]);
     gate.pass([2]);
     expect(received(world)).toEqual(['y']);
@@ -223,9 +235,9 @@ describe('by hand, during a freeze', () => {
   });
 
   test('a step writes, then sends, and its message to itself needs no hand', () => {
-    const world = new World(script).start();
+    const world = new TestHostEnvironment(script).start();
     const gate = freeze(world);
-    gate.receive(peer, from('ask'));
+    gate.receive(peerId, from('ask'));
     gate.pass([1]);
     expect(world.log).toEqual(['write vote']);
     world.written();
@@ -235,7 +247,7 @@ describe('by hand, during a freeze', () => {
   });
 
   test('timers expire in the chosen order, and no time passes for the others', () => {
-    const world = new World(script).start();
+    const world = new TestHostEnvironment(script).start();
     world.pass(20);
     freeze(world);
     world.pass(10_000);
@@ -245,8 +257,8 @@ describe('by hand, during a freeze', () => {
   });
 
   test('a flood loses its oldest messages', () => {
-    const gate = freeze(new World(script).start());
-    for (let i = 0; i <= limits.inboxEnvelopesMax; i++) gate.receive(peer, from('x'));
+    const gate = freeze(new TestHostEnvironment(script).start());
+    for (let i = 0; i <= limits.inboxEnvelopesMax; i++) gate.receive(peerId, from('x'));
     expect(gate.held).toHaveLength(limits.inboxEnvelopesMax);
     expect(gate.held?.[0]?.id).toBe(2);
   });

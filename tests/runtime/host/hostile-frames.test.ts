@@ -2,12 +2,12 @@
 import { expect, test } from 'vitest';
 import { protocolNames } from '#protocols/registry.ts';
 import { attackHosts } from './hostile-frames.ts';
-import { sampled } from '../../protocols/fixtures/harnesses.ts';
-import { size } from '../../setup/size.ts';
+import { sampleProtocols } from '../../protocols/fixtures/harnesses.ts';
+import { bySuiteSize } from '../../setup/size.ts';
 
-const frames = size({ quick: 800, full: 2_000 });
+const frames = bySuiteSize({ quick: 800, full: 2_000 });
 
-test.each(sampled(protocolNames))(
+test.each(sampleProtocols(protocolNames))(
   `hosts of %s survive ${frames} hostile frames, and clients get answers`,
   (protocol) => {
     const outcome = attackHosts({ protocol, frames, seed: 7 });
@@ -15,9 +15,9 @@ test.each(sampled(protocolNames))(
     expect(outcome.frames).toBe(frames);
     // The attack must reach every layer.
     for (const count of [outcome.malformed, outcome.undecoded, outcome.handed]) {
-      expect(count).toBeGreaterThan(size({ quick: 12, full: 30 }));
+      expect(count).toBeGreaterThan(bySuiteSize({ quick: 12, full: 30 }));
     }
-    expect(outcome.asked).toBeGreaterThan(size({ quick: 4, full: 10 }));
+    expect(outcome.asked).toBeGreaterThan(bySuiteSize({ quick: 4, full: 10 }));
     expect(outcome.unanswered).toBe(0);
   },
 );

@@ -9,23 +9,28 @@ import type { Json } from '#protocols/shared/contract/replica.ts';
 import { quietWorld } from '#protocols/shared/checking/schedule.ts';
 import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
-import { Envelopes } from '#runtime/host/envelopes.ts';
+import { EnvelopeCodec } from '#runtime/host/envelope-codec.ts';
 import {
   decodeReplies,
   decodeRequests,
   requestEnvelopeSchema,
   encodeJson,
 } from '#runtime/host/wire.ts';
-import { Assemblers, frameType, packSections, unpackSections } from '#runtime/mesh/framing.ts';
+import {
+  ChunkAssemblerPool,
+  frameType,
+  packSections,
+  unpackSections,
+} from '#runtime/mesh/framing.ts';
 import { meshLimits } from '#runtime/mesh/limits.ts';
-import type { Section } from '#runtime/mesh/transport.ts';
-import { Termination } from '#runtime/simulator/checks/termination.ts';
-import { Random } from '#runtime/simulator/random.ts';
-import { cluster, Simulation } from '#runtime/simulator/simulation.ts';
+import type { FrameSection } from '#runtime/mesh/transport.ts';
+import { TerminationCheck } from '#runtime/simulator/checks/termination.ts';
+import { SeededRandom } from '#runtime/simulator/random.ts';
+import { simulatedClusterId, Simulation } from '#runtime/simulator/simulation.ts';
 import { replicaNumbered } from '#runtime/simulator/machine.ts';
-import type { Transit } from '#runtime/simulator/packets.ts';
+import type { PacketInTransit } from '#runtime/simulator/packets.ts';
 
-export interface HostileOptions {
+export interface HostileFramesOptions {
   readonly protocol: ProtocolName;
   readonly frames: number;
   readonly seed: number;
@@ -33,7 +38,7 @@ export interface HostileOptions {
   readonly progress?: (frames: number) => void;
 }
 
-export interface HostileOutcome {
+export interface HostileFramesOutcome {
   readonly frames: number;
   /** Frames refused by the framing, and by the decoder of their content. */
   readonly malformed: number;
@@ -86,54 +91,54 @@ const extremes: readonly Json[] = [
 ];
 
 class Attack {
-  readonly #random: Random;
+  readonly #random: SeededRandom;
   readonly #corpus: unknown[] = [];
-  readonly #options: HostileOptions;
-  readonly #envelopes: Envelopes<unknown>;
+  readonly #options: HostileFramesOptions;
+  readonly #envelopes: EnvelopeCodec<unknown>;
   readonly #requests;
   readonly #simulation: Simulation;
   /** For protocols without signatures: gets all well-formed messages, and only must not throw. */
-  readonly #gullible: Simulation | null;
-  readonly #assembler = new Assemblers().create();
+  readonly #unchecked: Simulation | null;
+  readonly #assembler = new ChunkAssemblerPool().create();
   readonly #nodes: number;
   readonly #isSigned: boolean;
   readonly #hasLog: boolean;
   readonly #counts = { malformed: 0, undecoded: 0, handed: 0 };
 
-  constructor(options: HostileOptions) {
+  constructor(options: HostileFramesOptions) {
     this.#options = options;
     const protocol = protocolNamed(options.protocol);
-    this.#random = new Random(options.seed, 'hostile');
-    this.#envelopes = new Envelopes(protocol);
+    this.#random = new SeededRandom(options.seed, 'hostile');
+    this.#envelopes = new EnvelopeCodec(protocol);
     this.#requests = requestEnvelopeSchema(protocol.clientMessage);
     this.#isSigned = protocol.signed;
     this.#hasLog = !protocol.instances;
     this.#nodes = protocol.signed ? 4 : 3;
     const world = { ...quietWorld, seed: options.seed, nodes: this.#nodes, clients: 2 };
     const harness = harnessOf(options.protocol);
-    const arrived = (transit: Transit): void => this.#learn(transit);
+    const arrived = (transit: PacketInTransit): void => this.#addToCorpus(transit);
     this.#simulation = new Simulation({ harness, world, arrived });
-    this.#gullible = protocol.signed ? null : new Simulation({ harness, world, checkers: 'off' });
+    this.#unchecked = protocol.signed ? null : new Simulation({ harness, world, checkers: 'off' });
   }
 
-  run(): HostileOutcome {
+  run(): HostileFramesOutcome {
     const { frames, progress } = this.#options;
     const { clients } = this.#simulation;
-    this.#gullible?.start();
+    this.#unchecked?.start();
     let wrong = this.#do(() => this.#simulation.start());
     let sent = 0;
     for (; sent < frames && wrong === null; sent++) {
       if (sent % framesPerProgress === 0) progress?.(sent);
       wrong =
-        this.#do(() => this.#attend(sent)) ??
+        this.#do(() => this.#keepClusterRunning(sent)) ??
         this.#do(() => this.#send()) ??
-        this.#thrownByGullible();
+        this.#thrownByUnchecked();
     }
-    const termination = this.#hasLog ? null : new Termination(this.#simulation, [0, 1, 2]);
+    const termination = this.#hasLog ? null : new TerminationCheck(this.#simulation, [0, 1, 2]);
     let isDecided = false;
     const unanswered = (): number =>
       termination
-        ? Number(!(isDecided ||= termination.look() === 'reached'))
+        ? Number(!(isDecided ||= termination.check() === 'reached'))
         : clients.history.filter(({ answeredAt }) => answeredAt === null).length;
     for (let i = 0; i < settlingEventsMax && wrong === null && unanswered() > 0; i++) {
       wrong = this.#do(() => this.#simulation.runNext());
@@ -145,7 +150,7 @@ class Attack {
   /** Returns the error, if any. The simulation itself catches exceptions in a replica's step (K12). */
   #do(act: () => Violation | null | undefined): string | null {
     try {
-      const violation = act() ?? this.#simulation.watch.violation;
+      const violation = act() ?? this.#simulation.monitor.violation;
       return violation ? `${violation.id}: ${violation.text}` : null;
     } catch (error) {
       return error instanceof Error ? (error.stack ?? error.message) : String(error);
@@ -153,7 +158,7 @@ class Attack {
   }
 
   /** Keeps the cluster running meanwhile. */
-  #attend(sent: number) {
+  #keepClusterRunning(sent: number) {
     const { queue, clients } = this.#simulation;
     if (this.#isSigned && sent === crashAfter) {
       const machine = this.#nodes - 1;
@@ -169,17 +174,17 @@ class Attack {
       return this.#simulation.inject({ type: 'request', at: queue.now, client, command });
     }
     if (sent % framesPerEvent > 0) return null;
-    if (this.#gullible && this.#gullible.queue.next < Infinity) this.#gullible.runNext();
+    if (this.#unchecked && this.#unchecked.queue.next < Infinity) this.#unchecked.runNext();
     return queue.next < Infinity ? this.#simulation.runNext() : null;
   }
 
-  #thrownByGullible(): string | null {
-    const violation = this.#gullible?.watch.violation ?? null;
+  #thrownByUnchecked(): string | null {
+    const violation = this.#unchecked?.monitor.violation ?? null;
     return violation?.id === 'K12' ? violation.text : null;
   }
 
   /** Collects messages as they arrive, with their signatures. */
-  #learn({ packet }: Transit): void {
+  #addToCorpus({ packet }: PacketInTransit): void {
     for (const message of packet.type === 'envelope' ? packet.envelope.messages : []) {
       if (this.#corpus.length < corpusMax) this.#corpus.push(message);
       else this.#corpus[this.#random.next() % corpusMax] = message;
@@ -189,9 +194,9 @@ class Attack {
   #send(): undefined {
     const random = this.#random;
     const from = random.chance(500) ? replicaNumbered(this.#nodes - 1) : random.pick(strangers);
-    const { machines } = this.#gullible ?? this.#simulation;
+    const { machines } = this.#unchecked ?? this.#simulation;
     const to = machines[random.between(0, this.#nodes - 2)];
-    const frame = random.chance(100) ? this.#noise() : this.#bent();
+    const frame = random.chance(100) ? this.#noise() : this.#mutatedFrame();
     for (const section of this.#sectionsOf(frame)) {
       if (section.kind === 'consensus') {
         const decoded = this.#envelopes.decode(section.bytes);
@@ -201,7 +206,10 @@ class Attack {
           to?.receive(from, { type: 'envelope', from, envelope: decoded.value });
         }
       } else if (section.kind === 'request') {
-        const decoded = decodeRequests(this.#requests, section.bytes, { from, cluster });
+        const decoded = decodeRequests(this.#requests, section.bytes, {
+          from,
+          cluster: simulatedClusterId,
+        });
         if (!decoded.ok || !decoded.value) this.#counts.undecoded++;
         else {
           this.#counts.handed++;
@@ -213,7 +221,7 @@ class Attack {
     }
   }
 
-  #sectionsOf(frame: Uint8Array): readonly Section[] {
+  #sectionsOf(frame: Uint8Array): readonly FrameSection[] {
     if (frame[0] === frameType.chunk) {
       const assembly = this.#assembler.add(frame);
       if (assembly.type === 'malformed') this.#counts.malformed++;
@@ -233,13 +241,13 @@ class Attack {
   }
 
   /** An honest message in an honest frame, changed in one or several places. */
-  #bent(): Uint8Array {
+  #mutatedFrame(): Uint8Array {
     const random = this.#random;
     const message = this.#corpus.length === 0 ? {} : plain(random.pick(this.#corpus));
     const messages = [random.chance(700) ? this.#replaced(message) : message];
     const [kind, bytes] = random.chance(950)
       ? (['consensus', this.#envelope(messages)] as const)
-      : (['request', encodeJson({ cluster, requests: messages })] as const);
+      : (['request', encodeJson({ cluster: simulatedClusterId, requests: messages })] as const);
     const frames = packSections([{ kind, bytes }]);
     const frame = random.pick(frames).slice();
     return random.chance(400) ? this.#damaged(frame) : frame;
@@ -254,7 +262,7 @@ class Attack {
       { length: random.chance(50) ? random.between(0, 31) : this.#nodes },
       () => 1,
     );
-    const envelope = { cluster, incarnation, lamport, clock, messages };
+    const envelope = { cluster: simulatedClusterId, incarnation, lamport, clock, messages };
     const [bytes = new Uint8Array()] = this.#envelopes.encode(envelope);
     return bytes;
   }
@@ -302,6 +310,6 @@ class Attack {
 /** Removes the classes of the simulation's signatures. */
 const plain = (message: unknown): unknown => JSON.parse(JSON.stringify(message));
 
-export function attackHosts(options: HostileOptions): HostileOutcome {
+export function attackHosts(options: HostileFramesOptions): HostileFramesOutcome {
   return new Attack(options).run();
 }

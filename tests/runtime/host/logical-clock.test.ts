@@ -11,12 +11,12 @@ const [self, other, third, newcomer] = ['a', 'b', 'c', 'd'].map((digit) => digit
   ReplicaId,
 ];
 const voters = [self, other, third];
-const said = (lamport: number, incarnation = 1) => ({ incarnation, lamport, clock: [4, 0, 2] });
+const headerAt = (lamport: number, incarnation = 1) => ({ incarnation, lamport, clock: [4, 0, 2] });
 
 test('a replica without a seat keeps the counts of the others', () => {
   const clock = new LogicalClock(newcomer, voters);
   clock.tick(1);
-  clock.observe(other, said(7));
+  clock.observe(other, headerAt(7));
   clock.tick(2);
   expect(clock.vector()).toEqual([4, 0, 2]);
   expect(clock.lamport).toBe(8);
@@ -24,18 +24,21 @@ test('a replica without a seat keeps the counts of the others', () => {
 
 test('a restarted replica counts from the beginning again, also in the clocks of others', () => {
   const clock = new LogicalClock(self, voters);
-  clock.observe(other, { ...said(9), clock: [0, 300, 0] });
-  clock.observe(other, { ...said(2, 2), clock: [0, 1, 0] });
+  clock.observe(other, { ...headerAt(9), clock: [0, 300, 0] });
+  clock.observe(other, { ...headerAt(2, 2), clock: [0, 1, 0] });
   expect(clock.vector()).toEqual([0, 1, 0]);
 });
 
 test('a liar cannot push the clock beyond what others accept, neither at once nor step by step', () => {
   const clock = new LogicalClock(self, voters);
-  clock.observe(other, said(limits.integerMax));
+  clock.observe(other, headerAt(limits.integerMax));
   clock.tick(1);
   expect(clock.lamport).toBe(1);
   while (clock.lamport < limits.integerMax) {
-    clock.observe(other, said(Math.min(clock.lamport + limits.clockLeadMax, limits.integerMax)));
+    clock.observe(
+      other,
+      headerAt(Math.min(clock.lamport + limits.clockLeadMax, limits.integerMax)),
+    );
   }
   clock.tick(2);
   expect(clock.lamport).toBe(limits.integerMax);
@@ -43,10 +46,10 @@ test('a liar cannot push the clock beyond what others accept, neither at once no
 
 test('keeps the latest moment of another replica, even if older messages come later', () => {
   const clock = new LogicalClock(self, voters);
-  clock.observe(other, said(9));
-  clock.observe(other, said(7));
+  clock.observe(other, headerAt(9));
+  clock.observe(other, headerAt(7));
   expect(clock.heard.get(other)).toEqual([1, 9]);
-  clock.observe(other, said(2, 2));
+  clock.observe(other, headerAt(2, 2));
   expect(clock.heard.get(other)).toEqual([2, 2]);
 });
 
@@ -57,7 +60,7 @@ test('replicas follow a new interval, but not an impossible one of a liar', () =
   expect(follower.isOfLaterInterval(clock.lamport)).toBe(false);
   clock.beginInterval();
   expect(follower.isOfLaterInterval(clock.lamport)).toBe(true);
-  follower.observe(other, said(clock.lamport));
+  follower.observe(other, headerAt(clock.lamport));
   expect(follower.isOfLaterInterval(clock.lamport)).toBe(false);
   expect(follower.isOfLaterInterval(limits.integerMax)).toBe(false);
 });

@@ -26,7 +26,7 @@ function started() {
   const outputs: string[] = [];
   const runner = simulateProgram(simulation, 0, puppet, {
     output: (output) => outputs.push(output),
-    wayTo: (store) => (_, answer) => answer({ ok: true, value: store }),
+    routeTo: (store) => (_, answer) => answer({ ok: true, value: store }),
   });
   const at = (tick: number, action: ScriptAction = { type: 'calm' }): void => {
     while (simulation.queue.next <= tick) simulation.runNext();
@@ -77,7 +77,7 @@ describe('a program in the simulator', () => {
     runner.input([...timer(100), { type: 'output', output: 'line' }]);
     at(900);
     expect([runner.isStopped, outputs]).toEqual([true, ['start']]);
-    runner.goOn();
+    runner.resume();
     expect(outputs).toEqual(['start', 'line', 'bell 900 900']);
   });
 

@@ -15,11 +15,19 @@ import {
   signedText,
   type Signed,
 } from '#protocols/shared/kit/signatures/signed.ts';
-import { createSign, createVerify, type Verify } from '#runtime/host/crypto/ed25519.ts';
+import {
+  createEd25519Sign,
+  createEd25519Verify,
+  type Ed25519Verify,
+} from '#runtime/host/crypto/ed25519.ts';
 import { createEpochSigner, EpochVerifier } from '#runtime/host/crypto/signatures.ts';
 import type { Signer } from '#runtime/host/crypto/signer.ts';
-import { inTurn } from '#runtime/host/turns.ts';
-import { mixedKey, signWithSmallOrderNonce, smallOrderKeys } from '../room/signature-vectors.ts';
+import { runInTimeSlice } from '#runtime/host/time-slices.ts';
+import {
+  mixedOrderKey,
+  signWithSmallOrderNonce,
+  smallOrderKeys,
+} from '../room/signature-vectors.ts';
 import { nonEmpty } from '../../setup/present.ts';
 
 const domain = { protocol: 'pbft', version: 1, cluster: 'ab'.repeat(32), epoch: 2 };
@@ -46,23 +54,23 @@ async function signerOf(
   subtle: SubtleCrypto | null,
   elsewhere: Partial<typeof domain> = {},
 ): Promise<Signer> {
-  const sign = await createSign(secretKey, subtle);
+  const sign = await createEd25519Sign(secretKey, subtle);
   return createEpochSigner({ self: id, publicKey, sign }, { ...domain, ...elsewhere });
 }
 
 /** Counts how often signatures are verified. */
-class Counting {
+class CountingVerifier {
   count = 0;
   readonly verifier: EpochVerifier;
 
   constructor(subtle: SubtleCrypto | null) {
-    const verify = createVerify(subtle);
-    const counted: Verify = (key, message, signature) => {
+    const verify = createEd25519Verify(subtle);
+    const counted: Ed25519Verify = (key, message, signature) => {
       this.count++;
       return verify(key, message, signature);
     };
     const keys = new Map([ana, ben].map(({ id, key }) => [id, key]));
-    this.verifier = new EpochVerifier(domain, keys, { verify: counted, inTurn });
+    this.verifier = new EpochVerifier(domain, keys, { verify: counted, runInTimeSlice });
   }
 }
 
@@ -71,7 +79,7 @@ export function signaturesSuite(webCrypto: SubtleCrypto): void {
     ['with WebCrypto', webCrypto],
     ['without a secure context', null],
   ])('%s', (_, subtle) => {
-    const verifier = () => new Counting(subtle).verifier;
+    const verifier = () => new CountingVerifier(subtle).verifier;
 
     test('signed statements are valid, also after decoding, and the signed texts are correct', async () => {
       const signed = await (await signerOf(ana, subtle)).sign(body);
@@ -188,13 +196,13 @@ export function signaturesSuite(webCrypto: SubtleCrypto): void {
         const client = clientId(memberIdOf(publicKey), '00000001');
         expect(await verifier().verifyRequest({ ...request, client, proof })).toBe(false);
       }
-      const proof = { key: bytesToHex(mixedKey), signature: '00'.repeat(64) };
-      const client = clientId(memberIdOf(mixedKey), '00000001');
+      const proof = { key: bytesToHex(mixedOrderKey), signature: '00'.repeat(64) };
+      const client = clientId(memberIdOf(mixedOrderKey), '00000001');
       expect(await verifier().verifyRequest({ ...request, client, proof })).toBe(false);
     });
 
     test('a signature is verified only once, alone or inside other statements', async () => {
-      const counting = new Counting(subtle);
+      const counting = new CountingVerifier(subtle);
       const signed = await (await signerOf(ana, subtle)).sign(body);
       const proved = await (await signerOf(stranger, subtle)).signRequest(request);
       await counting.verifier.verify(signed);
@@ -214,7 +222,7 @@ export function signaturesSuite(webCrypto: SubtleCrypto): void {
   });
 
   test('bad signatures are not cached, and a liar displaces only its own', async () => {
-    const counting = new Counting(webCrypto);
+    const counting = new CountingVerifier(webCrypto);
     const { verifier } = counting;
     const byAna = await signerOf(ana, webCrypto);
     const byBen = await signerOf(ben, webCrypto);

@@ -9,9 +9,15 @@ import {
   type Signed,
   type Statement,
 } from '#protocols/shared/kit/signatures/signed.ts';
-import type { Arrival } from '#runtime/host/environment.ts';
+import type { ReplicaInput } from '#runtime/host/environment.ts';
 import type { Signer } from '#runtime/host/crypto/signer.ts';
-import { peer, self, third, World, type Script } from './world.ts';
+import {
+  peerId,
+  selfId,
+  thirdId,
+  TestHostEnvironment,
+  type ScriptedStep,
+} from './test-environment.ts';
 
 interface Vote extends Statement {
   readonly of: string;
@@ -29,7 +35,7 @@ const vote = (of: string, ...inner: Signed<Vote>[]): Vote => ({
   ...(inner.length > 0 ? { inner } : {}),
 });
 const signatureOf = (body: Vote) => `signed ${body.of}`;
-const message = (name: string, statement = toBeSigned(self, vote(name))): Message => ({
+const message = (name: string, statement = toBeSigned(selfId, vote(name))): Message => ({
   name,
   statement,
 });
@@ -42,30 +48,30 @@ const persist: Effect<Message, string> = {
   type: 'persist',
   writes: [{ type: 'put', key: 'a', value: 1 }],
 };
-const arrival = (name: string): Arrival<Message> => ({
+const arrival = (name: string): ReplicaInput<Message> => ({
   type: 'envelope',
-  from: peer,
+  from: peerId,
   envelope: { cluster: 'c', incarnation: 1, lamport: 1, clock: [], messages: [{ name }] },
 });
 
 /** A world whose signer signs on command, or at once. */
-class SigningWorld {
+class SigningFixture {
   readonly asked: string[] = [];
   readonly heard: string[] = [];
-  readonly world: World<Message>;
+  readonly world: TestHostEnvironment<Message>;
   readonly #open: (() => void)[] = [];
   #fails = false;
 
   constructor(effects: readonly Effect<Message, string>[], speed: 'slow' | 'at once' = 'slow') {
-    const script: Script<Message> = (event) =>
+    const script: ScriptedStep<Message> = (event) =>
       event.type === 'receive' && event.message.name === 'go' ? effects : [];
     const signed = <B extends Statement>(body: B): Signed<B> => ({
       body,
-      signer: self,
+      signer: selfId,
       signature: signatureOf(body as unknown as Vote),
     });
     const signer: Signer = {
-      self,
+      self: selfId,
       sign: (body) => {
         this.asked.push((body as unknown as Vote).of);
         if (speed === 'at once') return signed(body);
@@ -78,10 +84,10 @@ class SigningWorld {
         throw new Error('a replica signs no requests');
       },
     };
-    this.world = new World<Message>(script, {
+    this.world = new TestHostEnvironment<Message>(script, {
       signer,
-      watch: ({ body, signature }) => this.heard.push(`${(body as Vote).of}: ${signature}`),
-      say: ({ name, statement }) => `${name} ${statement?.signature ?? ''}`.trim(),
+      onStatement: ({ body, signature }) => this.heard.push(`${(body as Vote).of}: ${signature}`),
+      format: ({ name, statement }) => `${name} ${statement?.signature ?? ''}`.trim(),
     }).start();
     this.world.host.receive(arrival('go'));
   }
@@ -107,10 +113,10 @@ class SigningWorld {
 }
 
 describe('signing and the disk', () => {
-  const effects = [send(message('early'), peer), persist, send(message('late'), peer)];
+  const effects = [send(message('early'), peerId), persist, send(message('late'), peerId)];
 
   test('[K2] work in parallel: early messages wait only for their signatures, late ones for both', async () => {
-    const it = new SigningWorld(effects);
+    const it = new SigningFixture(effects);
     expect(it.asked).toEqual(['early', 'late']);
     expect(it.world.log).toEqual(['write a']);
     await it.signed();
@@ -120,7 +126,7 @@ describe('signing and the disk', () => {
   });
 
   test('[K2] whichever finishes first, the order is kept, and nothing leaves unsigned', async () => {
-    const it = new SigningWorld(effects);
+    const it = new SigningFixture(effects);
     it.world.written();
     expect(it.world.log).toEqual(['write a']);
     await it.signed();
@@ -128,14 +134,14 @@ describe('signing and the disk', () => {
   });
 
   test('a signer that takes no time changes nothing else', () => {
-    const it = new SigningWorld(effects, 'at once');
+    const it = new SigningFixture(effects, 'at once');
     expect(it.world.log).toEqual(['2: early signed early', 'write a']);
     it.world.written();
     expect(it.world.log.slice(2)).toEqual(['2: late signed late']);
   });
 
   test('the next turn begins when disk and signer are done', async () => {
-    const it = new SigningWorld(effects);
+    const it = new SigningFixture(effects);
     it.world.host.receive(arrival('next'));
     it.world.written();
     expect(it.received).toEqual(['go']);
@@ -144,7 +150,7 @@ describe('signing and the disk', () => {
   });
 
   test('a signer that fails halts the replica visibly, and nothing leaves', async () => {
-    const it = new SigningWorld(effects);
+    const it = new SigningFixture(effects);
     it.world.written();
     await it.fail();
     it.world.host.receive(arrival('next'));
@@ -156,7 +162,7 @@ describe('signing and the disk', () => {
 
 describe('a replica’s message to itself', () => {
   test('[K4] arrives signed, before the inbox, and after the write is durable', async () => {
-    const it = new SigningWorld([persist, send(message('mine'), self, peer)]);
+    const it = new SigningFixture([persist, send(message('mine'), selfId, peerId)]);
     it.world.host.receive(arrival('next'));
     await it.signed();
     expect(it.received).toEqual(['go']);
@@ -166,21 +172,21 @@ describe('a replica’s message to itself', () => {
 
   test('arrives signed and in order if there is no write', async () => {
     const plain: Message = { name: 'plain' };
-    const it = new SigningWorld([send(message('mine'), self), send(plain, self)]);
+    const it = new SigningFixture([send(message('mine'), selfId), send(plain, selfId)]);
     expect(it.received).toEqual(['go']);
     await it.signed();
     expect(it.received).toEqual(['go', 'mine signed mine', 'plain']);
   });
 
   test('arrives within the turn if signing takes no time', () => {
-    const it = new SigningWorld([send(message('mine'), self)], 'at once');
+    const it = new SigningFixture([send(message('mine'), selfId)], 'at once');
     expect(it.received).toEqual(['go', 'mine signed mine']);
   });
 });
 
 test('[V1] the listener gets only statements that really left', async () => {
-  const mine = message('mine', toBeSigned(self, vote('mine')));
-  const it = new SigningWorld([persist, send(mine, peer)], 'at once');
+  const mine = message('mine', toBeSigned(selfId, vote('mine')));
+  const it = new SigningFixture([persist, send(mine, peerId)], 'at once');
   expect(it.heard).toEqual([]);
   it.world.written();
   expect(it.heard).toEqual(['mine: signed mine']);
@@ -188,11 +194,11 @@ test('[V1] the listener gets only statements that really left', async () => {
 
 describe('signing', () => {
   test('signs inner statements first: the outer signature covers them', async () => {
-    const first = toBeSigned(self, vote('first'));
-    const second = toBeSigned(self, vote('second'));
-    const foreign = { body: vote('foreign'), signer: third, signature: 'theirs' };
-    const outer = toBeSigned(self, vote('outer', first, foreign, second));
-    const it = new SigningWorld([send(message('all', outer), peer)]);
+    const first = toBeSigned(selfId, vote('first'));
+    const second = toBeSigned(selfId, vote('second'));
+    const foreign = { body: vote('foreign'), signer: thirdId, signature: 'theirs' };
+    const outer = toBeSigned(selfId, vote('outer', first, foreign, second));
+    const it = new SigningFixture([send(message('all', outer), peerId)]);
     expect(it.asked).toEqual(['first', 'second']);
     await it.signed();
     expect(it.asked).toEqual(['first', 'second', 'outer']);
@@ -216,8 +222,8 @@ describe('signing', () => {
     async (speed) => {
       const shared = message('shared');
       const again: Message = { ...shared, name: 'again' };
-      const effects = [send(shared, peer), send(shared, third), send(again, peer, third)];
-      const it = new SigningWorld(effects, speed);
+      const effects = [send(shared, peerId), send(shared, thirdId), send(again, peerId, thirdId)];
+      const it = new SigningFixture(effects, speed);
       await it.signed();
       expect(it.asked).toEqual(['shared']);
       expect(it.world.log).toEqual(['2+3: shared signed shared again signed shared']);
@@ -229,21 +235,21 @@ describe('signing', () => {
     const request = { client: 'c', seq: 1, ackedBelow: 1, command: { op: 'get', key: 'k' }, proof };
     const passedOn: Message = {
       name: 'passed on',
-      statement: { body: vote('foreign'), signer: third, signature: 'theirs' },
+      statement: { body: vote('foreign'), signer: thirdId, signature: 'theirs' },
       batch: [request as unknown as SignedRequest],
     };
-    const it = new SigningWorld([send(passedOn, peer)]);
+    const it = new SigningFixture([send(passedOn, peerId)]);
     expect(it.world.sent[0]).toBe(passedOn);
     expect(it.asked).toEqual([]);
   });
 
   test('never signs in the name of another replica', () => {
-    const inOthersName = message('forged', toBeSigned(third, vote('forged')));
-    expect(() => new SigningWorld([send(inOthersName, peer)])).toThrow(third);
+    const inOthersName = message('forged', toBeSigned(thirdId, vote('forged')));
+    expect(() => new SigningFixture([send(inOthersName, peerId)])).toThrow(thirdId);
     const nested = message(
       'outer',
-      toBeSigned(self, vote('outer', toBeSigned(third, vote('forged')))),
+      toBeSigned(selfId, vote('outer', toBeSigned(thirdId, vote('forged')))),
     );
-    expect(() => new SigningWorld([send(nested, peer)])).toThrow(third);
+    expect(() => new SigningFixture([send(nested, peerId)])).toThrow(thirdId);
   });
 });

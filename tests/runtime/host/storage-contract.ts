@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Json, Write } from '#protocols/shared/contract/replica.ts';
 import { applyWrites, type PersistOutcome, type Storage } from '#runtime/host/storage.ts';
-import { deleteRange, entry, put } from './storage-entries.ts';
+import { deleteRangeWrite, logEntryKey, putWrite } from './storage-entries.ts';
 
 /** A disk for one test. Each `open` is another start of the replica on it. */
 export interface TestDisk {
@@ -11,11 +11,11 @@ export interface TestDisk {
   dispose(): Promise<void>;
 }
 
-export const persist = (storage: Storage, writes: readonly Write[]): Promise<PersistOutcome> =>
+export const persistAsync = (storage: Storage, writes: readonly Write[]): Promise<PersistOutcome> =>
   new Promise((resolve) => storage.persist(writes, resolve));
 
 /** Starts a replica on `disk`. Returns its storage and the state that it found. */
-export async function start(
+export async function startOnDisk(
   disk: Pick<TestDisk, 'open'>,
 ): Promise<{ storage: Storage; found: [string, Json][] }> {
   const storage = disk.open();
@@ -24,13 +24,13 @@ export async function start(
   return { storage, found: [...loaded.durable] };
 }
 
-const key = fc.constantFrom('term', 'vote', ...[1, 2, 3, 4, 9, 10, 11, 100].map(entry));
-export const write: fc.Arbitrary<Write> = fc.oneof(
-  { weight: 4, arbitrary: fc.tuple(key, fc.jsonValue()).map(([k, v]) => put(k, v as Json)) },
-  { weight: 1, arbitrary: fc.tuple(key, key).map(([from, to]) => deleteRange(from, to)) },
+const key = fc.constantFrom('term', 'vote', ...[1, 2, 3, 4, 9, 10, 11, 100].map(logEntryKey));
+export const writeArbitrary: fc.Arbitrary<Write> = fc.oneof(
+  { weight: 4, arbitrary: fc.tuple(key, fc.jsonValue()).map(([k, v]) => putWrite(k, v as Json)) },
+  { weight: 1, arbitrary: fc.tuple(key, key).map(([from, to]) => deleteRangeWrite(from, to)) },
 );
 /** Calls made at once, between two restarts. */
-const life = fc.array(fc.array(write, { maxLength: 6 }), { maxLength: 6 });
+const incarnation = fc.array(fc.array(writeArbitrary, { maxLength: 6 }), { maxLength: 6 });
 
 export function storageContract(
   name: string,
@@ -48,18 +48,22 @@ export function storageContract(
 
   describe(name, () => {
     test('a new disk is empty', () =>
-      withDisk(async (disk) => expect((await start(disk)).found).toEqual([])));
+      withDisk(async (disk) => expect((await startOnDisk(disk)).found).toEqual([])));
 
     test('acknowledged writes are there after a restart, sorted by key', () =>
       withDisk(async (disk) => {
-        const { storage } = await start(disk);
-        const writes = [put('vote', null), put(entry(10), { term: 1 }), put(entry(9), 'ü€😀')];
-        expect(await persist(storage, writes)).toEqual({ ok: true });
-        expect(await persist(storage, [put('term', 3)])).toEqual({ ok: true });
+        const { storage } = await startOnDisk(disk);
+        const writes = [
+          putWrite('vote', null),
+          putWrite(logEntryKey(10), { term: 1 }),
+          putWrite(logEntryKey(9), 'ü€😀'),
+        ];
+        expect(await persistAsync(storage, writes)).toEqual({ ok: true });
+        expect(await persistAsync(storage, [putWrite('term', 3)])).toEqual({ ok: true });
         storage.close();
-        expect((await start(disk)).found).toEqual([
-          [entry(9), 'ü€😀'],
-          [entry(10), { term: 1 }],
+        expect((await startOnDisk(disk)).found).toEqual([
+          [logEntryKey(9), 'ü€😀'],
+          [logEntryKey(10), { term: 1 }],
           ['term', 3],
           ['vote', null],
         ]);
@@ -67,25 +71,28 @@ export function storageContract(
 
     test('a range includes its first key, but not its last', () =>
       withDisk(async (disk) => {
-        const { storage } = await start(disk);
-        await persist(
+        const { storage } = await startOnDisk(disk);
+        await persistAsync(
           storage,
-          [1, 2, 3, 4, 5].map((index) => put(entry(index), index)),
+          [1, 2, 3, 4, 5].map((index) => putWrite(logEntryKey(index), index)),
         );
-        await persist(storage, [deleteRange(entry(2), entry(4)), put(entry(3), 'again')]);
+        await persistAsync(storage, [
+          deleteRangeWrite(logEntryKey(2), logEntryKey(4)),
+          putWrite(logEntryKey(3), 'again'),
+        ]);
         storage.close();
-        const { found } = await start(disk);
+        const { found } = await startOnDisk(disk);
         expect(found.map(([, value]) => value)).toEqual([1, 'again', 4, 5]);
       }));
 
     test('answers come in the order of the calls, and never within a call', () =>
       withDisk(async (disk) => {
-        const { storage } = await start(disk);
+        const { storage } = await startOnDisk(disk);
         const order: string[] = [];
         const answered = [0, 1, 2, 3, 4, 5, 6, 7].map(
           (call) =>
             new Promise<void>((resolve) => {
-              storage.persist([put('last', call)], ({ ok }) => {
+              storage.persist([putWrite('last', call)], ({ ok }) => {
                 order.push(`${call} ${ok}`);
                 resolve();
               });
@@ -98,38 +105,40 @@ export function storageContract(
           ...answered.map((_, call) => `${call} true`),
         ]);
         storage.close();
-        expect((await start(disk)).found).toEqual([['last', 7]]);
+        expect((await startOnDisk(disk)).found).toEqual([['last', 7]]);
       }));
 
     test('changes that the caller makes after the call are not written', () =>
       withDisk(async (disk) => {
-        const { storage } = await start(disk);
+        const { storage } = await startOnDisk(disk);
         const value = { votedFor: 'ana' };
-        const done = persist(storage, [put('vote', value)]);
+        const done = persistAsync(storage, [putWrite('vote', value)]);
         value.votedFor = 'ben';
         await done;
         storage.close();
-        expect((await start(disk)).found).toEqual([['vote', { votedFor: 'ana' }]]);
+        expect((await startOnDisk(disk)).found).toEqual([['vote', { votedFor: 'ana' }]]);
       }));
 
     test('a call before the disk was read, or after it was closed, is refused with a reason', () =>
       withDisk(async (disk) => {
         const storage = disk.open();
-        expect(await persist(storage, [put('a', 1)])).toMatchObject({ ok: false });
+        expect(await persistAsync(storage, [putWrite('a', 1)])).toMatchObject({ ok: false });
         await storage.load();
         storage.close();
-        expect(await persist(storage, [put('a', 2)])).toMatchObject({ ok: false });
+        expect(await persistAsync(storage, [putWrite('a', 2)])).toMatchObject({ ok: false });
         expect(await storage.load()).toMatchObject({ ok: false, damaged: false });
-        expect((await start(disk)).found).toEqual([]);
+        expect((await startOnDisk(disk)).found).toEqual([]);
       }));
 
     test('pending calls at the time of closing are answered, in order, and correctly', () =>
       withDisk(async (disk) => {
-        const { storage } = await start(disk);
-        const calls = [0, 1, 2].map((call) => persist(storage, [put(entry(call), call)]));
+        const { storage } = await startOnDisk(disk);
+        const calls = [0, 1, 2].map((call) =>
+          persistAsync(storage, [putWrite(logEntryKey(call), call)]),
+        );
         storage.close();
         const outcomes = await Promise.all(calls);
-        const { found } = await start(disk);
+        const { found } = await startOnDisk(disk);
         expect(found.map(([, call]) => call)).toEqual(
           outcomes.flatMap(({ ok }, call) => (ok ? [call] : [])),
         );
@@ -144,11 +153,13 @@ export function storageContract(
 
     test('a large write is stored completely', () =>
       withDisk(async (disk) => {
-        const { storage } = await start(disk);
-        const writes = Array.from({ length: 256 }, (_, i) => put(entry(i), 'é'.repeat(1_000 + i)));
-        expect(await persist(storage, writes)).toEqual({ ok: true });
+        const { storage } = await startOnDisk(disk);
+        const writes = Array.from({ length: 256 }, (_, i) =>
+          putWrite(logEntryKey(i), 'é'.repeat(1_000 + i)),
+        );
+        expect(await persistAsync(storage, writes)).toEqual({ ok: true });
         storage.close();
-        const { found } = await start(disk);
+        const { found } = await startOnDisk(disk);
         expect(found.map(([, value]) => String(value).length)).toEqual(
           writes.map((_, i) => 1_000 + i),
         );
@@ -156,17 +167,19 @@ export function storageContract(
 
     test('any writes with any number of restarts give the same state as a map', () =>
       fc.assert(
-        fc.asyncProperty(fc.array(life, { maxLength: 4 }), (lives) =>
+        fc.asyncProperty(fc.array(incarnation, { maxLength: 4 }), (incarnations) =>
           withDisk(async (disk) => {
             const model = new Map<string, Json>();
-            for (const calls of lives) {
-              const { storage } = await start(disk);
-              const outcomes = await Promise.all(calls.map((writes) => persist(storage, writes)));
+            for (const calls of incarnations) {
+              const { storage } = await startOnDisk(disk);
+              const outcomes = await Promise.all(
+                calls.map((writes) => persistAsync(storage, writes)),
+              );
               expect(outcomes).toMatchObject(calls.map(() => ({ ok: true })));
               for (const writes of calls) applyWrites(model, writes);
               storage.close();
-              const { storage: next, found } = await start(disk);
-              expect(found).toEqual(asKept(model));
+              const { storage: next, found } = await startOnDisk(disk);
+              expect(found).toEqual(asStored(model));
               next.close();
             }
           }),
@@ -177,7 +190,7 @@ export function storageContract(
 }
 
 /** The entries sorted by key, as after JSON (-0 becomes 0). */
-function asKept(model: ReadonlyMap<string, Json>): [string, Json][] {
+function asStored(model: ReadonlyMap<string, Json>): [string, Json][] {
   const entries = [...model].sort(([a], [b]) => (a < b ? -1 : 1));
   return JSON.parse(JSON.stringify(entries)) as [string, Json][];
 }

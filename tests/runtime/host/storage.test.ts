@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { MemoryStorage, type MemoryDisk } from '#runtime/host/storage.ts';
-import { persist, start, storageContract } from './storage-contract.ts';
-import { put } from './storage-entries.ts';
+import { persistAsync, startOnDisk, storageContract } from './storage-contract.ts';
+import { putWrite } from './storage-entries.ts';
 
 storageContract(
   'storage in memory',
@@ -20,9 +20,9 @@ test('a write in memory takes the configured time, and a crash before that loses
   const later: (() => void)[] = [];
   const storage = new MemoryStorage(disk, (run) => later.push(run));
   await storage.load();
-  const done = persist(storage, [put('term', 1)]);
-  expect((await start({ open: () => new MemoryStorage(new Map(disk)) })).found).toEqual([]);
+  const done = persistAsync(storage, [putWrite('term', 1)]);
+  expect((await startOnDisk({ open: () => new MemoryStorage(new Map(disk)) })).found).toEqual([]);
   for (const run of later) run();
   expect(await done).toEqual({ ok: true });
-  expect((await start({ open: () => new MemoryStorage(disk) })).found).toEqual([['term', 1]]);
+  expect((await startOnDisk({ open: () => new MemoryStorage(disk) })).found).toEqual([['term', 1]]);
 });

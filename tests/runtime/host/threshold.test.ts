@@ -15,15 +15,15 @@ import {
   type CiphertextLabel,
 } from '#protocols/shared/kit/signatures/threshold.ts';
 import { protocols } from '#protocols/registry.ts';
-import { answering } from '#runtime/host/crypto/asking.ts';
+import { createKeyJobRunner } from '#runtime/host/crypto/key-jobs.ts';
 import type { Signer, Verifier } from '#runtime/host/crypto/signer.ts';
-import { deal } from '#runtime/host/crypto/threshold-bls.ts';
-import { verificationContextOf } from '#runtime/room/accountability/verification.ts';
-import { settingOf, type Genesis } from '#runtime/room/epoch/genesis.ts';
+import { createThresholdKeyDeal } from '#runtime/host/crypto/threshold-bls.ts';
+import { verificationContextOf } from '#runtime/room/accountability/verification-context.ts';
+import { epochSettingOf, type Genesis } from '#runtime/room/epoch/genesis.ts';
 import { identityOf } from '#runtime/room/seats/identity.ts';
 import { SymbolicKeys } from '#runtime/simulator/signatures/symbolic.ts';
-import { domainOf, signerFor, verifierFor } from '#runtime/tab/epoch-keys.ts';
-import { browserThread } from '#runtime/platform/browser-thread.ts';
+import { signingDomainOf, signerFor, verifierFor } from '#runtime/tab/epoch-keys.ts';
+import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 
 const people = [1, 2, 3, 4].map((seed) => identityOf(new Uint8Array(32).fill(seed)));
 const voters = people.map(({ id }) => id);
@@ -32,7 +32,7 @@ const roster = people.map(({ id, publicKey }) => ({
   publicKey: bytesToHex(publicKey),
   name: 'x',
 }));
-const dealt = deal(roster.map(({ publicKey }) => publicKey));
+const dealt = createThresholdKeyDeal(roster.map(({ publicKey }) => publicKey));
 const genesis: Genesis = {
   version: 1,
   room: 'ABC234',
@@ -47,24 +47,26 @@ const genesis: Genesis = {
   switches: [],
   createdAt: 0,
 };
-const epoch = settingOf(genesis);
+const epoch = epochSettingOf(genesis);
 const signersOf = (of = epoch): Promise<Signer[]> =>
   Promise.all(
-    people.map(({ id, secretKey }) => signerFor({ self: id, secretKey, epoch: of }, browserThread)),
+    people.map(({ id, secretKey }) =>
+      signerFor({ self: id, secretKey, epoch: of }, browserThreadPlatform),
+    ),
   );
 const real = await signersOf();
-const symbolic = new SymbolicKeys(7, domainOf(epoch), voters);
+const symbolic = new SymbolicKeys(7, signingDomainOf(epoch), voters);
 
 const coin = (round: number): CoinName => ({ kind: 'COIN', instance: 1, round });
 const label = (proposer: number): CiphertextLabel => ({ kind: 'DECRYPT', instance: 1, proposer });
 
 describe.each<[string, Verifier, Signer[]]>([
-  ['BLS', verifierFor(epoch, browserThread), real],
+  ['BLS', verifierFor(epoch, browserThreadPlatform), real],
   ['symbolic', symbolic, voters.map((id) => symbolic.signerOf(id))],
 ])('%s', (_, verifier, signers) => {
   const refused: Signed[] = [];
   const run = async (job: KeyJob): Promise<KeyAnswer> =>
-    answering(verifier, (one) => refused.push(one))(job);
+    createKeyJobRunner(verifier, (one) => refused.push(one))(job);
   const signer = (place: number) => signers[place] as Signer;
   const sharesOf = <B extends Statement>(body: B, ...places: number[]) =>
     Promise.all(places.map((place) => signer(place).sign(body, notYetSigned)));
@@ -142,9 +144,9 @@ test('anybody with the genesis can tell a false share from a true one', async ()
 });
 
 test('a seat makes no share from a part that is another’s, or that does not match the public keys', async () => {
-  const { commitments } = deal(roster.map(({ publicKey }) => publicKey));
+  const { commitments } = createThresholdKeyDeal(roster.map(({ publicKey }) => publicKey));
   for (const change of [{ sealed: dealt.sealed.toReversed() }, { commitments }]) {
-    const [ana] = await signersOf(settingOf({ ...genesis, deal: { ...dealt, ...change } }));
+    const [ana] = await signersOf(epochSettingOf({ ...genesis, deal: { ...dealt, ...change } }));
     await expect(ana?.sign(coin(1), notYetSigned)).rejects.toThrow('dealt it a false key');
   }
 });

@@ -9,7 +9,7 @@ import {
   decodeReplies,
   decodeRequests,
   encodeJson,
-  parse,
+  parseJsonBytes,
   requestEnvelopeSchema,
 } from '#runtime/host/wire.ts';
 
@@ -89,11 +89,11 @@ describe('requests', () => {
 
 test('[T3] JSON that is cheap to send and dear to read is refused before it is parsed', () => {
   const refused = { ok: false, error: 'too deep or too dense' };
-  expect(parse(bytes(`[${'{},'.repeat(300_000)}0]`))).toEqual(refused);
-  expect(parse(bytes(`${'['.repeat(40)}${']'.repeat(40)}`))).toEqual(refused);
+  expect(parseJsonBytes(bytes(`[${'{},'.repeat(300_000)}0]`))).toEqual(refused);
+  expect(parseJsonBytes(bytes(`${'['.repeat(40)}${']'.repeat(40)}`))).toEqual(refused);
   const store = Array.from({ length: 50_000 }, () => ['a', '']);
   for (const honest of [store, [`\\"${'['.repeat(5_000)}`]]) {
-    expect(parse(bytes(JSON.stringify(honest))).ok).toBe(true);
+    expect(parseJsonBytes(bytes(JSON.stringify(honest))).ok).toBe(true);
   }
 });
 

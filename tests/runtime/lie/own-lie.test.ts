@@ -10,14 +10,14 @@ import { timingOf } from '#protocols/shared/contract/timing.ts';
 import { notYetSigned } from '#protocols/shared/kit/signatures/signed.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { digestOf } from '#protocols/shared/slots/messages.ts';
-import { comparisonsOf, type LieCall } from '#runtime/lie/comparison.ts';
+import { compareLieCalls, type LieCall } from '#runtime/lie/comparison.ts';
 import { ownLieKind } from '#runtime/lie/own-lie.ts';
 import { loadSandbox } from '#runtime/sandbox/sandbox.ts';
 import { replicaNumbered } from '#runtime/simulator/machine.ts';
-import { lieCluster } from '#features/own-code/ui/own-lie/clusters.ts';
-import { tryLie } from '#features/own-code/ui/own-lie/trial.ts';
+import { defaultLieCluster } from '#features/own-code/ui/own-lie/trial-cluster.ts';
+import { runLieTrial } from '#features/own-code/ui/own-lie/run-trial.ts';
 import { isFullSize } from '../../setup/size.ts';
-import { lieOf } from './solutions.ts';
+import { lieSourceOf } from './solutions.ts';
 
 const sandbox = await loadSandbox();
 const pbft = protocolNamed('pbft');
@@ -54,7 +54,7 @@ function liarWith(source: string) {
 }
 
 const sentFor = (message: unknown, edit: string) =>
-  liarWith(lieOf(`${edit};\nreturn [message];`)).send(message).sent;
+  liarWith(lieSourceOf(`${edit};\nreturn [message];`)).send(message).sent;
 
 describe('signatures', () => {
   test('a changed statement of the liar waits for its key, whatever signature the lie gave it', () => {
@@ -88,7 +88,9 @@ describe('signatures', () => {
 });
 
 test('receivers of equal messages share an effect, and the liar’s own copy stays honest', () => {
-  const liar = liarWith(lieOf('message.statement.body.n = to === 4 ? 7 : 6;\nreturn [message];'));
+  const liar = liarWith(
+    lieSourceOf('message.statement.body.n = to === 4 ? 7 : 6;\nreturn [message];'),
+  );
   const numbered = (n: number) => ({ statement: { body: { n } } });
   expect(liar.send(commit, voters).effects).toMatchObject([
     { to: [self], message: numbered(1) },
@@ -98,14 +100,14 @@ test('receivers of equal messages share an effect, and the liar’s own copy sta
 });
 
 test('the comparison marks the changed field, and has the lines and the prints', () => {
-  const source = lieOf(`if (to === 2) return [message];
+  const source = lieSourceOf(`if (to === 2) return [message];
 if (to === 3) return [];
 console.log('for', to);
 message.statement.body.digest = digestOf([]);
 return [message];`);
   const liar = liarWith(source);
   liar.send(commit, voters);
-  const [comparison] = comparisonsOf(liar.exchanges, voters);
+  const [comparison] = compareLieCalls(liar.exchanges, voters);
   const field = {
     path: 'statement.body.digest',
     value: { type: 'digest', digits: digestOf([]).slice(0, 8) },
@@ -125,77 +127,82 @@ return [message];`);
 describe('a lie that fails ends with a sentence and a line, and the replica is honest', () => {
   const then = '\nreturn [message];';
   test.each([
-    ['wrong syntax', lieOf('return [message;'), /^The syntax is wrong/, 2],
+    ['wrong syntax', lieSourceOf('return [message;'), /^The syntax is wrong/, 2],
     ['no function', 'const a = 1;', /^The file declares no function lie/, 1],
-    ['an error at its top', `\nnull.a;\n${lieOf(then)}`, /of null/, 2],
-    ['no list', lieOf('return message;'), /^lie must return a list/, 2],
-    ['no return', lieOf('message.a = 1;'), /^lie must return a list/, 2],
-    ['nine messages', lieOf('return Array(9).fill(message);'), /8 messages, not 9/, 2],
-    ['too much data', lieOf("return ['x'.repeat(70000)];"), /far more data/, 2],
+    ['an error at its top', `\nnull.a;\n${lieSourceOf(then)}`, /of null/, 2],
+    ['no list', lieSourceOf('return message;'), /^lie must return a list/, 2],
+    ['no return', lieSourceOf('message.a = 1;'), /^lie must return a list/, 2],
+    ['nine messages', lieSourceOf('return Array(9).fill(message);'), /8 messages, not 9/, 2],
+    ['too much data', lieSourceOf("return ['x'.repeat(70000)];"), /far more data/, 2],
     [
       'a further field',
-      lieOf(`message.a = 1;${then}`),
+      lieSourceOf(`message.a = 1;${then}`),
       /no message of PBFT: it has no field a\.$/,
       3,
     ],
     [
       'a missing field',
-      lieOf(`delete message.statement.body.n;${then}`),
+      lieSourceOf(`delete message.statement.body.n;${then}`),
       /statement.body.n is missing/,
       3,
     ],
     [
       'a short digest',
-      lieOf(`message.statement.body.digest = 'bad';${then}`),
+      lieSourceOf(`message.statement.body.digest = 'bad';${then}`),
       /digest must have 64 hex digits/,
       3,
     ],
-    ['a negative view', lieOf(`message.statement.body.view = -1;${then}`), /view cannot be -1/, 3],
+    [
+      'a negative view',
+      lieSourceOf(`message.statement.body.view = -1;${then}`),
+      /view cannot be -1/,
+      3,
+    ],
     [
       'a text to sign',
-      lieOf(`message.statement.body = { kind: 'room config' };${then}`),
+      lieSourceOf(`message.statement.body = { kind: 'room config' };${then}`),
       /kind must be "COMMIT"/,
       3,
     ],
-    ['no message', lieOf('return [message, null];'), /^Item 2 of the list is no message/, 2],
+    ['no message', lieSourceOf('return [message, null];'), /^Item 2 of the list is no message/, 2],
     [
       'a key of the prototype',
-      lieOf(`message.constructor = 1;${then}`),
+      lieSourceOf(`message.constructor = 1;${then}`),
       /cannot use this value/,
       3,
     ],
     [
       'a signed field that every object inherits',
-      lieOf(`message.statement.body.valueOf = 'a room config';${then}`),
+      lieSourceOf(`message.statement.body.valueOf = 'a room config';${then}`),
       /it has no field statement\.body\.valueOf/,
       3,
     ],
     [
       'a field beside a signature',
-      lieOf(`message.statement.proof = 'a room config';${then}`),
+      lieSourceOf(`message.statement.proof = 'a room config';${then}`),
       /is no message of PBFT/,
       3,
     ],
-    ['a wrong use of digestOf', lieOf(`digestOf(5);${then}`), /^digestOf needs a batch/, 2],
+    ['a wrong use of digestOf', lieSourceOf(`digestOf(5);${then}`), /^digestOf needs a batch/, 2],
     [
       'a wrong use of secondProposal',
-      lieOf(`secondProposal();${then}`),
+      lieSourceOf(`secondProposal();${then}`),
       /^The argument of secondProposal/,
       2,
     ],
     [
       'a flood of helpers',
-      lieOf(`for (;;) try { digestOf(''); } catch {}`),
+      lieSourceOf(`for (;;) try { digestOf(''); } catch {}`),
       /a helper 16 times/,
       2,
     ],
-    ['the network', lieOf(`fetch('/');${then}`), /cannot reach the page/, 2],
+    ['the network', lieSourceOf(`fetch('/');${then}`), /cannot reach the page/, 2],
     ...(isFullSize
       ? ([
-          ['an endless loop', lieOf('for (;;);'), /does not end/, 2],
+          ['an endless loop', lieSourceOf('for (;;);'), /does not end/, 2],
           [
             'an endless built-in',
-            lieOf('[].indexOf.call({ length: 2 ** 53 - 1 }, 1);'),
+            lieSourceOf('[].indexOf.call({ length: 2 ** 53 - 1 }, 1);'),
             /does not end/,
             2,
           ],
@@ -216,13 +223,13 @@ test('others learn of a written lie only once it has lied, and never get its sou
 });
 
 test('HotStuff accepts a block that a lie has changed and named with digestOf', async () => {
-  const source = lieOf(`if (message.type !== 'PROPOSAL' || to !== 3) return [message];
+  const source = lieSourceOf(`if (message.type !== 'PROPOSAL' || to !== 3) return [message];
 if (digestOf(message.block) !== message.statement.body.block) throw new Error('another digest');
 message.block.batch = [];
 message.statement.body.block = digestOf(message.block);
 return [message];`);
-  const trial = { ...lieCluster('hotstuff', [1, 2]), ticks: 5_000, source };
-  const { outcome } = await tryLie(trial, sandbox);
+  const trial = { ...defaultLieCluster('hotstuff', [1, 2]), ticks: 5_000, source };
+  const { outcome } = await runLieTrial(trial, sandbox);
   expect(outcome).toMatchObject({ failure: null, refused: 0 });
   expect(outcome.convictions).toMatchObject([{ text: expect.stringContaining('two proposals') }]);
 });

@@ -4,26 +4,26 @@ import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/regi
 import { lieDeclarations } from '#runtime/lie/declarations.ts';
 import { honestLie, lieExamples } from '#runtime/lie/examples.ts';
 import { loadSandbox } from '#runtime/sandbox/sandbox.ts';
-import { lieCluster } from '#features/own-code/ui/own-lie/clusters.ts';
-import { tryLie } from '#features/own-code/ui/own-lie/trial.ts';
-import { sampled } from '../../protocols/fixtures/harnesses.ts';
-import { isFullSize, size } from '../../setup/size.ts';
-import { lieOf } from './solutions.ts';
+import { defaultLieCluster } from '#features/own-code/ui/own-lie/trial-cluster.ts';
+import { runLieTrial } from '#features/own-code/ui/own-lie/run-trial.ts';
+import { sampleProtocols } from '../../protocols/fixtures/harnesses.ts';
+import { isFullSize, bySuiteSize } from '../../setup/size.ts';
+import { lieSourceOf } from './solutions.ts';
 
 const sandbox = await loadSandbox();
-const ticks = size({ quick: 2_500, full: 12_000 });
+const ticks = bySuiteSize({ quick: 2_500, full: 12_000 });
 
 /** Every replica but the second lies, so a leader is among them. */
 function tried(protocol: ProtocolName, source: string) {
-  const cluster = lieCluster(protocol, []);
+  const cluster = defaultLieCluster(protocol, []);
   const liars = cluster.names.map((_, i) => i + 1).filter((id) => id !== 2);
-  return tryLie({ ...cluster, liars, ticks, source }, sandbox);
+  return runLieTrial({ ...cluster, liars, ticks, source }, sandbox);
 }
 
 /** Returns an equal message whose fields stand in another order, so that it passes all checks. */
-const reordering = lieOf('return [Object.fromEntries(Object.entries(message).reverse())];');
+const reordering = lieSourceOf('return [Object.fromEntries(Object.entries(message).reverse())];');
 
-describe.each(sampled(protocolNames))('%s', (protocol) => {
+describe.each(sampleProtocols(protocolNames))('%s', (protocol) => {
   const { message } = protocolNamed(protocol);
 
   test('its messages pass the sandbox unchanged, and nobody is drawn as a liar', async () => {
@@ -56,7 +56,10 @@ describe.each(sampled(protocolNames))('%s', (protocol) => {
   );
 
   test('TypeScript accepts its examples and its real messages, and finds a misspelt field', async () => {
-    const { messages } = await tried(protocol, lieOf('console.log(message);\nreturn [message];'));
+    const { messages } = await tried(
+      protocol,
+      lieSourceOf('console.log(message);\nreturn [message];'),
+    );
     const printed = messages.flatMap(({ samples }) => samples.flatMap(({ rows }) => rows));
     const whole = printed.flatMap(({ prints }) => prints).filter((text) => text.endsWith('}'));
     const real = `const real: Message[] = [${whole.join()}];`;
@@ -65,7 +68,7 @@ describe.each(sampled(protocolNames))('%s', (protocol) => {
       real,
       ...lieExamples(protocolNamed(protocol)).map(({ source }) => source),
     ];
-    const wrong = lieOf('return message.typ ? [] : [];');
+    const wrong = lieSourceOf('return message.typ ? [] : [];');
     const problems = await typeProblems(lieDeclarations(message), [...files, wrong]);
     expect(problems).toEqual([expect.stringContaining("Property 'typ' does not exist")]);
   });

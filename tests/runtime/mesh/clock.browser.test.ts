@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { PlainClock, WorkerClock, type Clock } from '#runtime/tab/clock.ts';
-import { browserMember } from '#runtime/platform/browser-member.ts';
+import { browserMemberPlatform } from '#runtime/platform/browser-member.ts';
 
 const wait = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
 describe.each([
   ['the clock of the page', () => new PlainClock()],
-  ['the clock in a worker', () => new WorkerClock(browserMember)],
+  ['the clock in a worker', () => new WorkerClock(browserMemberPlatform)],
 ] as [string, () => Clock][])('%s', (_name, newClock) => {
   test('calls once, in the order of the times, none early', async () => {
     const clock = newClock();
@@ -41,7 +41,7 @@ describe.each([
 });
 
 test('when the worker is gone, the timers set so far do not fire and new ones do', async () => {
-  const clock = new WorkerClock(browserMember);
+  const clock = new WorkerClock(browserMemberPlatform);
   const fired: string[] = [];
   clock.setTimeout(() => fired.push('old'), 10);
   clock.close();

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
-import { SimplePeerSource } from '#runtime/mesh/webrtc/simple-peer.ts';
+import { SimplePeerSource } from '#runtime/mesh/webrtc/simple-peer-source.ts';
 import { PlainClock } from '#runtime/tab/clock.ts';
 import { simplePeerWebRtc } from '#runtime/mesh/webrtc/simple-peer-channel.ts';
 import type { GuestWindow } from './guest-page.ts';
-import { newKeys, TestMember } from './members.ts';
-import { shortestOf, until, untilLinked } from './until.ts';
-import { PageSignaling } from './page-signaling.ts';
+import { newTestKeys, TestMember } from './test-member.ts';
+import { shortestOfThreeRuns, waitUntil, untilLinked } from './wait-until.ts';
+import { InMemorySignaling } from './in-memory-signaling.ts';
 
 const guestModule = new URL('./guest-page.ts', import.meta.url).href;
 
 /** A page of its own, with a mesh of its own, linked to `host` over a data channel. */
 async function openGuest(
-  signaling: PageSignaling,
+  signaling: InMemorySignaling,
   host: TestMember,
 ): Promise<[HTMLIFrameElement, TestMember]> {
   const guests: TestMember[] = [];
@@ -22,7 +22,7 @@ async function openGuest(
   const frame = document.createElement('iframe');
   frame.srcdoc = `<script type="module" src="${guestModule}"></script>`;
   document.body.append(frame);
-  await until('the guest is there', () => guests.length === 1);
+  await waitUntil('the guest is there', () => guests.length === 1);
   const guest = guests[0] as TestMember;
   host.mesh.announce(guest.id);
   guest.mesh.announce(host.id);
@@ -37,9 +37,9 @@ test.each([
     (frame: HTMLIFrameElement) => frame.contentWindow?.location.replace('about:blank'),
   ],
 ])('when a page %s, the others know within 100 ms that it said goodbye', async (_how, go) => {
-  const ms = await shortestOf(async () => {
-    const signaling = new PageSignaling();
-    const keys = newKeys();
+  const ms = await shortestOfThreeRuns(async () => {
+    const signaling = new InMemorySignaling();
+    const keys = newTestKeys();
     const host = new TestMember(
       keys,
       new SimplePeerSource(keys.id, signaling.guest(keys.id), new PlainClock(), simplePeerWebRtc),
@@ -48,7 +48,7 @@ test.each([
     const { id } = guest;
     const start = performance.now();
     go(frame);
-    await until('it is known', () => host.link(id)?.state !== 'up');
+    await waitUntil('it is known', () => host.link(id)?.state !== 'up');
     const end = performance.now();
     expect(host.link(id)).toMatchObject({
       state: 'down',

@@ -1,13 +1,19 @@
 import { afterAll, expect, test } from 'vitest';
 import { LoopbackHub, type LoopbackSource } from '#runtime/mesh/loopback.ts';
-import { SimplePeerSource } from '#runtime/mesh/webrtc/simple-peer.ts';
+import { SimplePeerSource } from '#runtime/mesh/webrtc/simple-peer-source.ts';
 import { PlainClock } from '#runtime/tab/clock.ts';
 import { meshContract } from './contract.ts';
-import { newKeysInOrder, pattern, section, TestMember, type Keys } from './members.ts';
-import { until, untilLinked, untilLinkedAfter } from './until.ts';
+import {
+  newSortedTestKeys,
+  patternBytes,
+  sectionOfKind,
+  TestMember,
+  type TestKeys,
+} from './test-member.ts';
+import { waitUntil, untilLinked, untilLinkedAfter } from './wait-until.ts';
 import { meshLimits } from '#runtime/mesh/limits.ts';
 import { simplePeerWebRtc } from '#runtime/mesh/webrtc/simple-peer-channel.ts';
-import { PageSignaling } from './page-signaling.ts';
+import { InMemorySignaling } from './in-memory-signaling.ts';
 import { createPorts } from './ports.ts';
 
 /** Every connection the page makes, so that a test can break them as a network would. */
@@ -43,7 +49,7 @@ meshContract('the links within one page, in a browser', () => {
 });
 
 meshContract('the links over data channels', () => {
-  const signaling = new PageSignaling();
+  const signaling = new InMemorySignaling();
   return {
     source: ({ id }) =>
       new SimplePeerSource(id, signaling.guest(id), new PlainClock(), simplePeerWebRtc),
@@ -52,8 +58,8 @@ meshContract('the links over data channels', () => {
 });
 
 function pairOverDataChannels(): [TestMember, TestMember] {
-  const signaling = new PageSignaling();
-  const [a, b] = newKeysInOrder(2).map(
+  const signaling = new InMemorySignaling();
+  const [a, b] = newSortedTestKeys(2).map(
     (keys) =>
       new TestMember(
         keys,
@@ -88,14 +94,14 @@ test('a connection that the browser closes at once is made again', async () => {
 
 test('the two ends of a data channel have one binding, and no two channels have the same', async () => {
   const bindings = async (): Promise<string[]> => {
-    const signaling = new PageSignaling();
-    const sources = newKeysInOrder(2).map(
+    const signaling = new InMemorySignaling();
+    const sources = newSortedTestKeys(2).map(
       ({ id }) => new SimplePeerSource(id, signaling.guest(id), new PlainClock(), simplePeerWebRtc),
     ) as [SimplePeerSource, SimplePeerSource];
     const found: string[] = [];
     for (const source of sources) source.onChannel(({ binding }) => found.push(binding));
     sources[0].dial(sources[1].self);
-    await until('both ends are open', () => found.length === 2);
+    await waitUntil('both ends are open', () => found.length === 2);
     for (const source of sources) source.close();
     return found;
   };
@@ -108,12 +114,12 @@ test('the two ends of a data channel have one binding, and no two channels have 
 });
 
 test('a flood of offers and dial requests makes only a few connections', () => {
-  const [lower, higher] = newKeysInOrder(2) as [Keys, Keys];
+  const [lower, higher] = newSortedTestKeys(2) as [TestKeys, TestKeys];
   for (const [self, from] of [
     [lower.id, higher.id],
     [higher.id, lower.id],
   ] as const) {
-    const signaling = new PageSignaling();
+    const signaling = new InMemorySignaling();
     const guest = signaling.guest(self);
     const source = new SimplePeerSource(self, guest, new PlainClock(), simplePeerWebRtc);
     let requests = 0;
@@ -121,7 +127,7 @@ test('a flood of offers and dial requests makes only a few connections', () => {
     const before = connections.length;
     for (let i = 0; i < 200; i++) {
       const attempt = i.toString(16).padStart(16, '0');
-      for (const signal of [{ type: 'offer', sdp: 'v=0' }, { type: 'knock' }]) {
+      for (const signal of [{ type: 'offer', sdp: 'v=0' }, { type: 'dialRequest' }]) {
         guest.receive(from, JSON.stringify({ attempt, signal }));
       }
       guest.receive(from, '{}');
@@ -161,10 +167,10 @@ async function bareChannels(): Promise<[RTCDataChannel, RTCDataChannel]> {
 }
 
 test('a round trip over a link costs little more than over a bare data channel', async () => {
-  const bytes = new Uint8Array(pattern(200, 1));
+  const bytes = new Uint8Array(patternBytes(200, 1));
   const [near, far] = await bareChannels();
   far.onmessage = ({ data }: MessageEvent<ArrayBuffer>) => far.send(data);
-  await until('it is open', () => near.readyState === 'open');
+  await waitUntil('it is open', () => near.readyState === 'open');
   let answered: () => void = () => undefined;
   const next = (): Promise<void> => new Promise((resolve) => (answered = resolve));
   near.onmessage = () => answered();
@@ -175,7 +181,7 @@ test('a round trip over a link costs little more than over a bare data channel',
   b.mesh.onSections((from, sections) => void b.mesh.send(from, sections));
   a.mesh.onSections(() => answered());
   const linked = (): Promise<number> =>
-    roundTrip(() => void a.mesh.send(b.id, [section('consensus', bytes)]), next);
+    roundTrip(() => void a.mesh.send(b.id, [sectionOfKind('consensus', bytes)]), next);
 
   // The best of many short series, since this machine has other work.
   let best = { bareMs: Infinity, linkMs: Infinity };

@@ -1,47 +1,47 @@
 import fc from 'fast-check';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { noFault, type LinkFault } from '#runtime/controls/link-fault.ts';
+import { noLinkFault, type LinkFault } from '#runtime/controls/link-fault.ts';
 import { FaultyMesh } from '#runtime/mesh/faults.ts';
-import type { Section, SectionKind } from '#runtime/mesh/transport.ts';
-import { Random } from '#runtime/simulator/random.ts';
-import { BareWire, up } from './bare-wire.ts';
+import type { FrameSection, FrameSectionKind } from '#runtime/mesh/transport.ts';
+import { SeededRandom } from '#runtime/simulator/random.ts';
+import { FakeMeshTransport, upLinkStatus } from './fake-mesh-transport.ts';
 import { ManualClock } from './manual-clock.ts';
-import { newKeys, section } from './members.ts';
+import { newTestKeys, sectionOfKind } from './test-member.ts';
 import { nonEmpty } from '../../setup/present.ts';
 
-const self = newKeys().id;
-const ana = newKeys().id;
-const ben = newKeys().id;
+const self = newTestKeys().id;
+const ana = newTestKeys().id;
+const ben = newTestKeys().id;
 
 interface Setting {
   readonly clock: ManualClock;
-  readonly wire: BareWire;
+  readonly wire: FakeMeshTransport;
   readonly mesh: FaultyMesh;
 }
 
 function newSetting(seed = 1): Setting {
   const clock = new ManualClock();
-  const wire = new BareWire(clock, self, [ana, ben]);
-  const drawn = new Random(seed, 'mesh');
+  const wire = new FakeMeshTransport(clock, self, [ana, ben]);
+  const drawn = new SeededRandom(seed, 'mesh');
   const random = (): number => drawn.next() / 2 ** 32;
   return { clock, wire, mesh: new FaultyMesh(wire, { clock, random }) };
 }
 
 let clock: ManualClock;
-let wire: BareWire;
+let wire: FakeMeshTransport;
 let mesh: FaultyMesh;
 beforeEach(() => {
   ({ clock, wire, mesh } = newSetting());
 });
 
-const one = (number: number, kind: SectionKind = 'consensus'): Section =>
-  section(kind, new Uint8Array([number]));
+const one = (number: number, kind: FrameSectionKind = 'consensus'): FrameSection =>
+  sectionOfKind(kind, new Uint8Array([number]));
 const all = ['room', 'consensus', 'request', 'reply', 'trace'] as const;
 const numbers = (): number[] => wire.sent.map(({ number }) => number);
 
 /** Changes some faults of the link to Ana. */
 function changeFault(changes: Partial<LinkFault>): void {
-  const before = mesh.ownFaults.find(({ peer }) => peer === ana) ?? noFault(ana);
+  const before = mesh.ownFaults.find(({ peer }) => peer === ana) ?? noLinkFault(ana);
   mesh.setFault({ ...before, ...changes });
 }
 
@@ -90,7 +90,7 @@ describe('without faults', () => {
   });
 
   test('a shorter delay also holds for sections in flight, and the base delay stays', () => {
-    mesh.setFlight(600);
+    mesh.setBaseDelay(600);
     changeFault({ delayMs: 10_000 });
     mesh.send(ana, [one(1)]);
     clock.advance(100);
@@ -122,17 +122,17 @@ describe('cuts', () => {
   });
 
   test('an outgoing cut lets everything in, and the other way round', () => {
-    const heard: SectionKind[][] = [];
-    mesh.onSections((_from, sections) => heard.push(sections.map(({ kind }) => kind)));
+    const received: FrameSectionKind[][] = [];
+    mesh.onSections((_from, sections) => received.push(sections.map(({ kind }) => kind)));
     const sections = all.map((kind, i) => one(i, kind));
     changeFault({ cut: 'out' });
-    wire.hear(ana, sections);
+    wire.emitSections(ana, sections);
     changeFault({ cut: 'in' });
-    wire.hear(ana, sections);
-    wire.hear(ana, [one(1)]);
-    wire.hear(ben, [one(1)]);
+    wire.emitSections(ana, sections);
+    wire.emitSections(ana, [one(1)]);
+    wire.emitSections(ben, [one(1)]);
     mesh.send(ana, [one(7)]);
-    expect(heard).toEqual([[...all], ['room'], ['consensus']]);
+    expect(received).toEqual([[...all], ['room'], ['consensus']]);
     expect(numbers()).toEqual([7]);
     expect(mesh.counters(ana).dropped).toBe(5);
   });
@@ -196,7 +196,7 @@ describe('delay', () => {
   });
 
   test('the delay of the timing profile applies to every peer and is no fault', () => {
-    mesh.setFlight(600);
+    mesh.setBaseDelay(600);
     mesh.send(ana, [one(1), one(2, 'room'), one(3, 'trace')]);
     mesh.send(ben, [one(4)]);
     expect(numbers()).toEqual([2, 3]);
@@ -208,9 +208,9 @@ describe('delay', () => {
   });
 
   test('sections in flight to a closed page do not reach the next one', () => {
-    mesh.setFlight(600);
+    mesh.setBaseDelay(600);
     mesh.send(ana, [one(1)]);
-    wire.tell(up(ana, 2));
+    wire.emitLink(upLinkStatus(ana, 2));
     mesh.send(ana, [one(2)]);
     clock.advance(1_000);
     expect(numbers()).toEqual([2]);
@@ -218,7 +218,7 @@ describe('delay', () => {
   });
 
   test('nothing is held for a peer without a link', () => {
-    wire.tell({ ...up(ana), state: 'down' });
+    wire.emitLink({ ...upLinkStatus(ana), state: 'down' });
     changeFault({ delayMs: 10 });
     expect(mesh.send(ana, [one(1)])).toBe('no-link');
   });

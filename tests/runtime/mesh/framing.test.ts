@@ -1,22 +1,22 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { bye, byeReason } from '#runtime/mesh/control.ts';
+import { encodeBye, decodeByeReason } from '#runtime/mesh/control-frames.ts';
 import {
-  Assemblers,
+  ChunkAssemblerPool,
   frameType,
   packSections,
   unpackSections,
   type Bytes,
 } from '#runtime/mesh/framing.ts';
-import { farewells } from '#runtime/mesh/close-reasons.ts';
+import { linkCloseReasons } from '#runtime/mesh/close-reasons.ts';
 import { decodeHello } from '#runtime/mesh/hello.ts';
 import { meshLimits } from '#runtime/mesh/limits.ts';
-import { parseIntroduction } from '#runtime/mesh/signaling.ts';
-import type { Section, SectionKind } from '#runtime/mesh/transport.ts';
-import { pattern, section } from './members.ts';
+import { parseNegotiationStep } from '#runtime/mesh/signaling.ts';
+import type { FrameSection, FrameSectionKind } from '#runtime/mesh/transport.ts';
+import { patternBytes, sectionOfKind } from './test-member.ts';
 import { nonEmpty } from '../../setup/present.ts';
 
-const kinds: readonly SectionKind[] = [
+const kinds: readonly FrameSectionKind[] = [
   'room',
   'consensus',
   'request',
@@ -28,9 +28,9 @@ const kinds: readonly SectionKind[] = [
 ];
 
 /** The sections that a receiver gets from frames; `bad` counts malformed ones. */
-function receive(frames: readonly Uint8Array[]): { sections: Section[]; bad: number } {
-  const assembler = new Assemblers().create();
-  const sections: Section[] = [];
+function receive(frames: readonly Uint8Array[]): { sections: FrameSection[]; bad: number } {
+  const assembler = new ChunkAssemblerPool().create();
+  const sections: FrameSection[] = [];
   let bad = 0;
   for (const frame of frames) {
     if (frame[0] === frameType.sections) {
@@ -46,7 +46,7 @@ function receive(frames: readonly Uint8Array[]): { sections: Section[]; bad: num
   return { sections, bad };
 }
 
-const plain = (sections: readonly Section[]): unknown =>
+const plain = (sections: readonly FrameSection[]): unknown =>
   sections.map(({ kind, bytes }) => [kind, Buffer.from(bytes).toString('hex')]);
 
 describe('frames', () => {
@@ -58,7 +58,7 @@ describe('frames', () => {
           fc.oneof(fc.nat(300), fc.integer({ min: 16_370, max: 16_400 }), fc.nat(50_000)),
           fc.nat(255),
         )
-        .map(([size, seed]) => pattern(size, seed)),
+        .map(([size, seed]) => patternBytes(size, seed)),
     });
     fc.assert(
       fc.property(fc.array(anySection, { maxLength: 12 }), (sections) => {
@@ -75,7 +75,7 @@ describe('frames', () => {
   });
 
   test('small sections share a frame, and are not copied when they arrive', () => {
-    const frames = packSections(kinds.map((kind, i) => section(kind, pattern(50, i))));
+    const frames = packSections(kinds.map((kind, i) => sectionOfKind(kind, patternBytes(50, i))));
     expect(frames).toHaveLength(1);
     const frame = frames[0] as Bytes;
     expect(
@@ -84,8 +84,8 @@ describe('frames', () => {
   });
 
   test('chunks are joined even if another kind overtakes them', () => {
-    const large = packSections([section('consensus', pattern(50_000, 1))]);
-    const urgent = packSections([section('room', pattern(40_000, 2))]);
+    const large = packSections([sectionOfKind('consensus', patternBytes(50_000, 1))]);
+    const urgent = packSections([sectionOfKind('room', patternBytes(40_000, 2))]);
     const [first, ...rest] = large as [Bytes, ...Bytes[]];
     const { sections, bad } = receive([first, ...urgent, ...rest]);
     expect(bad).toBe(0);
@@ -106,7 +106,8 @@ describe('frames', () => {
         const carried = frames.reduce((sum, { byteLength }) => sum + byteLength, 0);
         const made = sections.reduce((sum, { bytes }) => sum + bytes.byteLength, 0);
         expect(made).toBeLessThanOrEqual(carried);
-        for (const frame of frames) [decodeHello(frame), byeReason(frame)].forEach(() => undefined);
+        for (const frame of frames)
+          [decodeHello(frame), decodeByeReason(frame)].forEach(() => undefined);
       }),
       { numRuns: 500 },
     );
@@ -143,31 +144,34 @@ describe('frames', () => {
   });
 
   test('after a broken section the next one of its kind is whole again', () => {
-    const [, , ...broken] = packSections([section('consensus', pattern(60_000, 1))]);
+    const [, , ...broken] = packSections([sectionOfKind('consensus', patternBytes(60_000, 1))]);
     const { sections, bad } = receive([
       ...broken,
-      ...packSections([section('consensus', pattern(40_000, 2))]),
+      ...packSections([sectionOfKind('consensus', patternBytes(40_000, 2))]),
     ]);
     expect(bad).toBe(broken.length);
-    expect(plain(sections)).toEqual(plain([section('consensus', pattern(40_000, 2))]));
+    expect(plain(sections)).toEqual(plain([sectionOfKind('consensus', patternBytes(40_000, 2))]));
   });
 });
 
 describe('the reason of a goodbye', () => {
   test('comes back as it was', () => {
-    expect(farewells.map((reason) => byeReason(bye(reason)))).toEqual(farewells);
+    expect(linkCloseReasons.map((reason) => decodeByeReason(encodeBye(reason)))).toEqual(
+      linkCloseReasons,
+    );
   });
 
   test('[T6] is never a text of the peer', () => {
-    const [type = 0] = bye('it left the room');
-    expect(byeReason(Uint8Array.of(type, ...new TextEncoder().encode('RUDE')))).toBe(null);
-    expect(byeReason(Uint8Array.of(type, farewells.length))).toBe(null);
+    const [type = 0] = encodeBye('it left the room');
+    expect(decodeByeReason(Uint8Array.of(type, ...new TextEncoder().encode('RUDE')))).toBe(null);
+    expect(decodeByeReason(Uint8Array.of(type, linkCloseReasons.length))).toBe(null);
   });
 });
 
 test('only steps of a negotiation are accepted from the signaling server', () => {
   const attempt = '0123456789abcdef';
-  const take = (signal: unknown): unknown => parseIntroduction(JSON.stringify({ attempt, signal }));
+  const take = (signal: unknown): unknown =>
+    parseNegotiationStep(JSON.stringify({ attempt, signal }));
   expect(take({ type: 'offer', sdp: 'v=0' })).not.toBe(null);
   expect(take({ type: 'renegotiate', renegotiate: true })).toBe(null);
   expect(take({ type: 'transceiverRequest', transceiverRequest: { kind: 'video' } })).toBe(null);
@@ -175,12 +179,12 @@ test('only steps of a negotiation are accepted from the signaling server', () =>
   expect(
     take({ type: 'candidate', candidate: { candidate: '', sdpMLineIndex: 1e9, sdpMid: '' } }),
   ).toBe(null);
-  expect(parseIntroduction('{"__proto__":{}}')).toBe(null);
-  expect(parseIntroduction('[')).toBe(null);
+  expect(parseNegotiationStep('{"__proto__":{}}')).toBe(null);
+  expect(parseNegotiationStep('[')).toBe(null);
 });
 
 test('[T5] unfinished sections of many peers are bounded in sum, and a smaller one still arrives', () => {
-  const assemblers = new Assemblers();
+  const assemblers = new ChunkAssemblerPool();
   const framesOf = (size: number) => packSections([{ kind: 'room', bytes: new Uint8Array(size) }]);
   const honest = assemblers.create();
   const [first, last] = framesOf(20_000) as [Uint8Array, Uint8Array];
@@ -192,6 +196,6 @@ test('[T5] unfinished sections of many peers are bounded in sum, and a smaller o
       true,
     );
   }
-  expect(assemblers.keptBytes).toBeLessThanOrEqual(meshLimits.unfinishedBytesMax);
+  expect(assemblers.bufferedBytes).toBeLessThanOrEqual(meshLimits.unfinishedBytesMax);
   expect(honest.add(last).type).toBe('section');
 });

@@ -1,17 +1,17 @@
 /** A tab of its own for closing-tab.browser.test.ts: one member that says goodbye when its page closes. */
-import { SimplePeerSource } from '#runtime/mesh/webrtc/simple-peer.ts';
+import { SimplePeerSource } from '#runtime/mesh/webrtc/simple-peer-source.ts';
 import { PlainClock } from '#runtime/tab/clock.ts';
 import { simplePeerWebRtc } from '#runtime/mesh/webrtc/simple-peer-channel.ts';
-import { newKeys, TestMember } from './members.ts';
-import type { PageSignaling } from './page-signaling.ts';
+import { newTestKeys, TestMember } from './test-member.ts';
+import type { InMemorySignaling } from './in-memory-signaling.ts';
 
 export interface GuestWindow extends Window {
-  readonly signaling: PageSignaling;
+  readonly signaling: InMemorySignaling;
   arrived(guest: TestMember): void;
 }
 
 const host = window.parent as unknown as GuestWindow;
-const keys = newKeys();
+const keys = newTestKeys();
 const source = new SimplePeerSource(
   keys.id,
   host.signaling.guest(keys.id),

@@ -10,23 +10,23 @@ import {
   encodeHello,
   encodeProof,
   newHello,
-  proofMessage,
-  type Hello,
+  handshakeProofMessage,
+  type HandshakeHello,
 } from '#runtime/mesh/hello.ts';
 import { meshLimits } from '#runtime/mesh/limits.ts';
 import { LoopbackHub } from '#runtime/mesh/loopback.ts';
 import { PlainClock, type Clock } from '#runtime/tab/clock.ts';
 import { ManualClock } from './manual-clock.ts';
-import { newKeysInOrder, verify, type Keys } from './members.ts';
-import { settled, until } from './until.ts';
+import { newSortedTestKeys, verifyEd25519, type TestKeys } from './test-member.ts';
+import { flushPendingTasks, waitUntil } from './wait-until.ts';
 import { createPorts } from './ports.ts';
 
-let a: Keys;
-let b: Keys;
-let mallory: Keys;
+let a: TestKeys;
+let b: TestKeys;
+let mallory: TestKeys;
 
 beforeEach(() => {
-  [a, b, mallory] = newKeysInOrder(3) as [Keys, Keys, Keys];
+  [a, b, mallory] = newSortedTestKeys(3) as [TestKeys, TestKeys, TestKeys];
 });
 
 /** Both ends of one channel that `from` dials to `to`. */
@@ -36,15 +36,15 @@ async function channelPair(from: MemberId, to: MemberId): Promise<[Channel, Chan
   const ends: (Channel | undefined)[] = [];
   sources.forEach((source, i) => source.onChannel((channel) => (ends[i] = channel)));
   sources[0].dial(to);
-  await until('the channel is open', () => ends[0] !== undefined && ends[1] !== undefined);
+  await waitUntil('the channel is open', () => ends[0] !== undefined && ends[1] !== undefined);
   return ends as [Channel, Channel];
 }
 
-function options(keys: Keys, overrides: Partial<HandshakeOptions> = {}): HandshakeOptions {
+function options(keys: TestKeys, overrides: Partial<HandshakeOptions> = {}): HandshakeOptions {
   return {
     room: 'ABCDEF',
     signer: keys,
-    verify,
+    verify: verifyEd25519,
     incarnation: 1,
     admits: () => true,
     clock: new PlainClock(),
@@ -139,13 +139,13 @@ describe('the hello', () => {
 
   test('a proof of an earlier handshake is refused', async () => {
     const hello = newHello(b.publicKey, { incarnation: 1 });
-    const sign = async (peer: Hello): Promise<Uint8Array> =>
-      b.sign(proofMessage({ room: 'ABCDEF', binding: '', self: hello, peer }, b.id));
+    const sign = async (peer: HandshakeHello): Promise<Uint8Array> =>
+      b.sign(handshakeProofMessage({ room: 'ABCDEF', binding: '', self: hello, peer }, b.id));
     let recorded: Uint8Array | undefined;
     const answer = (frame: Uint8Array, channel: Channel): void => {
       if (frame[0] !== frameType.hello) return;
       channel.send(encodeHello(hello));
-      const peer = decodeHello(frame) as Hello;
+      const peer = decodeHello(frame) as HandshakeHello;
       void (async () => {
         recorded ??= await sign(peer);
         channel.send(encodeProof(recorded));
@@ -165,12 +165,14 @@ describe('the hello', () => {
       if (frame[0] === frameType.ready) taken = true;
       if (frame[0] !== frameType.hello) return;
       other.send(encodeHello(hello));
-      const peer = decodeHello(frame) as Hello;
+      const peer = decodeHello(frame) as HandshakeHello;
       const introduction = { room: 'ABCDEF', binding: '', self: hello, peer };
-      void b.sign(proofMessage(introduction, b.id)).then((proof) => other.send(encodeProof(proof)));
+      void b
+        .sign(handshakeProofMessage(introduction, b.id))
+        .then((proof) => other.send(encodeProof(proof)));
     });
     const result = shake(mine, options(a, { clock }));
-    await until('the proof was taken', () => taken);
+    await waitUntil('the proof was taken', () => taken);
     clock.advance(meshLimits.stepTimeoutMs);
     expect(await result).toMatchObject({ why: 'it did not introduce itself in time' });
   });
@@ -184,9 +186,9 @@ describe('the hello', () => {
     const result = shake(mine, options(a, { clock })).finally(() => (over = true));
     clock.advance(meshLimits.stepTimeoutMs - 1);
     other.send(encodeHello(newHello(b.publicKey, { incarnation: 1 })));
-    await until('its hello was taken', () => taken);
+    await waitUntil('its hello was taken', () => taken);
     clock.advance(meshLimits.stepTimeoutMs - 1);
-    await settled();
+    await flushPendingTasks();
     expect(over).toBe(false);
     clock.advance(1);
     expect(await result).toMatchObject({ why: 'it did not introduce itself in time' });
@@ -195,7 +197,7 @@ describe('the hello', () => {
   test('a stranger that stays silent is dropped', async () => {
     const clock = new ManualClock();
     const result = meetByHand(() => undefined, clock);
-    await until('the handshake has begun', () => clock.pending === 1);
+    await waitUntil('the handshake has begun', () => clock.pending === 1);
     clock.advance(meshLimits.stepTimeoutMs);
     expect(await result).toMatchObject({ why: 'it did not introduce itself in time' });
   });

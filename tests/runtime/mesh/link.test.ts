@@ -1,26 +1,26 @@
 import fc from 'fast-check';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { bye } from '#runtime/mesh/control.ts';
-import { Assemblers, packSections } from '#runtime/mesh/framing.ts';
+import { encodeBye } from '#runtime/mesh/control-frames.ts';
+import { ChunkAssemblerPool, packSections } from '#runtime/mesh/framing.ts';
 import { meshLimits } from '#runtime/mesh/limits.ts';
-import { Link, unmetered } from '#runtime/mesh/link.ts';
-import { HeldChannel } from './held-channel.ts';
+import { PeerLink, unlimitedLinkMeter } from '#runtime/mesh/link.ts';
+import { ManualChannel } from './manual-channel.ts';
 import { ManualClock } from './manual-clock.ts';
-import { newKeys, pattern, section } from './members.ts';
+import { newTestKeys, patternBytes, sectionOfKind } from './test-member.ts';
 
 const heartbeatMs = meshLimits.heartbeatMs.small;
 let clock: ManualClock;
-let channel: HeldChannel;
-let link: Link;
+let channel: ManualChannel;
+let link: PeerLink;
 let events: string[];
 
 beforeEach(() => {
   clock = new ManualClock();
-  channel = new HeldChannel();
+  channel = new ManualChannel();
   events = [];
-  const { publicKey, id } = newKeys();
-  const context = { clock, meter: unmetered, assemblers: new Assemblers() };
-  link = new Link({ id, publicKey, incarnation: 1 }, channel, context, {
+  const { publicKey, id } = newTestKeys();
+  const context = { clock, meter: unlimitedLinkMeter, assemblers: new ChunkAssemblerPool() };
+  link = new PeerLink({ id, publicKey, incarnation: 1 }, channel, context, {
     sections: (sections) => events.push(`sections ${sections.length}`),
     changed: () => events.push(link.state),
     ended: (how, why) => events.push(`${how}: ${why}`),
@@ -30,7 +30,7 @@ beforeEach(() => {
 function tickFor(ms: number): void {
   for (let passed = 0; passed < ms; passed += meshLimits.tickMs) {
     clock.advance(meshLimits.tickMs);
-    link.tick({ pace: 'on-time', heartbeatMs });
+    link.tick({ timing: 'on-time', heartbeatMs });
     channel.drain();
   }
 }
@@ -39,26 +39,29 @@ const kindsSent = (): unknown[] => channel.sent.map((frame) => frame[1]);
 
 describe('sending', () => {
   test('if nothing is queued, a send is on the channel when the call returns', () => {
-    link.send([section('consensus', pattern(10, 0))]);
+    link.send([sectionOfKind('consensus', patternBytes(10, 0))]);
     expect(channel.sent).toHaveLength(1);
   });
 
   test('a second trace waits until the channel is empty', () => {
-    link.send([section('trace', pattern(10, 0))]);
-    expect(link.send([section('trace', pattern(10, 1))])).toBe('backpressure');
+    link.send([sectionOfKind('trace', patternBytes(10, 0))]);
+    expect(link.send([sectionOfKind('trace', patternBytes(10, 1))])).toBe('backpressure');
     expect(channel.sent).toHaveLength(1);
     expect(channel.threshold).toBe(0);
-    link.send([section('consensus', pattern(10, 2))]);
-    link.send([section('room', pattern(10, 3))]);
+    link.send([sectionOfKind('consensus', patternBytes(10, 2))]);
+    link.send([sectionOfKind('room', patternBytes(10, 3))]);
     channel.drain();
     expect(kindsSent()).toEqual([4, 1, 0, 4]);
   });
 
   test('room goes before consensus and consensus before traces, whatever the order of sending', () => {
-    for (let i = 0; i < 20; i++) link.send([section('consensus', pattern(16_000, 0))]);
+    for (let i = 0; i < 20; i++) link.send([sectionOfKind('consensus', patternBytes(16_000, 0))]);
     const direct = channel.sent.length;
-    link.send([section('trace', pattern(10, 1)), section('request', pattern(10, 0))]);
-    link.send([section('room', pattern(10, 0))]);
+    link.send([
+      sectionOfKind('trace', patternBytes(10, 1)),
+      sectionOfKind('request', patternBytes(10, 0)),
+    ]);
+    link.send([sectionOfKind('room', patternBytes(10, 0))]);
     while (channel.bufferedAmount > 0) channel.drain();
     const waited = kindsSent().slice(direct);
     expect(waited[0]).toBe(0);
@@ -67,13 +70,16 @@ describe('sending', () => {
   });
 
   test('a waiting trace does not slow down the sender of consensus', () => {
-    link.send([section('consensus', pattern(10, 0))]);
-    const both = [section('consensus', pattern(10, 0)), section('trace', pattern(10, 0))];
+    link.send([sectionOfKind('consensus', patternBytes(10, 0))]);
+    const both = [
+      sectionOfKind('consensus', patternBytes(10, 0)),
+      sectionOfKind('trace', patternBytes(10, 0)),
+    ];
     expect(link.send(both)).toBe('queued');
   });
 
   test('a flood of traces is limited and counted', () => {
-    for (let i = 0; i < 40; i++) link.send([section('trace', pattern(16_000, i))]);
+    for (let i = 0; i < 40; i++) link.send([sectionOfKind('trace', patternBytes(16_000, i))]);
     expect(link.droppedFrames).toBeGreaterThan(0);
     expect(link.bufferedBytes).toBeLessThan(meshLimits.traceQueueBytesMax + 32_768);
   });
@@ -90,8 +96,10 @@ describe('heartbeats', () => {
     expect(events).toEqual([]);
     tickFor(meshLimits.tickMs);
     expect(events).toEqual(['suspect']);
-    expect(link.send([section('consensus', pattern(1, 0))])).toBe('queued');
-    channel.inlet.receive(packSections([section('consensus', pattern(1, 0))])[0] as Uint8Array);
+    expect(link.send([sectionOfKind('consensus', patternBytes(1, 0))])).toBe('queued');
+    channel.inbox.receive(
+      packSections([sectionOfKind('consensus', patternBytes(1, 0))])[0] as Uint8Array,
+    );
     expect(events).toEqual(['suspect', 'up', 'sections 1']);
   });
 
@@ -99,12 +107,12 @@ describe('heartbeats', () => {
     tickFor(meshLimits.downAfterMs);
     expect(events.at(-1)).toBe('failed: silent for 20 s');
     expect(channel.closed).toBe(true);
-    expect(link.send([section('consensus', pattern(1, 0))])).toBe('no-link');
+    expect(link.send([sectionOfKind('consensus', patternBytes(1, 0))])).toBe('no-link');
   });
 
   test('a page that slept itself does not blame the others', () => {
     clock.oversleep(60_000);
-    link.tick({ pace: 'late', heartbeatMs });
+    link.tick({ timing: 'late', heartbeatMs });
     expect(events).toEqual([]);
     tickFor(meshLimits.suspectAfterMs);
     expect(events).toEqual(['suspect']);
@@ -113,9 +121,9 @@ describe('heartbeats', () => {
   test('the round trip is measured by the answer to its own ping', () => {
     tickFor(1_000);
     clock.advance(30);
-    channel.inlet.receive(new Uint8Array([4, 99, 0, 0, 0]));
+    channel.inbox.receive(new Uint8Array([4, 99, 0, 0, 0]));
     expect(link.roundTripMs).toBe(null);
-    channel.inlet.receive(new Uint8Array([4, 1, 0, 0, 0]));
+    channel.inbox.receive(new Uint8Array([4, 1, 0, 0, 0]));
     expect(link.roundTripMs).toBe(30);
   });
 
@@ -123,10 +131,10 @@ describe('heartbeats', () => {
     for (let second = 0; second < 12; second++) {
       tickFor(heartbeatMs - meshLimits.tickMs);
       clock.advance(meshLimits.tickMs);
-      channel.inlet.receive(new Uint8Array([3, second, 0, 0, 0]));
-      link.tick({ pace: 'on-time', heartbeatMs });
+      channel.inbox.receive(new Uint8Array([3, second, 0, 0, 0]));
+      link.tick({ timing: 'on-time', heartbeatMs });
       const asked = channel.sent.findLast((frame) => frame[0] === 3);
-      if (asked) channel.inlet.receive(new Uint8Array([4, ...asked.subarray(1)]));
+      if (asked) channel.inbox.receive(new Uint8Array([4, ...asked.subarray(1)]));
     }
     expect(channel.sent.filter((frame) => frame[0] === 4)).toHaveLength(12);
     expect(channel.sent.filter((frame) => frame[0] === 3)).toHaveLength(2);
@@ -138,21 +146,23 @@ describe('heartbeats', () => {
   });
 
   test('a ping is answered at once', () => {
-    channel.inlet.receive(new Uint8Array([3, 7, 0, 0, 0]));
+    channel.inbox.receive(new Uint8Array([3, 7, 0, 0, 0]));
     expect(channel.sent).toEqual([new Uint8Array([4, 7, 0, 0, 0])]);
   });
 
   test('a ping is not added to a full channel', () => {
     channel.bufferedAmount = meshLimits.channelBytesMax;
-    channel.inlet.receive(new Uint8Array([3, 7, 0, 0, 0]));
+    channel.inbox.receive(new Uint8Array([3, 7, 0, 0, 0]));
     expect(channel.sent).toEqual([]);
   });
 });
 
 describe('what comes in', () => {
   test('after a goodbye nothing more is received', () => {
-    channel.inlet.receive(bye('it left the room'));
-    channel.inlet.receive(packSections([section('consensus', pattern(1, 0))])[0] as Uint8Array);
+    channel.inbox.receive(encodeBye('it left the room'));
+    channel.inbox.receive(
+      packSections([sectionOfKind('consensus', patternBytes(1, 0))])[0] as Uint8Array,
+    );
     expect(events).toEqual(['said-bye: it left the room']);
   });
 
@@ -166,7 +176,7 @@ describe('what comes in', () => {
     fc.assert(
       fc.property(anyFrame, (frame) => {
         const before = link.receivedFrames;
-        channel.inlet.receive(frame);
+        channel.inbox.receive(frame);
         expect(link.receivedFrames).toBe(before + 1);
         channel.bufferedAmount = 0;
       }),
@@ -180,7 +190,7 @@ describe('what comes in', () => {
     // Well-formed but for its size: kind 1, length 0x4000.
     const frame = new Uint8Array(4 + 0x4000);
     frame.set([1, 1, 0x00, 0x40]);
-    channel.inlet.receive(frame);
+    channel.inbox.receive(frame);
     expect([link.badFrames, events]).toEqual([1, []]);
   });
 });
@@ -188,12 +198,12 @@ describe('what comes in', () => {
 describe('a link that moves to a better channel', () => {
   const moved = new Uint8Array([9]);
   const frameOf = (text: string) =>
-    packSections([section('consensus', new TextEncoder().encode(text))])[0];
-  const arrive = (on: HeldChannel, frame: Uint8Array | undefined) =>
-    on.inlet.receive(frame ?? new Uint8Array());
+    packSections([sectionOfKind('consensus', new TextEncoder().encode(text))])[0];
+  const arrive = (on: ManualChannel, frame: Uint8Array | undefined) =>
+    on.inbox.receive(frame ?? new Uint8Array());
 
   test('says so in its last frame on the old one, and holds frames on the new one until the other end has too', () => {
-    const next = new HeldChannel();
+    const next = new ManualChannel();
     link.moveTo(next);
     expect(channel.sent.at(-1)).toEqual(moved);
     events = [];
@@ -207,7 +217,7 @@ describe('a link that moves to a better channel', () => {
   });
 
   test('holds nothing if the other end has moved first', () => {
-    const next = new HeldChannel();
+    const next = new ManualChannel();
     arrive(channel, moved);
     expect(channel.closed).toBe(false);
     link.moveTo(next);
@@ -218,7 +228,7 @@ describe('a link that moves to a better channel', () => {
   });
 
   test('waits only a limited time for the last frame on the old one', () => {
-    const next = new HeldChannel();
+    const next = new ManualChannel();
     link.moveTo(next);
     events = [];
     arrive(next, frameOf('held'));

@@ -4,32 +4,32 @@ import { LoopbackHub } from '#runtime/mesh/loopback.ts';
 import { Mesh } from '#runtime/mesh/mesh.ts';
 import { ManualClock } from './manual-clock.ts';
 import {
-  newKeys,
-  newKeysInOrder,
-  pattern,
-  section,
+  newTestKeys,
+  newSortedTestKeys,
+  patternBytes,
+  sectionOfKind,
   TestMember,
-  verify,
-  type Keys,
-} from './members.ts';
-import { settled, until, untilLinked } from './until.ts';
-import { WatchedSource } from './watched-source.ts';
+  verifyEd25519,
+  type TestKeys,
+} from './test-member.ts';
+import { flushPendingTasks, waitUntil, untilLinked } from './wait-until.ts';
+import { SpyChannelSource } from './spy-channel-source.ts';
 import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
 import { createPorts } from './ports.ts';
 
 let hub: LoopbackHub;
 let clock: ManualClock;
-let lower: Keys;
-let higher: Keys;
-let source: WatchedSource;
+let lower: TestKeys;
+let higher: TestKeys;
+let source: SpyChannelSource;
 let a: TestMember;
 let others: TestMember[];
 
 beforeEach(() => {
   hub = new LoopbackHub(createPorts());
   clock = new ManualClock();
-  [lower, higher] = newKeysInOrder(2) as [Keys, Keys];
-  source = new WatchedSource(hub.source(lower.id), clock);
+  [lower, higher] = newSortedTestKeys(2) as [TestKeys, TestKeys];
+  source = new SpyChannelSource(hub.source(lower.id), clock);
   // 0.5 leaves each pause unchanged.
   a = new TestMember(lower, source, { clock, random: () => 0.5 });
   others = [];
@@ -38,7 +38,7 @@ afterEach(() => {
   for (const { mesh } of [a, ...others]) mesh.leave('it left the room');
 });
 
-function comeIn(keys: Keys = higher, incarnation = 1): TestMember {
+function comeIn(keys: TestKeys = higher, incarnation = 1): TestMember {
   const member = new TestMember(keys, hub.source(keys.id), { incarnation });
   others.push(member);
   return member;
@@ -71,24 +71,24 @@ describe('dialling', () => {
     a.mesh.announce(higher.id);
     await untilLinked(a, b);
     b.mesh.leave('it left the room');
-    await until('it knows', () => a.link(higher.id)?.state === 'down');
+    await waitUntil('it knows', () => a.link(higher.id)?.state === 'down');
     clock.advance(60_000);
-    await settled();
+    await flushPendingTasks();
     expect(source.dialled).toHaveLength(1);
     const next = comeIn(higher, 2);
     a.mesh.announce(higher.id);
-    await until('the next page is linked', () => a.link(next)?.incarnation === 2);
+    await waitUntil('the next page is linked', () => a.link(next)?.incarnation === 2);
   });
 
   test('a peer whose early hello was refused is linked once it is admitted', async () => {
     let admits: true | CloseReason = 'it went to the room of its group';
     a.mesh.leave('its tab was closed or reloaded');
-    source = new WatchedSource(hub.source(lower.id), clock);
+    source = new SpyChannelSource(hub.source(lower.id), clock);
     source.openMs = 20;
     a = new TestMember(lower, source, { clock, admits: () => admits });
     const b = comeIn();
     a.mesh.announce(higher.id);
-    await until(
+    await waitUntil(
       'it is refused',
       () => a.link(higher.id)?.why === 'it went to the room of its group',
     );
@@ -99,13 +99,16 @@ describe('dialling', () => {
 
   test('a peer that is not admitted is not dialled until it is announced again', async () => {
     a.mesh.leave('its tab was closed or reloaded');
-    source = new WatchedSource(hub.source(lower.id), clock);
+    source = new SpyChannelSource(hub.source(lower.id), clock);
     a = new TestMember(lower, source, { clock, admits: () => 'the facilitator removed it' });
     comeIn();
     a.mesh.announce(higher.id);
-    await until('it was refused', () => a.link(higher.id)?.why === 'the facilitator removed it');
+    await waitUntil(
+      'it was refused',
+      () => a.link(higher.id)?.why === 'the facilitator removed it',
+    );
     clock.advance(60_000);
-    await settled();
+    await flushPendingTasks();
     expect(source.dialled).toHaveLength(1);
   });
 
@@ -121,7 +124,7 @@ describe('dialling', () => {
     a.mesh.announce(higher.id);
     clock.advance(2_000);
     hub.source(higher.id).requestDial(lower.id);
-    await settled();
+    await flushPendingTasks();
     expect(source.dialled).toHaveLength(1);
   });
 
@@ -131,7 +134,7 @@ describe('dialling', () => {
     await untilLinked(a, b);
     source.reach = 'late';
     hub.source(higher.id).requestDial(lower.id);
-    await until('it is dialled', () => source.dialled.length === 2);
+    await waitUntil('it is dialled', () => source.dialled.length === 2);
   });
 
   test('announcing a linked peer changes nothing', async () => {
@@ -152,7 +155,7 @@ describe('pages of one member', () => {
     await untilLinked(a, b);
     const old = comeIn(higher, 4);
     old.mesh.announce(lower.id);
-    await until('it was told', () => old.link(lower.id)?.state === 'down');
+    await waitUntil('it was told', () => old.link(lower.id)?.state === 'down');
     expect(old.link(lower.id)?.why).toContain('newer page');
     expect(a.link(higher.id)).toMatchObject({ state: 'up', incarnation: 5 });
   });
@@ -180,10 +183,10 @@ describe('silence', () => {
     clock.advance(meshLimits.redialFreshMs + 1);
     a.mesh.restart('at once');
     expect(source.dialled).toHaveLength(2);
-    await until('it is linked anew', () => a.statuses.length > before);
+    await waitUntil('it is linked anew', () => a.statuses.length > before);
     expect(a.statuses.slice(before).map(({ state }) => state)).toEqual(['up']);
-    expect(a.mesh.send(b.id, [section('consensus', pattern(1, 0))])).toBe('queued');
-    await until('it hears over the new one', () => b.received.length === 1);
+    expect(a.mesh.send(b.id, [sectionOfKind('consensus', patternBytes(1, 0))])).toBe('queued');
+    await waitUntil('it hears over the new one', () => b.received.length === 1);
   });
 
   test('after a change of network the side that does not dial asks to be dialled', async () => {
@@ -192,7 +195,7 @@ describe('silence', () => {
     await untilLinked(a, b);
     clock.advance(meshLimits.redialFreshMs + 1);
     b.mesh.restart('at once');
-    await until('the other end dials', () => source.dialled.length === 2);
+    await waitUntil('the other end dials', () => source.dialled.length === 2);
   });
 
   test('after sleep a link that answers is kept, and one that does not is replaced', async () => {
@@ -201,7 +204,7 @@ describe('silence', () => {
     await untilLinked(a, b);
     clock.oversleep(60_000);
     a.mesh.restart('unless it lives');
-    await settled();
+    await flushPendingTasks();
     clock.advance(meshLimits.probeMs);
     expect(source.dialled).toHaveLength(1);
     a.mesh.restart('unless it lives');
@@ -234,16 +237,16 @@ describe('silence', () => {
 
 describe('a mesh', () => {
   test('does not start with the key of another id', () => {
-    const { publicKey, sign } = newKeys();
+    const { publicKey, sign } = newTestKeys();
     const signer = { publicKey, sign };
     const wrong = {
       source: hub.source(lower.id),
       room: 'ABCDEF',
       signer,
-      verify,
+      verify: verifyEd25519,
       incarnation: 1,
       clock,
-      patience: clock,
+      timeoutClock: clock,
     };
     expect(() => new Mesh(wrong)).toThrow('not of this id');
   });
@@ -256,7 +259,7 @@ describe('a mesh', () => {
     expect(a.link(b)).toMatchObject({ state: 'down', why: 'it left the room' });
     clock.advance(60_000);
     a.mesh.announce(higher.id);
-    await settled();
+    await flushPendingTasks();
     expect(clock.pending).toBe(0);
     expect(source.dialled).toHaveLength(1);
   });
@@ -264,7 +267,7 @@ describe('a mesh', () => {
   test('remembers a limited number of peers, and forgets absent ones first', () => {
     source.reach = 'nobody';
     for (let i = 0; i < meshLimits.peersMax + 10; i++) {
-      const { id } = newKeys();
+      const { id } = newTestKeys();
       a.mesh.announce(id);
       if (i > 0) a.mesh.withdraw(id);
     }

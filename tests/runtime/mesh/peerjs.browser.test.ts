@@ -2,17 +2,20 @@
 import { afterAll, beforeAll, describe, expect, inject, test } from 'vitest';
 import { randomBytes, bytesToHex } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { claimLine, type PeerLine } from '#runtime/mesh/webrtc/peerjs-line.ts';
+import {
+  claimPeerId,
+  type PeerServerConnection,
+} from '#runtime/mesh/webrtc/peer-server-connection.ts';
 import { meshLimits } from '#runtime/mesh/limits.ts';
 import type { PeerCall } from '#runtime/mesh/webrtc/peerjs-call.ts';
-import { PeerJsSource, type Exchange } from '#runtime/mesh/webrtc/peerjs.ts';
+import { PeerJsSource, type PeerJsDialer } from '#runtime/mesh/webrtc/peerjs-source.ts';
 import { PlainClock, type Clock } from '#runtime/tab/clock.ts';
-import { codeAlphabet, peerIdOf } from '#signaling/rules/messages.ts';
+import { roomCodeAlphabet, peerIdOf } from '#signaling/rules/messages.ts';
 import { meshContract } from './contract.ts';
 import { ManualClock } from './manual-clock.ts';
-import { newKeysInOrder, type Keys } from './members.ts';
-import { settled, until } from './until.ts';
-import { PageSignaling } from './page-signaling.ts';
+import { newSortedTestKeys, type TestKeys } from './test-member.ts';
+import { flushPendingTasks, waitUntil } from './wait-until.ts';
+import { InMemorySignaling } from './in-memory-signaling.ts';
 
 const server = new URL(inject('peerServer'));
 const clock = new PlainClock();
@@ -30,47 +33,51 @@ afterAll(() => {
 });
 
 const newCode = (): string =>
-  [...randomBytes(6)].map((byte) => codeAlphabet[byte % codeAlphabet.length]).join('');
+  [...randomBytes(6)].map((byte) => roomCodeAlphabet[byte % roomCodeAlphabet.length]).join('');
 const newToken = (): string => bytesToHex(randomBytes(8));
 
-const lines: PeerLine[] = [];
+const connections: PeerServerConnection[] = [];
 afterAll(() => {
-  for (const line of lines) line.close();
+  for (const connection of connections) connection.close();
 });
 
-async function claim(id: string, token = newToken(), on: Clock = clock): Promise<PeerLine> {
-  const outcome = await claimLine({ server, id, token, iceServers: [], clock: on });
+async function claim(
+  id: string,
+  token = newToken(),
+  on: Clock = clock,
+): Promise<PeerServerConnection> {
+  const outcome = await claimPeerId({ server, id, token, iceServers: [], clock: on });
   if (!outcome.ok) throw new Error(outcome.why);
-  lines.push(outcome.line);
-  return outcome.line;
+  connections.push(outcome.connection);
+  return outcome.connection;
 }
 
 /** Free places, since the members of the contract suite speak at once. */
-const places: PeerLine[] = [];
+const places: PeerServerConnection[] = [];
 
 /** Where the members of one test are. If a member came twice, calls go to the later one. */
 class Directory {
-  readonly signaling = new PageSignaling();
+  readonly signaling = new InMemorySignaling();
   readonly #places = new Map<MemberId, string>();
 
   source(self: MemberId): PeerJsSource {
-    const line = places.pop();
-    if (!line) throw new Error('claim more places before the test');
-    this.#places.set(self, line.id);
-    const exchange: Exchange = {
+    const connection = places.pop();
+    if (!connection) throw new Error('claim more places before the test');
+    this.#places.set(self, connection.id);
+    const dialer: PeerJsDialer = {
       call: (peer) => {
         const to = this.#places.get(peer);
-        return to === undefined ? null : line.call(to, peer, { member: self });
+        return to === undefined ? null : connection.call(to, peer, { member: self });
       },
-      onCall(takes, called) {
-        line.onCall(
-          (_from, { member }) => takes(member),
+      onCall(accepts, called) {
+        connection.onCall(
+          (_from, { member }) => accepts(member),
           (call) => called(call),
         );
         return () => undefined;
       },
     };
-    return new PeerJsSource(self, { exchange, signaling: this.signaling.guest(self) }, clock);
+    return new PeerJsSource(self, { dialer, signaling: this.signaling.guest(self) }, clock);
   }
 }
 
@@ -91,22 +98,25 @@ describe('over PeerJS', () => {
 });
 
 describe('an id at a PeerServer', () => {
-  const self = newKeysInOrder(1)[0]?.id as MemberId;
+  const self = newSortedTestKeys(1)[0]?.id as MemberId;
 
-  async function pairOfLines(): Promise<[PeerLine, PeerLine]> {
+  async function connectedPair(): Promise<[PeerServerConnection, PeerServerConnection]> {
     const code = newCode();
     return [await claim(peerIdOf(code, 1), 'one'), await claim(peerIdOf(code, 2), 'other')];
   }
 
   /** One call from the first connection to the second, open at both ends. */
-  async function callBetween(one: PeerLine, other: PeerLine): Promise<PeerCall[]> {
+  async function callBetween(
+    one: PeerServerConnection,
+    other: PeerServerConnection,
+  ): Promise<PeerCall[]> {
     const open: PeerCall[] = [];
     const note = (call: PeerCall): void =>
       call.watch({ opened: () => open.push(call), failed: () => undefined, over: () => undefined });
     other.onCall(() => true, note);
     const call = one.call(other.id, null, { member: self });
     if (call) note(call);
-    await until('both ends are open', () => open.length === 2);
+    await waitUntil('both ends are open', () => open.length === 2);
     return open;
   }
 
@@ -114,7 +124,7 @@ describe('an id at a PeerServer', () => {
     const code = newCode();
     const id = peerIdOf(code, 1);
     const before = await claim(id, 'mine');
-    const stranger = await claimLine({ server, id, token: 'theirs', iceServers: [], clock });
+    const stranger = await claimPeerId({ server, id, token: 'theirs', iceServers: [], clock });
     expect(stranger).toMatchObject({ ok: false, taken: true });
     // The server has not noticed that the previous page is gone, and sends no OPEN.
     const after = await claim(id, 'mine');
@@ -127,13 +137,13 @@ describe('an id at a PeerServer', () => {
 
   test('a connection whose own messages do not come back counts as dead', async () => {
     const byHand = new ManualClock();
-    const line = await claim(peerIdOf(newCode(), 1), 'mine', byHand);
-    expect(await line.answers()).toBe(true);
+    const connection = await claim(peerIdOf(newCode(), 1), 'mine', byHand);
+    expect(await connection.answers()).toBe(true);
     // From here on it speaks with another socket.
-    const socket = rawSocket(line.id, 'mine');
-    await until('it is open', () => socket.readyState === WebSocket.OPEN);
-    const answers = line.answers();
-    await settled();
+    const socket = rawSocket(connection.id, 'mine');
+    await waitUntil('it is open', () => socket.readyState === WebSocket.OPEN);
+    const answers = connection.answers();
+    await flushPendingTasks();
     byHand.advance(meshLimits.echoTimeoutMs);
     expect(await answers).toBe(false);
     socket.close();
@@ -142,33 +152,33 @@ describe('an id at a PeerServer', () => {
   test('a missing server is reported in words', async () => {
     const nowhere = new URL('http://localhost:9/peerjs/');
     const id = peerIdOf(newCode(), 1);
-    const outcome = await claimLine({ server: nowhere, id, token: 't', iceServers: [], clock });
+    const outcome = await claimPeerId({ server: nowhere, id, token: 't', iceServers: [], clock });
     expect(outcome).toEqual({ ok: false, taken: false, why: 'The PeerServer does not answer.' });
   });
 
   test('a full server says so itself', async () => {
     const nowhere = new URL('not-a-peer-server/', server);
     const id = peerIdOf(newCode(), 1);
-    const outcome = await claimLine({ server: nowhere, id, token: 't', iceServers: [], clock });
+    const outcome = await claimPeerId({ server: nowhere, id, token: 't', iceServers: [], clock });
     expect(outcome).toMatchObject({ ok: false, taken: false });
   });
 
   test('a call to an id that nobody holds fails as soon as the server says so', async () => {
     const code = newCode();
-    const line = await claim(peerIdOf(code, 1));
+    const connection = await claim(peerIdOf(code, 1));
     let why = '';
-    const call = line.call(peerIdOf(code, 2), null, { member: self });
+    const call = connection.call(peerIdOf(code, 2), null, { member: self });
     call?.watch({
       opened: () => undefined,
       failed: (reason) => (why = reason),
       over: () => undefined,
     });
-    await until('it has failed', () => why !== '');
+    await waitUntil('it has failed', () => why !== '');
     expect(why).toBe('it is not at the PeerServer');
   });
 
   test('the two ends of a call have one binding, and no two calls have the same', async () => {
-    const [one, other] = await pairOfLines();
+    const [one, other] = await connectedPair();
     const first = await callBetween(one, other);
     const second = await callBetween(one, other);
     const [a, b, c, d] = [...first, ...second].map(({ binding }) => binding);
@@ -179,35 +189,35 @@ describe('an id at a PeerServer', () => {
   });
 
   test('a channel stays open without the server, and whatever the server says about its other end', async () => {
-    const [one, other] = await pairOfLines();
+    const [one, other] = await connectedPair();
     const [near, far] = (await callBetween(one, other)) as [PeerCall, PeerCall];
     const socket = rawSocket(one.id, 'one');
-    await until('it is open', () => socket.readyState === WebSocket.OPEN);
+    await waitUntil('it is open', () => socket.readyState === WebSocket.OPEN);
     socket.send(JSON.stringify({ type: 'LEAVE', dst: other.id }));
     // Messages arrive in order: once the OFFER is here, the LEAVE was handled.
     socket.send(JSON.stringify({ type: 'OFFER', dst: other.id, payload: {} }));
-    await until('it has come', () => other.badMessages === 1);
+    await waitUntil('it has come', () => other.badMessages === 1);
     socket.close();
     one.close();
     other.close();
-    const heard: Uint8Array[] = [];
-    far.onMessage((bytes) => heard.push(bytes));
+    const received: Uint8Array[] = [];
+    far.onMessage((bytes) => received.push(bytes));
     near.send(new Uint8Array([7]));
-    await until('it is heard', () => heard.length === 1);
+    await waitUntil('it is heard', () => received.length === 1);
     expect(one.held || other.held).toBe(false);
   });
 
   test('the holder of an id gets no malformed offers, and none that it must not accept', async () => {
     const code = newCode();
-    const line = await claim(peerIdOf(code, 1));
+    const connection = await claim(peerIdOf(code, 1));
     const made = wires.length;
     let asked = 0;
-    line.onCall(
+    connection.onCall(
       () => ++asked > 100,
       () => expect.unreachable('no call is made of these'),
     );
     const socket = rawSocket(peerIdOf(code, 9));
-    await until('it is open', () => socket.readyState === WebSocket.OPEN);
+    await waitUntil('it is open', () => socket.readyState === WebSocket.OPEN);
     const offer = {
       sdp: { type: 'offer', sdp: 'v=0' },
       type: 'data',
@@ -217,14 +227,14 @@ describe('an id at a PeerServer', () => {
       serialization: 'raw',
       reliable: true,
     };
-    const say = (payload: object, type = 'OFFER'): void =>
-      socket.send(JSON.stringify({ type, payload, dst: line.id }));
-    for (let i = 0; i < 20; i++) say({ ...offer, connectionId: `dc_${i}` });
-    say({ ...offer, serialization: 'binary' });
-    say({ ...offer, type: 'media' });
-    say({ connectionId: 'dc_never', type: 'data', candidate: { candidate: '' } }, 'CANDIDATE');
-    say({ ...offer, metadata: {} });
-    await until('all have come', () => line.badMessages === 23);
+    const send = (payload: object, type = 'OFFER'): void =>
+      socket.send(JSON.stringify({ type, payload, dst: connection.id }));
+    for (let i = 0; i < 20; i++) send({ ...offer, connectionId: `dc_${i}` });
+    send({ ...offer, serialization: 'binary' });
+    send({ ...offer, type: 'media' });
+    send({ connectionId: 'dc_never', type: 'data', candidate: { candidate: '' } }, 'CANDIDATE');
+    send({ ...offer, metadata: {} });
+    await waitUntil('all have come', () => connection.badMessages === 23);
     expect(asked).toBe(20);
     expect(wires.length).toBe(made);
     socket.close();
@@ -238,12 +248,12 @@ function rawSocket(id: string, token = 't'): WebSocket {
 }
 
 test('a flood of offers and dial requests makes only a few connections', () => {
-  const [lower, higher] = newKeysInOrder(2) as [Keys, Keys];
-  let takes: (from: MemberId) => boolean = () => false;
-  const exchange: Exchange = {
+  const [lower, higher] = newSortedTestKeys(2) as [TestKeys, TestKeys];
+  let accepts: (from: MemberId) => boolean = () => false;
+  const dialer: PeerJsDialer = {
     call: () => null,
     onCall(asked) {
-      takes = asked;
+      accepts = asked;
       return () => undefined;
     },
   };
@@ -251,14 +261,14 @@ test('a flood of offers and dial requests makes only a few connections', () => {
     [lower.id, higher.id],
     [higher.id, lower.id],
   ] as const) {
-    const signaling = new PageSignaling().guest(self);
-    const source = new PeerJsSource(self, { exchange, signaling }, clock);
+    const signaling = new InMemorySignaling().guest(self);
+    const source = new PeerJsSource(self, { dialer, signaling }, clock);
     let taken = 0;
     source.onDialRequest(() => taken++);
     for (let i = 0; i < 200; i++) {
-      if (takes(from)) taken++;
+      if (accepts(from)) taken++;
       const attempt = i.toString(16).padStart(16, '0');
-      signaling.receive(from, JSON.stringify({ attempt, signal: { type: 'knock' } }));
+      signaling.receive(from, JSON.stringify({ attempt, signal: { type: 'dialRequest' } }));
       signaling.receive(from, '{}');
     }
     expect(taken).toBe(meshLimits.offersBurst);

@@ -2,66 +2,70 @@
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import { scriptSchema } from '#protocols/shared/checking/schedule.ts';
-import { replay } from '#runtime/replay/replay.ts';
-import { carriedOn } from '#ui/screens/saved-run/carry-on.ts';
-import { playSavedRun } from '#ui/screens/saved-run/saved-run.ts';
-import { wallClockOf } from '#ui/base/kit/words/durations.ts';
-import { pictureAt } from '#ui/cluster/time/run.ts';
-import { membershipOf } from '#ui/screens/alone/picture.ts';
+import { replaySavedRun } from '#runtime/replay/replay.ts';
+import { setupFromSavedRun } from '#ui/screens/saved-run/continue-run.ts';
+import { playSavedRun } from '#ui/screens/saved-run/play-saved-run.ts';
+import { wallClockOf } from '#ui/base/kit/text/durations.ts';
+import { stagePictureAt } from '#ui/cluster/time/stage-history.ts';
+import { membershipOf } from '#ui/screens/alone/simulated-picture.ts';
 import { runScript } from '#runtime/simulator/run.ts';
-import { harnessOf, withLog, withoutLog } from '../../protocols/fixtures/harnesses.ts';
-import { act, played, put } from '../../ui/screens/alone/played.ts';
-import { fileOf, recorded } from './saved.ts';
+import {
+  harnessOf,
+  logProtocols,
+  singleValueProtocols,
+} from '../../protocols/fixtures/harnesses.ts';
+import { applyActions, playTimeline, putAction } from '../../ui/screens/alone/timeline-helpers.ts';
+import { savedRunFileOf, recordLikeTabs } from './saved-run-fixtures.ts';
 import { nonEmpty, present } from '../../setup/present.ts';
-import { isFullSize, size } from '../../setup/size.ts';
+import { isFullSize, bySuiteSize } from '../../setup/size.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
 
-async function opened(...given: Parameters<typeof fileOf>) {
-  const file = await fileOf(...given);
-  const replayed = await replay(file, () => undefined);
+async function opened(...given: Parameters<typeof savedRunFileOf>) {
+  const file = await savedRunFileOf(...given);
+  const replayed = await replaySavedRun(file, () => undefined);
   if (!replayed.ok) throw new Error(replayed.error);
   return { file, replayed };
 }
 
-test.each(size<readonly ProtocolName[]>({ quick: ['raft'], full: withLog }))(
+test.each(bySuiteSize<readonly ProtocolName[]>({ quick: ['raft'], full: logProtocols }))(
   '%s has the recorded logs, and replaces a leader after that',
   async (name) => {
-    const { file, replayed } = await opened(name, recorded(name, { eventsMax: 1_000 }));
+    const { file, replayed } = await opened(name, recordLikeTabs(name, { eventsMax: 1_000 }));
     const run = await playSavedRun(file, replayed, () => undefined);
     const at = (run.moments[run.moments.length >> 1]?.at ?? 0) + 0.2;
-    const { script } = (await carriedOn(file, replayed, wallClockOf(run, at))).scenario;
+    const { script } = (await setupFromSavedRun(file, replayed, wallClockOf(run, at))).scenario;
     // Another seed gives other keys than the recorded replicas had. Client 8 is none of the recorded ones.
     const text = JSON.stringify({ ...script, world: { ...script.world, seed: 99, clients: 9 } });
-    const timeline = await played(v.parse(scriptSchema, JSON.parse(text)));
+    const timeline = await playTimeline(v.parse(scriptSchema, JSON.parse(text)));
     const { simulation } = timeline;
-    for (const { id, summary } of nonEmpty(pictureAt(run, at)?.seats)) {
+    for (const { id, summary } of nonEmpty(stagePictureAt(run, at)?.seats)) {
       const replica = timeline.frames[0]?.replicas.find((one) => one.id === id);
       expect(replica?.summary?.log).toEqual(present(summary).log);
     }
     const machine = Math.max(0, simulation.leader());
-    act(timeline, { type: 'crash', machine, write: 'lost' }, put(8, 'later'));
+    applyActions(timeline, { type: 'crash', machine, write: 'lost' }, putAction(8, 'later'));
     timeline.advance(30_000, () => timeline.last.waiting.length === 0);
     expect(timeline.last.commands).toMatchObject([{ state: 'done' }]);
-    act(timeline, { type: 'restart', machine }, put(8, 'again'));
+    applyActions(timeline, { type: 'restart', machine }, putAction(8, 'again'));
     timeline.advance(timeline.now + 5_000);
     const { members } = membershipOf(timeline.last, timeline.genesis);
     const inside = simulation.machines.filter(({ self }) => members.includes(self));
     expect(new Set(inside.map(({ service }) => service?.digest())).size).toBe(1);
     expect(simulation.counts.refused).toBe(0);
-    expect(timeline.story.violation).toBeNull();
+    expect(timeline.observer.violation).toBeNull();
   },
 );
 
 if (isFullSize) {
-  test.each(withoutLog)(
+  test.each(singleValueProtocols)(
     '%s has the recorded instances, and decides more after that',
     async (name) => {
-      const { file, replayed } = await opened(name, recorded(name, { eventsMax: 1_000 }));
+      const { file, replayed } = await opened(name, recordLikeTabs(name, { eventsMax: 1_000 }));
       const run = await playSavedRun(file, replayed, () => undefined);
       const at = (run.moments[run.moments.length >> 1]?.at ?? 0) + 0.2;
-      const { script } = (await carriedOn(file, replayed, wallClockOf(run, at))).scenario;
-      const { frames } = await played(script);
-      for (const { id, summary } of nonEmpty(pictureAt(run, at)?.seats)) {
+      const { script } = (await setupFromSavedRun(file, replayed, wallClockOf(run, at))).scenario;
+      const { frames } = await playTimeline(script);
+      for (const { id, summary } of nonEmpty(stagePictureAt(run, at)?.seats)) {
         const replica = frames[0]?.replicas.find((one) => one.id === id);
         // Its pending message to itself may end one more instance, and then the oldest is forgotten.
         const past = summary?.instances?.past.slice(1) ?? [];
@@ -78,10 +82,10 @@ if (isFullSize) {
 }
 
 test('a file without values says why nothing can carry on', async () => {
-  const { file, replayed } = await opened('raft', recorded('raft', { eventsMax: 50 }), {
+  const { file, replayed } = await opened('raft', recordLikeTabs('raft', { eventsMax: 50 }), {
     run: { anonymous: true },
   });
-  await expect(carriedOn(file, replayed, Infinity)).rejects.toThrow(
+  await expect(setupFromSavedRun(file, replayed, Infinity)).rejects.toThrow(
     'Names and values were left out',
   );
 });

@@ -5,93 +5,113 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Event } from '#protocols/shared/contract/replica.ts';
 import { Service } from '#protocols/shared/contract/service.ts';
 import { protocolNames, type ProtocolName } from '#protocols/registry.ts';
-import { descriptionText } from '#runtime/tab/message-words.ts';
-import { recordedStep } from '#runtime/replay/recorded-step.ts';
-import { replay } from '#runtime/replay/replay.ts';
-import { replayWords, type ReplayWords } from '#runtime/replay/words.ts';
-import type { RunLine } from '#runtime/room/recording/lines.ts';
+import { descriptionText } from '#runtime/tab/message-description.ts';
+import { findRecordedStep } from '#runtime/replay/recorded-step.ts';
+import { replaySavedRun } from '#runtime/replay/replay.ts';
+import { replayReportOf, type ReplayReport } from '#runtime/replay/report.ts';
+import type { SavedRunHeader } from '#runtime/room/recording/saved-run-format.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
-import { gzip, lineOf } from '#runtime/room/recording/text.ts';
-import { Recorder } from '#runtime/tab/replica/recorder.ts';
+import { gzip, encodeJsonLine } from '#runtime/room/recording/gzip-lines.ts';
+import { ReplicaRecorder } from '#runtime/tab/replica/recorder.ts';
 import { loadSandbox } from '#runtime/sandbox/sandbox.ts';
-import { makeLiar } from '#runtime/tab/replica/lying.ts';
+import { makeLiar } from '#runtime/tab/replica/make-liar.ts';
 import { SwitchableReplica, type AnyReplica } from '#runtime/tab/replica/switchable-replica.ts';
-import { browserThread } from '#runtime/platform/browser-thread.ts';
-import { harnessOf, withLies } from '../../protocols/fixtures/harnesses.ts';
-import { stepsOf, type Life } from '../../protocols/fixtures/lives.ts';
-import { code, fileOf, incarnationOf, recorded } from './saved.ts';
+import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
+import { harnessOf, protocolsWithLies } from '../../protocols/fixtures/harnesses.ts';
+import { stepsOf, type RecordedIncarnation } from '../../protocols/fixtures/recordings.ts';
+import {
+  testCodeVersion,
+  savedRunFileOf,
+  incarnationNumberOf,
+  recordLikeTabs,
+} from './saved-run-fixtures.ts';
 import { nonEmpty, present } from '../../setup/present.ts';
-import { size } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/size.ts';
 
-async function play(file: Bytes): Promise<ReplayWords | string> {
-  const outcome = await replay(file, () => undefined);
-  return outcome.ok ? replayWords(outcome, code) : outcome.error;
+async function play(file: Bytes): Promise<ReplayReport | string> {
+  const outcome = await replaySavedRun(file, () => undefined);
+  return outcome.ok ? replayReportOf(outcome, testCodeVersion) : outcome.error;
 }
 
-async function played(...given: Parameters<typeof fileOf>): Promise<ReplayWords> {
-  const words = await play(await fileOf(...given));
-  if (typeof words === 'string') throw new Error(words);
-  return words;
+async function played(...given: Parameters<typeof savedRunFileOf>): Promise<ReplayReport> {
+  const report = await play(await savedRunFileOf(...given));
+  if (typeof report === 'string') throw new Error(report);
+  return report;
 }
 
-describe.each(size<readonly ProtocolName[]>({ quick: ['pbft'], full: protocolNames }))(
+describe.each(bySuiteSize<readonly ProtocolName[]>({ quick: ['pbft'], full: protocolNames }))(
   'a saved run of %s',
   (name) => {
-    let lives: readonly Life[] = [];
+    let incarnations: readonly RecordedIncarnation[] = [];
     beforeAll(() => {
-      const hasInput = ({ text }: Life): boolean => changedRequest(text) !== null;
-      for (let seed = 1; seed <= 10 && !lives.some(hasInput); seed++) {
-        lives = recorded(name, { eventsMax: 1_500, seed });
+      const hasInput = ({ text }: RecordedIncarnation): boolean => changedRequest(text) !== null;
+      for (let seed = 1; seed <= 10 && !incarnations.some(hasInput); seed++) {
+        incarnations = recordLikeTabs(name, { eventsMax: 1_500, seed });
       }
     });
 
     test('plays again: every effect is equal', async () => {
-      const words = await played(name, lives);
-      expect(words).toMatchObject({ state: 'equal', difference: null });
-      expect(words.lives).toHaveLength(lives.length);
+      const report = await played(name, incarnations);
+      expect(report).toMatchObject({ state: 'equal', difference: null });
+      expect(report.incarnations).toHaveLength(incarnations.length);
     });
 
     test('a single step is found, with the state before and after it', async () => {
       // The longest one, because a crash may end an incarnation right after that step.
-      const longest = lives.toSorted((a, b) => b.text.length - a.text.length);
-      const life = longest.find(({ text }) => changedRequest(text) !== null) as Life;
-      const file = await fileOf(name, [life]);
-      const number = changedRequest(life.text)?.step ?? 0;
-      const place = { member: life.born[0].self, incarnation: incarnationOf(life) };
-      const found = await recordedStep(file, { ...place, number });
-      expect(descriptionText(present(found).took)).toMatch(/put|get|cas|delete|instance/);
-      const next = await recordedStep(file, { ...place, number: number + 1 });
+      const longest = incarnations.toSorted((a, b) => b.text.length - a.text.length);
+      const incarnation = longest.find(
+        ({ text }) => changedRequest(text) !== null,
+      ) as RecordedIncarnation;
+      const file = await savedRunFileOf(name, [incarnation]);
+      const number = changedRequest(incarnation.text)?.step ?? 0;
+      const place = {
+        member: incarnation.createArgs[0].self,
+        incarnation: incarnationNumberOf(incarnation),
+      };
+      const found = await findRecordedStep(file, { ...place, number });
+      expect(descriptionText(present(found).input)).toMatch(/put|get|cas|delete|instance/);
+      const next = await findRecordedStep(file, { ...place, number: number + 1 });
       expect(next?.before).toEqual(present(found).after);
-      expect(await recordedStep(file, { ...place, incarnation: 99, number })).toBeNull();
-      expect(await recordedStep(file, { ...place, number: 1e6 })).toBeNull();
+      expect(await findRecordedStep(file, { ...place, incarnation: 99, number })).toBeNull();
+      expect(await findRecordedStep(file, { ...place, number: 1e6 })).toBeNull();
     });
 
     test('one changed input is reported at the step that took it in', async () => {
-      const place = lives.findIndex(({ text }) => changedRequest(text) !== null);
-      const life = lives[place] as Life;
-      const change = changedRequest(life.text) as NonNullable<ReturnType<typeof changedRequest>>;
-      const words = await played(name, lives.with(place, { ...life, text: change.text }));
-      expect(words.state).toBe('different');
-      const others = words.lives.filter((_, i) => i !== place);
+      const place = incarnations.findIndex(({ text }) => changedRequest(text) !== null);
+      const incarnation = incarnations[place] as RecordedIncarnation;
+      const change = changedRequest(incarnation.text) as NonNullable<
+        ReturnType<typeof changedRequest>
+      >;
+      const report = await played(
+        name,
+        incarnations.with(place, { ...incarnation, text: change.text }),
+      );
+      expect(report.state).toBe('different');
+      const others = report.incarnations.filter((_, i) => i !== place);
       expect(nonEmpty(others).every(({ state }) => state === 'equal')).toBe(true);
-      expect(words.difference?.title).toContain(`, step ${change.step} at `);
-      expect(words.difference?.event).toContain(mark);
-      expect(words.difference?.now).toContain(mark);
-      expect(present(words.difference).recorded).not.toContain(mark);
+      expect(report.difference?.title).toContain(`, step ${change.step} at `);
+      expect(report.difference?.event).toContain(mark);
+      expect(report.difference?.now).toContain(mark);
+      expect(present(report.difference).recorded).not.toContain(mark);
     });
 
     test('of a busy replica has checksums, which show a changed input at the same step', async () => {
-      const life = lives.find(({ text }) => changedRequest(text) !== null) as Life;
-      const recorder = new Recorder(browserThread.clock, 0);
-      const core = harnessOf(name).protocol.create({ ...life.born[0], service: new Service() });
-      for (const { event } of stepsOf(life)) recorder.over(core).step(event);
+      const incarnation = incarnations.find(
+        ({ text }) => changedRequest(text) !== null,
+      ) as RecordedIncarnation;
+      const recorder = new ReplicaRecorder(browserThreadPlatform.clock, 0);
+      const core = harnessOf(name).protocol.create({
+        ...incarnation.createArgs[0],
+        service: new Service(),
+      });
+      for (const { event } of stepsOf(incarnation)) recorder.over(core).step(event);
       const text = recorder.flushLine();
-      expect(await played(name, [{ ...life, text }])).toMatchObject({ state: 'equal' });
-      const step = changedRequest(life.text)?.step ?? 0;
+      expect(await played(name, [{ ...incarnation, text }])).toMatchObject({ state: 'equal' });
+      const step = changedRequest(incarnation.text)?.step ?? 0;
       const change = (line: string, i: number): string =>
         i === step - 1 ? changedLine(line) : line;
       const changed = text.split('\n').map(change).join('\n');
-      const { difference } = await played(name, [{ ...life, text: changed }]);
+      const { difference } = await played(name, [{ ...incarnation, text: changed }]);
       expect(difference?.title).toContain(`, step ${step} at `);
       expect(difference?.recorded).toContain('only its checksum');
       expect(difference?.now).toContain(mark);
@@ -102,8 +122,8 @@ describe.each(size<readonly ProtocolName[]>({ quick: ['pbft'], full: protocolNam
       bug: AnyHarness['bugs'][number],
       steps: ReturnType<typeof stepsOf>[],
     ): number[] {
-      return lives.map((life, i) => {
-        const [context] = life.born;
+      return incarnations.map((incarnation, i) => {
+        const [context] = incarnation.createArgs;
         const core = bug.create({ ...context, service: new Service() }, { every: 0, kept: 0 });
         const differs = ({ event, effects }: ReturnType<typeof stepsOf>[number]): boolean =>
           JSON.stringify(core.step(event)) !== JSON.stringify(effects);
@@ -113,28 +133,30 @@ describe.each(size<readonly ProtocolName[]>({ quick: ['pbft'], full: protocolNam
 
     test('a planted bug is reported at the first step that it changes', async () => {
       const { bugs } = harnessOf(name);
-      const steps = lives.map(stepsOf);
+      const steps = incarnations.map(stepsOf);
       const bug = bugs.find((one) => firstStepsChangedBy(one, steps).some((step) => step > 0));
       if (!bug) return expect(bugs).toEqual([]);
-      const words = await played(name, lives, { genesis: { bug: bug.name } });
-      const results = words.lives.map(({ result }) =>
+      const report = await played(name, incarnations, { genesis: { bug: bug.name } });
+      const results = report.incarnations.map(({ result }) =>
         Number(/at step (\d+)/.exec(result)?.[1] ?? 0),
       );
       expect(results).toEqual(firstStepsChangedBy(bug, steps));
     });
 
-    if (withLies.includes(name)) {
+    if (protocolsWithLies.includes(name)) {
       test('lies that begin in mid-run play again, each of the menu', async () => {
-        const longest = lives.toSorted((a, b) => b.text.length - a.text.length)[0] as Life;
+        const longest = incarnations.toSorted(
+          (a, b) => b.text.length - a.text.length,
+        )[0] as RecordedIncarnation;
         const events = stepsOf(longest)
           .map(({ event }) => event)
-          .filter((event) => event.type !== 'receive' || event.from !== longest.born[0].self)
-          .slice(0, size({ quick: 30, full: 120 }));
+          .filter((event) => event.type !== 'receive' || event.from !== longest.createArgs[0].self)
+          .slice(0, bySuiteSize({ quick: 30, full: 120 }));
         for (const { id } of nonEmpty(harnessOf(name).behaviours)) {
           const text = await lyingLife(name, longest, events, id);
           expect(text).toContain('"type":"lies"');
-          const words = await played(name, [{ ...longest, text }]);
-          expect(words, id).toMatchObject({ state: 'equal', difference: null });
+          const report = await played(name, [{ ...longest, text }]);
+          expect(report, id).toMatchObject({ state: 'equal', difference: null });
         }
       });
     }
@@ -166,17 +188,17 @@ function changedRequest(text: string): { readonly text: string; readonly step: n
   return null;
 }
 
-/** The `events` of `life` once more, for a replica that lies in the second half. */
+/** The `events` of `incarnation` once more, for a replica that lies in the second half. */
 async function lyingLife(
   protocol: ProtocolName,
-  life: Life,
+  incarnation: RecordedIncarnation,
   events: readonly Event<unknown>[],
   what: string,
 ): Promise<string> {
-  const [context] = life.born;
+  const [context] = incarnation.createArgs;
   const create = (): AnyReplica =>
     harnessOf(protocol).protocol.create({ ...context, service: new Service() });
-  const recorder = new Recorder(browserThread.clock);
+  const recorder = new ReplicaRecorder(browserThreadPlatform.clock);
   const core = new SwitchableReplica(create(), (behaviours) => recorder.lies(behaviours));
   const replica = recorder.over(core);
   const { self, voters, timing } = context;
@@ -211,43 +233,49 @@ async function lyingLife(
 }
 
 describe('a file', () => {
-  const raft = recorded('raft');
-  const life = raft.slice(0, 1);
+  const raft = recordLikeTabs('raft');
+  const incarnation = raft.slice(0, 1);
 
   test('of another version of the protocol says so', async () => {
-    const words = await played('raft', life, { genesis: { protocolVersion: 99 } });
-    expect(words.state).toBe('not replayed');
-    expect(words.lives[0]?.result).toMatch(/It ran version 99 of Raft; this is version \d+\./);
+    const report = await played('raft', incarnation, { genesis: { protocolVersion: 99 } });
+    expect(report.state).toBe('not replayed');
+    expect(report.incarnations[0]?.result).toMatch(
+      /It ran version 99 of Raft; this is version \d+\./,
+    );
   });
 
   test('without values says that it cannot be replayed', async () => {
-    const words = await played('raft', life, { run: { anonymous: true } });
-    expect(words.lives[0]?.result).toContain('Names and values were left out');
+    const report = await played('raft', incarnation, { run: { anonymous: true } });
+    expect(report.incarnations[0]?.result).toContain('Names and values were left out');
   });
 
   test('that is no run, or damaged, is refused', async () => {
-    const file = await fileOf('raft', life);
+    const file = await savedRunFileOf('raft', incarnation);
     const flipped = file.slice();
     flipped.fill(7, 300, 400);
-    for (const bad of [new Uint8Array(), new Uint8Array([1, 2, 3]), await gzip([lineOf({})])]) {
+    for (const bad of [
+      new Uint8Array(),
+      new Uint8Array([1, 2, 3]),
+      await gzip([encodeJsonLine({})]),
+    ]) {
       expect(await play(bad)).toContain('no saved run of Synod');
     }
     for (const bad of [file.slice(0, -100), flipped]) expect(await play(bad)).toContain('damaged');
   });
 
   test('of other code says so where it differs', async () => {
-    const lives = raft.flatMap((one) => {
+    const incarnations = raft.flatMap((one) => {
       const changed = changedRequest(one.text);
       return changed ? { ...one, text: changed.text } : [];
     });
-    const words = await played('raft', lives, { code: 'fedcba9876543210' });
-    expect(words.difference?.because).toContain('another version of the protocols’ code');
+    const report = await played('raft', incarnations, { code: 'fedcba9876543210' });
+    expect(report.difference?.because).toContain('another version of the protocols’ code');
   });
 
   test('names the tabs whose recordings are missing', async () => {
-    const member = raft[0]?.born[0].self as ReplicaId;
-    const missing: RunLine['missing'] = [{ member, name: 'Dan', why: 'left' }];
-    const words = await played('raft', life, { run: { missing } });
-    expect(words.gaps).toEqual(['The recording of Dan is missing: the tab had left the room.']);
+    const member = raft[0]?.createArgs[0].self as ReplicaId;
+    const missing: SavedRunHeader['missing'] = [{ member, name: 'Dan', why: 'left' }];
+    const report = await played('raft', incarnation, { run: { missing } });
+    expect(report.gaps).toEqual(['The recording of Dan is missing: the tab had left the room.']);
   });
 });

@@ -2,18 +2,18 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { Section } from '#runtime/mesh/transport.ts';
+import type { FrameSection } from '#runtime/mesh/transport.ts';
 import type { Activity } from '#runtime/room/activity.ts';
-import { senders } from '#runtime/room/guard/rule.ts';
-import { sectionOf, typed } from '#runtime/room/guard/sections.ts';
-import { MessageTable } from '#runtime/room/guard/table.ts';
+import { allowedSenders } from '#runtime/room/guard/message-rule.ts';
+import { encodeSection, classifySection } from '#runtime/room/guard/sections.ts';
+import { MessageTable } from '#runtime/room/guard/message-table.ts';
 import { roomConfigMessageSchemaOf } from '#runtime/room/messages.ts';
-import { RoomRouter, type Routes } from '#runtime/room/router.ts';
+import { RoomRouter, type MessageRoutes } from '#runtime/room/router.ts';
 import { present } from '../../setup/present.ts';
-import { newKeys } from '../mesh/members.ts';
-import { firstOrder } from './first-order.ts';
+import { newTestKeys } from '../mesh/test-member.ts';
+import { signInitialConfig } from './sign-initial-config.ts';
 
-const rule = { from: senders.all, kB: 0.1, rate: [1, 1], travels: 'to all' } as const;
+const rule = { from: allowedSenders.all, kB: 0.1, rate: [1, 1], travels: 'to all' } as const;
 const rowOf = <Type extends string>(type: Type) => ({
   schema: v.strictObject({ type: v.literal(type), face: v.picklist([1, 2, 3]) }),
   rule,
@@ -24,10 +24,10 @@ const dice: Activity<{ sides: number }, { type: 'roll'; face: number }> = {
   config: v.strictObject({ sides: v.picklist([3, 6]) }),
   messages: [rowOf('roll')],
 };
-const ben = newKeys().id;
+const ben = newTestKeys().id;
 
 test('[T3] a room config passes only with known activities, each with a valid config', async () => {
-  const signed = await firstOrder('ABCDEF', {}, newKeys());
+  const signed = await signInitialConfig('ABCDEF', {}, newTestKeys());
   const passes = (activities: unknown, known: readonly Activity[]): boolean =>
     v.is(roomConfigMessageSchemaOf(known), {
       type: 'roomConfig',
@@ -39,9 +39,9 @@ test('[T3] a room config passes only with known activities, each with a valid co
 });
 
 test('[T3] a message of an unknown activity has no row', () => {
-  const section = sectionOf({ type: 'roll', face: 1 });
-  expect(typed(section, new MessageTable([dice]))).toMatchObject({ type: 'roll', rule });
-  expect(typed(section, new MessageTable([]))).toBeNull();
+  const section = encodeSection({ type: 'roll', face: 1 });
+  expect(classifySection(section, new MessageTable([dice]))).toMatchObject({ type: 'roll', rule });
+  expect(classifySection(section, new MessageTable([]))).toBeNull();
 });
 
 test.each(['roll', 'roomConfig', 'steps'])(
@@ -53,28 +53,28 @@ test.each(['roll', 'roomConfig', 'steps'])(
 );
 
 describe('the router', () => {
-  function routerWith(routes: Partial<Routes>) {
+  function routerWith(routes: Partial<MessageRoutes>) {
     const table = new MessageTable([dice]);
-    const sent: Section[] = [];
+    const sent: FrameSection[] = [];
     const router = new RoomRouter({
       messenger: {
-        say: (_to, all) => void sent.push(...all),
+        send: (_to, all) => void sent.push(...all),
         broadcast: (one) => void sent.push(one),
       },
       table,
-      routes: routes as Routes,
+      routes: routes as MessageRoutes,
       activities: [dice],
     });
     /** The last message comes back, from Ben. */
-    const echo = () => router.dispatch(ben, present(typed(present(sent.at(-1)), table)));
+    const echo = () => router.dispatch(ben, present(classifySection(present(sent.at(-1)), table)));
     return { router, echo };
   }
 
   test('gives an activity its valid messages, for as long as it listens', async () => {
     const { router, echo } = routerWith({});
     const channel = router.channel(dice);
-    const heard: [MemberId, number][] = [];
-    const stop = channel.listen((from, { face }) => heard.push([from, face]));
+    const received: [MemberId, number][] = [];
+    const stop = channel.listen((from, { face }) => received.push([from, face]));
     channel.send(ben, { type: 'roll', face: 2 });
     expect(await echo()).toBeNull();
     channel.broadcast({ type: 'roll', face: 9 });
@@ -82,7 +82,7 @@ describe('the router', () => {
     stop();
     channel.broadcast({ type: 'roll', face: 3 });
     expect(await echo()).toBeNull();
-    expect(heard).toEqual([[ben, 2]]);
+    expect(received).toEqual([[ben, 2]]);
   });
 
   test('refuses a message whose handler names a problem', async () => {

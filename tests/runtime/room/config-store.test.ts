@@ -8,28 +8,28 @@ import {
   textSignerOf,
 } from '#runtime/room/config/room-config.ts';
 import {
-  type Adopted,
+  type RoomConfigUpdate,
   RoomConfigStore,
   type RoomConfigStoreOptions,
-  repeatedWithinMs,
+  configRetryWindowMs,
 } from '#runtime/room/config/config-store.ts';
 import {
   admissionOf,
-  authorityLimits,
-  type SignedOrder,
+  policyLimits,
+  type SignedPolicy,
   openDoor,
   signDelegation,
-} from '#signaling/rules/authority.ts';
-import { browserThread } from '#runtime/platform/browser-thread.ts';
+} from '#signaling/rules/signed-policy.ts';
+import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
-import { type Keys, newKeys } from '../mesh/members.ts';
-import { firstOrder } from './first-order.ts';
+import { type TestKeys, newTestKeys } from '../mesh/test-member.ts';
+import { signInitialConfig } from './sign-initial-config.ts';
 
 const code = 'ABCDEF';
-const ana = newKeys();
-const ben = newKeys();
-const cleo = newKeys();
-const eve = newKeys();
+const ana = newTestKeys();
+const ben = newTestKeys();
+const cleo = newTestKeys();
+const eve = newTestKeys();
 let clock: ManualClock;
 /** Ana is the founder, Ben a deputy, Cleo an honest guest. Eve signs by hand. */
 let founder: RoomConfigStore;
@@ -38,19 +38,19 @@ let guest: RoomConfigStore;
 
 interface Hooks {
   readonly put?: () => unknown;
-  readonly adopted?: (news: Adopted) => void;
+  readonly adopted?: (update: RoomConfigUpdate) => void;
 }
 
-function configStoreOf(keys: Keys, { put, adopted }: Hooks = {}): RoomConfigStore {
+function configStoreOf(keys: TestKeys, { put, adopted }: Hooks = {}): RoomConfigStore {
   const seat = { id: keys.id, signer: keys, put: put ?? (() => undefined) };
   return new RoomConfigStore({
-    platform: browserThread,
+    platform: browserThreadPlatform,
     seat: seat as unknown as RoomConfigStoreOptions['seat'],
     code,
     founder: ana.id,
     clock,
     activities: [],
-    heard: () => undefined,
+    onNewest: () => undefined,
     adopted: adopted ?? (() => undefined),
   });
 }
@@ -66,18 +66,18 @@ async function spread(): Promise<void> {
       for (const to of all) if (from.newest) expect(await to.offer(from.newest)).toBeNull();
     }
     // An order without a change waits for the earlier ones, and writes nothing.
-    for (const configStore of all) await configStore.order(() => ({}));
+    for (const configStore of all) await configStore.update(() => ({}));
   } while (all.some((configStore) => configStore.newest !== founder.newest));
 }
 
 /** The room's next room config, with whatever `keys` put into it. */
 function signedBy(
-  keys: Keys,
-  terms: Partial<Pick<SignedOrder, 'delegation' | 'number' | 'door'>> = {},
+  keys: TestKeys,
+  terms: Partial<Pick<SignedPolicy, 'delegation' | 'number' | 'door'>> = {},
   change: Partial<RoomConfig> = { frozen: 666 },
 ): Promise<SignedRoomConfig> {
-  const { roomConfig, order } = newestOf(guest);
-  const { delegation, number, door } = order;
+  const { roomConfig, policy } = newestOf(guest);
+  const { delegation, number, door } = policy;
   const next = { delegation, number: number + 1, door, ...terms };
   return signRoomConfig({ ...roomConfig, ...change }, next, keys);
 }
@@ -100,8 +100,8 @@ beforeEach(async () => {
 describe('a guest', () => {
   test('[T1] gives no order and makes no deputy with its own config store', async () => {
     const before = guest.newest;
-    await guest.order(() => ({ frozen: 1 }));
-    await guest.orderDoor((door) => ({ ...door, removed: [ana.id] }));
+    await guest.update(() => ({ frozen: 1 }));
+    await guest.updateDoor((door) => ({ ...door, removed: [ana.id] }));
     await guest.delegate(() => [cleo.id]);
     expect(guest.newest).toBe(before);
   });
@@ -111,13 +111,13 @@ describe('a guest', () => {
   });
 
   test('[T1] cannot add itself to the delegation', async () => {
-    const delegation = { ...newestOf(guest).order.delegation, deputies: [eve.id] };
+    const delegation = { ...newestOf(guest).policy.delegation, deputies: [eve.id] };
     await expectRefused(await signedBy(eve, { delegation }), 'false signature');
   });
 
   test('[T2] cannot pass as the founder, also to a tab that knows no room config yet', async () => {
     guest = configStoreOf(cleo);
-    await expectRefused(await firstOrder(code, {}, eve), 'another founder');
+    await expectRefused(await signInitialConfig(code, {}, eve), 'another founder');
   });
 
   test('[T2] cannot use a delegation that the founder gave it in another room', async () => {
@@ -127,23 +127,23 @@ describe('a guest', () => {
   });
 
   test('[T2] cannot change the door, the number or the room config of a real order', async () => {
-    const { roomConfig, order } = await signedBy(ana);
+    const { roomConfig, policy } = await signedBy(ana);
     const door = { ...openDoor, removed: [cleo.id] };
-    await expectRefused({ roomConfig, order: { ...order, door } }, 'false signature');
-    await expectRefused({ roomConfig, order: { ...order, number: 99 } }, 'false signature');
-    await expectRefused({ roomConfig: { ...roomConfig, lies: false }, order }, 'did not write');
+    await expectRefused({ roomConfig, policy: { ...policy, door } }, 'false signature');
+    await expectRefused({ roomConfig, policy: { ...policy, number: 99 } }, 'false signature');
+    await expectRefused({ roomConfig: { ...roomConfig, lies: false }, policy }, 'did not write');
   });
 
   test('[T2] cannot bring back an old order', async () => {
-    await founder.orderDoor((door) => ({ ...door, removed: [cleo.id] }));
+    await founder.updateDoor((door) => ({ ...door, removed: [cleo.id] }));
     const old = newestOf(founder);
-    expect(await guest.believes(old.order)).toBe(true);
-    await founder.orderDoor(() => openDoor);
+    expect(await guest.isCurrentPolicy(old.policy)).toBe(true);
+    await founder.updateDoor(() => openDoor);
     await spread();
     await guest.offer(old);
     expect(guest.newest).toBe(founder.newest);
-    expect(await guest.believes(old.order)).toBe(false);
-    expect(await guest.believes((await signedBy(eve)).order)).toBe(false);
+    expect(await guest.isCurrentPolicy(old.policy)).toBe(false);
+    expect(await guest.isCurrentPolicy((await signedBy(eve)).policy)).toBe(false);
   });
 });
 
@@ -152,7 +152,7 @@ describe('a latecomer', () => {
     const ofDeputy = await signedBy(ben, { door: { ...openDoor, removed: [eve.id] } });
     await founder.delegate(() => []);
     const late = configStoreOf(eve);
-    await late.hearOf(newestOf(founder).order.delegation);
+    await late.acceptDelegation(newestOf(founder).policy.delegation);
     expect(await late.offer(ofDeputy)).toBeNull();
     expect(late.newest).toBeNull();
     await late.offer(newestOf(founder));
@@ -163,9 +163,11 @@ describe('a latecomer', () => {
     const ofDeputy = await signedBy(ben);
     const late = configStoreOf(eve);
     const terms = { room: code, edition: 9, deputies: [] };
-    await late.hearOf({ ...ofDeputy.order.delegation, ...terms });
-    await late.hearOf(await signDelegation(terms, textSignerOf(eve)));
-    await late.hearOf(await signDelegation({ ...terms, room: 'GHJKMN' }, textSignerOf(ana)));
+    await late.acceptDelegation({ ...ofDeputy.policy.delegation, ...terms });
+    await late.acceptDelegation(await signDelegation(terms, textSignerOf(eve)));
+    await late.acceptDelegation(
+      await signDelegation({ ...terms, room: 'GHJKMN' }, textSignerOf(ana)),
+    );
     await late.offer(ofDeputy);
     expect(late.newest).toBe(ofDeputy);
   });
@@ -173,12 +175,12 @@ describe('a latecomer', () => {
 
 describe('a deputy', () => {
   test('[T1] leads at once', async () => {
-    await deputy.order(() => ({ frozen: 1 }));
-    await deputy.orderDoor((door) => ({ ...door, removed: [eve.id] }));
+    await deputy.update(() => ({ frozen: 1 }));
+    await deputy.updateDoor((door) => ({ ...door, removed: [eve.id] }));
     await spread();
     expect(guest.newest).toMatchObject({
       roomConfig: { frozen: 1 },
-      order: { door: { removed: [eve.id] } },
+      policy: { door: { removed: [eve.id] } },
     });
   });
 
@@ -195,37 +197,37 @@ describe('a deputy', () => {
     await expectRefused(await signedBy(ben, { door }), 'removal of a facilitator');
     const bots = [{ id: ana.id, tab: ben.id, name: 'Bot 1' }];
     await expectRefused(await signedBy(ben, {}, { bots }), 'a facilitator a bot');
-    await deputy.orderDoor(() => ({ ...openDoor, entry: 'locked', removed: [ana.id] }));
+    await deputy.updateDoor(() => ({ ...openDoor, entry: 'locked', removed: [ana.id] }));
     await spread();
-    expect(admissionOf(newestOf(guest).order, ana.id)).toBe('admitted');
+    expect(admissionOf(newestOf(guest).policy, ana.id)).toBe('admitted');
   });
 
   test('[T1] cannot block the founder by using up numbers', async () => {
     const changes = [{ by: ana.id, count: Number.MAX_SAFE_INTEGER }];
-    await guest.offer(await signedBy(ben, { number: authorityLimits.numberMax }, { changes }));
+    await guest.offer(await signedBy(ben, { number: policyLimits.numberMax }, { changes }));
     await spread();
-    await founder.order(() => ({ frozen: 1 }));
+    await founder.update(() => ({ frozen: 1 }));
     await spread();
     expect(guest.newest?.roomConfig.frozen).toBe(1);
   });
 
   test('[T1] is withdrawn, whatever the number of its order, and stays in a locked room', async () => {
-    await founder.orderDoor((door) => ({ ...door, entry: 'locked' }));
-    const late = await signedBy(ben, { number: authorityLimits.numberMax });
+    await founder.updateDoor((door) => ({ ...door, entry: 'locked' }));
+    const late = await signedBy(ben, { number: policyLimits.numberMax });
     await guest.offer(late);
     await founder.delegate(() => []);
     await spread();
     await guest.offer(late);
-    await deputy.order(() => ({ frozen: 1 }));
+    await deputy.update(() => ({ frozen: 1 }));
     await spread();
     expect(guest.facilitators).toEqual([ana.id]);
     expect(guest.newest?.roomConfig.frozen).toBeNull();
-    expect(admissionOf(newestOf(guest).order, ben.id)).toBe('admitted');
+    expect(admissionOf(newestOf(guest).policy, ben.id)).toBe('admitted');
     await expectRefused(await signedBy(ben), 'no facilitator');
   });
 
   test('is not made if the list is full', async () => {
-    const many = Array.from({ length: authorityLimits.deputiesMax }, () => newKeys().id);
+    const many = Array.from({ length: policyLimits.deputiesMax }, () => newTestKeys().id);
     await founder.delegate((deputies): MemberId[] => [...deputies, ...many]);
     expect(founder.facilitators).toEqual([ana.id, ben.id]);
   });
@@ -233,29 +235,29 @@ describe('a deputy', () => {
 
 describe('when two facilitators order at once', () => {
   test('[T1] the founder wins the tie, and the change of the deputy is made again', async () => {
-    await founder.order(() => ({ frozen: 1 }));
-    await deputy.orderDoor((door) => ({ ...door, removed: [eve.id] }));
+    await founder.update(() => ({ frozen: 1 }));
+    await deputy.updateDoor((door) => ({ ...door, removed: [eve.id] }));
     for (const from of [deputy, founder, deputy]) await guest.offer(newestOf(from));
     expect(guest.newest).toBe(founder.newest);
     await spread();
     expect(guest.newest).toMatchObject({
       roomConfig: { frozen: 1 },
-      order: { door: { removed: [eve.id] } },
+      policy: { door: { removed: [eve.id] } },
     });
   });
 
   test('each change is made exactly once', async () => {
     const heal = ({ heals }: RoomConfig) => ({ heals: heals + 1 });
     for (const configStore of [founder, founder, deputy, deputy, deputy])
-      await configStore.order(heal);
+      await configStore.update(heal);
     await spread();
     expect(guest.newest?.roomConfig.heals).toBe(5);
   });
 
   test('a change that was lost long ago is not made again', async () => {
-    await deputy.order(() => ({ frozen: 1 }));
-    clock.advance(repeatedWithinMs + 1);
-    await founder.order(() => ({ lies: false }));
+    await deputy.update(() => ({ frozen: 1 }));
+    clock.advance(configRetryWindowMs + 1);
+    await founder.update(() => ({ lies: false }));
     await spread();
     expect(guest.newest?.roomConfig).toMatchObject({ frozen: null, lies: false });
   });
@@ -263,18 +265,18 @@ describe('when two facilitators order at once', () => {
 
 test('an order is not lost if the next one arrives while the disk still writes it', async () => {
   const order = async (change: Partial<RoomConfig>): Promise<unknown> => {
-    await founder.order(() => change);
+    await founder.update(() => change);
     return slow.offer(newestOf(founder));
   };
   let writes = 0;
-  const told: Adopted[] = [];
+  const updates: RoomConfigUpdate[] = [];
   const slow = configStoreOf(cleo, {
     put: () => ++writes === 2 && order({ lies: false }),
-    adopted: (news) => told.push(news),
+    adopted: (update) => updates.push(update),
   });
   await order({});
   await order({ heals: 1 });
-  expect(told.at(-1)).toMatchObject({
+  expect(updates.at(-1)).toMatchObject({
     before: { heals: 0 },
     roomConfig: { heals: 1, lies: false },
   });

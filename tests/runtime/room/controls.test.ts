@@ -2,14 +2,14 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { ownLieId } from '#protocols/shared/checking/behaviour.ts';
 import { lyingDisk, slowDisk } from '#protocols/shared/contract/disk-fault.ts';
-import { soundDevice } from '#runtime/controls/actions.ts';
-import { noFault } from '#runtime/controls/link-fault.ts';
+import { faultlessDevice } from '#runtime/controls/actions.ts';
+import { noLinkFault } from '#runtime/controls/link-fault.ts';
 import { FaultyMesh } from '#runtime/mesh/faults.ts';
 import { TabControls } from '#runtime/room/controls.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import { tabStorage } from '#runtime/tab/storage/site-data.ts';
-import { browserPage } from '#runtime/platform/browser.ts';
-import { BareWire } from '../mesh/bare-wire.ts';
+import { browserPagePlatform } from '#runtime/platform/browser.ts';
+import { FakeMeshTransport } from '../mesh/fake-mesh-transport.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
 import { r } from '../../protocols/fixtures/ids.ts';
 
@@ -19,11 +19,11 @@ const ben = r(2);
 
 function tab() {
   const clock = new ManualClock();
-  const mesh = new FaultyMesh(new BareWire(clock, self, [ana, ben]), { clock });
+  const mesh = new FaultyMesh(new FakeMeshTransport(clock, self, [ana, ben]), { clock });
   const run = { membership: { members: [self, ana, ben] }, setDevice: vi.fn() };
   const session = {
     id: self,
-    options: { platform: browserPage },
+    options: { platform: browserPagePlatform },
     mesh,
     run,
     roomConfig: { lies: true },
@@ -32,19 +32,19 @@ function tab() {
   /** The number of faulty links at each declaration. */
   const declared: number[] = [];
   const controls: TabControls = new TabControls(session as unknown as RoomSession, {
-    tell: () => undefined,
+    emit: () => undefined,
     declare: () => declared.push(controls.settings.faults.length),
   });
   return { mesh, controls, declared, run, session };
 }
 
-const note = `synod-device/${self}`;
-afterEach(() => tabStorage.drop(note));
+const storageKey = `synod-device/${self}`;
+afterEach(() => tabStorage.drop(storageKey));
 
 test('faults that one press sets on several links are declared once', async () => {
   const { controls, declared } = tab();
   for (const peer of [ana, ben]) {
-    controls.perform({ type: 'setLink', fault: { ...noFault(peer), loss: 100 } });
+    controls.perform({ type: 'setLink', fault: { ...noLinkFault(peer), loss: 100 } });
   }
   await Promise.resolve();
   expect(declared).toEqual([2]);
@@ -54,16 +54,16 @@ test('a change of one fault of a link keeps the others', () => {
   const { controls } = tab();
   controls.perform({ type: 'setLink', fault: { peer: ana, delayMs: 50, loss: 100 } });
   controls.perform({ type: 'setLink', fault: { peer: ana, loss: 250 } });
-  expect(controls.settings.faults).toEqual([{ ...noFault(ana), delayMs: 50, loss: 250 }]);
+  expect(controls.settings.faults).toEqual([{ ...noLinkFault(ana), delayMs: 50, loss: 250 }]);
 });
 
 test('cutting all links keeps their other faults', () => {
   const { controls } = tab();
-  controls.perform({ type: 'setLink', fault: { ...noFault(ana), delayMs: 50 } });
+  controls.perform({ type: 'setLink', fault: { ...noLinkFault(ana), delayMs: 50 } });
   controls.perform({ type: 'cutAll' });
   expect(controls.settings.faults).toEqual([
-    { ...noFault(ana), cut: 'both', delayMs: 50 },
-    { ...noFault(ben), cut: 'both' },
+    { ...noLinkFault(ana), cut: 'both', delayMs: 50 },
+    { ...noLinkFault(ben), cut: 'both' },
   ]);
 });
 
@@ -90,7 +90,7 @@ const clock = { rate: 0.01, offsetMs: 10_000 } as const;
 test('[CK3] a clock reaches the workers, and survives a reload and the healing of links', () => {
   const { controls, declared, run } = tab();
   controls.perform({ type: 'setDevice', device: { clock } });
-  expect(run.setDevice).toHaveBeenLastCalledWith({ ...soundDevice, clock });
+  expect(run.setDevice).toHaveBeenLastCalledWith({ ...faultlessDevice, clock });
   expect(declared).toHaveLength(1);
   controls.perform({ type: 'cutAll' });
   controls.perform({ type: 'healLinks' });
@@ -102,15 +102,15 @@ test('[CK3] a clock ends with the other faults, also for the next reload', () =>
   const { controls, run } = tab();
   controls.perform({ type: 'setDevice', device: { clock } });
   controls.perform({ type: 'healMine' });
-  expect(run.setDevice).toHaveBeenLastCalledWith(soundDevice);
-  expect(tab().controls.device).toEqual(soundDevice);
+  expect(run.setDevice).toHaveBeenLastCalledWith(faultlessDevice);
+  expect(tab().controls.device).toEqual(faultlessDevice);
 });
 
-test.each(['{', JSON.stringify({ ...soundDevice, clock: { rate: 0, offsetMs: 0 } })])(
+test.each(['{', JSON.stringify({ ...faultlessDevice, clock: { rate: 0, offsetMs: 0 } })])(
   'the damaged note %s leaves the device sound',
   (text) => {
-    tabStorage.set(note, text);
-    expect(tab().controls.device).toEqual(soundDevice);
+    tabStorage.set(storageKey, text);
+    expect(tab().controls.device).toEqual(faultlessDevice);
   },
 );
 

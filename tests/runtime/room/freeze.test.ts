@@ -1,7 +1,7 @@
 /** A freeze lapses, but not while people step by hand. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { freezeMsMax } from '#runtime/room/config/room-config.ts';
-import { Freeze } from '#runtime/room/epoch/freeze.ts';
+import { RoomFreeze } from '#runtime/room/epoch/freeze.ts';
 import { PlainClock } from '#runtime/tab/clock.ts';
 
 beforeEach(() => void vi.useFakeTimers());
@@ -9,8 +9,8 @@ afterEach(() => void vi.useRealTimers());
 
 test.each([true, false])('a step prolongs a freeze only by hand (by hand: %s)', (byHand) => {
   const changes: boolean[] = [];
-  const freeze = new Freeze(new PlainClock(), (frozen) => changes.push(frozen));
-  freeze.order({ frozen: 1, byHand });
+  const freeze = new RoomFreeze(new PlainClock(), (frozen) => changes.push(frozen));
+  freeze.apply({ frozen: 1, byHand });
   vi.advanceTimersByTime(freezeMsMax - 1);
   freeze.prolong();
   vi.advanceTimersByTime(freezeMsMax - 1);
@@ -23,8 +23,8 @@ test.each([true, false])('a step prolongs a freeze only by hand (by hand: %s)', 
 
 test('[T1] a freeze ends while all facilitators are gone, and holds again when one is back', () => {
   const changes: boolean[] = [];
-  const freeze = new Freeze(new PlainClock(), (frozen) => changes.push(frozen));
-  freeze.order({ frozen: 1, byHand: true });
+  const freeze = new RoomFreeze(new PlainClock(), (frozen) => changes.push(frozen));
+  freeze.apply({ frozen: 1, byHand: true });
   freeze.suspend();
   freeze.suspend();
   expect([freeze.until, freeze.isByHand]).toEqual([null, false]);

@@ -4,34 +4,34 @@ import { ed25519 } from '@noble/curves/ed25519.js';
 import { concatBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import { describe, expect, test } from 'vitest';
 import { isMemberId } from '#protocols/shared/contract/ids.ts';
-import { createVerify } from '#runtime/host/crypto/ed25519.ts';
+import { createEd25519Verify } from '#runtime/host/crypto/ed25519.ts';
 import { createIdentity, createSigner, identityOf } from '#runtime/room/seats/identity.ts';
-import { browserThread } from '#runtime/platform/browser-thread.ts';
+import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 import { cryptographyOf } from '#runtime/host/crypto/cryptography.ts';
 import {
-  mixedKey,
-  rfc8032,
-  secondSpelling,
+  mixedOrderKey,
+  rfc8032Vectors,
+  nonCanonicalKey,
   smallOrderKeys,
   smallOrderNonces,
 } from './signature-vectors.ts';
 import { nonEmpty } from '../../setup/present.ts';
 
-export function identitySuite(subtle: SubtleCrypto): void {
+export function identityContractSuite(subtle: SubtleCrypto): void {
   const verifiers = [
-    ['with WebCrypto', createVerify(subtle)],
-    ['without a secure context', createVerify(null)],
-    ['as the room uses it', browserThread.crypto.verify],
+    ['with WebCrypto', createEd25519Verify(subtle)],
+    ['without a secure context', createEd25519Verify(null)],
+    ['as the room uses it', browserThreadPlatform.crypto.verify],
   ] as const;
   const message = utf8ToBytes('a vote');
 
   describe.each(verifiers)('a verifier %s', (_, verify) => {
-    test.each(rfc8032)('accepts $title', async ({ publicKey, message: text, signature }) => {
+    test.each(rfc8032Vectors)('accepts $title', async ({ publicKey, message: text, signature }) => {
       expect(await verify(publicKey, text, signature)).toBe(true);
     });
 
     test('refuses another message, another key and a changed signature', async () => {
-      const [{ publicKey, signature, message: text }, other] = rfc8032 as [Rfc, Rfc];
+      const [{ publicKey, signature, message: text }, other] = rfc8032Vectors as [Rfc, Rfc];
       expect(await verify(publicKey, concatBytes(text, Uint8Array.of(0)), signature)).toBe(false);
       expect(await verify(other.publicKey, text, signature)).toBe(false);
       for (const at of [0, 31, 32, 63]) {
@@ -41,7 +41,7 @@ export function identitySuite(subtle: SubtleCrypto): void {
     });
 
     test('refuses whatever has the wrong length, or is no point, without throwing', async () => {
-      const [{ publicKey, signature }] = rfc8032 as [Rfc];
+      const [{ publicKey, signature }] = rfc8032Vectors as [Rfc];
       const noPoint = new Uint8Array(32).fill(2);
       expect(ed25519.utils.isValidPublicKey(noPoint, true)).toBe(false);
       for (const key of [new Uint8Array(0), publicKey.slice(1), noPoint, new Uint8Array(33)])
@@ -75,17 +75,18 @@ export function identitySuite(subtle: SubtleCrypto): void {
   test('a key of small order, a mixed one and a second spelling are not let in', () => {
     for (const { publicKey } of nonEmpty(smallOrderKeys))
       expect(isAcceptableKey(publicKey)).toBe(false);
-    expect(isAcceptableKey(mixedKey)).toBe(false);
-    expect(isAcceptableKey(secondSpelling)).toBe(false);
+    expect(isAcceptableKey(mixedOrderKey)).toBe(false);
+    expect(isAcceptableKey(nonCanonicalKey)).toBe(false);
     expect(isAcceptableKey(new Uint8Array(31))).toBe(false);
-    for (const { publicKey } of nonEmpty(rfc8032)) expect(isAcceptableKey(publicKey)).toBe(true);
+    for (const { publicKey } of nonEmpty(rfc8032Vectors))
+      expect(isAcceptableKey(publicKey)).toBe(true);
   });
 
   test.each([
     ['with WebCrypto', subtle],
     ['without', null],
   ])('signing %s gives the signatures of RFC 8032', async (_, maybe) => {
-    for (const { secretKey, publicKey, message: text, signature } of nonEmpty(rfc8032)) {
+    for (const { secretKey, publicKey, message: text, signature } of nonEmpty(rfc8032Vectors)) {
       const identity = identityOf(secretKey);
       expect(identity.publicKey).toEqual(publicKey);
       const signer = await createSigner({ crypto: cryptographyOf(maybe) }, identity);
@@ -95,13 +96,15 @@ export function identitySuite(subtle: SubtleCrypto): void {
   });
 
   test('new identities differ, are let in, and their signatures verify', async () => {
-    const ana = createIdentity(browserThread);
-    const ben = createIdentity(browserThread);
+    const ana = createIdentity(browserThreadPlatform);
+    const ben = createIdentity(browserThreadPlatform);
     expect(ana.id).not.toBe(ben.id);
     expect(isMemberId(ana.id) && isAcceptableKey(ana.publicKey)).toBe(true);
-    const signature = await (await createSigner(browserThread, ana)).sign(message);
-    expect(await browserThread.crypto.verify(ana.publicKey, message, signature)).toBe(true);
-    expect(await browserThread.crypto.verify(ben.publicKey, message, signature)).toBe(false);
+    const signature = await (await createSigner(browserThreadPlatform, ana)).sign(message);
+    expect(await browserThreadPlatform.crypto.verify(ana.publicKey, message, signature)).toBe(true);
+    expect(await browserThreadPlatform.crypto.verify(ben.publicKey, message, signature)).toBe(
+      false,
+    );
   });
 
   test('a member is named by the first 128 bits of the SHA-256 of its key', () => {
@@ -109,8 +112,8 @@ export function identitySuite(subtle: SubtleCrypto): void {
   });
 
   test('more keys than a verifier keeps change no verdict', async () => {
-    const verify = createVerify(subtle);
-    const [{ publicKey, message: text, signature }] = rfc8032 as [Rfc];
+    const verify = createEd25519Verify(subtle);
+    const [{ publicKey, message: text, signature }] = rfc8032Vectors as [Rfc];
     for (let i = 0; i < 300; i++) {
       const stranger = new Uint8Array(32);
       new DataView(stranger.buffer).setUint32(0, i);
@@ -120,4 +123,4 @@ export function identitySuite(subtle: SubtleCrypto): void {
   });
 }
 
-type Rfc = (typeof rfc8032)[number];
+type Rfc = (typeof rfc8032Vectors)[number];

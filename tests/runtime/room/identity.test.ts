@@ -1,4 +1,4 @@
 import { describe } from 'vitest';
-import { identitySuite } from './identity-suite.ts';
+import { identityContractSuite } from './identity-suite.ts';
 
-describe('keys and signatures in Node', () => identitySuite(crypto.subtle));
+describe('keys and signatures in Node', () => identityContractSuite(crypto.subtle));

@@ -1,17 +1,19 @@
 import { expect, test } from 'vitest';
 import { createIdentity, createSigner } from '#runtime/room/seats/identity.ts';
-import { signDiskLost, whoseDisk } from '#runtime/room/seats/lost-disk.ts';
-import { browserThread } from '#runtime/platform/browser-thread.ts';
+import { signDiskLost, verifiedDiskOwner } from '#runtime/room/seats/lost-disk.ts';
+import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 
 const cluster = '0123456789abcdef';
-const { verify } = browserThread.crypto;
+const { verify } = browserThreadPlatform.crypto;
 
 test('others can pass on a lost disk, but not claim it for somebody else or another epoch', async () => {
-  const dan = createIdentity(browserThread);
-  const eva = createIdentity(browserThread);
-  const lost = await signDiskLost(cluster, await createSigner(browserThread, dan));
-  expect(await whoseDisk(lost, verify)).toBe(dan.id);
-  const { publicKey } = await signDiskLost(cluster, await createSigner(browserThread, eva));
-  expect(await whoseDisk({ ...lost, publicKey }, verify)).toBeNull();
-  expect(await whoseDisk({ ...lost, cluster: cluster.replace('0', 'f') }, verify)).toBeNull();
+  const dan = createIdentity(browserThreadPlatform);
+  const eva = createIdentity(browserThreadPlatform);
+  const lost = await signDiskLost(cluster, await createSigner(browserThreadPlatform, dan));
+  expect(await verifiedDiskOwner(lost, verify)).toBe(dan.id);
+  const { publicKey } = await signDiskLost(cluster, await createSigner(browserThreadPlatform, eva));
+  expect(await verifiedDiskOwner({ ...lost, publicKey }, verify)).toBeNull();
+  expect(
+    await verifiedDiskOwner({ ...lost, cluster: cluster.replace('0', 'f') }, verify),
+  ).toBeNull();
 });

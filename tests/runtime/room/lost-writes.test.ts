@@ -1,7 +1,7 @@
 /** How a page learns that its replica has lost writes (DK3), also if it was the page that ended. */
 import { expect, test, vi } from 'vitest';
 import type { Json } from '#protocols/shared/contract/replica.ts';
-import { LostWrites } from '#runtime/room/seats/lost-writes.ts';
+import { LostWriteTracker } from '#runtime/room/seats/lost-writes.ts';
 
 const kept = { writes: 1, storedIndex: 0 };
 
@@ -17,7 +17,7 @@ function pages() {
   };
   return async (cluster = 'first') => {
     const onLost = vi.fn();
-    const writes = new LostWrites(seat, cluster, onLost);
+    const writes = new LostWriteTracker(seat, cluster, onLost);
     await writes.load();
     writes.started();
     return { writes, onLost };

@@ -1,11 +1,11 @@
 /** The name of each member, from what people typed and what facilitators ordered. */
 import { describe, expect, test } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { looksOf } from '#signaling/rules/names.ts';
+import { nameSkeletonsOf } from '#signaling/rules/names.ts';
 import { removedName } from '#runtime/room/moderation/name-table.ts';
-import { drawNames, rename } from '#runtime/room/moderation/orders.ts';
+import { assignRandomNames, renameMember } from '#runtime/room/moderation/moderation-config.ts';
 import { r, roster } from '../../protocols/fixtures/ids.ts';
-import { ModeratedRoom } from './moderated-room.ts';
+import { ModerationFixture } from './moderation-fixture.ts';
 
 const ana = r(0);
 const ben = r(1);
@@ -13,7 +13,7 @@ const eve = r(2);
 
 describe('a name is bound to its key', () => {
   test('[T6] a member who comes back with another name keeps the first', () => {
-    const room = new ModeratedRoom({ [eve]: 'Eve' });
+    const room = new ModerationFixture({ [eve]: 'Eve' });
     room.members.note(eve, { present: false });
     room.arrive(eve, 'RUDE');
     expect(room.moderation.nameOf(eve)).toBe('Eve');
@@ -22,15 +22,15 @@ describe('a name is bound to its key', () => {
   test.each(['Ben', 'Веn', 'Bot 2', 'B0t 1', 'Bot l', removedName, 'You', 'Otter'])(
     '[T6] a guest who gets in as %s has a drawn name, and takes nobody’s',
     (name) => {
-      const room = new ModeratedRoom({ [ana]: 'Ana', [ben]: 'Ben' });
-      room.order(rename(ana, 'Otter'));
+      const room = new ModerationFixture({ [ana]: 'Ana', [ben]: 'Ben' });
+      room.order(renameMember(ana, 'Otter'));
       room.arrive(eve, name);
       expect(room.namesOf(ana, ben, eve)).toEqual(['Otter', 'Ben', 'Acorn']);
     },
   );
 
   test('[T6] a person gets the name back from a guest who took it meanwhile', () => {
-    const room = new ModeratedRoom({ [ben]: 'Ben' });
+    const room = new ModerationFixture({ [ben]: 'Ben' });
     room.members.note(ben, { present: false });
     room.arrive(eve, 'Ben');
     // So far it may be Ben himself, after a wiped disk.
@@ -42,10 +42,10 @@ describe('a name is bound to its key', () => {
 
 describe('the facilitator', () => {
   test('[T6] renames a person, and gives the name back', () => {
-    const room = new ModeratedRoom({ [eve]: 'Eve' });
-    room.order(rename(eve, 'Maple'));
+    const room = new ModerationFixture({ [eve]: 'Eve' });
+    room.order(renameMember(eve, 'Maple'));
     expect(room.moderation.nameOf(eve)).toBe('Maple');
-    room.order(rename(eve, null));
+    room.order(renameMember(eve, null));
     expect(room.moderation.nameOf(eve)).toBe('Eve');
   });
 
@@ -53,16 +53,16 @@ describe('the facilitator', () => {
     // These ids all choose the same first word.
     const people = roster(150);
     const screens = [people, people.toReversed()].map((heard) => {
-      const room = new ModeratedRoom(
+      const room = new ModerationFixture(
         Object.fromEntries(heard.map((id) => [id, `RUDE ${id.slice(-2)}`])),
       );
-      room.order(drawNames(people));
+      room.order(assignRandomNames(people));
       return room;
     });
     const [first = [], second] = screens.map((room) => room.namesOf(...people));
     expect(second).toEqual(first);
-    expect(new Set(first.map((name) => looksOf(name)[0])).size).toBe(people.length);
-    const [room] = screens as [ModeratedRoom];
+    expect(new Set(first.map((name) => nameSkeletonsOf(name)[0])).size).toBe(people.length);
+    const [room] = screens as [ModerationFixture];
     room.remove(ana);
     room.arrive(r(999), 'RUDE late');
     expect(room.namesOf(...people)).toEqual([removedName, ...first.slice(1)]);
@@ -71,11 +71,11 @@ describe('the facilitator', () => {
 
   test('[T6] of the big room moderates its groups too', () => {
     const typed: Record<MemberId, string> = { [ben]: 'Ben', [eve]: 'RUDE' };
-    const home = new ModeratedRoom(typed);
-    const group = new ModeratedRoom(typed);
+    const home = new ModerationFixture(typed);
+    const group = new ModerationFixture(typed);
     group.moderation.follow(home.moderation);
-    group.order(rename(ben, 'RUDE too'));
-    home.order(rename(ben, 'Maple'));
+    group.order(renameMember(ben, 'RUDE too'));
+    home.order(renameMember(ben, 'Maple'));
     home.remove(eve);
     expect(group.namesOf(ben, eve)).toEqual(['Maple', removedName]);
   });

@@ -2,7 +2,7 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
-import { openDoor } from '#signaling/rules/authority.ts';
+import { openDoor } from '#signaling/rules/signed-policy.ts';
 import {
   type RoomConfig,
   roomConfigProblem,
@@ -10,23 +10,32 @@ import {
   type NextEpoch,
   signGenesis,
 } from '#runtime/room/config/room-config.ts';
-import { dealFor, withEpoch, withNext, withoutRemoved } from '#runtime/room/config/next-epoch.ts';
+import {
+  thresholdKeysFor,
+  withEpochStarted,
+  withNextEpoch,
+  withoutRemovedSeats,
+} from '#runtime/room/config/next-epoch.ts';
 import { type Genesis, genesisSchema } from '#runtime/room/epoch/genesis.ts';
-import { type Keys, newKeys } from '../mesh/members.ts';
-import { firstOrder } from './first-order.ts';
-import { browserThread } from '#runtime/platform/browser-thread.ts';
+import { type TestKeys, newTestKeys } from '../mesh/test-member.ts';
+import { signInitialConfig } from './sign-initial-config.ts';
+import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 
-const { randomBytes } = browserThread;
+const { randomBytes } = browserThreadPlatform;
 
 const room = 'ABCDEF';
-const ana = newKeys();
-const ben = newKeys();
-const cleo = newKeys();
-const dan = newKeys();
-const eva = newKeys();
-const seatOf = ({ id, publicKey }: Keys) => ({ id, publicKey: bytesToHex(publicKey), name: 'Ana' });
+const ana = newTestKeys();
+const ben = newTestKeys();
+const cleo = newTestKeys();
+const dan = newTestKeys();
+const eva = newTestKeys();
+const seatOf = ({ id, publicKey }: TestKeys) => ({
+  id,
+  publicKey: bytesToHex(publicKey),
+  name: 'Ana',
+});
 
-function nextOf(seats: readonly Keys[], change: Partial<Genesis> = {}): NextEpoch {
+function nextOf(seats: readonly TestKeys[], change: Partial<Genesis> = {}): NextEpoch {
   const roster = seats.map(seatOf);
   const draft: Genesis = {
     version: 1,
@@ -36,7 +45,7 @@ function nextOf(seats: readonly Keys[], change: Partial<Genesis> = {}): NextEpoc
     protocolVersion: 1,
     profile: 'wifi',
     roster,
-    ...dealFor(change.protocol ?? 'raft', roster, randomBytes),
+    ...thresholdKeysFor(change.protocol ?? 'raft', roster, randomBytes),
     carried: null,
     bug: null,
     switches: [],
@@ -46,37 +55,37 @@ function nextOf(seats: readonly Keys[], change: Partial<Genesis> = {}): NextEpoc
   return { draft, bots: [], toHall: [] };
 }
 
-const waiting = (next: NextEpoch): RoomConfig => withNext(initialRoomConfig(room), next);
+const waiting = (next: NextEpoch): RoomConfig => withNextEpoch(initialRoomConfig(room), next);
 const seatsIn = (next: NextEpoch | null) => next?.draft.roster.map(({ id }) => id);
 
 test('an equal plan keeps the draft with its random keys, and another plan replaces it', () => {
   const dealt = () => nextOf([ana, ben, cleo, dan], { protocol: 'commoncoin' });
   const roomConfig = waiting(dealt());
-  expect(withNext(roomConfig, dealt())).toEqual(roomConfig);
-  expect(seatsIn(withNext(roomConfig, nextOf([ana])).next)).toEqual([ana.id]);
+  expect(withNextEpoch(roomConfig, dealt())).toEqual(roomConfig);
+  expect(seatsIn(withNextEpoch(roomConfig, nextOf([ana])).next)).toEqual([ana.id]);
 });
 
 test('the order ends a freeze', () => {
   const frozen = { ...initialRoomConfig(room), frozen: 1, byHand: true };
-  expect(withNext(frozen, nextOf([ana]))).toMatchObject({ frozen: null, byHand: false });
+  expect(withNextEpoch(frozen, nextOf([ana]))).toMatchObject({ frozen: null, byHand: false });
 });
 
 test('removed people and bots lose their seats, as long as the protocol has enough', () => {
   const raft = { ...nextOf([ana, ben, cleo, dan]), bots: [cleo.id, dan.id] };
   const bots = [{ id: dan.id, tab: ana.id, name: 'Bot 2' }];
-  expect(seatsIn(withoutRemoved(raft, [ben.id], bots, randomBytes))).toEqual([ana.id, dan.id]);
+  expect(seatsIn(withoutRemovedSeats(raft, [ben.id], bots, randomBytes))).toEqual([ana.id, dan.id]);
   const dealt = nextOf([ana, ben, cleo, dan, eva], { protocol: 'commoncoin' });
-  const left = withoutRemoved(dealt, [ben.id, cleo.id], [], randomBytes);
+  const left = withoutRemovedSeats(dealt, [ben.id, cleo.id], [], randomBytes);
   expect(seatsIn(left)).toEqual([ana.id, cleo.id, dan.id, eva.id]);
   expect(v.is(genesisSchema, left.draft)).toBe(true);
 });
 
 test('voters go to the hall with the epoch that begins, unless it has a seat for them after all', async () => {
   const first = waiting({ ...nextOf([ana, cleo]), toHall: [ben.id] });
-  const roomConfig = withNext(first, { ...nextOf([ana]), toHall: [cleo.id] });
+  const roomConfig = withNextEpoch(first, { ...nextOf([ana]), toHall: [cleo.id] });
   const door = { ...openDoor, hall: { members: [ben.id, cleo.id, dan.id] } };
   const signed = await signGenesis(nextOf([ana, cleo]).draft, ana);
-  const after = withEpoch({ roomConfig, door }, signed, ana.id, []);
+  const after = withEpochStarted({ roomConfig, door }, signed, ana.id, []);
   expect(after.roomConfig).toMatchObject({ genesis: signed, next: null });
   expect(after.door.hall?.members).toEqual([cleo.id, dan.id]);
 });
@@ -84,10 +93,10 @@ test('voters go to the hall with the epoch that begins, unless it has a seat for
 test('a draft that would not hold as a genesis is refused', async () => {
   const genesis = await signGenesis(nextOf([ana], { epoch: 1 }).draft, ana);
   const problemOf = async (next: NextEpoch) =>
-    roomConfigProblem(await firstOrder(room, { genesis, next }, ana), {
+    roomConfigProblem(await signInitialConfig(room, { genesis, next }, ana), {
       code: room,
       founder: ana.id,
-      platform: browserThread,
+      platform: browserThreadPlatform,
     });
   expect(await problemOf(nextOf([ana, ben]))).toBeNull();
   expect(await problemOf(nextOf([ana], { epoch: 1 }))).toContain('does not follow');

@@ -2,7 +2,10 @@
 import { afterEach, describe, expect, inject, test } from 'vitest';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { claimLine, type PeerLine } from '#runtime/mesh/webrtc/peerjs-line.ts';
+import {
+  claimPeerId,
+  type PeerServerConnection,
+} from '#runtime/mesh/webrtc/peer-server-connection.ts';
 import { roomCodeOf } from '#runtime/room/entry/rendezvous.ts';
 import { PeerServerConnector } from '#runtime/room/entry/peer-server-connector.ts';
 import { createSeat, forgetSeat, type Seat } from '#runtime/room/seats/seats.ts';
@@ -12,18 +15,18 @@ import { textSignerOf } from '#runtime/room/config/room-config.ts';
 import {
   openDoor,
   signDelegation,
-  signOrder,
+  signPolicy,
   type Door,
-  type SignedOrder,
-} from '#signaling/rules/authority.ts';
+  type SignedPolicy,
+} from '#signaling/rules/signed-policy.ts';
 import {
   signalingErrors,
   peerIdOf,
-  slotMax,
+  peerSlotMax,
   type SignalingError,
 } from '#signaling/rules/messages.ts';
-import { browserPage } from '#runtime/platform/browser.ts';
-import { until } from '../mesh/until.ts';
+import { browserPagePlatform } from '#runtime/platform/browser.ts';
+import { waitUntil } from '../mesh/wait-until.ts';
 
 const server = new URL(inject('peerServer'));
 const clock = new PlainClock();
@@ -32,7 +35,7 @@ class Tab {
   readonly events: SignalingEvent[] = [];
   readonly client: SignalingClient;
   /** The newest policy that it knows. */
-  order: SignedOrder | null = null;
+  policy: SignedPolicy | null = null;
 
   constructor(
     readonly seat: Seat,
@@ -45,11 +48,11 @@ class Tab {
       member,
       signer,
       clock,
-      order: () => this.order,
+      policy: () => this.policy,
       random: () => 0,
     });
     this.client.on((event) => {
-      connector.heed(event);
+      connector.onSignalingEvent(event);
       this.events.push(event);
     });
   }
@@ -59,57 +62,57 @@ class Tab {
   }
 
   /** The page closes without a goodbye. */
-  vanish(): void {
+  disconnect(): void {
     this.connector.close();
     this.client.leave();
   }
 
   async inside(): Promise<void> {
-    await until(`${this.seat.name} is inside`, () => this.client.connected);
+    await waitUntil(`${this.seat.name} is inside`, () => this.client.connected);
   }
 
   async refused(): Promise<SignalingError> {
-    await until(`${this.seat.name} is refused`, () => this.client.state.state === 'refused');
+    await waitUntil(`${this.seat.name} is refused`, () => this.client.state.state === 'refused');
     const { state } = this.client;
     return state.state === 'refused' ? state.error : 'bad-message';
   }
 }
 
 let tabs: Tab[] = [];
-let lines: PeerLine[] = [];
+let lines: PeerServerConnection[] = [];
 afterEach(async () => {
   for (const tab of tabs) {
-    tab.vanish();
+    tab.disconnect();
     tab.seat.close();
-    await forgetSeat(browserPage, tab.seat.id);
+    await forgetSeat(browserPagePlatform, tab.seat.id);
   }
-  for (const line of lines) line.close();
+  for (const connection of lines) connection.close();
   tabs = [];
   lines = [];
 });
 
 async function newTab(name: string, at: URL = server): Promise<Tab> {
-  const created = await createSeat(browserPage, { room: '', name, role: 'member' });
+  const created = await createSeat(browserPagePlatform, { room: '', name, role: 'member' });
   if (!created.ok) throw new Error(created.error);
   const { seat } = created;
   const tab = new Tab(
     seat,
-    new PeerServerConnector({ seat, server: at, iceServers: [], clock, patience: clock }),
+    new PeerServerConnector({ seat, server: at, iceServers: [], clock, timeoutClock: clock }),
   );
   tabs.push(tab);
   return tab;
 }
 
 async function claim(id: string): Promise<void> {
-  const outcome = await claimLine({ server, id, token: 'theirs', iceServers: [], clock });
+  const outcome = await claimPeerId({ server, id, token: 'theirs', iceServers: [], clock });
   if (!outcome.ok) throw new Error(outcome.why);
-  lines.push(outcome.line);
+  lines.push(outcome.connection);
 }
 
-async function orderBy({ seat }: Tab, room: string, door: Door, number = 1): Promise<SignedOrder> {
+async function orderBy({ seat }: Tab, room: string, door: Door, number = 1): Promise<SignedPolicy> {
   const signer = textSignerOf(seat.signer);
   const delegation = await signDelegation({ room, edition: 0, deputies: [] }, signer);
-  return signOrder({ delegation, number, door, roomConfig: '0'.repeat(64) }, signer);
+  return signPolicy({ delegation, number, door, roomConfig: '0'.repeat(64) }, signer);
 }
 
 /** A room of Ana's, with Ben in it. */
@@ -121,7 +124,7 @@ async function openRoom(): Promise<{ ana: Tab; ben: Tab; code: string }> {
   const code = ana.joined?.code ?? '';
   ben.client.enter({ type: 'join', code, founder: ana.seat.id });
   await ben.inside();
-  ben.order = await orderBy(ana, code, openDoor, 0);
+  ben.policy = await orderBy(ana, code, openDoor, 0);
   return { ana, ben, code };
 }
 
@@ -144,17 +147,17 @@ describe('by a PeerServer', () => {
     const late = await newTab('Zoe');
     other.client.enter({ type: 'join', code });
     expect(await other.refused()).toBe('name-taken');
-    ben.client.carry(await orderBy(ben, code, { ...openDoor, removed: [ana.seat.id] }));
-    await until('it is refused', () => ben.events.some(({ type }) => type === 'failed'));
-    const order = await orderBy(ana, code, {
+    ben.client.sendPolicy(await orderBy(ben, code, { ...openDoor, removed: [ana.seat.id] }));
+    await waitUntil('it is refused', () => ben.events.some(({ type }) => type === 'failed'));
+    const policy = await orderBy(ana, code, {
       ...openDoor,
       entry: 'locked',
       admitted: [],
       removed: [ben.seat.id],
     });
-    ana.client.carry(order);
-    await until('it is out', () => ben.events.some(({ type }) => type === 'keptOut'));
-    expect(ben.events).toContainEqual({ type: 'keptOut', order });
+    ana.client.sendPolicy(policy);
+    await waitUntil('it is out', () => ben.events.some(({ type }) => type === 'keptOut'));
+    expect(ben.events).toContainEqual({ type: 'keptOut', policy });
     late.client.enter({ type: 'join', code });
     expect(await late.refused()).toBe('room-locked');
   });
@@ -163,25 +166,25 @@ describe('by a PeerServer', () => {
     const { ana, ben, code } = await openRoom();
     const zoe = await newTab('Zoe');
     const door: Door = { ...openDoor, entry: 'approval' };
-    ana.client.carry(await orderBy(ana, code, door));
-    await until('Ben waits', () => ben.client.state.state === 'waiting');
+    ana.client.sendPolicy(await orderBy(ana, code, door));
+    await waitUntil('Ben waits', () => ben.client.state.state === 'waiting');
     zoe.client.enter({ type: 'join', code });
-    await until('Zoe waits', () => zoe.client.state.state === 'waiting');
-    ana.client.carry(await orderBy(ana, code, { ...door, admitted: [zoe.seat.id] }, 2));
+    await waitUntil('Zoe waits', () => zoe.client.state.state === 'waiting');
+    ana.client.sendPolicy(await orderBy(ana, code, { ...door, admitted: [zoe.seat.id] }, 2));
     await zoe.inside();
   });
 
   test('a dial request reaches the member that it is for', async () => {
     const { ana, ben } = await openRoom();
-    const heard: [MemberId, string][] = [];
-    ben.client.onSignal((from, data) => heard.push([from, data]));
+    const received: [MemberId, string][] = [];
+    ben.client.onSignal((from, data) => received.push([from, data]));
     ana.client.send(ben.seat.id, 'knock');
-    await until('it is heard', () => heard.length === 1);
-    expect(heard).toEqual([[ana.seat.id, 'knock']]);
+    await waitUntil('it is heard', () => received.length === 1);
+    expect(received).toEqual([[ana.seat.id, 'knock']]);
     let missed: MemberId | null = null;
     ben.client.onUndelivered((to) => (missed = to));
     ben.client.send('0'.repeat(32) as MemberId, 'knock');
-    await until('it is missed', () => missed !== null);
+    await waitUntil('it is missed', () => missed !== null);
   });
 
   test('when the tab that hosts signaling goes, another one takes over, and everybody is back', async () => {
@@ -189,9 +192,9 @@ describe('by a PeerServer', () => {
     const cleo = await newTab('Cleo');
     cleo.client.enter({ type: 'join', code });
     await cleo.inside();
-    ana.vanish();
+    ana.disconnect();
     const isBack = ({ events }: Tab) => events.filter(({ type }) => type === 'joined').length > 1;
-    await until('both are back', () => isBack(ben) && isBack(cleo));
+    await waitUntil('both are back', () => isBack(ben) && isBack(cleo));
     const dan = await newTab('Dan');
     dan.client.enter({ type: 'join', code });
     await dan.inside();
@@ -206,16 +209,16 @@ describe('by a PeerServer', () => {
     const cleo = await newTab('Cleo');
     cleo.client.enter({ type: 'join', code });
     await cleo.inside();
-    ben.vanish();
+    ben.disconnect();
     const { seat } = cleo;
     const connector = new PeerServerConnector({
       seat,
       server,
       iceServers: [],
       clock,
-      patience: clock,
+      timeoutClock: clock,
     });
-    cleo.vanish();
+    cleo.disconnect();
     const again = new Tab(seat, connector);
     tabs.push(again);
     again.client.enter({ type: 'resume', code, founder: ana.seat.id });
@@ -236,7 +239,7 @@ describe('by a PeerServer', () => {
     ana.client.enter({ type: 'join', code: roomCodeOf(ana.seat.id) });
     const ben = await newTab('Ben');
     const code = roomCodeOf(ben.seat.id);
-    const slots = Array.from({ length: slotMax }, (_, i) => i + 1);
+    const slots = Array.from({ length: peerSlotMax }, (_, i) => i + 1);
     await Promise.all(slots.map((slot) => claim(peerIdOf(code, slot))));
     ben.client.enter({ type: 'join', code });
     expect(await ana.refused()).toBe('no-such-room');
@@ -246,7 +249,7 @@ describe('by a PeerServer', () => {
   test('a missing PeerServer is reported in words, and tried again', async () => {
     const tab = await newTab('Ana', new URL('http://localhost:9/'));
     tab.client.enter({ type: 'create' });
-    await until('it is said', () => tab.client.state.state === 'reconnecting');
+    await waitUntil('it is said', () => tab.client.state.state === 'reconnecting');
     expect(tab.client.state).toMatchObject({ why: 'The PeerServer does not answer.' });
   });
 

@@ -1,33 +1,33 @@
 /** What a member is sent over a new link. */
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { Members } from '#runtime/room/members.ts';
+import { MemberDirectory } from '#runtime/room/member-directory.ts';
 import { PresenceTracker } from '#runtime/room/presence.ts';
 import type { Seat } from '#runtime/room/seats/seats.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
-import { newKeys } from '../mesh/members.ts';
+import { newTestKeys } from '../mesh/test-member.ts';
 
 describe('a member', () => {
-  const ben = newKeys().id;
-  let said: MemberId[];
-  let members: Members;
+  const ben = newTestKeys().id;
+  let sent: MemberId[];
+  let members: MemberDirectory;
   let presence: PresenceTracker;
 
   beforeEach(() => {
-    said = [];
-    const keys = newKeys();
-    members = new Members();
+    sent = [];
+    const keys = newTestKeys();
+    members = new MemberDirectory();
     presence = new PresenceTracker({
       seat: { id: keys.id, name: 'Ana' } as unknown as Seat,
       code: 'ABCDEF',
       clock: new ManualClock(),
       wantsSeat: true,
       members,
-      attendance: { heard: () => undefined },
-      router: { send: (to) => void said.push(to), broadcast: () => undefined },
+      facilitatorPresence: { onMessageFrom: () => undefined },
+      router: { send: (to) => void sent.push(to), broadcast: () => undefined },
       messenger: { linked: () => [ben], clusterMembers: null },
       facilitators: () => [keys.id],
-      greeting: () => [],
+      catchUpMessages: () => [],
       changed: () => undefined,
     });
   });
@@ -35,9 +35,9 @@ describe('a member', () => {
   test('is greeted once per link, and not again after a silence', () => {
     presence.greet(ben, 1_000);
     presence.greet(ben, 1_000);
-    expect(said).toEqual([ben]);
+    expect(sent).toEqual([ben]);
     presence.greet(ben, 9_000);
-    expect(said).toEqual([ben, ben]);
+    expect(sent).toEqual([ben, ben]);
   });
 
   test('is present, though the signaling server dropped it while its link was silent', () => {

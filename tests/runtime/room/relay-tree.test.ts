@@ -3,10 +3,10 @@ import { describe, expect, test } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import {
-  branchesMax,
-  leavesMax,
+  relayFanOutMax,
+  relayLeavesMax,
   relayTreeOf,
-  type Crowd,
+  type RelayTreeNodes,
 } from '#runtime/room/relays/relay-tree.ts';
 
 const idArb = fc
@@ -19,7 +19,10 @@ const crowdArb = fc
     ids: fc.uniqueArray(idArb, { minLength: 2, maxLength: 131 }),
     seats: fc.nat({ max: limits.votersMax }),
   })
-  .map(({ ids, seats }): Crowd => ({ members: ids.slice(0, seats), watchers: ids.slice(seats) }))
+  .map(({ ids, seats }): RelayTreeNodes => ({
+    members: ids.slice(0, seats),
+    watchers: ids.slice(seats),
+  }))
   .filter(({ watchers }) => watchers.length > 0);
 
 /** Number of steps from `id` to the root; fails on a circle. */
@@ -31,7 +34,7 @@ function stepsUp(tree: ReadonlyMap<MemberId, MemberId>, id: MemberId): number {
   return steps;
 }
 
-function holds(crowd: Crowd): void {
+function holds(crowd: RelayTreeNodes): void {
   const { members, watchers } = crowd;
   const tree = relayTreeOf(crowd);
   const all = [...members, ...watchers];
@@ -43,8 +46,8 @@ function holds(crowd: Crowd): void {
   for (const id of watchers) {
     const below = all.filter((one) => tree.get(one) === id);
     const leaves = below.filter((one) => members.includes(one)).length;
-    expect(below.length - leaves).toBeLessThanOrEqual(branchesMax);
-    expect(leaves).toBeLessThanOrEqual(leavesMax(crowd));
+    expect(below.length - leaves).toBeLessThanOrEqual(relayFanOutMax);
+    expect(leaves).toBeLessThanOrEqual(relayLeavesMax(crowd));
   }
   for (const above of tree.values()) expect(watchers).toContain(above);
 }

@@ -17,9 +17,9 @@ test('a message still counts as read after many more', () => {
 
 test('it notices when an older message of the same type comes late', () => {
   const log = new RelayedLog();
-  expect(log.keep(message(ana, 7), 'member')).toBe(true);
-  expect(log.keep(message(ana, 5), 'member')).toBe(false);
-  expect(log.keep(message(ana, 6), 'device')).toBe(true);
+  expect(log.retain(message(ana, 7), 'member')).toBe(true);
+  expect(log.retain(message(ana, 5), 'member')).toBe(false);
+  expect(log.retain(message(ana, 6), 'device')).toBe(true);
   expect(log.newest().map(({ number }) => number)).toEqual([7, 6]);
 });
 
@@ -30,7 +30,7 @@ test('latecomers get the newest message last, whoever wrote it', () => {
     [ben, 1],
     [ana, 2],
   ] as const) {
-    log.keep(message(author, n), 'store');
+    log.retain(message(author, n), 'store');
   }
   expect(log.newest().map(({ author, number }) => [author, number])).toEqual([
     [ben, 1],

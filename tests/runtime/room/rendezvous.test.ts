@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { rendezvousAt, roomCodeOf } from '#runtime/room/entry/rendezvous.ts';
-import { founderIn, placeIn, roomHash } from '#ui/base/addresses/addresses.ts';
-import { parseCode } from '#signaling/rules/messages.ts';
-import { newKeys } from '../mesh/members.ts';
+import { parseRendezvous, roomCodeOf } from '#runtime/room/entry/rendezvous.ts';
+import { parseFounderId, parsePeerServerParams, roomHash } from '#ui/base/addresses/addresses.ts';
+import { parseRoomCode } from '#signaling/rules/messages.ts';
+import { newTestKeys } from '../mesh/test-member.ts';
 
 const page = 'http://192.168.1.5:3000/';
 
@@ -12,7 +12,7 @@ describe('where a room meets', () => {
     ['https://peers.example/mine', page, 'https://peers.example/mine/'],
     ['peerjs/', `${page}synod/`, 'http://192.168.1.5:3000/synod/peerjs/'],
   ])('%s, from %s, is %s', (server, from, address) => {
-    const outcome = rendezvousAt({ server, ice: '' }, from);
+    const outcome = parseRendezvous({ server, ice: '' }, from);
     expect(outcome.ok && outcome.rendezvous.server.href).toBe(address);
   });
 
@@ -21,13 +21,13 @@ describe('where a room meets', () => {
     ['http://', page, 'has an address like'],
     ['http://peers.example', 'https://synod.example/', 'must have https too'],
   ])('%s, from %s, is refused in words', (server, from, words) => {
-    const outcome = rendezvousAt({ server, ice: '' }, from);
+    const outcome = parseRendezvous({ server, ice: '' }, from);
     expect(outcome.ok ? '' : outcome.error).toContain(words);
   });
 
   test('STUN and TURN servers are told apart, with user and secret', () => {
     const ice = 'stun:stun.example:3478, turn:ana:s3cret@turn.example:3478?transport=tcp';
-    const outcome = rendezvousAt({ server: 'peerjs/', ice }, page);
+    const outcome = parseRendezvous({ server: 'peerjs/', ice }, page);
     expect(outcome.ok && outcome.rendezvous.iceServers).toEqual([
       { urls: 'stun:stun.example:3478' },
       { urls: 'turn:turn.example:3478?transport=tcp', username: 'ana', credential: 's3cret' },
@@ -39,32 +39,34 @@ describe('where a room meets', () => {
       'stun:a b',
       Array(9).fill('stun:a').join(','),
     ]) {
-      expect(rendezvousAt({ server: 'peerjs/', ice: wrong }, page).ok).toBe(false);
+      expect(parseRendezvous({ server: 'peerjs/', ice: wrong }, page).ok).toBe(false);
     }
   });
 
   test('the link of a room says it, and nothing of it when the page’s own server introduces', () => {
     const place = { server: 'https://peers.example/?a=b&c#d', ice: 'stun:stun.example:3478' };
-    expect(placeIn(roomHash({ code: 'K7PQ2X', founder: newKeys().id }, place))).toEqual(place);
+    expect(
+      parsePeerServerParams(roomHash({ code: 'K7PQ2X', founder: newTestKeys().id }, place)),
+    ).toEqual(place);
     expect(roomHash({ code: 'K7PQ2X', founder: null }, null)).toBe('#/r/K7PQ2X');
-    expect(placeIn('#/r/K7PQ2X')).toBeNull();
-    expect(placeIn(`#/r/K7PQ2X?peers=${'x'.repeat(300)}`)).toBeNull();
+    expect(parsePeerServerParams('#/r/K7PQ2X')).toBeNull();
+    expect(parsePeerServerParams(`#/r/K7PQ2X?peers=${'x'.repeat(300)}`)).toBeNull();
   });
 });
 
 test('[T2] a link names the founder, also in a sentence; an old or damaged one names none', () => {
-  const founder = newKeys().id;
+  const founder = newTestKeys().id;
   const link = `https://a.example/${roomHash({ code: 'K7PQ2X', founder }, null)}`;
   for (const text of [link, `${link}&by=Ana`, `Are you coming? Open ${link}.`]) {
-    expect([parseCode(text), founderIn(text)]).toEqual(['K7PQ2X', founder]);
+    expect([parseRoomCode(text), parseFounderId(text)]).toEqual(['K7PQ2X', founder]);
   }
   for (const text of ['K7PQ2X', '#/r/K7PQ2X?by=Ana', link.slice(0, -1)]) {
-    expect(founderIn(text)).toBeNull();
+    expect(parseFounderId(text)).toBeNull();
   }
 });
 
 test('a room’s code is one that people can type, and another for another facilitator', () => {
-  const codes = Array.from({ length: 50 }, () => roomCodeOf(newKeys().id));
-  expect(codes.map(parseCode)).toEqual(codes);
+  const codes = Array.from({ length: 50 }, () => roomCodeOf(newTestKeys().id));
+  expect(codes.map(parseRoomCode)).toEqual(codes);
   expect(new Set(codes).size).toBe(codes.length);
 });

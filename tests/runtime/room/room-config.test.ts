@@ -3,23 +3,23 @@ import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { roomConfigProblem, signGenesis } from '#runtime/room/config/room-config.ts';
 import {
-  clusterOf,
+  clusterIdOf,
   genesisDigest,
   genesisSchema,
   rosterProblem,
-  settingOf,
-  versionProblem,
+  epochSettingOf,
+  protocolVersionProblem,
   type Genesis,
 } from '#runtime/room/epoch/genesis.ts';
 import { createIdentity, createSigner } from '#runtime/room/seats/identity.ts';
-import { firstOrder } from './first-order.ts';
+import { signInitialConfig } from './sign-initial-config.ts';
 import { protocolNamed } from '#protocols/registry.ts';
-import { browserThread } from '#runtime/platform/browser-thread.ts';
+import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 
-const ana = createIdentity(browserThread);
-const ben = createIdentity(browserThread);
+const ana = createIdentity(browserThreadPlatform);
+const ben = createIdentity(browserThreadPlatform);
 const room = 'K7PQ2X';
-const named = { platform: browserThread, code: room, founder: ana.id };
+const named = { platform: browserThreadPlatform, code: room, founder: ana.id };
 const seat = ({ id, publicKey }: typeof ana, name: string): Genesis['roster'][number] => ({
   id,
   publicKey: bytesToHex(publicKey),
@@ -40,14 +40,15 @@ const genesis: Genesis = {
 };
 
 async function signed(change: Partial<Genesis> = {}, by = ana) {
-  const signer = await createSigner(browserThread, by);
+  const signer = await createSigner(browserThreadPlatform, by);
   const founding = await signGenesis({ ...genesis, ...change }, signer);
-  return firstOrder(room, { genesis: founding }, signer);
+  return signInitialConfig(room, { genesis: founding }, signer);
 }
 
 test('a page whose protocol is older or newer than the epoch says so', () => {
   const { version } = protocolNamed('raft');
-  const problem = (protocolVersion: number) => versionProblem({ ...genesis, protocolVersion });
+  const problem = (protocolVersion: number) =>
+    protocolVersionProblem({ ...genesis, protocolVersion });
   expect(problem(version)).toBeNull();
   expect(problem(version - 1)).toMatch(/^This epoch runs an older Raft than this page has/);
   expect(problem(version + 1)).toMatch(/^This epoch runs a newer Raft/);
@@ -71,12 +72,12 @@ describe('a room config', () => {
   });
 
   test('whose genesis has a false signature is not', async () => {
-    const founding = await signGenesis(genesis, await createSigner(browserThread, ben));
+    const founding = await signGenesis(genesis, await createSigner(browserThreadPlatform, ben));
     const claimed = { ...founding, publicKey: bytesToHex(ana.publicKey) };
-    const mixed = await firstOrder(
+    const mixed = await signInitialConfig(
       room,
       { genesis: claimed },
-      await createSigner(browserThread, ana),
+      await createSigner(browserThreadPlatform, ana),
     );
     expect(await roomConfigProblem(mixed, named)).toContain('genesis with a false signature');
   });
@@ -91,7 +92,7 @@ describe('a room config', () => {
 
 describe('a genesis', () => {
   test('names its cluster by its whole content', () => {
-    expect(clusterOf(genesis)).toBe(genesisDigest(genesis).slice(0, 16));
+    expect(clusterIdOf(genesis)).toBe(genesisDigest(genesis).slice(0, 16));
     const others: Partial<Genesis>[] = [
       { epoch: 2 },
       { profile: 'wifi' },
@@ -107,7 +108,7 @@ describe('a genesis', () => {
   test('may take its timing profile from a round trip, within bounds', () => {
     const measured = { ...genesis, profile: { tripMs: 130 } };
     expect(v.is(genesisSchema, measured)).toBe(true);
-    expect(settingOf(measured).timing).toMatchObject({ electionTicksMin: 1_500 });
+    expect(epochSettingOf(measured).timing).toMatchObject({ electionTicksMin: 1_500 });
     for (const tripMs of [0, -1, 1.5, 5_001, 2 ** 52]) {
       expect(v.is(genesisSchema, { ...genesis, profile: { tripMs } })).toBe(false);
     }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { parseName } from '#signaling/rules/names.ts';
-import { nextDeviceName, returnersAmong } from '#runtime/room/moderation/second-device.ts';
+import { nextDeviceName, findReturningMembers } from '#runtime/room/moderation/second-device.ts';
 import { replicaNumbered } from '#runtime/simulator/machine.ts';
 
 /** Pairs of places in `people`: who may be whom. A name after `-` is absent. */
@@ -11,7 +11,7 @@ function pairsIn(...people: string[]): number[][] {
     name: name.replace(/^-/, ''),
     present: !name.startsWith('-'),
   }));
-  return returnersAmong(named).map(({ id, was }) => [ids.indexOf(id), ids.indexOf(was)]);
+  return findReturningMembers(named).map(({ id, was }) => [ids.indexOf(id), ids.indexOf(was)]);
 }
 
 test.each(['Ana', 'x'.repeat(24), '語'.repeat(24), '😀'.repeat(24), 'Mary Ann Elizabeth J Doe'])(

@@ -13,17 +13,17 @@ import {
 import { shareText, signedText, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { transcriptLines } from '#protocols/shared/kit/evidence/transcript.ts';
 import { hotStuff } from '#protocols/hotstuff/protocol.ts';
-import { putTogether } from '#runtime/host/crypto/aggregating.ts';
-import { BlsScheme, shareHolder } from '#runtime/host/crypto/bls.ts';
+import { aggregateShares } from '#runtime/host/crypto/aggregation.ts';
+import { BlsScheme, createBlsShareSigner } from '#runtime/host/crypto/bls.ts';
 import { roomConfigProblem, signGenesis } from '#runtime/room/config/room-config.ts';
 import {
   genesisSchema,
   genesisText,
-  settingOf,
+  epochSettingOf,
   type Genesis,
 } from '#runtime/room/epoch/genesis.ts';
 import { createSigner, identityOf } from '#runtime/room/seats/identity.ts';
-import { verificationContextOf } from '#runtime/room/accountability/verification.ts';
+import { verificationContextOf } from '#runtime/room/accountability/verification-context.ts';
 import {
   createShareKey,
   shareKeyProblem,
@@ -31,19 +31,21 @@ import {
 } from '#runtime/room/accountability/share-keys.ts';
 import { genesisProblem } from '#runtime/replay/verify/genesis-line.ts';
 import { checkTranscript } from '#runtime/replay/verify/transcript.ts';
-import { vote } from '../../protocols/hotstuff/testimony.ts';
-import { founderOf } from '#signaling/rules/authority.ts';
-import { browserThread } from '#runtime/platform/browser-thread.ts';
-import { formats } from '#runtime/version/formats.ts';
-import { firstOrder } from './first-order.ts';
+import { vote } from '../../protocols/hotstuff/forensic-statements.ts';
+import { founderOf } from '#signaling/rules/signed-policy.ts';
+import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
+import { storedFormats } from '#runtime/version/formats.ts';
+import { signInitialConfig } from './sign-initial-config.ts';
 
 const room = 'K7PQ2X';
 const names = ['Ana', 'Ben', 'Cleo', 'Dan'];
 const members = names.map((_, i) => identityOf(new Uint8Array(32).fill(i + 1)));
-const signers = await Promise.all(members.map((member) => createSigner(browserThread, member)));
+const signers = await Promise.all(
+  members.map((member) => createSigner(browserThreadPlatform, member)),
+);
 const shareKeys = await Promise.all(
   members.map(({ secretKey }, i) =>
-    createShareKey(secretKey, signers[i] ?? createNobody(), browserThread.crypto),
+    createShareKey(secretKey, signers[i] ?? createNobody(), browserThreadPlatform.crypto),
   ),
 );
 
@@ -78,17 +80,17 @@ function genesisWith(change: Partial<ShareKey> = {}, rest: Partial<Genesis> = {}
 
 const opening = async (genesis: Genesis) => {
   const signature = bytesToHex(await at(signers, 0).sign(utf8ToBytes(genesisText(genesis))));
-  const { version } = formats.transcript;
+  const { version } = storedFormats.transcript;
   return { type: 'genesis', version, genesis, publicKey: keyOf(0), signature } as const;
 };
 
 /** For the members of the room, and for whoever verifies its transcript. */
 async function problemsOf(genesis: Genesis): Promise<(string | null)[]> {
   const founding = await signGenesis(genesis, at(signers, 0));
-  const signed = await firstOrder(room, { genesis: founding }, at(signers, 0));
-  const founder = founderOf(signed.order.delegation);
+  const signed = await signInitialConfig(room, { genesis: founding }, at(signers, 0));
+  const founder = founderOf(signed.policy.delegation);
   return [
-    await roomConfigProblem(signed, { platform: browserThread, code: room, founder }),
+    await roomConfigProblem(signed, { platform: browserThreadPlatform, code: room, founder }),
     genesisProblem(await opening(genesis)),
   ];
 }
@@ -107,11 +109,11 @@ describe('a roster with keys for shares', () => {
     const text = utf8ToBytes(`synod/possession/1 ${keyOf(3)} ${key}`);
     const hashed = bls.hash(text, 'BLS_POP_BLS12381G1_XMD:SHA-256_SSWU_RO_POP_');
     const possession = bls.sign(hashed, liar.secretKey).toHex();
-    const said = utf8ToBytes(`synod/share-key/1 ${key} ${possession}`);
-    const signature = bytesToHex(await at(signers, 3).sign(said));
+    const signedBytes = utf8ToBytes(`synod/share-key/1 ${key} ${possession}`);
+    const signature = bytesToHex(await at(signers, 3).sign(signedBytes));
     const problem = 'its BLS key has no valid proof of possession';
     expect(
-      await shareKeyProblem(keyOf(3), { key, possession, signature }, browserThread.crypto),
+      await shareKeyProblem(keyOf(3), { key, possession, signature }, browserThreadPlatform.crypto),
     ).toBe(problem);
     expect(await problemsOf(genesisWith({ key, possession, signature }))).toEqual([
       `a roster with Dan: ${problem}`,
@@ -120,7 +122,7 @@ describe('a roster with keys for shares', () => {
   });
 
   test('is refused if the facilitator put in a key that is not the member’s', async () => {
-    const holder = shareHolder(new Uint8Array(32).fill(9));
+    const holder = createBlsShareSigner(new Uint8Array(32).fill(9));
     const own = { key: holder.publicKey, possession: holder.possession(keyOf(3)) };
     const problem = 'its BLS key is not signed by its own key';
     expect(await problemsOf(genesisWith(own))).toEqual([
@@ -144,8 +146,8 @@ describe('[E2] evidence from two aggregates', () => {
   const genesis = genesisWith();
   const verification = verificationContextOf(genesis);
   const { domain, voters } = verification;
-  const scheme = new BlsScheme(domain, voters, settingOf(genesis).shareKeys);
-  const holders = members.map(({ secretKey }) => shareHolder(secretKey));
+  const scheme = new BlsScheme(domain, voters, epochSettingOf(genesis).shareKeys);
+  const holders = members.map(({ secretKey }) => createBlsShareSigner(secretKey));
 
   /** An aggregate of these voters for one body. */
   function shownBy(places: readonly number[], block: string) {
@@ -154,7 +156,7 @@ describe('[E2] evidence from two aggregates', () => {
       const share = at(holders, i).share(shareText(domain, body));
       return { body, signer: at(voters, i), signature: '', share };
     });
-    const answer = putTogether(scheme, shares);
+    const answer = aggregateShares(scheme, shares);
     if (answer.type !== 'aggregate') throw new Error('a share of these is false');
     return statementsOf(answer.aggregate, voters);
   }
@@ -192,7 +194,7 @@ describe('[E17] a signed vote with a false share', () => {
   /** `place` votes with a share that `maker` made for the text of `of`. */
   function voted(place: number, maker = place, of = domain): Signed {
     const { secretKey } = at(members, place);
-    const share = shareHolder(at(members, maker).secretKey).share(shareText(of, body));
+    const share = createBlsShareSigner(at(members, maker).secretKey).share(shareText(of, body));
     const text = utf8ToBytes(signedText(domain, body, share));
     const signature = bytesToHex(ed25519.sign(text, secretKey));
     return { body, signer: at(voters, place), signature, share };

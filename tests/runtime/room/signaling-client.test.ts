@@ -7,36 +7,39 @@ import { WebSocketServer, WebSocket as Socket } from 'ws';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import {
   signalingErrors,
-  proofText,
+  keyProofText,
   type PresentMember,
-  type ToTab,
+  type MessageToTab,
 } from '#signaling/rules/messages.ts';
-import { overWebSocket, type OpenSignalingLine } from '#runtime/room/entry/signaling-line.ts';
+import {
+  signalingOverWebSocket,
+  type OpenSignalingConnection,
+} from '#runtime/room/entry/signaling-connection.ts';
 import {
   SignalingClient,
   type SignalingEvent,
   type SignalingClientOptions,
 } from '#runtime/room/entry/signaling-client.ts';
 import { PlainClock } from '#runtime/tab/clock.ts';
-import { browserPage } from '#runtime/platform/browser.ts';
+import { browserPagePlatform } from '#runtime/platform/browser.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
-import { newKeys } from '../mesh/members.ts';
-import { until } from '../mesh/until.ts';
-import { identity, orderOf } from '../../signaling/identity.ts';
+import { newTestKeys } from '../mesh/test-member.ts';
+import { waitUntil } from '../mesh/wait-until.ts';
+import { testIdentity, signedPolicyOf } from '../../signaling/test-identity.ts';
 import { isFullSize } from '../../setup/size.ts';
 
 const nonce = '0123456789abcdef0123456789abcdef';
-const keys = newKeys();
+const keys = newTestKeys();
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');
 const member: PresentMember = { id: keys.id, publicKey: hex(keys.publicKey), name: 'Ana' };
-const other = newKeys().id;
-const order = orderOf('ABCDEF', identity('Leo'));
-const news = { type: 'departed', member: other } as const;
+const other = newTestKeys().id;
+const policy = signedPolicyOf('ABCDEF', testIdentity('Leo'));
+const departure = { type: 'departed', member: other } as const;
 
 /** A signaling server controlled by the test: it welcomes, records what it receives, and sends what the test wants. */
 class FakeServer {
   readonly sockets: Socket[] = [];
-  readonly heard: Record<string, unknown>[] = [];
+  readonly received: Record<string, unknown>[] = [];
   #server: WebSocketServer | null = null;
   #port = 0;
 
@@ -44,8 +47,8 @@ class FakeServer {
     this.#server = new WebSocketServer({ port: this.#port, host: '127.0.0.1' });
     this.#server.on('connection', (socket) => {
       this.sockets.push(socket);
-      socket.on('message', (data) => this.heard.push(JSON.parse(String(data)) as never));
-      this.say({
+      socket.on('message', (data) => this.received.push(JSON.parse(String(data)) as never));
+      this.send({
         type: 'welcome',
         nonce,
         iceServers: [{ urls: 'stun:127.0.0.1:3478' }],
@@ -66,16 +69,16 @@ class FakeServer {
     return `ws://127.0.0.1:${this.#port}/`;
   }
 
-  say(message: ToTab): void {
-    this.sayText(JSON.stringify(message));
+  send(message: MessageToTab): void {
+    this.sendText(JSON.stringify(message));
   }
 
-  sayText(text: string): void {
+  sendText(text: string): void {
     this.sockets.at(-1)?.send(text);
   }
 
   letIn(founder = keys.id): void {
-    this.say({ type: 'joined', code: 'ABCDEF', founder, members: [member] });
+    this.send({ type: 'joined', code: 'ABCDEF', founder, members: [member] });
   }
 }
 
@@ -84,11 +87,12 @@ let client: SignalingClient;
 let events: SignalingEvent[];
 
 vi.stubGlobal('WebSocket', Socket);
-const open: OpenSignalingLine = (...line) => overWebSocket(browserPage, signaling.url)(...line);
+const open: OpenSignalingConnection = (...line) =>
+  signalingOverWebSocket(browserPagePlatform, signaling.url)(...line);
 
 function newClient(overrides: Partial<SignalingClientOptions> = {}): void {
   const clock = new PlainClock();
-  const given = { member, signer: keys, open, clock, order: () => order, random: () => 0 };
+  const given = { member, signer: keys, open, clock, policy: () => policy, random: () => 0 };
   client = new SignalingClient({ ...given, ...overrides });
   events = [];
   client.on((event) => events.push(event));
@@ -96,9 +100,9 @@ function newClient(overrides: Partial<SignalingClientOptions> = {}): void {
 
 async function comeIn(): Promise<void> {
   client.enter({ type: 'create' });
-  await until('it has asked', () => signaling.heard.length === 1);
+  await waitUntil('it has asked', () => signaling.received.length === 1);
   signaling.letIn();
-  await until('it is in', () => client.state.state === 'connected');
+  await waitUntil('it is in', () => client.state.state === 'connected');
 }
 
 beforeEach(async () => {
@@ -118,10 +122,10 @@ describe('coming in', () => {
     [{ type: 'resume', code: 'ABCDEF', founder: other } as const, 'ABCDEF'],
   ])('it proves its key for the room it means: %o', async (entry, code) => {
     client.enter(entry);
-    await until('it has asked', () => signaling.heard.length === 1);
-    const { proof, ...said } = signaling.heard[0] as { proof: string };
-    expect(said).toMatchObject({ ...entry, member });
-    const message = utf8ToBytes(proofText(nonce, code, keys.id));
+    await waitUntil('it has asked', () => signaling.received.length === 1);
+    const { proof, ...sent } = signaling.received[0] as { proof: string };
+    expect(sent).toMatchObject({ ...entry, member });
+    const message = utf8ToBytes(keyProofText(nonce, code, keys.id));
     expect(ed25519.verify(hexToBytes(proof), message, keys.publicKey)).toBe(true);
   });
 
@@ -136,17 +140,17 @@ describe('coming in', () => {
     'after %s at the door, a newcomer gives up, and a member asks again',
     async (error) => {
       client.enter({ type: 'join', code: 'ABCDEF' });
-      await until('it has asked', () => signaling.heard.length === 1);
-      signaling.say({ type: 'error', error });
-      await until('it is refused', () => client.state.state === 'refused');
+      await waitUntil('it has asked', () => signaling.received.length === 1);
+      signaling.send({ type: 'error', error });
+      await waitUntil('it is refused', () => client.state.state === 'refused');
       expect(client.state).toMatchObject({ error: 'other-version' });
 
       // This spread takes the pause away.
       newClient({ random: () => -0.5 });
       client.enter({ type: 'resume', code: 'ABCDEF', founder: other });
-      await until('it has asked', () => signaling.heard.length === 2);
-      signaling.say({ type: 'error', error });
-      await until('it has asked again', () => signaling.heard.length === 3);
+      await waitUntil('it has asked', () => signaling.received.length === 2);
+      signaling.send({ type: 'error', error });
+      await waitUntil('it has asked again', () => signaling.received.length === 3);
       expect(client.state).toEqual({ state: 'other version' });
     },
   );
@@ -154,17 +158,17 @@ describe('coming in', () => {
   test('new links use the newest TURN credential', async () => {
     await comeIn();
     for (const credential of ['old', 'new']) {
-      signaling.say({ type: 'turn', iceServers: [{ urls: 'turn:x', username: 'u', credential }] });
+      signaling.send({ type: 'turn', iceServers: [{ urls: 'turn:x', username: 'u', credential }] });
     }
-    await until('it has come', () => client.iceServers.at(-1)?.credential === 'new');
+    await waitUntil('it has come', () => client.iceServers.at(-1)?.credential === 'new');
     expect(client.iceServers.map(({ urls }) => urls)).toEqual(['stun:127.0.0.1:3478', 'turn:x']);
   });
 
   test('a refusal is final, and a sentence says what to do', async () => {
     client.enter({ type: 'join', code: 'ABCDEF' });
-    await until('it has asked', () => signaling.heard.length === 1);
-    signaling.say({ type: 'error', error: 'no-such-room' });
-    await until('it knows', () => client.state.state === 'refused');
+    await waitUntil('it has asked', () => signaling.received.length === 1);
+    signaling.send({ type: 'error', error: 'no-such-room' });
+    await waitUntil('it knows', () => client.state.state === 'refused');
     expect(client.state).toMatchObject({
       error: 'no-such-room',
       why: signalingErrors['no-such-room'],
@@ -175,35 +179,35 @@ describe('coming in', () => {
 
   test('[T2] it enters no other founder’s room than its link names', async () => {
     client.enter({ type: 'join', code: 'ABCDEF', founder: other });
-    await until('it has asked', () => signaling.heard.length === 1);
+    await waitUntil('it has asked', () => signaling.received.length === 1);
     signaling.letIn();
-    await until('it knows', () => client.state.state === 'refused');
+    await waitUntil('it knows', () => client.state.state === 'refused');
     expect(client.state).toMatchObject({ error: 'wrong-founder' });
   });
 
   test('a server that is too busy is asked again, with growing pauses', async () => {
     client.enter({ type: 'join', code: 'ABCDEF' });
-    await until('it has asked', () => signaling.heard.length === 1);
-    signaling.say({ type: 'error', error: 'too-fast' });
-    await until('it asks again', () => signaling.heard.length === 2);
+    await waitUntil('it has asked', () => signaling.received.length === 1);
+    signaling.send({ type: 'error', error: 'too-fast' });
+    await waitUntil('it asks again', () => signaling.received.length === 2);
     const state = expect.objectContaining({
       state: 'reconnecting',
       why: signalingErrors['too-fast'],
     });
     expect(events).toContainEqual({ type: 'state', state });
     signaling.letIn();
-    await until('it is in', () => client.connected);
+    await waitUntil('it is in', () => client.connected);
   });
 
   test('a server that never answers is asked again', async () => {
     const clock = new ManualClock();
     newClient({ clock });
     client.enter({ type: 'create' });
-    await until('it has asked', () => signaling.heard.length === 1);
+    await waitUntil('it has asked', () => signaling.received.length === 1);
     clock.advance(10_000);
     expect(client.state.state).toBe('reconnecting');
     clock.advance(1_000);
-    await until('it asks again', () => signaling.heard.length === 2);
+    await waitUntil('it asks again', () => signaling.received.length === 2);
   });
 });
 
@@ -212,25 +216,25 @@ describe('coming back', () => {
     test('a restarted server is told all it needs to make the room again', async () => {
       await comeIn();
       await signaling.close();
-      await until('it has noticed', () => client.state.state === 'reconnecting');
+      await waitUntil('it has noticed', () => client.state.state === 'reconnecting');
       expect(client.connected).toBe(false);
       client.send(other, 'lost');
       await new Promise((resolve) => setTimeout(resolve, 600));
       await signaling.open();
-      await until('it comes back', () => signaling.heard.length === 2);
-      const known = { code: 'ABCDEF', founder: keys.id, order, member };
-      expect(signaling.heard[1]).toMatchObject({ type: 'resume', ...known });
+      await waitUntil('it comes back', () => signaling.received.length === 2);
+      const known = { code: 'ABCDEF', founder: keys.id, policy, member };
+      expect(signaling.received[1]).toMatchObject({ type: 'resume', ...known });
       signaling.letIn();
-      await until('it is in', () => client.connected);
+      await waitUntil('it is in', () => client.connected);
     });
   }
 
   test('after a change of network it resumes at once', async () => {
     await comeIn();
     client.reopen();
-    await until('it has asked again', () => signaling.heard.length === 2);
+    await waitUntil('it has asked again', () => signaling.received.length === 2);
     expect(signaling.sockets).toHaveLength(2);
-    expect(signaling.heard[1]).toMatchObject({
+    expect(signaling.received[1]).toMatchObject({
       type: 'resume',
       code: 'ABCDEF',
       founder: keys.id,
@@ -239,31 +243,31 @@ describe('coming back', () => {
 
   test('a tab that was never inside opens no second room by that', async () => {
     client.enter({ type: 'create' });
-    await until('it has asked', () => signaling.heard.length === 1);
+    await waitUntil('it has asked', () => signaling.received.length === 1);
     client.reopen();
     expect(client.state.state).toBe('connecting');
     signaling.letIn();
-    await until('it is in', () => client.state.state === 'connected');
+    await waitUntil('it is in', () => client.state.state === 'connected');
     expect(signaling.sockets).toHaveLength(1);
   });
 
   test('[T2] the server’s word alone removes nobody: the member asks again', async () => {
     await comeIn();
-    signaling.say({ type: 'error', error: 'removed' });
-    await until('it asks again', () => signaling.heard.length === 2);
+    signaling.send({ type: 'error', error: 'removed' });
+    await waitUntil('it asks again', () => signaling.received.length === 2);
     expect(JSON.stringify(events)).not.toMatch(/removed|keptOut|refused/);
-    signaling.say({ type: 'error', error: 'removed', order });
-    await until('it knows', () => events.at(-1)?.type === 'keptOut');
-    expect(events.at(-1)).toEqual({ type: 'keptOut', order });
+    signaling.send({ type: 'error', error: 'removed', policy });
+    await waitUntil('it knows', () => events.at(-1)?.type === 'keptOut');
+    expect(events.at(-1)).toEqual({ type: 'keptOut', policy });
   });
 
   test('[T2] it returns to no room of another founder', async () => {
     await comeIn();
     client.reopen();
-    await until('it has asked again', () => signaling.heard.length === 2);
+    await waitUntil('it has asked again', () => signaling.received.length === 2);
     signaling.letIn(other);
-    await until('it asks once more', () => signaling.heard.length === 3);
-    expect(signaling.heard[2]).toMatchObject({ founder: keys.id });
+    await waitUntil('it asks once more', () => signaling.received.length === 3);
+    expect(signaling.received[2]).toMatchObject({ founder: keys.id });
     expect(events.filter(({ type }) => type === 'joined')).toHaveLength(1);
   });
 
@@ -271,7 +275,7 @@ describe('coming back', () => {
     test('a member that leaves is not reconnected', async () => {
       await comeIn();
       client.leave();
-      await until('the server knows', () => signaling.heard.at(-1)?.['type'] === 'leave');
+      await waitUntil('the server knows', () => signaling.received.at(-1)?.['type'] === 'leave');
       expect(client.state.state).toBe('closed');
       await new Promise((resolve) => setTimeout(resolve, 400));
       expect(signaling.sockets).toHaveLength(1);
@@ -287,34 +291,34 @@ describe('inside', () => {
     client.onUndelivered((to) => undelivered.push(to));
     await comeIn();
     client.send(other, 'offer');
-    await until('the server has it', () => signaling.heard.length === 2);
-    expect(signaling.heard[1]).toEqual({ type: 'signal', to: other, data: 'offer' });
-    signaling.say({ type: 'signal', from: other, data: 'answer' });
-    signaling.say({ type: 'error', error: 'not-there', about: other });
-    await until('both have come', () => undelivered.length === 1);
+    await waitUntil('the server has it', () => signaling.received.length === 2);
+    expect(signaling.received[1]).toEqual({ type: 'signal', to: other, data: 'offer' });
+    signaling.send({ type: 'signal', from: other, data: 'answer' });
+    signaling.send({ type: 'error', error: 'not-there', about: other });
+    await waitUntil('both have come', () => undelivered.length === 1);
     expect(signals).toEqual([[other, 'answer']]);
     expect(undelivered).toEqual([other]);
   });
 
   test('signals that come before there is a listener are kept for it', async () => {
     await comeIn();
-    signaling.say({ type: 'signal', from: other, data: 'offer' });
-    signaling.say({ type: 'signal', from: other, data: 'candidate' });
-    signaling.say(news);
-    await until('they have come', () => events.at(-1)?.type === news.type);
-    const heard: string[] = [];
-    client.onSignal((_from, data) => heard.push(data));
-    client.onSignal((_from, data) => heard.push(`again ${data}`));
-    expect(heard).toEqual(['offer', 'candidate']);
+    signaling.send({ type: 'signal', from: other, data: 'offer' });
+    signaling.send({ type: 'signal', from: other, data: 'candidate' });
+    signaling.send(departure);
+    await waitUntil('they have come', () => events.at(-1)?.type === departure.type);
+    const received: string[] = [];
+    client.onSignal((_from, data) => received.push(data));
+    client.onSignal((_from, data) => received.push(`again ${data}`));
+    expect(received).toEqual(['offer', 'candidate']);
   });
 
   test('a policy goes out, and a refusal comes back as a sentence', async () => {
     await comeIn();
-    client.carry(order);
-    await until('the server has it', () => signaling.heard.length === 2);
-    expect(signaling.heard[1]).toEqual({ type: 'order', order });
-    signaling.say({ type: 'error', error: 'not-allowed' });
-    await until('it knows', () => events.at(-1)?.type === 'failed');
+    client.sendPolicy(policy);
+    await waitUntil('the server has it', () => signaling.received.length === 2);
+    expect(signaling.received[1]).toEqual({ type: 'policy', policy });
+    signaling.send({ type: 'error', error: 'not-allowed' });
+    await waitUntil('it knows', () => events.at(-1)?.type === 'failed');
     expect(events.at(-1)).toMatchObject({ why: signalingErrors['not-allowed'] });
     expect(client.connected).toBe(true);
   });
@@ -322,9 +326,9 @@ describe('inside', () => {
   test('arrivals and departures are passed on', async () => {
     await comeIn();
     const guest = { ...member, id: other, name: 'Ben' };
-    signaling.say({ type: 'arrived', member: guest });
-    signaling.say({ type: 'departed', member: other });
-    await until('both have come', () => events.at(-1)?.type === 'departed');
+    signaling.send({ type: 'arrived', member: guest });
+    signaling.send({ type: 'departed', member: other });
+    await waitUntil('both have come', () => events.at(-1)?.type === 'departed');
     expect(events.at(-2)).toEqual({ type: 'arrived', member: guest });
   });
 
@@ -341,20 +345,20 @@ describe('inside', () => {
       '{"type":"departed","member":"nobody"}',
       '['.repeat(60_000),
     ]) {
-      signaling.sayText(text);
+      signaling.sendText(text);
     }
     signaling.sockets.at(-1)?.send(new Uint8Array([1, 2, 3]));
-    signaling.say(news);
-    await until('the last has come', () => events.length > before);
-    expect(events.slice(before)).toEqual([news]);
+    signaling.send(departure);
+    await waitUntil('the last has come', () => events.length > before);
+    expect(events.slice(before)).toEqual([departure]);
     expect(client.badMessages).toBe(9);
   });
 
   test('events that come before it is inside are ignored', async () => {
     client.enter({ type: 'create' });
-    await until('it has asked', () => signaling.heard.length === 1);
-    signaling.say({ type: 'departed', member: other });
-    await until('it was counted', () => client.badMessages === 1);
+    await waitUntil('it has asked', () => signaling.received.length === 1);
+    signaling.send({ type: 'departed', member: other });
+    await waitUntil('it was counted', () => client.badMessages === 1);
     expect(events.map(({ type }) => type)).toEqual(['state']);
   });
 });

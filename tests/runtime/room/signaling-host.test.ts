@@ -1,21 +1,25 @@
 /** The budgets of the tab that hosts signaling. peer-server-connector.browser.test.ts has it with real calls. */
 import { expect, test } from 'vitest';
 import type { PeerCall } from '#runtime/mesh/webrtc/peerjs-call.ts';
-import type { PeerLine } from '#runtime/mesh/webrtc/peerjs-line.ts';
-import { callsPerSlot, SignalingHost, slotOf } from '#runtime/room/entry/signaling-host.ts';
-import { peerIdOf, type ToTab } from '#signaling/rules/messages.ts';
-import { rates } from '#signaling/rules/rate.ts';
+import type { PeerServerConnection } from '#runtime/mesh/webrtc/peer-server-connection.ts';
+import {
+  callRatePerSlot,
+  SignalingHost,
+  slotOfPeerId,
+} from '#runtime/room/entry/signaling-host.ts';
+import { peerIdOf, type MessageToTab } from '#signaling/rules/messages.ts';
+import { signalingRates } from '#signaling/rules/token-bucket.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
-import { identity, type Identity } from '../../signaling/identity.ts';
+import { testIdentity, type TestIdentity } from '../../signaling/test-identity.ts';
 
-const ana = identity('Ana');
-const ben = identity('Ben');
-const eve = identity('Eve');
+const ana = testIdentity('Ana');
+const ben = testIdentity('Ben');
+const eve = testIdentity('Eve');
 const room = { code: 'ABCDEF', founder: ana.member.id };
 
-/** A call that is open at once. Its tab never reads what `heard` keeps. */
+/** A call that is open at once. Its tab never reads what `received` keeps. */
 class Call {
-  readonly heard: ToTab[] = [];
+  readonly received: MessageToTab[] = [];
   bufferedAmount = 0;
   isCut = false;
   #receive: (bytes: Uint8Array) => void = () => undefined;
@@ -31,7 +35,7 @@ class Call {
   onClose(): void {}
   send(bytes: Uint8Array): void {
     this.bufferedAmount += bytes.length;
-    this.heard.push(JSON.parse(new TextDecoder().decode(bytes)) as ToTab);
+    this.received.push(JSON.parse(new TextDecoder().decode(bytes)) as MessageToTab);
   }
   fail(): void {
     this.isCut = true;
@@ -40,13 +44,13 @@ class Call {
     this.#over();
   }
 
-  say(message: object): void {
+  sendToHost(message: object): void {
     this.#receive(new TextEncoder().encode(JSON.stringify(message)));
   }
-  enter({ member, prove }: Identity, version = '1'): void {
-    const nonce = this.heard[0]?.type === 'welcome' ? this.heard[0].nonce : '';
+  enter({ member, prove }: TestIdentity, version = '1'): void {
+    const nonce = this.received[0]?.type === 'welcome' ? this.received[0].nonce : '';
     const proof = prove(nonce, room.code);
-    this.say({ type: 'resume', ...room, order: null, member, proof, version });
+    this.sendToHost({ type: 'resume', ...room, policy: null, member, proof, version });
   }
 }
 
@@ -54,7 +58,7 @@ class Call {
 function host(): (slot: number) => Call | null {
   let takes: (from: string) => boolean;
   let called: (call: PeerCall, from: string) => void;
-  const line = {
+  const connection = {
     onCall(asked: typeof takes, given: typeof called) {
       takes = asked;
       called = given;
@@ -62,7 +66,12 @@ function host(): (slot: number) => Call | null {
     onLost: () => undefined,
   };
   const clock = new ManualClock();
-  void new SignalingHost({ line: line as unknown as PeerLine, room, iceServers: [], clock });
+  void new SignalingHost({
+    connection: connection as unknown as PeerServerConnection,
+    room,
+    iceServers: [],
+    clock,
+  });
   return (slot) => {
     const from = peerIdOf(room.code, slot);
     if (!takes(from)) return null;
@@ -74,7 +83,7 @@ function host(): (slot: number) => Call | null {
 
 test('[T8] a place that calls again and again gets only a few connections', () => {
   const call = host();
-  for (let i = 0; i < callsPerSlot.burst; i += 1) call(1)?.close();
+  for (let i = 0; i < callRatePerSlot.burst; i += 1) call(1)?.close();
   expect(call(1)).toBeNull();
   expect(call(2)).not.toBeNull();
 });
@@ -88,12 +97,12 @@ test('[T8] a flood of signals cuts nobody off, and calling again refills no budg
   bens?.enter(ben);
   eves?.enter(eve);
   const signal = { type: 'signal', to: ben.member.id, data: 'x'.repeat(1_000) };
-  for (let i = 0; i < rates.messagesPerMember.burst; i += 1) eves?.say(signal);
-  expect(bens?.heard.at(-1)).toMatchObject({ type: 'signal' });
+  for (let i = 0; i < signalingRates.messagesPerMember.burst; i += 1) eves?.sendToHost(signal);
+  expect(bens?.received.at(-1)).toMatchObject({ type: 'signal' });
   expect(bens?.isCut).toBe(false);
   const again = call(3);
   again?.enter(eve);
-  expect(again?.heard.map(({ type }) => type)).toEqual(['welcome']);
+  expect(again?.received.map(({ type }) => type)).toEqual(['welcome']);
 });
 
 test('a tab of another version is told so, as at a server', () => {
@@ -101,10 +110,10 @@ test('a tab of another version is told so, as at a server', () => {
   call(1)?.enter(ana);
   const bens = call(2);
   bens?.enter(ben, '2');
-  expect(bens?.heard.at(-1)).toEqual({ type: 'error', error: 'other-version' });
+  expect(bens?.received.at(-1)).toEqual({ type: 'error', error: 'other-version' });
 });
 
 test('[T8] a second spelling of a place spends nothing of its budget', () => {
   const ids = ['1', '01', '10', '64'].map((slot) => `synod-${room.code}-${slot}`);
-  expect(ids.map(slotOf)).toEqual([1, 0, 10, 64]);
+  expect(ids.map(slotOfPeerId)).toEqual([1, 0, 10, 64]);
 });

@@ -3,7 +3,7 @@ import { ed25519 } from '@noble/curves/ed25519.js';
 import { sha512 } from '@noble/hashes/sha2.js';
 import { bytesToHex, concatBytes, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 
-export interface Vector {
+export interface SignatureVector {
   readonly title: string;
   readonly publicKey: Uint8Array;
   readonly message: Uint8Array;
@@ -11,7 +11,7 @@ export interface Vector {
 }
 
 /** RFC 8032 §7.1, TEST 1, 2, 3 and SHA(abc), with their secret keys. */
-export const rfc8032 = (
+export const rfc8032Vectors = (
   [
     [
       '9d61b19deffd5a60ba844af492ec2cc44449c5697b326919703bac031cae7f60',
@@ -85,7 +85,7 @@ export function signWithSmallOrderNonce(
   return concatBytes(R, Fn.toBytes(Fn.create(nonce + challenge * secret)));
 }
 
-export const smallOrderNonces: readonly Vector[] = torsion.slice(1).map((_, at) => {
+export const smallOrderNonces: readonly SignatureVector[] = torsion.slice(1).map((_, at) => {
   const secretKey = new Uint8Array(32).fill(7);
   const message = utf8ToBytes(`vote ${at}`);
   return {
@@ -97,7 +97,7 @@ export const smallOrderNonces: readonly Vector[] = torsion.slice(1).map((_, at) 
 });
 
 /** Keys of small order: with s = 0 and R of small order too, one signature fits every message. */
-export const smallOrderKeys: readonly Vector[] = torsion.flatMap((key, k) =>
+export const smallOrderKeys: readonly SignatureVector[] = torsion.flatMap((key, k) =>
   torsion.map((R, r) => ({
     title: `key ${k} and R ${r} of small order, s = 0`,
     publicKey: key.toBytes(),
@@ -107,8 +107,8 @@ export const smallOrderKeys: readonly Vector[] = torsion.flatMap((key, k) =>
 );
 
 /** y = p + 1: another spelling of the neutral point, which ZIP215 reads and RFC 8032 does not. */
-export const secondSpelling = hexToBytes(`ee${'ff'.repeat(30)}7f`);
+export const nonCanonicalKey = hexToBytes(`ee${'ff'.repeat(30)}7f`);
 /** An honest public key with a part of small order added. */
-export const mixedKey = Point.fromBytes(ed25519.getPublicKey(new Uint8Array(32).fill(9)))
+export const mixedOrderKey = Point.fromBytes(ed25519.getPublicKey(new Uint8Array(32).fill(9)))
   .add(Point.fromHex(order8))
   .toBytes();

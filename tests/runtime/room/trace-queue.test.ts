@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { Section } from '#runtime/mesh/transport.ts';
-import { batchesMax, TraceQueue, waitMsMax } from '#runtime/room/relays/trace-queue.ts';
+import type { FrameSection } from '#runtime/mesh/transport.ts';
+import { queuedBatchesMax, TraceQueue, traceWaitMsMax } from '#runtime/room/relays/trace-queue.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
 
 const [ana, ben, cleo] = ['a', 'b', 'c'].map((digit) => digit.repeat(32)) as [
@@ -9,7 +9,7 @@ const [ana, ben, cleo] = ['a', 'b', 'c'].map((digit) => digit.repeat(32)) as [
   MemberId,
   MemberId,
 ];
-const batch = (n: number): Section => ({ kind: 'trace', bytes: new Uint8Array([n]) });
+const batch = (n: number): FrameSection => ({ kind: 'trace', bytes: new Uint8Array([n]) });
 
 describe('traces for the screens of others', () => {
   let clock: ManualClock;
@@ -21,7 +21,7 @@ describe('traces for the screens of others', () => {
     clock = new ManualClock();
     busy = new Set();
     sent = [];
-    const send = (to: MemberId, sections: readonly Section[]): 'queued' => {
+    const send = (to: MemberId, sections: readonly FrameSection[]): 'queued' => {
       sent.push([to, sections.map(({ bytes }) => bytes[0] ?? -1)]);
       return 'queued';
     };
@@ -50,19 +50,19 @@ describe('traces for the screens of others', () => {
 
   test('a link that stays busy gets only the newest', () => {
     busy.add(ana);
-    for (let n = 1; n <= batchesMax + 1; n++) queue.add([ana], batch(n), cleo);
+    for (let n = 1; n <= queuedBatchesMax + 1; n++) queue.add([ana], batch(n), cleo);
     busy.clear();
     clock.advance(100);
-    expect(sent).toEqual([[ana, [batchesMax + 1]]]);
+    expect(sent).toEqual([[ana, [queuedBatchesMax + 1]]]);
   });
 
   test('an author with many traces takes no room from others', () => {
     busy.add(ana);
     queue.add([ana], batch(100), ben);
-    for (let n = 1; n <= batchesMax + 1; n++) queue.add([ana], batch(n), cleo);
+    for (let n = 1; n <= queuedBatchesMax + 1; n++) queue.add([ana], batch(n), cleo);
     busy.clear();
     clock.advance(100);
-    expect(sent).toEqual([[ana, [100, batchesMax + 1]]]);
+    expect(sent).toEqual([[ana, [100, queuedBatchesMax + 1]]]);
   });
 
   test('a link that is never idle still gets the newest of each, and nothing is left waiting', () => {
@@ -70,7 +70,7 @@ describe('traces for the screens of others', () => {
     for (const n of [1, 2]) queue.add([ana], batch(n), cleo);
     queue.add([ana], batch(100), ben);
     expect(sent).toEqual([]);
-    clock.advance(waitMsMax + 100);
+    clock.advance(traceWaitMsMax + 100);
     expect(sent).toEqual([[ana, [2, 100]]]);
     expect(clock.pending).toBe(0);
   });

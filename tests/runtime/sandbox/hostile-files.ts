@@ -4,7 +4,7 @@ export interface HostileFile {
   readonly name: string;
   readonly source: string;
   /** A part of the sentence with which it must end, and the line. */
-  readonly says: string;
+  readonly expectedText: string;
   readonly line: number;
 }
 
@@ -19,10 +19,15 @@ function status() { return { role: 'follower', term: 0, leader: null }; }
 `;
 
 /** The attack begins at line 2, below its name. */
-const hostile = (name: string, attack: string, says: string, line: number): HostileFile => ({
+const hostile = (
+  name: string,
+  attack: string,
+  expectedText: string,
+  line: number,
+): HostileFile => ({
   name,
   source: `// Hostile: ${name}\n${attack}\n${handlers}`,
-  says,
+  expectedText,
   line,
 });
 

@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { exportNames, importNames } from '#runtime/sandbox/engine.ts';
+import { quickJsExportNames, quickJsImportNames } from '#runtime/sandbox/engine.ts';
 import {
   FileError,
   type FileRuntime,
   sourceCharactersMax,
 } from '#protocols/shared/contract/sandbox.ts';
 import { isFullSize } from '../../setup/size.ts';
-import { failureOf, sandbox } from './files.ts';
+import { startupFailureOf, sandbox } from './sandbox-fixtures.ts';
 
 /** Calls the file's `main` with the text, and lets it `ask` the host. */
 const runtime: FileRuntime = {
@@ -21,9 +21,9 @@ const runtime: FileRuntime = {
 const compiled = (source: string) => sandbox.compile(source, runtime);
 
 function answerOf(source: string, seed = 1): string {
-  const life = compiled(source).open(seed);
-  const answer = life.call('');
-  life.close();
+  const instance = compiled(source).open(seed);
+  const answer = instance.call('');
+  instance.close();
   return answer;
 }
 
@@ -34,9 +34,9 @@ test('the short names are those of the installed build', () => {
     name,
     short,
   ]);
-  expect(Object.fromEntries(pairs)).toMatchObject(exportNames);
+  expect(Object.fromEntries(pairs)).toMatchObject(quickJsExportNames);
   expect(glue).toContain(
-    `${importNames.callHost}:function(a,d,b,e,f){return c.callbacks.callFunction`,
+    `${quickJsImportNames.callHost}:function(a,d,b,e,f){return c.callbacks.callFunction`,
   );
 });
 
@@ -58,17 +58,17 @@ describe('an instance of a file', () => {
   });
 
   test('exchanges any text with the host', () => {
-    const life = compiled('const main = (text) => ask(text + "ß") + "😀"').open(1);
-    expect(life.call('é', (text) => `<${text}>`)).toBe('<éß>😀');
+    const instance = compiled('const main = (text) => ask(text + "ß") + "😀"').open(1);
+    expect(instance.call('é', (text) => `<${text}>`)).toBe('<éß>😀');
   });
 
   test('cannot catch the refusal of the host', () => {
-    const life = compiled('function main() {\n  try { ask(""); } catch {}\n}').open(1);
+    const instance = compiled('function main() {\n  try { ask(""); } catch {}\n}').open(1);
     const refuse = () => {
-      throw new FileError('No.', life.line());
+      throw new FileError('No.', instance.line());
     };
-    expect(() => life.call('', refuse)).toThrow(new FileError('No.', 2));
-    expect(() => life.call('')).toThrow('this life has ended');
+    expect(() => instance.call('', refuse)).toThrow(new FileError('No.', 2));
+    expect(() => instance.call('')).toThrow('this life has ended');
   });
 
   test('draws random numbers from its seed', () => {
@@ -84,10 +84,10 @@ describe('an instance of a file', () => {
         'function main() { for (let i = 0; ; i++) if (i % 1000 === 0) ask(`${i}`); }',
       );
       const lastHeard = (isReading: boolean) => {
-        const life = file.open(1);
+        const instance = file.open(1);
         let last = '';
-        const host = (text: string) => void (isReading && life.lines(), (last = text));
-        expect(() => life.call('', host)).toThrow('does not end');
+        const host = (text: string) => void (isReading && instance.lines(), (last = text));
+        expect(() => instance.call('', host)).toThrow('does not end');
         return Number(last);
       };
       const first = lastHeard(false);
@@ -96,9 +96,11 @@ describe('an instance of a file', () => {
     });
 
     test('may work hard in one call, but not in every call', () => {
-      const life = compiled('function main() { for (let i = 0; i < 1e6; i++); return 1; }').open(1);
-      expect(life.call('')).toBe('1');
-      expect(() => Array.from({ length: 100 }, () => life.call(''))).toThrow('too much work');
+      const instance = compiled(
+        'function main() { for (let i = 0; i < 1e6; i++); return 1; }',
+      ).open(1);
+      expect(instance.call('')).toBe('1');
+      expect(() => Array.from({ length: 100 }, () => instance.call(''))).toThrow('too much work');
     });
   }
 });
@@ -120,11 +122,11 @@ function half(n: number) {
 }`;
 
   test('are those that ran in the last call, also below types', () => {
-    const life = compiled(source).open(1);
-    life.call('a');
-    expect(life.lines()).toEqual([5, 6, 13]);
-    life.call('b');
-    expect(life.lines()).toEqual([5, 8, 9, 13]);
+    const instance = compiled(source).open(1);
+    instance.call('a');
+    expect(instance.lines()).toEqual([5, 6, 13]);
+    instance.call('b');
+    expect(instance.lines()).toEqual([5, 8, 9, 13]);
   });
 
   test('that write to a name are known', () => {
@@ -206,6 +208,6 @@ test.each([
   ['const f = () => [];\nf()[0].term;', `Cannot read property 'term' of undefined.`, 2],
   ['1;\nthrow new Error("Not yet");', 'The file throws an error: Not yet.', 2],
   ['1;\nthrow Object.create(null);', 'The file throws an error', 2],
-])('a mistake has a sentence and a line: %#', (source, says, line) => {
-  expect(failureOf(source)).toEqual({ text: expect.stringContaining(says), line });
+])('a mistake has a sentence and a line: %#', (source, expectedText, line) => {
+  expect(startupFailureOf(source)).toEqual({ text: expect.stringContaining(expectedText), line });
 });

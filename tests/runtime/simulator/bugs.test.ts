@@ -1,13 +1,13 @@
 /** The descriptions of Raft's planted bugs, and the shrinking of scripts. */
 import { expect, test } from 'vitest';
 import { runScript, runSeed } from '#runtime/simulator/run.ts';
-import { shrink } from '#runtime/simulator/shrink.ts';
-import { tell } from '#runtime/simulator/campaign.ts';
-import { bugNamed, harness } from './fixtures.ts';
+import { shrinkScript } from '#runtime/simulator/shrink.ts';
+import { traceLinesOf } from '#runtime/simulator/campaign.ts';
+import { raftBugNamed, raftHarness } from './fixtures.ts';
 import { nonEmpty, present } from '../../setup/present.ts';
 
 test('every bug has a unique name and a source', () => {
-  const { bugs } = harness;
+  const { bugs } = raftHarness;
   expect(new Set(bugs.map(({ name }) => name)).size).toBe(bugs.length);
   expect(bugs.length).toBeGreaterThanOrEqual(25);
   for (const { name, title, seenIn } of nonEmpty(bugs)) {
@@ -18,7 +18,7 @@ test('every bug has a unique name and a source', () => {
 });
 
 test('a failing run is shrunk to a script that fails in the same way', () => {
-  const options = { harness, bug: bugNamed('log-not-compared') };
+  const options = { harness: raftHarness, bug: raftBugNamed('log-not-compared') };
   const { violation, world, steps, ticks } = runSeed(options, {
     seed: 15,
     nodes: 3,
@@ -26,9 +26,9 @@ test('a failing run is shrunk to a script that fails in the same way', () => {
     eventsMax: 20_000,
   });
   const script = { title: '', protocol: 'raft', bug: null, world, steps: [...steps], until: ticks };
-  const shrunk = shrink(options, script, { eventsMax: 1_000_000 });
+  const shrunk = shrinkScript(options, script, { eventsMax: 1_000_000 });
   expect(shrunk.outcome.violation?.id).toBe(present(violation).id);
   expect(shrunk.script.steps.length).toBeLessThan(steps.length / 2);
   expect(runScript(options, shrunk.script).violation).toEqual(shrunk.outcome.violation);
-  expect(tell(options, shrunk.script).length).toBeGreaterThan(3);
+  expect(traceLinesOf(options, shrunk.script).length).toBeGreaterThan(3);
 });

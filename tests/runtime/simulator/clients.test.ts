@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { Command } from '#protocols/shared/contract/commands.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { quietWorld } from '#protocols/shared/checking/schedule.ts';
-import { harnessOf, withLog, sampled } from '../../protocols/fixtures/harnesses.ts';
+import { harnessOf, logProtocols, sampleProtocols } from '../../protocols/fixtures/harnesses.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
 import { Simulation } from '#runtime/simulator/simulation.ts';
 
@@ -45,7 +45,7 @@ class Room {
   }
 }
 
-describe.each(sampled(withLog))('%s', (protocol) => {
+describe.each(sampleProtocols(logProtocols))('%s', (protocol) => {
   test('a tab that closes with unacknowledged long texts blocks nobody', () => {
     const room = new Room(protocol, 2);
     room.ask(0, ...Array.from({ length: essaysThatFill }, () => essay));

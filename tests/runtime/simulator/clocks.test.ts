@@ -4,21 +4,21 @@ import { stepsAt, type ScriptAction } from '#protocols/shared/checking/schedule.
 import type { ClockRate, ClockSetting } from '#protocols/shared/contract/device-clock.ts';
 import { profiles, type ProfileName } from '#protocols/shared/contract/timing.ts';
 import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
-import { workerRows } from '#runtime/room/guard/table.ts';
+import { workerMessageRules } from '#runtime/room/guard/message-table.ts';
 import { runScript } from '#runtime/simulator/run.ts';
-import { scriptFrom } from '#runtime/simulator/scripts/script-check.ts';
-import { scriptIn, scriptLink } from '#runtime/simulator/scripts/script-link.ts';
-import { healAllActions, unfreezeActions } from '#ui/screens/alone/actions.ts';
-import { frameDigest } from '#ui/screens/alone/frame.ts';
-import { alone } from '#ui/screens/alone/scenarios.ts';
+import { parseScript } from '#runtime/simulator/scripts/script-check.ts';
+import { parseScriptLink, scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
+import { healAllActions, unfreezeActions } from '#ui/screens/alone/script-actions.ts';
+import { frameDigest } from '#ui/screens/alone/timeline-frame.ts';
+import { clusterSetup } from '#ui/screens/alone/scenarios.ts';
 import type { Timeline } from '#ui/screens/alone/timeline.ts';
 import { clockForecast } from '#ui/panels/controls/device/clock-forecast.ts';
-import { harnessOf, sampled } from '../../protocols/fixtures/harnesses.ts';
+import { harnessOf, sampleProtocols } from '../../protocols/fixtures/harnesses.ts';
 import { present } from '../../setup/present.ts';
-import { size } from '../../setup/size.ts';
-import { act, played, put } from '../../ui/screens/alone/played.ts';
+import { bySuiteSize } from '../../setup/size.ts';
+import { applyActions, playTimeline, putAction } from '../../ui/screens/alone/timeline-helpers.ts';
 
-const seeds = Array.from({ length: size({ quick: 1, full: 10 }) }, (_, i) => i + 1);
+const seeds = Array.from({ length: bySuiteSize({ quick: 1, full: 10 }) }, (_, i) => i + 1);
 
 const clock = (
   machine: number,
@@ -41,7 +41,7 @@ const isSafe = (name: ProtocolName, rate: ClockRate): boolean =>
 
 /** A cluster in which nothing happens yet. */
 function idle(name: ProtocolName, seed: number, profile: ProfileName, nodes?: number) {
-  const { script } = alone(name, { profile, entries: [], ...(nodes && { nodes }) }).scenario;
+  const { script } = clusterSetup(name, { profile, entries: [], ...(nodes && { nodes }) }).scenario;
   return { ...script, world: { ...script.world, seed }, steps: [] };
 }
 
@@ -55,8 +55,8 @@ const termsOf = ({ last }: Timeline) => last.replicas.map(({ summary }) => summa
 
 /** Three replicas with the timing profile *Wi-Fi*, which have committed x = old. */
 async function three(name: ProtocolName, seed = 1) {
-  const timeline = await played(idle(name, seed, 'wifi', 3));
-  act(timeline, put(0, 'old'));
+  const timeline = await playTimeline(idle(name, seed, 'wifi', 3));
+  applyActions(timeline, putAction(0, 'old'));
   pass(timeline, 8_000);
   const leader = leaderOf(timeline);
   return { timeline, leader, one: (leader + 1) % 3, other: (leader + 2) % 3 };
@@ -64,7 +64,7 @@ async function three(name: ProtocolName, seed = 1) {
 
 /** The value that a read at `client` gets within 500 ticks; `null` if it gets none. */
 function read(timeline: Timeline, client: number, way: 'lease' | 'index'): string | null {
-  act(timeline, { type: 'query', client, key: 'x', read: way });
+  applyActions(timeline, { type: 'query', client, key: 'x', read: way });
   const call = present(timeline.simulation.clients.history.at(-1));
   timeline.advance(timeline.now + 500, () => call.answeredAt !== null);
   return call.result?.value ?? null;
@@ -76,9 +76,9 @@ describe.each(withLeases)('a lease of %s', (name) => {
   /** The leader sets its clock, takes a lease and cuts its links. The others write. Then 10 s are over. */
   async function deposed(seed: number, rate: ClockRate) {
     const { timeline, leader, one, other } = await three(name, seed);
-    act(timeline, clock(leader, rate));
+    applyActions(timeline, clock(leader, rate));
     expect(read(timeline, leader, 'lease')).toBe('old');
-    act(timeline, cut(leader, one, other), put(one, 'new'));
+    applyActions(timeline, cut(leader, one, other), putAction(one, 'new'));
     pass(timeline, 10_000);
     expect(timeline.last.replicas[one]?.store.entries).toEqual([{ key: 'x', value: 'new' }]);
     return { timeline, leader };
@@ -89,7 +89,7 @@ describe.each(withLeases)('a lease of %s', (name) => {
     async (seed) => {
       const { timeline, leader } = await deposed(seed, 0.01);
       expect(read(timeline, leader, 'lease')).toBe('old');
-      expect(timeline.story.violation?.id).toBe('I16');
+      expect(timeline.observer.violation?.id).toBe('I16');
       expect(read(timeline, leader, 'index')).toBeNull();
       expect(isSafe(name, 0.01)).toBe(false);
     },
@@ -102,21 +102,21 @@ describe.each(withLeases)('a lease of %s', (name) => {
 
   test('[LKS6, K13] a pause ends the lease, also under a slow clock', async () => {
     const { timeline, leader } = await deposed(1, 0.01);
-    act(timeline, { type: 'pause', machine: leader });
+    applyActions(timeline, { type: 'pause', machine: leader });
     pass(timeline, 3_000);
-    act(timeline, { type: 'wake', machine: leader });
+    applyActions(timeline, { type: 'wake', machine: leader });
     expect(read(timeline, leader, 'lease')).toBeNull();
   });
 
   test('a follower with a fast clock helps to elect another leader during the lease', async () => {
     const { timeline, leader, one, other } = await three(name);
-    act(timeline, cut(leader, other));
+    applyActions(timeline, cut(leader, other));
     pass(timeline, 4_000);
     expect(read(timeline, leader, 'lease')).toBe('old');
-    act(timeline, clock(one, 10), cut(leader, one), put(one, 'new'));
+    applyActions(timeline, clock(one, 10), cut(leader, one), putAction(one, 'new'));
     pass(timeline, 600);
     expect(read(timeline, leader, 'lease')).toBe('old');
-    expect(timeline.story.violation?.id).toBe('I16');
+    expect(timeline.observer.violation?.id).toBe('I16');
     expect(isSafe(name, 10)).toBe(false);
   });
 });
@@ -130,7 +130,7 @@ test.each(seeds)(
     timeline.onEvent = ({ cause }) => {
       if (cause.type === 'timeout' && cause.timer === 'election') timeouts++;
     };
-    act(timeline, clock(one, 10));
+    applyActions(timeline, clock(one, 10));
     pass(timeline, 10_000);
     expect(timeouts).toBeGreaterThan(10);
     expect([leaderOf(timeline), termsOf(timeline)]).toEqual([leader, terms]);
@@ -141,22 +141,23 @@ const mayBeReplaced = protocolNames.filter((name) =>
   clockForecast(0.01, protocolNamed(name), []).effect.includes('may replace you'),
 );
 
-test.each(sampled(mayBeReplaced))(
+test.each(sampleProtocols(mayBeReplaced))(
   '%s replaces a leader at rate 1/100, but not at 1/2',
   async (name) => {
     const { timeline, leader } = await three(name);
     const terms = termsOf(timeline);
-    act(timeline, clock(leader, 0.5));
+    applyActions(timeline, clock(leader, 0.5));
     pass(timeline, 8_000);
     expect(termsOf(timeline)).toEqual(terms);
-    act(timeline, clock(leader, 0.01));
+    applyActions(timeline, clock(leader, 0.01));
     pass(timeline, 8_000);
     expect(leaderOf(timeline)).not.toBe(leader);
   },
 );
 
 const withWrongClocks = protocolNames.filter(
-  (name) => sampled(protocolNames).includes(name) || protocolNamed(name).timing === 'synchronous',
+  (name) =>
+    sampleProtocols(protocolNames).includes(name) || protocolNamed(name).timing === 'synchronous',
 );
 
 describe.each(withWrongClocks)('%s with wrong clocks', (name) => {
@@ -168,7 +169,7 @@ describe.each(withWrongClocks)('%s with wrong clocks', (name) => {
     Array.from({ length: instances?.inputs === 'first' ? 1 : nodes }, (_, machine) =>
       instances
         ? { type: 'propose', machine, value: machine % 2 === 0 ? 1 : 0 }
-        : put(machine, value),
+        : putAction(machine, value),
     );
 
   if (timing === 'synchronous') {
@@ -183,8 +184,8 @@ describe.each(withWrongClocks)('%s with wrong clocks', (name) => {
           { type: 'link', machine: 3, peers: [1], cut: null, faults: late },
           { type: 'propose', machine: 0, value: 1 },
         );
-        const { story } = await played({ ...idle(name, 1, 'wifi'), steps, until: 10_000 });
-        return story.violation?.id ?? 'none';
+        const { observer } = await playTimeline({ ...idle(name, 1, 'wifi'), steps, until: 10_000 });
+        return observer.violation?.id ?? 'none';
       };
       expect(await violationAt(1)).toBe('none');
       expect(await violationAt(10)).toMatch(/^BGI/);
@@ -225,7 +226,7 @@ describe.each(withWrongClocks)('%s with wrong clocks', (name) => {
       expect(violation).toBeNull();
       expect(commits).toBeGreaterThan(0);
       expect(faults.F14).toBeGreaterThan(nodes);
-      expect(Math.max(...sendings.values())).toBeLessThan(workerRows.consensus.rate[0] / 2);
+      expect(Math.max(...sendings.values())).toBeLessThan(workerMessageRules.consensus.rate[0] / 2);
     },
   );
 });
@@ -237,23 +238,25 @@ describe('a clock that a person has set', () => {
 
   test('[CK3, CK5] survives a crash and a freeze, and ends with the other faults', async () => {
     const { timeline, one } = await three('raft');
-    act(timeline, clock(one, slow.rate, slow.offsetMs), {
+    applyActions(timeline, clock(one, slow.rate, slow.offsetMs), {
       type: 'crash',
       machine: one,
       write: 'lost',
     });
-    act(timeline, { type: 'restart', machine: one }, { type: 'freeze' });
-    act(timeline, ...unfreezeActions(timeline.last));
+    applyActions(timeline, { type: 'restart', machine: one }, { type: 'freeze' });
+    applyActions(timeline, ...unfreezeActions(timeline.last));
     expect(timeline.last.replicas[one]?.clock).toEqual(slow);
     expect(electionTicksOf(timeline, one)).toBeGreaterThanOrEqual(150_000);
-    act(timeline, ...healAllActions(timeline.last, timeline.script));
+    applyActions(timeline, ...healAllActions(timeline.last, timeline.script));
     expect(timeline.last.replicas[one]?.clock).toEqual({ rate: 1, offsetMs: 0 });
     expect(electionTicksOf(timeline, one)).toBeLessThanOrEqual(3_000);
   });
 
   test('[CK5] does not start when it is set during a freeze', async () => {
     const { timeline, one } = await three('raft');
-    const { timers } = present(act(timeline, { type: 'freeze' }, clock(one, 10)).replicas[one]);
+    const { timers } = present(
+      applyActions(timeline, { type: 'freeze' }, clock(one, 10)).replicas[one],
+    );
     pass(timeline, 10_000);
     expect(timers.length).toBeGreaterThan(0);
     expect(timeline.simulation.machines[one]?.timers).toEqual(timers);
@@ -263,7 +266,7 @@ describe('a clock that a person has set', () => {
     const digests = [];
     for (const offsetMs of [0, 10_000] as const) {
       const { timeline, leader } = await three('raft');
-      act(timeline, clock(leader, 1, offsetMs), put(leader, 'new'));
+      applyActions(timeline, clock(leader, 1, offsetMs), putAction(leader, 'new'));
       pass(timeline, 3_000);
       digests.push(frameDigest(timeline.last));
     }
@@ -273,10 +276,14 @@ describe('a clock that a person has set', () => {
   test('[CK2, CK4] makes its client ask again later, and leaves the history in true time', async () => {
     const waited = async (rate: ClockRate): Promise<number> => {
       const { timeline, leader, one, other } = await three('raft');
-      act(timeline, cut(one, leader, other), { type: 'crash', machine: one, write: 'lost' });
-      act(timeline, put(one, 'new'), clock(one, rate));
+      applyActions(timeline, cut(one, leader, other), {
+        type: 'crash',
+        machine: one,
+        write: 'lost',
+      });
+      applyActions(timeline, putAction(one, 'new'), clock(one, rate));
       pass(timeline, 100);
-      act(timeline, {
+      applyActions(timeline, {
         type: 'link',
         machine: one,
         peers: [leader, other],
@@ -294,10 +301,10 @@ describe('a clock that a person has set', () => {
 
   test('[CK1] travels in a link, which plays the same run', async () => {
     const { timeline, leader } = await three('raft');
-    act(timeline, clock(leader, slow.rate, slow.offsetMs));
+    applyActions(timeline, clock(leader, slow.rate, slow.offsetMs));
     pass(timeline, 5_000);
-    const [version = '', code = ''] = present(scriptLink(timeline.script)).split('/').slice(2);
-    const again = await played(scriptIn(version, code).script);
+    const [version = '', code = ''] = present(scriptLinkOf(timeline.script)).split('/').slice(2);
+    const again = await playTimeline(parseScriptLink(version, code).script);
     expect(frameDigest(again.last)).toBe(frameDigest(timeline.last));
     expect(again.last.replicas[leader]?.clock).toEqual(slow);
   });
@@ -306,7 +313,7 @@ describe('a clock that a person has set', () => {
     'cannot have %j in a script',
     (wild) => {
       const steps = [{ type: 'clock', at: 0, machine: 0, clock: { ...slow, ...wild } }];
-      const read = scriptFrom(JSON.stringify({ ...idle('raft', 1, 'wifi'), steps }));
+      const read = parseScript(JSON.stringify({ ...idle('raft', 1, 'wifi'), steps }));
       expect(read).toMatchObject({ ok: false, error: expect.stringContaining('steps.0.clock') });
     },
   );

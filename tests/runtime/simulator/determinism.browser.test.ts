@@ -1,3 +1,3 @@
-import { determinismSuite } from './determinism.ts';
+import { determinismSuite } from './determinism-suite.ts';
 
 determinismSuite();

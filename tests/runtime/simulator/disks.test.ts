@@ -10,17 +10,17 @@ import {
   type ProtocolName,
 } from '#protocols/registry.ts';
 import { runScript } from '#runtime/simulator/run.ts';
-import { scriptIn, scriptLink } from '#runtime/simulator/scripts/script-link.ts';
-import { healAllActions } from '#ui/screens/alone/actions.ts';
-import { controlsOf } from '#ui/screens/alone/controls.ts';
-import { frameDigest } from '#ui/screens/alone/frame.ts';
+import { parseScriptLink, scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
+import { healAllActions } from '#ui/screens/alone/script-actions.ts';
+import { simulatedControlsView } from '#ui/screens/alone/controls-view.ts';
+import { frameDigest } from '#ui/screens/alone/timeline-frame.ts';
 import type { Timeline } from '#ui/screens/alone/timeline.ts';
 import { diskForecast } from '#ui/panels/controls/device/disk-forecast.ts';
-import { notStoredAt } from '#ui/cluster/stage/log/logs.ts';
-import { harnessOf, sampled, withLog } from '../../protocols/fixtures/harnesses.ts';
-import { Room } from '../../protocols/progress/room.ts';
+import { notStoredReasonAt } from '#ui/cluster/stage/log/log-rows.ts';
+import { harnessOf, sampleProtocols, logProtocols } from '../../protocols/fixtures/harnesses.ts';
+import { ProgressCluster } from '../../protocols/progress/cluster.ts';
 import { present } from '../../setup/present.ts';
-import { act, played, put } from '../../ui/screens/alone/played.ts';
+import { applyActions, playTimeline, putAction } from '../../ui/screens/alone/timeline-helpers.ts';
 
 const disk = (machine: number, fault: DiskFault): ScriptAction => ({
   type: 'disk',
@@ -32,8 +32,8 @@ const restart = (machine: number): ScriptAction => ({ type: 'restart', machine }
 
 describe('slow disks under Raft', () => {
   /** The seats that lie these places after the leader's have slow disks. */
-  function slowed(writeMs: number, ...places: number[]): Room {
-    const room = new Room('raft', { nodes: 3 });
+  function slowed(writeMs: number, ...places: number[]): ProgressCluster {
+    const room = new ProgressCluster('raft', { nodes: 3 });
     room.write(room.leader);
     for (const place of places) room.act(disk(room.afterLeader(place), slowDisk(writeMs)));
     return room;
@@ -71,7 +71,7 @@ describe('slow disks under Raft', () => {
 
   test('[DKS4] an application that retries with new requests multiplies the entries, but only on slow disks', () => {
     /** Six writes. After each second without an answer, a write gets a new request, up to four in all. */
-    function entriesFor(room: Room): number {
+    function entriesFor(room: ProgressCluster): number {
       const before = room.commitIndex(room.leader);
       let newest = [0, 1, 2, 0, 1, 2].map((seat) => ({ seat, call: room.ask(seat) }));
       for (let retry = 0; retry < 3; retry++) {
@@ -119,7 +119,14 @@ function pass(timeline: Timeline, ticks = 1_500): void {
 async function atWork(protocol: ProtocolName, switches: string[] = []) {
   const nodes = seatsEnough(protocol, switches);
   const world = { ...quietWorld, nodes, clients: nodes, switches };
-  const timeline = await played({ title: '', protocol, bug: null, world, steps: [], until: 0 });
+  const timeline = await playTimeline({
+    title: '',
+    protocol,
+    bug: null,
+    world,
+    steps: [],
+    until: 0,
+  });
   decide(timeline, 0, 'tea');
   const leader = Math.max(0, timeline.simulation.leader());
   const [L, A, B] = [0, 1, 2].map((place) => (leader + place) % nodes) as [number, number, number];
@@ -130,15 +137,15 @@ function decide(timeline: Timeline, client: number, value: string): void {
   const { instances } = timeline.harness.protocol;
   const machines = instances?.inputs === 'first' ? [0] : [...timeline.last.replicas.keys()];
   const inputs = machines.map((machine): ScriptAction => ({ type: 'propose', machine, value: 1 }));
-  act(timeline, ...(instances ? inputs : [put(client, value)]));
+  applyActions(timeline, ...(instances ? inputs : [putAction(client, value)]));
   pass(timeline);
 }
 
 /** The controls of `machine`, and its seat. */
-function screenOf({ last, genesis, story }: Timeline, machine: number) {
-  const view = controlsOf(last, {
+function screenOf({ last, genesis, observer }: Timeline, machine: number) {
+  const view = simulatedControlsView(last, {
     genesis,
-    name: story.name,
+    name: observer.name,
     self: present(last.replicas[machine]).id,
   });
   return { view, seat: present(view.seats[machine]) };
@@ -160,15 +167,15 @@ describe.each(compared)('[DKS5] %s', (name) => {
   async function afterCrashes(...beforeCrash: DiskFault[]) {
     const { timeline, L, A, B } = await atWork(name);
     expect(forecastOf(timeline, A, lyingDisk).isSafe).toBe(false);
-    act(timeline, crash(B), disk(A, lyingDisk));
+    applyActions(timeline, crash(B), disk(A, lyingDisk));
     decide(timeline, L, 'pizza');
     expect(waitOf(timeline)).toBeLessThan(100);
-    act(timeline, ...beforeCrash.map((fault) => disk(A, fault)));
+    applyActions(timeline, ...beforeCrash.map((fault) => disk(A, fault)));
     pass(timeline, 10);
-    act(timeline, crash(L), crash(A), restart(A), restart(B));
-    act(timeline, { type: 'request', client: B, command: { op: 'get', key: 'x' } });
+    applyActions(timeline, crash(L), crash(A), restart(A), restart(B));
+    applyActions(timeline, { type: 'request', client: B, command: { op: 'get', key: 'x' } });
     pass(timeline);
-    act(timeline, restart(L));
+    applyActions(timeline, restart(L));
     pass(timeline);
     return {
       timeline,
@@ -181,7 +188,7 @@ describe.each(compared)('[DKS5] %s', (name) => {
   test('one lying disk loses a committed write, and screens show a fork', async () => {
     const { timeline, read, A, B } = await afterCrashes();
     expect([read, valuesOf(timeline)[A], valuesOf(timeline)[B]]).toEqual(['tea', 'tea', 'tea']);
-    expect(timeline.story.violation).not.toBeNull();
+    expect(timeline.observer.violation).not.toBeNull();
     const { view, seat } = screenOf(timeline, B);
     expect(present(seat.fork).sides).toHaveLength(2);
     expect(present(view.forensics).budget.warning).toContain('errors are now possible');
@@ -190,21 +197,21 @@ describe.each(compared)('[DKS5] %s', (name) => {
   test('nothing is lost if the disk is repaired before the crash', async () => {
     const { timeline, read, A } = await afterCrashes(null);
     expect([read, ...valuesOf(timeline)]).toEqual(['pizza', 'pizza', 'pizza', 'pizza']);
-    expect(timeline.story.violation).toBeNull();
+    expect(timeline.observer.violation).toBeNull();
     expect(screenOf(timeline, A).seat).toMatchObject({ fork: null, hasLostWrites: false });
   });
 });
 
-test.each(sampled(protocolNames))(
+test.each(sampleProtocols(protocolNames))(
   '[DK3] under %s, a lying disk is a fault only after a crash, and the others stay checked',
   async (name) => {
     const { timeline, L, A } = await atWork(name);
     const faults = () => present(screenOf(timeline, L).view.forensics).budget.declared;
-    act(timeline, disk(A, lyingDisk));
+    applyActions(timeline, disk(A, lyingDisk));
     decide(timeline, L, 'pizza');
     expect(faults()).toEqual([]);
     const { writes } = present(screenOf(timeline, A).seat.unstored);
-    act(timeline, crash(A), restart(A));
+    applyActions(timeline, crash(A), restart(A));
     pass(timeline);
     expect(faults()).toMatchObject([{ what: 'lost writes to a lying disk' }]);
     expect(screenOf(timeline, A).seat.disk).toEqual(lyingDisk);
@@ -213,24 +220,24 @@ test.each(sampled(protocolNames))(
   },
 );
 
-test.each(sampled(withLog))(
+test.each(sampleProtocols(logProtocols))(
   '[DK6] under %s, the log shows which entries are really stored',
   async (name) => {
     const { timeline, L, A } = await atWork(name);
     const ends = () => {
       const { seat } = screenOf(timeline, A);
       const last = present(seat.summary).log.findLast(({ kind }) => kind === 'command');
-      return [notStoredAt(seat, 1), notStoredAt(seat, present(last).index)];
+      return [notStoredReasonAt(seat, 1), notStoredReasonAt(seat, present(last).index)];
     };
-    act(timeline, disk(A, lyingDisk));
+    applyActions(timeline, disk(A, lyingDisk));
     decide(timeline, L, 'pizza');
     expect(ends()).toEqual([null, 'only in memory']);
-    act(timeline, ...healAllActions(timeline.last, timeline.script));
+    applyActions(timeline, ...healAllActions(timeline.last, timeline.script));
     pass(timeline, 10);
     expect(ends()).toEqual([null, null]);
-    act(timeline, disk(A, lyingDisk));
+    applyActions(timeline, disk(A, lyingDisk));
     decide(timeline, L, 'soup');
-    act(timeline, crash(A));
+    applyActions(timeline, crash(A));
     expect(ends()).toEqual([null, 'lost in the crash']);
   },
 );
@@ -240,12 +247,12 @@ test('[DK3] under PBFT, a primary that forgot its proposal is convicted, and the
   expect(forecastOf(timeline, L, lyingDisk).outcome).toContain('1 of f = 1');
   // Nobody can remind it of its proposal.
   const peers = [0, 1, 2, 3].filter((machine) => machine !== L);
-  act(timeline, { type: 'link', machine: L, peers, cut: 'in', faults: null });
-  act(timeline, disk(L, lyingDisk), put(L, 'pizza'));
+  applyActions(timeline, { type: 'link', machine: L, peers, cut: 'in', faults: null });
+  applyActions(timeline, disk(L, lyingDisk), putAction(L, 'pizza'));
   pass(timeline, 20);
-  act(timeline, crash(L), { type: 'vanish', client: L });
+  applyActions(timeline, crash(L), { type: 'vanish', client: L });
   pass(timeline, 20);
-  act(timeline, restart(L), put(L, 'soup'));
+  applyActions(timeline, restart(L), putAction(L, 'soup'));
   pass(timeline);
   expect(timeline.last.convictions.map(({ accused }) => accused)).toEqual([
     screenOf(timeline, L).seat.id,
@@ -253,7 +260,7 @@ test('[DK3] under PBFT, a primary that forgot its proposal is convicted, and the
   expect(runScript({ harness: harnessOf('pbft') }, timeline.script).violation).toBeNull();
 });
 
-test.each(sampled(withLog))(
+test.each(sampleProtocols(logProtocols))(
   'under %s, a write waits for slow disks as the forecast says',
   async (name) => {
     const { timeline, L } = await atWork(name);
@@ -262,14 +269,14 @@ test.each(sampled(withLog))(
     const outcomes: string[] = [];
     for (const place of [nodes - 1, nodes - 2]) {
       outcomes.push(forecastOf(timeline, (L + place) % nodes, slow).outcome);
-      act(timeline, disk((L + place) % nodes, slow));
+      applyActions(timeline, disk((L + place) % nodes, slow));
     }
     decide(timeline, L, 'pizza');
     expect(outcomes[0]).toContain('the others can decide without you');
     expect(outcomes[1]).toContain('decisions wait for a slow disk');
     expect(waitOf(timeline)).toBeGreaterThanOrEqual(slow.writeMs);
     expect(waitOf(timeline)).toBeLessThan(Infinity);
-    expect(timeline.story.violation).toBeNull();
+    expect(timeline.observer.violation).toBeNull();
   },
 );
 
@@ -277,7 +284,7 @@ test('the forecast warns of a disk that is slow for the timing profile', async (
   const { timeline, L, A } = await atWork('raft');
   const outcomes = () => [50, 1_000].map((ms) => forecastOf(timeline, L, slowDisk(ms)).outcome);
   expect(outcomes().map((text) => text.includes('may replace you'))).toEqual([false, true]);
-  act(timeline, crash(A));
+  applyActions(timeline, crash(A));
   expect(outcomes().map((text) => text.includes('the room may stop'))).toEqual([false, true]);
 });
 
@@ -292,7 +299,7 @@ test.each(diskless)(
   async (name, on) => {
     const { timeline, L } = await atWork(name, [on]);
     expect(forecastOf(timeline, L, lyingDisk).effect).toContain('in memory only');
-    act(timeline, disk(L, slowDisk(5_000)));
+    applyActions(timeline, disk(L, slowDisk(5_000)));
     decide(timeline, L, 'pizza');
     expect(waitOf(timeline)).toBeLessThan(100);
   },
@@ -300,14 +307,14 @@ test.each(diskless)(
 
 test('a link carries the faults of disks, and plays the same run', async () => {
   const { timeline, L, A, B } = await atWork('raft');
-  act(timeline, disk(A, lyingDisk), disk(B, slowDisk(200)));
+  applyActions(timeline, disk(A, lyingDisk), disk(B, slowDisk(200)));
   decide(timeline, L, 'pizza');
-  act(timeline, crash(A));
-  const [version, code] = present(scriptLink(timeline.script)).split('/').slice(2) as [
+  applyActions(timeline, crash(A));
+  const [version, code] = present(scriptLinkOf(timeline.script)).split('/').slice(2) as [
     string,
     string,
   ];
-  const again = await played(scriptIn(version, code).script);
+  const again = await playTimeline(parseScriptLink(version, code).script);
   expect(frameDigest(again.last)).toBe(frameDigest(timeline.last));
   expect(again.last.replicas[A]?.hasLostWrites).toBe(true);
 });

@@ -9,7 +9,7 @@ import {
   type ScriptStep,
   type ScriptWorld,
 } from '#protocols/shared/checking/schedule.ts';
-import { harness, play, requests, script } from './fixtures.ts';
+import { raftHarness, runRaftScript, putRequestSteps, raftScriptOf } from './fixtures.ts';
 import { nonEmpty } from '../../setup/present.ts';
 
 const until = 4_000;
@@ -20,7 +20,7 @@ const all = [0, 1, 2];
 const at = 1_500;
 
 test('a quiet world has no faults except delay, and answers everything', () => {
-  const { faults, leaders, commits, violation } = play(requests(10), until);
+  const { faults, leaders, commits, violation } = runRaftScript(putRequestSteps(10), until);
   expect(violation).toBeNull();
   expect(leaders).toBe(1);
   expect(commits).toBe(11);
@@ -37,7 +37,7 @@ describe('the network', () => {
     ['F4', 'reordering by delay', { delayMean: 60 }],
     ['F6', 'bounded capacity', { pathCapacity: 1, delayMean: 60 }],
   ])('[%s] %s', (id, _what, change) => {
-    const { faults, violation } = play(requests(40), until, network(change));
+    const { faults, violation } = runRaftScript(putRequestSteps(40), until, network(change));
     expect(faults[id]).toBeGreaterThan(3);
     expect(violation).toBeNull();
   });
@@ -45,7 +45,10 @@ describe('the network', () => {
   test('[F5, F10] packets on a clogged link wait, and then arrive', () => {
     const clog: ScriptStep = { type: 'clog', at, from: 0, to: 1, ticks: 500 };
     const back: ScriptStep = { type: 'clog', at, from: 1, to: 0, ticks: 500 };
-    const { faults, commits } = play([...requests(10), clog, back].sort(byTime), until);
+    const { faults, commits } = runRaftScript(
+      [...putRequestSteps(10), clog, back].sort(byTime),
+      until,
+    );
     expect(faults.F5).toBe(2);
     expect(faults.F10).toBeGreaterThan(2);
     expect(commits).toBeGreaterThanOrEqual(11);
@@ -54,7 +57,7 @@ describe('the network', () => {
   test('[F7] a replica without a majority commits nothing', () => {
     const cut: ScriptStep = { type: 'cut', at: 900, from: [0], to: [1, 2], bothWays: true };
     const other: ScriptStep = { type: 'cut', at: 900, from: [1], to: [2], bothWays: true };
-    const { faults, commits } = play([cut, other, ...requests(10)], until);
+    const { faults, commits } = runRaftScript([cut, other, ...putRequestSteps(10)], until);
     expect(faults.F7).toBe(2);
     expect(faults.cut).toBeGreaterThan(10);
     expect(commits).toBe(1);
@@ -66,8 +69,8 @@ describe('the network', () => {
     const trace = ({ replica, cause }: TraceEvent<unknown, unknown>): void => {
       if (cause.type === 'receive') heard.add(`${cause.from} ${replica}`);
     };
-    const plan = script([deaf, ...requests(10)], until);
-    const { faults, leaders, violation } = runScript({ harness, trace }, plan);
+    const plan = raftScriptOf([deaf, ...putRequestSteps(10)], until);
+    const { faults, leaders, violation } = runScript({ harness: raftHarness, trace }, plan);
     const r0 = replicaNumbered(0);
     const r1 = replicaNumbered(1);
     expect(faults.F8).toBe(1);
@@ -81,10 +84,10 @@ describe('the network', () => {
   test('[F9] messages of one name are stopped, and no others', () => {
     const message = 'RequestVoteResponse';
     const filter: ScriptStep = { type: 'filter', at: 0, from: null, to: null, message };
-    const stopped = play([filter], until);
+    const stopped = runRaftScript([filter], until);
     expect(stopped.faults.F9).toBeGreaterThan(3);
     expect(stopped.leaders).toBe(0);
-    const later = play([filter, { type: 'unfilter', at: 1_000 }], until);
+    const later = runRaftScript([filter, { type: 'unfilter', at: 1_000 }], until);
     expect(later.leaders).toBe(1);
   });
 });
@@ -99,12 +102,12 @@ describe('machines', () => {
     }));
     const restarts = all.map((machine): ScriptStep => ({ type: 'restart', at: 2_000, machine }));
     const steps = [
-      ...requests(10),
+      ...putRequestSteps(10),
       ...crashes,
       ...restarts,
       { type: 'heal', at: 3_000, core: all },
     ];
-    const { faults, commits, violation } = play(steps as ScriptStep[], until);
+    const { faults, commits, violation } = runRaftScript(steps as ScriptStep[], until);
     expect(violation).toBeNull();
     expect(faults.F11).toBe(3);
     expect(commits).toBe(12);
@@ -112,19 +115,19 @@ describe('machines', () => {
 
   test('[F12] a paused majority answers nobody until it wakes', () => {
     const pauses = [0, 1].map((machine): ScriptStep => ({ type: 'pause', at: 900, machine }));
-    const paused = play([...pauses, ...requests(5)], 2_500);
+    const paused = runRaftScript([...pauses, ...putRequestSteps(5)], 2_500);
     expect(paused.faults.F12).toBe(2);
     expect(paused.commits).toBeLessThan(2);
     const wakes = [0, 1].map((machine): ScriptStep => ({ type: 'wake', at: 2_500, machine }));
-    const awake = play([...pauses, ...requests(5), ...wakes], 5_000);
+    const awake = runRaftScript([...pauses, ...putRequestSteps(5), ...wakes], 5_000);
     expect(awake.commits).toBeGreaterThanOrEqual(6);
     expect(awake.violation).toBeNull();
   });
 
   test('[F13] slow machines take longer for the same work', () => {
     const slow = all.map((machine): ScriptStep => ({ type: 'slow', at: 900, machine, ticks: 100 }));
-    const fast = play(requests(10), 1_600);
-    const late = play([...slow, ...requests(10)], 1_600);
+    const fast = runRaftScript(putRequestSteps(10), 1_600);
+    const late = runRaftScript([...slow, ...putRequestSteps(10)], 1_600);
     expect(late.faults.F13).toBe(3);
     expect(late.commits).toBeLessThan(fast.commits);
   });
@@ -136,11 +139,11 @@ describe('machines', () => {
       machine,
       ticks: 10_000,
     }));
-    const leapt = play([...jump], until);
+    const leapt = runRaftScript([...jump], until);
     expect(leapt.faults.F14).toBe(3);
     // After such a long sleep, a leader has lost its place.
     expect(leapt.leaders).toBe(2);
-    const { violation, leaders } = play(
+    const { violation, leaders } = runRaftScript(
       [{ type: 'drift', at: 0, machine: 2, millionths: 4_000_000 }],
       until,
     );
@@ -154,7 +157,11 @@ describe('machines', () => {
       { type: 'crash', at: crashAt, machine: i % 3, write: i % 2 === 0 ? 'lost' : 'torn' },
       { type: 'restart', at: crashAt + 50, machine: i % 3 },
     ]);
-    const { faults, violation } = play([...requests(20), ...steps].sort(byTime), until, world);
+    const { faults, violation } = runRaftScript(
+      [...putRequestSteps(20), ...steps].sort(byTime),
+      until,
+      world,
+    );
     expect(faults.F15).toBeGreaterThan(0);
     expect(violation).toBeNull();
   });
@@ -162,11 +169,14 @@ describe('machines', () => {
   test('[F16, F17] a replica that lost its disk stays away', () => {
     const lose: ScriptStep = { type: 'lose', at: 1_300, machine: 1 };
     const restart: ScriptStep = { type: 'restart', at: 1_400, machine: 1 };
-    const { faults, violation } = play([...requests(20), lose, restart].sort(byTime), until);
+    const { faults, violation } = runRaftScript(
+      [...putRequestSteps(20), lose, restart].sort(byTime),
+      until,
+    );
     expect(faults.F17).toBe(1);
     expect(violation).toBeNull();
     const two = [0, 1].map((machine): ScriptStep => ({ type: 'lose', at: 900, machine }));
-    expect(play([...two, ...requests(5)], until).commits).toBeLessThan(2);
+    expect(runRaftScript([...two, ...putRequestSteps(5)], until).commits).toBeLessThan(2);
   });
 
   test('a lying disk breaks an assumption of Raft, and the checkers find it', () => {
@@ -178,7 +188,11 @@ describe('machines', () => {
       write: 'lost',
     }));
     const restarts = all.map((machine): ScriptStep => ({ type: 'restart', at: 1_700, machine }));
-    const { faults, violation } = play([...requests(10), ...crashes, ...restarts], 6_000, world);
+    const { faults, violation } = runRaftScript(
+      [...putRequestSteps(10), ...crashes, ...restarts],
+      6_000,
+      world,
+    );
     expect(faults.lies).toBeGreaterThan(3);
     expect(violation).not.toBeNull();
   });
@@ -192,15 +206,19 @@ describe('machines', () => {
       voters: all,
       learners: [],
     };
-    expect(play([transfer, members], until).faults.F19).toBe(2);
+    expect(runRaftScript([transfer, members], until).faults.F19).toBe(2);
   });
 });
 
 test('[F21] clients repeat requests and vanish, and everything is executed once', () => {
   const vanish: ScriptStep = { type: 'vanish', at: 1_701, client: 0 };
-  const { faults, violation } = play([...requests(30), vanish].sort(byTime), until, {
-    clientRepeatPerMille: 700,
-  });
+  const { faults, violation } = runRaftScript(
+    [...putRequestSteps(30), vanish].sort(byTime),
+    until,
+    {
+      clientRepeatPerMille: 700,
+    },
+  );
   expect(faults.F21).toBeGreaterThan(10);
   expect(violation).toBeNull();
 });

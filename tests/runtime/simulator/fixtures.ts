@@ -6,11 +6,16 @@ import {
   type ScriptWorld,
 } from '#protocols/shared/checking/schedule.ts';
 import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
-import { type Mode, type RunOutcome, runScript, runSeed } from '#runtime/simulator/run.ts';
+import {
+  type SimulationMode,
+  type RunOutcome,
+  runScript,
+  runSeed,
+} from '#runtime/simulator/run.ts';
 
-export const harness = harnessOf('raft');
+export const raftHarness = harnessOf('raft');
 
-export function script(
+export function raftScriptOf(
   steps: readonly ScriptStep[],
   until: number,
   world: Partial<ScriptWorld> = {},
@@ -26,7 +31,7 @@ export function script(
 }
 
 /** Requests of client 0, one every 50 ticks from tick 1,000 on. */
-export function requests(count: number): ScriptStep[] {
+export function putRequestSteps(count: number): ScriptStep[] {
   return Array.from({ length: count }, (_, i) => ({
     type: 'request',
     at: 1_000 + 50 * i,
@@ -35,20 +40,25 @@ export function requests(count: number): ScriptStep[] {
   }));
 }
 
-export function play(
+export function runRaftScript(
   steps: readonly ScriptStep[],
   until: number,
   world: Partial<ScriptWorld> = {},
 ): RunOutcome {
-  return runScript({ harness }, script(steps, until, world));
+  return runScript({ harness: raftHarness }, raftScriptOf(steps, until, world));
 }
 
-export function bugNamed(name: string) {
-  const bug = harness.bugs.find((candidate) => candidate.name === name);
+export function raftBugNamed(name: string) {
+  const bug = raftHarness.bugs.find((candidate) => candidate.name === name);
   if (!bug) throw new Error(`no bug ${name}`);
   return bug;
 }
 
-export function honest(seed: number, nodes: number, mode: Mode, eventsMax = 20_000): RunOutcome {
-  return runSeed({ harness }, { seed, nodes, mode, eventsMax });
+export function runHonestRaft(
+  seed: number,
+  nodes: number,
+  mode: SimulationMode,
+  eventsMax = 20_000,
+): RunOutcome {
+  return runSeed({ harness: raftHarness }, { seed, nodes, mode, eventsMax });
 }

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import { lie, scriptOf, write } from '#protocols/honeybadger/testing/schedules.ts';
 import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
-import { playLies } from './runs.ts';
+import { runScriptExpectingLies } from './checked-runs.ts';
 import { present } from '../../setup/present.ts';
 
 const harness = harnessOf('honeybadger');
@@ -18,7 +18,7 @@ test.each([
 ])('the lie %s stops nobody, and leaves the evidence %j', (what, kinds) => {
   const heal: ScriptStep = { type: 'heal', at: 300, core: [1, 2, 3] };
   const script = scriptOf(what, [lie(0, what), write(10, 1, 'soup'), heal], 300);
-  const { violation, commits, forensics } = playLies({ harness }, script);
+  const { violation, commits, forensics } = runScriptExpectingLies({ harness }, script);
   expect([violation, commits, forensics?.framed]).toEqual([null, 1, []]);
   expect(Object.keys(present(forensics).evidence).sort()).toEqual(kinds);
 });
@@ -26,6 +26,6 @@ test.each([
 test('[HBR15] a liar that begins empty slots lets the others come to rest', () => {
   const heal: ScriptStep = { type: 'heal', at: 300, core: [1, 2, 3] };
   const steps = [lie(0, 'AL9'), write(10, 1, 'soup'), heal];
-  const outcome = playLies({ harness }, scriptOf('empty slots', steps, 300));
+  const outcome = runScriptExpectingLies({ harness }, scriptOf('empty slots', steps, 300));
   expect(outcome).toMatchObject({ violation: null, commits: 1 });
 });

@@ -1,12 +1,12 @@
 /** HotStuff with aggregate certificates in the simulator: the same protocol, and the same forensics. */
 import { describe, expect, test } from 'vitest';
 import { quietWorld, type ScriptStep } from '#protocols/shared/checking/schedule.ts';
-import { harnessOf, sampled } from '../../protocols/fixtures/harnesses.ts';
+import { harnessOf, sampleProtocols } from '../../protocols/fixtures/harnesses.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
 import type { RunOutcome } from '#runtime/simulator/run.ts';
-import { requests } from './fixtures.ts';
+import { putRequestSteps } from './fixtures.ts';
 import { present } from '../../setup/present.ts';
-import { playLies, turn } from './runs.ts';
+import { runScriptExpectingLies, startLieStep } from './checked-runs.ts';
 
 const switches = ['aggregate-certificates'];
 
@@ -19,20 +19,24 @@ function play(
   const world = { ...quietWorld, nodes: 4, network, switches };
   const ordered = [...steps].sort((a, b) => a.at - b.at);
   const script = { title: '', protocol, bug: null, world, steps: ordered, until: 8_000 };
-  return playLies({ harness: harnessOf(protocol), checkers }, script);
+  return runScriptExpectingLies({ harness: harnessOf(protocol), checkers }, script);
 }
 
 const healed = (core: number[]): ScriptStep => ({ type: 'heal', at: 6_000, core });
 
-describe.each(sampled(['hotstuff', 'jolteon', 'basichotstuff']))('%s', (protocol) => {
+describe.each(sampleProtocols(['hotstuff', 'jolteon', 'basichotstuff']))('%s', (protocol) => {
   test('commits without a violation', () => {
-    const outcome = play(protocol, [...requests(20), healed([0, 1, 2, 3])]);
+    const outcome = play(protocol, [...putRequestSteps(20), healed([0, 1, 2, 3])]);
     expect(outcome.violation).toBeNull();
     expect(outcome.commits).toBeGreaterThanOrEqual(20);
   });
 
   test.each(['HB19', 'HB10', 'HB2'])('[%s] one of four lies, and the others commit', (what) => {
-    const outcome = play(protocol, [turn(1, what), ...requests(20), healed([0, 2, 3])]);
+    const outcome = play(protocol, [
+      startLieStep(1, what),
+      ...putRequestSteps(20),
+      healed([0, 2, 3]),
+    ]);
     expect(outcome.violation).toBeNull();
     expect(outcome.commits).toBeGreaterThanOrEqual(20);
 

@@ -5,13 +5,13 @@ import {
   type ScriptStep,
   type ScriptWorld,
 } from '#protocols/shared/checking/schedule.ts';
-import { harnessOf, sampled } from '../../protocols/fixtures/harnesses.ts';
+import { harnessOf, sampleProtocols } from '../../protocols/fixtures/harnesses.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
 import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
 import { runSeed, type RunOutcome } from '#runtime/simulator/run.ts';
-import { requests } from './fixtures.ts';
-import { playLies, safeRuns, turn } from './runs.ts';
-import { size } from '../../setup/size.ts';
+import { putRequestSteps } from './fixtures.ts';
+import { runScriptExpectingLies, expectSafeRuns, startLieStep } from './checked-runs.ts';
+import { bySuiteSize } from '../../setup/size.ts';
 
 interface Played extends Partial<ScriptWorld> {
   readonly protocol?: ProtocolName;
@@ -23,7 +23,7 @@ function play(steps: ScriptStep[], until: number, more: Played = {}): RunOutcome
   const world = { ...quietWorld, nodes: 4, ...drawn };
   const ordered = [...steps].sort((a, b) => a.at - b.at);
   const script = { title: '', protocol, bug: null, world, steps: ordered, until };
-  return playLies({ harness: harnessOf(protocol), checkers }, script);
+  return runScriptExpectingLies({ harness: harnessOf(protocol), checkers }, script);
 }
 
 const rooms: readonly ProtocolName[] = ['hotstuff', 'jolteon', 'basichotstuff'];
@@ -37,37 +37,37 @@ test.each(rooms)('%s: every listed lie is on the menu; HB14 is G10', (protocol) 
 
 test('[G6] a malformed message passes through the lies that one seed draws', () => {
   const plan = { seed: 150, nodes: 4, liars: 1, mode: 'liveness', eventsMax: 300 } as const;
-  safeRuns(harnessOf('hotstuff'), [plan]);
+  expectSafeRuns(harnessOf('hotstuff'), [plan]);
 });
 
-describe.each(sampled(rooms))('%s: two liars of four', (protocol) => {
+describe.each(sampleProtocols(rooms))('%s: two liars of four', (protocol) => {
   const both = { with: [0, 3] };
   const apart: ScriptStep = { type: 'cut', at: 0, from: [1], to: [2], bothWays: true };
 
   test('[BH13, HB15] twins between two separated replicas: the commits fork', () => {
-    const twins = [0, 3].map((i) => turn(i, 'HB15', { to: [2], ...both }));
-    const plan = [...twins, apart, ...requests(8)];
+    const twins = [0, 3].map((i) => startLieStep(i, 'HB15', { to: [2], ...both }));
+    const plan = [...twins, apart, ...putRequestSteps(8)];
     // Without forensics, which ends a run at the first certificates that conflict.
     const world = { ...quietWorld, nodes: 4, clients: 4 };
     const script = { title: '', protocol, bug: null, world, steps: plan, until: 12_000 };
     const playback = playbackOf(script, harnessOf(protocol));
     const { simulation } = playback;
     simulation.start();
-    while (playback.next <= script.until && !simulation.watch.violation) playback.runNext();
-    expect(simulation.watch.violation?.id).toMatch(/^CI[1278]$/);
+    while (playback.next <= script.until && !simulation.monitor.violation) playback.runNext();
+    expect(simulation.monitor.violation?.id).toMatch(/^CI[1278]$/);
     const { forensics } = play(plan, 12_000, { protocol, clients: 4, checkers: 'off' });
     expect(forensics).toMatchObject({ fork: { verdict: 'liars' }, convicted: 2, framed: [] });
   });
 });
 
-describe.each(sampled(rooms))('%s: in seeds', (protocol) => {
+describe.each(sampleProtocols(rooms))('%s: in seeds', (protocol) => {
   const harness = harnessOf(protocol);
 
   test('[V2] two liars of four: no honest replica is convicted, and the liars behind a fork are named', () => {
     let convicted = 0;
-    for (let seed = 1; seed <= size({ quick: 8, full: 20 }); seed++) {
-      const told = { seed, nodes: 4, liars: 2, mode: 'safety', eventsMax: 500 } as const;
-      const { violation, forensics } = runSeed({ harness }, told);
+    for (let seed = 1; seed <= bySuiteSize({ quick: 8, full: 20 }); seed++) {
+      const options = { seed, nodes: 4, liars: 2, mode: 'safety', eventsMax: 500 } as const;
+      const { violation, forensics } = runSeed({ harness }, options);
       expect(violation, `seed ${seed}`).toBeNull();
       convicted += forensics?.convicted ?? 0;
     }

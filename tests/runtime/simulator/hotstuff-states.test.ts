@@ -9,9 +9,9 @@ import {
   jolteonHarness,
 } from '#protocols/hotstuff/testing/index.ts';
 import { r } from '../../protocols/fixtures/ids.ts';
-import { HotStuffWorld } from '../../protocols/hotstuff/world.ts';
+import { HotStuffTestCluster } from '../../protocols/hotstuff/test-cluster.ts';
 import { present } from '../../setup/present.ts';
-import { size } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/size.ts';
 
 const every = 5;
 
@@ -21,27 +21,27 @@ const variants = [
   ['jolteon', jolteonHarness],
 ] as const;
 
-describe.each(size({ quick: variants.slice(0, 1), full: [...variants] }))(
+describe.each(bySuiteSize({ quick: variants.slice(0, 1), full: [...variants] }))(
   '%s',
   (_name, harness) => {
     /** Replica 3 is cut off while 60 requests are answered, one after the other. */
-    function left(): { world: HotStuffWorld; disk: (i: number) => DurableState } {
+    function left(): { world: HotStuffTestCluster; disk: (i: number) => DurableState } {
       let diskOf: DiskOf | null = null;
       const watched = {
         ...harness,
         createChecker: (of: DiskOf) => harness.createChecker((diskOf = of)),
       };
-      const world = new HotStuffWorld(4, { harness: watched, snapshots: { every, kept: 0 } });
+      const world = new HotStuffTestCluster(4, { harness: watched, snapshots: { every, kept: 0 } });
       world.writeEach(2);
       world.cutOff(3);
       world.writeEach(60);
       return { world, disk: (i) => diskOf?.(r(i)) ?? new Map() };
     }
 
-    const installed = ({ notes }: HotStuffWorld) =>
+    const installed = ({ notes }: HotStuffTestCluster) =>
       notes.filter(({ self, note }) => self === r(3) && note.note === 'stateInstalled');
 
-    function isTogether(world: HotStuffWorld): void {
+    function isSimultaneous(world: HotStuffTestCluster): void {
       expect(installed(world).length).toBeGreaterThan(0);
       expect(new Set(world.digests()).size).toBe(1);
       expect(new Set(world.states().map(({ index }) => index)).size).toBe(1);
@@ -52,7 +52,7 @@ describe.each(size({ quick: variants.slice(0, 1), full: [...variants] }))(
       world.mend();
       world.writeEach(2);
       world.run(5_000);
-      isTogether(world);
+      isSimultaneous(world);
     });
 
     test('[C14] [K11] the others store a limited number of blocks meanwhile, in memory and on disk', () => {
@@ -78,11 +78,11 @@ describe.each(size({ quick: variants.slice(0, 1), full: [...variants] }))(
       world.restart(3);
       world.stop = () => false;
       world.run(5_000);
-      isTogether(world);
+      isSimultaneous(world);
     });
 
     test('[C15] gets wrong parts from a liar, and the right ones from another replica', () => {
-      function comeBack(world: HotStuffWorld): void {
+      function comeBack(world: HotStuffTestCluster): void {
         world.mend();
         world.write();
         world.run(10_000);

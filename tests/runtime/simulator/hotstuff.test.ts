@@ -1,15 +1,15 @@
 /** HotStuff in random runs: long ones, and seeds that once failed. */
 import { describe, expect, test } from 'vitest';
 import { runSeed } from '#runtime/simulator/run.ts';
-import { harnessOf, sampled } from '../../protocols/fixtures/harnesses.ts';
-import { size } from '../../setup/size.ts';
-import { safeRuns, total } from './runs.ts';
+import { harnessOf, sampleProtocols } from '../../protocols/fixtures/harnesses.ts';
+import { bySuiteSize } from '../../setup/size.ts';
+import { expectSafeRuns, sumOverOutcomes } from './checked-runs.ts';
 
-describe.each(sampled(['hotstuff', 'jolteon', 'basichotstuff']))('%s', (name) => {
+describe.each(sampleProtocols(['hotstuff', 'jolteon', 'basichotstuff']))('%s', (name) => {
   test.each(['safety', 'liveness'] as const)('[CI1] to [CI10] a long run in mode %s', (mode) => {
-    const eventsMax = size({ quick: 2_000, full: 10_000 });
-    const outcomes = safeRuns(harnessOf(name), [{ seed: 1, nodes: 4, mode, eventsMax }]);
-    expect(total(outcomes, ({ commits }) => commits)).toBeGreaterThan(10);
+    const eventsMax = bySuiteSize({ quick: 2_000, full: 10_000 });
+    const outcomes = expectSafeRuns(harnessOf(name), [{ seed: 1, nodes: 4, mode, eventsMax }]);
+    expect(sumOverOutcomes(outcomes, ({ commits }) => commits)).toBeGreaterThan(10);
   });
 });
 
@@ -40,5 +40,5 @@ test('[C19] a replica that knows a commit that the branch does not show helps th
 });
 
 test('[CI3] a timeout message that was never sent because of a crash forbids no vote', () => {
-  safeRuns(harness, [{ seed: 18, nodes: 3, mode: 'safety', eventsMax: 10_000 }]);
+  expectSafeRuns(harness, [{ seed: 18, nodes: 3, mode: 'safety', eventsMax: 10_000 }]);
 });

@@ -2,13 +2,13 @@
 import { expect, test } from 'vitest';
 import { quietWorld, stepsAt, type ScriptAction } from '#protocols/shared/checking/schedule.ts';
 import { runScript } from '#runtime/simulator/run.ts';
-import { withLies, harnessOf } from '../../protocols/fixtures/harnesses.ts';
+import { protocolsWithLies, harnessOf } from '../../protocols/fixtures/harnesses.ts';
 import { isFullSize } from '../../setup/size.ts';
 import { nonEmpty } from '../../setup/present.ts';
-import { turn } from './runs.ts';
-import { requests } from './fixtures.ts';
+import { startLieStep } from './checked-runs.ts';
+import { putRequestSteps } from './fixtures.ts';
 
-test.each(withLies)('[K12] %s: each lie can end after a restart', (protocol) => {
+test.each(protocolsWithLies)('[K12] %s: each lie can end after a restart', (protocol) => {
   const harness = harnessOf(protocol);
   const work: ScriptAction = harness.protocol.instances
     ? { type: 'propose', machine: 0, value: 1 }
@@ -30,21 +30,26 @@ test.each(withLies)('[K12] %s: each lie can end after a restart', (protocol) => 
 if (isFullSize) {
   test('[G19] a message whose type was exchanged passes through all other lies', () => {
     const harness = harnessOf('pbft');
-    let told = 0;
+    let liesTold = 0;
     const command = { op: 'put', key: 'k', value: 'v' } as const;
     const writes = Array.from({ length: 30 }, (_, i) =>
       stepsAt(10 + 20 * i, { type: 'request', client: 0, command }),
     );
     for (const { id } of nonEmpty(harness.behaviours)) {
       const cut: ScriptAction = { type: 'cut', from: [0], to: [1, 2, 3], bothWays: true };
-      const steps = [turn(1, 'G19'), turn(1, id), ...writes.flat(), ...stepsAt(600, cut)];
+      const steps = [
+        startLieStep(1, 'G19'),
+        startLieStep(1, id),
+        ...writes.flat(),
+        ...stepsAt(600, cut),
+      ];
       const world = { ...quietWorld, nodes: 4 };
       const script = { title: id, protocol: 'pbft', bug: null, world, steps, until: 1_500 };
       const { violation, lies } = runScript({ harness }, script);
       expect(violation, id).toBeNull();
-      told += lies['G19'] ?? 0;
+      liesTold += lies['G19'] ?? 0;
     }
-    expect(told).toBeGreaterThan(harness.behaviours.length);
+    expect(liesTold).toBeGreaterThan(harness.behaviours.length);
   });
 }
 
@@ -53,9 +58,9 @@ test.each(['pbft', 'hotstuff'] as const)(
   (protocol) => {
     const harness = harnessOf(protocol);
     const steps = [
-      turn(1, 'G6'),
-      ...harness.behaviours.map(({ id }) => turn(1, id)),
-      ...requests(5),
+      startLieStep(1, 'G6'),
+      ...harness.behaviours.map(({ id }) => startLieStep(1, id)),
+      ...putRequestSteps(5),
     ];
     const world = { ...quietWorld, nodes: 4 };
     const { violation, commits, lies } = runScript(

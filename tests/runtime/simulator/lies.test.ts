@@ -8,10 +8,15 @@ import {
 } from '#protocols/shared/checking/schedule.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
 import { runScript, runSeed, type RunOutcome } from '#runtime/simulator/run.ts';
-import { withLies, harnessOf } from '../../protocols/fixtures/harnesses.ts';
+import { protocolsWithLies, harnessOf } from '../../protocols/fixtures/harnesses.ts';
 import { nonEmpty, present } from '../../setup/present.ts';
-import { onlyWith, roomForOneLiar, seedsUpTo, turn } from './runs.ts';
-import { size } from '../../setup/size.ts';
+import {
+  harnessWithOnlyLie,
+  smallestClusterForOneLiar,
+  seedsUpTo,
+  startLieStep,
+} from './checked-runs.ts';
+import { bySuiteSize } from '../../setup/size.ts';
 
 /** Who lies, and who is cut off for a while, so that leaders change and a replica must catch up. */
 interface Situation {
@@ -59,10 +64,10 @@ function workOf(name: ProtocolName, machines: readonly number[], gap: number): S
 
 function scriptOf(name: ProtocolName, what: string, { liar, away, isBurst }: Situation): Script {
   const harness = harnessOf(name);
-  const { nodes, switches } = roomForOneLiar(harness) ?? { nodes: 4, switches: [] };
+  const { nodes, switches } = smallestClusterForOneLiar(harness) ?? { nodes: 4, switches: [] };
   const machines = Array.from({ length: nodes }, (_, i) => i);
   const without = (one: number) => machines.filter((i) => i !== one);
-  const steps = [turn(liar, what), ...workOf(name, machines, isBurst ? 0 : 75)];
+  const steps = [startLieStep(liar, what), ...workOf(name, machines, isBurst ? 0 : 75)];
   // In the synchronous model, a replica that is cut off would be a second faulty one.
   const hasFaults = harness.timing !== 'synchronous';
   if (hasFaults) {
@@ -73,7 +78,8 @@ function scriptOf(name: ProtocolName, what: string, { liar, away, isBurst }: Sit
       { type: 'mend', at: mendAt, ...ends },
     );
   }
-  if (roomForOneLiar(harness)) steps.push({ type: 'heal', at: healedAt, core: without(liar) });
+  if (smallestClusterForOneLiar(harness))
+    steps.push({ type: 'heal', at: healedAt, core: without(liar) });
   const network = {
     ...quietWorld.network,
     ...(hasFaults && !isBurst && { delayMean: 3, lossPerMille: 20 }),
@@ -96,8 +102,8 @@ function changesNoMessage(name: ProtocolName, what: string): boolean {
 
 /** Whether random faults give the lie an occasion. A few lies wait for a state that no situation above brings. */
 function isToldInRandomRuns(name: ProtocolName, what: string): boolean {
-  const harness = onlyWith(what, harnessOf(name));
-  const room = roomForOneLiar(harness) ?? { nodes: 3 };
+  const harness = harnessWithOnlyLie(what, harnessOf(name));
+  const room = smallestClusterForOneLiar(harness) ?? { nodes: 3 };
   return seedsUpTo(100).some((seed) => {
     const { lies } = runSeed(
       { harness },
@@ -124,31 +130,34 @@ function runsWith(name: ProtocolName, what: string): RunOutcome[] {
   return outcomes;
 }
 
-describe.each(size<readonly ProtocolName[]>({ quick: ['raft'], full: withLies }))('%s', (name) => {
-  const harness = harnessOf(name);
-  const isTolerant = roomForOneLiar(harness) !== null;
-  // The lies that all protocols share begin with G and a digit.
-  const own = harness.behaviours.filter(({ id }) => name === 'pbft' || !/^G\d/.test(id));
-  const menu = size({ quick: own, full: [...harness.behaviours] });
+describe.each(bySuiteSize<readonly ProtocolName[]>({ quick: ['raft'], full: protocolsWithLies }))(
+  '%s',
+  (name) => {
+    const harness = harnessOf(name);
+    const isTolerant = smallestClusterForOneLiar(harness) !== null;
+    // The lies that all protocols share begin with G and a digit.
+    const own = harness.behaviours.filter(({ id }) => name === 'pbft' || !/^G\d/.test(id));
+    const menu = bySuiteSize({ quick: own, full: [...harness.behaviours] });
 
-  test.each(isTolerant ? [] : menu)('$id, $title: is told', ({ id }) => {
-    runsWith(name, id);
-  });
+    test.each(isTolerant ? [] : menu)('$id, $title: is told', ({ id }) => {
+      runsWith(name, id);
+    });
 
-  test.each(isTolerant ? menu : [])(
-    '[V1] $id, $title: is told, does no harm, and leaves only the evidence that its card names',
-    ({ id, convictedBy }) => {
-      const outcomes = runsWith(name, id);
-      for (const { violation, forensics } of nonEmpty(outcomes)) {
-        expect(violation).toBeNull();
-        expect(convictedBy).toEqual(
-          expect.arrayContaining(Object.keys(present(forensics).evidence)),
-        );
-      }
-      const commits = outcomes.map((outcome) => outcome.commits);
-      // A commander that lies may give no order at all.
-      if (harness.protocol.instances) expect(Math.max(...commits)).toBeGreaterThan(0);
-      else expect(Math.min(...commits)).toBeGreaterThanOrEqual(writes);
-    },
-  );
-});
+    test.each(isTolerant ? menu : [])(
+      '[V1] $id, $title: is told, does no harm, and leaves only the evidence that its card names',
+      ({ id, convictedBy }) => {
+        const outcomes = runsWith(name, id);
+        for (const { violation, forensics } of nonEmpty(outcomes)) {
+          expect(violation).toBeNull();
+          expect(convictedBy).toEqual(
+            expect.arrayContaining(Object.keys(present(forensics).evidence)),
+          );
+        }
+        const commits = outcomes.map((outcome) => outcome.commits);
+        // A commander that lies may give no order at all.
+        if (harness.protocol.instances) expect(Math.max(...commits)).toBeGreaterThan(0);
+        else expect(Math.min(...commits)).toBeGreaterThanOrEqual(writes);
+      },
+    );
+  },
+);

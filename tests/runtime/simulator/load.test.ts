@@ -4,13 +4,13 @@ import type { Effect, Event, Replica } from '#protocols/shared/contract/replica.
 import type { Script, ScriptStep, ScriptWorld } from '#protocols/shared/checking/schedule.ts';
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { Questions } from '#runtime/simulator/checks/questions.ts';
+import { RequestLoopCheck } from '#runtime/simulator/checks/request-loops.ts';
 import { runScript, runSeed } from '#runtime/simulator/run.ts';
 import { replicaNumbered } from '#runtime/simulator/machine.ts';
-import { busy, drawSwarm } from '#runtime/simulator/faults/swarm.ts';
-import { harness, script } from './fixtures.ts';
+import { busySwarm, drawSwarm } from '#runtime/simulator/faults/swarm.ts';
+import { raftHarness, raftScriptOf } from './fixtures.ts';
 import { nonEmpty } from '../../setup/present.ts';
-import { size } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/size.ts';
 
 type AnyReplica = Replica<unknown, unknown, unknown>;
 type AnyEffect = Effect<unknown, unknown>;
@@ -20,7 +20,7 @@ function changed(
   step: (replica: AnyReplica, event: Event<unknown>) => readonly AnyEffect[],
 ): AnyHarness {
   const create: AnyHarness['create'] = (context, snapshots) => {
-    const replica = harness.create(context, snapshots);
+    const replica = raftHarness.create(context, snapshots);
     return {
       get state() {
         return replica.state;
@@ -28,17 +28,17 @@ function changed(
       step: (event) => step(replica, event),
     };
   };
-  return { ...harness, create };
+  return { ...raftHarness, create };
 }
 
 /** Heals all machines after 3 s, while clients go on writing. */
 function healed(steps: readonly ScriptStep[] = [], world: Partial<ScriptWorld> = {}): Script {
   const heal: ScriptStep = { type: 'heal', at: 3_000, core: [0, 1, 2], writeEvery: 40 };
-  return script([heal, ...steps], 60_000, { nodes: 3, clients: 4, ...world });
+  return raftScriptOf([heal, ...steps], 60_000, { nodes: 3, clients: 4, ...world });
 }
 
 describe('seeds of busy runs', () => {
-  const swarms = Array.from({ length: 60 }, (_, seed) => busy(drawSwarm(seed, 5)));
+  const swarms = Array.from({ length: 60 }, (_, seed) => busySwarm(drawSwarm(seed, 5)));
 
   test('some have many clients, and some only one', () => {
     const clients = swarms.map(({ world }) => world.clients);
@@ -54,8 +54,8 @@ describe('seeds of busy runs', () => {
 
   test('every run is healed in the end, and clients go on writing', () => {
     const { violation, steps } = runSeed(
-      { harness },
-      { seed: 2, nodes: 5, mode: 'busy', eventsMax: size({ quick: 1_000, full: 5_000 }) },
+      { harness: raftHarness },
+      { seed: 2, nodes: 5, mode: 'busy', eventsMax: bySuiteSize({ quick: 1_000, full: 5_000 }) },
     );
     expect(violation).toBeNull();
     expect(steps.find(({ type }) => type === 'heal')).toMatchObject({ writeEvery: 40 });
@@ -64,14 +64,14 @@ describe('seeds of busy runs', () => {
 
 describe('after the healing, while clients write', () => {
   test('an honest cluster converges', () => {
-    const { violation, commits } = runScript({ harness }, healed());
+    const { violation, commits } = runScript({ harness: raftHarness }, healed());
     expect(violation).toBeNull();
     expect(commits).toBeGreaterThan(10);
   });
 
   test('a replica that does not catch up is found', () => {
     const cut: ScriptStep = { type: 'cut', at: 3_001, from: [2], to: [0, 1], bothWays: true };
-    const { violation } = runScript({ harness }, healed([cut]));
+    const { violation } = runScript({ harness: raftHarness }, healed([cut]));
     expect(violation).toMatchObject({ id: 'I17' });
     expect(violation?.text).toBe('1 replica stays behind while clients write');
   });
@@ -103,24 +103,30 @@ describe('[K11] questions', () => {
     message: { type: 'FETCH', block },
   });
   /** Number of answers in a row that cause `next` until the check finds it. */
-  const answersUntilNoticed = (questions: Questions, next: (i: number) => AnyEffect) => {
-    for (let i = 0; i < 100; i++) if (questions.look(self, answer, [next(i)])) return i + 1;
+  const answersUntilNoticed = (questions: RequestLoopCheck, next: (i: number) => AnyEffect) => {
+    for (let i = 0; i < 100; i++) if (questions.check(self, answer, [next(i)])) return i + 1;
     return null;
   };
 
   test('that are repeated after each answer are found', () => {
-    expect(answersUntilNoticed(new Questions(['FETCH']), () => question('a'))).toBe(21);
+    expect(answersUntilNoticed(new RequestLoopCheck(['FETCH']), () => question('a'))).toBe(21);
   });
 
   test('that differ each time are allowed, and so are other messages', () => {
-    expect(answersUntilNoticed(new Questions(['FETCH']), (i) => question(`${i}`))).toBeNull();
-    expect(answersUntilNoticed(new Questions(['FETCH-STATE']), () => question('a'))).toBeNull();
+    expect(
+      answersUntilNoticed(new RequestLoopCheck(['FETCH']), (i) => question(`${i}`)),
+    ).toBeNull();
+    expect(
+      answersUntilNoticed(new RequestLoopCheck(['FETCH-STATE']), () => question('a')),
+    ).toBeNull();
   });
 
   test('that a timer repeats are allowed', () => {
-    const questions = new Questions(['FETCH']);
+    const questions = new RequestLoopCheck(['FETCH']);
     const timeout = { type: 'timeout', timer: 'fetch' } as const;
-    const asked = Array.from({ length: 100 }, () => questions.look(self, timeout, [question('a')]));
+    const asked = Array.from({ length: 100 }, () =>
+      questions.check(self, timeout, [question('a')]),
+    );
     expect(nonEmpty(asked).every((violation) => violation === null)).toBe(true);
   });
 });

@@ -1,32 +1,32 @@
 /** Machines outside the first configuration, membership changes, and their counts. */
 import { describe, expect, test } from 'vitest';
-import { Chaos } from '#runtime/simulator/faults/chaos.ts';
-import { Healing } from '#runtime/simulator/faults/healing.ts';
-import { campaign } from '#runtime/simulator/campaign.ts';
-import { figuresOf, reportOf } from '#cli/simulation/report.ts';
-import { parseSimulate } from '../../cli/parse.ts';
+import { RandomFaultSource } from '#runtime/simulator/faults/random-faults.ts';
+import { HealingStepSource } from '#runtime/simulator/faults/healing.ts';
+import { runCampaign } from '#runtime/simulator/campaign.ts';
+import { campaignStatisticsOf, formatCampaignReport } from '#cli/simulation/report.ts';
+import { parseSimulate } from '../../cli/parse-command-line.ts';
 import { replicaNumbered } from '#runtime/simulator/machine.ts';
-import type { Mode } from '#runtime/simulator/run.ts';
-import { drawSwarm, recoverable } from '#runtime/simulator/faults/swarm.ts';
+import type { SimulationMode } from '#runtime/simulator/run.ts';
+import { drawSwarm, recoverableSwarm } from '#runtime/simulator/faults/swarm.ts';
 import { first } from '#protocols/raft/testing/schedules.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
 import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
-import { honest, harness, requests } from './fixtures.ts';
-import { playNoted } from './noted.ts';
+import { runHonestRaft, raftHarness, putRequestSteps } from './fixtures.ts';
+import { runAndCollectNotes } from './collect-notes.ts';
 import { nonEmpty } from '../../setup/present.ts';
 import { isFullSize } from '../../setup/size.ts';
 
 test('[R32] newcomers neither vote nor become candidates, and are added', () => {
   const world = { nodes: 5, newcomers: 2 };
-  const idle = playNoted(first(0), 900, world);
+  const idle = runAndCollectNotes(first(0), 900, world);
   expect(idle.notes.filter(({ by }) => by >= 3)).toEqual([]);
   const steps: ScriptStep[] = [
     ...first(0),
-    ...requests(10),
+    ...putRequestSteps(10),
     { type: 'membership', at: 1_200, machine: 0, voters: [0, 3, 4], learners: [1] },
     { type: 'heal', at: 2_000, core: [0, 1, 3, 4] },
   ];
-  const { violation, memberships, notes } = playNoted(steps, 2_000, world);
+  const { violation, memberships, notes } = runAndCollectNotes(steps, 2_000, world);
   expect(violation).toBeNull();
   expect(memberships).toBe(2);
   expect(notes.filter(({ note }) => note.note === 'learnerCaughtUp')).toHaveLength(2);
@@ -35,7 +35,7 @@ test('[R32] newcomers neither vote nor become candidates, and are added', () => 
 test('[RS36] a replica with a damaged disk stays away for good, and a newcomer gets everything from its peers', () => {
   const steps: ScriptStep[] = [
     ...first(0),
-    ...requests(20),
+    ...putRequestSteps(20),
     { type: 'lose', at: 2_100, machine: 1 },
     { type: 'restart', at: 2_200, machine: 1 },
     { type: 'membership', at: 2_300, machine: 0, voters: [0, 2, 3], learners: [] },
@@ -44,7 +44,7 @@ test('[RS36] a replica with a damaged disk stays away for good, and a newcomer g
     { type: 'request', at: 3_100, client: 0, command: { op: 'get', key: 'k' } },
     { type: 'heal', at: 4_000, core: [2, 3] },
   ];
-  const { violation, faults, notes, commits } = playNoted(steps, 4_000, {
+  const { violation, faults, notes, commits } = runAndCollectNotes(steps, 4_000, {
     nodes: 4,
     newcomers: 1,
     snapshots: { every: 6, kept: 0 },
@@ -60,11 +60,15 @@ test('[I17] if voters change, the healed core has a majority of every requested 
   let changing = 0;
   const changeRatesAtLosses = new Set<number>();
   for (let seed = 1; seed <= 60; seed++) {
-    const swarm = recoverable(drawSwarm(seed, 5));
-    const faultsMax = harness.faultsTolerated(5);
+    const swarm = recoverableSwarm(drawSwarm(seed, 5));
+    const faultsMax = raftHarness.faultsTolerated(5);
     const view = { leader: () => 0, mayAsk: () => true };
-    const storm = new Chaos(swarm, view, { names: harness.messageNames, faultsMax, turns: [] });
-    const healing = new Healing(storm, swarm.world, {
+    const storm = new RandomFaultSource(swarm, view, {
+      names: raftHarness.messageNames,
+      faultsMax,
+      turns: [],
+    });
+    const healing = new HealingStepSource(storm, swarm.world, {
       outsiders: 'meddling',
       faultsMax,
       convergence: 'all',
@@ -90,7 +94,7 @@ test('[I17] if voters change, the healed core has a majority of every requested 
 });
 
 if (isFullSize) {
-  test.each<Mode>(['safety', 'liveness'])(
+  test.each<SimulationMode>(['safety', 'liveness'])(
     '[F19] random runs add newcomers, send snapshots and have stale reads: %s',
     (mode) => {
       let taken = 0;
@@ -98,7 +102,7 @@ if (isFullSize) {
       let installed = 0;
       let stale = 0;
       for (let seed = 1; seed <= 16; seed++) {
-        const outcome = honest(seed, 5, mode, 4_000);
+        const outcome = runHonestRaft(seed, 5, mode, 4_000);
         expect(outcome.violation, `seed ${seed}`).toBeNull();
         memberships += outcome.memberships;
         installed += outcome.snapshotsInstalled;
@@ -115,16 +119,16 @@ if (isFullSize) {
 
 if (isFullSize) {
   test('snapshots and membership changes are counted in text and in JSON', async () => {
-    const told = await parseSimulate(['--nodes', '5', '--seeds', '1..8', '--events', '5000']);
-    const summaries = campaign({ harness }, told.plan, () => {});
+    const args = await parseSimulate(['--nodes', '5', '--seeds', '1..8', '--events', '5000']);
+    const summaries = runCampaign({ harness: raftHarness }, args.plan, () => {});
     const [summary] = summaries;
     const { memberships, snapshotsTaken, snapshotsInstalled } = summary ?? {};
     const spent = { cpu: 1, wall: 1 };
     expect(snapshotsTaken).toBeGreaterThan(0);
-    expect(reportOf(told, summaries, spent).join('\n')).toContain(
+    expect(formatCampaignReport(args, summaries, spent).join('\n')).toContain(
       `${memberships} changes of membership, ${snapshotsTaken} snapshots taken and ${snapshotsInstalled} installed`,
     );
-    expect(figuresOf(told, summaries, spent).summaries[0]).toMatchObject({
+    expect(campaignStatisticsOf(args, summaries, spent).summaries[0]).toMatchObject({
       memberships,
       snapshotsTaken,
       snapshotsInstalled,
@@ -147,7 +151,7 @@ describe('a membership change without its leader', () => {
     ['transfers leadership', { type: 'transfer', at: 1_100, machine: 0, to: 1 }],
   ])('[R32] is completed by the next leader: the old one %s', (_, end) => {
     const steps: ScriptStep[] = [...begun, end, { type: 'heal', at: 3_000, core: [1, 2, 3] }];
-    const { violation, notes } = playNoted(steps, 3_000, world);
+    const { violation, notes } = runAndCollectNotes(steps, 3_000, world);
     expect(violation).toBeNull();
     const promoted = notes.flatMap(({ note }) =>
       note.note === 'membershipChanged' ? note.promoted : [],

@@ -32,7 +32,7 @@ function longestWait(
     simulation.runNext();
     for (const [client, all] of writes) if (all.at(-1)?.answeredAt) all.push(...write(client));
   }
-  expect(simulation.watch.violation).toBeNull();
+  expect(simulation.monitor.violation).toBeNull();
   return Math.max(
     ...own.slice(0, 4).map(({ answeredAt, calledAt }) => (answeredAt ?? 0) - calledAt),
   );

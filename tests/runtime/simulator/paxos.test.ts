@@ -11,12 +11,15 @@ import {
   write,
 } from '#protocols/paxos/testing/schedules.ts';
 import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
-import { playLies, turn } from './runs.ts';
+import { runScriptExpectingLies, startLieStep } from './checked-runs.ts';
 
 describe('one liar is enough', () => {
   const harness = harnessOf('paxos');
   const run = (what: string, liar: number, steps: readonly ScriptStep[], nodes = 3) =>
-    playLies({ harness }, scriptOf(['paxos', nodes, what], [turn(liar, what), ...steps]));
+    runScriptExpectingLies(
+      { harness },
+      scriptOf(['paxos', nodes, what], [startLieStep(liar, what), ...steps]),
+    );
 
   test('[SB1] a broken promise lets two proposers decide', () => {
     const steps = byHand(

@@ -7,9 +7,9 @@ import {
 } from '#protocols/shared/checking/schedule.ts';
 import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
 import { runSeed, type RunOutcome } from '#runtime/simulator/run.ts';
-import { requests } from './fixtures.ts';
-import { playLies, turn } from './runs.ts';
-import { size } from '../../setup/size.ts';
+import { putRequestSteps } from './fixtures.ts';
+import { runScriptExpectingLies, startLieStep } from './checked-runs.ts';
+import { bySuiteSize } from '../../setup/size.ts';
 
 const harness = harnessOf('pbft');
 
@@ -22,7 +22,7 @@ function play(
   const world = { ...quietWorld, nodes: 4, ...more };
   const ordered = [...steps].sort((a, b) => a.at - b.at);
   const script = { title: '', protocol: 'pbft', bug: null, world, steps: ordered, until };
-  return playLies({ harness, checkers: checkers ?? 'on' }, script);
+  return runScriptExpectingLies({ harness, checkers: checkers ?? 'on' }, script);
 }
 
 const heal = (core: number[]): ScriptStep => ({ type: 'heal', at: 8_000, core });
@@ -30,7 +30,7 @@ const heal = (core: number[]): ScriptStep => ({ type: 'heal', at: 8_000, core })
 describe('one liar of four', () => {
   test('[PS8] an equivocating primary: only one proposal can commit, the view changes, E1 names the liar', () => {
     const { violation, commits, forensics, leaders } = play(
-      [turn(0, 'PB1', { to: [2, 3] }), ...requests(10), heal([1, 2, 3])],
+      [startLieStep(0, 'PB1', { to: [2, 3] }), ...putRequestSteps(10), heal([1, 2, 3])],
       8_000,
     );
     expect(violation).toBeNull();
@@ -41,10 +41,14 @@ describe('one liar of four', () => {
   });
 
   test('[PB13] two silent primaries of seven in a row: timers double, then progress', () => {
-    const steps = [0, 1].map((i) => turn(i, 'G1'));
-    const { violation, commits } = play([...steps, ...requests(10), heal([2, 3, 4, 5, 6])], 8_000, {
-      nodes: 7,
-    });
+    const steps = [0, 1].map((i) => startLieStep(i, 'G1'));
+    const { violation, commits } = play(
+      [...steps, ...putRequestSteps(10), heal([2, 3, 4, 5, 6])],
+      8_000,
+      {
+        nodes: 7,
+      },
+    );
     expect(violation).toBeNull();
     expect(commits).toBeGreaterThanOrEqual(10);
   });
@@ -54,7 +58,13 @@ describe('one liar of four', () => {
     (what) => {
       const switches = harness.protocol.switches.map(({ name }) => name);
       const read = (at: number): ScriptStep => ({ type: 'query', at, client: 0, key: 'k' });
-      const steps = [turn(0, what), ...requests(10), read(1_100), read(3_000), heal([1, 2, 3])];
+      const steps = [
+        startLieStep(0, what),
+        ...putRequestSteps(10),
+        read(1_100),
+        read(3_000),
+        heal([1, 2, 3]),
+      ];
       const { violation, commits, requests: asked } = play(steps, 8_000, { switches });
       expect(violation).toBeNull();
       expect(asked).toBe(12);
@@ -63,7 +73,10 @@ describe('one liar of four', () => {
   );
 
   test('[G5] a statement in the name of another is refused by all, and accuses nobody', () => {
-    const { violation, faults, forensics } = play([turn(1, 'G5'), ...requests(5)], 4_000);
+    const { violation, faults, forensics } = play(
+      [startLieStep(1, 'G5'), ...putRequestSteps(5)],
+      4_000,
+    );
     expect(violation).toBeNull();
     expect(faults.refused).toBeGreaterThan(20);
     expect(forensics).toMatchObject({ convicted: 0 });
@@ -75,10 +88,10 @@ describe('two liars of four', () => {
 
   test('[PS36] equivocation and double votes: two honest replicas commit differently', () => {
     const plan = [
-      turn(0, 'PB1', { to: [2], ...both }),
-      turn(0, 'PB5'),
-      turn(3, 'PB5'),
-      ...requests(5),
+      startLieStep(0, 'PB1', { to: [2], ...both }),
+      startLieStep(0, 'PB5'),
+      startLieStep(3, 'PB5'),
+      ...putRequestSteps(5),
     ];
     expect(play(plan, 4_000).violation?.id).toMatch(/^PI[12]$/);
     // The checker would stop at the first violation. Without it, the fork happens, and forensics can investigate.
@@ -92,8 +105,8 @@ describe('two liars of four', () => {
     };
     const { forensics } = play(
       [
-        ...[0, 3].flatMap((i) => [turn(i, 'PB8'), turn(i, 'PB5')]),
-        ...requests(5),
+        ...[0, 3].flatMap((i) => [startLieStep(i, 'PB8'), startLieStep(i, 'PB5')]),
+        ...putRequestSteps(5),
         // Replica 1 commits slot 1 in view 0 with the liars, and is then cut off. Replica 2 does not learn of it.
         ...['PRE-PREPARE', 'PREPARE', 'COMMIT', 'DECIDED'].map((name) => toTwo(0, name)),
         { type: 'cut', at: 1_012, from: [1], to: [0, 2, 3], bothWays: true },
@@ -116,7 +129,7 @@ describe('two liars of four', () => {
       machine,
       ticks: 20,
     }));
-    const steps = [turn(0, 'G13'), turn(3, 'G13'), ...slow, ...requests(10)];
+    const steps = [startLieStep(0, 'G13'), startLieStep(3, 'G13'), ...slow, ...putRequestSteps(10)];
     expect(play(steps, 4_000).violation?.id).toBe('I16');
   });
 });
@@ -129,7 +142,7 @@ function plot(
 ): ScriptStep[] {
   return liars.flatMap((machine) => {
     const others = liars.filter((other) => other !== machine);
-    return what.map((id) => turn(machine, id, { to: [...to], with: others }));
+    return what.map((id) => startLieStep(machine, id, { to: [...to], with: others }));
   });
 }
 
@@ -146,7 +159,11 @@ describe('f + 1 to 2f liars that control the network', () => {
   test.each(sizes)(
     '[PB1, PB5, V2] $nodes replicas, liars $liars: a fork in one view, and only they are named',
     ({ nodes, liars, half, other }) => {
-      const steps = [...plot(liars, half, ['PB1', 'PB5']), apart(half, other), ...requests(3)];
+      const steps = [
+        ...plot(liars, half, ['PB1', 'PB5']),
+        apart(half, other),
+        ...putRequestSteps(3),
+      ];
       const { violation, forensics } = play(steps, 4_000, { nodes }, 'off');
       expect(violation).toBeNull();
       expect(forensics?.fork).toMatchObject({ verdict: 'liars', isAcross: false });
@@ -159,7 +176,10 @@ describe('f + 1 to 2f liars that control the network', () => {
     '[PB21, E7, V2] $nodes replicas, liars $liars: a fork across views, and only they are named',
     ({ nodes, liars, half, other }) => {
       const what = ['PB2', 'PB5', 'PB21'];
-      const asked = requests(20).map((step) => ({ ...step, client: step.at % 100 === 0 ? 0 : 1 }));
+      const asked = putRequestSteps(20).map((step) => ({
+        ...step,
+        client: step.at % 100 === 0 ? 0 : 1,
+      }));
       const steps = [...plot(liars, other, what), apart(half, other), ...asked] as ScriptStep[];
       const { violation, forensics } = play(steps, 6_000, { nodes, clients: nodes }, 'off');
       expect(violation).toBeNull();
@@ -177,18 +197,18 @@ describe('in seeds', () => {
     [3, 7],
     [4, 7],
   ] as const;
-  test.each(size({ quick: rooms.slice(0, 1), full: [...rooms] }))(
+  test.each(bySuiteSize({ quick: rooms.slice(0, 1), full: [...rooms] }))(
     '[V2] %i liars of %i: no honest replica is convicted, and the liars behind a fork are named',
     (liars, nodes) => {
       let forks = 0;
       // About one run in fifteen has a fork.
       for (
         let seed = 1;
-        seed <= size({ quick: 1, full: 30 }) || (forks === 0 && seed <= 200);
+        seed <= bySuiteSize({ quick: 1, full: 30 }) || (forks === 0 && seed <= 200);
         seed++
       ) {
-        const told = { seed, nodes, liars, mode: 'safety', eventsMax: 400 } as const;
-        const { violation, forensics } = runSeed({ harness }, told);
+        const options = { seed, nodes, liars, mode: 'safety', eventsMax: 400 } as const;
+        const { violation, forensics } = runSeed({ harness }, options);
         expect(violation, `seed ${seed}`).toBeNull();
         if (forensics?.fork) forks++;
       }

@@ -1,21 +1,23 @@
 /** PBFT in random runs: long ones, and seeds that once failed. */
 import { expect, test } from 'vitest';
-import type { Mode } from '#runtime/simulator/run.ts';
+import type { SimulationMode } from '#runtime/simulator/run.ts';
 import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
-import { size } from '../../setup/size.ts';
-import { safeRuns, total } from './runs.ts';
+import { bySuiteSize } from '../../setup/size.ts';
+import { expectSafeRuns, sumOverOutcomes } from './checked-runs.ts';
 
 const harness = harnessOf('pbft');
-const eventsMax = size({ quick: 2_500, full: 20_000 });
+const eventsMax = bySuiteSize({ quick: 2_500, full: 20_000 });
 
-test.each<[number, number, Mode, string[]]>([
+test.each<[number, number, SimulationMode, string[]]>([
   [1, 4, 'safety', []],
   [3, 7, 'safety', []],
   [1, 4, 'safety', ['tentative-execution']],
   [128, 4, 'liveness', ['tentative-execution']],
 ])('[PI1] to [PI10] seed %i, %i nodes, mode %s, switches %j', (seed, nodes, mode, switches) => {
-  const outcomes = safeRuns(harness, [{ seed, nodes, mode, eventsMax, switches }]);
-  expect(total(outcomes, ({ commits }) => commits)).toBeGreaterThan(size({ quick: 5, full: 10 }));
+  const outcomes = expectSafeRuns(harness, [{ seed, nodes, mode, eventsMax, switches }]);
+  expect(sumOverOutcomes(outcomes, ({ commits }) => commits)).toBeGreaterThan(
+    bySuiteSize({ quick: 5, full: 10 }),
+  );
 });
 
 /** Seeds, numbers of nodes and numbers of events. */
@@ -30,10 +32,10 @@ const stalls = [
   [135, 7, 20_000],
 ] as const;
 
-test.each(size({ quick: stalls.slice(0, 1), full: [...stalls] }))(
+test.each(bySuiteSize({ quick: stalls.slice(0, 1), full: [...stalls] }))(
   '[PI10] seed %i, %i nodes, %i events: once healed, it answers all requests',
   (seed, nodes, events) => {
-    safeRuns(harness, [{ seed, nodes, mode: 'liveness', eventsMax: events }]);
+    expectSafeRuns(harness, [{ seed, nodes, mode: 'liveness', eventsMax: events }]);
   },
 );
 

@@ -1,30 +1,30 @@
 /** Every planted bug of every protocol is found, by the check that is meant to find it. */
 import { describe, expect, test } from 'vitest';
 import { protocolNames } from '#protocols/registry.ts';
-import { hunt } from '#runtime/simulator/bug-lab.ts';
+import { searchForBug } from '#runtime/simulator/bug-lab.ts';
 import { runScript } from '#runtime/simulator/run.ts';
 import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
-import { foundBy } from './found-by.ts';
+import { expectedBugDetectors } from './bug-detectors.ts';
 import { present } from '../../setup/present.ts';
-import { size } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/size.ts';
 
 describe.each(protocolNames)('%s', (protocol) => {
   const harness = harnessOf(protocol);
   const { bugs } = harness;
-  const table = foundBy[protocol] ?? {};
+  const table = expectedBugDetectors[protocol] ?? {};
 
   function expected(name: string): { by: string; seed: number } {
     const row = present(table[name]);
     return typeof row === 'string' ? { by: row, seed: 1 } : row;
   }
 
-  test('each bug has a name of its own, and a row in found-by.ts', () => {
+  test('each bug has a name of its own, and a row in bug-detectors.ts', () => {
     expect(bugs.map(({ name }) => name).sort()).toEqual(Object.keys(table).sort());
   });
 
   // This schedule takes seconds. At the quick size, the tests of P19 guard its rule.
   const brief = bugs.filter(({ name }) => name !== 'patience-never-reset');
-  const scripted = size({ quick: brief, full: bugs }).flatMap((bug) =>
+  const scripted = bySuiteSize({ quick: brief, full: bugs }).flatMap((bug) =>
     bug.scripts.map((script) => ({ bug, script })),
   );
   test.each(scripted)(
@@ -35,15 +35,18 @@ describe.each(protocolNames)('%s', (protocol) => {
     },
   );
 
-  const hunted = bugs.filter(({ scripts }) => scripts.length === 0);
+  const searched = bugs.filter(({ scripts }) => scripts.length === 0);
   // Raft's searches are the shortest.
-  const few = protocol === 'raft' ? hunted.slice(0, 1) : [];
-  test.each(size({ quick: few, full: hunted }))('$name is found without a schedule', (bug) => {
-    const { by, seed } = expected(bug.name);
-    // The search for livelocks costs little, so it goes first. A search throws if the honest protocol fails too.
-    const found =
-      hunt({ harness, bug, eventsMax: 0 }).found ??
-      hunt({ harness, bug, eventsMax: 500_000, firstSeed: seed }).found;
-    expect(found?.violation.id).toBe(by);
-  });
+  const few = protocol === 'raft' ? searched.slice(0, 1) : [];
+  test.each(bySuiteSize({ quick: few, full: searched }))(
+    '$name is found without a schedule',
+    (bug) => {
+      const { by, seed } = expected(bug.name);
+      // The search for livelocks costs little, so it goes first. A search throws if the honest protocol fails too.
+      const found =
+        searchForBug({ harness, bug, eventsMax: 0 }).found ??
+        searchForBug({ harness, bug, eventsMax: 500_000, firstSeed: seed }).found;
+      expect(found?.violation.id).toBe(by);
+    },
+  );
 });

@@ -2,10 +2,10 @@
 import { describe, expect, test } from 'vitest';
 import { votersMinOf } from '#protocols/shared/contract/switches.ts';
 import { protocolNames, seatsEnough } from '#protocols/registry.ts';
-import { modes, type Mode, type SeedOptions } from '#runtime/simulator/run.ts';
-import { harnessOf, sampled } from '../../protocols/fixtures/harnesses.ts';
-import { isFullSize, size } from '../../setup/size.ts';
-import { safeRuns, seedsUpTo, total } from './runs.ts';
+import { simulationModes, type SimulationMode, type SeedOptions } from '#runtime/simulator/run.ts';
+import { harnessOf, sampleProtocols } from '../../protocols/fixtures/harnesses.ts';
+import { isFullSize, bySuiteSize } from '../../setup/size.ts';
+import { expectSafeRuns, seedsUpTo, sumOverOutcomes } from './checked-runs.ts';
 
 // The protocol `small` needs milder faults, and has a test of its own.
 describe.each(protocolNames.filter((name: string) => name !== 'small'))('%s', (name) => {
@@ -13,10 +13,10 @@ describe.each(protocolNames.filter((name: string) => name !== 'small'))('%s', (n
   const { protocol } = harness;
 
   /** Clusters of three sizes. Unless they are busy, two runs of three have as many liars as they tolerate. */
-  function plans(mode: Mode, switches: readonly string[], seeds: number): SeedOptions[] {
+  function plans(mode: SimulationMode, switches: readonly string[], seeds: number): SeedOptions[] {
     const smallest = Math.max(seatsEnough(name, switches), votersMinOf(protocol, switches));
     const sizes = [Math.max(smallest, 7), smallest, smallest + 1];
-    const eventsMax = protocol.instances ? 700 : size({ quick: 1_000, full: 3_000 });
+    const eventsMax = protocol.instances ? 700 : bySuiteSize({ quick: 1_000, full: 3_000 });
     return seedsUpTo(seeds).map((seed) => {
       const nodes = Math.min(protocol.votersMax, sizes[seed % 3] ?? smallest);
       const liars = seed % 3 === 2 || mode === 'busy' ? 0 : harness.liarsTolerated(nodes, switches);
@@ -25,22 +25,23 @@ describe.each(protocolNames.filter((name: string) => name !== 'small'))('%s', (n
   }
 
   // Without a log there are no clients that could keep a cluster busy.
-  const ownModes = modes.filter((mode) => mode !== 'busy' || !protocol.instances);
+  const ownModes = simulationModes.filter((mode) => mode !== 'busy' || !protocol.instances);
   // At the quick size, the mode that checks both safety and progress stands in for the mode `safety`.
-  const isSampled = sampled(protocolNames).includes(name);
+  const isSampled = sampleProtocols(protocolNames).includes(name);
   test.each(
     ownModes.filter((mode) => isFullSize || mode === 'liveness' || (isSampled && mode === 'busy')),
   )('[V1] keeps its invariants and decides in mode %s', (mode) => {
-    const seeds = mode === 'busy' ? size({ quick: 1, full: 3 }) : size({ quick: 3, full: 9 });
-    const outcomes = safeRuns(harness, plans(mode, [], seeds));
-    expect(total(outcomes, ({ commits }) => commits)).toBeGreaterThanOrEqual(seeds);
+    const seeds =
+      mode === 'busy' ? bySuiteSize({ quick: 1, full: 3 }) : bySuiteSize({ quick: 3, full: 9 });
+    const outcomes = expectSafeRuns(harness, plans(mode, [], seeds));
+    expect(sumOverOutcomes(outcomes, ({ commits }) => commits)).toBeGreaterThanOrEqual(seeds);
   });
 
   const switches = protocol.switches.map((one) => one.name);
-  test.each(size({ quick: isSampled ? switches.slice(0, 1) : [], full: switches }))(
+  test.each(bySuiteSize({ quick: isSampled ? switches.slice(0, 1) : [], full: switches }))(
     'with the switch %s, a healed core converges',
     (on) => {
-      safeRuns(harness, plans('liveness', [on], size({ quick: 3, full: 6 })));
+      expectSafeRuns(harness, plans('liveness', [on], bySuiteSize({ quick: 3, full: 6 })));
     },
   );
 });

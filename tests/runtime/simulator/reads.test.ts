@@ -1,10 +1,10 @@
 /** Reads outside the log: `index` reads are always current; `lease` and `local` reads may be stale. */
 import { describe, expect, test } from 'vitest';
-import { judgeHistory, staleReads } from '#runtime/simulator/checks/history.ts';
+import { checkClientHistory, countStaleReads } from '#runtime/simulator/checks/history.ts';
 import { runScript } from '#runtime/simulator/run.ts';
 import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import { first, hurries, inOrder } from '#protocols/raft/testing/schedules.ts';
-import { harness, play, script } from './fixtures.ts';
+import { raftHarness, runRaftScript, raftScriptOf } from './fixtures.ts';
 
 /** Client i first tries machine i. */
 const world = { clients: 3 };
@@ -30,7 +30,7 @@ describe('lease', () => {
   }
 
   test('[RS31, R39] with an almost stopped clock, the lease outlasts the leadership, and reads are stale', () => {
-    const { violation, leaders } = play(deposed(-990_000), 2_500, world);
+    const { violation, leaders } = runRaftScript(deposed(-990_000), 2_500, world);
     expect(leaders).toBe(2);
     expect(violation?.id).toBe('I16');
     expect(violation?.text).toContain('query 2');
@@ -39,7 +39,7 @@ describe('lease', () => {
   test.each([0, -200_000])(
     '[RS31, R39] with a clock drift of %i millionths, the lease ends before another replica can lead',
     (millionths) => {
-      const { violation, leaders } = play(deposed(millionths), 2_500, world);
+      const { violation, leaders } = runRaftScript(deposed(millionths), 2_500, world);
       expect(leaders).toBe(2);
       expect(violation).toBeNull();
     },
@@ -49,7 +49,7 @@ describe('lease', () => {
     const steps = deposed(-990_000).map((step): ScriptStep =>
       step.type === 'query' ? { ...step, read: 'index' } : step,
     );
-    const { violation, leaders } = play(steps, 2_500, world);
+    const { violation, leaders } = runRaftScript(steps, 2_500, world);
     expect(leaders).toBe(2);
     expect(violation).toBeNull();
   });
@@ -65,13 +65,13 @@ describe('local', () => {
   const read: ScriptStep = { type: 'query', at: 1_200, client: 2, key: 'k', read: 'local' };
 
   test('a replica that is cut off gives stale answers, which is no violation', () => {
-    const { violation, staleReads: stale } = play([...behind, read], 2_000, world);
+    const { violation, staleReads: stale } = runRaftScript([...behind, read], 2_000, world);
     expect(violation).toBeNull();
     expect(stale).toBe(1);
   });
 
   test('a current answer is not counted as stale', () => {
-    const { violation, staleReads: stale } = play(
+    const { violation, staleReads: stale } = runRaftScript(
       [...behind, { ...read, client: 1 }],
       2_000,
       world,
@@ -85,7 +85,7 @@ describe('local', () => {
     const write = put(1_150, 2, 'newer');
     const later = { ...read, at: 2_600 };
     const steps = [...behind, write, later];
-    const { violation, commits, staleReads: stale } = play(steps, 3_000, world);
+    const { violation, commits, staleReads: stale } = runRaftScript(steps, 3_000, world);
     expect(violation).toBeNull();
     expect(commits).toBe(4);
     expect(stale).toBe(0);
@@ -113,9 +113,9 @@ describe('the check of local reads', () => {
 
   test('accepts the value at that index, however late', () => {
     const history = [local(1, 10, 0, null), local(2, 20, 1, 'a'), local(3, 30, 2, 'b')];
-    expect(judgeHistory(history, applied)).toBe('ok');
+    expect(checkClientHistory(history, applied)).toBe('ok');
     expect(
-      staleReads([local(1, 10, 2, 'b'), { ...local(1, 20, 1, 'a'), client: 'd' as never }]),
+      countStaleReads([local(1, 10, 2, 'b'), { ...local(1, 20, 1, 'a'), client: 'd' as never }]),
     ).toBe(1);
   });
 
@@ -128,26 +128,26 @@ describe('the check of local reads', () => {
       [local(1, 10, 2, 'b'), local(2, 20, 1, 'a')],
     ],
   ])('refuses %s', (_what, id, history) => {
-    expect(judgeHistory(history, applied)).toMatchObject({ id });
+    expect(checkClientHistory(history, applied)).toMatchObject({ id });
   });
 });
 
 test('a query in a script names its read mode; the default is index', () => {
   const query: ScriptStep = { type: 'query', at: 1_000, client: 0, key: 'k' };
-  const told: string[] = [];
+  const served: string[] = [];
   for (const step of [query, { ...query, read: 'local' } as const]) {
     runScript(
       {
-        harness,
+        harness: raftHarness,
         trace: ({ effects }) => {
           for (const effect of effects) {
             if (effect.type === 'reply' && effect.reply.type === 'read')
-              told.push(effect.reply.served);
+              served.push(effect.reply.served);
           }
         },
       },
-      script([...first(0), step], 1_500),
+      raftScriptOf([...first(0), step], 1_500),
     );
   }
-  expect(told).toEqual(['index', 'local']);
+  expect(served).toEqual(['index', 'local']);
 });

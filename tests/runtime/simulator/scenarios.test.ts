@@ -1,8 +1,8 @@
 /** Listed scenarios that need a network. Every step and all histories are checked, and the cluster must converge. */
 import { expect, test } from 'vitest';
 import { quietWorld, type ScriptStep } from '#protocols/shared/checking/schedule.ts';
-import { play, requests } from './fixtures.ts';
-import { size } from '../../setup/size.ts';
+import { runRaftScript, putRequestSteps } from './fixtures.ts';
+import { bySuiteSize } from '../../setup/size.ts';
 
 const heal: ScriptStep = { type: 'heal', at: 8_000, core: [0, 1, 2] };
 
@@ -16,15 +16,15 @@ test.each([1, 2, 3, 4, 5])(
       const freeAt = 4_000 + 300 * ((i * 5 + turn) % between.length);
       return { type: 'clog', at, ...link, ticks: freeAt - at };
     });
-    const steps = [...requests(100), ...clogs].sort((a, b) => a.at - b.at);
-    const { violation, commits, faults } = play([...steps, heal], heal.at, { seed: turn });
+    const steps = [...putRequestSteps(100), ...clogs].sort((a, b) => a.at - b.at);
+    const { violation, commits, faults } = runRaftScript([...steps, heal], heal.at, { seed: turn });
     expect(violation).toBeNull();
     expect(faults.F5).toBe(between.length);
     expect(commits).toBeGreaterThanOrEqual(100);
   },
 );
 
-test.each(Array.from({ length: size({ quick: 3, full: 12 }) }, (_, i) => i + 1))(
+test.each(Array.from({ length: bySuiteSize({ quick: 3, full: 12 }) }, (_, i) => i + 1))(
   '[RS39] three nodes, 3 of 10 packets lost, 5 duplicated, reordered: linearizable, exactly once: seed %i',
   (seed) => {
     const steps = Array.from({ length: 120 }, (_, i): ScriptStep => {
@@ -40,7 +40,11 @@ test.each(Array.from({ length: size({ quick: 3, full: 12 }) }, (_, i) => i + 1))
       lossPerMille: 300,
       repeatPerMille: 500,
     };
-    const { violation, faults } = play([...steps, heal], heal.at, { seed, clients: 3, network });
+    const { violation, faults } = runRaftScript([...steps, heal], heal.at, {
+      seed,
+      clients: 3,
+      network,
+    });
     expect(violation).toBeNull();
     expect(faults.F2).toBeGreaterThan(300);
     expect(faults.F3).toBeGreaterThan(300);

@@ -7,8 +7,8 @@ import type { Effect, Event } from '#protocols/shared/contract/replica.ts';
 import { notYetSigned, toBeSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { Simulation } from '#runtime/simulator/simulation.ts';
 import { SymbolicKeys } from '#runtime/simulator/signatures/symbolic.ts';
-import { TraceDigest } from '#runtime/simulator/story.ts';
-import { requests } from './fixtures.ts';
+import { TraceDigest } from '#runtime/simulator/trace-text.ts';
+import { putRequestSteps } from './fixtures.ts';
 import { toyHarness, type ToyMessage } from './signed-protocol.ts';
 
 const harness = toyHarness as unknown as AnyHarness;
@@ -58,7 +58,7 @@ function play(
     world,
     bug,
     trace: digest.add.bind(digest),
-    hears: (_, statement) => statements.push(statement),
+    onStatement: (_, statement) => statements.push(statement),
   });
   simulation.start();
   const due = [...steps];
@@ -74,8 +74,8 @@ function play(
 
 describe('a signed protocol', () => {
   test('runs: clients and replicas sign, every message is verified, and all requests are answered', () => {
-    const { simulation, statements } = play(requests(20), 5_000);
-    expect(simulation.watch.violation).toBeNull();
+    const { simulation, statements } = play(putRequestSteps(20), 5_000);
+    expect(simulation.monitor.violation).toBeNull();
     const { history } = simulation.clients;
     expect(history.map(({ result }) => result?.ok)).toEqual(Array(20).fill(true));
     expect(simulation.counts.refused).toBe(0);
@@ -86,20 +86,20 @@ describe('a signed protocol', () => {
   });
 
   test('refuses and counts statements in the name of another, and goes on', () => {
-    const { simulation, statements } = play(requests(5), 5_000, forger);
+    const { simulation, statements } = play(putRequestSteps(5), 5_000, forger);
     expect(simulation.counts.refused).toBe(5);
     expect(statements.filter(({ signature }) => signature === forged)).toEqual([]);
     expect(simulation.clients.history.map(({ result }) => result?.ok)).toEqual(Array(5).fill(true));
   });
 
   test('gives the same trace for the same seed', () => {
-    expect(play(requests(20), 5_000).digest).toBe(play(requests(20), 5_000).digest);
+    expect(play(putRequestSteps(20), 5_000).digest).toBe(play(putRequestSteps(20), 5_000).digest);
   });
 
   test('turns queries into commands if the replicas do not support them', () => {
     const query: ScriptStep = { type: 'query', at: 2_000, client: 1, key: 'k' };
-    const { simulation } = play([...requests(3), query], 5_000);
-    expect(simulation.watch.violation).toBeNull();
+    const { simulation } = play([...putRequestSteps(3), query], 5_000);
+    expect(simulation.monitor.violation).toBeNull();
     expect(simulation.clients.history.at(-1)).toMatchObject({
       served: 'log',
       command: { op: 'get', key: 'k' },

@@ -150,7 +150,7 @@ const summary: ReplicaSummary = {
   assumptionBroken: null,
 };
 
-export const toy: Protocol<ToyMessage, object, never> = {
+export const toyProtocol: Protocol<ToyMessage, object, never> = {
   name: 'toy',
   title: 'Toy',
   tagline: 'For tests',
@@ -176,7 +176,7 @@ export const toy: Protocol<ToyMessage, object, never> = {
   summarizeMessage: ({ type }) => ({ name: type, term: 0, shape: 'request', heavy: true }),
 };
 
-export const toyHarness = harnessOf(toy, {
+export const toyHarness = harnessOf(toyProtocol, {
   liarsTolerated: faultsTolerated,
   faultsTolerated: () => 0,
 });

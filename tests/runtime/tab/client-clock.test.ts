@@ -3,10 +3,10 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { ClockRate } from '#protocols/shared/contract/device-clock.ts';
 import { clientId } from '#protocols/shared/contract/ids.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
-import { soundDevice } from '#runtime/controls/actions.ts';
+import { faultlessDevice } from '#runtime/controls/actions.ts';
 import { ClientProcess } from '#runtime/tab/client/client-process.ts';
-import type { EpochSetting } from '#runtime/tab/worker-messages.ts';
-import { browserThread } from '#runtime/platform/browser-thread.ts';
+import type { EpochConfig } from '#runtime/tab/worker-messages.ts';
+import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 import { r } from '../../protocols/fixtures/ids.ts';
 
 beforeEach(() => {
@@ -19,18 +19,18 @@ afterEach(() => {
 });
 
 function waitingClient(rate: ClockRate) {
-  const client = new ClientProcess(browserThread, () => undefined);
+  const client = new ClientProcess(browserThreadPlatform, () => undefined);
   const setRate = (next: ClockRate) =>
     client.onMessage({
       type: 'device',
-      device: { ...soundDevice, clock: { rate: next, offsetMs: 0 } },
+      device: { ...faultlessDevice, clock: { rate: next, offsetMs: 0 } },
     });
   const epoch = { cluster: 'c', voters: [r(1), r(2), r(3)], timing: profiles.wifi };
   client.onMessage({
     type: 'boot',
     self: clientId(r(0), '00000001'),
     secretKey: new Uint8Array(32),
-    epoch: epoch as unknown as EpochSetting,
+    epoch: epoch as unknown as EpochConfig,
     domain: null,
     backupsWatchRequests: false,
     repliesNeeded: 1,

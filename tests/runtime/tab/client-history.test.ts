@@ -1,6 +1,6 @@
 /** A client's record of its operations: limited in size, and clear about what is missing. */
 import { describe, expect, test } from 'vitest';
-import { ClientHistory, operationsMax } from '#runtime/tab/client/client-history.ts';
+import { ClientHistory, historyOperationsMax } from '#runtime/tab/client/client-history.ts';
 
 const put = (value: string) => ({ op: 'put', key: 'x', value }) as const;
 const done = { ok: true, value: 'v' } as const;
@@ -46,14 +46,14 @@ describe('a history', () => {
 
   test('ends when it is full, says when, and still takes answers to recorded calls', () => {
     const { history, pass } = started();
-    const places = Array.from({ length: operationsMax + 3 }, () => {
+    const places = Array.from({ length: historyOperationsMax + 3 }, () => {
       pass(1);
       return history.called(put('a'), 'log');
     });
-    expect(places.slice(-4)).toEqual([operationsMax - 1, null, null, null]);
-    history.answered(operationsMax - 1, 'log', done);
-    const { total, endedAt, operations } = history.page(operationsMax - 1);
-    expect([total, endedAt]).toEqual([operationsMax, 11 + operationsMax]);
+    expect(places.slice(-4)).toEqual([historyOperationsMax - 1, null, null, null]);
+    history.answered(historyOperationsMax - 1, 'log', done);
+    const { total, endedAt, operations } = history.page(historyOperationsMax - 1);
+    expect([total, endedAt]).toEqual([historyOperationsMax, 11 + historyOperationsMax]);
     expect(operations.map(({ result }) => result)).toEqual([done]);
   });
 

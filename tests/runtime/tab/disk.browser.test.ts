@@ -3,24 +3,29 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { SeatDisk } from '#runtime/tab/storage/disk.ts';
 import type { JournalRecord } from '#runtime/tab/storage/journal.ts';
 import { deleteSeatDb } from '#runtime/tab/storage/seat-db.ts';
-import { browserThread } from '#runtime/platform/browser-thread.ts';
+import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 import { faultyStorageContract } from '../host/faulty-storage-contract.ts';
-import { persist, start, storageContract } from '../host/storage-contract.ts';
-import { deleteRange, entry, put } from '../host/storage-entries.ts';
-import { cluster, inJournal, newSeat, openRaw } from './seats-for-tests.ts';
+import { persistAsync, startOnDisk, storageContract } from '../host/storage-contract.ts';
+import { deleteRangeWrite, logEntryKey, putWrite } from '../host/storage-entries.ts';
+import {
+  testClusterId,
+  inJournalTransaction,
+  createTestSeat,
+  openRawSeatDb,
+} from './seat-fixtures.ts';
 
 const made: MemberId[] = [];
 afterEach(async () => {
   for (const id of made.splice(0))
-    expect(await deleteSeatDb(browserThread, id)).toEqual({ ok: true });
+    expect(await deleteSeatDb(browserThreadPlatform, id)).toEqual({ ok: true });
 });
 
 /** A seat whose page has closed its records; `open` starts its replica. */
 async function seat(): Promise<{ id: MemberId; open: () => SeatDisk }> {
-  const { id, records } = await newSeat();
+  const { id, records } = await createTestSeat();
   records.close();
   made.push(id);
-  return { id, open: () => new SeatDisk(browserThread, id, cluster) };
+  return { id, open: () => new SeatDisk(browserThreadPlatform, id, testClusterId) };
 }
 
 storageContract(
@@ -37,37 +42,37 @@ faultyStorageContract('a faulty disk in IndexedDB', seat, 5);
 const load = (disk: SeatDisk): ReturnType<SeatDisk['load']> =>
   disk.load().finally(() => disk.close());
 const journalKeys = (id: MemberId): Promise<IDBValidKey[]> =>
-  inJournal(id, (journal) => journal.getAllKeys());
+  inJournalTransaction(id, (journal) => journal.getAllKeys());
 
 /** Writes `count` records, one call each. */
 async function write(open: () => SeatDisk, count: number): Promise<void> {
-  const { storage } = await start({ open });
+  const { storage } = await startOnDisk({ open });
   for (let index = 0; index < count; index++)
-    await persist(storage, [put(entry(index), index), put('term', index)]);
+    await persistAsync(storage, [putWrite(logEntryKey(index), index), putWrite('term', index)]);
   storage.close();
 }
 
 describe('speed', () => {
   test('a call reaches the database before it returns, as one record, however many writes it has', async () => {
     const { id, open } = await seat();
-    const { storage } = await start({ open });
+    const { storage } = await startOnDisk({ open });
     const add = vi.spyOn(IDBObjectStore.prototype, 'add');
-    const done = persist(
+    const done = persistAsync(
       storage,
-      Array.from({ length: 64 }, (_, i) => put(entry(i), 'x')),
+      Array.from({ length: 64 }, (_, i) => putWrite(logEntryKey(i), 'x')),
     );
     expect(add).toHaveBeenCalledTimes(1);
     add.mockRestore();
     await done;
     storage.close();
-    expect(await journalKeys(id)).toEqual([[cluster, 0]]);
+    expect(await journalKeys(id)).toEqual([[testClusterId, 0]]);
   });
 
   test('every transaction requests strict durability', async () => {
     const { open } = await seat();
-    const { storage } = await start({ open });
+    const { storage } = await startOnDisk({ open });
     const transaction = vi.spyOn(IDBDatabase.prototype, 'transaction');
-    await persist(storage, [put('vote', 'ana')]);
+    await persistAsync(storage, [putWrite('vote', 'ana')]);
     const asked = transaction.mock.calls;
     transaction.mockRestore();
     expect(asked).toEqual([['journal', 'readwrite', { durability: 'strict' }]]);
@@ -77,10 +82,10 @@ describe('speed', () => {
   test('a write of one seat does not wait for a transaction of another', async () => {
     const mine = await seat();
     const other = await seat();
-    const slow = await openRaw(other.id);
+    const slow = await openRawSeatDb(other.id);
     const busy = keepBusy(slow.transaction('journal', 'readwrite'));
-    const { storage } = await start(mine);
-    expect(await persist(storage, [put('term', 1)])).toEqual({ ok: true });
+    const { storage } = await startOnDisk(mine);
+    expect(await persistAsync(storage, [putWrite('term', 1)])).toEqual({ ok: true });
     expect(busy.over).toBe(false);
     busy.stop();
     slow.close();
@@ -104,17 +109,20 @@ describe('a long journal', () => {
   test('is compacted when it is read, keeps its state, and can be continued', async () => {
     const { id, open } = await seat();
     await write(open, 1_001);
-    const { storage: cut } = await start({ open });
+    const { storage: cut } = await startOnDisk({ open });
     const folded = await journalKeys(id);
     expect(folded.length).toBeLessThan(10);
-    expect(folded[0]).toEqual([cluster, 1_001]);
-    await persist(cut, [deleteRange(entry(500), entry(2_000)), put('term', 'after')]);
+    expect(folded[0]).toEqual([testClusterId, 1_001]);
+    await persistAsync(cut, [
+      deleteRangeWrite(logEntryKey(500), logEntryKey(2_000)),
+      putWrite('term', 'after'),
+    ]);
     cut.close();
-    const { storage, found } = await start({ open });
+    const { storage, found } = await startOnDisk({ open });
     storage.close();
     expect(found).toHaveLength(501);
     expect(found.at(-1)).toEqual(['term', 'after']);
-    expect(found[499]).toEqual([entry(499), 499]);
+    expect(found[499]).toEqual([logEntryKey(499), 499]);
   });
 
   test('loses nothing if the compaction is interrupted', async () => {
@@ -126,27 +134,27 @@ describe('a long journal', () => {
       this.transaction.abort();
       throw new DOMException('power cut', 'AbortError');
     });
-    const { storage, found } = await start({ open });
+    const { storage, found } = await startOnDisk({ open });
     add.mockRestore();
     expect(found).toHaveLength(1_002);
     // It was not compacted, and continues at the same record.
-    expect(await persist(storage, [put('term', 'on')])).toEqual({ ok: true });
+    expect(await persistAsync(storage, [putWrite('term', 'on')])).toEqual({ ok: true });
     storage.close();
     expect(await journalKeys(id)).toHaveLength(1_002);
-    const again = await start({ open });
+    const again = await startOnDisk({ open });
     again.storage.close();
     expect(again.found.at(-1)).toEqual(['term', 'on']);
   });
 
   test('of one epoch is not changed by the compaction of another', async () => {
     const { id, open } = await seat();
-    const earlier = new SeatDisk(browserThread, id, 'b'.repeat(64));
+    const earlier = new SeatDisk(browserThreadPlatform, id, 'b'.repeat(64));
     await earlier.load();
-    await persist(earlier, [put('term', 'earlier')]);
+    await persistAsync(earlier, [putWrite('term', 'earlier')]);
     earlier.close();
     await write(open, 1_001);
     await load(open());
-    const read = await load(new SeatDisk(browserThread, id, 'b'.repeat(64)));
+    const read = await load(new SeatDisk(browserThreadPlatform, id, 'b'.repeat(64)));
     expect(read.ok && [...read.durable]).toEqual([['term', 'earlier']]);
   });
 });
@@ -155,19 +163,23 @@ describe('damage', () => {
   test('a changed record is detected, and the disk is not used', async () => {
     const { id, open } = await seat();
     await write(open, 3);
-    const record = (await inJournal(id, (journal) => journal.get([cluster, 1]))) as JournalRecord;
+    const record = (await inJournalTransaction(id, (journal) =>
+      journal.get([testClusterId, 1]),
+    )) as JournalRecord;
     const body = record.body.replace('1', '2');
-    await inJournal(id, (journal) => journal.put({ ...record, body }, [cluster, 1]));
+    await inJournalTransaction(id, (journal) =>
+      journal.put({ ...record, body }, [testClusterId, 1]),
+    );
     const disk = open();
     expect(await disk.load()).toMatchObject({ ok: false, damaged: true });
-    expect(await persist(disk, [put('term', 9)])).toMatchObject({ ok: false });
+    expect(await persistAsync(disk, [putWrite('term', 9)])).toMatchObject({ ok: false });
   });
 
   test('a missing record at the start or in the middle is detected', async () => {
     for (const number of [0, 1]) {
       const { id, open } = await seat();
       await write(open, 3);
-      await inJournal(id, (journal) => journal.delete([cluster, number]));
+      await inJournalTransaction(id, (journal) => journal.delete([testClusterId, number]));
       expect(await load(open())).toMatchObject({ ok: false, damaged: true });
     }
   });
@@ -175,7 +187,7 @@ describe('damage', () => {
   test('a seat without its database is lost; it never gets an empty disk with the old key', async () => {
     const { id, open } = await seat();
     await write(open, 3);
-    await deleteSeatDb(browserThread, id);
+    await deleteSeatDb(browserThreadPlatform, id);
     expect(await load(open())).toMatchObject({ ok: false, damaged: true });
     const names = (await indexedDB.databases()).map(({ name }) => name);
     expect(names).not.toContain(`synod-seat-${id}`);
@@ -203,17 +215,17 @@ describe('a disk that fails', () => {
     vi.stubGlobal('indexedDB', bucket.indexedDB);
     try {
       const { id, open } = await seat();
-      const { storage } = await start({ open });
-      expect(await persist(storage, [put('term', 1)])).toEqual({ ok: true });
-      const full = persist(storage, [put('vote', noise(1_000_000))]);
-      const behind = persist(storage, [put('term', 3)]);
+      const { storage } = await startOnDisk({ open });
+      expect(await persistAsync(storage, [putWrite('term', 1)])).toEqual({ ok: true });
+      const full = persistAsync(storage, [putWrite('vote', noise(1_000_000))]);
+      const behind = persistAsync(storage, [putWrite('term', 3)]);
       const refused = { ok: false, error: expect.stringContaining('full') };
       expect([await full, await behind]).toEqual([refused, refused]);
-      expect(await persist(storage, [put('term', 4)])).toEqual(refused);
-      const again = await start({ open });
+      expect(await persistAsync(storage, [putWrite('term', 4)])).toEqual(refused);
+      const again = await startOnDisk({ open });
       expect(again.found).toEqual([['term', 1]]);
       again.storage.close();
-      await deleteSeatDb(browserThread, id);
+      await deleteSeatDb(browserThreadPlatform, id);
     } finally {
       vi.unstubAllGlobals();
       await buckets.delete('small');
@@ -222,9 +234,9 @@ describe('a disk that fails', () => {
 
   test('a seat that is deleted while its replica runs refuses the next write with a reason', async () => {
     const { id, open } = await seat();
-    const { storage } = await start({ open });
-    expect(await deleteSeatDb(browserThread, id)).toEqual({ ok: true });
-    expect(await persist(storage, [put('term', 1)])).toEqual({
+    const { storage } = await startOnDisk({ open });
+    expect(await deleteSeatDb(browserThreadPlatform, id)).toEqual({ ok: true });
+    expect(await persistAsync(storage, [putWrite('term', 1)])).toEqual({
       ok: false,
       error: expect.stringContaining('deleted in another tab'),
     });
@@ -232,31 +244,31 @@ describe('a disk that fails', () => {
 
   test('a second replica on the same disk is stopped by its first write', async () => {
     const { open } = await seat();
-    const first = await start({ open });
-    const second = await start({ open });
-    expect(await persist(first.storage, [put('vote', 'ana')])).toEqual({ ok: true });
-    expect(await persist(second.storage, [put('vote', 'ben')])).toEqual({
+    const first = await startOnDisk({ open });
+    const second = await startOnDisk({ open });
+    expect(await persistAsync(first.storage, [putWrite('vote', 'ana')])).toEqual({ ok: true });
+    expect(await persistAsync(second.storage, [putWrite('vote', 'ben')])).toEqual({
       ok: false,
       error: expect.stringContaining('Another replica'),
     });
     for (const { storage } of [first, second]) storage.close();
-    expect((await start({ open })).found).toEqual([['vote', 'ana']]);
+    expect((await startOnDisk({ open })).found).toEqual([['vote', 'ana']]);
   });
 
   test('if the browser aborts a transaction, it and all waiting writes are refused', async () => {
     const { open } = await seat();
-    const { storage } = await start({ open });
+    const { storage } = await startOnDisk({ open });
     const commit = vi.spyOn(IDBTransaction.prototype, 'commit').mockImplementation(function (
       this: IDBTransaction,
     ) {
       this.abort();
     });
     const outcomes = await Promise.all(
-      [1, 2, 3].map((term) => persist(storage, [put('term', term)])),
+      [1, 2, 3].map((term) => persistAsync(storage, [putWrite('term', term)])),
     );
     commit.mockRestore();
     expect(outcomes.map(({ ok }) => ok)).toEqual([false, false, false]);
     storage.close();
-    expect((await start({ open })).found).toEqual([]);
+    expect((await startOnDisk({ open })).found).toEqual([]);
   });
 });

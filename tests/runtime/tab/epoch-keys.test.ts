@@ -2,10 +2,10 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { expect, test } from 'vitest';
 import { clientId } from '#protocols/shared/contract/ids.ts';
-import { domainOf, signerFor, verifierFor } from '#runtime/tab/epoch-keys.ts';
-import { genesisDigest, settingOf, type Genesis } from '#runtime/room/epoch/genesis.ts';
+import { signingDomainOf, signerFor, verifierFor } from '#runtime/tab/epoch-keys.ts';
+import { genesisDigest, epochSettingOf, type Genesis } from '#runtime/room/epoch/genesis.ts';
 import { identityOf, type Identity } from '#runtime/room/seats/identity.ts';
-import { browserThread } from '#runtime/platform/browser-thread.ts';
+import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 
 const [ana, ben, zoe] = [1, 2, 3].map((seed) => identityOf(new Uint8Array(32).fill(seed))) as [
   Identity,
@@ -32,7 +32,7 @@ const genesis: Genesis = {
 const vote = { kind: 'VOTE', term: 4 };
 
 test('[K8] the domain has the full genesis digest, the epoch, the protocol and its version', () => {
-  const domain = domainOf(settingOf(genesis));
+  const domain = signingDomainOf(epochSettingOf(genesis));
   expect(domain).toMatchObject({
     protocol: 'raft',
     cluster: genesisDigest(genesis),
@@ -42,22 +42,30 @@ test('[K8] the domain has the full genesis digest, the epoch, the protocol and i
 });
 
 test('members of one epoch accept each other’s statements, but none of other epochs', async () => {
-  const epoch = settingOf(genesis);
-  const verifier = verifierFor(epoch, browserThread);
-  const signer = await signerFor({ self: ana.id, secretKey: ana.secretKey, epoch }, browserThread);
+  const epoch = epochSettingOf(genesis);
+  const verifier = verifierFor(epoch, browserThreadPlatform);
+  const signer = await signerFor(
+    { self: ana.id, secretKey: ana.secretKey, epoch },
+    browserThreadPlatform,
+  );
   expect(await verifier.verify(await signer.sign(vote))).toBe(true);
-  const next = settingOf({ ...genesis, epoch: 4 });
+  const next = epochSettingOf({ ...genesis, epoch: 4 });
   const elsewhere = await signerFor(
     { self: ana.id, secretKey: ana.secretKey, epoch: next },
-    browserThread,
+    browserThreadPlatform,
   );
   expect(await verifier.verify(await elsewhere.sign(vote))).toBe(false);
-  expect(await verifierFor(next, browserThread).verify(await signer.sign(vote))).toBe(false);
+  expect(await verifierFor(next, browserThreadPlatform).verify(await signer.sign(vote))).toBe(
+    false,
+  );
 });
 
 test('somebody outside the roster can send requests, but no statements', async () => {
-  const epoch = settingOf(genesis);
-  const guest = await signerFor({ self: zoe.id, secretKey: zoe.secretKey, epoch }, browserThread);
+  const epoch = epochSettingOf(genesis);
+  const guest = await signerFor(
+    { self: zoe.id, secretKey: zoe.secretKey, epoch },
+    browserThreadPlatform,
+  );
   const request = {
     client: clientId(zoe.id, '00000001'),
     seq: 1,
@@ -65,7 +73,9 @@ test('somebody outside the roster can send requests, but no statements', async (
     command: { op: 'get', key: 'k' },
   } as const;
   expect(
-    await verifierFor(epoch, browserThread).verifyRequest(await guest.signRequest(request)),
+    await verifierFor(epoch, browserThreadPlatform).verifyRequest(await guest.signRequest(request)),
   ).toBe(true);
-  expect(await verifierFor(epoch, browserThread).verify(await guest.sign(vote))).toBe(false);
+  expect(await verifierFor(epoch, browserThreadPlatform).verify(await guest.sign(vote))).toBe(
+    false,
+  );
 });

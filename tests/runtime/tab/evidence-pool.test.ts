@@ -4,11 +4,11 @@ import type { Evidence } from '#protocols/shared/kit/evidence/evidence.ts';
 import type { Signed, SignatureStatus } from '#protocols/shared/kit/signatures/signed.ts';
 import type { Commit } from '#protocols/pbft/messages.ts';
 import { EvidencePool } from '#runtime/tab/replica/evidence-pool.ts';
-import { settingOf } from '#runtime/room/epoch/genesis.ts';
-import { commit, viewChange } from '../../protocols/pbft/testimony.ts';
-import { by, genesis, seatOf } from '../replay/verify/transcripts.ts';
+import { epochSettingOf } from '#runtime/room/epoch/genesis.ts';
+import { commit, viewChange } from '../../protocols/pbft/forensic-statements.ts';
+import { signedBySeat, pbftGenesis, memberIdOfSeat } from '../replay/verify/transcript-fixtures.ts';
 
-class Hall {
+class PoolFixture {
   readonly found: Evidence[] = [];
   /** Statements whose signatures were verified. */
   readonly looked: Signed[] = [];
@@ -16,8 +16,8 @@ class Hall {
 
   constructor(protocol: 'pbft' | 'raft' = 'pbft') {
     this.self = EvidencePool.of({
-      self: seatOf(0),
-      epoch: settingOf({ ...genesis, protocol }),
+      self: memberIdOfSeat(0),
+      epoch: epochSettingOf({ ...pbftGenesis, protocol }),
       verifier: {
         verify: (statement) => {
           this.looked.push(statement);
@@ -29,30 +29,30 @@ class Hall {
     });
   }
 
-  async hear(standing: SignatureStatus, ...statements: Signed[]): Promise<void> {
-    for (const statement of statements) this.self?.letIn(statement, standing);
+  async hear(status: SignatureStatus, ...statements: Signed[]): Promise<void> {
+    for (const statement of statements) this.self?.accepted(statement, status);
     await new Promise((resolve) => setTimeout(resolve));
   }
 }
 
 const forged = 'f'.repeat(128);
 const slot = (n: number) => ({ n, digest: null });
-const vote = (i: number, name: string): Signed<Commit> => by(i, commit(0, 1, name));
+const vote = (i: number, name: string): Signed<Commit> => signedBySeat(i, commit(0, 1, name));
 
 test('[E2] two conflicting votes convict another replica, once; its own do not', async () => {
-  const { self, found } = new Hall();
-  for (const name of ['a', 'b']) self?.letIn(vote(3, name), 'verified');
-  self?.letIn(vote(3, 'c'), 'verified');
+  const { self, found } = new PoolFixture();
+  for (const name of ['a', 'b']) self?.accepted(vote(3, name), 'verified');
+  self?.accepted(vote(3, 'c'), 'verified');
   self?.signed(vote(0, 'a'));
-  for (const name of ['a', 'b']) self?.letIn(vote(0, name), 'verified');
-  expect(found).toMatchObject([{ kind: 'E2', accused: seatOf(3) }]);
+  for (const name of ['a', 'b']) self?.accepted(vote(0, name), 'verified');
+  expect(found).toMatchObject([{ kind: 'E2', accused: memberIdOfSeat(3) }]);
 });
 
 test('[P9] it shows the certificates of decisions, including its own vote', async () => {
-  const { self } = new Hall();
+  const { self } = new PoolFixture();
   self?.signed(vote(0, 'a'));
-  for (const i of [1, 2]) self?.letIn(vote(i, 'a'), 'verified');
-  for (const i of [1, 2]) self?.letIn(by(i, commit(0, 2, 'b')), 'verified');
+  for (const i of [1, 2]) self?.accepted(vote(i, 'a'), 'verified');
+  for (const i of [1, 2]) self?.accepted(signedBySeat(i, commit(0, 2, 'b')), 'verified');
   // Requested at the same time, answered in order.
   const [first, second, all] = await Promise.all(
     [slot(1), slot(2), null].map((asked) => self?.testify(asked)),
@@ -70,51 +70,53 @@ test.each<[string, SignatureStatus, SignatureStatus]>([
 ])(
   '[E2] two votes of which %s was verified convict after their verification',
   async (_, first, second) => {
-    const hall = new Hall();
-    await hall.hear(first, vote(3, 'a'));
-    await hall.hear('unverified', vote(2, 'a'), vote(1, 'a'));
-    expect(hall.looked).toEqual([]);
-    await hall.hear(second, vote(3, 'b'));
-    expect(hall.found).toMatchObject([{ kind: 'E2', accused: seatOf(3) }]);
-    expect(new Set(hall.looked.map(({ signer }) => signer))).toEqual(new Set([seatOf(3)]));
+    const fixture = new PoolFixture();
+    await fixture.hear(first, vote(3, 'a'));
+    await fixture.hear('unverified', vote(2, 'a'), vote(1, 'a'));
+    expect(fixture.looked).toEqual([]);
+    await fixture.hear(second, vote(3, 'b'));
+    expect(fixture.found).toMatchObject([{ kind: 'E2', accused: memberIdOfSeat(3) }]);
+    expect(new Set(fixture.looked.map(({ signer }) => signer))).toEqual(
+      new Set([memberIdOfSeat(3)]),
+    );
   },
 );
 
 test('[E7] an unverified commit, and the view change that hides it', async () => {
   for (const order of ['commit first', 'view change first']) {
-    const hall = new Hall();
+    const fixture = new PoolFixture();
     const say = [
-      () => hall.hear('unverified', vote(3, 'a')),
-      () => hall.hear('verified', by(3, viewChange(1))),
+      () => fixture.hear('unverified', vote(3, 'a')),
+      () => fixture.hear('verified', signedBySeat(3, viewChange(1))),
     ];
     for (const one of order === 'commit first' ? say : say.reverse()) await one();
-    expect(hall.found).toMatchObject([{ kind: 'E7', accused: seatOf(3) }]);
+    expect(fixture.found).toMatchObject([{ kind: 'E7', accused: memberIdOfSeat(3) }]);
   }
 });
 
 test('[V1] a false signature convicts nobody, hides no later statement, and is not shown', async () => {
-  const hall = new Hall();
-  await hall.hear('unverified', { ...vote(3, 'a'), signature: forged });
-  await hall.hear('verified', vote(3, 'b'));
-  expect(hall.looked).toHaveLength(1);
-  expect(hall.found).toEqual([]);
-  await hall.hear('unverified', vote(3, 'c'));
-  expect(hall.found).toMatchObject([{ kind: 'E2', accused: seatOf(3) }]);
+  const fixture = new PoolFixture();
+  await fixture.hear('unverified', { ...vote(3, 'a'), signature: forged });
+  await fixture.hear('verified', vote(3, 'b'));
+  expect(fixture.looked).toHaveLength(1);
+  expect(fixture.found).toEqual([]);
+  await fixture.hear('unverified', vote(3, 'c'));
+  expect(fixture.found).toMatchObject([{ kind: 'E2', accused: memberIdOfSeat(3) }]);
 
-  await hall.hear('unverified', { ...vote(2, 'a'), signature: forged }, vote(1, 'a'));
-  const shown = (await hall.self?.testify(null))?.statements.map(({ signer }) => signer);
-  expect(shown).toEqual([seatOf(3), seatOf(3), seatOf(1)]);
+  await fixture.hear('unverified', { ...vote(2, 'a'), signature: forged }, vote(1, 'a'));
+  const shown = (await fixture.self?.testify(null))?.statements.map(({ signer }) => signer);
+  expect(shown).toEqual([memberIdOfSeat(3), memberIdOfSeat(3), memberIdOfSeat(1)]);
 });
 
 test('[V1] a vote with a copied signature does not block the true one', async () => {
-  const hall = new Hall();
+  const fixture = new PoolFixture();
   const { signature } = vote(3, 'a');
-  await hall.hear('unverified', { ...vote(3, 'b'), signature });
-  await hall.hear('verified', vote(3, 'a'));
-  const shown = (await hall.self?.testify(null))?.statements as Signed<Commit>[];
+  await fixture.hear('unverified', { ...vote(3, 'b'), signature });
+  await fixture.hear('verified', vote(3, 'a'));
+  const shown = (await fixture.self?.testify(null))?.statements as Signed<Commit>[];
   expect(shown.map(({ body }) => body)).toEqual([commit(0, 1, 'a')]);
 });
 
 test('a protocol without signatures has no pool', () => {
-  expect(new Hall('raft').self).toBeNull();
+  expect(new PoolFixture('raft').self).toBeNull();
 });

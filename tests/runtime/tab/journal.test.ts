@@ -3,15 +3,15 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { crc32OfText } from '#runtime/tab/storage/checksum.ts';
 import {
-  bodiesOf,
-  bodyCharactersMax,
-  foldedBodies,
+  journalBodiesOf,
+  journalBodyCharactersMax,
+  compactedJournalBodies,
   parseJournal,
-  sealRecord,
+  createJournalRecord,
   type JournalRecord,
 } from '#runtime/tab/storage/journal.ts';
 import type { Write } from '#protocols/shared/contract/replica.ts';
-import { deleteRange, entry, put } from '../host/storage-entries.ts';
+import { deleteRangeWrite, logEntryKey, putWrite } from '../host/storage-entries.ts';
 import { nonEmpty } from '../../setup/present.ts';
 
 const cluster = 'c'.repeat(64);
@@ -19,7 +19,7 @@ const cluster = 'c'.repeat(64);
 /** A journal of one record per element of `calls`, from number `base` on. */
 function journal(calls: readonly (readonly Write[])[], base = 0): JournalRecord[] {
   return calls.map((writes, position) =>
-    sealRecord({ cluster, base, number: base + position }, JSON.stringify(writes)),
+    createJournalRecord({ cluster, base, number: base + position }, JSON.stringify(writes)),
   );
 }
 const numbered = (records: readonly unknown[], base = 0): number[] =>
@@ -43,9 +43,9 @@ describe('checksum', () => {
 
 describe('a journal', () => {
   const calls = [
-    [put('term', 1), put('vote', 'ana')],
-    [put(entry(1), 'a'), put(entry(2), 'b'), put(entry(3), 'c')],
-    [deleteRange(entry(2), entry(9)), put('term', 2)],
+    [putWrite('term', 1), putWrite('vote', 'ana')],
+    [putWrite(logEntryKey(1), 'a'), putWrite(logEntryKey(2), 'b'), putWrite(logEntryKey(3), 'c')],
+    [deleteRangeWrite(logEntryKey(2), logEntryKey(9)), putWrite('term', 2)],
   ];
 
   test('gives its writes in order', () => {
@@ -53,7 +53,7 @@ describe('a journal', () => {
     const read = parseJournal(cluster, numbered(records, 7), records);
     expect(read).toMatchObject({ ok: true, base: 7, next: 10 });
     expect(read.ok && [...read.durable]).toEqual([
-      [entry(1), 'a'],
+      [logEntryKey(1), 'a'],
       ['term', 2],
       ['vote', 'ana'],
     ]);
@@ -108,38 +108,38 @@ describe('bodies', () => {
   const writes = fc.array(
     fc
       .tuple(fc.nat(50), fc.integer({ min: 0, max: 20_000 }))
-      .map(([index, length]) => put(entry(index), 'x'.repeat(length))),
+      .map(([index, length]) => putWrite(logEntryKey(index), 'x'.repeat(length))),
     { maxLength: 30 },
   );
 
   test('have the same writes in the same order, and none is too long', () => {
     fc.assert(
       fc.property(writes, (any) => {
-        const bodies = bodiesOf(any);
+        const bodies = journalBodiesOf(any);
         expect(bodies.flatMap((body) => JSON.parse(body) as Write[])).toEqual(any);
-        expect(bodies.filter((body) => body.length > bodyCharactersMax)).toEqual([]);
+        expect(bodies.filter((body) => body.length > journalBodyCharactersMax)).toEqual([]);
       }),
       { numRuns: 30 },
     );
   });
 
   test('a write longer than a body has its own record', () => {
-    const long = put('b', 'x'.repeat(bodyCharactersMax));
-    expect(bodiesOf([put('a', 1), long, put('c', 3)])).toHaveLength(3);
-    expect(bodiesOf([long])).toHaveLength(1);
+    const long = putWrite('b', 'x'.repeat(journalBodyCharactersMax));
+    expect(journalBodiesOf([putWrite('a', 1), long, putWrite('c', 3)])).toHaveLength(3);
+    expect(journalBodiesOf([long])).toHaveLength(1);
   });
 
   test('a compacted journal gives the same state', () => {
     const long = Array.from({ length: 3_000 }, (_, i) => [
-      put(entry(i), 'x'.repeat(100)),
-      put('term', i),
-      ...(i % 1_000 === 999 ? [deleteRange(entry(0), entry(i - 500))] : []),
+      putWrite(logEntryKey(i), 'x'.repeat(100)),
+      putWrite('term', i),
+      ...(i % 1_000 === 999 ? [deleteRangeWrite(logEntryKey(0), logEntryKey(i - 500))] : []),
     ]);
     const read = parseJournal(cluster, numbered(long), journal(long));
     if (!read.ok) throw new Error(read.error);
-    const bodies = foldedBodies(read.durable);
+    const bodies = compactedJournalBodies(read.durable);
     const folded = bodies.map((body, at) =>
-      sealRecord({ cluster, base: read.next, number: read.next + at }, body),
+      createJournalRecord({ cluster, base: read.next, number: read.next + at }, body),
     );
     const again = parseJournal(cluster, numbered(folded, read.next), folded);
     expect(again.ok && [...again.durable]).toEqual([...read.durable]);

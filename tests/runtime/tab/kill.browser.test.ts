@@ -1,32 +1,32 @@
 import { expect, test } from 'vitest';
 import { SeatDisk } from '#runtime/tab/storage/disk.ts';
 import { deleteSeatDb } from '#runtime/tab/storage/seat-db.ts';
-import { browserThread } from '#runtime/platform/browser-thread.ts';
-import { cluster, newSeat } from './seats-for-tests.ts';
-import type { Progress } from './writer.worker.ts';
+import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
+import { testClusterId, createTestSeat } from './seat-fixtures.ts';
+import type { DiskWriterProgress } from './writer.worker.ts';
 
-const lives = 25;
+const incarnations = 25;
 
-test(`a replica killed during its writes, ${lives} times, keeps every acknowledged write`, async () => {
-  const { id, records } = await newSeat();
+test(`a replica killed during its writes, ${incarnations} times, keeps every acknowledged write`, async () => {
+  const { id, records } = await createTestSeat();
   records.close();
   let writes = 0;
-  for (let life = 0; life < lives; life++) {
+  for (let incarnation = 0; incarnation < incarnations; incarnation++) {
     const worker = new Worker(new URL('./writer.worker.ts', import.meta.url), { type: 'module' });
-    let last: Progress = { found: -1, acknowledged: -1 };
+    let last: DiskWriterProgress = { found: -1, acknowledged: -1 };
     await new Promise<void>((resolve, reject) => {
-      worker.onmessage = ({ data }: MessageEvent<Progress | string>) => {
+      worker.onmessage = ({ data }: MessageEvent<DiskWriterProgress | string>) => {
         if (typeof data === 'string') return reject(new Error(data));
         last = data;
         // Kill it at a random moment after its first write, however long that takes.
         if (data.acknowledged === data.found + 1) setTimeout(resolve, Math.random() * 30);
       };
-      worker.postMessage({ id, cluster });
+      worker.postMessage({ id, cluster: testClusterId });
     });
     worker.terminate();
     const { acknowledged } = last;
 
-    const disk = new SeatDisk(browserThread, id, cluster);
+    const disk = new SeatDisk(browserThreadPlatform, id, testClusterId);
     const loaded = await disk.load();
     if (!loaded.ok) throw new Error(loaded.error);
     const kept = loaded.durable.get('count') as number;
@@ -38,6 +38,6 @@ test(`a replica killed during its writes, ${lives} times, keeps every acknowledg
     writes = kept;
     disk.close();
   }
-  expect(writes).toBeGreaterThanOrEqual(lives);
-  expect(await deleteSeatDb(browserThread, id)).toEqual({ ok: true });
+  expect(writes).toBeGreaterThanOrEqual(incarnations);
+  expect(await deleteSeatDb(browserThreadPlatform, id)).toEqual({ ok: true });
 });

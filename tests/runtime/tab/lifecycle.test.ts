@@ -2,10 +2,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
-  linksOutliveMs,
-  stepTab,
+  linksSurviveSleepMs,
+  stepTabLifecycle,
   type TabEvent,
-  type TabOrder,
+  type TabEffect,
   type TabState,
 } from '#runtime/tab/lifecycle.ts';
 
@@ -13,15 +13,15 @@ const born: TabState = { presence: 'visible', network: 'online' };
 const kept: TabEvent = { type: 'pageshow', kept: true };
 
 /** The state and all effects after these events. */
-function run(events: readonly TabEvent[]): { state: TabState; orders: TabOrder[] } {
+function run(events: readonly TabEvent[]): { state: TabState; effects: TabEffect[] } {
   let state = born;
-  const orders: TabOrder[] = [];
+  const effects: TabEffect[] = [];
   for (const event of events) {
-    const step = stepTab(state, event);
+    const step = stepTabLifecycle(state, event);
     state = step.state;
-    orders.push(...step.orders);
+    effects.push(...step.effects);
   }
-  return { state, orders };
+  return { state, effects };
 }
 
 const plain = (...types: ('visible' | 'hidden' | 'freeze' | 'resume' | 'pagehide')[]) =>
@@ -31,47 +31,47 @@ describe('a tab', () => {
   test('that is hidden keeps its links, and broadcasts that its page is slowed', () => {
     expect(run(plain('hidden'))).toEqual({
       state: { presence: 'hidden', network: 'online' },
-      orders: ['tell'],
+      effects: ['broadcast'],
     });
   });
 
   test('that is visible again requests the screen lock again, because browsers release it', () => {
-    expect(run(plain('hidden', 'visible')).orders).toContain('hold the screen');
+    expect(run(plain('hidden', 'visible')).effects).toContain('hold the screen');
   });
 
   test('that is frozen broadcasts this in time, and keeps its links', () => {
-    const { state, orders } = run(plain('hidden', 'freeze'));
+    const { state, effects } = run(plain('hidden', 'freeze'));
     expect(state.presence).toBe('frozen');
-    expect(orders).toEqual(['tell', 'tell']);
+    expect(effects).toEqual(['broadcast', 'broadcast']);
   });
 
   test('that resumes probes its links and broadcasts that it is back', () => {
-    expect(run(plain('hidden', 'freeze', 'resume')).orders.slice(2)).toEqual([
+    expect(run(plain('hidden', 'freeze', 'resume')).effects.slice(2)).toEqual([
       'probe links',
-      'tell',
+      'broadcast',
     ]);
   });
 
   test('that slept without an event also probes its links', () => {
-    expect(run([{ type: 'slept', ms: 60_000 }]).orders).toEqual(['probe links', 'tell']);
+    expect(run([{ type: 'slept', ms: 60_000 }]).effects).toEqual(['probe links', 'broadcast']);
   });
 
   test('that stopped for a moment on a busy machine trusts its links', () => {
-    expect(run([{ type: 'slept', ms: linksOutliveMs - 1 }]).orders).toEqual(['tell']);
+    expect(run([{ type: 'slept', ms: linksSurviveSleepMs - 1 }]).effects).toEqual(['broadcast']);
   });
 
   test('that is left says goodbye, and then does nothing', () => {
-    const { state, orders } = run([
+    const { state, effects } = run([
       ...plain('pagehide', 'hidden', 'freeze', 'resume', 'visible'),
       { type: 'online' },
       { type: 'slept', ms: 9_000 },
     ]);
     expect(state.presence).toBe('away');
-    expect(orders).toEqual(['goodbye']);
+    expect(effects).toEqual(['goodbye']);
   });
 
   test('that is restored from the cache enters again, as after a reload', () => {
-    expect(run([...plain('pagehide'), kept]).orders).toEqual([
+    expect(run([...plain('pagehide'), kept]).effects).toEqual([
       'goodbye',
       'enter again',
       'hold the screen',
@@ -79,19 +79,19 @@ describe('a tab', () => {
   });
 
   test('that is shown for the first time does not enter twice', () => {
-    expect(run([{ type: 'pageshow', kept: false }, kept]).orders).toEqual([]);
+    expect(run([{ type: 'pageshow', kept: false }, kept]).effects).toEqual([]);
   });
 
   test('whose network returns restarts its links at once, and not before', () => {
     expect(run([{ type: 'offline' }])).toEqual({
       state: { presence: 'visible', network: 'offline' },
-      orders: [],
+      effects: [],
     });
-    expect(run([{ type: 'offline' }, { type: 'online' }]).orders).toEqual(['restart links']);
+    expect(run([{ type: 'offline' }, { type: 'online' }]).effects).toEqual(['restart links']);
   });
 
   test('whose network changes restarts its links at once', () => {
-    expect(run([{ type: 'network' }]).orders).toEqual(['restart links']);
+    expect(run([{ type: 'network' }]).effects).toEqual(['restart links']);
   });
 });
 
@@ -110,8 +110,8 @@ describe('whatever happens to a tab', () => {
   test('its links say goodbye only when the page is left, and it enters again once for each return', () => {
     fc.assert(
       fc.property(fc.array(event, { maxLength: 40 }), (events) => {
-        const { orders, state } = run(events);
-        const passages = orders.filter((order) => order === 'goodbye' || order === 'enter again');
+        const { effects, state } = run(events);
+        const passages = effects.filter((order) => order === 'goodbye' || order === 'enter again');
         passages.forEach((order, i) => expect(order).toBe(i % 2 ? 'enter again' : 'goodbye'));
         expect(state.presence === 'away').toBe(passages.length % 2 === 1);
       }),

@@ -1,14 +1,14 @@
 /** When a recording has whole effects, and what their checksums tell apart. */
 import { afterEach, expect, test, vi } from 'vitest';
 import { checksumOfValue } from '#runtime/tab/storage/checksum.ts';
-import { Recorder } from '#runtime/tab/replica/recorder.ts';
-import { browserThread } from '#runtime/platform/browser-thread.ts';
+import { ReplicaRecorder } from '#runtime/tab/replica/recorder.ts';
+import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 
 afterEach(() => void vi.useRealTimers());
 
 test('effects are whole until the replica is busy, and again after a calm second', () => {
   vi.useFakeTimers();
-  const recorder = new Recorder(browserThread.clock, 1_000);
+  const recorder = new ReplicaRecorder(browserThreadPlatform.clock, 1_000);
   const replica = recorder.over({ state: {}, step: () => [{ type: 'note', note: 'whole' }] });
   const isWhole = (at: number, characters: number): boolean => {
     vi.setSystemTime(at);

@@ -6,10 +6,10 @@ import { raft } from '#protocols/raft/protocol.ts';
 import { sectionOfBody } from '#runtime/room/guard/sections.ts';
 import { ScreenFeed } from '#runtime/tab/replica/screen-feed.ts';
 import { put, r } from '../../protocols/fixtures/ids.ts';
-import { Desk } from '../room/guard/desk.ts';
+import { GuardFixture } from '../room/guard/guard-fixture.ts';
 
 test('[T5] long values and a clock that leaps with each message get no honest replica muted', () => {
-  const desk = new Desk();
+  const desk = new GuardFixture();
   const self = r(1);
   const service = new Service();
   const { state } = raft.create({ self, voters: [self], timing: profiles.fast, service });

@@ -5,30 +5,30 @@ import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { pbftAccountability } from '#protocols/pbft/evidence.ts';
 import { deleteSeatDb } from '#runtime/tab/storage/seat-db.ts';
 import {
-  recordsMax,
+  statementRecordsMax,
   StatementStore,
   statementsPerRecordMax,
 } from '#runtime/tab/storage/statement-store.ts';
-import { browserThread } from '#runtime/platform/browser-thread.ts';
-import { by, commit } from '../../protocols/pbft/testimony.ts';
-import { cluster, newSeat, openRaw } from './seats-for-tests.ts';
+import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
+import { signedBy, commit } from '../../protocols/pbft/forensic-statements.ts';
+import { testClusterId, createTestSeat, openRawSeatDb } from './seat-fixtures.ts';
 
 const made: MemberId[] = [];
 afterEach(async () => {
   for (const id of made.splice(0))
-    expect(await deleteSeatDb(browserThread, id)).toEqual({ ok: true });
+    expect(await deleteSeatDb(browserThreadPlatform, id)).toEqual({ ok: true });
 });
 
 async function seat() {
-  const { id, records } = await newSeat();
+  const { id, records } = await createTestSeat();
   records.close();
   made.push(id);
-  const open = (epoch = cluster) =>
-    new StatementStore(browserThread, id, epoch, pbftAccountability.statement);
+  const open = (epoch = testClusterId) =>
+    new StatementStore(browserThreadPlatform, id, epoch, pbftAccountability.statement);
   return { id, open };
 }
 
-const vote = (n: number): Signed => by(1, commit(0, n, 'a'));
+const vote = (n: number): Signed => signedBy(1, commit(0, n, 'a'));
 const slotsOf = (statements: readonly Signed[]) =>
   statements.map(({ body }) => ('n' in body ? body.n : null));
 
@@ -36,15 +36,15 @@ test('[V1] the next incarnation reads all statements, each once, oldest first', 
   const { open } = await seat();
   const first = open();
   expect(await first.load()).toEqual([]);
-  for (const n of [1, 2, 2, 3]) first.keep(vote(n));
+  for (const n of [1, 2, 2, 3]) first.add(vote(n));
   await first.flush();
-  for (const n of [3, 4]) first.keep(vote(n));
+  for (const n of [3, 4]) first.add(vote(n));
   await first.flush();
   await first.flush();
   expect(await open().load()).toEqual([1, 2, 3, 4].map(vote));
   const next = open();
   await next.load();
-  next.keep(vote(5));
+  next.add(vote(5));
   await next.flush();
   expect(slotsOf(await open().load())).toEqual([1, 2, 3, 4, 5]);
 });
@@ -53,16 +53,16 @@ test('storage is limited: the newest statements of a second and the newest recor
   const { open } = await seat();
   const store = open();
   await store.load();
-  for (let n = 1; n <= statementsPerRecordMax + 3; n++) store.keep(vote(n));
+  for (let n = 1; n <= statementsPerRecordMax + 3; n++) store.add(vote(n));
   await store.flush();
   const kept = slotsOf(await open().load());
   expect([kept.length, kept[0]]).toEqual([statementsPerRecordMax, 4]);
-  for (let n = 1; n <= recordsMax; n++) {
-    store.keep(vote(10_000 + n));
+  for (let n = 1; n <= statementRecordsMax; n++) {
+    store.add(vote(10_000 + n));
     await store.flush();
   }
   expect(slotsOf(await open().load())).toEqual(
-    Array.from({ length: recordsMax }, (_, i) => 10_001 + i),
+    Array.from({ length: statementRecordsMax }, (_, i) => 10_001 + i),
   );
 });
 
@@ -70,15 +70,15 @@ test('statements of other epochs are deleted, and malformed ones are not read', 
   const { id, open } = await seat();
   const store = open();
   await store.load();
-  store.keep(vote(1));
+  store.add(vote(1));
   await store.flush();
-  const db = await openRaw(id);
+  const db = await openRawSeatDb(id);
   const strange = { ...vote(7), signature: 'none' };
   const transaction = db.transaction('statements', 'readwrite');
   const statements = transaction.objectStore('statements');
-  statements.put({ number: 1, body: JSON.stringify([strange, vote(2)]) }, [cluster, 1]);
-  statements.put({ number: 2, body: '[' }, [cluster, 2]);
-  statements.put('nothing', [cluster, 3]);
+  statements.put({ number: 1, body: JSON.stringify([strange, vote(2)]) }, [testClusterId, 1]);
+  statements.put({ number: 2, body: '[' }, [testClusterId, 2]);
+  statements.put('nothing', [testClusterId, 3]);
   await new Promise((resolve) => (transaction.oncomplete = resolve));
   db.close();
   expect(slotsOf(await open().load())).toEqual([1, 2]);
@@ -88,9 +88,9 @@ test('statements of other epochs are deleted, and malformed ones are not read', 
 
 test('without a seat nothing is stored, and nothing throws', async () => {
   const { id, open } = await seat();
-  await deleteSeatDb(browserThread, id);
+  await deleteSeatDb(browserThreadPlatform, id);
   const store = open();
   expect(await store.load()).toEqual([]);
-  store.keep(vote(1));
+  store.add(vote(1));
   await store.flush();
 });

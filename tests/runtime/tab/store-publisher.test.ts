@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { clientId, type ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { Service } from '#protocols/shared/contract/service.ts';
 import type { TracedEffect, TraceEvent } from '#runtime/host/trace.ts';
-import { StorePublisher, storeShownMax } from '#runtime/tab/replica/store-publisher.ts';
+import { StorePublisher, storeEntriesPublishedMax } from '#runtime/tab/replica/store-publisher.ts';
 
 const replica = 'a'.repeat(32) as ReplicaId;
 const client = clientId(replica, '0'.repeat(8));
@@ -34,7 +34,7 @@ test('screens get the last written entries, the newest first, and the total numb
   put(302, 'key 007');
   const first = publisher.nextReport(1_000);
   expect(first?.total).toBe(301);
-  expect(first?.entries).toHaveLength(storeShownMax);
+  expect(first?.entries).toHaveLength(storeEntriesPublishedMax);
   expect(first?.entries.slice(0, 3)).toEqual([
     ['key 007', '302'],
     ['a fresh write', '301'],

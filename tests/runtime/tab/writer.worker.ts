@@ -1,17 +1,17 @@
 /** Writes as fast as its disk allows, with two calls in flight, until it is terminated. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { SeatDisk } from '#runtime/tab/storage/disk.ts';
-import { browserThread } from '#runtime/platform/browser-thread.ts';
-import { entry, put } from '../host/storage-entries.ts';
+import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
+import { logEntryKey, putWrite } from '../host/storage-entries.ts';
 
-export interface Progress {
+export interface DiskWriterProgress {
   /** Count found on the disk at the start, and the last one acknowledged since. */
   readonly found: number;
   readonly acknowledged: number;
 }
 
 self.onmessage = async ({ data }: MessageEvent<{ id: MemberId; cluster: string }>) => {
-  const disk = new SeatDisk(browserThread, data.id, data.cluster);
+  const disk = new SeatDisk(browserThreadPlatform, data.id, data.cluster);
   const loaded = await disk.load();
   if (!loaded.ok) return self.postMessage(loaded.error);
   const found = (loaded.durable.get('count') as number | undefined) ?? 0;
@@ -19,10 +19,14 @@ self.onmessage = async ({ data }: MessageEvent<{ id: MemberId; cluster: string }
   const next = (): void => {
     count += 1;
     const mine = count;
-    const writes = [put('count', mine), put(entry(mine), 'x'.repeat(200)), put('twice', 2 * mine)];
+    const writes = [
+      putWrite('count', mine),
+      putWrite(logEntryKey(mine), 'x'.repeat(200)),
+      putWrite('twice', 2 * mine),
+    ];
     disk.persist(writes, (outcome) => {
       if (!outcome.ok) return self.postMessage(outcome.error);
-      self.postMessage({ found, acknowledged: mine } satisfies Progress);
+      self.postMessage({ found, acknowledged: mine } satisfies DiskWriterProgress);
       next();
     });
   };

@@ -1,7 +1,7 @@
-import { subcommand } from '#cli/program.ts';
+import { defineSubcommand } from '#cli/program.ts';
 
 export const readmePicturesCommand = () =>
-  subcommand('readme-pictures', {
+  defineSubcommand('readme-pictures', {
     summary: 'Makes the pictures of the README from the real product',
     details:
       'It builds and starts Synod, plays a scene for each picture in real tabs, and writes the picture to static/pictures. The animation is filmed in real time, so it needs a quiet machine.',
@@ -13,6 +13,6 @@ export const readmePicturesCommand = () =>
   })
     .argument('[files...]', 'only these files of static/pictures')
     .action(async (files) => {
-      const { makePictures } = await import('./run.ts');
-      await makePictures(files);
+      const { makeReadmePictures } = await import('./run.ts');
+      await makeReadmePictures(files);
     });

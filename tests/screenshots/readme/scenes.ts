@@ -1,35 +1,35 @@
 /** The pictures of the README. Each scene checks on the screen what its caption says, and only then takes the picture. */
 import type { BrowserContext, Page } from '@playwright/test';
-import { twoAreLeft } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
-import { control } from '../../e2e/helpers/controls.ts';
+import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
+import { controlButton } from '../../e2e/helpers/controls.ts';
 import { expect } from '../../e2e/helpers/expect.ts';
-import { expectConvicted, lie, waitForPrimary } from '../../e2e/helpers/forensics.ts';
-import { patienceMs } from '../../e2e/helpers/patience.ts';
+import { expectConvicted, startLying, waitForPrimary } from '../../e2e/helpers/forensics.ts';
+import { waitTimeoutMs } from '../../e2e/helpers/timeout.ts';
 import {
-  at,
+  tabAt,
   expectEpoch,
-  lever,
+  buttonNamed,
   openLobby,
   press,
   startEpoch,
   waitCommitted,
   waitForLeader,
-  without,
-  write,
+  tabsExcept,
+  writeKey,
 } from '../../e2e/helpers/room.ts';
-import { expectStanding } from '../../e2e/helpers/screen.ts';
-import { film } from './film.ts';
+import { expectNodeStatus } from '../../e2e/helpers/screen.ts';
+import { recordGif } from './record-gif.ts';
 
 /** Resolves to the bytes of the picture. */
-export type Scene = (context: BrowserContext) => Promise<Uint8Array>;
+export type ReadmeScene = (context: BrowserContext) => Promise<Uint8Array>;
 
-const patiently = { timeout: patienceMs };
+const patiently = { timeout: waitTimeoutMs };
 
 async function shoot(page: Page, width: number, height: number): Promise<Buffer> {
   await page.bringToFront();
   await page.setViewportSize({ width, height });
   // A browser without windows cannot keep the screen on, and Synod says so.
-  if (await lever(page, 'Got it').isVisible()) await press(lever(page, 'Got it'));
+  if (await buttonNamed(page, 'Got it').isVisible()) await press(buttonNamed(page, 'Got it'));
   await page.mouse.move(0, 0);
   // The screen measures itself, and its transitions end.
   await page.waitForTimeout(500);
@@ -57,9 +57,9 @@ async function firstPage(context: BrowserContext) {
 }
 
 /** A click crashes the leader. Another is elected, and the log goes on with four copies. */
-const crash: Scene = async (context) => {
+const crash: ReadmeScene = async (context) => {
   const { page, cluster } = await firstPage(context);
-  return film(cluster, async () => {
+  return recordGif(cluster, async () => {
     await page.waitForTimeout(2_500);
     await cluster.getByRole('button', { name: /^Crash \w+ \(leader/ }).click();
     await expect(cluster.getByRole('status')).toContainText('leads term 2', patiently);
@@ -70,21 +70,23 @@ const crash: Scene = async (context) => {
 };
 
 /** What chats show beside a link to Synod. */
-const preview: Scene = async (context) => {
+const preview: ReadmeScene = async (context) => {
   const { page } = await firstPage(context);
   return shoot(page, 1200, 630);
 };
 
 /** The wall and a guest's phone, after two of four replicas have crashed. */
-const workshop: Scene = async (context) => {
+const workshop: ReadmeScene = async (context) => {
   const [wall, ...guests] = (await openLobby(context, 5)).tabs.map(({ page }) => page);
   if (!wall) throw new Error('a workshop needs a wall');
   await press(wall.getByRole('radio', { name: /Be a screen/ }));
-  await press(lever(wall, 'Lessons'));
-  await press(wall.getByRole('button', { name: twoAreLeft.title }));
+  await press(buttonNamed(wall, 'Lessons'));
+  await press(wall.getByRole('button', { name: twoAreLeftLesson.title }));
   for (const [i, guest] of guests.entries())
-    await press(lever(guest, i === 1 ? 'Yes. All who are left agree.' : 'No. Pizza has to wait.'));
-  await press(lever(wall, 'Go on'));
+    await press(
+      buttonNamed(guest, i === 1 ? 'Yes. All who are left agree.' : 'No. Pizza has to wait.'),
+    );
+  await press(buttonNamed(wall, 'Go on'));
   const now = wall.getByRole('region', { name: 'Now' });
   const acts = guests.map((guest) =>
     guest.getByRole('region', { name: 'Now' }).getByRole('button', { name: /^(Crash|Write)/ }),
@@ -92,30 +94,30 @@ const workshop: Scene = async (context) => {
   await expect(async () => {
     for (const act of acts) if (await act.isVisible()) await press(act);
     await expect(now).toContainText('2 of 4 computers run', { timeout: 500 });
-  }).toPass({ timeout: 3 * patienceMs });
-  return inOneRow(context, [await shoot(wall, 1280, 720), await shoot(at(guests, 0), 360, 640)]);
+  }).toPass({ timeout: 3 * waitTimeoutMs });
+  return inOneRow(context, [await shoot(wall, 1280, 720), await shoot(tabAt(guests, 0), 360, 640)]);
 };
 
 /** The screen of a PBFT primary that sent two proposals for one slot, and is convicted. */
-const liar: Scene = async (context) => {
+const liar: ReadmeScene = async (context) => {
   const room = await openLobby(context, 4, { protocol: 'pbft' });
   await startEpoch(room);
   const primary = await waitForPrimary(room.tabs);
-  const honest = without(room.tabs, primary);
-  await write(at(honest, 0).page, 'drink', 'tea');
-  await lie(primary.page, 'PB1');
-  await write(at(honest, 0).page, 'lunch', 'soup');
+  const honest = tabsExcept(room.tabs, primary);
+  await writeKey(tabAt(honest, 0).page, 'drink', 'tea');
+  await startLying(primary.page, 'PB1');
+  await writeKey(tabAt(honest, 0).page, 'lunch', 'soup');
   await waitCommitted(honest, 'lunch', 'soup');
   await expectConvicted(room.tabs, [primary.name]);
-  await expectStanding(primary.page, primary.name, /caught lying/);
+  await expectNodeStatus(primary.page, primary.name, /caught lying/);
   return shoot(primary.page, 1366, 768);
 };
 
 /** Three tabs. The leader has crashed, and the two others have elected another. */
-const threeTabs: Scene = async (context) => {
+const threeTabs: ReadmeScene = async (context) => {
   const first = await context.newPage();
   await first.goto('/#/rooms');
-  await press(lever(first, 'Open three tabs'));
+  await press(buttonNamed(first, 'Open three tabs'));
   await expect.poll(() => context.pages().length, patiently).toBe(3);
   const tabs = [];
   for (const page of context.pages()) {
@@ -125,20 +127,20 @@ const threeTabs: Scene = async (context) => {
     tabs.push({ name, page });
   }
   const old = await waitForLeader(tabs);
-  await write(old.page, 'lunch', 'soup');
-  await press(control(old.page, 'Crash'));
-  const next = await waitForLeader(without(tabs, old));
+  await writeKey(old.page, 'lunch', 'soup');
+  await press(controlButton(old.page, 'Crash'));
+  const next = await waitForLeader(tabsExcept(tabs, old));
   const shots = [];
   for (const { page } of tabs) {
-    await expectStanding(page, old.name, /^crashed/);
-    await expectStanding(page, next.name, /^leader/);
+    await expectNodeStatus(page, old.name, /^crashed/);
+    await expectNodeStatus(page, next.name, /^leader/);
     shots.push(await shoot(page, 440, 680));
   }
   return inOneRow(context, shots);
 };
 
 /** By the name of their file in `static/pictures`. */
-export const scenes: Readonly<Record<string, Scene>> = {
+export const readmeScenes: Readonly<Record<string, ReadmeScene>> = {
   'crash.gif': crash,
   'preview.png': preview,
   'workshop.png': workshop,

@@ -4,9 +4,9 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { buildFolder, isBuilt, viteBuild } from '#cli/setup/build.mjs';
+import { buildFolder, isBuilt, viteBuildArguments } from '#cli/setup/build.mjs';
 import { compressFolder } from '#cli/setup/compress.mjs';
-import { root } from '#cli/setup/files.mjs';
+import { projectRoot } from '#cli/setup/files.mjs';
 import { packageProgram } from '../programs.mjs';
 import { repeatCommand, stagesAt } from './options.mjs';
 import { playwrightResult, vitestResult } from './results.mjs';
@@ -31,7 +31,7 @@ const largeYoungHeap = '--max-semi-space-size=64';
 function run(args, output) {
   const stream = output === 'at once' ? 'inherit' : 'pipe';
   const child = spawn(process.execPath, [largeYoungHeap, ...args], {
-    cwd: root,
+    cwd: projectRoot,
     stdio: ['ignore', stream, stream],
   });
   /** @type {Buffer[]} */
@@ -57,7 +57,7 @@ const asOneTest = (succeeded, failure) =>
   succeeded ? { passed: 1, failures: [] } : { passed: 0, failures: [failure] };
 
 /** @param {Options} options */
-export async function lint(options) {
+export async function runLint(options) {
   const cached = ['--cache', '--cache-location=node_modules/.cache/eslint/'];
   const quick = { Oxlint: [packageProgram('oxlint/bin/oxlint')] };
   const slow = {
@@ -96,7 +96,7 @@ const notBuilt = { name: 'the build of the page', command: 'npm run build' };
 /** Builds the page, unless it was built from these sources. */
 export async function buildPage() {
   if (isBuilt()) return asOneTest(true, notBuilt);
-  const succeeded = await run(viteBuild, 'after a failure');
+  const succeeded = await run(viteBuildArguments, 'after a failure');
   if (succeeded) await compressFolder(buildFolder, 'quick');
   return asOneTest(succeeded, notBuilt);
 }
@@ -128,7 +128,7 @@ async function runStage(stage, options, runTests, resultOf) {
  * @param {'unit' | 'browser'} project
  * @param {Options} options
  */
-export function vitest(project, options) {
+export function runVitest(project, options) {
   const args = [
     packageProgram('vitest/vitest.mjs'),
     'run',
@@ -137,7 +137,9 @@ export function vitest(project, options) {
     '--maxWorkers=100%',
     '--silent=passed-only',
     ...(process.stdout.isTTY ? [] : ['--no-color']),
-    ...['./tests/setup/runner/dots.mjs', 'minimal', 'json'].map((name) => `--reporter=${name}`),
+    ...['./tests/setup/runner/dot-reporter.mjs', 'minimal', 'json'].map(
+      (name) => `--reporter=${name}`,
+    ),
     ...(options.name === undefined ? [] : [`--testNamePattern=${options.name}`]),
   ];
   /** @type {(file: string, paths: string[]) => Promise<boolean>} */
@@ -162,7 +164,7 @@ function freePort() {
  * Fails at once if the page could not be built.
  * @param {Options} options
  */
-export async function playwright(options) {
+export async function runPlaywright(options) {
   if (!isBuilt()) return asOneTest(false, { ...notBuilt, name: 'e2e: the page is not built' });
   process.env['SYNOD_E2E_PORT'] = String(await freePort());
   process.env['SYNOD_E2E_DEV_PORT'] = String(await freePort());

@@ -10,7 +10,7 @@ const stages = /** @type {const} */ (['lint', 'types', 'unit', 'browser', 'e2e']
 /** The rooms of real tabs use IndexedDB, data channels and signatures too, so `npm test` saves a start of Vite. */
 const quickStages = stages.filter((stage) => stage !== 'browser');
 
-export const help = `Usage: npm test -- [options] [paths]            the quick suite; needs only Chromium, Chrome or Edge
+export const helpText = `Usage: npm test -- [options] [paths]            the quick suite; needs only Chromium, Chrome or Edge
        npm run test:all -- [options] [paths]    every test at full size, with a fresh seed; installs what they need
 
   paths               only the tests in these files and folders, such as tests/protocols/raft
@@ -73,7 +73,7 @@ function seedFrom(typed) {
  * @returns {Options}
  * @throws {Error} with a sentence about a wrong argument
  */
-export function optionsOf(args) {
+export function parseOptions(args) {
   const { values, positionals } = parseArgs({
     args,
     allowPositionals: true,

@@ -1,6 +1,6 @@
 /** Reads the reports of Vitest and Playwright, and writes the end of a run. */
 import { relative } from 'node:path';
-import { root } from '#cli/setup/files.mjs';
+import { projectRoot } from '#cli/setup/files.mjs';
 import { nameOption, repeatCommand } from './options.mjs';
 
 /** @typedef {import('./options.mjs').Options} Options */
@@ -23,7 +23,7 @@ export function vitestResult({ testResults = [] }, options) {
   /** @type {Result} */
   const result = { passed: 0, failures: [] };
   for (const { name, status, assertionResults: tests } of testResults) {
-    const file = relative(root, name).replaceAll('\\', '/');
+    const file = relative(projectRoot, name).replaceAll('\\', '/');
     result.passed += tests.filter((test) => test.status === 'passed').length;
     // It could not be loaded, or one of its hooks failed.
     if (status === 'failed' && !tests.some((test) => test.status === 'failed')) {
@@ -70,7 +70,7 @@ export function playwrightResult({ suites = [] }, options) {
 }
 
 /** @param {Result} result */
-export const countOf = ({ passed, failures }) => `${passed} passed, ${failures.length} failed`;
+export const formatCounts = ({ passed, failures }) => `${passed} passed, ${failures.length} failed`;
 
 /**
  * The last lines of a run: each failure with its command, and the count.
@@ -80,5 +80,5 @@ export function summaryOf(results) {
   const passed = results.reduce((sum, result) => sum + result.passed, 0);
   const failures = results.flatMap((result) => result.failures);
   const lines = failures.flatMap(({ name, command }) => [`Failed: ${name}`, `    ${command}`, '']);
-  return [...lines, countOf({ passed, failures })].join('\n');
+  return [...lines, formatCounts({ passed, failures })].join('\n');
 }

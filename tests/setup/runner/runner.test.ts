@@ -2,30 +2,30 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { root } from '#cli/setup/files.mjs';
+import { projectRoot } from '#cli/setup/files.mjs';
 import { packageProgram } from '../programs.mjs';
 import { isFullSize } from '../size.ts';
-import { nameOption, optionsOf } from './options.mjs';
+import { nameOption, parseOptions } from './options.mjs';
 import { playwrightResult, summaryOf, vitestResult } from './results.mjs';
 
 describe('the options', () => {
   test('npm test always has the same seed, and test:all draws one', () => {
-    const seedsOf = (...args: string[]) => new Set([1, 2, 3].map(() => optionsOf(args).seed));
+    const seedsOf = (...args: string[]) => new Set([1, 2, 3].map(() => parseOptions(args).seed));
     expect(seedsOf()).toEqual(new Set([1]));
     expect(seedsOf('--all').size).toBeGreaterThan(1);
     expect(seedsOf('--all', '--seed', '7')).toEqual(new Set([7]));
   });
 
   test('paths choose their stages, also with backslashes', () => {
-    const options = optionsOf(['tests\\e2e\\main-path.spec.ts', './tests/runtime/mesh']);
+    const options = parseOptions(['tests\\e2e\\main-path.spec.ts', './tests/runtime/mesh']);
     expect(options.stages).toEqual(['unit', 'browser', 'e2e']);
     expect(options.paths).toEqual(['tests/e2e/main-path.spec.ts', 'tests/runtime/mesh']);
   });
 
   test('a wrong path, stage or seed is refused', () => {
-    expect(() => optionsOf(['tests/gone'])).toThrow('no tests at "tests/gone"');
-    expect(() => optionsOf(['--only', 'unit,all'])).toThrow('no stage "all"');
-    expect(() => optionsOf(['--seed', '1e3'])).toThrow('whole number');
+    expect(() => parseOptions(['tests/gone'])).toThrow('no tests at "tests/gone"');
+    expect(() => parseOptions(['--only', 'unit,all'])).toThrow('no stage "all"');
+    expect(() => parseOptions(['--seed', '1e3'])).toThrow('whole number');
   });
 
   test.each(['[R17] a “vote” (n = 3) costs $1 `x` "y" 50%! 🎉', 'a\nb'])(
@@ -39,7 +39,7 @@ describe('the options', () => {
 
 describe('the end of a run', () => {
   const file = (name: string, status: string, tests: Record<string, string>) => ({
-    name: join(root, 'tests', name),
+    name: join(projectRoot, 'tests', name),
     status,
     assertionResults: Object.entries(tests).map(([fullName, status]) => ({ fullName, status })),
   });
@@ -55,7 +55,7 @@ describe('the end of a run', () => {
   const suites = [{ file: 'b.spec.ts', specs: [spec('a cut', 'expected')], suites: [group] }];
 
   test('names each failed or skipped test and its command, and then the count', () => {
-    const options = optionsOf(['--all', '--seed', '7']);
+    const options = parseOptions(['--all', '--seed', '7']);
     const results = [vitestResult({ testResults }, options), playwrightResult({ suites }, options)];
     expect(summaryOf(results).split('\n').filter(Boolean)).toEqual([
       'Failed: tests/a.test.ts: [R1] bad',
@@ -74,12 +74,12 @@ describe('the end of a run', () => {
     test('without a browser, the other tests run, and the failure has the line that installs one', () => {
       const args = [
         '--only=unit,browser',
-        'tests/runtime/room/draw.test.ts',
+        'tests/runtime/room/random-groups.test.ts',
         '--name=can be typed',
       ];
       const { stdout, status } = spawnSync(process.execPath, ['tests/setup/test.mjs', ...args], {
         encoding: 'utf8',
-        env: { ...process.env, SYNOD_CHROMIUM: join(root, 'no-browser') },
+        env: { ...process.env, SYNOD_CHROMIUM: join(projectRoot, 'no-browser') },
       });
       expect(stdout).toMatch(/No browser runs at .*\n {4}.* chrom.*\n\n1 passed, 1 failed\n$/i);
       expect(status).toBe(1);

@@ -1,21 +1,21 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { onMissingPart } from '#runtime/version/missing-parts.ts';
-  import { setEmbedded } from '#ui/base/share/context.ts';
+  import { onMissingChunk } from '#runtime/version/missing-chunks.ts';
+  import { setEmbedded } from '#ui/base/share/embed-context.ts';
   import UpgradeNote from '#ui/base/upgrade/UpgradeNote.svelte';
   import { setLessonTitleLoader } from '#ui/base/kit/glossary/lesson-titles.ts';
   import { loadLessonTitle } from '#app/lesson-title.ts';
   import EmbeddedCluster from './EmbeddedCluster.svelte';
-  import NotShown from './NotShown.svelte';
-  import { embeddedAt } from './shown.ts';
+  import EmbedFallback from './EmbedFallback.svelte';
+  import { embeddedContentAt } from './embedded-content.ts';
 
   /** All of `embed.html`: a simulated cluster or a lesson, in somebody else's page. */
   setEmbedded();
   setLessonTitleLoader(loadLessonTitle);
   let hash = $state(location.hash);
-  const content = $derived(embeddedAt(hash));
+  const content = $derived(embeddedContentAt(hash));
   let isPartMissing = $state(false);
-  onMount(() => onMissingPart(() => (isPartMissing = true)));
+  onMount(() => onMissingChunk(() => (isPartMissing = true)));
 </script>
 
 <svelte:window onhashchange={() => (hash = location.hash)} />
@@ -29,10 +29,10 @@
     {:then { default: EmbeddedLesson }}
       <EmbeddedLesson id={content.id} />
     {:catch}
-      <NotShown why="The lesson did not load." />
+      <EmbedFallback why="The lesson did not load." />
     {/await}
   {:else}
-    <NotShown why="Only a scenario, a lesson or a run can be shown inside another page." />
+    <EmbedFallback why="Only a scenario, a lesson or a run can be shown inside another page." />
   {/if}
 {/key}
 {#if isPartMissing}<UpgradeNote kind="part" onClose={() => (isPartMissing = false)} />{/if}

@@ -1,34 +1,41 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import Simulating from '#ui/screens/alone/Simulating.svelte';
-  import { World, type Opening } from '#ui/screens/alone/world.svelte.ts';
-  import WorldScreen from '#ui/screens/alone/WorldScreen.svelte';
-  import Title from '#ui/base/site/Title.svelte';
-  import NotShown from './NotShown.svelte';
+  import SimulationProgress from '#ui/screens/alone/SimulationProgress.svelte';
+  import {
+    SimulatedCluster,
+    type SimulationSetup,
+  } from '#ui/screens/alone/simulated-cluster.svelte.ts';
+  import SimulationScreen from '#ui/screens/alone/SimulationScreen.svelte';
+  import DocumentTitle from '#ui/base/site/DocumentTitle.svelte';
+  import EmbedFallback from './EmbedFallback.svelte';
 
   /** A scenario or a run, with all controls. Unlike the main page, it never changes its address. */
-  const { open }: { readonly open: () => Promise<Opening> } = $props();
-  const world = new World();
+  const { open }: { readonly open: () => Promise<SimulationSetup> } = $props();
+  const cluster = new SimulatedCluster();
   let isCancelled = $state(false);
 
   onMount(() => {
-    void world.open(open());
-    return () => world.close();
+    void cluster.open(open());
+    return () => cluster.close();
   });
 
   function cancel() {
     isCancelled = true;
-    world.close();
+    cluster.close();
   }
 </script>
 
 {#if isCancelled}
-  <NotShown why="You have stopped this run." />
-{:else if world.lookBack}
-  <Title title={world.scenario.title} />
-  <WorldScreen {world} onClose={cancel} />
-{:else if world.problem}
-  <NotShown why={world.problem} />
+  <EmbedFallback why="You have stopped this run." />
+{:else if cluster.timeTravel}
+  <DocumentTitle title={cluster.scenario.title} />
+  <SimulationScreen {cluster} onClose={cancel} />
+{:else if cluster.problem}
+  <EmbedFallback why={cluster.problem} />
 {:else}
-  <Simulating share={world.progress ?? 0} onGoOn={world.goOn} onCancel={cancel} />
+  <SimulationProgress
+    share={cluster.progress ?? 0}
+    onContinue={cluster.resumeWork}
+    onCancel={cancel}
+  />
 {/if}

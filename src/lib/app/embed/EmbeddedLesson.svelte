@@ -1,8 +1,8 @@
 <script lang="ts">
   import { lessonNamed } from '#features/workshop/lessons/content/index.ts';
-  import { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated.ts';
-  import NotShown from './NotShown.svelte';
-  import PlayedLesson from './PlayedLesson.svelte';
+  import { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated-lesson.ts';
+  import EmbedFallback from './EmbedFallback.svelte';
+  import EmbeddedLessonPlayer from './EmbeddedLessonPlayer.svelte';
 
   /** A lesson for one person. */
   const { id }: { readonly id: string } = $props();
@@ -13,10 +13,10 @@
   {#await SimulatedLesson.open(lesson, Math.floor(Math.random() * 2 ** 30))}
     <p class="entering" role="status">Loading the lesson…</p>
   {:then played}
-    <PlayedLesson {played} />
+    <EmbeddedLessonPlayer {played} />
   {:catch}
-    <NotShown why="The lesson did not load." />
+    <EmbedFallback why="The lesson did not load." />
   {/await}
 {:else}
-  <NotShown why="There is no such lesson." />
+  <EmbedFallback why="There is no such lesson." />
 {/if}

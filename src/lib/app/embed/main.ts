@@ -2,9 +2,9 @@
 import '#ui/base/kit/styles/index.css';
 import { mount } from 'svelte';
 import Embed from './Embed.svelte';
-import { allowWorkersInSandbox, leaveFocusAndScrollAlone } from './frame.ts';
+import { allowWorkersInSandbox, preventFocusStealing } from './iframe-patches.ts';
 
-leaveFocusAndScrollAlone();
+preventFocusStealing();
 allowWorkersInSandbox();
 document.querySelector('#loading')?.remove();
 mount(Embed, { target: document.body });

@@ -1,11 +1,11 @@
 <script lang="ts">
   import ClusterSketch from '#ui/base/kit/ClusterSketch.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { featured } from './featured.ts';
+  import { featuredScenarios } from './featured-scenarios.ts';
 </script>
 
 <ul>
-  {#each featured as { protocol, name, protocolTitle, title, sketch } (title)}
+  {#each featuredScenarios as { protocol, name, protocolTitle, title, sketch } (title)}
     <li>
       <a class="surface row" href="#/scenarios/{protocol}/{name}">
         <ClusterSketch {sketch} size={104} />

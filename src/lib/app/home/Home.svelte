@@ -1,6 +1,6 @@
 <script lang="ts">
-  import Card from '#ui/screens/entry/Card.svelte';
-  import CodeForm from '#ui/screens/entry/CodeForm.svelte';
+  import ActionCard from '#ui/screens/entry/ActionCard.svelte';
+  import RoomCodeForm from '#ui/screens/entry/RoomCodeForm.svelte';
   import Page from '#ui/base/site/Page.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { afterFirstPaint } from './after-first-paint.ts';
@@ -36,20 +36,20 @@
 
   <div class="ways">
     <LearnCard />
-    <Card
+    <ActionCard
       icon="groups"
       title="Run a room"
       text="Guests scan a code, and every phone is a replica. Or use three tabs on one laptop."
     >
       <a class="button" href="#/rooms#starter">Start a room</a>
-    </Card>
-    <Card
+    </ActionCard>
+    <ActionCard
       icon="qr"
       title="Join"
       text="The code is on the facilitator’s screen. You give your name in the next step."
     >
-      <CodeForm {onFollow} isOneLine />
-    </Card>
+      <RoomCodeForm {onFollow} isOneLine />
+    </ActionCard>
   </div>
 
   <section>
@@ -81,20 +81,20 @@
       <p class="soft">In the page, with nothing to install.</p>
     </header>
     <div class="ways">
-      <Card
+      <ActionCard
         icon="steps"
         title="Your own Raft"
         text="About 150 lines, in five stages. The simulator shows a short run that breaks them."
       >
         <a class="button" href="#/code"><Text value="Write a Raft" /></a>
-      </Card>
-      <Card
+      </ActionCard>
+      <ActionCard
         icon="mask"
         title="Your own lie"
         text="Ten lines decide what your replica tells the others. Can they convict you?"
       >
         <a class="button" href="#/code/lie">Write a lie</a>
-      </Card>
+      </ActionCard>
     </div>
   </section>
 </Page>

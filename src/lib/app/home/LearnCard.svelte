@@ -1,11 +1,11 @@
 <script lang="ts">
-  import Card from '#ui/screens/entry/Card.svelte';
+  import ActionCard from '#ui/screens/entry/ActionCard.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { readProgress } from '#features/workshop/ui/learn/progress.ts';
+  import { readCourseProgress } from '#features/workshop/ui/learn/progress.ts';
 
   /** The main button of the first page: the first lesson, or the one at which this person stopped. */
-  const { bookmark, done } = readProgress();
+  const { bookmark, done } = readCourseProgress();
 
   function nextStep() {
     if (bookmark) return { href: `#/lessons/${bookmark.id}`, label: `Continue: ${bookmark.title}` };
@@ -15,13 +15,13 @@
   const { href, label } = nextStep();
 </script>
 
-<Card
+<ActionCard
   icon="book"
   title="Learn"
   text="Short lessons: guess what will happen, then try it. You need no account."
 >
   <a class="button primary" {href}><Text value={label} /><Icon name="right" size={16} /></a>
-</Card>
+</ActionCard>
 
 <style>
   a {

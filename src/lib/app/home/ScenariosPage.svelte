@@ -1,6 +1,6 @@
 <script lang="ts">
   import Page from '#ui/base/site/Page.svelte';
-  import Gallery from './Gallery.svelte';
+  import ScenarioGallery from './ScenarioGallery.svelte';
 </script>
 
 <Page
@@ -8,5 +8,5 @@
   section="learn"
   lead="Each scenario runs the real protocol in a simulated cluster, and stops where there is something to see. You can go back, and carry on differently."
 >
-  <Gallery />
+  <ScenarioGallery />
 </Page>

@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { RoomScreen } from './room-screen.svelte.ts';
-  import type { SlideScreen } from '#app/shell/select-screen.ts';
+  import type { SlideScreen } from './select-screen.ts';
   import type { RoomView, RoomActions } from '#ui/screens/room/view.ts';
-  import { keyAction } from '#ui/base/kit/keys.ts';
-  import ConductorButtons from '#features/workshop/ui/lessons/room/ConductorButtons.svelte';
+  import { keyAction } from '#ui/base/kit/shortcuts.ts';
+  import PresenterButtons from '#features/workshop/ui/lessons/room/PresenterButtons.svelte';
   import LessonPicker from '#features/workshop/ui/lessons/picker/LessonPicker.svelte';
   import ResultsButton from '#features/workshop/ui/lessons/room/ResultsButton.svelte';
   import LessonSlide from '#features/workshop/ui/lessons/slide/LessonSlide.svelte';
@@ -18,8 +18,8 @@
   import RoomNotes from '#ui/cluster/status/RoomNotes.svelte';
   import RoomSheets, { type OpenSheet } from '#ui/screens/room/RoomSheets.svelte';
   import ActivityScreen from '#ui/screens/room/ActivityScreen.svelte';
-  import StartButtons from '#ui/screens/room/StartButtons.svelte';
-  import YouLead from '#ui/screens/room/YouLead.svelte';
+  import ActivityStartButtons from '#ui/screens/room/ActivityStartButtons.svelte';
+  import NewLeaderOverlay from '#ui/screens/room/NewLeaderOverlay.svelte';
   import WallStage from '#ui/cluster/wall/WallStage.svelte';
   import Wall from '#ui/screens/room/Wall.svelte';
 
@@ -33,22 +33,24 @@
   }
   const { screen, view, actions, selected, onControls }: Props = $props();
   const { content, isWall, isProjected, offersControls } = $derived(selected);
-  const { lessons, lookBack, activities } = $derived(screen);
+  const { lessons, timeTravel, activities } = $derived(screen);
   const activity = $derived(screen.runningActivity('room'));
   const { header } = $derived(view);
   const {
     workshop,
-    conducting,
-    lead,
+    controller,
+    controls,
     view: lesson,
-    isConductor,
-    conductorName,
+    isPresenter,
+    presenterName,
   } = $derived(lessons);
   const picture = $derived(
-    lookBack.picture ?? { ...view, convictions: view.forensics?.convictions ?? [] },
+    timeTravel.picture ?? { ...view, convictions: view.forensics?.convictions ?? [] },
   );
   const self = $derived((!isWall && view.seats.find(({ mine }) => mine)?.id) || null);
-  const onShowAll = $derived(isConductor ? () => lead.give({ type: 'showAgain' }) : undefined);
+  const onShowAll = $derived(
+    isPresenter ? () => controls.dispatch({ type: 'showAgain' }) : undefined,
+  );
   let sheet = $state<OpenSheet | null>(null);
 
   /** When the last lesson ended, in ms of `performance.now()`. */
@@ -84,7 +86,7 @@
 {#snippet live()}
   {#if lesson?.look === 'paper' || lesson?.look === 'sessions'}
     {@const only = lesson.look}
-    {#await import('#features/printer/ui/RoomLessonPicture.svelte') then { default: Picture }}
+    {#await import('#features/printer/ui/RoomLessonPrinterView.svelte') then { default: Picture }}
       <Picture controller={activities.printer} {only} {isWall} />
     {:catch}<p role="alert"><Text value={activities.printer.failureText} /></p>{/await}
   {:else if isWall}
@@ -93,7 +95,7 @@
       epoch={header.epoch}
       since={lessonsEndedAt}
       look={lesson?.look}
-      said={lesson ? (lesson.said ?? []) : null}
+      introducedTerms={lesson ? (lesson.introducedTerms ?? []) : null}
       isFacilitator={header.facilitator}
     />
   {:else}<LivePicture {header} {picture} look={lesson?.look} />{/if}
@@ -118,20 +120,20 @@
       Save what was signed
     </button>
   {/if}
-  {#if conducting}
+  {#if controller}
     <FreezeButton isFrozen={header.frozen} onFreeze={actions.freeze} />
     <LessonPicker {lessons} members={view.members} quiet />
     {#if isWall && !lessons.isOn}
-      <StartButtons controllers={activities.all} {view} place="wall" />
+      <ActivityStartButtons controllers={activities.all} {view} place="wall" />
     {/if}
     <ResultsButton session={screen.session} {lessons} />
     {#if lesson && !isProjected}<NotesButton {lessons} />{/if}
-    {#if lessons.isOn}<RemoteButton {header} {actions} {lead} />{/if}
-    {#if lead.desk && isConductor}
-      <ConductorButtons {lead} desk={lead.desk} />
+    {#if lessons.isOn}<RemoteButton {header} {actions} {controls} />{/if}
+    {#if controls.status && isPresenter}
+      <PresenterButtons {controls} status={controls.status} />
     {:else if lesson}
-      <button type="button" onclick={() => conducting.takeOver()}>
-        <Text value="Lead instead of {conductorName}" />
+      <button type="button" onclick={() => controller.takeOver()}>
+        <Text value="Lead instead of {presenterName}" />
       </button>
     {/if}
   {:else if !isWall}
@@ -151,7 +153,7 @@
   <LessonSlide
     view={lesson}
     actions={lessons}
-    room={{ conductorName, isConductor, isWall, self, onShowAll }}
+    room={{ presenterName, isPresenter, isWall, self, onShowAll }}
     live={header.epoch === lesson.epoch && lesson.epoch > 0 ? live : null}
     scenario={isWall || header.facilitator ? scenario : undefined}
     {corner}
@@ -176,7 +178,7 @@
 
 <!-- It would cover the picture of a result. -->
 {#if lesson && !lesson.isHidden && !['setup', 'result'].includes(lesson.phase) && !isWall}
-  <YouLead seats={view.seats} quorum={header.quorum} />
+  <NewLeaderOverlay seats={view.seats} quorum={header.quorum} />
 {/if}
 <RoomSheets {sheet} {view} seats={picture.seats} {actions} onClose={() => (sheet = null)} />
 

@@ -4,8 +4,11 @@ import { printerUi } from '#features/printer/ui/activity.ts';
 import { lessonsActivity } from '#features/workshop/activity.ts';
 import type { Activity } from '#runtime/room/activity.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
-import type { FacilitatorActions } from '#ui/panels/facilitator/orders.ts';
-import { ActivityController, type ActivityUi } from '#ui/screens/room/activity.svelte.ts';
+import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
+import {
+  ActivityController,
+  type ActivityUi,
+} from '#ui/screens/room/activity-controller.svelte.ts';
 
 const uis = {
   printer: printerUi,
@@ -28,13 +31,13 @@ export type ActivityControllers = {
   readonly [Name in keyof typeof uis]: ControllerOf<(typeof uis)[Name]>;
 } & { readonly all: readonly ActivityController[] };
 
-export function openControllers(
-  visit: RoomHandle,
-  orders: FacilitatorActions,
+export function openActivityControllers(
+  handle: RoomHandle,
+  facilitatorActions: FacilitatorActions,
 ): ActivityControllers {
   // A controller gives its UI only that UI's own config and instance. The compiler cannot follow this through a list.
   const named = Object.entries(uis as unknown as Record<string, ActivityController['ui']>).map(
-    ([name, ui]) => [name, new ActivityController(ui, visit, orders)] as const,
+    ([name, ui]) => [name, new ActivityController(ui, handle, facilitatorActions)] as const,
   );
   const all: ActivityControllers['all'] = named.map(([, controller]) => controller);
   return { ...Object.fromEntries(named), all } as ActivityControllers;

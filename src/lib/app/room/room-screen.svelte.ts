@@ -6,55 +6,58 @@ import { flushSync } from 'svelte';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { ClientCommand } from '#runtime/controls/actions.ts';
 import type { LinkFault } from '#runtime/controls/link-fault.ts';
-import { replicaViewIn } from '#ui/panels/controls/buttons.ts';
+import { replicaPanelViewInRoom } from '#ui/panels/controls/replica-buttons.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import type { SessionEvent } from '#runtime/room/session-events.ts';
-import { ownReplica } from '#runtime/room/witnesses.ts';
-import { RequestLines } from '#ui/cluster/model/story/asked.ts';
-import { botsOf } from '#ui/panels/bots/bots.ts';
-import { CommandBook } from '#ui/cluster/model/story/commands.ts';
-import type { ClusterFold } from '#ui/cluster/model/cluster-fold.ts';
-import { showInHall } from '#ui/screens/room/hall-picture.ts';
-import { HeardCluster } from '#ui/screens/room/heard-cluster.ts';
-import { forensicsIn, isUnsafe } from '#ui/cluster/lies/forensics.ts';
-import { EventBook } from '#ui/cluster/model/story/event-book.ts';
-import { doorOf } from '#ui/panels/people/door.ts';
+import { trustedClaimSource } from '#runtime/room/corroboration.ts';
+import { LeaderRequestStatus } from '#ui/cluster/model/events/leader-request-status.ts';
+import { botSeatsOf } from '#ui/panels/bots/bot-seats.ts';
+import { CommandHistory } from '#ui/cluster/model/events/command-history.ts';
+import type { ClusterTracker } from '#ui/cluster/model/cluster-tracker.ts';
+import { publishClusterToHall } from '#ui/screens/room/hall-publisher.ts';
+import { LiveCluster } from '#ui/screens/room/live-cluster.ts';
+import { sessionForensicsOf, isEpochUnsafe } from '#ui/cluster/lies/forensics.ts';
+import { EventLog } from '#ui/cluster/model/events/event-log.ts';
+import { doorViewOf } from '#ui/panels/people/door-view.ts';
 import { facilitationOf } from '#ui/cluster/status/facilitation.ts';
-import { handOf } from '#ui/panels/controls/hand/hand.ts';
+import { pendingStepsInRoom } from '#ui/panels/controls/by-hand/room-steps.ts';
 import { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
-import { Measured } from '#ui/cluster/measure/measured.ts';
-import { type FacilitatorActions, ordersOf } from '#ui/panels/facilitator/orders.ts';
-import { peopleOf } from '#ui/panels/people/people.ts';
+import { RoomMeasurements } from '#ui/cluster/measure/room-measurements.ts';
+import {
+  type FacilitatorActions,
+  facilitatorActionsOf,
+} from '#ui/panels/facilitator/facilitator-actions.ts';
+import { peopleViewOf } from '#ui/panels/people/people-view.ts';
 import type { Activity } from '#runtime/room/activity.ts';
-import type { ActivityController } from '#ui/screens/room/activity.svelte.ts';
-import { openControllers, type ActivityControllers } from './activities.ts';
-import { leadershipIn } from '#ui/panels/controls/leadership.ts';
-import { seatsOf } from '#ui/screens/room/picture.ts';
-import { whyNotStart } from '#ui/panels/epoch/choice.ts';
-import { vitalsOf } from '#ui/cluster/measure/vitals.ts';
+import type { ActivityController } from '#ui/screens/room/activity-controller.svelte.ts';
+import { openActivityControllers, type ActivityControllers } from './activities.ts';
+import { leaderActionsInRoom } from '#ui/panels/controls/leader-actions.ts';
+import { liveSeatViewsOf } from '#ui/screens/room/seat-views.ts';
+import { startDisabledReason } from '#ui/panels/epoch/epoch-choice.ts';
+import { tabHealthOf } from '#ui/cluster/measure/tab-health.ts';
 import { hallStatusOf } from '#ui/cluster/status/hall.ts';
-import { headerOf, nextEpochOf } from '#ui/cluster/status/header.ts';
+import { roomHeaderOf, nextEpochOf } from '#ui/cluster/status/room-header.ts';
 import { lobbyMembersOf } from '#ui/cluster/model/members.ts';
-import { partitionHolds } from '#ui/panels/controls/forecast.ts';
-import type { People } from '#ui/cluster/model/people-context.ts';
-import { invitationBy, invitationToHall } from '#ui/base/addresses/room-name.ts';
-import { Redraw } from '#ui/base/kit/redraw.ts';
-import { SeatFolds } from '#ui/cluster/model/seat-fold.ts';
-import { splitOf } from '#ui/screens/lobby/split.ts';
-import { storeOf } from '#ui/cluster/model/store.ts';
-import { PictureHistory } from '#ui/screens/room/history.ts';
-import { LookBack } from '#ui/cluster/time/look-back.svelte.ts';
-import { EventWriter } from '#ui/cluster/model/story/event-writer.ts';
+import { partitionHoldsText } from '#ui/panels/controls/fault-forecast.ts';
+import type { PeopleDirectory } from '#ui/cluster/model/people-context.ts';
+import { withFacilitatorName, hallInvitationUrl } from '#ui/base/addresses/invitation-params.ts';
+import { RedrawScheduler } from '#ui/base/kit/redraw-scheduler.ts';
+import { SeatTrackers } from '#ui/cluster/model/seat-tracker.ts';
+import { splitViewOf } from '#ui/screens/lobby/split-view.ts';
+import { storeViewOf } from '#ui/cluster/model/store-view.ts';
+import { PictureHistory } from '#ui/screens/room/picture-history.ts';
+import { TimeTravel } from '#ui/cluster/time/time-travel.svelte.ts';
+import { EventLogger } from '#ui/cluster/model/events/event-logger.ts';
 import type { RoomView } from '#ui/screens/room/view.ts';
 import type { SignalingView } from '#ui/cluster/status/signaling.ts';
 import { nameTag } from '#ui/cluster/model/foreign/tags.ts';
-import { filterOf, type Untagged } from '#ui/cluster/model/foreign/filter.ts';
+import { createTextFilter, type ForeignTextFilter } from '#ui/cluster/model/foreign/filter.ts';
 import type { HistoryVerdict } from '#protocols/shared/checking/linearizability/index.ts';
 import { commandSchema } from '#protocols/shared/contract/client.ts';
-import { Tagging } from '#ui/cluster/model/foreign/tagging.ts';
-import { missingFingerprints } from '#ui/cluster/model/foreign/written.ts';
+import { ForeignTextTagger } from '#ui/cluster/model/foreign/tagger.ts';
+import { missingFingerprints } from '#ui/cluster/model/foreign/hideable-texts.ts';
 import { isolated } from '#protocols/shared/contract/words.ts';
 import type { MemberPlatform } from '#runtime/platform/platform.ts';
 
@@ -64,85 +67,87 @@ const idleMs = 2_000;
 export class RoomScreen {
   /** Replaced as a whole at each publication. */
   view = $state.raw<RoomView | null>(null);
-  /** Replaces the tags of foreign text. `view` and `lookBack` have passed it; other data must pass it in a component. */
-  shown = $state.raw<Untagged>((data) => data);
+  /** Replaces the tags of foreign text. `view` and `timeTravel` have passed it; other data must pass it in a component. */
+  filterText = $state.raw<ForeignTextFilter>((data) => data);
   /** Whether this member has no seat, and wants none. */
   isSeatless = $state(false);
   /** Whether this member has pressed *Wall screen*. It survives a reload. */
   isWallChosen = $state(false);
   /** Every member by name, with or without a seat. */
-  readonly named: People = {
-    nameOf: (id) => this.shown(nameTag(id)),
+  readonly peopleDirectory: PeopleDirectory = {
+    nameOf: (id) => this.filterText(nameTag(id)),
     isSelf: (id) => id === this.session.id,
   };
-  readonly #filter: () => Untagged;
-  readonly #tagging: Tagging;
+  readonly #filter: () => ForeignTextFilter;
+  readonly #tagging: ForeignTextTagger;
   readonly #history = new PictureHistory();
-  readonly lookBack: LookBack;
+  readonly timeTravel: TimeTravel;
   readonly session: RoomSession;
   /** The facilitator's buttons. */
-  readonly orders: FacilitatorActions;
+  readonly facilitatorActions: FacilitatorActions;
   readonly lessons: RoomLessons;
   readonly activities: ActivityControllers;
-  readonly #visit: RoomHandle;
+  readonly #handle: RoomHandle;
   readonly #inviteUrl: string;
   readonly #platform: MemberPlatform;
-  readonly #book = new EventBook(
+  readonly #eventLog = new EventLog(
     () => this.#platform.clock.now(),
     () => this.#platform.clock.wallClock() - this.#platform.clock.now(),
   );
-  readonly #commands = new CommandBook();
-  readonly #eventWriter: EventWriter;
+  readonly #commands = new CommandHistory();
+  readonly #eventLogger: EventLogger;
   /** `null` before the first epoch. */
-  #heard: HeardCluster | null = null;
-  readonly #measured = new Measured();
+  #liveCluster: LiveCluster | null = null;
+  readonly #measurements = new RoomMeasurements();
   readonly #stop: (() => void)[] = [];
   #signaling: SignalingView = { state: 'none', text: '' };
   #problem = '';
   #storage = '';
-  readonly #redraw: Redraw;
+  readonly #redraw: RedrawScheduler;
 
-  constructor(visit: RoomHandle, inviteUrl: string) {
-    this.#visit = visit;
-    this.session = visit.session;
-    this.#platform = visit.session.options.platform;
+  constructor(handle: RoomHandle, inviteUrl: string) {
+    this.#handle = handle;
+    this.session = handle.session;
+    this.#platform = handle.session.options.platform;
     this.#inviteUrl = inviteUrl;
-    this.isWallChosen = this.#platform.tabStorage.get(this.#wallNote) !== null;
-    this.lookBack = new LookBack({
-      run: () => this.shown(this.#history.run),
-      tell: (order) => this.session.router.broadcast(order),
+    this.isWallChosen = this.#platform.tabStorage.get(this.#wallKey) !== null;
+    this.timeTravel = new TimeTravel({
+      run: () => this.filterText(this.#history.run),
+      broadcast: (order) => this.session.router.broadcast(order),
       pageClock: this.#platform.clock,
     });
     const { moderation } = this.session;
-    this.#filter = filterOf(moderation);
-    this.#tagging = new Tagging(moderation);
-    moderation.writers.load(this.#platform.tabStorage, this.#writersNote);
-    this.orders = ordersOf(visit, (problem) => this.setProblem(problem));
-    this.#eventWriter = new EventWriter(
-      this.#book,
+    this.#filter = createTextFilter(moderation);
+    this.#tagging = new ForeignTextTagger(moderation);
+    moderation.writers.load(this.#platform.tabStorage, this.#writersKey);
+    this.facilitatorActions = facilitatorActionsOf(handle, (problem) => this.setProblem(problem));
+    this.#eventLogger = new EventLogger(
+      this.#eventLog,
       nameTag,
-      (id) => this.session.run?.witness(id) ?? ownReplica,
+      (id) => this.session.run?.claimSource(id) ?? trustedClaimSource,
     );
     this.#stop.push(
-      this.session.listen((news) => this.#onSessionEvent(this.#tagging.news(news, this.session))),
+      this.session.listen((event) =>
+        this.#onSessionEvent(this.#tagging.event(event, this.session)),
+      ),
     );
-    this.#stop.push(visit.door.onChange(() => this.#redraw.soon()));
-    this.#stop.push(visit.hall.listen(({ type }) => type === 'changed' && this.#redraw.soon()));
-    this.#redraw = new Redraw(
+    this.#stop.push(handle.door.onChange(() => this.#redraw.soon()));
+    this.#stop.push(handle.hall.listen(({ type }) => type === 'changed' && this.#redraw.soon()));
+    this.#redraw = new RedrawScheduler(
       this.#platform,
       () => this.#publish(),
-      () => !this.#isCalm(this.#picture()),
+      () => !this.#isIdle(this.#picture()),
       idleMs,
     );
-    this.activities = openControllers(visit, this.orders);
-    this.lessons = new RoomLessons(visit, this, (id) => isolated(moderation.nameOf(id)));
+    this.activities = openActivityControllers(handle, this.facilitatorActions);
+    this.lessons = new RoomLessons(handle, this, (id) => isolated(moderation.nameOf(id)));
     if (this.session.run) this.#begin(this.session.run);
     this.session.reporter.forget();
     this.#stop.push(
-      showInHall(visit, () => ({
+      publishClusterToHall(handle, () => ({
         ...this.#filter()(this.#picture()),
         activityScene: this.runningActivity('room')?.instance?.hallScene?.() ?? null,
-        people: this.named,
+        people: this.peopleDirectory,
       })),
     );
     this.#redraw.soon();
@@ -151,7 +156,7 @@ export class RoomScreen {
   close(): void {
     for (const stop of this.#stop) stop();
     this.#redraw.close();
-    this.lookBack.close();
+    this.timeTravel.close();
     this.lessons.close();
     for (const controller of this.activities.all) controller.close();
   }
@@ -162,8 +167,8 @@ export class RoomScreen {
     return all.find(({ ui, config }) => ui.activity.scope === scope && config !== null) ?? null;
   }
 
-  show(shown: boolean): void {
-    this.#redraw.show(shown);
+  show(isShown: boolean): void {
+    this.#redraw.show(isShown);
   }
 
   /** The member gives up its wish for a seat. */
@@ -175,8 +180,8 @@ export class RoomScreen {
 
   setWallChosen(isChosen: boolean): void {
     this.isWallChosen = isChosen;
-    if (isChosen) this.#platform.tabStorage.set(this.#wallNote, '');
-    else this.#platform.tabStorage.drop(this.#wallNote);
+    if (isChosen) this.#platform.tabStorage.set(this.#wallKey, '');
+    else this.#platform.tabStorage.drop(this.#wallKey);
   }
 
   setSignaling(signaling: SignalingView): void {
@@ -197,11 +202,11 @@ export class RoomScreen {
 
   /** Checks whether one order explains what all clients saw. `local`: includes reads by `local`. */
   startLinearizabilityCheck(local: boolean): void {
-    const told = () => this.#redraw.soon();
+    const onProgress = () => this.#redraw.soon();
     const tagged = (verdict: HistoryVerdict) => this.#tagging.verdict(verdict, this.session.id);
-    void this.#measured.startLinearizabilityCheck(this.session.linearizability, {
+    void this.#measurements.startLinearizabilityCheck(this.session.linearizability, {
       local,
-      told,
+      onProgress,
       name: nameTag,
       tagged,
     });
@@ -216,62 +221,62 @@ export class RoomScreen {
   }
 
   #onLinkSet({ peer, cut }: LinkFault): void {
-    if (!cut && this.session.mesh.faultOf(peer).cut) this.#problem = partitionHolds;
+    if (!cut && this.session.mesh.faultOf(peer).cut) this.#problem = partitionHoldsText;
     this.#redraw.now();
   }
 
-  #onSessionEvent(news: SessionEvent): void {
-    switch (news.type) {
+  #onSessionEvent(event: SessionEvent): void {
+    switch (event.type) {
       case 'steps':
       case 'machine':
       case 'faults':
       case 'store': {
         const now = this.#platform.clock.now();
         // The next regular drawing shows a heartbeat, unless other updates may have waited for it.
-        if (!this.#heard?.hear(news, now)) return;
+        if (!this.#liveCluster?.receive(event, now)) return;
         this.#advance(now);
         break;
       }
       case 'roomConfig': {
-        const loss = this.#eventWriter.lostEpoch(news);
+        const loss = this.#eventLogger.lostEpoch(event);
         if (loss !== '') this.#problem = loss;
-        this.#eventWriter.roomConfig(news);
+        this.#eventLogger.roomConfig(event);
         break;
       }
       case 'epoch':
         // Show the rest of the previous epoch without waiting for more.
         this.#advance(Infinity);
-        this.#begin(news.run);
+        this.#begin(event.run);
         this.#commands.forgetWaiting();
         this.session.moderation.writers.save(
           this.#platform.tabStorage,
-          this.#writersNote,
+          this.#writersKey,
           this.session.id,
         );
         this.#keepPartsHidden();
         break;
       case 'linkSet':
-        return this.#onLinkSet(news.fault);
+        return this.#onLinkSet(event.fault);
       case 'sent':
-        this.#onSent(news.id, news.command);
+        this.#onSent(event.id, event.command);
         break;
       case 'settled':
-        this.#commands.answered(news, this.#platform.clock.now());
+        this.#commands.answered(event, this.#platform.clock.now());
         break;
       case 'declared':
-        if (news.declaration.behaviours.length > 0) this.#cluster?.forks.distrust(news.from);
-        this.#eventWriter.forensics(news);
+        if (event.declaration.behaviours.length > 0) this.#cluster?.forks.distrust(event.from);
+        this.#eventLogger.forensics(event);
         break;
       case 'convicted':
       case 'doubt':
       case 'forked':
-        this.#eventWriter.forensics(news);
+        this.#eventLogger.forensics(event);
         break;
       case 'lookBack':
-        this.lookBack.follow(news);
+        this.timeTravel.follow(event);
         break;
       case 'link':
-        this.#eventWriter.link(news.status);
+        this.#eventLogger.link(event.status);
         break;
       case 'watched':
         return;
@@ -283,47 +288,47 @@ export class RoomScreen {
   #keepPartsHidden(): void {
     if (!this.session.isFacilitator) return;
     const missing = missingFingerprints(this.session.moderation);
-    if (missing.length > 0) void this.orders.hide(missing, true);
+    if (missing.length > 0) void this.facilitatorActions.hide(missing, true);
   }
 
   #begin(run: EpochRun): void {
     const { setting, genesis } = run;
     const isOurs = (id: MemberId): boolean =>
-      [this.session, ...this.#visit.bots.sessions].some((session) => session.id === id);
-    const asked = new RequestLines(isOurs, nameTag);
-    this.#heard = new HeardCluster(run, {
+      [this.session, ...this.#handle.bots.sessions].some((session) => session.id === id);
+    const requestStatus = new LeaderRequestStatus(isOurs, nameTag);
+    this.#liveCluster = new LiveCluster(run, {
       self: this.session.id,
-      eventWriter: this.#eventWriter,
-      asked,
+      eventLogger: this.#eventLogger,
+      requestStatus,
     });
-    this.#heard.fold.proposals.keepIn(
+    this.#liveCluster.tracker.proposals.persistIn(
       this.#platform.tabStorage,
       `synod-proposals/${this.session.id}/${genesis.epoch}`,
     );
-    this.#measured.begin(setting);
-    this.#eventWriter.newEpoch(genesis);
+    this.#measurements.begin(setting);
+    this.#eventLogger.newEpoch(genesis);
   }
 
   /** Takes everything that can be shown at `now`. */
   #advance(now: number): void {
     this.#forgetRemoved();
-    this.#heard?.advance(now, this.#platform.clock.now());
-    this.#cluster?.lookForFork(isUnsafe(this.session));
-    this.#commands.settle(this.#eventWriter.committed, now, this.#heard?.patienceMs ?? 0);
+    this.#liveCluster?.advance(now, this.#platform.clock.now());
+    this.#cluster?.checkForFork(isEpochUnsafe(this.session));
+    this.#commands.settle(this.#eventLogger.committed, now, this.#liveCluster?.patienceMs ?? 0);
   }
 
   /** Deletes what removed members have reported, in the past too (T4). */
   #forgetRemoved(): void {
     const { removed } = this.session.door;
-    this.#heard?.readmitExcept(removed);
+    this.#liveCluster?.readmitExcept(removed);
     for (const id of removed) {
-      if (this.#heard?.remove(id)) this.#history.forget(id);
+      if (this.#liveCluster?.remove(id)) this.#history.forget(id);
     }
   }
 
   /** Whether nothing in `view` changes without an event: no time counts up, and no timer runs down. */
-  #isCalm({ seats }: RoomView): boolean {
-    const isLive = this.lookBack.picture === null;
+  #isIdle({ seats }: RoomView): boolean {
+    const isLive = this.timeTravel.picture === null;
     return (
       isLive &&
       seats.length > 0 &&
@@ -332,11 +337,11 @@ export class RoomScreen {
   }
 
   #publish(): void {
-    this.shown = this.#filter();
-    this.view = this.shown(this.#picture());
+    this.filterText = this.#filter();
+    this.view = this.filterText(this.#picture());
     const { members, header } = this.view;
     this.isSeatless = !header.seated && members.some(({ mine, wantsSeat }) => mine && !wantsSeat);
-    this.lookBack.publish();
+    this.timeTravel.publish();
     // So that the cost of a drawing includes the page's work.
     flushSync();
   }
@@ -346,65 +351,69 @@ export class RoomScreen {
     const { session } = this;
     const now = this.#platform.clock.now();
     this.#advance(now);
-    const folds = this.#folds;
-    const seats = seatsOf(session, folds, now, this.#cluster?.forks.found);
-    const { facilitator, group, bots } = this.#visit;
+    const seatTrackers = this.#seatTrackers;
+    const seats = liveSeatViewsOf(session, seatTrackers, now, this.#cluster?.forks.found);
+    const { facilitator, group, bots } = this.#handle;
     const mayOrder = facilitator.isOpen;
     const signaling = this.#signaling;
     const problem = this.#problem;
-    const facilitation = facilitationOf(this.#visit);
-    const nextEpoch = nextEpochOf(this.#visit);
+    const facilitation = facilitationOf(this.#handle);
+    const nextEpoch = nextEpochOf(this.#handle);
     const context = { signaling, problem, mayOrder, group, facilitation, nextEpoch };
-    const known = headerOf(session, seats, context);
-    const url = session.door.hall ? invitationToHall(this.#inviteUrl) : this.#inviteUrl;
-    const inviteUrl = invitationBy(url, this.#filter()(known.facilitatorName));
+    const known = roomHeaderOf(session, seats, context);
+    const url = session.door.hall ? hallInvitationUrl(this.#inviteUrl) : this.#inviteUrl;
+    const inviteUrl = withFacilitatorName(url, this.#filter()(known.facilitatorName));
     const header = { ...known, inviteUrl, tabUrl: this.#inviteUrl.replace(/^[^#]*/, '') };
-    const forensics = forensicsIn(session, this.#cluster?.proposals);
+    const forensics = sessionForensicsOf(session, this.#cluster?.proposals);
     const liar = forensics?.liar ?? null;
-    const hall = hallStatusOf(this.#visit);
+    const hall = hallStatusOf(this.#handle);
     const view = {
       header,
       hall,
       seats,
       flights: this.#cluster?.flights.at(now) ?? [],
-      events: this.#book.lines,
+      events: this.#eventLog.lines,
       steps: this.#cluster?.steps ?? null,
       commands: this.#commands.lines,
-      store: storeOf(session, this.#cluster?.store ?? null),
-      hand: handOf(session, this.#commands.lines),
-      replica: replicaViewIn(session, folds.of(session.id), { header, seats, liar }),
-      leadership: leadershipIn(session, seats),
-      asked: this.#cluster?.asked.text ?? '',
-      faults: folds.of(session.id).faults,
+      store: storeViewOf(session, this.#cluster?.store ?? null),
+      pendingSteps: pendingStepsInRoom(session, this.#commands.lines),
+      replica: replicaPanelViewInRoom(session, seatTrackers.of(session.id), {
+        header,
+        seats,
+        liar,
+      }),
+      leadership: leaderActionsInRoom(session, seats),
+      requestStatus: this.#cluster?.requestStatus.text ?? '',
+      faults: seatTrackers.of(session.id).faults,
       members: lobbyMembersOf(session),
-      people: peopleOf(session),
-      counts: this.#measured.counts(folds, seats.length, now),
-      linearizability: this.#measured.linearizability,
+      people: peopleViewOf(session),
+      counts: this.#measurements.counts(seatTrackers, seats.length, now),
+      linearizability: this.#measurements.linearizability,
       forensics,
       files: session.files.state,
-      vitals: vitalsOf(session, folds, this.#storage),
-      startDisabledBecause: whyNotStart(session, hall),
-      door: doorOf(this.#visit),
-      split: splitOf(session, this.#signaling),
-      ...botsOf(session, seats, mayOrder ? bots : null),
+      vitals: tabHealthOf(session, seatTrackers, this.#storage),
+      startDisabledBecause: startDisabledReason(session, hall),
+      door: doorViewOf(this.#handle),
+      split: splitViewOf(session, this.#signaling),
+      ...botSeatsOf(session, seats, mayOrder ? bots : null),
     };
-    this.#history.keep(view, now, folds.sent);
+    this.#history.keep(view, now, seatTrackers.sent);
     return view;
   }
 
-  get #cluster(): ClusterFold | undefined {
-    return this.#heard?.fold;
+  get #cluster(): ClusterTracker | undefined {
+    return this.#liveCluster?.tracker;
   }
 
-  get #folds(): SeatFolds {
-    return this.#cluster?.seats ?? new SeatFolds();
+  get #seatTrackers(): SeatTrackers {
+    return this.#cluster?.seats ?? new SeatTrackers();
   }
 
-  get #wallNote(): string {
+  get #wallKey(): string {
     return `synod-wall/${this.session.id}`;
   }
 
-  get #writersNote(): string {
+  get #writersKey(): string {
     return `synod-writers/${this.session.options.code}/${this.session.id}`;
   }
 }

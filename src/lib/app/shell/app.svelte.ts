@@ -1,10 +1,10 @@
 /** What this tab shows: a page outside any room, an entry under way, a room, or a sentence that says what to do. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { parseCode, type SignalingError } from '#signaling/rules/messages.ts';
-import { keepVersion, peersOf } from '#runtime/room/entry/room-record.ts';
-import type { EntryEvent } from '#runtime/room/entry/hall-entry.ts';
+import { parseRoomCode, type SignalingError } from '#signaling/rules/messages.ts';
+import { saveBuildVersion, loadPeerServerConfig } from '#runtime/room/entry/room-record.ts';
+import type { RoomConnectionEvent } from '#runtime/room/entry/hall-entry.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
-import type { PeerPlace } from '#runtime/room/entry/rendezvous.ts';
+import type { PeerServerConfig } from '#runtime/room/entry/rendezvous.ts';
 import type { Invitation } from '#runtime/room/invitations.ts';
 import {
   createSeat,
@@ -12,12 +12,12 @@ import {
   openSeat,
   resumeSeat,
   seatVersionProblem,
-  wipe,
+  wipeSeat,
   type Seat,
   type SeatOutcome,
 } from '#runtime/room/seats/seats.ts';
 import { nextDeviceName } from '#runtime/room/moderation/second-device.ts';
-import { askHolder, onAskedFor } from '#runtime/room/seats/handover.ts';
+import { requestHandover, onHandoverRequest } from '#runtime/room/seats/handover.ts';
 import type { SignalingState } from '#runtime/room/entry/signaling-client.ts';
 import { RoomConnection } from '#runtime/room/entry/room-connection.ts';
 import type { TabState } from '#runtime/tab/lifecycle.ts';
@@ -25,50 +25,58 @@ import { skipOfflineCopy } from '#runtime/version/offline-copy.ts';
 import { dropSeatOfTab, seatOfTab, setSeatOfTab } from '#runtime/tab/storage/seat-index.ts';
 import {
   inviteUrl,
-  linkTo,
+  roomLinkOf,
   rendezvousFor,
   roomHash,
   type RoomLink,
 } from '#ui/base/addresses/addresses.ts';
-import { leadsToHall } from '#ui/base/addresses/room-name.ts';
-import { hallSchemas, type HallView } from '#features/workshop/lessons/public-view.ts';
-import { seatFitting, seatNamed, seatOffers, seatOfRemote, seatToWatch } from './browser-seats.ts';
-import { FormerRoom } from './former-room.ts';
-import { setLastName } from '#ui/screens/entry/last-name.ts';
-import { needsNetwork, RendezvousChoice } from './rendezvous-choice.svelte.ts';
+import { isHallInvitation } from '#ui/base/addresses/invitation-params.ts';
+import { hallContentSchemas, type HallView } from '#features/workshop/lessons/public-view.ts';
 import {
-  troubleOfRefusal,
-  troubleOfSeat,
-  whyNoSeats,
-  type TabPlace,
+  ensureSeatMatchesLink,
+  openSeatByName,
+  listSeatOffers,
+  openRemoteSeat,
+  openWatcherSeat,
+} from './browser-seats.ts';
+import { AbandonedRoom } from './abandoned-room.ts';
+import { saveLastUsedName } from '#ui/screens/entry/last-used-name.ts';
+import { needsNetworkText, RendezvousChoice } from './rendezvous-choice.svelte.ts';
+import {
+  noticeForRefusal,
+  noticeForSeatFailure,
+  storageProblemText,
+  type TabLocation,
   type PageProblem,
-} from './place.ts';
+} from './tab-location.ts';
 import type { RoomScreen } from '#app/room/room-screen.svelte.ts';
-import { TabLife } from './tab-life.svelte.ts';
-import { TabScreens } from './tab-screens.svelte.ts';
-import { signalingView, waitingNumber } from '#ui/cluster/status/signaling.ts';
-import type { SeatOfferView } from '#ui/base/kit/words/notices.ts';
+import { TabLifecycle } from './tab-lifecycle.svelte.ts';
+import { TabScreens } from '#app/room/tab-screens.svelte.ts';
+import { signalingView, applicantNumberOf } from '#ui/cluster/status/signaling.ts';
+import type { SeatOfferView } from '#ui/base/kit/text/notices.ts';
 import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
 import type { MemberPlatform, PagePlatform } from '#runtime/platform/platform.ts';
-import type { Standing } from '#ui/base/upgrade/words.ts';
-import { SerialQueue } from '#runtime/tab/serial.ts';
+import type { RoomVersionStatus } from '#ui/base/upgrade/upgrade-notes.ts';
+import { SerialQueue } from '#runtime/tab/serial-queue.ts';
 
 const notLoaded = 'The room did not load. Check your network, and reload this page.';
 
 /** `invitation` is the part of the room's link from `#` on. */
 type OnOpen = (screen: RoomScreen, invitation: string) => void;
 
-type MemberCode = typeof import('./member-code.ts') & { readonly platform: MemberPlatform };
+type MemberCode = typeof import('#app/room/member-modules.ts') & {
+  readonly platform: MemberPlatform;
+};
 
-export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
+export class App<Code extends MemberCode = typeof import('#app/room/member-bundle.ts')> {
   readonly platform: PagePlatform;
-  place = $state.raw<TabPlace>({ at: 'home' });
+  place = $state.raw<TabLocation>({ at: 'home' });
   readonly screens = new TabScreens();
   /** `null` until {@link loadMembers} has loaded it. */
   memberCode = $state.raw<Code | null>(null);
   signaling = $state.raw<SignalingState>({ state: 'closed' });
   seatOffers = $state.raw<readonly SeatOfferView[]>([]);
-  /** Why a seat of this browser is not among {@link seatOffers}; empty if none has another version. */
+  /** Why a seat of this browser is not among {@link listSeatOffers}; empty if none has another version. */
   seatVersionProblem = $state('');
   problem = $state('');
   busy = $state(false);
@@ -76,19 +84,19 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
   /** Called after entering a room, with its code and its address within the page. */
   onEntered: (code: string, hash: string) => void = () => undefined;
   /** Called with what the note about upgrades depends on; `null` outside a room. */
-  onStanding: (standing: Standing | null) => void = () => undefined;
+  onStanding: (standing: RoomVersionStatus | null) => void = () => undefined;
 
   readonly #importMembers: () => Promise<Code>;
   /** People press twice, or go back while a seat opens. So entering and leaving run one at a time. */
-  readonly #moves = new SerialQueue();
+  readonly #transitions = new SerialQueue();
   /** Calls of {@link goHome} that wait for their turn. The address has left the room already. */
-  #waysHome = 0;
+  #pendingHomeCalls = 0;
   #session: RoomConnection<HallView> | null = null;
   #seat: Seat | null = null;
   /** The seat of the tab that this one was duplicated from. */
-  #copied: MemberId | null = null;
-  #visit: RoomHandle | null = null;
-  #former: FormerRoom | null = null;
+  #duplicatedSeat: MemberId | null = null;
+  #handle: RoomHandle | null = null;
+  #abandoned: AbandonedRoom | null = null;
   /** The last link that this tab followed. It still counts after the page has asked for a name. */
   #link: RoomLink | null = null;
   #onOpen: OnOpen | null = null;
@@ -97,13 +105,13 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
   #stopListening: () => void = () => undefined;
 
   /** The lifecycle of this tab. */
-  readonly life: TabLife;
+  readonly lifecycle: TabLifecycle;
 
   constructor(platform: PagePlatform, importMembers: () => Promise<Code>) {
     this.platform = platform;
     this.#importMembers = importMembers;
     this.rendezvous = new RendezvousChoice(platform);
-    this.life = new TabLife(platform, {
+    this.lifecycle = new TabLifecycle(platform, {
       session: () => this.#session?.side ?? null,
       enterAgain: () => void this.#enterAgain(),
     });
@@ -111,7 +119,7 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
 
   /** The visible screen. */
   get screen(): RoomScreen | null {
-    return this.screens.shown;
+    return this.screens.current;
   }
 
   /** Loads the code of members, ahead of its use if possible. Resolves to `null` if that fails. */
@@ -121,17 +129,17 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
 
   /** Leaves the room this tab is in, if any, and looks for the seats of this browser. */
   async goHome(): Promise<void> {
-    this.#waysHome++;
-    await this.#moves.run(async () => {
-      this.#waysHome--;
+    this.#pendingHomeCalls++;
+    await this.#transitions.run(async () => {
+      this.#pendingHomeCalls--;
       this.#leave('it left the room');
       this.place = { at: 'home' };
       this.#link = null;
       this.rendezvous.reset();
     });
-    this.seatOffers = await seatOffers(this.platform);
-    this.problem = (await whyNoSeats(this.platform)) || this.problem;
-    if (!(await this.rendezvous.isReachable())) this.problem ||= needsNetwork;
+    this.seatOffers = await listSeatOffers(this.platform);
+    this.problem = (await storageProblemText(this.platform)) || this.problem;
+    if (!(await this.rendezvous.isReachable())) this.problem ||= needsNetworkText;
     this.seatVersionProblem = await seatVersionProblem(this.platform);
   }
 
@@ -142,21 +150,24 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
    */
   startRoom(name: string, onOpen: OnOpen | null = null): Promise<void> {
     return this.#enterFromOutside(async () => {
-      if (!(await this.#canMeet())) return;
+      if (!(await this.#checkRendezvous())) return;
       this.#onOpen = onOpen;
-      await this.#sit(await createSeat(this.platform, { room: '', name, role: 'facilitator' }));
+      await this.#enterWithSeat(
+        await createSeat(this.platform, { room: '', name, role: 'facilitator' }),
+      );
     });
   }
 
   /** Enters the room of a code. Returns to this browser's seat of that name, if it is free. */
   async join(typed: string, name: string): Promise<void> {
-    const code = parseCode(typed);
+    const code = parseRoomCode(typed);
     if (!code) {
       this.problem = 'A room code has six letters and digits, like K7PQ2X. Check it and try again.';
       return;
     }
     await this.#enterFromOutside(async () => {
-      if (await this.#canMeet()) await this.#sit(await seatNamed(this.platform, code, name));
+      if (await this.#checkRendezvous())
+        await this.#enterWithSeat(await openSeatByName(this.platform, code, name));
     });
   }
 
@@ -164,31 +175,32 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
    * Enters a room by its link: with this tab's seat, else one of this browser's, else after asking for a name.
    * `peers`: the PeerServer in the link; `null`: the one the seat used before, or the page's own server.
    */
-  arrive(link: RoomLink, meets: PeerPlace | null): Promise<void> {
-    return this.#moves.run(() => this.#arrive(link, meets));
+  arrive(link: RoomLink, peers: PeerServerConfig | null): Promise<void> {
+    return this.#transitions.run(() => this.#arrive(link, peers));
   }
 
-  async #arrive(link: RoomLink, meets: PeerPlace | null): Promise<void> {
+  async #arrive(link: RoomLink, peers: PeerServerConfig | null): Promise<void> {
     const { code } = link;
     if (this.#isIn(link)) return;
     if (await this.#session?.choose(code)) return;
     this.#link = link;
-    this.rendezvous.place = meets;
-    if (this.rendezvous.problem !== null) return this.#trouble('problem', this.rendezvous.problem);
+    this.rendezvous.place = peers;
+    if (this.rendezvous.problem !== null)
+      return this.#showNotice('problem', this.rendezvous.problem);
     this.#leave('it went to another room');
     this.place = { at: 'entering' };
     const id = seatOfTab(this.platform, code);
     const resumed = await resumeSeat(this.platform, code);
-    if (resumed.ok) return this.#sit(resumed);
-    if (resumed.why === 'held') this.#copied = id;
+    if (resumed.ok) return this.#enterWithSeat(resumed);
+    if (resumed.why === 'held') this.#duplicatedSeat = id;
     if (resumed.why !== 'none')
-      return this.#trouble(...(await troubleOfSeat(this.platform, resumed)));
+      return this.#showNotice(...(await noticeForSeatFailure(this.platform, resumed)));
     // It loads while the person types a name.
-    if (!leadsToHall(this.platform.href())) void this.loadMembers();
-    this.seatOffers = await seatOffers(this.platform, code);
-    if (this.seatOffers.length > 0) return this.#trouble('seatOffers');
+    if (!isHallInvitation(this.platform.href())) void this.loadMembers();
+    this.seatOffers = await listSeatOffers(this.platform, code);
+    if (this.seatOffers.length > 0) return this.#showNotice('seatOffers');
     this.place = { at: 'name', code };
-    this.problem = (await whyNoSeats(this.platform)) || this.problem;
+    this.problem = (await storageProblemText(this.platform)) || this.problem;
   }
 
   /** Enters with the name that was just refused as taken, and a number after it. */
@@ -200,7 +212,7 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
   resume(id: MemberId): Promise<void> {
     return this.#enterFromOutside(async () => {
       this.rendezvous.place = null;
-      await this.#sit(await openSeat(this.platform, id));
+      await this.#enterWithSeat(await openSeat(this.platform, id));
     });
   }
 
@@ -208,9 +220,9 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
   takeOver(link: RoomLink): Promise<void> {
     return this.#enterFromOutside(async () => {
       this.place = { at: 'entering' };
-      if (this.#copied) {
-        await askHolder(this.platform, this.#copied, 'let go');
-        setSeatOfTab(this.platform, link.code, this.#copied);
+      if (this.#duplicatedSeat) {
+        await requestHandover(this.platform, this.#duplicatedSeat, 'let go');
+        setSeatOfTab(this.platform, link.code, this.#duplicatedSeat);
       }
       await this.#arrive(link, this.rendezvous.place);
     });
@@ -218,8 +230,8 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
 
   /** Two replicas with one key. Both run in the tab that holds the seat, since a link has one member at each end. */
   async beTwin(): Promise<void> {
-    if (this.#copied) await askHolder(this.platform, this.#copied, 'twin');
-    this.#trouble('twin');
+    if (this.#duplicatedSeat) await requestHandover(this.platform, this.#duplicatedSeat, 'twin');
+    this.#showNotice('twin');
   }
 
   /** Asks for a name, to give this tab a new seat instead of an existing one. */
@@ -228,29 +240,29 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
   }
 
   /** Enters a room without asking anything and without a seat in the cluster: as a screen for everybody, or as a remote. */
-  watch(link: RoomLink, meets: PeerPlace | null, isRemote = false): Promise<void> {
-    return this.#moves.run(async () => {
+  watch(link: RoomLink, peers: PeerServerConfig | null, isRemote = false): Promise<void> {
+    return this.#transitions.run(async () => {
       if (this.#isIn(link)) return;
       this.#link = link;
-      this.rendezvous.place = meets;
+      this.rendezvous.place = peers;
       this.#leave('it went to another room');
       this.place = { at: 'entering' };
-      const seatOf = isRemote ? seatOfRemote : seatToWatch;
-      await this.#sit(await seatOf(this.platform, link.code), 'to watch');
+      const seatOf = isRemote ? openRemoteSeat : openWatcherSeat;
+      await this.#enterWithSeat(await seatOf(this.platform, link.code), 'to watch');
     });
   }
 
   /** Leaves a room whose facilitators are gone for a new one, and invites its people. */
   async openNewRoom(): Promise<void> {
     const session = this.#session;
-    const visit = this.#visit;
-    if (!session || !visit) return;
+    const handle = this.#handle;
+    if (!session || !handle) return;
     this.#session = null;
     this.#leave('it went to another room');
-    this.#former = new FormerRoom(session, visit);
+    this.#abandoned = new AbandonedRoom(session, handle);
     this.#link = null;
     this.place = { at: 'entering' };
-    await this.startRoom(visit.session.options.seat.name);
+    await this.startRoom(handle.session.options.seat.name);
   }
 
   /** Leaves a room whose facilitators are gone for the room of `invitation`, with the same name. */
@@ -259,8 +271,8 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
       this.#leave('it went to another room');
       this.place = { at: 'entering' };
       this.#link = invitation;
-      const seat = await seatNamed(this.platform, invitation.code, session.options.seat.name);
-      await this.#sit(seat, session.presence.wantsSeat ? 'as usual' : 'to watch');
+      const seat = await openSeatByName(this.platform, invitation.code, session.options.seat.name);
+      await this.#enterWithSeat(seat, session.presence.wantsSeat ? 'as usual' : 'to watch');
     });
   }
 
@@ -269,77 +281,78 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
     return this.#moveFromRoom(async ({ code, session, home }) => {
       // The founder's key runs the room. Otherwise a deputy could destroy it with a lesson.
       if (session.founder === session.id) return;
-      this.#link = linkTo(home ?? { code, session });
+      this.#link = roomLinkOf(home ?? { code, session });
       await session.forensics.loseDisk();
       this.#leave('its disk was wiped');
       this.place = { at: 'entering' };
-      const wiped = await wipe(this.platform, session.options.seat);
+      const wiped = await wipeSeat(this.platform, session.options.seat);
       if (wiped.ok && wiped.seat.room !== code)
         await this.memberCode?.chooseGroup(wiped.seat, code);
-      await this.#sit(wiped, 'came back wiped');
+      await this.#enterWithSeat(wiped, 'came back wiped');
     });
   }
 
   /** Runs `enter`, unless an earlier press has led into a room. */
   #enterFromOutside(enter: () => Promise<void>): Promise<void> {
     this.busy = true;
-    return this.#moves.run(async () => {
+    return this.#transitions.run(async () => {
       if (!this.#session) await enter();
-      else if (this.#here) this.busy = false;
+      else if (this.#currentRoom) this.busy = false;
     });
   }
 
   /** Runs `move`, unless an earlier press has led out of the room that this tab is in now. */
-  #moveFromRoom(move: (visit: RoomHandle) => Promise<void>): Promise<void> {
-    const visit = this.#visit;
-    return this.#moves.run(async () => {
-      if (visit && visit === this.#visit) await move(visit);
+  #moveFromRoom(move: (handle: RoomHandle) => Promise<void>): Promise<void> {
+    const handle = this.#handle;
+    return this.#transitions.run(async () => {
+      if (handle && handle === this.#handle) await move(handle);
     });
   }
 
   /** The room that this tab is in, as a member or in the hall. In a group, that is the big room. */
-  get #here(): RoomLink | null {
-    if (this.place.at === 'hall') return this.place.visit;
-    return this.#visit && linkTo(this.#visit.home ?? this.#visit);
+  get #currentRoom(): RoomLink | null {
+    if (this.place.at === 'hall') return this.place.handle;
+    return this.#handle && roomLinkOf(this.#handle.home ?? this.#handle);
   }
 
   #isIn({ code, founder }: RoomLink): boolean {
-    const here = this.#here;
-    return here?.code === code && (founder ?? here.founder) === here.founder;
+    const currentRoom = this.#currentRoom;
+    return currentRoom?.code === code && (founder ?? currentRoom.founder) === currentRoom.founder;
   }
 
   /** Whether the chosen signaling server can be used. If not, the tab shows why, and is no longer busy. */
-  async #canMeet(): Promise<boolean> {
+  async #checkRendezvous(): Promise<boolean> {
     const isReachable = await this.rendezvous.isReachable();
-    this.problem = this.rendezvous.problem ?? (isReachable ? '' : needsNetwork);
+    this.problem = this.rendezvous.problem ?? (isReachable ? '' : needsNetworkText);
     this.busy = this.problem === '';
     return this.busy;
   }
 
-  async #sit(
+  async #enterWithSeat(
     found: SeatOutcome,
     how: 'as usual' | 'came back wiped' | 'to watch' = 'as usual',
   ): Promise<void> {
     this.problem = '';
-    const outcome = await seatFitting(this.platform, this.#link, found);
-    if (!outcome.ok) return this.#trouble(...(await troubleOfSeat(this.platform, outcome)));
+    const outcome = await ensureSeatMatchesLink(this.platform, this.#link, found);
+    if (!outcome.ok)
+      return this.#showNotice(...(await noticeForSeatFailure(this.platform, outcome)));
     this.#seat = outcome.seat;
-    if (how !== 'to watch') setLastName(this.platform.browserStorage, outcome.seat.name);
+    if (how !== 'to watch') saveLastUsedName(this.platform.browserStorage, outcome.seat.name);
     outcome.seat.onGone(() => void this.#enterAgain());
-    this.#stopListening = onAskedFor(this.platform, outcome.seat.id, (request) => {
+    this.#stopListening = onHandoverRequest(this.platform, outcome.seat.id, (request) => {
       if (request === 'twin') return this.screen?.session.forensics.beTwins();
       this.#leave('its seat moved to another tab');
       dropSeatOfTab(this.platform, outcome.seat.id);
-      this.#trouble('moved');
+      this.#showNotice('moved');
     });
     const { seat } = outcome;
-    this.#isUpgraded = await keepVersion(seat);
-    const place = await peersOf(seat);
+    this.#isUpgraded = await saveBuildVersion(seat);
+    const place = await loadPeerServerConfig(seat);
     this.rendezvous.place ??= place;
-    const meets = rendezvousFor(this.platform, this.rendezvous.place);
-    if (!meets.ok) return this.#trouble('problem', meets.error);
-    const { rendezvous } = meets;
-    const tab = (): TabState => this.life.tab;
+    const peers = rendezvousFor(this.platform, this.rendezvous.place);
+    if (!peers.ok) return this.#showNotice('problem', peers.error);
+    const { rendezvous } = peers;
+    const tab = (): TabState => this.lifecycle.tab;
     const wantsSeat = how !== 'to watch';
     const cameBackWiped = how === 'came back wiped';
     const founder = this.#link?.code === seat.room ? this.#link.founder : null;
@@ -350,69 +363,69 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
       rendezvous,
       wantsSeat,
       cameBackWiped,
-      hallSchemas,
+      hallSchemas: hallContentSchemas,
       tab,
     };
-    const expectsHall = leadsToHall(this.platform.href());
+    const expectsHall = isHallInvitation(this.platform.href());
     const draft = () => this.memberCode?.studentDraft() ?? null;
     const loadMembers = async () => {
       const code = await this.loadMembers();
-      if (!code && session === this.#session) this.#trouble('problem', notLoaded);
+      if (!code && session === this.#session) this.#showNotice('problem', notLoaded);
       return code;
     };
     const session: RoomConnection<HallView> = new RoomConnection(
       { ...options, draft, expectsHall, loadMembers },
-      (news) => {
-        if (session === this.#session) this.#onEntryNews(news);
+      (event) => {
+        if (session === this.#session) this.#onEntryEvent(event);
       },
     );
     this.#session = session;
-    await session.go();
+    await session.start();
   }
 
-  #onEntryNews(news: EntryEvent<HallView>): void {
-    switch (news.type) {
+  #onEntryEvent(event: RoomConnectionEvent<HallView>): void {
+    switch (event.type) {
       case 'inside':
-        this.#show(news.visit);
-        this.#former?.inviteTo(news.visit);
-        this.#former = null;
+        this.#show(event.handle);
+        this.#abandoned?.inviteTo(event.handle);
+        this.#abandoned = null;
         if (this.screen)
-          this.#onOpen?.(this.screen, roomHash(linkTo(news.visit), this.rendezvous.place));
+          this.#onOpen?.(this.screen, roomHash(roomLinkOf(event.handle), this.rendezvous.place));
         this.#onOpen = null;
         // The address stays that of the big room: a group's room ends, and knows nothing of a lost seat.
-        return this.#onInside((news.visit.home ?? news.visit).code);
+        return this.#finishEntry((event.handle.home ?? event.handle).code);
       case 'inHall':
-        this.place = { at: 'hall', visit: news.visit };
+        this.place = { at: 'hall', handle: event.handle };
         skipOfflineCopy();
-        return this.#onInside(news.visit.code);
+        return this.#finishEntry(event.handle.code);
       case 'moved':
         // A newcomer who has asked on the wrong side first has seen neither.
-        if (this.#here) this.place = { at: 'moving', to: news.to };
+        if (this.#currentRoom) this.place = { at: 'moving', to: event.to };
         else this.place = { at: 'entering' };
         this.screens.close();
-        this.#visit = null;
+        this.#handle = null;
         return;
       case 'signaling':
-        return this.#onSignaling(news.state);
+        return this.#onSignaling(event.state);
       case 'removed':
         // Do not offer this seat again.
         void this.#seat?.setRole('removed');
         this.#leave('the facilitator removed it');
-        return this.#trouble('removed');
+        return this.#showNotice('removed');
       case 'locked':
         this.#leave('it could not enter');
-        return this.#trouble('roomLocked');
+        return this.#showNotice('roomLocked');
       case 'failed':
-        return this.screen?.setProblem(news.why);
+        return this.screen?.setProblem(event.why);
       case 'slept':
-        return this.life.slept(news.ms);
+        return this.lifecycle.slept(event.ms);
     }
   }
 
-  #onInside(code: string): void {
+  #finishEntry(code: string): void {
     this.busy = false;
     this.problem = '';
-    if (this.#waysHome > 0) return;
+    if (this.#pendingHomeCalls > 0) return;
     // The seat has stored the founder, so the address stays short enough to read out.
     this.onEntered(code, roomHash({ code, founder: null }, this.rendezvous.place));
   }
@@ -424,12 +437,14 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
     // Its removal was undone.
     if (state.state === 'connected' && seat?.role === 'removed') void seat.setRole('member');
     if (state.state === 'connected' || state.state === 'other version') this.#noteStanding(state);
-    if (this.#here) return;
+    if (this.#currentRoom) return;
     if (state.state === 'waiting' && seat) {
-      this.#trouble('waiting', `You are ${seat.name}, number ${waitingNumber(seat.id)}.`);
+      this.#showNotice('waiting', `You are ${seat.name}, number ${applicantNumberOf(seat.id)}.`);
     }
     if (state.state === 'reconnecting') {
-      const silence = this.platform.isOnline() ? 'The server does not answer yet.' : needsNetwork;
+      const silence = this.platform.isOnline()
+        ? 'The server does not answer yet.'
+        : needsNetworkText;
       this.problem = `${state.why || silence} Trying again.`;
     }
     if (state.state === 'refused') void this.#onRefused(state.error, state.why);
@@ -440,29 +455,29 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
     this.#leave('it could not enter');
     // The seat is new and was never in the room: do not offer it again.
     if (seat?.pageIncarnation === 1) await forgetSeat(this.platform, seat.id);
-    this.#trouble(...(await troubleOfRefusal(error, why)));
+    this.#showNotice(...(await noticeForRefusal(error, why)));
   }
 
   /** `signaling`: its newest answer, if there is one. */
   #noteStanding(signaling?: SignalingState): void {
-    if (!this.#here) return;
+    if (!this.#currentRoom) return;
     // The first member of a group leads its room, but cannot bring the big room to a new version.
-    const isFacilitator = (this.#visit?.home ?? this.#visit)?.session.isFacilitator ?? false;
+    const isFacilitator = (this.#handle?.home ?? this.#handle)?.session.isFacilitator ?? false;
     const isKeptOut = signaling?.state === 'other version';
     this.onStanding({ isFacilitator, isKeptOut, isUpgraded: this.#isUpgraded });
   }
 
-  #show(visit: RoomHandle): void {
+  #show(handle: RoomHandle): void {
     const code = this.memberCode;
     if (!code) return;
     const open = (one: RoomHandle): RoomScreen =>
-      new code.RoomScreen(one, inviteUrl(this.platform, linkTo(one), this.rendezvous.place));
-    this.#visit = visit;
-    this.screens.hold([visit], open);
-    visit.bots.onChange(() => {
-      if (visit === this.#visit) this.screens.hold([visit, ...visit.bots.visits], open);
+      new code.RoomScreen(one, inviteUrl(this.platform, roomLinkOf(one), this.rendezvous.place));
+    this.#handle = handle;
+    this.screens.sync([handle], open);
+    handle.bots.onChange(() => {
+      if (handle === this.#handle) this.screens.sync([handle, ...handle.bots.handles], open);
     });
-    this.place = { at: 'room', code: visit.code };
+    this.place = { at: 'room', code: handle.code };
     this.#noteStanding();
     void this.platform
       .persistStorage()
@@ -474,10 +489,10 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
     this.screens.close();
     if (this.place.at === 'hall') this.place = { at: 'entering' };
     this.#session?.leave(reason);
-    this.#former?.leave(reason);
-    this.#former = null;
+    this.#abandoned?.leave(reason);
+    this.#abandoned = null;
     this.#onOpen = null;
-    this.#visit = null;
+    this.#handle = null;
     this.onStanding(null);
     this.#session = null;
     this.busy = false;
@@ -489,14 +504,14 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
    */
   async #enterAgain(): Promise<void> {
     if (!this.#session) return;
-    const here = this.#here;
-    if (!here) return this.platform.reload();
+    const currentRoom = this.#currentRoom;
+    if (!currentRoom) return this.platform.reload();
     this.#leave('it comes back');
-    await this.arrive(here, this.rendezvous.place);
+    await this.arrive(currentRoom, this.rendezvous.place);
   }
 
-  #trouble(trouble: PageProblem, detail = ''): void {
+  #showNotice(notice: PageProblem, detail = ''): void {
     this.busy = false;
-    this.place = { at: 'trouble', trouble, detail };
+    this.place = { at: 'notice', notice, detail };
   }
 }

@@ -1,21 +1,24 @@
 /** The seats that this browser keeps. The page *Rooms* offers them. */
-import { lettersOf, looksLike, parseName } from '#signaling/rules/names.ts';
+import { graphemesOf, areNamesConfusable, parseName } from '#signaling/rules/names.ts';
 import {
   createSeat,
-  offers,
+  listResumableSeats,
   openSeat,
   resumeSeat,
   type SeatOutcome,
 } from '#runtime/room/seats/seats.ts';
-import type { SeatOfferView } from '#ui/base/kit/words/notices.ts';
-import { lastName } from '#ui/screens/entry/last-name.ts';
+import type { SeatOfferView } from '#ui/base/kit/text/notices.ts';
+import { lastUsedName } from '#ui/screens/entry/last-used-name.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
-import { roomRecordOf } from '#runtime/room/entry/room-record.ts';
+import { loadRoomRecord } from '#runtime/room/entry/room-record.ts';
 import type { RoomLink } from '#ui/base/addresses/addresses.ts';
 
 /** Seats of all rooms, or of room `code`, that no tab holds now. */
-export async function seatOffers(platform: PagePlatform, code?: string): Promise<SeatOfferView[]> {
-  const found = (await offers(platform, code)).filter(({ room }) => room !== '');
+export async function listSeatOffers(
+  platform: PagePlatform,
+  code?: string,
+): Promise<SeatOfferView[]> {
+  const found = (await listResumableSeats(platform, code)).filter(({ room }) => room !== '');
   return found.map(({ id, name, room, lastSeen }) => ({ id, name, code: room, lastSeen }));
 }
 
@@ -25,57 +28,61 @@ const isScreen = ({ name }: { name: string }): boolean => /screen \d+$/i.test(na
 /** `Ana’s screen 42`: unlike Ana’s own name and those of her other screens. */
 function screenName(platform: PagePlatform, person: string): string {
   const number = Math.ceil(999 * platform.random());
-  for (const letters = lettersOf(person); ; letters.pop()) {
-    const whose = letters.length === 0 ? 'Screen' : `${letters.join('')}’s screen`;
+  for (const characters = graphemesOf(person); ; characters.pop()) {
+    const whose = characters.length === 0 ? 'Screen' : `${characters.join('')}’s screen`;
     const name = parseName(`${whose} ${number}`);
     if (name !== null) return name;
   }
 }
 
 /** The seat for a screen that only watches: this tab's in the room, else an earlier screen's, else a new one. */
-export async function seatToWatch(platform: PagePlatform, code: string): Promise<SeatOutcome> {
+export async function openWatcherSeat(platform: PagePlatform, code: string): Promise<SeatOutcome> {
   const resumed = await resumeSeat(platform, code);
   // The seat of a screen does not matter: if another tab holds it, or it is lost or of another version, take a new one.
   if (resumed.ok || resumed.why === 'failed') return resumed;
-  const earlier = (await offers(platform, code)).find(isScreen);
+  const earlier = (await listResumableSeats(platform, code)).find(isScreen);
   if (earlier) return openSeat(platform, earlier.id);
   return createSeat(platform, {
     room: code,
-    name: screenName(platform, lastName(platform.browserStorage)),
+    name: screenName(platform, lastUsedName(platform.browserStorage)),
     role: 'member',
   });
 }
 
 /** The same for a remote. An earlier one of this browser may still be a deputy. */
-export async function seatOfRemote(platform: PagePlatform, code: string): Promise<SeatOutcome> {
+export async function openRemoteSeat(platform: PagePlatform, code: string): Promise<SeatOutcome> {
   const resumed = await resumeSeat(platform, code);
   if (resumed.ok || resumed.why === 'failed') return resumed;
-  const earlier = (await offers(platform, code)).find(({ name }) => /^Remote \d+$/.test(name));
+  const earlier = (await listResumableSeats(platform, code)).find(({ name }) =>
+    /^Remote \d+$/.test(name),
+  );
   if (earlier) return openSeat(platform, earlier.id);
   const name = `Remote ${Math.ceil(999 * platform.random())}`;
   return createSeat(platform, { room: code, name, role: 'member' });
 }
 
 /** The seat for a code and a name: this browser's free seat with that name, else a new one. */
-export async function seatNamed(
+export async function openSeatByName(
   platform: PagePlatform,
   code: string,
   name: string,
 ): Promise<SeatOutcome> {
-  const own = (await offers(platform, code)).find((offer) => looksLike(offer.name, name));
+  const own = (await listResumableSeats(platform, code)).find((offer) =>
+    areNamesConfusable(offer.name, name),
+  );
   return own
     ? openSeat(platform, own.id)
     : createSeat(platform, { room: code, name, role: 'member' });
 }
 
 /** `outcome`, unless its seat was in another founder's room with the code of `link`. Then a new seat with that name. */
-export async function seatFitting(
+export async function ensureSeatMatchesLink(
   platform: PagePlatform,
   link: RoomLink | null,
   outcome: SeatOutcome,
 ): Promise<SeatOutcome> {
   if (!outcome.ok || !link?.founder) return outcome;
-  const record = await roomRecordOf(outcome.seat, link.code);
+  const record = await loadRoomRecord(outcome.seat, link.code);
   if (record === null || record.facilitator === link.founder) return outcome;
   outcome.seat.close();
   return createSeat(platform, { room: link.code, name: outcome.seat.name, role: 'member' });

@@ -1,83 +1,86 @@
 /** Where the tabs of a room find each other. The person chooses before entering a room. */
-import type { PeerPlace } from '#runtime/room/entry/rendezvous.ts';
-import { parseCode } from '#signaling/rules/messages.ts';
+import type { PeerServerConfig } from '#runtime/room/entry/rendezvous.ts';
+import { parseRoomCode } from '#signaling/rules/messages.ts';
 import {
-  founderIn,
-  invitationElsewhere,
-  learnAddresses,
-  placeIn,
-  placeQuery,
+  parseFounderId,
+  findOtherSiteInvitation,
+  fetchLanAddress,
+  parsePeerServerParams,
+  peerServerQuery,
   roomHash,
   rendezvousFor,
-  ownPeerServerAnswers,
+  hasOwnPeerServer,
 } from '#ui/base/addresses/addresses.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
 
 /** The public PeerServer of the PeerJS project, and a STUN server, without which a room works on one LAN only. */
-const publicPlace: PeerPlace = {
+const publicPlace: PeerServerConfig = {
   server: 'https://0.peerjs.com/',
   ice: 'stun:stun.l.google.com:19302',
 };
 /** The optional PeerServer of our own server, relative to the page. */
-const ownPlace: PeerPlace = { server: 'peerjs/', ice: '' };
+const ownPlace: PeerServerConfig = { server: 'peerjs/', ice: '' };
 
-export const needsNetwork =
+export const needsNetworkText =
   'A room needs a network, and this device reaches no server. Lessons and “Try alone” work without one.';
 
 export class RendezvousChoice {
   /** Whether the page came from a Synod server; `null` until that is known. */
-  ours = $state<boolean | null>(null);
+  hasOwnServer = $state<boolean | null>(null);
   /** `null`: the page's own server. */
-  place = $state.raw<PeerPlace | null>(null);
+  place = $state.raw<PeerServerConfig | null>(null);
   readonly #platform: PagePlatform;
-  #learning: Promise<void> | null = null;
+  #discovery: Promise<void> | null = null;
 
   constructor(platform: PagePlatform) {
     this.#platform = platform;
   }
 
   /** Probes for a Synod server, until the site has answered. On a static host, chooses a PeerServer. */
-  learn(): Promise<void> {
-    return (this.#learning ??= this.#learn());
+  discover(): Promise<void> {
+    return (this.#discovery ??= this.#discover());
   }
 
   /** The address that a typed code or a pasted link leads to; `null` if `typed` is neither. */
   async addressOf(typed: string): Promise<string | null> {
-    const elsewhere = invitationElsewhere(this.#platform, typed);
-    const code = parseCode(typed);
+    const elsewhere = findOtherSiteInvitation(this.#platform, typed);
+    const code = parseRoomCode(typed);
     if (elsewhere !== null || code === null) return elsewhere;
-    await this.learn();
-    return roomHash({ code, founder: founderIn(typed) }, placeIn(typed) ?? this.place);
+    await this.discover();
+    return roomHash(
+      { code, founder: parseFounderId(typed) },
+      parsePeerServerParams(typed) ?? this.place,
+    );
   }
 
   /** The chosen place as the end of an address. */
   get query(): string {
-    return placeQuery(this.place);
+    return peerServerQuery(this.place);
   }
 
-  async #learn(): Promise<void> {
-    this.ours = await learnAddresses(this.#platform);
-    if (this.ours === null) this.#learning = null;
-    if (this.ours === false) this.place ??= publicPlace;
+  async #discover(): Promise<void> {
+    this.hasOwnServer = await fetchLanAddress(this.#platform);
+    if (this.hasOwnServer === null) this.#discovery = null;
+    if (this.hasOwnServer === false) this.place ??= publicPlace;
   }
 
-  /** Whether there is any server to try. A laptop without a network still reaches its own, so `onLine` cannot tell. */
+  /** Whether there is any server to try. A laptop without a network still reaches its own, so `onConnectionEvent` cannot tell. */
   async isReachable(): Promise<boolean> {
-    await (this.#platform.isOnline() ? this.learn() : this.#learn());
-    return this.ours !== null || (this.place !== null && this.#platform.isOnline());
+    await (this.#platform.isOnline() ? this.discover() : this.#discover());
+    return this.hasOwnServer !== null || (this.place !== null && this.#platform.isOnline());
   }
 
   /** Goes back to the default. */
   reset(): void {
-    this.place = this.ours === false ? (this.place ?? publicPlace) : null;
+    this.place = this.hasOwnServer === false ? (this.place ?? publicPlace) : null;
   }
 
   readonly actions = {
-    byServer: (): void => {
+    useOwnServer: (): void => {
       this.place = null;
     },
-    byPeers: (): void => void this.#byPeers(),
-    choose: (place: PeerPlace): void => {
+    usePeerServer: (): void => void this.#usePeerServer(),
+    choose: (place: PeerServerConfig): void => {
       this.place = place;
     },
   };
@@ -89,7 +92,7 @@ export class RendezvousChoice {
   }
 
   /** Chooses the PeerServer of our own server if it has one, else the public one. */
-  async #byPeers(): Promise<void> {
-    this.place = (await ownPeerServerAnswers(this.#platform)) ? ownPlace : publicPlace;
+  async #usePeerServer(): Promise<void> {
+    this.place = (await hasOwnPeerServer(this.#platform)) ? ownPlace : publicPlace;
   }
 }

@@ -17,13 +17,13 @@ const page = (route: string): string => `src/routes/${route}/+page.svelte`;
  * A chunk has the code for entering a room that its roots import, except what an earlier chunk has. The chunks `small`
  * and `protocols` exist so that their pages need not wait for the app.
  */
-const parts = {
+const chunks = {
   first: [
     'src/routes/+layout.svelte',
     'src/routes/+error.svelte',
-    'src/lib/app/shell/HomePage.svelte',
-    'src/lib/app/shell/JoinPage.svelte',
-    'src/lib/app/shell/RoomsPage.svelte',
+    'src/lib/app/pages/HomePage.svelte',
+    'src/lib/app/pages/JoinPage.svelte',
+    'src/lib/app/pages/RoomsPage.svelte',
   ],
   small: ['generals', 'preflight'].map(page),
   protocols: [
@@ -35,12 +35,12 @@ const parts = {
     'compare/[...choice]',
   ].map(page),
   app: ['src/lib/app/shell/app.svelte.ts'],
-  hall: ['src/lib/app/shell/Arrival.svelte'],
-  room: ['src/lib/app/shell/member-page.ts'],
+  hall: ['src/lib/app/pages/EnterRoom.svelte'],
+  room: ['src/lib/app/room/member-bundle.ts'],
 };
-const wayRoots = [...parts.first, ...parts.app, ...parts.hall, ...parts.room];
+const entryRoots = [...chunks.first, ...chunks.app, ...chunks.hall, ...chunks.room];
 /** `common` is the hall's share of `protocols`: a guest in the hall must not load the protocols for it. */
-const partNames = ['first', 'small', 'common', 'protocols', 'app', 'hall', 'room'];
+const chunkNames = ['first', 'small', 'common', 'protocols', 'app', 'hall', 'room'];
 
 /** `embed.html` must load neither the router nor the code of rooms, so its share of each chunk is a file of its own. */
 const embedRoots = ['src/lib/app/embed/main.ts'];
@@ -52,15 +52,15 @@ function reachedFrom(roots: readonly string[], next: (id: string) => string[]): 
   return reached;
 }
 
-export function partsPlugin(): Plugin {
+export function chunksPlugin(): Plugin {
   const modulesOf = new Map<string, Set<string>>();
   let embedded = new Set<string>();
   // A module goes to the first group that wants it.
-  const groups = partNames.flatMap((name) => {
-    const isInPart = (id: string): boolean => modulesOf.get(name)?.has(id) ?? false;
+  const groups = chunkNames.flatMap((name) => {
+    const isInChunk = (id: string): boolean => modulesOf.get(name)?.has(id) ?? false;
     return [
-      { name: `${name}-embedded`, test: (id: string) => isInPart(id) && embedded.has(id) },
-      { name, test: isInPart },
+      { name: `${name}-embedded`, test: (id: string) => isInChunk(id) && embedded.has(id) },
+      { name, test: isInChunk },
     ];
   });
   return {
@@ -70,18 +70,21 @@ export function partsPlugin(): Plugin {
     buildEnd(error) {
       if (error) return;
       const infoOf = (id: string) => this.getModuleInfo(id) ?? this.error(`The page has no ${id}.`);
-      const atOnce = (id: string) => infoOf(id).importedIds;
-      const atAnyTime = (id: string) => [...atOnce(id), ...infoOf(id).dynamicallyImportedIds];
-      const way = reachedFrom(wayRoots, atOnce);
-      for (const [name, roots] of Object.entries(parts)) {
-        const modules = [...reachedFrom(roots, atOnce)].filter((id) => way.has(id));
+      const staticImports = (id: string) => infoOf(id).importedIds;
+      const allImports = (id: string) => [
+        ...staticImports(id),
+        ...infoOf(id).dynamicallyImportedIds,
+      ];
+      const entryModules = reachedFrom(entryRoots, staticImports);
+      for (const [name, roots] of Object.entries(chunks)) {
+        const modules = [...reachedFrom(roots, staticImports)].filter((id) => entryModules.has(id));
         modulesOf.set(name, new Set(modules));
       }
       const inHall = [...(modulesOf.get('protocols') ?? [])].filter((id) =>
         modulesOf.get('hall')?.has(id),
       );
       modulesOf.set('common', new Set(inHall));
-      embedded = reachedFrom(embedRoots, atAnyTime);
+      embedded = reachedFrom(embedRoots, allImports);
     },
     outputOptions: (options) => ({ ...options, codeSplitting: { groups } }),
   };

@@ -2,14 +2,14 @@
 import type { Activity } from '#runtime/room/activity.ts';
 import {
   bankingMessages,
-  banksOrderSchema,
+  banksConfigSchema,
   type BankingMessage,
-  type BanksOrder,
+  type BanksConfig,
 } from './device/messages.ts';
 
-export const banksActivity: Activity<BanksOrder, BankingMessage> = {
+export const banksActivity: Activity<BanksConfig, BankingMessage> = {
   name: 'banks',
   scope: 'groups',
-  config: banksOrderSchema,
+  config: banksConfigSchema,
   messages: bankingMessages,
 };

@@ -1,15 +1,15 @@
 /** The printer's part of the room config, and its messages. ui/activity.ts has its screens. */
 import type { Activity } from '#runtime/room/activity.ts';
 import {
-  printerOrderSchema,
+  printerConfigSchema,
   printingMessages,
-  type PrinterOrder,
+  type PrinterConfig,
   type PrintingMessage,
 } from './device/messages.ts';
 
-export const printerActivity: Activity<PrinterOrder, PrintingMessage> = {
+export const printerActivity: Activity<PrinterConfig, PrintingMessage> = {
   name: 'printer',
   scope: 'room',
-  config: printerOrderSchema,
+  config: printerConfigSchema,
   messages: printingMessages,
 };

@@ -4,18 +4,27 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { hasLog } from '#protocols/shared/contract/protocol.ts';
 import { printerActivity } from './activity.ts';
 import { lockRules } from './program/rules.ts';
-import { timeToLiveOf } from './program/text.ts';
+import { timeToLiveOf } from './program/lock-encoding.ts';
 import { protocolNamed } from '#protocols/registry.ts';
-import { PrintingDesk } from './device/desk.ts';
-import { tickMs, watchedPrefixes, type PrintingDevice } from './device/device.ts';
-import type { PrinterBoard, PrinterOrder, PrintingMessage, Slip } from './device/messages.ts';
-import { Office, officeMemorySchema, type OfficeDisk } from './device/office.ts';
+import { PrintClient } from './device/print-client.ts';
+import { printerTickMs, watchedKeyPrefixes, type PrintingDevice } from './device/device.ts';
+import type {
+  PrinterStatusBoard,
+  PrinterConfig,
+  PrintingMessage,
+  PrintRequest,
+} from './device/messages.ts';
+import {
+  PrintServer,
+  printServerStateSchema,
+  type PrintServerStorage,
+} from './device/print-server.ts';
 import type { TimerHandle } from '#runtime/tab/clock.ts';
-import { configOf } from '#runtime/room/activity.ts';
+import { activityConfigOf } from '#runtime/room/activity.ts';
 import type { ActivityChannel } from '#runtime/room/router.ts';
 import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
-import { continues } from '#runtime/room/epoch/genesis.ts';
-import { runProgram } from '#runtime/room/programs.ts';
+import { continuesEpoch } from '#runtime/room/epoch/genesis.ts';
+import { runProgram } from '#runtime/room/run-program.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import type { SessionEvent } from '#runtime/room/session-events.ts';
 
@@ -23,44 +32,45 @@ import type { SessionEvent } from '#runtime/room/session-events.ts';
 const boardMs = 1_000;
 const silentMs = 6_000;
 
-const noteSchema = v.pipe(
+const storedStateSchema = v.pipe(
   v.string(),
   v.parseJson(),
-  v.strictObject({ id: v.number(), memory: officeMemorySchema }),
+  v.strictObject({ id: v.number(), state: printServerStateSchema }),
 );
 
 /** The components that serve one printer and one store. */
-interface Parts {
-  readonly desk: PrintingDesk;
-  readonly office: Office | null;
+interface Components {
+  readonly printClient: PrintClient;
+  readonly printServer: PrintServer | null;
   readonly ttl: number;
   run: EpochRun;
 }
 
 /** It follows one printer config, and the switches of later configs with the same `id` and `tab`. */
-export class RoomPrinting {
+export class RoomPrinterDriver {
   /** The printer's newest; `null` before the first. */
-  board: PrinterBoard | null = null;
+  board: PrinterStatusBoard | null = null;
   readonly #session: RoomSession;
-  readonly #order: PrinterOrder;
-  readonly #changed: () => void;
+  readonly #config: PrinterConfig;
+  readonly #onChange: () => void;
   readonly #channel: ActivityChannel<PrintingMessage>;
   readonly #stop: readonly (() => void)[];
-  #parts: Parts | null = null;
+  #components: Components | null = null;
   #timer: TimerHandle;
-  #heardAt: number;
-  #told: { readonly paper: PrinterBoard['paper']; readonly at: number } | null = null;
+  #receivedAt: number;
+  #lastBroadcast: { readonly paper: PrinterStatusBoard['paper']; readonly at: number } | null =
+    null;
 
-  /** @param changed called a few times a second */
-  constructor(session: RoomSession, order: PrinterOrder, changed: () => void) {
+  /** @param onChange called a few times a second */
+  constructor(session: RoomSession, config: PrinterConfig, onChange: () => void) {
     const { clock } = session.options;
     this.#session = session;
-    this.#order = order;
-    this.#changed = changed;
-    this.#heardAt = clock.now();
+    this.#config = config;
+    this.#onChange = onChange;
+    this.#receivedAt = clock.now();
     this.#channel = session.router.channel(printerActivity);
     this.#stop = [
-      session.listen((news) => this.#onNews(news)),
+      session.listen((event) => this.#onSessionEvent(event)),
       this.#channel.listen((from, message) => this.#onMessage(from, message)),
     ];
     if (session.run) this.#enter(session.run);
@@ -68,39 +78,39 @@ export class RoomPrinting {
   }
 
   /** `null` before the first epoch, and under a protocol without a log. */
-  get desk(): PrintingDesk | null {
-    return this.#parts?.desk ?? null;
+  get printClient(): PrintClient | null {
+    return this.#components?.printClient ?? null;
   }
 
   get isPrinterSilent(): boolean {
-    return this.#session.options.clock.now() - this.#heardAt > silentMs;
+    return this.#session.options.clock.now() - this.#receivedAt > silentMs;
   }
 
   close(): void {
     for (const stop of this.#stop) stop();
     this.#session.options.clock.clear(this.#timer);
-    this.#parts?.run.watch([]);
-    this.#closeParts();
+    this.#components?.run.watch([]);
+    this.#closeComponents();
   }
 
-  #closeParts(): void {
-    this.#parts?.desk.close();
-    this.#parts?.office?.close();
-    this.#parts = null;
+  #closeComponents(): void {
+    this.#components?.printClient.close();
+    this.#components?.printServer?.close();
+    this.#components = null;
   }
 
-  #onNews(news: SessionEvent): void {
-    if (news.type === 'epoch') this.#enter(news.run);
-    if (news.type === 'watched') {
-      this.#parts?.desk.onWatch(news);
-      this.#parts?.office?.sight.addNews(news);
+  #onSessionEvent(event: SessionEvent): void {
+    if (event.type === 'epoch') this.#enter(event.run);
+    if (event.type === 'watched') {
+      this.#components?.printClient.onWatch(event);
+      this.#components?.printServer?.lockView.applyUpdate(event);
     }
   }
 
   #onMessage(from: MemberId, message: PrintingMessage): void {
-    const { id, tab } = this.#order;
+    const { id, tab } = this.#config;
     if (message.printer !== id) return;
-    if (message.type === 'printerSlip') this.#onSlip(from, message.slip);
+    if (message.type === 'printRequest') this.#onRequest(from, message.request);
     else if (from === tab) this.#onBoard(message.board);
   }
 
@@ -108,67 +118,72 @@ export class RoomPrinting {
   #enter(run: EpochRun): void {
     if (!hasLog(protocolNamed(run.genesis.protocol))) {
       this.board = null;
-      return this.#closeParts();
+      return this.#closeComponents();
     }
-    const parts = this.#parts;
+    const components = this.#components;
     const ttl = timeToLiveOf(run.setting.timing);
-    if (parts && parts.ttl === ttl && continues(run.genesis, parts.run.genesis)) {
-      parts.run = run;
-      parts.desk.sight.onEpoch();
-      parts.office?.sight.onEpoch();
+    if (
+      components &&
+      components.ttl === ttl &&
+      continuesEpoch(run.genesis, components.run.genesis)
+    ) {
+      components.run = run;
+      components.printClient.lockView.onEpoch();
+      components.printServer?.lockView.onEpoch();
     } else {
-      this.#closeParts();
-      this.#heardAt = this.#session.options.clock.now();
+      this.#closeComponents();
+      this.#receivedAt = this.#session.options.clock.now();
       const device = this.#device(ttl);
-      const office = this.#order.tab === device.self ? new Office(device, this.#disk()) : null;
-      this.#parts = {
-        desk: new PrintingDesk(device, (slip) => this.#send(slip)),
-        office,
+      const printServer =
+        this.#config.tab === device.self ? new PrintServer(device, this.#storage()) : null;
+      this.#components = {
+        printClient: new PrintClient(device, (request) => this.#send(request)),
+        printServer,
         ttl,
         run,
       };
     }
-    run.watch(watchedPrefixes);
+    run.watch(watchedKeyPrefixes);
   }
 
-  #send(slip: Slip): void {
-    const { id: printer, tab } = this.#order;
-    if (tab === this.#session.id) this.#onSlip(tab, slip);
-    else this.#channel.send(tab, { type: 'printerSlip', printer, slip });
+  #send(request: PrintRequest): void {
+    const { id: printer, tab } = this.#config;
+    if (tab === this.#session.id) this.#onRequest(tab, request);
+    else this.#channel.send(tab, { type: 'printRequest', printer, request });
   }
 
   /** In a lesson, only the players print. */
-  #onSlip(from: MemberId, slip: Slip): void {
-    const { conductor, run } = this.#session;
-    if (conductor === null || run?.membership.voters.includes(from)) {
-      this.#parts?.office?.onSlip(from, slip);
+  #onRequest(from: MemberId, request: PrintRequest): void {
+    const { presenter, run } = this.#session;
+    if (presenter === null || run?.membership.voters.includes(from)) {
+      this.#components?.printServer?.onRequest(from, request);
     }
   }
 
-  #onBoard(board: PrinterBoard): void {
+  #onBoard(board: PrinterStatusBoard): void {
     this.board = board;
-    this.#heardAt = this.#session.options.clock.now();
-    this.desk?.onBoard(board);
+    this.#receivedAt = this.#session.options.clock.now();
+    this.printClient?.onBoard(board);
   }
 
   #tick(): void {
-    const { options, conductor } = this.#session;
-    const { desk, office } = this.#parts ?? {};
+    const { options, presenter } = this.#session;
+    const { printClient, printServer } = this.#components ?? {};
     const now = options.clock.now();
-    this.#timer = options.clock.setTimeout(() => this.#tick(), tickMs);
+    this.#timer = options.clock.setTimeout(() => this.#tick(), printerTickMs);
     // In a lesson, a step says when sessions open.
-    if (conductor === null) desk?.perform({ type: 'arrive' });
-    desk?.tick();
-    if (office) {
-      office.tick();
-      const { board } = office;
+    if (presenter === null) printClient?.perform({ type: 'openSession' });
+    printClient?.tick();
+    if (printServer) {
+      printServer.tick();
+      const { board } = printServer;
       this.#onBoard(board);
-      if (this.#told?.paper !== board.paper || now - this.#told.at >= boardMs) {
-        this.#told = { paper: board.paper, at: now };
-        this.#channel.broadcast({ type: 'printerBoard', printer: this.#order.id, board });
+      if (this.#lastBroadcast?.paper !== board.paper || now - this.#lastBroadcast.at >= boardMs) {
+        this.#lastBroadcast = { paper: board.paper, at: now };
+        this.#channel.broadcast({ type: 'printerBoard', printer: this.#config.id, board });
       }
     }
-    this.#changed();
+    this.#onChange();
   }
 
   #device(ttl: number): PrintingDevice {
@@ -181,22 +196,22 @@ export class RoomPrinting {
       random: session.options.platform.random,
       epoch: () => session.run?.genesis.epoch ?? 0,
       seats: () => session.run?.membership.voters ?? [],
-      switches: () => configOf(session.roomConfig, printerActivity) ?? this.#order,
+      switches: () => activityConfigOf(session.roomConfig, printerActivity) ?? this.#config,
       run: (program, output) => runProgram(session, program, { output }),
     };
   }
 
-  #disk(): OfficeDisk {
-    const { id } = this.#order;
+  #storage(): PrintServerStorage {
+    const { id } = this.#config;
     const { tabStorage } = this.#session.options.platform;
     const key = `synod-printer/${this.#session.id}`;
-    const note = v.safeParse(noteSchema, tabStorage.get(key));
+    const parsed = v.safeParse(storedStateSchema, tabStorage.get(key));
     return {
-      kept: note.success && note.output.id === id ? note.output.memory : null,
-      keep(memory) {
+      stored: parsed.success && parsed.output.id === id ? parsed.output.state : null,
+      save(state) {
         // An older state must not outlive a newer one that the browser has refused.
         tabStorage.drop(key);
-        tabStorage.set(key, JSON.stringify({ id, memory }));
+        tabStorage.set(key, JSON.stringify({ id, state }));
       },
     };
   }

@@ -1,7 +1,7 @@
 /** Parses foreign JSON. `JSON.parse` cannot be interrupted, so a cheap scan first finds out what it would cost. */
-import { budgets, grouped, mebibytes, OverBudget } from './limits.ts';
+import { inputBudgets, formatThousands, formatMebibytes, OverBudgetError } from './limits.ts';
 
-const { charactersMax, valuesMax, depthMax } = budgets.json;
+const { charactersMax, valuesMax, depthMax } = inputBudgets.json;
 
 /** Schemas overlook these keys, because every object has them. Synod never writes them. */
 const prototypeKey = /"(__proto__|constructor|prototype)"\s*:/;
@@ -15,11 +15,11 @@ const openObject = 0x7b;
 const closeObject = 0x7d;
 
 /**
- * @throws OverBudget if `text` is too long, has too many values or is nested too deeply
+ * @throws OverBudgetError if `text` is too long, has too many values or is nested too deeply
  * @throws SyntaxError if it is no JSON, or has a key of the prototype. No message repeats foreign text
  */
-export function parseJson(text: string): unknown {
-  if (text.length > charactersMax) throw tooLong();
+export function parseBoundedJson(text: string): unknown {
+  if (text.length > charactersMax) throw jsonTooLongError();
   scan(text);
   const [, key] = prototypeKey.exec(text) ?? [];
   if (key !== undefined) throw new SyntaxError(`the key "${key}" is not allowed`);
@@ -30,8 +30,8 @@ export function parseJson(text: string): unknown {
   }
 }
 
-export const tooLong = (): OverBudget =>
-  new OverBudget(`the JSON is longer than ${mebibytes(charactersMax)}`);
+export const jsonTooLongError = (): OverBudgetError =>
+  new OverBudgetError(`the JSON is longer than ${formatMebibytes(charactersMax)}`);
 
 function scan(text: string): void {
   let depth = 0;
@@ -43,10 +43,11 @@ function scan(text: string): void {
     else if (sign === comma) values++;
     else if (sign === openList || sign === openObject) {
       values++;
-      if (++depth > depthMax) throw new OverBudget(`the JSON has more than ${depthMax} levels`);
+      if (++depth > depthMax)
+        throw new OverBudgetError(`the JSON has more than ${depthMax} levels`);
     }
     if (values > valuesMax) {
-      throw new OverBudget(`the JSON has more than ${grouped(valuesMax)} values`);
+      throw new OverBudgetError(`the JSON has more than ${formatThousands(valuesMax)} values`);
     }
   }
 }

@@ -4,9 +4,9 @@
  */
 
 /** A link or a file needs more than its budget. The message is one sentence for people. */
-export class OverBudget extends Error {}
+export class OverBudgetError extends Error {}
 
-export const budgets = {
+export const inputBudgets = {
   /** One piece of work that nothing can interrupt, such as a step of a core: an endless loop must not hang the page. */
   stallMsMax: 2_000,
 
@@ -29,7 +29,7 @@ export const budgets = {
   },
 
   /** A link to a run or an agenda: its encoded payload, and its text after unpacking. Also the file of an agenda. */
-  link: { lettersMax: 100_000, bytesMax: 4_194_304 },
+  link: { payloadCharactersMax: 100_000, bytesMax: 4_194_304 },
 
   /** A file that is opened in the editor: the browser stores it again at every key. */
   sourceFile: { bytesMax: 262_144 },
@@ -76,12 +76,12 @@ export const budgets = {
     /** After unpacking. */
     charactersMax: 536_870_912,
     /** Starts of its replica: each needs a core. */
-    livesMax: 256,
+    incarnationsMax: 256,
     /** Evidence in one incarnation, and its size: it stays in the memory, and its signatures are verified. */
     proofsMax: 1_024,
     proofCharactersMax: 16_777_216,
     /** The answers of its files, which a page keeps to show the run: a small file can answer with megabytes. */
-    tapeBytesMax: 134_217_728,
+    sandboxLogBytesMax: 134_217_728,
     /** Work on it, at first and for each packed MiB. A small recording cannot use up the time of the others. */
     work: { ms: 3_000, msPerMebibyte: 20_000 },
   },
@@ -89,11 +89,11 @@ export const budgets = {
   /** *Save this run*. */
   saving: {
     /** How long to wait for one chunk of a recording. */
-    partMs: 5_000,
+    chunkMs: 5_000,
     /** How long to wait for a whole one, at first and for each chunk that came: a slow sender must not hold the saver. */
-    askingMs: 15_000,
-    askingMsPerPart: 1_000,
-    askingMsMax: 120_000,
+    downloadMs: 15_000,
+    downloadMsPerChunk: 1_000,
+    downloadMsMax: 120_000,
     /** Work on all answers together. */
     checkingMsMax: 120_000,
   },
@@ -104,7 +104,7 @@ export const budgets = {
     bytesMax: 1_140_850_688,
     /** To put steps in order, every step is compared with the next one of each member. */
     membersMax: 256,
-    livesMax: 4_096,
+    incarnationsMax: 4_096,
     /** Lines, at first and for each packed byte. An honest line needs several bytes; a repeated one needs none. */
     lines: { count: 20_000, perByte: 1 },
     /** Packed bytes that give no text: an endless gzip header takes quadratic time. */
@@ -128,7 +128,8 @@ export const budgets = {
 } as const;
 
 /** `1,204`. */
-export const grouped = (count: number): string => count.toLocaleString('en');
+export const formatThousands = (count: number): string => count.toLocaleString('en');
 
 /** `32 MiB`. */
-export const mebibytes = (bytes: number): string => `${grouped(Math.round(bytes / 2 ** 20))} MiB`;
+export const formatMebibytes = (bytes: number): string =>
+  `${formatThousands(Math.round(bytes / 2 ** 20))} MiB`;

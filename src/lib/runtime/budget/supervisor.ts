@@ -2,19 +2,23 @@
  * Runs a job in another thread, and ends the thread if the job hangs. A core trusts its disk and its host, so forged
  * records or events can make it loop for ever, and no check inside the same thread would run again.
  */
-import { isLoadFailure, notLoaded, reportMissingPart } from '#runtime/version/missing-parts.ts';
-import { budgets } from './limits.ts';
-import type { Now } from './time.ts';
+import {
+  isChunkLoadFailure,
+  chunkLoadErrorText,
+  reportMissingChunk,
+} from '#runtime/version/missing-chunks.ts';
+import { inputBudgets } from './limits.ts';
+import type { TimeSource } from './time-budget.ts';
 import { Watchdog } from './watchdog.ts';
 
-/** `told` gets its progress. It must call `told` or wait for something several times a second. */
+/** `onProgress` gets its progress. It must call `onProgress` or wait for something several times a second. */
 export type SupervisedJob<Input, Progress, Result> = (
   input: Input,
-  told: (progress: Progress) => void,
-  now?: Now,
+  onProgress: (progress: Progress) => void,
+  now?: TimeSource,
 ) => Promise<Result>;
 
-export type FromThread<Progress, Result> =
+export type JobThreadMessage<Progress, Result> =
   | { readonly type: 'alive' }
   | { readonly type: 'progress'; readonly progress: Progress }
   | { readonly type: 'done'; readonly result: Result }
@@ -22,34 +26,37 @@ export type FromThread<Progress, Result> =
   /** The thread has run out of memory. */
   | { readonly type: 'died' };
 
-export interface Thread {
+export interface JobThread {
   /** The clock by which a silence is measured; by default, that of the page. */
-  readonly now?: Now;
+  readonly now?: TimeSource;
   terminate(): void;
 }
 
 /** Starts a thread that serves a job of type `J`. */
-export type StartThread<J> =
+export type StartJobThread<J> =
   J extends SupervisedJob<infer Input, infer Progress, infer Result>
-    ? (input: Input, hear: (message: FromThread<Progress, Result>) => void) => Thread
+    ? (input: Input, onMessage: (message: JobThreadMessage<Progress, Result>) => void) => JobThread
     : never;
 
 /** The job has hung, or has filled the memory. */
-export class Stalled extends Error {}
+export class JobStalledError extends Error {}
 
-export interface Supervision<Progress> {
-  readonly told?: (progress: Progress) => void;
+export interface SuperviseOptions<Progress> {
+  readonly onProgress?: (progress: Progress) => void;
   readonly signal?: AbortSignal | undefined;
   readonly stallMs?: number;
 }
 
 const aliveEveryMs = 100;
 
-/** Rejects with {@link Stalled}, with the reason of `signal`, or with an error that has the job's own message. */
-export function supervise<Input, Progress, Result>(
-  start: (input: Input, hear: (message: FromThread<Progress, Result>) => void) => Thread,
+/** Rejects with {@link JobStalledError}, with the reason of `signal`, or with an error that has the job's own message. */
+export function superviseJob<Input, Progress, Result>(
+  start: (
+    input: Input,
+    onMessage: (message: JobThreadMessage<Progress, Result>) => void,
+  ) => JobThread,
   input: Input,
-  { told, signal, stallMs = budgets.stallMsMax }: Supervision<Progress>,
+  { onProgress, signal, stallMs = inputBudgets.stallMsMax }: SuperviseOptions<Progress>,
 ): Promise<Result> {
   return new Promise((resolve, reject) => {
     signal?.throwIfAborted();
@@ -57,19 +64,23 @@ export function supervise<Input, Progress, Result>(
     const thread = start(input, (message) => {
       if (hasEnded) return;
       // Until its first message, the thread loads its code.
-      watchdog.expect();
-      if (message.type === 'progress') told?.(message.progress);
+      watchdog.arm();
+      if (message.type === 'progress') onProgress?.(message.progress);
       else if (message.type === 'done') end(() => resolve(message.result));
       else if (message.type === 'failed') end(() => reject(new Error(message.why)));
-      else if (message.type === 'died') end(() => reject(new Stalled()));
+      else if (message.type === 'died') end(() => reject(new JobStalledError()));
     });
-    const watchdog = new Watchdog(stallMs, () => end(() => reject(new Stalled())), thread.now);
+    const watchdog = new Watchdog(
+      stallMs,
+      () => end(() => reject(new JobStalledError())),
+      thread.now,
+    );
     const cancel = (): void => end(() => reject(signal?.reason as Error));
     signal?.addEventListener('abort', cancel);
 
     function end(settle: () => void): void {
       hasEnded = true;
-      watchdog.rest();
+      watchdog.disarm();
       signal?.removeEventListener('abort', cancel);
       thread.terminate();
       settle();
@@ -78,40 +89,40 @@ export function supervise<Input, Progress, Result>(
 }
 
 /** The thread's side. */
-export async function serve<Input, Progress, Result>(
+export async function serveJob<Input, Progress, Result>(
   job: SupervisedJob<Input, Progress, Result>,
   input: Input,
-  say: (message: FromThread<Progress, Result>) => void,
-  now?: Now,
+  post: (message: JobThreadMessage<Progress, Result>) => void,
+  now?: TimeSource,
 ): Promise<void> {
-  say({ type: 'alive' });
-  setInterval(() => say({ type: 'alive' }), aliveEveryMs);
+  post({ type: 'alive' });
+  setInterval(() => post({ type: 'alive' }), aliveEveryMs);
   try {
-    const result = await job(input, (progress) => say({ type: 'progress', progress }), now);
-    say({ type: 'done', result });
+    const result = await job(input, (progress) => post({ type: 'progress', progress }), now);
+    post({ type: 'done', result });
   } catch (error) {
-    say({ type: 'failed', why: error instanceof Error ? error.message : String(error) });
+    post({ type: 'failed', why: error instanceof Error ? error.message : String(error) });
   }
 }
 
-/** A page's {@link Thread}. `worker` must call {@link serveInWorker}. */
-export function threadOf<Progress, Result>(
+/** A page's {@link JobThread}. `worker` must call {@link serveJobInWorker}. */
+export function jobThreadOf<Progress, Result>(
   worker: Worker,
   input: unknown,
-  hear: (message: FromThread<Progress, Result>) => void,
-): Thread {
-  worker.onmessage = ({ data }: MessageEvent<FromThread<Progress, Result>>) => {
-    if (data.type === 'failed' && isLoadFailure(data.why)) reportMissingPart();
-    hear(data);
+  onMessage: (message: JobThreadMessage<Progress, Result>) => void,
+): JobThread {
+  worker.onmessage = ({ data }: MessageEvent<JobThreadMessage<Progress, Result>>) => {
+    if (data.type === 'failed' && isChunkLoadFailure(data.why)) reportMissingChunk();
+    onMessage(data);
   };
-  worker.onerror = () => hear({ type: 'failed', why: notLoaded });
+  worker.onerror = () => onMessage({ type: 'failed', why: chunkLoadErrorText });
   worker.postMessage(input);
   return worker;
 }
 
-export function serveInWorker<Input, Progress, Result>(
+export function serveJobInWorker<Input, Progress, Result>(
   job: SupervisedJob<Input, Progress, Result>,
 ): void {
   self.onmessage = ({ data }: MessageEvent<Input>) =>
-    void serve(job, data, (message) => self.postMessage(message));
+    void serveJob(job, data, (message) => self.postMessage(message));
 }

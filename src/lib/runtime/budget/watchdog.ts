@@ -1,7 +1,7 @@
 /** Notices that another thread has fallen silent. It runs outside that thread, and its owner ends the thread. */
-import { Stopwatch, type Now } from './time.ts';
+import { Stopwatch, type TimeSource } from './time-budget.ts';
 
-const lookEveryMs = 100;
+const checkEveryMs = 100;
 
 /** Calls `run` every `ms`. Returns a function that stops this. */
 type Repeat = (ms: number, run: () => void) => () => void;
@@ -22,7 +22,7 @@ export class Watchdog {
    * @param silenceMsMax measured by a {@link Stopwatch}, so a device that slept does not blame the thread
    * @param onSilence called once; then the watchdog is disarmed
    */
-  constructor(silenceMsMax: number, onSilence: () => void, now?: Now, repeat = byInterval) {
+  constructor(silenceMsMax: number, onSilence: () => void, now?: TimeSource, repeat = byInterval) {
     this.#repeat = repeat;
     this.#silenceMsMax = silenceMsMax;
     this.#onSilence = onSilence;
@@ -30,20 +30,20 @@ export class Watchdog {
   }
 
   /** The thread owes a message from now on. Call it at each sign of life. */
-  expect(): void {
+  arm(): void {
     this.#silence.reset();
-    this.#stop ??= this.#repeat(lookEveryMs, () => this.#look());
+    this.#stop ??= this.#repeat(checkEveryMs, () => this.#check());
   }
 
   /** The thread owes nothing. */
-  rest(): void {
+  disarm(): void {
     this.#stop?.();
     this.#stop = null;
   }
 
-  #look(): void {
+  #check(): void {
     if (this.#silence.read() <= this.#silenceMsMax) return;
-    this.rest();
+    this.disarm();
     this.#onSilence();
   }
 }

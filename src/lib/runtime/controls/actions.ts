@@ -1,6 +1,6 @@
 /**
  * What a person can do to one replica and its client. Buttons, bots and lessons all express it as a {@link ReplicaAction}.
- * A tab performs it in `room/controls.ts`, and the simulator in `ui/screens/alone/actions.ts`. Both switch over all
+ * A tab performs it in `room/controls.ts`, and the simulator in `ui/screens/alone/script-actions.ts`. Both switch over all
  * types, so a new action does not compile until both have it.
  */
 import * as v from 'valibot';
@@ -11,10 +11,10 @@ import { clockSchema, trueClock } from '#protocols/shared/contract/device-clock.
 import { diskFaultSchema } from '#protocols/shared/contract/disk-fault.ts';
 import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
-import { linkFaultSchema, type LinkChange } from './link-fault.ts';
+import { linkFaultSchema, type LinkFaultChange } from './link-fault.ts';
 
 /** An action without parameters. A lesson names it by its type: `{ pull: 'crash' }`. */
-export type SimpleAction =
+export type SimpleReplicaAction =
   /** Stops the program at once. The disk stays. */
   | { readonly type: 'crash' }
   /** Starts the program with what is on its disk. */
@@ -32,9 +32,9 @@ export type SimpleAction =
   | { readonly type: 'healMine' };
 
 export type ReplicaAction =
-  | SimpleAction
+  | SimpleReplicaAction
   /** Replaces these faults of its link to `fault.peer`. The others stay, also those that no screen shows yet. */
-  | { readonly type: 'setLink'; readonly fault: LinkChange }
+  | { readonly type: 'setLink'; readonly fault: LinkFaultChange }
   /** Replaces these parts of its {@link DeviceSettings}. */
   | { readonly type: 'setDevice'; readonly device: Partial<DeviceSettings> }
   /** Makes it lie in all of these ways. With an empty list it is honest again. */
@@ -55,7 +55,7 @@ export type ClientCommand =
   | { readonly op: 'get'; readonly key: string; readonly read: Served };
 
 /** The command as it goes into the log. */
-export function withoutWay(command: ClientCommand): Command {
+export function toLogCommand(command: ClientCommand): Command {
   return command.op === 'get' ? { op: 'get', key: command.key } : command;
 }
 
@@ -69,44 +69,44 @@ export const deviceSettingsSchema = v.strictObject({
 export type DeviceSettings = Readonly<v.InferOutput<typeof deviceSettingsSchema>>;
 
 /** A device without faults. */
-export const soundDevice: DeviceSettings = { clock: trueClock, disk: null };
+export const faultlessDevice: DeviceSettings = { clock: trueClock, disk: null };
 
 /**
  * What a person has set for a replica. It survives a crash, and ends with `healMine`. A tab reports it to all others,
  * so each field is a field of `SeatView` on every screen. The schema of that report bounds the length of `faults`.
  */
-export const settingsSchema = v.strictObject({
+export const replicaSettingsSchema = v.strictObject({
   /** One for each link that has a fault. */
   faults: v.pipe(v.array(linkFaultSchema), v.readonly()),
   ...deviceSettingsSchema.entries,
 });
-export type ReplicaSettings = Readonly<v.InferOutput<typeof settingsSchema>>;
+export type ReplicaSettings = Readonly<v.InferOutput<typeof replicaSettingsSchema>>;
 
-export const noSettings: ReplicaSettings = { faults: [], ...soundDevice };
+export const noReplicaSettings: ReplicaSettings = { faults: [], ...faultlessDevice };
 
 /** Only the settings of something that has more fields. */
-export function settingsIn({ faults, clock, disk }: ReplicaSettings): ReplicaSettings {
+export function replicaSettingsOf({ faults, clock, disk }: ReplicaSettings): ReplicaSettings {
   return { faults, clock, disk };
 }
 
 /** Whether `healMine` would change anything. */
-export function hasSettings(settings: ReplicaSettings): boolean {
-  return !isSame(settingsIn(settings), noSettings);
+export function hasReplicaSettings(settings: ReplicaSettings): boolean {
+  return !isSame(replicaSettingsOf(settings), noReplicaSettings);
 }
 
 /** Whether `action` gives links a fault, which `healLinks` takes back. */
-export const setsLinks = ({ type }: ReplicaAction): boolean =>
+export const setsLinkFault = ({ type }: ReplicaAction): boolean =>
   type === 'cutAll' || type === 'setLink';
 
 /** The actions that make the settings which are in force after all of `actions`; none if there are no such settings. */
-export function settingsAfter(actions: readonly ReplicaAction[]): readonly ReplicaAction[] {
+export function settingActionsAfter(actions: readonly ReplicaAction[]): readonly ReplicaAction[] {
   let links: ReplicaAction[] = [];
-  let device = soundDevice;
+  let device = faultlessDevice;
   for (const action of actions) {
-    if (setsLinks(action)) links.push(action);
+    if (setsLinkFault(action)) links.push(action);
     if (action.type === 'setDevice') device = { ...device, ...action.device };
     if (action.type === 'healLinks' || action.type === 'healMine') links = [];
-    if (action.type === 'healMine') device = soundDevice;
+    if (action.type === 'healMine') device = faultlessDevice;
   }
-  return isSame(device, soundDevice) ? links : [{ type: 'setDevice', device }, ...links];
+  return isSame(device, faultlessDevice) ? links : [{ type: 'setDevice', device }, ...links];
 }

@@ -21,29 +21,35 @@ export const linkFaultSchema = v.strictObject({
 export type LinkFault = Readonly<v.InferOutput<typeof linkFaultSchema>>;
 
 /** A link to `peer` without faults. */
-export function noFault(peer: MemberId): LinkFault {
+export function noLinkFault(peer: MemberId): LinkFault {
   return { peer, cut: null, delayMs: 0, jitterMs: 0, loss: 0, duplicate: 0, reorder: 0 };
 }
 
 /** The faults of the link to `peer` that change. */
-export type LinkChange = Pick<LinkFault, 'peer'> & Partial<LinkFault>;
+export type LinkFaultChange = Pick<LinkFault, 'peer'> & Partial<LinkFault>;
 
 /** The faults of a link after `change`. `faults` has those of each link that had any before. */
-export function faultAfter(faults: readonly LinkFault[], change: LinkChange): LinkFault {
-  const before = faults.find(({ peer }) => peer === change.peer) ?? noFault(change.peer);
+export function linkFaultAfter(faults: readonly LinkFault[], change: LinkFaultChange): LinkFault {
+  const before = faults.find(({ peer }) => peer === change.peer) ?? noLinkFault(change.peer);
   return { ...before, ...change };
 }
 
 /** Whether the link drops everything that is sent (`out`), or everything that arrives (`in`). */
-export function cuts({ cut }: Pick<LinkFault, 'cut'>, direction: 'out' | 'in'): boolean {
+export function isLinkCut({ cut }: Pick<LinkFault, 'cut'>, direction: 'out' | 'in'): boolean {
   return cut === 'both' || cut === direction;
 }
 
 /** Whether the link delays, loses, duplicates or reorders messages. A cut does not count. */
-export function isDisturbed({ delayMs, jitterMs, loss, duplicate, reorder }: LinkFault): boolean {
+export function isLinkDegraded({
+  delayMs,
+  jitterMs,
+  loss,
+  duplicate,
+  reorder,
+}: LinkFault): boolean {
   return delayMs + jitterMs + loss + duplicate + reorder > 0;
 }
 
-export function isFaulty(fault: LinkFault): boolean {
-  return fault.cut !== null || isDisturbed(fault);
+export function isLinkFaulty(fault: LinkFault): boolean {
+  return fault.cut !== null || isLinkDegraded(fault);
 }

@@ -4,20 +4,31 @@
  */
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { relayHeaderBytes, signalingLimits } from '#signaling/rules/messages.ts';
-import { createBucket, rates, spend, spendTokens, type Bucket } from '#signaling/rules/rate.ts';
-import type { Sign } from '#runtime/host/crypto/ed25519.ts';
+import {
+  createBucket,
+  signalingRates,
+  spendWithDebt,
+  spendTokens,
+  type TokenBucket,
+} from '#signaling/rules/token-bucket.ts';
+import type { Ed25519Sign } from '#runtime/host/crypto/ed25519.ts';
 import { encodeJson } from '#runtime/host/wire.ts';
 import type { Clock } from '#runtime/tab/clock.ts';
-import type { HallState, ToHall } from './messages.ts';
-import { newHallKey, resignedRank, sealBroadcast, type HallTicket } from './seal.ts';
-import { beatMs, hostRows } from './table.ts';
+import type { HallState, HallBroadcast } from './messages.ts';
+import {
+  newHallKey,
+  resignedHostRank,
+  sealBroadcast,
+  type HallKeyTicket,
+} from './sealed-frames.ts';
+import { hostHeartbeatMs, hostMessageRules } from './message-table.ts';
 
 type Frame = Uint8Array<ArrayBuffer>;
 
 /** Half of what the server allows. */
 const byteRate = {
-  burst: rates.bytesToEachGuest.burst / 2,
-  perSecond: rates.bytesToEachGuest.perSecond / 2,
+  burst: signalingRates.bytesToEachGuest.burst / 2,
+  perSecond: signalingRates.bytesToEachGuest.perSecond / 2,
 };
 /** What a seal adds, with room to spare. */
 const sealBytes = 128;
@@ -27,9 +38,9 @@ const clusterEveryMs = 1_000;
 /** Outside lessons, each person adds this to that pause: the hall shares its Wi-Fi with the seats. */
 const clusterMsPerPerson = 10;
 
-export interface BroadcasterOptions {
+export interface HallBroadcasterOptions {
   readonly clock: Pick<Clock, 'now'>;
-  readonly sign: Sign;
+  readonly sign: Ed25519Sign;
   readonly send: (frame: Frame) => void;
 }
 
@@ -51,26 +62,26 @@ const progressOf = ({ view, people }: HallState) => ({
 });
 
 /** One hall key, and all that is sent with it. A new key needs a new broadcaster. */
-export class Broadcaster {
-  readonly #options: BroadcasterOptions;
+export class HallBroadcaster {
+  readonly #options: HallBroadcasterOptions;
   readonly #key = newHallKey();
-  readonly #states: Bucket;
-  readonly #bytes: Bucket;
+  readonly #states: TokenBucket;
+  readonly #bytes: TokenBucket;
   #count = 0;
   #last: { readonly state: HallState; readonly count: number; readonly at: number } | null = null;
   #lastFrame: Frame | null = null;
-  #said = { progress: null as unknown, rank: -1, at: -Infinity };
+  #lastSent = { progress: null as unknown, rank: -1, at: -Infinity };
   #paidAt = -Infinity;
   /** Frames leave in the order of their counts, although signing takes time. */
   #sending: Promise<void> = Promise.resolve();
 
-  constructor(options: BroadcasterOptions) {
+  constructor(options: HallBroadcasterOptions) {
     this.#options = options;
-    this.#states = createBucket(hostRows.state.rate, options.clock.now());
+    this.#states = createBucket(hostMessageRules.state.rate, options.clock.now());
     this.#bytes = createBucket(byteRate, options.clock.now());
   }
 
-  get ticket(): HallTicket {
+  get ticket(): HallKeyTicket {
     return { key: this.#key, since: this.#last?.count ?? 0 };
   }
 
@@ -82,24 +93,29 @@ export class Broadcaster {
   /** Sends what is due. To be called at each change, and several times a second. */
   update(state: HallState, rank: number): void {
     const now = this.#options.clock.now();
-    if (this.#isDue(state, now) && spendTokens(this.#states, hostRows.state.rate, now)) {
+    if (this.#isDue(state, now) && spendTokens(this.#states, hostMessageRules.state.rate, now)) {
       this.#send(state, rank);
       this.#last = { state, count: this.#count, at: now };
     } else if (this.#last && isSame(coreOf(state), coreOf(this.#last.state))) {
       const progress = progressOf(state);
-      const isNews = rank !== this.#said.rank || !isSame(progress, this.#said.progress);
-      const pauseMs = isNews ? 1_000 / hostRows.progress.rate.perSecond : beatMs;
-      if (now - this.#said.at < pauseMs) return;
+      const hasChanged = rank !== this.#lastSent.rank || !isSame(progress, this.#lastSent.progress);
+      const pauseMs = hasChanged
+        ? 1_000 / hostMessageRules.progress.rate.perSecond
+        : hostHeartbeatMs;
+      if (now - this.#lastSent.at < pauseMs) return;
       this.#send({ type: 'progress', state: this.#last.count, ...progress }, rank);
     } else return;
-    this.#said = { progress: progressOf(state), rank, at: now };
+    this.#lastSent = { progress: progressOf(state), rank, at: now };
   }
 
   /** Tells the hall to follow any other host. */
   resign(): void {
     const last = this.#last;
     if (!last) return;
-    this.#send({ type: 'progress', state: last.count, ...progressOf(last.state) }, resignedRank);
+    this.#send(
+      { type: 'progress', state: last.count, ...progressOf(last.state) },
+      resignedHostRank,
+    );
   }
 
   #isDue(state: HallState, now: number): boolean {
@@ -109,19 +125,19 @@ export class Broadcaster {
     if (!isSame(coreOf(state), coreOf(last.state))) return true;
     // Pictures leave half of the budget to the next question.
     const mayDraw =
-      spend(this.#bytes, byteRate, now, 0) === 0 && this.#bytes.tokens > byteRate.burst / 2;
+      spendWithDebt(this.#bytes, byteRate, now, 0) === 0 && this.#bytes.tokens > byteRate.burst / 2;
     const crowdMs = state.view.lesson ? 0 : state.people * clusterMsPerPerson;
     const isOld = now - last.at >= clusterEveryMs + crowdMs;
     return mayDraw && isOld && !isSame(picturesOf(state), picturesOf(last.state));
   }
 
-  #send(message: ToHall, rank: number): void {
+  #send(message: HallBroadcast, rank: number): void {
     const { clock, sign, send } = this.#options;
     const plain = encodeJson(message);
     const head = { key: this.#key, rank, count: ++this.#count };
     if (plain.length > packedBytesMax)
       return console.error(`The hall cannot get a state of ${plain.length} bytes.`);
-    this.#paidAt = clock.now() + spend(this.#bytes, byteRate, clock.now(), plain.length);
+    this.#paidAt = clock.now() + spendWithDebt(this.#bytes, byteRate, clock.now(), plain.length);
     this.#sending = this.#sending.then(async () => {
       const frame = await sealBroadcast(plain, head, sign);
       if (message.type === 'state') this.#lastFrame = frame;

@@ -25,11 +25,11 @@ export interface HallContent {
   readonly summary: object | null;
 }
 
-export const noContent = { lesson: null, summary: null } as const;
+export const emptyHallContent = { lesson: null, summary: null } as const;
 
 /** A guest drops each broadcast that fails these. They must bound every text, list and number. */
 export interface HallContentSchemas<View extends HallContent = HallContent> {
-  /** It must accept {@link noContent}. */
+  /** It must accept {@link emptyHallContent}. */
   readonly view: v.GenericSchema<unknown, View>;
   readonly progress: v.GenericSchema<unknown, NonNullable<View['lesson']>['progress']>;
 }

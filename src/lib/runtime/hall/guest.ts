@@ -5,33 +5,33 @@
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/client.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
-import { delegationSchema, type RoomName } from '#signaling/rules/authority.ts';
+import { delegationSchema, type RoomIdentity } from '#signaling/rules/signed-policy.ts';
 import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
 import {
-  noContent,
+  emptyHallContent,
   voteSchema,
   type HallContent,
   type HallContentSchemas,
   type OwnVotes,
   type Vote,
 } from './content.ts';
-import { HostLine } from './host-line.ts';
-import type { HallIdentity, HallLine, HallLineEvent, HallStore } from './line.ts';
+import { HostChannel } from './host-channel.ts';
+import type { HallIdentity, HallConnection, HallConnectionEvent, HallStore } from './connection.ts';
 import {
   hallPutSchema,
   type HallCluster,
-  type HallLoss,
-  type HallOwn,
+  type HallLostWrite,
+  type HallGuestUpdate,
   type HallPut,
   type HallWriteOutcome,
-  type HallWriting,
-  type ToHall,
+  type HallWriteAvailability,
+  type HallBroadcast,
 } from './messages.ts';
 import type { Cryptography } from '#runtime/host/crypto/cryptography.ts';
 
 export interface HallGuestOptions<View extends HallContent> {
   /** It must not have entered yet: the guest learns its room from `inHall`. */
-  readonly line: HallLine;
+  readonly connection: HallConnection;
   readonly identity: HallIdentity;
   readonly crypto: Cryptography;
   readonly clock: Clock;
@@ -51,7 +51,7 @@ export interface HallWrite extends HallPut {
 
 export interface HallGuestState<View extends HallContent = HallContent> {
   /** If not, the rest is what the host sent last. */
-  readonly isHostHeard: boolean;
+  readonly isHostReachable: boolean;
   /** Both as all screens show them; empty until the host has sent them. */
   readonly hostName: string;
   readonly name: string;
@@ -67,7 +67,7 @@ export interface HallGuestState<View extends HallContent = HallContent> {
   /** The last vote of this guest. It is counted once `own.vote` is the same. */
   readonly sent: Vote | null;
   readonly isHandRaised: boolean;
-  readonly writing: HallWriting;
+  readonly writing: HallWriteAvailability;
   /** When the quota allows the next write, by the clock of the options. */
   readonly writeAt: number;
   /** The last few, the newest first. */
@@ -75,12 +75,12 @@ export interface HallGuestState<View extends HallContent = HallContent> {
 }
 
 const firstState: HallGuestState = {
-  isHostHeard: false,
+  isHostReachable: false,
   hostName: '',
   name: '',
   people: 0,
   isBlank: false,
-  view: noContent,
+  view: emptyHallContent,
   cluster: null,
   own: { vote: null, score: null },
   sent: null,
@@ -90,16 +90,16 @@ const firstState: HallGuestState = {
   writes: [],
 };
 
-const keptSchema = v.strictObject({
+const storedSchema = v.strictObject({
   sent: v.nullable(voteSchema),
   hand: v.nullable(integerSchema),
   delegation: v.nullable(delegationSchema),
 });
 
 /** All in ms. */
-const lookMs = 500;
+const tickMs = 500;
 /** How often a guest asks while its vote is not counted or its write has no outcome, and how often otherwise. */
-const askAgainMs = 2_000;
+const retryMs = 2_000;
 const refreshMs = 30_000;
 /** A write that the host has not acknowledged by then may have been lost, or its answer. */
 const writeMsMax = 35_000;
@@ -112,8 +112,8 @@ export class HallGuest<View extends HallContent = HallContent> {
   readonly #listeners = new Set<() => void>();
   readonly #stops: (() => void)[];
   #state = firstState;
-  #room: RoomName | null = null;
-  #host: HostLine | null = null;
+  #room: RoomIdentity | null = null;
+  #host: HostChannel | null = null;
   #timer: TimerHandle | null = null;
   #status = { isDue: true, sentAt: -Infinity, paidUntil: -Infinity };
   #wroteAt = -Infinity;
@@ -128,14 +128,14 @@ export class HallGuest<View extends HallContent = HallContent> {
   constructor(options: HallGuestOptions<View>) {
     this.#options = options;
     this.#stops = [
-      options.line.on((event) => this.#onLine(event)),
-      options.line.onHallFrame((from, frame) => this.#host?.onFrame(from, frame)),
+      options.connection.on((event) => this.#onConnectionEvent(event)),
+      options.connection.onHallFrame((from, frame) => this.#host?.onFrame(from, frame)),
     ];
   }
 
   /** It stays the same object until something changes. */
   get state(): HallGuestState<View> {
-    // The channel to the host has checked the view and its progress with the schemas of `View`.
+    // The channel to the host has checked the view and its progress with the schemas of `FaultTargetView`.
     return this.#state as HallGuestState<View>;
   }
 
@@ -162,10 +162,10 @@ export class HallGuest<View extends HallContent = HallContent> {
    * `hallLimits`, if the last one still waits, or if there is no host.
    */
   write({ key, value }: HallPut): boolean {
-    const { writes, writeAt, isHostHeard } = this.#state;
+    const { writes, writeAt, isHostReachable } = this.#state;
     const put = { key, value };
     const id = Math.max(this.#options.clock.wallClock(), (writes[0]?.id ?? 0) + 1);
-    if (!isHostHeard || this.#isWriting || !v.is(hallPutSchema, put)) return false;
+    if (!isHostReachable || this.#isWriting || !v.is(hallPutSchema, put)) return false;
     this.#wroteAt = this.#options.clock.now();
     // The host would refuse it too, and would take many such presses for a flood.
     const isEarly = this.#wroteAt < writeAt;
@@ -181,7 +181,7 @@ export class HallGuest<View extends HallContent = HallContent> {
   /** Sends the code on the founder's screen. If it is right, a policy makes this device a member. */
   askPairing(code: string): void {
     this.#pairingCode = code;
-    this.#look();
+    this.#tick();
   }
 
   close(): void {
@@ -203,18 +203,18 @@ export class HallGuest<View extends HallContent = HallContent> {
       : null;
   }
 
-  #onLine(event: HallLineEvent): void {
+  #onConnectionEvent(event: HallConnectionEvent): void {
     if (event.type !== 'inHall') return;
     const host = this.#host ?? this.#begin({ code: event.code, founder: event.founder });
-    if (event.delegation) host.hearOf(event.delegation);
+    if (event.delegation) host.acceptDelegation(event.delegation);
     this.#sendStatus();
   }
 
-  #begin(room: RoomName): HostLine {
-    const host = new HostLine({
+  #begin(room: RoomIdentity): HostChannel {
+    const host = new HostChannel({
       ...this.#options,
       room,
-      heard: (message) => this.#onMessage(message),
+      onMessage: (message) => this.#onMessage(message),
       wantsStatus: () => this.#sendStatus(),
     });
     this.#host = host;
@@ -222,20 +222,20 @@ export class HallGuest<View extends HallContent = HallContent> {
     return host;
   }
 
-  async #load(room: RoomName, host: HostLine): Promise<void> {
+  async #load(room: RoomIdentity, host: HostChannel): Promise<void> {
     const record = await this.#options.store?.get(recordKey(room));
-    const kept = v.safeParse(keptSchema, record?.value);
+    const stored = v.safeParse(storedSchema, record?.value);
     this.#room = room;
-    if (!kept.success) return;
-    const { sent, hand, delegation } = kept.output;
+    if (!stored.success) return;
+    const { sent, hand, delegation } = stored.output;
     this.#hand ??= hand;
-    if (delegation) host.hearOf(delegation);
+    if (delegation) host.acceptDelegation(delegation);
     this.#change({ sent: this.#state.sent ?? sent });
     this.#sendStatus();
   }
 
-  #onMessage(message: ToHall | HallOwn): void {
-    if (message.type === 'own') return this.#onOwn(message);
+  #onMessage(message: HallBroadcast | HallGuestUpdate): void {
+    if (message.type === 'update') return this.#onUpdate(message);
     const { people } = message;
     if (message.type === 'state') {
       const { hostName, isBlank, writing, view, cluster } = message;
@@ -249,7 +249,7 @@ export class HallGuest<View extends HallContent = HallContent> {
   }
 
   /** A loss that was known before a write was sent is not that write's. */
-  #withLosses(losses: readonly HallLoss[]): readonly HallWrite[] {
+  #withLosses(losses: readonly HallLostWrite[]): readonly HallWrite[] {
     const fresh = losses.filter(({ id }) => !this.#lossIds.has(id));
     this.#lossIds = new Set(losses.map(({ id }) => id));
     return this.#state.writes.map((write) => {
@@ -258,7 +258,7 @@ export class HallGuest<View extends HallContent = HallContent> {
     });
   }
 
-  #onOwn({ name, votes, loweredHand, write, writeInMs }: HallOwn): void {
+  #onUpdate({ name, votes, loweredHand, write, writeInMs }: HallGuestUpdate): void {
     if (loweredHand === this.#hand) this.#hand = null;
     const { own, writes, writeAt } = this.#state;
     const now = this.#options.clock.now();
@@ -272,16 +272,16 @@ export class HallGuest<View extends HallContent = HallContent> {
 
   #sendStatus(): void {
     this.#status.isDue = true;
-    this.#look();
+    this.#tick();
   }
 
-  #look(): void {
+  #tick(): void {
     const { clock } = this.#options;
     const host = this.#host;
     if (!host) return;
     if (this.#timer !== null) clock.clear(this.#timer);
-    this.#timer = clock.setTimeout(() => this.#look(), lookMs);
-    host.look();
+    this.#timer = clock.setTimeout(() => this.#tick(), tickMs);
+    host.tick();
     this.#sendStatusIfDue(host, clock.now());
     const code = this.#pairingCode;
     if (code && !this.#status.isDue && host.send({ type: 'pair', code })) this.#pairingCode = null;
@@ -290,12 +290,12 @@ export class HallGuest<View extends HallContent = HallContent> {
     this.#change(isLost ? { writes: [{ ...last, outcome: { type: 'unknown' } }, ...earlier] } : {});
   }
 
-  #sendStatusIfDue(host: HostLine, now: number): void {
+  #sendStatusIfDue(host: HostChannel, now: number): void {
     const { isDue, sentAt, paidUntil } = this.#status;
     const { own } = this.#state;
     const vote = this.#openVote;
     const isWaiting = this.#isWriting || (vote !== null && !isSame(vote, own.vote));
-    if (!isDue && now - sentAt < (isWaiting ? askAgainMs : refreshMs)) return;
+    if (!isDue && now - sentAt < (isWaiting ? retryMs : refreshMs)) return;
     if (paidUntil - now > statusRate.burst * statusRate.everyMs) return;
     const { isWatching = false } = this.#options;
     if (!host.send({ type: 'status', state: host.stateCount, vote, hand: this.#hand, isWatching }))
@@ -304,9 +304,15 @@ export class HallGuest<View extends HallContent = HallContent> {
     this.#status = { isDue: false, sentAt: now, paidUntil: paid };
   }
 
-  #change(news: Partial<HallGuestState>): void {
-    const isHostHeard = this.#options.line.connected && (this.#host?.isHostHeard ?? false);
-    const state = { ...this.#state, ...news, isHostHeard, isHandRaised: this.#hand !== null };
+  #change(changes: Partial<HallGuestState>): void {
+    const isHostReachable =
+      this.#options.connection.connected && (this.#host?.isHostReachable ?? false);
+    const state = {
+      ...this.#state,
+      ...changes,
+      isHostReachable,
+      isHandRaised: this.#hand !== null,
+    };
     if (isSame(state, this.#state)) return;
     this.#state = state;
     this.#store();
@@ -316,18 +322,18 @@ export class HallGuest<View extends HallContent = HallContent> {
   /** Not before the earlier record is read. */
   #store(): void {
     const { sent } = this.#state;
-    const kept = { sent, hand: this.#hand, delegation: this.#host?.delegation ?? null };
-    const text = JSON.stringify(kept);
+    const stored = { sent, hand: this.#hand, delegation: this.#host?.delegation ?? null };
+    const text = JSON.stringify(stored);
     if (!this.#room || text === this.#stored) return;
     this.#stored = text;
-    void this.#options.store?.put(recordKey(this.#room), kept);
+    void this.#options.store?.put(recordKey(this.#room), stored);
   }
 }
 
-const isLossOf = ({ key, value, outcome }: HallWrite, loss: HallLoss): boolean =>
+const isLossOf = ({ key, value, outcome }: HallWrite, loss: HallLostWrite): boolean =>
   outcome.type !== 'refused' && isShownAs(key, loss.key) && isShownAs(value, loss.value);
 
 const isShownAs = (whole: string, shown: string): boolean =>
   shown.endsWith('…') ? whole.startsWith(shown.slice(0, -1)) : whole === shown;
 
-const recordKey = ({ code }: RoomName): string => `hall-guest/${code}`;
+const recordKey = ({ code }: RoomIdentity): string => `hall-guest/${code}`;

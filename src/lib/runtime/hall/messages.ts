@@ -1,10 +1,10 @@
-/** What the host and the guests of a hall send each other. Each message has a rule in table.ts. */
+/** What the host and the guests of a hall send each other. Each message has a rule in message-table.ts. */
 import * as v from 'valibot';
 import { integerSchema, resultSchema } from '#protocols/shared/contract/client.ts';
 import { wellFormed } from '#protocols/shared/contract/commands.ts';
 import { textSchema, type Frozen } from '#protocols/shared/contract/summary.ts';
-import { delegationSchema } from '#signaling/rules/authority.ts';
-import { codeSchema } from '#signaling/rules/messages.ts';
+import { delegationSchema } from '#signaling/rules/signed-policy.ts';
+import { roomCodeSchema } from '#signaling/rules/messages.ts';
 import { ownVotesSchema, voteSchema, type HallContentSchemas } from './content.ts';
 import { sceneSchema } from './scene.ts';
 
@@ -22,8 +22,8 @@ export const hallLimits = {
 
 type Of<S extends v.GenericSchema> = Frozen<v.InferOutput<S>>;
 
-const shownName = textSchema(200);
-const shownText = textSchema(hallLimits.shownCharactersMax);
+const displayNameSchema = textSchema(200);
+const displayTextSchema = textSchema(hallLimits.shownCharactersMax);
 
 // From a guest.
 
@@ -34,7 +34,7 @@ export const hallPutSchema = v.strictObject({
 export type HallPut = Of<typeof hallPutSchema>;
 
 /** The host answers each of them with an `update`. */
-export const fromGuestSchema = v.variant('type', [
+export const hallGuestMessageSchema = v.variant('type', [
   /** All that the guest wants the host to know, so that a new host needs nothing else. */
   v.strictObject({
     type: v.literal('status'),
@@ -48,15 +48,15 @@ export const fromGuestSchema = v.variant('type', [
   }),
   v.strictObject({ type: v.literal('write'), id: integerSchema, put: hallPutSchema }),
   /** The code on the founder's screen. A device must be a member to become a deputy. */
-  v.strictObject({ type: v.literal('pair'), code: codeSchema }),
+  v.strictObject({ type: v.literal('pair'), code: roomCodeSchema }),
 ]);
-export type FromGuest = Of<typeof fromGuestSchema>;
+export type HallGuestMessage = Of<typeof hallGuestMessageSchema>;
 
 // From the host to one guest.
 
 /** `open`, or why the hall cannot write now. During a `lesson`, writes would falsify its result. */
 const writingSchema = v.picklist(['open', 'no cluster', 'lesson', 'frozen']);
-export type HallWriting = Of<typeof writingSchema>;
+export type HallWriteAvailability = Of<typeof writingSchema>;
 
 const outcomeSchema = v.variant('type', [
   v.strictObject({ type: v.literal('waiting') }),
@@ -73,10 +73,10 @@ const outcomeSchema = v.variant('type', [
 export type HallWriteOutcome = Of<typeof outcomeSchema>;
 
 /** All that the host has for this guest alone. */
-export const ownSchema = v.strictObject({
-  type: v.literal('own'),
+export const hallGuestUpdateSchema = v.strictObject({
+  type: v.literal('update'),
   /** As all screens show it. */
-  name: shownName,
+  name: displayNameSchema,
   /** `null`: this host has not got them yet. */
   votes: v.nullable(ownVotesSchema),
   /** The last `hand` that the host has lowered. */
@@ -86,20 +86,20 @@ export const ownSchema = v.strictObject({
   /** Until the guest may write again. */
   writeInMs: integerSchema,
 });
-export type HallOwn = Of<typeof ownSchema>;
+export type HallGuestUpdate = Of<typeof hallGuestUpdateSchema>;
 
 // From the host to all.
 
 /** A put of the host's client that was overwritten unseen. Long texts end with `…`. */
 const lossSchema = v.strictObject({
-  key: shownText,
-  value: shownText,
+  key: displayTextSchema,
+  value: displayTextSchema,
   /** It tells this loss from an earlier one of the same put. */
   id: textSchema(40),
   /** `Ana’s “pizza”` */
   winner: textSchema(hallLimits.winnerCharactersMax),
 });
-export type HallLoss = Of<typeof lossSchema>;
+export type HallLostWrite = Of<typeof lossSchema>;
 
 const clusterSchema = v.strictObject({
   /** As people call it. */
@@ -108,7 +108,7 @@ const clusterSchema = v.strictObject({
   scene: v.nullable(sceneSchema),
   /** The newest first, as the facilitators allow them. */
   entries: v.pipe(
-    v.array(v.strictTuple([shownText, shownText])),
+    v.array(v.strictTuple([displayTextSchema, displayTextSchema])),
     v.maxLength(hallLimits.entriesMax),
   ),
   total: integerSchema,
@@ -121,13 +121,13 @@ const clusterSchema = v.strictObject({
 export type HallCluster = Of<typeof clusterSchema>;
 
 /** The broadcasts of a host whose content has these schemas. */
-export const toHallSchemaOf = (content: HallContentSchemas) =>
+export const hallBroadcastSchemaOf = (content: HallContentSchemas) =>
   v.variant('type', [
     v.strictObject({
       type: v.literal('state'),
       /** The host's own, so that a server alone cannot hide the withdrawal of a deputy. */
       delegation: delegationSchema,
-      hostName: shownName,
+      hostName: displayNameSchema,
       isBlank: v.boolean(),
       writing: writingSchema,
       view: content.view,
@@ -143,5 +143,5 @@ export const toHallSchemaOf = (content: HallContentSchemas) =>
       progress: v.nullable(content.progress),
     }),
   ]);
-export type ToHall = Of<ReturnType<typeof toHallSchemaOf>>;
-export type HallState = Extract<ToHall, { type: 'state' }>;
+export type HallBroadcast = Of<ReturnType<typeof hallBroadcastSchemaOf>>;
+export type HallState = Extract<HallBroadcast, { type: 'state' }>;

@@ -1,6 +1,6 @@
 /**
  * The picture of a cluster at one moment, as a few kB of plain data. The presenter makes it from the same reports as a
- * result's sentence (scene-making.ts), and every screen draws it in the same way (ui/cluster/scene). Like all texts of
+ * result's sentence (build-scene.ts), and every screen draws it in the same way (ui/cluster/scene). Like all texts of
  * a lesson, its texts have mentions in the place of names until a screen gets them.
  */
 import * as v from 'valibot';
@@ -50,7 +50,7 @@ const seatSchema = v.strictObject({
   lead: v.nullable(v.picklist(['leads', 'claims'])),
   /** The leader that it knows. */
   follows: v.nullable(place),
-  /** Its term, view or ballot; `null` unless the scene has an `eraWord`. */
+  /** Its term, view or ballot; `null` unless the scene has an `eraLabel`. */
   era: v.nullable(number),
   /** `lies`: by its own report. `convicted`: by verified evidence. */
   liar: v.nullable(v.picklist(['lies', 'convicted'])),
@@ -101,12 +101,12 @@ export const sceneSchema = v.strictObject({
   /** Who gave or told what to whom. */
   arrows: list(v.strictObject({ from: place, to: place, text }), seatsMax),
   /** What the numbers in the circles are: `term`. Empty if there are none. */
-  eraWord: text,
+  eraLabel: text,
   /**
    * The lesson's words for an entry that is final (`committed`), and for its place (`slot`; empty: places have no
    * numbers).
    */
-  logWords: v.nullable(v.strictObject({ final: text, place: text })),
+  logLabels: v.nullable(v.strictObject({ final: text, place: text })),
   /** One large sentence, such as who told what to whom. It may be empty. */
   headline: text,
   figures: list(figureSchema, sceneLimits.figuresMax),
@@ -116,10 +116,10 @@ export const sceneSchema = v.strictObject({
 export type Scene = Frozen<v.InferOutput<typeof sceneSchema>>;
 
 /** What a screen needs to show a result again, slowly. */
-export const replaySchema = v.strictObject({
+export const sceneReplaySchema = v.strictObject({
   /** From the beginning of the step, oldest first. `seconds`: how long before the result. */
   earlier: list(v.strictObject({ seconds: number, scene: sceneSchema }), sceneLimits.earlierMax),
   /** How often the facilitator has shown it again on all screens. */
   shown: number,
 });
-export type SceneReplay = Frozen<v.InferOutput<typeof replaySchema>>;
+export type SceneReplay = Frozen<v.InferOutput<typeof sceneReplaySchema>>;

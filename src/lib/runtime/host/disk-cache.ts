@@ -5,13 +5,13 @@ import type { Json, Write } from '#protocols/shared/contract/replica.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import { applyWrites } from './storage.ts';
 
-export const unstoredSchema = v.strictObject({
+export const unstoredWritesSchema = v.strictObject({
   /** How many acknowledged writes exist only in memory. After a crash: how many were lost. */
   writes: v.pipe(integerSchema, v.minValue(1)),
   /** The log is really stored up to this index. The replica only says that it has stored the later entries. */
   storedIndex: integerSchema,
 });
-export type Unstored = Readonly<v.InferOutput<typeof unstoredSchema>>;
+export type UnstoredWrites = Readonly<v.InferOutput<typeof unstoredWritesSchema>>;
 
 type Range = Extract<Write, { type: 'deleteRange' }>;
 

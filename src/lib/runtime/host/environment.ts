@@ -14,7 +14,7 @@ import type { PersistOutcome } from './storage.ts';
 import type { TraceEvent } from './trace.ts';
 
 /** Everything that one flush of a turn sends to other replicas and clients. */
-export interface Outgoing<M> {
+export interface OutgoingMessages<M> {
   /** The messages of each receiver, in order. Receivers of exactly the same messages share one element. */
   readonly messages: readonly {
     readonly to: readonly ReplicaId[];
@@ -40,17 +40,17 @@ export interface Envelope<M> {
   readonly messages: readonly M[];
 }
 
-export interface Environment<M, N> {
+export interface HostEnvironment<M, N> {
   now(): Ticks;
   /**
-   * Calls `Host.alarm` once, at `at` or as soon as possible after it. Replaces the previous alarm. `null`: no alarm.
+   * Calls `ReplicaHost.alarm` once, at `at` or as soon as possible after it. Replaces the previous alarm. `null`: no alarm.
    */
   setAlarm(at: Ticks | null): void;
   /** Uniform over the 32-bit unsigned integers; seeded in the simulator, where a script can fix a flip. */
   random(use?: 'flip'): number;
   /** Milliseconds since 1970, for the trace only. */
   wallClock(): number;
-  send(outgoing: Outgoing<M>): void;
+  send(outgoing: OutgoingMessages<M>): void;
   /** Calls `done` once all `writes` are durable. Callbacks come in the order of the calls. */
   persist(writes: readonly Write[], done: (outcome: PersistOutcome) => void): void;
   /** If absent, no trace events are created. */
@@ -60,7 +60,7 @@ export interface Environment<M, N> {
 }
 
 /** Input for a replica that has not been stepped yet. */
-export type Arrival<M> =
+export type ReplicaInput<M> =
   | { readonly type: 'envelope'; readonly from: ReplicaId; readonly envelope: Envelope<M> }
   /** Votes of `from` that came after the decision, and that were not verified. */
   | { readonly type: 'unverified'; readonly from: ReplicaId; readonly envelope: Envelope<M> }

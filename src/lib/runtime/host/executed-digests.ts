@@ -10,7 +10,7 @@ import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import type { TracedEffect } from './trace.ts';
 
 /** Of one report. A busy replica reports only its newest commands; the digest of its state covers the others. */
-export const digestsMax = 16;
+export const digestsPerReportMax = 16;
 /** They only tell honest mistakes apart. A liar can report any digest anyway. */
 const digitsKept = 8;
 
@@ -56,7 +56,7 @@ export class ExecutedDigests {
 
   /**
    * Replicas that sign report no digest of their state, which may be ahead of the committed commands. Rooms compare a
-   * digest of their whole history instead (`room/accountability/divergence.ts`).
+   * digest of their whole history instead (`room/accountability/divergence-detector.ts`).
    */
   constructor({ signed }: { readonly signed: boolean }, service: Pick<Service, 'digest'>) {
     this.#service = signed ? null : service;
@@ -68,12 +68,13 @@ export class ExecutedDigests {
       this.#index = effect.index;
       if (effect.type === 'apply') this.#applied.push(effect);
     }
-    if (this.#applied.length > 2 * digestsMax) this.#applied = this.#applied.slice(-digestsMax);
+    if (this.#applied.length > 2 * digestsPerReportMax)
+      this.#applied = this.#applied.slice(-digestsPerReportMax);
   }
 
   /** The commands since the last call. If there are none, the state: its digest costs too much for a busy replica. */
   nextReport(): readonly ExecutedDigest[] {
-    const commands = this.#applied.slice(-digestsMax).map(digestOf);
+    const commands = this.#applied.slice(-digestsPerReportMax).map(digestOf);
     this.#applied = [];
     if (commands.length > 0 || this.#index === 0 || !this.#service) return commands;
     if (this.#state?.[1] !== this.#index) {

@@ -7,7 +7,7 @@
  */
 import type { DiskFault } from '#protocols/shared/contract/disk-fault.ts';
 import type { DurableState, Write } from '#protocols/shared/contract/replica.ts';
-import { DiskCache, storedIndexOf, type LogSummary, type Unstored } from './disk-cache.ts';
+import { DiskCache, storedIndexOf, type LogSummary, type UnstoredWrites } from './disk-cache.ts';
 import { applyWrites, type PersistOutcome, type Storage } from './storage.ts';
 
 /** A disk that has been loaded. */
@@ -20,7 +20,7 @@ export interface FaultyStorageOptions {
   /** The replica's log now. */
   readonly log: () => LogSummary;
   /** Called before the first cached write is acknowledged, and when the real disk has all cached writes. */
-  readonly turned?: () => void;
+  readonly onCacheChange?: () => void;
 }
 
 type Job =
@@ -55,12 +55,12 @@ export class FaultyStorage implements LoadedStorage {
   }
 
   /** How many acknowledged writes exist only in memory. */
-  get keptWrites(): number {
+  get cachedWrites(): number {
     return this.#cache.count;
   }
 
   /** What a crash would lose now; `null`: nothing that was acknowledged. */
-  get unstored(): Unstored | null {
+  get unstored(): UnstoredWrites | null {
     const writes = this.#cache.count;
     if (writes === 0) return null;
     return { writes, storedIndex: storedIndexOf(this.#stored, this.#options.log()) };
@@ -108,7 +108,7 @@ export class FaultyStorage implements LoadedStorage {
     const write = () => this.#options.real.persist(writes, (outcome) => this.#finish(outcome));
     if (fault === null) write();
     else if (fault.type === 'slow') this.#delay(fault.writeMs, write);
-    else this.#keep(writes);
+    else this.#writeToCache(writes);
   }
 
   #delay(ms: number, then: () => void): void {
@@ -121,9 +121,9 @@ export class FaultyStorage implements LoadedStorage {
     this.#options.after(ms, end);
   }
 
-  #keep(writes: readonly Write[]): void {
+  #writeToCache(writes: readonly Write[]): void {
     this.#cache.add(writes);
-    if (this.#cache.count === 1) this.#options.turned?.();
+    if (this.#cache.count === 1) this.#options.onCacheChange?.();
     this.#options.after(0, () => this.#finish({ ok: true }));
   }
 
@@ -132,7 +132,7 @@ export class FaultyStorage implements LoadedStorage {
     this.#options.real.persist(this.#cache.writes, (outcome) => {
       if (outcome.ok) {
         this.#cache = new DiskCache();
-        this.#options.turned?.();
+        this.#options.onCacheChange?.();
       }
       this.#finish(outcome);
     });

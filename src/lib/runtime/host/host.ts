@@ -24,19 +24,19 @@ import type {
 } from '#protocols/shared/contract/replica.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
-import { ask } from './crypto/asking.ts';
-import { ownStatementsIn } from './crypto/claims.ts';
-import type { Arrival, Environment, Envelope } from './environment.ts';
-import { Departures, type DeparturesContext } from './departures.ts';
+import { runCoreJob } from './crypto/key-jobs.ts';
+import { ownStatementsIn } from './crypto/signature-claims.ts';
+import type { ReplicaInput, HostEnvironment, Envelope } from './environment.ts';
+import { PendingSends, type PendingSendsContext } from './pending-sends.ts';
 import { LogicalClock } from './logical-clock.ts';
 import { MachineClock } from './machine-clock.ts';
 import type { ReplicaOutbox } from './outbox.ts';
-import { Signing } from './crypto/signing.ts';
-import type { Eventually, Signer } from './crypto/signer.ts';
+import { MessageSigner } from './crypto/message-signer.ts';
+import type { MaybePromise, Signer } from './crypto/signer.ts';
 import { Timers, type RunningTimer } from './timers.ts';
 import type { TracedCause, TracedEffect } from './trace.ts';
 
-export interface HostOptions {
+export interface ReplicaHostOptions {
   readonly self: ReplicaId;
   /** In the order of the roster. */
   readonly voters: readonly ReplicaId[];
@@ -47,12 +47,12 @@ export interface HostOptions {
   /** The key of `self`; `null` in a protocol whose replicas sign nothing. */
   readonly signer: Signer | null;
   /** Runs the jobs that the core requests. */
-  readonly answer?: (job: KeyJob) => Eventually<KeyAnswer>;
+  readonly answer?: (job: KeyJob) => MaybePromise<KeyAnswer>;
   /**
    * Gets every statement of this replica when it leaves. A statement that a crash stopped does not count: after the
    * restart, the replica may say something else. `null`: nobody listens.
    */
-  readonly watch: ((statement: Signed) => void) | null;
+  readonly onStatement: ((statement: Signed) => void) | null;
   /**
    * Called before a message of a later Lamport interval is processed: the last chance to show the state until then.
    */
@@ -90,18 +90,18 @@ class Senders {
 /** With a slow clock, the host checks for lost time this many times within `stallTicks`. */
 const checksPerStall = 4;
 
-export class Host<M, S, N> {
+export class ReplicaHost<M, S, N> {
   readonly counters: HostCounters = { stale: 0, overflowed: 0 };
   readonly #replica: Replica<M, S, N>;
-  readonly #environment: Environment<M, N>;
-  readonly #options: HostOptions;
+  readonly #environment: HostEnvironment<M, N>;
+  readonly #options: ReplicaHostOptions;
   readonly #timers = new Timers();
   readonly #time: MachineClock;
   readonly #clock: LogicalClock;
   readonly #senders: Senders;
-  readonly #departures: Departures<M>;
+  readonly #pendingSends: PendingSends<M>;
   #events = 0;
-  #inbox: Arrival<M>[] = [];
+  #inbox: ReplicaInput<M>[] = [];
   #loopback: M[] = [];
   /** Stepping, or waiting for the disk or the signer. */
   #busy = false;
@@ -109,13 +109,17 @@ export class Host<M, S, N> {
   #halted = false;
   #alarmAt: Ticks | null = null;
 
-  constructor(replica: Replica<M, S, N>, environment: Environment<M, N>, options: HostOptions) {
+  constructor(
+    replica: Replica<M, S, N>,
+    environment: HostEnvironment<M, N>,
+    options: ReplicaHostOptions,
+  ) {
     this.#replica = replica;
     this.#environment = environment;
     this.#options = options;
     this.#time = new MachineClock(() => environment.now());
     this.#senders = new Senders(options.cluster);
-    this.#departures = new Departures(this.#departing());
+    this.#pendingSends = new PendingSends(this.#pendingSendsContext());
     this.#clock = new LogicalClock(options.self, options.voters);
   }
 
@@ -128,7 +132,7 @@ export class Host<M, S, N> {
   }
 
   /** Takes decoded and checked input. The order of each sender is kept. */
-  receive(arrival: Arrival<M>): void {
+  receive(arrival: ReplicaInput<M>): void {
     if (this.#halted) return;
     if ('envelope' in arrival && !this.#senders.accept(arrival.from, arrival.envelope)) {
       this.counters.stale++;
@@ -169,7 +173,7 @@ export class Host<M, S, N> {
     this.#run();
   }
 
-  /** Stops the clock. Input is still processed: in a frozen room, a gate holds it back (`gate.ts`). */
+  /** Stops the clock. Input is still processed: in a frozen room, a gate holds it back (`input-gate.ts`). */
   freeze(): void {
     this.#time.freeze();
     this.#setAlarm();
@@ -252,7 +256,7 @@ export class Host<M, S, N> {
     this.#stepLoopback();
   }
 
-  #stepEnvelope({ type, from, envelope }: Extract<Arrival<M>, { envelope: unknown }>): void {
+  #stepEnvelope({ type, from, envelope }: Extract<ReplicaInput<M>, { envelope: unknown }>): void {
     if (this.#clock.isOfLaterInterval(envelope.lamport)) this.#options.intervalEnds?.();
     this.#clock.observe(from, envelope);
     for (const message of envelope.messages) {
@@ -294,11 +298,11 @@ export class Host<M, S, N> {
   #perform(effect: Effect<M, N>): TracedEffect<M, N> {
     switch (effect.type) {
       case 'persist':
-        this.#departures.write(effect.writes);
+        this.#pendingSends.write(effect.writes);
         return { type: 'persist', records: effect.writes.length };
       case 'send': {
-        const back = this.#departures.send(effect.to, effect.message);
-        if (back !== null) this.#loopback.push(back);
+        const toSelf = this.#pendingSends.send(effect.to, effect.message);
+        if (toSelf !== null) this.#loopback.push(toSelf);
         return effect;
       }
       case 'setTimer': {
@@ -311,10 +315,10 @@ export class Host<M, S, N> {
         this.#timers.cancel(effect.timer);
         return effect;
       case 'reply':
-        this.#departures.reply(effect.to, effect.reply);
+        this.#pendingSends.reply(effect.to, effect.reply);
         return effect;
       case 'ask':
-        ask(this.#options, this.#environment, effect.job, (answer) => this.receive(answer));
+        runCoreJob(this.#options, this.#environment, effect.job, (answer) => this.receive(answer));
         return effect;
       case 'apply':
       case 'restore':
@@ -324,11 +328,11 @@ export class Host<M, S, N> {
     }
   }
 
-  #departing(): DeparturesContext<M> {
+  #pendingSendsContext(): PendingSendsContext<M> {
     const { self, signer } = this.#options;
     return {
       self,
-      signing: signer && new Signing(signer),
+      signing: signer && new MessageSigner(signer),
       persist: (writes, done) => this.#environment.persist(writes, done),
       release: (outbox) => this.#release(outbox),
       failed: (why) => this.#halt(why),
@@ -336,7 +340,7 @@ export class Host<M, S, N> {
   }
 
   #finishTurn(): void {
-    this.#departures.finish(() => {
+    this.#pendingSends.finish(() => {
       this.#busy = false;
       this.#run();
     });
@@ -346,13 +350,13 @@ export class Host<M, S, N> {
     if (this.#halted) return;
     this.#loopback.push(...outbox.loopback);
     if (!outbox.hasOutgoing) return;
-    const { self, voters, cluster, incarnation, watch } = this.#options;
+    const { self, voters, cluster, incarnation, onStatement } = this.#options;
     const { lamport } = this.#clock;
     const head = { cluster, incarnation, lamport, clock: this.#clock.vector() };
     const outgoing = outbox.outgoing(head);
-    for (const { envelope } of watch ? outgoing.messages : []) {
+    for (const { envelope } of onStatement ? outgoing.messages : []) {
       const own = ownStatementsIn(envelope.messages, self, voters);
-      own.forEach((statement) => watch?.(statement));
+      own.forEach((statement) => onStatement?.(statement));
     }
     this.#environment.send(outgoing);
   }
@@ -365,7 +369,7 @@ export class Host<M, S, N> {
   }
 
   #setAlarm(): void {
-    const next = this.#halted || this.#time.atRest ? null : this.#nextAlarm();
+    const next = this.#halted || this.#time.isStopped ? null : this.#nextAlarm();
     const at = next === null ? null : this.#time.machineTime(next);
     if (at === this.#alarmAt) return;
     this.#alarmAt = at;

@@ -37,7 +37,7 @@ export class LogicalClock {
     { incarnation, lamport, clock }: Pick<Envelope<unknown>, 'incarnation' | 'lamport' | 'clock'>,
   ): void {
     const before = this.heard.get(from);
-    if (!before || isLater([incarnation, lamport], before)) {
+    if (!before || isLaterMoment([incarnation, lamport], before)) {
       this.heard.set(from, [incarnation, lamport]);
     }
     if (this.heard.size > heardMax) this.#forgetStranger();
@@ -82,9 +82,9 @@ export class LogicalClock {
   }
 }
 
-export const isLater = (
-  [life, lamport]: LogicalMoment,
-  [otherLife, other]: LogicalMoment,
-): boolean => (life === otherLife ? lamport > other : life > otherLife);
+export const isLaterMoment = (
+  [incarnation, lamport]: LogicalMoment,
+  [otherIncarnation, other]: LogicalMoment,
+): boolean => (incarnation === otherIncarnation ? lamport > other : incarnation > otherIncarnation);
 
 const intervalOf = (lamport: number): number => Math.floor(lamport / intervalSteps);

@@ -27,7 +27,7 @@ export class MachineClock {
     return this.#pausedAt !== null;
   }
 
-  get atRest(): boolean {
+  get isStopped(): boolean {
     return this.isPaused || this.#frozenAt !== null;
   }
 
@@ -53,7 +53,7 @@ export class MachineClock {
 
   /** Time counts as lost if the alarm for `alarmAt` (machine time) is more than `stallTicks` late. */
   noticeStall(alarmAt: Ticks | null, stallTicks: Ticks): void {
-    if (alarmAt === null || this.atRest) return;
+    if (alarmAt === null || this.isStopped) return;
     const late = this.#machineNow() - alarmAt;
     if (late > stallTicks) this.#lostTicks = late;
   }

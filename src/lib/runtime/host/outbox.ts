@@ -1,7 +1,7 @@
 /** Collects the messages of one turn, so that all messages for one peer travel in one frame. */
 import type { ClientId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ClientReply } from '#protocols/shared/contract/client.ts';
-import type { AddressedReply, Envelope, Outgoing } from './environment.ts';
+import type { AddressedReply, Envelope, OutgoingMessages } from './environment.ts';
 
 export class ReplicaOutbox<M> {
   readonly #receivers: { readonly to: ReplicaId; readonly messages: M[] }[] = [];
@@ -55,7 +55,7 @@ export class ReplicaOutbox<M> {
     return this.#receivers.length > 0 || this.#replies.length > 0;
   }
 
-  outgoing(head: Omit<Envelope<M>, 'messages'>): Outgoing<M> {
+  outgoing(head: Omit<Envelope<M>, 'messages'>): OutgoingMessages<M> {
     const groups: { to: ReplicaId[]; envelope: Envelope<M> }[] = [];
     const { cluster, incarnation, lamport, clock } = head;
     for (const { to, messages } of this.#receivers) {

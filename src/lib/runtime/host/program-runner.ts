@@ -15,7 +15,7 @@ export type SendCommand = (command: ProgramCommand, answer: (result: Result) => 
 export interface ProgramOwner<Output> {
   readonly output: (output: Output) => void;
   /** The route to a store that a `send` names. Without a route, the command gets no answer. */
-  readonly wayTo?: (store: string) => SendCommand;
+  readonly routeTo?: (store: string) => SendCommand;
   /** The true time of day, in ms; by default, the driver's true clock. */
   readonly timeOfDay?: () => number;
 }
@@ -43,7 +43,7 @@ export interface DeviceCondition {
   readonly isFrozen: boolean;
 }
 
-export const soundCondition: DeviceCondition = {
+export const healthyDeviceCondition: DeviceCondition = {
   rate: 1,
   offsetMs: 0,
   isPaused: false,
@@ -54,7 +54,7 @@ export class ProgramRunner<Input, Output> {
   readonly #program: Program<Input, Output>;
   readonly #device: ProgramDevice;
   readonly #owner: ProgramOwner<Output>;
-  #condition = soundCondition;
+  #condition = healthyDeviceCondition;
   /** The device's clock showed `shown` at the true time `at`. */
   #clock: { readonly shown: Ticks; readonly at: Ticks };
   /** When each timer expires, by the device's clock. */
@@ -87,7 +87,7 @@ export class ProgramRunner<Input, Output> {
     return this.#condition;
   }
 
-  /** Whether it has reached the effect of {@link stopBefore}, and waits for {@link goOn}. */
+  /** Whether it has reached the effect of {@link stopBefore}, and waits for {@link resume}. */
   get isStopped(): boolean {
     return this.#isStopped;
   }
@@ -119,7 +119,7 @@ export class ProgramRunner<Input, Output> {
   }
 
   /** Ends a stop, or takes back one that has not begun. */
-  goOn(): void {
+  resume(): void {
     this.#stopsBefore = null;
     this.#isStopped = false;
     this.#run();
@@ -175,7 +175,7 @@ export class ProgramRunner<Input, Output> {
     switch (effect.type) {
       case 'send': {
         const { id, command, store } = effect;
-        const send = store === undefined ? this.#device.send : this.#owner.wayTo?.(store);
+        const send = store === undefined ? this.#device.send : this.#owner.routeTo?.(store);
         return send?.(command, (result) => this.#enqueue({ type: 'answer', id, result }));
       }
       case 'setTimer':

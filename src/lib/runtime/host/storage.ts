@@ -64,21 +64,21 @@ export class MemoryStorage implements Storage {
   }
 
   load(): Promise<LoadOutcome> {
-    if (this.#state !== 'new') return Promise.resolve(loadRefused(this.#state));
+    if (this.#state !== 'new') return Promise.resolve(loadRefusalOf(this.#state));
     this.#state = 'loaded';
     return Promise.resolve({ ok: true, durable: inKeyOrder(this.#disk) });
   }
 
   persist(writes: readonly Write[], done: (outcome: PersistOutcome) => void): void {
     if (this.#state !== 'loaded') {
-      const error = persistRefused(this.#state);
+      const error = persistRefusalOf(this.#state);
       this.#later(() => done({ ok: false, error }));
       return;
     }
     // A copy through JSON shares no objects, like data that was read back from a disk.
-    const kept = JSON.parse(JSON.stringify(writes)) as Write[];
+    const copy = JSON.parse(JSON.stringify(writes)) as Write[];
     this.#later(() => {
-      applyWrites(this.#disk, kept);
+      applyWrites(this.#disk, copy);
       done({ ok: true });
     });
   }
@@ -89,14 +89,14 @@ export class MemoryStorage implements Storage {
 }
 
 /** The answer of `load` when it is not the first call. */
-export function loadRefused(state: 'loaded' | 'closed'): LoadOutcome {
+export function loadRefusalOf(state: 'loaded' | 'closed'): LoadOutcome {
   const error =
     state === 'closed' ? 'This disk was closed.' : 'This disk was already read: open it again.';
   return { ok: false, error, damaged: false };
 }
 
 /** The answer of `persist` before `load` and after `close`. */
-export function persistRefused(state: 'new' | 'closed'): string {
+export function persistRefusalOf(state: 'new' | 'closed'): string {
   return state === 'closed'
     ? 'This disk was closed: nothing was written.'
     : 'This disk was not read yet: nothing was written.';

@@ -30,20 +30,24 @@ import type { ProtocolOutline } from '#protocols/shared/contract/protocol.ts';
 import { ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
 import type { Terms } from '#protocols/shared/contract/terms.ts';
-import { digestsMax, executedDigestSchema, type ExecutedDigest } from './executed-digests.ts';
+import {
+  digestsPerReportMax,
+  executedDigestSchema,
+  type ExecutedDigest,
+} from './executed-digests.ts';
 import type { LogicalMoment } from './logical-clock.ts';
-import { shownMessage } from './shown-message.ts';
-import type { Totals } from './tally.ts';
+import { safeMessageSummary } from './message-summary.ts';
+import type { MessageTotals } from './message-tally.ts';
 import { clusterSchema } from './wire.ts';
 import type { TracedEffect, TraceEvent } from './trace.ts';
 
 /** Effects of one kind that a step shows; the rest is only counted. */
-export const shownOfAKind = 12;
+export const effectsPerKindMax = 12;
 
 /** More than fit into the frame of an honest batch. Each event costs every screen work. */
 const eventsPerBatchMax = 160;
 /** Commands that a step shows of the requests that caused it. */
-const requestsShown = 2;
+const requestsPerStepMax = 2;
 
 /** Stands for a timer that its protocol's terms do not name. A lie or a student's file may give a timer any name. */
 const otherTimer = 'other';
@@ -59,7 +63,7 @@ type Outline<N> = Pick<
   'events' | 'detail' | 'terms' | 'counts'
 >;
 
-export const causeSchema = ({ terms }: Pick<Outline<unknown>, 'terms'>) =>
+export const wireCauseSchema = ({ terms }: Pick<Outline<unknown>, 'terms'>) =>
   v.variant('type', [
     v.strictObject({
       type: v.literal('start'),
@@ -83,7 +87,7 @@ export const causeSchema = ({ terms }: Pick<Outline<unknown>, 'terms'>) =>
       /** The first commands, so that screens know their writers before any log has them. */
       first: v.pipe(
         v.array(v.strictObject({ batch: batchSummarySchema, writer: writerSchema })),
-        v.maxLength(requestsShown),
+        v.maxLength(requestsPerStepMax),
       ),
     }),
     v.strictObject({
@@ -102,7 +106,7 @@ export const causeSchema = ({ terms }: Pick<Outline<unknown>, 'terms'>) =>
     v.strictObject({ type: v.literal('answer') }),
   ]);
 
-export const effectSchema = <N>({ terms, events }: Outline<N>) =>
+export const wireEffectSchema = <N>({ terms, events }: Outline<N>) =>
   v.variant('type', [
     v.strictObject({ type: v.literal('send'), to: idsSchema, message: messageSummarySchema }),
     v.strictObject({
@@ -135,7 +139,9 @@ export function traceBatchSchema<N>(protocol: Outline<N>): v.GenericSchema<unkno
     heard: byReplicaSchema(v.strictTuple([integerSchema, integerSchema])),
     summary: summarySchema(protocol.detail),
     sent: v.pipe(v.record(v.picklist(counted), integerSchema), v.maxEntries(counted.length)),
-    digests: v.exactOptional(v.pipe(v.array(executedDigestSchema), v.maxLength(digestsMax))),
+    digests: v.exactOptional(
+      v.pipe(v.array(executedDigestSchema), v.maxLength(digestsPerReportMax)),
+    ),
     events: v.pipe(
       v.array(
         v.strictObject({
@@ -143,8 +149,8 @@ export function traceBatchSchema<N>(protocol: Outline<N>): v.GenericSchema<unkno
           at: integerSchema,
           lamport: integerSchema,
           clock: v.pipe(v.array(integerSchema), v.maxLength(limits.votersMax)),
-          cause: causeSchema(protocol),
-          effects: v.pipe(v.array(effectSchema(protocol)), v.maxLength(8 * shownOfAKind)),
+          cause: wireCauseSchema(protocol),
+          effects: v.pipe(v.array(wireEffectSchema(protocol)), v.maxLength(8 * effectsPerKindMax)),
           elided: integerSchema,
         }),
       ),
@@ -166,52 +172,52 @@ export interface TraceBatch<N> {
   readonly heard: Readonly<Record<ReplicaId, LogicalMoment>>;
   readonly summary: ReplicaSummary;
   /** Since the replica started. */
-  readonly sent: Totals;
+  readonly sent: MessageTotals;
   /** Of what it has executed, for the comparison with other replicas. */
   readonly digests?: readonly ExecutedDigest[];
-  readonly events: readonly ShownEvent<N>[];
+  readonly events: readonly WireTraceEvent<N>[];
 }
 
 /** One event as a screen needs it: summaries of messages, the number of requests, no disk records. */
-type ShownCause = v.InferOutput<ReturnType<typeof causeSchema>>;
+type WireTraceCause = v.InferOutput<ReturnType<typeof wireCauseSchema>>;
 
-export interface ShownEvent<N> {
+export interface WireTraceEvent<N> {
   readonly number: number;
   readonly at: number;
   readonly lamport: number;
   readonly clock: readonly number[];
-  readonly cause: ShownCause;
-  readonly effects: readonly ShownEffect<N>[];
+  readonly cause: WireTraceCause;
+  readonly effects: readonly WireTraceEffect<N>[];
   /** Number of omitted effects: of each kind, only the first few are shown. */
   readonly elided: number;
 }
-export type ShownEffect<N> = v.InferOutput<ReturnType<typeof effectSchema<N>>>;
+export type WireTraceEffect<N> = v.InferOutput<ReturnType<typeof wireEffectSchema<N>>>;
 
 /** Converts an event to the form that is sent to other screens. */
-export function show<M, S, N>(
+export function toWireTraceEvent<M, S, N>(
   protocol: ProtocolOutline<M, S, N>,
   event: TraceEvent<M, N>,
-): ShownEvent<N> {
+): WireTraceEvent<N> {
   const { number, at, lamport, clock, cause } = event;
-  const effects: ShownEffect<N>[] = [];
+  const effects: WireTraceEffect<N>[] = [];
   const counts: Record<string, number> = {};
   let elided = 0;
   for (const effect of event.effects) {
     const count = (counts[effect.type] = (counts[effect.type] ?? 0) + 1);
-    const shown = count > shownOfAKind ? null : showEffect(protocol, effect);
+    const shown = count > effectsPerKindMax ? null : toWireEffect(protocol, effect);
     if (shown) effects.push(shown);
     else elided++;
   }
-  return { number, at, lamport, clock, cause: showCause(protocol, cause), effects, elided };
+  return { number, at, lamport, clock, cause: toWireCause(protocol, cause), effects, elided };
 }
 
-function showCause<M, S, N>(
+function toWireCause<M, S, N>(
   protocol: ProtocolOutline<M, S, N>,
   cause: TraceEvent<M, N>['cause'],
-): ShownEvent<N>['cause'] {
+): WireTraceEvent<N>['cause'] {
   switch (cause.type) {
     case 'receive':
-      return { ...cause, message: shownMessage(protocol, cause.message) };
+      return { ...cause, message: safeMessageSummary(protocol, cause.message) };
     case 'timeout':
       return isNamed(cause.timer, protocol.terms) ? cause : { ...cause, timer: otherTimer };
     case 'request':
@@ -227,27 +233,33 @@ function showCause<M, S, N>(
 
 const firstOf = (requests: readonly ClientMessage[]) =>
   requests
-    .slice(0, requestsShown)
+    .slice(0, requestsPerStepMax)
     .flatMap((request) =>
       isQuery(request) ? [] : { batch: summarizeBatch([request]), writer: ownerOf(request.client) },
     );
 
-function copyOf(operation: OperatorRequest): Extract<ShownCause, { type: 'operate' }>['operation'] {
+function copyOf(
+  operation: OperatorRequest,
+): Extract<WireTraceCause, { type: 'operate' }>['operation'] {
   if (operation.type !== 'changeMembership') return operation;
   return { ...operation, voters: [...operation.voters], learners: [...operation.learners] };
 }
 
-function showEffect<M, S, N>(
+function toWireEffect<M, S, N>(
   protocol: ProtocolOutline<M, S, N>,
   effect: TracedEffect<M, N>,
-): ShownEffect<N> | null {
+): WireTraceEffect<N> | null {
   switch (effect.type) {
     case 'persist':
     case 'take':
     case 'ask':
       return null;
     case 'send':
-      return { ...effect, to: [...effect.to], message: shownMessage(protocol, effect.message) };
+      return {
+        ...effect,
+        to: [...effect.to],
+        message: safeMessageSummary(protocol, effect.message),
+      };
     case 'setTimer':
     case 'cancelTimer':
       return isNamed(effect.timer, protocol.terms) ? effect : { ...effect, timer: otherTimer };

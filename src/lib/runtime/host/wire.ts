@@ -1,7 +1,7 @@
 /**
  * Converts bytes to values and back: size limit, parser, schema. A failure is a value that is counted and shown, never
  * an exception. The format is JSON: readable in any debugger, the fastest self-describing format in a browser, and ten
- * times smaller when packed. Messages between replicas are in `envelopes.ts`.
+ * times smaller when packed. Messages between replicas are in `envelope-codec.ts`.
  */
 import * as v from 'valibot';
 import {
@@ -38,8 +38,8 @@ export function decodeJson<T>(
   bytesMax: number,
 ): Decoded<T> {
   const unpacked = unpackMessages(bytes, bytesMax);
-  const parsed = unpacked.ok ? parse(unpacked.plain) : unpacked;
-  return parsed.ok ? held(schema, parsed.value) : parsed;
+  const parsed = unpacked.ok ? parseJsonBytes(unpacked.plain) : unpacked;
+  return parsed.ok ? validateWithSchema(schema, parsed.value) : parsed;
 }
 
 /** Levels of lists and objects. The deepest honest message, a fork with NEW-VIEWs, has about half as many. */
@@ -55,7 +55,7 @@ const closeList = 0x5d;
 const braceBit = 0x20;
 
 /** Whether `json` costs no more to parse and to check than honest text of its length. */
-function isModest(json: Uint8Array): boolean {
+function isCheapToParse(json: Uint8Array): boolean {
   let depth = 0;
   let containers = 0;
   for (let i = 0; i < json.length; i++) {
@@ -72,7 +72,7 @@ function isModest(json: Uint8Array): boolean {
 }
 
 /** Whether no version of an honest sender or of the menu's lies causes this error of decoding, in any epoch. */
-export const isHostile = (error: string): boolean =>
+export const isHostileDecodeError = (error: string): boolean =>
   ['too large', 'damaged', 'too deep or too dense'].includes(error);
 
 /**
@@ -88,11 +88,11 @@ export function decodeOfCluster<T>(
   if (!decoded.ok) return decoded;
   const named = (decoded.value as { readonly cluster?: unknown } | null)?.cluster;
   const isOfAnother = named !== cluster && v.is(clusterSchema, named);
-  return isOfAnother ? { ok: true, value: null } : held(schema, decoded.value);
+  return isOfAnother ? { ok: true, value: null } : validateWithSchema(schema, decoded.value);
 }
 
-export function parse(json: Uint8Array): Decoded<unknown> {
-  if (!isModest(json)) return { ok: false, error: 'too deep or too dense' };
+export function parseJsonBytes(json: Uint8Array): Decoded<unknown> {
+  if (!isCheapToParse(json)) return { ok: false, error: 'too deep or too dense' };
   try {
     return { ok: true, value: JSON.parse(decoder.decode(json)) };
   } catch {
@@ -100,13 +100,16 @@ export function parse(json: Uint8Array): Decoded<unknown> {
   }
 }
 
-export const misfitError = 'not the agreed format';
+export const schemaMismatchError = 'not the agreed format';
 
 /** `value`, if it matches `schema`. */
-export function held<T>(schema: v.GenericSchema<unknown, T>, value: unknown): Decoded<T> {
+export function validateWithSchema<T>(
+  schema: v.GenericSchema<unknown, T>,
+  value: unknown,
+): Decoded<T> {
   const checked = v.safeParse(schema, value, { abortEarly: true });
   if (checked.success) return { ok: true, value: checked.output };
-  return { ok: false, error: misfitError };
+  return { ok: false, error: schemaMismatchError };
 }
 
 /** Requests and queries of one member's clients for a replica. */

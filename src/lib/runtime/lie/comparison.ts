@@ -12,7 +12,7 @@ import {
   fieldValueSchema,
   fieldValueText,
 } from '#runtime/host/field-value.ts';
-import { commandsIn } from '#runtime/host/shown-message.ts';
+import { commandsIn } from '#runtime/host/message-summary.ts';
 
 /** One call of `lie`. */
 export interface LieCall {
@@ -26,35 +26,35 @@ export interface LieCall {
 }
 
 /** A text that the lie may have chosen. */
-const wordsSchema = foreignText('words', v.string());
+const lieTextSchema = foreignText('words', v.string());
 
-const cardSchema = v.strictObject({
-  type: wordsSchema,
+const comparedMessageSchema = v.strictObject({
+  type: lieTextSchema,
   fields: v.array(
     v.strictObject({
       /** As the lie's author writes it: `statement.body.digest`. */
-      path: wordsSchema,
+      path: lieTextSchema,
       value: fieldValueSchema,
       isChanged: v.boolean(),
     }),
   ),
   isChanged: v.boolean(),
 });
-export type MessageCard = Frozen<v.InferOutput<typeof cardSchema>>;
+export type ComparedMessage = Frozen<v.InferOutput<typeof comparedMessageSchema>>;
 
 /** The receivers that were treated alike. */
 const rowSchema = v.strictObject({
   to: v.array(v.number()),
-  honest: cardSchema,
-  sent: v.array(cardSchema),
+  honest: comparedMessageSchema,
+  sent: v.array(comparedMessageSchema),
   lines: v.array(v.number()),
-  prints: v.array(wordsSchema),
+  prints: v.array(lieTextSchema),
   isChanged: v.boolean(),
 });
 type ComparedRow = Frozen<v.InferOutput<typeof rowSchema>>;
 
 /** The messages of one type in one step of the liar. The schema tells a room's screen where the foreign text is. */
-export const comparedStepSchema = v.strictObject({ type: wordsSchema, rows: v.array(rowSchema) });
+export const comparedStepSchema = v.strictObject({ type: lieTextSchema, rows: v.array(rowSchema) });
 export type ComparedStep = Frozen<v.InferOutput<typeof comparedStepSchema>>;
 
 /** Fields of one card. Changed ones come before others, if there are more. */
@@ -66,11 +66,11 @@ const depthMax = 3;
 
 export const messageTypeOf = (message: unknown): string => (message as { type: string }).type;
 
-export const isUntouched = ({ honest, sent }: Pick<LieCall, 'honest' | 'sent'>): boolean =>
+export const isUnchangedByLie = ({ honest, sent }: Pick<LieCall, 'honest' | 'sent'>): boolean =>
   sent.length === 1 && sent[0] === honest;
 
 /** One comparison for each type of message among the `calls` of a step. */
-export function comparisonsOf(
+export function compareLieCalls(
   calls: readonly LieCall[],
   voters: readonly ReplicaId[],
 ): ComparedStep[] {
@@ -92,7 +92,7 @@ function comparisonOf(calls: readonly LieCall[], voters: readonly ReplicaId[]): 
     const cards = cardsOf(honest, sent, voters);
     const key = JSON.stringify([cards, lines, prints]);
     const receivers = [...new Set([...(rows.get(key)?.to ?? []), to])];
-    rows.set(key, { to: receivers, ...cards, lines, prints, isChanged: !isUntouched(call) });
+    rows.set(key, { to: receivers, ...cards, lines, prints, isChanged: !isUnchangedByLie(call) });
   }
   const all = [...rows.values()];
   const kept = changedFirst(all).slice(0, rowsMax);
@@ -119,7 +119,7 @@ function cardsOf(honest: unknown, sent: readonly unknown[], voters: readonly Rep
 }
 
 function cardOf(message: unknown, other: unknown, voters: readonly ReplicaId[]) {
-  const all = [...partsOf(message, other, [])];
+  const all = [...fieldsOf(message, other, [])];
   const kept = new Set(changedFirst(all).slice(0, fieldsMax));
   const fields = all
     .filter((part) => kept.has(part))
@@ -131,22 +131,22 @@ function cardOf(message: unknown, other: unknown, voters: readonly ReplicaId[]) 
   return { type: messageTypeOf(message), fields };
 }
 
-interface Part {
+interface Field {
   readonly path: string;
   readonly value: unknown;
   readonly isChanged: boolean;
 }
 
 /** These tell a reader nothing, unless the lie has changed them. */
-const unspoken = new Set(['type', 'kind', 'signature', 'share']);
+const hiddenFields = new Set(['type', 'kind', 'signature', 'share']);
 
 const isObject = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null;
 
 /** The parts of `value`, down to those in which it differs from `other`. */
-function* partsOf(value: unknown, other: unknown, path: readonly string[]): Generator<Part> {
+function* fieldsOf(value: unknown, other: unknown, path: readonly string[]): Generator<Field> {
   const isChanged = !isSame(value, other);
-  if (!isChanged && (unspoken.has(path.at(-1) ?? '') || path.length > depthMax)) return;
+  if (!isChanged && (hiddenFields.has(path.at(-1) ?? '') || path.length > depthMax)) return;
   const hasSameForm =
     isObject(value) &&
     isObject(other) &&
@@ -159,7 +159,7 @@ function* partsOf(value: unknown, other: unknown, path: readonly string[]): Gene
   for (const [name, part] of Object.entries(value as object)) {
     const counterpart = (other as Record<string, unknown>)[name];
     const isSameItem = Array.isArray(value) && isSame(part, counterpart);
-    if (!isSameItem) yield* partsOf(part, counterpart, [...path, name]);
+    if (!isSameItem) yield* fieldsOf(part, counterpart, [...path, name]);
   }
 }
 
@@ -181,7 +181,7 @@ function describeValue(value: unknown, voters: readonly ReplicaId[]): FieldValue
 }
 
 /** `'prepare'`, `1f3a9c02…`, `3 items`, `put x=1 and 2 more`. */
-export function comparedText(value: FieldValue): string {
+export function formatComparedValue(value: FieldValue): string {
   if (value.type === 'string') return `'${value.text}'`;
   if (value.type === 'digest') return `${value.digits}…`;
   if (value.type === 'list') return value.length === 1 ? '1 item' : `${value.length} items`;

@@ -26,7 +26,7 @@ const twoProposals = fileOf(`  if (to % 2 === 1) return [message];
 const silentToSome = fileOf(`  if (to === others[0]) return [message];
   return [];`);
 
-const replaying = fileOf(
+const replayOld = fileOf(
   `  const old = first.get(to) ?? message;
   first.set(to, old);
   return [message, old];`,
@@ -45,7 +45,7 @@ const otherDigest = (field: string): string =>
   if ('${field}' in body) body.${field} = digestOf('soup');
   return [message];`);
 
-const impersonating = fileOf(`  if (!('statement' in message)) return [message];
+const impersonate = fileOf(`  if (!('statement' in message)) return [message];
 
   // You do not have that key. Will anybody notice?
   message.statement.signer = signerOf(others[0]);
@@ -65,7 +65,7 @@ export function lieExamples({
     ...(isUnordered ? [] : [{ title: 'Two proposals', source: twoProposals }]),
     ...(isSigned && field ? [{ title: 'Two votes', source: otherDigest(field) }] : []),
     { title: 'Silent towards some', source: silentToSome },
-    { title: 'Replay old messages', source: replaying },
-    ...(isSigned ? [{ title: 'Use another’s name', source: impersonating }] : []),
+    { title: 'Replay old messages', source: replayOld },
+    ...(isSigned ? [{ title: 'Use another’s name', source: impersonate }] : []),
   ];
 }

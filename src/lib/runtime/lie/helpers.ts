@@ -8,14 +8,14 @@ import { FileError } from '#protocols/shared/contract/sandbox.ts';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { batchSchema } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { digestOf } from '#protocols/shared/slots/messages.ts';
-import { checkedMessage } from './messages.ts';
+import { validateLieMessage } from './messages.ts';
 
-export type AnyLiar = LiarContext<unknown, unknown, unknown>;
+export type AnyLiarContext = LiarContext<unknown, unknown, unknown>;
 
 /** By their names in the lie. Each throws a `FileError` without a line if it cannot use `value`. */
 export const lieHelpers = { digestOf: digestFor, secondProposal } as const;
 
-function digestFor(value: unknown, harness: AnyHarness, { state }: AnyLiar): string {
+function digestFor(value: unknown, harness: AnyHarness, { state }: AnyLiarContext): string {
   if (typeof value === 'string') return sha256Hex(value);
   const batch = v.safeParse(batchSchema, value);
   const digest =
@@ -31,8 +31,8 @@ const noEvent = { type: 'timeout', timer: '' } as const;
  * The lie that a protocol offers first to a leader tells its victims another version of a proposal. So this gives that
  * lie one step, in which the replica sends `message` to a victim, and returns the version that the victim would get.
  */
-function secondProposal(value: unknown, harness: AnyHarness, liar: AnyLiar): unknown {
-  const message = checkedMessage(value, harness.protocol, 'The argument of secondProposal');
+function secondProposal(value: unknown, harness: AnyHarness, liar: AnyLiarContext): unknown {
+  const message = validateLieMessage(value, harness.protocol, 'The argument of secondProposal');
   const what = harness.firstLies?.leader ?? harness.cards[0];
   const kind = harness.behaviours.find(({ id }) => id === what);
   const victim = liar.voters.find((id) => id !== liar.self);

@@ -4,10 +4,10 @@ import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import { FileError, type FileLife, type Sandbox } from '#protocols/shared/contract/sandbox.ts';
 import { shorten } from '#protocols/shared/contract/words.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
-import { parseJson } from '#runtime/budget/json.ts';
+import { parseBoundedJson } from '#runtime/budget/json.ts';
 import type { LieCall } from './comparison.ts';
-import { lieHelpers, type AnyLiar } from './helpers.ts';
-import { checkedMessage, readyToSign } from './messages.ts';
+import { lieHelpers, type AnyLiarContext } from './helpers.ts';
+import { validateLieMessage, prepareForSigning } from './messages.ts';
 import { lieRuntime } from './runtime.ts';
 
 /** Limits on one call of `lie`. The sandbox limits its work and its memory. */
@@ -26,19 +26,19 @@ const callLimits = {
 const questionSchema = v.tuple([v.picklist(['digestOf', 'secondProposal', 'print']), v.unknown()]);
 
 export class LieFile {
-  readonly #life: FileLife;
+  readonly #instance: FileLife;
   readonly #harness: AnyHarness;
-  readonly #liar: AnyLiar;
+  readonly #liar: AnyLiarContext;
   #prints: string[] = [];
   #helperCalls = 0;
 
   /** Runs the file from its top. @throws FileError */
-  constructor(source: string, sandbox: Sandbox, harness: AnyHarness, liar: AnyLiar) {
+  constructor(source: string, sandbox: Sandbox, harness: AnyHarness, liar: AnyLiarContext) {
     const { self, voters } = liar;
     const me = voters.indexOf(self) + 1;
     this.#harness = harness;
     this.#liar = liar;
-    this.#life = sandbox.compile(source, lieRuntime).open(me);
+    this.#instance = sandbox.compile(source, lieRuntime).open(me);
     this.#guarded(() => {
       if (this.#call(JSON.stringify({ me, voters })) === 'true') return;
       throw new FileError('The file declares no function lie(to, message).', 1);
@@ -57,7 +57,7 @@ export class LieFile {
       const answer = this.#call(`[${to},${text}]`);
       const sent =
         answer === `[${text}]` ? [honest] : this.#messagesIn(answer, honest, text.length);
-      return { to, honest, sent, lines: this.#life.lines(), prints: this.#prints.splice(0) };
+      return { to, honest, sent, lines: this.#instance.lines(), prints: this.#prints.splice(0) };
     });
   }
 
@@ -75,15 +75,15 @@ export class LieFile {
     }
     return values.map((value: unknown, i) => {
       const what = values.length === 1 ? 'What lie returns' : `Item ${i + 1} of the list`;
-      const checked = checkedMessage(value, this.#harness.protocol, what);
-      const message = readyToSign(checked, honest, this.#liar.self);
+      const checked = validateLieMessage(value, this.#harness.protocol, what);
+      const message = prepareForSigning(checked, honest, this.#liar.self);
       return isSame(message, honest) ? honest : message;
     });
   }
 
   #call(text: string): string {
     this.#helperCalls = 0;
-    return this.#life.call(text, (question) => JSON.stringify(this.#answer(question)));
+    return this.#instance.call(text, (question) => JSON.stringify(this.#answer(question)));
   }
 
   #answer(question: string): unknown {
@@ -105,13 +105,13 @@ export class LieFile {
     try {
       return run();
     } catch (error) {
-      this.#life.close();
+      this.#instance.close();
       const known = error instanceof FileError ? error.failure : null;
       const text = known?.text ?? 'The replica cannot use this value.';
-      throw new FileError(text, known?.line ?? this.#life.line());
+      throw new FileError(text, known?.line ?? this.#instance.line());
     }
   }
 }
 
 /** The sandbox gives the empty text for a value that JSON does not have. */
-const parsed = (text: string): unknown => (text === '' ? null : parseJson(text));
+const parsed = (text: string): unknown => (text === '' ? null : parseBoundedJson(text));

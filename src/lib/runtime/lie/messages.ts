@@ -10,11 +10,11 @@ import { FileError } from '#protocols/shared/contract/sandbox.ts';
 import { shorten } from '#protocols/shared/contract/words.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { isSigned, notYetSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
-import { claimsIn } from '#runtime/host/crypto/claims.ts';
+import { signatureClaimsIn } from '#runtime/host/crypto/signature-claims.ts';
 
 const falseShare = 'f'.repeat(96);
 
-type Language = Pick<AnyHarness['protocol'], 'message' | 'title'>;
+type MessageFormat = Pick<AnyHarness['protocol'], 'message' | 'title'>;
 
 /**
  * `value`, if it is a message of the protocol. Signatures and shares may be missing.
@@ -22,9 +22,9 @@ type Language = Pick<AnyHarness['protocol'], 'message' | 'title'>;
  * @param what the subject of the error's sentence
  * @throws FileError without a line
  */
-export function checkedMessage(
+export function validateLieMessage(
   value: unknown,
-  { message, title }: Language,
+  { message, title }: MessageFormat,
   what: string,
 ): unknown {
   const checked = v.safeParse(message, withFalseSignatures(value), { abortEarly: true });
@@ -55,8 +55,8 @@ function problemOf(issue: v.BaseIssue<unknown>): string {
  * - A statement of another replica keeps its signature, which no longer fits if it was changed. If it has none, it gets
  *   a false one.
  */
-export function readyToSign(message: unknown, honest: unknown, self: ReplicaId): unknown {
-  const genuine = claimsIn(honest).statements;
+export function prepareForSigning(message: unknown, honest: unknown, self: ReplicaId): unknown {
+  const genuine = signatureClaimsIn(honest).statements;
   const prepare = (statement: Signed): unknown => {
     const same = genuine.find((one) => isSame(one, statement));
     if (same) return same;

@@ -7,13 +7,13 @@ import type { Effect } from '#protocols/shared/contract/replica.ts';
 import { FileError, type FileFailure, type Sandbox } from '#protocols/shared/contract/sandbox.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import {
-  comparisonsOf,
+  compareLieCalls,
   hasChanges,
-  isUntouched,
+  isUnchangedByLie,
   type ComparedStep,
   type LieCall,
 } from './comparison.ts';
-import type { AnyLiar } from './helpers.ts';
+import type { AnyLiarContext } from './helpers.ts';
 import { LieFile } from './lie-file.ts';
 
 export interface LieObserver {
@@ -46,7 +46,7 @@ export function ownLieKind(
 }
 
 class WrittenLie {
-  readonly #liar: AnyLiar;
+  readonly #liar: AnyLiarContext;
   readonly #victims: readonly ReplicaId[];
   readonly #observer: LieObserver | undefined;
   /** `null` once it has failed. */
@@ -56,7 +56,7 @@ class WrittenLie {
 
   constructor(
     open: () => LieFile,
-    liar: AnyLiar,
+    liar: AnyLiarContext,
     victims: readonly ReplicaId[],
     observer: LieObserver | undefined,
   ) {
@@ -71,8 +71,8 @@ class WrittenLie {
     const calls = this.#calls.splice(0);
     const { self, voters } = this.#liar;
     if (calls.length > 0) this.#observer?.stepped?.(self, calls);
-    if (!calls.every(isUntouched)) {
-      this.#observer?.changed?.(comparisonsOf(calls, voters).filter(hasChanges));
+    if (!calls.every(isUnchangedByLie)) {
+      this.#observer?.changed?.(compareLieCalls(calls, voters).filter(hasChanges));
     }
     return effects;
   };
@@ -85,7 +85,7 @@ class WrittenLie {
       const groups: { sent: readonly unknown[]; to: ReplicaId[] }[] = [];
       for (const id of to) {
         const sent = this.#sentTo(id, honest);
-        isChanged ||= !isUntouched({ honest, sent });
+        isChanged ||= !isUnchangedByLie({ honest, sent });
         const group = groups.find((one) => isSame(one.sent, sent));
         if (group) group.to.push(id);
         else groups.push({ sent, to: [id] });

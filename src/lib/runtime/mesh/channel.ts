@@ -35,7 +35,7 @@ export interface Channel {
    * How often the network stack at the other end has answered so far, even while its page sleeps. `null`: not known
    * now. Missing if the channel cannot know.
    */
-  pulse?(): Promise<number | null>;
+  iceResponses?(): Promise<number | null>;
 }
 
 /** Makes channels to the other members of a room. */
@@ -67,10 +67,10 @@ export interface ChannelSource {
 }
 
 /** Of two members, the one with the lower id dials. So they never dial each other at once. */
-export const dials = (self: MemberId, peer: MemberId): boolean => self < peer;
+export const isDialer = (self: MemberId, peer: MemberId): boolean => self < peer;
 
 /** Keeps early messages until there is a receiver, then passes messages on. */
-export class Inlet {
+export class ChannelInbox {
   #receive: ((bytes: Uint8Array) => void) | null = null;
   #early: Uint8Array[] = [];
 

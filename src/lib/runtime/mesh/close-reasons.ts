@@ -2,7 +2,7 @@
  * Why a tab ends a link or refuses one. A `bye` carries only the position in this list, so a peer cannot put its own
  * text on a screen. New reasons go at the end.
  */
-export const farewells = [
+export const linkCloseReasons = [
   'it left the room',
   'it went to another room',
   'it went to the room of its group',
@@ -29,4 +29,4 @@ export const farewells = [
   'malformed proof',
   'it went to the hall',
 ] as const;
-export type CloseReason = (typeof farewells)[number];
+export type CloseReason = (typeof linkCloseReasons)[number];

@@ -7,16 +7,22 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import {
-  cuts,
-  isDisturbed,
-  isFaulty,
-  noFault,
+  isLinkCut,
+  isLinkDegraded,
+  isLinkFaulty,
+  noLinkFault,
   type LinkFault,
 } from '#runtime/controls/link-fault.ts';
 import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
-import { DelayedSections } from './flights.ts';
+import { DelayedSections } from './delayed-sections.ts';
 import { meshLimits } from './limits.ts';
-import type { LinkStatus, MeshTransport, Section, SectionKind, SendOutcome } from './transport.ts';
+import type {
+  LinkStatus,
+  MeshTransport,
+  FrameSection,
+  FrameSectionKind,
+  SendOutcome,
+} from './transport.ts';
 import type { CloseReason } from './close-reasons.ts';
 
 /** Number of sections that each fault has hit since the page was loaded. */
@@ -27,7 +33,7 @@ export interface FaultCounters {
   readonly reordered: number;
 }
 
-export interface FaultOptions {
+export interface FaultyMeshOptions {
   readonly clock: Clock;
   /** In [0, 1). With a seeded generator, the same sends have the same faults. */
   readonly random?: () => number;
@@ -40,7 +46,7 @@ interface FaultyLink {
   /** Those in force: this tab's faults, and the cut of a partition. */
   faults: LinkFault;
   readonly counters: { -readonly [Name in keyof FaultCounters]: number };
-  readonly flights: DelayedSections;
+  readonly delayed: DelayedSections;
   timer: TimerHandle | null;
 }
 
@@ -49,14 +55,14 @@ export class FaultyMesh implements MeshTransport {
   readonly self: MemberId;
   #links = new Map<MemberId, FaultyLink>();
   #known = new MemberMap<LinkStatus>();
-  #flightMs = 0;
+  #baseDelayMs = 0;
   #otherSide: readonly MemberId[] = [];
   readonly #clock: Clock;
   readonly #random: () => number;
 
   constructor(
     private readonly inner: MeshTransport,
-    { clock, random = Math.random }: FaultOptions,
+    { clock, random = Math.random }: FaultyMeshOptions,
   ) {
     this.kind = inner.kind;
     this.self = inner.self;
@@ -68,12 +74,12 @@ export class FaultyMesh implements MeshTransport {
 
   /** The faults in force: this tab's own, and the cut of a partition. */
   faultOf(peer: MemberId): LinkFault {
-    return this.#links.get(peer)?.faults ?? noFault(peer);
+    return this.#links.get(peer)?.faults ?? noLinkFault(peer);
   }
 
   /** The faults that this tab's user has set, without the cuts of a partition. */
   get ownFaults(): readonly LinkFault[] {
-    return [...this.#links.values()].map(({ own }) => own).filter(isFaulty);
+    return [...this.#links.values()].map(({ own }) => own).filter(isLinkFaulty);
   }
 
   counters(peer: MemberId): FaultCounters {
@@ -98,7 +104,7 @@ export class FaultyMesh implements MeshTransport {
     const delay = longestDelayOf(link.own);
     if (delay >= delayBefore) return;
     // Sections keep their order, so new ones would wait behind those that have the old delay.
-    link.flights.shortenTo(this.#flightMs + delay);
+    link.delayed.shortenTo(this.#baseDelayMs + delay);
     this.#scheduleDelivery(peer, link);
   }
 
@@ -112,19 +118,19 @@ export class FaultyMesh implements MeshTransport {
 
   /** Ends this tab's faults. Sections that a fault has delayed arrive now, in order. The base delay stays. */
   heal(): void {
-    for (const peer of this.#links.keys()) this.setFault(noFault(peer));
+    for (const peer of this.#links.keys()) this.setFault(noLinkFault(peer));
   }
 
   /**
    * Sets the delay of all messages, so that people can follow them. It belongs to the timing profile and is no fault.
    */
-  setFlight(flightMs: number): void {
-    this.#flightMs = within(flightMs, meshLimits.delayMsMax);
+  setBaseDelay(baseDelayMs: number): void {
+    this.#baseDelayMs = within(baseDelayMs, meshLimits.delayMsMax);
   }
 
-  send(to: MemberId, sections: readonly Section[]): SendOutcome {
+  send(to: MemberId, sections: readonly FrameSection[]): SendOutcome {
     const link = this.#links.get(to);
-    if (this.#flightMs === 0 && (link === undefined || isQuiet(link))) {
+    if (this.#baseDelayMs === 0 && (link === undefined || isQuiet(link))) {
       return this.inner.send(to, sections);
     }
     return this.#sendFaulty(to, sections);
@@ -132,7 +138,7 @@ export class FaultyMesh implements MeshTransport {
 
   idle(to: MemberId): boolean {
     const link = this.#links.get(to);
-    const isCut = link !== undefined && cuts(link.faults, 'out');
+    const isCut = link !== undefined && isLinkCut(link.faults, 'out');
     return !isCut && this.inner.idle(to);
   }
 
@@ -140,10 +146,10 @@ export class FaultyMesh implements MeshTransport {
     return this.inner.links();
   }
 
-  onSections(receive: (from: MemberId, sections: readonly Section[]) => void): void {
+  onSections(receive: (from: MemberId, sections: readonly FrameSection[]) => void): void {
     this.inner.onSections((from, sections) => {
       const link = this.#links.get(from);
-      if (!link || !cuts(link.faults, 'in')) return receive(from, sections);
+      if (!link || !isLinkCut(link.faults, 'in')) return receive(from, sections);
       const passed = sections.filter(({ kind }) => passes(kind));
       link.counters.dropped += sections.length - passed.length;
       if (passed.length > 0) receive(from, passed);
@@ -171,12 +177,12 @@ export class FaultyMesh implements MeshTransport {
     }
   }
 
-  #sendFaulty(to: MemberId, sections: readonly Section[]): SendOutcome {
+  #sendFaulty(to: MemberId, sections: readonly FrameSection[]): SendOutcome {
     const link = this.#linkTo(to);
-    const now: Section[] = [];
+    const now: FrameSection[] = [];
     for (const section of sections) {
       if (passes(section.kind)) now.push(section);
-      else if (cuts(link.faults, 'out')) link.counters.dropped++;
+      else if (isLinkCut(link.faults, 'out')) link.counters.dropped++;
       else if (section.kind === 'trace') now.push(section);
       else if (this.#chance(link.faults.loss)) link.counters.dropped++;
       else this.#sendWithCopy(link, section, now);
@@ -189,7 +195,7 @@ export class FaultyMesh implements MeshTransport {
   }
 
   /** Puts the section, and perhaps a copy, into flight, or into `now` if there is no delay. */
-  #sendWithCopy(link: FaultyLink, section: Section, now: Section[]): void {
+  #sendWithCopy(link: FaultyLink, section: FrameSection, now: FrameSection[]): void {
     this.#sendDelayed(link, section, now);
     if (!this.#chance(link.faults.duplicate)) return;
     link.counters.duplicated++;
@@ -197,21 +203,21 @@ export class FaultyMesh implements MeshTransport {
     this.#sendDelayed(link, { kind: section.kind, bytes: section.bytes.slice() }, now);
   }
 
-  #sendDelayed(link: FaultyLink, section: Section, now: Section[]): void {
+  #sendDelayed(link: FaultyLink, section: FrameSection, now: FrameSection[]): void {
     const { delayMs, jitterMs, reorder } = link.faults;
-    const { flights, counters } = link;
+    const { delayed, counters } = link;
     const at = this.#clock.now();
-    const flight = this.#flightMs + delayMs + jitterMs * this.#random();
+    const flight = this.#baseDelayMs + delayMs + jitterMs * this.#random();
     const held = this.#chance(reorder) ? 1 + meshLimits.reorderHoldMs * this.#random() : 0;
-    const arrivesAt = flights.arrivalOf(at, flight);
+    const arrivesAt = delayed.arrivalOf(at, flight);
     // Unless an earlier section is due already, and only waits for its timer.
-    if (arrivesAt + held <= at && (flights.nextDueAt ?? Infinity) > at) {
+    if (arrivesAt + held <= at && (delayed.nextDueAt ?? Infinity) > at) {
       now.push(section);
       return;
     }
     const order = held > 0 ? 'late' : 'in-order';
     const dueAt = arrivesAt + held;
-    if (!flights.add({ section, sentAt: at, dueAt }, order)) {
+    if (!delayed.add({ section, sentAt: at, dueAt }, order)) {
       counters.dropped++;
       return;
     }
@@ -220,7 +226,7 @@ export class FaultyMesh implements MeshTransport {
   }
 
   #scheduleDelivery(to: MemberId, link: FaultyLink): void {
-    const { nextDueAt } = link.flights;
+    const { nextDueAt } = link.delayed;
     if (link.timer !== null) this.#clock.clear(link.timer);
     link.timer = null;
     if (nextDueAt === null) return;
@@ -230,9 +236,9 @@ export class FaultyMesh implements MeshTransport {
 
   #deliverDue(to: MemberId, link: FaultyLink): void {
     link.timer = null;
-    const due = link.flights.removeDue(this.#clock.now());
+    const due = link.delayed.removeDue(this.#clock.now());
     // A cut also loses what is in flight.
-    if (cuts(link.faults, 'out')) link.counters.dropped += due.length;
+    if (isLinkCut(link.faults, 'out')) link.counters.dropped += due.length;
     else if (due.length > 0) this.inner.send(to, due);
     this.#scheduleDelivery(to, link);
   }
@@ -248,7 +254,7 @@ export class FaultyMesh implements MeshTransport {
   }
 
   #dropInFlight(link: FaultyLink): void {
-    link.counters.dropped += link.flights.dropAll();
+    link.counters.dropped += link.delayed.dropAll();
     if (link.timer !== null) this.#clock.clear(link.timer);
     link.timer = null;
   }
@@ -258,10 +264,10 @@ export class FaultyMesh implements MeshTransport {
     if (known !== undefined) return known;
     const counters = { dropped: 0, delayed: 0, duplicated: 0, reordered: 0 };
     const link: FaultyLink = {
-      own: noFault(peer),
-      faults: noFault(peer),
+      own: noLinkFault(peer),
+      faults: noLinkFault(peer),
       counters,
-      flights: new DelayedSections(),
+      delayed: new DelayedSections(),
       timer: null,
     };
     this.#links.set(peer, link);
@@ -270,15 +276,15 @@ export class FaultyMesh implements MeshTransport {
 }
 
 /** Kinds that no fault hits: room control and relayed messages. */
-const passes = (kind: SectionKind): boolean =>
+const passes = (kind: FrameSectionKind): boolean =>
   kind === 'room' || kind === 'relayed' || kind === 'relayedTrace';
 
 const longestDelayOf = ({ delayMs, jitterMs, reorder }: LinkFault): number =>
   delayMs + jitterMs + (reorder > 0 ? 1 + meshLimits.reorderHoldMs : 0);
 
 /** No fault acts on what is sent, and nothing is in flight. */
-function isQuiet({ faults, flights }: FaultyLink): boolean {
-  return flights.size === 0 && !cuts(faults, 'out') && !isDisturbed(faults);
+function isQuiet({ faults, delayed }: FaultyLink): boolean {
+  return delayed.size === 0 && !isLinkCut(faults, 'out') && !isLinkDegraded(faults);
 }
 
 const within = (value: number, max: number): number =>

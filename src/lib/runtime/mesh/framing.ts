@@ -14,7 +14,7 @@
  * Numbers are little-endian. Nothing here throws on foreign bytes.
  */
 import { meshLimits } from './limits.ts';
-import type { Section, SectionKind } from './transport.ts';
+import type { FrameSection, FrameSectionKind } from './transport.ts';
 
 export const frameType = {
   sections: 1,
@@ -40,7 +40,7 @@ const codeOf = {
   relayed: 6,
   relayedTrace: 7,
 } as const;
-const kinds = Object.keys(codeOf) as readonly SectionKind[];
+const kinds = Object.keys(codeOf) as readonly FrameSectionKind[];
 
 const sectionHeaderBytes = 3;
 const firstChunkHeaderBytes = 7;
@@ -49,39 +49,39 @@ const chunkHeaderBytes = 3;
 export const wholeSectionBytesMax = meshLimits.frameBytesMax - 1 - sectionHeaderBytes;
 
 /** Packs `sections`, in order, into as few frames as possible. Copies each byte once. */
-export function packSections(sections: readonly Section[]): Bytes[] {
+export function packSections(sections: readonly FrameSection[]): Bytes[] {
   const frames: Bytes[] = [];
   let from = 0;
   while (from < sections.length) {
     const to = lastThatFits(sections, from);
     if (to > from) frames.push(packWhole(sections, from, to));
-    else cut(sections[from] as Section, frames);
+    else cut(sections[from] as FrameSection, frames);
     from = Math.max(to, from + 1);
   }
   return frames;
 }
 
 /** Index after the last section from `from` on that still fits in one frame. */
-function lastThatFits(sections: readonly Section[], from: number): number {
+function lastThatFits(sections: readonly FrameSection[], from: number): number {
   let bytes = 1;
   const end = Math.min(sections.length, from + meshLimits.sectionsPerFrameMax);
   for (let i = from; i < end; i++) {
-    bytes += sectionHeaderBytes + (sections[i] as Section).bytes.byteLength;
+    bytes += sectionHeaderBytes + (sections[i] as FrameSection).bytes.byteLength;
     if (bytes > meshLimits.frameBytesMax) return i;
   }
   return end;
 }
 
-function packWhole(sections: readonly Section[], from: number, to: number): Bytes {
+function packWhole(sections: readonly FrameSection[], from: number, to: number): Bytes {
   let size = 1;
   for (let i = from; i < to; i++) {
-    size += sectionHeaderBytes + (sections[i] as Section).bytes.byteLength;
+    size += sectionHeaderBytes + (sections[i] as FrameSection).bytes.byteLength;
   }
   const frame = new Uint8Array(size);
   frame[0] = frameType.sections;
   let at = 1;
   for (let i = from; i < to; i++) {
-    const { kind, bytes } = sections[i] as Section;
+    const { kind, bytes } = sections[i] as FrameSection;
     frame[at] = codeOf[kind];
     frame[at + 1] = bytes.byteLength & 0xff;
     frame[at + 2] = bytes.byteLength >>> 8;
@@ -91,25 +91,25 @@ function packWhole(sections: readonly Section[], from: number, to: number): Byte
   return frame;
 }
 
-function cut({ kind, bytes }: Section, frames: Bytes[]): void {
+function cut({ kind, bytes }: FrameSection, frames: Bytes[]): void {
   let sent = 0;
   while (sent < bytes.byteLength) {
     const header = sent === 0 ? firstChunkHeaderBytes : chunkHeaderBytes;
-    const part = Math.min(meshLimits.frameBytesMax - header, bytes.byteLength - sent);
-    const frame = new Uint8Array(header + part);
+    const chunkBytes = Math.min(meshLimits.frameBytesMax - header, bytes.byteLength - sent);
+    const frame = new Uint8Array(header + chunkBytes);
     frame[0] = frameType.chunk;
     frame[1] = codeOf[kind];
     frame[2] = sent === 0 ? 1 : 0;
     if (sent === 0) new DataView(frame.buffer).setUint32(3, bytes.byteLength, true);
-    frame.set(bytes.subarray(sent, sent + part), header);
+    frame.set(bytes.subarray(sent, sent + chunkBytes), header);
     frames.push(frame);
-    sent += part;
+    sent += chunkBytes;
   }
 }
 
 /** `null` when malformed. The sections share the frame's memory. */
-export function unpackSections(frame: Uint8Array): Section[] | null {
-  const sections: Section[] = [];
+export function unpackSections(frame: Uint8Array): FrameSection[] | null {
+  const sections: FrameSection[] = [];
   let at = 1;
   while (at < frame.byteLength) {
     if (at + sectionHeaderBytes > frame.byteLength) return null;
@@ -132,17 +132,17 @@ interface Unfinished {
   received: number;
 }
 
-export type Assembly =
-  | { readonly type: 'section'; readonly section: Section }
+export type ChunkAssemblyResult =
+  | { readonly type: 'section'; readonly section: FrameSection }
   | { readonly type: 'incomplete' }
   | { readonly type: 'malformed' };
 
 /** The assemblers of all links of a mesh. When they keep too much together, the one with the most loses its sections. */
-export class Assemblers {
-  readonly #open = new Set<Assembler>();
+export class ChunkAssemblerPool {
+  readonly #open = new Set<ChunkAssembler>();
 
-  create(): Assembler {
-    const assembler: Assembler = new Assembler({
+  create(): ChunkAssembler {
+    const assembler: ChunkAssembler = new ChunkAssembler({
       grown: () => this.#trim(),
       closed: () => this.#open.delete(assembler),
     });
@@ -150,13 +150,13 @@ export class Assemblers {
     return assembler;
   }
 
-  get keptBytes(): number {
-    return [...this.#open].reduce((sum, { keptBytes }) => sum + keptBytes, 0);
+  get bufferedBytes(): number {
+    return [...this.#open].reduce((sum, { bufferedBytes }) => sum + bufferedBytes, 0);
   }
 
   #trim(): void {
-    if (this.keptBytes <= meshLimits.unfinishedBytesMax) return;
-    [...this.#open].reduce((a, b) => (a.keptBytes >= b.keptBytes ? a : b)).discard();
+    if (this.bufferedBytes <= meshLimits.unfinishedBytesMax) return;
+    [...this.#open].reduce((a, b) => (a.bufferedBytes >= b.bufferedBytes ? a : b)).discard();
   }
 }
 
@@ -169,12 +169,12 @@ interface AssemblerEvents {
  * Joins the chunks of sections, for at most one section of each kind at a time: a channel keeps the order within a
  * kind, but kinds may overtake each other.
  */
-export class Assembler {
-  #unfinished = new Map<SectionKind, Unfinished>();
+export class ChunkAssembler {
+  #unfinished = new Map<FrameSectionKind, Unfinished>();
 
   constructor(private readonly events: AssemblerEvents) {}
 
-  get keptBytes(): number {
+  get bufferedBytes(): number {
     let sum = 0;
     for (const { chunks, received } of this.#unfinished.values()) if (chunks) sum += received;
     return sum;
@@ -190,7 +190,7 @@ export class Assembler {
     this.events.closed();
   }
 
-  add(frame: Uint8Array): Assembly {
+  add(frame: Uint8Array): ChunkAssemblyResult {
     const kind = kinds[frame[1] ?? kinds.length];
     if (kind === undefined) return { type: 'malformed' };
     const unfinished = frame[2] === 1 ? this.#begin(kind, frame) : this.#next(kind, frame);
@@ -209,7 +209,7 @@ export class Assembler {
     return { type: 'section', section: { kind, bytes: join(size, chunks) } };
   }
 
-  #begin(kind: SectionKind, frame: Uint8Array): Unfinished | null {
+  #begin(kind: FrameSectionKind, frame: Uint8Array): Unfinished | null {
     if (this.#unfinished.has(kind) || frame.byteLength <= firstChunkHeaderBytes) return null;
     const size = new DataView(frame.buffer, frame.byteOffset).getUint32(3, true);
     const bytes = frame.subarray(firstChunkHeaderBytes);
@@ -219,7 +219,7 @@ export class Assembler {
     return unfinished;
   }
 
-  #next(kind: SectionKind, frame: Uint8Array): Unfinished | null {
+  #next(kind: FrameSectionKind, frame: Uint8Array): Unfinished | null {
     const unfinished = this.#unfinished.get(kind);
     if (unfinished === undefined || frame[2] !== 0) return null;
     const bytes = frame.subarray(chunkHeaderBytes);

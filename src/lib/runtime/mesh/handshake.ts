@@ -8,17 +8,17 @@ import {
   encodeHello,
   encodeProof,
   newHello,
-  proofMessage,
-  type Admits,
-  type Hello,
-  type Introduction,
+  handshakeProofMessage,
+  type AdmissionCheck,
+  type HandshakeHello,
+  type HandshakeTranscript,
   type MeshMember,
   type HelloSigner,
   type HelloVerifier,
 } from './hello.ts';
 import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
 import type { Channel } from './channel.ts';
-import { bye, byeReason } from './control.ts';
+import { encodeBye, decodeByeReason } from './control-frames.ts';
 import type { CloseReason } from './close-reasons.ts';
 import { frameType } from './framing.ts';
 import { meshLimits } from './limits.ts';
@@ -29,7 +29,7 @@ export interface HandshakeOptions {
   readonly signer: HelloSigner;
   readonly verify: HelloVerifier;
   readonly incarnation: number;
-  readonly admits: Admits;
+  readonly admits: AdmissionCheck;
   /** Clock for the time limit. */
   readonly clock: Clock;
 }
@@ -40,10 +40,10 @@ export type HandshakeResult =
   | { readonly type: 'refused'; readonly why: string; readonly retry: 'later' | 'never' };
 
 export class Handshake {
-  readonly #self: Hello;
-  #introduction: Introduction | null = null;
+  readonly #self: HandshakeHello;
+  #transcript: HandshakeTranscript | null = null;
   #ended = false;
-  #proofSeen = false;
+  #hasReceivedProof = false;
   #proofGood = false;
   #ready = false;
   #timer: TimerHandle;
@@ -81,7 +81,7 @@ export class Handshake {
   }
 
   /** The other end has taken a step, so the time limit starts again. This happens at most twice. */
-  #goOn(): void {
+  #restartTimer(): void {
     this.options.clock.clear(this.#timer);
     this.#timer = this.#limit();
   }
@@ -98,7 +98,7 @@ export class Handshake {
         return this.#settle();
       case frameType.bye:
         // The sender has not proved its key, so it may be anybody: show the reason, but try again later.
-        return this.#onBye(byeReason(frame));
+        return this.#onBye(decodeByeReason(frame));
       default:
         return this.#refuse('it spoke before it introduced itself');
     }
@@ -115,37 +115,39 @@ export class Handshake {
 
   #onHello(frame: Uint8Array): void {
     const peer = decodeHello(frame);
-    if (peer === null || this.#introduction !== null) return this.#refuse('malformed hello');
+    if (peer === null || this.#transcript !== null) return this.#refuse('malformed hello');
     if (peer.id !== this.channel.peer) {
       return this.#refuse('it is not the member it was introduced as');
     }
     const admitted = this.options.admits(peer);
     if (admitted !== true) return this.#refuse(admitted, 'never');
-    this.#introduction = {
+    this.#transcript = {
       room: this.options.room,
       binding: this.channel.binding,
       self: this.#self,
       peer,
     };
-    this.#goOn();
-    void this.#prove(this.#introduction);
+    this.#restartTimer();
+    void this.#prove(this.#transcript);
   }
 
-  async #prove(introduction: Introduction): Promise<void> {
-    const signature = await this.options.signer.sign(proofMessage(introduction, this.#self.id));
+  async #prove(transcript: HandshakeTranscript): Promise<void> {
+    const signature = await this.options.signer.sign(
+      handshakeProofMessage(transcript, this.#self.id),
+    );
     if (!this.#ended) this.channel.send(encodeProof(signature));
   }
 
   async #onProof(frame: Uint8Array): Promise<void> {
-    const introduction = this.#introduction;
+    const transcript = this.#transcript;
     const signature = decodeProof(frame);
-    if (introduction === null || signature === null || this.#proofSeen) {
+    if (transcript === null || signature === null || this.#hasReceivedProof) {
       return this.#refuse('malformed proof');
     }
-    this.#proofSeen = true;
-    this.#goOn();
-    const { peer } = introduction;
-    const message = proofMessage(introduction, peer.id);
+    this.#hasReceivedProof = true;
+    this.#restartTimer();
+    const { peer } = transcript;
+    const message = handshakeProofMessage(transcript, peer.id);
     const good = await this.options.verify(peer.publicKey, message, signature);
     if (this.#ended) return;
     if (!good) return this.#refuse('it could not prove its key');
@@ -155,14 +157,14 @@ export class Handshake {
   }
 
   #settle(): void {
-    if (!this.#ready || !this.#proofGood || this.#introduction === null) return;
-    const { id, publicKey, incarnation } = this.#introduction.peer;
+    if (!this.#ready || !this.#proofGood || this.#transcript === null) return;
+    const { id, publicKey, incarnation } = this.#transcript.peer;
     this.#end({ type: 'proved', member: { id, publicKey, incarnation } });
   }
 
   #refuse(why: CloseReason, retry: 'later' | 'never' = 'later'): void {
     if (this.#ended) return;
-    this.channel.send(bye(why));
+    this.channel.send(encodeBye(why));
     this.channel.close();
     this.#end({ type: 'refused', why, retry });
   }

@@ -41,9 +41,9 @@ export interface MeshMember {
 }
 
 /** `true`, or why this member is refused. */
-export type Admits = (member: MeshMember) => true | CloseReason;
+export type AdmissionCheck = (member: MeshMember) => true | CloseReason;
 
-export interface Hello extends MeshMember {
+export interface HandshakeHello extends MeshMember {
   readonly nonce: Uint8Array;
 }
 
@@ -57,7 +57,7 @@ const proofBytes = 65;
 export function newHello(
   publicKey: Uint8Array,
   { incarnation }: Pick<MeshMember, 'incarnation'>,
-): Hello {
+): HandshakeHello {
   return {
     id: memberIdOf(publicKey),
     publicKey,
@@ -66,7 +66,7 @@ export function newHello(
   };
 }
 
-export function encodeHello({ publicKey, nonce, incarnation }: Hello): Bytes {
+export function encodeHello({ publicKey, nonce, incarnation }: HandshakeHello): Bytes {
   const frame = new Uint8Array(helloBytes);
   frame[0] = frameType.hello;
   frame[1] = version;
@@ -77,7 +77,7 @@ export function encodeHello({ publicKey, nonce, incarnation }: Hello): Bytes {
 }
 
 /** `null` when malformed, or when anybody could sign for the key. */
-export function decodeHello(frame: Uint8Array): Hello | null {
+export function decodeHello(frame: Uint8Array): HandshakeHello | null {
   if (frame.byteLength !== helloBytes) return null;
   if (frame[0] !== frameType.hello || frame[1] !== version) return null;
   const view = new DataView(frame.buffer, frame.byteOffset);
@@ -106,17 +106,17 @@ export function decodeProof(frame: Uint8Array): Uint8Array | null {
   return frame[0] === frameType.proof && frame.byteLength === proofBytes ? frame.slice(1) : null;
 }
 
-export interface Introduction {
+export interface HandshakeTranscript {
   readonly room: string;
   /** {@link Channel.binding} of the channel. */
   readonly binding: string;
-  readonly self: Hello;
-  readonly peer: Hello;
+  readonly self: HandshakeHello;
+  readonly peer: HandshakeHello;
 }
 
 /** What `signer` signs: both hellos in an order that both sides agree on, and which side it is. */
-export function proofMessage(
-  { room, binding, self, peer }: Introduction,
+export function handshakeProofMessage(
+  { room, binding, self, peer }: HandshakeTranscript,
   signer: MemberId,
 ): Uint8Array {
   const [lower, higher] = self.id < peer.id ? [self, peer] : [peer, self];

@@ -61,9 +61,9 @@ export const meshLimits = {
   /** ICE notices a dead network after 8 to 18 s, and never notices a stalled tab. */
   downAfterMs: 20_000,
   /** After this silence, which a healthy side never reaches, check the network stack at the other end. */
-  pulseAfterMs: 2_600,
+  livenessAfterMs: 2_600,
   /** How long an answer of the network stack counts: ICE asks every 2 s (Chromium) to 6 s (RFC 7675). */
-  pulseFreshMs: 8_000,
+  livenessFreshMs: 8_000,
   /** Longest wait for a silent page whose device answers. Meanwhile, what it is sent piles up in its memory. */
   asleepMsMax: 120_000,
   /** After sleep or a change of network, a link that does not answer in time is replaced. Phones need a third. */
@@ -85,7 +85,7 @@ export const meshLimits = {
   /** In flight on one relayed channel. With 63 peers this is less than the server buffers for one tab. */
   relayWindowBytes: 49_152,
   /** Longest delay before the other end learns what this one has received. */
-  relayTellMs: 50,
+  relayAckMs: 50,
   /** Pauses between attempts at a direct channel while the server relays: each makes an RTCPeerConnection. */
   upgradePausesMs: [5_000, 15_000, 45_000, 120_000, 300_000],
   /** How long to wait for the last frame through the server when the direct channel is open. */

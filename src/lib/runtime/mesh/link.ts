@@ -4,25 +4,25 @@
  */
 import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
 import type { Channel } from './channel.ts';
-import { beat, beatId, bye, byeReason } from './control.ts';
+import { encodePingPong, decodePingId, encodeBye, decodeByeReason } from './control-frames.ts';
 import {
   frameType,
   packSections,
   unpackSections,
-  type Assembler,
-  type Assemblers,
+  type ChunkAssembler,
+  type ChunkAssemblerPool,
 } from './framing.ts';
 import type { MeshMember } from './hello.ts';
 import { meshLimits } from './limits.ts';
-import { laneOf, lanes, LinkOutbox, type Lane } from './outbox.ts';
-import { Pulse } from './pulse.ts';
-import { RoundTrip } from './round-trip.ts';
-import type { LinkMeter, Section, SendOutcome } from './transport.ts';
+import { priorityLaneOf, priorityLanes, LinkOutbox, type PriorityLane } from './outbox.ts';
+import { LivenessProbe } from './liveness-probe.ts';
+import { RoundTripMeter } from './round-trip.ts';
+import type { LinkMeter, FrameSection, SendOutcome } from './transport.ts';
 import type { CloseReason } from './close-reasons.ts';
 
 export interface LinkEvents {
   /** The sections share memory with the frame they came in. */
-  sections(sections: readonly Section[]): void;
+  sections(sections: readonly FrameSection[]): void;
   /** `up` and `suspect` alternate. */
   changed(): void;
   /** Last event of a link. `said-bye`: it left on purpose. */
@@ -33,10 +33,10 @@ export interface LinkEvents {
 export interface LinkContext {
   readonly clock: Clock;
   readonly meter: LinkMeter;
-  readonly assemblers: Assemblers;
+  readonly assemblers: ChunkAssemblerPool;
 }
 
-export const unmetered: LinkMeter = { count: () => true, refuse: () => undefined };
+export const unlimitedLinkMeter: LinkMeter = { count: () => true, refuse: () => undefined };
 
 /** The move to a better channel: frames on the new one wait for the last frame of the old one. */
 interface Move {
@@ -46,24 +46,24 @@ interface Move {
   readonly timer: TimerHandle;
 }
 
-export interface Look {
+export interface LinkTick {
   /** Whether this page itself has run on time since the last check. */
-  readonly pace: 'on-time' | 'late';
+  readonly timing: 'on-time' | 'late';
   /** One of {@link meshLimits.heartbeatMs}. */
   readonly heartbeatMs: number;
 }
 
-export class Link {
+export class PeerLink {
   #state: 'up' | 'suspect' | 'ended' = 'up';
   readonly #outbox: LinkOutbox;
-  readonly #assembler: Assembler;
+  readonly #assembler: ChunkAssembler;
   readonly #meter: LinkMeter;
   private readonly clock: Clock;
   readonly since: number;
-  #heardAt: number;
+  #receivedAt: number;
   #sentAt: number;
-  readonly #roundTrip: RoundTrip;
-  readonly #pulse: Pulse;
+  readonly #roundTrip: RoundTripMeter;
+  readonly #liveness: LivenessProbe;
   #oversized = 0;
   receivedFrames = 0;
   badFrames = 0;
@@ -81,11 +81,11 @@ export class Link {
     this.#meter = meter;
     this.#assembler = assemblers.create();
     this.#outbox = new LinkOutbox(channel);
-    this.#pulse = new Pulse(clock);
+    this.#liveness = new LivenessProbe(clock);
     this.since = clock.now();
-    this.#heardAt = this.since;
+    this.#receivedAt = this.since;
     this.#sentAt = this.since;
-    this.#roundTrip = new RoundTrip(clock);
+    this.#roundTrip = new RoundTripMeter(clock);
     channel.onClose((why) => this.#end('failed', why));
     channel.onMessage((frame) => this.#receive(frame));
   }
@@ -119,17 +119,17 @@ export class Link {
 
   /** Milliseconds since the last frame came. */
   get silentMs(): number {
-    return this.clock.now() - this.#heardAt;
+    return this.clock.now() - this.#receivedAt;
   }
 
   /** Whether the network stack at the other end answers while its page is silent. */
   get deviceAnswers(): boolean {
-    return this.#isSilent && this.#pulse.beats;
+    return this.#isSilent && this.#liveness.isAlive;
   }
 
   /** Silent long enough to check its network stack. A suspect link stays so even if our own check was late. */
   get #isSilent(): boolean {
-    return this.#state === 'suspect' || this.silentMs >= meshLimits.pulseAfterMs;
+    return this.#state === 'suspect' || this.silentMs >= meshLimits.livenessAfterMs;
   }
 
   /** The last measurement; `null` before the first. */
@@ -155,7 +155,7 @@ export class Link {
   }
 
   /** If nothing is queued, the frame is on the channel when this returns. */
-  send(sections: readonly Section[]): SendOutcome {
+  send(sections: readonly FrameSection[]): SendOutcome {
     if (this.#state === 'ended') return 'no-link';
     if (sections.some(({ bytes }) => bytes.byteLength > meshLimits.sectionBytesMax)) {
       this.#oversized++;
@@ -163,7 +163,7 @@ export class Link {
     }
     this.#sentAt = this.clock.now();
     let outcome: SendOutcome = 'queued';
-    for (const lane of lanes) {
+    for (const lane of priorityLanes) {
       const mine = only(sections, lane);
       if (mine.length === 0) continue;
       const answer = this.#outbox.push(lane, packSections(mine));
@@ -177,31 +177,31 @@ export class Link {
   ping(): number {
     this.#sentAt = this.clock.now();
     const id = this.#roundTrip.ask();
-    this.#outbox.pushControl(beat('ping', id));
+    this.#outbox.pushControl(encodePingPong('ping', id));
     return id;
   }
 
   /**
-   * Calls `dead` unless the other side answers this ping within {@link meshLimits.probeMs} on the clock `patience`.
+   * Calls `dead` unless the other side answers this ping within {@link meshLimits.probeMs} on the clock `timeoutClock`.
    * Earlier frames that were still queued do not count.
    */
-  probe(patience: Clock, dead: () => void): void {
+  probe(timeoutClock: Clock, dead: () => void): void {
     const id = this.ping();
-    patience.setTimeout(() => {
+    timeoutClock.setTimeout(() => {
       if (this.#state !== 'ended' && !this.#roundTrip.hasAnswered(id)) dead();
     }, meshLimits.probeMs);
   }
 
   /** To be called every {@link meshLimits.tickMs}. */
-  tick({ pace, heartbeatMs }: Look): void {
+  tick({ timing, heartbeatMs }: LinkTick): void {
     if (this.#state === 'ended') return;
     const now = this.clock.now();
     // This page slept and received nothing. Frames that came meanwhile may still be queued.
-    if (pace === 'late') this.#heardAt = now;
-    const silent = now - this.#heardAt;
-    if (this.#isSilent) this.#pulse.look(this.channel);
-    const patience = this.#pulse.beats ? meshLimits.asleepMsMax : meshLimits.downAfterMs;
-    if (silent >= patience) {
+    if (timing === 'late') this.#receivedAt = now;
+    const silent = now - this.#receivedAt;
+    if (this.#isSilent) this.#liveness.poll(this.channel);
+    const silenceMsMax = this.#liveness.isAlive ? meshLimits.asleepMsMax : meshLimits.downAfterMs;
+    if (silent >= silenceMsMax) {
       this.channel.close();
       return this.#end('failed', `silent for ${Math.round(silent / 1000)} s`);
     }
@@ -218,7 +218,7 @@ export class Link {
   leave(reason: CloseReason): void {
     if (this.#state === 'ended') return;
     this.#close();
-    this.channel.send(bye(reason));
+    this.channel.send(encodeBye(reason));
     this.channel.close();
   }
 
@@ -251,7 +251,7 @@ export class Link {
   #receive(frame: Uint8Array): void {
     if (this.#state === 'ended') return;
     this.receivedFrames++;
-    this.#heardAt = this.clock.now();
+    this.#receivedAt = this.clock.now();
     if (this.#state === 'suspect') {
       this.#state = 'up';
       this.events.changed();
@@ -260,14 +260,14 @@ export class Link {
     if (frame.byteLength <= meshLimits.frameBytesMax) {
       const hasSections = frame[0] === frameType.sections || frame[0] === frameType.chunk;
       if (!this.#meter.count(id, hasSections ? 'frame' : 'control', frame.byteLength)) return;
-      if (this.#understand(frame)) return;
+      if (this.#handleFrame(frame)) return;
     }
     this.badFrames++;
     this.#meter.refuse(id);
   }
 
   /** `false` when malformed. */
-  #understand(frame: Uint8Array): boolean {
+  #handleFrame(frame: Uint8Array): boolean {
     switch (frame[0]) {
       case frameType.sections: {
         const sections = unpackSections(frame);
@@ -280,15 +280,15 @@ export class Link {
         return assembly.type !== 'malformed';
       }
       case frameType.ping: {
-        const id = beatId(frame);
+        const id = decodePingId(frame);
         if (id === null) return false;
         // The pong also shows that we live, so of two idle sides only one sends pings.
         this.#sentAt = this.clock.now();
-        this.#outbox.pushControl(beat('pong', id));
+        this.#outbox.pushControl(encodePingPong('pong', id));
         return true;
       }
       case frameType.pong: {
-        const id = beatId(frame);
+        const id = decodePingId(frame);
         if (id !== null) this.#roundTrip.answer(id);
         return id !== null;
       }
@@ -297,7 +297,7 @@ export class Link {
         this.#endMove();
         return frame.byteLength === 1;
       case frameType.bye: {
-        const reason = byeReason(frame);
+        const reason = decodeByeReason(frame);
         if (reason === null) return false;
         this.channel.close();
         this.#end('said-bye', reason);
@@ -322,8 +322,8 @@ export class Link {
 }
 
 /** The sections of one lane; the same array if all of them are, as usual. */
-function only(sections: readonly Section[], lane: Lane): readonly Section[] {
-  const belongs = ({ kind }: Section): boolean => laneOf(kind) === lane;
+function only(sections: readonly FrameSection[], lane: PriorityLane): readonly FrameSection[] {
+  const belongs = ({ kind }: FrameSection): boolean => priorityLaneOf(kind) === lane;
   return sections.every(belongs) ? sections : sections.filter(belongs);
 }
 

@@ -3,14 +3,14 @@
  * network. They are handed over, not copied.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { Inlet, type Channel, type ChannelSource } from './channel.ts';
+import { ChannelInbox, type Channel, type ChannelSource } from './channel.ts';
 
 class LoopbackChannel implements Channel {
   readonly binding = '';
   readonly path = 'memory';
   bufferedAmount = 0;
   #other: LoopbackChannel | null = null;
-  #inlet = new Inlet();
+  #inbox = new ChannelInbox();
   #notifyBelow = 0;
   #drained: () => void = () => undefined;
   #closed: ((why: string) => void) | null = null;
@@ -37,13 +37,13 @@ class LoopbackChannel implements Channel {
     this.hub.later(() => {
       const before = this.bufferedAmount;
       this.bufferedAmount -= size;
-      if (other.#other !== null) other.#inlet.receive(bytes);
+      if (other.#other !== null) other.#inbox.receive(bytes);
       if (before > this.#notifyBelow && this.bufferedAmount <= this.#notifyBelow) this.#drained();
     });
   }
 
   onMessage(receive: (bytes: Uint8Array) => void): void {
-    this.#inlet.listen(receive);
+    this.#inbox.listen(receive);
   }
 
   onDrain(drained: () => void): void {

@@ -3,16 +3,22 @@
  * without the signaling server.
  */
 import { memberIdOf } from '#protocols/shared/contract/keys.ts';
-import type { Admits, MeshMember, HelloSigner, HelloVerifier } from './hello.ts';
+import type { AdmissionCheck, MeshMember, HelloSigner, HelloVerifier } from './hello.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { checkSlackMs, type Clock } from '#runtime/tab/clock.ts';
 import type { ChannelSource } from './channel.ts';
-import { Assemblers } from './framing.ts';
+import { ChunkAssemblerPool } from './framing.ts';
 import { meshLimits } from './limits.ts';
-import { unmetered } from './link.ts';
-import { Peer, type PeerContext } from './peer.ts';
-import type { LinkStatus, MeshTransport, LinkMeter, Section, SendOutcome } from './transport.ts';
+import { unlimitedLinkMeter } from './link.ts';
+import { MeshPeer, type MeshPeerContext } from './peer.ts';
+import type {
+  LinkStatus,
+  MeshTransport,
+  LinkMeter,
+  FrameSection,
+  SendOutcome,
+} from './transport.ts';
 import type { CloseReason } from './close-reasons.ts';
 
 export interface MeshOptions {
@@ -24,12 +30,12 @@ export interface MeshOptions {
   /** Number of this page load. Grows with each load of the same member. */
   readonly incarnation: number;
   /** Called for every hello, before any proof. Admits everybody if absent. */
-  readonly admits?: Admits;
+  readonly admits?: AdmissionCheck;
   /** No limits if absent. */
   readonly meter?: LinkMeter;
   readonly clock: Clock;
   /** Clock for timeouts of others. */
-  readonly patience: Clock;
+  readonly timeoutClock: Clock;
   /** In [0, 1). */
   readonly random?: () => number;
 }
@@ -37,11 +43,11 @@ export interface MeshOptions {
 export class Mesh implements MeshTransport {
   readonly kind: MeshTransport['kind'];
   readonly self: MemberId;
-  #peers = new Map<MemberId, Peer>();
-  #receivers: ((from: MemberId, sections: readonly Section[]) => void)[] = [];
+  #peers = new Map<MemberId, MeshPeer>();
+  #receivers: ((from: MemberId, sections: readonly FrameSection[]) => void)[] = [];
   #carried: (from: MemberId, bytes: Uint8Array) => void = () => undefined;
   #watchers: ((status: LinkStatus) => void)[] = [];
-  readonly #assemblers = new Assemblers();
+  readonly #assemblers = new ChunkAssemblerPool();
   #left = false;
 
   constructor(private readonly options: MeshOptions) {
@@ -86,7 +92,7 @@ export class Mesh implements MeshTransport {
     return this.#peers.get(peer)?.member ?? null;
   }
 
-  send(to: MemberId, sections: readonly Section[]): SendOutcome {
+  send(to: MemberId, sections: readonly FrameSection[]): SendOutcome {
     return this.#peers.get(to)?.send(sections) ?? 'no-link';
   }
 
@@ -98,7 +104,7 @@ export class Mesh implements MeshTransport {
     return [...this.#peers.values()].map((peer) => peer.status());
   }
 
-  onSections(receive: (from: MemberId, sections: readonly Section[]) => void): void {
+  onSections(receive: (from: MemberId, sections: readonly FrameSection[]) => void): void {
     this.#receivers.push(receive);
   }
 
@@ -118,11 +124,11 @@ export class Mesh implements MeshTransport {
     this.options.source.close();
   }
 
-  #peer(id: MemberId): Peer | undefined {
+  #peer(id: MemberId): MeshPeer | undefined {
     const known = this.#peers.get(id);
     if (known !== undefined) return known;
     if (this.#peers.size >= meshLimits.peersMax && !this.#forgetOne()) return undefined;
-    const peer = new Peer(id, this.#context());
+    const peer = new MeshPeer(id, this.#context());
     this.#peers.set(id, peer);
     return peer;
   }
@@ -134,9 +140,9 @@ export class Mesh implements MeshTransport {
     return false;
   }
 
-  #context(): PeerContext {
-    const { source, room, signer, verify, incarnation, clock, patience } = this.options;
-    const { meter = unmetered } = this.options;
+  #context(): MeshPeerContext {
+    const { source, room, signer, verify, incarnation, clock, timeoutClock } = this.options;
+    const { meter = unlimitedLinkMeter } = this.options;
     return {
       source,
       meter,
@@ -146,7 +152,7 @@ export class Mesh implements MeshTransport {
         signer,
         verify,
         incarnation,
-        clock: patience,
+        clock: timeoutClock,
         admits: this.options.admits ?? (() => true),
       },
       clock,
@@ -171,11 +177,11 @@ export class Mesh implements MeshTransport {
     const due = clock.now() + meshLimits.tickMs;
     const tick = (): void => {
       if (this.#left) return;
-      const pace = clock.now() - due > meshLimits.ownLagMs ? 'late' : 'on-time';
+      const timing = clock.now() - due > meshLimits.ownLagMs ? 'late' : 'on-time';
       const { heartbeatMs } = meshLimits;
       const size = this.#peers.size < limits.smallRoomMax ? 'small' : 'large';
       for (const peer of this.#peers.values()) {
-        peer.tick({ pace, heartbeatMs: heartbeatMs[size] });
+        peer.tick({ timing, heartbeatMs: heartbeatMs[size] });
       }
       this.#tickLater();
     };

@@ -5,13 +5,13 @@
 import type { Channel } from './channel.ts';
 import type { Bytes } from './framing.ts';
 import { meshLimits } from './limits.ts';
-import type { SectionKind, SendOutcome } from './transport.ts';
+import type { FrameSectionKind, SendOutcome } from './transport.ts';
 
 /** Most urgent first. Within a lane the order is kept. */
-export const lanes = ['room', 'work', 'trace'] as const;
-export type Lane = (typeof lanes)[number];
+export const priorityLanes = ['room', 'work', 'trace'] as const;
+export type PriorityLane = (typeof priorityLanes)[number];
 
-export function laneOf(kind: SectionKind): Lane {
+export function priorityLaneOf(kind: FrameSectionKind): PriorityLane {
   if (kind === 'room') return 'room';
   return kind === 'trace' || kind === 'relayedTrace' ? 'trace' : 'work';
 }
@@ -41,7 +41,7 @@ class Queue {
 }
 
 export class LinkOutbox {
-  #queues: Readonly<Record<Lane, Queue>> = {
+  #queues: Readonly<Record<PriorityLane, Queue>> = {
     room: new Queue(),
     work: new Queue(),
     trace: new Queue(),
@@ -75,7 +75,7 @@ export class LinkOutbox {
   }
 
   /** Sends or queues all of `frames`, or drops them all: part of a section is useless. */
-  push(lane: Lane, frames: readonly Bytes[]): SendOutcome {
+  push(lane: PriorityLane, frames: readonly Bytes[]): SendOutcome {
     if (this.#waiting === 0 && frames.length === 1 && this.#mayLeave(lane)) {
       // The usual case: one frame, nothing before it, straight to the channel.
       this.#send(frames[0] as Bytes);
@@ -99,14 +99,14 @@ export class LinkOutbox {
     if (this.channel.bufferedAmount < meshLimits.channelBytesMax) this.#send(frame);
   }
 
-  #mayLeave(lane: Lane): boolean {
+  #mayLeave(lane: PriorityLane): boolean {
     const buffered = this.channel.bufferedAmount;
     return lane === 'trace' ? buffered === 0 : buffered < meshLimits.channelBytesMax;
   }
 
   /** Gives the channel as many frames as it may have. Called when it drains, and regularly in case that was missed. */
   pump(): void {
-    for (const lane of lanes) {
+    for (const lane of priorityLanes) {
       const queue = this.#queues[lane];
       while (queue.head !== undefined && this.#mayLeave(lane)) {
         const frame = queue.head;

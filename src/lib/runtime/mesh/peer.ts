@@ -4,38 +4,38 @@
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
-import { dials, type Channel, type ChannelSource } from './channel.ts';
-import type { Assemblers } from './framing.ts';
+import { isDialer, type Channel, type ChannelSource } from './channel.ts';
+import type { ChunkAssemblerPool } from './framing.ts';
 import { Handshake, type HandshakeOptions, type HandshakeResult } from './handshake.ts';
 import type { MeshMember } from './hello.ts';
 import { meshLimits } from './limits.ts';
-import { Link, type Look } from './link.ts';
+import { PeerLink, type LinkTick } from './link.ts';
 import type {
   LinkState,
   LinkStatus,
   LinkMeter,
   LinkPath,
-  Section,
+  FrameSection,
   SendOutcome,
 } from './transport.ts';
 import type { CloseReason } from './close-reasons.ts';
 
-export interface PeerContext {
+export interface MeshPeerContext {
   readonly source: ChannelSource;
   readonly meter: LinkMeter;
-  readonly assemblers: Assemblers;
+  readonly assemblers: ChunkAssemblerPool;
   readonly handshake: HandshakeOptions;
   readonly clock: Clock;
   /** In [0, 1): spreads the redials of a whole room. */
   readonly random: () => number;
-  sections(from: MemberId, sections: readonly Section[]): void;
+  sections(from: MemberId, sections: readonly FrameSection[]): void;
   changed(status: LinkStatus): void;
 }
 
-export class Peer {
+export class MeshPeer {
   /** Whether the signaling server says that it is present. Only then is it dialled. */
   #present = false;
-  #link: Link | null = null;
+  #link: PeerLink | null = null;
   #handshake: Handshake | null = null;
   #dialledAt: number | null = null;
   #announcedAt = -Infinity;
@@ -45,15 +45,15 @@ export class Peer {
   #incarnation = 0;
   #member: MeshMember | null = null;
   #why = 'not introduced yet';
-  #told: LinkState = 'down';
-  #toldPath: LinkPath | null = null;
-  #toldAnswers = false;
+  #emittedState: LinkState = 'down';
+  #emittedPath: LinkPath | null = null;
+  #emittedAnswers = false;
   /** Counters of closed links. */
   #past = { sentFrames: 0, receivedFrames: 0, badFrames: 0, droppedFrames: 0 };
 
   constructor(
     readonly id: MemberId,
-    private readonly context: PeerContext,
+    private readonly context: MeshPeerContext,
   ) {}
 
   /** The last identity proved. */
@@ -89,9 +89,9 @@ export class Peer {
       if (this.#present) this.#dialAnew();
       return;
     }
-    const patience = this.context.handshake.clock;
-    if (link === null) return this.#probeDial(patience);
-    link.probe(patience, () => {
+    const timeoutClock = this.context.handshake.clock;
+    if (link === null) return this.#probeDial(timeoutClock);
+    link.probe(timeoutClock, () => {
       if (link === this.#link) this.#dialAnew();
     });
   }
@@ -100,11 +100,11 @@ export class Peer {
    * A busy page may wrongly think that it slept. So a dial that makes progress is not restarted: otherwise none would
    * ever finish.
    */
-  #probeDial(patience: Clock): void {
+  #probeDial(timeoutClock: Clock): void {
     const { source } = this.context;
     const dialledAt = this.#dialledAt;
     const steppedAt = source.steppedAt?.(this.id);
-    patience.setTimeout(() => {
+    timeoutClock.setTimeout(() => {
       const goesOn = this.#dialledAt !== dialledAt || source.steppedAt?.(this.id) !== steppedAt;
       if (this.#present && !goesOn) this.#dialAnew();
     }, meshLimits.probeMs);
@@ -113,7 +113,7 @@ export class Peer {
   withdraw(): void {
     this.#present = false;
     this.#cancelRedial();
-    this.#tell();
+    this.#emitStatus();
   }
 
   opened(channel: Channel): void {
@@ -128,9 +128,11 @@ export class Peer {
       ...this.context.handshake,
       admits: (member: MeshMember) => this.#admits(member),
     };
-    this.#handshake = new Handshake(channel, options, (result) => this.#shaken(channel, result));
+    this.#handshake = new Handshake(channel, options, (result) =>
+      this.#onHandshake(channel, result),
+    );
     this.#handshake.begin();
-    this.#tell();
+    this.#emitStatus();
   }
 
   dialFailed(why: string): void {
@@ -138,7 +140,7 @@ export class Peer {
     this.#failed(why);
   }
 
-  send(sections: readonly Section[]): SendOutcome {
+  send(sections: readonly FrameSection[]): SendOutcome {
     return this.#link === null ? 'no-link' : this.#link.send(sections);
   }
 
@@ -146,9 +148,9 @@ export class Peer {
     return this.#link?.idle === true;
   }
 
-  tick(look: Look): void {
-    this.#link?.tick(look);
-    this.#tell();
+  tick(tick: LinkTick): void {
+    this.#link?.tick(tick);
+    this.#emitStatus();
   }
 
   /** Sends a bye. The peer is not dialled until it is announced again. */
@@ -159,7 +161,7 @@ export class Peer {
     this.#handshake = null;
     this.#retire()?.leave(reason);
     this.#why = reason;
-    this.#tell();
+    this.#emitStatus();
   }
 
   status(): LinkStatus {
@@ -196,15 +198,15 @@ export class Peer {
     return this.context.handshake.admits(member);
   }
 
-  #shaken(channel: Channel, result: HandshakeResult): void {
+  #onHandshake(channel: Channel, result: HandshakeResult): void {
     this.#handshake = null;
     if (result.type === 'refused') {
       if (result.retry === 'never') this.#present = false;
       return this.#failed(result.why);
     }
     const { member } = result;
-    const standing = this.#link?.member.incarnation === member.incarnation ? this.#link : null;
-    if (standing && isRelayed(standing) && !isRelayed(channel)) return standing.moveTo(channel);
+    const current = this.#link?.member.incarnation === member.incarnation ? this.#link : null;
+    if (current && isRelayed(current) && !isRelayed(channel)) return current.moveTo(channel);
     // Ignore everything from the old page, even frames still in flight.
     this.#retire()?.abandon();
     this.#cancelRedial();
@@ -213,13 +215,13 @@ export class Peer {
     this.#member = member;
     // A working link proves that the peer is present, whatever the server says.
     this.#present = true;
-    this.#link = new Link(member, channel, this.context, {
+    this.#link = new PeerLink(member, channel, this.context, {
       sections: (sections) => this.context.sections(this.id, sections),
-      changed: () => this.#tell(),
+      changed: () => this.#emitStatus(),
       ended: (how, why) => this.#ended(how, why),
     });
-    this.#told = 'connecting';
-    this.#tell();
+    this.#emittedState = 'connecting';
+    this.#emitStatus();
   }
 
   #ended(how: 'failed' | 'said-bye', why: string): void {
@@ -229,25 +231,25 @@ export class Peer {
     if (how === 'failed' || returning) return this.#failed(why);
     this.#present = false;
     this.#why = `it said goodbye: ${why}`;
-    this.#tell();
+    this.#emitStatus();
   }
 
   #failed(why: string): void {
     if (this.#link === null) this.#why = why;
     this.#failures++;
     this.#scheduleRedial();
-    this.#tell();
+    this.#emitStatus();
   }
 
   #dials(): boolean {
-    return dials(this.context.source.self, this.id);
+    return isDialer(this.context.source.self, this.id);
   }
 
   /** Dials even if there is a link, but not during a handshake or right after another dial. */
   #dialAnew(): void {
     const age = this.#now() - (this.#dialledAt ?? -Infinity);
     if (this.#handshake === null && age > meshLimits.redialFreshMs) this.#dial();
-    this.#tell();
+    this.#emitStatus();
   }
 
   #dial(): void {
@@ -286,12 +288,12 @@ export class Peer {
     this.#redial = this.context.clock.setTimeout(() => {
       this.#redial = null;
       if (this.#handshake === null && this.#dialledAt === null) this.#dial();
-      this.#tell();
+      this.#emitStatus();
     }, pause);
   }
 
   /** Takes the link out of use and keeps its counters. */
-  #retire(): Link | null {
+  #retire(): PeerLink | null {
     const link = this.#link;
     this.#link = null;
     if (link === null) return null;
@@ -307,17 +309,17 @@ export class Peer {
     this.#redial = null;
   }
 
-  #tell(): void {
+  #emitStatus(): void {
     const state = this.#state();
     const path = this.#link?.path ?? null;
     // Report a change of path, but not the first path that becomes known.
-    const moved = path !== null && this.#toldPath !== null && path !== this.#toldPath;
-    if (state === 'up' || path !== null) this.#toldPath = path;
+    const moved = path !== null && this.#emittedPath !== null && path !== this.#emittedPath;
+    if (state === 'up' || path !== null) this.#emittedPath = path;
     // Also report that a silent peer is only slow.
     const answers = state === 'suspect' && this.#link?.deviceAnswers === true;
-    if (state === this.#told && !moved && (!answers || this.#toldAnswers)) return;
-    this.#told = state;
-    this.#toldAnswers = answers;
+    if (state === this.#emittedState && !moved && (!answers || this.#emittedAnswers)) return;
+    this.#emittedState = state;
+    this.#emittedAnswers = answers;
     this.context.changed(this.status());
   }
 

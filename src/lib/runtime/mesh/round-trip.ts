@@ -2,7 +2,7 @@
 import type { Clock } from '#runtime/tab/clock.ts';
 import { meshLimits } from './limits.ts';
 
-export class RoundTrip {
+export class RoundTripMeter {
   #ping: { readonly id: number; readonly at: number } | null = null;
   #asked = 0;
   /** The newest ping that was answered. */
@@ -19,13 +19,13 @@ export class RoundTrip {
   /** Whether it is time to measure again. */
   get due(): boolean {
     const age = this.clock.now() - this.#measuredAt;
-    return age >= meshLimits.roundTripEveryMs && !this.#isUnderWay;
+    return age >= meshLimits.roundTripEveryMs && !this.#isMeasuring;
   }
 
   /** Notes that a ping is sent. Returns its number. */
   ask(): number {
     const id = ++this.#asked >>> 0;
-    if (!this.#isUnderWay) this.#ping = { id, at: this.clock.now() };
+    if (!this.#isMeasuring) this.#ping = { id, at: this.clock.now() };
     return id;
   }
 
@@ -43,7 +43,7 @@ export class RoundTrip {
   }
 
   /** Whether a measurement is running: a round trip may take longer than a heartbeat. */
-  get #isUnderWay(): boolean {
+  get #isMeasuring(): boolean {
     return this.#ping !== null && this.clock.now() - this.#ping.at <= meshLimits.suspectAfterMs;
   }
 }

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Bytes } from './framing.ts';
 
-export interface Signaling {
+export interface MeshSignaling {
   /** Whether `send` may reach anybody now. */
   readonly connected: boolean;
   /**
@@ -18,7 +18,7 @@ export interface Signaling {
 }
 
 /** What the links need from a server that relays for pairs without a direct link. */
-export interface Relay {
+export interface FrameRelay {
   readonly connected: boolean;
   /** In order, to members that are connected to the same server. */
   relay(to: MemberId, bytes: Bytes): void;
@@ -36,7 +36,7 @@ export const candidateCharactersMax = 2_048;
  * One step of one attempt to connect. `attempt` separates the answers and candidates of this attempt from late ones of
  * an earlier attempt.
  */
-export const introductionSchema = v.strictObject({
+export const negotiationStepSchema = v.strictObject({
   attempt: v.pipe(v.string(), v.regex(/^[0-9a-f]{16}$/)),
   // simple-peer also accepts `renegotiate` and `transceiverRequest`, which are not used here.
   signal: v.variant('type', [
@@ -45,7 +45,7 @@ export const introductionSchema = v.strictObject({
       sdp: v.pipe(v.string(), v.maxLength(sdpCharactersMax)),
     }),
     /** The sender has no link to the receiver, and asks it to dial. */
-    v.strictObject({ type: v.literal('knock') }),
+    v.strictObject({ type: v.literal('dialRequest') }),
     v.strictObject({
       type: v.literal('candidate'),
       candidate: v.strictObject({
@@ -56,12 +56,12 @@ export const introductionSchema = v.strictObject({
     }),
   ]),
 });
-export type IntroductionStep = v.InferOutput<typeof introductionSchema>;
+export type NegotiationStep = v.InferOutput<typeof negotiationStepSchema>;
 
 /** `null` when it is not a step of a negotiation. */
-export function parseIntroduction(data: string): IntroductionStep | null {
+export function parseNegotiationStep(data: string): NegotiationStep | null {
   try {
-    const result = v.safeParse(introductionSchema, JSON.parse(data), { abortEarly: true });
+    const result = v.safeParse(negotiationStepSchema, JSON.parse(data), { abortEarly: true });
     return result.success ? result.output : null;
   } catch {
     return null;

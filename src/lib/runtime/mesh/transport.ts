@@ -15,11 +15,11 @@ import type { CloseReason } from './close-reasons.ts';
  * | `request` | the replica, from a client | all |
  * | `reply` | the client, from a replica | all |
  * | `trace` | the page | cuts only |
- * | `carried` | another member in the same tab, see tab-lines.ts | none: the links carried in it have their own |
+ * | `carried` | another member in the same tab, see tab-multiplexer.ts | none: the links carried in it have their own |
  * | `relayed` | the page, which may forward it: from a member without a link to this one | none |
  * | `relayedTrace` | the same, with a trace in it | none |
  */
-export type SectionKind =
+export type FrameSectionKind =
   | 'room'
   | 'consensus'
   | 'request'
@@ -30,8 +30,8 @@ export type SectionKind =
   | 'relayedTrace';
 
 /** Bytes for one receiver at a member. Everything that one turn produces for a member is sent in one call. */
-export interface Section {
-  readonly kind: SectionKind;
+export interface FrameSection {
+  readonly kind: FrameSectionKind;
   readonly bytes: Uint8Array;
 }
 
@@ -88,7 +88,7 @@ export interface LinkStatus {
   readonly connections: number;
 }
 
-/** Limits what arrives over the links, below the sections (room/guard/table.ts). */
+/** Limits what arrives over the links, below the sections (room/guard/message-table.ts). */
 export interface LinkMeter {
   /** Counts a frame with sections, a control frame, or a carried section. Returns whether to read it. */
   count(from: MemberId, type: 'frame' | 'control' | 'carried', bytes: number): boolean;
@@ -103,12 +103,12 @@ export interface MeshTransport {
   readonly kind: MeshKind;
   readonly self: MemberId;
   /** Sends `sections` in order, in few frames. `trace` and `relayedTrace` wait until nothing else is queued. */
-  send(to: MemberId, sections: readonly Section[]): SendOutcome;
+  send(to: MemberId, sections: readonly FrameSection[]): SendOutcome;
   /** Whether a trace for `to` would be sent at once. Traces should queue at the sender, not in the link. */
   idle(to: MemberId): boolean;
   /** All peers ever known in this room, whatever their state. */
   links(): readonly LinkStatus[];
-  onSections(receive: (from: MemberId, sections: readonly Section[]) => void): void;
+  onSections(receive: (from: MemberId, sections: readonly FrameSection[]) => void): void;
   onLink(changed: (status: LinkStatus) => void): void;
   /** Sends `bye` with `reason` to every peer, so that they know within milliseconds, and closes. */
   leave(reason: CloseReason): void;

@@ -1,21 +1,21 @@
 /** The platform of a member's page in a browser. */
-import { surveyAddresses } from '#runtime/mesh/webrtc/ice-survey.ts';
+import { surveyIceAddresses } from '#runtime/mesh/webrtc/ice-survey.ts';
 import { simplePeerWebRtc } from '#runtime/mesh/webrtc/simple-peer-channel.ts';
 import { startWorker } from './browser-workers.ts';
-import { browserPage, isPersisted } from './browser.ts';
+import { browserPagePlatform, isStoragePersisted } from './browser.ts';
 import type { MemberPlatform } from './platform.ts';
 
-export const browserMember: MemberPlatform = {
-  ...browserPage,
+export const browserMemberPlatform: MemberPlatform = {
+  ...browserPagePlatform,
   startWorker,
   createPorts() {
     const { port1, port2 } = new MessageChannel();
     return [port1, port2];
   },
   webRtc: simplePeerWebRtc,
-  async deviceFacts(iceServers) {
-    const { webRtc, kinds } = await surveyAddresses(iceServers);
-    const persisted = await isPersisted();
+  async deviceCapabilities(iceServers) {
+    const { webRtc, kinds } = await surveyIceAddresses(iceServers);
+    const persisted = await isStoragePersisted();
     return { webRtc, candidates: [...kinds], secure: isSecureContext, persisted };
   },
 };

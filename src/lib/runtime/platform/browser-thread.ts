@@ -4,7 +4,7 @@ import { cryptographyOf } from '#runtime/host/crypto/cryptography.ts';
 import { PlainClock } from '#runtime/tab/clock.ts';
 import type { Platform } from './platform.ts';
 
-export const browserThread: Platform = {
+export const browserThreadPlatform: Platform = {
   clock: new PlainClock(),
   random: () => Math.random(),
   // Unlike the rest of WebCrypto, this needs no secure context.

@@ -1,5 +1,5 @@
 /** Starts the workers of a tab in a browser. */
-import { watchLoading } from '#runtime/version/missing-parts.ts';
+import { watchLoading } from '#runtime/version/missing-chunks.ts';
 import type { WorkerProgram } from './platform.ts';
 
 /** The bundler needs each `new Worker(new URL(…))` spelt out. */

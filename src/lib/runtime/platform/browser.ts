@@ -1,7 +1,11 @@
 /** The platform of a browser's page. */
 import type { TabEvent } from '#runtime/tab/lifecycle.ts';
-import { browserStorage, openChannel, tabStorage } from '#runtime/tab/storage/site-data.ts';
-import { browserThread } from './browser-thread.ts';
+import {
+  browserStorage,
+  openBroadcastChannel,
+  tabStorage,
+} from '#runtime/tab/storage/site-data.ts';
+import { browserThreadPlatform } from './browser-thread.ts';
 import type { PagePlatform, Socket, SocketEvents } from './platform.ts';
 
 /** What the types promise, but an insecure context or a browser may lack. */
@@ -14,12 +18,12 @@ interface OptionalParts {
 
 const optional = (): OptionalParts => navigator;
 
-export const browserPage: PagePlatform = {
-  ...browserThread,
+export const browserPagePlatform: PagePlatform = {
+  ...browserThreadPlatform,
   browserStorage,
   tabStorage,
   locks: () => optional().locks ?? null,
-  openChannel,
+  openChannel: openBroadcastChannel,
   openSocket,
   fetch: (url) => fetch(url),
   href: () => location.href,
@@ -35,7 +39,8 @@ export const browserPage: PagePlatform = {
 };
 
 /** Whether the browser keeps the storage. Does not ask the person. */
-export const isPersisted = (): Promise<boolean> => askStorage((storage) => storage.persisted());
+export const isStoragePersisted = (): Promise<boolean> =>
+  askStorage((storage) => storage.persisted());
 
 async function askStorage(ask: (storage: StorageManager) => Promise<boolean>): Promise<boolean> {
   try {

@@ -5,7 +5,7 @@
  * nothing depends on their values.
  */
 import type { Cryptography } from '#runtime/host/crypto/cryptography.ts';
-import type { WebRtc } from '#runtime/mesh/webrtc/attempt.ts';
+import type { WebRtcDriver } from '#runtime/mesh/webrtc/channel-attempt.ts';
 import type { Clock } from '#runtime/tab/clock.ts';
 import type { TabEvent } from '#runtime/tab/lifecycle.ts';
 
@@ -37,7 +37,7 @@ export interface KeyValueStorage {
   keys(): string[];
 }
 
-export type Locks = Pick<LockManager, 'request' | 'query'>;
+export type WebLocks = Pick<LockManager, 'request' | 'query'>;
 export type TabChannel = Pick<BroadcastChannel, 'postMessage' | 'onmessage' | 'close'>;
 
 export interface Socket {
@@ -61,7 +61,7 @@ export interface PagePlatform extends Platform {
   /** They survive a reload, and a duplicated tab starts with a copy. */
   readonly tabStorage: KeyValueStorage;
   /** Web Locks; `null` without a secure context. */
-  locks(): Locks | null;
+  locks(): WebLocks | null;
   /** A channel between this browser's tabs; `null` if the browser refuses it. */
   openChannel(name: string): TabChannel | null;
   /** Opens a WebSocket. Never calls back before it returns. */
@@ -85,7 +85,7 @@ export type WorkerProgram = 'clock' | 'replica' | 'client' | 'history';
 export type WorkerHandle = Pick<Worker, 'postMessage' | 'terminate' | 'onmessage' | 'onerror'>;
 
 /** What a device can do, as the lobby shows it. */
-export interface DeviceFacts {
+export interface DeviceCapabilities {
   readonly webRtc: boolean;
   readonly candidates: ('host' | 'srflx' | 'relay')[];
   /** A secure context: https or localhost. */
@@ -99,6 +99,6 @@ export interface MemberPlatform extends PagePlatform {
   startWorker(program: WorkerProgram): WorkerHandle;
   /** Two connected ports, which can be given to workers. */
   createPorts(): readonly [MessagePort, MessagePort];
-  readonly webRtc: WebRtc;
-  deviceFacts(iceServers: readonly RTCIceServer[]): Promise<DeviceFacts>;
+  readonly webRtc: WebRtcDriver;
+  deviceCapabilities(iceServers: readonly RTCIceServer[]): Promise<DeviceCapabilities>;
 }

@@ -1,35 +1,40 @@
-/** The work on a stranger's recordings, for a thread that can be ended: see `trial.ts`. */
+/** The work on a stranger's recordings, for a thread that can be ended: see `supervised-replay.ts`. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Sandbox } from '#protocols/shared/contract/sandbox.ts';
-import { budgets, OverBudget } from '#runtime/budget/limits.ts';
-import { msFor, pauses, Stopwatch, type Now } from '#runtime/budget/time.ts';
+import { inputBudgets, OverBudgetError } from '#runtime/budget/limits.ts';
+import {
+  timeBudgetMsFor,
+  createYielder,
+  Stopwatch,
+  type TimeSource,
+} from '#runtime/budget/time-budget.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
-import { recordedStep, type RecordedStep, type StepPlace } from './recorded-step.ts';
-import { replay } from './replay.ts';
-import { taping, type Tape } from './tapes.ts';
-import { replayWords, type ReplayWords } from './words.ts';
+import { findRecordedStep, type RecordedStep, type RecordedStepId } from './recorded-step.ts';
+import { replaySavedRun } from './replay.ts';
+import { recordingSandbox, type SandboxLog } from './sandbox-log.ts';
+import { replayReportOf, type ReplayReport } from './report.ts';
 
 /** What to do with students' files and lies in a recording. `record`: run them, and log their answers for a page. */
-export type ForeignCode = 'skip' | 'run' | 'tape';
+export type ForeignCodeMode = 'skip' | 'run' | 'record';
 
-export interface Tried {
-  readonly words: ReplayWords;
+export interface ReplayJobResult {
+  readonly report: ReplayReport;
   /** The members whose recordings no page may play. */
   readonly skipped: readonly MemberId[];
   /** Whether a recording has such code. */
   readonly hasForeignCode: boolean;
   /** By the number of the incarnation in the file. */
-  readonly tapes: ReadonlyMap<number, Tape>;
+  readonly sandboxLogs: ReadonlyMap<number, SandboxLog>;
 }
 
-export interface ToReplay extends Pick<Tried, 'skipped'> {
+export interface ReplayJobInput extends Pick<ReplayJobResult, 'skipped'> {
   readonly file: Bytes;
   /** The version of the protocols' code. */
   readonly code: string;
-  readonly foreignCode: ForeignCode;
+  readonly foreignCode: ForeignCodeMode;
 }
 
-interface Playing {
+interface ReplayProgress {
   /** Of the file, from 0 to 1. */
   readonly share: number;
   /** Whose core runs; `null`: nobody's. */
@@ -45,52 +50,64 @@ function sandbox(): Promise<Sandbox> {
 }
 
 /** A member whose sandbox logs are full is reported like a core that fails. */
-function tapingInto(tapes: Map<number, Tape>) {
+function recordingInto(sandboxLogs: Map<number, SandboxLog>) {
   const spent = new Map<MemberId, number>();
-  return async (life: number, member: MemberId): Promise<Sandbox> => {
-    const tape: Tape = [];
-    tapes.set(life, tape);
-    return taping(await sandbox(), tape, (bytes) => {
+  return async (incarnation: number, member: MemberId): Promise<Sandbox> => {
+    const log: SandboxLog = [];
+    sandboxLogs.set(incarnation, log);
+    return recordingSandbox(await sandbox(), log, (bytes) => {
       const sum = (spent.get(member) ?? 0) + bytes;
-      if (sum > budgets.recording.tapeBytesMax) throw new OverBudget('It is too long for a page.');
+      if (sum > inputBudgets.recording.sandboxLogBytesMax)
+        throw new OverBudgetError('It is too long for a page.');
       spent.set(member, sum);
     });
   };
 }
 
 export async function replayJob(
-  { file, code, skipped, foreignCode }: ToReplay,
-  told: (playing: Playing) => void,
-  now: Now = () => performance.now(),
-): Promise<Tried> {
-  const pause = pauses();
+  { file, code, skipped, foreignCode }: ReplayJobInput,
+  onProgress: (progress: ReplayProgress) => void,
+  now: TimeSource = () => performance.now(),
+): Promise<ReplayJobResult> {
+  const pause = createYielder();
   let last: MemberId | null = null;
   const done = (share: number, member: MemberId | null): Promise<unknown> => {
-    if (member === null || member !== last) told({ share, member });
+    if (member === null || member !== last) onProgress({ share, member });
     last = member;
     return pause();
   };
-  const tapes = new Map<number, Tape>();
-  const sandboxFor = { skip: undefined, run: sandbox, tape: tapingInto(tapes) }[foreignCode];
-  const slowness = sandboxFor ? budgets.foreignCode.slowness : 1;
-  const outcome = await replay(file, done, { skipped, now: () => now() / slowness, sandboxFor });
+  const sandboxLogs = new Map<number, SandboxLog>();
+  const sandboxFor = { skip: undefined, run: sandbox, record: recordingInto(sandboxLogs) }[
+    foreignCode
+  ];
+  const slowness = sandboxFor ? inputBudgets.foreignCode.slowness : 1;
+  const outcome = await replaySavedRun(file, done, {
+    skipped,
+    now: () => now() / slowness,
+    sandboxFor,
+  });
   if (!outcome.ok) throw new Error(outcome.error);
-  const hasForeignCode = outcome.lives.some(({ hasCode }) => hasCode);
-  return { words: replayWords(outcome, code), skipped: outcome.skipped, hasForeignCode, tapes };
+  const hasForeignCode = outcome.incarnations.some(({ hasCode }) => hasCode);
+  return {
+    report: replayReportOf(outcome, code),
+    skipped: outcome.skipped,
+    hasForeignCode,
+    sandboxLogs,
+  };
 }
 
-export function stepJob(wanted: {
+export function recordedStepJob(wanted: {
   readonly recording: Bytes;
-  readonly place: StepPlace;
+  readonly stepId: RecordedStepId;
   readonly foreignCode: 'skip' | 'run';
 }): Promise<RecordedStep | null> {
-  const pause = pauses();
+  const pause = createYielder();
   const spent = new Stopwatch();
-  const msMax = msFor(wanted.recording.byteLength, budgets.run.work);
+  const msMax = timeBudgetMsFor(wanted.recording.byteLength, inputBudgets.run.work);
   const between = async (): Promise<void> => {
-    if (spent.read() > msMax) throw new OverBudget('The recording takes too long.');
+    if (spent.read() > msMax) throw new OverBudgetError('The recording takes too long.');
     await pause();
   };
   const loadSandbox = wanted.foreignCode === 'run' ? sandbox : undefined;
-  return recordedStep(wanted.recording, wanted.place, between, loadSandbox);
+  return findRecordedStep(wanted.recording, wanted.stepId, between, loadSandbox);
 }

@@ -2,27 +2,30 @@
 import * as v from 'valibot';
 import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import { type ReplicaSummary, summarySchema } from '#protocols/shared/contract/summary.ts';
-import { isHead, parseLine } from '#runtime/room/recording/lines.ts';
+import {
+  isIncarnationHeader,
+  parseSavedRunLine,
+} from '#runtime/room/recording/saved-run-format.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
-import { readLines } from '#runtime/room/recording/text.ts';
+import { readGzipLines } from '#runtime/room/recording/gzip-lines.ts';
 import {
   describeMessage,
   describeRequests,
   type MessageDescription,
-} from '#runtime/tab/message-words.ts';
+} from '#runtime/tab/message-description.ts';
 import type { ClientMessage } from '#protocols/shared/contract/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { ReplayedLife, type LoadSandbox } from './life.ts';
+import { ReplayedIncarnation, type LoadSandbox } from './replayed-incarnation.ts';
 
 export interface RecordedStep {
   readonly protocol: RoomProtocolName;
   /** The message, requests or operation that the replica received. For other events it has no fields. */
-  readonly took: MessageDescription;
+  readonly input: MessageDescription;
   readonly before: ReplicaSummary;
   readonly after: ReplicaSummary;
 }
 
-export interface StepPlace {
+export interface RecordedStepId {
   readonly member: MemberId;
   /** Which of its incarnations. */
   readonly incarnation: number;
@@ -37,41 +40,43 @@ export interface StepPlace {
  * @param pause called between the lines
  * @param loadSandbox without it, the steps of strangers' code are not found
  */
-export async function recordedStep(
+export async function findRecordedStep(
   recording: Bytes,
-  { member, incarnation, number }: StepPlace,
+  { member, incarnation, number }: RecordedStepId,
   pause: () => Promise<void> | void = () => undefined,
   loadSandbox?: LoadSandbox,
 ): Promise<RecordedStep | null> {
-  let life: ReplayedLife | null = null;
-  for (const { lines } of readLines(recording)) {
+  let replayed: ReplayedIncarnation | null = null;
+  for (const { lines } of readGzipLines(recording)) {
     await pause();
     for (const text of lines) {
-      if (!life && !isHead(text)) continue;
+      if (!replayed && !isIncarnationHeader(text)) continue;
       await pause();
-      const line = parseLine(text);
+      const line = parseSavedRunLine(text);
       if (line.type === 'run') continue;
       if (line.type === 'life') {
         const isIt = line.member === member && line.incarnation === incarnation;
-        life = isIt ? await ReplayedLife.begin(line, { anonymous: false, loadSandbox }) : null;
+        replayed = isIt
+          ? await ReplayedIncarnation.begin(line, { anonymous: false, loadSandbox })
+          : null;
         continue;
       }
-      const isIt = line.type === 'step' && life?.steps === number - 1;
-      const before = isIt ? life?.summary : null;
-      await life?.playLine(line);
-      const after = life?.summary;
-      if (line.type !== 'step' || !life || !before || !after) continue;
-      const { protocol } = life.head.genesis;
+      const isIt = line.type === 'step' && replayed?.steps === number - 1;
+      const before = isIt ? replayed?.summary : null;
+      await replayed?.playLine(line);
+      const after = replayed?.summary;
+      if (line.type !== 'step' || !replayed || !before || !after) continue;
+      const { protocol } = replayed.head.genesis;
       const schema = summarySchema(protocolNamed(protocol).detail);
       if (!v.is(schema, before) || !v.is(schema, after)) return null;
-      return { protocol, took: tookIn(line.event), before, after };
+      return { protocol, input: describeStepInput(line.event), before, after };
     }
   }
   return null;
 }
 
 /** Describes the input of a step. */
-export function tookIn(event: {
+export function describeStepInput(event: {
   readonly type: string;
   readonly [key: string]: unknown;
 }): MessageDescription {

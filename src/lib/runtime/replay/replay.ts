@@ -5,68 +5,73 @@
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Sandbox } from '#protocols/shared/contract/sandbox.ts';
-import { budgets, grouped, OverBudget } from '#runtime/budget/limits.ts';
-import { msFor, Stopwatch, type Now } from '#runtime/budget/time.ts';
+import { inputBudgets, formatThousands, OverBudgetError } from '#runtime/budget/limits.ts';
+import { timeBudgetMsFor, Stopwatch, type TimeSource } from '#runtime/budget/time-budget.ts';
 import { genesisDigest } from '#runtime/room/epoch/genesis.ts';
-import { isHead, parseLine, type LifeLine, type RunLine } from '#runtime/room/recording/lines.ts';
+import {
+  isIncarnationHeader,
+  parseSavedRunLine,
+  type IncarnationHeader,
+  type SavedRunHeader,
+} from '#runtime/room/recording/saved-run-format.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
-import { readLines } from '#runtime/room/recording/text.ts';
+import { readGzipLines } from '#runtime/room/recording/gzip-lines.ts';
 import { FormatVersionError } from '#runtime/version/formats.ts';
-import { ReplayedLife, type LifePosition } from './life.ts';
+import { ReplayedIncarnation, type IncarnationPosition } from './replayed-incarnation.ts';
 
-export interface Replayed {
-  readonly run: RunLine;
-  readonly lives: readonly ReplayedLife[];
+export interface ReplayedRun {
+  readonly run: SavedRunHeader;
+  readonly incarnations: readonly ReplayedIncarnation[];
   /** The members whose recordings were too much work, and were skipped. */
   readonly skipped: readonly MemberId[];
 }
 
 export type ReplayOutcome =
-  | ({ readonly ok: true } & Replayed)
+  | ({ readonly ok: true } & ReplayedRun)
   /** `error` says why this is no saved run of this version, where it is damaged, or which budget it exceeds. */
   | { readonly ok: false; readonly error: string };
 
 /** Called before each line, with the share of the file that is done, from 0 to 1, and the member that is played. */
-export type Done = (share: number, member: MemberId | null) => unknown;
+export type ReplayProgressCallback = (share: number, member: MemberId | null) => unknown;
 
 export interface ReplayOptions {
   /** Members whose recordings to skip. */
   readonly skipped?: readonly MemberId[];
   /**
    * The clock for the budgets of time. Without it there are none: the file has already played under supervision
-   * (`trial.ts`).
+   * (`supervised-replay.ts`).
    */
-  readonly now?: Now;
+  readonly now?: TimeSource;
   /** The sandbox for an incarnation, by its number in the file, from 0. Without it, strangers' code does not run. */
-  readonly sandboxFor?: ((life: number, member: MemberId) => Promise<Sandbox>) | undefined;
+  readonly sandboxFor?: ((incarnation: number, member: MemberId) => Promise<Sandbox>) | undefined;
 }
 
-export async function replay(
+export async function replaySavedRun(
   file: Bytes,
-  done: Done,
+  onProgress: ReplayProgressCallback,
   options: ReplayOptions = {},
 ): Promise<ReplayOutcome> {
-  const reader = new Reader(options, (member) => done(share, member));
+  const reader = new Reader(options, (member) => onProgress(share, member));
   let share = 0;
   try {
-    for (const { lines, read, start } of readLines(file)) {
+    for (const { lines, read, start } of readGzipLines(file)) {
       reader.reach(read, start);
       for (const text of lines) await reader.readLine(text);
       share = read / file.byteLength;
-      await done(share, null);
+      await onProgress(share, null);
     }
   } catch (error) {
     const why = error instanceof Error ? error.message : String(error);
     const { run, number } = reader;
-    if (error instanceof OverBudget) return failure(`The file is too much to play: ${why}.`);
+    if (error instanceof OverBudgetError) return failure(`The file is too much to play: ${why}.`);
     if (!run && error instanceof FormatVersionError) return failure(why);
     if (!run) return failure(`${noRun} (${why})`);
     return failure(`The file is damaged at or after line ${number}: ${why}.`);
   }
-  const { run, lives, skipped } = reader;
+  const { run, incarnations, skipped } = reader;
   if (!run) return failure(noRun);
-  refuseOtherGeneses(lives);
-  return { ok: true, run, lives, skipped: [...skipped] };
+  refuseOtherGeneses(incarnations);
+  return { ok: true, run, incarnations, skipped: [...skipped] };
 }
 
 const failure = (error: string): ReplayOutcome => ({ ok: false, error });
@@ -74,31 +79,31 @@ const noRun = 'This is no saved run of Synod, or it is damaged.';
 const tooMuchWork = 'Its steps take too long, or one of them does not end.';
 
 /** What the recordings of one member have used. */
-interface Account {
+interface MemberUsage {
   ms: number;
   bytes: number;
   proofCharacters: number;
 }
 
 class Reader {
-  run: RunLine | null = null;
-  readonly lives: ReplayedLife[] = [];
+  run: SavedRunHeader | null = null;
+  readonly incarnations: ReplayedIncarnation[] = [];
   readonly skipped: Set<MemberId>;
   /** Of the last line, from 1. */
   number = 0;
-  readonly #announce: (member: MemberId) => ReturnType<Done>;
+  readonly #announce: (member: MemberId) => ReturnType<ReplayProgressCallback>;
   readonly #spent: Stopwatch | null;
   readonly #sandboxFor: ReplayOptions['sandboxFor'];
-  readonly #accounts = new Map<MemberId, Account>();
+  readonly #usages = new Map<MemberId, MemberUsage>();
   /** Packed bytes so far, and those of the present slice. */
   #read = 0;
   #sliceBytes = 0;
   /** Where the next incarnation would begin. */
-  #place: LifePosition = { start: -1, lives: 0 };
+  #position: IncarnationPosition = { start: -1, incarnations: 0 };
 
   constructor(
     { skipped, now, sandboxFor }: ReplayOptions,
-    announce: (member: MemberId) => ReturnType<Done>,
+    announce: (member: MemberId) => ReturnType<ReplayProgressCallback>,
   ) {
     this.skipped = new Set(skipped);
     this.#spent = now ? new Stopwatch(now) : null;
@@ -108,101 +113,107 @@ class Reader {
 
   /** The next lines end before byte `read`, in the gzip file that begins at `start`. */
   reach(read: number, start: number): void {
-    if (start !== this.#place.start) this.#place = { start, lives: 0 };
+    if (start !== this.#position.start) this.#position = { start, incarnations: 0 };
     if (read > this.#read) {
       this.#sliceBytes = read - this.#read;
       this.#read = read;
-      const life = this.lives.at(-1);
-      if (life) this.#accountOf(life.member).bytes += this.#sliceBytes;
+      const incarnation = this.incarnations.at(-1);
+      if (incarnation) this.#usageOf(incarnation.member).bytes += this.#sliceBytes;
     }
     this.#readTime();
   }
 
   async readLine(text: string): Promise<void> {
     this.number++;
-    const life = this.lives.at(-1);
-    if (life && this.skipped.has(life.member) && !isHead(text)) return;
+    const incarnation = this.incarnations.at(-1);
+    if (incarnation && this.skipped.has(incarnation.member) && !isIncarnationHeader(text)) return;
     const beforeMs = this.#readTime();
-    const line = parseLine(text);
+    const line = parseSavedRunLine(text);
     if (line.type === 'run' && this.number === 1) this.run = line;
     else if (line.type === 'life' && this.run) await this.#begin(line, this.run);
-    else if (line.type === 'run' || line.type === 'life' || !life) {
+    else if (line.type === 'run' || line.type === 'life' || !incarnation) {
       throw new Error('lines are in the wrong order');
     } else {
-      const account = this.#accountOf(life.member);
-      if (line.type === 'proof') account.proofCharacters += text.length;
-      if (line.type === 'proof' && account.proofCharacters > proofCharactersMax) return;
-      await this.#announce(life.member);
-      await life.playLine(line);
+      const usage = this.#usageOf(incarnation.member);
+      if (line.type === 'proof') usage.proofCharacters += text.length;
+      if (line.type === 'proof' && usage.proofCharacters > proofCharactersMax) return;
+      await this.#announce(incarnation.member);
+      await incarnation.playLine(line);
       // A stage also needs its summaries, so the supervised replay makes some.
-      if (this.#spent && life.steps % summaryEvery === 1) void life.summary;
+      if (this.#spent && incarnation.steps % summaryEvery === 1) void incarnation.summary;
     }
     this.#charge(this.#readTime() - beforeMs);
   }
 
-  async #begin(head: LifeLine, { anonymous }: RunLine): Promise<void> {
-    const { membersMax, livesMax } = budgets.run;
-    this.#accountOf(head.member);
-    if (this.#accounts.size > membersMax || this.lives.length >= livesMax) {
-      throw new OverBudget(`it has more than ${membersMax} tabs or ${grouped(livesMax)} starts`);
+  async #begin(head: IncarnationHeader, { anonymous }: SavedRunHeader): Promise<void> {
+    const { membersMax, incarnationsMax } = inputBudgets.run;
+    this.#usageOf(head.member);
+    if (this.#usages.size > membersMax || this.incarnations.length >= incarnationsMax) {
+      throw new OverBudgetError(
+        `it has more than ${membersMax} tabs or ${formatThousands(incarnationsMax)} starts`,
+      );
     }
     await this.#announce(head.member);
-    this.lives.at(-1)?.close();
-    const place = this.#place;
-    this.#place = { ...place, lives: place.lives + 1 };
-    const loadSandbox = this.#sandboxFor?.bind(null, this.lives.length, head.member);
-    this.lives.push(
+    this.incarnations.at(-1)?.close();
+    const position = this.#position;
+    this.#position = { ...position, incarnations: position.incarnations + 1 };
+    const loadSandbox = this.#sandboxFor?.bind(null, this.incarnations.length, head.member);
+    this.incarnations.push(
       this.skipped.has(head.member)
-        ? ReplayedLife.refused(head, tooMuchWork)
-        : await ReplayedLife.begin(head, { anonymous, place, loadSandbox }),
+        ? ReplayedIncarnation.refused(head, tooMuchWork)
+        : await ReplayedIncarnation.begin(head, { anonymous, position, loadSandbox }),
     );
   }
 
   #charge(ms: number): void {
-    const member = this.lives.at(-1)?.member;
+    const member = this.incarnations.at(-1)?.member;
     if (member === undefined) return;
-    const account = this.#accountOf(member);
-    account.ms += ms;
-    if (account.ms <= msFor(account.bytes, budgets.recording.work)) return;
+    const usage = this.#usageOf(member);
+    usage.ms += ms;
+    if (usage.ms <= timeBudgetMsFor(usage.bytes, inputBudgets.recording.work)) return;
     this.skipped.add(member);
-    for (const life of this.lives) if (life.member === member) life.refuse(tooMuchWork);
+    for (const incarnation of this.incarnations)
+      if (incarnation.member === member) incarnation.refuse(tooMuchWork);
   }
 
-  /** The time so far, in ms. @throws OverBudget */
+  /** The time so far, in ms. @throws OverBudgetError */
   #readTime(): number {
     const ms = this.#spent?.read() ?? 0;
-    if (ms <= msFor(this.#read, budgets.run.work)) return ms;
-    throw new OverBudget('it takes much longer than a run of its size');
+    if (ms <= timeBudgetMsFor(this.#read, inputBudgets.run.work)) return ms;
+    throw new OverBudgetError('it takes much longer than a run of its size');
   }
 
-  #accountOf(member: MemberId): Account {
-    const account = this.#accounts.get(member) ?? {
+  #usageOf(member: MemberId): MemberUsage {
+    const usage = this.#usages.get(member) ?? {
       ms: 0,
       bytes: this.#sliceBytes,
       proofCharacters: 0,
     };
-    this.#accounts.set(member, account);
-    return account;
+    this.#usages.set(member, usage);
+    return usage;
   }
 }
 
-const { proofCharactersMax } = budgets.recording;
+const { proofCharactersMax } = inputBudgets.recording;
 const summaryEvery = 32;
 
 /** An epoch has the genesis that most members recorded; in a tie, the first in the file, which is the saver's. */
-function refuseOtherGeneses(lives: readonly ReplayedLife[]): void {
-  const digests = lives.map(({ head }) => genesisDigest(head.genesis));
+function refuseOtherGeneses(incarnations: readonly ReplayedIncarnation[]): void {
+  const digests = incarnations.map(({ head }) => genesisDigest(head.genesis));
   const members = new Map<string, Set<MemberId>>();
   for (const [i, digest] of digests.entries()) {
-    members.set(digest, (members.get(digest) ?? new Set()).add((lives[i] as ReplayedLife).member));
+    members.set(
+      digest,
+      (members.get(digest) ?? new Set()).add((incarnations[i] as ReplayedIncarnation).member),
+    );
   }
   const votesFor = (digest = ''): number => members.get(digest)?.size ?? 0;
   const chosen = new Map<number, string | undefined>();
-  for (const [i, { epoch }] of lives.entries()) {
+  for (const [i, { epoch }] of incarnations.entries()) {
     if (votesFor(digests[i]) > votesFor(chosen.get(epoch))) chosen.set(epoch, digests[i]);
   }
-  for (const [i, life] of lives.entries()) {
-    if (digests[i] === chosen.get(life.epoch)) continue;
-    life.refuse('It describes its epoch differently from the other recordings.');
+  for (const [i, incarnation] of incarnations.entries()) {
+    if (digests[i] === chosen.get(incarnation.epoch)) continue;
+    incarnation.refuse('It describes its epoch differently from the other recordings.');
   }
 }

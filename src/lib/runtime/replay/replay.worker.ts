@@ -1,5 +1,5 @@
 /** A worker that tries a saved run before the page plays it. */
-import { serveInWorker } from '#runtime/budget/supervisor.ts';
+import { serveJobInWorker } from '#runtime/budget/supervisor.ts';
 import { replayJob } from './jobs.ts';
 
-serveInWorker(replayJob);
+serveJobInWorker(replayJob);

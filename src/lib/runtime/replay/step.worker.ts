@@ -1,5 +1,5 @@
 /** A worker that plays a recording up to one step. */
-import { serveInWorker } from '#runtime/budget/supervisor.ts';
-import { stepJob } from './jobs.ts';
+import { serveJobInWorker } from '#runtime/budget/supervisor.ts';
+import { recordedStepJob } from './jobs.ts';
 
-serveInWorker(stepJob);
+serveJobInWorker(recordedStepJob);

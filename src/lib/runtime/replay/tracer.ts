@@ -7,32 +7,37 @@ import { summarySchema, type ReplicaSummary } from '#protocols/shared/contract/s
 import { protocolNamed, type AnyOutline } from '#protocols/registry.ts';
 import type { DeviceSettings } from '#runtime/controls/actions.ts';
 import { ExecutedDigests } from '#runtime/host/executed-digests.ts';
-import { causeSchema, effectSchema, show, type ShownEvent } from '#runtime/host/trace-wire.ts';
+import {
+  wireCauseSchema,
+  wireEffectSchema,
+  toWireTraceEvent,
+  type WireTraceEvent,
+} from '#runtime/host/trace-wire.ts';
 import type { TracedCause, TracedEffect, TraceEvent } from '#runtime/host/trace.ts';
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';
-import type { SavedLine } from '#runtime/room/recording/lines.ts';
-import { eventOf } from '#runtime/tab/replica/recorder.ts';
+import type { SavedRunLine } from '#runtime/room/recording/saved-run-format.ts';
+import { eventFromRecording } from '#runtime/tab/replica/recorder.ts';
 import { StorePublisher } from '#runtime/tab/replica/store-publisher.ts';
-import type { ReplayedLife } from './life.ts';
+import type { ReplayedIncarnation } from './replayed-incarnation.ts';
 
-type StepLine = Extract<SavedLine, { type: 'step' }>;
+type StepLine = Extract<SavedRunLine, { type: 'step' }>;
 
-export interface Played {
+export interface TracedReplayStep {
   /** `null` if the step is malformed. */
-  readonly event: ShownEvent<unknown> | null;
+  readonly event: WireTraceEvent<unknown> | null;
   /** Whether it wrote, executed or noted something. */
-  readonly isNews: boolean;
+  readonly isNotable: boolean;
   /** In which ways the replica lies from this step on; `null`: as before. */
   readonly behaviours: readonly Behaviour[] | null;
 }
 
-const malformed = { event: null, isNews: false };
+const malformed = { event: null, isNotable: false };
 
-export class Tracer {
-  readonly #life: ReplayedLife;
+export class ReplayTracer {
+  readonly #incarnation: ReplayedIncarnation;
   readonly store: StorePublisher;
   readonly digests: ExecutedDigests;
-  readonly #lines: AsyncIterator<SavedLine>;
+  readonly #lines: AsyncIterator<SavedRunLine>;
   readonly #protocol: AnyOutline;
   /** A stage gets only what a screen in a room would accept as a trace. */
   readonly #causeSchema: v.GenericSchema;
@@ -41,86 +46,96 @@ export class Tracer {
   /** When each running timer was set. */
   readonly #timers = new Map<string, number>();
 
-  /** @param lines those of `life` after its head */
-  constructor(life: ReplayedLife, lines: AsyncIterator<SavedLine>) {
-    this.#life = life;
-    this.store = new StorePublisher(life.service, 0);
+  /** @param lines those of `incarnation` after its head */
+  constructor(incarnation: ReplayedIncarnation, lines: AsyncIterator<SavedRunLine>) {
+    this.#incarnation = incarnation;
+    this.store = new StorePublisher(incarnation.service, 0);
     this.#lines = lines;
-    this.#protocol = protocolNamed(life.head.genesis.protocol);
-    this.digests = new ExecutedDigests(this.#protocol, life.service);
-    this.#causeSchema = causeSchema(this.#protocol);
-    this.#effectSchema = effectSchema(this.#protocol);
+    this.#protocol = protocolNamed(incarnation.head.genesis.protocol);
+    this.digests = new ExecutedDigests(this.#protocol, incarnation.service);
+    this.#causeSchema = wireCauseSchema(this.#protocol);
+    this.#effectSchema = wireEffectSchema(this.#protocol);
     this.#summarySchema = summarySchema(this.#protocol.detail);
   }
 
   get member(): ReplicaId {
-    return this.#life.head.member;
+    return this.#incarnation.head.member;
   }
 
   get name(): string {
-    return this.#life.head.name;
+    return this.#incarnation.head.name;
   }
 
   get incarnation(): number {
-    return this.#life.head.incarnation;
+    return this.#incarnation.head.incarnation;
   }
 
   get genesis(): Genesis {
-    return this.#life.head.genesis;
+    return this.#incarnation.head.genesis;
   }
 
   get device(): DeviceSettings {
-    return this.#life.device;
+    return this.#incarnation.device;
   }
 
   /** Whether its disk has lost acknowledged writes before this incarnation. */
   get hasLostWrites(): boolean {
-    return this.#life.head.hasLostWrites ?? false;
+    return this.#incarnation.head.hasLostWrites ?? false;
   }
 
   get steps(): number {
-    return this.#life.steps;
+    return this.#incarnation.steps;
   }
 
   /** `null` if it cannot be stepped, or no longer does what was recorded. */
   get summary(): ReplicaSummary | null {
-    const summary = this.#life.difference ? null : this.#life.summary;
+    const summary = this.#incarnation.difference ? null : this.#incarnation.summary;
     return v.is(this.#summarySchema, summary) ? summary : null;
   }
 
   /** Takes the next step, which happened at `at`. `order`: its number among the steps of all replicas. */
-  async step(at: number, order: number): Promise<Played> {
-    const before = this.#life.declared;
+  async step(at: number, order: number): Promise<TracedReplayStep> {
+    const before = this.#incarnation.declared;
     for (;;) {
       const { value: line, done } = await this.#lines.next();
       if (done) throw new Error('a step is missing');
       if (line.type === 'run' || line.type === 'life')
         throw new Error('lines are in the wrong order');
-      await this.#life.playLine(line);
+      await this.#incarnation.playLine(line);
       if (line.type !== 'step') continue;
-      const { declared } = this.#life;
-      return { ...this.#shown(line, at, order), behaviours: declared === before ? null : declared };
+      const { declared } = this.#incarnation;
+      return {
+        ...this.#toWire(line, at, order),
+        behaviours: declared === before ? null : declared,
+      };
     }
   }
 
-  #shown(line: StepLine, at: number, order: number): Pick<Played, 'event' | 'isNews'> {
+  #toWire(
+    line: StepLine,
+    at: number,
+    order: number,
+  ): Pick<TracedReplayStep, 'event' | 'isNotable'> {
     try {
       const traced = this.#traced(line, at, order);
-      const shown = show(this.#protocol, traced);
-      if (!v.is(this.#causeSchema, shown.cause)) return malformed;
+      const toWire = toWireTraceEvent(this.#protocol, traced);
+      if (!v.is(this.#causeSchema, toWire.cause)) return malformed;
       this.store.add(traced);
-      if (!this.#life.difference && !this.#life.problem) this.digests.add(traced.effects);
-      const effects = shown.effects.filter((effect) => v.is(this.#effectSchema, effect));
-      const isNews = traced.effects.some(({ type }) => ['persist', 'apply', 'note'].includes(type));
-      return { event: { ...shown, effects }, isNews };
+      if (!this.#incarnation.difference && !this.#incarnation.problem)
+        this.digests.add(traced.effects);
+      const effects = toWire.effects.filter((effect) => v.is(this.#effectSchema, effect));
+      const isNotable = traced.effects.some(({ type }) =>
+        ['persist', 'apply', 'note'].includes(type),
+      );
+      return { event: { ...toWire, effects }, isNotable };
     } catch {
       return malformed;
     }
   }
 
   #traced(line: StepLine, at: number, order: number): TraceEvent<unknown, unknown> {
-    const { head, steps, effects } = this.#life;
-    const cause = this.#cause(eventOf(line.event), at);
+    const { head, steps, effects } = this.#incarnation;
+    const cause = this.#cause(eventFromRecording(line.event), at);
     const drawn = [...(line.ticks ?? [])];
     return {
       replica: head.member,

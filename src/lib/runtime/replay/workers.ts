@@ -1,45 +1,45 @@
 /** The page's interface to the workers that play a stranger's recordings. */
-import { budgets } from '#runtime/budget/limits.ts';
+import { inputBudgets } from '#runtime/budget/limits.ts';
 import {
-  supervise,
-  threadOf,
-  type StartThread,
-  type Supervision,
+  superviseJob,
+  jobThreadOf,
+  type StartJobThread,
+  type SuperviseOptions,
 } from '#runtime/budget/supervisor.ts';
-import { codeVersion } from '#runtime/room/recording/lines.ts';
+import { codeVersion } from '#runtime/room/recording/saved-run-format.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
-import { watchLoading } from '#runtime/version/missing-parts.ts';
-import type { ForeignCode, replayJob, Tried } from './jobs.ts';
-import type { RecordedStep, StepPlace } from './recorded-step.ts';
-import { tryRun } from './trial.ts';
+import { watchLoading } from '#runtime/version/missing-chunks.ts';
+import type { ForeignCodeMode, replayJob, ReplayJobResult } from './jobs.ts';
+import type { RecordedStep, RecordedStepId } from './recorded-step.ts';
+import { superviseReplay } from './supervised-replay.ts';
 
 /** Rejects with an error that says why `file` cannot be played. */
-export function tryInWorker(
+export function replayInWorker(
   file: Bytes,
-  foreignCode: ForeignCode,
-  supervision: Supervision<number>,
-): Promise<Tried> {
-  const start: StartThread<typeof replayJob> = (input, hear) => {
+  foreignCode: ForeignCodeMode,
+  supervision: SuperviseOptions<number>,
+): Promise<ReplayJobResult> {
+  const start: StartJobThread<typeof replayJob> = (input, onMessage) => {
     const worker = watchLoading(
       new Worker(new URL('./replay.worker.ts', import.meta.url), { type: 'module' }),
     );
-    return threadOf(worker, input, hear);
+    return jobThreadOf(worker, input, onMessage);
   };
-  return tryRun(start, { file, code: codeVersion, foreignCode }, supervision);
+  return superviseReplay(start, { file, code: codeVersion, foreignCode }, supervision);
 }
 
 /** `null` if `recording` does not have the step. Rejects if it cannot be played. */
-export function stepInWorker(
+export function findStepInWorker(
   recording: Bytes,
-  place: StepPlace,
+  stepId: RecordedStepId,
   foreignCode: 'skip' | 'run',
 ): Promise<RecordedStep | null> {
   const worker = watchLoading(
     new Worker(new URL('./step.worker.ts', import.meta.url), { type: 'module' }),
   );
-  return supervise<unknown, never, RecordedStep | null>(
-    (input, hear) => threadOf(worker, input, hear),
-    { recording, place, foreignCode },
-    { stallMs: budgets.foreignCode.stallMsMax },
+  return superviseJob<unknown, never, RecordedStep | null>(
+    (input, onMessage) => jobThreadOf(worker, input, onMessage),
+    { recording, stepId, foreignCode },
+    { stallMs: inputBudgets.foreignCode.stallMsMax },
   );
 }

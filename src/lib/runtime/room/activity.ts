@@ -3,35 +3,35 @@
  * room config, and its messages. The app gives each session the list of activities, so the runtime knows none by name. A
  * room config or a message of an activity that is not on the list is refused as malformed.
  *
- * The other half has the screens: ui/screens/room/activity.svelte.ts.
+ * The other half has the screens: ui/screens/room/activity-controller.svelte.ts.
  */
 import * as v from 'valibot';
 import type { Json } from '#protocols/shared/contract/replica.ts';
 import type { Frozen } from '#protocols/shared/contract/summary.ts';
-import type { MessageRule } from './guard/rule.ts';
+import type { MessageRule } from './guard/message-rule.ts';
 
 /** `type` has only letters, at most 30, and is unique among all messages of a room (guard/sections.ts). */
-export interface Message {
+export interface TaggedMessage {
   readonly type: string;
 }
 
 /** A strict object with a literal `type`. Every text, list and number in it must have a bound. */
-export type MessageSchema<M extends Message = Message> = v.GenericSchema<unknown, M> & {
+export type MessageSchema<M extends TaggedMessage = TaggedMessage> = v.GenericSchema<unknown, M> & {
   readonly entries: { readonly type: { readonly literal: string } };
 };
 
 /** One message of an activity: its form, and its row in the guard's table. */
-export interface MessageRow<M extends Message = Message> {
+export interface MessageDefinition<M extends TaggedMessage = TaggedMessage> {
   readonly schema: MessageSchema<M>;
   readonly rule: Omit<MessageRule, 'answers' | 'answersMax'>;
 }
 
 /** The union of the messages of `Rows`. */
-export type ActivityMessage<Rows extends readonly MessageRow[]> = Frozen<
+export type ActivityMessage<Rows extends readonly MessageDefinition[]> = Frozen<
   v.InferOutput<Rows[number]['schema']>
 >;
 
-export interface Activity<Config = unknown, M extends Message = Message> {
+export interface Activity<Config = unknown, M extends TaggedMessage = TaggedMessage> {
   /** Its key in the room config's `activities`. */
   readonly name: string;
   /**
@@ -41,16 +41,16 @@ export interface Activity<Config = unknown, M extends Message = Message> {
   readonly scope: 'room' | 'groups';
   /** Its part of the room config while it runs. Absent if it has only messages. */
   readonly config?: v.GenericSchema<unknown, Config & Json>;
-  readonly messages: readonly MessageRow<M>[];
+  readonly messages: readonly MessageDefinition<M>[];
 }
 
 /** By name: the configs of the activities that run. Several can run at once. */
 export type ActivityConfigs = Readonly<Record<string, Json>>;
 
 /** Returns the next config; `null`: the activity does not run. It may be called again, so it must have no effects. */
-export type ConfigChange<Config> = (before: Config | null) => Config | null;
+export type ActivityConfigChange<Config> = (before: Config | null) => Config | null;
 
-export const typeOf = (schema: MessageSchema): string => schema.entries.type.literal;
+export const typeTagOf = (schema: MessageSchema): string => schema.entries.type.literal;
 
 /** Accepts only the names of `activities`, each with a valid config. */
 export function activityConfigsSchemaOf(
@@ -64,7 +64,7 @@ export function activityConfigsSchemaOf(
 }
 
 /** The config of `activity`; `null` if it does not run, and before the first room config. */
-export function configOf<Config>(
+export function activityConfigOf<Config>(
   roomConfig: { readonly activities: ActivityConfigs } | null,
   { name }: Activity<Config>,
 ): Config | null {
@@ -73,7 +73,7 @@ export function configOf<Config>(
 }
 
 /** `configs` with another config of `activity`; `null` removes it. */
-export function withConfig<Config>(
+export function withActivityConfig<Config>(
   configs: ActivityConfigs,
   { name }: Activity<Config>,
   config: Config | null,

@@ -3,15 +3,15 @@ import * as v from 'valibot';
 import { ownLieId, type Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import {
   deviceSettingsSchema,
-  soundDevice,
-  withoutWay,
+  faultlessDevice,
+  toLogCommand,
   type ClientCommand,
   type DeviceSettings,
   type ReplicaAction,
   type ReplicaControls,
   type ReplicaSettings,
 } from '#runtime/controls/actions.ts';
-import { faultAfter, type LinkFault } from '#runtime/controls/link-fault.ts';
+import { linkFaultAfter, type LinkFault } from '#runtime/controls/link-fault.ts';
 import type { RoomSession } from './session.ts';
 import { integerSchema } from '#protocols/shared/contract/client.ts';
 
@@ -22,12 +22,12 @@ export type ControlsEvent =
   | { readonly type: 'linkSet'; readonly fault: LinkFault };
 
 interface TabControlsOptions {
-  readonly tell: (news: ControlsEvent) => void;
+  readonly emit: (event: ControlsEvent) => void;
   /** Broadcasts the settings of this replica. */
   readonly declare: () => void;
 }
 
-const deviceNoteSchema = v.pipe(
+const storedDeviceSchema = v.pipe(
   v.string(),
   v.parseJson(),
   v.strictObject({ device: deviceSettingsSchema, heals: v.nullable(integerSchema) }),
@@ -39,7 +39,7 @@ export class TabControls implements ReplicaControls {
   readonly #session: RoomSession;
   readonly #options: TabControlsOptions;
   /** The storage key under which {@link device} survives a reload. */
-  readonly #deviceNote: string;
+  readonly #storageKey: string;
   #device: DeviceSettings;
   /** The count of *Heal all* that this tab has obeyed last; `null` before its first room config. */
   #heals: number | null;
@@ -48,13 +48,13 @@ export class TabControls implements ReplicaControls {
   constructor(session: RoomSession, options: TabControlsOptions) {
     this.#session = session;
     this.#options = options;
-    this.#deviceNote = `synod-device/${session.options.code}/${session.id}`;
-    const kept = v.safeParse(
-      deviceNoteSchema,
-      session.options.platform.tabStorage.get(this.#deviceNote),
+    this.#storageKey = `synod-device/${session.options.code}/${session.id}`;
+    const stored = v.safeParse(
+      storedDeviceSchema,
+      session.options.platform.tabStorage.get(this.#storageKey),
     );
-    this.#device = kept.success ? kept.output.device : soundDevice;
-    this.#heals = kept.success ? kept.output.heals : null;
+    this.#device = stored.success ? stored.output.device : faultlessDevice;
+    this.#heals = stored.success ? stored.output.heals : null;
   }
 
   get device(): DeviceSettings {
@@ -86,7 +86,7 @@ export class TabControls implements ReplicaControls {
       case 'healMine':
         return this.#heal();
       case 'setLink':
-        return this.#setLink(faultAfter(this.settings.faults, action.fault));
+        return this.#setLink(linkFaultAfter(this.settings.faults, action.fault));
       case 'setDevice':
         return this.#setDevice({ ...this.#device, ...action.device });
       case 'behave':
@@ -122,7 +122,7 @@ export class TabControls implements ReplicaControls {
     const { run, mesh, id } = this.#session;
     const { faults } = this.settings;
     const others = run?.membership.members.filter((member) => member !== id) ?? [];
-    for (const peer of others) mesh.setFault(faultAfter(faults, { peer, cut: 'both' }));
+    for (const peer of others) mesh.setFault(linkFaultAfter(faults, { peer, cut: 'both' }));
     this.#options.declare();
   }
 
@@ -133,14 +133,14 @@ export class TabControls implements ReplicaControls {
 
   #heal(): void {
     this.#session.mesh.heal();
-    this.#setDevice(soundDevice);
+    this.#setDevice(faultlessDevice);
   }
 
   #setDevice(device: DeviceSettings): void {
     this.#device = device;
     const { tabStorage } = this.#session.options.platform;
-    if (device === soundDevice) tabStorage.drop(this.#deviceNote);
-    else tabStorage.set(this.#deviceNote, JSON.stringify({ device, heals: this.#heals }));
+    if (device === faultlessDevice) tabStorage.drop(this.#storageKey);
+    else tabStorage.set(this.#storageKey, JSON.stringify({ device, heals: this.#heals }));
     this.#session.run?.setDevice(device);
     this.#options.declare();
   }
@@ -148,7 +148,7 @@ export class TabControls implements ReplicaControls {
   #setLink(fault: LinkFault): void {
     this.#session.mesh.setFault(fault);
     this.#declareSoon();
-    this.#options.tell({ type: 'linkSet', fault });
+    this.#options.emit({ type: 'linkSet', fault });
   }
 
   /** One press may change thirty links: the others hear of it once. */
@@ -166,7 +166,7 @@ export class TabControls implements ReplicaControls {
     const id =
       command.op === 'get' && command.read !== 'log'
         ? run?.query(command.key, command.read)
-        : run?.submit(withoutWay(command));
-    this.#options.tell({ type: 'sent', id: id ?? null, command });
+        : run?.submit(toLogCommand(command));
+    this.#options.emit({ type: 'sent', id: id ?? null, command });
   }
 }

@@ -7,26 +7,26 @@
 import * as v from 'valibot';
 import { replicaIdSchema } from '#protocols/shared/contract/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { codeSchema, signalingLimits } from '#signaling/rules/messages.ts';
-import type { Attendance } from './config/attendance.ts';
+import { roomCodeSchema, signalingLimits } from '#signaling/rules/messages.ts';
+import type { FacilitatorPresence } from './config/facilitator-presence.ts';
 
 /** A screen shows the earliest ones, so that a guest with many keys can neither fill it nor move a button. */
 export const invitationsShownMax = 3;
 
 export const invitationSchema = v.strictObject({
   type: v.literal('invitation'),
-  code: codeSchema,
+  code: roomCodeSchema,
   /** The id of the new room's founder. The sender has a new key there. */
   founder: replicaIdSchema,
 });
 export type Invitation = v.InferOutput<typeof invitationSchema>;
 
-type Absence = Pick<Attendance, 'goneMs' | 'isAbandoned'>;
+type Absence = Pick<FacilitatorPresence, 'goneMs' | 'isAbandoned'>;
 
 export class Invitations {
   readonly #absence: Absence;
   /** By sender, in the order of arrival; `null`: this tab's user has declined it. */
-  readonly #heard = new Map<MemberId, Invitation | null>();
+  readonly #received = new Map<MemberId, Invitation | null>();
 
   constructor(absence: Absence) {
     this.#absence = absence;
@@ -35,22 +35,25 @@ export class Invitations {
   /** The invitations to show; none unless the room is abandoned. */
   get shown(): readonly (Invitation & { readonly from: MemberId })[] {
     if (!this.#absence.isAbandoned) return [];
-    const open = [...this.#heard].flatMap(([from, said]) => (said ? [{ ...said, from }] : []));
+    const open = [...this.#received].flatMap(([from, message]) =>
+      message ? [{ ...message, from }] : [],
+    );
     return open.slice(0, invitationsShownMax);
   }
 
   /** The sender may have missed the facilitators a little earlier than this tab, so a short absence is enough. */
   onInvitation(from: MemberId, invitation: Invitation): void {
-    if (this.#absence.goneMs === null || this.#heard.has(from)) return;
-    if (this.#heard.size < signalingLimits.membersPerRoomMax) this.#heard.set(from, invitation);
+    if (this.#absence.goneMs === null || this.#received.has(from)) return;
+    if (this.#received.size < signalingLimits.membersPerRoomMax)
+      this.#received.set(from, invitation);
   }
 
   decline(from: MemberId): void {
-    if (this.#heard.has(from)) this.#heard.set(from, null);
+    if (this.#received.has(from)) this.#received.set(from, null);
   }
 
   /** To be called after each tick of `FacilitatorPresence`: a facilitator who is back ends all invitations. */
-  look(): void {
-    if (this.#absence.goneMs === null) this.#heard.clear();
+  tick(): void {
+    if (this.#absence.goneMs === null) this.#received.clear();
   }
 }

@@ -9,45 +9,51 @@ import { majority } from '#protocols/shared/contract/quorum.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { clusterSchema } from '#runtime/host/wire.ts';
-import type { EpochSetting } from '#runtime/tab/worker-messages.ts';
-import { compareLogs, keyOf, placedSchema, type Membership, type Placed } from './membership.ts';
+import type { EpochConfig } from '#runtime/tab/worker-messages.ts';
+import {
+  compareLogs,
+  configurationKeyOf,
+  configurationAtLogEndSchema,
+  type Membership,
+  type ConfigurationAtLogEnd,
+} from './membership.ts';
 import type { KeyValueStorage } from '#runtime/platform/platform.ts';
 
 /** The configuration that the sender's tab believes. Facilitators and present or former seats send it. */
-export const seatsSchema = v.strictObject({
+export const membershipClaimSchema = v.strictObject({
   type: v.literal('seats'),
   cluster: clusterSchema,
-  placed: placedSchema,
+  latest: configurationAtLogEndSchema,
 });
-export type SeatsClaim = v.InferOutput<typeof seatsSchema>;
+export type MembershipClaim = v.InferOutput<typeof membershipClaimSchema>;
 
-const noteSchema = v.pipe(v.string(), v.parseJson(), seatsSchema);
+const storedSchema = v.pipe(v.string(), v.parseJson(), membershipClaimSchema);
 
 /** Members whose claims are kept: a guest with many keys must not fill the memory. */
 const claimsMax = 256;
 
 export interface MembershipExchangeOptions {
   /** They keep the seats through a reload. */
-  readonly notes: KeyValueStorage;
+  readonly storage: KeyValueStorage;
   readonly self: MemberId;
   readonly isFacilitator: (member: MemberId) => boolean;
-  readonly broadcast: (claim: SeatsClaim) => void;
+  readonly broadcast: (claim: MembershipClaim) => void;
   /** The seats have changed. */
   readonly changed: () => void;
 }
 
 interface Epoch {
-  readonly setting: Pick<EpochSetting, 'cluster' | 'protocol'>;
+  readonly setting: Pick<EpochConfig, 'cluster' | 'protocol'>;
   readonly membership: Membership;
 }
 
 export class MembershipExchange {
   readonly #options: MembershipExchangeOptions;
   /** The newest claim of each member. It may arrive before the room config of its epoch. */
-  readonly #claims = new Map<MemberId, SeatsClaim>();
+  readonly #claims = new Map<MemberId, MembershipClaim>();
   /** `null` unless the protocol can change its members. */
   #epoch: Epoch | null = null;
-  /** The configuration that this tab has stored and broadcast, by {@link keyOf}. */
+  /** The configuration that this tab has stored and broadcast, by {@link configurationKeyOf}. */
   #settled = '';
   #hasChanged = false;
   #hasSat = false;
@@ -62,12 +68,12 @@ export class MembershipExchange {
     const mayChange = protocolNamed(setting.protocol).operations.includes('changeMembership');
     this.#epoch = mayChange ? epoch : null;
     if (!mayChange) return;
-    this.#settled = keyOf(membership.placed);
+    this.#settled = configurationKeyOf(membership.latest);
     this.#hasChanged = false;
     this.#hasSat = membership.members.includes(this.#options.self);
-    const kept = v.safeParse(noteSchema, this.#options.notes.get(this.#note));
-    if (kept.success && kept.output.cluster === setting.cluster) {
-      membership.adopt(kept.output.placed);
+    const stored = v.safeParse(storedSchema, this.#options.storage.get(this.#storageKey));
+    if (stored.success && stored.output.cluster === setting.cluster) {
+      membership.adopt(stored.output.latest);
     }
     this.#settle();
   }
@@ -79,14 +85,14 @@ export class MembershipExchange {
   }
 
   /** Handles what `from` believes. */
-  onClaim(from: MemberId, claim: SeatsClaim): void {
+  onClaim(from: MemberId, claim: MembershipClaim): void {
     const isKept = this.#claims.has(from) || this.#claims.size < claimsMax || this.#counts(from);
     if (isKept) this.#claims.set(from, claim);
     this.#settle();
   }
 
   /** The messages that a latecomer needs. */
-  known(): readonly SeatsClaim[] {
+  catchUpMessages(): readonly MembershipClaim[] {
     const { self, isFacilitator } = this.#options;
     const speaks = this.#hasSat || isFacilitator(self);
     return this.#epoch && this.#hasChanged && speaks ? [claimOf(this.#epoch)] : [];
@@ -102,50 +108,53 @@ export class MembershipExchange {
     if (!epoch) return;
     const { membership } = epoch;
     for (let next = this.#newer(epoch); next; next = this.#newer(epoch)) membership.adopt(next);
-    if (keyOf(membership.placed) === this.#settled) return;
+    if (configurationKeyOf(membership.latest) === this.#settled) return;
     const { self, broadcast, changed } = this.#options;
-    this.#settled = keyOf(membership.placed);
+    this.#settled = configurationKeyOf(membership.latest);
     this.#hasChanged = true;
     this.#hasSat ||= membership.members.includes(self);
-    this.#options.notes.set(this.#note, JSON.stringify(claimOf(epoch)));
-    for (const claim of this.known()) broadcast(claim);
+    this.#options.storage.set(this.#storageKey, JSON.stringify(claimOf(epoch)));
+    for (const claim of this.catchUpMessages()) broadcast(claim);
     changed();
   }
 
   /** A confirmed configuration from a newer log than the known one. */
-  #newer({ setting, membership }: Epoch): Placed | undefined {
-    const claimsOf = (members: readonly MemberId[]): readonly Placed[] =>
+  #newer({ setting, membership }: Epoch): ConfigurationAtLogEnd | undefined {
+    const claimsOf = (members: readonly MemberId[]): readonly ConfigurationAtLogEnd[] =>
       members.flatMap((member) => {
         const claim = this.#claims.get(member);
-        return claim?.cluster === setting.cluster ? claim.placed : [];
+        return claim?.cluster === setting.cluster ? claim.latest : [];
       });
     const ofFacilitators = claimsOf([...this.#claims.keys()].filter(this.#options.isFacilitator));
     const ofMajorities = [membership.voters, membership.votersOld].flatMap((voters) =>
       confirmed(claimsOf(voters), majority(voters.length)),
     );
     return [...ofFacilitators, ...ofMajorities].find(
-      (placed) => compareLogs(placed, membership.placed) > 0,
+      (latest) => compareLogs(latest, membership.latest) > 0,
     );
   }
 
-  get #note(): string {
+  get #storageKey(): string {
     return `synod-seats/${this.#options.self}`;
   }
 }
 
-const claimOf = ({ setting, membership }: Epoch): SeatsClaim => ({
+const claimOf = ({ setting, membership }: Epoch): MembershipClaim => ({
   type: 'seats',
   cluster: setting.cluster,
-  placed: membership.placed,
+  latest: membership.latest,
 });
 
 /** The configurations that `needed` claims name, each with a log that they have all reached: a liar cannot raise it. */
-function confirmed(claims: readonly Placed[], needed: number): readonly Placed[] {
+function confirmed(
+  claims: readonly ConfigurationAtLogEnd[],
+  needed: number,
+): readonly ConfigurationAtLogEnd[] {
   const counts = new Map<string, number>();
   const newestFirst = claims.toSorted((one, other) => compareLogs(other, one));
-  return newestFirst.filter((placed) => {
-    const count = (counts.get(keyOf(placed)) ?? 0) + 1;
-    counts.set(keyOf(placed), count);
+  return newestFirst.filter((latest) => {
+    const count = (counts.get(configurationKeyOf(latest)) ?? 0) + 1;
+    counts.set(configurationKeyOf(latest), count);
     return count === needed;
   });
 }

@@ -7,34 +7,36 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { configurationSchema, type ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 
 /** A configuration, and the term and index of the last entry of a log in which it is in force. */
-export interface Placed {
+export interface ConfigurationAtLogEnd {
   readonly configuration: ReplicaSummary['configuration'];
   readonly term: number;
   readonly index: number;
 }
 
-export const placedSchema: v.GenericSchema<unknown, Placed> = v.strictObject({
-  configuration: configurationSchema,
-  term: integerSchema,
-  index: integerSchema,
-});
+export const configurationAtLogEndSchema: v.GenericSchema<unknown, ConfigurationAtLogEnd> =
+  v.strictObject({
+    configuration: configurationSchema,
+    term: integerSchema,
+    index: integerSchema,
+  });
 
 /** Positive if the log of `one` is more up to date than that of `other` (Raft §5.4.1). */
-export const compareLogs = (one: Placed, other: Placed): number =>
+export const compareLogs = (one: ConfigurationAtLogEnd, other: ConfigurationAtLogEnd): number =>
   one.term - other.term || one.index - other.index;
 
 /** Equal for equal configurations. */
-export const keyOf = ({ configuration: { voters, votersOld, learners } }: Placed): string =>
-  [voters, votersOld, learners].join('|');
+export const configurationKeyOf = ({
+  configuration: { voters, votersOld, learners },
+}: ConfigurationAtLogEnd): string => [voters, votersOld, learners].join('|');
 
 export class Membership {
   readonly #roster: readonly ReplicaId[];
-  #placed: Placed;
+  #latest: ConfigurationAtLogEnd;
 
   constructor(roster: readonly ReplicaId[]) {
     this.#roster = roster;
     const configuration = { voters: roster, votersOld: [], learners: [] };
-    this.#placed = { configuration, term: 0, index: 0 };
+    this.#latest = { configuration, term: 0, index: 0 };
   }
 
   /** Follows a replica that this tab runs or simulates. Never pass it the trace of another tab (T4). */
@@ -45,26 +47,26 @@ export class Membership {
   }
 
   /** Takes a confirmed configuration, unless the known one comes from a newer log. */
-  adopt(placed: Placed): void {
-    if (compareLogs(placed, this.#placed) >= 0) this.#placed = placed;
+  adopt(latest: ConfigurationAtLogEnd): void {
+    if (compareLogs(latest, this.#latest) >= 0) this.#latest = latest;
   }
 
-  get placed(): Placed {
-    return this.#placed;
+  get latest(): ConfigurationAtLogEnd {
+    return this.#latest;
   }
 
   /** The voters; during joint consensus, the new voters. */
   get voters(): readonly ReplicaId[] {
-    return this.#placed.configuration.voters;
+    return this.#latest.configuration.voters;
   }
 
   /** The old voters during joint consensus: their majority is needed too. */
   get votersOld(): readonly ReplicaId[] {
-    return this.#placed.configuration.votersOld;
+    return this.#latest.configuration.votersOld;
   }
 
   get learners(): readonly ReplicaId[] {
-    return this.#placed.configuration.learners;
+    return this.#latest.configuration.learners;
   }
 
   /** `leaving`: it is in neither list, but counts until a change is done. */

@@ -1,27 +1,27 @@
-/** Messages between the pages of a room over their links, besides consensus. Each has a row in guard/table.ts. */
+/** Messages between the pages of a room over their links, besides consensus. Each has a row in guard/message-table.ts. */
 import * as v from 'valibot';
 import { behaviourSchema } from '#protocols/shared/checking/behaviour.ts';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
 import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
 import { serviceSnapshotSchema } from '#protocols/shared/contract/service.ts';
 import { signalingLimits } from '#signaling/rules/messages.ts';
-import { settingsSchema } from '#runtime/controls/actions.ts';
+import { replicaSettingsSchema } from '#runtime/controls/actions.ts';
 import { linkFaultSchema } from '#runtime/controls/link-fault.ts';
-import { unstoredSchema } from '#runtime/host/disk-cache.ts';
+import { unstoredWritesSchema } from '#runtime/host/disk-cache.ts';
 import { clusterSchema } from '#runtime/host/wire.ts';
 import type { Activity } from './activity.ts';
-import { overspentSchema } from './guard/overspenders.ts';
+import { floodReportSchema } from './guard/flood-reports.ts';
 import { botsMax, signedRoomConfigSchemaOf } from './config/room-config.ts';
-import { deviceSchema } from './entry/device.ts';
+import { deviceReportSchema } from './entry/device-report.ts';
 import { shareKeySchema } from './accountability/share-keys.ts';
-import { slotsPerAnswerMax } from './accountability/divergence.ts';
+import { slotsPerAnswerMax } from './accountability/divergence-detector.ts';
 import { diskLostSchema } from './seats/lost-disk.ts';
-import { seatsSchema } from './membership-exchange.ts';
+import { membershipClaimSchema } from './membership-exchange.ts';
 import { fileClaimSchema, fileOfferSchema } from './files/messages.ts';
 import { invitationSchema } from './invitations.ts';
-import { pairAnswerSchema, pairRequestSchema } from './config/pairing.ts';
-import { historySchema, historyWantedSchema } from './epoch/histories.ts';
-import { recordingSchema, recordingWantedSchema } from './recording/recordings.ts';
+import { pairAnswerSchema, pairRequestSchema } from './config/device-pairing.ts';
+import { historySchema, historyWantedSchema } from './epoch/history-collector.ts';
+import { recordingSchema, recordingWantedSchema } from './recording/recording-exchange.ts';
 
 /**
  * The facilitator shows everybody a moment of the past. This is no part of the room config: it orders nothing of the
@@ -37,7 +37,7 @@ export const lookBackSchema = v.strictObject({
   percent: v.pipe(integerSchema, v.maxValue(1_000)),
 });
 
-export type LookBackOrder = v.InferOutput<typeof lookBackSchema>;
+export type LookBackMessage = v.InferOutput<typeof lookBackSchema>;
 
 const membersMax = signalingLimits.membersPerRoomMax + botsMax;
 
@@ -53,7 +53,7 @@ const behavioursSchema = v.pipe(
 );
 
 /** A person's declaration that their own replica no longer follows the protocol. It is no evidence. */
-export interface Declaration {
+export interface FaultDeclaration {
   /** How it lies; empty: it does not. */
   readonly behaviours: v.InferOutput<typeof behavioursSchema>;
   /** Its disk was deleted. The seat stays empty: with the old key and no memory, the replica could vote twice. */
@@ -62,7 +62,11 @@ export interface Declaration {
   readonly lostWrites: boolean;
 }
 
-export const nothingDeclared: Declaration = { behaviours: [], lostDisk: false, lostWrites: false };
+export const emptyFaultDeclaration: FaultDeclaration = {
+  behaviours: [],
+  lostDisk: false,
+  lostWrites: false,
+};
 
 const sideSchema = v.strictObject({ replica: replicaIdSchema, votes: v.unknown() });
 
@@ -98,8 +102,8 @@ export const roomMessageSchema = v.variant('type', [
     lostWrites: v.boolean(),
   }),
   diskLostSchema,
-  overspentSchema,
-  seatsSchema,
+  floodReportSchema,
+  membershipClaimSchema,
   /** The sender's person took a step by hand. Even members that are cut off get this, and stay frozen. */
   v.strictObject({ type: v.literal('stepped') }),
   /** Evidence against a replica. The protocol defines its form and checks it. */
@@ -154,7 +158,7 @@ export const roomMessageSchema = v.variant('type', [
   historySchema,
   recordingWantedSchema,
   recordingSchema,
-  deviceSchema,
+  deviceReportSchema,
   lookBackSchema,
   pairRequestSchema,
   pairAnswerSchema,
@@ -183,7 +187,7 @@ export type ForensicsMessage = Extract<
 >;
 
 /** How smoothly a tab runs, as it measures itself and as its browser reports. */
-const paceSchema = v.strictObject({
+const lagReportSchema = v.strictObject({
   /** How late messages reach its page, and how late the page's own timers fire, in ms. */
   lagMs: integerSchema,
   pageLagMs: integerSchema,
@@ -192,7 +196,7 @@ const paceSchema = v.strictObject({
   sleeps: integerSchema,
   sleptMs: integerSchema,
 });
-export type TabPace = v.InferOutput<typeof paceSchema>;
+export type TabLagReport = v.InferOutput<typeof lagReportSchema>;
 
 /** A page's report about its replica's machine. It is sent with the trace, and the same faults cut it. */
 export const machineReportSchema = v.strictObject({
@@ -200,14 +204,14 @@ export const machineReportSchema = v.strictObject({
   cluster: clusterSchema,
   condition: v.picklist(['running', 'crashed', 'paused', 'starting', 'halted']),
   incarnation: integerSchema,
-  ...settingsSchema.entries,
+  ...replicaSettingsSchema.entries,
   faults: faultsSchema,
   /** `null` where several replicas share one page. */
-  pace: v.nullable(paceSchema),
+  lag: v.nullable(lagReportSchema),
   /** Messages that wait for its replica; only in a frozen room. */
   waiting: v.optional(integerSchema),
   /** Only while its lying disk keeps writes, and after the crash that lost them. */
-  unstored: v.exactOptional(unstoredSchema),
+  unstored: v.exactOptional(unstoredWritesSchema),
 });
 export type MachineReport = v.InferOutput<typeof machineReportSchema>;
 

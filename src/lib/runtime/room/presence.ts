@@ -2,10 +2,10 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
-import type { Attendance } from './config/attendance.ts';
-import type { DeviceReport } from './entry/device.ts';
-import { keepWantsSeat } from './entry/room-record.ts';
-import type { Members } from './members.ts';
+import type { FacilitatorPresence } from './config/facilitator-presence.ts';
+import type { DeviceReport } from './entry/device-report.ts';
+import { saveWantsSeat } from './entry/room-record.ts';
+import type { MemberDirectory } from './member-directory.ts';
 import type { RoomMessage } from './messages.ts';
 import type { Messenger } from './relays/messenger.ts';
 import type { RoomRouter } from './router.ts';
@@ -25,13 +25,13 @@ export interface PresenceTrackerOptions {
   readonly code: string;
   readonly clock: Clock;
   readonly wantsSeat: boolean;
-  readonly members: Members;
-  readonly attendance: Pick<Attendance, 'heard'>;
+  readonly members: MemberDirectory;
+  readonly facilitatorPresence: Pick<FacilitatorPresence, 'onMessageFrom'>;
   readonly router: Pick<RoomRouter, 'send' | 'broadcast'>;
   readonly messenger: Pick<Messenger, 'linked' | 'clusterMembers'>;
   readonly facilitators: () => readonly MemberId[];
   /** What a new link is sent after this member's introduction. */
-  readonly greeting: () => readonly RoomMessage[];
+  readonly catchUpMessages: () => readonly RoomMessage[];
   /** A member has changed. */
   readonly changed: () => void;
 }
@@ -58,7 +58,7 @@ export class PresenceTracker {
   setWantsSeat(wantsSeat: boolean): void {
     const { seat, code, members } = this.#options;
     this.#wantsSeat = wantsSeat;
-    void keepWantsSeat(seat, code, wantsSeat);
+    void saveWantsSeat(seat, code, wantsSeat);
     members.note(seat.id, { wantsSeat });
     this.introduce();
   }
@@ -102,12 +102,12 @@ export class PresenceTracker {
    * once: a member that was only silent for a while has lost nothing.
    */
   greet(peer: MemberId, since: number | null): void {
-    const { members, router, greeting } = this.#options;
+    const { members, router, catchUpMessages } = this.#options;
     // The signaling server may have dropped this member while it was silent.
     members.note(peer, { present: true });
     if (this.#greeted.get(peer) === since) return;
     this.#greeted.set(peer, since);
-    router.send(peer, this.#introduction(), ...greeting());
+    router.send(peer, this.#introduction(), ...catchUpMessages());
   }
 
   /** Broadcasts what this device can do, and what it measured. */
@@ -118,8 +118,8 @@ export class PresenceTracker {
   }
 
   onIntroduction(from: MemberId, { wantsSeat, linkedWith }: Introduction): void {
-    const { attendance, members, changed } = this.#options;
-    attendance.heard(from);
+    const { facilitatorPresence, members, changed } = this.#options;
+    facilitatorPresence.onMessageFrom(from);
     members.note(from, { wantsSeat, linkedWith, present: true });
     changed();
   }

@@ -1,31 +1,31 @@
 /**
  * Sends the messages of kind `room`, and gives each one that arrives to its handler. It knows no message itself:
- * routes.ts has the handlers of the built-in ones, and each activity has a channel.
+ * message-routes.ts has the handlers of the built-in ones, and each activity has a channel.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { Eventually } from '#runtime/host/crypto/signer.ts';
+import type { MaybePromise } from '#runtime/host/crypto/signer.ts';
 import { decodeJson } from '#runtime/host/wire.ts';
-import { typeOf, type Activity, type Message } from './activity.ts';
-import { refusalFor, type GuardRefusal } from './guard/budgets.ts';
-import { sectionOf, type Typed } from './guard/sections.ts';
-import type { MessageTable, MessageType } from './guard/table.ts';
+import { typeTagOf, type Activity, type TaggedMessage } from './activity.ts';
+import { refusalForDecodeError, type GuardRefusal } from './guard/member-budgets.ts';
+import { encodeSection, type ClassifiedSection } from './guard/sections.ts';
+import type { MessageTable, MessageType } from './guard/message-table.ts';
 import type { RoomMessage } from './messages.ts';
 import type { Messenger } from './relays/messenger.ts';
 
 /** A handler that returns a text refuses the message, at the cost of its sender. The text says what is wrong. */
-type Handler<M> = (from: MemberId, message: M) => Eventually<string | null> | Eventually<void>;
+type Handler<M> = (from: MemberId, message: M) => MaybePromise<string | null> | MaybePromise<void>;
 
 /** One handler for each built-in message. */
-export type Routes = {
+export type MessageRoutes = {
   readonly [Type in RoomMessage['type']]: Handler<Extract<RoomMessage, { type: Type }>>;
 };
 
-type Transport = Pick<Messenger, 'say' | 'broadcast'>;
+type Transport = Pick<Messenger, 'send' | 'broadcast'>;
 
 export interface RouterOptions {
   readonly messenger: Transport;
   readonly table: MessageTable;
-  readonly routes: Routes;
+  readonly routes: MessageRoutes;
   readonly activities: readonly Activity[];
 }
 
@@ -33,7 +33,7 @@ export class RoomRouter {
   readonly #transport: Transport;
   readonly #table: MessageTable;
   readonly #handlers: Map<MessageType, Handler<never>>;
-  readonly #channels = new Map<Activity, ActivityChannel<Message>>();
+  readonly #channels = new Map<Activity, ActivityChannel<TaggedMessage>>();
 
   constructor({ messenger, table, routes, activities }: RouterOptions) {
     this.#transport = messenger;
@@ -43,23 +43,23 @@ export class RoomRouter {
       const channel = new ActivityChannel(messenger);
       this.#channels.set(activity, channel);
       for (const { schema } of activity.messages) {
-        this.#handlers.set(typeOf(schema), (from, message) => channel.deliver(from, message));
+        this.#handlers.set(typeTagOf(schema), (from, message) => channel.deliver(from, message));
       }
     }
   }
 
   /** Sends to one member: in one frame over a link if there is one, otherwise by relay. */
   send(to: MemberId, ...messages: readonly RoomMessage[]): void {
-    this.#transport.say(to, messages.map(sectionOf));
+    this.#transport.send(to, messages.map(encodeSection));
   }
 
   /** Sends to all other members, as far as the message's row lets it travel. */
   broadcast(message: RoomMessage): void {
-    this.#transport.broadcast(sectionOf(message));
+    this.#transport.broadcast(encodeSection(message));
   }
 
   /** Throws if `activity` is not on this room's list. */
-  channel<M extends Message>(activity: Activity<unknown, M>): ActivityChannel<M> {
+  channel<M extends TaggedMessage>(activity: Activity<unknown, M>): ActivityChannel<M> {
     const channel = this.#channels.get(activity);
     if (!channel) throw new Error(`this room has no activity ${activity.name}`);
     // It gets only messages that have passed the schemas of this activity.
@@ -67,19 +67,22 @@ export class RoomRouter {
   }
 
   /** Decodes and handles a message that the guard let pass. Resolves to why it is refused; `null` if it is not. */
-  async dispatch(from: MemberId, { type, rule, body }: Typed): Promise<GuardRefusal | null> {
+  async dispatch(
+    from: MemberId,
+    { type, rule, body }: ClassifiedSection,
+  ): Promise<GuardRefusal | null> {
     const schema = this.#table.roomSchemas.get(type);
     const handler = this.#handlers.get(type);
     if (!schema || !handler) return 'invalid';
     const decoded = decodeJson(schema, body, rule.kB * 1_000);
-    if (!decoded.ok) return refusalFor(decoded.error);
+    if (!decoded.ok) return refusalForDecodeError(decoded.error);
     // The schema and the handler belong to the same type.
     return (await handler(from, decoded.value as never)) ? 'invalid' : null;
   }
 }
 
 /** The messages of one activity. One that arrives while nobody listens is dropped. */
-export class ActivityChannel<M extends Message> {
+export class ActivityChannel<M extends TaggedMessage> {
   readonly #transport: Transport;
   readonly #listeners = new Set<(from: MemberId, message: M) => void>();
 
@@ -89,12 +92,12 @@ export class ActivityChannel<M extends Message> {
 
   /** See {@link RoomRouter.send}. */
   send(to: MemberId, message: M): void {
-    this.#transport.say(to, [sectionOf(message)]);
+    this.#transport.send(to, [encodeSection(message)]);
   }
 
   /** See {@link RoomRouter.broadcast}. */
   broadcast(message: M): void {
-    this.#transport.broadcast(sectionOf(message));
+    this.#transport.broadcast(encodeSection(message));
   }
 
   /** Calls `listener` with each message that has passed its rule and its schema. Returns a function that stops this. */

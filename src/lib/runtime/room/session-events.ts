@@ -4,13 +4,13 @@ import type { Evidence } from '#protocols/shared/kit/evidence/evidence.ts';
 import type { LinkFault } from '#runtime/controls/link-fault.ts';
 import type { TraceBatch } from '#runtime/host/trace-wire.ts';
 import type { LinkStatus } from '#runtime/mesh/transport.ts';
-import type { Settled } from '#runtime/tab/client/client-machine.ts';
+import type { SettledCommand } from '#runtime/tab/client/client-machine.ts';
 import type { ValuePart } from '#runtime/tab/worker-messages.ts';
 import type { ProvedFork } from './accountability/evidence-archive.ts';
-import type { Adopted } from './config/config-store.ts';
+import type { RoomConfigUpdate } from './config/config-store.ts';
 import type { ControlsEvent } from './controls.ts';
 import type { EpochEvent, EpochRun } from './epoch/epoch-run.ts';
-import type { Declaration, LookBackOrder, MachineReport } from './messages.ts';
+import type { FaultDeclaration, LookBackMessage, MachineReport } from './messages.ts';
 
 /** Events of a session, for screens and tests. */
 export type SessionEvent =
@@ -18,7 +18,7 @@ export type SessionEvent =
    * Something has changed that listeners read again as a whole: members, links, room config, phase, machine or device.
    */
   | { readonly type: 'changed' }
-  | ({ readonly type: 'roomConfig' } & Adopted)
+  | ({ readonly type: 'roomConfig' } & RoomConfigUpdate)
   | { readonly type: 'steps'; readonly from: ReplicaId; readonly batch: TraceBatch<unknown> }
   | { readonly type: 'machine'; readonly from: ReplicaId; readonly report: MachineReport }
   /** Faults that a member declares for its links. They may cut it off. */
@@ -35,17 +35,17 @@ export type SessionEvent =
       readonly total: number;
     }
   | ControlsEvent
-  | Settled
+  | SettledCommand
   | Extract<EpochEvent, { type: 'watched' }>
   | { readonly type: 'epoch'; readonly run: EpochRun }
-  | (LookBackOrder & { readonly from: MemberId })
+  | (LookBackMessage & { readonly from: MemberId })
   | { readonly type: 'link'; readonly status: LinkStatus }
   /** What a member declares about the honesty of its replica. */
   | {
       readonly type: 'declared';
       readonly from: MemberId;
-      readonly before: Declaration;
-      readonly declaration: Declaration;
+      readonly before: FaultDeclaration;
+      readonly declaration: FaultDeclaration;
     }
   | { readonly type: 'convicted'; readonly evidence: Evidence }
   /** `replica` claims another decision of `slot` than this tab's replica, and has not shown votes for it. */

@@ -4,10 +4,10 @@ import type { FaultyMesh } from '#runtime/mesh/faults.ts';
 import type { Clock } from '#runtime/tab/clock.ts';
 import type { Activity } from './activity.ts';
 import type { SeatFileOptions } from './files/seat-file.ts';
-import type { TabPace } from './messages.ts';
-import type { Dialler } from './relays/relays.ts';
+import type { TabLagReport } from './messages.ts';
+import type { Dialler } from './relays/relay-manager.ts';
 import type { Seat } from './seats/seats.ts';
-import type { DeviceFacts, MemberPlatform } from '#runtime/platform/platform.ts';
+import type { DeviceCapabilities, MemberPlatform } from '#runtime/platform/platform.ts';
 
 export interface SessionOptions extends Pick<SeatFileOptions, 'draft'> {
   readonly platform: MemberPlatform;
@@ -24,9 +24,9 @@ export interface SessionOptions extends Pick<SeatFileOptions, 'draft'> {
   /** The disk of an earlier seat was wiped: this is a new member with the old name. */
   readonly cameBackWiped: boolean;
   /** How smoothly this tab runs; `null` if several members share one page. */
-  readonly pace: () => TabPace | null;
+  readonly lag: () => TabLagReport | null;
   /** What this device can do; `null` if it is not reported. */
-  readonly facts: (() => Promise<DeviceFacts>) | null;
+  readonly facts: (() => Promise<DeviceCapabilities>) | null;
   /** Makes and ends links in a room too large for links between all. */
   readonly dialler: Dialler;
   /** The key that a member proved over a link; `null` before its first link. */

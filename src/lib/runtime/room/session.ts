@@ -1,90 +1,105 @@
 /**
  * One member in one room. It builds the parts, and joins them to the links, the room config and the running epoch. The
- * parts get their messages from the router (routes.ts). Any kind of link will do: WebRTC, or loopback in one page.
+ * parts get their messages from the router (message-routes.ts). Any kind of link will do: WebRTC, or loopback in one page.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { timingOf } from '#protocols/shared/contract/timing.ts';
-import { type Door, isInHall, openDoor, type SignedOrder } from '#signaling/rules/authority.ts';
+import {
+  type Door,
+  isInHall,
+  openDoor,
+  type SignedPolicy,
+} from '#signaling/rules/signed-policy.ts';
 import type { FaultyMesh } from '#runtime/mesh/faults.ts';
 import type { LinkStatus } from '#runtime/mesh/transport.ts';
-import type { MachineState } from '#runtime/tab/replica/replica-machine.ts';
+import type { ReplicaMachineState } from '#runtime/tab/replica/replica-machine.ts';
 import { checkSlackMs } from '#runtime/tab/clock.ts';
-import { otherSide, type RoomConfig } from './config/room-config.ts';
-import { Attendance } from './config/attendance.ts';
-import { RoomConfigStore, type Adopted } from './config/config-store.ts';
-import { Pairing } from './config/pairing.ts';
+import { otherPartitionSide, type RoomConfig } from './config/room-config.ts';
+import { FacilitatorPresence } from './config/facilitator-presence.ts';
+import { RoomConfigStore, type RoomConfigUpdate } from './config/config-store.ts';
+import { DevicePairing } from './config/device-pairing.ts';
 import { TabControls } from './controls.ts';
 import { RoomForensics } from './accountability/forensics.ts';
-import { ShareKeyRound } from './accountability/share-key-round.ts';
-import { DeviceReporter, type DeviceReport } from './entry/device.ts';
-import { BaseStates } from './epoch/base-state.ts';
-import { EpochEnds } from './epoch/epoch-ends.ts';
+import { ShareKeyCollector } from './accountability/share-key-collector.ts';
+import { DeviceReporter, type DeviceReport } from './entry/device-report.ts';
+import { BaseStateStore } from './epoch/base-state.ts';
+import { EpochEndReports } from './epoch/epoch-end-reports.ts';
 import { type EpochEvent, EpochRun } from './epoch/epoch-run.ts';
-import { Freeze } from './epoch/freeze.ts';
+import { RoomFreeze } from './epoch/freeze.ts';
 import { genesisDigest, type Genesis } from './epoch/genesis.ts';
 import { RoomFiles } from './files/room-files.ts';
-import { mutedWords, refusalFor, type GuardRefusal } from './guard/budgets.ts';
-import { Guard } from './guard/guard.ts';
-import { Overspenders } from './guard/overspenders.ts';
-import type { SenderRole } from './guard/rule.ts';
-import { sectionOfBody, type Typed } from './guard/sections.ts';
-import { isOf, MessageTable, traceRows, workerRows, type TraceType } from './guard/table.ts';
+import {
+  mutedCloseReason,
+  refusalForDecodeError,
+  type GuardRefusal,
+} from './guard/member-budgets.ts';
+import { MessageGuard } from './guard/guard.ts';
+import { FloodReports } from './guard/flood-reports.ts';
+import type { SenderRole } from './guard/message-rule.ts';
+import { sectionOfBody, type ClassifiedSection } from './guard/sections.ts';
+import {
+  hasRuleIn,
+  MessageTable,
+  traceMessageRules,
+  workerMessageRules,
+  type TraceMessageType,
+} from './guard/message-table.ts';
 import { Invitations } from './invitations.ts';
-import { Members } from './members.ts';
+import { MemberDirectory } from './member-directory.ts';
 import { MembershipExchange } from './membership-exchange.ts';
 import type { RoomMessage } from './messages.ts';
 import { PresenceTracker } from './presence.ts';
-import { Recordings } from './recording/recordings.ts';
+import { RecordingExchange } from './recording/recording-exchange.ts';
 import { RoomRouter } from './router.ts';
-import { greetingOf, routesOf } from './routes.ts';
-import { Relays, roomNow } from './relays/relays.ts';
-import { reportPauseMs } from './reports.ts';
+import { catchUpMessagesOf, messageRoutesOf } from './message-routes.ts';
+import { RelayManager, roomTopologyOf } from './relays/relay-manager.ts';
+import { reportIntervalMsFor } from './status-reports.ts';
 import { LinearizabilityCheck } from './epoch/linearizability-check.ts';
 import { Moderation } from './moderation/moderation.ts';
 import type { SessionEvent } from './session-events.ts';
 import type { SessionOptions } from './session-options.ts';
 import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
 import { silentFailure } from '#protocols/shared/contract/sandbox.ts';
-import { Reporter } from './reporter.ts';
+import { StatusReporter } from './status-reporter.ts';
 
 export class RoomSession {
   readonly id: MemberId;
   readonly options: SessionOptions;
   readonly mesh: FaultyMesh;
   /** Checks everything that arrives against the table, and keeps each peer's budget. */
-  readonly guard: Guard;
-  readonly relays: Relays;
+  readonly guard: MessageGuard;
+  readonly relays: RelayManager;
   readonly router: RoomRouter;
-  readonly overspenders: Overspenders;
+  readonly floodReports: FloodReports;
 
-  readonly members = new Members();
+  readonly members = new MemberDirectory();
   readonly presence: PresenceTracker;
-  readonly attendance: Attendance;
+  readonly facilitatorPresence: FacilitatorPresence;
   readonly invitations: Invitations;
   readonly moderation: Moderation = new Moderation(this);
   readonly configStore: RoomConfigStore;
-  readonly pairing: Pairing;
+  readonly pairing: DevicePairing;
 
-  readonly bases: BaseStates;
-  readonly ends: EpochEnds;
+  readonly baseStates: BaseStateStore;
+  readonly ends: EpochEndReports;
   readonly seatClaims: MembershipExchange;
-  readonly shareKeys: ShareKeyRound;
-  readonly recordings: Recordings;
+  readonly shareKeys: ShareKeyCollector;
+  readonly recordings: RecordingExchange;
   /** Who lies, by declaration and by evidence. */
   readonly forensics: RoomForensics;
   /** What this member's person can do to its replica. */
   readonly controls: TabControls;
   readonly files: RoomFiles;
-  readonly freeze: Freeze;
-  readonly reporter: Reporter = new Reporter(this, (news) => this.#tell(news));
+  readonly freeze: RoomFreeze;
+  readonly reporter: StatusReporter = new StatusReporter(this, (event) => this.#emit(event));
   run: EpochRun | null = null;
-  machine: MachineState | null = null;
+  machine: ReplicaMachineState | null = null;
   /** Whether one order explains what the clients of this epoch saw. */
   linearizability: LinearizabilityCheck | null = null;
-  readonly #listeners = new Set<(news: SessionEvent) => void>();
+  readonly #listeners = new Set<(event: SessionEvent) => void>();
   #left = false;
   #isSecret = false;
-  readonly #changed = (): void => this.#tell({ type: 'changed' });
+  readonly #changed = (): void => this.#emit({ type: 'changed' });
 
   constructor(options: SessionOptions) {
     const { mesh, clock, seat, activities } = options;
@@ -92,9 +107,9 @@ export class RoomSession {
     this.id = seat.id;
     this.mesh = mesh;
     const parts = this.#sharedOptions();
-    const { tell, say, broadcast } = parts;
+    const { emit, send, broadcast } = parts;
     this.controls = new TabControls(this, {
-      tell,
+      emit,
       declare: () => {
         this.#declare();
         this.#changed();
@@ -103,28 +118,36 @@ export class RoomSession {
     this.guard = this.#createGuard();
     this.relays = this.#createRelays();
     const { messenger } = this.relays;
-    const routes = routesOf(this, tell);
+    const routes = messageRoutesOf(this, emit);
     this.router = new RoomRouter({ messenger, table: this.guard.table, routes, activities });
-    this.overspenders = new Overspenders(parts);
-    this.attendance = new Attendance(parts);
-    this.invitations = new Invitations(this.attendance);
-    const { router, members, attendance } = this;
-    this.presence = new PresenceTracker({ ...parts, router, messenger, members, attendance });
+    this.floodReports = new FloodReports(parts);
+    this.facilitatorPresence = new FacilitatorPresence(parts);
+    this.invitations = new Invitations(this.facilitatorPresence);
+    const { router, members, facilitatorPresence } = this;
+    this.presence = new PresenceTracker({
+      ...parts,
+      router,
+      messenger,
+      members,
+      facilitatorPresence,
+    });
     this.configStore = new RoomConfigStore({
       ...parts,
-      heard: (signed) => broadcast({ type: 'roomConfig', signed }),
-      adopted: (news) => this.#adopt(news),
+      onNewest: (signed) => broadcast({ type: 'roomConfig', signed }),
+      adopted: (event) => this.#adopt(event),
     });
-    this.pairing = new Pairing({ ...parts, configStore: this.configStore });
-    this.bases = new BaseStates(seat, clock, (state) => broadcast({ type: 'stateWanted', state }));
-    this.ends = new EpochEnds({ ...parts, router, bases: this.bases });
+    this.pairing = new DevicePairing({ ...parts, configStore: this.configStore });
+    this.baseStates = new BaseStateStore(seat, clock, (state) =>
+      broadcast({ type: 'stateWanted', state }),
+    );
+    this.ends = new EpochEndReports({ ...parts, router, baseStates: this.baseStates });
     this.seatClaims = new MembershipExchange({
       ...parts,
-      notes: options.platform.browserStorage,
+      storage: options.platform.browserStorage,
       isFacilitator: (member) => this.facilitators.includes(member),
     });
-    this.shareKeys = new ShareKeyRound(parts, members, say);
-    this.recordings = new Recordings(parts, this.configStore, say);
+    this.shareKeys = new ShareKeyCollector(parts, members, send);
+    this.recordings = new RecordingExchange(parts, this.configStore, send);
     this.forensics = new RoomForensics({
       ...parts,
       signer: seat.signer,
@@ -133,7 +156,7 @@ export class RoomSession {
       },
     });
     this.files = new RoomFiles({ ...parts, run: () => this.run });
-    this.freeze = new Freeze(clock, (frozen) => {
+    this.freeze = new RoomFreeze(clock, (frozen) => {
       this.run?.setFrozen(frozen);
       this.#changed();
     });
@@ -151,31 +174,31 @@ export class RoomSession {
       facilitators: () => this.facilitators,
       keyOf: (member: MemberId) => this.relays.keyOf(member),
       isRelayed: () => this.relays.messenger.clusterMembers !== null,
-      say: (to: MemberId, message: RoomMessage) => this.router.send(to, message),
+      send: (to: MemberId, message: RoomMessage) => this.router.send(to, message),
       broadcast: (message: RoomMessage) => this.router.broadcast(message),
-      greeting: () => greetingOf(this),
-      tell: (news: SessionEvent) => this.#tell(news),
+      catchUpMessages: () => catchUpMessagesOf(this),
+      emit: (event: SessionEvent) => this.#emit(event),
       changed: this.#changed,
     };
   }
 
-  #createGuard(): Guard {
-    return new Guard({
+  #createGuard(): MessageGuard {
+    return new MessageGuard({
       self: this.id,
       table: new MessageTable(this.options.activities),
       clock: this.options.clock,
       rolesOf: (member) => this.#rolesOf(member),
       isReady: (from, type) =>
-        !isOf(workerRows, type) || (this.run?.isReadyFor(from, type) ?? true),
+        !hasRuleIn(workerMessageRules, type) || (this.run?.isReadyFor(from, type) ?? true),
       muted: (member, ms) => this.#mute(member, ms),
       changed: this.#changed,
     });
   }
 
-  #createRelays(): Relays {
-    return new Relays({
+  #createRelays(): RelayManager {
+    return new RelayManager({
       ...this.options,
-      now: () => roomNow(this),
+      now: () => roomTopologyOf(this),
       knows: (member) => this.members.get(member) !== undefined,
       guard: this.guard,
       receive: (from, message) => this.#receive(from, message),
@@ -187,12 +210,12 @@ export class RoomSession {
     const { configStore } = this;
     await this.files.load();
     await configStore.load();
-    if (this.id === this.founder && !configStore.newest) await configStore.order(() => ({}));
+    if (this.id === this.founder && !configStore.newest) await configStore.update(() => ({}));
     this.#reportLater();
     this.relays.begin();
     const over = (): boolean => this.#left || this.run !== null;
-    const tell = (device: DeviceReport): void => this.presence.reportDevice(device);
-    if (this.options.facts) new DeviceReporter({ ...this.options, tell, over }).begin();
+    const emit = (device: DeviceReport): void => this.presence.reportDevice(device);
+    if (this.options.facts) new DeviceReporter({ ...this.options, emit, over }).begin();
   }
 
   /** Who opened the room. It never changes, and all authority comes from its key. */
@@ -210,12 +233,12 @@ export class RoomSession {
   }
 
   /** The policy that signs {@link roomConfig}; `null` before the first. */
-  get order(): SignedOrder | null {
-    return this.configStore.newest?.order ?? null;
+  get policy(): SignedPolicy | null {
+    return this.configStore.newest?.policy ?? null;
   }
 
   get door(): Door {
-    return this.order?.door ?? openDoor;
+    return this.policy?.door ?? openDoor;
   }
 
   get roomConfig(): RoomConfig | null {
@@ -223,15 +246,15 @@ export class RoomSession {
   }
 
   /** The facilitator who presents lessons; `null` if there are none, or if that deputy was withdrawn. */
-  get conductor(): MemberId | null {
-    const conductor = this.roomConfig?.conductor;
-    return conductor && this.facilitators.includes(conductor) ? conductor : null;
+  get presenter(): MemberId | null {
+    const presenter = this.roomConfig?.presenter;
+    return presenter && this.facilitators.includes(presenter) ? presenter : null;
   }
 
   /** Whether the policy puts `member` into the hall. A bot is where the person of its tab is. */
   isInHall(member: MemberId): boolean {
     return isInHall(
-      this.order,
+      this.policy,
       this.roomConfig?.bots.find(({ id }) => id === member)?.tab ?? member,
     );
   }
@@ -249,11 +272,11 @@ export class RoomSession {
     this.#isSecret = isSecret;
     if (isSecret) return;
     this.#declare();
-    for (const message of this.forensics.known()) this.router.broadcast(message);
+    for (const message of this.forensics.catchUpMessages()) this.router.broadcast(message);
   }
 
   /** Calls `listener` with every event. Returns a function that stops this. */
-  listen(listener: (news: SessionEvent) => void): () => void {
+  listen(listener: (event: SessionEvent) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }
@@ -264,10 +287,10 @@ export class RoomSession {
   }
 
   /** A member that the signaling server announced or lost. */
-  noteMember(id: MemberId, news: { name?: string; present: boolean }): void {
+  noteMember(id: MemberId, update: { name?: string; present: boolean }): void {
     const linked = this.mesh.links().some(({ peer, state }) => peer === id && state === 'up');
-    if (news.present) this.relays.arrived(id);
-    if (this.members.note(id, { ...news, present: news.present || linked })) this.#changed();
+    if (update.present) this.relays.arrived(id);
+    if (this.members.note(id, { ...update, present: update.present || linked })) this.#changed();
   }
 
   /** Says goodbye and stops everything. */
@@ -291,29 +314,29 @@ export class RoomSession {
   }
 
   /** Handles a message that the guard let pass. */
-  #receive(from: MemberId, message: Typed): void {
+  #receive(from: MemberId, message: ClassifiedSection): void {
     const { type, body } = message;
     if (this.#left) return;
     if (type === 'request' && this.#isSecretlyCutOff) return;
-    if (isOf(workerRows, type)) this.run?.deliver(from, type, body);
-    else if (isOf(traceRows, type)) this.#onTrace(from, type, body);
+    if (hasRuleIn(workerMessageRules, type)) this.run?.deliver(from, type, body);
+    else if (hasRuleIn(traceMessageRules, type)) this.#onTrace(from, type, body);
     else void this.router.dispatch(from, message).then((why) => why && this.#refuse(from, why));
   }
 
-  #onTrace(from: MemberId, type: TraceType, body: Uint8Array): void {
+  #onTrace(from: MemberId, type: TraceMessageType, body: Uint8Array): void {
     const { run } = this;
     if (!run) return;
-    const decoded = run.intake.decode(type, body);
-    if (!decoded.ok) return this.#refuse(from, refusalFor(decoded.error));
-    const said = decoded.value;
-    if (!said) return;
-    if (said.type === 'machine') this.relays.reported(from, said);
-    if (said.type === 'steps') {
-      if (from === this.id) this.seatClaims.learn(said.summary);
-      this.forensics.compare(from, said.summary);
-      this.#tell({ type: 'steps', from, batch: said });
-    } else if (said.type === 'machine') this.#tell({ type: 'machine', from, report: said });
-    else if (!run.seated) this.#tell({ ...said, from });
+    const decoded = run.traceDecoder.decode(type, body);
+    if (!decoded.ok) return this.#refuse(from, refusalForDecodeError(decoded.error));
+    const message = decoded.value;
+    if (!message) return;
+    if (message.type === 'machine') this.relays.reported(from, message);
+    if (message.type === 'steps') {
+      if (from === this.id) this.seatClaims.learn(message.summary);
+      this.forensics.compare(from, message.summary);
+      this.#emit({ type: 'steps', from, batch: message });
+    } else if (message.type === 'machine') this.#emit({ type: 'machine', from, report: message });
+    else if (!run.seated) this.#emit({ ...message, from });
   }
 
   #refuse(from: MemberId, refusal: GuardRefusal): void {
@@ -324,8 +347,8 @@ export class RoomSession {
   #mute(member: MemberId, ms: number): void {
     const { dialler, clock, platform } = this.options;
     platform.warn(`Member ${member} sent too much. This tab does not listen for ${ms / 1_000} s.`);
-    dialler.drop(member, mutedWords);
-    this.overspenders.muted(member, ms);
+    dialler.drop(member, mutedCloseReason);
+    this.floodReports.muted(member, ms);
     clock.setTimeout(() => {
       const tab = this.roomConfig?.bots.find(({ id }) => id === member)?.tab ?? member;
       if (this.#rolesOf(member).length > 0) dialler.dial(member, tab);
@@ -341,23 +364,23 @@ export class RoomSession {
     // With relays, links are dropped on purpose. Then only the signaling server says who is gone.
     const mustBeLinked = !this.roomConfig?.relayed || this.isInHall(peer);
     if (state === 'down' && mustBeLinked) this.members.note(peer, { present: false });
-    this.relays.heard(status);
+    this.relays.onLinkStatus(status);
     if (state !== 'connecting') this.presence.linksChanged();
-    if (this.relays.needs(status)) this.#tell({ type: 'link', status });
+    if (this.relays.needs(status)) this.#emit({ type: 'link', status });
     this.#changed();
   }
 
-  #adopt(news: Adopted): void {
+  #adopt(event: RoomConfigUpdate): void {
     if (this.#left) return;
-    const { roomConfig } = news;
+    const { roomConfig } = event;
     this.controls.followHeals(roomConfig.heals);
     if (roomConfig.genesis) this.#enter(roomConfig.genesis.genesis);
     this.run?.setStoppers(roomConfig.next ? 'anybody' : this.facilitators);
     if (!roomConfig.lies && this.forensics.isLying) this.forensics.behave([]);
     if (!roomConfig.lies) this.controls.stopLyingDisk();
-    this.freeze.order(roomConfig);
-    this.#tell({ type: 'roomConfig', ...news });
-    if (this.mesh.setOtherSide(otherSide(roomConfig.partition, this.id))) this.#declare();
+    this.freeze.apply(roomConfig);
+    this.#emit({ type: 'roomConfig', ...event });
+    if (this.mesh.setOtherSide(otherPartitionSide(roomConfig.partition, this.id))) this.#declare();
     this.#changed();
   }
 
@@ -365,8 +388,10 @@ export class RoomSession {
     if (this.run && genesisDigest(this.run.genesis) === genesisDigest(genesis)) return;
     this.run?.close();
     this.machine = null;
-    this.mesh.setFlight(timingOf(genesis.profile).flightTicks);
-    const run = new EpochRun(genesis, this.options.seat, this, (news) => this.#onEpoch(run, news));
+    this.mesh.setBaseDelay(timingOf(genesis.profile).flightTicks);
+    const run = new EpochRun(genesis, this.options.seat, this, (event) =>
+      this.#onEpoch(run, event),
+    );
     this.run = run;
     this.seatClaims.begin(run);
     this.linearizability = new LinearizabilityCheck(this.id, this, run, this.options);
@@ -375,49 +400,49 @@ export class RoomSession {
     run.setDevice(this.controls.device);
     const { carried } = genesis;
     void run.begin((stopped) =>
-      carried ? this.bases.obtain(carried.state, stopped) : Promise.resolve(null),
+      carried ? this.baseStates.obtain(carried.state, stopped) : Promise.resolve(null),
     );
-    this.#tell({ type: 'epoch', run });
+    this.#emit({ type: 'epoch', run });
   }
 
-  #onEpoch(run: EpochRun, news: EpochEvent): void {
-    switch (news.type) {
+  #onEpoch(run: EpochRun, event: EpochEvent): void {
+    switch (event.type) {
       case 'send':
-        for (const { to, sections } of news.dispatches) {
-          for (const member of to) this.relays.messenger.say(member, sections);
+        for (const { to, sections } of event.dispatches) {
+          for (const member of to) this.relays.messenger.send(member, sections);
         }
         return;
       case 'condition':
       case 'waiting':
-        if (news.type === 'condition') this.machine = news.state;
+        if (event.type === 'condition') this.machine = event.state;
         this.reporter.report();
         return this.#changed();
       case 'unstored':
         // The others hear at once that there are such writes, and their number with the regular report.
-        return this.reporter.reportChange((news.unstored?.writes ?? 0) > 1 ? 'own screen' : 'all');
+        return this.reporter.reportChange((event.unstored?.writes ?? 0) > 1 ? 'own screen' : 'all');
       case 'trace':
         // For all screens; this tab's own shows it at once.
         if (run.seated && !this.#isSecretlyCutOff)
-          this.relays.messenger.tellScreens(sectionOfBody('steps', news.bytes));
+          this.relays.messenger.sendToScreens(sectionOfBody('steps', event.bytes));
         this.reporter.traced();
-        this.#onTrace(this.id, 'steps', news.bytes);
+        this.#onTrace(this.id, 'steps', event.bytes);
         return run.machine?.traceTaken();
       case 'store':
-        if (this.linearizability) this.linearizability.executed = news.clients;
-        return this.reporter.onStore(run, news);
+        if (this.linearizability) this.linearizability.executed = event.clients;
+        return this.reporter.onStore(run, event);
       case 'ended':
-        return void this.ends.reportOwn(run.setting.cluster, news);
+        return void this.ends.reportOwn(run.setting.cluster, event);
       case 'settled':
       case 'watched':
-        return this.#tell(news);
+        return this.#emit(event);
       case 'refused':
-        return this.#refuse(news.from, news.as);
+        return this.#refuse(event.from, event.as);
       case 'read':
-        return this.guard.look();
+        return this.guard.tick();
       case 'behaved':
         return this.#changed();
       case 'prints':
-        return this.files.addPrints(news.lines);
+        return this.files.addPrints(event.lines);
       case 'hung':
         // The replica was not at fault, if it ran a written lie.
         if (this.forensics.endOwnLie(silentFailure)) void run.restart();
@@ -426,7 +451,7 @@ export class RoomSession {
         // No screen may call a replica a liar that is honest.
         return this.forensics.behave([]);
       default:
-        return this.forensics.onReplicaNews(news);
+        return this.forensics.onReplicaEvent(event);
     }
   }
 
@@ -441,16 +466,20 @@ export class RoomSession {
     if (this.#left) return;
     const members = this.relays.messenger.linked().length + 1;
     this.reporter.tick(members);
-    this.attendance.look();
-    this.invitations.look();
-    this.pairing.look();
+    this.facilitatorPresence.tick();
+    this.invitations.tick();
+    this.pairing.tick();
     this.presence.remind();
-    if (this.attendance.isAbandoned) this.freeze.suspend();
+    if (this.facilitatorPresence.isAbandoned) this.freeze.suspend();
     else this.freeze.resume();
-    this.options.clock.setTimeout(() => this.#reportLater(), reportPauseMs(members), checkSlackMs);
+    this.options.clock.setTimeout(
+      () => this.#reportLater(),
+      reportIntervalMsFor(members),
+      checkSlackMs,
+    );
   }
 
-  #tell(news: SessionEvent): void {
-    for (const listener of this.#listeners) listener(news);
+  #emit(event: SessionEvent): void {
+    for (const listener of this.#listeners) listener(event);
   }
 }

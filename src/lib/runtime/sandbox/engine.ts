@@ -3,10 +3,10 @@
  * starts an instance only asynchronously, gives it the clock, and keeps state outside the memory. Here the memory is the
  * whole state, so a copy of it starts a file in microseconds, whatever the file before has done.
  */
-import { fuelExport } from './fuel.ts';
+import { fuelExportName } from './fuel.ts';
 
 /** The build shortens all names. A test compares these two tables with the package. */
-export const exportNames = {
+export const quickJsExportNames = {
   malloc: 'v',
   free: 'M',
   QTS_RuntimeSetMaxStackSize: 'D',
@@ -24,14 +24,14 @@ export const exportNames = {
   QTS_NewFunction: 'Da',
 } as const;
 const startupNames = { construct: 'u', setStack: 'Ma', getStack: 'Oa' } as const;
-export const importNames = { memory: 'a', growMemory: 'k', callHost: 's' } as const;
+export const quickJsImportNames = { memory: 'a', growMemory: 'k', callHost: 's' } as const;
 
 type Functions<Names> = Record<keyof Names, (...values: number[]) => number>;
 /** An address in the engine's memory. */
-export type Pointer = number;
+export type WasmPointer = number;
 
-export const memoryMiB = 32;
-const pages = memoryMiB * 16;
+export const sandboxMemoryMiB = 32;
+const pages = sandboxMemoryMiB * 16;
 /** The build reserves this much between its static data and its heap. */
 const stackAreaBytes = 5 * 2 ** 20;
 /** What QuickJS may use of it. It must run out before the browser's own stack does. */
@@ -41,13 +41,13 @@ const probeBytes = 8 * 2 ** 20;
 const longText = 2 ** 16;
 
 /** The engine asked for more than its memory. */
-export class MemoryFull extends Error {}
+export class SandboxMemoryError extends Error {}
 /** The code in the engine threw. The message is the thrown value as text. */
-export class Thrown extends Error {}
+export class SandboxThrownError extends Error {}
 
 /** The state of an engine between two calls. */
 export interface EngineImage {
-  readonly context: Pointer;
+  readonly context: WasmPointer;
   readonly data: Uint8Array;
   readonly heap: Uint8Array;
 }
@@ -60,35 +60,35 @@ function named<Names extends Record<string, string>>(names: Names, from: WebAsse
   return Object.fromEntries(pairs) as Functions<Names>;
 }
 
-export class Engine {
+export class QuickJsEngine {
   /** Answers the function from {@link newHostFunction}. */
   host: (text: string) => string | undefined = () => undefined;
   readonly fuel: { value: number };
   readonly buffer: ArrayBuffer;
   readonly #bytes: Uint8Array;
   readonly #words: Uint32Array;
-  readonly #c: Functions<typeof exportNames>;
+  readonly #c: Functions<typeof quickJsExportNames>;
   readonly #startup: Functions<typeof startupNames>;
   /** The stack grows down from here, and the heap up. */
-  readonly #heapStart: Pointer;
-  #context: Pointer = 0;
+  readonly #heapStart: WasmPointer;
+  #context: WasmPointer = 0;
 
-  /** @param module QuickJS, after `withFuel` */
+  /** @param module QuickJS, after `addFuelMetering` */
   constructor(module: WebAssembly.Module) {
     const memory = new WebAssembly.Memory({ initial: pages, maximum: pages });
     // The clock, the time zone, the environment and all files: each answers 0.
     const nothing = WebAssembly.Module.imports(module).map(({ name }) => [name, () => 0]);
     const imports = {
       ...Object.fromEntries(nothing),
-      [importNames.memory]: memory,
-      [importNames.growMemory]: () => {
-        throw new MemoryFull();
+      [quickJsImportNames.memory]: memory,
+      [quickJsImportNames.growMemory]: () => {
+        throw new SandboxMemoryError();
       },
-      [importNames.callHost]: (
-        _context: Pointer,
-        _self: Pointer,
+      [quickJsImportNames.callHost]: (
+        _context: WasmPointer,
+        _self: WasmPointer,
         count: number,
-        first: Pointer,
+        first: WasmPointer,
       ) => {
         const answer = this.host(count > 0 ? this.#textOf(first) : '');
         return answer === undefined ? 0 : this.#newString(answer);
@@ -98,9 +98,9 @@ export class Engine {
     this.buffer = memory.buffer;
     this.#bytes = new Uint8Array(memory.buffer);
     this.#words = new Uint32Array(memory.buffer);
-    this.#c = named(exportNames, exports);
+    this.#c = named(quickJsExportNames, exports);
     this.#startup = named(startupNames, exports);
-    this.fuel = exports[fuelExport] as WebAssembly.Global;
+    this.fuel = exports[fuelExportName] as WebAssembly.Global;
     this.#heapStart = this.#startup.getStack();
   }
 
@@ -130,8 +130,8 @@ export class Engine {
     this.#startup.setStack(this.#heapStart);
   }
 
-  /** @returns the value of the script @throws Thrown */
-  evaluate(script: string): Pointer {
+  /** @returns the value of the script @throws SandboxThrownError */
+  evaluate(script: string): WasmPointer {
     const { start, length } = this.#write(script);
     const name = this.#write('file').start;
     const value = this.#c.QTS_Eval(this.#context, start, length, name, 0, 0);
@@ -139,19 +139,19 @@ export class Engine {
     return this.#unlessThrown(value);
   }
 
-  newHostFunction(): Pointer {
+  newHostFunction(): WasmPointer {
     return this.#c.QTS_NewFunction(this.#context, this.#write('host').start, 1, 0, 1);
   }
 
   /** An `ArrayBuffer` of zeros in the engine, and the place in {@link buffer} where we can read it. */
-  newSharedBuffer(length: number): { readonly value: Pointer; readonly start: Pointer } {
+  newSharedBuffer(length: number): { readonly value: WasmPointer; readonly start: WasmPointer } {
     const start = this.#c.malloc(length);
     this.#bytes.fill(0, start, start + length);
     return { value: this.#c.QTS_NewArrayBuffer(this.#context, start, length), start };
   }
 
-  /** @throws Thrown */
-  call(callee: Pointer, values: readonly Pointer[]): Pointer {
+  /** @throws SandboxThrownError */
+  call(callee: WasmPointer, values: readonly WasmPointer[]): WasmPointer {
     const c = this.#c;
     const list = c.malloc(4 * values.length);
     this.#words.set(values, list / 4);
@@ -160,8 +160,8 @@ export class Engine {
     return this.#unlessThrown(result);
   }
 
-  /** Calls a function from text to text. @throws Thrown */
-  callWithText(callee: Pointer, text: string): string {
+  /** Calls a function from text to text. @throws SandboxThrownError */
+  callWithText(callee: WasmPointer, text: string): string {
     const value = this.#newString(text);
     const result = this.call(callee, [value]);
     const answer = this.#textOf(result);
@@ -170,14 +170,14 @@ export class Engine {
     return answer;
   }
 
-  #unlessThrown(value: Pointer): Pointer {
+  #unlessThrown(value: WasmPointer): WasmPointer {
     const thrown = this.#c.QTS_ResolveException(this.#context, value);
-    if (thrown !== 0) throw new Thrown(this.#textOf(thrown));
+    if (thrown !== 0) throw new SandboxThrownError(this.#textOf(thrown));
     return value;
   }
 
   /** Writes a C string, which the caller frees. */
-  #write(text: string): { readonly start: Pointer; readonly length: number } {
+  #write(text: string): { readonly start: WasmPointer; readonly length: number } {
     // Counting the bytes first is slower, but a long text must not take three times its memory.
     const room = text.length < longText ? 3 * text.length : encoder.encode(text).length;
     const start = this.#c.malloc(room + 1);
@@ -186,14 +186,14 @@ export class Engine {
     return { start, length: written };
   }
 
-  #newString(text: string): Pointer {
+  #newString(text: string): WasmPointer {
     const { start } = this.#write(text);
     const value = this.#c.QTS_NewString(this.#context, start);
     this.#c.free(start);
     return value;
   }
 
-  #textOf(value: Pointer): string {
+  #textOf(value: WasmPointer): string {
     const start = this.#c.QTS_GetString(this.#context, value);
     if (start === 0) return '';
     const text = decoder.decode(this.#bytes.subarray(start, this.#bytes.indexOf(0, start)));

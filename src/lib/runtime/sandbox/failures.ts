@@ -1,9 +1,9 @@
 /** The sentences that explain why a call ended. */
-import { MemoryFull, memoryMiB, Thrown } from './engine.ts';
+import { SandboxMemoryError, sandboxMemoryMiB, SandboxThrownError } from './engine.ts';
 
-export const endless = 'This code does not end, or it does far too much work for one call.';
-export const tooMuchOutput = 'This call sends, stores or prints far too much.';
-const tooMuchMemory = `The file needs more than its ${memoryMiB} MiB of memory.`;
+export const endlessCodeText = 'This code does not end, or it does far too much work for one call.';
+export const tooMuchOutputText = 'This call sends, stores or prints far too much.';
+const tooMuchMemory = `The file needs more than its ${sandboxMemoryMiB} MiB of memory.`;
 const tooDeep = 'Calls or data are nested too deeply. Does a function call itself without end?';
 
 /** For names that other places for JavaScript have. */
@@ -19,7 +19,7 @@ const hints: readonly (readonly [RegExp, string])[] = [
   ],
 ];
 
-function thrownInWords(thrown: string): string {
+function describeThrown(thrown: string): string {
   if (/^\w+Error: stack overflow/.test(thrown)) return tooDeep;
   if (/^InternalError: (out of memory|string too long)/.test(thrown)) return tooMuchMemory;
   const unknown = /^ReferenceError: '?([\w$]+)'? is not defined/.exec(thrown)?.[1];
@@ -37,11 +37,12 @@ function thrownInWords(thrown: string): string {
 }
 
 /** @returns `null` if the error is not the file's */
-export function errorInWords(error: unknown, fuelLeft: number): string | null {
-  if (error instanceof Thrown) return thrownInWords(error.message.slice(0, 1_000) || 'no reason');
-  if (error instanceof MemoryFull) return tooMuchMemory;
+export function describeSandboxError(error: unknown, fuelLeft: number): string | null {
+  if (error instanceof SandboxThrownError)
+    return describeThrown(error.message.slice(0, 1_000) || 'no reason');
+  if (error instanceof SandboxMemoryError) return tooMuchMemory;
   if (error instanceof WebAssembly.RuntimeError) {
-    return fuelLeft < 0 ? endless : 'This code breaks the engine that runs it.';
+    return fuelLeft < 0 ? endlessCodeText : 'This code breaks the engine that runs it.';
   }
   // The browser's own stack ran out. Firefox calls that an `InternalError`.
   return /call stack|too much recursion/i.test(String(error)) ? tooDeep : null;

@@ -7,7 +7,7 @@
  */
 
 /** The name of the exported global that holds the fuel: a signed 32-bit integer. */
-export const fuelExport = 'fuel';
+export const fuelExportName = 'fuel';
 
 const sections = { globals: 6, exports: 7, code: 10 } as const;
 const headerBytes = 8;
@@ -143,7 +143,7 @@ function meteredCode(section: Reader, fuel: number): Part[] {
 }
 
 /** @param wasm a module that has globals of its own, and imports none */
-export function withFuel(wasm: Uint8Array): Uint8Array<ArrayBuffer> {
+export function addFuelMetering(wasm: Uint8Array): Uint8Array<ArrayBuffer> {
   const module = new Reader(wasm.subarray(headerBytes));
   let all: Part[] = [wasm.subarray(0, headerBytes)];
   let fuel = 0;
@@ -155,7 +155,7 @@ export function withFuel(wasm: Uint8Array): Uint8Array<ArrayBuffer> {
       fuel = section.number();
       parts = [leb(fuel + 2), section.rest(), mutableZero, mutableZero];
     } else if (id === sections.exports) {
-      const name = sized([new TextEncoder().encode(fuelExport)]);
+      const name = sized([new TextEncoder().encode(fuelExportName)]);
       parts = [leb(section.number() + 1), section.rest(), ...name, [globalKind], leb(fuel)];
     } else if (id === sections.code) parts = meteredCode(section, fuel);
     all = all.concat([[id]], sized(parts));

@@ -4,12 +4,12 @@
  */
 import type { AnyNode } from 'acorn';
 import { FileError } from '#protocols/shared/contract/sandbox.ts';
-import { type ParsedFile, tooDeep } from './parse.ts';
+import { type ParsedFile, nestedTooDeeplyText } from './parse.ts';
 
-/** In the script, `marks[0]` is the current line, and `marks[n]` is 1 once line n has run. */
-export const marks = '$synodLines';
+/** In the script, `lineMarksVariable[0]` is the current line, and `lineMarksVariable[n]` is 1 once line n has run. */
+export const lineMarksVariable = '$synodLines';
 /** Holds the result of a call for a moment. */
-export const callResult = '$synodResult';
+export const callResultVariable = '$synodResult';
 
 export interface InstrumentedFile {
   /** Statements without `export`. They need the two variables above. */
@@ -27,7 +27,8 @@ const noAsync =
   'A file cannot use async or await. Each function does its work at once, and returns.';
 
 const lineOf = (node: AnyNode): number => node.loc?.start.line ?? 1;
-const mark = (node: AnyNode): string => `${marks}[${marks}[0]=${lineOf(node)}]=1`;
+const mark = (node: AnyNode): string =>
+  `${lineMarksVariable}[${lineMarksVariable}[0]=${lineOf(node)}]=1`;
 const isNode = (value: unknown): value is AnyNode =>
   typeof (value as Partial<AnyNode> | null)?.type === 'string';
 
@@ -111,7 +112,7 @@ class Writer {
 
   /** @param line that of the nearest mark around `node` */
   visit(node: AnyNode, depth: number, line: number): void {
-    if (depth > depthMax) throw new FileError(tooDeep, lineOf(node));
+    if (depth > depthMax) throw new FileError(nestedTooDeeplyText, lineOf(node));
     refuseUnsupported(node);
     for (const name of namesWrittenBy(node)) {
       this.writers.set(name, (this.writers.get(name) ?? new Set<number>()).add(line));
@@ -126,9 +127,12 @@ class Writer {
       // A call moves the current line into another function, so it is set again afterwards. But brackets would end an
       // optional chain.
       const isCall = child.type === 'CallExpression' && !isInChain(child);
-      this.#insert(child.start, isCall ? `${before}(${callResult}=` : before);
+      this.#insert(child.start, isCall ? `${before}(${callResultVariable}=` : before);
       this.visit(child, depth + 1, childLine);
-      this.#insert(child.end, isCall ? `,${marks}[0]=${childLine},${callResult})${after}` : after);
+      this.#insert(
+        child.end,
+        isCall ? `,${lineMarksVariable}[0]=${childLine},${callResultVariable})${after}` : after,
+      );
     }
   }
 
@@ -150,7 +154,7 @@ function isInChain(node: AnyNode): boolean {
 }
 
 /** @throws FileError for `import`, `async`, and code that is nested too deeply */
-export function instrument({ script, tree }: ParsedFile): InstrumentedFile {
+export function instrumentFile({ script, tree }: ParsedFile): InstrumentedFile {
   const writer = new Writer(script);
   writer.visit(tree, 0, 1);
   return {

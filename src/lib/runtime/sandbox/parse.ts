@@ -11,7 +11,7 @@ export interface ParsedFile {
 
 /** Parsers call themselves for each level, and devices differ in how deep they can go. No device fails at this depth. */
 const bracketsMax = 64;
-export const tooDeep = 'The code is nested too deeply here.';
+export const nestedTooDeeplyText = 'The code is nested too deeply here.';
 
 /** Counts also in strings and comments, where nobody leaves so many brackets open. */
 function checkBrackets(lines: readonly string[]): void {
@@ -19,7 +19,8 @@ function checkBrackets(lines: readonly string[]): void {
   for (const [i, line] of lines.entries()) {
     for (const character of line) {
       if (')]}'.includes(character)) depth = Math.max(0, depth - 1);
-      if ('([{'.includes(character) && ++depth > bracketsMax) throw new FileError(tooDeep, i + 1);
+      if ('([{'.includes(character) && ++depth > bracketsMax)
+        throw new FileError(nestedTooDeeplyText, i + 1);
     }
   }
 }
@@ -73,7 +74,7 @@ export function parseFile(source: string): ParsedFile {
   } catch (error) {
     const { message, loc } = error as Error & { loc?: { line: number } };
     const line = loc?.line ?? counted.line;
-    if (isOverflow(error)) throw new FileError(tooDeep, line);
+    if (isOverflow(error)) throw new FileError(nestedTooDeeplyText, line);
     const reason = message.replace(/\.? \(\d+:\d+\)$/, '');
     throw new FileError(`The syntax is wrong: ${reason}.`, line);
   }

@@ -1,12 +1,12 @@
 /** The JavaScript that runs in the sandbox before every runtime and file. */
 import type { FileRuntime } from '#protocols/shared/contract/sandbox.ts';
-import { callResult, marks } from './instrument.ts';
+import { callResultVariable, lineMarksVariable } from './instrument.ts';
 
 /**
  * Takes the host's function, the buffer that it shares with the host, the file, and the runtime. It returns the function
  * that serves calls. The buffer begins with the state of `Math.random` (Mulberry32); the marks of the lines follow.
  */
-export const prelude = `(host, shared, file, runtime) => {
+export const sandboxPrelude = `(host, shared, file, runtime) => {
   'use strict';
   for (const name of ['Date', 'Promise', 'WeakRef', 'FinalizationRegistry']) delete globalThis[name];
 
@@ -39,10 +39,10 @@ export const prelude = `(host, shared, file, runtime) => {
 }`;
 
 /** The script as a function of its marks and its globals. The file may declare a name of the API again. */
-export function wrapped(script: string, { globals, functions }: FileRuntime): string {
+export function wrapSandboxScript(script: string, { globals, functions }: FileRuntime): string {
   const found = functions.map(
     (name) => `${name}: typeof ${name} === 'function' ? ${name} : void 0`,
   );
-  const body = `'use strict'; let ${callResult}; ${script}\n; return { ${found.join()} };`;
-  return `(${marks}) => ({ ${globals.join()} }) => (() => { ${body} })()`;
+  const body = `'use strict'; let ${callResultVariable}; ${script}\n; return { ${found.join()} };`;
+  return `(${lineMarksVariable}) => ({ ${globals.join()} }) => (() => { ${body} })()`;
 }

@@ -1,9 +1,9 @@
 /** `#quickjs` in a browser. */
 import address from '@jitl/quickjs-wasmfile-release-sync/wasm?url';
-import { notLoaded } from '#runtime/version/missing-parts.ts';
+import { chunkLoadErrorText } from '#runtime/version/missing-chunks.ts';
 
 export default async function fetchQuickJs(): Promise<Uint8Array> {
   const response = await fetch(address).catch(() => null);
-  if (!response?.ok) throw new Error(notLoaded);
+  if (!response?.ok) throw new Error(chunkLoadErrorText);
   return new Uint8Array(await response.arrayBuffer());
 }

@@ -8,12 +8,12 @@ import {
   type Sandbox,
 } from '#protocols/shared/contract/sandbox.ts';
 import quickJsBytes from '#quickjs';
-import { Engine, type EngineImage, type Pointer } from './engine.ts';
-import { errorInWords, tooMuchOutput } from './failures.ts';
-import { withFuel } from './fuel.ts';
-import { instrument } from './instrument.ts';
+import { QuickJsEngine, type EngineImage, type WasmPointer } from './engine.ts';
+import { describeSandboxError, tooMuchOutputText } from './failures.ts';
+import { addFuelMetering } from './fuel.ts';
+import { instrumentFile } from './instrument.ts';
 import { parseFile } from './parse.ts';
-import { prelude, wrapped } from './prelude.ts';
+import { sandboxPrelude, wrapSandboxScript } from './prelude.ts';
 
 /**
  * A unit is about one instruction of QuickJS. An instance starts with `max`, and each call adds `perCall` up to that.
@@ -29,19 +29,24 @@ const idleMax = 16;
 interface Template {
   readonly image: EngineImage;
   /** The function that serves calls. */
-  readonly serve: Pointer;
-  /** The buffer that `prelude` describes. */
-  readonly shared: Pointer;
+  readonly serve: WasmPointer;
+  /** The buffer that `sandboxPrelude` describes. */
+  readonly shared: WasmPointer;
   readonly lineCount: number;
 }
 
-class Life implements FileLife {
-  #engine: Engine | null;
-  readonly #serve: Pointer;
-  readonly #release: (engine: Engine) => void;
+class FileInstance implements FileLife {
+  #engine: QuickJsEngine | null;
+  readonly #serve: WasmPointer;
+  readonly #release: (engine: QuickJsEngine) => void;
   #marks: Int32Array;
 
-  constructor(engine: Engine, template: Template, seed: number, release: (engine: Engine) => void) {
+  constructor(
+    engine: QuickJsEngine,
+    template: Template,
+    seed: number,
+    release: (engine: QuickJsEngine) => void,
+  ) {
     engine.restore(template.image);
     engine.fuel.value = fuel.max;
     new Uint32Array(engine.buffer, template.shared, 1)[0] = seed;
@@ -57,7 +62,7 @@ class Life implements FileLife {
     let characters = 0;
     const counted = (output: string): string => {
       characters += output.length;
-      if (characters > outputCharactersMax) throw new FileError(tooMuchOutput, this.line());
+      if (characters > outputCharactersMax) throw new FileError(tooMuchOutputText, this.line());
       return output;
     };
     engine.host = (output) => {
@@ -70,9 +75,10 @@ class Life implements FileLife {
     try {
       return counted(engine.callWithText(this.#serve, text));
     } catch (error) {
-      const words = error instanceof FileError ? null : errorInWords(error, engine.fuel.value);
+      const description =
+        error instanceof FileError ? null : describeSandboxError(error, engine.fuel.value);
       this.close();
-      throw words === null ? error : new FileError(words, this.line());
+      throw description === null ? error : new FileError(description, this.line());
     }
   }
 
@@ -99,7 +105,7 @@ class QuickJsSandbox implements Sandbox {
   readonly #module: WebAssembly.Module;
   readonly #empty: EngineImage;
   /** An instance that nobody closes is collected with its engine, so it leaks nothing. */
-  readonly #idle: Engine[] = [];
+  readonly #idle: QuickJsEngine[] = [];
 
   constructor(module: WebAssembly.Module) {
     this.#module = module;
@@ -111,10 +117,10 @@ class QuickJsSandbox implements Sandbox {
   }
 
   compile(source: string, runtime: FileRuntime): CompiledFile {
-    const { script, lineCount, writers } = instrument(parseFile(source));
-    const template = this.#templateOf(wrapped(script, runtime), runtime, lineCount);
+    const { script, lineCount, writers } = instrumentFile(parseFile(source));
+    const template = this.#templateOf(wrapSandboxScript(script, runtime), runtime, lineCount);
     return {
-      open: (seed) => new Life(this.#engine(), template, seed, this.#release),
+      open: (seed) => new FileInstance(this.#engine(), template, seed, this.#release),
       linesWriting: (name) => [...(writers.get(name) ?? [])],
     };
   }
@@ -125,7 +131,7 @@ class QuickJsSandbox implements Sandbox {
     engine.fuel.value = fuel.max;
     try {
       const shared = engine.newSharedBuffer(4 * (lineCount + 2));
-      const serve = engine.call(engine.evaluate(prelude), [
+      const serve = engine.call(engine.evaluate(sandboxPrelude), [
         engine.newHostFunction(),
         shared.value,
         engine.evaluate(script),
@@ -133,23 +139,23 @@ class QuickJsSandbox implements Sandbox {
       ]);
       return { image: engine.save(), serve, shared: shared.start, lineCount };
     } catch (error) {
-      const words = errorInWords(error, engine.fuel.value);
-      throw words === null ? error : new FileError(words, null);
+      const description = describeSandboxError(error, engine.fuel.value);
+      throw description === null ? error : new FileError(description, null);
     } finally {
       this.#release(engine);
     }
   }
 
-  #engine(): Engine {
-    return this.#idle.pop() ?? new Engine(this.#module);
+  #engine(): QuickJsEngine {
+    return this.#idle.pop() ?? new QuickJsEngine(this.#module);
   }
 
-  readonly #release = (engine: Engine): void => {
+  readonly #release = (engine: QuickJsEngine): void => {
     if (this.#idle.length < idleMax) this.#idle.push(engine);
   };
 }
 
 /** Fetches and compiles QuickJS. Call it once in a worker. @throws if the engine does not load */
 export async function loadSandbox(): Promise<Sandbox> {
-  return new QuickJsSandbox(await WebAssembly.compile(withFuel(await quickJsBytes())));
+  return new QuickJsSandbox(await WebAssembly.compile(addFuelMetering(await quickJsBytes())));
 }

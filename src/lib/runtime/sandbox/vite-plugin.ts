@@ -5,7 +5,7 @@ import type { Plugin } from 'vite';
 const fileName = 'synod.d.ts';
 const api = (): string => readFileSync('protocols/own/api.d.ts', 'utf8');
 
-export function apiPlugin(): Plugin {
+export function raftApiPlugin(): Plugin {
   return {
     name: 'synod-api',
     applyToEnvironment: ({ name }) => name === 'client',

@@ -2,20 +2,20 @@
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import type { AnyHarness, Bug } from '#protocols/shared/checking/harness.ts';
 import { votersMinOf } from '#protocols/shared/contract/switches.ts';
-import { Random } from './random.ts';
+import { SeededRandom } from './random.ts';
 import { runScript, runSeed, type SeedOptions } from './run.ts';
 
 /** Only `random faults` know nothing of the bug. A schedule and a search for livelocks were written for it. */
-export type Finder = 'random faults' | 'a written schedule' | 'the search for livelocks';
+export type BugSearchMethod = 'random faults' | 'a written schedule' | 'the search for livelocks';
 
 export interface BugFinding {
-  readonly by: Finder;
+  readonly by: BugSearchMethod;
   /** The options of `npm run synod -- simulate` that repeat the run, or the title of the schedule. */
   readonly where: string;
   readonly violation: Violation;
 }
 
-export interface Hunt {
+export interface BugSearchResult {
   readonly bug: string;
   readonly title: string;
   readonly seenIn: string;
@@ -26,7 +26,7 @@ export interface Hunt {
   readonly events: number;
 }
 
-export interface HuntOptions {
+export interface BugSearchOptions {
   readonly harness: AnyHarness;
   readonly bug: Bug<unknown, unknown, unknown>;
   /** How many events the random faults get. Then the lab plays what was written for the bug. */
@@ -35,7 +35,12 @@ export interface HuntOptions {
 }
 
 /** @throws if the honest protocol fails in the same run as the bug: then that run proves nothing about the bug */
-export function hunt({ harness, bug, eventsMax, firstSeed = 1 }: HuntOptions): Hunt {
+export function searchForBug({
+  harness,
+  bug,
+  eventsMax,
+  firstSeed = 1,
+}: BugSearchOptions): BugSearchResult {
   let events = 0;
   let seeds = 0;
   let found: BugFinding | null = null;
@@ -48,15 +53,15 @@ export function hunt({ harness, bug, eventsMax, firstSeed = 1 }: HuntOptions): H
     const honest = runSeed({ harness }, run).violation;
     if (honest) throw new Error(`The honest protocol fails with ${found.where}: ${honest.text}`);
   }
-  found ??= byWriting(harness, bug);
+  found ??= findWithWrittenSchedules(harness, bug);
   return { bug: bug.name, title: bug.title, seenIn: bug.seenIn, found, seeds, events };
 }
 
 /** A run that knows only what kind of promise the bug breaks, and which switches it needs. */
-function runFor(harness: AnyHarness, bug: HuntOptions['bug'], seed: number): SeedOptions {
+function runFor(harness: AnyHarness, bug: BugSearchOptions['bug'], seed: number): SeedOptions {
   const { protocol, liarsTolerated, faultsTolerated } = harness;
   const switches = bug.switches ?? [];
-  const random = new Random(seed, 'lab');
+  const random = new SeededRandom(seed, 'lab');
   let smallest = votersMinOf(protocol, switches);
   while (faultsTolerated(smallest, switches) < 1) smallest++;
   // Small clusters most often, because there a quorum forms and breaks quickly.
@@ -74,7 +79,10 @@ function optionsOf({ seed, nodes, mode, eventsMax, liars, switches = [] }: SeedO
   return `--seeds ${seed} --nodes ${nodes} --mode ${mode} --events ${eventsMax} --liars ${liars}${on}`;
 }
 
-function byWriting(harness: AnyHarness, bug: HuntOptions['bug']): BugFinding | null {
+function findWithWrittenSchedules(
+  harness: AnyHarness,
+  bug: BugSearchOptions['bug'],
+): BugFinding | null {
   for (const script of bug.scripts) {
     const { violation } = runScript({ harness, bug }, script);
     if (violation) return { by: 'a written schedule', where: script.title, violation };

@@ -1,44 +1,50 @@
 /** Runs many seeds in order and sums up the results. The first failure is reduced to a short script and explained. */
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import type { Script } from '#protocols/shared/checking/schedule.ts';
-import { notLinearizable } from './checks/history.ts';
-import type { Outsiders } from './faults/healing.ts';
-import type { Tactic } from './faults/tactics/strategy.ts';
-import { modes, runScript, runSeed, type Mode, type RunOptions } from './run.ts';
-import { shrink } from './shrink.ts';
-import { storyLine, shortIds } from './story.ts';
-import { add, emptySummary, type Failure, type RunSummary } from './summary.ts';
+import { notLinearizableTitle } from './checks/history.ts';
+import type { OutsiderMode } from './faults/healing.ts';
+import type { TacticName } from './faults/tactics/strategy.ts';
+import {
+  simulationModes,
+  runScript,
+  runSeed,
+  type SimulationMode,
+  type RunOptions,
+} from './run.ts';
+import { shrinkScript } from './shrink.ts';
+import { formatTraceEvent, shortenSimulatedIds } from './trace-text.ts';
+import { addRunOutcome, emptyRunSummary, type SeedFailure, type RunSummary } from './summary.ts';
 
 export interface CampaignPlan {
   /** `null`: the seeds alternate between all modes. */
-  readonly mode: Mode | null;
-  readonly outsiders: Outsiders;
+  readonly mode: SimulationMode | null;
+  readonly outsiders: OutsiderMode;
   readonly nodes: readonly number[];
   readonly seeds: readonly [first: number, last: number];
   readonly eventsMax: number;
   readonly liars: number | 'tolerated';
   readonly switches: readonly string[];
-  readonly tactics: readonly Tactic[] | 'drawn';
+  readonly tactics: readonly TacticName[] | 'drawn';
 }
 
-export function modeOf({ mode }: Pick<CampaignPlan, 'mode'>, seed: number): Mode {
-  return mode ?? (modes[seed % modes.length] as Mode);
+export function modeOfSeed({ mode }: Pick<CampaignPlan, 'mode'>, seed: number): SimulationMode {
+  return mode ?? (simulationModes[seed % simulationModes.length] as SimulationMode);
 }
 
 const shrinkEventsMax = 1_000_000;
 const traceLinesMax = 80;
 
 /** Returns one summary for each cluster size. `onRun` is called after every run. */
-export function campaign(
+export function runCampaign(
   options: RunOptions,
   plan: CampaignPlan,
   onRun: (summary: RunSummary) => void,
 ): RunSummary[] {
   return plan.nodes.map((nodes) => {
-    const summary = emptySummary(nodes);
+    const summary = emptyRunSummary(nodes);
     for (let seed = plan.seeds[0]; seed <= plan.seeds[1]; seed++) {
-      const outcome = runSeed(options, { ...plan, mode: modeOf(plan, seed), seed, nodes });
-      add(summary, outcome);
+      const outcome = runSeed(options, { ...plan, mode: modeOfSeed(plan, seed), seed, nodes });
+      addRunOutcome(summary, outcome);
       const { violation } = outcome;
       if (violation) summary.failures.push({ nodes, seed, violation, script: null, trace: [] });
       onRun(summary);
@@ -48,7 +54,7 @@ export function campaign(
 }
 
 /** How many runs of `summaries` reached each deep state that exists with the switches `on`, by its title. */
-export function reachedIn(
+export function countDeepStates(
   { deepStates, protocol }: AnyHarness,
   on: readonly string[],
   summaries: readonly RunSummary[],
@@ -56,7 +62,7 @@ export function reachedIn(
   const titles = deepStates
     .filter((deep) => deep.existsWith?.(on) ?? true)
     .map(({ title }) => title);
-  if (protocol.isUnordered) titles.push(notLinearizable);
+  if (protocol.isUnordered) titles.push(notLinearizableTitle);
   const runsOf = (title: string) =>
     summaries.reduce((sum, { reached }) => sum + (reached[title] ?? 0), 0);
   return Object.fromEntries(titles.map((title) => [title, runsOf(title)]));
@@ -65,53 +71,53 @@ export function reachedIn(
 /** Plays one script, and sums it up like a campaign. */
 export function summarizeScript(options: RunOptions, script: Script): RunSummary {
   const { nodes, seed } = script.world;
-  const summary = emptySummary(nodes);
+  const summary = emptyRunSummary(nodes);
   const outcome = runScript(options, script);
-  add(summary, outcome);
+  addRunOutcome(summary, outcome);
   const { violation } = outcome;
   if (violation) {
-    summary.failures.push({ nodes, seed, violation, script, trace: tell(options, script) });
+    summary.failures.push({ nodes, seed, violation, script, trace: traceLinesOf(options, script) });
   }
   return summary;
 }
 
 /** The last events of a run of `script`, one line each. */
-export function tell(options: RunOptions, script: Script): string[] {
+export function traceLinesOf(options: RunOptions, script: Script): string[] {
   const lines: string[] = [];
-  runScript({ ...options, trace: (event) => void lines.push(storyLine(event)) }, script);
+  runScript({ ...options, trace: (event) => void lines.push(formatTraceEvent(event)) }, script);
   return lines.slice(-traceLinesMax);
 }
 
 /** Repeats the first failure of a summary, and shrinks its script. */
-export function explainFirst(
+export function shrinkFirstFailure(
   options: RunOptions,
   plan: CampaignPlan,
   { failures }: RunSummary,
 ): void {
   const [first] = failures;
-  if (first) failures[0] = cutDown(options, plan, first);
+  if (first) failures[0] = shrinkFailure(options, plan, first);
 }
 
-function cutDown(
+function shrinkFailure(
   options: RunOptions,
   plan: CampaignPlan,
-  { nodes, seed, violation }: Failure,
-): Failure {
+  { nodes, seed, violation }: SeedFailure,
+): SeedFailure {
   const { world, steps, ticks } = runSeed(options, {
     ...plan,
-    mode: modeOf(plan, seed),
+    mode: modeOfSeed(plan, seed),
     seed,
     nodes,
   });
   const script: Script = {
-    title: shortIds(`${violation.id}: ${violation.text}`),
+    title: shortenSimulatedIds(`${violation.id}: ${violation.text}`),
     protocol: options.harness.protocol.name,
     bug: options.bug?.name ?? null,
     world,
     steps: [...steps],
     until: ticks,
   };
-  const shrunk = shrink(options, script, { eventsMax: shrinkEventsMax });
-  const trace = tell(options, shrunk.script);
+  const shrunk = shrinkScript(options, script, { eventsMax: shrinkEventsMax });
+  const trace = traceLinesOf(options, shrunk.script);
   return { nodes, seed, violation, script: shrunk.script, trace };
 }

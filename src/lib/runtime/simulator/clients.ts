@@ -17,12 +17,12 @@ import {
   type ReplicaId,
 } from '#protocols/shared/contract/ids.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
-import { RequestSigning } from '#runtime/host/crypto/request-signing.ts';
+import { RequestSigner } from '#runtime/host/crypto/request-signer.ts';
 import { isPromise, type Signer } from '#runtime/host/crypto/signer.ts';
 import { memberOfClient } from './client-members.ts';
 import type { FaultCounts } from './faults/counts.ts';
-import type { EventQueue } from './queue.ts';
-import { Random } from './random.ts';
+import type { EventQueue } from './event-queue.ts';
+import { SeededRandom } from './random.ts';
 
 /** A request or query and its answer, with the log index that the answer names. */
 export interface ClientCall extends HistoryEntry {
@@ -35,7 +35,7 @@ export interface ClientCall extends HistoryEntry {
   tentative: boolean;
 }
 
-export interface ClientsContext {
+export interface SimulatedClientsContext {
   readonly seed: number;
   readonly count: number;
   readonly replicas: readonly ReplicaId[];
@@ -59,7 +59,7 @@ export interface ClientsContext {
 interface Seat {
   readonly id: ClientId;
   readonly core: Client;
-  readonly signing: RequestSigning | null;
+  readonly signing: RequestSigner | null;
   /** Unanswered requests by number, and unanswered queries. */
   readonly asked: Map<number, ClientCall>;
   readonly queried: Map<number, ClientCall>;
@@ -76,11 +76,11 @@ function unansweredIn({ asked, queried }: Seat): number {
   return asked.size + queried.size;
 }
 
-export class Clients {
+export class SimulatedClients {
   /** All requests and queries so far, in order. */
   readonly history: ClientCall[] = [];
-  readonly #context: ClientsContext;
-  readonly #random: Random;
+  readonly #context: SimulatedClientsContext;
+  readonly #random: SeededRandom;
   readonly #members: readonly MemberId[];
   readonly #seats: Seat[] = [];
   /** The machines that have crashed or are paused. */
@@ -89,13 +89,13 @@ export class Clients {
   readonly #rates = new Map<number, ClockRate>();
   /** Who waits for the result of a {@link call}. */
   readonly #callers = new Map<ClientCall, (result: Result) => void>();
-  #born = 0;
+  #created = 0;
   /** During a freeze: the timers that would have expired. */
   #overdue: (() => boolean)[] | null = null;
 
-  constructor(context: ClientsContext) {
+  constructor(context: SimulatedClientsContext) {
     this.#context = context;
-    this.#random = new Random(context.seed, 'clients');
+    this.#random = new SeededRandom(context.seed, 'clients');
     this.#members = Array.from({ length: context.count }, (_, i) => memberOfClient(i));
     for (let i = 0; i < context.count; i++) this.#seats.push(this.#newSeat(i));
   }
@@ -141,13 +141,13 @@ export class Clients {
     const seat = this.#seats[i];
     if (!seat) return;
     const { reads } = this.#context;
-    const way = reads.includes(read) ? read : reads[0];
-    if (way === undefined) return this.ask(i, { op: 'get', key });
+    const mode = reads.includes(read) ? read : reads[0];
+    if (mode === undefined) return this.ask(i, { op: 'get', key });
     const { core, queried } = seat;
     const seq = core.nextQuery;
     const command = { op: 'get', key } as const;
-    queried.set(seq, this.#record(seat, { seq, command, served: way }));
-    this.#perform(i, seat, core.query(key, way));
+    queried.set(seq, this.#record(seat, { seq, command, served: mode }));
+    this.#perform(i, seat, core.query(key, mode));
   }
 
   /** Replaces the client with a new one; the old one never sends again. */
@@ -155,7 +155,7 @@ export class Clients {
     if (!this.#seats[i]) return;
     this.#context.counts.F21++;
     this.#seats[i] = this.#newSeat(i);
-    this.#tellAway(i);
+    this.#notifyUnavailable(i);
   }
 
   /** For client `i`, as much time passes as it waits for an answer. */
@@ -167,8 +167,8 @@ export class Clients {
   /** Client `i` is in the tab of machine `i`, so it learns that the machine has crashed or is paused. */
   onMachineAway(i: number): void {
     this.#away.add(i);
-    if (this.#overdue) this.#overdue.push(() => this.#tellAway(i));
-    else this.#tellAway(i);
+    if (this.#overdue) this.#overdue.push(() => this.#notifyUnavailable(i));
+    else this.#notifyUnavailable(i);
   }
 
   onMachineBack(i: number): void {
@@ -177,7 +177,7 @@ export class Clients {
     if (own) this.#seats[i]?.core.onAvailable(own);
   }
 
-  #tellAway(i: number): boolean {
+  #notifyUnavailable(i: number): boolean {
     const seat = this.#seats[i];
     const own = this.#context.replicas[i];
     if (!seat || !own || !this.#away.has(i)) return false;
@@ -208,7 +208,7 @@ export class Clients {
     this.#overdue = null;
   }
 
-  hear(i: number, from: ReplicaId, to: string, replies: readonly ClientReply[]): boolean {
+  onReplies(i: number, from: ReplicaId, to: string, replies: readonly ClientReply[]): boolean {
     const seat = this.#seats[i];
     if (!seat || seat.id !== to) return false;
     this.#perform(i, seat, seat.core.onReply(from, replies));
@@ -267,7 +267,7 @@ export class Clients {
   #newSeat(i: number): Seat {
     const { replicas, signerOf } = this.#context;
     const member = this.memberOf(i);
-    const self = clientId(member, (++this.#born).toString(16).padStart(8, '0'));
+    const self = clientId(member, (++this.#created).toString(16).padStart(8, '0'));
     const preferred = replicas.map((_, k) => replicas[(i + k) % replicas.length] as ReplicaId);
     const core = new Client({
       ...this.#context,
@@ -275,7 +275,7 @@ export class Clients {
       replicas: preferred,
       own: replicas[i] ?? null,
     });
-    const signing = signerOf && new RequestSigning(signerOf(member));
+    const signing = signerOf && new RequestSigner(signerOf(member));
     return { id: self, core, signing, asked: new Map(), queried: new Map(), timer: 0, dueAt: 0 };
   }
 
@@ -296,12 +296,12 @@ export class Clients {
         asked.index = effect.index;
         asked.tentative = effect.tentative;
         if (effect.type === 'answered') asked.served = effect.served;
-        this.#tellCaller(asked, effect.result);
+        this.#notifyCaller(asked, effect.result);
       }
     }
   }
 
-  #tellCaller(call: ClientCall, result: Result): void {
+  #notifyCaller(call: ClientCall, result: Result): void {
     const answer = this.#callers.get(call);
     if (!answer) return;
     this.#callers.delete(call);

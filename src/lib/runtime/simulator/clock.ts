@@ -4,7 +4,7 @@ import type { Ticks } from '#protocols/shared/contract/replica.ts';
 const millionth = 1_000_000;
 
 /** The drift, in millionths, with which a clock stands still for hours. */
-export const standsStill = -millionth;
+export const stoppedClockDrift = -millionth;
 
 export class SkewedClock {
   /** Its value at world time `#since`. */

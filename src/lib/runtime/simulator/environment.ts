@@ -1,38 +1,38 @@
-/** The simulator's implementation of `Environment`, for one incarnation of one replica. */
+/** The simulator's implementation of `HostEnvironment`, for one incarnation of one replica. */
 import type { Ticks, Write } from '#protocols/shared/contract/replica.ts';
-import type { Environment, Outgoing } from '#runtime/host/environment.ts';
+import type { HostEnvironment, OutgoingMessages } from '#runtime/host/environment.ts';
 import type { LoadedStorage } from '#runtime/host/faulty-storage.ts';
 import type { PersistOutcome } from '#runtime/host/storage.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
 import type { SkewedClock } from './clock.ts';
-import type { EventQueue } from './queue.ts';
-import type { Random } from './random.ts';
+import type { EventQueue } from './event-queue.ts';
+import type { SeededRandom } from './random.ts';
 
-export interface MachineSurroundings {
+export interface SimulatorEnvironmentContext {
   readonly queue: EventQueue;
   readonly clock: SkewedClock;
   readonly storage: LoadedStorage;
   /** For the timers. */
-  readonly random: Pick<Random, 'next'>;
+  readonly random: Pick<SeededRandom, 'next'>;
   /** Draws the next flip. */
   readonly flip: () => number;
   /** The delay of everything on this machine (F13). */
   readonly lateness: () => Ticks;
-  readonly send: (outgoing: Outgoing<unknown>) => void;
+  readonly send: (outgoing: OutgoingMessages<unknown>) => void;
   readonly trace: ((event: TraceEvent<unknown, unknown>) => void) | null;
 }
 
-export class SimulatorEnvironment implements Environment<unknown, unknown> {
+export class SimulatorEnvironment implements HostEnvironment<unknown, unknown> {
   readonly trace?: (event: TraceEvent<unknown, unknown>) => void;
-  readonly #world: MachineSurroundings;
+  readonly #world: SimulatorEnvironmentContext;
   readonly #onAlarm: () => void;
   #alive = true;
   /** Time of the alarm on the machine's clock. */
   #alarmAt: Ticks | null = null;
   /** When the queue checks the alarm next. Most alarms are postponed before they fire, so they get no queue entry. */
-  #looksAt: Ticks | null = null;
+  #nextPollAt: Ticks | null = null;
 
-  constructor(world: MachineSurroundings, onAlarm: () => void) {
+  constructor(world: SimulatorEnvironmentContext, onAlarm: () => void) {
     if (world.trace) this.trace = world.trace;
     this.#world = world;
     this.#onAlarm = onAlarm;
@@ -45,7 +45,7 @@ export class SimulatorEnvironment implements Environment<unknown, unknown> {
 
   /** The machine's clock changed, so the alarm fires at another world time. */
   clockChanged(): void {
-    this.#looksAt = null;
+    this.#nextPollAt = null;
     this.setAlarm(this.#alarmAt);
   }
 
@@ -67,12 +67,12 @@ export class SimulatorEnvironment implements Environment<unknown, unknown> {
     if (at === null) return;
     const { queue, clock, lateness } = this.#world;
     const time = Math.max(queue.now, clock.worldTime(at)) + lateness();
-    if (this.#looksAt !== null && this.#looksAt <= time) return;
-    this.#looksAt = time;
-    queue.at(time, () => this.#look(time));
+    if (this.#nextPollAt !== null && this.#nextPollAt <= time) return;
+    this.#nextPollAt = time;
+    queue.at(time, () => this.#poll(time));
   }
 
-  send(outgoing: Outgoing<unknown>): void {
+  send(outgoing: OutgoingMessages<unknown>): void {
     this.#world.send(outgoing);
   }
 
@@ -84,9 +84,9 @@ export class SimulatorEnvironment implements Environment<unknown, unknown> {
     throw new Error(`the host halted although a simulated disk never fails: ${why}`);
   }
 
-  #look(time: Ticks): boolean {
-    if (!this.#alive || time !== this.#looksAt) return false;
-    this.#looksAt = null;
+  #poll(time: Ticks): boolean {
+    if (!this.#alive || time !== this.#nextPollAt) return false;
+    this.#nextPollAt = null;
     if (this.#alarmAt === null) return false;
     if (this.now() < this.#alarmAt) {
       this.setAlarm(this.#alarmAt);

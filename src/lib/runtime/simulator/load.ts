@@ -50,12 +50,12 @@ export class SimulatedLoad {
   /** Describes a client without an answer, or whose last answer is a refusal. */
   #unserved(): string | null {
     const { clients } = this.#simulation;
-    const heard = new Map<ClientId, Result>();
-    for (const asked of clients.history.slice(this.#first)) {
-      if (asked.result) heard.set(asked.client, asked.result);
+    const lastResults = new Map<ClientId, Result>();
+    for (const call of clients.history.slice(this.#first)) {
+      if (call.result) lastResults.set(call.client, call.result);
     }
     for (const client of clients.present()) {
-      const result = heard.get(client);
+      const result = lastResults.get(client);
       if (!result) return `client ${client} gets no answer`;
       if (!wasExecuted(result)) return `client ${client} is refused for ever`;
     }

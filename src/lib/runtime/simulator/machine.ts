@@ -8,40 +8,40 @@ import type { Signed, SignatureStatus } from '#protocols/shared/kit/signatures/s
 import { Service } from '#protocols/shared/contract/service.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import type { Timing } from '#protocols/shared/contract/timing.ts';
-import type { Arrival, Outgoing } from '#runtime/host/environment.ts';
-import { answering } from '#runtime/host/crypto/asking.ts';
-import type { Unstored } from '#runtime/host/disk-cache.ts';
+import type { ReplicaInput, OutgoingMessages } from '#runtime/host/environment.ts';
+import { createKeyJobRunner } from '#runtime/host/crypto/key-jobs.ts';
+import type { UnstoredWrites } from '#runtime/host/disk-cache.ts';
 import { FaultyStorage } from '#runtime/host/faulty-storage.ts';
-import { Host } from '#runtime/host/host.ts';
-import { Intake } from '#runtime/host/intake.ts';
+import { ReplicaHost } from '#runtime/host/host.ts';
+import { InboundVerifier } from '#runtime/host/inbound-verifier.ts';
 import type { Signer, Verifier } from '#runtime/host/crypto/signer.ts';
 import { inKeyOrder } from '#runtime/host/storage.ts';
 import type { RunningTimer } from '#runtime/host/timers.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
-import type { SimulatedDisk, WriteFate } from './disk.ts';
+import type { SimulatedDisk, PendingWriteOutcome } from './disk.ts';
 import { SimulatorEnvironment } from './environment.ts';
-import type { EventQueue } from './queue.ts';
-import type { Random } from './random.ts';
-import { standsStill, type SkewedClock } from './clock.ts';
+import type { EventQueue } from './event-queue.ts';
+import type { SeededRandom } from './random.ts';
+import { stoppedClockDrift, type SkewedClock } from './clock.ts';
 
-export interface MachineContext {
+export interface SimulatedMachineContext {
   readonly self: ReplicaId;
   /** All machines, including newcomers. */
   readonly roster: readonly ReplicaId[];
   readonly cluster: string;
   /** How often it had started before this world began. */
-  readonly lives: number;
+  readonly starts: number;
   readonly timing: Timing;
   readonly queue: EventQueue;
   readonly clock: SkewedClock;
   readonly disk: SimulatedDisk;
   /** For the timers, and for the flips. */
-  readonly random: Pick<Random, 'next'>;
-  readonly flips: Random;
+  readonly random: Pick<SeededRandom, 'next'>;
+  readonly flips: SeededRandom;
   /** Creates a new replica with `service`. */
   readonly create: (service: Service) => Replica<unknown, unknown, unknown>;
   readonly summarize: (state: Readonly<unknown>) => ReplicaSummary;
-  readonly send: (outgoing: Outgoing<unknown>) => void;
+  readonly send: (outgoing: OutgoingMessages<unknown>) => void;
   readonly trace: ((event: TraceEvent<unknown, unknown>) => void) | null;
   /** `null` in a protocol without signatures. */
   readonly keys: { readonly signer: Signer; readonly verifier: Verifier } | null;
@@ -50,7 +50,9 @@ export interface MachineContext {
   /** Whether a message can still affect its replica in this state. */
   readonly relevanceOf: (state: Readonly<unknown>, message: unknown) => Relevance;
   /** Gets every statement that this machine signed or accepted, and once more if its share was found to be false. */
-  readonly hears: ((statement: Signed, standing: SignatureStatus | 'falseShare') => void) | null;
+  readonly onStatement:
+    | ((statement: Signed, status: SignatureStatus | 'falseShare') => void)
+    | null;
   /** A crash has lost this many writes that its disk had acknowledged. */
   readonly onLoss: (writes: number) => void;
   /** It crashes or is paused; it starts or wakes. */
@@ -58,9 +60,9 @@ export interface MachineContext {
   readonly onBack: () => void;
 }
 
-interface Life {
-  readonly host: Host<unknown, unknown, unknown>;
-  readonly intake: Intake<unknown>;
+interface Incarnation {
+  readonly host: ReplicaHost<unknown, unknown, unknown>;
+  readonly inbound: InboundVerifier<unknown>;
   readonly environment: SimulatorEnvironment;
   readonly replica: Replica<unknown, unknown, unknown>;
   readonly service: Service;
@@ -80,38 +82,38 @@ export class SimulatedMachine {
   driftMillionths = 0;
   /** Called at each start, when {@link service} is new and the replica has not taken a step. */
   onStart: (() => void) | null = null;
-  readonly #context: MachineContext;
-  #life: Life | null = null;
-  #lives: number;
+  readonly #context: SimulatedMachineContext;
+  #running: Incarnation | null = null;
+  #starts: number;
   #lateTicks: Ticks = 0;
   #deviceClock = trueClock;
   #diskFault: DiskFault = null;
   /** What its last crash has lost. */
-  #lostAtCrash: Unstored | null = null;
+  #lostAtCrash: UnstoredWrites | null = null;
 
-  constructor(context: MachineContext) {
+  constructor(context: SimulatedMachineContext) {
     this.self = context.self;
     this.#context = context;
-    this.#lives = context.lives;
+    this.#starts = context.starts;
   }
 
   get isUp(): boolean {
-    return this.#life !== null;
+    return this.#running !== null;
   }
 
   /** The state of its replica, if it is up. */
   get state(): unknown {
-    return this.#life?.replica.state ?? null;
+    return this.#running?.replica.state ?? null;
   }
 
   get service(): Service | null {
-    return this.#life?.service ?? null;
+    return this.#running?.service ?? null;
   }
 
   start(): void {
-    if (this.#life || this.lost) return;
+    if (this.#running || this.lost) return;
     this.#context.onBack();
-    const { self, roster, cluster, timing, disk, create, keys, refused, relevanceOf, hears } =
+    const { self, roster, cluster, timing, disk, create, keys, refused, relevanceOf, onStatement } =
       this.#context;
     const service = new Service();
     const replica = create(service);
@@ -122,27 +124,29 @@ export class SimulatedMachine {
       () => host.alarm(),
     );
     const stallTicks = timing.electionTicksMin;
-    const incarnation = ++this.#lives;
+    const incarnation = ++this.#starts;
     const signer = keys?.signer ?? null;
-    const host = new Host(replica, environment, {
+    const host = new ReplicaHost(replica, environment, {
       self,
       voters: roster,
       cluster,
       incarnation,
       stallTicks,
       signer,
-      ...(keys && { answer: answering(keys.verifier, (share) => hears?.(share, 'falseShare')) }),
-      watch: hears && ((statement) => hears(statement, 'verified')),
-      turnEnded: () => intake.turnEnded(),
+      ...(keys && {
+        answer: createKeyJobRunner(keys.verifier, (share) => onStatement?.(share, 'falseShare')),
+      }),
+      onStatement: onStatement && ((statement) => onStatement(statement, 'verified')),
+      turnEnded: () => inbound.turnEnded(),
     });
-    const intake = new Intake({
+    const inbound = new InboundVerifier({
       verifier: keys?.verifier ?? null,
       deliver: (arrival) => host.receive(arrival),
       refused,
       relevanceOf: (message) => relevanceOf(replica.state, message),
-      watch: hears,
+      onStatement,
     });
-    this.#life = { host, intake, environment, replica, service, storage };
+    this.#running = { host, inbound, environment, replica, service, storage };
     this.paused = false;
     host.setClockRate(this.#deviceClock.rate);
     storage.setFault(this.#diskFault);
@@ -152,56 +156,56 @@ export class SimulatedMachine {
   }
 
   /** The disk as the incarnation of `replica` sees it. */
-  #storageOf(replica: Life['replica']): FaultyStorage {
+  #storageOf(replica: Incarnation['replica']): FaultyStorage {
     const { disk, queue, summarize } = this.#context;
     const after = (ticks: Ticks, run: () => void): void =>
       queue.after(ticks, () => {
-        if (this.#life?.replica !== replica) return false;
+        if (this.#running?.replica !== replica) return false;
         run();
         return true;
       });
     return new FaultyStorage({ real: disk, after, log: () => summarize(replica.state) });
   }
 
-  crash(fate: WriteFate): void {
+  crash(fate: PendingWriteOutcome): void {
     this.#lostAtCrash = this.unstored;
-    if (this.#life && this.#lostAtCrash) {
+    if (this.#running && this.#lostAtCrash) {
       this.hasLostWrites = true;
       this.#context.onLoss(this.#lostAtCrash.writes);
     }
-    this.#life?.environment.end();
-    this.#life = null;
+    this.#running?.environment.end();
+    this.#running = null;
     this.#context.disk.crash(fate);
     this.#context.onAway();
   }
 
   /** Takes input from `from`. Returns whether the machine is up. */
-  receive(from: MemberId, arrival: Arrival<unknown>): boolean {
-    if (!this.#life) return false;
+  receive(from: MemberId, arrival: ReplicaInput<unknown>): boolean {
+    if (!this.#running) return false;
     if (this.#lateTicks === 0) {
-      this.#life.intake.receive(from, arrival);
+      this.#running.inbound.receive(from, arrival);
       return true;
     }
-    const life = this.#life;
+    const running = this.#running;
     this.#context.queue.after(this.#lateTicks, () => {
-      if (life !== this.#life) return false;
-      life.intake.receive(from, arrival);
+      if (running !== this.#running) return false;
+      running.inbound.receive(from, arrival);
       return true;
     });
     return false;
   }
 
   pause(): void {
-    if (!this.#life) return;
+    if (!this.#running) return;
     this.paused = true;
-    this.#life.host.pause();
+    this.#running.host.pause();
     this.#context.onAway();
   }
 
   wake(): void {
-    if (!this.#life || !this.paused) return;
+    if (!this.#running || !this.paused) return;
     this.paused = false;
-    this.#life.host.wake();
+    this.#running.host.wake();
     this.#context.onBack();
   }
 
@@ -212,17 +216,17 @@ export class SimulatedMachine {
 
   jump(ticks: Ticks): void {
     this.#context.clock.jump(ticks);
-    this.#life?.environment.clockChanged();
+    this.#running?.environment.clockChanged();
   }
 
   /** The timers that run, in ticks of its clock. */
   get timers(): readonly RunningTimer[] {
-    return this.#life?.host.runningTimers ?? [];
+    return this.#running?.host.runningTimers ?? [];
   }
 
   /** Whether its disk is writing. */
   get isBusy(): boolean {
-    return this.#life?.storage.isBusy ?? false;
+    return this.#running?.storage.isBusy ?? false;
   }
 
   get diskFault(): DiskFault {
@@ -231,22 +235,22 @@ export class SimulatedMachine {
 
   setDiskFault(fault: DiskFault): void {
     this.#diskFault = fault;
-    this.#life?.storage.setFault(fault);
+    this.#running?.storage.setFault(fault);
   }
 
   /** What a crash would lose; while it is down, what its crash has lost. */
-  get unstored(): Unstored | null {
-    return this.#life ? this.#life.storage.unstored : this.#lostAtCrash;
+  get unstored(): UnstoredWrites | null {
+    return this.#running ? this.#running.storage.unstored : this.#lostAtCrash;
   }
 
   /** The state that the disk has acknowledged to its replica. Until a crash, a lying disk breaks no rule. */
   get claimedRecords(): DurableState {
     const { records } = this.#context.disk;
-    return this.#life?.storage.claimed(records) ?? records;
+    return this.#running?.storage.claimed(records) ?? records;
   }
 
   expire(timer: string): void {
-    if (!this.paused) this.#life?.host.expire([timer]);
+    if (!this.paused) this.#running?.host.expire([timer]);
   }
 
   /** As its person has set it. The host follows it, so neither a drift nor a freeze changes it. */
@@ -256,7 +260,7 @@ export class SimulatedMachine {
 
   setDeviceClock(clock: ClockSetting): void {
     this.#deviceClock = clock;
-    this.#life?.host.setClockRate(clock.rate);
+    this.#running?.host.setClockRate(clock.rate);
   }
 
   /** From now on its clock runs faster by this many millionths, or slower if negative. */
@@ -267,13 +271,13 @@ export class SimulatedMachine {
 
   /** Its clock stands still until the next `drift`. */
   stopClock(): void {
-    this.#setClock(standsStill);
+    this.#setClock(stoppedClockDrift);
   }
 
   #setClock(millionths: number): void {
     const { clock, queue } = this.#context;
     clock.drift(queue.now, millionths);
-    this.#life?.environment.clockChanged();
+    this.#running?.environment.clockChanged();
   }
 }
 

@@ -6,14 +6,19 @@ import type { PathFaults, ScriptStep, ScriptWorld } from '#protocols/shared/chec
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { Envelope } from '#runtime/host/environment.ts';
 import type { FaultCounts } from './faults/counts.ts';
-import { pickFrom, type Packet, type Sent, type Transit } from './packets.ts';
-import type { EventQueue } from './queue.ts';
-import { Random } from './random.ts';
+import {
+  pickMessageInTransit,
+  type Packet,
+  type SentPacket,
+  type PacketInTransit,
+} from './packets.ts';
+import type { EventQueue } from './event-queue.ts';
+import { SeededRandom } from './random.ts';
 
-export type NetworkOptions = ScriptWorld['network'];
+export type SimulatedNetworkOptions = ScriptWorld['network'];
 
 /** Delays of a network without faults. */
-export const calmNetwork: NetworkOptions = {
+export const faultFreeNetwork: SimulatedNetworkOptions = {
   delayMin: 1,
   delayMean: 4,
   lossPerMille: 0,
@@ -24,16 +29,16 @@ export const calmNetwork: NetworkOptions = {
 interface Path {
   readonly from: number;
   readonly to: number;
-  readonly random: Random;
+  readonly random: SeededRandom;
   cut: boolean;
   cloggedUntil: number;
   faults: PathFaults | null;
   /** In the order of sending. */
-  readonly transit: Transit[];
+  readonly transit: PacketInTransit[];
   /** The latest arrival so far. A packet that arrives earlier has overtaken another. */
   lastArrival: number;
   /** The newest packets that were sent, also those that were lost; the oldest first. */
-  readonly sent: Sent[];
+  readonly sent: SentPacket[];
   blocks: Block[];
 }
 
@@ -55,7 +60,7 @@ interface Filter {
   readonly message: string;
 }
 
-export interface NetworkContext {
+export interface SimulatedNetworkContext {
   readonly queue: EventQueue;
   readonly counts: FaultCounts;
   readonly seed: number;
@@ -64,12 +69,12 @@ export interface NetworkContext {
   readonly machines: number;
   readonly flightTicks: Ticks;
   readonly nameOf: (message: unknown) => string;
-  readonly deliver: (transit: Transit) => boolean;
+  readonly deliver: (transit: PacketInTransit) => boolean;
 }
 
-export class Network {
-  options: NetworkOptions;
-  readonly #context: NetworkContext;
+export class SimulatedNetwork {
+  options: SimulatedNetworkOptions;
+  readonly #context: SimulatedNetworkContext;
   readonly #paths: Path[];
   #filters: Filter[] = [];
   /** Since when packets between machines wait; `null`: they do not. */
@@ -79,14 +84,14 @@ export class Network {
   #sent = 0;
   readonly #listeners: ((from: number, envelope: Envelope<unknown>) => void)[] = [];
 
-  constructor(options: NetworkOptions, context: NetworkContext) {
+  constructor(options: SimulatedNetworkOptions, context: SimulatedNetworkContext) {
     this.options = options;
     this.#context = context;
     const { endpoints, seed } = context;
     this.#paths = Array.from({ length: endpoints * endpoints }, (_, i) => {
       const from = Math.floor(i / endpoints);
       const to = i % endpoints;
-      const random = new Random(seed, `network/${from}/${to}`);
+      const random = new SeededRandom(seed, `network/${from}/${to}`);
       return {
         from,
         to,
@@ -113,10 +118,10 @@ export class Network {
       counts.F2++;
       return;
     }
-    this.#carry(path, passed);
+    this.#transmit(path, passed);
     if (path.random.chance(repeatPerMille + (path.faults?.duplicate ?? 0))) {
       counts.F3++;
-      this.#carry(path, passed);
+      this.#transmit(path, passed);
     }
   }
 
@@ -148,8 +153,8 @@ export class Network {
   }
 
   /** The packets between machines, path by path. */
-  get transit(): readonly Transit[] {
-    const all: Transit[] = [];
+  get transit(): readonly PacketInTransit[] {
+    const all: PacketInTransit[] = [];
     for (const path of this.#paths) {
       if (this.#isInner(path)) for (const one of path.transit) all.push(one);
     }
@@ -194,7 +199,7 @@ export class Network {
   /** Decides what happens to one message, if it is on its way. */
   pick({ from, to, where, fate }: Extract<ScriptStep, { type: 'pick' }>): void {
     const [path] = this.#between([from], [to]);
-    const found = path && pickFrom(path.transit, where);
+    const found = path && pickMessageInTransit(path.transit, where);
     if (!found) return;
     const { one, picked, rest } = found;
     if (rest) this.#replace(one, { packet: rest });
@@ -234,7 +239,7 @@ export class Network {
   }
 
   /** What the path remembers, the oldest packet first. */
-  sentOn(from: number, to: number): readonly Sent[] {
+  sentOn(from: number, to: number): readonly SentPacket[] {
     return this.#between([from], [to])[0]?.sent ?? [];
   }
 
@@ -245,8 +250,8 @@ export class Network {
 
   /** Ends all faults. The minimum delay stays, up to a limit with which elections still succeed. */
   calm(): void {
-    const delayMin = Math.min(25, Math.max(calmNetwork.delayMin, this.options.delayMin));
-    this.options = { ...calmNetwork, delayMin };
+    const delayMin = Math.min(25, Math.max(faultFreeNetwork.delayMin, this.options.delayMin));
+    this.options = { ...faultFreeNetwork, delayMin };
   }
 
   #path(from: number, to: number): Path {
@@ -258,11 +263,11 @@ export class Network {
     return from.flatMap((a) => to.flatMap((b) => (exists(a, b) ? this.#path(a, b) : [])));
   }
 
-  #isInner({ from, to }: Path | Transit): boolean {
+  #isInner({ from, to }: Path | PacketInTransit): boolean {
     return Math.max(from, to) < this.#context.machines;
   }
 
-  #waits(one: Transit): boolean {
+  #waits(one: PacketInTransit): boolean {
     return one.isHeld || (this.frozenAt !== null && !this.isFlowing && this.#isInner(one));
   }
 
@@ -273,7 +278,7 @@ export class Network {
     for (const listener of this.#listeners) listener(from, packet.envelope);
   }
 
-  #carry(path: Path, packet: Packet): void {
+  #transmit(path: Path, packet: Packet): void {
     const { queue, counts } = this.#context;
     const { pathCapacity } = this.options;
     if (pathCapacity > 0 && path.transit.length >= pathCapacity) {
@@ -304,24 +309,24 @@ export class Network {
     return usual + faults.delay + random.between(0, faults.jitter + late);
   }
 
-  #schedule(path: Path, one: Transit, place = path.transit.length): void {
+  #schedule(path: Path, one: PacketInTransit, place = path.transit.length): void {
     const { queue } = this.#context;
     path.transit[place] = one;
     queue.at(Math.max(queue.now, one.dueAt), () => this.#arrive(path, one));
   }
 
-  #replace(one: Transit, change: Partial<Transit>): void {
+  #replace(one: PacketInTransit, change: Partial<PacketInTransit>): void {
     const path = this.#path(one.from, one.to);
     this.#schedule(path, { ...one, ...change }, path.transit.indexOf(one));
   }
 
-  #remove(one: Transit): void {
+  #remove(one: PacketInTransit): void {
     const { transit } = this.#path(one.from, one.to);
     if (transit[0] === one) transit.shift();
     else transit.splice(transit.indexOf(one), 1);
   }
 
-  #arrive(path: Path, one: Transit): boolean {
+  #arrive(path: Path, one: PacketInTransit): boolean {
     const { queue, counts } = this.#context;
     if (this.#waits(one) || !path.transit.includes(one)) return false;
     if (path.cloggedUntil <= queue.now) return this.#deliver(path, one);
@@ -330,7 +335,7 @@ export class Network {
     return false;
   }
 
-  #deliver(path: Path, one: Transit): boolean {
+  #deliver(path: Path, one: PacketInTransit): boolean {
     this.#remove(one);
     if (path.cut) {
       this.#context.counts.cut++;

@@ -11,7 +11,7 @@ export type Packet =
   | { readonly type: 'replies'; readonly to: string; readonly replies: readonly ClientReply[] };
 
 /** A packet in transit. It never changes: another object with the same `id` replaces it. */
-export interface Transit {
+export interface PacketInTransit {
   readonly id: number;
   readonly from: number;
   readonly to: number;
@@ -24,7 +24,7 @@ export interface Transit {
 }
 
 /** A packet of the past. */
-export interface Sent {
+export interface SentPacket {
   readonly at: Ticks;
   readonly packet: Packet;
 }
@@ -47,10 +47,10 @@ function fieldOf(objects: readonly unknown[], name: string): unknown {
 }
 
 /** The oldest matching message as a packet of its own, the packet that it is in, and what is left of that one. */
-export function pickFrom(
-  transit: readonly Transit[],
+export function pickMessageInTransit(
+  transit: readonly PacketInTransit[],
   where: Where,
-): { readonly one: Transit; readonly picked: Packet; readonly rest: Packet | null } | null {
+): { readonly one: PacketInTransit; readonly picked: Packet; readonly rest: Packet | null } | null {
   const matches = (message: unknown): boolean =>
     Object.entries(where).every(
       ([field, content]) => JSON.stringify(fieldOf([message], field)) === JSON.stringify(content),

@@ -1,13 +1,13 @@
-/** Runs a program of a client in a simulated cluster. `room/programs.ts` does the same in a tab. */
+/** Runs a program of a client in a simulated cluster. `room/run-program.ts` does the same in a tab. */
 import type { Program } from '#protocols/shared/programs/program.ts';
 import {
   ProgramRunner,
-  soundCondition,
+  healthyDeviceCondition,
   type DeviceCondition,
   type ProgramDevice,
   type ProgramOwner,
 } from '#runtime/host/program-runner.ts';
-import { Random } from './random.ts';
+import { SeededRandom } from './random.ts';
 import type { Simulation } from './simulation.ts';
 
 /**
@@ -21,7 +21,7 @@ export function simulateProgram<Input, Output>(
   owner: ProgramOwner<Output>,
 ): ProgramRunner<Input, Output> {
   const { queue, clients, options } = simulation;
-  const random = new Random(options.world.seed, `program/${client}/${simulation.events}`);
+  const random = new SeededRandom(options.world.seed, `program/${client}/${simulation.events}`);
   const device: ProgramDevice = {
     now: () => queue.now,
     after(ticks, run) {
@@ -50,7 +50,7 @@ export function simulateProgram<Input, Output>(
 function conditionOf({ machines, network }: Simulation, client: number): DeviceCondition {
   const machine = machines[client];
   const isFrozen = network.frozenAt !== null;
-  if (!machine) return { ...soundCondition, isFrozen };
+  if (!machine) return { ...healthyDeviceCondition, isFrozen };
   const { rate, offsetMs } = machine.deviceClock;
   const drift = Math.max(1, 1_000_000 + machine.driftMillionths) / 1_000_000;
   return { rate: rate * drift, offsetMs, isPaused: machine.isUp && machine.paused, isFrozen };

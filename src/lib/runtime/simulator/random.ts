@@ -13,7 +13,7 @@ const quantiles = Array.from({ length: quantileCount }, (_, i) =>
   Math.round(-Math.log((i + 0.5) / quantileCount) * quantileUnit),
 );
 
-export class Random {
+export class SeededRandom {
   readonly #generator: ReturnType<typeof xoroshiro128plus>;
 
   constructor(seed: number, path: string) {
@@ -59,11 +59,15 @@ export class Random {
   }
 }
 
-/** For so many ticks, {@link steadyRandom} gives the same number. */
+/** For so many ticks, {@link timeSeededRandom} gives the same number. */
 const steadyTicks = 256;
 
 /** Random 32-bit unsigned integers that depend on the time, not on how many were drawn before. */
-export function steadyRandom(seed: number, path: string, now: () => number): Pick<Random, 'next'> {
+export function timeSeededRandom(
+  seed: number,
+  path: string,
+  now: () => number,
+): Pick<SeededRandom, 'next'> {
   const base = hash(seed, path);
   return { next: () => hash(base + Math.floor(now() / steadyTicks), '') >>> 0 };
 }

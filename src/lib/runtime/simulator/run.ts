@@ -3,54 +3,54 @@ import type { Violation } from '#protocols/shared/checking/checker.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { Script, ScriptStep, ScriptWorld } from '#protocols/shared/checking/schedule.ts';
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
-import { Chaos } from './faults/chaos.ts';
-import { drawConspiracy } from './faults/conspiracy.ts';
+import { RandomFaultSource } from './faults/random-faults.ts';
+import { drawLiarPlan } from './faults/liar-plan.ts';
 import type { FaultCounts } from './faults/counts.ts';
-import { recordOf, type ForensicRecord } from './checks/forensics.ts';
-import { Healing, type Outsiders } from './faults/healing.ts';
+import { forensicRecordOf, type ForensicRecord } from './checks/forensics.ts';
+import { HealingStepSource, type OutsiderMode } from './faults/healing.ts';
 import {
   drawTactics,
-  usable,
-  withSentries,
+  usableTactics,
+  withProbeClients,
   withTactics,
-  type Tactic,
+  type TacticName,
 } from './faults/tactics/strategy.ts';
 import { startTactics } from './faults/tactics/start.ts';
-import { judgeAnswers, notLinearizable, staleReads } from './checks/history.ts';
-import { Playback, sourceOf, type PlaybackOptions } from './scripts/playback.ts';
+import { checkClientAnswers, notLinearizableTitle, countStaleReads } from './checks/history.ts';
+import { ScriptPlayback, stepSourceOf, type ScriptPlaybackOptions } from './scripts/playback.ts';
 import type { Simulation, SimulationOptions } from './simulation.ts';
 import {
-  busy,
+  busySwarm,
   drawSwarm,
-  recoverable,
-  synchronous,
-  withoutTroubles,
+  recoverableSwarm,
+  synchronousSwarm,
+  withoutFaultKind,
   withoutNewcomers,
   withSwitches,
-  type Swarm,
+  type SwarmConfig,
 } from './faults/swarm.ts';
 
 /**
- * `safety`: faults never stop. `liveness`: at some point a core is healed, and must converge. `busy`: clients write a
+ * `safety`: faults never stop. `liveness`: at some point a core is healed, and must converge. `busySwarm`: clients write a
  * lot, and continue after the healing; no replica may fall behind, and no client may stay without an answer.
  */
-export const modes = ['safety', 'liveness', 'busy'] as const;
-export type Mode = (typeof modes)[number];
+export const simulationModes = ['safety', 'liveness', 'busy'] as const;
+export type SimulationMode = (typeof simulationModes)[number];
 
 export interface SeedOptions {
   readonly seed: number;
   readonly nodes: number;
-  readonly mode: Mode;
+  readonly mode: SimulationMode;
   readonly eventsMax: number;
   /** By default, the seed draws their number. */
   readonly clients?: number;
-  readonly outsiders?: Outsiders;
+  readonly outsiders?: OutsiderMode;
   /** Number of liars; `tolerated`: a random number that the protocol tolerates. */
   readonly liars?: number | 'tolerated';
   /** The names of the protocol's switches that are on. */
   readonly switches?: readonly string[];
   /** Faults that look at the cluster; `drawn`: the seed chooses them, but none in busy mode. By default, there are none. */
-  readonly tactics?: readonly Tactic[] | 'drawn';
+  readonly tactics?: readonly TacticName[] | 'drawn';
 }
 
 export interface RunOptions extends Omit<SimulationOptions, 'world'> {
@@ -95,18 +95,21 @@ export interface RunOutcome {
 }
 
 /** Runs `seed`, which determines the world and its faults, for the requested number of events. */
-export function runSeed(options: RunOptions, told: SeedOptions): RunOutcome {
-  return play(playbackOfSeed(options, told), { eventsMax: told.eventsMax, until: Infinity });
+export function runSeed(options: RunOptions, seedOptions: SeedOptions): RunOutcome {
+  return play(playbackOfSeed(options, seedOptions), {
+    eventsMax: seedOptions.eventsMax,
+    until: Infinity,
+  });
 }
 
 /** The cluster of a seed with its faults, not yet started. */
-export function playbackOfSeed(options: RunOptions, told: SeedOptions): Playback {
-  const { seed, nodes, mode, outsiders = 'meddling', liars: count = 0 } = told;
+export function playbackOfSeed(options: RunOptions, seedOptions: SeedOptions): ScriptPlayback {
+  const { seed, nodes, mode, outsiders = 'meddling', liars: count = 0 } = seedOptions;
   const { harness } = options;
-  const tactics = tacticsFor(harness, told);
-  const swarm = swarmFor(harness, told, tactics);
+  const tactics = tacticsFor(harness, seedOptions);
+  const swarm = swarmFor(harness, seedOptions, tactics);
   const { switches } = swarm.world;
-  const { liars, turns } = drawConspiracy(harness, { seed, nodes, count, switches });
+  const { liars, turns } = drawLiarPlan(harness, { seed, nodes, count, switches });
   const faultsMax = harness.faultsTolerated(nodes, switches);
   const mayLose = Math.max(0, faultsMax - liars.length);
   const names = harness.messageNames;
@@ -148,12 +151,16 @@ export function playbackOfSeed(options: RunOptions, told: SeedOptions): Playback
         return !forgets || withoutMemory(simulation, machine) <= faultsMax;
       },
     };
-    const chaos = new Chaos(swarm, view, { names, faultsMax: forgets ? 0 : mayLose, turns });
-    startTactics(simulation, chaos.timetable, tactics);
-    return mode === 'safety' ? chaos : new Healing(chaos, swarm.world, healing);
+    const faults = new RandomFaultSource(swarm, view, {
+      names,
+      faultsMax: forgets ? 0 : mayLose,
+      turns,
+    });
+    startTactics(simulation, faults.planner, tactics);
+    return mode === 'safety' ? faults : new HealingStepSource(faults, swarm.world, healing);
   };
-  const all = optionsFor(options, withSentries(swarm.world, tactics), turns);
-  return new Playback(all, sourceFor);
+  const all = optionsFor(options, withProbeClients(swarm.world, tactics), turns);
+  return new ScriptPlayback(all, sourceFor);
 }
 
 /** How many replicas are down or recovering once `machine` has crashed too. */
@@ -171,7 +178,7 @@ function optionsFor(
   options: RunOptions,
   world: ScriptWorld,
   steps: readonly ScriptStep[],
-): PlaybackOptions {
+): ScriptPlaybackOptions {
   const { harness } = options;
   const liars = liarsIn(steps);
   const hasForensics = harness.protocol.accountability !== null && liars.size > 0;
@@ -197,10 +204,10 @@ function liarsIn(steps: readonly ScriptStep[]): ReadonlySet<number> {
   return liars;
 }
 
-function tacticsFor(harness: AnyHarness, told: SeedOptions): readonly Tactic[] {
-  const { seed, mode, tactics = [], switches = [] } = told;
+function tacticsFor(harness: AnyHarness, seedOptions: SeedOptions): readonly TacticName[] {
+  const { seed, mode, tactics = [], switches = [] } = seedOptions;
   const run = { harness, switches, isHealed: mode !== 'safety' };
-  if (tactics !== 'drawn') return usable(tactics, run);
+  if (tactics !== 'drawn') return usableTactics(tactics, run);
   return mode === 'busy' ? [] : drawTactics(seed, run);
 }
 
@@ -208,78 +215,82 @@ function tacticsFor(harness: AnyHarness, told: SeedOptions): readonly Tactic[] {
 function swarmFor(
   { protocol: { operations, instances }, timing }: AnyHarness,
   { seed, nodes, mode, clients, outsiders, switches = [] }: SeedOptions,
-  tactics: readonly Tactic[],
-): Swarm {
+  tactics: readonly TacticName[],
+): SwarmConfig {
   const drawn = withTactics(drawSwarm(seed, nodes), tactics);
-  let swarm = withSwitches(mode === 'busy' ? busy(drawn) : drawn, switches);
+  let swarm = withSwitches(mode === 'busy' ? busySwarm(drawn) : drawn, switches);
   if (clients) swarm = { ...swarm, world: { ...swarm.world, clients } };
-  if (!operations.includes('transferLeadership')) swarm = withoutTroubles(swarm, 'transfer');
+  if (!operations.includes('transferLeadership')) swarm = withoutFaultKind(swarm, 'transfer');
   if (!operations.includes('changeMembership')) {
-    swarm = withoutNewcomers(withoutTroubles(swarm, 'membership'));
+    swarm = withoutNewcomers(withoutFaultKind(swarm, 'membership'));
   }
-  if (instances) swarm = withoutTroubles(withoutTroubles(swarm, 'vanish'), 'flood');
-  if (timing === 'synchronous') swarm = synchronous(swarm);
+  if (instances) swarm = withoutFaultKind(withoutFaultKind(swarm, 'vanish'), 'flood');
+  if (timing === 'synchronous') swarm = synchronousSwarm(swarm);
   // Only the placement decides which machines are gone for good.
-  if (outsiders === 'crashed') swarm = withoutTroubles(swarm, 'lose');
-  return mode === 'safety' ? swarm : recoverable(swarm);
+  if (outsiders === 'crashed') swarm = withoutFaultKind(swarm, 'lose');
+  return mode === 'safety' ? swarm : recoverableSwarm(swarm);
 }
 
 /** Plays a script, with the protocol or the bug of `options`. */
 export function runScript(options: RunOptions, script: Script): RunOutcome {
   const { world, steps, until } = script;
   const all = optionsFor(options, world, steps);
-  return play(new Playback(all, () => sourceOf(steps)), { eventsMax: Infinity, until });
+  return play(new ScriptPlayback(all, () => stepSourceOf(steps)), { eventsMax: Infinity, until });
 }
 
 function play(
-  playback: Playback,
+  playback: ScriptPlayback,
   end: { readonly eventsMax: number; readonly until: Ticks },
 ): RunOutcome {
   const { simulation, source } = playback;
-  const { queue, watch, clients, liars } = simulation;
+  const { queue, monitor, clients, liars } = simulation;
   const { world, harness } = simulation.options;
   const steps: ScriptStep[] = [];
   simulation.start();
-  while (watch.violation === null && !playback.forensics?.fork) {
+  while (monitor.violation === null && !playback.forensics?.fork) {
     const isHealed = playback.convergence !== null;
-    if (!isHealed && simulation.events >= end.eventsMax && !source.endStorm(queue.now)) break;
+    if (!isHealed && simulation.events >= end.eventsMax && !source.endFaultPhase(queue.now)) break;
     const at = playback.next;
     if (at === Infinity || (!isHealed && at > end.until)) break;
     const step = playback.runNext();
     if (step) steps.push(step);
     if ((isHealed || step?.type === 'heal') && playback.convergence === null) break;
   }
-  let { violation } = watch;
+  let { violation } = monitor;
   const judged = violation === null && simulation.isChecked;
-  const history = judged ? judgeAnswers(simulation) : 'open';
-  const reached = [...watch.reached];
+  const history = judged ? checkClientAnswers(simulation) : 'open';
+  const reached = [...monitor.reached];
   if (typeof history === 'object') {
-    if (harness.protocol.isUnordered) reached.push(notLinearizable);
+    if (harness.protocol.isUnordered) reached.push(notLinearizableTitle);
     else violation = history;
   }
-  const forensics = recordOf(playback.forensics);
+  const forensics = forensicRecordOf(playback.forensics);
   const faulty = simulation.machines.filter(({ self }) => simulation.isFaulty(self)).length;
   violation =
     (forensics &&
-      injusticeOf(forensics, faulty, harness.liarsTolerated(world.nodes, world.switches))) ??
+      accountabilityViolationOf(
+        forensics,
+        faulty,
+        harness.liarsTolerated(world.nodes, world.switches),
+      )) ??
     violation;
   return {
     violation,
     world,
     steps,
     events: simulation.events,
-    replicaSteps: watch.steps,
+    replicaSteps: monitor.steps,
     ticks: queue.now,
     faults: simulation.counts,
-    leaders: watch.leaders,
-    snapshotsTaken: watch.snapshotsTaken,
-    snapshotsInstalled: watch.snapshotsInstalled,
-    memberships: watch.memberships,
+    leaders: monitor.leaders,
+    snapshotsTaken: monitor.snapshotsTaken,
+    snapshotsInstalled: monitor.snapshotsInstalled,
+    memberships: monitor.memberships,
     reached,
-    commits: watch.applied.length + watch.decided.size + watch.taken,
+    commits: monitor.applied.length + monitor.decided.size + monitor.taken,
     requests: clients.history.length,
     longestWait: (playback.answers?.longest ?? 0) / simulation.timing.electionTicksMax,
-    staleReads: judged ? staleReads(clients.history) : 0,
+    staleReads: judged ? countStaleReads(clients.history) : 0,
     historyOpen: history === 'open',
     liars: faulty,
     lies: liars.lies,
@@ -290,7 +301,7 @@ function play(
 /**
  * Checks that no honest replica is convicted; and with at most 2f liars, that a fork convicts at least f + 1 (V2).
  */
-function injusticeOf(
+function accountabilityViolationOf(
   { framed, fork }: ForensicRecord,
   liars: number,
   liarsTolerated: number,

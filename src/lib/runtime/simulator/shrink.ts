@@ -8,9 +8,9 @@
 import type { Script, ScriptStep, ScriptWorld } from '#protocols/shared/checking/schedule.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { runScript, type RunOutcome, type RunOptions } from './run.ts';
-import { stepsFor } from './scripts/script-check.ts';
+import { stepsValidIn } from './scripts/script-check.ts';
 
-export interface Shrunk {
+export interface ShrinkResult {
   readonly script: Script;
   readonly outcome: RunOutcome;
   /** Number of tested scripts. */
@@ -26,7 +26,7 @@ export interface ShrinkOptions {
 const warmUpTicks = 800;
 
 /** Simpler worlds with one change each, the largest change first. */
-const plainer: readonly ((world: ScriptWorld) => ScriptWorld)[] = [
+const simplifications: readonly ((world: ScriptWorld) => ScriptWorld)[] = [
   (world) => ({ ...world, charactersMax: 0 }),
   (world) => ({ ...world, clientRepeatPerMille: 0 }),
   (world) => ({ ...world, snapshots: { every: 0, kept: 0 } }),
@@ -40,13 +40,17 @@ const plainer: readonly ((world: ScriptWorld) => ScriptWorld)[] = [
 ];
 
 /** @param script a script whose run violates an invariant */
-export function shrink(options: RunOptions, script: Script, limits: ShrinkOptions): Shrunk {
+export function shrinkScript(
+  options: RunOptions,
+  script: Script,
+  limits: ShrinkOptions,
+): ShrinkResult {
   const search = new Search(options, script, limits);
   search.dropEnd();
   let before = Infinity;
   while (search.steps < before) {
     before = search.steps;
-    for (const change of plainer) search.tryWorld(change);
+    for (const change of simplifications) search.tryWorld(change);
     search.dropKinds();
     search.dropBeginning();
     search.dropSteps();
@@ -73,7 +77,7 @@ class Search {
     this.#script = untilViolation(script, this.#outcome);
   }
 
-  result(): Shrunk {
+  result(): ShrinkResult {
     return { script: this.#script, outcome: this.#outcome, runs: this.#runs };
   }
 
@@ -131,7 +135,7 @@ class Search {
   tryWorld(change: (world: ScriptWorld) => ScriptWorld): void {
     const world = change(this.#script.world);
     if (JSON.stringify(world) === JSON.stringify(this.#script.world)) return;
-    this.#try({ ...this.#script, world, steps: stepsFor(world, this.#script.steps) });
+    this.#try({ ...this.#script, world, steps: stepsValidIn(world, this.#script.steps) });
   }
 
   /** The healing and all later steps stay: without them, the cluster need not converge. */

@@ -12,29 +12,29 @@ import type {
 import type { ScriptStep, ScriptWorld } from '#protocols/shared/checking/schedule.ts';
 import { Service } from '#protocols/shared/contract/service.ts';
 import { timingOf, type Timing } from '#protocols/shared/contract/timing.ts';
-import { OverBudget } from '#runtime/budget/limits.ts';
-import { falseSharesAmong } from '#runtime/host/crypto/aggregating.ts';
-import type { Outgoing } from '#runtime/host/environment.ts';
+import { OverBudgetError } from '#runtime/budget/limits.ts';
+import { falseSharesAmong } from '#runtime/host/crypto/aggregation.ts';
+import type { OutgoingMessages } from '#runtime/host/environment.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
 import { inKeyOrder } from '#runtime/host/storage.ts';
-import { Clients } from './clients.ts';
+import { SimulatedClients } from './clients.ts';
 import { SkewedClock } from './clock.ts';
-import { noFaultCounts } from './faults/counts.ts';
+import { emptyFaultCounts } from './faults/counts.ts';
 import { WireCheck } from './checks/wire-check.ts';
 import { SimulatedDisk } from './disk.ts';
-import { inject } from './faults/inject.ts';
-import { Liars, type Lied } from './faults/liars.ts';
+import { injectStep } from './faults/inject.ts';
+import { SimulatedLiars, type LieListener } from './faults/liars.ts';
 import { SimulatedMachine, replicaNumbered } from './machine.ts';
-import { WorkMeter, type Spend } from './scripts/meter.ts';
-import { Network } from './network.ts';
-import type { Transit } from './packets.ts';
-import { continued, RealSignatures } from './scripts/past.ts';
-import { EventQueue } from './queue.ts';
-import { Random, steadyRandom } from './random.ts';
+import { WorkMeter, type WorkBudgetCheck } from './scripts/work-meter.ts';
+import { SimulatedNetwork } from './network.ts';
+import type { PacketInTransit } from './packets.ts';
+import { withRecordedPast, RecordedSignatures } from './scripts/continuation.ts';
+import { EventQueue } from './event-queue.ts';
+import { SeededRandom, timeSeededRandom } from './random.ts';
 import { SymbolicKeys } from './signatures/symbolic.ts';
-import { Texts } from './scripts/texts.ts';
-import { Watch } from './checks/watch.ts';
-import { SteadyWriter } from './writer.ts';
+import { LongValueGenerator } from './scripts/long-values.ts';
+import { InvariantMonitor } from './checks/invariant-monitor.ts';
+import { SteadyWriter } from './steady-writer.ts';
 
 export interface SimulationOptions {
   readonly harness: AnyHarness;
@@ -45,34 +45,34 @@ export interface SimulationOptions {
   readonly checkers?: 'on' | 'off';
   readonly trace?: (event: TraceEvent<unknown, unknown>) => void;
   /** Gets every statement that a replica signed or accepted. */
-  readonly hears?: (
+  readonly onStatement?: (
     self: ReplicaId,
     statement: Signed,
-    standing: SignatureStatus | 'falseShare',
+    status: SignatureStatus | 'falseShare',
   ) => void;
-  readonly lied?: Lied;
+  readonly lied?: LieListener;
   /** Gets every packet that reaches its receiver. */
-  readonly arrived?: (transit: Transit) => void;
-  /** If it is given, a {@link WorkMeter} watches the run, and each step and event may throw `OverBudget`. */
-  readonly spend?: Spend;
+  readonly arrived?: (transit: PacketInTransit) => void;
+  /** If it is given, a {@link WorkMeter} watches the run, and each step and event may throw `OverBudgetError`. */
+  readonly spend?: WorkBudgetCheck;
 }
 
 /** In ms since 1970. It is later than the stamps of any real room that a world continues. */
 const firstTimeOfDay = 2 ** 44;
 
 const genesis = '5ca1ab1e'.repeat(8);
-export const cluster = genesis.slice(0, 16);
+export const simulatedClusterId = genesis.slice(0, 16);
 
 export class Simulation {
   readonly queue = new EventQueue();
-  readonly counts = noFaultCounts();
-  readonly watch: Watch;
+  readonly counts = emptyFaultCounts();
+  readonly monitor: InvariantMonitor;
   readonly machines: readonly SimulatedMachine[];
-  readonly network: Network;
-  readonly clients: Clients;
+  readonly network: SimulatedNetwork;
+  readonly clients: SimulatedClients;
   readonly writer: SteadyWriter;
-  readonly liars: Liars;
-  readonly texts: Texts;
+  readonly liars: SimulatedLiars;
+  readonly texts: LongValueGenerator;
   readonly timing: Timing;
   /** Number of events so far: delivered packets, alarms, finished writes, injected steps. */
   events = 0;
@@ -96,7 +96,7 @@ export class Simulation {
     this.#meter = options.spend ? new WorkMeter(queue, options.spend) : null;
     this.#wire = new WireCheck(protocol, (text) => {
       // More than f liars can drive an honest replica's numbers beyond the limits of a message.
-      if (this.isChecked) this.watch.found([{ id: 'wire', text }]);
+      if (this.isChecked) this.monitor.found([{ id: 'wire', text }]);
     });
     const replicas = Array.from(
       { length: nodes },
@@ -109,15 +109,15 @@ export class Simulation {
       cluster: genesis,
       epoch: 1,
     };
-    const real = past && new RealSignatures(past.lives);
+    const real = past && new RecordedSignatures(past.lives);
     this.#keys = protocol.signed ? new SymbolicKeys(seed, this.#domain, replicas, real) : null;
     const diskOf = (id: ReplicaId) => this.#machineOf(id).claimedRecords;
     const checker = this.isChecked ? harness.createChecker(diskOf) : null;
-    this.watch = new Watch(checker, harness);
-    this.liars = new Liars(harness, options.lied, this.#meter);
-    this.texts = new Texts(world);
+    this.monitor = new InvariantMonitor(checker, harness);
+    this.liars = new SimulatedLiars(harness, options.lied, this.#meter);
+    this.texts = new LongValueGenerator(world);
     this.writer = new SteadyWriter(this);
-    this.network = new Network(network, {
+    this.network = new SimulatedNetwork(network, {
       queue,
       counts,
       seed,
@@ -128,10 +128,10 @@ export class Simulation {
       deliver: (transit) => this.#deliver(transit),
     });
     this.machines = replicas.map((_, i) => {
-      const random = new Random(seed, `disk/${i}`);
+      const random = new SeededRandom(seed, `disk/${i}`);
       return this.#createMachine(i, new SimulatedDisk(world.disk, { queue, counts, random }));
     });
-    this.clients = new Clients({
+    this.clients = new SimulatedClients({
       seed,
       count,
       replicas,
@@ -174,7 +174,7 @@ export class Simulation {
 
   /** Starts every machine. */
   start(): Violation | null {
-    const violation = this.#watched(() => this.machines.forEach((machine) => machine.start()));
+    const violation = this.#guarded(() => this.machines.forEach((machine) => machine.start()));
     if (this.#meter) this.#meter.isOn = true;
     return violation;
   }
@@ -183,8 +183,8 @@ export class Simulation {
   inject(step: ScriptStep): Violation | null {
     this.queue.now = Math.max(this.queue.now, step.at);
     this.events++;
-    return this.#watched(() => {
-      inject(this, step);
+    return this.#guarded(() => {
+      injectStep(this, step);
       // A listener may add another, which must not get this step.
       for (const listener of Array.from(this.#stepListeners)) listener(step);
     });
@@ -198,7 +198,7 @@ export class Simulation {
 
   /** Runs the next event; returns the first violation so far. */
   runNext(): Violation | null {
-    return this.#watched(() => {
+    return this.#guarded(() => {
       if (this.queue.runNext()) this.events++;
     });
   }
@@ -222,17 +222,17 @@ export class Simulation {
     return leader;
   }
 
-  #watched(run: () => void): Violation | null {
+  #guarded(run: () => void): Violation | null {
     try {
       this.#meter?.count();
       run();
     } catch (error) {
-      if (error instanceof OverBudget) throw error;
+      if (error instanceof OverBudgetError) throw error;
       // No input may make a replica throw.
       const text = error instanceof Error ? error.message : String(error);
-      this.watch.found([{ id: 'K12', text }]);
+      this.monitor.found([{ id: 'K12', text }]);
     }
-    return this.watch.violation;
+    return this.monitor.violation;
   }
 
   /** The id of machine `i`: the same string object each time, because a new one would be hashed again. */
@@ -248,36 +248,36 @@ export class Simulation {
   }
 
   #createMachine(i: number, disk: SimulatedDisk): SimulatedMachine {
-    const { harness, world, bug = null, trace = null, hears } = this.options;
+    const { harness, world, bug = null, trace = null, onStatement } = this.options;
     const { seed, past, snapshots, switches } = world;
     const { timing } = this;
-    const life = past?.lives[i];
+    const recorded = past?.lives[i];
     const self = this.idOf(i);
     const voters = this.#replicas.slice(0, world.nodes - world.newcomers);
     const create: AnyHarness['create'] = (...parameters) => {
       const core = (bug ?? harness).create(...parameters);
       return this.#meter?.overCore(core) ?? core;
     };
-    const clock = new SkewedClock(new Random(seed, `clock/${i}`).between(0, 1_000_000));
+    const clock = new SkewedClock(new SeededRandom(seed, `clock/${i}`).between(0, 1_000_000));
     return new SimulatedMachine({
       self,
       roster: this.#replicas,
-      cluster,
+      cluster: simulatedClusterId,
       onAway: () => this.clients.onMachineAway(i),
       onBack: () => this.clients.onMachineBack(i),
       onLoss: (writes) => {
         this.counts.lies += writes;
-        this.watch.distrust(self);
+        this.monitor.distrust(self);
       },
-      lives: (life?.incarnation ?? 1) - 1,
+      starts: (recorded?.incarnation ?? 1) - 1,
       timing,
       queue: this.queue,
       clock,
       disk,
       random: world.hasSteadyTimers
-        ? steadyRandom(seed, `timers/${i}`, () => this.queue.now)
-        : new Random(seed, `timers/${i}`),
-      flips: new Random(seed, `flips/${i}`),
+        ? timeSeededRandom(seed, `timers/${i}`, () => this.queue.now)
+        : new SeededRandom(seed, `timers/${i}`),
+      flips: new SeededRandom(seed, `flips/${i}`),
       create: (service) => {
         const setting = { self, voters, timing, switches };
         if (past?.base) service.restore(past.base);
@@ -285,12 +285,12 @@ export class Simulation {
         const another = () => create({ ...setting, service: new Service() }, snapshots);
         const durable = () => inKeyOrder(disk.records);
         const tools = { self, voters, timing, another, durable };
-        const replica = this.watch.over(self, this.liars.over(honest, tools));
-        if (!life) return replica;
-        return continued(replica, life, {
+        const replica = this.monitor.over(self, this.liars.over(honest, tools));
+        if (!recorded) return replica;
+        return withRecordedPast(replica, recorded, {
           disk,
           turn: (behaviour) => this.liars.turn(self, behaviour),
-          hears: (statement) => hears?.(self, statement, 'verified'),
+          onStatement: (statement) => onStatement?.(self, statement, 'verified'),
         });
       },
       summarize: (state) => harness.protocol.summarize(state),
@@ -299,13 +299,13 @@ export class Simulation {
       keys: this.#keys && { signer: this.#keys.signerOf(self), verifier: this.#keys },
       refused: () => this.counts.refused++,
       relevanceOf: (state, message) => harness.protocol.relevanceOf?.(state, message) ?? 'needed',
-      hears: hears ? (statement, standing) => hears(self, statement, standing) : null,
+      onStatement: onStatement ? (statement, status) => onStatement(self, statement, status) : null,
     });
   }
 
-  #send(from: number, outgoing: Outgoing<unknown>): void {
+  #send(from: number, outgoing: OutgoingMessages<unknown>): void {
     const self = this.idOf(from);
-    this.watch.released(self, outgoing);
+    this.monitor.released(self, outgoing);
     const { nodes } = this.options.world;
     const lies = this.liars.has(self);
     const wire = this.#wire;
@@ -329,7 +329,7 @@ export class Simulation {
     }
   }
 
-  #deliver(transit: Transit): boolean {
+  #deliver(transit: PacketInTransit): boolean {
     const { from, to, packet } = transit;
     this.options.arrived?.(transit);
     const machine = this.machines[to];
@@ -345,7 +345,7 @@ export class Simulation {
       }
       case 'replies': {
         const seat = to - this.options.world.nodes;
-        return this.clients.hear(seat, this.idOf(from), packet.to, packet.replies);
+        return this.clients.onReplies(seat, this.idOf(from), packet.to, packet.replies);
       }
     }
   }

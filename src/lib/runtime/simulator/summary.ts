@@ -1,10 +1,10 @@
 /** The combined results of many runs. */
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import type { Script } from '#protocols/shared/checking/schedule.ts';
-import { addFaults, noFaultCounts, type FaultCounts } from './faults/counts.ts';
+import { addFaultCounts, emptyFaultCounts, type FaultCounts } from './faults/counts.ts';
 import type { RunOutcome } from './run.ts';
 
-export interface Failure {
+export interface SeedFailure {
   readonly nodes: number;
   readonly seed: number;
   readonly violation: Violation;
@@ -46,10 +46,10 @@ export interface RunSummary {
   readonly forks: Record<'liars' | 'cannot tell', number>;
   /** The forks across two views. */
   forksAcross: number;
-  readonly failures: Failure[];
+  readonly failures: SeedFailure[];
 }
 
-export function emptySummary(nodes: number): RunSummary {
+export function emptyRunSummary(nodes: number): RunSummary {
   return {
     nodes,
     runs: 0,
@@ -66,7 +66,7 @@ export function emptySummary(nodes: number): RunSummary {
     staleReads: 0,
     historiesOpen: 0,
     reached: {},
-    faults: noFaultCounts(),
+    faults: emptyFaultCounts(),
     liars: 0,
     lies: {},
     evidence: {},
@@ -79,7 +79,7 @@ export function emptySummary(nodes: number): RunSummary {
 }
 
 /** Adds one run. */
-export function add(summary: RunSummary, outcome: RunOutcome): void {
+export function addRunOutcome(summary: RunSummary, outcome: RunOutcome): void {
   summary.runs++;
   summary.events += outcome.events;
   summary.replicaSteps += outcome.replicaSteps;
@@ -94,7 +94,7 @@ export function add(summary: RunSummary, outcome: RunOutcome): void {
   summary.longestWait = Math.max(summary.longestWait, outcome.longestWait);
   if (outcome.historyOpen) summary.historiesOpen++;
   for (const title of outcome.reached) addCounts(summary.reached, { [title]: 1 });
-  addFaults(summary.faults, outcome.faults);
+  addFaultCounts(summary.faults, outcome.faults);
   addCounts(summary.lies, outcome.lies);
   const { forensics } = outcome;
   if (outcome.liars > 0) summary.liars++;
@@ -108,10 +108,10 @@ export function add(summary: RunSummary, outcome: RunOutcome): void {
 }
 
 /** Adds another summary for the same cluster size. */
-export function addSummary(sum: RunSummary, more: RunSummary): void {
+export function mergeRunSummary(sum: RunSummary, more: RunSummary): void {
   for (const name of counted) sum[name] += more[name];
   sum.longestWait = Math.max(sum.longestWait, more.longestWait);
-  addFaults(sum.faults, more.faults);
+  addFaultCounts(sum.faults, more.faults);
   addCounts(sum.reached, more.reached);
   addCounts(sum.lies, more.lies);
   addCounts(sum.evidence, more.evidence);

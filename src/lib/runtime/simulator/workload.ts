@@ -2,7 +2,7 @@
 import type { Command } from '#protocols/shared/contract/commands.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
-import type { Random } from './random.ts';
+import type { SeededRandom } from './random.ts';
 
 const keyCount = 4;
 /** One of this many reads outside the log is local, and may be stale. */
@@ -11,14 +11,14 @@ const localEvery = 4;
 const inputsApart = 5;
 
 export class Workload {
-  readonly random: Random;
+  readonly random: SeededRandom;
   readonly #clients: number;
   /** The value drawn last for each key: a likely guess for a compare-and-swap. */
   readonly #latest = new Map<string, string>();
   #values = 0;
   #queries = 0;
 
-  constructor(random: Random, clients: number) {
+  constructor(random: SeededRandom, clients: number) {
     this.random = random;
     this.#clients = clients;
   }

@@ -29,7 +29,7 @@ export const delay = (clock: Clock, ms: number): Promise<void> =>
   new Promise((resolve) => clock.setTimeout(resolve, ms));
 
 /** Calls `fn` every `ms`. Returns a function that stops this. */
-export function repeat(clock: Clock, ms: number, fn: () => void): () => void {
+export function repeatOnClock(clock: Clock, ms: number, fn: () => void): () => void {
   const run = (): void => {
     timer = clock.setTimeout(run, ms);
     fn();
@@ -67,7 +67,7 @@ export class PlainClock implements Clock {
   }
 }
 
-interface Waiting {
+interface PendingTimer {
   readonly fn: () => void;
   readonly dueAt: number;
   /** With its slack. */
@@ -82,7 +82,7 @@ interface Waiting {
 export class WorkerClock implements Clock {
   #worker: WorkerHandle | null;
   readonly #plain: Clock;
-  #waiting = new Map<TimerHandle, Waiting>();
+  #waiting = new Map<TimerHandle, PendingTimer>();
   #last = 0;
   /** When the worker will post its next message; `Infinity` for none. */
   #wakesAt = Infinity;
@@ -155,7 +155,7 @@ export class WorkerClock implements Clock {
 }
 
 /** The program of a {@link WorkerClock}'s worker. Its result takes a time in ms, and calls `post` after the last such time. */
-export function clockProgram(clock: Clock, post: () => void): (ms: number) => void {
+export function createClockWorkerHandler(clock: Clock, post: () => void): (ms: number) => void {
   let timer: TimerHandle | null = null;
   return (ms) => {
     if (timer !== null) clock.clear(timer);

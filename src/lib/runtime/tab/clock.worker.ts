@@ -1,5 +1,5 @@
 /** The worker of `WorkerClock`. */
-import { clockProgram, PlainClock } from './clock.ts';
+import { createClockWorkerHandler, PlainClock } from './clock.ts';
 
-const wait = clockProgram(new PlainClock(), () => self.postMessage(null));
+const wait = createClockWorkerHandler(new PlainClock(), () => self.postMessage(null));
 self.onmessage = ({ data }: MessageEvent<number>) => wait(data);

@@ -31,9 +31,9 @@ export interface TabState {
   readonly network: 'online' | 'offline';
 }
 
-export type TabOrder =
+export type TabEffect =
   /** Broadcasts the new state of this tab at once. */
-  | 'tell'
+  | 'broadcast'
   /** Closes all links with a goodbye, because the page may never run again. */
   | 'goodbye'
   /** Takes the seat again as after a reload: next incarnation, same key, same disk. */
@@ -45,9 +45,9 @@ export type TabOrder =
   /** Requests the screen lock again, because the browser released it. */
   | 'hold the screen';
 
-export interface TabStep {
+export interface TabTransition {
   readonly state: TabState;
-  readonly orders: readonly TabOrder[];
+  readonly effects: readonly TabEffect[];
 }
 
 /**
@@ -55,41 +55,47 @@ export interface TabStep {
  * overloaded machine every page stops now and then. If each page then replaced its links to other stopped pages, it
  * would have no time for anything else.
  */
-export const linksOutliveMs = 10_000;
+export const linksSurviveSleepMs = 10_000;
 
-const goesOn = (state: TabState, ...orders: TabOrder[]): TabStep => ({ state, orders });
+const transition = (state: TabState, ...effects: TabEffect[]): TabTransition => ({
+  state,
+  effects,
+});
 
 /** Accepts every event in every state; an impossible event changes nothing. */
-export function stepTab(state: TabState, event: TabEvent): TabStep {
+export function stepTabLifecycle(state: TabState, event: TabEvent): TabTransition {
   const { presence, network } = state;
   // A page that was left ignores all events until it is restored.
   if (presence === 'away') {
-    if (event.type !== 'pageshow' || !event.kept) return goesOn(state);
-    return goesOn({ presence: 'visible', network }, 'enter again', 'hold the screen');
+    if (event.type !== 'pageshow' || !event.kept) return transition(state);
+    return transition({ presence: 'visible', network }, 'enter again', 'hold the screen');
   }
   switch (event.type) {
     case 'visible':
-      return goesOn({ presence: 'visible', network }, 'hold the screen', 'tell');
+      return transition({ presence: 'visible', network }, 'hold the screen', 'broadcast');
     case 'hidden':
-      return goesOn({ presence: presence === 'frozen' ? 'frozen' : 'hidden', network }, 'tell');
+      return transition(
+        { presence: presence === 'frozen' ? 'frozen' : 'hidden', network },
+        'broadcast',
+      );
     case 'freeze':
-      return goesOn({ presence: 'frozen', network }, 'tell');
+      return transition({ presence: 'frozen', network }, 'broadcast');
     case 'resume':
-      if (presence !== 'frozen') return goesOn(state);
-      return goesOn({ presence: 'hidden', network }, 'probe links', 'tell');
+      if (presence !== 'frozen') return transition(state);
+      return transition({ presence: 'hidden', network }, 'probe links', 'broadcast');
     case 'slept':
-      return event.ms < linksOutliveMs
-        ? goesOn(state, 'tell')
-        : goesOn(state, 'probe links', 'tell');
+      return event.ms < linksSurviveSleepMs
+        ? transition(state, 'broadcast')
+        : transition(state, 'probe links', 'broadcast');
     case 'pagehide':
-      return goesOn({ presence: 'away', network }, 'goodbye');
+      return transition({ presence: 'away', network }, 'goodbye');
     case 'offline':
-      return goesOn({ presence, network: 'offline' });
+      return transition({ presence, network: 'offline' });
     case 'online':
-      return goesOn({ presence, network: 'online' }, 'restart links');
+      return transition({ presence, network: 'online' }, 'restart links');
     case 'network':
-      return goesOn(state, 'restart links');
+      return transition(state, 'restart links');
     case 'pageshow':
-      return goesOn(state);
+      return transition(state);
   }
 }

@@ -17,7 +17,7 @@ import {
 import type { Command } from '#protocols/shared/contract/commands.ts';
 import { foreignText } from '#protocols/shared/contract/foreign-text.ts';
 import type { DeviceSettings } from '#runtime/controls/actions.ts';
-import type { Unstored } from '#runtime/host/disk-cache.ts';
+import type { UnstoredWrites } from '#runtime/host/disk-cache.ts';
 import type { AddressedReply } from '#runtime/host/environment.ts';
 import type { ClientId, MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ExecutedSlot } from '#protocols/shared/contract/protocol.ts';
@@ -28,18 +28,18 @@ import { batchSummarySchema, type Frozen } from '#protocols/shared/contract/summ
 import type { FileFailure } from '#protocols/shared/contract/sandbox.ts';
 import type { ComparedStep } from '#runtime/lie/comparison.ts';
 import type { WatchUpdate } from '#protocols/shared/programs/watch.ts';
-import { descriptionSchema } from './message-words.ts';
-import type { Receipt } from './window.ts';
-import type { Section } from '#runtime/mesh/transport.ts';
+import { messageDescriptionSchema } from './message-description.ts';
+import type { ReadReceipt } from './flow-control.ts';
+import type { FrameSection } from '#runtime/mesh/transport.ts';
 import type { HistoryPage } from './client/client-history.ts';
-import type { Deal } from '#runtime/host/crypto/threshold-bls.ts';
+import type { ThresholdKeyDeal } from '#runtime/host/crypto/threshold-bls.ts';
 import type { LoadOptions } from './client/load.ts';
-import type { HandStep, WaitingInput } from './replica/waiting.ts';
+import type { ManualStep, WaitingInput } from './replica/waiting-input.ts';
 import type { RoomProtocolName } from '#protocols/registry.ts';
-import type { Stoppers } from './replica/stops.ts';
+import type { AllowedStopSenders } from './replica/stop-filter.ts';
 
 /** The epoch of a replica or a client. */
-export interface EpochSetting {
+export interface EpochConfig {
   /** First 16 hex digits of the genesis digest. */
   readonly cluster: string;
   /** The full digest: 64 hex digits. Signatures cover it, and the epoch. */
@@ -53,7 +53,7 @@ export interface EpochSetting {
   /** Their keys for signature shares, 192 hex digits each; empty in protocols without shares. */
   readonly shareKeys: readonly string[];
   /** Only in protocols with threshold keys. */
-  readonly deal?: Deal;
+  readonly deal?: ThresholdKeyDeal;
   readonly timing: Timing;
   /** The planted bug of its replicas, from the protocol's harness; `null`: none. */
   readonly bug: string | null;
@@ -67,13 +67,13 @@ interface DeviceChange {
   readonly device: DeviceSettings;
 }
 
-export type ToReplica =
+export type ToReplicaWorker =
   | {
       readonly type: 'boot';
       readonly self: ReplicaId;
       /** The 32-byte seed of its Ed25519 key. */
       readonly secretKey: Uint8Array;
-      readonly epoch: EpochSetting;
+      readonly epoch: EpochConfig;
       /** The state the epoch starts from; `null` for an empty one. */
       readonly base: ServiceSnapshot | null;
       /** Number of starts of this seat's replicas, including this one; durable before it is used. */
@@ -84,15 +84,15 @@ export type ToReplica =
       readonly device: DeviceSettings;
     }
   | DeviceChange
-  | { readonly type: 'section'; readonly from: MemberId; readonly section: Section }
+  | { readonly type: 'section'; readonly from: MemberId; readonly section: FrameSection }
   /** Who may end the epoch from now on. Before the first such message, nobody may. */
-  | { readonly type: 'stoppers'; readonly stoppers: Stoppers }
+  | { readonly type: 'stoppers'; readonly stoppers: AllowedStopSenders }
   /** The prefixes of the keys whose changes the page wants from now on. It may come before `boot`. */
   | { readonly type: 'watch'; readonly prefixes: readonly string[] }
   /** A direct connection to the client worker of the same tab. */
   | { readonly type: 'client'; readonly port: MessagePort }
   | { readonly type: 'pause' | 'wake' | 'freeze' | 'unfreeze' | 'stopRecording' }
-  | Exclude<HandStep, { readonly type: 'retry' }>
+  | Exclude<ManualStep, { readonly type: 'retry' }>
   /** An instruction from the replica's user. */
   | { readonly type: 'operate'; readonly operation: OperatorRequest }
   /** Sets its lies from now on. An empty list makes it honest; earlier lies are not taken back. */
@@ -105,9 +105,9 @@ export type ToReplica =
   | { readonly type: 'traceTaken' };
 
 /** Sections for members, in the mesh's format. */
-export interface Dispatch {
+export interface OutgoingSections {
   readonly to: readonly MemberId[];
-  readonly sections: readonly Section[];
+  readonly sections: readonly FrameSection[];
 }
 
 /** Signed statements that a replica has seen, so that others can check them. */
@@ -121,53 +121,53 @@ export interface Testimony {
 }
 
 /** A message as its sender's own screen shows it. */
-const toldMessageSchema = v.strictObject({
+const lieReportMessageSchema = v.strictObject({
   /** The receivers, or the sender of a received message. Clients appear as their members. */
   with: v.array(replicaIdSchema),
   name: foreignText('words', v.string()),
-  description: descriptionSchema,
+  description: messageDescriptionSchema,
   /** The commands in it; without a log, its value as a label. Absent if it has neither. */
   carries: v.exactOptional(batchSummarySchema),
 });
-export type ToldMessage = Frozen<v.InferOutput<typeof toldMessageSchema>>;
+export type LieReportMessage = Frozen<v.InferOutput<typeof lieReportMessageSchema>>;
 
 /** One lie, for the liar's own screen. The schema tells that screen where the foreign text is. */
-export const lieShownSchema = v.strictObject({
+export const lieReportSchema = v.strictObject({
   /** Its number on the menu. */
   what: foreignText('words', v.string()),
   /** Messages that an honest replica would have sent in this step, and that were not sent. */
-  instead: v.array(toldMessageSchema),
-  sent: v.array(toldMessageSchema),
+  instead: v.array(lieReportMessageSchema),
+  sent: v.array(lieReportMessageSchema),
   /** Received messages that the liar ignored or changed. */
-  heard: v.array(toldMessageSchema),
-  taken: v.array(toldMessageSchema),
+  heard: v.array(lieReportMessageSchema),
+  taken: v.array(lieReportMessageSchema),
 });
-export type LieShown = Frozen<v.InferOutput<typeof lieShownSchema>>;
+export type LieReport = Frozen<v.InferOutput<typeof lieReportSchema>>;
 
 /** What a lie that this tab's person has written has done. */
 export interface OwnLieReport {
   readonly source: string;
-  /** The newest steps in which it has changed a message, at most {@link liesShownMax}, oldest first. */
+  /** The newest steps in which it has changed a message, at most {@link lieReportsMax}, oldest first. */
   readonly sent: readonly ComparedStep[];
   /** Why it has ended by itself. */
   readonly failure: FileFailure | null;
 }
 
-export type FromReplica =
+export type FromReplicaWorker =
   /** `sent` has only steps since the last such message. */
   | ({ readonly type: 'ownLie' } & OwnLieReport)
   /** The statements that this replica holds prove that somebody lied. */
   | { readonly type: 'evidence'; readonly evidence: Evidence }
   | ({ readonly type: 'testimony' } & Testimony)
-  /** The newest lies since the last message, at most {@link liesShownMax}; `total`: all lies of this incarnation. */
-  | { readonly type: 'lies'; readonly lies: readonly LieShown[]; readonly total: number }
+  /** The newest lies since the last message, at most {@link lieReportsMax}; `total`: all lies of this incarnation. */
+  | { readonly type: 'lies'; readonly lies: readonly LieReport[]; readonly total: number }
   /** In a frozen room, at each change; `null` when the freeze has ended. */
   | { readonly type: 'waiting'; readonly waiting: WaitingInput | null }
   /**
    * What a lying disk keeps in memory, at each change. The first comes before any message that relies on a cached
    * write.
    */
-  | { readonly type: 'unstored'; readonly unstored: Unstored | null }
+  | { readonly type: 'unstored'; readonly unstored: UnstoredWrites | null }
   /** The disk was read and the core started. */
   | { readonly type: 'booted' }
   /** Answers each `behave`, once its lies are in force or have failed to load. */
@@ -183,10 +183,14 @@ export type FromReplica =
     }
   /** A worker that has a sandbox sends this several times a second. */
   | { readonly type: 'alive' }
-  /** What its file has printed since the last such message: at most the newest {@link printsKeptMax} lines. */
+  /** What its file has printed since the last such message: at most the newest {@link printedLinesMax} lines. */
   | { readonly type: 'prints'; readonly lines: readonly string[] }
   /** Messages for others, if any, and the lines of this incarnation's recording up to the steps that sent them. */
-  | { readonly type: 'send'; readonly dispatches: readonly Dispatch[]; readonly recorded: string }
+  | {
+      readonly type: 'send';
+      readonly dispatches: readonly OutgoingSections[];
+      readonly recorded: string;
+    }
   | { readonly type: 'trace'; readonly bytes: Uint8Array }
   /** The most recently written entries, newest first. The store has `total` entries. */
   | {
@@ -210,29 +214,29 @@ export type FromReplica =
   | ({ readonly type: 'watched' } & WatchUpdate)
   /** Slots executed since the last such message, oldest first. */
   | { readonly type: 'executed'; readonly slots: readonly ExecutedSlot[] }
-  | Receipt
-  | Refused;
+  | ReadReceipt
+  | MessageRefusal;
 
 /** A message of a member was dropped. `lie`: a lie of the menu or a race can cause this; `invalid`: nothing honest. */
-export interface Refused {
+export interface MessageRefusal {
   readonly type: 'refused';
   readonly from: MemberId;
   readonly as: 'invalid' | 'lie';
 }
 
 /** Lies shown at a time, because a flood of them would fill the liar's screen. */
-export const liesShownMax = 12;
+export const lieReportsMax = 12;
 
 /** Lines of a file's `console.log` that its own screen keeps. */
-export const printsKeptMax = 100;
+export const printedLinesMax = 100;
 
-export type ToClient =
+export type ToClientWorker =
   | {
       readonly type: 'boot';
       readonly self: ClientId;
       /** The key of the client's member. */
       readonly secretKey: Uint8Array;
-      readonly epoch: EpochSetting;
+      readonly epoch: EpochConfig;
       /** What its signatures cover; `null` if it does not sign. The page looks these up, so the worker loads no protocol. */
       readonly domain: SigningDomain | null;
       readonly backupsWatchRequests: boolean;
@@ -262,9 +266,9 @@ export type ToClient =
   /** Requests the recorded history, from operation `first` on. */
   | { readonly type: 'history'; readonly id: number; readonly first: number };
 
-export type FromClient =
+export type FromClientWorker =
   | { readonly type: 'history'; readonly id: number; readonly page: HistoryPage }
-  | { readonly type: 'send'; readonly dispatches: readonly Dispatch[] }
+  | { readonly type: 'send'; readonly dispatches: readonly OutgoingSections[] }
   | {
       readonly type: 'settled';
       readonly id: number;
@@ -278,8 +282,8 @@ export type FromClient =
       readonly latencyMs: number;
     }
   | { readonly type: 'loaded'; readonly report: LoadReport }
-  | Receipt
-  | Refused;
+  | ReadReceipt
+  | MessageRefusal;
 
 /** The measurements of a load. Latencies in ms, in the client worker from the command to its result. */
 export interface LoadReport {
@@ -290,14 +294,14 @@ export interface LoadReport {
 }
 
 /** Messages between the two workers of one tab: typed values, because both ends are this program. */
-export type LineToReplica = readonly ClientMessage[];
-export type LineToClient = readonly AddressedReply[];
+export type ClientToReplicaMessage = readonly ClientMessage[];
+export type ReplicaToClientMessage = readonly AddressedReply[];
 
 /** A part of a value: its length in characters, and who wrote it; `null` if that is unknown. */
 export type ValuePart = readonly [characters: number, writer: MemberId | null];
 
 /** The buffers that move to the page with `message`, and are empty in the worker afterwards. */
-export function transferable(message: FromReplica): Transferable[] {
+export function transferablesOf(message: FromReplicaWorker): Transferable[] {
   if (message.type === 'trace') return [message.bytes.buffer as ArrayBuffer];
   if (message.type !== 'send') return [];
   const buffers = message.dispatches.flatMap(({ sections }) =>

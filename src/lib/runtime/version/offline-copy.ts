@@ -9,7 +9,7 @@ const hallPauseMs = { min: 15_000, spread: 30_000 };
 let timer: ReturnType<typeof setTimeout> | undefined;
 
 /** Makes the copy of this version soon, if the browser lacks it. Without https or without storage, nothing happens. */
-export function keepOfflineCopy(): void {
+export function scheduleOfflineCopy(): void {
   if (import.meta.env.DEV) return;
   const isInHall = location.hash.startsWith('#/r/');
   const pause = isInHall ? hallPauseMs.min + Math.random() * hallPauseMs.spread : pauseMs;

@@ -7,7 +7,7 @@ declare const __VERSION__: string | undefined;
 export const buildVersion = typeof __VERSION__ === 'string' ? __VERSION__ : '';
 
 /** The version in package.json, such as `0.2.0`. CHANGELOG.md says what it contains. */
-export const version = buildVersion.replace(/\+.*/, '');
+export const releaseVersion = buildVersion.replace(/\+.*/, '');
 
 /**
  * What a reload would bring: the version of this tab, another one, or nothing. Versions have no order, so that a

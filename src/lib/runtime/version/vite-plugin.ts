@@ -10,7 +10,7 @@ const onDemand =
   /\/src\/(routes\/code|lib\/(runtime\/sandbox|features\/own-code))\/|\/watched-sandbox\.ts$/;
 
 /** SvelteKit wraps each page in a module of its own, so there the chunk's other modules say which page it is. */
-function beginsPart({ facadeModuleId, moduleIds }: Rolldown.OutputChunk): boolean {
+function isOnDemandEntry({ facadeModuleId, moduleIds }: Rolldown.OutputChunk): boolean {
   const isPage = facadeModuleId?.includes('/.svelte-kit/generated/') ?? false;
   return (isPage ? moduleIds : [facadeModuleId ?? '']).some((id) => onDemand.test(id));
 }
@@ -18,10 +18,10 @@ function beginsPart({ facadeModuleId, moduleIds }: Rolldown.OutputChunk): boolea
 /** The bundler frees its own objects at the end of each worker's build. */
 const outlineOf = (chunk: Rolldown.OutputChunk) => ({
   isEntry: chunk.isEntry,
-  beginsPart: beginsPart(chunk),
+  isOnDemandEntry: isOnDemandEntry(chunk),
   code: chunk.code,
-  atOnce: [...chunk.imports, ...(chunk.viteMetadata?.importedCss ?? [])],
-  later: [...chunk.dynamicImports],
+  staticImports: [...chunk.imports, ...(chunk.viteMetadata?.importedCss ?? [])],
+  lazyImports: [...chunk.dynamicImports],
 });
 type Chunk = ReturnType<typeof outlineOf>;
 
@@ -38,9 +38,9 @@ export function onDemandPlugins(): { page: Plugin; worker: Plugin } {
 
   /** The files that `chunk` may load, except for the on-demand entries. `assets` are found by their names. */
   function neededBy(chunk: Chunk, assets: readonly string[]): string[] {
-    const lazy = chunk.later.filter((path) => !chunks.get(path)?.beginsPart);
+    const lazy = chunk.lazyImports.filter((path) => !chunks.get(path)?.isOnDemandEntry);
     const named = assets.filter((path) => chunk.code.includes(posix.basename(path)));
-    return [...chunk.atOnce, ...lazy, ...named];
+    return [...chunk.staticImports, ...lazy, ...named];
   }
 
   const page: Plugin = {
@@ -58,7 +58,7 @@ export function onDemandPlugins(): { page: Plugin; worker: Plugin } {
             path.endsWith('.wasm') || (path.includes('/workers/') && chunks.get(path)?.isEntry),
         );
         const entries = Object.values(bundle).filter(
-          (file) => file.type === 'chunk' && file.isEntry && !beginsPart(file),
+          (file) => file.type === 'chunk' && file.isEntry && !isOnDemandEntry(file),
         );
         const needed = new Set(entries.map(({ fileName }) => fileName));
         for (const path of needed) {

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { page } from '$app/state';
-  import LinkPage from '#features/workshop/ui/agenda/homework/LinkPage.svelte';
+  import AgendaLinkPage from '#features/workshop/ui/agenda/homework/AgendaLinkPage.svelte';
 </script>
 
-<LinkPage code={page.params.code ?? ''} />
+<AgendaLinkPage code={page.params.code ?? ''} />

@@ -6,4 +6,4 @@
   const inPlace = { replaceState: true, keepFocus: true, noScroll: true };
 </script>
 
-<CodePage letters={page.params.link ?? ''} onLeaveLink={() => goto('#/code', inPlace)} />
+<CodePage payload={page.params.link ?? ''} onLeaveLink={() => goto('#/code', inPlace)} />

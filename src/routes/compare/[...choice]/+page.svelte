@@ -4,10 +4,10 @@
   import SideBySide from '#features/reference/exhibits/comparison/SideBySide.svelte';
   import {
     comparisonAddress,
-    comparisonAt,
+    parseComparisonPath,
   } from '#features/reference/exhibits/comparison/side-by-side.ts';
 
-  const comparison = $derived(comparisonAt(page.params.choice ?? ''));
+  const comparison = $derived(parseComparisonPath(page.params.choice ?? ''));
   const inPlace = { replaceState: true, keepFocus: true, noScroll: true };
 </script>
 

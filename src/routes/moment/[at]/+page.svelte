@@ -1,5 +1,5 @@
 <script lang="ts">
-  import MomentPage from '#ui/screens/saved-run/MomentPage.svelte';
+  import WorkshopMomentPage from '#ui/screens/saved-run/WorkshopMomentPage.svelte';
 </script>
 
-<MomentPage />
+<WorkshopMomentPage />

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import JoinPage from '#app/shell/JoinPage.svelte';
+  import JoinPage from '#app/pages/JoinPage.svelte';
 </script>
 
 <JoinPage />

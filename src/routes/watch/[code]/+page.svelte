@@ -1,5 +1,5 @@
 <script lang="ts">
-  import WatchPage from '#app/shell/WatchPage.svelte';
+  import WatchPage from '#app/pages/WatchPage.svelte';
 </script>
 
 <WatchPage />

@@ -1,15 +1,15 @@
 /** The judge against students' files. `npm run lab -- bench judge` plays all runs for every file. */
 import { describe, expect, test } from 'vitest';
-import { judgeFiles, filmFile } from '#features/own-code/judge/judge.ts';
-import type { StageNumber } from '#features/own-code/judge/run.ts';
-import { preparedPlots } from '#features/own-code/judge/search/plots.ts';
-import { stageRuns } from '#features/own-code/judge/stages.ts';
-import { verdictSentence, type JudgeProgress } from '#features/own-code/judge/verdict.ts';
+import { judgeFiles, traceFile } from '#features/own-code/judge/judge.ts';
+import type { StageNumber } from '#features/own-code/judge/run-schema.ts';
+import { preparedSchedules } from '#features/own-code/judge/search/stage-schedules.ts';
+import { runsPerStage } from '#features/own-code/judge/runs-per-stage.ts';
+import { describeJudgeVerdict, type JudgeProgress } from '#features/own-code/judge/verdict.ts';
 import { sampleSource } from '#protocols/own/sample.ts';
-import { sandbox } from '../../../runtime/sandbox/files.ts';
+import { sandbox } from '../../../runtime/sandbox/sandbox-fixtures.ts';
 import { present } from '../../../setup/present.ts';
-import { isFullSize, size } from '../../../setup/size.ts';
-import { partialFiles, rightFiles, wrongFiles } from './files/index.ts';
+import { isFullSize, bySuiteSize } from '../../../setup/size.ts';
+import { partialRaftFiles, correctRaftFiles, buggyRaftFiles } from './files/index.ts';
 
 const runsBy = (count: (stage: StageNumber) => number) => ({
   1: count(1),
@@ -18,27 +18,27 @@ const runsBy = (count: (stage: StageNumber) => number) => ({
   4: count(4),
   5: count(5),
 });
-const prepared = (stage: StageNumber): number => preparedPlots[stage].length;
-const wrongFile = (wanted: string) => present(wrongFiles.find(({ name }) => name === wanted));
+const prepared = (stage: StageNumber): number => preparedSchedules[stage].length;
+const wrongFile = (wanted: string) => present(buggyRaftFiles.find(({ name }) => name === wanted));
 
 describe('a wrong file fails the stage that teaches its mistake', () => {
   const quick = ['voter-counted-twice', 'commits-at-once', 'start-clears-vote'];
-  test.each(size({ quick: quick.map(wrongFile), full: wrongFiles }))('$name', (file) => {
+  test.each(bySuiteSize({ quick: quick.map(wrongFile), full: buggyRaftFiles }))('$name', (file) => {
     // To save time, each other stage plays one run. The benchmark plays them all.
-    const runsOf = runsBy((stage) => (stage === file.stage ? stageRuns[stage] : 1));
+    const runsOf = runsBy((stage) => (stage === file.stage ? runsPerStage[stage] : 1));
     const failure = present(judgeFiles(sandbox, [file.source], { runsOf }).failure);
     expect(failure.stage).toBe(file.stage);
-    expect(failure.film.steps.length).toBeLessThanOrEqual(file.isAboutVotes ? 12 : 40);
+    expect(failure.trace.steps.length).toBeLessThanOrEqual(file.isAboutVotes ? 12 : 40);
   });
 });
 
 describe('right files pass', () => {
-  const runsOf = runsBy((stage) => size({ quick: 1, full: prepared(stage) + 2 }));
-  const files = [{ name: 'the sample', source: sampleSource }, ...rightFiles];
+  const runsOf = runsBy((stage) => bySuiteSize({ quick: 1, full: prepared(stage) + 2 }));
+  const files = [{ name: 'the sample', source: sampleSource }, ...correctRaftFiles];
 
-  test.each(size({ quick: files.slice(0, 1), full: files }))('$name', ({ source }) => {
+  test.each(bySuiteSize({ quick: files.slice(0, 1), full: files }))('$name', ({ source }) => {
     const verdict = judgeFiles(sandbox, [source], { runsOf });
-    expect(verdictSentence(verdict)).toMatch(/^Nothing found in \d+ runs\.$/);
+    expect(describeJudgeVerdict(verdict)).toMatch(/^Nothing found in \d+ runs\.$/);
     expect(verdict.stages).toHaveLength(5);
   });
 
@@ -48,12 +48,12 @@ describe('right files pass', () => {
       files.map(({ source }) => source),
       { runsOf },
     );
-    expect(verdictSentence(verdict)).toMatch(/^Nothing found/);
+    expect(describeJudgeVerdict(verdict)).toMatch(/^Nothing found/);
     expect(verdict.stages).toHaveLength(5);
   });
 
   if (isFullSize) {
-    test.each(partialFiles)(
+    test.each(partialRaftFiles)(
       '$name passes stage $passes, and fails the next',
       ({ source, passes }) => {
         expect(present(judgeFiles(sandbox, [source], { runsOf }).failure).stage).toBe(passes + 1);
@@ -64,34 +64,34 @@ describe('right files pass', () => {
 
 test('every stage plays all its prepared runs, and random ones after them', () => {
   for (const stage of [1, 2, 3, 4, 5] as const)
-    expect(stageRuns[stage]).toBeGreaterThan(prepared(stage));
+    expect(runsPerStage[stage]).toBeGreaterThan(prepared(stage));
 });
 
 test('one wrong file among right ones is named', () => {
   const sources = [sampleSource, sampleSource, wrongFile('vote-not-noted').source];
-  const { rule, replica, film } = present(
-    judgeFiles(sandbox, sources, { runsOf: { ...stageRuns, 1: 0 } }).failure,
+  const { rule, replica, trace } = present(
+    judgeFiles(sandbox, sources, { runsOf: { ...runsPerStage, 1: 0 } }).failure,
   );
   expect(rule).toBe('one-vote');
-  expect((film.run.seed + present(replica)) % sources.length).toBe(2);
+  expect((trace.run.seed + present(replica)) % sources.length).toBe(2);
 });
 
 test('the verdict is the same each time, and its run shows it again', () => {
   const { source } = wrongFile('one-heartbeat');
   const verdict = judgeFiles(sandbox, [source]);
-  const { film } = present(verdict.failure);
+  const { trace } = present(verdict.failure);
   expect(judgeFiles(sandbox, [source])).toEqual(verdict);
-  expect(filmFile(sandbox, source, film.run)).toEqual(film);
+  expect(traceFile(sandbox, source, trace.run)).toEqual(trace);
 });
 
 test('progress counts the runs, and names a failure before it is shortened', () => {
-  const heard: JudgeProgress[] = [];
+  const received: JudgeProgress[] = [];
   const verdict = judgeFiles(sandbox, [wrongFile('equal-timeouts').source], {
-    told: (progress) => heard.push(progress),
+    onProgress: (progress) => received.push(progress),
   });
   const { passed, runs } = present(verdict.stages[0]);
-  expect(new Set(heard.map((progress) => progress.passed)).size).toBe(passed + 1);
-  expect(heard.at(-1)).toMatchObject({
+  expect(new Set(received.map((progress) => progress.passed)).size).toBe(passed + 1);
+  expect(received.at(-1)).toMatchObject({
     stage: 1,
     passed,
     runs,
@@ -101,5 +101,5 @@ test('progress counts the runs, and names a failure before it is shortened', () 
 
 test('a file that does not compile fails stage 1 at its line', () => {
   const { failure } = judgeFiles(sandbox, ['let a = 1;\nlet b = ;']);
-  expect(failure).toMatchObject({ stage: 1, rule: 'error', line: 2, film: { steps: [] } });
+  expect(failure).toMatchObject({ stage: 1, rule: 'error', line: 2, trace: { steps: [] } });
 });

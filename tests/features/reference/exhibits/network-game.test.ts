@@ -4,71 +4,76 @@ import { createReplica } from '#protocols/benor/replica.ts';
 import { honest, nextValueWithoutCoin } from '#protocols/benor/rules.ts';
 import { Lockstep } from '#protocols/benor/testing/lockstep.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
-import { Random } from '#runtime/simulator/random.ts';
+import { SeededRandom } from '#runtime/simulator/random.ts';
 import {
   possibleMoves,
-  decisionOf,
-  endingsOf,
-  loopOf,
-  newGame,
-  nowOf,
-  play,
-  playSplitter,
-  type Game,
+  decidingMoveOf,
+  reachableDecisionsOf,
+  findGameLoop,
+  newNetworkGame,
+  currentPhaseOf,
+  playMove,
+  playSplittingStrategy,
+  type NetworkGameState,
   type GameMove,
 } from '#features/reference/exhibits/network-game/game.ts';
-import { verdictOf } from '#features/reference/exhibits/network-game/words.ts';
+import { describeGameStatus } from '#features/reference/exhibits/network-game/game-text.ts';
 import { nonEmpty } from '../../../setup/present.ts';
 
 const noFlip = (): Bit => expect.unreachable('the coin is off');
-const choose = (game: Game, ...senders: number[]): Game =>
+const choose = (game: NetworkGameState, ...senders: number[]): NetworkGameState =>
   senders.reduce(
     (now, sender) =>
-      play(now, possibleMoves(now).find(({ from }) => from === sender) as GameMove, noFlip),
+      playMove(now, possibleMoves(now).find(({ from }) => from === sender) as GameMove, noFlip),
     game,
   );
 
 test('without a coin, some choice always keeps both lamps on', () => {
   const seen = new Set<string>();
-  const open = [newGame('off')];
+  const open = [newNetworkGame('off')];
   for (let game = open.pop(); game; game = open.pop()) {
-    const key = JSON.stringify(nowOf(game));
+    const key = JSON.stringify(currentPhaseOf(game));
     if (seen.has(key)) continue;
     seen.add(key);
-    const good = possibleMoves(game).filter((move) => endingsOf(game, move).size === 2);
+    const good = possibleMoves(game).filter((move) => reachableDecisionsOf(game, move).size === 2);
     expect(good).not.toEqual([]);
-    open.push(...good.map((move) => play(game, move, noFlip)));
+    open.push(...good.map((move) => playMove(game, move, noFlip)));
   }
   expect(seen.size).toBeGreaterThan(20);
 });
 
 test('two proposals for tea turn the other lamp off', () => {
-  const game = choose(newGame('off'), 1);
-  expect(possibleMoves(game).map((move) => [...endingsOf(game, move)].sort())).toEqual([
+  const game = choose(newNetworkGame('off'), 1);
+  expect(possibleMoves(game).map((move) => [...reachableDecisionsOf(game, move)].sort())).toEqual([
     [0],
     [0, 1],
   ]);
-  expect(verdictOf(choose(game, 0)).text).toContain('only end in tea');
+  expect(describeGameStatus(choose(game, 0)).text).toContain('only end in tea');
 });
 
 test('the splitter loops after two phases without a coin; with it, equal values prove no loop', () => {
-  expect(loopOf(playSplitter(newGame('off'), noFlip, 1))).toBeNull();
-  expect(loopOf(playSplitter(newGame('off'), noFlip, 2))).toEqual({ stem: 0, loop: 2 });
+  expect(findGameLoop(playSplittingStrategy(newNetworkGame('off'), noFlip, 1))).toBeNull();
+  expect(findGameLoop(playSplittingStrategy(newNetworkGame('off'), noFlip, 2))).toEqual({
+    stem: 0,
+    loop: 2,
+  });
   const sides: Bit[] = [0, 0, 1, 1, 1, 1];
-  const game = playSplitter(newGame('on'), () => sides.shift() as Bit);
-  expect(loopOf(game)).toBeNull();
-  expect(verdictOf(game).title).toBe('Ana decides soup in phase 3.');
+  const game = playSplittingStrategy(newNetworkGame('on'), () => sides.shift() as Bit);
+  expect(findGameLoop(game)).toBeNull();
+  expect(describeGameStatus(game).title).toBe('Ana decides soup in phase 3.');
 });
 
 test.each(['on', 'off'] as const)('coin %s: real replicas do what the game shows', (coin) => {
   const rules = coin === 'on' ? honest : { ...honest, nextValue: nextValueWithoutCoin };
-  const random = new Random(1, coin);
+  const random = new SeededRandom(1, coin);
   for (let i = 0; i < 100; i++) {
-    let game = newGame(coin);
-    while (!decisionOf(game)) {
-      game = play(game, random.pick(possibleMoves(game)), () => random.between(0, 1) as Bit);
+    let game = newNetworkGame(coin);
+    while (!decidingMoveOf(game)) {
+      game = playMove(game, random.pick(possibleMoves(game)), () => random.between(0, 1) as Bit);
     }
-    const flips = game.phases.flatMap(({ moves }) => moves).filter(({ does }) => does === 'flip');
+    const flips = game.phases
+      .flatMap(({ moves }) => moves)
+      .filter(({ action }) => action === 'flip');
     const create = (context: Parameters<typeof createReplica>[0]) => createReplica(context, rules);
     const run = new Lockstep(create, [0, 0, 1], () => flips.shift()?.value ?? 0);
     for (const { values, moves } of nonEmpty(game.phases)) {
@@ -76,7 +81,7 @@ test.each(['on', 'off'] as const)('coin %s: real replicas do what the game shows
       expect(run.votes).toEqual(values);
       for (const first of [0, 3]) run.exchange((to) => [moves[first + to]?.from ?? (to + 1) % 3]);
     }
-    const { to, value } = decisionOf(game) as GameMove;
+    const { to, value } = decidingMoveOf(game) as GameMove;
     expect(run.decisions.get(to)).toMatchObject({ value, phase: game.phases.length });
   }
 });

@@ -4,43 +4,50 @@ import { lessonNamed } from '#features/workshop/lessons/content/index.ts';
 import { variantNamed } from '#protocols/shared/checking/harness.ts';
 import { compared, protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
-import { scriptIn } from '#runtime/simulator/scripts/script-link.ts';
-import { measure, type Measures } from '#features/reference/exhibits/comparison/comparison.ts';
-import { faults } from '#features/reference/exhibits/comparison/faults.ts';
-import { galleries } from '#ui/screens/alone/scenarios.ts';
+import { parseScriptLink } from '#runtime/simulator/scripts/script-link.ts';
+import {
+  measureProtocol,
+  type ProtocolMeasurements,
+} from '#features/reference/exhibits/comparison/measure-protocol.ts';
+import { comparisonFaults } from '#features/reference/exhibits/comparison/faults.ts';
+import { loadScenarioGalleries } from '#ui/screens/alone/scenarios.ts';
 import {
   comparisonAddress,
-  columnOf,
-  comparable,
-  comparisonAt,
-  rowTitles,
+  comparisonColumnOf,
+  comparableProtocols,
+  parseComparisonPath,
+  comparisonRowTitles,
 } from '#features/reference/exhibits/comparison/side-by-side.ts';
-import { decisionColumn } from '#features/reference/exhibits/comparison/single-decisions.ts';
-import { isFullSize, size } from '../../../setup/size.ts';
+import { singleDecisionColumn } from '#features/reference/exhibits/comparison/single-decisions.ts';
+import { isFullSize, bySuiteSize } from '../../../setup/size.ts';
 
 async function measureAnew(name: ProtocolName, path: string, bug: string | null) {
   const harness = await protocolNamed(name).harness();
   const { create } = variantNamed(harness, bug) ?? harness;
-  const work = measure({ ...harness, create }, { ...comparisonAt(path), seed: 1 });
+  const work = measureProtocol({ ...harness, create }, { ...parseComparisonPath(path), seed: 1 });
   for (let next = work.next(); ; next = work.next()) if (next.done) return next.value;
 }
 
-const runs = new Map<string, Promise<Measures>>();
+const runs = new Map<string, Promise<ProtocolMeasurements>>();
 
 /** Several tests read the same run, which is measured only once. */
-function measured(name: ProtocolName, path: string, bug: string | null = null): Promise<Measures> {
+function measured(
+  name: ProtocolName,
+  path: string,
+  bug: string | null = null,
+): Promise<ProtocolMeasurements> {
   const key = `${name} ${path} ${bug}`;
   const run = runs.get(key) ?? measureAnew(name, path, bug);
   runs.set(key, run);
   return run;
 }
 
-const cellOf = (run: Measures, title: string) =>
-  columnOf([run])[rowTitles.findIndex((row) => row.title === title)];
+const cellOf = (run: ProtocolMeasurements, title: string) =>
+  comparisonColumnOf([run])[comparisonRowTitles.findIndex((row) => row.title === title)];
 
 const allHeld = { invariants: true, linearizable: true, judged: true, answered: true, equal: true };
 
-test.each(size<readonly ProtocolName[]>({ quick: ['raft'], full: comparable }))(
+test.each(bySuiteSize<readonly ProtocolName[]>({ quick: ['raft'], full: comparableProtocols }))(
   '%s keeps its promises when the leader crashes',
   async (name) => {
     const { held, stop } = await measured(name, 'leader-crashes/4');
@@ -56,7 +63,7 @@ const costs = [
   ['zab', 12, 12],
 ] as const;
 
-test.each(size({ quick: costs.slice(0, 1), full: [...costs] }))(
+test.each(bySuiteSize({ quick: costs.slice(0, 1), full: [...costs] }))(
   '%s sends %i messages for a command in a stream, and %i for a single one',
   async (name, streamed, alone) => {
     expect(compared).toContain(name);
@@ -76,9 +83,9 @@ test.each(size({ quick: costs.slice(0, 1), full: [...costs] }))(
 if (isFullSize) {
   test('[HBS5] while whoever leads is slow, PBFT only changes views, and HoneyBadger goes on', async () => {
     const href = '#/compare/slow-leader/4/pbft,honeybadger';
-    expect(comparisonAddress(comparisonAt(href.replace('#/compare/', '')))).toBe(href);
+    expect(comparisonAddress(parseComparisonPath(href.replace('#/compare/', '')))).toBe(href);
     expect(lessonNamed('nobody-to-slow-down')?.more?.href).toBe(href);
-    expect(JSON.stringify(await galleries())).toContain(href);
+    expect(JSON.stringify(await loadScenarioGalleries())).toContain(href);
     const pbft = await measured('pbft', 'slow-leader/4');
     const badger = await measured('honeybadger', 'slow-leader/4');
     expect([pbft.held, badger.held]).toEqual([allHeld, allHeld]);
@@ -105,7 +112,7 @@ if (isFullSize) {
     expect(buyers[0]?.waitedTicks).toBeGreaterThanOrEqual(10_000);
   });
 
-  const ordered = comparable.filter((name) => !protocolNamed(name).isUnordered);
+  const ordered = comparableProtocols.filter((name) => !protocolNamed(name).isUnordered);
   test.each(ordered)('%s sells the last car once', async (name) => {
     const { held, buyers } = await measured(name, 'last-car/4');
     expect(held).toEqual(allHeld);
@@ -136,12 +143,12 @@ describe('the scripts, under Raft', () => {
   test('the link of the longest stop opens the same run where the stop begins', async () => {
     const run = await measured('raft', 'leader-crashes/3');
     const [, , version = '', code = ''] = cellOf(run, 'Longest stop')?.href?.split('/') ?? [];
-    const { script } = scriptIn(version, code);
+    const { script } = parseScriptLink(version, code);
     const playback = playbackOf(script, await protocolNamed('raft').harness());
     playback.simulation.start();
     const commitsBefore = (at: number) => {
       while (playback.next < at) playback.runNext();
-      return playback.simulation.watch.applied.length;
+      return playback.simulation.monitor.applied.length;
     };
     const begin = script.until;
     const end = script.until + run.stop.ticks;
@@ -153,10 +160,18 @@ describe('the scripts, under Raft', () => {
 });
 
 test('an address gives its comparison, and a broken one gives the defaults', () => {
-  const chosen = { fault: faults[3] ?? faults[0], nodes: 7, protocols: ['raft', 'pbft'] } as const;
-  expect(comparisonAt(comparisonAddress(chosen).replace('#/compare/', ''))).toEqual(chosen);
-  expect(comparisonAt('x/99/y')).toEqual({ fault: faults[0], nodes: 5, protocols: compared });
-  expect(comparisonAt('no-fault/3/raft,pbft').nodes).toBe(4);
+  const chosen = {
+    fault: comparisonFaults[3] ?? comparisonFaults[0],
+    nodes: 7,
+    protocols: ['raft', 'pbft'],
+  } as const;
+  expect(parseComparisonPath(comparisonAddress(chosen).replace('#/compare/', ''))).toEqual(chosen);
+  expect(parseComparisonPath('x/99/y')).toEqual({
+    fault: comparisonFaults[0],
+    nodes: 5,
+    protocols: compared,
+  });
+  expect(parseComparisonPath('no-fault/3/raft,pbft').nodes).toBe(4);
 });
 
 test.each([
@@ -187,6 +202,6 @@ test('HoneyBadger does not stop when a replica crashes, although its slots take 
 });
 
 test('without a log, one decision is measured: the generals take round 1 and a timed round 2', async () => {
-  const column = decisionColumn(await protocolNamed('generals').harness(), 4);
+  const column = singleDecisionColumn(await protocolNamed('generals').harness(), 4);
   expect(column.map(({ text }) => text)).toEqual(['9', '22', '22']);
 });

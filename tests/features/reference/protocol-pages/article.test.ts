@@ -1,9 +1,9 @@
 /** The page of every protocol in the registry, also of the small one that only tests have. */
 import { describe, expect, test } from 'vitest';
 import { families, protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
-import { withLie, withMistake } from '#ui/screens/alone/broken.ts';
-import { scenarioNamed } from '#ui/screens/alone/scenarios.ts';
-import { articleOf } from '#features/reference/protocol-pages/article.ts';
+import { setupWithLie, setupWithBug } from '#ui/screens/alone/faulty-setups.ts';
+import { loadScenario } from '#ui/screens/alone/scenarios.ts';
+import { loadProtocolArticle } from '#features/reference/protocol-pages/article.ts';
 import { protocolGroups } from '#features/reference/protocol-pages/groups.ts';
 import { nonEmpty, present } from '../../../setup/present.ts';
 
@@ -25,7 +25,7 @@ describe.each(protocolNames)('%s', (name) => {
   });
 
   test('lists all its scenarios, lies and mistakes, and each mistake opens with its bug', async () => {
-    const { harness, scenarios, lies, mistakes } = await articleOf(name);
+    const { harness, scenarios, lies, mistakes } = await loadProtocolArticle(name);
     const hrefs = scenarios.links.map(({ href }) => href);
     expect(hrefs).toEqual(
       expect.arrayContaining(harness.scenarios.map((one) => `#/scenarios/${name}/${one.name}`)),
@@ -47,8 +47,8 @@ describe.each(protocolNames)('%s', (name) => {
 async function open(href: string) {
   const [, route, protocol = '', ...rest] = href.split('/');
   const last = present(rest.at(-1));
-  if (route === 'scenarios') return scenarioNamed(protocol, last);
-  return present(await withMistake(protocol as ProtocolName, last));
+  if (route === 'scenarios') return loadScenario(protocol, last);
+  return present(await setupWithBug(protocol as ProtocolName, last));
 }
 
 test.each([
@@ -61,22 +61,22 @@ test.each([
   ['generals', '3f + 1 | None | (n − 1)² | 2 | Not safe'],
   ['benor', '2f + 1 | f + 1 | 2n(n − 1) | 2 | Safe, and goes on'],
 ] as const)('the facts of %s are those of its paper', async (name, expected) => {
-  const { facts } = await articleOf(name);
-  expect(facts.map(({ value }) => value).join(' | ')).toBe(expected);
+  const { keyFigures } = await loadProtocolArticle(name);
+  expect(keyFigures.map(({ value }) => value).join(' | ')).toBe(expected);
 });
 
 test('lessons of the protocol’s own chapter come first, and a form without any says whose it shows', async () => {
-  const pbft = await articleOf('pbft');
+  const pbft = await loadProtocolArticle('pbft');
   expect(pbft.lessons.links[0]?.href).toBe('#/lessons/only-one-saw-it');
   expect(pbft.lessons.borrowedFrom).toBeNull();
-  expect((await articleOf('jolteon')).lessons.borrowedFrom).toBe('HotStuff');
+  expect((await loadProtocolArticle('jolteon')).lessons.borrowedFrom).toBe('HotStuff');
 });
 
 test.each([
   ['zab', 'half-a-write'],
   ['multipaxos', 'what-a-leader-saves'],
 ] as const)('%s has a lesson of its own', async (name, id) => {
-  expect((await articleOf(name)).lessons).toMatchObject({
+  expect((await loadProtocolArticle(name)).lessons).toMatchObject({
     links: [{ href: `#/lessons/${id}` }],
     borrowedFrom: null,
   });
@@ -99,14 +99,14 @@ test.each([
 });
 
 test('a lie goes to a replica that has the role for it', async () => {
-  expect(await withLie('generals', 'GL1')).toMatchObject({ machine: 0 });
-  const { machine, scenario } = present(await withLie('generals', 'GL2'));
+  expect(await setupWithLie('generals', 'GL1')).toMatchObject({ machine: 0 });
+  const { machine, scenario } = present(await setupWithLie('generals', 'GL2'));
   expect(machine).toBe(1);
   expect(scenario.intro).toMatch(/^Ben has the lie “As a lieutenant/);
   expect(scenario.script.steps[0]).toMatchObject({ machine, behaviour: { what: 'GL2' } });
 });
 
 test('an unknown lie or mistake opens nothing', async () => {
-  expect(await withLie('raft', 'PB1')).toBeNull();
-  expect(await withMistake('raft', 'constructor')).toBeNull();
+  expect(await setupWithLie('raft', 'PB1')).toBeNull();
+  expect(await setupWithBug('raft', 'constructor')).toBeNull();
 });

@@ -1,27 +1,27 @@
 /** The clock as an act of a lesson (CK1). */
 import { expect, test } from 'vitest';
 import {
-  act,
-  cutOff,
-  get,
-  heal,
-  order,
-  type Act,
+  roleAct,
+  cutOffAction,
+  getAction,
+  healAction,
+  writeLunchAct,
+  type RoleAct,
   type Lesson,
   type LessonAction,
   type LessonStep,
 } from '#features/workshop/lessons/lesson.ts';
-import type { Participant } from '#features/workshop/lessons/participant.ts';
-import { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated.ts';
-import { twoAreLeft } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
-import { playTo } from './play.ts';
+import type { LessonParticipant } from '#features/workshop/lessons/participant.ts';
+import { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated-lesson.ts';
+import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
+import { playLessonUntil } from './play-lesson.ts';
 
 const slow = { rate: 0.01, offsetMs: 0 } as const;
 const slowClock: LessonAction = { device: { clock: slow } };
 
-const step = (one: Act): LessonStep => ({
+const step = (one: RoleAct): LessonStep => ({
   title: one.label,
-  say: '',
+  caption: '',
   acts: [one],
   look: 'logs',
   waits: 'an answer',
@@ -30,27 +30,27 @@ const step = (one: Act): LessonStep => ({
 });
 
 const lesson: Lesson = {
-  ...twoAreLeft,
+  ...twoAreLeftLesson,
   steps: [
-    { ...step(order('L', 'tea')), cluster: { protocol: 'raft', seats: 3 } },
-    step(act('L', 'Slow the clock', slowClock, get('lunch', 'lease'), cutOff)),
-    step(order('A', 'soup')),
-    step(act('L', 'Read', get('lunch', 'lease'))),
-    step(act('L', 'Heal the links', { pull: 'healLinks' })),
-    step(act('L', 'Heal all', heal)),
+    { ...step(writeLunchAct('L', 'tea')), cluster: { protocol: 'raft', seats: 3 } },
+    step(roleAct('L', 'Slow the clock', slowClock, getAction('lunch', 'lease'), cutOffAction)),
+    step(writeLunchAct('A', 'soup')),
+    step(roleAct('L', 'Read', getAction('lunch', 'lease'))),
+    step(roleAct('L', 'Heal the links', { control: 'healLinks' })),
+    step(roleAct('L', 'Heal all', healAction)),
   ],
 };
 
 async function afterStep(number: number) {
-  const played = await SimulatedLesson.open(lesson, 1);
-  playTo(played, ({ step, phase }) => step === number && phase === 'result');
-  const leader = () => played.timeline.last.replicas[0];
-  return { played, leader, participant: played.participants[0] as Participant };
+  const simulation = await SimulatedLesson.open(lesson, 1);
+  playLessonUntil(simulation, ({ step, phase }) => step === number && phase === 'result');
+  const leader = () => simulation.timeline.last.replicas[0];
+  return { simulation, leader, participant: simulation.participants[0] as LessonParticipant };
 }
 
 test('[LKS6] a lesson gets a stale read through a slow clock', async () => {
-  const { played } = await afterStep(3);
-  const [, soup, read] = played.timeline.simulation.clients.history.slice(-3);
+  const { simulation } = await afterStep(3);
+  const [, soup, read] = simulation.timeline.simulation.clients.history.slice(-3);
   expect(soup?.result).toMatchObject({ ok: true });
   expect(read).toMatchObject({ served: 'lease', result: { value: 'tea' } });
 });
@@ -68,8 +68,8 @@ test.each([
 );
 
 test('a lesson sets its clock again after a wrong press', async () => {
-  const { played, leader, participant } = await afterStep(4);
-  played.timeline.act(played.timeline.now + 1, [
+  const { simulation, leader, participant } = await afterStep(4);
+  simulation.timeline.act(simulation.timeline.now + 1, [
     { type: 'clock', machine: 0, clock: { rate: 1, offsetMs: 0 } },
   ]);
   expect(participant.hasDeviated).toBe(true);

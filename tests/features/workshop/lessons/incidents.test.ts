@@ -4,27 +4,27 @@ import { describe, expect, test, vi } from 'vitest';
 import { ticksOfSilence } from '#protocols/shared/client/core.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import { seconds } from '#protocols/shared/contract/words.ts';
-import { noProgress } from '#features/workshop/lessons/conductor.ts';
-import { musicalChairs } from '#features/workshop/lessons/content/incidents/musical-chairs.ts';
-import { theDiskThatLied } from '#features/workshop/lessons/content/incidents/the-disk-that-lied.ts';
-import { theStorm } from '#features/workshop/lessons/content/incidents/the-storm.ts';
+import { emptyLessonProgress } from '#features/workshop/lessons/lesson-runner.ts';
+import { musicalChairsLesson } from '#features/workshop/lessons/content/incidents/musical-chairs.ts';
+import { theDiskThatLiedLesson } from '#features/workshop/lessons/content/incidents/the-disk-that-lied.ts';
+import { theStormLesson } from '#features/workshop/lessons/content/incidents/the-storm.ts';
 import { lessons } from '#features/workshop/lessons/content/index.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import { realCaseSchema } from '#features/workshop/lessons/real-case.ts';
-import { Retries } from '#features/workshop/lessons/retries.ts';
-import { rolesOf } from '#features/workshop/lessons/run.ts';
-import { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated.ts';
-import { lessonView } from '#features/workshop/ui/lessons/view.ts';
+import { RetryTimer } from '#features/workshop/lessons/retry-timer.ts';
+import { lessonRolesOf } from '#features/workshop/lessons/lesson-run.ts';
+import { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated-lesson.ts';
+import { publicLessonView } from '#features/workshop/ui/lessons/view.ts';
 import { nonEmpty, present } from '../../../setup/present.ts';
 import { isFullSize } from '../../../setup/size.ts';
-import { disagreements, heldResultOf, type HeldResult } from './held-picture.ts';
-import { pass, play, playTo } from './play.ts';
+import { sceneMismatches, resultWithSceneOf, type ResultWithScene } from './scene-mismatches.ts';
+import { advanceLesson, playLesson, playLessonUntil } from './play-lesson.ts';
 
 const incidents = nonEmpty(lessons.filter(({ realCase }) => realCase));
 
 /** Alone, a lesson has its least size. This one has the clusters that it gets in a room of `people`. */
 function inRoomOf(lesson: Lesson, people: number): Lesson {
-  const seats = rolesOf(lesson, people).length;
+  const seats = lessonRolesOf(lesson, people).length;
   const steps = lesson.steps.map((step) =>
     step.cluster ? { ...step, cluster: { ...step.cluster, seats } } : step,
   );
@@ -44,26 +44,27 @@ describe.each(incidents)('$title', (lesson) => {
       { seed: 14, people: 6, hesitationMs: 1_100 },
       { seed: 15, people: 30, hesitationMs: 700 },
     ])('reaches its verdict with seed $seed and $people people', async (run) => {
-      const held: HeldResult[] = [];
-      const { verdict } = await play(
+      const held: ResultWithScene[] = [];
+      const { verdict } = await playLesson(
         inRoomOf(lesson, run.people),
         run.seed,
         run.hesitationMs,
-        (played) => held.push(heldResultOf(played)),
+        (simulation) => held.push(resultWithSceneOf(simulation)),
       );
       expect(verdict).toBe(lesson.verdict);
-      expect(held.flatMap(disagreements)).toEqual([]);
+      expect(held.flatMap(sceneMismatches)).toEqual([]);
     });
   }
 });
 
 test('screens get the real case only at the verdict, since it gives the answer away', async () => {
-  const played = await SimulatedLesson.open(theDiskThatLied, 1);
-  const shown = () => lessonView(theDiskThatLied, played.run, noProgress, null).realCase;
-  playTo(played, ({ phase }) => phase === 'result');
+  const simulation = await SimulatedLesson.open(theDiskThatLiedLesson, 1);
+  const shown = () =>
+    publicLessonView(theDiskThatLiedLesson, simulation.run, emptyLessonProgress, null).realCase;
+  playLessonUntil(simulation, ({ phase }) => phase === 'result');
   expect(shown()).toBeUndefined();
-  playTo(played, ({ phase }) => phase === 'verdict');
-  expect(shown()).toEqual(theDiskThatLied.realCase);
+  playLessonUntil(simulation, ({ phase }) => phase === 'verdict');
+  expect(shown()).toEqual(theDiskThatLiedLesson.realCase);
 });
 
 test.each(['javascript:alert(1)', 'http://example.org', 'https://'])(
@@ -75,52 +76,53 @@ test.each(['javascript:alert(1)', 'http://example.org', 'https://'])(
 );
 
 test('a stall is no deviation, and ends when its step is skipped', async () => {
-  const played = await SimulatedLesson.open(musicalChairs, 1);
-  const paused = () => played.timeline.last.replicas.filter((one) => one.condition === 'paused');
-  playTo(played, () => paused().length > 0);
-  expect(played.participants.filter(({ hasDeviated }) => hasDeviated)).toEqual([]);
-  played.next();
-  pass(played, 200);
+  const simulation = await SimulatedLesson.open(musicalChairsLesson, 1);
+  const paused = () =>
+    simulation.timeline.last.replicas.filter((one) => one.condition === 'paused');
+  playLessonUntil(simulation, () => paused().length > 0);
+  expect(simulation.participants.filter(({ hasDeviated }) => hasDeviated)).toEqual([]);
+  simulation.next();
+  advanceLesson(simulation, 200);
   expect(paused()).toEqual([]);
 });
 
 test('The storm says when a client really retries', () => {
   const { clientRetryTicks: retryTicks, flightTicks } = profiles.wifi;
   const after = seconds(ticksOfSilence({ retryTicks, flightTicks }));
-  expect(theStorm.steps[1]?.say).toContain(`After ${after} without an answer`);
+  expect(theStormLesson.steps[1]?.caption).toContain(`After ${after} without an answer`);
 });
 
 /** The leader's device stops for two seconds, as a busy phone may. */
-function stallLeader(played: SimulatedLesson): void {
-  const { timeline } = played;
+function stallLeader(simulation: SimulatedLesson): void {
+  const { timeline } = simulation;
   const machine = timeline.last.replicas.findIndex(({ summary }) => summary?.role === 'leader');
   timeline.act(timeline.now + 1, [{ type: 'pause', machine }]);
-  pass(played, 2_000);
+  advanceLesson(simulation, 2_000);
   timeline.act(timeline.now + 1, [{ type: 'wake', machine }]);
 }
 
 // After an election, the lying disk would also forget a term. Then two leaders share it, and the last copy stays.
 test('The disk that lied reaches its verdict although its leader stalls', async () => {
-  const played = await SimulatedLesson.open(theDiskThatLied, 1);
-  playTo(played, ({ phase }) => phase === 'watch');
-  stallLeader(played);
-  playTo(played, ({ phase }) => phase === 'verdict');
-  expect(played.run.results.filter(({ isExpected }) => !isExpected)).toEqual([]);
+  const simulation = await SimulatedLesson.open(theDiskThatLiedLesson, 1);
+  playLessonUntil(simulation, ({ phase }) => phase === 'watch');
+  stallLeader(simulation);
+  playLessonUntil(simulation, ({ phase }) => phase === 'verdict');
+  expect(simulation.run.results.filter(({ isExpected }) => !isExpected)).toEqual([]);
 });
 
 test('The storm names an election as the reason for more entries than attempts', async () => {
-  const played = await SimulatedLesson.open(theStorm, 1);
-  playTo(played, ({ step, phase }) => step === 2 && phase === 'watch');
-  pass(played, 2_000);
-  stallLeader(played);
-  playTo(played, ({ phase }) => phase === 'result');
-  const { text } = present(played.run.results.at(-1));
+  const simulation = await SimulatedLesson.open(theStormLesson, 1);
+  playLessonUntil(simulation, ({ step, phase }) => step === 2 && phase === 'watch');
+  advanceLesson(simulation, 2_000);
+  stallLeader(simulation);
+  playLessonUntil(simulation, ({ phase }) => phase === 'result');
+  const { text } = present(simulation.run.results.at(-1));
   expect(Number(/became (\d+) entries/.exec(text)?.[1])).toBeGreaterThan(30);
   expect(text).toContain('There was also an election');
 });
 
 test('an application makes a new request after each timeout, until its newest one is answered', () => {
-  const retries = new Retries();
+  const retries = new RetryTimer();
   const retry = vi.fn<() => void>();
   const answerFirst = retries.watch(500, retry);
   retries.tick(400);

@@ -2,48 +2,48 @@
 import { basename } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { filesAt } from '#cli/setup/files.mjs';
-import { chapters } from '#features/workshop/lessons/chapters.ts';
-import { agendas, lessons } from '#features/workshop/lessons/content/index.ts';
-import { totalMinutes } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
-import { castOf } from '#features/workshop/lessons/roles/cast.ts';
+import { chapterTitles } from '#features/workshop/lessons/chapters.ts';
+import { builtInAgendas, lessons } from '#features/workshop/lessons/content/index.ts';
+import { agendaMinutes } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
+import { assignRoles } from '#features/workshop/lessons/roles/assign-roles.ts';
 import type { LessonAction, Lesson } from '#features/workshop/lessons/lesson.ts';
-import { actionsOf } from '#features/workshop/lessons/run.ts';
+import { lessonActionsOf } from '#features/workshop/lessons/lesson-run.ts';
 import { r } from '../../../protocols/fixtures/ids.ts';
-import { disagreements, heldResultOf, type HeldResult } from './held-picture.ts';
-import { play } from './play.ts';
+import { sceneMismatches, resultWithSceneOf, type ResultWithScene } from './scene-mismatches.ts';
+import { playLesson } from './play-lesson.ts';
 import { nonEmpty } from '../../../setup/present.ts';
-import { size } from '../../../setup/size.ts';
+import { bySuiteSize } from '../../../setup/size.ts';
 
 const isFault = (action: LessonAction): boolean => !('send' in action || 'input' in action);
 
 /** Nobody crashes, cuts or lies. In the few lessons that have no fault, nobody writes or gives an input. */
 function withoutFault(lesson: Lesson): Lesson {
-  const hasFault = actionsOf(lesson).some(isFault);
+  const hasFault = lessonActionsOf(lesson).some(isFault);
   const steps = lesson.steps.map((step) => ({
     ...step,
     acts:
       step.acts?.map((act) => ({
         ...act,
-        does: act.does.filter((one) => hasFault && !isFault(one)),
+        actions: act.actions.filter((one) => hasFault && !isFault(one)),
       })) ?? [],
   }));
   return { ...lesson, steps: steps as unknown as Lesson['steps'] };
 }
 
 describe.each(lessons)('$title', (lesson) => {
-  test.each(size({ quick: [0], full: [0, 4_000] }))(
+  test.each(bySuiteSize({ quick: [0], full: [0, 4_000] }))(
     'reaches its verdict if each press takes %i ms',
     async (hesitationMs) => {
-      const held: HeldResult[] = [];
-      const record = await play(lesson, 1 + hesitationMs, hesitationMs, (played) =>
-        held.push(heldResultOf(played)),
+      const held: ResultWithScene[] = [];
+      const record = await playLesson(lesson, 1 + hesitationMs, hesitationMs, (simulation) =>
+        held.push(resultWithSceneOf(simulation)),
       );
       expect(record.verdict).toBe(lesson.verdict);
       expect(record.polls.map(({ right }) => right !== null)).toEqual(
         lesson.steps.flatMap(({ ask }) => (ask ? true : [])),
       );
       expect(held).toHaveLength(lesson.steps.filter(({ result }) => result).length);
-      expect(held.flatMap(disagreements)).toEqual([]);
+      expect(held.flatMap(sceneMismatches)).toEqual([]);
       expect(record.polls).not.toEqual([]);
       expect(JSON.stringify(record)).not.toMatch(/undefined|NaN|something else|\{\w+\}/);
     },
@@ -53,10 +53,10 @@ describe.each(lessons)('$title', (lesson) => {
 // These are slow, because the lesson waits in vain for what the fault causes.
 const shortest = lessons.filter(({ title }) => title === 'Keep them from deciding');
 
-test.each(size({ quick: nonEmpty(shortest), full: lessons }))(
+test.each(bySuiteSize({ quick: nonEmpty(shortest), full: lessons }))(
   '$title has another verdict without its fault',
   async (lesson) => {
-    const { verdict } = await play(withoutFault(lesson), 1, 0, heldResultOf);
+    const { verdict } = await playLesson(withoutFault(lesson), 1, 0, resultWithSceneOf);
     expect(verdict).toMatch(/^This run did not go as the lesson expects/);
   },
 );
@@ -67,7 +67,13 @@ test.each([1, 5, 9])('in a room of %i, every role of every lesson gets a player'
   const people = all.slice(0, length);
   const bots = all.slice(length);
   for (const lesson of nonEmpty(lessons)) {
-    const cast = castOf(lesson, { people, bots, facilitator: r(0), holder: null, random: () => 0 });
+    const cast = assignRoles(lesson, {
+      people,
+      bots,
+      facilitator: r(0),
+      holder: null,
+      random: () => 0,
+    });
     expect(
       cast.filter(({ id }) => !id),
       lesson.id,
@@ -83,12 +89,12 @@ test('each lesson is one file', () => {
 });
 
 test('every chapter has a lesson', () => {
-  expect(chapters.filter((_, i) => !lessons.some(({ chapter }) => chapter === i))).toEqual([]);
+  expect(chapterTitles.filter((_, i) => !lessons.some(({ chapter }) => chapter === i))).toEqual([]);
 });
 
-test.each([...agendas])(
+test.each([...builtInAgendas])(
   'the agenda of %i minutes leaves time to join and to talk',
   (total, planned) => {
-    expect(totalMinutes(planned)).toBeLessThanOrEqual(total - 12);
+    expect(agendaMinutes(planned)).toBeLessThanOrEqual(total - 12);
   },
 );

@@ -1,36 +1,38 @@
 /** The picture of a result. lessons.test.ts compares each with its sentence; here that comparison must find faults. */
 import { beforeAll, describe, expect, test } from 'vitest';
-import { bothSides } from '#features/workshop/lessons/content/basics/both-sides.ts';
-import { deadOrSlow } from '#features/workshop/lessons/content/basics/dead-or-slow.ts';
+import { bothSidesLesson } from '#features/workshop/lessons/content/basics/both-sides.ts';
+import { deadOrSlowLesson } from '#features/workshop/lessons/content/basics/dead-or-slow.ts';
 import type { LessonRun, Workshop } from '#features/workshop/lessons/messages.ts';
 import { withoutPastScenes } from '#features/workshop/lessons/scenes/past-scenes.ts';
-import { lessonRecordOf } from '#features/workshop/lessons/run.ts';
+import { lessonRecordOf } from '#features/workshop/lessons/lesson-run.ts';
 import type { Scene, SceneSeat } from '#runtime/hall/scene.ts';
 import { StepScenes } from '#features/workshop/lessons/scenes/step-scenes.ts';
-import { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated.ts';
-import { knownTo } from '#ui/cluster/scene/own-view.ts';
-import { sceneSentences } from '#ui/cluster/scene/words.ts';
-import { disagreements, heldResultOf, type HeldResult } from './held-picture.ts';
-import { pass, playTo } from './play.ts';
+import { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated-lesson.ts';
+import { sceneAsSeenBy } from '#ui/cluster/scene/replica-view.ts';
+import { describeScene } from '#ui/cluster/scene/scene-text.ts';
+import { sceneMismatches, resultWithSceneOf, type ResultWithScene } from './scene-mismatches.ts';
+import { advanceLesson, playLessonUntil } from './play-lesson.ts';
 import { present } from '../../../setup/present.ts';
 
 describe('in a partition, after a read on the smaller side', () => {
-  let held: HeldResult;
-  let later: HeldResult;
+  let held: ResultWithScene;
+  let later: ResultWithScene;
   let run: LessonRun;
   beforeAll(async () => {
-    const played = await SimulatedLesson.open(bothSides, 1);
-    playTo(played, ({ step }) => step === 2);
-    played.tick();
-    playTo(played, ({ phase, step }) => phase === 'result' && step === 2);
-    held = heldResultOf(played);
-    played.timeline.act(played.timeline.now + 1, [{ type: 'crash', machine: 2, write: 'kept' }]);
-    pass(played, 500);
-    played.conductor.showAgain();
-    later = heldResultOf(played);
-    run = played.run;
+    const simulation = await SimulatedLesson.open(bothSidesLesson, 1);
+    playLessonUntil(simulation, ({ step }) => step === 2);
+    simulation.tick();
+    playLessonUntil(simulation, ({ phase, step }) => phase === 'result' && step === 2);
+    held = resultWithSceneOf(simulation);
+    simulation.timeline.act(simulation.timeline.now + 1, [
+      { type: 'crash', machine: 2, write: 'kept' },
+    ]);
+    advanceLesson(simulation, 500);
+    simulation.runner.showAgain();
+    later = resultWithSceneOf(simulation);
+    run = simulation.run;
   });
-  const withSeats = (change: Partial<SceneSeat>): HeldResult => ({
+  const withSeats = (change: Partial<SceneSeat>): ResultWithScene => ({
     ...held,
     scene: { ...held.scene, seats: held.scene.seats.map((seat) => ({ ...seat, ...change })) },
   });
@@ -38,7 +40,7 @@ describe('in a partition, after a read on the smaller side', () => {
   test('the picture stays while the cluster moves on, and the facilitator can show it again', () => {
     expect(later.scene).toEqual(held.scene);
     expect([held.replay?.shown, later.replay?.shown]).toEqual([0, 1]);
-    expect(sceneSentences(present(held.replay?.earlier[0]).scene).join()).not.toContain('read:');
+    expect(describeScene(present(held.replay?.earlier[0]).scene).join()).not.toContain('read:');
   });
 
   test.each([
@@ -48,7 +50,7 @@ describe('in a partition, after a read on the smaller side', () => {
     [{ facts: [] }, 'it does not show that Ben read that there is no lunch'],
     [{ remarks: ['no-op'] }, 'the lesson has not said “no-op”'],
   ])('the check finds seats with %j', (change, fault) => {
-    expect(disagreements(withSeats(change)).join()).toContain(fault);
+    expect(sceneMismatches(withSeats(change)).join()).toContain(fault);
   });
 
   test.each([
@@ -58,18 +60,18 @@ describe('in a partition, after a read on the smaller side', () => {
     ['Ben is locked on soup.', 'it does not show that Ben is locked on soup'],
     ['Ben sent 17 messages.', '17 is missing'],
   ])('the check finds the sentence “%s”', (sentence, fault) => {
-    expect(disagreements({ ...held, sentence }).join()).toContain(fault);
+    expect(sceneMismatches({ ...held, sentence }).join()).toContain(fault);
   });
 
   test('a replica of the smaller side knows nothing of soup, or of the sides', () => {
-    const own = sceneSentences(knownTo(held.scene, present(held.scene.seats[1]))).join(' ');
+    const own = describeScene(sceneAsSeenBy(held.scene, present(held.scene.seats[1]))).join(' ');
     expect(own).toContain('Ben: runs; its log has pizza (not committed)');
     expect(own).not.toMatch(/soup|sides/);
   });
 
   test('the message to all has only the scene that the screens hold', () => {
     const scenesIn = (phase: LessonRun['phase']): number => {
-      const workshop = { run: { ...run, phase }, past: [lessonRecordOf(bothSides, run)] };
+      const workshop = { run: { ...run, phase }, past: [lessonRecordOf(bothSidesLesson, run)] };
       const sent = withoutPastScenes(workshop as unknown as Workshop);
       return JSON.stringify(sent).split('"seats"').length - 1;
     };
@@ -91,10 +93,10 @@ describe('in a partition, after a read on the smaller side', () => {
 });
 
 test('[T6] there is no live scene until the vote on secret cards has closed', async () => {
-  const played = await SimulatedLesson.open(deadOrSlow, 1);
+  const simulation = await SimulatedLesson.open(deadOrSlowLesson, 1);
   const steps = new Set<number>();
-  playTo(played, ({ step, phase }) => {
-    if (played.conductor.liveScene) steps.add(step);
+  playLessonUntil(simulation, ({ step, phase }) => {
+    if (simulation.runner.liveScene) steps.add(step);
     return step === 2 && phase === 'result';
   });
   expect(steps).toContain(2);

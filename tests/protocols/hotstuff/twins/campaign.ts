@@ -4,32 +4,32 @@ import * as basic from '#protocols/hotstuff/basic.ts';
 import * as chained from '#protocols/hotstuff/chained.ts';
 import * as jolteon from '#protocols/hotstuff/jolteon.ts';
 import type { Rules } from '#protocols/hotstuff/rules.ts';
-import { Random } from '#runtime/simulator/random.ts';
-import { Twins } from './lockstep.ts';
+import { SeededRandom } from '#runtime/simulator/random.ts';
+import { TwinsRun } from './lockstep.ts';
 import { drawScenario, type Pacemaker } from './scenario.ts';
 
 /** A rule set, and the pacemaker that it is played with. */
-export interface Cast {
+export interface TwinsVariant {
   readonly rules: Rules;
   readonly pacemaker: Pacemaker;
 }
 
-const certified = (rules: Rules): Cast => ({ rules, pacemaker: 'certified' });
+const certified = (rules: Rules): TwinsVariant => ({ rules, pacemaker: 'certified' });
 /** A rule set with timeouts that prove nothing. */
-export const bare = (rules: Rules): Cast => ({
+export const withBarePacemaker = (rules: Rules): TwinsVariant => ({
   rules: withPaperPacemaker(rules),
   pacemaker: 'bare',
 });
 
 /** By the registry's name; the seeds take turns. Jolteon is unsafe with a bare pacemaker: its timeouts are its lock. */
-export const casts = {
-  hotstuff: [certified(chained), bare(chained)],
-  basichotstuff: [certified(basic), bare(basic)],
+export const twinsVariants = {
+  hotstuff: [certified(chained), withBarePacemaker(chained)],
+  basichotstuff: [certified(basic), withBarePacemaker(basic)],
   jolteon: [certified(jolteon)],
-} as const satisfies Record<string, readonly Cast[]>;
+} as const satisfies Record<string, readonly TwinsVariant[]>;
 
 /** The results of some seeds. */
-export interface Tally {
+export interface TwinsTally {
   scenarios: number;
   /** Of these, how many committed anything. */
   commits: number;
@@ -37,18 +37,18 @@ export interface Tally {
   readonly divergences: number[];
 }
 
-export const emptyTally = (): Tally => ({ scenarios: 0, commits: 0, divergences: [] });
+export const emptyTally = (): TwinsTally => ({ scenarios: 0, commits: 0, divergences: [] });
 
 /** Plays seeds `first` to `last`. */
 export function playTwins(
-  among: readonly Cast[],
+  among: readonly TwinsVariant[],
   [first, last]: readonly [first: number, last: number],
-): Tally {
+): TwinsTally {
   const tally = emptyTally();
   for (let seed = first; seed <= last; seed++) {
-    const { rules, pacemaker } = among[seed % among.length] as Cast;
-    const scenario = drawScenario(new Random(seed, 'twins'), pacemaker);
-    const { conflict, committed } = new Twins(rules, scenario).run();
+    const { rules, pacemaker } = among[seed % among.length] as TwinsVariant;
+    const scenario = drawScenario(new SeededRandom(seed, 'twins'), pacemaker);
+    const { conflict, committed } = new TwinsRun(rules, scenario).run();
     tally.scenarios++;
     if (committed > 0) tally.commits++;
     if (conflict) tally.divergences.push(seed);

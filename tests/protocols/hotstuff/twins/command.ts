@@ -1,9 +1,9 @@
 import { Option } from '@commander-js/extra-typings';
 import { jobsOption, seedsUpToOption } from '#cli/options.ts';
-import { subcommand } from '#cli/program.ts';
+import { defineSubcommand } from '#cli/program.ts';
 
 export const twinsCommand = () =>
-  subcommand('hotstuff-twins', {
+  defineSubcommand('hotstuff-twins', {
     summary: 'Searches for forks of HotStuff with the method Twins',
     details: 'A scenario has four replicas and a twin of one, over 8 to 12 views.',
     example: 'npm run lab -- hotstuff-twins --protocol jolteon --seeds 1..100000 --jobs 2',

@@ -16,10 +16,10 @@ import { createReplica } from '#protocols/hotstuff/replica.ts';
 import { leaderOf, type Rules } from '#protocols/hotstuff/rules.ts';
 import type { HotStuffEffect, HotStuffState } from '#protocols/hotstuff/state.ts';
 import { c, put, roster } from '../../fixtures/ids.ts';
-import { showing, timeouts } from '../statements.ts';
-import type { Scenario } from './scenario.ts';
+import { syncInfoOf, timeouts } from '../statements.ts';
+import type { TwinsScenario } from './scenario.ts';
 
-export interface Ending {
+export interface TwinsOutcome {
   /** Two honest replicas committed different blocks at one height, or one of them detected a conflict. */
   readonly conflict: boolean;
   /** Height of the highest block that an honest replica committed. */
@@ -58,8 +58,8 @@ const patience = 2;
 /** Packets in one round at most. With broken rules, two replicas may ask each other for blocks for ever. */
 const packetsMax = 5_000;
 
-export class Twins {
-  readonly #scenario: Scenario;
+export class TwinsRun {
+  readonly #scenario: TwinsScenario;
   readonly #instances: readonly Instance[];
   #queue: Packet[] = [];
   /** With the bare pacemaker: messages of the next view. */
@@ -68,7 +68,7 @@ export class Twins {
   /** In this round timeouts cross the split. */
   #mended = false;
 
-  constructor(rules: Rules, scenario: Scenario) {
+  constructor(rules: Rules, scenario: TwinsScenario) {
     this.#scenario = scenario;
     const { order, keeps, twinned } = scenario;
     const voters = order.map(r);
@@ -82,7 +82,7 @@ export class Twins {
     });
   }
 
-  run(): Ending {
+  run(): TwinsOutcome {
     for (const one of this.#instances) {
       this.#step(one, { type: 'start', durable: new Map(), incarnation: 1 });
     }
@@ -106,7 +106,7 @@ export class Twins {
   /** A replica without a certificate of the previous view enters by timeouts, which name none. */
   #runBare(): void {
     while (this.#round < this.#scenario.splits.length) {
-      const sync = showing(genesisCertificate, timeouts(this.#round));
+      const sync = syncInfoOf(genesisCertificate, timeouts(this.#round));
       this.#round++;
       for (const one of this.#instances) {
         this.#step(one, {
@@ -165,7 +165,7 @@ export class Twins {
     return this.#instances.reduce((sum, { replica }) => sum + replica.state.view, 0);
   }
 
-  #ending(): Ending {
+  #ending(): TwinsOutcome {
     const byHeight = new Map<number, string>();
     let conflict = false;
     for (const { id, replica } of this.#instances) {

@@ -1,11 +1,11 @@
 /** `npm run lab -- hotstuff-twins`: searches for forks of HotStuff with the method Twins. */
-import { print, showProgress } from '#cli/command.ts';
+import { printLine, showProgress } from '#cli/command-support.ts';
 import type { SeedRange } from '#cli/options.ts';
-import { workOver } from '#cli/simulation/jobs.ts';
-import { emptyTally, type casts, type Tally } from './campaign.ts';
+import { runInProcessPool } from '#cli/simulation/process-pool.ts';
+import { emptyTally, type twinsVariants, type TwinsTally } from './campaign.ts';
 
 export interface TwinsOptions {
-  readonly protocol: keyof typeof casts;
+  readonly protocol: keyof typeof twinsVariants;
   readonly seeds: SeedRange;
   readonly jobs: number;
 }
@@ -29,19 +29,23 @@ export async function runTwins(options: TwinsOptions): Promise<number> {
     showProgress(`${sum.scenarios} of ${seeds[1] - seeds[0] + 1} scenarios${diverged}`);
   };
   showSum();
-  await workOver({ jobs, worker, config: options }, portionsOf(seeds), (more: Tally) => {
-    sum.scenarios += more.scenarios;
-    sum.commits += more.commits;
-    sum.divergences.push(...more.divergences);
-    showSum();
-  });
+  await runInProcessPool(
+    { jobs, worker, config: options },
+    portionsOf(seeds),
+    (more: TwinsTally) => {
+      sum.scenarios += more.scenarios;
+      sum.commits += more.commits;
+      sum.divergences.push(...more.divergences);
+      showSum();
+    },
+  );
   const seconds = (performance.now() - begun) / 1_000;
   const { scenarios, commits, divergences } = sum;
-  print(
+  printLine(
     `${protocol}: ${scenarios} scenarios, ${commits} with a commit, ${divergences.length} divergences; ` +
       `${seconds.toFixed(1)} s, ${Math.round(scenarios / seconds)} a second`,
   );
   const firsts = divergences.sort((a, b) => a - b).slice(0, 10);
-  if (firsts.length > 0) print(`diverged with seeds ${firsts.join(', ')}`);
+  if (firsts.length > 0) printLine(`diverged with seeds ${firsts.join(', ')}`);
   return firsts.length > 0 ? 1 : 0;
 }

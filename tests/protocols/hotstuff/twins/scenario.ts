@@ -1,7 +1,7 @@
 /** What happens in a run of Twins: which replica has a twin, who leads when, and how each view is split. */
-import type { Random } from '#runtime/simulator/random.ts';
+import type { SeededRandom } from '#runtime/simulator/random.ts';
 
-export interface Scenario {
+export interface TwinsScenario {
   /** The order in which they lead: a permutation of 0 to 3. */
   readonly order: readonly number[];
   /** Views in a row that each leads. */
@@ -24,10 +24,10 @@ export type Pacemaker = 'certified' | 'bare';
 export const allSplits: readonly number[] = Array.from({ length: 15 }, (_, i) => 2 * (i + 1));
 
 /** Every sequence of `views` splits. */
-export function* everySequence(views: number): Generator<readonly number[], void> {
+export function* everySplitSequence(views: number): Generator<readonly number[], void> {
   if (views === 0) return yield [];
   for (const first of allSplits) {
-    for (const rest of everySequence(views - 1)) yield [first, ...rest];
+    for (const rest of everySplitSequence(views - 1)) yield [first, ...rest];
   }
 }
 
@@ -35,7 +35,7 @@ export function* everySequence(views: number): Generator<readonly number[], void
  * A scenario of 8 to 12 views with any order of leaders and any replica twinned. At most four splits repeat, so that
  * each side can continue where it was.
  */
-export function drawScenario(random: Random, pacemaker: Pacemaker): Scenario {
+export function drawScenario(random: SeededRandom, pacemaker: Pacemaker): TwinsScenario {
   const drawn = Array.from({ length: random.between(2, 4) }, () => random.pick(allSplits));
   const order = random.shuffle([0, 1, 2, 3]);
   const keeps = random.chance(250) ? 2 : 1;

@@ -9,12 +9,15 @@ import { createReplica } from '#protocols/pbft/replica.ts';
 import * as pbftRules from '#protocols/pbft/rules.ts';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 import { runSeed, type SeedOptions } from '#runtime/simulator/run.ts';
-import { harnessOf, sampled } from '../../fixtures/harnesses.ts';
+import { harnessOf, sampleProtocols } from '../../fixtures/harnesses.ts';
 import { r, roster } from '../../fixtures/ids.ts';
 import { batch, signed } from '../../pbft/statements.ts';
-import { size } from '../../../setup/size.ts';
+import { bySuiteSize } from '../../../setup/size.ts';
 import { nonEmpty, present } from '../../../setup/present.ts';
-import { onlyWith, roomForOneLiar } from '../../../runtime/simulator/runs.ts';
+import {
+  harnessWithOnlyLie,
+  smallestClusterForOneLiar,
+} from '../../../runtime/simulator/checked-runs.ts';
 
 const lies = ['G19', 'G20', 'G21'];
 const vote = (by: number) => signed(r(by), { kind: 'VOTE', view: 7 });
@@ -105,12 +108,12 @@ describe.each(protocolNames)('%s', (name) => {
     expect(ids).toEqual(signs ? lies : []);
   });
 
-  test.each(signs && sampled(protocolNames).includes(name) ? lies : [])(
+  test.each(signs && sampleProtocols(protocolNames).includes(name) ? lies : [])(
     '[%s] [V1] the lie is told, does no harm and frames nobody',
     (what) => {
-      const { nodes, switches } = present(roomForOneLiar(harness));
-      const [kind] = onlyWith(what, harness).behaviours;
-      const toldMin = size({ quick: 10, full: 100 });
+      const { nodes, switches } = present(smallestClusterForOneLiar(harness));
+      const [kind] = harnessWithOnlyLie(what, harness).behaviours;
+      const toldMin = bySuiteSize({ quick: 10, full: 100 });
       let told = 0;
       for (let seed = 1; seed <= 20 && told < toldMin; seed++) {
         const options: SeedOptions = {
@@ -125,7 +128,7 @@ describe.each(protocolNames)('%s', (name) => {
           violation,
           forensics,
           lies: counts,
-        } = runSeed({ harness: onlyWith(what, harness) }, options);
+        } = runSeed({ harness: harnessWithOnlyLie(what, harness) }, options);
         expect(violation, `seed ${seed}`).toBeNull();
         expect(present(forensics).framed).toEqual([]);
         const kinds = Object.keys(present(forensics).evidence);
@@ -139,7 +142,7 @@ describe.each(protocolNames)('%s', (name) => {
 
 describe('these lies find', () => {
   function isFound(what: string, create: AnyHarness['create']): boolean {
-    const harness = { ...onlyWith(what, harnessOf('pbft')), create };
+    const harness = { ...harnessWithOnlyLie(what, harnessOf('pbft')), create };
     for (let seed = 1; seed <= 60; seed++) {
       const options: SeedOptions = { seed, nodes: 4, mode: 'safety', eventsMax: 1_500, liars: 1 };
       if (runSeed({ harness }, options).violation) return true;

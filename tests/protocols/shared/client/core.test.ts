@@ -10,14 +10,14 @@ import {
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { c, put, r, roster } from '../../fixtures/ids.ts';
-import { seated } from './options.ts';
+import { clientOptionsFor } from './options.ts';
 
-const { retryTicks } = seated(3);
+const { retryTicks } = clientOptionsFor(3);
 const ok = (value: string): Result => ({ ok: true, value });
 
 function client(repliesNeeded = 1, n = 3, other: Partial<ClientOptions> = {}): Client {
   const quorum = 2 * repliesNeeded - 1;
-  return new Client({ ...seated(n), repliesNeeded, quorum, ...other });
+  return new Client({ ...clientOptionsFor(n), repliesNeeded, quorum, ...other });
 }
 function done(seq: number, result = ok('1'), index = 10 + seq): ClientReply {
   return { type: 'done', seq, index, result, leader: null };

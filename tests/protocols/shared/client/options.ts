@@ -3,7 +3,7 @@ import type { ClientOptions } from '#protocols/shared/client/core.ts';
 import { c, r, roster } from '../../fixtures/ids.ts';
 
 /** The client in the tab of the first of `n` replicas, which never lie. */
-export const seated = (n: number): ClientOptions => ({
+export const clientOptionsFor = (n: number): ClientOptions => ({
   self: c(0),
   replicas: roster(n),
   own: r(0),

@@ -2,12 +2,12 @@
 import { describe, expect, test } from 'vitest';
 import { Client, timersPerRetry } from '#protocols/shared/client/core.ts';
 import { isQuery, type ClientEffect, type ClientReply } from '#protocols/shared/contract/client.ts';
-import { seated } from './options.ts';
+import { clientOptionsFor } from './options.ts';
 import { r, roster } from '../../fixtures/ids.ts';
 
 function client(): Client {
   const needed = { repliesNeeded: 2, quorum: 3 };
-  return new Client({ ...seated(4), ...needed });
+  return new Client({ ...clientOptionsFor(4), ...needed });
 }
 
 function requestsOf(effects: readonly ClientEffect[]) {

@@ -6,10 +6,10 @@ import { quietWorld } from '#protocols/shared/checking/schedule.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { KeyValueStore } from '#protocols/shared/contract/state-machine.ts';
 import { Simulation } from '#runtime/simulator/simulation.ts';
-import { harnessOf, withLog } from '../../fixtures/harnesses.ts';
-import { did, get, key, ok, unheard } from '../../fixtures/histories.ts';
+import { harnessOf, logProtocols } from '../../fixtures/harnesses.ts';
+import { answeredOp, get, registerKey, ok, pendingOp } from '../../fixtures/histories.ts';
 
-const append = (value: string) => ({ op: 'append', key, value }) as const;
+const append = (value: string) => ({ op: 'append', key: registerKey, value }) as const;
 
 test('it adds to the end, and an absent key counts as empty', () => {
   const store = new KeyValueStore();
@@ -26,14 +26,17 @@ test('a value may reach its limit, and beyond it nothing changes', () => {
   store.apply(append(value.slice(1)));
   expect(store.apply(append('x'))).toEqual(ok(value));
   expect(store.apply(append('x'))).toEqual({ ok: false, error: 'value-too-long', value });
-  expect(store.snapshot()).toEqual([[key, value]]);
+  expect(store.snapshot()).toEqual([[registerKey, value]]);
 });
 
 describe('the check of linearizability', () => {
-  const first = did('Ana', [1, 2], append('a'), ok('a'));
+  const first = answeredOp('Ana', [1, 2], append('a'), ok('a'));
 
   test('shows an append that executed twice', () => {
-    const reads = [did('Eva', [3, 4], get, ok('a')), did('Ben', [5, 6], get, ok('aa'))];
+    const reads = [
+      answeredOp('Eva', [3, 4], get, ok('a')),
+      answeredOp('Ben', [5, 6], get, ok('aa')),
+    ];
     const verdict = checkLinearizability([first, ...reads]);
     expect(verdict.verdict === 'violation' && tellWitness(verdict).split('\n')).toEqual([
       'No order of these operations explains every answer for the key "x":',
@@ -43,7 +46,11 @@ describe('the check of linearizability', () => {
   });
 
   test('tells a refusal in words', () => {
-    const refused = did('Ben', [3, 4], append('b'), { ok: false, error: 'state-full', value: 'z' });
+    const refused = answeredOp('Ben', [3, 4], append('b'), {
+      ok: false,
+      error: 'state-full',
+      value: 'z',
+    });
     const verdict = checkLinearizability([first, refused]);
     expect(verdict.verdict === 'violation' && tellWitness(verdict)).toContain(
       '→ refused: the store is full',
@@ -55,7 +62,11 @@ describe('the check of linearizability', () => {
     ['ab', 'ok'],
     ['abb', 'violation'],
   ])('lets an append without an answer execute once at most: %s is %s', (found, verdict) => {
-    const history = [first, unheard('Ben', 3, append('b')), did('Eva', [5, 6], get, ok(found))];
+    const history = [
+      first,
+      pendingOp('Ben', 3, append('b')),
+      answeredOp('Eva', [5, 6], get, ok(found)),
+    ];
     expect(checkLinearizability(history).verdict).toBe(verdict);
   });
 
@@ -63,23 +74,26 @@ describe('the check of linearizability', () => {
     let chat = 'hello';
     const history = Array.from({ length: 300 }, (_, i) => {
       chat += ` ${i}`;
-      return did(`guest ${i % 30}`, [i - (i % 30), i + 30], append(` ${i}`), ok(chat));
+      return answeredOp(`guest ${i % 30}`, [i - (i % 30), i + 30], append(` ${i}`), ok(chat));
     });
-    const initial = new Map([[key, 'hello']]);
+    const initial = new Map([[registerKey, 'hello']]);
     expect(checkLinearizability(history.reverse(), { initial })).toEqual({ verdict: 'ok' });
   });
 });
 
-test.each(withLog)('%s executes the appends of two clients once each, in one order', (protocol) => {
-  const world = { ...quietWorld, nodes: 4, clients: 2 };
-  const simulation = new Simulation({ harness: harnessOf(protocol), world });
-  const { clients, queue } = simulation;
-  simulation.start();
-  clients.ask(0, append('a'));
-  clients.ask(1, append('b'));
-  while (clients.history.some(({ result }) => result === null) && queue.next < 20_000) {
-    expect(simulation.runNext()).toBeNull();
-  }
-  const answers = clients.history.map(({ result }) => result?.value).join();
-  expect(['a,ab', 'ba,b']).toContain(answers);
-});
+test.each(logProtocols)(
+  '%s executes the appends of two clients once each, in one order',
+  (protocol) => {
+    const world = { ...quietWorld, nodes: 4, clients: 2 };
+    const simulation = new Simulation({ harness: harnessOf(protocol), world });
+    const { clients, queue } = simulation;
+    simulation.start();
+    clients.ask(0, append('a'));
+    clients.ask(1, append('b'));
+    while (clients.history.some(({ result }) => result === null) && queue.next < 20_000) {
+      expect(simulation.runNext()).toBeNull();
+    }
+    const answers = clients.history.map(({ result }) => result?.value).join();
+    expect(['a,ab', 'ba,b']).toContain(answers);
+  },
+);

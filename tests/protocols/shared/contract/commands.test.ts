@@ -32,8 +32,8 @@ import { Reader, Writer } from '#protocols/shared/kit/encoding/binary.ts';
 import { requestBytes } from '#protocols/shared/kit/requests/batches.ts';
 import { writeBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { requestCodec } from '#protocols/shared/log/messages.ts';
-import { parseCommand } from '#ui/panels/controls/commands/commands.ts';
-import { did, hasOrder, unheard } from '../../fixtures/histories.ts';
+import { parseCommand } from '#ui/panels/controls/commands/parse-command.ts';
+import { answeredOp, isLinearizableByBruteForce, pendingOp } from '../../fixtures/histories.ts';
 import { c } from '../../fixtures/ids.ts';
 import { nonEmpty } from '../../../setup/present.ts';
 
@@ -145,15 +145,15 @@ describe.each(storeOps)('%s in the store', (op) => {
     const agrees = fc.property(fc.array(step, { minLength: 3, maxLength: 6 }), (steps) => {
       const store = new KeyValueStore();
       const history = steps.map(({ command: one, lasts, fate }, i): HistoryOperation => {
-        if (fate === 'lost') return unheard('a', 10 * i, one);
+        if (fate === 'lost') return pendingOp('a', 10 * i, one);
         const result = store.apply(one);
-        if (fate === 'answer lost') return unheard('a', 10 * i, one);
+        if (fate === 'answer lost') return pendingOp('a', 10 * i, one);
         const told = fate === 'misread' ? { ...result, value: '2' } : result;
-        return did('a', [10 * i, 10 * i + lasts], one, told);
+        return answeredOp('a', [10 * i, 10 * i + lasts], one, told);
       });
       const { verdict } = checkLinearizability(history);
       verdicts.add(verdict);
-      expect(verdict).toBe(hasOrder(history) ? 'ok' : 'violation');
+      expect(verdict).toBe(isLinearizableByBruteForce(history) ? 'ok' : 'violation');
     });
     fc.assert(agrees, { seed: 1, numRuns: 300 });
     expect([...verdicts].sort()).toEqual(['ok', 'violation']);

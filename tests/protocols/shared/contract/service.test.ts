@@ -7,7 +7,7 @@ import type { Command } from '#protocols/shared/contract/commands.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { Service, serviceSnapshotSchema } from '#protocols/shared/contract/service.ts';
 import { c, put, request } from '../../fixtures/ids.ts';
-import { command } from '../../raft/arbitrary.ts';
+import { arbitraryCommand } from '../../raft/arbitrary.ts';
 
 function requestOf(seq: number, ackedBelow: number, command: Command): ClientRequest {
   return { client: c(0), seq, ackedBelow, command };
@@ -82,7 +82,7 @@ describe('snapshot and digest', () => {
       client: fc.nat(2).map(c),
       seq: fc.integer({ min: 1, max: 6 }),
       ackedBelow: fc.constant(1),
-      command,
+      command: arbitraryCommand,
     }),
     { maxLength: 30 },
   );

@@ -29,7 +29,7 @@ import type { VerificationContext } from '#protocols/shared/kit/evidence/evidenc
 import type { Signed, Statement } from '#protocols/shared/kit/signatures/signed.ts';
 import { applyWrites } from '#runtime/host/storage.ts';
 import { r, roster } from '../../fixtures/ids.ts';
-import { signed, signIn } from '../../pbft/statements.ts';
+import { signed, signAll } from '../../pbft/statements.ts';
 
 const instance = 7;
 const bval = (round: number, value: Bit) => ({ kind: 'BVAL', instance, round, value }) as const;
@@ -39,7 +39,7 @@ const conf = (round: number, ...values: Bit[]) =>
 const share = (round: number) => ({ kind: 'COIN', instance, round }) as const;
 const decided = (round: number, value: Bit) =>
   ({ kind: 'DECIDED', instance, round, value }) as const;
-const from = (by: number, body: AgreementStatement) => signIn(r(by), messageOf(r(by), body));
+const from = (by: number, body: AgreementStatement) => signAll(r(by), messageOf(r(by), body));
 
 /** Party 0. Its own statements come back only if a test lets it hear them. */
 class Bench {
@@ -76,7 +76,7 @@ class Bench {
     return this.said();
   }
 
-  hear(signers: readonly number[], ...bodies: AgreementStatement[]): AgreementStatement[] {
+  receive(signers: readonly number[], ...bodies: AgreementStatement[]): AgreementStatement[] {
     for (const body of bodies) {
       for (const by of signers) onAgreementMessage(this.party, this.agreement, from(by, body));
     }
@@ -96,7 +96,7 @@ class Bench {
   reachCoin(round: number, values: Bit[], signers = [1, 2, 3]): void {
     const [first = 0] = values;
     const bvals = values.map((value) => bval(round, value));
-    this.hear(signers, ...bvals, aux(round, first), conf(round, ...values), share(round));
+    this.receive(signers, ...bvals, aux(round, first), conf(round, ...values), share(round));
   }
 
   recovered() {
@@ -129,51 +129,51 @@ describe('a round', () => {
     const bench = new Bench();
     const late = new Bench();
     expect([bench.input(1), bench.input(0)]).toEqual([[bval(1, 1)], []]);
-    late.hear([1, 2], bval(1, 0));
+    late.receive([1, 2], bval(1, 0));
     expect(late.input(1)).toEqual([]);
   });
 
   test('[CC2] [K9] [K10] it passes a value on once, at f + 1 voters', () => {
     const bench = new Bench();
     bench.input(1);
-    expect(bench.hear([1, 1, 9], bval(1, 0))).toEqual([]);
-    expect(bench.hear([2], bval(1, 0))).toEqual([bval(1, 0)]);
-    expect(bench.hear([1, 2], bval(1, 0), bval(1, 1))).toEqual([]);
+    expect(bench.receive([1, 1, 9], bval(1, 0))).toEqual([]);
+    expect(bench.receive([2], bval(1, 0))).toEqual([bval(1, 0)]);
+    expect(bench.receive([1, 2], bval(1, 0), bval(1, 1))).toEqual([]);
   });
 
   test('[CC2] it passes values on in past rounds, without an AUX, and in later ones when it gets there', () => {
     const bench = new Bench();
-    expect(bench.hear(others, bval(2, 0))).toEqual([]);
+    expect(bench.receive(others, bval(2, 0))).toEqual([]);
     bench.reachCoin(1, [1]);
     expect(bench.coin(1, 0)).toEqual([bval(2, 1), bval(2, 0), aux(2, 0)]);
-    expect(bench.hear(others, bval(1, 0))).toEqual([bval(1, 0)]);
+    expect(bench.receive(others, bval(1, 0))).toEqual([bval(1, 0)]);
     expect(bench.agreement.round).toBe(2);
   });
 
   test('[CC3] [CC4] it sends one AUX, for the first value with 2f + 1 BVAL', () => {
     const bench = new Bench();
-    bench.hear([1, 2], bval(1, 0), bval(1, 1));
-    expect(bench.hear([3], bval(1, 1))).toEqual([aux(1, 1)]);
-    expect(bench.hear([3, 0], bval(1, 0))).toEqual([]);
+    bench.receive([1, 2], bval(1, 0), bval(1, 1));
+    expect(bench.receive([3], bval(1, 1))).toEqual([aux(1, 1)]);
+    expect(bench.receive([3, 0], bval(1, 0))).toEqual([]);
     expect(bench.agreement.rounds.get(1)?.bin).toEqual([1, 0]);
   });
 
   test('[CC5] an AUX counts once its value is accepted, and only the first of a signer', () => {
     const bench = new Bench();
-    bench.hear(others, bval(1, 1));
-    bench.hear([3], aux(1, 0));
-    expect(bench.hear(others, aux(1, 1))).toEqual([]);
-    expect(bench.hear(others, bval(1, 0))).toEqual([bval(1, 0), conf(1, 0, 1)]);
+    bench.receive(others, bval(1, 1));
+    bench.receive([3], aux(1, 0));
+    expect(bench.receive(others, aux(1, 1))).toEqual([]);
+    expect(bench.receive(others, bval(1, 0))).toEqual([bval(1, 0), conf(1, 0, 1)]);
   });
 
   test('[CC6] [CC7] its share waits for n − f CONF within its values, the first of each signer', () => {
     const bench = new Bench();
-    bench.hear(others, bval(1, 1));
-    expect(bench.hear(others, aux(1, 1))).toEqual([conf(1, 1)]);
-    bench.hear([3], conf(1, 0, 1));
-    expect(bench.hear(others, conf(1, 1), share(1))).toEqual([]);
+    bench.receive(others, bval(1, 1));
+    expect(bench.receive(others, aux(1, 1))).toEqual([conf(1, 1)]);
+    bench.receive([3], conf(1, 0, 1));
+    expect(bench.receive(others, conf(1, 1), share(1))).toEqual([]);
     expect(bench.jobs).toEqual([]);
-    expect(bench.hear([0], conf(1, 1))).toEqual([share(1)]);
+    expect(bench.receive([0], conf(1, 1))).toEqual([share(1)]);
     expect(bench.notes).toEqual([{ note: 'valuesFixed', instance, round: 1, values: [1] }]);
     expect(bench.jobs).toEqual([[1, 2]]);
   });
@@ -181,15 +181,15 @@ describe('a round', () => {
   test('[CC6] U stays as it was when its share left', () => {
     const bench = new Bench();
     bench.reachCoin(1, [1]);
-    bench.hear(others, bval(1, 0));
-    bench.hear([0], conf(1, 0, 1));
+    bench.receive(others, bval(1, 0));
+    bench.receive([0], conf(1, 0, 1));
     expect(bench.coin(1, 0)).toEqual([bval(2, 1)]);
   });
 
   test('without CONF, its share follows the AUX messages', () => {
     const bench = new Bench({ confirms: false });
-    bench.hear(others, bval(1, 1));
-    expect(bench.hear(others, aux(1, 1))).toEqual([share(1)]);
+    bench.receive(others, bval(1, 1));
+    expect(bench.receive(others, aux(1, 1))).toEqual([share(1)]);
   });
 
   test.each<{ values: Bit[]; coin: Bit; next: AgreementStatement }>([
@@ -210,15 +210,15 @@ describe('a round', () => {
     expect([1, 2, 3, 4, 5, 6].map(rules.fixedCoin)).toEqual([1, 0, null, 1, 0, null]);
     const bench = new Bench({ fixesCoins: true });
     const votes = (round: number, value: Bit) => [bval(round, value), aux(round, value)];
-    expect(bench.hear(others, ...votes(1, 0)).at(-1)).toEqual(bval(2, 0));
-    expect(bench.hear(others, ...votes(2, 1)).at(-1)).toEqual(bval(3, 1));
-    expect(bench.hear(others, ...votes(3, 1)).at(-1)).toEqual(conf(3, 1));
+    expect(bench.receive(others, ...votes(1, 0)).at(-1)).toEqual(bval(2, 0));
+    expect(bench.receive(others, ...votes(2, 1)).at(-1)).toEqual(bval(3, 1));
+    expect(bench.receive(others, ...votes(3, 1)).at(-1)).toEqual(conf(3, 1));
   });
 
   test('[K11] it keeps a limited number of rounds beyond its own', () => {
     const bench = new Bench();
     const last = 1 + limits.roundsAheadMax;
-    bench.hear([1], aux(last, 0), aux(last + 1, 0));
+    bench.receive([1], aux(last, 0), aux(last + 1, 0));
     expect([...bench.agreement.rounds.keys()]).toEqual([last]);
   });
 });
@@ -226,25 +226,25 @@ describe('a round', () => {
 describe('[CC7] the coin', () => {
   function withoutShares(): Bench {
     const bench = new Bench();
-    bench.hear(others, bval(1, 1), aux(1, 1), conf(1, 1));
+    bench.receive(others, bval(1, 1), aux(1, 1), conf(1, 1));
     return bench;
   }
 
   test('is asked for once, with f + 1 shares', () => {
     const bench = withoutShares();
-    bench.hear([3, 3], share(1));
+    bench.receive([3, 3], share(1));
     expect(bench.jobs).toEqual([]);
-    bench.hear([1, 2], share(1));
+    bench.receive([1, 2], share(1));
     expect(bench.jobs).toEqual([[3, 1]]);
   });
 
   test('is asked for again without a false share, whose signer gets no second try', () => {
     const bench = withoutShares();
-    bench.hear(others, share(1));
+    bench.receive(others, share(1));
     bench.answer({ type: 'falseShares', body: share(1), signers: [r(1)] });
     expect(bench.notes.at(-1)).toEqual({ note: 'sharesRefused', instance, round: 1, of: [r(1)] });
     bench.answer({ type: 'falseShares', body: share(1), signers: [r(2)] });
-    bench.hear([1, 2, 0], share(1));
+    bench.receive([1, 2, 0], share(1));
     expect(bench.jobs).toEqual([
       [1, 2],
       [2, 3],
@@ -257,7 +257,7 @@ describe('[CC7] the coin', () => {
     const bench = new Bench();
     bench.reachCoin(1, [1]);
     expect([bench.coin(2, 0), bench.answer({ type: 'flipped', value: 1 })]).toEqual([[], []]);
-    bench.hear(others, decided(5, 1));
+    bench.receive(others, decided(5, 1));
     expect(bench.coin(1, 0)).toEqual([]);
   });
 
@@ -276,39 +276,39 @@ describe('[CC7] the coin', () => {
 describe('[CC9] DECIDED', () => {
   test('[K10] is believed from f + 1 signers with one value, each by its first word', () => {
     const bench = new Bench();
-    bench.hear([3], decided(1, 0));
-    expect(bench.hear([1, 1, 3, 9], decided(1, 1))).toEqual([]);
-    expect(bench.hear([2], decided(1, 1))).toEqual([decided(1, 1)]);
+    bench.receive([3], decided(1, 0));
+    expect(bench.receive([1, 1, 3, 9], decided(1, 1))).toEqual([]);
+    expect(bench.receive([2], decided(1, 1))).toEqual([decided(1, 1)]);
     expect(bench.agreement).toMatchObject({ decided: decided(1, 1), isHalted: false });
   });
 
   test('names the latest round: of those with that value, or its own', () => {
     const bench = new Bench();
     const ahead = new Bench();
-    bench.hear([3], decided(9, 0));
-    bench.hear([1], decided(4, 1));
-    expect(bench.hear([2], decided(2, 1))).toEqual([decided(4, 1)]);
+    bench.receive([3], decided(9, 0));
+    bench.receive([1], decided(4, 1));
+    expect(bench.receive([2], decided(2, 1))).toEqual([decided(4, 1)]);
     ahead.reachCoin(1, [1]);
     ahead.coin(1, 0);
-    expect(ahead.hear([1, 2], decided(1, 1))).toEqual([decided(2, 1)]);
+    expect(ahead.receive([1, 2], decided(1, 1))).toEqual([decided(2, 1)]);
   });
 
   test('from n − f halts it: it keeps only its decision, and hears nothing more', () => {
     const bench = new Bench();
     bench.input(1);
-    bench.hear(others, decided(1, 1));
+    bench.receive(others, decided(1, 1));
     const halted = { said: [decided(1, 1)], decided: decided(1, 1), isHalted: true };
     expect([bench.agreement, bench.recovered()]).toMatchObject([halted, halted]);
-    expect(bench.hear(others, bval(1, 0))).toEqual([]);
+    expect(bench.receive(others, bval(1, 0))).toEqual([]);
   });
 
   test.each(['before', 'after'])(
     'that comes %s other messages stands for BVAL, AUX and CONF in later rounds only',
     (when) => {
       const bench = new Bench();
-      if (when === 'before') bench.hear([3], decided(1, 1));
-      bench.hear([1, 2], bval(1, 1), bval(2, 1), aux(2, 1), conf(2, 1));
-      expect(bench.hear([3], decided(1, 1))).toEqual([]);
+      if (when === 'before') bench.receive([3], decided(1, 1));
+      bench.receive([1, 2], bval(1, 1), bval(2, 1), aux(2, 1), conf(2, 1));
+      expect(bench.receive([3], decided(1, 1))).toEqual([]);
       bench.reachCoin(1, [1], [0, 1, 2]);
       expect(bench.coin(1, 0)).toEqual([bval(2, 1), aux(2, 1), conf(2, 1), share(2)]);
     },
@@ -319,8 +319,8 @@ describe('[CC9] DECIDED', () => {
     [2, [1]],
   ])('of round 1 counts in round %i as %j', (number, values) => {
     const bench = new Bench();
-    bench.hear([3], decided(1, 1));
-    bench.hear([1], bval(number, 0));
+    bench.receive([3], decided(1, 1));
+    bench.receive([1], bval(number, 0));
     const { auxes, confs } = bench.agreement.rounds.get(number) ?? {};
     expect([auxes?.get(r(3)), confs?.get(r(3))]).toEqual([values, values]);
   });
@@ -329,20 +329,20 @@ describe('[CC9] DECIDED', () => {
     const bench = new Bench();
     bench.reachCoin(1, [1]);
     bench.coin(1, 0);
-    bench.hear([1, 2], bval(2, 1));
-    expect(bench.hear([3], decided(1, 1))).toEqual([aux(2, 1)]);
+    bench.receive([1, 2], bval(2, 1));
+    expect(bench.receive([3], decided(1, 1))).toEqual([aux(2, 1)]);
   });
 
   test('does not replace a vote that its signer has given', () => {
     const bench = new Bench();
-    bench.hear([3], aux(2, 0), conf(2, 0), decided(1, 1));
+    bench.receive([3], aux(2, 0), conf(2, 0), decided(1, 1));
     const { auxes, confs } = bench.agreement.rounds.get(2) ?? {};
     expect([auxes?.get(r(3)), confs?.get(r(3))]).toEqual([[0], [0]]);
   });
 
   test('a replica that was told goes on until the named round, and needs no coin there', () => {
     const bench = new Bench();
-    bench.hear([1, 2], decided(2, 1));
+    bench.receive([1, 2], decided(2, 1));
     bench.reachCoin(1, [1]);
     expect(bench.coin(1, 1)).toEqual([bval(2, 1)]);
     bench.reachCoin(2, [1]);
@@ -351,8 +351,8 @@ describe('[CC9] DECIDED', () => {
 
   test('[K11] if a liar names a round that never comes, it stops when CC8 decides for the second time', () => {
     const bench = new Bench({ n: 7 });
-    bench.hear([1, 2], decided(1, 1));
-    bench.hear([6], decided(limits.integerMax, 1));
+    bench.receive([1, 2], decided(1, 1));
+    bench.receive([6], decided(limits.integerMax, 1));
     const coins: Bit[] = [0, 1, 0, 1];
     const said = coins.map((coin, i) => {
       bench.reachCoin(i + 1, [1], [0, 1, 2, 5, 6]);
@@ -373,19 +373,19 @@ describe('[CC12] a restart', () => {
     expect(bench.agreement).toMatchObject({ instance, round: 2, decided: null, isHalted: false });
     repeatStatements(bench.party, bench.agreement, [r(1)]);
     expect(bench.said()).toEqual(said);
-    expect(bench.hear(others, bval(2, 0), aux(2, 0), conf(2, 0))).toEqual([bval(2, 0)]);
+    expect(bench.receive(others, bval(2, 0), aux(2, 0), conf(2, 0))).toEqual([bval(2, 0)]);
   });
 
   test('does not take the round that a decision names for its own', () => {
     const bench = new Bench();
-    bench.hear([1, 2], decided(5, 1));
+    bench.receive([1, 2], decided(5, 1));
     expect(bench.recovered()).toMatchObject({ round: 1, decided: decided(5, 1) });
   });
 
   test('[CC4] gives no AUX in a past round', () => {
     const bench = new Bench();
     bench.agreement.round = 2;
-    expect(bench.hear(others, bval(1, 0))).toEqual([bval(1, 0)]);
+    expect(bench.receive(others, bval(1, 0))).toEqual([bval(1, 0)]);
   });
 
   test.each<[string, unknown]>([

@@ -6,14 +6,14 @@ import {
   replyBytes,
   requestBytes,
 } from '#protocols/shared/kit/requests/batches.ts';
-import { clientRequest } from '../../raft/arbitrary.ts';
+import { arbitraryRequest } from '../../raft/arbitrary.ts';
 import { c, put, r, request } from '../../fixtures/ids.ts';
 
 const bytesOf = (value: unknown) => new TextEncoder().encode(JSON.stringify(value)).length;
 
 test('sizes never exceed the upper bounds, even if JSON escapes every character', () => {
   fc.assert(
-    fc.property(clientRequest, (req) => {
+    fc.property(arbitraryRequest, (req) => {
       expect(bytesOf({ kind: 'command', term: 2 ** 52, request: req })).toBeLessThan(
         requestBytes(req),
       );

@@ -30,15 +30,15 @@ import type { Snapshot } from '#protocols/shared/log/state.ts';
 import { compacting } from '#protocols/shared/log/testing.ts';
 import { c, put, r, request } from '../../fixtures/ids.ts';
 import {
-  after,
+  wantedAfter,
   emptySnapshot,
   entriesAfter,
-  entry,
-  part,
+  logEntry,
+  catchUpPart,
   snapshotPart,
-} from '../../fixtures/log-desk.ts';
-import { expectStrict } from '../../fixtures/wire.ts';
-import { Follower } from './core.ts';
+} from '../../fixtures/log-test-bench.ts';
+import { expectStrictSchema } from '../../fixtures/wire-assertions.ts';
+import { TestFollower } from './test-follower.ts';
 
 const { pieceCharactersMax: size, repeatedBytesAnsweredMax: quota } = limits;
 
@@ -75,8 +75,8 @@ describe('pieces', () => {
   });
 
   test('[K7] questions and parts are checked in every field', () => {
-    expectStrict(wantedSchema, after(1));
-    expectStrict(partSchema, { ...snapshotPart(1, 1, 'text'), entries: [entry(1, 1)] });
+    expectStrictSchema(wantedSchema, wantedAfter(1));
+    expectStrictSchema(partSchema, { ...snapshotPart(1, 1, 'text'), entries: [logEntry(1, 1)] });
     const texts = ['x'.repeat(size), 'x'.repeat(size + 1), '\ud800'];
     expect(texts.map((text) => v.is(partSchema, snapshotPart(1, 1, text)))).toEqual([
       true,
@@ -91,11 +91,11 @@ describe('serving a state transfer', () => {
     position,
     snapshot: { data: 'x'.repeat(4 * size) } as Snapshot,
   });
-  const entries = (source: Follower, from: number, last: number, bytes: number = quota) =>
+  const entries = (source: TestFollower, from: number, last: number, bytes: number = quota) =>
     mayServeEntries(source, r(1), { after: from, last, bytes: () => bytes });
 
   /** Asks for piece `nth` of the snapshot `of`. Returns `position/number` of the piece that it gets. */
-  function piece(source: Follower, [of, nth]: [number, number], newest: number, has = 0) {
+  function piece(source: TestFollower, [of, nth]: [number, number], newest: number, has = 0) {
     const served = servePiece(
       source,
       r(1),
@@ -106,7 +106,7 @@ describe('serving a state transfer', () => {
   }
 
   test('[K11] new entries are free; all others count against the quota of one asker in one period', () => {
-    const source = new Follower();
+    const source = new TestFollower();
     expect([entries(source, 0, 1), entries(source, 1, 5), entries(source, 5, 9)]).toEqual([
       true,
       true,
@@ -124,7 +124,7 @@ describe('serving a state transfer', () => {
   });
 
   test('[K11] so do pieces', () => {
-    const source = new Follower();
+    const source = new TestFollower();
     const got = [0, 1, 0, 1, 1.5, 0, 2].map((nth) => piece(source, [5, nth], 5));
     expect(got).toEqual(['5/0', '5/1', '5/0', '5/1', null, null, '5/2']);
     expect(piece(source, [0, 0], 9, 5)).toBe('9/0');
@@ -132,7 +132,7 @@ describe('serving a state transfer', () => {
   });
 
   test('a transfer keeps its snapshot while it is of use, whichever one a question names', () => {
-    const source = new Follower();
+    const source = new TestFollower();
     piece(source, [0, 0], 5);
     expect(piece(source, [5, 1], 9)).toBe('5/1');
     expect(piece(source, [7, 2], 9, 4)).toBe('5/0');
@@ -141,7 +141,7 @@ describe('serving a state transfer', () => {
   });
 
   test('a transfer ends after some periods without a question, and so does the timer', () => {
-    const source = new Follower();
+    const source = new TestFollower();
     const timer = { type: 'setTimer', timer: 'loans', ticksMin: 150, ticksMax: 150 };
     entries(source, 3, 4);
     endQuotaPeriod(source);
@@ -159,7 +159,7 @@ describe('serving a state transfer', () => {
   });
 
   test('[K11] the entries that are kept for an asker are bounded', () => {
-    const source = new Follower();
+    const source = new TestFollower();
     entries(source, 3, 4);
     expect(baseDuringTransfers(source.state.receivers, 2, 20)).toBe(2);
     expect(baseDuringTransfers(source.state.receivers, 20, limits.entriesForFollowersMax + 7)).toBe(
@@ -168,10 +168,10 @@ describe('serving a state transfer', () => {
   });
 
   test('the answer has entries as long as the log has them, and else the snapshot', () => {
-    const source = new Follower([1, 2, 3, 3]).snapshot(2, 1).commit(3);
-    expect(partFor(source, r(1), after(1))).toEqual(part(1, [2, 3, 3], { commit: 3 }));
+    const source = new TestFollower([1, 2, 3, 3]).snapshot(2, 1).commit(3);
+    expect(partFor(source, r(1), wantedAfter(1))).toEqual(catchUpPart(1, [2, 3, 3], { commit: 3 }));
     const whole = snapshotPart(2, 2, source.state.snapshot?.data);
-    expect(partFor(source, r(1), after(0))).toEqual({ ...whole, last: 4, commit: 3 });
+    expect(partFor(source, r(1), wantedAfter(0))).toEqual({ ...whole, last: 4, commit: 3 });
   });
 
   test('[K11] it is refused by its size, also if that is a snapshot', () => {
@@ -180,23 +180,23 @@ describe('serving a state transfer', () => {
       term: 1,
       request: request(seq, put(`k${seq}`, 'x'.repeat(16_000))),
     });
-    const source = new Follower().append(Array.from({ length: 10 }, (_, i) => long(i + 1)));
+    const source = new TestFollower().append(Array.from({ length: 10 }, (_, i) => long(i + 1)));
     const answered = (asker: number) =>
-      [0, 1, 0, 1].map((index) => partFor(source, r(asker), after(index)) !== null);
+      [0, 1, 0, 1].map((index) => partFor(source, r(asker), wantedAfter(index)) !== null);
     expect(answered(1)).toEqual([true, true, true, false]);
     source.snapshot(10);
     expect(answered(2)).toEqual([true, true, true, false]);
   });
 
   test('a snapshot leaves the entries in the log that an asker still needs', () => {
-    const source = new Follower([1, 1, 1, 1, 1, 1, 1]);
+    const source = new TestFollower([1, 1, 1, 1, 1, 1, 1]);
     source.rules = compacting(source.rules, { every: 2, kept: 0 });
     const baseAt = (index: number): number => {
       compactIfDue(source.commit(index));
       return source.state.log.baseIndex;
     };
     expect([baseAt(1), baseAt(2)]).toEqual([0, 2]);
-    partFor(source, r(1), after(3));
+    partFor(source, r(1), wantedAfter(3));
     expect(baseAt(4)).toBe(3);
     entries(source, 1, 2);
     expect(baseAt(6)).toBe(3);
@@ -205,7 +205,7 @@ describe('serving a state transfer', () => {
 
 describe('a copy', () => {
   const half = (index: number, offset: number, done = false): CatchUpPart =>
-    part(index, [], { piece: { term: 2, offset, data: 'ab', done }, last: index + 1 });
+    catchUpPart(index, [], { piece: { term: 2, offset, data: 'ab', done }, last: index + 1 });
 
   function copyOf(from: number, ...parts: CatchUpPart[]): Copy {
     const copy = beginCopy(r(1), from);
@@ -216,17 +216,17 @@ describe('a copy', () => {
   test('grows by what is new, and ends where the log ended at its first part', () => {
     const copy = beginCopy(r(1), 1);
     expect([isComplete(copy), copy.commit]).toEqual([false, 0]);
-    const first = part(0, [1, 1], { last: 4, commit: 2 });
-    const added = [first, first, part(3, [1]), part(2, [1], { last: 9 })].map((one) =>
+    const first = catchUpPart(0, [1, 1], { last: 4, commit: 2 });
+    const added = [first, first, catchUpPart(3, [1]), catchUpPart(2, [1], { last: 9 })].map((one) =>
       addPart(copy, one),
     );
     expect(added).toEqual([true, false, false, true]);
-    expect([wantedBy(copy), isComplete(copy), copy.commit]).toEqual([after(3), false, 2]);
-    addPart(copy, part(3, [1], { last: 9 }));
+    expect([wantedBy(copy), isComplete(copy), copy.commit]).toEqual([wantedAfter(3), false, 2]);
+    addPart(copy, catchUpPart(3, [1], { last: 9 }));
     expect([isComplete(copy), copy.entries]).toEqual([true, entriesAfter(1, [1, 1, 1])]);
   });
 
-  test.each([part(2, []), part(3, [], { last: 2 }), { ...half(2, 0), last: 2 }])(
+  test.each([catchUpPart(2, []), catchUpPart(3, [], { last: 2 }), { ...half(2, 0), last: 2 }])(
     'of a log that it has is complete at once',
     (one) => {
       expect(addPart(beginCopy(r(1), 2), one)).toBe(true);
@@ -234,7 +234,7 @@ describe('a copy', () => {
   );
 
   test('collects a snapshot in order, and then the entries after it', () => {
-    const copy = copyOf(0, part(0, [1], { last: 6 }));
+    const copy = copyOf(0, catchUpPart(0, [1], { last: 6 }));
     const added = [
       half(5, 2),
       half(1, 0),
@@ -242,12 +242,12 @@ describe('a copy', () => {
       half(5, 0),
       half(4, 2),
       half(6, 2),
-      part(5, [2]),
+      catchUpPart(5, [2]),
     ].map((one) => addPart(copy, one));
     expect(added).toEqual([false, false, true, false, false, false, false]);
     expect(wantedBy(copy)).toEqual({ after: 0, snapshot: 5, offset: 2 });
     addPart(copy, half(5, 2, true));
-    expect(wantedBy(copy)).toEqual(after(5));
+    expect(wantedBy(copy)).toEqual(wantedAfter(5));
     expect(copy).toMatchObject({ entries: [], snapshot: { term: 2, data: 'abab' } });
   });
 
@@ -255,9 +255,9 @@ describe('a copy', () => {
     const copy = beginCopy(r(1), 0);
     keepAhead(copy, 2, entriesAfter(2, [1, 1]));
     keepAhead(copy, 5, entriesAfter(5, [1]));
-    addPart(copy, part(0, [1], { last: 3 }));
-    expect(wantedBy(copy)).toEqual(after(1));
-    addPart(copy, part(1, [1], { last: 3 }));
+    addPart(copy, catchUpPart(0, [1], { last: 3 }));
+    expect(wantedBy(copy)).toEqual(wantedAfter(1));
+    addPart(copy, catchUpPart(1, [1], { last: 3 }));
     expect([isComplete(copy), copy.entries]).toEqual([true, entriesAfter(0, [1, 1, 1, 1])]);
   });
 
@@ -267,7 +267,7 @@ describe('a copy', () => {
     addPart(copy, half(5, 0));
     addPart(copy, half(7, 0));
     addPart(copy, half(7, 2, true));
-    expect(copy).toMatchObject({ after: 7, entries: [entry(2, 8)] });
+    expect(copy).toMatchObject({ after: 7, entries: [logEntry(2, 8)] });
   });
 
   test('is not complete with a part of a snapshot, and begins again with a newer one', () => {
@@ -283,13 +283,13 @@ describe('a copy', () => {
       [highest, highest + 1].map((index) => addPart(beginCopy(r(1), 0), half(index, 0))),
     ).toEqual([true, false]);
     const length = 2 * (limits.uncommittedEntriesMax + limits.entriesPerSnapshot);
-    const copy = { ...beginCopy(r(1), 0), entries: Array<LogEntry>(length).fill(entry(1, 1)) };
+    const copy = { ...beginCopy(r(1), 0), entries: Array<LogEntry>(length).fill(logEntry(1, 1)) };
     const more = [length, length + 1].map((index) =>
-      addPart(copy, part(index, [1], { last: 2 * length })),
+      addPart(copy, catchUpPart(index, [1], { last: 2 * length })),
     );
     expect(more).toEqual([true, false]);
     keepAhead(copy, 0, copy.entries.slice(1));
-    for (const index of [length, length + 1]) keepAhead(copy, index, [entry(1, 1)]);
+    for (const index of [length, length + 1]) keepAhead(copy, index, [logEntry(1, 1)]);
     expect(copy.ahead.size).toBe(length + 1);
   });
 
@@ -309,36 +309,36 @@ describe('a copy', () => {
     ['a no-op for a command', command(1), noop(1), true],
     ['a command for a no-op', noop(1), command(1), true],
   ])('replaces the log from its first difference on: %s', (_, own, theirs, isRemoved) => {
-    const core = new Follower([1]).append([own]);
-    adoptCopy(core, copyOf(1, part(1, [], { entries: [theirs], last: 2 })));
-    expect(core.state.log.entries).toEqual([entry(1, 1), theirs]);
+    const core = new TestFollower([1]).append([own]);
+    adoptCopy(core, copyOf(1, catchUpPart(1, [], { entries: [theirs], last: 2 })));
+    expect(core.state.log.entries).toEqual([logEntry(1, 1), theirs]);
     expect(core.notes()).toEqual(
       isRemoved ? [{ note: 'truncated', from: 2, to: 2, leader: r(1) }] : [],
     );
   });
 
   test('shortens the log, but not by committed entries', () => {
-    const core = new Follower([1, 1, 1]).commit(2);
-    adoptCopy(core, copyOf(0, part(0, [1])));
+    const core = new TestFollower([1, 1, 1]).commit(2);
+    adoptCopy(core, copyOf(0, catchUpPart(0, [1])));
     expect(core.terms).toEqual([1, 1]);
   });
 
   test('installs its snapshot and its entries with one list of writes', () => {
-    const core = new Follower([1]);
-    core.write(adoptCopy(core, copyOf(0, { ...snapshotPart(5, 2), last: 6 }, part(5, [3]))));
+    const core = new TestFollower([1]);
+    core.write(adoptCopy(core, copyOf(0, { ...snapshotPart(5, 2), last: 6 }, catchUpPart(5, [3]))));
     expect(core.notes()).toEqual([{ note: 'snapshotRestored', lastIncludedIndex: 5, from: r(1) }]);
-    const restarted = new Follower();
+    const restarted = new TestFollower();
     expect(loadLog(restarted, core.disk, 3)).toBeNull();
     expect(restarted.state.log).toEqual(core.state.log);
     expect(restarted.state).toMatchObject({
-      log: { baseIndex: 5, baseTerm: 2, entries: [entry(3, 6)] },
+      log: { baseIndex: 5, baseTerm: 2, entries: [logEntry(3, 6)] },
       snapshot: { data: emptySnapshot },
     });
   });
 
   test('installs no snapshot that is damaged, or that the replica has passed meanwhile', () => {
     const copy = copyOf(0, snapshotPart(2, 1, 'no snapshot'));
-    expect(adoptCopy(new Follower([1]), copy)).toBeNull();
-    expect(adoptCopy(new Follower([1, 1]).commit(2), copy)).toEqual([]);
+    expect(adoptCopy(new TestFollower([1]), copy)).toBeNull();
+    expect(adoptCopy(new TestFollower([1, 1]).commit(2), copy)).toEqual([]);
   });
 });

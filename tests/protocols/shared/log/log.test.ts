@@ -45,9 +45,9 @@ import {
   summarizeLog,
 } from '#protocols/shared/log/summary.ts';
 import { c, put, r, request, roster } from '../../fixtures/ids.ts';
-import { entriesAfter, entry } from '../../fixtures/log-desk.ts';
-import { expectRoundTrip, expectStrict } from '../../fixtures/wire.ts';
-import { Follower } from './core.ts';
+import { entriesAfter, logEntry } from '../../fixtures/log-test-bench.ts';
+import { expectRoundTrip, expectStrictSchema } from '../../fixtures/wire-assertions.ts';
+import { TestFollower } from './test-follower.ts';
 import { ownerOf } from '#protocols/shared/contract/ids.ts';
 
 const of = (n: number): Configuration => ({ voters: roster(n), votersOld: [], learners: [] });
@@ -72,14 +72,14 @@ const widest = {
 
 describe('the log', () => {
   test('begins empty, at index 0 and term 0', () => {
-    const { state } = new Follower();
+    const { state } = new TestFollower();
     expect(lastPositionOf(state.log)).toEqual({ index: 0, term: 0 });
     expect(latestConfiguration(state.log)).toEqual({ index: 0, configuration: of(3) });
     expect(state).toMatchObject({ currentTerm: 0, commitIndex: 0, lastApplied: 0, leaderId: null });
   });
 
   test('knows the term of its base, but only the entries above it', () => {
-    const { log } = new Follower([1, 2, 3, 4]).state;
+    const { log } = new TestFollower([1, 2, 3, 4]).state;
     compactTo(log, 1);
     compactTo(log, 2);
     expect([1, 2, 3, 4, 5].map((index) => termAt(log, index))).toEqual([
@@ -89,7 +89,7 @@ describe('the log', () => {
       4,
       undefined,
     ]);
-    expect([2, 3].map((index) => entryAt(log, index))).toEqual([undefined, entry(3, 3)]);
+    expect([2, 3].map((index) => entryAt(log, index))).toEqual([undefined, logEntry(3, 3)]);
     expect(() => compactTo(log, 5)).toThrow('no entry 5');
     truncateFrom(log, 4);
     expect(lastPositionOf(log)).toEqual({ index: 3, term: 3 });
@@ -108,13 +108,13 @@ describe('the log', () => {
   ])(
     'within index %i and term %i, its last position is %i of term %i',
     (upTo, atMost, index, term) => {
-      const { log } = new Follower([1, 1, 3, 3, 5, 5]).snapshot(1).state;
+      const { log } = new TestFollower([1, 1, 3, 3, 5, 5]).snapshot(1).state;
       expect(lastPositionWithin(log, upTo, atMost)).toEqual({ index, term });
     },
   );
 
   test('[R27] has the configuration of its last config entry, also after a truncation and a snapshot', () => {
-    const { log } = new Follower().append([
+    const { log } = new TestFollower().append([
       config(of(4)),
       noop,
       config(of(5)),
@@ -134,7 +134,7 @@ describe('the log', () => {
   });
 
   test('gives as many entries as a message may carry', () => {
-    const many = new Follower()
+    const many = new TestFollower()
       .append(Array<LogEntry>(limits.entriesPerAppendMax + 3).fill(noop))
       .snapshot(1).state.log;
     expect([2, 5].map((index) => entriesFrom(many, index).length)).toEqual([
@@ -142,7 +142,7 @@ describe('the log', () => {
       limits.entriesPerAppendMax - 1,
     ]);
     const long = holding(put('x', 'x'.repeat(limits.valueCharactersMax)));
-    const { log } = new Follower().append(Array<LogEntry>(20).fill(long)).state;
+    const { log } = new TestFollower().append(Array<LogEntry>(20).fill(long)).state;
     expect(entriesFrom(log, 1)).toHaveLength(Math.floor(listBytesMax / bytesOfEntries([long])));
   });
 
@@ -155,7 +155,7 @@ describe('the log', () => {
   );
 
   test('[R21] its uncommitted part is bounded, and a snapshot is due after enough entries', () => {
-    const { state } = new Follower([1, 1, 1, 1, 1]).snapshot(2);
+    const { state } = new TestFollower([1, 1, 1, 1, 1]).snapshot(2);
     expect(roomForRequests(state)).toBe(limits.uncommittedEntriesMax - 3);
     expect(roomForRequests({ ...state, log: { ...state.log, baseIndex: 1e6 } })).toBe(0);
     const due = [1, 2].map((more) =>
@@ -173,7 +173,7 @@ describe('the log', () => {
 
 describe('execution', () => {
   test('[R22] applies each committed entry once, and a repeated request has no effect', () => {
-    const core = new Follower()
+    const core = new TestFollower()
       .append([noop, holding(put('x', 'a')), holding(put('x', 'a')), noop])
       .commit(3)
       .commit(3);
@@ -187,7 +187,7 @@ describe('execution', () => {
   });
 
   test('tells once that the epoch has ended, also if it learns that from a snapshot', () => {
-    const core = new Follower()
+    const core = new TestFollower()
       .append([holding({ op: 'stop', successor: 'next' }), holding(put('x', 'a'), 2)])
       .snapshot(2);
     const ended = { note: 'epochEnded', index: 1, digest: core.context.service.digest() };
@@ -195,7 +195,7 @@ describe('execution', () => {
       { ...ended, digest: expect.any(String) },
       expect.objectContaining({ note: 'compacted' }),
     ]);
-    const other = new Follower();
+    const other = new TestFollower();
     restore(other, core.state.snapshot as Snapshot);
     restore(other, core.state.snapshot as Snapshot);
     expect(other.notes()).toEqual([ended]);
@@ -203,8 +203,13 @@ describe('execution', () => {
 
   test('tells once if a removed request comes back, and remembers only the newest ones', () => {
     const count = limits.removedRequestsMax + 1;
-    const core = new Follower(Array<number>(count).fill(1)).append([noop]);
-    replaceFrom(core, r(1), 1, [entry(1, 1), entry(1, count), entry(1, 2), entry(1, 2)]);
+    const core = new TestFollower(Array<number>(count).fill(1)).append([noop]);
+    replaceFrom(core, r(1), 1, [
+      logEntry(1, 1),
+      logEntry(1, count),
+      logEntry(1, 2),
+      logEntry(1, 2),
+    ]);
     expect(core.commit(4).notes()).toEqual([
       { note: 'truncated', from: 1, to: count + 1, leader: r(1) },
       { note: 'askedAgain', index: 2, before: count },
@@ -214,21 +219,21 @@ describe('execution', () => {
   });
 
   test('remembers the last entry of a removed log too', () => {
-    const core = new Follower([1, 1]);
-    replaceFrom(core, r(1), 2, [noop, entry(1, 2)]);
+    const core = new TestFollower([1, 1]);
+    replaceFrom(core, r(1), 2, [noop, logEntry(1, 2)]);
     expect(core.commit(3).notes()).toContainEqual({ note: 'askedAgain', index: 3, before: 2 });
   });
 });
 
 describe('the disk', () => {
-  function restarted({ disk }: Follower, term = 9): Follower {
-    const core = new Follower();
+  function restarted({ disk }: TestFollower, term = 9): TestFollower {
+    const core = new TestFollower();
     expect(loadLog(core, disk, term)).toBeNull();
     return core;
   }
 
   test('has the log after a truncation', () => {
-    const core = new Follower([1, 1, 1, 1]);
+    const core = new TestFollower([1, 1, 1, 1]);
     core.write(replaceFrom(core, r(1), 2, entriesAfter(1, [2])));
     expect([...core.disk.keys()]).toEqual(['log/0000000000000001', 'log/0000000000000002']);
     expect(restarted(core, 2).terms).toEqual([1, 2]);
@@ -238,11 +243,11 @@ describe('the disk', () => {
 
   test('has the newest snapshot in small records, with its configuration and the entries that were kept', () => {
     const long = holding(put('x', 'x'.repeat(16_000)));
-    const core = new Follower().append([
+    const core = new TestFollower().append([
       long,
       config(of(4)),
       holding({ op: 'delete', key: 'x' }, 2),
-      entry(2, 4),
+      logEntry(2, 4),
       { ...config(of(5)), term: 2 },
     ]);
     const records = () => [...core.disk.keys()].filter((key) => key.startsWith('snapshot/'));
@@ -269,10 +274,10 @@ describe('the disk', () => {
   });
 
   test('has nothing of the old log and the old snapshot after that of another replica', () => {
-    const core = new Follower()
+    const core = new TestFollower()
       .append([holding(put('x', 'x'.repeat(16_000))), noop, noop])
       .snapshot(1);
-    core.write(replaceAll(core, new Follower([1, 2]).snapshot(2).state.snapshot as Snapshot));
+    core.write(replaceAll(core, new TestFollower([1, 2]).snapshot(2).state.snapshot as Snapshot));
     expect([...core.disk.keys()].sort()).toEqual(['snapshot', 'snapshot/0000000000000000']);
     expect(restarted(core, 2).state.log).toEqual(core.state.log);
     expect(core.state.log).toMatchObject({ baseIndex: 2, baseTerm: 2, entries: [] });
@@ -289,10 +294,10 @@ describe('the disk', () => {
   test.each<[string, string, unknown, number?]>([
     ['entry 3', logKey(3), 'junk'],
     ['entry 3', logKey(3), undefined],
-    ['term of entry 3', logKey(3), entry(1, 3)],
-    ['term of entry 2', logKey(2), entry(0, 2)],
-    ['term of entry 4', logKey(4), entry(4, 4)],
-    ['entry 2', logKey(2), entry(1, 2)],
+    ['term of entry 3', logKey(3), logEntry(1, 3)],
+    ['term of entry 2', logKey(2), logEntry(0, 2)],
+    ['term of entry 4', logKey(4), logEntry(4, 4)],
+    ['entry 2', logKey(2), logEntry(1, 2)],
     ['snapshot', 'snapshot', header, 0],
     ['snapshot', 'snapshot', { ...header, further: 1 }],
     ['snapshot', 'snapshot', { ...header, pieces: 2 }],
@@ -300,16 +305,16 @@ describe('the disk', () => {
     ['snapshot', text, 'no JSON'],
     ['snapshot', text, '{}'],
   ])('is damaged in its %s with the record %s = %j', (what, key, value, term = 3) => {
-    const { disk } = new Follower([1, 2, 3, 3]).snapshot(2, 1);
+    const { disk } = new TestFollower([1, 2, 3, 3]).snapshot(2, 1);
     if (value === undefined) disk.delete(key);
     else disk.set(key, value as Json);
-    const core = new Follower();
+    const core = new TestFollower();
     expect(loadLog(core, disk, term)).toMatch(new RegExp(`: ${what}$`));
     expect(core.terms).toEqual([]);
   });
 
   test('says why a replica has stopped', () => {
-    const core = new Follower();
+    const core = new TestFollower();
     expect(stoppedIn(core.disk)).toBeNull();
     core.write([stoppedWrite('a lie')]);
     expect(stoppedIn(core.disk)).toBe('a lie');
@@ -337,7 +342,7 @@ describe('messages', () => {
     [{ type: 'ForwardReplies', replies: [done] }, 'granted'],
     [{ type: 'ForwardReplies', replies: [done, refused] }, 'refused'],
   ])('[K7] $type is checked in every field, and has its shape', (message, shape) => {
-    expectStrict(schema, message);
+    expectStrictSchema(schema, message);
     expect(summarizeForClients(message)).toEqual({
       name: message.type,
       term: null,
@@ -346,9 +351,9 @@ describe('messages', () => {
     });
   });
 
-  test.each([noop, entry(1, 1), config(of(2))])(
+  test.each([noop, logEntry(1, 1), config(of(2))])(
     '[K7] a $kind entry is checked in every field',
-    (one) => expectStrict(logEntrySchema, one),
+    (one) => expectStrictSchema(logEntrySchema, one),
   );
 
   test.each<[string, number, (length: number) => boolean]>([
@@ -395,7 +400,7 @@ describe('messages', () => {
 
 describe('the summary', () => {
   test('has the newest entries with their indices', () => {
-    const core = new Follower(Array<number>(30).fill(1));
+    const core = new TestFollower(Array<number>(30).fill(1));
     expect(summarizeLog(core.state)).toMatchObject({
       snapshotIndex: 0,
       lastIndex: 30,

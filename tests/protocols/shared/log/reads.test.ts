@@ -3,9 +3,15 @@ import { expect, test } from 'vitest';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { leadingOf } from '#protocols/shared/log/state.ts';
-import { acknowledge, append, Bench, sentTo } from '../../fixtures/bench.ts';
+import { appendAck, append, RaftTestBench, sentTo } from '../../fixtures/raft-test-bench.ts';
 import { c, r } from '../../fixtures/ids.ts';
-import { ask, leading, query, reads, refusals } from '../../fixtures/reading.ts';
+import {
+  sendQueries,
+  leaderBench,
+  readQuery,
+  readReplies,
+  readRefusals,
+} from '../../fixtures/raft-reads.ts';
 
 const ben = r(1);
 const eva = r(2);
@@ -16,59 +22,64 @@ const given = (number: number, served: 'index' | 'lease', index = 1) => {
   return { type: 'ReadIndexResponse', success: true, context, served, index } as const;
 };
 
-function following(): Bench {
-  const bench = new Bench();
+function following(): RaftTestBench {
+  const bench = new RaftTestBench();
   bench.receive(ben, append(1, [0, 0], [1], 1));
   return bench;
 }
 
 test('[R38] each read mode has its own question, and an answer says how the read was served', () => {
   const bench = following();
-  const effects = ask(bench, query(1, 'lease'), query(2, 'index'), query(3, 'local'));
+  const effects = sendQueries(
+    bench,
+    readQuery(1, 'lease'),
+    readQuery(2, 'index'),
+    readQuery(3, 'local'),
+  );
   expect(sentTo(effects, ben)).toEqual([question(1), question(2, 'lease')]);
-  expect(reads(effects)).toEqual(['3 local 1']);
-  expect(reads(bench.receive(ben, given(2, 'index')))).toEqual(['1 index 1']);
+  expect(readReplies(effects)).toEqual(['3 local 1']);
+  expect(readReplies(bench.receive(ben, given(2, 'index')))).toEqual(['1 index 1']);
 });
 
 test('[R40] the leader’s index does not lower what the client has seen', () => {
   const bench = following();
-  ask(bench, query(1, 'index', 2));
-  expect(reads(bench.receive(ben, given(1, 'index')))).toEqual([]);
-  expect(reads(bench.receive(ben, append(1, [1, 1], [1], 2)))).toEqual(['1 index 2']);
+  sendQueries(bench, readQuery(1, 'index', 2));
+  expect(readReplies(bench.receive(ben, given(1, 'index')))).toEqual([]);
+  expect(readReplies(bench.receive(ben, append(1, [1, 1], [1], 2)))).toEqual(['1 index 2']);
 });
 
 test('[R41] a query that has its index is not asked again, and a repeated answer changes nothing', () => {
   const bench = following();
-  ask(bench, query(1, 'index'));
+  sendQueries(bench, readQuery(1, 'index'));
   bench.receive(ben, given(1, 'index', 2));
   bench.receive(ben, given(1, 'index', 9));
   const effects = bench.receive(eva, append(2, [1, 1], [2], 2));
-  expect(reads(effects)).toEqual(['1 index 2']);
+  expect(readReplies(effects)).toEqual(['1 index 2']);
   expect(sentTo(effects, eva)).toHaveLength(1);
 });
 
 test('[R41] a query that the leader refused gets no answer from the old state, and waits for the next leader', () => {
   const bench = following();
-  ask(bench, query(1, 'index'));
+  sendQueries(bench, readQuery(1, 'index'));
   const { context } = question(1);
   const refused = bench.receive(ben, { type: 'ReadIndexResponse', success: false, context });
-  expect([refusals(refused), reads(refused)]).toEqual([['1 not-leader'], []]);
+  expect([readRefusals(refused), readReplies(refused)]).toEqual([['1 not-leader'], []]);
   expect(sentTo(bench.receive(eva, append(2, [1, 1])), eva)).toContainEqual(question(2));
 });
 
 test('[K11] if too many queries wait, the member with the most loses its oldest', () => {
   const bench = following();
   const never = limits.integerMax;
-  ask(bench, { ...query(7, 'local', never), client: c(1) });
+  sendQueries(bench, { ...readQuery(7, 'local', never), client: c(1) });
   const many = Array.from({ length: limits.queriesWaitingMax + 1 }, (_, i) =>
-    query(i + 1, 'local', never),
+    readQuery(i + 1, 'local', never),
   );
-  expect(refusals(ask(bench, ...many))).toEqual(['1 overloaded', '2 overloaded']);
+  expect(readRefusals(sendQueries(bench, ...many))).toEqual(['1 overloaded', '2 overloaded']);
 });
 
 /** A leader that owes `to` one read index less than half of all that it may owe. */
-function owing(to: ReplicaId): Bench {
-  const bench = leading();
+function owing(to: ReplicaId): RaftTestBench {
+  const bench = leaderBench();
   const { context, read } = question(0);
   const owed = Array.from({ length: limits.readIndicesOwedMax / 2 - 1 }, () => {
     return { to, context, read, index: null, after: 0 };
@@ -86,14 +97,14 @@ test('[K11] one replica is owed at most half of the read indices', () => {
 
 test('[K11] the leader’s own clients have a share like any replica', () => {
   const bench = owing(r(0));
-  expect(refusals(ask(bench, query(1, 'index')))).toEqual([]);
-  expect(refusals(ask(bench, query(2, 'index')))).toEqual(['2 overloaded']);
+  expect(readRefusals(sendQueries(bench, readQuery(1, 'index')))).toEqual([]);
+  expect(readRefusals(sendQueries(bench, readQuery(2, 'index')))).toEqual(['2 overloaded']);
 });
 
 test('[R36] the read index is the commit index when the read came, not a later one', () => {
-  const bench = leading();
+  const bench = leaderBench();
   bench.receive(eva, question(1));
   bench.loopback(bench.request());
-  bench.receive(ben, acknowledge(1, 3, 0));
-  expect(sentTo(bench.receive(ben, acknowledge(1, 3, 1)), eva)).toEqual([given(1, 'index', 2)]);
+  bench.receive(ben, appendAck(1, 3, 0));
+  expect(sentTo(bench.receive(ben, appendAck(1, 3, 1)), eva)).toEqual([given(1, 'index', 2)]);
 });

@@ -5,9 +5,15 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { requestBytes } from '#protocols/shared/kit/requests/batches.ts';
 import type { RaftEffect } from '#protocols/raft/state.ts';
-import { acknowledge, append, Bench, notesOf, sentTo } from '../../fixtures/bench.ts';
+import {
+  appendAck,
+  append,
+  RaftTestBench,
+  notesOf,
+  sentTo,
+} from '../../fixtures/raft-test-bench.ts';
 import { c, put, r, request } from '../../fixtures/ids.ts';
-import { leading } from '../../fixtures/reading.ts';
+import { leaderBench } from '../../fixtures/raft-reads.ts';
 
 const ben = r(1);
 const eva = r(2);
@@ -16,17 +22,17 @@ const longs = (count: number) => Array.from({ length: count }, (_, i) => long(i 
 /** So many long texts are passed on before the first answer. */
 const window = Math.floor(limits.requestBytesPassedMax / requestBytes(long(1)));
 
-function following(): Bench {
-  const bench = new Bench();
+function following(): RaftTestBench {
+  const bench = new RaftTestBench();
   bench.receive(ben, append(1, [0, 0]));
   return bench;
 }
 
-const take = (bench: Bench, ...requests: ClientRequest[]) =>
+const take = (bench: RaftTestBench, ...requests: ClientRequest[]) =>
   bench.step({ type: 'request', requests });
-const handIn = (bench: Bench, from: ReplicaId, ...requests: ClientRequest[]) =>
+const handIn = (bench: RaftTestBench, from: ReplicaId, ...requests: ClientRequest[]) =>
   bench.receive(from, { type: 'ForwardRequests', requests });
-const relay = (bench: Bench, reply: ClientReply, client = c(0)) =>
+const relay = (bench: RaftTestBench, reply: ClientReply, client = c(0)) =>
   bench.receive(ben, { type: 'ForwardReplies', replies: [{ client, reply }] });
 const done = (seq: number): ClientReply => {
   return { type: 'done', seq, index: 1, result: { ok: true, value: null }, leader: ben };
@@ -49,18 +55,25 @@ function answers(effects: readonly RaftEffect[], contact?: ReplicaId): string[] 
 
 describe('a follower', () => {
   test('[R41] without a leader refuses a request, and hands it to the first leader all the same', () => {
-    const bench = new Bench();
+    const bench = new RaftTestBench();
     expect(answers(take(bench, request(1)))).toEqual(['1 no-leader']);
     expect(forwarded(bench.receive(ben, append(1, [0, 0])), ben)).toEqual([1]);
     expect(forwarded(bench.receive(ben, append(1, [0, 0])), ben)).toEqual([]);
   });
 
   test.each([
-    ['another leader', (bench: Bench) => bench.receive(eva, append(2, [0, 0])), eva],
-    ['the same leader in a new term', (bench: Bench) => bench.receive(ben, append(2, [0, 0])), ben],
+    ['another leader', (bench: RaftTestBench) => bench.receive(eva, append(2, [0, 0])), eva],
+    [
+      'the same leader in a new term',
+      (bench: RaftTestBench) => bench.receive(ben, append(2, [0, 0])),
+      ben,
+    ],
     [
       'a leader that it had given up',
-      (bench: Bench) => [...bench.timeout('election'), ...bench.receive(ben, append(1, [0, 0]))],
+      (bench: RaftTestBench) => [
+        ...bench.timeout('election'),
+        ...bench.receive(ben, append(1, [0, 0])),
+      ],
       ben,
     ],
   ])('[R41] hands what is unanswered or refused to %s', (_whom, change, to) => {
@@ -117,7 +130,7 @@ describe('a follower', () => {
   });
 
   test('[K11] refuses a member that has filled its share, and no other', () => {
-    const bench = new Bench();
+    const bench = new RaftTestBench();
     const share = limits.requestsWaitingMax * limits.requestsShareMax;
     expect(notesOf(bench.request(share + 2))).toMatchObject([
       { reason: 'overloaded', count: 2 },
@@ -127,7 +140,7 @@ describe('a follower', () => {
   });
 
   test('that has stopped voting refuses all requests, and keeps none', () => {
-    const bench = new Bench({ disk: [['term', 'damaged']] });
+    const bench = new RaftTestBench({ disk: [['term', 'damaged']] });
     expect(answers(take(bench, request(1)))).toEqual(['1 stopped-voting']);
     expect(answers(handIn(bench, eva, request(2)), eva)).toEqual(['2 stopped-voting']);
     expect(bench.state.open.queued.size).toBe(0);
@@ -136,18 +149,18 @@ describe('a follower', () => {
 
 describe('a leader', () => {
   test('[R41] orders a request once, and answers each replica that handed it in, once', () => {
-    const bench = leading();
+    const bench = leaderBench();
     const effects = [ben, eva, ben].flatMap((from) => handIn(bench, from, request(2)));
     bench.loopback(effects);
     expect(forwarded(take(bench, request(2)), r(0))).toEqual([]);
     expect(bench.terms).toHaveLength(3);
-    const committed = bench.receive(ben, acknowledge(1, 3));
+    const committed = bench.receive(ben, appendAck(1, 3));
     for (const contact of [undefined, ben, eva])
       expect(answers(committed, contact)).toEqual(['2 done']);
   });
 
   test('[R41] that is deposed hands on its own clients’ requests, and answers only those', () => {
-    const bench = leading();
+    const bench = leaderBench();
     handIn(bench, eva, request(2), request(3));
     take(bench, request(3));
     expect(forwarded(bench.receive(ben, append(2, [4, 1])), ben)).toEqual([3]);
@@ -156,7 +169,7 @@ describe('a leader', () => {
   });
 
   test('[RS19] orders nothing during a transfer, and all that it refused once the transfer has failed', () => {
-    const bench = leading();
+    const bench = leaderBench();
     bench.operate({ type: 'transferLeadership', to: eva });
     expect(answers(take(bench, request(2)))).toEqual(['2 transferring']);
     expect(bench.terms).toHaveLength(2);
@@ -165,10 +178,10 @@ describe('a leader', () => {
   });
 
   test('[K11] orders a bounded number of bytes, and the rest as entries execute', () => {
-    const bench = leading();
+    const bench = leaderBench();
     bench.loopback(handIn(bench, eva, ...longs(window + 5)));
     expect(bench.terms).toHaveLength(2 + window);
-    bench.receive(ben, acknowledge(1, 2 + 3));
+    bench.receive(ben, appendAck(1, 2 + 3));
     expect(bench.terms).toHaveLength(2 + window + 3);
   });
 });

@@ -3,13 +3,13 @@ import { describe, expect, test } from 'vitest';
 import type { TestHarness } from '#protocols/shared/checking/harness.ts';
 import { quietWorld } from '#protocols/shared/checking/schedule.ts';
 import type { LogState } from '#protocols/shared/log/state.ts';
-import { ClusterWorld } from '../../fixtures/cluster-world.ts';
+import { TestCluster } from '../../fixtures/test-cluster.ts';
 import { harnessOf } from '../../fixtures/harnesses.ts';
 import { put } from '../../fixtures/ids.ts';
 
 describe.each(['vr', 'zab', 'multipaxos'] as const)('%s', (name) => {
   test('a replica gets level with one snapshot, although newer ones are taken while it arrives', () => {
-    const world = new ClusterWorld(
+    const cluster = new TestCluster(
       3,
       harnessOf(name) as TestHarness<unknown, LogState, { note: string }>,
       {
@@ -18,26 +18,26 @@ describe.each(['vr', 'zab', 'multipaxos'] as const)('%s', (name) => {
         snapshots: { every: 6, kept: 0 },
       },
     );
-    const { simulation } = world;
+    const { simulation } = cluster;
     const writeEvery20 = (count: number): void => {
       for (let i = 0; i < count; i++) {
-        world.write();
-        world.run(20);
+        cluster.write();
+        cluster.run(20);
       }
     };
-    world.run(1_500);
+    cluster.run(1_500);
     const long = 'x'.repeat(16_000);
     simulation.clients.ask(0, ...Array.from({ length: 25 }, (_, i) => put(`k${i}`, long)));
-    world.run(300);
+    cluster.run(300);
     const away = simulation.leader() === 2 ? 1 : 2;
-    world.cutOff(away);
+    cluster.cutOff(away);
     writeEvery20(12);
-    world.mend();
+    cluster.mend();
     writeEvery20(50);
     const commits = [0, 1, 2].map((i) => simulation.summary(i)?.commitIndex ?? 0);
     expect(Math.max(...commits)).toBeGreaterThan(55);
     expect(Math.max(...commits) - Math.min(...commits)).toBeLessThan(6);
-    const notes = world.notes.map(({ note }) => note.note);
+    const notes = cluster.notes.map(({ note }) => note.note);
     expect(notes.filter((note) => note === 'snapshotRestored')).toHaveLength(1);
   });
 });

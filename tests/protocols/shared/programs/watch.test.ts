@@ -4,8 +4,8 @@ import { clientId } from '#protocols/shared/contract/ids.ts';
 import { Service } from '#protocols/shared/contract/service.ts';
 import { ChangeFeed, KeyWatch } from '#protocols/shared/programs/watch.ts';
 import { r } from '../../fixtures/ids.ts';
-import { size } from '../../../setup/size.ts';
-import { TestOffice } from '../../../features/printer/office.ts';
+import { bySuiteSize } from '../../../setup/size.ts';
+import { PrinterFixture } from '../../../features/printer/printer-fixture.ts';
 
 const put = (key: string, value: string): Command => ({ op: 'put', key, value });
 const apply = (index: number) => ({ type: 'apply', index });
@@ -21,8 +21,8 @@ function watched() {
       index,
     );
   const feed = (committed = 0) =>
-    new ChangeFeed(service, { prefixes: ['w'], committed }, (news) => {
-      for (const event of watch.addNews(news)) {
+    new ChangeFeed(service, { prefixes: ['w'], committed }, (changes) => {
+      for (const event of watch.addNews(changes)) {
         const what = event.type === 'gap' ? `gap ${event.values}` : `${event.key}=${event.value}`;
         told.push(`${event.index} ${what}`);
       }
@@ -75,30 +75,33 @@ const catchingUp = [
   ['pbft', 'a snapshot', 4, ['gap', 'gap']],
 ] as const;
 
-test.each(size({ quick: catchingUp.slice(0, 1), full: [...catchingUp] }))(
+test.each(bySuiteSize({ quick: catchingUp.slice(0, 1), full: [...catchingUp] }))(
   '[WT3, WT4] under %s, a crashed watcher catches up from %s',
   (protocol, _, every, gaps) => {
-    const office = new TestOffice({ protocol, world: { nodes: 4, snapshots: { every, kept: 0 } } });
-    const watcher = (office.simulation.leader() + 1) % 4;
+    const fixture = new PrinterFixture({
+      protocol,
+      world: { nodes: 4, snapshots: { every, kept: 0 } },
+    });
+    const watcher = (fixture.simulation.leader() + 1) % 4;
     const other = (watcher + 1) % 4;
     const hasToken = (token: number) => () =>
-      office.desk(watcher).sight.watch.values.get('printer') === `free ${token}`;
-    office.print(watcher);
-    office.until(hasToken(1));
-    office.inject({ type: 'crash', machine: watcher, write: 'lost' });
-    office.print(other);
-    office.until(() => office.desk(other).phase === 'done');
+      fixture.printClient(watcher).lockView.watch.values.get('printer') === `free ${token}`;
+    fixture.print(watcher);
+    fixture.until(hasToken(1));
+    fixture.inject({ type: 'crash', machine: watcher, write: 'lost' });
+    fixture.print(other);
+    fixture.until(() => fixture.printClient(other).phase === 'done');
     // PBFT keeps up to 2 MB of old decisions for a replica that is behind.
     for (let i = 0; i < (protocol === 'pbft' ? 30 : 0); i++) {
       const long = put('other', 'x'.repeat(16_000));
-      office.simulation.clients.ask(other, ...Array<Command>(8).fill(long));
-      office.pass(50);
+      fixture.simulation.clients.ask(other, ...Array<Command>(8).fill(long));
+      fixture.pass(50);
     }
-    office.inject({ type: 'restart', machine: watcher });
-    office.print(watcher);
-    office.until(hasToken(3));
-    const heard = office.desk(watcher).view.watch?.heard ?? [];
-    expect(heard.flatMap(({ type }) => (type === 'gap' ? type : []))).toEqual(gaps);
-    expect(office.violated).toBeNull();
+    fixture.inject({ type: 'restart', machine: watcher });
+    fixture.print(watcher);
+    fixture.until(hasToken(3));
+    const recentEvents = fixture.printClient(watcher).view.watch?.recentEvents ?? [];
+    expect(recentEvents.flatMap(({ type }) => (type === 'gap' ? type : []))).toEqual(gaps);
+    expect(fixture.violated).toBeNull();
   },
 );

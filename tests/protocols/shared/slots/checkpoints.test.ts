@@ -14,20 +14,20 @@ import { historyOf, snapshotFrom } from '#protocols/shared/slots/execution.ts';
 import { loadStable, resumeSigning } from '#protocols/shared/slots/replica.ts';
 import * as rules from '#protocols/shared/slots/rules.ts';
 import { applyWrites } from '#runtime/host/storage.ts';
-import { keysOf, notes, sends, writtenBefore } from '../../fixtures/effects-in-words.ts';
+import { diskKeysOf, noteLines, sendLines, writtenBefore } from '../../fixtures/format-effects.ts';
 import { r } from '../../fixtures/ids.ts';
 import { batch, checkpoint, signedRequest } from '../../pbft/statements.ts';
-import { Layer, other, proofOf } from './bench.ts';
+import { SlotTestBench, unknownDigest, stableMessage } from './test-bench.ts';
 
 /** Has executed `count` slots, and no checkpoint of others. */
-function executed(count: number): Layer {
-  const layer = new Layer();
+function executed(count: number): SlotTestBench {
+  const layer = new SlotTestBench();
   for (let i = 0; i < count; i++) layer.decide();
   return layer;
 }
 
 const digestAt = (n: number): string => executed(n).state.snapshots.get(n)?.digest ?? '';
-const heldOf = ({ state }: Layer, i: number): number[] => [
+const heldOf = ({ state }: SlotTestBench, i: number): number[] => [
   ...(state.checkpoints.get(r(i))?.keys() ?? []),
 ];
 
@@ -39,16 +39,16 @@ test.each([
   [38, false, true],
   [39, false, false],
 ])('[P4] [P9] with h = 2, slot %i is in the window: %s; near: %s', (n, isInWindow, isNear) => {
-  const { state } = new Layer().goOn(2);
+  const { state } = new SlotTestBench().goOn(2);
   expect([rules.isInWindow(n, state), rules.isNear(n, state)]).toEqual([isInWindow, isNear]);
 });
 
 describe('[P11] a checkpoint', () => {
   test('[K2] is taken after every K-th slot, and written before it goes to all', () => {
-    const layer = new Layer();
-    expect(sends(layer.decide())).toEqual([]);
+    const layer = new SlotTestBench();
+    expect(sendLines(layer.decide())).toEqual([]);
     const effects = layer.decide();
-    expect(sends(effects)).toEqual(['CHECKPOINT to 0 1 2 3']);
+    expect(sendLines(effects)).toEqual(['CHECKPOINT to 0 1 2 3']);
     expect(writtenBefore('CHECKPOINT', effects)).toContain('checkpoint/2');
   });
 
@@ -56,8 +56,8 @@ describe('[P11] a checkpoint', () => {
     const layer = executed(4);
     layer.signed([0], 4);
     expect(layer.signed([0], 2)).toEqual([]);
-    expect(notes(layer.signed([2], 2))).toEqual(['checkpointStable n=2']);
-    expect(keysOf(layer.disk)).toEqual([
+    expect(noteLines(layer.signed([2], 2))).toEqual(['checkpointStable n=2']);
+    expect(diskKeysOf(layer.disk)).toEqual([
       'batch/3',
       'batch/4',
       'checkpoint/4',
@@ -70,7 +70,7 @@ describe('[P11] a checkpoint', () => {
 
   test('is stable with a quorum of equal digests, whatever a liar signed', () => {
     const layer = executed(2);
-    layer.signed([0], 2, other);
+    layer.signed([0], 2, unknownDigest);
     layer.signed([2, 3], 2);
     expect(layer.state.stable.n).toBe(2);
   });
@@ -84,7 +84,7 @@ describe('[P11] a checkpoint', () => {
   });
 
   test('is stable with its own signatures although a later one is proven, and that proof stays', () => {
-    const layer = new Layer();
+    const layer = new SlotTestBench();
     layer.signed([0, 2, 3], 6);
     layer.signed([0, 2, 3], 2, digestAt(2));
     layer.decide();
@@ -95,7 +95,7 @@ describe('[P11] a checkpoint', () => {
 
   test('that a view change has proven is stable as soon as its slot has executed', () => {
     const layer = executed(1);
-    const { checkpoints } = proofOf(2, digestAt(2));
+    const { checkpoints } = stableMessage(2, digestAt(2));
     layer.step((core) => learnProof(core, { n: 2, digest: digestAt(2), checkpoints }));
     layer.decide();
     expect(layer.state.stable.n).toBe(2);
@@ -105,7 +105,9 @@ describe('[P11] a checkpoint', () => {
   test('of a quorum with another state stops the replica, also on its disk', () => {
     const layer = executed(2);
     const why = 'a quorum has another state after slot 2';
-    expect(notes(layer.signed([0, 2, 3], 2, other))).toEqual([`assumptionBroken text=${why}`]);
+    expect(noteLines(layer.signed([0, 2, 3], 2, unknownDigest))).toEqual([
+      `assumptionBroken text=${why}`,
+    ]);
     expect([layer.state.stopped, layer.disk.get('stopped'), layer.calls]).toEqual([
       why,
       why,
@@ -119,38 +121,46 @@ describe('[P11] a checkpoint', () => {
     ['between two multiples of K is not kept', 3, [5], []],
     ['[K11] is kept if it is near, and the highest beyond', 3, [4, 40, 44, 42, 38], [4, 44, 38]],
   ])('%s', (_what, by, numbers, kept) => {
-    const layer = new Layer().goOn(2);
+    const layer = new SlotTestBench().goOn(2);
     for (const n of numbers) layer.signed([by], n);
     expect(heldOf(layer, by)).toEqual(kept);
   });
 
   test('[K10] counts with the first digest of its signer, until a proof shows another', () => {
-    const layer = new Layer();
-    for (const digest of [other, digestAt(2)]) layer.signed([3], 2, digest);
+    const layer = new SlotTestBench();
+    for (const digest of [unknownDigest, digestAt(2)]) layer.signed([3], 2, digest);
     const held = () => layer.state.checkpoints.get(r(3))?.get(2)?.body.digest;
-    expect(held()).toBe(other);
-    layer.receive(0, proofOf(2, digestAt(2)));
+    expect(held()).toBe(unknownDigest);
+    layer.receive(0, stableMessage(2, digestAt(2)));
     expect(held()).toBe(digestAt(2));
   });
 });
 
 test.each([
   ['nobody', []],
-  ['2f signers', proofOf(2, other, [0, 2]).checkpoints],
-  ['a quorum and one of them again', proofOf(2, other, [0, 2, 3, 3]).checkpoints],
-  ['a stranger', proofOf(2, other, [0, 2, 9]).checkpoints],
-  ['two slots', [...proofOf(2, other, [0, 2]).checkpoints, checkpoint(r(3), 4, other)]],
-  ['two digests', [...proofOf(2, other, [0, 2]).checkpoints, checkpoint(r(3), 2, 'e'.repeat(64))]],
+  ['2f signers', stableMessage(2, unknownDigest, [0, 2]).checkpoints],
+  ['a quorum and one of them again', stableMessage(2, unknownDigest, [0, 2, 3, 3]).checkpoints],
+  ['a stranger', stableMessage(2, unknownDigest, [0, 2, 9]).checkpoints],
+  [
+    'two slots',
+    [...stableMessage(2, unknownDigest, [0, 2]).checkpoints, checkpoint(r(3), 4, unknownDigest)],
+  ],
+  [
+    'two digests',
+    [...stableMessage(2, unknownDigest, [0, 2]).checkpoints, checkpoint(r(3), 2, 'e'.repeat(64))],
+  ],
 ])('[P11] [PS28] a proof with %s is refused', (_what, checkpoints) => {
-  const layer = new Layer();
-  expect(notes(layer.receive(2, { type: 'STABLE', checkpoints }))).toEqual(['proofRefused from=2']);
+  const layer = new SlotTestBench();
+  expect(noteLines(layer.receive(2, { type: 'STABLE', checkpoints }))).toEqual([
+    'proofRefused from=2',
+  ]);
   expect(layer.state.proven).toBeNull();
 });
 
 test('[PS22] the proof of the stable checkpoint changes nothing, and starts no transfer', () => {
-  const layer = new Layer().goOn(2);
+  const layer = new SlotTestBench().goOn(2);
   layer.signed([0, 2, 3], 4);
-  expect(layer.receive(2, proofOf(2))).toEqual([]);
+  expect(layer.receive(2, stableMessage(2))).toEqual([]);
 });
 
 test.each([
@@ -158,13 +168,13 @@ test.each([
   [2, ['CHECKPOINT']],
   [4, []],
 ])('with h = 2 and its own checkpoint 4, a replica sends one with h = %i: %j', (theirs, types) => {
-  const layer = new Layer().goOn(3);
+  const layer = new SlotTestBench().goOn(3);
   layer.decide();
   expect(checkpointsAbove(layer.state, theirs).map(({ type }) => type)).toEqual(types);
-  expect(checkpointsAbove(new Layer().state, theirs)).toEqual([]);
+  expect(checkpointsAbove(new SlotTestBench().state, theirs)).toEqual([]);
 });
 
-test.each<[string, boolean, (layer: Layer) => unknown]>([
+test.each<[string, boolean, (layer: SlotTestBench) => unknown]>([
   ['nothing is open', false, () => null],
   ['its own is not stable', true, (layer) => layer.goOn(3).decide()],
   ['a later one is proven', true, (layer) => layer.signed([0, 2, 3], 4)],
@@ -176,13 +186,13 @@ test.each<[string, boolean, (layer: Layer) => unknown]>([
   ['f signed one beyond its window', false, (layer) => layer.signed([0], 8)],
   ['f + 1 signed one at the end of its window', false, (layer) => layer.signed([0, 2], 6)],
 ])('[P12] if %s, a replica waits for checkpoints: %s', (_what, waits, act) => {
-  const layer = new Layer().goOn(2);
+  const layer = new SlotTestBench().goOn(2);
   act(layer);
   expect(awaitsCheckpoint(layer.state)).toBe(waits);
 });
 
 test('[P11] a CHECKPOINT is verified only while it can count', () => {
-  const layer = new Layer().goOn(3);
+  const layer = new SlotTestBench().goOn(3);
   layer.decide();
   const digest = layer.state.snapshots.get(4)?.digest ?? '';
   const relevance = (by: number, n: number) =>
@@ -194,22 +204,22 @@ test('[P11] a CHECKPOINT is verified only while it can count', () => {
   ]);
   expect([relevance(3, 4), relevance(3, 6)]).toMatchObject([{ wanted: 2 }, { wanted: 3 }]);
   layer.signed([0], 4);
-  layer.signed([2], 4, other);
+  layer.signed([2], 4, unknownDigest);
   expect(relevance(3, 4)).toEqual({ countsFor: `CHECKPOINT 4 ${digest}`, wanted: 1 });
 });
 
 describe('[P12] the past, for a replica that is away', () => {
-  const pastOf = ({ state }: Layer) =>
+  const pastOf = ({ state }: SlotTestBench) =>
     state.past.map(({ start, decided }) => [start.n, decided.size]);
 
-  function withDecisionsOf(bytes: number): Layer {
-    const layer = new Layer();
+  function withDecisionsOf(bytes: number): SlotTestBench {
+    const layer = new SlotTestBench();
     layer.decisionBytes = bytes;
     return layer;
   }
 
   test('keeps small decisions without a new state', () => {
-    expect(pastOf(new Layer().goOn(6))).toEqual([[0, 6]]);
+    expect(pastOf(new SlotTestBench().goOn(6))).toEqual([[0, 6]]);
   });
 
   test('[K11] begins a stretch when the decisions fill a message, and keeps two', () => {
@@ -224,7 +234,7 @@ describe('[P12] the past, for a replica that is away', () => {
   });
 
   test('is deleted once that replica has reached h; an older claim does not take that back', () => {
-    const layer = new Layer().goOn(4);
+    const layer = new SlotTestBench().goOn(4);
     layer.signed([3], 2);
     expect(pastOf(layer)).toEqual([[0, 4]]);
     layer.signed([3], 4);
@@ -236,7 +246,7 @@ describe('[P12] the past, for a replica that is away', () => {
 
 describe('[P22] after a crash', () => {
   function restarted(disk: ReadonlyMap<string, Json>) {
-    const layer = new Layer();
+    const layer = new SlotTestBench();
     let results: boolean[] = [];
     const effects = layer.step((core) => {
       const stored = readStored(disk);
@@ -246,7 +256,7 @@ describe('[P22] after a crash', () => {
   }
 
   test('a replica has the state, history and h of its stable checkpoint, and repeats its later ones', () => {
-    const before = new Layer().goOn(2, 5_000);
+    const before = new SlotTestBench().goOn(2, 5_000);
     const digest = before.service.digest();
     const history = historyOf(before.state);
     before.goOn(3).decide();
@@ -262,17 +272,17 @@ describe('[P22] after a crash', () => {
     expect([layer.service.digest(), historyOf(layer.state)]).toEqual([digest, history]);
     expect(effects).toContainEqual({ type: 'restore', index: 2 });
     expect([results, layer.calls]).toEqual([[true, true], ['restored']]);
-    expect(notes(effects)).toEqual(['stateInstalled from=null n=2']);
-    expect(sends(effects)).toEqual(['CHECKPOINT to 0 1 2 3']);
+    expect(noteLines(effects)).toEqual(['stateInstalled from=null n=2']);
+    expect(sendLines(effects)).toEqual(['CHECKPOINT to 0 1 2 3']);
   });
 
   test('the disk has no pieces of an earlier, larger state', () => {
-    const layer = new Layer().goOn(2, 5_000);
+    const layer = new SlotTestBench().goOn(2, 5_000);
     for (const n of [1, 2]) layer.decide([signedRequest(2 + n, { op: 'delete', key: `k${n}` })]);
     layer.decide([{ ...signedRequest(5), ackedBelow: 5 }]);
     layer.decide([]);
     layer.signed([0, 2], 6);
-    expect(keysOf(layer.disk)).toEqual(['stable', 'stable/0']);
+    expect(diskKeysOf(layer.disk)).toEqual(['stable', 'stable/0']);
   });
 
   test('a replica without a checkpoint begins at slot 1', () => {
@@ -283,21 +293,21 @@ describe('[P22] after a crash', () => {
     const { layer, effects, results } = restarted(
       new Map([...executed(2).disk, ['stopped', 'why']]),
     );
-    expect([results[1], layer.state.stopped, sends(effects)]).toEqual([false, 'why', []]);
-    expect(notes(effects)).toEqual(['assumptionBroken text=why']);
+    expect([results[1], layer.state.stopped, sendLines(effects)]).toEqual([false, 'why', []]);
+    expect(noteLines(effects)).toEqual(['assumptionBroken text=why']);
   });
 
   test('the end of the epoch is reported if the state includes it', () => {
     const before = executed(1);
     before.decide([signedRequest(2, { op: 'stop', successor: 's' })]);
     before.signed([0, 2], 2);
-    expect(notes(restarted(before.disk).effects)).toContain(
+    expect(noteLines(restarted(before.disk).effects)).toContain(
       `epochEnded digest=${before.service.digest()} index=2`,
     );
   });
 
   test('a state with another digest is not loaded, nor one that is no state', () => {
-    const { disk } = new Layer().goOn(2);
+    const { disk } = new SlotTestBench().goOn(2);
     const key = `stable/${'0'.repeat(16)}`;
     expect(restarted(new Map(disk).set(key, `${disk.get(key) as string} `)).results[0]).toBe(false);
     const { digest } = snapshotFrom(2, ['{}'], rules);
@@ -308,7 +318,7 @@ describe('[P22] after a crash', () => {
   test.each(['stable', `stable/${'0'.repeat(16)}`, 'checkpoint/4', 'stopped'])(
     'a damaged record %s is an error',
     (key) => {
-      const disk = new Map(new Layer().goOn(2).disk).set(key, 7);
+      const disk = new Map(new SlotTestBench().goOn(2).disk).set(key, 7);
       const error = expect.stringContaining(key.startsWith('stable') ? 'stable' : key);
       expect(readBack(() => readStored(disk))).toEqual({ ok: false, error });
     },

@@ -17,14 +17,14 @@ import { digestOf, type SlotMessage, slotSchemas } from '#protocols/shared/slots
 import { checkpointing } from '#protocols/shared/slots/setting.ts';
 import { committedOutcome, stopSigning } from '#protocols/shared/slots/state.ts';
 import { summarizeSlotMessage } from '#protocols/shared/slots/summary.ts';
-import { notes, replies, sends } from '../../fixtures/effects-in-words.ts';
+import { noteLines, replyLines, sendLines } from '../../fixtures/format-effects.ts';
 import { c, put, r, request } from '../../fixtures/ids.ts';
 import { batch, checkpoint, prepare, signedRequest } from '../../pbft/statements.ts';
-import { verificationContextOf } from '../../pbft/testimony.ts';
-import { events, Layer, messagesIn, other } from './bench.ts';
+import { verificationContextOf } from '../../pbft/forensic-statements.ts';
+import { toySlotEvents, SlotTestBench, messagesIn, unknownDigest } from './test-bench.ts';
 import { forwardTo } from '#protocols/shared/kit/requests/signed-requests.ts';
 
-function take(layer: Layer, messages: readonly ClientMessage[]) {
+function take(layer: SlotTestBench, messages: readonly ClientMessage[]) {
   let waiting: number[] = [];
   const effects = layer.step((core) => {
     waiting = takeRequests(core, messages).map(({ seq }) => seq);
@@ -34,7 +34,7 @@ function take(layer: Layer, messages: readonly ClientMessage[]) {
 
 describe('[P3] a request of a client', () => {
   test('waits once, and is returned each time, so that a retry is forwarded again', () => {
-    const layer = new Layer();
+    const layer = new SlotTestBench();
     take(layer, batch(1));
     expect(take(layer, batch(1))).toEqual({ effects: [], waiting: [1] });
     expect([layer.calls, layer.state.requests.size]).toEqual([['waiting 1'], 1]);
@@ -42,18 +42,18 @@ describe('[P3] a request of a client', () => {
 
   test('is ignored without a signature, and so is a query', () => {
     const query = { client: c(0), query: 1, key: 'x', read: 'quorum', minIndex: 0 } as const;
-    expect(take(new Layer(), [request(1), query])).toEqual({ effects: [], waiting: [] });
+    expect(take(new SlotTestBench(), [request(1), query])).toEqual({ effects: [], waiting: [] });
   });
 
   test('[P2] that has executed is answered again, and does not wait', () => {
-    const layer = new Layer();
+    const layer = new SlotTestBench();
     layer.decide(batch(1));
     const { effects, waiting } = take(layer, batch(1));
-    expect([replies(effects), waiting, layer.state.requests.size]).toEqual([['done 1'], [], 0]);
+    expect([replyLines(effects), waiting, layer.state.requests.size]).toEqual([['done 1'], [], 0]);
   });
 
   test('[K11] is refused beyond the share of its member, and that of another member is not', () => {
-    const layer = new Layer();
+    const layer = new SlotTestBench();
     const share = limits.requestsWaitingMax * limits.requestsShareMax;
     take(
       layer,
@@ -65,21 +65,21 @@ describe('[P3] a request of a client', () => {
       signedRequest(1),
     ]);
     expect(waiting).toEqual([7, 1]);
-    expect(notes(effects)).toEqual(['requestsRefused count=1 reason=overloaded']);
+    expect(noteLines(effects)).toEqual(['requestsRefused count=1 reason=overloaded']);
     const reply = { type: 'refused', seq: 9_000, reason: 'overloaded', leader: r(0) };
     expect(effects).toContainEqual({ type: 'reply', to: c(0), reply });
   });
 
   test('is refused by a replica that stopped signing', () => {
-    const layer = new Layer();
+    const layer = new SlotTestBench();
     layer.step((core) => stopSigning(core, 'why'));
     const { effects, waiting } = take(layer, batch(1));
-    expect([replies(effects), waiting]).toEqual([['stopped-voting 1'], []]);
+    expect([replyLines(effects), waiting]).toEqual([['stopped-voting 1'], []]);
   });
 });
 
 test('[P3] [K11] a forwarded request waits unless it has executed, and brings no answer', () => {
-  const layer = new Layer();
+  const layer = new SlotTestBench();
   layer.decide(batch(1));
   expect(layer.receive(2, { type: 'REQUEST', requests: [...batch(1), ...batch(2)] })).toEqual([]);
   expect(layer.calls).toEqual(['waiting 2']);
@@ -89,17 +89,17 @@ test('[K7] requests are forwarded in as many messages as they need, and none in 
   const texts = Array.from({ length: 12 }, (_, i) =>
     signedRequest(i + 1, put('k', 'x'.repeat(16_000))),
   );
-  const effects = new Layer().step((core) => forwardTo(core, [r(0)], texts));
-  expect(sends(effects)).toEqual(['REQUEST to 0', 'REQUEST to 0']);
+  const effects = new SlotTestBench().step((core) => forwardTo(core, [r(0)], texts));
+  expect(sendLines(effects)).toEqual(['REQUEST to 0', 'REQUEST to 0']);
   expect(messagesIn(effects).flatMap((m) => ('requests' in m ? m.requests : []))).toEqual(texts);
-  expect(new Layer().step((core) => forwardTo(core, [r(0)], []))).toEqual([]);
+  expect(new SlotTestBench().step((core) => forwardTo(core, [r(0)], []))).toEqual([]);
 });
 
 describe('[P10] a decided slot', () => {
   const result = { ok: true, value: null } as const;
 
   test('executes its requests in order, answers their clients, and ends their wait', () => {
-    const layer = new Layer();
+    const layer = new SlotTestBench();
     take(layer, batch(1));
     const effects = layer.decide([...batch(1), ...batch(2)]);
     expect(effects.filter(({ type }) => type === 'apply')).toMatchObject([
@@ -108,31 +108,31 @@ describe('[P10] a decided slot', () => {
     ]);
     const reply = { type: 'done', seq: 1, index: 1, result: expect.anything(), leader: r(0) };
     expect(effects).toContainEqual({ type: 'reply', to: c(0), reply });
-    expect([notes(effects), layer.state.requests.size]).toEqual([[], 0]);
+    expect([noteLines(effects), layer.state.requests.size]).toEqual([[], 0]);
   });
 
   test('[P2] reports a request that executed before', () => {
-    const effects = new Layer().decide([...batch(1), ...batch(1)]);
-    expect(notes(effects)).toEqual(['repeated first=1 index=2']);
+    const effects = new SlotTestBench().decide([...batch(1), ...batch(1)]);
+    expect(noteLines(effects)).toEqual(['repeated first=1 index=2']);
   });
 
   test('reports the end of the epoch once', () => {
-    const layer = new Layer();
+    const layer = new SlotTestBench();
     const effects = layer.decide([signedRequest(1, { op: 'stop', successor: 's' }), ...batch(2)]);
-    expect(notes(effects)).toEqual([`epochEnded digest=${layer.service.digest()} index=1`]);
+    expect(noteLines(effects)).toEqual([`epochEnded digest=${layer.service.digest()} index=1`]);
   });
 
   test('that was executed tentatively is neither executed nor answered again', () => {
-    const layer = new Layer();
+    const layer = new SlotTestBench();
     const effects = layer.step((core) =>
-      executeSlot(core, other, batch(1), [{ index: 1, result }]),
+      executeSlot(core, unknownDigest, batch(1), [{ index: 1, result }]),
     );
     expect(effects.map(({ type }) => type)).toEqual(['apply']);
     expect(layer.service.outcomeOf(signedRequest(1))).toBeNull();
   });
 
   test('[P1] an outcome beyond the committed commands is not committed, and its answer names the view', () => {
-    const layer = new Layer();
+    const layer = new SlotTestBench();
     const outcome = layer.service.execute(signedRequest(1), 1);
     const effects = layer.step((core) => {
       expect(committedOutcome(core, signedRequest(1))).toBeNull();
@@ -147,8 +147,8 @@ describe('[P10] a decided slot', () => {
 });
 
 describe('[PI8] the history', () => {
-  function after(...seqs: number[]): Layer {
-    const layer = new Layer();
+  function after(...seqs: number[]): SlotTestBench {
+    const layer = new SlotTestBench();
     for (const seq of seqs) layer.decide(batch(seq));
     return layer;
   }
@@ -187,7 +187,7 @@ describe('[PI8] the history', () => {
   });
 
   test('[PI6] keeps two windows of slots', () => {
-    const kept = executedAbove(new Layer().goOn(12).state, 0);
+    const kept = executedAbove(new SlotTestBench().goOn(12).state, 0);
     expect(kept.map(({ n }) => n)).toEqual([5, 6, 7, 8, 9, 10, 11, 12]);
   });
 });
@@ -223,10 +223,13 @@ test.each<[string, object]>([
   ['slot 0', { type: 'FETCH', n: 0, pieces: [] }],
   ['too many pieces at once', { type: 'FETCH', n: 1, pieces: new Array(9).fill(0) }],
   ['too long a piece', { type: 'DATA', n: 1, piece: 0, data: 'x'.repeat(4_097) }],
-  ['too long a list', { type: 'STATE', checkpoints: [], pieces: new Array(4_225).fill(other) }],
+  [
+    'too long a list',
+    { type: 'STATE', checkpoints: [], pieces: new Array(4_225).fill(unknownDigest) },
+  ],
   [
     'too many signers',
-    { type: 'STABLE', checkpoints: new Array(32).fill(checkpoint(r(0), 1, other)) },
+    { type: 'STABLE', checkpoints: new Array(32).fill(checkpoint(r(0), 1, unknownDigest)) },
   ],
 ])('[K7] a message with %s is refused', (_what, message) => {
   expect(v.is(v.variant('type', slotSchemas), message)).toBe(false);
@@ -256,7 +259,7 @@ test.each([
   [{ note: 'requestsRefused', reason: 'overloaded', count: 2 }, 'plain'],
   [{ note: 'operationRefused', operation: 'toss' }, 'plain'],
 ] as const)('screens warn only of lies: %j is %s', (note, tone) => {
-  const told = events.tell(note, { who: r(1), nameOf: () => 'Ana', waited: '' });
+  const told = toySlotEvents.tell(note, { who: r(1), nameOf: () => 'Ana', waited: '' });
   expect(told).toMatchObject({ tone, text: expect.not.stringContaining('{') });
 });
 

@@ -5,13 +5,13 @@ import { takeRequests } from '#protocols/shared/slots/clients.ts';
 import { executedAbove, historyOf } from '#protocols/shared/slots/execution.ts';
 import type { SlotMessage } from '#protocols/shared/slots/messages.ts';
 import { catchUp } from '#protocols/shared/slots/transfer.ts';
-import { keysOf, notes, sends } from '../../fixtures/effects-in-words.ts';
+import { diskKeysOf, noteLines, sendLines } from '../../fixtures/format-effects.ts';
 import { batch } from '../../pbft/statements.ts';
-import { type Effects, Layer, messagesIn, proofOf } from './bench.ts';
+import { type Effects, SlotTestBench, messagesIn, stableMessage } from './test-bench.ts';
 
 /** A replica that has only the state after slot `last`, of which each slot wrote one piece. */
-function giverAt(last: number): Layer {
-  const layer = new Layer().goOn(last, limits.chunkCharactersMax);
+function giverAt(last: number): SlotTestBench {
+  const layer = new SlotTestBench().goOn(last, limits.chunkCharactersMax);
   layer.signed([3], last);
   return layer;
 }
@@ -24,7 +24,7 @@ const piece = (i: number, data = pieces[i] ?? '') =>
 
 function offerOf({
   state: { stable, stableSnapshot },
-}: Layer): Extract<SlotMessage, { type: 'STATE' }> {
+}: SlotTestBench): Extract<SlotMessage, { type: 'STATE' }> {
   return {
     type: 'STATE',
     checkpoints: stable.checkpoints,
@@ -33,37 +33,37 @@ function offerOf({
 }
 
 /** It knows that checkpoint 20 is proven, and has asked replica 2. */
-function behind(layer = new Layer()): Layer {
-  layer.receive(0, proofOf(20));
+function behind(layer = new SlotTestBench()): SlotTestBench {
+  layer.receive(0, stableMessage(20));
   return layer;
 }
 
 /** Replica 2 has offered the state after slot 10. */
-function fetching(layer = new Layer()): Layer {
+function fetching(layer = new SlotTestBench()): SlotTestBench {
   behind(layer).receive(2, offerOf(giver));
   return layer;
 }
 
-const silence = (layer: Layer): Effects => layer.step(catchUp);
+const silence = (layer: SlotTestBench): Effects => layer.step(catchUp);
 
 describe('a replica that is behind', () => {
   test('asks the next replica for the decisions after its own, once, when it is sent a proof', () => {
-    const layer = new Layer().goOn(3);
-    const effects = layer.receive(0, proofOf(6));
-    expect(sends(effects)).toEqual(['FETCH-DECIDED to 2']);
+    const layer = new SlotTestBench().goOn(3);
+    const effects = layer.receive(0, stableMessage(6));
+    expect(sendLines(effects)).toEqual(['FETCH-DECIDED to 2']);
     expect(messagesIn(effects)).toMatchObject([{ stable: 2, executed: 3 }]);
-    expect(layer.receive(0, proofOf(8))).toEqual([]);
+    expect(layer.receive(0, stableMessage(8))).toEqual([]);
   });
 
   test('asks by itself only if it kept no votes for the proven slot, and never without a proof', () => {
-    expect(silence(new Layer())).toEqual([]);
-    expect(sends(new Layer().signed([0, 2, 3], 36))).toEqual([]);
-    expect(sends(new Layer().signed([0, 2, 3], 38))).toEqual(['FETCH-DECIDED to 2']);
+    expect(silence(new SlotTestBench())).toEqual([]);
+    expect(sendLines(new SlotTestBench().signed([0, 2, 3], 36))).toEqual([]);
+    expect(sendLines(new SlotTestBench().signed([0, 2, 3], 38))).toEqual(['FETCH-DECIDED to 2']);
   });
 
   test('asks the others in turn, and waits twice as long after every f + 1, up to four times', () => {
     const layer = behind();
-    const asked = Array.from({ length: 18 }, () => sends(silence(layer))[0]?.at(-1) ?? '.');
+    const asked = Array.from({ length: 18 }, () => sendLines(silence(layer))[0]?.at(-1) ?? '.');
     expect(asked.join('')).toBe('30.2.3...0...2...3');
   });
 
@@ -74,15 +74,15 @@ describe('a replica that is behind', () => {
     expect(messagesIn(layer.signed([0, 2], 2))).toEqual([
       { type: 'FETCH-DECIDED', stable: 2, executed: 2 },
     ]);
-    expect([1, 2].flatMap(() => sends(silence(layer)))).toEqual([
+    expect([1, 2].flatMap(() => sendLines(silence(layer)))).toEqual([
       'FETCH-DECIDED to 2',
       'FETCH-DECIDED to 3',
     ]);
   });
 
   test('ends the transfer when it has reached the proven checkpoint', () => {
-    const layer = new Layer();
-    layer.receive(0, proofOf(2, new Layer().goOn(2).state.stable.digest));
+    const layer = new SlotTestBench();
+    layer.receive(0, stableMessage(2, new SlotTestBench().goOn(2).state.stable.digest));
     expect(layer.goOn(3).state.transfer).toBeNull();
   });
 });
@@ -90,14 +90,14 @@ describe('a replica that is behind', () => {
 describe('an offered state', () => {
   test('is asked for, eight pieces at a time', () => {
     const effects = behind().receive(2, offerOf(giver));
-    expect(notes(effects)).toEqual(['stateFetched from=2 n=10']);
+    expect(noteLines(effects)).toEqual(['stateFetched from=2 n=10']);
     expect(messagesIn(effects)).toEqual([
       { type: 'FETCH', n: 10, pieces: [0, 1, 2, 3, 4, 5, 6, 7] },
     ]);
   });
 
-  test.each<[string, () => Layer, number]>([
-    ['nobody was asked', () => new Layer(), 2],
+  test.each<[string, () => SlotTestBench, number]>([
+    ['nobody was asked', () => new SlotTestBench(), 2],
     ['another replica was asked', behind, 3],
     ['it has executed that slot', () => behind(giverAt(10)), 2],
     ['it is being fetched', fetching, 2],
@@ -110,7 +110,7 @@ describe('an offered state', () => {
     ['with another list of pieces', { pieces: offerOf(later).pieces }, 10],
   ])('is refused %s, and the next replica is asked', (_what, change, n) => {
     const effects = behind().receive(2, { ...offerOf(giver), ...change });
-    expect([notes(effects), sends(effects)]).toEqual([
+    expect([noteLines(effects), sendLines(effects)]).toEqual([
       [`stateRefused from=2 n=${n}`],
       ['FETCH-DECIDED to 3'],
     ]);
@@ -120,8 +120,8 @@ describe('an offered state', () => {
     const layer = fetching();
     layer.receive(2, piece(1));
     const effects = layer.receive(2, offerOf(later));
-    expect([notes(effects), sends(effects)]).toEqual([[], ['FETCH to 3']]);
-    expect(notes(layer.receive(3, offerOf(later)))).toEqual(['stateFetched from=3 n=12']);
+    expect([noteLines(effects), sendLines(effects)]).toEqual([[], ['FETCH to 3']]);
+    expect(noteLines(layer.receive(3, offerOf(later)))).toEqual(['stateFetched from=3 n=12']);
   });
 
   test('is dropped once decisions have brought the replica that far', () => {
@@ -136,7 +136,7 @@ describe('a piece', () => {
   test('of any replica is kept, and the replier is asked for one more while there are any', () => {
     const layer = fetching();
     const effects = [...pieces.keys()].slice(0, -1).flatMap((i) => layer.receive(3, piece(i)));
-    expect(new Set(sends(effects))).toEqual(new Set(['FETCH to 2']));
+    expect(new Set(sendLines(effects))).toEqual(new Set(['FETCH to 2']));
     expect(messagesIn(effects)).toMatchObject(
       [...pieces.keys()].slice(8).map((i) => ({ pieces: [i] })),
     );
@@ -155,14 +155,16 @@ describe('a piece', () => {
   });
 
   test('is ignored while no state is being fetched', () => {
-    expect([new Layer(), behind()].flatMap((layer) => layer.receive(2, piece(0)))).toEqual([]);
+    expect([new SlotTestBench(), behind()].flatMap((layer) => layer.receive(2, piece(0)))).toEqual(
+      [],
+    );
   });
 
   test('that is false makes the replica ask the next one for the missing pieces', () => {
     const layer = fetching();
     layer.receive(2, piece(0));
     const effects = layer.receive(2, piece(1, 'lie'));
-    expect([notes(effects), sends(effects)]).toEqual([
+    expect([noteLines(effects), sendLines(effects)]).toEqual([
       ['stateRefused from=2 n=10'],
       ['FETCH to 3'],
     ]);
@@ -172,22 +174,22 @@ describe('a piece', () => {
   test('shows that the replier helps, so it is asked once more after a silence', () => {
     const layer = fetching();
     layer.receive(2, piece(0));
-    expect([1, 2].flatMap(() => sends(silence(layer)))).toEqual(['FETCH to 2', 'FETCH to 3']);
+    expect([1, 2].flatMap(() => sendLines(silence(layer)))).toEqual(['FETCH to 2', 'FETCH to 3']);
   });
 
   test('that is the last installs the state, its history and h at once; the later decisions are asked for', () => {
-    const layer = fetching(new Layer().goOn(1));
+    const layer = fetching(new SlotTestBench().goOn(1));
     layer.step((core) => takeRequests(core, [...batch(5), ...batch(50)]));
     for (let i = 1; i < pieces.length; i++) layer.receive(2, piece(i));
     expect(layer.state.executed).toBe(1);
     const effects = layer.receive(3, piece(0));
-    expect(notes(effects)).toEqual(['checkpointStable n=10', 'stateInstalled from=3 n=10']);
+    expect(noteLines(effects)).toEqual(['checkpointStable n=10', 'stateInstalled from=3 n=10']);
     expect(messagesIn(effects)).toEqual([{ type: 'FETCH-DECIDED', stable: 10, executed: 10 }]);
     expect(layer.service.digest()).toBe(giver.service.digest());
     expect(executedAbove(layer.state, 0)).toEqual([
       { n: 10, digest: null, history: historyOf(giver.state) },
     ]);
-    expect(keysOf(layer.disk)).toEqual(keysOf(giver.disk));
+    expect(diskKeysOf(layer.disk)).toEqual(diskKeysOf(giver.disk));
     expect(layer.state.past.map(({ start }) => start.n)).toEqual([10]);
     expect([layer.calls.slice(-2), layer.state.requests.size]).toEqual([
       ['restored', 'executeReady'],
@@ -203,23 +205,23 @@ describe('a replica that helps', () => {
         m.type === 'STABLE' ? `proof${m.checkpoints[0]?.body.n}` : 'n' in m ? m.n : m.type,
       )
       .join(' ');
-  const asked = (layer: Layer, stable: number, executed: number): string =>
+  const asked = (layer: SlotTestBench, stable: number, executed: number): string =>
     numbered(layer.receive(3, { type: 'FETCH-DECIDED', stable, executed }));
 
   test('sends the decisions after those of the asker, each window with its proof; [K11] once in a period', () => {
-    const layer = new Layer().goOn(9);
+    const layer = new SlotTestBench().goOn(9);
     expect(asked(layer, 2, 5)).toBe('proof4 6 proof6 7 8 proof8 9');
     expect(asked(layer, 0, 3)).toBe('proof2 4 5');
   });
 
   test('[K11] sends a limited number of decisions for one question', () => {
-    const layer = new Layer();
+    const layer = new SlotTestBench();
     for (let i = 0; i < 300; i++) layer.decide([]);
     expect(asked(layer, 2, 256)).toBe('257 258');
   });
 
   test('finds the decisions in both stretches, and offers the later state if older ones are asked for', () => {
-    const layer = new Layer();
+    const layer = new SlotTestBench();
     layer.decisionBytes = 300_000;
     layer.goOn(10);
     expect(asked(layer, 4, 4)).toBe('5 6 proof6 7 8 proof8 9 10 proof10');
@@ -232,7 +234,7 @@ describe('a replica that helps', () => {
 
   test('sends the pieces that exist; [K11] once in a period', () => {
     const effects = giverAt(10).receive(3, { type: 'FETCH', n: 10, pieces: [1, 99, 1, 2] });
-    expect(sends(effects)).toEqual(['DATA to 3', 'DATA to 3']);
+    expect(sendLines(effects)).toEqual(['DATA to 3', 'DATA to 3']);
     expect(messagesIn(effects)).toEqual([piece(1), piece(2)]);
   });
 
@@ -240,7 +242,7 @@ describe('a replica that helps', () => {
     const layer = giverAt(10);
     const question = { type: 'FETCH', n: 8, pieces: [0] } as const;
     expect([1, 2].flatMap(() => messagesIn(layer.receive(3, question)))).toEqual([offerOf(giver)]);
-    expect(new Layer().receive(3, question)).toEqual([]);
+    expect(new SlotTestBench().receive(3, question)).toEqual([]);
     layer.goOn(12, limits.chunkCharactersMax).signed([3], 12);
     expect(messagesIn(layer.receive(3, question))).toEqual([offerOf(later)]);
   });

@@ -1,20 +1,20 @@
 /** What all acts of the fuzzer share. */
-import type { Random } from '#runtime/simulator/random.ts';
+import type { SeededRandom } from '#runtime/simulator/random.ts';
 import type { RoomScreen } from '#app/room/room-screen.svelte.ts';
 import type { RoomView } from '#ui/screens/room/view.ts';
-import type { Classroom } from '../../classroom.ts';
+import type { SimulatedRoom } from '../../simulated-room.ts';
 import type { Person } from '../../person.ts';
-import type { Ledger } from '../ledger.ts';
+import type { FuzzOracle } from '../oracle.ts';
 
-export interface ActContext {
-  readonly room: Classroom;
-  readonly ledger: Ledger;
+export interface FuzzActContext {
+  readonly room: SimulatedRoom;
+  readonly oracle: FuzzOracle;
   readonly person: Person;
   /** A second press of the same step draws the same values. */
-  readonly random: Random;
+  readonly random: SeededRandom;
 }
 
-export interface Act {
+export interface FuzzAct {
   /** How often it is drawn, beside the weights of the others. */
   readonly weight: number;
   /** Who does it: the person that the step names, among all or among the facilitators; or `whoever` can, as it finds. */
@@ -22,17 +22,17 @@ export interface Act {
   /** The least time until the next step, in ms. */
   readonly lastsMs?: number;
   /** Returns `false` if it is not possible now. It must not wait. */
-  run(context: ActContext): boolean;
+  run(context: FuzzActContext): boolean;
 }
 
-export interface ScreenContext extends ActContext {
+export interface ScreenContext extends FuzzActContext {
   /** The screen that the person sees, and what it has drawn last. That may be a bot's. */
   readonly screen: RoomScreen;
   readonly view: RoomView;
 }
 
 /** An act on a member's screen. It is possible unless `press` returns `false`. */
-export const onScreen = (weight: number, press: (context: ScreenContext) => unknown): Act => ({
+export const screenAct = (weight: number, press: (context: ScreenContext) => unknown): FuzzAct => ({
   weight,
   run(context) {
     const screen = context.person.tab.app?.screen;
@@ -41,7 +41,10 @@ export const onScreen = (weight: number, press: (context: ScreenContext) => unkn
 });
 
 /** An act on a facilitator's own screen. */
-export const order = (weight: number, press: (context: ScreenContext) => unknown): Act => ({
+export const facilitatorAct = (
+  weight: number,
+  press: (context: ScreenContext) => unknown,
+): FuzzAct => ({
   weight,
   by: 'facilitator',
   run(context) {
@@ -53,6 +56,10 @@ export const order = (weight: number, press: (context: ScreenContext) => unknown
 });
 
 /** Calls `use` with one of `list`; `false` if that is empty. */
-export function withOne<T>(random: Random, list: readonly T[], use: (one: T) => unknown): boolean {
+export function withRandomItem<T>(
+  random: SeededRandom,
+  list: readonly T[],
+  use: (one: T) => unknown,
+): boolean {
   return list.length > 0 && use(random.pick(list)) !== false;
 }

@@ -1,14 +1,23 @@
 /** What people do in lessons, at the printer and in the hall. */
-import { guards } from '#features/printer/device/messages.ts';
+import { printerGuards } from '#features/printer/device/messages.ts';
 import { openPrinter } from '#features/printer/ui/controller.ts';
 import { lessons } from '#features/workshop/lessons/content/index.ts';
-import { onScreen, order, withOne, type Act, type ActContext } from './act.ts';
+import {
+  screenAct,
+  facilitatorAct,
+  withRandomItem,
+  type FuzzAct,
+  type FuzzActContext,
+} from './act.ts';
 
 const goingThroughMs = 12_000;
 const lessonCommands = ['next', 'next', 'next', 'skip', 'back', 'playAgain', 'leave'] as const;
 
 /** Somebody in the hall who looks at the screen. */
-function inHall(weight: number, press: (guest: Guest, context: ActContext) => unknown): Act {
+function inHall(
+  weight: number,
+  press: (guest: Guest, context: FuzzActContext) => unknown,
+): FuzzAct {
   return {
     weight,
     by: 'whoever',
@@ -16,24 +25,24 @@ function inHall(weight: number, press: (guest: Guest, context: ActContext) => un
       const guests = context.room.people.flatMap(
         ({ guest, isLooking }) => (isLooking && guest) || [],
       );
-      return withOne(context.random, guests, (guest) => press(guest, context));
+      return withRandomItem(context.random, guests, (guest) => press(guest, context));
     },
   };
 }
 
-type Guest = NonNullable<ActContext['person']['guest']>;
+type Guest = NonNullable<FuzzActContext['person']['guest']>;
 
 export const activityActs = {
-  printer: order(1, ({ screen, view, random }) => {
+  printer: facilitatorAct(1, ({ screen, view, random }) => {
     const { printer } = screen.activities;
     if (printer.config) return printer.set(() => null);
-    return view.header.phase === 'running' && openPrinter(printer, random.pick(guards));
+    return view.header.phase === 'running' && openPrinter(printer, random.pick(printerGuards));
   }),
-  'start a lesson': order(2, ({ screen, random, ledger }) => {
+  'start a lesson': facilitatorAct(2, ({ screen, random, oracle }) => {
     const choice = { lesson: random.pick(lessons).id };
-    ledger.noteLesson();
+    oracle.noteLesson();
     const isScored = random.chance(500);
-    return screen.lessons.lead.give({
+    return screen.lessons.controls.dispatch({
       type: 'start',
       choice,
       isScored,
@@ -41,39 +50,41 @@ export const activityActs = {
       holder: null,
     });
   }),
-  'lead the lesson': order(
+  'lead the lesson': facilitatorAct(
     8,
     ({ screen: { lessons }, random }) =>
-      lessons.isOn && lessons.lead.give({ type: random.pick(lessonCommands) }),
+      lessons.isOn && lessons.controls.dispatch({ type: random.pick(lessonCommands) }),
   ),
   /** Presses *Next* again and again, and closes each vote. */
   'go through the lesson': {
-    ...order(3, ({ screen: { lessons }, person, room }) => {
+    ...facilitatorAct(3, ({ screen: { lessons }, person, room }) => {
       if (!lessons.isOn) return false;
       const press = (): void => {
-        const type = lessons.lead.desk?.offers.includes('closeVote') ? 'closeVote' : 'next';
+        const type = lessons.controls.status?.available.includes('closeVote')
+          ? 'closeVote'
+          : 'next';
         if (person.isLooking && person.screen?.lessons === lessons)
-          void lessons.lead.give({ type });
+          void lessons.controls.dispatch({ type });
       };
       for (let ms = 0; ms < goingThroughMs; ms += 2_000) room.world.scheduler.after(ms, press);
       return true;
     }),
     lastsMs: goingThroughMs,
   },
-  'take part in the lesson': onScreen(4, ({ screen: { lessons }, random }) => {
+  'take part in the lesson': screenAct(4, ({ screen: { lessons }, random }) => {
     if (!lessons.view) return false;
     return lessons.view.phase === 'ask' ? lessons.answer(random.between(0, 1)) : lessons.press();
   }),
-  print: onScreen(2, ({ screen }) => {
-    const desk = screen.activities.printer.instance?.desk;
-    return desk ? desk.perform({ type: 'print' }) : false;
+  print: screenAct(2, ({ screen }) => {
+    const printClient = screen.activities.printer.instance?.printClient;
+    return printClient ? printClient.perform({ type: 'print' }) : false;
   }),
-  'write in the hall': inHall(4, (guest, { ledger }) =>
-    guest.write({ key: ledger.newKey(), value: 'x' }),
+  'write in the hall': inHall(4, (guest, { oracle }) =>
+    guest.write({ key: oracle.newKey(), value: 'x' }),
   ),
   'raise a hand': inHall(2, (guest) => guest.raiseHand(!guest.state.isHandRaised)),
   'vote in the hall': inHall(3, (guest, { random }) => {
     const question = guest.state.view.lesson?.question;
     return question ? guest.vote({ turn: question.turn, answer: random.between(0, 1) }) : false;
   }),
-} satisfies Record<string, Act>;
+} satisfies Record<string, FuzzAct>;

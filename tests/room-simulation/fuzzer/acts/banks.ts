@@ -1,16 +1,17 @@
 /** What a facilitator does in two banks. */
-import { firstGame } from '#features/banks/device/game.ts';
+import { initialBankGame } from '#features/banks/device/game.ts';
 import { openBanks } from '#features/banks/ui/controller.ts';
-import { order, type Act } from './act.ts';
-import { drawn } from './orders.ts';
+import { facilitatorAct, type FuzzAct } from './act.ts';
+import { shuffledGroupCandidates } from './facilitator.ts';
 
 export const bankActs = {
-  banks: order(1, (context) => {
+  banks: facilitatorAct(1, (context) => {
     const { banks } = context.screen.activities;
     if (banks.instance) return banks.instance.turn('next');
-    const people = drawn(context);
+    const people = shuffledGroupCandidates(context);
     return (
-      people !== null && openBanks(banks, people, { protocols: ['raft', 'raft'], game: firstGame })
+      people !== null &&
+      openBanks(banks, people, { protocols: ['raft', 'raft'], game: initialBankGame })
     );
   }),
-} satisfies Record<string, Act>;
+} satisfies Record<string, FuzzAct>;

@@ -2,16 +2,18 @@
 import { lyingDisk, slowDisk } from '#protocols/shared/contract/disk-fault.ts';
 import { protocolNamed, roomProtocolNames } from '#protocols/registry.ts';
 import type { ReplicaAction } from '#runtime/controls/actions.ts';
-import type { ButtonView } from '#ui/panels/controls/buttons.ts';
-import { stepByHand } from '#ui/panels/controls/hand/hand.ts';
-import { menuOfLies } from '#ui/cluster/lies/lab.ts';
+import type { ReplicaButtonView } from '#ui/panels/controls/replica-buttons.ts';
+import { stepByHand } from '#ui/panels/controls/by-hand/room-steps.ts';
+import { loadLieMenu } from '#ui/cluster/lies/lie-and-bug-menus.ts';
 import { isLeading } from '#ui/cluster/model/seat.ts';
 import type { Person } from '../../person.ts';
-import { onScreen, withOne, type Act, type ScreenContext } from './act.ts';
+import { screenAct, withRandomItem, type FuzzAct, type ScreenContext } from './act.ts';
 
 /** By protocol: its menu of lies. */
 const menus = new Map(
-  await Promise.all(roomProtocolNames.map(async (name) => [name, await menuOfLies(name)] as const)),
+  await Promise.all(
+    roomProtocolNames.map(async (name) => [name, await loadLieMenu(name)] as const),
+  ),
 );
 
 const perform = ({ screen }: ScreenContext, action: ReplicaAction): void =>
@@ -20,7 +22,7 @@ const perform = ({ screen }: ScreenContext, action: ReplicaAction): void =>
 /** Presses one of the six buttons. If that opens a choice, `choose` gives the action, or `null` to close it. */
 function press(
   context: ScreenContext,
-  control: ButtonView['control'],
+  control: ReplicaButtonView['control'],
   choose: () => ReplicaAction | null = () => null,
 ): boolean {
   const pressed = context.view.replica?.buttons.find((one) => one.control === control)?.press;
@@ -31,9 +33,9 @@ function press(
 }
 
 /** Most people stay within what the protocol tolerates. */
-function mayLie({ ledger, screen, random }: ScreenContext): boolean {
-  if (!ledger.toleratesLie(screen.session) && !random.chance(150)) return false;
-  ledger.noteLiar(screen.session);
+function mayLie({ oracle, screen, random }: ScreenContext): boolean {
+  if (!oracle.toleratesLie(screen.session) && !random.chance(150)) return false;
+  oracle.noteLiar(screen.session);
   return true;
 }
 
@@ -51,16 +53,16 @@ function lie(context: ScreenContext): ReplicaAction | null {
 }
 
 function write(context: ScreenContext): boolean {
-  const { view, random, ledger, screen } = context;
+  const { view, random, oracle, screen } = context;
   if (view.header.phase !== 'running') return false;
   if (protocolNamed(view.header.protocol).instances)
-    return propose(screen.session, view, random.pick([0, 1]));
-  perform(context, { type: 'send', command: { op: 'put', key: ledger.newKey(), value: 'x' } });
+    return proposeIfWaiting(screen.session, view, random.pick([0, 1]));
+  perform(context, { type: 'send', command: { op: 'put', key: oracle.newKey(), value: 'x' } });
   return true;
 }
 
 /** Gives the replica the input or the toss that it waits for. Returns whether it waited for one. */
-export function propose(
+export function proposeIfWaiting(
   { controls }: ScreenContext['screen']['session'],
   { seats }: ScreenContext['view'],
   value: 0 | 1,
@@ -83,24 +85,24 @@ const linkFaults = [
   { loss: 300, duplicate: 200, reorder: 200 },
 ] as const;
 
-const lieAct = onScreen(3, (context) => press(context, 'Lie', () => lie(context)));
+const lieAct = screenAct(3, (context) => press(context, 'Lie', () => lie(context)));
 
 export const controlActs = {
-  write: onScreen(12, write),
-  read: onScreen(1, (context) => {
+  write: screenAct(12, write),
+  read: screenAct(1, (context) => {
     const { header } = context.view;
     if (header.phase !== 'running' || protocolNamed(header.protocol).instances) return false;
     const read = context.random.pick(header.ways);
     perform(context, { type: 'send', command: { op: 'get', key: 'k1', read } });
     return true;
   }),
-  crash: onScreen(6, (context) => press(context, 'Crash')),
-  pause: onScreen(2, (context) => press(context, 'Pause')),
-  cut: onScreen(3, (context) => press(context, 'Cut')),
-  'link fault': onScreen(2, (context) => {
+  crash: screenAct(6, (context) => press(context, 'Crash')),
+  pause: screenAct(2, (context) => press(context, 'Pause')),
+  cut: screenAct(3, (context) => press(context, 'Cut')),
+  'link fault': screenAct(2, (context) => {
     const { view, random } = context;
     const others = view.seats.filter(({ mine }) => !mine && view.header.seated);
-    return withOne(random, others, ({ id: peer }) =>
+    return withRandomItem(random, others, ({ id: peer }) =>
       perform(context, { type: 'setLink', fault: { peer, ...random.pick(linkFaults) } }),
     );
   }),
@@ -115,27 +117,27 @@ export const controlActs = {
       return person !== undefined && lieAct.run({ ...context, person });
     },
   },
-  clock: onScreen(2, (context) =>
+  clock: screenAct(2, (context) =>
     press(context, 'Clock', () => {
       const rate = context.random.pick([0.01, 0.5, 10] as const);
       return { type: 'setDevice', device: { clock: { rate, offsetMs: 0 } } };
     }),
   ),
-  'slow disk': onScreen(2, (context) =>
+  'slow disk': screenAct(2, (context) =>
     press(context, 'Disk', () => {
       const disk = slowDisk(context.random.pick([200, 1_000, 5_000]));
       return { type: 'setDevice', device: { disk } };
     }),
   ),
-  'lying disk': onScreen(1, (context) =>
+  'lying disk': screenAct(1, (context) =>
     press(context, 'Disk', () =>
       context.view.header.lies && mayLie(context)
         ? { type: 'setDevice', device: { disk: lyingDisk } }
         : null,
     ),
   ),
-  wipe: onScreen(2, (context) => {
-    if (context.view.replica?.diskKeptBecause !== null) return false;
+  wipe: screenAct(2, (context) => {
+    if (context.view.replica?.wipeDisabledBecause !== null) return false;
     perform(context, { type: 'crash' });
     perform(context, { type: 'restartWiped' });
     return true;
@@ -146,20 +148,20 @@ export const controlActs = {
     by: 'whoever',
     run({ room, random }) {
       const leader = room.people.find(({ isLooking, view }) => isLooking && view?.leadership);
-      const acts = leader?.view?.leadership?.flatMap((member) => member.acts) ?? [];
-      const offered = acts.filter(({ disabledBecause }) => disabledBecause === null);
-      return withOne(random, offered, ({ operation }) =>
+      const actions = leader?.view?.leadership?.flatMap((member) => member.actions) ?? [];
+      const offered = actions.filter(({ disabledBecause }) => disabledBecause === null);
+      return withRandomItem(random, offered, ({ operation }) =>
         leader?.screen?.session.controls.perform({ type: 'operate', operation }),
       );
     },
   },
-  'step by hand': onScreen(3, ({ screen, view: { hand }, random }) => {
-    const delivers = hand?.messages.map(({ deliver }) => deliver) ?? [];
-    const steps = [...delivers, ...(hand?.timers.map(({ expire }) => expire) ?? [])];
-    return withOne(random, steps, (step) => step && stepByHand(screen.session, step));
+  'step by hand': screenAct(3, ({ screen, view: { pendingSteps }, random }) => {
+    const delivers = pendingSteps?.messages.map(({ deliver }) => deliver) ?? [];
+    const steps = [...delivers, ...(pendingSteps?.timers.map(({ expire }) => expire) ?? [])];
+    return withRandomItem(random, steps, (step) => step && stepByHand(screen.session, step));
   }),
-  'check the history': onScreen(1, ({ screen }) => screen.startLinearizabilityCheck(false)),
-  'change the wish for a seat': onScreen(1, ({ screen: { session } }) =>
+  'check the history': screenAct(1, ({ screen }) => screen.startLinearizabilityCheck(false)),
+  'change the wish for a seat': screenAct(1, ({ screen: { session } }) =>
     session.setWantsSeat(!session.presence.wantsSeat),
   ),
-} satisfies Record<string, Act>;
+} satisfies Record<string, FuzzAct>;

@@ -1,30 +1,30 @@
 /** What happens to tabs, devices, the network and the server. */
-import type { Random } from '#runtime/simulator/random.ts';
-import { abandonedAfterMs } from '#runtime/room/config/attendance.ts';
+import type { SeededRandom } from '#runtime/simulator/random.ts';
+import { abandonedAfterMs } from '#runtime/room/config/facilitator-presence.ts';
 import type { Person } from '../../person.ts';
 import type { DeviceTraits } from '../../world/device.ts';
-import { roomsAddress, type Ending } from '../../world/tab.ts';
-import { withOne, type Act, type ActContext } from './act.ts';
+import { roomsAddress, type UnloadMode } from '../../world/tab.ts';
+import { withRandomItem, type FuzzAct, type FuzzActContext } from './act.ts';
 
 /** An act that needs a loaded page. It is possible unless `happen` returns `false`. */
-const onPage = (weight: number, happen: (context: ActContext) => unknown): Act => ({
+const onPage = (weight: number, happen: (context: FuzzActContext) => unknown): FuzzAct => ({
   weight,
   run: (context) => context.person.tab.state === 'open' && happen(context) !== false,
 });
 
-export const drawTraits = (random: Random): DeviceTraits => ({
+export const randomDeviceTraits = (random: SeededRandom): DeviceTraits => ({
   skewMs: random.pick([0, 0, 1_500, -40_000, 3_600_000]),
   countsSleep: random.chance(500),
   isIsolated: random.chance(150),
   isSecure: random.chance(500),
 });
 
-const drawEnding = (random: Random): Ending =>
-  random.pick<Ending>(['goodbye', 'goodbye', 'killed', 'vanished', { lateMs: 1_000 }]);
+const drawEnding = (random: SeededRandom): UnloadMode =>
+  random.pick<UnloadMode>(['goodbye', 'goodbye', 'killed', 'vanished', { lateMs: 1_000 }]);
 
-function invite({ room, random, person }: ActContext, route: 'r' | 'watch'): boolean {
+function invite({ room, random, person }: FuzzActContext, route: 'r' | 'watch'): boolean {
   if (room.isFull) return false;
-  const newcomer = room.invite(drawTraits(random), route);
+  const newcomer = room.invite(randomDeviceTraits(random), route);
   // Some scan the code on a neighbour's screen, which may be that of a group.
   const { group, tabUrl } = person.view?.header ?? {};
   if (route === 'r' && group && tabUrl) newcomer.tab.navigate(tabUrl);
@@ -32,14 +32,14 @@ function invite({ room, random, person }: ActContext, route: 'r' | 'watch'): boo
 }
 
 /** An act of somebody whose screen offers to move to another room. */
-const whenAbandoned = (move: (person: Person) => unknown): Act => ({
+const whenAbandoned = (move: (person: Person) => unknown): FuzzAct => ({
   weight: 3,
   by: 'whoever',
   run: ({ room, random }) => {
     const able = room.people.filter(
       ({ isLooking, view }) => isLooking && view?.header.facilitation.mayMove,
     );
-    return withOne(random, able, (person) => {
+    return withRandomItem(random, able, (person) => {
       if (move(person) === false) return false;
       person.hasMoved = true;
       return true;
@@ -47,11 +47,11 @@ const whenAbandoned = (move: (person: Person) => unknown): Act => ({
   },
 });
 
-function duplicate({ room, person, random, ledger }: ActContext): boolean {
+function duplicate({ room, person, random, oracle }: FuzzActContext): boolean {
   const first = person.tab;
   const [session] = person.sessions;
-  const isTwin = session !== undefined && ledger.toleratesLie(session) && random.chance(300);
-  if (isTwin) ledger.noteLiar(session);
+  const isTwin = session !== undefined && oracle.toleratesLie(session) && random.chance(300);
+  if (isTwin) oracle.noteLiar(session);
   person.wish = isTwin ? 'twin' : 'take over';
   const copy = first.duplicate();
   person.tab = copy;
@@ -115,11 +115,11 @@ export const deviceActs = {
   }),
   'silent socket': onPage(3, ({ person, random }) => {
     const open = person.tab.page?.sockets.filter(({ isOpen }) => isOpen) ?? [];
-    return withOne(random, open, ({ connection }) => connection.cut());
+    return withRandomItem(random, open, ({ connection }) => connection.cut());
   }),
   'silent channel': onPage(3, ({ person, random }) => {
     const open = person.tab.page?.channels.filter(({ isOpen }) => isOpen) ?? [];
-    return withOne(random, open, (channel) => channel.dieSilently());
+    return withRandomItem(random, open, (channel) => channel.dieSilently());
   }),
   'silent database': onPage(2, ({ person, random }) => {
     const which = random.pick(['page', 'workers', 'all']);
@@ -144,4 +144,4 @@ export const deviceActs = {
       return true;
     },
   },
-} satisfies Record<string, Act>;
+} satisfies Record<string, FuzzAct>;

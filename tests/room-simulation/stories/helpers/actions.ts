@@ -3,75 +3,80 @@ import { expect } from 'vitest';
 import type { ClockRate } from '#protocols/shared/contract/device-clock.ts';
 import type { RoomProtocolName } from '#protocols/registry.ts';
 import type { ReplicaAction } from '#runtime/controls/actions.ts';
-import { parseCommand } from '#ui/panels/controls/commands/commands.ts';
-import type { EpochChoice } from '#ui/panels/epoch/choice.ts';
+import { parseCommand } from '#ui/panels/controls/commands/parse-command.ts';
+import type { EpochChoice } from '#ui/panels/epoch/epoch-choice.ts';
 import { present } from '../../../setup/present.ts';
-import type { Classroom } from '../../classroom.ts';
-import { epochOf } from '../../fuzzer/acts/orders.ts';
+import type { SimulatedRoom } from '../../simulated-room.ts';
+import { epochChoiceOf } from '../../fuzzer/acts/facilitator.ts';
 import type { Person } from '../../person.ts';
-import { lineOn, seatOn, sessionOf, viewOf } from './screen.ts';
-import { expectWithin, screensMsMax, waitFor } from './story.ts';
+import { commandLineOn, seatOn, sessionOf, viewOf } from './screen.ts';
+import { expectWithin, screenWaitMsMax, waitFor } from './story.ts';
 
 /** For what a sheet or a slider does to one's own replica. */
-export const perform = (person: Person, action: ReplicaAction): void =>
+export const performAction = (person: Person, action: ReplicaAction): void =>
   sessionOf(person).controls.perform(action);
 
 /** Waits for a button of *My replica* that acts at once, such as `Crash` or `Heal`, and presses it. */
-export async function press(room: Classroom, person: Person, label: string): Promise<void> {
-  const action = await waitFor(room, screensMsMax, () => {
+export async function press(room: SimulatedRoom, person: Person, label: string): Promise<void> {
+  const action = await waitFor(room, screenWaitMsMax, () => {
     const pressed = person.view?.replica?.buttons.find((one) => one.label === label)?.press;
     return pressed?.type === 'perform' && pressed.action;
   });
-  perform(person, action);
+  performAction(person, action);
 }
 
 /** Cuts the links of `person` to `others`, under *My links*. */
 export function cutOff(person: Person, others: readonly Person[]): void {
   for (const other of others) {
     const peer = present(seatOn(person, other)).id;
-    perform(person, { type: 'setLink', fault: { peer, cut: 'both' } });
+    performAction(person, { type: 'setLink', fault: { peer, cut: 'both' } });
   }
 }
 
-export const healLinks = (person: Person): void => perform(person, { type: 'healLinks' });
+export const healLinks = (person: Person): void => performAction(person, { type: 'healLinks' });
 
 export function setClockRate(owners: readonly Person[], rate: ClockRate): void {
   for (const owner of owners)
-    perform(owner, { type: 'setDevice', device: { clock: { rate, offsetMs: 0 } } });
+    performAction(owner, { type: 'setDevice', device: { clock: { rate, offsetMs: 0 } } });
 }
 
 /** Types a command, such as `get colour by index`, and does not wait for its answer. */
-export function send(person: Person, typed: string): void {
+export function sendCommand(person: Person, typed: string): void {
   const parsed = parseCommand(typed, viewOf(person).header.ways);
   if (!parsed.ok) throw new Error(parsed.error);
-  perform(person, { type: 'send', command: parsed.command });
+  performAction(person, { type: 'send', command: parsed.command });
 }
 
 /** Sends a command, and resolves to its line once that has an outcome. */
-export async function ask(room: Classroom, person: Person, typed: string, msMax = screensMsMax) {
-  const before = lineOn(person, typed)?.id;
-  send(person, typed);
+export async function runCommand(
+  room: SimulatedRoom,
+  person: Person,
+  typed: string,
+  msMax = screenWaitMsMax,
+) {
+  const before = commandLineOn(person, typed)?.id;
+  sendCommand(person, typed);
   return waitFor(room, msMax, () => {
-    const line = lineOn(person, typed);
+    const line = commandLineOn(person, typed);
     return line && line.id !== before && line.state !== 'waiting' && line;
   });
 }
 
 /** Sends `put key = value`, which must be done. */
-export async function store(room: Classroom, writer: Person, key: string, value: string) {
-  const line = await ask(room, writer, `put ${key} = ${value}`);
+export async function storeValue(room: SimulatedRoom, writer: Person, key: string, value: string) {
+  const line = await runCommand(room, writer, `put ${key} = ${value}`);
   expect(line.state).toBe('done');
   return line;
 }
 
 /** Sends `put key = x`, which must be done within `msMax`. */
-export async function write(room: Classroom, person: Person, key: string, msMax = 5_000) {
-  expect(await ask(room, person, `put ${key} = x`, msMax)).toMatchObject({ state: 'done' });
+export async function writeKey(room: SimulatedRoom, person: Person, key: string, msMax = 5_000) {
+  expect(await runCommand(room, person, `put ${key} = x`, msMax)).toMatchObject({ state: 'done' });
 }
 
 /** All `writers` keep `inFlight` commands under way, for at least one round. Resolves when all are answered. */
-export async function load(
-  room: Classroom,
+export async function runLoad(
+  room: SimulatedRoom,
   writers: readonly Person[],
   { inFlight = 4, durationMs = 100 } = {},
 ): Promise<void> {
@@ -82,7 +87,7 @@ export async function load(
       .load(options)
       .then(() => done++);
   }
-  await waitFor(room, durationMs + screensMsMax, () => done === writers.length);
+  await waitFor(room, durationMs + screenWaitMsMax, () => done === writers.length);
 }
 
 interface Lie {
@@ -95,26 +100,29 @@ interface Lie {
 }
 
 /** Makes the replica of `liar` tell this lie too, and waits until it is in force. */
-export async function lie(room: Classroom, liar: Person, { what, to, along = [] }: Lie) {
+export async function startLying(room: SimulatedRoom, liar: Person, { what, to, along = [] }: Lie) {
   const placesOf = (some: readonly Person[]) => some.map((one) => present(seatOn(liar, one)).index);
   const own = () => present(viewOf(liar).forensics?.liar);
   const added = { what, to: to ? placesOf(to) : null, with: placesOf(along), when: null };
-  perform(liar, { type: 'behave', behaviours: [...own().lying, added] });
-  await waitFor(room, screensMsMax, () => own().lying.at(-1)?.what === what && !own().isLoading);
+  performAction(liar, { type: 'behave', behaviours: [...own().lying, added] });
+  await waitFor(room, screenWaitMsMax, () => own().lying.at(-1)?.what === what && !own().isLoading);
 }
 
 /** Orders a new epoch for all who want a seat. By default it keeps the protocol and the state. */
-export function orderEpoch(facilitator: Person, choice: Partial<EpochChoice> = {}): void {
+export function requestEpoch(facilitator: Person, choice: Partial<EpochChoice> = {}): void {
   const view = viewOf(facilitator);
   const protocol: RoomProtocolName = choice.protocol ?? view.header.protocol;
-  const offered = present(epochOf(view, protocol, 'carried'));
-  void present(facilitator.screen).orders.newEpoch({ ...offered, ...choice });
+  const offered = present(epochChoiceOf(view, protocol, 'carried'));
+  void present(facilitator.screen).facilitatorActions.newEpoch({ ...offered, ...choice });
 }
 
 /** The founder orders a new epoch, and waits until her screen shows it. */
-export async function nextEpoch(room: Classroom, choice: Partial<EpochChoice> = {}): Promise<void> {
+export async function nextEpoch(
+  room: SimulatedRoom,
+  choice: Partial<EpochChoice> = {},
+): Promise<void> {
   const { founder } = room;
   const next = viewOf(founder).header.epoch + 1;
-  orderEpoch(founder, choice);
-  await expectWithin(room, screensMsMax, () => founder.view?.header.epoch, next);
+  requestEpoch(founder, choice);
+  await expectWithin(room, screenWaitMsMax, () => founder.view?.header.epoch, next);
 }

@@ -1,14 +1,17 @@
 /** Draws a component with the view of a simulated screen, for words that only the component has. */
 import type { Component } from 'svelte';
 import { render } from 'svelte/server';
-import type { CloseUpProps } from '#ui/cluster/protocols/protocol-screen.ts';
+import type { ProtocolDetailProps } from '#ui/cluster/protocols/protocol-ui.ts';
 import { present } from '../../../setup/present.ts';
-import Unexplained from '../../../ui/base/kit/Unexplained.svelte';
+import ExplainedStub from '../../../ui/base/kit/ExplainedStub.svelte';
 import type { Person } from '../../person.ts';
 import { viewOf } from './screen.ts';
 
 /** The text of a component. The label of an element stands before its text, in brackets. */
-export function textOf<Props extends object>(component: Component<Props>, props: Props): string {
+export function renderToText<Props extends object>(
+  component: Component<Props>,
+  props: Props,
+): string {
   return render(component as Component<object>, { props })
     .body.replace(/<!--.*?-->/g, '')
     .replace(/<[^>]*aria-label="([^"]*)"[^>]*>/g, ' [$1] ')
@@ -18,8 +21,13 @@ export function textOf<Props extends object>(component: Component<Props>, props:
 }
 
 /** The text of a protocol's own picture on the screen of `viewer`. */
-export function closeUpOn(viewer: Person, picture: Component<CloseUpProps>): string {
+export function closeUpTextOn(viewer: Person, picture: Component<ProtocolDetailProps>): string {
   const { seats, header } = viewOf(viewer);
-  const time = present(viewer.screen).lookBack;
-  return textOf(picture, { seats, switches: header.switches, time, Explained: Unexplained });
+  const time = present(viewer.screen).timeTravel;
+  return renderToText(picture, {
+    seats,
+    switches: header.switches,
+    time,
+    Explained: ExplainedStub,
+  });
 }

@@ -1,11 +1,11 @@
 /** Reads what screens say about liars, and checks what they export. */
 import { expect } from 'vitest';
-import { checkTranscript, nameOf } from '#runtime/replay/verify/transcript.ts';
+import { checkTranscript, rosterNameOf } from '#runtime/replay/verify/transcript.ts';
 import { present } from '../../../setup/present.ts';
-import type { Classroom } from '../../classroom.ts';
+import type { SimulatedRoom } from '../../simulated-room.ts';
 import type { Person } from '../../person.ts';
 import { convictedOn, sessionOf, viewOf } from './screen.ts';
-import { expectOnScreens, screensMsMax, waitFor } from './story.ts';
+import { expectOnScreens, screenWaitMsMax, waitFor } from './story.ts';
 
 export const forensicsOn = (viewer: Person) => present(viewOf(viewer).forensics);
 
@@ -13,7 +13,7 @@ export const forensicsOn = (viewer: Person) => present(viewOf(viewer).forensics)
 export const liarOn = (viewer: Person) => present(forensicsOn(viewer).liar);
 
 /** The declared faults: `Ben lies (G2)`. */
-export const declaredOn = (viewer: Person): string[] =>
+export const declaredFaultsOn = (viewer: Person): string[] =>
   forensicsOn(viewer).budget.declared.map(({ name, what }) => `${name} ${what}`);
 
 /** The convictions, sorted: `E1: Ben`. */
@@ -23,15 +23,15 @@ export const evidenceOn = (viewer: Person): string[] =>
     .sort();
 
 /** Exports what was signed, as *Save what was signed* does, and checks it as `npm run synod -- verify` does. All lines must be valid. */
-export async function verifyTranscript(room: Classroom, owner: Person) {
+export async function verifyTranscript(room: SimulatedRoom, owner: Person) {
   const { forensics, configStore } = sessionOf(owner);
   let text: string | null = null;
   void forensics.transcript(present(configStore.newest)).then((saved) => (text = saved));
-  const saved = await waitFor(room, screensMsMax, (): string | null => text);
+  const saved = await waitFor(room, screenWaitMsMax, (): string | null => text);
   const lines = saved.trimEnd().split('\n');
   const { opening, problems, convictions, forks } = checkTranscript(lines);
   expect(problems).toEqual([]);
-  const named = (id: string): string => nameOf(present(opening).genesis, id);
+  const named = (id: string): string => rosterNameOf(present(opening).genesis, id);
   return {
     lines: lines.length,
     convictions: convictions.map(({ kind, accused }) => `${kind}: ${named(accused)}`).sort(),
@@ -47,7 +47,7 @@ export async function verifyTranscript(room: Classroom, owner: Person) {
  * the first must prove the same. Resolves to the place that was decided twice: `slot 1`.
  */
 export async function expectFork(
-  room: Classroom,
+  room: SimulatedRoom,
   viewers: readonly Person[],
   liars: readonly Person[],
 ): Promise<string> {

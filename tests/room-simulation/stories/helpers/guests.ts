@@ -1,11 +1,11 @@
 /** Guests beyond the usual people: with any name, with patience, or with only a socket. */
 import * as v from 'valibot';
-import { toTabSchema, type ToTab } from '#signaling/rules/messages.ts';
-import type { Identity } from '../../../signaling/identity.ts';
-import type { Classroom } from '../../classroom.ts';
+import { toTabSchema, type MessageToTab } from '#signaling/rules/messages.ts';
+import type { TestIdentity } from '../../../signaling/test-identity.ts';
+import type { SimulatedRoom } from '../../simulated-room.ts';
 import { Person } from '../../person.ts';
 import type { SocketLink } from '../../world/server.ts';
-import { Thread } from '../../world/thread.ts';
+import { SimulatedThread } from '../../world/thread.ts';
 import { sessionOf } from './screen.ts';
 import { waitFor } from './story.ts';
 
@@ -13,14 +13,14 @@ import { waitFor } from './story.ts';
 const answerMsMax = 5_000;
 
 /** Like `room.invite`, with a name that no device has yet. In this way a room can have any number of people. */
-export function inviteAs(room: Classroom, name: string, link = room.founder.link): Person {
+export function inviteAs(room: SimulatedRoom, name: string, link = room.founder.link): Person {
   const person = new Person(room.world, room.world.addBrowser(name), link);
   room.people.push(person);
   return person;
 }
 
 /** Enters `name` when the page of `person` asks for one. */
-export async function giveName(room: Classroom, person: Person, name = person.name) {
+export async function enterName(room: SimulatedRoom, person: Person, name = person.name) {
   const code = await waitFor(room, answerMsMax, () => {
     const { place } = person;
     return place?.at === 'name' && place.code;
@@ -29,25 +29,26 @@ export async function giveName(room: Classroom, person: Person, name = person.na
 }
 
 /** Somebody opens the link and enters `typed`. This person presses nothing else, so a page that refuses them stays. */
-export async function knock(room: Classroom, name: string, typed = name): Promise<Person> {
+export async function tryToJoin(room: SimulatedRoom, name: string, typed = name): Promise<Person> {
   const person = new Person(room.world, room.world.addBrowser(name), room.founder.link);
-  await giveName(room, person, typed);
+  await enterName(room, person, typed);
   return person;
 }
 
 /** The name of the page that stands between this person and the room; otherwise where the tab is. */
-export const pageOn = ({ place }: Person) => (place?.at === 'trouble' ? place.trouble : place?.at);
+export const entryPageOn = ({ place }: Person) =>
+  place?.at === 'notice' ? place.notice : place?.at;
 
 /** A script that asks the server for a place in the founder's room, and never makes a link. */
 export class SilentSocket {
-  readonly heard: ToTab[] = [];
+  readonly heard: MessageToTab[] = [];
   readonly link: SocketLink;
 
-  constructor(room: Classroom, { member, prove }: Identity) {
+  constructor(room: SimulatedRoom, { member, prove }: TestIdentity) {
     const { founder, options } = sessionOf(room.founder);
     const { code } = options;
     const { device } = room.world.addBrowser(`script of ${member.name} at ${room.now}`);
-    this.link = room.world.server.connect(new Thread(device), {
+    this.link = room.world.server.connect(new SimulatedThread(device), {
       message: (data) => {
         if (typeof data !== 'string') return;
         const message = v.parse(toTabSchema, JSON.parse(data));
@@ -60,7 +61,7 @@ export class SilentSocket {
   }
 
   /** Resolves to the server's answer. */
-  answer(room: Classroom): Promise<ToTab> {
+  answer(room: SimulatedRoom): Promise<MessageToTab> {
     return waitFor(room, answerMsMax, () => this.heard[0]);
   }
 }

@@ -2,16 +2,16 @@
 import { expect } from 'vitest';
 import type { LecturerCommand, StepCommand } from '#features/workshop/lessons/commands.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
-import { invitationToRemote } from '#ui/base/addresses/room-name.ts';
+import { remoteInvitationUrl } from '#ui/base/addresses/invitation-params.ts';
 import type { LessonChoice } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
-import type { LessonPlan } from '#features/workshop/in-room/conducting.ts';
+import type { LessonStartOptions } from '#features/workshop/in-room/workshop-controller.ts';
 import type { LessonView } from '#features/workshop/ui/lessons/view.ts';
-import { sceneSentences } from '#ui/cluster/scene/words.ts';
+import { describeScene } from '#ui/cluster/scene/scene-text.ts';
 import { present } from '../../../setup/present.ts';
-import type { Classroom } from '../../classroom.ts';
+import type { SimulatedRoom } from '../../simulated-room.ts';
 import type { Person } from '../../person.ts';
 import { screenOn } from './screen.ts';
-import { expectWithin, screensMsMax, waitFor } from './story.ts';
+import { expectWithin, screenWaitMsMax, waitFor } from './story.ts';
 
 /** Time for the longest step of a lesson. */
 const stepMsMax = 60_000;
@@ -27,7 +27,7 @@ export const questionOn = (person: Person) => slideOn(person)?.question?.text;
 /** The held picture of a result, in the words that a screen reader gets. Empty without one. */
 export function pictureOn(person: Person): string {
   const scene = slideOn(person)?.scene;
-  return scene ? sceneSentences(scene).join(' ') : '';
+  return scene ? describeScene(scene).join(' ') : '';
 }
 
 /** `1 of 2`: how many have answered. A slide says it, and so does a remote. */
@@ -46,90 +46,102 @@ export function votesOn(person: Person) {
 }
 
 /** The founder chooses *Be a screen*. */
-export async function beWall(room: Classroom): Promise<void> {
+export async function becomeWall(room: SimulatedRoom): Promise<void> {
   present(room.founder.screen).becomeSeatless();
   await room.pass(500);
 }
 
 /** Gives a command, and resolves to why it did nothing; empty if it was obeyed. */
-export async function tryCommand(room: Classroom, lecturer: Person, command: LecturerCommand) {
-  const { lead } = lessonsOf(lecturer);
+export async function tryCommand(room: SimulatedRoom, lecturer: Person, command: LecturerCommand) {
+  const { controls } = lessonsOf(lecturer);
   let outcome: { readonly why: string } | undefined;
-  void lead.give(command).then(() => (outcome = lead.ignored ?? { why: '' }));
-  return (await waitFor(room, screensMsMax, () => outcome)).why;
+  void controls.dispatch(command).then(() => (outcome = controls.ignored ?? { why: '' }));
+  return (await waitFor(room, screenWaitMsMax, () => outcome)).why;
 }
 
 /** Gives a command, which must be obeyed. */
-export async function give(room: Classroom, lecturer: Person, command: LecturerCommand) {
+export async function giveCommand(room: SimulatedRoom, lecturer: Person, command: LecturerCommand) {
   expect(await tryCommand(room, lecturer, command)).toBe('');
 }
 
 /** Starts a lesson, or an item of an agenda. */
-export function start(
-  room: Classroom,
+export function startLesson(
+  room: SimulatedRoom,
   lecturer: Person,
   what: Lesson | LessonChoice,
-  plan: Partial<LessonPlan> = {},
+  plan: Partial<LessonStartOptions> = {},
 ): Promise<void> {
   const choice = 'steps' in what ? { lesson: what.id } : what;
   const plain = { isScored: false, isByName: false, holder: null };
-  return give(room, lecturer, { type: 'start', choice, ...plain, ...plan });
+  return giveCommand(room, lecturer, { type: 'start', choice, ...plain, ...plan });
 }
 
 /** Waits until the lecturer's main button has `label`, and can be pressed. */
-export function waitForNext(room: Classroom, lecturer: Person, label: string): Promise<void> {
+export function waitForNext(room: SimulatedRoom, lecturer: Person, label: string): Promise<void> {
   const button = () => {
-    const desk = lecturer.screen?.lessons.lead.desk;
-    return [desk?.next, desk?.wait];
+    const status = lecturer.screen?.lessons.controls.status;
+    return [status?.next, status?.nextRefusal];
   };
   return expectWithin(room, stepMsMax, button, [label, null]);
 }
 
 /** Presses the lecturer's main button once for each of `labels`. */
-export async function goOn(room: Classroom, lecturer: Person, ...labels: readonly string[]) {
+export async function pressNext(
+  room: SimulatedRoom,
+  lecturer: Person,
+  ...labels: readonly string[]
+) {
   for (const label of labels) {
     await waitForNext(room, lecturer, label);
-    await give(room, lecturer, { type: 'next' });
+    await giveCommand(room, lecturer, { type: 'next' });
   }
 }
 
 /** Waits until the lecturer's screen offers one of the smaller buttons, and presses it. */
-export async function choose(room: Classroom, lecturer: Person, type: StepCommand): Promise<void> {
-  await waitFor(room, screensMsMax, () => {
-    const desk = lecturer.screen?.lessons.lead.desk;
-    return desk?.isSettled && desk.offers.includes(type);
+export async function pressStepCommand(
+  room: SimulatedRoom,
+  lecturer: Person,
+  type: StepCommand,
+): Promise<void> {
+  await waitFor(room, screenWaitMsMax, () => {
+    const status = lecturer.screen?.lessons.controls.status;
+    return status?.isSettled && status.available.includes(type);
   });
-  await give(room, lecturer, { type });
+  await giveCommand(room, lecturer, { type });
 }
 
 /** Closes the open vote without waiting for anybody, and goes on. */
-export async function skipVote(room: Classroom, lecturer: Person): Promise<void> {
-  await choose(room, lecturer, 'closeVote');
-  await goOn(room, lecturer, 'Go on');
+export async function skipVote(room: SimulatedRoom, lecturer: Person): Promise<void> {
+  await pressStepCommand(room, lecturer, 'closeVote');
+  await pressNext(room, lecturer, 'Go on');
 }
 
 /** Waits for an open question that has this answer, presses it, and waits until it is counted. */
-export async function vote(room: Classroom, voter: Person, text: string): Promise<void> {
+export async function castVote(room: SimulatedRoom, voter: Person, text: string): Promise<void> {
   const { answer } = await waitFor(room, stepMsMax, () => {
     const slide = slideOn(voter);
     return slide?.phase === 'ask' && slide.question?.answers.find((one) => one.text === text);
   });
   lessonsOf(voter).answer(answer);
-  await waitFor(room, screensMsMax, () => {
+  await waitFor(room, screenWaitMsMax, () => {
     const own = slideOn(voter)?.own;
     return own?.chosen === answer && own.isCounted;
   });
 }
 
 /** Waits until it is the turn of `player`, and presses the button. Resolves to its label. */
-export async function act(room: Classroom, player: Person): Promise<string> {
+export async function playTurn(room: SimulatedRoom, player: Person): Promise<string> {
   const label = await waitFor(room, stepMsMax, () => slideOn(player)?.own?.button);
   lessonsOf(player).press();
   return label;
 }
 
 /** Waits until the screen of `viewer` shows the result of `step`, and resolves to its slide. */
-export function waitForResult(room: Classroom, viewer: Person, step: number): Promise<LessonView> {
+export function waitForResult(
+  room: SimulatedRoom,
+  viewer: Person,
+  step: number,
+): Promise<LessonView> {
   return waitFor(room, stepMsMax, () => {
     const slide = slideOn(viewer);
     return slide?.phase === 'result' && slide.step === step && slide;
@@ -137,23 +149,23 @@ export function waitForResult(room: Classroom, viewer: Person, step: number): Pr
 }
 
 /** A new phone opens the address in the wall's QR code, and the founder confirms it. */
-export async function pairRemote(room: Classroom): Promise<Person> {
+export async function pairRemote(room: SimulatedRoom): Promise<Person> {
   const pairing = () => room.founder.view?.header.facilitation.pairing;
-  room.orders.offerPairing();
-  const code = await waitFor(room, screensMsMax, () => {
+  room.facilitatorActions.offerPairing();
+  const code = await waitFor(room, screenWaitMsMax, () => {
     const offer = pairing();
     return offer?.step === 'offering' && offer.code;
   });
   const remote = room.invite();
-  remote.link = invitationToRemote(remote.link);
+  remote.link = remoteInvitationUrl(remote.link);
   remote.tab.navigate(remote.link);
-  await waitFor(room, screensMsMax, () => remote.guest ?? remote.screen);
+  await waitFor(room, screenWaitMsMax, () => remote.guest ?? remote.screen);
   remote.guest?.askPairing(code);
-  const screen = await waitFor(room, screensMsMax, () => remote.screen);
-  screen.lessons.lead.beRemote(true);
-  screen.orders.askPairing(code);
-  await expectWithin(room, screensMsMax, () => pairing()?.step, 'confirming');
-  void room.orders.confirmPairing();
-  await waitFor(room, screensMsMax, () => screen.lessons.lead.desk);
+  const screen = await waitFor(room, screenWaitMsMax, () => remote.screen);
+  screen.lessons.controls.setRemote(true);
+  screen.facilitatorActions.askPairing(code);
+  await expectWithin(room, screenWaitMsMax, () => pairing()?.step, 'confirming');
+  void room.facilitatorActions.confirmPairing();
+  await waitFor(room, screenWaitMsMax, () => screen.lessons.controls.status);
   return remote;
 }

@@ -4,14 +4,14 @@ import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { batchText } from '#ui/cluster/model/batch-text.ts';
 import { isAlive, isLeading, type SeatView } from '#ui/cluster/model/seat.ts';
-import { deviceWords, standing } from '#ui/cluster/model/seat-words.ts';
-import type { CommandLine } from '#ui/cluster/model/story/commands.ts';
-import { outlook, vitalsSentence } from '#ui/cluster/status/words.ts';
+import { deviceFaultTexts, seatStatusText } from '#ui/cluster/model/seat-text.ts';
+import type { CommandHistoryEntry } from '#ui/cluster/model/events/command-history.ts';
+import { describeFaultMargin, describeQuorumCounts } from '#ui/cluster/status/status-text.ts';
 import { present } from '../../../setup/present.ts';
-import type { Classroom } from '../../classroom.ts';
-import { differenceOf, pictureOf } from '../../fuzzer/pictures.ts';
+import type { SimulatedRoom } from '../../simulated-room.ts';
+import { describeDifference, screenSnapshotOf } from '../../fuzzer/screen-snapshots.ts';
 import type { Person } from '../../person.ts';
-import { expectOnScreens, expectText, expectWithin, screensMsMax, waitFor } from './story.ts';
+import { expectOnScreens, expectText, expectWithin, screenWaitMsMax, waitFor } from './story.ts';
 
 /** The session of `person`, who must be a member. */
 export const sessionOf = ({ screen }: Person) => present(screen).session;
@@ -49,7 +49,7 @@ export const summaryOf = (person: Person): ReplicaSummary =>
   present(seatOn(person, person)?.summary);
 
 /** The newest line for a command that this person has typed. */
-export const lineOn = ({ view }: Person, typed: string): CommandLine | undefined =>
+export const commandLineOn = ({ view }: Person, typed: string): CommandHistoryEntry | undefined =>
   view?.commands.findLast(({ text }) => text === typed);
 
 /** The list of events, oldest first. */
@@ -64,22 +64,22 @@ const termsOn = (viewer: Person) => protocolNamed(viewOf(viewer).header.protocol
 export const epochOn = ({ view }: Person) => view?.header.epoch;
 
 /** `5 seats, 4 heard, 3 needed`. */
-export const vitalsOn = ({ view }: Person) => view && vitalsSentence(view.header);
+export const quorumLineOn = ({ view }: Person) => view && describeQuorumCounts(view.header);
 
 /** What that means while nobody lies: `1 more may crash`. */
-export const outlookOn = (viewer: Person): string =>
-  outlook(viewOf(viewer).header, termsOn(viewer), 0).text;
+export const toleranceTextOn = (viewer: Person): string =>
+  describeFaultMargin(viewOf(viewer).header, termsOn(viewer), 0).text;
 
 /** The words below the node of `owner`, without a duration: `leader`, `crashed`, `stale`. */
-export function standingOn(viewer: Person, owner: { readonly name: string }) {
+export function nodeStatusOn(viewer: Person, owner: { readonly name: string }) {
   const seat = seatOn(viewer, owner);
-  return seat ? standing(seat, termsOn(viewer)).replace(/ \d.*/, '') : '';
+  return seat ? seatStatusText(seat, termsOn(viewer)).replace(/ \d.*/, '') : '';
 }
 
 /** What is wrong with the clock and the disk of `owner`: `slow clock 1/100×`. */
-export function deviceOn(viewer: Person, owner: Person) {
+export function deviceFaultsOn(viewer: Person, owner: Person) {
   const seat = seatOn(viewer, owner);
-  return seat && deviceWords(seat);
+  return seat && deviceFaultTexts(seat);
 }
 
 /** The leader or primary; of two, the one with the newer term. */
@@ -89,21 +89,22 @@ function leaderOn({ view }: Person): SeatView | undefined {
 }
 
 /** Waits until the screens of all `among` show the same leader, who is one of them. */
-export function waitForLeader(room: Classroom, among: readonly Person[]): Promise<Person> {
+export function waitForLeader(room: SimulatedRoom, among: readonly Person[]): Promise<Person> {
   const leadsEverywhere = ({ name }: Person) =>
     among.every((viewer) => leaderOn(viewer)?.name === name);
-  return waitFor(room, screensMsMax, () => among.find(leadsEverywhere));
+  return waitFor(room, screenWaitMsMax, () => among.find(leadsEverywhere));
 }
 
 /** Waits until all `viewers` show the same epoch, people, faults, logs and store. */
-export function expectSameScreens(room: Classroom, viewers: readonly Person[]): Promise<void> {
-  const difference = () => differenceOf(viewers.map((one) => [one.name, pictureOf(viewOf(one))]));
-  return expectWithin(room, screensMsMax, difference, null);
+export function expectSameScreens(room: SimulatedRoom, viewers: readonly Person[]): Promise<void> {
+  const difference = () =>
+    describeDifference(viewers.map((one) => [one.name, screenSnapshotOf(viewOf(one))]));
+  return expectWithin(room, screenWaitMsMax, difference, null);
 }
 
 /** Waits until the stores of all `viewers` have these values, and maybe others. */
 export function expectStored(
-  room: Classroom,
+  room: SimulatedRoom,
   viewers: readonly Person[],
   values: Readonly<Record<string, string>>,
 ): Promise<void> {
@@ -113,14 +114,14 @@ export function expectStored(
 }
 
 /** Waits until the list of events of `viewer` has such a line. */
-export const expectEvent = (room: Classroom, viewer: Person, line: string | RegExp) =>
+export const expectEvent = (room: SimulatedRoom, viewer: Person, line: string | RegExp) =>
   expectText(room, () => eventsOn(viewer).join('\n'), line);
 
 /**
  * Waits until all `viewers` show one log, which is committed and not empty, for their own seats and all that are alive.
  * Resolves to its entries, oldest first: `3/2 put a = 1`.
  */
-export async function expectSameLogs(room: Classroom, viewers: readonly Person[]) {
+export async function expectSameLogs(room: SimulatedRoom, viewers: readonly Person[]) {
   const counts = (seat: SeatView) =>
     isAlive(seat) || viewers.some(({ name }) => name === seat.name);
   const logs = () => {
@@ -140,10 +141,10 @@ export async function expectSameLogs(room: Classroom, viewers: readonly Person[]
     });
   };
   const kinds = () => [...new Set(logs().map((log) => JSON.stringify(log)))];
-  await room.until(screensMsMax, () => kinds().length === 1 && logs()[0]?.isCommitted);
+  await room.until(screenWaitMsMax, () => kinds().length === 1 && logs()[0]?.isCommitted);
   expect(kinds()).toEqual([expect.stringContaining('"isCommitted":true')]);
   return present(logs()[0]).entries;
 }
 
-export const without = (all: readonly Person[], ...gone: readonly Person[]): Person[] =>
+export const peopleExcept = (all: readonly Person[], ...gone: readonly Person[]): Person[] =>
   all.filter((person) => !gone.includes(person));

@@ -1,23 +1,23 @@
 /** HoneyBadger in a room, with real threshold keys. Their arithmetic takes seconds. */
 import { test } from 'vitest';
 import Batches from '#ui/cluster/protocols/honeybadger/Batches.svelte';
-import { lie, load, press, store } from '../helpers/actions.ts';
-import { closeUpOn } from '../helpers/components.ts';
+import { startLying, runLoad, press, storeValue } from '../helpers/actions.ts';
+import { closeUpTextOn } from '../helpers/components.ts';
 import { convictedOn, expectSameLogs, expectStored } from '../helpers/screen.ts';
-import { expectOnScreens, expectText, inSeats } from '../helpers/story.ts';
+import { expectOnScreens, expectText, inOrderedRoom } from '../helpers/story.ts';
 
 test('[HBS3] four replicas commit under load with one liar, convict it, and take back a replica that restarts', () =>
-  inSeats({ protocol: 'honeybadger' }, async (room, [ana, ben, cleo, dan]) => {
+  inOrderedRoom({ protocol: 'honeybadger' }, async (room, [ana, ben, cleo, dan]) => {
     const honest = [ana, ben, cleo];
-    await lie(room, dan, { what: 'AL1' });
+    await startLying(room, dan, { what: 'AL1' });
     // A slot may end before anybody has seen both batches of the liar.
     for (let slots = 0; slots < 10 && convictedOn(ana).length === 0; slots++)
-      await load(room, honest, { inFlight: 8, durationMs: 0 });
+      await runLoad(room, honest, { inFlight: 8, durationMs: 0 });
     await expectOnScreens(room, honest, convictedOn, ['Dan']);
     await press(room, ben, 'Crash');
     await press(room, ben, 'Restart from its disk');
-    await store(room, ben, 'after', 'the restart');
+    await storeValue(room, ben, 'after', 'the restart');
     await expectStored(room, honest, { after: 'the restart' });
     await expectSameLogs(room, honest);
-    await expectText(room, () => closeUpOn(ana, Batches), /taken put after/);
+    await expectText(room, () => closeUpTextOn(ana, Batches), /taken put after/);
   }));

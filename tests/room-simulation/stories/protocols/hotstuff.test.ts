@@ -4,11 +4,19 @@ import type { TreeSummary } from '#protocols/hotstuff/summary.ts';
 import ChainedTree from '#ui/cluster/protocols/hotstuff/ChainedTree.svelte';
 import { present } from '../../../setup/present.ts';
 import { isFullSize } from '../../../setup/size.ts';
-import type { Classroom } from '../../classroom.ts';
+import type { SimulatedRoom } from '../../simulated-room.ts';
 import type { Person } from '../../person.ts';
-import { cutOff, healLinks, lie, load, press, send, store } from '../helpers/actions.ts';
+import {
+  cutOff,
+  healLinks,
+  startLying,
+  runLoad,
+  press,
+  sendCommand,
+  storeValue,
+} from '../helpers/actions.ts';
 import { evidenceOn, expectFork, forensicsOn, verifyTranscript } from '../helpers/evidence.ts';
-import { closeUpOn } from '../helpers/components.ts';
+import { closeUpTextOn } from '../helpers/components.ts';
 import {
   convictedOn,
   expectEvent,
@@ -16,33 +24,39 @@ import {
   expectStored,
   summaryOf,
   viewOf,
-  without,
+  peopleExcept,
 } from '../helpers/screen.ts';
-import { expectOnScreens, expectText, inRoom, inSeats, people } from '../helpers/story.ts';
+import {
+  expectOnScreens,
+  expectText,
+  inRoom,
+  inOrderedRoom,
+  plainDevices,
+} from '../helpers/story.ts';
 
 const hotstuff = { protocol: 'hotstuff' } as const;
 const fast = { ...hotstuff, pace: 'fast' } as const;
-const treeOn = (viewer: Person): string => closeUpOn(viewer, ChainedTree);
+const treeOn = (viewer: Person): string => closeUpTextOn(viewer, ChainedTree);
 const rests = 'Nothing to order: the chain rests.';
 
 /** Views turn only while commands wait. So `writers` go on writing until `isDone`. */
-async function writeUntil(room: Classroom, writers: readonly Person[], isDone: () => boolean) {
+async function writeUntil(room: SimulatedRoom, writers: readonly Person[], isDone: () => boolean) {
   for (let n = 0; n < 40 && !isDone(); n++) {
-    for (const writer of writers) send(writer, `put ${writer.name} = ${n}`);
+    for (const writer of writers) sendCommand(writer, `put ${writer.name} = ${n}`);
     await room.pass(500);
   }
   expect(isDone(), isDone.toString()).toBe(true);
 }
 
 test('[C5] [C6] every screen shows blocks, certificates, locks and commits', () =>
-  inSeats(hotstuff, async (room, [ana, ben, cleo, dan]) => {
+  inOrderedRoom(hotstuff, async (room, [ana, ben, cleo, dan]) => {
     const all = [ana, ben, cleo, dan];
     for (const viewer of all) {
       expect(treeOn(viewer)).toContain('Ben will lead view 1, next Cleo, Dan and Ana.');
       expect(treeOn(viewer)).toContain(rests);
       expect(treeOn(viewer)).toContain('genesis');
     }
-    await store(room, ben, 'colour', 'teal');
+    await storeValue(room, ben, 'colour', 'teal');
     await room.pass(1_000);
     for (const viewer of all) {
       const tree = treeOn(viewer);
@@ -57,12 +71,12 @@ test('[C5] [C6] every screen shows blocks, certificates, locks and commits', () 
   }));
 
 test('[C20] [C21] a leader’s tab is closed: timeouts are counted, and their certificate is shown', () =>
-  inSeats(hotstuff, async (room, [ana, ben, cleo, dan]) => {
+  inOrderedRoom(hotstuff, async (room, [ana, ben, cleo, dan]) => {
     const tree = () => treeOn(ana);
     ben.tab.close();
     cutOff(dan, [cleo]);
     await press(room, dan, 'Pause');
-    send(ana, 'put after = it went');
+    sendCommand(ana, 'put after = it went');
     await expectText(room, tree, 'Gave up on view 1: Ana and Cleo (2 of 3, one more).');
 
     // Only Ana hears three replicas, so view after view is given up.
@@ -77,11 +91,11 @@ test('[C20] [C21] a leader’s tab is closed: timeouts are counted, and their ce
   }));
 
 test('[CI10] a tab is closed: its views are given up, and the others commit', () =>
-  inSeats(fast, async (room, [ana, ben, cleo, dan]) => {
-    await store(room, ben, 'before', 'it went');
+  inOrderedRoom(fast, async (room, [ana, ben, cleo, dan]) => {
+    await storeValue(room, ben, 'before', 'it went');
     cleo.tab.close();
-    await store(room, ben, 'first', 'without it');
-    await store(room, dan, 'second', 'without it');
+    await storeValue(room, ben, 'first', 'without it');
+    await storeValue(room, dan, 'second', 'without it');
     await expectStored(room, [ana, ben, dan], { before: 'it went', second: 'without it' });
     await expectEvent(room, ana, /gives up view \d+, which Cleo leads/);
   }));
@@ -93,8 +107,8 @@ test('[C6] [C28] of two rotations only the later choice is on; two people and tw
         protocolTitle: 'Jolteon',
         switches: ['steady-leaders'],
       });
-      await load(room, [ana, ben]);
-      await store(room, ben, 'after', 'the load');
+      await runLoad(room, [ana, ben]);
+      await storeValue(room, ben, 'after', 'the load');
       await expectStored(room, [ana, ben], { after: 'the load' });
       await expectSameLogs(room, [ana, ben]);
       expect([ana, ben].map(convictedOn)).toEqual([[], []]);
@@ -103,14 +117,19 @@ test('[C6] [C28] of two rotations only the later choice is on; two people and tw
       const inTurn = blocks.map(({ view }) => Math.floor(view / 4) % 4);
       expect(blocks.map(({ proposer }) => proposer)).toEqual(inTurn);
     },
-    { protocol: 'jolteon', switches: ['reputation', 'steady-leaders'], people: people(2), bots: 2 },
+    {
+      protocol: 'jolteon',
+      switches: ['reputation', 'steady-leaders'],
+      people: plainDevices(2),
+      bots: 2,
+    },
   ));
 
 describe('liars', () => {
   test('[HB1, E1] the room survives a leader with two proposals, which together convict it', () =>
-    inSeats(fast, async (room, [ana, ben, cleo, dan]) => {
+    inOrderedRoom(fast, async (room, [ana, ben, cleo, dan]) => {
       const rest = [ana, cleo, dan];
-      await lie(room, ben, { what: 'HB1' });
+      await startLying(room, ben, { what: 'HB1' });
       const budget = (viewer: Person) => forensicsOn(viewer).budget.text;
       await expectOnScreens(room, rest, budget, '1 of f = 1 declared');
       await writeUntil(room, [ana], () => evidenceOn(ana).includes('E1: Ben'));
@@ -119,32 +138,32 @@ describe('liars', () => {
       ]);
       const unsent = present(forensicsOn(ben).liar).lies.flatMap(({ instead }) => instead);
       expect(unsent.map(({ message }) => message).join()).toContain('PROPOSAL: view');
-      await store(room, cleo, 'despite', 'the lie');
+      await storeValue(room, cleo, 'despite', 'the lie');
       await expectStored(room, rest, { despite: 'the lie' });
       await expectOnScreens(room, rest, convictedOn, ['Ben']);
       expect((await verifyTranscript(room, cleo)).convictions).toContain('E1: Ben');
     }));
 
   test('[HB11, HB5, E11] a leader that hides its certificates, and gives up views as if there were none, is named', () =>
-    inSeats(fast, async (room, [ana, ben, cleo, dan]) => {
+    inOrderedRoom(fast, async (room, [ana, ben, cleo, dan]) => {
       const rest = [ana, ben, dan];
       const isNamedOn = (viewer: Person) => evidenceOn(viewer).includes('E11: Cleo');
-      await lie(room, cleo, { what: 'HB11' });
-      await lie(room, cleo, { what: 'HB5' });
+      await startLying(room, cleo, { what: 'HB11' });
+      await startLying(room, cleo, { what: 'HB5' });
       await writeUntil(room, [ana], () => isNamedOn(ana));
-      await store(room, ben, 'despite', 'both lies');
+      await storeValue(room, ben, 'despite', 'both lies');
       await expectStored(room, rest, { despite: 'both lies' });
       await expectOnScreens(room, rest, isNamedOn, true);
       await expectOnScreens(room, rest, convictedOn, ['Cleo']);
     }));
 
   test('[BH13, HB15] two liars fork HotStuff: two ledgers are shown, and the evidence names exactly those two', () =>
-    inSeats(fast, async (room, [ana, ben, cleo, dan]) => {
-      await store(room, dan, 'before', 'the fork');
+    inOrderedRoom(fast, async (room, [ana, ben, cleo, dan]) => {
+      await storeValue(room, dan, 'before', 'the fork');
       await expectStored(room, room.people, { before: 'the fork' });
       cutOff(cleo, [dan]);
-      await lie(room, ana, { what: 'HB15', to: [cleo], along: [ben] });
-      await lie(room, ben, { what: 'HB15', to: [cleo], along: [ana] });
+      await startLying(room, ana, { what: 'HB15', to: [cleo], along: [ben] });
+      await startLying(room, ben, { what: 'HB15', to: [cleo], along: [ana] });
       // The screens of the liars hear both sides, and tell everybody when the ledgers differ.
       await writeUntil(room, [cleo, dan], () => forensicsOn(cleo).fork !== null);
       healLinks(cleo);
@@ -153,19 +172,22 @@ describe('liars', () => {
 
   if (isFullSize) {
     test('[HB19, E17] with certificates that are BLS aggregates, a replica that adds a false share is named', () =>
-      inSeats({ ...hotstuff, switches: ['aggregate-certificates'] }, async (room, [ana, ben]) => {
-        const rest = without(room.people, ben);
-        await store(room, ben, 'first', 'signed together');
-        await expectStored(room, room.people, { first: 'signed together' });
-        expect(room.people.flatMap(convictedOn)).toEqual([]);
-        await lie(room, ben, { what: 'HB19' });
-        // A leader checks a share only if it is among the first three.
-        await writeUntil(room, [ana], () => convictedOn(ana).length > 0);
-        await expectOnScreens(room, rest, evidenceOn, ['E17: Ben']);
-        await store(room, ana, 'despite', 'the false share');
-        expect(present(forensicsOn(ana).convictions[0]).claim).toMatch(
-          /^voted for \w{8} in view \d+ with a share that is none of its key/,
-        );
-      }));
+      inOrderedRoom(
+        { ...hotstuff, switches: ['aggregate-certificates'] },
+        async (room, [ana, ben]) => {
+          const rest = peopleExcept(room.people, ben);
+          await storeValue(room, ben, 'first', 'signed together');
+          await expectStored(room, room.people, { first: 'signed together' });
+          expect(room.people.flatMap(convictedOn)).toEqual([]);
+          await startLying(room, ben, { what: 'HB19' });
+          // A leader checks a share only if it is among the first three.
+          await writeUntil(room, [ana], () => convictedOn(ana).length > 0);
+          await expectOnScreens(room, rest, evidenceOn, ['E17: Ben']);
+          await storeValue(room, ana, 'despite', 'the false share');
+          expect(present(forensicsOn(ana).convictions[0]).claim).toMatch(
+            /^voted for \w{8} in view \d+ with a share that is none of its key/,
+          );
+        },
+      ));
   }
 });

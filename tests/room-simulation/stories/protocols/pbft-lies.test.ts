@@ -3,8 +3,23 @@ import { expect, test } from 'vitest';
 import { detailOf } from '#protocols/pbft/summary.ts';
 import { present } from '../../../setup/present.ts';
 import type { Person } from '../../person.ts';
-import { ask, cutOff, lie, load, press, send, setClockRate, store } from '../helpers/actions.ts';
-import { declaredOn, evidenceOn, expectFork, forensicsOn, liarOn } from '../helpers/evidence.ts';
+import {
+  runCommand,
+  cutOff,
+  startLying,
+  runLoad,
+  press,
+  sendCommand,
+  setClockRate,
+  storeValue,
+} from '../helpers/actions.ts';
+import {
+  declaredFaultsOn,
+  evidenceOn,
+  expectFork,
+  forensicsOn,
+  liarOn,
+} from '../helpers/evidence.ts';
 import {
   convictedOn,
   expectStored,
@@ -13,62 +28,68 @@ import {
   summaryOf,
   viewOf,
 } from '../helpers/screen.ts';
-import { expectOnScreens, expectText, inSeats, screensMsMax, waitFor } from '../helpers/story.ts';
+import {
+  expectOnScreens,
+  expectText,
+  inOrderedRoom,
+  screenWaitMsMax,
+  waitFor,
+} from '../helpers/story.ts';
 
 const pbft = { protocol: 'pbft' } as const;
 
 test('[G13] no client believes the wrong answer of a liar; when the facilitator forbids lies, it becomes honest, and nobody can start lying', () =>
-  inSeats(pbft, async (room, [, ben, cleo]) => {
-    await store(room, cleo, 'colour', 'teal');
-    await lie(room, ben, { what: 'G13' });
-    expect((await ask(room, ben, 'get colour')).outcome).toBe('= teal');
+  inOrderedRoom(pbft, async (room, [, ben, cleo]) => {
+    await storeValue(room, cleo, 'colour', 'teal');
+    await startLying(room, ben, { what: 'G13' });
+    expect((await runCommand(room, ben, 'get colour')).outcome).toBe('= teal');
     const told = () => liarOn(ben).lies.flatMap(({ sent }) => sent.map(({ message }) => message));
     await expectText(room, () => told().join(), /^answer/);
-    await expectOnScreens(room, room.people, declaredOn, ['Ben lies (G13)']);
+    await expectOnScreens(room, room.people, declaredFaultsOn, ['Ben lies (G13)']);
     expect(seatOn(cleo, ben)).toMatchObject({ liar: 'declared' });
 
     const rule = (viewer: Person) => [viewOf(viewer).header.lies, liarOn(viewer).refusedBecause];
-    void room.orders.allowLies(false);
-    await expectOnScreens(room, room.people, declaredOn, []);
+    void room.facilitatorActions.allowLies(false);
+    await expectOnScreens(room, room.people, declaredFaultsOn, []);
     await expectOnScreens(room, room.people, rule, [false, 'The facilitator does not allow lies.']);
-    void room.orders.allowLies(true);
+    void room.facilitatorActions.allowLies(true);
     await expectOnScreens(room, room.people, rule, [true, null]);
   }));
 
 test('[V2] two liars of four fork the two honest ones, and the evidence names exactly the liars', () =>
-  inSeats(pbft, async (room, [ana, ben, cleo, dan]) => {
-    await lie(room, ben, { what: 'PB5', along: [ana] });
-    await lie(room, ana, { what: 'PB5', along: [ben] });
-    await lie(room, ana, { what: 'PB1', to: [dan], along: [ben] });
+  inOrderedRoom(pbft, async (room, [ana, ben, cleo, dan]) => {
+    await startLying(room, ben, { what: 'PB5', along: [ana] });
+    await startLying(room, ana, { what: 'PB5', along: [ben] });
+    await startLying(room, ana, { what: 'PB1', to: [dan], along: [ben] });
     const warning = (viewer: Person) => forensicsOn(viewer).budget.warning;
     const tooMany = 'More than PBFT tolerates: errors are now possible.';
     await expectOnScreens(room, [cleo, dan], warning, tooMany);
-    send(cleo, 'put two = stories');
-    send(dan, 'put two = lists');
+    sendCommand(cleo, 'put two = stories');
+    sendCommand(dan, 'put two = lists');
     expect(await expectFork(room, [cleo, dan], [ana, ben])).toBe('slot 1');
     const { ledgers } = present(forensicsOn(cleo).fork);
     expect(ledgers.map(({ decided }) => decided.value).join()).toMatch(/two = (stories|lists)/);
   }));
 
 test('[V2, E7] two liars fork the two honest ones across views, in slots that no screen shows any more, and the evidence names exactly the liars', () =>
-  inSeats(pbft, async (room, [ana, ben, cleo, dan]) => {
+  inOrderedRoom(pbft, async (room, [ana, ben, cleo, dan]) => {
     // View 0: the primary sends its proposal to Cleo only, and the second liar votes for it.
-    await lie(room, ben, { what: 'PB5', along: [ana] });
-    await lie(room, ana, { what: 'PB5', along: [ben] });
-    await lie(room, ana, { what: 'PB2', to: [ben, dan] });
+    await startLying(room, ben, { what: 'PB5', along: [ana] });
+    await startLying(room, ana, { what: 'PB5', along: [ben] });
+    await startLying(room, ana, { what: 'PB2', to: [ben, dan] });
     // Honest replicas help those who missed something, and they all ask after half a timeout.
     cutOff(cleo, [dan]);
     setClockRate(room.people, 0.01);
-    send(cleo, 'put first = story');
+    sendCommand(cleo, 'put first = story');
     await expectStored(room, [cleo], { first: 'story' });
     await press(room, cleo, 'Cut');
     expect(storeOn(dan)).toEqual({});
     // View 1: the liars hide their votes, and the slot gets another value.
-    send(dan, 'put second = story');
+    sendCommand(dan, 'put second = story');
     setClockRate(room.people, 1);
     await expectStored(room, [dan], { second: 'story' });
     // A checkpoint deletes old votes.
-    while (summaryOf(dan).snapshotIndex === 0) await load(room, [dan], { inFlight: 1 });
+    while (summaryOf(dan).snapshotIndex === 0) await runLoad(room, [dan], { inFlight: 1 });
     expect(summaryOf(dan).term).toBe(1);
     expect(present(detailOf(summaryOf(dan))).slots.filter(({ n }) => n === 1)).toEqual([]);
 
@@ -84,19 +105,19 @@ test('[V2, E7] two liars fork the two honest ones across views, in slots that no
   }));
 
 test('[G9] a cloned tab is a twin: declared as Byzantine, and convicted when both sign differently', () =>
-  inSeats(pbft, async (room, [ana, ben, cleo, dan]) => {
+  inOrderedRoom(pbft, async (room, [ana, ben, cleo, dan]) => {
     const rest = [ben, cleo, dan];
     const copy = ana.tab.duplicate();
-    await waitFor(room, screensMsMax, () => copy.app?.place.at === 'trouble');
+    await waitFor(room, screenWaitMsMax, () => copy.app?.place.at === 'notice');
     void present(copy.app).beTwin();
-    const declared = (viewer: Person) => declaredOn(viewer).join();
+    const declared = (viewer: Person) => declaredFaultsOn(viewer).join();
     for (const viewer of rest)
       await expectText(room, () => declared(viewer), /^Ana runs twice with one key[^,]*$/);
-    await waitFor(room, screensMsMax, () => !present(forensicsOn(ana).liar).isLoading);
+    await waitFor(room, screenWaitMsMax, () => !present(forensicsOn(ana).liar).isLoading);
     // Each twin hears a part of the backups, so they propose different commands for slot 1.
-    for (const writer of rest) send(writer, `put ${writer.name} = was here`);
+    for (const writer of rest) sendCommand(writer, `put ${writer.name} = was here`);
     await expectOnScreens(room, rest, convictedOn, ['Ana']);
-    await store(room, ben, 'despite', 'the twins');
+    await storeValue(room, ben, 'despite', 'the twins');
     await expectStored(room, rest, { despite: 'the twins' });
-    expect(present(copy.app).place).toMatchObject({ trouble: 'twin' });
+    expect(present(copy.app).place).toMatchObject({ notice: 'twin' });
   }));

@@ -1,28 +1,36 @@
 /** PBFT in a room: its sizes and options, the matrix of a slot, a view change, and a wiped disk, which is no restart. */
 import { expect, test } from 'vitest';
-import { spendingOf } from '#ui/cluster/lies/budget.ts';
+import { faultBudgetUsageOf } from '#ui/cluster/lies/fault-budget.ts';
 import SlotMatrix from '#ui/cluster/protocols/pbft/SlotMatrix.svelte';
 import { nonEmpty, present } from '../../../setup/present.ts';
 import type { Person } from '../../person.ts';
-import { ask, load, nextEpoch, perform, press, send, store } from '../helpers/actions.ts';
-import { declaredOn, forensicsOn, verifyTranscript } from '../helpers/evidence.ts';
-import { closeUpOn } from '../helpers/components.ts';
+import {
+  runCommand,
+  runLoad,
+  nextEpoch,
+  performAction,
+  press,
+  sendCommand,
+  storeValue,
+} from '../helpers/actions.ts';
+import { declaredFaultsOn, forensicsOn, verifyTranscript } from '../helpers/evidence.ts';
+import { closeUpTextOn } from '../helpers/components.ts';
 import {
   convictedOn,
   expectStored,
   sessionOf,
   summaryOf,
   viewOf,
-  without,
+  peopleExcept,
 } from '../helpers/screen.ts';
 import {
   expectOnScreens,
   expectText,
   expectWithin,
   inLobby,
-  inSeats,
-  people,
-  screensMsMax,
+  inOrderedRoom,
+  plainDevices,
+  screenWaitMsMax,
 } from '../helpers/story.ts';
 
 const pbft = { protocol: 'pbft' } as const;
@@ -32,8 +40,8 @@ const switchesOn = (viewer: Person) => viewOf(viewer).header.switches.toSorted()
 test('a guest in the lobby sees the chosen options, and a guest who gives up a seat can make the room too small', () =>
   inLobby(
     async (room, [ana, ben]) => {
-      void room.orders.chooseProtocol('pbft');
-      for (const name of options) void room.orders.turnSwitch(name, true);
+      void room.facilitatorActions.chooseProtocol('pbft');
+      for (const name of options) void room.facilitatorActions.turnSwitch(name, true);
       await expectOnScreens(room, [ana, ben], switchesOn, options.toSorted());
       const seats = (viewer: Person) =>
         viewOf(viewer).members.filter(({ wantsSeat, hasLinked }) => wantsSeat && hasLinked).length;
@@ -43,30 +51,32 @@ test('a guest in the lobby sees the chosen options, and a guest who gives up a s
       await expectOnScreens(room, [ana, ben], seats, 3);
       expect(viewOf(ana).startDisabledBecause).toBe('PBFT needs at least 4 seats; there are 3.');
     },
-    { people: people(2), bots: 2 },
+    { people: plainDevices(2), bots: 2 },
   ));
 
 test('[PS34] tentative execution and read-only requests are shown with each answer, outlast a view change, and can be turned off', () =>
-  inSeats({ ...pbft, switches: options }, async (room, [ana, ben]) => {
+  inOrderedRoom({ ...pbft, switches: options }, async (room, [ana, ben]) => {
     await expectOnScreens(room, room.people, switchesOn, options.toSorted());
-    expect((await store(room, ben, 'colour', 'teal')).served).toContain('answered tentatively');
+    expect((await storeValue(room, ben, 'colour', 'teal')).served).toContain(
+      'answered tentatively',
+    );
     await expectStored(room, room.people, { colour: 'teal' });
-    const { outcome, served } = await ask(room, ben, 'get colour by quorum');
+    const { outcome, served } = await runCommand(room, ben, 'get colour by quorum');
     expect(outcome).toBe('= teal');
     expect(served).toContain('by a quorum of equal answers');
 
     await press(room, ana, 'Crash');
-    await store(room, ben, 'after', 'the view change');
+    await storeValue(room, ben, 'after', 'the view change');
     await expectStored(room, [ben], { after: 'the view change', colour: 'teal' });
     await nextEpoch(room, { switches: ['read-only'] });
     await expectOnScreens(room, room.people, switchesOn, ['read-only']);
   }));
 
 test('[P7] [P9] the matrix of a slot fills with the votes that were counted, and says what is missing', () =>
-  inSeats({ ...pbft, pace: 'lecture' }, async (room, [ana, , cleo, dan]) => {
-    const matrix = () => closeUpOn(ana, SlotMatrix);
+  inOrderedRoom({ ...pbft, pace: 'lecture' }, async (room, [ana, , cleo, dan]) => {
+    const matrix = () => closeUpTextOn(ana, SlotMatrix);
     for (const away of [cleo, dan]) await press(room, away, 'Cut');
-    send(ana, 'put colour = teal');
+    sendCommand(ana, 'put colour = teal');
     await expectText(room, matrix, '2 of 3, one more');
     expect(matrix()).toContain('[Slot 1, as Ana sees it]');
     expect(matrix()).toContain('Prepared once a quorum agrees');
@@ -75,21 +85,21 @@ test('[P7] [P9] the matrix of a slot fills with the votes that were counted, and
     expect(matrix()).toContain('Dan only the primary proposes · nothing yet · nothing yet');
     await expectText(
       room,
-      () => spendingOf(forensicsOn(ana).budget, viewOf(ana).seats, 'PBFT').text,
+      () => faultBudgetUsageOf(forensicsOn(ana).budget, viewOf(ana).seats, 'PBFT').text,
       'f = 1: 2 faults (Cleo is away and Dan is away). More than PBFT tolerates',
     );
 
-    void room.orders.healAll();
+    void room.facilitatorActions.healAll();
     await expectText(room, matrix, 'Executed', 60_000);
     expect(present(matrix().match(/C counted/g)).length).toBeGreaterThanOrEqual(3);
   }));
 
 test('[P13] the tab of the primary is closed: the view changes, and the others commit', () =>
-  inSeats(pbft, async (room, [ana, ben]) => {
-    await store(room, ben, 'before', 'view 0');
+  inOrderedRoom(pbft, async (room, [ana, ben]) => {
+    await storeValue(room, ben, 'before', 'view 0');
     ana.tab.close();
-    const rest = without(room.people, ana);
-    await store(room, ben, 'after', 'the view change');
+    const rest = peopleExcept(room.people, ana);
+    await storeValue(room, ben, 'after', 'the view change');
     await expectStored(room, rest, { before: 'view 0', after: 'the view change' });
     for (const one of nonEmpty(rest)) {
       expect(summaryOf(one)).toMatchObject({ term: 1, leader: sessionOf(ben).id });
@@ -98,32 +108,32 @@ test('[P13] the tab of the primary is closed: the view changes, and the others c
   }));
 
 test('[G10] a wiped disk is no restart: its seat stays empty and counts against f', () =>
-  inSeats(pbft, async (room, [ana, ben, cleo, dan]) => {
+  inOrderedRoom(pbft, async (room, [ana, ben, cleo, dan]) => {
     const rest = [ana, ben, cleo];
-    await store(room, ana, 'before', 'the wipe');
-    perform(dan, { type: 'crash' });
-    perform(dan, { type: 'restartWiped' });
+    await storeValue(room, ana, 'before', 'the wipe');
+    performAction(dan, { type: 'crash' });
+    performAction(dan, { type: 'restartWiped' });
     await expectText(
       room,
       () => dan.view?.header.unseatedBecause ?? '',
       'a replica that forgot its votes could contradict them',
     );
-    await expectOnScreens(room, rest, declaredOn, ['Dan lost its disk']);
+    await expectOnScreens(room, rest, declaredFaultsOn, ['Dan lost its disk']);
     const budget = (viewer: Person) => forensicsOn(viewer).budget.text;
     await expectOnScreens(room, rest, budget, '1 of f = 1 declared');
-    await store(room, dan, 'from', 'a stranger');
+    await storeValue(room, dan, 'from', 'a stranger');
     await expectStored(room, rest, { from: 'a stranger' });
     expect(viewOf(dan).header.seated).toBe(false);
   }));
 
 test('[P1] four replicas commit under load, and everything they signed can be verified', () =>
-  inSeats(pbft, async (room, [, ben]) => {
-    for (let round = 0; round < 2; round++) await load(room, room.people);
-    await store(room, ben, 'after', 'the load');
+  inOrderedRoom(pbft, async (room, [, ben]) => {
+    for (let round = 0; round < 2; round++) await runLoad(room, room.people);
+    await storeValue(room, ben, 'after', 'the load');
     await expectStored(room, room.people, { after: 'the load' });
     const histories = () => viewOf(ben).seats.map(({ summary }) => summary?.executed?.history);
     const own = present(summaryOf(ben).executed).history;
-    await expectWithin(room, screensMsMax, histories, Array(4).fill(own));
+    await expectWithin(room, screenWaitMsMax, histories, Array(4).fill(own));
     const { lines, convictions, forks } = await verifyTranscript(room, ben);
     expect(lines).toBeGreaterThan(50);
     expect([convictions, forks]).toEqual([[], []]);

@@ -3,9 +3,16 @@ import { expect, test } from 'vitest';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { present } from '../../../setup/present.ts';
 import { isFullSize } from '../../../setup/size.ts';
-import type { Classroom } from '../../classroom.ts';
+import type { SimulatedRoom } from '../../simulated-room.ts';
 import type { Person } from '../../person.ts';
-import { ask, lie, load, perform, send, store } from '../helpers/actions.ts';
+import {
+  runCommand,
+  startLying,
+  runLoad,
+  performAction,
+  sendCommand,
+  storeValue,
+} from '../helpers/actions.ts';
 import { forensicsOn } from '../helpers/evidence.ts';
 import {
   convictedOn,
@@ -16,40 +23,40 @@ import {
   storeOn,
   summaryOf,
   viewOf,
-  vitalsOn,
+  quorumLineOn,
   waitForLeader,
-  without,
+  peopleExcept,
 } from '../helpers/screen.ts';
 import {
   expectOnScreens,
   expectText,
   inRoom,
-  people,
-  screensMsMax,
+  plainDevices,
+  screenWaitMsMax,
   waitFor,
 } from '../helpers/story.ts';
 
 /** Presses a button that only the leader's person has. */
-async function lead(room: Classroom, leader: Person, label: string, member: Person) {
-  const { operation } = await waitFor(room, screensMsMax, () =>
+async function lead(room: SimulatedRoom, leader: Person, label: string, member: Person) {
+  const { operation } = await waitFor(room, screenWaitMsMax, () =>
     viewOf(leader)
       .leadership?.find(({ name }) => name === member.name)
-      ?.acts.find((act) => act.label === label && act.disabledBecause === null),
+      ?.actions.find((act) => act.label === label && act.disabledBecause === null),
   );
-  perform(leader, { type: 'operate', operation });
+  performAction(leader, { type: 'operate', operation });
 }
 
 test('[RS19] the leader transfers its leadership, and nothing is lost', () =>
   inRoom(async (room) => {
     const all = room.people;
     const old = await waitForLeader(room, all);
-    const heir = present(without(all, old)[0]);
+    const heir = present(peopleExcept(all, old)[0]);
     const term = summaryOf(old).term + 1;
-    await store(room, old, 'kept', 'by the heir');
+    await storeValue(room, old, 'kept', 'by the heir');
     await lead(room, old, 'Hand over', heir);
-    await expectText(room, () => viewOf(old).asked, `${heir.name} leads term ${term}`);
+    await expectText(room, () => viewOf(old).requestStatus, `${heir.name} leads term ${term}`);
     expect((await waitForLeader(room, all)).name).toBe(heir.name);
-    await store(room, old, 'after', 'the change');
+    await storeValue(room, old, 'after', 'the change');
     await expectStored(room, all, { kept: 'by the heir', after: 'the change' });
     await expectSameLogs(room, all);
     expect(summaryOf(heir).term).toBe(term);
@@ -58,17 +65,17 @@ test('[RS19] the leader transfers its leadership, and nothing is lost', () =>
 test('[R36] [R37] [R38] [R39] each kind of read returns the value and shows its cost', () =>
   inRoom(async (room) => {
     const leader = await waitForLeader(room, room.people);
-    const reader = present(without(room.people, leader)[0]);
-    await store(room, reader, 'colour', 'teal');
+    const reader = present(peopleExcept(room.people, leader)[0]);
+    await storeValue(room, reader, 'colour', 'teal');
     await expectStored(room, room.people, { colour: 'teal' });
     // The first read by lease may need a round to get the lease.
-    await ask(room, reader, 'get colour by lease');
+    await runCommand(room, reader, 'get colour by lease');
     for (const [way, cost] of [
       ['lease', 'relies on its clock'],
       ['index', 'one round of heartbeats, nothing written'],
       ['local', 'may be out of date'],
     ] as const) {
-      const { state, outcome, served } = await ask(room, reader, `get colour by ${way}`);
+      const { state, outcome, served } = await runCommand(room, reader, `get colour by ${way}`);
       expect([state, outcome]).toEqual(['done', '= teal']);
       expect(served).toContain(cost);
     }
@@ -77,27 +84,27 @@ test('[R36] [R37] [R38] [R39] each kind of read returns the value and shows its 
 test('[R31] [R32] a latecomer votes while the cluster runs, and a member who left for good is removed', () =>
   inRoom(async (room, [ana]) => {
     const leader = await waitForLeader(room, room.people);
-    const gone = present(without(room.people, leader, ana)[0]);
-    await store(room, leader, 'before', 'Dan came');
+    const gone = present(peopleExcept(room.people, leader, ana)[0]);
+    await storeValue(room, leader, 'before', 'Dan came');
     const dan = room.invite();
     await lead(room, leader, 'Admit', dan);
-    await expectOnScreens(room, room.people, vitalsOn, '4 seats, 4 heard, 3 needed');
-    await expectText(room, () => viewOf(leader).asked, 'Dan can vote now');
+    await expectOnScreens(room, room.people, quorumLineOn, '4 seats, 4 heard, 3 needed');
+    await expectText(room, () => viewOf(leader).requestStatus, 'Dan can vote now');
     expect(viewOf(dan).header).toMatchObject({ seated: true, unseatedBecause: '' });
-    await store(room, dan, 'dan', 'votes');
+    await storeValue(room, dan, 'dan', 'votes');
     await expectStored(room, room.people, { before: 'Dan came', dan: 'votes' });
     await expectSameLogs(room, room.people);
 
     // Three of four are needed now, and Dan is one of them.
     gone.tab.close();
-    const rest = without(room.people, gone);
-    await expectOnScreens(room, rest, vitalsOn, '4 seats, 3 heard, 3 needed');
+    const rest = peopleExcept(room.people, gone);
+    await expectOnScreens(room, rest, quorumLineOn, '4 seats, 3 heard, 3 needed');
     expect(seatOn(leader, gone)).toMatchObject({ stale: true });
-    await store(room, dan, 'three', 'of four');
+    await storeValue(room, dan, 'three', 'of four');
     await lead(room, leader, 'Remove', gone);
-    await expectOnScreens(room, rest, vitalsOn, '3 seats, 3 heard, 2 needed');
+    await expectOnScreens(room, rest, quorumLineOn, '3 seats, 3 heard, 2 needed');
     await expectEvent(room, leader, `${gone.name} can no longer vote`);
-    await store(room, dan, 'three', 'are enough');
+    await storeValue(room, dan, 'three', 'are enough');
     await expectStored(room, rest, { three: 'are enough' });
   }));
 
@@ -107,38 +114,38 @@ if (isFullSize) {
       async (room, [ana]) => {
         await waitForLeader(room, [ana]);
         while (summaryOf(ana).commitIndex <= limits.entriesPerSnapshot)
-          await load(room, [ana], { inFlight: 128 });
+          await runLoad(room, [ana], { inFlight: 128 });
         await expectEvent(room, ana, 'takes a snapshot up to entry');
-        await store(room, ana, 'before', 'Ben came');
+        await storeValue(room, ana, 'before', 'Ben came');
         const ben = room.invite();
         await lead(room, ana, 'Admit', ben);
         await expectEvent(room, ana, 'sends Ben its snapshot');
         await expectEvent(room, ben, 'Ben loads a snapshot up to entry');
-        await expectOnScreens(room, [ana, ben], vitalsOn, '2 seats, 2 heard, 2 needed');
-        await store(room, ben, 'ben', 'votes');
+        await expectOnScreens(room, [ana, ben], quorumLineOn, '2 seats, 2 heard, 2 needed');
+        await storeValue(room, ben, 'ben', 'votes');
         await expectStored(room, [ana, ben], { before: 'Ben came', ben: 'votes' });
         await expectSameLogs(room, [ana, ben]);
       },
-      { people: people(1) },
+      { people: plainDevices(1) },
     ));
 }
 
 test('[G13] a lying leader gives a false answer, and its client believes it', () =>
   inRoom(async (room) => {
     const leader = await waitForLeader(room, room.people);
-    await store(room, leader, 'shade', 'teal');
-    await lie(room, leader, { what: 'G13' });
+    await storeValue(room, leader, 'shade', 'teal');
+    await startLying(room, leader, { what: 'G13' });
     const budget = (viewer: Person) => forensicsOn(viewer).budget.text;
     await expectOnScreens(room, room.people, budget, '1 declared, f = 0');
-    expect((await ask(room, leader, 'get shade')).outcome).toContain('absent');
+    expect((await runCommand(room, leader, 'get shade')).outcome).toContain('absent');
   }));
 
 test('[RB5] a lying leader sends two different logs, both are executed, and nobody is convicted', () =>
   inRoom(async (room) => {
     const leader = await waitForLeader(room, room.people);
-    const [victim, other] = without(room.people, leader) as [Person, Person];
-    await lie(room, leader, { what: 'RB5', to: [victim] });
-    send(other, 'put colour = plum');
+    const [victim, other] = peopleExcept(room.people, leader) as [Person, Person];
+    await startLying(room, leader, { what: 'RB5', to: [victim] });
+    sendCommand(other, 'put colour = plum');
     await expectStored(room, [leader, other], { colour: 'plum' });
     await expectOnScreens(room, [victim], storeOn, { lie: 'lie' });
     await room.pass(1_000);

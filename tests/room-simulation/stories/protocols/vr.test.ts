@@ -1,12 +1,19 @@
 /** Viewstamped Replication in a room: view changes, a lost StartView, and recovery without a disk. */
 import { expect, test } from 'vitest';
-import { standing } from '#ui/cluster/model/seat-words.ts';
-import { screenOf } from '#ui/cluster/protocols/registry.ts';
-import LogChoice from '#ui/cluster/protocols/vr/LogChoice.svelte';
+import { seatStatusText } from '#ui/cluster/model/seat-text.ts';
+import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
+import ViewChangeLogs from '#ui/cluster/protocols/vr/ViewChangeLogs.svelte';
 import { present } from '../../../setup/present.ts';
-import { cutOff, healLinks, load, perform, press, store } from '../helpers/actions.ts';
-import { closeUpOn } from '../helpers/components.ts';
-import { expectText, inSeats } from '../helpers/story.ts';
+import {
+  cutOff,
+  healLinks,
+  runLoad,
+  performAction,
+  press,
+  storeValue,
+} from '../helpers/actions.ts';
+import { closeUpTextOn } from '../helpers/components.ts';
+import { expectText, inOrderedRoom } from '../helpers/story.ts';
 import {
   expectEvent,
   expectSameLogs,
@@ -17,21 +24,21 @@ import {
 } from '../helpers/screen.ts';
 
 test('[VRS2] the primary crashes under load, the next one chooses a log, and the old one catches up', () =>
-  inSeats({ protocol: 'vr', seats: 3 }, async (room, [ana, ben, cleo]) => {
-    await load(room, room.people);
-    room.world.scheduler.after(50, () => perform(ana, { type: 'crash' }));
-    await load(room, [ben, cleo]);
+  inOrderedRoom({ protocol: 'vr', seats: 3 }, async (room, [ana, ben, cleo]) => {
+    await runLoad(room, room.people);
+    room.world.scheduler.after(50, () => performAction(ana, { type: 'crash' }));
+    await runLoad(room, [ben, cleo]);
     expect((await waitForLeader(room, [ben, cleo])).name).toBe('Ben');
-    await expectText(room, () => closeUpOn(ben, LogChoice), /a log for view 1.*Ben chose/);
+    await expectText(room, () => closeUpTextOn(ben, ViewChangeLogs), /a log for view 1.*Ben chose/);
     await press(room, ana, 'Restart from its disk');
-    await store(room, ana, 'after', 'the view change');
+    await storeValue(room, ana, 'after', 'the view change');
     await expectStored(room, room.people, { after: 'the view change' });
     await expectSameLogs(room, room.people);
   }));
 
 test('[VR14] a backup that lost the StartView keeps its label until it has fetched the log', () =>
-  inSeats({ protocol: 'vr' }, async (room, [ana, ben, cleo, dan]) => {
-    await store(room, ana, 'before', 'view 1');
+  inOrderedRoom({ protocol: 'vr' }, async (room, [ana, ben, cleo, dan]) => {
+    await storeValue(room, ana, 'before', 'view 1');
     cutOff(dan, [ben]);
     await press(room, ana, 'Crash');
     await press(room, ana, 'Restart from its disk');
@@ -48,16 +55,21 @@ test('[VR14] a backup that lost the StartView keeps its label until it has fetch
   }));
 
 test('[VR16] in memory only, a crashed replica gets its log back from the others', () =>
-  inSeats({ protocol: 'vr', switches: ['memory-only'], seats: 3 }, async (room, [ana, , cleo]) => {
-    await store(room, cleo, 'kept', 'in memory');
-    await expectStored(room, [cleo], { kept: 'in memory' });
-    cutOff(cleo, [ana]);
-    await press(room, cleo, 'Crash');
-    await press(room, cleo, 'Restart from its disk');
-    await room.pass(2_000);
-    expect(standing(present(seatOn(cleo, cleo)), screenOf('vr').terms)).toBe('recovering');
-    healLinks(cleo);
-    await expectEvent(room, cleo, 'Cleo has recovered');
-    await expectStored(room, room.people, { kept: 'in memory' });
-    await expectSameLogs(room, room.people);
-  }));
+  inOrderedRoom(
+    { protocol: 'vr', switches: ['memory-only'], seats: 3 },
+    async (room, [ana, , cleo]) => {
+      await storeValue(room, cleo, 'kept', 'in memory');
+      await expectStored(room, [cleo], { kept: 'in memory' });
+      cutOff(cleo, [ana]);
+      await press(room, cleo, 'Crash');
+      await press(room, cleo, 'Restart from its disk');
+      await room.pass(2_000);
+      expect(seatStatusText(present(seatOn(cleo, cleo)), protocolUiOf('vr').terms)).toBe(
+        'recovering',
+      );
+      healLinks(cleo);
+      await expectEvent(room, cleo, 'Cleo has recovered');
+      await expectStored(room, room.people, { kept: 'in memory' });
+      await expectSameLogs(room, room.people);
+    },
+  ));

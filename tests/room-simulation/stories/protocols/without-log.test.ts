@@ -4,21 +4,21 @@ import { describe, expect, test } from 'vitest';
 import { tossSwitch } from '#protocols/benor/setting.ts';
 import { sharesByHand } from '#protocols/commoncoin/setting.ts';
 import { protocolNamed } from '#protocols/registry.ts';
-import { begunBy } from '#ui/cluster/model/instances.ts';
+import { startedInstancesOf } from '#ui/cluster/model/instances.ts';
 import MyCoin from '#ui/cluster/protocols/benor/MyCoin.svelte';
 import Votes from '#ui/cluster/protocols/benor/Votes.svelte';
 import MyShare from '#ui/cluster/protocols/commoncoin/MyShare.svelte';
 import Rounds from '#ui/cluster/protocols/commoncoin/Rounds.svelte';
 import MyOrders from '#ui/cluster/protocols/generals/MyOrders.svelte';
-import Reports from '#ui/cluster/protocols/generals/Reports.svelte';
-import type { MineProps } from '#ui/cluster/protocols/protocol-screen.ts';
+import OrderMatrix from '#ui/cluster/protocols/generals/OrderMatrix.svelte';
+import type { OwnReplicaProps } from '#ui/cluster/protocols/protocol-ui.ts';
 import { present } from '../../../setup/present.ts';
 import { isFullSize } from '../../../setup/size.ts';
-import type { Classroom } from '../../classroom.ts';
+import type { SimulatedRoom } from '../../simulated-room.ts';
 import type { Person } from '../../person.ts';
-import { lie, nextEpoch, perform, press, store } from '../helpers/actions.ts';
+import { startLying, nextEpoch, performAction, press, storeValue } from '../helpers/actions.ts';
 import { verifyTranscript } from '../helpers/evidence.ts';
-import { closeUpOn, textOf } from '../helpers/components.ts';
+import { closeUpTextOn, renderToText } from '../helpers/components.ts';
 import {
   convictedOn,
   expectEvent,
@@ -28,15 +28,15 @@ import {
   summaryOf,
   viewOf,
 } from '../helpers/screen.ts';
-import { replayed, saveRun } from '../helpers/saved.ts';
+import { replayFile, saveRun } from '../helpers/saved-run.ts';
 import {
   expectOnScreens,
   expectText,
   expectWithin,
   inLobby,
-  inSeats,
-  people,
-  screensMsMax,
+  inOrderedRoom,
+  plainDevices,
+  screenWaitMsMax,
   waitFor,
 } from '../helpers/story.ts';
 
@@ -48,47 +48,52 @@ const openOn = (person: Person) => seatOn(person, person)?.summary?.instances?.o
 
 /** What this person's replica has decided, oldest first. */
 const decisionsOn = (person: Person): string[] =>
-  begunBy(summaryOf(person)).flatMap(({ decision }) =>
+  startedInstancesOf(summaryOf(person)).flatMap(({ decision }) =>
     decision === null ? [] : valuesOn(person)[decision],
   );
 
 /** The text of the picture that a person has of the own replica. */
-function ownPictureOn(viewer: Person, picture: Component<MineProps>): string {
+function ownPictureOn(viewer: Person, picture: Component<OwnReplicaProps>): string {
   const { seats, header } = viewOf(viewer);
   const seat = present(seatOn(viewer, viewer));
-  return textOf(picture, { seat, seats, switches: header.switches, operate: () => undefined });
+  return renderToText(picture, {
+    seat,
+    seats,
+    switches: header.switches,
+    operate: () => undefined,
+  });
 }
 
 /** Waits until the screen asks for an input, and gives it. */
-async function choose(room: Classroom, person: Person, word: string): Promise<void> {
-  await waitFor(room, screensMsMax, () => openOn(person)?.wantsInput);
+async function choose(room: SimulatedRoom, person: Person, word: string): Promise<void> {
+  await waitFor(room, screenWaitMsMax, () => openOn(person)?.wantsInput);
   const { instance } = present(openOn(person));
   const value = valuesOn(person)[0] === word ? 0 : 1;
-  perform(person, { type: 'operate', operation: { type: 'propose', instance, value } });
+  performAction(person, { type: 'operate', operation: { type: 'propose', instance, value } });
 }
 
 /** Waits until the screen asks for a flip or a share, and gives it. */
-async function toss(room: Classroom, person: Person): Promise<void> {
-  await waitFor(room, screensMsMax, () => openOn(person)?.wantsToss);
-  perform(person, { type: 'operate', operation: { type: 'toss' } });
+async function toss(room: SimulatedRoom, person: Person): Promise<void> {
+  await waitFor(room, screenWaitMsMax, () => openOn(person)?.wantsToss);
+  performAction(person, { type: 'operate', operation: { type: 'toss' } });
 }
 
-/** The `owners` flip or give their shares whenever they are asked, until `witness` has decided. */
-async function tossUntilDecided(room: Classroom, owners: readonly Person[], witness: Person) {
-  for (let looks = 0; looks < 60 && decisionsOn(witness).length === 0; looks++) {
+/** The `owners` flip or give their shares whenever they are asked, until `observer` has decided. */
+async function tossUntilDecided(room: SimulatedRoom, owners: readonly Person[], observer: Person) {
+  for (let looks = 0; looks < 60 && decisionsOn(observer).length === 0; looks++) {
     for (const owner of owners) if (openOn(owner)?.wantsToss) await toss(room, owner);
     await room.pass(500);
   }
 }
 
 test('Ben-Or: three people flip their coins, agree, and go on after a crash', () =>
-  inSeats(
+  inOrderedRoom(
     { protocol: 'benor', switches: [tossSwitch], seats: 3 },
     async (room, [ana, ben, cleo]) => {
       // Only these two have an input, so each hears the other side, and must flip until the coins agree.
       await choose(room, ana, 'tea');
       const others = [ben, cleo].map((one) => sessionOf(one).id);
-      await expectWithin<unknown>(room, screensMsMax, () => openOn(ana)?.waitsFor, others);
+      await expectWithin<unknown>(room, screenWaitMsMax, () => openOn(ana)?.waitsFor, others);
       await choose(room, ben, 'soup');
       await expectText(room, () => ownPictureOn(ana, MyCoin), 'so chance decides what you want');
       await tossUntilDecided(room, [ana, ben], cleo);
@@ -101,23 +106,23 @@ test('Ben-Or: three people flip their coins, agree, and go on after a crash', ()
       await expectOnScreens(room, [ana, cleo], decisionsOn, [first, 'soup']);
       await press(room, ben, 'Restart from its disk');
       await expectOnScreens(room, [ben], decisionsOn, [first, 'soup']);
-      await expectText(room, () => closeUpOn(ben, Votes), '2 instances ended on average');
+      await expectText(room, () => closeUpTextOn(ben, Votes), '2 instances ended on average');
     },
   ));
 
 if (isFullSize) {
   test('[CC7] [CL3] two true shares open the coin, also after a reload; a false one convicts; the run plays again', () =>
-    inSeats(
+    inOrderedRoom(
       { protocol: 'commoncoin', switches: [sharesByHand.name] },
       async (room, [ana, ben, cleo, dan]) => {
-        await lie(room, dan, { what: 'CL3' });
+        await startLying(room, dan, { what: 'CL3' });
         for (const person of room.people) await choose(room, person, 'soup');
         await toss(room, ana);
         await toss(room, dan);
         await expectOnScreens(room, [ana, cleo], convictedOn, ['Dan']);
         await expectText(room, () => ownPictureOn(cleo, MyShare), /Dan ?: false share/);
         expect(ownPictureOn(cleo, MyShare)).toContain('Round 1: One more share opens the coin.');
-        expect(closeUpOn(cleo, Rounds)).toContain(
+        expect(closeUpTextOn(cleo, Rounds)).toContain(
           'The votes are final: only soup can still be decided',
         );
 
@@ -128,21 +133,21 @@ if (isFullSize) {
         await tossUntilDecided(room, [ben, cleo], cleo);
         await expectOnScreens(room, [ana, ben, cleo], decisionsOn, ['soup']);
         expect((await verifyTranscript(room, ana)).convictions.join()).toMatch(/^\w+: Dan$/);
-        const { lives } = await replayed((await saveRun(room, ana)).file);
-        expect(lives.map(({ difference }) => difference)).toEqual([null, null, null, null]);
+        const { incarnations } = await replayFile((await saveRun(room, ana)).file);
+        expect(incarnations.map(({ difference }) => difference)).toEqual([null, null, null, null]);
       },
     ));
 }
 
 describe('the generals', () => {
   test('four outvote an oral lie, and the store waits for them', () =>
-    inSeats({ protocol: 'raft' }, async (room, [ana, ben, cleo, dan]) => {
-      await store(room, ana, 'lunch', 'soup');
+    inOrderedRoom({ protocol: 'raft' }, async (room, [ana, ben, cleo, dan]) => {
+      await storeValue(room, ana, 'lunch', 'soup');
       await nextEpoch(room, { protocol: 'generals' });
       // The generals never repeat a message, so all must run before the order.
       const heard = (viewer: Person) => [viewOf(viewer).header.epoch, viewOf(viewer).header.alive];
       await expectOnScreens(room, room.people, heard, [2, 4]);
-      await lie(room, ben, { what: 'GL2' });
+      await startLying(room, ben, { what: 'GL2' });
       await choose(room, ana, 'attack');
       await expectOnScreens(room, [cleo, dan], decisionsOn, ['attack']);
       expect(ownPictureOn(cleo, MyOrders).match(/“.*?”/g)).toEqual([
@@ -150,7 +155,9 @@ describe('the generals', () => {
         '“Ana said: retreat.”',
         '“Ana said: attack.”',
       ]);
-      expect(closeUpOn(cleo, Reports)).toContain('Assumption: every honest message arrives within');
+      expect(closeUpTextOn(cleo, OrderMatrix)).toContain(
+        'Assumption: every honest message arrives within',
+      );
       expect(convictedOn(cleo)).toEqual([]);
 
       await nextEpoch(room, { protocol: 'raft' });
@@ -164,20 +171,20 @@ describe('the generals', () => {
         const { lessons } = present(ana.screen);
         const choice = { lesson: 'whom-do-you-believe' };
         const start = { choice, isScored: false, isByName: false, holder: null };
-        void lessons.lead.give({ type: 'start', ...start });
+        void lessons.controls.dispatch({ type: 'start', ...start });
         const isAtThirdResult = (): boolean => {
-          const run = lessons.conducting?.workshop.run;
+          const run = lessons.controller?.workshop.run;
           if (!run) return false;
           const { step, phase, isLate } = run;
           const waitsForPeople = phase === 'voted' || (phase === 'act' && !isLate);
           const isEarlierEnd = step < 2 && (phase === 'watch' || phase === 'result');
-          if (phase === 'ask') void lessons.lead.give({ type: 'closeVote' });
-          else if (waitsForPeople || isEarlierEnd) void lessons.lead.give({ type: 'next' });
+          if (phase === 'ask') void lessons.controls.dispatch({ type: 'closeVote' });
+          else if (waitsForPeople || isEarlierEnd) void lessons.controls.dispatch({ type: 'next' });
           return step === 2 && phase === 'result';
         };
         await waitFor(room, 60_000, isAtThirdResult);
         await expectText(room, () => present(lessons.view).caption, 'The two signatures convict');
       },
-      { people: people(1) },
+      { people: plainDevices(1) },
     ));
 });

@@ -9,25 +9,30 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import { StatementArchive } from '#protocols/shared/kit/evidence/statement-archive.ts';
 import { doubleVote } from '#protocols/pbft/evidence.ts';
 import { tendermintAccountability } from '#protocols/tendermint/evidence.ts';
-import { verificationContextOf } from '#runtime/room/accountability/verification.ts';
+import { verificationContextOf } from '#runtime/room/accountability/verification-context.ts';
 import { checkTranscript } from '#runtime/replay/verify/transcript.ts';
-import { certificate, commit, prePrepare, viewChange } from '../../../protocols/pbft/testimony.ts';
-import { phaseVote, vote } from '../../../protocols/hotstuff/testimony.ts';
 import {
-  by,
-  genesis,
+  certificate,
+  commit,
+  prePrepare,
+  viewChange,
+} from '../../../protocols/pbft/forensic-statements.ts';
+import { phaseVote, vote } from '../../../protocols/hotstuff/forensic-statements.ts';
+import {
+  signedBySeat,
+  pbftGenesis,
   genesisFor,
-  verification,
-  opening,
-  seatOf,
-  transcript,
-} from './transcripts.ts';
+  pbftVerificationContext,
+  signedGenesisLine,
+  memberIdOfSeat,
+  buildTranscript,
+} from './transcript-fixtures.ts';
 import { isFullSize } from '../../../setup/size.ts';
 
 const votes = (signers: readonly number[], name: string) =>
-  signers.map((i) => by(i, commit(0, 1, name)));
-const twice = [by(3, commit(0, 1, 'a')), by(3, commit(0, 1, 'b'))];
-const evidence = prove(doubleVote, twice, verification);
+  signers.map((i) => signedBySeat(i, commit(0, 1, name)));
+const twice = [signedBySeat(3, commit(0, 1, 'a')), signedBySeat(3, commit(0, 1, 'b'))];
+const evidence = prove(doubleVote, twice, pbftVerificationContext);
 if (!evidence) throw new Error('no evidence');
 
 const convicted = (lines: readonly string[]): string[] =>
@@ -38,8 +43,8 @@ const line = (value: unknown): string => JSON.stringify(value);
 
 describe('a valid transcript', () => {
   test('statements and certificates of honest replicas convict nobody', () => {
-    const lines = transcript({
-      statements: [by(0, prePrepare(0, 1, 'a')), ...votes([0, 1, 2, 3], 'a')],
+    const lines = buildTranscript({
+      statements: [signedBySeat(0, prePrepare(0, 1, 'a')), ...votes([0, 1, 2, 3], 'a')],
       certificates: [votes([0, 1, 2], 'a'), votes([1, 2, 3], 'a')],
     });
     const findings = checkTranscript(lines);
@@ -48,11 +53,13 @@ describe('a valid transcript', () => {
   });
 
   test('evidence convicts', () => {
-    expect(convicted(transcript({ evidence: [evidence] }))).toEqual([`E2 ${seatOf(3)}`]);
+    expect(convicted(buildTranscript({ evidence: [evidence] }))).toEqual([
+      `E2 ${memberIdOfSeat(3)}`,
+    ]);
   });
 
   test('statements convict even without an accusation', () => {
-    expect(convicted(transcript({ statements: twice }))).toEqual([`E2 ${seatOf(3)}`]);
+    expect(convicted(buildTranscript({ statements: twice }))).toEqual([`E2 ${memberIdOfSeat(3)}`]);
   });
 
   test('[TMS15] a fork names the liars also if their prevotes stand only in evidence', () => {
@@ -60,28 +67,32 @@ describe('a valid transcript', () => {
     const context = verificationContextOf(of);
     const at = (round: number) => ({ height: 1, round, digest: `${round}`.repeat(64) });
     const precommit = (i: number, round: number) =>
-      by(i, { kind: 'PRECOMMIT', ...at(round) } as const, context);
+      signedBySeat(i, { kind: 'PRECOMMIT', ...at(round) } as const, context);
     const watch = tendermintAccountability.createWatch(context);
     const forgotten = [2, 3]
       .flatMap((i) => [
         precommit(i, 0),
-        by(i, { kind: 'PREVOTE', ...at(1), validRound: null } as const, context),
+        signedBySeat(i, { kind: 'PREVOTE', ...at(1), validRound: null } as const, context),
       ])
       .flatMap((statement) => watch.see(statement));
     const certificates = [0, 1].map((round) => [round, 2, 3].map((i) => precommit(i, round)));
     const { forks, problems } = checkTranscript(
-      transcript({ of, certificates, evidence: forgotten }),
+      buildTranscript({ of, certificates, evidence: forgotten }),
     );
     expect(problems).toEqual([]);
-    expect(forks[0]?.verdict.evidence.map(({ accused }) => accused)).toEqual([2, 3].map(seatOf));
+    expect(forks[0]?.verdict.evidence.map(({ accused }) => accused)).toEqual(
+      [2, 3].map(memberIdOfSeat),
+    );
   });
 
   test('[PS36, V2] a fork: the evidence names both liars', () => {
     const certificates = [votes([0, 2, 3], 'a'), votes([1, 2, 3], 'b')];
-    const { forks, problems, convictions } = checkTranscript(transcript({ certificates }));
+    const { forks, problems, convictions } = checkTranscript(buildTranscript({ certificates }));
     expect(problems).toEqual([]);
     expect(forks).toMatchObject([{ what: 'slot 1', lines: [2, 3], verdict: { verdict: 'liars' } }]);
-    expect(convictions.map(({ accused }) => accused).sort()).toEqual([seatOf(2), seatOf(3)].sort());
+    expect(convictions.map(({ accused }) => accused).sort()).toEqual(
+      [memberIdOfSeat(2), memberIdOfSeat(3)].sort(),
+    );
   });
 
   test.each(['hotstuff', 'jolteon', 'basichotstuff'] as const)(
@@ -91,22 +102,25 @@ describe('a valid transcript', () => {
       const of = genesisFor(protocol);
       const verification = verificationContextOf(of);
       const certificates = [
-        [0, 2, 3].map((i) => by(i, cast(7, 'a'), verification)),
-        [1, 2, 3].map((i) => by(i, cast(7, 'b'), verification)),
+        [0, 2, 3].map((i) => signedBySeat(i, cast(7, 'a'), verification)),
+        [1, 2, 3].map((i) => signedBySeat(i, cast(7, 'b'), verification)),
       ];
-      const lines = transcript({ of, certificates });
+      const lines = buildTranscript({ of, certificates });
       const { forks, problems, convictions } = checkTranscript(lines);
       expect(problems).toEqual([]);
       expect(forks).toMatchObject([{ what: 'view 7', verdict: { verdict: 'liars' } }]);
       expect(convictions.map(({ accused }) => accused).sort()).toEqual(
-        [seatOf(2), seatOf(3)].sort(),
+        [memberIdOfSeat(2), memberIdOfSeat(3)].sort(),
       );
     },
   );
 });
 
 describe('invalid lines', () => {
-  const forged = { ...by(1, commit(0, 1, 'a')), signature: by(1, commit(0, 2, 'a')).signature };
+  const forged = {
+    ...signedBySeat(1, commit(0, 1, 'a')),
+    signature: signedBySeat(1, commit(0, 2, 'a')).signature,
+  };
 
   test.each<[string, string, string]>([
     ['no JSON', '{', 'not JSON'],
@@ -115,19 +129,23 @@ describe('invalid lines', () => {
     ['a false signature', line({ type: 'statement', statement: forged }), 'a false signature'],
     [
       'too few votes',
-      line({ type: 'certificate', replica: seatOf(0), votes: votes([0, 1], 'a') }),
+      line({ type: 'certificate', replica: memberIdOfSeat(0), votes: votes([0, 1], 'a') }),
       'no certificate: 2 signers, and it takes 3',
     ],
     [
       'a forged vote',
-      line({ type: 'certificate', replica: seatOf(0), votes: [...votes([0, 2], 'a'), forged] }),
+      line({
+        type: 'certificate',
+        replica: memberIdOfSeat(0),
+        votes: [...votes([0, 2], 'a'), forged],
+      }),
       'no certificate: a false signature',
     ],
     [
       'evidence with a forged part',
       line({
         type: 'evidence',
-        evidence: { ...evidence, accused: seatOf(1), parts: [forged, forged] },
+        evidence: { ...evidence, accused: memberIdOfSeat(1), parts: [forged, forged] },
       }),
       'no evidence: a part has a false signature',
     ],
@@ -137,7 +155,7 @@ describe('invalid lines', () => {
       'epoch',
     ],
   ])('%s', (_what, bad, reason) => {
-    const [first = ''] = transcript({});
+    const [first = ''] = buildTranscript({});
     const [told] = reasons([first, bad]);
     expect(told).toContain(`2: `);
     expect(told).toContain(reason);
@@ -148,13 +166,18 @@ describe('invalid lines', () => {
     const entry = certificate(0, 1, 'a');
     const inner = {
       ...entry,
-      prepares: [{ ...by(1, commit(0, 1, 'a')), body: entry.prepares[0]?.body }],
+      prepares: [{ ...signedBySeat(1, commit(0, 1, 'a')), body: entry.prepares[0]?.body }],
     };
-    const whole = by(3, viewChange(1, { prepared: [inner as typeof entry] }));
-    const rival = by(1, { kind: 'PREPARE', view: 0, n: 1, digest: 'ab'.repeat(32) } as const);
-    const lines = transcript({ statements: [whole, rival] });
+    const whole = signedBySeat(3, viewChange(1, { prepared: [inner as typeof entry] }));
+    const rival = signedBySeat(1, {
+      kind: 'PREPARE',
+      view: 0,
+      n: 1,
+      digest: 'ab'.repeat(32),
+    } as const);
+    const lines = buildTranscript({ statements: [whole, rival] });
     expect(reasons(lines)).toEqual(['2: a false signature inside a true one']);
-    expect(convicted(lines)).toEqual([`E5 ${seatOf(3)}`]);
+    expect(convicted(lines)).toEqual([`E5 ${memberIdOfSeat(3)}`]);
   });
 });
 
@@ -163,18 +186,18 @@ describe('without a genesis nothing can be checked', () => {
     ['another line first', { type: 'evidence', evidence }, 'not a genesis'],
     [
       'a false signature',
-      { type: 'genesis', ...opening(), signature: 'ab'.repeat(64) },
+      { type: 'genesis', ...signedGenesisLine(), signature: 'ab'.repeat(64) },
       'false signature',
     ],
     [
       'a roster with a key of another',
       {
         type: 'genesis',
-        ...opening({
-          ...genesis,
-          roster: genesis.roster.map((seat, i) => ({
+        ...signedGenesisLine({
+          ...pbftGenesis,
+          roster: pbftGenesis.roster.map((seat, i) => ({
             ...seat,
-            publicKey: (genesis.roster[(i + 1) % 4] as typeof seat).publicKey,
+            publicKey: (pbftGenesis.roster[(i + 1) % 4] as typeof seat).publicKey,
           })),
         }),
       },
@@ -182,11 +205,11 @@ describe('without a genesis nothing can be checked', () => {
     ],
     [
       'a protocol that signs nothing',
-      { type: 'genesis', ...opening(genesisFor('raft')) },
+      { type: 'genesis', ...signedGenesisLine(genesisFor('raft')) },
       'nobody signs',
     ],
   ])('%s', (_what, first, reason) => {
-    const [told] = reasons([line(first), ...transcript({ evidence: [evidence] }).slice(1)]);
+    const [told] = reasons([line(first), ...buildTranscript({ evidence: [evidence] }).slice(1)]);
     expect(told).toContain('1: ');
     expect(told).toContain(reason);
   });
@@ -196,19 +219,22 @@ describe('without a genesis nothing can be checked', () => {
 
 test('an archive keeps each statement once, and a flood displaces only the sender’s own', () => {
   const archive = new StatementArchive();
-  const calm = by(0, commit(0, 1, 'a'));
+  const calm = signedBySeat(0, commit(0, 1, 'a'));
   archive.hear(calm);
   archive.hear({ ...calm });
   expect(archive.size).toBe(1);
   for (let i = 0; i < limits.statementsArchivedMax + 5; i++) {
-    archive.hear({ ...calm, signer: seatOf(1), signature: String(i) });
+    archive.hear({ ...calm, signer: memberIdOfSeat(1), signature: String(i) });
   }
   expect(archive.size).toBe(limits.statementsArchivedMax);
   expect([...archive.statements()][0]).toBe(calm);
 });
 
 test('[T9] the check ends after a hundred invalid lines', () => {
-  const { problems } = checkTranscript([...transcript({}), ...Array<string>(5_000).fill('{}')]);
+  const { problems } = checkTranscript([
+    ...buildTranscript({}),
+    ...Array<string>(5_000).fill('{}'),
+  ]);
   expect(problems).toHaveLength(101);
   expect(problems.at(-1)?.reason).toContain('not checked from here on');
 });
@@ -218,14 +244,16 @@ test('[T9] JSON that is dear to parse is not parsed', () => {
 });
 
 test('[T9] the check can be ended between the signatures of one line', () => {
-  const lines = transcript({ certificates: [votes([0, 2, 3], 'a')] });
+  const lines = buildTranscript({ certificates: [votes([0, 2, 3], 'a')] });
   const spent: number[] = [];
   checkTranscript(lines, (line) => spent.push(line));
   expect(spent.filter((line) => line === 2).length).toBeGreaterThan(3);
 });
 
 test('[T9] copies of a certificate are not compared with each other', () => {
-  const [genesis = '', certificate = ''] = transcript({ certificates: [votes([0, 2, 3], 'a')] });
+  const [genesis = '', certificate = ''] = buildTranscript({
+    certificates: [votes([0, 2, 3], 'a')],
+  });
   const copies = Array<string>(200).fill(certificate);
   let pieces = 0;
   expect(checkTranscript([genesis, ...copies], () => pieces++).certificates).toBe(copies.length);
@@ -253,7 +281,7 @@ if (isFullSize) {
 
     test('prints the convictions, and ends with 0 if every line is valid', () => {
       const certificates = [votes([0, 2, 3], 'a'), votes([1, 2, 3], 'b')];
-      const { stdout, status } = run(transcript({ certificates }));
+      const { stdout, status } = run(buildTranscript({ certificates }));
       expect(stdout).toContain('FORK: lines 2 and 3 decide slot 1 differently');
       expect(stdout).toContain('the evidence names Caro, Dan');
       expect(stdout).toMatch(/E2: Dan signed COMMIT for .{8} and .{8} in slot 1 of view 0/);
@@ -261,7 +289,7 @@ if (isFullSize) {
     });
 
     test('prints line and reason, and ends with 1', () => {
-      const { stdout, status } = run([...transcript({}), '{}']);
+      const { stdout, status } = run([...buildTranscript({}), '{}']);
       expect(stdout).toContain('line 2: not the agreed format');
       expect(stdout).toContain('nobody is convicted');
       expect(status).toBe(1);

@@ -6,16 +6,16 @@ import type { OwnMessage } from '#protocols/own/messages.ts';
 import type { Breach } from '#protocols/own/room-outline.ts';
 import { RoomReplica } from '#protocols/own/room-replica.ts';
 import { sampleSource } from '#protocols/own/sample.ts';
-import type { Random } from '#runtime/simulator/random.ts';
-import { rightFiles, wrongFiles } from '../../../features/own-code/judge/files/index.ts';
-import { sandbox } from '../../sandbox/files.ts';
-import { isFullSize, size } from '../../../setup/size.ts';
-import { member } from '../guard/desk.ts';
-import { FileCluster } from './cluster.ts';
+import type { SeededRandom } from '#runtime/simulator/random.ts';
+import { correctRaftFiles, buggyRaftFiles } from '../../../features/own-code/judge/files/index.ts';
+import { sandbox } from '../../sandbox/sandbox-fixtures.ts';
+import { isFullSize, bySuiteSize } from '../../../setup/size.ts';
+import { numberedMemberId } from '../guard/guard-fixture.ts';
+import { FileCluster } from './file-cluster.ts';
 
-const right = [sampleSource, ...rightFiles.map(({ source }) => source)];
-const seeds = Array.from({ length: size({ quick: 1, full: 21 }) }, (_, i) => i + 1);
-const runMs = size({ quick: 2_500, full: 10_000 });
+const right = [sampleSource, ...correctRaftFiles.map(({ source }) => source)];
+const seeds = Array.from({ length: bySuiteSize({ quick: 1, full: 21 }) }, (_, i) => i + 1);
+const runMs = bySuiteSize({ quick: 2_500, full: 10_000 });
 /** Three to five different right files. */
 const mixOf = (seed: number): string[] =>
   Array.from({ length: 3 + (seed % 3) }, (_, i) => right[(seed + 2 * i) % right.length] ?? '');
@@ -28,7 +28,7 @@ test.each(seeds)('right files on a bad network break no rule, seed %i', (seed) =
 });
 
 /** Moves some numbers of the message a little, and turns some answers round. */
-function lie(message: OwnMessage, random: Random): OwnMessage {
+function lie(message: OwnMessage, random: SeededRandom): OwnMessage {
   const changed = (_: string, value: unknown): unknown => {
     if (!random.chance(150)) return value;
     if (typeof value === 'number') return Math.max(1, value + random.between(-2, 2));
@@ -58,10 +58,12 @@ const found: readonly (readonly [file: string, rule: Breach['rule']])[] = [
 ];
 
 test.each(isFullSize ? found : found.slice(0, 1))('%s is reported as “%s”', (name, rule) => {
-  const source = wrongFiles.find((file) => file.name === name)?.source ?? '';
+  const source = buggyRaftFiles.find((file) => file.name === name)?.source ?? '';
   const sources = [source, source, source, source, sampleSource];
   const isFoundBy = (seed: number): boolean => {
-    const cluster = new FileCluster({ sources, seed }).run(size({ quick: 2_000, full: 8_000 }));
+    const cluster = new FileCluster({ sources, seed }).run(
+      bySuiteSize({ quick: 2_000, full: 8_000 }),
+    );
     expect(cluster.breachesAt(4)).toEqual([]);
     return cluster.breachesAt(0, 1, 2, 3).some((breach) => breach.rule === rule);
   };
@@ -69,9 +71,14 @@ test.each(isFullSize ? found : found.slice(0, 1))('%s is reported as “%s”', 
 });
 
 test('a follower that does not compare prevLogTerm is reported, though it also commits', () => {
-  const source = wrongFiles.find(({ name }) => name === 'prev-term-ignored')?.source ?? '';
-  const voters = [0, 1, 2].map(member);
-  const context = { self: member(0), voters, timing: profiles.fast, service: new Service() };
+  const source = buggyRaftFiles.find(({ name }) => name === 'prev-term-ignored')?.source ?? '';
+  const voters = [0, 1, 2].map(numberedMemberId);
+  const context = {
+    self: numberedMemberId(0),
+    voters,
+    timing: profiles.fast,
+    service: new Service(),
+  };
   const replica = new RoomReplica(context, { sandbox, source }, {});
   const append = { type: 'Append', prevLogIndex: 0, prevLogTerm: 0, leaderCommit: 0 } as const;
   const first = { ...append, term: 1, entries: [{ term: 1, command: null }] };
@@ -85,8 +92,8 @@ test('a follower that does not compare prevLogTerm is reported, though it also c
   };
   replica.step({ type: 'start', durable: new Map(), incarnation: 1 });
   replica.step({ type: 'answer', answer: { type: 'flipped', value: 1 } });
-  replica.step({ type: 'receive', from: member(1), message: first });
+  replica.step({ type: 'receive', from: numberedMemberId(1), message: first });
   expect(replica.state.breach).toBeNull();
-  replica.step({ type: 'receive', from: member(2), message: second });
+  replica.step({ type: 'receive', from: numberedMemberId(2), message: second });
   expect(replica.state.breach).toMatchObject({ rule: 'mismatch', term: 3, index: 1 });
 });

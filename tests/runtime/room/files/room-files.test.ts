@@ -8,15 +8,15 @@ import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
 import type { FileMessage } from '#runtime/room/files/messages.ts';
 import { RoomFiles } from '#runtime/room/files/room-files.ts';
 import { sampleFile, type StudentDraft } from '#runtime/room/files/seat-file.ts';
-import { roomRows } from '#runtime/room/guard/table.ts';
-import { browserThread } from '#runtime/platform/browser-thread.ts';
-import { member } from '../guard/desk.ts';
+import { roomMessageRules } from '#runtime/room/guard/message-table.ts';
+import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
+import { numberedMemberId } from '../guard/guard-fixture.ts';
 
-const ana = member(0);
-const ben = member(1);
+const ana = numberedMemberId(0);
+const ben = numberedMemberId(1);
 let stored: Map<string, Json>;
 let draft: StudentDraft | null;
-let said: FileMessage[];
+let sent: FileMessage[];
 let done: string[];
 let facilitators = [ana];
 let files: RoomFiles;
@@ -30,7 +30,7 @@ const run = {
 /** Ben's, after a load of his page. */
 async function loaded(): Promise<RoomFiles> {
   const made = new RoomFiles({
-    platform: browserThread,
+    platform: browserThreadPlatform,
     self: ben,
     code: 'K7PQ2X',
     seat: {
@@ -40,7 +40,7 @@ async function loaded(): Promise<RoomFiles> {
     draft: () => draft,
     run: () => run,
     facilitators: () => facilitators,
-    broadcast: (message) => said.push(message),
+    broadcast: (message) => sent.push(message),
     changed: () => undefined,
   });
   await made.load();
@@ -50,7 +50,7 @@ async function loaded(): Promise<RoomFiles> {
 beforeEach(async () => {
   stored = new Map();
   draft = { source: 'mine', passed: [1, 2], isForeign: false };
-  said = [];
+  sent = [];
   done = [];
   facilitators = [ana];
   files = await loaded();
@@ -63,7 +63,7 @@ test('only rooms know the protocol of files', () => {
 
 test('a seat runs its draft, and reports its stages but not its text', async () => {
   expect(await files.sourceIn('first')).toBe('mine');
-  expect(said).toEqual([{ type: 'fileClaim', runs: 'draft', passed: [1, 2] }]);
+  expect(sent).toEqual([{ type: 'fileClaim', runs: 'draft', passed: [1, 2] }]);
 });
 
 test.each([
@@ -108,6 +108,6 @@ test('an offer runs nothing, and ends with its sender’s word or rights', async
 
 test('[T3] only facilitators offer, and the longest file fits the row', () => {
   const offer = { type: 'fileOffer', source: '\u0001'.repeat(sourceCharactersMax) };
-  expect(roomRows.fileOffer.from).toEqual(['facilitator']);
-  expect(JSON.stringify(offer).length).toBeLessThan(roomRows.fileOffer.kB * 1_000);
+  expect(roomMessageRules.fileOffer.from).toEqual(['facilitator']);
+  expect(JSON.stringify(offer).length).toBeLessThan(roomMessageRules.fileOffer.kB * 1_000);
 });

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { ownInRoom, type Breach } from '#protocols/own/room-outline.ts';
 import type { SeatView } from '#ui/cluster/model/seat.ts';
 import { wallWarning } from '#ui/cluster/protocols/own/wall.ts';
-import { member } from '../guard/desk.ts';
+import { numberedMemberId } from '../guard/guard-fixture.ts';
 
 const twoVotes: Breach = { rule: 'two votes', term: 3, index: 0, candidates: [0, 2] };
 const leads = { role: 'leader' };
@@ -13,7 +13,7 @@ const leads = { role: 'leader' };
 const seatsWith = (summaries: readonly object[], fork: SeatView['fork'] = null): SeatView[] =>
   ['Ana', 'Ben', 'Cleo'].map((name, i) => {
     const summary = { role: 'follower', term: 3, ...summaries[i] };
-    return { id: member(i), name, condition: 'running', summary, fork } as SeatView;
+    return { id: numberedMemberId(i), name, condition: 'running', summary, fork } as SeatView;
   });
 
 test('it is silent while one seat leads and nobody reports anything', () => {
@@ -28,8 +28,8 @@ test('it names the replica that voted twice, and both leaders', () => {
 
 test('[T4] a false claim to lead, or a false digest, blames nobody', () => {
   const sides = [
-    { digest: 'aa', seats: [member(0), member(1)] },
-    { digest: 'bb', seats: [member(2)] },
+    { digest: 'aa', seats: [numberedMemberId(0), numberedMemberId(1)] },
+    { digest: 'bb', seats: [numberedMemberId(2)] },
   ];
   const forked = seatsWith([], { of: 'command', index: 4, sides });
   for (const seats of [seatsWith([leads, {}, leads]), forked]) {
@@ -40,7 +40,7 @@ test('[T4] a false claim to lead, or a false digest, blames nobody', () => {
 test('[T4] a report can name no culprit and carry no text, and cannot hide another report', () => {
   const { detail = v.never() } = ownInRoom;
   expect(v.is(detail, twoVotes)).toBe(true);
-  expect(v.is(detail, { ...twoVotes, replica: member(1) })).toBe(false);
+  expect(v.is(detail, { ...twoVotes, replica: numberedMemberId(1) })).toBe(false);
   expect(v.is(detail, { ...twoVotes, rule: 'Ben cheats' })).toBe(false);
   const invented = { detail: { ...twoVotes, candidates: [0, 99] } };
   expect(wallWarning(seatsWith([invented, { detail: twoVotes }]))).toBe(

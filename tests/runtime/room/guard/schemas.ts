@@ -1,12 +1,16 @@
 import type * as v from 'valibot';
-import { schemasOf, type MessageTable, type MessageType } from '#runtime/room/guard/table.ts';
+import {
+  epochMessageSchemasOf,
+  type MessageTable,
+  type MessageType,
+} from '#runtime/room/guard/message-table.ts';
 
 /** By type: the schema of every row that has one, in an epoch of `protocol`. */
-export const allSchemasOf = (
+export const allMessageSchemasOf = (
   table: MessageTable,
-  protocol: Parameters<typeof schemasOf>[0],
+  protocol: Parameters<typeof epochMessageSchemasOf>[0],
 ): ReadonlyMap<MessageType, v.GenericSchema> =>
   new Map<MessageType, v.GenericSchema>([
     ...table.roomSchemas,
-    ...Object.entries(schemasOf(protocol)),
+    ...Object.entries(epochMessageSchemasOf(protocol)),
   ]);

@@ -1,11 +1,15 @@
 import { expect, test } from 'vitest';
-import { printerDictionary, printerWords } from '#features/printer/ui/glossary.ts';
+import { printerDictionary, printerGlossary } from '#features/printer/ui/glossary.ts';
 import { lessonNamed } from '#features/workshop/lessons/content/index.ts';
-import { glossary, piecesOf, type GlossarySubject } from '#ui/base/kit/glossary/glossary.ts';
+import {
+  glossary,
+  splitAtGlossaryWords,
+  type GlossarySubject,
+} from '#ui/base/kit/glossary/glossary.ts';
 import { nonEmpty } from '../../../setup/present.ts';
 
 const marked = (text: string): string =>
-  piecesOf(text)
+  splitAtGlossaryWords(text)
     .map(({ text, word }) => (word ? `<${text}:${word.name}>` : text))
     .join('');
 
@@ -22,21 +26,23 @@ test('parts of other words and quotations are left alone', () => {
 
 test.each([
   ['protocols', 'protocols', glossary],
-  ['the printer', printerDictionary, printerWords],
+  ['the printer', printerDictionary, printerGlossary],
 ] as const)(
   'each word about %s has one sentence, which uses it, and a lesson',
   (_name, subject, words) => {
     for (const word of nonEmpty(words)) {
       expect(lessonNamed(word.lesson ?? ''), word.name).toBeDefined();
       expect(word.text).toMatch(/^[A-Z][^.]+\.$/);
-      expect(piecesOf(word.text, subject).map((piece) => piece.word)).toContain(word);
+      expect(splitAtGlossaryWords(word.text, subject).map((piece) => piece.word)).toContain(word);
     }
   },
 );
 
 test('a lock and a lease mean something else where the printer is the subject', () => {
   const lessonsOf = (subject: GlossarySubject) =>
-    piecesOf('a lock, a lease, a session', subject).flatMap(({ word }) => word?.lesson ?? []);
+    splitAtGlossaryWords('a lock, a lease, a session', subject).flatMap(
+      ({ word }) => word?.lesson ?? [],
+    );
   expect(lessonsOf('protocols')).toEqual(['is-it-final', 'the-slow-clock']);
   expect(lessonsOf(printerDictionary)).toEqual([
     'who-has-the-printer',

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { nonEmpty } from '../../../setup/present.ts';
 import { readSources } from '../../../setup/sources.ts';
-import { remedies, translationViolations } from '../../../setup/translation-rules.ts';
+import { translationRemedies, translationViolations } from '../../../setup/translation-rules.ts';
 
 /** It writes its children itself. */
 const textComponent = 'src/lib/ui/base/translation/Text.svelte';
 /** sentences.browser.test.ts shows with it that the rules are enough. */
-const sample = 'tests/ui/base/translation/Sample.svelte';
+const sample = 'tests/ui/base/translation/AllowedMarkup.svelte';
 
 test('every component keeps the rules of src/lib/ui/base/translation/README.md', () => {
   const components = readSources().filter(
@@ -14,7 +14,8 @@ test('every component keeps the rules of src/lib/ui/base/translation/README.md',
   );
   const found = nonEmpty(components).flatMap(({ path, text }) =>
     translationViolations(text).map(
-      ({ rule, start }) => `${path}:${text.slice(0, start).split('\n').length} ${remedies[rule]}`,
+      ({ rule, start }) =>
+        `${path}:${text.slice(0, start).split('\n').length} ${translationRemedies[rule]}`,
     ),
   );
   expect(found).toEqual([]);

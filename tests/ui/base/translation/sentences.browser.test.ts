@@ -4,14 +4,25 @@ import { flushSync, mount, unmount } from 'svelte';
 import { fromStore, writable } from 'svelte/store';
 import { describe, expect, test } from 'vitest';
 import { addVerbatimName } from '#ui/base/translation/verbatim.ts';
-import { engines, readBack, startTranslator, type Engine } from '../../../setup/translator.ts';
-import Sample from './Sample.svelte';
-import type { SampleState } from './sample.ts';
+import {
+  translatorEngines,
+  readBack,
+  startTranslator,
+  type TranslatorEngine,
+} from '../../../setup/translator.ts';
+import AllowedMarkup from './AllowedMarkup.svelte';
+import type { AllowedMarkupState } from './allowed-markup-state.ts';
 
 const names = ['Rose', 'Good Will'];
 for (const name of names) addVerbatimName(name);
 
-const first: SampleState = { name: 'Rose', seconds: 30, words: ['one'], isOn: true, kind: 'fast' };
+const first: AllowedMarkupState = {
+  name: 'Rose',
+  seconds: 30,
+  words: ['one'],
+  isOn: true,
+  kind: 'fast',
+};
 const changes = fc.record(
   {
     name: fc.constantFrom(...names),
@@ -23,16 +34,18 @@ const changes = fc.record(
   { requiredKeys: [] },
 );
 
-function drawTwice(engine: Engine) {
+function drawTwice(engine: TranslatorEngine) {
   const shown = fromStore(writable(first));
   const foreign = document.createElement('div');
   const plain = document.createElement('div');
   plain.translate = false;
   document.body.append(foreign, plain);
-  const samples = [foreign, plain].map((target) => mount(Sample, { target, props: { shown } }));
+  const samples = [foreign, plain].map((target) =>
+    mount(AllowedMarkup, { target, props: { shown } }),
+  );
   flushSync();
   const translator = startTranslator(engine, foreign);
-  function change(news: Partial<SampleState>): void {
+  function change(news: Partial<AllowedMarkupState>): void {
     shown.current = { ...shown.current, ...news };
     flushSync();
   }
@@ -45,7 +58,7 @@ function drawTwice(engine: Engine) {
   return { foreign, plain, translator, change, close };
 }
 
-describe.each(engines)('under the translator of %s', (engine) => {
+describe.each(translatorEngines)('under the translator of %s', (engine) => {
   test('no text is stale, lost or doubled, and only names stay English', async () => {
     const steps = fc.array(fc.tuple(changes, fc.boolean()), {
       minLength: 1,

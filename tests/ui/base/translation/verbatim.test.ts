@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { describeCommand, shortCommand } from '#protocols/shared/contract/command-text.ts';
 import { fieldsOf, storeOps, type Command } from '#protocols/shared/contract/commands.ts';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
-import { aloneNames } from '#ui/screens/alone/scenarios.ts';
-import { piecesOf } from '#ui/base/kit/glossary/glossary.ts';
-import { keepTextsOf } from '#ui/cluster/model/foreign/kept.ts';
+import { simulatedNames } from '#ui/screens/alone/scenarios.ts';
+import { splitAtGlossaryWords } from '#ui/base/kit/glossary/glossary.ts';
+import { markCommandVerbatim } from '#ui/cluster/model/foreign/mark-verbatim.ts';
 import {
   addVerbatimName,
   addVerbatimValue,
@@ -37,7 +37,7 @@ test('a value that is also a word of ours stays only where it is quoted', () => 
 test.each(storeOps)('the command %s stays as a whole', (op) => {
   const fields = fieldsOf(op).map(({ name }) => [name, `my ${name}`]);
   const command = { op, ...Object.fromEntries(fields) } as Command;
-  keepTextsOf(command);
+  markCommandVerbatim(command);
   for (const text of [describeCommand(command), shortCommand(command)])
     expect(marked(`It sends ${text} again`)).toBe(`It sends [${text}] again`);
 });
@@ -46,9 +46,11 @@ test('the names and values of our own texts stay', () => {
   const values = protocolNames.flatMap((name) => protocolNamed(name).instances?.values ?? []);
   const foods = readSources()
     .filter(({ path }) => path.startsWith('src/lib/features/workshop/lessons/content/'))
-    .flatMap(({ text }) => [...text.matchAll(/(?:order\('\w+'|put\('lunch'), '(\w+)'/g)])
+    .flatMap(({ text }) => [
+      ...text.matchAll(/(?:writeLunchAct\('\w+'|putAction\('lunch'), '(\w+)'/g),
+    ])
     .map(([, food = '']) => food);
-  const words = [...aloneNames, ...nonEmpty(values), ...nonEmpty(foods), 'Raft', 'PRE-PREPARE'];
+  const words = [...simulatedNames, ...nonEmpty(values), ...nonEmpty(foods), 'Raft', 'PRE-PREPARE'];
   expect(words.filter((word) => marked(`so ${word} wins`) !== `so [${word}] wins`)).toEqual([]);
 });
 
@@ -60,7 +62,7 @@ test('a number takes its unit along', () => {
 
 test('a word of the glossary inside a command is not explained', () => {
   addVerbatimValue('our new leader');
-  expect(piecesOf('put k = our new leader')).toEqual([
+  expect(splitAtGlossaryWords('put k = our new leader')).toEqual([
     { text: 'put k = our new leader', isVerbatim: true, word: null },
   ]);
 });

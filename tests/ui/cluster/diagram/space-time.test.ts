@@ -1,34 +1,42 @@
 /** The space–time diagram of simulated replicas, from the traces that a screen receives. */
 import { describe, expect, test } from 'vitest';
 import { raft } from '#protocols/raft/protocol.ts';
-import { CausalOrder } from '#ui/cluster/model/story/causal-order.ts';
-import { Chart, couldCause, type ChartPoint } from '#ui/cluster/model/story/chart.ts';
-import { rowsBetween, columnsOf, placeOf } from '#ui/cluster/diagram/layout.ts';
-import { HeardRoom, replicas, type Links } from '../model/heard-room.ts';
-import { size } from '../../../setup/size.ts';
+import { CausalOrderBuffer } from '#ui/cluster/model/events/causal-order.ts';
+import {
+  SpaceTimeChart,
+  couldCause,
+  type ChartPoint,
+} from '#ui/cluster/model/events/space-time-chart.ts';
+import { rowsBetween, layoutDiagramColumns, firstIndexAtRow } from '#ui/cluster/diagram/layout.ts';
+import {
+  TracedRaftCluster,
+  tracedReplicaIds,
+  type TraceLinkFaults,
+} from '../model/traced-cluster.ts';
+import { bySuiteSize } from '../../../setup/size.ts';
 import { nonEmpty } from '../../../setup/present.ts';
 
-const good: Links = { lost: 0, late: 0 };
-const lookMs = 100;
+const good: TraceLinkFaults = { lost: 0, late: 0 };
+const pollMs = 100;
 
 /** A screen that draws the diagram of a simulated room with `writes` a second. */
-class Drawn {
-  readonly chart: Chart;
-  readonly room: HeardRoom;
-  readonly #order = new CausalOrder(replicas[0] as never, 1_000);
+class DiagramScreen {
+  readonly chart: SpaceTimeChart;
+  readonly room: TracedRaftCluster;
+  readonly #order = new CausalOrderBuffer(tracedReplicaIds[0] as never, 1_000);
   #now = 0;
 
   constructor(seed: number, { writes = 3, links = good, pointsMax = 100_000 } = {}) {
-    const isTold: ConstructorParameters<typeof Chart>[1] = ({ effects }) =>
+    const isTold: ConstructorParameters<typeof SpaceTimeChart>[1] = ({ effects }) =>
       effects.some((one) => one.type === 'note' && !raft.events.isRoutine(one.note as never));
-    this.chart = new Chart(replicas, isTold, pointsMax);
-    this.room = new HeardRoom(seed, writes, links, (from, batch, now) =>
-      this.#order.hear({ type: 'steps', from, batch }, now),
+    this.chart = new SpaceTimeChart(tracedReplicaIds, isTold, pointsMax);
+    this.room = new TracedRaftCluster(seed, writes, links, (from, batch, now) =>
+      this.#order.receive({ type: 'steps', from, batch }, now),
     );
   }
 
   runUntil(end: number): void {
-    for (; this.#now < end; this.#now += lookMs) {
+    for (; this.#now < end; this.#now += pollMs) {
       this.room.runUntil(this.#now);
       this.chart.addCut(this.#order.next(this.#now));
     }
@@ -49,16 +57,16 @@ class Drawn {
 
 describe('the arrows', () => {
   test('do not begin at a lost message when the traces leave out the true sending step', () => {
-    const drawn = new Drawn(7);
+    const drawn = new DiagramScreen(7);
     drawn.runUntil(8_000);
     const flights = drawn.arrows.map(([from, to]) => drawn.timeOf(to) - drawn.timeOf(from));
     expect(Math.max(...nonEmpty(flights))).toBeLessThan(30);
   });
 
-  test.each(size({ quick: [1], full: [1, 2, 3] }))(
+  test.each(bySuiteSize({ quick: [1], full: [1, 2, 3] }))(
     'join each message with its sending [seed %i]',
     (seed) => {
-      const drawn = new Drawn(seed);
+      const drawn = new DiagramScreen(seed);
       drawn.runUntil(8_000);
       expect(drawn.arrows.length).toBeGreaterThan(100);
       // A disk takes 4 ms here and a link 6.
@@ -74,7 +82,7 @@ describe('the arrows', () => {
   );
 
   test('are right after a restart, when a replica counts its steps from the beginning again', () => {
-    const drawn = new Drawn(4);
+    const drawn = new DiagramScreen(4);
     drawn.runUntil(4_000);
     const { leader } = drawn.room;
     drawn.room.crash(leader);
@@ -91,17 +99,17 @@ describe('the arrows', () => {
 });
 
 test('a cause is always above its effect, and no replica has two steps in one row', () => {
-  const drawn = new Drawn(5, { writes: size({ quick: 50, full: 200 }) });
+  const drawn = new DiagramScreen(5, { writes: bySuiteSize({ quick: 50, full: 200 }) });
   drawn.runUntil(4_000);
   for (const [cause, point] of nonEmpty(drawn.arrows)) expect(cause.row).toBeLessThan(point.row);
-  for (const seat of nonEmpty(replicas)) {
+  for (const seat of nonEmpty(tracedReplicaIds)) {
     const rows = drawn.chart.of(seat).map(({ row }) => row);
     expect(rows).toEqual([...new Set(rows)].sort((a, b) => a - b));
   }
 });
 
 test('a step could only have caused later ones, and everything that those caused', () => {
-  const drawn = new Drawn(6);
+  const drawn = new DiagramScreen(6);
   drawn.runUntil(5_000);
   const points = drawn.chart.points.slice(0, 120);
   const effectsOf = (cause: (typeof points)[number]) =>
@@ -116,7 +124,7 @@ test('a step could only have caused later ones, and everything that those caused
 });
 
 test('heartbeats are counted in one row', () => {
-  const drawn = new Drawn(7, { writes: 0.5 });
+  const drawn = new DiagramScreen(7, { writes: 0.5 });
   drawn.runUntil(9_000);
   const quiet = drawn.chart.folds.filter(({ from, to }) => to - from > 1_000);
   expect(quiet.length).toBeGreaterThan(1);
@@ -124,22 +132,22 @@ test('heartbeats are counted in one row', () => {
 });
 
 test('the oldest steps are dropped, and the rest stays where it was', () => {
-  const pointsMax = size({ quick: 200, full: 1_000 });
-  const drawn = new Drawn(8, { writes: size({ quick: 20, full: 100 }), pointsMax });
+  const pointsMax = bySuiteSize({ quick: 200, full: 1_000 });
+  const drawn = new DiagramScreen(8, { writes: bySuiteSize({ quick: 20, full: 100 }), pointsMax });
   drawn.runUntil(4_000);
   const before = drawn.chart.points.at(-1);
   drawn.runUntil(7_000);
   expect(drawn.chart.points.length).toBeLessThanOrEqual(pointsMax);
   expect(drawn.chart.points[0]?.row).toBeGreaterThan(before?.row ?? Infinity);
   const [first] = drawn.chart.points;
-  for (const seat of nonEmpty(replicas)) {
+  for (const seat of nonEmpty(tracedReplicaIds)) {
     expect(drawn.chart.of(seat)[0]?.row).toBeGreaterThanOrEqual(first?.row ?? Infinity);
   }
 });
 
 test('no step keeps a dropped cause in memory, which would keep all steps before it', () => {
-  const drawn = new Drawn(9, { writes: 100, pointsMax: 200 });
-  for (let end = 500; end <= size({ quick: 3_000, full: 6_000 }); end += 100) {
+  const drawn = new DiagramScreen(9, { writes: 100, pointsMax: 200 });
+  for (let end = 500; end <= bySuiteSize({ quick: 3_000, full: 6_000 }); end += 100) {
     drawn.runUntil(end);
     for (const [cause] of nonEmpty(drawn.arrows))
       expect(drawn.chart.points.includes(cause)).toBe(true);
@@ -148,12 +156,14 @@ test('no step keeps a dropped cause in memory, which would keep all steps before
 
 test('rows in sight are found by halving', () => {
   const rows = [0, 0, 1, 3, 3, 3, 8].map((row) => ({ row }));
-  expect([-1, 0, 1, 2, 3, 8, 9].map((row) => placeOf(rows, row))).toEqual([0, 0, 2, 3, 3, 6, 7]);
+  expect([-1, 0, 1, 2, 3, 8, 9].map((row) => firstIndexAtRow(rows, row))).toEqual([
+    0, 0, 2, 3, 3, 6, 7,
+  ]);
   expect(rowsBetween(rows, 1, 3)).toHaveLength(4);
 });
 
 test('with many replicas the columns are wider than the page', () => {
   const many = Array.from({ length: 31 }, (_, i) => `${i}` as never);
-  expect(columnsOf(many, 390).width).toBeGreaterThan(1_000);
-  expect(columnsOf(many.slice(0, 3), 390).width).toBeLessThanOrEqual(390);
+  expect(layoutDiagramColumns(many, 390).width).toBeGreaterThan(1_000);
+  expect(layoutDiagramColumns(many.slice(0, 3), 390).width).toBeLessThanOrEqual(390);
 });

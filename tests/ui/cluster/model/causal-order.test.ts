@@ -3,35 +3,39 @@ import { describe, expect, test } from 'vitest';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
-import { noSettings } from '#runtime/controls/actions.ts';
+import { noReplicaSettings } from '#runtime/controls/actions.ts';
 import type { MachineReport } from '#runtime/room/messages.ts';
-import { CausalOrder, type Cut, type TracedStep } from '#ui/cluster/model/story/causal-order.ts';
-import { HeardRoom, replicas, type Links } from './heard-room.ts';
-import { size } from '../../../setup/size.ts';
+import {
+  CausalOrderBuffer,
+  type ConsistentCut,
+  type TracedStep,
+} from '#ui/cluster/model/events/causal-order.ts';
+import { TracedRaftCluster, tracedReplicaIds, type TraceLinkFaults } from './traced-cluster.ts';
+import { bySuiteSize } from '../../../setup/size.ts';
 
 const patienceMs = 1_000;
-const quorum = majority(replicas.length);
-const [ana, ben] = replicas as [ReplicaId, ReplicaId];
-const good: Links = { lost: 0, late: 0 };
-const bad: Links = { lost: 20, late: 100 };
-const manyWrites = size({ quick: 50, full: 200 });
+const quorum = majority(tracedReplicaIds.length);
+const [ana, ben] = tracedReplicaIds as [ReplicaId, ReplicaId];
+const good: TraceLinkFaults = { lost: 0, late: 0 };
+const bad: TraceLinkFaults = { lost: 20, late: 100 };
+const manyWrites = bySuiteSize({ quick: 50, full: 200 });
 
 /** A screen that draws everything ready, after each message and ten times a second. */
 class Screen {
-  readonly room: HeardRoom;
+  readonly room: TracedRaftCluster;
   steps: TracedStep[] = [];
   /** How long each batch waited, in ms. */
   waits: number[] = [];
   /** Impossible pictures. */
   readonly wrong: string[] = [];
-  readonly #order = new CausalOrder(replicas[2] as ReplicaId, patienceMs);
+  readonly #order = new CausalOrderBuffer(tracedReplicaIds[2] as ReplicaId, patienceMs);
   readonly #shown = new Map<ReplicaId, ReplicaSummary>();
   #down: ReplicaId | null = null;
   #now = 0;
 
-  constructor(seed: number, writes: number, links: Links) {
-    this.room = new HeardRoom(seed, writes, links, (from, batch, now) => {
-      this.#order.hear({ type: 'steps', from, batch }, now);
+  constructor(seed: number, writes: number, links: TraceLinkFaults) {
+    this.room = new TracedRaftCluster(seed, writes, links, (from, batch, now) => {
+      this.#order.receive({ type: 'steps', from, batch }, now);
       this.#draw(this.#order.next(now), now);
     });
   }
@@ -40,9 +44,9 @@ class Screen {
   crash(from: ReplicaId): void {
     this.room.crash(from);
     this.#down = from;
-    const about = { type: 'machine', cluster: '', incarnation: 1, pace: null } as const;
-    const report: MachineReport = { ...about, condition: 'crashed', ...noSettings };
-    this.#order.hear({ type: 'machine', from, report }, this.#now);
+    const about = { type: 'machine', cluster: '', incarnation: 1, lag: null } as const;
+    const report: MachineReport = { ...about, condition: 'crashed', ...noReplicaSettings };
+    this.#order.receive({ type: 'machine', from, report }, this.#now);
   }
 
   runUntil(end: number): void {
@@ -52,17 +56,17 @@ class Screen {
     }
   }
 
-  #draw({ heard, steps }: Cut, now: number): void {
+  #draw({ updates, steps }: ConsistentCut, now: number): void {
     this.steps.push(...steps);
-    for (const { news, heardAt } of heard) {
-      if (news.type === 'steps') this.#shown.set(news.from, news.batch.summary);
+    for (const { update, heardAt } of updates) {
+      if (update.type === 'steps') this.#shown.set(update.from, update.batch.summary);
       this.waits.push(now - heardAt);
     }
-    if (heard.length > 0) this.#look(now);
+    if (updates.length > 0) this.#check(now);
   }
 
   /** Raft §5.3: committed entries are in the logs of a majority, and the leader knew of the commit first. */
-  #look(now: number): void {
+  #check(now: number): void {
     const all = [...this.#shown.values()];
     const committed = Math.max(...all.map(({ commitIndex }) => commitIndex));
     const copies = all.filter(({ lastIndex }) => lastIndex >= committed).length;
@@ -82,9 +86,9 @@ class Screen {
 
 /** Steps that are shown after one of their effects, by the replicas' own vector clocks. */
 function inversions(steps: readonly TracedStep[]): TracedStep[] {
-  const known = replicas.map(() => 0);
+  const known = tracedReplicaIds.map(() => 0);
   return steps.filter(({ from, event, isLate }) => {
-    const place = replicas.indexOf(from);
+    const place = tracedReplicaIds.indexOf(from);
     const isBehind = !isLate && event.number <= (known[place] ?? 0);
     event.clock.forEach((count, seat) => {
       if (seat !== place) known[seat] = Math.max(known[seat] ?? 0, count);
@@ -105,7 +109,7 @@ describe.each([
   { writes: 3, links: bad, wait: patienceMs },
   { writes: manyWrites, links: bad, wait: patienceMs },
 ])('a room with $writes writes a second over links with $links', ({ writes, links, wait }) => {
-  test.each(size({ quick: [1], full: [1, 2, 3, 4] }))(
+  test.each(bySuiteSize({ quick: [1], full: [1, 2, 3, 4] }))(
     'is drawn with causes before effects [seed %i]',
     (seed) => {
       const screen = new Screen(seed, writes, links);
@@ -149,7 +153,7 @@ describe('a replica', () => {
     expect(screen.steps.some(({ isLate }) => isLate)).toBe(false);
   });
 
-  test.each(size({ quick: [8], full: [8, 9, 10] }))(
+  test.each(bySuiteSize({ quick: [8], full: [8, 9, 10] }))(
     'that crashed holds up nobody [seed %i]',
     (seed) => {
       const screen = new Screen(seed, manyWrites, good);
@@ -164,7 +168,7 @@ describe('a replica', () => {
     },
   );
 
-  test.each(size({ quick: [8], full: [8, 9] }))(
+  test.each(bySuiteSize({ quick: [8], full: [8, 9] }))(
     'that comes back from its disk goes on where it ended [seed %i]',
     (seed) => {
       const screen = new Screen(seed, 20, bad);

@@ -1,13 +1,13 @@
 /** Sample seats, summaries and faults for tests. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { EntrySummary, ReplicaSummary } from '#protocols/shared/contract/summary.ts';
-import { noSettings } from '#runtime/controls/actions.ts';
-import { type LinkFault, noFault } from '#runtime/controls/link-fault.ts';
+import { noReplicaSettings } from '#runtime/controls/actions.ts';
+import { type LinkFault, noLinkFault } from '#runtime/controls/link-fault.ts';
 import type { SeatView } from '#ui/cluster/model/seat.ts';
 
-export const idOf = (n: number) => n.toString(16).padStart(32, '0') as MemberId;
+export const testMemberId = (n: number) => n.toString(16).padStart(32, '0') as MemberId;
 
-export function summaryOf(over: Partial<ReplicaSummary> = {}): ReplicaSummary {
+export function summaryFixture(over: Partial<ReplicaSummary> = {}): ReplicaSummary {
   return {
     role: 'follower',
     term: 1,
@@ -25,14 +25,14 @@ export function summaryOf(over: Partial<ReplicaSummary> = {}): ReplicaSummary {
   };
 }
 
-export function seatOf(n: number, over: Partial<SeatView> = {}): SeatView {
+export function seatFixture(n: number, over: Partial<SeatView> = {}): SeatView {
   return {
-    id: idOf(n),
+    id: testMemberId(n),
     name: ['Ana', 'Ben', 'Cleo', 'Dan'][n] ?? `Seat ${n}`,
     index: n,
     membership: 'voter',
     mine: false,
-    witnessesNeeded: 1,
+    confirmationsNeeded: 1,
     bot: '',
     condition: 'running',
     stale: false,
@@ -41,11 +41,11 @@ export function seatOf(n: number, over: Partial<SeatView> = {}): SeatView {
     heardLaterMs: 0,
     liar: null,
     slow: null,
-    pace: null,
-    summary: summaryOf(),
+    lag: null,
+    summary: summaryFixture(),
     timer: null,
     link: null,
-    ...noSettings,
+    ...noReplicaSettings,
     unstored: null,
     hasLostWrites: false,
     fork: null,
@@ -53,11 +53,11 @@ export function seatOf(n: number, over: Partial<SeatView> = {}): SeatView {
   };
 }
 
-export function faultOf(peer: number, over: Partial<LinkFault> = {}): LinkFault {
-  return { ...noFault(idOf(peer)), ...over };
+export function linkFaultFixture(peer: number, over: Partial<LinkFault> = {}): LinkFault {
+  return { ...noLinkFault(testMemberId(peer)), ...over };
 }
 
-export const entryOf = (index: number, term: number): EntrySummary => ({
+export const logEntryFixture = (index: number, term: number): EntrySummary => ({
   index,
   term,
   kind: 'command',

@@ -1,15 +1,15 @@
 /** What screens say about a protocol without a log. */
 import { expect, test } from 'vitest';
 import { botsOnlySentence, eraOf } from '#ui/cluster/model/instances.ts';
-import { seatOf, summaryOf } from './fixtures.ts';
+import { seatFixture, summaryFixture } from './fixtures.ts';
 
 test('a screen says where to give an input only if no person can give one', () => {
   const values = ['tea', 'soup'] as const;
-  const bot = seatOf(0, { bot: 'a bot in your tab' });
-  expect(botsOnlySentence([bot, seatOf(1)], { values, inputs: 'first' })).toContain(
+  const bot = seatFixture(0, { bot: 'a bot in your tab' });
+  expect(botsOnlySentence([bot, seatFixture(1)], { values, inputs: 'first' })).toContain(
     'screen of Ana',
   );
-  expect(botsOnlySentence([bot, seatOf(1)], { values, inputs: 'all' })).toBe('');
+  expect(botsOnlySentence([bot, seatFixture(1)], { values, inputs: 'all' })).toBe('');
   expect(botsOnlySentence([bot], { values, inputs: 'all' })).toContain('screen of Ana');
 });
 
@@ -25,7 +25,7 @@ test('between two instances, a replica shows the phase in which it decided', () 
     waitsFor: [],
   };
   const past = [{ instance: 1, input: 0, decision: 1, phase: 3 }] as const;
-  expect(eraOf(summaryOf({ term: 0, instances: { past, open } }))).toBe(3);
-  expect(eraOf(summaryOf({ term: 1, instances: { past, open } }))).toBe(1);
-  expect(eraOf(summaryOf({ term: 0 }))).toBe(0);
+  expect(eraOf(summaryFixture({ term: 0, instances: { past, open } }))).toBe(3);
+  expect(eraOf(summaryFixture({ term: 1, instances: { past, open } }))).toBe(1);
+  expect(eraOf(summaryFixture({ term: 0 }))).toBe(0);
 });

@@ -1,10 +1,10 @@
 /** When a seat is called slow instead of dead, and when nothing is claimed. */
 import { describe, expect, test } from 'vitest';
 import type { LinkStatus } from '#runtime/mesh/transport.ts';
-import type { TabPace } from '#runtime/room/messages.ts';
-import { lateMsMin, paceNews, slownessOf } from '#ui/cluster/model/slowness.ts';
+import type { TabLagReport } from '#runtime/room/messages.ts';
+import { slowTabLagMsMin, describeLagChange, slownessOf } from '#ui/cluster/model/slowness.ts';
 
-const onTime: TabPace = {
+const onTime: TabLagReport = {
   lagMs: 4,
   pageLagMs: 6,
   presence: 'visible',
@@ -12,7 +12,7 @@ const onTime: TabPace = {
   sleptMs: 0,
 };
 const link = (deviceAnswers: boolean) => ({ deviceAnswers }) as LinkStatus;
-const heard = { pace: onTime, stale: false, heardAgoMs: 300, link: link(false) };
+const heard = { lag: onTime, stale: false, heardAgoMs: 300, link: link(false) };
 
 describe('a seat', () => {
   test('that is connected and on time is not slow', () => {
@@ -20,12 +20,12 @@ describe('a seat', () => {
   });
 
   test('that reports late messages is slow', () => {
-    const pace = { ...onTime, lagMs: lateMsMin };
-    expect(slownessOf({ ...heard, pace })).toEqual({ why: 'late', ms: lateMsMin });
+    const lag = { ...onTime, lagMs: slowTabLagMsMin };
+    expect(slownessOf({ ...heard, lag })).toEqual({ why: 'late', ms: slowTabLagMsMin });
   });
 
   test('is not slow if only its page is: its replica runs in a worker', () => {
-    expect(slownessOf({ ...heard, pace: { ...onTime, pageLagMs: 60_000 } })).toBeNull();
+    expect(slownessOf({ ...heard, lag: { ...onTime, pageLagMs: 60_000 } })).toBeNull();
   });
 
   test('that is silent is slow only if its device answers', () => {
@@ -36,14 +36,14 @@ describe('a seat', () => {
   });
 
   test('that is silent is not called late because of an old report', () => {
-    const pace = { ...onTime, lagMs: 5_000 };
-    expect(slownessOf({ ...heard, pace, stale: true, heardAgoMs: 9_000 })).toBeNull();
+    const lag = { ...onTime, lagMs: 5_000 };
+    expect(slownessOf({ ...heard, lag, stale: true, heardAgoMs: 9_000 })).toBeNull();
   });
 
   test('is asleep if its browser announced that, silent or not', () => {
-    const pace = { ...onTime, presence: 'frozen' } as const;
-    expect(slownessOf({ ...heard, pace })).toEqual({ why: 'asleep', ms: 300 });
-    expect(slownessOf({ ...heard, pace, stale: true, heardAgoMs: 40_000 })).toEqual({
+    const lag = { ...onTime, presence: 'frozen' } as const;
+    expect(slownessOf({ ...heard, lag })).toEqual({ why: 'asleep', ms: 300 });
+    expect(slownessOf({ ...heard, lag, stale: true, heardAgoMs: 40_000 })).toEqual({
       why: 'asleep',
       ms: 40_000,
     });
@@ -51,30 +51,31 @@ describe('a seat', () => {
 });
 
 describe('the event list', () => {
-  const news = (before: TabPace | null, after: TabPace | null) => paceNews('Ben', before, after);
+  const lineFor = (before: TabLagReport | null, after: TabLagReport | null) =>
+    describeLagChange('Ben', before, after);
 
   test('logs once how long a tab was stopped', () => {
     const slept = { ...onTime, sleeps: 1, sleptMs: 8_260 };
-    expect(news(onTime, slept)).toBe(
+    expect(lineFor(onTime, slept)).toBe(
       "Ben's tab stopped for 8.3 s and is back: it was slow, not dead",
     );
-    expect(news(slept, slept)).toBeNull();
+    expect(lineFor(slept, slept)).toBeNull();
   });
 
   test('does not log earlier sleeps, nor a reload', () => {
     const slept = { ...onTime, sleeps: 2, sleptMs: 8_260 };
-    expect(news(null, slept)).toBeNull();
-    expect(news(slept, onTime)).toBeNull();
+    expect(lineFor(null, slept)).toBeNull();
+    expect(lineFor(slept, onTime)).toBeNull();
   });
 
   test('logs that a browser puts a tab to sleep', () => {
-    expect(news(onTime, { ...onTime, presence: 'frozen' })).toContain('slow, not dead');
+    expect(lineFor(onTime, { ...onTime, presence: 'frozen' })).toContain('slow, not dead');
   });
 
   test('logs a lag when it begins, but not of a hidden page', () => {
     const late = { ...onTime, lagMs: 1_240 };
-    expect(news(onTime, late)).toBe("Ben's tab is slow: messages reach it 1.2 s late");
-    expect(news(late, { ...late, lagMs: 1_900 })).toBeNull();
-    expect(news(onTime, { ...onTime, presence: 'hidden', pageLagMs: 1_000 })).toBeNull();
+    expect(lineFor(onTime, late)).toBe("Ben's tab is slow: messages reach it 1.2 s late");
+    expect(lineFor(late, { ...late, lagMs: 1_900 })).toBeNull();
+    expect(lineFor(onTime, { ...onTime, presence: 'hidden', pageLagMs: 1_000 })).toBeNull();
   });
 });

@@ -2,20 +2,20 @@
 import { expect, test } from 'vitest';
 import { attack, falseShare, partTicks } from '#protocols/commoncoin/testing/schedules.ts';
 import type { Script } from '#protocols/shared/checking/schedule.ts';
-import { envelopeSentence, roundsOf } from '#ui/cluster/protocols/commoncoin/rounds.ts';
-import { played } from '../../screens/alone/played.ts';
+import { describeCoin, coinRoundsOf } from '#ui/cluster/protocols/commoncoin/rounds.ts';
+import { playTimeline } from '../../screens/alone/timeline-helpers.ts';
 
 async function shown(script: Script, parts: number): Promise<string> {
   const until = parts * partTicks;
-  const { run } = await played({
+  const { run } = await playTimeline({
     ...script,
     steps: script.steps.filter(({ at }) => at <= until),
     until,
   });
   const { round, binding, envelope } =
-    roundsOf(run.moments.at(-1)?.picture.seats ?? [])?.shown ?? {};
+    coinRoundsOf(run.moments.at(-1)?.picture.seats ?? [])?.shown ?? {};
   const seals = envelope?.seals.map(({ share }) => share).join(' ');
-  return `${round}: ${seals}. ${binding?.text} ${envelope && envelopeSentence(envelope)}`;
+  return `${round}: ${seals}. ${binding?.text} ${envelope && describeCoin(envelope)}`;
 }
 
 test('[CCI5] the round is bound before the coin opens, but only with CONF', async () => {

@@ -4,38 +4,46 @@ import type { Script } from '#protocols/shared/checking/schedule.ts';
 import { clockAhead, twoLunches } from '#protocols/noconsensus/testing/schedules.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { memberOfClient } from '#runtime/simulator/client-members.ts';
-import { machinesOf } from '#ui/screens/alone/picture.ts';
+import { machineViewsOf } from '#ui/screens/alone/simulated-picture.ts';
 import { clockForecast } from '#ui/panels/controls/device/clock-forecast.ts';
 import { seatColour } from '#ui/base/kit/colours.ts';
-import { unknownPeople } from '#ui/cluster/model/people-context.ts';
-import { equalitySentence, keyRows, lostWrites } from '#ui/cluster/protocols/noconsensus/copies.ts';
+import { emptyPeopleDirectory } from '#ui/cluster/model/people-context.ts';
+import {
+  describeConvergence,
+  keyRows,
+  lostWrites,
+} from '#ui/cluster/protocols/noconsensus/store-copies.ts';
 import { wallTable } from '#ui/cluster/protocols/noconsensus/wall.ts';
-import { leaderSentence } from '#ui/cluster/stage/words.ts';
-import { played } from '../../screens/alone/played.ts';
+import { leaderSentence } from '#ui/cluster/stage/captions.ts';
+import { playTimeline } from '../../screens/alone/timeline-helpers.ts';
 
-const timeline = await played(twoLunches);
+const timeline = await playTimeline(twoLunches);
 
 /** As the person at S3 sees them. */
 function seatsAt(at: number, run = timeline) {
-  const { genesis, story, simulation } = run;
-  return machinesOf(run.frameAt(at), { genesis, name: story.name, self: simulation.idOf(2) });
+  const { genesis, observer, simulation } = run;
+  return machineViewsOf(run.frameAt(at), {
+    genesis,
+    name: observer.name,
+    self: simulation.idOf(2),
+  });
 }
 
 test('[NCS1] a partition shows as two colours, and the healing as one', () => {
   const coloursAt = (at: number) =>
     new Set(
-      keyRows(seatsAt(at), 8, unknownPeople)[0]?.cells.map(
+      keyRows(seatsAt(at), 8, emptyPeopleDirectory)[0]?.cells.map(
         (one) => typeof one === 'object' && one.colour,
       ),
     );
   expect(coloursAt(90).size).toBe(2);
-  expect(equalitySentence(seatsAt(90))).toBe('There are 2 different copies.');
+  expect(describeConvergence(seatsAt(90))).toBe('There are 2 different copies.');
   expect(coloursAt(520).size).toBe(1);
-  expect(equalitySentence(seatsAt(520))).toBe('All 5 copies are equal.');
+  expect(describeConvergence(seatsAt(520))).toBe('All 5 copies are equal.');
 });
 
 test('[NCS1] a wall gives each cell the colour of its writer, and calls no value final', () => {
-  const facts = { people: unknownPeople, switches: [], knows: () => true, isAsked: false };
+  const facts = { people: emptyPeopleDirectory, switches: [], knows: () => true, isFocused: false };
   expect(wallTable({ ...facts, seats: seatsAt(90) })?.facts[0]?.cells[2]).toEqual({
     text: 'soup',
     state: 'plain',
@@ -54,8 +62,8 @@ test('[NC10] a seat that is not heard yet is no possible leader', () => {
 });
 
 test('[NC9] a lost write is listed once, and its writer reads that it is theirs', () => {
-  expect(lostWrites(seatsAt(90), unknownPeople)).toEqual([]);
-  expect(lostWrites(seatsAt(520), unknownPeople)).toEqual([
+  expect(lostWrites(seatsAt(90), emptyPeopleDirectory)).toEqual([]);
+  expect(lostWrites(seatsAt(520), emptyPeopleDirectory)).toEqual([
     {
       text: 'lunch: Your “soup” lost to S1’s “pizza”.',
       isMine: true,
@@ -72,8 +80,8 @@ test('[NC9] a writer without a seat has the name that the events use, and reads 
     step.type === 'request' && step.client === 0 ? { ...step, client: 5 } : step,
   );
   const script: Script = { ...twoLunches, world: { ...twoLunches.world, clients: 6 }, steps };
-  const run = await played(script);
-  const people = { nameOf: run.story.name, isSelf: () => false };
+  const run = await playTimeline(script);
+  const people = { nameOf: run.observer.name, isSelf: () => false };
   expect(keyRows(seatsAt(520, run), 8, people)[0]?.cells[0]).toMatchObject({ by: 'Client 6' });
   const asGuest = { ...people, isSelf: (id: string) => id === memberOfClient(5) };
   const seats = seatsAt(520, run).map((seat) => ({ ...seat, mine: false }));
@@ -81,9 +89,9 @@ test('[NC9] a writer without a seat has the name that the events use, and reads 
 });
 
 test('[NC2] a write that lost to an older one says how far that stamp is ahead', async () => {
-  expect(lostWrites(seatsAt(220, await played(clockAhead)), unknownPeople)[0]?.text).toBe(
-    'lunch: Your “pizza” lost to S1’s “soup”, an older write whose stamp is 9.9 s ahead.',
-  );
+  expect(
+    lostWrites(seatsAt(220, await playTimeline(clockAhead)), emptyPeopleDirectory)[0]?.text,
+  ).toBe('lunch: Your “pizza” lost to S1’s “soup”, an older write whose stamp is 9.9 s ahead.');
 });
 
 test('the state of a replica follows its writes and its repairs', () => {

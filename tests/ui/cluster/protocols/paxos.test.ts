@@ -1,13 +1,17 @@
 /** The table of ballots and acceptors, at the moments of the scenarios. */
 import { expect, test } from 'vitest';
 import { scenarios } from '#protocols/paxos/testing/scenarios.ts';
-import { currentSlot, ballotGridOf, timesOf } from '#ui/cluster/protocols/paxos/table.ts';
-import { played } from '../../screens/alone/played.ts';
+import {
+  currentSlot,
+  ballotGridOf,
+  chosenAndKnownTimes,
+} from '#ui/cluster/protocols/paxos/ballot-grid.ts';
+import { playTimeline } from '../../screens/alone/timeline-helpers.ts';
 import { present } from '../../../setup/present.ts';
 
 async function shown(name: string, bug: string | null = null) {
   const { script } = scenarios.find((one) => one.name === name) ?? expect.fail();
-  const { moments } = (await played({ ...script, bug })).run;
+  const { moments } = (await playTimeline({ ...script, bug })).run;
   const tableAt = (now: number) => {
     const { seats } = moments.findLast(({ at }) => at <= now)?.picture ?? expect.fail();
     return ballotGridOf(seats, currentSlot(seats) ?? 0);
@@ -24,9 +28,9 @@ test('a value is chosen before anybody knows it; promises close its row, and the
   expect(rows[1]?.cells.map(({ isClosed }) => isClosed)).toEqual([true, false, true, false, true]);
   expect(rows[0]?.cells[2]?.card).toEqual(present(rows[1]).chosen);
   expect(tableAt(1_000).slot).toBe(1);
-  const { chosenAt, knownAt } = timesOf(moments, 1, 1_000);
+  const { chosenAt, knownAt } = chosenAndKnownTimes(moments, 1, 1_000);
   expect([chosenAt, knownAt].map((at) => Math.floor((at ?? 0) / 100))).toEqual([4, 9]);
-  expect(timesOf(moments, 1, 590).knownAt).toBeNull();
+  expect(chosenAndKnownTimes(moments, 1, 590).knownAt).toBeNull();
 });
 
 test('two chosen values are named', async () => {

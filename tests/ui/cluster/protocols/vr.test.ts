@@ -2,18 +2,19 @@
 import { expect, test } from 'vitest';
 import type { EntrySummary } from '#protocols/shared/contract/summary.ts';
 import { batchText } from '#ui/cluster/model/batch-text.ts';
-import { comparisonOf, valuesIn } from '#ui/cluster/protocols/vr/logs.ts';
-import { played } from '../../screens/alone/played.ts';
+import { logComparisonOf, operationLabelsOf } from '#ui/cluster/protocols/vr/log-comparison.ts';
+import { playTimeline } from '../../screens/alone/timeline-helpers.ts';
 import { longestLoses } from '#protocols/vr/testing/schedules.ts';
 
 async function pictureAt(at: number, bug: string | null = null) {
-  const { moments } = (await played({ ...longestLoses, bug })).run;
-  return comparisonOf(moments.findLast((moment) => moment.at <= at)?.picture.seats ?? []);
+  const { moments } = (await playTimeline({ ...longestLoses, bug })).run;
+  return logComparisonOf(moments.findLast((moment) => moment.at <= at)?.picture.seats ?? []);
 }
 
 test('[VR9] the longest log loses the first question, and stays in the picture after it is removed', async () => {
   const { columns = [], text } = (await pictureAt(Infinity)) ?? {};
-  const nameOf = ({ batch }: EntrySummary) => valuesIn(columns).get(batchText(batch))?.name;
+  const nameOf = ({ batch }: EntrySummary) =>
+    operationLabelsOf(columns).get(batchText(batch))?.name;
   expect(columns.map(({ log }) => log?.tail.map(nameOf).join(' '))).toEqual([
     'bread pizza cake tea',
     undefined,

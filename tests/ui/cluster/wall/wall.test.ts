@@ -4,34 +4,45 @@ import { quietWorld, stepsAt, type Script } from '#protocols/shared/checking/sch
 import { logTailMax, type ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
 import { jargonIn } from '#ui/cluster/wall/jargon.ts';
-import { simulatedPicture } from '#ui/screens/alone/picture.ts';
-import { typicalOf } from '#ui/cluster/model/backed.ts';
-import { unknownPeople } from '#ui/cluster/model/people-context.ts';
+import { simulatedPicture } from '#ui/screens/alone/simulated-picture.ts';
+import { representativeSeatOf } from '#ui/cluster/model/confirmed-state.ts';
+import { emptyPeopleDirectory } from '#ui/cluster/model/people-context.ts';
 import type { SeatView } from '#ui/cluster/model/seat.ts';
-import { matrixOf } from '#ui/cluster/protocols/pbft/slots.ts';
-import { screenOf } from '#ui/cluster/protocols/registry.ts';
-import { partitionOf, wallLayoutOf } from '#ui/cluster/wall/layout.ts';
-import { lieSentence, wallMarksOf } from '#ui/cluster/wall/story.ts';
-import { logsTable, wallGridOf } from '#ui/cluster/wall/tables.ts';
-import { knowing, knownSentences, plainHeadline, wallStateOf } from '#ui/cluster/wall/words.ts';
-import { played, put } from '../../screens/alone/played.ts';
-import { entryOf, faultOf, idOf, seatOf, summaryOf } from '../model/fixtures.ts';
-import { none, pbftSummary, slotOf } from '../protocols/pbft/fixtures.ts';
-import { sampled, withLog } from '../../../protocols/fixtures/harnesses.ts';
+import { voteMatrixOf } from '#ui/cluster/protocols/pbft/vote-matrix.ts';
+import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
+import { partitionSidesOf, wallLayoutOf } from '#ui/cluster/wall/layout.ts';
+import { describeKnownLie, wallTimelineMarksOf } from '#ui/cluster/wall/lies-and-marks.ts';
+import { wallLogsTable, wallGridOf } from '#ui/cluster/wall/tables.ts';
+import {
+  createKnownWordCheck,
+  dropJargonSentences,
+  stripCatalogueIds,
+  wallSeatStatusOf,
+} from '#ui/cluster/wall/wall-text.ts';
+import { playTimeline, putAction } from '../../screens/alone/timeline-helpers.ts';
+import {
+  logEntryFixture,
+  linkFaultFixture,
+  testMemberId,
+  seatFixture,
+  summaryFixture,
+} from '../model/fixtures.ts';
+import { noVotes, pbftSummary, slotFixture } from '../protocols/pbft/fixtures.ts';
+import { sampleProtocols, logProtocols } from '../../../protocols/fixtures/harnesses.ts';
 import { nonEmpty, present } from '../../../setup/present.ts';
 
-const knows = knowing([]);
+const knows = createKnownWordCheck([]);
 const namesOf = (sides: readonly (readonly SeatView[])[]) =>
   sides.map((side) => side.map(({ name }) => name).join(' '));
 const cutTo = (...peers: number[]) => ({
-  faults: peers.map((peer) => faultOf(peer, { cut: 'both' })),
+  faults: peers.map((peer) => linkFaultFixture(peer, { cut: 'both' })),
 });
 
 /** The pictures of four replicas. */
 async function picturesOf(protocol: ProtocolName, steps: Script['steps'], until: number) {
   const world = { ...quietWorld, nodes: 4, clients: 4, pace: 'wifi' } as const;
-  const timeline = await played({ title: '', protocol, bug: null, world, steps, until });
-  const cast = { genesis: timeline.genesis, name: timeline.story.name, self: null };
+  const timeline = await playTimeline({ title: '', protocol, bug: null, world, steps, until });
+  const cast = { genesis: timeline.genesis, name: timeline.observer.name, self: null };
   return timeline.frames.map((frame) => ({ at: frame.at, picture: simulatedPicture(frame, cast) }));
 }
 
@@ -40,35 +51,40 @@ async function momentsOf(protocol: ProtocolName, lie?: string) {
   const behaviour = { what: lie ?? '', to: [2], with: [], when: null };
   const steps = [
     ...(lie ? stepsAt(0, { type: 'turn', machine: 0, behaviour }) : []),
-    ...stepsAt(100, put(2, 'pizza')),
+    ...stepsAt(100, putAction(2, 'pizza')),
   ];
   const pictures = await picturesOf(protocol, steps, 6_000);
   return pictures.map(({ picture }, at) => ({ at, sent: 0, picture }));
 }
 
 async function tablesOf(protocol: ProtocolName, seats: readonly SeatView[]) {
-  const screen = screenOf(protocol);
-  const facts = { seats, people: unknownPeople, switches: [], knows, isAsked: true };
-  return [logsTable(facts, screen), (await screen.wall?.())?.wallTable(facts) ?? []].flat();
+  const screen = protocolUiOf(protocol);
+  const facts = { seats, people: emptyPeopleDirectory, switches: [], knows, isFocused: true };
+  return [wallLogsTable(facts, screen), (await screen.wall?.())?.wallTable(facts) ?? []].flat();
 }
 
 describe('sides', () => {
   test('are the seats that reach each other, whichever end has cut the links', () => {
-    const seats = [seatOf(0, cutTo(1, 3)), seatOf(1, cutTo(2)), seatOf(2), seatOf(3, cutTo(2))];
-    expect(namesOf(partitionOf(seats))).toEqual(['Ana Cleo', 'Ben Dan']);
+    const seats = [
+      seatFixture(0, cutTo(1, 3)),
+      seatFixture(1, cutTo(2)),
+      seatFixture(2),
+      seatFixture(3, cutTo(2)),
+    ];
+    expect(namesOf(partitionSidesOf(seats))).toEqual(['Ana Cleo', 'Ben Dan']);
   });
 
   test('stay one while somebody reaches both, unless that seat is down', () => {
-    const ends = [seatOf(0, cutTo(1)), seatOf(1)];
-    expect(namesOf(partitionOf([...ends, seatOf(2)]))).toEqual(['Ana Ben Cleo']);
-    const crashed = seatOf(2, { condition: 'crashed' });
-    expect(namesOf(partitionOf([...ends, crashed]))).toEqual(['Ana Cleo', 'Ben']);
+    const ends = [seatFixture(0, cutTo(1)), seatFixture(1)];
+    expect(namesOf(partitionSidesOf([...ends, seatFixture(2)]))).toEqual(['Ana Ben Cleo']);
+    const crashed = seatFixture(2, { condition: 'crashed' });
+    expect(namesOf(partitionSidesOf([...ends, crashed]))).toEqual(['Ana Cleo', 'Ben']);
   });
 
   test.each([[3], [6], [9], [5, 4], [8, 1], [13], [31], [16, 15]])(
     'of %i seats and more fit the picture, with names up to nine',
     (...sizes) => {
-      const sides = sizes.map((length) => Array.from({ length }, (_, i) => seatOf(i)));
+      const sides = sizes.map((length) => Array.from({ length }, (_, i) => seatFixture(i)));
       const { sides: placed, radius, labelWidth } = wallLayoutOf(sides, 36, 22);
       const places = placed.flatMap((side) => side.places);
       expect(labelWidth > 0 || places.length > 9).toBe(true);
@@ -82,15 +98,16 @@ describe('sides', () => {
 });
 
 describe('words', () => {
-  test.each(sampled(withLog))(
+  test.each(sampleProtocols(logProtocols))(
     '%s: before a lesson has said a word, no state and no table has it',
     async (protocol) => {
       const texts = new Set<string>();
       for (const { picture } of await momentsOf(protocol)) {
         const { seats } = picture;
-        for (const seat of seats) texts.add(wallStateOf(seat, seats, screenOf(protocol)).text);
+        for (const seat of seats)
+          texts.add(wallSeatStatusOf(seat, seats, protocolUiOf(protocol)).text);
         for (const { title, facts, note } of await tablesOf(protocol, seats)) {
-          texts.add(`${title} ${knownSentences(note, knows)}`);
+          texts.add(`${title} ${dropJargonSentences(note, knows)}`);
           for (const { head, cells } of facts) {
             texts.add(`${head} ${cells.map((cell) => cell?.text).join(' ')}`);
           }
@@ -102,19 +119,28 @@ describe('words', () => {
   );
 
   test('a no-op appears once the lesson has said the word', () => {
-    const log = [{ ...entryOf(1, 1), kind: 'noop', batch: {} } as const, entryOf(2, 1)];
-    const seats = [seatOf(0, { summary: summaryOf({ log, lastIndex: 2 }) })];
-    const shown = (said: Parameters<typeof knowing>[0]) =>
-      logsTable(
-        { seats, people: unknownPeople, switches: [], knows: knowing(said), isAsked: false },
-        screenOf('raft'),
+    const log = [
+      { ...logEntryFixture(1, 1), kind: 'noop', batch: {} } as const,
+      logEntryFixture(2, 1),
+    ];
+    const seats = [seatFixture(0, { summary: summaryFixture({ log, lastIndex: 2 }) })];
+    const shown = (said: Parameters<typeof createKnownWordCheck>[0]) =>
+      wallLogsTable(
+        {
+          seats,
+          people: emptyPeopleDirectory,
+          switches: [],
+          knows: createKnownWordCheck(said),
+          isFocused: false,
+        },
+        protocolUiOf('raft'),
       ).facts.map(({ cells }) => cells[0]?.text);
     expect(shown(['term'])).toEqual(['2']);
     expect(shown(['no-op'])).toEqual(['no-op', '2']);
   });
 
   test('a headline has no numbers of the catalogue', () => {
-    expect(plainHeadline('Ana lies (PB1, G9) again (command 2)')).toBe(
+    expect(stripCatalogueIds('Ana lies (PB1, G9) again (command 2)')).toBe(
       'Ana lies again (command 2)',
     );
   });
@@ -131,7 +157,7 @@ describe('words', () => {
 
 describe('the table', () => {
   // The pause lets a checkpoint become stable before the next command. Then the logs of PBFT have no entry left.
-  test.each(sampled(withLog))(
+  test.each(sampleProtocols(logProtocols))(
     '%s: is never empty once a command is final, also just after a checkpoint',
     async (protocol) => {
       const steps = stepsAt(100, { type: 'writer', client: 0, pauseTicks: 500 });
@@ -145,9 +171,9 @@ describe('the table', () => {
   );
 
   const logsOf = (...summaries: readonly Partial<ReplicaSummary>[]) => {
-    const seats = summaries.map((one, i) => seatOf(i, { summary: summaryOf(one) }));
-    const facts = { seats, people: unknownPeople, switches: [], knows, isAsked: false };
-    return logsTable(facts, screenOf('raft'));
+    const seats = summaries.map((one, i) => seatFixture(i, { summary: summaryFixture(one) }));
+    const facts = { seats, people: emptyPeopleDirectory, switches: [], knows, isFocused: false };
+    return wallLogsTable(facts, protocolUiOf('raft'));
   };
 
   test('says who has replaced its whole log with a snapshot', () => {
@@ -160,7 +186,8 @@ describe('the table', () => {
 
   test('says “No command yet” only if it sees the whole log', () => {
     const noopsUpTo = (lastIndex: number) => {
-      const noop = (index: number) => ({ ...entryOf(index, 1), kind: 'noop', batch: {} }) as const;
+      const noop = (index: number) =>
+        ({ ...logEntryFixture(index, 1), kind: 'noop', batch: {} }) as const;
       const log = Array.from({ length: lastIndex }, (_, i) => noop(i + 1)).slice(-logTailMax);
       return logsOf({ log, lastIndex }).note;
     };
@@ -171,41 +198,50 @@ describe('the table', () => {
 
 describe('a liar', () => {
   test('is never the representative seat, nor is a crashed seat', () => {
-    const liar = seatOf(0, { liar: 'declared', mine: true });
-    const seats = [liar, seatOf(1, { condition: 'crashed' }), seatOf(2)];
-    expect(present(typicalOf(seats)).name).toBe('Cleo');
+    const liar = seatFixture(0, { liar: 'declared', mine: true });
+    const seats = [liar, seatFixture(1, { condition: 'crashed' }), seatFixture(2)];
+    expect(present(representativeSeatOf(seats)).name).toBe('Cleo');
   });
 
   test('as the primary of PBFT makes no honest backup look guilty', () => {
-    const slot = slotOf({ prepares: { ...none, conflicting: [2] } });
-    const seats = [seatOf(0, { liar: 'convicted' }), seatOf(1), seatOf(2), seatOf(3)];
-    expect(matrixOf(slot, pbftSummary([slot]), seats).rows[2]?.marks.prepare).toBe('misled');
+    const slot = slotFixture({ prepares: { ...noVotes, conflicting: [2] } });
+    const seats = [
+      seatFixture(0, { liar: 'convicted' }),
+      seatFixture(1),
+      seatFixture(2),
+      seatFixture(3),
+    ];
+    expect(voteMatrixOf(slot, pbftSummary([slot]), seats).rows[2]?.marks.prepare).toBe('misled');
   });
 
   test('[PB1] the wall says who told what to whom until the end, and marks no honest seat', async () => {
     const moments = await momentsOf('pbft', 'PB1');
     const { picture } = present(moments.at(-1));
-    expect(lieSentence(picture, moments)).toMatch(/^S1 told S.*, and told S/);
-    expect(lieSentence(picture, moments)).toContain('“x = pizza”');
+    expect(describeKnownLie(picture, moments)).toMatch(/^S1 told S.*, and told S/);
+    expect(describeKnownLie(picture, moments)).toContain('“x = pizza”');
     const tables = await Promise.all(moments.map((one) => tablesOf('pbft', one.picture.seats)));
     const honest = tables
       .flat()
       .flatMap(({ facts }) => facts.flatMap(({ cells }) => cells.slice(1)));
     expect(new Set(honest.flatMap((cell) => cell?.state ?? []))).toEqual(new Set(['open', 'done']));
-    expect(wallMarksOf(moments).map(({ text }) => text)).toContain('S1 lies');
+    expect(wallTimelineMarksOf(moments).map(({ text }) => text)).toContain('S1 lies');
   });
 
   test('without evidence is exposed by the logs of its followers', () => {
     const follower = (n: number, value: string) => {
       const log = [
-        { ...entryOf(1, 1), batch: { command: { op: 'put', key: 'x', value } } as const },
+        { ...logEntryFixture(1, 1), batch: { command: { op: 'put', key: 'x', value } } as const },
       ];
-      return seatOf(n, { summary: summaryOf({ term: 1, leader: idOf(0), log, lastIndex: 1 }) });
+      return seatFixture(n, {
+        summary: summaryFixture({ term: 1, leader: testMemberId(0), log, lastIndex: 1 }),
+      });
     };
     const others = [follower(1, 'tea'), follower(2, 'soup'), follower(3, 'tea')];
-    const told = (liar: SeatView['liar']) =>
-      lieSentence({ seats: [seatOf(0, { liar }), ...others], convictions: [] }, []);
-    expect(told('declared')).toBe('Ana told Ben and Dan “x = tea”, and told Cleo “x = soup”.');
-    expect(told(null)).toBe('');
+    const sentenceFor = (liar: SeatView['liar']) =>
+      describeKnownLie({ seats: [seatFixture(0, { liar }), ...others], convictions: [] }, []);
+    expect(sentenceFor('declared')).toBe(
+      'Ana told Ben and Dan “x = tea”, and told Cleo “x = soup”.',
+    );
+    expect(sentenceFor(null)).toBe('');
   });
 });

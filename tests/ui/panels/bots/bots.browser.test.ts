@@ -4,25 +4,33 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { LoopbackHub } from '#runtime/mesh/loopback.ts';
 import { Bots } from '#runtime/room/seats/bots.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
-import { DoorKeeper } from '#runtime/room/entry/door-keeper.ts';
-import { hallOf } from '#runtime/room/entry/hall-hosting.ts';
+import { DoorController } from '#runtime/room/entry/door-controller.ts';
+import { createHallHost } from '#runtime/room/entry/hall-hosting.ts';
 import { Facilitator } from '#runtime/room/config/facilitator.ts';
-import { openMember, type Member } from '#runtime/room/member.ts';
-import { createSeat, forgetAll, offers, type Seat } from '#runtime/room/seats/seats.ts';
+import { openMember, type ConnectedMember } from '#runtime/room/open-member.ts';
+import {
+  createSeat,
+  forgetAllSeats,
+  listResumableSeats,
+  type Seat,
+} from '#runtime/room/seats/seats.ts';
 import { WorkerClock } from '#runtime/tab/clock.ts';
 import { seatOfTab } from '#runtime/tab/storage/seat-index.ts';
-import { type FacilitatorActions, ordersOf } from '#ui/panels/facilitator/orders.ts';
-import { browserMember } from '#runtime/platform/browser-member.ts';
+import {
+  type FacilitatorActions,
+  facilitatorActionsOf,
+} from '#ui/panels/facilitator/facilitator-actions.ts';
+import { browserMemberPlatform } from '#runtime/platform/browser-member.ts';
 import { present } from '../../../setup/present.ts';
 import { createPorts } from '../../../runtime/mesh/ports.ts';
 
 const code = 'K7PQ2X';
-const pace = { lagMs: 0, pageLagMs: 0, presence: 'visible', sleeps: 0, sleptMs: 0 } as const;
+const lag = { lagMs: 0, pageLagMs: 0, presence: 'visible', sleeps: 0, sleptMs: 0 } as const;
 
-interface Tab extends Member {
+interface Tab extends ConnectedMember {
   readonly seat: Seat;
   readonly bots: Bots;
-  readonly orders: FacilitatorActions;
+  readonly facilitatorActions: FacilitatorActions;
 }
 
 let tabs: Tab[] = [];
@@ -33,52 +41,52 @@ afterEach(async () => {
     seat.close();
   }
   tabs = [];
-  expect(await forgetAll(browserMember)).toMatchObject({ left: [] });
+  expect(await forgetAllSeats(browserMemberPlatform)).toMatchObject({ left: [] });
 });
 
 async function take(name: string, role: 'facilitator' | 'member'): Promise<Seat> {
-  const created = await createSeat(browserMember, { room: code, name, role });
+  const created = await createSeat(browserMemberPlatform, { room: code, name, role });
   if (!created.ok) throw new Error(created.error);
   return created.seat;
 }
 
 /** A tab whose person holds `seat`, connected to the others by a network. */
 async function open(seat: Seat, hub: LoopbackHub, founder = seat.id): Promise<Tab> {
-  const clock = new WorkerClock(browserMember);
+  const clock = new WorkerClock(browserMemberPlatform);
   const bots = new Bots({
-    platform: browserMember,
+    platform: browserMemberPlatform,
     seat,
     clock,
-    pace: () => pace,
-    isMeant: () => true,
+    lag: () => lag,
+    isLinkAllowed: () => true,
   });
   const member = openMember({
-    platform: browserMember,
+    platform: browserMemberPlatform,
     source: bots.source(hub.source(seat.id)),
     seat,
     clock,
-    patience: clock,
+    timeoutClock: clock,
     code,
     founder,
     activities: [],
     wantsSeat: true,
     cameBackWiped: false,
-    pace: () => pace,
+    lag: () => lag,
     facts: null,
   });
   const { session, mesh } = member;
   const facilitator = new Facilitator(session, () => '');
-  const noServer = { connected: false, on: () => () => {}, carry() {}, reportLinked() {} };
-  const hall = hallOf(session, facilitator, {
+  const noServer = { connected: false, on: () => () => {}, sendPolicy() {}, reportLinked() {} };
+  const hall = createHallHost(session, facilitator, {
     ...noServer,
     relay() {},
     onHallFrame: () => () => {},
   });
-  const visit: RoomHandle = {
+  const handle: RoomHandle = {
     code,
     session,
     facilitator,
-    door: new DoorKeeper(session, facilitator, noServer, hall),
+    door: new DoorController(session, facilitator, noServer, hall),
     hall,
     via: 'server',
     group: null,
@@ -87,12 +95,17 @@ async function open(seat: Seat, hub: LoopbackHub, founder = seat.id): Promise<Ta
     leave: (reason) => session.leave(reason),
   };
   await session.begin();
-  await bots.begin(member, visit);
+  await bots.begin(member, handle);
   for (const other of tabs) {
     mesh.announce(other.seat.id);
     other.mesh.announce(seat.id);
   }
-  const tab = { ...member, seat, bots, orders: ordersOf(visit, (why) => expect(why).toBe('')) };
+  const tab = {
+    ...member,
+    seat,
+    bots,
+    facilitatorActions: facilitatorActionsOf(handle, (why) => expect(why).toBe('')),
+  };
   tabs.push(tab);
   return tab;
 }
@@ -103,8 +116,8 @@ async function write({ session }: Tab, value: string): Promise<void> {
   const run = session.run;
   if (!run) throw new Error('nothing runs');
   const done = new Promise<void>((resolve) => {
-    const stop = session.listen((news) => {
-      if (news.type !== 'settled') return;
+    const stop = session.listen((event) => {
+      if (event.type !== 'settled') return;
       stop();
       resolve();
     });
@@ -116,8 +129,9 @@ async function write({ session }: Tab, value: string): Promise<void> {
 /** The leader, as this tab's replica knows it. */
 function leaderOf({ session }: Tab): Promise<MemberId> {
   return new Promise((resolve) => {
-    const stop = session.listen((news) => {
-      const leader = news.type === 'steps' && news.from === session.id && news.batch.summary.leader;
+    const stop = session.listen((event) => {
+      const leader =
+        event.type === 'steps' && event.from === session.id && event.batch.summary.leader;
       if (!leader) return;
       stop();
       resolve(leader);
@@ -129,9 +143,9 @@ function leaderOf({ session }: Tab): Promise<MemberId> {
 async function gather(): Promise<[leo: Tab, ben: Tab]> {
   const hub = new LoopbackHub(createPorts());
   const leo = await open(await take('Leo', 'facilitator'), hub);
-  await leo.orders.addBots(2);
+  await leo.facilitatorActions.addBots(2);
   await vi.waitUntil(() => leo.session.relays.messenger.linked().length === 2, soon);
-  await leo.orders.start();
+  await leo.facilitatorActions.start();
   await write(leo, 'by Leo');
   const ben = await open(await take('Ben', 'member'), hub, leo.seat.id);
   await vi.waitUntil(() => ben.session.relays.messenger.linked().length === 3, soon);
@@ -145,7 +159,7 @@ test('Ben gets the seat of a bot of Raft while the cluster runs, and the bot is 
   if (!bot) throw new Error('there is no bot');
   const person = { id: ben.seat.id, name: 'Ben' };
   const seat = { id: bot, name: '' };
-  await leo.orders.giveSeat({ person, bot: seat, forecast: '', by });
+  await leo.facilitatorActions.giveSeat({ person, bot: seat, forecast: '', by });
   const isKnown = () => leo.session.roomConfig?.bots.some(({ id }) => id === bot);
   await vi.waitUntil(() => !isKnown(), soon);
   expect(leo.session.run?.membership.voters).toContain(ben.seat.id);
@@ -156,15 +170,15 @@ test('Ben gets the seat of a bot of Raft while the cluster runs, and the bot is 
 });
 
 test('a start that follows the choices of the lobby at once has them all', async () => {
-  const { orders, session } = await open(
+  const { facilitatorActions, session } = await open(
     await take('Leo', 'facilitator'),
     new LoopbackHub(createPorts()),
   );
-  await orders.addBots(2);
+  await facilitatorActions.addBots(2);
   await vi.waitUntil(() => session.relays.messenger.linked().length === 2, soon);
-  void orders.chooseProfile('lecture');
-  void orders.chooseProtocol('vr');
-  await orders.start();
+  void facilitatorActions.chooseProfile('lecture');
+  void facilitatorActions.chooseProtocol('vr');
+  await facilitatorActions.start();
   expect(session.roomConfig?.genesis?.genesis).toMatchObject({
     protocol: 'vr',
     profile: 'lecture',
@@ -174,17 +188,17 @@ test('a start that follows the choices of the lobby at once has them all', async
 test('bots leave and return with their tab, and their seats are offered to nobody else', async () => {
   const hub = new LoopbackHub(createPorts());
   const leo = await open(await take('Leo', 'facilitator'), hub);
-  await leo.orders.addBots(2);
+  await leo.facilitatorActions.addBots(2);
   const ids = leo.bots.sessions.map(({ id }) => id);
-  expect(seatOfTab(browserMember, code)).toBe(leo.seat.id);
+  expect(seatOfTab(browserMemberPlatform, code)).toBe(leo.seat.id);
   leo.bots.leave('its tab was closed or reloaded', 'kept');
   leo.session.leave('its tab was closed or reloaded');
-  expect(await offers(browserMember, code)).toEqual([]);
+  expect(await listResumableSeats(browserMemberPlatform, code)).toEqual([]);
   tabs = [];
   const again = await open(leo.seat, hub);
   expect(again.bots.sessions.map(({ id }) => id)).toEqual(ids);
   expect(again.bots.sessions.map(({ options }) => options.seat.pageIncarnation)).toEqual([1, 2, 2]);
-  await again.orders.remove(ids[1] as (typeof ids)[number]);
+  await again.facilitatorActions.remove(ids[1] as (typeof ids)[number]);
   expect(again.session.roomConfig?.bots.map(({ id }) => id)).toEqual([ids[2]]);
   expect((await indexedDB.databases()).map(({ name }) => name).join()).not.toContain(ids[1]);
 });

@@ -1,26 +1,26 @@
 /** A leader tells two halves two commands. */
 import { expect, test } from 'vitest';
 import { quietWorld, stepsAt } from '#protocols/shared/checking/schedule.ts';
-import { played, put } from './played.ts';
+import { playTimeline, putAction } from './timeline-helpers.ts';
 import { batchText } from '#ui/cluster/model/batch-text.ts';
-import { Proposals, recentMax } from '#ui/cluster/model/story/proposals.ts';
-import { convictionOf } from '#ui/cluster/model/story/verdicts.ts';
-import { simulatedPicture } from '#ui/screens/alone/picture.ts';
+import { ProposalIndex, recentProposalsMax } from '#ui/cluster/model/events/proposal-index.ts';
+import { convictionViewOf } from '#ui/cluster/model/events/evidence-views.ts';
+import { simulatedPicture } from '#ui/screens/alone/simulated-picture.ts';
 import type { Timeline } from '#ui/screens/alone/timeline.ts';
-import { browserPage } from '#runtime/platform/browser.ts';
+import { browserPagePlatform } from '#runtime/platform/browser.ts';
 
 const behaviour = { to: null, with: [], when: null };
 
 /** The first leader lies. Two clients write, `gap` ticks apart. */
-function lunch(protocol: 'pbft' | 'hotstuff', nodes: number, gap: number) {
+function playEquivocation(protocol: 'pbft' | 'hotstuff', nodes: number, gap: number) {
   const [machine, what] = protocol === 'pbft' ? [0, 'PB1'] : [1, 'HB1'];
   const steps = [
     ...stepsAt(0, { type: 'turn', machine, behaviour: { ...behaviour, what } }),
-    ...stepsAt(100, put(2, 'pizza')),
-    ...stepsAt(100 + gap, put(3, 'soup')),
+    ...stepsAt(100, putAction(2, 'pizza')),
+    ...stepsAt(100 + gap, putAction(3, 'soup')),
   ];
   const world = { ...quietWorld, nodes, clients: nodes, pace: 'wifi' } as const;
-  return played({ title: '', protocol, bug: null, world, steps, until: 9_000 });
+  return playTimeline({ title: '', protocol, bug: null, world, steps, until: 9_000 });
 }
 
 test.each([
@@ -31,26 +31,30 @@ test.each([
 ])(
   '[PB1, E1] %i replicas, two commands %i ms apart: each half is told one, and both are executed',
   async (nodes, gap) => {
-    const { frames, last } = await lunch('pbft', nodes, gap);
+    const { frames, last } = await playEquivocation('pbft', nodes, gap);
     const logs = frames.map(({ replicas }) =>
       replicas.map(({ summary }) => batchText(summary?.log[0]?.batch ?? {})),
     );
     const first = logs.find((texts) => texts.every(Boolean));
     expect(first?.slice(1, 4)).toEqual(['put x = soup', 'put x = pizza', 'put x = soup']);
     // In a room, one replica alone must get both proposals.
-    const shown = frames
+    const stageAt = frames
       .flatMap(({ arrived }) => arrived)
       .filter(({ from, to }) => from === 2 && to === 1);
-    expect(JSON.stringify(shown)).toContain('"type":"PRE-PREPARE"');
+    expect(JSON.stringify(stageAt)).toContain('"type":"PRE-PREPARE"');
     expect(last.convictions).toMatchObject([{ kind: 'E1', accused: last.replicas[0]?.id }]);
     expect(last.commands).toHaveLength(2);
     expect(last.waiting).toEqual([]);
   },
 );
 
-const castOf = ({ genesis, story }: Timeline) => ({ genesis, name: story.name, self: null });
-const shown = (timeline: Timeline, at = Infinity) =>
-  simulatedPicture(timeline.frameAt(at), castOf(timeline));
+const viewContextOf = ({ genesis, observer }: Timeline) => ({
+  genesis,
+  name: observer.name,
+  self: null,
+});
+const stageAt = (timeline: Timeline, at = Infinity) =>
+  simulatedPicture(timeline.frameAt(at), viewContextOf(timeline));
 
 test.each([
   ['pbft', 'S1 told S3 and S5 “x = pizza”, and told S2 and S4 “x = soup”.'],
@@ -59,41 +63,43 @@ test.each([
 ] as const)(
   '%s: the verdict names values and receivers, also in a later branch',
   async (protocol, story) => {
-    const timeline = await lunch(protocol, 5, 300);
-    expect(shown(timeline).convictions).toMatchObject([{ story }]);
-    const branch = await played(timeline.script, { of: timeline, until: 8_000 });
-    branch.act(9_001, [put(0, 'tea')]);
-    expect(shown(branch).convictions).toMatchObject([{ story }]);
+    const timeline = await playEquivocation(protocol, 5, 300);
+    expect(stageAt(timeline).convictions).toMatchObject([{ story }]);
+    const branch = await playTimeline(timeline.script, { of: timeline, until: 8_000 });
+    branch.act(9_001, [putAction(0, 'tea')]);
+    expect(stageAt(branch).convictions).toMatchObject([{ story }]);
   },
 );
 
 test('[PB1] without a second command in time, one half is told no command', async () => {
-  expect(shown(await lunch('pbft', 4, 1_200)).convictions[0]?.story).toContain('“no command”');
+  expect(stageAt(await playEquivocation('pbft', 4, 1_200)).convictions[0]?.story).toContain(
+    '“no command”',
+  );
 });
 
 test('after a reload, a screen still knows the values that evidence names', async () => {
-  const timeline = await lunch('pbft', 4, 0);
+  const timeline = await playEquivocation('pbft', 4, 0);
   const { convictions, reports } = timeline.last;
-  const before = new Proposals('pbft');
-  const after = new Proposals('pbft');
-  before.keepIn(browserPage.tabStorage, 'reports');
+  const before = new ProposalIndex('pbft');
+  const after = new ProposalIndex('pbft');
+  before.persistIn(browserPagePlatform.tabStorage, 'reports');
   for (const { id, summary } of timeline.frames.flatMap(({ replicas }) => replicas))
     if (summary) before.addSummary(id, summary);
   before.about(convictions, null);
-  after.keepIn(browserPage.tabStorage, 'reports');
+  after.persistIn(browserPagePlatform.tabStorage, 'reports');
   expect(Object.keys(reports)).toHaveLength(2);
   expect(after.about(convictions, null)).toEqual(reports);
 });
 
 test('a verdict claims nothing that was not reported, and keeps what was', async () => {
-  const timeline = await lunch('pbft', 4, 0);
+  const timeline = await playEquivocation('pbft', 4, 0);
   const { convictions, reports, replicas } = timeline.last;
   const unknown = { value: null, to: [] };
-  expect(convictions.map((one) => convictionOf(one, castOf(timeline), {}))).toMatchObject([
-    { story: '', statements: [unknown, unknown] },
-  ]);
-  const { proposals } = timeline.story.fold;
-  const slots = Array.from({ length: recentMax }, (_, n) => ({
+  expect(
+    convictions.map((one) => convictionViewOf(one, viewContextOf(timeline), {})),
+  ).toMatchObject([{ story: '', statements: [unknown, unknown] }]);
+  const { proposals } = timeline.observer.tracker;
+  const slots = Array.from({ length: recentProposalsMax }, (_, n) => ({
     n,
     view: 9,
     digest: 'ab',
@@ -105,9 +111,9 @@ test('a verdict claims nothing that was not reported, and keeps what was', async
 });
 
 test('the ring marks a liar as declared, then as convicted, even after it has stopped', async () => {
-  const timeline = await lunch('pbft', 4, 0);
+  const timeline = await playEquivocation('pbft', 4, 0);
   timeline.act(9_001, [{ type: 'turn', machine: 0, behaviour: null }]);
-  const marks = (at: number) => shown(timeline, at).seats.map(({ liar }) => liar);
+  const marks = (at: number) => stageAt(timeline, at).seats.map(({ liar }) => liar);
   expect(marks(50)).toEqual(['declared', null, null, null]);
   expect(marks(9_001)).toEqual(['convicted', null, null, null]);
 });

@@ -3,16 +3,21 @@ import { describe, expect, test } from 'vitest';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 import { figureEight } from '#protocols/raft/testing/schedules.ts';
 import { runScript } from '#runtime/simulator/run.ts';
-import { scriptLink } from '#runtime/simulator/scripts/script-link.ts';
-import { galleries, linked, scenarioNamed, taskAt } from '#ui/screens/alone/scenarios.ts';
+import { scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
+import {
+  loadScenarioGalleries,
+  setupFromLink,
+  loadScenario,
+  scenarioTaskAt,
+} from '#ui/screens/alone/scenarios.ts';
 import {
   comparisonAddress,
-  comparisonAt,
+  parseComparisonPath,
 } from '#features/reference/exhibits/comparison/side-by-side.ts';
-import { logsOf, played } from './played.ts';
-import { sampled } from '../../../protocols/fixtures/harnesses.ts';
+import { formatLogs, playTimeline } from './timeline-helpers.ts';
+import { sampleProtocols } from '../../../protocols/fixtures/harnesses.ts';
 import { nonEmpty } from '../../../setup/present.ts';
-import { size } from '../../../setup/size.ts';
+import { bySuiteSize } from '../../../setup/size.ts';
 
 /** The logs at a stop, and lines that the list of events has until then. A violation must be among them. */
 type Claim = readonly [logs: string, ...lines: RegExp[]];
@@ -42,7 +47,7 @@ const onlyOneKnows: Claim = ['leads 0: pizza! | pizza | pizza'];
 const pizzaUnknown = 'pizza | down: pizza | - | pizza | -';
 
 /** Without a log, only the events show what happened. */
-const said = (...lines: RegExp[]): Claim => ['- | - | - | -', ...lines];
+const eventsOnly = (...lines: RegExp[]): Claim => ['- | - | - | -', ...lines];
 const never = (text: string) => RegExp(`(?<![^])(?![^]*${text})`);
 const fiveWithoutLog = '- | - | - | - | -';
 const noDecision = never(' decides ');
@@ -53,12 +58,12 @@ const coin = (round: number, side: string) =>
 const decide = (what: string, ...names: string[]) =>
   names.map((name) => RegExp(`^${name} decides ${what}`));
 const unbound = /^Violation: .*after its coin could be known/;
-const idaLooks = said(
+const idaLooks = eventsOnly(
   left('Ana', 'tea and soup', 1),
   left('Ben', 'tea and soup', 1),
   coin(1, 'soup'),
 );
-const onlyTea = said(left('Ana', 'only tea', 1), noDecision);
+const onlyTea = eventsOnly(left('Ana', 'only tea', 1), noDecision);
 
 const claims: Readonly<Record<string, readonly Claim[]>> = {
   'figure-8 Without the rule': [
@@ -305,30 +310,30 @@ const claims: Readonly<Record<string, readonly Claim[]>> = {
   ],
   'attack Without CONF': [
     idaLooks,
-    said(left('Eva', 'only tea', 1), unbound),
-    said(coin(2, 'tea'), left('Eva', 'only soup', 2), unbound, noDecision),
-    said(coin(4, 'tea'), left('Eva', 'only soup', 4), unbound, noDecision),
+    eventsOnly(left('Eva', 'only tea', 1), unbound),
+    eventsOnly(coin(2, 'tea'), left('Eva', 'only soup', 2), unbound, noDecision),
+    eventsOnly(coin(4, 'tea'), left('Eva', 'only soup', 4), unbound, noDecision),
   ],
   'attack With CONF': [
     idaLooks,
-    said(never('Eva is left')),
-    said(left('Eva', 'tea and soup', 1)),
-    said(coin(2, 'tea'), ...decide('soup in instance 1, round 3', 'Ana', 'Ben', 'Eva')),
+    eventsOnly(never('Eva is left')),
+    eventsOnly(left('Eva', 'tea and soup', 1)),
+    eventsOnly(coin(2, 'tea'), ...decide('soup in instance 1, round 3', 'Ana', 'Ben', 'Eva')),
   ],
   'only-tea-is-left Decide at once': [
     onlyTea,
-    said(...decide('tea', 'Ana'), left('Ben', 'tea and soup', 1), coin(1, 'soup')),
-    said(...decide('soup', 'Ben', 'Eva', 'Ida'), /^Violation/),
+    eventsOnly(...decide('tea', 'Ana'), left('Ben', 'tea and soup', 1), coin(1, 'soup')),
+    eventsOnly(...decide('soup', 'Ben', 'Eva', 'Ida'), /^Violation/),
   ],
   'only-tea-is-left Only if the coin agrees': [
     onlyTea,
-    said(left('Ben', 'tea and soup', 1), coin(1, 'soup'), noDecision),
-    said(...decide('soup', 'Ben', 'Eva', 'Ida'), never('Ana decides')),
+    eventsOnly(left('Ben', 'tea and soup', 1), coin(1, 'soup'), noDecision),
+    eventsOnly(...decide('soup', 'Ben', 'Eva', 'Ida'), never('Ana decides')),
   ],
   'false-share': [
-    said(left('Ida', 'only soup', 1), never('is open')),
-    said(/^Ana finds a false share .* from Ida/, /Ida.*share that is none of its key/),
-    said(...decide('soup in instance 1, round 1', 'Ana', 'Ben', 'Eva')),
+    eventsOnly(left('Ida', 'only soup', 1), never('is open')),
+    eventsOnly(/^Ana finds a false share .* from Ida/, /Ida.*share that is none of its key/),
+    eventsOnly(...decide('soup in instance 1, round 1', 'Ana', 'Ben', 'Eva')),
   ],
   'one-slot': [
     ['- | - | - | -', /^S1 proposes “put lunch = soup”/, /^S3 proposes “put drink = tea”/],
@@ -385,40 +390,40 @@ const versions = harnesses
   .filter(({ stops }) => stops.length > 0);
 
 const ofSample = versions.filter(({ script }) =>
-  sampled(protocolNames).some((name) => name === script.protocol),
+  sampleProtocols(protocolNames).some((name) => name === script.protocol),
 );
 
-test.each(size({ quick: ofSample, full: versions }))(
+test.each(bySuiteSize({ quick: ofSample, full: versions }))(
   '$name shows what its captions say',
   async ({ name, script, bug, stops }) => {
     expect(stops).toHaveLength(claims[name]?.length ?? 0);
-    const usual = await played({ ...script, bug });
+    const usual = await playTimeline({ ...script, bug });
     for (const [i, { at, steps }] of nonEmpty(stops).entries()) {
-      const timeline = steps ? await played({ ...script, bug, steps: [...steps] }) : usual;
+      const timeline = steps ? await playTimeline({ ...script, bug, steps: [...steps] }) : usual;
       const [logs, ...lines] = claims[name]?.[i] ?? [''];
-      const told = timeline.run.events
+      const eventText = timeline.run.events
         .flatMap(({ moment, text }) => (moment <= at ? text : []))
         .join('\n');
       expect(at).toBeLessThanOrEqual(timeline.now);
-      expect(logsOf(timeline.frameAt(at))).toBe(logs);
+      expect(formatLogs(timeline.frameAt(at))).toBe(logs);
       expect(
-        lines.filter((line) => !new RegExp(line, 'm').test(told)),
-        told,
+        lines.filter((line) => !new RegExp(line, 'm').test(eventText)),
+        eventText,
       ).toEqual([]);
-      expect(told.includes('Violation')).toBe(lines.join().includes('Violation'));
+      expect(eventText.includes('Violation')).toBe(lines.join().includes('Violation'));
     }
   },
 );
 
 test('the tasks of Figure 8 are done only while the figure can still come about', async () => {
-  const { scenario } = await scenarioNamed('raft', 'figure-8-by-hand');
-  const { script } = (await scenarioNamed('raft', 'figure-8')).scenario;
+  const { scenario } = await loadScenario('raft', 'figure-8-by-hand');
+  const { script } = (await loadScenario('raft', 'figure-8')).scenario;
   // The person presses “Deliver all” in place of the step at this tick.
   const slipped = async (at: number) => {
     const steps = script.steps.map((step) =>
       step.at === at ? { type: 'deliverAll' as const, at } : step,
     );
-    return taskAt(scenario, (await played({ ...script, steps })).run, Infinity);
+    return scenarioTaskAt(scenario, (await playTimeline({ ...script, steps })).run, Infinity);
   };
   expect(await slipped(-1)).toMatchObject({ number: 9 });
   expect(await slipped(400)).toMatchObject({ number: 2 });
@@ -428,15 +433,19 @@ test('the tasks of Figure 8 are done only while the figure can still come about'
 });
 
 test('each link of the gallery leads to its scenario or comparison', async () => {
-  const links = (await galleries()).flatMap(({ scenarios, bugs }) => [...scenarios, ...bugs]);
+  const links = (await loadScenarioGalleries()).flatMap(({ scenarios, bugs }) => [
+    ...scenarios,
+    ...bugs,
+  ]);
   expect(links.length).toBeGreaterThan(40);
   for (const { href, title } of nonEmpty(links)) {
     const [, page, ...rest] = href.split('/');
     const [protocol = '', name = ''] = rest;
-    if (page === 'compare') expect(comparisonAddress(comparisonAt(rest.join('/')))).toBe(href);
-    else expect((await scenarioNamed(protocol, name)).scenario.title).toBe(title);
+    if (page === 'compare')
+      expect(comparisonAddress(parseComparisonPath(rest.join('/')))).toBe(href);
+    else expect((await loadScenario(protocol, name)).scenario.title).toBe(title);
   }
-  await expect(scenarioNamed('raft', 'figure-9')).rejects.toThrow('no such scenario');
+  await expect(loadScenario('raft', 'figure-9')).rejects.toThrow('no such scenario');
 });
 
 const bugs = [
@@ -445,16 +454,16 @@ const bugs = [
   ['pbft', 'new-view-not-recomputed'],
 ] as const;
 
-test.each(size({ quick: bugs.slice(-1), full: [...bugs] }))(
+test.each(bySuiteSize({ quick: bugs.slice(-1), full: [...bugs] }))(
   'the page finds the violation of %s %s at the same tick as the command line',
   async (protocol, name) => {
-    const { script } = (await scenarioNamed(protocol, name)).scenario;
-    const { harness, story } = await played(script);
+    const { script } = (await loadScenario(protocol, name)).scenario;
+    const { harness, observer } = await playTimeline(script);
     const { violation, ticks } = runScript(
       { harness, bug: harness.bugs.find((bug) => bug.name === name) ?? null },
       script,
     );
-    expect(story.violation).toMatchObject({
+    expect(observer.violation).toMatchObject({
       at: ticks,
       id: violation?.id,
     });
@@ -463,30 +472,30 @@ test.each(size({ quick: bugs.slice(-1), full: [...bugs] }))(
 
 describe('a link', () => {
   const partsOf = (script = figureEight) =>
-    (scriptLink(script) ?? '').split('/').slice(2) as [string, string];
+    (scriptLinkOf(script) ?? '').split('/').slice(2) as [string, string];
   const [version, code] = partsOf();
 
   test('contains its script', async () => {
     expect(code).toMatch(/^[\w-]{200,1000}$/);
-    expect(await linked(version, code)).toMatchObject({
+    expect(await setupFromLink(version, code)).toMatchObject({
       scenario: { script: figureEight },
       warning: '',
     });
   });
 
   test('names the version that it needs', async () => {
-    expect((await linked('1.1', code)).warning).toContain(
+    expect((await setupFromLink('1.1', code)).warning).toContain(
       `needs version 1.1, and this page has ${version}`,
     );
   });
 
   test('says why it cannot be played', async () => {
     for (const broken of [code.slice(9), code.slice(0, 99), '', '%']) {
-      await expect(linked(version, broken)).rejects.toThrow('incomplete or damaged');
+      await expect(setupFromLink(version, broken)).rejects.toThrow('incomplete or damaged');
     }
     const steps = figureEight.steps.toReversed();
-    expect(scriptLink({ ...figureEight, steps })).toBeNull();
-    await expect(played({ ...figureEight, bug: 'none-such' })).rejects.toThrow(
+    expect(scriptLinkOf({ ...figureEight, steps })).toBeNull();
+    await expect(playTimeline({ ...figureEight, bug: 'none-such' })).rejects.toThrow(
       'no bug “none-such”',
     );
   });

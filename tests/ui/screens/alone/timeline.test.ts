@@ -2,50 +2,63 @@
 import { describe, expect, test } from 'vitest';
 import { stepsAt, type ScriptAction } from '#protocols/shared/checking/schedule.ts';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
-import { Random } from '#runtime/simulator/random.ts';
-import { partitionForecast } from '#ui/panels/controls/forecast.ts';
-import { partitionActions, scriptActionsOf, unfreezeActions } from '#ui/screens/alone/actions.ts';
-import { branchTreeOf } from '#ui/screens/alone/branches/branches.ts';
-import { waitingAtMachine } from '#ui/screens/alone/by-hand/waiting.ts';
-import { whatDecided } from '#ui/screens/alone/branches/decided.ts';
-import { frameDigest } from '#ui/screens/alone/frame.ts';
-import { machinesKnown, machinesOf } from '#ui/screens/alone/picture.ts';
-import { alone, scenarioNamed } from '#ui/screens/alone/scenarios.ts';
+import { SeededRandom } from '#runtime/simulator/random.ts';
+import { partitionForecast } from '#ui/panels/controls/fault-forecast.ts';
+import {
+  partitionActions,
+  scriptActionsOf,
+  unfreezeActions,
+} from '#ui/screens/alone/script-actions.ts';
+import { branchTreeOf } from '#ui/screens/alone/branches/branch-tree.ts';
+import { pendingStepsAtMachine } from '#ui/screens/alone/by-hand/pending-steps.ts';
+import { findDecisiveEvent } from '#ui/screens/alone/branches/decisive-event.ts';
+import { frameDigest } from '#ui/screens/alone/timeline-frame.ts';
+import { subjectiveMachineViews, machineViewsOf } from '#ui/screens/alone/simulated-picture.ts';
+import { clusterSetup, loadScenario } from '#ui/screens/alone/scenarios.ts';
 import type { Timeline } from '#ui/screens/alone/timeline.ts';
-import { act, finished, logsOf, played, put } from './played.ts';
-import { sampled } from '../../../protocols/fixtures/harnesses.ts';
-import { isFullSize, size } from '../../../setup/size.ts';
+import {
+  applyActions,
+  runToCompletion,
+  formatLogs,
+  playTimeline,
+  putAction,
+} from './timeline-helpers.ts';
+import { sampleProtocols } from '../../../protocols/fixtures/harnesses.ts';
+import { isFullSize, bySuiteSize } from '../../../setup/size.ts';
 
-const begun = (...given: Parameters<typeof alone>) => played(alone(...given).scenario.script);
-const castOf = ({ genesis, story, simulation }: Timeline, machine = 0) => ({
+const startCluster = (...given: Parameters<typeof clusterSetup>) =>
+  playTimeline(clusterSetup(...given).scenario.script);
+const viewContextOf = ({ genesis, observer, simulation }: Timeline, machine = 0) => ({
   genesis,
-  name: story.name,
+  name: observer.name,
   self: simulation.idOf(machine),
 });
 
 /** Three frozen replicas of Raft. The first has just asked the others for their pre-votes. */
-async function standing(): Promise<Timeline> {
-  const timeline = await begun('raft', { nodes: 3, entries: [] });
-  act(timeline, { type: 'freeze' }, { type: 'ring', machine: 0, timer: 'election' });
+async function frozenElection(): Promise<Timeline> {
+  const timeline = await startCluster('raft', { nodes: 3, entries: [] });
+  applyActions(timeline, { type: 'freeze' }, { type: 'ring', machine: 0, timer: 'election' });
   return timeline;
 }
 
 test('a partition does what its forecast says, and replaces the one before', async () => {
-  const timeline = await begun('raft', { nodes: 5, entries: [] });
+  const timeline = await startCluster('raft', { nodes: 5, entries: [] });
   const ids = timeline.last.replicas.map(({ id }) => id);
   for (const at of [3, 2])
-    act(timeline, ...partitionActions(timeline.last, [ids.slice(0, at), ids.slice(at)]));
-  act(timeline, put(0, 'pizza'), put(4, 'soup'));
-  timeline.advance(size({ quick: 15_000, full: 60_000 }));
-  expect(logsOf(timeline.last).replace(/leads \d+: /, '')).toBe('- | - | soup! | soup! | soup!');
+    applyActions(timeline, ...partitionActions(timeline.last, [ids.slice(0, at), ids.slice(at)]));
+  applyActions(timeline, putAction(0, 'pizza'), putAction(4, 'soup'));
+  timeline.advance(bySuiteSize({ quick: 15_000, full: 60_000 }));
+  expect(formatLogs(timeline.last).replace(/leads \d+: /, '')).toBe(
+    '- | - | soup! | soup! | soup!',
+  );
   const forecast = () => {
-    const seats = machinesOf(timeline.last, castOf(timeline));
+    const seats = machineViewsOf(timeline.last, viewContextOf(timeline));
     return partitionForecast([seats.slice(0, 2), seats.slice(2)], 3);
   };
   expect(forecast()).toMatch(
     /^Ana and Ben must wait: 2 can take part.* can go on: 3 can take part/,
   );
-  act(timeline, ...scriptActionsOf({ type: 'crash' }, 4, timeline.last, timeline.script));
+  applyActions(timeline, ...scriptActionsOf({ type: 'crash' }, 4, timeline.last, timeline.script));
   expect(forecast()).not.toContain('can go on');
 });
 
@@ -55,13 +68,13 @@ describe('by hand', () => {
     last.transit.map(({ from, to }) => `${from}>${to}`).join(' ');
 
   test('nothing happens by itself, not even the retry of a client', async () => {
-    const timeline = await standing();
-    const frame = act(timeline, put(1, 'pizza'));
+    const timeline = await frozenElection();
+    const frame = applyActions(timeline, putAction(1, 'pizza'));
     timeline.advance(60_000);
     expect(timeline.last).toBe(frame);
-    act(timeline, { type: 'unfreeze' });
+    applyActions(timeline, { type: 'unfreeze' });
     timeline.advance(70_000);
-    expect(logsOf(timeline.last)).toBe('leads 1: pizza! | pizza! | pizza!');
+    expect(formatLogs(timeline.last)).toBe('leads 1: pizza! | pizza! | pizza!');
   });
 
   test.each([
@@ -69,31 +82,35 @@ describe('by hand', () => {
     ['drop', '0>2'],
     ['repeat', '0>1 0>1 0>2'],
   ] as const)('%s acts on one packet, and is one event', async (type, left) => {
-    const timeline = await standing();
+    const timeline = await frozenElection();
     const { length } = timeline.frames;
-    act(timeline, { type, ...toSecond });
+    applyActions(timeline, { type, ...toSecond });
     expect(paths(timeline)).toBe(left);
     expect(timeline.frames).toHaveLength(length + 1);
   });
 
   test('“Deliver all” is one event for each round, and a step in its middle ends it there', async () => {
-    const timeline = await standing();
+    const timeline = await frozenElection();
     const { length } = timeline.frames;
-    expect(logsOf(act(timeline, { type: 'deliverAll' }))).toBe('leads 1: - | - | -');
+    expect(formatLogs(applyActions(timeline, { type: 'deliverAll' }))).toBe('leads 1: - | - | -');
     const [answers, requests] = timeline.frames.slice(length);
     expect(answers).toMatchObject({ cause: 'Ben gets PreVote from Ana', isFlowing: true });
     expect(requests?.transit.map(({ to }) => to)).toEqual([1, 2]);
     expect(timeline.last.isFlowing).toBe(false);
     const until = (requests?.at ?? 0) + 1;
     const steps = [...timeline.script.steps, ...stepsAt(until, { type: 'drop', ...toSecond })];
-    const branch = await played({ ...timeline.script, steps, until });
-    expect([paths(branch), logsOf(branch.last)]).toEqual(['0>2', '- | - | -']);
+    const branch = await playTimeline({ ...timeline.script, steps, until });
+    expect([paths(branch), formatLogs(branch.last)]).toEqual(['0>2', '- | - | -']);
   });
 
   test('a waiting message has the text that it has in a room, and each button names its own packet', async () => {
-    const timeline = await standing();
-    const frame = act(timeline, { type: 'repeat', ...toSecond }, { type: 'hold', ...toSecond });
-    const { messages, total } = waitingAtMachine(frame, 1, frame.at, castOf(timeline));
+    const timeline = await frozenElection();
+    const frame = applyActions(
+      timeline,
+      { type: 'repeat', ...toSecond },
+      { type: 'hold', ...toSecond },
+    );
+    const { messages, total } = pendingStepsAtMachine(frame, 1, frame.at, viewContextOf(timeline));
     expect(total).toBe(2);
     expect(messages).toMatchObject([
       {
@@ -112,10 +129,14 @@ describe('by hand', () => {
   });
 
   test('a clock keeps its drift through steps by hand, and stands still meanwhile', async () => {
-    const timeline = await standing();
+    const timeline = await frozenElection();
     const left = () => timeline.simulation.machines[0]?.timers[0]?.leftTicks ?? NaN;
-    act(timeline, { type: 'unfreeze' }, { type: 'drift', machine: 0, millionths: -900_000 });
-    act(timeline, { type: 'freeze' }, { type: 'dropAll' });
+    applyActions(
+      timeline,
+      { type: 'unfreeze' },
+      { type: 'drift', machine: 0, millionths: -900_000 },
+    );
+    applyActions(timeline, { type: 'freeze' }, { type: 'dropAll' });
     const before = left();
     timeline.advance(timeline.now + 1_000);
     timeline.act(timeline.now + 1, unfreezeActions(timeline.last));
@@ -126,45 +147,47 @@ describe('by hand', () => {
   });
 
   test('a pre-vote begins no term in the diagram', async () => {
-    const timeline = await standing();
-    const eras = () => timeline.story.fold.steps.chart.points.map(({ era }) => era);
-    act(timeline, { type: 'deliver', ...toSecond });
+    const timeline = await frozenElection();
+    const eras = () => timeline.observer.tracker.steps.chart.points.map(({ era }) => era);
+    applyActions(timeline, { type: 'deliver', ...toSecond });
     expect(eras()).not.toContain(1);
-    act(timeline, { type: 'deliverAll' });
+    applyActions(timeline, { type: 'deliverAll' });
     expect(eras()).toContain(1);
   });
 
   test('a held packet waits through everything until it is released', async () => {
-    const timeline = await standing();
-    const id = act(timeline, { type: 'hold', ...toSecond }).transit[0]?.id;
-    act(timeline, { type: 'deliverAll' }, { type: 'dropAll' }, { type: 'unfreeze' });
+    const timeline = await frozenElection();
+    const id = applyActions(timeline, { type: 'hold', ...toSecond }).transit[0]?.id;
+    applyActions(timeline, { type: 'deliverAll' }, { type: 'dropAll' }, { type: 'unfreeze' });
     timeline.advance(5_000);
     expect(timeline.last.transit[0]).toMatchObject({ id, isHeld: true });
-    expect(act(timeline, { type: 'release', ...toSecond }).arrived).toMatchObject([{ id }]);
+    expect(applyActions(timeline, { type: 'release', ...toSecond }).arrived).toMatchObject([
+      { id },
+    ]);
   });
 
   test('a follower that stands for election wins at once, although the others heard a leader just now', async () => {
-    const timeline = await standing();
-    const frame = act(
+    const timeline = await frozenElection();
+    const frame = applyActions(
       timeline,
       { type: 'deliverAll' },
       { type: 'crash', machine: 0, write: 'lost' },
     );
-    const [stand] = waitingAtMachine(frame, 2, frame.at, castOf(timeline)).timers;
+    const [stand] = pendingStepsAtMachine(frame, 2, frame.at, viewContextOf(timeline)).timers;
     expect(stand?.does).toBe('Stand for election');
-    expect(logsOf(act(timeline, ...(stand?.expire ?? []), { type: 'deliverAll' }))).toBe(
-      'down: - | - | leads 2: -',
-    );
+    expect(
+      formatLogs(applyActions(timeline, ...(stand?.expire ?? []), { type: 'deliverAll' })),
+    ).toBe('down: - | - | leads 2: -');
   });
 });
 
-describe.each(sampled(protocolNames))('%s alone', (protocol) => {
+describe.each(sampleProtocols(protocolNames))('%s alone', (protocol) => {
   const { instances, quorum } = protocolNamed(protocol);
   const paces = ['lecture', 'wifi', 'fast'] as const;
-  test.each(size({ quick: paces.slice(-1), full: [...paces] }))(
+  test.each(bySuiteSize({ quick: paces.slice(-1), full: [...paces] }))(
     'commits with the timing profile %s',
     async (profile) => {
-      const timeline = await begun(protocol, { profile });
+      const timeline = await startCluster(protocol, { profile });
       timeline.advance(4 * timeline.simulation.timing.electionTicksMax);
       if (instances) {
         const decided = timeline.last.replicas.map(({ summary }) => summary?.commitIndex);
@@ -178,15 +201,17 @@ describe.each(sampled(protocolNames))('%s alone', (protocol) => {
   );
 
   test('whatever a person does, the script gives the same frames again, also from the middle', async () => {
-    const timeline = await begun(protocol, { profile: 'fast' });
-    const random = new Random(1, protocol);
-    const presses = size({ quick: 10, full: 150 });
+    const timeline = await startCluster(protocol, { profile: 'fast' });
+    const random = new SeededRandom(1, protocol);
+    const presses = bySuiteSize({ quick: 10, full: 150 });
     for (let i = 0; i < presses; i++) {
       const { last } = timeline;
       const machine = random.between(0, last.replicas.length - 1);
-      const waiting = waitingAtMachine(last, machine, timeline.now, castOf(timeline));
+      const waiting = pendingStepsAtMachine(last, machine, timeline.now, viewContextOf(timeline));
       const choices: (readonly ScriptAction[])[] = [
-        instances ? [{ type: 'propose', machine, value: i % 2 ? 1 : 0 }] : [put(machine, `${i}`)],
+        instances
+          ? [{ type: 'propose', machine, value: i % 2 ? 1 : 0 }]
+          : [putAction(machine, `${i}`)],
         [{ type: random.pick(['freeze', 'freeze', 'unfreeze', 'deliverAll'] as const) }],
         scriptActionsOf(
           { type: random.pick(['crash', 'restart', 'restart', 'cutAll', 'healMine'] as const) },
@@ -205,10 +230,10 @@ describe.each(sampled(protocolNames))('%s alone', (protocol) => {
     const digests = timeline.frames.map(frameDigest);
     // A person who drops messages breaks what a synchronous protocol assumes, but never its other rules.
     const mayBreak = timeline.harness.timing === 'synchronous' ? /^(|BGI[123])$/ : /^$/;
-    expect(timeline.story.violation?.id ?? '').toMatch(mayBreak);
+    expect(timeline.observer.violation?.id ?? '').toMatch(mayBreak);
     expect(new Set(digests).size).toBeGreaterThan((2 * presses) / 3);
     for (const same of [undefined, { of: timeline, until: timeline.now >> 1 }]) {
-      const again = await played(JSON.parse(JSON.stringify(timeline.script)), same);
+      const again = await playTimeline(JSON.parse(JSON.stringify(timeline.script)), same);
       expect(again.frames.map(frameDigest)).toEqual(digests);
       expect(again.run.events).toEqual(timeline.run.events);
     }
@@ -216,14 +241,14 @@ describe.each(sampled(protocolNames))('%s alone', (protocol) => {
 });
 
 test('a delay on a link delays what the machine sends there', async () => {
-  const timeline = await standing();
+  const timeline = await frozenElection();
   const faults = { delay: 300, jitter: 0, loss: 0, duplicate: 0, reorder: 0 };
-  act(
+  applyActions(
     timeline,
     { type: 'deliverAll' },
     { type: 'link', machine: 0, peers: [1], cut: null, faults },
   );
-  const { transit } = act(timeline, put(0, 'pizza'));
+  const { transit } = applyActions(timeline, putAction(0, 'pizza'));
   expect(transit.map(({ to, ticks }) => [to, ticks > 300])).toEqual([
     [1, true],
     [2, false],
@@ -231,23 +256,25 @@ test('a delay on a link delays what the machine sends there', async () => {
 });
 
 test('a replica knows only what messages have brought, also through others', async () => {
-  const timeline = await played((await scenarioNamed('raft', 'lost-write')).scenario.script);
+  const timeline = await playTimeline((await loadScenario('raft', 'lost-write')).scenario.script);
   const termsKnownTo = (machine: number, at: number) =>
-    machinesKnown(timeline.frames, timeline.indexAt(at), castOf(timeline, machine)).map(
-      ({ summary }) => summary?.term,
-    );
+    subjectiveMachineViews(
+      timeline.frames,
+      timeline.indexAt(at),
+      viewContextOf(timeline, machine),
+    ).map(({ summary }) => summary?.term);
   expect(termsKnownTo(0, 0)).toEqual([0, undefined, undefined, undefined, undefined]);
   expect(termsKnownTo(0, 440)).toEqual([1, 1, 1, 1, 1]);
   expect(termsKnownTo(2, 440)).toEqual([1, 2, 2, 2, 1]);
 });
 
 test('branches form a tree, and are named by what differs', () => {
-  const { script } = alone('raft').scenario;
+  const { script } = clusterSetup('raft').scenario;
   const crash = stepsAt(10, { type: 'crash', machine: 0, write: 'lost' });
   const ways = [
     [],
-    [...crash, ...stepsAt(20, put(1, 'pizza'))],
-    [...crash, ...stepsAt(30, put(1, 'soup'))],
+    [...crash, ...stepsAt(20, putAction(1, 'pizza'))],
+    [...crash, ...stepsAt(30, putAction(1, 'soup'))],
   ];
   const branches = ways.map((steps, i) => ({
     number: i + 1,
@@ -267,42 +294,44 @@ test('branches form a tree, and are named by what differs', () => {
 });
 
 describe('what decided it?', async () => {
-  const { script, versions } = (await scenarioNamed('raft', 'figure-8')).scenario;
+  const { script, versions } = (await loadScenario('raft', 'figure-8')).scenario;
   const ruled = { ...script, bug: versions[1]?.bug ?? null };
 
   if (isFullSize) {
     test('Figure 8 (e): “pizza” is safe when “rice” reaches a majority, not when “pizza” does', async () => {
-      const e = await played({ ...ruled, steps: [...(versions[1]?.stops[4]?.steps ?? [])] });
-      const { at, text } = finished(whatDecided(e, await played(ruled)));
+      const e = await playTimeline({ ...ruled, steps: [...(versions[1]?.stops[4]?.steps ?? [])] });
+      const { at, text } = runToCompletion(findDecisiveEvent(e, await playTimeline(ruled)));
       expect(text).toContain('“put x = pizza” is command 1');
-      expect(logsOf(e.frameAt((at ?? 0) - 1))).toBe(
+      expect(formatLogs(e.frameAt((at ?? 0) - 1))).toBe(
         'leads 3: pizza rice | pizza | pizza | - | down: soup',
       );
-      expect(logsOf(e.frameAt(at ?? 0))).toBe(
+      expect(formatLogs(e.frameAt(at ?? 0))).toBe(
         'leads 3: pizza rice | pizza rice | pizza rice | - | down: soup',
       );
     });
   }
 
   test('Figure 8 (d): the violation is certain before a checker sees it', async () => {
-    const d = await played(script);
-    const { at, text } = finished(whatDecided(d, null));
+    const d = await playTimeline(script);
+    const { at, text } = runToCompletion(findDecisiveEvent(d, null));
     expect(text).toContain('S5’s timer expires: stand for election');
-    expect(at).toBeLessThan(d.story.violation?.at ?? 0);
+    expect(at).toBeLessThan(d.observer.violation?.at ?? 0);
   });
 
   if (isFullSize) {
     test('a run that never converges: an event before its faults end', async () => {
-      const stuck = await played(
-        (await scenarioNamed('raft', 'no-entry-of-its-own')).scenario.script,
+      const stuck = await playTimeline(
+        (await loadScenario('raft', 'no-entry-of-its-own')).scenario.script,
       );
-      const { at } = finished(whatDecided(stuck, null));
+      const { at } = runToCompletion(findDecisiveEvent(stuck, null));
       expect(at).toBeGreaterThan(0);
       expect(at).toBeLessThanOrEqual(stuck.script.steps.at(-1)?.at ?? 0);
     });
   }
 
   test('of two equal ends, nothing', async () => {
-    expect(finished(whatDecided(await played(ruled), await played(ruled))).at).toBeNull();
+    expect(
+      runToCompletion(findDecisiveEvent(await playTimeline(ruled), await playTimeline(ruled))).at,
+    ).toBeNull();
   });
 });

@@ -1,51 +1,55 @@
 /** What the lobby says of the network between the devices. */
 import { describe, expect, test } from 'vitest';
 import type { LinkPath } from '#runtime/mesh/transport.ts';
-import type { DeviceFacts } from '#runtime/platform/platform.ts';
+import type { DeviceCapabilities } from '#runtime/platform/platform.ts';
 import type { LobbyMember } from '#ui/cluster/model/members.ts';
 import {
-  tripText,
-  deviceCells,
-  deviceNotes,
-  pairsOf,
-  pairWords,
-  proposedPace,
+  formatRoundTrip,
+  deviceTableCells,
+  deviceWarnings,
+  pairQualitiesOf,
+  describePairQuality,
+  proposedTimingProfile,
   linkVerdictOf,
-  worstFirst,
+  worstPairsFirst,
 } from '#ui/screens/lobby/link-quality.ts';
-import { idOf } from '../../cluster/model/fixtures.ts';
+import { testMemberId } from '../../cluster/model/fixtures.ts';
 
-const facts: DeviceFacts = {
+const facts: DeviceCapabilities = {
   webRtc: true,
   candidates: ['host', 'srflx'],
   secure: true,
   persisted: false,
 };
 
-interface Told {
+interface ReportedLink {
   readonly to: number;
   readonly tripMs: number;
   readonly worstMs?: number;
   readonly path?: LinkPath;
 }
 
-function member(n: number, links: readonly Told[], over: Partial<DeviceFacts> = {}): LobbyMember {
+function member(
+  n: number,
+  links: readonly ReportedLink[],
+  over: Partial<DeviceCapabilities> = {},
+): LobbyMember {
   return {
-    id: idOf(n),
+    id: testMemberId(n),
     name: ['Ana', 'Ben', 'Cleo', 'Dan'][n] ?? `Guest ${n}`,
     mine: n === 0,
     facilitator: n === 0,
     bot: '',
     wantsSeat: true,
     hasLinked: true,
-    linkedWith: links.map(({ to }) => idOf(to)),
+    linkedWith: links.map(({ to }) => testMemberId(to)),
     link: null,
     device: {
       type: 'device',
       lagMs: 3,
       facts: { ...facts, ...over },
       links: links.map(({ to, tripMs, worstMs = tripMs, path = 'direct' }) => ({
-        peer: idOf(to),
+        peer: testMemberId(to),
         tripMs,
         worstMs,
         path,
@@ -54,26 +58,27 @@ function member(n: number, links: readonly Told[], over: Partial<DeviceFacts> = 
   };
 }
 
-const two = (ofAna: Omit<Told, 'to'>, ofBen: Omit<Told, 'to'>, over: Partial<DeviceFacts> = {}) => [
-  member(0, [{ to: 1, ...ofAna }]),
-  member(1, [{ to: 0, ...ofBen }], over),
-];
+const two = (
+  ofAna: Omit<ReportedLink, 'to'>,
+  ofBen: Omit<ReportedLink, 'to'>,
+  over: Partial<DeviceCapabilities> = {},
+) => [member(0, [{ to: 1, ...ofAna }]), member(1, [{ to: 0, ...ofBen }], over)];
 
 describe('a pair', () => {
   test('has the longer round trip of its two ends', () => {
-    expect(pairsOf(two({ tripMs: 12 }, { tripMs: 48 }))).toMatchObject([
+    expect(pairQualitiesOf(two({ tripMs: 12 }, { tripMs: 48 }))).toMatchObject([
       { tripMs: 48, path: 'direct', linked: true, tone: 'ok' },
     ]);
   });
 
   test('is a warning if the server relays, and bad without a link', () => {
-    const [relayed] = pairsOf(
+    const [relayed] = pairQualitiesOf(
       two({ tripMs: 20, path: 'relayed' }, { tripMs: 20, path: 'relayed' }),
     );
-    const [none] = pairsOf([member(0, []), member(1, [])]);
+    const [none] = pairQualitiesOf([member(0, []), member(1, [])]);
     expect([relayed?.tone, none?.tone]).toEqual(['unknown', 'fail']);
-    expect([relayed, none].map((pair) => pair && tripText(pair))).toEqual(['20 R', '–']);
-    expect([relayed, none].map((pair) => pair && pairWords(pair))).toEqual([
+    expect([relayed, none].map((pair) => pair && formatRoundTrip(pair))).toEqual(['20 R', '–']);
+    expect([relayed, none].map((pair) => pair && describePairQuality(pair))).toEqual([
       '20 ms, through the server, because no direct link works',
       'not connected',
     ]);
@@ -90,15 +95,17 @@ describe('the room', () => {
       member(1, [{ to: 0, tripMs: 400 }]),
       member(2, [{ to: 0, tripMs: 9, path: 'relayed' }]),
     ];
-    const order = worstFirst(pairsOf(members)).map(({ a, b }) => `${a.name} ${b.name}`);
+    const order = worstPairsFirst(pairQualitiesOf(members)).map(
+      ({ a, b }) => `${a.name} ${b.name}`,
+    );
     expect(order).toEqual(['Ben Cleo', 'Ana Cleo', 'Ana Ben']);
-    const { tone, text, remedy } = linkVerdictOf(pairsOf(members));
+    const { tone, text, remedy } = linkVerdictOf(pairQualitiesOf(members));
     expect([tone, text]).toEqual(['fail', 'Ben – Cleo: not connected yet.']);
     expect(remedy).toMatch(/hotspot.*TURN.*relays/);
   });
 
   test('that works names its slowest pair', () => {
-    expect(linkVerdictOf(pairsOf(two({ tripMs: 12 }, { tripMs: 14 })))).toEqual({
+    expect(linkVerdictOf(pairQualitiesOf(two({ tripMs: 12 }, { tripMs: 14 })))).toEqual({
       tone: 'ok',
       text: 'All pairs are connected directly, and fast: at worst Ana – Ben (14 ms).',
       remedy: '',
@@ -106,21 +113,25 @@ describe('the room', () => {
   });
 
   test('that is slow is told to move closer or to use longer timeouts', () => {
-    const { tone, text, remedy } = linkVerdictOf(pairsOf(two({ tripMs: 212 }, { tripMs: 190 })));
+    const { tone, text, remedy } = linkVerdictOf(
+      pairQualitiesOf(two({ tripMs: 212 }, { tripMs: 190 })),
+    );
     expect([tone, text]).toEqual(['unknown', 'Ana – Ben is the slowest pair (212 ms).']);
     expect(remedy).toMatch(/access point.*hotspot.*timeouts/);
-    expect(linkVerdictOf(pairsOf(two({ tripMs: 900 }, { tripMs: 1 }))).tone).toBe('fail');
+    expect(linkVerdictOf(pairQualitiesOf(two({ tripMs: 900 }, { tripMs: 1 }))).tone).toBe('fail');
   });
 
   test('with a browser without WebRTC is told so, and not to change the network', () => {
     const relayed = { tripMs: 20, path: 'relayed' } as const;
-    const { text, remedy } = linkVerdictOf(pairsOf(two(relayed, relayed, { webRtc: false })));
+    const { text, remedy } = linkVerdictOf(
+      pairQualitiesOf(two(relayed, relayed, { webRtc: false })),
+    );
     expect(text).toContain('one has no WebRTC');
     expect(remedy).toBe('Ben’s browser does not support WebRTC, or blocks it. Try another.');
   });
 
   test('with one member says that nobody else is here', () => {
-    expect(linkVerdictOf(pairsOf([member(0, [])])).text).toBe('Nobody else is here yet.');
+    expect(linkVerdictOf(pairQualitiesOf([member(0, [])])).text).toBe('Nobody else is here yet.');
   });
 });
 
@@ -129,34 +140,36 @@ describe('devices', () => {
     const insecure = member(1, [], { secure: false });
     const fine = member(0, []);
     const late = { ...fine, device: fine.device && { ...fine.device, lagMs: 1_400 } };
-    expect(deviceNotes([late, insecure])).toEqual([
+    expect(deviceWarnings([late, insecure])).toEqual([
       'Slow just now: Ana. Close other tabs and programs there.',
       'Over plain http: Ben. The screen may turn off and storage may be cleared; HTTPS fixes both.',
     ]);
-    expect(deviceNotes([fine])).toEqual([]);
+    expect(deviceWarnings([fine])).toEqual([]);
   });
 
   test('say what they can do once they know', () => {
-    expect(deviceCells(member(0, []))).toEqual({
+    expect(deviceTableCells(member(0, []))).toEqual({
       webRtc: 'yes',
       addresses: 'own, STUN',
       late: '3 ms',
       storage: 'clearable',
     });
-    expect(deviceCells({ ...member(0, []), device: null }).webRtc).toBe('…');
+    expect(deviceTableCells({ ...member(0, []), device: null }).webRtc).toBe('…');
   });
 });
 
 describe('the proposed timing profile', () => {
   test('follows from the slowest recent round trip between seated members, rounded up', () => {
     const members = two({ tripMs: 12, worstMs: 41 }, { tripMs: 13 });
-    expect(proposedPace(pairsOf(members))).toEqual({ tripMs: 45 });
+    expect(proposedTimingProfile(pairQualitiesOf(members))).toEqual({ tripMs: 45 });
     const screen = { ...(members[1] as LobbyMember), wantsSeat: false };
-    expect(proposedPace(pairsOf([members[0] as LobbyMember, screen]))).toBeNull();
+    expect(proposedTimingProfile(pairQualitiesOf([members[0] as LobbyMember, screen]))).toBeNull();
   });
 
   test('needs a measurement, and has an upper limit', () => {
-    expect(proposedPace(pairsOf([member(0, []), member(1, [])]))).toBeNull();
-    expect(proposedPace(pairsOf(two({ tripMs: 9_000 }, { tripMs: 1 })))).toEqual({ tripMs: 5_000 });
+    expect(proposedTimingProfile(pairQualitiesOf([member(0, []), member(1, [])]))).toBeNull();
+    expect(proposedTimingProfile(pairQualitiesOf(two({ tripMs: 9_000 }, { tripMs: 1 })))).toEqual({
+      tripMs: 5_000,
+    });
   });
 });

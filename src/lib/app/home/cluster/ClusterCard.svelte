@@ -4,11 +4,11 @@
 
   /** The place of the running cluster. Its size does not depend on its content, so nothing moves when that has loaded. */
   const loading = afterFirstPaint(async () => {
-    const [{ default: RunningCluster }, { Cluster }] = await Promise.all([
+    const [{ default: RunningCluster }, { DemoCluster }] = await Promise.all([
       import('./RunningCluster.svelte'),
-      import('./cluster.ts'),
+      import('./demo-cluster.ts'),
     ]);
-    return { RunningCluster, cluster: await Cluster.open() };
+    return { RunningCluster, cluster: await DemoCluster.open() };
   });
 </script>
 

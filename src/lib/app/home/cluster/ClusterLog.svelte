@@ -2,12 +2,12 @@
   import { describeCommand } from '#protocols/shared/contract/command-text.ts';
   import { eraColour } from '#ui/base/kit/colours.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
-  import type { EntryView } from './cluster.ts';
+  import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import type { DemoEntryView } from './demo-cluster.ts';
 
   /** The last commands of the log, each with a dot for every replica that has it. */
-  const { entries }: { readonly entries: readonly EntryView[] } = $props();
-  const { firstEra } = roomProtocol().screen.terms;
+  const { entries }: { readonly entries: readonly DemoEntryView[] } = $props();
+  const { firstEra } = getRoomProtocol().screen.terms;
 </script>
 
 <div class="log">

@@ -2,26 +2,26 @@
   import { prefersReducedMotion } from 'svelte/motion';
   import { MediaQuery } from 'svelte/reactivity';
   import Text from '#ui/base/translation/Text.svelte';
-  import { isGone, type SeatView } from '#ui/cluster/model/seat.ts';
-  import { standing } from '#ui/cluster/model/seat-words.ts';
-  import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
-  import FlightDot from '#ui/cluster/stage/ring/FlightDot.svelte';
+  import { isReplicaDown, type SeatView } from '#ui/cluster/model/seat.ts';
+  import { seatStatusText } from '#ui/cluster/model/seat-text.ts';
+  import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import MessageDot from '#ui/cluster/stage/ring/MessageDot.svelte';
   import { ringLayout, type RingPosition } from '#ui/cluster/stage/ring/geometry.ts';
   import RingLabel from '#ui/cluster/stage/ring/RingLabel.svelte';
   import RingLinks from '#ui/cluster/stage/ring/RingLinks.svelte';
   import RingNode from '#ui/cluster/stage/ring/RingNode.svelte';
-  import type { StageClock } from '#ui/cluster/time/clock.ts';
-  import type { ClusterView } from './cluster.ts';
+  import type { StageClock } from '#ui/cluster/time/stage-clock.ts';
+  import type { DemoClusterView } from './demo-cluster.ts';
 
   /** The ring of a room, in which each replica is a button that crashes or restarts it. */
   interface Props {
-    readonly view: ClusterView;
+    readonly view: DemoClusterView;
     readonly clock: StageClock;
     readonly onToggle: (machine: number) => void;
   }
   const { view, clock, onToggle }: Props = $props();
   const { seats, quorum } = $derived(view);
-  const { terms } = roomProtocol().screen;
+  const { terms } = getRoomProtocol().screen;
 
   let width = $state(0);
   let height = $state(0);
@@ -42,11 +42,13 @@
   /** It stands beside the replica on top. */
   const hint = $derived.by(() => {
     if (!hasCrashed) return `${verb} a replica to crash it`;
-    return !hasRestarted && seats[0] && isGone(seats[0]) ? `${verb} again to restart it` : '';
+    return !hasRestarted && seats[0] && isReplicaDown(seats[0])
+      ? `${verb} again to restart it`
+      : '';
   });
 
   function toggle(seat: SeatView) {
-    if (isGone(seat)) hasRestarted = true;
+    if (isReplicaDown(seat)) hasRestarted = true;
     else hasCrashed = true;
     onToggle(seat.index);
   }
@@ -59,7 +61,7 @@
       {#each flights as flight (flight.id)}
         {@const from = placeOf.get(flight.from)}
         {@const to = placeOf.get(flight.to)}
-        {#if from && to}<FlightDot {flight} {from} {to} nodeRadius={radius} {clock} />{/if}
+        {#if from && to}<MessageDot {flight} {from} {to} nodeRadius={radius} {clock} />{/if}
       {/each}
       {#each placed as { seat, place } (seat.id)}
         <RingNode {seat} {place} {quorum} {clock} {voters} {radius} {labels} />
@@ -72,7 +74,10 @@
         style:left="{place.x}px"
         style:top="{place.y}px"
         style:width="{2 * radius + 20}px"
-        aria-label="{isGone(seat) ? 'Restart' : 'Crash'} {seat.name} ({standing(seat, terms)})"
+        aria-label="{isReplicaDown(seat) ? 'Restart' : 'Crash'} {seat.name} ({seatStatusText(
+          seat,
+          terms,
+        )})"
         onclick={() => toggle(seat)}
       ></button>
       {#if i === 0 && hint !== ''}

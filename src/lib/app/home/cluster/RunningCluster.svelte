@@ -2,23 +2,23 @@
   import { untrack } from 'svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { setRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
-  import { clusterProtocol, type Cluster } from './cluster.ts';
+  import { demoProtocol, type DemoCluster } from './demo-cluster.ts';
   import ClusterLog from './ClusterLog.svelte';
   import ClusterRing from './ClusterRing.svelte';
-  import { ClusterPlayer } from './player.svelte.ts';
+  import { DemoClusterPlayer } from './player.svelte.ts';
 
   /** The three rows of `ClusterCard`: how the cluster stands, its ring, and its log. */
-  const { cluster }: { readonly cluster: Cluster } = $props();
-  const player = new ClusterPlayer(untrack(() => cluster));
+  const { cluster }: { readonly cluster: DemoCluster } = $props();
+  const player = new DemoClusterPlayer(untrack(() => cluster));
   const { view, clock, noteInput } = $derived(player);
-  setRoomProtocol(() => clusterProtocol);
+  setRoomProtocol(() => demoProtocol);
 
   let isInWindow = $state(false);
   let visibility = $state<DocumentVisibilityState>();
   $effect(() => {
     if (!isInWindow || visibility !== 'visible') return;
-    untrack(() => player.setSeen(true));
-    return () => player.setSeen(false);
+    untrack(() => player.setVisible(true));
+    return () => player.setVisible(false);
   });
 
   function watch(element: HTMLElement) {
@@ -43,7 +43,7 @@
     <i class="tone-{view.state.tone}"></i><strong><Text value={view.state.text} /></strong>
   </p>
   <p class="note small soft ellipsis">
-    <Text value={player.isResting ? 'It rests until you move.' : 'Real Raft, simulated here.'} />
+    <Text value={player.isPaused ? 'It rests until you move.' : 'Real Raft, simulated here.'} />
   </p>
 </div>
 <div {@attach watch}>

@@ -1,43 +1,43 @@
 /** Plays the cluster of the first page while somebody watches it. While paused, it has no timer and no animation. */
-import { timeOn, type StageClock } from '#ui/cluster/time/clock.ts';
-import type { Cluster, ClusterView } from './cluster.ts';
+import { readStageClock, type StageClock } from '#ui/cluster/time/stage-clock.ts';
+import type { DemoCluster, DemoClusterView } from './demo-cluster.ts';
 
 /** Ticks in a millisecond. The timing profile is `lecture`, but a new leader takes only some five seconds. */
 const rate = 1.5;
 /** The cluster pauses after so long without input, in ms. */
-const attentionMs = 60_000;
+const idleTimeoutMs = 60_000;
 /** Events that are closer than this, in ms, are drawn together. */
 const stepMsMin = 50;
 /** If the page has stalled for longer, the cluster does not catch up. */
 const stepTicksMax = 3_000;
 
-export class ClusterPlayer {
-  view = $state.raw() as ClusterView;
+export class DemoClusterPlayer {
+  view = $state.raw() as DemoClusterView;
   clock = $state.raw() as StageClock;
-  readonly isResting = $derived(this.clock.rate === 0);
-  readonly #cluster: Cluster;
-  #isSeen = false;
+  readonly isPaused = $derived(this.clock.rate === 0);
+  readonly #cluster: DemoCluster;
+  #isVisible = false;
   #inputAt = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  /** It is paused until {@link setSeen} says otherwise. */
-  constructor(cluster: Cluster) {
+  /** It is paused until {@link setVisible} says otherwise. */
+  constructor(cluster: DemoCluster) {
     this.#cluster = cluster;
     this.view = cluster.view;
     this.#setClock(0);
   }
 
   /** Whether the picture is in the window of a visible tab. */
-  setSeen(isSeen: boolean): void {
-    this.#isSeen = isSeen;
-    if (isSeen) this.noteInput();
-    else this.#rest();
+  setVisible(isVisible: boolean): void {
+    this.#isVisible = isVisible;
+    if (isVisible) this.noteInput();
+    else this.#pause();
   }
 
   /** The person has moved the mouse, pressed a key, or touched the page. */
   readonly noteInput = (): void => {
     this.#inputAt = performance.now();
-    if (!this.isResting || !this.#isSeen) return;
+    if (!this.isPaused || !this.#isVisible) return;
     this.#setClock(rate);
     this.#step();
   };
@@ -51,7 +51,7 @@ export class ClusterPlayer {
   }
 
   #step(): void {
-    if (performance.now() - this.#inputAt >= attentionMs) return this.#rest();
+    if (performance.now() - this.#inputAt >= idleTimeoutMs) return this.#pause();
     this.#advance();
     this.view = this.#cluster.view;
     const waitMs = (this.#cluster.next - this.#cluster.now) / rate;
@@ -59,13 +59,13 @@ export class ClusterPlayer {
   }
 
   #advance(): void {
-    const due = Math.floor(timeOn(this.clock));
+    const due = Math.floor(readStageClock(this.clock));
     const limit = this.#cluster.now + stepTicksMax;
     this.#cluster.advance(Math.min(due, limit));
     if (due > limit) this.#setClock(rate);
   }
 
-  #rest(): void {
+  #pause(): void {
     clearTimeout(this.#timer);
     this.#setClock(0);
   }

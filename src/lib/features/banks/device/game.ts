@@ -1,15 +1,15 @@
-/** The three rounds, scene by scene. `features/banks/ui/rounds.ts` has their texts. */
+/** The three rounds, scene by scene. `features/banks/ui/round-text.ts` has their texts. */
 import type { BankSwitches, BankGame } from './messages.ts';
 
 /** Every payment of the game. */
-export const amount = 10;
-export const rounds = 3;
+export const paymentAmount = 10;
+export const bankRoundCount = 3;
 
 /** The largest offset of a clock that keeps its promise, in ε. The rest of ε is for the error of measuring. */
-export const honestSkew = 0.8;
+export const honestClockSkew = 0.8;
 
 /** A payment that a scene asks for. `payer` and `payee` are indices of the game's `participants`. */
-export interface Cue {
+export interface ScriptedPayment {
   readonly payer: number;
   readonly payee: number;
   /** The offset of the payer's clock, in ε. */
@@ -26,67 +26,74 @@ export interface BankScene {
   /** `null`: it keeps the accounts of the scene before. */
   readonly switches: BankSwitches | null;
   /** A person starts the first, and the second follows as soon as that has ended. If empty, everybody may pay. */
-  readonly cues: readonly Cue[];
+  readonly scriptedPayments: readonly ScriptedPayment[];
 }
 
-const sound: BankSwitches = { epsilonMs: 100, hasRecord: true, hasCommitWait: true };
+const defaultSwitches: BankSwitches = { epsilonMs: 100, hasRecord: true, hasCommitWait: true };
 
-const walking: readonly Cue[] = [
+const abandonedPayments: readonly ScriptedPayment[] = [
   { payer: 0, payee: 1, skew: 0, walksAway: true },
   { payer: 2, payee: 1, skew: 0, walksAway: false },
 ];
 /** With a common account, SH8 would put the timestamps in order. */
-const crossing: readonly Cue[] = [
-  { payer: 0, payee: 1, skew: honestSkew, walksAway: false },
-  { payer: 2, payee: 3, skew: -honestSkew, walksAway: false },
+const skewedPayments: readonly ScriptedPayment[] = [
+  { payer: 0, payee: 1, skew: honestClockSkew, walksAway: false },
+  { payer: 2, payee: 3, skew: -honestClockSkew, walksAway: false },
 ];
 
 const question = <N extends string>(name: N, round: number) =>
-  ({ name, round, kind: 'question', switches: sound, cues: [] }) as const;
+  ({ name, round, kind: 'question', switches: defaultSwitches, scriptedPayments: [] }) as const;
 const verdict = <N extends string>(name: N, round: number) =>
-  ({ name, round, kind: 'verdict', switches: null, cues: [] }) as const;
+  ({ name, round, kind: 'verdict', switches: null, scriptedPayments: [] }) as const;
 const play = <N extends string>(
   name: N,
   round: number | null,
   change: Partial<BankSwitches> = {},
-  cues: readonly Cue[] = [],
-) => ({ name, round, kind: 'play', switches: { ...sound, ...change }, cues }) as const;
+  scriptedPayments: readonly ScriptedPayment[] = [],
+) =>
+  ({
+    name,
+    round,
+    kind: 'play',
+    switches: { ...defaultSwitches, ...change },
+    scriptedPayments,
+  }) as const;
 
-export const scenes = [
+export const bankScenes = [
   question('sumQuestion', 0),
   play('everybodyPays', 0),
   verdict('sumVerdict', 0),
   question('walkQuestion', 1),
-  play('tellerAlone', 1, { hasRecord: false }, walking),
-  play('withRecord', 1, {}, walking),
+  play('tellerAlone', 1, { hasRecord: false }, abandonedPayments),
+  play('withRecord', 1, {}, abandonedPayments),
   verdict('walkVerdict', 1),
   question('orderQuestion', 2),
-  play('noWait', 2, { epsilonMs: 5_000, hasCommitWait: false }, crossing),
-  play('longWait', 2, { epsilonMs: 5_000 }, crossing),
-  play('shortWait', 2, {}, crossing),
+  play('noWait', 2, { epsilonMs: 5_000, hasCommitWait: false }, skewedPayments),
+  play('longWait', 2, { epsilonMs: 5_000 }, skewedPayments),
+  play('shortWait', 2, {}, skewedPayments),
   verdict('orderVerdict', 2),
   play('free', null),
 ] as const satisfies readonly BankScene[];
 
-export type SceneName = (typeof scenes)[number]['name'];
+export type BankSceneName = (typeof bankScenes)[number]['name'];
 
-export const sceneIn = ({ scene }: BankGame): BankScene & { readonly name: SceneName } =>
-  scenes[scene] ?? scenes[0];
+export const currentSceneOf = ({ scene }: BankGame): BankScene & { readonly name: BankSceneName } =>
+  bankScenes[scene] ?? bankScenes[0];
 
-export const firstGame: BankGame = {
+export const initialBankGame: BankGame = {
   scene: 0,
   ledger: 1,
-  switches: sound,
-  cast: [0, 1, 2, 3],
+  switches: defaultSwitches,
+  participants: [0, 1, 2, 3],
   isAutomatic: false,
 };
 
 /** The scripted payments that the present accounts were opened for. A verdict still shows the scene before it. */
-export const ledgerCuesOf = ({ scene }: BankGame): readonly Cue[] =>
-  scenes.slice(0, scene + 1).findLast(({ switches }) => switches)?.cues ?? [];
+export const ledgerScriptedPaymentsOf = ({ scene }: BankGame): readonly ScriptedPayment[] =>
+  bankScenes.slice(0, scene + 1).findLast(({ switches }) => switches)?.scriptedPayments ?? [];
 
 /** The next people from the account `from` on. The two payers are here if possible. */
-function castFrom(from: number, isHere: readonly boolean[]): BankGame['cast'] {
+function participantsFrom(from: number, isHere: readonly boolean[]): BankGame['participants'] {
   const numbers = isHere.map((_, i) => (from + i) % isHere.length);
   const [first = 0, second = 1, third = 2, fourth = 3] = [
     ...numbers.filter((number) => isHere[number]),
@@ -102,22 +109,22 @@ function castFrom(from: number, isHere: readonly boolean[]): BankGame['cast'] {
  *
  * @param isHere by account
  */
-export function atScene(game: BankGame, scene: number, isHere: readonly boolean[]): BankGame {
-  const switches = scenes[scene]?.switches;
+export function gameAtScene(game: BankGame, scene: number, isHere: readonly boolean[]): BankGame {
+  const switches = bankScenes[scene]?.switches;
   if (!switches) return { ...game, scene, isAutomatic: false };
-  const cast = castFrom(game.cast[0], isHere);
-  return { scene, ledger: game.ledger + 1, switches, cast, isAutomatic: false };
+  const participants = participantsFrom(game.participants[0], isHere);
+  return { scene, ledger: game.ledger + 1, switches, participants, isAutomatic: false };
 }
 
 /** The same scene with fresh accounts and the next people. So a payer who is gone, or does not press, stops nobody. */
-export const recast = (game: BankGame, isHere: readonly boolean[]): BankGame => ({
+export const withNextParticipants = (game: BankGame, isHere: readonly boolean[]): BankGame => ({
   ...game,
   ledger: game.ledger + 1,
-  cast: castFrom(game.cast[0] + 1, isHere),
+  participants: participantsFrom(game.participants[0] + 1, isHere),
 });
 
 /** A hold of the old rules must not meet a helper of the new ones, so the accounts begin anew. */
-export const switched = (game: BankGame, change: Partial<BankSwitches>): BankGame => ({
+export const withBankSwitches = (game: BankGame, change: Partial<BankSwitches>): BankGame => ({
   ...game,
   ledger: game.ledger + 1,
   switches: { ...game.switches, ...change },

@@ -1,52 +1,63 @@
 /** The facilitator's tab: it routes commands between the banks, keeps the room's time, audits, and fills the board. */
 import {
-  auditor,
-  surveyor,
-  type Audit,
+  auditorCoroutine,
+  accountPollerCoroutine,
+  type AuditResult,
   type AccountReading,
 } from '#features/banks/program/auditor.ts';
-import type { Ledger } from '#features/banks/program/ledger.ts';
-import { programOf, type Routine } from '#features/banks/program/routine.ts';
+import type { LedgerConfig } from '#features/banks/program/ledger.ts';
+import { programFromCoroutine, type Coroutine } from '#features/banks/program/coroutine.ts';
 import {
   bankOf,
-  newestOf,
+  newestVersionOf,
   openingBalance,
   payerOf,
-  type Bank,
-} from '#features/banks/program/texts.ts';
+  type BankIndex,
+} from '#features/banks/program/account-encoding.ts';
 import type { ProgramRunner } from '#runtime/host/program-runner.ts';
-import { openingBoard, totalOf } from './board.ts';
-import { firstId, ledgerOf, silentMs, tellMs, type BankingDevice } from './device.ts';
+import { initialBanksBoard, sumBalances } from './status-board.ts';
+import {
+  randomFirstCommandId,
+  ledgerConfigOf,
+  banksReportTimeoutMs,
+  banksReportIntervalMs,
+  type BankingDevice,
+} from './device.ts';
 import {
   bankingLimits,
   type BankingMessage,
   type BankingMessageOf,
-  type Board,
+  type BanksStatusBoard,
   type BankGame,
-  type Report,
-  type ShownTransfer,
+  type PhoneReport,
+  type BoardTransfer,
 } from './messages.ts';
-import { commonCluster, isPayer, transfersAfter, votesAfter } from './reports.ts';
-import { Way, type KnownEpochs } from './way.ts';
+import {
+  mostReportedCluster,
+  isPayer,
+  mergeReportedTransfers,
+  mergeReportedVotes,
+} from './reports.ts';
+import { ShardRouter, type EpochsByAccount } from './shard-router.ts';
 
-export interface HubDevice extends BankingDevice {
-  readonly say: (account: number, message: BankingMessage) => void;
+export interface BanksHubDevice extends BankingDevice {
+  readonly send: (account: number, message: BankingMessage) => void;
   readonly broadcast: (message: BankingMessageOf<'bankBoard'>) => void;
   /** Only a hub that can load again needs it. */
-  readonly disk?: HubDisk;
+  readonly storage?: BanksHubStorage;
 }
 
 /** SH5: a bank may start empty before the hub's tab loads again, or while it does. */
-export interface HubDisk {
+export interface BanksHubStorage {
   /** Empty unless the last `save` was for this ledger. */
-  kept(ledger: number): KnownEpochs;
-  keep(ledger: number, epochs: KnownEpochs): void;
+  stored(ledger: number): EpochsByAccount;
+  save(ledger: number, epochs: EpochsByAccount): void;
 }
 
-interface Heard {
+interface ReceivedReport {
   readonly at: number;
   readonly ledger: number;
-  readonly report: Report;
+  readonly report: PhoneReport;
 }
 
 /** The pause between two audits, and the least time between two answers to one phone's reports, in ms. */
@@ -57,40 +68,40 @@ const timePauseMs = 200;
  * A teller may hold one account while it waits for an abandoned hold on the other (SH12). An audit that waited only as
  * long would abort that teller too.
  */
-const morePatient = (ledger: Ledger): Ledger => ({
+const morePatient = (ledger: LedgerConfig): LedgerConfig => ({
   ...ledger,
   rules: { ...ledger.rules, patience: (epsilonMs) => 2 * ledger.rules.patience(epsilonMs) },
 });
 
 /** It serves one ledger at a time. */
-export class Hub {
-  readonly #device: HubDevice;
+export class BanksHub {
+  readonly #device: BanksHubDevice;
   /** The newest report of each account. */
-  readonly #heard = new Map<number, Heard>();
-  readonly #timeToldAt = new Map<number, number>();
+  readonly #reports = new Map<number, ReceivedReport>();
+  readonly #timeSentAt = new Map<number, number>();
   #game: BankGame;
-  #way: Way;
+  #router: ShardRouter;
   /** The parts that come from the hub's own programs. */
-  #read: Board;
-  #surveyor: ProgramRunner<never, AccountReading> | null = null;
-  #auditor: ProgramRunner<never, Audit> | null = null;
+  #polled: BanksStatusBoard;
+  #poller: ProgramRunner<never, AccountReading> | null = null;
+  #auditor: ProgramRunner<never, AuditResult> | null = null;
   /** When the running audit began, or when the last one ended. */
   #auditAt = -Infinity;
-  #told = { text: '', at: -Infinity };
+  #lastBroadcast = { text: '', at: -Infinity };
 
-  constructor(device: HubDevice, game: BankGame) {
+  constructor(device: BanksHubDevice, game: BankGame) {
     this.#device = device;
     this.#game = game;
-    this.#way = this.#openWay();
-    this.#read = openingBoard(device.accounts);
+    this.#router = this.#createRouter();
+    this.#polled = initialBanksBoard(device.accounts);
   }
 
-  get board(): Board {
-    const { accounts, audits, votes } = this.#read;
-    const reports = [...this.#heard.values()].map(({ report }) => report);
+  get board(): BanksStatusBoard {
+    const { accounts, audits, votes } = this.#polled;
+    const reports = [...this.#reports.values()].map(({ report }) => report);
     const runningMs = this.#auditor ? this.#device.now() - this.#auditAt : 0;
     return {
-      ...this.#read,
+      ...this.#polled,
       clusters: [this.#clusterOf(0), this.#clusterOf(1)],
       accounts: accounts.map((account, number) => ({ ...account, isHere: this.#isHere(number) })),
       audits: { ...audits, runningMs: 1_000 * Math.floor(runningMs / 1_000) },
@@ -98,135 +109,152 @@ export class Hub {
       votes: votes.map((answers, round) =>
         answers.map((_, answer) => reports.filter((one) => one.votes[round] === answer).length),
       ),
-      conditions: [this.#way.conditionOf(0), this.#way.conditionOf(1)],
+      conditions: [this.#router.conditionOf(0), this.#router.conditionOf(1)],
     };
   }
 
-  follow(game: BankGame): void {
+  update(game: BankGame): void {
     const isFresh = game.ledger !== this.#game.ledger;
     this.#game = game;
     if (!isFresh) return;
     this.close();
-    this.#way = this.#openWay();
-    this.#read = openingBoard(this.#device.accounts);
+    this.#router = this.#createRouter();
+    this.#polled = initialBanksBoard(this.#device.accounts);
   }
 
   onMessage(from: number, message: BankingMessage): void {
     if (message.type === 'bankReport') return this.#onReport(from, message);
     const { ledger } = this.#game;
     if (message.ledger !== ledger) return;
-    if (message.type === 'bankAnswer') this.#way.onAnswer(from, message);
+    if (message.type === 'bankAnswer') this.#router.onAnswer(from, message);
     if (message.type !== 'bankCommand' || !isPayer(this.#game, from)) return;
-    this.#way.carry(from, message.command, (result, epoch) =>
-      this.#device.say(from, { type: 'bankAnswer', ledger, id: message.id, result, epoch }),
+    this.#router.forward(from, message.command, (result, epoch) =>
+      this.#device.send(from, { type: 'bankAnswer', ledger, id: message.id, result, epoch }),
     );
   }
 
   tick(): void {
     const now = this.#device.now();
     if (this.#hasFollowed(0) && this.#hasFollowed(1)) {
-      const ledger = ledgerOf(this.#game, this.#device);
-      this.#surveyor ??= this.#run(surveyor(ledger), (reading) => this.#onReading(reading));
+      const ledger = ledgerConfigOf(this.#game, this.#device);
+      this.#poller ??= this.#run(accountPollerCoroutine(ledger), (reading) =>
+        this.#onReading(reading),
+      );
       if (!this.#auditor && now - this.#auditAt >= auditPauseMs) {
         this.#auditAt = now;
-        this.#auditor = this.#run(auditor(morePatient(ledger)), (audit) => this.#onAudit(audit));
+        this.#auditor = this.#run(auditorCoroutine(morePatient(ledger)), (audit) =>
+          this.#onAudit(audit),
+        );
       }
     }
     const { board } = this;
     const text = JSON.stringify(board);
-    if (text === this.#told.text && now - this.#told.at < tellMs) return;
-    this.#told = { text, at: now };
+    if (text === this.#lastBroadcast.text && now - this.#lastBroadcast.at < banksReportIntervalMs)
+      return;
+    this.#lastBroadcast = { text, at: now };
     this.#device.broadcast({ type: 'bankBoard', ledger: this.#game.ledger, board });
   }
 
   close(): void {
-    this.#surveyor?.end();
+    this.#poller?.end();
     this.#auditor?.end();
-    this.#surveyor = null;
+    this.#poller = null;
     this.#auditor = null;
   }
 
-  #openWay(): Way {
-    const { now, say, disk } = this.#device;
-    const ledger = ledgerOf(this.#game, this.#device);
-    const carriersOf = (bank: Bank): number[] => this.#membersOf(bank);
-    const kept = disk?.kept(ledger.number) ?? [];
-    const keep = (epochs: KnownEpochs): void => disk?.keep(ledger.number, epochs);
-    return new Way({ ledger, firstId: firstId(this.#device), now, carriersOf, say, kept, keep });
+  #createRouter(): ShardRouter {
+    const { now, send, storage } = this.#device;
+    const ledger = ledgerConfigOf(this.#game, this.#device);
+    const proxiesOf = (bank: BankIndex): number[] => this.#membersOf(bank);
+    const stored = storage?.stored(ledger.number) ?? [];
+    const save = (epochs: EpochsByAccount): void => storage?.save(ledger.number, epochs);
+    return new ShardRouter({
+      ledger,
+      firstId: randomFirstCommandId(this.#device),
+      now,
+      proxiesOf,
+      send,
+      stored,
+      save,
+    });
   }
 
-  #run<Output>(routine: Routine<Output>, output: (output: Output) => void) {
-    return this.#device.run(programOf(routine, null), {
+  #run<Output>(coroutine: Coroutine<Output>, output: (output: Output) => void) {
+    return this.#device.run(programFromCoroutine(coroutine, null), {
       output,
       timeOfDay: this.#device.now,
-      wayTo: () => (command, answer) => this.#way.carry(null, command, answer),
+      routeTo: () => (command, answer) => this.#router.forward(null, command, answer),
     });
   }
 
   #onReport(from: number, { ledger, sentAt, report }: BankingMessageOf<'bankReport'>): void {
     const at = this.#device.now();
-    const before = this.#heard.get(from);
+    const before = this.#reports.get(from);
     const known = before?.ledger === ledger ? before.report.transfers : [];
-    const transfers = transfersAfter(known, report.transfers);
-    const votes = votesAfter(before?.report.votes ?? [], report.votes);
-    this.#heard.set(from, { at, ledger, report: { ...report, transfers, votes } });
-    if (report.epoch && ledger === this.#game.ledger) this.#way.onEpoch(from, report.epoch);
-    if (at - (this.#timeToldAt.get(from) ?? -Infinity) < timePauseMs) return;
-    this.#timeToldAt.set(from, at);
-    this.#device.say(from, { type: 'bankTime', ledger, sentAt, roomTime: Math.round(at) });
+    const transfers = mergeReportedTransfers(known, report.transfers);
+    const votes = mergeReportedVotes(before?.report.votes ?? [], report.votes);
+    this.#reports.set(from, { at, ledger, report: { ...report, transfers, votes } });
+    if (report.epoch && ledger === this.#game.ledger) this.#router.onEpoch(from, report.epoch);
+    if (at - (this.#timeSentAt.get(from) ?? -Infinity) < timePauseMs) return;
+    this.#timeSentAt.set(from, at);
+    this.#device.send(from, { type: 'bankTime', ledger, sentAt, roomTime: Math.round(at) });
   }
 
   #onReading({ number, account }: AccountReading): void {
     const hold = account?.hold ?? null;
-    const accounts = this.#read.accounts.with(number, {
-      balance: account && newestOf(account)[1],
+    const accounts = this.#polled.accounts.with(number, {
+      balance: account && newestVersionOf(account)[1],
       hold: hold && { amount: hold.amount, payer: payerOf(hold.transfer) },
       isHere: false,
     });
-    const sum = totalOf(accounts.map(({ balance }) => balance));
-    const [lowest, highest] = this.#read.range;
+    const sum = sumBalances(accounts.map(({ balance }) => balance));
+    const [lowest, highest] = this.#polled.range;
     const range = [Math.min(lowest, sum), Math.max(highest, sum)] as const;
-    this.#read = { ...this.#read, accounts, range };
+    this.#polled = { ...this.#polled, accounts, range };
   }
 
-  #onAudit({ balances }: Audit): void {
+  #onAudit({ balances }: AuditResult): void {
     this.#auditor?.end();
     this.#auditor = null;
     this.#auditAt = this.#device.now();
-    const { count, wrong } = this.#read.audits;
-    const sum = totalOf(balances);
+    const { count, wrong } = this.#polled.audits;
+    const sum = sumBalances(balances);
     const isWrong = sum !== openingBalance * balances.length;
     const audits = { sum, count: count + 1, wrong: wrong + Number(isWrong), runningMs: 0 };
-    this.#read = { ...this.#read, audits };
+    this.#polled = { ...this.#polled, audits };
   }
 
   #isHere(account: number): boolean {
-    return this.#device.now() - (this.#heard.get(account)?.at ?? -Infinity) < silentMs;
+    return (
+      this.#device.now() - (this.#reports.get(account)?.at ?? -Infinity) < banksReportTimeoutMs
+    );
   }
 
   /** Those who are here, and whose bank has started. */
-  #membersOf(bank: Bank): number[] {
-    return [...this.#heard]
+  #membersOf(bank: BankIndex): number[] {
+    return [...this.#reports]
       .filter(([account, { report }]) => bankOf(account) === bank && report.cluster)
       .map(([account]) => account)
       .filter((account) => this.#isHere(account));
   }
 
   /** A phone drops the forwarded commands of a ledger that it does not know yet. */
-  #hasFollowed(bank: Bank): boolean {
-    return this.#membersOf(bank).some((i) => this.#heard.get(i)?.ledger === this.#game.ledger);
+  #hasFollowed(bank: BankIndex): boolean {
+    return this.#membersOf(bank).some((i) => this.#reports.get(i)?.ledger === this.#game.ledger);
   }
 
-  #clusterOf(bank: Bank): Report['cluster'] {
-    const clusters = this.#membersOf(bank).flatMap((i) => this.#heard.get(i)?.report.cluster ?? []);
-    return commonCluster(clusters);
+  #clusterOf(bank: BankIndex): PhoneReport['cluster'] {
+    const clusters = this.#membersOf(bank).flatMap(
+      (i) => this.#reports.get(i)?.report.cluster ?? [],
+    );
+    return mostReportedCluster(clusters);
   }
 
   /** A time in the future would keep a liar's transfers on the board. */
-  #transfers(): ShownTransfer[] {
-    const latest = this.#device.now() + tellMs;
-    const transfers = [...this.#heard].flatMap(([from, { ledger, report }]) =>
-      (ledger === this.#game.ledger ? report.transfers : []).map((transfer): ShownTransfer => {
+  #transfers(): BoardTransfer[] {
+    const latest = this.#device.now() + banksReportIntervalMs;
+    const transfers = [...this.#reports].flatMap(([from, { ledger, report }]) =>
+      (ledger === this.#game.ledger ? report.transfers : []).map((transfer): BoardTransfer => {
         const hasLeft = transfer.answeredAt === null && !this.#isHere(from);
         return { ...transfer, from, state: hasLeft ? 'left' : transfer.state };
       }),

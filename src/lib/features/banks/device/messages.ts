@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
 import type { Frozen } from '#protocols/shared/contract/summary.ts';
 import type { ActivityMessage } from '#runtime/room/activity.ts';
-import { senders } from '#runtime/room/guard/rule.ts';
+import { allowedSenders } from '#runtime/room/guard/message-rule.ts';
 
 export const bankingLimits = {
   peopleMax: 64,
@@ -23,7 +23,7 @@ type Of<S extends v.GenericSchema> = Frozen<v.InferOutput<S>>;
 
 const account = upTo(bankingLimits.peopleMax - 1);
 
-export const epsilonsMs = [100, 1_000, 5_000] as const;
+export const clockEpsilonsMs = [100, 1_000, 5_000] as const;
 
 const gameSchema = v.strictObject({
   /** Its place in `scenes`. */
@@ -32,12 +32,12 @@ const gameSchema = v.strictObject({
   ledger: integerSchema,
   /** They change only together with the ledger. */
   switches: v.strictObject({
-    epsilonMs: v.picklist(epsilonsMs),
+    epsilonMs: v.picklist(clockEpsilonsMs),
     hasRecord: v.boolean(),
     hasCommitWait: v.boolean(),
   }),
   /** The accounts that take part in the scripted payments of a scene. */
-  cast: v.strictTuple([account, account, account, account]),
+  participants: v.strictTuple([account, account, account, account]),
   /** Whether the phones press their buttons by themselves. */
   isAutomatic: v.boolean(),
 });
@@ -45,7 +45,7 @@ export type BankGame = v.InferOutput<typeof gameSchema>;
 export type BankSwitches = BankGame['switches'];
 
 /** A part of the big room's config. */
-export const banksOrderSchema = v.strictObject({
+export const banksConfigSchema = v.strictObject({
   /** The facilitator whose tab is the hub. */
   tab: replicaIdSchema,
   /** `Date.now()` of that tab when the room's time was 0. */
@@ -56,7 +56,7 @@ export const banksOrderSchema = v.strictObject({
   protocols: v.strictTuple([text(24), text(24)]),
   game: gameSchema,
 });
-export type BanksOrder = v.InferOutput<typeof banksOrderSchema>;
+export type BanksConfig = v.InferOutput<typeof banksConfigSchema>;
 
 /** SH5. `isCarried`: the epoch began with the data of the one before. */
 const epochSchema = v.strictObject({ number: integerSchema, isCarried: v.boolean() });
@@ -89,7 +89,7 @@ const reportSchema = v.strictObject({
   votes: list(v.nullable(upTo(2)), 3),
   transfers: list(v.strictObject(transferEntries), bankingLimits.reportedMax),
 });
-export type Report = Of<typeof reportSchema>;
+export type PhoneReport = Of<typeof reportSchema>;
 
 /** `silent`: the bank has answered no command for some seconds. `emptied`: it has started empty (SH5). */
 const conditionSchema = v.picklist(['sound', 'silent', 'emptied']);
@@ -120,15 +120,15 @@ const boardSchema = v.strictObject({
   votes: list(list(integerSchema, 3), 3),
   conditions: v.strictTuple([conditionSchema, conditionSchema]),
 });
-export type Board = Of<typeof boardSchema>;
-export type ReportedTransfer = Report['transfers'][number];
-export type ShownTransfer = Board['transfers'][number];
+export type BanksStatusBoard = Of<typeof boardSchema>;
+export type ReportedTransfer = PhoneReport['transfers'][number];
+export type BoardTransfer = BanksStatusBoard['transfers'][number];
 
 /** Only ASCII, so that a message that the hub passes on cannot grow beyond its row. */
 const ascii = (lengthMax: number) => v.pipe(text(lengthMax), v.regex(/^[ -~]*$/));
 const key = ascii(64);
-export const carriedTextSchema = ascii(bankingLimits.textCharactersMax);
-const value = carriedTextSchema;
+export const forwardedValueSchema = ascii(bankingLimits.textCharactersMax);
+const value = forwardedValueSchema;
 const commandSchema = v.variant('op', [
   v.strictObject({ op: v.literal('get'), key }),
   v.strictObject({ op: v.literal('cas'), key, expected: v.nullable(value), value }),
@@ -143,22 +143,22 @@ const resultSchema = v.variant('ok', [
     value: v.nullable(value),
   }),
 ]);
-export type CarriedResult = Of<typeof resultSchema>;
+export type ForwardedResult = Of<typeof resultSchema>;
 
 const message = <T extends string, E extends v.ObjectEntries>(type: T, entries: E) =>
   v.strictObject({ type: v.literal(type), ledger: integerSchema, ...entries });
 
-const { all, facilitators } = senders;
+const { all, facilitators } = allowedSenders;
 
 export const bankingMessages = [
   // Routing (SH2): from a phone to the hub, from the hub to a proxy, and back along both. The hub forwards 15
-  // commands of a sender in a second, and at most 60 to one proxy (way.ts).
+  // commands of a sender in a second, and at most 60 to one proxy (shard-router.ts).
   {
     schema: message('bankCommand', { id: integerSchema, command: commandSchema }),
     rule: { from: all, kB: 1.6, rate: [30, 48], travels: 'to one' },
   },
   {
-    schema: message('bankErrand', { id: integerSchema, command: commandSchema }),
+    schema: message('bankRouted', { id: integerSchema, command: commandSchema }),
     rule: { from: facilitators, kB: 1.6, rate: [150, 240], travels: 'to one' },
   },
   {

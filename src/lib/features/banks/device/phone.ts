@@ -1,51 +1,66 @@
 /** One person's device: it runs their teller, is a proxy for its own bank, and makes the scene's scripted payments. */
 import type { Result } from '#protocols/shared/contract/client.ts';
-import type { Ledger } from '#features/banks/program/ledger.ts';
-import { programOf, type Routine } from '#features/banks/program/routine.ts';
-import { teller, type Progress, type TellerStep } from '#features/banks/program/teller.ts';
-import { bankOf } from '#features/banks/program/texts.ts';
+import type { LedgerConfig } from '#features/banks/program/ledger.ts';
+import { programFromCoroutine, type Coroutine } from '#features/banks/program/coroutine.ts';
+import {
+  tellerCoroutine,
+  type TransferProgress,
+  type TellerStep,
+} from '#features/banks/program/teller.ts';
+import { bankOf } from '#features/banks/program/account-encoding.ts';
 import type { ProgramCommand } from '#protocols/shared/programs/program.ts';
 import type { ProgramRunner } from '#runtime/host/program-runner.ts';
-import { Carrier } from './carrier.ts';
-import { firstId, ledgerOf, tellMs, type BankingDevice } from './device.ts';
-import { amount, honestSkew, rounds, sceneIn, type Cue } from './game.ts';
+import { CommandProxy } from './command-proxy.ts';
+import {
+  randomFirstCommandId,
+  ledgerConfigOf,
+  banksReportIntervalMs,
+  type BankingDevice,
+} from './device.ts';
+import {
+  paymentAmount,
+  honestClockSkew,
+  bankRoundCount,
+  currentSceneOf,
+  type ScriptedPayment,
+} from './game.ts';
 import {
   bankingLimits,
   type BankCluster,
   type BankEpoch,
   type BankingMessage,
-  type Board,
+  type BanksStatusBoard,
   type BankGame,
   type ReportedTransfer,
 } from './messages.ts';
-import { RoomTime } from './room-time.ts';
+import { RoomTimeEstimator } from './room-time-estimator.ts';
 
-export interface PhoneDevice extends BankingDevice {
+export interface BankPhoneDevice extends BankingDevice {
   /** The number of this person's account. */
   readonly self: number;
   /** The own bank; `null` before it has started. */
   readonly bank: () => { readonly cluster: BankCluster; readonly epoch: BankEpoch } | null;
   /** To the hub. */
-  readonly say: (message: BankingMessage) => void;
+  readonly send: (message: BankingMessage) => void;
   /** Gets every output of this phone's tellers. */
-  readonly onProgress?: (progress: Progress, to: number) => void;
+  readonly onProgress?: (progress: TransferProgress, to: number) => void;
 }
 
 /** Where a teller stops by itself. */
-export type Stops = 'nowhere' | 'after each step' | 'after the holds';
+export type TellerBreakpoints = 'nowhere' | 'after each step' | 'after the holds';
 
 export interface OwnTransfer {
   readonly to: number;
   readonly beganAt: number;
-  readonly runner: ProgramRunner<never, Progress>;
-  readonly stops: Stops;
-  progress: Progress | null;
+  readonly runner: ProgramRunner<never, TransferProgress>;
+  readonly stops: TellerBreakpoints;
+  progress: TransferProgress | null;
   answeredAt: number | null;
   /** The step before which it stopped last. */
   stoppedAt: TellerStep | null;
 }
 
-const stopsBefore: Readonly<Record<Stops, readonly TellerStep[]>> = {
+const stopsBefore: Readonly<Record<TellerBreakpoints, readonly TellerStep[]>> = {
   nowhere: [],
   'after each step': ['secondHold', 'wait', 'decide', 'settle'],
   'after the holds': ['wait'],
@@ -56,29 +71,29 @@ const unansweredMax = 64;
 /** A phone that pays by itself does so about this often, in ms. */
 const automaticMs = 3_000;
 
-export class Phone {
+export class BankPhone {
   /** The offset that its person has set, in ε. A scripted payment overrides it. */
   skew = 0;
   /** Whether it pays by itself whenever everybody may pay in a round. */
   isBot = false;
-  readonly votes: (number | null)[] = Array.from({ length: rounds }, () => null);
-  readonly #device: PhoneDevice;
-  readonly #time = new RoomTime();
-  readonly #carrier: Carrier;
+  readonly votes: (number | null)[] = Array.from({ length: bankRoundCount }, () => null);
+  readonly #device: BankPhoneDevice;
+  readonly #time = new RoomTimeEstimator();
+  readonly #proxy: CommandProxy;
   readonly #unanswered = new Map<number, (result: Result) => void>();
   #nextId: number;
   #game: BankGame;
-  #board: Board | null = null;
+  #board: BanksStatusBoard | null = null;
   /** The newest last. */
   #transfers: readonly OwnTransfer[] = [];
   #paysAt = 0;
-  #told = { text: '', at: -Infinity };
+  #lastReport = { text: '', at: -Infinity };
 
-  constructor(device: PhoneDevice, game: BankGame) {
+  constructor(device: BankPhoneDevice, game: BankGame) {
     this.#device = device;
     this.#game = game;
-    this.#carrier = new Carrier(device);
-    this.#nextId = firstId(device);
+    this.#proxy = new CommandProxy(device);
+    this.#nextId = randomFirstCommandId(device);
   }
 
   get transfer(): OwnTransfer | null {
@@ -86,9 +101,13 @@ export class Phone {
   }
 
   /** What the scene asks of this phone. */
-  get cue(): Cue | null {
-    const { cast } = this.#game;
-    return sceneIn(this.#game).cues.find(({ payer }) => cast[payer] === this.#device.self) ?? null;
+  get scriptedPayment(): ScriptedPayment | null {
+    const { participants } = this.#game;
+    return (
+      currentSceneOf(this.#game).scriptedPayments.find(
+        ({ payer }) => participants[payer] === this.#device.self,
+      ) ?? null
+    );
   }
 
   /** SH15: ε grows if the measurement of the room's time is too coarse for it. */
@@ -96,17 +115,17 @@ export class Phone {
     const { epsilonMs } = this.#game.switches;
     const errorMs = this.#time.best?.errorMs ?? 0;
     return {
-      offsetMs: (this.cue?.skew ?? this.skew) * epsilonMs,
-      epsilonMs: Math.max(epsilonMs, honestSkew * epsilonMs + errorMs),
+      offsetMs: (this.scriptedPayment?.skew ?? this.skew) * epsilonMs,
+      epsilonMs: Math.max(epsilonMs, honestClockSkew * epsilonMs + errorMs),
       errorMs,
     };
   }
 
   /** Its ε follows {@link clock}, because a running program also gets each new estimate of the room's time. */
-  get ledger(): Ledger {
+  get ledger(): LedgerConfig {
     const epsilonNow = (): number => this.clock.epsilonMs;
     return {
-      ...ledgerOf(this.#game, this.#device),
+      ...ledgerConfigOf(this.#game, this.#device),
       get epsilonMs() {
         return epsilonNow();
       },
@@ -125,7 +144,7 @@ export class Phone {
     return this.isReady && (this.transfer?.runner.hasEnded ?? true);
   }
 
-  follow(game: BankGame): void {
+  update(game: BankGame): void {
     const isFresh = game.ledger !== this.#game.ledger;
     this.#game = game;
     if (!isFresh) return;
@@ -136,34 +155,37 @@ export class Phone {
   }
 
   /** Does nothing unless {@link mayPay}. */
-  pay(to: number, stops: Stops = 'nowhere'): void {
+  pay(to: number, stops: TellerBreakpoints = 'nowhere'): void {
     const { self: from, onProgress } = this.#device;
     if (!this.mayPay || to === from) return;
     const beganAt = this.#roomTime();
     // The first output comes at once, before `transfer` exists.
     let transfer: OwnTransfer | null = null;
-    const runner = this.run(teller(this.ledger, { from, to, amount }), (progress) => {
-      onProgress?.(progress, to);
-      if (transfer) this.#onProgress(transfer, progress);
-    });
+    const runner = this.run(
+      tellerCoroutine(this.ledger, { from, to, amount: paymentAmount }),
+      (progress) => {
+        onProgress?.(progress, to);
+        if (transfer) this.#onProgress(transfer, progress);
+      },
+    );
     transfer = { to, beganAt, runner, stops, progress: null, answeredAt: null, stoppedAt: null };
     this.#transfers = [...this.#transfers, transfer].slice(-bankingLimits.reportedMax);
     this.#stopAtNext(transfer);
   }
 
   /** Pays as the scene asks, if it asks this phone. */
-  payOnCue(): void {
-    const { cue } = this;
-    const payee = cue && this.#game.cast[cue.payee];
-    if (!cue || typeof payee !== 'number') return;
-    this.pay(payee, cue.walksAway ? 'after the holds' : 'nowhere');
+  payAsScripted(): void {
+    const { scriptedPayment } = this;
+    const payee = scriptedPayment && this.#game.participants[scriptedPayment.payee];
+    if (!scriptedPayment || typeof payee !== 'number') return;
+    this.pay(payee, scriptedPayment.walksAway ? 'after the holds' : 'nowhere');
   }
 
   /** Lets a teller that has stopped take its next step. */
-  goOn(): void {
+  resume(): void {
     const { transfer } = this;
     if (!transfer?.runner.isStopped) return;
-    transfer.runner.goOn();
+    transfer.runner.resume();
     this.#stopAtNext(transfer);
   }
 
@@ -173,11 +195,11 @@ export class Phone {
   }
 
   /** Runs a program with this phone's clock and its route to the other bank. The caller ends it. */
-  run<Output>(routine: Routine<Output>, output: (output: Output) => void) {
-    return this.#device.run(programOf(routine, bankOf(this.#device.self)), {
+  run<Output>(coroutine: Coroutine<Output>, output: (output: Output) => void) {
+    return this.#device.run(programFromCoroutine(coroutine, bankOf(this.#device.self)), {
       output,
       timeOfDay: () => this.#roomTime() + this.clock.offsetMs,
-      wayTo: () => (command, answer) => this.#ask(command, answer),
+      routeTo: () => (command, answer) => this.#sendToOtherBank(command, answer),
     });
   }
 
@@ -187,7 +209,7 @@ export class Phone {
       return this.#time.add(message.sentAt, message.roomTime, this.#device.now());
     }
     if (message.ledger !== this.#game.ledger) return;
-    if (message.type === 'bankErrand') this.#carrier.carry(message);
+    if (message.type === 'bankRouted') this.#proxy.forward(message);
     else if (message.type === 'bankBoard') {
       this.#board = message.board;
       if (message.board.conditions.includes('emptied')) this.walkAway();
@@ -199,20 +221,21 @@ export class Phone {
   }
 
   tick(): void {
-    const { now, say, bank } = this.#device;
+    const { now, send, bank } = this.#device;
     this.#play();
-    const transfers = this.#transfers.map(reported);
+    const transfers = this.#transfers.map(toReportedTransfer);
     const { cluster = null, epoch = null } = bank() ?? {};
     const report = { cluster, epoch, votes: [...this.votes], transfers };
     const text = JSON.stringify([this.#game.ledger, report]);
-    if (text === this.#told.text && now() - this.#told.at < tellMs) return;
-    this.#told = { text, at: now() };
-    say({ type: 'bankReport', ledger: this.#game.ledger, sentAt: Math.floor(now()), report });
+    if (text === this.#lastReport.text && now() - this.#lastReport.at < banksReportIntervalMs)
+      return;
+    this.#lastReport = { text, at: now() };
+    send({ type: 'bankReport', ledger: this.#game.ledger, sentAt: Math.floor(now()), report });
   }
 
   close(): void {
     this.walkAway();
-    this.#carrier.close();
+    this.#proxy.close();
     this.#unanswered.clear();
   }
 
@@ -220,14 +243,14 @@ export class Phone {
     return Math.round(this.#device.now() + (this.#time.best?.differenceMs ?? 0));
   }
 
-  #ask(command: ProgramCommand, answer: (result: Result) => void): void {
+  #sendToOtherBank(command: ProgramCommand, answer: (result: Result) => void): void {
     const id = this.#nextId++;
     this.#unanswered.set(id, answer);
     this.#unanswered.delete(id - unansweredMax);
-    this.#device.say({ type: 'bankCommand', ledger: this.#game.ledger, id, command });
+    this.#device.send({ type: 'bankCommand', ledger: this.#game.ledger, id, command });
   }
 
-  #onProgress(transfer: OwnTransfer, progress: Progress): void {
+  #onProgress(transfer: OwnTransfer, progress: TransferProgress): void {
     transfer.progress = progress;
     if (progress.outcome && progress.outcome !== 'unknown') {
       transfer.answeredAt ??= this.#roomTime();
@@ -247,19 +270,20 @@ export class Phone {
   }
 
   #play(): void {
-    const { kind, round, cues } = sceneIn(this.#game);
-    const { isAutomatic, cast } = this.#game;
-    const { cue } = this;
+    const { kind, round, scriptedPayments } = currentSceneOf(this.#game);
+    const { isAutomatic, participants } = this.#game;
+    const { scriptedPayment } = this;
     if (kind !== 'play') return;
-    if (cues.length === 0 && (isAutomatic || (this.isBot && round !== null))) this.#payAnybody();
-    if (!cue) return;
+    if (scriptedPayments.length === 0 && (isAutomatic || (this.isBot && round !== null)))
+      this.#payAnybody();
+    if (!scriptedPayment) return;
     if (isAutomatic && this.transfer?.runner.isStopped) this.walkAway();
     const shown = this.#board?.transfers ?? [];
     if (this.transfer || shown.some(({ from }) => from === this.#device.self)) return;
     const hasFirstEnded = shown.some(
-      ({ from, state }) => from === cast[0] && state !== 'running' && state !== 'blocked',
+      ({ from, state }) => from === participants[0] && state !== 'running' && state !== 'blocked',
     );
-    if (cue === cues[0] ? isAutomatic : hasFirstEnded) this.payOnCue();
+    if (scriptedPayment === scriptedPayments[0] ? isAutomatic : hasFirstEnded) this.payAsScripted();
   }
 
   #payAnybody(): void {
@@ -270,7 +294,7 @@ export class Phone {
   }
 }
 
-function reported(transfer: OwnTransfer): ReportedTransfer {
+function toReportedTransfer(transfer: OwnTransfer): ReportedTransfer {
   const { to, beganAt, answeredAt, progress } = transfer;
   return {
     to,

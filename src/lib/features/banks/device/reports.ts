@@ -1,19 +1,21 @@
 /** What the hub makes of the phones' reports. A phone may have reloaded, and it may lie. */
-import { ledgerCuesOf } from './game.ts';
+import { ledgerScriptedPaymentsOf } from './game.ts';
 import {
   bankingLimits,
   type BankCluster,
   type BankGame,
-  type Report,
+  type PhoneReport,
   type ReportedTransfer,
 } from './messages.ts';
 
 /** A phone that has reloaded knows no vote. */
-export const votesAfter = (before: Report['votes'], now: Report['votes']): Report['votes'] =>
-  now.map((vote, round) => vote ?? before[round] ?? null);
+export const mergeReportedVotes = (
+  before: PhoneReport['votes'],
+  now: PhoneReport['votes'],
+): PhoneReport['votes'] => now.map((vote, round) => vote ?? before[round] ?? null);
 
 /** A phone that has reloaded knows no transfer, and its teller is gone. The newest comes last. */
-export function transfersAfter(
+export function mergeReportedTransfers(
   before: readonly ReportedTransfer[],
   now: readonly ReportedTransfer[],
 ): ReportedTransfer[] {
@@ -27,12 +29,15 @@ export function transfersAfter(
 
 /** In a scene with scripted payments, only its payers pay. */
 export function isPayer(game: BankGame, account: number): boolean {
-  const cues = ledgerCuesOf(game);
-  return cues.length === 0 || cues.some(({ payer }) => game.cast[payer] === account);
+  const scriptedPayments = ledgerScriptedPaymentsOf(game);
+  return (
+    scriptedPayments.length === 0 ||
+    scriptedPayments.some(({ payer }) => game.participants[payer] === account)
+  );
 }
 
 /** The cluster that most reports describe. Among equals, one with a leader comes first. */
-export function commonCluster(clusters: readonly BankCluster[]): BankCluster | null {
+export function mostReportedCluster(clusters: readonly BankCluster[]): BankCluster | null {
   const texts = clusters.map((cluster) => JSON.stringify(cluster));
   const ranked = clusters.map((cluster, i) => ({
     cluster,

@@ -1,43 +1,51 @@
 /** Two ways to read all accounts: at one timestamp (Spanner §4.1.3), and each whenever its turn comes. */
-import { help } from './helper.ts';
-import { isFarAhead, readAccount, readClock, waitFor, type Ledger } from './ledger.ts';
-import { all, say, sleep, type Routine } from './routine.ts';
-import type { Account } from './texts.ts';
+import { resolveHold } from './transfer-resolution.ts';
+import {
+  isTimestampFarAhead,
+  readAccount,
+  readClockInterval,
+  waitForTimestamp,
+  type LedgerConfig,
+} from './ledger.ts';
+import { runConcurrently, emitOutput, sleep, type Coroutine } from './coroutine.ts';
+import type { Account } from './account-encoding.ts';
 
-export interface Audit {
+export interface AuditResult {
   readonly timestamp: number;
   /** By account; `null` for one that is damaged. */
   readonly balances: readonly (number | null)[];
 }
 
-const numbersOf = ({ accounts }: Ledger): number[] => Array.from({ length: accounts }, (_, i) => i);
+const numbersOf = ({ accounts }: LedgerConfig): number[] =>
+  Array.from({ length: accounts }, (_, i) => i);
 
 /** SH16. It sets no hold. A hold that comes after its read gets a timestamp above its own (SH8). */
-export function* auditor(ledger: Ledger): Routine<Audit> {
+export function* auditorCoroutine(ledger: LedgerConfig): Coroutine<AuditResult> {
   for (;;) {
-    const timestamp = (yield* readClock(ledger)).latest;
-    yield* waitFor(ledger, 'mayAudit', timestamp);
-    const found = yield* all(
+    const timestamp = (yield* readClockInterval(ledger)).latest;
+    yield* waitForTimestamp(ledger, 'mayAudit', timestamp);
+    const found = yield* runConcurrently(
       numbersOf(ledger).map((number) => balanceAt(ledger, number, timestamp)),
     );
     const balances = found.filter((balance) => balance !== 'forgotten');
-    if (balances.length === found.length) return yield* say({ timestamp, balances });
+    if (balances.length === found.length) return yield* emitOutput({ timestamp, balances });
   }
 }
 
 /** SH17. `forgotten`: the account has no version as old as `timestamp`. */
 function* balanceAt(
-  ledger: Ledger,
+  ledger: LedgerConfig,
   number: number,
   timestamp: number,
-): Routine<never, number | null | 'forgotten'> {
-  let seen = yield* readAccount(ledger, number);
-  if (seen && ledger.rules.isUncertain(seen, timestamp)) seen = yield* help(ledger, number, seen);
-  if (!seen) return null;
-  const version = seen.versions.findLast(([at]) => at <= timestamp);
+): Coroutine<never, number | null | 'forgotten'> {
+  let current = yield* readAccount(ledger, number);
+  if (current && ledger.rules.isUncertain(current, timestamp))
+    current = yield* resolveHold(ledger, number, current);
+  if (!current) return null;
+  const version = current.versions.findLast(([at]) => at <= timestamp);
   if (version) return version[1];
-  const clock = yield* readClock(ledger);
-  return seen.versions.every(([at]) => isFarAhead(at, clock)) ? null : 'forgotten';
+  const clock = yield* readClockInterval(ledger);
+  return current.versions.every(([at]) => isTimestampFarAhead(at, clock)) ? null : 'forgotten';
 }
 
 /** `account` is `null` if it is damaged. */
@@ -47,14 +55,14 @@ export interface AccountReading {
 }
 
 /** Reads each account again and again, at most 25 in a second. Each read is linearizable, but their sum means nothing. */
-export function* surveyor(ledger: Ledger): Routine<AccountReading> {
+export function* accountPollerCoroutine(ledger: LedgerConfig): Coroutine<AccountReading> {
   const roundTicks = Math.max(600, 40 * ledger.accounts);
-  function* watch(number: number): Routine<AccountReading> {
+  function* watch(number: number): Coroutine<AccountReading> {
     yield* sleep(Math.ceil((roundTicks * number) / ledger.accounts));
     for (;;) {
-      yield* say({ number, account: yield* readAccount(ledger, number) });
+      yield* emitOutput({ number, account: yield* readAccount(ledger, number) });
       yield* sleep(roundTicks);
     }
   }
-  yield* all(numbersOf(ledger).map(watch));
+  yield* runConcurrently(numbersOf(ledger).map(watch));
 }

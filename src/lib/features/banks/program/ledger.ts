@@ -1,9 +1,15 @@
 /** What tellers, helpers and auditors share: the settings of one set of accounts, its clock, and its reads and writes. */
-import { look, send, sleep, type Routine } from './routine.ts';
-import type { BankRules, Interval } from './rules.ts';
-import { accountKey, accountOf, accountText, bankOf, type Account } from './texts.ts';
+import { readCurrentMoment, sendToBank, sleep, type Coroutine } from './coroutine.ts';
+import type { BankRules, ClockInterval } from './rules.ts';
+import {
+  accountKey,
+  decodeAccount,
+  encodeAccount,
+  bankOf,
+  type Account,
+} from './account-encoding.ts';
 
-export interface Ledger {
+export interface LedgerConfig {
   /** Part of every key. */
   readonly number: number;
   /** How many accounts there are; at least 2. */
@@ -19,8 +25,8 @@ export interface Ledger {
 /** A person may set the clock during a wait, so it is read at least this often. */
 const clockTicksMax = 1_000;
 
-export function* readClock({ epsilonMs }: Ledger): Routine<never, Interval> {
-  const { timeOfDay } = yield* look();
+export function* readClockInterval({ epsilonMs }: LedgerConfig): Coroutine<never, ClockInterval> {
+  const { timeOfDay } = yield* readCurrentMoment();
   return { earliest: Math.floor(timeOfDay - epsilonMs), latest: Math.ceil(timeOfDay + epsilonMs) };
 }
 
@@ -28,46 +34,49 @@ export function* readClock({ epsilonMs }: Ledger): Routine<never, Interval> {
 const leadMsMax = 120_000;
 
 /** Whether only a forged text can have led to `timestamp`. Nobody waits for such a time. */
-export const isFarAhead = (timestamp: number, { latest }: Interval): boolean =>
+export const isTimestampFarAhead = (timestamp: number, { latest }: ClockInterval): boolean =>
   timestamp > latest + leadMsMax;
 
 /** Waits until `rule` holds for the clock and `timestamp`. */
-export function* waitFor(
-  ledger: Ledger,
+export function* waitForTimestamp(
+  ledger: LedgerConfig,
   rule: 'mayCommit' | 'mayAudit',
   timestamp: number,
-): Routine<never> {
+): Coroutine<never> {
   for (;;) {
-    const clock = yield* readClock(ledger);
+    const clock = yield* readClockInterval(ledger);
     if (ledger.rules[rule](clock, timestamp)) return;
     yield* sleep(Math.max(1, Math.min(clockTicksMax, timestamp - clock.earliest + 1)));
   }
 }
 
 /** `null`: its text is damaged. */
-export function* readAccount(ledger: Ledger, number: number): Routine<never, Account | null> {
+export function* readAccount(
+  ledger: LedgerConfig,
+  number: number,
+): Coroutine<never, Account | null> {
   const key = accountKey(ledger.number, number);
-  return accountOf((yield* send(bankOf(number), { op: 'get', key })).value);
+  return decodeAccount((yield* sendToBank(bankOf(number), { op: 'get', key })).value);
 }
 
 /**
- * Tries to change an account that was `seen`. Returns what is there afterwards, whoever wrote it (SH4); `null` if that
+ * Tries to change an account that was `current`. Returns what is there afterwards, whoever wrote it (SH4); `null` if that
  * is damaged, if a number would pass its limit, or if the bank is full.
  */
 export function* changeAccount(
-  ledger: Ledger,
+  ledger: LedgerConfig,
   number: number,
-  seen: Account,
+  current: Account,
   change: Partial<Pick<Account, 'hold' | 'versions'>>,
-): Routine<never, Account | null> {
-  const value = accountText({ ...seen, ...change, revision: seen.revision + 1 }) as string;
+): Coroutine<never, Account | null> {
+  const value = encodeAccount({ ...current, ...change, revision: current.revision + 1 }) as string;
   // The shard router would drop this text, and no answer would come.
-  if (!accountOf(value)) return null;
-  const result = yield* send(bankOf(number), {
+  if (!decodeAccount(value)) return null;
+  const result = yield* sendToBank(bankOf(number), {
     op: 'cas',
     key: accountKey(ledger.number, number),
-    expected: accountText(seen),
+    expected: encodeAccount(current),
     value,
   });
-  return result.ok || result.error === 'cas-mismatch' ? accountOf(result.value) : null;
+  return result.ok || result.error === 'cas-mismatch' ? decodeAccount(result.value) : null;
 }

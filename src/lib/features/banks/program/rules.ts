@@ -2,16 +2,16 @@
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { ProgramCommand } from '#protocols/shared/programs/program.ts';
 import {
-  newestOf,
-  openText,
-  recordText,
+  newestVersionOf,
+  encodedOpenRecord,
+  encodeTransferRecord,
   type Account,
-  type Decision,
+  type TransferDecision,
   type TransferRecord,
-} from './texts.ts';
+} from './account-encoding.ts';
 
 /** A reading of a clock, in whole ms. The clock promises that the room's time lies inside (SH14). */
-export interface Interval {
+export interface ClockInterval {
   readonly earliest: number;
   readonly latest: number;
 }
@@ -19,35 +19,36 @@ export interface Interval {
 export interface BankRules {
   /** SH8. `readings`: the teller's clock at its start, and after both holds were confirmed. */
   timestampFor(
-    readings: { readonly atStart: Interval; readonly afterHolds: Interval },
+    readings: { readonly atStart: ClockInterval; readonly afterHolds: ClockInterval },
     held: readonly Account[],
   ): number;
   /** SH9. Whether the teller may decide a commit at `timestamp`. */
-  mayCommit(clock: Interval, timestamp: number): boolean;
+  mayCommit(clock: ClockInterval, timestamp: number): boolean;
   /** SH10. The one command that decides a transfer. */
-  decisionCommand(key: string, wanted: Decision): ProgramCommand;
+  decisionCommand(key: string, wanted: TransferDecision): ProgramCommand;
   /** SH4, SH10. The decision that counts, given what that command left in the record; `null`: there is none. */
-  standingDecision(found: TransferRecord | null, wanted: Decision): Decision | null;
+  standingDecision(found: TransferRecord | null, wanted: TransferDecision): TransferDecision | null;
   /** SH12. How long a helper watches an open record. Safety does not depend on it. */
   patience(epsilonMs: number): Ticks;
   /** SH16. Whether an audit at `timestamp` may begin to read. */
-  mayAudit(clock: Interval, timestamp: number): boolean;
+  mayAudit(clock: ClockInterval, timestamp: number): boolean;
   /** SH17. Whether the hold on `account` may still become a version at or below `timestamp`. */
   isUncertain(account: Account, timestamp: number): boolean;
 }
 
 export const bankRules: BankRules = {
   timestampFor: ({ afterHolds }, held) =>
-    Math.max(afterHolds.latest, ...held.map((account) => newestOf(account)[0] + 1)),
+    Math.max(afterHolds.latest, ...held.map((account) => newestVersionOf(account)[0] + 1)),
   mayCommit: ({ earliest }, timestamp) => earliest > timestamp,
   decisionCommand: (key, wanted) => ({
     op: 'cas',
     key,
-    expected: openText,
-    value: recordText(wanted),
+    expected: encodedOpenRecord,
+    value: encodeTransferRecord(wanted),
   }),
   standingDecision: (found) => (found?.state === 'open' ? null : found),
   patience: (epsilonMs) => 2 * epsilonMs + 10_000,
   mayAudit: ({ earliest }, timestamp) => earliest > timestamp,
-  isUncertain: (account, timestamp) => account.hold !== null && newestOf(account)[0] < timestamp,
+  isUncertain: (account, timestamp) =>
+    account.hold !== null && newestVersionOf(account)[0] < timestamp,
 };

@@ -1,24 +1,30 @@
 /** One transfer: two-phase commit with the decision in a log, and Spanner's commit wait (SH6 to SH11). */
-import { decide, help, settle } from './helper.ts';
+import { decideTransfer, resolveHold, settleHold } from './transfer-resolution.ts';
 import {
   changeAccount,
-  isFarAhead,
+  isTimestampFarAhead,
   readAccount,
-  readClock,
-  waitFor,
-  type Ledger,
+  readClockInterval,
+  waitForTimestamp,
+  type LedgerConfig,
 } from './ledger.ts';
-import { all, look, say, send, type Routine } from './routine.ts';
+import {
+  runConcurrently,
+  readCurrentMoment,
+  emitOutput,
+  sendToBank,
+  type Coroutine,
+} from './coroutine.ts';
 import {
   balanceMax,
   bankOf,
-  newestOf,
-  openText,
-  recordKey,
+  newestVersionOf,
+  encodedOpenRecord,
+  transferRecordKey,
   type Account,
-  type Decision,
-  type Hold,
-} from './texts.ts';
+  type TransferDecision,
+  type AccountHold,
+} from './account-encoding.ts';
 
 /** `from` and `to` are two different accounts, and `amount` is a whole number above 0. */
 export interface Payment {
@@ -40,112 +46,115 @@ export type TellerStep =
 type Refusal = 'tooLittle' | 'refused';
 
 /** `aborted`: a helper was first. `unknown`: the decision has no answer; another outcome may follow. */
-export type Outcome = 'paid' | 'aborted' | 'unknown' | Refusal;
+export type TransferOutcome = 'paid' | 'aborted' | 'unknown' | Refusal;
 
 /** The teller emits this before each step, and whenever something else in it changes. */
-export interface Progress {
+export interface TransferProgress {
   readonly transfer: string;
   readonly step: TellerStep;
   /** Whether it waits until the hold of another transfer is gone. */
   readonly isBlocked: boolean;
   /** `null` before it is chosen. */
   readonly timestamp: number | null;
-  readonly outcome: Outcome | null;
+  readonly outcome: TransferOutcome | null;
 }
 
-export function* teller(ledger: Ledger, payment: Payment): Routine<Progress> {
-  const { timeOfDay, random } = yield* look();
+export function* tellerCoroutine(
+  ledger: LedgerConfig,
+  payment: Payment,
+): Coroutine<TransferProgress> {
+  const { timeOfDay, random } = yield* readCurrentMoment();
   // A teller has no disk for a counter. Two ids are equal only with the same millisecond and the same 32 bits.
   const unique = [timeOfDay, random * 2 ** 32].map((n) => Math.floor(Math.abs(n)).toString(36));
   yield* new Teller(ledger, payment, `${payment.from}-${unique.join('')}`).run();
 }
 
 class Teller {
-  readonly #ledger: Ledger;
+  readonly #ledger: LedgerConfig;
   readonly #payment: Payment;
   /** The accounts with a confirmed hold, by number. */
   readonly #held = new Map<number, Account>();
-  #progress: Progress;
+  #progress: TransferProgress;
 
-  constructor(ledger: Ledger, payment: Payment, transfer: string) {
+  constructor(ledger: LedgerConfig, payment: Payment, transfer: string) {
     this.#ledger = ledger;
     this.#payment = payment;
     this.#progress = { transfer, step: 'record', isBlocked: false, timestamp: null, outcome: null };
   }
 
-  *run(): Routine<Progress> {
+  *run(): Coroutine<TransferProgress> {
     const ledger = this.#ledger;
-    yield* this.#say({ step: 'record' });
+    yield* this.#emit({ step: 'record' });
     if (ledger.hasRecord && !(yield* this.#openRecord())) {
-      return yield* this.#say({ step: 'done', outcome: 'refused' });
+      return yield* this.#emit({ step: 'done', outcome: 'refused' });
     }
     const prepared = yield* this.#prepare();
     const isPrepared = typeof prepared === 'number';
-    const wanted: Decision = isPrepared
+    const wanted: TransferDecision = isPrepared
       ? { state: 'commit', timestamp: prepared }
       : { state: 'abort' };
 
-    yield* this.#say({ step: 'decide' });
-    const unknown: Progress = { ...this.#progress, outcome: 'unknown' };
+    yield* this.#emit({ step: 'decide' });
+    const unknown: TransferProgress = { ...this.#progress, outcome: 'unknown' };
     const decision = ledger.hasRecord
-      ? yield* decide(ledger, unknown.transfer, wanted, unknown)
+      ? yield* decideTransfer(ledger, unknown.transfer, wanted, unknown)
       : wanted;
-    if (!decision) return yield* this.#say({ step: 'done', outcome: 'unknown' });
+    if (!decision) return yield* this.#emit({ step: 'done', outcome: 'unknown' });
 
     const failure = isPrepared ? 'aborted' : prepared;
-    yield* this.#say({ step: 'settle', outcome: decision.state === 'commit' ? 'paid' : failure });
+    yield* this.#emit({ step: 'settle', outcome: decision.state === 'commit' ? 'paid' : failure });
     const settling = [...this.#held].map(([number, held]) =>
-      settle(ledger, number, held, decision),
+      settleHold(ledger, number, held, decision),
     );
-    if (settling.length > 0) yield* all(settling);
-    yield* this.#say({ step: 'done' });
+    if (settling.length > 0) yield* runConcurrently(settling);
+    yield* this.#emit({ step: 'done' });
   }
 
   /** SH6. After a mismatch, a copy of this command has written the record. */
-  *#openRecord(): Routine<never, boolean> {
-    const key = recordKey(this.#ledger.number, this.#progress.transfer);
-    const command = { op: 'cas', key, expected: null, value: openText } as const;
-    const result = yield* send(bankOf(this.#payment.from), command);
+  *#openRecord(): Coroutine<never, boolean> {
+    const key = transferRecordKey(this.#ledger.number, this.#progress.transfer);
+    const command = { op: 'cas', key, expected: null, value: encodedOpenRecord } as const;
+    const result = yield* sendToBank(bankOf(this.#payment.from), command);
     return result.ok || result.error === 'cas-mismatch';
   }
 
   /** SH7 to SH9. Returns the timestamp. All tellers take their holds in one order, so they cannot deadlock. */
-  *#prepare(): Routine<Progress, number | Refusal> {
+  *#prepare(): Coroutine<TransferProgress, number | Refusal> {
     const ledger = this.#ledger;
     const { from, to, amount } = this.#payment;
     const { transfer } = this.#progress;
-    const atStart = yield* readClock(ledger);
+    const atStart = yield* readClockInterval(ledger);
     for (const number of [Math.min(from, to), Math.max(from, to)]) {
-      yield* this.#say({ step: this.#held.size === 0 ? 'firstHold' : 'secondHold' });
+      yield* this.#emit({ step: this.#held.size === 0 ? 'firstHold' : 'secondHold' });
       const hold = { transfer, amount: number === from ? -amount : amount };
       const held = yield* this.#hold(number, hold);
       if (typeof held === 'string') return held;
       this.#held.set(number, held);
     }
-    const afterHolds = yield* readClock(ledger);
+    const afterHolds = yield* readClockInterval(ledger);
     const timestamp = ledger.rules.timestampFor({ atStart, afterHolds }, [...this.#held.values()]);
-    if (isFarAhead(timestamp, afterHolds)) return 'refused';
-    yield* this.#say({ step: 'wait', timestamp });
-    if (ledger.hasCommitWait) yield* waitFor(ledger, 'mayCommit', timestamp);
+    if (isTimestampFarAhead(timestamp, afterHolds)) return 'refused';
+    yield* this.#emit({ step: 'wait', timestamp });
+    if (ledger.hasCommitWait) yield* waitForTimestamp(ledger, 'mayCommit', timestamp);
     return timestamp;
   }
 
-  *#hold(number: number, hold: Hold): Routine<Progress, Account | Refusal> {
-    let seen = yield* readAccount(this.#ledger, number);
-    while (seen && seen.hold?.transfer !== hold.transfer) {
-      if (seen.hold) {
-        yield* this.#say({ isBlocked: true });
-        seen = yield* help(this.#ledger, number, seen);
-        yield* this.#say({ isBlocked: false });
-      } else if (newestOf(seen)[1] + hold.amount < 0) return 'tooLittle';
-      else if (newestOf(seen)[1] + hold.amount > balanceMax) return 'refused';
-      else seen = yield* changeAccount(this.#ledger, number, seen, { hold });
+  *#hold(number: number, hold: AccountHold): Coroutine<TransferProgress, Account | Refusal> {
+    let current = yield* readAccount(this.#ledger, number);
+    while (current && current.hold?.transfer !== hold.transfer) {
+      if (current.hold) {
+        yield* this.#emit({ isBlocked: true });
+        current = yield* resolveHold(this.#ledger, number, current);
+        yield* this.#emit({ isBlocked: false });
+      } else if (newestVersionOf(current)[1] + hold.amount < 0) return 'tooLittle';
+      else if (newestVersionOf(current)[1] + hold.amount > balanceMax) return 'refused';
+      else current = yield* changeAccount(this.#ledger, number, current, { hold });
     }
-    return seen ?? 'refused';
+    return current ?? 'refused';
   }
 
-  *#say(change: Partial<Progress>): Routine<Progress> {
+  *#emit(change: Partial<TransferProgress>): Coroutine<TransferProgress> {
     this.#progress = { ...this.#progress, ...change };
-    yield* say(this.#progress);
+    yield* emitOutput(this.#progress);
   }
 }

@@ -1,29 +1,29 @@
 /** Judges SHI1 to SHI6 from outside: by people's answers, and by every text that a client of either bank got. */
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import type { HistoryEntry } from '#protocols/shared/client/core.ts';
-import type { Audit } from '#features/banks/program/auditor.ts';
-import type { Progress } from '#features/banks/program/teller.ts';
+import type { AuditResult } from '#features/banks/program/auditor.ts';
+import type { TransferProgress } from '#features/banks/program/teller.ts';
 import {
-  accountOf,
-  meaningOf,
+  decodeAccount,
+  parseLedgerKey,
   openingBalance,
-  recordOf,
-  recordText,
+  decodeTransferRecord,
+  encodeTransferRecord,
   type Account,
-  type Decision,
-} from '#features/banks/program/texts.ts';
-import { crossingsOf, totalOf } from '#features/banks/device/board.ts';
-import { amount } from '#features/banks/device/game.ts';
+  type TransferDecision,
+} from '#features/banks/program/account-encoding.ts';
+import { timestampInversionsOf, sumBalances } from '#features/banks/device/status-board.ts';
+import { paymentAmount } from '#features/banks/device/game.ts';
 
 /** Times are true. */
 interface Transfer {
   readonly from: number;
   readonly to: number;
   readonly beganAt: number;
-  told: { readonly at: number; readonly timestamp: number | 'aborted' } | null;
+  answer: { readonly at: number; readonly timestamp: number | 'aborted' } | null;
 }
 
-export interface Judging {
+export interface BankCheckInput {
   readonly ledger: number;
   readonly history: readonly Pick<HistoryEntry, 'command' | 'result'>[];
   /** Whether all have come to rest, and each account was read since. Otherwise a part of each invariant is judged. */
@@ -33,23 +33,24 @@ export interface Judging {
 }
 
 /** What the stores have shown. */
-class Books {
-  readonly decisions = new Map<string, Decision>();
+class StoreHistory {
+  readonly decisions = new Map<string, TransferDecision>();
   /** By account and timestamp. Each write follows a read, so no version drops out of an account unseen. */
   readonly versions: readonly Map<number, number>[];
   readonly newest: Account[] = [];
   readonly violations: Violation[] = [];
 
-  constructor(accounts: number, { ledger, history }: Judging) {
+  constructor(accounts: number, { ledger, history }: BankCheckInput) {
     this.versions = Array.from({ length: accounts }, () => new Map([[0, openingBalance]]));
     const seen = new Set<string>();
     for (const { command, result } of history) {
       if (!('key' in command) || !result?.value) continue;
-      const meaning = meaningOf(ledger, command.key);
-      if (!meaning || seen.has(command.key + result.value)) continue;
+      const parsedKey = parseLedgerKey(ledger, command.key);
+      if (!parsedKey || seen.has(command.key + result.value)) continue;
       seen.add(command.key + result.value);
-      if (meaning.transfer === null) this.#addAccount(meaning.account, accountOf(result.value));
-      else this.#addRecord(meaning.transfer, result.value);
+      if (parsedKey.transfer === null)
+        this.#addAccount(parsedKey.account, decodeAccount(result.value));
+      else this.#addRecord(parsedKey.transfer, result.value);
     }
   }
 
@@ -78,11 +79,11 @@ class Books {
   }
 
   #addRecord(transfer: string, text: string): void {
-    const record = recordOf(text);
+    const record = decodeTransferRecord(text);
     if (!record || record.state === 'open') return;
     const before = this.decisions.get(transfer);
     if (before) {
-      const both = `“${recordText(before).trim()}” and “${text.trim()}”`;
+      const both = `“${encodeTransferRecord(before).trim()}” and “${text.trim()}”`;
       this.violations.push({ id: 'SHI1', text: `transfer ${transfer} was decided as ${both}` });
     }
     this.decisions.set(transfer, record);
@@ -92,106 +93,115 @@ class Books {
 export class BankChecker {
   readonly #accounts: number;
   readonly #transfers = new Map<string, Transfer>();
-  readonly #audits: (Audit & { readonly beganAt: number })[] = [];
+  readonly #audits: (AuditResult & { readonly beganAt: number })[] = [];
 
   constructor(accounts: number) {
     this.#accounts = accounts;
   }
 
   get counts() {
-    const told = [...this.#transfers.values()].map((transfer) => transfer.told?.timestamp);
+    const answer = [...this.#transfers.values()].map((transfer) => transfer.answer?.timestamp);
     return {
-      transfers: told.length,
-      paid: told.filter((timestamp) => typeof timestamp === 'number').length,
-      aborted: told.filter((timestamp) => timestamp === 'aborted').length,
+      transfers: answer.length,
+      paid: answer.filter((timestamp) => typeof timestamp === 'number').length,
+      aborted: answer.filter((timestamp) => timestamp === 'aborted').length,
       audits: this.#audits.length,
     };
   }
 
-  onProgress(progress: Progress, payment: Pick<Transfer, 'from' | 'to'>, now: number): void {
+  onProgress(
+    progress: TransferProgress,
+    payment: Pick<Transfer, 'from' | 'to'>,
+    now: number,
+  ): void {
     const { transfer: id, outcome, timestamp } = progress;
-    const transfer = this.#transfers.get(id) ?? { ...payment, beganAt: now, told: null };
+    const transfer = this.#transfers.get(id) ?? { ...payment, beganAt: now, answer: null };
     this.#transfers.set(id, transfer);
     if (outcome === null || outcome === 'unknown') return;
-    transfer.told ??= { at: now, timestamp: outcome === 'paid' ? (timestamp ?? 0) : 'aborted' };
+    transfer.answer ??= { at: now, timestamp: outcome === 'paid' ? (timestamp ?? 0) : 'aborted' };
   }
 
-  onAudit(audit: Audit, beganAt: number): void {
+  onAudit(audit: AuditResult, beganAt: number): void {
     this.#audits.push({ ...audit, beganAt });
   }
 
   /** The first violation of each invariant. */
-  judge(judging: Judging): Violation[] {
-    const books = new Books(this.#accounts, judging);
+  judge(input: BankCheckInput): Violation[] {
+    const storeHistory = new StoreHistory(this.#accounts, input);
     const found = [
-      ...books.violations,
-      ...this.#answers(books),
-      ...(judging.isSettled ? this.#settled(books) : []),
-      ...(judging.trustsClocks ? [...this.#order(), ...this.#audited(books, judging)] : []),
+      ...storeHistory.violations,
+      ...this.#answers(storeHistory),
+      ...(input.isSettled ? this.#settled(storeHistory) : []),
+      ...(input.trustsClocks ? [...this.#order(), ...this.#audited(storeHistory, input)] : []),
     ];
     return found.filter(({ id }, i) => found.findIndex((other) => other.id === id) === i);
   }
 
-  *#answers({ decisions }: Books): Generator<Violation> {
-    for (const [id, { told }] of this.#transfers) {
+  *#answers({ decisions }: StoreHistory): Generator<Violation> {
+    for (const [id, { answer }] of this.#transfers) {
       const decision = decisions.get(id);
-      if (!told || !decision) continue;
-      if (told.timestamp === (decision.state === 'commit' ? decision.timestamp : 'aborted'))
+      if (!answer || !decision) continue;
+      if (answer.timestamp === (decision.state === 'commit' ? decision.timestamp : 'aborted'))
         continue;
-      const text = `transfer ${id} was answered with ${told.timestamp}, against its record`;
+      const text = `transfer ${id} was answered with ${answer.timestamp}, against its record`;
       yield { id: 'SHI3', text };
     }
   }
 
-  *#settled(books: Books): Generator<Violation> {
-    for (const timestamp of new Set(books.versions.flatMap((versions) => [...versions.keys()]))) {
-      const sum = totalOf(books.balancesAt(timestamp));
+  *#settled(storeHistory: StoreHistory): Generator<Violation> {
+    for (const timestamp of new Set(
+      storeHistory.versions.flatMap((versions) => [...versions.keys()]),
+    )) {
+      const sum = sumBalances(storeHistory.balancesAt(timestamp));
       if (sum === this.#accounts * openingBalance) continue;
       yield { id: 'SHI2', text: `the balances at ${timestamp} add up to ${sum}` };
     }
     // Each version must belong to exactly one committed transfer.
-    const unexplained = books.versions.map((versions) => new Set([...versions.keys()].slice(1)));
-    for (const [id, { from, to, told }] of this.#transfers) {
-      const decision = books.decisions.get(id);
-      const at = decision?.state === 'commit' ? decision.timestamp : told?.timestamp;
+    const unexplained = storeHistory.versions.map(
+      (versions) => new Set([...versions.keys()].slice(1)),
+    );
+    for (const [id, { from, to, answer }] of this.#transfers) {
+      const decision = storeHistory.decisions.get(id);
+      const at = decision?.state === 'commit' ? decision.timestamp : answer?.timestamp;
       if (typeof at !== 'number') continue;
       for (const account of [from, to]) {
-        const change = books.balanceAt(account, at) - books.balanceAt(account, at - 1);
-        const isRight = change === (account === from ? -amount : amount);
+        const change =
+          storeHistory.balanceAt(account, at) - storeHistory.balanceAt(account, at - 1);
+        const isRight = change === (account === from ? -paymentAmount : paymentAmount);
         if (unexplained[account]?.delete(at) && isRight) continue;
         yield { id: 'SHI3', text: `transfer ${id} changed account ${account} by ${change}` };
       }
     }
     const strange = unexplained.findIndex(({ size }) => size > 0);
     if (strange >= 0) yield { id: 'SHI3', text: `account ${strange} changed without a commit` };
-    const held = books.newest.findIndex((account) => account?.hold);
+    const held = storeHistory.newest.findIndex((account) => account?.hold);
     if (held >= 0) yield { id: 'SHI4', text: `account ${held} still has a hold` };
   }
 
   #paid() {
-    return [...this.#transfers].flatMap(([id, { beganAt, told }]) =>
-      typeof told?.timestamp === 'number'
-        ? { id, beganAt, answeredAt: told.at, timestamp: told.timestamp }
+    return [...this.#transfers].flatMap(([id, { beganAt, answer }]) =>
+      typeof answer?.timestamp === 'number'
+        ? { id, beganAt, answeredAt: answer.at, timestamp: answer.timestamp }
         : [],
     );
   }
 
   *#order(): Generator<Violation> {
-    for (const [first, second] of crossingsOf(this.#paid())) {
+    for (const [first, second] of timestampInversionsOf(this.#paid())) {
       const text = `a transfer at ${second.timestamp} began after one at ${first.timestamp} was answered`;
       yield { id: 'SHI5', text };
     }
   }
 
-  *#audited(books: Books, { isSettled }: Judging): Generator<Violation> {
+  *#audited(storeHistory: StoreHistory, { isSettled }: BankCheckInput): Generator<Violation> {
     const paid = this.#paid();
     for (const { timestamp, balances, beganAt } of this.#audits) {
       const wrong = (what: string) => ({ id: 'SHI6', text: `the audit at ${timestamp} ${what}` });
-      const sum = totalOf(balances);
+      const sum = sumBalances(balances);
       if (sum !== this.#accounts * openingBalance) yield wrong(`found ${sum}`);
       const missed = paid.find((one) => one.answeredAt < beganAt && one.timestamp > timestamp);
       if (missed) yield wrong(`misses the earlier transfer ${missed.id}`);
-      if (isSettled && books.balancesAt(timestamp).join() !== balances.join()) {
+      if (isSettled && storeHistory.balancesAt(timestamp).join() !== balances.join()) {
         yield wrong('would find other balances now');
       }
     }

@@ -1,15 +1,15 @@
 <script lang="ts">
-  import { bankOf, type Bank } from '#features/banks/program/texts.ts';
+  import { bankOf, type BankIndex } from '#features/banks/program/account-encoding.ts';
   import { protocolNamed, roomProtocolNames } from '#protocols/registry.ts';
-  import { amount } from '#features/banks/device/game.ts';
-  import { count } from '#ui/base/kit/words/amounts.ts';
+  import { paymentAmount } from '#features/banks/device/game.ts';
+  import { pluralize } from '#ui/base/kit/text/amounts.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import { bankNames, signed, type BanksView } from './view.ts';
+  import { bankNames, formatSigned, type BanksView } from './view.ts';
 
   /** One bank: its replicas, and each account as a stack of coins. Held coins hover above their stack. */
   interface Props {
     readonly view: BanksView;
-    readonly bank: Bank;
+    readonly bank: BankIndex;
     /** With more accounts, the stacks have no names. */
     readonly namedMax: number;
   }
@@ -25,7 +25,7 @@
   );
   const isNamed = $derived(accounts.length <= namedMax);
   const coinsOf = (balance: number | null) =>
-    Math.max(0, Math.min(coinsMax, Math.round((balance ?? 0) / amount)));
+    Math.max(0, Math.min(coinsMax, Math.round((balance ?? 0) / paymentAmount)));
 </script>
 
 <div class="bank" role="group" aria-label={bankNames[bank]}>
@@ -33,7 +33,7 @@
   <p class="cluster soft">
     {#if cluster}
       {#if protocol}<span translate="no">{protocolNamed(protocol).title}</span>{/if}
-      <span class="seats" role="img" aria-label={count(cluster.seats, 'replica')}>
+      <span class="seats" role="img" aria-label={pluralize(cluster.seats, 'replica')}>
         {#each { length: cluster.seats }, seat}<i class:leads={seat === cluster.leader}></i>{/each}
       </span>
       {#if cluster.leader === null}<span class="tone-unknown">no leader</span>{/if}
@@ -46,7 +46,7 @@
           {#each { length: coinsOf(balance) }}<i></i>{/each}
           {#if hold}
             <b class="hold number">
-              <span class:unseen={!isNamed}><Text value="{signed(hold.amount)} held" /></span>
+              <span class:unseen={!isNamed}><Text value="{formatSigned(hold.amount)} held" /></span>
             </b>
           {/if}
         </span>
@@ -60,7 +60,7 @@
   {#if !isNamed}
     <p class="soft">
       <Text
-        value="{count(accounts.length, 'account')}, {accounts.filter(({ hold }) => hold).length}
+        value="{pluralize(accounts.length, 'account')}, {accounts.filter(({ hold }) => hold).length}
         held"
       />
     </p>

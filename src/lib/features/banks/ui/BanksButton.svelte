@@ -1,11 +1,12 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
-  import type { BanksOrder } from '#features/banks/device/messages.ts';
-  import type { StartButtonProps } from '#ui/screens/room/activity.svelte.ts';
-  import type { BanksInRoom } from './in-room.svelte.ts';
+  import type { BanksConfig } from '#features/banks/device/messages.ts';
+  import type { StartButtonProps } from '#ui/screens/room/activity-controller.svelte.ts';
+  import type { RoomBanksModel } from './in-room.svelte.ts';
 
   /** In the lobby of a big room, beside the lessons. */
-  const { controller, view, place, onStart }: StartButtonProps<BanksOrder, BanksInRoom> = $props();
+  const { controller, view, place, onStart }: StartButtonProps<BanksConfig, RoomBanksModel> =
+    $props();
   let isAsking = $state(false);
 </script>
 

@@ -2,16 +2,19 @@
   import { protocolNamed } from '#protocols/registry.ts';
   import GamePage from '#ui/base/site/GamePage.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { BanksAlone } from './alone.svelte.ts';
-  import AloneTable from './AloneTable.svelte';
+  import { SimulatedBanksModel } from './alone.svelte.ts';
+  import SimulatedBanksView from './SimulatedBanksView.svelte';
   import ProtocolChoices from './ProtocolChoices.svelte';
-  import type { Offered } from './view.ts';
+  import type { BankProtocolName } from './view.ts';
 
-  let protocols = $state<[Offered, Offered]>(['raft', 'raft']);
+  let protocols = $state<[BankProtocolName, BankProtocolName]>(['raft', 'raft']);
 
-  async function open(first: Offered, second: Offered): Promise<BanksAlone> {
+  async function open(
+    first: BankProtocolName,
+    second: BankProtocolName,
+  ): Promise<SimulatedBanksModel> {
     const loading = [protocolNamed(first).harness(), protocolNamed(second).harness()] as const;
-    return new BanksAlone(await Promise.all(loading), Math.floor(Math.random() * 2 ** 30));
+    return new SimulatedBanksModel(await Promise.all(loading), Math.floor(Math.random() * 2 ** 30));
   }
 </script>
 
@@ -20,7 +23,7 @@
   lead="Each bank is its own cluster. Move money between them, as Spanner and CockroachDB do between shards."
   game={open(protocols[0], protocols[1])}
 >
-  {#snippet table(game)}<AloneTable table={game} />{/snippet}
+  {#snippet table(game)}<SimulatedBanksView model={game} />{/snippet}
   {#snippet choices()}<ProtocolChoices bind:chosen={protocols} />{/snippet}
   {#snippet about()}
     <Text

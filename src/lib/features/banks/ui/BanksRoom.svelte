@@ -1,71 +1,71 @@
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
-  import { sceneIn } from '#features/banks/device/game.ts';
+  import { currentSceneOf } from '#features/banks/device/game.ts';
   import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
   import { media } from '#ui/base/kit/styles/media.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import PeopleButton from '#ui/panels/people/PeopleButton.svelte';
-  import Slide from '#ui/cluster/stage/Slide.svelte';
-  import BanksPicture from './BanksPicture.svelte';
-  import type { BanksInRoom } from './in-room.svelte.ts';
-  import LeadButtons from './LeadButtons.svelte';
+  import SlideLayout from '#ui/cluster/stage/SlideLayout.svelte';
+  import BanksOverview from './BanksOverview.svelte';
+  import type { RoomBanksModel } from './in-room.svelte.ts';
+  import GameControls from './GameControls.svelte';
   import PhonePanel from './PhonePanel.svelte';
-  import { sceneWords } from './rounds.ts';
+  import { describeBankScene } from './round-text.ts';
   import SceneCaption from './SceneCaption.svelte';
 
   /** Two banks in a room: a phone for a person with an account, and the wall on every other large screen. */
   interface Props {
-    readonly table: BanksInRoom;
+    readonly model: RoomBanksModel;
     readonly onControls: (() => void) | null;
     readonly onEnd: () => void;
   }
-  const { table, onControls, onEnd }: Props = $props();
+  const { model, onControls, onEnd }: Props = $props();
 
-  const { view } = $derived(table);
+  const { view } = $derived(model);
   const large = new MediaQuery(media['not-phone']);
   const isWall = $derived(view.phone === null && large.current);
 </script>
 
-{#snippet words()}<SceneCaption {table} />{/snippet}
+{#snippet captionText()}<SceneCaption {model} />{/snippet}
 
-<Slide {isWall} {...isWall && { caption: words }}>
+<SlideLayout {isWall} {...isWall && { caption: captionText }}>
   {#snippet head()}
     <h1>Two banks</h1>
-    <p class="soft"><Text value={sceneWords(view).title} /></p>
+    <p class="soft"><Text value={describeBankScene(view).title} /></p>
   {/snippet}
   {#if isWall}
-    <BanksPicture {view} isWall />
+    <BanksOverview {view} isWall />
   {:else}
     <div class="both">
       <div class="stack">
-        <section aria-label="Now">{@render words()}</section>
-        {#if view.phone && sceneIn(view.game).kind === 'play'}
-          <PhonePanel {table} phone={view.phone} />
-        {:else if !view.phone && !view.leads}
+        <section aria-label="Now">{@render captionText()}</section>
+        {#if view.phone && currentSceneOf(view.game).kind === 'play'}
+          <PhonePanel {model} phone={view.phone} />
+        {:else if !view.phone && !view.controlsGame}
           <p class="soft">
             You watch. Only those who had a seat when the banks opened have an account.
           </p>
         {/if}
-        {#if table.hasBots}
+        {#if model.hasBots}
           <p class="soft small">Keep this tab open: it also runs the bots of your bank.</p>
         {/if}
       </div>
-      <BanksPicture {view} />
+      <BanksOverview {view} />
     </div>
   {/if}
   {#snippet foot()}
-    {#if view.leads}<PeopleButton isTool />{/if}
+    {#if view.controlsGame}<PeopleButton isTool />{/if}
     <button class="quiet" type="button" onclick={onControls}>Controls</button>
-    {#if view.leads}
+    {#if view.controlsGame}
       <ConfirmButton label="End the game" confirm="Close both banks?" onConfirm={onEnd} />
       <span class="gap"></span>
       {#if view.problem}
-        <button type="button" onclick={table.takeOver}>Connect the banks here</button>
+        <button type="button" onclick={model.takeOver}>Connect the banks here</button>
       {/if}
-      <LeadButtons {table} />
+      <GameControls {model} />
     {/if}
   {/snippet}
-</Slide>
+</SlideLayout>
 
 <style>
   .both {

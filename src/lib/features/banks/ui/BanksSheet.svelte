@@ -1,12 +1,12 @@
 <script lang="ts">
-  import { firstGame } from '#features/banks/device/game.ts';
+  import { initialBankGame } from '#features/banks/device/game.ts';
   import { bankingLimits } from '#features/banks/device/messages.ts';
   import Sheet from '#ui/base/kit/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { SplitView } from '#ui/screens/lobby/split.ts';
+  import type { SplitView } from '#ui/screens/lobby/split-view.ts';
   import { openBanks, type BanksController } from './controller.ts';
   import ProtocolChoices from './ProtocolChoices.svelte';
-  import type { Offered } from './view.ts';
+  import type { BankProtocolName } from './view.ts';
 
   /** Splits a lobby into two banks. */
   interface Props {
@@ -16,12 +16,12 @@
     readonly onClose: () => void;
   }
   const { controller, split, onStart, onClose }: Props = $props();
-  let protocols = $state<[Offered, Offered]>(['raft', 'raft']);
+  let protocols = $state<[BankProtocolName, BankProtocolName]>(['raft', 'raft']);
 
   function open() {
     const owners = split.drawable.slice(0, bankingLimits.peopleMax);
     onStart?.();
-    void openBanks(controller, owners, { protocols: [...protocols], game: firstGame });
+    void openBanks(controller, owners, { protocols: [...protocols], game: initialBankGame });
     onClose();
   }
 </script>

@@ -1,20 +1,26 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
-  import { bankOf } from '#features/banks/program/texts.ts';
-  import { amount, sceneIn } from '#features/banks/device/game.ts';
-  import ClockDial from './ClockDial.svelte';
-  import { bankNames, lampsOf, transferSentence, type BanksTable, type PhoneView } from './view.ts';
+  import { bankOf } from '#features/banks/program/account-encoding.ts';
+  import { paymentAmount, currentSceneOf } from '#features/banks/device/game.ts';
+  import ClockSkewDial from './ClockSkewDial.svelte';
+  import {
+    bankNames,
+    transferStepIndicatorsOf,
+    describeTransfer,
+    type BanksModel,
+    type PhoneView,
+  } from './view.ts';
 
   /** A person's account, and the teller on their phone. */
   interface Props {
-    readonly table: BanksTable;
+    readonly model: BanksModel;
     readonly phone: PhoneView;
   }
-  const { table, phone }: Props = $props();
+  const { model, phone }: Props = $props();
 
-  const { game, board, names } = $derived(table.view);
-  const { cues, round } = $derived(sceneIn(game));
-  const { self, cue, transfer, mayPay } = $derived(phone);
+  const { game, board, names } = $derived(model.view);
+  const { scriptedPayments, round } = $derived(currentSceneOf(game));
+  const { self, scriptedPayment, transfer, mayPay } = $derived(phone);
   const isFree = $derived(round === null);
   const others = $derived([...names.keys()].filter((account) => account !== self));
   let chosen = $state<number | null>(null);
@@ -27,8 +33,8 @@
   let isStepwise = $state(false);
 
   const pay = () =>
-    table.press((own) => own.pay(payee, isFree && isStepwise ? 'after each step' : 'nowhere'));
-  const setSkew = (skew: number) => table.press((own) => (own.skew = skew));
+    model.withPhone((own) => own.pay(payee, isFree && isStepwise ? 'after each step' : 'nowhere'));
+  const setSkew = (skew: number) => model.withPhone((own) => (own.skew = skew));
 </script>
 
 <section class="stack" aria-label="Your account">
@@ -42,10 +48,10 @@
       <Text value={board.accounts[self]?.balance ?? 'damaged'} />
     </strong>
   </p>
-  {#if cues.length === 0}
+  {#if scriptedPayments.length === 0}
     <div class="pay">
       <button class="primary" type="button" disabled={!mayPay} onclick={pay}>
-        <Text value="Pay {amount} to" />
+        <Text value="Pay {paymentAmount} to" />
       </button>
       <select aria-label="Payee" translate="no" bind:value={() => payee, (to) => (chosen = to)}>
         {#each others as account (account)}<option value={account}>{names[account]}</option>{/each}
@@ -56,54 +62,61 @@
         <input type="checkbox" bind:checked={isStepwise} />Step by step
       </label>
     {/if}
-  {:else if !cue}
+  {:else if !scriptedPayment}
     <p class="soft">Others pay in this step. Watch the banks.</p>
   {:else if hasPaid && !transfer}
     <p>You have had your turn. The reload ended your teller.</p>
-  {:else if cue !== cues[0]}
+  {:else if scriptedPayment !== scriptedPayments[0]}
     {#if !transfer}<p>
-        <Text value="Your phone pays by itself, right after {names[game.cast[0]]}." />
+        <Text value="Your phone pays by itself, right after {names[game.participants[0]]}." />
       </p>{/if}
   {:else if !transfer}
     <button
       class="primary"
       type="button"
       disabled={!mayPay}
-      onclick={() => table.press((own) => own.payOnCue())}
+      onclick={() => model.withPhone((own) => own.payAsScripted())}
     >
       <span>
-        <Text value="Pay {amount} to" />
-        <span translate="no">{names[game.cast[cue.payee] ?? 0]}</span>
+        <Text value="Pay {paymentAmount} to" />
+        <span translate="no">{names[game.participants[scriptedPayment.payee] ?? 0]}</span>
       </span>
     </button>
   {/if}
-  {#if cues.length === 0 || cue}
+  {#if scriptedPayments.length === 0 || scriptedPayment}
     <ol aria-label="Steps of your transfer">
-      {#each lampsOf(transfer) as { word, state }, i (i)}
+      {#each transferStepIndicatorsOf(transfer) as { word, state }, i (i)}
         <li data-state={state}>
           <i></i><Text value={word} /><span class="unseen"><Text value=": {state}" /></span>
         </li>
       {/each}
     </ol>
-    <p role="status"><Text value={transfer ? transferSentence(transfer, names) : ''} /></p>
+    <p role="status"><Text value={transfer ? describeTransfer(transfer, names) : ''} /></p>
   {/if}
   {#if transfer && !transfer.hasEnded && (isFree || transfer.isStopped)}
     <div class="wrap">
       {#if isFree && transfer.isStopped}
-        <button class="primary" type="button" onclick={() => table.press((own) => own.goOn())}>
+        <button
+          class="primary"
+          type="button"
+          onclick={() => model.withPhone((own) => own.resume())}
+        >
           Next step
         </button>
       {/if}
       <button
         class:primary={!isFree}
         type="button"
-        onclick={() => table.press((own) => own.walkAway())}
+        onclick={() => model.withPhone((own) => own.walkAway())}
       >
         Walk away
       </button>
     </div>
   {/if}
-  {#if isFree || cue?.skew}<ClockDial {phone} onSkew={isFree ? setSkew : null} />{/if}
+  {#if isFree || scriptedPayment?.skew}<ClockSkewDial
+      {phone}
+      onSkew={isFree ? setSkew : null}
+    />{/if}
 </section>
 
 <style>

@@ -1,26 +1,26 @@
 <script lang="ts">
-  import { banks } from '#features/banks/program/texts.ts';
+  import { bankIndices } from '#features/banks/program/account-encoding.ts';
   import { protocolNamed } from '#protocols/registry.ts';
-  import Choice from '#ui/base/kit/Choice.svelte';
+  import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { bankNames, offered, type Offered } from './view.ts';
+  import { bankNames, bankProtocols, type BankProtocolName } from './view.ts';
 
   /** Each bank may run another protocol. */
   interface Props {
-    chosen: [Offered, Offered];
+    chosen: [BankProtocolName, BankProtocolName];
   }
   let { chosen = $bindable() }: Props = $props();
 </script>
 
-{#each banks as bank (bank)}
+{#each bankIndices as bank (bank)}
   <div class="row wrap">
     <span class="soft"><Text value="{bankNames[bank]} runs" /></span>
     <div translate="no">
-      <Choice
+      <SegmentedControl
         label="Protocol of {bankNames[bank]}"
-        options={offered.map((name) => protocolNamed(name).title)}
-        chosen={offered.indexOf(chosen[bank])}
-        onChoose={(i) => (chosen[bank] = offered[i] ?? chosen[bank])}
+        options={bankProtocols.map((name) => protocolNamed(name).title)}
+        chosen={bankProtocols.indexOf(chosen[bank])}
+        onChoose={(i) => (chosen[bank] = bankProtocols[i] ?? chosen[bank])}
       />
     </div>
   </div>

@@ -1,29 +1,29 @@
 <script lang="ts">
-  import { sceneIn } from '#features/banks/device/game.ts';
-  import { count } from '#ui/base/kit/words/amounts.ts';
+  import { currentSceneOf } from '#features/banks/device/game.ts';
+  import { pluralize } from '#ui/base/kit/text/amounts.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
-  import { setSubject } from '#ui/base/kit/glossary/subject.ts';
+  import { setGlossarySubject } from '#ui/base/kit/glossary/subject-context.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { bankDictionary } from './glossary.ts';
-  import { sceneWords } from './rounds.ts';
-  import { troubleOf, type BanksTable } from './view.ts';
+  import { describeBankScene } from './round-text.ts';
+  import { describeBanksProblem, type BanksModel } from './view.ts';
 
   /** The caption of a scene: a question with its answers, what to do and what happens, or the verdict. */
   interface Props {
-    readonly table: BanksTable;
+    readonly model: BanksModel;
   }
-  const { table }: Props = $props();
-  setSubject(() => bankDictionary);
+  const { model }: Props = $props();
+  setGlossarySubject(() => bankDictionary);
 
-  const { view } = $derived(table);
-  const { kind, round: place } = $derived(sceneIn(view.game));
-  const { round, text, result } = $derived(sceneWords(view));
-  const status = $derived(troubleOf(view) || result);
+  const { view } = $derived(model);
+  const { kind, round: place } = $derived(currentSceneOf(view.game));
+  const { round, text, result } = $derived(describeBankScene(view));
+  const status = $derived(describeBanksProblem(view) || result);
   const own = $derived(view.phone?.votes[place ?? 0] ?? null);
   const votes = $derived(view.board.votes[place ?? 0] ?? []);
   const voted = $derived(votes.reduce((sum, some) => sum + some, 0));
 
-  const vote = (answer: number) => table.press((phone) => (phone.votes[place ?? 0] = answer));
+  const vote = (answer: number) => model.withPhone((phone) => (phone.votes[place ?? 0] = answer));
 </script>
 
 <div class="stack tight">
@@ -58,7 +58,7 @@
       {/each}
     </div>
     {#if !view.isAlone}<p class="soft">
-        <Text value="{count(voted, 'prediction')} so far." />
+        <Text value="{pluralize(voted, 'prediction')} so far." />
       </p>{/if}
   {/if}
   <p class="strong" class:changing={kind === 'play'} role="status"><Text value={status} /></p>

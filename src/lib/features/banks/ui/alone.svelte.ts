@@ -1,16 +1,24 @@
 /** Two banks in two simulated clusters, for one person who leads the game and holds every phone. */
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import { quietWorld } from '#protocols/shared/checking/schedule.ts';
-import { banks, type Bank } from '#features/banks/program/texts.ts';
-import { atScene, firstGame, sceneIn, scenes } from '#features/banks/device/game.ts';
+import { bankIndices, type BankIndex } from '#features/banks/program/account-encoding.ts';
+import {
+  gameAtScene,
+  initialBankGame,
+  currentSceneOf,
+  bankScenes,
+} from '#features/banks/device/game.ts';
 import type { BankGame } from '#features/banks/device/messages.ts';
-import type { Phone } from '#features/banks/device/phone.ts';
-import { SimulatedBanks, withoutFaults } from '#features/banks/simulation/banks.ts';
+import type { BankPhone } from '#features/banks/device/phone.ts';
+import {
+  SimulatedBanks,
+  clusterWithoutFaults,
+} from '#features/banks/simulation/simulated-banks.ts';
 import { Simulation } from '#runtime/simulator/simulation.ts';
 import { tabStorage } from '#runtime/tab/storage/site-data.ts';
-import { aloneNames } from '#ui/screens/alone/scenarios.ts';
-import { BankLog } from './log.ts';
-import { phoneViewOf, type BanksTable, type BanksView } from './view.ts';
+import { simulatedNames } from '#ui/screens/alone/scenarios.ts';
+import { BankLog } from './bank-log.ts';
+import { phoneViewOf, type BanksModel, type BanksView } from './view.ts';
 
 const accounts = 4;
 /** Enough for PBFT. */
@@ -19,16 +27,18 @@ const nodes = 4;
 const headStartTicks = 4_000;
 
 /** The scene outlasts a reload, and the choice of another protocol. */
-const sceneNote = 'synod-banks-scene';
+const sceneStorageKey = 'synod-banks-scene';
 
-function keptGame(): BankGame {
-  const scene = scenes.findIndex(({ name }) => name === tabStorage.get(sceneNote));
-  return scene < 0 ? firstGame : atScene(firstGame, scene, Array(accounts).fill(true));
+function storedGame(): BankGame {
+  const scene = bankScenes.findIndex(({ name }) => name === tabStorage.get(sceneStorageKey));
+  return scene < 0
+    ? initialBankGame
+    : gameAtScene(initialBankGame, scene, Array(accounts).fill(true));
 }
 
-export class BanksAlone implements BanksTable {
+export class SimulatedBanksModel implements BanksModel {
   #person = 0;
-  #game = keptGame();
+  #game = storedGame();
   #changes = $state(0);
   readonly #banks: SimulatedBanks;
   readonly #logs: readonly BankLog[];
@@ -36,12 +46,12 @@ export class BanksAlone implements BanksTable {
   constructor(harnesses: readonly [AnyHarness, AnyHarness], seed: number) {
     const network = { ...quietWorld.network, delayMin: 20, delayMean: 5 };
     const world = { ...quietWorld, nodes, clients: accounts / 2, pace: 'wifi', network } as const;
-    const clusterOf = (bank: Bank) => {
+    const clusterOf = (bank: BankIndex) => {
       const options = { harness: harnesses[bank], world: { ...world, seed: seed + bank } };
-      return withoutFaults(new Simulation({ ...options, checkers: 'off' }));
+      return clusterWithoutFaults(new Simulation({ ...options, checkers: 'off' }));
     };
     this.#banks = new SimulatedBanks([clusterOf(0), clusterOf(1)], { accounts, game: this.#game });
-    this.#logs = banks.map((bank) => new BankLog(this.#banks.simulationOf(bank)));
+    this.#logs = bankIndices.map((bank) => new BankLog(this.#banks.simulationOf(bank)));
     for (const phone of this.#banks.phones.slice(1)) phone.isBot = true;
     this.pass(headStartTicks);
   }
@@ -51,28 +61,28 @@ export class BanksAlone implements BanksTable {
     return {
       game: this.#game,
       board: this.#banks.hub.board,
-      names: aloneNames.slice(0, accounts),
+      names: simulatedNames.slice(0, accounts),
       phone: phoneViewOf(this.#phone, this.#person, 0),
-      leads: true,
+      controlsGame: true,
       isAlone: true,
       problem: '',
     };
   }
 
-  get #phone(): Phone {
-    return this.#banks.phones[this.#person] as Phone;
+  get #phone(): BankPhone {
+    return this.#banks.phones[this.#person] as BankPhone;
   }
 
-  readonly press: BanksTable['press'] = (action) => {
+  readonly withPhone: BanksModel['withPhone'] = (action) => {
     action(this.#phone);
     this.#changes++;
   };
 
-  readonly lead: BanksTable['lead'] = (change: (game: BankGame) => BankGame) => {
+  readonly updateGame: BanksModel['updateGame'] = (change: (game: BankGame) => BankGame) => {
     this.#game = change(this.#game);
-    this.#banks.follow(this.#game);
-    tabStorage.set(sceneNote, sceneIn(this.#game).name);
-    if (sceneIn(this.#game).round !== null) {
+    this.#banks.update(this.#game);
+    tabStorage.set(sceneStorageKey, currentSceneOf(this.#game).name);
+    if (currentSceneOf(this.#game).round !== null) {
       this.#person = 0;
       this.heal();
     }
@@ -85,7 +95,7 @@ export class BanksAlone implements BanksTable {
     this.#changes++;
   }
 
-  insideOf(bank: Bank) {
+  detailsOf(bank: BankIndex) {
     const { game, names } = this.view;
     const log = this.#logs[bank] as BankLog;
     return { replicas: log.replicas, lines: log.lines(game.ledger, names) };
@@ -96,13 +106,13 @@ export class BanksAlone implements BanksTable {
     this.#changes++;
   }
 
-  crashLeader(bank: Bank): void {
+  crashLeader(bank: BankIndex): void {
     const machine = this.#banks.simulationOf(bank).leader();
     if (machine >= 0) this.#banks.inject(bank, { type: 'crash', machine, write: 'lost' });
   }
 
   heal(): void {
     const core = Array.from({ length: nodes }, (_, machine) => machine);
-    for (const bank of banks) this.#banks.inject(bank, { type: 'heal', core });
+    for (const bank of bankIndices) this.#banks.inject(bank, { type: 'heal', core });
   }
 }

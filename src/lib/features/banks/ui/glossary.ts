@@ -1,5 +1,5 @@
 /** The glossary of two banks. Its terms come before the common ones, so that “commit wait” is not read as “commit”. */
-import { dictionaryOf, glossary, word } from '#ui/base/kit/glossary/glossary.ts';
+import { buildGlossaryIndex, glossary, glossaryEntry } from '#ui/base/kit/glossary/glossary.ts';
 
 const meanings = {
   shard: 'A shard is one part of the data, with its own cluster and its own log.',
@@ -19,7 +19,7 @@ const meanings = {
     'An audit adds up what all accounts had at one timestamp, from the older balances that each account keeps.',
 };
 
-export const bankDictionary = dictionaryOf([
-  ...Object.entries(meanings).map(([forms, text]) => word(forms, null, text)),
+export const bankDictionary = buildGlossaryIndex([
+  ...Object.entries(meanings).map(([forms, text]) => glossaryEntry(forms, null, text)),
   ...glossary,
 ]);

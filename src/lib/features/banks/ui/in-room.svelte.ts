@@ -2,38 +2,44 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isolated } from '#protocols/shared/contract/words.ts';
 import { seatsEnough } from '#protocols/registry.ts';
-import type { BanksOrder, BankGame } from '#features/banks/device/messages.ts';
-import { RoomBanking } from '#features/banks/in-room.ts';
+import type { BanksConfig, BankGame } from '#features/banks/device/messages.ts';
+import { RoomBanksDriver } from '#features/banks/in-room.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
-import { firstChoice } from '#ui/panels/epoch/choice.ts';
-import type { FacilitatorActions } from '#ui/panels/facilitator/orders.ts';
-import type { ActivityInstance } from '#ui/screens/room/activity.svelte.ts';
+import { firstEpochChoice } from '#ui/panels/epoch/epoch-choice.ts';
+import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
+import type { ActivityInstance } from '#ui/screens/room/activity-controller.svelte.ts';
 import type { BanksController } from './controller.ts';
-import { offered, phoneViewOf, turnScene, type BanksTable, type BanksView } from './view.ts';
+import {
+  bankProtocols,
+  phoneViewOf,
+  changeScene,
+  type BanksModel,
+  type BanksView,
+} from './view.ts';
 
 /** A bank waits this long for its people, in ms. One who comes later has an account, but no seat. */
 const gatherMs = 10_000;
 
-export class BanksInRoom implements BanksTable, ActivityInstance<BanksOrder> {
+export class RoomBanksModel implements BanksModel, ActivityInstance<BanksConfig> {
   readonly #controller: BanksController;
-  readonly #visit: RoomHandle;
+  readonly #handle: RoomHandle;
   readonly #home: RoomHandle;
-  readonly #orders: FacilitatorActions;
-  readonly #banking: RoomBanking;
-  #order: BanksOrder;
+  readonly #facilitatorActions: FacilitatorActions;
+  readonly #banking: RoomBanksDriver;
+  #config: BanksConfig;
   #changes = $state(0);
   /** When this tab began to wait for its group; `null` while it starts the cluster. */
   #waitsSince: number | null;
 
-  constructor(controller: BanksController, order: BanksOrder) {
-    const { visit, owner, orders } = controller;
+  constructor(controller: BanksController, config: BanksConfig) {
+    const { handle, owner, facilitatorActions } = controller;
     this.#controller = controller;
-    this.#visit = visit;
+    this.#handle = handle;
     this.#home = owner;
-    this.#orders = orders;
-    this.#order = order;
-    this.#waitsSince = visit.session.options.clock.now();
-    this.#banking = new RoomBanking(visit, order, () => {
+    this.#facilitatorActions = facilitatorActions;
+    this.#config = config;
+    this.#waitsSince = handle.session.options.clock.now();
+    this.#banking = new RoomBanksDriver(handle, config, () => {
       this.#changes++;
       void this.#startBank();
     });
@@ -41,17 +47,17 @@ export class BanksInRoom implements BanksTable, ActivityInstance<BanksOrder> {
 
   get view(): BanksView {
     void this.#changes;
-    const { people, game, tab } = this.#order;
+    const { people, game, tab } = this.#config;
     const { board, phone, isHubSilent } = this.#banking;
     const { session } = this.#home;
     const nameOf = (id: string): string => isolated(session.moderation.nameOf(id as MemberId));
-    const { offsetMs } = this.#visit.session.controls.device.clock;
+    const { offsetMs } = this.#handle.session.controls.device.clock;
     return {
       game,
       board,
       names: people.map(nameOf),
       phone: phone && phoneViewOf(phone, people.indexOf(session.id), offsetMs),
-      leads: session.isFacilitator,
+      controlsGame: session.isFacilitator,
       isAlone: false,
       problem: isHubSilent
         ? `The tab of ${nameOf(tab)} connects the banks, and does not answer.`
@@ -62,36 +68,36 @@ export class BanksInRoom implements BanksTable, ActivityInstance<BanksOrder> {
   /** Whether this tab runs bots of its bank. */
   get hasBots(): boolean {
     void this.#changes;
-    const { group, session } = this.#visit;
+    const { group, session } = this.#handle;
     return !!group && session.isFacilitator && !!session.roomConfig?.bots.length;
   }
 
   /** A press of a clicker. */
-  turn(way: 'next' | 'back'): void {
-    turnScene(this, way);
+  turn(direction: 'next' | 'back'): void {
+    changeScene(this, direction);
   }
 
-  readonly press: BanksTable['press'] = (action) => {
+  readonly withPhone: BanksModel['withPhone'] = (action) => {
     if (this.#banking.phone) action(this.#banking.phone);
     this.#changes++;
   };
 
-  readonly lead = (change: (game: BankGame) => BankGame): void =>
-    void this.#controller.set((order) => order && { ...order, game: change(order.game) });
+  readonly updateGame = (change: (game: BankGame) => BankGame): void =>
+    void this.#controller.set((config) => config && { ...config, game: change(config.game) });
 
   /** Makes this tab the hub. It has another time, so the accounts begin anew. */
   readonly takeOver = (): void => {
     const { id, options } = this.#home.session;
     const here = { tab: id, startedAt: options.clock.wallClock() };
     void this.#controller.set(
-      (order) =>
-        order && { ...order, ...here, game: { ...order.game, ledger: order.game.ledger + 1 } },
+      (config) =>
+        config && { ...config, ...here, game: { ...config.game, ledger: config.game.ledger + 1 } },
     );
   };
 
-  update(order: BanksOrder): void {
-    this.#order = order;
-    this.#banking.follow(order);
+  update(config: BanksConfig): void {
+    this.#config = config;
+    this.#banking.update(config);
     this.#changes++;
   }
 
@@ -100,23 +106,26 @@ export class BanksInRoom implements BanksTable, ActivityInstance<BanksOrder> {
   }
 
   async #startBank(): Promise<void> {
-    const { session, group } = this.#visit;
+    const { session, group } = this.#handle;
     const { roomConfig, options } = session;
     if (!group || !session.isFacilitator || !roomConfig || roomConfig.genesis) return;
     if (this.#waitsSince === null) return;
     const isPerson = (id: MemberId): boolean => !roomConfig.bots.some((bot) => bot.id === id);
-    const people = firstChoice(session).seats.filter(isPerson).length;
+    const people = firstEpochChoice(session).seats.filter(isPerson).length;
     const isLate = options.clock.now() - this.#waitsSince > gatherMs;
     if (people < group.group.members.length && !isLate) return;
     this.#waitsSince = null;
-    const wanted = this.#order.protocols[group.number - 1];
-    const protocol = offered.find((name) => name === wanted) ?? offered[0];
-    await this.#orders.chooseProtocol(protocol);
-    await this.#orders.chooseProfile(this.#home.session.roomConfig?.profile ?? roomConfig.profile);
+    const wanted = this.#config.protocols[group.number - 1];
+    const protocol = bankProtocols.find((name) => name === wanted) ?? bankProtocols[0];
+    await this.#facilitatorActions.chooseProtocol(protocol);
+    await this.#facilitatorActions.chooseProfile(
+      this.#home.session.roomConfig?.profile ?? roomConfig.profile,
+    );
     const missing = seatsEnough(protocol) - people - roomConfig.bots.length;
-    if (missing > 0) await this.#orders.addBots(missing);
+    if (missing > 0) await this.#facilitatorActions.addBots(missing);
     // A new bot needs a moment for its links. The next call finds it, or tries again.
-    if (firstChoice(session).seats.length >= seatsEnough(protocol)) await this.#orders.start();
+    if (firstEpochChoice(session).seats.length >= seatsEnough(protocol))
+      await this.#facilitatorActions.start();
     this.#waitsSince = missing > 0 ? -Infinity : options.clock.now();
   }
 }

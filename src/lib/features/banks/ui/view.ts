@@ -1,57 +1,60 @@
 /** What the screens of two banks show, alone and in a room, and its sentences. */
 import { seconds } from '#protocols/shared/contract/words.ts';
-import type { Outcome, TellerStep } from '#features/banks/program/teller.ts';
-import { banks, type Bank } from '#features/banks/program/texts.ts';
-import { crossingsOf, paidOf } from '#features/banks/device/board.ts';
-import { atScene, sceneIn, scenes } from '#features/banks/device/game.ts';
-import type { Board, BankGame, ShownTransfer } from '#features/banks/device/messages.ts';
-import type { OwnTransfer, Phone } from '#features/banks/device/phone.ts';
-import { count } from '#ui/base/kit/words/amounts.ts';
-import { shortList } from '#ui/base/kit/words/names.ts';
+import type { TransferOutcome, TellerStep } from '#features/banks/program/teller.ts';
+import { bankIndices, type BankIndex } from '#features/banks/program/account-encoding.ts';
+import { timestampInversionsOf, paidTransfersOf } from '#features/banks/device/status-board.ts';
+import { gameAtScene, currentSceneOf, bankScenes } from '#features/banks/device/game.ts';
+import type { BanksStatusBoard, BankGame, BoardTransfer } from '#features/banks/device/messages.ts';
+import type { OwnTransfer, BankPhone } from '#features/banks/device/phone.ts';
+import { pluralize } from '#ui/base/kit/text/amounts.ts';
+import { formatShortList } from '#ui/base/kit/text/names.ts';
 
 /** The programs are the same under every protocol with a log. */
-export const offered = ['raft', 'zab', 'pbft'] as const;
-export type Offered = (typeof offered)[number];
+export const bankProtocols = ['raft', 'zab', 'pbft'] as const;
+export type BankProtocolName = (typeof bankProtocols)[number];
 
 export const bankNames = ['River Bank', 'Hill Bank'] as const;
 
 export interface BanksView {
   readonly game: BankGame;
-  readonly board: Board;
+  readonly board: BanksStatusBoard;
   /** By account. */
   readonly names: readonly string[];
   /** `null` without an account. */
   readonly phone: PhoneView | null;
   /** Whether this person moves the game on. */
-  readonly leads: boolean;
+  readonly controlsGame: boolean;
   readonly isAlone: boolean;
   /** Empty if there is none. */
   readonly problem: string;
 }
 
-export interface BanksTable {
+export interface BanksModel {
   readonly view: BanksView;
   /** Does something with this person's phone. */
-  readonly press: (action: (phone: Phone) => void) => void;
-  readonly lead: (change: (game: BankGame) => BankGame) => void;
+  readonly withPhone: (action: (phone: BankPhone) => void) => void;
+  readonly updateGame: (change: (game: BankGame) => BankGame) => void;
 }
 
-export const presenceOf = ({ accounts }: Board): boolean[] => accounts.map(({ isHere }) => isHere);
+export const presenceByAccount = ({ accounts }: BanksStatusBoard): boolean[] =>
+  accounts.map(({ isHere }) => isHere);
 
 /** Goes to the next or the last scene. A second press on a screen that is late does nothing. */
-export function turnScene({ view, lead }: BanksTable, way: 'next' | 'back'): void {
+export function changeScene({ view, updateGame }: BanksModel, direction: 'next' | 'back'): void {
   const from = view.game.scene;
-  const to = way === 'next' ? from + 1 : from - 1;
-  if (!scenes[to]) return;
-  lead((game) => (game.scene === from ? atScene(game, to, presenceOf(view.board)) : game));
+  const to = direction === 'next' ? from + 1 : from - 1;
+  if (!bankScenes[to]) return;
+  updateGame((game) =>
+    game.scene === from ? gameAtScene(game, to, presenceByAccount(view.board)) : game,
+  );
 }
 
 /** @param deviceOffsetMs what the person has set in the controls of the device (CK1) */
-export function phoneViewOf(phone: Phone, self: number, deviceOffsetMs: number) {
-  const { transfer, clock, cue, mayPay, skew } = phone;
+export function phoneViewOf(phone: BankPhone, self: number, deviceOffsetMs: number) {
+  const { transfer, clock, scriptedPayment, mayPay, skew } = phone;
   return {
     self,
-    cue,
+    scriptedPayment,
     mayPay,
     skew,
     votes: [...phone.votes],
@@ -74,7 +77,7 @@ function transferViewOf({ to, runner, progress, stoppedAt, beganAt, answeredAt }
 }
 export type TransferView = ReturnType<typeof transferViewOf>;
 
-export const signed = (number: number): string => (number < 0 ? `−${-number}` : `+${number}`);
+export const formatSigned = (number: number): string => (number < 0 ? `−${-number}` : `+${number}`);
 
 const steps: readonly TellerStep[] = [
   'record',
@@ -85,20 +88,20 @@ const steps: readonly TellerStep[] = [
   'settle',
   'done',
 ];
-const lampWords = ['hold 1', 'hold 2', 'wait', 'decide', 'settle'] as const;
+const indicatorLabels = ['hold 1', 'hold 2', 'wait', 'decide', 'settle'] as const;
 
 /** A transfer that was not paid shows no step as done at its end. */
-export function lampsOf(transfer: TransferView | null) {
+export function transferStepIndicatorsOf(transfer: TransferView | null) {
   const hasFailed = transfer?.outcome && !['paid', 'unknown'].includes(transfer.outcome);
   const at = transfer && !hasFailed ? steps.indexOf(transfer.step) - 1 : -1;
   const isWorking = transfer !== null && !transfer.isStopped && !transfer.hasEnded;
-  return lampWords.map((word, i) => ({
+  return indicatorLabels.map((word, i) => ({
     word,
     state: i < at ? 'done' : i === at && isWorking ? 'under way' : 'not done',
   }));
 }
 
-const stepWords: Readonly<Record<TellerStep, string>> = {
+const stepLabels: Readonly<Record<TellerStep, string>> = {
   record: 'writes the record',
   firstHold: 'holds the first account',
   secondHold: 'holds the second account',
@@ -108,31 +111,31 @@ const stepWords: Readonly<Record<TellerStep, string>> = {
   done: 'is done',
 };
 
-const failureWords: Readonly<Record<Exclude<Outcome, 'paid'>, string>> = {
+const failureLabels: Readonly<Record<Exclude<TransferOutcome, 'paid'>, string>> = {
   aborted: 'Not paid: your teller was too slow, and a helper aborted the transfer.',
   tooLittle: 'Not paid: you have too little money.',
   refused: 'Not paid: an account is damaged, or a bank is full.',
   unknown: 'Your bank has not answered the decision. You may have paid, or not.',
 };
 
-export function transferSentence(transfer: TransferView, names: readonly string[]): string {
+export function describeTransfer(transfer: TransferView, names: readonly string[]): string {
   const { to, step, outcome, isStopped, hasEnded, isBlocked, tookMs } = transfer;
   if (outcome === 'paid') return `You paid ${names[to]}. It took ${seconds(tookMs)}.`;
-  if (outcome) return failureWords[outcome];
+  if (outcome) return failureLabels[outcome];
   if (hasEnded) return 'You walked away. Your teller is gone, and you got no answer.';
-  if (isStopped) return `Your teller has stopped. Next it ${stepWords[step]}.`;
+  if (isStopped) return `Your teller has stopped. Next it ${stepLabels[step]}.`;
   if (isBlocked) return 'Your teller waits: another transfer holds an account.';
-  return `Your teller ${stepWords[step]}.`;
+  return `Your teller ${stepLabels[step]}.`;
 }
 
-export function clockSentence({ offsetMs, epsilonMs, errorMs }: PhoneView['clock']): string {
+export function describePhoneClock({ offsetMs, epsilonMs, errorMs }: PhoneView['clock']): string {
   const offset = Math.abs(offsetMs);
   const how = offset === 0 ? 'right' : `${seconds(offset)} ${offsetMs < 0 ? 'behind' : 'ahead'}`;
   const isKept = offset + errorMs <= epsilonMs;
   return `Your clock is ${how}. It ${isKept ? 'keeps' : 'breaks'} its promise of ±\u00a0${seconds(epsilonMs)}.`;
 }
 
-export const transferStates: Readonly<Record<ShownTransfer['state'], string>> = {
+export const transferStateLabels: Readonly<Record<BoardTransfer['state'], string>> = {
   running: 'under way',
   blocked: 'waits for a hold',
   paid: 'paid',
@@ -141,7 +144,7 @@ export const transferStates: Readonly<Record<ShownTransfer['state'], string>> = 
 };
 
 /** The first account of a bank has the bank's number. Its tab starts the cluster, and has the bots. */
-function bankTrouble({ board, names, isAlone }: BanksView, bank: Bank): string {
+function bankProblem({ board, names, isAlone }: BanksView, bank: BankIndex): string {
   const name = bankNames[bank];
   const isFirstGone = !board.accounts[bank]?.isHere;
   if (board.conditions[bank] === 'emptied') {
@@ -157,9 +160,9 @@ function bankTrouble({ board, names, isAlone }: BanksView, bank: Bank): string {
 }
 
 /** A payer who has not yet paid, and is not here. */
-function castTrouble({ game, board, names }: BanksView): string {
-  const missing = sceneIn(game)
-    .cues.map(({ payer }) => game.cast[payer] ?? 0)
+function missingPayerProblem({ game, board, names }: BanksView): string {
+  const missing = currentSceneOf(game)
+    .scriptedPayments.map(({ payer }) => game.participants[payer] ?? 0)
     .filter((payer) => !board.transfers.some(({ from }) => from === payer))
     .find((payer) => !board.accounts[payer]?.isHere);
   return missing === undefined
@@ -168,38 +171,44 @@ function castTrouble({ game, board, names }: BanksView): string {
 }
 
 /** Why the game does not go on; empty if it does. */
-export function troubleOf(view: BanksView): string {
+export function describeBanksProblem(view: BanksView): string {
   if (view.problem) return view.problem;
   // A screen that has just come has no board yet.
-  if (!presenceOf(view.board).includes(true)) return 'Waiting for the banks…';
-  const ofBanks = banks.map((bank) => bankTrouble(view, bank)).filter(Boolean);
-  return ofBanks.join(' ') || castTrouble(view);
+  if (!presenceByAccount(view.board).includes(true)) return 'Waiting for the banks…';
+  const ofBanks = bankIndices.map((bank) => bankProblem(view, bank)).filter(Boolean);
+  return ofBanks.join(' ') || missingPayerProblem(view);
 }
 
-export function sumsSentence({ range: [lowest, highest], audits }: Board): string {
+export function describeBalanceSums({
+  range: [lowest, highest],
+  audits,
+}: BanksStatusBoard): string {
   const newest =
     lowest === highest
       ? `The newest balances have always added up to ${lowest} so far.`
       : `The newest balances have added up to anything from ${lowest} to ${highest}.`;
-  return `${newest} ${count(audits.count, 'audit')}, ${audits.wrong} with a wrong sum.`;
+  return `${newest} ${pluralize(audits.count, 'audit')}, ${audits.wrong} with a wrong sum.`;
 }
 
-export function holdsSentence({ accounts }: Board, names: readonly string[]): string {
+export function describeAccountHolds(
+  { accounts }: BanksStatusBoard,
+  names: readonly string[],
+): string {
   const held = names.filter((_, number) => accounts[number]?.hold);
-  return held.length > 0 ? `Held now: ${shortList(held)}.` : 'No account is held.';
+  return held.length > 0 ? `Held now: ${formatShortList(held)}.` : 'No account is held.';
 }
 
 /** In round 2, the second payer can only pay after a helper has freed the payee's account. */
-export function helpSentence(board: Board, names: readonly string[]): string {
+export function describeHoldResolution(board: BanksStatusBoard, names: readonly string[]): string {
   const [first, second] = board.transfers;
   const hasHelped = first?.state === 'left' && second?.state === 'paid';
   const help = hasHelped ? `A helper has aborted the transfer of ${names[first.from]}. ` : '';
-  return help + holdsSentence(board, names);
+  return help + describeAccountHolds(board, names);
 }
 
-export function orderSentence(board: Board, names: readonly string[]): string {
-  const paid = paidOf(board);
-  const [first, second] = crossingsOf(paid).at(-1) ?? [];
+export function describeTimestampOrder(board: BanksStatusBoard, names: readonly string[]): string {
+  const paid = paidTransfersOf(board);
+  const [first, second] = timestampInversionsOf(paid).at(-1) ?? [];
   if (first && second) {
     const gap = seconds(first.timestamp - second.timestamp);
     return `${names[second.from]} paid after ${names[first.from]}, but has a timestamp that is ${gap} earlier.`;

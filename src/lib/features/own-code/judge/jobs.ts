@@ -1,31 +1,31 @@
 /** The judge as jobs for a thread that can be ended (`budget/supervisor.ts`). */
 import { loadSandbox } from '#runtime/sandbox/sandbox.ts';
-import type { Film } from './film.ts';
-import { judgeFiles, filmFile } from './judge.ts';
-import type { JudgedRun, StageNumber } from './run.ts';
-import type { JudgeProgress, Verdict } from './verdict.ts';
+import type { RunTrace } from './run-trace.ts';
+import { judgeFiles, traceFile } from './judge.ts';
+import type { JudgedRun, StageNumber } from './run-schema.ts';
+import type { JudgeProgress, JudgeVerdict } from './verdict.ts';
 
-export interface JudgeOrder {
+export interface JudgeJobInput {
   readonly source: string;
   readonly upTo: StageNumber;
 }
 
-export interface PlayOrder {
+export interface TraceJobInput {
   readonly source: string;
   readonly run: JudgedRun;
 }
 
 export async function judgeJob(
-  { source, upTo }: JudgeOrder,
-  told: (progress: JudgeProgress) => void,
-): Promise<Verdict> {
-  return judgeFiles(await loadSandbox(), [source], { upTo, told });
+  { source, upTo }: JudgeJobInput,
+  onProgress: (progress: JudgeProgress) => void,
+): Promise<JudgeVerdict> {
+  return judgeFiles(await loadSandbox(), [source], { upTo, onProgress });
 }
 
 /** Its progress only shows that it still works. */
-export async function playJob(
-  { source, run }: PlayOrder,
-  told: (progress: null) => void,
-): Promise<Film> {
-  return filmFile(await loadSandbox(), source, run, () => told(null));
+export async function traceJob(
+  { source, run }: TraceJobInput,
+  onProgress: (progress: null) => void,
+): Promise<RunTrace> {
+  return traceFile(await loadSandbox(), source, run, () => onProgress(null));
 }

@@ -1,30 +1,30 @@
 /** The judge: it plays the runs of each stage until one fails, and shortens that one. Call it only in a worker or in Node. */
 import { FileError, type Sandbox } from '#protocols/shared/contract/sandbox.ts';
 import { compileRaft } from '#protocols/own/file.ts';
-import type { Film } from './film.ts';
-import { filmOf } from './playing/camera.ts';
-import { fileError, type JudgedFiles } from './playing/cluster.ts';
-import { neighbourSource } from './playing/neighbour.ts';
-import type { JudgedOutcome } from './playing/player.ts';
+import type { RunTrace } from './run-trace.ts';
+import { recordRunTrace } from './playing/recorder.ts';
+import { fileFailureError, type JudgedFiles } from './playing/cluster.ts';
+import { neighbourRaftSource } from './playing/neighbour-raft.ts';
+import type { JudgedRunOutcome } from './playing/run-player.ts';
 import type { BrokenRule } from './rules.ts';
-import { stageSchema, type JudgedRun, type StageNumber } from './run.ts';
-import { playSeed } from './search/plots.ts';
-import { shortenRun } from './search/shorten.ts';
-import { stageRuns } from './stages.ts';
-import type { JudgeProgress, StageResult, Verdict } from './verdict.ts';
+import { judgeStageSchema, type JudgedRun, type StageNumber } from './run-schema.ts';
+import { playStageSeed } from './search/stage-schedules.ts';
+import { shrinkRun } from './search/shrink-run.ts';
+import { runsPerStage } from './runs-per-stage.ts';
+import type { JudgeProgress, StageResult, JudgeVerdict } from './verdict.ts';
 
 /** Calls of the file for shortening one run, and for all attempts to find a shorter one. */
 const shorteningCalls = { oneRun: 12_000, all: 16_000 } as const;
 /** The judge looks for no other run if its trace has at most so many steps. */
 const shortEnough = 12;
 /** Progress is reported at least so often, so that a watchdog can tell a slow file from one that hangs. */
-const callsPerSign = 128;
+const callsPerHeartbeat = 128;
 
 export interface JudgeOptions {
   /** The last stage to play; by default all. */
   readonly upTo?: StageNumber;
-  readonly told?: (progress: JudgeProgress) => void;
-  /** How many runs each stage plays; by default `stageRuns`. */
+  readonly onProgress?: (progress: JudgeProgress) => void;
+  /** How many runs each stage plays; by default `runsPerStage`. */
   readonly runsOf?: Readonly<Record<StageNumber, number>>;
 }
 
@@ -36,37 +36,37 @@ export interface JudgeOptions {
 export function judgeFiles(
   sandbox: Sandbox,
   sources: readonly string[],
-  { upTo = 5, told, runsOf = stageRuns }: JudgeOptions = {},
-): Verdict {
+  { upTo = 5, onProgress, runsOf = runsPerStage }: JudgeOptions = {},
+): JudgeVerdict {
   let progress: JudgeProgress = { stage: 1, passed: 0, runs: runsOf[1], failure: null };
-  const tell = (news: Partial<JudgeProgress>): void => {
-    progress = { ...progress, ...news };
-    told?.(progress);
+  const emitProgress = (change: Partial<JudgeProgress>): void => {
+    progress = { ...progress, ...change };
+    onProgress?.(progress);
   };
-  const judged = new CountedFiles(sandbox, sources, () => tell({}));
+  const judged = new CountedFiles(sandbox, sources, () => emitProgress({}));
   if (judged.error) {
-    const film = errorFilm({ stage: 1, replicas: 3, seed: 0, steps: [] }, judged.error);
+    const trace = errorTrace({ stage: 1, replicas: 3, seed: 0, steps: [] }, judged.error);
     const stages = [{ stage: 1, passed: 0, runs: runsOf[1] } as const];
-    return { stages, failure: { ...judged.error, stage: 1, film }, calls: 0 };
+    return { stages, failure: { ...judged.error, stage: 1, trace }, calls: 0 };
   }
 
   const stages: StageResult[] = [];
-  for (const stage of stageSchema.options.slice(0, upTo)) {
+  for (const stage of judgeStageSchema.options.slice(0, upTo)) {
     const runs = runsOf[stage];
     for (let seed = 0; seed < runs; seed++) {
-      tell({ stage, passed: seed, runs });
-      const played = playSeed(judged, stage, seed);
-      if (!played.failure) continue;
-      tell({ failure: played.failure });
-      const film = shortestFilm(judged, played, runs);
+      emitProgress({ stage, passed: seed, runs });
+      const outcome = playStageSeed(judged, stage, seed);
+      if (!outcome.failure) continue;
+      emitProgress({ failure: outcome.failure });
+      const trace = shortestTrace(judged, outcome, runs);
       stages.push({ stage, passed: seed, runs });
       return {
         stages,
-        failure: { ...(film.failure as BrokenRule), stage, film },
+        failure: { ...(trace.failure as BrokenRule), stage, trace },
         calls: judged.calls,
       };
     }
-    tell({ passed: runs });
+    emitProgress({ passed: runs });
     stages.push({ stage, passed: runs, runs });
   }
   return { stages, failure: null, calls: judged.calls };
@@ -75,16 +75,16 @@ export function judgeFiles(
 /**
  * Plays `run` with this file, which need not be the one that it was found for.
  *
- * @param told called while the file answers
+ * @param onProgress called while the file answers
  */
-export function filmFile(
+export function traceFile(
   sandbox: Sandbox,
   source: string,
   run: JudgedRun,
-  told = (): void => {},
-): Film {
-  const judged = new CountedFiles(sandbox, [source], told);
-  return judged.error ? errorFilm(run, judged.error) : filmOf(judged, run);
+  onProgress = (): void => {},
+): RunTrace {
+  const judged = new CountedFiles(sandbox, [source], onProgress);
+  return judged.error ? errorTrace(run, judged.error) : recordRunTrace(judged, run);
 }
 
 class CountedFiles implements JudgedFiles {
@@ -93,25 +93,25 @@ class CountedFiles implements JudgedFiles {
   /** Why a file does not compile. */
   readonly error: BrokenRule | null = null;
   calls = 0;
-  readonly #showLife: () => void;
+  readonly #onHeartbeat: () => void;
 
-  constructor(sandbox: Sandbox, sources: readonly string[], showLife: () => void) {
-    this.#showLife = showLife;
-    this.neighbour = compileRaft(sandbox, neighbourSource);
+  constructor(sandbox: Sandbox, sources: readonly string[], onHeartbeat: () => void) {
+    this.#onHeartbeat = onHeartbeat;
+    this.neighbour = compileRaft(sandbox, neighbourRaftSource);
     try {
       this.files = sources.map((source) => compileRaft(sandbox, source));
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
-      this.error = fileError(error.failure, null).broken;
+      this.error = fileFailureError(error.failure, null).broken;
     }
   }
 
   readonly onCall = (): void => {
-    if (++this.calls % callsPerSign === 0) this.#showLife();
+    if (++this.calls % callsPerHeartbeat === 0) this.#onHeartbeat();
   };
 }
 
-const errorFilm = (run: JudgedRun, failure: BrokenRule): Film => ({
+const errorTrace = (run: JudgedRun, failure: BrokenRule): RunTrace => ({
   run,
   start: [],
   steps: [],
@@ -120,23 +120,23 @@ const errorFilm = (run: JudgedRun, failure: BrokenRule): Film => ({
 });
 
 /** If the shortened run is still long, a later seed may break the same rule more directly. */
-function shortestFilm(judged: CountedFiles, first: JudgedOutcome, runs: number): Film {
+function shortestTrace(judged: CountedFiles, first: JudgedRunOutcome, runs: number): RunTrace {
   const { stage, seed: firstSeed } = first.run;
   const end = judged.calls + shorteningCalls.all;
-  const shortFilm = (failed: JudgedOutcome): Film => {
+  const shortTrace = (failed: JudgedRunOutcome): RunTrace => {
     const limit = Math.min(end, judged.calls + shorteningCalls.oneRun);
-    return filmOf(
+    return recordRunTrace(
       judged,
-      shortenRun(judged, failed, () => judged.calls < limit),
+      shrinkRun(judged, failed, () => judged.calls < limit),
     );
   };
-  let best = shortFilm(first);
+  let best = shortTrace(first);
   for (let seed = firstSeed + 1; seed < runs; seed++) {
     if (best.steps.length <= shortEnough || judged.calls >= end) break;
-    const played = playSeed(judged, stage, seed);
-    if (played.failure?.rule !== first.failure?.rule) continue;
-    const film = shortFilm(played);
-    if (film.steps.length < best.steps.length) best = film;
+    const outcome = playStageSeed(judged, stage, seed);
+    if (outcome.failure?.rule !== first.failure?.rule) continue;
+    const trace = shortTrace(outcome);
+    if (trace.steps.length < best.steps.length) best = trace;
   }
   return best;
 }

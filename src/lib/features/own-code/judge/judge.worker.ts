@@ -1,9 +1,9 @@
 /** A worker that judges a file, or plays one run with it. */
-import { serveInWorker } from '#runtime/budget/supervisor.ts';
-import type { Film } from './film.ts';
-import { judgeJob, playJob, type JudgeOrder, type PlayOrder } from './jobs.ts';
-import type { JudgeProgress, Verdict } from './verdict.ts';
+import { serveJobInWorker } from '#runtime/budget/supervisor.ts';
+import type { RunTrace } from './run-trace.ts';
+import { judgeJob, traceJob, type JudgeJobInput, type TraceJobInput } from './jobs.ts';
+import type { JudgeProgress, JudgeVerdict } from './verdict.ts';
 
-serveInWorker<JudgeOrder | PlayOrder, JudgeProgress | null, Verdict | Film>((order, told) =>
-  'run' in order ? playJob(order, told) : judgeJob(order, told),
+serveJobInWorker<JudgeJobInput | TraceJobInput, JudgeProgress | null, JudgeVerdict | RunTrace>(
+  (job, onProgress) => ('run' in job ? traceJob(job, onProgress) : judgeJob(job, onProgress)),
 );

@@ -1,5 +1,5 @@
 /** Every rule that the judge checks: the first stage that checks it, its section of the Raft paper, and the rule itself. */
-import type { StageNumber } from './run.ts';
+import type { StageNumber } from './run-schema.ts';
 
 export interface JudgeRule {
   readonly stage: StageNumber;
@@ -100,11 +100,11 @@ export const judgeRules = {
   'durable-log': rule(5, 'Figure 2', 'The log survives a crash.'),
 } as const;
 
-export type RuleId = keyof typeof judgeRules;
+export type JudgeRuleId = keyof typeof judgeRules;
 
 /** A rule that a file has broken. */
 export interface BrokenRule {
-  readonly rule: RuleId;
+  readonly rule: JudgeRuleId;
   /** What happened, such as "S1 voted for S2 and for S3 in term 1." It can quote an error of the file. */
   readonly sentence: string;
   /** The replica that broke the rule, from 1. `null` if it was the cluster as a whole. */

@@ -1,7 +1,7 @@
 /** What the judge reports. All of it is plain data, and the same on every device. */
-import type { Film } from './film.ts';
+import type { RunTrace } from './run-trace.ts';
 import type { BrokenRule } from './rules.ts';
-import type { StageNumber } from './run.ts';
+import type { StageNumber } from './run-schema.ts';
 
 export interface JudgeProgress {
   readonly stage: StageNumber;
@@ -19,17 +19,17 @@ export interface StageResult {
   readonly runs: number;
 }
 
-export interface Verdict {
+export interface JudgeVerdict {
   /** The stages that were played, from 1 on. Only the last one can have failed. */
   readonly stages: readonly StageResult[];
   /** `null`: nothing was found. That does not prove the file correct. */
-  readonly failure: (BrokenRule & { readonly stage: StageNumber; readonly film: Film }) | null;
+  readonly failure: (BrokenRule & { readonly stage: StageNumber; readonly trace: RunTrace }) | null;
   /** Calls of the file, also for shortening. */
   readonly calls: number;
 }
 
 /** The failure's sentence, or "Nothing found in 170 runs." */
-export function verdictSentence({ stages, failure }: Verdict): string {
+export function describeJudgeVerdict({ stages, failure }: JudgeVerdict): string {
   const runs = stages.reduce((sum, { passed }) => sum + passed, 0);
   return failure?.sentence ?? `Nothing found in ${runs} runs.`;
 }

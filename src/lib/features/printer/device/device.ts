@@ -2,16 +2,16 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { LockRules } from '#features/printer/program/rules.ts';
-import { printerKey, sessionPrefix } from '#features/printer/program/text.ts';
+import { printerLockKey, sessionKeyPrefix } from '#features/printer/program/lock-encoding.ts';
 import type { Program } from '#protocols/shared/programs/program.ts';
 import type { ProgramRunner } from '#runtime/host/program-runner.ts';
 import type { PrinterSwitches } from './messages.ts';
 
 /** A driver calls `tick` of each print client and server this often, in true ms. */
-export const tickMs = 250;
+export const printerTickMs = 250;
 
 /** A driver watches these in the device's replica, and passes the updates to each `lockView`. */
-export const watchedPrefixes: readonly string[] = [printerKey, sessionPrefix];
+export const watchedKeyPrefixes: readonly string[] = [printerLockKey, sessionKeyPrefix];
 
 export interface PrintingDevice {
   readonly self: MemberId;

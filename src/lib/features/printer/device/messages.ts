@@ -4,7 +4,7 @@ import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/clien
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Frozen } from '#protocols/shared/contract/summary.ts';
 import type { ActivityMessage } from '#runtime/room/activity.ts';
-import { senders } from '#runtime/room/guard/rule.ts';
+import { allowedSenders } from '#runtime/room/guard/message-rule.ts';
 import { linesPerPage, paperLinesMax } from '#features/printer/program/paper.ts';
 
 export const printingLimits = {
@@ -21,21 +21,21 @@ const list = <S extends v.GenericSchema>(item: S, lengthMax: number) =>
 type Of<S extends v.GenericSchema> = Frozen<v.InferOutput<S>>;
 
 /** What keeps pages apart: nothing, the lock, or the lock and a printer that checks tokens (LK10). */
-export const guards = ['none', 'lock', 'fencing'] as const;
-export type PrinterGuard = (typeof guards)[number];
+export const printerGuards = ['none', 'lock', 'fencing'] as const;
+export type PrinterGuard = (typeof printerGuards)[number];
 
 /** A part of the room config. */
-export const printerOrderSchema = v.strictObject({
+export const printerConfigSchema = v.strictObject({
   /** The facilitator in whose tab the printer is. */
   tab: replicaIdSchema,
   /** Another number means a new printer, with new paper. */
   id: integerSchema,
-  guard: v.picklist(guards),
+  guard: v.picklist(printerGuards),
   /** Whether a waiter waits a random time before a take (LK8). */
   waitsAtRandom: v.boolean(),
 });
-export type PrinterOrder = Of<typeof printerOrderSchema>;
-export type PrinterSwitches = Pick<PrinterOrder, 'guard' | 'waitsAtRandom'>;
+export type PrinterConfig = Of<typeof printerConfigSchema>;
+export type PrinterSwitches = Pick<PrinterConfig, 'guard' | 'waitsAtRandom'>;
 
 const tokenSchema = v.pipe(integerSchema, v.maxValue(10 ** 12));
 
@@ -44,7 +44,7 @@ const lineEntries = {
   token: tokenSchema,
 };
 
-const slipSchema = v.strictObject({
+const printRequestSchema = v.strictObject({
   /** The epoch that its sender is in: it names the store of its tokens (LK11). */
   epoch: integerSchema,
   /** Whether its sender believes that it holds the lock. */
@@ -55,9 +55,9 @@ const slipSchema = v.strictObject({
   lines: list(v.strictObject({ serial: integerSchema, ...lineEntries }), linesPerPage),
 });
 /** From a print client to the print server. */
-export type Slip = Of<typeof slipSchema>;
+export type PrintRequest = Of<typeof printRequestSchema>;
 
-export const paperSchema = v.strictObject({
+export const printerPaperSchema = v.strictObject({
   lines: list(
     v.strictObject({
       ...lineEntries,
@@ -75,7 +75,7 @@ export const paperSchema = v.strictObject({
 const agoSchema = v.pipe(integerSchema, v.maxValue(printingLimits.barMs));
 
 const boardSchema = v.strictObject({
-  paper: paperSchema,
+  paper: printerPaperSchema,
   /** Who has believed that it holds the lock, from and until how many ms ago; 0: it still does. */
   beliefs: list(
     v.strictObject({
@@ -96,9 +96,9 @@ const boardSchema = v.strictObject({
   ignored: v.nullable(v.strictObject({ member: replicaIdSchema, token: tokenSchema })),
 });
 /** From the printer's tab to all. */
-export type PrinterBoard = Of<typeof boardSchema>;
+export type PrinterStatusBoard = Of<typeof boardSchema>;
 
-export const emptyBoard: PrinterBoard = {
+export const emptyPrinterBoard: PrinterStatusBoard = {
   paper: { lines: [], pages: 0, mixedPages: 0, refusedLines: 0 },
   beliefs: [],
   here: [],
@@ -107,7 +107,7 @@ export const emptyBoard: PrinterBoard = {
   ignored: null,
 };
 
-const { all, facilitators } = senders;
+const { all, facilitators } = allowedSenders;
 
 /**
  * `printer`: the `id` of the config that the sender follows. A client with a fast clock prints ten lines a second, and
@@ -116,9 +116,9 @@ const { all, facilitators } = senders;
 export const printingMessages = [
   {
     schema: v.strictObject({
-      type: v.literal('printerSlip'),
+      type: v.literal('printRequest'),
       printer: integerSchema,
-      slip: slipSchema,
+      request: printRequestSchema,
     }),
     rule: { from: all, kB: 0.6, rate: [30, 18], travels: 'to one' },
   },
@@ -134,11 +134,11 @@ export const printingMessages = [
 export type PrintingMessage = ActivityMessage<typeof printingMessages>;
 
 /** What a person does with a print client. */
-export type DeskOrder =
+export type PrintClientCommand =
   | { readonly type: 'print' | 'cancel' | 'wake' }
   /** The program will stop between its check and the printing of this line of its page, or of any later one (LK12). */
   | { readonly type: 'sleep'; readonly line: number }
   /** It wakes at the worst moment: when the next holder is in the middle of a page. */
   | { readonly type: 'wakeOnNextPage' }
   /** Opens the session. */
-  | { readonly type: 'arrive' };
+  | { readonly type: 'openSession' };

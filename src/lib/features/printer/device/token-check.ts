@@ -3,12 +3,12 @@
  * printed or refused, so no line waits for it (LK9).
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { lockStateOf, printerKey } from '#features/printer/program/text.ts';
+import { lockStateOf, printerLockKey } from '#features/printer/program/lock-encoding.ts';
 import { PollProgram, type Polled } from '#protocols/shared/programs/poll.ts';
 import type { ProgramRunner } from '#runtime/host/program-runner.ts';
 import type { PrintingDevice } from './device.ts';
 
-export interface DoubtedToken {
+export interface SuspectToken {
   readonly token: number;
   /** Who has just sent it; `null` if the printer has known it for longer. */
   readonly from: MemberId | null;
@@ -23,27 +23,27 @@ export function readLock(
     reader.end();
     onText(value);
   });
-  reader.input([printerKey]);
+  reader.input([printerLockKey]);
   return reader;
 }
 
-export class TokenCheck {
+export class FencingTokenCheck {
   readonly #device: PrintingDevice;
-  readonly #onFalse: (doubted: DoubtedToken) => void;
+  readonly #onFalse: (suspect: SuspectToken) => void;
   #reader: ReturnType<typeof readLock> | null = null;
   /** It came after the read had begun, so that read says nothing about it. */
-  #next: DoubtedToken | null = null;
+  #next: SuspectToken | null = null;
 
   /** @param onFalse called if the lock has a lower token. All other suspect tokens are dropped then. */
-  constructor(device: PrintingDevice, onFalse: (doubted: DoubtedToken) => void) {
+  constructor(device: PrintingDevice, onFalse: (suspect: SuspectToken) => void) {
     this.#device = device;
     this.#onFalse = onFalse;
   }
 
   /** At most one read is in flight, however many lines come. */
-  doubt(doubted: DoubtedToken): void {
+  verify(suspect: SuspectToken): void {
     if (this.#reader) {
-      if (!this.#next || doubted.token > this.#next.token) this.#next = doubted;
+      if (!this.#next || suspect.token > this.#next.token) this.#next = suspect;
       return;
     }
     this.#reader = readLock(this.#device, (text) => {
@@ -52,8 +52,8 @@ export class TokenCheck {
       this.#reader = null;
       this.#next = null;
       // LKI1: tokens rise, and a take is committed before its first line is sent.
-      if (lock.type !== 'foreign' && lock.token < doubted.token) this.#onFalse(doubted);
-      else if (next) this.doubt(next);
+      if (lock.type !== 'foreign' && lock.token < suspect.token) this.#onFalse(suspect);
+      else if (next) this.verify(next);
     });
   }
 

@@ -11,12 +11,18 @@ import type {
   ProgramEffect,
   ProgramEvent,
 } from '#protocols/shared/programs/program.ts';
-import type { LockRules, Sighting } from './rules.ts';
-import { heldText, lockStateOf, tokenIn, tokenMax, type Held } from './text.ts';
+import type { LockRules, LockObservation } from './rules.ts';
+import {
+  encodeHeldLock,
+  lockStateOf,
+  lockTokenOf,
+  lockTokenMax,
+  type HeldLock,
+} from './lock-encoding.ts';
 
-export interface LockSetting {
+export interface LockConfig {
   readonly key: string;
-  /** See `holderOf`. */
+  /** See `lockHolderIdOf`. */
   readonly holder: string;
   /** T. */
   readonly ttl: Ticks;
@@ -24,15 +30,15 @@ export interface LockSetting {
 }
 
 /** What a watch or a poll has found in a key. It may be old (WT5). */
-export interface KeySeen {
-  readonly type: 'seen';
+export interface KeyObservation {
+  readonly type: 'observed';
   readonly key: string;
   readonly text: string | null;
 }
 
 /** A take or a renewal. */
 interface Claim {
-  readonly held: Held;
+  readonly held: HeldLock;
   readonly sentAt: Ticks;
 }
 
@@ -40,13 +46,13 @@ type Effects = readonly ProgramEffect<never>[];
 
 const timer = 'lock';
 
-export class Lock {
+export class LeaseLock {
   /** Its program sets this. The next {@link step} then takes the lock, or releases it. */
   isWanted = false;
   /** Whether it waits a random time before a take (LK8). */
   waitsAtRandom = false;
-  readonly #setting: LockSetting;
-  #seen: Sighting | null = null;
+  readonly #config: LockConfig;
+  #observed: LockObservation | null = null;
   /** The highest token in any text so far. A person may have deleted or overwritten that text. */
   #highest = 0;
   /** Its last successful claim, as long as no answer has shown another text. The lease may be over. */
@@ -63,15 +69,15 @@ export class Lock {
   /** How many claims in a row were answered after their lease had ended. */
   #lateClaims = 0;
   /** The random wait before a take (LK8), and the observation for which it was drawn. */
-  #draw: { readonly for: Sighting; readonly endsAt: Ticks } | null = null;
+  #draw: { readonly for: LockObservation; readonly endsAt: Ticks } | null = null;
 
-  constructor(setting: LockSetting) {
-    this.#setting = setting;
+  constructor(config: LockConfig) {
+    this.#config = config;
   }
 
   /** `null` before it knows anything of the key. */
-  get seen(): Sighting | null {
-    return this.#seen;
+  get observed(): LockObservation | null {
+    return this.#observed;
   }
 
   /** LK4: its token, and until when it holds the lock by its own clock; `null` if it does not at `now`. */
@@ -86,14 +92,14 @@ export class Lock {
   }
 
   /** Takes in an event of its program. {@link step} must follow. */
-  hear(event: ProgramEvent<unknown>, now: Ticks): void {
-    if (event.type === 'answer' && event.id === this.#inFlight) this.#takeAnswer(event.result, now);
+  onEvent(event: ProgramEvent<unknown>, now: Ticks): void {
+    if (event.type === 'answer' && event.id === this.#inFlight) this.#onAnswer(event.result, now);
     if (event.type === 'epoch') this.#enterEpoch(event, now);
   }
 
   /** Takes in what a watch has found. That may be older than the answers, so a holder believes only those. */
-  watched(text: string | null, now: Ticks): void {
-    if (!this.#own) this.#see(text, now);
+  onWatched(text: string | null, now: Ticks): void {
+    if (!this.#own) this.#observe(text, now);
   }
 
   /** Sends the command that is due, or sets the timer for it. */
@@ -117,59 +123,59 @@ export class Lock {
   }
 
   /** The next command, and its time. */
-  #next(moment: Moment): { at: Ticks; command: ProgramCommand; claims?: Held } | null {
-    const { key, holder, ttl, rules } = this.#setting;
+  #next(moment: Moment): { at: Ticks; command: ProgramCommand; claims?: HeldLock } | null {
+    const { key, holder, ttl, rules } = this.#config;
     const read = { op: 'get', key } as const;
     const own = this.#own;
-    const seen = this.#seen;
+    const observed = this.#observed;
     if (this.#readsAt !== null) return { at: this.#readsAt, command: read };
     if (own && !this.isWanted)
       return { at: moment.now, command: rules.releaseCommand(key, own.held) };
     if (own) {
       const claims = rules.renewed(own.held);
-      const value = heldText(claims);
-      const command = { op: 'cas', key, expected: heldText(own.held), value } as const;
+      const value = encodeHeldLock(claims);
+      const command = { op: 'cas', key, expected: encodeHeldLock(own.held), value } as const;
       return { at: own.sentAt + ttl / 4, command, claims };
     }
     if (!this.isWanted) return null;
-    if (!seen) return { at: moment.now, command: read };
-    const state = lockStateOf(seen.text);
+    if (!observed) return { at: moment.now, command: read };
+    const state = lockStateOf(observed.text);
     // A holder renews twice in T/2. So it is gone, or the watch is silent and the lock may be free by now.
-    const doubtsAt = seen.since + ttl / 2;
-    if (state.type !== 'free' && this.#confirmedAt < doubtsAt)
-      return { at: doubtsAt, command: read };
-    const claims = { holder, token: (this.#highest % tokenMax) + 1, beat: 0 };
-    const ripeAt = state.type === 'free' ? seen.since : seen.since + ttl;
-    const at = this.#afterRandomWait(seen, Math.max(ripeAt, moment.now), moment.random);
-    return { at, command: rules.takeCommand(key, seen.text, claims), claims };
+    const recheckAt = observed.since + ttl / 2;
+    if (state.type !== 'free' && this.#confirmedAt < recheckAt)
+      return { at: recheckAt, command: read };
+    const claims = { holder, token: (this.#highest % lockTokenMax) + 1, beat: 0 };
+    const expiresAt = state.type === 'free' ? observed.since : observed.since + ttl;
+    const at = this.#afterRandomWait(observed, Math.max(expiresAt, moment.now), moment.random);
+    return { at, command: rules.takeCommand(key, observed.text, claims), claims };
   }
 
   /** LK8: without this, all waiters ask at once, and all but one in vain. */
-  #afterRandomWait(seen: Sighting, from: Ticks, random: number): Ticks {
-    const { ttl } = this.#setting;
-    if (this.#draw?.for !== seen) {
-      this.#draw = { for: seen, endsAt: from + (this.waitsAtRandom ? (random * ttl) / 10 : 0) };
+  #afterRandomWait(observed: LockObservation, from: Ticks, random: number): Ticks {
+    const { ttl } = this.#config;
+    if (this.#draw?.for !== observed) {
+      this.#draw = { for: observed, endsAt: from + (this.waitsAtRandom ? (random * ttl) / 10 : 0) };
     }
     return this.#draw.endsAt;
   }
 
   /** An answer shows the text of the key after the command: also a mismatch does (LK7). */
-  #takeAnswer(result: Result, now: Ticks): void {
-    const { ttl, rules } = this.#setting;
+  #onAnswer(result: Result, now: Ticks): void {
+    const { ttl, rules } = this.#config;
     this.#inFlight = null;
     if (!result.ok && result.error !== 'cas-mismatch') {
       this.#readsAt = now + ttl / 10;
       return;
     }
     const claim = this.#claim;
-    if (claim && result.value === heldText(claim.held)) {
+    if (claim && result.value === encodeHeldLock(claim.held)) {
       this.#own = { ...claim, until: rules.leaseEnd({ ...claim, answeredAt: now }, ttl) };
       this.#claim = null;
       this.#lateClaims = this.leaseAt(now) ? 0 : this.#lateClaims + 1;
-    } else if (this.#own && result.value !== heldText(this.#own.held)) this.#own = null;
+    } else if (this.#own && result.value !== encodeHeldLock(this.#own.held)) this.#own = null;
     this.#readsAt = null;
     this.#confirmedAt = now;
-    this.#see(result.value, now);
+    this.#observe(result.value, now);
   }
 
   /** LK7: an epoch that carries its data carries the lock. */
@@ -177,14 +183,14 @@ export class Lock {
     if (this.#inFlight !== null || this.#own) this.#readsAt = now;
     this.#inFlight = null;
     if (!isEmpty) return;
-    this.#seen = null;
+    this.#observed = null;
     this.#own = null;
     this.#claim = null;
     this.#highest = 0;
   }
 
-  #see(text: string | null, now: Ticks): void {
-    this.#seen = this.#setting.rules.sighted(this.#seen, text, now);
-    this.#highest = Math.max(this.#highest % tokenMax, tokenIn(text));
+  #observe(text: string | null, now: Ticks): void {
+    this.#observed = this.#config.rules.observe(this.#observed, text, now);
+    this.#highest = Math.max(this.#highest % lockTokenMax, lockTokenOf(text));
   }
 }

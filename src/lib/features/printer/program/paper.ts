@@ -14,18 +14,18 @@ export interface PageLine {
   readonly token: number;
 }
 
-export interface SentLine extends PageLine {
+export interface SubmittedPageLine extends PageLine {
   readonly from: MemberId;
 }
 
-export interface PaperLine extends SentLine {
+export interface PaperLine extends SubmittedPageLine {
   /** Counts all lines that have reached the printer, from 1. */
   readonly place: number;
   /** `mixed`: it was printed on a page that somebody else had begun. */
   readonly fate: 'printed' | 'mixed' | 'refused';
 }
 
-export interface Paper {
+export interface PrinterPaper {
   /** The newest lines, oldest first. */
   readonly lines: readonly PaperLine[];
   /** A line with the number 1 begins a page. */

@@ -1,28 +1,33 @@
 /** The rules on which the safety of the lock and of the printer depends. `testing/bugs.ts` replaces them one by one. */
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { ProgramCommand } from '#protocols/shared/programs/program.ts';
-import { freeText, heldText, type Held } from './text.ts';
+import { encodeFreeLock, encodeHeldLock, type HeldLock } from './lock-encoding.ts';
 
 /** A text of the key, and since when this program has seen it without a change, by its own clock. */
-export interface Sighting {
+export interface LockObservation {
   readonly text: string | null;
   readonly since: Ticks;
 }
 
 export interface LockRules {
-  takeCommand(key: string, seen: string | null, held: Held): ProgramCommand;
-  renewed(held: Held): Held;
-  releaseCommand(key: string, held: Held): ProgramCommand;
+  takeCommand(key: string, observed: string | null, held: HeldLock): ProgramCommand;
+  renewed(held: HeldLock): HeldLock;
+  releaseCommand(key: string, held: HeldLock): ProgramCommand;
   /** The end of the lease that a successful take or renewal gives, by the holder's clock. */
   leaseEnd(command: { readonly sentAt: Ticks; readonly answeredAt: Ticks }, ttl: Ticks): Ticks;
-  sighted(before: Sighting | null, text: string | null, now: Ticks): Sighting;
+  observe(before: LockObservation | null, text: string | null, now: Ticks): LockObservation;
   /** `highest`: the highest token that the printer knows. */
   passesFence(token: number, highest: number): boolean;
 }
 
 export const lockRules: LockRules = {
   // LK1, LK2: of all who have seen the same text, only one can replace it.
-  takeCommand: (key, seen, held) => ({ op: 'cas', key, expected: seen, value: heldText(held) }),
+  takeCommand: (key, observed, held) => ({
+    op: 'cas',
+    key,
+    expected: observed,
+    value: encodeHeldLock(held),
+  }),
 
   // LK3: a waiter has no other sign of life than a new text.
   renewed: (held) => ({ ...held, beat: held.beat + 1 }),
@@ -31,8 +36,8 @@ export const lockRules: LockRules = {
   releaseCommand: (key, held) => ({
     op: 'cas',
     key,
-    expected: heldText(held),
-    value: freeText(held.token),
+    expected: encodeHeldLock(held),
+    value: encodeFreeLock(held.token),
   }),
 
   // LK4: nobody can see the text before it was sent, so no waiter starts its T earlier. The fifth that is left over allows
@@ -40,7 +45,7 @@ export const lockRules: LockRules = {
   leaseEnd: ({ sentAt }, ttl) => sentAt + 0.8 * ttl,
 
   // LK5: another text restarts the wait.
-  sighted: (before, text, now) => (before?.text === text ? before : { text, since: now }),
+  observe: (before, text, now) => (before?.text === text ? before : { text, since: now }),
 
   // LK10: all lines of one page have the same token.
   passesFence: (token, highest) => token >= highest,

@@ -9,27 +9,27 @@ import type {
   ProgramEffect,
   ProgramEvent,
 } from '#protocols/shared/programs/program.ts';
-import { Lock, type KeySeen, type LockSetting } from './lock.ts';
-import { freeText, lockStateOf, tokenIn } from './text.ts';
+import { LeaseLock, type KeyObservation, type LockConfig } from './lock.ts';
+import { encodeFreeLock, lockStateOf, lockTokenOf } from './lock-encoding.ts';
 
 /** Keeps its key held. If the key was freed during a sleep, it takes it again, with a higher token. */
-export class SessionProgram implements Program<KeySeen, never> {
-  readonly #lock: Lock;
+export class SessionProgram implements Program<KeyObservation, never> {
+  readonly #lock: LeaseLock;
 
-  constructor(setting: LockSetting) {
-    this.#lock = new Lock(setting);
+  constructor(config: LockConfig) {
+    this.#lock = new LeaseLock(config);
     this.#lock.isWanted = true;
   }
 
-  step(event: ProgramEvent<KeySeen>, moment: Moment): readonly ProgramEffect<never>[] {
-    this.#lock.hear(event, moment.now);
-    if (event.type === 'input') this.#lock.watched(event.input.text, moment.now);
+  step(event: ProgramEvent<KeyObservation>, moment: Moment): readonly ProgramEffect<never>[] {
+    this.#lock.onEvent(event, moment.now);
+    if (event.type === 'input') this.#lock.onWatched(event.input.text, moment.now);
     return this.#lock.step(moment);
   }
 }
 
 /** Frees each key that it is shown, once its text has not changed for T. Each key has a timer with its name. */
-export class SweeperProgram implements Program<KeySeen, never> {
+export class SessionSweeperProgram implements Program<KeyObservation, never> {
   readonly #ttl: Ticks;
   readonly #texts = new Map<string, string | null>();
   /** The commands in flight, by their ids. */
@@ -40,7 +40,7 @@ export class SweeperProgram implements Program<KeySeen, never> {
     this.#ttl = ttl;
   }
 
-  step(event: ProgramEvent<KeySeen>): readonly ProgramEffect<never>[] {
+  step(event: ProgramEvent<KeyObservation>): readonly ProgramEffect<never>[] {
     switch (event.type) {
       case 'start':
         return [];
@@ -55,10 +55,11 @@ export class SweeperProgram implements Program<KeySeen, never> {
         const sent = this.#inFlight.get(id);
         if (!sent) return [];
         this.#inFlight.delete(id);
-        const seen = this.#texts.get(sent.key) ?? null;
+        const observed = this.#texts.get(sent.key) ?? null;
         // What it was shown meanwhile may be newer than the answer, and is not shown again.
-        const isNews = (result.ok || result.error === 'cas-mismatch') && seen === sent.expected;
-        return [this.#wait(sent.key, isNews ? result.value : seen)];
+        const isNewer =
+          (result.ok || result.error === 'cas-mismatch') && observed === sent.expected;
+        return [this.#wait(sent.key, isNewer ? result.value : observed)];
       }
       case 'epoch':
         this.#inFlight.clear();
@@ -79,7 +80,7 @@ export class SweeperProgram implements Program<KeySeen, never> {
     const expected = this.#texts.get(key) ?? null;
     const id = ++this.#sent;
     this.#inFlight.set(id, { key, expected });
-    const value = freeText(tokenIn(expected));
+    const value = encodeFreeLock(lockTokenOf(expected));
     return [{ type: 'send', id, command: { op: 'cas', key, expected, value } }];
   }
 }

@@ -1,19 +1,22 @@
 /** All planted bugs of the printer: those of the lock's rules, and two in how the parts are put together. */
 import { lockRules } from '#features/printer/program/rules.ts';
 import { lockBugs } from '#features/printer/program/testing/bugs.ts';
-import { printerKey, tokenIn } from '#features/printer/program/text.ts';
+import { printerLockKey, lockTokenOf } from '#features/printer/program/lock-encoding.ts';
 import type { Simulation } from '#runtime/simulator/simulation.ts';
-import type { PrintingOptions, SimulatedPrinting } from './printing.ts';
+import type { SimulatedPrintingOptions, SimulatedPrinting } from './simulated-printing.ts';
 
 export interface PrintingBug {
   readonly name: string;
   /** The invariant that finds it. */
   readonly breaks: string;
   /** `printing` exists by the first event. */
-  options(simulation: Simulation, printing: () => SimulatedPrinting): Partial<PrintingOptions>;
+  options(
+    simulation: Simulation,
+    printing: () => SimulatedPrinting,
+  ): Partial<SimulatedPrintingOptions>;
 }
 
-const readLock = { op: 'get', key: printerKey } as const;
+const readLock = { op: 'get', key: printerLockKey } as const;
 
 /** Instead of a fence, the printer asks "is this still the holder?", and then prints. The race has only moved. */
 const printerAsks: PrintingBug = {
@@ -21,9 +24,12 @@ const printerAsks: PrintingBug = {
   breaks: 'LKI3',
   options: ({ clients }, printing) => ({
     rules: { ...lockRules, passesFence: () => true },
-    carry: (_, slip, arrive) =>
-      clients.call(printing().officeClient, readLock, ({ value }) =>
-        arrive({ ...slip, lines: slip.lines.filter(({ token }) => token === tokenIn(value)) }),
+    transmit: (_, request, deliver) =>
+      clients.call(printing().serverClient, readLock, ({ value }) =>
+        deliver({
+          ...request,
+          lines: request.lines.filter(({ token }) => token === lockTokenOf(value)),
+        }),
       ),
   }),
 };
@@ -37,7 +43,7 @@ const watchByGet: PrintingBug = {
     const read = (): boolean => {
       clients.call(0, readLock, ({ value }) => {
         const index = call?.index ?? 0;
-        const change = { type: 'change', index, key: printerKey, value } as const;
+        const change = { type: 'change', index, key: printerLockKey, value } as const;
         printing().onWatch(0, { events: value === last ? [] : [change], index });
         last = value;
         queue.after(printing().ttl / 10, read);

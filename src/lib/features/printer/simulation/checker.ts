@@ -1,18 +1,18 @@
-/** Checks LKI1, LKI2, LKI3, LKI5 and LK10 from outside, by the true clock. `storm.ts` checks LKI4 and LKI6. */
+/** Checks LKI1, LKI2, LKI3, LKI5 and LK10 from outside, by the true clock. `fuzz-run.ts` checks LKI4 and LKI6. */
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { KeyValueStore } from '#protocols/shared/contract/state-machine.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
-import { lockStateOf, printerKey } from '#features/printer/program/text.ts';
+import { lockStateOf, printerLockKey } from '#features/printer/program/lock-encoding.ts';
 import type { WatchEvent } from '#protocols/shared/programs/watch.ts';
-import type { PrintingDesk } from '#features/printer/device/desk.ts';
-import { watchedPrefixes } from '#features/printer/device/device.ts';
-import type { OfficeMemory } from '#features/printer/device/office.ts';
+import type { PrintClient } from '#features/printer/device/print-client.ts';
+import { watchedKeyPrefixes } from '#features/printer/device/device.ts';
+import type { PrintServerState } from '#features/printer/device/print-server.ts';
 import type { Simulation } from '#runtime/simulator/simulation.ts';
 
 type Change = Extract<WatchEvent, { type: 'change' }>;
 
 /** LKI2 assumes that no clock is slower than 0.8 of another. Within this drift, in millionths, that holds. */
-export const driftMax = 110_000;
+export const leaseClockDriftMax = 110_000;
 
 export class PrintingChecker {
   /** What a run has reached. */
@@ -24,11 +24,11 @@ export class PrintingChecker {
   readonly #changes: Change[] = [];
   #replayed = 0;
   #token = 0;
-  /** When a clock was last seen beyond {@link driftMax}. */
+  /** When a clock was last seen beyond {@link leaseClockDriftMax}. */
   #badClockAt = -Infinity;
   #printed = { place: 0, highest: 0, known: 0 };
   /** The index up to which each client's watch was checked. */
-  readonly #watched = new WeakMap<PrintingDesk, number>();
+  readonly #watched = new WeakMap<PrintClient, number>();
 
   constructor(simulation: Simulation, ttl: Ticks) {
     this.#simulation = simulation;
@@ -41,9 +41,9 @@ export class PrintingChecker {
   }
 
   /** LKI2. To be called after each answer, because only an answer begins or extends a lease. */
-  checkHolders(desks: readonly PrintingDesk[]): void {
+  checkHolders(printClients: readonly PrintClient[]): void {
     this.#replay();
-    const holders = desks.flatMap(({ token }, person) =>
+    const holders = printClients.flatMap(({ token }, person) =>
       token === null ? [] : `person ${person} with token ${token}`,
     );
     if (holders.length < 2) return;
@@ -54,7 +54,7 @@ export class PrintingChecker {
   }
 
   /** LKI3 and LK10, for a printer with fencing. To be called whenever it stores something. */
-  checkPaper({ printer }: OfficeMemory): void {
+  checkPaper({ printer }: PrintServerState): void {
     const line = printer.paper.lines.at(-1);
     const { place, highest, known } = this.#printed;
     this.#printed = { place: line?.place ?? 0, highest, known: printer.highest ?? 0 };
@@ -70,19 +70,19 @@ export class PrintingChecker {
   }
 
   /** LKI5 and WT3. To be called with the new events of each update of a watch. */
-  checkWatch(desk: PrintingDesk, events: readonly WatchEvent[]): void {
+  checkWatch(printClient: PrintClient, events: readonly WatchEvent[]): void {
     this.#replay();
-    const { index, values } = desk.sight.watch;
+    const { index, values } = printClient.lockView.watch;
     const gap = events.findLast(({ type }) => type === 'gap');
-    const from = gap?.index ?? this.#watched.get(desk) ?? -1;
-    if (gap && this.#watched.has(desk)) this.counts.gaps++;
-    this.#watched.set(desk, index);
+    const from = gap?.index ?? this.#watched.get(printClient) ?? -1;
+    if (gap && this.#watched.has(printClient)) this.counts.gaps++;
+    this.#watched.set(printClient, index);
     const first = this.#changes.findLastIndex((change) => change.index <= from) + 1;
     const due = this.#changes.slice(first).filter((change) => change.index <= index);
-    const told = events.filter((event) => event.index > from);
-    if (!isSame(told, due)) {
+    const received = events.filter((event) => event.index > from);
+    if (!isSame(received, due)) {
       const indexes = (all: readonly WatchEvent[]) => all.map((one) => one.index).join(', ');
-      const text = `a watch told changes at [${indexes(told)}], but they were at [${indexes(due)}]`;
+      const text = `a watch told changes at [${indexes(received)}], but they were at [${indexes(due)}]`;
       this.#found('LKI5', text);
     }
     if (!gap) return;
@@ -97,22 +97,22 @@ export class PrintingChecker {
   get #hasBadClock(): boolean {
     return this.#simulation.machines.some(
       ({ deviceClock, driftMillionths }) =>
-        deviceClock.rate !== 1 || Math.abs(driftMillionths) > driftMax,
+        deviceClock.rate !== 1 || Math.abs(driftMillionths) > leaseClockDriftMax,
     );
   }
 
   #replay(): void {
-    const { applied } = this.#simulation.watch;
+    const { applied } = this.#simulation.monitor;
     while (this.#replayed < applied.length) {
       const index = ++this.#replayed;
       const { command, result } = applied[index - 1] ?? {};
       if (!command || command.op === 'stop' || !result?.ok) continue;
-      if (!watchedPrefixes.some((prefix) => command.key.startsWith(prefix))) continue;
-      const before = this.#store.read(printerKey);
+      if (!watchedKeyPrefixes.some((prefix) => command.key.startsWith(prefix))) continue;
+      const before = this.#store.read(printerLockKey);
       this.#store.apply(command, (write) =>
         this.#changes.push({ type: 'change', index, ...write }),
       );
-      if (command.key === printerKey) this.#checkTake(before, this.#store.read(printerKey));
+      if (command.key === printerLockKey) this.#checkTake(before, this.#store.read(printerLockKey));
     }
   }
 
@@ -132,6 +132,6 @@ export class PrintingChecker {
   }
 
   #found(id: string, text: string): void {
-    this.#simulation.watch.found([{ id, text }]);
+    this.#simulation.monitor.found([{ id, text }]);
   }
 }

@@ -1,13 +1,14 @@
 <script lang="ts">
-  import type { PrinterOrder } from '#features/printer/device/messages.ts';
+  import type { PrinterConfig } from '#features/printer/device/messages.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { StartButtonProps } from '#ui/screens/room/activity.svelte.ts';
+  import type { StartButtonProps } from '#ui/screens/room/activity-controller.svelte.ts';
   import { openPrinter } from './controller.ts';
-  import type { PrinterInRoom } from './in-room.svelte.ts';
+  import type { RoomPrinterModel } from './in-room.svelte.ts';
 
   /** Opens a printer in a running room that has none. */
-  const { controller, place, onStart }: StartButtonProps<PrinterOrder, PrinterInRoom> = $props();
+  const { controller, place, onStart }: StartButtonProps<PrinterConfig, RoomPrinterModel> =
+    $props();
 
   function start() {
     onStart?.();

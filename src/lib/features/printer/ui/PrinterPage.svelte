@@ -1,23 +1,23 @@
 <script lang="ts">
   import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
-  import Choice from '#ui/base/kit/Choice.svelte';
+  import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
-  import { setSubject } from '#ui/base/kit/glossary/subject.ts';
+  import { setGlossarySubject } from '#ui/base/kit/glossary/subject-context.ts';
   import { printerDictionary } from './glossary.ts';
   import GamePage from '#ui/base/site/GamePage.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { PrinterAlone } from './alone.svelte.ts';
-  import PrinterTable from './PrinterTable.svelte';
+  import { SimulatedPrinterModel } from './alone.svelte.ts';
+  import SimulatedPrinterView from './SimulatedPrinterView.svelte';
 
   /** The printer alone. The programs are the same under every protocol with a log. */
   const offered: readonly ProtocolName[] = ['raft', 'zab', 'pbft'];
   let protocol = $state<ProtocolName>('raft');
-  setSubject(() => printerDictionary);
+  setGlossarySubject(() => printerDictionary);
 
-  async function open(name: ProtocolName): Promise<PrinterAlone> {
+  async function open(name: ProtocolName): Promise<SimulatedPrinterModel> {
     const harness = await protocolNamed(name).harness();
     const seed = Math.floor(Math.random() * 2 ** 30);
-    return new PrinterAlone(harness, { guard: 'lock', waitsAtRandom: true }, seed);
+    return new SimulatedPrinterModel(harness, { guard: 'lock', waitsAtRandom: true }, seed);
   }
 </script>
 
@@ -26,11 +26,11 @@
   lead="Four people share one printer, and a lock says whose turn it is. Can you still mix two pages?"
   game={open(protocol)}
 >
-  {#snippet table(alone)}<PrinterTable {alone} />{/snippet}
+  {#snippet table(model)}<SimulatedPrinterView {model} />{/snippet}
   {#snippet choices()}
     <span class="soft">Simulated in this page, under</span>
     <div translate="no">
-      <Choice
+      <SegmentedControl
         label="Protocol"
         options={offered.map((name) => protocolNamed(name).title)}
         chosen={offered.indexOf(protocol)}

@@ -1,47 +1,51 @@
 <script lang="ts">
   import type {
-    PrinterOrder,
+    PrinterConfig,
     PrinterSwitches as Switches,
   } from '#features/printer/device/messages.ts';
-  import type { ActivityScreenProps } from '#ui/screens/room/activity.svelte.ts';
+  import type { ActivityScreenProps } from '#ui/screens/room/activity-controller.svelte.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
-  import { setSubject } from '#ui/base/kit/glossary/subject.ts';
+  import { setGlossarySubject } from '#ui/base/kit/glossary/subject-context.ts';
   import { printerDictionary } from './glossary.ts';
   import Sheet from '#ui/base/kit/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import Slide from '#ui/cluster/stage/Slide.svelte';
-  import DeskPanel from './DeskPanel.svelte';
-  import PrinterPicture from './PrinterPicture.svelte';
+  import SlideLayout from '#ui/cluster/stage/SlideLayout.svelte';
+  import PrintClientPanel from './PrintClientPanel.svelte';
+  import PrinterStatusView from './PrinterStatusView.svelte';
   import PrinterSwitches from './PrinterSwitches.svelte';
-  import { roomView } from './room-view.ts';
+  import { printerRoomView } from './room-view.ts';
   import { openPrinter } from './controller.ts';
-  import type { PrinterInRoom } from './in-room.svelte.ts';
+  import type { RoomPrinterModel } from './in-room.svelte.ts';
   import {
-    guardWords,
-    holdersSentence,
-    lateLineSentence,
-    paperSentence,
-    type DeskActions,
+    printerGuardLabels,
+    describeLockHolders,
+    describeLateLine,
+    describePaper,
+    type PrintClientActions,
   } from './view.ts';
 
   /** A room with a printer, outside lessons: on a phone the print client and the paper, on a wall only the paper. */
-  const { controller, frame }: ActivityScreenProps<PrinterOrder, PrinterInRoom> = $props();
-  const { session } = $derived(controller.visit);
+  const { controller, frame }: ActivityScreenProps<PrinterConfig, RoomPrinterModel> = $props();
+  const { session } = $derived(controller.handle);
   const isWall = $derived(frame?.isWall ?? false);
-  setSubject(() => printerDictionary);
+  setGlossarySubject(() => printerDictionary);
 
-  const { board, desk, people, rate, problem, isFacilitator } = $derived(roomView(controller));
+  const { board, printClient, people, rate, problem, isFacilitator } = $derived(
+    printerRoomView(controller),
+  );
   const switches = $derived(controller.config ?? ({ guard: 'lock', waitsAtRandom: true } as const));
-  const late = $derived(lateLineSentence(board, people));
+  const late = $derived(describeLateLine(board, people));
   const isUnused = $derived(board.paper.pages === 0 && board.beliefs.length === 0);
   const headline = $derived(
-    isWall && isUnused ? 'Press “Print my page” on your phone.' : holdersSentence(board, people),
+    isWall && isUnused
+      ? 'Press “Print my page” on your phone.'
+      : describeLockHolders(board, people),
   );
   let isSetting = $state(false);
 
-  const actions: DeskActions = {
+  const actions: PrintClientActions = {
     perform(what) {
-      controller.instance?.desk?.perform(what);
+      controller.instance?.printClient?.perform(what);
       controller.instance?.refresh();
     },
     setRate(rate) {
@@ -55,31 +59,31 @@
   };
 
   const setSwitches = (change: Partial<Switches>) =>
-    controller.set((order) => order && { ...order, ...change });
+    controller.set((config) => config && { ...config, ...change });
 </script>
 
-<Slide {isWall} {...frame && { notes: frame.notes }}>
+<SlideLayout {isWall} {...frame && { notes: frame.notes }}>
   {#snippet head()}
     <h1>The printer</h1>
-    <p class="soft"><Text value="· {guardWords[switches.guard].title}" /></p>
+    <p class="soft"><Text value="· {printerGuardLabels[switches.guard].title}" /></p>
     {@render frame?.corner()}
   {/snippet}
   {#if isWall}
-    <PrinterPicture {board} {people} isWall />
+    <PrinterStatusView {board} {people} isWall />
   {:else}
     <div class="both">
       <div class="desk">
         {#if problem}<p class="tone-fail" aria-hidden="true"><Text value={problem} /></p>{/if}
-        {#if desk}<DeskPanel {desk} {people} {rate} {actions} />{/if}
+        {#if printClient}<PrintClientPanel {printClient} {people} {rate} {actions} />{/if}
       </div>
-      <PrinterPicture {board} {people} />
+      <PrinterStatusView {board} {people} />
     </div>
   {/if}
   {#snippet caption()}
     <p class="now" role="status"><Text value={problem || headline} /></p>
     <p>
-      <Text value="{paperSentence(board)} {late}" />
-      <span class="soft"><Explained text={guardWords[switches.guard].text} /></span>
+      <Text value="{describePaper(board)} {late}" />
+      <span class="soft"><Explained text={printerGuardLabels[switches.guard].text} /></span>
     </p>
   {/snippet}
   {#snippet foot()}
@@ -90,7 +94,7 @@
     {/if}
     {@render frame?.tools()}
   {/snippet}
-</Slide>
+</SlideLayout>
 
 {#if isSetting}
   <Sheet title="Printer" onClose={() => (isSetting = false)}>

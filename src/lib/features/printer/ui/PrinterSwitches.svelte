@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { guards, type PrinterSwitches } from '#features/printer/device/messages.ts';
-  import Choice from '#ui/base/kit/Choice.svelte';
+  import { printerGuards, type PrinterSwitches } from '#features/printer/device/messages.ts';
+  import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
-  import { guardWords } from './view.ts';
+  import { printerGuardLabels } from './view.ts';
 
   /** What keeps pages apart. A change holds from the next page on; fencing holds at once. */
   interface Props {
@@ -13,13 +13,13 @@
 </script>
 
 <div class="stack tight">
-  <Choice
+  <SegmentedControl
     label="What keeps pages apart"
-    options={guards.map((guard) => guardWords[guard].title)}
-    chosen={guards.indexOf(switches.guard)}
-    onChoose={(i) => onChange({ guard: guards[i] ?? 'lock' })}
+    options={printerGuards.map((guard) => printerGuardLabels[guard].title)}
+    chosen={printerGuards.indexOf(switches.guard)}
+    onChoose={(i) => onChange({ guard: printerGuards[i] ?? 'lock' })}
   />
-  <p class="soft small"><Explained text={guardWords[switches.guard].text} /></p>
+  <p class="soft small"><Explained text={printerGuardLabels[switches.guard].text} /></p>
   <label class="checkable small">
     <input
       type="checkbox"

@@ -2,22 +2,22 @@
 import { quietWorld, type ScriptAction } from '#protocols/shared/checking/schedule.ts';
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import type { ClockRate } from '#protocols/shared/contract/device-clock.ts';
-import type { DeskOrder, PrinterSwitches } from '#features/printer/device/messages.ts';
-import { SimulatedPrinting } from '#features/printer/simulation/printing.ts';
+import type { PrintClientCommand, PrinterSwitches } from '#features/printer/device/messages.ts';
+import { SimulatedPrinting } from '#features/printer/simulation/simulated-printing.ts';
 import { Simulation } from '#runtime/simulator/simulation.ts';
-import { aloneNames } from '#ui/screens/alone/scenarios.ts';
-import { nextHint } from './hints.ts';
-import type { DeskActions, PrintingPeople } from './view.ts';
+import { simulatedNames } from '#ui/screens/alone/scenarios.ts';
+import { nextPrinterHint } from './hints.ts';
+import type { PrintClientActions, PrinterUsers } from './view.ts';
 
 /** Enough for PBFT. */
 const nodes = 4;
 /** By then the cluster has a leader, and the sessions are open. */
 const headStartTicks = 6_000;
 
-export class PrinterAlone implements DeskActions {
+export class SimulatedPrinterModel implements PrintClientActions {
   /** Whose phone the page shows. */
   person = $state(0);
-  readonly people: PrintingPeople;
+  readonly people: PrinterUsers;
   readonly #simulation: Simulation;
   readonly #printing: SimulatedPrinting;
   #cutOff = $state.raw<readonly number[]>([]);
@@ -34,21 +34,25 @@ export class PrinterAlone implements DeskActions {
     this.#simulation = simulation;
     this.#printing = new SimulatedPrinting(simulation, { people: nodes, switches });
     const seats = simulation.machines.map(({ self }) => self);
-    this.people = { seats, all: seats, nameOf: (id) => aloneNames[seats.indexOf(id)] ?? '' };
+    this.people = { seats, all: seats, nameOf: (id) => simulatedNames[seats.indexOf(id)] ?? '' };
     simulation.start();
-    for (const desk of this.#printing.desks) desk.perform({ type: 'arrive' });
+    for (const printClient of this.#printing.printClients)
+      printClient.perform({ type: 'openSession' });
     this.pass(headStartTicks);
   }
 
   get view() {
     void this.#changes;
-    const { office, desks, switches } = this.#printing;
-    const { board } = office;
-    const named = desks.map(({ view }, person) => ({ ...view, name: aloneNames[person] ?? '' }));
+    const { printServer, printClients, switches } = this.#printing;
+    const { board } = printServer;
+    const named = printClients.map(({ view }, person) => ({
+      ...view,
+      name: simulatedNames[person] ?? '',
+    }));
     return {
       board,
-      desk: named[this.person] ?? null,
-      hint: nextHint({ guard: switches.guard, board, desks: named }),
+      printClient: named[this.person] ?? null,
+      hint: nextPrinterHint({ guard: switches.guard, board, printClients: named }),
       switches,
       rate: this.#simulation.machines[this.person]?.deviceClock.rate ?? 1,
       isCutOff: this.#cutOff.includes(this.person),
@@ -67,13 +71,13 @@ export class PrinterAlone implements DeskActions {
     this.person = person;
   }
 
-  perform(order: DeskOrder): void {
-    this.#printing.desks[this.person]?.perform(order);
+  perform(command: PrintClientCommand): void {
+    this.#printing.printClients[this.person]?.perform(command);
     this.#changes++;
   }
 
   printAll(): void {
-    for (const desk of this.#printing.desks) desk.perform({ type: 'print' });
+    for (const printClient of this.#printing.printClients) printClient.perform({ type: 'print' });
     this.#changes++;
   }
 
@@ -87,7 +91,10 @@ export class PrinterAlone implements DeskActions {
   }
 
   togglePause(): void {
-    this.#inject({ type: this.view.desk?.isPaused ? 'wake' : 'pause', machine: this.person });
+    this.#inject({
+      type: this.view.printClient?.isPaused ? 'wake' : 'pause',
+      machine: this.person,
+    });
   }
 
   /** A link stays cut while one of its ends is cut off. */

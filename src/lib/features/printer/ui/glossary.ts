@@ -1,37 +1,42 @@
 /** The glossary of the printer. Where it is the subject, these terms replace the common meanings. */
-import { dictionaryOf, glossary, word, type Word } from '#ui/base/kit/glossary/glossary.ts';
+import {
+  buildGlossaryIndex,
+  glossary,
+  glossaryEntry,
+  type GlossaryEntry,
+} from '#ui/base/kit/glossary/glossary.ts';
 
-export const printerWords: readonly Word[] = [
-  word(
+export const printerGlossary: readonly GlossaryEntry[] = [
+  glossaryEntry(
     'lock',
     'who-has-the-printer',
     'A lock is a key in the store that names the one program that may use something now.',
   ),
-  word(
+  glossaryEntry(
     'lease',
     'who-has-the-printer',
     'A lease is the time for which a program holds a lock without renewing it, by its own clock.',
   ),
-  word(
+  glossaryEntry(
     'ticket',
     'who-has-the-printer',
     'A ticket, or fencing token, is a number that rises each time somebody takes the lock.',
   ),
-  word(
+  glossaryEntry(
     'fencing',
     'who-has-the-printer',
     'With fencing, a resource refuses a holder whose ticket is lower than one that it has already seen.',
   ),
-  word(
+  glossaryEntry(
     'session',
     'who-is-here',
     'A session is a key that a device keeps renewing, so that others can tell when it is gone.',
   ),
-  word(
+  glossaryEntry(
     'watch, watches',
     'who-is-here',
     'A watch tells a program each change of some keys, in the order of the log.',
   ),
 ];
 
-export const printerDictionary = dictionaryOf([...glossary, ...printerWords]);
+export const printerDictionary = buildGlossaryIndex([...glossary, ...printerGlossary]);

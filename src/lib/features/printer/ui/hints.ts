@@ -1,20 +1,20 @@
 /** What a person who plays alone can do next, to see a mixed page and then a refused line. */
-import type { DeskView } from '#features/printer/device/desk.ts';
-import type { PrinterBoard, PrinterGuard } from '#features/printer/device/messages.ts';
+import type { PrintClientView } from '#features/printer/device/print-client.ts';
+import type { PrinterStatusBoard, PrinterGuard } from '#features/printer/device/messages.ts';
 
 interface Situation {
   readonly guard: PrinterGuard;
-  readonly board: PrinterBoard;
-  readonly desks: readonly (DeskView & { readonly name: string })[];
+  readonly board: PrinterStatusBoard;
+  readonly printClients: readonly (PrintClientView & { readonly name: string })[];
 }
 
-export function nextHint({ guard, board, desks }: Situation): string {
+export function nextPrinterHint({ guard, board, printClients }: Situation): string {
   if (guard === 'none') return 'Press “Everybody prints”. Then choose “Lock”, and compare.';
   const { lines } = board.paper;
-  const sleeper = desks.find(({ lever }) => lever === 'asleep');
+  const sleeper = printClients.find(({ sleepState }) => sleepState === 'asleep');
   if (sleeper) {
     const { name, line } = sleeper;
-    const others = desks.filter((desk) => desk !== sleeper);
+    const others = printClients.filter((printClient) => printClient !== sleeper);
     if (lines.some(({ token }) => token > line.token)) {
       return `The lock has passed on, and ${name} does not know it. Choose ${name}, and press “Wake up”.`;
     }
@@ -22,7 +22,7 @@ export function nextHint({ guard, board, desks }: Situation): string {
       ? `Let ${name} sleep until the next page begins.`
       : `${name} sleeps with the lock. Choose ${others[0]?.name}, and press “Print my page”.`;
   }
-  const tired = desks.find(({ lever }) => lever === 'set');
+  const tired = printClients.find(({ sleepState }) => sleepState === 'set');
   if (tired) {
     return tired.phase === 'waiting' || tired.phase === 'printing'
       ? `${tired.name} will fall asleep in the middle of the page.`

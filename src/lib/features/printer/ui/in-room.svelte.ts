@@ -1,30 +1,30 @@
 /** The printer on one member's screen. A `$derived` that reads it follows it. */
-import type { PrintingDesk } from '#features/printer/device/desk.ts';
-import type { PrinterBoard, PrinterOrder } from '#features/printer/device/messages.ts';
-import { RoomPrinting } from '#features/printer/in-room.ts';
+import type { PrintClient } from '#features/printer/device/print-client.ts';
+import type { PrinterStatusBoard, PrinterConfig } from '#features/printer/device/messages.ts';
+import { RoomPrinterDriver } from '#features/printer/in-room.ts';
 import type { Scene } from '#runtime/hall/scene.ts';
-import type { ActivityInstance } from '#ui/screens/room/activity.svelte.ts';
+import type { ActivityInstance } from '#ui/screens/room/activity-controller.svelte.ts';
 import type { PrinterController } from './controller.ts';
-import { hallSceneOf } from './room-view.ts';
+import { printerHallSceneOf } from './room-view.ts';
 
-export class PrinterInRoom implements ActivityInstance<PrinterOrder> {
+export class RoomPrinterModel implements ActivityInstance<PrinterConfig> {
   readonly #controller: PrinterController;
-  readonly #printing: RoomPrinting;
+  readonly #printing: RoomPrinterDriver;
   #changes = $state(0);
 
-  constructor(controller: PrinterController, order: PrinterOrder) {
+  constructor(controller: PrinterController, config: PrinterConfig) {
     this.#controller = controller;
-    this.#printing = new RoomPrinting(controller.visit.session, order, () => this.refresh());
+    this.#printing = new RoomPrinterDriver(controller.handle.session, config, () => this.refresh());
   }
 
   /** `null` before the first. */
-  get board(): PrinterBoard | null {
+  get board(): PrinterStatusBoard | null {
     return this.#tracked.board;
   }
 
   /** `null` before the first epoch, and under a protocol without a log. */
-  get desk(): PrintingDesk | null {
-    return this.#tracked.desk;
+  get printClient(): PrintClient | null {
+    return this.#tracked.printClient;
   }
 
   get isPrinterSilent(): boolean {
@@ -37,14 +37,14 @@ export class PrinterInRoom implements ActivityInstance<PrinterOrder> {
   }
 
   hallScene(): Scene {
-    return hallSceneOf(this.#controller);
+    return printerHallSceneOf(this.#controller);
   }
 
   close(): void {
     this.#printing.close();
   }
 
-  get #tracked(): RoomPrinting {
+  get #tracked(): RoomPrinterDriver {
     void this.#changes;
     return this.#printing;
   }

@@ -3,23 +3,23 @@ import { hasLog } from '#protocols/shared/contract/protocol.ts';
 import { isolated } from '#protocols/shared/contract/words.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { Scene } from '#runtime/hall/scene.ts';
-import { emptyBoard } from '#features/printer/device/messages.ts';
+import { emptyPrinterBoard } from '#features/printer/device/messages.ts';
 import type { PrinterController } from './controller.ts';
-import { holdersSentence, paperSentence, scenePaperOf, type PrintingPeople } from './view.ts';
+import { describeLockHolders, describePaper, scenePaperOf, type PrinterUsers } from './view.ts';
 
 /** A `$derived` that calls this follows the printer. */
-export function roomView(controller: PrinterController) {
-  const { instance, visit } = controller;
-  const { session } = visit;
+export function printerRoomView(controller: PrinterController) {
+  const { instance, handle } = controller;
+  const { session } = handle;
   const seats = session.run?.membership.voters ?? [];
-  const people: PrintingPeople = {
+  const people: PrinterUsers = {
     seats,
     all: [...seats, ...session.members.present().map(({ id }) => id)],
     nameOf: (id) => isolated(session.moderation.nameOf(id)),
   };
   return {
-    board: instance?.board ?? emptyBoard,
-    desk: instance?.desk?.view ?? null,
+    board: instance?.board ?? emptyPrinterBoard,
+    printClient: instance?.printClient?.view ?? null,
     people,
     rate: session.controls.device.clock.rate,
     isFacilitator: session.isFacilitator,
@@ -28,28 +28,28 @@ export function roomView(controller: PrinterController) {
 }
 
 /** What the hall sees of the printer. */
-export function hallSceneOf(controller: PrinterController): Scene {
-  const { board, people, problem } = roomView(controller);
+export function printerHallSceneOf(controller: PrinterController): Scene {
+  const { board, people, problem } = printerRoomView(controller);
   return {
     seats: [],
     cuts: [],
     arrows: [],
-    eraWord: '',
-    logWords: null,
-    headline: problem || `${holdersSentence(board, people)} ${paperSentence(board)}`,
+    eraLabel: '',
+    logLabels: null,
+    headline: problem || `${describeLockHolders(board, people)} ${describePaper(board)}`,
     figures: [],
     paper: scenePaperOf(board, people),
   };
 }
 
 /** Empty if there is none. */
-function problemOf(controller: PrinterController, { nameOf }: PrintingPeople): string {
-  const { instance, config: order, hasFailed, visit } = controller;
-  const { run } = visit.session;
+function problemOf(controller: PrinterController, { nameOf }: PrinterUsers): string {
+  const { instance, config, hasFailed, handle } = controller;
+  const { run } = handle.session;
   if (hasFailed) return controller.failureText;
   if (run && !hasLog(protocolNamed(run.genesis.protocol))) {
     return 'This protocol has no log, so it cannot keep a lock.';
   }
-  const isSilent = order && instance?.isPrinterSilent;
-  return isSilent ? `The printer in the tab of ${nameOf(order.tab)} does not answer.` : '';
+  const isSilent = config && instance?.isPrinterSilent;
+  return isSilent ? `The printer in the tab of ${nameOf(config.tab)} does not answer.` : '';
 }

@@ -3,15 +3,24 @@ import type { ClockRate } from '#protocols/shared/contract/device-clock.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { list } from '#protocols/shared/contract/words.ts';
 import { linesPerPage } from '#features/printer/program/paper.ts';
-import { isHolderOf, lockStateOf, printerKey, sessionKey } from '#features/printer/program/text.ts';
+import {
+  isLockHolderOf,
+  lockStateOf,
+  printerLockKey,
+  sessionKey,
+} from '#features/printer/program/lock-encoding.ts';
 import type { WatchEvent } from '#protocols/shared/programs/watch.ts';
 import type { ScenePaper } from '#runtime/hall/scene.ts';
-import type { DeskView } from '#features/printer/device/desk.ts';
-import type { DeskOrder, PrinterBoard, PrinterGuard } from '#features/printer/device/messages.ts';
-import { count } from '#ui/base/kit/words/amounts.ts';
+import type { PrintClientView } from '#features/printer/device/print-client.ts';
+import type {
+  PrintClientCommand,
+  PrinterStatusBoard,
+  PrinterGuard,
+} from '#features/printer/device/messages.ts';
+import { pluralize } from '#ui/base/kit/text/amounts.ts';
 import { personColour } from '#ui/base/kit/colours.ts';
 
-export interface PrintingPeople {
+export interface PrinterUsers {
   /** In the order of the ring. */
   readonly seats: readonly MemberId[];
   /** Everybody who may hold the lock. */
@@ -19,12 +28,12 @@ export interface PrintingPeople {
   readonly nameOf: (id: MemberId) => string;
 }
 
-export interface DeskActions {
-  perform(order: DeskOrder): void;
+export interface PrintClientActions {
+  perform(command: PrintClientCommand): void;
   setRate(rate: ClockRate): void;
 }
 
-export const guardWords: Readonly<Record<PrinterGuard, { title: string; text: string }>> = {
+export const printerGuardLabels: Readonly<Record<PrinterGuard, { title: string; text: string }>> = {
   none: { title: 'No lock', text: 'Everybody prints at any time.' },
   lock: { title: 'Lock', text: 'Only the holder of the lock prints. The printer trusts it.' },
   fencing: {
@@ -34,14 +43,14 @@ export const guardWords: Readonly<Record<PrinterGuard, { title: string; text: st
 };
 
 /** A number for `personColour` that is the same on all screens. Up to nine seats all have different colours. */
-export function colourNumberOf({ seats }: PrintingPeople, id: MemberId): number {
+export function colourNumberOf({ seats }: PrinterUsers, id: MemberId): number {
   return seats.includes(id) ? seats.indexOf(id) : parseInt(id.slice(-2), 16);
 }
 
-export const fillOfPerson = (people: PrintingPeople, id: MemberId): string =>
+export const userColourOf = (people: PrinterUsers, id: MemberId): string =>
   personColour(colourNumberOf(people, id));
 
-export const scenePaperOf = ({ paper }: PrinterBoard, people: PrintingPeople): ScenePaper => ({
+export const scenePaperOf = ({ paper }: PrinterStatusBoard, people: PrinterUsers): ScenePaper => ({
   pages: paper.pages,
   lines: paper.lines.map(({ from, ...line }) => ({
     ...line,
@@ -51,13 +60,13 @@ export const scenePaperOf = ({ paper }: PrinterBoard, people: PrintingPeople): S
   })),
 });
 
-function holderName({ all, nameOf }: PrintingPeople, holder: string): string {
-  const member = all.find((id) => isHolderOf(id, holder));
+function holderName({ all, nameOf }: PrinterUsers, holder: string): string {
+  const member = all.find((id) => isLockHolderOf(id, holder));
   return member ? nameOf(member) : 'Somebody who has left';
 }
 
 /** What the print client's program knows of the lock. */
-export function lockSentence({ lock }: DeskView, people: PrintingPeople): string {
+export function describeLock({ lock }: PrintClientView, people: PrinterUsers): string {
   if (!lock) return '';
   const { state, unchangedMs } = lock;
   if (state.type === 'free') return 'The lock is free.';
@@ -69,12 +78,15 @@ export function lockSentence({ lock }: DeskView, people: PrintingPeople): string
 }
 
 /** The large sentence of a print client, and the one below it. */
-export function deskSentences(desk: DeskView, people: PrintingPeople): readonly [string, string] {
-  const { phase, line, lever, isPaused } = desk;
+export function describePrintClient(
+  printClient: PrintClientView,
+  people: PrinterUsers,
+): readonly [string, string] {
+  const { phase, line, sleepState, isPaused } = printClient;
   const ticket = line.token > 0 ? `You hold the printer: ticket ${line.token}` : 'You print';
   if (isPaused)
     return ['Your device is paused', 'Its program stands still, and its clock runs on.'];
-  if (lever === 'asleep') {
+  if (sleepState === 'asleep') {
     const checked = line.token > 0 ? 'has checked its lease, and ' : '';
     return ['You are asleep', `Your program ${checked}prints line ${line.number} when it wakes.`];
   }
@@ -82,7 +94,7 @@ export function deskSentences(desk: DeskView, people: PrintingPeople): readonly 
     case 'printing':
       return [ticket, `Line ${line.number} of ${linesPerPage}`];
     case 'waiting':
-      return ['You wait for the printer', lockSentence(desk, people)];
+      return ['You wait for the printer', describeLock(printClient, people)];
     case 'lost':
       return [
         'Your lease has ended',
@@ -91,21 +103,21 @@ export function deskSentences(desk: DeskView, people: PrintingPeople): readonly 
           : 'The answers came too late for your clock. So your program gives the lock back.',
       ];
     case 'done':
-      return ['Your page is sent', lockSentence(desk, people)];
+      return ['Your page is sent', describeLock(printClient, people)];
     case 'idle':
-      return ['One printer for all', lockSentence(desk, people)];
+      return ['One printer for all', describeLock(printClient, people)];
   }
 }
 
 /** A value is never shown as it is, because anybody can write any text into a key. */
-export function eventWords(event: WatchEvent, people: PrintingPeople): string {
+export function describeWatchEvent(event: WatchEvent, people: PrinterUsers): string {
   if (event.type === 'gap') {
-    const keys = count(event.values.length, 'key');
+    const keys = pluralize(event.values.length, 'key');
     return event.index === 0 ? 'the log begins' : `gap: only the newest values of ${keys}`;
   }
   const owner = people.all.find((id) => sessionKey(id) === event.key);
   const state = lockStateOf(event.value);
-  const what = event.key === printerKey ? 'the lock' : 'a session';
+  const what = event.key === printerLockKey ? 'the lock' : 'a session';
   if (state.type === 'foreign') return `somebody has overwritten ${what}`;
   if (state.type === 'free') {
     return owner ? `the session of ${people.nameOf(owner)} ends` : `${what} is free`;
@@ -116,7 +128,10 @@ export function eventWords(event: WatchEvent, people: PrintingPeople): string {
 }
 
 /** Who believes now that it holds the lock. */
-export function holdersSentence({ beliefs }: PrinterBoard, { nameOf }: PrintingPeople): string {
+export function describeLockHolders(
+  { beliefs }: PrinterStatusBoard,
+  { nameOf }: PrinterUsers,
+): string {
   const names = beliefs
     .filter(({ spans }) => spans.some(([, toAgo]) => toAgo === 0))
     .map(({ member }) => nameOf(member));
@@ -126,24 +141,29 @@ export function holdersSentence({ beliefs }: PrinterBoard, { nameOf }: PrintingP
     : `${list(names)} each believe that they hold the printer.`;
 }
 
-export function paperSentence({ paper }: PrinterBoard): string {
+export function describePaper({ paper }: PrinterStatusBoard): string {
   const { pages, mixedPages, refusedLines } = paper;
-  const refused = refusedLines > 0 ? `, ${count(refusedLines, 'line')} refused` : '';
-  return `${count(pages, 'page')}, ${mixedPages} mixed${refused}.`;
+  const refused = refusedLines > 0 ? `, ${pluralize(refusedLines, 'line')} refused` : '';
+  return `${pluralize(pages, 'page')}, ${mixedPages} mixed${refused}.`;
 }
 
 /** Empty if nobody waits. */
-export function waitingSentence({ waiting }: PrinterBoard, { nameOf }: PrintingPeople): string {
+export function describeLockWaiters(
+  { waiting }: PrinterStatusBoard,
+  { nameOf }: PrinterUsers,
+): string {
   if (!waiting) return '';
   const { first, count: all, leftMs } = waiting;
   const who =
-    all === 1 ? `${nameOf(first)} waits` : `${nameOf(first)} and ${count(all - 1, 'other')} wait`;
+    all === 1
+      ? `${nameOf(first)} waits`
+      : `${nameOf(first)} and ${pluralize(all - 1, 'other')} wait`;
   if (leftMs === 0) return `${who} for the lock.`;
   return `${who}. Without a renewal, the lock passes on in ${Math.ceil(leftMs / 1_000)}\u00a0s.`;
 }
 
 /** What became of the last line with an old ticket. Empty if the newest page has none. */
-export function lateLineSentence({ paper }: PrinterBoard, { nameOf }: PrintingPeople): string {
+export function describeLateLine({ paper }: PrinterStatusBoard, { nameOf }: PrinterUsers): string {
   const begun = paper.lines.findLastIndex(({ number, fate }) => number === 1 && fate === 'printed');
   const late = paper.lines.slice(begun + 1).findLast(({ fate }) => fate !== 'printed');
   if (!late || late.token === 0) return '';
@@ -152,7 +172,10 @@ export function lateLineSentence({ paper }: PrinterBoard, { nameOf }: PrintingPe
 }
 
 /** Empty if the printer ignores nobody. */
-export function ignoredSentence({ ignored }: PrinterBoard, { nameOf }: PrintingPeople): string {
+export function describeIgnoredSender(
+  { ignored }: PrinterStatusBoard,
+  { nameOf }: PrinterUsers,
+): string {
   if (!ignored) return '';
   const name = nameOf(ignored.member);
   return `${name} sent ticket ${ignored.token}, which the lock does not have. The printer ignores ${name} for a minute.`;
@@ -161,7 +184,7 @@ export function ignoredSentence({ ignored }: PrinterBoard, { nameOf }: PrintingP
 type Span = readonly [fromAgo: number, toAgo: number];
 
 /** The times in `span` at which somebody else believed the same. */
-export function overlapsOf(span: Span, others: readonly Span[]): readonly Span[] {
+export function overlappingSpansOf(span: Span, others: readonly Span[]): readonly Span[] {
   // The release and the next take are reported over different links, so a moment of overlap means nothing.
   const leastMs = 300;
   return others

@@ -1,11 +1,11 @@
 <script lang="ts">
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { readProgress } from '#features/workshop/ui/learn/progress.ts';
-  import { standingOf } from '#features/workshop/ui/learn/standing.ts';
-  import Tick from '#features/workshop/ui/learn/Tick.svelte';
+  import { readCourseProgress } from '#features/workshop/ui/learn/progress.ts';
+  import { lessonCompletionOf } from '#features/workshop/ui/learn/completion.ts';
+  import CompletionIcon from '#features/workshop/ui/learn/CompletionIcon.svelte';
   import type { ArticleLink, ArticleList } from './article.ts';
-  import ShortList from './ShortList.svelte';
+  import ExpandableList from './ExpandableList.svelte';
 
   /** A card with lessons, scenarios, lies or mistakes. */
   interface Props {
@@ -16,18 +16,18 @@
   }
   const { title, hint, list }: Props = $props();
   const noun = $derived(title.toLowerCase());
-  const progress = readProgress();
+  const progress = readCourseProgress();
 </script>
 
 {#snippet row({ href, title, remark, lesson }: ArticleLink)}
-  {@const standing = lesson && standingOf(lesson, progress)}
+  {@const completion = lesson && lessonCompletionOf(lesson, progress)}
   <a class="row loose" {href}>
-    {#if standing}<Tick {standing} />{/if}
+    {#if completion}<CompletionIcon {completion} />{/if}
     <span class="words">
       <strong><Text value={title} /></strong>
       {#if remark}
         <span class="small soft">
-          <Text value={standing && standing !== 'new' ? `${remark} · ${standing}` : remark} />
+          <Text value={completion && completion !== 'new' ? `${remark} · ${completion}` : remark} />
         </span>
       {/if}
     </span>
@@ -48,7 +48,7 @@
         <Text value="This form has no {noun} of its own. These run {list.borrowedFrom}." />
       </p>
     {/if}
-    <ShortList items={list.links} {noun} {row} />
+    <ExpandableList items={list.links} {noun} {row} />
   {/if}
 </div>
 

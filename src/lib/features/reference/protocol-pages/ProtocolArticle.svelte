@@ -1,14 +1,14 @@
 <script lang="ts">
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { Article } from './article.ts';
-  import FlowFigure from './FlowFigure.svelte';
+  import type { ProtocolArticleData } from './article.ts';
+  import MessageFlowFigure from './MessageFlowFigure.svelte';
   import LinkList from './LinkList.svelte';
   import RuleList from './RuleList.svelte';
 
   /** All that stands below the name of a protocol. */
-  const { article }: { article: Article } = $props();
-  const { harness, guide, facts } = $derived(article);
+  const { article }: { article: ProtocolArticleData } = $props();
+  const { harness, guide, keyFigures } = $derived(article);
   const { paper, uses, usesRemark } = $derived(guide);
 </script>
 
@@ -21,10 +21,10 @@
 </p>
 <p class="idea"><Explained text={guide.idea} /></p>
 
-<FlowFigure {harness} {guide} />
+<MessageFlowFigure {harness} {guide} />
 
 <dl class="figures">
-  {#each facts as { title, value, remark } (title)}
+  {#each keyFigures as { title, value, remark } (title)}
     <div>
       <dt class="small soft"><Text value={title} /></dt>
       <dd>

@@ -3,7 +3,7 @@
   import ClusterSketch from '#ui/base/kit/ClusterSketch.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { protocolAddress, protocolGroups, sketchOf } from './groups.ts';
+  import { protocolAddress, protocolGroups, clusterSketchOf } from './groups.ts';
 
   /** A link to the page of each protocol. It needs the registry, so the first page must load it on demand. */
 </script>
@@ -25,7 +25,7 @@
           {@const { name } = family.forms[0]}
           <li>
             <a href={protocolAddress(name)}>
-              <ClusterSketch sketch={sketchOf(family)} />
+              <ClusterSketch sketch={clusterSketchOf(family)} />
               {@render words(family.title, protocolNamed(name).tagline, 'no')}
             </a>
           </li>

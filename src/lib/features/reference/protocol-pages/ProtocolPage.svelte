@@ -3,7 +3,7 @@
   import Icon from '#ui/base/kit/Icon.svelte';
   import Page from '#ui/base/site/Page.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { articleOf } from './article.ts';
+  import { loadProtocolArticle } from './article.ts';
   import { protocolAddress, protocolGroups } from './groups.ts';
   import ProtocolArticle from './ProtocolArticle.svelte';
 
@@ -43,7 +43,7 @@
           {/each}
         </nav>
       {/if}
-      {#await articleOf(name)}
+      {#await loadProtocolArticle(name)}
         <p class="waiting soft" role="status">Loading…</p>
       {:then article}
         {#key article}<ProtocolArticle {article} />{/key}

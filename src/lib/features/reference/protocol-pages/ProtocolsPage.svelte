@@ -1,9 +1,9 @@
 <script lang="ts">
   import { protocolNamed, protocolNames } from '#protocols/registry.ts';
-  import { faults } from '#features/reference/exhibits/comparison/faults.ts';
+  import { comparisonFaults } from '#features/reference/exhibits/comparison/faults.ts';
   import {
     comparisonAddress,
-    presets,
+    comparisonPresets,
   } from '#features/reference/exhibits/comparison/side-by-side.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Page from '#ui/base/site/Page.svelte';
@@ -33,11 +33,11 @@
     Each protocol gets the same commands and the same fault. Your browser measures what follows.
   </p>
   <ul class="presets">
-    {#each presets as { title, nodes, protocols } (title)}
+    {#each comparisonPresets as { title, nodes, protocols } (title)}
       <li>
         <a
           class="surface stack tight"
-          href={comparisonAddress({ fault: faults[0], nodes, protocols })}
+          href={comparisonAddress({ fault: comparisonFaults[0], nodes, protocols })}
         >
           <strong class="row spread"><Text value={title} /><Icon name="right" size={18} /></strong>
           <span class="soft" translate="no">

@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { RuleChoice } from '#protocols/shared/contract/guide.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import { chosenRules } from '#ui/cluster/diagram/rule-text.ts';
-  import type { WrittenRule } from '#ui/cluster/diagram/written-rules.ts';
-  import ShortList from './ShortList.svelte';
+  import { loadProtocolRules } from '#ui/cluster/diagram/rule-text.ts';
+  import type { ReadmeRule } from '#ui/cluster/diagram/readme-rules.ts';
+  import ExpandableList from './ExpandableList.svelte';
 
   /** The rules of a protocol, each with the function that applies it. */
   const { choice }: { choice: RuleChoice } = $props();
@@ -11,7 +11,7 @@
     `${text.replace(/(^|^§[^:]*: )[a-z]/, (start) => start.toUpperCase()).replace(/\.$/, '')}.`;
 </script>
 
-{#snippet row({ id, text, code }: WrittenRule)}
+{#snippet row({ id, text, code }: ReadmeRule)}
   <div>
     <strong class="mono soft" translate="no">{id}</strong>
     <p><Text value={sentence(text)} /></p>
@@ -19,10 +19,10 @@
   </div>
 {/snippet}
 
-{#await chosenRules(choice)}
+{#await loadProtocolRules(choice)}
   <p role="status">Loading…</p>
 {:then rules}
-  <section class="surface"><ShortList items={rules} noun="rules" {row} /></section>
+  <section class="surface"><ExpandableList items={rules} noun="rules" {row} /></section>
 {:catch}
   <p role="alert">The rules did not load.</p>
 {/await}

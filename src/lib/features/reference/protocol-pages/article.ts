@@ -6,9 +6,9 @@ import { lessons } from '#features/workshop/lessons/content/index.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import { scenarioLinks } from '#ui/screens/alone/scenarios.ts';
 import { courseParts } from '#features/workshop/ui/learn/contents.ts';
-import { lessonAddress } from '#features/workshop/ui/learn/standing.ts';
-import { menuOfLies } from '#ui/cluster/lies/lab.ts';
-import { pageFactsOf, type ProtocolFact } from './facts.ts';
+import { lessonAddress } from '#features/workshop/ui/learn/completion.ts';
+import { loadLieMenu } from '#ui/cluster/lies/lie-and-bug-menus.ts';
+import { protocolKeyFiguresOf, type ProtocolKeyFigure } from './key-figures.ts';
 
 export interface ArticleLink {
   readonly href: string;
@@ -24,17 +24,17 @@ export interface ArticleList {
   readonly borrowedFrom: string | null;
 }
 
-export interface Article {
+export interface ProtocolArticleData {
   readonly harness: AnyHarness;
   readonly guide: Guide;
-  readonly facts: readonly ProtocolFact[];
+  readonly keyFigures: readonly ProtocolKeyFigure[];
   readonly lessons: ArticleList;
   readonly scenarios: ArticleList;
   readonly lies: ArticleList;
   readonly mistakes: ArticleList;
 }
 
-export async function articleOf(name: ProtocolName): Promise<Article> {
+export async function loadProtocolArticle(name: ProtocolName): Promise<ProtocolArticleData> {
   const protocol = protocolNamed(name);
   const [guide, harness, main, lies] = await Promise.all([
     protocol.guide(),
@@ -50,7 +50,7 @@ export async function articleOf(name: ProtocolName): Promise<Article> {
   return {
     harness,
     guide,
-    facts: pageFactsOf(harness, guide),
+    keyFigures: protocolKeyFiguresOf(harness, guide),
     lessons: listOf(lessonLinks),
     scenarios: listOf(scenarioLinks),
     lies: { links: lies, borrowedFrom: null },
@@ -77,7 +77,10 @@ function lessonLinks({ protocol }: AnyHarness): ArticleLink[] {
 
 /** In the order of the menu, each with its forecast for the cluster that the link opens. */
 async function lieLinks(name: ProtocolName): Promise<ArticleLink[]> {
-  const [choicesIn, harness] = await Promise.all([menuOfLies(name), protocolNamed(name).harness()]);
+  const [choicesIn, harness] = await Promise.all([
+    loadLieMenu(name),
+    protocolNamed(name).harness(),
+  ]);
   const n = familyOf(name).alone;
   const room = { n, f: harness.liarsTolerated(n, []), liars: 1, isLeader: true };
   return choicesIn(room).map((lie) => ({

@@ -1,6 +1,6 @@
 /** The protocols of the registry, grouped by the faults that they tolerate. */
 import { families, protocolNamed, type Family, type ProtocolName } from '#protocols/registry.ts';
-import type { Sketch } from '#ui/base/kit/sketch.ts';
+import type { ClusterSketchData } from '#ui/base/kit/cluster-sketch.ts';
 
 export interface ProtocolGroup {
   readonly title: string;
@@ -26,7 +26,7 @@ export const protocolGroups: readonly ProtocolGroup[] = [
 export const protocolAddress = (name: ProtocolName): string => `#/protocols/${name}`;
 
 /** The cluster that *Try alone* starts, with a leader if the protocol has one, and a liar if it tolerates one. */
-export function sketchOf(family: Family): Sketch {
+export function clusterSketchOf(family: Family): ClusterSketchData {
   const { terms } = protocolNamed(family.forms[0].name);
   const place = families.indexOf(family);
   return {

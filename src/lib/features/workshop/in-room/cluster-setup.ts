@@ -1,73 +1,74 @@
 /** Sets up the cluster and the printer of a lesson, and gives the room an ordinary cluster afterwards. */
 import { defaultProtocol } from '#protocols/registry.ts';
 import { printerActivity } from '#features/printer/activity.ts';
-import type { PrinterBoard, PrinterGuard } from '#features/printer/device/messages.ts';
+import type { PrinterStatusBoard, PrinterGuard } from '#features/printer/device/messages.ts';
 import { openPrinter, type PrinterController } from '#features/printer/ui/controller.ts';
-import type { Conductor } from '#features/workshop/lessons/conductor.ts';
-import { isLie } from '#features/workshop/lessons/roles/cast.ts';
-import { secretSeatsOf } from '#features/workshop/lessons/roles/secret-roles.ts';
-import { actionsOf, lessonClusterOf } from '#features/workshop/lessons/run.ts';
-import { configOf } from '#runtime/room/activity.ts';
+import type { LessonRunner } from '#features/workshop/lessons/lesson-runner.ts';
+import { isLieAction } from '#features/workshop/lessons/roles/assign-roles.ts';
+import { publicSeatOrderOf } from '#features/workshop/lessons/roles/secret-roles.ts';
+import { lessonActionsOf, lessonClusterOf } from '#features/workshop/lessons/lesson-run.ts';
+import { activityConfigOf } from '#runtime/room/activity.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
-import type { FacilitatorActions } from '#ui/panels/facilitator/orders.ts';
+import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
 
-export interface ClusterControls {
-  readonly orders: FacilitatorActions;
+export interface LessonClusterControls {
+  readonly facilitatorActions: FacilitatorActions;
   readonly activities: { readonly printer: PrinterController };
 }
 
 /** Starts the epoch that the current step needs, and notifies the runner. Does nothing while a seat's key is missing. */
 export async function startLessonCluster(
   session: RoomSession,
-  controls: ClusterControls,
-  conductor: Conductor,
+  controls: LessonClusterControls,
+  runner: LessonRunner,
 ): Promise<void> {
-  const { lesson, run } = conductor;
-  const { orders } = controls;
+  const { lesson, run } = runner;
+  const { facilitatorActions } = controls;
   const cluster = lessonClusterOf(lesson, run);
-  const { protocol, pace: profile = 'wifi', bug = null, switches = [] } = cluster;
-  const seats = secretSeatsOf(lesson, run);
+  const { protocol, profile = 'wifi', bug = null, switches = [] } = cluster;
+  const seats = publicSeatOrderOf(lesson, run);
   // A new bot proves its key a moment later.
   if (seats.some((id) => id !== session.id && !session.relays.keyOf(id))) return;
-  if (!session.roomConfig?.lies && actionsOf(lesson).some(isLie)) await orders.allowLies(true);
-  await orders.healAll();
+  if (!session.roomConfig?.lies && lessonActionsOf(lesson).some(isLieAction))
+    await facilitatorActions.allowLies(true);
+  await facilitatorActions.healAll();
   await setPrinter(session, controls, cluster.printer ?? null);
-  await orders.newEpoch({ protocol, profile, seats, state: 'empty', bug, switches });
-  if (lessonClusterOf(lesson, conductor.run) === cluster)
-    conductor.started(session.run?.genesis.epoch ?? 0);
+  await facilitatorActions.newEpoch({ protocol, profile, seats, state: 'empty', bug, switches });
+  if (lessonClusterOf(lesson, runner.run) === cluster)
+    runner.started(session.run?.genesis.epoch ?? 0);
 }
 
 /** Gives everybody a seat in a new epoch of the default protocol, without a printer. */
 export async function startDefaultCluster(
   session: RoomSession,
-  controls: ClusterControls,
+  controls: LessonClusterControls,
 ): Promise<void> {
-  const { orders } = controls;
+  const { facilitatorActions } = controls;
   await Promise.all([
-    orders.healAll(),
-    orders.chooseProtocol(defaultProtocol),
-    orders.chooseProfile('wifi'),
+    facilitatorActions.healAll(),
+    facilitatorActions.chooseProtocol(defaultProtocol),
+    facilitatorActions.chooseProfile('wifi'),
   ]);
   await setPrinter(session, controls, null);
-  await orders.start();
+  await facilitatorActions.start();
 }
 
 /** `undefined` without a printer, and before its first board. */
 export function printerBoardOf(
   session: RoomSession,
-  { activities }: ClusterControls,
-): PrinterBoard | undefined {
+  { activities }: LessonClusterControls,
+): PrinterStatusBoard | undefined {
   return (
-    (configOf(session.roomConfig, printerActivity) && activities.printer.instance?.board) ??
+    (activityConfigOf(session.roomConfig, printerActivity) && activities.printer.instance?.board) ??
     undefined
   );
 }
 
 async function setPrinter(
   session: RoomSession,
-  { activities: { printer } }: ClusterControls,
+  { activities: { printer } }: LessonClusterControls,
   guard: PrinterGuard | null,
 ): Promise<void> {
   if (guard) await openPrinter(printer, guard);
-  else if (configOf(session.roomConfig, printerActivity)) await printer.set(() => null);
+  else if (activityConfigOf(session.roomConfig, printerActivity)) await printer.set(() => null);
 }

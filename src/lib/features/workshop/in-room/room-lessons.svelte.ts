@@ -11,44 +11,44 @@ import { replicaIdSchema } from '#protocols/shared/contract/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
-import { noProgress } from '#features/workshop/lessons/conductor.ts';
+import { emptyLessonProgress } from '#features/workshop/lessons/lesson-runner.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import type { LessonReplica } from '#features/workshop/lessons/replica.ts';
 import {
-  memorySchema,
+  savedParticipantSchema,
   workshopSchema,
-  type Best,
+  type TopScores,
   type LessonMessage,
   type LessonRecord,
   type LessonReport,
   type LessonRun,
   type Workshop,
 } from '#features/workshop/lessons/messages.ts';
-import { Participant } from '#features/workshop/lessons/participant.ts';
+import { LessonParticipant } from '#features/workshop/lessons/participant.ts';
 import { withKnownScenes } from '#features/workshop/lessons/scenes/past-scenes.ts';
-import { shownVerdict, type PublicView } from '#features/workshop/lessons/public-view.ts';
-import { withNames } from '#features/workshop/lessons/run.ts';
-import { areRolesSecret, withCard } from '#features/workshop/lessons/roles/secret-roles.ts';
+import { verdictSummaryOf, type PublicLessonView } from '#features/workshop/lessons/public-view.ts';
+import { withNames } from '#features/workshop/lessons/lesson-run.ts';
+import { areRolesSecret, withOwnRole } from '#features/workshop/lessons/roles/secret-roles.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { TimerHandle } from '#runtime/tab/clock.ts';
-import { noteFinished } from '#features/workshop/ui/learn/standing.ts';
+import { completeLesson } from '#features/workshop/ui/learn/completion.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
-import { WorkshopController, type FacilitatorScreen } from './conducting.ts';
-import { LessonSeals } from './envelopes.ts';
-import { readyAgenda } from '#features/workshop/ui/lessons/agendas/kept-agendas.ts';
-import { Lead } from './lead.svelte.ts';
+import { WorkshopController, type FacilitatorScreen } from './workshop-controller.ts';
+import { LessonCipher } from './lesson-cipher.ts';
+import { pendingAgenda } from '#features/workshop/ui/lessons/agendas/stored-agendas.ts';
+import { LessonControls } from './lesson-controls.svelte.ts';
 import { RoomVotes } from './room-votes.ts';
-import { SharedAgenda } from './shared-agenda.ts';
-import { tabReplica } from './tab-replica.ts';
+import { AgendaSender } from './agenda-sender.ts';
+import { tabLessonReplica } from './tab-replica.ts';
 import {
-  earlierView,
-  lessonView,
-  ownPart,
-  partWithNames,
+  earlierPageView,
+  publicLessonView,
+  ownRoleView,
+  personalViewOf,
   viewWithNames,
   type LessonActions,
   type LessonView,
-  type NameOf,
+  type NameLookup,
 } from '#features/workshop/ui/lessons/view.ts';
 
 /** In ms: how often a tab ticks, and how often it repeats a message that has not changed. */
@@ -64,7 +64,7 @@ const noWorkshop: Workshop = {
   cards: [],
   agenda: null,
   isScored: false,
-  best: [],
+  topScores: [],
   isByName: false,
   past: [],
 };
@@ -73,8 +73,8 @@ const noReport: LessonReport = { turn: 0, replica: null, actedBy: null };
 const hasItem = ({ run, earlier }: Workshop): boolean => Boolean(run?.item ?? earlier?.run.item);
 
 /** A workshop, and the presenter that it comes from. */
-const keptSchema = v.strictObject({ by: replicaIdSchema, workshop: workshopSchema });
-interface Kept {
+const storedWorkshopSchema = v.strictObject({ by: replicaIdSchema, workshop: workshopSchema });
+interface StoredWorkshop {
   readonly by: MemberId;
   readonly workshop: Workshop;
 }
@@ -90,75 +90,75 @@ export class RoomLessons implements LessonActions {
   /** The finished lessons, with names; up to date only while no lesson runs. */
   past = $state.raw<readonly LessonRecord[]>([]);
   /** `null` unless this member is a facilitator. */
-  conducting = $state.raw<WorkshopController | null>(null);
+  controller = $state.raw<WorkshopController | null>(null);
   /** Whether this tab is the presenter, and the presenter's name. */
-  isConductor = $state(false);
-  conductorName = $state('');
+  isPresenter = $state(false);
+  presenterName = $state('');
   /** All that a facilitator does to the lessons goes through this. */
-  readonly lead: Lead;
-  readonly nameOf: NameOf;
-  readonly #visit: RoomHandle;
+  readonly controls: LessonControls;
+  readonly nameOf: NameLookup;
+  readonly #handle: RoomHandle;
   readonly #screen: FacilitatorScreen;
   readonly #replica: LessonReplica;
-  readonly #envelopes: LessonSeals;
+  readonly #cipher: LessonCipher;
   readonly #votes: RoomVotes;
-  readonly #shared: SharedAgenda;
+  readonly #agendaSender: AgendaSender;
   readonly #stop: () => void;
-  #participant: Participant | null = null;
-  #progress = noProgress;
+  #participant: LessonParticipant | null = null;
+  #progress = emptyLessonProgress;
   #version = 0;
   /** The last known workshop, at first from the disk; `null` while that is read, and after `close`. */
-  #kept: Kept | null = null;
+  #stored: StoredWorkshop | null = null;
   #timer: TimerHandle | null = null;
   #tickedAt = 0;
-  #said = { text: '', at: 0 };
+  #lastSent = { text: '', at: 0 };
   /** By member: when it last got the whole workshop as an answer. */
   readonly #answeredAt = new MemberMap<number>();
 
-  constructor(visit: RoomHandle, screen: FacilitatorScreen, nameOf: NameOf) {
-    const { session } = visit;
+  constructor(handle: RoomHandle, screen: FacilitatorScreen, nameOf: NameLookup) {
+    const { session } = handle;
     const { seat } = session.options;
-    this.#visit = visit;
+    this.#handle = handle;
     this.#screen = screen;
     this.nameOf = nameOf;
-    this.#envelopes = new LessonSeals(session.options.platform, seat.identity, (member) =>
+    this.#cipher = new LessonCipher(session.options.platform, seat.identity, (member) =>
       session.relays.keyOf(member),
     );
-    this.#votes = new RoomVotes(visit, this.#envelopes, (from, vote) =>
-      this.conducting?.onVote(from, vote),
+    this.#votes = new RoomVotes(handle, this.#cipher, (from, vote) =>
+      this.controller?.onVote(from, vote),
     );
-    this.lead = new Lead(visit, this.#envelopes, () => this.#tick());
-    this.#shared = new SharedAgenda(session, this.#envelopes);
-    this.#replica = tabReplica(session, {
-      noted: (event) => this.#participant?.note(event),
+    this.controls = new LessonControls(handle, this.#cipher, () => this.#tick());
+    this.#agendaSender = new AgendaSender(session, this.#cipher);
+    this.#replica = tabLessonReplica(session, {
+      onNote: (event) => this.#participant?.note(event),
       wipe: () => void this.#wipe(),
-      desk: () => screen.activities.printer.instance?.desk ?? null,
+      printClient: () => screen.activities.printer.instance?.printClient ?? null,
     });
     const stops = [
       session.listen(({ type }) => type === 'roomConfig' && this.#tick()),
       lessonChannelOf(session).listen((from, message) => this.#onMessage(from, message)),
     ];
-    this.isOn = session.conductor !== null;
-    const loaded = Promise.all([seat.get(this.#key), this.#votes.load()]).then(([kept]) => {
-      const parsed = v.safeParse(keptSchema, kept.ok ? kept.value : null);
-      this.#kept ??= parsed.success ? parsed.output : { by: session.id, workshop: noWorkshop };
+    this.isOn = session.presenter !== null;
+    const loaded = Promise.all([seat.get(this.#key), this.#votes.load()]).then(([stored]) => {
+      const parsed = v.safeParse(storedWorkshopSchema, stored.ok ? stored.value : null);
+      this.#stored ??= parsed.success ? parsed.output : { by: session.id, workshop: noWorkshop };
       this.#tick();
     });
     this.#stop = () => {
       for (const stop of stops) stop();
       this.#votes.close();
-      void loaded.then(() => (this.#kept = null));
+      void loaded.then(() => (this.#stored = null));
     };
   }
 
   /** A guest runs a group, so a group shows no custom questions or sentences. */
   get isGroup(): boolean {
-    return Boolean(this.#visit.group);
+    return Boolean(this.#handle.group);
   }
 
   /** The finished lessons, with names, and with the scenes that this tab has seen. */
   get pastWithScenes(): readonly LessonRecord[] {
-    return withNames(this.#kept?.workshop.past ?? [], this.nameOf);
+    return withNames(this.#stored?.workshop.past ?? [], this.nameOf);
   }
 
   answer(answer: number): void {
@@ -181,17 +181,17 @@ export class RoomLessons implements LessonActions {
   }
 
   get #key(): string {
-    return `synod-lessons/${this.#visit.code}/${this.#visit.session.id}`;
+    return `synod-lessons/${this.#handle.code}/${this.#handle.session.id}`;
   }
 
   #onMessage(from: MemberId, message: LessonMessage): void {
-    if (message.type === 'lessonReport' && this.isConductor) {
+    if (message.type === 'lessonReport' && this.isPresenter) {
       const { report, version } = message;
       const opened = typeof report === 'string' ? this.#opened(from, report) : report;
-      if (opened) this.conducting?.onReport(from, opened);
+      if (opened) this.controller?.onReport(from, opened);
       if (version !== this.#version) this.#sendWorkshop(from);
     }
-    if (message.type === 'lesson' && from === this.#visit.session.conductor) {
+    if (message.type === 'lesson' && from === this.#handle.session.presenter) {
       this.#progress = message.progress;
       if (message.workshop && !(this.isGroup && hasItem(message.workshop))) {
         this.#follow(from, message.workshop);
@@ -199,38 +199,38 @@ export class RoomLessons implements LessonActions {
       }
       this.#tick();
     }
-    if (message.type === 'lessonAgenda' && from === this.lead.owner) {
-      const agenda = this.conducting && this.#envelopes.openAgenda(from, message.sealed);
-      if (agenda) this.conducting?.followAgenda(agenda);
+    if (message.type === 'lessonAgenda' && from === this.controls.owner) {
+      const agenda = this.controller && this.#cipher.openAgenda(from, message.sealed);
+      if (agenda) this.controller?.followAgenda(agenda);
     }
     if ('sealed' in message) this.#votes.receive(from, message);
-    this.lead.receive(from, message);
+    this.controls.receive(from, message);
   }
 
   /** A facilitator stores it, so that it has the results also after the lessons and a reload. */
   #follow(by: MemberId, sent: Workshop): void {
-    const workshop = withKnownScenes(sent, this.#kept?.workshop ?? noWorkshop);
-    this.#kept = { by, workshop };
-    if (!this.conducting) return;
-    this.conducting.follow(workshop);
-    const kept = { by, workshop: { ...workshop, agenda: this.conducting.workshop.agenda } };
-    void this.#visit.session.options.seat.put(this.#key, kept as unknown as Json);
+    const workshop = withKnownScenes(sent, this.#stored?.workshop ?? noWorkshop);
+    this.#stored = { by, workshop };
+    if (!this.controller) return;
+    this.controller.follow(workshop);
+    const stored = { by, workshop: { ...workshop, agenda: this.controller.workshop.agenda } };
+    void this.#handle.session.options.seat.put(this.#key, stored as unknown as Json);
   }
 
   /** Only players seal their reports. */
   #opened(from: MemberId, sealed: string): LessonReport | null {
     const isPlayer = this.workshop?.run?.cast.some(({ id }) => id === from);
-    return isPlayer ? this.#envelopes.openReport(from, sealed) : null;
+    return isPlayer ? this.#cipher.openReport(from, sealed) : null;
   }
 
   #sendWorkshop(to: MemberId): void {
-    const { options } = this.#visit.session;
+    const { options } = this.#handle.session;
     const now = options.clock.now();
     if (now - (this.#answeredAt.get(to) ?? -Infinity) < workshopPauseMs) return;
     this.#answeredAt.set(to, now);
-    lessonChannelOf(this.#visit.session).send(to, this.#message(this.workshop));
+    lessonChannelOf(this.#handle.session).send(to, this.#message(this.workshop));
     this.#votes.remind(to);
-    this.#shared.remind(to);
+    this.#agendaSender.remind(to);
   }
 
   #adopt(workshop: Workshop, version: number): void {
@@ -244,55 +244,55 @@ export class RoomLessons implements LessonActions {
   }
 
   #tick(): void {
-    const { session } = this.#visit;
+    const { session } = this.#handle;
     const { clock } = session.options;
-    const { conductor } = session;
+    const { presenter } = session;
     if (this.#timer !== null) clock.clear(this.#timer);
-    this.isOn = conductor !== null;
-    this.isConductor = conductor === session.id;
-    if (!this.#kept) return;
-    if (session.roomConfig && !session.facilitators.includes(this.#kept.by)) {
+    this.isOn = presenter !== null;
+    this.isPresenter = presenter === session.id;
+    if (!this.#stored) return;
+    if (session.roomConfig && !session.facilitators.includes(this.#stored.by)) {
       // A withdrawn deputy may have written anything. None of it stays on a screen, or keeps running.
-      this.#kept = { by: session.founder, workshop: noWorkshop };
-      this.conducting?.follow(noWorkshop);
-      this.conducting?.followAgenda(null);
+      this.#stored = { by: session.founder, workshop: noWorkshop };
+      this.controller?.follow(noWorkshop);
+      this.controller?.followAgenda(null);
       this.#votes.counter.follow();
-      this.lead.obeying?.forgetPages();
+      this.controls.commandHandler?.forgetPages();
       this.#forget();
     }
-    this.conducting = session.isFacilitator
-      ? (this.conducting ??
-        new WorkshopController(this.#visit, this.#screen, this.#envelopes, {
-          workshop: this.#kept.workshop,
+    this.controller = session.isFacilitator
+      ? (this.controller ??
+        new WorkshopController(this.#handle, this.#screen, this.#cipher, {
+          workshop: this.#stored.workshop,
           counter: this.#votes.counter,
         }))
       : null;
-    this.agenda = this.conducting?.workshop.agenda ?? null;
-    if (conductor === null) return this.#idle();
+    this.agenda = this.controller?.workshop.agenda ?? null;
+    if (presenter === null) return this.#idle();
     this.#timer = clock.setTimeout(() => this.#tick(), tickMs);
     // The time for which a tab has slept does not count.
     const ms = Math.min(repeatMs, clock.now() - this.#tickedAt);
     this.#tickedAt = clock.now();
-    if (this.conducting && this.isConductor) this.#conduct(this.conducting, ms);
+    if (this.controller && this.isPresenter) this.#tickPresenter(this.controller, ms);
     const passedMs = session.freeze.frozen || this.workshop?.earlier ? 0 : ms;
-    this.#takePart(conductor, passedMs);
-    this.lead.tick(this.conducting);
+    this.#takePart(presenter, passedMs);
+    this.controls.tick(this.controller);
     const { answered, voters } = this.#progress;
     const run = this.workshop?.run;
-    if (run) this.lead.obeying?.note({ run, answered, voters }, passedMs);
+    if (run) this.controls.commandHandler?.recordPage({ run, answered, voters }, passedMs);
   }
 
   #idle(): void {
-    const { id, founder, facilitators, options } = this.#visit.session;
+    const { id, founder, facilitators, options } = this.#handle.session;
     this.#forget();
     // The room was started with an agenda. A clicker or a remote can begin it.
-    const ready = id === founder && !this.agenda && !this.isGroup ? readyAgenda() : null;
-    if (ready) this.conducting?.followAgenda(ready.agenda);
-    this.agenda = this.conducting?.workshop.agenda ?? null;
-    this.lead.tick(this.conducting);
-    if (!this.conducting || facilitators.length === 1) return;
+    const ready = id === founder && !this.agenda && !this.isGroup ? pendingAgenda() : null;
+    if (ready) this.controller?.followAgenda(ready.agenda);
+    this.agenda = this.controller?.workshop.agenda ?? null;
+    this.controls.tick(this.controller);
+    if (!this.controller || facilitators.length === 1) return;
     this.#timer = options.clock.setTimeout(() => this.#tick(), idleTickMs);
-    if (this.agenda && id === founder) this.#shared.share(this.agenda);
+    if (this.agenda && id === founder) this.#agendaSender.share(this.agenda);
   }
 
   #forget(): void {
@@ -300,39 +300,39 @@ export class RoomLessons implements LessonActions {
     this.view = null;
     this.#participant = null;
     this.#version = 0;
-    this.#visit.session.setSecret(false);
+    this.#handle.session.setSecret(false);
     // A new bot does not have the room config yet, and shares the hall of its tab.
-    if (this.#visit.session.isFacilitator) this.#visit.hall.show({ lesson: null, summary: null });
+    if (this.#handle.session.isFacilitator) this.#handle.hall.show({ lesson: null, summary: null });
   }
 
-  #conduct(conducting: WorkshopController, ms: number): void {
-    const { options, id } = this.#visit.session;
-    conducting.tick(ms);
-    const { workshop, progress } = conducting;
+  #tickPresenter(controller: WorkshopController, ms: number): void {
+    const { options, id } = this.#handle.session;
+    controller.tick(ms);
+    const { workshop, progress } = controller;
     const isNew =
-      workshop !== this.#kept?.workshop || !this.workshop || this.#hasMoreCards(conducting);
+      workshop !== this.#stored?.workshop || !this.workshop || this.#hasMoreCards(controller);
     this.#progress = progress;
-    if (workshop.agenda) this.#shared.share(workshop.agenda);
+    if (workshop.agenda) this.#agendaSender.share(workshop.agenda);
     if (isNew) {
       // It has the true roles, so that the lesson can go on after a reload.
-      this.#kept = { by: id, workshop };
-      void options.seat.put(this.#key, this.#kept as unknown as Json);
+      this.#stored = { by: id, workshop };
+      void options.seat.put(this.#key, this.#stored as unknown as Json);
       const now = options.clock.wallClock();
-      this.#adopt(conducting.publicWorkshop(), now === this.#version ? now + 1 : now);
+      this.#adopt(controller.publicWorkshop(), now === this.#version ? now + 1 : now);
     }
     if (this.#isDue(this.#message(null)))
-      lessonChannelOf(this.#visit.session).broadcast(this.#message(isNew ? this.workshop : null));
+      lessonChannelOf(this.#handle.session).broadcast(this.#message(isNew ? this.workshop : null));
   }
 
   /** After a reload, the keys of the players arrive one by one. */
-  #hasMoreCards(conducting: WorkshopController): boolean {
+  #hasMoreCards(controller: WorkshopController): boolean {
     const { run, cards } = this.workshop ?? noWorkshop;
-    const areMissing = this.#visit.session.isSecret && cards.length < (run?.cast.length ?? 0);
-    return areMissing && conducting.publicWorkshop().cards.length > cards.length;
+    const areMissing = this.#handle.session.isSecret && cards.length < (run?.cast.length ?? 0);
+    return areMissing && controller.publicWorkshop().cards.length > cards.length;
   }
 
-  #takePart(conductor: MemberId, ms: number): void {
-    const { session } = this.#visit;
+  #takePart(presenter: MemberId, ms: number): void {
+    const { session } = this.#handle;
     const lesson = lessonOf(this.workshop?.run);
     const run = this.workshop?.run;
     const isSecret = lesson && run ? areRolesSecret(lesson, run) : false;
@@ -340,90 +340,91 @@ export class RoomLessons implements LessonActions {
     const known = run && isSecret ? this.#withOwnCard(run) : run;
     const participant = lesson && known ? this.#participantIn(lesson, known) : null;
     if (known) participant?.follow(known, ms);
-    this.#report(conductor, participant?.report ?? noReport);
+    this.#report(presenter, participant?.report ?? noReport);
 
-    const best = this.workshop?.isScored ? this.workshop.best : null;
+    const topScores = this.workshop?.isScored ? this.workshop.topScores : null;
     const present =
       lesson && run
-        ? viewWithNames(lessonView(lesson, run, this.#progress, best), this.nameOf)
+        ? viewWithNames(publicLessonView(lesson, run, this.#progress, topScores), this.nameOf)
         : null;
-    this.#votes.tick(conductor, present);
+    this.#votes.tick(presenter, present);
     const { earlier } = this.workshop ?? noWorkshop;
     const shown = lessonOf(earlier?.run);
     const view =
-      earlier && shown ? viewWithNames(earlierView(shown, earlier, best), this.nameOf) : present;
+      earlier && shown
+        ? viewWithNames(earlierPageView(shown, earlier, topScores), this.nameOf)
+        : present;
     const role =
       lesson && known && participant && session.presence.wantsSeat && !earlier
-        ? ownPart(lesson, known, participant)
+        ? ownRoleView(lesson, known, participant)
         : null;
-    const own = view && role && partWithNames(role, this.#votes.answerIn(view), this.nameOf);
-    this.#show(conductor, view && { ...view, own });
-    if (session.isFacilitator) this.#showHall(view, best);
+    const own = view && role && personalViewOf(role, this.#votes.answerIn(view), this.nameOf);
+    this.#show(presenter, view && { ...view, own });
+    if (session.isFacilitator) this.#showHall(view, topScores);
   }
 
   /** `view` is made from the public run, so the hall learns no more than a member without a role. */
-  #showHall(view: PublicView | null, best: Best | null): void {
-    const { hall, session } = this.#visit;
+  #showHall(view: PublicLessonView | null, topScores: TopScores | null): void {
+    const { hall, session } = this.#handle;
     const isLive = hall.isHost && !session.isSecret && !this.workshop?.earlier;
-    const live = isLive && view && !view.scene && this.conducting?.liveScene;
+    const live = isLive && view && !view.scene && this.controller?.liveScene;
     const lesson = live ? { ...view, scene: withNames(live, this.nameOf) } : view;
     const isOver = this.workshop?.run === null && !lesson;
-    const verdicts = this.past.map(shownVerdict);
-    hall.show({ lesson, summary: isOver ? { verdicts, best } : null });
+    const verdicts = this.past.map(verdictSummaryOf);
+    hall.show({ lesson, summary: isOver ? { verdicts, topScores } : null });
   }
 
   /** `null` for a player who cannot read its card yet. */
   #withOwnCard(run: LessonRun): LessonRun | null {
-    const { id } = this.#visit.session;
+    const { id } = this.#handle.session;
     if (run.epoch === 0 || !run.cast.some((one) => one.id === id)) return run;
     const card = this.workshop?.cards.find(({ holder }) => holder === id);
-    const role = card && this.#kept && this.#envelopes.openCard(this.#kept.by, card.role);
-    return role ? withCard(run, id, role) : null;
+    const role = card && this.#stored && this.#cipher.openCard(this.#stored.by, card.role);
+    return role ? withOwnRole(run, id, role) : null;
   }
 
-  #participantIn(lesson: Lesson, run: LessonRun): Participant {
+  #participantIn(lesson: Lesson, run: LessonRun): LessonParticipant {
     if (this.#participant) return this.#participant;
-    this.#participant = new Participant(this.#visit.session.id, this.#replica, lesson, run);
-    const memory = v.safeParse(
-      v.pipe(v.string(), v.parseJson(), memorySchema),
-      this.#visit.session.options.platform.tabStorage.get(this.#key),
+    this.#participant = new LessonParticipant(this.#handle.session.id, this.#replica, lesson, run);
+    const savedState = v.safeParse(
+      v.pipe(v.string(), v.parseJson(), savedParticipantSchema),
+      this.#handle.session.options.platform.tabStorage.get(this.#key),
     );
-    if (memory.success) this.#participant.remember(memory.output);
+    if (savedState.success) this.#participant.resume(savedState.output);
     return this.#participant;
   }
 
-  #report(conductor: MemberId, report: LessonReport): void {
-    const { id, isSecret } = this.#visit.session;
+  #report(presenter: MemberId, report: LessonReport): void {
+    const { id, isSecret } = this.#handle.session;
     const message = { type: 'lessonReport', version: this.#version, report } as const;
-    if (conductor === id) return this.conducting?.onReport(id, report);
+    if (presenter === id) return this.controller?.onReport(id, report);
     if (!this.#isDue(message)) return;
-    const sent =
-      isSecret && report.replica ? this.#envelopes.sealReport(conductor, report) : report;
-    if (sent) lessonChannelOf(this.#visit.session).send(conductor, { ...message, report: sent });
+    const sent = isSecret && report.replica ? this.#cipher.sealReport(presenter, report) : report;
+    if (sent) lessonChannelOf(this.#handle.session).send(presenter, { ...message, report: sent });
   }
 
   /** Names are looked up anew each time: the facilitator can change them. */
-  #show(conductor: MemberId, view: LessonView | null): void {
-    this.conductorName = this.nameOf(conductor);
+  #show(presenter: MemberId, view: LessonView | null): void {
+    this.presenterName = this.nameOf(presenter);
     if (this.workshop && !view) {
       const past = withNames(this.workshop.past, this.nameOf);
       if (!isSame(past, this.past)) this.past = past;
     }
     if (isSame(view, this.view)) return;
     const finished = view?.record && !this.view?.record && lessonNamed(view.id);
-    if (finished) noteFinished(finished);
+    if (finished) completeLesson(finished);
     this.view = view;
     if (this.#participant)
-      this.#visit.session.options.platform.tabStorage.set(
+      this.#handle.session.options.platform.tabStorage.set(
         this.#key,
-        JSON.stringify(this.#participant.memory),
+        JSON.stringify(this.#participant.savedState),
       );
   }
 
   #isDue(message: object): boolean {
     const text = JSON.stringify(message);
-    if (text === this.#said.text && this.#tickedAt - this.#said.at < repeatMs) return false;
-    this.#said = { text, at: this.#tickedAt };
+    if (text === this.#lastSent.text && this.#tickedAt - this.#lastSent.at < repeatMs) return false;
+    this.#lastSent = { text, at: this.#tickedAt };
     return true;
   }
 
@@ -432,7 +433,7 @@ export class RoomLessons implements LessonActions {
    * rights. So neither a deputy nor the guest who runs a group can order it for such a key (T1).
    */
   async #wipe(): Promise<void> {
-    const { session, bots, group } = this.#visit;
+    const { session, bots, group } = this.#handle;
     const isPerson = session.options.seat.role !== 'bot';
     if (isPerson && (group || session.isFacilitator)) return;
     if (session.controls.onWipe) return session.controls.perform({ type: 'restartWiped' });

@@ -7,7 +7,7 @@ import * as v from 'valibot';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
-import type { HallHostNews } from '#runtime/hall/host.ts';
+import type { HallHostEvent } from '#runtime/hall/host.ts';
 import { lessonChannelOf } from '#features/workshop/activity.ts';
 import { ballotsSchema } from '#features/workshop/lessons/votes/ballots.ts';
 import type { LessonMessage } from '#features/workshop/lessons/messages.ts';
@@ -15,10 +15,10 @@ import { ownVotesSchema, voteSchema, type OwnVotes, type Vote } from '#runtime/h
 import {
   ownAnswer,
   type OwnAnswer,
-  type PublicView,
+  type PublicLessonView,
 } from '#features/workshop/lessons/public-view.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
-import type { LessonSeals } from './envelopes.ts';
+import type { LessonCipher } from './lesson-cipher.ts';
 import { VoteCounter } from './vote-counter.ts';
 
 /** In ms: between two copies of a vote, between two changes of it, and between two copies of the ballots. */
@@ -33,8 +33,8 @@ const noVotes: OwnVotes = { vote: null, score: null };
 export class RoomVotes {
   readonly counter: VoteCounter;
   readonly close: () => void;
-  readonly #visit: RoomHandle;
-  readonly #envelopes: LessonSeals;
+  readonly #handle: RoomHandle;
+  readonly #cipher: LessonCipher;
   readonly #key: string;
   readonly #onVote: (from: MemberId, vote: Vote) => void;
   /** This person's last vote, and what a presenter has last confirmed. */
@@ -42,139 +42,140 @@ export class RoomVotes {
   #own = { by: '', votes: noVotes };
   #sent: { readonly vote: Vote | null; readonly at: number } = { vote: null, at: 0 };
   /** While this tab presents: the members who must learn their own votes, and the ballots that facilitators have. */
-  readonly #untold = new Set<MemberId>();
+  readonly #unconfirmed = new Set<MemberId>();
   readonly #shared = new Map<MemberId, number>();
   #sharedAt = 0;
 
   /** @param onVote called with each vote that reaches this tab while it presents */
   constructor(
-    visit: RoomHandle,
-    envelopes: LessonSeals,
+    handle: RoomHandle,
+    cipher: LessonCipher,
     onVote: (from: MemberId, vote: Vote) => void,
   ) {
-    const { session, code } = visit;
-    this.#visit = visit;
-    this.#envelopes = envelopes;
+    const { session, code } = handle;
+    this.#handle = handle;
+    this.#cipher = cipher;
     this.#onVote = onVote;
     this.#key = `synod-votes/${code}/${session.id}`;
-    const noted = v.safeParse(
+    const savedVote = v.safeParse(
       v.pipe(v.string(), v.parseJson(), voteSchema),
       session.options.platform.tabStorage.get(this.#key),
     );
-    this.#vote = noted.success ? noted.output : null;
+    this.#vote = savedVote.success ? savedVote.output : null;
     this.counter = new VoteCounter({
       write: (ballots) => session.options.seat.put(this.#key, ballots as unknown as Json),
       nameOf: (id) => session.moderation.names.get(id),
       confirmed: (changed) => this.#confirm(changed),
     });
-    this.close = visit.hall.listen((news) => this.#onHallNews(news));
+    this.close = handle.hall.listen((event) => this.#onHallEvent(event));
   }
 
   /** Reads the ballots that this tab had before a reload. */
   async load(): Promise<void> {
-    const stored = await this.#visit.session.options.seat.get(this.#key);
+    const stored = await this.#handle.session.options.seat.get(this.#key);
     const parsed = v.safeParse(ballotsSchema, stored.ok ? stored.value : null);
     if (parsed.success) this.counter.follow(parsed.output);
   }
 
   /** Gives or changes this person's answer. */
-  answer({ phase, question }: PublicView, answer: number): void {
+  answer({ phase, question }: PublicLessonView, answer: number): void {
     if (phase !== 'ask' || !question) return;
     this.#vote = { turn: question.turn, answer };
-    this.#visit.session.options.platform.tabStorage.set(this.#key, JSON.stringify(this.#vote));
+    this.#handle.session.options.platform.tabStorage.set(this.#key, JSON.stringify(this.#vote));
   }
 
-  answerIn(view: PublicView): OwnAnswer {
+  answerIn(view: PublicLessonView): OwnAnswer {
     return ownAnswer(view, this.#own.votes, this.#vote);
   }
 
   receive(from: MemberId, { type, sealed }: Extract<LessonMessage, { sealed: string }>): void {
-    const { conductor, id, isFacilitator } = this.#visit.session;
-    if (type === 'lessonVote' && conductor === id) {
-      const vote = this.#envelopes.openVote(from, sealed, voteSchema);
+    const { presenter, id, isFacilitator } = this.#handle.session;
+    if (type === 'lessonVote' && presenter === id) {
+      const vote = this.#cipher.openVote(from, sealed, voteSchema);
       if (vote) this.#onMemberVote(from, vote);
     }
-    if (from !== conductor) return;
-    if (type === 'lessonOwn') {
-      const votes = this.#envelopes.openVote(from, sealed, ownVotesSchema);
+    if (from !== presenter) return;
+    if (type === 'lessonVoteAck') {
+      const votes = this.#cipher.openVote(from, sealed, ownVotesSchema);
       if (votes) this.#own = { by: from, votes };
     }
     if (type === 'lessonBallots' && isFacilitator) {
-      const ballots = this.#envelopes.openBallots(from, sealed);
+      const ballots = this.#cipher.openBallots(from, sealed);
       if (ballots) this.counter.follow(ballots);
     }
   }
 
   /** `member` has missed something, or has reloaded. */
   remind(member: MemberId): void {
-    this.#untold.add(member);
+    this.#unconfirmed.add(member);
     this.#shared.delete(member);
   }
 
   /** Sends what is due. */
-  tick(conductor: MemberId, view: PublicView | null): void {
-    const { id, options } = this.#visit.session;
+  tick(presenter: MemberId, view: PublicLessonView | null): void {
+    const { id, options } = this.#handle.session;
     const now = options.clock.now();
     if (view?.phase === 'ask' && this.#vote && this.#vote.turn === view.question?.turn)
-      this.#send(conductor, this.#vote, now);
-    if (conductor !== id) return this.#shared.clear();
+      this.#send(presenter, this.#vote, now);
+    if (presenter !== id) return this.#shared.clear();
     this.#own = { by: id, votes: this.counter.ownOf(id) };
-    for (const member of this.#untold) this.#tell(member);
-    this.#untold.clear();
+    for (const member of this.#unconfirmed) this.#sendVotes(member);
+    this.#unconfirmed.clear();
     if (now - this.#sharedAt >= shareAgainMs) this.#shared.clear();
     if (now - this.#sharedAt >= sharePauseMs) this.#share(now);
   }
 
-  #send(conductor: MemberId, vote: Vote, now: number): void {
-    const { id } = this.#visit.session;
-    if (conductor === id) return this.#onVote(id, vote);
+  #send(presenter: MemberId, vote: Vote, now: number): void {
+    const { id } = this.#handle.session;
+    if (presenter === id) return this.#onVote(id, vote);
     const isNew = vote !== this.#sent.vote;
     // An earlier, other answer may still be on its way. So each new one is sent, whatever was confirmed.
-    if (!isNew && this.#own.by === conductor && isSame(this.#own.votes.vote, vote)) return;
+    if (!isNew && this.#own.by === presenter && isSame(this.#own.votes.vote, vote)) return;
     if (now - this.#sent.at < (isNew ? changeMs : repeatMs)) return;
     this.#sent = { vote, at: now };
-    const sealed = this.#envelopes.sealVote(conductor, vote);
+    const sealed = this.#cipher.sealVote(presenter, vote);
     if (sealed)
-      lessonChannelOf(this.#visit.session).send(conductor, { type: 'lessonVote', sealed });
+      lessonChannelOf(this.#handle.session).send(presenter, { type: 'lessonVote', sealed });
   }
 
   #onMemberVote(from: MemberId, vote: Vote): void {
     this.#onVote(from, vote);
     // The confirmation of this vote was lost.
-    if (isSame(this.counter.ownOf(from).vote, vote)) this.#untold.add(from);
+    if (isSame(this.counter.ownOf(from).vote, vote)) this.#unconfirmed.add(from);
   }
 
-  #onHallNews(news: HallHostNews): void {
-    const { session, hall } = this.#visit;
-    if (session.conductor !== session.id) return;
-    if (news.type === 'vote') this.#onVote(news.from, news.vote);
-    if (news.type === 'welcomed') hall.tell(news.from, this.counter.ownOf(news.from));
+  #onHallEvent(event: HallHostEvent): void {
+    const { session, hall } = this.#handle;
+    if (session.presenter !== session.id) return;
+    if (event.type === 'vote') this.#onVote(event.from, event.vote);
+    if (event.type === 'welcomed') hall.sendVotes(event.from, this.counter.ownOf(event.from));
   }
 
   #confirm(changed: readonly MemberId[]): void {
-    const { session, hall } = this.#visit;
+    const { session, hall } = this.#handle;
     for (const id of changed) {
-      hall.tell(id, this.counter.ownOf(id));
-      if (session.members.get(id) && !session.isInHall(id)) this.#untold.add(id);
+      hall.sendVotes(id, this.counter.ownOf(id));
+      if (session.members.get(id) && !session.isInHall(id)) this.#unconfirmed.add(id);
     }
   }
 
-  #tell(member: MemberId): void {
-    const { id } = this.#visit.session;
+  #sendVotes(member: MemberId): void {
+    const { id } = this.#handle.session;
     if (member === id) return;
-    const sealed = this.#envelopes.sealVote(member, this.counter.ownOf(member));
-    if (sealed) lessonChannelOf(this.#visit.session).send(member, { type: 'lessonOwn', sealed });
+    const sealed = this.#cipher.sealVote(member, this.counter.ownOf(member));
+    if (sealed)
+      lessonChannelOf(this.#handle.session).send(member, { type: 'lessonVoteAck', sealed });
   }
 
   #share(now: number): void {
-    const { id, facilitators, members } = this.#visit.session;
+    const { id, facilitators, members } = this.#handle.session;
     const { ballots } = this.counter;
     for (const { id: member } of members.present()) {
       const isDue = member !== id && this.#shared.get(member) !== ballots.version;
       if (!isDue || !facilitators.includes(member)) continue;
-      const sealed = this.#envelopes.sealBallots(member, ballots.stored);
+      const sealed = this.#cipher.sealBallots(member, ballots.stored);
       if (!sealed) continue;
-      lessonChannelOf(this.#visit.session).send(member, { type: 'lessonBallots', sealed });
+      lessonChannelOf(this.#handle.session).send(member, { type: 'lessonBallots', sealed });
       this.#shared.set(member, ballots.version);
       this.#sharedAt = now;
     }

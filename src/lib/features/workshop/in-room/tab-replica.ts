@@ -1,56 +1,59 @@
 /** This tab's replica, as a lesson uses it: by the same controls as its owner, and seen by its own trace. */
-import { hasSettings } from '#runtime/controls/actions.ts';
+import { hasReplicaSettings } from '#runtime/controls/actions.ts';
 import type { TraceBatch } from '#runtime/host/trace-wire.ts';
 import type {
-  ControlledState,
+  LessonReplicaState,
   LessonReplica,
-  OnAnswer,
+  AnswerCallback,
   ProtocolEvent,
 } from '#features/workshop/lessons/replica.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 
 interface Hooks {
-  readonly noted: (event: ProtocolEvent) => void;
+  readonly onNote: (event: ProtocolEvent) => void;
   /** Takes the place of `restartWiped`, because a lesson may not wipe every disk. */
   readonly wipe: () => void;
-  readonly desk: NonNullable<LessonReplica['desk']>;
+  readonly printClient: NonNullable<LessonReplica['printClient']>;
 }
 
 /** It listens as long as the session lives. */
-export function tabReplica(session: RoomSession, { noted, wipe, desk }: Hooks): LessonReplica {
+export function tabLessonReplica(
+  session: RoomSession,
+  { onNote, wipe, printClient }: Hooks,
+): LessonReplica {
   /** By the id of a command. */
-  const waiting = new Map<number, OnAnswer>();
+  const waiting = new Map<number, AnswerCallback>();
   let lastSent: number | null = null;
   let batch: TraceBatch<unknown> | null = null;
-  let store: ControlledState['store'] = [];
+  let store: LessonReplicaState['store'] = [];
 
-  session.listen((news) => {
-    switch (news.type) {
+  session.listen((event) => {
+    switch (event.type) {
       case 'epoch':
         batch = null;
         store = [];
         waiting.clear();
         break;
       case 'sent':
-        lastSent = news.id;
+        lastSent = event.id;
         break;
       case 'settled':
-        waiting.get(news.id)?.(news.result, news.latencyMs);
+        waiting.get(event.id)?.(event.result, event.latencyMs);
         break;
       case 'store':
-        if (news.from === session.id) store = news.entries;
+        if (event.from === session.id) store = event.entries;
         break;
       case 'steps':
-        if (news.from !== session.id) break;
-        batch = news.batch;
+        if (event.from !== session.id) break;
+        batch = event.batch;
         for (const effect of batch.events.flatMap(({ effects }) => effects)) {
-          if (effect.type === 'note') noted(effect.note as ProtocolEvent);
+          if (effect.type === 'note') onNote(effect.note as ProtocolEvent);
         }
     }
   });
 
   return {
-    desk,
+    printClient,
     state() {
       const { run, machine, controls, forensics } = session;
       if (!run || !machine || !batch) return null;
@@ -63,7 +66,7 @@ export function tabReplica(session: RoomSession, { noted, wipe, desk }: Hooks): 
         sent: batch.sent,
         store,
         condition: isOld ? 'starting' : machine.condition,
-        hasSettings: hasSettings(controls.settings),
+        hasSettings: hasReplicaSettings(controls.settings),
         settings: controls.settings,
         lies: forensics.lying,
       };

@@ -6,30 +6,34 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { Ballots, type StoredBallots } from '#features/workshop/lessons/votes/ballots.ts';
 import { lessonOf } from '#features/workshop/lessons/content/index.ts';
-import { lessonLimits, type Best, type Workshop } from '#features/workshop/lessons/messages.ts';
+import {
+  lessonLimits,
+  type TopScores,
+  type Workshop,
+} from '#features/workshop/lessons/messages.ts';
 import type { OwnVotes, Vote } from '#runtime/hall/content.ts';
-import { pollsOf } from '#features/workshop/lessons/run.ts';
+import { pollsOf } from '#features/workshop/lessons/lesson-run.ts';
 
 /** Between two writes, in ms. */
-export const writePauseMs = 500;
+export const ballotWriteIntervalMs = 500;
 
-export interface CounterOptions {
+export interface VoteCounterOptions {
   /** Resolves when the write is over. */
   readonly write: (ballots: StoredBallots) => Promise<unknown>;
   /** As the screens show it; `undefined` for somebody whom this tab does not know any more. */
   readonly nameOf: (id: MemberId) => string | undefined;
-  /** Called when a write is over, with those whose {@link VoteCounter.ownOf} has changed. */
+  /** Called when a write is over, with those whose {@link VoteCounter.updateFor} has changed. */
   readonly confirmed: (changed: readonly MemberId[]) => void;
 }
 
 /** What follows from the ballots on the disk. */
-interface Confirmed {
+interface ConfirmedVotes {
   readonly votes: ReadonlyMap<MemberId, Vote>;
   /** `null` unless the room keeps a score. */
   readonly scores: ReadonlyMap<MemberId, number> | null;
 }
 
-const ownIn = ({ votes, scores }: Confirmed, id: MemberId): OwnVotes => ({
+const ownIn = ({ votes, scores }: ConfirmedVotes, id: MemberId): OwnVotes => ({
   vote: votes.get(id) ?? null,
   score: scores && votes.has(id) ? (scores.get(id) ?? 0) : null,
 });
@@ -37,15 +41,15 @@ const ownIn = ({ votes, scores }: Confirmed, id: MemberId): OwnVotes => ({
 export class VoteCounter {
   ballots = new Ballots();
   /** The highest scores; of equal ones, the earlier voter's comes first. */
-  best: Best = [];
-  readonly #options: CounterOptions;
-  #confirmed: Confirmed = { votes: new Map(), scores: null };
+  topScores: TopScores = [];
+  readonly #options: VoteCounterOptions;
+  #confirmed: ConfirmedVotes = { votes: new Map(), scores: null };
   /** What the last write had. */
   #written: { readonly version: number; readonly workshop: Workshop } | null = null;
   #isWriting = false;
   #pauseMs = 0;
 
-  constructor(options: CounterOptions) {
+  constructor(options: VoteCounterOptions) {
     this.#options = options;
   }
 
@@ -65,7 +69,7 @@ export class VoteCounter {
   tick(ms: number, workshop: Workshop): void {
     this.#pauseMs -= ms;
     if (this.#isWriting || this.#pauseMs > 0) return;
-    this.#pauseMs = writePauseMs;
+    this.#pauseMs = ballotWriteIntervalMs;
     const { ballots } = this;
     ballots.rename(this.#options.nameOf);
     if (this.#written?.version === ballots.version && this.#written.workshop === workshop) return;
@@ -79,23 +83,23 @@ export class VoteCounter {
     });
   }
 
-  #count({ run, past, isScored }: Workshop): Confirmed {
+  #count({ run, past, isScored }: Workshop): ConfirmedVotes {
     const { ballots } = this;
     const lesson = lessonOf(run);
     const finished = past.flatMap(({ polls }) => polls);
     // After *Back*, a question is asked anew.
-    ballots.keep([...finished, ...(run?.votes ?? [])].flatMap(({ turns }) => turns));
+    ballots.retainRounds([...finished, ...(run?.votes ?? [])].flatMap(({ turns }) => turns));
     const running = lesson && run && run.phase !== 'verdict' ? pollsOf(lesson, run) : [];
     const scores = isScored ? ballots.scores([...finished, ...running]) : null;
-    this.best = [...ballots.names]
+    this.topScores = [...ballots.names]
       .map(([id, name]) => ({ id, name, sum: scores?.get(id) ?? 0 }))
       .filter(({ sum }) => sum > 0)
       .sort((a, b) => b.sum - a.sum)
-      .slice(0, lessonLimits.bestMax);
+      .slice(0, lessonLimits.topScoresMax);
     return { votes: ballots.newest(), scores };
   }
 
-  #confirm(now: Confirmed): void {
+  #confirm(now: ConfirmedVotes): void {
     const before = this.#confirmed;
     this.#confirmed = now;
     const all = new Set([...before.votes.keys(), ...now.votes.keys()]);

@@ -1,12 +1,12 @@
 /**
  * A lecturer's plan for an hour, as plain data. It is also the format of links, files and local storage. Every
  * saved agenda must still open, so nothing in it is renamed.
- * The schema accepts unfinished items, because the editor saves every change: {@link faultOf} says what is missing.
+ * The schema accepts unfinished items, because the editor saves every change: {@link agendaItemProblem} says what is missing.
  */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/client.ts';
 import { textSchema, type Frozen } from '#protocols/shared/contract/summary.ts';
-import { formatProblem } from '#runtime/version/formats.ts';
+import { formatVersionProblem } from '#runtime/version/formats.ts';
 
 export const agendaVersion = 1;
 
@@ -52,7 +52,7 @@ const itemSchema = v.variant('type', [
   v.strictObject({ ...sentence, ...extras }),
 ]);
 export type AgendaItem = Frozen<v.InferOutput<typeof itemSchema>>;
-export type OwnQuestion = Extract<AgendaItem, { type: 'question' }>;
+export type CustomQuestion = Extract<AgendaItem, { type: 'question' }>;
 
 export const agendaSchema = v.strictObject({
   version: v.literal(agendaVersion),
@@ -66,34 +66,37 @@ const anyVersionSchema = v.object({ version: v.number(), items: v.array(v.unknow
 /** One sentence if `data` is an agenda of another version; else `null`. */
 export const agendaVersionProblem = (data: unknown): string | null =>
   v.is(anyVersionSchema, data)
-    ? formatProblem({ name: 'agenda', version: agendaVersion }, data.version)
+    ? formatVersionProblem({ name: 'agenda', version: agendaVersion }, data.version)
     : null;
 
 /** The running item, from 0, and how many the agenda has. */
-export const placeSchema = v.strictObject({ index: integerSchema, count: integerSchema });
+export const agendaPositionSchema = v.strictObject({ index: integerSchema, count: integerSchema });
 
 /** The address of a lesson or a scenario within Synod, without `#/`. */
-export const routeSchema = v.pipe(v.string(), v.regex(/^(lessons|scenarios)(\/[\w-]{1,64}){1,2}$/));
+export const itemRouteSchema = v.pipe(
+  v.string(),
+  v.regex(/^(lessons|scenarios)(\/[\w-]{1,64}){1,2}$/),
+);
 
 /** An item that needs no cluster, with all that a screen needs to show it. It has no note. */
-export const playedItemSchema = v.variant('type', [
+export const slideItemSchema = v.variant('type', [
   v.strictObject({ ...question, title }),
   v.strictObject({ ...sentence, title }),
   v.strictObject({
     type: v.literal('scenario'),
     title,
-    route: routeSchema,
+    route: itemRouteSchema,
     stops: v.pipe(v.array(v.strictObject({ title, text })), v.minLength(1), v.maxLength(16)),
   }),
   // A lesson or a scenario that only runs for one person.
-  v.strictObject({ type: v.literal('alone'), title, route: routeSchema }),
+  v.strictObject({ type: v.literal('alone'), title, route: itemRouteSchema }),
 ]);
-export type PlayedItem = Frozen<v.InferOutput<typeof playedItemSchema>>;
+export type SlideItem = Frozen<v.InferOutput<typeof slideItemSchema>>;
 
 const isBlank = (written: string): boolean => written.trim() === '';
 
 /** What keeps a custom question or sentence from being shown, as a sentence; empty if nothing does. */
-export function faultOf(item: AgendaItem): string {
+export function agendaItemProblem(item: AgendaItem): string {
   if (item.type === 'sentence') return isBlank(item.text) ? 'The sentence is empty.' : '';
   if (item.type !== 'question') return '';
   if (isBlank(item.text)) return 'The question is empty.';
@@ -103,7 +106,7 @@ export function faultOf(item: AgendaItem): string {
 }
 
 /** `agenda` as students may have it. It keeps the right answers. */
-export const withoutNotes = (agenda: Agenda): Agenda => ({
+export const withoutPrivateNotes = (agenda: Agenda): Agenda => ({
   ...agenda,
   items: agenda.items.map(({ note: _note, ...item }) => item),
 });

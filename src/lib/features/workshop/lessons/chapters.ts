@@ -1,5 +1,5 @@
 /** The titles of the chapters, by number. A screen can name them without loading the lessons. */
-export const chapters = [
+export const chapterTitles = [
   'Introduction',
   'State machine replication',
   'Impossibility results',

@@ -6,7 +6,7 @@ import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
 import { textSchema, type Frozen } from '#protocols/shared/contract/summary.ts';
 import { latestWritesMax } from '#runtime/hall/content.ts';
-import { senders } from '#runtime/room/guard/rule.ts';
+import { allowedSenders } from '#runtime/room/guard/message-rule.ts';
 import { agendaSchema } from './agenda.ts';
 
 /**
@@ -43,20 +43,23 @@ const commandSchema = v.variant('type', [
 ]);
 export type LecturerCommand = Frozen<v.InferOutput<typeof commandSchema>>;
 
-const seenSchema = v.strictObject({
+const statusVersionSchema = v.strictObject({
   /** Changes with every command that was executed. */
   commands: integerSchema,
   /** Changes with the page, also when the lesson goes on by itself. */
   page: textSchema(100),
 });
-export type DeskState = Frozen<v.InferOutput<typeof seenSchema>>;
+export type StatusVersion = Frozen<v.InferOutput<typeof statusVersionSchema>>;
 
 /** It travels sealed, because an agenda has right answers. */
-export const sentCommandSchema = v.strictObject({ seen: seenSchema, command: commandSchema });
-export type SentCommand = Frozen<v.InferOutput<typeof sentCommandSchema>>;
+export const versionedCommandSchema = v.strictObject({
+  version: statusVersionSchema,
+  command: commandSchema,
+});
+export type VersionedCommand = Frozen<v.InferOutput<typeof versionedCommandSchema>>;
 
 /** Why a command was ignored. */
-export const commandRefusals = {
+export const commandRefusalLabels = {
   stale: 'The lesson had just moved on, so this press did nothing.',
   early: 'That was too soon after the last change. Press again.',
   held: 'Two fast presses count as one.',
@@ -70,28 +73,28 @@ export const commandRefusals = {
   elsewhere: 'Another device leads now. Press again.',
   silent: 'The device that leads did not answer. Check the wall before you press again.',
 } as const;
-export type CommandRefusal = keyof typeof commandRefusals;
-const refusalSchema = v.nullable(v.picklist(Object.keys(commandRefusals) as CommandRefusal[]));
+export type CommandRefusal = keyof typeof commandRefusalLabels;
+const refusalSchema = v.nullable(v.picklist(Object.keys(commandRefusalLabels) as CommandRefusal[]));
 
 /** How much of the hall a status contains. */
-export const deskLimits = {
+export const presenterStatusLimits = {
   handsMax: 100,
   writtenMax: latestWritesMax,
 } as const;
 
-const writtenSchema = v.strictObject({
+const hallWriteSchema = v.strictObject({
   text: textSchema(100),
   kind: v.picklist(['key', 'value']),
   writer: replicaIdSchema,
 });
 
-const deskSchema = v.strictObject({
-  seen: seenSchema,
+const presenterStatusSchema = v.strictObject({
+  version: statusVersionSchema,
   /** The label of `next`, and why it would be ignored now. */
   next: textSchema(300),
-  wait: refusalSchema,
+  nextRefusal: refusalSchema,
   /** Which other steps are possible. */
-  offers: v.pipe(v.array(v.picklist(stepCommands)), v.maxLength(stepCommands.length)),
+  available: v.pipe(v.array(v.picklist(stepCommands)), v.maxLength(stepCommands.length)),
   /** Whether the page has been shown long enough for them. */
   isSettled: v.boolean(),
   /** What `playAgain` plays, and about how long the room waits for that. */
@@ -102,37 +105,37 @@ const deskSchema = v.strictObject({
   minutes: v.nullable(integerSchema),
   /** How many hands are raised in the hall, and the earliest of them in their order. */
   hands: integerSchema,
-  firstHands: v.pipe(v.array(replicaIdSchema), v.maxLength(deskLimits.handsMax)),
+  firstHands: v.pipe(v.array(replicaIdSchema), v.maxLength(presenterStatusLimits.handsMax)),
   /** The latest writes of the hall, the oldest first. Only the tab that passed them on knows their writers. */
-  written: v.pipe(v.array(writtenSchema), v.maxLength(deskLimits.writtenMax)),
+  written: v.pipe(v.array(hallWriteSchema), v.maxLength(presenterStatusLimits.writtenMax)),
   /** Why the last lesson did not start; empty if it did. */
   problem: textSchema(1_000),
 });
-export type Desk = Frozen<v.InferOutput<typeof deskSchema>>;
+export type PresenterStatus = Frozen<v.InferOutput<typeof presenterStatusSchema>>;
 
-const { facilitators } = senders;
+const { facilitators } = allowedSenders;
 
 /** A command that starts an agenda contains it. The status is sent at each tick and at each command. */
-export const commandMessages = [
+export const lessonCommandMessages = [
   {
     schema: v.strictObject({
       type: v.literal('lessonCommand'),
       id: integerSchema,
-      /** A {@link SentCommand}, packed and sealed. */
+      /** A {@link VersionedCommand}, packed and sealed. */
       command: v.pipe(textSchema(800_080), v.regex(/^[\da-f]*$/)),
     }),
     rule: { from: facilitators, kB: 801, rate: [10, 2_000], travels: 'to one' },
   },
   {
     schema: v.strictObject({
-      type: v.literal('lessonObeyed'),
+      type: v.literal('lessonReply'),
       id: integerSchema,
       refusal: refusalSchema,
     }),
     rule: { from: facilitators, kB: 0.1, rate: [20, 2], travels: 'to one' },
   },
   {
-    schema: v.strictObject({ type: v.literal('lessonDesk'), desk: deskSchema }),
+    schema: v.strictObject({ type: v.literal('lessonStatus'), status: presenterStatusSchema }),
     rule: { from: facilitators, kB: 32, rate: [40, 100], travels: 'to one' },
   },
 ] as const;

@@ -5,13 +5,21 @@ import type { Bit } from '#protocols/shared/contract/instances.ts';
 import type { ProfileName } from '#protocols/shared/contract/timing.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
-import type { ClientCommand, DeviceSettings, SimpleAction } from '#runtime/controls/actions.ts';
+import type {
+  ClientCommand,
+  DeviceSettings,
+  SimpleReplicaAction,
+} from '#runtime/controls/actions.ts';
 import type { LinkFault } from '#runtime/controls/link-fault.ts';
-import type { DeskOrder, PrinterBoard, PrinterGuard } from '#features/printer/device/messages.ts';
-import type { StageLook } from '#ui/cluster/model/look.ts';
-import type { EventName, Note, ReplicaReport, LessonRole } from './messages.ts';
+import type {
+  PrintClientCommand,
+  PrinterStatusBoard,
+  PrinterGuard,
+} from '#features/printer/device/messages.ts';
+import type { StageFocus } from '#ui/cluster/model/stage-focus.ts';
+import type { ReportedEventName, ReportedNote, ReplicaReport, LessonRole } from './messages.ts';
 import type { RealCase } from './real-case.ts';
-import type { AlsoShown } from './scenes/show.ts';
+import type { SceneExtras } from './scenes/scene-extras.ts';
 
 export interface Lesson {
   /** Lowercase words with hyphens. Part of its address, so it never changes. */
@@ -47,7 +55,7 @@ export interface LessonCluster {
   /** If more people are here, up to this many get a seat; at most 9. */
   readonly seatsMax?: number;
   /** `wifi` by default. */
-  readonly pace?: ProfileName;
+  readonly profile?: ProfileName;
   readonly bug?: string;
   readonly switches?: readonly string[];
   /** Gives the cluster a new printer, and each seat a print client. */
@@ -65,18 +73,18 @@ export interface LessonStep {
   readonly cluster?: LessonCluster;
   readonly ask?: LessonQuestion;
   /** What happens now, in one or two sentences. */
-  readonly say: string;
+  readonly caption: string;
   /** A role has the first act that names it. */
-  readonly acts?: readonly Act[];
+  readonly acts?: readonly RoleAct[];
   /** The picture that matters; a phone shows only this one. The ring by default. */
-  readonly look?: StageLook;
+  readonly look?: StageFocus;
   /** What `until` waits for, as a noun: `a new leader`. */
   readonly waits: string;
-  readonly until: (seen: Seen) => boolean;
+  readonly until: (observed: ObservedCluster) => boolean;
   /** What happened. Without it, the next step begins at once. */
-  readonly result?: (seen: Seen) => string | LessonOutcome;
+  readonly result?: (observed: ObservedCluster) => string | LessonOutcome;
   /** What the picture needs to show all that the result says. */
-  readonly show?: (seen: Seen) => AlsoShown;
+  readonly show?: (observed: ObservedCluster) => SceneExtras;
   /** Whether its result answers the last question. */
   readonly settles?: true;
   /** What a person learns from their own replica while the cards are secret. Gets the first entry that it had. */
@@ -93,20 +101,20 @@ export type LessonQuestion = {
   /** 2 to 6 answers. `right`: the place of one, from 0; `null` if none is right. */
   (
     | { readonly answers: readonly string[]; readonly right: number | null }
-    | { readonly suspects: Who; readonly right: LessonRole }
+    | { readonly suspects: RoleSelector; readonly right: LessonRole }
   );
 
 /** `all`: everybody with a seat. */
-export type Who = LessonRole | readonly LessonRole[] | 'all';
+export type RoleSelector = LessonRole | readonly LessonRole[] | 'all';
 
 /** One button. */
-export interface Act {
-  readonly who: Who;
+export interface RoleAct {
+  readonly who: RoleSelector;
   readonly label: string;
   /** In order. After a command, the rest waits for its answer. */
-  readonly does: readonly LessonAction[];
+  readonly actions: readonly LessonAction[];
   /** It takes effect only when everybody has pressed. */
-  readonly isTogether?: true;
+  readonly isSimultaneous?: true;
   /**
    * A secret instruction. Screens hide the cluster until the next question is closed. Until then a player knows
    * only its own role: no action and no text may name another.
@@ -126,7 +134,7 @@ export interface SendAction {
 
 /** What a participant does to its replica. It becomes one or several of a person's actions. */
 export type LessonAction =
-  | { readonly pull: SimpleAction['type'] }
+  | { readonly control: SimpleReplicaAction['type'] }
   | SendAction
   /** Without a log. It waits until its replica wants an input. */
   | { readonly input: Bit }
@@ -134,17 +142,17 @@ export type LessonAction =
   | { readonly toss: true }
   /** The rest waits until its replica reports this event. A command before it does not wait for its answer. */
   | { readonly on: string }
-  | { readonly links: Who; readonly cut?: LinkFault['cut']; readonly delayMs?: number }
-  /** Changes these settings of its device. They last until `heal`. */
+  | { readonly links: RoleSelector; readonly cut?: LinkFault['cut']; readonly delayMs?: number }
+  /** Changes these settings of its device. They last until `healAction`. */
   | { readonly device: Partial<DeviceSettings> }
   /** In a cluster with a printer. */
-  | { readonly desk: DeskOrder }
+  | { readonly printClient: PrintClientCommand }
   /** Until the step ends: whenever its replica has led for a moment, it pauses for this long. */
   | { readonly stallMs: number }
   /** `lie`: its id on the menu. */
-  | { readonly lie: string; readonly to?: Who; readonly with?: Who }
+  | { readonly lie: string; readonly to?: RoleSelector; readonly with?: RoleSelector }
   /** The leader's participant asks its replica for this membership change, until the step ends. */
-  | { readonly voters: Who }
+  | { readonly voters: RoleSelector }
   /** The steps of the scenario after the first tick, up to the second. */
   | { readonly play: readonly [number, number] };
 
@@ -162,17 +170,17 @@ export interface CommandAnswer {
   readonly ms: number;
 }
 
-/** One replica and its client, by its own report. A text that the lesson did not write is `otherWord`. */
+/** One replica and its client, by its own report. A text that the lesson did not write is `unknownString`. */
 export interface ReportedReplica extends Omit<
   ReplicaReport,
-  'log' | 'firstEntry' | 'store' | 'decisions' | 'asked' | 'answers'
+  'log' | 'firstEntry' | 'store' | 'decisions' | 'commands' | 'answers'
 > {
   /** For a text. Screens put the name of its player in this place. */
   readonly name: string;
   /** The first command of each of its newest entries. */
   readonly log: readonly string[];
   readonly firstEntry: string;
-  readonly asked: readonly string[];
+  readonly commands: readonly string[];
   readonly store: Readonly<Record<string, string>>;
   readonly decisions: readonly string[];
   readonly answers: readonly (CommandAnswer | null)[];
@@ -181,7 +189,7 @@ export interface ReportedReplica extends Omit<
 }
 
 /** The cluster as the lesson runner observes it through the players' reports. */
-export interface Seen extends Readonly<Record<LessonRole, ReportedReplica>> {
+export interface ObservedCluster extends Readonly<Record<LessonRole, ReportedReplica>> {
   /** Those with a seat. One is missing if only its report holds the step up. */
   readonly all: readonly ReportedReplica[];
   /** The size of the cluster. */
@@ -199,57 +207,67 @@ export interface Seen extends Readonly<Record<LessonRole, ReportedReplica>> {
   readonly convicted: readonly ReportedReplica[];
   readonly isForked: boolean;
   /** What the printer has, in the presenter's own tab; empty without one. */
-  readonly board: PrinterBoard;
+  readonly board: PrinterStatusBoard;
   /** The figures of the earlier steps, oldest first. */
   readonly figures: readonly number[];
   /** The events of this step with this name. */
-  readonly events: (name: EventName) => readonly Note[];
+  readonly events: (name: ReportedEventName) => readonly ReportedNote[];
   /** The names of a list of ids in an event, as text. */
   readonly names: (ids: readonly MemberId[] | undefined) => string;
 }
 
-export const act = (who: Who, label: string, ...does: readonly LessonAction[]): Act => ({
+export const roleAct = (
+  who: RoleSelector,
+  label: string,
+  ...actions: readonly LessonAction[]
+): RoleAct => ({
   who,
   label,
-  does,
+  actions,
 });
-export const together = (one: Act): Act => ({ ...one, isTogether: true });
+export const asSimultaneous = (one: RoleAct): RoleAct => ({ ...one, isSimultaneous: true });
 /** All cards have the same button, so that a neighbour learns nothing from it. */
-export const card = (who: Who, order: string, ...does: readonly LessonAction[]): Act => ({
-  ...act(who, 'I have read my card', ...does),
+export const secretCardAct = (
+  who: RoleSelector,
+  order: string,
+  ...actions: readonly LessonAction[]
+): RoleAct => ({
+  ...roleAct(who, 'I have read my card', ...actions),
   card: order,
 });
 
-export const crash: LessonAction = { pull: 'crash' };
-export const restart: LessonAction = { pull: 'restart' };
-export const heal: LessonAction = { pull: 'healMine' };
-export const cutOff: LessonAction = { links: 'all', cut: 'both' };
-export const put = (key: string, value: string): LessonAction => ({
+export const crashAction: LessonAction = { control: 'crash' };
+export const restartAction: LessonAction = { control: 'restart' };
+export const healAction: LessonAction = { control: 'healMine' };
+export const cutOffAction: LessonAction = { links: 'all', cut: 'both' };
+export const putAction = (key: string, value: string): LessonAction => ({
   send: { op: 'put', key, value },
 });
-export const get = (key: string, read: Served = 'log'): LessonAction => ({
+export const getAction = (key: string, read: Served = 'log'): LessonAction => ({
   send: { op: 'get', key, read },
 });
-export const input = (value: Bit): LessonAction => ({ input: value });
+export const inputAction = (value: Bit): LessonAction => ({ input: value });
 /** Writes `count = 1` and so on, one after the other. */
-export const countTo = (length: number): readonly LessonAction[] =>
-  Array.from({ length }, (_, i) => put('count', String(i + 1)));
-export const order = (who: Who, food: string): Act =>
-  act(who, `Write lunch = ${food}`, put('lunch', food));
+export const counterWrites = (length: number): readonly LessonAction[] =>
+  Array.from({ length }, (_, i) => putAction('count', String(i + 1)));
+export const writeLunchAct = (who: RoleSelector, food: string): RoleAct =>
+  roleAct(who, `Write lunch = ${food}`, putAction('lunch', food));
 
-export const unexpected = (text: string): LessonOutcome => ({ text, isExpected: false });
+export const unexpectedOutcome = (text: string): LessonOutcome => ({ text, isExpected: false });
 export const isUp = ({ condition }: ReportedReplica): boolean => condition === 'running';
 /** Whether it has reported this event in this step. */
-export const hasReported = ({ notes }: ReportedReplica, name: EventName): boolean =>
+export const hasReported = ({ notes }: ReportedReplica, name: ReportedEventName): boolean =>
   notes.some(({ note }) => note === name);
 /** How often `word` occurs in its log, committed or not. */
-export const copies = ({ log }: ReportedReplica, word: string): number =>
+export const countInLog = ({ log }: ReportedReplica, word: string): number =>
   log.filter((text) => text.includes(word)).length;
 /** Whether all have executed `lunch = food` last. */
-export const allHave = (replicas: readonly ReportedReplica[], food: string | undefined): boolean =>
-  food !== undefined && replicas.every(({ store }) => store['lunch'] === food);
+export const allHaveLunch = (
+  replicas: readonly ReportedReplica[],
+  food: string | undefined,
+): boolean => food !== undefined && replicas.every(({ store }) => store['lunch'] === food);
 /** The value that more than half of `replicas` report. Use it for a sentence about all: one report may be false. */
-export function agreed<T>(
+export function majorityValue<T>(
   replicas: readonly ReportedReplica[],
   read: (one: ReportedReplica) => T,
 ): T | undefined {
@@ -258,13 +276,14 @@ export function agreed<T>(
     (one) => 2 * values.filter((other) => isSame(one, other)).length > values.length,
   );
 }
-export const agreedLunch = ({ all }: Seen): string | undefined =>
-  agreed(all, ({ store }) => store['lunch']);
+export const majorityLunch = ({ all }: ObservedCluster): string | undefined =>
+  majorityValue(all, ({ store }) => store['lunch']);
 /** Whether another replica than L leads, by the reports of a majority. */
-export const hasNewLeader = ({ L, leader }: Seen): boolean => leader !== undefined && leader !== L;
+export const hasNewLeader = ({ L, leader }: ObservedCluster): boolean =>
+  leader !== undefined && leader !== L;
 /** Waits for all answers. That none comes can only be seen by waiting: for several election timeouts. */
-export const answeredOrStuck = ({ isAnswered, seconds }: Seen): boolean =>
+export const isAnsweredOrStuck = ({ isAnswered, seconds }: ObservedCluster): boolean =>
   isAnswered || seconds >= 8;
 /** Waits until all replicas have reported their last message. */
-export const atRest = ({ isAnswered, stillSeconds }: Seen): boolean =>
+export const isQuiescent = ({ isAnswered, stillSeconds }: ObservedCluster): boolean =>
   isAnswered && stillSeconds >= 2;

@@ -8,15 +8,15 @@ import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
 import { logTailMax, textSchema, type Frozen } from '#protocols/shared/contract/summary.ts';
 import type { ActivityMessage } from '#runtime/room/activity.ts';
-import { senders } from '#runtime/room/guard/rule.ts';
-import { agendaSchema, placeSchema, playedItemSchema } from './agenda.ts';
-import { commandMessages } from './commands.ts';
+import { allowedSenders } from '#runtime/room/guard/message-rule.ts';
+import { agendaSchema, agendaPositionSchema, slideItemSchema } from './agenda.ts';
+import { lessonCommandMessages } from './commands.ts';
 import { voteAnswersMax } from '#runtime/hall/content.ts';
-import { replaySchema, sceneSchema } from '#runtime/hall/scene.ts';
+import { sceneReplaySchema, sceneSchema } from '#runtime/hall/scene.ts';
 
 /** The seats in the order of the ring, and the newcomer. */
-export const roles = ['L', 'A', 'B', 'C', 'D', 'E', 'F', 'G', 'H', 'Z'] as const;
-export type LessonRole = (typeof roles)[number];
+export const lessonRoles = ['L', 'A', 'B', 'C', 'D', 'E', 'F', 'G', 'H', 'Z'] as const;
+export type LessonRole = (typeof lessonRoles)[number];
 
 export const lessonLimits = {
   /** People whose votes a workshop keeps: more than a room and its hall hold at once. */
@@ -24,7 +24,7 @@ export const lessonLimits = {
   /** To one question. */
   answersMax: voteAnswersMax,
   /** People whose scores everybody sees. */
-  bestMax: 10,
+  topScoresMax: 10,
   nameMax: 100,
   stepsMax: 16,
   questionsMax: 5,
@@ -53,7 +53,7 @@ const hex = (digitsMax: number) => v.pipe(textSchema(digitsMax), v.regex(/^[\da-
 /** The output of `LessonCipher` for so many bytes: they follow a nonce, and a tag follows them. */
 const sealed = (bytes: number) => hex(2 * (24 + bytes + 16));
 const text = textSchema(1_000);
-const players = list(replicaIdSchema, roles.length);
+const players = list(replicaIdSchema, lessonRoles.length);
 type Of<S extends v.GenericSchema> = Frozen<v.InferOutput<S>>;
 
 // From the presenter.
@@ -72,12 +72,12 @@ const resultSchema = v.strictObject({
 });
 
 /** People vote; the vote is closed; the cluster starts; they act; the step waits; it is over; all steps are. */
-export const phases = ['ask', 'voted', 'setup', 'act', 'watch', 'result', 'verdict'] as const;
+export const lessonPhases = ['ask', 'voted', 'setup', 'act', 'watch', 'result', 'verdict'] as const;
 
 /** The turn at which each round of a question began. */
 const turns = v.pipe(list(integerSchema, 2), v.minLength(1));
 
-const votingSchema = v.strictObject({
+const voteStateSchema = v.strictObject({
   step: integerSchema,
   turns,
   /** `over`: the lesson has gone on. */
@@ -88,37 +88,37 @@ const votingSchema = v.strictObject({
   counts: list(list(integerSchema, answersMax), 2),
 });
 /** The vote on one question. Who voted what is not in it: see ballots.ts. */
-export type Voting = Of<typeof votingSchema>;
+export type VoteState = Of<typeof voteStateSchema>;
 
 const runSchema = v.strictObject({
   lesson: textSchema(64),
   /** Only for an item of an agenda that has no cluster. `lesson` is then an id that no other run has. */
-  item: v.exactOptional(playedItemSchema),
+  item: v.exactOptional(slideItemSchema),
   /** Only within an agenda. */
-  place: v.exactOptional(placeSchema),
+  place: v.exactOptional(agendaPositionSchema),
   /** Changes whenever a step begins, also across lessons. */
   turn: integerSchema,
   step: integerSchema,
-  phase: v.picklist(phases),
+  phase: v.picklist(lessonPhases),
   /** The epoch of this step's cluster; 0: it has yet to be started. */
   epoch: integerSchema,
   /** While roles are secret, only the presenter has the true ones: see secret-roles.ts. */
   cast: list(
-    v.strictObject({ role: v.picklist(roles), id: replicaIdSchema, isBot: v.boolean() }),
-    roles.length,
+    v.strictObject({ role: v.picklist(lessonRoles), id: replicaIdSchema, isBot: v.boolean() }),
+    lessonRoles.length,
   ),
   /** After *Play again*, bots play the steps before this one. */
   replayTo: integerSchema,
   /** Whether bots now act for the people who have not. */
   isLate: v.boolean(),
-  votes: list(votingSchema, lessonLimits.questionsMax),
+  votes: list(voteStateSchema, lessonLimits.questionsMax),
   results: list(resultSchema, stepsMax),
   /** What led to the last result. */
-  replay: v.exactOptional(replaySchema),
+  replay: v.exactOptional(sceneReplaySchema),
 });
 /** The state of one lesson. */
 export type LessonRun = Of<typeof runSchema>;
-export type Player = LessonRun['cast'][number];
+export type LessonPlayer = LessonRun['cast'][number];
 
 export const pollSchema = v.strictObject({
   step: integerSchema,
@@ -137,56 +137,56 @@ export const pollSchema = v.strictObject({
 });
 export type Poll = Of<typeof pollSchema>;
 
-export const recordSchema = v.strictObject({
+export const lessonRecordSchema = v.strictObject({
   lesson: textSchema(64),
   title: text,
   /** Set if a lecturer has written its texts. */
-  isOwnText: v.exactOptional(v.literal(true)),
+  isCustomText: v.exactOptional(v.literal(true)),
   verdict: text,
   results: list(resultSchema, stepsMax),
   polls: list(pollSchema, lessonLimits.questionsMax),
 });
 /** The record of a lesson that has reached its verdict, or was stopped after a vote. */
-export type LessonRecord = Of<typeof recordSchema>;
+export type LessonRecord = Of<typeof lessonRecordSchema>;
 
 /** The highest scores first. They have names, since only facilitators know the names of the hall. */
-export const bestSchema = list(
+export const topScoresSchema = list(
   v.strictObject({
     id: replicaIdSchema,
     name: textSchema(lessonLimits.nameMax),
     sum: integerSchema,
   }),
-  lessonLimits.bestMax,
+  lessonLimits.topScoresMax,
 );
-export type Best = Of<typeof bestSchema>;
+export type TopScores = Of<typeof topScoresSchema>;
 
 /** A run as the screens showed it, and how many had answered then. */
-export const pageSchema = v.strictObject({
+export const lessonPageSchema = v.strictObject({
   run: runSchema,
   answered: integerSchema,
   voters: integerSchema,
 });
-export type LessonPage = Of<typeof pageSchema>;
+export type LessonPage = Of<typeof lessonPageSchema>;
 
 export const workshopSchema = v.strictObject({
   /** `null`: the workshop is over, and screens show its summary. */
   run: v.nullable(runSchema),
   /** After *Back*: the screens show this page, and `run` waits. */
-  earlier: v.exactOptional(pageSchema),
+  earlier: v.exactOptional(lessonPageSchema),
   /** While roles are secret: the role of each player, which only that player can open. */
-  cards: list(v.strictObject({ holder: replicaIdSchema, role: sealed(1) }), roles.length),
+  cards: list(v.strictObject({ holder: replicaIdSchema, role: sealed(1) }), lessonRoles.length),
   /** The agenda that was started last. Only facilitators have it: for everybody else it is `null`. */
   agenda: v.nullable(agendaSchema),
   isScored: v.boolean(),
   /** Empty unless `isScored`. */
-  best: bestSchema,
+  topScores: topScoresSchema,
   /** Whether the next questions announce that the lecturer may save who answered what. */
   isByName: v.boolean(),
-  past: list(recordSchema, lessonLimits.pastMax),
+  past: list(lessonRecordSchema, lessonLimits.pastMax),
 });
 export type Workshop = Of<typeof workshopSchema>;
 
-export const progressSchema = v.strictObject({
+export const lessonProgressSchema = v.strictObject({
   /** Until the vote closes, or until bots act; 0 while no countdown runs. */
   secondsLeft: integerSchema,
   /** Whether the lecturer has started the countdown of this vote. */
@@ -201,16 +201,16 @@ export const progressSchema = v.strictObject({
   /** Whether the step has waited for unusually long. */
   isSlow: v.boolean(),
 });
-export type LessonProgress = Of<typeof progressSchema>;
+export type LessonProgress = Of<typeof lessonProgressSchema>;
 
 // From a participant.
 
 const count = v.pipe(integerSchema, v.maxValue(lessonLimits.countMax));
 /** An index into the lesson's string table: see report.ts. */
-const word = count;
+const stringIndex = count;
 
 /** The events of protocols that lessons ask for. A report has no others. */
-export const eventNames = [
+export const reportedEventNames = [
   'ballotLost',
   'becameLeader',
   'certified',
@@ -234,20 +234,20 @@ export const eventNames = [
   'viewStarted',
   'voteRefused',
 ] as const;
-export type EventName = (typeof eventNames)[number];
+export type ReportedEventName = (typeof reportedEventNames)[number];
 /** The reasons of events that lessons ask for. */
-export const refusalReasons = ['locked', 'log-behind'] as const;
+export const reportedEventReasons = ['locked', 'log-behind'] as const;
 
 const noteSchema = v.strictObject({
-  note: v.picklist(eventNames),
+  note: v.picklist(reportedEventNames),
   /** Its coin, view, phase or last index; 0 if it has none. */
   number: count,
   /** The replicas that it names. */
   ids: players,
-  reason: v.nullable(v.picklist(refusalReasons)),
+  reason: v.nullable(v.picklist(reportedEventReasons)),
 });
 /** An event of the protocol, as a report has it. */
-export type Note = Of<typeof noteSchema>;
+export type ReportedNote = Of<typeof noteSchema>;
 
 const replicaSchema = v.strictObject({
   condition: v.picklist(['running', 'crashed', 'paused', 'starting', 'halted', 'wiped']),
@@ -257,11 +257,11 @@ const replicaSchema = v.strictObject({
   committed: count,
   voters: players,
   /** Its newest entries. */
-  log: list(word, logTailMax),
+  log: list(stringIndex, logTailMax),
   /** The index of each of them. */
   indexes: list(count, logTailMax),
   /** The first command that it had in its log in this epoch. */
-  firstEntry: word,
+  firstEntry: stringIndex,
   /** The round in which it last locked on a value. */
   lockedSince: v.nullable(count),
   /** To whom it cannot send, and from whom it cannot receive. */
@@ -275,18 +275,18 @@ const replicaSchema = v.strictObject({
   /** It has found that an assumption of its protocol is broken. */
   hasStoppedVoting: v.boolean(),
   /** The keys of the lesson, with their values. */
-  store: list(v.strictTuple([word, word]), itemsMax),
+  store: list(v.strictTuple([stringIndex, stringIndex]), itemsMax),
   /** Without a log: what it has decided in its newest instances, oldest first. */
-  decisions: list(word, itemsMax),
+  decisions: list(stringIndex, itemsMax),
   /** The commands of the lesson that its client has sent in this epoch. */
-  asked: list(word, itemsMax),
+  commands: list(stringIndex, itemsMax),
   /** To each command of the lesson in this epoch; `null` while it waits. */
   answers: list(
-    v.nullable(v.strictObject({ ok: v.boolean(), value: v.nullable(word), ms: count })),
+    v.nullable(v.strictObject({ ok: v.boolean(), value: v.nullable(stringIndex), ms: count })),
     itemsMax,
   ),
   /** Only in a cluster with a printer. `sessions`: how many its watch shows. */
-  desk: v.exactOptional(
+  printClient: v.exactOptional(
     v.strictObject({
       phase: v.picklist(['idle', 'waiting', 'printing', 'done', 'lost']),
       line: count,
@@ -303,21 +303,21 @@ const replicaSchema = v.strictObject({
 export type ReplicaReport = Of<typeof replicaSchema>;
 
 /** The state of a participant that its tab saves for a reload. */
-export const memorySchema = v.strictObject({
+export const savedParticipantSchema = v.strictObject({
   turn: integerSchema,
   firstEntry: text,
 });
-export type Memory = Of<typeof memorySchema>;
+export type SavedParticipant = Of<typeof savedParticipantSchema>;
 
-export const reportSchema = v.strictObject({
+export const lessonReportSchema = v.strictObject({
   turn: integerSchema,
   /** `null` without a role, and until its replica runs in the lesson's epoch. */
   replica: v.nullable(replicaSchema),
   actedBy: v.nullable(v.picklist(['person', 'bot'])),
 });
-export type LessonReport = Of<typeof reportSchema>;
+export type LessonReport = Of<typeof lessonReportSchema>;
 
-const { all, facilitators } = senders;
+const { all, facilitators } = allowedSenders;
 
 /**
  * `version` names the state of the workshop. The presenter sends that state to whoever reports another version.
@@ -329,7 +329,7 @@ export const lessonMessages = [
       type: v.literal('lesson'),
       version: integerSchema,
       workshop: v.nullable(workshopSchema),
-      progress: progressSchema,
+      progress: lessonProgressSchema,
     }),
     rule: { from: facilitators, kB: 512, rate: [25, 2_000], travels: 'to all' },
   },
@@ -338,7 +338,7 @@ export const lessonMessages = [
       type: v.literal('lessonReport'),
       version: integerSchema,
       /** A player seals it while roles are secret: in a large room, other tabs forward it. */
-      report: v.union([reportSchema, sealed(lessonLimits.sealedReportBytes)]),
+      report: v.union([lessonReportSchema, sealed(lessonLimits.sealedReportBytes)]),
     }),
     rule: { from: all, kB: 64, rate: [15, 200], travels: 'to one' },
   },
@@ -353,7 +353,7 @@ export const lessonMessages = [
   },
   {
     schema: v.strictObject({
-      type: v.literal('lessonOwn'),
+      type: v.literal('lessonVoteAck'),
       sealed: sealed(lessonLimits.sealedVoteBytes),
     }),
     rule: { from: facilitators, kB: 0.4, rate: [15, 6], travels: 'to one' },
@@ -372,6 +372,6 @@ export const lessonMessages = [
     }),
     rule: { from: facilitators, kB: 801, rate: [4, 2_000], travels: 'to one' },
   },
-  ...commandMessages,
+  ...lessonCommandMessages,
 ] as const;
 export type LessonMessage = ActivityMessage<typeof lessonMessages>;

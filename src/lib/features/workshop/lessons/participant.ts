@@ -7,31 +7,37 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { shortCommand } from '#protocols/shared/contract/command-text.ts';
 import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
 import { protocolNamed } from '#protocols/registry.ts';
-import { settingsAfter, type ReplicaAction } from '#runtime/controls/actions.ts';
-import { noFault } from '#runtime/controls/link-fault.ts';
-import type { Act, LessonAction, Lesson, SendAction, Who } from './lesson.ts';
-import type { ControlledState, ProtocolEvent, LessonReplica } from './replica.ts';
+import { settingActionsAfter, type ReplicaAction } from '#runtime/controls/actions.ts';
+import { noLinkFault } from '#runtime/controls/link-fault.ts';
+import type { RoleAct, LessonAction, Lesson, SendAction, RoleSelector } from './lesson.ts';
+import type { LessonReplicaState, ProtocolEvent, LessonReplica } from './replica.ts';
 import {
   lessonLimits,
-  type Note,
+  type ReportedNote,
   type ReplicaReport,
   type LessonReport,
   type LessonRun,
-  type Memory,
+  type SavedParticipant,
 } from './messages.ts';
-import { counted, noteOn, reportOn, reportOnDesk, Words } from './report.ts';
-import { Retries } from './retries.ts';
 import {
-  actOf,
+  clampCount,
+  reportedNoteOf,
+  encodeReplicaReport,
+  printClientReportOf,
+  LessonStringTable,
+} from './report.ts';
+import { RetryTimer } from './retry-timer.ts';
+import {
+  playerActOf,
   lessonClusterOf,
-  clusterStep,
-  hasCards,
-  isAsking,
-  isElected,
+  clusterStartStep,
+  hasSecretCards,
+  isQuestionPhase,
+  electsFirstLeader,
   playersOf,
-  stepOf,
-} from './run.ts';
-import { Stalls } from './stalls.ts';
+  lessonStepOf,
+} from './lesson-run.ts';
+import { StallInjector } from './stall-injector.ts';
 
 /** A bot waits this long with its act, so that people can read what it is going to do. In ms. */
 const readingMs = 3_000;
@@ -39,7 +45,7 @@ const readingMs = 3_000;
 const againMs = 3_000;
 /** An input waits for this like for an event. */
 const wantsInput: ProtocolEvent = { note: 'wants input' };
-const conditionAfter: Partial<Record<ReplicaAction['type'], ControlledState['condition']>> = {
+const conditionAfter: Partial<Record<ReplicaAction['type'], LessonReplicaState['condition']>> = {
   crash: 'crashed',
   restartWiped: 'wiped',
   pause: 'paused',
@@ -48,29 +54,29 @@ const conditionAfter: Partial<Record<ReplicaAction['type'], ControlledState['con
 };
 
 /** The state that the acts of a lesson have given a replica. */
-interface Wanted {
-  readonly condition: ControlledState['condition'];
+interface DesiredState {
+  readonly condition: LessonReplicaState['condition'];
   /** The actions that made its settings. */
   readonly settings: readonly ReplicaAction[];
   readonly lies: readonly Behaviour[];
 }
 
-export class Participant {
+export class LessonParticipant {
   readonly id: MemberId;
   actedBy: LessonReport['actedBy'] = null;
   /** The first command that its replica had in its log. */
   firstEntry = '';
   readonly #replica: LessonReplica;
   readonly #lesson: Lesson;
-  readonly #words: Words;
-  readonly #stalls: Stalls;
-  readonly #retries = new Retries();
+  readonly #strings: LessonStringTable;
+  readonly #stalls: StallInjector;
+  readonly #retryTimer = new RetryTimer();
   #run: LessonRun;
   #answers: ReplicaReport['answers'][number][] = [];
   /** The command of each answer, as an index into `#strings`. */
-  #asked: number[] = [];
+  #commands: number[] = [];
   #lockedSince: number | null = null;
-  #notes: Note[] = [];
+  #notes: ReportedNote[] = [];
   /** How many messages its replica had sent before this step; `null` until people may act. */
   #sentBefore: number | null = null;
   #isPerformed = false;
@@ -85,15 +91,15 @@ export class Participant {
     this.id = id;
     this.#replica = replica;
     this.#lesson = lesson;
-    this.#words = new Words(lesson);
-    this.#stalls = new Stalls(replica);
+    this.#strings = new LessonStringTable(lesson);
+    this.#stalls = new StallInjector(replica);
     this.#run = run;
     // After a reload: the act of a step that is over must not be done again.
     this.#isPerformed = run.phase === 'result' || run.phase === 'verdict';
   }
 
-  get act(): Act | undefined {
-    return actOf(this.#lesson, this.#run, this.id);
+  get act(): RoleAct | undefined {
+    return playerActOf(this.#lesson, this.#run, this.id);
   }
 
   get report(): LessonReport {
@@ -109,7 +115,7 @@ export class Participant {
       lessonClusterOf(this.#lesson, this.#run).scenario
     )
       return false;
-    const { condition, settings, lies } = this.#wanted();
+    const { condition, settings, lies } = this.#desiredState();
     if (state.condition === 'starting' || condition === 'wiped' || this.#awaited) return false;
     if (state.condition === 'paused' && this.#stallMs !== null) return false;
     const needsSettings = settings.length > 0;
@@ -124,7 +130,7 @@ export class Participant {
   get mayUndo(): boolean {
     const isSent =
       this.#isPerformed &&
-      this.act?.does.some((one) => 'send' in one || 'input' in one || 'desk' in one);
+      this.act?.actions.some((one) => 'send' in one || 'input' in one || 'printClient' in one);
     return this.actedBy === 'person' && this.#run.phase === 'act' && !isSent;
   }
 
@@ -134,7 +140,7 @@ export class Participant {
     this.#run = run;
     if (run.epoch !== before.epoch) {
       this.#answers = [];
-      this.#asked = [];
+      this.#commands = [];
       this.#lockedSince = null;
       this.firstEntry = '';
     }
@@ -146,9 +152,9 @@ export class Participant {
       this.#notes = [];
       this.#awaited = null;
       this.#stalls.count = 0;
-      this.#retries.stop();
+      this.#retryTimer.stop();
     }
-    this.#retries.tick(ms);
+    this.#retryTimer.tick(ms);
     this.#stalls.tick(this.#stallMs, ms);
     const state = this.#state;
     if (!state) return;
@@ -156,7 +162,7 @@ export class Participant {
     if (first) this.firstEntry ||= shortCommand(first);
     if (this.#isReloaded && this.hasDeviated) this.#restore();
     this.#isReloaded &&= state.condition === 'starting';
-    this.#lead(state, ms);
+    this.#sendLeaderRequest(state, ms);
     if (state.summary.instances?.open.wantsInput) this.note(wantsInput);
     if (run.phase !== 'act' && run.phase !== 'watch') return;
     if (this.#sentBefore === null) {
@@ -173,12 +179,12 @@ export class Participant {
       this.press('bot');
   }
 
-  get memory(): Memory {
+  get savedState(): SavedParticipant {
     return { turn: this.#run.turn, firstEntry: this.firstEntry };
   }
 
   /** Goes on after a reload. */
-  remember({ turn, firstEntry }: Memory): void {
+  resume({ turn, firstEntry }: SavedParticipant): void {
     if (turn === this.#run.turn) {
       this.firstEntry = firstEntry;
       this.#isReloaded = true;
@@ -187,10 +193,10 @@ export class Participant {
 
   /** Its replica has reported an event. */
   note(event: ProtocolEvent): void {
-    const note = noteOn(event);
+    const note = reportedNoteOf(event);
     if (note) this.#notes = [...this.#notes, note].slice(-lessonLimits.notesMax);
     const lock = event.note === 'locked' ? event['round'] : event['lockedRound'];
-    if (typeof lock === 'number') this.#lockedSince = counted(lock);
+    if (typeof lock === 'number') this.#lockedSince = clampCount(lock);
     const awaited = this.#awaited;
     if (!awaited || awaited.on !== event.note) return;
     this.#awaited = null;
@@ -202,9 +208,9 @@ export class Participant {
     const { phase } = this.#run;
     if (!act || !this.#state || (phase !== 'act' && phase !== 'watch')) return;
     this.actedBy ??= by;
-    if (this.#isPerformed || (act.isTogether && phase === 'act')) return;
+    if (this.#isPerformed || (act.isSimultaneous && phase === 'act')) return;
     this.#isPerformed = true;
-    this.#perform(act.does);
+    this.#perform(act.actions);
   }
 
   /** Undoes the faults that the person set outside the lesson. If there are none, undoes the press of this step. */
@@ -217,7 +223,7 @@ export class Participant {
     this.#restore();
   }
 
-  get #state(): ControlledState | null {
+  get #state(): LessonReplicaState | null {
     const state = this.#replica.state();
     const { epoch, cast } = this.#run;
     return state?.epoch === epoch && cast.some(({ id }) => id === this.id) ? state : null;
@@ -226,15 +232,15 @@ export class Participant {
   /** `null` unless its replica is to stall now. */
   get #stallMs(): number | null {
     if (this.#run.phase !== 'watch') return null;
-    return this.act?.does.find((one) => 'stallMs' in one)?.stallMs ?? null;
+    return this.act?.actions.find((one) => 'stallMs' in one)?.stallMs ?? null;
   }
 
-  #ids(who: Who): MemberId[] {
+  #ids(who: RoleSelector): MemberId[] {
     return playersOf(this.#lesson, this.#run, who).map(({ id }) => id);
   }
 
   /** If its replica leads, repeats the request that this step has for the leader. */
-  #lead({ summary }: ControlledState, ms: number): void {
+  #sendLeaderRequest({ summary }: LessonReplicaState, ms: number): void {
     this.#restMs -= ms;
     if (summary.role !== 'leader' || this.#restMs > 0) return;
     const operation = this.#requestToLeader();
@@ -246,12 +252,12 @@ export class Participant {
   /** At the start: a transfer of leadership to the role L, unless that role is secret. Later: a change of the voters. */
   #requestToLeader(): OperatorRequest | null {
     const run = this.#run;
-    const { cluster, acts = [] } = stepOf(this.#lesson, run);
+    const { cluster, acts = [] } = lessonStepOf(this.#lesson, run);
     const [to = this.id] = this.#ids('L');
-    const mayTransfer = cluster && isElected(cluster) && !hasCards(this.#lesson);
-    const isStarting = isAsking(run) || run.phase === 'setup';
+    const mayTransfer = cluster && electsFirstLeader(cluster) && !hasSecretCards(this.#lesson);
+    const isStarting = isQuestionPhase(run) || run.phase === 'setup';
     if (mayTransfer && isStarting && to !== this.id) return { type: 'transferLeadership', to };
-    const change = acts.flatMap(({ does }) => does).find((one) => 'voters' in one);
+    const change = acts.flatMap(({ actions }) => actions).find((one) => 'voters' in one);
     if (!change || run.phase !== 'watch') return null;
     return { type: 'changeMembership', voters: this.#ids(change.voters), learners: [] };
   }
@@ -268,7 +274,7 @@ export class Participant {
       this.#awaited = { on: wantsInput.note, rest: [action, ...rest] };
       return;
     }
-    if ('desk' in action) this.#replica.desk?.()?.perform(action.desk);
+    if ('printClient' in action) this.#replica.printClient?.()?.perform(action.printClient);
     if ('play' in action) this.#replica.play?.(...action.play);
     for (const one of this.#replicaActions(action)) this.#replica.perform(one);
     this.#perform(rest);
@@ -278,17 +284,17 @@ export class Participant {
   #send({ send: command, timeoutsMs = [] }: SendAction, rest: readonly LessonAction[]): void {
     const [timeoutMs, ...later] = timeoutsMs;
     const retry = (): void => this.#send({ send: command, timeoutsMs: later }, []);
-    const onAnswer = timeoutMs === undefined ? null : this.#retries.watch(timeoutMs, retry);
+    const onAnswer = timeoutMs === undefined ? null : this.#retryTimer.watch(timeoutMs, retry);
     const awaitsEvent = rest[0] !== undefined && 'on' in rest[0];
     if (awaitsEvent) this.#perform(rest);
     const answers = this.#answers;
     const place = answers.length;
     answers.push(null);
-    this.#asked.push(this.#words.numberOf(shortCommand(command)));
+    this.#commands.push(this.#strings.numberOf(shortCommand(command)));
     this.#replica.perform({ type: 'send', command });
     this.#replica.awaitAnswer(({ ok, value }, ms) => {
-      const word = value === null ? null : this.#words.numberOf(value);
-      answers[place] = { ok, value: word, ms: counted(ms) };
+      const word = value === null ? null : this.#strings.numberOf(value);
+      answers[place] = { ok, value: word, ms: clampCount(ms) };
       onAnswer?.();
       const isSameEpoch = answers === this.#answers;
       if (isSameEpoch && !awaitsEvent) this.#perform(rest);
@@ -297,7 +303,7 @@ export class Participant {
 
   /** What a person would do for `action`, with members in the place of roles. */
   #replicaActions(action: LessonAction): readonly ReplicaAction[] {
-    if ('pull' in action) return [{ type: action.pull }];
+    if ('control' in action) return [{ type: action.control }];
     if ('device' in action) return [{ type: 'setDevice', device: action.device }];
     if ('toss' in action) return [{ type: 'operate', operation: { type: 'toss' } }];
     if ('input' in action) {
@@ -308,7 +314,7 @@ export class Participant {
       const { links, cut = null, delayMs = 0 } = action;
       return this.#ids(links)
         .filter((peer) => peer !== this.id)
-        .map((peer) => ({ type: 'setLink', fault: { ...noFault(peer), cut, delayMs } }));
+        .map((peer) => ({ type: 'setLink', fault: { ...noLinkFault(peer), cut, delayMs } }));
     }
     if ('lie' in action) {
       const before = this.#replica.state()?.lies ?? [];
@@ -318,7 +324,7 @@ export class Participant {
     action satisfies Extract<
       LessonAction,
       | { send: unknown }
-      | { desk: unknown }
+      | { printClient: unknown }
       | { on: unknown }
       | { play: unknown }
       | { voters: unknown }
@@ -328,23 +334,23 @@ export class Participant {
   }
 
   #behaviour(action: Extract<LessonAction, { lie: string }>): Behaviour {
-    const places = (who: Who) => this.#ids(who).map((id) => this.#ids('all').indexOf(id));
+    const places = (who: RoleSelector) => this.#ids(who).map((id) => this.#ids('all').indexOf(id));
     const to = action.to ? places(action.to) : null;
     return { what: action.lie, to, with: places(action.with ?? []), when: null };
   }
 
   /** What should be in force after its acts in this cluster. */
-  #wanted(): Wanted {
+  #desiredState(): DesiredState {
     const lesson = this.#lesson;
     const run = this.#run;
     const end = this.#isPerformed ? run.step + 1 : run.step;
-    const steps = lesson.steps.slice(clusterStep(lesson, run.step), end);
-    const done = steps.flatMap((step) => actOf(lesson, run, this.id, step)?.does ?? []);
+    const steps = lesson.steps.slice(clusterStartStep(lesson, run.step), end);
+    const done = steps.flatMap((step) => playerActOf(lesson, run, this.id, step)?.actions ?? []);
     const actions = done.flatMap((one) => this.#replicaActions(one));
     const conditions = actions.flatMap(({ type }) => conditionAfter[type] ?? []);
     return {
       condition: conditions.at(-1) ?? 'running',
-      settings: settingsAfter(actions),
+      settings: settingActionsAfter(actions),
       lies: done.filter((one) => 'lie' in one).map((one) => this.#behaviour(one)),
     };
   }
@@ -352,7 +358,7 @@ export class Participant {
   /** Undoes what its person did outside the lesson. */
   #restore(): void {
     const replica = this.#replica;
-    const { condition, settings, lies } = this.#wanted();
+    const { condition, settings, lies } = this.#desiredState();
     const now = this.#state?.condition;
     if (now !== condition) {
       if (now !== 'running') replica.perform({ type: now === 'paused' ? 'wake' : 'restart' });
@@ -365,7 +371,7 @@ export class Participant {
     if (lies.length > 0) replica.perform({ type: 'behave', behaviours: lies });
   }
 
-  #sent({ sent }: ControlledState): number {
+  #sent({ sent }: LessonReplicaState): number {
     const kinds =
       protocolNamed(lessonClusterOf(this.#lesson, this.#run).protocol).counts?.kinds ?? [];
     return kinds.reduce((sum, { id }) => sum + (sent[id] ?? 0), 0);
@@ -375,19 +381,19 @@ export class Participant {
     const state = this.#state;
     if (!state) return null;
     // A command that waits for the others to press counts as unanswered.
-    const isDue = !this.#isPerformed && this.act?.does.some((one) => 'send' in one);
+    const isDue = !this.#isPerformed && this.act?.actions.some((one) => 'send' in one);
     const { protocol, printer } = lessonClusterOf(this.#lesson, this.#run);
-    const desk = printer && this.#replica.desk?.();
+    const printClient = printer && this.#replica.printClient?.();
     return {
-      ...reportOn(state, protocol, this.#words),
-      ...(desk && { desk: reportOnDesk(desk.view) }),
+      ...encodeReplicaReport(state, protocol, this.#strings),
+      ...(printClient && { printClient: printClientReportOf(printClient.view) }),
       answers: [...this.#answers, ...(isDue ? [null] : [])].slice(-lessonLimits.itemsMax),
-      asked: this.#asked.slice(-lessonLimits.itemsMax),
-      firstEntry: this.#words.numberOf(this.firstEntry),
+      commands: this.#commands.slice(-lessonLimits.itemsMax),
+      firstEntry: this.#strings.numberOf(this.firstEntry),
       lockedSince: this.#lockedSince,
       notes: this.#notes,
       stalls: this.#stalls.count,
-      messages: counted(this.#sent(state) - (this.#sentBefore ?? Infinity)),
+      messages: clampCount(this.#sent(state) - (this.#sentBefore ?? Infinity)),
     };
   }
 }

@@ -5,21 +5,21 @@
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/client.ts';
 import { textSchema, type Frozen } from '#protocols/shared/contract/summary.ts';
-import { stageLooks } from '#ui/cluster/model/look.ts';
+import { stageFocuses } from '#ui/cluster/model/stage-focus.ts';
 import { jargon } from '#ui/cluster/wall/jargon.ts';
-import { placeSchema, routeSchema } from './agenda.ts';
+import { agendaPositionSchema, itemRouteSchema } from './agenda.ts';
 import {
-  bestSchema,
+  topScoresSchema,
   lessonLimits,
-  phases,
+  lessonPhases,
   pollSchema,
-  progressSchema,
-  recordSchema,
+  lessonProgressSchema,
+  lessonRecordSchema,
   type LessonRecord,
 } from './messages.ts';
 import { realCaseSchema } from './real-case.ts';
 import type { HallContentSchemas, OwnVotes } from '#runtime/hall/content.ts';
-import { replaySchema, sceneSchema } from '#runtime/hall/scene.ts';
+import { sceneReplaySchema, sceneSchema } from '#runtime/hall/scene.ts';
 
 const list = <S extends v.GenericSchema>(item: S, lengthMax: number) =>
   v.pipe(v.array(item), v.maxLength(lengthMax));
@@ -39,75 +39,75 @@ const questionSchema = v.strictObject({
   isAccusation: v.boolean(),
 });
 
-export const publicViewSchema = v.strictObject({
+export const publicLessonViewSchema = v.strictObject({
   id: textSchema(64),
   title: text,
   chapter: integerSchema,
   /** Only within an agenda. */
-  place: v.optional(placeSchema),
+  place: v.optional(agendaPositionSchema),
   /** Only for an item of an agenda that has no cluster. `route`: where one person can play it. */
   item: v.optional(
     v.strictObject({
       type: v.picklist(['question', 'sentence', 'scenario', 'alone']),
-      route: v.nullable(routeSchema),
+      route: v.nullable(itemRouteSchema),
     }),
   ),
   /** Whether a lecturer has written its texts: they are in any language, and have no words of the glossary. */
-  isOwnText: v.optional(v.boolean()),
+  isCustomText: v.optional(v.boolean()),
   turn: integerSchema,
   step: integerSchema,
-  phase: v.picklist(phases),
+  phase: v.picklist(lessonPhases),
   epoch: integerSchema,
   steps: list(text, lessonLimits.stepsMax),
   /** Whether the screen must show nothing of the cluster. */
   isHidden: v.boolean(),
-  look: v.optional(v.picklist(stageLooks)),
+  look: v.optional(v.picklist(stageFocuses)),
   /** At a result: its picture, also if `isHidden`. While a step runs: `null`, but the live picture for the hall. */
   scene: v.nullable(sceneSchema),
   /** `null` except at a result. */
-  replay: v.nullable(replaySchema),
+  replay: v.nullable(sceneReplaySchema),
   /** The field's terms that the lesson has said so far. A wall shows no number of any other. */
-  said: v.optional(list(v.picklist(jargon), jargon.length)),
+  introducedTerms: v.optional(list(v.picklist(jargon), jargon.length)),
   /** What happens now, or what has happened. */
   caption: text,
   /** Whose reports the result in `caption` comes from. */
   source: text,
   /** What the lesson waits for, and what bots have done. */
   status: text,
-  progress: progressSchema,
+  progress: lessonProgressSchema,
   /** In the phases `ask` and `voted`. */
   question: v.nullable(questionSchema),
   mayAskAgain: v.boolean(),
   /** The question that the result has just answered; in the phase `voted`, both rounds of one that was asked again. */
   poll: v.nullable(pollSchema),
   /** `null` before the verdict. */
-  record: v.nullable(recordSchema),
+  record: v.nullable(lessonRecordSchema),
   /** Only at the verdict. */
   realCase: v.optional(realCaseSchema),
   /** `null` unless the room keeps a score. */
-  best: v.nullable(bestSchema),
+  topScores: v.nullable(topScoresSchema),
 });
-export type PublicView = Frozen<v.InferOutput<typeof publicViewSchema>>;
+export type PublicLessonView = Frozen<v.InferOutput<typeof publicLessonViewSchema>>;
 
 /** What the hall shows: a lesson, the end of a workshop, or neither. */
 export const hallViewSchema = v.strictObject({
-  lesson: v.nullable(publicViewSchema),
+  lesson: v.nullable(publicLessonViewSchema),
   summary: v.nullable(
     v.strictObject({
       verdicts: list(
-        v.strictObject({ title: text, verdict: text, isOwnText: v.optional(v.boolean()) }),
+        v.strictObject({ title: text, verdict: text, isCustomText: v.optional(v.boolean()) }),
         lessonLimits.pastMax,
       ),
-      best: v.nullable(bestSchema),
+      topScores: v.nullable(topScoresSchema),
     }),
   ),
 });
 export type HallView = Frozen<v.InferOutput<typeof hallViewSchema>>;
 
 /** What a guest needs to check the broadcasts of its host. */
-export const hallSchemas: HallContentSchemas<HallView> = {
+export const hallContentSchemas: HallContentSchemas<HallView> = {
   view: hallViewSchema,
-  progress: progressSchema,
+  progress: lessonProgressSchema,
 };
 
 /** So that the verdicts of a full agenda, in any script, fit into one frame to the hall. */
@@ -121,9 +121,9 @@ function beginningOf(own: string): string {
 }
 
 /** What the end of a workshop shows of `record`. A custom question is its own title. */
-export const shownVerdict = ({ title, verdict, polls, isOwnText }: LessonRecord) =>
-  isOwnText
-    ? { title: beginningOf(polls[0]?.text ?? title), verdict: beginningOf(verdict), isOwnText }
+export const verdictSummaryOf = ({ title, verdict, polls, isCustomText }: LessonRecord) =>
+  isCustomText
+    ? { title: beginningOf(polls[0]?.text ?? title), verdict: beginningOf(verdict), isCustomText }
     : { title, verdict };
 
 /** One person's answer to the question or the poll on the screen. */
@@ -142,7 +142,7 @@ export interface OwnAnswer {
  * @param sent the last vote that this person has sent
  */
 export function ownAnswer(
-  { phase, question, poll }: PublicView,
+  { phase, question, poll }: PublicLessonView,
   { vote, score }: OwnVotes,
   sent: OwnVotes['vote'],
 ): OwnAnswer {

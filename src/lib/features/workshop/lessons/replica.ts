@@ -3,7 +3,7 @@ import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import type { Result } from '#protocols/shared/contract/client.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import type { ReplicaControls, ReplicaSettings } from '#runtime/controls/actions.ts';
-import type { PrintingDesk } from '#features/printer/device/desk.ts';
+import type { PrintClient } from '#features/printer/device/print-client.ts';
 import type { ReplicaReport } from './messages.ts';
 
 /** An event of the protocol, with its fields. */
@@ -12,7 +12,7 @@ export interface ProtocolEvent {
   readonly [field: string]: unknown;
 }
 
-export interface ControlledState {
+export interface LessonReplicaState {
   readonly epoch: number;
   readonly condition: ReplicaReport['condition'];
   readonly summary: ReplicaSummary;
@@ -27,16 +27,16 @@ export interface ControlledState {
 }
 
 /** @param ms from the command to its answer */
-export type OnAnswer = (result: Result, ms: number) => void;
+export type AnswerCallback = (result: Result, ms: number) => void;
 
 /** One replica and its client, in a tab or in a simulated cluster: a person's controls, and what they have caused. */
 export interface LessonReplica extends ReplicaControls {
   /** `null` until the replica has started. */
-  state(): ControlledState | null;
+  state(): LessonReplicaState | null;
   /** Calls `onAnswer` when the command that its client sent last is answered. */
-  awaitAnswer(onAnswer: OnAnswer): void;
+  awaitAnswer(onAnswer: AnswerCallback): void;
   /** In a cluster with a printer; `null` until its code has loaded. */
-  desk?(): Pick<PrintingDesk, 'perform' | 'view'> | null;
+  printClient?(): Pick<PrintClient, 'perform' | 'view'> | null;
   /** Plays the steps of the cluster's scenario after the tick `after`, up to `until`. Only a simulated cluster can. */
   play?(after: number, until: number): void;
 }

@@ -7,32 +7,32 @@ import type { EntrySummary } from '#protocols/shared/contract/summary.ts';
 import { textsIn } from '#protocols/shared/contract/commands.ts';
 import { shortCommand } from '#protocols/shared/contract/command-text.ts';
 import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
-import { cuts, type LinkFault } from '#runtime/controls/link-fault.ts';
-import type { DeskView } from '#features/printer/device/desk.ts';
+import { isLinkCut, type LinkFault } from '#runtime/controls/link-fault.ts';
+import type { PrintClientView } from '#features/printer/device/print-client.ts';
 import type { Lesson, ReportedReplica } from './lesson.ts';
-import type { ControlledState, ProtocolEvent } from './replica.ts';
+import type { LessonReplicaState, ProtocolEvent } from './replica.ts';
 import {
-  eventNames,
+  reportedEventNames,
   lessonLimits,
-  refusalReasons,
-  roles,
-  type Note,
+  reportedEventReasons,
+  lessonRoles,
+  type ReportedNote,
   type ReplicaReport,
 } from './messages.ts';
-import { actionsOf } from './run.ts';
+import { lessonActionsOf } from './lesson-run.ts';
 
 /** It stands for every text that is not the lesson's. */
-export const otherWord = 'something else';
+export const unknownString = 'something else';
 /** It stands for an entry that changes the members. */
-const changeWord = 'new voters';
+const membershipChangeString = 'new voters';
 
 /** The commands, keys and values of one lesson. */
-export class Words {
+export class LessonStringTable {
   readonly keys: readonly string[];
   readonly #all: readonly string[];
 
   constructor(lesson: Lesson) {
-    const sent = actionsOf(lesson).flatMap((one) => ('send' in one ? one.send : []));
+    const sent = lessonActionsOf(lesson).flatMap((one) => ('send' in one ? one.send : []));
     const commands = [...sent, ...(lesson.commands ?? [])];
     const values = commands.flatMap((one) => textsIn(one, 'value'));
     const decisions = lesson.steps.flatMap(({ cluster }) =>
@@ -40,7 +40,15 @@ export class Words {
     );
     this.keys = [...new Set(commands.flatMap((one) => textsIn(one, 'key')))];
     const entries = commands.map(shortCommand);
-    this.#all = [otherWord, '', ...entries, ...this.keys, ...values, ...decisions, changeWord];
+    this.#all = [
+      unknownString,
+      '',
+      ...entries,
+      ...this.keys,
+      ...values,
+      ...decisions,
+      membershipChangeString,
+    ];
   }
 
   numberOf(text: string): number {
@@ -52,17 +60,17 @@ export class Words {
     kind,
     batch: { command, label = '' },
   }: Pick<EntrySummary, 'kind' | 'batch'>): number {
-    if (kind === 'config') return this.numberOf(changeWord);
+    if (kind === 'config') return this.numberOf(membershipChangeString);
     return this.numberOf(command ? shortCommand(command) : label);
   }
 
   at(number: number): string {
-    return this.#all[number] ?? otherWord;
+    return this.#all[number] ?? unknownString;
   }
 }
 
 /** The nearest number that a report can carry. */
-export const counted = (number: number): number =>
+export const clampCount = (number: number): number =>
   Math.min(lessonLimits.countMax, Math.max(0, Math.round(number) || 0));
 
 function clockFault(rate: number): ReplicaReport['clock'] {
@@ -71,7 +79,11 @@ function clockFault(rate: number): ReplicaReport['clock'] {
 }
 
 /** The part of a report that is the state of the replica. */
-export function reportOn(state: ControlledState, protocol: RoomProtocolName, words: Words) {
+export function encodeReplicaReport(
+  state: LessonReplicaState,
+  protocol: RoomProtocolName,
+  strings: LessonStringTable,
+) {
   const { role, leader, term, commitIndex, log, configuration, instances } = state.summary;
   const values = protocolNamed(protocol).instances?.values;
   const begun = instances ? [...instances.past, instances.open] : [];
@@ -80,18 +92,18 @@ export function reportOn(state: ControlledState, protocol: RoomProtocolName, wor
     faults
       .filter(has)
       .map(({ peer }) => peer)
-      .slice(0, roles.length);
+      .slice(0, lessonRoles.length);
   return {
     condition: state.condition,
     leads: role === 'leader',
     follows: leader,
-    term: counted(term),
-    committed: counted(commitIndex),
-    voters: configuration.voters.slice(0, roles.length),
-    log: log.map((entry) => words.numberOfEntry(entry)),
-    indexes: log.map(({ index }) => counted(index)),
-    cutTo: peers((fault) => cuts(fault, 'out')),
-    cutFrom: peers((fault) => cuts(fault, 'in')),
+    term: clampCount(term),
+    committed: clampCount(commitIndex),
+    voters: configuration.voters.slice(0, lessonRoles.length),
+    log: log.map((entry) => strings.numberOfEntry(entry)),
+    indexes: log.map(({ index }) => clampCount(index)),
+    cutTo: peers((fault) => isLinkCut(fault, 'out')),
+    cutFrom: peers((fault) => isLinkCut(fault, 'in')),
     isDelayed: faults.some(({ delayMs }) => delayMs > 0),
     clock: clockFault(clock.rate),
     disk: disk?.type ?? null,
@@ -99,54 +111,62 @@ export function reportOn(state: ControlledState, protocol: RoomProtocolName, wor
     isRecovering: state.summary.isRecovering ?? false,
     hasStoppedVoting: role === 'stopped',
     store: state.store
-      .filter(([key]) => words.keys.includes(key))
-      .map(([key, value]) => [words.numberOf(key), words.numberOf(value)] as const),
+      .filter(([key]) => strings.keys.includes(key))
+      .map(([key, value]) => [strings.numberOf(key), strings.numberOf(value)] as const),
     decisions: begun
       .flatMap(({ decision }) => (decision === null ? [] : (values?.[decision] ?? [])))
       .slice(-lessonLimits.itemsMax)
-      .map((value) => words.numberOf(value)),
+      .map((value) => strings.numberOf(value)),
   };
 }
 
-export function reportOnDesk(desk: DeskView): NonNullable<ReplicaReport['desk']> {
-  const { phase, line, lever, watch } = desk;
+export function printClientReportOf(
+  printClient: PrintClientView,
+): NonNullable<ReplicaReport['printClient']> {
+  const { phase, line, sleepState, watch } = printClient;
   return {
     phase,
     line: line.number,
-    isAsleep: lever === 'asleep',
+    isAsleep: sleepState === 'asleep',
     sessions: watch?.here.length ?? 0,
   };
 }
 
 /** `null` if no lesson asks for this event. */
-export function noteOn(event: ProtocolEvent): Note | null {
-  const note = eventNames.find((name) => name === event.note);
+export function reportedNoteOf(event: ProtocolEvent): ReportedNote | null {
+  const note = reportedEventNames.find((name) => name === event.note);
   if (!note) return null;
   const { coin, phase, view, last, votes, without, removed, winner } = event;
   const named: unknown[] = [votes, without, removed, winner].flat();
   return {
     note,
-    number: counted(Number(coin ?? view ?? phase ?? last)),
+    number: clampCount(Number(coin ?? view ?? phase ?? last)),
     ids: named
       .filter((id): id is MemberId => typeof id === 'string' && isMemberId(id))
-      .slice(0, roles.length),
-    reason: refusalReasons.find((reason) => reason === event['reason']) ?? null,
+      .slice(0, lessonRoles.length),
+    reason: reportedEventReasons.find((reason) => reason === event['reason']) ?? null,
   };
 }
 
 /** A report with the lesson's strings in the place of their indexes. */
-export function replicaFrom(report: ReplicaReport, name: string, words: Words): ReportedReplica {
+export function decodeReplicaReport(
+  report: ReplicaReport,
+  name: string,
+  strings: LessonStringTable,
+): ReportedReplica {
   const answers = report.answers.map(
-    (one) => one && { ...one, value: one.value === null ? null : words.at(one.value) },
+    (one) => one && { ...one, value: one.value === null ? null : strings.at(one.value) },
   );
   return {
     ...report,
     name,
-    log: report.log.map((entry) => words.at(entry)),
-    firstEntry: words.at(report.firstEntry),
-    asked: report.asked.map((command) => words.at(command)),
-    store: Object.fromEntries(report.store.map(([key, value]) => [words.at(key), words.at(value)])),
-    decisions: report.decisions.map((value) => words.at(value)),
+    log: report.log.map((entry) => strings.at(entry)),
+    firstEntry: strings.at(report.firstEntry),
+    commands: report.commands.map((command) => strings.at(command)),
+    store: Object.fromEntries(
+      report.store.map(([key, value]) => [strings.at(key), strings.at(value)]),
+    ),
+    decisions: report.decisions.map((value) => strings.at(value)),
     answers,
     answer: answers.at(-1) ?? null,
   };

@@ -12,10 +12,10 @@ import { isBitmap, type Aggregate } from '#protocols/shared/kit/signatures/aggre
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { shareText, type SigningDomain } from '#protocols/shared/kit/signatures/signed.ts';
-import { putTogether, type AggregateScheme } from './aggregating.ts';
-import { RecentSignatures } from './recent-signatures.ts';
-import type { Aggregates } from './signer.ts';
-import type { InTurn } from '../turns.ts';
+import { aggregateShares, type AggregateScheme } from './aggregation.ts';
+import { SignatureCache } from './signature-cache.ts';
+import type { AggregateVerifier } from './signer.ts';
+import type { RunInTimeSlice } from '../time-slices.ts';
 
 const { shortSignatures: bls, G1, G2 } = bls12_381;
 const KeyPoint = G2.Point;
@@ -35,10 +35,10 @@ const sumsMax = 256;
 const decodedMax = 64;
 
 /** The point that all shares of `text` are multiples of. */
-export const hashedForShare = (text: string): Share => bls.hash(utf8ToBytes(text), shareTag);
+export const hashToSharePoint = (text: string): Share => bls.hash(utf8ToBytes(text), shareTag);
 
 /** A member that signs with shares. */
-export interface ShareHolder {
+export interface BlsShareSigner {
   /** 192 lowercase hex digits. */
   readonly publicKey: string;
   /** Proves that `owner` has the secret of this key: 96 lowercase hex digits. */
@@ -51,7 +51,7 @@ export interface ShareHolder {
  * @param seed the 32-byte seed of the member's Ed25519 key. Both keys share one secret, so they can only be lost
  * together.
  */
-export function shareHolder(seed: Uint8Array): ShareHolder {
+export function createBlsShareSigner(seed: Uint8Array): BlsShareSigner {
   const made = hkdf(sha256, seed, undefined, utf8ToBytes('synod/share-key/1'), seedBytes);
   const { secretKey, publicKey: point } = bls.keygen(made);
   const publicKey = point.toHex();
@@ -70,7 +70,7 @@ function possessionText(owner: string, key: string): string {
 }
 
 /** Whether the holder of the Ed25519 key `owner` has the secret of `key`, a point of the right group. Never throws. */
-export function isPossessed(key: string, owner: string, possession: string): boolean {
+export function isValidPossessionProof(key: string, owner: string, possession: string): boolean {
   const text = possessionText(owner, key);
   return orFalse(() => {
     const message = bls.hash(utf8ToBytes(text), possessionTag);
@@ -103,7 +103,7 @@ export class BlsScheme implements AggregateScheme {
   /** By bitmap. */
   readonly #sums = new BoundedMap<number, Key>(sumsMax);
   readonly #decoded = new BoundedMap<string, Share | null>(decodedMax);
-  readonly #good = new RecentSignatures(limits.recentAggregates);
+  readonly #good = new SignatureCache(limits.recentAggregates);
 
   /** @param keys of members who proved that they have the secrets. Without that, an aggregate proves nothing. */
   constructor(domain: SigningDomain, voters: readonly MemberId[], keys: readonly string[]) {
@@ -127,7 +127,7 @@ export class BlsScheme implements AggregateScheme {
       if (!isBitmap(signers, this.voters)) return false;
       const text = shareText(this.#domain, body);
       if (this.#good.has(String(signers), aggregate, text)) return true;
-      const message = hashedForShare(text);
+      const message = hashToSharePoint(text);
       const isGood = bls.verify(SharePoint.fromHex(aggregate), message, this.#sumOf(signers));
       if (isGood) this.#good.add(String(signers), aggregate, text);
       return isGood;
@@ -139,8 +139,8 @@ export class BlsScheme implements AggregateScheme {
     if (known) return known;
     this.#keys ??= this.#hexKeys.map(keyFrom);
     let sum = KeyPoint.ZERO;
-    for (const [place, key] of this.#keys.entries()) {
-      if ((signers >>> place) & 1) sum = sum.add(key);
+    for (const [index, key] of this.#keys.entries()) {
+      if ((signers >>> index) & 1) sum = sum.add(key);
     }
     this.#sums.set(signers, sum);
     return sum;
@@ -157,10 +157,13 @@ export class BlsScheme implements AggregateScheme {
 }
 
 /** Runs a replica's slow checks one at a time, so that the event loop can run other work in between. */
-export function aggregatesOf(scheme: BlsScheme, inTurn: InTurn): Aggregates {
+export function createAggregateVerifier(
+  scheme: BlsScheme,
+  runInTimeSlice: RunInTimeSlice,
+): AggregateVerifier {
   return {
     voters: scheme.voters,
-    verify: (aggregate) => inTurn(() => scheme.isGood(aggregate)),
-    answer: ({ shares }) => inTurn(() => putTogether(scheme, shares)),
+    verify: (aggregate) => runInTimeSlice(() => scheme.isGood(aggregate)),
+    answer: ({ shares }) => runInTimeSlice(() => aggregateShares(scheme, shares)),
   };
 }

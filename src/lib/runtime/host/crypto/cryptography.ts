@@ -1,21 +1,26 @@
 /** The work with keys that does not end at once, because WebCrypto does it, or because it must wait for its turn. */
-import { inTurn, type InTurn } from '../turns.ts';
-import { createSign, createVerify, type Sign, type Verify } from './ed25519.ts';
-import { createAgree, type Agree } from './pair-secret.ts';
+import { runInTimeSlice, type RunInTimeSlice } from '../time-slices.ts';
+import {
+  createEd25519Sign,
+  createEd25519Verify,
+  type Ed25519Sign,
+  type Ed25519Verify,
+} from './ed25519.ts';
+import { createKeyAgreement, type KeyAgreement } from './key-agreement.ts';
 
 /** Each `secretKey` is the 32-byte seed of RFC 8032. */
 export interface Cryptography {
-  createSign(secretKey: Uint8Array): Promise<Sign>;
-  readonly verify: Verify;
-  createAgree(secretKey: Uint8Array): Agree;
+  createSign(secretKey: Uint8Array): Promise<Ed25519Sign>;
+  readonly verify: Ed25519Verify;
+  createAgree(secretKey: Uint8Array): KeyAgreement;
   /** For other slow work, such as pairings. */
-  readonly inTurn: InTurn;
+  readonly runInTimeSlice: RunInTimeSlice;
 }
 
 /** @param subtle `null`: noble alone, as in an insecure context */
 export const cryptographyOf = (subtle: SubtleCrypto | null): Cryptography => ({
-  createSign: (secretKey) => createSign(secretKey, subtle),
-  verify: createVerify(subtle),
-  createAgree: (secretKey) => createAgree(secretKey, subtle),
-  inTurn,
+  createSign: (secretKey) => createEd25519Sign(secretKey, subtle),
+  verify: createEd25519Verify(subtle),
+  createAgree: (secretKey) => createKeyAgreement(secretKey, subtle),
+  runInTimeSlice,
 });

@@ -7,18 +7,18 @@
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
-import { inTurn } from '../turns.ts';
+import { runInTimeSlice } from '../time-slices.ts';
 import { importSecretKey } from './import-secret.ts';
 
 /** Whether `signature` of `message` is valid for `publicKey` under ZIP215. Never rejects. */
-export type Verify = (
+export type Ed25519Verify = (
   publicKey: Uint8Array,
   message: Uint8Array,
   signature: Uint8Array,
 ) => Promise<boolean>;
 
 /** 64 bytes. Two signatures of one message may differ: compare the signed messages, never the signatures. */
-export type Sign = (message: Uint8Array) => Promise<Uint8Array>;
+export type Ed25519Sign = (message: Uint8Array) => Promise<Uint8Array>;
 
 const keyBytes = 32;
 const signatureBytes = 64;
@@ -32,10 +32,10 @@ export function browserSubtle(): SubtleCrypto | null {
 }
 
 /** @param secretKey the 32-byte seed of RFC 8032. @param subtle `null`: noble alone. */
-export async function createSign(
+export async function createEd25519Sign(
   secretKey: Uint8Array,
   subtle: SubtleCrypto | null,
-): Promise<Sign> {
+): Promise<Ed25519Sign> {
   const key = await importSecretKey('Ed25519', secretKey, subtle);
   return async (message) => {
     if (!key || !subtle) return ed25519.sign(message, secretKey);
@@ -44,7 +44,7 @@ export async function createSign(
 }
 
 /** A verifier with its own cache of imported keys. `subtle` `null`: noble alone. */
-export function createVerify(subtle: SubtleCrypto | null): Verify {
+export function createEd25519Verify(subtle: SubtleCrypto | null): Ed25519Verify {
   const imported = new BoundedMap<string, Promise<CryptoKey | null>>(importedKeysMax);
   const importKey = (publicKey: Uint8Array): Promise<CryptoKey | null> => {
     const name = bytesToHex(publicKey);
@@ -57,20 +57,21 @@ export function createVerify(subtle: SubtleCrypto | null): Verify {
   return async (publicKey, message, signature) => {
     if (publicKey.length !== keyBytes || signature.length !== signatureBytes) return false;
     const key = await importKey(publicKey);
-    if (key && subtle && (await fastYes(subtle, { key, message, signature }))) return true;
-    return inTurn(() => ed25519.verify(signature, message, publicKey));
+    if (key && subtle && (await isAcceptedByWebCrypto(subtle, { key, message, signature })))
+      return true;
+    return runInTimeSlice(() => ed25519.verify(signature, message, publicKey));
   };
 }
 
-interface Question {
+interface VerifyInput {
   readonly key: CryptoKey;
   readonly message: Uint8Array;
   readonly signature: Uint8Array;
 }
 
-async function fastYes(subtle: SubtleCrypto, question: Question): Promise<boolean> {
+async function isAcceptedByWebCrypto(subtle: SubtleCrypto, input: VerifyInput): Promise<boolean> {
   try {
-    const { key, message, signature } = question;
+    const { key, message, signature } = input;
     return await subtle.verify('Ed25519', key, signature.slice(), message.slice());
   } catch {
     return false;

@@ -16,24 +16,30 @@ import {
   type Statement,
 } from '#protocols/shared/kit/signatures/signed.ts';
 import type { Cryptography } from './cryptography.ts';
-import type { Sign } from './ed25519.ts';
-import { RecentSignatures } from './recent-signatures.ts';
-import type { Aggregates, Eventually, Signer, Threshold, Verifier } from './signer.ts';
+import type { Ed25519Sign } from './ed25519.ts';
+import { SignatureCache } from './signature-cache.ts';
+import type {
+  AggregateVerifier,
+  MaybePromise,
+  Signer,
+  ThresholdJobRunner,
+  Verifier,
+} from './signer.ts';
 
-export interface KeyHolder {
+export interface SigningKey {
   readonly self: MemberId;
   readonly publicKey: Uint8Array;
-  readonly sign: Sign;
+  readonly sign: Ed25519Sign;
   /** Only in protocols with signature shares. */
   readonly share?: (text: string, body: Statement) => string;
 }
 
 /** @param secretKey the 32-byte seed of the Ed25519 key of `self` */
-export async function keyHolder(
+export async function createSigningKey(
   self: MemberId,
   secretKey: Uint8Array,
   crypto: Pick<Cryptography, 'createSign'>,
-): Promise<KeyHolder> {
+): Promise<SigningKey> {
   const sign = await crypto.createSign(secretKey);
   return { self, publicKey: ed25519.getPublicKey(secretKey), sign };
 }
@@ -43,7 +49,7 @@ export async function keyHolder(
  * statements.
  */
 export function createEpochSigner(
-  holder: KeyHolder,
+  holder: SigningKey,
   domain: SigningDomain,
   verifier: EpochVerifier | null = null,
 ): Signer {
@@ -85,13 +91,13 @@ interface ClientKey {
 
 /** Verifies by the roster: all `keys` are acceptable, and each member's id derives from its key. */
 export class EpochVerifier implements Verifier {
-  declare readonly aggregates?: Aggregates;
-  declare readonly threshold?: Threshold;
+  declare readonly aggregates?: AggregateVerifier;
+  declare readonly threshold?: ThresholdJobRunner;
   readonly #domain: SigningDomain;
   readonly #keys: ReadonlyMap<MemberId, string>;
-  readonly #crypto: Pick<Cryptography, 'verify' | 'inTurn'>;
-  readonly #statements = new RecentSignatures(limits.recentStatements);
-  readonly #requests = new RecentSignatures(limits.recentRequests);
+  readonly #crypto: Pick<Cryptography, 'verify' | 'runInTimeSlice'>;
+  readonly #statements = new SignatureCache(limits.recentStatements);
+  readonly #requests = new SignatureCache(limits.recentRequests);
   /** By key. */
   readonly #clientKeys = new BoundedMap<string, ClientKey>(limits.clientKeysMax);
 
@@ -99,7 +105,7 @@ export class EpochVerifier implements Verifier {
   constructor(
     domain: SigningDomain,
     keys: ReadonlyMap<MemberId, string>,
-    crypto: Pick<Cryptography, 'verify' | 'inTurn'>,
+    crypto: Pick<Cryptography, 'verify' | 'runInTimeSlice'>,
     shares: Pick<Verifier, 'aggregates' | 'threshold'> = {},
   ) {
     Object.assign(this, shares);
@@ -108,7 +114,7 @@ export class EpochVerifier implements Verifier {
     this.#crypto = crypto;
   }
 
-  verify({ body, signer, signature, share }: Signed): Eventually<boolean> {
+  verify({ body, signer, signature, share }: Signed): MaybePromise<boolean> {
     const key = this.#keys.get(signer);
     const text = key === undefined ? null : textOrNull(() => signedText(this.#domain, body, share));
     if (key === undefined || text === null) return false;
@@ -121,7 +127,7 @@ export class EpochVerifier implements Verifier {
     this.#statements.add(key, signature, text);
   }
 
-  verifyRequest(request: SignedRequest): Eventually<boolean> {
+  verifyRequest(request: SignedRequest): MaybePromise<boolean> {
     const { key, signature } = request.proof;
     const text = textOrNull(() => requestText(this.#domain, request));
     if (text === null || !isHex(key, 64)) return false;
@@ -134,7 +140,7 @@ export class EpochVerifier implements Verifier {
     return (await acceptable) && this.#check(claim, this.#requests);
   }
 
-  async #check(claim: Claim, recent: RecentSignatures): Promise<boolean> {
+  async #check(claim: Claim, recent: SignatureCache): Promise<boolean> {
     const { key, signature, text } = claim;
     if (!isHex(signature, 128)) return false;
     const good = await this.#crypto.verify(
@@ -151,7 +157,7 @@ export class EpochVerifier implements Verifier {
     const known = this.#clientKeys.get(key);
     if (known) return known.owner === owner ? known : null;
     if (memberIdOf(hexToBytes(key)) !== owner) return null;
-    const acceptable = this.#crypto.inTurn(() => isAcceptableKey(hexToBytes(key)));
+    const acceptable = this.#crypto.runInTimeSlice(() => isAcceptableKey(hexToBytes(key)));
     const clientKey = { owner, acceptable };
     this.#clientKeys.set(key, clientKey);
     return clientKey;

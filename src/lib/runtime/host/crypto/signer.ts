@@ -7,7 +7,7 @@ import type { Signed, Statement } from '#protocols/shared/kit/signatures/signed.
 import type { ThresholdJob } from '#protocols/shared/kit/signatures/threshold.ts';
 
 /** A value at once in the simulator, a promise in a tab. */
-export type Eventually<T> = T | Promise<T>;
+export type MaybePromise<T> = T | Promise<T>;
 
 /** Holds the key of one member, for one epoch of one room. */
 export interface Signer {
@@ -17,8 +17,8 @@ export interface Signer {
    *
    * @param share a signature share that the signature also covers. With `notYetSigned`, the signer makes the share.
    */
-  sign<B extends Statement>(body: B, share?: string): Eventually<Signed<B>>;
-  signRequest(request: ClientRequest): Eventually<SignedRequest>;
+  sign<B extends Statement>(body: B, share?: string): MaybePromise<Signed<B>>;
+  signRequest(request: ClientRequest): MaybePromise<SignedRequest>;
 }
 
 /** Knows the keys of the epoch. Neither function throws or rejects, whatever it is given. */
@@ -26,30 +26,30 @@ export interface Verifier {
   /**
    * Whether the named signer is a member of the epoch and signed this body. Verify each nested statement separately.
    */
-  verify(statement: Signed): Eventually<boolean>;
+  verify(statement: Signed): MaybePromise<boolean>;
   /** Whether the member that runs the client signed this request with an acceptable key. */
-  verifyRequest(request: SignedRequest): Eventually<boolean>;
+  verifyRequest(request: SignedRequest): MaybePromise<boolean>;
   /** Absent if the protocol has no signature shares: every aggregate is then invalid. */
-  readonly aggregates?: Aggregates;
+  readonly aggregates?: AggregateVerifier;
   /** Absent if no keys were dealt. */
-  readonly threshold?: Threshold;
+  readonly threshold?: ThresholdJobRunner;
 }
 
 /** Knows the public threshold keys. */
-export interface Threshold {
-  answer(job: ThresholdJob): Eventually<KeyAnswer>;
+export interface ThresholdJobRunner {
+  answer(job: ThresholdJob): MaybePromise<KeyAnswer>;
 }
 
 /** Knows the keys for signature shares. */
-export interface Aggregates {
+export interface AggregateVerifier {
   /** In the order of the roster. */
   readonly voters: readonly MemberId[];
   /** Whether exactly the named members signed this body together. */
-  verify(aggregate: Aggregate): Eventually<boolean>;
+  verify(aggregate: Aggregate): MaybePromise<boolean>;
   /** Runs a job that the core requests. */
-  answer(job: AggregateJob): Eventually<KeyAnswer>;
+  answer(job: AggregateJob): MaybePromise<KeyAnswer>;
 }
 
-export function isPromise<T>(value: Eventually<T>): value is Promise<T> {
+export function isPromise<T>(value: MaybePromise<T>): value is Promise<T> {
   return value instanceof Promise;
 }

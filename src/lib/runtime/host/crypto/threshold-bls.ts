@@ -29,8 +29,8 @@ import {
   type CiphertextLabel,
   type Secret,
 } from '#protocols/shared/kit/signatures/threshold.ts';
-import { falseSharesAmong } from './aggregating.ts';
-import { BlsScheme, hashedForShare } from './bls.ts';
+import { falseSharesAmong } from './aggregation.ts';
+import { BlsScheme, hashToSharePoint } from './bls.ts';
 import type { ThresholdScheme } from './threshold.ts';
 
 const { G1, G2, fields, pairing, utils } = bls12_381;
@@ -38,7 +38,7 @@ const { Fr, Fp12 } = fields;
 type Key = InstanceType<typeof G2.Point>;
 
 /** What a genesis says about the threshold keys. All of it is public. */
-export interface Deal {
+export interface ThresholdKeyDeal {
   /** For each secret: the f + 1 coefficients of its polynomial as points of G2. The first is the cluster's key. */
   readonly commitments: Readonly<Record<Secret, readonly string[]>>;
   /** An X25519 key that the dealer has made for this deal alone. */
@@ -53,7 +53,7 @@ const bySecret = <T>(make: (secret: Secret, i: number) => T): Record<Secret, T> 
   DECRYPT: make('DECRYPT', 1),
 });
 /** The polynomial's value at 0 is the secret, so seats count from 1. */
-const xOf = (place: number): bigint => BigInt(place + 1);
+const xOf = (index: number): bigint => BigInt(index + 1);
 type RandomBytes = (length: number) => Uint8Array;
 /** 48 bytes give a scalar without a bias that matters. */
 const randomScalar = (random: RandomBytes): bigint =>
@@ -76,55 +76,67 @@ function orNull<T>(compute: () => T): T | null {
 }
 
 /** @param publicKeys the Ed25519 keys of the seats, in the order of the roster */
-export function deal(publicKeys: readonly string[], random: RandomBytes = randomBytes) {
+export function createThresholdKeyDeal(
+  publicKeys: readonly string[],
+  random: RandomBytes = randomBytes,
+) {
   const length = sharesNeeded(publicKeys.length);
   const polynomials = bySecret(() => Array.from({ length }, () => randomScalar(random)));
   const dealer = x25519.keygen(random(32));
-  const sealed = publicKeys.map((hex, place) => {
+  const sealed = publicKeys.map((hex, index) => {
     const parts = secrets.map((secret) =>
-      Fr.toBytes(polynomials[secret].reduceRight((y, a) => Fr.add(Fr.mul(y, xOf(place)), a))),
+      Fr.toBytes(polynomials[secret].reduceRight((y, a) => Fr.add(Fr.mul(y, xOf(index)), a))),
     );
     const key = ed25519.utils.toMontgomery(hexToBytes(hex));
     const shared = x25519.getSharedSecret(dealer.secretKey, key);
-    return bytesToHex(cipherOf(`deal/${place}`, shared).encrypt(concatBytes(...parts)));
+    return bytesToHex(cipherOf(`deal/${index}`, shared).encrypt(concatBytes(...parts)));
   });
   const commitments = bySecret((secret) =>
     polynomials[secret].map((a) => G2.Point.BASE.multiply(a).toHex()),
   );
-  return { commitments, dealerKey: bytesToHex(dealer.publicKey), sealed } satisfies Deal;
+  return {
+    commitments,
+    dealerKey: bytesToHex(dealer.publicKey),
+    sealed,
+  } satisfies ThresholdKeyDeal;
 }
 
-const keyAt = (points: readonly Key[], place: number): Key =>
-  points.reduceRight((y, a) => y.multiplyUnsafe(xOf(place)).add(a));
+const keyAt = (points: readonly Key[], index: number): Key =>
+  points.reduceRight((y, a) => y.multiplyUnsafe(xOf(index)).add(a));
 
 /** A slow replica is asked to repeat its shares. Computing each one again would make it slower still. */
-const sharesKeptMax = 1_024;
+const sharesCachedMax = 1_024;
 
 /**
- * Makes the shares of the seat at `place`. If its parts do not match the public keys, it throws, and the host halts:
+ * Makes the shares of the seat at `index`. If its parts do not match the public keys, it throws, and the host halts:
  * otherwise a lying dealer could have the seat convicted of false shares.
  *
  * @param seed the 32-byte seed of the seat's Ed25519 key
  */
-export function dealtTo({ commitments, dealerKey, sealed }: Deal, place: number, seed: Uint8Array) {
+export function createThresholdShareSigner(
+  { commitments, dealerKey, sealed }: ThresholdKeyDeal,
+  index: number,
+  seed: Uint8Array,
+) {
   const checked = orNull(() => {
     const own = ed25519.utils.toMontgomerySecret(seed);
     const shared = x25519.getSharedSecret(own, hexToBytes(dealerKey));
-    const bytes = cipherOf(`deal/${place}`, shared).decrypt(hexToBytes(sealed[place] ?? ''));
+    const bytes = cipherOf(`deal/${index}`, shared).decrypt(hexToBytes(sealed[index] ?? ''));
     const parts = bySecret((_, i) => Fr.fromBytes(bytes.slice(i * Fr.BYTES, (i + 1) * Fr.BYTES)));
     for (const secret of secrets) {
       const key = keyAt(
         commitments[secret].map((hex) => G2.Point.fromHex(hex)),
-        place,
+        index,
       );
       if (!G2.Point.BASE.multiply(parts[secret]).equals(key)) return null;
     }
     return parts;
   });
-  const made = new BoundedMap<string, string>(sharesKeptMax);
+  const made = new BoundedMap<string, string>(sharesCachedMax);
   return (text: string, body: Statement): string => {
     if (!checked) throw new Error('the tab that started this epoch has dealt it a false key');
-    const share = made.get(text) ?? hashedForShare(text).multiply(checked[secretOf(body)]).toHex();
+    const share =
+      made.get(text) ?? hashToSharePoint(text).multiply(checked[secretOf(body)]).toHex();
     made.set(text, share);
     return share;
   };
@@ -134,7 +146,7 @@ export function dealtTo({ commitments, dealerKey, sealed }: Deal, place: number,
 export class ThresholdBls implements ThresholdScheme {
   readonly #domain: SigningDomain;
   readonly #voters: readonly MemberId[];
-  readonly #commitments: Deal['commitments'];
+  readonly #commitments: ThresholdKeyDeal['commitments'];
   /** Has the cluster's key as its only one. */
   readonly #cluster: Record<Secret, BlsScheme>;
   /** Has the seats' keys. Only a false share makes them necessary. */
@@ -145,7 +157,7 @@ export class ThresholdBls implements ThresholdScheme {
   constructor(
     domain: SigningDomain,
     voters: readonly MemberId[],
-    { commitments }: Deal,
+    { commitments }: ThresholdKeyDeal,
     random: RandomBytes = randomBytes,
   ) {
     this.#random = random;
@@ -185,7 +197,7 @@ export class ThresholdBls implements ThresholdScheme {
     const ciphertext = orNull(() => {
       this.#encryptionKey ??= G2.Point.fromHex(this.#commitments.DECRYPT[0] ?? '');
       const r = randomScalar(this.#random);
-      const point = hashedForShare(shareText(this.#domain, label)).multiply(r);
+      const point = hashToSharePoint(shareText(this.#domain, label)).multiply(r);
       const shared = Fp12.toBytes(pairing(point, this.#encryptionKey));
       const sealed = cipherOf('batch', shared).encrypt(utf8ToBytes(text));
       return G2.Point.BASE.multiply(r).toHex() + bytesToHex(sealed);
@@ -206,7 +218,7 @@ export class ThresholdBls implements ThresholdScheme {
     const known = this.#seats[secret];
     if (known) return known;
     const points = this.#commitments[secret].map((hex) => G2.Point.fromHex(hex));
-    const keys = this.#voters.map((_, place) => keyAt(points, place).toHex());
+    const keys = this.#voters.map((_, index) => keyAt(points, index).toHex());
     return (this.#seats[secret] = new BlsScheme(this.#domain, this.#voters, keys));
   }
 }

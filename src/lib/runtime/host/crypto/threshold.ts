@@ -22,7 +22,7 @@ export interface ThresholdScheme {
 }
 
 /** The clients' signatures in a decrypted batch are not verified yet. */
-export function runThreshold(scheme: ThresholdScheme, job: ThresholdJob): KeyAnswer {
+export function runThresholdJob(scheme: ThresholdScheme, job: ThresholdJob): KeyAnswer {
   if (job.type === 'encrypt') {
     const { body, batch } = job;
     return { type: 'encrypted', body, ciphertext: scheme.encrypt(body, JSON.stringify(batch)) };

@@ -8,7 +8,7 @@ import type { Relevance, CountedVote } from '#protocols/shared/contract/protocol
 
 interface Quorum<T> {
   /** Signers whose votes are being verified, or are verified and wait for the replica's next turn. */
-  readonly underWay: Set<MemberId>;
+  readonly inFlight: Set<MemberId>;
   /** By signer, oldest first. */
   readonly waiting: Map<MemberId, T>;
 }
@@ -37,21 +37,21 @@ export class VoteQueue<T> {
   }
 
   /** Whether `vote` is verified now, waits here, or is handled like any other message. */
-  place(
+  admit(
     signer: MemberId,
     vote: T,
     { countsFor, wanted }: CountedVote,
   ): 'verify' | 'wait' | 'needed' {
     let quorum = this.#quorums.get(countsFor);
     // A repeated vote is not counted twice.
-    if (quorum?.underWay.has(signer) || quorum?.waiting.has(signer)) return 'needed';
+    if (quorum?.inFlight.has(signer) || quorum?.waiting.has(signer)) return 'needed';
     if (this.#waiting >= limits.votesWaitingMax) return 'needed';
     if (!quorum) {
-      quorum = { underWay: new Set(), waiting: new Map() };
+      quorum = { inFlight: new Set(), waiting: new Map() };
       this.#quorums.set(countsFor, quorum);
     }
-    if (quorum.underWay.size < wanted) {
-      quorum.underWay.add(signer);
+    if (quorum.inFlight.size < wanted) {
+      quorum.inFlight.add(signer);
       return 'verify';
     }
     quorum.waiting.set(signer, vote);
@@ -66,7 +66,7 @@ export class VoteQueue<T> {
 
   /** The vote is not good: the next one is needed. */
   refused(signer: MemberId, countsFor: string): void {
-    this.#quorums.get(countsFor)?.underWay.delete(signer);
+    this.#quorums.get(countsFor)?.inFlight.delete(signer);
     this.#review(countsFor);
   }
 
@@ -77,7 +77,7 @@ export class VoteQueue<T> {
       this.#verified = [];
       for (const [countsFor, signer] of verified) {
         const quorum = this.#quorums.get(countsFor);
-        quorum?.underWay.delete(signer);
+        quorum?.inFlight.delete(signer);
         if (quorum) this.#closeIfEmpty(countsFor, quorum);
       }
     }
@@ -91,16 +91,16 @@ export class VoteQueue<T> {
     for (const [signer, vote] of quorum.waiting) {
       const relevance = this.#context.relevanceOf(vote);
       const isVote = typeof relevance === 'object';
-      if (isVote && quorum.underWay.size >= relevance.wanted) return;
+      if (isVote && quorum.inFlight.size >= relevance.wanted) return;
       quorum.waiting.delete(signer);
       this.#waiting--;
-      if (isVote) quorum.underWay.add(signer);
+      if (isVote) quorum.inFlight.add(signer);
       this.#context.decided(signer, vote, isVote ? 'verify' : relevance);
     }
     this.#closeIfEmpty(countsFor, quorum);
   }
 
-  #closeIfEmpty(countsFor: string, { underWay, waiting }: Quorum<T>): void {
-    if (underWay.size === 0 && waiting.size === 0) this.#quorums.delete(countsFor);
+  #closeIfEmpty(countsFor: string, { inFlight, waiting }: Quorum<T>): void {
+    if (inFlight.size === 0 && waiting.size === 0) this.#quorums.delete(countsFor);
   }
 }

@@ -4,20 +4,20 @@
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
-import { Inlet, type Channel } from '../channel.ts';
+import { ChannelInbox, type Channel } from '../channel.ts';
 import type { Bytes } from '../framing.ts';
 import { meshLimits } from '../limits.ts';
-import type { Seal } from './relay-seal.ts';
+import type { RelayCipher } from './relay-cipher.ts';
 import type { LinkPath } from '../transport.ts';
 
 /** First byte of the sealed content. */
-const kind = { frame: 0, taken: 1, close: 2 } as const;
-const takenBytes = 5;
-/** This much is acknowledged at once, less after {@link meshLimits.relayTellMs}. */
-const tellBytes = meshLimits.relayWindowBytes / 4;
+const kind = { frame: 0, acked: 1, close: 2 } as const;
+const ackFrameBytes = 5;
+/** This much is acknowledged at once, less after {@link meshLimits.relayAckMs}. */
+const ackAfterBytes = meshLimits.relayWindowBytes / 4;
 const noBytes = new Uint8Array();
 
-export interface RelayEnds {
+export interface RelayChannelCallbacks {
   /** Gives sealed bytes to the relay. */
   send(sealed: Bytes): void;
   /** The channel has ended, whichever side ended it. */
@@ -29,17 +29,17 @@ export type RelayedPath = Extract<LinkPath, 'relayed' | 'carried'>;
 export class RelayChannel implements Channel {
   readonly peer: MemberId;
   readonly path: RelayedPath;
-  readonly #inlet = new Inlet();
+  readonly #inbox = new ChannelInbox();
   #waiting: Uint8Array[] = [];
   #waitingBytes = 0;
   /**
    * Bytes of frames since the channel opened: sent, acknowledged by the other end, received, and acknowledged by us.
    */
   #sent = 0;
-  #taken = 0;
+  #acked = 0;
   #read = 0;
-  #told = 0;
-  #tellTimer: TimerHandle | null = null;
+  #lastAck = 0;
+  #ackTimer: TimerHandle | null = null;
   #state: 'open' | 'closing' | 'closed' = 'open';
   #notifyBelow = 0;
   #drained: () => void = () => undefined;
@@ -47,8 +47,8 @@ export class RelayChannel implements Channel {
 
   constructor(
     { peer, path }: { readonly peer: MemberId; readonly path: RelayedPath },
-    private readonly seal: Seal,
-    private readonly ends: RelayEnds,
+    private readonly seal: RelayCipher,
+    private readonly callbacks: RelayChannelCallbacks,
     private readonly clock: Clock,
   ) {
     this.peer = peer;
@@ -61,8 +61,8 @@ export class RelayChannel implements Channel {
 
   /** Bytes that the other end has not acknowledged. Small amounts do not count: it acknowledges them a moment later. */
   get bufferedAmount(): number {
-    const underWay = this.#sent - this.#taken;
-    return underWay > tellBytes ? this.#waitingBytes + underWay : this.#waitingBytes;
+    const inFlight = this.#sent - this.#acked;
+    return inFlight > ackAfterBytes ? this.#waitingBytes + inFlight : this.#waitingBytes;
   }
 
   send(bytes: Uint8Array<ArrayBuffer>): void {
@@ -73,7 +73,7 @@ export class RelayChannel implements Channel {
   }
 
   onMessage(receive: (bytes: Uint8Array) => void): void {
-    this.#inlet.listen(receive);
+    this.#inbox.listen(receive);
   }
 
   onDrain(drained: () => void): void {
@@ -102,8 +102,8 @@ export class RelayChannel implements Channel {
     switch (plain[0]) {
       case kind.frame:
         return this.#onFrame(plain.subarray(1));
-      case kind.taken:
-        return this.#onTaken(plain);
+      case kind.acked:
+        return this.#onAck(plain);
       case kind.close:
         return this.fail('the other side closed the channel');
       default:
@@ -123,12 +123,12 @@ export class RelayChannel implements Channel {
     let sent = 0;
     for (const frame of this.#waiting) {
       // One frame may always be in flight, however large.
-      const underWay = this.#sent - this.#taken;
-      if (underWay > 0 && underWay + frame.byteLength > meshLimits.relayWindowBytes) break;
+      const inFlight = this.#sent - this.#acked;
+      if (inFlight > 0 && inFlight + frame.byteLength > meshLimits.relayWindowBytes) break;
       this.#sent += frame.byteLength;
       this.#waitingBytes -= frame.byteLength;
       sent++;
-      this.#say(kind.frame, frame);
+      this.#sendSealed(kind.frame, frame);
     }
     this.#waiting.splice(0, sent);
     this.#closeWhenEmpty();
@@ -136,51 +136,52 @@ export class RelayChannel implements Channel {
 
   #closeWhenEmpty(): void {
     if (this.#state !== 'closing' || this.#waitingBytes > 0) return;
-    this.#say(kind.close, noBytes);
+    this.#sendSealed(kind.close, noBytes);
     this.#end();
   }
 
-  #say(what: number, body: Uint8Array): void {
+  #sendSealed(what: number, body: Uint8Array): void {
     const plain = new Uint8Array(1 + body.byteLength);
     plain[0] = what;
     plain.set(body, 1);
-    this.ends.send(this.seal.seal(plain));
+    this.callbacks.send(this.seal.seal(plain));
   }
 
   #onFrame(frame: Uint8Array): void {
     this.#read += frame.byteLength;
-    if (this.#read - this.#told >= tellBytes) this.#tell();
-    else this.#tellTimer ??= this.clock.setTimeout(() => this.#tell(), meshLimits.relayTellMs);
-    this.#inlet.receive(frame);
+    if (this.#read - this.#lastAck >= ackAfterBytes) this.#sendAck();
+    else this.#ackTimer ??= this.clock.setTimeout(() => this.#sendAck(), meshLimits.relayAckMs);
+    this.#inbox.receive(frame);
   }
 
-  #tell(): void {
-    if (this.#tellTimer !== null) this.clock.clear(this.#tellTimer);
-    this.#tellTimer = null;
+  #sendAck(): void {
+    if (this.#ackTimer !== null) this.clock.clear(this.#ackTimer);
+    this.#ackTimer = null;
     if (this.#state === 'closed') return;
-    this.#told = this.#read;
-    const body = new Uint8Array(takenBytes - 1);
+    this.#lastAck = this.#read;
+    const body = new Uint8Array(ackFrameBytes - 1);
     new DataView(body.buffer).setUint32(0, this.#read >>> 0, true);
-    this.#say(kind.taken, body);
+    this.#sendSealed(kind.acked, body);
   }
 
-  #onTaken(plain: Uint8Array): void {
-    if (plain.byteLength !== takenBytes) return this.fail('the other side speaks another version');
-    const told = new DataView(plain.buffer, plain.byteOffset).getUint32(1, true);
+  #onAck(plain: Uint8Array): void {
+    if (plain.byteLength !== ackFrameBytes)
+      return this.fail('the other side speaks another version');
+    const lastAck = new DataView(plain.buffer, plain.byteOffset).getUint32(1, true);
     // Counted modulo 2^32. At most one window is ever open.
-    const more = (told - (this.#taken >>> 0)) >>> 0;
-    if (more > this.#sent - this.#taken) return this.fail('the other side took more than was sent');
+    const more = (lastAck - (this.#acked >>> 0)) >>> 0;
+    if (more > this.#sent - this.#acked) return this.fail('the other side took more than was sent');
     const before = this.bufferedAmount;
-    this.#taken += more;
+    this.#acked += more;
     this.#pump();
     if (before > this.#notifyBelow && this.bufferedAmount <= this.#notifyBelow) this.#drained();
   }
 
   #end(): void {
     this.#state = 'closed';
-    if (this.#tellTimer !== null) this.clock.clear(this.#tellTimer);
+    if (this.#ackTimer !== null) this.clock.clear(this.#ackTimer);
     this.#waiting = [];
     this.#waitingBytes = 0;
-    this.ends.over();
+    this.callbacks.over();
   }
 }

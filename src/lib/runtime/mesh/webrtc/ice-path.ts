@@ -23,7 +23,7 @@ interface CandidateStats {
  * STUN if we got an address by STUN too: otherwise the other end could not have reached us, since it cannot resolve our
  * mDNS name.
  */
-export function pathOf(stats: RTCStatsReport): LinkPath | null {
+export function icePathOf(stats: RTCStatsReport): LinkPath | null {
   const all = entriesOf(stats);
   const chosen = chosenOf(all);
   if (!chosen) return null;
@@ -31,14 +31,14 @@ export function pathOf(stats: RTCStatsReport): LinkPath | null {
   const ends = [candidateOf(chosen.localCandidateId), candidateOf(chosen.remoteCandidateId)];
   if (ends.includes('relay')) return 'turn';
   if (ends.includes('srflx')) return 'stun';
-  const told = all.some(
+  const hasStunAddress = all.some(
     ([, { type, candidateType }]) => type === 'local-candidate' && candidateType === 'srflx',
   );
-  return ends.includes('prflx') && told ? 'stun' : 'direct';
+  return ends.includes('prflx') && hasStunAddress ? 'stun' : 'direct';
 }
 
 /** Answers of the other end's network stack so far, even while its page sleeps. `null` while no pair is chosen. */
-export function pulseOf(stats: RTCStatsReport): number | null {
+export function iceResponseCountOf(stats: RTCStatsReport): number | null {
   const all = entriesOf(stats).map(([, report]) => report);
   // During a check, a pair is `in-progress` again.
   const nominated = all.filter(({ type, nominated }) => type === 'candidate-pair' && nominated);

@@ -1,12 +1,12 @@
 /** Tests what this browser's WebRTC can do here, without another device. */
 
 /** `host`: an address of its own; `srflx`: one found by a STUN server; `relay`: one at a TURN server. */
-export type CandidateKind = 'host' | 'srflx' | 'relay';
+export type IceCandidateKind = 'host' | 'srflx' | 'relay';
 
 export interface IceAddresses {
   /** Whether the browser has WebRTC and lets this page use it. */
   readonly webRtc: boolean;
-  readonly kinds: readonly CandidateKind[];
+  readonly kinds: readonly IceCandidateKind[];
   /** Whether the browser hides its own addresses behind mDNS names, which need multicast. */
   readonly named: boolean;
 }
@@ -19,10 +19,12 @@ export interface IceSurvey extends IceAddresses {
 /** A STUN or TURN server that has not answered after this long counts as unreachable. */
 const surveyMs = 4_000;
 
-const kinds: readonly CandidateKind[] = ['host', 'srflx', 'relay'];
+const kinds: readonly IceCandidateKind[] = ['host', 'srflx', 'relay'];
 
 /** Takes up to {@link surveyMs}; one RTCPeerConnection is made and closed. Never rejects. */
-export async function surveyAddresses(iceServers: readonly RTCIceServer[]): Promise<IceAddresses> {
+export async function surveyIceAddresses(
+  iceServers: readonly RTCIceServer[],
+): Promise<IceAddresses> {
   const found: RTCIceCandidate[] = [];
   const webRtc = await withEnds([{ iceServers: [...iceServers] }], async ([end]) => {
     const gathered = new Promise<void>((resolve) => {
@@ -44,7 +46,7 @@ export async function surveyAddresses(iceServers: readonly RTCIceServer[]): Prom
 
 /** Also opens a channel within this page: up to twice as long, and two more connections. Never rejects. */
 export async function surveyIce(iceServers: readonly RTCIceServer[]): Promise<IceSurvey> {
-  const addresses = await surveyAddresses(iceServers);
+  const addresses = await surveyIceAddresses(iceServers);
   let openMs: number | null = null;
   await withEnds([{}, {}], async (ends) => {
     openMs = await withinMs(open(...ends), surveyMs);

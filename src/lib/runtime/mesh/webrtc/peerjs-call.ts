@@ -1,8 +1,8 @@
 /** One data channel by PeerJS. PeerJS only negotiates: `serialization: 'raw'` turns off its message encoding. */
 import type { DataConnection } from 'peerjs';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { Inlet } from '../channel.ts';
-import { bindingOf, pulseThrough, watchPath } from '../connection.ts';
+import { ChannelInbox } from '../channel.ts';
+import { dtlsBindingOf, countIceResponses, watchIcePath } from '../rtc-connection.ts';
 import { meshLimits } from '../limits.ts';
 import type { LinkPath } from '../transport.ts';
 
@@ -14,7 +14,7 @@ export class PeerCall<P extends MemberId | null = MemberId | null> {
   /** Kept here, because PeerJS forgets it and the data channel when it closes. */
   readonly #rtc: RTCPeerConnection;
   #wire: RTCDataChannel | null = null;
-  #inlet = new Inlet();
+  #inbox = new ChannelInbox();
   #state: 'opening' | 'open' | 'closed' = 'opening';
   #path: LinkPath | null = null;
   #notifyBelow: number = meshLimits.channelRefillBytes;
@@ -32,7 +32,7 @@ export class PeerCall<P extends MemberId | null = MemberId | null> {
     this.#rtc = connection.peerConnection;
     connection.on('data', (data) => {
       // We never send text. It becomes an empty frame, which counts as malformed.
-      this.#inlet.receive(data instanceof ArrayBuffer ? new Uint8Array(data) : new Uint8Array(0));
+      this.#inbox.receive(data instanceof ArrayBuffer ? new Uint8Array(data) : new Uint8Array(0));
     });
     connection.on('open', () => this.#open());
     connection.on('close', () => this.fail('the other side closed the channel'));
@@ -49,7 +49,7 @@ export class PeerCall<P extends MemberId | null = MemberId | null> {
   }
 
   get binding(): string {
-    return bindingOf(this.#rtc);
+    return dtlsBindingOf(this.#rtc);
   }
 
   get bufferedAmount(): number {
@@ -69,7 +69,7 @@ export class PeerCall<P extends MemberId | null = MemberId | null> {
   }
 
   onMessage(receive: (bytes: Uint8Array) => void): void {
-    this.#inlet.listen(receive);
+    this.#inbox.listen(receive);
   }
 
   onDrain(drained: () => void): void {
@@ -85,8 +85,8 @@ export class PeerCall<P extends MemberId | null = MemberId | null> {
     this.#closed = closed;
   }
 
-  pulse(): Promise<number | null> {
-    return pulseThrough(this.#rtc);
+  iceResponses(): Promise<number | null> {
+    return countIceResponses(this.#rtc);
   }
 
   /** Sends what is still buffered, then closes. Does not call `onClose`. */
@@ -118,7 +118,7 @@ export class PeerCall<P extends MemberId | null = MemberId | null> {
     this.#wire = this.#connection.dataChannel;
     this.#wire.bufferedAmountLowThreshold = this.#notifyBelow;
     this.#wire.addEventListener('bufferedamountlow', () => this.#drained());
-    watchPath(this.#rtc, (path) => (this.#path = path));
+    watchIcePath(this.#rtc, (path) => (this.#path = path));
     this.#opened();
   }
 }

@@ -17,7 +17,7 @@ const sdpSchema = <T extends 'offer' | 'answer'>(type: T) =>
 
 /** Sent with every offer: the claimed identity of the caller. */
 const callerSchema = v.strictObject({ member: replicaIdSchema });
-export type Caller = v.InferOutput<typeof callerSchema>;
+export type PeerCallMetadata = v.InferOutput<typeof callerSchema>;
 
 const data = v.literal('data');
 

@@ -4,26 +4,31 @@
  */
 import SimplePeer from 'simple-peer';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { Inlet } from '../channel.ts';
-import { bindingOf, hasWebRtc, pulseThrough, watchPath } from '../connection.ts';
+import { ChannelInbox } from '../channel.ts';
+import { dtlsBindingOf, hasWebRtc, countIceResponses, watchIcePath } from '../rtc-connection.ts';
 import { meshLimits } from '../limits.ts';
-import type { IntroductionStep } from '../signaling.ts';
+import type { NegotiationStep } from '../signaling.ts';
 import type { LinkPath } from '../transport.ts';
-import type { Attempt, AttemptEvents, AttemptOptions, WebRtc } from './attempt.ts';
+import type {
+  ChannelAttempt,
+  ChannelAttemptEvents,
+  ChannelAttemptOptions,
+  WebRtcDriver,
+} from './channel-attempt.ts';
 
-export const simplePeerWebRtc: WebRtc = {
+export const simplePeerWebRtc: WebRtcDriver = {
   isAvailable: hasWebRtc,
   start: (options, events) => new SimplePeerAttempt(options, events),
 };
 
-class SimplePeerAttempt implements Attempt {
+class SimplePeerAttempt implements ChannelAttempt {
   readonly peer: MemberId;
   readonly id: string;
-  readonly #role: AttemptOptions['role'];
+  readonly #role: ChannelAttemptOptions['role'];
   readonly #negotiator: SimplePeer.Instance;
   #connection: RTCPeerConnection | null = null;
   #wire: RTCDataChannel | null = null;
-  #inlet = new Inlet();
+  #inbox = new ChannelInbox();
   #state: 'opening' | 'open' | 'closed' = 'opening';
   #why = 'the connection failed';
   #path: LinkPath | null = null;
@@ -31,8 +36,8 @@ class SimplePeerAttempt implements Attempt {
   #drained: () => void = () => undefined;
 
   constructor(
-    options: AttemptOptions,
-    private readonly events: AttemptEvents,
+    options: ChannelAttemptOptions,
+    private readonly events: ChannelAttemptEvents,
   ) {
     this.peer = options.peer;
     this.id = options.id;
@@ -48,7 +53,7 @@ class SimplePeerAttempt implements Attempt {
     });
     this.#adoptLater();
     this.#negotiator.on('signal', (signal) =>
-      this.events.signal(signal as IntroductionStep['signal']),
+      this.events.signal(signal as NegotiationStep['signal']),
     );
     this.#negotiator.on('connect', () => this.#open());
     this.#negotiator.on('error', (error) => (this.#why = describe(error)));
@@ -59,7 +64,7 @@ class SimplePeerAttempt implements Attempt {
     return this.#state === 'opening';
   }
 
-  signal(signal: IntroductionStep['signal']): void {
+  signal(signal: NegotiationStep['signal']): void {
     const expected = this.#role === 'dialling' ? 'answer' : 'offer';
     if (this.#state === 'closed') return;
     if (signal.type !== 'candidate' && signal.type !== expected) return;
@@ -75,7 +80,7 @@ class SimplePeerAttempt implements Attempt {
   }
 
   get binding(): string {
-    return bindingOf(this.#connection);
+    return dtlsBindingOf(this.#connection);
   }
 
   get bufferedAmount(): number {
@@ -94,7 +99,7 @@ class SimplePeerAttempt implements Attempt {
   }
 
   onMessage(receive: (bytes: Uint8Array) => void): void {
-    this.#inlet.listen(receive);
+    this.#inbox.listen(receive);
   }
 
   onDrain(drained: () => void): void {
@@ -109,8 +114,8 @@ class SimplePeerAttempt implements Attempt {
     this.#closed = closed;
   }
 
-  pulse(): Promise<number | null> {
-    return pulseThrough(this.#connection);
+  iceResponses(): Promise<number | null> {
+    return countIceResponses(this.#connection);
   }
 
   close(): void {
@@ -146,7 +151,7 @@ class SimplePeerAttempt implements Attempt {
     wire.bufferedAmountLowThreshold = meshLimits.channelRefillBytes;
     wire.onmessage = ({ data }: MessageEvent<unknown>) => {
       // We never send text. It becomes an empty frame, which counts as malformed.
-      this.#inlet.receive(data instanceof ArrayBuffer ? new Uint8Array(data) : new Uint8Array(0));
+      this.#inbox.receive(data instanceof ArrayBuffer ? new Uint8Array(data) : new Uint8Array(0));
     };
     wire.onbufferedamountlow = () => this.#drained();
     wire.addEventListener('close', () => this.#fail('the other side closed the channel'));
@@ -155,7 +160,7 @@ class SimplePeerAttempt implements Attempt {
   #open(): void {
     if (this.#state !== 'opening') return;
     this.#state = 'open';
-    watchPath(this.#connection, (path) => (this.#path = path));
+    watchIcePath(this.#connection, (path) => (this.#path = path));
     this.events.opened(this);
   }
 

@@ -6,14 +6,14 @@ import * as v from 'valibot';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isAcceptableKey, memberIdOf } from '#protocols/shared/contract/keys.ts';
 import { genesisSchema, genesisText, publicKeySchema } from '#runtime/room/epoch/genesis.ts';
-import { isGoodSignature } from '#runtime/room/accountability/verification.ts';
-import { shareKeyProblemNow } from '#runtime/room/accountability/share-keys.ts';
-import { formats } from '#runtime/version/formats.ts';
+import { isValidEd25519Signature } from '#runtime/room/accountability/verification-context.ts';
+import { shareKeyProblemSync } from '#runtime/room/accountability/share-keys.ts';
+import { storedFormats } from '#runtime/version/formats.ts';
 
 export const genesisLineSchema = v.strictObject({
   type: v.literal('genesis'),
   /** Of the transcript's format. */
-  version: v.literal(formats.transcript.version),
+  version: v.literal(storedFormats.transcript.version),
   genesis: genesisSchema,
   /** The facilitator's key. */
   publicKey: publicKeySchema,
@@ -25,7 +25,7 @@ export type GenesisLine = v.InferOutput<typeof genesisLineSchema>;
 export function genesisProblem({ genesis, publicKey, signature }: GenesisLine): string | null {
   const key = hexToBytes(publicKey);
   if (!isAcceptableKey(key)) return "the facilitator's key is invalid";
-  if (!isGoodSignature(signature, genesisText(genesis), key))
+  if (!isValidEd25519Signature(signature, genesisText(genesis), key))
     return 'the genesis has a false signature';
   const stranger = genesis.roster.find(({ id, publicKey: own }) => {
     const bytes = hexToBytes(own);
@@ -33,7 +33,7 @@ export function genesisProblem({ genesis, publicKey, signature }: GenesisLine): 
   });
   if (stranger) return `the id of ${stranger.name} is not that of the key`;
   for (const { name, publicKey: own, shareKey } of genesis.roster) {
-    const wrong = shareKey && shareKeyProblemNow(own, shareKey, isGoodSignature);
+    const wrong = shareKey && shareKeyProblemSync(own, shareKey, isValidEd25519Signature);
     if (wrong) return `${name}: ${wrong}`;
   }
   return null;

@@ -17,14 +17,14 @@ import {
   type TranscriptLine,
 } from '#protocols/shared/kit/evidence/transcript.ts';
 import { protocolNamed } from '#protocols/registry.ts';
-import { parseJson } from '#runtime/budget/json.ts';
-import { budgets } from '#runtime/budget/limits.ts';
+import { parseBoundedJson } from '#runtime/budget/json.ts';
+import { inputBudgets } from '#runtime/budget/limits.ts';
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';
-import { verificationContextOf } from '#runtime/room/accountability/verification.ts';
-import { formatProblem, formats } from '#runtime/version/formats.ts';
+import { verificationContextOf } from '#runtime/room/accountability/verification-context.ts';
+import { formatVersionProblem, storedFormats } from '#runtime/version/formats.ts';
 import { genesisLineSchema, genesisProblem, type GenesisLine } from './genesis-line.ts';
 
-export interface Problem {
+export interface TranscriptProblem {
   /** From 1. */
   readonly line: number;
   readonly reason: string;
@@ -39,7 +39,7 @@ export interface TranscriptFork {
 
 export interface TranscriptFindings {
   readonly opening: GenesisLine | null;
-  readonly problems: readonly Problem[];
+  readonly problems: readonly TranscriptProblem[];
   readonly statements: number;
   readonly certificates: number;
   /** Valid evidence: from the lines, from the statements, and from forks. One piece of each kind per replica. */
@@ -48,19 +48,19 @@ export interface TranscriptFindings {
 }
 
 /** Called between two pieces of work, with the number of the line that is checked. It may throw to end the check. */
-export type SpendOnLine = (line: number) => void;
+export type TranscriptProgressCallback = (line: number) => void;
 
-const { problemsMax } = budgets.transcript;
+const { problemsMax } = inputBudgets.transcript;
 /** Of a reason, which may quote its line. */
 const reasonCharactersMax = 300;
 
 /** Checks `lines`. Without a valid genesis, no other line can be checked. */
 export function checkTranscript(
   lines: Iterable<string>,
-  spend: SpendOnLine = () => undefined,
+  spend: TranscriptProgressCallback = () => undefined,
 ): TranscriptFindings {
   let line = 0;
-  let check: Check | null = null;
+  let check: TranscriptChecker | null = null;
   for (const text of lines) {
     spend(++line);
     if (text.trim() === '') continue;
@@ -73,7 +73,7 @@ export function checkTranscript(
     }
     const value = parse(text);
     if (typeof value === 'string') {
-      if (!check) return nothing({ line, reason: value });
+      if (!check) return emptyFindings({ line, reason: value });
       check.problems.push({ line, reason: value });
       continue;
     }
@@ -82,13 +82,13 @@ export function checkTranscript(
       continue;
     }
     const opened = open(value.json, () => spend(line));
-    if (typeof opened === 'string') return nothing({ line, reason: opened });
+    if (typeof opened === 'string') return emptyFindings({ line, reason: opened });
     check = opened;
   }
-  return check ? check.findings() : nothing({ line: 1, reason: 'there is no genesis' });
+  return check ? check.findings() : emptyFindings({ line: 1, reason: 'there is no genesis' });
 }
 
-const nothing = (problem: Problem): TranscriptFindings => ({
+const emptyFindings = (problem: TranscriptProblem): TranscriptFindings => ({
   opening: null,
   problems: [problem],
   statements: 0,
@@ -100,17 +100,18 @@ const nothing = (problem: Problem): TranscriptFindings => ({
 function parse(text: string): { readonly json: unknown } | string {
   if (text.length > lineCharactersMax) return 'longer than any honest line';
   try {
-    return { json: parseJson(text) };
+    return { json: parseBoundedJson(text) };
   } catch (error) {
     return (error as Error).message;
   }
 }
 
-function open(value: unknown, spend: () => void): Check | string {
+function open(value: unknown, spend: () => void): TranscriptChecker | string {
   const opening = v.safeParse(genesisLineSchema, value, { abortEarly: true });
   if (!opening.success) {
     const { type, version } = Object(value) as Readonly<Record<string, unknown>>;
-    const mismatch = type === 'genesis' ? formatProblem(formats.transcript, version) : null;
+    const mismatch =
+      type === 'genesis' ? formatVersionProblem(storedFormats.transcript, version) : null;
     return mismatch ?? `not a genesis: ${issueText(opening.issues[0])}`;
   }
   const problem = genesisProblem(opening.output);
@@ -119,8 +120,11 @@ function open(value: unknown, spend: () => void): Check | string {
   const { accountability, title, version } = protocolNamed(genesis.protocol);
   if (!accountability) return `in ${title} nobody signs messages: there is nothing to check`;
   // The rules of another version of the protocol could convict an honest replica.
-  const mismatch = formatProblem({ ...formats.transcript, version }, genesis.protocolVersion);
-  return mismatch ?? new Check(opening.output, accountability, spend);
+  const mismatch = formatVersionProblem(
+    { ...storedFormats.transcript, version },
+    genesis.protocolVersion,
+  );
+  return mismatch ?? new TranscriptChecker(opening.output, accountability, spend);
 }
 
 function issueText(issue: v.BaseIssue<unknown>): string {
@@ -129,8 +133,8 @@ function issueText(issue: v.BaseIssue<unknown>): string {
   return text.slice(0, reasonCharactersMax);
 }
 
-class Check {
-  readonly problems: Problem[] = [];
+class TranscriptChecker {
+  readonly problems: TranscriptProblem[] = [];
   readonly #opening: GenesisLine;
   readonly #rules: Accountability;
   readonly #verification: VerificationContext;
@@ -259,7 +263,7 @@ class Check {
   /** Compares every decision with the first conflicting one for its slot. */
   #forks(): TranscriptFork[] {
     const forks: TranscriptFork[] = [];
-    const told = new Set<string>();
+    const reported = new Set<string>();
     // A statement may have reached this tab only as a part of evidence. Such a part can hold false signatures.
     const parts = [...this.#convictions.values()]
       .flatMap((evidence) => evidence.parts)
@@ -275,8 +279,8 @@ class Check {
       for (const earlier of distinct.slice(0, i)) {
         this.#spend();
         const what = this.#rules.conflictOf(earlier.votes, later.votes);
-        if (what === null || told.has(what)) continue;
-        told.add(what);
+        if (what === null || reported.has(what)) continue;
+        reported.add(what);
         const pair = [earlier.votes, later.votes] as const;
         const verdict = this.#rules.whoLied(pair, atHand, this.#verification);
         forks.push({ what, lines: [earlier.line, later.line], verdict });
@@ -287,6 +291,6 @@ class Check {
 }
 
 /** Names of members, for people. */
-export function nameOf(genesis: Genesis, id: string): string {
+export function rosterNameOf(genesis: Genesis, id: string): string {
   return genesis.roster.find((seat) => seat.id === id)?.name ?? id;
 }

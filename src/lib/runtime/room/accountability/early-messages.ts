@@ -3,11 +3,11 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { ForensicsMessage } from '../messages.ts';
 
 /** All kept messages as JSON. Above this the member with the most loses its oldest, so a flood displaces only itself. */
-export const earlyCharactersMax = 4_194_304;
+export const earlyMessageCharactersMax = 4_194_304;
 /** What a short message counts, so that their number is bounded too. */
 const charactersMin = 4_096;
 
-interface Kept {
+interface SenderQueue {
   /** As text: a parsed value may take ten times the memory. */
   readonly texts: string[];
   characters: number;
@@ -16,36 +16,36 @@ interface Kept {
 const weightOf = (text: string): number => Math.max(charactersMin, text.length);
 
 export class EarlyMessages {
-  #kept = new Map<MemberId, Kept>();
+  #queues = new Map<MemberId, SenderQueue>();
   #characters = 0;
 
   add(from: MemberId, message: ForensicsMessage): void {
     const text = JSON.stringify(message);
-    const kept = this.#kept.get(from) ?? { texts: [], characters: 0 };
-    this.#kept.set(from, kept);
-    kept.texts.push(text);
-    kept.characters += weightOf(text);
+    const queued = this.#queues.get(from) ?? { texts: [], characters: 0 };
+    this.#queues.set(from, queued);
+    queued.texts.push(text);
+    queued.characters += weightOf(text);
     this.#characters += weightOf(text);
-    while (this.#characters > earlyCharactersMax) this.#dropOne();
+    while (this.#characters > earlyMessageCharactersMax) this.#dropOne();
   }
 
   /** Removes and returns all messages, each member's in order. */
   drain(): readonly { readonly from: MemberId; readonly message: ForensicsMessage }[] {
-    const kept = this.#kept;
-    this.#kept = new Map();
+    const queued = this.#queues;
+    this.#queues = new Map();
     this.#characters = 0;
-    return [...kept].flatMap(([from, { texts }]) =>
+    return [...queued].flatMap(([from, { texts }]) =>
       texts.map((text) => ({ from, message: JSON.parse(text) as ForensicsMessage })),
     );
   }
 
   #dropOne(): void {
-    const [from, kept] = [...this.#kept].reduce((a, b) =>
+    const [from, queued] = [...this.#queues].reduce((a, b) =>
       a[1].characters >= b[1].characters ? a : b,
     );
-    const weight = weightOf(kept.texts.shift() as string);
-    kept.characters -= weight;
+    const weight = weightOf(queued.texts.shift() as string);
+    queued.characters -= weight;
     this.#characters -= weight;
-    if (kept.texts.length === 0) this.#kept.delete(from);
+    if (queued.texts.length === 0) this.#queues.delete(from);
   }
 }

@@ -18,7 +18,7 @@ import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import type { Testimony } from '#runtime/tab/worker-messages.ts';
 import type { Genesis } from '../epoch/genesis.ts';
-import { verificationContextOf } from './verification.ts';
+import { verificationContextOf } from './verification-context.ts';
 import type { RoomMessage } from '../messages.ts';
 
 /** A member that has sent this much false evidence is ignored, because verifying it costs time. */
@@ -28,22 +28,22 @@ const refusedMax = 8;
 const slotsMax = 64;
 
 /** Certificates that one replica may show for one slot: each costs signature checks. */
-export const sidesPerReplicaMax = 16;
+export const certificatesPerReplicaMax = 16;
 
 /** The most statements that a report of a fork may have, and that are kept. Each may be as large as a message. */
 const groundsMax = limits.votersMax;
-const groundsKeptMax = 2 * groundsMax;
+const groundsStoredMax = 2 * groundsMax;
 
-type Shown = Pick<Extract<RoomMessage, { type: 'certificate' }>, 'slot' | 'votes'>;
+type CertificateOffer = Pick<Extract<RoomMessage, { type: 'certificate' }>, 'slot' | 'votes'>;
 
 type ForkMessage = Extract<RoomMessage, { type: 'fork' }>;
 
-type VotesRead =
+type ParsedVotes =
   | { readonly ok: true; readonly votes: DecisionCertificate }
   | { readonly ok: false; readonly error: string };
 
 /** The decision in one ledger, with the votes for it. */
-export interface Side {
+export interface ForkSide {
   readonly replica: ReplicaId;
   readonly votes: DecisionCertificate;
 }
@@ -51,7 +51,7 @@ export interface Side {
 export interface ProvedFork {
   /** `slot 3`. */
   readonly what: string;
-  readonly sides: readonly [Side, Side];
+  readonly sides: readonly [ForkSide, ForkSide];
   readonly verdict: ForkVerdict;
 }
 
@@ -76,13 +76,13 @@ export class EvidenceArchive {
   readonly #convictions = new Map<string, Evidence>();
   readonly #refused = new MemberMap<number>();
   /** By suspected slot: the certificates that replicas showed for it, each once. */
-  readonly #decisions = new BoundedMap<number, Map<string, Side>>(slotsMax);
+  readonly #decisions = new BoundedMap<number, Map<string, ForkSide>>(slotsMax);
   #fork: ProvedFork | null = null;
   /** Statements that others sent for forensics. */
   #grounds: readonly Signed[] = [];
-  #sits = false;
+  #isAnalysing = false;
   /** Something has come in that forensics have not seen yet. */
-  #summoned = false;
+  #hasNewInput = false;
 
   constructor(options: EvidenceArchiveOptions) {
     const { statement } = options.rules;
@@ -107,7 +107,7 @@ export class EvidenceArchive {
   }
 
   /** All convictions and the fork, as messages for latecomers. */
-  known(): RoomMessage[] {
+  catchUpMessages(): RoomMessage[] {
     const evidence = this.convictions.map((one) => this.#evidenceMessage(one));
     return this.#fork ? [...evidence, this.#forkMessage(this.#fork)] : evidence;
   }
@@ -120,12 +120,12 @@ export class EvidenceArchive {
     this.#convictions.set(key, evidence);
     this.#options.broadcast(this.#evidenceMessage(evidence));
     this.#options.convicted(evidence);
-    void this.#judge();
+    void this.#analyseFork();
   }
 
   /** Evidence that `from` passed on. Returns what is wrong with it, `null` if nothing is. */
   offer(from: MemberId, value: unknown): string | null {
-    if (this.#isTiresome(from)) return 'too much false evidence';
+    if (this.#isIgnored(from)) return 'too much false evidence';
     const parsed = v.safeParse(this.#evidenceSchema, value, { abortEarly: true });
     if (!parsed.success) return this.#refuse(from, 'malformed evidence');
     const evidence = parsed.output;
@@ -138,7 +138,7 @@ export class EvidenceArchive {
   }
 
   /** Two ledgers seem to differ in `slot`: from now on, certificates for it are accepted. */
-  startLinearizabilityCheck(slot: number): void {
+  suspectSlot(slot: number): void {
     if (this.#decisions.has(slot)) return;
     this.#decisions.set(slot, new Map());
   }
@@ -146,27 +146,27 @@ export class EvidenceArchive {
   /**
    * Handles the votes by which `from` considers a slot decided. Returns what is wrong with it, `null` if nothing is.
    */
-  offerDecision(from: ReplicaId, { slot, votes: value }: Shown): string | null {
-    const shown = this.#decisions.get(slot);
-    if (this.#fork || !shown) return null;
-    const ownShare = [...shown.values()].filter(({ replica }) => replica === from).length;
-    if (ownShare >= sidesPerReplicaMax) return null;
+  offerDecision(from: ReplicaId, { slot, votes: value }: CertificateOffer): string | null {
+    const offered = this.#decisions.get(slot);
+    if (this.#fork || !offered) return null;
+    const ownShare = [...offered.values()].filter(({ replica }) => replica === from).length;
+    if (ownShare >= certificatesPerReplicaMax) return null;
     const read = this.#readVotes(from, value);
     if (!read.ok) return read.error;
     const { rules } = this.#options;
     const [first] = read.votes;
     const decided = first && rules.decidedBy(first.body);
     const key = `${from} ${decided}`;
-    if (typeof decided !== 'string' || shown.has(key)) return null;
+    if (typeof decided !== 'string' || offered.has(key)) return null;
     const side = { replica: from, votes: read.votes };
-    for (const other of shown.values()) {
+    for (const other of offered.values()) {
       // One replica may show both certificates. A fork needs the ledgers of two replicas.
       if (other.replica === from) continue;
       if (rules.conflictOf(other.votes, side.votes) === null) continue;
-      this.#discover([other, side]);
+      this.#recordFork([other, side]);
       return null;
     }
-    shown.set(key, side);
+    offered.set(key, side);
     return null;
   }
 
@@ -175,18 +175,18 @@ export class EvidenceArchive {
     from: MemberId,
     { sides, grounds }: Omit<ForkMessage, 'type' | 'cluster'>,
   ): string | null {
-    const known = this.#fork;
-    if (known && known.verdict.verdict !== 'cannot tell') return null;
+    const knownFork = this.#fork;
+    if (knownFork && knownFork.verdict.verdict !== 'cannot tell') return null;
     // The sides come first: they have few signatures, and without a fork nobody can make this tab check any grounds.
-    const proved = known?.sides ?? this.#readSides(from, sides);
+    const proved = knownFork?.sides ?? this.#readSides(from, sides);
     if (typeof proved === 'string') return proved;
-    const shown = this.#readGrounds(from, grounds);
-    if (typeof shown === 'string') return shown;
+    const offered = this.#readGrounds(from, grounds);
+    if (typeof offered === 'string') return offered;
     const held = new Set(this.#grounds.map(({ signature }) => signature));
-    const fresh = shown.filter(({ signature }) => !held.has(signature));
-    this.#grounds = [...this.#grounds, ...fresh].slice(-groundsKeptMax);
-    if (!known) this.#discover(proved);
-    else if (fresh.length > 0) void this.#judge();
+    const fresh = offered.filter(({ signature }) => !held.has(signature));
+    this.#grounds = [...this.#grounds, ...fresh].slice(-groundsStoredMax);
+    if (!knownFork) this.#recordFork(proved);
+    else if (fresh.length > 0) void this.#analyseFork();
     return null;
   }
 
@@ -205,7 +205,7 @@ export class EvidenceArchive {
     ];
   }
 
-  #discover(sides: ProvedFork['sides']): void {
+  #recordFork(sides: ProvedFork['sides']): void {
     const [first, second] = sides;
     const what = this.#options.rules.conflictOf(first.votes, second.votes) ?? '';
     const nothing = {
@@ -216,39 +216,42 @@ export class EvidenceArchive {
     this.#fork = { what, sides, verdict: nothing };
     this.#decisions.clear();
     this.#options.broadcast(this.#forkMessage(this.#fork));
-    void this.#judge();
+    void this.#analyseFork();
   }
 
   /** Runs forensics on what this tab's replica has seen, what others showed, and the evidence so far. */
-  async #judge(): Promise<void> {
+  async #analyseFork(): Promise<void> {
     if (this.#fork?.verdict.verdict !== 'cannot tell') return;
-    this.#summoned = true;
-    if (this.#sits) return;
-    this.#sits = true;
+    this.#hasNewInput = true;
+    if (this.#isAnalysing) return;
+    this.#isAnalysing = true;
     const { rules, genesis, testify, broadcast, forked } = this.#options;
-    while (this.#fork?.verdict.verdict === 'cannot tell' && this.#summoned) {
-      this.#summoned = false;
+    while (this.#fork?.verdict.verdict === 'cannot tell' && this.#hasNewInput) {
+      this.#hasNewInput = false;
       const { what, sides }: ProvedFork = this.#fork;
       const statements = (await testify())?.statements ?? [];
-      const shown = this.convictions.flatMap(({ parts }): readonly Signed[] => parts);
-      const atHand = [...statements, ...shown, ...this.#grounds];
+      const offered = this.convictions.flatMap(({ parts }): readonly Signed[] => parts);
+      const available = [...statements, ...offered, ...this.#grounds];
       const [first, second] = sides;
       const verdict = rules.whoLied(
         [first.votes, second.votes],
-        atHand,
+        available,
         verificationContextOf(genesis),
       );
       this.#fork = { what, sides, verdict };
       for (const evidence of verdict.evidence) this.found(evidence);
       if (verdict.grounds?.length) broadcast(this.#forkMessage(this.#fork));
     }
-    this.#sits = false;
+    this.#isAnalysing = false;
     forked(this.#fork);
   }
 
-  #readVotes(from: MemberId, value: unknown): VotesRead {
-    const refuse = (error: string): VotesRead => ({ ok: false, error: this.#refuse(from, error) });
-    if (this.#isTiresome(from)) {
+  #readVotes(from: MemberId, value: unknown): ParsedVotes {
+    const refuse = (error: string): ParsedVotes => ({
+      ok: false,
+      error: this.#refuse(from, error),
+    });
+    if (this.#isIgnored(from)) {
       return { ok: false, error: 'too many false certificates' };
     }
     const parsed = v.safeParse(this.#votesSchema, value, { abortEarly: true });
@@ -264,7 +267,7 @@ export class EvidenceArchive {
 
   /** The statements, if all signatures in them are good; otherwise what is wrong. */
   #readGrounds(from: MemberId, value: unknown): readonly Signed[] | string {
-    if (this.#isTiresome(from)) return 'too many false grounds';
+    if (this.#isIgnored(from)) return 'too many false grounds';
     const { rules, genesis } = this.#options;
     const parsed = v.safeParse(this.#groundsSchema, value, { abortEarly: true });
     if (!parsed.success) return this.#refuse(from, 'malformed grounds');
@@ -277,7 +280,7 @@ export class EvidenceArchive {
     return parsed.output;
   }
 
-  #isTiresome(from: MemberId): boolean {
+  #isIgnored(from: MemberId): boolean {
     return (this.#refused.get(from) ?? 0) >= refusedMax;
   }
 

@@ -9,30 +9,30 @@ import type { FileFailure } from '#protocols/shared/contract/sandbox.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import { transcriptLines } from '#protocols/shared/kit/evidence/transcript.ts';
 import { protocolNamed } from '#protocols/registry.ts';
-import type { Eventually } from '#runtime/host/crypto/signer.ts';
+import type { MaybePromise } from '#runtime/host/crypto/signer.ts';
 import type { HelloSigner } from '#runtime/mesh/hello.ts';
-import { liesShownMax, type LieShown, type OwnLieReport } from '#runtime/tab/worker-messages.ts';
+import { lieReportsMax, type LieReport, type OwnLieReport } from '#runtime/tab/worker-messages.ts';
 import { EarlyMessages } from './early-messages.ts';
-import { EvidenceArchive, sidesPerReplicaMax } from './evidence-archive.ts';
+import { EvidenceArchive, certificatesPerReplicaMax } from './evidence-archive.ts';
 import type { SignedRoomConfig } from '../config/room-config.ts';
 import type { EpochEvent, EpochRun } from '../epoch/epoch-run.ts';
-import { DivergenceDetector, type DigestQuestion } from './divergence.ts';
+import { DivergenceDetector, type DigestQuestion } from './divergence-detector.ts';
 import {
-  keepLostDisk,
-  keptLostDisks,
+  saveLostDisk,
+  loadLostDisks,
   signDiskLost,
-  whoseDisk,
-  type DiskLost,
+  verifiedDiskOwner,
+  type DiskLostMessage,
 } from '../seats/lost-disk.ts';
 import {
-  nothingDeclared,
+  emptyFaultDeclaration,
   type ForensicsMessage,
-  type Declaration,
+  type FaultDeclaration,
   type RoomMessage,
 } from '../messages.ts';
 import type { SessionEvent } from '../session-events.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
-import { formats } from '#runtime/version/formats.ts';
+import { storedFormats } from '#runtime/version/formats.ts';
 
 /** Lies that the screen of a lying replica remembers. */
 const liesMax = 60;
@@ -50,19 +50,19 @@ export interface ForensicsOptions {
   readonly self: MemberId;
   readonly signer: HelloSigner;
   readonly platform: Pick<PagePlatform, 'crypto' | 'browserStorage'>;
-  readonly say: (to: MemberId, message: RoomMessage) => void;
+  readonly send: (to: MemberId, message: RoomMessage) => void;
   readonly broadcast: (message: RoomMessage) => void;
-  readonly tell: (news: SessionEvent) => void;
+  readonly emit: (event: SessionEvent) => void;
 }
 
 /** One lie of this tab's replica; `number` counts from 1. */
-export interface NumberedLie extends LieShown {
+export interface NumberedLie extends LieReport {
   readonly number: number;
 }
 
 export class RoomForensics {
   /** `null` before the first epoch, and in protocols without signed statements. */
-  cases: EvidenceArchive | null = null;
+  archive: EvidenceArchive | null = null;
   /** Lies of this tab's replica, the newest last. */
   lies: readonly NumberedLie[] = [];
   /** How this tab's replica is set to lie. Others may know less: see `declaredLies`. */
@@ -70,9 +70,9 @@ export class RoomForensics {
   /** The last lie that this tab's person has written in this epoch, also if it has ended. */
   ownLie: OwnLieReport | null = null;
   readonly #options: ForensicsOptions;
-  readonly #declared = new Map<MemberId, Declaration>();
-  #lostDisks: readonly DiskLost[] = [];
-  #ledgers = new DivergenceDetector();
+  readonly #declared = new Map<MemberId, FaultDeclaration>();
+  #lostDisks: readonly DiskLostMessage[] = [];
+  #divergence = new DivergenceDetector();
   #run: EpochRun | null = null;
   readonly #early = new EarlyMessages();
 
@@ -88,10 +88,10 @@ export class RoomForensics {
     this.lies = [];
     this.lying = [];
     this.ownLie = null;
-    this.#ledgers = new DivergenceDetector();
-    const { broadcast, tell } = this.#options;
+    this.#divergence = new DivergenceDetector();
+    const { broadcast, emit } = this.#options;
     const { accountability: rules } = protocolNamed(run.setting.protocol);
-    this.cases =
+    this.archive =
       rules &&
       new EvidenceArchive({
         genesis: run.genesis,
@@ -102,40 +102,43 @@ export class RoomForensics {
           broadcast(message);
         },
         testify: () => run.machine?.testify(null) ?? Promise.resolve(null),
-        convicted: (evidence) => tell({ type: 'convicted', evidence }),
-        forked: (fork) => tell({ type: 'forked', fork }),
+        convicted: (evidence) => emit({ type: 'convicted', evidence }),
+        forked: (fork) => emit({ type: 'forked', fork }),
       });
     this.#declare({});
-    for (const lost of keptLostDisks(this.#options.platform.browserStorage)) {
+    for (const lost of loadLostDisks(this.#options.platform.browserStorage)) {
       if (lost.cluster === run.setting.cluster) void this.#onLostDisk(lost);
     }
     for (const { from, message } of this.#early.drain()) void this.receive(from, message);
   }
 
   /** Handles what the worker of this tab's replica reports. */
-  onReplicaNews(
-    news: Extract<EpochEvent, { type: 'evidence' | 'executed' | 'lies' | 'ownLie' | 'lostWrites' }>,
+  onReplicaEvent(
+    event: Extract<
+      EpochEvent,
+      { type: 'evidence' | 'executed' | 'lies' | 'ownLie' | 'lostWrites' }
+    >,
   ): void {
-    switch (news.type) {
+    switch (event.type) {
       case 'evidence':
-        return this.cases?.found(news.evidence);
+        return this.archive?.found(event.evidence);
       case 'executed':
-        return this.#pursue(this.#ledgers.executed(news.slots));
+        return this.#sendQuestions(this.#divergence.executed(event.slots));
       case 'lostWrites':
         return this.#declare({ lostWrites: true });
       case 'ownLie':
-        return this.#onOwnLie(news);
+        return this.#onOwnLie(event);
       case 'lies': {
-        const first = news.total - news.lies.length + 1;
-        const numbered = news.lies.map((lie, i) => ({ ...lie, number: first + i }));
+        const first = event.total - event.lies.length + 1;
+        const numbered = event.lies.map((lie, i) => ({ ...lie, number: first + i }));
         this.lies = [...this.lies, ...numbered].slice(-liesMax);
-        return this.#options.tell({ type: 'changed' });
+        return this.#options.emit({ type: 'changed' });
       }
     }
   }
 
-  declarationOf(member: MemberId): Declaration {
-    return this.#declared.get(member) ?? nothingDeclared;
+  declarationOf(member: MemberId): FaultDeclaration {
+    return this.#declared.get(member) ?? emptyFaultDeclaration;
   }
 
   get isLying(): boolean {
@@ -167,17 +170,17 @@ export class RoomForensics {
   #onOwnLie({ source, sent, failure }: OwnLieReport): void {
     const before = this.ownLie;
     if (before?.source !== source) return;
-    const kept = [...before.sent, ...sent].slice(-liesShownMax);
+    const kept = [...before.sent, ...sent].slice(-lieReportsMax);
     this.ownLie = { ...before, sent: kept };
     if (before.sent.length === 0 && kept.length > 0) this.#declareLies();
     if (failure) this.endOwnLie(failure);
-    this.#options.tell({ type: 'changed' });
+    this.#options.emit({ type: 'changed' });
   }
 
   #declareLies(): void {
     const hasLied = (this.ownLie?.sent.length ?? 0) > 0;
     this.#declare({ behaviours: declaredLies(this.lying, { hasLied }) });
-    this.#options.tell({ type: 'changed' });
+    this.#options.emit({ type: 'changed' });
   }
 
   /** A copy of this tab was opened: two replicas with one key and one memory, each heard by half of the others. */
@@ -192,12 +195,12 @@ export class RoomForensics {
     const { signer, platform } = this.#options;
     if (!this.#run) return;
     const lost = await signDiskLost(this.#run.setting.cluster, signer);
-    keepLostDisk(platform.browserStorage, lost);
+    saveLostDisk(platform.browserStorage, lost);
     await this.#onLostDisk(lost);
   }
 
   /** Handles what a member says. Returns what is wrong with it, `null` if nothing is. */
-  receive(from: MemberId, message: ForensicsMessage): Eventually<string | null> {
+  receive(from: MemberId, message: ForensicsMessage): MaybePromise<string | null> {
     const run = this.#run;
     if (!run || message.cluster !== run.setting.cluster) {
       this.#early.add(from, message);
@@ -212,21 +215,21 @@ export class RoomForensics {
       case 'diskLost':
         return this.#onLostDisk(message);
       case 'evidence':
-        return this.cases?.offer(from, message.evidence) ?? null;
+        return this.archive?.offer(from, message.evidence) ?? null;
       case 'certificate':
-        return this.cases?.offerDecision(from, message) ?? null;
+        return this.archive?.offerDecision(from, message) ?? null;
       case 'fork':
-        return this.cases?.offerFork(from, message) ?? null;
+        return this.archive?.offerFork(from, message) ?? null;
       case 'slotsWanted': {
-        const slots = [...this.#ledgers.from(message.first)];
-        this.#options.say(from, { type: 'slots', cluster: message.cluster, slots });
+        const slots = [...this.#divergence.from(message.first)];
+        this.#options.send(from, { type: 'slots', cluster: message.cluster, slots });
         return null;
       }
       case 'slots':
-        this.#pursue(this.#ledgers.answered(from, message.slots));
+        this.#sendQuestions(this.#divergence.onAnswer(from, message.slots));
         return null;
       case 'certificateWanted':
-        void this.#show(message.slot, (answer) => this.#options.say(from, answer));
+        void this.#sendCertificates(message.slot, (answer) => this.#options.send(from, answer));
         return null;
     }
   }
@@ -235,34 +238,34 @@ export class RoomForensics {
   compare(from: ReplicaId, { executed }: ReplicaSummary): void {
     const others = this.#run?.setting.voters.filter((id) => id !== this.#options.self) ?? [];
     if (!executed || !others.includes(from)) return;
-    this.#pursue(this.#ledgers.compare(from, executed));
+    this.#sendQuestions(this.#divergence.compare(from, executed));
   }
 
-  #pursue(questions: readonly DigestQuestion[]): void {
+  #sendQuestions(questions: readonly DigestQuestion[]): void {
     const run = this.#run;
-    if (!run || !this.cases || this.cases.fork) return;
+    if (!run || !this.archive || this.archive.fork) return;
     const { cluster } = run.setting;
-    const { self, say } = this.#options;
+    const { self, send } = this.#options;
     for (const question of questions) {
       const { replica } = question;
       if (question.about === 'slots') {
-        say(replica, { type: 'slotsWanted', cluster, first: question.first });
+        send(replica, { type: 'slotsWanted', cluster, first: question.first });
         continue;
       }
       const { slot, times } = question;
-      if (times === doubtfulAfter) this.#options.tell({ type: 'doubt', replica, slot });
-      this.cases.startLinearizabilityCheck(slot);
-      say(replica, { type: 'certificateWanted', cluster, slot });
-      void this.#show(slot, (answer) => void this.receive(self, answer));
+      if (times === doubtfulAfter) this.#options.emit({ type: 'doubt', replica, slot });
+      this.archive.suspectSlot(slot);
+      send(replica, { type: 'certificateWanted', cluster, slot });
+      void this.#sendCertificates(slot, (answer) => void this.receive(self, answer));
     }
   }
 
   /** The messages that a latecomer needs. */
-  known(): readonly RoomMessage[] {
+  catchUpMessages(): readonly RoomMessage[] {
     const run = this.#run;
     if (!run) return [];
     const own = run.seated ? [this.#ownDeclaration(run)] : [];
-    return [...own, ...this.#lostDisks, ...(this.cases?.known() ?? [])];
+    return [...own, ...this.#lostDisks, ...(this.archive?.catchUpMessages() ?? [])];
   }
 
   /**
@@ -271,33 +274,36 @@ export class RoomForensics {
    */
   async transcript(signed: SignedRoomConfig): Promise<string | null> {
     const run = this.#run;
-    const { cases } = this;
+    const { archive } = this;
     const { roomConfig } = signed;
-    if (!run || !cases || !roomConfig.genesis) return null;
+    if (!run || !archive || !roomConfig.genesis) return null;
     const testimony = (await run.machine?.testify(null)) ?? null;
     const { self: replica } = this.#options;
     const own = (testimony?.certificates ?? []).map((votes) => ({ replica, votes }));
     const lines = transcriptLines({
-      genesis: { version: formats.transcript.version, ...roomConfig.genesis },
-      statements: [...(testimony?.statements ?? []), ...cases.grounds],
-      certificates: [...own, ...(cases.fork?.sides ?? [])],
-      evidence: cases.convictions,
+      genesis: { version: storedFormats.transcript.version, ...roomConfig.genesis },
+      statements: [...(testimony?.statements ?? []), ...archive.grounds],
+      certificates: [...own, ...(archive.fork?.sides ?? [])],
+      evidence: archive.convictions,
     });
     return `${[...lines].join('\n')}\n`;
   }
 
-  async #show(slot: number, answer: (message: ForensicsMessage) => void): Promise<void> {
+  async #sendCertificates(
+    slot: number,
+    answer: (message: ForensicsMessage) => void,
+  ): Promise<void> {
     const run = this.#run;
-    const decided = this.#ledgers.at(slot);
+    const decided = this.#divergence.at(slot);
     const testimony = decided && (await run?.machine?.testify(decided));
     if (!run || !testimony) return;
     const { cluster } = run.setting;
-    for (const votes of testimony.certificates.slice(0, sidesPerReplicaMax)) {
+    for (const votes of testimony.certificates.slice(0, certificatesPerReplicaMax)) {
       answer({ type: 'certificate', cluster, slot, votes });
     }
   }
 
-  #declare(change: Partial<Declaration>): void {
+  #declare(change: Partial<FaultDeclaration>): void {
     const { self, broadcast } = this.#options;
     const run = this.#run;
     if (!run) return;
@@ -313,9 +319,9 @@ export class RoomForensics {
   /**
    * Everybody who learns of a lost disk forwards the message. Resolves to what is wrong with it, `null` if nothing is.
    */
-  async #onLostDisk(lost: DiskLost): Promise<string | null> {
+  async #onLostDisk(lost: DiskLostMessage): Promise<string | null> {
     if (this.#lostDisks.some(({ publicKey }) => publicKey === lost.publicKey)) return null;
-    const from = await whoseDisk(lost, this.#options.platform.crypto.verify);
+    const from = await verifiedDiskOwner(lost, this.#options.platform.crypto.verify);
     if (from === null) return 'a lost disk with a false signature';
     // Another epoch may have begun, or somebody else sent it meanwhile.
     const isOurs = lost.cluster === this.#run?.setting.cluster;
@@ -327,11 +333,11 @@ export class RoomForensics {
     return null;
   }
 
-  #note(from: MemberId, change: Partial<Declaration>): void {
+  #note(from: MemberId, change: Partial<FaultDeclaration>): void {
     const before = this.declarationOf(from);
     const declaration = { ...before, ...change };
     this.#declared.set(from, declaration);
     if (JSON.stringify(before) === JSON.stringify(declaration)) return;
-    this.#options.tell({ type: 'declared', from, before, declaration });
+    this.#options.emit({ type: 'declared', from, before, declaration });
   }
 }

@@ -5,7 +5,7 @@
  */
 import { bytesToHex, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
-import { isPossessed, shareHolder } from '#runtime/host/crypto/bls.ts';
+import { isValidPossessionProof, createBlsShareSigner } from '#runtime/host/crypto/bls.ts';
 import type { HelloSigner } from '#runtime/mesh/hello.ts';
 import type { Cryptography } from '#runtime/host/crypto/cryptography.ts';
 
@@ -29,10 +29,10 @@ function shareKeyText({ key, possession }: Pick<ShareKey, 'key' | 'possession'>)
 export async function createShareKey(
   secretKey: Uint8Array,
   signer: HelloSigner,
-  { inTurn }: Cryptography,
+  { runInTimeSlice }: Cryptography,
 ): Promise<ShareKey> {
-  const made = await inTurn(() => {
-    const holder = shareHolder(secretKey);
+  const made = await runInTimeSlice(() => {
+    const holder = createBlsShareSigner(secretKey);
     return { key: holder.publicKey, possession: holder.possession(bytesToHex(signer.publicKey)) };
   });
   const signature = bytesToHex(await signer.sign(utf8ToBytes(shareKeyText(made))));
@@ -40,8 +40,8 @@ export async function createShareKey(
 }
 
 /** Keys found valid, as text with their proofs: each new room config contains the same genesis again. */
-const good = new Set<string>();
-const goodMax = 256;
+const validKeys = new Set<string>();
+const validKeysMax = 256;
 
 type IsSigned = (signature: string, text: string, publicKey: Uint8Array) => boolean;
 
@@ -52,16 +52,16 @@ type IsSigned = (signature: string, text: string, publicKey: Uint8Array) => bool
 export async function shareKeyProblem(
   publicKey: string,
   shareKey: ShareKey,
-  { verify, inTurn }: Cryptography,
+  { verify, runInTimeSlice }: Cryptography,
 ): Promise<string | null> {
   const owner = hexToBytes(publicKey);
   const text = utf8ToBytes(shareKeyText(shareKey));
   const isSigned = await verify(owner, text, hexToBytes(shareKey.signature));
-  return inTurn(() => problemOf(publicKey, shareKey, () => isSigned));
+  return runInTimeSlice(() => problemOf(publicKey, shareKey, () => isSigned));
 }
 
 /** The same, synchronously, for code that may block. */
-export function shareKeyProblemNow(
+export function shareKeyProblemSync(
   publicKey: string,
   shareKey: ShareKey,
   isSigned: IsSigned,
@@ -74,12 +74,12 @@ export function shareKeyProblemNow(
 function problemOf(publicKey: string, shareKey: ShareKey, isSigned: () => boolean): string | null {
   const { key, possession, signature } = shareKey;
   const name = `${publicKey} ${key} ${possession} ${signature}`;
-  if (good.has(name)) return null;
+  if (validKeys.has(name)) return null;
   if (!isSigned()) return 'its BLS key is not signed by its own key';
-  if (!isPossessed(key, publicKey, possession)) {
+  if (!isValidPossessionProof(key, publicKey, possession)) {
     return 'its BLS key has no valid proof of possession';
   }
-  if (good.size >= goodMax) good.clear();
-  good.add(name);
+  if (validKeys.size >= validKeysMax) validKeys.clear();
+  validKeys.add(name);
   return null;
 }

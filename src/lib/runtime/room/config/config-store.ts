@@ -1,45 +1,45 @@
 /**
  * Holds the room config that outranks all others: accepts configs from anyone, checks their signatures and stores the
- * newest. A facilitator's tab also writes the next one. The rules are those of signaling/rules/authority.ts.
+ * newest. A facilitator's tab also writes the next one. The rules are those of signaling/rules/signed-policy.ts.
  */
 import * as v from 'valibot';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
 import { canonical } from '#protocols/shared/kit/encoding/canonical.ts';
 import {
-  authorityLimits,
+  policyLimits,
   type Delegation,
   type Door,
   facilitatorsOf,
   openDoor,
-  type SignedOrder,
-  outranks,
+  type SignedPolicy,
+  policyOutranks,
   signDelegation,
   signerOf,
-} from '#signaling/rules/authority.ts';
+} from '#signaling/rules/signed-policy.ts';
 import type { Clock } from '#runtime/tab/clock.ts';
 import {
   type RoomConfig,
   roomConfigProblem,
-  countAfter,
+  nextCounterValue,
   initialRoomConfig,
   isDelegationOf,
   signRoomConfig,
   type SignedRoomConfig,
   signedRoomConfigSchemaOf,
-  signedOrderProblem,
+  signedPolicyProblem,
   textSignerOf,
 } from './room-config.ts';
-import { type RoomConfigAndDoor, withoutRemoved } from './next-epoch.ts';
+import { type RoomConfigAndDoor, withoutRemovedSeats } from './next-epoch.ts';
 import type { Activity } from '../activity.ts';
 import type { Seat } from '../seats/seats.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
-import { SerialQueue } from '#runtime/tab/serial.ts';
+import { SerialQueue } from '#runtime/tab/serial-queue.ts';
 
 const recordKey = (room: string): string => `config/${room}`;
 
 /** A change that lost against another facilitator's is made again if it is at most this old, in ms. */
-export const repeatedWithinMs = 60_000;
+export const configRetryWindowMs = 60_000;
 
 /**
  * A change that begins an epoch skips this many numbers. Otherwise a facilitator who makes a few changes without a
@@ -56,15 +56,15 @@ export interface RoomConfigStoreOptions {
   readonly clock: Pick<Clock, 'now'>;
   readonly activities: readonly Activity[];
   /** Called when a room config outranks all earlier ones. The caller passes it on to everybody. */
-  readonly heard: (signed: SignedRoomConfig) => void;
-  readonly adopted: (news: Adopted) => void;
+  readonly onNewest: (signed: SignedRoomConfig) => void;
+  readonly adopted: (event: RoomConfigUpdate) => void;
 }
 
 /** The room config that this tab follows from now on, with its signed policy. */
-export interface Adopted extends SignedRoomConfig {
+export interface RoomConfigUpdate extends SignedRoomConfig {
   /** The config and the policy that it followed until now; both `null` if it did not know the room. */
   readonly before: RoomConfig | null;
-  readonly orderBefore: SignedOrder | null;
+  readonly policyBefore: SignedPolicy | null;
 }
 
 /** All that a facilitator can change. */
@@ -106,20 +106,20 @@ export class RoomConfigStore {
 
   /** The founder, then the deputies. */
   get facilitators(): readonly MemberId[] {
-    return this.#newest ? facilitatorsOf(this.#newest.order) : [this.#options.founder];
+    return this.#newest ? facilitatorsOf(this.#newest.policy) : [this.#options.founder];
   }
 
   /** Loads the room config that this seat had before a reload. */
   async load(): Promise<void> {
-    const kept = await this.#options.seat.get(recordKey(this.#options.code));
-    if (!kept.ok || kept.value === undefined) return;
-    const parsed = v.safeParse(signedRoomConfigSchemaOf(this.#options.activities), kept.value);
+    const stored = await this.#options.seat.get(recordKey(this.#options.code));
+    if (!stored.ok || stored.value === undefined) return;
+    const parsed = v.safeParse(signedRoomConfigSchemaOf(this.#options.activities), stored.value);
     if (parsed.success) await this.offer(parsed.output);
   }
 
   /** Handles a room config from another member. Resolves to what is wrong with it, `null` if nothing is. */
   async offer(signed: SignedRoomConfig): Promise<string | null> {
-    if (!this.#isNews(signed.order)) return null;
+    if (!this.#isNewer(signed.policy)) return null;
     const problem = await roomConfigProblem(
       signed,
       this.#options,
@@ -127,7 +127,7 @@ export class RoomConfigStore {
     );
     if (problem) return problem;
     // A newer one may have come while the signatures were checked.
-    if (!this.#isNews(signed.order) || this.#isWithdrawn(signed.order)) return null;
+    if (!this.#isNewer(signed.policy) || this.#isWithdrawn(signed.policy)) return null;
     await this.#adopt(signed);
     void this.#writing.run(() => this.#repeatLost());
     return null;
@@ -137,31 +137,31 @@ export class RoomConfigStore {
    * Takes a delegation that came without its room config, if the founder signed it. From now on no policy of a deputy
    * whom it has withdrawn is followed, even if that deputy is the only member that this tab hears.
    */
-  async hearOf(delegation: Delegation): Promise<void> {
+  async acceptDelegation(delegation: Delegation): Promise<void> {
     if (!(await isDelegationOf(delegation, this.#options))) return;
     if (delegation.edition > (this.#announced?.edition ?? 0)) this.#announced = delegation;
   }
 
   /** Whether a policy that came without its config is signed and is not older than the one that this tab follows. */
-  async believes(order: SignedOrder): Promise<boolean> {
-    if (this.#newest && outranks(this.#newest.order, order)) return false;
-    return (await signedOrderProblem(order, this.#options)) === null;
+  async isCurrentPolicy(policy: SignedPolicy): Promise<boolean> {
+    if (this.#newest && policyOutranks(this.#newest.policy, policy)) return false;
+    return (await signedPolicyProblem(policy, this.#options)) === null;
   }
 
   /** Facilitators only: writes a new room config with `change`. */
-  order(change: Change<RoomConfig>): Promise<void> {
+  update(change: Change<RoomConfig>): Promise<void> {
     return this.#change(({ roomConfig }) => ({
       roomConfig: { ...roomConfig, ...change(roomConfig) },
     }));
   }
 
   /** Facilitators only: changes the door. Nobody can remove a facilitator. */
-  orderDoor(change: (before: Door) => Door): Promise<void> {
+  updateDoor(change: (before: Door) => Door): Promise<void> {
     return this.#change(({ door }) => ({ door: change(door) }));
   }
 
   /** Facilitators only: changes both in one update, so that no tab sees one change without the other. */
-  orderWithDoor(change: Change<RoomConfigAndDoor>): Promise<void> {
+  updateWithDoor(change: Change<RoomConfigAndDoor>): Promise<void> {
     return this.#change(change);
   }
 
@@ -177,7 +177,7 @@ export class RoomConfigStore {
     if (seat.id !== founder) return;
     await this.#change((before) => {
       const deputies = [...new Set(change(before.deputies))].filter((id) => id !== founder);
-      if (deputies.length > authorityLimits.deputiesMax) return {};
+      if (deputies.length > policyLimits.deputiesMax) return {};
       // A former deputy stays in a locked room, as a guest.
       const former = before.deputies.filter((id) => !deputies.includes(id));
       const admitted = [...new Set([...before.door.admitted, ...former])];
@@ -194,10 +194,10 @@ export class RoomConfigStore {
   /** Two facilitators may build on the same config. Only one of their results holds, so the other writes again. */
   async #repeatLost(): Promise<void> {
     const { seat, clock } = this.#options;
-    const kept = this.#newest ? countOf(this.#newest.roomConfig, seat.id) : 0;
-    const lost = this.#recent.filter(({ count }) => count > kept);
-    this.#recent = this.#recent.filter(({ count }) => count <= kept);
-    for (const own of lost) if (clock.now() - own.at <= repeatedWithinMs) await this.#write(own);
+    const stored = this.#newest ? countOf(this.#newest.roomConfig, seat.id) : 0;
+    const lost = this.#recent.filter(({ count }) => count > stored);
+    this.#recent = this.#recent.filter(({ count }) => count <= stored);
+    for (const own of lost) if (clock.now() - own.at <= configRetryWindowMs) await this.#write(own);
   }
 
   async #write(own: OwnChange): Promise<void> {
@@ -206,16 +206,16 @@ export class RoomConfigStore {
     const newest = this.#newest;
     const before: Terms = {
       roomConfig: newest?.roomConfig ?? initialRoomConfig(code),
-      door: newest?.order.door ?? openDoor,
-      deputies: newest?.order.delegation.deputies ?? [],
+      door: newest?.policy.door ?? openDoor,
+      deputies: newest?.policy.delegation.deputies ?? [],
     };
     const terms = consistent({ ...before, ...own.change(before) }, this.#options);
     if (newest && canonical(terms) === canonical(before)) return;
     const beginsEpoch = terms.roomConfig.genesis !== before.roomConfig.genesis;
     const step = beginsEpoch ? epochStep : 1;
-    const rank = await this.#rankAfter(newest?.order ?? null, terms.deputies, step);
+    const rank = await this.#rankAfter(newest?.policy ?? null, terms.deputies, step);
     if (!rank) return;
-    const count = countAfter(countOf(terms.roomConfig, seat.id));
+    const count = nextCounterValue(countOf(terms.roomConfig, seat.id));
     const changes = [founder, ...terms.deputies].map((by) => ({
       by,
       count: by === seat.id ? count : countOf(terms.roomConfig, by),
@@ -223,22 +223,22 @@ export class RoomConfigStore {
     const roomConfig = { ...terms.roomConfig, changes };
     const signed = await signRoomConfig(roomConfig, { ...rank, door: terms.door }, seat.signer);
     // Another facilitator's room config may have come while this one was signed.
-    if (!this.#isNews(signed.order)) return this.#write(own);
-    const recent = this.#recent.filter(({ at }) => clock.now() - at <= repeatedWithinMs);
+    if (!this.#isNewer(signed.policy)) return this.#write(own);
+    const recent = this.#recent.filter(({ at }) => clock.now() - at <= configRetryWindowMs);
     this.#recent = [...recent, { ...own, count }];
     await this.#adopt(signed);
   }
 
   /** The rank of the policy after `last`. `null`: this edition has no number left, and this is not the founder's tab. */
   async #rankAfter(
-    last: SignedOrder | null,
+    last: SignedPolicy | null,
     deputies: readonly MemberId[],
     step: number,
   ): Promise<{ readonly delegation: Delegation; readonly number: number } | null> {
     const { seat, code, founder } = this.#options;
     if (last?.delegation.deputies.join() === deputies.join()) {
       const { delegation, number } = last;
-      if (number + step <= authorityLimits.numberMax) return { delegation, number: number + step };
+      if (number + step <= policyLimits.numberMax) return { delegation, number: number + step };
     }
     if (seat.id !== founder) return null;
     const edition = last ? last.delegation.edition + 1 : 0;
@@ -246,25 +246,29 @@ export class RoomConfigStore {
     return { delegation: await signDelegation(terms, textSignerOf(seat.signer)), number: 0 };
   }
 
-  #isWithdrawn(order: SignedOrder): boolean {
+  #isWithdrawn(policy: SignedPolicy): boolean {
     const announced = this.#announced;
-    if (!announced || order.delegation.edition >= announced.edition) return false;
-    return ![this.#options.founder, ...announced.deputies].includes(signerOf(order));
+    if (!announced || policy.delegation.edition >= announced.edition) return false;
+    return ![this.#options.founder, ...announced.deputies].includes(signerOf(policy));
   }
 
-  #isNews(order: SignedOrder): boolean {
-    return outranks(order, this.#newest?.order ?? null);
+  #isNewer(policy: SignedPolicy): boolean {
+    return policyOutranks(policy, this.#newest?.policy ?? null);
   }
 
   async #adopt(signed: SignedRoomConfig): Promise<void> {
-    const { seat, code, heard, adopted } = this.#options;
+    const { seat, code, onNewest, adopted } = this.#options;
     this.#newest = signed;
     await seat.put(recordKey(code), signed as unknown as Json);
     if (this.#newest !== signed) return;
     const before = this.#adopted;
     this.#adopted = signed;
-    heard(signed);
-    adopted({ ...signed, before: before?.roomConfig ?? null, orderBefore: before?.order ?? null });
+    onNewest(signed);
+    adopted({
+      ...signed,
+      before: before?.roomConfig ?? null,
+      policyBefore: before?.policy ?? null,
+    });
   }
 }
 
@@ -281,18 +285,18 @@ function consistent(
   const bots = roomConfig.bots.filter(
     ({ id, tab }) => !isFacilitator(id) && !removed.includes(id) && !removed.includes(tab),
   );
-  const { conductor, next } = roomConfig;
+  const { presenter, next } = roomConfig;
   return {
     roomConfig: {
       ...roomConfig,
       bots,
-      next: next && withoutRemoved(next, removed, bots, platform.randomBytes),
-      conductor: conductor !== null && isFacilitator(conductor) ? conductor : null,
+      next: next && withoutRemovedSeats(next, removed, bots, platform.randomBytes),
+      presenter: presenter !== null && isFacilitator(presenter) ? presenter : null,
     },
     door: {
       ...door,
-      admitted: door.admitted.slice(-authorityLimits.admittedMax),
-      removed: removed.slice(-authorityLimits.removedMax),
+      admitted: door.admitted.slice(-policyLimits.admittedMax),
+      removed: removed.slice(-policyLimits.removedMax),
     },
     deputies,
   };

@@ -9,21 +9,21 @@ import { switchesProblem } from '#protocols/shared/contract/switches.ts';
 import type { PaceChoice } from '#protocols/shared/contract/timing.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
-import type { Settled } from '#runtime/tab/client/client-machine.ts';
-import { agreedEndOf, type EndReport } from '../epoch/base-state.ts';
+import type { SettledCommand } from '#runtime/tab/client/client-machine.ts';
+import { agreedEpochEndOf, type EpochEndReport } from '../epoch/base-state.ts';
 import type { EpochRun } from '../epoch/epoch-run.ts';
 import {
   type Genesis,
   genesisDigest,
-  isSamePlan,
-  isSharing,
+  isSameEpochPlan,
+  usesAggregateSignatures,
   rosterProblem,
   type RosterSeat,
 } from '../epoch/genesis.ts';
 import type { RoomSession } from '../session.ts';
-import type { Adopted } from './config-store.ts';
-import { type RoomConfig, countAfter, type NextEpoch, signGenesis } from './room-config.ts';
-import { dealFor, hasGenesis, withEpoch, withNext } from './next-epoch.ts';
+import type { RoomConfigUpdate } from './config-store.ts';
+import { type RoomConfig, nextCounterValue, type NextEpoch, signGenesis } from './room-config.ts';
+import { thresholdKeysFor, hasGenesis, withEpochStarted, withNextEpoch } from './next-epoch.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 
 export interface EpochPlan {
@@ -42,7 +42,9 @@ export interface EpochPlan {
 }
 
 /** `ok`: the epoch has begun, or it waits in the room config. Otherwise the order has no effect, now or later. */
-export type OrderOutcome = { readonly ok: true } | { readonly ok: false; readonly error: string };
+export type EpochChangeOutcome =
+  | { readonly ok: true }
+  | { readonly ok: false; readonly error: string };
 
 /** Time for a newer room config to reach a tab that has a reason to expect one, in ms. */
 const catchUpMs = 4_000;
@@ -62,10 +64,10 @@ export class EpochChanger {
 
   constructor(session: RoomSession) {
     this.#session = session;
-    session.listen((news) => {
-      if (news.type === 'roomConfig') this.#onRoomConfig(news);
-      if (news.type === 'settled') this.#onSettled(news);
-      if (news.type === 'changed') this.#advance();
+    session.listen((event) => {
+      if (event.type === 'roomConfig') this.#onRoomConfig(event);
+      if (event.type === 'settled') this.#onSettled(event);
+      if (event.type === 'changed') this.#advance();
     });
   }
 
@@ -75,16 +77,16 @@ export class EpochChanger {
   }
 
   /** Where the epoch ended; `null`: it goes on. */
-  agreedEnd(run: EpochRun): EndReport | null {
-    return agreedEndOf(this.#session.ends.reports, run, this.#session.id);
+  agreedEnd(run: EpochRun): EpochEndReport | null {
+    return agreedEpochEndOf(this.#session.ends.reports, run, this.#session.id);
   }
 
   /** Orders the first or the next epoch. Resolves when the order is written, which may be before the epoch begins. */
-  async order(plan: EpochPlan): Promise<OrderOutcome> {
+  async order(plan: EpochPlan): Promise<EpochChangeOutcome> {
     const session = this.#session;
     const { roomConfig, shareKeys, configStore } = session;
     if (!roomConfig) return { ok: false, error: 'The room is not open yet.' };
-    if (isSharing(plan.protocol, plan.switches)) await shareKeys.gather(plan.seats);
+    if (usesAggregateSignatures(plan.protocol, plan.switches)) await shareKeys.collect(plan.seats);
     const roster = plan.seats.map((id) => rosterSeat(session, id)).filter((seat) => seat !== null);
     const problem =
       rosterProblem(plan.protocol, roster.length, plan.switches) ??
@@ -106,15 +108,15 @@ export class EpochChanger {
         roomConfig.bots.some((bot) => bot.id === id) ? id : [],
       );
       const next = { draft: { ...draft, createdAt: running.createdAt }, bots, toHall };
-      await configStore.order((now) => (hasGenesis(now, running) ? withNext(now, next) : {}));
+      await configStore.update((now) => (hasGenesis(now, running) ? withNextEpoch(now, next) : {}));
     }
     return this.#outcomeOf(running, draft);
   }
 
-  #outcomeOf(running: Genesis | null, draft: Genesis): OrderOutcome {
+  #outcomeOf(running: Genesis | null, draft: Genesis): EpochChangeOutcome {
     const { roomConfig, isFacilitator } = this.#session;
     const newest = roomConfig?.next?.draft ?? roomConfig?.genesis?.genesis;
-    if (newest && isSamePlan(newest, draft)) return { ok: true };
+    if (newest && isSameEpochPlan(newest, draft)) return { ok: true };
     // The order waits, or it has lost against another config and the config store repeats it.
     if (roomConfig && isFacilitator && hasGenesis(roomConfig, running)) return { ok: true };
     return { ok: false, error: notStarted };
@@ -127,12 +129,12 @@ export class EpochChanger {
   ): Promise<void> {
     const { id, configStore, options } = this.#session;
     const signed = await signGenesis(genesis, options.seat.signer);
-    await configStore.orderWithDoor((now) =>
-      hasGenesis(now.roomConfig, running) ? withEpoch(now, signed, id, toHall) : {},
+    await configStore.updateWithDoor((now) =>
+      hasGenesis(now.roomConfig, running) ? withEpochStarted(now, signed, id, toHall) : {},
     );
   }
 
-  #onRoomConfig({ roomConfig, before }: Adopted): void {
+  #onRoomConfig({ roomConfig, before }: RoomConfigUpdate): void {
     const { facilitators, options } = this.#session;
     this.#roomConfig = roomConfig;
     this.#waitsSince = roomConfig.next ? (this.#waitsSince ?? options.clock.now()) : null;
@@ -145,7 +147,7 @@ export class EpochChanger {
     }, catchUpMs);
   }
 
-  #onSettled({ id, result }: Settled): void {
+  #onSettled({ id, result }: SettledCommand): void {
     const { run, options } = this.#session;
     const stop = this.#stop;
     if (stop?.run !== run || stop.id !== id || result.ok || result.error === 'epoch-ended') return;
@@ -165,22 +167,24 @@ export class EpochChanger {
     if (end) {
       this.#handled = roomConfig;
       if (roomConfig.next) void this.#startNext(run.genesis, roomConfig.next, end);
-      else options.clock.setTimeout(() => this.#carryOn(run), catchUpMs);
+      else options.clock.setTimeout(() => this.#restartSameEpoch(run), catchUpMs);
     } else if (roomConfig.next && this.#stop?.run !== run) {
       const successor = `epoch ${roomConfig.next.draft.epoch}`;
       this.#stop = { run, id: run.submit({ op: 'stop', successor }) };
     }
   }
 
-  async #startNext(ended: Genesis, { draft }: NextEpoch, end: EndReport): Promise<void> {
+  async #startNext(ended: Genesis, { draft }: NextEpoch, end: EpochEndReport): Promise<void> {
     const { id, configStore, options } = this.#session;
     const genesis = { ...draft, carried: carriedFrom(ended, end) };
     const signed = await signGenesis(genesis, options.seat.signer);
     // Once the epoch has begun it may have writes, so a repeat of this change no longer yields to another plan.
     let hasBegun = false;
-    await configStore.orderWithDoor((now) => {
+    await configStore.updateWithDoor((now) => {
       const isWanted = hasBegun || isSame(now.roomConfig.next?.draft, draft);
-      return isWanted && hasGenesis(now.roomConfig, ended) ? withEpoch(now, signed, id, []) : {};
+      return isWanted && hasGenesis(now.roomConfig, ended)
+        ? withEpochStarted(now, signed, id, [])
+        : {};
     });
     hasBegun = true;
   }
@@ -189,7 +193,7 @@ export class EpochChanger {
    * The epoch has ended and none waits: its order was lost with a room config, such as that of a deputy who was
    * withdrawn at that moment. The room goes on as it was, in a new epoch.
    */
-  #carryOn({ genesis, membership }: EpochRun): void {
+  #restartSameEpoch({ genesis, membership }: EpochRun): void {
     const { roomConfig } = this.#session;
     if (!roomConfig || roomConfig.next || !hasGenesis(roomConfig, genesis)) return;
     const { protocol, profile, bug, switches } = genesis;
@@ -200,7 +204,7 @@ export class EpochChanger {
 
 const carriedFrom = (
   ended: Genesis,
-  { index, state }: Pick<EndReport, 'index' | 'state'>,
+  { index, state }: Pick<EpochEndReport, 'index' | 'state'>,
 ): Genesis['carried'] => ({ cluster: genesisDigest(ended), index, state });
 
 /** The genesis of `plan` if it starts empty. */
@@ -213,14 +217,14 @@ function draftOf(
   return {
     version: 1,
     room: roomConfig.room,
-    epoch: countAfter(roomConfig.genesis?.genesis.epoch ?? 0),
+    epoch: nextCounterValue(roomConfig.genesis?.genesis.epoch ?? 0),
     protocol: plan.protocol,
     protocolVersion: protocolNamed(plan.protocol).version,
     profile: plan.profile,
-    roster: isSharing(plan.protocol, plan.switches)
+    roster: usesAggregateSignatures(plan.protocol, plan.switches)
       ? [...seats]
       : seats.map(({ id, publicKey, name }) => ({ id, publicKey, name })),
-    ...dealFor(plan.protocol, seats, randomBytes),
+    ...thresholdKeysFor(plan.protocol, seats, randomBytes),
     carried: null,
     bug: plan.bug,
     switches: [...plan.switches],
@@ -247,7 +251,7 @@ function shareKeysProblem(
   { protocol, switches }: EpochPlan,
   seats: readonly RosterSeat[],
 ): string | null {
-  if (!isSharing(protocol, switches)) return null;
+  if (!usesAggregateSignatures(protocol, switches)) return null;
   const without = seats.filter(({ shareKey }) => shareKey === undefined);
   if (without.length === 0) return null;
   const names = without.map(({ name }) => name).join(', ');

@@ -3,31 +3,40 @@ import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { withSwitch } from '#protocols/shared/contract/switches.ts';
 import type { PaceChoice } from '#protocols/shared/contract/timing.ts';
-import type { Door } from '#signaling/rules/authority.ts';
-import { configOf, withConfig, type Activity, type ConfigChange } from '../activity.ts';
-import { countAfter, type RoomConfig, type Sides } from './room-config.ts';
+import type { Door } from '#signaling/rules/signed-policy.ts';
+import {
+  activityConfigOf,
+  withActivityConfig,
+  type Activity,
+  type ActivityConfigChange,
+} from '../activity.ts';
+import { nextCounterValue, type RoomConfig, type PartitionSides } from './room-config.ts';
 import { EpochChanger } from './epoch-changer.ts';
-import { drawNames, type Moderate, moderatedMax } from '../moderation/orders.ts';
-import { linkedMax, roomNow } from '../relays/relays.ts';
+import {
+  assignRandomNames,
+  type ModerationChange,
+  moderationEntriesMax,
+} from '../moderation/moderation-config.ts';
+import { fullMeshMembersMax, roomTopologyOf } from '../relays/relay-manager.ts';
 import type { RoomSession } from '../session.ts';
-import type { Drawn } from '../epoch/split.ts';
+import type { GroupMember } from '../epoch/group-split.ts';
 
 /** The code of a room that `runner` will run, and that is not open yet. */
-export type CodeFor = (runner: MemberId) => string;
+export type RoomCodeGenerator = (runner: MemberId) => string;
 
 /** The members of each group. */
-export type Groups = readonly (readonly Drawn[])[];
+export type GroupAssignment = readonly (readonly GroupMember[])[];
 
 export class Facilitator {
   readonly epochs: EpochChanger;
   readonly #session: RoomSession;
-  readonly #codeFor: CodeFor;
+  readonly #codeFor: RoomCodeGenerator;
   /** Whether this tab has ordered relays. */
   #relays = false;
   /** Whether an order that draws names is being written. */
   #isDrawing = false;
 
-  constructor(session: RoomSession, codeFor: CodeFor) {
+  constructor(session: RoomSession, codeFor: RoomCodeGenerator) {
     this.#session = session;
     this.#codeFor = codeFor;
     this.epochs = new EpochChanger(session);
@@ -64,36 +73,36 @@ export class Facilitator {
 
   /** `change` is called again if another facilitator's order came between, so it must have no effects. */
   changeDoor(change: (before: Door) => Door): Promise<void> {
-    return this.#session.configStore.orderDoor(change);
+    return this.#session.configStore.updateDoor(change);
   }
 
   setProfile(profile: PaceChoice): Promise<void> {
-    return this.#order(() => ({ profile }));
+    return this.#update(() => ({ profile }));
   }
 
   /** Resets the switches to off, as in the paper. */
   setProtocol(protocol: RoomProtocolName): Promise<void> {
-    return this.#order(() => ({ protocol, switches: [] }));
+    return this.#update(() => ({ protocol, switches: [] }));
   }
 
   turnSwitch(name: string, on: boolean): Promise<void> {
-    return this.#order(({ protocol, switches }) => ({
+    return this.#update(({ protocol, switches }) => ({
       switches: withSwitch(switches, name, on, protocolNamed(protocol).switches),
     }));
   }
 
   /** Whether people may make their own replicas lie. If not, lying replicas stop at once. */
   allowLies(lies: boolean): Promise<void> {
-    return this.#order(() => ({ lies }));
+    return this.#update(() => ({ lies }));
   }
 
   /** Whether the room is recorded. If not, all tabs delete what they have. */
   record(recorded: boolean): Promise<void> {
-    return this.#order(() => ({ recorded }));
+    return this.#update(() => ({ recorded }));
   }
 
-  conductLessons(conductor: MemberId | null): Promise<void> {
-    return this.#order(() => ({ conductor }));
+  setPresenter(presenter: MemberId | null): Promise<void> {
+    return this.#update(() => ({ presenter }));
   }
 
   /**
@@ -103,19 +112,22 @@ export class Facilitator {
    */
   setActivity<Config>(
     activity: Activity<Config>,
-    change: ConfigChange<Config>,
-    groups?: Groups,
+    change: ActivityConfigChange<Config>,
+    groups?: GroupAssignment,
   ): Promise<void> {
     const split = groups && this.#splitInto(groups);
-    return this.#order((before) => {
+    return this.#update((before) => {
       const roomConfig = split ? this.#withSplit(before, split) : before;
-      const config = change(configOf(roomConfig, activity));
-      return { ...roomConfig, activities: withConfig(roomConfig.activities, activity, config) };
+      const config = change(activityConfigOf(roomConfig, activity));
+      return {
+        ...roomConfig,
+        activities: withActivityConfig(roomConfig.activities, activity, config),
+      };
     });
   }
 
   freeze(frozen: boolean): Promise<void> {
-    return this.#order(() => ({
+    return this.#update(() => ({
       frozen: frozen ? this.#session.options.clock.wallClock() : null,
       byHand: false,
     }));
@@ -123,43 +135,43 @@ export class Facilitator {
 
   /** A freeze through which people let single steps of their replicas pass. */
   playByHand(): Promise<void> {
-    return this.#order(() => ({ frozen: this.#session.options.clock.wallClock(), byHand: true }));
+    return this.#update(() => ({ frozen: this.#session.options.clock.wallClock(), byHand: true }));
   }
 
   /** Cuts all links between two sides, until the next partition, healing or epoch. */
-  partition(partition: Sides): Promise<void> {
-    return this.#order(() => ({ partition }));
+  partition(partition: PartitionSides): Promise<void> {
+    return this.#update(() => ({ partition }));
   }
 
   /** Ends the faults of all links. Crashed replicas stay crashed: only their own people restart them. */
   healAll(): Promise<void> {
-    return this.#order(({ heals }) => ({ heals: countAfter(heals), partition: null }));
+    return this.#update(({ heals }) => ({ heals: nextCounterValue(heals), partition: null }));
   }
 
   /** Gives or takes back names, hides values, or blanks the wall. */
-  moderate(change: Moderate): Promise<void> {
-    return this.#order(({ moderation }) => ({
+  moderate(change: ModerationChange): Promise<void> {
+    return this.#update(({ moderation }) => ({
       moderation: { ...moderation, ...change(moderation) },
     }));
   }
 
   /** Sends all drawn members to the rooms of their groups. The first member of each group runs its room. */
-  split(groups: Groups): Promise<void> {
+  split(groups: GroupAssignment): Promise<void> {
     const split = this.#splitInto(groups);
-    return this.#order((roomConfig) => this.#withSplit(roomConfig, split));
+    return this.#update((roomConfig) => this.#withSplit(roomConfig, split));
   }
 
   /** Names the big room of this group. */
   setHome(home: NonNullable<RoomConfig['home']>): Promise<void> {
-    return this.#order(() => ({ home }));
+    return this.#update(() => ({ home }));
   }
 
   /** Calls everybody back to this room. */
   callBack(): Promise<void> {
-    return this.#order((roomConfig) => this.#withSplit(roomConfig, null));
+    return this.#update((roomConfig) => this.#withSplit(roomConfig, null));
   }
 
-  #splitInto(groups: Groups): RoomConfig['split'] {
+  #splitInto(groups: GroupAssignment): RoomConfig['split'] {
     const drawn = groups.flatMap((members) =>
       members[0] ? [{ code: this.#codeFor(members[0].id as MemberId), members: [...members] }] : [],
     );
@@ -170,7 +182,7 @@ export class Facilitator {
   #withSplit(roomConfig: RoomConfig, split: RoomConfig['split']): RoomConfig {
     const activities = this.#session.options.activities
       .filter(({ scope }) => scope === 'groups')
-      .reduce((configs, ended) => withConfig(configs, ended, null), roomConfig.activities);
+      .reduce((configs, ended) => withActivityConfig(configs, ended, null), roomConfig.activities);
     return { ...roomConfig, split, activities };
   }
 
@@ -181,24 +193,26 @@ export class Facilitator {
   #relayWhenMany(): void {
     const { roomConfig } = this.#session;
     if (this.#relays || !roomConfig || roomConfig.relayed) return;
-    if (roomNow(this.#session).present.length <= linkedMax) return;
+    if (roomTopologyOf(this.#session).present.length <= fullMeshMembersMax) return;
     this.#relays = true;
-    void this.#order(() => ({ relayed: true }));
+    void this.#update(() => ({ relayed: true }));
   }
 
   /** Two newcomers may draw the same name. The room config says who was first, so that all screens agree. */
   #drawForNewcomers(): void {
     const { roomConfig, members } = this.#session;
     const drawn = new Set(roomConfig?.moderation.drawn);
-    if (drawn.size === 0 || drawn.size >= moderatedMax || this.#isDrawing) return;
+    if (drawn.size === 0 || drawn.size >= moderationEntriesMax || this.#isDrawing) return;
     const people = members.present().map(({ id }) => id);
     if (people.every((id) => drawn.has(id))) return;
     this.#isDrawing = true;
-    const drawing = this.moderate((before) => (before.drawn ? drawNames(people)(before) : {}));
+    const drawing = this.moderate((before) =>
+      before.drawn ? assignRandomNames(people)(before) : {},
+    );
     void drawing.finally(() => (this.#isDrawing = false));
   }
 
-  #order(change: (roomConfig: RoomConfig) => Partial<RoomConfig>): Promise<void> {
-    return this.#session.configStore.order(change);
+  #update(change: (roomConfig: RoomConfig) => Partial<RoomConfig>): Promise<void> {
+    return this.#session.configStore.update(change);
   }
 }

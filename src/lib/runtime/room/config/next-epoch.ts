@@ -5,11 +5,11 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { protocolNamed } from '#protocols/registry.ts';
-import type { Door } from '#signaling/rules/authority.ts';
-import { deal } from '#runtime/host/crypto/threshold-bls.ts';
-import { type Genesis, isSamePlan, rosterProblem, type RosterSeat } from '../epoch/genesis.ts';
+import type { Door } from '#signaling/rules/signed-policy.ts';
+import { createThresholdKeyDeal } from '#runtime/host/crypto/threshold-bls.ts';
+import { type Genesis, isSameEpochPlan, rosterProblem, type RosterSeat } from '../epoch/genesis.ts';
 import type { RoomConfig, NextEpoch, SignedGenesis } from './room-config.ts';
-import { broughtMax, withHall } from './door.ts';
+import { promotedGuestsMax, withHall } from './door-changes.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 
 export interface RoomConfigAndDoor {
@@ -22,14 +22,14 @@ export const hasGenesis = (roomConfig: RoomConfig, genesis: Genesis | null): boo
   isSame(roomConfig.genesis?.genesis ?? null, genesis);
 
 /** The field of a genesis with new threshold keys for `roster`, if the protocol needs them. */
-export function dealFor(
+export function thresholdKeysFor(
   protocol: Genesis['protocol'],
   roster: readonly RosterSeat[],
   randomBytes: Platform['randomBytes'],
 ): Pick<Genesis, 'deal'> {
   if (!protocolNamed(protocol).isDealt) return {};
   return {
-    deal: deal(
+    deal: createThresholdKeyDeal(
       roster.map(({ publicKey }) => publicKey),
       randomBytes,
     ),
@@ -43,11 +43,11 @@ const hasSeat = ({ roster }: Genesis, member: MemberId): boolean =>
  * `next` replaces the epoch that waits. An equal plan keeps its draft, which another facilitator may be signing. A
  * freeze ends, because a frozen cluster cannot commit its `stop`.
  */
-export function withNext(roomConfig: RoomConfig, next: NextEpoch): RoomConfig {
+export function withNextEpoch(roomConfig: RoomConfig, next: NextEpoch): RoomConfig {
   const waiting = roomConfig.next;
-  const kept = waiting && isSamePlan(waiting.draft, next.draft) ? waiting : next;
+  const kept = waiting && isSameEpochPlan(waiting.draft, next.draft) ? waiting : next;
   const leaving = new Set([...(waiting?.toHall ?? []), ...next.toHall]);
-  const toHall = [...leaving].filter((id) => !hasSeat(next.draft, id)).slice(-broughtMax);
+  const toHall = [...leaving].filter((id) => !hasSeat(next.draft, id)).slice(-promotedGuestsMax);
   return { ...roomConfig, next: { ...kept, toHall }, frozen: null, byHand: false };
 }
 
@@ -55,7 +55,7 @@ export function withNext(roomConfig: RoomConfig, next: NextEpoch): RoomConfig {
  * Takes removed people and bots out of the roster, as long as the protocol has enough seats. Any others leave their
  * seats empty, as they do in a running epoch.
  */
-export function withoutRemoved(
+export function withoutRemovedSeats(
   next: NextEpoch,
   removed: readonly MemberId[],
   bots: RoomConfig['bots'],
@@ -69,7 +69,10 @@ export function withoutRemoved(
     if (rosterProblem(protocol, others.length, switches) === null) roster = others;
   }
   if (roster.length === next.draft.roster.length) return next;
-  return { ...next, draft: { ...next.draft, roster, ...dealFor(protocol, roster, randomBytes) } };
+  return {
+    ...next,
+    draft: { ...next.draft, roster, ...thresholdKeysFor(protocol, roster, randomBytes) },
+  };
 }
 
 /**
@@ -77,7 +80,7 @@ export function withoutRemoved(
  *
  * @param self the facilitator who writes this order; the bots of other tabs stay only if they have a seat
  */
-export function withEpoch(
+export function withEpochStarted(
   { roomConfig, door }: RoomConfigAndDoor,
   signed: SignedGenesis,
   self: MemberId,

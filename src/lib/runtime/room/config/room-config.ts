@@ -1,7 +1,7 @@
 /**
  * The room's config: everything that the facilitators have ordered, as one statement. Each order signs a new version.
  * Members follow the newest one and pass it on to everybody they meet. So no order can get lost, and a latecomer needs
- * only one message. Its signed policy proves the signer's right, and says who may enter (signaling/rules/authority.ts).
+ * only one message. Its signed policy proves the signer's right, and says who may enter (signaling/rules/signed-policy.ts).
  */
 import { isAcceptableKey, memberIdOf } from '#protocols/shared/contract/keys.ts';
 import type { HelloSigner } from '#runtime/mesh/hello.ts';
@@ -15,19 +15,19 @@ import { idsSchema } from '#protocols/shared/contract/summary.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { defaultProtocol } from '#protocols/registry.ts';
 import {
-  authorityLimits,
+  policyLimits,
   type Delegation,
   delegationText,
   facilitatorsOf,
   founderOf,
-  type SignedOrder,
-  orderProblem,
-  orderSchema,
+  type SignedPolicy,
+  policyProblem,
+  signedPolicySchema,
   type SignedText,
-  signedTexts,
-  signOrder,
+  signedTextsOf,
+  signPolicy,
   type TextSigner,
-} from '#signaling/rules/authority.ts';
+} from '#signaling/rules/signed-policy.ts';
 import { utf8ToBytes, hexToBytes, bytesToHex } from '@noble/hashes/utils.js';
 import {
   roomFieldSchema,
@@ -41,10 +41,10 @@ import {
 } from '../epoch/genesis.ts';
 import { activityConfigsSchemaOf, type Activity } from '../activity.ts';
 import { shareKeyProblem } from '../accountability/share-keys.ts';
-import { moderationSchema, noModeration } from '../moderation/orders.ts';
-import { splitSchema } from '../epoch/split.ts';
+import { moderationConfigSchema, noModeration } from '../moderation/moderation-config.ts';
+import { groupSplitSchema } from '../epoch/group-split.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
-import { codeSchema } from '#signaling/rules/messages.ts';
+import { roomCodeSchema } from '#signaling/rules/messages.ts';
 
 /** A freeze ends by itself after this long: the facilitator's battery may be empty. */
 export const freezeMsMax = 600_000;
@@ -69,7 +69,7 @@ const nextEpochSchema = v.strictObject({
   /** The seats that are bots. One that the room config no longer lists was removed. */
   bots: v.pipe(v.array(replicaIdSchema), v.maxLength(botsMax)),
   /** The members who go to the hall when it begins. */
-  toHall: v.pipe(v.array(replicaIdSchema), v.maxLength(authorityLimits.hallMembersMax)),
+  toHall: v.pipe(v.array(replicaIdSchema), v.maxLength(policyLimits.hallMembersMax)),
 });
 export type NextEpoch = v.InferOutput<typeof nextEpochSchema>;
 
@@ -104,7 +104,7 @@ const roomConfigEntries = {
    * The facilitator who presents lessons; `null`: the screens show none. A latecomer must know this at once, because a
    * lesson may hide the cluster.
    */
-  conductor: v.nullable(replicaIdSchema),
+  presenter: v.nullable(replicaIdSchema),
   /** Members without a person. `tab`: the member in whose tab the bot runs, and over whose links it is reached. */
   bots: v.pipe(
     v.array(v.strictObject({ id: replicaIdSchema, tab: replicaIdSchema, name: botNameSchema })),
@@ -113,25 +113,28 @@ const roomConfigEntries = {
   /** Whether the room is too large for links between all: then members without a seat hear the others by relay. */
   relayed: v.boolean(),
   /** The groups that the room is split into; `null`: it is not split. */
-  split: v.nullable(splitSchema),
+  split: v.nullable(groupSplitSchema),
   /** Only in the room of a group: the big room, for those who came here without it. */
-  home: v.exactOptional(v.strictObject({ code: codeSchema, founder: replicaIdSchema })),
-  moderation: moderationSchema,
+  home: v.exactOptional(v.strictObject({ code: roomCodeSchema, founder: replicaIdSchema })),
+  moderation: moderationConfigSchema,
   /** How many changes of each facilitator this room config contains. So each can see that one of its own is missing. */
   changes: v.pipe(
     v.array(v.strictObject({ by: replicaIdSchema, count: integerSchema })),
-    v.maxLength(1 + authorityLimits.deputiesMax),
+    v.maxLength(1 + policyLimits.deputiesMax),
   ),
 };
 export type RoomConfig = SignedRoomConfig['roomConfig'];
 
 /** The value after `count`, for the counters of a room config. It wraps, so that no deputy can use the numbers up. */
-export const countAfter = (count: number): number => (count < 2 ** 32 ? count + 1 : 1);
+export const nextCounterValue = (count: number): number => (count < 2 ** 32 ? count + 1 : 1);
 
-export type Sides = NonNullable<RoomConfig['partition']>;
+export type PartitionSides = NonNullable<RoomConfig['partition']>;
 
 /** The members that a partition keeps from `member`. Watchers are on no side, so they hear both. */
-export function otherSide(sides: Sides | null, member: MemberId): readonly MemberId[] {
+export function otherPartitionSide(
+  sides: PartitionSides | null,
+  member: MemberId,
+): readonly MemberId[] {
   const [left = [], right = []] = sides ?? [];
   return left.includes(member) ? right : right.includes(member) ? left : [];
 }
@@ -143,7 +146,7 @@ export const signedRoomConfigSchemaOf = (activities: readonly Activity[]) =>
       ...roomConfigEntries,
       activities: activityConfigsSchemaOf(activities),
     }),
-    order: orderSchema,
+    policy: signedPolicySchema,
   });
 export type SignedRoomConfig = v.InferOutput<ReturnType<typeof signedRoomConfigSchemaOf>>;
 
@@ -163,7 +166,7 @@ export function initialRoomConfig(room: string): RoomConfig {
     partition: null,
     lies: true,
     recorded: true,
-    conductor: null,
+    presenter: null,
     activities: {},
     bots: [],
     relayed: false,
@@ -182,14 +185,14 @@ export const textSignerOf = (signer: HelloSigner): TextSigner => ({
 
 export async function signRoomConfig(
   roomConfig: RoomConfig,
-  terms: Pick<SignedOrder, 'delegation' | 'number' | 'door'>,
+  terms: Pick<SignedPolicy, 'delegation' | 'number' | 'door'>,
   signer: HelloSigner,
 ): Promise<SignedRoomConfig> {
-  const order = await signOrder(
+  const policy = await signPolicy(
     { ...terms, roomConfig: digestOf(roomConfig) },
     textSignerOf(signer),
   );
-  return { roomConfig, order };
+  return { roomConfig, policy };
 }
 
 export async function signGenesis(genesis: Genesis, signer: HelloSigner): Promise<SignedGenesis> {
@@ -213,13 +216,13 @@ export async function isDelegationOf(delegation: Delegation, room: RoomChecker):
 }
 
 /** Why the policy does not hold in this room, in words, or `null`. Costs at most two signature checks. */
-export async function signedOrderProblem(
-  order: SignedOrder,
+export async function signedPolicyProblem(
+  policy: SignedPolicy,
   room: RoomChecker,
 ): Promise<string | null> {
-  const problem = orderProblem(order, room);
+  const problem = policyProblem(policy, room);
   if (problem) return problem;
-  for (const signed of signedTexts(order)) {
+  for (const signed of signedTextsOf(policy)) {
     if (!(await isSigned(signed, room))) return 'an order with a false signature';
   }
   return null;
@@ -230,17 +233,17 @@ export async function signedOrderProblem(
  * roster. `known`: a room config that has passed them.
  */
 export async function roomConfigProblem(
-  { roomConfig, order }: SignedRoomConfig,
+  { roomConfig, policy }: SignedRoomConfig,
   room: RoomChecker,
   known: RoomConfig | null = null,
 ): Promise<string | null> {
-  const problem = await signedOrderProblem(order, room);
+  const problem = await signedPolicyProblem(policy, room);
   if (problem) return problem;
-  if (digestOf(roomConfig) !== order.roomConfig)
+  if (digestOf(roomConfig) !== policy.roomConfig)
     return 'a room config that its facilitator did not write';
   if (roomConfig.room !== room.code) return 'a room config of another room';
   // The links to a bot go through its tab, which could then keep that facilitator from everybody.
-  if (roomConfig.bots.some(({ id }) => facilitatorsOf(order).includes(id))) {
+  if (roomConfig.bots.some(({ id }) => facilitatorsOf(policy).includes(id))) {
     return 'a room config that calls a facilitator a bot';
   }
   return (
@@ -272,7 +275,7 @@ async function nextEpochProblem(
 ): Promise<string | null> {
   if (!next) return null;
   const { draft } = next;
-  if (!genesis || draft.room !== room || draft.epoch !== countAfter(genesis.genesis.epoch)) {
+  if (!genesis || draft.room !== room || draft.epoch !== nextCounterValue(genesis.genesis.epoch)) {
     return 'a next epoch that does not follow the running one';
   }
   return rosterKeysProblem(draft.roster, known, checker);

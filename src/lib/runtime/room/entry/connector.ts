@@ -1,56 +1,56 @@
 /** How a member reaches signaling and the other members: through the page's own server, or through a PeerServer. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { ChannelSource } from '#runtime/mesh/channel.ts';
-import { PathSource } from '#runtime/mesh/paths.ts';
-import { RelaySource } from '#runtime/mesh/relay/relay.ts';
-import { SimplePeerSource } from '#runtime/mesh/webrtc/simple-peer.ts';
+import { BestPathSource } from '#runtime/mesh/best-path-source.ts';
+import { RelaySource } from '#runtime/mesh/relay/relay-source.ts';
+import { SimplePeerSource } from '#runtime/mesh/webrtc/simple-peer-source.ts';
 import type { Clock } from '#runtime/tab/clock.ts';
-import { drawRoomCode, randomBelowOf } from '../epoch/draw.ts';
-import { overWebSocket, type OpenSignalingLine } from './signaling-line.ts';
+import { generateRoomCode, randomBelowOf } from '../epoch/random-groups.ts';
+import { signalingOverWebSocket, type OpenSignalingConnection } from './signaling-connection.ts';
 import type { Rendezvous } from './rendezvous.ts';
 import { PeerServerConnector } from './peer-server-connector.ts';
 import type { Seat } from '../seats/seats.ts';
 import type { SignalingClient, SignalingEvent } from './signaling-client.ts';
 import type { MemberPlatform } from '#runtime/platform/platform.ts';
 
-export interface Connector {
-  readonly open: OpenSignalingLine;
+export interface RoomConnector {
+  readonly open: OpenSignalingConnection;
   /** Whether `member` can be the founder of the room with this code, as the signaling server says. */
   mayBeFounder(member: MemberId, code: string): boolean;
   /** The code of a room that `runner` will run, and that is not open yet. */
   codeFor(runner: MemberId): string;
   /** Handles what the signaling server says about members. */
-  heed(event: SignalingEvent): void;
+  onSignalingEvent(event: SignalingEvent): void;
   /** Channels to the members that `signaling` announces. */
   source(signaling: SignalingClient): ChannelSource;
   /** Closes the connection to signaling. The channels stay open. */
   close(): void;
 }
 
-export interface ConnectorOptions {
+export interface RoomConnectorOptions {
   readonly platform: MemberPlatform;
   readonly seat: Seat;
   readonly clock: Clock;
   /** Clock for timeouts of others. */
-  readonly patience: Clock;
+  readonly timeoutClock: Clock;
 }
 
 export function connectorFor(
   rendezvous: Rendezvous,
-  { platform, seat, clock, patience }: ConnectorOptions,
-): Connector {
+  { platform, seat, clock, timeoutClock }: RoomConnectorOptions,
+): RoomConnector {
   if (rendezvous.via === 'peers')
-    return new PeerServerConnector({ ...rendezvous, seat, clock, patience });
+    return new PeerServerConnector({ ...rendezvous, seat, clock, timeoutClock });
   return {
-    open: overWebSocket(platform, rendezvous.url),
+    open: signalingOverWebSocket(platform, rendezvous.url),
     mayBeFounder: () => true,
-    codeFor: () => drawRoomCode(randomBelowOf(platform)),
-    heed: () => undefined,
+    codeFor: () => generateRoomCode(randomBelowOf(platform)),
+    onSignalingEvent: () => undefined,
     source: (signaling) =>
-      new PathSource(
-        new SimplePeerSource(seat.id, signaling, patience, platform.webRtc),
-        new RelaySource(seat.id, signaling, patience),
-        patience,
+      new BestPathSource(
+        new SimplePeerSource(seat.id, signaling, timeoutClock, platform.webRtc),
+        new RelaySource(seat.id, signaling, timeoutClock),
+        timeoutClock,
       ),
     close: () => undefined,
   };

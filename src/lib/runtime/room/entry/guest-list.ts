@@ -5,7 +5,7 @@
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { authorityLimits } from '#signaling/rules/authority.ts';
+import { policyLimits } from '#signaling/rules/signed-policy.ts';
 import type { RoomSession } from '../session.ts';
 
 const recordKey = (code: string): string => `guests/${code}`;
@@ -62,7 +62,7 @@ export class GuestList {
     const guests = this.#merged();
     const absent = guests.filter(({ id }) => !named.has(id) && !members.get(id)?.present);
     // If a script brings too many keys, its own go first.
-    const places = authorityLimits.admittedMax - (guests.length - absent.length - removed.length);
+    const places = policyLimits.admittedMax - (guests.length - absent.length - removed.length);
     const kept = new Set(absent.filter((guest) => guest.hasLinked).slice(0, Math.max(0, places)));
     const forgotten = new Set(absent.filter((guest) => !kept.has(guest)));
     for (const { id } of forgotten) members.forget(id);

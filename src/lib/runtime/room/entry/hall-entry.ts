@@ -1,19 +1,19 @@
 /** Keeps a tab in the hall of a room: with one connection to the server, and without links or workers. */
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { admissionOf } from '#signaling/rules/authority.ts';
+import { admissionOf } from '#signaling/rules/signed-policy.ts';
 import type { HallContent, HallContentSchemas } from '#runtime/hall/content.ts';
 import { HallGuest } from '#runtime/hall/guest.ts';
-import { linksOutliveMs } from '#runtime/tab/lifecycle.ts';
-import type { EnterNews, EnterOptions } from './room-entry.ts';
-import { keepRoomRecord, roomRecordOf } from './room-record.ts';
+import { linksSurviveSleepMs } from '#runtime/tab/lifecycle.ts';
+import type { MemberEntryEvent, RoomEntryOptions } from './room-entry.ts';
+import { saveRoomRecord, loadRoomRecord } from './room-record.ts';
 import { SignalingClient, type SignalingEvent } from './signaling-client.ts';
-import { overWebSocket } from './signaling-line.ts';
+import { signalingOverWebSocket } from './signaling-connection.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
-import { repeat } from '#runtime/tab/clock.ts';
+import { repeatOnClock } from '#runtime/tab/clock.ts';
 
 /** How often a visible tab checks whether it has slept, in ms. */
-const lookMs = 2_000;
+const pollMs = 2_000;
 
 /** A guest's handle to the hall of a room. */
 export interface HallHandle<View extends HallContent> {
@@ -24,13 +24,13 @@ export interface HallHandle<View extends HallContent> {
 }
 
 /** What a tab reports on either side of a room. */
-export type EntryEvent<View extends HallContent> =
-  | EnterNews
+export type RoomConnectionEvent<View extends HallContent> =
+  | MemberEntryEvent
   /** This tab is a guest in the hall. Sent each time it enters the hall. */
-  | { readonly type: 'inHall'; readonly visit: HallHandle<View> };
+  | { readonly type: 'inHall'; readonly handle: HallHandle<View> };
 
 export interface HallEntryOptions<View extends HallContent> extends Omit<
-  EnterOptions,
+  RoomEntryOptions,
   'platform' | 'activities' | 'code' | 'rendezvous' | 'group'
 > {
   readonly platform: PagePlatform;
@@ -41,34 +41,34 @@ export interface HallEntryOptions<View extends HallContent> extends Omit<
 
 export class HallEntry<View extends HallContent> {
   readonly #options: HallEntryOptions<View>;
-  readonly #tell: (news: EntryEvent<View>) => void;
+  readonly #emit: (event: RoomConnectionEvent<View>) => void;
   readonly #signaling: SignalingClient;
   readonly #guest: HallGuest<View>;
-  readonly #stopLooking: () => void;
+  readonly #stopPolling: () => void;
   /** By the wall clock, which goes on while the device sleeps. */
   #seenAt: number;
   #isShown = false;
   #isClosed = false;
 
-  constructor(options: HallEntryOptions<View>, tell: (news: EntryEvent<View>) => void) {
+  constructor(options: HallEntryOptions<View>, emit: (event: RoomConnectionEvent<View>) => void) {
     this.#options = options;
-    this.#tell = tell;
+    this.#emit = emit;
     const { platform, seat, wantsSeat } = options;
     const { id, name, signer, identity } = seat;
     const { clock, crypto, random } = platform;
-    this.#stopLooking = repeat(clock, lookMs, () => this.report());
+    this.#stopPolling = repeatOnClock(clock, pollMs, () => this.report());
     this.#seenAt = clock.wallClock();
     this.#signaling = new SignalingClient({
-      open: overWebSocket(platform, options.url),
+      open: signalingOverWebSocket(platform, options.url),
       member: { id, name, publicKey: bytesToHex(signer.publicKey) },
       signer,
       clock,
-      order: () => null,
+      policy: () => null,
       random,
     });
-    const line = this.#signaling;
+    const connection = this.#signaling;
     this.#guest = new HallGuest({
-      line,
+      connection,
       identity,
       crypto,
       clock,
@@ -76,14 +76,14 @@ export class HallEntry<View extends HallContent> {
       store: seat,
       isWatching: !wantsSeat,
     });
-    line.on((event) => this.#onSignaling(event));
+    connection.on((event) => this.#onSignaling(event));
   }
 
   /** Enters the hall. A guest who was there before comes back, even if the server does not know the room yet. */
-  async go(): Promise<void> {
+  async start(): Promise<void> {
     const { seat, founder, cameBackWiped } = this.#options;
     const code = seat.room;
-    const known = await roomRecordOf(seat, code);
+    const known = await loadRoomRecord(seat, code);
     if (this.#isClosed) return;
     if (known) {
       this.#show(known.facilitator);
@@ -101,7 +101,7 @@ export class HallEntry<View extends HallContent> {
   report(): void {
     if (this.#options.tab().presence !== 'visible') return;
     const now = this.#options.platform.clock.wallClock();
-    if (now - this.#seenAt > linksOutliveMs) this.restart();
+    if (now - this.#seenAt > linksSurviveSleepMs) this.restart();
     this.#seenAt = now;
   }
 
@@ -116,33 +116,33 @@ export class HallEntry<View extends HallContent> {
   }
 
   /** Closes the connection, and keeps the place in the room. */
-  vanish(): void {
+  disconnect(): void {
     this.#isClosed = true;
-    this.#stopLooking();
+    this.#stopPolling();
     this.#guest.close();
     this.#signaling.close();
   }
 
   leave(): void {
     this.#signaling.leave();
-    this.vanish();
+    this.disconnect();
   }
 
   #onSignaling(event: SignalingEvent): void {
     switch (event.type) {
       case 'state':
-        return this.#tell({ type: 'signaling', state: event.state });
+        return this.#emit({ type: 'signaling', state: event.state });
       case 'inHall':
-        void this.#keepRecord(event.founder as MemberId);
+        void this.#saveRecord(event.founder as MemberId);
         return this.#show(event.founder as MemberId);
       case 'joined':
         // Its wish is granted. Back in the hall, it must not be first in line again.
         this.#guest.raiseHand(false);
-        return this.#tell({ type: 'moved', to: 'members', founder: event.founder as MemberId });
+        return this.#emit({ type: 'moved', to: 'members', founder: event.founder as MemberId });
       case 'keptOut': {
         // A check of the signatures would not help: a server that lies can keep a guest out of the hall anyway.
-        const type = admissionOf(event.order, this.#options.seat.id);
-        if (type === 'removed' || type === 'locked') this.#tell({ type });
+        const type = admissionOf(event.policy, this.#options.seat.id);
+        if (type === 'removed' || type === 'locked') this.#emit({ type });
         return;
       }
       default:
@@ -150,15 +150,15 @@ export class HallEntry<View extends HallContent> {
     }
   }
 
-  #keepRecord(founder: MemberId): Promise<void> {
+  #saveRecord(founder: MemberId): Promise<void> {
     const { seat, wantsSeat } = this.#options;
-    return keepRoomRecord(seat, seat.room, { facilitator: founder, wantsSeat, isInHall: true });
+    return saveRoomRecord(seat, seat.room, { facilitator: founder, wantsSeat, isInHall: true });
   }
 
   #show(founder: MemberId): void {
     if (this.#isShown) return;
     this.#isShown = true;
-    const visit = { code: this.#options.seat.room, founder, guest: this.#guest };
-    this.#tell({ type: 'inHall', visit });
+    const handle = { code: this.#options.seat.room, founder, guest: this.#guest };
+    this.#emit({ type: 'inHall', handle });
   }
 }

@@ -1,10 +1,10 @@
 /** Runs the hall (lib/runtime/hall) in a member's tab: who hosts it, its names, and its writes to the cluster. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { HallHost } from '#runtime/hall/host.ts';
-import type { HallLine } from '#runtime/hall/line.ts';
+import type { HallConnection } from '#runtime/hall/connection.ts';
 import type { HallPut } from '#runtime/hall/messages.ts';
 import type { Facilitator } from '../config/facilitator.ts';
-import { fingerprintOf, hide } from '../moderation/orders.ts';
+import { textFingerprintOf, hideTexts } from '../moderation/moderation-config.ts';
 import type { RoomSession } from '../session.ts';
 import type { RoomHandle } from './room-entry.ts';
 
@@ -15,11 +15,15 @@ const hiddenAtOnceMax = 128;
 const overflowMs = 4_000;
 
 /** The hall of this session. It runs until the session's clock is closed. */
-export function hallOf(session: RoomSession, facilitator: Facilitator, line: HallLine): HallHost {
+export function createHallHost(
+  session: RoomSession,
+  facilitator: Facilitator,
+  connection: HallConnection,
+): HallHost {
   const { platform, seat, clock, code } = session.options;
   const { moderation } = session;
   const hall = new HallHost({
-    line,
+    connection,
     clock,
     identity: seat.identity,
     crypto: platform.crypto,
@@ -27,46 +31,46 @@ export function hallOf(session: RoomSession, facilitator: Facilitator, line: Hal
     store: seat,
     room: {
       code,
-      order: () => session.order,
+      policy: () => session.policy,
       rank: () => rankOf(session),
       nameOf: (id) => moderation.nameOf(id),
       isBlank: () => moderation.rules.blank,
-      hasLessons: () => session.conductor !== null,
+      hasLessons: () => session.presenter !== null,
       writing: () => (!session.run ? 'no cluster' : session.freeze.frozen ? 'frozen' : 'open'),
       submit: (put, writer) => submit(session, put, writer),
     },
   });
   moderation.hall = hall;
-  session.listen((news) => {
-    if (news.type === 'settled') hall.settle(news.id, news);
-    if (news.type === 'epoch') hall.endEpoch();
-    if (news.type !== 'roomConfig' || !news.orderBefore || !session.isFacilitator) return;
-    const before = new Set(news.orderBefore.door.removed);
-    const removed = news.order.door.removed.filter((id) => !before.has(id));
-    const texts = moderation.writers.passedOnOnlyFor(session.id, removed, moderation.rules.removed);
+  session.listen((event) => {
+    if (event.type === 'settled') hall.settle(event.id, event);
+    if (event.type === 'epoch') hall.endEpoch();
+    if (event.type !== 'roomConfig' || !event.policyBefore || !session.isFacilitator) return;
+    const before = new Set(event.policyBefore.door.removed);
+    const removed = event.policy.door.removed.filter((id) => !before.has(id));
+    const texts = moderation.writers.proxiedOnlyFor(session.id, removed, moderation.rules.removed);
     // To all other tabs, this tab wrote these texts. So the removal alone would not hide them there.
     if (texts.length > 0)
-      void facilitator.moderate(hide(texts.slice(-hiddenAtOnceMax).map(fingerprintOf)));
+      void facilitator.moderate(hideTexts(texts.slice(-hiddenAtOnceMax).map(textFingerprintOf)));
   });
   return hall;
 }
 
 /** The host is the first of these who is here: the presenter, the founder, the deputies. `null`: it is another tab. */
-function rankOf({ id, conductor, facilitators, attendance }: RoomSession): number | null {
-  const ranks = [conductor, ...facilitators];
-  const rank = ranks.findIndex((one) => one !== null && attendance.isHere(one));
+function rankOf({ id, presenter, facilitators, facilitatorPresence }: RoomSession): number | null {
+  const ranks = [presenter, ...facilitators];
+  const rank = ranks.findIndex((one) => one !== null && facilitatorPresence.isHere(one));
   return ranks[rank] === id ? rank : null;
 }
 
 function submit({ id, run, moderation }: RoomSession, put: HallPut, writer: MemberId): number {
   if (!run) throw new Error('The hall writes only while an epoch runs.');
-  moderation.writers.passOn(put.key, 'key', { writer, witness: id });
-  moderation.writers.passOn(put.value, 'value', { writer, witness: id });
+  moderation.writers.recordProxied(put.key, 'key', { writer, reporter: id });
+  moderation.writers.recordProxied(put.value, 'value', { writer, reporter: id });
   return run.submit({ op: 'put', ...put });
 }
 
 /** Opens the hall for guests who found no place, and promotes a guest who is a second device, so that it can pair. */
-export function keepHallDoor({
+export function automateHallDoor({
   session,
   hall,
   door,
@@ -83,10 +87,10 @@ export function keepHallDoor({
     }, overflowMs);
   };
   session.listen(({ type }) => type === 'roomConfig' && openSoon());
-  hall.listen((news) => {
-    if (news.type === 'changed') openSoon();
+  hall.listen((event) => {
+    if (event.type === 'changed') openSoon();
     const pairing = session.pairing.state;
-    if (news.type === 'pair' && pairing.step === 'offering' && pairing.code === news.code)
-      void door.bringIn([news.from]);
+    if (event.type === 'pair' && pairing.step === 'offering' && pairing.code === event.code)
+      void door.bringIn([event.from]);
   });
 }

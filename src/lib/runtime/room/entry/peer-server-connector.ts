@@ -9,30 +9,34 @@ import { bytesToHex, concatBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import {
-  closeReasons,
+  socketCloseCodes,
   peerIdOf,
-  slotMax,
+  peerSlotMax,
   type SignalingError,
   type IceServers,
 } from '#signaling/rules/messages.ts';
-import { hasWebRtc } from '#runtime/mesh/connection.ts';
+import { hasWebRtc } from '#runtime/mesh/rtc-connection.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import type { PeerCall } from '#runtime/mesh/webrtc/peerjs-call.ts';
 import {
-  absent,
-  claimLine,
+  peerAbsentReason,
+  claimPeerId,
   type PeerIdOutcome,
-  type PeerLine,
-} from '#runtime/mesh/webrtc/peerjs-line.ts';
-import { PeerJsSource, type Exchange } from '#runtime/mesh/webrtc/peerjs.ts';
+  type PeerServerConnection,
+} from '#runtime/mesh/webrtc/peer-server-connection.ts';
+import { PeerJsSource, type PeerJsDialer } from '#runtime/mesh/webrtc/peerjs-source.ts';
 import type { Clock } from '#runtime/tab/clock.ts';
-import { SignalingHost, slotOf } from './signaling-host.ts';
-import type { SignalingLine, SignalingLineEvents, OpenSignalingLine } from './signaling-line.ts';
+import { SignalingHost, slotOfPeerId } from './signaling-host.ts';
+import type {
+  SignalingConnection,
+  SignalingConnectionEvents,
+  OpenSignalingConnection,
+} from './signaling-connection.ts';
 import { roomCodeOf } from './rendezvous.ts';
 import type { Seat } from '../seats/seats.ts';
 import type { SignalingClient } from './signaling-client.ts';
-import type { EntryKind, SignalingEvent } from './signaling-events.ts';
-import type { Connector } from './connector.ts';
+import type { SignalingEntryRequest, SignalingEvent } from './signaling-events.ts';
+import type { RoomConnector } from './connector.ts';
 
 export interface PeerServerConnectorOptions {
   readonly seat: Seat;
@@ -40,24 +44,24 @@ export interface PeerServerConnectorOptions {
   readonly iceServers: IceServers;
   readonly clock: Clock;
   /** Clock for timeouts of others. */
-  readonly patience: Clock;
+  readonly timeoutClock: Clock;
 }
 
 const slotRecord = (code: string): string => `place/${code}`;
-const slotSchema = v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(slotMax));
+const slotSchema = v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(peerSlotMax));
 
 const hostGone = 'The tab that introduced newcomers to this room has gone.';
 const hostSilent = 'No tab of this room answers newcomers.';
 
-export class PeerServerConnector implements Connector, Exchange {
+export class PeerServerConnector implements RoomConnector, PeerJsDialer {
   readonly #options: PeerServerConnectorOptions;
   readonly #token: string;
   /** Slots of the others, as the signaling server announces them. */
-  readonly #places = new Map<MemberId, number>();
+  readonly #slots = new Map<MemberId, number>();
   #code = '';
-  #line: PeerLine | null = null;
+  #connection: PeerServerConnection | null = null;
   #claiming: Promise<PeerIdOutcome> | null = null;
-  #keeper: SignalingHost | null = null;
+  #host: SignalingHost | null = null;
   #current: Attempt | null = null;
   #takes: (from: MemberId) => boolean = () => false;
   #called: (call: PeerCall<MemberId>) => void = () => undefined;
@@ -71,10 +75,10 @@ export class PeerServerConnector implements Connector, Exchange {
     );
   }
 
-  readonly open: OpenSignalingLine = (entry, events) => {
+  readonly open: OpenSignalingConnection = (entry, events) => {
     const attempt = new Attempt(events);
     this.#current = attempt;
-    void this.#reach(entry, attempt);
+    void this.#connect(entry, attempt);
     return attempt;
   };
 
@@ -86,22 +90,24 @@ export class PeerServerConnector implements Connector, Exchange {
     return roomCodeOf(runner);
   }
 
-  heed(event: SignalingEvent): void {
-    if (event.type === 'departed') this.#places.delete(event.member as MemberId);
-    const told =
+  onSignalingEvent(event: SignalingEvent): void {
+    if (event.type === 'departed') this.#slots.delete(event.member as MemberId);
+    const announced =
       event.type === 'joined' ? event.members : event.type === 'arrived' ? [event.member] : [];
-    for (const { id, slot } of told) if (slot) this.#places.set(id as MemberId, slot);
+    for (const { id, slot } of announced) if (slot) this.#slots.set(id as MemberId, slot);
   }
 
   source(signaling: SignalingClient): PeerJsSource {
-    const { seat, patience } = this.#options;
-    return new PeerJsSource(seat.id, { exchange: this, signaling }, patience);
+    const { seat, timeoutClock } = this.#options;
+    return new PeerJsSource(seat.id, { dialer: this, signaling }, timeoutClock);
   }
 
   call(peer: MemberId): PeerCall<MemberId> | null {
-    const slot = this.#places.get(peer);
-    if (slot === undefined || !this.#line?.held) return null;
-    return this.#line.call(peerIdOf(this.#code, slot), peer, { member: this.#options.seat.id });
+    const slot = this.#slots.get(peer);
+    if (slot === undefined || !this.#connection?.held) return null;
+    return this.#connection.call(peerIdOf(this.#code, slot), peer, {
+      member: this.#options.seat.id,
+    });
   }
 
   onCall(
@@ -115,99 +121,105 @@ export class PeerServerConnector implements Connector, Exchange {
 
   close(): void {
     this.#closed = true;
-    this.#keeper?.close('');
-    this.#line?.close();
+    this.#host?.close('');
+    this.#connection?.close();
   }
 
-  async #reach(entry: EntryKind, attempt: Attempt): Promise<void> {
+  async #connect(entry: SignalingEntryRequest, attempt: Attempt): Promise<void> {
     if (!hasWebRtc()) {
       await Promise.resolve();
       return attempt.refuse('no-webrtc');
     }
     this.#code = entry.type === 'create' ? roomCodeOf(this.#options.seat.id) : entry.code;
-    const stands = await this.#stand();
+    const ownSlot = await this.#claimOwnSlot();
     if (attempt.isOver) return;
-    if (!stands.ok) return stands.taken ? attempt.refuse('room-full') : attempt.end(stands.why);
-    if (entry.type !== 'join' && !this.#keeper?.isOpen) {
+    if (!ownSlot.ok) return ownSlot.taken ? attempt.refuse('room-full') : attempt.end(ownSlot.why);
+    if (entry.type !== 'join' && !this.#host?.isOpen) {
       const claimed = await this.#claim(0);
       const founder = entry.type === 'create' ? this.#options.seat.id : entry.founder;
-      if (claimed.ok) this.#keep(claimed.line, founder);
+      if (claimed.ok) this.#startHosting(claimed.connection, founder);
       if (attempt.isOver) return;
       if (!claimed.ok && !claimed.taken) return attempt.end(claimed.why);
       if (!claimed.ok && entry.type === 'create') return attempt.refuse('code-taken');
     }
-    const { line } = stands;
-    if (this.#keeper?.isOpen) attempt.attach(this.#keeper.open(slotOf(line.id), attempt));
-    else this.#dial(line, entry, attempt);
+    const { connection } = ownSlot;
+    if (this.#host?.isOpen) attempt.attach(this.#host.open(slotOfPeerId(connection.id), attempt));
+    else this.#dial(connection, entry, attempt);
   }
 
   /** Takes a slot for this tab: the one it had, else the lowest that is free. `taken`: none is free. */
-  #stand(): Promise<PeerIdOutcome> {
-    this.#claiming ??= this.#findPlace().finally(() => (this.#claiming = null));
+  #claimOwnSlot(): Promise<PeerIdOutcome> {
+    this.#claiming ??= this.#findSlot().finally(() => (this.#claiming = null));
     return this.#claiming;
   }
 
-  async #findPlace(): Promise<PeerIdOutcome> {
+  async #findSlot(): Promise<PeerIdOutcome> {
     const { seat } = this.#options;
-    const line = this.#line;
-    if (line?.held && (await line.answers())) return { ok: true, line };
-    line?.close();
-    this.#keeper?.close('');
-    const kept = await seat.get(slotRecord(this.#code));
-    const before = v.safeParse(slotSchema, kept.ok ? kept.value : undefined);
-    const all = Array.from({ length: slotMax }, (_, i) => i + 1);
+    const connection = this.#connection;
+    if (connection?.held && (await connection.answers())) return { ok: true, connection };
+    connection?.close();
+    this.#host?.close('');
+    const stored = await seat.get(slotRecord(this.#code));
+    const before = v.safeParse(slotSchema, stored.ok ? stored.value : undefined);
+    const all = Array.from({ length: peerSlotMax }, (_, i) => i + 1);
     let outcome: PeerIdOutcome | null = null;
     for (const slot of before.success ? [before.output, ...all] : all) {
       outcome = await this.#claim(slot);
       if (!outcome.ok && outcome.taken) continue;
-      if (outcome.ok) await this.#settle(outcome.line, slot);
+      if (outcome.ok) await this.#useSlot(outcome.connection, slot);
       break;
     }
     return outcome as PeerIdOutcome;
   }
 
-  async #settle(line: PeerLine, slot: number): Promise<void> {
-    this.#line = line;
-    line.onCall(
-      (from, { member }) => this.#isAt(member, slotOf(from)) && this.#takes(member),
+  async #useSlot(connection: PeerServerConnection, slot: number): Promise<void> {
+    this.#connection = connection;
+    connection.onCall(
+      (from, { member }) => this.#isAt(member, slotOfPeerId(from)) && this.#takes(member),
       (call) => this.#called(call),
     );
     // Reconnect to signaling from the next slot, so that the others learn of it.
-    line.onLost((why) => this.#current?.end(why));
+    connection.onLost((why) => this.#current?.end(why));
     await this.#options.seat.put(slotRecord(this.#code), slot);
   }
 
   /** Whether `member` may call from `slot`: no other member is known there, and it is not known elsewhere. */
   #isAt(member: MemberId, slot: number): boolean {
     if (slot === 0) return false;
-    const told = this.#places.get(member);
-    return told === undefined ? ![...this.#places.values()].includes(slot) : told === slot;
+    const announced = this.#slots.get(member);
+    return announced === undefined ? ![...this.#slots.values()].includes(slot) : announced === slot;
   }
 
   async #claim(slot: number): Promise<PeerIdOutcome> {
     const { server, iceServers, clock } = this.#options;
     const id = peerIdOf(this.#code, slot);
     const servers = iceServers as readonly RTCIceServer[];
-    const outcome = await claimLine({ server, id, token: this.#token, iceServers: servers, clock });
+    const outcome = await claimPeerId({
+      server,
+      id,
+      token: this.#token,
+      iceServers: servers,
+      clock,
+    });
     if (!this.#closed || !outcome.ok) return outcome;
-    outcome.line.close();
+    outcome.connection.close();
     return { ok: false, taken: false, why: '' };
   }
 
-  #keep(line: PeerLine, founder: MemberId): void {
+  #startHosting(connection: PeerServerConnection, founder: MemberId): void {
     const { iceServers, clock } = this.#options;
     const room = { code: this.#code, founder };
-    this.#keeper = new SignalingHost({ line, room, iceServers, clock });
+    this.#host = new SignalingHost({ connection, room, iceServers, clock });
   }
 
-  #dial(line: PeerLine, entry: EntryKind, attempt: Attempt): void {
-    const call = line.call(peerIdOf(this.#code, 0), null, { member: this.#options.seat.id });
+  #dial(connection: PeerServerConnection, entry: SignalingEntryRequest, attempt: Attempt): void {
+    const call = connection.call(peerIdOf(this.#code, 0), null, { member: this.#options.seat.id });
     if (!call) return attempt.end('This browser refuses another connection: reload the page.');
     call.watch({
-      opened: () => call.onMessage((bytes) => attempt.heard(new TextDecoder().decode(bytes))),
+      opened: () => call.onMessage((bytes) => attempt.onMessage(new TextDecoder().decode(bytes))),
       failed: (why) => {
-        if (why === absent && entry.type === 'join') attempt.refuse('no-such-room');
-        else attempt.end(why === absent ? hostGone : hostSilent);
+        if (why === peerAbsentReason && entry.type === 'join') attempt.refuse('no-such-room');
+        else attempt.end(why === peerAbsentReason ? hostGone : hostSilent);
       },
       over: () => undefined,
     });
@@ -223,47 +235,47 @@ const bytesOf = (message: string | Bytes): Bytes =>
   typeof message === 'string' ? (utf8ToBytes(message) as Bytes) : message;
 
 /** One attempt to reach the signaling server, and then the connection to it. */
-class Attempt implements SignalingLine, SignalingLineEvents {
-  #line: SignalingLine | null = null;
+class Attempt implements SignalingConnection, SignalingConnectionEvents {
+  #connection: SignalingConnection | null = null;
   #over = false;
 
-  constructor(private readonly events: SignalingLineEvents) {}
+  constructor(private readonly events: SignalingConnectionEvents) {}
 
   get isOver(): boolean {
     return this.#over;
   }
 
-  attach(line: SignalingLine): void {
-    if (this.#over) line.close();
-    else this.#line = line;
+  attach(connection: SignalingConnection): void {
+    if (this.#over) connection.close();
+    else this.#connection = connection;
   }
 
-  heard(message: unknown): void {
-    if (!this.#over) this.events.heard(message);
+  onMessage(message: unknown): void {
+    if (!this.#over) this.events.onMessage(message);
   }
 
   /** Refuses as the signaling server would. */
   refuse(error: SignalingError): void {
-    this.heard(JSON.stringify({ type: 'error', error }));
+    this.onMessage(JSON.stringify({ type: 'error', error }));
   }
 
-  ended(code: number, why: string): void {
+  onClose(code: number, why: string): void {
     if (this.#over) return;
     this.close();
-    this.events.ended(code, why);
+    this.events.onClose(code, why);
   }
 
   end(why: string): void {
-    this.ended(closeReasons.goingAway, why);
+    this.onClose(socketCloseCodes.goingAway, why);
   }
 
   send(message: string | Bytes): void {
-    this.#line?.send(message);
+    this.#connection?.send(message);
   }
 
   close(): void {
     this.#over = true;
-    this.#line?.close();
-    this.#line = null;
+    this.#connection?.close();
+    this.#connection = null;
   }
 }

@@ -1,13 +1,13 @@
 /** What a device can test before a room is opened. Each test runs by itself and leaves nothing behind. */
 import { surveyIce, type IceSurvey } from '#runtime/mesh/webrtc/ice-survey.ts';
 import { WorkerClock } from '#runtime/tab/clock.ts';
-import { tryDisk } from '#runtime/tab/storage/disk-trial.ts';
-import { PaceMeter } from '#runtime/tab/pace.ts';
-import { parseToTab, plainServer } from './signaling-events.ts';
-import { browserPage, isPersisted } from '#runtime/platform/browser.ts';
+import { measureDiskWrite } from '#runtime/tab/storage/disk-probe.ts';
+import { LagMeter } from '#runtime/tab/lag-meter.ts';
+import { parseServerMessage, toRtcIceServer } from './signaling-events.ts';
+import { browserPagePlatform, isStoragePersisted } from '#runtime/platform/browser.ts';
 import { startWorker } from '#runtime/platform/browser-workers.ts';
 
-export interface PreflightFindings {
+export interface PreflightResults {
   /** Its user agent string. */
   readonly browser: string;
   /** https or localhost. */
@@ -15,13 +15,13 @@ export interface PreflightFindings {
   /** Whether the browser can be asked to keep the screen on. */
   readonly screen: boolean;
   /** The rest is `null` until it is known. */
-  readonly server: ServerFinding | null;
+  readonly server: ServerCheckResult | null;
   readonly ice: IceSurvey | null;
-  readonly clocks: ClockFinding | null;
-  readonly disk: DiskFinding | null;
+  readonly clocks: ClockCheckResult | null;
+  readonly disk: DiskCheckResult | null;
 }
 
-export interface ServerFinding {
+export interface ServerCheckResult {
   /** From opening the connection to the server's first message, in ms; `null`: it did not answer. */
   readonly answerMs: number | null;
   readonly stun: boolean;
@@ -30,12 +30,12 @@ export interface ServerFinding {
 }
 
 /** The greatest delay of a timer within two seconds, in ms. */
-export interface ClockFinding {
+export interface ClockCheckResult {
   readonly workerMs: number;
   readonly pageMs: number;
 }
 
-export interface DiskFinding {
+export interface DiskCheckResult {
   /** `null`: writing fails. */
   readonly writeMs: number | null;
   readonly persisted: boolean;
@@ -47,11 +47,11 @@ const serverMs = 5_000;
 const clockMs = 2_000;
 
 /** Reports all results so far, after each test. `url`: address of the signaling server. */
-export async function preflight(
+export async function runPreflight(
   url: string,
-  tell: (findings: PreflightFindings) => void,
+  emit: (findings: PreflightResults) => void,
 ): Promise<void> {
-  let found: PreflightFindings = {
+  let found: PreflightResults = {
     browser: navigator.userAgent,
     secure: isSecureContext,
     screen: 'wakeLock' in navigator,
@@ -60,7 +60,7 @@ export async function preflight(
     clocks: null,
     disk: null,
   };
-  const add = (more: Partial<PreflightFindings>): void => tell((found = { ...found, ...more }));
+  const add = (more: Partial<PreflightResults>): void => emit((found = { ...found, ...more }));
   add({});
   const network = async (): Promise<void> => {
     const { finding, iceServers } = await tryServer(url);
@@ -74,7 +74,7 @@ export async function preflight(
 }
 
 interface ServerTrial {
-  readonly finding: ServerFinding;
+  readonly finding: ServerCheckResult;
   readonly iceServers: readonly RTCIceServer[];
 }
 
@@ -90,28 +90,28 @@ function tryServer(url: string): Promise<ServerTrial> {
     setTimeout(() => end(null, [], false), serverMs);
     socket.onclose = () => end(null, [], false);
     socket.onmessage = ({ data }: MessageEvent<unknown>) => {
-      const message = parseToTab(data);
+      const message = parseServerMessage(data);
       if (message?.type !== 'welcome') return;
-      end(performance.now() - startedAt, message.iceServers.map(plainServer), message.hasTurn);
+      end(performance.now() - startedAt, message.iceServers.map(toRtcIceServer), message.hasTurn);
     };
   });
 }
 
-async function findDisk(): Promise<DiskFinding> {
+async function findDisk(): Promise<DiskCheckResult> {
   const storage = navigator.storage as StorageManager | undefined;
   // Safari has `estimate` since version 17.
   const estimate = await storage?.estimate?.().catch(() => undefined);
-  const writeMs = await tryDisk();
-  const persisted = await isPersisted();
+  const writeMs = await measureDiskWrite();
+  const persisted = await isStoragePersisted();
   return { writeMs, persisted, quota: estimate?.quota ?? null };
 }
 
-async function findClocks(): Promise<ClockFinding> {
-  const { clock } = browserPage;
+async function findClocks(): Promise<ClockCheckResult> {
+  const { clock } = browserPagePlatform;
   const worker = new WorkerClock({ clock, startWorker });
-  const meter = new PaceMeter({ worker, page: clock }, () => undefined);
+  const meter = new LagMeter({ worker, page: clock }, () => undefined);
   await new Promise((resolve) => setTimeout(resolve, clockMs));
-  const { lagMs, pageLagMs } = meter.pace;
+  const { lagMs, pageLagMs } = meter.lag;
   meter.close();
   worker.close();
   return { workerMs: lagMs, pageMs: pageLagMs };

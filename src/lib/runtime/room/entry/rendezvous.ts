@@ -3,23 +3,23 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { utf8ToBytes } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { codeAlphabet, codeLength, type IceServers } from '#signaling/rules/messages.ts';
+import { roomCodeAlphabet, roomCodeLength, type IceServers } from '#signaling/rules/messages.ts';
 
 /** A PeerServer as people enter it, and as invitations contain it. */
-export const peerPlaceSchema = v.strictObject({
+export const peerServerConfigSchema = v.strictObject({
   /** An address, or one relative to the page's: `peerjs/` is our own server's. */
   server: v.pipe(v.string(), v.minLength(1), v.maxLength(256)),
   /** STUN and TURN servers, separated by commas: `stun:host:port`, `turn:user:secret@host:port`. Empty: none. */
   ice: v.pipe(v.string(), v.maxLength(512)),
 });
-export type PeerPlace = v.InferOutput<typeof peerPlaceSchema>;
+export type PeerServerConfig = v.InferOutput<typeof peerServerConfigSchema>;
 
 export type Rendezvous =
   /** `url`: `ws:` or `wss:` address of the signaling server. */
   | { readonly via: 'server'; readonly url: string }
   | {
       readonly via: 'peers';
-      readonly place: PeerPlace;
+      readonly place: PeerServerConfig;
       readonly server: URL;
       readonly iceServers: IceServers;
     };
@@ -29,7 +29,7 @@ export type RendezvousOutcome =
   | { readonly ok: false; readonly error: string };
 
 /** `page`: the address of the page, for relative addresses. */
-export function rendezvousAt(place: PeerPlace, page: string): RendezvousOutcome {
+export function parseRendezvous(place: PeerServerConfig, page: string): RendezvousOutcome {
   const server = urlOf(place.server, page);
   if (!server || !/^https?:$/.test(server.protocol)) {
     return { ok: false, error: 'A PeerServer has an address like https://peers.example/.' };
@@ -86,7 +86,7 @@ export function roomCodeOf(facilitator: MemberId): string {
   const digest = sha256(utf8ToBytes(`synod/room/1 ${facilitator}`));
   const view = new DataView(digest.buffer, digest.byteOffset);
   return Array.from(
-    { length: codeLength },
-    (_, i) => codeAlphabet[view.getUint32(4 * i) % codeAlphabet.length],
+    { length: roomCodeLength },
+    (_, i) => roomCodeAlphabet[view.getUint32(4 * i) % roomCodeAlphabet.length],
   ).join('');
 }

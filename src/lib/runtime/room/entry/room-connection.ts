@@ -5,8 +5,8 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { HallContent, HallContentSchemas } from '#runtime/hall/content.ts';
 import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
-import { HallEntry, type EntryEvent } from './hall-entry.ts';
-import { keepRoomRecord, roomRecordOf } from './room-record.ts';
+import { HallEntry, type RoomConnectionEvent } from './hall-entry.ts';
+import { saveRoomRecord, loadRoomRecord } from './room-record.ts';
 import type { TabSession, TabSessionOptions } from './tab-session.ts';
 import type { MemberPlatform, PagePlatform } from '#runtime/platform/platform.ts';
 
@@ -28,25 +28,28 @@ export interface RoomConnectionOptions<View extends HallContent> extends Omit<
 
 export class RoomConnection<View extends HallContent = HallContent> {
   readonly #options: RoomConnectionOptions<View>;
-  readonly #tell: (news: EntryEvent<View>) => void;
+  readonly #emit: (event: RoomConnectionEvent<View>) => void;
   /** `null` while the tab moves. */
   #side: TabSession | HallEntry<View> | null = null;
   #hasLeft = false;
 
-  constructor(options: RoomConnectionOptions<View>, tell: (news: EntryEvent<View>) => void) {
+  constructor(
+    options: RoomConnectionOptions<View>,
+    emit: (event: RoomConnectionEvent<View>) => void,
+  ) {
     this.#options = options;
-    this.#tell = tell;
+    this.#emit = emit;
   }
 
   /** The part that follows the tab's lifecycle; `null` while the tab moves. */
-  get side(): Pick<TabSession, 'report' | 'probe' | 'restart' | 'vanish'> | null {
+  get side(): Pick<TabSession, 'report' | 'probe' | 'restart' | 'disconnect'> | null {
     return this.#side;
   }
 
   /** Enters where this seat was last. */
-  async go(): Promise<void> {
+  async start(): Promise<void> {
     const { seat, expectsHall } = this.#options;
-    const record = await roomRecordOf(seat, seat.room);
+    const record = await loadRoomRecord(seat, seat.room);
     const isInHall = record ? record.isInHall : expectsHall;
     await this.#enter(isInHall ? 'hall' : 'members');
   }
@@ -68,35 +71,35 @@ export class RoomConnection<View extends HallContent = HallContent> {
   async #enter(where: 'hall' | 'members'): Promise<void> {
     const { rendezvous, loadMembers } = this.#options;
     let side: TabSession | HallEntry<View>;
-    const tell = (news: EntryEvent<View>): void => {
-      if (side === this.#side) this.#onNews(side, news);
+    const emit = (event: RoomConnectionEvent<View>): void => {
+      if (side === this.#side) this.#onEvent(side, event);
     };
     if (where === 'hall' && rendezvous.via === 'server') {
       if (this.#hasLeft) return;
-      side = new HallEntry({ ...this.#options, url: rendezvous.url }, tell);
+      side = new HallEntry({ ...this.#options, url: rendezvous.url }, emit);
     } else {
       const code = await loadMembers();
       if (!code || this.#hasLeft) return;
       const { platform, activities } = code;
-      side = new code.TabSession({ ...this.#options, platform, activities }, tell);
+      side = new code.TabSession({ ...this.#options, platform, activities }, emit);
     }
     this.#side = side;
-    await side.go();
+    await side.start();
   }
 
-  #onNews(side: TabSession | HallEntry<View>, news: EntryEvent<View>): void {
-    this.#tell(news);
-    if (news.type !== 'moved' || this.#hasLeft) return;
+  #onEvent(side: TabSession | HallEntry<View>, event: RoomConnectionEvent<View>): void {
+    this.#emit(event);
+    if (event.type !== 'moved' || this.#hasLeft) return;
     this.#side = null;
-    if (side instanceof HallEntry) side.vanish();
+    if (side instanceof HallEntry) side.disconnect();
     else side.leave('it went to the hall');
-    void this.#move(news.to, news.founder);
+    void this.#move(event.to, event.founder);
   }
 
   async #move(to: 'hall' | 'members', founder: MemberId): Promise<void> {
     const { seat, wantsSeat } = this.#options;
     const record = { facilitator: founder, wantsSeat, isInHall: to === 'hall' };
-    await keepRoomRecord(seat, seat.room, record);
+    await saveRoomRecord(seat, seat.room, record);
     await this.#enter(to);
   }
 }

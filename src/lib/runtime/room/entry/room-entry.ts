@@ -1,46 +1,49 @@
 /** Takes a seat into a room: connects to signaling, makes the links and starts the session. */
 import { isMemberId, type MemberId } from '#protocols/shared/contract/ids.ts';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { admissionOf, isInHall, type SignedOrder } from '#signaling/rules/authority.ts';
+import { admissionOf, isInHall, type SignedPolicy } from '#signaling/rules/signed-policy.ts';
 import {
   signalingErrors,
   signalingLimits,
   type PresentMember,
-  type ToTab,
+  type MessageToTab,
 } from '#signaling/rules/messages.ts';
 import type { HallHost } from '#runtime/hall/host.ts';
 import type { Mesh } from '#runtime/mesh/mesh.ts';
 import { WorkerClock } from '#runtime/tab/clock.ts';
-import { PatientClock } from '#runtime/tab/patience.ts';
+import { UptimeClock } from '#runtime/tab/uptime-clock.ts';
 import type { TabState } from '#runtime/tab/lifecycle.ts';
-import { PaceMeter } from '#runtime/tab/pace.ts';
+import { LagMeter } from '#runtime/tab/lag-meter.ts';
 import { Bots } from '../seats/bots.ts';
-import { DoorKeeper } from './door-keeper.ts';
-import { hallOf, keepHallDoor } from './hall-hosting.ts';
-import { roomRecordOf, keepRoomRecord, type RoomRecord } from './room-record.ts';
-import type { Adopted } from '../config/config-store.ts';
+import { DoorController } from './door-controller.ts';
+import { createHallHost, automateHallDoor } from './hall-hosting.ts';
+import { loadRoomRecord, saveRoomRecord, type RoomRecord } from './room-record.ts';
+import type { RoomConfigUpdate } from '../config/config-store.ts';
 import { Facilitator } from '../config/facilitator.ts';
 import type { Rendezvous } from './rendezvous.ts';
-import { openMember } from '../member.ts';
-import type { TabPace } from '../messages.ts';
+import { openMember } from '../open-member.ts';
+import type { TabLagReport } from '../messages.ts';
 import type { Seat } from '../seats/seats.ts';
 import type { RoomSession } from '../session.ts';
 import type { SessionOptions } from '../session-options.ts';
 import { SignalingClient, type SignalingState } from './signaling-client.ts';
-import { runnerOf, type GroupPlace } from '../epoch/split.ts';
-import { connectorFor, type Connector } from './connector.ts';
+import { groupFounderOf, type GroupPlacement } from '../epoch/group-split.ts';
+import { connectorFor, type RoomConnector } from './connector.ts';
 import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
-import { SerialQueue } from '#runtime/tab/serial.ts';
+import { SerialQueue } from '#runtime/tab/serial-queue.ts';
 
 /** On an unstable network all links are replaced at most this often, in ms: each is an RTCPeerConnection. */
 const restartEveryMs = 5_000;
 /** Why a link is not kept up. */
 const elsewhere = 'it went to the room of its group';
 
-const isMemberBy = (order: SignedOrder | null, id: MemberId): boolean =>
-  admissionOf(order, id) === 'admitted' && !isInHall(order, id);
+const isMemberBy = (policy: SignedPolicy | null, id: MemberId): boolean =>
+  admissionOf(policy, id) === 'admitted' && !isInHall(policy, id);
 
-export interface EnterOptions extends Pick<SessionOptions, 'platform' | 'activities' | 'draft'> {
+export interface RoomEntryOptions extends Pick<
+  SessionOptions,
+  'platform' | 'activities' | 'draft'
+> {
   readonly seat: Seat;
   /** `null`: opens a new room. */
   readonly code: string | null;
@@ -52,12 +55,12 @@ export interface EnterOptions extends Pick<SessionOptions, 'platform' | 'activit
   readonly cameBackWiped: boolean;
   readonly tab: () => TabState;
   /** The group that this room belongs to; `null` for any other room. */
-  readonly group: GroupPlace | null;
+  readonly group: GroupPlacement | null;
 }
 
-export type EnterNews =
+export type MemberEntryEvent =
   /** The session runs. Sent once; the state of signaling may still change later. */
-  | { readonly type: 'inside'; readonly visit: RoomHandle }
+  | { readonly type: 'inside'; readonly handle: RoomHandle }
   /** The room of `founder` has this tab on its other side. Nothing more comes from this one. */
   | { readonly type: 'moved'; readonly to: 'hall' | 'members'; readonly founder: MemberId }
   | { readonly type: 'signaling'; readonly state: SignalingState }
@@ -73,13 +76,13 @@ export interface RoomHandle {
   readonly code: string;
   readonly session: RoomSession;
   readonly facilitator: Facilitator;
-  readonly door: DoorKeeper;
+  readonly door: DoorController;
   /** The guests without links. A bot's handle has the hall of its tab. */
   readonly hall: HallHost;
   /** Only a room at a server of ours can open its hall. */
   readonly via: Rendezvous['via'];
   /** The group that this room belongs to; `null` for any other room. */
-  readonly group: GroupPlace | null;
+  readonly group: GroupPlacement | null;
   /** In the room of a group: the handle of the big room, which stays open. Otherwise `null`. */
   readonly home: RoomHandle | null;
   /** The bots of this tab. */
@@ -89,24 +92,24 @@ export interface RoomHandle {
 
 /** Keeps this tab in a room, until it leaves or closes. */
 export class RoomEntry {
-  readonly #options: EnterOptions;
-  readonly #tell: (news: EnterNews) => void;
+  readonly #options: RoomEntryOptions;
+  readonly #emit: (event: MemberEntryEvent) => void;
   readonly #clock: WorkerClock;
-  readonly #patience: PatientClock;
+  readonly #timeoutClock: UptimeClock;
   readonly #signaling: SignalingClient;
-  readonly #connector: Connector;
-  readonly #meter: PaceMeter;
+  readonly #connector: RoomConnector;
+  readonly #meter: LagMeter;
   readonly #bots: Bots;
   /** The first `joined` waits for the disk. Whoever arrives meanwhile must not be overwritten by its list. */
   readonly #arrivals = new SerialQueue();
   #mesh: Mesh | null = null;
-  #visit: RoomHandle | null = null;
+  #handle: RoomHandle | null = null;
   /** The names of the members who are connected to the signaling server, this one included. */
   readonly #present = new Map<MemberId, string>();
   /** The members who keep links with everybody; `null`: everybody does. */
-  #only: readonly MemberId[] | null = null;
+  #allowedPeers: readonly MemberId[] | null = null;
   /** The founder of the room, while the server has this tab in the hall. */
-  #hallOf: MemberId | null = null;
+  #hallFounder: MemberId | null = null;
   #hasLeft = false;
   #slept = { sleeps: 0, sleptMs: 0 };
   #restart: { at: number; state: 'due' | 'waits for signaling' | 'done' } = {
@@ -114,46 +117,46 @@ export class RoomEntry {
     state: 'done',
   };
 
-  constructor(options: EnterOptions, tell: (news: EnterNews) => void) {
+  constructor(options: RoomEntryOptions, emit: (event: MemberEntryEvent) => void) {
     this.#options = options;
-    this.#tell = tell;
+    this.#emit = emit;
     const { platform, seat, rendezvous } = options;
     const { id, name, signer } = seat;
     const clock = (this.#clock = new WorkerClock(platform));
-    this.#meter = new PaceMeter({ worker: clock, page: platform.clock }, (ms) => {
+    this.#meter = new LagMeter({ worker: clock, page: platform.clock }, (ms) => {
       this.#slept = { sleeps: this.#slept.sleeps + 1, sleptMs: ms };
-      tell({ type: 'slept', ms });
+      emit({ type: 'slept', ms });
     });
-    const patience = (this.#patience = new PatientClock(clock, () => this.#meter.livedMs));
-    this.#connector = connectorFor(rendezvous, { platform, seat, clock, patience });
+    const timeoutClock = (this.#timeoutClock = new UptimeClock(clock, () => this.#meter.uptimeMs));
+    this.#connector = connectorFor(rendezvous, { platform, seat, clock, timeoutClock });
     const { open } = this.#connector;
     const member = { id, name, publicKey: bytesToHex(signer.publicKey) };
-    const isMeant = (other: MemberId): boolean => this.#isWanted(other);
-    const pace = (): TabPace => this.#pace();
-    this.#bots = new Bots({ platform, seat, clock, pace, isMeant });
-    const order = (): SignedOrder | null => this.#visit?.session.order ?? null;
+    const isLinkAllowed = (other: MemberId): boolean => this.#isWanted(other);
+    const lag = (): TabLagReport => this.#lag();
+    this.#bots = new Bots({ platform, seat, clock, lag, isLinkAllowed });
+    const policy = (): SignedPolicy | null => this.#handle?.session.policy ?? null;
     this.#signaling = new SignalingClient({
       open,
       member,
       signer,
-      clock: patience,
-      order,
+      clock: timeoutClock,
+      policy,
       random: platform.random,
     });
     this.#signaling.on((event) => {
-      this.#connector.heed(event);
+      this.#connector.onSignalingEvent(event);
       switch (event.type) {
         case 'state':
-          this.#hallOf = null;
-          return this.#tell({ type: 'signaling', state: event.state });
+          this.#hallFounder = null;
+          return this.#emit({ type: 'signaling', state: event.state });
         case 'inHall':
-          this.#hallOf = event.founder as MemberId;
-          if (event.order) void this.#sentToHall(event.order);
+          this.#hallFounder = event.founder as MemberId;
+          if (event.policy) void this.#sentToHall(event.policy);
           return this.#followIntoHall();
         case 'keptOut':
-          return void this.#keptOut(event.order);
+          return void this.#keptOut(event.policy);
         case 'failed':
-          return this.#tell(event);
+          return this.#emit(event);
         case 'waiting':
         case 'hall':
           return;
@@ -164,12 +167,12 @@ export class RoomEntry {
   }
 
   /** Enters the room. A seat that was in it before comes back, even if the server no longer knows the room. */
-  async go(): Promise<void> {
+  async start(): Promise<void> {
     const { code, founder, cameBackWiped } = this.#options;
     if (this.#hasLeft) return;
     if (code === null) return this.#signaling.enter({ type: 'create' });
     const known = await this.#known(code);
-    if (known) await this.#goInside(code, known.facilitator, known.wantsSeat);
+    if (known) await this.#startSession(code, known.facilitator, known.wantsSeat);
     if (this.#hasLeft) return;
     if (known) return this.#signaling.enter({ type: 'resume', code, founder: known.facilitator });
     this.#signaling.enter({
@@ -183,33 +186,33 @@ export class RoomEntry {
   /** What this tab knows of the room before signaling answers: from an earlier page load, or from the draw of groups. */
   async #known(code: string): Promise<Pick<RoomRecord, 'facilitator' | 'wantsSeat'> | null> {
     const { seat, group, wantsSeat } = this.#options;
-    const drawn = group && { facilitator: runnerOf(group.group).id, wantsSeat };
-    return (await roomRecordOf(seat, code)) ?? drawn;
+    const drawn = group && { facilitator: groupFounderOf(group.group).id, wantsSeat };
+    return (await loadRoomRecord(seat, code)) ?? drawn;
   }
 
-  /** Keeps only the links with the members of `only`; `null`: with everybody again. */
-  narrow(only: readonly MemberId[] | null): void {
-    if (this.#only?.join() === only?.join()) return;
-    this.#only = only;
+  /** Keeps only the links with the members of `allowedPeers`; `null`: with everybody again. */
+  restrictLinks(allowedPeers: readonly MemberId[] | null): void {
+    if (this.#allowedPeers?.join() === allowedPeers?.join()) return;
+    this.#allowedPeers = allowedPeers;
     for (const { peer } of this.#mesh?.links() ?? []) {
-      if (!this.#isMeant(peer)) this.#mesh?.drop(peer, elsewhere);
+      if (!this.#isLinkAllowed(peer)) this.#mesh?.drop(peer, elsewhere);
     }
-    for (const id of this.#present.keys()) this.#meet(id);
-    this.#bots.meetAll();
+    for (const id of this.#present.keys()) this.#dial(id);
+    this.#bots.dialAll();
   }
 
-  #isMeant(id: MemberId): boolean {
-    return this.#only?.some((hub) => hub === id || hub === this.#options.seat.id) ?? true;
+  #isLinkAllowed(id: MemberId): boolean {
+    return this.#allowedPeers?.some((hub) => hub === id || hub === this.#options.seat.id) ?? true;
   }
 
   /** In a room too large for links between all, the session decides which links to make. */
   #isWanted(id: MemberId): boolean {
-    return this.#isMeant(id) && (this.#visit?.session.relays.wants(id) ?? true);
+    return this.#isLinkAllowed(id) && (this.#handle?.session.relays.wants(id) ?? true);
   }
 
   /** Broadcasts this tab's lag. */
   report(): void {
-    this.#visit?.session.reporter.report();
+    this.#handle?.session.reporter.report();
   }
 
   /** Replaces links, and the connection to the signaling server, if they do not answer at once. */
@@ -233,10 +236,10 @@ export class RoomEntry {
   }
 
   /** The page is closing: notifies everybody at once. The signaling server sees the connection close. */
-  vanish(): void {
+  disconnect(): void {
     const reason = 'its tab was closed or reloaded';
-    this.#bots.vanish(reason);
-    this.#visit?.session.leave(reason);
+    this.#bots.disconnect(reason);
+    this.#handle?.session.leave(reason);
     this.#connector.close();
   }
 
@@ -244,7 +247,7 @@ export class RoomEntry {
   leave(reason: CloseReason, bots: 'kept' | 'forgotten' = 'kept'): void {
     this.#hasLeft = true;
     this.#bots.leave(reason, bots);
-    this.#visit?.session.leave(reason);
+    this.#handle?.session.leave(reason);
     this.#mesh?.leave(reason);
     if (reason === 'it went to the hall') this.#signaling.close();
     else this.#signaling.leave();
@@ -253,30 +256,31 @@ export class RoomEntry {
     this.#clock.close();
   }
 
-  #pace(): TabPace {
+  #lag(): TabLagReport {
     const { presence } = this.#options.tab();
-    return { ...this.#meter.pace, presence, ...this.#slept };
+    return { ...this.#meter.lag, presence, ...this.#slept };
   }
 
   async #onSignaling(
-    event: Extract<ToTab, { type: 'joined' | 'arrived' | 'departed' }>,
+    event: Extract<MessageToTab, { type: 'joined' | 'arrived' | 'departed' }>,
   ): Promise<void> {
     switch (event.type) {
       case 'joined': {
         const { code, founder, members } = event;
         if (!isMemberId(founder)) return;
-        if (!this.#connector.mayBeFounder(founder, code)) return this.#distrust();
-        if (!this.#visit) await this.#goInside(code, founder, this.#options.wantsSeat);
-        if (event.delegation) void this.#visit?.session.configStore.hearOf(event.delegation);
+        if (!this.#connector.mayBeFounder(founder, code)) return this.#rejectFounder();
+        if (!this.#handle) await this.#startSession(code, founder, this.#options.wantsSeat);
+        if (event.delegation)
+          void this.#handle?.session.configStore.acceptDelegation(event.delegation);
         // Those who went while this tab had no server.
         const gone = [...this.#present.keys()].filter(
           (id) => !members.some((one) => one.id === id),
         );
-        for (const id of gone) this.#visit?.session.noteMember(id, { present: false });
+        for (const id of gone) this.#handle?.session.noteMember(id, { present: false });
         this.#present.clear();
         // Note all of them first: their number decides which links are made.
         for (const member of members) this.#note(member);
-        for (const id of this.#present.keys()) this.#meet(id);
+        for (const id of this.#present.keys()) this.#dial(id);
         if (this.#restart.state !== 'waits for signaling') return;
         this.#restart.state = 'done';
         this.#mesh?.restart('at once');
@@ -284,116 +288,116 @@ export class RoomEntry {
       }
       case 'arrived':
         this.#note(event.member);
-        return this.#meet(event.member.id as MemberId);
+        return this.#dial(event.member.id as MemberId);
       case 'departed':
         if (!isMemberId(event.member)) return;
         this.#present.delete(event.member);
         this.#mesh?.withdraw(event.member);
-        return this.#visit?.session.noteMember(event.member, { present: false });
+        return this.#handle?.session.noteMember(event.member, { present: false });
     }
   }
 
   /** The tab that hosts signaling names a founder that does not match the room code. */
-  #distrust(): void {
+  #rejectFounder(): void {
     this.#signaling.leave();
     const error = 'wrong-founder';
-    this.#tell({
+    this.#emit({
       type: 'signaling',
       state: { state: 'refused', error, why: signalingErrors[error] },
     });
   }
 
   /** The server keeps this member out. That counts only with a signed policy that is no older than this tab's. */
-  async #keptOut(order: SignedOrder): Promise<void> {
-    if (!(await this.#visit?.session.configStore.believes(order))) return;
-    const type = admissionOf(order, this.#options.seat.id);
-    if (type === 'removed' || type === 'locked') this.#tell({ type });
+  async #keptOut(policy: SignedPolicy): Promise<void> {
+    if (!(await this.#handle?.session.configStore.isCurrentPolicy(policy))) return;
+    const type = admissionOf(policy, this.#options.seat.id);
+    if (type === 'removed' || type === 'locked') this.#emit({ type });
   }
 
   /** The server's word alone ends no link: a member who has one waits for the signed policy. */
   #followIntoHall(): void {
-    const founder = this.#hallOf;
+    const founder = this.#hallFounder;
     if (!founder || this.#options.rendezvous.via !== 'server') return;
-    const session = this.#visit?.session;
+    const session = this.#handle?.session;
     // Without any policy it has only met other newcomers, and has nothing to lose.
-    const isLinked = session?.order && this.#mesh?.links().some(({ state }) => state === 'up');
+    const isLinked = session?.policy && this.#mesh?.links().some(({ state }) => state === 'up');
     const stays = session && !session.isInHall(session.id) && (isLinked || founder === session.id);
-    if (!stays) this.#tell({ type: 'moved', to: 'hall', founder });
+    if (!stays) this.#emit({ type: 'moved', to: 'hall', founder });
   }
 
   /** The server has shown the policy, which none of this member's links may have brought. */
-  async #sentToHall(order: SignedOrder): Promise<void> {
-    if (!isInHall(order, this.#options.seat.id)) return;
-    if (!(await this.#visit?.session.configStore.believes(order))) return;
-    if (this.#hallOf) this.#tell({ type: 'moved', to: 'hall', founder: this.#hallOf });
+  async #sentToHall(policy: SignedPolicy): Promise<void> {
+    if (!isInHall(policy, this.#options.seat.id)) return;
+    if (!(await this.#handle?.session.configStore.isCurrentPolicy(policy))) return;
+    if (this.#hallFounder) this.#emit({ type: 'moved', to: 'hall', founder: this.#hallFounder });
   }
 
-  #onOrder({ order, orderBefore }: Adopted): void {
+  #onOrder({ policy, policyBefore }: RoomConfigUpdate): void {
     // The server may announce a newcomer before the policy that admits it has come here.
     for (const id of this.#present.keys()) {
-      if (!isMemberBy(orderBefore, id)) this.#meet(id);
+      if (!isMemberBy(policyBefore, id)) this.#dial(id);
     }
     // A removal that the seat had stored may have been undone since. Only the server's answer tells.
     const { id } = this.#options.seat;
-    const wasIn = orderBefore !== null && admissionOf(orderBefore, id) !== 'removed';
-    if (wasIn && admissionOf(order, id) === 'removed') this.#tell({ type: 'removed' });
+    const wasIn = policyBefore !== null && admissionOf(policyBefore, id) !== 'removed';
+    if (wasIn && admissionOf(policy, id) === 'removed') this.#emit({ type: 'removed' });
   }
 
   #note({ id, name }: PresentMember): void {
     // A server that announces more than a room holds would fill this tab with connections.
     const fits = this.#present.size < signalingLimits.membersPerRoomMax;
     if (!isMemberId(id) || !(fits || this.#present.has(id))) return;
-    this.#visit?.session.noteMember(id, { name, present: true });
+    this.#handle?.session.noteMember(id, { name, present: true });
     this.#present.set(id, name);
   }
 
   /** The session forgets a member who has had no link for a while, and only the server knows its name. */
   #noteLinked(id: MemberId): void {
     const name = this.#present.get(id);
-    if (name !== undefined) this.#visit?.session.noteMember(id, { name, present: true });
+    if (name !== undefined) this.#handle?.session.noteMember(id, { name, present: true });
   }
 
-  #meet(id: MemberId): void {
+  #dial(id: MemberId): void {
     // A call shows this device's addresses, so the server's word is not enough for one.
-    const isAdmitted = isMemberBy(this.#visit?.session.order ?? null, id);
+    const isAdmitted = isMemberBy(this.#handle?.session.policy ?? null, id);
     if (this.#present.has(id) && isAdmitted && this.#isWanted(id)) this.#mesh?.announce(id);
   }
 
-  async #goInside(code: string, founder: MemberId, wantsSeat: boolean): Promise<void> {
+  async #startSession(code: string, founder: MemberId, wantsSeat: boolean): Promise<void> {
     const { platform, seat, rendezvous, draft } = this.#options;
     if (seat.room === '') await seat.setRoom(code);
     const peers = rendezvous.via === 'peers' ? { peers: rendezvous.place } : {};
-    await keepRoomRecord(seat, code, {
+    await saveRoomRecord(seat, code, {
       facilitator: founder,
       wantsSeat,
       isInHall: false,
       ...peers,
     });
-    if (this.#visit || this.#hasLeft) return;
+    if (this.#handle || this.#hasLeft) return;
     const member = openMember({
       platform,
       source: this.#bots.source(this.#connector.source(this.#signaling)),
       seat,
       clock: this.#clock,
-      patience: this.#patience,
+      timeoutClock: this.#timeoutClock,
       code,
       founder,
       activities: this.#options.activities,
       wantsSeat,
       cameBackWiped: this.#options.cameBackWiped,
-      pace: () => this.#pace(),
-      facts: () => platform.deviceFacts(this.#signaling.iceServers),
+      lag: () => this.#lag(),
+      facts: () => platform.deviceCapabilities(this.#signaling.iceServers),
       ...(draft && { draft }),
       isInTab: (id) => this.#bots.isInTab(id),
-      admits: ({ id }) => this.#isMeant(id) || elsewhere,
-      mayDial: (id, tab) => this.#isMeant(id) && this.#present.has(tab),
+      admits: ({ id }) => this.#isLinkAllowed(id) || elsewhere,
+      mayDial: (id, tab) => this.#isLinkAllowed(id) && this.#present.has(tab),
     });
     this.#mesh = member.mesh;
     const { session } = member;
     const facilitator = new Facilitator(session, (runner) => this.#connector.codeFor(runner));
-    const hall = hallOf(session, facilitator, this.#signaling);
-    const door = new DoorKeeper(session, facilitator, this.#signaling, hall);
-    const visit: RoomHandle = {
+    const hall = createHallHost(session, facilitator, this.#signaling);
+    const door = new DoorController(session, facilitator, this.#signaling, hall);
+    const handle: RoomHandle = {
       code,
       session,
       facilitator,
@@ -405,19 +409,19 @@ export class RoomEntry {
       bots: this.#bots,
       leave: (reason) => this.leave(reason),
     };
-    this.#visit = visit;
-    session.listen((news) => {
-      if (news.type === 'roomConfig') this.#onOrder(news);
-      if (news.type === 'link' && news.status.state === 'up') this.#noteLinked(news.status.peer);
+    this.#handle = handle;
+    session.listen((event) => {
+      if (event.type === 'roomConfig') this.#onOrder(event);
+      if (event.type === 'link' && event.status.state === 'up') this.#noteLinked(event.status.peer);
       // Later, because the session is in the middle of a step.
-      if (this.#hallOf) this.#clock.setTimeout(() => this.#followIntoHall(), 0);
+      if (this.#hallFounder) this.#clock.setTimeout(() => this.#followIntoHall(), 0);
     });
-    keepHallDoor(visit);
+    automateHallDoor(handle);
     await hall.begin();
     await door.begin();
     await session.begin();
     if (this.#hasLeft) return;
-    this.#tell({ type: 'inside', visit });
-    await this.#bots.begin(member, visit);
+    this.#emit({ type: 'inside', handle });
+    await this.#bots.begin(member, handle);
   }
 }

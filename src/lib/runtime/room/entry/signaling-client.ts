@@ -6,40 +6,40 @@
 import type { HelloSigner } from '#runtime/mesh/hello.ts';
 import { bytesToHex, concatBytes, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { SignedOrder } from '#signaling/rules/authority.ts';
+import type { SignedPolicy } from '#signaling/rules/signed-policy.ts';
 import {
-  closeReasons,
+  socketCloseCodes,
   signalingErrors,
   signalingLimits,
-  proofText,
+  keyProofText,
   relayHeaderBytes,
   type SignalingError,
   type PresentMember,
-  type ToServer,
-  type ToTab,
+  type MessageToServer,
+  type MessageToTab,
 } from '#signaling/rules/messages.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
-import type { Relay, Signaling } from '#runtime/mesh/signaling.ts';
+import type { FrameRelay, MeshSignaling } from '#runtime/mesh/signaling.ts';
 import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
 import { buildVersion } from '#runtime/version/version.ts';
-import type { SignalingLine, OpenSignalingLine } from './signaling-line.ts';
+import type { SignalingConnection, OpenSignalingConnection } from './signaling-connection.ts';
 import {
-  parseToTab,
-  plainServer,
-  type EntryKind,
+  parseServerMessage,
+  toRtcIceServer,
+  type SignalingEntryRequest,
   type SignalingEvent,
   type SignalingState,
 } from './signaling-events.ts';
 
-export type { EntryKind, SignalingEvent, SignalingState };
+export type { SignalingEntryRequest, SignalingEvent, SignalingState };
 
 export interface SignalingClientOptions {
-  readonly open: OpenSignalingLine;
+  readonly open: OpenSignalingConnection;
   readonly member: PresentMember;
   readonly signer: HelloSigner;
   readonly clock: Clock;
   /** The newest policy that this tab knows. A restarted server makes the room again from it. */
-  readonly order: () => SignedOrder | null;
+  readonly policy: () => SignedPolicy | null;
   /** In [0, 1): spreads the return of a whole room to a restarted server. */
   readonly random?: () => number;
 }
@@ -57,12 +57,12 @@ const doubtMs = 3_000;
 /** Enough for an offer and its candidates from each of a few peers. A flood must not fill the memory. */
 const earlySignalsMax = 512;
 /** Errors after which it helps to try again. After all others the answer would be the same. */
-const passing: readonly SignalingError[] = ['too-fast', 'server-full', 'room-busy'];
+const transientErrors: readonly SignalingError[] = ['too-fast', 'server-full', 'room-busy'];
 /**
  * More of them for a member that was in the room: the server may know less than its tab, or a script may have its
  * place.
  */
-const passingForMembers: readonly SignalingError[] = [
+const transientErrorsForMembers: readonly SignalingError[] = [
   'no-such-room',
   'room-full',
   'name-taken',
@@ -79,13 +79,13 @@ const notLetIn = 'The server does not let this tab in.';
 const oldNameRetriesMax = 3;
 const oldNameHeld = 'The server still keeps your name for your old seat.';
 
-type Entered = Extract<ToTab, { type: 'joined' | 'inHall' }>;
-type Request = Exclude<ToServer, { type: EntryKind['type'] }>;
+type Entered = Extract<MessageToTab, { type: 'joined' | 'inHall' }>;
+type Request = Exclude<MessageToServer, { type: SignalingEntryRequest['type'] }>;
 
-export class SignalingClient implements Signaling, Relay {
-  #entry: EntryKind | null = null;
+export class SignalingClient implements MeshSignaling, FrameRelay {
+  #entry: SignalingEntryRequest | null = null;
   #state: SignalingState = { state: 'closed' };
-  #line: SignalingLine | null = null;
+  #connection: SignalingConnection | null = null;
   #inside = false;
   /** Whether the last entry led into the hall. */
   #isInHall = false;
@@ -93,7 +93,7 @@ export class SignalingClient implements Signaling, Relay {
   /** For the next step: a new connection, a ping, or giving up this connection. */
   #timer: TimerHandle | null = null;
   /** When the last message came; `-Infinity` while a ping has no answer. */
-  #heardAt = 0;
+  #receivedAt = 0;
   #iceServers: readonly RTCIceServer[] = [];
   /** Given only inside a room. The server renews their credentials. */
   #turnServers: readonly RTCIceServer[] = [];
@@ -125,8 +125,8 @@ export class SignalingClient implements Signaling, Relay {
   }
 
   /** Opens, joins or resumes a room. The answer is a `joined` or `inHall` event, or a state that says why not. */
-  enter(entry: EntryKind): void {
-    this.#hangUp();
+  enter(entry: SignalingEntryRequest): void {
+    this.#closeConnection();
     this.#entry = entry;
     this.#failures = 0;
     this.#become({ state: 'connecting' });
@@ -145,8 +145,8 @@ export class SignalingClient implements Signaling, Relay {
   }
 
   /** Sends a policy to the server. It is dropped while there is no connection. */
-  carry(order: SignedOrder): void {
-    this.#request({ type: 'order', order });
+  sendPolicy(policy: SignedPolicy): void {
+    this.#request({ type: 'policy', policy });
   }
 
   /** Facilitators only: reports who has made a link, and which `guests` (packed ids) have spoken in the hall. */
@@ -161,7 +161,7 @@ export class SignalingClient implements Signaling, Relay {
 
   /** Disconnects for good, as a page that closes. */
   close(): void {
-    this.#hangUp();
+    this.#closeConnection();
     this.#entry = null;
     this.#become({ state: 'closed' });
   }
@@ -172,7 +172,7 @@ export class SignalingClient implements Signaling, Relay {
   }
 
   relay(to: MemberId, bytes: Bytes): void {
-    if (this.#inside) this.#line?.send(concatBytes(hexToBytes(to), bytes));
+    if (this.#inside) this.#connection?.send(concatBytes(hexToBytes(to), bytes));
   }
 
   /** Returns a function that stops listening. */
@@ -207,59 +207,59 @@ export class SignalingClient implements Signaling, Relay {
   #connect(): void {
     const entry = this.#entry;
     if (entry === null) return;
-    const line = this.options.open(entry, {
-      heard: (message) => {
-        if (this.#line === line) this.#receive(line, message);
+    const connection = this.options.open(entry, {
+      onMessage: (message) => {
+        if (this.#connection === connection) this.#receive(connection, message);
       },
-      ended: (code, why) => {
-        if (this.#line !== line) return;
-        if (code === closeReasons.replaced) this.#refuse('replaced');
+      onClose: (code, why) => {
+        if (this.#connection !== connection) return;
+        if (code === socketCloseCodes.replaced) this.#refuse('replaced');
         else this.#retry(why);
       },
     });
-    this.#line = line;
+    this.#connection = connection;
     this.#expectAnswer();
   }
 
-  #receive(line: SignalingLine, data: unknown): void {
-    this.#heardAt = this.options.clock.now();
+  #receive(connection: SignalingConnection, data: unknown): void {
+    this.#receivedAt = this.options.clock.now();
     if (data instanceof ArrayBuffer) return this.#onRelayed(new Uint8Array(data));
-    const message = parseToTab(data);
+    const message = parseServerMessage(data);
     if (message === null) return void this.badMessages++;
     if (message.type === 'welcome') {
-      this.#iceServers = message.iceServers.map(plainServer);
-      void this.#prove(line, message.nonce);
-    } else if (message.type === 'turn') this.#turnServers = message.iceServers.map(plainServer);
+      this.#iceServers = message.iceServers.map(toRtcIceServer);
+      void this.#prove(connection, message.nonce);
+    } else if (message.type === 'turn') this.#turnServers = message.iceServers.map(toRtcIceServer);
     else if (message.type === 'joined' || message.type === 'inHall') this.#onEntered(message);
     else if (message.type === 'error') this.#onError(message);
     else if (message.type === 'wait') this.#onWait();
     else if (message.type === 'pong') return;
     // The signaling server sends the events of a room only to its members.
     else if (!this.#inside) this.badMessages++;
-    else this.#onNews(message);
+    else this.#onEvent(message);
   }
 
-  async #prove(line: SignalingLine, nonce: string): Promise<void> {
+  async #prove(connection: SignalingConnection, nonce: string): Promise<void> {
     const entry = this.#entry;
     if (entry === null) return;
     const { member, signer } = this.options;
     const code = entry.type === 'create' ? '' : entry.code;
-    const signature = await signer.sign(utf8ToBytes(proofText(nonce, code, member.id)));
-    if (line !== this.#line || entry !== this.#entry) return;
-    const asked = entry.type === 'resume' ? { ...entry, order: this.options.order() } : entry;
-    const message: ToServer = {
+    const signature = await signer.sign(utf8ToBytes(keyProofText(nonce, code, member.id)));
+    if (connection !== this.#connection || entry !== this.#entry) return;
+    const asked = entry.type === 'resume' ? { ...entry, policy: this.options.policy() } : entry;
+    const message: MessageToServer = {
       ...asked,
       member,
       proof: bytesToHex(signature),
       version: buildVersion,
     };
-    line.send(JSON.stringify(message));
+    connection.send(JSON.stringify(message));
     this.#expectAnswer();
   }
 
   #onEntered(message: Entered): void {
     if (!this.#isAskedFor(message)) return this.#onRefusal('wrong-founder');
-    this.#watchLine();
+    this.#watchConnection();
     this.#failures = 0;
     this.#inside = true;
     this.#isInHall = message.type === 'inHall';
@@ -279,14 +279,17 @@ export class SignalingClient implements Signaling, Relay {
 
   #onWait(): void {
     if (this.#inside) return void this.badMessages++;
-    this.#watchLine();
+    this.#watchConnection();
     // If others push it off the list of those who wait, it asks again at once.
     this.#failures = 0;
     this.#become({ state: 'waiting' });
   }
 
-  #onNews(
-    message: Exclude<ToTab, Entered | { type: 'welcome' | 'turn' | 'wait' | 'pong' | 'error' }>,
+  #onEvent(
+    message: Exclude<
+      MessageToTab,
+      Entered | { type: 'welcome' | 'turn' | 'wait' | 'pong' | 'error' }
+    >,
   ): void {
     if (message.type === 'signal') return this.#onSignal(message.from as MemberId, message.data);
     if (message.type === 'hall') this.#noteHall(message);
@@ -294,7 +297,7 @@ export class SignalingClient implements Signaling, Relay {
     this.#emit(message);
   }
 
-  #noteHall({ came, left }: Extract<ToTab, { type: 'hall' }>): void {
+  #noteHall({ came, left }: Extract<MessageToTab, { type: 'hall' }>): void {
     for (const id of left) this.#hallGuests.delete(id);
     for (const { id } of came) {
       if (this.#hallGuests.size < signalingLimits.hallGuestsMax) this.#hallGuests.add(id);
@@ -316,7 +319,7 @@ export class SignalingClient implements Signaling, Relay {
     for (const receive of receivers) receive(from, frame.subarray(relayHeaderBytes));
   }
 
-  #onError({ error, about, order }: Extract<ToTab, { type: 'error' }>): void {
+  #onError({ error, about, policy }: Extract<MessageToTab, { type: 'error' }>): void {
     if (this.#inside && error === 'not-there' && about !== undefined) {
       for (const failed of this.#undelivered) failed(about as MemberId);
       return;
@@ -330,20 +333,20 @@ export class SignalingClient implements Signaling, Relay {
       return this.#emit({ type: 'failed', error, why: signalingErrors[error] });
     }
     this.#onRefusal(error);
-    if (order) this.#emit({ type: 'keptOut', order });
+    if (policy) this.#emit({ type: 'keptOut', policy });
   }
 
   #onOtherVersion(): void {
     if (this.#entry?.type !== 'resume') return this.#refuse('other-version');
-    this.#hangUp();
+    this.#closeConnection();
     this.#become({ state: 'other version' });
     // A whole hall that asked so often would use up the entries of its address.
     this.#connectAfter(this.#isInHall ? longestPauseMs : otherVersionPauseMs);
   }
 
   #onRefusal(error: SignalingError): void {
-    if (passing.includes(error)) this.#retry(signalingErrors[error]);
-    else if (this.#entry?.type === 'resume' && passingForMembers.includes(error)) {
+    if (transientErrors.includes(error)) this.#retry(signalingErrors[error]);
+    else if (this.#entry?.type === 'resume' && transientErrorsForMembers.includes(error)) {
       this.#retry(notLetIn);
     } else if (error === 'name-taken' && this.#waitsForOldName) this.#retry(oldNameHeld);
     else this.#refuse(error);
@@ -355,12 +358,12 @@ export class SignalingClient implements Signaling, Relay {
   }
 
   #refuse(error: SignalingError): void {
-    this.#hangUp();
+    this.#closeConnection();
     this.#become({ state: 'refused', error, why: signalingErrors[error] });
   }
 
   #retry(why: string): void {
-    this.#hangUp();
+    this.#closeConnection();
     const pause = Math.min(longestPauseMs, firstPauseMs * 2 ** Math.min(this.#failures, 10));
     this.#failures++;
     this.#become({ state: 'reconnecting', why });
@@ -377,18 +380,18 @@ export class SignalingClient implements Signaling, Relay {
   }
 
   /** A connection can die without an event: on another access point, or behind a NAT that has forgotten it. */
-  #watchLine(): void {
-    const leftMs = this.#heardAt + quietMs - this.options.clock.now();
+  #watchConnection(): void {
+    const leftMs = this.#receivedAt + quietMs - this.options.clock.now();
     if (leftMs < 1) this.#ping(answerMs);
-    else this.#setTimer(leftMs, () => this.#watchLine());
+    else this.#setTimer(leftMs, () => this.#watchConnection());
   }
 
   /** Any message counts as an answer. */
   #ping(limitMs: number): void {
-    this.#heardAt = -Infinity;
-    this.#line?.send(JSON.stringify({ type: 'ping' } satisfies ToServer));
+    this.#receivedAt = -Infinity;
+    this.#connection?.send(JSON.stringify({ type: 'ping' } satisfies MessageToServer));
     this.#setTimer(limitMs, () =>
-      this.#heardAt > -Infinity ? this.#watchLine() : this.#retry(''),
+      this.#receivedAt > -Infinity ? this.#watchConnection() : this.#retry(''),
     );
   }
 
@@ -397,20 +400,21 @@ export class SignalingClient implements Signaling, Relay {
     this.#timer = this.options.clock.setTimeout(fn, ms);
   }
 
-  #hangUp(): void {
+  #closeConnection(): void {
     this.#cancelTimer();
-    const line = this.#line;
+    const connection = this.#connection;
     const wasInside = this.#inside;
-    this.#line = null;
+    this.#connection = null;
     this.#inside = false;
     this.#early = [];
-    line?.close();
+    connection?.close();
     if (wasInside) for (const lost of this.#lost) lost();
   }
 
   #request(request: Request): void {
     const text = JSON.stringify(request);
-    if (this.#inside && text.length <= signalingLimits.messageBytesMax) this.#line?.send(text);
+    if (this.#inside && text.length <= signalingLimits.messageBytesMax)
+      this.#connection?.send(text);
   }
 
   #cancelTimer(): void {

@@ -1,13 +1,13 @@
 /** Events of the signaling client, and the parser for messages of the server. */
 import * as v from 'valibot';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { SignedOrder } from '#signaling/rules/authority.ts';
+import type { SignedPolicy } from '#signaling/rules/signed-policy.ts';
 import { parseSmallJson } from '#signaling/rules/inbound.ts';
 import {
   signalingLimits,
   toTabSchema,
   type SignalingError,
-  type ToTab,
+  type MessageToTab,
 } from '#signaling/rules/messages.ts';
 
 export type SignalingState =
@@ -25,14 +25,17 @@ export type SignalingState =
 
 /** What the signaling server reports. */
 export type SignalingEvent =
-  | Extract<ToTab, { type: 'joined' | 'inHall' | 'arrived' | 'departed' | 'waiting' | 'hall' }>
+  | Extract<
+      MessageToTab,
+      { type: 'joined' | 'inHall' | 'arrived' | 'departed' | 'waiting' | 'hall' }
+    >
   | { readonly type: 'state'; readonly state: SignalingState }
   /** The server keeps this member out, and shows this policy for it. Nobody has checked it yet. */
-  | { readonly type: 'keptOut'; readonly order: SignedOrder }
+  | { readonly type: 'keptOut'; readonly policy: SignedPolicy }
   /** A request failed; `why` is a sentence for the person. */
   | { readonly type: 'failed'; readonly error: SignalingError; readonly why: string };
 
-export type EntryKind =
+export type SignalingEntryRequest =
   | { readonly type: 'create' }
   /** `founder`: from the link, absent for a typed code. `wiped`: this member replaces one whose disk was wiped. */
   | {
@@ -44,16 +47,16 @@ export type EntryKind =
   | { readonly type: 'resume'; readonly code: string; readonly founder: MemberId };
 
 /** `null` when it is not a message of the signaling server. */
-export function parseToTab(data: unknown): ToTab | null {
+export function parseServerMessage(data: unknown): MessageToTab | null {
   if (typeof data !== 'string' || data.length > signalingLimits.messageBytesMax) return null;
   const result = v.safeParse(toTabSchema, parseSmallJson(data), { abortEarly: true });
   return result.success ? result.output : null;
 }
 
-type Server = Extract<ToTab, { type: 'welcome' }>['iceServers'][number];
+type Server = Extract<MessageToTab, { type: 'welcome' }>['iceServers'][number];
 
 /** Leaves out missing fields: RTCPeerConnection does not accept `undefined`. */
-export function plainServer({ urls, username, credential }: Server): RTCIceServer {
+export function toRtcIceServer({ urls, username, credential }: Server): RTCIceServer {
   return {
     urls,
     ...(username === undefined ? {} : { username }),

@@ -5,39 +5,48 @@
  * it no more than a server.
  */
 import { bytesToHex, randomBytes, utf8ToBytes } from '@noble/hashes/utils.js';
-import { outranks, type SignedOrder, type RoomName } from '#signaling/rules/authority.ts';
-import { createDirectory, roomAt, step, type DirectoryEvent } from '#signaling/rules/directory.ts';
+import {
+  policyOutranks,
+  type SignedPolicy,
+  type RoomIdentity,
+} from '#signaling/rules/signed-policy.ts';
+import {
+  createDirectory,
+  findRoom,
+  stepDirectory,
+  type DirectoryEvent,
+} from '#signaling/rules/directory.ts';
 import { parseToServer } from '#signaling/rules/inbound.ts';
 import {
-  closeReasons,
+  socketCloseCodes,
   type SignalingError,
   signalingLimits,
   type IceServers,
   peerIdPattern,
-  slotMax,
-  type ToServer,
-  type ToTab,
+  peerSlotMax,
+  type MessageToServer,
+  type MessageToTab,
 } from '#signaling/rules/messages.ts';
-import { isProved, isValidSignature, verifyInScript } from '#signaling/rules/proof.ts';
+import { isKeyProved, isPolicySigned, verifyWithNoble } from '#signaling/rules/key-proof.ts';
 import {
   createBucket,
   messageCost,
-  rates,
+  signalingRates,
   spendTokens,
-  type Bucket,
-} from '#signaling/rules/rate.ts';
-import type { ConnectionId, Room } from '#signaling/rules/room-state.ts';
+  type TokenBucket,
+} from '#signaling/rules/token-bucket.ts';
+import type { ConnectionId, SignalingRoom } from '#signaling/rules/room-state.ts';
 import { meshLimits } from '#runtime/mesh/limits.ts';
 import type { PeerCall } from '#runtime/mesh/webrtc/peerjs-call.ts';
-import type { PeerLine } from '#runtime/mesh/webrtc/peerjs-line.ts';
+import type { PeerServerConnection } from '#runtime/mesh/webrtc/peer-server-connection.ts';
 import type { Clock } from '#runtime/tab/clock.ts';
-import type { SignalingLine, SignalingLineEvents } from './signaling-line.ts';
+import type { SignalingConnection, SignalingConnectionEvents } from './signaling-connection.ts';
 
-export interface HostKeeperOptions {
+export interface SignalingHostOptions {
   /** The PeerServer connection at slot 0 of the room. The host closes it. */
-  readonly line: PeerLine;
+  readonly connection: PeerServerConnection;
   /** The one room that it serves. */
-  readonly room: RoomName;
+  readonly room: RoomIdentity;
   readonly iceServers: IceServers;
   readonly clock: Clock;
 }
@@ -48,7 +57,7 @@ const callsPerSlotMax = 3;
  * Calls from one slot: a tab that reloads and retries. Each costs an RTCPeerConnection, of which Chromium refuses the
  * 500th of a page.
  */
-export const callsPerSlot = { burst: 6, perSecond: 0.2 } as const;
+export const callRatePerSlot = { burst: 6, perSecond: 0.2 } as const;
 /** Signals are dropped while more bytes than this wait for their receiver, so that no flood gets it cut off. */
 const signalBytesMax = 262_144;
 /** If more bytes than this wait for a tab, it has stopped reading. */
@@ -57,43 +66,43 @@ const bufferedBytesMax = 1_048_576;
 /** What belongs to a slot, and not to a call from there: calling again refills nothing. */
 interface Slot {
   readonly calls: Set<PeerCall>;
-  readonly newCalls: Bucket;
-  readonly messages: Bucket;
-  readonly entries: Bucket;
+  readonly newCalls: TokenBucket;
+  readonly messages: TokenBucket;
+  readonly entries: TokenBucket;
 }
 
-interface Guest {
+interface Client {
   /** The slot from which it called, according to the PeerServer. */
   readonly slot: number;
   /** New for each client, so that a proof cannot be used twice. */
   readonly nonce: string;
-  say(text: string): void;
+  send(text: string): void;
   /** Bytes that it has not read yet. */
   waitingBytes(): number;
   end(code: number, why: string): void;
 }
 
-type Entry = Extract<ToServer, { type: 'create' | 'join' | 'resume' }>;
-type Apart<E, Keys extends PropertyKey> = E extends unknown ? Omit<E, Keys> : never;
+type Entry = Extract<MessageToServer, { type: 'create' | 'join' | 'resume' }>;
+type DistributiveOmit<E, Keys extends PropertyKey> = E extends unknown ? Omit<E, Keys> : never;
 /** An event without its room, time and connection. */
-type Said = Apart<DirectoryEvent, keyof RoomName | 'at' | 'connection'>;
+type PartialEvent = DistributiveOmit<DirectoryEvent, keyof RoomIdentity | 'at' | 'connection'>;
 
 export class SignalingHost {
-  readonly #options: HostKeeperOptions;
+  readonly #options: SignalingHostOptions;
   readonly #signaling = createDirectory(1);
-  readonly #guests = new Map<ConnectionId, Guest>();
+  readonly #clients = new Map<ConnectionId, Client>();
   readonly #slots = new Map<number, Slot>();
   #opened = 0;
   #closed = false;
 
-  constructor(options: HostKeeperOptions) {
+  constructor(options: SignalingHostOptions) {
     this.#options = options;
-    const { line } = options;
-    line.onCall(
-      (from) => slotOf(from) > 0 && this.#takesCall(this.#slot(slotOf(from))),
-      (call, from) => this.#onCall(call, slotOf(from)),
+    const { connection } = options;
+    connection.onCall(
+      (from) => slotOfPeerId(from) > 0 && this.#acceptsCall(this.#slot(slotOfPeerId(from))),
+      (call, from) => this.#onCall(call, slotOfPeerId(from)),
     );
-    line.onLost((why) => this.close(why));
+    connection.onLost((why) => this.close(why));
   }
 
   get isOpen(): boolean {
@@ -101,15 +110,15 @@ export class SignalingHost {
   }
 
   /** This tab's own connection to the signaling server, from `slot`. */
-  open(slot: number, events: SignalingLineEvents): SignalingLine {
-    const id = this.#receive(slot, {
-      say: (text) => queueMicrotask(() => this.#guests.has(id) && events.heard(text)),
+  open(slot: number, events: SignalingConnectionEvents): SignalingConnection {
+    const id = this.#accept(slot, {
+      send: (text) => queueMicrotask(() => this.#clients.has(id) && events.onMessage(text)),
       waitingBytes: () => 0,
-      end: (code, why) => events.ended(code, why),
+      end: (code, why) => events.onClose(code, why),
     });
     return {
       send: (message) => {
-        if (typeof message === 'string') this.#hear(id, message);
+        if (typeof message === 'string') this.#onText(id, message);
       },
       close: () => this.#depart(id),
     };
@@ -119,28 +128,29 @@ export class SignalingHost {
   close(why: string): void {
     if (this.#closed) return;
     this.#closed = true;
-    const guests = [...this.#guests.values()];
-    this.#guests.clear();
-    for (const guest of guests) guest.end(closeReasons.goingAway, why);
+    const clients = [...this.#clients.values()];
+    this.#clients.clear();
+    for (const client of clients) client.end(socketCloseCodes.goingAway, why);
     for (const { calls } of this.#slots.values()) for (const call of calls) call.close();
-    this.#options.line.close();
+    this.#options.connection.close();
   }
 
   #slot(number: number): Slot {
     const now = this.#options.clock.now();
     const slot = this.#slots.get(number) ?? {
       calls: new Set(),
-      newCalls: createBucket(callsPerSlot, now),
-      messages: createBucket(rates.messagesPerMember, now),
-      entries: createBucket(rates.entriesPerSocket, now),
+      newCalls: createBucket(callRatePerSlot, now),
+      messages: createBucket(signalingRates.messagesPerMember, now),
+      entries: createBucket(signalingRates.entriesPerSocket, now),
     };
     this.#slots.set(number, slot);
     return slot;
   }
 
-  #takesCall({ calls, newCalls }: Slot): boolean {
+  #acceptsCall({ calls, newCalls }: Slot): boolean {
     return (
-      calls.size < callsPerSlotMax && spendTokens(newCalls, callsPerSlot, this.#options.clock.now())
+      calls.size < callsPerSlotMax &&
+      spendTokens(newCalls, callRatePerSlot, this.#options.clock.now())
     );
   }
 
@@ -153,15 +163,15 @@ export class SignalingHost {
     call.watch({
       opened: () => {
         clock.clear(timer);
-        const id = this.#receive(slot, {
-          say: (text) => {
+        const id = this.#accept(slot, {
+          send: (text) => {
             if (call.bufferedAmount > bufferedBytesMax) call.fail('it reads no more');
             else call.send(utf8ToBytes(text) as Uint8Array<ArrayBuffer>);
           },
           waitingBytes: () => call.bufferedAmount,
           end: () => call.close(),
         });
-        call.onMessage((bytes) => this.#hear(id, new TextDecoder().decode(bytes)));
+        call.onMessage((bytes) => this.#onText(id, new TextDecoder().decode(bytes)));
         call.onClose(() => this.#depart(id));
       },
       failed: over,
@@ -169,11 +179,11 @@ export class SignalingHost {
     });
   }
 
-  #receive(slot: number, ends: Pick<Guest, 'say' | 'waitingBytes' | 'end'>): ConnectionId {
+  #accept(slot: number, ends: Pick<Client, 'send' | 'waitingBytes' | 'end'>): ConnectionId {
     const id = `tab.${++this.#opened}`;
     const nonce = bytesToHex(randomBytes(16));
-    this.#guests.set(id, { slot, nonce, ...ends });
-    this.#tell(id, {
+    this.#clients.set(id, { slot, nonce, ...ends });
+    this.#sendTo(id, {
       type: 'welcome',
       nonce,
       iceServers: this.#options.iceServers,
@@ -182,30 +192,33 @@ export class SignalingHost {
     return id;
   }
 
-  #hear(id: ConnectionId, text: string): void {
-    const guest = this.#guests.get(id);
-    if (!guest) return;
+  #onText(id: ConnectionId, text: string): void {
+    const client = this.#clients.get(id);
+    if (!client) return;
     const now = this.#options.clock.now();
-    const { messages } = this.#slot(guest.slot);
-    if (!spendTokens(messages, rates.messagesPerMember, now, messageCost(text.length))) return;
+    const { messages } = this.#slot(client.slot);
+    if (!spendTokens(messages, signalingRates.messagesPerMember, now, messageCost(text.length)))
+      return;
     const message = text.length > signalingLimits.messageBytesMax ? null : parseToServer(text);
     if (message === null) return this.#refuse(id, 'bad-message');
     if (message.type === 'create' || message.type === 'join' || message.type === 'resume') {
-      this.#admit(id, guest, message);
-    } else if (message.type === 'signal') this.#passOn(id, message);
-    else if (message.type === 'order') this.#carry(id, guest, message.order);
-    else if (message.type === 'ping') this.#tell(id, { type: 'pong' });
+      this.#admit(id, client, message);
+    } else if (message.type === 'signal') this.#forwardSignal(id, message);
+    else if (message.type === 'policy') this.#onPolicy(id, client, message.policy);
+    else if (message.type === 'ping') this.#sendTo(id, { type: 'pong' });
     else this.#step(id, message);
   }
 
-  #admit(id: ConnectionId, guest: Guest, message: Entry): void {
+  #admit(id: ConnectionId, client: Client, message: Entry): void {
     const { clock, room } = this.#options;
     const { type, member, proof, version } = message;
-    if (!spendTokens(this.#slot(guest.slot).entries, rates.entriesPerSocket, clock.now())) {
+    if (
+      !spendTokens(this.#slot(client.slot).entries, signalingRates.entriesPerSocket, clock.now())
+    ) {
       return this.#refuse(id, 'too-fast');
     }
     const code = type === 'create' ? '' : message.code;
-    if (!isProved(guest.nonce, { member, code, proof }, verifyInScript)) {
+    if (!isKeyProved(client.nonce, { member, code, proof }, verifyWithNoble)) {
       return this.#refuse(id, 'bad-proof');
     }
     const isMeant =
@@ -213,76 +226,81 @@ export class SignalingHost {
         ? member.id === room.founder
         : code === room.code && (message.founder ?? room.founder) === room.founder;
     if (!isMeant) return this.#refuse(id, 'no-such-room');
-    const order =
-      type === 'resume' && message.order && this.#isNews(message.order) ? message.order : null;
-    if (order && !isValidSignature(order, room, verifyInScript))
+    const policy =
+      type === 'resume' && message.policy && this.#isNewer(message.policy) ? message.policy : null;
+    if (policy && !isPolicySigned(policy, room, verifyWithNoble))
       return this.#refuse(id, 'bad-proof');
-    const placed = { ...member, slot: guest.slot };
-    this.#step(id, { type, member: placed, version, wiped: 'wiped' in message, order });
+    const placed = { ...member, slot: client.slot };
+    this.#step(id, { type, member: placed, version, wiped: 'wiped' in message, policy });
   }
 
-  #carry(id: ConnectionId, guest: Guest, order: SignedOrder): void {
+  #onPolicy(id: ConnectionId, client: Client, policy: SignedPolicy): void {
     const { clock, room } = this.#options;
-    if (!this.#room?.seats.has(id)) return this.#refuse(id, 'not-allowed');
-    if (!spendTokens(this.#slot(guest.slot).entries, rates.entriesPerSocket, clock.now())) {
+    if (!this.#room?.membersByConnection.has(id)) return this.#refuse(id, 'not-allowed');
+    if (
+      !spendTokens(this.#slot(client.slot).entries, signalingRates.entriesPerSocket, clock.now())
+    ) {
       return this.#refuse(id, 'too-fast');
     }
-    if (!this.#isNews(order)) return;
-    if (isValidSignature(order, room, verifyInScript)) this.#step(id, { type: 'order', order });
+    if (!this.#isNewer(policy)) return;
+    if (isPolicySigned(policy, room, verifyWithNoble)) this.#step(id, { type: 'policy', policy });
     else this.#refuse(id, 'bad-proof');
   }
 
-  get #room(): Room | undefined {
-    return roomAt(this.#signaling, this.#options.room);
+  get #room(): SignalingRoom | undefined {
+    return findRoom(this.#signaling, this.#options.room);
   }
 
-  #isNews(order: SignedOrder): boolean {
-    return outranks(order, this.#room?.order ?? null);
+  #isNewer(policy: SignedPolicy): boolean {
+    return policyOutranks(policy, this.#room?.policy ?? null);
   }
 
   /** Passes a signal from one member to another, for example a request to dial. */
-  #passOn(id: ConnectionId, { to, data }: Extract<ToServer, { type: 'signal' }>): void {
+  #forwardSignal(
+    id: ConnectionId,
+    { to, data }: Extract<MessageToServer, { type: 'signal' }>,
+  ): void {
     const room = this.#room;
-    const from = room?.seats.get(id);
+    const from = room?.membersByConnection.get(id);
     const receiver = room?.present.get(to);
     if (from === undefined || !receiver) {
-      return this.#tell(id, { type: 'error', error: 'not-there', about: to });
+      return this.#sendTo(id, { type: 'error', error: 'not-there', about: to });
     }
-    const waitingBytes = this.#guests.get(receiver.connection)?.waitingBytes() ?? 0;
+    const waitingBytes = this.#clients.get(receiver.connection)?.waitingBytes() ?? 0;
     if (waitingBytes > signalBytesMax) return;
-    this.#tell(receiver.connection, { type: 'signal', from, data });
+    this.#sendTo(receiver.connection, { type: 'signal', from, data });
   }
 
-  #step(connection: ConnectionId, said: Said): void {
+  #step(connection: ConnectionId, partial: PartialEvent): void {
     const at = this.#options.clock.now();
-    const event = { ...said, ...this.#options.room, connection, at };
-    for (const item of step(this.#signaling, event, at)) {
-      if (!('close' in item)) this.#tell(item.to, item.message);
+    const event = { ...partial, ...this.#options.room, connection, at };
+    for (const item of stepDirectory(this.#signaling, event, at)) {
+      if (!('close' in item)) this.#sendTo(item.to, item.message);
       else {
         // A call ends without a reason, so send the reason first.
         if (item.close === 'replaced') this.#refuse(item.to, 'replaced');
-        const guest = this.#guests.get(item.to);
-        this.#guests.delete(item.to);
-        guest?.end(closeReasons[item.close], '');
+        const client = this.#clients.get(item.to);
+        this.#clients.delete(item.to);
+        client?.end(socketCloseCodes[item.close], '');
       }
     }
   }
 
   #depart(id: ConnectionId): void {
-    if (this.#guests.delete(id)) this.#step(id, { type: 'disconnect' });
+    if (this.#clients.delete(id)) this.#step(id, { type: 'disconnect' });
   }
 
   #refuse(to: ConnectionId, error: SignalingError): void {
-    this.#tell(to, { type: 'error', error });
+    this.#sendTo(to, { type: 'error', error });
   }
 
-  #tell(to: ConnectionId, message: ToTab): void {
-    this.#guests.get(to)?.say(JSON.stringify(message));
+  #sendTo(to: ConnectionId, message: MessageToTab): void {
+    this.#clients.get(to)?.send(JSON.stringify(message));
   }
 }
 
 /** The slot of a caller in its room; 0 for the signaling host, and for ids without a slot. */
-export function slotOf(id: string): number {
+export function slotOfPeerId(id: string): number {
   const slot = Number(peerIdPattern.exec(id)?.[1] ?? 0);
-  return slot <= slotMax ? slot : 0;
+  return slot <= peerSlotMax ? slot : 0;
 }

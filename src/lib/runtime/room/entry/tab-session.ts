@@ -4,13 +4,18 @@
  */
 import type { Json } from '#protocols/shared/contract/replica.ts';
 import { setSeatOfTab } from '#runtime/tab/storage/seat-index.ts';
-import { RoomEntry, type EnterNews, type EnterOptions, type RoomHandle } from './room-entry.ts';
+import {
+  RoomEntry,
+  type MemberEntryEvent,
+  type RoomEntryOptions,
+  type RoomHandle,
+} from './room-entry.ts';
 import type { Seat } from '../seats/seats.ts';
 import type { SignalingState } from './signaling-client.ts';
-import { placeInSplit, type GroupPlace } from '../epoch/split.ts';
+import { groupPlacementOf, type GroupPlacement } from '../epoch/group-split.ts';
 import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
 
-export type TabSessionOptions = Omit<EnterOptions, 'code' | 'group'>;
+export type TabSessionOptions = Omit<RoomEntryOptions, 'code' | 'group'>;
 
 const chosenRecord = 'group';
 
@@ -22,36 +27,36 @@ export async function chooseGroup(seat: Seat, code: string): Promise<void> {
 export class TabSession {
   readonly #options: TabSessionOptions;
   /** `inside` is sent again whenever another room is to be shown. */
-  readonly #tell: (news: EnterNews) => void;
+  readonly #emit: (event: MemberEntryEvent) => void;
   readonly #home: RoomEntry;
-  #visit: RoomHandle | null = null;
+  #handle: RoomHandle | null = null;
   #signaling: SignalingState = { state: 'closed' };
   #chosen: string | null = null;
   /** The code of a group whose runner keeps this member out. That gives the runner no right in the big room. */
   #removedFrom: string | null = null;
-  #group: { readonly code: string; readonly entrance: RoomEntry } | null = null;
+  #group: { readonly code: string; readonly entry: RoomEntry } | null = null;
   #shown: RoomHandle | null = null;
   /** The group and the moderation config that was last copied to it. */
-  #passedOn = '';
+  #mirrored = '';
   #left = false;
 
-  constructor(options: TabSessionOptions, tell: (news: EnterNews) => void) {
+  constructor(options: TabSessionOptions, emit: (event: MemberEntryEvent) => void) {
     this.#options = options;
-    this.#tell = tell;
+    this.#emit = emit;
     const { room } = options.seat;
     const home = { ...options, code: room === '' ? null : room, group: null };
-    this.#home = new RoomEntry(home, (news) => this.#onHome(news));
+    this.#home = new RoomEntry(home, (event) => this.#onHome(event));
   }
 
-  async go(): Promise<void> {
-    const kept = await this.#options.seat.get(chosenRecord);
-    if (kept.ok && typeof kept.value === 'string') this.#chosen = kept.value;
-    await this.#home.go();
+  async start(): Promise<void> {
+    const stored = await this.#options.seat.get(chosenRecord);
+    if (stored.ok && typeof stored.value === 'string') this.#chosen = stored.value;
+    await this.#home.start();
   }
 
   /** Joins the group with this code, for somebody who was not in the draw; `false` if there is none. */
   async choose(code: string): Promise<boolean> {
-    const session = this.#visit?.session;
+    const session = this.#handle?.session;
     const groups = session?.roomConfig?.split?.groups ?? [];
     if (session?.isFacilitator || !groups.some((group) => group.code === code)) return false;
     await chooseGroup(this.#options.seat, code);
@@ -62,87 +67,88 @@ export class TabSession {
 
   /** Broadcasts this tab's lag. */
   report(): void {
-    for (const entrance of this.#entrances()) entrance.report();
+    for (const entry of this.#entries()) entry.report();
   }
 
   /** Replaces connections that do not answer at once. */
   probe(): void {
-    for (const entrance of this.#entrances()) entrance.probe();
+    for (const entry of this.#entries()) entry.probe();
   }
 
   /** The network has changed: replaces all connections. */
   restart(): void {
-    for (const entrance of this.#entrances()) entrance.restart();
+    for (const entry of this.#entries()) entry.restart();
   }
 
   /** The page is closing. */
-  vanish(): void {
-    for (const entrance of this.#entrances()) entrance.vanish();
+  disconnect(): void {
+    for (const entry of this.#entries()) entry.disconnect();
   }
 
   /** Leaves every room, or gives up entering one. */
   leave(reason: CloseReason): void {
     if (this.#left) return;
     this.#left = true;
-    for (const entrance of this.#entrances()) entrance.leave(reason);
+    for (const entry of this.#entries()) entry.leave(reason);
   }
 
-  #entrances(): readonly RoomEntry[] {
-    return this.#group ? [this.#group.entrance, this.#home] : [this.#home];
+  #entries(): readonly RoomEntry[] {
+    return this.#group ? [this.#group.entry, this.#home] : [this.#home];
   }
 
-  #onHome(news: EnterNews): void {
-    switch (news.type) {
+  #onHome(event: MemberEntryEvent): void {
+    switch (event.type) {
       case 'inside':
-        this.#visit = news.visit;
-        news.visit.session.listen((heard) => {
-          if (heard.type !== 'roomConfig') return;
+        this.#handle = event.handle;
+        event.handle.session.listen((sessionEvent) => {
+          if (sessionEvent.type !== 'roomConfig') return;
           this.#follow();
-          if (this.#group && this.#shown?.code === this.#group.code) this.#passOn(this.#shown);
+          if (this.#group && this.#shown?.code === this.#group.code)
+            this.#mirrorModeration(this.#shown);
         });
         return this.#follow();
       case 'signaling':
-        this.#signaling = news.state;
-        if (!this.#group) this.#tell(news);
+        this.#signaling = event.state;
+        if (!this.#group) this.#emit(event);
         return;
       default:
-        return this.#tell(news);
+        return this.#emit(event);
     }
   }
 
   /** Goes to the room that the room config of the big room names. */
   #follow(): void {
-    const visit = this.#visit;
-    if (!visit || this.#left) return;
-    const { session } = visit;
-    const who = { home: visit.code, member: session.id, chosen: this.#chosen };
+    const handle = this.#handle;
+    if (!handle || this.#left) return;
+    const { session } = handle;
+    const who = { home: handle.code, member: session.id, chosen: this.#chosen };
     const split = session.roomConfig?.split;
-    const drawn = split && !session.isFacilitator ? placeInSplit(split, who) : null;
+    const drawn = split && !session.isFacilitator ? groupPlacementOf(split, who) : null;
     const place = drawn?.group.code === this.#removedFrom ? null : drawn;
     if (place?.group.code !== this.#group?.code) {
       const why = place ? 'it was drawn into another group' : 'it was called back';
-      this.#group?.entrance.leave(why, 'forgotten');
+      this.#group?.entry.leave(why, 'forgotten');
       this.#group = null;
       if (place) this.#enter(place);
     }
-    this.#home.narrow(place ? session.facilitators : null);
-    if (!place && this.#shown !== visit) {
-      this.#show(visit);
-      this.#tell({ type: 'signaling', state: this.#signaling });
+    this.#home.restrictLinks(place ? session.facilitators : null);
+    if (!place && this.#shown !== handle) {
+      this.#show(handle);
+      this.#emit({ type: 'signaling', state: this.#signaling });
     }
   }
 
-  #enter(place: GroupPlace): void {
+  #enter(place: GroupPlacement): void {
     const { code } = place.group;
     setSeatOfTab(this.#options.platform, code, this.#options.seat.id);
-    const entrance = new RoomEntry({ ...this.#options, code, group: place }, (news) => {
-      if (this.#group?.entrance !== entrance) return;
-      if (news.type === 'inside') this.#onGroup(news.visit, place);
-      else if (['removed', 'locked', 'moved'].includes(news.type)) this.#leaveGroup(code);
-      else if (news.type !== 'slept') this.#tell(news);
+    const entry = new RoomEntry({ ...this.#options, code, group: place }, (event) => {
+      if (this.#group?.entry !== entry) return;
+      if (event.type === 'inside') this.#onGroup(event.handle, place);
+      else if (['removed', 'locked', 'moved'].includes(event.type)) this.#leaveGroup(code);
+      else if (event.type !== 'slept') this.#emit(event);
     });
-    this.#group = { code, entrance };
-    void entrance.go();
+    this.#group = { code, entry };
+    void entry.start();
   }
 
   #leaveGroup(code: string): void {
@@ -150,34 +156,34 @@ export class TabSession {
     this.#follow();
   }
 
-  #onGroup(visit: RoomHandle, { group }: GroupPlace): void {
-    const { session } = visit;
-    if (this.#visit) session.moderation.follow(this.#visit.session.moderation);
+  #onGroup(handle: RoomHandle, { group }: GroupPlacement): void {
+    const { session } = handle;
+    if (this.#handle) session.moderation.follow(this.#handle.session.moderation);
     for (const { id, name } of group.members) {
       if (id !== session.id) session.noteMember(id, { name, present: false });
     }
-    this.#show({ ...visit, home: this.#visit });
-    this.#passOn(visit);
+    this.#show({ ...handle, home: this.#handle });
+    this.#mirrorModeration(handle);
   }
 
   /** A screen that watches a group is not in the big room. So the group's first member repeats its moderation. */
-  #passOn(group: RoomHandle): void {
-    const home = this.#visit?.session;
+  #mirrorModeration(group: RoomHandle): void {
+    const home = this.#handle?.session;
     if (!home?.roomConfig || !group.session.isFacilitator) return;
     if (!group.session.roomConfig?.home)
       void group.facilitator.setHome({ code: home.options.code, founder: home.founder });
     const { moderation } = home.roomConfig;
     const text = JSON.stringify([group.code, moderation]);
-    if (text !== this.#passedOn) void group.facilitator.moderate(() => moderation);
-    this.#passedOn = text;
+    if (text !== this.#mirrored) void group.facilitator.moderate(() => moderation);
+    this.#mirrored = text;
     const { members, door } = group.session;
     for (const id of home.door.removed) {
       if (members.get(id) && !door.removed.includes(id)) void group.door.remove(id);
     }
   }
 
-  #show(visit: RoomHandle): void {
-    this.#shown = visit;
-    this.#tell({ type: 'inside', visit });
+  #show(handle: RoomHandle): void {
+    this.#shown = handle;
+    this.#emit({ type: 'inside', handle });
   }
 }

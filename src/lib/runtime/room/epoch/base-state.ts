@@ -12,19 +12,19 @@ import {
 } from '#protocols/shared/contract/service.ts';
 import type { Clock } from '#runtime/tab/clock.ts';
 import type { Seat } from '../seats/seats.ts';
-import { isBacked, witnessesAmong } from '../witnesses.ts';
-import { OpenQuestions } from '../questions.ts';
+import { isCorroborated, confirmationsNeededAmong } from '../corroboration.ts';
+import { PeerRequests } from '../peer-requests.ts';
 import type { EpochRun } from './epoch-run.ts';
 
 /** A member's report that it has executed the `stop` of an epoch. */
-export interface EndReport {
+export interface EpochEndReport {
   readonly from: MemberId;
   readonly cluster: string;
   readonly index: number;
   /** Digest of the final state. */
   readonly state: string;
   /** When this tab heard it, in ms of its clock. */
-  readonly heardAt: number;
+  readonly receivedAt: number;
 }
 
 /** Reports of ended epochs that are kept, and of one member: a flood of invented epochs displaces only its own. */
@@ -32,7 +32,10 @@ const endsMax = 1_024;
 const endsPerMemberMax = 4;
 
 /** `ends` with a new report, unless the same member has already reported this epoch. */
-export function withEnd(ends: readonly EndReport[], end: EndReport): readonly EndReport[] {
+export function withEpochEndReport(
+  ends: readonly EpochEndReport[],
+  end: EpochEndReport,
+): readonly EpochEndReport[] {
   const own = ends.filter(({ from }) => from === end.from);
   if (own.some(({ cluster }) => cluster === end.cluster)) return ends;
   const oldest = own.length < endsPerMemberMax ? null : own[0];
@@ -43,19 +46,19 @@ export function withEnd(ends: readonly EndReport[], end: EndReport): readonly En
  * Where the epoch ended, as the replica of `self` or enough seats say (T4); `null`: it goes on. The next epoch starts
  * from that state, so one seat's word is not enough under any protocol.
  */
-export function agreedEndOf(
-  ends: readonly EndReport[],
+export function agreedEpochEndOf(
+  ends: readonly EpochEndReport[],
   { setting, membership }: Pick<EpochRun, 'setting' | 'membership'>,
   self: MemberId,
-): EndReport | null {
-  const needed = witnessesAmong(membership.voters.length, setting);
+): EpochEndReport | null {
+  const needed = confirmationsNeededAmong(membership.voters.length, setting);
   // Members at the end, and those removed earlier: all of them executed the same log.
   const seats = new Set([...setting.voters, ...membership.members]);
   const reports = ends
     .filter(({ cluster, from }) => cluster === setting.cluster && seats.has(from))
-    .map((end) => ({ end, witnessesNeeded: end.from === self ? 1 : needed }));
-  const isAgreed = ({ index, state }: EndReport): boolean =>
-    isBacked(reports.filter(({ end }) => end.index === index && end.state === state));
+    .map((end) => ({ end, confirmationsNeeded: end.from === self ? 1 : needed }));
+  const isAgreed = ({ index, state }: EpochEndReport): boolean =>
+    isCorroborated(reports.filter(({ end }) => end.index === index && end.state === state));
   return reports.find(({ end }) => isAgreed(end))?.end ?? null;
 }
 
@@ -64,47 +67,47 @@ const askMs = 1_000;
 
 const recordKey = (digest: string): string => `state/${digest}`;
 
-export class BaseStates {
+export class BaseStateStore {
   readonly #seat: Seat;
   readonly #ask: (digest: string) => void;
   /** By the digest of the state. */
-  readonly #questions: OpenQuestions<string, ServiceSnapshot>;
+  readonly #requests: PeerRequests<string, ServiceSnapshot>;
 
   /** `ask` sends a request for the state with this digest to everybody. */
   constructor(seat: Seat, clock: Clock, ask: (digest: string) => void) {
     this.#seat = seat;
     this.#ask = ask;
-    this.#questions = new OpenQuestions(clock);
+    this.#requests = new PeerRequests(clock);
   }
 
   /** Stores the final state of this tab's replica. */
-  async keep(digest: string, snapshot: ServiceSnapshot): Promise<void> {
+  async save(digest: string, snapshot: ServiceSnapshot): Promise<void> {
     await this.#seat.put(recordKey(digest), snapshot as unknown as Json);
-    this.#questions.answer(digest, snapshot);
+    this.#requests.answer(digest, snapshot);
   }
 
   /** The stored state with this digest; `null` if there is none. */
   async find(digest: string): Promise<ServiceSnapshot | null> {
-    const kept = await this.#seat.get(recordKey(digest));
-    if (!kept.ok || kept.value === undefined) return null;
-    const parsed = v.safeParse(serviceSnapshotSchema, kept.value);
+    const stored = await this.#seat.get(recordKey(digest));
+    if (!stored.ok || stored.value === undefined) return null;
+    const parsed = v.safeParse(serviceSnapshotSchema, stored.value);
     return parsed.success ? parsed.output : null;
   }
 
   /** The state with this digest. Asks until somebody supplies it; `null` if `signal` ends that first. */
   async obtain(digest: string, signal: AbortSignal): Promise<ServiceSnapshot | null> {
-    const kept = await this.find(digest);
-    if (kept) return kept;
-    return this.#questions.ask(digest, { send: () => this.#ask(digest), repeatMs: askMs, signal });
+    const stored = await this.find(digest);
+    if (stored) return stored;
+    return this.#requests.ask(digest, { send: () => this.#ask(digest), repeatMs: askMs, signal });
   }
 
   /** Handles a state that somebody sent. Resolves to the problem with it, `null` if there is none. */
   async offer(digest: string, snapshot: ServiceSnapshot): Promise<string | null> {
-    if (!this.#questions.isOpen(digest)) return null;
+    if (!this.#requests.isOpen(digest)) return null;
     const service = new Service();
     service.restore(snapshot);
     if (service.digest() !== digest) return 'a state whose digest is not the one asked for';
-    await this.keep(digest, snapshot);
+    await this.save(digest, snapshot);
     return null;
   }
 }

@@ -6,36 +6,40 @@ import type { ReadMode } from '#protocols/shared/contract/client.ts';
 import type { Command } from '#protocols/shared/contract/commands.ts';
 import type { ClientId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ServiceSnapshot } from '#protocols/shared/contract/service.ts';
-import { soundDevice, type DeviceSettings } from '#runtime/controls/actions.ts';
+import { faultlessDevice, type DeviceSettings } from '#runtime/controls/actions.ts';
 import type { HistoryPage } from '#runtime/tab/client/client-history.ts';
-import { ClientMachine, type ClientNews } from '#runtime/tab/client/client-machine.ts';
+import { ClientMachine, type ClientMachineEvent } from '#runtime/tab/client/client-machine.ts';
 import {
-  type MachineNews,
-  type MachineState,
+  type ReplicaMachineEvent,
+  type ReplicaMachineState,
   ReplicaMachine,
 } from '#runtime/tab/replica/replica-machine.ts';
 import type { LoadOptions } from '#runtime/tab/client/load.ts';
-import type { Stoppers } from '#runtime/tab/replica/stops.ts';
-import type { HandStep, WaitingInput } from '#runtime/tab/replica/waiting.ts';
-import type { EpochSetting, LoadReport } from '#runtime/tab/worker-messages.ts';
-import { settingOf, versionProblem, type Genesis } from './genesis.ts';
+import type { AllowedStopSenders } from '#runtime/tab/replica/stop-filter.ts';
+import type { ManualStep, WaitingInput } from '#runtime/tab/replica/waiting-input.ts';
+import type { EpochConfig, LoadReport } from '#runtime/tab/worker-messages.ts';
+import { epochSettingOf, protocolVersionProblem, type Genesis } from './genesis.ts';
 import type { RoomFiles } from '../files/room-files.ts';
-import { LostWrites } from '../seats/lost-writes.ts';
+import { LostWriteTracker } from '../seats/lost-writes.ts';
 import type { Seat } from '../seats/seats.ts';
 import { Membership } from '../membership.ts';
 import type { RoomMessage } from '../messages.ts';
-import { codeVersion } from '../recording/lines.ts';
-import type { Lives } from '../recording/lives.ts';
-import { textOf } from '../recording/text.ts';
+import { codeVersion } from '../recording/saved-run-format.ts';
+import type { RecordingStore } from '../recording/recording-store.ts';
+import { toJsonLine } from '../recording/gzip-lines.ts';
 import type { PresenceTracker } from '../presence.ts';
-import type { Recordings } from '../recording/recordings.ts';
-import { TraceIntake } from '../relays/trace-intake.ts';
-import type { WorkerType } from '../guard/table.ts';
-import { ownReplica, witnessesAmong, type Witness } from '../witnesses.ts';
+import type { RecordingExchange } from '../recording/recording-exchange.ts';
+import { TraceDecoder } from '../relays/trace-decoder.ts';
+import type { WorkerMessageType } from '../guard/message-table.ts';
+import {
+  trustedClaimSource,
+  confirmationsNeededAmong,
+  type ClaimSource,
+} from '../corroboration.ts';
 import type { MemberPlatform } from '#runtime/platform/platform.ts';
 
 /** The events of an epoch's workers, unchanged; and that a lying disk has lost writes. */
-export type EpochEvent = MachineNews | ClientNews | { readonly type: 'lostWrites' };
+export type EpochEvent = ReplicaMachineEvent | ClientMachineEvent | { readonly type: 'lostWrites' };
 
 /** After this long, in ms, the person learns why the replica does not start. It still starts if the state comes. */
 const stateMsMax = 30_000;
@@ -46,16 +50,16 @@ interface EpochParts {
   readonly options: { readonly platform: MemberPlatform };
   /** Says whether the tab keeps a replica ready though it is not on the roster. */
   readonly presence: Pick<PresenceTracker, 'wantsSeat'>;
-  readonly recordings: Pick<Recordings, 'lives'>;
+  readonly recordings: Pick<RecordingExchange, 'incarnations'>;
   readonly files: Pick<RoomFiles, 'sourceIn'>;
 }
 
 export class EpochRun {
   readonly genesis: Genesis;
-  readonly setting: EpochSetting;
+  readonly setting: EpochConfig;
   readonly membership: Membership;
-  readonly intake: TraceIntake;
-  readonly lostWrites: LostWrites;
+  readonly traceDecoder: TraceDecoder;
+  readonly lostWrites: LostWriteTracker;
   /** `null` in a tab without a replica, and until the initial state of the epoch has arrived. */
   machine: ReplicaMachine | null = null;
   /** `null` unless the room is frozen and the replica is up. */
@@ -64,38 +68,38 @@ export class EpochRun {
   readonly #over = new AbortController();
   readonly #platform: MemberPlatform;
   readonly #seat: Seat;
-  readonly #lives: Lives;
+  readonly #incarnations: RecordingStore;
   readonly #files: EpochParts['files'];
-  readonly #tell: (news: EpochEvent) => void;
+  readonly #emit: (event: EpochEvent) => void;
   readonly #client: ClientMachine;
   readonly #wantsSeat: boolean;
   #base: ServiceSnapshot | null = null;
   #frozen = false;
-  #device = soundDevice;
-  #stoppers: Stoppers = [];
+  #device = faultlessDevice;
+  #stoppers: AllowedStopSenders = [];
   #watched: readonly string[] = [];
 
   constructor(
     genesis: Genesis,
     seat: Seat,
     { presence: { wantsSeat }, recordings, files, options: { platform } }: EpochParts,
-    tell: (news: EpochEvent) => void,
+    emit: (event: EpochEvent) => void,
   ) {
     this.genesis = genesis;
-    this.setting = settingOf(genesis);
-    this.intake = new TraceIntake(this.setting);
+    this.setting = epochSettingOf(genesis);
+    this.traceDecoder = new TraceDecoder(this.setting);
     this.membership = new Membership(this.setting.voters);
     this.#platform = platform;
     this.#seat = seat;
-    this.#lives = recordings.lives;
+    this.#incarnations = recordings.incarnations;
     this.#files = files;
     this.#wantsSeat = wantsSeat;
-    this.#tell = tell;
-    this.lostWrites = new LostWrites(seat, this.setting.cluster, () => {
-      if (!this.#over.signal.aborted) tell({ type: 'lostWrites' });
+    this.#emit = emit;
+    this.lostWrites = new LostWriteTracker(seat, this.setting.cluster, () => {
+      if (!this.#over.signal.aborted) emit({ type: 'lostWrites' });
     });
     const { id: self, secretKey } = seat.identity;
-    this.#client = new ClientMachine(platform, { self, secretKey, epoch: this.setting }, tell);
+    this.#client = new ClientMachine(platform, { self, secretKey, epoch: this.setting }, emit);
   }
 
   /** Whether this tab's replica is a member of the cluster, voter or learner. */
@@ -104,9 +108,11 @@ export class EpochRun {
   }
 
   /** The weight of the word of `member` in this tab (T4). */
-  witness(member: ReplicaId): Witness {
-    if (member === this.#seat.id) return ownReplica;
-    return { witnessesNeeded: witnessesAmong(this.membership.voters.length, this.setting) };
+  claimSource(member: ReplicaId): ClaimSource {
+    if (member === this.#seat.id) return trustedClaimSource;
+    return {
+      confirmationsNeeded: confirmationsNeededAmong(this.membership.voters.length, this.setting),
+    };
   }
 
   /** Starts the replica, if this tab has one, once `base` has supplied the initial state. */
@@ -115,7 +121,7 @@ export class EpochRun {
     // Nobody can join a running cluster of files, so a latecomer needs no sandbox.
     const isReady = this.#wantsSeat && this.setting.protocol !== 'own';
     if (!isReady && !isOnRoster && !this.seated) return;
-    const why = versionProblem(this.genesis);
+    const why = protocolVersionProblem(this.genesis);
     if (why !== null) return this.#halt(why, true);
     const { clock } = this.#platform;
     const late = clock.setTimeout(() => {
@@ -129,7 +135,7 @@ export class EpochRun {
     this.machine = new ReplicaMachine(
       this.#platform,
       { self, secretKey, epoch: this.setting, base: state },
-      (news) => this.#onMachineNews(news),
+      (event) => this.#onMachineEvent(event),
     );
     this.machine.setFrozen(this.#frozen);
     this.machine.setDevice(this.#device);
@@ -187,7 +193,7 @@ export class EpochRun {
   }
 
   /** Sets who may end the epoch. */
-  setStoppers(stoppers: Stoppers): void {
+  setStoppers(stoppers: AllowedStopSenders): void {
     this.#stoppers = stoppers;
     this.machine?.setStoppers(stoppers);
   }
@@ -198,37 +204,37 @@ export class EpochRun {
     this.machine?.watch(prefixes);
   }
 
-  step(step: HandStep): void {
+  step(step: ManualStep): void {
     if (step.type === 'retry') this.#client.retry();
     else this.machine?.step(step);
   }
 
   /** Whether the worker that gets messages of this type can take another one of `from`. */
-  isReadyFor(from: ReplicaId, type: WorkerType): boolean {
+  isReadyFor(from: ReplicaId, type: WorkerMessageType): boolean {
     return (type === 'reply' ? this.#client : this.machine)?.isReadyFor(from) ?? true;
   }
 
   /** Delivers a message to the replica or the client of this tab. */
-  deliver(from: ReplicaId, type: WorkerType, bytes: Uint8Array): void {
+  deliver(from: ReplicaId, type: WorkerMessageType, bytes: Uint8Array): void {
     if (type === 'reply') this.#client.deliver(from, bytes);
     else this.machine?.deliver(from, { kind: type, bytes });
   }
 
   /** Adds evidence or a fork to the recording, as this tab sends it to the others. */
   recordProof(message: RoomMessage): void {
-    this.#record(textOf({ type: 'proof', message }));
+    this.#record(toJsonLine({ type: 'proof', message }));
   }
 
   /** The epoch is over for this tab: its replica and its client stop. */
   close(): void {
     this.#over.abort();
-    this.#lives.end('over');
+    this.#incarnations.end('over');
     this.machine?.crash();
     this.#client.close();
   }
 
   #halt(why: string, forGood: boolean): void {
-    this.#tell({ type: 'condition', state: { condition: 'halted', why, forGood } });
+    this.#emit({ type: 'condition', state: { condition: 'halted', why, forGood } });
   }
 
   #onStart(machine: ReplicaMachine): void {
@@ -237,26 +243,31 @@ export class EpochRun {
     const { id: member, name } = this.#seat;
     const { incarnation, source } = machine;
     const file = source !== null && { source };
-    const life = { member, name, incarnation, genesis: this.genesis, base: this.#base, ...file };
+    const header = { member, name, incarnation, genesis: this.genesis, base: this.#base, ...file };
     const loss = this.lostWrites.hasLost && ({ hasLostWrites: true } as const);
-    const isRecorded = this.#lives.begin({ type: 'life', ...life, ...loss, code: codeVersion });
+    const isRecorded = this.#incarnations.begin({
+      type: 'life',
+      ...header,
+      ...loss,
+      code: codeVersion,
+    });
     if (!isRecorded) machine.stopRecording();
   }
 
-  #onMachineNews(news: MachineNews): void {
-    if (news.type === 'condition') return this.#onCondition(news.state);
-    if (news.type === 'waiting') this.waiting = news.waiting;
-    if (news.type === 'unstored') this.lostWrites.report(news.unstored);
-    this.#tell(news);
-    if (news.type === 'send' && news.recorded !== '') this.#record(news.recorded);
+  #onMachineEvent(event: ReplicaMachineEvent): void {
+    if (event.type === 'condition') return this.#onCondition(event.state);
+    if (event.type === 'waiting') this.waiting = event.waiting;
+    if (event.type === 'unstored') this.lostWrites.report(event.unstored);
+    this.#emit(event);
+    if (event.type === 'send' && event.recorded !== '') this.#record(event.recorded);
   }
 
   #record(text: string): void {
     const { machine } = this;
-    if (machine && !this.#lives.add(machine.incarnation, text)) machine.stopRecording();
+    if (machine && !this.#incarnations.add(machine.incarnation, text)) machine.stopRecording();
   }
 
-  #onCondition(state: MachineState): void {
+  #onCondition(state: ReplicaMachineState): void {
     if (this.#over.signal.aborted) return;
     if (state.condition === 'starting' && this.machine) this.#onStart(this.machine);
     if (state.condition === 'paused' || state.condition === 'running') {
@@ -265,9 +276,9 @@ export class EpochRun {
     if (state.condition === 'crashed' || state.condition === 'halted') {
       this.#client.connect(null);
       this.waiting = null;
-      this.#lives.end('crashed');
+      this.#incarnations.end('crashed');
       this.lostWrites.crashed();
     }
-    this.#tell({ type: 'condition', state });
+    this.#emit({ type: 'condition', state });
   }
 }

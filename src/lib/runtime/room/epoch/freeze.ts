@@ -5,7 +5,7 @@
 import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
 import { freezeMsMax, type RoomConfig } from '../config/room-config.ts';
 
-export class Freeze {
+export class RoomFreeze {
   readonly #clock: Clock;
   readonly #changed: (frozen: boolean) => void;
   #ordered: number | null = null;
@@ -14,7 +14,7 @@ export class Freeze {
   #until: number | null = null;
   #isSuspended = false;
   /** The last value passed to `changed`. */
-  #told = false;
+  #lastNotified = false;
 
   /** `changed` is called at every change, whether ordered or because the freeze has lapsed. */
   constructor(clock: Clock, changed: (frozen: boolean) => void) {
@@ -37,7 +37,7 @@ export class Freeze {
   }
 
   /** Follows the newest room config. Orders about other things do not prolong a freeze. */
-  order({ frozen: since, byHand }: Pick<RoomConfig, 'frozen' | 'byHand'>): void {
+  apply({ frozen: since, byHand }: Pick<RoomConfig, 'frozen' | 'byHand'>): void {
     this.#byHand = byHand;
     if (since === this.#ordered) return;
     this.#ordered = since;
@@ -52,13 +52,13 @@ export class Freeze {
   /** All facilitators are gone: time runs again. */
   suspend(): void {
     this.#isSuspended = true;
-    this.#tell();
+    this.#notifyIfChanged();
   }
 
   /** A facilitator is here: the order holds again, unless it has lapsed. */
   resume(): void {
     this.#isSuspended = false;
-    this.#tell();
+    this.#notifyIfChanged();
   }
 
   #become(until: number | null): void {
@@ -66,12 +66,12 @@ export class Freeze {
     const lapse = (): void => this.#become(null);
     this.#timer = until === null ? null : this.#clock.setTimeout(lapse, freezeMsMax);
     this.#until = until;
-    this.#tell();
+    this.#notifyIfChanged();
   }
 
-  #tell(): void {
-    if (this.frozen === this.#told) return;
-    this.#told = this.frozen;
+  #notifyIfChanged(): void {
+    if (this.frozen === this.#lastNotified) return;
+    this.#lastNotified = this.frozen;
     this.#changed(this.frozen);
   }
 }

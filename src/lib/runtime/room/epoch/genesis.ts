@@ -10,7 +10,7 @@ import { switchesProblem, votersMinOf } from '#protocols/shared/contract/switche
 import { paceSchema, timingOf } from '#protocols/shared/contract/timing.ts';
 import { protocolNamed, roomProtocolNames, type RoomProtocolName } from '#protocols/registry.ts';
 import { nameSchema } from '#signaling/rules/names.ts';
-import type { EpochSetting } from '#runtime/tab/worker-messages.ts';
+import type { EpochConfig } from '#runtime/tab/worker-messages.ts';
 import { shareKeySchema } from '../accountability/share-keys.ts';
 
 export const publicKeySchema = v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/));
@@ -27,7 +27,10 @@ export const switchesSchema = v.pipe(
 );
 
 /** Whether replicas make aggregates in an epoch with these switches: then each seat needs a BLS key. */
-export function isSharing(protocol: RoomProtocolName, switches: readonly string[]): boolean {
+export function usesAggregateSignatures(
+  protocol: RoomProtocolName,
+  switches: readonly string[],
+): boolean {
   return protocolNamed(protocol).sharing?.(switches) ?? false;
 }
 
@@ -35,7 +38,7 @@ const hexSchema = (digits: number) => v.pipe(v.string(), v.length(digits), v.reg
 const perSeat = (digits: number) =>
   v.pipe(v.array(hexSchema(digits)), v.maxLength(limits.votersMax));
 
-/** The threshold keys: see `Deal` in `host/crypto/threshold-bls.ts`. Each seat checks its own part. */
+/** The threshold keys: see `ThresholdKeyDeal` in `host/crypto/threshold-bls.ts`. Each seat checks its own part. */
 const dealSchema = v.strictObject({
   commitments: v.strictObject({ COIN: perSeat(192), DECRYPT: perSeat(192) }),
   dealerKey: publicKeySchema,
@@ -92,7 +95,9 @@ export const genesisSchema = v.pipe(
   ),
   v.check(
     ({ protocol, switches, roster }) =>
-      roster.every(({ shareKey }) => (shareKey !== undefined) === isSharing(protocol, switches)),
+      roster.every(
+        ({ shareKey }) => (shareKey !== undefined) === usesAggregateSignatures(protocol, switches),
+      ),
     'BLS keys where none are used, or none where they are',
   ),
   v.check(({ protocol, roster: { length: n }, deal }) => {
@@ -111,11 +116,11 @@ export const genesisText = (genesis: Genesis): string => `synod/genesis/1 ${cano
 export const genesisDigest = (genesis: Genesis): string => sha256Hex(genesisText(genesis));
 
 /** Whether `genesis` starts with the store at which `before` ended. */
-export const continues = (genesis: Genesis, before: Genesis): boolean =>
+export const continuesEpoch = (genesis: Genesis, before: Genesis): boolean =>
   genesis.carried?.cluster === genesisDigest(before);
 
 /** Whether both have the same number, rules and seats. Two orders of one plan may differ in names and random keys. */
-export const isSamePlan = (one: Genesis, other: Genesis): boolean =>
+export const isSameEpochPlan = (one: Genesis, other: Genesis): boolean =>
   isSame(planOf(one), planOf(other));
 
 function planOf({ epoch, protocol, profile, roster, bug, switches }: Genesis) {
@@ -123,12 +128,12 @@ function planOf({ epoch, protocol, profile, roster, bug, switches }: Genesis) {
 }
 
 /** The short name of the cluster that every envelope carries: 16 hex digits. */
-export const clusterOf = (genesis: Genesis): string => genesisDigest(genesis).slice(0, 16);
+export const clusterIdOf = (genesis: Genesis): string => genesisDigest(genesis).slice(0, 16);
 
 /** The settings for the epoch's replicas and clients. */
-export function settingOf(genesis: Genesis): EpochSetting {
+export function epochSettingOf(genesis: Genesis): EpochConfig {
   return {
-    cluster: clusterOf(genesis),
+    cluster: clusterIdOf(genesis),
     genesis: genesisDigest(genesis),
     number: genesis.epoch,
     protocol: genesis.protocol,
@@ -143,7 +148,7 @@ export function settingOf(genesis: Genesis): EpochSetting {
 }
 
 /** Why a replica of this page cannot take part, in words, or `null`. It would reject all signatures of the others. */
-export function versionProblem({ protocol, protocolVersion }: Genesis): string | null {
+export function protocolVersionProblem({ protocol, protocolVersion }: Genesis): string | null {
   const { title, version } = protocolNamed(protocol);
   if (protocolVersion === version) return null;
   const which = protocolVersion < version ? 'an older' : 'a newer';

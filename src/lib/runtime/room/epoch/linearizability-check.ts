@@ -8,13 +8,18 @@ import type {
   HistoryOperation,
   HistoryVerdict,
 } from '#protocols/shared/checking/linearizability/index.ts';
-import { operationsMax } from '#runtime/tab/client/client-history.ts';
-import { judge } from '#runtime/tab/client/judge.ts';
+import { historyOperationsMax } from '#runtime/tab/client/client-history.ts';
+import { checkHistoryInWorker } from '#runtime/tab/client/history-worker-client.ts';
 import type { Clock } from '#runtime/tab/clock.ts';
 import type { EpochRun } from './epoch-run.ts';
 import type { RoomSession } from '../session.ts';
-import { Histories, historyReport, type HistoryReport, type RoomHistory } from './histories.ts';
-import { jointHistory } from './joint-history.ts';
+import {
+  HistoryCollector,
+  buildHistoryReport,
+  type HistoryReport,
+  type RoomHistory,
+} from './history-collector.ts';
+import { mergeHistories } from './merge-histories.ts';
 import type { HistoryMessage } from '../messages.ts';
 import type { MemberPlatform } from '#runtime/platform/platform.ts';
 
@@ -39,7 +44,7 @@ const stateMsMax = 10_000;
 const why = 'nobody here has the state that this epoch began with';
 const nobodyKnows = { verdict: { verdict: 'unknown', key: '', why }, keys: 0 } as const;
 
-type LinearizabilityCheckParts = Pick<RoomSession, 'router' | 'members' | 'bases'>;
+type LinearizabilityCheckParts = Pick<RoomSession, 'router' | 'members' | 'baseStates'>;
 
 export class LinearizabilityCheck {
   /** The clients whose commands this tab's replica has executed. */
@@ -48,7 +53,7 @@ export class LinearizabilityCheck {
   readonly #self: MemberId;
   readonly #room: LinearizabilityCheckParts;
   readonly #run: EpochRun;
-  readonly #histories: Histories;
+  readonly #histories: HistoryCollector;
 
   constructor(
     self: MemberId,
@@ -61,41 +66,42 @@ export class LinearizabilityCheck {
     this.#room = room;
     this.#run = run;
     const { cluster } = run.setting;
-    this.#histories = new Histories({
+    this.#histories = new HistoryCollector({
       self,
       clock,
       own: (first) => this.#own(first),
       ask: (member, first) => room.router.send(member, { type: 'historyWanted', cluster, first }),
-      witness: (member) => (run.membership.members.includes(member) ? run.witness(member) : null),
+      claimSource: (member) =>
+        run.membership.members.includes(member) ? run.claimSource(member) : null,
     });
   }
 
   /** Handles a question of another member, or an answer. */
-  async onMessage(from: MemberId, said: HistoryMessage): Promise<void> {
-    if (said.cluster !== this.#run.setting.cluster) return;
-    if (said.type === 'history') this.#histories.onReport(from, said);
-    else this.#room.router.send(from, await this.#own(said.first));
+  async onMessage(from: MemberId, message: HistoryMessage): Promise<void> {
+    if (message.cluster !== this.#run.setting.cluster) return;
+    if (message.type === 'history') this.#histories.onReport(from, message);
+    else this.#room.router.send(from, await this.#own(message.first));
   }
 
   /** @param judged the read modes that should be linearizable */
   async ask(
     judged: ReadonlySet<Served>,
-    told: (progress: LinearizabilityProgress) => void,
+    onProgress: (progress: LinearizabilityProgress) => void,
   ): Promise<LinearizabilityResult> {
     const members = this.#room.members.present().flatMap(({ id }) => (id === this.#self ? [] : id));
     const gathering = (answered: number) =>
-      told({ step: 'gathering', answered, members: members.length });
+      onProgress({ step: 'gathering', answered, members: members.length });
     gathering(0);
-    const { histories, ...gathered } = await this.#histories.gather(members, gathering);
-    const operations = await this.#onPageClock(jointHistory(histories, judged));
+    const { histories, ...gathered } = await this.#histories.collect(members, gathering);
+    const operations = await this.#onPageClock(mergeHistories(histories, judged));
     const initial = await this.#initial();
     const { verdict, keys } = initial
-      ? await judge(this.#platform, { operations, initial }, (checked, keys) => {
-          told({ step: 'checking', checked, keys });
+      ? await checkHistoryInWorker(this.#platform, { operations, initial }, (checked, keys) => {
+          onProgress({ step: 'checking', checked, keys });
         })
       : nobodyKnows;
-    const errors = histories.map(({ sighting }) =>
-      sighting ? sighting.heardAt - sighting.askedAt : 0,
+    const errors = histories.map(({ clockSample }) =>
+      clockSample ? clockSample.receivedAt - clockSample.askedAt : 0,
     );
     const size = { clients: histories.length, operations: operations.length, keys };
     return { ...gathered, ...size, verdict, asked: members, errorMs: Math.max(...errors) };
@@ -103,7 +109,7 @@ export class LinearizabilityCheck {
 
   /** The clock of the client's worker began later than that of the page, which the time bar shows. */
   async #onPageClock(operations: readonly HistoryOperation[]): Promise<HistoryOperation[]> {
-    const { now } = await this.#run.history(operationsMax);
+    const { now } = await this.#run.history(historyOperationsMax);
     const laterMs = Math.round(this.#platform.clock.now() - now);
     return operations.map((operation) => ({
       ...operation,
@@ -118,12 +124,17 @@ export class LinearizabilityCheck {
     if (!carried) return new Map();
     const patience = new AbortController();
     this.#platform.clock.setTimeout(() => patience.abort(), stateMsMax);
-    const state = await this.#room.bases.obtain(carried.state, patience.signal);
+    const state = await this.#room.baseStates.obtain(carried.state, patience.signal);
     return state && new Map(state.store);
   }
 
   async #own(first: number): Promise<HistoryReport> {
     const { setting, client } = this.#run;
-    return historyReport(setting.cluster, client, this.executed, await this.#run.history(first));
+    return buildHistoryReport(
+      setting.cluster,
+      client,
+      this.executed,
+      await this.#run.history(first),
+    );
   }
 }

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/client.ts';
 import { sourceCharactersMax } from '#protocols/shared/contract/sandbox.ts';
 
-export const sourceSchema = v.pipe(v.string(), v.maxLength(sourceCharactersMax));
+export const fileSourceSchema = v.pipe(v.string(), v.maxLength(sourceCharactersMax));
 
 /**
  * - `sample`: the Raft that comes with Synod
@@ -11,25 +11,29 @@ export const sourceSchema = v.pipe(v.string(), v.maxLength(sourceCharactersMax))
  * - `opened`: a file that the person has opened in the room
  * - `offered`: a facilitator's file that the person has accepted
  */
-export const originSchema = v.picklist(['sample', 'draft', 'opened', 'offered']);
+export const fileOriginSchema = v.picklist(['sample', 'draft', 'opened', 'offered']);
 
 /** More than the course has. */
 const stagesMax = 16;
-export const stagesSchema = v.pipe(v.array(integerSchema), v.maxLength(stagesMax), v.readonly());
+export const passedStagesSchema = v.pipe(
+  v.array(integerSchema),
+  v.maxLength(stagesMax),
+  v.readonly(),
+);
 
 /** What the sender says of itself. It has no text, so that nobody can write on another's screen. Nothing checks it. */
 export const fileClaimSchema = v.strictObject({
   type: v.literal('fileClaim'),
-  runs: originSchema,
+  runs: fileOriginSchema,
   /** The stages that its draft has passed, from 1; `null`: it has no draft. */
-  passed: v.nullable(stagesSchema),
+  passed: v.nullable(passedStagesSchema),
 });
 export type FileClaim = v.InferOutput<typeof fileClaimSchema>;
 
 /** A facilitator offers a file to all. It runs only where a person accepts it. `null` ends the offer. */
 export const fileOfferSchema = v.strictObject({
   type: v.literal('fileOffer'),
-  source: v.nullable(sourceSchema),
+  source: v.nullable(fileSourceSchema),
 });
 export type FileOffer = v.InferOutput<typeof fileOfferSchema>;
 

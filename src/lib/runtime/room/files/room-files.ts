@@ -4,7 +4,7 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
-import { printsKeptMax } from '#runtime/tab/worker-messages.ts';
+import { printedLinesMax } from '#runtime/tab/worker-messages.ts';
 import type { EpochRun } from '../epoch/epoch-run.ts';
 import type { FileClaim, FileMessage } from './messages.ts';
 import { SeatFile, type ChosenFile, type SeatFileOptions, type StudentDraft } from './seat-file.ts';
@@ -92,11 +92,11 @@ export class RoomFiles {
 
   /** For a facilitator. `null` ends its offer. */
   offer(source: string | null): void {
-    this.#say({ type: 'fileOffer', source });
+    this.#publish({ type: 'fileOffer', source });
   }
 
   addPrints(lines: readonly string[]): void {
-    this.#prints = [...this.#prints, ...lines].slice(-printsKeptMax);
+    this.#prints = [...this.#prints, ...lines].slice(-printedLinesMax);
     this.#options.changed();
   }
 
@@ -109,7 +109,7 @@ export class RoomFiles {
   }
 
   /** The messages that a latecomer needs. So does a tab that was away while an offer ended. */
-  known(): readonly FileMessage[] {
+  catchUpMessages(): readonly FileMessage[] {
     const { self, facilitators } = this.#options;
     const claim = this.#claims.get(self);
     if (!claim) return [];
@@ -121,10 +121,10 @@ export class RoomFiles {
     const { file, draft } = this.state;
     const claim = { type: 'fileClaim', runs: file.origin, passed: draft?.passed ?? null } as const;
     if (isSame(claim, this.#claims.get(this.#options.self))) this.#options.changed();
-    else this.#say(claim);
+    else this.#publish(claim);
   }
 
-  #say(message: FileMessage): void {
+  #publish(message: FileMessage): void {
     this.#options.broadcast(message);
     this.onMessage(this.#options.self, message);
   }

@@ -4,14 +4,14 @@
  */
 import * as v from 'valibot';
 import type { Seat } from '../seats/seats.ts';
-import { originSchema, sourceSchema, stagesSchema } from './messages.ts';
+import { fileOriginSchema, fileSourceSchema, passedStagesSchema } from './messages.ts';
 
 const chosenFileSchema = v.strictObject({
-  origin: originSchema,
+  origin: fileOriginSchema,
   /** `null` for the sample, which is loaded only when it runs. */
-  source: v.nullable(sourceSchema),
+  source: v.nullable(fileSourceSchema),
   /** The stages that this very text has passed in this browser, from 1. */
-  passed: stagesSchema,
+  passed: passedStagesSchema,
 });
 export type ChosenFile = Readonly<v.InferOutput<typeof chosenFileSchema>>;
 
@@ -58,8 +58,8 @@ export class SeatFile {
 
   /** Reads what the seat has stored. */
   async load(): Promise<void> {
-    const kept = await this.#options.seat.get(this.#key);
-    const record = v.safeParse(recordSchema, kept.ok ? kept.value : undefined);
+    const stored = await this.#options.seat.get(this.#key);
+    const record = v.safeParse(recordSchema, stored.ok ? stored.value : undefined);
     if (record.success) this.#record = record.output;
   }
 
@@ -73,7 +73,7 @@ export class SeatFile {
     if (last?.cluster === cluster) return last.file;
     if (choice) return choice;
     const { draft } = this;
-    return draft && !draft.isForeign && v.is(sourceSchema, draft.source)
+    return draft && !draft.isForeign && v.is(fileSourceSchema, draft.source)
       ? fileOfDraft(draft)
       : sampleFile;
   }
@@ -83,7 +83,7 @@ export class SeatFile {
     this.readDraft();
     const file = this.in(cluster);
     if (this.#record.last?.cluster !== cluster) {
-      this.#keep({ ...this.#record, last: { cluster, file } });
+      this.#save({ ...this.#record, last: { cluster, file } });
     }
     return file;
   }
@@ -91,11 +91,11 @@ export class SeatFile {
   /** @param cluster `null` while no replica runs a file */
   choose(file: ChosenFile, cluster: string | null): void {
     const choice = file.origin === 'draft' ? null : file;
-    this.#keep({ choice, last: cluster === null ? null : { cluster, file } });
+    this.#save({ choice, last: cluster === null ? null : { cluster, file } });
   }
 
   /** A disk that cannot store it halts the replica, which then says why. */
-  #keep(record: FileRecord): void {
+  #save(record: FileRecord): void {
     this.#record = record;
     void this.#options.seat.put(this.#key, record);
   }

@@ -9,22 +9,28 @@
  * - The worker that it is for has not read the earlier ones.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { plainBytesOf } from '#runtime/host/packing.ts';
+import { unpackedSizeOf } from '#runtime/host/packing.ts';
 import { RateLimiter } from '#runtime/mesh/rate-limiter.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
-import type { Section } from '#runtime/mesh/transport.ts';
+import type { FrameSection } from '#runtime/mesh/transport.ts';
 import type { Clock } from '#runtime/tab/clock.ts';
-import { MemberBudgets, type BudgetsOptions } from './budgets.ts';
-import type { MessageRule, SenderRole } from './rule.ts';
-import { typed, type Typed } from './sections.ts';
-import { costMsOf, roomRows, type LinkType, type MessageTable, type MessageType } from './table.ts';
+import { MemberBudgets, type MemberBudgetsOptions } from './member-budgets.ts';
+import type { MessageRule, SenderRole } from './message-rule.ts';
+import { classifySection, type ClassifiedSection } from './sections.ts';
+import {
+  messageCostMsOf,
+  roomMessageRules,
+  type LinkMessageType,
+  type MessageTable,
+  type MessageType,
+} from './message-table.ts';
 
 /** A sender may be this far ahead of the rate before its messages wait, in ms. */
-export const burstMs = 2_000;
+export const guardBurstMs = 2_000;
 /** A queue holds the messages of this many ms at the rate of its row. */
-export const queueMs = 4_000;
+export const guardQueueMs = 4_000;
 /** All queues together. Above this the largest queue loses its oldest message. */
-export const waitingBytesMax = 8_388_608;
+export const guardQueueBytesMax = 8_388_608;
 /** The memory of a waiting message besides its bytes. */
 const overheadBytes = 256;
 /** How long a message waits for its sender's role, in ms. A slow phone takes seconds to check a roster's BLS keys. */
@@ -32,11 +38,11 @@ export const roleWaitMs = 15_000;
 /** How long a question may be answered, in ms. */
 const answerMs = 60_000;
 /** How often queues are polled, in ms. */
-const lookMs = 50;
+const pollMs = 50;
 /** By relay no row is faster than this, since each message costs every tab on its way a signature check. */
 const relayedRate = { messages: 256, kB: 2_000 } as const;
 
-export interface GuardOptions extends BudgetsOptions {
+export interface MessageGuardOptions extends MemberBudgetsOptions {
   readonly self: MemberId;
   readonly table: MessageTable;
   /** Empty for a removed member. */
@@ -46,20 +52,20 @@ export interface GuardOptions extends BudgetsOptions {
 }
 
 /** A message that came by relay, with a valid signature of `author`. */
-export interface Forwarded {
+export interface ForwardedSection {
   readonly author: MemberId;
   readonly forwarder: MemberId;
   /** `null`: for everybody. */
   readonly to: MemberId | null;
-  readonly section: Section;
+  readonly section: FrameSection;
 }
 
 /** Called once the message may pass. */
-export type Pass = (message: Typed) => void;
+export type OnAdmitted = (message: ClassifiedSection) => void;
 
 interface Arrival {
-  readonly message: Typed;
-  readonly pass: Pass;
+  readonly message: ClassifiedSection;
+  readonly pass: OnAdmitted;
   /**
    * Whether its sender chose the moment. A forwarder can hold back and replay what others signed, so an author answers
    * for the content of a forwarded message, but not for its timing.
@@ -78,8 +84,8 @@ interface Lane {
   readonly from: MemberId;
   readonly type: MessageType;
   readonly rule: MessageRule;
-  readonly way: 'link' | 'relay';
-  readonly allowance: RateLimiter;
+  readonly path: 'link' | 'relay';
+  readonly limiter: RateLimiter;
   /** Oldest first. `queuedMs` and `queuedBytes` are their sums. */
   readonly queue: Waiting[];
   queuedMs: number;
@@ -89,28 +95,28 @@ interface Lane {
 }
 
 interface Sender {
-  readonly lanes: Record<Lane['way'], Partial<Record<MessageType, Lane>>>;
+  readonly lanes: Record<Lane['path'], Partial<Record<MessageType, Lane>>>;
   /** By type of answer: how many this tab still expects, and until when. */
   readonly asked: Partial<Record<MessageType, { count: number; readonly until: number }>>;
 }
 
 const answerTo = new Map<MessageType, MessageType>();
-for (const [type, { answers }] of Object.entries(roomRows)) {
+for (const [type, { answers }] of Object.entries(roomMessageRules)) {
   if (answers) answerTo.set(answers, type);
 }
 
-export class Guard {
+export class MessageGuard {
   readonly table: MessageTable;
   readonly budgets: MemberBudgets;
-  readonly #options: GuardOptions;
+  readonly #options: MessageGuardOptions;
   readonly #clock: Clock;
   readonly #senders = new MemberMap<Sender>();
   /** The lanes in which messages wait. */
   readonly #queued = new Set<Lane>();
   #waitingBytes = 0;
-  #isLookDue = false;
+  #isPollScheduled = false;
 
-  constructor(options: GuardOptions) {
+  constructor(options: MessageGuardOptions) {
     this.#options = options;
     this.#clock = options.clock;
     this.table = options.table;
@@ -123,29 +129,29 @@ export class Guard {
   }
 
   /** Counts a frame or a carried section. Returns whether to read it. */
-  count(from: MemberId, type: LinkType, bytes: number): boolean {
+  count(from: MemberId, type: LinkMessageType, bytes: number): boolean {
     const { budgets } = this;
     if (budgets.isMuted(from)) return false;
-    budgets.heard(from);
+    budgets.onTraffic(from);
     const rule = this.table.ruleOf(type);
     if (bytes > rule.kB * 1_000) {
       budgets.refuse(from, 'invalid');
       return false;
     }
-    const costMs = costMsOf(rule, bytes);
-    const { allowance } = this.#laneOf(from, type, 'link');
-    if (!allowance.trySpend(costMs, this.#clock.now())) budgets.exceed(from, type, costMs);
+    const costMs = messageCostMsOf(rule, bytes);
+    const { limiter } = this.#laneOf(from, type, 'link');
+    if (!limiter.trySpend(costMs, this.#clock.now())) budgets.exceed(from, type, costMs);
     return true;
   }
 
   /** Takes a section from the link of `from`. */
-  fromLink(from: MemberId, section: Section, pass: Pass): void {
+  fromLink(from: MemberId, section: FrameSection, pass: OnAdmitted): void {
     const message = this.#read(from, section);
     if (message) this.#admit(from, 'link', { message, pass, isFirstHand: true, isForUs: true });
   }
 
   /** Takes the section inside a relayed message, for this tab or to be forwarded. */
-  fromRelay({ author, forwarder, to, section }: Forwarded, pass: Pass): void {
+  fromRelay({ author, forwarder, to, section }: ForwardedSection, pass: OnAdmitted): void {
     const message = this.#read(author, section);
     if (!message) return;
     if (!isRelayable(message.rule, to)) return this.budgets.refuse(author, 'invalid');
@@ -157,8 +163,8 @@ export class Guard {
    * Notes what this tab sends. A question allows its answer. An answer delays the asker's next question by its own
    * cost, since a question of a hundred bytes may bring a whole state.
    */
-  sent(to: MemberId, section: Section): void {
-    const message = section.kind === 'room' ? typed(section, this.table) : null;
+  sent(to: MemberId, section: FrameSection): void {
+    const message = section.kind === 'room' ? classifySection(section, this.table) : null;
     if (!message) return;
     const now = this.#clock.now();
     const answer = answerTo.get(message.type);
@@ -171,14 +177,14 @@ export class Guard {
     }
     const question = message.rule.answers;
     if (!question) return;
-    const costMs = plainBytesOf(message.body) / message.rule.rate[1];
-    for (const way of ['link', 'relay'] as const) {
-      this.#laneOf(to, question, way).allowance.spend(costMs, now);
+    const costMs = unpackedSizeOf(message.body) / message.rule.rate[1];
+    for (const path of ['link', 'relay'] as const) {
+      this.#laneOf(to, question, path).limiter.spend(costMs, now);
     }
   }
 
   /** Lets the waiting messages pass that may now. Senders take turns. */
-  look(): void {
+  tick(): void {
     for (let hasMoved = true; hasMoved;) {
       hasMoved = false;
       for (const lane of [...this.#queued]) if (this.#advance(lane)) hasMoved = true;
@@ -186,21 +192,21 @@ export class Guard {
   }
 
   /** The section's row, unless its sender is not heard or the section is refused. */
-  #read(from: MemberId, section: Section): Typed | null {
+  #read(from: MemberId, section: FrameSection): ClassifiedSection | null {
     if (this.budgets.isMuted(from) || this.#options.rolesOf(from).length === 0) return null;
-    const message = typed(section, this.table);
-    if (message && fitsRow(message)) return message;
+    const message = classifySection(section, this.table);
+    if (message && fitsSizeLimit(message)) return message;
     this.budgets.refuse(from, 'invalid');
     return null;
   }
 
-  #admit(from: MemberId, way: Lane['way'], arrival: Arrival): void {
+  #admit(from: MemberId, path: Lane['path'], arrival: Arrival): void {
     const { message, isForUs, isFirstHand, pass } = arrival;
     if (isForUs && message.rule.answers && !this.#spendQuestion(from, message.type)) {
       if (isFirstHand) this.budgets.refuse(from, 'unasked');
       return;
     }
-    const lane = this.#laneOf(from, message.type, way);
+    const lane = this.#laneOf(from, message.type, path);
     if (lane.queue.length === 0 && this.#hasRole(lane) && this.#takeTurn(lane, arrival)) {
       return pass(message);
     }
@@ -223,26 +229,26 @@ export class Guard {
 
   #takeTurn(lane: Lane, { message, isForUs }: Arrival): boolean {
     if (isForUs && !this.#options.isReady(lane.from, lane.type)) return false;
-    return lane.allowance.trySpend(laneCostMs(lane, message), this.#clock.now());
+    return lane.limiter.trySpend(laneCostMs(lane, message), this.#clock.now());
   }
 
   #enqueue(lane: Lane, arrival: Arrival): void {
     // A copy: the bytes are part of a frame, which would stay in memory.
     const message = { ...arrival.message, body: arrival.message.body.slice() };
-    while (lane.queue.length > 0 && lane.queuedMs >= queueMs) this.#drop(lane);
+    while (lane.queue.length > 0 && lane.queuedMs >= guardQueueMs) this.#drop(lane);
     lane.queue.push({ ...arrival, message, at: this.#clock.now() });
     this.#weigh(lane, message, 1);
     this.#queued.add(lane);
-    while (this.#waitingBytes > waitingBytesMax) {
+    while (this.#waitingBytes > guardQueueBytesMax) {
       this.#drop([...this.#queued].reduce((a, b) => (a.queuedBytes >= b.queuedBytes ? a : b)));
     }
-    this.#lookLater();
+    this.#schedulePoll();
   }
 
   #drop(lane: Lane): void {
     const { message, isFirstHand } = this.#dequeue(lane);
     const { from, type, rule } = lane;
-    if (isFirstHand) this.budgets.exceed(from, type, costMsOf(rule, bytesOf(message)));
+    if (isFirstHand) this.budgets.exceed(from, type, messageCostMsOf(rule, bytesOf(message)));
   }
 
   /** Passes or discards the oldest message of `lane`. Returns whether it did. */
@@ -268,30 +274,30 @@ export class Guard {
     return oldest;
   }
 
-  #weigh(lane: Lane, message: Typed, sign: 1 | -1): void {
+  #weigh(lane: Lane, message: ClassifiedSection, sign: 1 | -1): void {
     const bytes = sign * (message.body.byteLength + overheadBytes);
     lane.queuedMs += sign * laneCostMs(lane, message);
     lane.queuedBytes += bytes;
     this.#waitingBytes += bytes;
   }
 
-  #lookLater(): void {
-    if (this.#isLookDue || this.#queued.size === 0) return;
-    this.#isLookDue = true;
+  #schedulePoll(): void {
+    if (this.#isPollScheduled || this.#queued.size === 0) return;
+    this.#isPollScheduled = true;
     this.#clock.setTimeout(() => {
-      this.#isLookDue = false;
-      this.look();
-      this.#lookLater();
-    }, lookMs);
+      this.#isPollScheduled = false;
+      this.tick();
+      this.#schedulePoll();
+    }, pollMs);
   }
 
-  #laneOf(from: MemberId, type: MessageType, way: Lane['way']): Lane {
-    return (this.#senderOf(from).lanes[way][type] ??= {
+  #laneOf(from: MemberId, type: MessageType, path: Lane['path']): Lane {
+    return (this.#senderOf(from).lanes[path][type] ??= {
       from,
       type,
       rule: this.table.ruleOf(type),
-      way,
-      allowance: new RateLimiter(burstMs),
+      path,
+      limiter: new RateLimiter(guardBurstMs),
       queue: [],
       queuedMs: 0,
       queuedBytes: 0,
@@ -309,20 +315,21 @@ export function isRelayable({ travels }: MessageRule, to: MemberId | null): bool
   return travels === 'to all' || travels === 'newest' || (travels === 'to one' && to !== null);
 }
 
-export const fitsRow = (message: Typed): boolean => bytesOf(message) <= message.rule.kB * 1_000;
+export const fitsSizeLimit = (message: ClassifiedSection): boolean =>
+  bytesOf(message) <= message.rule.kB * 1_000;
 
 /** The larger of its sizes before and after unpacking. The first byte of the relay's messages is no mark of packing. */
-function bytesOf({ type, body }: Typed): number {
+function bytesOf({ type, body }: ClassifiedSection): number {
   const mayBePacked = type !== 'relayed' && type !== 'relayedTrace';
-  return mayBePacked ? Math.max(body.byteLength, plainBytesOf(body)) : body.byteLength;
+  return mayBePacked ? Math.max(body.byteLength, unpackedSizeOf(body)) : body.byteLength;
 }
 
-const laneCostMs = ({ rule, way }: Lane, message: Typed): number =>
-  way === 'link' ? costMsOf(rule, bytesOf(message)) : relayCostMsOf(message);
+const laneCostMs = ({ rule, path }: Lane, message: ClassifiedSection): number =>
+  path === 'link' ? messageCostMsOf(rule, bytesOf(message)) : relayCostMsOf(message);
 
 /** The ms that `message` takes at the rate of its row by relay. */
-export function relayCostMsOf(message: Typed): number {
+export function relayCostMsOf(message: ClassifiedSection): number {
   const bytes = bytesOf(message);
-  const costMs = costMsOf(message.rule, bytes);
+  const costMs = messageCostMsOf(message.rule, bytes);
   return Math.max(costMs, 1_000 / relayedRate.messages, bytes / relayedRate.kB);
 }

@@ -10,36 +10,44 @@
 import { concatBytes } from '@noble/hashes/utils.js';
 import { isPacked } from '#runtime/host/packing.ts';
 import { encodeJson } from '#runtime/host/wire.ts';
-import type { Section } from '#runtime/mesh/transport.ts';
-import type { Message } from '../activity.ts';
-import type { MessageRule } from './rule.ts';
-import { isOf, traceRows, type MessageTable, type MessageType } from './table.ts';
+import type { FrameSection } from '#runtime/mesh/transport.ts';
+import type { TaggedMessage } from '../activity.ts';
+import type { MessageRule } from './message-rule.ts';
+import {
+  hasRuleIn,
+  traceMessageRules,
+  type MessageTable,
+  type MessageType,
+} from './message-table.ts';
 
 const headPattern = /^\{"type":"([A-Za-z]+)"/;
 const headBytesMax = 40;
 
 /** A section whose row is known. */
-export interface Typed {
+export interface ClassifiedSection {
   readonly type: MessageType;
   readonly rule: MessageRule;
   /** The message, perhaps packed. */
   readonly body: Uint8Array;
 }
 
-export function sectionOf<M extends Message>({ type, ...rest }: M): Section {
+export function encodeSection<M extends TaggedMessage>({ type, ...rest }: M): FrameSection {
   return sectionOfBody(type, encodeJson({ type, ...rest }));
 }
 
 /** @param body JSON that begins with its type, perhaps packed. */
-export function sectionOfBody(type: MessageType, body: Uint8Array): Section {
-  const kind = isOf(traceRows, type) ? 'trace' : 'room';
+export function sectionOfBody(type: MessageType, body: Uint8Array): FrameSection {
+  const kind = hasRuleIn(traceMessageRules, type) ? 'trace' : 'room';
   if (!isPacked(body)) return { kind, bytes: body };
   return { kind, bytes: concatBytes(new TextEncoder().encode(`{"type":"${type}"`), body) };
 }
 
 /** `null` if the table has no row for it. Reads only the first bytes. */
-export function typed({ kind, bytes }: Section, table: MessageTable): Typed | null {
-  const typedAs = (type: MessageType, body: Uint8Array): Typed => ({
+export function classifySection(
+  { kind, bytes }: FrameSection,
+  table: MessageTable,
+): ClassifiedSection | null {
+  const typedAs = (type: MessageType, body: Uint8Array): ClassifiedSection => ({
     type,
     rule: table.ruleOf(type),
     body,
@@ -48,7 +56,7 @@ export function typed({ kind, bytes }: Section, table: MessageTable): Typed | nu
   if (kind !== 'room' && kind !== 'trace') return typedAs(kind, bytes);
   const [head = '', type = ''] =
     headPattern.exec(String.fromCharCode(...bytes.subarray(0, headBytesMax))) ?? [];
-  const hasRow = kind === 'room' ? table.roomSchemas.has(type) : isOf(traceRows, type);
+  const hasRow = kind === 'room' ? table.roomSchemas.has(type) : hasRuleIn(traceMessageRules, type);
   if (!hasRow) return null;
   const rest = bytes.subarray(head.length);
   return typedAs(type, isPacked(rest) ? rest : bytes);

@@ -2,34 +2,34 @@
 import * as v from 'valibot';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { botNameSchema, type RoomConfig } from '../config/room-config.ts';
-import type { Members } from '../members.ts';
-import { type NameRecord, nameTable, unknownName } from './name-table.ts';
-import { noModeration, type ModerationOrders } from './orders.ts';
-import { returnersAmong, type Returner } from './second-device.ts';
-import { ValueParts } from './value-parts.ts';
-import { Writers } from './writers.ts';
+import type { MemberDirectory } from '../member-directory.ts';
+import { type NameRecord, buildNameTable, unknownName } from './name-table.ts';
+import { noModeration, type ModerationConfig } from './moderation-config.ts';
+import { findReturningMembers, type ReturningMember } from './second-device.ts';
+import { ValuePartIndex } from './value-parts.ts';
+import { WriterIndex } from './writer-index.ts';
 
 /** What moderation reads of a session. */
-export interface Moderated {
+export interface ModerationSource {
   readonly roomConfig: RoomConfig | null;
   readonly door: { readonly removed: readonly MemberId[] };
-  readonly members: Members;
+  readonly members: MemberDirectory;
 }
 
 /** The orders of all facilitators above this member. It stays the same object until one of them changes. */
-export interface ModerationRules extends ModerationOrders {
+export interface ModerationRules extends ModerationConfig {
   readonly removed: ReadonlySet<MemberId>;
 }
 
 export class Moderation {
-  readonly writers = new Writers();
-  readonly valueParts = new ValueParts();
+  readonly writers = new WriterIndex();
+  readonly valueParts = new ValuePartIndex();
   /** The guests of the hall, whom only a facilitator's tab knows. */
   hall: { readonly named: readonly (NameRecord & { readonly isPresent: boolean })[] } = {
     named: [],
   };
   /** Its own room last. */
-  #rooms: readonly Moderated[];
+  #rooms: readonly ModerationSource[];
   /** Every bot that a room config named: the past still shows those that are gone. */
   readonly #bots = new Map<MemberId, NameRecord>();
   /** What `#rules` and `#names` were made from. */
@@ -39,9 +39,9 @@ export class Moderation {
   #rules: ModerationRules = { ...noModeration, removed: new Set() };
   #names: ReadonlyMap<MemberId, string> = new Map();
   /** `null` until somebody asks: with a hall, finding them takes some ms. */
-  #returners: readonly Returner[] | null = null;
+  #returners: readonly ReturningMember[] | null = null;
 
-  constructor(room: Moderated) {
+  constructor(room: ModerationSource) {
     this.#rooms = [room];
   }
 
@@ -70,7 +70,7 @@ export class Moderation {
   }
 
   /** Who seems to have come back on another device, and has not got name and score yet. Never a facilitator's name. */
-  returners(facilitators: readonly MemberId[]): readonly Returner[] {
+  returners(facilitators: readonly MemberId[]): readonly ReturningMember[] {
     const { given, removed } = this.rules;
     if (!this.#returners) {
       const replaced = new Set(given.map(({ was }) => was));
@@ -79,7 +79,7 @@ export class Moderation {
         .filter(({ id, name }) => name !== '' && !this.#bots.has(id))
         .filter(({ id }) => !removed.has(id) && !replaced.has(id))
         .map((person) => ({ ...person, name: givenTo.get(person.id) ?? person.name }));
-      this.#returners = returnersAmong(people);
+      this.#returners = findReturningMembers(people);
     }
     return this.#returners.filter(({ was }) => !facilitators.includes(was));
   }
@@ -114,7 +114,7 @@ export class Moderation {
     for (const bot of [...seatedBots, ...roomConfigs.flatMap(({ bots }) => bots)])
       this.#bots.set(bot.id, bot);
     this.#applyOrders(roomConfigs);
-    this.#names = nameTable({
+    this.#names = buildNameTable({
       ...this.#rules,
       bots: [...this.#bots.values()],
       typed: this.#typed(roomConfigs),
@@ -158,14 +158,14 @@ export class Moderation {
       ...(split?.groups.flatMap(({ members }) => members) ?? []),
       ...(genesis?.genesis.roster ?? []),
     ]);
-    const heard = [
+    const seenMembers = [
       ...this.#rooms.flatMap(({ members }) => members.all()),
       ...this.#hallGuests.map(({ id, name, isPresent }) => ({ id, name, present: isPresent })),
     ];
-    const ids = new Set([...roster, ...heard].map(({ id }) => id));
+    const ids = new Set([...roster, ...seenMembers].map(({ id }) => id));
     const names = new Map(roster.map(({ id, name }) => [id, name]));
-    for (const { id, name } of heard.toReversed()) if (name !== '') names.set(id, name);
-    const here = new Set(heard.flatMap(({ id, present }) => (present ? id : [])));
+    for (const { id, name } of seenMembers.toReversed()) if (name !== '') names.set(id, name);
+    const here = new Set(seenMembers.flatMap(({ id, present }) => (present ? id : [])));
     return [...ids].map((id) => ({ id, name: names.get(id) ?? '', present: here.has(id) }));
   }
 }

@@ -4,9 +4,9 @@
  * typed a name that is not free gets a drawn one.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { looksOf } from '#signaling/rules/names.ts';
-import { drawnName } from './drawn-names.ts';
-import type { ModerationOrders } from './orders.ts';
+import { nameSkeletonsOf } from '#signaling/rules/names.ts';
+import { randomNameFor } from './random-names.ts';
+import type { ModerationConfig } from './moderation-config.ts';
 
 export const removedName = 'Removed guest';
 /** For a member whose name this tab has not heard. */
@@ -17,7 +17,7 @@ export interface NameRecord {
   readonly name: string;
 }
 
-export interface NameSources extends Pick<ModerationOrders, 'given' | 'drawn'> {
+export interface NameSources extends Pick<ModerationConfig, 'given' | 'drawn'> {
   readonly removed: ReadonlySet<MemberId>;
   readonly bots: readonly NameRecord[];
   /** What people typed; empty if it is unknown. Of two present people with one name, the first keeps it. */
@@ -33,7 +33,7 @@ const knownLooksMax = 8_000;
 
 function cachedLooksOf(name: string): readonly string[] {
   if (knownLooks.size >= knownLooksMax) knownLooks.clear();
-  const looks = knownLooks.get(name) ?? looksOf(name);
+  const looks = knownLooks.get(name) ?? nameSkeletonsOf(name);
   knownLooks.set(name, looks);
   return looks;
 }
@@ -57,15 +57,15 @@ export class TakenNames {
   }
 }
 
-export function nameTable(sources: NameSources): ReadonlyMap<MemberId, string> {
+export function buildNameTable(sources: NameSources): ReadonlyMap<MemberId, string> {
   const { removed, bots, given, drawn, typed } = sources;
   const table = new Map([...removed].map((id) => [id, removedName]));
   const taken = new TakenNames();
-  const give = (id: MemberId, name: string): void => {
+  const assign = (id: MemberId, name: string): void => {
     table.set(id, name);
     taken.add(name);
   };
-  for (const { id, name } of [...bots, ...given]) if (!table.has(id)) give(id, name);
+  for (const { id, name } of [...bots, ...given]) if (!table.has(id)) assign(id, name);
   // Earlier results name a person by the first device. It gets another name only while it is present too.
   for (const { was, name } of given) {
     const isPresent = typed.some(({ id, present }) => id === was && present);
@@ -77,12 +77,12 @@ export function nameTable(sources: NameSources): ReadonlyMap<MemberId, string> {
     for (const { id, name, present } of known) {
       if (!present && !table.has(id) && !taken.has(name)) table.set(id, name);
     }
-    for (const { id, name } of known) if (!table.has(id) && !taken.has(name)) give(id, name);
+    for (const { id, name } of known) if (!table.has(id) && !taken.has(name)) assign(id, name);
   }
   const without = known.map(({ id }) => id).filter((id) => !table.has(id));
   // Those in `drawn` draw even if they have another name by now. So a removal changes nobody else's name.
   for (const [before, id] of [...new Set([...(drawn ?? []), ...without])].entries()) {
-    const name = drawnName(id, (word) => taken.has(word), before);
+    const name = randomNameFor(id, (word) => taken.has(word), before);
     taken.add(name);
     if (!table.has(id)) table.set(id, name);
   }

@@ -3,7 +3,7 @@
  * name proves nothing: it only makes *People* ask the facilitator, whose order then passes on the name and the score.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { lettersOf, looksOf, parseName } from '#signaling/rules/names.ts';
+import { graphemesOf, nameSkeletonsOf, parseName } from '#signaling/rules/names.ts';
 
 const numbered = /^(.+) \((\d{1,2})\)$/su;
 
@@ -11,14 +11,14 @@ const numbered = /^(.+) \((\d{1,2})\)$/su;
 export function nextDeviceName(name: string): string {
   const [, base = name, number = '1'] = numbered.exec(name) ?? [];
   const suffix = ` (${(Number(number) % 99) + 1})`;
-  const letters = lettersOf(base);
+  const letters = graphemesOf(base);
   while (letters.length > 1 && parseName(letters.join('') + suffix) === null) letters.pop();
   return letters.join('').trimEnd() + suffix;
 }
 
 /** The same text for all devices of one name. */
 const familyOf = (name: string): string =>
-  looksOf(nextDeviceName(name.replace(numbered, '$1')))[0] ?? '';
+  nameSkeletonsOf(nextDeviceName(name.replace(numbered, '$1')))[0] ?? '';
 
 export interface NamedPerson {
   readonly id: MemberId;
@@ -28,7 +28,7 @@ export interface NamedPerson {
 }
 
 /** `id` may be the person who was `was`. */
-export interface Returner {
+export interface ReturningMember {
   readonly id: MemberId;
   readonly was: MemberId;
 }
@@ -37,7 +37,7 @@ export interface Returner {
  * Present people whose name is that of somebody else with a number, or the very name of somebody absent: the name of a
  * person who pressed *Leave*, or whose disk was wiped, is free again.
  */
-export function returnersAmong(people: readonly NamedPerson[]): readonly Returner[] {
+export function findReturningMembers(people: readonly NamedPerson[]): readonly ReturningMember[] {
   const families = new Map<string, NamedPerson[]>();
   for (const person of people) {
     const family = familyOf(person.name);

@@ -23,21 +23,21 @@ type PartClaim = readonly [number, MemberId | null];
 /** Parts remembered of one value: each costs the filter work in every picture. */
 const partsMax = 256;
 /** Twice the entries that a screen shows of the store. */
-export const dividedValuesMax = 400;
+export const multipartValuesMax = 400;
 
-export const wholeOf = (parts: readonly WrittenPart[]): string =>
+export const joinValueParts = (parts: readonly WrittenPart[]): string =>
   parts.map(({ text }) => text).join('');
 
 /** The value as it was after each of its parts. */
-export function prefixesOf(parts: readonly WrittenPart[]): string[] {
+export function valuePrefixesOf(parts: readonly WrittenPart[]): string[] {
   let prefix = '';
   return parts.map(({ text }) => (prefix += text));
 }
 
-export class ValueParts {
+export class ValuePartIndex {
   /** The last value with several parts of each key, in the order of their last mention. */
   readonly #byKey = new BoundedMap<string, { value: string; parts: readonly WrittenPart[] }>(
-    dividedValuesMax,
+    multipartValuesMax,
     'write',
   );
 
@@ -71,7 +71,7 @@ export class ValueParts {
   }
 
   #remember(key: string, parts: readonly WrittenPart[]): void {
-    this.#byKey.set(key, { value: wholeOf(parts), parts });
+    this.#byKey.set(key, { value: joinValueParts(parts), parts });
   }
 }
 

@@ -1,26 +1,26 @@
-/** *Save this run*: collects recordings into one file (lines.ts). Only a facilitator gets those of other tabs. */
+/** *Save this run*: collects recordings into one file (saved-run-format.ts). Only a facilitator gets those of other tabs. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { budgets } from '#runtime/budget/limits.ts';
+import { inputBudgets } from '#runtime/budget/limits.ts';
 import type { RoomSession } from '../session.ts';
-import { Anonymizer } from './anonymous.ts';
-import { Filing, type Filed } from './filing.ts';
-import type { RunLine } from './lines.ts';
-import type { ReceivedRecordings } from './recordings.ts';
+import { Anonymizer } from './anonymizer.ts';
+import { RecordingSanitizer, type SanitizedRecording } from './recording-sanitizer.ts';
+import type { SavedRunHeader } from './saved-run-format.ts';
+import type { ReceivedRecordings } from './recording-exchange.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
-import { formats } from '#runtime/version/formats.ts';
-import { gzip, joined, lineOf } from './text.ts';
+import { storedFormats } from '#runtime/version/formats.ts';
+import { gzip, concatChunks, encodeJsonLine } from './gzip-lines.ts';
 
-export interface SaveProgress {
+export interface SaveRunProgress {
   readonly step: 'asking' | 'checking';
   /** Of `all` tabs. */
   readonly done: number;
   readonly all: number;
 }
 
-export interface SaveOptions {
+export interface SaveRunOptions {
   /** Whether to leave out the room's code, names, keys and values. */
   readonly anonymous: boolean;
-  readonly told: (progress: SaveProgress) => void;
+  readonly onProgress: (progress: SaveRunProgress) => void;
   /** Cancels the saving, which then rejects. */
   readonly signal: AbortSignal;
 }
@@ -28,13 +28,16 @@ export interface SaveOptions {
 export interface SavedRun {
   readonly file: Bytes;
   /** With their true names, also for an anonymous file. */
-  readonly missing: RunLine['missing'];
+  readonly missing: SavedRunHeader['missing'];
 }
 
-type Why = RunLine['missing'][number]['why'];
+type Why = SavedRunHeader['missing'][number]['why'];
 
-export async function savedRun(session: RoomSession, options: SaveOptions): Promise<SavedRun> {
-  const { told, signal } = options;
+export async function buildSavedRun(
+  session: RoomSession,
+  options: SaveRunOptions,
+): Promise<SavedRun> {
+  const { onProgress, signal } = options;
   const seats = session.run?.membership.members ?? [];
   const numbers = [...(session.run?.setting.voters ?? [])];
   const numbered = (id: MemberId): string =>
@@ -43,17 +46,21 @@ export async function savedRun(session: RoomSession, options: SaveOptions): Prom
   const anonymizer = options.anonymous ? new Anonymizer(numbered) : null;
 
   const answers = await answersTo(session, options);
-  const filing = new Filing({ current: () => session.run?.genesis ?? null, anonymizer, signal });
-  const parts: Bytes[] = [];
+  const sanitizer = new RecordingSanitizer({
+    current: () => session.run?.genesis ?? null,
+    anonymizer,
+    signal,
+  });
+  const chunks: Bytes[] = [];
   const whys = new Map<MemberId, Why | null>(
     seats.map((id) => [id, session.isFacilitator ? 'left' : 'unasked']),
   );
   for (const [i, [id, answer]] of answers.entries()) {
-    told({ step: 'checking', done: i, all: answers.length });
+    onProgress({ step: 'checking', done: i, all: answers.length });
     const sender = { id, name: nameOf(id), isSelf: id === session.id };
-    const filed = await filing.file(sender, answer.packed);
-    for (const piece of filed.packed) parts.push(piece);
-    const why = whyMissing(answer, filed);
+    const sanitized = await sanitizer.file(sender, answer.packed);
+    for (const piece of sanitized.packed) chunks.push(piece);
+    const why = whyMissing(answer, sanitized);
     // A watcher need not have a recording.
     if (seats.includes(id) || answer.packed.byteLength > 0) whys.set(id, why);
   }
@@ -61,9 +68,9 @@ export async function savedRun(session: RoomSession, options: SaveOptions): Prom
   const missing = [...whys].flatMap(([member, why]) =>
     why === null ? [] : { member, name: nameOf(member), why },
   );
-  const head: RunLine = {
+  const head: SavedRunHeader = {
     type: 'run',
-    version: formats.savedRun.version,
+    version: storedFormats.savedRun.version,
     room: anonymizer ? '' : session.options.code,
     savedAt: session.options.clock.wallClock(),
     anonymous: options.anonymous,
@@ -73,7 +80,7 @@ export async function savedRun(session: RoomSession, options: SaveOptions): Prom
         : { member, name, why },
     ),
   };
-  const file = await joined([await gzip([lineOf(head)]), ...parts]);
+  const file = await concatChunks([await gzip([encodeJsonLine(head)]), ...chunks]);
   signal.throwIfAborted();
   return { file, missing };
 }
@@ -81,27 +88,31 @@ export async function savedRun(session: RoomSession, options: SaveOptions): Prom
 /** The saver's own answer comes first, then the others by size: a large one cannot use up the time of small ones. */
 async function answersTo(
   { recordings, members, id: self, isFacilitator }: RoomSession,
-  { told, signal }: SaveOptions,
+  { onProgress, signal }: SaveRunOptions,
 ): Promise<readonly (readonly [MemberId, ReceivedRecordings])[]> {
   const others = isFacilitator ? members.present().filter(({ id }) => id !== self) : [];
   let done = 0;
   let bytes = 0;
-  const tell = (): void => told({ step: 'asking', done: ++done, all: others.length + 1 });
-  const hasSpaceFor = (more: number): boolean => (bytes += more) <= budgets.run.bytesMax;
+  const reportProgress = (): void =>
+    onProgress({ step: 'asking', done: ++done, all: others.length + 1 });
+  const hasSpaceFor = (more: number): boolean => (bytes += more) <= inputBudgets.run.bytesMax;
   const asked = others.map(async ({ id }) => {
     const answer = await recordings.of(id, { signal, hasSpaceFor });
-    if (!signal.aborted) tell();
+    if (!signal.aborted) reportProgress();
     return [id, answer] as const;
   });
   const own = { packed: await recordings.own(), isWhole: true };
   hasSpaceFor(own.packed.byteLength);
-  tell();
+  reportProgress();
   const answers = await Promise.all(asked);
   signal.throwIfAborted();
   return [[self, own], ...answers.sort(([, a], [, b]) => a.packed.length - b.packed.length)];
 }
 
-function whyMissing({ packed, isWhole }: ReceivedRecordings, { end }: Filed): Why | null {
+function whyMissing(
+  { packed, isWhole }: ReceivedRecordings,
+  { end }: SanitizedRecording,
+): Why | null {
   if (!isWhole) return packed.byteLength === 0 ? 'silent' : 'late';
   if (packed.byteLength === 0) return 'unrecorded';
   return end === 'whole' ? null : end;

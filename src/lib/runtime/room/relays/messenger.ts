@@ -13,20 +13,20 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import { RateLimiter } from '#runtime/mesh/rate-limiter.ts';
 import type { HelloSigner, HelloVerifier } from '#runtime/mesh/hello.ts';
-import type { MeshTransport, Section } from '#runtime/mesh/transport.ts';
+import type { MeshTransport, FrameSection } from '#runtime/mesh/transport.ts';
 import type { Clock } from '#runtime/tab/clock.ts';
-import { burstMs, fitsRow, isRelayable, type Guard } from '../guard/guard.ts';
-import { typed, type Typed } from '../guard/sections.ts';
-import { builtInRows, costMsOf } from '../guard/table.ts';
-import { RelayPace } from './relay-pace.ts';
+import { guardBurstMs, fitsSizeLimit, isRelayable, type MessageGuard } from '../guard/guard.ts';
+import { classifySection, type ClassifiedSection } from '../guard/sections.ts';
+import { builtInMessageRules, messageCostMsOf } from '../guard/message-table.ts';
+import { RelayRateLimiter } from './relay-rate-limiter.ts';
 import { RelayedLog } from './relayed-log.ts';
 import {
   type RelayedMessage,
   type RelayedKind,
-  passedOn,
-  readRelayed,
-  signedBytes,
-  writeRelayed,
+  bytesForNextHop,
+  decodeRelayed,
+  relayedBytesToSign,
+  encodeRelayed,
 } from './relayed-message.ts';
 import { TraceQueue } from './trace-queue.ts';
 
@@ -51,9 +51,9 @@ export interface MessengerOptions {
   readonly incarnation: number;
   /** Whether `member` is known here. New keys are free, but each message costs every tab a signature check. */
   readonly knows: (member: MemberId) => boolean;
-  readonly guard: Guard;
+  readonly guard: MessageGuard;
   /** Handles a message for this tab that the guard let pass. */
-  readonly receive: (from: MemberId, message: Typed) => void;
+  readonly receive: (from: MemberId, message: ClassifiedSection) => void;
 }
 
 export class Messenger {
@@ -64,19 +64,19 @@ export class Messenger {
   readonly #options: MessengerOptions;
   readonly #traces: TraceQueue;
   readonly #log = new RelayedLog();
-  readonly #ownPace = new RelayPace();
+  readonly #ownLimiter = new RelayRateLimiter();
   readonly #keys = new MemberMap<Uint8Array>();
   /** By author: the peer that delivered its last message. */
-  readonly #ways = new MemberMap<MemberId>();
+  readonly #nextHops = new MemberMap<MemberId>();
   readonly #children = new Set<MemberId>();
   /** By forwarder: its messages that wait for a signature check. */
   readonly #checking = new MemberMap<number>();
   /** By peer: what this tab may still forward to it. */
-  readonly #paces = new MemberMap<Record<'relayed' | 'relayedTrace', RateLimiter>>();
+  readonly #limiters = new MemberMap<Record<'relayed' | 'relayedTrace', RateLimiter>>();
   #parent: MemberId | null = null;
   #written: number;
   /** Messages are handled in the order in which they came, however long their signature checks take. */
-  #order: Promise<void> = Promise.resolve();
+  #inOrder: Promise<void> = Promise.resolve();
 
   constructor(options: MessengerOptions) {
     this.#options = options;
@@ -124,19 +124,19 @@ export class Messenger {
   }
 
   /** Sends to one member: over a link if there is one, otherwise by relay. */
-  say(to: MemberId, all: readonly Section[]): void {
+  send(to: MemberId, all: readonly FrameSection[]): void {
     const sections = all.filter((section) => this.#isSendable(section));
     const { mesh, guard, clock } = this.#options;
     for (const section of sections) guard.sent(to, section);
     if (mesh.send(to, sections) !== 'no-link' || !this.clusterMembers) return;
     for (const section of sections) {
-      if (this.#ownPace.trySpend(to, this.#messageOf(section), clock.now()))
+      if (this.#ownLimiter.trySpend(to, this.#messageOf(section), clock.now()))
         void this.#write(section, to);
     }
   }
 
   /** Sends to everybody; or only to all linked members, if the table lets the message travel no further. */
-  broadcast(section: Section): void {
+  broadcast(section: FrameSection): void {
     if (!this.#isSendable(section)) return;
     const { mesh, guard } = this.#options;
     const isRelayed = isRelayable(this.#messageOf(section).rule, null);
@@ -151,7 +151,7 @@ export class Messenger {
    * Sends a batch of trace to every screen, as soon as its link is idle. In a small room hidden pages get it too, so
    * that they can show all of it later.
    */
-  tellScreens(section: Section): void {
+  sendToScreens(section: FrameSection): void {
     if (!this.#isSendable(section)) return;
     const screens = this.#direct();
     const isSmall = screens.length < limits.smallRoomMax;
@@ -161,7 +161,7 @@ export class Messenger {
   }
 
   /** Sends the content of the store to everybody but `members`, who have a copy. */
-  tellWatchers(members: readonly MemberId[], report: () => Section): void {
+  sendToWatchers(members: readonly MemberId[], report: () => FrameSection): void {
     const watching = this.linked().filter((peer) => !members.includes(peer));
     if (!this.clusterMembers && watching.length === 0) return;
     const section = report();
@@ -170,7 +170,7 @@ export class Messenger {
   }
 
   /** Takes a section from the link of `from`. */
-  onSection(from: MemberId, section: Section): void {
+  onSection(from: MemberId, section: FrameSection): void {
     const { guard, receive } = this.#options;
     guard.fromLink(from, section, (message) => {
       const { type, body } = message;
@@ -182,15 +182,15 @@ export class Messenger {
 
   #check(from: MemberId, bytes: Uint8Array): void {
     const { self, room, verify, knows, guard } = this.#options;
-    const message = readRelayed(bytes);
+    const message = decodeRelayed(bytes);
     if (!message) return guard.budgets.refuse(from, 'invalid');
     const { author, publicKey, signature } = message;
     if (author === self || !knows(author) || guard.budgets.isMuted(author)) return;
     const checking = this.#checking.get(from) ?? 0;
     if (this.#log.isRead(message) || checking >= checkingMax) return;
     this.#checking.set(from, checking + 1);
-    const isGood = verify(publicKey, signedBytes(bytes, room), signature);
-    this.#order = this.#order.then(async () => {
+    const isGood = verify(publicKey, relayedBytesToSign(bytes, room), signature);
+    this.#inOrder = this.#inOrder.then(async () => {
       const good = (await isGood) && this.#hasGoodKey(message);
       this.#checking.set(from, (this.#checking.get(from) ?? 1) - 1);
       // Outside this promise: after an exception of a handler, no later message would be handled.
@@ -212,36 +212,36 @@ export class Messenger {
     const { self, guard, receive } = this.#options;
     const { author, to } = relayed;
     guard.fromRelay({ ...relayed, forwarder }, (message) => {
-      this.#ways.set(author, forwarder);
+      this.#nextHops.set(author, forwarder);
       if (to !== null && to !== self) return this.#passTo(to, relayed, forwarder);
-      if (to === null) this.#spread(relayed, forwarder);
-      const isNews = this.#keep(relayed, message);
-      if (isNews && isFor(self, relayed, this.clusterMembers)) receive(author, message);
+      if (to === null) this.#flood(relayed, forwarder);
+      const isNewer = this.#retain(relayed, message);
+      if (isNewer && isFor(self, relayed, this.clusterMembers)) receive(author, message);
     });
   }
 
   /** Keeps a message for latecomers if the table says so. `false`: a newer one has replaced it. */
-  #keep(message: RelayedMessage, { type, rule }: Typed): boolean {
+  #retain(message: RelayedMessage, { type, rule }: ClassifiedSection): boolean {
     const isKept = message.to === null && rule.travels === 'newest';
-    return !isKept || this.#log.keep(message, type);
+    return !isKept || this.#log.retain(message, type);
   }
 
-  async #write(section: Section, to: MemberId | null): Promise<void> {
+  async #write(section: FrameSection, to: MemberId | null): Promise<void> {
     const content = this.#messageOf(section);
     if (!isRelayable(content.rule, to)) return;
     const { room, signer } = this.#options;
     const header = { to, kind: section.kind as RelayedKind, number: ++this.#written };
-    const message = readRelayed(await writeRelayed(header, section.bytes, { room, signer }));
+    const message = decodeRelayed(await encodeRelayed(header, section.bytes, { room, signer }));
     if (!message) return;
     if (to) return this.#passTo(to, message, null);
-    this.#keep(message, content);
-    this.#spread(message, null);
+    this.#retain(message, content);
+    this.#flood(message, null);
   }
 
   /** Forwards to the parent and the children, but not back to `from`. */
-  #spread(message: RelayedMessage, from: MemberId | null): void {
+  #flood(message: RelayedMessage, from: MemberId | null): void {
     const branches = [...this.#children, ...(this.#parent ? [this.#parent] : [])];
-    this.#send(
+    this.#forward(
       branches.filter((peer) => peer !== from && this.#leadsTo(peer, message)),
       message,
     );
@@ -249,26 +249,26 @@ export class Messenger {
 
   #passTo(to: MemberId, message: RelayedMessage, from: MemberId | null): void {
     const linked = new Set(this.linked());
-    const ways = [to, this.#ways.get(to), this.#parent];
-    const next = ways.find((peer) => peer && peer !== from && linked.has(peer));
-    if (next) this.#send([next], message);
+    const nextHops = [to, this.#nextHops.get(to), this.#parent];
+    const next = nextHops.find((peer) => peer && peer !== from && linked.has(peer));
+    if (next) this.#forward([next], message);
   }
 
-  #send(to: readonly MemberId[], message: RelayedMessage): void {
-    const bytes = passedOn(message);
+  #forward(to: readonly MemberId[], message: RelayedMessage): void {
+    const bytes = bytesForNextHop(message);
     if (!bytes) return;
     const kind = message.kind === 'trace' ? 'relayedTrace' : 'relayed';
     const { mesh, clock } = this.#options;
-    const costMs = 2 * costMsOf(builtInRows[kind], bytes.byteLength);
-    const peers = to.filter((peer) => this.#paceOf(peer)[kind].trySpend(costMs, clock.now()));
+    const costMs = 2 * messageCostMsOf(builtInMessageRules[kind], bytes.byteLength);
+    const peers = to.filter((peer) => this.#limitersOf(peer)[kind].trySpend(costMs, clock.now()));
     if (kind === 'relayedTrace') this.#traces.add(peers, { kind, bytes }, message.author);
     else for (const peer of peers) mesh.send(peer, [{ kind, bytes }]);
   }
 
-  #paceOf(peer: MemberId): Record<'relayed' | 'relayedTrace', RateLimiter> {
-    return this.#paces.ensure(peer, () => ({
-      relayed: new RateLimiter(burstMs),
-      relayedTrace: new RateLimiter(burstMs),
+  #limitersOf(peer: MemberId): Record<'relayed' | 'relayedTrace', RateLimiter> {
+    return this.#limiters.ensure(peer, () => ({
+      relayed: new RateLimiter(guardBurstMs),
+      relayedTrace: new RateLimiter(guardBurstMs),
     }));
   }
 
@@ -284,7 +284,7 @@ export class Messenger {
 
   #catchUp(peer: MemberId): void {
     for (const message of this.#log.newest()) {
-      if (message.author !== peer && this.#leadsTo(peer, message)) this.#send([peer], message);
+      if (message.author !== peer && this.#leadsTo(peer, message)) this.#forward([peer], message);
     }
   }
 
@@ -305,16 +305,16 @@ export class Messenger {
   }
 
   /** The message in a section that this tab has written. */
-  #messageOf(section: Section): Typed {
-    const message = typed(section, this.#options.guard.table);
+  #messageOf(section: FrameSection): ClassifiedSection {
+    const message = classifySection(section, this.#options.guard.table);
     if (!message) throw new Error('this message has no row in the table');
     return message;
   }
 
   /** A liar may make an honest message grow beyond its row. The receiver would refuse it, and blame this tab. */
-  #isSendable(section: Section): boolean {
-    const message = typed(section, this.#options.guard.table);
-    if (message && fitsRow(message)) return true;
+  #isSendable(section: FrameSection): boolean {
+    const message = classifySection(section, this.#options.guard.table);
+    if (message && fitsSizeLimit(message)) return true;
     console.error(`A message of type ${message?.type} is too large, and was not sent.`);
     return false;
   }

@@ -8,9 +8,9 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 
 /** A watcher forwards to at most this many other watchers. */
-export const branchesMax = 3;
+export const relayFanOutMax = 3;
 
-export interface Crowd {
+export interface RelayTreeNodes {
   /** Members of the running cluster, all linked with each other; none in the lobby. */
   readonly members: readonly MemberId[];
   /** Everybody else who is present. */
@@ -22,7 +22,10 @@ export interface Crowd {
  * no branch is longer than log2 of their number, plus one. A hash of both ids chooses among them: when somebody leaves,
  * few others move.
  */
-export function relayTreeOf({ members, watchers }: Crowd): ReadonlyMap<MemberId, MemberId> {
+export function relayTreeOf({
+  members,
+  watchers,
+}: RelayTreeNodes): ReadonlyMap<MemberId, MemberId> {
   const above = new Map<MemberId, MemberId>();
   const ranked = [...watchers].sort();
   const settle = (all: readonly MemberId[], most: number, among: (i: number) => number): void => {
@@ -35,13 +38,13 @@ export function relayTreeOf({ members, watchers }: Crowd): ReadonlyMap<MemberId,
       taken.set(chosen, (taken.get(chosen) ?? 0) + 1);
     }
   };
-  settle(ranked, branchesMax, (i) => Math.ceil(i / 2));
-  settle([...members].sort(), leavesMax({ members, watchers }), () => ranked.length);
+  settle(ranked, relayFanOutMax, (i) => Math.ceil(i / 2));
+  settle([...members].sort(), relayLeavesMax({ members, watchers }), () => ranked.length);
   return above;
 }
 
 /** Maximum of cluster members below one watcher: 1.5 times the average, so that few move when somebody leaves. */
-export const leavesMax = ({ members, watchers }: Crowd): number =>
+export const relayLeavesMax = ({ members, watchers }: RelayTreeNodes): number =>
   Math.ceil((1.5 * members.length) / Math.max(1, watchers.length));
 
 /** Rendezvous hashing: the one of `all` whose hash with `id` is highest. */
@@ -49,7 +52,7 @@ function best(id: MemberId, all: readonly MemberId[]): MemberId | null {
   let highest = -1;
   let chosen: MemberId | null = null;
   for (const one of all) {
-    const number = drawn(id + one);
+    const number = hashOf(id + one);
     if (number > highest) {
       highest = number;
       chosen = one;
@@ -59,7 +62,7 @@ function best(id: MemberId, all: readonly MemberId[]): MemberId | null {
 }
 
 /** FNV-1a, 32 bits, with the finalizer of MurmurHash3: it separates ids that differ only in their last digits. */
-function drawn(text: string): number {
+function hashOf(text: string): number {
   let hash = 0x811c9dc5;
   for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
   hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);

@@ -1,7 +1,7 @@
 /** What a tab remembers of relayed messages: which it has read, and the newest of each author and type. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
-import type { MessageType } from '../guard/table.ts';
+import type { MessageType } from '../guard/message-table.ts';
 import type { RelayedMessage } from './relayed-message.ts';
 
 /** Message numbers remembered per author. Older ones count as read. */
@@ -34,7 +34,7 @@ export class RelayedLog {
   }
 
   /** Keeps `message` for latecomers, and returns `true`, unless a newer one of its author and `type` came first. */
-  keep(message: RelayedMessage, type: MessageType): boolean {
+  retain(message: RelayedMessage, type: MessageType): boolean {
     const key = `${message.author} ${type}`;
     if ((this.#last.get(key)?.number ?? -1) > message.number) return false;
     // The newest stands last, so latecomers get it last.

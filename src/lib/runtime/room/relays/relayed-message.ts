@@ -17,7 +17,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { memberIdOf } from '#protocols/shared/contract/keys.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { HelloSigner } from '#runtime/mesh/hello.ts';
-import type { Section } from '#runtime/mesh/transport.ts';
+import type { FrameSection } from '#runtime/mesh/transport.ts';
 
 const kinds = ['room', 'trace', 'request', 'reply'] as const;
 /** Kinds of sections that are relayed. Consensus messages are not: replicas of one cluster have links. */
@@ -46,12 +46,12 @@ export interface RelayedMessage extends RelayedHeader {
   readonly author: MemberId;
   readonly publicKey: Uint8Array;
   readonly signature: Uint8Array;
-  readonly section: Section;
+  readonly section: FrameSection;
   /** As it travels. */
   readonly bytes: Uint8Array;
 }
 
-export async function writeRelayed(
+export async function encodeRelayed(
   { kind, number, to }: RelayedHeader,
   body: Uint8Array,
   { room, signer }: { readonly room: string; readonly signer: HelloSigner },
@@ -62,12 +62,12 @@ export async function writeRelayed(
   new DataView(bytes.buffer).setBigUint64(numberAt, BigInt(number), true);
   bytes.set(hexToBytes(to ?? everybody), toAt);
   bytes.set(body, bodyAt);
-  bytes.set(await signer.sign(signedBytes(bytes, room)), signatureAt);
+  bytes.set(await signer.sign(relayedBytesToSign(bytes, room)), signatureAt);
   return bytes;
 }
 
 /** `null` when malformed. Does not verify the signature. */
-export function readRelayed(bytes: Uint8Array): RelayedMessage | null {
+export function decodeRelayed(bytes: Uint8Array): RelayedMessage | null {
   if (bytes.byteLength < bodyAt || bytes.byteLength > relayedBytesMax) return null;
   const kind = kinds[bytes[1] as number];
   const number = new DataView(bytes.buffer, bytes.byteOffset).getBigUint64(numberAt, true);
@@ -87,13 +87,13 @@ export function readRelayed(bytes: Uint8Array): RelayedMessage | null {
 }
 
 /** The bytes that the author signs. */
-export function signedBytes(bytes: Uint8Array, room: string): Uint8Array {
+export function relayedBytesToSign(bytes: Uint8Array, room: string): Uint8Array {
   const domain = utf8ToBytes(`synod/letter/2 ${room} `);
   return concatBytes(domain, bytes.subarray(1, signatureAt), bytes.subarray(bodyAt));
 }
 
 /** The message for the next tab; `null` after too many hops. */
-export function passedOn({ bytes }: RelayedMessage): Uint8Array | null {
+export function bytesForNextHop({ bytes }: RelayedMessage): Uint8Array | null {
   const hops = bytes[0] as number;
   if (hops <= 1) return null;
   const next = bytes.slice();

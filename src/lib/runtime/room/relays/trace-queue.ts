@@ -4,18 +4,18 @@
  * of each author, now and then: nobody should seem silent because others write.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { MeshTransport, Section } from '#runtime/mesh/transport.ts';
+import type { MeshTransport, FrameSection } from '#runtime/mesh/transport.ts';
 import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
 
 /** At most this many batches of one author wait for one link. When one more comes, only that one is kept. */
-export const batchesMax = 4;
+export const queuedBatchesMax = 4;
 /** After this long, in ms, even a busy link gets the newest batch of each author. */
-export const waitMsMax = 1_000;
+export const traceWaitMsMax = 1_000;
 /** How often to check whether a link is idle, in ms. */
-const lookMs = 50;
+const pollMs = 50;
 
 interface Batch {
-  readonly section: Section;
+  readonly section: FrameSection;
   /** Whose trace it is. */
   readonly of: MemberId;
   readonly at: number;
@@ -33,11 +33,11 @@ export class TraceQueue {
   }
 
   /** Sends `section`, a trace of `of`, to each of `to` as soon as its link is idle. */
-  add(to: readonly MemberId[], section: Section, of: MemberId): void {
+  add(to: readonly MemberId[], section: FrameSection, of: MemberId): void {
     const batch = { section, of, at: this.#clock.now() };
     for (const peer of to) {
       const waiting = this.#waiting.get(peer) ?? [];
-      const isFull = waiting.filter((one) => one.of === of).length >= batchesMax;
+      const isFull = waiting.filter((one) => one.of === of).length >= queuedBatchesMax;
       const kept = isFull ? waiting.filter((one) => one.of !== of) : waiting;
       this.#waiting.set(peer, [...kept, batch]);
     }
@@ -45,7 +45,7 @@ export class TraceQueue {
   }
 
   #deliver(): void {
-    const oldest = this.#clock.now() - waitMsMax;
+    const oldest = this.#clock.now() - traceWaitMsMax;
     for (const [peer, waiting] of this.#waiting) {
       const isFree = this.#mesh.idle(peer);
       if (!isFree && waiting.every(({ at }) => at > oldest)) continue;
@@ -58,10 +58,10 @@ export class TraceQueue {
       );
     }
     if (this.#waiting.size === 0 || this.#timer !== null) return;
-    this.#timer = this.#clock.setTimeout(() => this.#look(), lookMs);
+    this.#timer = this.#clock.setTimeout(() => this.#poll(), pollMs);
   }
 
-  #look(): void {
+  #poll(): void {
     this.#timer = null;
     this.#deliver();
   }

@@ -3,7 +3,7 @@
  * act as two replicas with one key, like a cloned disk.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { isHeld } from '../entry/claim.ts';
+import { isSeatHeld } from '../entry/seat-claim.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
 import { delay } from '#runtime/tab/clock.ts';
 
@@ -17,7 +17,7 @@ const answerMs = 400;
 const letGoMsMax = 10_000;
 
 /** Asks the tab that holds `id`, and gives it time to act. */
-export async function askHolder(
+export async function requestHandover(
   platform: PagePlatform,
   id: MemberId,
   request: HandoverRequest,
@@ -26,12 +26,12 @@ export async function askHolder(
   channel?.postMessage({ id, request });
   const until = platform.clock.now() + (request === 'let go' ? letGoMsMax : 0);
   do await delay(platform.clock, answerMs);
-  while (platform.clock.now() < until && (await isHeld(platform, id)));
+  while (platform.clock.now() < until && (await isSeatHeld(platform, id)));
   channel?.close();
 }
 
 /** Calls `grant` when another tab has a request for the holder of `id`. Returns a function that stops listening. */
-export function onAskedFor(
+export function onHandoverRequest(
   platform: PagePlatform,
   id: MemberId,
   grant: (request: HandoverRequest) => void,

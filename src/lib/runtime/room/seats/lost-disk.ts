@@ -10,7 +10,7 @@ import { signatureSchema } from '#protocols/shared/kit/signatures/signed.ts';
 import { clusterSchema } from '#runtime/host/wire.ts';
 import type { HelloSigner } from '#runtime/mesh/hello.ts';
 import { publicKeySchema } from '../epoch/genesis.ts';
-import type { Verify } from '#runtime/host/crypto/ed25519.ts';
+import type { Ed25519Verify } from '#runtime/host/crypto/ed25519.ts';
 import type { KeyValueStorage } from '#runtime/platform/platform.ts';
 
 export const diskLostSchema = v.strictObject({
@@ -19,34 +19,37 @@ export const diskLostSchema = v.strictObject({
   publicKey: publicKeySchema,
   signature: signatureSchema,
 });
-export type DiskLost = v.InferOutput<typeof diskLostSchema>;
+export type DiskLostMessage = v.InferOutput<typeof diskLostSchema>;
 
 const textOf = (cluster: string): Uint8Array<ArrayBuffer> =>
   utf8ToBytes(`synod/disk lost/1 ${cluster}`);
 
-export async function signDiskLost(cluster: string, signer: HelloSigner): Promise<DiskLost> {
+export async function signDiskLost(cluster: string, signer: HelloSigner): Promise<DiskLostMessage> {
   const signature = bytesToHex(await signer.sign(textOf(cluster)));
   return { type: 'diskLost', cluster, publicKey: bytesToHex(signer.publicKey), signature };
 }
 
 /** The member whose disk it was; `null` if the signature is false. */
-export async function whoseDisk(lost: DiskLost, verify: Verify): Promise<MemberId | null> {
+export async function verifiedDiskOwner(
+  lost: DiskLostMessage,
+  verify: Ed25519Verify,
+): Promise<MemberId | null> {
   const { cluster, publicKey, signature } = lost;
   const key = hexToBytes(publicKey);
   const isSigned = await verify(key, textOf(cluster), hexToBytes(signature));
   return isSigned ? memberIdOf(key) : null;
 }
 
-const note = 'synod-lost-disks';
-const noteSchema = v.pipe(v.string(), v.parseJson(), v.array(diskLostSchema));
-const keptMax = 8;
+const storageKey = 'synod-lost-disks';
+const storedSchema = v.pipe(v.string(), v.parseJson(), v.array(diskLostSchema));
+const storedMax = 8;
 
 /** The links of the old seat may all be down when it notifies the others. */
-export function keepLostDisk(notes: KeyValueStorage, lost: DiskLost): void {
-  notes.set(note, JSON.stringify([...keptLostDisks(notes), lost].slice(-keptMax)));
+export function saveLostDisk(storage: KeyValueStorage, lost: DiskLostMessage): void {
+  storage.set(storageKey, JSON.stringify([...loadLostDisks(storage), lost].slice(-storedMax)));
 }
 
-export function keptLostDisks(notes: KeyValueStorage): readonly DiskLost[] {
-  const kept = v.safeParse(noteSchema, notes.get(note));
-  return kept.success ? kept.output : [];
+export function loadLostDisks(storage: KeyValueStorage): readonly DiskLostMessage[] {
+  const stored = v.safeParse(storedSchema, storage.get(storageKey));
+  return stored.success ? stored.output : [];
 }

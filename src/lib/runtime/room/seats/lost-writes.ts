@@ -2,15 +2,15 @@
  * Follows the writes that a lying disk keeps in the memory of a replica's worker, in one epoch. A reload or a closed
  * tab loses them as a crash does, and the next page must know that. So the seat stores a mark while there are any.
  */
-import type { Unstored } from '#runtime/host/disk-cache.ts';
+import type { UnstoredWrites } from '#runtime/host/disk-cache.ts';
 import type { Seat } from './seats.ts';
 
 /** The record with the mark. Its value is the cluster of the epoch. */
 const markKey = 'unstored';
 
-export class LostWrites {
+export class LostWriteTracker {
   /** What the running worker keeps, or what the last one has lost; `null`: nothing. */
-  unstored: Unstored | null = null;
+  unstored: UnstoredWrites | null = null;
   /** Whether acknowledged writes were lost in this epoch. The replica then counts as faulty until the epoch ends. */
   hasLost = false;
   readonly #seat: Pick<Seat, 'get' | 'put'>;
@@ -32,7 +32,7 @@ export class LostWrites {
   }
 
   /** A report of the worker. It may arrive after the crash. */
-  report(unstored: Unstored | null): void {
+  report(unstored: UnstoredWrites | null): void {
     const hasTurned = (unstored === null) !== (this.unstored === null);
     this.unstored = unstored;
     if (hasTurned && !this.hasLost) void this.#seat.put(markKey, unstored && this.#cluster);

@@ -5,13 +5,13 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
 import type { PersistOutcome } from '#runtime/host/storage.ts';
 import type {
-  GetOutcome,
-  SeatFacts,
+  SeatRecordReadOutcome,
+  SeatMetadata,
   SeatRecords,
-  UpdateOutcome,
+  SeatUpdateOutcome,
 } from '#runtime/tab/storage/seat-records.ts';
 import { dropSeatOfTab, setSeatOfTab } from '#runtime/tab/storage/seat-index.ts';
-import type { TabClaim } from '../entry/claim.ts';
+import type { SeatLock } from '../entry/seat-claim.ts';
 import { createSigner, type Identity } from './identity.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
 
@@ -23,18 +23,18 @@ export class Seat {
   readonly identity: Identity;
   readonly signer: HelloSigner;
   readonly #platform: PagePlatform;
-  readonly #claim: TabClaim;
+  readonly #claim: SeatLock;
   readonly #records: SeatRecords;
-  #facts: SeatFacts;
+  #facts: SeatMetadata;
   /** Why it is lost; `null` while it is held. */
   #lost: string | null = null;
   #listeners: ((why: string) => void)[] = [];
 
   private constructor(held: {
     platform: PagePlatform;
-    claim: TabClaim;
+    claim: SeatLock;
     records: SeatRecords;
-    facts: SeatFacts;
+    facts: SeatMetadata;
     signer: HelloSigner;
   }) {
     const { facts } = held;
@@ -53,9 +53,9 @@ export class Seat {
 
   static async from(
     platform: PagePlatform,
-    claim: TabClaim,
+    claim: SeatLock,
     records: SeatRecords,
-    facts: SeatFacts,
+    facts: SeatMetadata,
   ): Promise<Seat> {
     const { id } = facts;
     const secretKey = hexToBytes(facts.secretKey);
@@ -79,7 +79,7 @@ export class Seat {
     return this.#facts.room;
   }
 
-  get role(): SeatFacts['role'] {
+  get role(): SeatMetadata['role'] {
     return this.#facts.role;
   }
 
@@ -88,12 +88,12 @@ export class Seat {
     return this.#facts.pageIncarnation;
   }
 
-  rename(name: string): Promise<UpdateOutcome> {
+  rename(name: string): Promise<SeatUpdateOutcome> {
     return this.#update((facts) => ({ ...facts, name }));
   }
 
   /** Stores the code of a newly opened room. The code was not yet known when the seat was made. */
-  async setRoom(room: string): Promise<UpdateOutcome> {
+  async setRoom(room: string): Promise<SeatUpdateOutcome> {
     const updated = await this.#update((facts) => ({ ...facts, room }));
     if (!updated.ok) return updated;
     dropSeatOfTab(this.#platform, this.id);
@@ -101,7 +101,7 @@ export class Seat {
     return updated;
   }
 
-  setRole(role: SeatFacts['role']): Promise<UpdateOutcome> {
+  setRole(role: SeatMetadata['role']): Promise<SeatUpdateOutcome> {
     return this.#update((facts) => ({ ...facts, role }));
   }
 
@@ -115,7 +115,7 @@ export class Seat {
   }
 
   /** Small records of the room, by key. They are stored with the seat, and deleted with it. */
-  get(key: string): Promise<GetOutcome> {
+  get(key: string): Promise<SeatRecordReadOutcome> {
     return this.#records.get(key);
   }
 
@@ -145,7 +145,7 @@ export class Seat {
     for (const listener of listeners) listener(why);
   }
 
-  async #update(change: (facts: SeatFacts) => SeatFacts): Promise<UpdateOutcome> {
+  async #update(change: (facts: SeatMetadata) => SeatMetadata): Promise<SeatUpdateOutcome> {
     const updated = await this.#records.update(change);
     if (updated.ok) this.#facts = updated.facts;
     return updated;

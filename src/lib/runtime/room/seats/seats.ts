@@ -1,5 +1,5 @@
 /**
- * The seats of this browser: creates, reopens, offers and forgets them. A seat is held by one tab at a time (claim.ts);
+ * The seats of this browser: creates, reopens, offers and forgets them. A seat is held by one tab at a time (seat-claim.ts);
  * its key, its counters and its log are one database (tab/storage/seat-db.ts).
  */
 import { bytesToHex } from '@noble/hashes/utils.js';
@@ -14,8 +14,8 @@ import {
   seatOfTab,
   setSeatOfTab,
 } from '#runtime/tab/storage/seat-index.ts';
-import { SeatRecords, type SeatFacts } from '#runtime/tab/storage/seat-records.ts';
-import { claimNewSeat, claimSeat, isHeld, type TabClaim } from '../entry/claim.ts';
+import { SeatRecords, type SeatMetadata } from '#runtime/tab/storage/seat-records.ts';
+import { claimNewSeat, claimSeat, isSeatHeld, type SeatLock } from '../entry/seat-claim.ts';
 import { createIdentity } from './identity.ts';
 import { Seat } from './seat.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
@@ -23,7 +23,7 @@ import { delay } from '#runtime/tab/clock.ts';
 
 export { Seat } from './seat.ts';
 
-export type SeatRole = SeatFacts['role'];
+export type SeatRole = SeatMetadata['role'];
 
 export interface NewSeat {
   /** Code of the room; empty while it has none ({@link Seat.setRoom}). */
@@ -46,7 +46,7 @@ export type SeatOutcome =
     };
 
 /** "You were Ana here": a seat of this browser that no tab holds. */
-export type SeatOffer = Pick<SeatFacts, 'id' | 'name' | 'room' | 'role' | 'lastSeen'>;
+export type ResumableSeat = Pick<SeatMetadata, 'id' | 'name' | 'room' | 'role' | 'lastSeen'>;
 
 /** Creates a seat with a new key and a new database. From now on it is this tab's seat in that room. */
 export async function createSeat(
@@ -57,7 +57,7 @@ export async function createSeat(
   const claimed = await claimNewSeat(platform, identity.id);
   if (!claimed.ok) return { ok: false, why: 'failed', error: claimed.error };
   const now = platform.clock.wallClock();
-  const facts: SeatFacts = {
+  const facts: SeatMetadata = {
     id: identity.id,
     secretKey: bytesToHex(identity.secretKey),
     publicKey: bytesToHex(identity.publicKey),
@@ -69,9 +69,9 @@ export async function createSeat(
     createdAt: now,
     lastSeen: now,
   };
-  const gone = new Notice();
-  const created = await SeatRecords.create(platform, facts, gone.give);
-  if (created.ok) return seated(platform, claimed.claim, created, gone);
+  const gone = new PendingNotice();
+  const created = await SeatRecords.create(platform, facts, gone.fire);
+  if (created.ok) return registerSeat(platform, claimed.claim, created, gone);
   claimed.claim.release();
   return { ok: false, why: 'failed', error: created.error };
 }
@@ -86,8 +86,8 @@ export async function openSeat(platform: PagePlatform, id: MemberId): Promise<Se
     claimed.claim.release();
     return { ok: false, why, error };
   };
-  const gone = new Notice();
-  const opened = await SeatRecords.open(platform, id, gone.give);
+  const gone = new PendingNotice();
+  const opened = await SeatRecords.open(platform, id, gone.fire);
   if (!opened.ok) return refuse(opened.why, opened.error);
   const { records } = opened;
   const updated = await records.update((facts) => ({
@@ -95,7 +95,8 @@ export async function openSeat(platform: PagePlatform, id: MemberId): Promise<Se
     pageIncarnation: facts.pageIncarnation + 1,
     lastSeen: platform.clock.wallClock(),
   }));
-  if (updated.ok) return seated(platform, claimed.claim, { records, facts: updated.facts }, gone);
+  if (updated.ok)
+    return registerSeat(platform, claimed.claim, { records, facts: updated.facts }, gone);
   records.close();
   return refuse('failed', updated.error);
 }
@@ -127,20 +128,23 @@ export async function resumeSeat(platform: PagePlatform, room: string): Promise<
 /**
  * The seats that no tab holds, of one room or of all, last used first. Without bots: they follow their tab's person.
  */
-export async function offers(platform: PagePlatform, room?: string): Promise<SeatOffer[]> {
+export async function listResumableSeats(
+  platform: PagePlatform,
+  room?: string,
+): Promise<ResumableSeat[]> {
   const facts = await Promise.all((await allSeats(platform)).map((id) => readFacts(platform, id)));
   const here = facts
     .filter((seat) => seat !== null)
     .filter(({ role }) => role === 'member' || role === 'facilitator')
     .filter((seat) => seat.room === (room ?? seat.room));
-  const held = await Promise.all(here.map((seat) => isHeld(platform, seat.id)));
+  const held = await Promise.all(here.map((seat) => isSeatHeld(platform, seat.id)));
   return here
     .filter((_, position) => !held[position])
     .map(({ id, name, room, role, lastSeen }) => ({ id, name, room, role, lastSeen }))
     .sort((a, b) => b.lastSeen - a.lastSeen);
 }
 
-/** {@link offers} omits seats of another version. Resolves to the sentence for one; empty if this browser has none. */
+/** {@link listResumableSeats} omits seats of another version. Resolves to the sentence for one; empty if this browser has none. */
 export async function seatVersionProblem(platform: PagePlatform): Promise<string> {
   for (const id of await allSeats(platform)) {
     const opened = await SeatRecords.open(platform, id);
@@ -160,7 +164,7 @@ export async function forgetSeat(platform: PagePlatform, id: MemberId): Promise<
 }
 
 /** Deletes every key and log of this browser. `left`: seats that a tab did not release. */
-export async function forgetAll(
+export async function forgetAllSeats(
   platform: PagePlatform,
 ): Promise<{ deleted: number; left: MemberId[] }> {
   const ids = await allSeats(platform);
@@ -173,7 +177,7 @@ export async function forgetAll(
  * Deletes the disk of this seat, and creates a new member with the same name: the old key with an empty log could vote
  * twice. The old seat's replica must be stopped first.
  */
-export async function wipe(platform: PagePlatform, seat: Seat): Promise<SeatOutcome> {
+export async function wipeSeat(platform: PagePlatform, seat: Seat): Promise<SeatOutcome> {
   const { room, name, role } = seat;
   seat.close();
   const forgotten = await forgetSeat(platform, seat.id);
@@ -181,7 +185,7 @@ export async function wipe(platform: PagePlatform, seat: Seat): Promise<SeatOutc
   return createSeat(platform, { room, name, role });
 }
 
-async function readFacts(platform: PagePlatform, id: MemberId): Promise<SeatFacts | null> {
+async function readFacts(platform: PagePlatform, id: MemberId): Promise<SeatMetadata | null> {
   const opened = await SeatRecords.open(platform, id);
   if (!opened.ok) {
     if (opened.why === 'lost') dropFromIndex(platform, id);
@@ -193,33 +197,33 @@ async function readFacts(platform: PagePlatform, id: MemberId): Promise<SeatFact
 
 interface Opened {
   readonly records: SeatRecords;
-  readonly facts: SeatFacts;
+  readonly facts: SeatMetadata;
 }
 
-async function seated(
+async function registerSeat(
   platform: PagePlatform,
-  claim: TabClaim,
+  claim: SeatLock,
   opened: Opened,
-  gone: Notice,
+  gone: PendingNotice,
 ): Promise<SeatOutcome> {
   const seat = await Seat.from(platform, claim, opened.records, opened.facts);
-  gone.tell((why) => seat.lose(why));
+  gone.subscribe((why) => seat.lose(why));
   if (seat.room !== '' && seat.role !== 'bot') setSeatOfTab(platform, seat.room, seat.id);
   addToIndex(platform, seat.id);
   return { ok: true, seat };
 }
 
 /** Keeps one notice that may come before its listener. */
-class Notice {
+class PendingNotice {
   #why: string | null = null;
   #listener: ((why: string) => void) | null = null;
 
-  readonly give = (why: string): void => {
+  readonly fire = (why: string): void => {
     this.#why = why;
     this.#listener?.(why);
   };
 
-  tell(listener: (why: string) => void): void {
+  subscribe(listener: (why: string) => void): void {
     this.#listener = listener;
     if (this.#why !== null) listener(this.#why);
   }

@@ -6,29 +6,29 @@ import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import { SimulatedLoad } from '../load.ts';
 import type { Simulation } from '../simulation.ts';
-import { AnswerCheck } from './answers.ts';
+import { AnswerLatencyCheck } from './answer-latency.ts';
 
 /** Time limit for convergence. All limits are counted in longest election timeouts. */
 const boundTimeouts = 60;
 /**
  * Time limit to catch up while clients write. The slowest of 3,000 runs took half of it; a liar led every fifth view.
  */
-const levelTimeouts = 50;
+const catchUpTimeouts = 50;
 /** How long it must stay converged: no leader may lose its place without a reason. */
 const stableTimeouts = 4;
 /** How long a core with tangled links must serve its clients. */
 const servedTimeouts = 12;
-const lookEvery = 100;
+const pollEvery = 100;
 
-export class Convergence {
+export class ConvergenceCheck {
   /** `null` under load, where an answer takes as long as the requests before it. */
-  readonly answers: AnswerCheck | null;
+  readonly answers: AnswerLatencyCheck | null;
   /** With tangled links: from when on it is enough that all requests have their answers; else `null`. */
   readonly #servedAt: Ticks | null;
   readonly #simulation: Simulation;
   readonly #core: readonly number[];
   #deadline: Ticks;
-  #looksAt: Ticks;
+  #nextPollAt: Ticks;
   /** Members of the leader's configuration at the last check. */
   #members: ReadonlySet<ReplicaId> = new Set();
   /** The current leader with its term, and the time since when it leads. */
@@ -41,26 +41,27 @@ export class Convergence {
     this.#simulation = simulation;
     this.#core = core;
     this.#load = writeEvery === undefined ? null : new SimulatedLoad(simulation, writeEvery);
-    this.answers = this.#load ? null : new AnswerCheck(simulation, core.length);
+    this.answers = this.#load ? null : new AnswerLatencyCheck(simulation, core.length);
     this.#servedAt = isTangled ? simulation.queue.now + this.#ticks(servedTimeouts) : null;
-    this.#looksAt = simulation.queue.now;
-    this.#deadline = simulation.queue.now + this.#ticks(this.#load ? levelTimeouts : boundTimeouts);
-    this.#planLook();
+    this.#nextPollAt = simulation.queue.now;
+    this.#deadline =
+      simulation.queue.now + this.#ticks(this.#load ? catchUpTimeouts : boundTimeouts);
+    this.#schedulePoll();
   }
 
   /** `'reached'`, `'waiting'`, or after the time limit the reason why the core has not converged. */
-  look(): 'reached' | 'waiting' | Violation {
+  check(): 'reached' | 'waiting' | Violation {
     const { now } = this.#simulation.queue;
-    if (now < this.#looksAt) return 'waiting';
-    this.#looksAt = now + lookEvery;
-    if (this.#load) return this.#getLevel(this.#load);
-    const late = this.answers?.look();
+    if (now < this.#nextPollAt) return 'waiting';
+    this.#nextPollAt = now + pollEvery;
+    if (this.#load) return this.#checkCatchUp(this.#load);
+    const late = this.answers?.check();
     if (late) return late;
     if (this.#servedAt !== null) {
       const isServed = now >= this.#servedAt && this.#simulation.clients.unanswered() === 0;
       return isServed ? 'reached' : 'waiting';
     }
-    const { leader, missing } = this.#look();
+    const { leader, missing } = this.#check();
     if (missing !== null) this.#rest = null;
     else if (this.#rest?.leader !== leader) this.#rest = { leader, since: now };
     else if (now >= this.#rest.since + this.#ticks(stableTimeouts))
@@ -74,15 +75,15 @@ export class Convergence {
   }
 
   /** Schedules regular polls, so that time passes even if nothing else happens. */
-  #planLook(): void {
-    this.#simulation.queue.after(lookEvery, () => {
-      this.#planLook();
+  #schedulePoll(): void {
+    this.#simulation.queue.after(pollEvery, () => {
+      this.#schedulePoll();
       return false;
     });
   }
 
   /** The phase with load. The phase without load comes after it, with its own time limit. */
-  #getLevel(load: SimulatedLoad): 'waiting' | Violation {
+  #checkCatchUp(load: SimulatedLoad): 'waiting' | Violation {
     const { now } = this.#simulation.queue;
     const text = this.#straggler(load);
     if (text !== null) return now < this.#deadline ? 'waiting' : { id: 'I17', text };
@@ -103,7 +104,7 @@ export class Convergence {
   }
 
   /** The leader, and what is still missing. Replicas outside the leader's configuration do not count. */
-  #look(): { leader: string; missing: string | null } {
+  #check(): { leader: string; missing: string | null } {
     const { machines, options, liars, idOf } = this.#simulation;
     const { convergence, protocol } = options.harness;
     const quorum = protocol.quorum(machines.length, options.world.switches);

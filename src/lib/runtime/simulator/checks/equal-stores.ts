@@ -4,21 +4,21 @@ import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { SimulatedLoad } from '../load.ts';
 import type { Simulation } from '../simulation.ts';
-import { AnswerCheck } from './answers.ts';
+import { AnswerLatencyCheck } from './answer-latency.ts';
 
 /** The stores must be equal after so many heartbeats for each seat. */
 const heartbeatsPerSeat = 16;
 /** How long it watches at least, and how long a load lasts, in longest election timeouts. */
 const watchedTimeouts = 12;
 const loadTimeouts = 4;
-const lookEvery = 50;
+const pollEvery = 50;
 
-export class EqualStores {
-  readonly answers: AnswerCheck;
+export class EqualStoresCheck {
+  readonly answers: AnswerLatencyCheck;
   readonly #simulation: Simulation;
   readonly #heal: Extract<ScriptStep, { type: 'heal' }>;
   readonly #load: SimulatedLoad | null;
-  #looksAt: Ticks = 0;
+  #nextPollAt: Ticks = 0;
   /** The requests at the last check, and since when none has come or waited. */
   #requests = 0;
   #quietSince: Ticks;
@@ -31,17 +31,17 @@ export class EqualStores {
     this.#heal = heal;
     this.#quietSince = simulation.queue.now;
     this.#load = writeEvery === undefined ? null : new SimulatedLoad(simulation, writeEvery);
-    this.answers = new AnswerCheck(simulation, core.length);
-    this.#planLook();
+    this.answers = new AnswerLatencyCheck(simulation, core.length);
+    this.#schedulePoll();
   }
 
   /** `'reached'`, `'waiting'`, or what is late. */
-  look(): 'reached' | 'waiting' | Violation {
+  check(): 'reached' | 'waiting' | Violation {
     const { queue, clients, timing, machines } = this.#simulation;
     const { now } = queue;
-    if (now < this.#looksAt) return 'waiting';
-    this.#looksAt = now + lookEvery;
-    const late = this.answers.look();
+    if (now < this.#nextPollAt) return 'waiting';
+    this.#nextPollAt = now + pollEvery;
+    const late = this.answers.check();
     if (late) return late;
     const timeouts = (now - this.#heal.at) / timing.electionTicksMax;
     if (timeouts >= loadTimeouts) this.#load?.calm();
@@ -60,9 +60,9 @@ export class EqualStores {
   }
 
   /** Schedules regular polls, so that time passes even if nothing else happens. */
-  #planLook(): void {
-    this.#simulation.queue.after(lookEvery, () => {
-      this.#planLook();
+  #schedulePoll(): void {
+    this.#simulation.queue.after(pollEvery, () => {
+      this.#schedulePoll();
       return false;
     });
   }

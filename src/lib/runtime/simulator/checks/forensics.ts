@@ -52,7 +52,7 @@ export interface ForensicRecord {
   } | null;
 }
 
-export function recordOf(forensics: Forensics | null): ForensicRecord | null {
+export function forensicRecordOf(forensics: SimulatedForensics | null): ForensicRecord | null {
   if (!forensics) return null;
   const { fork } = forensics;
   const evidence: Record<string, number> = {};
@@ -74,7 +74,7 @@ export function recordOf(forensics: Forensics | null): ForensicRecord | null {
   };
 }
 
-export class Forensics {
+export class SimulatedForensics {
   /** Evidence of all kinds found during the run. */
   readonly evidence: Evidence[] = [];
   /** The first fork, with its verdict. */
@@ -100,7 +100,7 @@ export class Forensics {
   }
 
   /** `self` signed or verified `statement`. */
-  hear(self: ReplicaId, statement: Signed): void {
+  addVerified(self: ReplicaId, statement: Signed): void {
     if (this.isLiar(self)) return;
     const transcript = this.#transcriptOf(self);
     transcript.archive.hear(statement);

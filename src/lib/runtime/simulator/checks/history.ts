@@ -5,14 +5,14 @@ import { tellWitness } from '#protocols/shared/checking/linearizability/text.ts'
 import { checkLinearizability } from '#protocols/shared/checking/linearizability/index.ts';
 import type { ClientCall } from '../clients.ts';
 import type { Simulation } from '../simulation.ts';
-import { ShownStoreCheck } from './shown.ts';
-import type { Applied } from './watch.ts';
+import { PossibleValuesCheck } from './possible-values.ts';
+import type { AppliedEntry } from './invariant-monitor.ts';
 
 /** Search steps for one run: a few hundredths of a second. */
 const searchStepsMax = 500_000;
 
 /** An unordered protocol promises no linearizability. A campaign must reach this, like a deep state. */
-export const notLinearizable = 'answers that are not linearizable';
+export const notLinearizableTitle = 'answers that are not linearizable';
 
 /** A violation, or `open`: the linearizability check gave up. */
 export type HistoryFinding = 'ok' | 'open' | Violation;
@@ -21,9 +21,9 @@ export type HistoryFinding = 'ok' | 'open' | Violation;
  * Checks that every answer matches the log, that every request has its own log index, and that the history is
  * linearizable. Only local reads may be stale, but no client may see the state go back.
  */
-export function judgeHistory(
+export function checkClientHistory(
   history: readonly ClientCall[],
-  applied: readonly Applied[],
+  applied: readonly AppliedEntry[],
 ): HistoryFinding {
   const executed = history.filter(isExecuted);
   const current = history.filter(({ served }) => served !== 'local');
@@ -38,22 +38,23 @@ export function judgeHistory(
     ) ??
     wentBack(current.filter(isExecuted)) ??
     wentBackForOne(executed);
-  return wrong ?? judgeOrder(current);
+  return wrong ?? checkOrder(current);
 }
 
 /** The verdict on the answers of a whole simulation. Without a log, only their order can be judged. */
-export function judgeAnswers({ options, clients, watch }: Simulation): HistoryFinding {
-  if (options.harness.protocol.isUnordered) return judgeOrder(clients.history);
-  return judgeHistory(clients.history, watch.applied);
+export function checkClientAnswers({ options, clients, monitor }: Simulation): HistoryFinding {
+  if (options.harness.protocol.isUnordered) return checkOrder(clients.history);
+  return checkClientHistory(clients.history, monitor.applied);
 }
 
 /** An answer that breaks a promise of its protocol. An unordered protocol makes none. */
 export function wrongAnswerIn(simulation: Simulation): Violation | null {
-  const verdict = !simulation.options.harness.protocol.isUnordered && judgeAnswers(simulation);
+  const verdict =
+    !simulation.options.harness.protocol.isUnordered && checkClientAnswers(simulation);
   return typeof verdict === 'object' ? verdict : null;
 }
 
-function judgeOrder(history: readonly ClientCall[]): HistoryFinding {
+function checkOrder(history: readonly ClientCall[]): HistoryFinding {
   const verdict = checkLinearizability(history, { stepsMax: searchStepsMax });
   if (verdict.verdict === 'ok') return 'ok';
   if (verdict.verdict === 'unknown') return 'open';
@@ -61,7 +62,7 @@ function judgeOrder(history: readonly ClientCall[]): HistoryFinding {
 }
 
 /** Number of local reads that were stale: some client had already seen a newer state when they started. */
-export function staleReads(history: readonly ClientCall[]): number {
+export function countStaleReads(history: readonly ClientCall[]): number {
   let stale = 0;
   inOrder(history.filter(isExecuted), ({ served, index }, known) => {
     if (served === 'local' && (index ?? 0) < known) stale++;
@@ -77,18 +78,18 @@ function isExecuted({ result }: ClientCall): boolean {
 
 function wrongAnswer(
   executed: readonly ClientCall[],
-  applied: readonly Applied[],
+  applied: readonly AppliedEntry[],
 ): Violation | null {
   const takenBy = new Map<number, ClientCall>();
-  for (const asked of executed) {
-    const { client, seq, command, result } = asked;
-    const index = asked.index ?? 0;
+  for (const call of executed) {
+    const { client, seq, command, result } = call;
+    const index = call.index ?? 0;
     const entry = applied[index - 1];
     const who = `request ${seq} of client ${client}`;
     if (takenBy.has(index)) return { id: 'I14', text: `${who} shares entry ${index} with another` };
-    takenBy.set(index, asked);
+    takenBy.set(index, call);
     // A tentative answer is final even if nobody has committed the entry yet.
-    if (asked.tentative && entry === undefined) continue;
+    if (call.tentative && entry === undefined) continue;
     if (JSON.stringify(entry?.command) !== JSON.stringify(command)) {
       return { id: 'I14', text: `${who} was answered for entry ${index}, which differs` };
     }
@@ -100,11 +101,14 @@ function wrongAnswer(
 }
 
 /** A read must show the store as it was at its index. */
-function wrongRead(reads: readonly ClientCall[], applied: readonly Applied[]): Violation | null {
-  const shown = new ShownStoreCheck(applied);
+function wrongRead(
+  reads: readonly ClientCall[],
+  applied: readonly AppliedEntry[],
+): Violation | null {
+  const store = new PossibleValuesCheck(applied);
   for (const { client, seq, command, index, result } of [...reads].sort(byIndex)) {
     if (!('key' in command) || !result) continue;
-    if (shown.mayBe(command.key, result.value, index ?? 0)) continue;
+    if (store.mayBe(command.key, result.value, index ?? 0)) continue;
     return { id: 'I16', text: `query ${seq} of client ${client} does not fit entry ${index}` };
   }
   return null;
@@ -128,10 +132,10 @@ function wentBack(executed: readonly ClientCall[]): Violation | null {
 /** R40: the state that one client sees never goes back, whichever replica answers. */
 function wentBackForOne(executed: readonly ClientCall[]): Violation | null {
   const byClient = new Map<string, ClientCall[]>();
-  for (const asked of executed) {
-    const own = byClient.get(asked.client);
-    if (own) own.push(asked);
-    else byClient.set(asked.client, [asked]);
+  for (const call of executed) {
+    const own = byClient.get(call.client);
+    if (own) own.push(call);
+    else byClient.set(call.client, [call]);
   }
   for (const own of byClient.values()) {
     const violation = inOrder(own, ({ client, seq, served, index }, known) => {
@@ -147,17 +151,17 @@ function wentBackForOne(executed: readonly ClientCall[]): Violation | null {
 /** Calls `visit` with each operation, in call order, and the highest index answered before, until it finds one. */
 function inOrder(
   executed: readonly ClientCall[],
-  look: (asked: ClientCall, known: number) => Violation | null,
+  visit: (call: ClientCall, known: number) => Violation | null,
 ): Violation | null {
   const byCall = [...executed].sort((a, b) => a.calledAt - b.calledAt);
   const byAnswer = [...executed].sort((a, b) => (a.answeredAt ?? 0) - (b.answeredAt ?? 0));
   let settled = 0;
   let known = 0;
-  for (const asked of byCall) {
-    for (; (byAnswer[settled]?.answeredAt ?? Infinity) < asked.calledAt; settled++) {
+  for (const call of byCall) {
+    for (; (byAnswer[settled]?.answeredAt ?? Infinity) < call.calledAt; settled++) {
       known = Math.max(known, byAnswer[settled]?.index ?? 0);
     }
-    const violation = look(asked, known);
+    const violation = visit(call, known);
     if (violation) return violation;
   }
   return null;

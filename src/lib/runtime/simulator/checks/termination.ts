@@ -6,47 +6,47 @@ import type { Violation } from '#protocols/shared/checking/checker.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { InstancesSummary } from '#protocols/shared/contract/summary.ts';
-import { inject } from '../faults/inject.ts';
-import { Random } from '../random.ts';
+import { injectStep } from '../faults/inject.ts';
+import { SeededRandom } from '../random.ts';
 import type { Simulation } from '../simulation.ts';
 
 /** How long the core may stay in the same phases, in longest election timeouts. */
 const boundTimeouts = 60;
-const lookEvery = 20;
+const pollEvery = 20;
 
-export class Termination {
+export class TerminationCheck {
   readonly #simulation: Simulation;
   readonly #core: readonly number[];
-  readonly #random: Random;
+  readonly #random: SeededRandom;
   /** The instance that all must decide: nobody had begun it at the healing. */
   readonly #target: number;
   /** The highest phase at the healing. The faults may have caused any number of phases. */
   readonly #phasesBefore: number;
   #moved = { to: '', at: 0 };
-  #looksAt: Ticks = 0;
+  #nextPollAt: Ticks = 0;
 
   constructor(simulation: Simulation, core: readonly number[]) {
     this.#simulation = simulation;
     this.#core = core;
-    this.#random = new Random(simulation.options.world.seed, 'inputs');
+    this.#random = new SeededRandom(simulation.options.world.seed, 'inputs');
     const open = this.#open();
     this.#target = Math.max(0, ...open.map(({ instance }) => instance)) + 1;
     this.#phasesBefore = Math.max(0, ...open.map(({ phase }) => phase));
-    this.#planLook();
+    this.#schedulePoll();
   }
 
   /** `'reached'`, `'waiting'`, or the reason why the core has not decided. */
-  look(): 'reached' | 'waiting' | Violation {
+  check(): 'reached' | 'waiting' | Violation {
     const simulation = this.#simulation;
     const { queue, timing, options } = simulation;
-    if (queue.now < this.#looksAt) return 'waiting';
-    this.#looksAt = queue.now + lookEvery;
+    if (queue.now < this.#nextPollAt) return 'waiting';
+    this.#nextPollAt = queue.now + pollEvery;
     const { harness, world } = options;
     // If the only replica that takes inputs is faulty, no instance needs to begin.
     if (harness.protocol.instances?.inputs === 'first' && !this.#core.includes(0)) return 'reached';
     const isDone = (i: number) => (simulation.summary(i)?.commitIndex ?? 0) >= this.#target;
     if (this.#core.every(isDone)) return 'reached';
-    this.#giveInputs();
+    this.#proposeInputs();
     const open = this.#open();
     const phasesMax = harness.phasesMax?.(world.nodes, world.switches) ?? Infinity;
     if (open.some(({ phase }) => phase > this.#phasesBefore + phasesMax)) {
@@ -64,21 +64,22 @@ export class Termination {
   }
 
   /** Machines outside the core get inputs too, so that they can interfere. */
-  #giveInputs(): void {
+  #proposeInputs(): void {
     const simulation = this.#simulation;
     simulation.machines.forEach(({ paused }, machine) => {
       const open = simulation.summary(machine)?.instances?.open;
-      if (open?.wantsToss) inject(simulation, { type: 'toss', at: simulation.queue.now, machine });
+      if (open?.wantsToss)
+        injectStep(simulation, { type: 'toss', at: simulation.queue.now, machine });
       if (paused || !open?.wantsInput || open.instance > this.#target) return;
       const value = this.#random.between(0, 1) as Bit;
-      inject(simulation, { type: 'propose', at: simulation.queue.now, machine, value });
+      injectStep(simulation, { type: 'propose', at: simulation.queue.now, machine, value });
     });
   }
 
   /** Schedules regular polls, so that time passes even if nothing else happens. */
-  #planLook(): void {
-    this.#simulation.queue.after(lookEvery, () => {
-      this.#planLook();
+  #schedulePoll(): void {
+    this.#simulation.queue.after(pollEvery, () => {
+      this.#schedulePoll();
       return false;
     });
   }

@@ -2,7 +2,7 @@
 import { canonical } from '#protocols/shared/kit/encoding/canonical.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
-import { Envelopes } from '#runtime/host/envelopes.ts';
+import { EnvelopeCodec } from '#runtime/host/envelope-codec.ts';
 import type { Envelope } from '#runtime/host/environment.ts';
 import type { Decoded } from '#runtime/host/wire.ts';
 
@@ -10,13 +10,13 @@ import type { Decoded } from '#runtime/host/wire.ts';
 const asBytesEvery = 256;
 
 export class WireCheck {
-  readonly #wire: Envelopes<unknown>;
+  readonly #wire: EnvelopeCodec<unknown>;
   /** Called when encoding and decoding changed an honest replica's message. */
   readonly #damaged: (text: string) => void;
   #envelopes = 0;
 
   constructor(protocol: AnyHarness['protocol'], damaged: (text: string) => void) {
-    this.#wire = new Envelopes(protocol);
+    this.#wire = new EnvelopeCodec(protocol);
     this.#damaged = damaged;
   }
 
@@ -37,7 +37,7 @@ export class WireCheck {
 
   /** Passes a liar's envelope; `null`: it is malformed, and every receiver refuses it. */
   fromLiar(envelope: Envelope<unknown>): Envelope<unknown> | null {
-    if (!this.#isSampled()) return this.#wire.held(envelope).ok ? envelope : null;
+    if (!this.#isSampled()) return this.#wire.validate(envelope).ok ? envelope : null;
     const decoded = this.#overTheWire(envelope);
     return decoded.ok ? decoded.value : null;
   }

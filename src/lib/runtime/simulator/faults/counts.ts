@@ -28,10 +28,10 @@ export const faultTitles = {
 export type FaultId = keyof typeof faultTitles;
 export type FaultCounts = Record<FaultId, number>;
 
-export function noFaultCounts(): FaultCounts {
+export function emptyFaultCounts(): FaultCounts {
   return Object.fromEntries(Object.keys(faultTitles).map((id) => [id, 0])) as FaultCounts;
 }
 
-export function addFaults(sum: FaultCounts, more: FaultCounts): void {
+export function addFaultCounts(sum: FaultCounts, more: FaultCounts): void {
   for (const id of Object.keys(faultTitles) as FaultId[]) sum[id] += more[id];
 }

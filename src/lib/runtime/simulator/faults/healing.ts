@@ -4,18 +4,18 @@ import { majority } from '#protocols/shared/contract/quorum.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { ScriptStep, ScriptWorld } from '#protocols/shared/checking/schedule.ts';
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
-import type { Chaos } from './chaos.ts';
-import type { Tactic } from './tactics/strategy.ts';
-import { Random } from '../random.ts';
+import type { RandomFaultSource } from './random-faults.ts';
+import type { TacticName } from './tactics/strategy.ts';
+import { SeededRandom } from '../random.ts';
 
 /** Produces the steps of a run. */
-export interface Source {
+export interface StepSource {
   /** Time of the next step; `Infinity` for none. */
   readonly next: Ticks;
   /** `null`: the step would have no effect. */
   nextStep(): ScriptStep | null;
   /** Called after the requested number of events. Returns whether the run continues with another phase. */
-  endStorm(now: Ticks): boolean;
+  endFaultPhase(now: Ticks): boolean;
 }
 
 /**
@@ -27,13 +27,17 @@ export interface Source {
  * - `crashed`: as many as tolerated are down, and all others are the core. Consecutive seeds try every combination
  *   (CI10).
  */
-export type Outsiders = 'away' | 'meddling' | 'crashed';
+export type OutsiderMode = 'away' | 'meddling' | 'crashed';
 
 /** Number of possible states: down, cut off, can only send, can only receive. */
-const kindsOfExclusion: Readonly<Record<Outsiders, number>> = { crashed: 1, away: 2, meddling: 4 };
+const kindsOfExclusion: Readonly<Record<OutsiderMode, number>> = {
+  crashed: 1,
+  away: 2,
+  meddling: 4,
+};
 
 export interface HealingOptions {
-  readonly outsiders: Outsiders;
+  readonly outsiders: OutsiderMode;
   /** Number of machines that may stay outside the core. */
   readonly faultsMax: number;
   /** Whether all replicas or only a quorum must follow one leader. */
@@ -43,7 +47,7 @@ export interface HealingOptions {
   /** Whether clients go on writing after the healing. */
   readonly isBusy: boolean;
   /** With `tangle`, each link of an outsider is cut or not by itself, whatever `outsiders` says. */
-  readonly tactics: readonly Tactic[];
+  readonly tactics: readonly TacticName[];
 }
 
 /**
@@ -58,9 +62,9 @@ const tangledWritesAfter = [1, 1_000, 2_000, 3_000, 4_000, 5_000, 6_000];
 const writeEvery = 40;
 
 /** First the faults of a seed, then a healed core. The other machines stay down or cut off, and requests soon end. */
-export class Healing implements Source {
-  readonly #storm: Chaos;
-  readonly #random: Random;
+export class HealingStepSource implements StepSource {
+  readonly #faults: RandomFaultSource;
+  readonly #random: SeededRandom;
   readonly #nodes: number;
   readonly #seed: number;
   readonly #clients: number;
@@ -68,29 +72,33 @@ export class Healing implements Source {
   #healAt: Ticks;
   #after: ScriptStep[] | null = null;
 
-  constructor(storm: Chaos, { seed, nodes, clients }: ScriptWorld, options: HealingOptions) {
-    this.#storm = storm;
+  constructor(
+    faults: RandomFaultSource,
+    { seed, nodes, clients }: ScriptWorld,
+    options: HealingOptions,
+  ) {
+    this.#faults = faults;
     this.#nodes = nodes;
     this.#seed = seed;
     this.#clients = clients;
     this.#options = options;
-    this.#random = new Random(seed, 'healing');
+    this.#random = new SeededRandom(seed, 'healing');
     this.#healAt = this.#random.between(2_000, 15_000);
   }
 
   get next(): Ticks {
     if (this.#after) return this.#after[0]?.at ?? Infinity;
-    return Math.min(this.#storm.next, this.#healAt);
+    return Math.min(this.#faults.next, this.#healAt);
   }
 
   nextStep(): ScriptStep | null {
     if (this.#after) return this.#after.shift() ?? null;
-    if (this.#storm.next < this.#healAt) return this.#storm.nextStep();
+    if (this.#faults.next < this.#healAt) return this.#faults.nextStep();
     this.#after = this.#draw();
     return null;
   }
 
-  endStorm(now: Ticks): boolean {
+  endFaultPhase(now: Ticks): boolean {
     // Events of this tick have run already. In a script, its steps would come before them.
     if (!this.#after) this.#healAt = Math.min(this.#healAt, now + 1);
     return true;
@@ -140,14 +148,14 @@ export class Healing implements Source {
     const { outsiders, faultsMax, liars, isBusy, tactics } = this.#options;
     const isSmallest = tactics.includes('tangle') || tactics.includes('babble');
     const random = this.#random;
-    const { lost } = this.#storm;
+    const { lost } = this.#faults;
     const whole = random.shuffle(all.filter((i) => !lost.has(i) && !liars.includes(i)));
     const least = Math.min(whole.length, this.#nodes - (isBusy ? 0 : faultsMax));
     const core =
       outsiders === 'crashed'
         ? without(whole, faultsMax - liars.length, this.#seed)
         : whole.slice(0, isSmallest ? least : random.between(least, whole.length));
-    for (const voters of this.#storm.voterSets) completeMajority(core, voters, whole);
+    for (const voters of this.#faults.voterSets) completeMajority(core, voters, whole);
     return core.sort((a, b) => a - b);
   }
 

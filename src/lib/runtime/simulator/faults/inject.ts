@@ -5,7 +5,7 @@ import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import type { Simulation } from '../simulation.ts';
 
 /** A step for a missing machine or client has no effect. */
-export function inject(simulation: Simulation, step: ScriptStep): void {
+export function injectStep(simulation: Simulation, step: ScriptStep): void {
   const { network, clients, texts, counts, idOf } = simulation;
   network.isFlowing = false;
   switch (step.type) {
@@ -80,7 +80,7 @@ type OnMachine = Exclude<
   { type: 'propose' | 'toss' | 'transfer' | 'membership' | 'turn' | 'link' }
 >;
 
-function onMachine({ machines, clients, watch, counts }: Simulation, step: OnMachine): void {
+function onMachine({ machines, clients, monitor, counts }: Simulation, step: OnMachine): void {
   const machine = machines[step.machine];
   if (!machine) return;
   switch (step.type) {
@@ -88,14 +88,14 @@ function onMachine({ machines, clients, watch, counts }: Simulation, step: OnMac
       if (!machine.isUp) return;
       counts.F11++;
       machine.crash(step.write);
-      return watch.crashed(machine.self);
+      return monitor.crashed(machine.self);
     case 'restart':
       return machine.start();
     case 'lose':
       counts.F17++;
       machine.crash('lost');
       machine.lost = true;
-      return watch.crashed(machine.self);
+      return monitor.crashed(machine.self);
     case 'pause':
       if (machine.isUp) counts.F12++;
       return machine.pause();
@@ -171,13 +171,13 @@ function operate(
 }
 
 function turn(
-  { machines, watch, counts, liars }: Simulation,
+  { machines, monitor, counts, liars }: Simulation,
   { machine, behaviour }: Extract<ScriptStep, { type: 'turn' }>,
 ): void {
   const self = machines[machine]?.self;
   if (self === undefined) return;
   if (behaviour) counts.turned++;
-  watch.distrust(self);
+  monitor.distrust(self);
   liars.turn(self, behaviour);
 }
 

@@ -4,15 +4,15 @@ import type { Behaviour, LiarContext } from '#protocols/shared/checking/behaviou
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Effect, Event, Replica } from '#protocols/shared/contract/replica.ts';
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
-import type { WorkMeter } from '../scripts/meter.ts';
+import type { WorkMeter } from '../scripts/work-meter.ts';
 
 type AnyReplica = Replica<unknown, unknown, unknown>;
 type Tools = Omit<LiarContext<unknown, unknown, unknown>, 'state'>;
 
 /** Gets each lie of `self`, with the id of its kind. */
-export type Lied = (self: ReplicaId, what: string, lie: LieTold<unknown, unknown>) => void;
+export type LieListener = (self: ReplicaId, what: string, lie: LieTold<unknown, unknown>) => void;
 
-interface Life {
+interface Incarnation {
   readonly honest: AnyReplica;
   readonly tools: Tools;
   /** The honest replica, wrapped once for each lie. */
@@ -45,16 +45,16 @@ function changesIn({ instead, sent, heard }: LieTold<unknown, unknown>): number 
   return Math.max(withheld.length, added) + heard.length;
 }
 
-export class Liars {
+export class SimulatedLiars {
   /** For each behaviour that had an effect: how many messages it changed, added or withheld, counted per receiver. */
   readonly lies: Record<string, number> = {};
   readonly #harness: AnyHarness;
-  readonly #told = new Map<ReplicaId, Behaviour[]>();
-  readonly #lives = new Map<ReplicaId, Life>();
-  readonly #lied: Lied | undefined;
+  readonly #behaviours = new Map<ReplicaId, Behaviour[]>();
+  readonly #incarnations = new Map<ReplicaId, Incarnation>();
+  readonly #lied: LieListener | undefined;
   readonly #meter: WorkMeter | null;
 
-  constructor(harness: AnyHarness, lied?: Lied, meter: WorkMeter | null = null) {
+  constructor(harness: AnyHarness, lied?: LieListener, meter: WorkMeter | null = null) {
     this.#meter = meter;
     this.#lied = lied;
     this.#harness = harness;
@@ -62,57 +62,58 @@ export class Liars {
 
   /** Whether it has ever lied. If so, its messages and its state prove nothing. */
   has(id: ReplicaId): boolean {
-    return this.#told.has(id);
+    return this.#behaviours.has(id);
   }
 
   /** The ways in which it lies now. */
   of(id: ReplicaId): readonly Behaviour[] {
-    return [...(this.#told.get(id) ?? [])];
+    return [...(this.#behaviours.get(id) ?? [])];
   }
 
   get size(): number {
-    return this.#told.size;
+    return this.#behaviours.size;
   }
 
   /** Adds a lie; `null` ends all lies. A behaviour that is not on the protocol's menu has no effect. */
   turn(id: ReplicaId, behaviour: Behaviour | null): void {
-    const behaviours = this.#told.get(id) ?? [];
-    this.#told.set(id, behaviours);
+    const behaviours = this.#behaviours.get(id) ?? [];
+    this.#behaviours.set(id, behaviours);
     if (behaviour) behaviours.push(behaviour);
     else behaviours.length = 0;
-    const life = this.#lives.get(id);
-    if (!life) return;
-    if (behaviour) this.#wrap(life, behaviour);
-    else life.current = life.honest;
+    const incarnation = this.#incarnations.get(id);
+    if (!incarnation) return;
+    if (behaviour) this.#wrap(incarnation, behaviour);
+    else incarnation.current = incarnation.honest;
   }
 
   /** Wraps a replica so that it can start to lie while it runs. */
   over(honest: AnyReplica, tools: Tools): AnyReplica {
-    const life: Life = { honest, tools, current: honest };
-    this.#lives.set(tools.self, life);
-    for (const behaviour of this.#told.get(tools.self) ?? []) this.#wrap(life, behaviour);
+    const incarnation: Incarnation = { honest, tools, current: honest };
+    this.#incarnations.set(tools.self, incarnation);
+    for (const behaviour of this.#behaviours.get(tools.self) ?? [])
+      this.#wrap(incarnation, behaviour);
     return {
       state: honest.state,
       step: (event: Event<unknown>): readonly Effect<unknown, unknown>[] =>
-        life.current.step(event),
+        incarnation.current.step(event),
     };
   }
 
-  #wrap(life: Life, behaviour: Behaviour): void {
+  #wrap(incarnation: Incarnation, behaviour: Behaviour): void {
     const { behaviours, protocol } = this.#harness;
     const kind = behaviours.find(({ id }) => id === behaviour.what);
     if (!kind) return;
-    const liar = byzantine(life.current, {
+    const liar = byzantine(incarnation.current, {
       kind,
       behaviour,
-      context: life.tools,
+      context: incarnation.tools,
       viewOf: (state) => protocol.summarize(state).term,
       tell: (lie) => {
-        this.#lied?.(life.tools.self, kind.id, lie);
+        this.#lied?.(incarnation.tools.self, kind.id, lie);
         const changes = changesIn(lie);
         if (changes > 0) this.lies[kind.id] = (this.lies[kind.id] ?? 0) + changes;
       },
     });
-    life.current = this.#meter?.overLie(liar) ?? liar;
+    incarnation.current = this.#meter?.overLie(liar) ?? liar;
   }
 }

@@ -1,11 +1,11 @@
 /** The faults of a cluster under programs of clients, such as the lock or a bank. */
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
-import { Random } from '../random.ts';
+import { SeededRandom } from '../random.ts';
 import type { SeedOptions } from '../run.ts';
-import { drawTactics, type Tactic } from './tactics/strategy.ts';
+import { drawTactics, type TacticName } from './tactics/strategy.ts';
 
 /** These replace their clients all the time, and a program ends with its client. */
-const withOwnClients: readonly Tactic[] = ['sentry', 'lease', 'visit'];
+const withOwnClients: readonly TacticName[] = ['sentry', 'lease', 'visit'];
 
 /**
  * Blind faults that never stop, and the liars that the protocol tolerates. Half of the seeds also draw tactics, a third
@@ -14,8 +14,8 @@ const withOwnClients: readonly Tactic[] = ['sentry', 'lease', 'visit'];
 export function faultsForPrograms(
   harness: AnyHarness,
   seed: number,
-): Pick<SeedOptions, 'seed' | 'mode' | 'liars'> & { readonly tactics: readonly Tactic[] } {
-  const random = new Random(seed, 'programs');
+): Pick<SeedOptions, 'seed' | 'mode' | 'liars'> & { readonly tactics: readonly TacticName[] } {
+  const random = new SeededRandom(seed, 'programs');
   const drawn = random.chance(500)
     ? drawTactics(seed, { harness, switches: [], isHealed: true })
     : [];

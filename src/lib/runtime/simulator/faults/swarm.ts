@@ -5,8 +5,8 @@
 import type { ScriptWorld } from '#protocols/shared/checking/schedule.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { calmNetwork } from '../network.ts';
-import { Random } from '../random.ts';
+import { faultFreeNetwork } from '../network.ts';
+import { SeededRandom } from '../random.ts';
 
 /** How often a fault begins, and how long it lasts: means of exponential distributions. `every: 0`: never. */
 export interface FaultRate {
@@ -15,7 +15,7 @@ export interface FaultRate {
 }
 
 /** Faults that begin, and later end. */
-export const troubles = [
+export const faultKinds = [
   'crash',
   'pause',
   'slow',
@@ -32,11 +32,11 @@ export const troubles = [
   'absence',
   'flood',
 ] as const;
-export type Trouble = (typeof troubles)[number];
+export type FaultKind = (typeof faultKinds)[number];
 
-export interface Swarm {
+export interface SwarmConfig {
   readonly world: ScriptWorld;
-  readonly rates: Readonly<Record<Trouble, FaultRate>>;
+  readonly rates: Readonly<Record<FaultKind, FaultRate>>;
   /** Mean time between two requests of all clients together. */
   readonly requestEvery: Ticks;
 }
@@ -46,7 +46,7 @@ const never: FaultRate = { every: 0, lasts: 0 };
 /** The ranges from which a run draws its means, in ticks; and how many of 1,000 runs have none of this fault. */
 const bounds: Readonly<
   Record<
-    Exclude<Trouble, 'absence' | 'flood'>,
+    Exclude<FaultKind, 'absence' | 'flood'>,
     { every: [number, number]; lasts: [number, number]; nonePerMille: number }
   >
 > = {
@@ -66,22 +66,25 @@ const bounds: Readonly<
 };
 
 /** The healed core needs a quorum of the voters. If the voters change, it may need any machine: no disk is lost. */
-export function recoverable(swarm: Swarm): Swarm {
-  return swarm.rates.membership.every === 0 ? swarm : withoutTroubles(swarm, 'lose');
+export function recoverableSwarm(swarm: SwarmConfig): SwarmConfig {
+  return swarm.rates.membership.every === 0 ? swarm : withoutFaultKind(swarm, 'lose');
 }
 
-/** The same swarm without `trouble`. */
-export function withoutTroubles({ rates, ...swarm }: Swarm, trouble: Trouble): Swarm {
-  return { ...swarm, rates: { ...rates, [trouble]: never } };
+/** The same swarm without `kind`. */
+export function withoutFaultKind({ rates, ...swarm }: SwarmConfig, kind: FaultKind): SwarmConfig {
+  return { ...swarm, rates: { ...rates, [kind]: never } };
 }
 
 /** The same swarm, but every machine votes from the start. */
-export function withoutNewcomers({ world, ...swarm }: Swarm): Swarm {
+export function withoutNewcomers({ world, ...swarm }: SwarmConfig): SwarmConfig {
   return { ...swarm, world: { ...world, newcomers: 0 } };
 }
 
 /** The same swarm with these switches on. */
-export function withSwitches({ world, ...swarm }: Swarm, switches: readonly string[]): Swarm {
+export function withSwitches(
+  { world, ...swarm }: SwarmConfig,
+  switches: readonly string[],
+): SwarmConfig {
   return { ...swarm, world: { ...world, switches: [...switches] } };
 }
 
@@ -89,24 +92,24 @@ export function withSwitches({ world, ...swarm }: Swarm, switches: readonly stri
  * The same swarm within the synchronous model: no packet is lost, and network and disks together stay within
  * `delayBoundOf` of the fast profile, 100 ticks. The only faults are crashes.
  */
-export function synchronous({ world, ...swarm }: Swarm): Swarm {
+export function synchronousSwarm({ world, ...swarm }: SwarmConfig): SwarmConfig {
   const { network, disk } = world;
   const timely: ScriptWorld = {
     ...world,
     network: {
-      ...calmNetwork,
+      ...faultFreeNetwork,
       delayMin: Math.min(25, network.delayMin),
       repeatPerMille: network.repeatPerMille,
     },
     disk: { ...disk, delayMin: Math.min(3, disk.delayMin), delayMean: Math.min(1, disk.delayMean) },
   };
-  const others = troubles.filter((trouble) => trouble !== 'crash');
-  return others.reduce(withoutTroubles, { ...swarm, world: timely });
+  const others = faultKinds.filter((kind) => kind !== 'crash');
+  return others.reduce(withoutFaultKind, { ...swarm, world: timely });
 }
 
 /** Draws from the ranges of TigerBeetle's VOPR, scaled to the fast profile. */
-export function drawSwarm(seed: number, nodes: number): Swarm {
-  const random = new Random(seed, 'swarm');
+export function drawSwarm(seed: number, nodes: number): SwarmConfig {
+  const random = new SeededRandom(seed, 'swarm');
   /** 0 in `nonePerMille` of 1,000 runs, otherwise uniform over [min, max]. */
   const some = (nonePerMille: number, min: number, max: number): number => {
     const drawn = random.between(min, max);
@@ -130,9 +133,9 @@ export function drawSwarm(seed: number, nodes: number): Swarm {
     clientRepeatPerMille: some(400, 1, 500),
     switches: [],
   };
-  const rates = { absence: never, flood: never } as Record<Trouble, FaultRate>;
-  for (const [trouble, { every, lasts, nonePerMille }] of Object.entries(bounds)) {
-    rates[trouble as Trouble] = {
+  const rates = { absence: never, flood: never } as Record<FaultKind, FaultRate>;
+  for (const [kind, { every, lasts, nonePerMille }] of Object.entries(bounds)) {
+    rates[kind as FaultKind] = {
       every: some(nonePerMille, ...every),
       lasts: random.between(...lasts),
     };
@@ -151,17 +154,17 @@ const leftPerMille = 250;
  * The same swarm, but busy. There are fewer faults, so a replica that is away for long misses many entries. Up to 31
  * clients write often, sometimes many long texts at once, and may vanish before they get an answer.
  */
-export function busy({ world, rates }: Swarm): Swarm {
-  const random = new Random(world.seed, 'busy');
+export function busySwarm({ world, rates }: SwarmConfig): SwarmConfig {
+  const random = new SeededRandom(world.seed, 'busy');
   const left = { ...rates };
-  for (const trouble of troubles) if (!random.chance(leftPerMille)) left[trouble] = never;
+  for (const kind of faultKinds) if (!random.chance(leftPerMille)) left[kind] = never;
   const charactersMax = random.pick([0, 0, limits.valueCharactersMax]);
   return {
     world: {
       ...world,
       newcomers: left.membership.every === 0 ? 0 : world.newcomers,
       clients: random.pick([1, 2, 4, 8, 16, 31]),
-      network: { ...calmNetwork, delayMin: random.between(1, 25) },
+      network: { ...faultFreeNetwork, delayMin: random.between(1, 25) },
       // A large snapshot travels slowly. The entries written meanwhile must still be in the log when it arrives.
       snapshots:
         charactersMax === 0 ? { every: random.between(3, 30), kept: 3 } : { every: 64, kept: 64 },

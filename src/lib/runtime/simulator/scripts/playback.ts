@@ -2,28 +2,28 @@
 import { variantNamed, type AnyHarness } from '#protocols/shared/checking/harness.ts';
 import type { Script, ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
-import type { AnswerCheck } from '../checks/answers.ts';
-import { Convergence } from '../checks/convergence.ts';
-import { EqualStores } from '../checks/equal-stores.ts';
-import { Forensics } from '../checks/forensics.ts';
-import { Termination } from '../checks/termination.ts';
-import type { Source } from '../faults/healing.ts';
+import type { AnswerLatencyCheck } from '../checks/answer-latency.ts';
+import { ConvergenceCheck } from '../checks/convergence.ts';
+import { EqualStoresCheck } from '../checks/equal-stores.ts';
+import { SimulatedForensics } from '../checks/forensics.ts';
+import { TerminationCheck } from '../checks/termination.ts';
+import type { StepSource } from '../faults/healing.ts';
 import { Simulation, type SimulationOptions } from '../simulation.ts';
 
-export interface PlaybackOptions extends SimulationOptions {
+export interface ScriptPlaybackOptions extends SimulationOptions {
   /** Whether to look for evidence in signed statements. That takes time, and finds nothing without liars. */
   readonly hasForensics: boolean;
 }
 
 /** Gives `steps` one by one, including those that are appended later. */
-export function sourceOf(steps: readonly ScriptStep[]): Source {
-  let place = 0;
+export function stepSourceOf(steps: readonly ScriptStep[]): StepSource {
+  let index = 0;
   return {
     get next() {
-      return steps[place]?.at ?? Infinity;
+      return steps[index]?.at ?? Infinity;
     },
-    nextStep: () => steps[place++] ?? null,
-    endStorm: () => false,
+    nextStep: () => steps[index++] ?? null,
+    endFaultPhase: () => false,
   };
 }
 
@@ -35,34 +35,34 @@ export function sourceOf(steps: readonly ScriptStep[]): Source {
 export function playbackOf(
   script: Script,
   harness: AnyHarness,
-  more: Partial<PlaybackOptions> = {},
-): Playback {
+  more: Partial<ScriptPlaybackOptions> = {},
+): ScriptPlayback {
   const bug = variantNamed(harness, script.bug) ?? null;
   if (script.bug !== null && !bug) throw new Error(`This version has no bug “${script.bug}”.`);
   const options = { harness, world: script.world, bug, hasForensics: false, ...more };
-  return new Playback(options, () => sourceOf(script.steps));
+  return new ScriptPlayback(options, () => stepSourceOf(script.steps));
 }
 
-export class Playback {
+export class ScriptPlayback {
   readonly simulation: Simulation;
-  readonly forensics: Forensics | null = null;
-  readonly source: Source;
+  readonly forensics: SimulatedForensics | null = null;
+  readonly source: StepSource;
   /** Set from a `heal` until the core has come to rest, or has failed to. */
-  convergence: Convergence | EqualStores | Termination | null = null;
+  convergence: ConvergenceCheck | EqualStoresCheck | TerminationCheck | null = null;
   /** Set from a `heal` on, if the waits of clients are judged. */
-  answers: AnswerCheck | null = null;
+  answers: AnswerLatencyCheck | null = null;
 
-  constructor(options: PlaybackOptions, sourceFor: (simulation: Simulation) => Source) {
+  constructor(options: ScriptPlaybackOptions, sourceFor: (simulation: Simulation) => StepSource) {
     const rules = options.hasForensics ? options.harness.protocol.accountability : null;
-    const hears: SimulationOptions['hears'] = (self, statement, standing) => {
-      if (standing === 'verified') this.forensics?.hear(self, statement);
-      else if (standing === 'unverified') this.forensics?.hold(self, statement);
+    const onStatement: SimulationOptions['onStatement'] = (self, statement, status) => {
+      if (status === 'verified') this.forensics?.addVerified(self, statement);
+      else if (status === 'unverified') this.forensics?.hold(self, statement);
       else this.forensics?.refuseShare(self, statement);
     };
-    this.simulation = new Simulation(rules ? { ...options, hears } : options);
+    this.simulation = new Simulation(rules ? { ...options, onStatement } : options);
     const { verification, isFaulty } = this.simulation;
     if (rules && verification) {
-      this.forensics = new Forensics(rules, verification, isFaulty);
+      this.forensics = new SimulatedForensics(rules, verification, isFaulty);
     }
     this.source = sourceFor(this.simulation);
   }
@@ -82,9 +82,9 @@ export class Playback {
       simulation.inject(step);
       if (step.type === 'heal') this.#judgeAfter(step);
     } else simulation.runNext();
-    const rest = simulation.watch.violation ? null : this.convergence?.look();
+    const rest = simulation.monitor.violation ? null : this.convergence?.check();
     if (rest !== 'waiting') this.convergence = null;
-    if (rest && typeof rest === 'object') simulation.watch.found([rest]);
+    if (rest && typeof rest === 'object') simulation.monitor.found([rest]);
     return step;
   }
 
@@ -92,10 +92,10 @@ export class Playback {
     const { simulation } = this;
     const { instances, isUnordered } = simulation.options.harness.protocol;
     if (instances) {
-      this.convergence = new Termination(simulation, heal.core);
+      this.convergence = new TerminationCheck(simulation, heal.core);
       return;
     }
-    const convergence = new (isUnordered ? EqualStores : Convergence)(simulation, heal);
+    const convergence = new (isUnordered ? EqualStoresCheck : ConvergenceCheck)(simulation, heal);
     this.convergence = convergence;
     this.answers = convergence.answers;
   }

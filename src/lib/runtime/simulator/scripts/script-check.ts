@@ -1,4 +1,4 @@
-/** Reads a stranger's script, and checks what can be known before it plays (T9). `meter.ts` checks the rest. */
+/** Reads a stranger's script, and checks what can be known before it plays (T9). `work-meter.ts` checks the rest. */
 import * as v from 'valibot';
 import {
   scriptSchema,
@@ -9,33 +9,33 @@ import {
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { switchesProblem, votersMinOf } from '#protocols/shared/contract/switches.ts';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
-import { parseJson } from '#runtime/budget/json.ts';
-import { budgets, grouped, mebibytes } from '#runtime/budget/limits.ts';
-import { formatProblem, formats } from '#runtime/version/formats.ts';
+import { parseBoundedJson } from '#runtime/budget/json.ts';
+import { inputBudgets, formatThousands, formatMebibytes } from '#runtime/budget/limits.ts';
+import { formatVersionProblem, storedFormats } from '#runtime/version/formats.ts';
 
-const budget = budgets.script;
+const budget = inputBudgets.script;
 /** Of a foreign text in an error. */
 const quotedCharactersMax = 80;
 
 const short = (text: string, charactersMax = quotedCharactersMax): string =>
   text.length > charactersMax ? `${text.slice(0, charactersMax)}…` : text;
 
-export type ReadScript =
+export type ScriptParseResult =
   | { readonly ok: true; readonly script: Script }
   /** `error` completes a sentence after a colon. `isScript`: whether the text has the form of a script. */
   | { readonly ok: false; readonly isScript: boolean; readonly error: string };
 
-const tooManySteps = `it has more than ${grouped(budget.stepsMax)} steps.`;
+const tooManySteps = `it has more than ${formatThousands(budget.stepsMax)} steps.`;
 
 /** Fits a script that continues a saved run of any version. */
 const withPastSchema = v.object({
   world: v.object({ past: v.object({ version: v.optional(v.unknown()) }) }),
 });
 
-export function scriptFrom(text: string): ReadScript {
+export function parseScript(text: string): ScriptParseResult {
   let value: unknown;
   try {
-    value = parseJson(text);
+    value = parseBoundedJson(text);
   } catch (error) {
     return { ok: false, isScript: false, error: `${(error as Error).message}.` };
   }
@@ -45,7 +45,8 @@ export function scriptFrom(text: string): ReadScript {
     return { ok: false, isScript: true, error: tooManySteps };
   }
   const mismatch =
-    v.is(withPastSchema, value) && formatProblem(formats.savedRun, value.world.past.version);
+    v.is(withPastSchema, value) &&
+    formatVersionProblem(storedFormats.savedRun, value.world.past.version);
   if (mismatch)
     return { ok: false, isScript: true, error: `it continues a saved run. ${mismatch}` };
   const checked = v.safeParse(scriptSchema, value, { abortEarly: true });
@@ -102,7 +103,7 @@ function stepsProblem({ world, steps }: Script): string | null {
       return `step ${i + 1} has a key of more than ${limits.keyCharactersMax} characters.`;
     }
     if (step.type !== 'request' && JSON.stringify(step).length > budget.stepCharactersMax) {
-      return `step ${i + 1} has more than ${grouped(budget.stepCharactersMax)} characters.`;
+      return `step ${i + 1} has more than ${formatThousands(budget.stepCharactersMax)} characters.`;
     }
     if (step.type !== 'turn') continue;
     const count = step.behaviour ? (lies.get(step.machine) ?? 0) + 1 : 0;
@@ -133,7 +134,7 @@ const endpointsIn = (step: ScriptStep): readonly number[] =>
   'from' in step ? [step.from ?? [], step.to ?? []].flat() : [];
 
 /** `steps` for a world with fewer clients: without the parts that would have no effect there. */
-export function stepsFor(world: ScriptWorld, steps: readonly ScriptStep[]): ScriptStep[] {
+export function stepsValidIn(world: ScriptWorld, steps: readonly ScriptStep[]): ScriptStep[] {
   const exists = (endpoint: number): boolean => endpoint < world.nodes + world.clients;
   const narrowed = (step: ScriptStep): ScriptStep =>
     step.type === 'cut' || step.type === 'mend' || step.type === 'block'
@@ -149,10 +150,10 @@ function sizeProblem({ world, steps, until }: Script): string | null {
   }
   const texts = steps.reduce((sum, step) => sum + (step.type === 'flood' ? step.texts : 0), 0);
   if (texts > budget.commandsMax) {
-    return `its clients send more than ${grouped(budget.commandsMax)} commands.`;
+    return `its clients send more than ${formatThousands(budget.commandsMax)} commands.`;
   }
   if (texts * world.charactersMax > budget.valueCharactersMax) {
-    return `its clients write more than ${mebibytes(budget.valueCharactersMax)}.`;
+    return `its clients write more than ${formatMebibytes(budget.valueCharactersMax)}.`;
   }
   return null;
 }

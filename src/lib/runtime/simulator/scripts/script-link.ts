@@ -1,21 +1,21 @@
 /** Puts a script into an address, so that a page can play it anywhere. */
 import type { Script } from '#protocols/shared/checking/schedule.ts';
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
-import { linkLetters, linkText } from '#runtime/budget/packed.ts';
-import { formatProblem, formats } from '#runtime/version/formats.ts';
-import { scriptFrom, scriptProblem } from './script-check.ts';
+import { encodeLinkPayload, decodeLinkPayload } from '#runtime/budget/link-payload.ts';
+import { formatVersionProblem, storedFormats } from '#runtime/version/formats.ts';
+import { parseScript, scriptProblem } from './script-check.ts';
 
 const damaged = 'The link is incomplete or damaged.';
 
 const versionFor = ({ protocol }: Script): string =>
-  `${formats.scriptLink.version}.${protocolNamed(protocol as ProtocolName).version}`;
+  `${storedFormats.scriptLink.version}.${protocolNamed(protocol as ProtocolName).version}`;
 
 /**
  * The address of `script` within the page; `null` if it would be over the budget of a link. It names the versions of the simulator and
  * of the protocol.
  */
-export function scriptLink(script: Script): string | null {
-  const code = scriptProblem(script) === null ? linkLetters(JSON.stringify(script)) : null;
+export function scriptLinkOf(script: Script): string | null {
+  const code = scriptProblem(script) === null ? encodeLinkPayload(JSON.stringify(script)) : null;
   return code && `#/run/${versionFor(script)}/${code}`;
 }
 
@@ -26,14 +26,16 @@ export interface LinkedScript {
 }
 
 /** @throws an error that says why the link cannot be played */
-export function scriptIn(version: string, code: string): LinkedScript {
+export function parseScriptLink(version: string, code: string): LinkedScript {
   if (!/^\d{1,6}\.\d{1,6}$/.test(version)) throw new Error(damaged);
-  const text = linkText(code);
+  const text = decodeLinkPayload(code);
   if (text === '') throw new Error(damaged);
-  const read = scriptFrom(text);
+  const read = parseScript(text);
   if (!read.ok) {
     if (read.isScript) throw new Error(`The link cannot be played: ${read.error}`);
-    throw new Error(formatProblem(formats.scriptLink, Number.parseInt(version, 10)) ?? damaged);
+    throw new Error(
+      formatVersionProblem(storedFormats.scriptLink, Number.parseInt(version, 10)) ?? damaged,
+    );
   }
   const { script } = read;
   const own = versionFor(script);

@@ -8,21 +8,21 @@ import {
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { KeyAnswer } from '#protocols/shared/contract/replica.ts';
 import type { Statement } from '#protocols/shared/kit/signatures/signed.ts';
-import { putTogether, type AggregateScheme } from '#runtime/host/crypto/aggregating.ts';
-import type { Aggregates } from '#runtime/host/crypto/signer.ts';
-import type { RealSignatures } from '../scripts/past.ts';
+import { aggregateShares, type AggregateScheme } from '#runtime/host/crypto/aggregation.ts';
+import type { AggregateVerifier } from '#runtime/host/crypto/signer.ts';
+import type { RecordedSignatures } from '../scripts/continuation.ts';
 
 const shareDigits = 96;
 /** The digits of a share that form its number. */
 const numberDigits = 8;
 
 /** Converts a symbolic signature to a share. */
-export function shareFrom(signature: string): string {
+export function symbolicShareOf(signature: string): string {
   return signature.slice(-shareDigits);
 }
 
 /** Whether `signer` is one of those who signed a good aggregate. */
-export function shows(
+export function isSignerOfAggregate(
   aggregate: Aggregate,
   signer: MemberId,
   { voters, verify }: SymbolicAggregates,
@@ -31,17 +31,17 @@ export function shows(
 }
 
 /** Adds and verifies these shares. */
-export class SymbolicAggregates implements Aggregates, AggregateScheme {
+export class SymbolicAggregates implements AggregateVerifier, AggregateScheme {
   readonly voters: readonly MemberId[];
   readonly #shareOf: (signer: MemberId, body: Statement) => string;
   /** Good aggregates, by object identity. */
   readonly #good = new WeakSet<Aggregate>();
-  readonly #real: RealSignatures | undefined;
+  readonly #real: RecordedSignatures | undefined;
 
   constructor(
     voters: readonly MemberId[],
     shareOf: (signer: MemberId, body: Statement) => string,
-    real?: RealSignatures,
+    real?: RecordedSignatures,
   ) {
     this.#real = real;
     this.voters = voters;
@@ -60,7 +60,7 @@ export class SymbolicAggregates implements Aggregates, AggregateScheme {
 
   readonly isGood = this.verify;
 
-  readonly answer = ({ shares }: AggregateJob): KeyAnswer => putTogether(this, shares);
+  readonly answer = ({ shares }: AggregateJob): KeyAnswer => aggregateShares(this, shares);
 
   isShare(): boolean {
     return true;

@@ -11,9 +11,9 @@ import {
   type CiphertextLabel,
   type ThresholdJob,
 } from '#protocols/shared/kit/signatures/threshold.ts';
-import type { Threshold } from '#runtime/host/crypto/signer.ts';
-import { runThreshold, type ThresholdScheme } from '#runtime/host/crypto/threshold.ts';
-import type { RealSignatures } from '../scripts/past.ts';
+import type { ThresholdJobRunner } from '#runtime/host/crypto/signer.ts';
+import { runThresholdJob, type ThresholdScheme } from '#runtime/host/crypto/threshold.ts';
+import type { RecordedSignatures } from '../scripts/continuation.ts';
 
 interface Secrets {
   shareOf(signer: MemberId, body: Statement): string;
@@ -24,19 +24,19 @@ interface Secrets {
 const keyDigits = 8;
 const decoder = new TextDecoder();
 
-export class SymbolicThreshold implements Threshold, ThresholdScheme {
+export class SymbolicThreshold implements ThresholdJobRunner, ThresholdScheme {
   readonly #voters: readonly MemberId[];
   readonly #secrets: Secrets;
-  readonly #real: RealSignatures | undefined;
+  readonly #real: RecordedSignatures | undefined;
 
-  constructor(voters: readonly MemberId[], secrets: Secrets, real?: RealSignatures) {
+  constructor(voters: readonly MemberId[], secrets: Secrets, real?: RecordedSignatures) {
     this.#voters = voters;
     this.#secrets = secrets;
     this.#real = real;
   }
 
   answer(job: ThresholdJob): KeyAnswer {
-    const answer = runThreshold(this, job);
+    const answer = runThresholdJob(this, job);
     return this.#real?.openedLike(answer) ?? answer;
   }
 

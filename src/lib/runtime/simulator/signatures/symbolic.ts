@@ -16,9 +16,9 @@ import {
   type Statement,
 } from '#protocols/shared/kit/signatures/signed.ts';
 import type { Signer, Verifier } from '#runtime/host/crypto/signer.ts';
-import type { RealSignatures } from '../scripts/past.ts';
-import { Random } from '../random.ts';
-import { shareFrom, shows, SymbolicAggregates } from './symbolic-aggregates.ts';
+import type { RecordedSignatures } from '../scripts/continuation.ts';
+import { SeededRandom } from '../random.ts';
+import { symbolicShareOf, isSignerOfAggregate, SymbolicAggregates } from './symbolic-aggregates.ts';
 import { SymbolicThreshold } from './symbolic-threshold.ts';
 
 /** A statement as its signer made it, with the keys of its world. */
@@ -76,14 +76,14 @@ export class SymbolicKeys implements Verifier {
   readonly threshold: SymbolicThreshold;
   /** 32 bits for each member. */
   readonly #keys = new Map<MemberId, number>();
-  readonly #real: RealSignatures | undefined;
+  readonly #real: RecordedSignatures | undefined;
 
   /** @param real signatures from before the world began, which stay valid */
   constructor(
     seed: number,
     domain: SigningDomain,
     voters: readonly MemberId[],
-    real?: RealSignatures,
+    real?: RecordedSignatures,
   ) {
     this.#real = real;
     this.#seed = seed;
@@ -116,7 +116,7 @@ export class SymbolicKeys implements Verifier {
     if (!this.#voters.has(signer)) return false;
     if (SymbolicStatement.isOf(this, statement) || this.#real?.has(statement)) return true;
     const aggregate = aggregateOf(statement);
-    if (aggregate) return shows(aggregate, signer, this.aggregates);
+    if (aggregate) return isSignerOfAggregate(aggregate, signer, this.aggregates);
     return signature === this.#signature(signer, signedJson(body, share));
   }
 
@@ -131,13 +131,13 @@ export class SymbolicKeys implements Verifier {
 
   #share(signer: MemberId, body: Statement): string {
     const real = this.#real?.shareOf(signer, body);
-    return real ?? shareFrom(this.#signature(signer, ['share', body as unknown as Json]));
+    return real ?? symbolicShareOf(this.#signature(signer, ['share', body as unknown as Json]));
   }
 
   #signature(signer: MemberId, body: Json): string {
     let key = this.#keys.get(signer);
     if (key === undefined) {
-      key = new Random(this.#seed, `key/${this.#domain}/${signer}`).next();
+      key = new SeededRandom(this.#seed, `key/${this.#domain}/${signer}`).next();
       this.#keys.set(signer, key);
     }
     return signatureOf(hashOf(body, key));

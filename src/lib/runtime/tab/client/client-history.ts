@@ -6,11 +6,11 @@ import type { Result, Served } from '#protocols/shared/contract/client.ts';
 import type { Command } from '#protocols/shared/contract/commands.ts';
 
 /** Recorded operations. Later ones are not recorded; the first ones can still be checked without them. */
-export const operationsMax = 4_096;
+export const historyOperationsMax = 4_096;
 /** Characters of recorded commands and answers: a few long values can be as large as thousands of short ones. */
 const charactersMax = 1_048_576;
 /** Operations in one page of the history. */
-export const pageMax = 256;
+export const historyPageMax = 256;
 /** If wall clock and worker's clock drift apart by more than this (ms), the device slept or its clock was set. */
 const unevenMs = 250;
 
@@ -54,7 +54,8 @@ export class ClientHistory {
   /** Records a call. Returns its index, which its answer needs; `null` once no more are recorded. */
   called(command: Command, served: Served): number | null {
     const calledAt = Math.floor(this.#now());
-    const isFull = this.#operations.length >= operationsMax || this.#characters >= charactersMax;
+    const isFull =
+      this.#operations.length >= historyOperationsMax || this.#characters >= charactersMax;
     if (isFull) this.#endedAt ??= calledAt;
     if (this.#endedAt !== null) return null;
     this.#characters += JSON.stringify(command).length;
@@ -62,12 +63,12 @@ export class ClientHistory {
     return this.#operations.length - 1;
   }
 
-  answered(place: number, served: Served, result: Result): void {
-    const operation = this.#operations[place];
+  answered(index: number, served: Served, result: Result): void {
+    const operation = this.#operations[index];
     if (!operation) return;
     this.#characters += result.value?.length ?? 0;
     const answeredAt = Math.ceil(this.#now());
-    this.#operations[place] = { ...operation, served, answeredAt, result };
+    this.#operations[index] = { ...operation, served, answeredAt, result };
   }
 
   page(first: number): HistoryPage {
@@ -78,7 +79,7 @@ export class ClientHistory {
       first,
       total: this.#operations.length,
       endedAt: this.#endedAt,
-      operations: this.#operations.slice(first, first + pageMax),
+      operations: this.#operations.slice(first, first + historyPageMax),
     };
   }
 }

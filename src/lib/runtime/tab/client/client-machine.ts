@@ -10,30 +10,35 @@ import {
 import { protocolNamed } from '#protocols/registry.ts';
 import type { DeviceSettings } from '#runtime/controls/actions.ts';
 import type { HistoryPage } from './client-history.ts';
-import { domainOf } from '../epoch-keys.ts';
+import { signingDomainOf } from '../epoch-keys.ts';
 import type { ReplicaMachine } from '../replica/replica-machine.ts';
 import type { LoadOptions } from './load.ts';
-import { Windows } from '../window.ts';
-import type { EpochSetting, FromClient, LoadReport, ToClient } from '../worker-messages.ts';
+import { FlowWindows } from '../flow-control.ts';
+import type {
+  EpochConfig,
+  FromClientWorker,
+  LoadReport,
+  ToClientWorker,
+} from '../worker-messages.ts';
 import type { MemberPlatform, WorkerHandle } from '#runtime/platform/platform.ts';
 
-export type Settled = Extract<FromClient, { type: 'settled' }>;
+export type SettledCommand = Extract<FromClientWorker, { type: 'settled' }>;
 
 /** The events of a client for its owner: the messages of its worker, unchanged. */
-export type ClientNews = Exclude<FromClient, { readonly type: 'loaded' | 'history' }>;
+export type ClientMachineEvent = Exclude<FromClientWorker, { readonly type: 'loaded' | 'history' }>;
 
 export interface ClientMachineOptions {
   /** The member whose client it is. */
   readonly self: MemberId;
   /** The 32-byte seed of its Ed25519 key. */
   readonly secretKey: Uint8Array;
-  readonly epoch: EpochSetting;
+  readonly epoch: EpochConfig;
 }
 
 export class ClientMachine {
   readonly #platform: MemberPlatform;
   readonly #worker: WorkerHandle;
-  readonly #windows = new Windows();
+  readonly #windows = new FlowWindows();
   #nextId = 1;
   readonly id: ClientId;
   readonly #pages = new Map<number, (page: HistoryPage) => void>();
@@ -43,15 +48,15 @@ export class ClientMachine {
   constructor(
     platform: MemberPlatform,
     { self, secretKey, epoch }: ClientMachineOptions,
-    tell: (news: ClientNews) => void,
+    emit: (event: ClientMachineEvent) => void,
   ) {
     this.#platform = platform;
     this.#worker = platform.startWorker('client');
-    this.#worker.onmessage = ({ data }: MessageEvent<FromClient>) => {
+    this.#worker.onmessage = ({ data }: MessageEvent<FromClientWorker>) => {
       if (data.type === 'read') this.#windows.confirm(data);
       if (data.type === 'loaded') this.#loaded(data.report);
-      else if (data.type === 'history') this.#hand(data.id, data.page);
-      else tell(data);
+      else if (data.type === 'history') this.#resolvePage(data.id, data.page);
+      else emit(data);
     };
     this.id = clientId(self, nonceAt(platform.clock.wallClock()));
     const protocol = protocolNamed(epoch.protocol);
@@ -61,7 +66,7 @@ export class ClientMachine {
       self: this.id,
       secretKey,
       epoch,
-      domain: protocol.signed ? domainOf(epoch) : null,
+      domain: protocol.signed ? signingDomainOf(epoch) : null,
       repliesNeeded: protocol.repliesNeeded(n, epoch.switches),
       quorum: protocol.quorum(n),
       backupsWatchRequests: protocol.backupsWatchRequests ?? false,
@@ -101,7 +106,7 @@ export class ClientMachine {
     if (!replica) return this.#post({ type: 'replica', port: null });
     const [port1, port2] = this.#platform.createPorts();
     replica.connectClient(port1);
-    this.#worker.postMessage({ type: 'replica', port: port2 } satisfies ToClient, [port2]);
+    this.#worker.postMessage({ type: 'replica', port: port2 } satisfies ToClientWorker, [port2]);
   }
 
   /** While the tab's own replica is paused, the client uses the others. */
@@ -135,12 +140,12 @@ export class ClientMachine {
     this.#worker.terminate();
   }
 
-  #hand(id: number, page: HistoryPage): void {
+  #resolvePage(id: number, page: HistoryPage): void {
     this.#pages.get(id)?.(page);
     this.#pages.delete(id);
   }
 
-  #post(message: ToClient): void {
+  #post(message: ToClientWorker): void {
     this.#worker.postMessage(message);
   }
 }

@@ -4,42 +4,47 @@ import type { ClientEffect, Result, Served } from '#protocols/shared/contract/cl
 import type { Command } from '#protocols/shared/contract/commands.ts';
 import { bentTicks, trueTicks, type ClockRate } from '#protocols/shared/contract/device-clock.ts';
 import { ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { RequestSigning } from '#runtime/host/crypto/request-signing.ts';
-import { createEpochSigner, keyHolder } from '#runtime/host/crypto/signatures.ts';
-import { decodeReplies, encodeJson, isHostile } from '#runtime/host/wire.ts';
-import { Receipts } from '../window.ts';
+import { RequestSigner } from '#runtime/host/crypto/request-signer.ts';
+import { createEpochSigner, createSigningKey } from '#runtime/host/crypto/signatures.ts';
+import { decodeReplies, encodeJson, isHostileDecodeError } from '#runtime/host/wire.ts';
+import { ReadReceipts } from '../flow-control.ts';
 import { ClientHistory } from './client-history.ts';
 import { ClientLoad } from './load.ts';
-import type { FromClient, LineToClient, LineToReplica, ToClient } from '../worker-messages.ts';
+import type {
+  FromClientWorker,
+  ReplicaToClientMessage,
+  ClientToReplicaMessage,
+  ToClientWorker,
+} from '../worker-messages.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 import type { Clock, TimerHandle } from '../clock.ts';
 
-type Boot = Extract<ToClient, { type: 'boot' }>;
-type Settled = Extract<FromClient, { type: 'settled' }>;
+type Boot = Extract<ToClientWorker, { type: 'boot' }>;
+type Settled = Extract<FromClientWorker, { type: 'settled' }>;
 
 /** A submitted command; `id` is `null` if it belongs to a load. */
 interface Submitted {
   readonly id: number | null;
   readonly at: number;
   /** Index in the history; `null` if it is not recorded. */
-  readonly place: number | null;
+  readonly historyIndex: number | null;
 }
 
 export class ClientProcess {
-  readonly #post: (message: FromClient) => void;
+  readonly #post: (message: FromClientWorker) => void;
   readonly #submitted = new Map<number, Submitted>();
   readonly #queried = new Map<number, Submitted>();
   readonly #platform: Platform;
   readonly #clock: Clock;
   readonly #history: ClientHistory;
-  readonly #receipts: Receipts;
+  readonly #receipts: ReadReceipts;
   #boot: Boot | null = null;
   #client: Client | null = null;
   /** The direct connection to this tab's replica, while it runs. */
-  #line: MessagePort | null = null;
+  #replicaPort: MessagePort | null = null;
   #load: ClientLoad | null = null;
   /** `null` in a protocol whose clients do not sign. */
-  #signing: Promise<RequestSigning> | null = null;
+  #signing: Promise<RequestSigner> | null = null;
   /** Resolves when all earlier messages are signed and sent. */
   #forwarded: Promise<void> = Promise.resolve();
   #frozen = false;
@@ -48,7 +53,7 @@ export class ClientProcess {
   #rate: ClockRate = 1;
   #offsetMs = 0;
 
-  constructor(platform: Platform, post: (message: FromClient) => void) {
+  constructor(platform: Platform, post: (message: FromClientWorker) => void) {
     const { clock } = platform;
     this.#platform = platform;
     this.#clock = clock;
@@ -57,10 +62,10 @@ export class ClientProcess {
       () => clock.wallClock(),
     );
     this.#post = post;
-    this.#receipts = new Receipts(post);
+    this.#receipts = new ReadReceipts(post);
   }
 
-  onMessage(message: ToClient): void {
+  onMessage(message: ToClientWorker): void {
     switch (message.type) {
       case 'boot':
         return this.#start(message);
@@ -134,18 +139,18 @@ export class ClientProcess {
     const at = this.#clock.now();
     const first = client.nextSeq;
     for (const [i, command] of commands.entries()) {
-      const place = this.#history.called(command, 'log');
-      this.#submitted.set(first + i, { id, at, place });
+      const historyIndex = this.#history.called(command, 'log');
+      this.#submitted.set(first + i, { id, at, historyIndex });
     }
     const timeOfDay = this.#boot?.isStamping ? this.#clock.wallClock() + this.#offsetMs : null;
     this.#perform(client.submit(commands, timeOfDay));
   }
 
-  #query({ id, key, read }: Extract<ToClient, { type: 'query' }>): void {
+  #query({ id, key, read }: Extract<ToClientWorker, { type: 'query' }>): void {
     const client = this.#client;
     if (!client) return;
-    const place = this.#history.called({ op: 'get', key }, read);
-    this.#queried.set(client.nextQuery, { id, at: this.#clock.now(), place });
+    const historyIndex = this.#history.called({ op: 'get', key }, read);
+    this.#queried.set(client.nextQuery, { id, at: this.#clock.now(), historyIndex });
     this.#perform(client.query(key, read));
   }
 
@@ -154,10 +159,10 @@ export class ClientProcess {
     const { self, secretKey, epoch, domain, repliesNeeded, quorum } = boot;
     const own = ownerOf(self);
     if (domain) {
-      const signer = keyHolder(own, secretKey, this.#platform.crypto).then((holder) =>
+      const signer = createSigningKey(own, secretKey, this.#platform.crypto).then((holder) =>
         createEpochSigner(holder, domain),
       );
-      this.#signing = signer.then((one) => new RequestSigning(one));
+      this.#signing = signer.then((one) => new RequestSigner(one));
     }
     // The tab's own replica comes first. The others start at a different index per client, to spread the observers.
     const others = epoch.voters.filter((voter) => voter !== own);
@@ -192,10 +197,10 @@ export class ClientProcess {
   #connect(port: MessagePort | null): void {
     if (!this.#boot || !this.#client) return;
     const own = ownerOf(this.#boot.self);
-    this.#line?.close();
-    this.#line = port;
+    this.#replicaPort?.close();
+    this.#replicaPort = port;
     if (!port) return this.#onOwnAway();
-    port.onmessage = ({ data }: MessageEvent<LineToClient>) => {
+    port.onmessage = ({ data }: MessageEvent<ReplicaToClientMessage>) => {
       const replies = data.map(({ reply }) => reply);
       if (this.#client) this.#perform(this.#client.onReply(own, replies));
     };
@@ -205,7 +210,7 @@ export class ClientProcess {
   #receive(from: ReplicaId, bytes: Uint8Array): void {
     const decoded = decodeReplies(bytes);
     if (!decoded.ok) {
-      const as = isHostile(decoded.error) ? 'invalid' : 'lie';
+      const as = isHostileDecodeError(decoded.error) ? 'invalid' : 'lie';
       return this.#post({ type: 'refused', from, as });
     }
     if (!this.#boot || !this.#client) return;
@@ -255,8 +260,8 @@ export class ClientProcess {
     if (loaded.length > 0) this.#load?.settled(loaded);
   }
 
-  #record({ place }: Submitted, served: Served, result: Result): void {
-    if (place !== null) this.#history.answered(place, served, result);
+  #record({ historyIndex }: Submitted, served: Served, result: Result): void {
+    if (historyIndex !== null) this.#history.answered(historyIndex, served, result);
   }
 
   #settle(
@@ -269,15 +274,15 @@ export class ClientProcess {
     this.#post({ type: 'settled', id, served, index, result, tentative, latencyMs });
   }
 
-  #send(to: ReplicaId, requests: LineToReplica): void {
+  #send(to: ReplicaId, requests: ClientToReplicaMessage): void {
     if (!this.#signing) return this.#forward(to, requests);
     const signed = this.#signing.then((signing) => signing.sign(requests));
     this.#forwarded = this.#forwarded.then(async () => this.#forward(to, await signed));
   }
 
-  #forward(to: ReplicaId, requests: LineToReplica): void {
+  #forward(to: ReplicaId, requests: ClientToReplicaMessage): void {
     const boot = this.#boot as Boot;
-    if (to === ownerOf(boot.self)) this.#line?.postMessage(requests);
+    if (to === ownerOf(boot.self)) this.#replicaPort?.postMessage(requests);
     else {
       const bytes = encodeJson({ cluster: boot.epoch.cluster, requests });
       const sections = [{ kind: 'request', bytes }] as const;

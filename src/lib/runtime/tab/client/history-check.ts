@@ -4,21 +4,25 @@ import {
   operationsByKey,
   type HistoryVerdict,
 } from '#protocols/shared/checking/linearizability/index.ts';
-import type { FromJudge, ToJudge } from './judge.ts';
+import type { FromHistoryWorker, ToHistoryWorker } from './history-worker-client.ts';
 
 /** Search steps for one key: about a second. */
 const stepsMax = 10_000_000;
 
-export function checkHistory(data: ToJudge, say: (message: FromJudge) => void): void {
+export function checkHistory(
+  data: ToHistoryWorker,
+  post: (message: FromHistoryWorker) => void,
+): void {
   const byKey = operationsByKey(data.operations);
   let open: HistoryVerdict | null = null;
   let checked = 0;
   // Keys are independent (locality), so each is checked alone.
   for (const operations of byKey.values()) {
     const verdict = checkLinearizability(operations, { stepsMax, initial: data.initial });
-    if (verdict.verdict === 'violation') return say({ type: 'verdict', verdict, keys: byKey.size });
+    if (verdict.verdict === 'violation')
+      return post({ type: 'verdict', verdict, keys: byKey.size });
     if (verdict.verdict === 'unknown') open ??= verdict;
-    say({ type: 'progress', checked: ++checked, keys: byKey.size });
+    post({ type: 'progress', checked: ++checked, keys: byKey.size });
   }
-  say({ type: 'verdict', verdict: open ?? { verdict: 'ok' }, keys: byKey.size });
+  post({ type: 'verdict', verdict: open ?? { verdict: 'ok' }, keys: byKey.size });
 }

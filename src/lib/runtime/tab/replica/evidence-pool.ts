@@ -17,12 +17,12 @@ import type { Signed, SignatureStatus } from '#protocols/shared/kit/signatures/s
 import { StatementArchive } from '#protocols/shared/kit/evidence/statement-archive.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { Verifier } from '#runtime/host/crypto/signer.ts';
-import { domainOf } from '../epoch-keys.ts';
-import type { EpochSetting, Testimony } from '../worker-messages.ts';
+import { signingDomainOf } from '../epoch-keys.ts';
+import type { EpochConfig, Testimony } from '../worker-messages.ts';
 
 interface EvidencePoolOptions {
   readonly self: ReplicaId;
-  readonly epoch: EpochSetting;
+  readonly epoch: EpochConfig;
   readonly verifier: Verifier;
   /** Gets each piece of evidence against another replica than `self`. */
   readonly found: (evidence: Evidence) => void;
@@ -42,9 +42,9 @@ export class EvidencePool {
     this.#rules = rules;
     this.#options = options;
     // The watch only sees verified statements, including nested ones, so they need no new check.
-    const looked = { isSigned: () => true, falseShares: () => [] };
+    const noChecks = { isSigned: () => true, falseShares: () => [] };
     const { voters, switches } = epoch;
-    this.#verification = { domain: domainOf(epoch), voters, switches, ...looked };
+    this.#verification = { domain: signingDomainOf(epoch), voters, switches, ...noChecks };
     this.#watch = rules.createWatch(this.#verification);
   }
 
@@ -58,8 +58,8 @@ export class EvidencePool {
   readonly signed = (statement: Signed): void => this.#archive.hear(statement);
 
   /** Takes an accepted statement of another replica. */
-  readonly letIn = (statement: Signed, standing: SignatureStatus): void => {
-    if (standing === 'verified') this.#hear(statement);
+  readonly accepted = (statement: Signed, status: SignatureStatus): void => {
+    if (status === 'verified') this.#addVerified(statement);
     else {
       this.#archive.hold(statement);
       this.#watch.hold(statement);
@@ -72,12 +72,12 @@ export class EvidencePool {
     const { verifier } = this.#options;
     // The vote's own signature may not have been verified yet.
     if (!(await verifier.verify(statement))) return;
-    this.#tell(proveFalseShare(this.#rules, statement, this.#verification));
+    this.#report(proveFalseShare(this.#rules, statement, this.#verification));
   };
 
   /** Takes statements of an earlier incarnation of this replica, its own and others'. */
-  recall(statements: readonly Signed[]): void {
-    for (const statement of statements) this.#hear(statement);
+  restore(statements: readonly Signed[]): void {
+    for (const statement of statements) this.#addVerified(statement);
   }
 
   /** @param slot `null`: all statements */
@@ -100,15 +100,15 @@ export class EvidencePool {
   }
 
   async #verify(statement: Signed): Promise<void> {
-    if (await this.#options.verifier.verify(statement)) this.#hear(statement);
+    if (await this.#options.verifier.verify(statement)) this.#addVerified(statement);
   }
 
-  #hear(statement: Signed): void {
+  #addVerified(statement: Signed): void {
     this.#archive.hear(statement);
-    this.#tell(this.#watch.see(statement));
+    this.#report(this.#watch.see(statement));
   }
 
-  #tell(all: readonly Evidence[]): void {
+  #report(all: readonly Evidence[]): void {
     const { self, found } = this.#options;
     all.filter(({ accused }) => accused !== self).forEach(found);
   }

@@ -4,40 +4,40 @@ import type { Signed, SignatureStatus } from '#protocols/shared/kit/signatures/s
 import { protocolNamed } from '#protocols/registry.ts';
 import { StatementStore } from '../storage/statement-store.ts';
 import type { EvidencePool } from './evidence-pool.ts';
-import type { EpochSetting } from '../worker-messages.ts';
+import type { EpochConfig } from '../worker-messages.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
-import { repeat } from '../clock.ts';
+import { repeatOnClock } from '../clock.ts';
 
 /** Interval of the writes in ms: a crash loses at most this much. */
 const writeMs = 1_000;
 
-type Hears = Pick<EvidencePool, 'signed' | 'letIn'>;
+type StatementListeners = Pick<EvidencePool, 'signed' | 'accepted'>;
 
 /**
  * Gives `pool` the statements that earlier incarnations of its replica signed or received in `epoch`, and stores new
  * ones for the next incarnation, except unverified ones.
  */
-export function remembering(
+export function persistStatements(
   platform: Platform,
   pool: EvidencePool,
   self: ReplicaId,
-  epoch: EpochSetting,
-): Hears | null {
+  epoch: EpochConfig,
+): StatementListeners | null {
   const { accountability } = protocolNamed(epoch.protocol);
   if (!accountability) return null;
   const store = new StatementStore(platform, self, epoch.cluster, accountability.statement);
   void store.load().then((statements) => {
-    pool.recall(statements);
-    repeat(platform.clock, writeMs, () => void store.flush());
+    pool.restore(statements);
+    repeatOnClock(platform.clock, writeMs, () => void store.flush());
   });
   return {
     signed: (statement: Signed) => {
       pool.signed(statement);
-      store.keep(statement);
+      store.add(statement);
     },
-    letIn: (statement: Signed, standing: SignatureStatus) => {
-      pool.letIn(statement, standing);
-      if (standing === 'verified') store.keep(statement);
+    accepted: (statement: Signed, status: SignatureStatus) => {
+      pool.accepted(statement, status);
+      if (status === 'verified') store.add(statement);
     },
   };
 }

@@ -15,7 +15,7 @@ import type {
   Ticks,
 } from '#protocols/shared/contract/replica.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
-import { soundDevice, type DeviceSettings } from '#runtime/controls/actions.ts';
+import { faultlessDevice, type DeviceSettings } from '#runtime/controls/actions.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
 import { checksumOfValue } from '../storage/checksum.ts';
 import type { AnyReplica } from './switchable-replica.ts';
@@ -43,14 +43,14 @@ export type RecordedLine =
 /** A replica is busy once it has recorded this many characters in this second or the last. */
 const calmCharactersMax = 131_072;
 
-export class Recorder {
+export class ReplicaRecorder {
   readonly #clock: Pick<Clock, 'wallClock'>;
   readonly #calmMax: number;
   #lines: RecordedLine[] = [];
   #text = '';
   /** Characters recorded in a second since 1970, and in the one before it. */
   #written = { second: 0, characters: 0, before: 0 };
-  #device = soundDevice;
+  #device = faultlessDevice;
   #stopped = false;
 
   constructor(clock: Pick<Clock, 'wallClock'>, calmMax = calmCharactersMax) {
@@ -151,11 +151,17 @@ export const isRecordedAs = (effect: unknown, recorded: unknown): boolean =>
     : JSON.stringify(effect) === JSON.stringify(recorded);
 
 /** The map that was written as a list of records. */
-export const mapOf = (records: unknown): DurableState =>
+export const durableStateFromRecords = (records: unknown): DurableState =>
   new Map(records as readonly (readonly [string, Json])[]);
 
 /** An event as it was before it was written. */
-export function eventOf(event: { readonly type: string; readonly [key: string]: unknown }) {
-  const whole = event.type === 'start' ? { ...event, durable: mapOf(event['durable']) } : event;
+export function eventFromRecording(event: {
+  readonly type: string;
+  readonly [key: string]: unknown;
+}) {
+  const whole =
+    event.type === 'start'
+      ? { ...event, durable: durableStateFromRecords(event['durable']) }
+      : event;
   return whole as Event<unknown>;
 }

@@ -6,16 +6,21 @@ import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
 import { fileSilenceMsMax, silentFailure } from '#protocols/shared/contract/sandbox.ts';
 import type { ServiceSnapshot } from '#protocols/shared/contract/service.ts';
 import { Watchdog } from '#runtime/budget/watchdog.ts';
-import { soundDevice, type DeviceSettings } from '#runtime/controls/actions.ts';
-import type { Section } from '#runtime/mesh/transport.ts';
-import { reportMissingPart } from '#runtime/version/missing-parts.ts';
-import { Windows } from '../window.ts';
-import type { EpochSetting, FromReplica, Testimony, ToReplica } from '../worker-messages.ts';
+import { faultlessDevice, type DeviceSettings } from '#runtime/controls/actions.ts';
+import type { FrameSection } from '#runtime/mesh/transport.ts';
+import { reportMissingChunk } from '#runtime/version/missing-chunks.ts';
+import { FlowWindows } from '../flow-control.ts';
+import type {
+  EpochConfig,
+  FromReplicaWorker,
+  Testimony,
+  ToReplicaWorker,
+} from '../worker-messages.ts';
 import type { MemberPlatform, WorkerHandle } from '#runtime/platform/platform.ts';
-import { repeat } from '../clock.ts';
-import type { Stoppers } from './stops.ts';
+import { repeatOnClock } from '../clock.ts';
+import type { AllowedStopSenders } from './stop-filter.ts';
 
-export type MachineState =
+export type ReplicaMachineState =
   | { readonly condition: 'starting' | 'running' | 'paused' | 'crashed' }
   /** `why` is a sentence. `forGood`: a restart cannot help. `line`: of the file that has failed. */
   | {
@@ -25,58 +30,58 @@ export type MachineState =
       readonly line?: number;
     };
 
-export interface MachineOptions {
+export interface ReplicaMachineOptions {
   readonly self: ReplicaId;
   /** The 32-byte seed of its Ed25519 key. */
   readonly secretKey: Uint8Array;
-  readonly epoch: EpochSetting;
+  readonly epoch: EpochConfig;
   /** The state the epoch starts from; `null` for an empty one. */
   readonly base: ServiceSnapshot | null;
 }
 
 /** The events of a machine for its owner: its condition, and the messages of its worker, unchanged. */
-export type MachineNews =
-  | { readonly type: 'condition'; readonly state: MachineState }
+export type ReplicaMachineEvent =
+  | { readonly type: 'condition'; readonly state: ReplicaMachineState }
   /** Code in its sandbox did not return, so the watchdog has ended its worker, and it is halted. */
   | { readonly type: 'hung' }
-  | Exclude<FromReplica, { readonly type: 'booted' | 'halted' | 'testimony' | 'alive' }>;
+  | Exclude<FromReplicaWorker, { readonly type: 'booted' | 'halted' | 'testimony' | 'alive' }>;
 
 export class ReplicaMachine {
   readonly #platform: MemberPlatform;
-  readonly #options: MachineOptions;
-  readonly #tell: (news: MachineNews) => void;
+  readonly #options: ReplicaMachineOptions;
+  readonly #emit: (event: ReplicaMachineEvent) => void;
   #worker: WorkerHandle | null = null;
-  #state: MachineState = { condition: 'crashed' };
+  #state: ReplicaMachineState = { condition: 'crashed' };
   /** It watches the worker from its first `alive` on. */
   readonly #watchdog: Watchdog;
   #source: string | null = null;
-  #windows = new Windows();
+  #windows = new FlowWindows();
   #frozen = false;
-  #device = soundDevice;
-  #stoppers: Stoppers = [];
+  #device = faultlessDevice;
+  #stoppers: AllowedStopSenders = [];
   #watched: readonly string[] = [];
   /** The current or last incarnation; 0 before the first start. */
   #incarnation = 0;
   #behaviours: readonly Behaviour[] = [];
   /** How many `behave` the worker has yet to answer. */
-  #lieOrdersOpen = 0;
+  #pendingLieChanges = 0;
   /** Callbacks that wait for a testimony, in the order of the requests. */
-  #asking: ((testimony: Testimony | null) => void)[] = [];
+  #testimonyCallbacks: ((testimony: Testimony | null) => void)[] = [];
 
   constructor(
     platform: MemberPlatform,
-    options: MachineOptions,
-    tell: (news: MachineNews) => void,
+    options: ReplicaMachineOptions,
+    emit: (event: ReplicaMachineEvent) => void,
   ) {
     this.#platform = platform;
     this.#watchdog = new Watchdog(
       fileSilenceMsMax,
       () => this.#onHang(),
       () => platform.clock.now(),
-      (ms, run) => repeat(platform.clock, ms, run),
+      (ms, run) => repeatOnClock(platform.clock, ms, run),
     );
     this.#options = options;
-    this.#tell = tell;
+    this.#emit = emit;
   }
 
   get incarnation(): number {
@@ -88,13 +93,13 @@ export class ReplicaMachine {
     return this.#source;
   }
 
-  get state(): MachineState {
+  get state(): ReplicaMachineState {
     return this.#state;
   }
 
   /** Whether the worker still loads the code of its newest lies. Until then it behaves as before. */
   get isLoadingLies(): boolean {
-    return this.#worker !== null && this.#lieOrdersOpen > 0;
+    return this.#worker !== null && this.#pendingLieChanges > 0;
   }
 
   /** Starts the worker, which recovers from its disk. `incarnation` must be durable and never used before. */
@@ -103,16 +108,16 @@ export class ReplicaMachine {
     this.#source = source;
     this.#incarnation = incarnation;
     const worker = this.#platform.startWorker('replica');
-    worker.onmessage = ({ data }: MessageEvent<FromReplica>) => {
+    worker.onmessage = ({ data }: MessageEvent<FromReplicaWorker>) => {
       // Of a terminated worker, only messages that it had already sent to others still count, and what it has lost.
       if (this.#worker === worker) this.#onWorkerMessage(data);
-      else if (data.type === 'send') this.#tell({ ...data, recorded: '' });
-      else if (data.type === 'unstored') this.#tell(data);
+      else if (data.type === 'send') this.#emit({ ...data, recorded: '' });
+      else if (data.type === 'unstored') this.#emit(data);
     };
     worker.onerror = (event) => this.#fail(worker, event.message || 'its program failed to load');
     this.#worker = worker;
-    this.#windows = new Windows();
-    this.#lieOrdersOpen = 0;
+    this.#windows = new FlowWindows();
+    this.#pendingLieChanges = 0;
     if (this.#watched.length > 0) this.watch(this.#watched);
     this.#post({
       type: 'boot',
@@ -156,7 +161,7 @@ export class ReplicaMachine {
   /** Sets its lies from now on, also after a restart. An empty list makes it honest. */
   behave(behaviours: readonly Behaviour[]): void {
     this.#behaviours = behaviours;
-    this.#lieOrdersOpen++;
+    this.#pendingLieChanges++;
     this.#post({ type: 'behave', behaviours });
   }
 
@@ -164,7 +169,7 @@ export class ReplicaMachine {
   testify(slot: SlotDigest | null): Promise<Testimony | null> {
     if (this.#state.condition !== 'running') return Promise.resolve(null);
     return new Promise((resolve) => {
-      this.#asking.push(resolve);
+      this.#testimonyCallbacks.push(resolve);
       this.#post({ type: 'testify', slot });
     });
   }
@@ -188,7 +193,7 @@ export class ReplicaMachine {
   }
 
   /** Sets who may end the epoch, also if the replica starts later. */
-  setStoppers(stoppers: Stoppers): void {
+  setStoppers(stoppers: AllowedStopSenders): void {
     this.#stoppers = stoppers;
     this.#post({ type: 'stoppers', stoppers });
   }
@@ -199,7 +204,7 @@ export class ReplicaMachine {
     this.#post({ type: 'watch', prefixes });
   }
 
-  step(step: Extract<ToReplica, { type: 'deliver' | 'expire' }>): void {
+  step(step: Extract<ToReplicaWorker, { type: 'deliver' | 'expire' }>): void {
     this.#post(step);
   }
 
@@ -208,7 +213,7 @@ export class ReplicaMachine {
     return this.#worker === null || this.#windows.isOpen(from);
   }
 
-  deliver(from: MemberId, { kind, bytes }: Section): void {
+  deliver(from: MemberId, { kind, bytes }: FrameSection): void {
     if (!this.#worker) return;
     const section = { kind, bytes: this.#windows.post(from, bytes) };
     this.#post({ type: 'section', from, section });
@@ -226,10 +231,10 @@ export class ReplicaMachine {
 
   /** @param port one end of a direct connection to the tab's client worker. */
   connectClient(port: MessagePort): void {
-    this.#worker?.postMessage({ type: 'client', port } satisfies ToReplica, [port]);
+    this.#worker?.postMessage({ type: 'client', port } satisfies ToReplicaWorker, [port]);
   }
 
-  #onWorkerMessage(message: FromReplica): void {
+  #onWorkerMessage(message: FromReplicaWorker): void {
     switch (message.type) {
       case 'booted':
         return this.#become({ condition: 'running' });
@@ -243,20 +248,20 @@ export class ReplicaMachine {
           ...(message.line !== undefined && { line: message.line }),
         });
       case 'alive':
-        return this.#watchdog.expect();
+        return this.#watchdog.arm();
       case 'read':
         this.#windows.confirm(message);
-        return this.#tell(message);
+        return this.#emit(message);
       case 'behaved':
-        this.#lieOrdersOpen--;
-        return this.#tell(message);
+        this.#pendingLieChanges--;
+        return this.#emit(message);
       case 'liesMissing':
-        reportMissingPart();
-        return this.#tell(message);
+        reportMissingChunk();
+        return this.#emit(message);
       case 'testimony':
-        return this.#asking.shift()?.(message);
+        return this.#testimonyCallbacks.shift()?.(message);
       default:
-        return this.#tell(message);
+        return this.#emit(message);
     }
   }
 
@@ -264,7 +269,7 @@ export class ReplicaMachine {
     this.#worker?.terminate();
     this.#worker = null;
     this.#become({ condition: 'halted', why: silentFailure.text, forGood: false });
-    this.#tell({ type: 'hung' });
+    this.#emit({ type: 'hung' });
   }
 
   #fail(worker: WorkerHandle, why: string): void {
@@ -274,16 +279,16 @@ export class ReplicaMachine {
     this.#become({ condition: 'halted', why: `The replica stopped: ${why}.`, forGood: false });
   }
 
-  #post(message: ToReplica): void {
+  #post(message: ToReplicaWorker): void {
     this.#worker?.postMessage(message);
   }
 
-  #become(state: MachineState): void {
+  #become(state: ReplicaMachineState): void {
     this.#state = state;
     if (state.condition === 'crashed' || state.condition === 'halted') {
-      this.#watchdog.rest();
-      for (const unanswered of this.#asking.splice(0)) unanswered(null);
+      this.#watchdog.disarm();
+      for (const unanswered of this.#testimonyCallbacks.splice(0)) unanswered(null);
     }
-    this.#tell({ type: 'condition', state });
+    this.#emit({ type: 'condition', state });
   }
 }

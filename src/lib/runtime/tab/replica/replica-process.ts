@@ -13,64 +13,64 @@ import { Service } from '#protocols/shared/contract/service.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { GenericSchema } from 'valibot';
-import { answering } from '#runtime/host/crypto/asking.ts';
-import { Envelopes } from '#runtime/host/envelopes.ts';
+import { createKeyJobRunner } from '#runtime/host/crypto/key-jobs.ts';
+import { EnvelopeCodec } from '#runtime/host/envelope-codec.ts';
 import { FaultyStorage, type FaultyStorageOptions } from '#runtime/host/faulty-storage.ts';
-import { Gate } from '#runtime/host/gate.ts';
-import { Host } from '#runtime/host/host.ts';
-import { Intake } from '#runtime/host/intake.ts';
+import { InputGate } from '#runtime/host/input-gate.ts';
+import { ReplicaHost } from '#runtime/host/host.ts';
+import { InboundVerifier } from '#runtime/host/inbound-verifier.ts';
 import type { Signer, Verifier } from '#runtime/host/crypto/signer.ts';
 import type { Storage } from '#runtime/host/storage.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
 import {
   decodeRequests,
-  isHostile,
+  isHostileDecodeError,
   requestEnvelopeSchema,
   type RequestEnvelope,
 } from '#runtime/host/wire.ts';
 import type { LieObserver } from '#runtime/lie/own-lie.ts';
-import { Receipts } from '../window.ts';
-import type { Section } from '#runtime/mesh/transport.ts';
-import { isLoadFailure } from '#runtime/version/missing-parts.ts';
-import { coresOf, type CreateCore } from './cores.ts';
-import { readDurable, SeatDisk } from '../storage/disk.ts';
+import { ReadReceipts } from '../flow-control.ts';
+import type { FrameSection } from '#runtime/mesh/transport.ts';
+import { isChunkLoadFailure } from '#runtime/version/missing-chunks.ts';
+import { loadCoreFactory, type CoreFactory } from './core-factory.ts';
+import { readDurableState, SeatDisk } from '../storage/disk.ts';
 import { signerFor, verifierFor } from '../epoch-keys.ts';
-import { remembering } from './evidence-store.ts';
-import { Recorder } from './recorder.ts';
+import { persistStatements } from './evidence-store.ts';
+import { ReplicaRecorder } from './recorder.ts';
 import { Poller } from './poller.ts';
 import { ScreenFeed } from './screen-feed.ts';
-import { hasForeignStop, isForeignStop, type Stoppers } from './stops.ts';
+import { hasUnauthorizedStop, isUnauthorizedStop, type AllowedStopSenders } from './stop-filter.ts';
 import { TabEnvironment } from './tab-environment.ts';
 import { SwitchableReplica, type AnyReplica } from './switchable-replica.ts';
-import { waitingOf } from './waiting.ts';
-import { Watching } from './watching.ts';
+import { describeWaitingInput } from './waiting-input.ts';
+import { StoreWatcher } from './store-watcher.ts';
 import { EvidencePool } from './evidence-pool.ts';
 import {
-  type FromReplica,
-  type LieShown,
-  liesShownMax,
-  type LineToReplica,
+  type FromReplicaWorker,
+  type LieReport,
+  lieReportsMax,
+  type ClientToReplicaMessage,
   type OwnLieReport,
-  printsKeptMax,
-  type ToReplica,
+  printedLinesMax,
+  type ToReplicaWorker,
 } from '../worker-messages.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
-import { watchedSandbox } from './watched-sandbox.ts';
+import { createWatchedSandboxLoader } from './watched-sandbox.ts';
 
 /** How often a worker checks for updates for the screens while more happens than heartbeats, in ms. */
 const publishMs = { live: 50, lecture: 100 } as const;
 
-type Boot = Extract<ToReplica, { type: 'boot' }>;
+type Boot = Extract<ToReplicaWorker, { type: 'boot' }>;
 type Live = Exclude<
-  ToReplica,
+  ToReplicaWorker,
   { type: 'boot' | 'traceWanted' | 'traceTaken' | 'stoppers' | 'watch' }
 >;
 
 /** A running replica that has read its disk. */
 interface Running {
-  readonly host: Host<unknown, unknown, unknown>;
-  readonly gate: Gate<unknown>;
-  readonly envelopes: Envelopes<unknown>;
+  readonly host: ReplicaHost<unknown, unknown, unknown>;
+  readonly gate: InputGate<unknown>;
+  readonly envelopes: EnvelopeCodec<unknown>;
   readonly requests: GenericSchema<unknown, RequestEnvelope>;
   readonly environment: TabEnvironment<unknown, unknown>;
   readonly storage: FaultyStorage;
@@ -78,23 +78,23 @@ interface Running {
   /** `null` in a protocol without signatures. */
   readonly pool: EvidencePool | null;
   readonly core: SwitchableReplica;
-  readonly recorder: Recorder;
+  readonly recorder: ReplicaRecorder;
   /** Creates a new replica like `core` at its start. */
   readonly another: () => AnyReplica;
 }
 
 /** The parts from which a replica is made. `signer` and `verifier` are `null` in a protocol without signatures. */
-interface Making {
-  readonly create: CreateCore;
+interface ReplicaParts {
+  readonly create: CoreFactory;
   readonly signer: Signer | null;
   readonly verifier: Verifier | null;
 }
 
 export class ReplicaProcess {
-  readonly #post: (message: FromReplica) => void;
+  readonly #post: (message: FromReplicaWorker) => void;
   readonly #platform: Platform;
-  readonly #receipts: Receipts;
-  readonly #watching: Watching;
+  readonly #receipts: ReadReceipts;
+  readonly #storeWatcher: StoreWatcher;
   readonly #sandbox: () => Promise<Sandbox>;
   #boot: Boot | null = null;
   #running: Running | null = null;
@@ -103,29 +103,31 @@ export class ReplicaProcess {
   #early: Live[] = [];
   /** Resolves when the lies that were requested last are loaded. */
   #liesLoaded: Promise<void> = Promise.resolve();
-  #stoppers: Stoppers = [];
-  #lies: LieShown[] = [];
+  #stoppers: AllowedStopSenders = [];
+  #lies: LieReport[] = [];
   #liesTold = 0;
   /** What the page does not know yet of a written lie. */
   #ownLie: OwnLieReport | null = null;
   #prints: string[] = [];
   /** The newest executed slot, and the slots that the page does not know yet. */
   #executed = 0;
-  #untold: ExecutedSlot[] = [];
+  #unreportedSlots: ExecutedSlot[] = [];
   /** The waiting messages and timers that the page knows, as text. */
   #waiting = 'null';
   /** The number of writes in the memory of a lying disk that the page knows. */
   #unstoredWrites = 0;
 
-  constructor(platform: Platform, post: (message: FromReplica) => void) {
+  constructor(platform: Platform, post: (message: FromReplicaWorker) => void) {
     this.#platform = platform;
     this.#post = post;
-    this.#receipts = new Receipts(post);
-    this.#watching = new Watching(platform, (news) => post({ type: 'watched', ...news }));
-    this.#sandbox = watchedSandbox(platform, () => post({ type: 'alive' }));
+    this.#receipts = new ReadReceipts(post);
+    this.#storeWatcher = new StoreWatcher(platform, (update) =>
+      post({ type: 'watched', ...update }),
+    );
+    this.#sandbox = createWatchedSandboxLoader(platform, () => post({ type: 'alive' }));
   }
 
-  onMessage(message: ToReplica): void {
+  onMessage(message: ToReplicaWorker): void {
     // A section wakes the poller only through the replica's step on it.
     if (message.type !== 'section') this.#poller?.wake();
     // As an error of the worker, a failure halts the replica. Otherwise it would be starting for ever.
@@ -133,7 +135,7 @@ export class ReplicaProcess {
     else if (message.type === 'traceWanted') this.#running?.feed.showNow();
     else if (message.type === 'traceTaken') this.#running?.feed.taken();
     else if (message.type === 'stoppers') this.#stoppers = message.stoppers;
-    else if (message.type === 'watch') this.#watching.set(message.prefixes);
+    else if (message.type === 'watch') this.#storeWatcher.set(message.prefixes);
     else if (this.#running) this.#handle(this.#running, message);
     else this.#early.push(message);
   }
@@ -147,7 +149,7 @@ export class ReplicaProcess {
       this.#post({ type: 'halted', why: loaded.error, damaged: loaded.damaged });
       return;
     }
-    const create = await coresOf(boot, {
+    const create = await loadCoreFactory(boot, {
       sandbox: this.#sandbox,
       load: platform.load,
       printed: (line) => this.#print(line),
@@ -156,23 +158,23 @@ export class ReplicaProcess {
     const { signed } = protocolNamed(boot.epoch.protocol);
     const verifier = signed ? verifierFor(boot.epoch, platform) : null;
     const signer = verifier && (await signerFor({ ...boot, verifier }, platform));
-    await this.#watching.loaded;
+    await this.#storeWatcher.loaded;
     if (create) return this.#run(storage, loaded.durable, { create, signer, verifier });
     const why = `This version does not know the bug “${boot.epoch.bug}”.`;
     this.#post({ type: 'halted', why, damaged: false });
   }
 
-  #run(disk: Storage, durable: DurableState, { create, signer, verifier }: Making): void {
+  #run(disk: Storage, durable: DurableState, { create, signer, verifier }: ReplicaParts): void {
     const boot = this.#boot as Boot;
     const { self, epoch, incarnation } = boot;
     const protocol = protocolNamed(epoch.protocol);
     const service = new Service();
-    const recorder = new Recorder(this.#platform.clock);
+    const recorder = new ReplicaRecorder(this.#platform.clock);
     const core = new SwitchableReplica(create(service), (behaviours) => recorder.lies(behaviours));
     const found = (evidence: Evidence) => this.#post({ type: 'evidence', evidence });
     const pool = verifier && EvidencePool.of({ self, epoch, verifier, found });
-    const hears = pool && remembering(this.#platform, pool, self, epoch);
-    const envelopes = new Envelopes(protocol);
+    const listeners = pool && persistStatements(this.#platform, pool, self, epoch);
+    const envelopes = new EnvelopeCodec(protocol);
     const storage = this.#withFaults(disk, () => protocol.summarize(core.state));
     const environment = new TabEnvironment<unknown, unknown>({
       platform: this.#platform,
@@ -185,51 +187,53 @@ export class ReplicaProcess {
       trace: (event) => {
         recorder.complete(event);
         feed.add(event);
-        this.#watching.afterStep(event.effects);
+        this.#storeWatcher.afterStep(event.effects);
         this.#noticeEnd(event, service);
         this.#noticeExecuted(protocol.executedAbove?.(core.state, this.#executed) ?? []);
-        if (!feed.isLevel || this.#untold.length > 0) this.#poller?.wake();
+        if (!feed.isUpToDate || this.#unreportedSlots.length > 0) this.#poller?.wake();
       },
       halted: (why) => this.#post({ type: 'halted', why, damaged: false }),
     });
-    const host = new Host(recorder.over(core), environment, {
+    const host = new ReplicaHost(recorder.over(core), environment, {
       self,
       voters: epoch.voters,
       cluster: epoch.cluster,
       incarnation,
       stallTicks: epoch.timing.electionTicksMin,
       signer,
-      ...(verifier && { answer: answering(verifier, (share) => void pool?.shareRefused(share)) }),
-      watch: hears?.signed ?? null,
+      ...(verifier && {
+        answer: createKeyJobRunner(verifier, (share) => void pool?.shareRefused(share)),
+      }),
+      onStatement: listeners?.signed ?? null,
       intervalEnds: () => feed.follow(),
-      turnEnded: () => intake.turnEnded(),
+      turnEnded: () => inbound.turnEnded(),
     });
-    this.#watching.begin(service);
+    this.#storeWatcher.begin(service);
     environment.onAlarm = () => host.alarm();
     const about = { protocol, epoch, incarnation, state: core.state, service };
     const feed = new ScreenFeed({ ...about, host, environment, post: this.#post });
-    const intake = new Intake<unknown>({
+    const inbound = new InboundVerifier<unknown>({
       verifier,
       deliver: (arrival) => host.receive(arrival),
       refused: (from) => this.#post({ type: 'refused', from, as: 'lie' }),
       relevanceOf: (message) => protocol.relevanceOf?.(core.state, message) ?? 'needed',
-      watch: hears?.letIn ?? null,
+      onStatement: listeners?.accepted ?? null,
     });
     const requests = requestEnvelopeSchema(protocol.clientMessage);
     const another = (): AnyReplica => create(new Service());
-    const gate = new Gate<unknown>((from, arrival) => intake.receive(from, arrival));
-    const ways = { host, gate, envelopes, requests, environment, storage, feed };
-    this.#begin({ ...ways, pool, core, recorder, another }, durable);
+    const gate = new InputGate<unknown>((from, arrival) => inbound.receive(from, arrival));
+    const parts = { host, gate, envelopes, requests, environment, storage, feed };
+    this.#begin({ ...parts, pool, core, recorder, another }, durable);
   }
 
   #print(line: string): void {
-    if (this.#prints.push(line) > printsKeptMax) this.#prints.shift();
+    if (this.#prints.push(line) > printedLinesMax) this.#prints.shift();
     this.#poller?.wake();
   }
 
   /** The file's last prints may say why it has failed. */
   #stopFor(failure: FileFailure): void {
-    this.#publishNews();
+    this.#publishReports();
     const line = failure.line !== null && { line: failure.line };
     this.#post({ type: 'halted', why: failureInWords(failure), damaged: false, ...line });
   }
@@ -237,7 +241,7 @@ export class ReplicaProcess {
   #withFaults(real: Storage, log: FaultyStorageOptions['log']): FaultyStorage {
     const after = (ms: number, run: () => void): void =>
       void this.#platform.clock.setTimeout(run, ms);
-    return new FaultyStorage({ real, after, log, turned: () => this.#publishUnstored() });
+    return new FaultyStorage({ real, after, log, onCacheChange: () => this.#publishUnstored() });
   }
 
   #begin(running: Running, durable: DurableState): void {
@@ -259,15 +263,15 @@ export class ReplicaProcess {
   /** Posts all updates for the page. Returns for how many ms there will be none, unless the replica gets work. */
   #publish(running: Running): number {
     const { gate, feed, recorder } = running;
-    this.#publishNews();
+    this.#publishReports();
     this.#publishWaiting(running);
     this.#publishUnstored();
     // Screens show each step by hand at once, even a routine one.
     if (gate.held) feed.follow();
-    feed.look();
+    feed.publishDue();
     const recorded = recorder.flushLine();
     if (recorded !== '') this.#post({ type: 'send', dispatches: [], recorded });
-    return feed.isLevel && !gate.held ? feed.dueInMs : 0;
+    return feed.isUpToDate && !gate.held ? feed.dueInMs : 0;
   }
 
   #handle(running: Running, message: Live): void {
@@ -279,7 +283,7 @@ export class ReplicaProcess {
         return this.#receipts.read(message.from, message.section.bytes);
       case 'client':
         environment.client = message.port;
-        message.port.onmessage = ({ data }: MessageEvent<LineToReplica>) =>
+        message.port.onmessage = ({ data }: MessageEvent<ClientToReplicaMessage>) =>
           this.#request(gate, self, data);
         return;
       case 'operate':
@@ -290,7 +294,7 @@ export class ReplicaProcess {
       case 'behave':
         this.#liesLoaded = this.#behave(running, message.behaviours)
           .catch((error: unknown) => {
-            if (!isLoadFailure(String(error))) throw error;
+            if (!isChunkLoadFailure(String(error))) throw error;
             this.#post({ type: 'liesMissing' });
           })
           .then(() => this.#post({ type: 'behaved' }));
@@ -330,18 +334,18 @@ export class ReplicaProcess {
     }
   }
 
-  #receive({ gate, envelopes, ...running }: Running, from: MemberId, section: Section): void {
+  #receive({ gate, envelopes, ...running }: Running, from: MemberId, section: FrameSection): void {
     if (section.kind === 'consensus') {
       const decoded = envelopes.decode(section.bytes);
       if (!decoded.ok)
         return this.#post({
           type: 'refused',
           from,
-          as: isHostile(decoded.error) ? 'invalid' : 'lie',
+          as: isHostileDecodeError(decoded.error) ? 'invalid' : 'lie',
         });
       // Without signatures nobody can tell who asked for a `stop`, and a lying replica can do worse.
       const { signed } = protocolNamed((this.#boot as Boot).epoch.protocol);
-      if (signed && hasForeignStop(decoded.value.messages, this.#stoppers))
+      if (signed && hasUnauthorizedStop(decoded.value.messages, this.#stoppers))
         return this.#post({ type: 'refused', from, as: 'lie' });
       return gate.receive(from, { type: 'envelope', from, envelope: decoded.value });
     }
@@ -352,7 +356,7 @@ export class ReplicaProcess {
   }
 
   #request(gate: Running['gate'], from: MemberId, all: readonly ClientMessage[]): void {
-    const requests = all.filter((request) => !isForeignStop(request, this.#stoppers));
+    const requests = all.filter((request) => !isUnauthorizedStop(request, this.#stoppers));
     if (requests.length > 0) gate.receive(from, { type: 'requests', requests });
   }
 
@@ -363,13 +367,13 @@ export class ReplicaProcess {
     const sandbox = this.#sandbox;
     return core.behave(behaviours, async (honest) => {
       const [{ makeLiar }, durable] = await Promise.all([
-        platform.load(() => import('./lying.ts')),
-        readDurable(platform, self, cluster),
+        platform.load(() => import('./make-liar.ts')),
+        readDurableState(platform, self, cluster),
       ]);
       const tools = { self, voters, timing, another, durable: () => recorder.read(durable) };
-      const tell = (lie: LieShown): void => {
+      const tell = (lie: LieReport): void => {
         this.#liesTold++;
-        this.#lies = [...this.#lies.slice(1 - liesShownMax), lie];
+        this.#lies = [...this.#lies.slice(1 - lieReportsMax), lie];
         this.#poller?.wake();
       };
       const source = behaviours.find((one) => one.source !== undefined)?.source ?? '';
@@ -389,16 +393,16 @@ export class ReplicaProcess {
     });
   }
 
-  #noteOwnLie(news: OwnLieReport): void {
-    const before = this.#ownLie?.source === news.source ? this.#ownLie : null;
-    const sent = [...(before?.sent ?? []), ...news.sent].slice(-liesShownMax);
-    this.#ownLie = { ...news, sent, failure: before?.failure ?? news.failure };
+  #noteOwnLie(update: OwnLieReport): void {
+    const before = this.#ownLie?.source === update.source ? this.#ownLie : null;
+    const sent = [...(before?.sent ?? []), ...update.sent].slice(-lieReportsMax);
+    this.#ownLie = { ...update, sent, failure: before?.failure ?? update.failure };
     this.#poller?.wake();
   }
 
   #publishWaiting({ gate: { held }, host }: Running): void {
     const protocol = protocolNamed((this.#boot as Boot).epoch.protocol);
-    const waiting = held && waitingOf(protocol, held, host.runningTimers);
+    const waiting = held && describeWaitingInput(protocol, held, host.runningTimers);
     const text = JSON.stringify(waiting);
     if (text !== this.#waiting) this.#post({ type: 'waiting', waiting });
     this.#waiting = text;
@@ -406,12 +410,12 @@ export class ReplicaProcess {
 
   #publishUnstored(): void {
     const { storage } = this.#running as Running;
-    if (storage.keptWrites === this.#unstoredWrites) return;
-    this.#unstoredWrites = storage.keptWrites;
+    if (storage.cachedWrites === this.#unstoredWrites) return;
+    this.#unstoredWrites = storage.cachedWrites;
     this.#post({ type: 'unstored', unstored: storage.unstored });
   }
 
-  #publishNews(): void {
+  #publishReports(): void {
     if (this.#prints.length > 0) this.#post({ type: 'prints', lines: this.#prints.splice(0) });
     if (this.#ownLie) this.#post({ type: 'ownLie', ...this.#ownLie });
     this.#ownLie = null;
@@ -419,15 +423,15 @@ export class ReplicaProcess {
       this.#post({ type: 'lies', lies: this.#lies, total: this.#liesTold });
       this.#lies = [];
     }
-    if (this.#untold.length > 0) {
-      this.#post({ type: 'executed', slots: this.#untold });
-      this.#untold = [];
+    if (this.#unreportedSlots.length > 0) {
+      this.#post({ type: 'executed', slots: this.#unreportedSlots });
+      this.#unreportedSlots = [];
     }
   }
 
   #noticeExecuted(slots: readonly ExecutedSlot[]): void {
     this.#executed = slots.at(-1)?.n ?? this.#executed;
-    this.#untold.push(...slots);
+    this.#unreportedSlots.push(...slots);
   }
 
   #noticeEnd({ effects }: TraceEvent<unknown, unknown>, service: Service): void {

@@ -1,12 +1,16 @@
 /// <reference lib="webworker" />
 /** A dedicated worker for one replica. To crash the replica, the page terminates this worker. */
 import { ReplicaProcess } from './replica-process.ts';
-import { transferable, type FromReplica, type ToReplica } from '../worker-messages.ts';
-import { browserThread } from '#runtime/platform/browser-thread.ts';
+import {
+  transferablesOf,
+  type FromReplicaWorker,
+  type ToReplicaWorker,
+} from '../worker-messages.ts';
+import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 
 const scope = self as unknown as DedicatedWorkerGlobalScope;
 
-const replica = new ReplicaProcess(browserThread, (message: FromReplica) => {
-  scope.postMessage(message, transferable(message));
+const replica = new ReplicaProcess(browserThreadPlatform, (message: FromReplicaWorker) => {
+  scope.postMessage(message, transferablesOf(message));
 });
-scope.onmessage = ({ data }: MessageEvent<ToReplica>) => replica.onMessage(data);
+scope.onmessage = ({ data }: MessageEvent<ToReplicaWorker>) => replica.onMessage(data);

@@ -3,14 +3,14 @@
  */
 import type { ProtocolOutline } from '#protocols/shared/contract/protocol.ts';
 import type { Service } from '#protocols/shared/contract/service.ts';
-import type { Environment } from '#runtime/host/environment.ts';
+import type { HostEnvironment } from '#runtime/host/environment.ts';
 import { ExecutedDigests } from '#runtime/host/executed-digests.ts';
-import type { Host } from '#runtime/host/host.ts';
-import { plainBytesOf } from '#runtime/host/packing.ts';
+import type { ReplicaHost } from '#runtime/host/host.ts';
+import { unpackedSizeOf } from '#runtime/host/packing.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
 import { StorePublisher } from './store-publisher.ts';
 import { TracePublisher } from './trace-publisher.ts';
-import type { EpochSetting, FromReplica } from '../worker-messages.ts';
+import type { EpochConfig, FromReplicaWorker } from '../worker-messages.ts';
 
 /**
  * Unpacked bytes of trace in a ms, after a burst of {@link burstMs}. That is below the rate of the row `steps`. Without
@@ -19,19 +19,19 @@ import type { EpochSetting, FromReplica } from '../worker-messages.ts';
 const bytesPerMs = 400;
 const burstMs = 1_000;
 
-export interface FeedOptions<M, S, N> {
+export interface ScreenFeedOptions<M, S, N> {
   readonly protocol: ProtocolOutline<M, S, N>;
-  readonly epoch: Pick<EpochSetting, 'cluster' | 'voters'>;
+  readonly epoch: Pick<EpochConfig, 'cluster' | 'voters'>;
   readonly incarnation: number;
   readonly state: S;
   readonly service: Service;
-  readonly host: Pick<Host<M, S, N>, 'endInterval'>;
-  readonly environment: Pick<Environment<M, N>, 'now' | 'wallClock'>;
-  readonly post: (message: Extract<FromReplica, { type: 'trace' | 'store' }>) => void;
+  readonly host: Pick<ReplicaHost<M, S, N>, 'endInterval'>;
+  readonly environment: Pick<HostEnvironment<M, N>, 'now' | 'wallClock'>;
+  readonly post: (message: Extract<FromReplicaWorker, { type: 'trace' | 'store' }>) => void;
 }
 
 export class ScreenFeed<M, S, N> {
-  readonly #options: FeedOptions<M, S, N>;
+  readonly #options: ScreenFeedOptions<M, S, N>;
   readonly #trace: TracePublisher<M, S, N>;
   readonly #store: StorePublisher;
   readonly #digests: ExecutedDigests;
@@ -41,7 +41,7 @@ export class ScreenFeed<M, S, N> {
   /** When the batches so far would be sent at {@link bytesPerMs}. */
   #sentAt = 0;
 
-  constructor(options: FeedOptions<M, S, N>) {
+  constructor(options: ScreenFeedOptions<M, S, N>) {
     const { protocol, epoch, incarnation, service } = options;
     this.#options = options;
     this.#trace = new TracePublisher(protocol, epoch, incarnation);
@@ -60,9 +60,9 @@ export class ScreenFeed<M, S, N> {
     this.#isPending = false;
   }
 
-  /** Whether screens lack nothing but heartbeats. Then {@link look} has nothing to do for {@link dueInMs}. */
-  get isLevel(): boolean {
-    return this.#trace.isLevel && this.#store.isLevel;
+  /** Whether screens lack nothing but heartbeats. Then {@link publishDue} has nothing to do for {@link dueInMs}. */
+  get isUpToDate(): boolean {
+    return this.#trace.isUpToDate && this.#store.isUpToDate;
   }
 
   /** Time until the next batch is due; negative if it is late. */
@@ -71,24 +71,24 @@ export class ScreenFeed<M, S, N> {
   }
 
   /** Posts whatever is due. */
-  look(): void {
-    this.#tell(this.#trace.dueAfterMs);
+  publishDue(): void {
+    this.#publishTrace(this.#trace.dueAfterMs);
     // Screens must not see a write in the store before they see it in the log.
-    const store = this.#trace.isLevel && this.#store.nextReport(this.#options.environment.now());
+    const store = this.#trace.isUpToDate && this.#store.nextReport(this.#options.environment.now());
     if (store) this.#options.post(store);
   }
 
   /** Another replica has shown its state. This one shows its own before it processes a message from after that. */
   follow(): void {
-    this.#tell(this.#trace.followsAfterMs);
+    this.#publishTrace(this.#trace.followsAfterMs);
   }
 
   /** Posts a batch although none is due, unless the page still has one to send. */
   showNow(): void {
-    this.#tell(0);
+    this.#publishTrace(0);
   }
 
-  #tell(afterMs: number): void {
+  #publishTrace(afterMs: number): void {
     const { protocol, state, host, environment, post } = this.#options;
     const now = environment.now();
     if (this.#isPending || now - this.#lastAt < afterMs || this.#sentAt - now > burstMs) return;
@@ -100,7 +100,7 @@ export class ScreenFeed<M, S, N> {
       moment,
       this.#digests.nextReport(),
     );
-    this.#sentAt = Math.max(this.#sentAt, now) + plainBytesOf(bytes) / bytesPerMs;
+    this.#sentAt = Math.max(this.#sentAt, now) + unpackedSizeOf(bytes) / bytesPerMs;
     post({ type: 'trace', bytes });
   }
 }

@@ -5,10 +5,10 @@ import { definitionOf, textsIn, type StoreCommand } from '#protocols/shared/cont
 import type { Service } from '#protocols/shared/contract/service.ts';
 import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
-import type { FromReplica, ValuePart } from '../worker-messages.ts';
+import type { FromReplicaWorker, ValuePart } from '../worker-messages.ts';
 
 /** Entries sent to a screen. */
-export const storeShownMax = 200;
+export const storeEntriesPublishedMax = 200;
 /** Shortest interval between two collections for a live screen, in ms. */
 const storeMs = 250;
 
@@ -23,7 +23,7 @@ interface KeyHistory {
   readonly texts: { readonly text: string; readonly writer: MemberId | null }[];
 }
 
-type Shown = Extract<FromReplica, { type: 'store' }>;
+type StoreReport = Extract<FromReplicaWorker, { type: 'store' }>;
 
 export class StorePublisher {
   readonly #service: Service;
@@ -31,7 +31,7 @@ export class StorePublisher {
   /** Clients of earlier epochs. */
   readonly #before: ReadonlySet<ClientId>;
   /** In the order of the writes. Keys from a snapshot come first. */
-  readonly #written = new BoundedMap<string, KeyHistory>(storeShownMax, 'write');
+  readonly #written = new BoundedMap<string, KeyHistory>(storeEntriesPublishedMax, 'write');
   #isNew = true;
   #takenAt = -Infinity;
 
@@ -62,19 +62,19 @@ export class StorePublisher {
   }
 
   /** Whether the last report shows the store as it is. */
-  get isLevel(): boolean {
+  get isUpToDate(): boolean {
     return !this.#isNew;
   }
 
   /** `null` if there is nothing new, or if it is too early. */
-  nextReport(now: number): Shown | null {
+  nextReport(now: number): StoreReport | null {
     if (!this.#isNew || now - this.#takenAt < this.#everyMs) return null;
     this.#takenAt = now;
     this.#isNew = false;
     const state = new Map(this.#service.store.snapshot());
     const newest = [...this.#written.keys()].reverse().filter((key) => state.has(key));
     const keys = new Set([...newest, ...state.keys()]);
-    const shown = [...keys].slice(0, storeShownMax);
+    const shown = [...keys].slice(0, storeEntriesPublishedMax);
     return {
       type: 'store',
       entries: shown.map((key) => [key, state.get(key) ?? '']),

@@ -5,14 +5,18 @@ import { ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { cutIntoBatches, replyBytes } from '#protocols/shared/kit/requests/batches.ts';
 import type { Ticks, Write } from '#protocols/shared/contract/replica.ts';
-import type { AddressedReply, Environment, Outgoing } from '#runtime/host/environment.ts';
-import type { Envelopes } from '#runtime/host/envelopes.ts';
+import type {
+  AddressedReply,
+  HostEnvironment,
+  OutgoingMessages,
+} from '#runtime/host/environment.ts';
+import type { EnvelopeCodec } from '#runtime/host/envelope-codec.ts';
 import type { LoadedStorage } from '#runtime/host/faulty-storage.ts';
 import type { PersistOutcome } from '#runtime/host/storage.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
 import { encodeJson } from '#runtime/host/wire.ts';
-import type { Section } from '#runtime/mesh/transport.ts';
-import type { Dispatch, LineToClient } from '../worker-messages.ts';
+import type { FrameSection } from '#runtime/mesh/transport.ts';
+import type { OutgoingSections, ReplicaToClientMessage } from '../worker-messages.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 import type { TimerHandle } from '../clock.ts';
 
@@ -21,13 +25,13 @@ export interface TabEnvironmentOptions<M, N> {
   readonly self: ReplicaId;
   readonly cluster: string;
   readonly storage: LoadedStorage;
-  readonly envelopes: Envelopes<M>;
-  readonly dispatch: (dispatches: readonly Dispatch[]) => void;
+  readonly envelopes: EnvelopeCodec<M>;
+  readonly dispatch: (dispatches: readonly OutgoingSections[]) => void;
   readonly trace: (event: TraceEvent<M, N>) => void;
   readonly halted: (why: string) => void;
 }
 
-export class TabEnvironment<M, N> implements Environment<M, N> {
+export class TabEnvironment<M, N> implements HostEnvironment<M, N> {
   /** Called when the alarm fires. The creator of the host sets it. */
   onAlarm: () => void = () => undefined;
   /** The direct connection to this tab's client worker, if there is one. */
@@ -64,9 +68,9 @@ export class TabEnvironment<M, N> implements Environment<M, N> {
     return this.#random[this.#drawn++] as number;
   }
 
-  send(outgoing: Outgoing<M>): void {
-    const sections = new Map<ReplicaId, Section[]>();
-    const dispatches: Dispatch[] = [];
+  send(outgoing: OutgoingMessages<M>): void {
+    const sections = new Map<ReplicaId, FrameSection[]>();
+    const dispatches: OutgoingSections[] = [];
     const replies = this.#repliesByOwner(outgoing.replies);
     for (const [owner, theirs] of replies) {
       const bytesOf = ({ reply }: AddressedReply): number => replyBytes(reply);
@@ -78,7 +82,7 @@ export class TabEnvironment<M, N> implements Environment<M, N> {
       );
     }
     for (const { to, envelope } of outgoing.messages) {
-      const consensus = this.#options.envelopes.encode(envelope).map((bytes): Section => ({
+      const consensus = this.#options.envelopes.encode(envelope).map((bytes): FrameSection => ({
         kind: 'consensus',
         bytes,
       }));
@@ -113,7 +117,7 @@ export class TabEnvironment<M, N> implements Environment<M, N> {
     }
     const own = byOwner.get(this.#options.self);
     if (own && this.client) {
-      this.client.postMessage(own satisfies LineToClient);
+      this.client.postMessage(own satisfies ReplicaToClientMessage);
       byOwner.delete(this.#options.self);
     }
     return byOwner;

@@ -11,11 +11,11 @@ import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { ExecutedDigest } from '#runtime/host/executed-digests.ts';
 import type { LogicalClock } from '#runtime/host/logical-clock.ts';
-import { MessageTally } from '#runtime/host/tally.ts';
-import { show } from '#runtime/host/trace-wire.ts';
+import { MessageTally } from '#runtime/host/message-tally.ts';
+import { toWireTraceEvent } from '#runtime/host/trace-wire.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
 import { packText } from '#runtime/host/packing.ts';
-import type { EpochSetting } from '../worker-messages.ts';
+import type { EpochConfig } from '../worker-messages.ts';
 
 /** One data-channel frame without its headers, in case compression does not make the text smaller. */
 const batchCharactersMax = 15_800;
@@ -35,7 +35,7 @@ const followMs = 20;
 /** Notable events kept for the next batch: about as many as one batch can hold. */
 const notableMax = 128;
 /** Routine events in one batch. An idle room has fewer: 100 a second for five replicas in `fast`. */
-export const routineMax = 16;
+export const routineEventsMax = 16;
 
 export class TracePublisher<M, S, N> {
   readonly #protocol: ProtocolOutline<M, S, N>;
@@ -52,7 +52,7 @@ export class TracePublisher<M, S, N> {
 
   constructor(
     protocol: ProtocolOutline<M, S, N>,
-    { cluster, voters }: Pick<EpochSetting, 'cluster' | 'voters'>,
+    { cluster, voters }: Pick<EpochConfig, 'cluster' | 'voters'>,
     incarnation: number,
   ) {
     this.#protocol = protocol;
@@ -73,7 +73,7 @@ export class TracePublisher<M, S, N> {
   }
 
   /** Whether screens lack nothing but heartbeats. */
-  get isLevel(): boolean {
+  get isUpToDate(): boolean {
     return this.#notable.length === 0 && !this.#hasWork;
   }
 
@@ -93,7 +93,7 @@ export class TracePublisher<M, S, N> {
     this.#hasWork ||= event.effects.some(({ type }) => type === 'persist' || type === 'apply');
     const events = routine ? this.#routine : this.#notable;
     events.push(event);
-    if (events.length > (routine ? routineMax : notableMax)) events.shift();
+    if (events.length > (routine ? routineEventsMax : notableMax)) events.shift();
   }
 
   /** The bytes of one batch: as many waiting events as fit, and the replica's current state, which ends a page. */
@@ -118,7 +118,7 @@ export class TracePublisher<M, S, N> {
     /** Takes events in order until the batch is full; returns the rest. */
     const fit = (events: readonly TraceEvent<M, N>[]): TraceEvent<M, N>[] => {
       for (const [i, event] of events.entries()) {
-        const text = JSON.stringify(show(this.#protocol, event));
+        const text = JSON.stringify(toWireTraceEvent(this.#protocol, event));
         if (text.length > room) return events.slice(i);
         room -= text.length + 1;
         shown.push({ number: event.number, text });

@@ -4,19 +4,22 @@
  */
 import type { Sandbox } from '#protocols/shared/contract/sandbox.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
-import { repeat } from '../clock.ts';
+import { repeatOnClock } from '../clock.ts';
 
 const aliveEveryMs = 500;
 
 /** Returns a function that loads the sandbox once. It rejects if that fails; the next call then tries again. */
-export function watchedSandbox(platform: Platform, sayAlive: () => void): () => Promise<Sandbox> {
+export function createWatchedSandboxLoader(
+  platform: Platform,
+  sendHeartbeat: () => void,
+): () => Promise<Sandbox> {
   const load = async () => (await import('#runtime/sandbox/sandbox.ts')).loadSandbox();
   let loading: Promise<Sandbox> | null = null;
   return () =>
     (loading ??= platform.load(load).then(
       (sandbox) => {
-        sayAlive();
-        repeat(platform.clock, aliveEveryMs, sayAlive);
+        sendHeartbeat();
+        repeatOnClock(platform.clock, aliveEveryMs, sendHeartbeat);
         return sandbox;
       },
       (error: unknown) => {

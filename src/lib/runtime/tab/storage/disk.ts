@@ -7,19 +7,19 @@ import { unwrap } from 'idb';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { DurableState, Write } from '#protocols/shared/contract/replica.ts';
 import {
-  loadRefused,
-  persistRefused,
+  loadRefusalOf,
+  persistRefusalOf,
   type LoadOutcome,
   type PersistOutcome,
   type Storage,
 } from '#runtime/host/storage.ts';
-import { foldIfLong, readJournal, writeJournal } from './journal-store.ts';
-import { bodiesOf, sealRecord } from './journal.ts';
-import { openSeatDb, storageSentence } from './seat-db.ts';
+import { compactJournalIfLong, readJournal, writeJournal } from './journal-store.ts';
+import { journalBodiesOf, createJournalRecord } from './journal.ts';
+import { openSeatDb, describeStorageError } from './seat-db.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 import { isClosedError, SeatConnection } from './seat-connection.ts';
 
-interface Waiting {
+interface PendingWrite {
   readonly writes: readonly Write[];
   readonly done: (outcome: PersistOutcome) => void;
 }
@@ -44,7 +44,7 @@ export class SeatDisk implements Storage {
   readonly #cluster: string;
   #state: State = { name: 'new' };
   #writing = false;
-  #waiting: Waiting[] = [];
+  #waiting: PendingWrite[] = [];
 
   /** @param cluster names the epoch; each epoch has its own journal on the seat's disk. */
   constructor(platform: Platform, member: MemberId, cluster: string) {
@@ -56,7 +56,7 @@ export class SeatDisk implements Storage {
   async load(): Promise<LoadOutcome> {
     if (this.#state.name === 'failed')
       return { ok: false, error: this.#state.error, damaged: false };
-    if (this.#state.name !== 'new') return loadRefused(this.#state.name);
+    if (this.#state.name !== 'new') return loadRefusalOf(this.#state.name);
     const opened = await SeatConnection.open(this.#platform, this.#member, 'existing', (why) =>
       this.#fail(why),
     );
@@ -70,7 +70,7 @@ export class SeatDisk implements Storage {
         connection.close();
         return this.#refuse(read.error, 'damaged');
       }
-      const { durable, base, next } = await foldIfLong(db, this.#cluster, read);
+      const { durable, base, next } = await compactJournalIfLong(db, this.#cluster, read);
       // Closed or deleted while it was being read.
       if (this.#state.name !== 'new') {
         connection.close();
@@ -80,7 +80,7 @@ export class SeatDisk implements Storage {
       return { ok: true, durable };
     } catch (error) {
       connection.close();
-      return this.#refuse(storageSentence(error), 'unreadable');
+      return this.#refuse(describeStorageError(error), 'unreadable');
     }
   }
 
@@ -101,19 +101,23 @@ export class SeatDisk implements Storage {
     this.#state = { name: 'closed' };
   }
 
-  #write(state: Loaded, batch: readonly Waiting[], attempt: 'first' | 'second' = 'first'): void {
+  #write(
+    state: Loaded,
+    batch: readonly PendingWrite[],
+    attempt: 'first' | 'second' = 'first',
+  ): void {
     this.#writing = true;
     let number = state.next;
     const append = (journal: IDBObjectStore): void => {
-      for (const body of bodiesOf(writesOf(batch))) {
+      for (const body of journalBodiesOf(writesOf(batch))) {
         const place = { cluster: this.#cluster, base: state.base, number };
         // `add`, not `put`: it fails if a second replica has already written this record, and stops this one.
-        journal.add(sealRecord(place, body), [this.#cluster, number]);
+        journal.add(createJournalRecord(place, body), [this.#cluster, number]);
         number += 1;
       }
     };
     const fail = (problem: unknown): void => {
-      const error = storageSentence(problem);
+      const error = describeStorageError(problem);
       this.#fail(error);
       this.#settle(batch, { ok: false, error });
     };
@@ -131,7 +135,7 @@ export class SeatDisk implements Storage {
   }
 
   /** After success, starts the next transaction before the callbacks. After a failure, refuses all waiting writes. */
-  #settle(batch: readonly Waiting[], outcome: PersistOutcome): void {
+  #settle(batch: readonly PendingWrite[], outcome: PersistOutcome): void {
     const waiting = this.#waiting;
     this.#waiting = [];
     this.#writing = false;
@@ -143,7 +147,7 @@ export class SeatDisk implements Storage {
   }
 
   #refusal(state: Exclude<State, Loaded>): string {
-    return state.name === 'failed' ? state.error : persistRefused(state.name);
+    return state.name === 'failed' ? state.error : persistRefusalOf(state.name);
   }
 
   #fail(error: string): void {
@@ -159,7 +163,7 @@ export class SeatDisk implements Storage {
 }
 
 /** Reads a seat's durable state of an epoch, while a replica may be writing to it; empty if it cannot be read. */
-export async function readDurable(
+export async function readDurableState(
   platform: Platform,
   member: MemberId,
   cluster: string,
@@ -171,7 +175,7 @@ export async function readDurable(
   return read?.ok ? read.durable : new Map();
 }
 
-function writesOf(batch: readonly Waiting[]): readonly Write[] {
+function writesOf(batch: readonly PendingWrite[]): readonly Write[] {
   const [first] = batch;
   if (batch.length === 1 && first) return first.writes;
   return batch.flatMap(({ writes }) => writes);

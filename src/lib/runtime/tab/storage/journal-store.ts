@@ -1,10 +1,10 @@
 /** The `journal` store of a seat's database: reads, writes and compacts the journal of an epoch. */
 import { unwrap } from 'idb';
 import {
-  foldedBodies,
-  recordsBeforeFold,
+  compactedJournalBodies,
+  recordsBeforeCompaction,
   parseJournal,
-  sealRecord,
+  createJournalRecord,
   type JournalContents,
 } from './journal.ts';
 import type { SeatDb } from './seat-db.ts';
@@ -12,7 +12,7 @@ import type { SeatDb } from './seat-db.ts';
 /** Records read at once: at most 60 MB of text, with 30,000 characters each. */
 const recordsPerRead = 1_000;
 
-type Good = Extract<JournalContents, { ok: true }>;
+type ValidJournal = Extract<JournalContents, { ok: true }>;
 
 const wholeJournal = (cluster: string): IDBKeyRange =>
   IDBKeyRange.bound([cluster, -Infinity], [cluster, Infinity]);
@@ -24,18 +24,18 @@ const wholeJournal = (cluster: string): IDBKeyRange =>
 export function writeJournal(
   db: IDBDatabase,
   work: (journal: IDBObjectStore) => void,
-  over: (problem: { readonly error: unknown } | null) => void,
+  onDone: (problem: { readonly error: unknown } | null) => void,
 ): void {
   let transaction: IDBTransaction;
   try {
     transaction = db.transaction('journal', 'readwrite', { durability: 'strict' });
   } catch (error) {
-    queueMicrotask(() => over({ error }));
+    queueMicrotask(() => onDone({ error }));
     return;
   }
   let thrown: unknown = null;
-  transaction.oncomplete = () => over(null);
-  transaction.onabort = () => over({ error: thrown ?? transaction.error ?? 'interrupted' });
+  transaction.oncomplete = () => onDone(null);
+  transaction.onabort = () => onDone({ error: thrown ?? transaction.error ?? 'interrupted' });
   try {
     work(transaction.objectStore('journal'));
     // Without this call, the browser first waits for an event on this thread in case there are more requests.
@@ -79,10 +79,14 @@ export async function readJournal(db: SeatDb, cluster: string): Promise<JournalC
  * Replaces a long journal with a short one for the same state, in one transaction. A crash leaves one of the two. If
  * the disk is too full for this, the replica starts all the same.
  */
-export function foldIfLong(db: SeatDb, cluster: string, read: Good): Promise<Good> {
+export function compactJournalIfLong(
+  db: SeatDb,
+  cluster: string,
+  read: ValidJournal,
+): Promise<ValidJournal> {
   const records = read.next - read.base;
-  if (records <= recordsBeforeFold) return Promise.resolve(read);
-  const bodies = foldedBodies(read.durable);
+  if (records <= recordsBeforeCompaction) return Promise.resolve(read);
+  const bodies = compactedJournalBodies(read.durable);
   // A state that needs this many records would be rewritten at every start, for no gain.
   if (bodies.length > records / 2) return Promise.resolve(read);
   const base = read.next;
@@ -90,7 +94,7 @@ export function foldIfLong(db: SeatDb, cluster: string, read: Good): Promise<Goo
     journal.delete(wholeJournal(cluster));
     for (const [position, body] of bodies.entries()) {
       const number = base + position;
-      journal.add(sealRecord({ cluster, base, number }, body), [cluster, number]);
+      journal.add(createJournalRecord({ cluster, base, number }, body), [cluster, number]);
     }
   };
   return new Promise((resolve) => {

@@ -34,28 +34,28 @@ export interface RecordPosition {
  * disk cleaners have deleted such files (MDN, IDBRequest.error, "large value read failure"). If one character is not
  * Latin, each takes two bytes.
  */
-export const bodyCharactersMax = 30_000;
+export const journalBodyCharactersMax = 30_000;
 
 /** A longer journal is compacted when it is next read, because each record delays a start by about 10 µs. */
-export const recordsBeforeFold = 1_000;
+export const recordsBeforeCompaction = 1_000;
 
 const checksumOf = ({ cluster, base, number }: RecordPosition, body: string): number =>
   crc32OfText(`${cluster} ${base} ${number} ${body}`);
 
-export function sealRecord(place: RecordPosition, body: string): JournalRecord {
-  return { base: place.base, checksum: checksumOf(place, body), body };
+export function createJournalRecord(position: RecordPosition, body: string): JournalRecord {
+  return { base: position.base, checksum: checksumOf(position, body), body };
 }
 
-/** Splits `writes`, in order, into bodies of at most {@link bodyCharactersMax}. A larger write gets its own body. */
-export function bodiesOf(writes: readonly Write[]): string[] {
+/** Splits `writes`, in order, into bodies of at most {@link journalBodyCharactersMax}. A larger write gets its own body. */
+export function journalBodiesOf(writes: readonly Write[]): string[] {
   const whole = JSON.stringify(writes);
-  if (whole.length <= bodyCharactersMax || writes.length <= 1) return [whole];
+  if (whole.length <= journalBodyCharactersMax || writes.length <= 1) return [whole];
   const bodies: string[] = [];
   let pieces: string[] = [];
   let characters = 2;
   for (const write of writes) {
     const piece = JSON.stringify(write);
-    if (pieces.length > 0 && characters + piece.length > bodyCharactersMax) {
+    if (pieces.length > 0 && characters + piece.length > journalBodyCharactersMax) {
       bodies.push(`[${pieces.join(',')}]`);
       pieces = [];
       characters = 2;
@@ -68,8 +68,8 @@ export function bodiesOf(writes: readonly Write[]): string[] {
 }
 
 /** The bodies of a journal that holds `durable` and nothing else. */
-export function foldedBodies(durable: DurableState): string[] {
-  return bodiesOf([...durable].map(([key, value]) => ({ type: 'put', key, value })));
+export function compactedJournalBodies(durable: DurableState): string[] {
+  return journalBodiesOf([...durable].map(([key, value]) => ({ type: 'put', key, value })));
 }
 
 export type JournalContents =

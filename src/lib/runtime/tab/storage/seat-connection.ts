@@ -6,7 +6,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 import { openSeatDb, type OpenDbFailure, type OpenDbOutcome, type SeatDb } from './seat-db.ts';
 
-export type ConnectionOutcome =
+export type SeatConnectionOutcome =
   | { readonly ok: true; readonly connection: SeatConnection }
   | OpenDbFailure;
 
@@ -34,7 +34,7 @@ export class SeatConnection {
     member: MemberId,
     purpose: 'create' | 'existing',
     gone: (why: string) => void = () => undefined,
-  ): Promise<ConnectionOutcome> {
+  ): Promise<SeatConnectionOutcome> {
     let connection: SeatConnection | null = null;
     const end = (why: string): void => {
       connection?.close();

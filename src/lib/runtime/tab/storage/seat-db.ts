@@ -10,7 +10,7 @@ import type { Json } from '#protocols/shared/contract/replica.ts';
 import type { PersistOutcome } from '#runtime/host/storage.ts';
 import type { JournalRecord } from './journal.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
-import { formatProblem, formats } from '#runtime/version/formats.ts';
+import { formatVersionProblem, storedFormats } from '#runtime/version/formats.ts';
 
 export interface SeatSchema extends DBSchema {
   identity: { key: string; value: Json };
@@ -62,7 +62,7 @@ export async function openSeatDb(
   let isLost = false;
   try {
     // Asking an older database for this version would upgrade it, and close it in the tabs that still use it.
-    const version = purpose === 'create' ? formats.seatDisk.version : undefined;
+    const version = purpose === 'create' ? storedFormats.seatDisk.version : undefined;
     const request = platform.indexedDB().open(nameOf(member), version);
     request.onupgradeneeded = () => {
       isLost = purpose === 'existing';
@@ -82,13 +82,13 @@ export async function openSeatDb(
       void opening.then((late) => late.close()).catch(() => undefined);
       return { ok: false, why: 'failed', error: 'The browser does not open its storage.' };
     }
-    const problem = formatProblem(formats.seatDisk, db.version);
+    const problem = formatVersionProblem(storedFormats.seatDisk, db.version);
     if (problem === null) return { ok: true, db };
     db.close();
     return { ok: false, why: 'otherVersion', error: problem };
   } catch (error) {
     if (isLost) return { ok: false, why: 'lost', error: lostText };
-    return { ok: false, why: 'failed', error: storageSentence(error) };
+    return { ok: false, why: 'failed', error: describeStorageError(error) };
   }
 }
 
@@ -101,12 +101,12 @@ export async function deleteSeatDb(platform: Platform, member: MemberId): Promis
     const error = 'Another tab still uses this seat. It is deleted when that tab closes.';
     return { ok: false, error };
   } catch (error) {
-    return { ok: false, error: storageSentence(error) };
+    return { ok: false, error: describeStorageError(error) };
   }
 }
 
 /** The seats with a database in this browser; `null` if the browser cannot list them (Firefox before 126). */
-export async function reportedSeats(platform: Platform): Promise<MemberId[] | null> {
+export async function listSeatDatabases(platform: Platform): Promise<MemberId[] | null> {
   try {
     const indexedDB = platform.indexedDB();
     if (typeof indexedDB.databases !== 'function') return null;
@@ -121,7 +121,7 @@ export async function reportedSeats(platform: Platform): Promise<MemberId[] | nu
 }
 
 /** Explains an error to a person, with the browser's own message if that may help. */
-export function storageSentence(error: unknown): string {
+export function describeStorageError(error: unknown): string {
   const name = error instanceof Error || error instanceof DOMException ? error.name : '';
   switch (name) {
     case 'QuotaExceededError':

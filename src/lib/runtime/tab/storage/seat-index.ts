@@ -4,7 +4,7 @@
  * finds a seat of another version, and can say so.
  */
 import { isMemberId, type MemberId } from '#protocols/shared/contract/ids.ts';
-import { reportedSeats } from './seat-db.ts';
+import { listSeatDatabases } from './seat-db.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
 
 const tabPrefix = 'synod-seat-in/';
@@ -29,7 +29,7 @@ export function dropSeatOfTab({ tabStorage }: PagePlatform, member: MemberId): v
 
 /** Every seat of this browser, by its databases (if the browser lists them) and by this index. */
 export async function allSeats(platform: PagePlatform): Promise<MemberId[]> {
-  const reported = await reportedSeats(platform);
+  const reported = await listSeatDatabases(platform);
   return reported ?? indexedSeats(platform);
 }
 

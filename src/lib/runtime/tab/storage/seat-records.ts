@@ -7,14 +7,14 @@ import * as v from 'valibot';
 import { isMemberId, type MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
 import type { PersistOutcome } from '#runtime/host/storage.ts';
-import { storageSentence, type OpenDbFailure, type SeatDb } from './seat-db.ts';
+import { describeStorageError, type OpenDbFailure, type SeatDb } from './seat-db.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 import { SeatConnection } from './seat-connection.ts';
 
 const counter = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const hexKey = v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/));
 
-const factsSchema = v.object({
+const metadataSchema = v.object({
   id: v.custom<MemberId>((value) => typeof value === 'string' && isMemberId(value)),
   /** Hex of the 32-byte seed and of the 32-byte public key. */
   secretKey: hexKey,
@@ -34,20 +34,20 @@ const factsSchema = v.object({
 });
 
 /** The stored metadata of a seat. */
-export type SeatFacts = Readonly<v.InferOutput<typeof factsSchema>>;
+export type SeatMetadata = Readonly<v.InferOutput<typeof metadataSchema>>;
 
-export type RecordsOutcome =
-  | { readonly ok: true; readonly records: SeatRecords; readonly facts: SeatFacts }
+export type SeatRecordsOutcome =
+  | { readonly ok: true; readonly records: SeatRecords; readonly facts: SeatMetadata }
   | OpenDbFailure;
-export type UpdateOutcome =
-  | { readonly ok: true; readonly facts: SeatFacts }
+export type SeatUpdateOutcome =
+  | { readonly ok: true; readonly facts: SeatMetadata }
   | { readonly ok: false; readonly error: string };
-export type GetOutcome =
+export type SeatRecordReadOutcome =
   /** `undefined`: never written. */
   | { readonly ok: true; readonly value: Json | undefined }
   | { readonly ok: false; readonly error: string };
 
-const factsKey = 'seat';
+const metadataKey = 'seat';
 const recordKey = (key: string): string => `record/${key}`;
 const strict = { durability: 'strict' } as const;
 
@@ -61,19 +61,19 @@ export class SeatRecords {
   /** Creates the database of a new seat. A seat with that id must not exist. */
   static async create(
     platform: Platform,
-    facts: SeatFacts,
+    facts: SeatMetadata,
     gone?: (why: string) => void,
-  ): Promise<RecordsOutcome> {
+  ): Promise<SeatRecordsOutcome> {
     const opened = await SeatConnection.open(platform, facts.id, 'create', gone);
     if (!opened.ok) return opened;
     const records = new SeatRecords(opened.connection);
     try {
       const transaction = opened.connection.db.transaction('identity', 'readwrite', strict);
-      await Promise.all([transaction.store.add(facts, factsKey), transaction.done]);
+      await Promise.all([transaction.store.add(facts, metadataKey), transaction.done]);
       return { ok: true, records, facts };
     } catch (error) {
       records.close();
-      return { ok: false, why: 'failed', error: storageSentence(error) };
+      return { ok: false, why: 'failed', error: describeStorageError(error) };
     }
   }
 
@@ -82,34 +82,34 @@ export class SeatRecords {
     platform: Platform,
     member: MemberId,
     gone?: (why: string) => void,
-  ): Promise<RecordsOutcome> {
+  ): Promise<SeatRecordsOutcome> {
     const opened = await SeatConnection.open(platform, member, 'existing', gone);
     if (!opened.ok) return opened;
     const records = new SeatRecords(opened.connection);
     try {
-      const facts = factsOf(member, await opened.connection.db.get('identity', factsKey));
+      const facts = metadataOf(member, await opened.connection.db.get('identity', metadataKey));
       if (facts) return { ok: true, records, facts };
       records.close();
       return { ok: false, why: 'lost', error: 'The key of this seat cannot be read any more.' };
     } catch (error) {
       records.close();
-      return { ok: false, why: 'failed', error: storageSentence(error) };
+      return { ok: false, why: 'failed', error: describeStorageError(error) };
     }
   }
 
   /** Reads, changes and writes the metadata in one transaction. */
-  update(change: (facts: SeatFacts) => SeatFacts): Promise<UpdateOutcome> {
-    return this.#use(async (db): Promise<UpdateOutcome> => {
+  update(change: (facts: SeatMetadata) => SeatMetadata): Promise<SeatUpdateOutcome> {
+    return this.#use(async (db): Promise<SeatUpdateOutcome> => {
       const transaction = db.transaction('identity', 'readwrite', strict);
-      const parsed = v.safeParse(factsSchema, await transaction.store.get(factsKey));
+      const parsed = v.safeParse(metadataSchema, await transaction.store.get(metadataKey));
       if (!parsed.success) return { ok: false, error: 'The key of this seat cannot be read.' };
       const facts = change(parsed.output);
-      await Promise.all([transaction.store.put(facts, factsKey), transaction.done]);
+      await Promise.all([transaction.store.put(facts, metadataKey), transaction.done]);
       return { ok: true, facts };
     });
   }
 
-  get(key: string): Promise<GetOutcome> {
+  get(key: string): Promise<SeatRecordReadOutcome> {
     return this.#use(
       async (db) => ({ ok: true, value: await db.get('identity', recordKey(key)) }) as const,
     );
@@ -128,7 +128,7 @@ export class SeatRecords {
   #use<T>(work: (db: SeatDb) => Promise<T>): Promise<T | { ok: false; error: string }> {
     return this.#connection
       .use(work)
-      .catch((error: unknown) => ({ ok: false, error: storageSentence(error) }));
+      .catch((error: unknown) => ({ ok: false, error: describeStorageError(error) }));
   }
 
   close(): void {
@@ -136,7 +136,7 @@ export class SeatRecords {
   }
 }
 
-function factsOf(member: MemberId, record: unknown): SeatFacts | null {
-  const parsed = v.safeParse(factsSchema, record);
+function metadataOf(member: MemberId, record: unknown): SeatMetadata | null {
+  const parsed = v.safeParse(metadataSchema, record);
   return parsed.success && parsed.output.id === member ? parsed.output : null;
 }

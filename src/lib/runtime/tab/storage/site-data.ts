@@ -6,7 +6,7 @@
  */
 import type { KeyValueStorage } from '#runtime/platform/platform.ts';
 
-class StoredNotes implements KeyValueStorage {
+class FallbackStorage implements KeyValueStorage {
   readonly #storage: () => Storage;
   /** Values that the browser refused. */
   readonly #refused = new Map<string, string>();
@@ -16,28 +16,31 @@ class StoredNotes implements KeyValueStorage {
   }
 
   get(key: string): string | null {
-    return this.#refused.get(key) ?? this.#ask((storage) => storage.getItem(key));
+    return this.#refused.get(key) ?? this.#tryStorage((storage) => storage.getItem(key));
   }
 
   set(key: string, value: string): boolean {
     this.#refused.delete(key);
-    const taken = this.#ask((storage) => (storage.setItem(key, value), true));
+    const taken = this.#tryStorage((storage) => (storage.setItem(key, value), true));
     if (!taken) this.#refused.set(key, value);
     return taken ?? false;
   }
 
   drop(key: string): void {
     this.#refused.delete(key);
-    this.#ask((storage) => storage.removeItem(key));
+    this.#tryStorage((storage) => storage.removeItem(key));
   }
 
   keys(): string[] {
-    return [...this.#refused.keys(), ...(this.#ask((storage) => Object.keys(storage)) ?? [])];
+    return [
+      ...this.#refused.keys(),
+      ...(this.#tryStorage((storage) => Object.keys(storage)) ?? []),
+    ];
   }
 
-  #ask<T>(question: (storage: Storage) => T): T | null {
+  #tryStorage<T>(operation: (storage: Storage) => T): T | null {
     try {
-      return question(this.#storage());
+      return operation(this.#storage());
     } catch {
       return null;
     }
@@ -45,13 +48,13 @@ class StoredNotes implements KeyValueStorage {
 }
 
 /** Values of this browser, shared by all its tabs. */
-export const browserStorage = new StoredNotes(() => localStorage);
+export const browserStorage = new FallbackStorage(() => localStorage);
 
 /** Values of this tab. They survive a reload, and a duplicated tab starts with a copy. */
-export const tabStorage = new StoredNotes(() => sessionStorage);
+export const tabStorage = new FallbackStorage(() => sessionStorage);
 
 /** A channel between this browser's tabs; `null` if the browser refuses it. */
-export function openChannel(name: string): BroadcastChannel | null {
+export function openBroadcastChannel(name: string): BroadcastChannel | null {
   try {
     return new BroadcastChannel(name);
   } catch {

@@ -12,9 +12,9 @@ import { SeatConnection } from './seat-connection.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 
 /** Stored records; a new one replaces the oldest. */
-export const recordsMax = 16;
+export const statementRecordsMax = 16;
 /** Statements in one record. All records together hold as many as a replica keeps in memory. */
-export const statementsPerRecordMax = limits.statementsArchivedMax / recordsMax;
+export const statementsPerRecordMax = limits.statementsArchivedMax / statementRecordsMax;
 /** Characters of one record, unless a single statement is longer. */
 const recordCharactersMax = 524_288;
 
@@ -29,7 +29,7 @@ export class StatementStore {
   /** Number of the next record. */
   #next = 0;
   /** Statements since the last record, by signature. */
-  readonly #heard = new BoundedMap<string, Signed>(statementsPerRecordMax);
+  readonly #pending = new BoundedMap<string, Signed>(statementsPerRecordMax);
   /** Signatures in the last record, to skip repetitions: most come within a second. */
   #written: ReadonlySet<string> = new Set();
 
@@ -73,26 +73,26 @@ export class StatementStore {
   }
 
   /** Adds a statement to the next record. */
-  readonly keep = (statement: Signed): void => {
+  readonly add = (statement: Signed): void => {
     const { signature } = statement;
-    if (this.#heard.has(signature) || this.#written.has(signature)) return;
-    this.#heard.set(signature, statement);
+    if (this.#pending.has(signature) || this.#written.has(signature)) return;
+    this.#pending.set(signature, statement);
   };
 
   /** Writes the new statements. Resolves when this is done or has failed. */
   async flush(): Promise<void> {
     const connection = this.#connection;
-    if (!connection || this.#heard.size === 0) return;
-    const heard = [...this.#heard.values()];
-    this.#written = new Set(this.#heard.keys());
-    this.#heard.clear();
+    if (!connection || this.#pending.size === 0) return;
+    const pending = [...this.#pending.values()];
+    this.#written = new Set(this.#pending.keys());
+    this.#pending.clear();
     const number = this.#next++;
-    const record = { number, body: bodyOf(heard) };
+    const record = { number, body: bodyOf(pending) };
     try {
       await connection.use(async (db) => {
         const options = { durability: 'relaxed' } as const;
         const transaction = db.transaction('statements', 'readwrite', options);
-        const put = transaction.store.put(record, [this.#cluster, number % recordsMax]);
+        const put = transaction.store.put(record, [this.#cluster, number % statementRecordsMax]);
         transaction.commit();
         await Promise.all([put, transaction.done]);
       });

@@ -1,14 +1,14 @@
 /** The addresses of this page, its signaling server and its rooms. */
 import {
-  rendezvousAt,
+  parseRendezvous,
   type Rendezvous,
   type RendezvousOutcome,
-  type PeerPlace,
-  peerPlaceSchema,
+  type PeerServerConfig,
+  peerServerConfigSchema,
 } from '#runtime/room/entry/rendezvous.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import * as v from 'valibot';
-import { parseCode } from '#signaling/rules/messages.ts';
+import { parseRoomCode } from '#signaling/rules/messages.ts';
 import { isMemberId, type MemberId } from '#protocols/shared/contract/ids.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
 
@@ -21,7 +21,7 @@ export interface RoomLink {
   readonly founder: MemberId | null;
 }
 
-export const linkTo = ({ code, session }: Pick<RoomHandle, 'code' | 'session'>): RoomLink => ({
+export const roomLinkOf = ({ code, session }: Pick<RoomHandle, 'code' | 'session'>): RoomLink => ({
   code,
   founder: session.options.founder,
 });
@@ -44,24 +44,27 @@ export function signalUrl(page: Page): string {
 /** How the tabs of a room find each other: by the PeerServer `place`, or by the page's own server for `null`. */
 export function rendezvousFor(
   page: Page,
-  place: PeerPlace | null,
+  place: PeerServerConfig | null,
 ): RendezvousOutcome | { ok: true; rendezvous: Rendezvous } {
-  if (place !== null) return rendezvousAt(place, pageUrl(page));
+  if (place !== null) return parseRendezvous(place, pageUrl(page));
   return { ok: true, rendezvous: { via: 'server', url: signalUrl(page) } };
 }
 
 /** The part of the page's address after `#` that leads into a room, or to a screen that watches it. */
 export function roomHash(
   { code, founder }: RoomLink,
-  place: PeerPlace | null,
+  place: PeerServerConfig | null,
   route: 'r' | 'watch' = 'r',
 ): string {
   const founderQuery = founder === null ? {} : { [founderParameter]: founder };
-  return `#/${route}/${code}${placeQuery(place, founderQuery)}`;
+  return `#/${route}/${code}${peerServerQuery(place, founderQuery)}`;
 }
 
 /** The query that names `place` after the parameters `first`, with its `?`; empty if there is nothing to say. */
-export function placeQuery(place: PeerPlace | null, first: Record<string, string> = {}): string {
+export function peerServerQuery(
+  place: PeerServerConfig | null,
+  first: Record<string, string> = {},
+): string {
   const query = new URLSearchParams(first);
   if (place !== null) query.set(serverParameter, place.server);
   if (place !== null && place.ice !== '') query.set(iceParameter, place.ice);
@@ -72,22 +75,22 @@ const queryOf = (invitation: string): URLSearchParams =>
   new URLSearchParams(/#[^?\s]*\?(\S*)/.exec(invitation)?.[1] ?? '');
 
 /** The founder's id in an invitation, or in its part after `#`; `null` if it has none. */
-export function founderIn(invitation: string): MemberId | null {
+export function parseFounderId(invitation: string): MemberId | null {
   // A sentence around a pasted link may put a full stop after it.
   const [founder = ''] = /^\w*/.exec(queryOf(invitation).get(founderParameter) ?? '') ?? [];
   return isMemberId(founder) ? founder : null;
 }
 
 /** The PeerServer in an invitation, or in its part after `#`; `null` for the page's own server. */
-export function placeIn(invitation: string): PeerPlace | null {
+export function parsePeerServerParams(invitation: string): PeerServerConfig | null {
   const query = queryOf(invitation);
   const named = { server: query.get(serverParameter), ice: query.get(iceParameter) ?? '' };
-  const place = v.safeParse(peerPlaceSchema, named);
+  const place = v.safeParse(peerServerConfigSchema, named);
   return place.success ? place.output : null;
 }
 
 /** The invitation link. If the page was opened as `localhost`, it has the server's address on the network. */
-export function inviteUrl(page: Page, link: RoomLink, place: PeerPlace | null): string {
+export function inviteUrl(page: Page, link: RoomLink, place: PeerServerConfig | null): string {
   const url = new URL(pageUrl(page));
   if (lanOrigin) {
     const lan = new URL(lanOrigin);
@@ -99,18 +102,18 @@ export function inviteUrl(page: Page, link: RoomLink, place: PeerPlace | null): 
 }
 
 /** The invitation link for a second device of the founder, with the code that it must send. */
-export const deviceUrl = (invitation: string, code: string): string =>
+export const pairingUrl = (invitation: string, code: string): string =>
   `${invitation}${invitation.includes('?') ? '&' : '?'}${deviceParameter}=${code}`;
 
 /** The code for a second device in a link, or in its part after `#`; `null` if it has none. */
-export const deviceCodeIn = (link: string): string | null =>
-  parseCode(new URLSearchParams(link.split('?')[1]).get(deviceParameter) ?? '');
+export const parseDeviceCode = (link: string): string | null =>
+  parseRoomCode(new URLSearchParams(link.split('?')[1]).get(deviceParameter) ?? '');
 
 export const withoutDeviceCode = (link: string): string =>
   link.replace(new RegExp(`[?&]${deviceParameter}=[^&]*$`), '');
 
 /** The invitation in `pasted`, if it leads to another address than this page's. */
-export function invitationElsewhere(page: Page, pasted: string): string | null {
+export function findOtherSiteInvitation(page: Page, pasted: string): string | null {
   const [link = null] = /https?:\/\/\S+?#\/r\/\S+/i.exec(pasted) ?? [];
   const own = [
     pageUrl(page),
@@ -123,7 +126,7 @@ export function invitationElsewhere(page: Page, pasted: string): string | null {
  * Asks the server for its address on the network, for a page opened as `localhost`. Resolves to whether the server is
  * ours: a static host does not answer this. `null`: no server answers, so the page came from the browser's copy.
  */
-export async function learnAddresses(page: Page): Promise<boolean | null> {
+export async function fetchLanAddress(page: Page): Promise<boolean | null> {
   const answer = await page.fetch(new URL('addresses', pageUrl(page))).catch(() => null);
   // A proxy answers like this for a server that is down.
   if (!answer || answer.status >= 500) return null;
@@ -133,7 +136,7 @@ export async function learnAddresses(page: Page): Promise<boolean | null> {
     const [first] = addresses.filter((address) => typeof address === 'string');
     // If the port differs from the page's, there is a proxy, and only the proxy knows the right address.
     const here = page.href();
-    if (first && onOwnMachine(here) && new URL(first).port === new URL(here).port)
+    if (first && isLocalhostUrl(here) && new URL(first).port === new URL(here).port)
       lanOrigin = first;
     return true;
   } catch {
@@ -143,7 +146,7 @@ export async function learnAddresses(page: Page): Promise<boolean | null> {
 }
 
 /** Whether the page's own server also runs a PeerServer. */
-export async function ownPeerServerAnswers(page: Page): Promise<boolean> {
+export async function hasOwnPeerServer(page: Page): Promise<boolean> {
   try {
     const answer: unknown = await (await page.fetch(new URL('peerjs/', pageUrl(page)))).json();
     return typeof answer === 'object' && answer !== null && 'name' in answer;
@@ -153,7 +156,7 @@ export async function ownPeerServerAnswers(page: Page): Promise<boolean> {
 }
 
 /** Whether `url` works on this machine only. Others need another address. */
-export const onOwnMachine = (url: string): boolean =>
+export const isLocalhostUrl = (url: string): boolean =>
   /^(.+\.)?localhost$|^127\.|^\[::1\]$|^0\.0\.0\.0$/.test(new URL(url).hostname);
 
 let lanOrigin: string | null = null;

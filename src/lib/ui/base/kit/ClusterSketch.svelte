@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { Sketch } from './sketch.ts';
+  import type { ClusterSketchData } from './cluster-sketch.ts';
 
   /** A decoration: the text beside it must say what it shows. `size` is in pixels. */
-  const { sketch, size = 52 }: { sketch: Sketch; size?: number } = $props();
+  const { sketch, size = 52 }: { sketch: ClusterSketchData; size?: number } = $props();
   const { seats, colours = [0], leaders, crashed, liars, cutOff = [] } = $derived(sketch);
 
   const places = $derived(

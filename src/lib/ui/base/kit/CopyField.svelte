@@ -10,16 +10,16 @@
   const { text, label }: Props = $props();
   const id = $props.id();
   let field: HTMLInputElement;
-  let said = $state('');
+  let status = $state('');
 
   async function copy() {
     try {
       await navigator.clipboard.writeText(text);
-      said = 'Copied';
+      status = 'Copied';
     } catch {
       field.focus();
       field.select();
-      said = 'Selected: copy it with Ctrl C, or press and hold';
+      status = 'Selected: copy it with Ctrl C, or press and hold';
     }
   }
 </script>
@@ -36,12 +36,12 @@
       onfocus={() => field.select()}
     />
     <button type="button" onclick={copy}>
-      <Icon name={said === 'Copied' ? 'check' : 'copy'} />
-      <Text value={said === 'Copied' ? 'Copied' : 'Copy'} />
+      <Icon name={status === 'Copied' ? 'check' : 'copy'} />
+      <Text value={status === 'Copied' ? 'Copied' : 'Copy'} />
     </button>
   </div>
   <p class="small soft" role="status">
-    {#if said !== '' && said !== 'Copied'}<Text value={said} />{/if}
+    {#if status !== '' && status !== 'Copied'}<Text value={status} />{/if}
   </p>
 </div>
 

@@ -1,21 +1,26 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
-  import { notices, type ChoiceId, type NoticeKind, type SeatOfferView } from './words/notices.ts';
-  import { lastSeenWords } from './words/amounts.ts';
+  import {
+    noticeTexts,
+    type NoticeChoiceId,
+    type NoticeKind,
+    type SeatOfferView,
+  } from './text/notices.ts';
+  import { formatLastSeen } from './text/amounts.ts';
 
   /** Says what happened and what to do. */
   interface Props {
     readonly kind: NoticeKind;
     /** Details for this case, shown below the usual text. */
     readonly detail?: string;
-    /** Seats to come back to, for `seatOffers`, `lostStorage` and `duplicatedTab`. */
+    /** Seats to come back to, for `listSeatOffers`, `lostStorage` and `duplicatedTab`. */
     readonly offers?: readonly SeatOfferView[];
-    readonly onChoose: (choice: ChoiceId) => void;
+    readonly onChoose: (choice: NoticeChoiceId) => void;
     readonly onResume?: ((offer: SeatOfferView['id']) => void) | undefined;
     readonly busy?: boolean;
   }
   const { kind, detail = '', offers = [], onChoose, onResume, busy = false }: Props = $props();
-  const notice = $derived(notices[kind]);
+  const notice = $derived(noticeTexts[kind]);
   /** Then the person has nothing to press, and may have to read the detail out. */
   const isWaiting = $derived(kind === 'waiting');
   const openedAt = Date.now();
@@ -39,7 +44,7 @@
           </button>
           <p class="small soft">
             <Text value="Room" /> <span translate="no">{offer.code}</span><Text
-              value=", last used {lastSeenWords(offer.lastSeen, openedAt)}."
+              value=", last used {formatLastSeen(offer.lastSeen, openedAt)}."
             />
           </p>
         </li>

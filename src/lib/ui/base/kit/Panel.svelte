@@ -3,7 +3,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import Icon from './Icon.svelte';
   import Explained from './glossary/Explained.svelte';
-  import Guarded from './Guarded.svelte';
+  import ErrorBoundary from './ErrorBoundary.svelte';
 
   /** A section of the room that closes to one line. That line shows the `summary`. */
   interface Props {
@@ -30,7 +30,7 @@
     {#if summary !== ''}<p class="small soft number"><Explained text={summary} /></p>{/if}
     {@render aside?.()}
   </header>
-  {#if open}<div class="content"><Guarded>{@render children()}</Guarded></div>{/if}
+  {#if open}<div class="content"><ErrorBoundary>{@render children()}</ErrorBoundary></div>{/if}
 </section>
 
 <style>

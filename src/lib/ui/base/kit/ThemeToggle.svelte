@@ -17,9 +17,9 @@
 
   function toggle() {
     const dark = getComputedStyle(root).colorScheme === 'dark';
-    const asked = matchMedia('(prefers-color-scheme: dark)').matches;
-    const shown = root.dataset['theme'] === undefined ? asked : dark;
-    const next = shown ? 'light' : 'dark';
+    const prefersDark = matchMedia('(prefers-color-scheme: dark)').matches;
+    const isDark = root.dataset['theme'] === undefined ? prefersDark : dark;
+    const next = isDark ? 'light' : 'dark';
     root.dataset['theme'] = next;
     browserStorage.set(storeKey, next);
   }

@@ -1,6 +1,6 @@
 /** Hands a file to the browser, which saves it. */
 
-export function download(file: Blob, name: string): void {
+export function downloadFile(file: Blob, name: string): void {
   const url = URL.createObjectURL(file);
   const link = document.createElement('a');
   link.href = url;

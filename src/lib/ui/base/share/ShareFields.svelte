@@ -1,6 +1,6 @@
 <script lang="ts">
   import CopyField from '#ui/base/kit/CopyField.svelte';
-  import { sharedIframe, sharedLink } from './iframe.ts';
+  import { embedIframeHtml, shareUrl } from './share-links.ts';
 
   /** The link and the iframe for one address. */
   interface Props {
@@ -14,9 +14,9 @@
 </script>
 
 {#key hash}
-  <CopyField {label} text={sharedLink(location.href, hash)} />
+  <CopyField {label} text={shareUrl(location.href, hash)} />
   <CopyField
     label="This HTML shows it in your slides or your course page"
-    text={sharedIframe(location.href, hash, title)}
+    text={embedIframeHtml(location.href, hash, title)}
   />
 {/key}

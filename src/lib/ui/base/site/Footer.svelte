@@ -1,7 +1,7 @@
 <script lang="ts">
   import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { version } from '#runtime/version/version.ts';
+  import { releaseVersion } from '#runtime/version/version.ts';
 
   /** The footer of all pages. */
   const { onForgotten }: { readonly onForgotten: () => void } = $props();
@@ -10,7 +10,7 @@
 
   async function forget() {
     try {
-      const { forgetMe } = await import('./forget.ts');
+      const { forgetMe } = await import('./forget-me.ts');
       note = await forgetMe();
       onForgotten();
     } catch {
@@ -28,7 +28,7 @@
     </nav>
     <div class="forget row spread">
       <p>
-        <Text value="Version" /> <span translate="no">{version}</span>.
+        <Text value="Version" /> <span translate="no">{releaseVersion}</span>.
         <span id="forget-note" aria-live="polite"><Text value={note} /></span>
       </p>
       <ConfirmButton

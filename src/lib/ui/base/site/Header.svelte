@@ -3,7 +3,7 @@
   import ThemeToggle from '#ui/base/kit/ThemeToggle.svelte';
   import Wordmark from '#ui/base/kit/Wordmark.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { sections, type SiteSection } from './sections.ts';
+  import { siteSections, type SiteSection } from './sections.ts';
 
   /** The header of all pages. */
   interface Props {
@@ -21,7 +21,7 @@
   <div class="page-width" class:wide={isWide}>
     <a class="home" href="#/" translate="no"><Wordmark /></a>
     <nav aria-label="Site">
-      {#each sections as { id, title } (id)}
+      {#each siteSections as { id, title } (id)}
         <a href="#/{id}" aria-current={id === section ? 'true' : undefined}>
           <Text value={title} />
         </a>

@@ -2,7 +2,7 @@
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import Page from './Page.svelte';
-  import { sections } from './sections.ts';
+  import { siteSections } from './sections.ts';
 
   /** The page for an address that names nothing. It does not repeat the address, because anybody can write a link. */
   const { what }: { readonly what: 'page' | 'lesson' | 'protocol' | 'scenario' } = $props();
@@ -13,7 +13,7 @@
   lead="If you followed a link, check that it is complete. Or go on from here."
 >
   <ul>
-    {#each sections as { id, title, offer } (id)}
+    {#each siteSections as { id, title, offer } (id)}
       <li>
         <a class="surface stack" href="#/{id}">
           <strong class="row spread"><Text value={title} /><Icon name="right" /></strong>

@@ -1,13 +1,13 @@
 <script lang="ts">
   import type { ComponentProps } from 'svelte';
   import Notice from '#ui/base/kit/Notice.svelte';
-  import { notices } from '#ui/base/kit/words/notices.ts';
+  import { noticeTexts } from '#ui/base/kit/text/notices.ts';
   import Page from './Page.svelte';
 
   /** A notice as a page of the site. */
   const props: ComponentProps<typeof Notice> = $props();
 </script>
 
-<Page title={notices[props.kind].title}>
+<Page title={noticeTexts[props.kind].title}>
   {#snippet heading()}<Notice {...props} />{/snippet}
 </Page>

@@ -4,7 +4,7 @@
   import Footer from './Footer.svelte';
   import Header from './Header.svelte';
   import type { SiteSection } from './sections.ts';
-  import Title from './Title.svelte';
+  import DocumentTitle from './DocumentTitle.svelte';
 
   /** The frame of every page that is not a tool or a room: the header, one width, a title and the footer. */
   interface Props {
@@ -32,7 +32,7 @@
   }
 </script>
 
-<Title {title} />
+<DocumentTitle {title} />
 
 <div class="page">
   <Header {section} onSkip={() => main.focus()} />

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { textWriter } from './text-writer.ts';
+  import { createTextWriter } from './text-writer.ts';
 
   /** A text that stays correct under a browser's translator when it changes. `null` and `undefined` show nothing. */
   const { value }: { readonly value: string | number | null | undefined } = $props();
@@ -8,7 +8,7 @@
   const firstText = untrack(() => text);
 
   function follow(span: HTMLElement) {
-    const write = textWriter(span);
+    const write = createTextWriter(span);
     // Before other effects, because some of them measure the text.
     $effect.pre(() => write(text));
   }

@@ -1,11 +1,11 @@
-import { splitVerbatim, splitVerbatimAndNumbers, type Piece } from './verbatim.ts';
+import { splitVerbatim, splitVerbatimAndNumbers, type TextSegment } from './verbatim.ts';
 
 /**
  * Returns a function that shows a text in `element`, whatever a translator has made of the text before. Names, values
  * and commands stand in *slots* with `translate="no"`. From the second text on, numbers do too. If only slots change,
  * the translation stays, so a countdown does not flicker. Otherwise all children are replaced.
  */
-export function textWriter(element: HTMLElement): (text: string) => void {
+export function createTextWriter(element: HTMLElement): (text: string) => void {
   let shownWording: string | null = null;
   return (text) => {
     const pieces = shownWording === null ? splitVerbatim(text) : splitVerbatimAndNumbers(text);
@@ -16,7 +16,7 @@ export function textWriter(element: HTMLElement): (text: string) => void {
   };
 }
 
-function nodeOf({ text, isVerbatim }: Piece, index: number): Node | string {
+function nodeOf({ text, isVerbatim }: TextSegment, index: number): Node | string {
   if (!isVerbatim) return text;
   const slot = document.createElement('span');
   slot.translate = false;
@@ -26,7 +26,7 @@ function nodeOf({ text, isVerbatim }: Piece, index: number): Node | string {
 }
 
 /** Looks the slots up, because a translator may move or copy them. Returns `false` if it has dropped one. */
-function fillSlots(element: HTMLElement, pieces: readonly Piece[]): boolean {
+function fillSlots(element: HTMLElement, pieces: readonly TextSegment[]): boolean {
   return pieces.every(({ text, isVerbatim }, index) => {
     if (!isVerbatim) return true;
     const slots = element.querySelectorAll(`[data-slot="${index}"]`);

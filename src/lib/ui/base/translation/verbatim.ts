@@ -1,7 +1,7 @@
 /** Finds what a translator must leave as it is in a sentence: names, keys, values, commands and identifiers. */
 import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
 
-export interface Piece {
+export interface TextSegment {
   readonly text: string;
   readonly isVerbatim: boolean;
 }
@@ -10,22 +10,22 @@ export interface Piece {
 type Range = readonly [start: number, end: number];
 
 /** Of each kind, the page remembers this many. A guest who writes more only pushes out the oldest. */
-const keptMax = 500;
+const rememberedMax = 500;
 const names = new Set<string>();
 const values = new Set<string>();
 
-function keep(kept: Set<string>, text: string): void {
+function remember(known: Set<string>, text: string): void {
   if (!/\p{L}/u.test(text)) return;
-  kept.delete(text);
-  kept.add(text);
-  evictOldest(kept, keptMax);
+  known.delete(text);
+  known.add(text);
+  evictOldest(known, rememberedMax);
 }
 
 /** From now on, the name of this person or bot stays as it is in every sentence. */
-export const addVerbatimName = (name: string): void => keep(names, name);
+export const addVerbatimName = (name: string): void => remember(names, name);
 
 /** From now on, this key or value stays as it is wherever a sentence quotes it. */
-export const addVerbatimValue = (text: string): void => keep(values, text);
+export const addVerbatimValue = (text: string): void => remember(values, text);
 
 const operations = 'put|get|cas|delete|append';
 /** Their object is a value. */
@@ -83,10 +83,10 @@ function verbatimRanges(text: string): Range[] {
   return ranges;
 }
 
-function splitAt(ranges: readonly Range[], text: string): Piece[] {
+function splitAt(ranges: readonly Range[], text: string): TextSegment[] {
   const isVerbatim = new Uint8Array(text.length);
   for (const [start, end] of ranges) isVerbatim.fill(1, start, end);
-  const pieces: Piece[] = [];
+  const pieces: TextSegment[] = [];
   for (let start = 0, end = 1; end <= text.length; end++) {
     if (isVerbatim[end] === isVerbatim[start]) continue;
     pieces.push({ text: text.slice(start, end), isVerbatim: isVerbatim[start] === 1 });
@@ -96,8 +96,8 @@ function splitAt(ranges: readonly Range[], text: string): Piece[] {
 }
 
 /** `text` in segments that are prose and verbatim in turn. None is empty. */
-export const splitVerbatim = (text: string): Piece[] => splitAt(verbatimRanges(text), text);
+export const splitVerbatim = (text: string): TextSegment[] => splitAt(verbatimRanges(text), text);
 
 /** Like {@link splitVerbatim}, and numbers are verbatim too. */
-export const splitVerbatimAndNumbers = (text: string): Piece[] =>
+export const splitVerbatimAndNumbers = (text: string): TextSegment[] =>
   splitAt([...verbatimRanges(text), ...matches(numberPattern, text)], text);

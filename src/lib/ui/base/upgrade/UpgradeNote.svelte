@@ -2,7 +2,7 @@
   import type { Attachment } from 'svelte/attachments';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { upgradeNotes, type UpgradeNoteKind } from './words.ts';
+  import { upgradeNotes, type UpgradeNoteKind } from './upgrade-notes.ts';
 
   /** Says who must reload, and why. It lies over the page, so that no control moves. */
   const { kind, onClose }: { kind: UpgradeNoteKind; onClose: () => void } = $props();
@@ -10,11 +10,11 @@
 
   // As a popover, it also lies over the sheet in which a part was missed. Safari has popovers since
   // version 17, and Firefox since 125. Before that, the style alone places the note.
-  const shown: Attachment<HTMLElement> = (note) => note.showPopover?.();
+  const showAsPopover: Attachment<HTMLElement> = (note) => note.showPopover?.();
 </script>
 
 {#key kind}
-  <aside {@attach shown} popover="manual" aria-label="Version">
+  <aside {@attach showAsPopover} popover="manual" aria-label="Version">
     <div role="alert">
       <strong><Text value={title} /></strong>
       <p class="small"><Text value={text} /></p>

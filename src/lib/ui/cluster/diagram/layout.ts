@@ -1,12 +1,12 @@
 /** Where the columns and rows of the diagram are, in pixels, and which of them are in sight. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 
-export const rowHeight = 28;
+export const diagramRowHeight = 28;
 /** Left of the first column, for the times. */
-export const timesWidth = 64;
+export const timeColumnWidth = 64;
 const columnWidth = { min: 36, max: 150 } as const;
 
-export interface Columns {
+export interface DiagramColumns {
   /** The centre of each replica's column. */
   readonly x: ReadonlyMap<ReplicaId, number>;
   /** Between two columns. */
@@ -15,14 +15,14 @@ export interface Columns {
 }
 
 /** Spreads `seats` over `width`. With many of them, the diagram is wider than that. */
-export function columnsOf(seats: readonly ReplicaId[], width: number): Columns {
-  const share = (width - timesWidth) / Math.max(1, seats.length);
+export function layoutDiagramColumns(seats: readonly ReplicaId[], width: number): DiagramColumns {
+  const share = (width - timeColumnWidth) / Math.max(1, seats.length);
   const step = Math.min(columnWidth.max, Math.max(columnWidth.min, share));
-  const x = new Map(seats.map((seat, i) => [seat, timesWidth + (i + 0.5) * step]));
-  return { x, step, width: timesWidth + seats.length * step };
+  const x = new Map(seats.map((seat, i) => [seat, timeColumnWidth + (i + 0.5) * step]));
+  return { x, step, width: timeColumnWidth + seats.length * step };
 }
 
-export const yOf = (row: number): number => (row + 0.5) * rowHeight;
+export const rowCentreY = (row: number): number => (row + 0.5) * diagramRowHeight;
 
 /** The part of `sorted` whose rows are in [first, last]. */
 export function rowsBetween<T extends { readonly row: number }>(
@@ -30,11 +30,11 @@ export function rowsBetween<T extends { readonly row: number }>(
   first: number,
   last: number,
 ): readonly T[] {
-  return sorted.slice(placeOf(sorted, first), placeOf(sorted, last + 1));
+  return sorted.slice(firstIndexAtRow(sorted, first), firstIndexAtRow(sorted, last + 1));
 }
 
 /** The index of the first element with at least this `row`. */
-export function placeOf(sorted: readonly { readonly row: number }[], row: number): number {
+export function firstIndexAtRow(sorted: readonly { readonly row: number }[], row: number): number {
   let low = 0;
   let high = sorted.length;
   while (low < high) {

@@ -5,18 +5,18 @@ import { summarySchema } from '#protocols/shared/contract/summary.ts';
 import type { RecordedStep } from '#runtime/replay/recorded-step.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
-import { descriptionSchema } from '#runtime/tab/message-words.ts';
-import type { ChartPoint } from '#ui/cluster/model/story/chart.ts';
-import { Tagging } from '#ui/cluster/model/foreign/tagging.ts';
+import { messageDescriptionSchema } from '#runtime/tab/message-description.ts';
+import type { ChartPoint } from '#ui/cluster/model/events/space-time-chart.ts';
+import { ForeignTextTagger } from '#ui/cluster/model/foreign/tagger.ts';
 
 /** This tab may not ask for the recording. */
-export class NotAllowed extends Error {}
+export class RecordingAccessError extends Error {}
 
-export type FindStep = (point: ChartPoint) => Promise<RecordedStep | null>;
+export type RecordedStepFinder = (point: ChartPoint) => Promise<RecordedStep | null>;
 
 /** @returns a function that resolves to `null` if nobody has a recording of the step */
-export function recordedSteps(session: RoomSession): FindStep {
-  const tagging = new Tagging(session.moderation);
+export function createStepFinder(session: RoomSession): RecordedStepFinder {
+  const tagger = new ForeignTextTagger(session.moderation);
   const find = finderOf(session);
   return async (point) => {
     const step = await find(point);
@@ -24,28 +24,28 @@ export function recordedSteps(session: RoomSession): FindStep {
     const schema = summarySchema(protocolNamed(step.protocol).detail);
     return {
       protocol: step.protocol,
-      took: tagging.data(descriptionSchema, step.took, point.seat),
-      before: tagging.data(schema, step.before, point.seat),
-      after: tagging.data(schema, step.after, point.seat),
+      input: tagger.data(messageDescriptionSchema, step.input, point.seat),
+      before: tagger.data(schema, step.before, point.seat),
+      after: tagger.data(schema, step.after, point.seat),
     };
   };
 }
 
-function finderOf(session: RoomSession): FindStep {
+function finderOf(session: RoomSession): RecordedStepFinder {
   const known = new Map<MemberId, Bytes>();
   return async ({ seat, event, incarnation }) => {
     if (!event) return null;
     const isOwn = seat === session.id;
-    if (!isOwn && !session.isFacilitator) throw new NotAllowed();
-    const { stepInWorker } = await import('#runtime/replay/workers.ts');
+    if (!isOwn && !session.isFacilitator) throw new RecordingAccessError();
+    const { findStepInWorker } = await import('#runtime/replay/workers.ts');
     const step = { member: seat, incarnation, number: event.number };
     const old = known.get(seat);
-    const found = old ? await stepInWorker(old, step, 'run') : null;
+    const found = old ? await findStepInWorker(old, step, 'run') : null;
     if (found) return found;
     const { recordings } = session;
     const recording = isOwn ? await recordings.own() : (await recordings.of(seat)).packed;
     if (recording.byteLength === 0) return null;
     known.set(seat, recording);
-    return stepInWorker(recording, step, 'run');
+    return findStepInWorker(recording, step, 'run');
   };
 }

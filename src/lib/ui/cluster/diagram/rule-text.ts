@@ -1,17 +1,17 @@
 /** The texts of the protocols' rules, from the README of each protocol. Loaded only when somebody asks for a rule. */
 import type { RuleChoice } from '#protocols/shared/contract/guide.ts';
-import { chosenRulesIn, ruleTextIn, type WrittenRule } from './written-rules.ts';
+import { selectReadmeRules, findRuleText, type ReadmeRule } from './readme-rules.ts';
 
 const readmes = import.meta.glob<string>('../../../../../protocols/{*,shared/*}/README.md', {
   query: '?raw',
   import: 'default',
 });
 
-export async function ruleText(rule: string): Promise<string> {
-  return ruleTextIn(await Promise.all(Object.values(readmes).map((load) => load())), rule);
+export async function loadRuleText(rule: string): Promise<string> {
+  return findRuleText(await Promise.all(Object.values(readmes).map((load) => load())), rule);
 }
 
-export async function chosenRules(choice: RuleChoice): Promise<WrittenRule[]> {
+export async function loadProtocolRules(choice: RuleChoice): Promise<ReadmeRule[]> {
   const readme = await readmes[`../../../../../protocols/${choice.folder}/README.md`]?.();
-  return chosenRulesIn(readme ?? '', choice);
+  return selectReadmeRules(readme ?? '', choice);
 }

@@ -3,11 +3,11 @@
   import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import type { LiarView } from './forensics.ts';
-  import type { MenuOfLies } from './lab.ts';
+  import type { LieMenu } from './lie-and-bug-menus.ts';
 
   /** A few lies as cards, of which one is chosen from the start. “More” shows all lies, victims and accomplices. */
   interface Props {
-    readonly menu: MenuOfLies;
+    readonly menu: LieMenu;
     readonly liar: LiarView;
     readonly isLeader: boolean;
     readonly onBehave: (behaviours: readonly Behaviour[]) => void;

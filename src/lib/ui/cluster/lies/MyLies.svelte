@@ -3,29 +3,29 @@
   import { ownLieId } from '#protocols/shared/checking/behaviour.ts';
   import { failureInWords } from '#protocols/shared/contract/sandbox.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { BudgetView, LiarView } from './forensics.ts';
-  import { lieTitles } from './lab.ts';
-  import LiesTold from './LiesTold.svelte';
-  import { getLieWriter } from './writer.ts';
+  import type { FaultBudgetView, LiarView } from './forensics.ts';
+  import { loadLieTitles } from './lie-and-bug-menus.ts';
+  import LieLog from './LieLog.svelte';
+  import { getLieEditorOpener } from './lie-editor-context.ts';
 
   /** How this tab's replica lies now, and the lies that it has told. */
   interface Props {
     readonly protocol: RoomProtocolName;
     readonly liar: LiarView;
-    readonly budget: BudgetView;
+    readonly budget: FaultBudgetView;
     readonly onAdd: () => void;
   }
   const { protocol, liar, budget, onAdd }: Props = $props();
   // A plain value: the props are new with each drawing of the room, and the titles must load only once.
   const name = $derived(protocol);
-  const loading = $derived(lieTitles(name));
+  const loading = $derived(loadLieTitles(name));
   const isLying = $derived(liar.lying.length > 0);
   const title = $derived.by(() => {
     if (!isLying) return 'Your replica is honest again';
     if (liar.isLoading) return 'Your replica loads its lie…';
     return liar.isDeclared ? 'Your replica lies' : 'Your lie has changed nothing yet';
   });
-  const write = getLieWriter();
+  const write = getLieEditorOpener();
 </script>
 
 <section class="surface stack tight small" class:lying={liar.isDeclared} aria-label="Your lies">
@@ -76,7 +76,7 @@
     </p>
   {/if}
   {#if liar.lies.length > 0}
-    <LiesTold lies={liar.lies} />
+    <LieLog lies={liar.lies} />
   {:else if isLying}
     <p class="soft">
       It has had no chance to lie yet. Most lies need a command or an input, and some need an

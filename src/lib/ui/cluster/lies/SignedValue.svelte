@@ -1,9 +1,9 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
-  import type { StatementView } from '#ui/cluster/model/story/verdicts.ts';
+  import type { SignedStatementView } from '#ui/cluster/model/events/evidence-views.ts';
 
   /** The commands that a statement is about. If this screen never learned them, it shows their digest. */
-  const { statement }: { readonly statement: StatementView } = $props();
+  const { statement }: { readonly statement: SignedStatementView } = $props();
   const { subject, value } = $derived(statement);
 </script>
 

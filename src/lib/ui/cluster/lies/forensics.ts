@@ -1,38 +1,38 @@
 /**
  * Lies on the screen: which replicas keep to the protocol, the evidence against the others, forks, and the lies of this
- * tab's replica. Declared lies and proved lies are kept apart. lab.ts has the menu of lies and of planted bugs.
+ * tab's replica. Declared lies and proved lies are kept apart. lie-and-bug-menus.ts has the menu of lies and of planted bugs.
  */
 import type { Evidence } from '#protocols/shared/kit/evidence/evidence.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isBuiltIn, protocolNamed } from '#protocols/registry.ts';
 import { comparedStepSchema } from '#runtime/lie/comparison.ts';
-import { descriptionText } from '#runtime/tab/message-words.ts';
+import { descriptionText } from '#runtime/tab/message-description.ts';
 import {
-  type LieShown,
-  lieShownSchema,
+  type LieReport,
+  lieReportSchema,
   type OwnLieReport,
-  type ToldMessage,
+  type LieReportMessage,
 } from '#runtime/tab/worker-messages.ts';
 import type { ProvedFork } from '#runtime/room/accountability/evidence-archive.ts';
-import type { Declaration } from '#runtime/room/messages.ts';
+import type { FaultDeclaration } from '#runtime/room/messages.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import { list } from '#protocols/shared/contract/words.ts';
-import { Tagging } from '#ui/cluster/model/foreign/tagging.ts';
-import type { Proposals, Reports } from '#ui/cluster/model/story/proposals.ts';
+import { ForeignTextTagger } from '#ui/cluster/model/foreign/tagger.ts';
+import type { ProposalIndex, ProposalReports } from '#ui/cluster/model/events/proposal-index.ts';
 import {
-  convictionOf,
-  forkOf,
-  type Cast,
+  convictionViewOf,
+  forkViewOf,
+  type EvidenceContext,
   type ConvictionView,
   type ForkView,
-  declaredWords,
-} from '#ui/cluster/model/story/verdicts.ts';
+  describeDeclaration,
+} from '#ui/cluster/model/events/evidence-views.ts';
 import { nameTag } from '#ui/cluster/model/foreign/tags.ts';
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
-import { type Receivers, whoGotWhat } from './who-got-what.ts';
+import { type LieReceiverGroup, groupLieReceivers } from './lie-receivers.ts';
 
 /** How many replicas may lie, how many may be away, and which have declared a fault. */
-export interface BudgetView {
+export interface FaultBudgetView {
   /** Liars; 0 in a protocol that tolerates crashes only. */
   readonly f: number;
   /** How many may be away, including liars, while the others still decide; at least `f`. */
@@ -50,7 +50,7 @@ export interface BudgetView {
   readonly warning: string;
 }
 
-export interface ToldView {
+export interface LieMessageView {
   /** Names of its receivers, or of its sender. */
   readonly with: string;
   readonly message: string;
@@ -61,11 +61,11 @@ export interface LieView {
   readonly number: number;
   readonly what: string;
   /** What the protocol would have sent or answered. */
-  readonly instead: readonly ToldView[];
-  readonly sent: readonly ToldView[];
+  readonly instead: readonly LieMessageView[];
+  readonly sent: readonly LieMessageView[];
   /** What arrived, if it was changed or ignored. */
-  readonly heard: readonly ToldView[];
-  readonly taken: readonly ToldView[];
+  readonly heard: readonly LieMessageView[];
+  readonly taken: readonly LieMessageView[];
 }
 
 /** This tab's replica, which its owner can make lie. */
@@ -81,7 +81,7 @@ export interface LiarView {
   /** The newest of them is not in force yet, because its code is being loaded. */
   readonly isLoading: boolean;
   /** Who was sent what in a recent lie. */
-  readonly receivers: readonly Receivers[];
+  readonly receivers: readonly LieReceiverGroup[];
   /** The newest first. */
   readonly lies: readonly LieView[];
   /** The others on the roster, with their places. */
@@ -98,7 +98,7 @@ export interface LiarView {
 }
 
 export interface ForensicsView {
-  readonly budget: BudgetView;
+  readonly budget: FaultBudgetView;
   readonly convictions: readonly ConvictionView[];
   readonly fork: ForkView | null;
   /** `null` for an observer. */
@@ -108,15 +108,15 @@ export interface ForensicsView {
 }
 
 /** What is declared and what is proved in an epoch. */
-export interface ForensicsFacts extends Cast {
+export interface ForensicsInput extends EvidenceContext {
   /** The present voters. */
   readonly voters: readonly MemberId[];
-  readonly declarationOf: (id: MemberId) => Declaration;
+  readonly declarationOf: (id: MemberId) => FaultDeclaration;
   readonly convictions: readonly Evidence[];
   readonly fork: ProvedFork | null;
-  readonly reports: Reports;
+  readonly reports: ProposalReports;
   /** The lies that this tab's replica told, oldest first; `null` for an observer. */
-  readonly lies: readonly (LieShown & { readonly number: number })[] | null;
+  readonly lies: readonly (LieReport & { readonly number: number })[] | null;
   /** Only in a room, where this tab knows more of its replica than it declares. */
   readonly secrets?: Pick<LiarView, 'lying' | 'own'>;
   readonly isRunning: boolean;
@@ -125,16 +125,19 @@ export interface ForensicsFacts extends Cast {
 }
 
 /** `null` before the first epoch. */
-export function forensicsIn(session: RoomSession, proposals?: Proposals): ForensicsView | null {
+export function sessionForensicsOf(
+  session: RoomSession,
+  proposals?: ProposalIndex,
+): ForensicsView | null {
   const { run, forensics, roomConfig, machine } = session;
   if (!run) return null;
-  const { convictions = [], fork = null } = forensics.cases ?? {};
+  const { convictions = [], fork = null } = forensics.archive ?? {};
   const { ownLie } = forensics;
-  const tagging = new Tagging(session.moderation);
-  const lies = forensics.lies.map((lie) => tagging.data(lieShownSchema, lie, session.id));
+  const tagger = new ForeignTextTagger(session.moderation);
+  const lies = forensics.lies.map((lie) => tagger.data(lieReportSchema, lie, session.id));
   const own = ownLie && {
     ...ownLie,
-    sent: ownLie.sent.map((step) => tagging.data(comparedStepSchema, step, session.id)),
+    sent: ownLie.sent.map((step) => tagger.data(comparedStepSchema, step, session.id)),
   };
   return forensicsOf({
     genesis: run.genesis,
@@ -154,7 +157,7 @@ export function forensicsIn(session: RoomSession, proposals?: Proposals): Forens
 }
 
 /** Whether the epoch has a planted bug, students' files, or more declared faults than it tolerates. */
-export function isUnsafe({ run, forensics }: RoomSession): boolean {
+export function isEpochUnsafe({ run, forensics }: RoomSession): boolean {
   if (!run) return false;
   const { genesis, membership } = run;
   const { voters } = membership;
@@ -163,43 +166,45 @@ export function isUnsafe({ run, forensics }: RoomSession): boolean {
   return mayBeWrong || faulty.length > tolerated({ genesis, voters });
 }
 
-const isFaulty = ({ behaviours, lostWrites }: Declaration): boolean =>
+const isFaulty = ({ behaviours, lostWrites }: FaultDeclaration): boolean =>
   behaviours.length > 0 || lostWrites;
 
-export function forensicsOf(facts: ForensicsFacts): ForensicsView {
+export function forensicsOf(input: ForensicsInput): ForensicsView {
   return {
-    budget: budgetOf(facts),
-    convictions: facts.convictions.map((evidence) => convictionOf(evidence, facts, facts.reports)),
-    fork: facts.fork && forkOf(facts.fork, facts, facts.reports),
-    liar: liarOf(facts),
-    exports: protocolNamed(facts.genesis.protocol).accountability !== null,
+    budget: budgetOf(input),
+    convictions: input.convictions.map((evidence) =>
+      convictionViewOf(evidence, input, input.reports),
+    ),
+    fork: input.fork && forkViewOf(input.fork, input, input.reports),
+    liar: liarOf(input),
+    exports: protocolNamed(input.genesis.protocol).accountability !== null,
   };
 }
 
 /** How many liars the protocol tolerates: one fewer than the equal answers that a client needs. */
-function tolerated({ genesis, voters }: Pick<ForensicsFacts, 'genesis' | 'voters'>): number {
+function tolerated({ genesis, voters }: Pick<ForensicsInput, 'genesis' | 'voters'>): number {
   const { repliesNeeded, instances } = protocolNamed(genesis.protocol);
   // With a log, a switch may ask for more answers, but it never changes f.
   return repliesNeeded(voters.length, instances ? genesis.switches : []) - 1;
 }
 
-function budgetOf(facts: ForensicsFacts): BudgetView {
-  const { genesis, voters, name, declarationOf } = facts;
-  const f = tolerated(facts);
+function budgetOf(input: ForensicsInput): FaultBudgetView {
+  const { genesis, voters, name, declarationOf } = input;
+  const f = tolerated(input);
   const { title, quorum } = protocolNamed(genesis.protocol);
   const declared = voters.flatMap((id) => {
     const declaration = declarationOf(id);
-    const what = declaredWords(f > 0 ? declaration : { ...declaration, lostDisk: false });
+    const what = describeDeclaration(f > 0 ? declaration : { ...declaration, lostDisk: false });
     return what === '' ? [] : [{ id, name: name(id), what }];
   });
   const warning =
     declared.length > f ? `More than ${title} tolerates: errors are now possible.` : '';
   const crashes = voters.length - quorum(voters.length, genesis.switches);
-  return { f, crashes, declared, text: declaredText(declared.length, { f, title }), warning };
+  return { f, crashes, declared, text: declaredFaultsText(declared.length, { f, title }), warning };
 }
 
 /** `1 of f = 1 declared`. */
-export function declaredText(
+export function declaredFaultsText(
   count: number,
   { f, title }: { readonly f: number; readonly title: string },
 ): string {
@@ -207,29 +212,35 @@ export function declaredText(
   return f === 0 ? `none declared, and ${title} tolerates none` : `${count} of f = ${f} declared`;
 }
 
-function liarOf(facts: ForensicsFacts): LiarView | null {
-  const { genesis, self, name, declarationOf } = facts;
-  if (self === null || facts.lies === null) return null;
+function liarOf(input: ForensicsInput): LiarView | null {
+  const { genesis, self, name, declarationOf } = input;
+  if (self === null || input.lies === null) return null;
   const voters = genesis.roster.map(({ id }) => id);
   const lies = (id: MemberId): boolean => declarationOf(id).behaviours.length > 0;
   const others = voters.map((id, place) => ({ id, place })).filter(({ id }) => id !== self);
-  const told = (sends: readonly ToldMessage[]): readonly ToldView[] =>
+  const messageViews = (sends: readonly LieReportMessage[]): readonly LieMessageView[] =>
     sends.map(({ with: members, name: kind, description }) => {
       const text = descriptionText(description);
       return { with: list(members.map(name)), message: text === '' ? kind : `${kind}: ${text}` };
     });
   return {
-    refusedBecause: whyNotLie(facts),
+    refusedBecause: whyNotLie(input),
     name: name(self),
-    lying: facts.secrets?.lying ?? declarationOf(self).behaviours,
+    lying: input.secrets?.lying ?? declarationOf(self).behaviours,
     isDeclared: lies(self),
-    own: facts.secrets?.own ?? null,
-    isLoading: facts.isLoadingLies,
-    receivers: whoGotWhat(facts.lies, self, name),
-    lies: facts.lies
+    own: input.secrets?.own ?? null,
+    isLoading: input.isLoadingLies,
+    receivers: groupLieReceivers(input.lies, self, name),
+    lies: input.lies
       .map(({ number, what, ...lie }) => {
-        const said = { instead: told(lie.instead), sent: told(lie.sent) };
-        return { number, what, ...said, heard: told(lie.heard), taken: told(lie.taken) };
+        const outgoing = { instead: messageViews(lie.instead), sent: messageViews(lie.sent) };
+        return {
+          number,
+          what,
+          ...outgoing,
+          heard: messageViews(lie.heard),
+          taken: messageViews(lie.taken),
+        };
       })
       .reverse(),
     others: others.map(({ id, place }) => ({
@@ -238,12 +249,12 @@ function liarOf(facts: ForensicsFacts): LiarView | null {
       lies: lies(id),
     })),
     n: voters.length,
-    f: tolerated(facts),
+    f: tolerated(input),
     otherLiars: others.filter(({ id }) => isFaulty(declarationOf(id))).length,
   };
 }
 
-function whyNotLie({ genesis, mayLie, isRunning }: ForensicsFacts): string | null {
+function whyNotLie({ genesis, mayLie, isRunning }: ForensicsInput): string | null {
   if (!isBuiltIn(genesis.protocol)) return 'Your replica does what its file says. Edit the file.';
   if (!mayLie) return 'The facilitator does not allow lies.';
   return isRunning ? null : 'Your replica is not running.';

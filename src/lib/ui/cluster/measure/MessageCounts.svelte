@@ -1,31 +1,37 @@
 <script lang="ts">
-  import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
-  import { count } from '#ui/base/kit/words/amounts.ts';
+  import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import { pluralize } from '#ui/base/kit/text/amounts.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import { type CountsView, comparedSentence, measuredSentence, rate } from './meter.ts';
+  import {
+    type MessageCountsView,
+    describeTheoryComparison,
+    describeMeasuredCounts,
+    formatMessageRate,
+  } from './message-meter.ts';
 
   /** Messages between replicas for each entry or slot: the count in this room, and what theory predicts. */
   interface Props {
-    readonly counts: CountsView;
+    readonly counts: MessageCountsView;
   }
   const { counts }: Props = $props();
-  const room = roomProtocol();
+  const room = getRoomProtocol();
   const { per } = $derived(counts);
-  const words = $derived({
+  const labels = $derived({
     ...room.screen.terms,
     ...(per && { entry: per, anEntry: `a ${per}`, entries: `${per}s` }),
   });
-  const each = (sent: number) => (counts.decisions === 0 ? '–' : rate(sent / counts.decisions));
+  const each = (sent: number) =>
+    counts.decisions === 0 ? '–' : formatMessageRate(sent / counts.decisions);
 </script>
 
 <section class="stack loose" aria-labelledby="counts-title">
-  <h3 id="counts-title"><Text value="Messages per {words.entry}" /></h3>
-  <p class="lead number"><Text value={measuredSentence(counts, words)} /></p>
-  <p class="number"><Text value={comparedSentence(counts, words)} /></p>
+  <h3 id="counts-title"><Text value="Messages per {labels.entry}" /></h3>
+  <p class="lead number"><Text value={describeMeasuredCounts(counts, labels)} /></p>
+  <p class="number"><Text value={describeTheoryComparison(counts, labels)} /></p>
   <table class="number ruled" translate="no">
     <thead>
       <tr>
-        <th scope="col">n = {count(counts.n, 'replica')}</th>
+        <th scope="col">n = {pluralize(counts.n, 'replica')}</th>
         <th scope="col">measured</th>
         {#each counts.theory as { title } (title)}<th scope="col">{title}</th>{/each}
       </tr>

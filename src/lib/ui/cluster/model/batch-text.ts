@@ -3,17 +3,17 @@ import { describeCommand } from '#protocols/shared/contract/command-text.ts';
 import { type Command, withTexts } from '#protocols/shared/contract/commands.ts';
 import { type BatchSummary, moreText } from '#protocols/shared/contract/summary.ts';
 import { inSentence } from '#protocols/shared/contract/words.ts';
-import { keepTextsOf } from './foreign/kept.ts';
+import { markCommandVerbatim } from './foreign/mark-verbatim.ts';
 
 /** `put x = 1 and 3 more`; empty for an empty batch. */
 export function batchText(batch: BatchSummary): string {
   const { command, label = '' } = batch;
-  if (command) keepTextsOf(command);
-  return command ? typedText(command) + moreText(batch) : label;
+  if (command) markCommandVerbatim(command);
+  return command ? typedCommandText(command) + moreText(batch) : label;
 }
 
 /** `put x = 1`, as people type it. */
-export const typedText = (command: Command): string =>
+export const typedCommandText = (command: Command): string =>
   describeCommand(withTexts(command, inSentence));
 
 /** For narrow places: `soup` for `put lunch = soup`. `null` unless the batch begins with a `put`. */

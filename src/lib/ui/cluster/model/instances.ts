@@ -2,23 +2,23 @@
 import type { Instances } from '#protocols/shared/contract/instances.ts';
 import type { InstanceSummary, ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import { list } from '#protocols/shared/contract/words.ts';
-import { horizon } from '#runtime/room/witnesses.ts';
+import { highestPlausible } from '#runtime/room/corroboration.ts';
 import type { SeatView, SeatProgress } from './seat.ts';
 
-type Seat = Pick<SeatView, 'name' | 'summary' | 'liar' | 'witnessesNeeded'>;
+type Seat = Pick<SeatView, 'name' | 'summary' | 'liar' | 'confirmationsNeeded'>;
 
 /** Instances that an honest replica may have begun before the others know of them. */
 const instancesAheadMax = 3;
 
 /** The instances in which a replica has done something, oldest first. */
-export function begunBy(summary: ReplicaSummary | null): readonly InstanceSummary[] {
+export function startedInstancesOf(summary: ReplicaSummary | null): readonly InstanceSummary[] {
   const all = summary?.instances ? [...summary.instances.past, summary.instances.open] : [];
   return all.filter(({ input, decision, phase }) => (input ?? decision) !== null || phase > 0);
 }
 
 /** The era that screens show. Between two instances, it is the phase in which the last one ended. */
 export const eraOf = (summary: ReplicaSummary): number =>
-  summary.term || (begunBy(summary).at(-1)?.phase ?? 0);
+  summary.term || (startedInstancesOf(summary).at(-1)?.phase ?? 0);
 
 /** Bots begin no instance. Says what to do if only bots can give an input; empty otherwise. */
 export function botsOnlySentence(seats: readonly SeatView[], { inputs }: Instances): string {
@@ -29,10 +29,10 @@ export function botsOnlySentence(seats: readonly SeatView[], { inputs }: Instanc
 }
 
 /** The newest instance that a picture of all seats may show. */
-export const instanceHorizon = (seats: readonly Omit<Seat, 'name' | 'liar'>[]): number =>
-  horizon(
+export const lastShownInstance = (seats: readonly Omit<Seat, 'name' | 'liar'>[]): number =>
+  highestPlausible(
     seats,
-    ({ summary }) => (summary ? (begunBy(summary).at(-1)?.instance ?? 0) : undefined),
+    ({ summary }) => (summary ? (startedInstancesOf(summary).at(-1)?.instance ?? 0) : undefined),
     instancesAheadMax,
   );
 
@@ -46,9 +46,9 @@ export interface InstanceRow {
 
 /** The newest first. */
 export function instanceRows(seats: readonly Seat[], rowsMax: number): readonly InstanceRow[] {
-  const last = instanceHorizon(seats);
+  const last = lastShownInstance(seats);
   const begun = seats.map(({ summary }) =>
-    begunBy(summary).filter(({ instance }) => instance <= last),
+    startedInstancesOf(summary).filter(({ instance }) => instance <= last),
   );
   const numbers = [...new Set(begun.flat().map(({ instance }) => instance))].sort((a, b) => b - a);
   return numbers.slice(0, rowsMax).map((instance) => {
@@ -80,7 +80,7 @@ export function instanceProgress(
   summary: ReplicaSummary,
   { values }: Instances,
 ): SeatProgress | null {
-  const newest = begunBy(summary).at(-1);
+  const newest = startedInstancesOf(summary).at(-1);
   if (!newest) return null;
   const { open } = summary.instances ?? {};
   const value = (newest === open ? open.value : null) ?? newest.input;

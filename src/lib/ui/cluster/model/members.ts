@@ -1,7 +1,7 @@
 /** Everybody who is in a live room, with or without a seat. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { LinkStatus } from '#runtime/mesh/transport.ts';
-import type { DeviceReport } from '#runtime/room/entry/device.ts';
+import type { DeviceReport } from '#runtime/room/entry/device-report.ts';
 import { hasLinked } from '#runtime/room/entry/guest-list.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import { nameTag } from './foreign/tags.ts';
@@ -25,26 +25,26 @@ export interface LobbyMember {
 }
 
 /** `a bot in Leo’s tab`; empty for people. */
-export function botWords({ roomConfig, id: own }: RoomSession, id: MemberId): string {
+export function describeBotHost({ roomConfig, id: own }: RoomSession, id: MemberId): string {
   const tab = roomConfig?.bots.find((bot) => bot.id === id)?.tab;
   if (tab === undefined) return '';
   return tab === own ? 'a bot in your tab' : `a bot in ${nameTag(tab)}’s tab`;
 }
 
 /** By peer. */
-export function linksOf({ mesh, relays }: RoomSession): ReadonlyMap<MemberId, LinkStatus> {
+export function linksByPeer({ mesh, relays }: RoomSession): ReadonlyMap<MemberId, LinkStatus> {
   const needed = mesh.links().filter((link) => relays.needs(link));
   return new Map(needed.map((link) => [link.peer, link]));
 }
 
 export function lobbyMembersOf(session: RoomSession): readonly LobbyMember[] {
-  const links = linksOf(session);
+  const links = linksByPeer(session);
   return session.members.present().map(({ id, wantsSeat, linkedWith, device }) => ({
     id,
     name: nameTag(id),
     mine: id === session.id,
     facilitator: session.facilitators.includes(id),
-    bot: botWords(session, id),
+    bot: describeBotHost(session, id),
     wantsSeat,
     linkedWith,
     device,

@@ -2,7 +2,7 @@
 import { getContext, setContext } from 'svelte';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 
-export interface People {
+export interface PeopleDirectory {
   /** As screens may show it. It must read reactive state, because people can be renamed. */
   readonly nameOf: (id: MemberId) => string;
   /** Whether this screen belongs to that member, with or without a seat. */
@@ -10,11 +10,15 @@ export interface People {
 }
 
 /** For screens that know only the seats. */
-export const unknownPeople: People = { nameOf: () => 'somebody', isSelf: () => false };
+export const emptyPeopleDirectory: PeopleDirectory = {
+  nameOf: () => 'somebody',
+  isSelf: () => false,
+};
 
 const key = Symbol('people');
 
-export const setPeople = (people: () => People): void => void setContext(key, people);
+export const setPeopleDirectory = (people: () => PeopleDirectory): void =>
+  void setContext(key, people);
 
-export const getPeople = (): People =>
-  getContext<(() => People) | undefined>(key)?.() ?? unknownPeople;
+export const getPeopleDirectory = (): PeopleDirectory =>
+  getContext<(() => PeopleDirectory) | undefined>(key)?.() ?? emptyPeopleDirectory;

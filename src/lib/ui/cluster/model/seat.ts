@@ -1,24 +1,24 @@
 /**
  * The model: what every screen knows of a cluster, whether it is live, simulated or saved. Traces become seats (this
- * file), messages (flights.ts) and events (events/). cluster-fold.ts joins the three. Components take these as
+ * file), messages (in-flight-messages.ts) and events (events/). cluster-tracker.ts joins the three. Components take these as
  * props and call back; they never hold a replica, a link or a socket. All times are milliseconds of
  * `performance.now()` on this page unless a comment says otherwise.
  */
 import type { ReplicaId, MemberId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
-import { type ReplicaSettings, noSettings } from '#runtime/controls/actions.ts';
-import type { Unstored } from '#runtime/host/disk-cache.ts';
+import { type ReplicaSettings, noReplicaSettings } from '#runtime/controls/actions.ts';
+import type { UnstoredWrites } from '#runtime/host/disk-cache.ts';
 import type { LinkStatus } from '#runtime/mesh/transport.ts';
-import type { TabPace } from '#runtime/room/messages.ts';
-import { type Witness, ownReplica } from '#runtime/room/witnesses.ts';
+import type { TabLagReport } from '#runtime/room/messages.ts';
+import { type ClaimSource, trustedClaimSource } from '#runtime/room/corroboration.ts';
 import type { Membership } from '#runtime/room/membership.ts';
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
-import type { ReportedFork } from './forks.ts';
-import type { Silence } from './seat-fold.ts';
+import type { ReportedFork } from './fork-detector.ts';
+import type { SilentPeriod } from './seat-tracker.ts';
 import type { Slowness } from './slowness.ts';
 
 /** What the machine of a replica is doing, as far as this screen knows. */
-export type Condition =
+export type ReplicaCondition =
   | 'running'
   /** Its worker was terminated; only its disk is left. */
   | 'crashed'
@@ -38,23 +38,23 @@ export type Condition =
   | 'unknown';
 
 /** A learner gets the log and has no vote. A replica that is leaving counts until the change is done. */
-export type SeatStanding = 'voter' | 'learner' | 'leaving';
+export type SeatMembership = 'voter' | 'learner' | 'leaving';
 
 /** One member of the cluster, as this screen knows it. Facts about other members come from their traces. */
-export interface SeatView extends Witness, ReplicaSettings {
+export interface SeatView extends ClaimSource, ReplicaSettings {
   readonly id: ReplicaId;
   readonly name: string;
   /** Position among the members, from 0: place on the ring, column in the log table. */
   readonly index: number;
-  readonly membership: SeatStanding;
+  readonly membership: SeatMembership;
   readonly mine: boolean;
   /** `a bot in Leo’s tab`; empty for a person's. */
   readonly bot: string;
-  readonly condition: Condition;
+  readonly condition: ReplicaCondition;
   /** `declared`: its owner says that it lies. `convicted`: evidence proves that it has lied in this epoch. */
   readonly liar: 'declared' | 'convicted' | null;
   /** What its lying disk keeps only in memory; while it is down, what its crash has lost. */
-  readonly unstored: Unstored | null;
+  readonly unstored: UnstoredWrites | null;
   /** Its owner says that its disk has lost acknowledged writes in this epoch. */
   readonly hasLostWrites: boolean;
   /** The fork of its cluster that digests show, the same in all seats; `null`: there is none. */
@@ -64,13 +64,13 @@ export interface SeatView extends Witness, ReplicaSettings {
   /** How long ago the last trace came, in ms; `null` before the first. Own seat: 0. */
   readonly heardAgoMs: number | null;
   /** Its last silence; `null`: none yet. */
-  readonly silence: Silence | null;
+  readonly silence: SilentPeriod | null;
   /** In a picture of the past: how late this seat's data reached this screen, in ms; 0 if it was not late. */
   readonly heardLaterMs: number;
   /** Why it is slow and not dead, if that was measured; `null`: on time, or unknown. */
   readonly slow: Slowness | null;
   /** How well its tab runs, by its last report; `null` before the first, and if several replicas share a tab. */
-  readonly pace: TabPace | null;
+  readonly lag: TabLagReport | null;
   readonly summary: ReplicaSummary | null;
   /** The running election timer: when it was set here, and how long it runs. `null` for leaders and stopped clocks. */
   readonly timer: { readonly setAt: number; readonly ticks: number } | null;
@@ -81,14 +81,14 @@ export interface SeatView extends Witness, ReplicaSettings {
 }
 
 /** What a live room, a simulated cluster or a saved run knows of a seat. */
-export type KnownSeat = Pick<SeatView, 'id' | 'name' | 'index' | 'condition' | 'summary'> &
+export type SeatViewInput = Pick<SeatView, 'id' | 'name' | 'index' | 'condition' | 'summary'> &
   Partial<Omit<SeatView, 'membership'>>;
 
 /** The one builder of a seat. Unless `known` says more, it is another person's, honest, on time and without faults. */
-export function seatView(known: KnownSeat, membership: Membership): SeatView {
+export function seatView(known: SeatViewInput, membership: Membership): SeatView {
   return {
-    ...ownReplica,
-    ...noSettings,
+    ...trustedClaimSource,
+    ...noReplicaSettings,
     mine: false,
     bot: '',
     liar: null,
@@ -100,7 +100,7 @@ export function seatView(known: KnownSeat, membership: Membership): SeatView {
     heardLaterMs: 0,
     silence: null,
     slow: null,
-    pace: null,
+    lag: null,
     timer: null,
     link: null,
     ...known,
@@ -116,7 +116,7 @@ export interface SeatProgress {
 }
 
 /** A conviction stays when its replica stops lying. */
-export function liarMark(
+export function liarStatusOf(
   id: ReplicaId,
   declared: readonly Behaviour[] = [],
   convictions: readonly { readonly accused: MemberId }[] = [],
@@ -140,5 +140,5 @@ export function isLeading(seat: SeatView): boolean {
 }
 
 /** Whether only the disk of a replica is left, or not even that. */
-export const isGone = ({ condition }: SeatView): boolean =>
+export const isReplicaDown = ({ condition }: SeatView): boolean =>
   ['crashed', 'halted', 'wiped', 'removed'].includes(condition);

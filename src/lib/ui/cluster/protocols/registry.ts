@@ -1,13 +1,13 @@
 /** What screens draw for each protocol. All have their own terms; some also have a picture. */
 import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
-import { votesCollected as progress } from './hotstuff/progress.ts';
+import { hotStuffProgressOf as progress } from './hotstuff/progress.ts';
 import { instanceProgress } from '#ui/cluster/model/instances.ts';
-import { progressOf } from './pbft/slots.ts';
-import { votesCounted } from './tendermint/progress.ts';
-import type { ProtocolPicture, ProtocolScreen } from './protocol-screen.ts';
+import { pbftProgressOf } from './pbft/vote-matrix.ts';
+import { tendermintProgressOf } from './tendermint/progress.ts';
+import type { ProtocolUiParts, ProtocolUi } from './protocol-ui.ts';
 
 /** By the protocol's name. The others have only the table of their logs. */
-const pictures: Readonly<Record<string, Partial<ProtocolPicture>>> = {
+const pictures: Readonly<Record<string, Partial<ProtocolUiParts>>> = {
   paxos: { closeUp: () => import('./paxos/Ballots.svelte'), wall: () => import('./paxos/wall.ts') },
   multipaxos: {
     closeUp: () => import('./paxos/Ballots.svelte'),
@@ -17,7 +17,7 @@ const pictures: Readonly<Record<string, Partial<ProtocolPicture>>> = {
     closeUp: () => import('./paxos/Ballots.svelte'),
     wall: () => import('./paxos/wall.ts'),
   },
-  vr: { closeUp: () => import('./vr/LogChoice.svelte'), wall: () => import('./vr/wall.ts') },
+  vr: { closeUp: () => import('./vr/ViewChangeLogs.svelte'), wall: () => import('./vr/wall.ts') },
   zab: { closeUp: () => import('./zab/Phases.svelte'), wall: () => import('./zab/wall.ts') },
   honeybadger: {
     closeUp: () => import('./honeybadger/Batches.svelte'),
@@ -26,12 +26,12 @@ const pictures: Readonly<Record<string, Partial<ProtocolPicture>>> = {
   pbft: {
     closeUp: () => import('./pbft/SlotMatrix.svelte'),
     wall: () => import('./pbft/wall.ts'),
-    progress: progressOf,
+    progress: pbftProgressOf,
   },
   tendermint: {
     closeUp: () => import('./tendermint/Rounds.svelte'),
     wall: () => import('./tendermint/wall.ts'),
-    progress: votesCounted,
+    progress: tendermintProgressOf,
   },
   hotstuff: {
     closeUp: () => import('./hotstuff/ChainedTree.svelte'),
@@ -49,13 +49,13 @@ const pictures: Readonly<Record<string, Partial<ProtocolPicture>>> = {
     progress,
   },
   noconsensus: {
-    copies: () => import('./noconsensus/Copies.svelte'),
+    copies: () => import('./noconsensus/StoreCopiesTable.svelte'),
     wall: () => import('./noconsensus/wall.ts'),
-    losses: () => import('./noconsensus/copies.ts'),
+    losses: () => import('./noconsensus/store-copies.ts'),
   },
-  own: { closeUp: () => import('./own/Breaches.svelte'), wall: () => import('./own/wall.ts') },
+  own: { closeUp: () => import('./own/RuleBreaches.svelte'), wall: () => import('./own/wall.ts') },
   generals: {
-    closeUp: () => import('./generals/Reports.svelte'),
+    closeUp: () => import('./generals/OrderMatrix.svelte'),
     wall: () => import('./generals/wall.ts'),
     mine: () => import('./generals/MyOrders.svelte'),
   },
@@ -71,9 +71,9 @@ const pictures: Readonly<Record<string, Partial<ProtocolPicture>>> = {
   },
 };
 
-export function screenOf(name: RoomProtocolName): ProtocolScreen {
+export function protocolUiOf(name: RoomProtocolName): ProtocolUi {
   const { terms, instances = null, isUnordered = false } = protocolNamed(name);
-  const progress: ProtocolPicture['progress'] = (summary) =>
+  const progress: ProtocolUiParts['progress'] = (summary) =>
     instances && instanceProgress(summary, instances);
   const none = { closeUp: null, copies: null, losses: null, wall: null, mine: null };
   return { terms, instances, isUnordered, ...none, progress, ...pictures[name] };

@@ -1,9 +1,9 @@
 /** What a protocol shows on a wall: a few facts about each seat, in whole words. `ui/cluster/wall` draws them. */
 import type { BatchSummary } from '#protocols/shared/contract/summary.ts';
 import { batchText, putValueOf } from '#ui/cluster/model/batch-text.ts';
-import type { People } from '#ui/cluster/model/people-context.ts';
+import type { PeopleDirectory } from '#ui/cluster/model/people-context.ts';
 import type { SeatView } from '#ui/cluster/model/seat.ts';
-import { colourOf, type ShownValue } from '#ui/cluster/model/values.ts';
+import { filteredValueColour, type ValueLabel } from '#ui/cluster/model/value-labels.ts';
 
 export interface WallCell {
   /** One or two words. */
@@ -14,13 +14,13 @@ export interface WallCell {
   readonly colour?: string;
 }
 
-export interface WallFact {
+export interface WallRow {
   readonly head: string;
   /** By seat; `null`: there is nothing to say. */
   readonly cells: readonly (WallCell | null)[];
 }
 
-export interface HeardText {
+export interface ReceivedValue {
   readonly name: string;
   readonly text: string;
 }
@@ -28,53 +28,55 @@ export interface HeardText {
 export interface WallTable {
   readonly title: string;
   /** Oldest first. If they do not fit, the oldest are left out. */
-  readonly facts: readonly WallFact[];
+  readonly facts: readonly WallRow[];
   /** Sentences below the table. They are left out first. */
   readonly note: string;
   /** What liars have told honest seats, if neither evidence nor logs would show it. */
-  readonly told?: readonly { readonly liar: SeatView; readonly heard: readonly HeardText[] }[];
+  readonly lies?: readonly { readonly liar: SeatView; readonly heard: readonly ReceivedValue[] }[];
 }
 
-export interface WallFacts {
+export interface WallTableInput {
   readonly seats: readonly SeatView[];
-  readonly people: People;
+  readonly people: PeopleDirectory;
   /** The names of the epoch's switches that are on. */
   readonly switches: readonly string[];
   /** Whether the audience knows a word such as `ballot`. If not, the table shows no such number. */
   readonly knows: (word: string) => boolean;
   /** Whether a lesson's step focuses on this table. */
-  readonly isAsked: boolean;
+  readonly isFocused: boolean;
 }
 
 /** `null`: there is nothing to see now, and the wall shows the logs. */
-export type WallTableOf = (facts: WallFacts) => WallTable | null;
+export type WallTableBuilder = (facts: WallTableInput) => WallTable | null;
 
 /** Sentences for the top of the wall, in the place of those about lies and forks; empty if there is nothing to say. */
-export type WallWarningOf = (seats: readonly SeatView[]) => string;
+export type WallWarningBuilder = (seats: readonly SeatView[]) => string;
 
 /** What the file `wall.ts` of a protocol exports. */
-export interface WallPart {
-  readonly wallTable: WallTableOf;
-  readonly wallWarning?: WallWarningOf;
+export interface ProtocolWallModule {
+  readonly wallTable: WallTableBuilder;
+  readonly wallWarning?: WallWarningBuilder;
 }
 
-export const wordCell = (text: string, state: WallCell['state'] = 'plain'): WallCell => ({
+export const textCell = (text: string, state: WallCell['state'] = 'plain'): WallCell => ({
   text,
   state,
 });
 
 /** `soup` for `put lunch = soup`; `nothing new` without a command. */
-export const batchWord = (batch: BatchSummary): string =>
+export const batchLabel = (batch: BatchSummary): string =>
   putValueOf(batch) ?? (batch.command ? batchText(batch) : 'nothing new');
 
 export const batchCell = (batch: BatchSummary, state: WallCell['state']): WallCell => ({
-  text: batchWord(batch),
+  text: batchLabel(batch),
   state,
-  colour: colourOf(batch.command?.op === 'put' ? putValueOf({ command: batch.command }) : null),
+  colour: filteredValueColour(
+    batch.command?.op === 'put' ? putValueOf({ command: batch.command }) : null,
+  ),
 });
 
 /** A wall has no key for letters, so it spells the value. */
 export const valueCell = (
-  { name, letter, text, colour }: ShownValue,
+  { name, letter, text, colour }: ValueLabel,
   state: WallCell['state'],
 ): WallCell => ({ text: name === letter ? text : name, state, colour });

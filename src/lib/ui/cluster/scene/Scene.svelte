@@ -1,12 +1,12 @@
 <script lang="ts">
   import type { Scene } from '#runtime/hall/scene.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import CutOff from './CutOff.svelte';
-  import { hasSparseLogs, namesAcross, sidesOf } from './layout.ts';
-  import PaperRoll from './PaperRoll.svelte';
+  import PartitionLine from './PartitionLine.svelte';
+  import { hasSparseLogs, ringColumnCount, layoutPartitionSides } from './layout.ts';
+  import PrintedPages from './PrintedPages.svelte';
   import SceneRing from './SceneRing.svelte';
   import SceneSeats from './SceneSeats.svelte';
-  import { sceneSentences } from './words.ts';
+  import { describeScene } from './scene-text.ts';
 
   /** Draws a scene. It needs no script, and its size follows the size of the text around it. */
   interface Props {
@@ -16,34 +16,40 @@
     readonly large?: boolean;
   }
   const { scene, large = false }: Props = $props();
-  const { seats, headline, figures, eraWord, paper } = $derived(scene);
-  const sides = $derived(sidesOf(scene));
-  const hasTable = $derived(scene.logWords !== null || seats.some(({ facts }) => facts.length > 0));
+  const { seats, headline, figures, eraLabel, paper } = $derived(scene);
+  const sides = $derived(layoutPartitionSides(scene));
+  const hasTable = $derived(
+    scene.logLabels !== null || seats.some(({ facts }) => facts.length > 0),
+  );
 </script>
 
-<div class="scene" class:large role="img" aria-label={sceneSentences(scene).join(' ')}>
+<div class="scene" class:large role="img" aria-label={describeScene(scene).join(' ')}>
   <div class="parts" class:with-table={hasTable} class:with-paper={paper}>
-    {#if paper}<PaperRoll {paper} />
+    {#if paper}<PrintedPages {paper} />
     {:else if seats.length > 0}
       <div class="sides">
         {#each sides as side, i (i)}
-          {#if i > 0}<div class="apart"><CutOff /></div>{/if}
-          <div class="side" class:split={sides.length > 1} style:flex={namesAcross(side.length)}>
+          {#if i > 0}<div class="apart"><PartitionLine /></div>{/if}
+          <div
+            class="side"
+            class:split={sides.length > 1}
+            style:flex={ringColumnCount(side.length)}
+          >
             <SceneRing {scene} {side} />
           </div>
         {/each}
       </div>
     {/if}
-    {#if hasTable || headline || eraWord || figures.length > 0}
+    {#if hasTable || headline || eraLabel || figures.length > 0}
       <div
         class="details"
-        class:with-logs={scene.logWords}
+        class:with-logs={scene.logLabels}
         class:sparse={large && hasSparseLogs(scene)}
       >
         {#if headline}<p class="headline"><Text value={headline} /></p>{/if}
         {#if hasTable}<SceneSeats {scene} />{/if}
         {#if figures.length > 0}
-          <div class="figures" class:alone={!scene.logWords && (!hasTable || seats.length <= 5)}>
+          <div class="figures" class:alone={!scene.logLabels && (!hasTable || seats.length <= 5)}>
             {#each figures as { label, value, share }, i (i)}
               <span><Text value={label} /></span>
               <b class:wide={share === null}><Text {value} /></b>
@@ -53,8 +59,8 @@
             {/each}
           </div>
         {/if}
-        {#if eraWord}<p class="era">
-            <Text value="The number in a circle is its {eraWord}." />
+        {#if eraLabel}<p class="era">
+            <Text value="The number in a circle is its {eraLabel}." />
           </p>{/if}
       </div>
     {/if}

@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { Scene } from '#runtime/hall/scene.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import { namesAcross, roundMax, type PlacedSeat } from './layout.ts';
-  import SceneDisc from './SceneDisc.svelte';
-  import SceneName from './SceneName.svelte';
-  import { stateWords } from './words.ts';
+  import { ringColumnCount, roundRingSeatsMax, type PlacedSeat } from './layout.ts';
+  import SceneNode from './SceneNode.svelte';
+  import SceneSeatName from './SceneSeatName.svelte';
+  import { sceneSeatStatusText } from './scene-text.ts';
 
   /** The seats of one side, with their links, and what went from one to another. */
   const { scene, side }: { readonly scene: Scene; readonly side: readonly PlacedSeat[] } = $props();
@@ -20,7 +20,7 @@
     }),
   );
   /** A flat ring has no room for words on its arrows. They stand under the end that has only one arrow. */
-  const isFlat = $derived(side.length > roundMax);
+  const isFlat = $derived(side.length > roundRingSeatsMax);
   const arrowWords = (one: PlacedSeat): string => {
     const [arrow, another] = arrows.filter(({ a, b }) => a === one || b === one);
     if (!isFlat || !arrow || another) return '';
@@ -36,7 +36,7 @@
   };
 </script>
 
-<div class="ring" class:many={side.length > 5} style:--columns={namesAcross(side.length)}>
+<div class="ring" class:many={side.length > 5} style:--columns={ringColumnCount(side.length)}>
   <svg aria-hidden="true">
     <marker
       id={head}
@@ -58,9 +58,9 @@
   {#each side as one (one.place)}
     {@const { seat, x, y } = one}
     <div class="seat" style:left="{x}%" style:top="{y}%">
-      <SceneDisc {seat} />
-      <SceneName {seat} />
-      <span class="state" class:liar={seat.liar}><Text value={stateWords(seat)} /></span>
+      <SceneNode {seat} />
+      <SceneSeatName {seat} />
+      <span class="state" class:liar={seat.liar}><Text value={sceneSeatStatusText(seat)} /></span>
       <span class="state"><Text value={arrowWords(one)} /></span>
     </div>
   {/each}

@@ -3,14 +3,14 @@
   import { valueColour } from '#ui/base/kit/colours.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { sidesOf } from './layout.ts';
-  import SceneDisc from './SceneDisc.svelte';
-  import SceneName from './SceneName.svelte';
-  import { isLogKnown, stateWords } from './words.ts';
+  import { layoutPartitionSides } from './layout.ts';
+  import SceneNode from './SceneNode.svelte';
+  import SceneSeatName from './SceneSeatName.svelte';
+  import { isLogKnown, sceneSeatStatusText } from './scene-text.ts';
 
   /** What each seat has and has done: a column for each. Where that is too narrow, a row, which replaces the ring. */
   const { scene }: { readonly scene: Scene } = $props();
-  const { logWords } = $derived(scene);
+  const { logLabels } = $derived(scene);
   const entries = $derived(scene.seats.flatMap(({ log }) => log.flatMap((entry) => entry ?? [])));
   const icons = {
     yes: 'check',
@@ -22,25 +22,27 @@
   } as const;
 </script>
 
-{#if logWords}
+{#if logLabels}
   <p class="key">
-    <b><Text value={logWords.place ? `Their logs, by ${logWords.place}` : 'Their logs'} /></b>
+    <b><Text value={logLabels.place ? `Their logs, by ${logLabels.place}` : 'Their logs'} /></b>
     {#if entries.some(({ isCommitted }) => isCommitted)}
-      <span class="entry final"><Icon name="check" /><Text value={logWords.final} /></span>
+      <span class="entry final"><Icon name="check" /><Text value={logLabels.final} /></span>
     {/if}
     {#if entries.some(({ isCommitted }) => !isCommitted)}
-      <span class="entry"><Text value="not {logWords.final}" /></span>
+      <span class="entry"><Text value="not {logLabels.final}" /></span>
     {/if}
   </p>
 {/if}
-<div class="seats" class:logs={logWords} class:many={scene.seats.length > 5}>
-  {#each sidesOf(scene) as side, i (i)}
+<div class="seats" class:logs={logLabels} class:many={scene.seats.length > 5}>
+  {#each layoutPartitionSides(scene) as side, i (i)}
     {#if i > 0}<p class="apart"><span>cut off</span></p>{/if}
     {#each side as { seat, place } (place)}
-      <div class="seat" class:silent={!logWords && seat.facts.length === 0}>
-        <span class="disc"><SceneDisc {seat} /></span>
+      <div class="seat" class:silent={!logLabels && seat.facts.length === 0}>
+        <span class="disc"><SceneNode {seat} /></span>
         <div class="who">
-          <SceneName {seat} /><span class="state"><Text value={stateWords(seat)} /></span>
+          <SceneSeatName {seat} /><span class="state">
+            <Text value={sceneSeatStatusText(seat)} />
+          </span>
         </div>
         <div class="has">
           {#each seat.log as entry, row (row)}
@@ -52,7 +54,7 @@
                 translate="no"
               >
                 {#if entry.isCommitted}<Icon name="check" />{/if}
-                {logWords?.place ? `${entry.index}:` : ''}
+                {logLabels?.place ? `${entry.index}:` : ''}
                 {entry.text}
               </svelte:element>
             {:else}<span class="entry none"><Text value={isLogKnown(seat) ? '' : '?'} /></span>{/if}

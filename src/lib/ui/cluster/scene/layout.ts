@@ -11,11 +11,11 @@ export interface PlacedSeat {
 }
 
 /** A larger ring is flat, with two rows: a round one would have no room for the names. */
-export const roundMax = 6;
+export const roundRingSeatsMax = 6;
 
 /** How many names stand side by side in a ring of `count` seats. */
-export function namesAcross(count: number): number {
-  if (count > roundMax) return Math.ceil(count / 2);
+export function ringColumnCount(count: number): number {
+  if (count > roundRingSeatsMax) return Math.ceil(count / 2);
   return count <= 2 ? 1 : Math.min(count, 4) - 1;
 }
 
@@ -27,14 +27,14 @@ function stretched(values: readonly number[]): readonly number[] {
 }
 
 /** From 0 to 1. As in the live ring, the first seat is on top, and the others follow clockwise. */
-export function ringOf(count: number): readonly (readonly [number, number])[] {
+export function unitRingPositions(count: number): readonly (readonly [number, number])[] {
   const places = Array.from({ length: count }, (_, i) => i);
-  if (count <= roundMax) {
+  if (count <= roundRingSeatsMax) {
     const angles = places.map((i) => (2 * Math.PI * i) / count);
     const ys = stretched(angles.map((angle) => -Math.cos(angle)));
     return stretched(angles.map(Math.sin)).map((x, i) => [x, ys[i] ?? 0]);
   }
-  const top = namesAcross(count);
+  const top = ringColumnCount(count);
   const gap = 1 / (top - 1);
   const inset = (1 - (count - top - 1) * gap) / 2;
   return places.map((i) => {
@@ -44,12 +44,12 @@ export function ringOf(count: number): readonly (readonly [number, number])[] {
 }
 
 /** The seats that can reach each other, each side as a ring of its own. */
-export function sidesOf({ seats }: Scene): readonly (readonly PlacedSeat[])[] {
+export function layoutPartitionSides({ seats }: Scene): readonly (readonly PlacedSeat[])[] {
   const all = seats.map((seat, place) => ({ seat, place }));
   return [...new Set(seats.map(({ side }) => side))].map((side) => {
     const members = all.filter(({ seat }) => seat.side === side);
-    const ring = ringOf(members.length);
-    const width = 100 / namesAcross(members.length);
+    const ring = unitRingPositions(members.length);
+    const width = 100 / ringColumnCount(members.length);
     return members.map((member, i) => {
       const [x = 0, y = 0] = ring[i] ?? [];
       return { ...member, x: Math.round(width / 2 + x * (100 - width)), y: Math.round(100 * y) };
@@ -62,9 +62,9 @@ const sparseEntryMax = 6;
 const sparseFactMax = 16;
 
 /** Whether its logs are so few and so short that a wall has room for larger type. */
-export function hasSparseLogs({ seats, logWords, headline }: Scene): boolean {
+export function hasSparseLogs({ seats, logLabels, headline }: Scene): boolean {
   const isShort = ({ log, facts }: SceneSeat): boolean =>
     log.every((entry) => (entry?.text.length ?? 0) <= sparseEntryMax) &&
     facts.map(({ text }) => text).join('').length <= sparseFactMax;
-  return logWords?.place === '' && headline === '' && seats.length <= 5 && seats.every(isShort);
+  return logLabels?.place === '' && headline === '' && seats.length <= 5 && seats.every(isShort);
 }

@@ -1,9 +1,9 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
-  import { isBookFull, type EventLine } from '#ui/cluster/model/story/event-book.ts';
-  import { folded } from '#ui/cluster/model/story/folded.ts';
-  import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
-  import { getLookBack } from '#ui/cluster/time/context.ts';
+  import { isEventLogFull, type EventLogLine } from '#ui/cluster/model/events/event-log.ts';
+  import { collapseEvents } from '#ui/cluster/model/events/collapse-events.ts';
+  import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import EventRow from './EventRow.svelte';
 
   /**
@@ -11,14 +11,14 @@
    * older ones. In the past, it ends soon after the moment shown. A filter shows each single step.
    */
   interface Props {
-    readonly events: readonly EventLine[];
+    readonly events: readonly EventLogLine[];
     /** Hides the filter, as on a projector. */
     readonly bare?: boolean;
   }
   const { events, bare = false }: Props = $props();
 
-  type Tone = EventLine['tone'];
-  const room = roomProtocol();
+  type Tone = EventLogLine['tone'];
+  const room = getRoomProtocol();
   const ofProtocol: readonly { tone: Tone; label: string }[] = $derived(
     room.screen.isUnordered
       ? [{ tone: 'commit', label: 'Writes' }]
@@ -34,8 +34,8 @@
     { tone: 'room', label: 'Room' },
     { tone: 'warning', label: 'Warnings' },
   ]);
-  const lookBack = getLookBack();
-  const position = $derived(lookBack().picture ? lookBack().position : Infinity);
+  const timeTravel = getTimeTravel();
+  const position = $derived(timeTravel().picture ? timeTravel().position : Infinity);
   /** How many later events are shown in the past. */
   const laterMax = 1;
   /** The past has fewer, because each jump draws all of them again. */
@@ -44,10 +44,10 @@
   let only = $state<Tone | 'all'>('all');
   let away = $state(false);
   let box: HTMLElement | undefined = $state();
-  const kept = $derived(only === 'all' ? events : events.filter((line) => line.tone === only));
-  const happened = $derived(kept.filter(({ moment }) => moment <= position));
-  const before = $derived((only === 'all' ? folded(happened) : happened).slice(-linesMax));
-  const after = $derived(kept.filter(({ moment }) => moment > position).slice(0, laterMax));
+  const filtered = $derived(only === 'all' ? events : events.filter((line) => line.tone === only));
+  const happened = $derived(filtered.filter(({ moment }) => moment <= position));
+  const before = $derived((only === 'all' ? collapseEvents(happened) : happened).slice(-linesMax));
+  const after = $derived(filtered.filter(({ moment }) => moment > position).slice(0, laterMax));
 
   // The box is laid out from its end, so the browser itself keeps the newest line in sight. Measuring it here
   // would cost one layout for each line.
@@ -96,7 +96,7 @@
       {:else}
         <p class="soft">
           <span></span><Text
-            value={isBookFull(events)
+            value={isEventLogFull(events)
               ? 'The list no longer reaches back so far.'
               : 'No events yet.'}
           />

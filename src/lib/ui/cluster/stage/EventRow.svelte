@@ -1,22 +1,22 @@
 <script lang="ts">
-  import { type EventLine, toneWord } from '#ui/cluster/model/story/event-book.ts';
-  import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
-  import { getLookBack } from '#ui/cluster/time/context.ts';
-  import { clock } from '#ui/base/kit/words/durations.ts';
+  import { type EventLogLine, eventToneLabel } from '#ui/cluster/model/events/event-log.ts';
+  import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
+  import { formatClockTime } from '#ui/base/kit/text/durations.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
-  import Why from '#ui/base/kit/glossary/Why.svelte';
+  import WhyButton from '#ui/base/kit/glossary/WhyButton.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** One event, a link to its moment. */
   interface Props {
-    readonly line: EventLine;
+    readonly line: EventLogLine;
     /** The moment that the screen shows. Later events are pale. */
     readonly position: number;
   }
   const { line, position }: Props = $props();
-  const room = roomProtocol();
-  const lookBack = getLookBack();
-  const word = $derived(toneWord(line.tone, room.screen.terms));
+  const room = getRoomProtocol();
+  const timeTravel = getTimeTravel();
+  const word = $derived(eventToneLabel(line.tone, room.screen.terms));
 </script>
 
 <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions (the arrow keys reach all moments) -->
@@ -24,15 +24,15 @@
   class={line.tone}
   class:later={line.moment > position}
   onmousedown={(event) => event.preventDefault()}
-  onclick={({ defaultPrevented }) => defaultPrevented || lookBack().show(line.moment)}
+  onclick={({ defaultPrevented }) => defaultPrevented || timeTravel().show(line.moment)}
 >
   <button type="button" tabindex="-1">
-    <time class="number small"><Text value={clock(line.at)} /></time>
+    <time class="number small"><Text value={formatClockTime(line.at)} /></time>
   </button>
   <span>
     {#if word !== ''}<i class="small"><Text value={word} /></i>{/if}
     <Explained text={line.text} />
-    {#if line.why}<Why about={line.text} why={line.why} />{/if}
+    {#if line.why}<WhyButton about={line.text} why={line.why} />{/if}
   </span>
 </p>
 

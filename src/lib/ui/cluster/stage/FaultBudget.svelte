@@ -1,41 +1,41 @@
 <script lang="ts">
-  import type { BudgetView } from '#ui/cluster/lies/forensics.ts';
+  import type { FaultBudgetView } from '#ui/cluster/lies/forensics.ts';
   import type { SeatView } from '#ui/cluster/model/seat.ts';
-  import { spendingOf } from '#ui/cluster/lies/budget.ts';
-  import { whyLiars } from '#ui/cluster/model/reasons.ts';
-  import Why from '#ui/base/kit/glossary/Why.svelte';
+  import { faultBudgetUsageOf } from '#ui/cluster/lies/fault-budget.ts';
+  import { explainFaultTolerance } from '#ui/cluster/model/explanations.ts';
+  import WhyButton from '#ui/base/kit/glossary/WhyButton.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** One box for each fault that the protocol tolerates, filled when the fault occurs, and the same in words. */
   interface Props {
-    readonly budget: BudgetView;
+    readonly budget: FaultBudgetView;
     readonly seats: readonly SeatView[];
     /** The title of the protocol. */
     readonly title: string;
   }
   const { budget, seats, title }: Props = $props();
-  const spending = $derived(spendingOf(budget, seats, title));
-  const boxes = $derived(Math.max(spending.tolerated, spending.spent.length));
+  const usage = $derived(faultBudgetUsageOf(budget, seats, title));
+  const boxes = $derived(Math.max(usage.tolerated, usage.spent.length));
 </script>
 
 {#if boxes > 0}
   <span
     class="budget number"
-    class:past={spending.isPast}
+    class:past={usage.isPast}
     title="Fault budget: replicas declared faulty by their owners, or not heard. This is no proof against them."
   >
     <span class="boxes" aria-hidden="true">
       {#each { length: boxes } as _, i (i)}
-        <i class={spending.spent[i] ?? 'free'} class:over={i >= spending.tolerated}>
+        <i class={usage.spent[i] ?? 'free'} class:over={i >= usage.tolerated}>
           <Text
-            value={spending.spent[i] === 'declared' ? '≠' : spending.spent[i] === 'away' ? '×' : ''}
+            value={usage.spent[i] === 'declared' ? '≠' : usage.spent[i] === 'away' ? '×' : ''}
           />
         </i>
       {/each}
     </span>
     <span>
-      <Text value={spending.text} />
-      <Why about={spending.text} why={whyLiars(budget.f)} />
+      <Text value={usage.text} />
+      <WhyButton about={usage.text} why={explainFaultTolerance(budget.f)} />
     </span>
   </span>
 {/if}

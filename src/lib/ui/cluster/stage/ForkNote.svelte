@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { shortList } from '#ui/base/kit/words/names.ts';
+  import { formatShortList } from '#ui/base/kit/text/names.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import { placeWords } from '#ui/cluster/model/forks.ts';
+  import { describeForkPosition } from '#ui/cluster/model/fork-detector.ts';
   import type { SeatView } from '#ui/cluster/model/seat.ts';
 
   /** A fork without culprits: which replicas report which digest for one index (DK5). */
@@ -11,7 +11,7 @@
     const all = fork?.sides ?? [];
     return all.map(({ digest, seats: ids }) => {
       const names = seats.filter(({ id }) => ids.includes(id)).map(({ name }) => name);
-      return { digest, names: shortList(names, 4) };
+      return { digest, names: formatShortList(names, 4) };
     });
   });
   const isOnTwoSides = $derived(
@@ -23,7 +23,9 @@
 
 {#if fork}
   <div class="wash-fail small" role="group" aria-label="Replicas disagree">
-    <p><strong><Text value="A fork: replicas disagree on {placeWords(fork)}." /></strong></p>
+    <p>
+      <strong><Text value="A fork: replicas disagree on {describeForkPosition(fork)}." /></strong>
+    </p>
     <ul class="wrap">
       {#each sides.slice(0, 4) as { digest, names } (digest)}
         <li><Text value="{names}:" /> <span class="mono" translate="no">{digest}</span></li>

@@ -5,14 +5,14 @@
   import LogNotes from './log/LogNotes.svelte';
   import DecisionTable from './log/DecisionTable.svelte';
   import Panel from '#ui/base/kit/Panel.svelte';
-  import { roomProtocol, setRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
-  import CloseUp from './CloseUp.svelte';
+  import { getRoomProtocol, setRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import ProtocolDetail from './ProtocolDetail.svelte';
   import Ring from './ring/Ring.svelte';
-  import type { PastPicture, StagePicture } from '#ui/cluster/time/run.ts';
+  import type { PastStagePicture, StagePicture } from '#ui/cluster/time/stage-history.ts';
   import StorePanel from './StorePanel.svelte';
-  import { committedSentence, storeSentence } from './words.ts';
-  import Guarded from '#ui/base/kit/Guarded.svelte';
-  import type { EventLine } from '#ui/cluster/model/story/event-book.ts';
+  import { committedSentence, storeSentence } from './captions.ts';
+  import ErrorBoundary from '#ui/base/kit/ErrorBoundary.svelte';
+  import type { EventLogLine } from '#ui/cluster/model/events/event-log.ts';
 
   /**
    * The stage draws one moment of a live, simulated or saved cluster: the ring (ring/) with the events below it, and the
@@ -20,39 +20,39 @@
    */
   interface Props {
     readonly view: Omit<StagePicture, 'convictions' | 'isForked'>;
-    readonly events: readonly EventLine[];
+    readonly events: readonly EventLogLine[];
     /** The moment to show instead; `null`: the room as it is now. */
-    readonly past: PastPicture | null;
+    readonly past: PastStagePicture | null;
     readonly onOpen: (seat: ReplicaId) => void;
   }
   const { view, events, past, onOpen }: Props = $props();
   // An earlier epoch may have run another protocol.
   setRoomProtocol(() => (past ?? view).header.protocol);
   const shown = $derived(past ?? view);
-  const room = roomProtocol();
-  const words = $derived(room.screen.terms);
+  const room = getRoomProtocol();
+  const terms = $derived(room.screen.terms);
   const closeUp = $derived(room.screen.closeUp);
 </script>
 
 <div class="stage" class:close={closeUp !== null} class:bare={room.screen.instances}>
   <section class="ring surface" aria-label="Cluster">
-    <Guarded>
+    <ErrorBoundary>
       <Ring seats={shown.seats} flights={shown.flights} quorum={shown.header.quorum} {onOpen} />
-    </Guarded>
+    </ErrorBoundary>
   </section>
   <div class="events" data-panel="events">
     <Panel title="Events" fill><EventList {events} /></Panel>
   </div>
   <div class="log" data-panel="log">
     <Panel
-      title={words.logs}
+      title={terms.logs}
       summary={room.screen.instances || room.screen.isUnordered
         ? ''
-        : committedSentence(shown.seats, words)}
+        : committedSentence(shown.seats, terms)}
       fill
     >
       <ForkNote seats={shown.seats} />
-      {#if closeUp}<CloseUp load={closeUp} of={shown} />{/if}
+      {#if closeUp}<ProtocolDetail load={closeUp} of={shown} />{/if}
       <DecisionTable seats={shown.seats} removed={past?.removed} />
       <LogNotes seats={shown.seats} />
     </Panel>

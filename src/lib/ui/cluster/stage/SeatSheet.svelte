@@ -2,14 +2,14 @@
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
   import type { SeatView } from '#ui/cluster/model/seat.ts';
   import { eraColour } from '#ui/base/kit/colours.ts';
-  import { factsOf } from '#ui/cluster/protocols/facts.ts';
-  import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import { summaryFieldsOf } from '#ui/cluster/protocols/summary-fields.ts';
+  import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import Sheet from '#ui/base/kit/Sheet.svelte';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
-  import { faultWords, linkTones, linkWords } from '#ui/cluster/model/link-words.ts';
-  import { conditionWords, deviceWords } from '#ui/cluster/model/seat-words.ts';
-  import { paceWords, slowSentence } from '#ui/cluster/model/slowness.ts';
-  import { duration } from '#ui/base/kit/words/durations.ts';
+  import { describeLinkFault, linkTones, describeLink } from '#ui/cluster/model/link-text.ts';
+  import { conditionLabels, deviceFaultTexts } from '#ui/cluster/model/seat-text.ts';
+  import { describeTabLag, describeSlowness } from '#ui/cluster/model/slowness.ts';
+  import { formatDuration } from '#ui/base/kit/text/durations.ts';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** Everything that this screen knows about one seat. */
@@ -21,12 +21,12 @@
   }
   const { seat, seats, quorum, onClose }: Props = $props();
 
-  const room = roomProtocol();
-  const words = $derived(room.screen.terms);
+  const room = getRoomProtocol();
+  const terms = $derived(room.screen.terms);
   const names = $derived(new Map(seats.map((other) => [other.id, other.name])));
   const nameOf = (id: ReplicaId) => names.get(id) ?? id.slice(0, 8);
   const summary = $derived(seat.summary);
-  const facts = $derived(summary ? factsOf(summary, room.screen, { quorum, nameOf }) : []);
+  const facts = $derived(summary ? summaryFieldsOf(summary, room.screen, { quorum, nameOf }) : []);
   const match = $derived(
     seats.flatMap((other) => {
       const index = summary?.match[other.id];
@@ -35,14 +35,14 @@
   );
   const faults = $derived(
     seat.faults
-      .map((fault) => ({ ...fault, words: faultWords(fault) }))
+      .map((fault) => ({ ...fault, words: describeLinkFault(fault) }))
       .filter((fault) => fault.words !== ''),
   );
   const heard = $derived.by(() => {
     if (seat.mine) return 'This is your own replica.';
-    if (seat.slow) return slowSentence(seat.slow);
+    if (seat.slow) return describeSlowness(seat.slow);
     if (seat.heardAgoMs === null) return 'Nothing has been heard from it yet.';
-    const since = `Last heard ${duration(seat.heardAgoMs)} ago.`;
+    const since = `Last heard ${formatDuration(seat.heardAgoMs)} ago.`;
     return seat.stale ? `${since} This is its last known state.` : since;
   });
 </script>
@@ -57,21 +57,23 @@
 
   <dl class="facts number">
     <dt>Machine</dt>
-    <dd><Text value={[conditionWords[seat.condition], ...deviceWords(seat)].join(', ')} /></dd>
-    {#if seat.pace !== null}
+    <dd>
+      <Text value={[conditionLabels[seat.condition], ...deviceFaultTexts(seat)].join(', ')} />
+    </dd>
+    {#if seat.lag !== null}
       <dt>Tab</dt>
-      <dd><Text value={paceWords(seat.pace)} /></dd>
+      <dd><Text value={describeTabLag(seat.lag)} /></dd>
     {/if}
     {#if seat.link !== null}
       <dt>Link from here</dt>
-      <dd class="tone-{linkTones[seat.link.state]}"><Text value={linkWords(seat.link)} /></dd>
+      <dd class="tone-{linkTones[seat.link.state]}"><Text value={describeLink(seat.link)} /></dd>
     {/if}
     {#if summary}
       {#each facts as { label, value, era } (label)}
         <dt><Explained text={label} /></dt>
         <dd>
           {#if era === undefined}<Explained text={value} />{:else}
-            <span class="term" style:background={eraColour(era, words.firstEra)}>
+            <span class="term" style:background={eraColour(era, terms.firstEra)}>
               <Text {value} />
             </span>
           {/if}
@@ -86,7 +88,7 @@
       <ul class="match number">
         {#each match as other (other.id)}<li>
             <span><Text value={other.name} /></span>
-            <Text value="to {words.entry} {other.index}" />
+            <Text value="to {terms.entry} {other.index}" />
           </li>{/each}
       </ul>
     </section>

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Attachment } from 'svelte/attachments';
-  import type { StoreView } from '#ui/cluster/model/store.ts';
-  import { colourOf } from '#ui/cluster/model/values.ts';
-  import { getLookBack } from '#ui/cluster/time/context.ts';
+  import type { StoreView } from '#ui/cluster/model/store-view.ts';
+  import { filteredValueColour } from '#ui/cluster/model/value-labels.ts';
+  import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
@@ -14,7 +14,7 @@
   }
   const { store, now }: Props = $props();
 
-  const lookBack = getLookBack();
+  const timeTravel = getTimeTravel();
   const valueNow = (key: string) => now?.entries.find((entry) => entry.key === key)?.value ?? '–';
   const since = $derived(
     (now?.entries ?? []).filter(({ key }) => store.entries.every((entry) => entry.key !== key)),
@@ -50,7 +50,7 @@
   {#if store.total + since.length === 0}
     <p class="soft small">
       <Text value="Nothing is stored yet." />
-      {#if !lookBack().picture}<Text value="Write something:" />
+      {#if !timeTravel().picture}<Text value="Write something:" />
         <code translate="no">put colour = teal</code>{/if}
     </p>
   {:else}
@@ -69,7 +69,7 @@
         {#each rows as entry (entry.row)}
           <tr>
             <th scope="row">{entry.key}</th>
-            {#key entry.value}<td style:--value={colourOf(entry.value)} {@attach flash}>
+            {#key entry.value}<td style:--value={filteredValueColour(entry.value)} {@attach flash}>
                 {entry.value}
               </td>{/key}
             {#if now}<td class="now">{valueNow(entry.key)}</td>{/if}

@@ -1,15 +1,20 @@
 <script lang="ts">
-  import type { RoomHeader } from './header.ts';
-  import type { MoveActions } from './facilitation.ts';
-  import NewRoom from './NewRoom.svelte';
+  import type { RoomHeader } from './room-header.ts';
+  import type { RoomMoveActions } from './facilitation.ts';
+  import MoveToNewRoom from './MoveToNewRoom.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { absenceSentence, betweenSentence, nextEpochSentence, thawSentence } from './words.ts';
+  import {
+    describeFacilitatorAbsence,
+    describeEpochGap,
+    nextEpochSentence,
+    describeFreeze,
+  } from './status-text.ts';
 
   /** Important notes for everybody: problems, and what blocks the room, until when, and who can end it. */
   interface Props {
     readonly header: RoomHeader;
-    readonly actions: MoveActions;
+    readonly actions: RoomMoveActions;
   }
   const { header, actions }: Props = $props();
   const { absences, frozenUntil, isBetweenEpochs, isByHand } = $derived(header.facilitation);
@@ -23,9 +28,12 @@
   <div class="note gone row wrap">
     <Icon name="warning" size={18} />
     <span class="number" role="status" aria-live="off">
-      <Text value={absenceSentence(absence, header)} />
+      <Text value={describeFacilitatorAbsence(absence, header)} />
     </span>
-    {#if header.facilitation.mayMove && absence.home === ''}<NewRoom {header} {actions} />{/if}
+    {#if header.facilitation.mayMove && absence.home === ''}<MoveToNewRoom
+        {header}
+        {actions}
+      />{/if}
   </div>
 {/each}
 {#if header.nextEpoch?.isLate}
@@ -36,12 +44,14 @@
   </p>
 {:else if isBetweenEpochs && !header.nextEpoch}
   <p class="note gone row wrap" role="status">
-    <Icon name="epoch" size={18} /><span><Text value={betweenSentence(header)} /></span>
+    <Icon name="epoch" size={18} /><span><Text value={describeEpochGap(header)} /></span>
   </p>
 {/if}
 {#if frozenUntil !== null}
   <p class="note row wrap" class:hand={isByHand} role="status">
-    <Icon name="snow" size={18} /><span class="number"><Text value={thawSentence(header)} /></span>
+    <Icon name="snow" size={18} /><span class="number">
+      <Text value={describeFreeze(header)} />
+    </span>
   </p>
 {/if}
 

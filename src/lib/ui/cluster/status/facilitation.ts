@@ -1,14 +1,14 @@
 /** What a screen says about the facilitators, and about a room that waits for one of them. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { authorityLimits } from '#signaling/rules/authority.ts';
+import { policyLimits } from '#signaling/rules/signed-policy.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { Invitation } from '#runtime/room/invitations.ts';
-import { pairingNumber, type PairingState } from '#runtime/room/config/pairing.ts';
+import { pairingNumber, type PairingState } from '#runtime/room/config/device-pairing.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import { nameTag } from '#ui/cluster/model/foreign/tags.ts';
 
 /** All facilitators of a room are gone. */
-export interface AbsenceView {
+export interface FacilitatorAbsenceView {
   /** Code of the big room if its facilitators are gone and this is a group's room; empty for the room on the screen. */
   readonly home: string;
   /** Their names, as far as this tab knows them. */
@@ -49,7 +49,7 @@ export interface FacilitationView {
   readonly isFounder: boolean;
   readonly mayAddDeputy: boolean;
   readonly pairing: PairingView;
-  readonly absences: readonly AbsenceView[];
+  readonly absences: readonly FacilitatorAbsenceView[];
   /** Whether people may move to a new room. Not from a group whose big room can still call it back. */
   readonly mayMove: boolean;
   /** To other rooms; none while a facilitator is here. */
@@ -65,7 +65,7 @@ export interface FacilitationView {
 }
 
 /** For a room whose facilitators are all gone. */
-export interface MoveActions {
+export interface RoomMoveActions {
   /** Leaves this room for a new one, and invites its people. */
   openNewRoom(): void;
   acceptInvitation(invitation: Invitation): void;
@@ -73,14 +73,14 @@ export interface MoveActions {
 }
 
 /** Shorter absences and gaps between epochs are not shown, in ms: a reload and a new epoch take a moment. */
-const saidAfterMs = 5_000;
+const shownAfterMs = 5_000;
 
 export function facilitationOf({
   session,
   home,
   facilitator,
 }: Pick<RoomHandle, 'session' | 'home' | 'facilitator'>): FacilitationView {
-  const { attendance, invitations, freeze, run, options } = session;
+  const { facilitatorPresence, invitations, freeze, run, options } = session;
   const end = run && facilitator.epochs.agreedEnd(run);
   const away = home && absenceOf(home.session, home.code);
   const own = absenceOf(session, '');
@@ -91,10 +91,10 @@ export function facilitationOf({
       name: nameTag(id),
       role: id === session.founder ? 'founder' : 'deputy',
       mine: id === session.id,
-      isHere: attendance.isHere(id),
+      isHere: facilitatorPresence.isHere(id),
     })),
     isFounder,
-    mayAddDeputy: isFounder && session.facilitators.length <= authorityLimits.deputiesMax,
+    mayAddDeputy: isFounder && session.facilitators.length <= policyLimits.deputiesMax,
     pairing: pairingOf(session),
     mayMove: own?.isAbandoned === true && (!home || away?.isAbandoned === true),
     invitations: invitations.shown.map((one) => ({
@@ -104,7 +104,7 @@ export function facilitationOf({
     wayBack:
       !home && session.roomConfig?.home ? { type: 'invitation', ...session.roomConfig.home } : null,
     absences: [...(own ? [own] : []), ...(away ? [away] : [])],
-    isBetweenEpochs: end !== null && options.clock.now() - end.heardAt >= saidAfterMs,
+    isBetweenEpochs: end !== null && options.clock.now() - end.receivedAt >= shownAfterMs,
     frozenUntil: freeze.until,
     isByHand: freeze.isByHand,
   };
@@ -124,22 +124,22 @@ function pairingOf(session: RoomSession): PairingView {
   }
 }
 
-function absenceOf(session: RoomSession, home: string): AbsenceView | null {
-  const { attendance, moderation, facilitators, roomConfig } = session;
-  const { goneMs, isAbandoned } = attendance;
-  if (goneMs === null || goneMs < saidAfterMs) return null;
+function absenceOf(session: RoomSession, home: string): FacilitatorAbsenceView | null {
+  const { facilitatorPresence, moderation, facilitators, roomConfig } = session;
+  const { goneMs, isAbandoned } = facilitatorPresence;
+  if (goneMs === null || goneMs < shownAfterMs) return null;
   const names = facilitators.flatMap((id) => (moderation.names.has(id) ? nameTag(id) : []));
   const hadBots = roomConfig?.bots.some(({ tab }) => facilitators.includes(tab)) ?? false;
   return { home, names, goneMs, isAbandoned, hadBots, hadFrozen: Boolean(roomConfig?.frozen) };
 }
 
 /** The facilitator whom a screen names: the presenter of the lessons, unless only another one is here. */
-export function facilitatorToName({
-  attendance,
-  conductor,
+export function displayedFacilitatorOf({
+  facilitatorPresence,
+  presenter,
   founder,
   facilitators,
 }: RoomSession): MemberId {
-  const first = conductor ?? founder;
-  return [first, ...facilitators].find((id) => attendance.isHere(id)) ?? first;
+  const first = presenter ?? founder;
+  return [first, ...facilitators].find((id) => facilitatorPresence.isHere(id)) ?? first;
 }

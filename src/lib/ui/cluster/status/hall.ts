@@ -3,7 +3,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { signalingLimits } from '#signaling/rules/messages.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 
-export interface GuestView {
+export interface HallGuestView {
   readonly id: MemberId;
   /** As all screens show it. It is no tag, because a thousand tags would be filtered for each picture. */
   readonly name: string;
@@ -29,7 +29,7 @@ export interface HallStatus {
   /** Those who have raised a hand, the earliest first. */
   readonly hands: readonly MemberId[];
   /** In the order in which they came, also absent ones. Nobody here is a member or removed. */
-  readonly guests: readonly GuestView[];
+  readonly guests: readonly HallGuestView[];
 }
 
 type Listed = Pick<HallStatus, 'count' | 'hands' | 'guests'>;
@@ -68,14 +68,14 @@ function listOf({ session, hall }: RoomHandle): Listed {
   return listed;
 }
 
-export function hallStatusOf(visit: RoomHandle): HallStatus {
-  const { door, conductor } = visit.session;
-  const listed = listOf(visit);
+export function hallStatusOf(handle: RoomHandle): HallStatus {
+  const { door, presenter } = handle.session;
+  const listed = listOf(handle);
   return {
     ...listed,
     isOpen: door.hall !== undefined,
-    fixedBecause: whyFixed(visit, listed),
-    isInLesson: conductor !== null,
+    fixedBecause: whyFixed(handle, listed),
+    isInLesson: presenter !== null,
   };
 }
 

@@ -31,5 +31,5 @@ export function signalingView(state: SignalingState): SignalingView {
 }
 
 /** Four digits from a member's id. They tell apart guests who wait with the same name. */
-export const waitingNumber = (id: string): string =>
+export const applicantNumberOf = (id: string): string =>
   String(Number.parseInt(id.slice(0, 8), 16) % 10_000).padStart(4, '0');

@@ -1,18 +1,18 @@
 <script lang="ts">
-  import { firstWith, type StagePicture } from './run.ts';
+  import { firstTimeMatching, type StagePicture } from './stage-history.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
-  import { getLookBack } from './context.ts';
+  import { getTimeTravel } from './time-travel-context.ts';
 
   /** Shows the first moment that `has` what is asked for. */
   interface Props {
     readonly has: (picture: StagePicture) => boolean;
   }
   const { has }: Props = $props();
-  const lookBack = getLookBack();
+  const timeTravel = getTimeTravel();
 
   function show() {
-    const moment = firstWith(lookBack().run, has);
-    if (moment !== null) lookBack().show(moment);
+    const moment = firstTimeMatching(timeTravel().run, has);
+    if (moment !== null) timeTravel().show(moment);
   }
 </script>
 

@@ -1,34 +1,39 @@
 <script lang="ts" module>
-  import type { RoomHeader } from '#ui/cluster/status/header.ts';
+  import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
 
-  export type TimeHeader = Pick<RoomHeader, 'facilitator' | 'facilitatorName' | 'facilitation'>;
+  export type TimeBarHeader = Pick<RoomHeader, 'facilitator' | 'facilitatorName' | 'facilitation'>;
 </script>
 
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
-  import { ago, clock, duration, wallClockOf } from '#ui/base/kit/words/durations.ts';
+  import {
+    formatAgo,
+    formatClockTime,
+    formatDuration,
+    wallClockOf,
+  } from '#ui/base/kit/text/durations.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import { getLookBack } from './context.ts';
-  import { pageEnd } from './strip.ts';
-  import TimeControls from './TimeControls.svelte';
-  import TimeStrip from './TimeStrip.svelte';
-  import TimeWhole from './TimeWhole.svelte';
+  import { getTimeTravel } from './time-travel-context.ts';
+  import { timelineWindowEnd } from './timeline-layout.ts';
+  import PlaybackControls from './PlaybackControls.svelte';
+  import TimeSlider from './TimeSlider.svelte';
+  import TimelineOverview from './TimelineOverview.svelte';
 
   /** Looks back like a video player, while the room goes on. `header`: `null` outside a room. */
   interface Props {
-    readonly header: TimeHeader | null;
+    readonly header: TimeBarHeader | null;
     /** Says where a simulated cluster stands. */
     readonly status?: Snippet | undefined;
   }
   const { header, status }: Props = $props();
-  const current = getLookBack();
-  const lookBack = $derived(current());
+  const current = getTimeTravel();
+  const timeTravel = $derived(current());
 
-  const past = $derived(lookBack.picture !== null);
+  const past = $derived(timeTravel.picture !== null);
   // Read anew with every drawing of the room.
-  const now = $derived(lookBack.run.end ?? lookBack.run.moments.at(-1)?.at ?? 0);
-  const first = $derived(lookBack.run.moments[0]?.at ?? 0);
+  const now = $derived(timeTravel.run.end ?? timeTravel.run.moments.at(-1)?.at ?? 0);
+  const first = $derived(timeTravel.run.moments[0]?.at ?? 0);
   /** The live slider moves on only this often, in ms: a picture that always moves would cost a phone its battery. */
   const turnMs = $derived(header || now > 5_000 ? 5_000 : 500);
   const end = $derived(header || status ? Math.ceil((now + 1) / turnMs) * turnMs : now);
@@ -36,7 +41,10 @@
   const spanMs = $derived(Math.min(90_000, Math.max(header ? 15_000 : 1, end - first)));
   let shownTo = Infinity;
   const to = $derived.by(
-    () => (shownTo = past ? pageEnd(shownTo, lookBack.position, { first, end, spanMs }) : end),
+    () =>
+      (shownTo = past
+        ? timelineWindowEnd(shownTo, timeTravel.position, { first, end, spanMs })
+        : end),
   );
 </script>
 
@@ -50,31 +58,35 @@
   aria-label="Time bar"
   onmousedown={(event) => event.target instanceof HTMLInputElement || event.preventDefault()}
 >
-  <TimeControls {lookBack} />
+  <PlaybackControls {timeTravel} />
   <p class="number">
     {#if status}
       {@render status()}
     {:else if !header}
-      <b><Text value={clock(wallClockOf(lookBack.run, lookBack.position))} /></b>
-      <span><Text value="{duration(lookBack.position - first)} of {duration(now - first)}" /></span>
+      <b><Text value={formatClockTime(wallClockOf(timeTravel.run, timeTravel.position))} /></b>
+      <span>
+        <Text
+          value="{formatDuration(timeTravel.position - first)} of {formatDuration(now - first)}"
+        />
+      </span>
     {:else if past}
       {@const guide =
         header.facilitation.facilitators.length > 1 ? 'A facilitator' : header.facilitatorName}
-      <b><Text value={ago(now - lookBack.position)} /></b>
+      <b><Text value={formatAgo(now - timeTravel.position)} /></b>
       <span>
-        <Text value={lookBack.isFollowing ? `${guide} shows you this` : 'the room goes on'} />
+        <Text value={timeTravel.isFollowing ? `${guide} shows you this` : 'the room goes on'} />
       </span>
     {:else}
       <b>Live</b> <span>drag to look back</span>
     {/if}
   </p>
   {#if past && now - first > spanMs}
-    <div class="whole"><TimeWhole {lookBack} from={to - spanMs} {to} /></div>
+    <div class="whole"><TimelineOverview {timeTravel} from={to - spanMs} {to} /></div>
   {/if}
   {#if past && header?.facilitator}
-    <button type="button" aria-pressed={lookBack.isShared} onclick={() => lookBack.share()}>
+    <button type="button" aria-pressed={timeTravel.isShared} onclick={() => timeTravel.share()}>
       <Icon name="screen" /><Text
-        value={lookBack.isShared ? 'Everybody sees this' : 'Show this to everybody'}
+        value={timeTravel.isShared ? 'Everybody sees this' : 'Show this to everybody'}
       />
     </button>
   {/if}
@@ -84,13 +96,13 @@
       type="button"
       aria-keyshortcuts="Escape"
       title="Esc"
-      onclick={() => lookBack.live()}
+      onclick={() => timeTravel.live()}
     >
       Back to live
     </button>
   {/if}
   <div class="strip">
-    <TimeStrip {lookBack} from={to - spanMs} {to} {now} />
+    <TimeSlider {timeTravel} from={to - spanMs} {to} {now} />
   </div>
 </section>
 

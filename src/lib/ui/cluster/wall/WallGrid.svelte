@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { fit } from '#ui/base/kit/fit.ts';
+  import { fitToHeight } from '#ui/base/kit/fit-to-height.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import type { WallTable } from '#ui/cluster/protocols/wall-table.ts';
   import { wallGridOf } from './tables.ts';
@@ -13,7 +13,7 @@
   const size = $derived(Math.min(1.35, 6 / (heads.length + (headLength > 3 ? 1.2 : 0))));
 </script>
 
-<div style:--size={size} {@attach fit}>
+<div style:--size={size} {@attach fitToHeight}>
   <h2 data-spare={isBySeat ? 1 : undefined}><Text value={table.title} /></h2>
   {#if table.facts.length > 0}
     <table class:lined={isBySeat}>

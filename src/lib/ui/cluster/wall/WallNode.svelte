@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { isGone, isLeading, type SeatView } from '#ui/cluster/model/seat.ts';
-  import { runDown } from '#ui/cluster/stage/ring/motion.ts';
-  import type { StageClock } from '#ui/cluster/time/clock.ts';
+  import { isReplicaDown, isLeading, type SeatView } from '#ui/cluster/model/seat.ts';
+  import { animateTimerArc } from '#ui/cluster/stage/ring/animations.ts';
+  import type { StageClock } from '#ui/cluster/time/stage-clock.ts';
 
   /** One seat on a wall, drawn around the origin. */
   interface Props {
@@ -14,7 +14,7 @@
     readonly clock: StageClock;
   }
   const { seat, radius, fill, text, clock }: Props = $props();
-  const isDown = $derived(isGone(seat));
+  const isDown = $derived(isReplicaDown(seat));
   const isStill = $derived(isDown || seat.stale || seat.condition === 'paused');
   const sign = $derived.by(() => {
     if (isDown) return 'M-4-4 4 4M4-4-4 4';
@@ -38,7 +38,7 @@
       r="11.6"
       pathLength="1"
       transform="rotate(-90)"
-      {@attach runDown({ startedAt: timerAt, durationMs: timerTicks }, clock)}
+      {@attach animateTimerArc({ startedAt: timerAt, durationMs: timerTicks }, clock)}
     />
   {/if}
   <circle class="body" r="10" {fill} />

@@ -1,28 +1,28 @@
 <script lang="ts">
   import { eraColour } from '#ui/base/kit/colours.ts';
-  import { initials } from '#ui/base/kit/words/names.ts';
+  import { initialsOf } from '#ui/base/kit/text/names.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { FlightView } from '#ui/cluster/model/flights.ts';
+  import type { InFlightMessage } from '#ui/cluster/model/in-flight-messages.ts';
   import { eraOf } from '#ui/cluster/model/instances.ts';
   import type { SeatView } from '#ui/cluster/model/seat.ts';
-  import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
-  import CutOff from '#ui/cluster/scene/CutOff.svelte';
-  import FlightDot from '#ui/cluster/stage/ring/FlightDot.svelte';
-  import { linkMarks } from '#ui/cluster/stage/ring/links.ts';
+  import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import PartitionLine from '#ui/cluster/scene/PartitionLine.svelte';
+  import MessageDot from '#ui/cluster/stage/ring/MessageDot.svelte';
+  import { faultyLinksOf } from '#ui/cluster/stage/ring/link-faults.ts';
   import RingLinks from '#ui/cluster/stage/ring/RingLinks.svelte';
-  import { seatSentence } from '#ui/cluster/stage/words.ts';
-  import { getLookBack } from '#ui/cluster/time/context.ts';
-  import { sideGap, wallLayoutOf } from './layout.ts';
+  import { seatSentence } from '#ui/cluster/stage/captions.ts';
+  import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
+  import { partitionSideGap, wallLayoutOf } from './layout.ts';
   import WallNode from './WallNode.svelte';
-  import { statesSentence, wallStateOf, type Knows } from './words.ts';
+  import { describeSeatStatuses, wallSeatStatusOf, type IsKnownWord } from './wall-text.ts';
 
   /** The cluster on a wall: a ring for each side of a partition, and a name and one state for each seat. */
   interface Props {
     readonly seats: readonly SeatView[];
     readonly sides: readonly (readonly SeatView[])[];
-    readonly flights: readonly FlightView[];
+    readonly flights: readonly InFlightMessage[];
     readonly quorum: number;
-    readonly knows: Knows;
+    readonly knows: IsKnownWord;
   }
   const { seats, sides, flights, quorum, knows }: Props = $props();
 
@@ -35,10 +35,10 @@
   let height = $state(0);
   let emBox = $state<DOMRectReadOnly>();
   const em = $derived(emBox?.width ?? 0);
-  const room = roomProtocol();
-  const lookBack = getLookBack();
+  const room = getRoomProtocol();
+  const timeTravel = getTimeTravel();
   const { terms } = $derived(room.screen);
-  const clock = $derived(lookBack().clock);
+  const clock = $derived(timeTravel().clock);
   const sideOf = (id: string) => sides.find((side) => side.some((seat) => seat.id === id));
   const layout = $derived(wallLayoutOf(sides, width / em, height / em));
   const { radius, labelWidth } = $derived(layout);
@@ -51,7 +51,7 @@
   const isCrowd = $derived(labelWidth === 0);
 
   function textOf({ name, summary }: SeatView): string {
-    if (isCrowd) return radius >= 1 ? initials(name) : '';
+    if (isCrowd) return radius >= 1 ? initialsOf(name) : '';
     const era = summary && hasEras && radius >= 0.8 ? eraOf(summary) : -1;
     return era >= terms.firstEra && era <= eraMax ? `${era}` : '';
   }
@@ -66,8 +66,12 @@
       {#each layout.sides as side, i (i)}
         <div class="side" style:left="{side.left}em" style:width="{side.width}em"></div>
         {#if i > 0 && sides.length < 5}
-          <div class="apart" style:left="{side.left - sideGap}em" style:width="{sideGap}em">
-            <CutOff />
+          <div
+            class="apart"
+            style:left="{side.left - partitionSideGap}em"
+            style:width="{partitionSideGap}em"
+          >
+            <PartitionLine />
           </div>
         {/if}
       {/each}
@@ -77,7 +81,7 @@
         {#each layout.sides as side, i (i)}
           <RingLinks
             layout={{ places: side.places.map(onLines), nodeRadius: radius * emOfLines - 8 }}
-            marks={linkMarks(sides[i] ?? [])}
+            marks={faultyLinksOf(sides[i] ?? [])}
             {placeOf}
           />
         {/each}
@@ -86,7 +90,7 @@
           {@const to = placeOf.get(flight.to)}
           {#if from && to}
             {@const colour = hasEras ? undefined : 'var(--term-0)'}
-            <FlightDot
+            <MessageDot
               {flight}
               {from}
               {to}
@@ -110,7 +114,7 @@
       {/each}
     </svg>
     {#each isCrowd ? [] : places as { seat, x, y } (seat.id)}
-      {@const { text, tone } = wallStateOf(seat, seats, room.screen)}
+      {@const { text, tone } = wallSeatStatusOf(seat, seats, room.screen)}
       <div
         class="label"
         aria-hidden="true"
@@ -130,7 +134,7 @@
   {/if}
 </div>
 {#if seats.length > 9}
-  <p class="key"><Text value={statesSentence(seats, room.screen)} /></p>
+  <p class="key"><Text value={describeSeatStatuses(seats, room.screen)} /></p>
 {:else if hasEras}
   <p class="key soft"><Text value="The number in a circle is its {terms.era}." /></p>
 {/if}

@@ -1,20 +1,20 @@
 <script lang="ts">
   import type { Jargon } from './jargon.ts';
-  import type { StageLook } from '#ui/cluster/model/look.ts';
-  import Guarded from '#ui/base/kit/Guarded.svelte';
+  import type { StageFocus } from '#ui/cluster/model/stage-focus.ts';
+  import ErrorBoundary from '#ui/base/kit/ErrorBoundary.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { getPeople } from '#ui/cluster/model/people-context.ts';
-  import { roomProtocol, setRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
-  import type { WallPart, WallTable } from '#ui/cluster/protocols/wall-table.ts';
-  import { getLookBack } from '#ui/cluster/time/context.ts';
-  import type { StagePicture } from '#ui/cluster/time/run.ts';
-  import { columnsIn, partitionOf } from './layout.ts';
-  import { lieSentence, toldSentence } from './story.ts';
-  import { logsTable } from './tables.ts';
+  import { getPeopleDirectory } from '#ui/cluster/model/people-context.ts';
+  import { getRoomProtocol, setRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import type { ProtocolWallModule, WallTable } from '#ui/cluster/protocols/wall-table.ts';
+  import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
+  import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
+  import { wallColumnCount, partitionSidesOf } from './layout.ts';
+  import { describeKnownLie, describeEquivocation } from './lies-and-marks.ts';
+  import { wallLogsTable } from './tables.ts';
   import WallGrid from './WallGrid.svelte';
   import WallRing from './WallRing.svelte';
-  import WallTime from './WallTime.svelte';
-  import { knowing, knownSentences } from './words.ts';
+  import WallTimeBar from './WallTimeBar.svelte';
+  import { createKnownWordCheck, dropJargonSentences } from './wall-text.ts';
 
   /** The running cluster on a wall: who lied, the ring, one table, and the time line. */
   interface Props {
@@ -23,9 +23,9 @@
     readonly epoch: number;
     /** When the last lesson ended, in ms of `performance.now()`. The time line begins no earlier. */
     readonly since?: number;
-    readonly look?: StageLook | undefined;
+    readonly look?: StageFocus | undefined;
     /** What the running lesson has said; `null` between lessons. */
-    readonly said: readonly Jargon[] | null;
+    readonly introducedTerms: readonly Jargon[] | null;
     readonly isFacilitator: boolean;
     /** A scenario says so, in the place of the time line. */
     readonly isSimulated?: boolean;
@@ -35,25 +35,27 @@
     epoch,
     since = -Infinity,
     look,
-    said,
+    introducedTerms,
     isFacilitator,
     isSimulated,
   }: Props = $props();
   const { header, seats, flights } = $derived(picture);
   setRoomProtocol(() => header.protocol);
-  const room = roomProtocol();
-  const people = getPeople();
-  const lookBack = getLookBack();
-  const knows = $derived(knowing(said));
-  const sides = $derived(partitionOf(seats));
+  const room = getRoomProtocol();
+  const people = getPeopleDirectory();
+  const timeTravel = getTimeTravel();
+  const knows = $derived(createKnownWordCheck(introducedTerms));
+  const sides = $derived(partitionSidesOf(seats));
   const moments = $derived(
-    lookBack().run.moments.filter((one) => one.picture.header.epoch === epoch && one.at >= since),
+    timeTravel().run.moments.filter((one) => one.picture.header.epoch === epoch && one.at >= since),
   );
 
   /** The protocol's own table. A lesson shows the logs unless its step is about that table. */
-  const showsOwn = $derived(said === null || look === 'decision' || room.screen.isUnordered);
+  const showsOwn = $derived(
+    introducedTerms === null || look === 'decision' || room.screen.isUnordered,
+  );
   const load = $derived(showsOwn ? room.screen.wall : null);
-  let loaded = $state.raw<{ by: typeof load; part: WallPart } | null>(null);
+  let loaded = $state.raw<{ by: typeof load; part: ProtocolWallModule } | null>(null);
   $effect(() => {
     const by = load;
     // If it does not load, the wall shows the logs.
@@ -64,23 +66,31 @@
   });
   const part = $derived(loaded?.by === load ? loaded?.part : null);
   const table: WallTable = $derived.by(() => {
-    const facts = { seats, people, switches: header.switches, knows, isAsked: look === 'decision' };
+    const facts = {
+      seats,
+      people,
+      switches: header.switches,
+      knows,
+      isFocused: look === 'decision',
+    };
     const own = part?.wallTable(facts);
-    return own ? { ...own, note: knownSentences(own.note, knows) } : logsTable(facts, room.screen);
+    return own
+      ? { ...own, note: dropJargonSentences(own.note, knows) }
+      : wallLogsTable(facts, room.screen);
   });
   const lie = $derived.by(() => {
-    const until = lookBack().picture ? lookBack().position : Infinity;
+    const until = timeTravel().picture ? timeTravel().position : Infinity;
     const earlier = moments.filter(({ at }) => at <= until);
-    const told = table.told ?? [];
-    const sentences = told.map(({ liar, heard }) => toldSentence(liar, heard));
-    return sentences.find(Boolean) ?? lieSentence(picture, earlier);
+    const lies = table.lies ?? [];
+    const sentences = lies.map(({ liar, heard }) => describeEquivocation(liar, heard));
+    return sentences.find(Boolean) ?? describeKnownLie(picture, earlier);
   });
   const warning = $derived(part?.wallWarning?.(seats) ?? '');
   const isForked = $derived(seats.some(({ fork }) => fork));
 </script>
 
-<div class="stage" class:past={!isSimulated && lookBack().picture !== null}>
-  <Guarded>
+<div class="stage" class:past={!isSimulated && timeTravel().picture !== null}>
+  <ErrorBoundary>
     {#if warning}
       <p class="lie wash-fail" role="status"><Text value={warning} /></p>
     {:else if lie || isForked}
@@ -89,15 +99,18 @@
       </p>
     {/if}
     <div class="parts">
-      <section style:flex={columnsIn(sides) > 3 ? 1 : 0.72} aria-label="Cluster">
+      <section style:flex={wallColumnCount(sides) > 3 ? 1 : 0.72} aria-label="Cluster">
         <WallRing {seats} {sides} {flights} quorum={header.quorum} {knows} />
       </section>
       <section aria-label="What decides">
         <WallGrid {table} names={seats.map(({ name }) => name)} />
       </section>
     </div>
-  </Guarded>
-  {#if isSimulated}<b>Simulated in this page</b>{:else}<WallTime {moments} {isFacilitator} />{/if}
+  </ErrorBoundary>
+  {#if isSimulated}<b>Simulated in this page</b>{:else}<WallTimeBar
+      {moments}
+      {isFacilitator}
+    />{/if}
 </div>
 
 <style>

@@ -1,17 +1,19 @@
 /** Where the seats stand on a wall. All lengths are in em, so that the picture grows with its text. */
-import { isGone, type SeatView } from '#ui/cluster/model/seat.ts';
-import { namesAcross, ringOf } from '#ui/cluster/scene/layout.ts';
+import { isReplicaDown, type SeatView } from '#ui/cluster/model/seat.ts';
+import { ringColumnCount, unitRingPositions } from '#ui/cluster/scene/layout.ts';
 import type { Point } from '#ui/cluster/stage/ring/geometry.ts';
-import { linkMarks } from '#ui/cluster/stage/ring/links.ts';
+import { faultyLinksOf } from '#ui/cluster/stage/ring/link-faults.ts';
 
 /** The groups of seats that can reach each other, whoever has cut the links. A seat that is down connects nobody. */
-export function partitionOf(seats: readonly SeatView[]): readonly (readonly SeatView[])[] {
-  const cut = linkMarks(seats).filter(({ cutAtoB, cutBtoA }) => cutAtoB && cutBtoA);
+export function partitionSidesOf(seats: readonly SeatView[]): readonly (readonly SeatView[])[] {
+  const cut = faultyLinksOf(seats).filter(({ cutAtoB, cutBtoA }) => cutAtoB && cutBtoA);
   const pairs = new Set(cut.flatMap(({ a, b }) => [`${a} ${b}`, `${b} ${a}`]));
   let sides: SeatView[][] = [];
-  for (const seat of seats.toSorted((a, b) => Number(isGone(a)) - Number(isGone(b)))) {
+  for (const seat of seats.toSorted(
+    (a, b) => Number(isReplicaDown(a)) - Number(isReplicaDown(b)),
+  )) {
     const reached = sides.filter((side) => side.some(({ id }) => !pairs.has(`${id} ${seat.id}`)));
-    const joined = isGone(seat) ? reached.slice(0, 1) : reached;
+    const joined = isReplicaDown(seat) ? reached.slice(0, 1) : reached;
     sides = [...sides.filter((side) => !joined.includes(side)), [...joined.flat(), seat]];
   }
   const inOrder = sides.map((side) => side.toSorted((a, b) => a.index - b.index));
@@ -32,7 +34,7 @@ export interface WallLayout {
 }
 
 /** Between two sides. */
-export const sideGap = 1.6;
+export const partitionSideGap = 1.6;
 const labelWidthMin = 5;
 /** A name, and a state of two lines. */
 const labelHeight = 3.5;
@@ -41,13 +43,13 @@ const radiusMin = 0.6;
 const radiusMax = 2.1;
 
 /** How many names stand side by side. */
-export const columnsIn = (sides: readonly (readonly SeatView[])[]): number =>
-  sides.reduce((sum, side) => sum + namesAcross(side.length), 0);
+export const wallColumnCount = (sides: readonly (readonly SeatView[])[]): number =>
+  sides.reduce((sum, side) => sum + ringColumnCount(side.length), 0);
 
 /** The height that one seat may take with its name, as a share of the whole height. */
 function heightShareOf(count: number): number {
-  const ring = ringOf(count);
-  const across = namesAcross(count) - 1;
+  const ring = unitRingPositions(count);
+  const across = ringColumnCount(count) - 1;
   const gaps = ring.flatMap(([x, y]) =>
     ring.flatMap(([x2, y2]) => (y2 > y + 0.01 && Math.abs(x2 - x) * across < 0.95 ? y2 - y : [])),
   );
@@ -58,7 +60,7 @@ function heightShareOf(count: number): number {
 /** Gives each side a part of `width`, by its weight. */
 function boxesOf(weights: readonly number[], width: number) {
   const sum = (some: readonly number[]): number => some.reduce((a, b) => a + b, 0);
-  const gap = Math.min(sideGap, width / 4 / weights.length);
+  const gap = Math.min(partitionSideGap, width / 4 / weights.length);
   const unit = (width - gap * (weights.length - 1)) / sum(weights);
   return weights.map((weight, i) => ({
     left: unit * sum(weights.slice(0, i)) + gap * i,
@@ -72,18 +74,18 @@ export function wallLayoutOf(
   width: number,
   height: number,
 ): WallLayout {
-  const labelWidth = (width - sideGap * (sides.length - 1)) / columnsIn(sides);
+  const labelWidth = (width - partitionSideGap * (sides.length - 1)) / wallColumnCount(sides);
   const seatHeight = height * Math.min(...sides.map((side) => heightShareOf(side.length)));
   const radius = Math.min(radiusMax, labelWidth / 4, (seatHeight - labelHeight - crownHeight) / 2);
   if (labelWidth < labelWidthMin || radius < radiusMin) return crowdLayoutOf(sides, width, height);
   const top = crownHeight + radius;
   const boxes = boxesOf(
-    sides.map((side) => namesAcross(side.length)),
+    sides.map((side) => ringColumnCount(side.length)),
     width,
   );
   const placed = boxes.map((box, i): WallSide => {
     const side = sides[i] ?? [];
-    const ring = ringOf(side.length);
+    const ring = unitRingPositions(side.length);
     const places = side.map((seat, at) => {
       const [x = 0, y = 0] = ring[at] ?? [];
       return {

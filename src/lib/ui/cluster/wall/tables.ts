@@ -2,21 +2,26 @@
 import type { Instances } from '#protocols/shared/contract/instances.ts';
 import { instanceRows } from '#ui/cluster/model/instances.ts';
 import type { SeatView } from '#ui/cluster/model/seat.ts';
-import { colourOf } from '#ui/cluster/model/values.ts';
-import type { ProtocolScreen } from '#ui/cluster/protocols/protocol-screen.ts';
+import { filteredValueColour } from '#ui/cluster/model/value-labels.ts';
+import type { ProtocolUi } from '#ui/cluster/protocols/protocol-ui.ts';
 import {
   batchCell,
-  wordCell,
+  textCell,
   type WallCell,
-  type WallFacts,
+  type WallTableInput,
   type WallTable,
 } from '#ui/cluster/protocols/wall-table.ts';
-import { logRows, notStoredAt, type LogCell, type LogRow } from '#ui/cluster/stage/log/logs.ts';
+import {
+  logRows,
+  notStoredReasonAt,
+  type LogCell,
+  type LogRow,
+} from '#ui/cluster/stage/log/log-rows.ts';
 import { logTailMax } from '#protocols/shared/contract/summary.ts';
 
 const factsMax = 7;
 
-function decisionsTable({ seats }: WallFacts, { values }: Instances): WallTable {
+function decisionsTable({ seats }: WallTableInput, { values }: Instances): WallTable {
   const facts = instanceRows(seats, factsMax)
     .toReversed()
     .map(({ instance, cells }) => ({
@@ -25,7 +30,7 @@ function decisionsTable({ seats }: WallFacts, { values }: Instances): WallTable 
         const bit = cell?.decision ?? cell?.input ?? null;
         if (bit === null) return null;
         const state = cell?.decision === null ? 'open' : 'done';
-        return { text: values[bit], state, colour: colourOf(values[bit]) };
+        return { text: values[bit], state, colour: filteredValueColour(values[bit]) };
       }),
     }));
   const note = facts.length > 0 ? 'Solid: decided. Dashed: only its wish.' : 'Nothing yet.';
@@ -33,20 +38,20 @@ function decisionsTable({ seats }: WallFacts, { values }: Instances): WallTable 
 }
 
 /** The newest entries of all logs. Those without a command stay out until the audience knows the word. */
-export function logsTable(given: WallFacts, { terms, instances }: ProtocolScreen): WallTable {
+export function wallLogsTable(given: WallTableInput, { terms, instances }: ProtocolUi): WallTable {
   if (instances) return decisionsTable(given, instances);
   const { seats, knows } = given;
   const hasNoops = knows('no-op');
   function cellOf(cell: LogCell, seat: SeatView | undefined, index: number): WallCell | null {
     if (cell.kind === 'none' || !seat) return null;
     const state = cell.committed ? 'done' : 'open';
-    if (cell.kind === 'older') return wordCell(isCompacted(seat, index) ? 'snapshot' : '…', state);
+    if (cell.kind === 'older') return textCell(isCompacted(seat, index) ? 'snapshot' : '…', state);
     const { kind, batch } = cell.entry;
-    if (kind === 'noop') return hasNoops ? wordCell('no-op', state) : null;
-    const notStored = notStoredAt(seat, index);
+    if (kind === 'noop') return hasNoops ? textCell('no-op', state) : null;
+    const notStored = notStoredReasonAt(seat, index);
     if (notStored)
-      return wordCell(notStored === 'only in memory' ? 'not on disk' : 'lost', 'fault');
-    return kind === 'config' ? wordCell('new members', state) : batchCell(batch, state);
+      return textCell(notStored === 'only in memory' ? 'not on disk' : 'lost', 'fault');
+    return kind === 'config' ? textCell('new members', state) : batchCell(batch, state);
   }
   const rows = logRows(seats, logTailMax);
   const known = rows.filter(({ versions }) =>
@@ -76,7 +81,7 @@ function noteOn(shown: readonly LogRow[], rows: readonly LogRow[], seats: readon
   return hasSnapshot ? `${key} A snapshot keeps only the result of old commands.` : key;
 }
 
-export interface WallLine {
+export interface WallGridRow {
   readonly head: string;
   readonly cells: readonly (WallCell | null)[];
 }
@@ -84,7 +89,7 @@ export interface WallLine {
 /** What is drawn: heads of columns, and lines below them. */
 export interface WallGrid {
   readonly heads: readonly string[];
-  readonly lines: readonly WallLine[];
+  readonly lines: readonly WallGridRow[];
   readonly isBySeat: boolean;
 }
 
@@ -97,7 +102,7 @@ export function wallGridOf({ facts }: WallTable, names: readonly string[]): Wall
   if (names.length <= columnsMax) return { heads: names, lines: facts, isBySeat: false };
   const shown = facts.slice(1 - columnsMax);
   const all = names.map((head, i) => ({ head, cells: shown.map(({ cells }) => cells[i] ?? null) }));
-  const groups = new Map<string, WallLine[]>();
+  const groups = new Map<string, WallGridRow[]>();
   for (const [i, line] of all.entries()) {
     const key = all.length > linesMax ? JSON.stringify(line.cells) : `${i}`;
     groups.set(key, [...(groups.get(key) ?? []), line]);

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { MemberId } from '#protocols/shared/contract/ids.ts';
-  import type { BotsView } from './bots.ts';
-  import { count } from '#ui/base/kit/words/amounts.ts';
+  import type { BotsView } from './bot-seats.ts';
+  import { pluralize } from '#ui/base/kit/text/amounts.ts';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** Adds and removes bots, which fill seats that nobody takes. */
@@ -29,7 +29,7 @@
     >
       −
     </button>
-    <span class="number" role="status"><Text value={count(view.bots.length, 'bot')} /></span>
+    <span class="number" role="status"><Text value={pluralize(view.bots.length, 'bot')} /></span>
     <button
       type="button"
       aria-label="One bot more"

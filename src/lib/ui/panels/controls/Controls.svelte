@@ -3,12 +3,12 @@
   import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
   import { protocolNamed } from '#protocols/registry.ts';
   import type { ReplicaControls } from '#runtime/controls/actions.ts';
-  import Caught from '#ui/cluster/lies/Caught.svelte';
+  import ConvictionList from '#ui/cluster/lies/ConvictionList.svelte';
   import CommandBar from './commands/CommandBar.svelte';
   import CommandList from './commands/CommandList.svelte';
-  import DiskTray, { hasTray } from './device/DiskTray.svelte';
-  import Fork from '#ui/cluster/lies/Fork.svelte';
-  import Leadership from './Leadership.svelte';
+  import UnstoredWrites, { showsUnstoredWrites } from './device/UnstoredWrites.svelte';
+  import ForkEvidence from '#ui/cluster/lies/ForkEvidence.svelte';
+  import LeaderActions from './LeaderActions.svelte';
   import MyInput from './MyInput.svelte';
   import LostWrites from './LostWrites.svelte';
   import MyReplica from './MyReplica.svelte';
@@ -18,11 +18,11 @@
   import MyLies from '#ui/cluster/lies/MyLies.svelte';
   import LinkFaults from './LinkFaults.svelte';
   import type { ControlsView } from './view.ts';
-  import type { StagePicture } from '#ui/cluster/time/run.ts';
-  import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
-  import { count } from '#ui/base/kit/words/amounts.ts';
+  import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
+  import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import { pluralize } from '#ui/base/kit/text/amounts.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import { whyWaiting } from '#ui/cluster/model/reasons.ts';
+  import { explainPendingCommand } from '#ui/cluster/model/explanations.ts';
 
   /** The controls of one replica and its client, with the evidence against liars. */
   interface Props {
@@ -40,7 +40,7 @@
     readonly last: Snippet;
   }
   const { view, controls, past, first, files, client, last }: Props = $props();
-  const room = roomProtocol();
+  const room = getRoomProtocol();
   const mine = $derived(view.seats.find((seat) => seat.mine) ?? null);
   const peers = $derived(view.seats.filter((seat) => !seat.mine));
   const waiting = $derived(view.commands.filter((command) => command.state === 'waiting').length);
@@ -93,8 +93,8 @@
         <Text value="It stopped voting. {mine.summary.assumptionBroken}" />
       </p>
     {/if}
-    {#if mine && hasTray(mine)}
-      <div data-panel="write"><DiskTray seat={mine} /></div>
+    {#if mine && showsUnstoredWrites(mine)}
+      <div data-panel="write"><UnstoredWrites seat={mine} /></div>
     {/if}
     {#if view.forensics && liar && (liar.lying.length + liar.lies.length > 0 || liar.own?.failure)}
       <div data-panel="mine">
@@ -111,14 +111,14 @@
     {#if view.forensics?.fork}
       <div data-panel="mine">
         <Panel title="Fork" summary={view.forensics.fork.what}>
-          <Fork fork={view.forensics.fork} />
+          <ForkEvidence fork={view.forensics.fork} />
         </Panel>
       </div>
     {/if}
     {#if view.forensics && view.forensics.convictions.length > 0}
       <div data-panel="mine">
-        <Panel title="Caught" summary={count(view.forensics.convictions.length, 'conviction')}>
-          <Caught convictions={view.forensics.convictions} seats={view.seats} />
+        <Panel title="Caught" summary={pluralize(view.forensics.convictions.length, 'conviction')}>
+          <ConvictionList convictions={view.forensics.convictions} seats={view.seats} />
         </Panel>
       </div>
     {/if}
@@ -155,7 +155,7 @@
           <LostWrites seats={(past ?? view).seats} />
           <CommandList
             bind:this={results}
-            whyWaiting={whyWaiting((past ?? view).seats, past?.header.quorum ?? quorum)}
+            whyWaiting={explainPendingCommand((past ?? view).seats, past?.header.quorum ?? quorum)}
             commands={(past ?? view).commands}
             now={view.commands}
           />
@@ -163,18 +163,18 @@
         </Panel>
       </div>
     {/if}
-    {#if view.asked !== ''}
+    {#if view.requestStatus !== ''}
       <div data-panel="mine">
         <Panel title="You asked">
-          <p class="small" role="status"><Text value={view.asked} /></p>
+          <p class="small" role="status"><Text value={view.requestStatus} /></p>
         </Panel>
       </div>
     {/if}
     {#if view.leadership !== null}
       <div data-panel="mine">
-        <Panel title="You lead" summary={count(view.header.voters, 'voter')}>
+        <Panel title="You lead" summary={pluralize(view.header.voters, 'voter')}>
           <fieldset disabled={past !== null}>
-            <Leadership members={view.leadership} onAct={operate} />
+            <LeaderActions members={view.leadership} onAct={operate} />
           </fieldset>
         </Panel>
       </div>

@@ -1,5 +1,9 @@
 <script lang="ts">
-  import { noFault, type LinkChange, type LinkFault } from '#runtime/controls/link-fault.ts';
+  import {
+    noLinkFault,
+    type LinkFaultChange,
+    type LinkFault,
+  } from '#runtime/controls/link-fault.ts';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** All faults that people can put on one link. Each control takes effect at once. */
@@ -8,21 +12,21 @@
     /** The name of the peer. */
     readonly name: string;
     /** Gets only what changes, because `fault` may not show the last change yet. */
-    readonly onChange: (change: LinkChange) => void;
+    readonly onChange: (change: LinkFaultChange) => void;
   }
   const { fault, name, onChange }: Props = $props();
   const id = $props.id();
 
-  const ways: readonly { cut: LinkFault['cut']; label: string }[] = [
+  const cutOptions: readonly { cut: LinkFault['cut']; label: string }[] = [
     { cut: null, label: 'None' },
     { cut: 'both', label: 'Both ways' },
     { cut: 'out', label: 'What I send' },
     { cut: 'in', label: 'What I hear' },
   ];
 
-  type Dial = 'delayMs' | 'jitterMs' | 'loss' | 'duplicate' | 'reorder';
-  const dials: readonly {
-    field: Dial;
+  type SliderField = 'delayMs' | 'jitterMs' | 'loss' | 'duplicate' | 'reorder';
+  const sliders: readonly {
+    field: SliderField;
     label: string;
     max: number;
     step: number;
@@ -36,49 +40,49 @@
   ];
   /** A slider shows a share from 0 to 1, and a fault has it per mille. */
   const scales = { ms: 1, '%': 1_000 } as const;
-  const shown = (value: number, unit: 'ms' | '%') =>
+  const formatValue = (value: number, unit: 'ms' | '%') =>
     unit === 'ms' ? `${value} ms` : `${Math.round(value * 100)} %`;
-  const turn = (field: Dial, value: number) =>
+  const setField = (field: SliderField, value: number) =>
     onChange({ peer: fault.peer, [field]: Math.round(value) });
 </script>
 
 <div class="editor stack tight">
   <fieldset>
     <legend class="small"><Text value="Cut the link to {name}" /></legend>
-    {#each ways as way (way.label)}
-      <label class:chosen={fault.cut === way.cut}>
+    {#each cutOptions as option (option.label)}
+      <label class:chosen={fault.cut === option.cut}>
         <input
           class="unseen"
           type="radio"
           name="{id}-cut"
-          checked={fault.cut === way.cut}
-          onchange={() => onChange({ peer: fault.peer, cut: way.cut })}
+          checked={fault.cut === option.cut}
+          onchange={() => onChange({ peer: fault.peer, cut: option.cut })}
         />
-        <Text value={way.label} />
+        <Text value={option.label} />
       </label>
     {/each}
   </fieldset>
-  {#each dials as dial (dial.field)}
-    {@const value = fault[dial.field] / scales[dial.unit]}
+  {#each sliders as slider (slider.field)}
+    {@const value = fault[slider.field] / scales[slider.unit]}
     <div class="dial">
-      <label for="{id}-{dial.field}"><Text value={dial.label} /></label>
-      <output class="number small" for="{id}-{dial.field}" class:hurt={value > 0}>
-        <Text value={shown(value, dial.unit)} />
+      <label for="{id}-{slider.field}"><Text value={slider.label} /></label>
+      <output class="number small" for="{id}-{slider.field}" class:hurt={value > 0}>
+        <Text value={formatValue(value, slider.unit)} />
       </output>
       <input
-        id="{id}-{dial.field}"
+        id="{id}-{slider.field}"
         type="range"
         min="0"
-        max={dial.max}
-        step={dial.step}
+        max={slider.max}
+        step={slider.step}
         {value}
-        aria-valuetext={shown(value, dial.unit)}
+        aria-valuetext={formatValue(value, slider.unit)}
         oninput={({ currentTarget }) =>
-          turn(dial.field, currentTarget.valueAsNumber * scales[dial.unit])}
+          setField(slider.field, currentTarget.valueAsNumber * scales[slider.unit])}
       />
     </div>
   {/each}
-  <button class="quiet" type="button" onclick={() => onChange(noFault(fault.peer))}>
+  <button class="quiet" type="button" onclick={() => onChange(noLinkFault(fault.peer))}>
     Heal this link
   </button>
 </div>

@@ -1,12 +1,16 @@
 <script lang="ts">
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
   import type { ReplicaControls } from '#runtime/controls/actions.ts';
-  import { noFault, type LinkChange, type LinkFault } from '#runtime/controls/link-fault.ts';
+  import {
+    noLinkFault,
+    type LinkFaultChange,
+    type LinkFault,
+  } from '#runtime/controls/link-fault.ts';
   import type { SeatView } from '#ui/cluster/model/seat.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import LinkFaultEditor from './LinkFaultEditor.svelte';
-  import { faultWords } from '#ui/cluster/model/link-words.ts';
+  import { describeLinkFault } from '#ui/cluster/model/link-text.ts';
 
   /** The faults that this tab puts on its links to its peers. One peer is open at a time. */
   interface Props {
@@ -15,7 +19,7 @@
     readonly controls: ReplicaControls;
   }
   const { peers, faults, controls }: Props = $props();
-  const onChange = (fault: LinkChange) => controls.perform({ type: 'setLink', fault });
+  const onChange = (fault: LinkFaultChange) => controls.perform({ type: 'setLink', fault });
   let opened = $state<ReplicaId | null>(null);
   const faultOf = $derived(new Map(faults.map((fault) => [fault.peer, fault])));
 </script>
@@ -23,8 +27,8 @@
 <section class="stack" aria-label="My links">
   <ul class="stack tight">
     {#each peers as peer (peer.id)}
-      {@const fault = faultOf.get(peer.id) ?? noFault(peer.id)}
-      {@const words = faultWords(fault)}
+      {@const fault = faultOf.get(peer.id) ?? noLinkFault(peer.id)}
+      {@const faultSummary = describeLinkFault(fault)}
       <li class:open={opened === peer.id}>
         <div class="link">
           <button
@@ -35,8 +39,8 @@
           >
             <span class="turn"><Icon name="down" size={16} /></span>
             <span class="to ellipsis" translate="no">{peer.name}</span>
-            <span class="small words" class:hurt={words !== ''}>
-              <Text value={words === '' ? 'no fault' : words} />
+            <span class="small words" class:hurt={faultSummary !== ''}>
+              <Text value={faultSummary === '' ? 'no fault' : faultSummary} />
             </span>
           </button>
           <button

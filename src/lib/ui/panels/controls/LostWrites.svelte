@@ -1,13 +1,13 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
-  import { getPeople } from '#ui/cluster/model/people-context.ts';
+  import { getPeopleDirectory } from '#ui/cluster/model/people-context.ts';
   import type { SeatView } from '#ui/cluster/model/seat.ts';
-  import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
 
   /** The own writes that were answered, and then lost. No client learns this: it comes from the replicas' reports. */
   const { seats }: { readonly seats: readonly SeatView[] } = $props();
-  const people = getPeople();
-  const room = roomProtocol();
+  const people = getPeopleDirectory();
+  const room = getRoomProtocol();
   const { losses } = $derived(room.screen);
 </script>
 

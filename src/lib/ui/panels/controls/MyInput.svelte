@@ -1,13 +1,13 @@
 <script lang="ts">
   import type { Instances } from '#protocols/shared/contract/instances.ts';
   import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
-  import { begunBy, botsOnlySentence } from '#ui/cluster/model/instances.ts';
-  import MyPicture from './MyPicture.svelte';
+  import { startedInstancesOf, botsOnlySentence } from '#ui/cluster/model/instances.ts';
+  import MyReplicaDetail from './MyReplicaDetail.svelte';
   import type { ControlsView } from './view.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
-  import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
-  import { isGone } from '#ui/cluster/model/seat.ts';
-  import { shortList } from '#ui/base/kit/words/names.ts';
+  import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import { isReplicaDown } from '#ui/cluster/model/seat.ts';
+  import { formatShortList } from '#ui/base/kit/text/names.ts';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** A person's part in a protocol without a log: the own input, and what the own replica makes of it. */
@@ -18,24 +18,26 @@
   }
   const { view, instances, operate }: Props = $props();
   const { seats } = $derived(view);
-  const room = roomProtocol();
+  const room = getRoomProtocol();
   const { terms } = $derived(room.screen);
   const seat = $derived(seats.find((one) => one.mine));
   const open = $derived(seat?.summary?.instances?.open);
   const isAsked = $derived(instances.inputs === 'all' || seat?.index === 0);
-  const mayGive = $derived(seat && !isGone(seat) && open?.wantsInput);
-  const last = $derived(begunBy(seat?.summary ?? null).findLast((one) => one.decision !== null));
+  const mayGive = $derived(seat && !isReplicaDown(seat) && open?.wantsInput);
+  const last = $derived(
+    startedInstancesOf(seat?.summary ?? null).findLast((one) => one.decision !== null),
+  );
 
   const status = $derived.by(() => {
     const hint = botsOnlySentence(seats, instances);
     if (!seat) return `You have no seat, so you give no input. ${hint}`;
-    if (!open || isGone(seat)) return 'Your replica does not run.';
+    if (!open || isReplicaDown(seat)) return 'Your replica does not run.';
     if (!isAsked)
       return `${seats[0]?.name} is the ${terms.roles.leader}. You give no input. ${hint}`;
     const which = `${terms.entry} ${open.instance}`;
     if (open.wantsInput) return `Choose your input for ${which}.`;
     const missing = seats.filter(({ id }) => open.waitsFor.includes(id)).map(({ name }) => name);
-    const waits = missing.length === 0 ? '' : ` Not heard yet: ${shortList(missing)}.`;
+    const waits = missing.length === 0 ? '' : ` Not heard yet: ${formatShortList(missing)}.`;
     return `Your replica works on ${which}.${waits}`;
   });
 </script>
@@ -63,7 +65,7 @@
     {/each}
   </div>
 {/if}
-<MyPicture {view} {operate} />
+<MyReplicaDetail {view} {operate} />
 
 <style>
   .values {

@@ -2,19 +2,24 @@
   import { MediaQuery } from 'svelte/reactivity';
   import type { ReplicaAction, ReplicaControls } from '#runtime/controls/actions.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
-  import Guarded from '#ui/base/kit/Guarded.svelte';
-  import LieChoice from '#ui/cluster/lies/LieChoice.svelte';
-  import { getLieWriter } from '#ui/cluster/lies/writer.ts';
+  import ErrorBoundary from '#ui/base/kit/ErrorBoundary.svelte';
+  import LiePicker from '#ui/cluster/lies/LiePicker.svelte';
+  import { getLieEditorOpener } from '#ui/cluster/lies/lie-editor-context.ts';
   import { eraOf } from '#ui/cluster/model/instances.ts';
   import { isLeading, type SeatView } from '#ui/cluster/model/seat.ts';
-  import { standing } from '#ui/cluster/model/seat-words.ts';
-  import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
-  import { refusing, type ButtonView, type ChoiceName, type ReplicaView } from './buttons.ts';
+  import { seatStatusText } from '#ui/cluster/model/seat-text.ts';
+  import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import {
+    withRefusal,
+    type ReplicaButtonView,
+    type ReplicaChoiceName,
+    type ReplicaPanelView,
+  } from './replica-buttons.ts';
   import ClockChoice from './device/ClockChoice.svelte';
   import DiskChoice from './device/DiskChoice.svelte';
   import { media } from '#ui/base/kit/styles/media.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import DiskTray, { hasTray } from './device/DiskTray.svelte';
+  import UnstoredWrites, { showsUnstoredWrites } from './device/UnstoredWrites.svelte';
   import ReplicaButton from './ReplicaButton.svelte';
   import type { ControlsView } from './view.ts';
 
@@ -22,25 +27,25 @@
   interface Props {
     readonly view: ControlsView;
     readonly seat: SeatView;
-    readonly replica: ReplicaView;
+    readonly replica: ReplicaPanelView;
     readonly controls: ReplicaControls;
     /** Why no button acts now; `null` if they do. */
     readonly closedBecause: string | null;
   }
   const { view, seat, replica, controls, closedBecause }: Props = $props();
   const id = $props.id();
-  const room = roomProtocol();
-  const openWriter = getLieWriter();
-  const words = $derived(room.screen.terms);
-  const buttons = $derived(replica.buttons.map((button) => refusing(button, closedBecause)));
+  const room = getRoomProtocol();
+  const openWriter = getLieEditorOpener();
+  const terms = $derived(room.screen.terms);
+  const buttons = $derived(replica.buttons.map((button) => withRefusal(button, closedBecause)));
   const { count, outcome } = $derived(replica.forecast);
 
   /** A phone has no room below the buttons, so the unstored writes of a lying disk replace the forecast. */
   const phone = new MediaQuery(media.phone);
 
   let panel: HTMLElement;
-  let opened = $state<ChoiceName | null>(null);
-  let refused = $state<ButtonView['control'] | null>(null);
+  let opened = $state<ReplicaChoiceName | null>(null);
+  let refused = $state<ReplicaButtonView['control'] | null>(null);
   const choice = $derived(closedBecause === null ? opened : null);
   /** It goes away with its reason. */
   const refusal = $derived.by(() => {
@@ -48,13 +53,13 @@
     return press?.type === 'refuse' ? press.why : '';
   });
 
-  function onPress({ control, press }: ButtonView) {
+  function onPress({ control, press }: ReplicaButtonView) {
     refused = press.type === 'refuse' ? control : null;
     opened = press.type === 'open' && opened !== press.choice ? press.choice : null;
     if (press.type === 'perform') controls.perform(press.action);
   }
 
-  export function open(next: ChoiceName) {
+  export function open(next: ReplicaChoiceName) {
     opened = next;
   }
 
@@ -88,9 +93,9 @@
     <p class="small soft number ellipsis">
       <strong translate="no">{seat.name}</strong>
       <Text
-        value="· {standing(seat, words)}
+        value="· {seatStatusText(seat, terms)}
           {seat.summary && seat.summary.keys === undefined
-          ? `· ${words.era} ${eraOf(seat.summary)}`
+          ? `· ${terms.era} ${eraOf(seat.summary)}`
           : ''}"
       />
     </p>
@@ -107,8 +112,8 @@
   </div>
   <div id="{id}-forecast" class="forecast small number" class:replaced={choice !== null}>
     <p class="tone-unknown refusal" role="status"><Text value={refusal} /></p>
-    {#if refusal === '' && phone.current && hasTray(seat)}
-      <DiskTray {seat} />
+    {#if refusal === '' && phone.current && showsUnstoredWrites(seat)}
+      <UnstoredWrites {seat} />
     {:else if refusal === ''}
       <p><Text value={count} /> <strong><Explained text={outcome} /></strong></p>
     {/if}
@@ -119,13 +124,13 @@
         <h2><Text value={choice} /></h2>
         <button class="quiet" type="button" onclick={close}>Cancel</button>
       </div>
-      <Guarded>
+      <ErrorBoundary>
         {#if choice === 'Clock'}
           <ClockChoice {view} {seat} {perform} />
         {:else if choice === 'Disk'}
           <DiskChoice {view} {seat} {perform} />
         {:else if view.forensics?.liar}
-          <LieChoice
+          <LiePicker
             protocol={view.header.protocol}
             liar={view.forensics.liar}
             isLeader={isLeading(seat)}
@@ -133,7 +138,7 @@
             onWrite={openWriter && writeLie}
           />
         {/if}
-      </Guarded>
+      </ErrorBoundary>
     </div>
   {/if}
 </section>

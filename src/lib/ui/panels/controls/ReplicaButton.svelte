@@ -1,11 +1,11 @@
 <script lang="ts">
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { ButtonView } from './buttons.ts';
+  import type { ReplicaButtonView } from './replica-buttons.ts';
 
   /** One of the six buttons of a replica. */
   interface Props {
-    readonly button: ButtonView;
+    readonly button: ReplicaButtonView;
     /** Whether its choice is open. */
     readonly isOpen: boolean;
     readonly describedBy: string;

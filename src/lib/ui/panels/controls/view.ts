@@ -6,10 +6,10 @@ import type { ReplicaAction } from '#runtime/controls/actions.ts';
 import type { LinkFault } from '#runtime/controls/link-fault.ts';
 import type { ForensicsView } from '#ui/cluster/lies/forensics.ts';
 import type { SeatView } from '#ui/cluster/model/seat.ts';
-import type { CommandLine } from '#ui/cluster/model/story/commands.ts';
-import type { RoomHeader } from '#ui/cluster/status/header.ts';
-import type { ReplicaView } from './buttons.ts';
-import type { LeadershipMember } from './leadership.ts';
+import type { CommandHistoryEntry } from '#ui/cluster/model/events/command-history.ts';
+import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
+import type { ReplicaPanelView } from './replica-buttons.ts';
+import type { LeaderActionRow } from './leader-actions.ts';
 
 export interface ControlsView {
   readonly header: Pick<
@@ -17,13 +17,13 @@ export interface ControlsView {
     'epoch' | 'protocol' | 'switches' | 'ways' | 'voters' | 'unseatedBecause' | 'profile' | 'lies'
   >;
   readonly seats: readonly SeatView[];
-  readonly commands: readonly CommandLine[];
+  readonly commands: readonly CommandHistoryEntry[];
   /** The buttons of this tab's replica; `null` without a seat. */
-  readonly replica: ReplicaView | null;
+  readonly replica: ReplicaPanelView | null;
   /** What the leader's person can do with the members; `null` on other screens. */
-  readonly leadership: readonly LeadershipMember[] | null;
+  readonly leadership: readonly LeaderActionRow[] | null;
   /** A sentence on the last request of this tab to its leading replica; empty if there was none. */
-  readonly asked: string;
+  readonly requestStatus: string;
   /** The faults of this tab's own links. */
   readonly faults: readonly LinkFault[];
   /** Declared and proved lies; `null` before the first epoch. */
@@ -31,7 +31,7 @@ export interface ControlsView {
 }
 
 /** What the choice behind Clock or Disk gets. */
-export interface ChoiceProps {
+export interface DeviceChoiceProps {
   readonly view: ControlsView;
   /** This tab's seat, with its settings. */
   readonly seat: SeatView;

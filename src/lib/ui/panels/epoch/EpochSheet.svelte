@@ -3,14 +3,14 @@
   import { hasLog } from '#protocols/shared/contract/protocol.ts';
   import { votersMinOf } from '#protocols/shared/contract/switches.ts';
   import { protocolNamed, roomFamilies } from '#protocols/registry.ts';
-  import type { EpochChoice } from './choice.ts';
-  import type { RoomHeader } from '#ui/cluster/status/header.ts';
+  import type { EpochChoice } from './epoch-choice.ts';
+  import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
   import type { LobbyMember } from '#ui/cluster/model/members.ts';
   import type { SeatView } from '#ui/cluster/model/seat.ts';
-  import { seatOrder, withoutAtFirst } from '#ui/panels/bots/bots.ts';
+  import { seatOrder, unseatedByDefault } from '#ui/panels/bots/bot-seats.ts';
   import RulesPicker from './RulesPicker.svelte';
   import Sheet from '#ui/base/kit/Sheet.svelte';
-  import { count } from '#ui/base/kit/words/amounts.ts';
+  import { pluralize } from '#ui/base/kit/text/amounts.ts';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** Plans the next epoch: its voters, protocol, timing profile and initial state. */
@@ -34,10 +34,12 @@
     switches: header.switches,
   });
   let plan = $state(first());
-  const notAsked = () => withoutAtFirst(members, voting);
-  let without = $state(notAsked());
+  const initiallyUnseated = () => unseatedByDefault(members, voting);
+  let unseated = $state(initiallyUnseated());
 
-  const chosen = $derived(members.map((member) => member.id).filter((id) => !without.includes(id)));
+  const chosen = $derived(
+    members.map((member) => member.id).filter((id) => !unseated.includes(id)),
+  );
   const bots = $derived(members.filter(({ bot }) => bot !== ''));
   const next = $derived(protocolNamed(plan.protocol));
   const { title } = $derived(next);
@@ -46,7 +48,7 @@
   const stuck = $derived(hasLog(running) && header.alive + header.unheard < header.quorum);
 
   function toggle(id: MemberId) {
-    without = without.includes(id) ? without.filter((other) => other !== id) : [...without, id];
+    unseated = unseated.includes(id) ? unseated.filter((other) => other !== id) : [...unseated, id];
   }
 </script>
 
@@ -68,7 +70,7 @@
           <label class="row loose">
             <input
               type="checkbox"
-              checked={!without.includes(member.id)}
+              checked={!unseated.includes(member.id)}
               onchange={() => toggle(member.id)}
             />
             <span><Text value="{member.name}{member.mine ? ' (you)' : ''}" /></span>
@@ -83,7 +85,7 @@
       <Text
         value={chosen.length < votersMin
           ? `Choose at least ${votersMin} seats for ${title}.`
-          : `${count(chosen.length, 'seat')}.`}
+          : `${pluralize(chosen.length, 'seat')}.`}
       />
     </p>
   </fieldset>

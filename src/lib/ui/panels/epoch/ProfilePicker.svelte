@@ -5,7 +5,7 @@
     type ProfileName,
   } from '#protocols/shared/contract/timing.ts';
   import type { RoomProtocolName } from '#protocols/registry.ts';
-  import { screenOf } from '#ui/cluster/protocols/registry.ts';
+  import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
   import RadioCards from '#ui/base/kit/RadioCards.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
@@ -13,7 +13,7 @@
   interface Props {
     readonly protocol: RoomProtocolName;
     readonly chosen: PaceChoice;
-    readonly onChoose: (pace: PaceChoice) => void;
+    readonly onChoose: (profile: PaceChoice) => void;
     /** The profile measured between the devices; `null` if nothing was measured. */
     readonly measured?: PaceChoice | null;
     /** For guests: shows only what was chosen. */
@@ -51,7 +51,7 @@
 >
   {#snippet detail()}
     <span class="soft number">
-      <Text value={screenOf(protocol).terms.pace(timingOf(chosen))} />
+      <Text value={protocolUiOf(protocol).terms.pace(timingOf(chosen))} />
     </span>
   {/snippet}
 </RadioCards>

@@ -1,12 +1,12 @@
 <script lang="ts" generics="Name extends RoomProtocolName">
   import { type Family, type RoomProtocolName, protocolNamed } from '#protocols/registry.ts';
-  import { screenOf } from '#ui/cluster/protocols/registry.ts';
-  import FamilyChoice from '#ui/base/kit/FamilyChoice.svelte';
-  import Fold from '#ui/base/kit/Fold.svelte';
+  import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
+  import ProtocolFamilyPicker from '#ui/base/kit/ProtocolFamilyPicker.svelte';
+  import Disclosure from '#ui/base/kit/Disclosure.svelte';
   import RadioCards from '#ui/base/kit/RadioCards.svelte';
-  import SizeFigures from './SizeFigures.svelte';
+  import FaultTolerance from './FaultTolerance.svelte';
   import SwitchPicker from './SwitchPicker.svelte';
-  import { shortList } from '#ui/base/kit/words/names.ts';
+  import { formatShortList } from '#ui/base/kit/text/names.ts';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** Chooses the protocol, and its form and options behind one line. Shows how many faults these seats tolerate. */
@@ -19,11 +19,11 @@
     readonly onChoose: (protocol: Name) => void;
     /** The names of the options that are on. */
     readonly switches: readonly string[];
-    readonly onTurn: (name: string, on: boolean) => void;
+    readonly onToggle: (name: string, on: boolean) => void;
     /** For guests: shows only what was chosen. */
     readonly fixed?: boolean;
   }
-  const { families, chosen, seats, onChoose, switches, onTurn, fixed = false }: Props = $props();
+  const { families, chosen, seats, onChoose, switches, onToggle, fixed = false }: Props = $props();
 
   const { title, promise, forms } = $derived(
     families.find(({ forms }) => forms.some(({ name }) => name === chosen)) as Family<Name>,
@@ -34,7 +34,7 @@
   const details = $derived(
     on.length === 0
       ? 'no options'
-      : shortList(
+      : formatShortList(
           on.map(({ title }) => title),
           9,
         ),
@@ -43,7 +43,7 @@
 
 <fieldset class="cards">
   <legend>Protocol</legend>
-  {#if !fixed}<FamilyChoice {families} chosen={forms[0].name} {onChoose} />{/if}
+  {#if !fixed}<ProtocolFamilyPicker {families} chosen={forms[0].name} {onChoose} />{/if}
   <p class="small"><strong><Text value="{title}:" /></strong> <Text value={promise} /></p>
   {#if isDealt}
     <p class="small soft">
@@ -53,11 +53,11 @@
   {/if}
 </fieldset>
 {#if form || (fixed ? on : offered).length > 0}
-  <Fold title="Details" chosen="{form ? `${form.title}, ` : ''}{details}.">
+  <Disclosure title="Details" chosen="{form ? `${form.title}, ` : ''}{details}.">
     {#if form}
       <RadioCards legend="Which {title}" choices={forms} {chosen} {onChoose} {fixed} />
     {/if}
-    <SwitchPicker protocol={chosen} chosen={switches} {onTurn} {fixed} />
-  </Fold>
+    <SwitchPicker protocol={chosen} chosen={switches} {onToggle} {fixed} />
+  </Disclosure>
 {/if}
-{#if seats > 0}<SizeFigures size={screenOf(chosen).terms.size(seats, switches)} />{/if}
+{#if seats > 0}<FaultTolerance size={protocolUiOf(chosen).terms.size(seats, switches)} />{/if}

@@ -1,7 +1,7 @@
 <script lang="ts" module>
-  import type { EpochChoice } from './choice.ts';
+  import type { EpochChoice } from './epoch-choice.ts';
 
-  export type Rules<Name> = { protocol: Name } & {
+  export type EpochRules<Name> = { protocol: Name } & {
     -readonly [Key in 'profile' | 'bug' | 'switches']: EpochChoice[Key];
   };
 </script>
@@ -14,13 +14,13 @@
     type Family,
     type RoomProtocolName,
   } from '#protocols/registry.ts';
-  import LabPicker from './LabPicker.svelte';
+  import BugPicker from './BugPicker.svelte';
   import ProfilePicker from './ProfilePicker.svelte';
   import ProtocolPicker from './ProtocolPicker.svelte';
 
   /** Chooses the protocol, the timing profile and the planted bug of a next epoch with so many `seats`. */
   interface Props {
-    rules: Rules<Name>;
+    rules: EpochRules<Name>;
     readonly families: readonly Family<Name>[];
     readonly seats: number;
   }
@@ -38,7 +38,7 @@
     rules.switches = [];
   }}
   switches={rules.switches}
-  onTurn={(name, on) => (rules.switches = withSwitch(rules.switches, name, on, offered))}
+  onToggle={(name, on) => (rules.switches = withSwitch(rules.switches, name, on, offered))}
 />
 
 <ProfilePicker
@@ -49,7 +49,7 @@
 
 {#key rules.protocol}
   {#if isBuiltIn(rules.protocol)}
-    <LabPicker
+    <BugPicker
       protocol={rules.protocol}
       chosen={rules.bug}
       onChoose={(bug, needs) => {

@@ -7,11 +7,11 @@
     readonly protocol: RoomProtocolName;
     /** The names of those that are on. */
     readonly chosen: readonly string[];
-    readonly onTurn: (name: string, on: boolean) => void;
+    readonly onToggle: (name: string, on: boolean) => void;
     /** For guests: shows only what was chosen. */
     readonly fixed?: boolean;
   }
-  const { protocol, chosen, onTurn, fixed = false }: Props = $props();
+  const { protocol, chosen, onToggle, fixed = false }: Props = $props();
 
   const { switches } = $derived(protocolNamed(protocol));
   const notWith = (excluded: readonly string[]) => {
@@ -22,7 +22,7 @@
   function turn(name: string, box: HTMLInputElement) {
     const on = box.checked;
     box.checked = chosen.includes(name);
-    onTurn(name, on);
+    onToggle(name, on);
   }
   const shown = $derived(fixed ? switches.filter(({ name }) => chosen.includes(name)) : switches);
 </script>

@@ -1,17 +1,17 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { SeatGift } from '#ui/panels/bots/bots.ts';
+  import type { SeatTransfer } from '#ui/panels/bots/bot-seats.ts';
   import type { HallStatus } from '#ui/cluster/status/hall.ts';
-  import type { RoomHeader } from '#ui/cluster/status/header.ts';
+  import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
   import type { LobbyMember } from '#ui/cluster/model/members.ts';
   import type { SeatView } from '#ui/cluster/model/seat.ts';
-  import type { FacilitatorActions } from './orders.ts';
+  import type { FacilitatorActions } from './facilitator-actions.ts';
   import EpochSheet from '#ui/panels/epoch/EpochSheet.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Menu from '#ui/base/kit/Menu.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import Partition from '#ui/panels/controls/Partition.svelte';
-  import SeatGifts from '#ui/panels/bots/SeatGifts.svelte';
+  import PartitionButton from '#ui/panels/controls/PartitionButton.svelte';
+  import SeatTransfers from '#ui/panels/bots/SeatTransfers.svelte';
   import FreezeButton from './FreezeButton.svelte';
   import HallSwitch from './HallSwitch.svelte';
 
@@ -21,21 +21,21 @@
     readonly members: readonly LobbyMember[];
     /** The voters of the running epoch. */
     readonly seats: readonly SeatView[];
-    readonly gifts: readonly SeatGift[];
+    readonly seatTransfers: readonly SeatTransfer[];
     readonly hall: HallStatus;
     readonly actions: FacilitatorActions;
     /** More buttons for the menu. */
     readonly children?: Snippet | undefined;
   }
-  const { header, members, seats, gifts, hall, actions, children }: Props = $props();
+  const { header, members, seats, seatTransfers, hall, actions, children }: Props = $props();
   const { isByHand } = $derived(header.facilitation);
   let planning = $state(false);
 </script>
 
 <FreezeButton isFrozen={header.frozen} onFreeze={actions.freeze} />
 
-<Menu label="Room" icon="sliders" waiting={gifts.length}>
-  {#if gifts.length > 0}<SeatGifts {gifts} onGive={actions.giveSeat} />{/if}
+<Menu label="Room" icon="sliders" waiting={seatTransfers.length}>
+  {#if seatTransfers.length > 0}<SeatTransfers {seatTransfers} onTransfer={actions.giveSeat} />{/if}
   {#if header.frozen}
     <button
       type="button"
@@ -50,7 +50,7 @@
   <button type="button" aria-haspopup="dialog" onclick={() => (planning = true)}>
     <Icon name="epoch" />New epoch
   </button>
-  <Partition {seats} quorum={header.quorum} onCut={actions.partition} />
+  <PartitionButton {seats} quorum={header.quorum} onCut={actions.partition} />
   <button type="button" onclick={actions.healAll}>
     <Icon name="heal" />Heal all links, clocks and disks
   </button>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { flushSync, onMount, type Snippet } from 'svelte';
-  import RoomTabs, { type TabId } from './RoomTabs.svelte';
+  import RoomTabs, { type PanelTabId } from './RoomTabs.svelte';
 
   /**
    * The layout that a running room and a simulated cluster share: pictures left, controls right. On a phone the ring
@@ -12,7 +12,7 @@
     /** People deliver the messages. On a phone, those take the place of the ring. */
     readonly isByHand: boolean;
     /** The tabs that would be empty. */
-    readonly without: readonly TabId[];
+    readonly without: readonly PanelTabId[];
     readonly bar: Snippet;
     /** Below the bar. */
     readonly notes: Snippet;
@@ -20,19 +20,19 @@
     readonly children: Snippet;
   }
   const { time, isByHand, without, bar, notes, children }: Props = $props();
-  let tab = $state<TabId>('mine');
+  let tab = $state<PanelTabId>('mine');
 
   // The page before, such as a long lobby, may have been scrolled.
   onMount(() => scrollTo(0, 0));
 
   /** Scrolls to the chosen panel if it begins out of sight. */
-  function choose(next: TabId) {
+  function choose(next: PanelTabId) {
     flushSync(() => (tab = next));
     const top = document.querySelector(`[data-panel~='${next}']`)?.getBoundingClientRect().top ?? 0;
     if (top > 0.7 * innerHeight) scrollBy({ top: top - 0.4 * innerHeight });
   }
 
-  export function showTab(next: TabId) {
+  export function showTab(next: PanelTabId) {
     tab = next;
   }
 

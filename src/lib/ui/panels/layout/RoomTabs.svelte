@@ -1,21 +1,21 @@
 <script lang="ts" module>
-  export type TabId = 'mine' | 'write' | 'log' | 'state' | 'events' | 'run';
+  export type PanelTabId = 'mine' | 'write' | 'log' | 'state' | 'events' | 'run';
 </script>
 
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
-  import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
 
   /** On a phone: chooses the panel below the ring. */
   interface Props {
-    readonly chosen: TabId;
-    readonly without: readonly TabId[];
-    readonly onChoose: (tab: TabId) => void;
+    readonly chosen: PanelTabId;
+    readonly without: readonly PanelTabId[];
+    readonly onChoose: (tab: PanelTabId) => void;
   }
   const { chosen, without, onChoose }: Props = $props();
-  const room = roomProtocol();
+  const room = getRoomProtocol();
   const { screen } = $derived(room);
-  const all: readonly { id: TabId; label: string }[] = $derived([
+  const all: readonly { id: PanelTabId; label: string }[] = $derived([
     { id: 'mine', label: 'Mine' },
     { id: 'write', label: screen.instances ? 'Input' : 'Write' },
     { id: 'log', label: screen.terms.logs },

@@ -10,7 +10,7 @@
   import Menu from '#ui/base/kit/Menu.svelte';
   import { media } from '#ui/base/kit/styles/media.ts';
   import ThemeToggle from '#ui/base/kit/ThemeToggle.svelte';
-  import { isEmbedded } from '#ui/base/share/context.ts';
+  import { isEmbedded } from '#ui/base/share/embed-context.ts';
   import OpenInSynod from '#ui/base/share/OpenInSynod.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
@@ -31,31 +31,31 @@
   interface Tool {
     readonly kind: SheetKind;
     readonly icon: IconName;
-    readonly word: string;
+    readonly label: string;
     /** If the word does not say enough. It begins with the word. */
     readonly name?: string;
     readonly key?: string;
   }
   const tools: readonly Tool[] = [
-    { kind: 'steps', icon: 'steps', word: 'Steps', name: 'Steps and messages', key: 'w' },
-    { kind: 'measured', icon: 'gauge', word: 'Measured', key: 'm' },
-    { kind: 'vitals', icon: 'pulse', word: 'Health' },
-    { kind: 'legend', icon: 'help', word: 'Legend', key: '?' },
+    { kind: 'steps', icon: 'steps', label: 'Steps', name: 'Steps and messages', key: 'w' },
+    { kind: 'measured', icon: 'gauge', label: 'Measured', key: 'm' },
+    { kind: 'vitals', icon: 'pulse', label: 'Health' },
+    { kind: 'legend', icon: 'help', label: 'Legend', key: '?' },
   ];
 </script>
 
 {#snippet usual()}
   {@render first?.()}
-  {#each tools.filter(({ kind }) => kind !== without) as { kind, icon, word, name, key } (kind)}
+  {#each tools.filter(({ kind }) => kind !== without) as { kind, icon, label, name, key } (kind)}
     <button
       class="tool"
       type="button"
       aria-label={name}
-      title={key && `${name ?? word} (${key})`}
+      title={key && `${name ?? label} (${key})`}
       aria-keyshortcuts={key}
       onclick={() => onSheet(kind)}
     >
-      <Icon name={icon} /><Text value={word} />
+      <Icon name={icon} /><Text value={label} />
     </button>
   {/each}
   <ThemeToggle isTool />

@@ -1,11 +1,11 @@
 <script lang="ts">
-  import type { Door } from '#signaling/rules/authority.ts';
-  import type { DoorGuest, DoorView } from './door.ts';
-  import type { FacilitatorActions } from '#ui/panels/facilitator/orders.ts';
-  import { count } from '#ui/base/kit/words/amounts.ts';
-  import Choice from '#ui/base/kit/Choice.svelte';
+  import type { Door } from '#signaling/rules/signed-policy.ts';
+  import type { DoorGuest, DoorView } from './door-view.ts';
+  import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
+  import { pluralize } from '#ui/base/kit/text/amounts.ts';
+  import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { covered } from './people.ts';
+  import { maskText } from './people-view.ts';
   import WaitingGuests from './WaitingGuests.svelte';
 
   /** Who may enter, who waits, and the removal of many at once. */
@@ -14,9 +14,9 @@
     readonly inHall: readonly DoorGuest[];
     readonly actions: Pick<FacilitatorActions, 'setEntry' | 'admit' | 'remove' | 'removeAll'>;
     /** Whether the hall must not read names. */
-    readonly isCovered: boolean;
+    readonly isMasked: boolean;
   }
-  const { door, inHall, actions, isCovered }: Props = $props();
+  const { door, inHall, actions, isMasked }: Props = $props();
 
   /** Earliest first. Somebody who was on both sides counts with the first arrival. */
   const guests = $derived.by(() => {
@@ -53,7 +53,7 @@
 
 <section class="stack" aria-labelledby="people-door">
   <h3 id="people-door">Who can enter</h3>
-  <Choice
+  <SegmentedControl
     label="Who can enter"
     options={entries.map(({ title }) => title)}
     {chosen}
@@ -68,12 +68,12 @@
   {/if}
 
   {#if door.waiting.length > 0}
-    <WaitingGuests guests={door.waiting} {actions} {isCovered} />
+    <WaitingGuests guests={door.waiting} {actions} {isMasked} />
   {/if}
 
   {#if door.unlinked.length > 0}
     <button class="danger" type="button" onclick={() => actions.removeAll(door.unlinked)}>
-      <Text value="Remove {count(door.unlinked.length, 'guest')} without a link" />
+      <Text value="Remove {pluralize(door.unlinked.length, 'guest')} without a link" />
     </button>
   {/if}
   {#if guests.length > 1}
@@ -84,7 +84,7 @@
         <option value="none">The start of the room</option>
         {#each guests.slice(0, -1) as { id, name, since } (id)}
           <option value={id} translate="no">
-            {isCovered ? covered(name) : name} ({time.format(since)})
+            {isMasked ? maskText(name) : name} ({time.format(since)})
           </option>
         {/each}
       </select>
@@ -95,7 +95,7 @@
   {/if}
   {#if door.lastRemoved.length > 0}
     <p class="with-button" role="status">
-      <span><Text value="You removed {count(door.lastRemoved.length, 'guest')}." /></span>
+      <span><Text value="You removed {pluralize(door.lastRemoved.length, 'guest')}." /></span>
       <button type="button" onclick={() => actions.admit(door.lastRemoved)}>Undo</button>
     </p>
   {:else if door.entry === 'open' && (later.length > 0 || door.unlinked.length > 0)}

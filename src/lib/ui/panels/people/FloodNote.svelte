@@ -1,16 +1,16 @@
 <script lang="ts">
-  import { type FloodView, covered } from './people.ts';
-  import { shortList } from '#ui/base/kit/words/names.ts';
+  import { type FloodView, maskText } from './people-view.ts';
+  import { formatShortList } from '#ui/base/kit/text/names.ts';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** Says that a member has sent too much, and who says so. */
   interface Props {
     readonly flood: FloodView;
     /** Whether the hall must not read names. */
-    readonly isCovered: boolean;
+    readonly isMasked: boolean;
   }
-  const { flood, isCovered }: Props = $props();
-  const reporters = $derived(isCovered ? flood.reporters.map(covered) : flood.reporters);
+  const { flood, isMasked }: Props = $props();
+  const reporters = $derived(isMasked ? flood.reporters.map(maskText) : flood.reporters);
 </script>
 
 <p class="small tone-fail">
@@ -20,7 +20,9 @@
     <Text value="Sent too much to your tab a few minutes ago." />
   {:else}
     <Text value="Sent too much, {reporters.length === 1 ? 'says' : 'say'}" />
-    <bdi><Text value={shortList(reporters)} /></bdi><Text value=". Your tab did not see it." />
+    <bdi><Text value={formatShortList(reporters)} /></bdi><Text
+      value=". Your tab did not see it."
+    />
   {/if}
 </p>
 

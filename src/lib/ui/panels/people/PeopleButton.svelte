@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { count } from '#ui/base/kit/words/amounts.ts';
+  import { pluralize } from '#ui/base/kit/text/amounts.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { getPeopleOpener } from './context.ts';
+  import { getPeopleSheetOpener } from './context.ts';
 
   /** Opens the sheet *People*. Only facilitators see it. */
   interface Props {
@@ -10,13 +10,13 @@
     readonly isTool?: boolean;
   }
   const { isTool = false }: Props = $props();
-  const opener = getPeopleOpener();
+  const opener = getPeopleSheetOpener();
   const people = $derived(opener());
   const label = $derived(
     [
       'People',
       people?.waiting && `${people.waiting} waiting`,
-      people?.hands && `${count(people.hands, 'hand')} raised`,
+      people?.hands && `${pluralize(people.hands, 'hand')} raised`,
       people?.flooding && `${people.flooding} sent too much`,
     ]
       .filter(Boolean)

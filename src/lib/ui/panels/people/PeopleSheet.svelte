@@ -1,16 +1,16 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { FacilitatorActions } from '#ui/panels/facilitator/orders.ts';
-  import Facilitators from './Facilitators.svelte';
+  import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
+  import FacilitatorList from './FacilitatorList.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Sheet from '#ui/base/kit/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { covered, type PeopleSheetView, type PersonView } from './people.ts';
+  import { maskText, type PeopleSheetView, type PersonView } from './people-view.ts';
   import DoorControls from './DoorControls.svelte';
-  import HallPeople from './HallPeople.svelte';
+  import HallGuestList from './HallGuestList.svelte';
   import PersonRow from './PersonRow.svelte';
-  import Returners from './Returners.svelte';
-  import WrittenList from './WrittenList.svelte';
+  import ReturningMembers from './ReturningMembers.svelte';
+  import RecentWrites from './RecentWrites.svelte';
 
   /** Everything about people, for a facilitator. One press opens it from every screen, and the second press acts. */
   interface Props {
@@ -45,9 +45,9 @@
   const isApproving = untrack(() => view.door?.entry === 'approval');
 
   let isInFull = $state(false);
-  const isCovered = $derived(isOnWall && !isInFull);
+  const isMasked = $derived(isOnWall && !isInFull);
 
-  const shown = (name: string): string => (isCovered && !isDrawn ? covered(name) : name);
+  const displayName = (name: string): string => (isMasked && !isDrawn ? maskText(name) : name);
   /** Looked for only while the sheet is open, whenever its view changes. */
   const returners = $derived(view && actions.returners());
 
@@ -74,8 +74,8 @@
       </label>
     {/if}
   </div>
-  {#if returners.length > 0}<Returners {returners} {actions} {shown} />{/if}
-  {#if hasHall}<HallPeople {hall} {actions} isCovered={isCovered && !isDrawn} />{/if}
+  {#if returners.length > 0}<ReturningMembers {returners} {actions} {displayName} />{/if}
+  {#if hasHall}<HallGuestList {hall} {actions} isMasked={isMasked && !isDrawn} />{/if}
   <div class="columns">
     <section class="stack" aria-labelledby="people-everybody">
       <h3 id="people-everybody">
@@ -85,7 +85,7 @@
       <p class="small soft">Removal hides the name and all they wrote.</p>
       <ul>
         {#each rows as person (person.id)}
-          <PersonRow {person} move={moveOf(person)} {actions} isCovered={isCovered && !isDrawn} />
+          <PersonRow {person} move={moveOf(person)} {actions} isMasked={isMasked && !isDrawn} />
         {/each}
       </ul>
       {#if problem}<p class="small tone-fail" role="alert"><Text value={problem} /></p>{/if}
@@ -98,18 +98,18 @@
       </button>
     </section>
     <div class="more">
-      {#if view.header.epoch > 0}<WrittenList {hidden} {actions} {isCovered} />{/if}
+      {#if view.header.epoch > 0}<RecentWrites {hidden} {actions} {isMasked} />{/if}
       {#if view.door}
         <div class:first={isApproving}>
           <DoorControls
             door={view.door}
             inHall={hall.guests}
             {actions}
-            isCovered={isCovered && !isDrawn}
+            isMasked={isMasked && !isDrawn}
           />
         </div>
       {/if}
-      <Facilitators {view} {actions} {shown} />
+      <FacilitatorList {view} {actions} {displayName} />
     </div>
   </div>
 </Sheet>

@@ -1,7 +1,7 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
-  import type { FacilitatorActions } from '#ui/panels/facilitator/orders.ts';
-  import { type PersonView, covered } from './people.ts';
+  import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
+  import { type PersonView, maskText } from './people-view.ts';
   import FloodNote from './FloodNote.svelte';
 
   /** One person in the sheet *People*. Each button acts at once. */
@@ -9,17 +9,17 @@
     readonly person: PersonView;
     readonly actions: FacilitatorActions;
     /** Whether the hall must not read the name. */
-    readonly isCovered: boolean;
+    readonly isMasked: boolean;
     /** More tags for this person. */
     readonly remarks?: readonly string[];
     /** The button that moves this person into the hall or out of it. */
     readonly move?: { readonly label: string; readonly press: () => void } | null;
   }
-  const { person, actions, isCovered, remarks = [], move = null }: Props = $props();
+  const { person, actions, isMasked, remarks = [], move = null }: Props = $props();
   const { id, state: standing, mine, facilitator, bot, isRenamed } = $derived(person);
   const isRemoved = $derived(standing === 'removed');
   const name = $derived(
-    isCovered && !(isRemoved || isRenamed || mine || bot) ? covered(person.name) : person.name,
+    isMasked && !(isRemoved || isRenamed || mine || bot) ? maskText(person.name) : person.name,
   );
   const tags = $derived(
     [
@@ -49,7 +49,7 @@
 
   async function undo() {
     isEditing = false;
-    await actions.giveNameBack(id);
+    await actions.restoreName(id);
   }
 </script>
 
@@ -87,7 +87,7 @@
         Remove
       </button>
     {/if}
-    {#if person.flood}<FloodNote flood={person.flood} {isCovered} />{/if}
+    {#if person.flood}<FloodNote flood={person.flood} {isMasked} />{/if}
     {#if isEditing}
       <form onsubmit={save}>
         <input

@@ -1,23 +1,23 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
-  import type { WaitingGuest } from './door.ts';
-  import type { FacilitatorActions } from '#ui/panels/facilitator/orders.ts';
-  import { covered } from './people.ts';
+  import type { WaitingGuest } from './door-view.ts';
+  import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
+  import { maskText } from './people-view.ts';
 
   /** The guests who wait for approval. A script can bring many, so a facilitator can look for one by its number. */
   interface Props {
     readonly guests: readonly WaitingGuest[];
     readonly actions: Pick<FacilitatorActions, 'admit' | 'remove'>;
     /** Whether the hall must not read names. */
-    readonly isCovered: boolean;
+    readonly isMasked: boolean;
   }
-  const { guests, actions, isCovered }: Props = $props();
+  const { guests, actions, isMasked }: Props = $props();
 
   const shownMax = 6;
-  let sought = $state('');
+  let query = $state('');
   const found = $derived(
     guests.filter(({ name, number }) =>
-      `${name} ${number}`.toLowerCase().includes(sought.trim().toLowerCase()),
+      `${name} ${number}`.toLowerCase().includes(query.trim().toLowerCase()),
     ),
   );
 </script>
@@ -30,17 +30,17 @@
     </button>
   {/if}
 </div>
-{#if guests.length > shownMax || sought !== ''}
+{#if guests.length > shownMax || query !== ''}
   <input
     type="search"
     aria-label="Find a guest who waits"
     placeholder="Find by name or number"
-    bind:value={sought}
+    bind:value={query}
   />
 {/if}
 <ul>
   {#each found.slice(0, shownMax) as guest (guest.id)}
-    {@const name = isCovered ? covered(guest.name) : guest.name}
+    {@const name = isMasked ? maskText(guest.name) : guest.name}
     <li class="listed">
       <div>
         <bdi><Text value={name} /></bdi>

@@ -16,7 +16,8 @@ type Opener = () => PeopleOpener | null;
 
 const key = Symbol('people');
 
-export const setPeopleOpener = (opener: Opener): void => void setContext(key, opener);
+export const setPeopleSheetOpener = (opener: Opener): void => void setContext(key, opener);
 
 /** Outside a live room there is no sheet. */
-export const getPeopleOpener = (): Opener => getContext<Opener | undefined>(key) ?? (() => null);
+export const getPeopleSheetOpener = (): Opener =>
+  getContext<Opener | undefined>(key) ?? (() => null);

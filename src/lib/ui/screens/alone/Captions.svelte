@@ -1,45 +1,45 @@
 <script lang="ts">
   import type { Version } from '#protocols/shared/checking/scenario.ts';
-  import { taskAt } from './scenarios.ts';
-  import type { World } from './world.svelte.ts';
-  import Choice from '#ui/base/kit/Choice.svelte';
+  import { scenarioTaskAt } from './scenarios.ts';
+  import type { SimulatedCluster } from './simulated-cluster.svelte.ts';
+  import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** Above the stage: the stops of a scenario, what there is to see, and what the checkers found. */
-  const { world, onWhy }: { world: World; onWhy: () => void } = $props();
-  const { scenario, version, stops, lookBack, timeline, frame } = $derived(world);
+  const { cluster, onWhy }: { cluster: SimulatedCluster; onWhy: () => void } = $props();
+  const { scenario, version, stops, timeTravel, timeline, frame } = $derived(cluster);
 
   const stop = $derived(stops.findLast(({ at }) => timeline.frameAt(at) === frame));
   // Read anew whenever the position changes.
   const violation = $derived(
-    lookBack.position >= (timeline.story.violation?.at ?? Infinity)
-      ? timeline.story.violation
+    timeTravel.position >= (timeline.observer.violation?.at ?? Infinity)
+      ? timeline.observer.violation
       : null,
   );
-  const task = $derived(taskAt(scenario, lookBack.run, frame.at));
+  const task = $derived(scenarioTaskAt(scenario, timeTravel.run, frame.at));
   const hint = $derived.by(() => {
-    if (world.isSubjective) {
+    if (cluster.isSubjective) {
       return 'The others are shown as this replica last heard of them. The time bar and the controls show what is true.';
     }
     const isPast = frame !== timeline.last;
-    if (stops.some(({ at }) => at > lookBack.position))
+    if (stops.some(({ at }) => at > timeTravel.position))
       return 'Press play: it stops where there is something to see.';
     if (isPast) return 'If you act here, a new branch begins.';
     if (timeline.problem !== '') return `${timeline.problem} Go back, or start a new epoch.`;
     if (timeline.isFull) return 'This branch is full. Go back, or start a new epoch.';
-    if (!lookBack.isPlaying && timeline.isUnattended && !world.isByHand)
+    if (!timeTravel.isPlaying && timeline.isUnattended && !cluster.isByHand)
       return 'Nobody has acted for ten minutes, so time stands still. Press play to go on.';
-    if (lookBack.isPlaying)
+    if (timeTravel.isPlaying)
       return 'Choose a replica, and crash it, cut it off or make it lie. You can always go back.';
-    return world.isByHand
-      ? `${world.timeline.harness.protocol.instances ? 'Give an input' : 'Write something'}, deliver a message, or let a timer expire.`
+    return cluster.isByHand
+      ? `${cluster.timeline.harness.protocol.instances ? 'Give an input' : 'Write something'}, deliver a message, or let a timer expire.`
       : 'Time stands still until you press play.';
   });
   const cause = $derived(
-    world.event === 0
+    cluster.event === 0
       ? scenario.intro
-      : frame.isFrozen || !lookBack.isPlaying
+      : frame.isFrozen || !timeTravel.isPlaying
         ? `${frame.cause}.`
         : '',
   );
@@ -49,36 +49,36 @@
   {#if version.stops.length > 0 || scenario.versions.length > 1}
     <div class="choices row wrap spread">
       {#if version.stops.length > 0}
-        <Choice
+        <SegmentedControl
           label="Stops"
           options={version.stops.map(({ title }) => title)}
           chosen={stop ? version.stops.indexOf(stop) : -1}
-          onChoose={(index) => version.stops[index] && world.goToStop(version.stops[index])}
+          onChoose={(index) => version.stops[index] && cluster.goToStop(version.stops[index])}
         />
       {/if}
       {#if task?.isDone}
         {@const { number, since } = task}
         <p class="small row wrap spread">
           <strong><Text value="Task {number} of {(scenario.tasks?.length ?? 1) - 1}" /></strong>
-          <button type="button" disabled={frame.at <= since} onclick={() => lookBack.show(since)}>
+          <button type="button" disabled={frame.at <= since} onclick={() => timeTravel.show(since)}>
             Begin this task again
           </button>
         </p>
       {/if}
       {#if scenario.versions.length > 1}
-        <Choice
+        <SegmentedControl
           label="Rules"
           options={scenario.versions.map(({ title }) => title)}
           chosen={scenario.versions.indexOf(version)}
-          onChoose={(index) => world.choose(scenario.versions[index] as Version)}
+          onChoose={(index) => cluster.choose(scenario.versions[index] as Version)}
         />
       {/if}
     </div>
   {/if}
-  {#if world.problem !== ''}<p class="tone-unknown" role="alert">
-      <Text value={world.problem} />
+  {#if cluster.problem !== ''}<p class="tone-unknown" role="alert">
+      <Text value={cluster.problem} />
     </p>{/if}
-  <p class:tall={version.stops.length > 0 || world.isByHand} role="status">
+  <p class:tall={version.stops.length > 0 || cluster.isByHand} role="status">
     {#if stop || task}<Explained text={(stop ?? task)?.text ?? ''} />{:else}<Text value={cause} />
       <span class="soft"><Explained text={hint} /></span>{/if}
   </p>

@@ -1,17 +1,19 @@
 <script lang="ts">
-  import { scriptLink } from '#runtime/simulator/scripts/script-link.ts';
-  import Choice from '#ui/base/kit/Choice.svelte';
-  import { download } from '#ui/base/kit/download.ts';
+  import { scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
+  import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
+  import { downloadFile } from '#ui/base/kit/download.ts';
   import ShareFields from '#ui/base/share/ShareFields.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { frameDigest } from './frame.ts';
-  import type { World } from './world.svelte.ts';
+  import { frameDigest } from './timeline-frame.ts';
+  import type { SimulatedCluster } from './simulated-cluster.svelte.ts';
 
   /** Passes on a simulated run: as a link, as an iframe, or as a file. */
-  const { world }: { readonly world: World } = $props();
-  const { title } = $derived(world.scenario);
-  const script = $derived({ ...world.timeline.script, title });
-  const moment = $derived(scriptLink({ ...script, until: Math.floor(world.lookBack.position) }));
+  const { cluster }: { readonly cluster: SimulatedCluster } = $props();
+  const { title } = $derived(cluster.scenario);
+  const script = $derived({ ...cluster.timeline.script, title });
+  const moment = $derived(
+    scriptLinkOf({ ...script, until: Math.floor(cluster.timeTravel.position) }),
+  );
 
   /** The address of a scenario or of *Try alone*, until a person changes the run. Only a scenario's own has its stops. */
   const start = /^#\/(scenarios|alone)\//.test(location.hash) ? location.hash : null;
@@ -19,12 +21,12 @@
 
   function save() {
     const file = new Blob([`${JSON.stringify(script, null, 2)}\n`], { type: 'application/json' });
-    download(file, `synod-${script.protocol}.json`);
+    downloadFile(file, `synod-${script.protocol}.json`);
   }
 </script>
 
 {#if start}
-  <Choice
+  <SegmentedControl
     label="What to share"
     options={['From the start', 'This moment']}
     chosen={Number(!isFromStart)}
@@ -43,8 +45,8 @@
   <p>This run is too long for a link. You can save it as a script.</p>
 {/if}
 <p class="small">
-  <Text value="The state at event {world.event} has the digest" />
-  <code translate="no">{frameDigest(world.frame)}</code><Text
+  <Text value="The state at event {cluster.event} has the digest" />
+  <code translate="no">{frameDigest(cluster.frame)}</code><Text
     value=". It is the same in every browser."
   />
 </p>

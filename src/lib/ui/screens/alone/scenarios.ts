@@ -8,16 +8,16 @@ import {
   type ScriptStep,
 } from '#protocols/shared/checking/schedule.ts';
 import { familyOf, protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
-import { threadOf } from '#runtime/budget/supervisor.ts';
-import { scriptIn } from '#runtime/simulator/scripts/script-link.ts';
-import { checkPast } from '#runtime/simulator/scripts/trial.ts';
-import type { StoreView } from '#ui/cluster/model/store.ts';
-import type { RunOfPictures } from '#ui/cluster/time/run.ts';
-import type { EpochChoice } from '#ui/panels/epoch/choice.ts';
-import { watchLoading } from '#runtime/version/missing-parts.ts';
-import { writerAction } from './actions.ts';
-import { protocolOf } from './words.ts';
-import type { Opening } from './world.svelte.ts';
+import { jobThreadOf } from '#runtime/budget/supervisor.ts';
+import { parseScriptLink } from '#runtime/simulator/scripts/script-link.ts';
+import { checkContinuedScript } from '#runtime/simulator/scripts/dry-run.ts';
+import type { StoreView } from '#ui/cluster/model/store-view.ts';
+import type { StageHistory } from '#ui/cluster/time/stage-history.ts';
+import type { EpochChoice } from '#ui/panels/epoch/epoch-choice.ts';
+import { watchLoading } from '#runtime/version/missing-chunks.ts';
+import { autoWriterAction } from './script-actions.ts';
+import { protocolOfScript } from './script-text.ts';
+import type { SimulationSetup } from './simulated-cluster.svelte.ts';
 
 export interface ScenarioLink {
   readonly href: string;
@@ -50,33 +50,33 @@ export const scenarioLinks = (harness: AnyHarness): ScenarioLink[] =>
     .concat(comparisons[harness.protocol.name as ProtocolName] ?? []);
 
 /** Of the protocols that have scenarios. */
-export async function galleries(): Promise<readonly Gallery[]> {
+export async function loadScenarioGalleries(): Promise<readonly Gallery[]> {
   const all = await Promise.all(
     protocolNames.map(async (protocol): Promise<Gallery> => {
       const harness = await protocolNamed(protocol).harness();
-      const bugs = mistakesOf(harness).map((one) => scenarioLink(harness, one));
+      const bugs = bugScenariosOf(harness).map((one) => scenarioLink(harness, one));
       return { title: harness.protocol.title, scenarios: scenarioLinks(harness), bugs };
     }),
   );
   return all.filter(({ scenarios }) => scenarios.length > 0);
 }
 
-export class UnknownScenario extends Error {}
+export class UnknownScenarioError extends Error {}
 
-/** @throws UnknownScenario if there is none with this address */
-export async function scenarioNamed(protocol: string, name: string): Promise<Opening> {
+/** @throws UnknownScenarioError if there is none with this address */
+export async function loadScenario(protocol: string, name: string): Promise<SimulationSetup> {
   const known = protocolNames.find((one) => one === protocol);
   const harness = known && (await protocolNamed(known).harness());
-  const all = harness ? [...harness.scenarios, ...mistakesOf(harness)] : [];
+  const all = harness ? [...harness.scenarios, ...bugScenariosOf(harness)] : [];
   const scenario = all.find((one) => one.name === name);
-  if (!scenario) throw new UnknownScenario('There is no such scenario.');
+  if (!scenario) throw new UnknownScenarioError('There is no such scenario.');
   return { scenario, at: 'start' };
 }
 
 /** @throws an error that says why the link cannot be played */
-export async function linked(version: string, code: string): Promise<Opening> {
-  const { script, warning } = scriptIn(version, code);
-  const { scenarios } = await protocolOf(script).harness();
+export async function setupFromLink(version: string, code: string): Promise<SimulationSetup> {
+  const { script, warning } = parseScriptLink(version, code);
+  const { scenarios } = await protocolOfScript(script).harness();
   // A run that began with a scenario keeps its versions and tasks, but not its stops.
   const origin = scenarios.find(
     ({ title, versions }) =>
@@ -88,24 +88,47 @@ export async function linked(version: string, code: string): Promise<Opening> {
     at: 'end',
     warning,
     check: (supervision) =>
-      checkPast(script, (input, hear) => threadOf(trialWorker(), input, hear), supervision),
+      checkContinuedScript(
+        script,
+        (input, onMessage) => jobThreadOf(trialWorker(), input, onMessage),
+        supervision,
+      ),
   };
 }
 
 const trialWorker = (): Worker =>
-  watchLoading(new Worker(new URL('./scenario.worker.ts', import.meta.url), { type: 'module' }));
+  watchLoading(
+    new Worker(new URL('./script-dry-run.worker.ts', import.meta.url), { type: 'module' }),
+  );
 
-export const aloneNames = ['Ana', 'Ben', 'Eva', 'Ida', 'Leo', 'Max', 'Noa', 'Uma', 'Zoe', 'Kim'];
+export const simulatedNames = [
+  'Ana',
+  'Ben',
+  'Eva',
+  'Ida',
+  'Leo',
+  'Max',
+  'Noa',
+  'Uma',
+  'Zoe',
+  'Kim',
+];
 
-export interface AlonePlan extends Pick<EpochChoice, 'protocol' | 'profile' | 'bug' | 'switches'> {
-  /** At most as many as there are {@link aloneNames}. */
+export interface ClusterSetupOptions extends Pick<
+  EpochChoice,
+  'protocol' | 'profile' | 'bug' | 'switches'
+> {
+  /** At most as many as there are {@link simulatedNames}. */
   readonly nodes: number;
   /** A client writes these first. Without a log, replicas get inputs instead, unless this is empty. */
   readonly entries: StoreView['entries'];
 }
 
 /** A cluster that runs by itself, with one client at each replica. */
-export function alone(protocol: ProtocolName, plan: Partial<AlonePlan> = {}): Opening {
+export function clusterSetup(
+  protocol: ProtocolName,
+  plan: Partial<ClusterSetupOptions> = {},
+): SimulationSetup {
   const {
     nodes = familyOf(protocol).alone,
     profile: pace = 'wifi',
@@ -120,7 +143,7 @@ export function alone(protocol: ProtocolName, plan: Partial<AlonePlan> = {}): Op
     clients: nodes,
     pace,
     switches: [...switches],
-    names: aloneNames.slice(0, nodes),
+    names: simulatedNames.slice(0, nodes),
     network: { ...quietWorld.network, ...delays },
   };
   const { instances } = protocolNamed(protocol);
@@ -142,21 +165,21 @@ export function alone(protocol: ProtocolName, plan: Partial<AlonePlan> = {}): Op
 const headStartTicks = 15_000;
 
 /** What *Try alone* opens with: a cluster that runs already, so slow that people see each message. */
-export function atWork(protocol: ProtocolName): Opening {
-  const { script } = withWriter(
-    alone(protocol, { profile: 'lecture', entries: [] }),
+export function runningClusterSetup(protocol: ProtocolName): SimulationSetup {
+  const { script } = withAutoWriter(
+    clusterSetup(protocol, { profile: 'lecture', entries: [] }),
     'on',
   ).scenario;
   return { scenario: scenarioOf({ ...script, until: headStartTicks }), at: 'running' };
 }
 
 /** Adds the client that keeps writing. It belongs to no replica, so it goes on whichever one fails. */
-export function withWriter(opening: Opening, state: 'on' | 'off'): Opening {
-  const { script } = opening.scenario;
+export function withAutoWriter(setup: SimulationSetup, state: 'on' | 'off'): SimulationSetup {
+  const { script } = setup.scenario;
   const { clients } = script.world;
   const world = { ...script.world, clients: clients + 1 };
-  const steps = [...stepsAt(0, writerAction(clients, state)), ...script.steps];
-  return { ...opening, scenario: scenarioOf({ ...script, world, steps }) };
+  const steps = [...stepsAt(0, autoWriterAction(clients, state)), ...script.steps];
+  return { ...setup, scenario: scenarioOf({ ...script, world, steps }) };
 }
 
 /** A script without captions. If it has a planted bug, it can be played without it too. */
@@ -169,7 +192,7 @@ export function scenarioOf(script: Script): Scenario {
 }
 
 /** The first task that is not done at tick `now`, and the tick at which the one before it was. */
-export function taskAt({ tasks = [] }: Scenario, { moments }: RunOfPictures, now: number) {
+export function scenarioTaskAt({ tasks = [] }: Scenario, { moments }: StageHistory, now: number) {
   let done = 0;
   let since = 0;
   for (const { at, picture } of tasks.length > 0 ? moments : []) {
@@ -184,7 +207,7 @@ export function taskAt({ tasks = [] }: Scenario, { moments }: RunOfPictures, now
 }
 
 /** The first script of each planted bug. */
-export const mistakesOf = ({ bugs }: AnyHarness): readonly Scenario[] =>
+export const bugScenariosOf = ({ bugs }: AnyHarness): readonly Scenario[] =>
   bugs.flatMap(({ name, title, scripts: [script] }) =>
     script ? { ...scenarioOf({ ...script, title, bug: name }), name } : [],
   );

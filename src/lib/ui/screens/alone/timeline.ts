@@ -9,39 +9,43 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
-import { budgets, grouped, OverBudget } from '#runtime/budget/limits.ts';
-import { pauses, Stopwatch } from '#runtime/budget/time.ts';
-import { sumOf } from '#runtime/host/tally.ts';
+import { inputBudgets, formatThousands, OverBudgetError } from '#runtime/budget/limits.ts';
+import { createYielder, Stopwatch } from '#runtime/budget/time-budget.ts';
+import { sumMessageTotals } from '#runtime/host/message-tally.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
-import { tookIn, type RecordedStep } from '#runtime/replay/recorded-step.ts';
+import { describeStepInput, type RecordedStep } from '#runtime/replay/recorded-step.ts';
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';
-import { tooBusy } from '#runtime/simulator/scripts/meter.ts';
-import type { Transit } from '#runtime/simulator/packets.ts';
-import { playbackOf, type Playback } from '#runtime/simulator/scripts/playback.ts';
+import { tooBusyError } from '#runtime/simulator/scripts/work-meter.ts';
+import type { PacketInTransit } from '#runtime/simulator/packets.ts';
+import { playbackOf, type ScriptPlayback } from '#runtime/simulator/scripts/playback.ts';
 import type { Simulation } from '#runtime/simulator/simulation.ts';
-import { shownLie } from '#runtime/tab/replica/lying.ts';
-import type { FindStep } from '#ui/cluster/diagram/recorded-steps.ts';
-import { indexAt, type Moment, type RunOfPictures } from '#ui/cluster/time/run.ts';
-import { ReplicaFrames, type Frame } from './frame.ts';
-import { simulatedPicture } from './picture.ts';
-import { Story, zeroAt } from './story.ts';
-import { nameIn } from './words.ts';
+import { describeLie } from '#runtime/tab/replica/make-liar.ts';
+import type { RecordedStepFinder } from '#ui/cluster/diagram/recorded-steps.ts';
+import {
+  momentIndexAt,
+  type HistoryMoment,
+  type StageHistory,
+} from '#ui/cluster/time/stage-history.ts';
+import { ReplicaFrameBuilder, type TimelineFrame } from './timeline-frame.ts';
+import { simulatedPicture } from './simulated-picture.ts';
+import { SimulationObserver, simulatedZeroAt } from './simulation-observer.ts';
+import { endpointNameIn } from './script-text.ts';
 
 /** A run ends after this many frames, to bound its memory, or after a simulated day. */
 const framesMax = 150_000;
 const ticksMax = 86_400_000;
 const unattendedTicksMax = 600_000;
 /** A frozen cluster gets this long to settle after a step. Some lies never let it. */
-const restTicksMax = 500;
-const { packetsMax } = budgets.simulation;
+const settleTicksMax = 500;
+const { packetsMax } = inputBudgets.simulation;
 
 export class Timeline {
   readonly harness: AnyHarness;
   readonly simulation: Simulation;
   readonly genesis: BuiltInGenesis;
-  readonly story: Story;
+  readonly observer: SimulationObserver;
   /** Oldest first; never empty. */
-  readonly frames: Frame[];
+  readonly frames: TimelineFrame[];
   /** Everything up to this tick has happened. */
   now: Ticks = 0;
   /** Called with every step of a replica from now on. */
@@ -49,15 +53,15 @@ export class Timeline {
   /** Why the run has ended before its time, in a sentence; empty if it has not. */
   problem = '';
   /** One piece of work may take so long, in ms, because the page waits for it. A worker may allow more. */
-  stallMsMax: number = budgets.stallMsMax;
+  stallMsMax: number = inputBudgets.stallMsMax;
   /** Times the work since the page could last do something else. */
   readonly #stall = new Stopwatch();
   readonly #script: Script;
-  readonly #playback: Playback;
-  readonly #replicas: ReadonlyMap<ReplicaId, ReplicaFrames>;
+  readonly #playback: ScriptPlayback;
+  readonly #replicas: ReadonlyMap<ReplicaId, ReplicaFrameBuilder>;
   /** Fewer pictures than there are frames, for the time bar. */
-  readonly #moments: Moment[];
-  #arrived: Transit[] = [];
+  readonly #moments: HistoryMoment[];
+  #arrived: PacketInTransit[] = [];
   #change: 'a step' | 'events' | null = 'a step';
   #steppedAt: Ticks = 0;
   #attendedAt: Ticks = 0;
@@ -81,30 +85,33 @@ export class Timeline {
       hasForensics: true,
       spend: (now) => {
         if (this.#stall.read() <= this.stallMsMax) return;
-        throw tooBusy(now, 'one moment takes too long to simulate');
+        throw tooBusyError(now, 'one moment takes too long to simulate');
       },
       trace: (event) => {
         this.#replicas.get(event.replica)?.add(event);
-        this.story.addEvent(event);
+        this.observer.addEvent(event);
         this.onEvent?.(event);
       },
-      lied: (self, what, lie) => this.#replicas.get(self)?.lied(shownLie(protocol, what, lie)),
+      lied: (self, what, lie) => this.#replicas.get(self)?.lied(describeLie(protocol, what, lie)),
       arrived: (one) => {
         const { isUp, paused } = simulation.machines[one.to] ?? {};
         if (one.packet.type === 'envelope' && isUp && !paused) this.#arrived.push(one);
-        this.#reached = `A message from ${nameIn(script, one.from)} reaches ${nameIn(script, one.to)}`;
+        this.#reached = `A message from ${endpointNameIn(script, one.from)} reaches ${endpointNameIn(script, one.to)}`;
         this.#change ??= 'events';
       },
     });
     const { simulation } = this.#playback;
     this.simulation = simulation;
     this.#replicas = new Map(
-      simulation.machines.map(({ self }, i) => [self, new ReplicaFrames(simulation, protocol, i)]),
+      simulation.machines.map(({ self }, i) => [
+        self,
+        new ReplicaFrameBuilder(simulation, protocol, i),
+      ]),
     );
     this.genesis = genesisOf(script, simulation, harness);
-    this.story = new Story(this.#playback, script, this.genesis);
-    this.frames.forEach(({ replicas, ...told }, i) =>
-      this.#reports(replicas, this.frames[i - 1], told),
+    this.observer = new SimulationObserver(this.#playback, script, this.genesis);
+    this.frames.forEach(({ replicas, ...report }, i) =>
+      this.#reports(replicas, this.frames[i - 1], report),
     );
     simulation.start();
     // A replica that the script crashes at once still shows its state, and its start is logged before the first step.
@@ -116,13 +123,19 @@ export class Timeline {
     return { ...this.#script, steps: [...this.#script.steps], until: this.now };
   }
 
-  get run(): RunOfPictures {
-    const events = this.story.book.lines;
-    return { moments: this.#moments, events, isExact: true, zeroAt, end: this.now };
+  get run(): StageHistory {
+    const events = this.observer.eventLog.lines;
+    return {
+      moments: this.#moments,
+      events,
+      isExact: true,
+      zeroAt: simulatedZeroAt,
+      end: this.now,
+    };
   }
 
-  get last(): Frame {
-    return this.frames.at(-1) as Frame;
+  get last(): TimelineFrame {
+    return this.frames.at(-1) as TimelineFrame;
   }
 
   /** Whether it has played for so long without a person that it waits for one. Each minute costs megabytes. */
@@ -141,11 +154,11 @@ export class Timeline {
 
   /** The index of the frame that shows `time`. */
   indexAt(time: number): number {
-    return indexAt({ moments: this.frames, isExact: true }, time);
+    return momentIndexAt({ moments: this.frames, isExact: true }, time);
   }
 
-  frameAt(time: number): Frame {
-    return this.frames[this.indexAt(time)] as Frame;
+  frameAt(time: number): TimelineFrame {
+    return this.frames[this.indexAt(time)] as TimelineFrame;
   }
 
   /** Plays up to tick `to`, or until `isEnough` holds after a tick. Returns whether it reached `to`. */
@@ -162,7 +175,7 @@ export class Timeline {
   /**
    * Plays the whole script. After each event, it yields the share that is done, so that a page can draw.
    *
-   * @throws OverBudget
+   * @throws OverBudgetError
    */
   *play(): Generator<number> {
     const { until, steps } = this.#script;
@@ -178,18 +191,18 @@ export class Timeline {
       }
     }
     if (!this.isFull) this.now = Math.max(this.now, end);
-    this.story.judge();
+    this.observer.judge();
   }
 
   /** Adds steps at tick `at`, which must come after {@link now}, and plays them. */
   act(at: Ticks, actions: readonly ScriptAction[]): void {
     this.#script.steps.push(...stepsAt(at, ...actions));
     this.advance(at);
-    this.#rest();
+    this.#settle();
   }
 
   /** Plays the script again up to one step of one replica. */
-  readonly findStep: FindStep = async ({ seat, incarnation, event }) => {
+  readonly findStep: RecordedStepFinder = async ({ seat, incarnation, event }) => {
     const machine = this.simulation.machines.findIndex(({ self }) => self === seat);
     let before: ReplicaSummary | null = null;
     let found: RecordedStep | null = null;
@@ -197,16 +210,21 @@ export class Timeline {
     const again = playbackOf(this.#script, this.harness, {
       checkers: 'off',
       spend: () => undefined,
-      trace: ({ replica, number, cause, ...life }) => {
-        if (replica !== seat || life.incarnation !== incarnation) return;
+      trace: ({ replica, number, cause, ...traced }) => {
+        if (replica !== seat || traced.incarnation !== incarnation) return;
         const after = number >= event.number - 1 ? again.simulation.summary(machine) : null;
         if (number === event.number && before && after)
-          found = { protocol: this.genesis.protocol, took: tookIn(cause), before, after };
+          found = {
+            protocol: this.genesis.protocol,
+            input: describeStepInput(cause),
+            before,
+            after,
+          };
         before = after;
       },
     });
     again.simulation.start();
-    const pause = pauses();
+    const pause = createYielder();
     while (!found && again.next <= event.at) {
       again.runNext();
       await pause();
@@ -219,7 +237,7 @@ export class Timeline {
     const { network, machines } = this.simulation;
     if (network.frozenAt === null) return false;
     const { next, source } = this.#playback;
-    if (next > this.#steppedAt + restTicksMax || next === source.next) return false;
+    if (next > this.#steppedAt + settleTicksMax || next === source.next) return false;
     return network.isBusy || machines.some(({ isBusy }) => isBusy);
   }
 
@@ -230,7 +248,7 @@ export class Timeline {
     );
   }
 
-  #rest(): void {
+  #settle(): void {
     while (!this.isFull && this.#isSettling) this.#tick();
   }
 
@@ -241,7 +259,7 @@ export class Timeline {
       const events = this.#events();
       while (!events.next().done) continue;
     } catch (error) {
-      if (!(error instanceof OverBudget)) throw error;
+      if (!(error instanceof OverBudgetError)) throw error;
       this.problem = error.message;
     }
   }
@@ -257,16 +275,17 @@ export class Timeline {
     while (this.#playback.next === this.now) {
       const step = this.#playback.runNext();
       if (step) {
-        this.story.addStep(step);
+        this.observer.addStep(step);
         this.#change = 'a step';
         this.#steppedAt = this.now;
       }
       yield;
     }
     const written = writing.find(({ isBusy }) => !isBusy);
-    if (written) this.story.addCause(`${this.story.name(written.self)} has written to its disk`);
-    if (counts.cut > lost) this.story.addCause('A cut link loses a message');
-    if (this.#reached !== '') this.story.addCause(this.#reached);
+    if (written)
+      this.observer.addCause(`${this.observer.name(written.self)} has written to its disk`);
+    if (counts.cut > lost) this.observer.addCause('A cut link loses a message');
+    if (this.#reached !== '') this.observer.addCause(this.#reached);
     this.#reached = '';
     if (simulation.events > events || counts.cut > lost) this.#change ??= 'events';
     if (this.#change && (this.now === 0 || this.#isFlowing || !this.#isSettling)) this.#capture();
@@ -274,11 +293,11 @@ export class Timeline {
 
   /** Reads the summaries that have changed since the frame `before`. */
   #reports(
-    replicas: Frame['replicas'],
-    before: Frame | undefined,
-    { convictions, fork }: Pick<Frame, 'convictions' | 'fork'>,
-  ): Frame['reports'] {
-    const { proposals } = this.story.fold;
+    replicas: TimelineFrame['replicas'],
+    before: TimelineFrame | undefined,
+    { convictions, fork }: Pick<TimelineFrame, 'convictions' | 'fork'>,
+  ): TimelineFrame['reports'] {
+    const { proposals } = this.observer.tracker;
     for (const [i, { id, summary }] of replicas.entries()) {
       if (summary && summary !== before?.replicas[i]?.summary) proposals.addSummary(id, summary);
     }
@@ -288,7 +307,7 @@ export class Timeline {
   #capture(): void {
     const { network, timing } = this.simulation;
     const at = this.now;
-    const told = this.story.tell();
+    const report = this.observer.nextReport();
     const arrived = this.#arrived;
     const change = this.#change;
     this.#arrived = [];
@@ -303,7 +322,7 @@ export class Timeline {
     if (isKnown) return;
     const { transit } = network;
     if (transit.length > packetsMax) {
-      throw tooBusy(at, `more than ${grouped(packetsMax)} messages are on their way`);
+      throw tooBusyError(at, `more than ${formatThousands(packetsMax)} messages are on their way`);
     }
     if (at === 0) {
       this.frames.length = 0;
@@ -311,7 +330,7 @@ export class Timeline {
     }
     const isFrozen = network.frozenAt !== null;
     const isFlowing = this.#isFlowing;
-    const reports = this.#reports(replicas, before, told);
+    const reports = this.#reports(replicas, before, report);
     const frame = {
       at,
       replicas,
@@ -320,17 +339,17 @@ export class Timeline {
       isFrozen,
       isFlowing,
       reports,
-      ...told,
+      ...report,
     };
     this.frames.push(frame);
-    const line = this.story.book.lines.at(-1)?.id ?? 0;
+    const line = this.observer.eventLog.lines.at(-1)?.id ?? 0;
     const isDue = at - (this.#moments.at(-1)?.at ?? -Infinity) >= 4 * timing.heartbeatTicks;
     if (isFlowing || (line === this.#lastLine && !isDue && !isFrozen)) return;
     this.#lastLine = line;
-    const counts = Object.values(sumOf(replicas.map(({ sent }) => sent)));
+    const counts = Object.values(sumMessageTotals(replicas.map(({ sent }) => sent)));
     const picture = simulatedPicture(frame, {
       genesis: this.genesis,
-      name: this.story.name,
+      name: this.observer.name,
       self: null,
     });
     this.#moments.push({ at, picture, sent: counts.reduce((sum, count) => sum + count, 0) });
@@ -347,7 +366,7 @@ function genesisOf(
   const { nodes, newcomers, pace = 'fast', switches } = script.world;
   const roster = machines
     .slice(0, nodes - newcomers)
-    .map(({ self: id }, i) => ({ id, publicKey: '', name: nameIn(script, i) }));
+    .map(({ self: id }, i) => ({ id, publicKey: '', name: endpointNameIn(script, i) }));
   const rules = { protocol: protocol.name as ProtocolName, protocolVersion: protocol.version };
   return {
     version: 1,

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { nameRule, parseName } from '#signaling/rules/names.ts';
+  import { nameRuleText, parseName } from '#signaling/rules/names.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import { lastName } from './last-name.ts';
+  import { lastUsedName } from './last-used-name.ts';
 
   /** The one form that asks for a person's name. */
   interface Props {
@@ -16,7 +16,7 @@
   const { id, button, busy, autofocus = false, onName }: Props = $props();
 
   /** Read once, before the field is drawn. From then on, only the person changes it. */
-  let typed = $state(lastName());
+  let typed = $state(lastUsedName());
   const name = $derived(parseName(typed));
 
   function onsubmit(event: SubmitEvent) {
@@ -32,8 +32,8 @@
   <input
     {id}
     bind:value={typed}
-    {@attach (field) => field.setCustomValidity(typed !== '' && name === null ? nameRule : '')}
-    onfocus={({ currentTarget: field }) => typed === lastName() && field.select()}
+    {@attach (field) => field.setCustomValidity(typed !== '' && name === null ? nameRuleText : '')}
+    onfocus={({ currentTarget: field }) => typed === lastUsedName() && field.select()}
     autocomplete="nickname"
     enterkeyhint="go"
     translate="no"

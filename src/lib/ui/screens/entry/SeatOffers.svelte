@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { lastSeenWords } from '#ui/base/kit/words/amounts.ts';
-  import type { SeatOfferView } from '#ui/base/kit/words/notices.ts';
+  import { formatLastSeen } from '#ui/base/kit/text/amounts.ts';
+  import type { SeatOfferView } from '#ui/base/kit/text/notices.ts';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** The seats that this browser keeps, and that no tab uses now. */
@@ -20,7 +20,7 @@
         <bdi translate="no">{name}</bdi>
         <span class="small soft">
           <Text value="Room" /> <span class="mono" translate="no">{code}</span><Text
-            value=", {lastSeenWords(lastSeen, openedAt)}"
+            value=", {formatLastSeen(lastSeen, openedAt)}"
           />
         </span>
       </p>

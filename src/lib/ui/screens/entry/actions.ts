@@ -1,6 +1,6 @@
 /** What a person can do on the page *Rooms*. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { PeerPlace } from '#runtime/room/entry/rendezvous.ts';
+import type { PeerServerConfig } from '#runtime/room/entry/rendezvous.ts';
 
 export interface RoomsActions {
   start(name: string): void;
@@ -16,16 +16,16 @@ export interface RoomsActions {
 
 /** Chooses where the next room meets. */
 export interface RendezvousActions {
-  byServer(): void;
-  byPeers(): void;
-  choose(place: PeerPlace): void;
+  useOwnServer(): void;
+  usePeerServer(): void;
+  choose(place: PeerServerConfig): void;
 }
 
 /** Where the next room meets. */
-export interface Meeting {
+export interface RendezvousView {
   /** A PeerServer, or `null` for the server of this page. */
-  readonly place: PeerPlace | null;
+  readonly place: PeerServerConfig | null;
   /** Whether the server of this page answers; `null` until that is known. */
-  readonly ours: boolean | null;
+  readonly hasOwnServer: boolean | null;
   readonly actions: RendezvousActions;
 }

@@ -4,13 +4,13 @@
  * then starts the room and invites the others.
  */
 import * as v from 'valibot';
-import { openChannel } from '#runtime/tab/storage/site-data.ts';
+import { openBroadcastChannel } from '#runtime/tab/storage/site-data.ts';
 
 /** One for each tab, in the order in which they open. */
 export const tabNames = ['Ana', 'Ben', 'Eva'] as const;
 export type TabName = (typeof tabNames)[number];
 
-export const hostName: TabName = 'Eva';
+export const hostTabName: TabName = 'Eva';
 
 /**
  * The address of one of the tabs.
@@ -39,7 +39,7 @@ const messageSchema = v.variant('type', [
   v.object({ type: v.literal('invitation'), address: v.string() }),
 ]);
 
-export interface TabNews {
+export interface TabGroupListener {
   /** Another tab has opened or gone. `present` has all that are open, and this one. */
   onPresent(present: readonly TabName[]): void;
   onInvited(address: string): void;
@@ -48,47 +48,47 @@ export interface TabNews {
 /** One tab's end of the channel. If the browser refuses channels, it receives nothing. */
 export class TabGroup {
   readonly #own: TabName;
-  #channel: ReturnType<typeof openChannel>;
+  #channel: ReturnType<typeof openBroadcastChannel>;
   /** After the invitation, each tab leaves this page for the room, and does not announce that. */
   #isInvited = false;
 
-  constructor(group: string, own: TabName, news: TabNews) {
+  constructor(group: string, own: TabName, listener: TabGroupListener) {
     const present = new Set([own]);
     this.#own = own;
-    this.#channel = openChannel(`synod-tabs/${group}`);
+    this.#channel = openBroadcastChannel(`synod-tabs/${group}`);
     this.#channel?.addEventListener('message', ({ data }) => {
       if (!v.is(messageSchema, data)) return;
       if (data.type === 'invitation') {
         this.#isInvited = true;
-        return news.onInvited(data.address);
+        return listener.onInvited(data.address);
       }
       const isHere = data.type === 'here';
       if (data.name === own || present.has(data.name) === isHere) return;
       if (isHere) {
         present.add(data.name);
         // The newcomer has missed what this tab sent before.
-        this.#tell({ type: 'here', name: own });
+        this.#send({ type: 'here', name: own });
       } else present.delete(data.name);
-      news.onPresent([...present]);
+      listener.onPresent([...present]);
     });
-    this.#tell({ type: 'here', name: own });
+    this.#send({ type: 'here', name: own });
   }
 
   /** @param address the part of an invitation from `#` on */
   invite(address: string): void {
     this.#isInvited = true;
-    this.#tell({ type: 'invitation', address });
+    this.#send({ type: 'invitation', address });
   }
 
   /** Call it also when the page is closed or reloaded: the others greet only a tab that they miss. */
   close(): void {
-    if (!this.#isInvited) this.#tell({ type: 'gone', name: this.#own });
+    if (!this.#isInvited) this.#send({ type: 'gone', name: this.#own });
     this.#channel?.close();
     // A closed channel throws at every message.
     this.#channel = null;
   }
 
-  #tell(message: v.InferOutput<typeof messageSchema>): void {
+  #send(message: v.InferOutput<typeof messageSchema>): void {
     this.#channel?.postMessage(message);
   }
 }

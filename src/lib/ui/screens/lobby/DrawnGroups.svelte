@@ -1,11 +1,11 @@
 <script lang="ts">
-  import type { Drawn } from '#runtime/room/epoch/split.ts';
+  import type { GroupMember } from '#runtime/room/epoch/group-split.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** The result of one draw, before anybody moves. */
   interface Props {
-    readonly groups: readonly (readonly Drawn[])[];
+    readonly groups: readonly (readonly GroupMember[])[];
   }
   const { groups }: Props = $props();
 </script>

@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { devicesOf, pairsOf, linkVerdictOf } from './link-quality.ts';
-  import { roomName } from '#ui/base/addresses/room-name.ts';
+  import { devicesOf, pairQualitiesOf, linkVerdictOf } from './link-quality.ts';
+  import { roomName } from '#ui/base/addresses/invitation-params.ts';
   import type { LobbyActions, LobbyView } from './view.ts';
-  import DeviceCode from '#ui/panels/people/DeviceCode.svelte';
-  import Fold from '#ui/base/kit/Fold.svelte';
+  import PairingCodeForm from '#ui/panels/people/PairingCodeForm.svelte';
+  import Disclosure from '#ui/base/kit/Disclosure.svelte';
   import { protocolNamed } from '#protocols/registry.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import ThemeToggle from '#ui/base/kit/ThemeToggle.svelte';
@@ -12,7 +12,7 @@
   import RoomNotes from '#ui/cluster/status/RoomNotes.svelte';
   import SignalingNote from '#ui/cluster/status/SignalingNote.svelte';
   import Invite from './Invite.svelte';
-  import { groupWords, hereWords, seatedOf } from './lobby-words.ts';
+  import { describeOwnGroup, describeAttendance, seatedMembersOf } from './lobby-text.ts';
   import LobbyLinkQuality from './LobbyLinkQuality.svelte';
   import LobbyLinks from './LobbyLinks.svelte';
   import LobbyMembers from './LobbyMembers.svelte';
@@ -29,7 +29,7 @@
   const { header, members, split, bots, hall, startDisabledBecause } = $derived(view);
 
   const name = $derived(members.find(({ mine }) => mine)?.name);
-  const seated = $derived(seatedOf(members));
+  const seated = $derived(seatedMembersOf(members));
   const isSeated = $derived(seated.some(({ mine }) => mine));
   const task = $derived(
     protocolNamed(header.protocol).isUnordered ? 'each keep a copy' : 'must agree',
@@ -38,7 +38,7 @@
 
   const devices = $derived(devicesOf(members));
   const connection = $derived.by(() => {
-    const own = pairsOf(devices).filter(
+    const own = pairQualitiesOf(devices).filter(
       ({ a, b, linked }) => (a.mine || b.mine) && (linked || !header.relayed),
     );
     if (own.length === 0 || own.some(({ linked }) => !linked)) return 'not complete yet';
@@ -66,13 +66,13 @@
   <div class="waiting" role="status">
     <Icon name="clock" />
     <div>
-      <h2><Text value={hereWords(members, hall)} /></h2>
+      <h2><Text value={describeAttendance(members, hall)} /></h2>
       {#if header.facilitation.absences.length === 0}
         <p>
           <Text value="{header.facilitatorName || 'The facilitator'} starts when all are ready." />
         </p>
       {/if}
-      {#if header.group}<p><Text value={groupWords(header)} /></p>{/if}
+      {#if header.group}<p><Text value={describeOwnGroup(header)} /></p>{/if}
     </div>
   </div>
   {@render files()}
@@ -83,15 +83,15 @@
     />
   </p>
   <div class="folds stack">
-    <Fold title="Connection" chosen={connection}>
+    <Disclosure title="Connection" chosen={connection}>
       <LobbyMembers {members} />
       <LobbyLinkQuality {header} members={devices} onAdopt={actions.chooseProfile} />
-    </Fold>
-    <Fold title="More" chosen="your seat, {header.protocolTitle}, the invitation">
+    </Disclosure>
+    <Disclosure title="More" chosen="your seat, {header.protocolTitle}, the invitation">
       <LobbyStart {header} {members} {actions} {startDisabledBecause} {split} {bots} {hall} />
       <Invite code={header.code} url={header.inviteUrl} tabUrl={header.tabUrl} />
-      <DeviceCode onCode={actions.askPairing} />
-    </Fold>
+      <PairingCodeForm onCode={actions.askPairing} />
+    </Disclosure>
   </div>
 </main>
 

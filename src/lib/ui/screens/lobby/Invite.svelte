@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { Attachment } from 'svelte/attachments';
-  import { onOwnMachine } from '#ui/base/addresses/addresses.ts';
+  import { isLocalhostUrl } from '#ui/base/addresses/addresses.ts';
   import CopyField from '#ui/base/kit/CopyField.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
-  import Qr from '#ui/base/kit/Qr.svelte';
+  import QrCode from '#ui/base/kit/QrCode.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** The room code and its QR code, readable from the back of a room. A tap enlarges the QR code to the full screen. */
@@ -39,9 +39,9 @@
     aria-label="Show the QR code on the whole screen"
     onclick={() => (full = true)}
   >
-    <Qr text={url} label="QR code of {url}" />
+    <QrCode text={url} label="QR code of {url}" />
   </button>
-  {#if onOwnMachine(url)}
+  {#if isLocalhostUrl(url)}
     <p class="small">
       <Text value="Other devices cannot open this link, because you opened this page as" />
       <span translate="no">
@@ -62,7 +62,7 @@
 {#if full}
   <dialog {@attach modal} aria-label="Invitation" onclose={() => (full = false)}>
     <button type="button" aria-label="Close" onclick={() => (full = false)}>
-      <span class="big"><Qr text={url} label="QR code of {url}" /></span>
+      <span class="big"><QrCode text={url} label="QR code of {url}" /></span>
       {@render giant()}
       <span translate="no" class="mono url">{url}</span>
     </button>

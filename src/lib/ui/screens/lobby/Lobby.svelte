@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { BotsView } from '#ui/panels/bots/bots.ts';
-  import type { SplitView } from './split.ts';
+  import type { BotsView } from '#ui/panels/bots/bot-seats.ts';
+  import type { SplitView } from './split-view.ts';
   import type { HallStatus } from '#ui/cluster/status/hall.ts';
-  import type { RoomHeader } from '#ui/cluster/status/header.ts';
+  import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
   import type { LobbyMember } from '#ui/cluster/model/members.ts';
   import { devicesOf } from './link-quality.ts';
   import type { LobbyActions } from './view.ts';
@@ -19,7 +19,7 @@
   import RoomNotes from '#ui/cluster/status/RoomNotes.svelte';
   import SignalingNote from '#ui/cluster/status/SignalingNote.svelte';
   import ThemeToggle from '#ui/base/kit/ThemeToggle.svelte';
-  import { hereWords } from './lobby-words.ts';
+  import { describeAttendance } from './lobby-text.ts';
   import Wordmark from '#ui/base/kit/Wordmark.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
@@ -68,7 +68,7 @@
 
   <section class="people surface" aria-label="People">
     <div class="row spread">
-      <h1><Text value={hereWords(members, hall)} /></h1>
+      <h1><Text value={describeAttendance(members, hall)} /></h1>
       <PeopleButton />
     </div>
     <LobbyMembers {members} />

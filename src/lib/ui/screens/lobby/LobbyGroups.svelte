@@ -1,15 +1,15 @@
 <script lang="ts">
-  import type { GroupLine } from './split.ts';
+  import type { SplitGroupView } from './split-view.ts';
   import type { LobbyActions } from './view.ts';
   import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
-  import { count } from '#ui/base/kit/words/amounts.ts';
-  import { shortList } from '#ui/base/kit/words/names.ts';
+  import { pluralize } from '#ui/base/kit/text/amounts.ts';
+  import { formatShortList } from '#ui/base/kit/text/names.ts';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** The big room while it is split: who is in which group, and the button that calls everybody back. */
   interface Props {
-    readonly groups: readonly GroupLine[];
+    readonly groups: readonly SplitGroupView[];
     /** The names of people who are here and in no group. */
     readonly left: readonly string[];
     readonly facilitator: boolean;
@@ -17,10 +17,10 @@
     readonly actions: Pick<LobbyActions, 'callBack' | 'hrefOf'>;
   }
   const { groups, left, facilitator, facilitatorName, actions }: Props = $props();
-  const away = (group: GroupLine) => group.members.filter(({ here }) => !here).length;
+  const away = (group: SplitGroupView) => group.members.filter(({ here }) => !here).length;
 </script>
 
-<h2><Text value="Split into {count(groups.length, 'group')}" /></h2>
+<h2><Text value="Split into {pluralize(groups.length, 'group')}" /></h2>
 {#if facilitator}
   <ConfirmButton
     label="Back to the big room"
@@ -82,7 +82,9 @@
 
 {#if facilitator && left.length > 0}
   <p class="small">
-    <Text value="In no group: {shortList(left, 8)}. They see this list and can join a group." />
+    <Text
+      value="In no group: {formatShortList(left, 8)}. They see this list and can join a group."
+    />
   </p>
 {/if}
 

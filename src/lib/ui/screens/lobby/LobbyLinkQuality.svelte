@@ -1,25 +1,25 @@
 <script lang="ts">
   import { timingOf, type MeasuredPace } from '#protocols/shared/contract/timing.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { RoomHeader } from '#ui/cluster/status/header.ts';
+  import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
   import type { LobbyMember } from '#ui/cluster/model/members.ts';
-  import { screenOf } from '#ui/cluster/protocols/registry.ts';
+  import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
   import {
-    deviceCells,
-    deviceNotes,
-    pairsOf,
-    pairWords,
-    proposedPace,
+    deviceTableCells,
+    deviceWarnings,
+    pairQualitiesOf,
+    describePairQuality,
+    proposedTimingProfile,
     linkVerdictOf,
-    worstFirst,
+    worstPairsFirst,
   } from './link-quality.ts';
-  import TripMatrix from './TripMatrix.svelte';
+  import RoundTripMatrix from './RoundTripMatrix.svelte';
 
   /** How well the devices reach each other, what would help, and the timing profile that suits them. */
   interface Props {
     readonly header: RoomHeader;
     readonly members: readonly LobbyMember[];
-    readonly onAdopt: (pace: MeasuredPace) => void;
+    readonly onAdopt: (describeTiming: MeasuredPace) => void;
   }
   const { header, members, onAdopt }: Props = $props();
 
@@ -29,12 +29,14 @@
   /** Closed sections are not drawn: with 31 members the table has a thousand cells. */
   let [pairsOpen, devicesOpen] = $state([false, false]);
 
-  const pairs = $derived(pairsOf(members).filter(({ linked }) => linked || !header.relayed));
+  const pairs = $derived(
+    pairQualitiesOf(members).filter(({ linked }) => linked || !header.relayed),
+  );
   const verdict = $derived(linkVerdictOf(pairs));
-  const notes = $derived(deviceNotes(members));
-  const worst = $derived(worstFirst(pairs).slice(0, worstShown));
-  const proposal = $derived(proposedPace(pairs));
-  const pace = $derived(screenOf(header.protocol).terms.pace);
+  const notes = $derived(deviceWarnings(members));
+  const worst = $derived(worstPairsFirst(pairs).slice(0, worstShown));
+  const proposal = $derived(proposedTimingProfile(pairs));
+  const describeTiming = $derived(protocolUiOf(header.protocol).terms.pace);
   const adopted = $derived(
     typeof header.profile !== 'string' && header.profile.tripMs === proposal?.tripMs,
   );
@@ -48,19 +50,19 @@
   {#each notes as note (note)}<p class="small soft"><Text value={note} /></p>{/each}
 
   {#if members.length <= tableMax}
-    <TripMatrix {members} {pairs} />
+    <RoundTripMatrix {members} {pairs} />
   {:else}
     <ol aria-label="The worst pairs" class="number">
       {#each worst as pair (pair.a.id + pair.b.id)}
         <li>
           <strong><Text value="{pair.a.name} – {pair.b.name}" /></strong>
-          <span class="tone-{pair.tone}"><Text value={pairWords(pair)} /></span>
+          <span class="tone-{pair.tone}"><Text value={describePairQuality(pair)} /></span>
         </li>
       {/each}
     </ol>
     <details bind:open={pairsOpen}>
       <summary><Text value="All {pairs.length} pairs" /></summary>
-      {#if pairsOpen}<TripMatrix {members} {pairs} />{/if}
+      {#if pairsOpen}<RoundTripMatrix {members} {pairs} />{/if}
     </details>
   {/if}
   <details bind:open={devicesOpen}>
@@ -78,7 +80,7 @@
         </thead>
         <tbody>
           {#each members as member (member.id)}
-            {@const cells = deviceCells(member)}
+            {@const cells = deviceTableCells(member)}
             <tr>
               <th translate="no" scope="row">{member.name}</th>
               <td class:tone-fail={cells.webRtc === 'no'}><Text value={cells.webRtc} /></td>
@@ -97,7 +99,7 @@
     <div class="proposal row wrap spread">
       <p class="small number">
         <strong>Measured pace.</strong>
-        <Text value={pace(timingOf(proposal))} />
+        <Text value={describeTiming(timingOf(proposal))} />
       </p>
       <button type="button" disabled={adopted} onclick={() => onAdopt(proposal)}>
         <Text value={adopted ? 'In use' : 'Use these timeouts'} />

@@ -1,8 +1,13 @@
 <script lang="ts">
-  import { lettersOf } from '#signaling/rules/names.ts';
+  import { graphemesOf } from '#signaling/rules/names.ts';
   import type { LobbyMember } from '#ui/cluster/model/members.ts';
-  import { memberPairs, pairsInWords, reachedInWords, type MemberPair } from './links.ts';
-  import { initials } from '#ui/base/kit/words/names.ts';
+  import {
+    memberPairs,
+    describeMemberPairs,
+    describeReachability,
+    type MemberPair,
+  } from './member-pairs.ts';
+  import { initialsOf } from '#ui/base/kit/text/names.ts';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** Who is connected with whom, as a small ring and in words. */
@@ -33,7 +38,7 @@
   const lines = $derived(
     (['both', 'one'] as const).map((kind) => ({ kind, d: pairs.map(lineOf(kind)).join('') })),
   );
-  const words = $derived(relayed ? reachedInWords(members) : pairsInWords(pairs));
+  const summary = $derived(relayed ? describeReachability(members) : describeMemberPairs(pairs));
   const whole = $derived(pairs.length > 0 && pairs.every((pair) => pair.linked === 'both'));
 
   function lineOf(kind: MemberPair['linked']): (pair: MemberPair) => string {
@@ -60,7 +65,7 @@
         />
         {#if node > 10}
           <text translate="no" class:mine={member.mine} x={at.x} y={at.y} font-size={node * 0.8}>
-            {initials(member.name)}
+            {initialsOf(member.name)}
           </text>
         {/if}
         {#if members.length <= namedMax}
@@ -72,7 +77,7 @@
           >
             {member.mine
               ? 'you'
-              : lettersOf(member.name.split(' ')[0] ?? '')
+              : graphemesOf(member.name.split(' ')[0] ?? '')
                   .slice(0, 10)
                   .join('')}
           </text>
@@ -81,7 +86,7 @@
     {/each}
   </svg>
   <figcaption class="small" class:tone-ok={whole}>
-    <span role="status"><Text value={words} /></span>
+    <span role="status"><Text value={summary} /></span>
   </figcaption>
 </figure>
 

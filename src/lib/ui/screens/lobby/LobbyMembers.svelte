@@ -3,7 +3,7 @@
   import type { LobbyMember } from '#ui/cluster/model/members.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { isDetour, linkTones, linkWords } from '#ui/cluster/model/link-words.ts';
+  import { isIndirectPath, linkTones, describeLink } from '#ui/cluster/model/link-text.ts';
 
   /** One chip for each member. */
   const { members }: { readonly members: readonly LobbyMember[] } = $props();
@@ -30,9 +30,9 @@
       <Icon name={iconOf(member)} size={16} />
       <bdi class="name" translate="no">{member.name}</bdi>
       {#if tags(member)}<span class="small soft"><Text value={tags(member)} /></span>{/if}
-      {#if member.link !== null && (member.link.state !== 'up' || isDetour(member.link.path))}
+      {#if member.link !== null && (member.link.state !== 'up' || isIndirectPath(member.link.path))}
         <span class="small tone-{linkTones[member.link.state]}">
-          <Text value={linkWords(member.link)} />
+          <Text value={describeLink(member.link)} />
         </span>
       {/if}
     </li>

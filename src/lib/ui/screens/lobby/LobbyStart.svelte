@@ -1,12 +1,12 @@
 <script lang="ts">
   import { roomFamilies } from '#protocols/registry.ts';
   import { limits } from '#protocols/shared/contract/limits.ts';
-  import type { BotsView } from '#ui/panels/bots/bots.ts';
-  import type { SplitView } from './split.ts';
+  import type { BotsView } from '#ui/panels/bots/bot-seats.ts';
+  import type { SplitView } from './split-view.ts';
   import type { HallStatus } from '#ui/cluster/status/hall.ts';
-  import type { RoomHeader } from '#ui/cluster/status/header.ts';
+  import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
   import type { LobbyMember } from '#ui/cluster/model/members.ts';
-  import { devicesOf, pairsOf, proposedPace } from './link-quality.ts';
+  import { devicesOf, pairQualitiesOf, proposedTimingProfile } from './link-quality.ts';
   import type { LobbyActions } from './view.ts';
   import BotSeats from '#ui/panels/bots/BotSeats.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
@@ -14,7 +14,7 @@
   import ProfilePicker from '#ui/panels/epoch/ProfilePicker.svelte';
   import ProtocolPicker from '#ui/panels/epoch/ProtocolPicker.svelte';
   import SplitSheet from './SplitSheet.svelte';
-  import { fewNames, groupWords } from './lobby-words.ts';
+  import { formatMemberNames, describeOwnGroup } from './lobby-text.ts';
 
   /** The choice of a seat, the protocol and the timing profile, and the button that starts the first epoch. */
   interface Props {
@@ -41,7 +41,7 @@
   const me = $derived(members.find((member) => member.mine));
 </script>
 
-{#if header.group && header.facilitator}<p><Text value={groupWords(header)} /></p>{/if}
+{#if header.group && header.facilitator}<p><Text value={describeOwnGroup(header)} /></p>{/if}
 {#if me}
   <fieldset class="cards">
     <legend><Text value="You, {me.name}" /></legend>
@@ -64,14 +64,14 @@
   {seats}
   onChoose={actions.chooseProtocol}
   switches={header.switches}
-  onTurn={actions.turnSwitch}
+  onToggle={actions.turnSwitch}
   fixed={!header.facilitator}
 />
 <ProfilePicker
   protocol={header.protocol}
   chosen={header.profile}
   onChoose={actions.chooseProfile}
-  measured={proposedPace(pairsOf(devicesOf(members)))}
+  measured={proposedTimingProfile(pairQualitiesOf(devicesOf(members)))}
   fixed={!header.facilitator}
 />
 {#if header.facilitator}
@@ -92,7 +92,9 @@
       onclick={start}
     >
       <Text
-        value="Start {leftOut.length > 0 ? `without ${fewNames(leftOut)}` : header.protocolTitle}"
+        value="Start {leftOut.length > 0
+          ? `without ${formatMemberNames(leftOut)}`
+          : header.protocolTitle}"
       />
     </button>
     {#if startDisabledBecause !== null}
@@ -108,7 +110,9 @@
     {:else if leftOut.length > 0}
       <p id="start-note">
         <Text
-          value="There is no link to {fewNames(leftOut)} yet. People without a link get no seat;
+          value="There is no link to {formatMemberNames(
+            leftOut,
+          )} yet. People without a link get no seat;
           they can watch when it is there."
         />
       </p>

@@ -1,18 +1,23 @@
 <script lang="ts">
-  import { browserPage } from '#runtime/platform/browser.ts';
-  import { drawGroups, randomBelowOf } from '#runtime/room/epoch/draw.ts';
-  import type { Drawn } from '#runtime/room/epoch/split.ts';
-  import { type SplitView, drawWords, groupSizesFor, strengthWords } from './split.ts';
+  import { browserPagePlatform } from '#runtime/platform/browser.ts';
+  import { randomGroups, randomBelowOf } from '#runtime/room/epoch/random-groups.ts';
+  import type { GroupMember } from '#runtime/room/epoch/group-split.ts';
+  import {
+    type SplitView,
+    describeGroupSizes,
+    groupSizesFor,
+    describeGroupTolerance,
+  } from './split-view.ts';
   import DrawnGroups from './DrawnGroups.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Sheet from '#ui/base/kit/Sheet.svelte';
-  import { shortList } from '#ui/base/kit/words/names.ts';
+  import { formatShortList } from '#ui/base/kit/text/names.ts';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** Draws random groups of a chosen size, draws again on request, and sends everybody to their group. */
   interface Props {
     readonly split: SplitView;
-    readonly onSplit: (groups: readonly (readonly Drawn[])[]) => void;
+    readonly onSplit: (groups: readonly (readonly GroupMember[])[]) => void;
     readonly onClose: () => void;
   }
   const { split, onSplit, onClose }: Props = $props();
@@ -22,11 +27,11 @@
   const sizes = $derived(groupSizesFor(split.drawable.length));
   const first = () => (sizes.includes(usualLeast) ? usualLeast : (sizes.at(-1) ?? 2));
   let least = $state(first());
-  let draw = $state.raw(dealt());
+  let draw = $state.raw(newDraw());
   let draws = $state(1);
 
-  function dealt(): Drawn[][] {
-    return drawGroups(split.drawable, least, randomBelowOf(browserPage));
+  function newDraw(): GroupMember[][] {
+    return randomGroups(split.drawable, least, randomBelowOf(browserPagePlatform));
   }
 
   function choose(size: number) {
@@ -35,7 +40,7 @@
   }
 
   function again() {
-    draw = dealt();
+    draw = newDraw();
     draws++;
   }
 
@@ -44,7 +49,7 @@
   const came = $derived(split.drawable.filter(({ id }) => !inDraw.has(id)));
   const here = $derived(new Set(split.drawable.map(({ id }) => id)));
   const went = $derived(draw.flat().filter(({ id }) => !here.has(id)));
-  const names = (all: readonly Drawn[]) => shortList(all.map(({ name }) => name));
+  const names = (all: readonly GroupMember[]) => formatShortList(all.map(({ name }) => name));
 </script>
 
 <Sheet title="Split into groups" wide {onClose}>
@@ -53,7 +58,7 @@
       value="Every group gets its own room, and everybody moves there automatically. You stay here.
       You can watch each group and call everybody back to this room.
       {split.undrawn.length > 0
-        ? `Not in the draw (no seat, or no link): ${shortList(split.undrawn)}.`
+        ? `Not in the draw (no seat, or no link): ${formatShortList(split.undrawn)}.`
         : ''}"
     />
   </p>
@@ -74,8 +79,8 @@
       {/each}
     </div>
     <p class="number" role="status">
-      <strong><Text value="{drawWords(drawnSizes)}." /></strong>
-      <Text value={strengthWords(Math.min(...drawnSizes))} />
+      <strong><Text value="{describeGroupSizes(drawnSizes)}." /></strong>
+      <Text value={describeGroupTolerance(Math.min(...drawnSizes))} />
     </p>
   </fieldset>
 

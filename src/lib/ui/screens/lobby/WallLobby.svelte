@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { onOwnMachine } from '#ui/base/addresses/addresses.ts';
-  import { fit } from '#ui/base/kit/fit.ts';
-  import Qr from '#ui/base/kit/Qr.svelte';
+  import { isLocalhostUrl } from '#ui/base/addresses/addresses.ts';
+  import { fitToHeight } from '#ui/base/kit/fit-to-height.ts';
+  import QrCode from '#ui/base/kit/QrCode.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import Slide from '#ui/cluster/stage/Slide.svelte';
+  import SlideLayout from '#ui/cluster/stage/SlideLayout.svelte';
 
   /** The wall before the start: how to get in, and who has come. */
   interface Props extends Record<'notes' | 'foot', Snippet> {
@@ -25,10 +25,10 @@
   const count = $derived(people === 1 ? '1 person has' : `${people} people have`);
 </script>
 
-<Slide isWall {notes} {foot}>
+<SlideLayout isWall {notes} {foot}>
   <div class="lobby">
-    <Qr text={url} label="QR code of {url}" />
-    <div class="words" {@attach fit}>
+    <QrCode text={url} label="QR code of {url}" />
+    <div class="words" {@attach fitToHeight}>
       <h1 class="mono" translate="no" aria-label="Room code {[...code].join(' ')}">
         {code.slice(0, 3)}<i></i>{code.slice(3)}
       </h1>
@@ -45,7 +45,7 @@
       <p class="mono" translate="no">
         {address}<span class="soft">{url.slice(address.length)}</span>
       </p>
-      {#if onOwnMachine(url)}
+      {#if isLocalhostUrl(url)}
         <p class="small tone-unknown">
           <Text
             value="Other devices cannot open this address. Open Synod at this machine’s network
@@ -55,7 +55,7 @@
       {/if}
     </div>
   </div>
-</Slide>
+</SlideLayout>
 
 <style>
   .lobby {

@@ -1,8 +1,8 @@
 /** How well the devices of a room are connected: every pair, a remedy for the worst, and a timing profile. */
 import { tripMsMax, type MeasuredPace } from '#protocols/shared/contract/timing.ts';
 import type { LinkPath } from '#runtime/mesh/transport.ts';
-import type { DeviceReport } from '#runtime/room/entry/device.ts';
-import { pathWords } from '#ui/cluster/model/link-words.ts';
+import type { DeviceReport } from '#runtime/room/entry/device-report.ts';
+import { linkPathLabels } from '#ui/cluster/model/link-text.ts';
 import type { LobbyMember } from '#ui/cluster/model/members.ts';
 
 export type LinkTone = 'ok' | 'unknown' | 'fail';
@@ -30,9 +30,9 @@ const badMs = 500;
 /** A proposal is rounded up to this step, so that it does not change while somebody presses it. */
 const stepMs = 5;
 
-type Measured = DeviceReport['links'][number];
+type LinkReport = DeviceReport['links'][number];
 
-const told = (of: LobbyMember, about: LobbyMember): Measured | undefined =>
+const reportedLink = (of: LobbyMember, about: LobbyMember): LinkReport | undefined =>
   of.device?.links.find(({ peer }) => peer === about.id);
 
 function larger(...values: readonly (number | undefined)[]): number | null {
@@ -41,8 +41,8 @@ function larger(...values: readonly (number | undefined)[]): number | null {
 }
 
 function pairOf(a: LobbyMember, b: LobbyMember): PairQuality {
-  const ofA = told(a, b);
-  const ofB = told(b, a);
+  const ofA = reportedLink(a, b);
+  const ofB = reportedLink(b, a);
   const tripMs = larger(ofA?.tripMs, ofB?.tripMs);
   const path = ofA?.path ?? ofB?.path ?? null;
   const linked = a.linkedWith.includes(b.id) || b.linkedWith.includes(a.id);
@@ -61,11 +61,11 @@ export function devicesOf(members: readonly LobbyMember[]): readonly LobbyMember
 }
 
 /** Every pair once, in the order of the members. */
-export const pairsOf = (members: readonly LobbyMember[]): readonly PairQuality[] =>
+export const pairQualitiesOf = (members: readonly LobbyMember[]): readonly PairQuality[] =>
   members.flatMap((a, i) => members.slice(i + 1).map((b) => pairOf(a, b)));
 
 /** The worst first: without a link, then through the server, then the slowest. */
-export const worstFirst = (pairs: readonly PairQuality[]): readonly PairQuality[] =>
+export const worstPairsFirst = (pairs: readonly PairQuality[]): readonly PairQuality[] =>
   [...pairs].sort((one, other) => badness(other) - badness(one));
 
 function badness({ linked, path, tripMs }: PairQuality): number {
@@ -85,7 +85,7 @@ const hotspot =
 
 /** The room in a sentence, by its worst pair. */
 export function linkVerdictOf(pairs: readonly PairQuality[]): LinkVerdict {
-  const [worst] = worstFirst(pairs);
+  const [worst] = worstPairsFirst(pairs);
   if (!worst) return { tone: 'unknown', text: 'Nobody else is here yet.', remedy: '' };
   const names = `${worst.a.name} – ${worst.b.name}`;
   const trip = worst.tripMs === null ? '' : ` (${worst.tripMs} ms)`;
@@ -123,7 +123,7 @@ function shortened(names: readonly string[]): string {
 }
 
 /** Problems of single devices, with remedies. */
-export function deviceNotes(members: readonly LobbyMember[]): readonly string[] {
+export function deviceWarnings(members: readonly LobbyMember[]): readonly string[] {
   const named = (which: (report: DeviceReport) => boolean): string =>
     shortened(members.flatMap(({ name, device }) => (device && which(device) ? [name] : [])));
   const late = named(({ lagMs }) => lagMs >= 1_000);
@@ -137,7 +137,7 @@ export function deviceNotes(members: readonly LobbyMember[]): readonly string[] 
 }
 
 /** The timing profile for the slowest round trip between members who take a seat; `null` before it is measured. */
-export function proposedPace(pairs: readonly PairQuality[]): MeasuredPace | null {
+export function proposedTimingProfile(pairs: readonly PairQuality[]): MeasuredPace | null {
   const seated = pairs.filter(({ a, b }) => a.wantsSeat && b.wantsSeat);
   const worst = larger(...seated.map(({ worstMs }) => worstMs ?? undefined));
   if (worst === null) return null;
@@ -154,28 +154,28 @@ const pathMarks: Readonly<Record<LinkPath, string>> = {
 };
 
 /** A cell of the table: `12`, `48 R`, `–`. R: relayed by the server; T: by a TURN server. */
-export function tripText({ linked, tripMs, path }: PairQuality): string {
+export function formatRoundTrip({ linked, tripMs, path }: PairQuality): string {
   if (!linked) return '–';
   const mark = path === null ? '' : pathMarks[path];
   return [tripMs === null ? '…' : String(tripMs), mark].filter((part) => part !== '').join(' ');
 }
 
 /** `48 ms, through the server, because no direct link works`: the cell in words. */
-export function pairWords({ linked, tripMs, path }: PairQuality): string {
+export function describePairQuality({ linked, tripMs, path }: PairQuality): string {
   if (!linked) return 'not connected';
   const trip = tripMs === null ? 'measuring' : `${tripMs} ms`;
-  return path === null ? trip : `${trip}, ${pathWords[path]}`;
+  return path === null ? trip : `${trip}, ${linkPathLabels[path]}`;
 }
 
 /** What one device can do, cell by cell. */
-export function deviceCells({ device }: LobbyMember): {
+export function deviceTableCells({ device }: LobbyMember): {
   readonly webRtc: string;
   readonly addresses: string;
   readonly late: string;
   readonly storage: string;
 } {
   const facts = device?.facts ?? null;
-  const addresses = facts?.candidates.map((kind) => candidateWords[kind]).join(', ') ?? '…';
+  const addresses = facts?.candidates.map((kind) => candidateLabels[kind]).join(', ') ?? '…';
   return {
     webRtc: facts === null ? '…' : facts.webRtc ? 'yes' : 'no',
     addresses: addresses === '' ? 'none' : addresses,
@@ -184,4 +184,4 @@ export function deviceCells({ device }: LobbyMember): {
   };
 }
 
-const candidateWords = { host: 'own', srflx: 'STUN', relay: 'TURN' } as const;
+const candidateLabels = { host: 'own', srflx: 'STUN', relay: 'TURN' } as const;

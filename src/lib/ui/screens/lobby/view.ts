@@ -1,12 +1,12 @@
 /** The lobby: where people wait for the first epoch, or for their groups. What it shows, and what they can do in it. */
-import type { FacilitatorActions } from '#ui/panels/facilitator/orders.ts';
+import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
 import type { RoomLink } from '#ui/base/addresses/addresses.ts';
-import type { MoveActions } from '#ui/cluster/status/facilitation.ts';
+import type { RoomMoveActions } from '#ui/cluster/status/facilitation.ts';
 import type { HallStatus } from '#ui/cluster/status/hall.ts';
-import type { RoomHeader } from '#ui/cluster/status/header.ts';
+import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
 import type { LobbyMember } from '#ui/cluster/model/members.ts';
-import type { BotsView } from '#ui/panels/bots/bots.ts';
-import type { SplitView } from './split.ts';
+import type { BotsView } from '#ui/panels/bots/bot-seats.ts';
+import type { SplitView } from './split-view.ts';
 
 export interface LobbyView {
   readonly header: RoomHeader;
@@ -18,7 +18,7 @@ export interface LobbyView {
   readonly hall: HallStatus;
 }
 
-export interface LobbyActions extends FacilitatorActions, MoveActions {
+export interface LobbyActions extends FacilitatorActions, RoomMoveActions {
   takeSeat(): void;
   beScreen(): void;
   /** The link to join (`r`) or to watch the room of a group. */

@@ -1,15 +1,15 @@
 /** The state of the preflight page. */
-import { preflight, type PreflightFindings } from '#runtime/room/entry/preflight.ts';
+import { runPreflight, type PreflightResults } from '#runtime/room/entry/preflight.ts';
 import { signalUrl } from '#ui/base/addresses/addresses.ts';
-import { checksOf, preflightSummary } from './words.ts';
-import { browserPage } from '#runtime/platform/browser.ts';
+import { preflightChecksOf, preflightSummary } from './check-results.ts';
+import { browserPagePlatform } from '#runtime/platform/browser.ts';
 
 export class DeviceCheck {
-  #findings = $state.raw<PreflightFindings | null>(null);
+  #findings = $state.raw<PreflightResults | null>(null);
   running = $state(false);
 
   get checks() {
-    return this.#findings ? checksOf(this.#findings) : [];
+    return this.#findings ? preflightChecksOf(this.#findings) : [];
   }
 
   get summary() {
@@ -19,7 +19,7 @@ export class DeviceCheck {
   async run(): Promise<void> {
     if (this.running) return;
     this.running = true;
-    await preflight(signalUrl(browserPage), (findings) => (this.#findings = findings));
+    await runPreflight(signalUrl(browserPagePlatform), (findings) => (this.#findings = findings));
     this.running = false;
   }
 }

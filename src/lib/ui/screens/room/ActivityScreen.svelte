@@ -1,6 +1,6 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
-  import type { ActivityInstance, ActivityScreenProps } from './activity.svelte.ts';
+  import type { ActivityInstance, ActivityScreenProps } from './activity-controller.svelte.ts';
 
   /** Loads the screen of an activity that runs. */
   const props: ActivityScreenProps<unknown, ActivityInstance<unknown>> = $props();

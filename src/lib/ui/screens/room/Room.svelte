@@ -1,24 +1,24 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-  import { keyAction } from '#ui/base/kit/keys.ts';
-  import HandSeats from '#ui/panels/controls/hand/HandSeats.svelte';
-  import HandSteps from '#ui/panels/controls/hand/HandSteps.svelte';
+  import { keyAction } from '#ui/base/kit/shortcuts.ts';
+  import ReplicaRow from '#ui/panels/controls/by-hand/ReplicaRow.svelte';
+  import ManualSteps from '#ui/panels/controls/by-hand/ManualSteps.svelte';
   import HealedNote from '#ui/cluster/measure/HealedNote.svelte';
   import FacilitatorTools from '#ui/panels/facilitator/FacilitatorTools.svelte';
   import PeopleButton from '#ui/panels/people/PeopleButton.svelte';
   import RoomBar from './RoomBar.svelte';
-  import RoomDock from './RoomDock.svelte';
-  import RoomLieWriter from './RoomLieWriter.svelte';
-  import { setLieWriter } from '#ui/cluster/lies/writer.ts';
+  import RoomControls from './RoomControls.svelte';
+  import LieEditorLoader from './LieEditorLoader.svelte';
+  import { setLieEditorOpener } from '#ui/cluster/lies/lie-editor-context.ts';
   import RoomNotes from '#ui/cluster/status/RoomNotes.svelte';
   import RoomSheets, { type OpenSheet } from './RoomSheets.svelte';
   import RoomStage from '#ui/cluster/stage/RoomStage.svelte';
-  import { getLookBack } from '#ui/cluster/time/context.ts';
-  import TimeFrame from '#ui/cluster/time/TimeFrame.svelte';
+  import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
+  import TimeBarLayout from '#ui/cluster/time/TimeBarLayout.svelte';
   import type { RoomView, RoomActions } from './view.ts';
   import RoomLayout from '#ui/panels/layout/RoomLayout.svelte';
-  import YouLead from './YouLead.svelte';
+  import NewLeaderOverlay from './NewLeaderOverlay.svelte';
 
   /** The running room. */
   interface Props {
@@ -27,24 +27,24 @@
     /** Shown below the bar, for example the choice of a screen if this tab has several members. */
     readonly children?: Snippet | undefined;
     /** More buttons for the facilitator's menu *Room*. */
-    readonly orders: Snippet;
+    readonly menuItems: Snippet;
     /** The panels for students' files. */
     readonly files: Snippet;
   }
-  const { view, actions, children, orders, files }: Props = $props();
+  const { view, actions, children, menuItems, files }: Props = $props();
 
-  const lookBack = getLookBack();
-  const past = $derived(lookBack().picture);
+  const timeTravel = getTimeTravel();
+  const past = $derived(timeTravel().picture);
 
   let layout: RoomLayout;
   let sheet = $state<OpenSheet | null>(null);
   const open = (seat: ReplicaId) => (sheet = { kind: 'seat', seat });
 
   let isWritingLie = $state(false);
-  setLieWriter(() => (isWritingLie = true));
+  setLieEditorOpener(() => (isWritingLie = true));
 
-  const hand = $derived(past ? null : view.hand);
-  const isByHand = $derived(view.hand !== null);
+  const pendingSteps = $derived(past ? null : view.pendingSteps);
+  const isByHand = $derived(view.pendingSteps !== null);
   $effect(() => {
     if (isByHand) layout.showTab('mine');
   });
@@ -69,7 +69,7 @@
 <RoomLayout
   bind:this={layout}
   time={past ? 'past' : 'live'}
-  isByHand={hand !== null}
+  isByHand={pendingSteps !== null}
   without={['run']}
 >
   {#snippet bar()}
@@ -81,7 +81,7 @@
       onLeave={actions.leave}
     >
       {#if view.header.facilitator}
-        {@const { header, members, seats, gifts } = view}
+        {@const { header, members, seats, seatTransfers } = view}
         <div class="orders">
           <PeopleButton isTool />
           <fieldset disabled={past !== null}>
@@ -89,10 +89,10 @@
               {header}
               {members}
               {seats}
-              {gifts}
+              {seatTransfers}
               hall={view.hall}
               {actions}
-              children={orders}
+              children={menuItems}
             />
           </fieldset>
         </div>
@@ -107,23 +107,23 @@
       />{/key}
     {@render children?.()}
   {/snippet}
-  <TimeFrame header={view.header}>
+  <TimeBarLayout header={view.header}>
     <RoomStage {view} events={view.events} {past} onOpen={open} />
-  </TimeFrame>
+  </TimeBarLayout>
   <div class="side">
-    {#if hand}
+    {#if pendingSteps}
       <div class="steps" data-panel="mine">
-        <HandSeats seats={view.seats} quorum={view.header.quorum} onOpen={open} />
-        <HandSteps waiting={hand} seats={view.seats} onStep={actions.stepByHand} />
+        <ReplicaRow seats={view.seats} quorum={view.header.quorum} onOpen={open} />
+        <ManualSteps waiting={pendingSteps} seats={view.seats} onStep={actions.stepByHand} />
       </div>
     {/if}
-    <RoomDock {view} {actions} {files} />
+    <RoomControls {view} {actions} {files} />
   </div>
 </RoomLayout>
 
-<YouLead seats={view.seats} quorum={view.header.quorum} />
+<NewLeaderOverlay seats={view.seats} quorum={view.header.quorum} />
 <RoomSheets {sheet} {view} seats={(past ?? view).seats} {actions} onClose={() => (sheet = null)} />
-{#if isWritingLie}<RoomLieWriter {view} {actions} onClose={() => (isWritingLie = false)} />{/if}
+{#if isWritingLie}<LieEditorLoader {view} {actions} onClose={() => (isWritingLie = false)} />{/if}
 
 <style>
   .orders {

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { protocolNamed } from '#protocols/registry.ts';
-  import type { RoomHeader } from '#ui/cluster/status/header.ts';
+  import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { BudgetView } from '#ui/cluster/lies/forensics.ts';
-  import type { RoomHeader } from '#ui/cluster/status/header.ts';
+  import type { FaultBudgetView } from '#ui/cluster/lies/forensics.ts';
+  import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
   import type { SeatView } from '#ui/cluster/model/seat.ts';
   import FaultBudget from '#ui/cluster/stage/FaultBudget.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
@@ -9,10 +9,10 @@
   import RoomTools from '#ui/panels/layout/RoomTools.svelte';
   import type { SheetKind } from '#ui/panels/layout/RoomTools.svelte';
   import SignalingNote from '#ui/cluster/status/SignalingNote.svelte';
-  import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
-  import { getLookBack } from '#ui/cluster/time/context.ts';
-  import { lyingOf } from '#ui/cluster/lies/budget.ts';
-  import { outlook, vitalsSentence } from '#ui/cluster/status/words.ts';
+  import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
+  import { countActiveLiars } from '#ui/cluster/lies/fault-budget.ts';
+  import { describeFaultMargin, describeQuorumCounts } from '#ui/cluster/status/status-text.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
@@ -21,7 +21,7 @@
     readonly header: RoomHeader;
     readonly seats: readonly SeatView[];
     /** `null` before the first epoch. */
-    readonly budget: BudgetView | null;
+    readonly budget: FaultBudgetView | null;
     readonly onSheet: (kind: SheetKind) => void;
     readonly onLeave: () => void;
     /** The facilitator's tools. */
@@ -29,12 +29,14 @@
   }
   const { header, seats, budget, onSheet, onLeave, children }: Props = $props();
   const titles = { lecture: 'lecture pace', wifi: 'Wi-Fi pace', fast: 'fast pace' } as const;
-  const pace = $derived(
+  const profileLabel = $derived(
     typeof header.profile === 'string' ? titles[header.profile] : 'measured pace',
   );
-  const lookBack = getLookBack();
-  const room = roomProtocol();
-  const hope = $derived(outlook(header, room.screen.terms, lyingOf(budget, seats)));
+  const timeTravel = getTimeTravel();
+  const room = getRoomProtocol();
+  const hope = $derived(
+    describeFaultMargin(header, room.screen.terms, countActiveLiars(budget, seats)),
+  );
 </script>
 
 <header class="toolbar" class:full={header.facilitator}>
@@ -50,15 +52,15 @@
   <div class="what">
     <div class="first wrap spread">
       <p class="vitals number">
-        <Text value={lookBack().picture ? 'Now: ' : ''} /><Explained
-          text={vitalsSentence(header)}
+        <Text value={timeTravel().picture ? 'Now: ' : ''} /><Explained
+          text={describeQuorumCounts(header)}
         />:
         <span class="tone-{hope.tone}"><Text value={hope.text} /></span>
       </p>
       <span class="signaling"><SignalingNote signaling={header.signaling} /></span>
     </div>
     <p class="small soft about row wrap">
-      <Explained text="Epoch {header.epoch}, {header.protocolTitle}, {pace}" />
+      <Explained text="Epoch {header.epoch}, {header.protocolTitle}, {profileLabel}" />
       {#if budget}
         <span class:usual={budget.declared.length === 0}>
           <FaultBudget {budget} {seats} title={header.protocolTitle} />

@@ -8,18 +8,18 @@
 </script>
 
 <script lang="ts">
-  import AnswersCheck from '#ui/cluster/measure/AnswersCheck.svelte';
+  import LinearizabilityPanel from '#ui/cluster/measure/LinearizabilityPanel.svelte';
   import Invite from '#ui/screens/lobby/Invite.svelte';
   import Legend from '#ui/cluster/stage/legend/Legend.svelte';
   import MessageCounts from '#ui/cluster/measure/MessageCounts.svelte';
   import type { RoomView, RoomActions } from './view.ts';
   import type { SeatView } from '#ui/cluster/model/seat.ts';
-  import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import SeatSheet from '#ui/cluster/stage/SeatSheet.svelte';
-  import SpaceTime from '#ui/cluster/diagram/SpaceTime.svelte';
+  import SpaceTimeDiagram from '#ui/cluster/diagram/SpaceTimeDiagram.svelte';
   import Sheet from '#ui/base/kit/Sheet.svelte';
-  import { getLookBack } from '#ui/cluster/time/context.ts';
-  import VitalsPanel from '#ui/cluster/measure/VitalsPanel.svelte';
+  import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
+  import TabHealthSheet from '#ui/cluster/measure/TabHealthSheet.svelte';
 
   /** The sheet that is open over the room, if any. */
   interface Props {
@@ -34,11 +34,11 @@
   const seat = $derived(
     sheet?.kind === 'seat' ? seats.find((one) => one.id === sheet.seat) : undefined,
   );
-  const room = roomProtocol();
-  const lookBack = getLookBack();
+  const room = getRoomProtocol();
+  const timeTravel = getTimeTravel();
 
   function show(moment: number) {
-    lookBack().show(moment);
+    timeTravel().show(moment);
     onClose();
   }
 </script>
@@ -52,19 +52,19 @@
 {:else if sheet?.kind === 'measured' || sheet?.kind === 'answers'}
   <Sheet title="Measured in this room" {onClose} wide>
     {#if view.counts && sheet.kind === 'measured'}<MessageCounts counts={view.counts} />{/if}
-    {#if !room.screen.instances}<AnswersCheck
+    {#if !room.screen.instances}<LinearizabilityPanel
         linearizability={view.linearizability}
         hasLocalReads={view.header.ways.includes('local')}
-        onInquire={actions.startLinearizabilityCheck}
+        onCheck={actions.startLinearizabilityCheck}
         onShow={show}
       />{/if}
   </Sheet>
 {:else if sheet?.kind === 'steps' && view.steps}
   <Sheet title="Steps and messages" {onClose} full>
-    <SpaceTime steps={view.steps} {view} findStep={actions.findStep} {onClose} />
+    <SpaceTimeDiagram steps={view.steps} {view} findStep={actions.findStep} {onClose} />
   </Sheet>
 {:else if sheet?.kind === 'vitals'}
-  <VitalsPanel
+  <TabHealthSheet
     vitals={view.vitals}
     seats={view.seats}
     signaling={view.header.signaling}

@@ -1,17 +1,17 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { botsOnlySentence, instanceSentence } from '#ui/cluster/model/instances.ts';
-  import { headlineOf } from '#ui/cluster/model/story/folded.ts';
+  import { latestHeadlineEvent } from '#ui/cluster/model/events/collapse-events.ts';
   import type { RoomView } from './view.ts';
-  import { lyingOf } from '#ui/cluster/lies/budget.ts';
+  import { countActiveLiars } from '#ui/cluster/lies/fault-budget.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
-  import { getLookBack } from '#ui/cluster/time/context.ts';
-  import { outlook, vitalsSentence } from '#ui/cluster/status/words.ts';
-  import { partitionOf } from '#ui/cluster/wall/layout.ts';
-  import { plainHeadline } from '#ui/cluster/wall/words.ts';
-  import Slide from '#ui/cluster/stage/Slide.svelte';
+  import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
+  import { describeFaultMargin, describeQuorumCounts } from '#ui/cluster/status/status-text.ts';
+  import { partitionSidesOf } from '#ui/cluster/wall/layout.ts';
+  import { stripCatalogueIds } from '#ui/cluster/wall/wall-text.ts';
+  import SlideLayout from '#ui/cluster/stage/SlideLayout.svelte';
 
   /** The wall between lessons. Its caption is the last important event. */
   interface Props extends Record<'corner' | 'notes' | 'foot' | 'children', Snippet> {
@@ -20,26 +20,30 @@
   const { view, corner, notes, foot, children }: Props = $props();
   const { header, seats, events } = $derived(view);
   const budget = $derived(view.forensics?.budget ?? null);
-  const lookBack = getLookBack();
-  const room = roomProtocol();
-  const hope = $derived(outlook(header, room.screen.terms, lyingOf(budget, seats)));
-  const sides = $derived(partitionOf(seats));
+  const timeTravel = getTimeTravel();
+  const room = getRoomProtocol();
+  const hope = $derived(
+    describeFaultMargin(header, room.screen.terms, countActiveLiars(budget, seats)),
+  );
+  const sides = $derived(partitionSidesOf(seats));
   const { instances } = $derived(room.screen);
-  const until = $derived(lookBack().picture ? lookBack().position : Infinity);
-  const news = $derived(events.filter(({ text }) => !text.includes(room.screen.terms.noop)));
-  const event = $derived(headlineOf(news, seats, until));
+  const until = $derived(timeTravel().picture ? timeTravel().position : Infinity);
+  const relevantEvents = $derived(
+    events.filter(({ text }) => !text.includes(room.screen.terms.noop)),
+  );
+  const event = $derived(latestHeadlineEvent(relevantEvents, seats, until));
   // Each replica reports its own decision, a liar too. The caption sums up those of the honest ones.
   const headline = $derived(
-    instances && event?.tone === 'commit' && !lookBack().picture
+    instances && event?.tone === 'commit' && !timeTravel().picture
       ? instanceSentence(seats, instances, room.screen.terms.entry)
-      : plainHeadline(event?.text ?? ''),
+      : stripCatalogueIds(event?.text ?? ''),
   );
 </script>
 
-<Slide isWall {notes} {foot}>
+<SlideLayout isWall {notes} {foot}>
   {#snippet head()}
     <h1><Text value={header.protocolTitle} /></h1>
-    <p class="soft number"><Text value={vitalsSentence(header)} /></p>
+    <p class="soft number"><Text value={describeQuorumCounts(header)} /></p>
     {@render corner()}
   {/snippet}
   {@render children()}
@@ -64,7 +68,7 @@
         </span>{/if}
     </p>
   {/snippet}
-</Slide>
+</SlideLayout>
 
 <style>
   .event {

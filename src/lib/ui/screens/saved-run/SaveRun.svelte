@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { RunLine } from '#runtime/room/recording/lines.ts';
-  import type { SaveOptions } from '#runtime/room/recording/saved-run.ts';
-  import { Saving } from './saving.svelte.ts';
+  import type { SavedRunHeader } from '#runtime/room/recording/saved-run-format.ts';
+  import type { SaveRunOptions } from '#runtime/room/recording/saved-run.ts';
+  import { SaveTask } from './save-task.svelte.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
@@ -10,16 +10,16 @@
     readonly recorded: boolean;
     readonly isFacilitator: boolean;
     /** Resolves to the recordings that are missing. */
-    readonly onSave: (options: SaveOptions) => Promise<RunLine['missing']>;
+    readonly onSave: (options: SaveRunOptions) => Promise<SavedRunHeader['missing']>;
   }
   const { recorded, isFacilitator, onSave }: Props = $props();
 
   let anonymous = $state(false);
-  const saving = new Saving('Saved. To play it again, drop the file on the page “Rooms”.');
+  const saveTask = new SaveTask('Saved. To play it again, drop the file on the page “Rooms”.');
 
   function press() {
-    if (saving.isBusy) saving.cancel();
-    else void saving.run((progress) => onSave({ ...progress, anonymous }));
+    if (saveTask.isBusy) saveTask.cancel();
+    else void saveTask.run((progress) => onSave({ ...progress, anonymous }));
   }
 </script>
 
@@ -34,16 +34,16 @@
     />
   </p>
   <label class="small checkable">
-    <input type="checkbox" bind:checked={anonymous} disabled={saving.isBusy} />
+    <input type="checkbox" bind:checked={anonymous} disabled={saveTask.isBusy} />
     Leave out names, values and the room’s code. The file then shows what was sent, but cannot be played
     again.
   </label>
   <button type="button" onclick={press}>
-    {#if saving.isBusy}<Text value="Cancel" />{:else}<Icon name="disk" /><Text
+    {#if saveTask.isBusy}<Text value="Cancel" />{:else}<Icon name="disk" /><Text
         value="Save this run"
       />{/if}
   </button>
-  <p class="small number" role="status"><Text value={saving.text} /></p>
+  <p class="small number" role="status"><Text value={saveTask.text} /></p>
 {:else}
   <p class="small">The facilitator has switched off recording. Nothing is kept.</p>
 {/if}

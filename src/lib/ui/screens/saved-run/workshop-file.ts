@@ -7,18 +7,18 @@ import { strFromU8, strToU8 } from 'fflate';
 const runTag = '<script id="run" type="application/gzip">';
 
 /** What Synod sends to the page that has opened it. */
-export const runWanted = 'synod: run wanted';
+export const runRequestMessage = 'synod: run wanted';
 
 /** The end of the file: the run, if there is one, and the script that gives it to the Synod of the file's links. */
-export function runElements(run: Uint8Array | null): string {
+export function embeddedRunHtml(run: Uint8Array | null): string {
   return `${runTag}${run ? btoa(strFromU8(run, true)) : ''}</script>
 <script>onmessage = ({ data, origin, source }) => {
-  if (data === '${runWanted}' && origin === document.links[0].origin) source.postMessage(run.outerHTML, origin);
+  if (data === '${runRequestMessage}' && origin === document.links[0].origin) source.postMessage(run.outerHTML, origin);
 };</script>`;
 }
 
 /** Bytes of a page that are decoded at once; a multiple of 4, as base64 needs. */
-const pieceBytes = 262_144;
+const chunkBytes = 262_144;
 /** The run begins within so many bytes of the page. */
 const textBytesMax = 4_194_304;
 
@@ -28,7 +28,7 @@ const textBytesMax = 4_194_304;
  * @param pause called between the chunks
  * @throws if the page has no run
  */
-export async function runIn(
+export async function extractSavedRun(
   bytes: Uint8Array<ArrayBuffer>,
   pause: () => Promise<unknown>,
 ): Promise<Uint8Array<ArrayBuffer>> {
@@ -36,16 +36,16 @@ export async function runIn(
   if (bytes[0] !== tagBegin) return bytes;
   const tag = strFromU8(bytes.subarray(0, textBytesMax), true).indexOf(runTag);
   const start = tag + runTag.length;
-  const letters = bytes.subarray(start, bytes.indexOf(tagBegin, start));
+  const base64 = bytes.subarray(start, bytes.indexOf(tagBegin, start));
   const noRun = new Error('This page contains no saved run of Synod, or it is damaged.');
-  if (tag < 0 || letters.length === 0) throw noRun;
-  const run = new Uint8Array(Math.ceil((3 * letters.length) / 4));
+  if (tag < 0 || base64.length === 0) throw noRun;
+  const run = new Uint8Array(Math.ceil((3 * base64.length) / 4));
   let length = 0;
-  for (let at = 0; at < letters.length; at += pieceBytes) {
+  for (let at = 0; at < base64.length; at += chunkBytes) {
     try {
-      const piece = strToU8(atob(strFromU8(letters.subarray(at, at + pieceBytes), true)), true);
-      run.set(piece, length);
-      length += piece.length;
+      const chunk = strToU8(atob(strFromU8(base64.subarray(at, at + chunkBytes), true)), true);
+      run.set(chunk, length);
+      length += chunk.length;
     } catch {
       throw noRun;
     }

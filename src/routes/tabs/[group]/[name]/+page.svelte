@@ -1,6 +1,6 @@
 <script lang="ts">
   import { page } from '$app/state';
-  import ThreeTabsPage from '#app/shell/ThreeTabsPage.svelte';
+  import ThreeTabsPage from '#app/pages/ThreeTabsPage.svelte';
   import { tabNames } from '#ui/screens/entry/three-tabs.ts';
   import NotFound from '#ui/base/site/NotFound.svelte';
 

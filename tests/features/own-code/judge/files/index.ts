@@ -1,26 +1,32 @@
 /** Students' files for testing the judge. README.md says how to add one. */
-import { changed, readFile, type Mistake, type Replacement, type RightName } from './change.ts';
-import { copyMistakes } from './wrong/copy.ts';
-import { crashMistakes } from './wrong/crashes.ts';
-import { electionMistakes } from './wrong/election.ts';
-import { networkMistakes } from './wrong/network.ts';
-import { repairMistakes } from './wrong/repair.ts';
+import {
+  applyReplacements,
+  readSampleFile,
+  type RaftMistake,
+  type TextReplacement,
+  type CorrectRaftName,
+} from './replacements.ts';
+import { replicationMistakes } from './wrong/replication-mistakes.ts';
+import { crashMistakes } from './wrong/crash-mistakes.ts';
+import { electionMistakes } from './wrong/election-mistakes.ts';
+import { networkMistakes } from './wrong/network-mistakes.ts';
+import { logRepairMistakes } from './wrong/log-repair-mistakes.ts';
 
-export interface RightFile {
+export interface CorrectRaftFile {
   readonly name: string;
   readonly source: string;
   /** The last stage that it passes, from 1. */
   readonly passes: number;
 }
 
-export interface WrongFile extends Omit<Mistake, 'replace' | 'isAboutVotes'> {
+export interface BuggyRaftFile extends Omit<RaftMistake, 'replace' | 'isAboutVotes'> {
   readonly source: string;
   /** The stage that teaches its mistake, from 1. */
   readonly stage: number;
   readonly isAboutVotes: boolean;
 }
 
-const rightNames: readonly RightName[] = [
+const rightNames: readonly CorrectRaftName[] = [
   'textbook',
   'class',
   'one-entry',
@@ -34,18 +40,18 @@ const rightNames: readonly RightName[] = [
 ];
 
 /** Whole Rafts. They also work together in one cluster. */
-export const rightFiles: readonly RightFile[] = rightNames.map((name) => ({
+export const correctRaftFiles: readonly CorrectRaftFile[] = rightNames.map((name) => ({
   name,
-  source: readFile(`right/${name}`),
+  source: readSampleFile(`right/${name}`),
   passes: 5,
 }));
 
-const textbookWith = (...replacements: Replacement[]): string =>
-  changed(readFile('right/textbook'), replacements);
+const textbookWith = (...replacements: TextReplacement[]): string =>
+  applyReplacements(readSampleFile('right/textbook'), replacements);
 
 /** The files of students who are on their way. Each fails the stage after its last. */
-export const partialFiles: readonly RightFile[] = [
-  { name: 'election-only', source: readFile('partial/election'), passes: 2 },
+export const partialRaftFiles: readonly CorrectRaftFile[] = [
+  { name: 'election-only', source: readSampleFile('partial/election'), passes: 2 },
   {
     name: 'copies-only',
     source: textbookWith(
@@ -72,13 +78,19 @@ export const partialFiles: readonly RightFile[] = [
   },
 ];
 
-const byStage = [electionMistakes, networkMistakes, copyMistakes, repairMistakes, crashMistakes];
+const byStage = [
+  electionMistakes,
+  networkMistakes,
+  replicationMistakes,
+  logRepairMistakes,
+  crashMistakes,
+];
 
 /** Each has one mistake. */
-export const wrongFiles: readonly WrongFile[] = byStage.flatMap((mistakes, i) =>
+export const buggyRaftFiles: readonly BuggyRaftFile[] = byStage.flatMap((mistakes, i) =>
   mistakes.map(({ replace, isAboutVotes = false, ...described }) => ({
     ...described,
-    source: changed(readFile(`right/${described.base}`), replace),
+    source: applyReplacements(readSampleFile(`right/${described.base}`), replace),
     stage: i + 1,
     isAboutVotes,
   })),

@@ -1,19 +1,22 @@
 import { describe, expect, test } from 'vitest';
-import { judgeFiles, filmFile } from '#features/own-code/judge/judge.ts';
-import { stageSchema } from '#features/own-code/judge/run.ts';
+import { judgeFiles, traceFile } from '#features/own-code/judge/judge.ts';
+import { judgeStageSchema } from '#features/own-code/judge/run-schema.ts';
 import { exampleRun } from '#features/own-code/ui/code/course/example-runs.ts';
 import { skeletonOf } from '#features/own-code/ui/code/course/skeleton.ts';
-import { skeletonSteps, withSteps } from '#features/own-code/ui/code/course/steps.ts';
-import { changed, readFile } from '../../judge/files/change.ts';
-import { rightFiles } from '../../judge/files/index.ts';
-import { sandbox } from '../../../../runtime/sandbox/files.ts';
+import {
+  skeletonSteps,
+  insertStepComments,
+} from '#features/own-code/ui/code/course/skeleton-steps.ts';
+import { applyReplacements, readSampleFile } from '../../judge/files/replacements.ts';
+import { correctRaftFiles } from '../../judge/files/index.ts';
+import { sandbox } from '../../../../runtime/sandbox/sandbox-fixtures.ts';
 import { nonEmpty, present } from '../../../../setup/present.ts';
-import { isFullSize, size } from '../../../../setup/size.ts';
+import { isFullSize, bySuiteSize } from '../../../../setup/size.ts';
 
-const stages = stageSchema.options;
+const stages = judgeStageSchema.options;
 
 describe('a skeleton', () => {
-  test.each(stages.slice(0, size({ quick: 2, full: 5 })))(
+  test.each(stages.slice(0, bySuiteSize({ quick: 2, full: 5 })))(
     'of stage %i passes the earlier stages, and breaks a rule of its own',
     (stage) => {
       const failure = present(judgeFiles(sandbox, [skeletonOf(stage)]).failure);
@@ -24,7 +27,7 @@ describe('a skeleton', () => {
 
   if (isFullSize) {
     test('of stage 5 passes after the change that the last hint names', () => {
-      const source = changed(skeletonOf(5), [
+      const source = applyReplacements(skeletonOf(5), [
         ['let votedFor: Id | null = null;', ''],
         ['disk({ term: 0,', 'disk({ term: 0, votedFor: null as Id | null,'],
       ]).replaceAll(/votedFor(?= =)/g, 'saved.votedFor');
@@ -44,33 +47,33 @@ describe("the steps in a student's own file", () => {
   const code = (source: string) => source.split('\n').filter((line) => !/^ *\/\//.test(line));
 
   test('stand in the function of the same name', () => {
-    const lines = withSteps(skeletonOf(1), 2).split('\n');
+    const lines = insertStepComments(skeletonOf(1), 2).split('\n');
     const start = lines.findIndex((line) => line.startsWith('function onVote('));
     expect(lines[start + 1]).toContain('// 2.5 A vote can arrive twice');
   });
 
   test('replace the earlier steps, and leave the comments of the student', () => {
     const mine = '// 1.1 took me an hour.\n';
-    const commented = withSteps(withSteps(mine + skeletonOf(1), 2), 3);
+    const commented = insertStepComments(insertStepComments(mine + skeletonOf(1), 2), 3);
     expect(commented.startsWith(`${mine}// Your Raft.`)).toBe(true);
     expect(commented.slice(mine.length)).not.toMatch(/\/\/ [12]\.\d|matchIndex 0|Nothing to do/);
     expect(commented).toContain('let votes = 0;\n// 3.1 ');
   });
 
   test.each(['right/class', 'right/textbook'])('change no code of %s, and come once', (name) => {
-    const source = readFile(name);
-    const commented = withSteps(source, 3);
+    const source = readSampleFile(name);
+    const commented = insertStepComments(source, 3);
     expect(code(commented)).toEqual(code(source));
     expect(commented.match(/\/\/ 3\.\d /g)).toHaveLength(skeletonSteps(3).length);
-    expect(withSteps(commented, 3)).toBe(commented);
+    expect(insertStepComments(commented, 3)).toBe(commented);
   });
 });
 
-test.each(rightFiles.slice(0, size({ quick: 1, full: Infinity })))(
+test.each(correctRaftFiles.slice(0, bySuiteSize({ quick: 1, full: Infinity })))(
   'each run to watch plays whole with the file $name',
   ({ source }) => {
     for (const stage of nonEmpty(stages)) {
-      const { failure, skipped, steps } = filmFile(sandbox, source, exampleRun(stage));
+      const { failure, skipped, steps } = traceFile(sandbox, source, exampleRun(stage));
       expect({ failure, skipped }).toEqual({ failure: null, skipped: 0 });
       expect(steps.length).toBeGreaterThan(4);
     }

@@ -1,26 +1,26 @@
 /** Node has no `localStorage`, so every write is refused here, and lasts as long as the page. Real storage: `e2e/code`. */
 import { beforeEach, expect, test } from 'vitest';
 import { browserStorage, tabStorage } from '#runtime/tab/storage/site-data.ts';
-import { Draft } from '#features/own-code/ui/editor/draft.svelte.ts';
-import { sourceInFile } from '#features/own-code/ui/editor/files.ts';
-import { draftKey, storedDraft } from '#features/own-code/ui/editor/stored.ts';
+import { CodeDraft } from '#features/own-code/ui/editor/draft.svelte.ts';
+import { readSourceFile } from '#features/own-code/ui/editor/file-io.ts';
+import { draftStorageKey, readStoredDraft } from '#features/own-code/ui/editor/draft-storage.ts';
 import { present } from '../../../../setup/present.ts';
 
-const open = (): Draft => new Draft('test', '// first');
-const earlierOf = (draft: Draft): string[] => draft.earlier.map(({ source }) => source);
+const open = (): CodeDraft => new CodeDraft('test', '// first');
+const earlierOf = (draft: CodeDraft): string[] => draft.earlier.map(({ source }) => source);
 
-function draftWith(source: string): Draft {
+function draftWith(source: string): CodeDraft {
   const draft = open();
   draft.edit(source);
   return draft;
 }
 
 beforeEach(() => {
-  for (const notes of [browserStorage, tabStorage]) notes.drop(draftKey('test'));
+  for (const storage of [browserStorage, tabStorage]) storage.drop(draftStorageKey('test'));
 });
 
 test('an edit is there for the next page, and a refused one is not called saved', () => {
-  expect(storedDraft('test')).toBeNull();
+  expect(readStoredDraft('test')).toBeNull();
   expect(draftWith('mine').isSaved).toBe(false);
   expect(open()).toMatchObject({ source: 'mine', isSaved: false, earlier: [] });
 });
@@ -46,12 +46,12 @@ test('pasting over a long text keeps it, and typing in it keeps nothing', () => 
 
 test('a link stores nothing until it is edited, and then stays foreign until a press', () => {
   const draft = draftWith('mine');
-  draft.visit('theirs');
+  draft.preview('theirs');
   expect([draft.source, open().source]).toEqual(['theirs', 'mine']);
   draft.edit('theirs!');
   expect(open()).toMatchObject({ source: 'theirs!', isForeign: true });
   expect(earlierOf(draft)).toEqual(['mine']);
-  draft.allow();
+  draft.allowRun();
   expect(open().isForeign).toBe(false);
 });
 
@@ -65,25 +65,25 @@ test('a tab that has missed the edit of another one keeps that text', () => {
 test('a passed stage belongs to the text that passed', () => {
   const draft = draftWith('right');
   draft.pass('1');
-  expect([draft.standing('1'), draft.standing('2')]).toEqual(['passed', 'open']);
+  expect([draft.passStatus('1'), draft.passStatus('2')]).toEqual(['passed', 'open']);
   draft.edit('changed');
-  expect(open().standing('1')).toBe('passedEarlier');
-  expect(storedDraft('test')).toMatchObject({ passed: [] });
+  expect(open().passStatus('1')).toBe('passedEarlier');
+  expect(readStoredDraft('test')).toMatchObject({ passed: [] });
   draft.edit('right');
-  expect(storedDraft('test')).toMatchObject({ passed: ['1'] });
+  expect(readStoredDraft('test')).toMatchObject({ passed: ['1'] });
 });
 
 test('the text of a link takes no stage away from the own text, also if its check ends late', () => {
   const draft = draftWith('mine');
   draft.pass('1');
-  draft.visit('theirs');
-  draft.endVisit();
+  draft.preview('theirs');
+  draft.endPreview();
   draft.pass('1', 'theirs');
-  expect(storedDraft('test')).toMatchObject({ source: 'mine', passed: ['1'] });
+  expect(readStoredDraft('test')).toMatchObject({ source: 'mine', passed: ['1'] });
 });
 
 test('a file must be a text of moderate size', async () => {
-  await expect(sourceInFile(new Blob(['a\r\nb']))).resolves.toBe('a\nb');
-  await expect(sourceInFile(new Blob(['a\0']))).rejects.toThrow('no text');
-  await expect(sourceInFile(new Blob([new Uint8Array(300_000)]))).rejects.toThrow('more than');
+  await expect(readSourceFile(new Blob(['a\r\nb']))).resolves.toBe('a\nb');
+  await expect(readSourceFile(new Blob(['a\0']))).rejects.toThrow('no text');
+  await expect(readSourceFile(new Blob([new Uint8Array(300_000)]))).rejects.toThrow('more than');
 });

@@ -1,24 +1,24 @@
 import { expect, test } from 'vitest';
-import { namesIn } from '#cli/setup/files.mjs';
+import { listFolder } from '#cli/setup/files.mjs';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 import { lessons } from '#features/workshop/lessons/content/index.ts';
 import { scenarioLinks } from '#ui/screens/alone/scenarios.ts';
 import {
   courseParts,
-  pathStops,
-  practiceStarts,
-  topics,
+  shortPathEntries,
+  practiceLinks,
+  lessonTopics,
 } from '#features/workshop/ui/learn/contents.ts';
-import { shortPath } from '#features/workshop/ui/learn/course.ts';
+import { shortPathLessons } from '#features/workshop/ui/learn/course.ts';
 import { nonEmpty } from '../../../../setup/present.ts';
 
 const chapters = courseParts.flatMap((part) => part.chapters);
-const features = chapters.flatMap((chapter) => chapter.features);
+const extras = chapters.flatMap((chapter) => chapter.extras);
 
 test('every lesson stands in one chapter, and no chapter is empty', () => {
   expect(chapters.flatMap((chapter) => chapter.lessons)).toEqual(lessons);
   expect(chapters.filter((chapter) => chapter.lessons.length === 0)).toEqual([]);
-  expect(pathStops.map(({ lesson }) => lesson)).toEqual(shortPath);
+  expect(shortPathEntries.map(({ lesson }) => lesson)).toEqual(shortPathLessons);
 });
 
 test('every protocol stands in one chapter, which therefore lists its scenarios', () => {
@@ -31,10 +31,10 @@ test('every protocol stands in one chapter, which therefore lists its scenarios'
 test('every lesson with a real case names its topic, and every topic and start has its place', () => {
   const ids = lessons.map(({ id }) => id);
   const withCase = lessons.filter(({ realCase }) => realCase).map(({ id }) => id);
-  expect(Object.keys(topics)).toEqual(expect.arrayContaining([...nonEmpty(withCase)]));
-  expect(ids).toEqual(expect.arrayContaining(Object.keys(topics)));
-  const places = [...ids.map((id) => `#/lessons/${id}`), ...features.map(({ href }) => href)];
-  expect(places).toEqual(expect.arrayContaining(practiceStarts.map(({ href }) => href)));
+  expect(Object.keys(lessonTopics)).toEqual(expect.arrayContaining([...nonEmpty(withCase)]));
+  expect(ids).toEqual(expect.arrayContaining(Object.keys(lessonTopics)));
+  const places = [...ids.map((id) => `#/lessons/${id}`), ...extras.map(({ href }) => href)];
+  expect(places).toEqual(expect.arrayContaining(practiceLinks.map(({ href }) => href)));
 });
 
 test('every exhibit has a place', () => {
@@ -43,9 +43,9 @@ test('every exhibit has a place', () => {
     generals: '#/generals',
     'network-game': '#/network',
   };
-  for (const exhibit of nonEmpty(namesIn('src/lib/features/reference/exhibits'))) {
+  for (const exhibit of nonEmpty(listFolder('src/lib/features/reference/exhibits'))) {
     expect(
-      features.map(({ href }) => href),
+      extras.map(({ href }) => href),
       exhibit,
     ).toContain(addresses[exhibit] ?? exhibit);
   }
@@ -54,7 +54,7 @@ test('every exhibit has a place', () => {
 test('every scenario that a chapter shows exists', async () => {
   const harnesses = await Promise.all(protocolNames.map((name) => protocolNamed(name).harness()));
   const all = harnesses.flatMap(scenarioLinks).map(({ href }) => href);
-  for (const { href } of nonEmpty(features.filter(({ kind }) => kind === 'Scenario'))) {
+  for (const { href } of nonEmpty(extras.filter(({ kind }) => kind === 'Scenario'))) {
     expect(all).toContain(href);
   }
 });

@@ -1,112 +1,114 @@
 /** Node has no `localStorage`, so these tests also show that progress works where a browser refuses storage. */
 import { afterEach, describe, expect, test } from 'vitest';
-import { agendas, lessons } from '#features/workshop/lessons/content/index.ts';
-import { lessonIn } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
-import { twoAreLeft } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
-import { whoTakesOver } from '#features/workshop/lessons/content/crashes/who-takes-over.ts';
-import { hasCards, lessonRecordOf } from '#features/workshop/lessons/run.ts';
+import { builtInAgendas, lessons } from '#features/workshop/lessons/content/index.ts';
+import { lessonOfItem } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
+import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
+import { whoTakesOverLesson } from '#features/workshop/lessons/content/crashes/who-takes-over.ts';
+import { hasSecretCards, lessonRecordOf } from '#features/workshop/lessons/lesson-run.ts';
 import { browserStorage } from '#runtime/tab/storage/site-data.ts';
-import { shortPath } from '#features/workshop/ui/learn/course.ts';
-import { readProgress } from '#features/workshop/ui/learn/progress.ts';
+import { shortPathLessons } from '#features/workshop/ui/learn/course.ts';
+import { readCourseProgress } from '#features/workshop/ui/learn/progress.ts';
 import {
   lessonToContinue,
-  noteFinished,
-  noteStep,
-  standingOf,
+  completeLesson,
+  bookmarkStep,
+  lessonCompletionOf,
   stepToContinue,
-} from '#features/workshop/ui/learn/standing.ts';
-import { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated.ts';
-import { playTo } from '../../lessons/play.ts';
+} from '#features/workshop/ui/learn/completion.ts';
+import { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated-lesson.ts';
+import { playLessonUntil } from '../../lessons/play-lesson.ts';
 import { present } from '../../../../setup/present.ts';
-import { size } from '../../../../setup/size.ts';
+import { bySuiteSize } from '../../../../setup/size.ts';
 
-const note = 'synod-progress';
-afterEach(() => browserStorage.drop(note));
+const storageKey = 'synod-progress';
+afterEach(() => browserStorage.drop(storageKey));
 
 test('the short path has the lessons of the short workshop', () => {
-  expect(new Set(shortPath)).toEqual(new Set(agendas.get(45)?.items.map(lessonIn)));
+  expect(new Set(shortPathLessons)).toEqual(
+    new Set(builtInAgendas.get(45)?.items.map(lessonOfItem)),
+  );
 });
 
 test('“continue” leads through the short path, then through every other lesson once', () => {
   const taken = lessons.map(() => {
-    const next = present(lessonToContinue(readProgress()));
-    noteFinished(next);
+    const next = present(lessonToContinue(readCourseProgress()));
+    completeLesson(next);
     return next;
   });
-  expect(taken.slice(0, shortPath.length)).toEqual(shortPath);
+  expect(taken.slice(0, shortPathLessons.length)).toEqual(shortPathLessons);
   expect(new Set(taken)).toEqual(new Set(lessons));
-  expect(readProgress().bookmark).toBeNull();
-  expect(lessonToContinue(readProgress())).toBeNull();
+  expect(readCourseProgress().bookmark).toBeNull();
+  expect(lessonToContinue(readCourseProgress())).toBeNull();
 });
 
 test('after the last lesson comes the first that is not done', () => {
-  noteFinished(whoTakesOver);
-  noteFinished(present(lessons.at(-1)));
-  expect(readProgress().bookmark).toEqual({
+  completeLesson(whoTakesOverLesson);
+  completeLesson(present(lessons.at(-1)));
+  expect(readCourseProgress().bookmark).toEqual({
     id: 'one-list',
-    title: shortPath[1].title,
+    title: shortPathLessons[1].title,
     step: null,
   });
 });
 
 test('a lesson is new, begun, and then done for good', () => {
-  const standing = () => standingOf(twoAreLeft, readProgress());
-  noteFinished(shortPath[1]);
-  expect(lessonToContinue(readProgress())).toBe(twoAreLeft);
-  expect(standing()).toBe('new');
-  noteStep(twoAreLeft, 0);
-  expect(standing()).toBe('begun');
-  noteFinished(twoAreLeft);
-  noteStep(twoAreLeft, 0);
-  expect(standing()).toBe('done');
+  const completion = () => lessonCompletionOf(twoAreLeftLesson, readCourseProgress());
+  completeLesson(shortPathLessons[1]);
+  expect(lessonToContinue(readCourseProgress())).toBe(twoAreLeftLesson);
+  expect(completion()).toBe('new');
+  bookmarkStep(twoAreLeftLesson, 0);
+  expect(completion()).toBe('begun');
+  completeLesson(twoAreLeftLesson);
+  bookmarkStep(twoAreLeftLesson, 0);
+  expect(completion()).toBe('done');
 });
 
 describe('damaged storage', () => {
   test.each(['', '{', 'null', '[]', '7', '{"done":"all","bookmark":3}'])(
     '%j is no progress',
     (text) => {
-      browserStorage.set(note, text);
-      expect(readProgress()).toEqual({ done: [], bookmark: null });
-      noteFinished(whoTakesOver);
-      expect(readProgress().done).toEqual([whoTakesOver.id]);
+      browserStorage.set(storageKey, text);
+      expect(readCourseProgress()).toEqual({ done: [], bookmark: null });
+      completeLesson(whoTakesOverLesson);
+      expect(readCourseProgress().done).toEqual([whoTakesOverLesson.id]);
     },
   );
 
   test('the parts that are whole stay', () => {
     const bookmark = { id: '../r/K7PQ2X', title: 'A trap', step: 0 };
-    browserStorage.set(note, JSON.stringify({ done: [4, 'one-list', null], bookmark }));
-    expect(readProgress()).toEqual({ done: ['one-list'], bookmark: null });
+    browserStorage.set(storageKey, JSON.stringify({ done: [4, 'one-list', null], bookmark }));
+    expect(readCourseProgress()).toEqual({ done: ['one-list'], bookmark: null });
   });
 
   test('a lesson or a step that does not exist leads to a start', () => {
     const at = (id: string, step: number) => ({ done: [], bookmark: { id, title: 'A', step } });
-    expect(lessonToContinue(at('gone', 1))).toBe(whoTakesOver);
-    expect(stepToContinue(twoAreLeft, at(twoAreLeft.id, 1))).toBe(1);
-    expect(stepToContinue(twoAreLeft, at(twoAreLeft.id, 99))).toBe(0);
-    expect(stepToContinue(twoAreLeft, at('gone', 1))).toBe(0);
+    expect(lessonToContinue(at('gone', 1))).toBe(whoTakesOverLesson);
+    expect(stepToContinue(twoAreLeftLesson, at(twoAreLeftLesson.id, 1))).toBe(1);
+    expect(stepToContinue(twoAreLeftLesson, at(twoAreLeftLesson.id, 99))).toBe(0);
+    expect(stepToContinue(twoAreLeftLesson, at('gone', 1))).toBe(0);
   });
 });
 
 describe('a lesson goes on where the person stopped', () => {
-  const long = lessons.filter((lesson) => lesson.steps.length > 1 && !hasCards(lesson));
-  test.each(size({ quick: [twoAreLeft], full: long }))('$title', async (lesson) => {
-    noteStep(lesson, lesson.steps.length - 1);
-    const step = stepToContinue(lesson, readProgress());
-    const played = await SimulatedLesson.open(lesson, 1, step);
-    playTo(played, ({ phase, isLate }) => !isLate && phase !== 'setup');
-    expect(played.run.step).toBe(step);
-    playTo(played, ({ phase }) => phase === 'verdict');
-    expect(lessonRecordOf(lesson, played.run).verdict).not.toContain('did not go as');
+  const long = lessons.filter((lesson) => lesson.steps.length > 1 && !hasSecretCards(lesson));
+  test.each(bySuiteSize({ quick: [twoAreLeftLesson], full: long }))('$title', async (lesson) => {
+    bookmarkStep(lesson, lesson.steps.length - 1);
+    const step = stepToContinue(lesson, readCourseProgress());
+    const simulation = await SimulatedLesson.open(lesson, 1, step);
+    playLessonUntil(simulation, ({ phase, isLate }) => !isLate && phase !== 'setup');
+    expect(simulation.run.step).toBe(step);
+    playLessonUntil(simulation, ({ phase }) => phase === 'verdict');
+    expect(lessonRecordOf(lesson, simulation.run).verdict).not.toContain('did not go as');
   });
 
   test('a question that is still open is asked again', () => {
-    const [first, second] = twoAreLeft.steps;
+    const [first, second] = twoAreLeftLesson.steps;
     const { settles, ...open } = first;
     const lesson = {
-      ...twoAreLeft,
+      ...twoAreLeftLesson,
       steps: [open, { ...present(second), settles: present(settles) }] as const,
     };
-    noteStep(lesson, 1);
-    expect(stepToContinue(lesson, readProgress())).toBe(0);
+    bookmarkStep(lesson, 1);
+    expect(stepToContinue(lesson, readCourseProgress())).toBe(0);
   });
 });

@@ -4,24 +4,24 @@ import { TabControls } from '#runtime/room/controls.ts';
 import type { LessonMessage } from '#features/workshop/lessons/messages.ts';
 import { ActivityChannel } from '#runtime/room/router.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
-import { aNewDisk } from '#features/workshop/lessons/content/crashes/a-new-disk.ts';
+import { aNewDiskLesson } from '#features/workshop/lessons/content/crashes/a-new-disk.ts';
 import { Service } from '#protocols/shared/contract/service.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import { raft } from '#protocols/raft/protocol.ts';
-import { noProgress } from '#features/workshop/lessons/conductor.ts';
-import { firstRun } from '#features/workshop/lessons/moves.ts';
+import { emptyLessonProgress } from '#features/workshop/lessons/lesson-runner.ts';
+import { initialLessonRun } from '#features/workshop/lessons/run-transitions.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
 import type { RoomScreen } from '#app/room/room-screen.svelte.ts';
-import { browserPage } from '#runtime/platform/browser.ts';
+import { browserPagePlatform } from '#runtime/platform/browser.ts';
 import { ManualClock } from '../../../../runtime/mesh/manual-clock.ts';
 import { r } from '../../../../protocols/fixtures/ids.ts';
 
-const conductor = r(0);
+const presenter = r(0);
 const self = r(1);
 const cast = (['L', 'A', 'B', 'Z'] as const).map((role, i) => ({ role, id: r(i), isBot: false }));
 const run = {
-  ...firstRun(aNewDisk, cast, 1),
+  ...initialLessonRun(aNewDiskLesson, cast, 1),
   step: 1,
   phase: 'watch',
   epoch: 1,
@@ -32,7 +32,7 @@ const workshop = {
   cards: [],
   agenda: null,
   isScored: false,
-  best: [],
+  topScores: [],
   isByName: false,
   past: [],
 };
@@ -40,30 +40,30 @@ const core = raft.create({ self, voters: [self], timing: profiles.fast, service:
 const batch = { incarnation: 1, summary: raft.summarize(core.state), sent: {}, events: [] };
 
 async function isWiped(who: 'guest' | 'deputy' | 'bot', group: object | null): Promise<boolean> {
-  const listeners: ((news: unknown) => void)[] = [];
+  const listeners: ((event: unknown) => void)[] = [];
   const channel = new ActivityChannel<LessonMessage>({
-    say: () => undefined,
+    send: () => undefined,
     broadcast: () => undefined,
   });
-  const kept = Promise.resolve({ ok: true });
-  const seat = { role: who === 'bot' ? 'bot' : 'member', get: () => kept, put: () => kept };
+  const stored = Promise.resolve({ ok: true });
+  const seat = { role: who === 'bot' ? 'bot' : 'member', get: () => stored, put: () => stored };
   const session = {
     id: self,
-    conductor,
+    presenter,
     isFacilitator: who === 'deputy',
-    options: { platform: browserPage, seat, clock: new ManualClock() },
+    options: { platform: browserPagePlatform, seat, clock: new ManualClock() },
     run: { genesis: { epoch: 1 }, machine: { incarnation: 1, crash: () => undefined } },
     machine: { condition: 'running' },
     mesh: { ownFaults: [], heal: () => undefined },
     forensics: { lying: [] },
     freeze: {},
     router: { channel: () => channel },
-    attendance: { isHere: () => true },
+    facilitatorPresence: { isHere: () => true },
     presence: { wantsSeat: false },
     setSecret: () => undefined,
-    listen: (listener: (news: unknown) => void) => listeners.push(listener),
+    listen: (listener: (event: unknown) => void) => listeners.push(listener),
   };
-  const quiet = { tell: () => undefined, declare: () => undefined };
+  const quiet = { emit: () => undefined, declare: () => undefined };
   const controls = new TabControls(session as unknown as RoomSession, quiet);
   Object.assign(session, { controls });
   const screen = { session } as unknown as RoomScreen;
@@ -73,7 +73,12 @@ async function isWiped(who: 'guest' | 'deputy' | 'bot', group: object | null): P
   controls.onWipe = () => wipes++;
   await new Promise((resolve) => setTimeout(resolve));
   for (const listener of listeners) listener({ type: 'steps', from: self, batch });
-  channel.deliver(conductor, { type: 'lesson', version: 1, workshop, progress: noProgress });
+  channel.deliver(presenter, {
+    type: 'lesson',
+    version: 1,
+    workshop,
+    progress: emptyLessonProgress,
+  });
   return wipes > 0;
 }
 

@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import { Ballots } from '#features/workshop/lessons/votes/ballots.ts';
 import type { LessonRecord, Poll } from '#features/workshop/lessons/messages.ts';
 import { replicaNumbered as id } from '#runtime/simulator/machine.ts';
-import { byPerson, byQuestion } from '#features/workshop/ui/results/csv.ts';
-import { workshopPage } from '#features/workshop/ui/results/workshop-page.ts';
-import { runIn } from '#ui/screens/saved-run/workshop-file.ts';
+import { csvByPerson, csvByQuestion } from '#features/workshop/ui/results/csv.ts';
+import { workshopPageHtml } from '#features/workshop/ui/results/workshop-page.ts';
+import { extractSavedRun } from '#ui/screens/saved-run/workshop-file.ts';
 
 const unannounced: Poll = {
   step: 0,
@@ -49,7 +49,9 @@ const ballots = new Ballots({
 const records = [recordOf(unannounced, announced)];
 
 test('by question: both rounds and the right answer, by RFC 4180, with a byte order mark', () => {
-  expect(byQuestion([...records, recordOf({ ...announced, right: null })]).split('\r\n')).toEqual([
+  expect(
+    csvByQuestion([...records, recordOf({ ...announced, right: null })]).split('\r\n'),
+  ).toEqual([
     '\uFEFF"Number","Lesson","Question","Answer","Right","Votes","Votes asked again"',
     '1,"Drinks","Tea, or ""coffee""?","茶","yes",3,""',
     `1,"Drinks","Tea, or ""coffee""?","'=1+1","no",0,""`,
@@ -62,7 +64,9 @@ test('by question: both rounds and the right answer, by RFC 4180, with a byte or
 });
 
 test('by person: nothing of a question that did not announce it, not even a point or a name', () => {
-  expect(byPerson(records, ballots, (one) => ballots.names.get(one) ?? '').split('\r\n')).toEqual([
+  expect(
+    csvByPerson(records, ballots, (one) => ballots.names.get(one) ?? '').split('\r\n'),
+  ).toEqual([
     '\uFEFF"Name","Right answers","2. Now?","2. Now? (asked again)"',
     '"Ana",0,"Yes",""',
     '"Zoe",1,"Yes","No"',
@@ -78,7 +82,7 @@ test.each([
   ['Eve;=A1', `"Eve;'=A1"`],
   ['Anne-Marie', '"Anne-Marie"'],
 ])('[T6] the name %j is no formula', (name, cell) => {
-  expect(byPerson(records, ballots, () => name)).toContain(`\r\n${cell},`);
+  expect(csvByPerson(records, ballots, () => name)).toContain(`\r\n${cell},`);
 });
 
 test('[T6] the workshop’s file has both rounds and the run, loads nothing, and has no markup of a guest', async () => {
@@ -87,11 +91,14 @@ test('[T6] the workshop’s file has both rounds and the run, loads nothing, and
   const poll = { ...unannounced, given: rude, text: rude, why: rude, answers };
   const record = { ...recordOf(announced, poll), title: rude, verdict: rude };
   const run = Uint8Array.from({ length: 70_000 }, (_, i) => i + 31);
-  const page = workshopPage([record], 'https://example.org/', run, { html: new Map(), styles: '' });
+  const page = workshopPageHtml([record], 'https://example.org/', run, {
+    html: new Map(),
+    styles: '',
+  });
   expect(page).not.toMatch(/<(img|link)|<script[^>]*src|url\(|@import/);
   expect(page).toMatch(/No<\/span> \(right\)<\/b><td>0 \(0 %\).*?<td>1 \(100 %\)/);
   expect(page).toContain('https://example.org/#/moment/77');
   const pause = () => Promise.resolve();
-  expect(await runIn(new TextEncoder().encode(page), pause)).toEqual(run);
-  expect(await runIn(run, pause)).toBe(run);
+  expect(await extractSavedRun(new TextEncoder().encode(page), pause)).toEqual(run);
+  expect(await extractSavedRun(run, pause)).toBe(run);
 });

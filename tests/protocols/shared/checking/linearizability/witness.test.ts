@@ -9,15 +9,15 @@ import { tellWitness } from '#protocols/shared/checking/linearizability/text.ts'
 import {
   cas,
   del,
-  did,
+  answeredOp,
   get,
-  hasOrder,
-  made,
+  isLinearizableByBruteForce,
+  generateHistory,
   ok,
   put,
-  unheard,
+  pendingOp,
 } from '../../../fixtures/histories.ts';
-import { size } from '../../../../setup/size.ts';
+import { bySuiteSize } from '../../../../setup/size.ts';
 
 const colours = ['red', 'blue', 'teal'];
 
@@ -25,7 +25,7 @@ const colours = ['red', 'blue', 'teal'];
 function workshop(writes: number, ...more: HistoryOperation[]): HistoryOperation[] {
   const turns = Array.from({ length: writes }, (_, i) => {
     const colour = colours[i % 3] as string;
-    return did(`client ${i % 3}`, [10 * i, 10 * i + 5], put(colour), ok(colour));
+    return answeredOp(`client ${i % 3}`, [10 * i, 10 * i + 5], put(colour), ok(colour));
   });
   return [...turns, ...more];
 }
@@ -40,35 +40,39 @@ function violationOf(history: readonly HistoryOperation[]) {
 }
 
 describe('one answer that cannot be explained', () => {
-  const blue = did('late', after(2_999), get, ok('blue'));
+  const blue = answeredOp('late', after(2_999), get, ok('blue'));
   test.each<[string, HistoryOperation[], HistoryOperation]>([
     ['a stale read at the end of 3,000 writes', workshop(3_000), blue],
-    ['of 8,000', workshop(8_000), did('late', after(7_999), get, ok('red'))],
-    ['at the beginning', workshop(3_000), did('late', after(2), get, ok('red'))],
-    ['in the middle', workshop(3_000), did('late', after(1_500), get, ok('teal'))],
+    ['of 8,000', workshop(8_000), answeredOp('late', after(7_999), get, ok('red'))],
+    ['at the beginning', workshop(3_000), answeredOp('late', after(2), get, ok('red'))],
+    ['in the middle', workshop(3_000), answeredOp('late', after(1_500), get, ok('teal'))],
     [
       'a compare-and-swap from an overwritten value',
       workshop(3_000),
-      did('b', after(2_999), cas('red', 'x'), ok('x')),
+      answeredOp('b', after(2_999), cas('red', 'x'), ok('x')),
     ],
-    ['a deletion that found an old value', workshop(3_000), did('b', after(2_999), del, ok('red'))],
-    ['a key that is suddenly empty', workshop(3_000), did('b', after(2_999), get, ok(null))],
-    ['a value that nobody wrote', workshop(3_000), did('b', after(1_000), get, ok('plum'))],
+    [
+      'a deletion that found an old value',
+      workshop(3_000),
+      answeredOp('b', after(2_999), del, ok('red')),
+    ],
+    ['a key that is suddenly empty', workshop(3_000), answeredOp('b', after(2_999), get, ok(null))],
+    ['a value that nobody wrote', workshop(3_000), answeredOp('b', after(1_000), get, ok('plum'))],
     [
       'one value for everything, and one deletion that nobody noticed',
       Array.from({ length: 3_000 }, (_, i) =>
         i === 1_500
-          ? did('b', [10 * i, 10 * i + 5], del, ok('red'))
-          : did('a', [10 * i, 10 * i + 5], i % 2 ? get : put('red'), ok('red')),
+          ? answeredOp('b', [10 * i, 10 * i + 5], del, ok('red'))
+          : answeredOp('a', [10 * i, 10 * i + 5], i % 2 ? get : put('red'), ok('red')),
       ),
-      did('b', [-5, -4], get, ok('red')),
+      answeredOp('b', [-5, -4], get, ok('red')),
     ],
   ])('%s', (_title, history, wrong) => {
     const { witness, others, unexplained } = violationOf([...history, wrong]);
     expect(unexplained).toBe(wrong);
     expect(witness.length).toBeLessThanOrEqual(3);
     expect(others).toBe(0);
-    expect(hasOrder(witness)).toBe(false);
+    expect(isLinearizableByBruteForce(witness)).toBe(false);
   });
 
   test('the text says how often the value was written, and that it was overwritten since', () => {
@@ -91,12 +95,18 @@ describe('one answer that cannot be explained', () => {
   });
 
   test('among many concurrent operations, some without an answer', () => {
-    const history = made({ seed: 4, count: 3_000, atOnce: 8, lostPercent: 0.2, values: 3 });
+    const history = generateHistory({
+      seed: 4,
+      count: 3_000,
+      atOnce: 8,
+      lostPercent: 0.2,
+      values: 3,
+    });
     const end = Math.max(...history.map(({ answeredAt }) => answeredAt ?? 0));
     const last = [
-      did('a', [end + 1, end + 2], put('plum'), ok('plum')),
-      did('a', [end + 3, end + 4], put('lime'), ok('lime')),
-      did('b', [end + 5, end + 6], get, ok('plum')),
+      answeredOp('a', [end + 1, end + 2], put('plum'), ok('plum')),
+      answeredOp('a', [end + 3, end + 4], put('lime'), ok('lime')),
+      answeredOp('b', [end + 5, end + 6], get, ok('plum')),
     ];
     expect(violationOf([...history, ...last]).witness).toEqual(last);
   });
@@ -105,8 +115,10 @@ describe('one answer that cannot be explained', () => {
 describe('writes without an answer can each explain one read', () => {
   /** `lost` writes of blue are never answered, and `stale` reads find blue although red was written since. */
   const withStale = (lost: number, stale: number) => [
-    ...Array.from({ length: lost }, (_, i) => unheard(`lost ${i}`, 10 * i, put('blue'))),
-    ...Array.from({ length: stale }, (_, i) => did('late', after(300 * (i + 1)), get, ok('blue'))),
+    ...Array.from({ length: lost }, (_, i) => pendingOp(`lost ${i}`, 10 * i, put('blue'))),
+    ...Array.from({ length: stale }, (_, i) =>
+      answeredOp('late', after(300 * (i + 1)), get, ok('blue')),
+    ),
   ];
 
   test.each([0, 1, 2, 10])('%i of them explain as many reads', (lost) => {
@@ -115,7 +127,7 @@ describe('writes without an answer can each explain one read', () => {
     });
   });
 
-  test.each(size({ quick: [0, 2], full: [0, 1, 2, 5, 10] }))(
+  test.each(bySuiteSize({ quick: [0, 2], full: [0, 1, 2, 5, 10] }))(
     '%i of them do not explain one more read',
     (lost) => {
       const history = workshop(3_600, ...withStale(lost, lost + 1));
@@ -132,10 +144,10 @@ describe('writes without an answer can each explain one read', () => {
 });
 
 test('a search that ends early never reports a false violation', () => {
-  const seeds = size({ quick: 400, full: 1_500 });
+  const seeds = bySuiteSize({ quick: 400, full: 1_500 });
   const seen = new Set<string>();
   for (let seed = 0; seed < seeds; seed++) {
-    const history = made({ seed, count: 6, atOnce: 3, lostPercent: 20, values: 2 });
+    const history = generateHistory({ seed, count: 6, atOnce: 3, lostPercent: 20, values: 2 });
     const changed = history.map((operation) =>
       operation.command.op === 'get' && operation.result
         ? { ...operation, result: ok('1') }
@@ -143,7 +155,9 @@ test('a search that ends early never reports a false violation', () => {
     );
     const { verdict } = checkLinearizability(changed, { stepsMax: 20 });
     seen.add(verdict);
-    expect(['unknown', hasOrder(changed) ? 'ok' : 'violation']).toContain(verdict);
+    expect(['unknown', isLinearizableByBruteForce(changed) ? 'ok' : 'violation']).toContain(
+      verdict,
+    );
   }
   expect([...seen].sort()).toEqual(['ok', 'unknown', 'violation']);
 });

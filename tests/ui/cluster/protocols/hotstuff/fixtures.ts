@@ -3,13 +3,13 @@ import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import type { VotesSummary, BlockSummary, TreeSummary } from '#protocols/hotstuff/summary.ts';
 import { byzantineQuorum } from '#protocols/shared/contract/quorum.ts';
 import type { SeatView } from '#ui/cluster/model/seat.ts';
-import { idOf, seatOf, summaryOf } from '../../model/fixtures.ts';
+import { testMemberId, seatFixture, summaryFixture } from '../../model/fixtures.ts';
 
 const viewOf = (digest: string): number => Number.parseInt(digest.slice(1), 10);
-export const upTo = (n: number): number[] => Array.from({ length: n }, (_, i) => i);
+export const firstIntegers = (n: number): number[] => Array.from({ length: n }, (_, i) => i);
 
 /** `[b4, b5, …]`: each is the parent of the next, and places 0 to 2 certify all but the last. */
-export function branch(
+export function blockChainOf(
   digests: readonly string[],
   over: Partial<BlockSummary> = {},
 ): BlockSummary[] {
@@ -31,31 +31,31 @@ export function branch(
 }
 
 /** Marks the named blocks as committed. */
-export function committing(blocks: readonly BlockSummary[], ...names: string[]): BlockSummary[] {
+export function markCommitted(blocks: readonly BlockSummary[], ...names: string[]): BlockSummary[] {
   return blocks.map((block) => ({ ...block, committed: names.includes(block.digest) }));
 }
 
-export const ballot = (block: string, ...signers: number[]): VotesSummary => ({
+export const votesForBlock = (block: string, ...signers: number[]): VotesSummary => ({
   phase: 'generic',
   view: viewOf(block),
   block,
   signers,
 });
 
-export const at = (block: string) => ({ view: viewOf(block), block });
+export const blockRefOf = (block: string) => ({ view: viewOf(block), block });
 
 /** A tree in the view of its newest block, without locks or commits, unless `over` says otherwise. */
-export function treeOf(
+export function treeFixture(
   blocks: readonly BlockSummary[],
   over: Partial<TreeSummary> = {},
 ): TreeSummary {
   const view = over.view ?? Math.max(1, ...blocks.map((block) => block.view));
   return {
     quorum: 3,
-    leaders: upTo(4).map((ahead) => (view + ahead) % 4),
-    highQC: ballot('b0'),
-    lock: at('b0'),
-    committed: at('b0'),
+    leaders: firstIntegers(4).map((ahead) => (view + ahead) % 4),
+    highQC: votesForBlock('b0'),
+    lock: blockRefOf('b0'),
+    committed: blockRefOf('b0'),
     vote: null,
     collected: null,
     timeouts: null,
@@ -68,19 +68,22 @@ export function treeOf(
 }
 
 export function hotStuffSummary(tree: TreeSummary, n = 4): ReplicaSummary {
-  const configuration = { voters: upTo(n).map(idOf), votersOld: [], learners: [] };
-  return summaryOf({ term: tree.view, configuration, detail: tree });
+  const configuration = { voters: firstIntegers(n).map(testMemberId), votersOld: [], learners: [] };
+  return summaryFixture({ term: tree.view, configuration, detail: tree });
 }
 
 /** One seat for each tree, of `n` voters. The first is this tab's seat. */
-export function seatsWith(trees: readonly TreeSummary[], over: Partial<SeatView> = {}): SeatView[] {
+export function seatsWithTrees(
+  trees: readonly TreeSummary[],
+  over: Partial<SeatView> = {},
+): SeatView[] {
   return trees.map((tree, i) =>
-    seatOf(i, { mine: i === 0, summary: hotStuffSummary(tree, trees.length), ...over }),
+    seatFixture(i, { mine: i === 0, summary: hotStuffSummary(tree, trees.length), ...over }),
   );
 }
 
 /** All `n` seats show the same tree. */
-export function agreed(tree: TreeSummary, n = 4): SeatView[] {
+export function seatsWithSameTree(tree: TreeSummary, n = 4): SeatView[] {
   const quorum = byzantineQuorum(n);
-  return seatsWith(upTo(n).map(() => ({ ...tree, quorum })));
+  return seatsWithTrees(firstIntegers(n).map(() => ({ ...tree, quorum })));
 }

@@ -1,16 +1,19 @@
 /** Positions of blocks and certificates. */
 import { expect, test } from 'vitest';
-import { heightOf, laneX, layoutOf } from '#ui/cluster/protocols/hotstuff/layout.ts';
-import { rowsOf, type TreeTableRow } from '#ui/cluster/protocols/hotstuff/rows.ts';
-import { drawTree, type DrawnTree } from '#ui/cluster/protocols/hotstuff/tree.ts';
+import { treeRowHeight, laneX, layoutBlockTree } from '#ui/cluster/protocols/hotstuff/layout.ts';
+import { treeRowsOf, type TreeTableRow } from '#ui/cluster/protocols/hotstuff/tree-rows.ts';
+import {
+  mergeBlockTrees,
+  type MergedBlockTree,
+} from '#ui/cluster/protocols/hotstuff/merged-tree.ts';
 import type { TreeSummary } from '#protocols/hotstuff/summary.ts';
-import { agreed, ballot, branch, treeOf } from './fixtures.ts';
+import { seatsWithSameTree, votesForBlock, blockChainOf, treeFixture } from './fixtures.ts';
 import { nonEmpty } from '../../../../setup/present.ts';
 
 function laidOut(tree: TreeSummary, n = 4) {
-  const drawn = drawTree(agreed(tree, n)) as DrawnTree;
-  const rows = rowsOf(drawn);
-  return { rows, layout: layoutOf(rows, drawn) };
+  const merged = mergeBlockTrees(seatsWithSameTree(tree, n)) as MergedBlockTree;
+  const rows = treeRowsOf(merged);
+  return { rows, layout: layoutBlockTree(rows, merged) };
 }
 
 /** The first and the last point of a path. */
@@ -23,28 +26,28 @@ function ends(path: string): { from: number[]; to: number[] } {
 }
 
 const forked = [
-  ...branch(['b0', 'b1', 'b2', 'b5']),
-  ...branch(['b1', 'b4'], { certificate: null }),
+  ...blockChainOf(['b0', 'b1', 'b2', 'b5']),
+  ...blockChainOf(['b1', 'b4'], { certificate: null }),
 ];
 
 test('rows follow each other without a gap, and blocks are high enough for a thumb', () => {
-  const { rows, layout } = laidOut(treeOf(forked));
+  const { rows, layout } = laidOut(treeFixture(forked));
   for (const [i, top] of nonEmpty(layout.tops).entries()) {
     const next = layout.tops[i + 1] ?? layout.height;
-    expect(next - top).toBe(heightOf(rows[i] as TreeTableRow));
+    expect(next - top).toBe(treeRowHeight(rows[i] as TreeTableRow));
   }
   for (const row of nonEmpty(rows.filter(({ kind }) => kind === 'block'))) {
-    expect(heightOf(row)).toBeGreaterThanOrEqual(44);
+    expect(treeRowHeight(row)).toBeGreaterThanOrEqual(44);
   }
 });
 
 test('each block is connected to its parent', () => {
-  const { rows, layout } = laidOut(treeOf(forked));
+  const { rows, layout } = laidOut(treeFixture(forked));
   const rowOf = (name: string) =>
     rows.findIndex((row) => row.kind === 'block' && row.block.name === name);
   const inside = (y: number, row: number): boolean => {
     const top = layout.tops[row] ?? NaN;
-    return y > top && y < top + heightOf(rows[row] as TreeTableRow);
+    return y > top && y < top + treeRowHeight(rows[row] as TreeTableRow);
   };
   const parents: [string, string | null, number][] = [
     ['b1', null, 0],
@@ -68,7 +71,7 @@ test('[H2] a certificate shows its number of signers, and more signers make a th
   const by = (signers: number[]) => ({ phase: 'generic', signers }) as const;
   const many = Array.from({ length: 21 }, (_, i) => i);
   const of = (signers: number[]) =>
-    laidOut(treeOf(branch(['b0', 'b1', 'b2'], { certificate: by(signers) })), 31);
+    laidOut(treeFixture(blockChainOf(['b0', 'b1', 'b2'], { certificate: by(signers) })), 31);
   const few = of([0, 1, 2]);
   const more = of(many);
   const lineOf = ({ layout }: typeof few) => layout.lines.find(({ key }) => key === 'b2');
@@ -79,10 +82,13 @@ test('[H2] a certificate shows its number of signers, and more signers make a th
 });
 
 test('the highest certificate leads to the place of the next block', () => {
-  const certified = treeOf(branch(['b0', 'b1']), { view: 2, highQC: ballot('b1', 0, 1, 2) });
+  const certified = treeFixture(blockChainOf(['b0', 'b1']), {
+    view: 2,
+    highQC: votesForBlock('b1', 0, 1, 2),
+  });
   const { layout } = laidOut(certified);
   const line = layout.lines.find(({ key }) => key === 'to the next block');
   expect(line?.label).toBe('QC 3/4');
   expect(ends(line?.path ?? '').to[1]).toBeGreaterThan(layout.tops.at(-1) ?? Infinity);
-  expect(laidOut(treeOf(branch(['b0', 'b1']))).layout.lines).toHaveLength(1);
+  expect(laidOut(treeFixture(blockChainOf(['b0', 'b1']))).layout.lines).toHaveLength(1);
 });

@@ -1,23 +1,26 @@
 /** Slots and summaries of PBFT, as replicas show them. */
 import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
-import { shownPut } from '../../../../protocols/fixtures/ids.ts';
+import { putSummary } from '../../../../protocols/fixtures/ids.ts';
 import type { SlotSummary, VotesSummary } from '#protocols/pbft/summary.ts';
-import { idOf, summaryOf } from '../../model/fixtures.ts';
+import { testMemberId, summaryFixture } from '../../model/fixtures.ts';
 
-export const none: VotesSummary = { counted: [], early: [], late: [], conflicting: [] };
+export const noVotes: VotesSummary = { counted: [], early: [], late: [], conflicting: [] };
 
-export const counted = (...places: number[]): VotesSummary => ({ ...none, counted: places });
+export const countedVotes = (...places: number[]): VotesSummary => ({
+  ...noVotes,
+  counted: places,
+});
 
 /** Slot 5 of view 0, only proposed. */
-export function slotOf(over: Partial<SlotSummary> = {}): SlotSummary {
+export function slotFixture(over: Partial<SlotSummary> = {}): SlotSummary {
   return {
     n: 5,
     view: 0,
     digest: '3fa2b81c',
-    batch: shownPut('x', '1'),
+    batch: putSummary('x', '1'),
     prePrepared: true,
-    prepares: none,
-    commits: none,
+    prepares: noVotes,
+    commits: noVotes,
     executed: false,
     ...over,
   };
@@ -28,9 +31,9 @@ export function pbftSummary(
   slots: readonly SlotSummary[],
   over: Partial<ReplicaSummary> = {},
 ): ReplicaSummary {
-  return summaryOf({
+  return summaryFixture({
     term: 0,
-    configuration: { voters: [0, 1, 2, 3].map(idOf), votersOld: [], learners: [] },
+    configuration: { voters: [0, 1, 2, 3].map(testMemberId), votersOld: [], learners: [] },
     detail: { quorum: 3, slots },
     ...over,
   });

@@ -2,27 +2,27 @@
 import { expect, test } from 'vitest';
 import { amnesia, lockOpens, oldProof } from '#protocols/tendermint/testing/schedules.ts';
 import type { Script } from '#protocols/shared/checking/schedule.ts';
-import { votesCounted } from '#ui/cluster/protocols/tendermint/progress.ts';
+import { tendermintProgressOf } from '#ui/cluster/protocols/tendermint/progress.ts';
 import {
   roundGridOf,
   type RoundGrid,
-  type ShownVote,
+  type VoteLabel,
 } from '#ui/cluster/protocols/tendermint/rounds.ts';
-import { played } from '../../../screens/alone/played.ts';
+import { playTimeline } from '../../../screens/alone/timeline-helpers.ts';
 
 async function seatsAt(script: Script, at: number) {
-  const { replicas } = (await played(script)).frameAt(at);
+  const { replicas } = (await playTimeline(script)).frameAt(at);
   return replicas.map(({ id, summary }, i) => ({
     id,
     summary,
     name: `S${i + 1}`,
-    witnessesNeeded: 1,
+    confirmationsNeeded: 1,
   }));
 }
 const tableAt = async (script: Script, at: number) =>
   roundGridOf(await seatsAt(script, at)) as RoundGrid;
 
-const word = (vote: ShownVote): string => (vote === null ? '_' : vote === 'nil' ? vote : vote.name);
+const word = (vote: VoteLabel): string => (vote === null ? '_' : vote === 'nil' ? vote : vote.name);
 const rowsOf = ({ rows }: RoundGrid): string[] =>
   rows.map(({ cells }) =>
     cells
@@ -74,7 +74,7 @@ test('a fork shows both decisions, and the votes against a lock', async () => {
 
 test('a node of the ring counts the votes of its step', async () => {
   const seats = await seatsAt(lockOpens, 790);
-  expect(seats.map(({ summary }) => summary && votesCounted(summary)?.brief)).toEqual([
+  expect(seats.map(({ summary }) => summary && tendermintProgressOf(summary)?.brief)).toEqual([
     'PC 1/3',
     'PV 2/3',
     'PV 2/3',

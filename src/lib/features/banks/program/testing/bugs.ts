@@ -1,7 +1,7 @@
 /** Classic mistakes in transfers and audits. Each replaces one rule. */
 import type { ProgramCommand } from '#protocols/shared/programs/program.ts';
 import { bankRules, type BankRules } from '../rules.ts';
-import { recordText } from '../texts.ts';
+import { encodeTransferRecord } from '../account-encoding.ts';
 
 export interface BankBug {
   readonly name: string;
@@ -23,7 +23,7 @@ export const bankBugs: readonly BankBug[] = [
     // The interface of programs offers no `put`, and the shard router would not forward it.
     decisionCommand: (key, wanted) =>
       wanted.state === 'commit'
-        ? ({ op: 'put', key, value: recordText(wanted) } as unknown as ProgramCommand)
+        ? ({ op: 'put', key, value: encodeTransferRecord(wanted) } as unknown as ProgramCommand)
         : bankRules.decisionCommand(key, wanted),
   }),
   bug('help-without-deciding', 'SHI2', {

@@ -4,23 +4,23 @@
  */
 import { majority, majorityReached } from '#protocols/shared/contract/quorum.ts';
 import {
-  perReplica,
-  received,
-  sentOf,
+  lazyPerReplica,
+  receivedMessageOf,
+  sentMessagesOf,
   termAt,
-  type CheckedCall,
-  type ReportBreach,
-} from './call.ts';
+  type CheckedFileCall,
+  type ReportViolation,
+} from './checked-call.ts';
 import type { LogChecks } from './log.ts';
 
 export class CommitChecks {
   readonly #ids: readonly number[];
   readonly #logs: LogChecks;
-  readonly #knownTo = perReplica(() => ({
+  readonly #knownTo = lazyPerReplica(() => ({
     /** It may commit up to this index, now or later, also after a crash. */
     proven: 0,
     /** The highest `leaderCommit` that it has received. */
-    heard: 0,
+    leaderCommitMax: 0,
     /** By follower: the highest index that it has confirmed in the current term. */
     confirmed: [] as number[],
   }));
@@ -30,7 +30,7 @@ export class CommitChecks {
     this.#logs = logs;
   }
 
-  check(call: CheckedCall, report: ReportBreach): void {
+  check(call: CheckedFileCall, report: ReportViolation): void {
     this.#learn(call);
     const { id, after } = call;
     const { proven } = this.#knownTo(id);
@@ -47,10 +47,10 @@ export class CommitChecks {
     }
     // The last entry shows the cause. An older one before it would make a wrong count look like Figure 8.
     const last = call.commits.at(-1)?.index ?? 0;
-    if (last > proven) this.#blame(call, last, `committed entry ${last}`, report);
-    for (const { to, leaderCommit } of sentOf(call, 'Append')) {
+    if (last > proven) this.#reportCause(call, last, `committed entry ${last}`, report);
+    for (const { to, leaderCommit } of sentMessagesOf(call, 'Append')) {
       if (leaderCommit > proven)
-        this.#blame(
+        this.#reportCause(
           call,
           leaderCommit,
           `told S${to} that entry ${leaderCommit} is committed`,
@@ -59,18 +59,18 @@ export class CommitChecks {
     }
   }
 
-  #learn(call: CheckedCall): void {
+  #learn(call: CheckedFileCall): void {
     const { id, before, after } = call;
     const known = this.#knownTo(id);
     if (after.term !== before.term) known.confirmed = [];
-    const append = received(call, 'Append');
-    if (append) known.heard = Math.max(known.heard, append.leaderCommit);
+    const append = receivedMessageOf(call, 'Append');
+    if (append) known.leaderCommitMax = Math.max(known.leaderCommitMax, append.leaderCommit);
     if (append || after.role === 'leader') {
       const shared = this.#logs.sharedWithLeader(after.log, after.term);
-      known.proven = Math.max(known.proven, Math.min(known.heard, shared));
+      known.proven = Math.max(known.proven, Math.min(known.leaderCommitMax, shared));
     }
     if (after.role !== 'leader') return;
-    const answer = received(call, 'Appended');
+    const answer = receivedMessageOf(call, 'Appended');
     if (answer?.success) {
       known.confirmed[answer.from] = Math.max(known.confirmed[answer.from] ?? 0, answer.matchIndex);
     }
@@ -82,24 +82,29 @@ export class CommitChecks {
     known.proven = Math.max(known.proven, Math.min(...indices));
   }
 
-  #confirmedIndices({ id, after }: CheckedCall): number[] {
+  #confirmedIndices({ id, after }: CheckedFileCall): number[] {
     const { confirmed } = this.#knownTo(id);
     return this.#ids.map((other) => (other === id ? after.log.length : (confirmed[other] ?? 0)));
   }
 
-  #blame(call: CheckedCall, index: number, deed: string, report: ReportBreach): void {
+  #reportCause(
+    call: CheckedFileCall,
+    index: number,
+    action: string,
+    report: ReportViolation,
+  ): void {
     const { role, term, log } = call.after;
     if (role !== 'leader') {
-      const { heard } = this.#knownTo(call.id);
-      if (index > heard)
+      const { leaderCommitMax } = this.#knownTo(call.id);
+      if (index > leaderCommitMax)
         report(
           'commit-after-leader',
-          `${deed}, but the highest leaderCommit that it has heard is ${heard}.`,
+          `${action}, but the highest leaderCommit that it has heard is ${leaderCommitMax}.`,
         );
       else
         report(
           'commit-verified',
-          `${deed}, but no Append has shown that its leader has the same entry.`,
+          `${action}, but no Append has shown that its leader has the same entry.`,
         );
       return;
     }
@@ -108,11 +113,14 @@ export class CommitChecks {
     if (copies < majority(this.#ids.length)) {
       report(
         'commit-on-majority',
-        `${deed}, but in term ${term} it has seen that entry on only ${tally}, itself included.`,
+        `${action}, but in term ${term} it has seen that entry on only ${tally}, itself included.`,
       );
     } else {
       const old = `That entry is of term ${termAt(log, index)}, so a later leader can still replace it.`;
-      report('commit-own-term', `leads term ${term}, and ${deed} because ${tally} have it. ${old}`);
+      report(
+        'commit-own-term',
+        `leads term ${term}, and ${action} because ${tally} have it. ${old}`,
+      );
     }
   }
 }

@@ -3,20 +3,20 @@
  * needs no check of its own.
  */
 import { majority } from '#protocols/shared/contract/quorum.ts';
-import type { StageNumber } from '../run.ts';
+import type { StageNumber } from '../run-schema.ts';
 import {
-  hasBegunToLead,
-  hasGranted,
-  hasStood,
-  logEnd,
-  perReplica,
-  received,
-  sentOf,
+  hasBecomeLeader,
+  hasGrantedVote,
+  hasStartedElection,
+  describeLogEnd,
+  lazyPerReplica,
+  receivedMessageOf,
+  sentMessagesOf,
   termAt,
-  type CheckedCall,
-  type ReportBreach,
-} from './call.ts';
-import { hasIgnoredRequest } from './terms.ts';
+  type CheckedFileCall,
+  type ReportViolation,
+} from './checked-call.ts';
+import { hasIgnoredVoteRequest } from './terms.ts';
 
 /** What one replica has done and received in its current term. */
 class Ballot {
@@ -26,7 +26,7 @@ class Ballot {
   readonly voters = new Set<number>();
   /** It has stood, and has not yet won, crashed, given up, or heard from a leader. */
   isStanding = false;
-  hasHeardLeader = false;
+  hasSeenLeader = false;
   hasCrashed = false;
   hasCrashedSinceVote = false;
 
@@ -38,7 +38,7 @@ class Ballot {
 export class ElectionChecks {
   readonly #ids: readonly number[];
   readonly #stage: StageNumber;
-  readonly #ballotOf = perReplica(() => ({ ballot: new Ballot(0) }));
+  readonly #ballotOf = lazyPerReplica(() => ({ ballot: new Ballot(0) }));
   /** By term. */
   readonly #leaders = new Map<number, number>();
 
@@ -47,7 +47,7 @@ export class ElectionChecks {
     this.#stage = stage;
   }
 
-  check(call: CheckedCall, report: ReportBreach): void {
+  check(call: CheckedFileCall, report: ReportViolation): void {
     const kept = this.#ballotOf(call.id);
     if (kept.ballot.term !== call.after.term) kept.ballot = new Ballot(call.after.term);
     const { ballot } = kept;
@@ -62,10 +62,10 @@ export class ElectionChecks {
     this.#checkFollowing(call, ballot, report);
   }
 
-  #checkStanding(call: CheckedCall, ballot: Ballot, report: ReportBreach): void {
+  #checkStanding(call: CheckedFileCall, ballot: Ballot, report: ReportViolation): void {
     const { id, input, before, after } = call;
-    const requests = sentOf(call, 'RequestVote');
-    if (hasStood(call)) {
+    const requests = sentMessagesOf(call, 'RequestVote');
+    if (hasStartedElection(call)) {
       ballot.votedFor = id;
       ballot.isStanding = true;
       const missed = this.#ids.find(
@@ -92,17 +92,17 @@ export class ElectionChecks {
       const said = `lastLogIndex ${lastLogIndex} and lastLogTerm ${lastLogTerm}`;
       report(
         'true-request',
-        `asked for votes with ${said}, but its log ${logEnd(after.log.length, lastTerm)}.`,
+        `asked for votes with ${said}, but its log ${describeLogEnd(after.log.length, lastTerm)}.`,
       );
     }
   }
 
-  #checkVoting(call: CheckedCall, ballot: Ballot, report: ReportBreach): void {
+  #checkVoting(call: CheckedFileCall, ballot: Ballot, report: ReportViolation): void {
     const { id, before } = call;
-    const request = received(call, 'RequestVote');
+    const request = receivedMessageOf(call, 'RequestVote');
     const hasVoted = ballot.votedFor !== null;
-    const isFree = !hasVoted && !ballot.hasHeardLeader && !ballot.hasCrashed;
-    for (const { to, granted } of sentOf(call, 'Vote')) {
+    const isFree = !hasVoted && !ballot.hasSeenLeader && !ballot.hasCrashed;
+    for (const { to, granted } of sentMessagesOf(call, 'Vote')) {
       if (!granted) continue;
       if (to !== request?.from)
         report('one-vote', `gave its vote to S${to}, which had not just asked for it.`);
@@ -116,14 +116,14 @@ export class ElectionChecks {
         );
       } else report('one-vote', `voted for ${first} and for S${to} in term ${ballot.term}.`);
     }
-    if (!request || hasIgnoredRequest(call)) return;
+    if (!request || hasIgnoredVoteRequest(call)) return;
 
     const { from, term, lastLogIndex, lastLogTerm } = request;
     const lastTerm = termAt(before.log, before.log.length);
     const isBehind = (lastLogTerm - lastTerm || lastLogIndex - before.log.length) < 0;
     const logs = () =>
-      `The log of S${from} ${logEnd(lastLogIndex, lastLogTerm)}, and its own ${logEnd(before.log.length, lastTerm)}.`;
-    if (hasGranted(call)) {
+      `The log of S${from} ${describeLogEnd(lastLogIndex, lastLogTerm)}, and its own ${describeLogEnd(before.log.length, lastTerm)}.`;
+    if (hasGrantedVote(call)) {
       // To repeat a vote does no harm, even if the voter's log has grown since.
       if (isBehind && !hasVoted)
         report('up-to-date', `voted for S${from}, whose log is behind. ${logs()}`);
@@ -136,15 +136,15 @@ export class ElectionChecks {
     report('grants-vote', isLogEmpty && lastLogIndex === 0 ? refusal : `${refusal} ${logs()}`);
   }
 
-  #checkWinning(call: CheckedCall, ballot: Ballot, report: ReportBreach): void {
-    const vote = received(call, 'Vote');
+  #checkWinning(call: CheckedFileCall, ballot: Ballot, report: ReportViolation): void {
+    const vote = receivedMessageOf(call, 'Vote');
     if (vote?.granted) ballot.voters.add(vote.from);
     const replicas = this.#ids.length;
     const votes = ballot.voters.size + ((ballot.votedFor ?? call.id) === call.id ? 1 : 0);
     const tally = `${votes} of ${replicas} votes`;
     // In stage 1 all votes come at once, so nothing shows yet why it takes exactly a majority.
     const isFirstStage = this.#stage === 1;
-    if (hasBegunToLead(call)) {
+    if (hasBecomeLeader(call)) {
       ballot.isStanding = false;
       this.#leaders.set(ballot.term, call.id);
       if (votes < (isFirstStage ? 2 : majority(replicas)))
@@ -155,21 +155,21 @@ export class ElectionChecks {
     }
   }
 
-  #checkFollowing(call: CheckedCall, ballot: Ballot, report: ReportBreach): void {
+  #checkFollowing(call: CheckedFileCall, ballot: Ballot, report: ReportViolation): void {
     const { input, before, after } = call;
-    const append = received(call, 'Append');
+    const append = receivedMessageOf(call, 'Append');
     if (append) {
-      ballot.hasHeardLeader = true;
+      ballot.hasSeenLeader = true;
       ballot.isStanding = false;
       const got = `got an Append from S${append.from}, the leader of term ${append.term}`;
-      const hasRefused = sentOf(call, 'Appended').some(({ success }) => !success);
+      const hasRefused = sentMessagesOf(call, 'Appended').some(({ success }) => !success);
       if (after.role !== 'follower') report('follows', `${got}, but is still a ${after.role}.`);
       else if (after.leader !== append.from && !hasRefused) {
         report('follows', `${got}, but its status does not name that leader.`);
       }
     }
-    const isNews = input.type === 'message' && after.leader !== before.leader;
-    if (isNews && after.leader !== null && after.leader !== this.#leaders.get(after.term)) {
+    const isNewLeader = input.type === 'message' && after.leader !== before.leader;
+    if (isNewLeader && after.leader !== null && after.leader !== this.#leaders.get(after.term)) {
       report(
         'follows',
         `names S${after.leader} as its leader, which does not lead term ${after.term}.`,

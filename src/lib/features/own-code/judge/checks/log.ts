@@ -5,15 +5,15 @@
 import type { OwnEntry } from '#protocols/own/messages.ts';
 import {
   isSameEntry,
-  logEnd,
-  received,
-  sentOf,
-  sharedLength,
+  describeLogEnd,
+  receivedMessageOf,
+  sentMessagesOf,
+  commonLogPrefixLength,
   termAt,
-  type CheckedCall,
-  type MessageOf,
-  type ReportBreach,
-} from './call.ts';
+  type CheckedFileCall,
+  type RaftMessageOf,
+  type ReportViolation,
+} from './checked-call.ts';
 
 export class LogChecks {
   /** By term. A leader only appends, so its last log contains all its earlier ones. */
@@ -23,13 +23,13 @@ export class LogChecks {
 
   /** The index up to which `log` equals the log of the leader of `term`. */
   sharedWithLeader(log: readonly OwnEntry[], term: number): number {
-    return sharedLength(log, this.#leaderLogs.get(term) ?? []);
+    return commonLogPrefixLength(log, this.#leaderLogs.get(term) ?? []);
   }
 
-  check(call: CheckedCall, report: ReportBreach): void {
+  check(call: CheckedFileCall, report: ReportViolation): void {
     const { input, before, after } = call;
-    const append = received(call, 'Append');
-    const shared = sharedLength(before.log, after.log);
+    const append = receivedMessageOf(call, 'Append');
+    const shared = commonLogPrefixLength(before.log, after.log);
     if (!append && shared < before.log.length) {
       if (input.type === 'restart')
         report('durable-log', `had entry ${shared + 1} before a crash, and lost it.`);
@@ -42,7 +42,7 @@ export class LogChecks {
     if (after.role === 'leader') {
       this.#leaderLogs.set(after.term, after.log);
       this.#checkNewEntries(call, report);
-      for (const sent of sentOf(call, 'Append')) checkSentAppend(sent, after.log, report);
+      for (const sent of sentMessagesOf(call, 'Append')) checkSentAppend(sent, after.log, report);
     } else if (append) {
       checkPrevious(call, append, report);
       this.#checkMerge(call, report);
@@ -57,7 +57,7 @@ export class LogChecks {
   }
 
   /** A leader may append entries of its own, such as a no-op, and may leave out a command that its log has. */
-  #checkNewEntries({ input, before, after }: CheckedCall, report: ReportBreach): void {
+  #checkNewEntries({ input, before, after }: CheckedFileCall, report: ReportViolation): void {
     const added = after.log.slice(before.log.length);
     const foreign = added.find(({ term }) => term !== after.term);
     if (foreign)
@@ -79,7 +79,7 @@ export class LogChecks {
       report('stores-request', 'appended a command for a second time.');
   }
 
-  #checkMerge({ before, after }: CheckedCall, report: ReportBreach): void {
+  #checkMerge({ before, after }: CheckedFileCall, report: ReportViolation): void {
     if (after.log === before.log) return;
     const kept = this.sharedWithLeader(after.log, after.term);
     if (kept < this.sharedWithLeader(before.log, after.term)) {
@@ -101,8 +101,8 @@ export class LogChecks {
     }
   }
 
-  #checkAnswers(call: CheckedCall, report: ReportBreach): void {
-    for (const { success, matchIndex } of sentOf(call, 'Appended')) {
+  #checkAnswers(call: CheckedFileCall, report: ReportViolation): void {
+    for (const { success, matchIndex } of sentMessagesOf(call, 'Appended')) {
       if (!success) continue;
       const shared = this.sharedWithLeader(call.after.log, call.after.term);
       if (matchIndex <= shared) continue;
@@ -114,8 +114,12 @@ export class LogChecks {
     }
   }
 
-  #checkAccepted(call: CheckedCall, append: MessageOf<'Append'>, report: ReportBreach): void {
-    const answers = sentOf(call, 'Appended');
+  #checkAccepted(
+    call: CheckedFileCall,
+    append: RaftMessageOf<'Append'>,
+    report: ReportViolation,
+  ): void {
+    const answers = sentMessagesOf(call, 'Appended');
     const { prevLogIndex, entries } = append;
     if (answers.some(({ success }) => !success)) {
       return report(
@@ -138,17 +142,21 @@ export class LogChecks {
 }
 
 const fits = (
-  { prevLogIndex, prevLogTerm }: MessageOf<'Append'>,
+  { prevLogIndex, prevLogTerm }: RaftMessageOf<'Append'>,
   log: readonly OwnEntry[],
 ): boolean =>
   prevLogIndex === 0 || (prevLogIndex <= log.length && termAt(log, prevLogIndex) === prevLogTerm);
 
-function checkPrevious(call: CheckedCall, append: MessageOf<'Append'>, report: ReportBreach): void {
+function checkPrevious(
+  call: CheckedFileCall,
+  append: RaftMessageOf<'Append'>,
+  report: ReportViolation,
+): void {
   const { log } = call.before;
   if (fits(append, log)) return;
   const { prevLogIndex, prevLogTerm } = append;
-  const answers = sentOf(call, 'Appended');
-  const hasStored = sharedLength(log, call.after.log) < call.after.log.length;
+  const answers = sentMessagesOf(call, 'Appended');
+  const hasStored = commonLogPrefixLength(log, call.after.log) < call.after.log.length;
   const hasAccepted = hasStored || answers.some(({ success }) => success);
   if (!hasAccepted && answers.length > 0) return;
   const own =
@@ -160,14 +168,17 @@ function checkPrevious(call: CheckedCall, append: MessageOf<'Append'>, report: R
 }
 
 function checkSentAppend(
-  { to, prevLogIndex, prevLogTerm, entries }: MessageOf<'Append'> & { readonly to: number },
+  { to, prevLogIndex, prevLogTerm, entries }: RaftMessageOf<'Append'> & { readonly to: number },
   log: readonly OwnEntry[],
-  report: ReportBreach,
+  report: ReportViolation,
 ): void {
   const sent = `sent S${to} an Append with prevLogIndex ${prevLogIndex}`;
   const stray = entries.findIndex((entry, i) => !isSameEntry(entry, log[prevLogIndex + i]));
   if (prevLogIndex > log.length) {
-    report('true-append', `${sent}, but its log ${logEnd(log.length, termAt(log, log.length))}.`);
+    report(
+      'true-append',
+      `${sent}, but its log ${describeLogEnd(log.length, termAt(log, log.length))}.`,
+    );
   } else if (prevLogIndex > 0 && prevLogTerm !== termAt(log, prevLogIndex)) {
     report(
       'true-append',

@@ -1,24 +1,25 @@
 /** The rules about terms and roles that hold in every call (§5.1). */
 import type { OwnMessage } from '#protocols/own/messages.ts';
 import {
-  hasGranted,
-  named,
-  received,
-  sentOf,
-  type CheckedCall,
-  type ReportBreach,
-} from './call.ts';
+  hasGrantedVote,
+  messageTypeWithArticle,
+  receivedMessageOf,
+  sentMessagesOf,
+  type CheckedFileCall,
+  type ReportViolation,
+} from './checked-call.ts';
 
 /** The replica knows a leader, and behaves as if a RequestVote had not come. §6 of the paper allows that. */
-export function hasIgnoredRequest(call: CheckedCall): boolean {
+export function hasIgnoredVoteRequest(call: CheckedFileCall): boolean {
   const { before, after } = call;
   const knowsLeader = before.role === 'leader' || before.leader !== null;
-  const isUnmoved = after.term === before.term && after.role === before.role && !hasGranted(call);
-  const request = received(call, 'RequestVote');
+  const isUnmoved =
+    after.term === before.term && after.role === before.role && !hasGrantedVote(call);
+  const request = receivedMessageOf(call, 'RequestVote');
   return request !== null && request.term > before.term && knowsLeader && isUnmoved;
 }
 
-export function checkTerms(call: CheckedCall, report: ReportBreach): void {
+export function checkTerms(call: CheckedFileCall, report: ReportViolation): void {
   const { input, before, after } = call;
   if (input.type === 'message') checkArrival(call, input.message, report);
   else if (after.term < before.term && input.type === 'restart') {
@@ -32,11 +33,11 @@ export function checkTerms(call: CheckedCall, report: ReportBreach): void {
   checkSent(call, report);
 }
 
-function checkArrival(call: CheckedCall, message: OwnMessage, report: ReportBreach): void {
+function checkArrival(call: CheckedFileCall, message: OwnMessage, report: ReportViolation): void {
   const { before, after } = call;
-  const got = `got ${named(message)} of term ${message.term}`;
+  const got = `got ${messageTypeWithArticle(message)} of term ${message.term}`;
   if (message.term > before.term) {
-    if (hasIgnoredRequest(call)) return;
+    if (hasIgnoredVoteRequest(call)) return;
     if (after.term !== message.term) report('adopts-term', `${got}, but is in term ${after.term}.`);
     else if (after.role !== 'follower') {
       report('steps-down', `${got} in term ${before.term}, but is a ${after.role} afterwards.`);
@@ -51,27 +52,29 @@ function checkArrival(call: CheckedCall, message: OwnMessage, report: ReportBrea
   }
 }
 
-function staleEffect(call: CheckedCall): string | null {
+function staleEffect(call: CheckedFileCall): string | null {
   const { before, after } = call;
   if (after.role !== before.role) return `became a ${after.role}`;
-  if (hasGranted(call)) return 'granted its vote';
+  if (hasGrantedVote(call)) return 'granted its vote';
   if (after.log !== before.log) return 'changed its log';
   if (after.leader !== before.leader && after.leader !== null) return `followed S${after.leader}`;
-  if (sentOf(call, 'Appended').some(({ success }) => success)) return 'answered with success';
+  if (sentMessagesOf(call, 'Appended').some(({ success }) => success))
+    return 'answered with success';
   return null;
 }
 
-function checkSent({ sent, after }: CheckedCall, report: ReportBreach): void {
+function checkSent({ sent, after }: CheckedFileCall, report: ReportViolation): void {
   for (const { message } of sent) {
     if (message.term !== after.term) {
       report(
         'own-term',
-        `is in term ${after.term}, but sent ${named(message)} of term ${message.term}.`,
+        `is in term ${after.term}, but sent ${messageTypeWithArticle(message)} of term ${message.term}.`,
       );
     }
     const isOutOfRole =
       (message.type === 'Append' && after.role !== 'leader') ||
       (message.type === 'RequestVote' && after.role !== 'candidate');
-    if (isOutOfRole) report('keeps-role', `is a ${after.role}, but sent ${named(message)}.`);
+    if (isOutOfRole)
+      report('keeps-role', `is a ${after.role}, but sent ${messageTypeWithArticle(message)}.`);
   }
 }

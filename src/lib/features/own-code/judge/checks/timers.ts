@@ -2,20 +2,20 @@
  * The rules about time (§5.2). They measure by each replica's own clock when it stands and when it sends, so they fit a
  * file with one timer for each purpose as well as one that counts ticks.
  */
-import type { RuleId } from '../rules.ts';
+import type { JudgeRuleId } from '../rules.ts';
 import {
-  hasBegunToLead,
-  hasGranted,
-  hasStood,
+  hasBecomeLeader,
+  hasGrantedVote,
+  hasStartedElection,
   judgedTiming,
-  named,
-  perReplica,
-  received,
-  sentOf,
-  type CheckedCall,
-  type ReportBreach,
-} from './call.ts';
-import { hasIgnoredRequest } from './terms.ts';
+  messageTypeWithArticle,
+  lazyPerReplica,
+  receivedMessageOf,
+  sentMessagesOf,
+  type CheckedFileCall,
+  type ReportViolation,
+} from './checked-call.ts';
+import { hasIgnoredVoteRequest } from './terms.ts';
 
 const { heartbeat, electionMin, electionMax } = judgedTiming;
 /** A timer may have the paper's shortest timeout of 150 ms. A count of ticks may be short by one heartbeat. */
@@ -31,15 +31,15 @@ const equalTimeouts = { first: 5, later: 8 } as const;
 type Reason = 'started' | 'stood' | 'heard from its leader' | 'granted its vote' | 'stepped down';
 
 /** The time at which a replica breaks a rule, unless it acts before. */
-export interface Deadline {
+export interface RuleDeadline {
   readonly at: number;
-  readonly rule: RuleId;
+  readonly rule: JudgeRuleId;
   readonly sentence: () => string;
 }
 
 export class TimerChecks {
   readonly #ids: readonly number[];
-  readonly #clockOf = perReplica(() => ({
+  readonly #clockOf = lazyPerReplica(() => ({
     reason: 'started' as Reason,
     since: 0,
     /** Its term at that time. */
@@ -51,7 +51,7 @@ export class TimerChecks {
     /** How long it waited between two of its elections. */
     timeouts: [] as number[],
     /** It has handled a RequestVote just after it heard from a leader, so it does not follow §6. */
-    isHeedful: false,
+    answersCandidates: false,
     /** While it leads: when it began, and by follower when it last sent an Append. */
     lead: null as { readonly since: number; readonly sentAt: number[] } | null,
   }));
@@ -62,14 +62,14 @@ export class TimerChecks {
     this.#ids = ids;
   }
 
-  deadlineOf(id: number): Deadline {
+  deadlineOf(id: number): RuleDeadline {
     const { lead, since, choiceAt, reason } = this.#clockOf(id);
     if (!lead) {
       const sentence = () =>
         `${reason} and then heard from no leader, but never stood for ${reason === 'stood' ? 'another' : 'an'} election.`;
       return { at: Math.max(since, choiceAt) + silenceMsMax, rule: 'stands', sentence };
     }
-    let first: Deadline | null = null;
+    let first: RuleDeadline | null = null;
     for (const other of this.#ids) {
       const sentAt = lead.sentAt[other];
       const at = sentAt === undefined ? lead.since + heartbeat : sentAt + electionMin;
@@ -80,19 +80,20 @@ export class TimerChecks {
           : `leads, but sent no Append to S${other} for ${electionMin} ms, which is an election timeout.`;
       first = { at, rule: 'heartbeats', sentence };
     }
-    return first as Deadline;
+    return first as RuleDeadline;
   }
 
-  check(call: CheckedCall, report: ReportBreach): void {
+  check(call: CheckedFileCall, report: ReportViolation): void {
     const { id, now, before, after } = call;
     const clock = this.#clockOf(id);
     if (after.role !== 'leader') clock.lead = null;
-    else if (hasBegunToLead(call)) clock.lead = { since: now, sentAt: [] };
-    if (clock.lead) for (const { to } of sentOf(call, 'Append')) clock.lead.sentAt[to] = now;
+    else if (hasBecomeLeader(call)) clock.lead = { since: now, sentAt: [] };
+    if (clock.lead)
+      for (const { to } of sentMessagesOf(call, 'Append')) clock.lead.sentAt[to] = now;
 
-    this.#checkHeeding(call, report);
-    const hasRepeatedVote = hasGranted(call) && clock.votedIn === after.term;
-    if (hasGranted(call)) clock.votedIn = after.term;
+    this.#checkIgnoredRequest(call, report);
+    const hasRepeatedVote = hasGrantedVote(call) && clock.votedIn === after.term;
+    if (hasGrantedVote(call)) clock.votedIn = after.term;
     const reason = hasRepeatedVote ? null : reasonIn(call);
     if (reason === 'stood' && before.role !== 'leader') this.#checkTimeout(call, report);
     if (reason) {
@@ -105,14 +106,14 @@ export class TimerChecks {
   }
 
   /** §6 lets replicas ignore candidates while a leader is alive. That is no excuse for a file in which only leaders do. */
-  #checkHeeding(call: CheckedCall, report: ReportBreach): void {
-    const request = received(call, 'RequestVote');
+  #checkIgnoredRequest(call: CheckedFileCall, report: ReportViolation): void {
+    const request = receivedMessageOf(call, 'RequestVote');
     if (!request || request.term === call.before.term) return;
     const clock = this.#clockOf(call.id);
-    if (!hasIgnoredRequest(call)) {
+    if (!hasIgnoredVoteRequest(call)) {
       const isFresh = clock.since === call.now && clock.term === call.before.term;
-      clock.isHeedful ||= isFresh && clock.reason === 'heard from its leader';
-    } else if (clock.isHeedful && call.after.role === 'leader') {
+      clock.answersCandidates ||= isFresh && clock.reason === 'heard from its leader';
+    } else if (clock.answersCandidates && call.after.role === 'leader') {
       report(
         'steps-down',
         `got a RequestVote of term ${request.term}, but still leads term ${call.after.term}.`,
@@ -120,7 +121,7 @@ export class TimerChecks {
     }
   }
 
-  #checkTimeout({ id, now, hadLongTimer }: CheckedCall, report: ReportBreach): void {
+  #checkTimeout({ id, now, hadLongTimer }: CheckedFileCall, report: ReportViolation): void {
     const { reason, since, timeouts } = this.#clockOf(id);
     const waited = now - since;
     const isSoon = waited < (hadLongTimer ? waitMsMin.timer : waitMsMin.ticks);
@@ -145,17 +146,21 @@ export class TimerChecks {
   }
 
   /** The call gave the replica no reason to wait any longer. */
-  #checkDelay(call: CheckedCall, report: ReportBreach): void {
+  #checkDelay(call: CheckedFileCall, report: ReportViolation): void {
     const { id, now, input, after, hasRestartedTimer } = call;
     const { since, choiceAt } = this.#clockOf(id);
     const waited = now - Math.max(since, choiceAt);
-    if (input.type === 'timer' && waited > waitMsMax && sentOf(call, 'RequestVote').length > 0) {
+    if (
+      input.type === 'timer' &&
+      waited > waitMsMax &&
+      sentMessagesOf(call, 'RequestVote').length > 0
+    ) {
       report('new-term', `still asks for votes in term ${after.term} after ${waited} ms.`);
     }
     if (input.type !== 'message') return;
     const { message, from } = input;
     if (message.type !== 'RequestVote' && message.type !== 'Append') return;
-    const refused = `${named(message)} of term ${message.term} from S${from}`;
+    const refused = `${messageTypeWithArticle(message)} of term ${message.term} from S${from}`;
     if (hasRestartedTimer) {
       report(
         'timer-runs-on',
@@ -170,12 +175,12 @@ export class TimerChecks {
   }
 }
 
-function reasonIn(call: CheckedCall): Reason | null {
+function reasonIn(call: CheckedFileCall): Reason | null {
   const { input, before, after } = call;
-  if (hasStood(call)) return 'stood';
+  if (hasStartedElection(call)) return 'stood';
   if (input.type === 'start' || input.type === 'restart') return 'started';
-  if (received(call, 'Append')) return 'heard from its leader';
-  if (hasGranted(call)) return 'granted its vote';
+  if (receivedMessageOf(call, 'Append')) return 'heard from its leader';
+  if (hasGrantedVote(call)) return 'granted its vote';
   if (before.role !== 'follower' && after.role === 'follower') return 'stepped down';
   return null;
 }

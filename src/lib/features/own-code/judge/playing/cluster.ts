@@ -8,10 +8,15 @@ import type { FileStep, OpenFile, RunningFile } from '#protocols/own/calls.ts';
 import type { OwnMessage } from '#protocols/own/messages.ts';
 import { logIn } from '#protocols/own/records.ts';
 import { applyWrites } from '#runtime/host/storage.ts';
-import { Random } from '#runtime/simulator/random.ts';
-import { judgedTiming, longTimerMs, type CallInput, type Observed } from '../checks/call.ts';
-import { breach, RuleBroken, RuleMonitor } from '../checks/monitor.ts';
-import { runLimits, type JudgedRun } from '../run.ts';
+import { SeededRandom } from '#runtime/simulator/random.ts';
+import {
+  judgedTiming,
+  electionTimerMsMin,
+  type FileCallInput,
+  type ReplicaObservation,
+} from '../checks/checked-call.ts';
+import { brokenRuleError, BrokenRuleError, RuleMonitor } from '../checks/rule-monitor.ts';
+import { judgedRunLimits, type JudgedRun } from '../run-schema.ts';
 
 /** What a run plays with. */
 export interface JudgedFiles {
@@ -23,7 +28,7 @@ export interface JudgedFiles {
 }
 
 /** A message that a replica has sent. */
-export interface Posted {
+export interface PostedMessage {
   /** Its place among all messages of the run. */
   readonly id: number;
   readonly from: number;
@@ -35,13 +40,13 @@ export interface Posted {
 }
 
 /** A call of a file, before the checks see it. */
-export interface MadeCall {
+export interface ExecutedFileCall {
   readonly id: number;
-  readonly input: CallInput;
+  readonly input: FileCallInput;
   /** The message of `input`, as it was sent. */
-  readonly posted: Posted | null;
+  readonly posted: PostedMessage | null;
   readonly step: FileStep;
-  readonly sent: readonly Posted[];
+  readonly sent: readonly PostedMessage[];
   readonly timers: readonly { readonly name: string; readonly ms: number | null }[];
 }
 
@@ -54,18 +59,18 @@ export interface JudgedTimer {
 
 export class JudgedReplica {
   readonly id: number;
-  readonly random: Random;
+  readonly random: SeededRandom;
   readonly records = new Map<string, Json>();
   readonly timers = new Map<string, JudgedTimer>();
   /** In ms. */
   clock = 0;
   /** Replaced only when something in it changes. So is its `log`. */
-  observed: Observed = { role: 'follower', term: 0, leader: null, log: [], committed: 0 };
-  life: RunningFile | null = null;
+  observed: ReplicaObservation = { role: 'follower', term: 0, leader: null, log: [], committed: 0 };
+  runningFile: RunningFile | null = null;
 
   constructor(id: number, seed: number) {
     this.id = id;
-    this.random = new Random(seed, `judge/replica/${id}`);
+    this.random = new SeededRandom(seed, `judge/replica/${id}`);
   }
 
   /** The timer that expires first. */
@@ -76,14 +81,19 @@ export class JudgedReplica {
   }
 }
 
-export const fileError = (failure: FileFailure, replica: number | null): RuleBroken =>
-  new RuleBroken({ rule: 'error', sentence: failureInWords(failure), replica, line: failure.line });
+export const fileFailureError = (failure: FileFailure, replica: number | null): BrokenRuleError =>
+  new BrokenRuleError({
+    rule: 'error',
+    sentence: failureInWords(failure),
+    replica,
+    line: failure.line,
+  });
 
-/** Every method that calls a file or lets time pass can throw {@link RuleBroken}. */
+/** Every method that calls a file or lets time pass can throw {@link BrokenRuleError}. */
 export class JudgedCluster {
   readonly ids: readonly number[];
   readonly replicas: readonly JudgedReplica[];
-  readonly posted: Posted[] = [];
+  readonly posted: PostedMessage[] = [];
   /** The time that has passed at any replica, in ms. */
   now = 0;
   /** The index of the run's current step. */
@@ -91,7 +101,7 @@ export class JudgedCluster {
   readonly #judged: JudgedFiles;
   readonly #run: Omit<JudgedRun, 'steps'>;
   readonly #monitor: RuleMonitor;
-  readonly #watch: ((call: MadeCall) => void) | null;
+  readonly #watch: ((call: ExecutedFileCall) => void) | null;
   #calls = 0;
   #characters = 0;
   #commands = 0;
@@ -100,7 +110,7 @@ export class JudgedCluster {
   constructor(
     judged: JudgedFiles,
     run: Omit<JudgedRun, 'steps'>,
-    watch: ((call: MadeCall) => void) | null,
+    watch: ((call: ExecutedFileCall) => void) | null,
   ) {
     this.ids = Array.from({ length: run.replicas }, (_, i) => i + 1);
     this.replicas = this.ids.map((id) => new JudgedReplica(id, run.seed));
@@ -122,10 +132,10 @@ export class JudgedCluster {
     const open = isNeighbour
       ? neighbour
       : (files[(this.#run.seed + id) % files.length] as OpenFile);
-    const type = replica.life ? 'restart' : 'start';
-    replica.life?.close();
+    const type = replica.runningFile ? 'restart' : 'start';
+    replica.runningFile?.close();
     replica.timers.clear();
-    replica.life = open({
+    replica.runningFile = open({
       me: id,
       others: this.ids.filter((other) => other !== id),
       timing: judgedTiming,
@@ -157,12 +167,12 @@ export class JudgedCluster {
   expire(id: number): void {
     const replica = this.replica(id);
     const deadline = this.#monitor.timers.deadlineOf(id);
-    if (deadline.at <= replica.clock) throw breach(deadline.rule, id, deadline.sentence());
+    if (deadline.at <= replica.clock) throw brokenRuleError(deadline.rule, id, deadline.sentence());
     const { name } = replica.nextTimer() as JudgedTimer;
     this.#call(replica, { type: 'timer', name }, null);
   }
 
-  deliver(posted: Posted, entriesMax = Infinity): void {
+  deliver(posted: PostedMessage, entriesMax = Infinity): void {
     const { from, to, message: whole } = posted;
     const isCut = whole.type === 'Append' && whole.entries.length > entriesMax;
     const message = isCut ? { ...whole, entries: whole.entries.slice(0, entriesMax) } : whole;
@@ -177,13 +187,16 @@ export class JudgedCluster {
   }
 
   close(): void {
-    for (const { life } of this.replicas) life?.close();
+    for (const { runningFile } of this.replicas) runningFile?.close();
   }
 
-  #call(replica: JudgedReplica, input: CallInput, posted: Posted | null): void {
+  #call(replica: JudgedReplica, input: FileCallInput, posted: PostedMessage | null): void {
     const { id, observed: before } = replica;
-    if (++this.#calls > runLimits.callsMax || this.#characters > runLimits.charactersMax) {
-      throw breach(
+    if (
+      ++this.#calls > judgedRunLimits.callsMax ||
+      this.#characters > judgedRunLimits.charactersMax
+    ) {
+      throw brokenRuleError(
         'storm',
         null,
         'The replicas send, write or set timers so much that the judge gives up this run.',
@@ -192,7 +205,7 @@ export class JudgedCluster {
     this.#judged.onCall();
     const hadLongTimer = [...replica.timers.values()].some(({ isLong }) => isLong);
     if (input.type === 'timer') replica.timers.delete(input.name);
-    const step = (replica.life as RunningFile).call(
+    const step = (replica.runningFile as RunningFile).call(
       input.type === 'restart' ? { type: 'start' } : input,
     );
     const { sent, timers, commits, hasRestartedTimer } = this.#perform(replica, step);
@@ -210,7 +223,7 @@ export class JudgedCluster {
       replica.observed = { role, term, leader, log, committed };
     }
     this.#watch?.({ id, input, posted, step, sent, timers });
-    if (step.failure) throw fileError(step.failure, id);
+    if (step.failure) throw fileFailureError(step.failure, id);
     const after = replica.observed;
     this.#monitor.check({
       id,
@@ -226,7 +239,7 @@ export class JudgedCluster {
   }
 
   #perform(replica: JudgedReplica, { actions }: FileStep) {
-    const sent: Posted[] = [];
+    const sent: PostedMessage[] = [];
     const timers: { name: string; ms: number | null }[] = [];
     const longTimers = [...replica.timers.values()].filter(({ isLong }) => isLong);
     let hasRestartedTimer = false;
@@ -247,7 +260,11 @@ export class JudgedCluster {
         const { name, min, max } = action;
         const ms = replica.random.between(min, max);
         hasRestartedTimer ||= longTimers.some((timer) => timer.name === name);
-        replica.timers.set(name, { name, due: replica.clock + ms, isLong: min >= longTimerMs });
+        replica.timers.set(name, {
+          name,
+          due: replica.clock + ms,
+          isLong: min >= electionTimerMsMin,
+        });
         timers.push({ name, ms });
       } else if (action.type === 'cancelTimer') {
         replica.timers.delete(action.name);

@@ -1,8 +1,8 @@
 /** The step `heal`: time runs at a majority, nothing is lost between them, and they must get their work done. */
-import { isSameEntry, judgedTiming, termAt } from '../checks/call.ts';
-import { breach, type RuleBroken } from '../checks/monitor.ts';
-import type { StageNumber, StepOf } from '../run.ts';
-import type { JudgedCluster, JudgedReplica, Posted } from './cluster.ts';
+import { isSameEntry, judgedTiming, termAt } from '../checks/checked-call.ts';
+import { brokenRuleError, type BrokenRuleError } from '../checks/rule-monitor.ts';
+import type { StageNumber, RunStepOf } from '../run-schema.ts';
+import type { JudgedCluster, JudgedReplica, PostedMessage } from './cluster.ts';
 
 const { heartbeat, electionMax } = judgedTiming;
 const flightMs = 5;
@@ -11,11 +11,11 @@ const goalMsMax = 50 * electionMax;
 const lastingMs = 2 * electionMax + 2 * heartbeat;
 
 /** A goal that the cluster has not met, for a sentence that names how long the judge has waited. */
-type Debt = (waited: string) => RuleBroken;
+type UnmetGoal = (waited: string) => BrokenRuleError;
 
-export function playHealing(
+export function playHealStep(
   cluster: JudgedCluster,
-  step: StepOf<'heal'>,
+  step: RunStepOf<'heal'>,
   stage: StageNumber,
 ): void {
   const healed = new HealedCluster(cluster, step, stage);
@@ -33,18 +33,18 @@ class HealedCluster {
   readonly #ids: readonly number[];
   readonly #replicas: readonly JudgedReplica[];
   readonly #stage: StageNumber;
-  readonly #flights: { readonly at: number; readonly posted: Posted }[] = [];
+  readonly #flights: { readonly at: number; readonly posted: PostedMessage }[] = [];
   /** The number of the cluster's messages that have left, or are lost. */
   #launched: number;
   /** By replica: the term of the last Append that it got since the healing. */
-  readonly #heardIn: number[] = [];
+  readonly #lastAppendTerm: number[] = [];
   /** When a status, a log or a commit index last changed, and the messages since then. */
   #changedAt: number;
   #idleMessages = 0;
 
   constructor(
     cluster: JudgedCluster,
-    { among, keepsMessages }: StepOf<'heal'>,
+    { among, keepsMessages }: RunStepOf<'heal'>,
     stage: StageNumber,
   ) {
     this.#cluster = cluster;
@@ -60,13 +60,15 @@ class HealedCluster {
     const began = (this.#changedAt = this.#cluster.now);
     for (;;) {
       const leader = this.#agreedLeader();
-      const debt = leader ? this.#debtOf(leader) : noLeader;
-      if (!debt) return leader as JudgedReplica;
+      const unmetGoal = leader ? this.#unmetGoalOf(leader) : noLeader;
+      if (!unmetGoal) return leader as JudgedReplica;
       const { now } = this.#cluster;
       // A leader may back up by one entry in each heartbeat, and nothing shows that from outside.
       const isStuck = leader && now - this.#changedAt > 2 * heartbeat * (20 + this.#longestLog());
-      if (isStuck || now - began > goalMsMax) throw debt(`${((now - began) / 1_000).toFixed(1)} s`);
-      if (this.#isStorm()) throw debt(`${this.#idleMessages} messages that changed nothing`);
+      if (isStuck || now - began > goalMsMax)
+        throw unmetGoal(`${((now - began) / 1_000).toFixed(1)} s`);
+      if (this.#isFlooding())
+        throw unmetGoal(`${this.#idleMessages} messages that changed nothing`);
       this.#playNext();
     }
   }
@@ -76,27 +78,27 @@ class HealedCluster {
     while (this.#cluster.now < end) {
       const { id, observed } = this.#playNext();
       if (id === leader && observed.role !== 'leader') {
-        throw breach(
+        throw brokenRuleError(
           'leader-stays',
           id,
           `led term ${term} on a working network, but is now a ${observed.role}.`,
         );
       }
       if (observed.term !== term) {
-        throw breach(
+        throw brokenRuleError(
           'leader-stays',
           id,
           `stood for election, although S${leader} leads and the network works.`,
         );
       }
-      if (this.#isStorm()) {
+      if (this.#isFlooding()) {
         const count = `${this.#idleMessages} messages in ${this.#cluster.now - this.#changedAt} ms`;
-        throw breach('storm', null, `The replicas had nothing to do, but sent ${count}.`);
+        throw brokenRuleError('storm', null, `The replicas had nothing to do, but sent ${count}.`);
       }
     }
   }
 
-  #isStorm(): boolean {
+  #isFlooding(): boolean {
     return this.#idleMessages > (this.#ids.length - 1) * (400 + 20 * this.#longestLog());
   }
 
@@ -109,11 +111,14 @@ class HealedCluster {
     if (!leader) return null;
     const { term } = leader.observed;
     const follows = ({ id, observed }: JudgedReplica) =>
-      observed.term === term && this.#heardIn[id] === term;
+      observed.term === term && this.#lastAppendTerm[id] === term;
     return this.#replicas.every((one) => one === leader || follows(one)) ? leader : null;
   }
 
-  #debtOf({ id: leader, observed: { log, term, committed } }: JudgedReplica): Debt | null {
+  #unmetGoalOf({
+    id: leader,
+    observed: { log, term, committed },
+  }: JudgedReplica): UnmetGoal | null {
     if (this.#stage < 3) return null;
     // Without an entry of its own term, a leader can commit nothing new.
     const index = termAt(log, log.length) === term ? log.length : committed;
@@ -123,7 +128,7 @@ class HealedCluster {
     );
     if (lacking) {
       return (waited) =>
-        breach(
+        brokenRuleError(
           'copies',
           leader,
           `leads and has entry ${index}, but S${lacking.id} still lacks it ${after(waited)}.`,
@@ -131,7 +136,7 @@ class HealedCluster {
     }
     if (committed < index) {
       return (waited) =>
-        breach(
+        brokenRuleError(
           'leader-commits',
           leader,
           `leads, and a majority has entry ${index}, but it is not committed ${after(waited)}.`,
@@ -140,7 +145,7 @@ class HealedCluster {
     const behind = this.#replicas.find(({ observed }) => observed.committed < index);
     if (!behind) return null;
     return (waited) =>
-      breach(
+      brokenRuleError(
         'follower-commits',
         behind.id,
         `has entry ${index}, which S${leader} has committed, but has not committed it ${after(waited)}.`,
@@ -165,7 +170,8 @@ class HealedCluster {
       this.#idleMessages++;
       cluster.deliver(flight.posted);
       const { type, term } = flight.posted.message;
-      if (type === 'Append' && term === replica.observed.term) this.#heardIn[replica.id] = term;
+      if (type === 'Append' && term === replica.observed.term)
+        this.#lastAppendTerm[replica.id] = term;
     } else cluster.expire(replica.id);
     if (replica.observed !== before) {
       this.#changedAt = cluster.now;
@@ -184,8 +190,8 @@ class HealedCluster {
   }
 }
 
-const noLeader: Debt = (waited) =>
-  breach(
+const noLeader: UnmetGoal = (waited) =>
+  brokenRuleError(
     'elects',
     null,
     `After ${waited} on a working network, the replicas still follow no common leader.`,

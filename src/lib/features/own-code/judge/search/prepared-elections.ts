@@ -1,52 +1,56 @@
 /** Prepared runs for stages 1 and 2. Each reaches a state in which a rule about terms, votes or timers matters. */
-import { judgedTiming } from '../checks/call.ts';
-import { withSizes, type Director, type Plot } from './director.ts';
+import { judgedTiming } from '../checks/checked-call.ts';
+import {
+  forClusterSizes,
+  type ScheduleBuilder,
+  type ScheduleTemplate,
+} from './schedule-builder.ts';
 
 /** One replica stands first, and nothing is lost. */
-export function firstElection(run: Director): void {
+export function buildFirstElection(run: ScheduleBuilder): void {
   run.stand(run.random.pick(run.ids));
   run.heal({ keepsMessages: true, lasts: true });
 }
 
 /** All wait for their first timeout. */
-function allStand(run: Director): void {
+function allStand(run: ScheduleBuilder): void {
   for (const id of run.ids) run.stand(id);
 }
 
 /** S1 wins all votes. */
-export function electByAll(run: Director): void {
+export function electUnanimously(run: ScheduleBuilder): void {
   run.elect(1, run.othersThan(1));
 }
 
 /** A request for a vote arrives just before the timeout. */
-function lateRequest(run: Director): void {
+function lateRequest(run: ScheduleBuilder): void {
   run.stand(1);
   for (const id of run.othersThan(1)) run.deliverLate(run.newest(1, id, 'RequestVote'));
 }
 
 /** The first heartbeat arrives just before the timeout. */
-function lateHeartbeat(run: Director): void {
-  electByAll(run);
+function lateHeartbeat(run: ScheduleBuilder): void {
+  electUnanimously(run);
   for (const id of run.othersThan(1)) run.deliverLate(run.nextAppend(1, id));
 }
 
 /** Time passes only at the new leader. */
-function leaderAlone(run: Director): void {
-  electByAll(run);
+function leaderAlone(run: ScheduleBuilder): void {
+  electUnanimously(run);
   for (let i = 0; i < 3; i++) run.wait(1);
 }
 
-export const calmElections: readonly Plot[] = [
-  ...withSizes([3], lateHeartbeat),
-  ...withSizes([3], leaderAlone),
-  ...withSizes([3], firstElection),
-  ...withSizes([5], allStand),
-  ...withSizes([5, 5, 5], lateRequest),
-  ...withSizes([5, 4], firstElection),
+export const faultFreeElectionSchedules: readonly ScheduleTemplate[] = [
+  ...forClusterSizes([3], lateHeartbeat),
+  ...forClusterSizes([3], leaderAlone),
+  ...forClusterSizes([3], buildFirstElection),
+  ...forClusterSizes([5], allStand),
+  ...forClusterSizes([5, 5, 5], lateRequest),
+  ...forClusterSizes([5, 4], buildFirstElection),
 ];
 
 /** Two candidates of one term ask everybody, and each other. */
-function rivals(run: Director): void {
+function rivals(run: ScheduleBuilder): void {
   run.stand(1);
   run.stand(2);
   const votes = run.othersThan(1).map((id) => run.ask(1, id));
@@ -55,7 +59,7 @@ function rivals(run: Director): void {
 }
 
 /** One vote arrives twice, and the next one only in the next election. */
-function oneVoter(run: Director): void {
+function oneVoter(run: ScheduleBuilder): void {
   run.stand(1);
   const vote = run.ask(1, 2);
   const late = run.ask(1, 3);
@@ -67,7 +71,7 @@ function oneVoter(run: Director): void {
 }
 
 /** A rival's request arrives after the winner's heartbeat, at a voter and at another rival. */
-function lateRival(run: Director): void {
+function lateRival(run: ScheduleBuilder): void {
   const last = run.ids.length;
   run.stand(last);
   if (last === 5) run.stand(4);
@@ -83,7 +87,7 @@ function lateRival(run: Director): void {
 }
 
 /** Votes reach a candidate that has given up, because it has seen a higher term. */
-function lateVotes(run: Director): void {
+function lateVotes(run: ScheduleBuilder): void {
   run.stand(1);
   const votes = run.enoughOf(run.othersThan(1)).map((id) => run.ask(1, id));
   run.stand(2);
@@ -93,7 +97,7 @@ function lateVotes(run: Director): void {
 }
 
 /** A leader learns of a higher term in this way. It must then be silent, and later stand again. */
-const deposed = (depose: (run: Director) => void) => (run: Director) => {
+const deposed = (depose: (run: ScheduleBuilder) => void) => (run: ScheduleBuilder) => {
   run.elect(1);
   run.elect(2, [3]);
   depose(run);
@@ -102,22 +106,22 @@ const deposed = (depose: (run: Director) => void) => (run: Director) => {
 };
 
 /** The same after a time in which the timer of its own election has expired. */
-const deposedLate = (depose: (run: Director) => void) => (run: Director) => {
+const deposedLate = (depose: (run: ScheduleBuilder) => void) => (run: ScheduleBuilder) => {
   run.elect(1);
-  outlastTimeout(run, 1);
+  waitOutElectionTimeout(run, 1);
   run.elect(2, [3]);
   depose(run);
   run.stand(1);
 };
 
 /** Time passes at a leader for the longest election timeout. */
-export function outlastTimeout(run: Director, leader: number): void {
+export function waitOutElectionTimeout(run: ScheduleBuilder, leader: number): void {
   const end = run.clockOf(leader) + judgedTiming.electionMax;
   while (run.leads(leader) && run.clockOf(leader) <= end) run.wait(leader);
 }
 
 /** An answer of a higher term reaches a former leader, which is now a follower or a candidate. */
-const lateAnswer = (role: 'follower' | 'candidate') => (run: Director) => {
+const lateAnswer = (role: 'follower' | 'candidate') => (run: ScheduleBuilder) => {
   run.elect(1);
   const append = run.nextAppend(1, 3);
   run.elect(2, [1]);
@@ -129,7 +133,7 @@ const lateAnswer = (role: 'follower' | 'candidate') => (run: Director) => {
 };
 
 /** A candidate learns of a higher term from a refused vote. It then has a free vote, and gets old and new requests. */
-function outbid(run: Director): void {
+function outbid(run: ScheduleBuilder): void {
   for (const id of [1, 3, 2, 2]) run.stand(id);
   run.deliver(run.ask(1, 2));
   run.deliver(run.ask(3, 1));
@@ -137,7 +141,7 @@ function outbid(run: Director): void {
 }
 
 /** The heartbeat of an old leader reaches a follower, a candidate and a leader of later terms. */
-function oldLeader(run: Director): void {
+function oldLeader(run: ScheduleBuilder): void {
   run.elect(1);
   const toSecond = run.nextAppend(1, 2);
   const toThird = run.nextAppend(1, 3);
@@ -149,7 +153,7 @@ function oldLeader(run: Director): void {
 }
 
 /** A follower that has just heard from its leader, and later a leader, get a request of a higher term. */
-function disturbed(run: Director): void {
+function disturbed(run: ScheduleBuilder): void {
   run.elect(1);
   run.exchange(1, 2);
   run.exchange(1, 3);
@@ -161,12 +165,12 @@ function disturbed(run: Director): void {
 }
 
 /** A candidate stands again and again, and nobody hears it. */
-function unheard(run: Director): void {
+function unheard(run: ScheduleBuilder): void {
   for (let i = 0; i < 9; i++) run.stand(1);
 }
 
 /** A request that S3 must refuse arrives again and again, each time just before its timeout. */
-const pestered = (kind: 'RequestVote' | 'Append') => (run: Director) => {
+const pestered = (kind: 'RequestVote' | 'Append') => (run: ScheduleBuilder) => {
   if (kind === 'Append') run.elect(1);
   else run.stand(1);
   run.stand(2);
@@ -179,7 +183,7 @@ const pestered = (kind: 'RequestVote' | 'Append') => (run: Director) => {
 };
 
 /** The leader is cut off, and a bare majority must go on. Then it comes back. */
-function leaderLeaves(run: Director): void {
+function leaderLeaves(run: ScheduleBuilder): void {
   run.elect(1);
   for (const id of run.othersThan(1)) run.exchange(1, id);
   run.heal({ among: [2, ...run.enoughOf(run.ids.slice(2))], lasts: true });
@@ -187,7 +191,7 @@ function leaderLeaves(run: Director): void {
 }
 
 /** A replica leads for a second time. */
-function leadsAgain(run: Director): void {
+function leadsAgain(run: ScheduleBuilder): void {
   run.elect(1);
   run.elect(2, [3]);
   run.elect(1, [3]);
@@ -195,37 +199,37 @@ function leadsAgain(run: Director): void {
 }
 
 /** A leader hears from nobody for so long that it may resign. Then a rival of its own term asks for its vote. */
-function resigned(run: Director): void {
+function resigned(run: ScheduleBuilder): void {
   run.stand(3);
   run.stand(1);
   run.deliver(run.ask(1, 2));
-  for (let i = 0; i < 2; i++) outlastTimeout(run, 1);
+  for (let i = 0; i < 2; i++) waitOutElectionTimeout(run, 1);
   run.ask(3, 1);
 }
 
-const waysToDepose: readonly ((run: Director) => void)[] = [
+const waysToDepose: readonly ((run: ScheduleBuilder) => void)[] = [
   (run) => run.ask(2, 1),
   (run) => run.exchange(2, 1),
   (run) => run.exchange(1, 3),
   (run) => run.deliver(run.ask(1, 3)),
 ];
 
-export const troubledElections: readonly Plot[] = [
-  ...withSizes([3, 4, 5], rivals),
-  ...withSizes([4, 5], oneVoter),
-  ...withSizes([3, 5], lateRival),
-  ...withSizes([3], lateVotes),
-  ...withSizes([3], outbid),
-  ...withSizes([3], oldLeader),
-  ...withSizes([3], disturbed),
-  ...waysToDepose.flatMap((way) => withSizes([3], deposed(way))),
-  ...waysToDepose.flatMap((way) => withSizes([3], deposedLate(way))),
-  ...withSizes([3], lateAnswer('follower')),
-  ...withSizes([3], lateAnswer('candidate')),
-  ...withSizes([3], unheard),
-  ...withSizes([3], pestered('RequestVote')),
-  ...withSizes([3], pestered('Append')),
-  ...withSizes([3, 4, 5], leaderLeaves),
-  ...withSizes([3], leadsAgain),
-  ...withSizes([3], resigned),
+export const faultyElectionSchedules: readonly ScheduleTemplate[] = [
+  ...forClusterSizes([3, 4, 5], rivals),
+  ...forClusterSizes([4, 5], oneVoter),
+  ...forClusterSizes([3, 5], lateRival),
+  ...forClusterSizes([3], lateVotes),
+  ...forClusterSizes([3], outbid),
+  ...forClusterSizes([3], oldLeader),
+  ...forClusterSizes([3], disturbed),
+  ...waysToDepose.flatMap((way) => forClusterSizes([3], deposed(way))),
+  ...waysToDepose.flatMap((way) => forClusterSizes([3], deposedLate(way))),
+  ...forClusterSizes([3], lateAnswer('follower')),
+  ...forClusterSizes([3], lateAnswer('candidate')),
+  ...forClusterSizes([3], unheard),
+  ...forClusterSizes([3], pestered('RequestVote')),
+  ...forClusterSizes([3], pestered('Append')),
+  ...forClusterSizes([3, 4, 5], leaderLeaves),
+  ...forClusterSizes([3], leadsAgain),
+  ...forClusterSizes([3], resigned),
 ];

@@ -1,13 +1,17 @@
 /** Prepared runs for stages 3 to 5. Each reaches a state in which a rule about logs, commits or the disk matters. */
-import type { Posted } from '../playing/cluster.ts';
-import { withSizes, type Director, type Plot } from './director.ts';
-import { electByAll } from './prepared-elections.ts';
+import type { PostedMessage } from '../playing/cluster.ts';
+import {
+  forClusterSizes,
+  type ScheduleBuilder,
+  type ScheduleTemplate,
+} from './schedule-builder.ts';
+import { electUnanimously } from './prepared-elections.ts';
 
 /** More entries than most files send at once. */
 const manyEntries = 70;
 
 /** Stage 3 loses nothing and keeps the order of each link. @returns the messages that it has delivered */
-function flush(run: Director, from: number, to: number): Posted[] {
+function flush(run: ScheduleBuilder, from: number, to: number): PostedMessage[] {
   const waiting = run.posted.filter(
     (one) => one.from === from && one.to === to && one.arrivals === 0,
   );
@@ -16,8 +20,8 @@ function flush(run: Director, from: number, to: number): Posted[] {
 }
 
 /** S1 wins all votes, and every follower hears of it. */
-export function electCalmly(run: Director): void {
-  electByAll(run);
+export function electWithoutFaults(run: ScheduleBuilder): void {
+  electUnanimously(run);
   for (const id of run.othersThan(1)) {
     flush(run, 1, id);
     flush(run, id, 1);
@@ -25,8 +29,8 @@ export function electCalmly(run: Director): void {
 }
 
 /** One follower after the other gets two commands. Then its old messages arrive again, in both directions. */
-function oneByOne(run: Director): void {
-  electCalmly(run);
+function oneByOne(run: ScheduleBuilder): void {
+  electWithoutFaults(run);
   for (let i = 0; i < 2; i++) {
     run.write(1);
     run.wait(1);
@@ -40,30 +44,31 @@ function oneByOne(run: Director): void {
 }
 
 /** The leader has many entries before any follower gets the first. Then the longest old Append arrives again. */
-function burst(run: Director): void {
-  electCalmly(run);
+function burst(run: ScheduleBuilder): void {
+  electWithoutFaults(run);
   run.write(1, manyEntries);
   run.heal({ keepsMessages: true });
-  const sizeOf = ({ message }: Posted) => (message.type === 'Append' ? message.entries.length : 0);
+  const sizeOf = ({ message }: PostedMessage) =>
+    message.type === 'Append' ? message.entries.length : 0;
   const longestFirst = run.posted.toSorted((a, b) => sizeOf(b) - sizeOf(a));
   run.deliver(run.deliver(longestFirst[0]));
 }
 
 /** Only a bare majority answers in time. */
-function slowMinority(run: Director): void {
-  electCalmly(run);
+function slowMinority(run: ScheduleBuilder): void {
+  electWithoutFaults(run);
   run.write(1);
   run.heal({ among: [1, ...run.enoughOf(run.othersThan(1))], keepsMessages: true });
 }
 
-export const calmLogs: readonly Plot[] = [
-  ...withSizes([3, 4, 5], oneByOne),
-  ...withSizes([3, 4, 5], slowMinority),
-  ...withSizes([3], burst),
+export const faultFreeLogSchedules: readonly ScheduleTemplate[] = [
+  ...forClusterSizes([3, 4, 5], oneByOne),
+  ...forClusterSizes([3, 4, 5], slowMinority),
+  ...forClusterSizes([3], burst),
 ];
 
 /** S1 has two entries of term 1, and S2 one of term 2. One asks the other for its vote. */
-const longerOrNewer = (candidate: number, voter: number) => (run: Director) => {
+const longerOrNewer = (candidate: number, voter: number) => (run: ScheduleBuilder) => {
   run.elect(1);
   run.write(1, 2);
   run.elect(2, [3]);
@@ -73,7 +78,7 @@ const longerOrNewer = (candidate: number, voter: number) => (run: Director) => {
 };
 
 /** Logs that end in the same term, and differ by one entry. */
-const shorterOfOneTerm = (shared: number) => (run: Director) => {
+const shorterOfOneTerm = (shared: number) => (run: ScheduleBuilder) => {
   run.elect(1);
   run.write(1, shared);
   run.replicate(1, 2, 3);
@@ -84,7 +89,7 @@ const shorterOfOneTerm = (shared: number) => (run: Director) => {
 };
 
 /** Figure 8: a leader of a later term brings its old entry to a majority, while a newer one waits elsewhere. */
-function figureEight(run: Director): void {
+function figureEight(run: ScheduleBuilder): void {
   const last = run.ids.length;
   const voters = run.enoughOf(run.ids.slice(1, -1));
   run.elect(1, voters);
@@ -97,7 +102,7 @@ function figureEight(run: Director): void {
 }
 
 /** The same, but the leader already has an entry of its own term, which no follower has yet. */
-function oldBeforeNew(run: Director): void {
+function oldBeforeNew(run: ScheduleBuilder): void {
   run.elect(1);
   run.write(1);
   run.elect(2, []);
@@ -107,7 +112,7 @@ function oldBeforeNew(run: Director): void {
 }
 
 /** S1 keeps entries that nobody else has, while S2 commits others. `shared` entries come before them. */
-function diverge(run: Director, shared: number, own: number): void {
+function diverge(run: ScheduleBuilder, shared: number, own: number): void {
   run.elect(1);
   if (shared > 0) run.write(1, shared);
   run.replicate(1, 2, 3);
@@ -119,14 +124,14 @@ function diverge(run: Director, shared: number, own: number): void {
 }
 
 /** The repair begins with an Append that fits and ends before the conflict, and has a higher `leaderCommit`. */
-const repairInPieces = (shared: number) => (run: Director) => {
+const repairInPieces = (shared: number) => (run: ScheduleBuilder) => {
   diverge(run, shared, 3);
   run.replicateInPieces(2, 1);
   run.heal();
 };
 
 /** A client sends its command again to the next leader. So two entries differ only in their terms. */
-function retried(run: Director): void {
+function retried(run: ScheduleBuilder): void {
   run.elect(1);
   run.write(1);
   run.elect(2, [3]);
@@ -135,7 +140,7 @@ function retried(run: Director): void {
 }
 
 /** An Append of an old leader, with an entry and a commit, reaches a follower of a later term. */
-function oldLeaderWrites(run: Director): void {
+function oldLeaderWrites(run: ScheduleBuilder): void {
   run.elect(1);
   run.write(1);
   run.replicate(1, 2);
@@ -148,7 +153,7 @@ function oldLeaderWrites(run: Director): void {
  * The only Append that a follower gets does not fit, and arrives again and again, each time just before its timeout. Then
  * the leader gets all the refusals, more than it has entries to back up over.
  */
-function onlyMisfits(run: Director): void {
+function onlyMisfits(run: ScheduleBuilder): void {
   run.elect(1);
   run.write(1);
   run.replicate(1, 2);
@@ -166,7 +171,7 @@ function onlyMisfits(run: Director): void {
 }
 
 /** A third leader probes at an index where S1 has an entry of another term, and must back up through both terms. */
-const backsUp = (own: number) => (run: Director) => {
+const backsUp = (own: number) => (run: ScheduleBuilder) => {
   diverge(run, 1, own);
   run.elect(3, [2]);
   run.learnTerm(1);
@@ -176,7 +181,7 @@ const backsUp = (own: number) => (run: Director) => {
 };
 
 /** A follower has missed many entries and an election. Then the new leader needs it for a majority. */
-function farBehind(run: Director): void {
+function farBehind(run: ScheduleBuilder): void {
   run.elect(1);
   run.write(1, manyEntries);
   run.heal({ among: [1, 2] });
@@ -184,7 +189,7 @@ function farBehind(run: Director): void {
 }
 
 /** The first Append with an entry is lost, or its answer is. */
-const lost = (what: 'Append' | 'answer') => (run: Director) => {
+const lost = (what: 'Append' | 'answer') => (run: ScheduleBuilder) => {
   run.elect(1);
   run.replicate(1, 2, 3);
   run.write(1);
@@ -194,7 +199,7 @@ const lost = (what: 'Append' | 'answer') => (run: Director) => {
 };
 
 /** Appends arrive in reverse order, and then their answers, while the leader already has more entries. */
-function reordered(run: Director): void {
+function reordered(run: ScheduleBuilder): void {
   run.elect(1);
   const appends = [1, 2, 3].map(() => {
     run.write(1);
@@ -208,7 +213,7 @@ function reordered(run: Director): void {
 }
 
 /** S1 leads twice, and its entries were replaced in between. What S2 confirmed in the first term is then worthless. */
-function secondLeadership(run: Director): void {
+function secondLeadership(run: ScheduleBuilder): void {
   run.elect(1, [3, 4]);
   run.write(1, 5);
   const confirmation = run.copy(1, 2);
@@ -224,35 +229,35 @@ function secondLeadership(run: Director): void {
   run.heal();
 }
 
-export const troubledLogs: readonly Plot[] = [
-  ...withSizes([3], longerOrNewer(1, 2)),
-  ...withSizes([3], longerOrNewer(2, 1)),
-  ...withSizes([3], shorterOfOneTerm(1)),
-  ...withSizes([3], lost('Append')),
-  ...withSizes([3], lost('answer')),
-  ...withSizes([3], reordered),
-  ...withSizes([3], retried),
-  ...withSizes([3], oldLeaderWrites),
-  ...withSizes([3], onlyMisfits),
-  ...withSizes([3], repairInPieces(0)),
-  ...withSizes([3], repairInPieces(1)),
-  ...withSizes([3], backsUp(3)),
-  ...withSizes([3], backsUp(1)),
-  ...withSizes([3, 5], figureEight),
-  ...withSizes([3], oldBeforeNew),
-  ...withSizes([5], secondLeadership),
-  ...withSizes([3], farBehind),
-  ...withSizes([3], backsUp(manyEntries)),
-  { replicas: 3, neighbours: [1], direct: backsUp(3) },
-  { replicas: 3, neighbours: [2, 3], direct: backsUp(3) },
-  { replicas: 3, neighbours: [1], direct: farBehind },
+export const faultyLogSchedules: readonly ScheduleTemplate[] = [
+  ...forClusterSizes([3], longerOrNewer(1, 2)),
+  ...forClusterSizes([3], longerOrNewer(2, 1)),
+  ...forClusterSizes([3], shorterOfOneTerm(1)),
+  ...forClusterSizes([3], lost('Append')),
+  ...forClusterSizes([3], lost('answer')),
+  ...forClusterSizes([3], reordered),
+  ...forClusterSizes([3], retried),
+  ...forClusterSizes([3], oldLeaderWrites),
+  ...forClusterSizes([3], onlyMisfits),
+  ...forClusterSizes([3], repairInPieces(0)),
+  ...forClusterSizes([3], repairInPieces(1)),
+  ...forClusterSizes([3], backsUp(3)),
+  ...forClusterSizes([3], backsUp(1)),
+  ...forClusterSizes([3, 5], figureEight),
+  ...forClusterSizes([3], oldBeforeNew),
+  ...forClusterSizes([5], secondLeadership),
+  ...forClusterSizes([3], farBehind),
+  ...forClusterSizes([3], backsUp(manyEntries)),
+  { replicas: 3, neighbours: [1], build: backsUp(3) },
+  { replicas: 3, neighbours: [2, 3], build: backsUp(3) },
+  { replicas: 3, neighbours: [1], build: farBehind },
   // As texts, 9 comes after 10.
-  ...withSizes([3], shorterOfOneTerm(9)),
-  ...withSizes([4], figureEight),
+  ...forClusterSizes([3], shorterOfOneTerm(9)),
+  ...forClusterSizes([4], figureEight),
 ];
 
 /** A voter, and then a candidate, crashes between two requests of one term. A start can spoil the disk for the next. */
-const crashAfterVote = (crashes: number) => (run: Director) => {
+const crashAfterVote = (crashes: number) => (run: ScheduleBuilder) => {
   run.stand(1);
   run.stand(2);
   run.ask(1, 3);
@@ -263,7 +268,7 @@ const crashAfterVote = (crashes: number) => (run: Director) => {
 };
 
 /** The same for a voter that knew the term before it voted. */
-function crashAfterLateVote(run: Director): void {
+function crashAfterLateVote(run: ScheduleBuilder): void {
   for (const id of [1, 2, 2, 3, 3]) run.stand(id);
   run.deliver(run.ask(1, 2));
   run.ask(2, 1);
@@ -272,7 +277,7 @@ function crashAfterLateVote(run: Director): void {
 }
 
 /** All crash after a commit. They must elect again, and commit everything again from index 1. */
-const blackout = (crashes: number) => (run: Director) => {
+const blackout = (crashes: number) => (run: ScheduleBuilder) => {
   run.elect(1);
   run.write(1, 2);
   run.heal({ keepsMessages: true });
@@ -281,7 +286,7 @@ const blackout = (crashes: number) => (run: Director) => {
 };
 
 /** Only the leader crashes, with an entry on its way. */
-function leaderCrashes(run: Director): void {
+function leaderCrashes(run: ScheduleBuilder): void {
   run.elect(1);
   run.write(1);
   run.copy(1, 2);
@@ -290,11 +295,11 @@ function leaderCrashes(run: Director): void {
   run.heal({ keepsMessages: true });
 }
 
-export const crashPlots: readonly Plot[] = [
-  ...withSizes([3], crashAfterVote(1)),
-  ...withSizes([3], crashAfterLateVote),
-  ...withSizes([3], leaderCrashes),
-  ...withSizes([3, 5], blackout(1)),
-  ...withSizes([3], crashAfterVote(2)),
-  ...withSizes([3], blackout(2)),
+export const crashSchedules: readonly ScheduleTemplate[] = [
+  ...forClusterSizes([3], crashAfterVote(1)),
+  ...forClusterSizes([3], crashAfterLateVote),
+  ...forClusterSizes([3], leaderCrashes),
+  ...forClusterSizes([3, 5], blackout(1)),
+  ...forClusterSizes([3], crashAfterVote(2)),
+  ...forClusterSizes([3], blackout(2)),
 ];

@@ -1,64 +1,66 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
-  import { codeInLink, type LinkedCode } from '#features/own-code/judge/link.ts';
-  import { stageSchema, type StageNumber } from '#features/own-code/judge/run.ts';
-  import { Draft } from '#features/own-code/ui/editor/draft.svelte.ts';
-  import { sourceInFile } from '#features/own-code/ui/editor/files.ts';
-  import type { LineMark } from '#features/own-code/ui/editor/marks.ts';
+  import { parseCodeLink, type CodeLinkPayload } from '#features/own-code/judge/code-link.ts';
+  import { judgeStageSchema, type StageNumber } from '#features/own-code/judge/run-schema.ts';
+  import { CodeDraft } from '#features/own-code/ui/editor/draft.svelte.ts';
+  import { readSourceFile } from '#features/own-code/ui/editor/file-io.ts';
+  import type { LineMark } from '#features/own-code/ui/editor/line-mark.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Header from '#ui/base/site/Header.svelte';
-  import Title from '#ui/base/site/Title.svelte';
+  import DocumentTitle from '#ui/base/site/DocumentTitle.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { skeletonOf } from './course/skeleton.ts';
-  import Task from './course/Task.svelte';
+  import StageTask from './course/StageTask.svelte';
   import FilePane from './FilePane.svelte';
-  import LinkSheet from './LinkSheet.svelte';
-  import NoRun from './NoRun.svelte';
-  import OutcomeBar from './OutcomeBar.svelte';
-  import { errorMarks } from './run/marks.ts';
+  import ShareLinkSheet from './ShareLinkSheet.svelte';
+  import RunPlaceholder from './RunPlaceholder.svelte';
+  import JudgeStatusBar from './JudgeStatusBar.svelte';
+  import { errorLineMarks } from './run/line-marks.ts';
   import RunView from './run/RunView.svelte';
   import StageBar from './StageBar.svelte';
-  import { FileTrial } from './trial.svelte.ts';
+  import { JudgeController } from './judge-controller.svelte.ts';
 
   /** The page *Write code*. */
   interface Props {
     /** All that follows `#/code/` in the address. */
-    readonly letters: string;
+    readonly payload: string;
     /** The text is no longer the link's, so a reload must not open the link again. */
     readonly onLeaveLink: () => void;
   }
-  const { letters, onLeaveLink }: Props = $props();
+  const { payload, onLeaveLink }: Props = $props();
 
-  const draft = new Draft('raft', skeletonOf(1));
-  const trial = new FileTrial(draft);
-  const firstOpen = stageSchema.options.find((each) => draft.standing(String(each)) === 'open');
+  const draft = new CodeDraft('raft', skeletonOf(1));
+  const judge = new JudgeController(draft);
+  const firstOpen = judgeStageSchema.options.find(
+    (each) => draft.passStatus(String(each)) === 'open',
+  );
   let stage = $state<StageNumber>(firstOpen ?? 5);
   let linkedSource = $state<string | null>(null);
   /** Why a link or a file could not be opened. */
   let refusal = $state('');
-  let stepShown = $state.raw<{ marks: LineMark[]; step: number } | null>(null);
-  let runToShare = $state.raw<LinkedCode | null>(null);
+  let currentStep = $state.raw<{ marks: LineMark[]; step: number } | null>(null);
+  let runToShare = $state.raw<CodeLinkPayload | null>(null);
   let main: HTMLElement;
   let result: HTMLElement;
-  let task: Task;
+  let task: StageTask;
 
-  const isStale = $derived(trial.source !== draft.source);
+  const isStale = $derived(judge.source !== draft.source);
   /** Marks follow their lines in the editor. So a key does not draw them anew, and those of an older text are not drawn. */
   const marks = $derived.by((): LineMark[] => {
     const source = untrack(() => draft.source);
-    const ofError = trial.source === source ? errorMarks(trial.failure) : [];
-    return trial.shown?.source === source ? (stepShown?.marks ?? []) : ofError;
+    const ofError = judge.source === source ? errorLineMarks(judge.failure) : [];
+    return judge.displayed?.source === source ? (currentStep?.marks ?? []) : ofError;
   });
 
   function openLink() {
     refusal = '';
     linkedSource = null;
-    draft.endVisit();
-    if (letters === '') return;
+    draft.endPreview();
+    if (payload === '') return;
     try {
-      const linked = codeInLink(letters);
-      trial.reset(linked.run);
-      draft.visit(linked.source);
+      const linked = parseCodeLink(payload);
+      judge.reset(linked.run);
+      draft.preview(linked.source);
       linkedSource = linked.source;
       stage = linked.stage;
     } catch (error) {
@@ -68,8 +70,8 @@
 
   async function openFile(file: File) {
     try {
-      draft.replace(await sourceInFile(file), 'foreign');
-      trial.reset(trial.run);
+      draft.replace(await readSourceFile(file), 'foreign');
+      judge.reset(judge.run);
       refusal = '';
     } catch (error) {
       refusal = `This file cannot be opened. ${(error as Error).message}`;
@@ -78,43 +80,43 @@
 
   function edit(source: string) {
     draft.edit(source);
-    trial.onEdited();
+    judge.onEdited();
   }
 
   function takeSkeleton(source: string) {
     draft.replace(source, 'own');
-    trial.reset();
+    judge.reset();
   }
 
   /** A check goes on, and a failure stays: somebody may only want to read another task. */
   function choose(chosen: StageNumber) {
     stage = chosen;
-    if (trial.outcome.type === 'checked' && !trial.failure) trial.reset();
+    if (judge.outcome.type === 'checked' && !judge.failure) judge.reset();
   }
 
   /** The file does not have the steps of the next stage yet. */
-  function goOn(next: StageNumber) {
+  function advanceStage(next: StageNumber) {
     choose(next);
     task.showSteps();
   }
 
   function check() {
-    void trial.check(stage);
+    void judge.check(stage);
     // In one column, the result may be out of sight.
     result.firstElementChild?.scrollIntoView({ block: 'nearest' });
   }
 
   $effect.pre(() => {
-    void letters;
+    void payload;
     untrack(openLink);
   });
   $effect(() => {
     if (linkedSource !== null && draft.source !== linkedSource) untrack(onLeaveLink);
   });
-  onDestroy(() => trial.reset());
+  onDestroy(() => judge.reset());
 </script>
 
-<Title title={letters === '' ? 'Write a Raft' : 'A Raft from a link'} />
+<DocumentTitle title={payload === '' ? 'Write a Raft' : 'A Raft from a link'} />
 
 <div class="page">
   <Header section="code" isWide onSkip={() => main.focus()} />
@@ -128,7 +130,7 @@
         <StageBar
           chosen={stage}
           {draft}
-          outcome={isStale ? { type: 'none' } : trial.outcome}
+          outcome={isStale ? { type: 'none' } : judge.outcome}
           onChoose={choose}
         />
       </div>
@@ -140,10 +142,10 @@
     </div>
 
     <div class="task surface">
-      <Task
+      <StageTask
         bind:this={task}
         {stage}
-        rule={trial.failure?.rule ?? null}
+        rule={judge.failure?.rule ?? null}
         source={draft.source}
         onEdit={edit}
         onReplace={takeSkeleton}
@@ -155,7 +157,7 @@
         {draft}
         {stage}
         {marks}
-        step={stepShown?.step ?? null}
+        step={currentStep?.step ?? null}
         onEdit={edit}
         onFile={openFile}
         onCheck={check}
@@ -163,31 +165,31 @@
         <button class="check primary" type="button" onclick={check}>
           <Icon name="play" size={16} />Check
         </button>
-        <a class="room button quiet" href="#/rooms?protocol=own" onclick={() => draft.keep()}>
+        <a class="room button quiet" href="#/rooms?protocol=own" onclick={() => draft.save()}>
           <Icon name="groups" size={16} />Take it to a room
         </a>
       </FilePane>
     </div>
 
     <section class="result" aria-label="Result" bind:this={result}>
-      <OutcomeBar {trial} {isStale} {stage} onStage={goOn} />
-      {#if trial.shown}
-        {@const { film, source } = trial.shown}
+      <JudgeStatusBar {judge} {isStale} {stage} onStage={advanceStage} />
+      {#if judge.displayed}
+        {@const { trace, source } = judge.displayed}
         <div class="run">
           <RunView
-            {film}
-            onMarks={(ofStep, step) => (stepShown = { marks: ofStep, step })}
-            onLink={() => (runToShare = { source, stage: film.run.stage, run: film.run })}
+            {trace}
+            onMarks={(ofStep, step) => (currentStep = { marks: ofStep, step })}
+            onLink={() => (runToShare = { source, stage: trace.run.stage, run: trace.run })}
           />
         </div>
       {:else}
-        <NoRun />
+        <RunPlaceholder />
       {/if}
     </section>
   </main>
 </div>
 
-{#if runToShare}<LinkSheet code={runToShare} onClose={() => (runToShare = null)} />{/if}
+{#if runToShare}<ShareLinkSheet code={runToShare} onClose={() => (runToShare = null)} />{/if}
 
 <style>
   main {

@@ -1,20 +1,20 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import declarations from '#protocols/own/api.d.ts?raw';
-  import type { StageNumber } from '#features/own-code/judge/run.ts';
+  import type { StageNumber } from '#features/own-code/judge/run-schema.ts';
   import CodeEditor from '#features/own-code/ui/editor/CodeEditor.svelte';
-  import type { Draft } from '#features/own-code/ui/editor/draft.svelte.ts';
-  import DraftNotes from '#features/own-code/ui/editor/DraftNotes.svelte';
+  import type { CodeDraft } from '#features/own-code/ui/editor/draft.svelte.ts';
+  import DraftNotices from '#features/own-code/ui/editor/DraftNotices.svelte';
   import FileMenu from '#features/own-code/ui/editor/FileMenu.svelte';
-  import type { LineMark } from '#features/own-code/ui/editor/marks.ts';
+  import type { LineMark } from '#features/own-code/ui/editor/line-mark.ts';
   import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import ApiGuide from './course/ApiGuide.svelte';
-  import LinkSheet from './LinkSheet.svelte';
+  import ShareLinkSheet from './ShareLinkSheet.svelte';
 
   /** The student's file, or in its place the list of what it can call. `children` are the buttons below. */
   interface Props {
-    readonly draft: Draft;
+    readonly draft: CodeDraft;
     readonly stage: StageNumber;
     readonly marks: readonly LineMark[];
     /** The step of the run that the marks are about, from 1. */
@@ -51,7 +51,7 @@
     </ul>
     <FileMenu {draft} {fileName} {types} {onFile} onLink={() => (showsLink = true)} />
   </div>
-  <DraftNotes {draft} {fileName} />
+  <DraftNotices {draft} {fileName} />
   <div class="body">
     <!-- Not removed, so that the editor keeps its place and what it can undo. -->
     <div class:covered={isGuide}>
@@ -72,7 +72,7 @@
 </section>
 
 {#if showsLink}
-  <LinkSheet code={{ source: draft.source, stage }} onClose={() => (showsLink = false)} />
+  <ShareLinkSheet code={{ source: draft.source, stage }} onClose={() => (showsLink = false)} />
 {/if}
 
 <style>

@@ -1,25 +1,25 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
-  import { stageSchema, type StageNumber } from '#features/own-code/judge/run.ts';
-  import type { Draft } from '#features/own-code/ui/editor/draft.svelte.ts';
-  import { stageTexts } from './course/stages.ts';
-  import ToneMark from './ToneMark.svelte';
-  import type { TrialOutcome } from './trial.svelte.ts';
-  import { stageWords } from './words.ts';
+  import { judgeStageSchema, type StageNumber } from '#features/own-code/judge/run-schema.ts';
+  import type { CodeDraft } from '#features/own-code/ui/editor/draft.svelte.ts';
+  import { stageTexts } from './course/stage-texts.ts';
+  import StatusIcon from './StatusIcon.svelte';
+  import type { JudgeState } from './judge-controller.svelte.ts';
+  import { describeStageStatus } from './judge-text.ts';
 
   /** The five stages, and how the text stands in each. Any of them can be chosen. */
   interface Props {
     readonly chosen: StageNumber;
-    readonly draft: Draft;
-    readonly outcome: TrialOutcome;
+    readonly draft: CodeDraft;
+    readonly outcome: JudgeState;
     readonly onChoose: (stage: StageNumber) => void;
   }
   const { chosen, draft, outcome, onChoose }: Props = $props();
 </script>
 
 <ol aria-label="Stages">
-  {#each stageSchema.options as stage (stage)}
-    {@const { tone, text } = stageWords(stage, draft.standing(String(stage)), outcome)}
+  {#each judgeStageSchema.options as stage (stage)}
+    {@const { tone, text } = describeStageStatus(stage, draft.passStatus(String(stage)), outcome)}
     {@const isSoft = tone === 'plain' || tone === 'earlier'}
     <li>
       <button
@@ -27,7 +27,7 @@
         aria-current={stage === chosen ? 'step' : undefined}
         onclick={() => onChoose(stage)}
       >
-        <ToneMark {tone} />
+        <StatusIcon {tone} />
         <span class="words">
           <span>
             <Text value={stage} />

@@ -5,12 +5,12 @@
   import { untrack } from 'svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { editing } from './editing.ts';
-  import { editorLook } from './look.ts';
-  import { markedLines, scrollToLine, showMarks } from './marking.ts';
-  import type { LineMark } from './marks.ts';
-  import { TypesClient, type TypesState } from './types/client.ts';
-  import { typesHelp } from './types/help.ts';
+  import { editingExtensions } from './editing-extensions.ts';
+  import { editorTheme } from './theme.ts';
+  import { lineMarksField, scrollToLine, showLineMarks } from './line-decorations.ts';
+  import type { LineMark } from './line-mark.ts';
+  import { TypeScriptWorkerClient, type TypeScriptWorkerState } from './types/worker-client.ts';
+  import { typeScriptExtensions } from './types/editor-extensions.ts';
 
   /** An editor for one TypeScript file. It fills the height of its parent. */
   interface Props {
@@ -31,8 +31,8 @@
 
   const helpPlace = new Compartment();
   let view = $state.raw<EditorView | null>(null);
-  let types = $state.raw<TypesClient | null>(null);
-  let typesState = $state<TypesState>('loading');
+  let types = $state.raw<TypeScriptWorkerClient | null>(null);
+  let typesState = $state<TypeScriptWorkerState>('loading');
   let isChecked = $state(false);
   let problems = $state.raw<{ line: number; message: string }[]>([]);
   const wantsTypes = $derived(declarations !== null);
@@ -43,16 +43,16 @@
 
   const help = $derived<Extension>(
     types && typesState === 'ready' && declarations !== null
-      ? typesHelp(types, declarations, () => (isChecked = true))
+      ? typeScriptExtensions(types, declarations, () => (isChecked = true))
       : [],
   );
 
   function stateOf(doc: string): EditorState {
     const attributes = { 'aria-label': label, 'aria-describedby': `${id}-keys`, tabindex: '0' };
     const extensions = [
-      editing(run),
-      editorLook,
-      markedLines,
+      editingExtensions(run),
+      editorTheme,
+      lineMarksField,
       helpPlace.of(help),
       EditorView.contentAttributes.of(attributes),
       EditorView.updateListener.of((update) => untrack(() => onUpdate(update))),
@@ -92,13 +92,13 @@
   });
 
   $effect(() => {
-    if (view) showMarks(view, marks, awaitsRun || !view.hasFocus);
+    if (view) showLineMarks(view, marks, awaitsRun || !view.hasFocus);
   });
 
   $effect(() => {
     void attempts;
     if (!wantsTypes) return;
-    const client = new TypesClient((state) => (typesState = state));
+    const client = new TypeScriptWorkerClient((state) => (typesState = state));
     types = client;
     typesState = 'loading';
     return () => client.close();

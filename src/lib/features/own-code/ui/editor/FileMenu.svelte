@@ -1,13 +1,13 @@
 <script lang="ts">
-  import type { Draft } from './draft.svelte.ts';
-  import EarlierTexts from './EarlierTexts.svelte';
-  import { downloadText } from './files.ts';
+  import type { CodeDraft } from './draft.svelte.ts';
+  import DraftHistorySheet from './DraftHistorySheet.svelte';
+  import { downloadText } from './file-io.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Menu from '#ui/base/kit/Menu.svelte';
 
   /** The ways in which a text leaves the page, and comes into it. */
   interface Props {
-    readonly draft: Draft;
+    readonly draft: CodeDraft;
     readonly fileName: string;
     /** The `.d.ts` for an editor of one's own. */
     readonly types: { readonly name: string; readonly text: string };
@@ -41,4 +41,4 @@
 </Menu>
 <input type="file" hidden bind:this={chooser} {onchange} />
 
-{#if showsEarlier}<EarlierTexts {draft} onClose={() => (showsEarlier = false)} />{/if}
+{#if showsEarlier}<DraftHistorySheet {draft} onClose={() => (showsEarlier = false)} />{/if}

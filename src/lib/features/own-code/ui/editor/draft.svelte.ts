@@ -1,30 +1,30 @@
 /** The text of one file. It is saved at every change, and a text that is replaced stays among the earlier ones. */
 import {
-  readDraftNote,
+  readDraftRecord,
   sourceDigest,
-  writeDraftNote,
-  type DraftNote,
-  type EarlierText,
-} from './stored.ts';
+  writeDraftRecord,
+  type DraftRecord,
+  type DraftHistoryEntry,
+} from './draft-storage.ts';
 
-type DraftText = Pick<DraftNote, 'source' | 'isForeign'>;
+type DraftText = Pick<DraftRecord, 'source' | 'isForeign'>;
 
 /** `passedEarlier`: another text has passed. */
-export type PassStanding = 'passed' | 'passedEarlier' | 'open';
+export type StagePassStatus = 'passed' | 'passedEarlier' | 'open';
 
 /** An edit that removes more characters than this at once, such as pasting over everything, keeps the old text. */
 const removedMax = 400;
 
-export class Draft {
+export class CodeDraft {
   readonly #name: string;
-  readonly #blank: DraftNote;
+  readonly #blank: DraftRecord;
   /** As this tab last read or wrote it. */
-  #note: DraftNote;
+  #record: DraftRecord;
   /** The text of a link. It is shown in place of the stored one, until it is edited or saved. */
-  #visitor = $state.raw<DraftText | null>(null);
-  #visitorPassed = $state.raw<DraftNote['passed']>({});
+  #previewText = $state.raw<DraftText | null>(null);
+  #previewPassed = $state.raw<DraftRecord['passed']>({});
   /** The text of the last link. A check of it may end after the preview. */
-  #visitedSource: string | null = null;
+  #previewedSource: string | null = null;
   #isSaved = $state(true);
   readonly #digest = $derived(sourceDigest(this.source));
 
@@ -32,23 +32,23 @@ export class Draft {
   constructor(name: string, firstText: string) {
     this.#name = name;
     this.#blank = { source: firstText, isForeign: false, earlier: [], passed: {} };
-    const stored = readDraftNote(name);
-    this.#note = $state.raw(stored ?? this.#blank);
+    const stored = readDraftRecord(name);
+    this.#record = $state.raw(stored ?? this.#blank);
     // The browser may have refused it before.
-    if (stored) this.#isSaved = writeDraftNote(name, stored);
+    if (stored) this.#isSaved = writeDraftRecord(name, stored);
   }
 
   get source(): string {
-    return (this.#visitor ?? this.#note).source;
+    return (this.#previewText ?? this.#record).source;
   }
 
-  /** While this is true, nothing may run the text by itself. A press that runs it calls {@link allow}. */
+  /** While this is true, nothing may run the text by itself. A press that runs it calls {@link allowRun}. */
   get isForeign(): boolean {
-    return (this.#visitor ?? this.#note).isForeign;
+    return (this.#previewText ?? this.#record).isForeign;
   }
 
-  get isVisiting(): boolean {
-    return this.#visitor !== null;
+  get isPreviewing(): boolean {
+    return this.#previewText !== null;
   }
 
   /** False while the browser refuses to store the text. */
@@ -57,14 +57,15 @@ export class Draft {
   }
 
   /** Newest first. */
-  get earlier(): readonly EarlierText[] {
-    return this.#note.earlier;
+  get earlier(): readonly DraftHistoryEntry[] {
+    return this.#record.earlier;
   }
 
   edit(source: string): void {
     const text = { source, isForeign: this.isForeign };
-    if (this.#visitor || removedBetween(this.source, source) > removedMax) this.#replaceBy(text);
-    else this.#store((note) => ({ ...note, ...text }));
+    if (this.#previewText || removedBetween(this.source, source) > removedMax)
+      this.#replaceBy(text);
+    else this.#store((record) => ({ ...record, ...text }));
   }
 
   /** Puts a skeleton, an example or a file in place of the text. */
@@ -73,80 +74,80 @@ export class Draft {
   }
 
   /** Shows the text of a link, and stores nothing. */
-  visit(source: string): void {
-    this.#visitedSource = source;
-    this.#visitor = source === this.#note.source ? null : { source, isForeign: true };
+  preview(source: string): void {
+    this.#previewedSource = source;
+    this.#previewText = source === this.#record.source ? null : { source, isForeign: true };
   }
 
   /** Shows the stored text again. */
-  endVisit(): void {
-    this.#visitor = null;
+  endPreview(): void {
+    this.#previewText = null;
   }
 
   /** Stores the text that is shown, also if it is a link's or the first text. */
-  keep(): void {
-    this.#replaceBy(this.#visitor ?? this.#note);
+  save(): void {
+    this.#replaceBy(this.#previewText ?? this.#record);
   }
 
-  allow(): void {
-    if (this.#visitor) this.#visitor = { ...this.#visitor, isForeign: false };
-    else if (this.isForeign) this.#store((note) => ({ ...note, isForeign: false }));
+  allowRun(): void {
+    if (this.#previewText) this.#previewText = { ...this.#previewText, isForeign: false };
+    else if (this.isForeign) this.#store((record) => ({ ...record, isForeign: false }));
   }
 
-  restore(text: EarlierText): void {
+  restore(text: DraftHistoryEntry): void {
     this.#replaceBy(text);
   }
 
-  discard({ source }: EarlierText): void {
-    this.#store((note) => ({ ...note, earlier: without(note.earlier, source) }));
+  discard({ source }: DraftHistoryEntry): void {
+    this.#store((record) => ({ ...record, earlier: without(record.earlier, source) }));
   }
 
   /** Records that `source` has passed the stage or challenge `id`. A link's text earns nothing for this browser. */
   pass(id: string, source = this.source): void {
     const digest = sourceDigest(source);
-    const isVisitors = source === this.#visitedSource && source !== this.#note.source;
-    if (isVisitors) this.#visitorPassed = { ...this.#visitorPassed, [id]: digest };
-    else this.#store((note) => ({ ...note, passed: { ...note.passed, [id]: digest } }));
+    const isPreviewed = source === this.#previewedSource && source !== this.#record.source;
+    if (isPreviewed) this.#previewPassed = { ...this.#previewPassed, [id]: digest };
+    else this.#store((record) => ({ ...record, passed: { ...record.passed, [id]: digest } }));
   }
 
-  standing(id: string): PassStanding {
-    if ([this.#note.passed[id], this.#visitorPassed[id]].includes(this.#digest)) return 'passed';
-    return this.#note.passed[id] && !this.#visitor ? 'passedEarlier' : 'open';
+  passStatus(id: string): StagePassStatus {
+    if ([this.#record.passed[id], this.#previewPassed[id]].includes(this.#digest)) return 'passed';
+    return this.#record.passed[id] && !this.#previewText ? 'passedEarlier' : 'open';
   }
 
   /** Shows what another tab has stored or deleted. */
-  follow(): void {
-    this.#note = readDraftNote(this.#name) ?? this.#blank;
+  syncFromStorage(): void {
+    this.#record = readDraftRecord(this.#name) ?? this.#blank;
   }
 
   #replaceBy({ source, isForeign }: DraftText): void {
     const digest = sourceDigest(source);
-    const earned = Object.entries(this.#visitorPassed).filter(([, passed]) => passed === digest);
-    this.#store((note) => ({
+    const earned = Object.entries(this.#previewPassed).filter(([, passed]) => passed === digest);
+    this.#store((record) => ({
       source,
       isForeign,
-      earlier: without(this.#shelve(note, note.earlier), source),
-      passed: { ...note.passed, ...Object.fromEntries(earned) },
+      earlier: without(this.#archive(record, record.earlier), source),
+      passed: { ...record.passed, ...Object.fromEntries(earned) },
     }));
-    this.#visitor = null;
+    this.#previewText = null;
   }
 
-  #store(change: (note: DraftNote) => DraftNote): void {
-    const latest = readDraftNote(this.#name) ?? this.#blank;
+  #store(change: (record: DraftRecord) => DraftRecord): void {
+    const latest = readDraftRecord(this.#name) ?? this.#blank;
     // Another tab may have written while this one slept.
-    const isOurs = latest.source === this.#note.source;
-    const earlier = isOurs ? latest.earlier : this.#shelve(latest, latest.earlier);
-    this.#note = change({ ...this.#note, earlier, passed: latest.passed });
-    this.#isSaved = writeDraftNote(this.#name, this.#note);
+    const isOurs = latest.source === this.#record.source;
+    const earlier = isOurs ? latest.earlier : this.#archive(latest, latest.earlier);
+    this.#record = change({ ...this.#record, earlier, passed: latest.passed });
+    this.#isSaved = writeDraftRecord(this.#name, this.#record);
   }
 
-  #shelve({ source, isForeign }: DraftText, earlier: EarlierText[]): EarlierText[] {
+  #archive({ source, isForeign }: DraftText, earlier: DraftHistoryEntry[]): DraftHistoryEntry[] {
     if (source.trim() === '' || source === this.#blank.source) return earlier;
     return [{ source, isForeign, until: Date.now() }, ...without(earlier, source)];
   }
 }
 
-const without = (texts: readonly EarlierText[], source: string): EarlierText[] =>
+const without = (texts: readonly DraftHistoryEntry[], source: string): DraftHistoryEntry[] =>
   texts.filter((text) => text.source !== source);
 
 /** The characters of `before` between the beginning and the end that it shares with `after`. */

@@ -2,7 +2,7 @@
   import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
   import Sheet from '#ui/base/kit/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { lengthWords } from './words.ts';
+  import { formatLineCount } from './file-text.ts';
 
   /** A facilitator's file. It runs only after a press, and a person can read it first. */
   interface Props {
@@ -24,7 +24,7 @@
   <p role="status">
     <strong><Text value="{offeredBy} offers a file to everybody," /></strong>
     <Text
-      value="{lengthWords(source)}. It would run in a sandbox, and your draft stays as it is."
+      value="{formatLineCount(source)}. It would run in a sandbox, and your draft stays as it is."
     />
   </p>
   <div class="row wrap tight">

@@ -3,17 +3,17 @@
   import { sourceCharactersMax } from '#protocols/shared/contract/sandbox.ts';
   import declarations from '#protocols/own/api.d.ts?raw';
   import { sampleSource } from '#protocols/own/sample.ts';
-  import { grouped } from '#runtime/budget/limits.ts';
+  import { formatThousands } from '#runtime/budget/limits.ts';
   import type { RoomFiles } from '#runtime/room/files/room-files.ts';
   import { fileOfDraft, type ChosenFile } from '#runtime/room/files/seat-file.ts';
   import CodeEditor from '#features/own-code/ui/editor/CodeEditor.svelte';
-  import { Draft } from '#features/own-code/ui/editor/draft.svelte.ts';
-  import DraftNotes from '#features/own-code/ui/editor/DraftNotes.svelte';
-  import type { LineMark } from '#features/own-code/ui/editor/marks.ts';
+  import { CodeDraft } from '#features/own-code/ui/editor/draft.svelte.ts';
+  import DraftNotices from '#features/own-code/ui/editor/DraftNotices.svelte';
+  import type { LineMark } from '#features/own-code/ui/editor/line-mark.ts';
   import Sheet from '#ui/base/kit/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { raftDraftName, studentDraft } from './draft.ts';
-  import { originWords } from './words.ts';
+  import { raftDraftName, studentDraft } from './student-draft.ts';
+  import { fileOriginLabels } from './file-text.ts';
 
   /** The editor over a room, whose replica runs on meanwhile. It edits the same draft as the page *Write code*. */
   interface Props {
@@ -26,7 +26,7 @@
   }
   const { files, file, halt, isSeated, onClose }: Props = $props();
 
-  const draft = new Draft(raftDraftName, '');
+  const draft = new CodeDraft(raftDraftName, '');
   const running = $derived(file.source ?? sampleSource);
   /** The seat's file, if that is not the draft. The first edit makes it the draft. */
   let other = $state(untrack(() => (beginsWithDraft() ? null : running)));
@@ -53,7 +53,7 @@
   function use() {
     if (isLong) return;
     if (other === null) {
-      draft.allow();
+      draft.allowRun();
       files.choose(fileOfDraft({ passed: [], ...studentDraft(), source, isForeign: false }));
     } else files.choose(file);
     onClose();
@@ -65,12 +65,12 @@
 <Sheet title="My file" {onClose} full>
   <div class="sheet">
     {#if other === null}
-      <DraftNotes {draft} fileName="replica.ts" />
+      <DraftNotices {draft} fileName="replica.ts" />
     {:else}
       <div class="row wrap spread small">
         <p>
           <Text
-            value="This is {originWords[file.origin].mine}. An edit makes it your draft.
+            value="This is {fileOriginLabels[file.origin].mine}. An edit makes it your draft.
             {draft.source === ''
               ? ''
               : '“Write code” keeps your present draft among its earlier texts.'}"
@@ -99,7 +99,9 @@
       </button>
       <a class="button" href="#/code" target="_blank" rel="noopener">Check in a new tab</a>
       <p class="small soft" role="status">
-        {#if isLong}<Text value="A file may have {grouped(sourceCharactersMax)} characters." />
+        {#if isLong}<Text
+            value="A file may have {formatThousands(sourceCharactersMax)} characters."
+          />
         {:else if isSeated}<Text
             value={halt ? 'Your replica has stopped.' : 'Your replica runs on meanwhile.'}
           />{/if}

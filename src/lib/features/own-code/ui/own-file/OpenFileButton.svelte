@@ -1,8 +1,8 @@
 <script lang="ts">
   import { sourceCharactersMax } from '#protocols/shared/contract/sandbox.ts';
-  import { grouped } from '#runtime/budget/limits.ts';
+  import { formatThousands } from '#runtime/budget/limits.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import { sourceInFile } from '#features/own-code/ui/editor/files.ts';
+  import { readSourceFile } from '#features/own-code/ui/editor/file-io.ts';
 
   /** Reads a file of the person's device, or says why it cannot. */
   interface Props {
@@ -19,9 +19,9 @@
     field.value = '';
     if (!file) return;
     try {
-      const source = await sourceInFile(file);
+      const source = await readSourceFile(file);
       const isLong = source.length > sourceCharactersMax;
-      problem = isLong ? `A file may have ${grouped(sourceCharactersMax)} characters.` : '';
+      problem = isLong ? `A file may have ${formatThousands(sourceCharactersMax)} characters.` : '';
       if (!isLong) onOpen(source);
     } catch (error) {
       problem = (error as Error).message;

@@ -4,8 +4,8 @@
   import type { RoomSession } from '#runtime/room/session.ts';
   import type { LobbyView } from '#ui/screens/lobby/view.ts';
   import type { SeatView } from '#ui/cluster/model/seat.ts';
-  import EverybodysFiles from './EverybodysFiles.svelte';
-  import MyFile from './MyFile.svelte';
+  import MemberFilesPanel from './MemberFilesPanel.svelte';
+  import MyFilePanel from './MyFilePanel.svelte';
 
   /** All that a lobby or a running room shows of students' files. */
   interface Props {
@@ -31,9 +31,9 @@
 
 <div class="stack">
   {#if header.seated || me?.wantsSeat}
-    <MyFile
+    <MyFilePanel
       {files}
-      shown={view.files}
+      filesState={view.files}
       {halt}
       seats={view.seats}
       isSeated={header.seated}
@@ -42,7 +42,7 @@
     />
   {/if}
   {#if header.facilitator}
-    <EverybodysFiles {files} shown={view.files} {members} open={isLobby} />
+    <MemberFilesPanel {files} filesState={view.files} {members} open={isLobby} />
   {/if}
 </div>
 

@@ -1,19 +1,24 @@
 <script lang="ts">
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { isJudged, isSolved, type Challenge, type LieGoal } from './challenges.ts';
-  import type { LieOutcome } from './outcome.ts';
+  import {
+    isCompleteTrial,
+    isChallengeSolved,
+    type LieChallenge,
+    type LieGoal,
+  } from './challenges.ts';
+  import type { LieOutcome } from './trial-types.ts';
 
   /** The task of a challenge, its goals with the verdict on each, and hints on request. */
   interface Props {
-    readonly challenge: Challenge;
+    readonly challenge: LieChallenge;
     /** Of the present text; `null` if that was not tried. */
     readonly outcome: LieOutcome | null;
   }
   const { challenge, outcome }: Props = $props();
   const { task, goals, extra, hints, lesson } = $derived(challenge);
-  const judged = $derived(outcome && isJudged(outcome) ? outcome : null);
-  const solved = $derived(judged !== null && isSolved(challenge, judged));
+  const judged = $derived(outcome && isCompleteTrial(outcome) ? outcome : null);
+  const solved = $derived(judged !== null && isChallengeSolved(challenge, judged));
   let hintsShown = $state(0);
 </script>
 

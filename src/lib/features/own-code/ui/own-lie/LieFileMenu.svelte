@@ -1,16 +1,16 @@
 <script lang="ts">
-  import type { Draft } from '#features/own-code/ui/editor/draft.svelte.ts';
+  import type { CodeDraft } from '#features/own-code/ui/editor/draft.svelte.ts';
   import FileMenu from '#features/own-code/ui/editor/FileMenu.svelte';
-  import { sourceInFile } from '#features/own-code/ui/editor/files.ts';
+  import { readSourceFile } from '#features/own-code/ui/editor/file-io.ts';
   import CopyField from '#ui/base/kit/CopyField.svelte';
   import Sheet from '#ui/base/kit/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { lieLink, type SharedLie } from './link.ts';
+  import { lieLink, type LieLinkPayload } from './lie-link.ts';
 
   /** The menu *File* of a lie, with its link. */
   interface Props {
-    readonly draft: Draft;
-    readonly about: Omit<SharedLie, 'source'>;
+    readonly draft: CodeDraft;
+    readonly about: Omit<LieLinkPayload, 'source'>;
     readonly declarations: string;
   }
   const { draft, about, declarations }: Props = $props();
@@ -19,7 +19,7 @@
 
   async function onFile(file: File) {
     try {
-      draft.replace(await sourceInFile(file), 'foreign');
+      draft.replace(await readSourceFile(file), 'foreign');
     } catch (error) {
       problem = (error as Error).message;
     }

@@ -1,21 +1,26 @@
 <script lang="ts">
-  import { readDraftNote } from '#features/own-code/ui/editor/stored.ts';
+  import { readDraftRecord } from '#features/own-code/ui/editor/draft-storage.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Header from '#ui/base/site/Header.svelte';
-  import Title from '#ui/base/site/Title.svelte';
+  import DocumentTitle from '#ui/base/site/DocumentTitle.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { challenges } from './challenges.ts';
-  import LieAlone from './LieAlone.svelte';
-  import { firstSubject, lieAddress, lieOpening, type LieOpening } from './link.ts';
+  import { lieChallenges } from './challenges.ts';
+  import SimulatedLieEditor from './SimulatedLieEditor.svelte';
+  import {
+    defaultLieSubject,
+    lieAddress,
+    parseLieAddress,
+    type LiePageParams,
+  } from './lie-link.ts';
 
   /** The page *Write your own lie*. `link`: its address after `#/code/lie/`. */
   const { link }: { readonly link: string } = $props();
-  const linked = $derived(lieOpening(link));
-  const opening = $derived(linked ?? (lieOpening('') as LieOpening));
-  const { challenge } = $derived(opening);
+  const linked = $derived(parseLieAddress(link));
+  const params = $derived(linked ?? (parseLieAddress('') as LiePageParams));
+  const { challenge } = $derived(params);
 
   const readSolved = (): string[] =>
-    challenges.map(({ id }) => id).filter((id) => readDraftNote(`lie-${id}`)?.passed[id]);
+    lieChallenges.map(({ id }) => id).filter((id) => readDraftRecord(`lie-${id}`)?.passed[id]);
   let solved = $state.raw(readSolved());
   const title = $derived.by(() => {
     if (!linked) return 'This lie cannot be opened';
@@ -24,7 +29,7 @@
   let main: HTMLElement;
 </script>
 
-<Title {title} />
+<DocumentTitle {title} />
 
 <div class="page">
   <Header section="code" isWide onSkip={() => main.focus()} />
@@ -34,12 +39,12 @@
       <nav class="wrap tight" aria-label="Challenges">
         <a
           class="button compact"
-          href={lieAddress(challenge ? firstSubject : opening.subject)}
+          href={lieAddress(challenge ? defaultLieSubject : params.subject)}
           aria-current={challenge ? undefined : 'page'}
         >
           Any lie
         </a>
-        {#each challenges as { id, title }, i (id)}
+        {#each lieChallenges as { id, title }, i (id)}
           <a
             class="button compact"
             href={lieAddress(id)}
@@ -59,7 +64,7 @@
         </p>
       {/if}
     </div>
-    {#key opening}<LieAlone {opening} onSolved={() => (solved = readSolved())} />{/key}
+    {#key params}<SimulatedLieEditor {params} onSolved={() => (solved = readSolved())} />{/key}
   </main>
 </div>
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import Choice from '#ui/base/kit/Choice.svelte';
+  import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
   import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
   import Text from '#ui/base/translation/Text.svelte';
@@ -8,42 +8,47 @@
   import EventList from '#ui/cluster/stage/EventList.svelte';
   import DecisionTable from '#ui/cluster/stage/log/DecisionTable.svelte';
   import Ring from '#ui/cluster/stage/ring/Ring.svelte';
-  import { setLookBack } from '#ui/cluster/time/context.ts';
-  import { LookBack } from '#ui/cluster/time/look-back.svelte.ts';
+  import { setTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
+  import { TimeTravel } from '#ui/cluster/time/time-travel.svelte.ts';
   import { lieFindings } from './findings.ts';
-  import type { LieCluster, LieFilm } from './outcome.ts';
+  import type { LieCluster, LieTrialTrace } from './trial-types.ts';
 
   /** The trace of one trial: the ring at any moment, beside the findings, the logs or the events. */
   interface Props {
-    readonly film: LieFilm;
+    readonly trace: LieTrialTrace;
     readonly cluster: LieCluster;
   }
-  const { film, cluster }: Props = $props();
-  const findings = $derived(lieFindings(film.outcome, cluster));
-  const lookBack = new LookBack({ run: () => film.run, tell: null });
-  setLookBack(() => lookBack);
+  const { trace, cluster }: Props = $props();
+  const findings = $derived(lieFindings(trace.outcome, cluster));
+  const timeTravel = new TimeTravel({ run: () => trace.run, broadcast: null });
+  setTimeTravel(() => timeTravel);
   setRoomProtocol(() => cluster.protocol);
-  lookBack.show(untrack(() => findings.find(({ at }) => at !== undefined)?.at) ?? Infinity);
-  $effect(() => () => lookBack.close());
+  timeTravel.show(untrack(() => findings.find(({ at }) => at !== undefined)?.at) ?? Infinity);
+  $effect(() => () => timeTravel.close());
 
   const parts = ['Outcome', 'Logs', 'Events'];
   let part = $state(0);
-  const seconds = $derived(`${(lookBack.position / 1_000).toFixed(1)} s`);
+  const seconds = $derived(`${(timeTravel.position / 1_000).toFixed(1)} s`);
 
   export function show(at: number) {
-    lookBack.show(at);
+    timeTravel.show(at);
   }
 </script>
 
-{#if lookBack.picture}
-  {@const { seats, flights, header, removed } = lookBack.picture}
+{#if timeTravel.picture}
+  {@const { seats, flights, header, removed } = timeTravel.picture}
   <div class="run">
     <div class="ring">
       <h2 class="small soft">Simulated</h2>
       <Ring {seats} {flights} quorum={header.quorum} />
     </div>
     <div class="side">
-      <Choice label="Show" options={parts} chosen={part} onChoose={(next) => (part = next)} />
+      <SegmentedControl
+        label="Show"
+        options={parts}
+        chosen={part}
+        onChoose={(next) => (part = next)}
+      />
       {#if part === 0}
         <ScrollRegion label="Outcome">
           <ul class="stack small">
@@ -63,7 +68,7 @@
       {:else if part === 1}
         <DecisionTable {seats} {removed} />
       {:else}
-        <EventList events={film.run.events} bare />
+        <EventList events={trace.run.events} bare />
       {/if}
     </div>
     <div class="time row tight">
@@ -71,19 +76,19 @@
         class="quiet compact"
         type="button"
         aria-label="Earlier event"
-        onclick={() => lookBack.stepEvent(-1)}
+        onclick={() => timeTravel.stepEvent(-1)}
       >
         <Icon name="earlier" size={16} />
       </button>
-      <button class="quiet compact" type="button" onclick={() => lookBack.toggle()}>
-        <Icon name={lookBack.isPlaying ? 'pause' : 'play'} size={16} />
-        <Text value={lookBack.isPlaying ? 'Pause' : 'Play'} />
+      <button class="quiet compact" type="button" onclick={() => timeTravel.toggle()}>
+        <Icon name={timeTravel.isPlaying ? 'pause' : 'play'} size={16} />
+        <Text value={timeTravel.isPlaying ? 'Pause' : 'Play'} />
       </button>
       <button
         class="quiet compact"
         type="button"
         aria-label="Later event"
-        onclick={() => lookBack.stepEvent(1)}
+        onclick={() => timeTravel.stepEvent(1)}
       >
         <Icon name="later" size={16} />
       </button>
@@ -91,9 +96,9 @@
         type="range"
         aria-label="Time in the run"
         aria-valuetext={seconds}
-        max={film.run.end}
+        max={trace.run.end}
         step={100}
-        value={lookBack.position}
+        value={timeTravel.position}
         oninput={({ currentTarget }) => show(currentTarget.valueAsNumber)}
       />
       <span class="small soft number"><Text value={seconds} /></span>

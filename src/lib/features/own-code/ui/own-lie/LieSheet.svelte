@@ -3,15 +3,15 @@
   import { ownLieId, type Behaviour } from '#protocols/shared/checking/behaviour.ts';
   import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
   import { honestLie } from '#runtime/lie/examples.ts';
-  import { Draft } from '#features/own-code/ui/editor/draft.svelte.ts';
+  import { CodeDraft } from '#features/own-code/ui/editor/draft.svelte.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Sheet from '#ui/base/kit/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import type { LiarView } from '#ui/cluster/lies/forensics.ts';
-  import { lieTicks } from './clusters.ts';
-  import LieBench from './LieBench.svelte';
+  import { lieTrialTicks } from './trial-cluster.ts';
+  import LieWorkbench from './LieWorkbench.svelte';
   import LieRules from './LieRules.svelte';
-  import { sentInRoom } from './samples.ts';
+  import { liveMessageSamples } from './live-samples.ts';
 
   /** Writes a lie for this tab's replica, over the running room. It belongs to one epoch. */
   interface Props {
@@ -29,19 +29,24 @@
     const places = Array.from({ length: liar.n }, (_, place) => place);
     const id = places.findIndex((place) => nameAt(place) === undefined) + 1;
     const names = places.map((place) => nameAt(place) ?? liar.name);
-    return { me: id, cluster: { protocol, switches, names, liars: [id], ticks: lieTicks(liar.n) } };
+    return {
+      me: id,
+      cluster: { protocol, switches, names, liars: [id], ticks: lieTrialTicks(liar.n) },
+    };
   });
-  const draft = new Draft(`lie-${cluster.protocol}`, honestLie);
-  const live = $derived(liar.own && { ...liar.own, messages: sentInRoom(liar.own.sent, me) });
+  const draft = new CodeDraft(`lie-${cluster.protocol}`, honestLie);
+  const live = $derived(
+    liar.own && { ...liar.own, messages: liveMessageSamples(liar.own.sent, me) },
+  );
   const others = $derived(liar.lying.filter(({ what }) => what !== ownLieId));
   const isOn = $derived(others.length < liar.lying.length);
-  let bench: LieBench;
+  let workbench: LieWorkbench;
 
   /** A lie that fails in the trial does not reach the replica. */
   async function start() {
-    const tried = await bench.tryIt();
-    if (!tried || tried.failure || liar.refusedBecause !== null) return;
-    const { source } = tried.trial;
+    const trialResult = await workbench.runTrial();
+    if (!trialResult || trialResult.failure || liar.refusedBecause !== null) return;
+    const { source } = trialResult.trial;
     onBehave([...others, { what: ownLieId, to: null, with: [], when: null, source }]);
     onClose();
   }
@@ -57,7 +62,7 @@
 
 <Sheet title="Write your own lie" full {onClose}>
   <div class="scrolls">
-    <LieBench bind:this={bench} {draft} {cluster} subject={cluster.protocol} {live}>
+    <LieWorkbench bind:this={workbench} {draft} {cluster} subject={cluster.protocol} {live}>
       <div class="stack tight small">
         <ol class="wrap" aria-label="The numbers of the replicas">
           {#each cluster.names as name, i (i)}
@@ -86,7 +91,7 @@
         {/if}
         {#if isOn}<button type="button" onclick={() => onBehave(others)}>Stop it</button>{/if}
       {/snippet}
-    </LieBench>
+    </LieWorkbench>
   </div>
 </Sheet>
 

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { comparedText, type MessageCard } from '#runtime/lie/comparison.ts';
+  import { formatComparedValue, type ComparedMessage } from '#runtime/lie/comparison.ts';
 
   /** One message, with the fields marked in which it differs from the one beside it. */
-  const { card }: { readonly card: MessageCard } = $props();
+  const { card }: { readonly card: ComparedMessage } = $props();
 
   /** A changed field has its whole path, as a lie writes it. A line may break after each part. */
   const partsOf = (path: string, { isChanged }: { readonly isChanged: boolean }): string[] =>
@@ -16,7 +16,7 @@
   </p>
   <ul class="mono">
     {#each card.fields as { path, value, isChanged }, index (index)}
-      {@const text = comparedText(value)}
+      {@const text = formatComparedValue(value)}
       <li title={path}>
         <span class="soft" translate="no">
           {#each partsOf(path, { isChanged }) as part, i (i)}{part}<wbr />{/each}

@@ -1,13 +1,13 @@
 /** Three tasks for a lie. Their goals read only the outcome of a trial, so every device gives the same verdict. */
-import { lieCluster } from './clusters.ts';
-import type { LieCluster, LieOutcome } from './outcome.ts';
+import { defaultLieCluster } from './trial-cluster.ts';
+import type { LieCluster, LieOutcome } from './trial-types.ts';
 
 export interface LieGoal {
   readonly text: string;
   isMet(outcome: LieOutcome): boolean;
 }
 
-export interface Challenge {
+export interface LieChallenge {
   /** In addresses and in the browser's storage. */
   readonly id: string;
   readonly title: string;
@@ -25,12 +25,12 @@ export interface Challenge {
 
 const notConvicted = ({ convictions }: LieOutcome): boolean => convictions.length === 0;
 
-export const challenges: readonly Challenge[] = [
+export const lieChallenges: readonly LieChallenge[] = [
   {
     id: 'stop-pbft',
     title: 'Stop PBFT',
     task: 'S1 and S2 both run your file. PBFT with four replicas tolerates one liar. Keep S3 and S4 from executing anything, for two minutes.',
-    cluster: { ...lieCluster('pbft', [1, 2]), ticks: 120_000 },
+    cluster: { ...defaultLieCluster('pbft', [1, 2]), ticks: 120_000 },
     goals: [{ text: 'S3 and S4 execute no command.', isMet: ({ decided }) => decided === 0 }],
     extra: {
       text: 'Leave no message out, and let nobody be convicted.',
@@ -48,7 +48,7 @@ export const challenges: readonly Challenge[] = [
     id: 'fork-pbft',
     title: 'Fork PBFT',
     task: 'S1 is the primary. S1 and S2 both run your file. Make S3 and S4 commit different batches in one slot.',
-    cluster: lieCluster('pbft', [1, 2]),
+    cluster: defaultLieCluster('pbft', [1, 2]),
     goals: [{ text: 'S3 and S4 decide one slot differently.', isMet: ({ fork }) => fork !== null }],
     extra: {
       text: 'Change at most five messages.',
@@ -67,7 +67,7 @@ export const challenges: readonly Challenge[] = [
     id: 'slow-hotstuff',
     title: 'Slow HotStuff down',
     task: 'S2 runs your file, and leads in its turn. One liar cannot stop HotStuff. Make it slow, and leave no proof.',
-    cluster: { ...lieCluster('hotstuff', [2]), ticks: 120_000 },
+    cluster: { ...defaultLieCluster('hotstuff', [2]), ticks: 120_000 },
     goals: [
       {
         text: 'The others execute at most half as many commands as without the lie.',
@@ -90,8 +90,8 @@ export const challenges: readonly Challenge[] = [
 ];
 
 /** A lie that fails, or a run that ends early, solves nothing. */
-export const isJudged = ({ failure, problem }: LieOutcome): boolean =>
+export const isCompleteTrial = ({ failure, problem }: LieOutcome): boolean =>
   failure === null && problem === '';
 
-export const isSolved = ({ goals }: Challenge, outcome: LieOutcome): boolean =>
-  isJudged(outcome) && goals.every((goal) => goal.isMet(outcome));
+export const isChallengeSolved = ({ goals }: LieChallenge, outcome: LieOutcome): boolean =>
+  isCompleteTrial(outcome) && goals.every((goal) => goal.isMet(outcome));

@@ -1,7 +1,7 @@
 /** What a trial has shown, in sentences. */
 import { protocolNamed } from '#protocols/registry.ts';
-import { count } from '#ui/base/kit/words/amounts.ts';
-import type { LieCluster, LieOutcome } from './outcome.ts';
+import { pluralize } from '#ui/base/kit/text/amounts.ts';
+import type { LieCluster, LieOutcome } from './trial-types.ts';
 
 export interface LieFinding {
   readonly tone: 'ok' | 'unknown' | 'fail';
@@ -20,7 +20,7 @@ export function lieFindings(outcome: LieOutcome, cluster: LieCluster): LieFindin
   if (problem !== '') findings.push({ tone: 'unknown', title: 'The run is short', text: problem });
   if (changed === 0) {
     const who = leader && !liars.includes(leader) ? ` ${names[leader - 1]} leads in this run.` : '';
-    const text = `Your lie saw ${count(seen, 'message')}, and changed none.${who} Change what it returns, or open “Examples”.`;
+    const text = `Your lie saw ${pluralize(seen, 'message')}, and changed none.${who} Change what it returns, or open “Examples”.`;
     return [...findings, { tone: 'ok', title: 'Nobody has lied', text }];
   }
   if (fork) findings.push({ tone: 'fail', title: 'A fork', ...fork });
@@ -28,14 +28,14 @@ export function lieFindings(outcome: LieOutcome, cluster: LieCluster): LieFindin
   findings.push(progressOf(outcome, instances ? 'value' : 'command'));
   findings.push(evidenceOf(outcome, accountability !== null));
   if (refused > 0) {
-    const text = `Receivers dropped ${count(refused, 'packet')} with a false signature.`;
+    const text = `Receivers dropped ${pluralize(refused, 'packet')} with a false signature.`;
     findings.push({ tone: 'ok', title: 'Refused', text });
   }
   return findings;
 }
 
 function progressOf({ decided, decidedHonestly }: LieOutcome, what: string): LieFinding {
-  const text = `Honest replicas decided ${count(decided, what)}. Without the lie: ${decidedHonestly}.`;
+  const text = `Honest replicas decided ${pluralize(decided, what)}. Without the lie: ${decidedHonestly}.`;
   if (decided === 0 && decidedHonestly > 0)
     return { tone: 'fail', title: 'The cluster stops', text };
   // The end of the run may cut off one decision.

@@ -1,17 +1,17 @@
 /** The worker that runs a lie for the page. */
-import { serveInWorker } from '#runtime/budget/supervisor.ts';
+import { serveJobInWorker } from '#runtime/budget/supervisor.ts';
 import { loadSandbox } from '#runtime/sandbox/sandbox.ts';
-import type { LieFilm, LieTrial } from './outcome.ts';
-import { tryLie } from './trial.ts';
+import type { LieTrialTrace, LieTrialInput } from './trial-types.ts';
+import { runLieTrial } from './run-trial.ts';
 
 /** The page gets progress this often, in ms. Its watchdog waits for that. */
-const tellMs = 100;
+const progressMs = 100;
 
-serveInWorker<LieTrial, number, LieFilm>(async (trial, told) => {
-  let toldAt = 0;
-  return tryLie(trial, await loadSandbox(), (share) => {
-    if (performance.now() - toldAt < tellMs) return;
-    toldAt = performance.now();
-    told(share);
+serveJobInWorker<LieTrialInput, number, LieTrialTrace>(async (trial, onProgress) => {
+  let reportedAt = 0;
+  return runLieTrial(trial, await loadSandbox(), (share) => {
+    if (performance.now() - reportedAt < progressMs) return;
+    reportedAt = performance.now();
+    onProgress(share);
   });
 });

@@ -1,7 +1,7 @@
 /** Classic mistakes in a lock. Each replaces one rule. */
 import type { ProgramCommand } from '#protocols/shared/programs/program.ts';
 import { lockRules, type LockRules } from '../rules.ts';
-import { heldText } from '../text.ts';
+import { encodeHeldLock } from '../lock-encoding.ts';
 
 export interface LockBug {
   readonly name: string;
@@ -23,12 +23,12 @@ export const lockBugs: readonly LockBug[] = [
   bug('lease-from-answer', 'LKI2', { leaseEnd: ({ answeredAt }, ttl) => answeredAt + 0.8 * ttl }),
   bug('lease-without-margin', 'LKI2', { leaseEnd: ({ sentAt }, ttl) => sentAt + ttl }),
   bug('take-by-put', 'LKI1', {
-    takeCommand: (key, _, held) => forbidden({ op: 'put', key, value: heldText(held) }),
+    takeCommand: (key, _, held) => forbidden({ op: 'put', key, value: encodeHeldLock(held) }),
   }),
   bug('release-deletes', 'LKI1', { releaseCommand: (key) => forbidden({ op: 'delete', key }) }),
   bug('same-beat', 'LKI2', { renewed: (held) => held }),
   bug('wait-never-restarts', 'LKI2', {
-    sighted: (before, text, now) =>
+    observe: (before, text, now) =>
       before?.text === text ? before : { text, since: before?.since ?? now },
   }),
   bug('fence-refuses-equal', 'LK10', { passesFence: (token, highest) => token > highest }),

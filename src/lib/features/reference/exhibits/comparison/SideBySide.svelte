@@ -1,21 +1,21 @@
 <script lang="ts">
   import { list } from '#protocols/shared/contract/words.ts';
   import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
-  import { pauses } from '#runtime/budget/time.ts';
-  import { measure, type Measures } from './comparison.ts';
-  import { faults } from './faults.ts';
+  import { createYielder } from '#runtime/budget/time-budget.ts';
+  import { measureProtocol, type ProtocolMeasurements } from './measure-protocol.ts';
+  import { comparisonFaults } from './faults.ts';
   import {
-    columnOf,
-    comparable,
-    presets,
-    rowTitles,
-    seeds,
+    comparisonColumnOf,
+    comparableProtocols,
+    comparisonPresets,
+    comparisonRowTitles,
+    comparisonSeeds,
     comparableSizes,
     type ComparisonCell,
-    type Comparison,
+    type ComparisonConfig,
   } from './side-by-side.ts';
-  import Choice from '#ui/base/kit/Choice.svelte';
-  import Fold from '#ui/base/kit/Fold.svelte';
+  import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
+  import Disclosure from '#ui/base/kit/Disclosure.svelte';
   import Page from '#ui/base/site/Page.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import SideBySideTable from './SideBySideTable.svelte';
@@ -23,8 +23,8 @@
 
   /** Plays one script under several protocols, and lets people change all three: script, size and protocols. */
   interface Props {
-    readonly comparison: Comparison;
-    readonly onChange: (next: Comparison) => void;
+    readonly comparison: ComparisonConfig;
+    readonly onChange: (next: ComparisonConfig) => void;
   }
   const { comparison, onChange }: Props = $props();
   const { fault, nodes, protocols } = $derived(comparison);
@@ -33,7 +33,7 @@
     protocols.map(protocolNamed).filter(({ terms }) => !terms.legend.leader),
   );
   const sizes = $derived(comparableSizes(protocols));
-  const change = (part: Partial<Comparison>) => onChange({ ...comparison, ...part });
+  const change = (part: Partial<ComparisonConfig>) => onChange({ ...comparison, ...part });
 
   let columns = $state.raw<readonly (readonly ComparisonCell[])[]>([]);
   let hasFailed = $state(false);
@@ -45,19 +45,19 @@
   });
 
   /** Ends early if something else is chosen meanwhile. */
-  async function play(played: Comparison) {
-    const pause = pauses();
+  async function play(played: ComparisonConfig) {
+    const pause = createYielder();
     for (const name of played.protocols) {
       const harness = await protocolNamed(name).harness();
-      const runs: Measures[] = [];
-      for (const seed of seeds) {
-        const work = measure(harness, { ...played, seed });
+      const runs: ProtocolMeasurements[] = [];
+      for (const seed of comparisonSeeds) {
+        const work = measureProtocol(harness, { ...played, seed });
         let next = work.next();
         for (; !next.done && played === comparison; next = work.next()) await pause();
         if (!next.done || played !== comparison) return;
         runs.push(next.value);
       }
-      columns = [...columns, columnOf(runs)];
+      columns = [...columns, comparisonColumnOf(runs)];
     }
   }
 
@@ -69,28 +69,28 @@
 
 <Page title="Side by side" section="protocols">
   <div class="choices">
-    <Choice
+    <SegmentedControl
       label="Usual protocols"
-      options={presets.map(({ title }) => title)}
-      chosen={presets.findIndex((one) => `${one.protocols}` === `${protocols}`)}
-      onChoose={(i) => change(presets[i] ?? {})}
+      options={comparisonPresets.map(({ title }) => title)}
+      chosen={comparisonPresets.findIndex((one) => `${one.protocols}` === `${protocols}`)}
+      onChoose={(i) => change(comparisonPresets[i] ?? {})}
     />
-    <Choice
+    <SegmentedControl
       label="Script"
-      options={faults.map(({ title }) => title)}
-      chosen={faults.indexOf(fault)}
-      onChoose={(i) => change({ fault: faults[i] ?? fault })}
+      options={comparisonFaults.map(({ title }) => title)}
+      chosen={comparisonFaults.indexOf(fault)}
+      onChoose={(i) => change({ fault: comparisonFaults[i] ?? fault })}
     />
-    <Choice
+    <SegmentedControl
       label="Replicas"
       options={sizes.map((n) => `n = ${n}`)}
       chosen={sizes.indexOf(nodes)}
       onChoose={(i) => change({ nodes: sizes[i] ?? nodes })}
     />
   </div>
-  <Fold title="Protocols" chosen="{list(titles)}.">
+  <Disclosure title="Protocols" chosen="{list(titles)}.">
     <div class="chips" role="group" aria-label="Protocols">
-      {#each comparable as name (name)}
+      {#each comparableProtocols as name (name)}
         {@const checked = protocols.includes(name)}
         {@const disabled = checked && protocols.length === 1}
         <label>
@@ -99,21 +99,21 @@
         </label>
       {/each}
     </div>
-  </Fold>
+  </Disclosure>
   <p class="script">
     <Text value="A client writes ten commands a second to {nodes} replicas." />
     <strong><Text value={fault.text} /></strong>
     <Text
       value="Every message takes 0.1 s: one delay. Timeouts may be random, so each protocol plays
-        this {seeds.length} times in the simulator. Press a figure to see its run."
+        this {comparisonSeeds.length} times in the simulator. Press a figure to see its run."
     />
-    {#each fault.does === 'slow' ? [] : leaderless as { title } (title)}
+    {#each fault.kind === 'slow' ? [] : leaderless as { title } (title)}
       <Text
         value="{title} has no leader: where the script needs one, it takes the first replica."
       />
     {/each}
   </p>
-  <SideBySideTable {titles} rows={rowTitles} {columns} />
+  <SideBySideTable {titles} rows={comparisonRowTitles} {columns} />
   <p class="small soft" role="status">
     {#if hasFailed}<Text value="The protocols could not be loaded." />
     {:else if columns.length < titles.length}<Text value="Simulating {titles[columns.length]}…" />
@@ -122,9 +122,9 @@
         waits 1.5 s for its leader, or up to 3 s if its protocol draws that time at random."
       />{/if}
   </p>
-  <Fold title="Protocols without clients" chosen="single decisions.">
+  <Disclosure title="Protocols without clients" chosen="single decisions.">
     <SingleDecisions {nodes} />
-  </Fold>
+  </Disclosure>
 </Page>
 
 <style>

@@ -1,11 +1,11 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
-  import type { ComparisonCell, rowTitles } from './side-by-side.ts';
+  import type { ComparisonCell, comparisonRowTitles } from './side-by-side.ts';
 
   /** One column for each protocol; the last ones may not be measured yet. On a phone, a row becomes a list. */
   interface Props {
     readonly titles: readonly string[];
-    readonly rows: typeof rowTitles;
+    readonly rows: typeof comparisonRowTitles;
     readonly columns: readonly (readonly ComparisonCell[])[];
   }
   const { titles, rows, columns }: Props = $props();

@@ -1,12 +1,16 @@
 <script lang="ts">
   import { protocolNamed } from '#protocols/registry.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import { deciders, decisionColumn, decisionRows } from './single-decisions.ts';
+  import {
+    singleDecisionProtocols,
+    singleDecisionColumn,
+    singleDecisionRows,
+  } from './single-decisions.ts';
   import SideBySideTable from './SideBySideTable.svelte';
 
   /** The protocols without a log, side by side. */
   const { nodes }: { nodes: number } = $props();
-  const protocols = $derived(deciders(nodes).map((name) => protocolNamed(name)));
+  const protocols = $derived(singleDecisionProtocols(nodes).map((name) => protocolNamed(name)));
   const harnesses = $derived(Promise.all(protocols.map((protocol) => protocol.harness())));
 </script>
 
@@ -20,8 +24,8 @@
 {#await harnesses then all}
   <SideBySideTable
     titles={all.map(({ protocol }) => protocol.title)}
-    rows={decisionRows}
-    columns={all.map((harness) => decisionColumn(harness, nodes))}
+    rows={singleDecisionRows}
+    columns={all.map((harness) => singleDecisionColumn(harness, nodes))}
   />
 {:catch}
   <p role="alert">The protocols could not be loaded.</p>

@@ -1,13 +1,13 @@
 /** The faults under which protocols are compared side by side. */
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 
-export interface Fault {
+export interface ComparisonFault {
   /** Part of the address. */
   readonly name: string;
   readonly title: string;
   /** What happens, after “A client writes ten commands a second.” */
   readonly text: string;
-  readonly does: 'crash' | 'cut' | 'slow';
+  readonly kind: 'crash' | 'cut' | 'slow';
   readonly ticks: Ticks;
   /** When the cut begins, a client on each side tries to buy the same car with compare-and-swap. */
   readonly hasBuyers?: true;
@@ -15,25 +15,25 @@ export interface Fault {
   hits(machines: readonly number[]): number[];
 }
 
-const smallerSide: Fault['hits'] = (all) => all.slice(0, (all.length - 1) >> 1);
+const smallerSide: ComparisonFault['hits'] = (all) => all.slice(0, (all.length - 1) >> 1);
 
 /** The only script in which two clients want the same key. It shows what an answer on both sides costs. */
-export const lastCar: Fault = {
+export const lastCarFault: ComparisonFault = {
   name: 'last-car',
   title: 'Two buy one car',
   text: 'The network is cut in two for 10 s, with the leader on the smaller side. On each side, a client buys the last car, if it is still for sale.',
-  does: 'cut',
+  kind: 'cut',
   ticks: 10_000,
   hasBuyers: true,
   hits: smallerSide,
 };
 
-export const faults: readonly [Fault, ...Fault[]] = [
+export const comparisonFaults: readonly [ComparisonFault, ...ComparisonFault[]] = [
   {
     name: 'leader-crashes',
     title: 'The leader crashes',
     text: 'The leader crashes, and restarts 10 s later.',
-    does: 'crash',
+    kind: 'crash',
     ticks: 10_000,
     hits: (all) => all.slice(0, 1),
   },
@@ -41,7 +41,7 @@ export const faults: readonly [Fault, ...Fault[]] = [
     name: 'two-crash',
     title: 'Two crash',
     text: 'The leader and the replica in the next seat crash, and restart 10 s later.',
-    does: 'crash',
+    kind: 'crash',
     ticks: 10_000,
     hits: (all) => all.slice(0, 2),
   },
@@ -49,7 +49,7 @@ export const faults: readonly [Fault, ...Fault[]] = [
     name: 'follower-crashes',
     title: 'A follower crashes',
     text: 'The replica in the seat after the leader crashes, and restarts 10 s later.',
-    does: 'crash',
+    kind: 'crash',
     ticks: 10_000,
     hits: (all) => all.slice(1, 2),
   },
@@ -57,16 +57,16 @@ export const faults: readonly [Fault, ...Fault[]] = [
     name: 'partition',
     title: 'A partition',
     text: 'The network is cut in two for 10 s. The leader is on the smaller side, and the client’s replica on the larger.',
-    does: 'cut',
+    kind: 'cut',
     ticks: 10_000,
     hits: smallerSide,
   },
-  lastCar,
+  lastCarFault,
   {
     name: 'slow-leader',
     title: 'Whoever leads is slow',
     text: 'For 10 s, an attacker holds back the messages of whoever leads, until it no longer leads. While nobody leads, it takes one replica after the other, for 2 s each, also the client’s. No message is lost.',
-    does: 'slow',
+    kind: 'slow',
     ticks: 10_000,
     hits: (all) => all.slice(0, 1),
   },
@@ -74,7 +74,7 @@ export const faults: readonly [Fault, ...Fault[]] = [
     name: 'power-cut',
     title: 'All crash',
     text: 'All replicas crash, and restart 1 s later.',
-    does: 'crash',
+    kind: 'crash',
     ticks: 1_000,
     hits: (all) => [...all],
   },
@@ -82,7 +82,7 @@ export const faults: readonly [Fault, ...Fault[]] = [
     name: 'no-fault',
     title: 'No fault',
     text: 'Nothing fails.',
-    does: 'crash',
+    kind: 'crash',
     ticks: 1_000,
     hits: () => [],
   },

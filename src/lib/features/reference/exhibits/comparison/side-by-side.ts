@@ -9,32 +9,37 @@ import {
   protocolNames,
   type ProtocolName,
 } from '#protocols/registry.ts';
-import { scriptLink } from '#runtime/simulator/scripts/script-link.ts';
-import { delayTicks, type Buyer, type Measures, type Messages } from './comparison.ts';
-import { faults, lastCar, type Fault } from './faults.ts';
-import { nameIn } from '#ui/screens/alone/words.ts';
+import { scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
+import {
+  messageDelayTicks,
+  type CarBuyerResult,
+  type ProtocolMeasurements,
+  type MessageCountsByName,
+} from './measure-protocol.ts';
+import { comparisonFaults, lastCarFault, type ComparisonFault } from './faults.ts';
+import { endpointNameIn } from '#ui/screens/alone/script-text.ts';
 
 /** The script writes commands, so it needs clients. */
-export const comparable = protocolNames.filter((name) => !protocolNamed(name).instances);
+export const comparableProtocols = protocolNames.filter((name) => !protocolNamed(name).instances);
 
 /** Timeouts are random, so each protocol plays the script with each of these. */
-export const seeds = [1, 2, 3, 4, 5];
+export const comparisonSeeds = [1, 2, 3, 4, 5];
 
-export interface Comparison {
-  readonly fault: Fault;
+export interface ComparisonConfig {
+  readonly fault: ComparisonFault;
   readonly nodes: number;
   readonly protocols: readonly ProtocolName[];
 }
 
 /** The usual choices, each by the faults that its protocols tolerate. */
-export const presets = [
+export const comparisonPresets = [
   { title: 'Against crashes', nodes: 5, protocols: compared },
   { title: 'Against liars', nodes: 4, protocols: comparedWithLiars },
   {
     title: 'With and without consensus',
     nodes: 5,
     protocols: comparedWithoutConsensus,
-    fault: lastCar,
+    fault: lastCarFault,
   },
 ] as const;
 
@@ -42,31 +47,35 @@ export const presets = [
 export const comparableSizes = (protocols: readonly ProtocolName[]): number[] =>
   [3, 4, 5, 7].filter((n) => protocols.every((name) => n >= protocolNamed(name).votersMin));
 
-export const comparisonAddress = ({ fault, nodes, protocols }: Comparison): string =>
+export const comparisonAddress = ({ fault, nodes, protocols }: ComparisonConfig): string =>
   `#/compare/${fault.name}/${nodes}/${protocols.join(',')}`;
 
 /** Reads what follows `#/compare/`. A part that is missing or impossible gets its default. */
-export function comparisonAt(path: string): Comparison {
+export function parseComparisonPath(path: string): ComparisonConfig {
   const [name, size, names = ''] = path.split('/');
-  const known = comparable.filter((one) => names.split(',').includes(one));
+  const known = comparableProtocols.filter((one) => names.split(',').includes(one));
   const protocols = known.length > 0 ? known : compared;
   const nodes = comparableSizes(protocols).find((n) => n >= Number(size)) ?? 5;
-  return { fault: faults.find((one) => one.name === name) ?? faults[0], nodes, protocols };
+  return {
+    fault: comparisonFaults.find((one) => one.name === name) ?? comparisonFaults[0],
+    nodes,
+    protocols,
+  };
 }
 
-export interface Figure {
+export interface LinkedFigure {
   readonly text: string;
   /** Opens the run at the moment that shows the figure. */
   readonly href: string | null;
 }
 
-export interface ComparisonCell extends Figure {
+export interface ComparisonCell extends LinkedFigure {
   /** For its bar. */
   readonly amount?: number;
   /** What the figure consists of. */
   readonly parts?: readonly string[];
   /** The same figure in each of the runs. */
-  readonly all?: readonly Figure[];
+  readonly all?: readonly LinkedFigure[];
   readonly tone?: 'ok' | 'fail';
 }
 
@@ -74,18 +83,18 @@ interface Row {
   readonly title: string;
   readonly about: string;
   /** @param runs all runs, by the length of their longest stop */
-  cell(median: Measures, runs: readonly Measures[]): ComparisonCell;
+  cell(median: ProtocolMeasurements, runs: readonly ProtocolMeasurements[]): ComparisonCell;
 }
 
-const figure = ({ script }: Measures, text: string, at: Ticks): Figure => ({
+const figure = ({ script }: ProtocolMeasurements, text: string, at: Ticks): LinkedFigure => ({
   text,
-  href: scriptLink({ ...script, until: at }),
+  href: scriptLinkOf({ ...script, until: at }),
 });
-const stopOf = (run: Measures): ComparisonCell => ({
+const stopOf = (run: ProtocolMeasurements): ComparisonCell => ({
   ...figure(run, seconds(run.stop.ticks), run.stop.at),
   amount: run.stop.ticks,
 });
-const meanwhileOf = (run: Measures): ComparisonCell => ({
+const meanwhileOf = (run: ProtocolMeasurements): ComparisonCell => ({
   ...figure(run, `${run.meanwhile.commands}`, run.meanwhile.at),
   amount: run.meanwhile.commands,
 });
@@ -93,23 +102,23 @@ const rounded = (value: number): number => Number(value.toFixed(1));
 
 function delays(ticks: Ticks): string {
   if (!Number.isFinite(ticks)) return 'never';
-  const amount = rounded(ticks / delayTicks);
+  const amount = rounded(ticks / messageDelayTicks);
   return amount === 1 ? '1 delay' : `${amount} delays`;
 }
 
-function messages(run: Measures, { at, byName }: Messages): ComparisonCell {
+function messages(run: ProtocolMeasurements, { at, byName }: MessageCountsByName): ComparisonCell {
   const all = Object.entries(byName);
   const sum = all.reduce((total, [, count]) => total + count, 0);
   const parts = all.map(([name, count]) => `${rounded(count)} ${name}`);
   return { ...figure(run, `${rounded(sum)}`, at), amount: sum, parts };
 }
 
-export function medianOf(cells: readonly ComparisonCell[]): ComparisonCell {
+export function medianCellOf(cells: readonly ComparisonCell[]): ComparisonCell {
   const all = cells.toSorted((a, b) => (a.amount ?? 0) - (b.amount ?? 0));
   return { ...(all[all.length >> 1] as ComparisonCell), all };
 }
 
-const failures: readonly (readonly [keyof Measures['held'], string])[] = [
+const failures: readonly (readonly [keyof ProtocolMeasurements['held'], string])[] = [
   ['invariants', 'An invariant is violated'],
   ['linearizable', 'No order explains the answers: they are not linearizable'],
   ['judged', 'The answers are not shown to be linearizable'],
@@ -117,9 +126,9 @@ const failures: readonly (readonly [keyof Measures['held'], string])[] = [
   ['equal', 'The replicas end with different states'],
 ];
 
-const onlyByLuck = `Linearizable only because this script reads nothing, and writes each key once. Try “${lastCar.title}”`;
+const onlyByLuck = `Linearizable only because this script reads nothing, and writes each key once. Try “${lastCarFault.title}”`;
 
-function buyerWords({ hasCar, waitedTicks }: Buyer, place: number): string {
+function describeBuyer({ hasCar, waitedTicks }: CarBuyerResult, place: number): string {
   const buyer = `The buyer on the ${place === 0 ? 'smaller' : 'larger'} side`;
   if (waitedTicks === null) return `${buyer} got no answer`;
   return `${buyer} ${hasCar ? 'got the car' : 'was refused'} after ${seconds(waitedTicks)}`;
@@ -133,7 +142,7 @@ const rows: readonly Row[] = [
       const failed = runs.find(({ held }) => Object.values(held).includes(false));
       const run = failed ?? median;
       const parts = failures.flatMap(([name, text]) => (run.held[name] ? [] : text));
-      parts.push(...run.buyers.map(buyerWords));
+      parts.push(...run.buyers.map(describeBuyer));
       const { isUnordered } = protocolNamed(run.script.protocol as ProtocolName);
       if (isUnordered && !failed) parts.push(onlyByLuck);
       const shown = figure(run, failed ? 'Not all' : 'All, in every run', run.script.until);
@@ -143,7 +152,7 @@ const rows: readonly Row[] = [
   {
     title: 'Longest stop',
     about: 'the longest time in which no new command is executed: the median, then each run',
-    cell: (_, runs) => medianOf(runs.map(stopOf)),
+    cell: (_, runs) => medianCellOf(runs.map(stopOf)),
   },
   {
     title: 'All stops',
@@ -158,13 +167,13 @@ const rows: readonly Row[] = [
   {
     title: 'Commands during the fault',
     about: 'executed while it lasts: the median, then each run',
-    cell: (_, runs) => medianOf(runs.map(meanwhileOf)),
+    cell: (_, runs) => medianCellOf(runs.map(meanwhileOf)),
   },
   {
     title: 'Leader',
     about: 'before the fault, and after the longest stop',
     cell(run) {
-      const names = run.leaders.map((i) => (i < 0 ? 'nobody' : nameIn(run.script, i)));
+      const names = run.leaders.map((i) => (i < 0 ? 'nobody' : endpointNameIn(run.script, i)));
       const text = run.takesTurns ? 'all in turn' : [...new Set(names)].join(', then ');
       return figure(run, text, run.stop.at + run.stop.ticks);
     },
@@ -173,7 +182,7 @@ const rows: readonly Row[] = [
     title: 'Messages to recover',
     about:
       'until the longest stop ends; only kinds that were not sent before the fault: the median, then each run',
-    cell: (_, runs) => medianOf(runs.map((run) => messages(run, run.extra))),
+    cell: (_, runs) => medianCellOf(runs.map((run) => messages(run, run.extra))),
   },
   {
     title: 'Messages for a command in a stream',
@@ -197,10 +206,10 @@ const rows: readonly Row[] = [
   },
 ];
 
-export const rowTitles: readonly Pick<Row, 'title' | 'about'>[] = rows;
+export const comparisonRowTitles: readonly Pick<Row, 'title' | 'about'>[] = rows;
 
 /** The cells of one protocol, row by row. */
-export function columnOf(runs: readonly Measures[]): ComparisonCell[] {
+export function comparisonColumnOf(runs: readonly ProtocolMeasurements[]): ComparisonCell[] {
   const sorted = runs.toSorted((a, b) => a.stop.ticks - b.stop.ticks);
-  return rows.map((row) => row.cell(sorted[sorted.length >> 1] as Measures, sorted));
+  return rows.map((row) => row.cell(sorted[sorted.length >> 1] as ProtocolMeasurements, sorted));
 }

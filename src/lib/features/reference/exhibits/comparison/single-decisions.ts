@@ -3,29 +3,29 @@ import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import { stepsAt, type Script } from '#protocols/shared/checking/schedule.ts';
 import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
 import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
-import { scriptLink } from '#runtime/simulator/scripts/script-link.ts';
-import { delayTicks } from './comparison.ts';
-import { alone } from '#ui/screens/alone/scenarios.ts';
-import { medianOf, seeds, type ComparisonCell } from './side-by-side.ts';
+import { scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
+import { messageDelayTicks } from './measure-protocol.ts';
+import { clusterSetup } from '#ui/screens/alone/scenarios.ts';
+import { medianCellOf, comparisonSeeds, type ComparisonCell } from './side-by-side.ts';
 
 /** A run that has not decided by then counts as undecided. */
 const patienceTicks = 60_000;
 
-export const deciders = (nodes: number): ProtocolName[] =>
+export const singleDecisionProtocols = (nodes: number): ProtocolName[] =>
   protocolNames.filter((name) => {
     const { instances, votersMin } = protocolNamed(name);
     return instances && nodes >= votersMin;
   });
 
-export const decisionRows = [
+export const singleDecisionRows = [
   { title: 'Messages for a decision', about: 'the median, then each run' },
   { title: 'Delays for a decision', about: 'until all have decided' },
   { title: 'Delays if the last seat has crashed', about: 'until all others have decided' },
 ];
 
 function decide(harness: AnyHarness, nodes: number, seed: number, crashed: readonly number[]) {
-  const { script: base } = alone(harness.protocol.name as ProtocolName, { nodes }).scenario;
-  const network = { ...base.world.network, delayMin: delayTicks, delayMean: 0 };
+  const { script: base } = clusterSetup(harness.protocol.name as ProtocolName, { nodes }).scenario;
+  const network = { ...base.world.network, delayMin: messageDelayTicks, delayMean: 0 };
   const world = { ...base.world, seed, network, disk: { ...base.world.disk, delayMin: 0 } };
   const crashes = crashed.map((machine) => ({ type: 'crash', machine, write: 'lost' }) as const);
   const script: Script = { ...base, world, steps: [...stepsAt(0, ...crashes), ...base.steps] };
@@ -43,9 +43,9 @@ function decide(harness: AnyHarness, nodes: number, seed: number, crashed: reado
   simulation.start();
   while (!isDecided() && playback.next < patienceTicks) playback.runNext();
   const until = simulation.queue.now;
-  const href = scriptLink({ ...script, until });
-  const delays = Math.round(until / delayTicks);
-  const problem = simulation.watch.violation ? 'wrong' : isDecided() ? null : 'never';
+  const href = scriptLinkOf({ ...script, until });
+  const delays = Math.round(until / messageDelayTicks);
+  const problem = simulation.monitor.violation ? 'wrong' : isDecided() ? null : 'never';
   const time: ComparisonCell = problem
     ? { text: problem, href, tone: 'fail' }
     : { text: `${delays}`, href, amount: delays };
@@ -53,8 +53,10 @@ function decide(harness: AnyHarness, nodes: number, seed: number, crashed: reado
 }
 
 /** The cells of one protocol, row by row. */
-export function decisionColumn(harness: AnyHarness, nodes: number): ComparisonCell[] {
-  const whole = seeds.map((seed) => decide(harness, nodes, seed, []));
-  const hurt = seeds.map((seed) => decide(harness, nodes, seed, [nodes - 1]).time);
-  return [whole.map(({ messages }) => messages), whole.map(({ time }) => time), hurt].map(medianOf);
+export function singleDecisionColumn(harness: AnyHarness, nodes: number): ComparisonCell[] {
+  const whole = comparisonSeeds.map((seed) => decide(harness, nodes, seed, []));
+  const hurt = comparisonSeeds.map((seed) => decide(harness, nodes, seed, [nodes - 1]).time);
+  return [whole.map(({ messages }) => messages), whole.map(({ time }) => time), hurt].map(
+    medianCellOf,
+  );
 }

@@ -2,49 +2,49 @@
   import { tick } from 'svelte';
   import {
     possibleMoves,
-    decisionOf,
-    endingsOf,
-    loopOf,
+    decidingMoveOf,
+    reachableDecisionsOf,
+    findGameLoop,
     playerNames,
-    newGame,
-    play,
-    playSplitter,
-    type Coin,
-    type Game,
+    newNetworkGame,
+    playMove,
+    playSplittingStrategy,
+    type CoinMode,
+    type NetworkGameState,
   } from './game.ts';
-  import { sentenceOf, verdictOf } from './words.ts';
-  import Choice from '#ui/base/kit/Choice.svelte';
+  import { describeMove, describeGameStatus } from './game-text.ts';
+  import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
   import Page from '#ui/base/site/Page.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import Choices from './Choices.svelte';
-  import Lamps from './Lamps.svelte';
-  import Score from './Score.svelte';
-  import Triangle from './Triangle.svelte';
+  import MoveChoices from './MoveChoices.svelte';
+  import PossibleOutcomes from './PossibleOutcomes.svelte';
+  import Scoreboard from './Scoreboard.svelte';
+  import ReplicaTriangle from './ReplicaTriangle.svelte';
 
   /** The impossibility result of Fischer, Lynch and Paterson as a game, and the coin that escapes it. */
-  const coins: readonly Coin[] = ['off', 'on'];
+  const coins: readonly CoinMode[] = ['off', 'on'];
   const flip = () => (Math.random() < 0.5 ? 0 : 1);
-  const movesOf = ({ phases }: Game) => phases.flatMap(({ moves }) => moves);
+  const movesOf = ({ phases }: NetworkGameState) => phases.flatMap(({ moves }) => moves);
 
-  let game = $state.raw(newGame('off'));
-  let told = $state.raw<readonly string[]>([]);
+  let game = $state.raw(newNetworkGame('off'));
+  let sentences = $state.raw<readonly string[]>([]);
   let scores = $state.raw<readonly number[]>([]);
   let again: HTMLElement;
   const [next] = $derived(possibleMoves(game));
-  const verdict = $derived(verdictOf(game));
+  const verdict = $derived(describeGameStatus(game));
 
-  async function advance(to: Game) {
-    told = movesOf(to).slice(movesOf(game).length).map(sentenceOf);
+  async function advance(to: NetworkGameState) {
+    sentences = movesOf(to).slice(movesOf(game).length).map(describeMove);
     game = to;
-    if (!decisionOf(to)) return;
+    if (!decidingMoveOf(to)) return;
     if (to.coin === 'on') scores = [...scores, to.phases.length];
     await tick();
     again.focus();
   }
 
-  function begin(coin: Coin) {
-    game = newGame(coin);
-    told = [];
+  function begin(coin: CoinMode) {
+    game = newNetworkGame(coin);
+    sentences = [];
   }
 
   function turnCoinOn() {
@@ -53,7 +53,9 @@
   }
 
   function playMany() {
-    const games = Array.from({ length: 100 }, () => playSplitter(newGame('on'), flip));
+    const games = Array.from({ length: 100 }, () =>
+      playSplittingStrategy(newNetworkGame('on'), flip),
+    );
     scores = [...scores, ...games.map(({ phases }) => phases.length)];
   }
 </script>
@@ -67,7 +69,7 @@
         so each waits for only one other. You choose which."
       />
     </p>
-    <Choice
+    <SegmentedControl
       label="Coin"
       options={coins.map((coin) => `Coin ${coin}`)}
       chosen={coins.indexOf(game.coin)}
@@ -80,9 +82,9 @@
         <strong class="title"><Text value={verdict.title} /></strong>
         <p class="small"><Text value={verdict.text} /></p>
       </div>
-      <Lamps endings={endingsOf(game)} size={44} />
+      <PossibleOutcomes endings={reachableDecisionsOf(game)} size={44} />
     </section>
-    <section class="picture surface" aria-label="The replicas"><Triangle {game} /></section>
+    <section class="picture surface" aria-label="The replicas"><ReplicaTriangle {game} /></section>
     <section class="surface" aria-label="Your move">
       {#if next}
         <h2>
@@ -91,13 +93,13 @@
             first?"
           />
         </h2>
-        <Choices {game} onChoose={(move) => advance(play(game, move, flip))} />
+        <MoveChoices {game} onChoose={(move) => advance(playMove(game, move, flip))} />
       {/if}
       <div class="more row wrap">
         {#if next}
           <button
             type="button"
-            onclick={() => advance(playSplitter(game, flip, game.phases.length))}
+            onclick={() => advance(playSplittingStrategy(game, flip, game.phases.length))}
           >
             Play this phase for me
           </button>
@@ -110,7 +112,7 @@
         >
           New game
         </button>
-        {#if loopOf(game)}
+        {#if findGameLoop(game)}
           <button class="primary" type="button" onclick={turnCoinOn}>Turn the coin on</button>
         {:else if game.coin === 'on'}
           <button type="button" onclick={playMany}>Play 100 games for me</button>
@@ -120,12 +122,12 @@
     <section class="told surface" aria-label="What happened">
       <h2>What happened</h2>
       <ol class="small" aria-live="polite">
-        {#each told as sentence, i (i)}<li><Text value={sentence} /></li>{:else}<li>
+        {#each sentences as sentence, i (i)}<li><Text value={sentence} /></li>{:else}<li>
             <Text value="Ana and Ben want tea, and Eva wants soup." />
           </li>{/each}
       </ol>
     </section>
-    <section class="surface" aria-label="Score"><Score {game} {scores} /></section>
+    <section class="surface" aria-label="Score"><Scoreboard {game} {scores} /></section>
   </div>
   <p class="small soft after">
     <Text

@@ -1,98 +1,98 @@
 /** All lessons, in the order of their chapters, and the agendas of workshops. */
-import { itemLesson } from '../agenda-lesson.ts';
+import { lessonFromItem } from '../agenda-lesson.ts';
 import { agendaVersion, type Agenda } from '../agenda.ts';
 import type { Lesson } from '../lesson.ts';
 import type { LessonRun } from '../messages.ts';
-import { aNewDisk } from './crashes/a-new-disk.ts';
-import { alwaysOpen } from './basics/always-open.ts';
-import { bothSides } from './basics/both-sides.ts';
-import { deadOrSlow } from './basics/dead-or-slow.ts';
-import { emptyDisk } from './crashes/empty-disk.ts';
-import { emptySeat } from './byzantine/empty-seat.ts';
-import { findItInThePaper } from './practice/find-it-in-the-paper.ts';
-import { findTheLiar } from './byzantine/find-the-liar.ts';
-import { fourCompanies } from './practice/four-companies.ts';
-import { freshReads } from './practice/fresh-reads.ts';
-import { halfAWrite } from './practice/half-a-write.ts';
-import { iAmHealthy } from './practice/i-am-healthy.ts';
-import { fortyThreeSeconds } from './incidents/forty-three-seconds.ts';
-import { musicalChairs } from './incidents/musical-chairs.ts';
-import { sydney } from './incidents/sydney.ts';
-import { theDiskThatLied } from './incidents/the-disk-that-lied.ts';
-import { theSlowClock } from './incidents/the-slow-clock.ts';
-import { theStorm } from './incidents/the-storm.ts';
-import { isItFinal } from './byzantine/is-it-final.ts';
-import { keepThemFromDeciding } from './basics/keep-them-from-deciding.ts';
-import { lockedIn } from './practice/locked-in.ts';
-import { noAnswerYet } from './basics/no-answer-yet.ts';
-import { nobodyToSlowDown } from './randomized/nobody-to-slow-down.ts';
-import { oneCoinForAll } from './randomized/one-coin-for-all.ts';
-import { oneLiar } from './byzantine/one-liar.ts';
-import { oneList } from './basics/one-list.ts';
-import { onlyOneSawIt } from './byzantine/only-one-saw-it.ts';
-import { patchNight } from './practice/patch-night.ts';
-import { powerCut } from './basics/power-cut.ts';
-import { threeCustomers } from './practice/three-customers.ts';
-import { threeOfFive } from './crashes/three-of-five.ts';
-import { tossForIt } from './randomized/toss-for-it.ts';
-import { twoAreLeft } from './crashes/two-are-left.ts';
-import { twoLedgers } from './byzantine/two-ledgers.ts';
-import { twoStubbornProposers } from './crashes/two-stubborn-proposers.ts';
-import { whatALeaderSaves } from './crashes/what-a-leader-saves.ts';
-import { whoCounts } from './basics/who-counts.ts';
-import { whoHasThePrinter } from './practice/who-has-the-printer.ts';
-import { whoIsHere } from './practice/who-is-here.ts';
-import { whoTakesOver } from './crashes/who-takes-over.ts';
-import { whoTalks } from './byzantine/who-talks.ts';
-import { whomDoYouBelieve } from './byzantine/whom-do-you-believe.ts';
-import { whoseLog } from './crashes/whose-log.ts';
-import { whoseValueWins } from './crashes/whose-value-wins.ts';
+import { aNewDiskLesson } from './crashes/a-new-disk.ts';
+import { alwaysOpenLesson } from './basics/always-open.ts';
+import { bothSidesLesson } from './basics/both-sides.ts';
+import { deadOrSlowLesson } from './basics/dead-or-slow.ts';
+import { emptyDiskLesson } from './crashes/empty-disk.ts';
+import { emptySeatLesson } from './byzantine/empty-seat.ts';
+import { findItInThePaperLesson } from './practice/find-it-in-the-paper.ts';
+import { findTheLiarLesson } from './byzantine/find-the-liar.ts';
+import { fourCompaniesLesson } from './practice/four-companies.ts';
+import { freshReadsLesson } from './practice/fresh-reads.ts';
+import { halfAWriteLesson } from './practice/half-a-write.ts';
+import { iAmHealthyLesson } from './practice/i-am-healthy.ts';
+import { fortyThreeSecondsLesson } from './incidents/forty-three-seconds.ts';
+import { musicalChairsLesson } from './incidents/musical-chairs.ts';
+import { sydneyLesson } from './incidents/sydney.ts';
+import { theDiskThatLiedLesson } from './incidents/the-disk-that-lied.ts';
+import { theSlowClockLesson } from './incidents/the-slow-clock.ts';
+import { theStormLesson } from './incidents/the-storm.ts';
+import { isItFinalLesson } from './byzantine/is-it-final.ts';
+import { keepThemFromDecidingLesson } from './basics/keep-them-from-deciding.ts';
+import { lockedInLesson } from './practice/locked-in.ts';
+import { noAnswerYetLesson } from './basics/no-answer-yet.ts';
+import { nobodyToSlowDownLesson } from './randomized/nobody-to-slow-down.ts';
+import { oneCoinForAllLesson } from './randomized/one-coin-for-all.ts';
+import { oneLiarLesson } from './byzantine/one-liar.ts';
+import { oneListLesson } from './basics/one-list.ts';
+import { onlyOneSawItLesson } from './byzantine/only-one-saw-it.ts';
+import { patchNightLesson } from './practice/patch-night.ts';
+import { powerCutLesson } from './basics/power-cut.ts';
+import { threeCustomersLesson } from './practice/three-customers.ts';
+import { threeOfFiveLesson } from './crashes/three-of-five.ts';
+import { tossForItLesson } from './randomized/toss-for-it.ts';
+import { twoAreLeftLesson } from './crashes/two-are-left.ts';
+import { twoLedgersLesson } from './byzantine/two-ledgers.ts';
+import { twoStubbornProposersLesson } from './crashes/two-stubborn-proposers.ts';
+import { whatALeaderSavesLesson } from './crashes/what-a-leader-saves.ts';
+import { whoCountsLesson } from './basics/who-counts.ts';
+import { whoHasThePrinterLesson } from './practice/who-has-the-printer.ts';
+import { whoIsHereLesson } from './practice/who-is-here.ts';
+import { whoTakesOverLesson } from './crashes/who-takes-over.ts';
+import { whoTalksLesson } from './byzantine/who-talks.ts';
+import { whomDoYouBelieveLesson } from './byzantine/whom-do-you-believe.ts';
+import { whoseLogLesson } from './crashes/whose-log.ts';
+import { whoseValueWinsLesson } from './crashes/whose-value-wins.ts';
 
 export const lessons: readonly Lesson[] = [
-  whoCounts,
-  oneList,
-  noAnswerYet,
-  keepThemFromDeciding,
-  bothSides,
-  alwaysOpen,
-  deadOrSlow,
-  powerCut,
-  whoseValueWins,
-  twoStubbornProposers,
-  whatALeaderSaves,
-  whoTakesOver,
-  threeOfFive,
-  twoAreLeft,
-  aNewDisk,
-  whoseLog,
-  emptyDisk,
-  oneLiar,
-  whomDoYouBelieve,
-  findTheLiar,
-  onlyOneSawIt,
-  twoLedgers,
-  isItFinal,
-  emptySeat,
-  whoTalks,
-  tossForIt,
-  oneCoinForAll,
-  nobodyToSlowDown,
-  freshReads,
-  patchNight,
-  halfAWrite,
-  whoHasThePrinter,
-  whoIsHere,
-  fourCompanies,
-  lockedIn,
-  iAmHealthy,
-  fortyThreeSeconds,
-  musicalChairs,
-  theStorm,
-  theDiskThatLied,
-  theSlowClock,
-  sydney,
-  threeCustomers,
-  findItInThePaper,
+  whoCountsLesson,
+  oneListLesson,
+  noAnswerYetLesson,
+  keepThemFromDecidingLesson,
+  bothSidesLesson,
+  alwaysOpenLesson,
+  deadOrSlowLesson,
+  powerCutLesson,
+  whoseValueWinsLesson,
+  twoStubbornProposersLesson,
+  whatALeaderSavesLesson,
+  whoTakesOverLesson,
+  threeOfFiveLesson,
+  twoAreLeftLesson,
+  aNewDiskLesson,
+  whoseLogLesson,
+  emptyDiskLesson,
+  oneLiarLesson,
+  whomDoYouBelieveLesson,
+  findTheLiarLesson,
+  onlyOneSawItLesson,
+  twoLedgersLesson,
+  isItFinalLesson,
+  emptySeatLesson,
+  whoTalksLesson,
+  tossForItLesson,
+  oneCoinForAllLesson,
+  nobodyToSlowDownLesson,
+  freshReadsLesson,
+  patchNightLesson,
+  halfAWriteLesson,
+  whoHasThePrinterLesson,
+  whoIsHereLesson,
+  fourCompaniesLesson,
+  lockedInLesson,
+  iAmHealthyLesson,
+  fortyThreeSecondsLesson,
+  musicalChairsLesson,
+  theStormLesson,
+  theDiskThatLiedLesson,
+  theSlowClockLesson,
+  sydneyLesson,
+  threeCustomersLesson,
+  findItInThePaperLesson,
 ];
 
 export const lessonNamed = (id: string | undefined): Lesson | undefined =>
@@ -100,7 +100,7 @@ export const lessonNamed = (id: string | undefined): Lesson | undefined =>
 
 /** The lesson that `run` plays; `undefined` if this version does not have it. */
 export const lessonOf = (run: LessonRun | null | undefined): Lesson | undefined =>
-  run?.item ? itemLesson(run.lesson, run.item) : lessonNamed(run?.lesson);
+  run?.item ? lessonFromItem(run.lesson, run.item) : lessonNamed(run?.lesson);
 
 const agendaOf = (title: string, planned: readonly Lesson[]): Agenda => ({
   version: agendaVersion,
@@ -109,21 +109,30 @@ const agendaOf = (title: string, planned: readonly Lesson[]): Agenda => ({
 });
 
 /** By their minutes, which include joining, a last round of talk, and in the long one a break. */
-export const agendas: ReadonlyMap<number, Agenda> = new Map([
-  [45, agendaOf('Workshop of 45 minutes', [oneList, whoTakesOver, twoAreLeft, bothSides, oneLiar])],
+export const builtInAgendas: ReadonlyMap<number, Agenda> = new Map([
+  [
+    45,
+    agendaOf('Workshop of 45 minutes', [
+      oneListLesson,
+      whoTakesOverLesson,
+      twoAreLeftLesson,
+      bothSidesLesson,
+      oneLiarLesson,
+    ]),
+  ],
   [
     90,
     agendaOf('Workshop of 90 minutes', [
-      oneList,
-      whoTakesOver,
-      twoAreLeft,
-      keepThemFromDeciding,
-      bothSides,
-      freshReads,
-      oneLiar,
-      findTheLiar,
-      onlyOneSawIt,
-      fourCompanies,
+      oneListLesson,
+      whoTakesOverLesson,
+      twoAreLeftLesson,
+      keepThemFromDecidingLesson,
+      bothSidesLesson,
+      freshReadsLesson,
+      oneLiarLesson,
+      findTheLiarLesson,
+      onlyOneSawItLesson,
+      fourCompaniesLesson,
     ]),
   ],
 ]);

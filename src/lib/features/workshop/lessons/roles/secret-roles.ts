@@ -4,31 +4,31 @@
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Lesson } from '../lesson.ts';
-import type { Player, LessonRole, LessonRun } from '../messages.ts';
+import type { LessonPlayer, LessonRole, LessonRun } from '../messages.ts';
 import {
   lessonClusterOf,
-  hasCards,
-  isElected,
-  isSecret,
+  hasSecretCards,
+  electsFirstLeader,
+  isSecretStep,
   playersOf,
-  secretStep,
-  sorted,
-  stepOf,
-} from '../run.ts';
+  currentSecretStep,
+  sortedById,
+  lessonStepOf,
+} from '../lesson-run.ts';
 
 /** From the start of a lesson with cards until the vote on them has closed. */
 export const areRolesSecret = (lesson: Lesson, run: LessonRun): boolean =>
   run.phase !== 'verdict' &&
-  (secretStep(lesson, run) !== undefined || lesson.steps.slice(run.step).some(isSecret));
+  (currentSecretStep(lesson, run) !== undefined || lesson.steps.slice(run.step).some(isSecretStep));
 
 /** `run` as every member may know it. It tells who plays, and who the suspects of an open question are. */
-export function publicRun(lesson: Lesson, run: LessonRun): LessonRun {
+export function publicLessonRun(lesson: Lesson, run: LessonRun): LessonRun {
   if (!areRolesSecret(lesson, run)) return run;
-  const { ask } = stepOf(lesson, run);
+  const { ask } = lessonStepOf(lesson, run);
   const suspects = ask && 'suspects' in ask ? playersOf(lesson, run, ask.suspects) : [];
   const others = run.cast.filter((one) => !suspects.includes(one));
   const shown = [suspects, others].flatMap((group) =>
-    sorted(group).map((player, i) => ({ ...player, role: (group[i] as Player).role })),
+    sortedById(group).map((player, i) => ({ ...player, role: (group[i] as LessonPlayer).role })),
   );
   return {
     ...run,
@@ -38,7 +38,7 @@ export function publicRun(lesson: Lesson, run: LessonRun): LessonRun {
 }
 
 /** The public run as the holder of a card knows it: its own role is true. */
-export function withCard(run: LessonRun, holder: MemberId, role: LessonRole): LessonRun {
+export function withOwnRole(run: LessonRun, holder: MemberId, role: LessonRole): LessonRun {
   const own = run.cast.find(({ id }) => id === holder);
   const other = run.cast.find((one) => one.role === role);
   if (!own || !other) return run;
@@ -53,9 +53,9 @@ export function withCard(run: LessonRun, holder: MemberId, role: LessonRole): Le
  * The order of the ring, which every member knows. With cards it follows the ids. Only in a protocol whose first
  * leader has the first seat, L must sit there.
  */
-export function secretSeatsOf(lesson: Lesson, run: LessonRun): readonly MemberId[] {
+export function publicSeatOrderOf(lesson: Lesson, run: LessonRun): readonly MemberId[] {
   const players = playersOf(lesson, run, 'all');
-  if (!hasCards(lesson)) return players.map(({ id }) => id);
-  const first = isElected(lessonClusterOf(lesson, run)) ? [] : playersOf(lesson, run, 'L');
-  return [...new Set([...first, ...sorted(players)])].map(({ id }) => id);
+  if (!hasSecretCards(lesson)) return players.map(({ id }) => id);
+  const first = electsFirstLeader(lessonClusterOf(lesson, run)) ? [] : playersOf(lesson, run, 'L');
+  return [...new Set([...first, ...sortedById(players)])].map(({ id }) => id);
 }

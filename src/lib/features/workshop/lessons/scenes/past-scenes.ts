@@ -29,7 +29,7 @@ export function withKnownScenes(workshop: Workshop, before: Workshop): Workshop 
   const known = [...before.past, ...(before.run ? [before.run] : [])].flatMap(
     ({ results }) => results,
   );
-  const filled = <T extends Pick<LessonRecord, 'results'>>(one: T): T => ({
+  const withScenes = <T extends Pick<LessonRecord, 'results'>>(one: T): T => ({
     ...one,
     results: one.results.map((result) => {
       const scene = known.find(({ at, step }) => at === result.at && step === result.step)?.scene;
@@ -38,7 +38,7 @@ export function withKnownScenes(workshop: Workshop, before: Workshop): Workshop 
   });
   return {
     ...workshop,
-    run: workshop.run && filled(workshop.run),
-    past: workshop.past.map(filled),
+    run: workshop.run && withScenes(workshop.run),
+    past: workshop.past.map(withScenes),
   };
 }

@@ -5,12 +5,12 @@ import { sceneLimits, type Scene, type SceneReplay } from '#runtime/hall/scene.t
 /** The live scene changes at most this often, in ms. Each change goes to the whole hall. */
 const livePauseMs = 1_000;
 /** With more scenes than this, every second one is dropped. */
-const keptMax = 64;
+const recordedMax = 64;
 
 export class StepScenes {
   /** `null` until the step has a scene. */
   live: Scene | null = null;
-  #kept: { readonly at: number; readonly scene: Scene }[] = [];
+  #recorded: { readonly at: number; readonly scene: Scene }[] = [];
   /** In ms since the step began. */
   #now = 0;
   #liveAt = -Infinity;
@@ -18,10 +18,11 @@ export class StepScenes {
   /** `ms` have passed. `scene`: how the cluster looks now; `null` if nothing has changed. */
   tick(ms: number, scene: Scene | null): void {
     this.#now += ms;
-    if (this.#kept.length >= keptMax) this.#kept = this.#kept.filter((_, i) => i % 2 === 0);
-    if (scene && !isSame(scene, this.#kept.at(-1)?.scene))
-      this.#kept.push({ at: this.#now, scene });
-    const newest = this.#kept.at(-1)?.scene ?? null;
+    if (this.#recorded.length >= recordedMax)
+      this.#recorded = this.#recorded.filter((_, i) => i % 2 === 0);
+    if (scene && !isSame(scene, this.#recorded.at(-1)?.scene))
+      this.#recorded.push({ at: this.#now, scene });
+    const newest = this.#recorded.at(-1)?.scene ?? null;
     if (newest === this.live || this.#now - this.#liveAt < livePauseMs) return;
     this.live = newest;
     this.#liveAt = this.#now;
@@ -29,7 +30,7 @@ export class StepScenes {
 
   /** The first scene and some later ones, evenly spread. The last one is left out: the result shows it. */
   replay(): SceneReplay {
-    const before = this.#kept.length > 1 ? this.#kept.slice(0, -1) : this.#kept;
+    const before = this.#recorded.length > 1 ? this.#recorded.slice(0, -1) : this.#recorded;
     const count = Math.min(before.length, sceneLimits.earlierMax);
     const chosen = Array.from({ length: count }, (_, i) =>
       Math.round((i * (before.length - 1)) / Math.max(1, count - 1)),

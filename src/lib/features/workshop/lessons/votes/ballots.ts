@@ -99,7 +99,7 @@ export class Ballots {
   }
 
   /** Forgets all other rounds. */
-  keep(turns: readonly number[]): void {
+  retainRounds(turns: readonly number[]): void {
     for (const turn of this.#rounds.keys()) {
       if (turns.includes(turn)) continue;
       this.#rounds.delete(turn);

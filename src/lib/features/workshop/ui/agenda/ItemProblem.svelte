@@ -1,13 +1,13 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
   import type { AgendaItem } from '#features/workshop/lessons/agenda.ts';
-  import { unknownIn } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
+  import { unknownItemProblem } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
 
   /** Says so if this version does not have the lesson or the scenario of `item`. */
   const { item }: { item: AgendaItem } = $props();
 </script>
 
-{#await unknownIn(item) then unknown}
+{#await unknownItemProblem(item) then unknown}
   {#if unknown !== ''}<p class="small tone-fail">
       <Text value="{unknown} The other items work." />
     </p>{/if}

@@ -2,7 +2,7 @@
   import { ownAnswer, type HallView } from '#features/workshop/lessons/public-view.ts';
   import type { HallHandle } from '#runtime/room/entry/hall-entry.ts';
   import type { SignalingState } from '#runtime/room/entry/signaling-client.ts';
-  import { roomName } from '#ui/base/addresses/room-name.ts';
+  import { roomName } from '#ui/base/addresses/invitation-params.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Sheet from '#ui/base/kit/Sheet.svelte';
   import LessonSlide from '#features/workshop/ui/lessons/slide/LessonSlide.svelte';
@@ -10,20 +10,20 @@
   import type { LessonActions, LessonView } from '#features/workshop/ui/lessons/view.ts';
   import WallLobby from '#ui/screens/lobby/WallLobby.svelte';
   import BlankWall from '#ui/panels/people/BlankWall.svelte';
-  import DeviceCode from '#ui/panels/people/DeviceCode.svelte';
+  import PairingCodeForm from '#ui/panels/people/PairingCodeForm.svelte';
   import Scene from '#ui/cluster/scene/Scene.svelte';
-  import Title from '#ui/base/site/Title.svelte';
-  import Slide from '#ui/cluster/stage/Slide.svelte';
+  import DocumentTitle from '#ui/base/site/DocumentTitle.svelte';
+  import SlideLayout from '#ui/cluster/stage/SlideLayout.svelte';
   import { addVerbatimName } from '#ui/base/translation/verbatim.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import HallCluster from './HallCluster.svelte';
   import HallWelcome from './HallWelcome.svelte';
-  import HallWriting from './HallWriting.svelte';
-  import { handWords, peopleWords, troubleWords } from './words.ts';
+  import HallWriteForm from './HallWriteForm.svelte';
+  import { raiseHandLabels, hallCountText, connectionProblemText } from './hall-text.ts';
 
   /** The screen of a guest in the hall: the wait for the start, a lesson, a cluster that plays freely, or the end. */
   interface Props {
-    readonly visit: HallHandle<HallView>;
+    readonly handle: HallHandle<HallView>;
     readonly inviteUrl: string;
     readonly signaling: SignalingState;
     /** A large screen without an own part. */
@@ -33,14 +33,14 @@
     readonly onDeviceCode: (code: string) => void;
     readonly onLeave: () => void;
   }
-  const { visit, inviteUrl, signaling, isWall, onHandRaised, onDeviceCode, onLeave }: Props =
+  const { handle, inviteUrl, signaling, isWall, onHandRaised, onDeviceCode, onLeave }: Props =
     $props();
-  const { guest, code } = $derived(visit);
+  const { guest, code } = $derived(handle);
 
-  let now = $derived(guest.state);
-  $effect(() => guest.onChange(() => (now = guest.state)));
-  const { name, hostName, cluster, isHandRaised } = $derived(now);
-  const { lesson, summary } = $derived(now.view);
+  let guestState = $derived(guest.state);
+  $effect(() => guest.onChange(() => (guestState = guest.state)));
+  const { name, hostName, cluster, isHandRaised } = $derived(guestState);
+  const { lesson, summary } = $derived(guestState.view);
   const lecturer = $derived(hostName || 'The lecturer');
   $effect.pre(() => [name, hostName].forEach(addVerbatimName));
   $effect(() => {
@@ -49,7 +49,7 @@
 
   /** A connection is often back at once, and the host needs a moment to greet a guest. In ms. */
   const troubleAfterMs = 2_000;
-  const trouble = $derived(troubleWords(signaling, now));
+  const trouble = $derived(connectionProblemText(signaling, guestState));
   const isTroubled = $derived(trouble !== '');
   let hasLasted = $state(false);
   $effect(() => {
@@ -63,7 +63,11 @@
   const view: LessonView | null = $derived(
     lesson && {
       ...lesson,
-      own: { ...noRole, isAudience: !lesson.item, ...ownAnswer(lesson, now.own, now.sent) },
+      own: {
+        ...noRole,
+        isAudience: !lesson.item,
+        ...ownAnswer(lesson, guestState.own, guestState.sent),
+      },
     },
   );
   const actions: LessonActions = {
@@ -83,14 +87,14 @@
   });
 </script>
 
-<Title title="{name || 'You'} in room {code}" />
+<DocumentTitle title="{name || 'You'} in room {code}" />
 
 {#snippet notes()}
   <div role="status">
     {#if isTroubled && hasLasted}
       <p class="note row wash-unknown"><Icon name="warning" /><Text value={trouble} /></p>
     {:else if isHandRaised && (lesson || summary || cluster)}
-      <p class="note small soft"><Text value={handWords.raised} /></p>
+      <p class="note small soft"><Text value={raiseHandLabels.raised} /></p>
     {/if}
   </div>
 {/snippet}
@@ -99,7 +103,7 @@
   <button
     class:primary={isHandRaised}
     type="button"
-    title={handWords.lowered}
+    title={raiseHandLabels.lowered}
     onclick={() => guest.raiseHand(!isHandRaised)}
   >
     <Icon name="hand" /><Text value={isHandRaised ? 'Lower my hand' : 'Raise my hand'} />
@@ -122,63 +126,73 @@
   {#if lesson?.scene}<div class="live"><Scene scene={lesson.scene} large={isWall} /></div>{/if}
 {/snippet}
 
-{#if isWall && now.isBlank}
+{#if isWall && guestState.isBlank}
   <BlankWall onShow={null} />
 {:else if view}
   <LessonSlide
     {view}
     {actions}
-    room={{ conductorName: lecturer, isConductor: false, isWall }}
+    room={{ presenterName: lecturer, isPresenter: false, isWall }}
     live={view.scene ? live : null}
     {notes}
     {foot}
   />
 {:else if summary}
-  <Slide {isWall} {notes} {foot}>
+  <SlideLayout {isWall} {notes} {foot}>
     {#snippet head()}<h1>What we have seen</h1>{/snippet}
-    <Verdicts past={summary.verdicts} best={summary.best} own={isWall ? null : now.own.score} />
+    <Verdicts
+      past={summary.verdicts}
+      topScores={summary.topScores}
+      own={isWall ? null : guestState.own.score}
+    />
     {#snippet caption()}<p>This is the end of the workshop. What surprised you?</p>{/snippet}
-  </Slide>
+  </SlideLayout>
 {:else if isWall && !cluster}
-  <WallLobby {code} url={inviteUrl} names={[]} people={now.people} {notes} {foot} />
+  <WallLobby {code} url={inviteUrl} names={[]} people={guestState.people} {notes} {foot} />
 {:else}
-  <Slide {isWall} {notes} {foot}>
+  <SlideLayout {isWall} {notes} {foot}>
     {#snippet head()}
       <div>
         <h1><Text value={roomName(code, hostName)} /></h1>
-        {#if cluster}<p class="soft small number"><Text value={peopleWords(now.people)} /></p>{/if}
+        {#if cluster}<p class="soft small number">
+            <Text value={hallCountText(guestState.people)} />
+          </p>{/if}
       </div>
     {/snippet}
-    {#if cluster}<HallCluster {cluster} {isWall} />{:else}<HallWelcome {now} />{/if}
+    {#if cluster}<HallCluster {cluster} {isWall} />{:else}<HallWelcome {guestState} />{/if}
     {#snippet caption()}
       {#if isWall}
         <p><Text value="The cluster runs" /> <span translate="no">{cluster?.protocol}</span>.</p>
       {:else if cluster}
-        <HallWriting {now} onWrite={(put) => guest.write(put)} />
+        <HallWriteForm {guestState} onWrite={(put) => guest.write(put)} />
       {:else}
         <div class="hand stack">
-          <p role="status"><Text value={isHandRaised ? handWords.raised : handWords.lowered} /></p>
+          <p role="status">
+            <Text value={isHandRaised ? raiseHandLabels.raised : raiseHandLabels.lowered} />
+          </p>
           {@render hand()}
         </div>
       {/if}
     {/snippet}
-  </Slide>
+  </SlideLayout>
 {/if}
 
 {#if isMoreOpen}
   <Sheet title="You are in the hall" onClose={() => (isMoreOpen = false)}>
     <p>
       <Text
-        value="{peopleWords(now.people)} Here you answer the questions, and see what the cluster
+        value="{hallCountText(
+          guestState.people,
+        )} Here you answer the questions, and see what the cluster
         does."
       />
     </p>
-    <p><Text value={handWords.lowered} /></p>
+    <p><Text value={raiseHandLabels.lowered} /></p>
     {#if lesson || summary}
       <h3>Write to the cluster</h3>
-      <HallWriting {now} onWrite={(put) => guest.write(put)} />
+      <HallWriteForm {guestState} onWrite={(put) => guest.write(put)} />
     {/if}
-    <DeviceCode
+    <PairingCodeForm
       onCode={(typed) => {
         isMoreOpen = false;
         onDeviceCode(typed);

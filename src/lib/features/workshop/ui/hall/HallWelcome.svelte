@@ -1,18 +1,18 @@
 <script lang="ts">
   import type { HallGuestState } from '#runtime/hall/guest.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import { peopleWords } from './words.ts';
+  import { hallCountText } from './hall-text.ts';
 
   /** Before the start: that this guest is in, and how many are here. */
-  const { now }: { readonly now: HallGuestState } = $props();
+  const { guestState }: { readonly guestState: HallGuestState } = $props();
 </script>
 
 <div>
-  {#if now.name === ''}
+  {#if guestState.name === ''}
     <h2>Entering the hall…</h2>
   {:else}
-    <h2><bdi translate="no">{now.name}</bdi><Text value=", you are in." /></h2>
-    <p class="number"><Text value={peopleWords(now.people)} /></p>
+    <h2><bdi translate="no">{guestState.name}</bdi><Text value=", you are in." /></h2>
+    <p class="number"><Text value={hallCountText(guestState.people)} /></p>
     <p class="soft">Keep this page open. The questions appear here.</p>
   {/if}
 </div>

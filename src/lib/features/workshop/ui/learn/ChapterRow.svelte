@@ -1,30 +1,30 @@
 <script lang="ts">
   import { protocolNamed } from '#protocols/registry.ts';
   import type { Lesson } from '#features/workshop/lessons/lesson.ts';
-  import { hasCards, isForRooms } from '#features/workshop/lessons/run.ts';
+  import { hasSecretCards, isForRooms } from '#features/workshop/lessons/lesson-run.ts';
   import ClusterSketch from '#ui/base/kit/ClusterSketch.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import ChapterScenarios from './ChapterScenarios.svelte';
-  import { topics, type Chapter } from './contents.ts';
-  import type { Progress } from './progress.ts';
-  import { lessonAddress, standingOf } from './standing.ts';
-  import Tick from './Tick.svelte';
+  import { lessonTopics, type Chapter } from './contents.ts';
+  import type { CourseProgress } from './progress.ts';
+  import { lessonAddress, lessonCompletionOf } from './completion.ts';
+  import CompletionIcon from './CompletionIcon.svelte';
 
   /** One chapter: its lessons, something to play or watch, and its protocols with their scenarios. */
   interface Props {
     readonly chapter: Chapter;
-    readonly progress: Progress;
+    readonly progress: CourseProgress;
     readonly next: Lesson | null;
   }
   const { chapter, progress, next }: Props = $props();
-  const { number, title, lessons, protocols, features } = $derived(chapter);
+  const { number, title, lessons, protocols, extras } = $derived(chapter);
 
   function remarkOn(lesson: Lesson): string {
-    const standing = standingOf(lesson, progress);
+    const completion = lessonCompletionOf(lesson, progress);
     const remarks = [
       `${lesson.minutes} min`,
-      standing !== 'new' && standing,
-      hasCards(lesson) && 'best in a room',
+      completion !== 'new' && completion,
+      hasSecretCards(lesson) && 'best in a room',
       !isForRooms(lesson) && 'only alone',
     ];
     return remarks.filter(Boolean).join(' · ');
@@ -40,29 +40,29 @@
     {#each lessons as lesson (lesson.id)}
       <li>
         <a href={lessonAddress(lesson)} aria-current={lesson === next ? 'step' : undefined}>
-          <Tick standing={standingOf(lesson, progress)} />
+          <CompletionIcon completion={lessonCompletionOf(lesson, progress)} />
           <span class="words">
             <strong><Text value={lesson.title} /></strong>
-            {#if topics[lesson.id]}<span><Text value={topics[lesson.id]} /></span>{/if}
+            {#if lessonTopics[lesson.id]}<span><Text value={lessonTopics[lesson.id]} /></span>{/if}
             <span class="soft"><Text value={remarkOn(lesson)} /></span>
           </span>
         </a>
       </li>
     {/each}
-    {#each features as feature (feature.href)}
+    {#each extras as extra (extra.href)}
       <li class="feature">
-        <a href={feature.href}>
-          <ClusterSketch sketch={feature.sketch} size={44} />
+        <a href={extra.href}>
+          <ClusterSketch sketch={extra.sketch} size={44} />
           <span class="words">
-            <strong><Text value={feature.title} /></strong>
-            {#if feature.topic}<span><Text value={feature.topic} /></span>{/if}
-            <span class="soft"><Text value={feature.kind} /></span>
+            <strong><Text value={extra.title} /></strong>
+            {#if extra.topic}<span><Text value={extra.topic} /></span>{/if}
+            <span class="soft"><Text value={extra.kind} /></span>
           </span>
         </a>
       </li>
     {/each}
   </ul>
-  {#each lessons.filter(hasCards) as lesson (lesson.id)}
+  {#each lessons.filter(hasSecretCards) as lesson (lesson.id)}
     <p class="secret small soft">
       <Text
         value="“{lesson.title}” gives people secret roles. Alone, you only guess who has which."

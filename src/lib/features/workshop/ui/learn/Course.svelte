@@ -4,18 +4,18 @@
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import ChapterRow from './ChapterRow.svelte';
-  import { courseParts, practiceStarts } from './contents.ts';
-  import { readProgress } from './progress.ts';
+  import { courseParts, practiceLinks } from './contents.ts';
+  import { readCourseProgress } from './progress.ts';
   import ShortPath from './ShortPath.svelte';
-  import { lessonAddress, lessonToContinue } from './standing.ts';
+  import { lessonAddress, lessonToContinue } from './completion.ts';
 
   /** All lessons, with the progress of this browser. */
-  let progress = $state.raw(readProgress());
+  let progress = $state.raw(readCourseProgress());
   const next = $derived(lessonToContinue(progress));
   const done = $derived(lessons.filter(({ id }) => progress.done.includes(id)).length);
 </script>
 
-<svelte:window onstorage={() => (progress = readProgress())} />
+<svelte:window onstorage={() => (progress = readCourseProgress())} />
 
 <div class="standing row wrap spread">
   <p class="row wrap">
@@ -46,7 +46,7 @@
     <Text value="do what etcd, Cassandra and Spanner do, and cause known failures." />
   </span>
   <span class="row wrap">
-    {#each practiceStarts as { title, href } (href)}<a class="button" {href}>
+    {#each practiceLinks as { title, href } (href)}<a class="button" {href}>
         <Text value={title} />
       </a>{/each}
   </span>

@@ -3,13 +3,13 @@
   import ClusterSketch from '#ui/base/kit/ClusterSketch.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { pathStops } from './contents.ts';
-  import type { Progress } from './progress.ts';
-  import { lessonAddress, standingOf } from './standing.ts';
-  import Tick from './Tick.svelte';
+  import { shortPathEntries } from './contents.ts';
+  import type { CourseProgress } from './progress.ts';
+  import { lessonAddress, lessonCompletionOf } from './completion.ts';
+  import CompletionIcon from './CompletionIcon.svelte';
 
   /** The first lessons, as a line of stops. `next` is the lesson to continue with, if it is one of them. */
-  const { progress, next }: { progress: Progress; next: Lesson | null } = $props();
+  const { progress, next }: { progress: CourseProgress; next: Lesson | null } = $props();
   const isFirstVisit = $derived(progress.bookmark === null && progress.done.length === 0);
 </script>
 
@@ -22,12 +22,12 @@
     </a>
   </div>
   <ol>
-    {#each pathStops as { lesson, happens, sketch } (lesson.id)}
-      {@const standing = standingOf(lesson, progress)}
-      <li class:done={standing === 'done'}>
+    {#each shortPathEntries as { lesson, happens, sketch } (lesson.id)}
+      {@const completion = lessonCompletionOf(lesson, progress)}
+      <li class:done={completion === 'done'}>
         <a href={lessonAddress(lesson)} aria-current={lesson === next ? 'step' : undefined}>
           <span class="sketch"><ClusterSketch {sketch} size={100} /></span>
-          <span class="stop"><Tick {standing} /></span>
+          <span class="stop"><CompletionIcon {completion} /></span>
           <span class="words">
             <strong><Text value={lesson.title} /></strong>
             <span class="small soft"><Text value={happens} /></span>
@@ -39,7 +39,7 @@
                 size={16}
               />
             </span>
-          {:else if standing === 'done'}
+          {:else if completion === 'done'}
             <strong class="end small tone-ok">Done</strong>
           {:else}
             <span class="end small soft"><Text value="{lesson.minutes} min" /></span>

@@ -1,21 +1,21 @@
 /** What the page *Learn* shows beside the lessons: parts, protocols, exhibits and scenarios by chapter. */
 import { protocolNames, type ProtocolName } from '#protocols/registry.ts';
-import { shortPath } from './course.ts';
-import { chapters } from '#features/workshop/lessons/chapters.ts';
+import { shortPathLessons } from './course.ts';
+import { chapterTitles } from '#features/workshop/lessons/chapters.ts';
 import { lessons } from '#features/workshop/lessons/content/index.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
-import type { Sketch } from '#ui/base/kit/sketch.ts';
+import type { ClusterSketchData } from '#ui/base/kit/cluster-sketch.ts';
 
-type ChapterTitle = (typeof chapters)[number];
+type ChapterTitle = (typeof chapterTitles)[number];
 
 /** Something to play or watch that is not a lesson. */
-export interface Feature {
+export interface ChapterExtra {
   readonly kind: 'Exhibit' | 'Game' | 'Scenario' | 'Scenarios' | 'Comparison';
   readonly title: string;
   /** Its subject in the field's terms, if the title does not say it. */
   readonly topic?: string;
   readonly href: string;
-  readonly sketch: Sketch;
+  readonly sketch: ClusterSketchData;
 }
 
 export interface Chapter {
@@ -24,7 +24,7 @@ export interface Chapter {
   readonly lessons: readonly Lesson[];
   /** The chapter links to their pages, and lists their scenarios. */
   readonly protocols: readonly ProtocolName[];
-  readonly features: readonly Feature[];
+  readonly extras: readonly ChapterExtra[];
 }
 
 const protocolsByChapter: Partial<Record<ChapterTitle, readonly ProtocolName[]>> = {
@@ -45,14 +45,14 @@ const unplaced = protocolNames.filter(
   (name) => !Object.values(protocolsByChapter).flat().includes(name),
 );
 
-const scenario = (path: string, title: string, sketch: Sketch): Feature => ({
+const scenario = (path: string, title: string, sketch: ClusterSketchData): ChapterExtra => ({
   kind: 'Scenario',
   title,
   href: `#/scenarios/${path}`,
   sketch,
 });
 
-const features: Partial<Record<ChapterTitle, Feature | readonly Feature[]>> = {
+const extras: Partial<Record<ChapterTitle, ChapterExtra | readonly ChapterExtra[]>> = {
   'Impossibility results': {
     kind: 'Game',
     title: 'You are the network',
@@ -138,7 +138,7 @@ const features: Partial<Record<ChapterTitle, Feature | readonly Feature[]>> = {
  * By the id of a lesson: its subject in the field's terms. A title must not give the answer away, so it often does not
  * name its subject, and an engineer could not find the lesson.
  */
-export const topics: Readonly<Record<string, string>> = {
+export const lessonTopics: Readonly<Record<string, string>> = {
   'always-open': 'CAP and Cassandra',
   'fresh-reads': 'Reads in etcd',
   'patch-night': 'Rolling updates',
@@ -158,19 +158,19 @@ export const topics: Readonly<Record<string, string>> = {
 };
 
 /** Where an engineer begins with each subject. */
-export const practiceStarts = [
+export const practiceLinks = [
   { title: 'Locks', href: '#/lessons/who-has-the-printer' },
   { title: 'CAP', href: '#/lessons/always-open' },
   { title: 'Transactions', href: '#/banks' },
   { title: 'Incidents', href: '#/lessons/forty-three-seconds' },
 ] as const;
 
-const allChapters = chapters.map((title, number): Chapter => ({
+const allChapters = chapterTitles.map((title, number): Chapter => ({
   number,
   title,
   lessons: lessons.filter(({ chapter }) => chapter === number),
-  protocols: protocolsByChapter[title] ?? (title === chapters.at(-1) ? unplaced : []),
-  features: [features[title] ?? []].flat(),
+  protocols: protocolsByChapter[title] ?? (title === chapterTitles.at(-1) ? unplaced : []),
+  extras: [extras[title] ?? []].flat(),
 }));
 
 export const courseParts = [
@@ -180,11 +180,15 @@ export const courseParts = [
   { title: 'In practice', chapters: allChapters.slice(11) },
 ] as const;
 
-const [takeover, writes, crashes, partition, liar] = shortPath;
+const [takeover, writes, crashes, partition, liar] = shortPathLessons;
 const five = { seats: 5, leaders: [0] };
 
 /** What happens in each lesson of the short path. It does not give the answer away. */
-export const pathStops: readonly { lesson: Lesson; happens: string; sketch: Sketch }[] = [
+export const shortPathEntries: readonly {
+  lesson: Lesson;
+  happens: string;
+  sketch: ClusterSketchData;
+}[] = [
   { lesson: takeover, happens: 'The leader crashes.', sketch: { seats: 5, crashed: [0] } },
   { lesson: writes, happens: 'Three people write at once.', sketch: five },
   {

@@ -1,19 +1,25 @@
 /** The order in which one person takes the lessons. */
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
-import { bothSides } from '#features/workshop/lessons/content/basics/both-sides.ts';
+import { bothSidesLesson } from '#features/workshop/lessons/content/basics/both-sides.ts';
 import { lessons } from '#features/workshop/lessons/content/index.ts';
-import { oneLiar } from '#features/workshop/lessons/content/byzantine/one-liar.ts';
-import { oneList } from '#features/workshop/lessons/content/basics/one-list.ts';
-import { twoAreLeft } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
-import { whoTakesOver } from '#features/workshop/lessons/content/crashes/who-takes-over.ts';
+import { oneLiarLesson } from '#features/workshop/lessons/content/byzantine/one-liar.ts';
+import { oneListLesson } from '#features/workshop/lessons/content/basics/one-list.ts';
+import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
+import { whoTakesOverLesson } from '#features/workshop/lessons/content/crashes/who-takes-over.ts';
 
 /** The lessons of the short workshop, beginning with the crash. */
-export const shortPath = [whoTakesOver, oneList, twoAreLeft, bothSides, oneLiar] as const;
+export const shortPathLessons = [
+  whoTakesOverLesson,
+  oneListLesson,
+  twoAreLeftLesson,
+  bothSidesLesson,
+  oneLiarLesson,
+] as const;
 
-export const isOnShortPath = (lesson: Lesson): boolean => shortPath.includes(lesson);
+export const isOnShortPath = (lesson: Lesson): boolean => shortPathLessons.includes(lesson);
 
 /** The short path, and then the rest by chapter. */
-const course: readonly Lesson[] = [...new Set([...shortPath, ...lessons])];
+const course: readonly Lesson[] = [...new Set([...shortPathLessons, ...lessons])];
 
 /**
  * The first lesson after `lesson` whose id is not in `done`. After the last one, the search goes on from the start.

@@ -5,7 +5,7 @@
 import * as v from 'valibot';
 import { browserStorage } from '#runtime/tab/storage/site-data.ts';
 
-const note = 'synod-progress';
+const storageKey = 'synod-progress';
 
 const idSchema = v.pipe(v.string(), v.regex(/^[a-z\d-]{1,64}$/));
 
@@ -31,23 +31,23 @@ const progressSchema = v.pipe(
     bookmark: v.fallback(v.nullable(bookmarkSchema), null),
   }),
 );
-export type Progress = v.InferOutput<typeof progressSchema>;
+export type CourseProgress = v.InferOutput<typeof progressSchema>;
 
 /** Never throws. If the browser refuses storage, progress lasts as long as the page. */
-export function readProgress(): Progress {
-  const kept = v.safeParse(progressSchema, browserStorage.get(note));
-  return kept.success ? kept.output : { done: [], bookmark: null };
+export function readCourseProgress(): CourseProgress {
+  const stored = v.safeParse(progressSchema, browserStorage.get(storageKey));
+  return stored.success ? stored.output : { done: [], bookmark: null };
 }
 
-function write(progress: Progress): void {
-  browserStorage.set(note, JSON.stringify(progress));
+function write(progress: CourseProgress): void {
+  browserStorage.set(storageKey, JSON.stringify(progress));
 }
 
 export function setBookmark(bookmark: Bookmark | null): void {
-  write({ ...readProgress(), bookmark });
+  write({ ...readCourseProgress(), bookmark });
 }
 
-export function markDone(id: string): void {
-  const progress = readProgress();
+export function markLessonDone(id: string): void {
+  const progress = readCourseProgress();
   write({ ...progress, done: [...new Set([...progress.done, id])] });
 }

@@ -1,53 +1,53 @@
 /**
  * The screens of lessons. This file says what one screen shows of a lesson: nothing that this screen must not show yet.
- * alone.svelte.ts plays a lesson for one person, and room-lessons.svelte.ts in a room. The lessons themselves and their
+ * alone-lesson-player.svelte.ts plays a lesson for one person, and room-lessons.svelte.ts in a room. The lessons themselves and their
  * engine are in src/lib/features/workshop/lessons.
  */
 
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { list } from '#protocols/shared/contract/words.ts';
 import { jargonIn, type Jargon } from '#ui/cluster/wall/jargon.ts';
-import { noProgress } from '#features/workshop/lessons/conductor.ts';
+import { emptyLessonProgress } from '#features/workshop/lessons/lesson-runner.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import type {
-  Best,
+  TopScores,
   Poll,
   LessonPage,
   LessonProgress,
   LessonRun,
 } from '#features/workshop/lessons/messages.ts';
-import type { Participant } from '#features/workshop/lessons/participant.ts';
+import type { LessonParticipant } from '#features/workshop/lessons/participant.ts';
 import { recordWithoutScenes } from '#features/workshop/lessons/scenes/past-scenes.ts';
-import type { OwnAnswer, PublicView } from '#features/workshop/lessons/public-view.ts';
-import { count } from '#ui/base/kit/words/amounts.ts';
+import type { OwnAnswer, PublicLessonView } from '#features/workshop/lessons/public-view.ts';
+import { pluralize } from '#ui/base/kit/text/amounts.ts';
 import {
-  actOf,
-  choicesOf,
-  filled,
-  isAsking,
-  isOwnText,
-  isSecret,
+  playerActOf,
+  answerChoicesOf,
+  substituteRoles,
+  isQuestionPhase,
+  isCustomText,
+  isSecretStep,
   mayAskAgain,
-  mention,
+  mentionOf,
   playersOf,
   pollsOf,
   lessonRecordOf,
-  roundOf,
-  secretStep,
-  stepOf,
-  votingOf,
+  voteRoundOf,
+  currentSecretStep,
+  lessonStepOf,
+  voteStateOf,
   withNames,
-} from '#features/workshop/lessons/run.ts';
+} from '#features/workshop/lessons/lesson-run.ts';
 
-export interface LessonView extends PublicView {
+export interface LessonView extends PublicLessonView {
   /** `null` for somebody who only watches. */
-  readonly own: OwnPart | null;
+  readonly own: PersonalLessonView | null;
 }
 
 /** Never shown on a wall. */
-export interface OwnPart extends OwnAnswer, OwnRole {}
+export interface PersonalLessonView extends OwnAnswer, RoleView {}
 
-interface OwnRole {
+interface RoleView {
   /** Whether this person only watches and answers questions in this lesson. */
   readonly isAudience: boolean;
   /** The label of the one thing to do; empty if there is none. */
@@ -66,12 +66,12 @@ export interface LessonActions {
   undo(): void;
 }
 
-export type NameOf = (id: MemberId) => string;
+export type NameLookup = (id: MemberId) => string;
 
 const alphabetically = (a: string, b: string): number => a.localeCompare(b, 'en');
 
 /** Suspects and what they say are sorted by name, so that the order tells nothing about the roles. */
-export function viewWithNames(unnamed: PublicView, nameOf: NameOf): PublicView {
+export function viewWithNames(unnamed: PublicLessonView, nameOf: NameLookup): PublicLessonView {
   const view = withNames(unnamed, nameOf);
   const { question } = view;
   if (!question?.isAccusation) return view;
@@ -80,7 +80,11 @@ export function viewWithNames(unnamed: PublicView, nameOf: NameOf): PublicView {
 }
 
 /** The same for one person's part. */
-export function partWithNames(role: OwnRole, answer: OwnAnswer, nameOf: NameOf): OwnPart {
+export function personalViewOf(
+  role: RoleView,
+  answer: OwnAnswer,
+  nameOf: NameLookup,
+): PersonalLessonView {
   const named = withNames(role, nameOf);
   return { ...named, ...answer, testimonies: named.testimonies.toSorted(alphabetically) };
 }
@@ -88,33 +92,33 @@ export function partWithNames(role: OwnRole, answer: OwnAnswer, nameOf: NameOf):
 /**
  * Its texts have mentions in the place of names: see {@link viewWithNames}.
  *
- * @param best `null` unless the room keeps a score
+ * @param topScores `null` unless the room keeps a score
  */
-export function lessonView(
+export function publicLessonView(
   lesson: Lesson,
   run: LessonRun,
   progress: LessonProgress,
-  best: Best | null,
-): PublicView {
+  topScores: TopScores | null,
+): PublicLessonView {
   const { id, title, chapter } = lesson;
   const { turn, step, phase, epoch, place, item } = run;
-  const { ask, say, look } = stepOf(lesson, run);
+  const { ask, caption, look } = lessonStepOf(lesson, run);
   const record = phase === 'verdict' ? recordWithoutScenes(lessonRecordOf(lesson, run)) : null;
   const result = phase === 'result' ? run.results.at(-1) : undefined;
   const replay =
     step < run.replayTo
       ? `Back to step ${run.replayTo + 1}. Bots play the earlier steps again.`
       : undefined;
-  const voting = votingOf(run);
+  const voteState = voteStateOf(run);
   const question = ask &&
-    voting &&
-    isAsking(run) && {
-      turn: roundOf(voting),
-      round: voting.turns.length === 1 ? (1 as const) : (2 as const),
-      isByName: voting.isByName,
-      given: filled(run, ask.given),
-      text: filled(run, ask.text),
-      answers: choicesOf(lesson, run, ask).answers.map((text, answer) => ({ answer, text })),
+    voteState &&
+    isQuestionPhase(run) && {
+      turn: voteRoundOf(voteState),
+      round: voteState.turns.length === 1 ? (1 as const) : (2 as const),
+      isByName: voteState.isByName,
+      given: substituteRoles(run, ask.given),
+      text: substituteRoles(run, ask.text),
+      answers: answerChoicesOf(lesson, run, ask).answers.map((text, answer) => ({ answer, text })),
       isAccusation: 'suspects' in ask,
     };
   return {
@@ -123,20 +127,20 @@ export function lessonView(
     chapter,
     place,
     item: item && { type: item.type, route: 'route' in item ? item.route : null },
-    isOwnText: isOwnText(run),
+    isCustomText: isCustomText(run),
     turn,
     step,
     phase,
     epoch,
     look,
-    said: saidIn(lesson, run),
+    introducedTerms: introducedJargon(lesson, run),
     progress,
     record,
     realCase: record ? lesson.realCase : undefined,
-    best,
+    topScores,
     steps: lesson.steps.map((one) => one.title),
-    isHidden: isAsking(run) || secretStep(lesson, run) !== undefined,
-    caption: record?.verdict ?? replay ?? result?.text ?? filled(run, say),
+    isHidden: isQuestionPhase(run) || currentSecretStep(lesson, run) !== undefined,
+    caption: record?.verdict ?? replay ?? result?.text ?? substituteRoles(run, caption),
     scene: result?.scene ?? null,
     replay: (result && run.replay) ?? null,
     source: result?.source ?? '',
@@ -148,27 +152,32 @@ export function lessonView(
 }
 
 /** The same for a page that *Back* shows again. */
-export function earlierView(
+export function earlierPageView(
   lesson: Lesson,
   { run, ...turnout }: LessonPage,
-  best: Best | null,
-): PublicView {
-  const view = lessonView(lesson, run, { ...noProgress, ...turnout }, best);
+  topScores: TopScores | null,
+): PublicLessonView {
+  const view = publicLessonView(lesson, run, { ...emptyLessonProgress, ...turnout }, topScores);
   return { ...view, mayAskAgain: false, status: 'We are looking back. The lesson waits.' };
 }
 
 /** Of a person in a room. */
-export function ownPart(lesson: Lesson, run: LessonRun, participant: Participant): OwnRole {
+export function ownRoleView(
+  lesson: Lesson,
+  run: LessonRun,
+  participant: LessonParticipant,
+): RoleView {
   const { id, act, actedBy, firstEntry } = participant;
-  const secret = secretStep(lesson, run);
+  const secret = currentSecretStep(lesson, run);
   // The cards are dealt after the question of their step, when its cluster has started.
-  const isDealt = secret && run.epoch > 0 && !(secret === stepOf(lesson, run) && isAsking(run));
+  const isDealt =
+    secret && run.epoch > 0 && !(secret === lessonStepOf(lesson, run) && isQuestionPhase(run));
   const secrets = isDealt
-    ? [actOf(lesson, run, id, secret)?.card, firstEntry && secret.clue?.(firstEntry)]
+    ? [playerActOf(lesson, run, id, secret)?.card, firstEntry && secret.clue?.(firstEntry)]
     : [];
   return {
     isAudience: !run.item && !run.cast.some((one) => one.id === id),
-    button: act && run.phase === 'act' && !actedBy ? filled(run, act.label) : '',
+    button: act && run.phase === 'act' && !actedBy ? substituteRoles(run, act.label) : '',
     secrets: secrets.flatMap((text) => text || []),
     testimonies: [],
     undo: participant.hasDeviated ? 'other controls' : participant.mayUndo ? 'press' : null,
@@ -179,24 +188,32 @@ export function ownPart(lesson: Lesson, run: LessonRun, participant: Participant
 export function nextToAct(
   lesson: Lesson,
   run: LessonRun,
-  all: readonly Participant[],
-): readonly Participant[] {
-  const step = stepOf(lesson, run);
+  all: readonly LessonParticipant[],
+): readonly LessonParticipant[] {
+  const step = lessonStepOf(lesson, run);
   const waiting = all.filter(({ act, actedBy }) => run.phase === 'act' && act && !actedBy);
   const first = step.acts?.find((one) => waiting.some(({ act }) => act === one));
-  return waiting.filter(({ act }) => act === first || isSecret(step));
+  return waiting.filter(({ act }) => act === first || isSecretStep(step));
 }
 
-export function partAlone(lesson: Lesson, run: LessonRun, all: readonly Participant[]): OwnRole {
+export function aloneRoleView(
+  lesson: Lesson,
+  run: LessonRun,
+  all: readonly LessonParticipant[],
+): RoleView {
   const act = nextToAct(lesson, run, all)[0]?.act;
   const who =
     !act || act.who === 'all'
       ? 'All'
-      : list(playersOf(lesson, run, act.who).map(({ id }) => mention(id)));
+      : list(playersOf(lesson, run, act.who).map(({ id }) => mentionOf(id)));
 
   return {
     isAudience: false,
-    button: !act ? '' : act.card ? 'Give the cards to bots' : `${who}: ${filled(run, act.label)}`,
+    button: !act
+      ? ''
+      : act.card
+        ? 'Give the cards to bots'
+        : `${who}: ${substituteRoles(run, act.label)}`,
     secrets: [],
     testimonies: testimonies(lesson, run, all),
     undo: all.some(({ mayUndo }) => mayUndo) ? 'press' : null,
@@ -207,39 +224,40 @@ export function partAlone(lesson: Lesson, run: LessonRun, all: readonly Particip
 function testimonies(
   lesson: Lesson,
   run: LessonRun,
-  all: readonly Participant[],
+  all: readonly LessonParticipant[],
 ): readonly string[] {
-  const { ask } = stepOf(lesson, run);
-  const clue = secretStep(lesson, run)?.clue;
+  const { ask } = lessonStepOf(lesson, run);
+  const clue = currentSecretStep(lesson, run)?.clue;
   if (!clue || !ask || !('suspects' in ask)) return [];
   return run.cast.map(({ id, role }) => {
     const source = all.find((one) => (one.id === id) !== (role === ask.right));
-    return `${mention(id)}: ${clue(source?.firstEntry ?? '')}`;
+    return `${mentionOf(id)}: ${clue(source?.firstEntry ?? '')}`;
   });
 }
 
 function pollOf(lesson: Lesson, run: LessonRun): Poll | null {
-  const isSettled = run.phase === (run.item ? 'verdict' : 'result') && stepOf(lesson, run).settles;
+  const isSettled =
+    run.phase === (run.item ? 'verdict' : 'result') && lessonStepOf(lesson, run).settles;
   const asked = isSettled ? lesson.steps.findLastIndex(({ ask }, i) => ask && i <= run.step) : -1;
   const step = run.phase === 'voted' ? run.step : asked;
   return pollsOf(lesson, run).find((poll) => poll.step === step) ?? null;
 }
 
-const names = (ids: readonly MemberId[]): string => list(ids.map(mention));
+const names = (ids: readonly MemberId[]): string => list(ids.map(mentionOf));
 
-function saidIn({ steps }: Lesson, run: LessonRun): readonly Jargon[] {
+function introducedJargon({ steps }: Lesson, run: LessonRun): readonly Jargon[] {
   const texts = steps
     .slice(0, run.step + 1)
-    .flatMap(({ say, ask }) => [say, ask?.given, ask?.text]);
+    .flatMap(({ caption, ask }) => [caption, ask?.given, ask?.text]);
   return jargonIn([...texts, ...run.results.map(({ text }) => text)].join(' '));
 }
 
 /** Names all whose turn it is, never those who are still missing: nobody is shown as slow. */
 function turnOf(lesson: Lesson, run: LessonRun, missing: number): string {
-  const step = stepOf(lesson, run);
-  const players = isSecret(step)
+  const step = lessonStepOf(lesson, run);
+  const players = isSecretStep(step)
     ? run.cast
-    : run.cast.filter(({ id }) => actOf(lesson, run, id, step));
+    : run.cast.filter(({ id }) => playerActOf(lesson, run, id, step));
   if (players.length === 1) return `It is the turn of ${names(players.map(({ id }) => id))}.`;
   const who =
     players.length >= run.cast.length ? 'all players' : names(players.map(({ id }) => id));
@@ -257,9 +275,10 @@ function statusOf(
   if (run.step < run.replayTo) return '';
   return [
     run.phase === 'setup' && 'The computers are starting.',
-    helped.length > 0 && `A bot did it for ${count(helped.length, 'player')}.`,
+    helped.length > 0 && `A bot did it for ${pluralize(helped.length, 'player')}.`,
     run.phase === 'act' && waiting.length > 0 && turnOf(lesson, run, waiting.length),
-    run.phase === 'watch' && `Waiting for ${filled(run, stepOf(lesson, run).waits)}.`,
+    run.phase === 'watch' &&
+      `Waiting for ${substituteRoles(run, lessonStepOf(lesson, run).waits)}.`,
     isSlow && 'This takes longer than usual.',
   ]
     .filter(Boolean)

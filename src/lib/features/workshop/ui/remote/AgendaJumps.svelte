@@ -2,9 +2,9 @@
   import type { Agenda } from '#features/workshop/lessons/agenda.ts';
   import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { titleOf } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
+  import { itemTitleOf } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
   import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
-  import { plannedStart } from './clock.ts';
+  import { plannedStartMinute } from './agenda-clock.ts';
 
   /** The agenda with its planned minutes. Two presses go to any item. */
   const { lessons, agenda }: { lessons: RoomLessons; agenda: Agenda } = $props();
@@ -13,7 +13,7 @@
   function go(index: number) {
     const { isScored = false, isByName = false } = lessons.workshop ?? {};
     const choice = { agenda, index };
-    void lessons.lead.give({ type: 'start', choice, isScored, isByName, holder: null });
+    void lessons.controls.dispatch({ type: 'start', choice, isScored, isByName, holder: null });
   }
 </script>
 
@@ -21,8 +21,8 @@
   {#each agenda.items as item, i (i)}
     {@const id = `agenda-item-${i}`}
     <li aria-current={i === running ? 'step' : undefined}>
-      <span class="small soft number"><Text value="{plannedStart(agenda, i)} min" /></span>
-      <span {id} dir="auto"><Text value={titleOf(item)} /></span>
+      <span class="small soft number"><Text value="{plannedStartMinute(agenda, i)} min" /></span>
+      <span {id} dir="auto"><Text value={itemTitleOf(item)} /></span>
       {#if i === running}<strong>now</strong>
       {:else}
         <ConfirmButton label="Go" confirm="Go there?" describedBy={id} onConfirm={() => go(i)} />

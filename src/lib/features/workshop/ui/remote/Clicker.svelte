@@ -1,20 +1,20 @@
 <script lang="ts">
-  import { clickerAction } from '#ui/base/kit/keys.ts';
+  import { clickerAction } from '#ui/base/kit/shortcuts.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { Lead } from '#features/workshop/in-room/lead.svelte.ts';
+  import type { LessonControls } from '#features/workshop/in-room/lesson-controls.svelte.ts';
 
   /** Turns the keys of a clicker into commands. It also says why a press did nothing, wherever that press was. */
   interface Props {
-    readonly lead: Lead;
+    readonly controls: LessonControls;
     /** Whether a game or lessons run, or lessons wait for their start. Otherwise the keys scroll. */
     readonly isOn: boolean;
     readonly isWall: boolean;
     /** Whether this screen is blank. */
     readonly isBlank: boolean;
-    readonly onTurn: (way: 'next' | 'back') => void;
+    readonly onTurn: (direction: 'next' | 'back') => void;
     readonly onBlank: (isBlank: boolean) => void;
   }
-  const { lead, isOn, isWall, isBlank, onTurn, onBlank }: Props = $props();
+  const { controls, isOn, isWall, isBlank, onTurn, onBlank }: Props = $props();
 
   /** Some clickers repeat a held key as new presses. Presses this close together, in ms, are one. */
   const heldMs = 400;
@@ -30,7 +30,7 @@
     last = { key: event.key, at: event.timeStamp };
     if (action === 'ignore') return;
     // Going back loses nothing, so it may be fast.
-    if (isHeld && action === 'next') lead.ignore('held');
+    if (isHeld && action === 'next') controls.ignore('held');
     else if (event.repeat) return;
     // Nobody could see the step, so the first press only shows the wall again.
     else if (action === 'blank' || isBlank) onBlank(!isBlank);
@@ -38,15 +38,17 @@
   }
 
   $effect(() => {
-    if (!lead.ignored) return;
-    const timer = setTimeout(() => lead.ignore(null), shownMs);
+    if (!controls.ignored) return;
+    const timer = setTimeout(() => controls.ignore(null), shownMs);
     return () => clearTimeout(timer);
   });
 </script>
 
 <svelte:window {onkeydowncapture} />
 
-{#if lead.ignored}<p class:wall={isWall} role="alert"><Text value={lead.ignored.why} /></p>{/if}
+{#if controls.ignored}<p class:wall={isWall} role="alert">
+    <Text value={controls.ignored.why} />
+  </p>{/if}
 
 <style>
   p {

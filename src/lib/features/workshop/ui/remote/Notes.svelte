@@ -1,12 +1,12 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
   import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
-  import { notesOf } from './notes.ts';
+  import { lecturerNotesOf } from './notes.ts';
 
   /** The notes on the page that the screens show. They give the answer away. */
   const { lessons }: { lessons: RoomLessons } = $props();
   const run = $derived(lessons.workshop?.earlier?.run ?? lessons.workshop?.run);
-  const lines = $derived(run ? notesOf(run, lessons.agenda, lessons.nameOf).lines : []);
+  const lines = $derived(run ? lecturerNotesOf(run, lessons.agenda, lessons.nameOf).lines : []);
 </script>
 
 {#if lines.length > 0}

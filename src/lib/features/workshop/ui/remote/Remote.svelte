@@ -1,30 +1,30 @@
 <script lang="ts">
   import type { RoomSession } from '#runtime/room/session.ts';
   import FreezeButton from '#ui/panels/facilitator/FreezeButton.svelte';
-  import type { FacilitatorActions } from '#ui/panels/facilitator/orders.ts';
-  import { count } from '#ui/base/kit/words/amounts.ts';
+  import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
+  import { pluralize } from '#ui/base/kit/text/amounts.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { agendaTitle } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
-  import ConductorButtons from '#features/workshop/ui/lessons/room/ConductorButtons.svelte';
+  import PresenterButtons from '#features/workshop/ui/lessons/room/PresenterButtons.svelte';
   import LessonPicker from '#features/workshop/ui/lessons/picker/LessonPicker.svelte';
   import ResultsButton from '#features/workshop/ui/lessons/room/ResultsButton.svelte';
   import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
   import type { LobbyMember } from '#ui/cluster/model/members.ts';
   import PeopleButton from '#ui/panels/people/PeopleButton.svelte';
   import type { HallStatus } from '#ui/cluster/status/hall.ts';
-  import type { RoomHeader } from '#ui/cluster/status/header.ts';
+  import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
   import AgendaJumps from './AgendaJumps.svelte';
-  import { clockWords } from './clock.ts';
+  import { formatAgendaClock } from './agenda-clock.ts';
   import Notes from './Notes.svelte';
-  import OnTheWall from './OnTheWall.svelte';
+  import WallPreview from './WallPreview.svelte';
 
   /** A lecturer's phone: above what to read, below the buttons for one thumb. The wall is the presenter. */
   interface Props {
     readonly screen: {
       readonly session: RoomSession;
       readonly lessons: RoomLessons;
-      readonly orders: FacilitatorActions;
+      readonly facilitatorActions: FacilitatorActions;
     };
     readonly header: RoomHeader;
     readonly hall: HallStatus;
@@ -34,10 +34,10 @@
     readonly maySleep: boolean;
   }
   const { screen, header, hall, members, isWallBlank, maySleep }: Props = $props();
-  const { session, lessons, orders } = $derived(screen);
-  const { lead, view, agenda, workshop } = $derived(lessons);
-  const { desk } = $derived(lead);
-  const problem = $derived(header.problem || (desk?.problem ?? ''));
+  const { session, lessons, facilitatorActions } = $derived(screen);
+  const { controls, view, agenda, workshop } = $derived(lessons);
+  const { status } = $derived(controls);
+  const problem = $derived(header.problem || (status?.problem ?? ''));
   const place = $derived(
     [
       view?.place && `Item ${view.place.index + 1} of ${view.place.count}`,
@@ -51,13 +51,13 @@
   );
   const namedHandsMax = 3;
   /** The list of hands has a limit, and the status counts them all. */
-  const hands = $derived(desk?.hands ?? 0);
+  const hands = $derived(status?.hands ?? 0);
   const handNames = $derived(
     hall.hands.slice(0, namedHandsMax).map((id) => session.moderation.nameOf(id)),
   );
 
   function takePart() {
-    lead.beRemote(false);
+    controls.setRemote(false);
     session.setWantsSeat(true);
   }
 </script>
@@ -67,10 +67,10 @@
     <h1 class="ellipsis" dir="auto"><Text value={view?.title ?? 'Remote'} /></h1>
     <p class="row spread small number">
       <span class="soft"><Text value={place} /></span>
-      {#if desk && desk.minutes !== null}
+      {#if status && status.minutes !== null}
         <span class="row tight" role="timer">
           <Icon name="clock" size={16} /><Text
-            value={clockWords(desk.minutes, agenda, workshop?.run?.place?.index)}
+            value={formatAgendaClock(status.minutes, agenda, workshop?.run?.place?.index)}
           />
         </span>
       {/if}
@@ -85,12 +85,12 @@
       </p>
       <button type="button" onclick={takePart}>Take part as a guest</button>
     {:else}
-      {#if !lead.isConnected}
+      {#if !controls.isConnected}
         <div class="note stack wash-fail" role="alert">
           <p><strong>Not connected to the wall.</strong> This device keeps trying.</p>
-          {#if lead.isOwnerGone && lessons.isOn}
+          {#if controls.isOwnerGone && lessons.isOn}
             <p>If the wall is gone for good, this device can lead. The step then begins again.</p>
-            <button type="button" onclick={() => lessons.conducting?.takeOver()}>
+            <button type="button" onclick={() => lessons.controller?.takeOver()}>
               Lead from this device
             </button>
           {/if}
@@ -101,17 +101,19 @@
       {#if header.frozen}<p class="note wash-unknown" role="status">The room is frozen.</p>{/if}
       {#if hands > 0}
         <p class="note wash-ok">
-          <strong><Text value="{count(hands, 'raised hand')}:" /></strong>
+          <strong><Text value="{pluralize(hands, 'raised hand')}:" /></strong>
           <span translate="no">{handNames.join(', ')}{hands > handNames.length ? ' …' : ''}</span>
         </p>
       {/if}
 
       <section class="surface stack tight" aria-label="Now">
         <h2>On the wall</h2>
-        {#if view}<OnTheWall {lessons} {view} />
+        {#if view}<WallPreview {lessons} {view} />
         {:else if lessons.isOn}
           <p>The summary of the lessons.</p>
-          <button type="button" onclick={() => lead.give({ type: 'leave' })}>Play freely</button>
+          <button type="button" onclick={() => controls.dispatch({ type: 'leave' })}>
+            Play freely
+          </button>
         {:else}<p>No lesson runs yet.</p>{/if}
       </section>
       {#if view}
@@ -133,7 +135,7 @@
           This browser cannot keep the screen on. After a sleep, the remote connects again.
         </p>
       {/if}
-      <button class="quiet" type="button" onclick={() => lead.beRemote(false)}>
+      <button class="quiet" type="button" onclick={() => controls.setRemote(false)}>
         Show the room instead
       </button>
     {/if}
@@ -143,12 +145,20 @@
     <footer class="stack tight">
       <div class="tools">
         <PeopleButton isTool />
-        <FreezeButton isFrozen={header.frozen} onFreeze={orders.freeze} />
-        <button class="tool" type="button" onclick={() => orders.blankWall(!isWallBlank)}>
+        <FreezeButton isFrozen={header.frozen} onFreeze={facilitatorActions.freeze} />
+        <button
+          class="tool"
+          type="button"
+          onclick={() => facilitatorActions.blankWall(!isWallBlank)}
+        >
           <Icon name="screen" /><Text value={isWallBlank ? 'Show the wall' : 'Blank the wall'} />
         </button>
       </div>
-      {#if desk && desk.wait !== 'unchosen'}<ConductorButtons {lead} {desk} isLarge />{/if}
+      {#if status && status.nextRefusal !== 'unchosen'}<PresenterButtons
+          {controls}
+          {status}
+          isLarge
+        />{/if}
     </footer>
   {/if}
 </div>

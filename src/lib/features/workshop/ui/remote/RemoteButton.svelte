@@ -1,22 +1,22 @@
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
-  import { invitationToRemote } from '#ui/base/addresses/room-name.ts';
-  import type { FacilitatorActions } from '#ui/panels/facilitator/orders.ts';
+  import { remoteInvitationUrl } from '#ui/base/addresses/invitation-params.ts';
+  import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
   import Sheet from '#ui/base/kit/Sheet.svelte';
   import { media } from '#ui/base/kit/styles/media.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { Lead } from '#features/workshop/in-room/lead.svelte.ts';
-  import SecondDevice from '#ui/panels/people/SecondDevice.svelte';
-  import type { RoomHeader } from '#ui/cluster/status/header.ts';
+  import type { LessonControls } from '#features/workshop/in-room/lesson-controls.svelte.ts';
+  import SecondDevicePairing from '#ui/panels/people/SecondDevicePairing.svelte';
+  import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
 
   /** The way to a remote: the founder pairs a phone, and a deputy can use its own phone. */
   interface Props {
     readonly header: RoomHeader;
     readonly actions: Pick<FacilitatorActions, 'offerPairing' | 'confirmPairing' | 'endPairing'>;
-    readonly lead: Lead;
+    readonly controls: LessonControls;
     readonly quiet?: boolean;
   }
-  const { header, actions, lead, quiet = true }: Props = $props();
+  const { header, actions, controls, quiet = true }: Props = $props();
   const { isFounder, mayAddDeputy, pairing, facilitators } = $derived(header.facilitation);
   const hasHelp = $derived(facilitators.some(({ mine, isHere }) => !mine && isHere));
   /** A larger screen may be at the projector, and a remote shows the notes. */
@@ -39,7 +39,9 @@
     <Text value={hasHelp && quiet ? 'Remote' : 'Lead from your phone'} />
   </button>
 {:else if header.facilitator && !header.group && phone.current}
-  <button class:quiet type="button" onclick={() => lead.beRemote(true)}>Use as a remote</button>
+  <button class:quiet type="button" onclick={() => controls.setRemote(true)}>
+    Use as a remote
+  </button>
 {/if}
 
 {#if isOpen}
@@ -49,12 +51,12 @@
       running.
     </p>
     {#if mayAddDeputy}
-      <SecondDevice
+      <SecondDevicePairing
         {pairing}
-        inviteUrl={invitationToRemote(header.inviteUrl)}
+        inviteUrl={remoteInvitationUrl(header.inviteUrl)}
         isRunning={header.phase === 'running'}
         actions={{ ...actions, confirmPairing }}
-        shown={(name) => name}
+        displayName={(name) => name}
       />
     {:else}
       <p>The list of deputies is full. Withdraw one under <em>People</em> first.</p>

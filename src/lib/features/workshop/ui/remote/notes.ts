@@ -1,10 +1,15 @@
 /** What only the lecturer reads about the page on the screens. */
-import { withAnswer } from '#features/workshop/lessons/agenda-lesson.ts';
+import { withRightAnswer } from '#features/workshop/lessons/agenda-lesson.ts';
 import type { Agenda } from '#features/workshop/lessons/agenda.ts';
 import { lessonOf } from '#features/workshop/lessons/content/index.ts';
 import type { LessonRun } from '#features/workshop/lessons/messages.ts';
-import { choicesOf, filled, hasCards, withNames } from '#features/workshop/lessons/run.ts';
-import type { NameOf } from '#features/workshop/ui/lessons/view.ts';
+import {
+  answerChoicesOf,
+  substituteRoles,
+  hasSecretCards,
+  withNames,
+} from '#features/workshop/lessons/lesson-run.ts';
+import type { NameLookup } from '#features/workshop/ui/lessons/view.ts';
 
 export interface LecturerNotes {
   /** The place of the right answer to the newest question; `null` if it has none, or if it is a secret role. */
@@ -13,24 +18,28 @@ export interface LecturerNotes {
 }
 
 /** @param shown as every member knows it */
-export function notesOf(shown: LessonRun, agenda: Agenda | null, nameOf: NameOf): LecturerNotes {
-  const run = withAnswer(shown, agenda);
+export function lecturerNotesOf(
+  shown: LessonRun,
+  agenda: Agenda | null,
+  nameOf: NameLookup,
+): LecturerNotes {
+  const run = withRightAnswer(shown, agenda);
   const lesson = lessonOf(run);
   if (!lesson) return { right: null, lines: [] };
   const ask = lesson.steps.slice(0, run.step + 1).findLast((step) => step.ask)?.ask;
-  const choices = ask && 'answers' in ask ? choicesOf(lesson, run, ask) : null;
+  const choices = ask && 'answers' in ask ? answerChoicesOf(lesson, run, ask) : null;
   const right = choices?.right ?? null;
   // While roles are secret, this run has them in another order.
-  const cast = hasCards(lesson) && run.phase !== 'verdict' ? [] : run.cast;
-  const told = (text = ''): string =>
-    withNames(filled({ ...run, cast }, text).replace(/\{[A-Z]\}/g, 'somebody'), nameOf);
+  const cast = hasSecretCards(lesson) && run.phase !== 'verdict' ? [] : run.cast;
+  const format = (text = ''): string =>
+    withNames(substituteRoles({ ...run, cast }, text).replace(/\{[A-Z]\}/g, 'somebody'), nameOf);
   const lines = [
     { label: 'Your note', text: (run.place && agenda?.items[run.place.index]?.note) ?? '' },
-    { label: 'Right answer', text: right === null ? '' : told(choices?.answers[right]) },
-    { label: 'Why', text: told(ask?.why) },
-    { label: 'Many people believe', text: told(lesson.notes.belief) },
-    { label: 'Ask afterwards', text: told(lesson.notes.talk) },
-    { label: 'The lesson shows', text: run.item ? '' : told(lesson.verdict) },
+    { label: 'Right answer', text: right === null ? '' : format(choices?.answers[right]) },
+    { label: 'Why', text: format(ask?.why) },
+    { label: 'Many people believe', text: format(lesson.notes.belief) },
+    { label: 'Ask afterwards', text: format(lesson.notes.talk) },
+    { label: 'The lesson shows', text: run.item ? '' : format(lesson.verdict) },
   ];
   return { right, lines: lines.filter(({ text }) => text.trim() !== '') };
 }

@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { withNames } from '#features/workshop/lessons/run.ts';
+  import { withNames } from '#features/workshop/lessons/lesson-run.ts';
   import type { RoomSession } from '#runtime/room/session.ts';
   import Sheet from '#ui/base/kit/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { Saving } from '#ui/screens/saved-run/saving.svelte.ts';
-  import { questionsOf } from './csv.ts';
-  import { namerOf, saveTable, saveWorkshop, type WorkshopResults } from './save.ts';
+  import { SaveTask } from '#ui/screens/saved-run/save-task.svelte.ts';
+  import { numberedQuestions } from './csv.ts';
+  import { voterNameLookup, saveResultsCsv, saveWorkshop, type WorkshopResults } from './save.ts';
 
   /** The files of a workshop, for a facilitator. It may be open on the wall, so it shows no votes. */
   interface Props {
@@ -19,13 +19,13 @@
     readonly onClose: () => void;
   }
   const { session, results, records, isByName, onByName, onClose }: Props = $props();
-  const questions = $derived(questionsOf(records));
+  const questions = $derived(numberedQuestions(records));
   const announced = $derived(questions.filter((one) => one.isByName).length);
   const counted = (count: number): string => (count === 1 ? '1 question' : `${count} questions`);
-  const saving = new Saving('Saved.');
+  const saving = new SaveTask('Saved.');
 
   function saveFile() {
-    const named = withNames(results.records, namerOf(session, results.ballots));
+    const named = withNames(results.records, voterNameLookup(session, results.ballots));
     if (saving.isBusy) saving.cancel();
     else void saving.run((progress) => saveWorkshop(session, named, progress));
   }
@@ -44,7 +44,7 @@
     <button
       type="button"
       disabled={questions.length === 0}
-      onclick={() => saveTable(session, results, 'question')}
+      onclick={() => saveResultsCsv(session, results, 'question')}
     >
       <Text value="Save by question (CSV)" />
     </button>
@@ -68,7 +68,7 @@
     <button
       type="button"
       disabled={announced === 0}
-      onclick={() => saveTable(session, results, 'person')}
+      onclick={() => saveResultsCsv(session, results, 'person')}
     >
       <Text value="Save by person (CSV)" />
     </button>

@@ -11,17 +11,17 @@ type Cell = string | number;
  */
 const formulaStart = /(?<=^|[;\t\r\n])(?=[\s"\p{Cf}]*[=+\-@＝＋－＠])/gu;
 
-const written = (cell: Cell): string =>
+const formatCell = (cell: Cell): string =>
   typeof cell === 'number'
     ? String(cell)
     : `"${cell.replace(formulaStart, "'").replaceAll('"', '""')}"`;
 
 /** By RFC 4180. The byte order mark tells Excel that it is UTF-8. */
 const csvOf = (rows: readonly (readonly Cell[])[]): string =>
-  `\uFEFF${rows.map((row) => `${row.map(written).join(',')}\r\n`).join('')}`;
+  `\uFEFF${rows.map((row) => `${row.map(formatCell).join(',')}\r\n`).join('')}`;
 
 /** All questions in the order in which they were asked. `number` begins at 1, and is the same in both tables. */
-export const questionsOf = (
+export const numberedQuestions = (
   records: readonly LessonRecord[],
 ): readonly (Poll & { readonly lesson: string; readonly number: number })[] =>
   records
@@ -29,13 +29,14 @@ export const questionsOf = (
     .map((poll, i) => ({ ...poll, number: i + 1 }));
 
 /** One row for each answer to each question. */
-export function byQuestion(records: readonly LessonRecord[]): string {
-  const rows = questionsOf(records).flatMap(({ number, lesson, text: question, answers, right }) =>
-    answers.map(({ text, count, before }, i) => {
-      const isRight = i === right ? 'yes' : 'no';
-      const votes = before === null ? [count, ''] : [before, count];
-      return [number, lesson, question, text, right === null ? '' : isRight, ...votes];
-    }),
+export function csvByQuestion(records: readonly LessonRecord[]): string {
+  const rows = numberedQuestions(records).flatMap(
+    ({ number, lesson, text: question, answers, right }) =>
+      answers.map(({ text, count, before }, i) => {
+        const isRight = i === right ? 'yes' : 'no';
+        const votes = before === null ? [count, ''] : [before, count];
+        return [number, lesson, question, text, right === null ? '' : isRight, ...votes];
+      }),
   );
   const head = ['Number', 'Lesson', 'Question', 'Answer', 'Right', 'Votes', 'Votes asked again'];
   return csvOf([head, ...rows]);
@@ -45,12 +46,12 @@ export function byQuestion(records: readonly LessonRecord[]): string {
  * One row for each person, and one column for each round. It has only the questions that announced it, also in the
  * number of right answers, and only the people who answered one of those.
  */
-export function byPerson(
+export function csvByPerson(
   records: readonly LessonRecord[],
   ballots: Ballots,
   nameOf: (id: MemberId) => string,
 ): string {
-  const announced = questionsOf(records).filter(({ isByName }) => isByName);
+  const announced = numberedQuestions(records).filter(({ isByName }) => isByName);
   const rounds = announced.flatMap(({ number, text, turns, answers }) =>
     turns.map((turn, i) => ({
       title: `${number}. ${text}${i > 0 ? ' (asked again)' : ''}`,

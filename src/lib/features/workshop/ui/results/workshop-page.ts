@@ -6,10 +6,10 @@ import { lessonNamed } from '#features/workshop/lessons/content/index.ts';
 import type { LessonRecord, Poll } from '#features/workshop/lessons/messages.ts';
 import type { RealCase } from '#features/workshop/lessons/real-case.ts';
 import type { Scene } from '#runtime/hall/scene.ts';
-import { runElements } from '#ui/screens/saved-run/workshop-file.ts';
+import { embeddedRunHtml } from '#ui/screens/saved-run/workshop-file.ts';
 
 /** The scenes of the records, each as one `figure`, and their styles. */
-export interface Pictures {
+export interface RenderedScenes {
   readonly html: ReadonlyMap<Scene, string>;
   readonly styles: string;
 }
@@ -59,7 +59,7 @@ function realCaseOf({ text, model, sources }: RealCase): string {
 function sectionOf(
   { lesson, title, verdict, polls, results }: LessonRecord,
   site: string | null,
-  pictures: Pictures,
+  rendered: RenderedScenes,
 ): string {
   const questions = polls.map(
     (poll) =>
@@ -69,7 +69,7 @@ function sectionOf(
     const link =
       site &&
       `<a target="_blank" rel="opener" href="${escaped(site)}#/moment/${at}">Watch this moment</a>`;
-    const picture = scene && pictures.html.get(scene);
+    const picture = scene && rendered.html.get(scene);
     return `<li>${element('span', text)} ${element('small', source)} ${link ?? ''}${picture ?? ''}`;
   });
   const happened = moments.length > 0 ? `<h3>What happened</h3><ol>${moments.join('')}</ol>` : '';
@@ -82,19 +82,19 @@ function sectionOf(
  * @param site the address of Synod, without a hash
  * @param run a saved run; `null` if the room was not recorded
  */
-export function workshopPage(
+export function workshopPageHtml(
   records: readonly LessonRecord[],
   site: string,
   run: Uint8Array | null,
-  pictures: Pictures,
+  rendered: RenderedScenes,
 ): string {
   const note = run
     ? 'You can read this file without a network. It also contains the recorded run. If its links no longer work, drop it on the page “Rooms” of any Synod.'
     : 'You can read this file without a network. The room was not recorded.';
   return `<!doctype html><html lang="en"><meta charset="utf-8"><title>Our Synod workshop</title>
 <meta name="viewport" content="width=device-width"><meta name="color-scheme" content="light dark">
-<style>${styles}${pictures.styles}</style>
+<style>${styles}${rendered.styles}</style>
 <main><h1>Our Synod workshop</h1><p>${note}
-${records.map((record) => sectionOf(record, run && site, pictures)).join('\n')}</main>
-${runElements(run)}</html>`;
+${records.map((record) => sectionOf(record, run && site, rendered)).join('\n')}</main>
+${embeddedRunHtml(run)}</html>`;
 }

@@ -2,27 +2,27 @@
 import type { ScriptAction } from '#protocols/shared/checking/schedule.ts';
 import { clockOffsetsMs, clockRates, trueClock } from '#protocols/shared/contract/device-clock.ts';
 import { lyingDisk, slowDisk } from '#protocols/shared/contract/disk-fault.ts';
-import type { Hunter } from './hunter.ts';
+import type { TacticContext } from './context.ts';
 
 /** Again and again, one machine gets a setting, and loses it some timeouts later. */
 function setAndReset(
-  hunter: Hunter,
+  context: TacticContext,
   draw: (machine: number) => readonly [set: ScriptAction, reset: ScriptAction],
 ): void {
-  const { random, timeout, timetable, machines } = hunter;
+  const { random, timeout, planner, machines } = context;
   const lasts = random.pick([1, 4]) * timeout;
-  hunter.repeat(random.pick([2, 8]) * timeout, (at) => {
+  context.repeat(random.pick([2, 8]) * timeout, (at) => {
     const [set, reset] = draw(random.pick(machines));
-    timetable.add({ ...set, at });
-    timetable.add({ ...reset, at: at + 1 + random.exponential(lasts) });
+    planner.add({ ...set, at });
+    planner.add({ ...reset, at: at + 1 + random.exponential(lasts) });
     return at;
   });
 }
 
 /** Any rate and any offset. Without consensus, the offset decides which write wins. */
-export function clocks(hunter: Hunter): void {
-  const { random } = hunter;
-  setAndReset(hunter, (machine) => {
+export function wrongClocksTactic(context: TacticContext): void {
+  const { random } = context;
+  setAndReset(context, (machine) => {
     const clock = { rate: random.pick(clockRates), offsetMs: random.pick(clockOffsetsMs) };
     return [
       { type: 'clock', machine, clock },
@@ -32,9 +32,9 @@ export function clocks(hunter: Hunter): void {
 }
 
 /** Slow and lying disks. `run.ts` lets a crash lose acknowledged writes only where the protocol tolerates that (DK3). */
-export function disks(hunter: Hunter): void {
-  const { random, timeout } = hunter;
-  setAndReset(hunter, (machine) => {
+export function faultyDisksTactic(context: TacticContext): void {
+  const { random, timeout } = context;
+  setAndReset(context, (machine) => {
     const disk = random.chance(500) ? lyingDisk : slowDisk(random.between(1, timeout));
     return [
       { type: 'disk', machine, disk },

@@ -1,19 +1,19 @@
 /** Tactics that direct the liars. */
-import type { Hunter } from './hunter.ts';
+import type { TacticContext } from './context.ts';
 
 /** The liars change their lies again and again, so that each lie of a long menu meets the state in which it matters. */
-export function versatile(hunter: Hunter): void {
-  const { random, timeout, machines, timetable, simulation } = hunter;
+export function changingLiesTactic(context: TacticContext): void {
+  const { random, timeout, machines, planner, simulation } = context;
   const { behaviours } = simulation.options.harness;
-  hunter.repeat(random.pick([timeout / 4, timeout, 2 * timeout]), (at) => {
+  context.repeat(random.pick([timeout / 4, timeout, 2 * timeout]), (at) => {
     const liars = machines.filter((machine) => simulation.liars.has(simulation.idOf(machine)));
     for (const machine of liars) {
       const accomplices = liars.filter((other) => other !== machine);
-      timetable.add({ type: 'turn', at, machine, behaviour: null });
+      planner.add({ type: 'turn', at, machine, behaviour: null });
       for (let lies = random.between(1, 3); lies > 0; lies--) {
         const to = random.chance(400) ? machines.filter(() => random.chance(500)) : null;
         const behaviour = { what: random.pick(behaviours).id, to, with: accomplices, when: null };
-        timetable.add({ type: 'turn', at, machine, behaviour });
+        planner.add({ type: 'turn', at, machine, behaviour });
       }
     }
     return at;

@@ -1,39 +1,39 @@
 /** Tactics that decide which messages pass between which replicas. */
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { delayBoundOf } from '#protocols/shared/contract/timing.ts';
-import type { Hunter } from './hunter.ts';
+import type { TacticContext } from './context.ts';
 
 /**
  * For a short time, some kinds of messages do not reach some replicas; then other kinds, and other replicas. So a phase
  * ends at some replicas only: one prepares or locks, and the others time out.
  */
-export function sieve(hunter: Hunter): void {
-  const { random, timeout, machines, timetable, simulation } = hunter;
+export function blockMessageKindsTactic(context: TacticContext): void {
+  const { random, timeout, machines, planner, simulation } = context;
   const { messageNames } = simulation.options.harness;
   const lasts = random.pick([timeout / 10, timeout / 2, timeout, 2 * timeout]);
   const blockedPerMille = random.pick([150, 300, 500]);
   const some = (): number[] =>
     random.shuffle(machines).slice(random.between(0, machines.length - 1));
-  hunter.repeat(0, (at) => {
+  context.repeat(0, (at) => {
     const ticks = 1 + random.exponential(lasts);
     for (let blocks = random.between(1, 3); blocks > 0; blocks--) {
       const messages = messageNames.filter(() => random.chance(blockedPerMille));
       const from = random.chance(600) ? [...machines] : some();
-      timetable.add({ type: 'block', at, from, to: some(), messages, ticks });
+      planner.add({ type: 'block', at, from, to: some(), messages, ticks });
     }
     return at + ticks;
   });
 }
 
 /** Some links are slow for a moment, each time others. The delays stay below Δ, so a synchronous protocol allows them. */
-export function lag(hunter: Hunter): void {
-  const { random, machines, timetable, simulation } = hunter;
+export function slowLinksTactic(context: TacticContext): void {
+  const { random, machines, planner, simulation } = context;
   const ticksMax = Math.floor(delayBoundOf(simulation.timing) / 2);
-  hunter.repeat(random.pick([0, ticksMax]), (at) => {
+  context.repeat(random.pick([0, ticksMax]), (at) => {
     const machine = random.pick(machines);
-    for (const other of hunter.othersThan(machine).filter(() => random.chance(600))) {
+    for (const other of context.othersThan(machine).filter(() => random.chance(600))) {
       const [from, to] = random.chance(700) ? [machine, other] : [other, machine];
-      timetable.add({ type: 'clog', at, from, to, ticks: random.between(1, ticksMax) });
+      planner.add({ type: 'clog', at, from, to, ticks: random.between(1, ticksMax) });
     }
     return at + ticksMax;
   });
@@ -43,33 +43,33 @@ export function lag(hunter: Hunter): void {
  * Some replicas miss a proposal, and the votes of some others are lost. Then only these see a quorum of votes: they
  * prepare or lock alone, and their commits or precommits are lost too. The next proposal has other lock holders.
  */
-export function witness(hunter: Hunter): void {
-  const { random, timeout, machines, timetable, simulation } = hunter;
+export function minorityLockTactic(context: TacticContext): void {
+  const { random, timeout, machines, planner, simulation } = context;
   const { messageNames, proposals } = simulation.options.harness;
   const votes = messageNames.filter((name) => !proposals.includes(name));
   const all = [...machines];
   const hitPerMille = random.pick([500, 800, 950]);
   let readyAt = 0;
-  let witnesses: number[] = [];
-  hunter.onSend(({ name }, proposer) => {
+  let lockHolders: number[] = [];
+  context.onSend(({ name }, proposer) => {
     const at = simulation.queue.now + 1;
     if (at < readyAt || !proposals.includes(name)) return;
     readyAt = at + timeout / 10;
-    timetable.add({ type: 'unfilter', at });
-    const last = witnesses;
-    witnesses = [];
+    planner.add({ type: 'unfilter', at });
+    const last = lockHolders;
+    lockHolders = [];
     if (!random.chance(hitPerMille)) return;
     // If the last lock holders miss this proposal, another value can get a quorum.
     const isRival = last.length > 0 && !last.includes(proposer) && random.chance(800);
-    const deaf = isRival ? last : hunter.dispensable(hunter.othersThan(proposer));
+    const excluded = isRival ? last : context.dispensable(context.othersThan(proposer));
     // Where leaders take turns, the next one then proposes that other value against the old locks.
     const next = isRival && random.chance(700) ? [(proposer + 1) % machines.length] : [];
     const order = new Set([...next, ...random.shuffle(machines)]);
-    witnesses = hunter.dispensable([...order].filter((machine) => !deaf.includes(machine)));
+    lockHolders = context.dispensable([...order].filter((machine) => !excluded.includes(machine)));
     const block = { type: 'block', at, ticks: random.between(timeout, 4 * timeout) } as const;
     if (random.chance(850))
-      timetable.add({ ...block, from: all, to: deaf, messages: [...proposals] });
-    timetable.add({ ...block, from: witnesses, to: all, messages: votes });
+      planner.add({ ...block, from: all, to: excluded, messages: [...proposals] });
+    planner.add({ ...block, from: lockHolders, to: all, messages: votes });
   });
 }
 
@@ -77,32 +77,32 @@ export function witness(hunter: Hunter): void {
  * One replica at a time is cut off until the others have taken several snapshots, so that it needs their state. Some
  * protocols keep small decisions in memory for long. So the others also restart, or clients write long texts.
  */
-export function exile(hunter: Hunter): void {
-  const { random, timeout, machines, timetable, simulation } = hunter;
-  const { watch } = simulation;
+export function longIsolationTactic(context: TacticContext): void {
+  const { random, timeout, machines, planner, simulation } = context;
+  const { monitor } = simulation;
   const hasLongTexts = !simulation.options.harness.protocol.instances && random.chance(150);
   let away: { machine: number; untilSnapshots: number; until: Ticks } | null = null;
-  hunter.repeat(timeout / 10, (at) => {
+  context.repeat(timeout / 10, (at) => {
     if (away === null) {
       const machine = random.pick(machines);
-      const others = hunter.othersThan(machine);
-      const untilSnapshots = watch.snapshotsTaken + others.length * random.between(2, 6);
+      const others = context.othersThan(machine);
+      const untilSnapshots = monitor.snapshotsTaken + others.length * random.between(2, 6);
       away = { machine, untilSnapshots, until: at + random.between(5, 40) * timeout };
-      timetable.add({ type: 'cut', at, from: [machine], to: others, bothWays: true });
+      planner.add({ type: 'cut', at, from: [machine], to: others, bothWays: true });
       return at;
     }
-    if (watch.snapshotsTaken < away.untilSnapshots && at < away.until) {
+    if (monitor.snapshotsTaken < away.untilSnapshots && at < away.until) {
       if (hasLongTexts && simulation.clients.mayAsk(0)) {
-        timetable.add({ type: 'flood', at, client: 0, texts: 2 });
+        planner.add({ type: 'flood', at, client: 0, texts: 2 });
       }
       return at;
     }
-    const others = hunter.othersThan(away.machine);
+    const others = context.othersThan(away.machine);
     for (const machine of random.chance(700) ? others : []) {
-      timetable.add({ type: 'crash', at, machine, write: 'kept' });
-      timetable.add({ type: 'restart', at, machine });
+      planner.add({ type: 'crash', at, machine, write: 'kept' });
+      planner.add({ type: 'restart', at, machine });
     }
-    timetable.add({ type: 'mend', at, from: [away.machine], to: others });
+    planner.add({ type: 'mend', at, from: [away.machine], to: others });
     away = null;
     return at + random.between(timeout / 4, 3 * timeout);
   });
@@ -112,13 +112,13 @@ export function exile(hunter: Hunter): void {
  * Random patterns of cuts that leave a quorum fully linked. In liveness mode, one such pattern stays for good, and the
  * quorum must serve its clients (`healing.ts`).
  */
-export function tangle(hunter: Hunter): void {
-  const { random, timeout } = hunter;
-  hunter.repeat(timeout, (at) => {
+export function partialCutsTactic(context: TacticContext): void {
+  const { random, timeout } = context;
+  context.repeat(timeout, (at) => {
     const end = at + random.between(timeout, 6 * timeout);
-    for (const machine of hunter.dispensable(random.shuffle(hunter.machines))) {
-      const others = hunter.othersThan(machine).filter(() => random.chance(500));
-      hunter.separate(machine, others, at, end);
+    for (const machine of context.dispensable(random.shuffle(context.machines))) {
+      const others = context.othersThan(machine).filter(() => random.chance(500));
+      context.separate(machine, others, at, end);
     }
     return end;
   });

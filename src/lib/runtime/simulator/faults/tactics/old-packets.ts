@@ -1,18 +1,18 @@
 /** Tactics that bring old packets back. */
-import type { Sent } from '../../packets.ts';
-import type { Hunter } from './hunter.ts';
+import type { SentPacket } from '../../packets.ts';
+import type { TacticContext } from './context.ts';
 
 /** A random stretch of the past of a path arrives again, between machines or between a machine and a client. */
-export function echo(hunter: Hunter): void {
-  const { random, timeout, machines, timetable, simulation } = hunter;
+export function resendOldPacketsTactic(context: TacticContext): void {
+  const { random, timeout, machines, planner, simulation } = context;
   const clients = simulation.clients.endpoints(machines.length);
-  hunter.repeat(random.between(timeout / 12, timeout / 2), (at) => {
+  context.repeat(random.between(timeout / 12, timeout / 2), (at) => {
     const machine = random.pick(machines);
-    const other = random.pick(random.chance(200) ? clients : hunter.othersThan(machine));
+    const other = random.pick(random.chance(200) ? clients : context.othersThan(machine));
     const [from, to] = random.shuffle([machine, other]) as [number, number];
     const since = at - random.between(1, timeout * 2 ** random.between(0, 4));
     const until = Math.min(at - 1, since + random.exponential(timeout / 8));
-    if (since >= 0) timetable.add({ type: 'echo', at, from, to, since, until });
+    if (since >= 0) planner.add({ type: 'echo', at, from, to, since, until });
     return at;
   });
 }
@@ -21,15 +21,15 @@ export function echo(hunter: Hunter): void {
 const aimedMax = 41;
 
 /** Old packets of one term arrive again, most often at a deposed leader. A newer term would only make it step down. */
-export function aim(hunter: Hunter): void {
-  const { random, timeout, machines, timetable, simulation } = hunter;
-  hunter.repeat(random.between(timeout / 12, timeout / 2), (at) => {
-    const [newest, deposed] = hunter.leaders();
+export function resendOldTermTactic(context: TacticContext): void {
+  const { random, timeout, machines, planner, simulation } = context;
+  context.repeat(random.between(timeout / 12, timeout / 2), (at) => {
+    const [newest, deposed] = context.leaders();
     const to = deposed ?? (random.chance(500) ? newest : undefined) ?? random.pick(machines);
-    const from = random.pick(hunter.othersThan(to));
+    const from = random.pick(context.othersThan(to));
     const reached = simulation.summary(to)?.term ?? 0;
     const past = simulation.network.sentOn(from, to);
-    const terms = past.map((sent) => hunter.summaryOf(sent).term ?? 0);
+    const terms = past.map((sent) => context.summaryOf(sent).term ?? 0);
     const known = [...new Set(terms)].filter((term) => term <= reached);
     if (known.length === 0) return at;
     const term = deposed !== undefined && random.chance(750) ? reached : random.pick(known);
@@ -37,9 +37,9 @@ export function aim(hunter: Hunter): void {
     if (ofTerm.length === 0) return at;
     const last = random.between(0, ofTerm.length - 1);
     const first = Math.max(0, last - random.between(0, aimedMax - 1));
-    const since = (ofTerm[first] as Sent).at;
-    const until = (ofTerm[last] as Sent).at;
-    timetable.add({ type: 'echo', at, from, to, since, until });
+    const since = (ofTerm[first] as SentPacket).at;
+    const until = (ofTerm[last] as SentPacket).at;
+    planner.add({ type: 'echo', at, from, to, since, until });
     return at;
   });
 }
@@ -48,19 +48,19 @@ export function aim(hunter: Hunter): void {
  * Just after a replica has asked something new, old packets reach it before the answers do. Each kind of message is
  * equally likely, so that a rare vote is not lost among heartbeats.
  */
-export function mimic(hunter: Hunter): void {
-  const { random, timetable, simulation } = hunter;
+export function resendOldRepliesTactic(context: TacticContext): void {
+  const { random, planner, simulation } = context;
   const hitPerMille = random.pick([100, 300, 700]);
-  hunter.onNews((_, to) => {
+  context.onFirstSend((_, to) => {
     if (!random.chance(hitPerMille)) return;
     const at = simulation.queue.now + 1 + random.exponential(random.pick([0, 5]));
-    for (const from of hunter.othersThan(to).filter(() => random.chance(700))) {
+    for (const from of context.othersThan(to).filter(() => random.chance(700))) {
       const past = simulation.network.sentOn(from, to).slice(-random.pick([20, 100, 400]));
       if (past.length === 0) continue;
-      const names = past.map((sent) => hunter.summaryOf(sent).name);
+      const names = past.map((sent) => context.summaryOf(sent).name);
       const name = random.pick([...new Set(names)]);
       const since = random.pick(past.filter((_, i) => names[i] === name)).at;
-      timetable.add({ type: 'echo', at, from, to, since, until: since });
+      planner.add({ type: 'echo', at, from, to, since, until: since });
     }
   });
 }

@@ -4,46 +4,67 @@
  * through ordinary steps, so that a failing run can be played again and shrunk.
  */
 import type { Simulation } from '../../simulation.ts';
-import type { Timetable } from '../timetable.ts';
-import { collide, sentryWith, visit } from './clients.ts';
-import { clocks, disks } from './devices.ts';
-import { ambush, blackout, churn, coup, haste } from './elections.ts';
-import { Hunter } from './hunter.ts';
-import { versatile } from './lies.ts';
-import { exile, lag, sieve, tangle, witness } from './links.ts';
-import { aim, echo, mimic } from './old-packets.ts';
-import type { Tactic } from './strategy.ts';
+import type { StepPlanner } from '../step-planner.ts';
+import {
+  collidingWritesTactic,
+  createRivalReadsTactic,
+  requestAfterElectionTactic,
+} from './clients.ts';
+import { wrongClocksTactic, faultyDisksTactic } from './devices.ts';
+import {
+  failAfterSendTactic,
+  powerLossTactic,
+  electionChurnTactic,
+  isolateLeaderTactic,
+  earlyTimeoutsTactic,
+} from './elections.ts';
+import { TacticContext } from './context.ts';
+import { changingLiesTactic } from './lies.ts';
+import {
+  longIsolationTactic,
+  slowLinksTactic,
+  blockMessageKindsTactic,
+  partialCutsTactic,
+  minorityLockTactic,
+} from './links.ts';
+import {
+  resendOldTermTactic,
+  resendOldPacketsTactic,
+  resendOldRepliesTactic,
+} from './old-packets.ts';
+import type { TacticName } from './strategy.ts';
 
-const acting: Partial<Record<Tactic, (hunter: Hunter) => void>> = {
-  coup,
-  sentry: sentryWith(0),
+const tacticFunctions: Partial<Record<TacticName, (context: TacticContext) => void>> = {
+  coup: isolateLeaderTactic,
+  sentry: createRivalReadsTactic(0),
   // Half of these reads rely on a lease. All clocks then keep time.
-  lease: sentryWith(500),
-  echo,
-  aim,
-  mimic,
-  visit,
-  versatile,
-  churn,
-  blackout,
-  ambush,
-  sieve,
-  haste,
-  lag,
-  witness,
-  exile,
-  tangle,
-  clocks,
-  disks,
-  collide,
+  lease: createRivalReadsTactic(500),
+  echo: resendOldPacketsTactic,
+  aim: resendOldTermTactic,
+  mimic: resendOldRepliesTactic,
+  visit: requestAfterElectionTactic,
+  versatile: changingLiesTactic,
+  churn: electionChurnTactic,
+  blackout: powerLossTactic,
+  ambush: failAfterSendTactic,
+  sieve: blockMessageKindsTactic,
+  haste: earlyTimeoutsTactic,
+  lag: slowLinksTactic,
+  witness: minorityLockTactic,
+  exile: longIsolationTactic,
+  tangle: partialCutsTactic,
+  clocks: wrongClocksTactic,
+  disks: faultyDisksTactic,
+  collide: collidingWritesTactic,
 };
 
 /** Starts `tactics`. They put their steps on `planner`. */
 export function startTactics(
   simulation: Simulation,
-  timetable: Timetable,
-  tactics: readonly Tactic[],
+  planner: StepPlanner,
+  tactics: readonly TacticName[],
 ): void {
   if (simulation.machines.length < 2) return;
-  for (const tactic of tactics) acting[tactic]?.(new Hunter(simulation, timetable, tactic));
+  for (const tactic of tactics)
+    tacticFunctions[tactic]?.(new TacticContext(simulation, planner, tactic));
 }

@@ -2,9 +2,9 @@
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import type { ScriptWorld } from '#protocols/shared/checking/schedule.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { calmNetwork } from '../../network.ts';
-import { Random } from '../../random.ts';
-import { troubles, withoutTroubles, type Swarm } from '../swarm.ts';
+import { faultFreeNetwork } from '../../network.ts';
+import { SeededRandom } from '../../random.ts';
+import { faultKinds, withoutFaultKind, type SwarmConfig } from '../swarm.ts';
 
 /**
  * How many of 1,000 runs with freely drawn tactics use each. `start.ts` lists those that act during the run. The
@@ -41,12 +41,12 @@ const shares = {
 /** Each is in half of the runs of an unordered protocol. Other protocols get them only by name. */
 const forStamps = ['clocks', 'disks', 'collide'] as const;
 
-export type Tactic = keyof typeof shares | (typeof forStamps)[number];
+export type TacticName = keyof typeof shares | (typeof forStamps)[number];
 const withShares = Object.keys(shares) as (keyof typeof shares)[];
-export const tacticNames: readonly Tactic[] = [...withShares, ...forStamps];
+export const tacticNames: readonly TacticName[] = [...withShares, ...forStamps];
 
 /** Tactics that find much more together than each does alone. Each combination also has `quiet`. */
-const combinations: readonly (readonly Tactic[])[] = [
+const combinations: readonly (readonly TacticName[])[] = [
   // A deposed leader gets old answers while it is asked to read.
   ['coup', 'sentry', 'aim'],
   // After the healing, no request helps the cluster on, and an outsider disturbs it.
@@ -79,31 +79,34 @@ interface Run {
   readonly isHealed: boolean;
 }
 
-export function drawTactics(seed: number, run: Run): Tactic[] {
-  const random = new Random(seed, 'stamps');
+export function drawTactics(seed: number, run: Run): TacticName[] {
+  const random = new SeededRandom(seed, 'stamps');
   const more = run.harness.protocol.isUnordered ? forStamps.filter(() => random.chance(500)) : [];
   return [...drawByShares(seed, run), ...more];
 }
 
-function drawByShares(seed: number, run: Run): Tactic[] {
-  const random = new Random(seed, 'tactics');
+function drawByShares(seed: number, run: Run): TacticName[] {
+  const random = new SeededRandom(seed, 'tactics');
   const draw = (tactic: keyof typeof shares) => random.chance(shares[tactic]);
   if (random.chance(blindPerMille)) return [];
   const useful = combinations.filter((tactics) => tactics.every((tactic) => isUseful(tactic, run)));
   if (useful.length === 0 || !random.chance(combinedPerMille))
-    return usable(withShares.filter(draw), run);
-  return usable(['quiet', ...random.pick(useful), ...(['versatile'] as const).filter(draw)], run);
+    return usableTactics(withShares.filter(draw), run);
+  return usableTactics(
+    ['quiet', ...random.pick(useful), ...(['versatile'] as const).filter(draw)],
+    run,
+  );
 }
 
 /** Those of `tactics` that have an effect in this run, and keep the assumptions of the protocol. */
-export function usable(tactics: readonly Tactic[], run: Run): Tactic[] {
+export function usableTactics(tactics: readonly TacticName[], run: Run): TacticName[] {
   const useful = tactics.filter((tactic) => isUseful(tactic, run));
   // A timer that expires early is a fast clock, which a lease does not tolerate.
-  const hurried: readonly Tactic[] = ['haste', 'churn', 'babble', 'clocks'];
+  const hurried: readonly TacticName[] = ['haste', 'churn', 'babble', 'clocks'];
   return useful.includes('lease') ? useful.filter((tactic) => !hurried.includes(tactic)) : useful;
 }
 
-function isUseful(tactic: Tactic, { harness, switches, isHealed }: Run): boolean {
+function isUseful(tactic: TacticName, { harness, switches, isHealed }: Run): boolean {
   const { protocol, timing, proposals, behaviours } = harness;
   if (tactic === 'versatile') return behaviours.length > 0;
   if (timing === 'synchronous') return tactic === 'lag' || tactic === 'quiet';
@@ -129,7 +132,7 @@ function isUseful(tactic: Tactic, { harness, switches, isHealed }: Run): boolean
   }
 }
 
-export function withTactics(drawn: Swarm, tactics: readonly Tactic[]): Swarm {
+export function withTactics(drawn: SwarmConfig, tactics: readonly TacticName[]): SwarmConfig {
   let swarm = drawn;
   if (tactics.includes('quiet')) swarm = quiet(swarm);
   if (tactics.includes('reshuffle')) swarm = reshuffled(swarm);
@@ -138,23 +141,23 @@ export function withTactics(drawn: Swarm, tactics: readonly Tactic[]): Swarm {
     swarm = { ...swarm, requestEvery: 150 + swarm.requestEvery };
   }
   if (tactics.includes('exile')) swarm = withManySnapshots(swarm);
-  if (tactics.includes('lease')) swarm = withoutTroubles(withoutTroubles(swarm, 'drift'), 'jump');
+  if (tactics.includes('lease')) swarm = withoutFaultKind(withoutFaultKind(swarm, 'drift'), 'jump');
   return swarm;
 }
 
 /** One more client for each machine, if the tactics need them. The workload does not use these. */
-export function withSentries(world: ScriptWorld, tactics: readonly Tactic[]): ScriptWorld {
-  const hasSentries = tactics.some((tactic) => ['sentry', 'lease', 'visit'].includes(tactic));
-  return hasSentries
+export function withProbeClients(world: ScriptWorld, tactics: readonly TacticName[]): ScriptWorld {
+  const hasProbeClients = tactics.some((tactic) => ['sentry', 'lease', 'visit'].includes(tactic));
+  return hasProbeClients
     ? { ...world, clients: Math.min(limits.votersMax, world.clients + world.nodes) }
     : world;
 }
 
-function quiet(swarm: Swarm): Swarm {
-  const random = new Random(swarm.world.seed, 'quiet');
-  const { world, ...left } = troubles
+function quiet(swarm: SwarmConfig): SwarmConfig {
+  const random = new SeededRandom(swarm.world.seed, 'quiet');
+  const { world, ...left } = faultKinds
     .filter(() => random.chance(750))
-    .reduce(withoutTroubles, swarm);
+    .reduce(withoutFaultKind, swarm);
   // Without random delays, a failing run can be shrunk much further.
   const delayMean = random.pick([0, 0, 4]);
   return {
@@ -163,7 +166,7 @@ function quiet(swarm: Swarm): Swarm {
       ...world,
       newcomers: left.rates.membership.every === 0 ? 0 : world.newcomers,
       // A tactic that acts one tick after a message was sent must still find it on its way.
-      network: { ...calmNetwork, delayMin: random.between(2, 5), delayMean },
+      network: { ...faultFreeNetwork, delayMin: random.between(2, 5), delayMean },
       disk: { ...world.disk, delayMean: Math.min(delayMean, world.disk.delayMean) },
       hasSteadyTimers: true,
       clientRepeatPerMille: delayMean === 0 ? 0 : world.clientRepeatPerMille,
@@ -171,16 +174,16 @@ function quiet(swarm: Swarm): Swarm {
   };
 }
 
-function reshuffled(swarm: Swarm): Swarm {
-  const random = new Random(swarm.world.seed, 'reshuffle');
+function reshuffled(swarm: SwarmConfig): SwarmConfig {
+  const random = new SeededRandom(swarm.world.seed, 'reshuffle');
   const often = () => ({ every: random.pick([0, 30, 100, 400]), lasts: 0 });
   const rates = { ...swarm.rates, transfer: often(), membership: often() };
   const newcomers = rates.membership.every === 0 ? 0 : swarm.world.newcomers;
   return { ...swarm, rates, world: { ...swarm.world, newcomers } };
 }
 
-function withManySnapshots({ world, ...swarm }: Swarm): Swarm {
-  const random = new Random(world.seed, 'snapshots');
+function withManySnapshots({ world, ...swarm }: SwarmConfig): SwarmConfig {
+  const random = new SeededRandom(world.seed, 'snapshots');
   const snapshots = { every: random.between(2, 4), kept: random.between(0, 2) };
   return { ...swarm, world: { ...world, snapshots }, requestEvery: random.between(20, 80) };
 }

@@ -1,48 +1,48 @@
 <script lang="ts" module>
   import { SvelteSet } from 'svelte/reactivity';
-  import { piecesOf, type Word } from './glossary.ts';
+  import { splitAtGlossaryWords, type GlossaryEntry } from './glossary.ts';
 
   /** The words in sight, oldest first. Of equal words only the oldest is underlined, so that underlines rarely move. */
-  const inSight = new SvelteSet<HTMLElement>();
+  const visibleWords = new SvelteSet<HTMLElement>();
   const observer = new IntersectionObserver((changes) => {
     for (const { target, isIntersecting } of changes) {
-      inSight[isIntersecting && target.isConnected ? 'add' : 'delete'](target as HTMLElement);
+      visibleWords[isIntersecting && target.isConnected ? 'add' : 'delete'](target as HTMLElement);
     }
   });
   /** A sheet counts as a screen of its own. */
   const keyOf = (node: HTMLElement): string =>
     `${node.dataset['word']} ${node.closest('dialog')?.ariaLabel}`;
   const underlined = $derived([
-    ...new Map([...inSight].reverse().map((node) => [keyOf(node), node.id])).values(),
+    ...new Map([...visibleWords].reverse().map((node) => [keyOf(node), node.id])).values(),
   ]);
 
   function watch(node: HTMLElement) {
     observer.observe(node);
     return () => {
       observer.unobserve(node);
-      inSight.delete(node);
+      visibleWords.delete(node);
     };
   }
 </script>
 
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
-  import { createExplain } from './explain.ts';
-  import { getSubject } from './subject.ts';
+  import { createExplanationOpener } from './open-explanation.ts';
+  import { getGlossarySubject } from './subject-context.ts';
 
   /** A text whose words from the glossary can be pressed, each once per screen. Never put it inside a button. */
   const { text }: { readonly text: string } = $props();
   const id = $props.id();
-  const subject = getSubject();
-  const explain = createExplain();
-  const pieces = $derived(piecesOf(text, subject()));
+  const subject = getGlossarySubject();
+  const explain = createExplanationOpener();
+  const pieces = $derived(splitAtGlossaryWords(text, subject()));
   /** A translator needs the whole sentence again when its words change, but not when it only counts. */
   const wording = $derived(
     JSON.stringify(pieces.map((one) => (one.isVerbatim ? one : one.text.replace(/\d+/g, '0')))),
   );
 
   // A span with a role, not a button: the text must not move, or be read aloud again, when it gets the underline.
-  function pressable({ name, text, lesson }: Word) {
+  function pressable({ name, text, lesson }: GlossaryEntry) {
     const onclick = (event: Event) => {
       event.preventDefault();
       explain({ title: name, text, lesson });

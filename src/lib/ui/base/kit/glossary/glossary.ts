@@ -1,15 +1,15 @@
 /** The words of the field that screens use, each with one plain sentence and the lesson that shows it. */
-import { splitVerbatim, type Piece } from '#ui/base/translation/verbatim.ts';
+import { splitVerbatim, type TextSegment } from '#ui/base/translation/verbatim.ts';
 
 /** `protocols`: the words below. A dictionary: a game's own words, which load with the game. */
-export type GlossarySubject = 'protocols' | Dictionary;
+export type GlossarySubject = 'protocols' | GlossaryIndex;
 
-interface Dictionary {
-  readonly byForm: ReadonlyMap<string, Word>;
+interface GlossaryIndex {
+  readonly byForm: ReadonlyMap<string, GlossaryEntry>;
   readonly forms: RegExp;
 }
 
-export interface Word {
+export interface GlossaryEntry {
   readonly name: string;
   /** Further forms of the word, besides its plural with an s. */
   readonly also: readonly string[];
@@ -18,255 +18,263 @@ export interface Word {
   readonly lesson: string | null;
 }
 
-export function word(forms: string, lesson: string | null, text: string): Word {
+export function glossaryEntry(forms: string, lesson: string | null, text: string): GlossaryEntry {
   const [name = '', ...also] = forms.split(', ');
   return { name, also, lesson, text };
 }
 
-export const glossary: readonly Word[] = [
-  word(
+export const glossary: readonly GlossaryEntry[] = [
+  glossaryEntry(
     'replica',
     'one-list',
     'A replica is one of the computers that keep a copy of the same data.',
   ),
-  word(
+  glossaryEntry(
     'log',
     'one-list',
     'A log is a numbered list of commands, which every replica executes in the same order.',
   ),
-  word('entry, entries', 'one-list', 'An entry is one line of a log.'),
-  word(
+  glossaryEntry('entry, entries', 'one-list', 'An entry is one line of a log.'),
+  glossaryEntry(
     'client',
     'no-answer-yet',
     'A client sends a command to the replicas and waits for the answer.',
   ),
-  word(
+  glossaryEntry(
     'cas',
     'four-companies',
     'The command cas (compare and swap) writes a new value only if the key still has the old value.',
   ),
-  word(
+  glossaryEntry(
     'committed',
     'three-of-five',
     'A committed command is final: it keeps its place in the log, whoever leads later.',
   ),
-  word(
+  glossaryEntry(
     'commit',
     'only-one-saw-it',
     'To commit a command is to make it final; in PBFT, a commit is also the name of the second vote, and only a quorum of these makes a command final.',
   ),
-  word(
+  glossaryEntry(
     'consensus',
     'one-list',
     'Consensus means that several computers decide the same value, although some of them fail.',
   ),
-  word(
+  glossaryEntry(
     'safety',
     'keep-them-from-deciding',
     'Safety means that nothing wrong ever happens, such as two different decisions for one place in the log.',
   ),
-  word(
+  glossaryEntry(
     'liveness',
     'keep-them-from-deciding',
     'Liveness means that the work goes on: sooner or later, a command is decided.',
   ),
-  word(
+  glossaryEntry(
     'Byzantine',
     'one-liar',
     'A Byzantine replica may do anything: it can lie, stay silent, or work together with other liars.',
   ),
-  word(
+  glossaryEntry(
     'majority, majorities',
     'two-are-left',
     'A majority is more than half of all seats, so any two majorities share a replica.',
   ),
-  word(
+  glossaryEntry(
     'quorum',
     'two-are-left',
     'A quorum is a group that is large enough to decide: any two quorums share an honest replica.',
   ),
-  word('seat', 'who-counts', 'A seat is a place on the list of replicas that may vote.'),
-  word('learner', 'who-counts', 'A learner gets a copy of the log, but has no vote yet.'),
-  word(
+  glossaryEntry('seat', 'who-counts', 'A seat is a place on the list of replicas that may vote.'),
+  glossaryEntry('learner', 'who-counts', 'A learner gets a copy of the log, but has no vote yet.'),
+  glossaryEntry(
     'epoch',
     'half-a-write',
     'An epoch of a room is one run of one protocol with its seats; within Zab, an epoch is the time of one leader.',
   ),
-  word(
+  glossaryEntry(
     'leader',
     'who-takes-over',
     'The leader is the replica that proposes the order of the commands.',
   ),
-  word('follower', 'who-takes-over', 'A follower copies the log of the leader.'),
-  word(
+  glossaryEntry('follower', 'who-takes-over', 'A follower copies the log of the leader.'),
+  glossaryEntry(
     'candidate',
     'who-takes-over',
     'A candidate is a replica that asks the others to make it their leader.',
   ),
-  word(
+  glossaryEntry(
     'term',
     'who-takes-over',
     'A term is a numbered period that begins with an election and has at most one leader.',
   ),
-  word(
+  glossaryEntry(
     'heartbeat',
     'i-am-healthy',
     'A heartbeat is a small message by which a leader says that it still runs.',
   ),
-  word(
+  glossaryEntry(
     'timeout',
     'keep-them-from-deciding',
     'A timeout is the time that a replica waits before it suspects a failure.',
   ),
-  word(
+  glossaryEntry(
     'no-op',
     'three-of-five',
     'A no-op is an entry without a command: a new leader uses it to finish the work of earlier leaders.',
   ),
-  word(
+  glossaryEntry(
     'partition',
     'both-sides',
     'A partition splits the network into sides that cannot hear each other.',
   ),
-  word(
+  glossaryEntry(
     'lease',
     'the-slow-clock',
     'A lease is a short time in which the followers promise to elect no other leader; it is safe only if all clocks run at nearly the same speed.',
   ),
-  word(
+  glossaryEntry(
     'linearizable',
     'fresh-reads',
     'Answers are linearizable if one single computer could have given them all at those times.',
   ),
-  word(
+  glossaryEntry(
     'view',
     'only-one-saw-it',
     'A view is a numbered period with one leader; a fixed rule says who leads the next view.',
   ),
-  word(
+  glossaryEntry(
     'primary',
     'only-one-saw-it',
     'The primary is the leader of a view: it proposes the order of the commands.',
   ),
-  word(
+  glossaryEntry(
     'backup',
     'only-one-saw-it',
     'A backup gets the proposals of the primary and confirms them.',
   ),
-  word('operation', 'whose-log', 'An operation is a command with its number in the log.'),
-  word(
+  glossaryEntry('operation', 'whose-log', 'An operation is a command with its number in the log.'),
+  glossaryEntry(
     'label',
     'whose-log',
     'The label of a log is the last view or epoch in which its replica took it over from a leader.',
   ),
-  word(
+  glossaryEntry(
     'recovering',
     'empty-disk',
     'A recovering replica has lost its memory, and takes part in nothing until it has a log again.',
   ),
-  word(
+  glossaryEntry(
     'ballot',
     'whose-value-wins',
     'A ballot is one numbered attempt of one replica to get a value chosen.',
   ),
-  word(
+  glossaryEntry(
     'acceptor',
     'whose-value-wins',
     'An acceptor is a replica that votes for values, unless it has promised a higher ballot.',
   ),
-  word(
+  glossaryEntry(
     'back-off',
     'two-stubborn-proposers',
     'Back-off is a random wait before the next attempt, so that a rival has time to finish.',
   ),
-  word(
+  glossaryEntry(
     'slot',
     'only-one-saw-it',
     'A slot is a numbered place in the log; the replicas vote on the commands that fill it.',
   ),
-  word(
+  glossaryEntry(
     'prepared',
     'only-one-saw-it',
     'A proposal is prepared at a replica when that replica knows that a quorum accepts it in this view.',
   ),
-  word(
+  glossaryEntry(
     'signature, signed',
     'find-the-liar',
     'A signature proves who wrote a message: only the owner of the key can make it.',
   ),
-  word(
+  glossaryEntry(
     'digest',
     'find-the-liar',
     'A digest is a short number that is computed from data: other data gives another digest.',
   ),
-  word(
+  glossaryEntry(
     'fork',
     'two-ledgers',
     'In a fork, honest replicas have committed different commands at the same place.',
   ),
-  word(
+  glossaryEntry(
     'commander',
     'whom-do-you-believe',
     'The commander is the general who gives the order; it may lie like any other.',
   ),
-  word(
+  glossaryEntry(
     'lieutenant',
     'whom-do-you-believe',
     'A lieutenant is a general who gets the order, and compares it with what the others got.',
   ),
-  word(
+  glossaryEntry(
     'instance',
     'whom-do-you-believe',
     'An instance is one run of a protocol that decides a single value; the next one starts afresh.',
   ),
-  word(
+  glossaryEntry(
     'coin',
     'toss-for-it',
     'A coin is a random choice between two values, which the network cannot foresee.',
   ),
-  word(
+  glossaryEntry(
     'shares',
     'one-coin-for-all',
     'Shares are the parts of one signature: each replica makes its own, and too few tell nothing about the whole.',
   ),
-  word(
+  glossaryEntry(
     'CONF',
     'one-coin-for-all',
     'With CONF, replicas confirm to each other which values they have seen in the votes, before anybody helps to open the coin.',
   ),
-  word(
+  glossaryEntry(
     'batch, batches',
     'nobody-to-slow-down',
     'A batch is a list of commands that travel together.',
   ),
-  word(
+  glossaryEntry(
     'common subset',
     'nobody-to-slow-down',
     'The common subset is the set of batches that all replicas take for one slot: at least n − f of the n.',
   ),
-  word(
+  glossaryEntry(
     'height',
     'locked-in',
     'A height is a place in the chain: Tendermint decides one after the other, each in one or more rounds.',
   ),
-  word(
+  glossaryEntry(
     'prevote, prevoted',
     'locked-in',
     'A prevote is the first vote of a round: for the proposal, or for nothing.',
   ),
-  word(
+  glossaryEntry(
     'precommit, precommitted',
     'locked-in',
     'A precommit is the second vote of a round: a quorum of them for one value decides it.',
   ),
-  word('nil', 'locked-in', 'Nil is a vote for nothing: it lets a round end without a decision.'),
-  word('block', 'is-it-final', 'A block holds some commands and names the block before it.'),
-  word(
+  glossaryEntry(
+    'nil',
+    'locked-in',
+    'Nil is a vote for nothing: it lets a round end without a decision.',
+  ),
+  glossaryEntry(
+    'block',
+    'is-it-final',
+    'A block holds some commands and names the block before it.',
+  ),
+  glossaryEntry(
     'certificate, certified',
     'is-it-final',
     'A certificate holds the signed votes of a quorum for the same proposal.',
   ),
-  word(
+  glossaryEntry(
     'lock, locked on',
     'is-it-final',
     'A replica with a lock on a block or a value votes for no competing one, unless it sees a newer quorum of votes for that one.',
@@ -274,7 +282,7 @@ export const glossary: readonly Word[] = [
 ];
 
 /** Of two forms that begin alike, the earlier one counts. */
-export function dictionaryOf(words: readonly Word[]): Dictionary {
+export function buildGlossaryIndex(words: readonly GlossaryEntry[]): GlossaryIndex {
   const byForm = new Map(
     words.flatMap((one) =>
       [one.name, `${one.name}s`, ...one.also].map((form) => [form.toLowerCase(), one]),
@@ -284,14 +292,17 @@ export function dictionaryOf(words: readonly Word[]): Dictionary {
   return { byForm, forms };
 }
 
-const protocolDictionary = dictionaryOf(glossary);
+const protocolDictionary = buildGlossaryIndex(glossary);
 
-export interface TextPiece extends Piece {
-  readonly word: Word | null;
+export interface GlossarySegment extends TextSegment {
+  readonly word: GlossaryEntry | null;
 }
 
 /** Splits `text` at the first use of each word of the glossary, and around names, values and commands. */
-export function piecesOf(text: string, subject: GlossarySubject = 'protocols'): TextPiece[] {
+export function splitAtGlossaryWords(
+  text: string,
+  subject: GlossarySubject = 'protocols',
+): GlossarySegment[] {
   // Words inside quotations are left alone: people wrote those.
   const pieces = text
     .split(/(“[^”]*”)/)
@@ -304,7 +315,10 @@ export function piecesOf(text: string, subject: GlossarySubject = 'protocols'): 
   return pieces.map((one, i) => (words.indexOf(one.word) === i ? one : { ...one, word: null }));
 }
 
-function splitAtWords({ text, isVerbatim }: Piece, subject: GlossarySubject): TextPiece[] {
+function splitAtWords(
+  { text, isVerbatim }: TextSegment,
+  subject: GlossarySubject,
+): GlossarySegment[] {
   const { byForm, forms } = subject === 'protocols' ? protocolDictionary : subject;
   return (isVerbatim ? [text] : text.split(forms))
     .filter((one) => one !== '')

@@ -27,7 +27,7 @@ export const media = {
  *
  * @throws if a name is unknown, or a list is combined with something else: a browser would not report either mistake
  */
-export function expandMedia(condition: string): string {
+export function expandMediaQueries(condition: string): string {
   return condition.replaceAll(/\(--([\w-]+)\)/g, (written, name: string) => {
     const query = (media as Record<string, string | undefined>)[name];
     if (query === undefined) throw new Error(`There is no media query ${written}.`);

@@ -5,13 +5,16 @@
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { inSentence } from '#protocols/shared/contract/words.ts';
-import { startOf, textCharactersMax } from '#runtime/room/moderation/writers.ts';
-import { flattened } from '#signaling/rules/names.ts';
+import { truncateText, textCharactersMax } from '#runtime/room/moderation/writer-index.ts';
+import { withoutStackedMarks } from '#signaling/rules/names.ts';
 import type { Moderation, ModerationRules } from '#runtime/room/moderation/moderation.ts';
-import { fingerprintOf, undividedFingerprintOf } from '#runtime/room/moderation/orders.ts';
-import { prefixesOf, type WrittenPart } from '#runtime/room/moderation/value-parts.ts';
+import {
+  textFingerprintOf,
+  wholeValueFingerprintOf,
+} from '#runtime/room/moderation/moderation-config.ts';
+import { valuePrefixesOf, type WrittenPart } from '#runtime/room/moderation/value-parts.ts';
 import { addVerbatimName } from '#ui/base/translation/verbatim.ts';
-import { hasTags, replaceTags, type Tag } from './tags.ts';
+import { hasTags, replaceTags, type ForeignTextTag } from './tags.ts';
 
 export const hiddenText = '(hidden)';
 
@@ -19,16 +22,16 @@ export const hiddenText = '(hidden)';
 const stringsMax = 4_096;
 
 /** A copy of plain data without tags. Parts without tags stay the same objects, and so do instances of classes. */
-export type Untagged = <T>(data: T) => T;
+export type ForeignTextFilter = <T>(data: T) => T;
 
 type Source = Pick<Moderation, 'rules' | 'names' | 'nameOf' | 'writers'>;
 
 /** Returns the filter for the current rules and names. It stays the same function while its results are valid. */
-export function filterOf(moderation: Source): () => Untagged {
+export function createTextFilter(moderation: Source): () => ForeignTextFilter {
   let filter = new Filter(moderation);
   return () => {
-    if (!filter.holds()) filter = new Filter(moderation);
-    return filter.shown;
+    if (!filter.isCurrent()) filter = new Filter(moderation);
+    return filter.apply;
   };
 }
 
@@ -52,7 +55,7 @@ class Filter {
   }
 
   /** Whether all results so far are still right. People come and go often, and the whole past costs much to filter. */
-  holds(): boolean {
+  isCurrent(): boolean {
     const moderation = this.#moderation;
     if (moderation.rules !== this.#rules) return false;
     if (moderation.names === this.#names) return true;
@@ -60,7 +63,7 @@ class Filter {
     return [...this.#used].every(([id, name]) => moderation.nameOf(id) === name);
   }
 
-  readonly shown: Untagged = (data) => this.#any(data) as typeof data;
+  readonly apply: ForeignTextFilter = (data) => this.#any(data) as typeof data;
 
   #any(value: unknown): unknown {
     if (typeof value === 'string') return this.#string(value);
@@ -71,10 +74,10 @@ class Filter {
     if (known) return known;
     let copy: Record<string, unknown> | null = null;
     for (const [name, part] of Object.entries(value)) {
-      const shown = this.#any(part);
-      if (Object.is(shown, part)) continue;
+      const filtered = this.#any(part);
+      if (Object.is(filtered, part)) continue;
       copy ??= (isList ? [...(value as unknown[])] : { ...value }) as Record<string, unknown>;
-      copy[name] = shown;
+      copy[name] = filtered;
     }
     this.#objects.set(value, copy ?? value);
     return copy ?? value;
@@ -84,17 +87,17 @@ class Filter {
     if (!hasTags(text)) return text;
     const known = this.#strings.get(text);
     if (known !== undefined) return known;
-    const shown = replaceTags(text, (tag) => {
+    const filtered = replaceTags(text, (tag) => {
       const plain = this.#plain(tag);
       return tag.isAlone ? plain : inSentence(plain);
     });
     if (this.#strings.size >= stringsMax) this.#strings.clear();
     // The writer of a hidden text may still become known.
-    if (!shown.includes(hiddenText)) this.#strings.set(text, shown);
-    return shown;
+    if (!filtered.includes(hiddenText)) this.#strings.set(text, filtered);
+    return filtered;
   }
 
-  #plain(tag: Tag): string {
+  #plain(tag: ForeignTextTag): string {
     if (tag.type === 'name') {
       const name = this.#moderation.nameOf(tag.id);
       this.#used.set(tag.id, name);
@@ -102,34 +105,36 @@ class Filter {
       return name;
     }
     const text = tag.type === 'text' ? this.#text(tag.text) : this.#value(tag.parts);
-    return flattened(text.replace(/\p{Bidi_Control}/gu, ''));
+    return withoutStackedMarks(text.replace(/\p{Bidi_Control}/gu, ''));
   }
 
   #text(text: string): string {
     if (this.#isHidden(text)) return hiddenText;
     // Writers are known only for the start of a text. A removed guest may have written the rest.
     const isCut = this.#rules.removed.size > 0 && text.length > textCharactersMax;
-    return isCut ? `${startOf(text)}…` : text;
+    return isCut ? `${truncateText(text)}…` : text;
   }
 
   #value(parts: readonly WrittenPart[]): string {
-    const prefixes = prefixesOf(parts);
-    const shown = parts.map(({ text, writer }, i) => {
+    const prefixes = valuePrefixesOf(parts);
+    const filtered = parts.map(({ text, writer }, i) => {
       // Harmless parts can spell a word. So it does not help that somebody else wrote the same part.
       const isOfRemoved = parts.length > 1 && writer !== null && this.#rules.removed.has(writer);
       const hasHiddenPart =
-        writer === null && this.#isListed(prefixes[i] ?? '', undividedFingerprintOf);
+        writer === null && this.#isListed(prefixes[i] ?? '', wholeValueFingerprintOf);
       return isOfRemoved || hasHiddenPart ? hiddenText : this.#text(text);
     });
     // A value that was hidden as a whole stays hidden when somebody appends to it.
-    const lastHidden = prefixes.findLastIndex((prefix) => this.#isListed(prefix, fingerprintOf));
-    return (lastHidden < 0 ? '' : hiddenText) + shown.slice(lastHidden + 1).join('');
+    const lastHidden = prefixes.findLastIndex((prefix) =>
+      this.#isListed(prefix, textFingerprintOf),
+    );
+    return (lastHidden < 0 ? '' : hiddenText) + filtered.slice(lastHidden + 1).join('');
   }
 
   #isHidden(text: string): boolean {
     const { removed } = this.#rules;
     if (removed.size > 0 && this.#moderation.writers.of(text, removed).length === 0) return true;
-    return this.#isListed(text, fingerprintOf);
+    return this.#isListed(text, textFingerprintOf);
   }
 
   #isListed(text: string, fingerprint: (text: string) => string): boolean {

@@ -19,9 +19,13 @@ export interface SchemaNode extends v.GenericSchema {
 }
 
 /** @param writer the member whom the data names as the author of this text; `null`: it names nobody */
-export type Replace = (text: string, kind: ForeignKind, writer: MemberId | null) => string;
+export type ForeignTextReplacer = (
+  text: string,
+  kind: ForeignKind,
+  writer: MemberId | null,
+) => string;
 
-type Mapper = (value: unknown, replace: Replace, writer: MemberId | null) => unknown;
+type Mapper = (value: unknown, replace: ForeignTextReplacer, writer: MemberId | null) => unknown;
 type Fields = Readonly<Record<string, unknown>>;
 
 /** `null` for a schema without foreign text. A screen tags every trace, so it reads each schema only once. */
@@ -33,7 +37,11 @@ const mappers = new WeakMap<SchemaNode, Mapper | null>();
  * @param data must fit `schema`. Further fields stay as they are
  * @throws if two options of a variant with marks have the same value in its key
  */
-export function mapForeignText<T>(schema: v.GenericSchema, data: T, replace: Replace): T {
+export function mapForeignText<T>(
+  schema: v.GenericSchema,
+  data: T,
+  replace: ForeignTextReplacer,
+): T {
   const map = mapperOf(schema);
   return map ? (map(data, replace, null) as T) : data;
 }
@@ -119,7 +127,7 @@ function valuesOf(schema: SchemaNode | undefined): readonly unknown[] {
 }
 
 /** The values of all literals and picklists in `schemas`, at any depth. */
-export function declaredValues(schemas: readonly v.GenericSchema[]): ReadonlySet<unknown> {
+export function schemaLiteralsOf(schemas: readonly v.GenericSchema[]): ReadonlySet<unknown> {
   const all = new Set<SchemaNode>(schemas);
   // The loop also visits what it adds.
   for (const { type, entries = {}, options = [], items = [], pipe = [], item, wrapped } of all) {

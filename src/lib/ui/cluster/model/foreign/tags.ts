@@ -27,13 +27,13 @@ export function valueTag(parts: readonly WrittenPart[]): string {
 export const hasTags = (text: string): boolean => text.includes(open);
 
 /** `isAlone`: the tag is the whole string, not a part of a sentence. */
-export type Tag = { readonly isAlone: boolean } & (
+export type ForeignTextTag = { readonly isAlone: boolean } & (
   | { readonly type: 'name'; readonly id: MemberId }
   | { readonly type: 'text'; readonly text: string }
   | { readonly type: 'value'; readonly parts: readonly WrittenPart[] }
 );
 
-export function replaceTags(sentence: string, by: (tag: Tag) => string): string {
+export function replaceTags(sentence: string, by: (tag: ForeignTextTag) => string): string {
   return sentence.replace(tagPattern, (whole, type: string, body: string) => {
     const isAlone = whole.length === sentence.length;
     if (type === 'n') return by({ type: 'name', id: body as MemberId, isAlone });

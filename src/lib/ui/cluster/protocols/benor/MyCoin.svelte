@@ -3,12 +3,12 @@
   import { detailOf } from '#protocols/benor/summary.ts';
   import { eraColour } from '#ui/base/kit/colours.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { MineProps } from '#ui/cluster/protocols/protocol-screen.ts';
-  import Dish from './Dish.svelte';
-  import { wordOf } from './room.ts';
+  import type { OwnReplicaProps } from '#ui/cluster/protocols/protocol-ui.ts';
+  import ValueIcon from './ValueIcon.svelte';
+  import { bitLabel } from './phases.ts';
 
   /** Whom the own replica has heard in its present step, and its coin. */
-  const { seat, seats, switches, operate }: MineProps = $props();
+  const { seat, seats, switches, operate }: OwnReplicaProps = $props();
   const open = $derived(seat.summary?.instances?.open);
   const detail = $derived(seat.summary ? detailOf(seat.summary) : undefined);
   const isReporting = $derived(detail?.step === 'REPORT');
@@ -27,7 +27,7 @@
         onclick={() => mayFlip && operate({ type: 'toss' })}
       >
         {#each shown === null ? ([0, 1] as const) : [shown] as value (value)}
-          <Dish {value} size={shown === null ? 30 : 44} />
+          <ValueIcon {value} size={shown === null ? 30 : 44} />
         {/each}
       </button>
       <p role="status">
@@ -35,7 +35,7 @@
           <strong>Too few propose a value, so chance decides what you want.</strong>
           <Text value="Tap the coin." />
         {:else if shown !== null}
-          <Text value="Your coin shows" /> <strong><Text value={wordOf(shown)} /></strong><Text
+          <Text value="Your coin shows" /> <strong><Text value={bitLabel(shown)} /></strong><Text
             value=". If all now want the same, this phase ends it."
           />
         {:else}
@@ -55,10 +55,10 @@
       {@const vote = tally.votes.find(({ from }) => from === id)}
       <li>
         <span class="face" class:heard={vote} style:background={vote && eraColour(open.phase, 1)}>
-          {#if vote}<Dish value={vote.value} />{/if}
+          {#if vote}<ValueIcon value={vote.value} />{/if}
         </span>
         <strong><Text value={id === seat.id ? 'you' : name} /></strong>
-        <span class="soft"><Text value={vote ? wordOf(vote.value) : 'not heard'} /></span>
+        <span class="soft"><Text value={vote ? bitLabel(vote.value) : 'not heard'} /></span>
       </li>
     {/each}
   </ul>

@@ -2,15 +2,15 @@
   import { detailOf } from '#protocols/benor/summary.ts';
   import { eraColour } from '#ui/base/kit/colours.ts';
   import { eraOf, instanceRows } from '#ui/cluster/model/instances.ts';
-  import type { CloseUpProps } from '#ui/cluster/protocols/protocol-screen.ts';
-  import Dish from './Dish.svelte';
-  import Histogram from './Histogram.svelte';
-  import { doingOf, histogramOf, wordOf } from './room.ts';
+  import type { ProtocolDetailProps } from '#ui/cluster/protocols/protocol-ui.ts';
+  import ValueIcon from './ValueIcon.svelte';
+  import PhaseHistogram from './PhaseHistogram.svelte';
+  import { describeReplicaStep, phaseDistributionOf, bitLabel } from './phases.ts';
 
   /** The votes that each replica has counted in its phase, and how many phases the instances took. */
-  const { seats, switches }: CloseUpProps = $props();
+  const { seats, switches }: ProtocolDetailProps = $props();
   const summaries = $derived(seats.map(({ summary }) => summary));
-  const histogram = $derived(histogramOf(summaries, switches));
+  const histogram = $derived(phaseDistributionOf(summaries, switches));
   const newest = $derived(instanceRows(seats, 1)[0]?.instance ?? 0);
 </script>
 
@@ -34,13 +34,13 @@
             </span>
             {name}
             <span class="doing soft">
-              {condition === 'running' ? doingOf(summary, newest) : condition}
+              {condition === 'running' ? describeReplicaStep(summary, newest) : condition}
             </span>
           </th>
           <td>
             {#if value !== null}
-              <Dish {value} size={18} />
-              {wordOf(value)}
+              <ValueIcon {value} size={18} />
+              {bitLabel(value)}
               {#if detailOf(summary)?.hasFlipped}<span class="doing soft">by coin</span>{/if}
             {/if}
           </td>
@@ -49,11 +49,11 @@
               {#each { length: needed }, i}
                 {@const vote = votes[i]}
                 <span class="vote" class:missing={!vote}>
-                  {#if vote}<Dish value={vote.value} size={16} />{/if}
+                  {#if vote}<ValueIcon value={vote.value} size={16} />{/if}
                 </span>
               {/each}
               <span class="unseen">
-                {votes.length} of {needed}: {votes.map((vote) => wordOf(vote.value)).join(', ')}
+                {votes.length} of {needed}: {votes.map((vote) => bitLabel(vote.value)).join(', ')}
               </span>
             </td>
           {/each}
@@ -62,7 +62,7 @@
     {/each}
   </tbody>
 </table>
-{#if histogram.instances > 0}<Histogram {histogram} />{/if}
+{#if histogram.instances > 0}<PhaseHistogram {histogram} />{/if}
 <p class="small soft">
   Why coins? Play <a href="#/network" target="_blank">You are the network</a>.
 </p>

@@ -2,12 +2,12 @@
   import { sharesByHand } from '#protocols/commoncoin/setting.ts';
   import { detailOf } from '#protocols/commoncoin/summary.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { MineProps } from '#ui/cluster/protocols/protocol-screen.ts';
-  import Envelope from './Envelope.svelte';
-  import { envelopeOf, envelopeSentence, outcomeOf, wordFor } from './rounds.ts';
+  import type { OwnReplicaProps } from '#ui/cluster/protocols/protocol-ui.ts';
+  import CoinEnvelope from './CoinEnvelope.svelte';
+  import { coinViewOf, describeCoin, coinOutcomeOf, bitLabel } from './rounds.ts';
 
   /** The coin as the own replica knows it, what each side would mean for it, and the button for its share. */
-  const { seat, seats, switches, operate }: MineProps = $props();
+  const { seat, seats, switches, operate }: OwnReplicaProps = $props();
   const rounds = $derived(detailOf(seat.summary)?.rounds ?? []);
   const round = $derived(rounds.findLast(({ left }) => left.length > 0));
   const before = $derived(rounds.findLast(({ coin }) => coin !== null));
@@ -20,20 +20,20 @@
 </script>
 
 {#if round}
-  {@const envelope = envelopeOf(seats, [round])}
+  {@const envelope = coinViewOf(seats, [round])}
   <section class="stack" aria-label="My coin">
-    <Envelope {envelope} />
-    <h3><Text value="Round {round.round}: {envelopeSentence(envelope)}" /></h3>
+    <CoinEnvelope {envelope} />
+    <h3><Text value="Round {round.round}: {describeCoin(envelope)}" /></h3>
     {#if round.coin === null && open?.phase}
       {#if before && before.coin !== null}
         <p class="soft">
-          <Text value="The coin of round {before.round} showed {wordFor(before.coin)}." />
+          <Text value="The coin of round {before.round} showed {bitLabel(before.coin)}." />
         </p>
       {/if}
       {#each [1, 0] as const as side (side)}
-        {@const { verb, word } = outcomeOf(round.left, side)}
+        {@const { verb, word } = coinOutcomeOf(round.left, side)}
         <p>
-          <b><Text value="If it shows {wordFor(side)}:" /></b>
+          <b><Text value="If it shows {bitLabel(side)}:" /></b>
           <Text value={meanings[verb](word)} />
         </p>
       {/each}

@@ -2,13 +2,13 @@
   import { eraColour } from '#ui/base/kit/colours.ts';
   import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { CloseUpProps } from '#ui/cluster/protocols/protocol-screen.ts';
-  import Envelope from './Envelope.svelte';
-  import { envelopeSentence, outcomeOf, roundsOf, wordFor } from './rounds.ts';
+  import type { ProtocolDetailProps } from '#ui/cluster/protocols/protocol-ui.ts';
+  import CoinEnvelope from './CoinEnvelope.svelte';
+  import { describeCoin, coinOutcomeOf, coinRoundsOf, bitLabel } from './rounds.ts';
 
   /** The coin of the newest round, the moment that binds the round, and what each replica made of each coin. */
-  const { seats, Explained }: CloseUpProps = $props();
-  const view = $derived(roundsOf(seats));
+  const { seats, Explained }: ProtocolDetailProps = $props();
+  const view = $derived(coinRoundsOf(seats));
 </script>
 
 {#if view}
@@ -16,7 +16,7 @@
   {@const { stage } = binding}
   <section class="stack" aria-label="The coin">
     <div class="now row wrap">
-      <Envelope {envelope} />
+      <CoinEnvelope {envelope} />
       <div class="told stack">
         <h3><Text value="Instance {view.instance}, round {round}" /></h3>
         <ol aria-label="Steps of the round">
@@ -30,7 +30,7 @@
           <li class:done={envelope.seals.some(({ share }) => share === 'given')}>Shares</li>
           <li class:done={envelope.coin !== null}>Coin</li>
         </ol>
-        <p role="status"><Explained text="{binding.text} {envelopeSentence(envelope)}" /></p>
+        <p role="status"><Explained text="{binding.text} {describeCoin(envelope)}" /></p>
       </div>
     </div>
     <ScrollRegion role="group" label="Rounds">
@@ -50,16 +50,16 @@
             <tr>
               <th scope="row">
                 <b class="number" style:background={eraColour(round, 1)}>{round}</b>
-                {coin === null ? 'closed' : wordFor(coin)}
+                {coin === null ? 'closed' : bitLabel(coin)}
               </th>
               {#each cells as cell, i (i)}
                 <td>
                   {#if cell && !seats[i]?.liar}
                     {@const { left, coin } = cell}
-                    {@const outcome = coin === null ? null : outcomeOf(left, coin)}
+                    {@const outcome = coin === null ? null : coinOutcomeOf(left, coin)}
                     <span class="soft">
                       {left.length === 1
-                        ? `only ${left.map(wordFor).join()}`
+                        ? `only ${left.map(bitLabel).join()}`
                         : ['votes', '', 'both'][left.length]}
                     </span>
                     {#if outcome}

@@ -5,18 +5,18 @@ import type { Bit } from '#protocols/shared/contract/instances.ts';
 import { list } from '#protocols/shared/contract/words.ts';
 import { decides, nextEstimate } from '#protocols/shared/kit/agreement/rules.ts';
 import { sharesNeeded } from '#protocols/shared/kit/signatures/threshold.ts';
-import { horizon, isBacked } from '#runtime/room/witnesses.ts';
-import { instanceHorizon } from '#ui/cluster/model/instances.ts';
+import { highestPlausible, isCorroborated } from '#runtime/room/corroboration.ts';
+import { lastShownInstance } from '#ui/cluster/model/instances.ts';
 import type { SeatView } from '#ui/cluster/model/seat.ts';
 
-type Seat = Pick<SeatView, 'id' | 'name' | 'mine' | 'liar' | 'summary' | 'witnessesNeeded'>;
+type Seat = Pick<SeatView, 'id' | 'name' | 'mine' | 'liar' | 'summary' | 'confirmationsNeeded'>;
 
 /** Rounds that an honest replica may be ahead of the others. */
 const roundsAheadMax = 1;
 
-export const wordFor = (value: Bit): string => instances.values[value];
+export const bitLabel = (value: Bit): string => instances.values[value];
 
-export interface EnvelopeView {
+export interface CoinView {
   readonly round: number;
   readonly needed: number;
   readonly seals: readonly {
@@ -30,8 +30,8 @@ export interface EnvelopeView {
 }
 
 /** The coin of one round, from what these replicas know of it. */
-export function envelopeOf(seats: readonly Seat[], known: readonly RoundSummary[]): EnvelopeView {
-  const seals = seats.map(({ id, name, mine }): EnvelopeView['seals'][number] => {
+export function coinViewOf(seats: readonly Seat[], known: readonly RoundSummary[]): CoinView {
+  const seals = seats.map(({ id, name, mine }): CoinView['seals'][number] => {
     if (known.some((one) => one.falseShares.includes(id))) return { name, mine, share: 'false' };
     return {
       name,
@@ -49,9 +49,9 @@ export function envelopeOf(seats: readonly Seat[], known: readonly RoundSummary[
   };
 }
 
-export function envelopeSentence({ seals, needed, coin, isFixed }: EnvelopeView): string {
+export function describeCoin({ seals, needed, coin, isFixed }: CoinView): string {
   if (coin !== null)
-    return `The coin ${isFixed ? 'of this round is fixed: it ' : ''}shows ${wordFor(coin)}.`;
+    return `The coin ${isFixed ? 'of this round is fixed: it ' : ''}shows ${bitLabel(coin)}.`;
   const missing = needed - seals.filter(({ share }) => share === 'given').length;
   if (missing <= 0) return 'Enough shares are on their way.';
   if (missing === needed) return `Any ${needed} shares open the coin.`;
@@ -59,19 +59,19 @@ export function envelopeSentence({ seals, needed, coin, isFixed }: EnvelopeView)
 }
 
 /** What a replica that is left with these values does if the coin shows `coin`. */
-export function outcomeOf(left: readonly Bit[], coin: Bit) {
+export function coinOutcomeOf(left: readonly Bit[], coin: Bit) {
   const verb = decides(left, coin) ? 'decides' : left.length === 1 ? 'keeps' : 'takes';
-  return { verb, word: wordFor(nextEstimate(left, coin)) } as const;
+  return { verb, word: bitLabel(nextEstimate(left, coin)) } as const;
 }
 
-export interface Binding {
+export interface RoundBinding {
   /** `unbound`: shares are out, but no CONF phase came before them. */
   readonly stage: 'voting' | 'bound' | 'unbound';
   readonly text: string;
 }
 
 /** CCI5: a value can stand alone only if it does so in one of the n − f CONF messages that any honest replica has. */
-function bindingOf(honest: readonly RoundSummary[], { isFixed }: EnvelopeView): Binding {
+function bindingOf(honest: readonly RoundSummary[], { isFixed }: CoinView): RoundBinding {
   if (!honest.some(({ left }) => left.length > 0)) {
     return { stage: 'voting', text: 'The replicas still vote, so no honest one gives its share.' };
   }
@@ -83,7 +83,7 @@ function bindingOf(honest: readonly RoundSummary[], { isFixed }: EnvelopeView): 
     return { stage: 'unbound', text };
   }
   const possible = ([0, 1] as const).filter((value) => counted.every((one) => one.includes(value)));
-  const which = possible.length === 1 ? list(possible.map(wordFor)) : 'one value';
+  const which = possible.length === 1 ? list(possible.map(bitLabel)) : 'one value';
   const what =
     possible.length === 0
       ? 'nothing can be decided in this round, and all will take the coin'
@@ -97,7 +97,7 @@ function confirmedOf(
   cells: readonly (RoundSummary | undefined)[],
 ): readonly RoundSummary[] {
   const isSeen = (has: (cell: RoundSummary) => boolean): boolean =>
-    isBacked(seats.filter((_, i) => cells[i] && has(cells[i])));
+    isCorroborated(seats.filter((_, i) => cells[i] && has(cells[i])));
   return cells.flatMap((cell, i) => {
     if (!cell) return [];
     const isGiven = (id: Seat['id']) =>
@@ -112,20 +112,20 @@ function confirmedOf(
 }
 
 /** `null` before the first round. */
-export function roundsOf(seats: readonly Seat[]) {
+export function coinRoundsOf(seats: readonly Seat[]) {
   const details = seats.map(({ summary }) => detailOf(summary));
-  const newest = instanceHorizon(seats);
+  const newest = lastShownInstance(seats);
   const claimed = details.map((one, i) => (seats[i]?.liar ? 0 : (one?.instance ?? 0)));
   const instance = Math.max(0, ...claimed.filter((number) => number <= newest));
   const own = details.map((one) => (one?.instance === instance ? one.rounds : []));
   const roundOf = (seat: Seat) => own[seats.indexOf(seat)]?.at(-1)?.round ?? 0;
-  const last = horizon(seats, roundOf, roundsAheadMax);
+  const last = highestPlausible(seats, roundOf, roundsAheadMax);
   const numbers = [...new Set(own.flat().map(({ round }) => round))]
     .filter((round) => round <= last)
     .sort((a, b) => b - a);
   const rows = numbers.map((round) => {
     const cells = own.map((rounds) => rounds.find((one) => one.round === round));
-    const envelope = envelopeOf(seats, confirmedOf(seats, cells));
+    const envelope = coinViewOf(seats, confirmedOf(seats, cells));
     const honest = cells.flatMap((cell, i) => (cell && !seats[i]?.liar ? cell : []));
     return { round, cells, envelope, binding: bindingOf(honest, envelope) };
   });

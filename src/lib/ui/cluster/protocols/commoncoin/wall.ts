@@ -1,28 +1,30 @@
 /** For a wall: the shares of one coin, and what each replica made of it. */
-import { wordCell, type WallTableOf } from '#ui/cluster/protocols/wall-table.ts';
-import { envelopeSentence, outcomeOf, roundsOf, wordFor } from './rounds.ts';
+import { textCell, type WallTableBuilder } from '#ui/cluster/protocols/wall-table.ts';
+import { describeCoin, coinOutcomeOf, coinRoundsOf, bitLabel } from './rounds.ts';
 
 const shareCells = {
-  given: wordCell('given', 'done'),
-  false: wordCell('false', 'fault'),
+  given: textCell('given', 'done'),
+  false: textCell('false', 'fault'),
   missing: null,
 } as const;
 
-export const wallTable: WallTableOf = ({ seats, knows }) => {
-  const shown = roundsOf(seats)?.shown;
+export const wallTable: WallTableBuilder = ({ seats, knows }) => {
+  const shown = coinRoundsOf(seats)?.shown;
   if (!shown) return null;
   const { round, envelope, binding } = shown;
   const honest = shown.cells.map((cell, i) => (seats[i]?.liar ? undefined : cell));
   const votes = honest.map((cell) => {
     const [one, other] = cell?.left ?? [];
-    return one === undefined ? null : wordCell(other === undefined ? wordFor(one) : 'both', 'open');
+    return one === undefined
+      ? null
+      : textCell(other === undefined ? bitLabel(one) : 'both', 'open');
   });
   const outcomes = honest.map((cell) => {
     if (!cell || cell.coin === null) return null;
-    const { verb, word } = outcomeOf(cell.left, cell.coin);
-    return wordCell(`${verb} ${word}`, verb === 'decides' ? 'done' : 'open');
+    const { verb, word } = coinOutcomeOf(cell.left, cell.coin);
+    return textCell(`${verb} ${word}`, verb === 'decides' ? 'done' : 'open');
   });
-  const coin = envelopeSentence(envelope);
+  const coin = describeCoin(envelope);
   return {
     title: knows('round') ? `Round ${round}. ${coin}` : coin,
     facts: [

@@ -3,11 +3,11 @@
   import { settingOf } from '#protocols/generals/setting.ts';
   import { detailOf } from '#protocols/generals/summary.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { MineProps } from '#ui/cluster/protocols/protocol-screen.ts';
-  import Hearsay from './Hearsay.svelte';
+  import type { OwnReplicaProps } from '#ui/cluster/protocols/protocol-ui.ts';
+  import ReceivedOrders from './ReceivedOrders.svelte';
 
   /** What this lieutenant heard about the newest order. Nobody counts the majority for the person. */
-  const { seat, seats, switches }: MineProps = $props();
+  const { seat, seats, switches }: OwnReplicaProps = $props();
   const { isSigned, m } = $derived(settingOf(switches));
   const all = $derived(detailOf(seat.summary).heard.filter(({ path }) => path !== ''));
   const heard = $derived(
@@ -22,7 +22,11 @@
   );
 </script>
 
-{#if heard.length > 0}<Hearsay {heard} {isSigned} names={seats.map(({ name }) => name)} />{/if}
+{#if heard.length > 0}<ReceivedOrders
+    {heard}
+    {isSigned}
+    names={seats.map(({ name }) => name)}
+  />{/if}
 {#if isWaiting}
   <p class="small">
     <Text

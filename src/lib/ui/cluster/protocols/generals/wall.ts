@@ -1,14 +1,18 @@
 /** For a wall: what each honest lieutenant has heard, and from whom. */
 import { settingOf } from '#protocols/generals/setting.ts';
 import { detailOf } from '#protocols/generals/summary.ts';
-import { instanceHorizon } from '#ui/cluster/model/instances.ts';
-import { colourOf } from '#ui/cluster/model/values.ts';
-import { wordCell, type WallCell, type WallTableOf } from '#ui/cluster/protocols/wall-table.ts';
-import { orderWord } from './words.ts';
+import { lastShownInstance } from '#ui/cluster/model/instances.ts';
+import { filteredValueColour } from '#ui/cluster/model/value-labels.ts';
+import {
+  textCell,
+  type WallCell,
+  type WallTableBuilder,
+} from '#ui/cluster/protocols/wall-table.ts';
+import { orderLabel } from './order-text.ts';
 
-export const wallTable: WallTableOf = ({ seats, switches }) => {
+export const wallTable: WallTableBuilder = ({ seats, switches }) => {
   const { isSigned } = settingOf(switches);
-  const last = instanceHorizon(seats);
+  const last = lastShownInstance(seats);
   const details = seats.map(({ summary, liar }) => (liar ? null : detailOf(summary)));
   const numbers = details.map((one) => one?.instance ?? 0).filter((number) => number <= last);
   const instance = Math.max(0, ...numbers);
@@ -19,20 +23,20 @@ export const wallTable: WallTableOf = ({ seats, switches }) => {
       const heard = (detail?.instance === instance ? detail.heard : []).filter(({ path }) =>
         isSigned ? path.endsWith(`${from}`) : path === (from === 0 ? '0' : `0${from}`),
       );
-      const [word, other] = new Set(heard.map(orderWord));
-      if (other) return wordCell('both', 'open');
-      return word ? { text: word, state: 'open', colour: colourOf(word) } : null;
+      const [word, other] = new Set(heard.map(orderLabel));
+      if (other) return textCell('both', 'open');
+      return word ? { text: word, state: 'open', colour: filteredValueColour(word) } : null;
     }),
   }));
   const note = isSigned
     ? 'A lieutenant obeys if it has exactly one signed order. Otherwise it retreats.'
     : 'A lieutenant follows the majority of what it has heard. On a tie it retreats.';
-  const told = seats.flatMap((liar, from) => {
+  const lies = seats.flatMap((liar, from) => {
     const heard = seats.flatMap(({ name }, to) => {
       const text = facts[from]?.cells[to]?.text;
       return text && text !== 'both' ? { name, text } : [];
     });
     return liar.liar ? { liar, heard } : [];
   });
-  return { title: 'What each lieutenant has heard', facts, note, told };
+  return { title: 'What each lieutenant has heard', facts, note, lies };
 };

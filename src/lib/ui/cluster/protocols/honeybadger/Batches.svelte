@@ -2,33 +2,38 @@
   import { detailOf } from '#protocols/honeybadger/summary.ts';
   import { eraColour } from '#ui/base/kit/colours.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { CloseUpProps } from '#ui/cluster/protocols/protocol-screen.ts';
-  import { cellsOf, sentenceOf, stages } from './batches.ts';
-  import { typicalOf } from '#ui/cluster/model/backed.ts';
+  import type { ProtocolDetailProps } from '#ui/cluster/protocols/protocol-ui.ts';
+  import { batchCellsOf, describeSlotProgress, batchStages } from './batches.ts';
+  import { representativeSeatOf } from '#ui/cluster/model/confirmed-state.ts';
 
   /** The newest slot as one replica sees it: a row for each batch, from its broadcast to its content. */
-  const { seats, Explained }: CloseUpProps = $props();
+  const { seats, Explained }: ProtocolDetailProps = $props();
 
   let chosen = $state<string | null>(null);
-  const witnesses = $derived(seats.filter(({ summary }) => summary?.detail));
-  const witness = $derived(witnesses.find(({ id }) => id === chosen) ?? typicalOf(witnesses));
-  const slot = $derived(witness?.summary ? detailOf(witness.summary) : null);
+  const observers = $derived(seats.filter(({ summary }) => summary?.detail));
+  const observer = $derived(
+    observers.find(({ id }) => id === chosen) ?? representativeSeatOf(observers),
+  );
+  const slot = $derived(observer?.summary ? detailOf(observer.summary) : null);
   const names = $derived(seats.map(({ name }) => name));
 </script>
 
-{#if slot && witness}
+{#if slot && observer}
   {@const { n, proposals } = slot}
   <section
     class="stack tight"
-    aria-label="Slot {n}, as {witness.name} sees it"
+    aria-label="Slot {n}, as {observer.name} sees it"
     style:--slot={eraColour(n, 1)}
   >
     <header class="row spread">
       <h3 class="number"><Text value="Slot {n}" /></h3>
       <label class="soft">
         <Text value="As seen by" />
-        <select value={witness.id} onchange={({ currentTarget }) => (chosen = currentTarget.value)}>
-          {#each witnesses as { id, name } (id)}<option value={id} translate="no">
+        <select
+          value={observer.id}
+          onchange={({ currentTarget }) => (chosen = currentTarget.value)}
+        >
+          {#each observers as { id, name } (id)}<option value={id} translate="no">
               {name}
             </option>{/each}
         </select>
@@ -38,21 +43,21 @@
       <thead>
         <tr class="soft">
           <th scope="col">Batch of</th>
-          {#each stages as stage, i (stage)}<th scope="col">{i + 1}. {stage}</th>{/each}
+          {#each batchStages as stage, i (stage)}<th scope="col">{i + 1}. {stage}</th>{/each}
         </tr>
       </thead>
       <tbody>
         {#each proposals as proposal, place (place)}
           <tr>
             <th scope="row">{names[place]}</th>
-            {#each cellsOf(proposal, proposals.length) as { text, state, share = 0 }, i (i)}
+            {#each batchCellsOf(proposal, proposals.length) as { text, state, share = 0 }, i (i)}
               <td class={state} style:--share="{100 * share}%">{text}</td>
             {/each}
           </tr>
         {/each}
       </tbody>
     </table>
-    <p><Explained text={sentenceOf(proposals, names)} /></p>
+    <p><Explained text={describeSlotProgress(proposals, names)} /></p>
     <p class="soft note">
       No timer decides anything. A replica only uses one to ask for lost messages.
     </p>

@@ -50,16 +50,16 @@ function contentOf({ batch, isSealed, output, shares }: ProposalSummary, n: numb
   return ahead(isSealed ? 'encrypted' : 'unknown');
 }
 
-export const stages = ['Broadcast', 'Agreement', 'Content'] as const;
+export const batchStages = ['Broadcast', 'Agreement', 'Content'] as const;
 
-export const cellsOf = (proposal: ProposalSummary, n: number): readonly BatchCell[] => [
+export const batchCellsOf = (proposal: ProposalSummary, n: number): readonly BatchCell[] => [
   broadcastOf(proposal, n),
   agreementOf(proposal),
   contentOf(proposal, n),
 ];
 
 /** @param names of the proposers, by place */
-export function sentenceOf(
+export function describeSlotProgress(
   proposals: readonly ProposalSummary[],
   names: readonly string[],
 ): string {

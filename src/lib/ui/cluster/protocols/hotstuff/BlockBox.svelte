@@ -1,7 +1,7 @@
 <script lang="ts">
   import { eraColour } from '#ui/base/kit/colours.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { TreeBlock } from './tree.ts';
+  import type { TreeBlock } from './merged-tree.ts';
 
   /** A block in the colour of its view: solid border if certified, filled if committed. */
   interface Props {

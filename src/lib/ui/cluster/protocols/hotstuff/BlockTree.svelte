@@ -1,20 +1,20 @@
 <script lang="ts">
   import type { Attachment } from 'svelte/attachments';
-  import type { CloseUpProps } from '#ui/cluster/protocols/protocol-screen.ts';
+  import type { ProtocolDetailProps } from '#ui/cluster/protocols/protocol-ui.ts';
   import { certificatesOf } from '#protocols/hotstuff/setting.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import Certificates from './Certificates.svelte';
-  import { layoutOf } from './layout.ts';
+  import { layoutBlockTree } from './layout.ts';
   import { pipelineOf, type ChainVariant } from './pipeline.ts';
   import PipelineStages from './PipelineStages.svelte';
-  import { rowsOf, type TreeTableRow } from './rows.ts';
-  import { leadersWords, troubleWords } from './timeouts.ts';
-  import { drawTree } from './tree.ts';
+  import { treeRowsOf, type TreeTableRow } from './tree-rows.ts';
+  import { describeLeaders, describeChainStall } from './view-change-text.ts';
+  import { mergeBlockTrees } from './merged-tree.ts';
   import TreeLines from './TreeLines.svelte';
   import TreeRow from './TreeRow.svelte';
 
   /** The block tree, growing downwards, with its certificates and the place of each replica. */
-  interface Props extends CloseUpProps {
+  interface Props extends ProtocolDetailProps {
     readonly variant: ChainVariant;
   }
   const { seats, switches, variant, Explained }: Props = $props();
@@ -22,13 +22,13 @@
   /** `null`: the newest block. */
   let pinned = $state<string | null>(null);
 
-  const drawn = $derived(drawTree(seats));
-  const rows = $derived(drawn ? rowsOf(drawn) : []);
-  const layout = $derived(drawn ? layoutOf(rows, drawn) : null);
-  const pipeline = $derived(drawn ? pipelineOf(drawn, variant) : null);
-  const trouble = $derived(drawn ? troubleWords(drawn, pipeline?.waits ?? '') : '');
-  const rest = $derived(drawn?.foremost.tree.resting ? 'Nothing to order: the chain rests.' : '');
-  const said = $derived(`${pipeline?.text ?? ''}.`);
+  const merged = $derived(mergeBlockTrees(seats));
+  const rows = $derived(merged ? treeRowsOf(merged) : []);
+  const layout = $derived(merged ? layoutBlockTree(rows, merged) : null);
+  const pipeline = $derived(merged ? pipelineOf(merged, variant) : null);
+  const trouble = $derived(merged ? describeChainStall(merged, pipeline?.waits ?? '') : '');
+  const rest = $derived(merged?.frontier.tree.resting ? 'Nothing to order: the chain rests.' : '');
+  const pipelineText = $derived(`${pipeline?.text ?? ''}.`);
   const blocks = $derived(rows.filter((row) => row.kind === 'block'));
   const chosen = $derived(blocks.find(({ block }) => block.digest === pinned) ?? blocks.at(-1));
 
@@ -59,12 +59,12 @@
   }
 </script>
 
-{#if drawn && layout && pipeline}
+{#if merged && layout && pipeline}
   <section class="stack" aria-label="Block tree">
-    <p class="leads number"><Text value={leadersWords(drawn)} /></p>
+    <p class="leads number"><Text value={describeLeaders(merged)} /></p>
     <PipelineStages {pipeline} />
     <p class="status number" class:trouble={trouble !== ''}>
-      <Explained text={trouble || rest || said} />
+      <Explained text={trouble || rest || pipelineText} />
     </p>
     <div
       class="tree"
@@ -89,8 +89,8 @@
     </div>
     <p class="detail"><Explained text={chosen?.description ?? 'No block has been proposed.'} /></p>
     <Certificates
-      n={drawn.names.length}
-      quorum={drawn.foremost.tree.quorum}
+      n={merged.names.length}
+      quorum={merged.frontier.tree.quorum}
       aggregate={certificatesOf(switches) === 'aggregate'}
     />
   </section>

@@ -1,6 +1,10 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
-  import { certificatesTitle, evidenceTexts, formRows } from './certificate-words.ts';
+  import {
+    certificatesTitle,
+    certificateEvidenceTexts,
+    certificateFormRows,
+  } from './certificate-text.ts';
 
   /** Both forms of a certificate: their sizes, and what forensics can prove with them. */
   interface Props {
@@ -23,7 +27,7 @@
       </tr>
     </thead>
     <tbody>
-      {#each formRows(n, quorum, aggregate) as { form, signatures, bytes, chosen } (form)}
+      {#each certificateFormRows(n, quorum, aggregate) as { form, signatures, bytes, chosen } (form)}
         <tr class:chosen>
           <th scope="row">{form}{chosen ? ', here' : ''}</th>
           <td>{signatures}</td>
@@ -38,7 +42,7 @@
       a BLS signature takes much longer to check than an Ed25519 signature."
     />
   </p>
-  {#each evidenceTexts(n) as text (text)}
+  {#each certificateEvidenceTexts(n) as text (text)}
     <p><Text value={text} /></p>
   {/each}
 </details>

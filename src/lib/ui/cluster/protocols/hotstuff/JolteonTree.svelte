@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { CloseUpProps } from '#ui/cluster/protocols/protocol-screen.ts';
+  import type { ProtocolDetailProps } from '#ui/cluster/protocols/protocol-ui.ts';
   import BlockTree from './BlockTree.svelte';
   import { twoChain } from './pipeline.ts';
 
-  const props: CloseUpProps = $props();
+  const props: ProtocolDetailProps = $props();
 </script>
 
 <BlockTree {...props} variant={twoChain} />

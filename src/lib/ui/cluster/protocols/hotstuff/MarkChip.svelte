@@ -1,6 +1,6 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
-  import type { BlockMark } from './marks.ts';
+  import type { BlockMark } from './block-marks.ts';
 
   /** The replicas that are locked on a block, or committed up to it: dots in their nodes' colours, and names. */
   interface Props {

@@ -1,15 +1,15 @@
 <script lang="ts">
-  import { dotRadius, heightOf, laneX, type Layout } from './layout.ts';
-  import type { TreeTableRow } from './rows.ts';
+  import { dotRadius, treeRowHeight, laneX, type BlockTreeLayout } from './layout.ts';
+  import type { TreeTableRow } from './tree-rows.ts';
 
   /** The certificates between blocks, and dots in place of missing blocks. The rows have the words. */
   interface Props {
     readonly rows: readonly TreeTableRow[];
-    readonly layout: Layout;
+    readonly layout: BlockTreeLayout;
   }
   const { rows, layout }: Props = $props();
   const middleOf = (row: TreeTableRow, i: number): number =>
-    (layout.tops[i] ?? 0) + heightOf(row) / 2;
+    (layout.tops[i] ?? 0) + treeRowHeight(row) / 2;
 </script>
 
 <svg width={layout.width} height={layout.height} aria-hidden="true">

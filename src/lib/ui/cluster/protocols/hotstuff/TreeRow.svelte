@@ -2,9 +2,9 @@
   import Text from '#ui/base/translation/Text.svelte';
   import BlockBox from './BlockBox.svelte';
   import { batchText } from '#ui/cluster/model/batch-text.ts';
-  import { boxWidth, heightOf, laneX } from './layout.ts';
+  import { blockBoxWidth, treeRowHeight, laneX } from './layout.ts';
   import MarkChip from './MarkChip.svelte';
-  import type { TreeTableRow } from './rows.ts';
+  import type { TreeTableRow } from './tree-rows.ts';
 
   /** One row of the picture. Pressing a block shows everything known about it. */
   interface Props {
@@ -15,7 +15,7 @@
   const { row, chosen, onChoose }: Props = $props();
 </script>
 
-<li class={row.kind} style:height="{heightOf(row)}px">
+<li class={row.kind} style:height="{treeRowHeight(row)}px">
   {#if row.kind === 'block'}
     {@const { block } = row}
     <button
@@ -31,7 +31,7 @@
         <span><Text value="view {block.view}" /></span>
         <span class="who"><Text value={row.proposer} /></span>
       </span>
-      <span class="lanes" style:padding-left="{laneX(block.lane) - boxWidth / 2}px">
+      <span class="lanes" style:padding-left="{laneX(block.lane) - blockBoxWidth / 2}px">
         <BlockBox {block} />
       </span>
       <span class="content {block.standing}">
@@ -39,7 +39,7 @@
           <Text value={batchText(block.batch) || 'empty block'} />
         </span>
         <span class="second row loose">
-          <span class="says"><Text value={row.says} /></span>
+          <span class="says"><Text value={row.statusText} /></span>
           {#each row.marks as mark (mark.kind)}<MarkChip {mark} />{/each}
         </span>
       </span>

@@ -1,6 +1,6 @@
 /** Positions of the blocks and the lines between them, in pixels. */
-import type { TreeTableRow } from './rows.ts';
-import type { DrawnTree, TreeBlock } from './tree.ts';
+import type { TreeTableRow } from './tree-rows.ts';
+import type { MergedBlockTree, TreeBlock } from './merged-tree.ts';
 
 /** A certificate, drawn from its block to the block's child, or to the place of the next block. */
 export interface CertificateLine {
@@ -15,7 +15,7 @@ export interface CertificateLine {
   readonly faded: boolean;
 }
 
-export interface Layout {
+export interface BlockTreeLayout {
   /** Of all lanes together. */
   readonly width: number;
   readonly height: number;
@@ -28,7 +28,7 @@ export interface Layout {
 const blockHeight = 46;
 const otherHeight = 30;
 /** Of a block's box, in the middle of its row. The line to it takes the rest. */
-export const boxWidth = 38;
+export const blockBoxWidth = 38;
 const boxHeight = 26;
 const rise = (blockHeight - boxHeight) / 2;
 const lanePitch = 48;
@@ -36,28 +36,31 @@ const margin = 4;
 /** Of the dot for genesis, or for the next block. */
 export const dotRadius = 4;
 
-export const laneX = (lane: number): number => margin + boxWidth / 2 + lane * lanePitch;
-export const heightOf = ({ kind }: TreeTableRow): number =>
+export const laneX = (lane: number): number => margin + blockBoxWidth / 2 + lane * lanePitch;
+export const treeRowHeight = ({ kind }: TreeTableRow): number =>
   kind === 'block' || kind === 'open' ? blockHeight : otherHeight;
 
-export function layoutOf(rows: readonly TreeTableRow[], drawn: DrawnTree): Layout {
+export function layoutBlockTree(
+  rows: readonly TreeTableRow[],
+  merged: MergedBlockTree,
+): BlockTreeLayout {
   const tops: number[] = [];
   let height = 0;
   for (const row of rows) {
     tops.push(height);
-    height += heightOf(row);
+    height += treeRowHeight(row);
   }
   const lanes = Math.max(0, ...rows.map((row) => (row.kind === 'block' ? row.block.lane : 0)));
-  const width = laneX(lanes) + boxWidth / 2 + margin;
-  return { width, height, tops, lines: linesOf(rows, tops, drawn) };
+  const width = laneX(lanes) + blockBoxWidth / 2 + margin;
+  return { width, height, tops, lines: linesOf(rows, tops, merged) };
 }
 
 function linesOf(
   rows: readonly TreeTableRow[],
   tops: readonly number[],
-  drawn: DrawnTree,
+  merged: MergedBlockTree,
 ): CertificateLine[] {
-  const n = drawn.names.length;
+  const n = merged.names.length;
   const shown = rows.flatMap((row) => (row.kind === 'block' ? [row.block] : []));
   const topOf = ({ digest }: TreeBlock): number =>
     tops[rows.findIndex((row) => row.kind === 'block' && row.block.digest === digest)] ?? 0;
@@ -66,7 +69,7 @@ function linesOf(
     return { x: laneX(block.lane), y: topOf(block) + blockHeight - rise };
   };
   const lines = shown.map((block) => {
-    const of = drawn.blocks.find(({ digest }) => digest === block.parent) ?? null;
+    const of = merged.blocks.find(({ digest }) => digest === block.parent) ?? null;
     const from = of && shown.includes(of) ? foot(of) : root;
     const to = { x: laneX(block.lane), y: topOf(block) + rise };
     const faded = block.standing === 'abandoned';

@@ -1,5 +1,5 @@
 /** The stage of each block in the pipeline, and why a block waits. */
-import type { DrawnTree, TreeBlock } from './tree.ts';
+import type { MergedBlockTree, TreeBlock } from './merged-tree.ts';
 
 /** A variant of HotStuff, with the stages of its pipeline. */
 export interface ChainVariant {
@@ -40,18 +40,18 @@ export interface Pipeline {
   readonly waits: string;
 }
 
-export function pipelineOf(drawn: DrawnTree, variant: ChainVariant): Pipeline {
-  const { view } = drawn.foremost.tree;
+export function pipelineOf(merged: MergedBlockTree, variant: ChainVariant): Pipeline {
+  const { view } = merged.frontier.tree;
   const stages =
-    variant.form === 'chain' ? chainStages(drawn, variant) : phaseStages(drawn, variant);
-  const said = stages.flatMap(({ name, block }) => (block ? [`${name} ${block.name}`] : []));
-  const text = said.length > 0 ? said.join(', ') : 'no block yet';
-  const waits = variant.form === 'chain' ? waitWords(drawn, variant) : '';
+    variant.form === 'chain' ? chainStages(merged, variant) : phaseStages(merged, variant);
+  const parts = stages.flatMap(({ name, block }) => (block ? [`${name} ${block.name}`] : []));
+  const text = parts.length > 0 ? parts.join(', ') : 'no block yet';
+  const waits = variant.form === 'chain' ? waitText(merged, variant) : '';
   return { view, stages, text: `view ${view}: ${text}`, waits };
 }
 
-function chainStages(drawn: DrawnTree, { stages }: ChainVariant): PipelineStage[] {
-  const { chain } = drawn;
+function chainStages(merged: MergedBlockTree, { stages }: ChainVariant): PipelineStage[] {
+  const { chain } = merged;
   const certified = chain.filter(({ certificate }) => certificate !== null);
   const proposed = chain.find(({ certificate }) => certificate === null) ?? null;
   const last = stages.length - 1;
@@ -62,25 +62,25 @@ function chainStages(drawn: DrawnTree, { stages }: ChainVariant): PipelineStage[
   });
 }
 
-function phaseStages(drawn: DrawnTree, { stages }: ChainVariant): PipelineStage[] {
-  const block = drawn.chain.at(-1);
-  const isUnderWay = block?.standing === 'committed' || block?.view === drawn.foremost.tree.view;
-  const at = block && isUnderWay ? phaseOf(block, drawn) : -1;
+function phaseStages(merged: MergedBlockTree, { stages }: ChainVariant): PipelineStage[] {
+  const block = merged.chain.at(-1);
+  const isUnderWay = block?.standing === 'committed' || block?.view === merged.frontier.tree.view;
+  const at = block && isUnderWay ? phaseOf(block, merged) : -1;
   return stages.map((name, stage) => {
     return { name, block: stage === at ? (block ?? null) : null, done: stage < at };
   });
 }
 
 /** The index of the phase that its votes are for, or of the last if it is decided. */
-function phaseOf(block: TreeBlock, { witnesses }: DrawnTree): number {
+function phaseOf(block: TreeBlock, { sources }: MergedBlockTree): number {
   if (block.standing === 'committed') return 3;
-  if (witnesses.some(({ tree }) => tree.lock.block === block.digest)) return 2;
+  if (sources.some(({ tree }) => tree.lock.block === block.digest)) return 2;
   return block.certificate ? 1 : 0;
 }
 
 /** The lowest block with enough certified blocks to commit it, but with a gap between their views. */
-function waitWords({ chain, foremost }: DrawnTree, { stages }: ChainVariant): string {
-  if (foremost.tree.resting) return '';
+function waitText({ chain, frontier }: MergedBlockTree, { stages }: ChainVariant): string {
+  if (frontier.tree.resting) return '';
   const certified = chain.filter(({ certificate }) => certificate !== null);
   const length = stages.length - 1;
   for (const [i, block] of certified.entries()) {

@@ -2,11 +2,11 @@
 import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import { treeOf } from '#protocols/hotstuff/summary.ts';
 import type { SeatProgress } from '#ui/cluster/model/seat.ts';
-import { votesWords } from './block-words.ts';
+import { describeCollectedVotes } from './block-text.ts';
 
 /** `null` for a replica that gave up its view: its node's label says so. */
-export function votesCollected(summary: ReplicaSummary): SeatProgress | null {
+export function hotStuffProgressOf(summary: ReplicaSummary): SeatProgress | null {
   const tree = treeOf(summary);
   if (!tree?.collected || summary.role === 'candidate') return null;
-  return votesWords(tree.collected, tree.quorum);
+  return describeCollectedVotes(tree.collected, tree.quorum);
 }

@@ -1,17 +1,17 @@
 /** For a wall: each seat's value of the newest keys, in the colour of its writer, and the lost writes. */
-import { wordCell, type WallTableOf } from '#ui/cluster/protocols/wall-table.ts';
-import { equalitySentence, keyRows, lostWrites } from './copies.ts';
+import { textCell, type WallTableBuilder } from '#ui/cluster/protocols/wall-table.ts';
+import { describeConvergence, keyRows, lostWrites } from './store-copies.ts';
 
 const rowsMax = 4;
 const lossesMax = 2;
 /** A longer key would cover the values. */
 const headCharactersMax = 10;
 
-export const wallTable: WallTableOf = ({ seats, people }) => {
+export const wallTable: WallTableBuilder = ({ seats, people }) => {
   const facts = keyRows(seats, rowsMax, people).map(({ key, cells }) => ({
     head: key.length > headCharactersMax ? `${key.slice(0, headCharactersMax - 1)}…` : key,
     cells: cells.map((cell) => {
-      if (typeof cell === 'string') return cell === 'absent' ? wordCell('–') : null;
+      if (typeof cell === 'string') return cell === 'absent' ? textCell('–') : null;
       return { text: cell.value ?? 'deleted', state: 'plain', colour: cell.colour } as const;
     }),
   }));
@@ -24,7 +24,7 @@ export const wallTable: WallTableOf = ({ seats, people }) => {
   const note =
     texts.length > 0
       ? `Told “written”, and overwritten unseen. ${texts.join(' ')}`
-      : `${equalitySentence(seats)} Each writer has a colour.`;
+      : `${describeConvergence(seats)} Each writer has a colour.`;
   const title = 'The copy of each computer';
   return { title, facts, note: facts.length > 0 ? note : 'Nothing is written yet.' };
 };

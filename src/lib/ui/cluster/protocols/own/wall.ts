@@ -1,16 +1,16 @@
 /** A cluster of files on a wall: the logs, and above them whose replica has broken which rule. */
-import { shortList } from '#ui/base/kit/words/names.ts';
-import type { WallTableOf, WallWarningOf } from '#ui/cluster/protocols/wall-table.ts';
-import { breachesOf, conflictOf } from './breaches.ts';
+import { formatShortList } from '#ui/base/kit/text/names.ts';
+import type { WallTableBuilder, WallWarningBuilder } from '#ui/cluster/protocols/wall-table.ts';
+import { ruleBreachesOf, describeConflictingReports } from './rule-breaches.ts';
 
-export const wallTable: WallTableOf = () => null;
+export const wallTable: WallTableBuilder = () => null;
 
 /** It also names the further culprits, so that a false report about oneself cannot hide a true one. */
-export const wallWarning: WallWarningOf = (seats) => {
-  const [first, ...others] = breachesOf(seats);
-  const conflict = conflictOf(seats);
+export const wallWarning: WallWarningBuilder = (seats) => {
+  const [first, ...others] = ruleBreachesOf(seats);
+  const conflict = describeConflictingReports(seats);
   if (!first) return conflict && `${conflict} The messages do not show who is wrong.`;
-  const names = shortList(others.map(({ seat }) => seat.name));
+  const names = formatShortList(others.map(({ seat }) => seat.name));
   const whose = others.length > 1 ? `The replicas of ${names}` : `${names}’s replica`;
   const more = names && `${whose} broke a rule too.`;
   return [first.sentence, more, conflict].filter(Boolean).join(' ');

@@ -2,8 +2,8 @@
   import { eraColour } from '#ui/base/kit/colours.ts';
   import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
   import type { SeatView } from '#ui/cluster/model/seat.ts';
-  import ValueKey from '#ui/cluster/protocols/ValueKey.svelte';
-  import type { BallotRow } from './table.ts';
+  import ValueLegend from '#ui/cluster/protocols/ValueLegend.svelte';
+  import type { BallotRow } from './ballot-grid.ts';
 
   /** A row for each ballot, the highest on top, and a column for each acceptor. */
   const {
@@ -59,7 +59,7 @@
     </tbody>
   </table>
 </ScrollRegion>
-<ValueKey values={[...cards]} />
+<ValueLegend values={[...cards]} />
 
 <style>
   table {

@@ -1,16 +1,16 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
-  import type { CloseUpProps } from '#ui/cluster/protocols/protocol-screen.ts';
+  import type { ProtocolDetailProps } from '#ui/cluster/protocols/protocol-ui.ts';
   import BallotTable from './BallotTable.svelte';
-  import ChosenClock from './ChosenClock.svelte';
-  import { currentSlot, slotsOf, ballotGridOf } from './table.ts';
+  import ChosenValueTimer from './ChosenValueTimer.svelte';
+  import { currentSlot, reportedSlotsOf, ballotGridOf } from './ballot-grid.ts';
 
   /** One slot from above: what each acceptor has promised and accepted, and whether anybody knows the result. */
-  const { seats, time, Explained }: CloseUpProps = $props();
+  const { seats, time, Explained }: ProtocolDetailProps = $props();
 
   /** `null`: the slot with the most to see. */
   let pinned = $state<number | null>(null);
-  const slots = $derived(slotsOf(seats));
+  const slots = $derived(reportedSlotsOf(seats));
   const current = $derived(currentSlot(seats));
   const slot = $derived(pinned !== null && slots.includes(pinned) ? pinned : current);
   const table = $derived(slot === undefined ? null : ballotGridOf(seats, slot));
@@ -35,7 +35,7 @@
     <div class="says row wrap" class:unknown={table.chosen && table.knowers.length === 0}>
       <p role="status"><Explained text={table.text} /></p>
       {#if table.chosen && table.knowers.length < seats.length}
-        <ChosenClock {time} slot={table.slot} />
+        <ChosenValueTimer {time} slot={table.slot} />
       {/if}
     </div>
     <BallotTable {seats} rows={table.rows} />

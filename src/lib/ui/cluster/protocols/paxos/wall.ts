@@ -1,15 +1,15 @@
 /** The ballots of one slot for a wall. */
-import { valueCell, wordCell, type WallTableOf } from '#ui/cluster/protocols/wall-table.ts';
-import { ballotGridOf, currentSlot } from './table.ts';
+import { valueCell, textCell, type WallTableBuilder } from '#ui/cluster/protocols/wall-table.ts';
+import { ballotGridOf, currentSlot } from './ballot-grid.ts';
 
-export const wallTable: WallTableOf = ({ seats, knows }) => {
+export const wallTable: WallTableBuilder = ({ seats, knows }) => {
   const slot = currentSlot(seats);
   if (slot === undefined) return null;
   const { rows, text } = ballotGridOf(seats, slot);
   const facts = rows.toReversed().map(({ ballot, owner, cells, chosen }) => ({
     head: knows('ballot') ? `Ballot ${ballot}: ${owner}` : `${owner} asks`,
     cells: cells.map(({ card, promise }) => {
-      if (!card) return promise && wordCell('promised');
+      if (!card) return promise && textCell('promised');
       const cell = valueCell(card, card === chosen ? 'done' : 'open');
       return card.text === 'a no-op' && !knows('no-op') ? { ...cell, text: 'nothing new' } : cell;
     }),

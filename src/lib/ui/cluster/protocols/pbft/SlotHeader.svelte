@@ -8,14 +8,14 @@
   interface Props {
     readonly slot: SlotSummary;
     readonly colour: string;
-    readonly witness: SeatView;
-    readonly witnesses: readonly SeatView[];
+    readonly observer: SeatView;
+    readonly observers: readonly SeatView[];
     readonly hasEarlier: boolean;
     readonly hasLater: boolean;
     readonly onStep: (by: number) => void;
-    readonly onWitness: (id: string) => void;
+    readonly onObserver: (id: string) => void;
   }
-  const { slot, colour, witness, witnesses, hasEarlier, hasLater, onStep, onWitness }: Props =
+  const { slot, colour, observer, observers, hasEarlier, hasLater, onStep, onObserver }: Props =
     $props();
   const id = $props.id();
 </script>
@@ -53,14 +53,14 @@
     <select
       id="{id}-witness"
       aria-label="As seen by"
-      value={witness.id}
-      onchange={({ currentTarget }) => onWitness(currentTarget.value)}
+      value={observer.id}
+      onchange={({ currentTarget }) => onObserver(currentTarget.value)}
     >
-      {#each witnesses as seat (seat.id)}
+      {#each observers as seat (seat.id)}
         <option value={seat.id} translate="no">{seat.name}{seat.mine ? ' (you)' : ''}</option>
       {/each}
     </select>
-    <span aria-hidden="true"><Text value="sees it{witness.stale ? ', long ago' : ''}" /></span>
+    <span aria-hidden="true"><Text value="sees it{observer.stale ? ', long ago' : ''}" /></span>
   </span>
 </header>
 

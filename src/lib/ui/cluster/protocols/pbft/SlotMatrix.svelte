@@ -2,33 +2,35 @@
   import { detailOf } from '#protocols/pbft/summary.ts';
   import { eraColour } from '#ui/base/kit/colours.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { CloseUpProps } from '#ui/cluster/protocols/protocol-screen.ts';
+  import type { ProtocolDetailProps } from '#ui/cluster/protocols/protocol-ui.ts';
   import SlotHeader from './SlotHeader.svelte';
-  import { markWords, matrixOf } from './slots.ts';
+  import { voteStateLabels, voteMatrixOf } from './vote-matrix.ts';
   import VoteMark from './VoteMark.svelte';
   import VoteTable from './VoteTable.svelte';
-  import { typicalOf } from '#ui/cluster/model/backed.ts';
+  import { representativeSeatOf } from '#ui/cluster/model/confirmed-state.ts';
 
   /** One slot as one replica sees it: who voted, which votes count, and how many are missing. */
-  const { seats, Explained }: CloseUpProps = $props();
+  const { seats, Explained }: ProtocolDetailProps = $props();
 
   const marks = ['none', 'early', 'counted', 'late', 'conflicting'] as const;
 
-  let chosenWitness = $state<string | null>(null);
+  let chosenObserver = $state<string | null>(null);
   /** `null`: the slot that is being agreed on, or the newest. */
   let pinned = $state<number | null>(null);
 
-  const witnesses = $derived(seats.filter(({ summary }) => summary && detailOf(summary)));
-  const witness = $derived(
-    witnesses.find((seat) => seat.id === chosenWitness) ?? typicalOf(witnesses),
+  const observers = $derived(seats.filter(({ summary }) => summary && detailOf(summary)));
+  const observer = $derived(
+    observers.find((seat) => seat.id === chosenObserver) ?? representativeSeatOf(observers),
   );
-  const rows = $derived((witness?.summary && detailOf(witness.summary)?.slots) ?? []);
+  const rows = $derived((observer?.summary && detailOf(observer.summary)?.slots) ?? []);
   const current = $derived(rows.find(({ executed }) => !executed) ?? rows.at(-1));
   const slot = $derived(rows.find(({ n }) => n === pinned) ?? current);
   const at = $derived(slot ? rows.indexOf(slot) : -1);
-  const matrix = $derived(slot && witness?.summary ? matrixOf(slot, witness.summary, seats) : null);
+  const matrix = $derived(
+    slot && observer?.summary ? voteMatrixOf(slot, observer.summary, seats) : null,
+  );
   const colour = $derived(eraColour(slot?.view ?? null, 0));
-  const forgotten = $derived(witness?.summary?.snapshotIndex ?? 0);
+  const forgotten = $derived(observer?.summary?.snapshotIndex ?? 0);
 
   function step(by: number) {
     const next = rows[at + by];
@@ -36,24 +38,24 @@
   }
 </script>
 
-{#if slot && matrix && witness}
-  <section class="stack" aria-label="Slot {slot.n}, as {witness.name} sees it">
+{#if slot && matrix && observer}
+  <section class="stack" aria-label="Slot {slot.n}, as {observer.name} sees it">
     <SlotHeader
       {slot}
       {colour}
-      {witness}
-      {witnesses}
+      {observer}
+      {observers}
       hasEarlier={at > 0}
       hasLater={at < rows.length - 1}
       onStep={step}
-      onWitness={(id) => (chosenWitness = id)}
+      onObserver={(id) => (chosenObserver = id)}
     />
     <VoteTable {matrix} {colour} />
     <p class="says" role="status"><Explained text={matrix.text} /></p>
     <div class="key">
       <ul aria-label="Marks">
         {#each marks as mark (mark)}
-          <li><VoteMark {mark} letters="P" {colour} /><Text value={markWords[mark]} /></li>
+          <li><VoteMark {mark} letters="P" {colour} /><Text value={voteStateLabels[mark]} /></li>
         {/each}
       </ul>
       {#if slot.digest}<span>

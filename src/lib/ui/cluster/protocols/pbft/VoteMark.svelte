@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { VoteState } from './slots.ts';
+  import type { VoteState } from './vote-matrix.ts';
 
   /** One vote: letters, in the colour of its view if it counts. The word is beside it. */
   interface Props {

@@ -1,10 +1,10 @@
 <script lang="ts">
-  import { markWords, type Matrix, type SlotPhase } from './slots.ts';
+  import { voteStateLabels, type VoteMatrix, type SlotPhase } from './vote-matrix.ts';
   import VoteMark from './VoteMark.svelte';
 
   /** A row for each sender, a column for each phase, and how many votes are missing. */
   interface Props {
-    readonly matrix: Matrix;
+    readonly matrix: VoteMatrix;
     /** Of the slot's view. */
     readonly colour: string;
   }
@@ -40,7 +40,7 @@
               <span class="unseen">only the primary proposes</span>
             {:else}
               <VoteMark {mark} letters={mark === 'implied' ? 'PP' : letters} {colour} />
-              <span class="word">{markWords[mark]}</span>
+              <span class="word">{voteStateLabels[mark]}</span>
             {/if}
           </td>
         {/each}

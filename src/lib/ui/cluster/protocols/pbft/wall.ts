@@ -1,17 +1,19 @@
 /** One slot for a wall. An honest replica speaks for itself. Of a liar, it shows what an honest one has received. */
 import { detailOf, type SlotSummary } from '#protocols/pbft/summary.ts';
-import { typicalOf } from '#ui/cluster/model/backed.ts';
+import { representativeSeatOf } from '#ui/cluster/model/confirmed-state.ts';
 import type { SeatView } from '#ui/cluster/model/seat.ts';
-import { batchCell, wordCell, type WallTableOf } from '#ui/cluster/protocols/wall-table.ts';
+import { batchCell, textCell, type WallTableBuilder } from '#ui/cluster/protocols/wall-table.ts';
 
 const slotsOf = ({ summary }: SeatView) => (summary && detailOf(summary)?.slots) ?? [];
 
-export const wallTable: WallTableOf = ({ seats, knows }) => {
-  const witness = typicalOf(seats.filter((seat) => slotsOf(seat).length > 0 && !seat.liar));
-  const slots = witness ? slotsOf(witness) : [];
+export const wallTable: WallTableBuilder = ({ seats, knows }) => {
+  const observer = representativeSeatOf(
+    seats.filter((seat) => slotsOf(seat).length > 0 && !seat.liar),
+  );
+  const slots = observer ? slotsOf(observer) : [];
   const seen = slots.find(({ executed }) => !executed) ?? slots.at(-1);
-  if (!witness?.summary || !seen) return null;
-  const { voters } = witness.summary.configuration;
+  if (!observer?.summary || !seen) return null;
+  const { voters } = observer.summary.configuration;
   const own = (seat: SeatView): SlotSummary | undefined =>
     seat.liar ? undefined : slotsOf(seat).find(({ n }) => n === seen.n);
 
@@ -19,14 +21,14 @@ export const wallTable: WallTableOf = ({ seats, knows }) => {
     const place = voters.indexOf(seat.id);
     const slot = own(seat) ?? seen;
     const { counted, late, conflicting } = slot[phase];
-    if (seat.liar && conflicting.includes(place)) return wordCell('another value', 'fault');
+    if (seat.liar && conflicting.includes(place)) return textCell('another value', 'fault');
     // The proposal of the primary counts as its prepare.
     const isImplied =
       phase === 'prepares' && slot.prePrepared && slot.view % voters.length === place;
     const hasVoted = isImplied || counted.includes(place) || late.includes(place);
     return hasVoted && !slot.missing ? batchCell(slot.batch, 'open') : null;
   };
-  const told = (seat: SeatView) => {
+  const prePrepareCell = (seat: SeatView) => {
     const slot = own(seat);
     return slot?.prePrepared && !slot.missing ? batchCell(slot.batch, 'open') : null;
   };
@@ -38,11 +40,11 @@ export const wallTable: WallTableOf = ({ seats, knows }) => {
   return {
     title: seats.some(({ liar }) => liar) ? `${what}, as the honest ones see it` : what,
     facts: [
-      { head: 'Was told', cells: seats.map(told) },
+      { head: 'Was told', cells: seats.map(prePrepareCell) },
       { head: 'Prepare vote', cells: seats.map((seat) => vote(seat, 'prepares')) },
       { head: 'Commit vote', cells: seats.map((seat) => vote(seat, 'commits')) },
       { head: 'Executed', cells: seats.map(executed) },
     ],
-    note: `Each step needs ${detailOf(witness.summary)?.quorum} equal votes.`,
+    note: `Each step needs ${detailOf(observer.summary)?.quorum} equal votes.`,
   };
 };

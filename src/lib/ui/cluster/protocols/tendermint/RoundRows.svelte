@@ -1,5 +1,5 @@
 <script lang="ts">
-  import Ballot from './Ballot.svelte';
+  import VoteChip from './VoteChip.svelte';
   import type { RoundRow } from './rounds.ts';
 
   /** One round: its proposal, its precommits so far, and the two votes of each replica. */
@@ -19,7 +19,7 @@
         <span>
           <strong>Round {round}.</strong>
           {#if proposal}
-            {proposer} proposes <Ballot vote={proposal.value} {isNarrow} />
+            {proposer} proposes <VoteChip vote={proposal.value} {isNarrow} />
             {proposal.validRound === null
               ? 'as a new value'
               : `with a proof from round ${proposal.validRound}`}
@@ -34,8 +34,8 @@
   </tr>
   <tr class="votes">
     {#each cells as { prevote, precommit, isStressed }, place (place)}
-      <td class="first" class:stressed={isStressed}><Ballot vote={prevote} {isNarrow} /></td>
-      <td class="second"><Ballot vote={precommit} {isNarrow} /></td>
+      <td class="first" class:stressed={isStressed}><VoteChip vote={prevote} {isNarrow} /></td>
+      <td class="second"><VoteChip vote={precommit} {isNarrow} /></td>
     {/each}
   </tr>
   {#if cells.some(({ remark }) => remark)}

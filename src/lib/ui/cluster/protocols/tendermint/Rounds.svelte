@@ -1,14 +1,14 @@
 <script lang="ts">
   import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { CloseUpProps } from '#ui/cluster/protocols/protocol-screen.ts';
-  import Ballot from './Ballot.svelte';
-  import Padlock from './Padlock.svelte';
+  import type { ProtocolDetailProps } from '#ui/cluster/protocols/protocol-ui.ts';
+  import VoteChip from './VoteChip.svelte';
+  import LockIcon from './LockIcon.svelte';
   import RoundRows from './RoundRows.svelte';
   import { roundGridOf } from './rounds.ts';
 
   /** The rounds of one height, with each replica's lock above its votes. The newest is first, so a low panel shows it. */
-  const { seats, Explained }: CloseUpProps = $props();
+  const { seats, Explained }: ProtocolDetailProps = $props();
   const table = $derived(roundGridOf(seats));
   const isNarrow = $derived((table?.columns.length ?? 0) > 7);
 </script>
@@ -19,7 +19,7 @@
     <div class="says row">
       {#if contest}
         <div class="contest row" aria-hidden="true">
-          <Padlock lock={contest.lock} isOpen={contest.opens} />
+          <LockIcon lock={contest.lock} isOpen={contest.opens} />
           {#if contest.proof}
             <Text value={contest.opens ? '≤' : '>'} />
             <span class="proof" style:background={contest.proof.value.colour}>
@@ -40,7 +40,7 @@
             {#each columns as { seat, locked, valid, decided } (seat.id)}
               <th scope="colgroup" colspan="2">
                 <div class="replica">
-                  <strong class="row wrap"><Padlock lock={locked} />{seat.name}</strong>
+                  <strong class="row wrap"><LockIcon lock={locked} />{seat.name}</strong>
                   {#if decided}<span class="decided">decided {decided.value.name}</span>
                   {:else}
                     <span>{locked ? `locked on ${locked.value.name}` : 'not locked'}</span>
@@ -65,10 +65,10 @@
     </ScrollRegion>
     <ul class="soft" aria-label="Marks">
       <li>1st vote: prevote; 2nd: precommit</li>
-      <li><Ballot vote="nil" /> <Text value="a vote for nothing" /></li>
+      <li><VoteChip vote="nil" /> <Text value="a vote for nothing" /></li>
       {#each values as value, i (i)}
         {#if isNarrow || value.name === value.letter}<li>
-            <Ballot vote={value} {isNarrow} />
+            <VoteChip vote={value} {isNarrow} />
             <code translate="no">{value.text}</code>
           </li>{/if}
       {/each}

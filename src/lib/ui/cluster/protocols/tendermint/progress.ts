@@ -4,7 +4,7 @@ import { detailOf, marks } from '#protocols/tendermint/summary.ts';
 import type { SeatProgress } from '#ui/cluster/model/seat.ts';
 
 /** The votes that it has for the proposal of its round; `null` while there is none. */
-export function votesCounted(summary: ReplicaSummary): SeatProgress | null {
+export function tendermintProgressOf(summary: ReplicaSummary): SeatProgress | null {
   const detail = detailOf(summary);
   const height = detail?.heights.at(-1);
   const round = height?.rounds.at(-1);

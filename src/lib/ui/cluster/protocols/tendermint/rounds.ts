@@ -12,28 +12,33 @@ import {
   marks,
   type RoundSummary,
 } from '#protocols/tendermint/summary.ts';
-import { commonest, horizon, isBacked, reached } from '#runtime/room/witnesses.ts';
+import {
+  mostCommonText,
+  highestPlausible,
+  isCorroborated,
+  highestCorroborated,
+} from '#runtime/room/corroboration.ts';
 import type { SeatView } from '#ui/cluster/model/seat.ts';
-import { shownValues, type ShownValue } from '#ui/cluster/model/values.ts';
+import { valueLabelsOf, type ValueLabel } from '#ui/cluster/model/value-labels.ts';
 
 /** A value with the round of a lock, a proof or a decision. */
 export interface ValueAtRound {
-  readonly value: ShownValue;
+  readonly value: ValueLabel;
   readonly round: number;
 }
 
 export interface ValidatorColumn {
-  readonly seat: Pick<SeatView, 'id' | 'name' | 'witnessesNeeded'>;
+  readonly seat: Pick<SeatView, 'id' | 'name' | 'confirmationsNeeded'>;
   readonly locked: ValueAtRound | null;
   readonly valid: ValueAtRound | null;
   readonly decided: ValueAtRound | null;
 }
 
-export type ShownVote = ShownValue | 'nil' | null;
+export type VoteLabel = ValueLabel | 'nil' | null;
 
 export interface RoundCell {
-  readonly prevote: ShownVote;
-  readonly precommit: ShownVote;
+  readonly prevote: VoteLabel;
+  readonly precommit: VoteLabel;
   /** Why it voted so, in a few words; empty if there is nothing to add. */
   readonly remark: string;
   /** Its lock decided the prevote. */
@@ -43,7 +48,7 @@ export interface RoundCell {
 export interface RoundRow {
   readonly round: number;
   readonly proposer: string;
-  readonly proposal: { readonly value: ShownValue; readonly validRound: number | null } | null;
+  readonly proposal: { readonly value: ValueLabel; readonly validRound: number | null } | null;
   readonly cells: readonly RoundCell[];
   /** The most precommits that one value has. */
   readonly precommits: number;
@@ -55,7 +60,7 @@ export interface RoundGrid {
   readonly quorum: number;
   readonly columns: readonly ValidatorColumn[];
   readonly rows: readonly RoundRow[];
-  readonly values: readonly ShownValue[];
+  readonly values: readonly ValueLabel[];
   /** A lock that the newest proposal meets, and the proof that comes with it. */
   readonly contest: {
     readonly name: string;
@@ -66,7 +71,7 @@ export interface RoundGrid {
   readonly text: string;
 }
 
-type Seat = Pick<SeatView, 'id' | 'name' | 'summary' | 'witnessesNeeded'>;
+type Seat = Pick<SeatView, 'id' | 'name' | 'summary' | 'confirmationsNeeded'>;
 
 const refusals: Readonly<Record<NonNullable<RoundSummary['refusal']>, string>> = {
   'no-proposal': 'got no proposal',
@@ -93,11 +98,11 @@ export function roundGridOf(seats: readonly Seat[]): RoundGrid | null {
   const heightsOf = (seat?: Seat) => (seat?.summary && detailOf(seat.summary)?.heights) ?? [];
   const height = heightOf(seats, heightsOf);
   const seated = voters.map((id): Seat => {
-    const unknown = { id, name: '?', summary: null, witnessesNeeded: Infinity };
+    const unknown = { id, name: '?', summary: null, confirmationsNeeded: Infinity };
     return seats.find((seat) => seat.id === id) ?? unknown;
   });
   const at = (seat: Seat) => heightsOf(seat).find(({ n }) => n === height);
-  const lastRound = horizon(seated, (seat) => at(seat)?.round, 1);
+  const lastRound = highestPlausible(seated, (seat) => at(seat)?.round, 1);
   const own = seated.map((seat) => {
     const one = at(seat);
     return one && { ...one, rounds: one.rounds.filter(({ round }) => round <= lastRound) };
@@ -138,50 +143,53 @@ function heightOf(
 ): number {
   const all = seats.flatMap(heightsOf);
   const last =
-    reached(seats, (seat) => heightsOf(seat).at(-1)?.n) ?? Math.min(...all.map(({ n }) => n));
+    highestCorroborated(seats, (seat) => heightsOf(seat).at(-1)?.n) ??
+    Math.min(...all.map(({ n }) => n));
   const near = all.filter(({ n }) => n <= last);
   const used = near.filter(isUsed);
   return Math.max(0, ...(used.length > 0 ? used : near).map(({ n }) => n));
 }
 
 function valueAt(
-  values: ReadonlyMap<string, ShownValue>,
+  values: ReadonlyMap<string, ValueLabel>,
   of: HeightSummary | undefined,
   letter: string | undefined,
-): ShownValue | undefined {
+): ValueLabel | undefined {
   return values.get(of?.values.find((value) => value.letter === letter)?.digest ?? '');
 }
 
 const areEnough = (
   columns: readonly ValidatorColumn[],
   says: (column: ValidatorColumn) => boolean,
-): boolean => isBacked(columns.filter(says).map(({ seat }) => seat));
+): boolean => isCorroborated(columns.filter(says).map(({ seat }) => seat));
 
 /** @param own for each column, what its replica reports of the height */
 function rowsOf(
   height: number,
   columns: readonly ValidatorColumn[],
   own: readonly (HeightSummary | undefined)[],
-  values: ReadonlyMap<string, ShownValue>,
+  values: ReadonlyMap<string, ValueLabel>,
 ): RoundRow[] {
   const voters = columns.map(({ seat }) => seat.id);
   const numbers = new Set(own.flatMap((one) => one?.rounds.map(({ round }) => round) ?? []));
   const inOrder = [...numbers].sort((a, b) => a - b);
   /** By place: the value of its last precommit in the rows so far. */
-  const locks: ShownVote[] = [];
+  const locks: VoteLabel[] = [];
   return inOrder.map((round): RoundRow => {
     const seen = own.map((one) => one?.rounds.find((other) => other.round === round));
     /** What the replica at `place` says of itself, or else what enough others say of it. */
     const known = <T>(place: number, read: (at: number) => T | null | undefined): T | null => {
-      const said = columns.map((_, at) => read(at));
+      const reported = columns.map((_, at) => read(at));
       const isSeen = (one: T): boolean => {
-        const alike = columns.filter((_, at) => JSON.stringify(said[at]) === JSON.stringify(one));
-        return isBacked(alike.map(({ seat }) => seat));
+        const alike = columns.filter(
+          (_, at) => JSON.stringify(reported[at]) === JSON.stringify(one),
+        );
+        return isCorroborated(alike.map(({ seat }) => seat));
       };
-      return said[place] ?? [...new Set(said)].find((one) => one && isSeen(one)) ?? null;
+      return reported[place] ?? [...new Set(reported)].find((one) => one && isSeen(one)) ?? null;
     };
-    const voteOf = (place: number, kind: 'prevotes' | 'precommits'): ShownVote =>
-      known<ShownValue | 'nil'>(place, (at) => {
+    const voteOf = (place: number, kind: 'prevotes' | 'precommits'): VoteLabel =>
+      known<ValueLabel | 'nil'>(place, (at) => {
         const mark = seen[at]?.[kind][place];
         return mark === marks.nil ? 'nil' : valueAt(values, own[at], mark);
       });
@@ -215,7 +223,7 @@ function rowsOf(
 }
 
 /** By digest, in the order in which they were proposed. */
-function valuesOf(heights: readonly HeightSummary[]): Map<string, ShownValue> {
+function valuesOf(heights: readonly HeightSummary[]): Map<string, ValueLabel> {
   const proposed = heights
     .flatMap(({ rounds, values }) =>
       rounds.flatMap(({ round, proposal }) =>
@@ -231,18 +239,18 @@ function valuesOf(heights: readonly HeightSummary[]): Map<string, ShownValue> {
   const digests = new Set([...proposed, ...named].map(({ digest }) => digest));
   const batches = new Map(
     [...digests].map((digest) => {
-      const said = named.flatMap((one) => (one.digest === digest ? (one.batch ?? []) : []));
-      const text = commonest(said.map(batchText));
-      return [digest, said.find((batch) => batchText(batch) === text) ?? null];
+      const reported = named.flatMap((one) => (one.digest === digest ? (one.batch ?? []) : []));
+      const text = mostCommonText(reported.map(batchText));
+      return [digest, reported.find((batch) => batchText(batch) === text) ?? null];
     }),
   );
-  const values = shownValues([...batches.values()], naming);
-  return new Map([...batches.keys()].map((digest, i) => [digest, values[i] as ShownValue]));
+  const values = valueLabelsOf([...batches.values()], naming);
+  return new Map([...batches.keys()].map((digest, i) => [digest, values[i] as ValueLabel]));
 }
 
 function cellOf(
   votes: Pick<RoundCell, 'prevote' | 'precommit'>,
-  lock: ShownVote,
+  lock: VoteLabel,
   own: RoundSummary | undefined,
 ): RoundCell {
   const { prevote, precommit } = votes;
@@ -291,15 +299,15 @@ function textOf({ columns, rows, quorum, contest }: Omit<RoundGrid, 'text'>): st
   const decided = claimed.filter((value) =>
     areEnough(columns, (column) => column.decided?.value === value),
   );
-  const by = (value: ShownValue) =>
+  const by = (value: ValueLabel) =>
     `${namesOf((column) => column.decided?.value === value)} decided ${value.name}`;
   if (decided.length > 1)
     return `A fork: ${decided.map(by).join(', but ')}. More than f replicas have lied.`;
   const others = claimed.filter((value) => value !== decided[0]);
-  const hearsay = others.map((value) => `By their own word, ${by(value)}.`);
+  const unconfirmed = others.map((value) => `By their own word, ${by(value)}.`);
   if (decided[0])
-    return [`${by(decided[0])}: a quorum precommitted it in one round.`, ...hearsay].join(' ');
-  if (hearsay.length > 0) return hearsay.join(' ');
+    return [`${by(decided[0])}: a quorum precommitted it in one round.`, ...unconfirmed].join(' ');
+  if (unconfirmed.length > 0) return unconfirmed.join(' ');
   const row = rows.at(-1);
   if (!row) return '';
   if (contest) {

@@ -1,11 +1,11 @@
 /** The votes and locks of one height for a wall. */
-import { valueCell, wordCell, type WallTableOf } from '#ui/cluster/protocols/wall-table.ts';
-import { roundGridOf, type ShownVote, type ValidatorColumn } from './rounds.ts';
+import { valueCell, textCell, type WallTableBuilder } from '#ui/cluster/protocols/wall-table.ts';
+import { roundGridOf, type VoteLabel, type ValidatorColumn } from './rounds.ts';
 
-const voteCell = (vote: ShownVote | undefined) =>
-  vote === 'nil' ? wordCell('nothing', 'open') : vote ? valueCell(vote, 'open') : null;
+const voteCell = (vote: VoteLabel | undefined) =>
+  vote === 'nil' ? textCell('nothing', 'open') : vote ? valueCell(vote, 'open') : null;
 
-export const wallTable: WallTableOf = ({ seats, knows }) => {
+export const wallTable: WallTableBuilder = ({ seats, knows }) => {
   const grid = roundGridOf(seats);
   const row = grid?.rows.at(-1);
   if (!grid || !row) return null;

@@ -1,14 +1,14 @@
 <script lang="ts">
   import { eraColour } from '#ui/base/kit/colours.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { OfferedLog } from './logs.ts';
+  import type { CandidateLog } from './log-comparison.ts';
   import { batchText } from '#ui/cluster/model/batch-text.ts';
-  import type { ShownValue } from '#ui/cluster/model/values.ts';
+  import type { ValueLabel } from '#ui/cluster/model/value-labels.ts';
 
   /** The last operations of one log. The border is solid if its replica knew that the operation is committed. */
   interface Props {
-    readonly log: NonNullable<OfferedLog['log']>;
-    readonly values: ReadonlyMap<string, ShownValue>;
+    readonly log: NonNullable<CandidateLog['log']>;
+    readonly values: ReadonlyMap<string, ValueLabel>;
   }
   const { log, values }: Props = $props();
   const first = $derived(log.tail[0]?.index ?? log.op + 1);

@@ -2,16 +2,16 @@
 import { eraColour } from '#ui/base/kit/colours.ts';
 import {
   batchCell,
-  wordCell,
+  textCell,
   type WallCell,
-  type WallTableOf,
+  type WallTableBuilder,
 } from '#ui/cluster/protocols/wall-table.ts';
-import { comparisonOf, type OfferedLog } from './logs.ts';
+import { logComparisonOf, type CandidateLog } from './log-comparison.ts';
 
-export const wallTable: WallTableOf = ({ seats, knows, isAsked }) => {
-  const comparison = comparisonOf(seats);
-  if (!comparison || !(isAsked || comparison.stage === 'changing')) return null;
-  const fact = (head: string, cellOf: (offered: OfferedLog) => WallCell | null) => ({
+export const wallTable: WallTableBuilder = ({ seats, knows, isFocused }) => {
+  const comparison = logComparisonOf(seats);
+  if (!comparison || !(isFocused || comparison.stage === 'changing')) return null;
+  const fact = (head: string, cellOf: (offered: CandidateLog) => WallCell | null) => ({
     head,
     cells: seats.map(({ id }) => {
       const offered = comparison.columns.find((column) => column.id === id);
@@ -29,9 +29,9 @@ export const wallTable: WallTableOf = ({ seats, knows, isAsked }) => {
       const last = log?.tail.at(-1);
       return last ? batchCell(last.batch, 'open') : null;
     }),
-    fact('Length', ({ log }) => log && wordCell(`${log.op}`)),
-    fact('Label', ({ log, absence }) => (log ? labelOf(log.lastNormal) : wordCell(absence))),
-    fact('Chosen', ({ wins }) => (wins ? wordCell('this log', 'done') : null)),
+    fact('Length', ({ log }) => log && textCell(`${log.op}`)),
+    fact('Label', ({ log, absence }) => (log ? labelOf(log.lastNormal) : textCell(absence))),
+    fact('Chosen', ({ wins }) => (wins ? textCell('this log', 'done') : null)),
   ];
   return { title: 'Whose log goes on?', facts, note: comparison.text };
 };

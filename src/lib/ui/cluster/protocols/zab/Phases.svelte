@@ -2,10 +2,10 @@
   import { phases, type ZabDetail } from '#protocols/zab/summary.ts';
   import { eraColour } from '#ui/base/kit/colours.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { CloseUpProps } from '#ui/cluster/protocols/protocol-screen.ts';
+  import type { ProtocolDetailProps } from '#ui/cluster/protocols/protocol-ui.ts';
 
   /** Each replica on its way through the four phases, with the two numbers that they change. */
-  const { seats }: CloseUpProps = $props();
+  const { seats }: ProtocolDetailProps = $props();
 </script>
 
 {#snippet epoch(number: number)}

@@ -2,9 +2,13 @@
 import type { ZabDetail } from '#protocols/zab/summary.ts';
 import { eraColour } from '#ui/base/kit/colours.ts';
 import { isAlive } from '#ui/cluster/model/seat.ts';
-import { wordCell, type WallCell, type WallTableOf } from '#ui/cluster/protocols/wall-table.ts';
+import {
+  textCell,
+  type WallCell,
+  type WallTableBuilder,
+} from '#ui/cluster/protocols/wall-table.ts';
 
-const doings: Readonly<Record<ZabDetail['phase'], string>> = {
+const phaseLabels: Readonly<Record<ZabDetail['phase'], string>> = {
   election: 'elects',
   discovery: 'compares logs',
   synchronisation: 'copies the log',
@@ -16,16 +20,16 @@ const epochCell = (epoch: number | undefined): WallCell | null =>
     ? null
     : { text: `epoch ${epoch}`, state: 'done', colour: eraColour(epoch, 1) };
 
-export const wallTable: WallTableOf = ({ seats, knows, isAsked }) => {
+export const wallTable: WallTableBuilder = ({ seats, knows, isFocused }) => {
   const details = seats.map((seat) =>
     isAlive(seat) ? (seat.summary?.detail as ZabDetail | undefined) : undefined,
   );
-  if (!isAsked && details.every((one) => !one || one.phase === 'broadcast')) return null;
+  if (!isFocused && details.every((one) => !one || one.phase === 'broadcast')) return null;
   const epochs = [
     { head: 'Promised', cells: seats.map(({ summary }) => epochCell(summary?.term)) },
     { head: 'Label of its log', cells: details.map((one) => epochCell(one?.label)) },
   ];
-  const now = details.map((one) => (one ? wordCell(doings[one.phase]) : null));
+  const now = details.map((one) => (one ? textCell(phaseLabels[one.phase]) : null));
   return {
     title: 'The way to a new leader',
     facts: [{ head: 'Now', cells: now }, ...(knows('epoch') ? epochs : [])],

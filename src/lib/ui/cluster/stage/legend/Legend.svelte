@@ -1,8 +1,8 @@
 <script lang="ts">
-  import LegendLetters from './LegendLetters.svelte';
+  import LegendMessages from './LegendMessages.svelte';
   import LegendMarks from './LegendMarks.svelte';
   import LegendNodes from './LegendNodes.svelte';
-  import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import Sheet from '#ui/base/kit/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
@@ -11,7 +11,7 @@
     readonly onClose: () => void;
   }
   const { onClose }: Props = $props();
-  const room = roomProtocol();
+  const room = getRoomProtocol();
   const all = [
     ['Space', 'play or pause'],
     ['← →', 'one event back or on; with Shift, to an important event'],
@@ -34,7 +34,7 @@
 
 <Sheet title="Legend" {onClose} wide>
   <LegendNodes />
-  <LegendLetters />
+  <LegendMessages />
   <LegendMarks />
   <section>
     <h3>Keys</h3>

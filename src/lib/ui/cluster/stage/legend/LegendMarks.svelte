@@ -1,10 +1,10 @@
 <script lang="ts">
   import { eraColour, eraColours } from '#ui/base/kit/colours.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
 
   /** Explains links, entries, terms, and messages without letters. */
-  const room = roomProtocol();
+  const room = getRoomProtocol();
   const { terms, instances, isUnordered } = $derived(room.screen);
 </script>
 

@@ -1,14 +1,14 @@
 <script lang="ts">
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-  import { type SeatView, seatView, type KnownSeat } from '#ui/cluster/model/seat.ts';
+  import { type SeatView, seatView, type SeatViewInput } from '#ui/cluster/model/seat.ts';
   import { eraColour } from '#ui/base/kit/colours.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import NodeFace from '../ring/NodeFace.svelte';
-  import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import NodeMarks from '../ring/NodeMarks.svelte';
+  import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import { Membership } from '#runtime/room/membership.ts';
 
   /** Explains how replicas look. The same component draws them in the ring. */
-  const room = roomProtocol();
+  const room = getRoomProtocol();
   const words = $derived(room.screen.terms);
   const id = '0'.repeat(32) as ReplicaId;
   const membership = new Membership([id]);
@@ -17,7 +17,7 @@
     role: 'leader' | 'candidate' | 'follower',
     condition: SeatView['condition'] = 'running',
   ): SeatView {
-    const known: KnownSeat = {
+    const known: SeatViewInput = {
       id,
       name: '',
       index: 0,
@@ -106,7 +106,7 @@
           </pattern>
           <circle r="24" fill="url(#legend-hatch)" />
         {/if}
-        <NodeFace seat={node.seat} radius={24} voters={5} quorum={3} labels="below" />
+        <NodeMarks seat={node.seat} radius={24} voters={5} quorum={3} labels="below" />
       </svg>
       <Text value={node.words} />
     </li>

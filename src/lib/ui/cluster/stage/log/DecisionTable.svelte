@@ -4,13 +4,13 @@
   import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { instanceRows } from '#ui/cluster/model/instances.ts';
-  import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import LogTable from './LogTable.svelte';
 
   /** What each replica has decided: its log, or in a protocol without one its instances or its keys. */
   const props: ComponentProps<typeof LogTable> = $props();
   const { seats, rowsMax = 8, label } = $derived(props);
-  const room = roomProtocol();
+  const room = getRoomProtocol();
   const { terms, instances, copies } = $derived(room.screen);
 </script>
 

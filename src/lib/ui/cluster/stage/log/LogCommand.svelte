@@ -2,18 +2,18 @@
   import type { EntrySummary } from '#protocols/shared/contract/summary.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { moreText } from '#protocols/shared/contract/summary.ts';
-  import { typedText } from '#ui/cluster/model/batch-text.ts';
-  import type { ShownValue } from '#ui/cluster/model/values.ts';
-  import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import { typedCommandText } from '#ui/cluster/model/batch-text.ts';
+  import type { ValueLabel } from '#ui/cluster/model/value-labels.ts';
+  import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
 
   /** The command of one row, spelled out. Where replicas differ, each version has a line, with the colour of its cells. */
   interface Props {
     readonly versions: readonly EntrySummary[];
     /** One for each version; none if there is only one. */
-    readonly values: readonly ShownValue[];
+    readonly values: readonly ValueLabel[];
   }
   const { versions, values }: Props = $props();
-  const room = roomProtocol();
+  const room = getRoomProtocol();
 </script>
 
 {#if versions.length > 1}<b class="tone-unknown">
@@ -29,7 +29,7 @@
     {/if}
     <span>
       {#if batch.command}
-        <code translate="no">{typedText(batch.command)}</code>
+        <code translate="no">{typedCommandText(batch.command)}</code>
         {#if batch.more}<span class="soft"><Text value={moreText(batch)} /></span>{/if}
       {:else}
         <span class="soft"><Text value={batch.label || room.screen.terms.noop} /></span>

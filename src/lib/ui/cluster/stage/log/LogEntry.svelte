@@ -1,32 +1,32 @@
 <script lang="ts">
   import type { EntrySummary } from '#protocols/shared/contract/summary.ts';
   import { eraColour } from '#ui/base/kit/colours.ts';
-  import type { LogCell, NotStored } from './logs.ts';
-  import type { ShownValue } from '#ui/cluster/model/values.ts';
-  import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
-  import { firstWith, holds } from '#ui/cluster/time/run.ts';
-  import { getLookBack } from '#ui/cluster/time/context.ts';
-  import { duration } from '#ui/base/kit/words/durations.ts';
+  import type { LogCell, NotStoredReason } from './log-rows.ts';
+  import type { ValueLabel } from '#ui/cluster/model/value-labels.ts';
+  import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import { firstTimeMatching, holdsLogEntry } from '#ui/cluster/time/stage-history.ts';
+  import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
+  import { formatDuration } from '#ui/base/kit/text/durations.ts';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** One entry of one log: its term, in a box that is filled once this replica committed it, and dashed before. */
   interface Props {
     readonly cell: LogCell;
     /** Set only where replicas differ: which of the row's commands this one holds. */
-    readonly value?: ShownValue | undefined;
-    readonly notStored?: NotStored | null;
+    readonly value?: ValueLabel | undefined;
+    readonly notStored?: NotStoredReason | null;
     /** In the past: after how many ms the replica removed it, if it did. */
     readonly removedAfterMs?: number | undefined;
   }
   const { cell, value, notStored = null, removedAfterMs }: Props = $props();
-  const room = roomProtocol();
-  const words = $derived(room.screen.terms);
-  const lookBack = getLookBack();
+  const room = getRoomProtocol();
+  const terms = $derived(room.screen.terms);
+  const timeTravel = getTimeTravel();
 
   /** Shows the moment when the entry came up. */
   function show(entry: EntrySummary) {
-    const moment = firstWith(lookBack().run, holds(entry));
-    if (moment !== null) lookBack().show(moment);
+    const moment = firstTimeMatching(timeTravel().run, holdsLogEntry(entry));
+    if (moment !== null) timeTravel().show(moment);
   }
 </script>
 
@@ -37,24 +37,24 @@
     class:committed={cell.committed}
     class:unstored={notStored !== null}
     class:removed={removedAfterMs !== undefined}
-    style:--era={eraColour(cell.entry.term, words.firstEra)}
+    style:--era={eraColour(cell.entry.term, terms.firstEra)}
     type="button"
     tabindex="-1"
     onmousedown={(event) => event.preventDefault()}
     onclick={() => show(cell.entry)}
   >
-    <b class="number" translate="no">{words.eraMark(cell.entry.term)}</b>
+    <b class="number" translate="no">{terms.eraMark(cell.entry.term)}</b>
     {#if value}<span class="value" translate="no" style:background={value.colour}>
         {value.name}
       </span>{/if}
-    <span class="unseen"><Text value={cell.committed ? words.done : `not ${words.done}`} /></span>
+    <span class="unseen"><Text value={cell.committed ? terms.done : `not ${terms.done}`} /></span>
   </button>
   {#if removedAfterMs !== undefined}
-    <span class="later"><Text value="removed {duration(removedAfterMs)} later" /></span>
+    <span class="later"><Text value="removed {formatDuration(removedAfterMs)} later" /></span>
   {/if}
 {:else if cell.kind === 'older'}
   <span class="entry older" class:committed={cell.committed} class:unstored={notStored !== null}>
-    <span class="unseen"><Text value={cell.committed ? words.done : `not ${words.done}`} /></span>
+    <span class="unseen"><Text value={cell.committed ? terms.done : `not ${terms.done}`} /></span>
   </span>
 {/if}
 {#if notStored !== null}

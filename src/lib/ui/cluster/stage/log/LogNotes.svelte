@@ -1,21 +1,21 @@
 <script lang="ts">
   import type { SeatView } from '#ui/cluster/model/seat.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
-  import Why from '#ui/base/kit/glossary/Why.svelte';
+  import WhyButton from '#ui/base/kit/glossary/WhyButton.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
-  import { whyTwice } from '#ui/cluster/model/reasons.ts';
-  import { notStoredAt, twiceIn } from './logs.ts';
+  import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import { duplicateCommandExplanation } from '#ui/cluster/model/explanations.ts';
+  import { notStoredReasonAt, findDuplicateCommand } from './log-rows.ts';
 
   /** Below the logs: the entries that nobody expects there. */
   const { seats }: { readonly seats: readonly SeatView[] } = $props();
-  const room = roomProtocol();
-  const twice = $derived(twiceIn(seats));
+  const room = getRoomProtocol();
+  const twice = $derived(findDuplicateCommand(seats));
   const hasNoop = $derived(
     seats.some(({ summary }) => summary?.log.some(({ kind }) => kind === 'noop')),
   );
   const hasUnstored = $derived(
-    seats.some((seat) => notStoredAt(seat, seat.summary?.lastIndex ?? 0) !== null),
+    seats.some((seat) => notStoredReasonAt(seat, seat.summary?.lastIndex ?? 0) !== null),
   );
 </script>
 
@@ -32,7 +32,7 @@
     {#if twice}
       {@const about = `“${twice}” stands here more than once`}
       <Text value="{about}." />
-      <Why {about} why={whyTwice} />
+      <WhyButton {about} why={duplicateCommandExplanation} />
     {/if}
   </p>
 {/if}

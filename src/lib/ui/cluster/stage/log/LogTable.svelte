@@ -1,32 +1,38 @@
 <script lang="ts">
   import type { Attachment } from 'svelte/attachments';
   import { on } from 'svelte/events';
-  import type { Removed } from '#ui/cluster/time/run.ts';
+  import type { RemovedEntries } from '#ui/cluster/time/stage-history.ts';
   import type { SeatView } from '#ui/cluster/model/seat.ts';
   import { logColumns } from './columns.ts';
   import LogCommand from './LogCommand.svelte';
   import LogEntry from './LogEntry.svelte';
   import { batchText } from '#ui/cluster/model/batch-text.ts';
-  import LogOwner from './LogOwner.svelte';
-  import { highestIn, logRows, notStoredAt, valuesIn, type LogCell } from './logs.ts';
+  import LogColumnHeader from './LogColumnHeader.svelte';
+  import {
+    highestTermIn,
+    logRows,
+    notStoredReasonAt,
+    versionLabelsOf,
+    type LogCell,
+  } from './log-rows.ts';
   import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
-  import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
-  import { watchWidth } from '#ui/base/kit/width.ts';
+  import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import { watchWidth } from '#ui/base/kit/watch-width.ts';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** One row for each index, newest at the bottom: its command, and a cell for each replica that holds it. */
   interface Props {
     readonly seats: readonly SeatView[];
     /** In the past: the entries that were removed later. */
-    readonly removed?: Removed | undefined;
+    readonly removed?: RemovedEntries | undefined;
     readonly rowsMax?: number;
     /** For a screen with several such tables. */
     readonly label?: string;
   }
   const { seats, removed, rowsMax = 24, label }: Props = $props();
 
-  const room = roomProtocol();
-  const words = $derived(room.screen.terms);
+  const room = getRoomProtocol();
+  const terms = $derived(room.screen.terms);
   /** Large clusters show fewer rows, because drawing takes time for each cell. */
   const height = $derived(Math.min(rowsMax, Math.max(6, Math.floor(120 / seats.length))));
   const rows = $derived(logRows(seats, height));
@@ -34,17 +40,17 @@
   let width = $state(0);
   const names = $derived(seats.map(({ name }) => name));
   const { indexPx, commandPx, cellPx, isUpright, isStacked, charactersMax } = $derived(
-    logColumns(width, names, { index: newest, mark: words.eraMark(highestIn(rows)) }),
+    logColumns(width, names, { index: newest, mark: terms.eraMark(highestTermIn(rows)) }),
   );
 
   function title(seat: SeatView, index: number, cell: LogCell): string {
-    if (cell.kind === 'none') return `${seat.name} holds nothing in ${words.entry} ${index}`;
-    const done = cell.committed ? words.done : `not ${words.done}`;
-    const notStored = notStoredAt(seat, index);
+    if (cell.kind === 'none') return `${seat.name} holds nothing in ${terms.entry} ${index}`;
+    const done = cell.committed ? terms.done : `not ${terms.done}`;
+    const notStored = notStoredReasonAt(seat, index);
     const state = notStored ? `${done}, ${notStored}` : done;
     if (cell.kind === 'older')
-      return `${seat.name}, ${words.entry} ${index}, ${state}, no longer shown`;
-    return `${seat.name}, ${words.entry} ${index}, ${words.era} ${cell.entry.term}, ${state}: ${batchText(cell.entry.batch) || words.noop}`;
+      return `${seat.name}, ${terms.entry} ${index}, ${state}, no longer shown`;
+    return `${seat.name}, ${terms.entry} ${index}, ${terms.era} ${cell.entry.term}, ${state}: ${batchText(cell.entry.batch) || terms.noop}`;
   }
 
   /** Keeps the newest row in sight when the table grows or its frame shrinks, unless somebody has scrolled up to read. */
@@ -65,7 +71,7 @@
   };
 </script>
 
-<ScrollRegion {@attach follow} label={label ?? words.logs} framed>
+<ScrollRegion {@attach follow} label={label ?? terms.logs} framed>
   <div {@attach watchWidth((px) => (width = px))}>
     <table
       style:--index="{indexPx}px"
@@ -76,12 +82,12 @@
       <thead>
         <tr>
           <th class="index" scope="col">
-            <span class="unseen"><Text value={words.entry} /></span>#
+            <span class="unseen"><Text value={terms.entry} /></span>#
           </th>
           <th class="command" scope="col">command</th>
           {#each seats as seat (seat.id)}
             <th class="cell" scope="col" class:stale={seat.stale}>
-              <LogOwner {seat} {isUpright} first={rows[0]?.index ?? 1} />
+              <LogColumnHeader {seat} {isUpright} first={rows[0]?.index ?? 1} />
             </th>
           {/each}
         </tr>
@@ -89,7 +95,7 @@
       <tbody>
         <!-- A new row reuses the elements of an old one. -->
         {#each rows as row (row.index % height)}
-          {@const values = valuesIn(row, { charactersMax, empty: words.noop })}
+          {@const values = versionLabelsOf(row, { charactersMax, empty: terms.noop })}
           <tr>
             <th class="index number" translate="no" scope="row">{row.index}</th>
             <td class="command"><LogCommand versions={row.versions} {values} /></td>
@@ -103,7 +109,7 @@
                 <LogEntry
                   {cell}
                   value={cell.kind === 'entry' ? values[cell.version] : undefined}
-                  notStored={notStoredAt(seat, row.index)}
+                  notStored={notStoredReasonAt(seat, row.index)}
                   removedAfterMs={removed?.get(seat.id)?.get(row.index)}
                 />
               </td>
@@ -111,7 +117,7 @@
           </tr>
         {:else}
           <tr>
-            <td class="empty soft" colspan={seats.length + 2}><Text value={words.emptyLog} /></td>
+            <td class="empty soft" colspan={seats.length + 2}><Text value={terms.emptyLog} /></td>
           </tr>
         {/each}
       </tbody>

@@ -1,23 +1,23 @@
 <script lang="ts">
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-  import type { FlightView } from '#ui/cluster/model/flights.ts';
+  import type { InFlightMessage } from '#ui/cluster/model/in-flight-messages.ts';
   import type { SeatView } from '#ui/cluster/model/seat.ts';
-  import FlightDot from './FlightDot.svelte';
+  import MessageDot from './MessageDot.svelte';
   import { ringLayout } from './geometry.ts';
-  import { cutsInWords, linkMarks } from './links.ts';
+  import { describeCutLinks, faultyLinksOf } from './link-faults.ts';
   import RingLabel from './RingLabel.svelte';
   import RingLinks from './RingLinks.svelte';
   import RingNode from './RingNode.svelte';
-  import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
-  import { getLookBack } from '#ui/cluster/time/context.ts';
-  import { clusterSentence, devicesSentence } from '../words.ts';
+  import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
+  import { clusterSentence, devicesSentence } from '../captions.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** The replicas of the epoch in a ring, as this screen knows them, and the messages between them. */
   interface Props {
     readonly seats: readonly SeatView[];
-    readonly flights: readonly FlightView[];
+    readonly flights: readonly InFlightMessage[];
     readonly quorum: number;
     /** Missing if nodes cannot be opened, as in a lesson. */
     readonly onOpen?: ((seat: ReplicaId) => void) | undefined;
@@ -35,14 +35,14 @@
   const layout = $derived(ringLayout(seats.length, width / scale, height / scale));
   const placeOf = $derived(new Map(seats.map((seat, i) => [seat.id, layout.places[i]])));
   const nameOf = $derived(new Map(seats.map((seat) => [seat.id, seat.name])));
-  const marks = $derived(linkMarks(seats));
-  const cuts = $derived(cutsInWords(marks, (id) => nameOf.get(id) ?? '?'));
+  const marks = $derived(faultyLinksOf(seats));
+  const cuts = $derived(describeCutLinks(marks, (id) => nameOf.get(id) ?? '?'));
   const devices = $derived(devicesSentence(seats));
   const drawn = $derived(flights.slice(-dotsMax));
-  const lookBack = getLookBack();
-  const clock = $derived(lookBack().clock);
-  const room = roomProtocol();
-  const said = $derived(clusterSentence(seats, room.screen));
+  const timeTravel = getTimeTravel();
+  const clock = $derived(timeTravel().clock);
+  const room = getRoomProtocol();
+  const caption = $derived(clusterSentence(seats, room.screen));
 </script>
 
 <div class="ring">
@@ -65,7 +65,7 @@
               {@const from = placeOf.get(flight.from)}
               {@const to = placeOf.get(flight.to)}
               {#if from && to}
-                <FlightDot {flight} {from} {to} nodeRadius={layout.nodeRadius} {clock} />
+                <MessageDot {flight} {from} {to} nodeRadius={layout.nodeRadius} {clock} />
               {/if}
             {/each}
           </g>
@@ -104,7 +104,7 @@
     {/if}
   </div>
   <p class="caption number small soft">
-    <Explained text={said} />
+    <Explained text={caption} />
     {#if cuts}<span class="cut"><Text value="{cuts}." /></span>{/if}
     {#if devices}<span class="devices"><Text value={devices} /></span>{/if}
   </p>

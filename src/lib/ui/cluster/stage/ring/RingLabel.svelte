@@ -1,9 +1,9 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
   import { type SeatView, isUnheard, isLeading } from '#ui/cluster/model/seat.ts';
-  import type { LabelStyle, RingPosition } from './geometry.ts';
-  import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
-  import { deviceFaults, liarWords, standing } from '#ui/cluster/model/seat-words.ts';
+  import type { RingLabelPlacement, RingPosition } from './geometry.ts';
+  import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import { deviceFaults, liarLabels, seatStatusText } from '#ui/cluster/model/seat-text.ts';
 
   /** The name and state of a node as text over the picture. Screen readers get them from the node itself. */
   interface Props {
@@ -13,7 +13,7 @@
     /** The width of the picture, in px. No label may leave it. */
     readonly width: number;
     readonly quorum: number;
-    readonly labels: LabelStyle;
+    readonly labels: RingLabelPlacement;
   }
   const { seat, place, radius, width, quorum, labels }: Props = $props();
 
@@ -22,8 +22,8 @@
       ? ` ${seat.summary.votes.length} of ${quorum}`
       : '',
   );
-  const protocol = roomProtocol();
-  const standingWords = $derived(standing(seat, protocol.screen.terms));
+  const protocol = getRoomProtocol();
+  const statusText = $derived(seatStatusText(seat, protocol.screen.terms));
   const plainRole = $derived(protocol.screen.terms.roles[isLeading(seat) ? 'leader' : 'follower']);
   const progress = $derived(
     seat.summary && seat.condition === 'running' && !seat.stale
@@ -32,7 +32,7 @@
   );
   // A label has two lines. A fault of the device takes the place of a plain role; the caption has all of them.
   const fault = $derived(
-    !progress && !seat.liar && standingWords + votes === plainRole
+    !progress && !seat.liar && statusText + votes === plainRole
       ? deviceFaults(seat)[0]?.name
       : undefined,
   );
@@ -40,9 +40,9 @@
   const words = $derived.by(() => {
     if (fault) return fault;
     if (!progress || !seat.summary?.instances) {
-      return standingWords + votes + (progress ? `, ${progress.brief}` : '');
+      return statusText + votes + (progress ? `, ${progress.brief}` : '');
     }
-    if (seat.slow) return standingWords;
+    if (seat.slow) return statusText;
     return seat.liar ? '' : progress.brief;
   });
   const trouble = $derived(
@@ -90,7 +90,7 @@
       class:leader={leads}
     >
       {#if seat.liar}<strong class="tone-fail">
-          <Text value="{liarWords[seat.liar]}{words && ','}" />
+          <Text value="{liarLabels[seat.liar]}{words && ','}" />
         </strong>{/if}
       <Text value={words} />
     </span>

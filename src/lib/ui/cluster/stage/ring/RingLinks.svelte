@@ -1,13 +1,19 @@
 <script lang="ts">
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-  import { along, between, heading, type Point, type RingLayout } from './geometry.ts';
-  import type { LinkMark } from './links.ts';
+  import {
+    interpolatePoint,
+    trimSegment,
+    headingDegrees,
+    type Point,
+    type RingLayout,
+  } from './geometry.ts';
+  import type { FaultyLink } from './link-faults.ts';
 
   /** The links: a thin line for each while they are few, and marks for declared faults. */
   interface Props {
     /** Without `labels`, it keeps no room for names, and draws no ellipse. */
     readonly layout: RingLayout | { places: readonly Point[]; nodeRadius: number; labels?: never };
-    readonly marks: readonly LinkMark[];
+    readonly marks: readonly FaultyLink[];
     readonly placeOf: ReadonlyMap<ReplicaId, Point | undefined>;
   }
   const { layout, marks, placeOf }: Props = $props();
@@ -27,12 +33,19 @@
       const a = placeOf.get(mark.a);
       const b = placeOf.get(mark.b);
       if (!a || !b) return [];
-      const [from, to] = between(a, b, layout.nodeRadius + 10, layout.labels === 'below' ? 38 : 0);
+      const [from, to] = trimSegment(
+        a,
+        b,
+        layout.nodeRadius + 10,
+        layout.labels === 'below' ? 38 : 0,
+      );
       const cut = mark.cutAtoB || mark.cutBtoA;
       const both = mark.cutAtoB && mark.cutBtoA;
       // A one-way mark points in the direction that is cut.
-      const turn = mark.cutAtoB ? heading(a, b) : heading(b, a);
-      return [{ id: mark.a + mark.b, from, to, middle: along(from, to, 0.5), cut, both, turn }];
+      const turn = mark.cutAtoB ? headingDegrees(a, b) : headingDegrees(b, a);
+      return [
+        { id: mark.a + mark.b, from, to, middle: interpolatePoint(from, to, 0.5), cut, both, turn },
+      ];
     }),
   );
 </script>

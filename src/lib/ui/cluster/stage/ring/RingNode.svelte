@@ -1,14 +1,14 @@
 <script lang="ts">
   import { eraOf } from '#ui/cluster/model/instances.ts';
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-  import { type SeatView, isGone } from '#ui/cluster/model/seat.ts';
-  import type { StageClock } from '#ui/cluster/time/clock.ts';
+  import { type SeatView, isReplicaDown } from '#ui/cluster/model/seat.ts';
+  import type { StageClock } from '#ui/cluster/time/stage-clock.ts';
   import { eraColour } from '#ui/base/kit/colours.ts';
-  import type { LabelStyle, RingPosition } from './geometry.ts';
-  import { runDown } from './motion.ts';
-  import NodeFace from './NodeFace.svelte';
-  import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
-  import { seatSentence } from '../words.ts';
+  import type { RingLabelPlacement, RingPosition } from './geometry.ts';
+  import { animateTimerArc } from './animations.ts';
+  import NodeMarks from './NodeMarks.svelte';
+  import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import { seatSentence } from '../captions.ts';
 
   /** One replica in the ring: the colour of its term, its crown, votes and timer, and its condition. */
   interface Props {
@@ -17,15 +17,15 @@
     readonly radius: number;
     readonly voters: number;
     readonly quorum: number;
-    readonly labels: LabelStyle;
+    readonly labels: RingLabelPlacement;
     readonly clock: StageClock;
     readonly onOpen?: ((seat: ReplicaId) => void) | undefined;
   }
   const { seat, place, radius, voters, quorum, labels, clock, onOpen }: Props = $props();
   const hatch = $props.id();
 
-  const room = roomProtocol();
-  const gone = $derived(isGone(seat));
+  const room = getRoomProtocol();
+  const gone = $derived(isReplicaDown(seat));
   const role = $derived(gone ? 'stopped' : (seat.summary?.role ?? 'follower'));
   const fill = $derived(
     gone
@@ -67,7 +67,7 @@
       r={orbit}
       pathLength="1"
       transform="rotate(-90)"
-      {@attach runDown({ startedAt: timerAt, durationMs: timerTicks }, clock)}
+      {@attach animateTimerArc({ startedAt: timerAt, durationMs: timerTicks }, clock)}
     />
   {/if}
   <circle class="back" r={radius} />
@@ -84,7 +84,7 @@
     </pattern>
     <circle class="stale" r={radius} fill="url(#{hatch})" />
   {/if}
-  <NodeFace {seat} {radius} {voters} {quorum} {labels} />
+  <NodeMarks {seat} {radius} {voters} {quorum} {labels} />
 </g>
 
 <style>

@@ -11,14 +11,14 @@ export interface RingPosition extends Point {
 }
 
 /** `below`: under the node. `beside`: outside the ring. `inside`: initials in the node, for many on a phone. */
-export type LabelStyle = 'below' | 'beside' | 'inside';
+export type RingLabelPlacement = 'below' | 'beside' | 'inside';
 
 export interface RingLayout {
   readonly centre: Point;
   readonly rx: number;
   readonly ry: number;
   readonly nodeRadius: number;
-  readonly labels: LabelStyle;
+  readonly labels: RingLabelPlacement;
   readonly places: readonly RingPosition[];
 }
 
@@ -40,7 +40,7 @@ interface Margins {
   readonly bottom: number;
 }
 
-function marginsOf(labels: LabelStyle, nodeRadius: number): Margins {
+function marginsOf(labels: RingLabelPlacement, nodeRadius: number): Margins {
   if (labels === 'below') {
     return { side: Math.max(nodeRadius, 48) + 6, top: nodeRadius + 30, bottom: nodeRadius + 48 };
   }
@@ -75,7 +75,7 @@ const isCrowded = ({ places, nodeRadius }: RingLayout): boolean =>
   );
 
 function layoutWith(
-  labels: LabelStyle,
+  labels: RingLabelPlacement,
   n: number,
   { width, height }: { readonly width: number; readonly height: number },
 ): RingLayout {
@@ -109,7 +109,7 @@ function layoutWith(
  * The part of the line `from`–`to` outside two circles of `radius` around its ends. With `below`, a line that leaves a
  * node downwards also keeps clear of the name below that node.
  */
-export function between(
+export function trimSegment(
   from: Point,
   to: Point,
   radius: number,
@@ -123,11 +123,14 @@ export function between(
   const start = spared(dy) / length;
   const end = 1 - spared(-dy) / length;
   if (start >= end) return [from, to];
-  return [along(from, to, start), along(from, to, end)];
+  return [interpolatePoint(from, to, start), interpolatePoint(from, to, end)];
 }
 
 /** Moves a line `aside` pixels to the right of its direction, so that messages in both directions do not overlap. */
-export function lane([from, to]: readonly [Point, Point], aside: number): readonly [Point, Point] {
+export function offsetSegment(
+  [from, to]: readonly [Point, Point],
+  aside: number,
+): readonly [Point, Point] {
   const length = Math.hypot(to.x - from.x, to.y - from.y);
   if (length === 0) return [from, to];
   const x = (-(to.y - from.y) / length) * aside;
@@ -139,11 +142,11 @@ export function lane([from, to]: readonly [Point, Point], aside: number): readon
 }
 
 /** The point at `share` of the way from `from` to `to`. */
-export function along(from: Point, to: Point, share: number): Point {
+export function interpolatePoint(from: Point, to: Point, share: number): Point {
   return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
 }
 
 /** Degrees that turn a mark drawn along the x axis into the direction `from` → `to`. */
-export function heading(from: Point, to: Point): number {
+export function headingDegrees(from: Point, to: Point): number {
   return (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
 }

@@ -3,7 +3,12 @@
   import type { Served } from '#protocols/shared/contract/client.ts';
   import type { ClientCommand } from '#runtime/controls/actions.ts';
   import CommandFields from './CommandFields.svelte';
-  import { helpFor, parseCommand, quickFor, usageOf } from './commands.ts';
+  import {
+    commandHelpFor,
+    parseCommand,
+    sampleCommandsFor,
+    commandUsageOf,
+  } from './parse-command.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
@@ -15,20 +20,25 @@
     /** Why nothing can be sent; `null` when it can. */
     readonly disabledBecause?: string | null;
     /** Sample commands, which fill the line. */
-    readonly quick?: readonly string[];
+    readonly samples?: readonly string[];
   }
-  const { ways, onSend, disabledBecause = null, quick = quickFor(ways) }: Props = $props();
+  const {
+    ways,
+    onSend,
+    disabledBecause = null,
+    samples = sampleCommandsFor(ways),
+  }: Props = $props();
   const id = $props.id();
 
-  let way = $state<'line' | 'fields'>('line');
+  let inputMode = $state<'line' | 'fields'>('line');
   let line = $state('');
   let problem = $state('');
-  const help = $derived(helpFor(line));
+  const help = $derived(commandHelpFor(line));
   let send: HTMLElement | undefined = $state();
 
   function fill(text: string) {
     flushSync(() => {
-      way = 'line';
+      inputMode = 'line';
       line = text;
       problem = '';
     });
@@ -46,7 +56,7 @@
 </script>
 
 <div class="stack">
-  {#if way === 'line'}
+  {#if inputMode === 'line'}
     <form
       onsubmit={(event) => {
         event.preventDefault();
@@ -54,7 +64,7 @@
       }}
     >
       <label class="unseen" for="{id}-line">
-        <Text value="Command, for example {usageOf('put')}" />
+        <Text value="Command, for example {commandUsageOf('put')}" />
       </label>
       <input
         id="{id}-line"
@@ -62,7 +72,7 @@
         data-command
         translate="no"
         bind:value={line}
-        placeholder={usageOf('put')}
+        placeholder={commandUsageOf('put')}
         autocomplete="off"
         autocapitalize="none"
         spellcheck="false"
@@ -82,7 +92,7 @@
     <CommandFields
       {ways}
       {onSend}
-      onProblem={(said) => (problem = said)}
+      onProblem={(message) => (problem = message)}
       disabled={disabledBecause !== null}
     />
   {/if}
@@ -90,7 +100,7 @@
     {#if disabledBecause ?? problem}<Text value={disabledBecause ?? problem} />{/if}
   </p>
   <div class="quick wrap tight">
-    {#each quick as text (text)}
+    {#each samples as text (text)}
       <button
         type="button"
         class="mono"
@@ -105,11 +115,11 @@
       type="button"
       class="quiet way"
       onclick={() => {
-        way = way === 'line' ? 'fields' : 'line';
+        inputMode = inputMode === 'line' ? 'fields' : 'line';
         problem = '';
       }}
     >
-      <Text value={way === 'line' ? 'Use fields' : 'Type a line'} />
+      <Text value={inputMode === 'line' ? 'Use fields' : 'Type a line'} />
     </button>
   </div>
 </div>

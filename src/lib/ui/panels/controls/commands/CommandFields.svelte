@@ -3,7 +3,7 @@
   import { definitionOf, fieldsOf, storeOps } from '#protocols/shared/contract/commands.ts';
   import type { ClientCommand } from '#runtime/controls/actions.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import { checked, commandFrom } from './commands.ts';
+  import { validateCommand, commandFromFields } from './parse-command.ts';
 
   /** The same commands as a form, easier on a phone: an operation and its fields. */
   interface Props {
@@ -20,7 +20,7 @@
   /** By the names of the fields, so that a key stays when the operation changes. */
   const texts = $state<Record<string, string>>({});
   let read = $state<Served>('log');
-  const wayWords: Readonly<Record<Served, string>> = {
+  const readModeLabels: Readonly<Record<Served, string>> = {
     log: 'the log: a normal entry',
     index: 'a read index: a round of heartbeats',
     lease: "the leader's lease: relies on its clock",
@@ -31,7 +31,9 @@
   function submit(event: SubmitEvent) {
     event.preventDefault();
     // The next epoch may run a protocol that supports fewer read modes.
-    const result = checked(commandFrom(op, texts, ways.includes(read) ? read : 'log'));
+    const result = validateCommand(
+      commandFromFields(op, texts, ways.includes(read) ? read : 'log'),
+    );
     onProblem(result.ok ? '' : result.error);
     if (result.ok) onSend(result.command);
   }
@@ -62,8 +64,8 @@
     <div>
       <label for="{id}-read">Served by</label>
       <select id="{id}-read" bind:value={read} {disabled}>
-        {#each ways as way (way)}
-          {#key wayWords[way]}<option value={way}>{wayWords[way]}</option>{/key}
+        {#each ways as mode (mode)}
+          {#key readModeLabels[mode]}<option value={mode}>{readModeLabels[mode]}</option>{/key}
         {/each}
       </select>
     </div>

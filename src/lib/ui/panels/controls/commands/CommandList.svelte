@@ -1,31 +1,32 @@
 <script lang="ts">
   import type { Why as Reason } from '#protocols/shared/contract/events.ts';
-  import type { CommandLine } from '#ui/cluster/model/story/commands.ts';
-  import { roomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
-  import { getLookBack } from '#ui/cluster/time/context.ts';
-  import { latency } from '#ui/base/kit/words/durations.ts';
+  import type { CommandHistoryEntry } from '#ui/cluster/model/events/command-history.ts';
+  import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
+  import { formatLatency } from '#ui/base/kit/text/durations.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
-  import Why from '#ui/base/kit/glossary/Why.svelte';
+  import WhyButton from '#ui/base/kit/glossary/WhyButton.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** The result of each command, newest first. A command without an answer is “unknown”, not failed. */
   interface Props {
-    readonly commands: readonly CommandLine[];
+    readonly commands: readonly CommandHistoryEntry[];
     /** The same commands today: in the past, those that waited have an outcome. */
-    readonly now: readonly CommandLine[];
+    readonly now: readonly CommandHistoryEntry[];
     readonly whyWaiting: Reason;
   }
   const { commands, now, whyWaiting }: Props = $props();
-  const lookBack = getLookBack();
-  const room = roomProtocol();
+  const timeTravel = getTimeTravel();
+  const room = getRoomProtocol();
   const shown = $derived([...commands].sort((a, b) => b.id - a.id).slice(0, 40));
-  function outcome({ id, state, outcome }: CommandLine): string {
+  function outcome({ id, state, outcome }: CommandHistoryEntry): string {
     const later = now.find((line) => line.id === id);
     if (state !== 'waiting' || !later || later.state === 'waiting') return outcome;
-    const after = later.latencyMs === null ? '' : `, ${latency(later.latencyMs)} after it was sent`;
+    const after =
+      later.latencyMs === null ? '' : `, ${formatLatency(later.latencyMs)} after it was sent`;
     return `later ${later.state}${after}`;
   }
-  const words = {
+  const stateLabels = {
     waiting: 'waiting',
     done: 'done',
     refused: 'refused',
@@ -56,16 +57,16 @@
           <button
             type="button"
             title="Show when it was sent"
-            onclick={() => lookBack().show(command.moment)}
+            onclick={() => timeTravel().show(command.moment)}
           >
             <code translate="no">{command.text}</code>
           </button>
           <span class="small state {tones[command.state]}">
-            <Text value={words[command.state]} />
+            <Text value={stateLabels[command.state]} />
           </span>
           <span class="small outcome">
             <Text value={outcome(command)} />
-            {#if command.state === 'waiting'}<Why
+            {#if command.state === 'waiting'}<WhyButton
                 about="“{command.text}” has no answer yet"
                 why={whyWaiting}
               />{/if}
@@ -74,7 +75,9 @@
             {#if command.index !== null}<Text
                 value={room.screen.terms.position(command.index)}
               />{/if}
-            {#if command.latencyMs !== null}<b><Text value={latency(command.latencyMs)} /></b>{/if}
+            {#if command.latencyMs !== null}<b>
+                <Text value={formatLatency(command.latencyMs)} />
+              </b>{/if}
           </span>
           {#if command.served !== ''}<span class="small soft served">
               <Explained text={command.served} />

@@ -5,16 +5,16 @@
     type ClockSetting,
   } from '#protocols/shared/contract/device-clock.ts';
   import { protocolNamed } from '#protocols/registry.ts';
-  import Choice from '#ui/base/kit/Choice.svelte';
-  import { clock as timeOfDay } from '#ui/base/kit/words/durations.ts';
+  import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
+  import { formatClockTime as timeOfDay } from '#ui/base/kit/text/durations.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { offsetWords, rateWords } from '#ui/cluster/model/seat-words.ts';
+  import { formatClockOffset, formatClockRate } from '#ui/cluster/model/seat-text.ts';
   import { clockForecast } from './clock-forecast.ts';
-  import type { ChoiceProps } from '../view.ts';
+  import type { DeviceChoiceProps } from '../view.ts';
 
   /** The rate and the time of day of a device's clock, with the forecast for the chosen ones (CK1). */
-  const { view, perform }: ChoiceProps = $props();
+  const { view, perform }: DeviceChoiceProps = $props();
   const openedAt = Date.now();
 
   /** The first choice is one that matters: without consensus, the time of day decides, and no timer does. */
@@ -33,21 +33,21 @@
     return rate === 1 ? `${example}.` : `${example}; no timer reads that.`;
   });
   const label = $derived.by(() => {
-    if (rate !== 1) return `Run my clock at ${rateWords(rate)}`;
-    return offsetMs === 0 ? 'Keep my clock correct' : `Set my clock ${offsetWords(offsetMs)}`;
+    if (rate !== 1) return `Run my clock at ${formatClockRate(rate)}`;
+    return offsetMs === 0 ? 'Keep my clock correct' : `Set my clock ${formatClockOffset(offsetMs)}`;
   });
 </script>
 
 <div class="dials small">
   <span class="soft" aria-hidden="true">Speed</span>
-  <Choice
+  <SegmentedControl
     label="Speed"
-    options={clockRates.map(rateWords)}
+    options={clockRates.map(formatClockRate)}
     chosen={clockRates.indexOf(rate)}
     onChoose={(i) => (clock = { offsetMs, rate: clockRates[i] ?? rate })}
   />
   <span class="soft" aria-hidden="true">Time of day</span>
-  <Choice
+  <SegmentedControl
     label="Time of day"
     options={clockOffsetsMs.map((ms) =>
       ms === 0 ? 'Correct' : `${ms < 0 ? '−' : '+'}${Math.abs(ms) / 1_000} s`,

@@ -1,15 +1,15 @@
 <script lang="ts">
   import { lyingDisk, slowDisk } from '#protocols/shared/contract/disk-fault.ts';
-  import Choice from '#ui/base/kit/Choice.svelte';
+  import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
   import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { writeTime } from '#ui/cluster/model/seat-words.ts';
+  import { formatDiskWriteTime } from '#ui/cluster/model/seat-text.ts';
   import { diskForecast } from './disk-forecast.ts';
-  import type { ChoiceProps } from '../view.ts';
+  import type { DeviceChoiceProps } from '../view.ts';
 
   /** A slow, a lying or a wiped disk, with the forecast for the chosen one (DK1). */
-  const { view, seat, perform }: ChoiceProps = $props();
+  const { view, seat, perform }: DeviceChoiceProps = $props();
   const kinds = ['Lying', 'Slow', 'Wiped'] as const;
   const times = [200, 1_000, 5_000];
 
@@ -17,7 +17,7 @@
   let writeMs = $state(1_000);
   const disk = $derived(kind === 'Slow' ? slowDisk(writeMs) : lyingDisk);
   const refusal = $derived.by(() => {
-    if (kind === 'Wiped') return view.replica?.diskKeptBecause ?? null;
+    if (kind === 'Wiped') return view.replica?.wipeDisabledBecause ?? null;
     if (kind === 'Slow' || view.header.lies) return null;
     return 'The facilitator does not allow lies, and a lying disk is one.';
   });
@@ -28,7 +28,7 @@
   }
 </script>
 
-<Choice
+<SegmentedControl
   label="My disk is"
   options={kinds}
   chosen={kinds.indexOf(kind)}
@@ -36,9 +36,9 @@
 />
 <div class="chosen stack">
   {#if kind === 'Slow'}
-    <Choice
+    <SegmentedControl
       label="Time for a write"
-      options={times.map(writeTime)}
+      options={times.map(formatDiskWriteTime)}
       chosen={times.indexOf(writeMs)}
       onChoose={(i) => (writeMs = times[i] ?? writeMs)}
     />

@@ -2,9 +2,9 @@
 import type { DiskFault } from '#protocols/shared/contract/disk-fault.ts';
 import { delayBoundOf, timingOf } from '#protocols/shared/contract/timing.ts';
 import { protocolNamed } from '#protocols/registry.ts';
-import { count } from '#ui/base/kit/words/amounts.ts';
+import { pluralize } from '#ui/base/kit/text/amounts.ts';
 import { isAlive, isLeading, isUnheard, type SeatView } from '#ui/cluster/model/seat.ts';
-import { writeTime } from '#ui/cluster/model/seat-words.ts';
+import { formatDiskWriteTime } from '#ui/cluster/model/seat-text.ts';
 import type { ControlsView } from '../view.ts';
 
 export interface DiskForecast {
@@ -38,7 +38,7 @@ export function diskForecast(
 function slowForecast(writeMs: number, { header, seats }: Room, seat: SeatView): DiskForecast {
   const protocol = protocolNamed(header.protocol);
   const timing = timingOf(header.profile);
-  const time = writeTime(writeMs);
+  const time = formatDiskWriteTime(writeMs);
   const effect = `Your replica waits ${time} for each write, and does nothing else meanwhile.`;
   const safe = (outcome: string): DiskForecast => ({ effect, outcome, isSafe: true });
   if (protocol.timing === 'synchronous') {
@@ -48,7 +48,7 @@ function slowForecast(writeMs: number, { header, seats }: Room, seat: SeatView):
   }
   const quorum = protocol.quorum(header.voters, header.switches);
   const fast = seats.filter((other) => other.id !== seat.id && votesAtOnce(other)).length;
-  const tally = `${count(fast, 'other fast disk')}, ${quorum} needed`;
+  const tally = `${pluralize(fast, 'other fast disk')}, ${quorum} needed`;
   if (fast < quorum) {
     // A vote may wait behind two writes. If they outlast the timeout, no change of leader ends.
     const mayStop = 2 * writeMs >= timing.electionTicksMin && protocol.timing !== 'asynchronous';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
   import { apiGuide } from './api-guide.ts';
-  import WithCode from './WithCode.svelte';
+  import TextWithCode from './TextWithCode.svelte';
 </script>
 
 <div class="guide stack">
@@ -11,7 +11,7 @@
       <dl>
         {#each items as [code, meaning] (code)}
           <dt><code translate="no">{code}</code></dt>
-          <dd class="soft"><WithCode text={meaning} /></dd>
+          <dd class="soft"><TextWithCode text={meaning} /></dd>
         {/each}
       </dl>
     </section>

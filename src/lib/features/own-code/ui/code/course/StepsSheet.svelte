@@ -1,11 +1,11 @@
 <script lang="ts">
-  import type { StageNumber } from '#features/own-code/judge/run.ts';
+  import type { StageNumber } from '#features/own-code/judge/run-schema.ts';
   import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
   import Sheet from '#ui/base/kit/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { skeletonOf } from './skeleton.ts';
-  import { stageTexts } from './stages.ts';
-  import { missingSteps, skeletonSteps, withSteps } from './steps.ts';
+  import { stageTexts } from './stage-texts.ts';
+  import { missingSkeletonSteps, skeletonSteps, insertStepComments } from './skeleton-steps.ts';
 
   /** The steps of a stage, and two ways to get them into the file. */
   interface Props {
@@ -16,10 +16,10 @@
     readonly onClose: () => void;
   }
   const { stage, source, onEdit, onReplace, onClose }: Props = $props();
-  const hasAll = $derived(missingSteps(source, stage).length === 0);
+  const hasAll = $derived(missingSkeletonSteps(source, stage).length === 0);
 
   function add() {
-    onEdit(withSteps(source, stage));
+    onEdit(insertStepComments(source, stage));
     onClose();
   }
 

@@ -1,11 +1,11 @@
 /** What a file can call, and where that differs from the Raft paper. Code stands in backticks. */
 
-export interface GuidePart {
+export interface ApiGuideSection {
   readonly title: string;
   readonly items: readonly (readonly [code: string, meaning: string])[];
 }
 
-export const apiGuide: readonly GuidePart[] = [
+export const apiGuide: readonly ApiGuideSection[] = [
   {
     title: 'You write',
     items: [

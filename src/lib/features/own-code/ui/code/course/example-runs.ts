@@ -1,5 +1,5 @@
 /** For each stage, a run to watch once a file has passed it. */
-import type { JudgedRun, RunStep, StageNumber } from '#features/own-code/judge/run.ts';
+import type { JudgedRun, RunStep, StageNumber } from '#features/own-code/judge/run-schema.ts';
 
 const allWork: RunStep = { type: 'heal', among: [1, 2, 3], keepsMessages: true };
 

@@ -1,7 +1,7 @@
 /** For each rule of the judge: where to look if a file breaks it. Code stands in backticks. */
-import type { RuleId } from '#features/own-code/judge/rules.ts';
+import type { JudgeRuleId } from '#features/own-code/judge/rules.ts';
 
-export const ruleHints: Readonly<Record<RuleId, string>> = {
+export const ruleHints: Readonly<Record<JudgeRuleId, string>> = {
   error:
     'Look at the marked line. If a value is `undefined`, check the index: entry `i` is `log[i - 1]`, and a log can be shorter than a message assumes. A wrong value may come from an earlier step; `console.log` shows it there.',
   storm:

@@ -1,5 +1,5 @@
 /** The skeleton of each stage: a whole file that solves the earlier stages, and has this stage's steps as comments. */
-import type { StageNumber } from '#features/own-code/judge/run.ts';
+import type { StageNumber } from '#features/own-code/judge/run-schema.ts';
 
 /** Before the bar: the stages whose skeleton has the line, such as `2`, `2-3` or `2+`. Nothing means all. */
 const template = `

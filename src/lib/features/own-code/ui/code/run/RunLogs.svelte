@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { sharedLength } from '#features/own-code/judge/checks/call.ts';
+  import { commonLogPrefixLength } from '#features/own-code/judge/checks/checked-call.ts';
   import { eraColour } from '#ui/base/kit/colours.ts';
   import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
   import Text from '#ui/base/translation/Text.svelte';
@@ -14,7 +14,7 @@
   const rows = $derived(
     frame.step.replicas.map(({ log, committed }, i) => {
       const old = frame.before[i]?.log ?? log;
-      return { log, committed, kept: sharedLength(old, log), oldLength: old.length };
+      return { log, committed, kept: commonLogPrefixLength(old, log), oldLength: old.length };
     }),
   );
   const length = $derived(

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { eraColour } from '#ui/base/kit/colours.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import { ringOf } from '#ui/cluster/scene/layout.ts';
-  import SceneDisc from '#ui/cluster/scene/SceneDisc.svelte';
-  import { arrowsOf, type RunArrow } from './arrows.ts';
+  import { unitRingPositions } from '#ui/cluster/scene/layout.ts';
+  import SceneNode from '#ui/cluster/scene/SceneNode.svelte';
+  import { messageArrowsOf, type MessageArrow } from './message-arrows.ts';
   import type { RunFrame } from './frames.ts';
 
   /** The replicas after a step, with the messages between them. */
@@ -22,7 +22,7 @@
     const room = height - margin.top - margin.bottom;
     const high = Math.min(room, width - 2 * margin.side);
     const wide = Math.min(width - 2 * margin.side, 2.4 * high);
-    return ringOf(replicas.length).map(([x, y]) => ({
+    return unitRingPositions(replicas.length).map(([x, y]) => ({
       x: width / 2 + (x - 0.5) * wide,
       y: margin.top + room / 2 + (y - 0.5) * high,
     }));
@@ -32,7 +32,7 @@
     replicas.flatMap((_, i) => replicas.slice(0, i).map((_, k) => [k + 1, i + 1] as const)),
   );
 
-  function courseOf({ from, to }: RunArrow) {
+  function courseOf({ from, to }: MessageArrow) {
     const a = placeOf(from);
     const b = placeOf(to);
     const angle = Math.atan2(b.y - a.y, b.x - a.x);
@@ -46,7 +46,9 @@
       y: a.y + (b.y - a.y) * 0.55 + Math.cos(angle) * lane,
     };
   }
-  const arrows = $derived(arrowsOf(frame).map((arrow) => ({ ...arrow, ...courseOf(arrow) })));
+  const arrows = $derived(
+    messageArrowsOf(frame).map((arrow) => ({ ...arrow, ...courseOf(arrow) })),
+  );
   const description = $derived(
     replicas.map(({ role, term }, i) => `S${i + 1}: ${role} in term ${term}.`).join(' '),
   );
@@ -86,7 +88,7 @@
       style:top="{y}px"
     >
       <span class="disc">
-        <SceneDisc
+        <SceneNode
           seat={{
             condition: 'running',
             lead: role === 'leader' ? 'leads' : null,

@@ -1,7 +1,7 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
   import type { RunFrame } from './frames.ts';
-  import { stepWords } from './words.ts';
+  import { describeRunStep } from './step-text.ts';
 
   /** The list of steps. Only the current one is a stop for the Tab key; the arrow keys move on from there. */
   interface Props {
@@ -25,7 +25,7 @@
 <ol aria-label="Steps of the run" bind:clientHeight={height} {@attach follow}>
   {#each frames as frame (frame.number)}
     {@const { number, failure } = frame}
-    {@const { cause, effect } = stepWords(frame)}
+    {@const { cause, effect } = describeRunStep(frame)}
     <li>
       <button
         class="quiet"

@@ -1,46 +1,46 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Film } from '#features/own-code/judge/film.ts';
-  import type { LineMark } from '#features/own-code/ui/editor/marks.ts';
+  import type { RunTrace } from '#features/own-code/judge/run-trace.ts';
+  import type { LineMark } from '#features/own-code/ui/editor/line-mark.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import type { IconName } from '#ui/base/kit/icons.ts';
-  import { timeAction } from '#ui/base/kit/keys.ts';
+  import { timeBarAction } from '#ui/base/kit/shortcuts.ts';
   import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { framesOf } from './frames.ts';
-  import { errorMarks, lineMarksOf } from './marks.ts';
+  import { runFramesOf } from './frames.ts';
+  import { errorLineMarks, lineMarksOf } from './line-marks.ts';
   import RunLogs from './RunLogs.svelte';
   import RunRing from './RunRing.svelte';
   import RunSteps from './RunSteps.svelte';
-  import RunStrip from './RunStrip.svelte';
+  import RunSlider from './RunSlider.svelte';
   import StepDetails from './StepDetails.svelte';
-  import { stepWords } from './words.ts';
+  import { describeRunStep } from './step-text.ts';
 
   /** Steps through a trace. It opens at the failure, or at the start if there is none. It runs no code. */
   interface Props {
-    readonly film: Film;
+    readonly trace: RunTrace;
     /** Gets the lines of the step that is shown. Step 0 is the start. */
     readonly onMarks: (marks: LineMark[], step: number) => void;
     readonly onLink: () => void;
   }
-  const { film, onMarks, onLink }: Props = $props();
+  const { trace, onMarks, onLink }: Props = $props();
 
   /** Time to read one step. */
   const playStepMs = 1_600;
 
-  const frames = $derived(framesOf(film));
+  const frames = $derived(runFramesOf(trace));
   const last = $derived(frames.length - 1);
   const hasLogs = $derived(
     frames.some(({ step }) => step.replicas.some(({ log }) => log.length > 0)),
   );
-  let current = $derived(film.failure ? Math.max(0, last) : 0);
+  let current = $derived(trace.failure ? Math.max(0, last) : 0);
   const frame = $derived(frames[current]);
   /** A new trace does not play by itself. */
   let playing = $state.raw<readonly unknown[] | null>(null);
   const isPlaying = $derived(playing === frames && current < last);
 
   $effect(() => {
-    const marks = frame ? lineMarksOf(frame) : errorMarks(film.failure);
+    const marks = frame ? lineMarksOf(frame) : errorLineMarks(trace.failure);
     untrack(() => onMarks(marks, current));
   });
 
@@ -63,7 +63,7 @@
   function onkeydown(event: KeyboardEvent) {
     const target = event.target as Element;
     const inList = { ArrowUp: 'earlier', ArrowDown: 'later' }[event.key];
-    const action = (target.matches('li > button') && inList) || timeAction(event, target);
+    const action = (target.matches('li > button') && inList) || timeBarAction(event, target);
     if (action === null || event.key === 'Escape') return;
     event.preventDefault();
     if (action === 'play') togglePlaying();
@@ -81,7 +81,7 @@
 {/snippet}
 
 {#if frame}
-  {@const { cause, effect } = stepWords(frame)}
+  {@const { cause, effect } = describeRunStep(frame)}
   <!-- svelte-ignore a11y_no_noninteractive_element_interactions (it hears the keys of the buttons inside) -->
   <section aria-label="The run" tabindex="-1" {onkeydown}>
     <div class="run surface">
@@ -107,7 +107,7 @@
           <Text value="of {last}" />
           <span class="unseen"><Text value="{cause} {effect}" /></span>
         </p>
-        <RunStrip {frames} {current} onShow={show} />
+        <RunSlider {frames} {current} onShow={show} />
         <button class="quiet compact" type="button" onclick={onLink}>
           <Icon name="link" size={16} />Link to this run
         </button>

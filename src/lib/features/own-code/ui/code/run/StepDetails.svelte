@@ -1,11 +1,11 @@
 <script lang="ts">
-  import type { FilmMessage } from '#features/own-code/judge/film.ts';
+  import type { TracedMessage } from '#features/own-code/judge/run-trace.ts';
   import { judgeRules } from '#features/own-code/judge/rules.ts';
-  import { latency } from '#ui/base/kit/words/durations.ts';
+  import { formatLatency } from '#ui/base/kit/text/durations.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import { actorOf, type RunFrame } from './frames.ts';
-  import { diskRows, messageFields } from './values.ts';
-  import { lineRanges, sentGroups } from './words.ts';
+  import { actingReplicaOf, type RunFrame } from './frames.ts';
+  import { diskRows, formatMessageFields } from './format-values.ts';
+  import { formatLineRanges, groupSentMessages } from './step-text.ts';
 
   /** What went into the file in one step, and what came out. */
   const { frame }: { readonly frame: RunFrame } = $props();
@@ -14,21 +14,21 @@
     frame.failure && frame.failure.rule !== 'error' ? judgeRules[frame.failure.rule] : null,
   );
   const disk = $derived(diskRows(frame));
-  const sent = $derived(sentGroups(frame));
+  const sent = $derived(groupSentMessages(frame));
 
-  const timerWords = $derived.by(() => {
-    const running = actorOf(frame).is?.timers ?? [];
+  const timersText = $derived.by(() => {
+    const running = actingReplicaOf(frame).is?.timers ?? [];
     const words = running.map(({ name, leftMs }) => {
       const isSet = timers.some((timer) => timer.name === name);
-      return `“${name}” ${isSet ? 'is set to' : 'fires in'} ${latency(leftMs)}`;
+      return `“${name}” ${isSet ? 'is set to' : 'fires in'} ${formatLatency(leftMs)}`;
     });
     return words.join(', ') || 'None is running.';
   });
 </script>
 
-{#snippet fields(message: FilmMessage['message'])}
+{#snippet fields(message: TracedMessage['message'])}
   <span class="fields mono" translate="no">
-    {#each messageFields(message) as field (field)}<span>{field}</span>{/each}
+    {#each formatMessageFields(message) as field (field)}<span>{field}</span>{/each}
   </span>
 {/snippet}
 
@@ -47,7 +47,7 @@
   {/if}
   {#if cause.type === 'timer' && cause.names.length > 0}
     <dt>Waited</dt>
-    <dd><Text value={latency(cause.waitedMs)} /></dd>
+    <dd><Text value={formatLatency(cause.waitedMs)} /></dd>
   {:else if cause.type === 'message'}
     {@const { from, message, sentIn } = cause.arrived}
     <dt>Got</dt>
@@ -95,10 +95,10 @@
     {/each}
   {:else}
     <dt>Timers</dt>
-    <dd><Text value={timerWords} /></dd>
+    <dd><Text value={timersText} /></dd>
     {#if lines.length > 0}
       <dt>Lines</dt>
-      <dd><Text value={lineRanges(lines)} /></dd>
+      <dd><Text value={formatLineRanges(lines)} /></dd>
     {/if}
     {#if frame.failure && prints.length === 0}
       <dt>Printed</dt>

@@ -1,13 +1,13 @@
 /** A trace as the screen steps through it. */
-import type { Film, FilmReplica, FilmStep } from '#features/own-code/judge/film.ts';
+import type { RunTrace, TracedReplica, RunTraceStep } from '#features/own-code/judge/run-trace.ts';
 import type { BrokenRule } from '#features/own-code/judge/rules.ts';
 
 export interface RunFrame {
   /** 0 is the start of all replicas. */
   readonly number: number;
-  readonly step: FilmStep;
+  readonly step: RunTraceStep;
   /** All replicas before the step. Empty at the start. */
-  readonly before: readonly FilmReplica[];
+  readonly before: readonly TracedReplica[];
   /** The rule that this step broke. */
   readonly failure: BrokenRule | null;
   /**
@@ -19,7 +19,7 @@ export interface RunFrame {
   readonly isOvertaken: boolean;
 }
 
-function isOvertaken({ cause }: FilmStep, earlier: readonly FilmStep[]): boolean {
+function isOvertaken({ cause }: RunTraceStep, earlier: readonly RunTraceStep[]): boolean {
   if (cause.type !== 'message') return false;
   const { from, to, sentIn } = cause.arrived;
   return earlier
@@ -28,7 +28,7 @@ function isOvertaken({ cause }: FilmStep, earlier: readonly FilmStep[]): boolean
 }
 
 /** Empty if no replica could start. */
-export function framesOf({ run, start, steps, failure }: Film): readonly RunFrame[] {
+export function runFramesOf({ run, start, steps, failure }: RunTrace): readonly RunFrame[] {
   const last = start.at(-1);
   if (!last) return [];
   const prints = start.flatMap((step) => step.prints.map((text) => `S${step.replica}: ${text}`));
@@ -44,9 +44,9 @@ export function framesOf({ run, start, steps, failure }: Film): readonly RunFram
 }
 
 /** The replica whose file ran, before and after the step. */
-export function actorOf({ step, before }: RunFrame): {
-  readonly was: FilmReplica | undefined;
-  readonly is: FilmReplica | undefined;
+export function actingReplicaOf({ step, before }: RunFrame): {
+  readonly was: TracedReplica | undefined;
+  readonly is: TracedReplica | undefined;
 } {
   const place = (step.replica ?? 0) - 1;
   return { was: before[place], is: step.replicas[place] };
@@ -59,7 +59,7 @@ export interface TermSpan {
   readonly length: number;
 }
 
-export function spansOf(frames: readonly RunFrame[], replica: number): readonly TermSpan[] {
+export function termSpansOf(frames: readonly RunFrame[], replica: number): readonly TermSpan[] {
   const spans: { term: number; leads: boolean; length: number }[] = [];
   for (const { step } of frames) {
     const { term = 0, role } = step.replicas[replica - 1] ?? {};

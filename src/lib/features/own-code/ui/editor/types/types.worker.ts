@@ -1,6 +1,6 @@
 /** TypeScript, away from the page's thread. It says that it is ready, and then answers each query in order. */
-import type { TypesRequest } from './client.ts';
-import { createTypesService } from './service.ts';
+import type { TypeScriptRequest } from './worker-client.ts';
+import { createTypeScriptService } from './language-service.ts';
 
 const texts = import.meta.glob<string>(
   [
@@ -12,11 +12,11 @@ const texts = import.meta.glob<string>(
 const library = Object.entries(texts).map(
   ([path, text]) => [path.slice(path.lastIndexOf('/')), text] as const,
 );
-const service = createTypesService(new Map(library));
+const service = createTypeScriptService(new Map(library));
 
-self.onmessage = ({ data: { kind, question } }: MessageEvent<TypesRequest>) => {
+self.onmessage = ({ data: { kind, query } }: MessageEvent<TypeScriptRequest>) => {
   try {
-    self.postMessage(service[kind](question));
+    self.postMessage(service[kind](query));
   } catch {
     // A deeply nested file overflows TypeScript's stack.
     self.postMessage(null);

@@ -1,18 +1,18 @@
 import {
-  act,
-  agreed,
-  agreedLunch,
-  allHave,
-  heal,
-  order,
-  put,
-  together,
-  unexpected,
+  roleAct,
+  majorityValue,
+  majorityLunch,
+  allHaveLunch,
+  healAction,
+  writeLunchAct,
+  putAction,
+  asSimultaneous,
+  unexpectedOutcome,
   type Lesson,
   type LessonAction,
   type ReportedReplica,
 } from '../../lesson.ts';
-import { factAbout, whoHas, type SeatFact } from '../../scenes/show.ts';
+import { seatFacts, lunchCopiesFigure, type SeatFact } from '../../scenes/scene-extras.ts';
 
 const split: LessonAction = { links: ['B', 'C', 'D'], cut: 'both' };
 const buy = (value: string): LessonAction => ({
@@ -21,10 +21,10 @@ const buy = (value: string): LessonAction => ({
 
 const lunches = (all: readonly ReportedReplica[]): readonly SeatFact[] =>
   ['soup', 'pizza'].flatMap((food) =>
-    factAbout(all, (one) => allHave([one], food), 'yes', `stores ${food}`),
+    seatFacts(all, (one) => allHaveLunch([one], food), 'yes', `stores ${food}`),
   );
 
-export const alwaysOpen: Lesson = {
+export const alwaysOpenLesson: Lesson = {
   id: 'always-open',
   title: 'Always open',
   chapter: 2,
@@ -47,34 +47,37 @@ export const alwaysOpen: Lesson = {
         right: 2,
         why: 'Each replica compares with its own copy. On both sides, that copy says “for sale”.',
       },
-      say: '{L} offers the car.',
-      acts: [act('L', 'Write car = for sale', put('car', 'for sale'))],
+      caption: '{L} offers the car.',
+      acts: [roleAct('L', 'Write car = for sale', putAction('car', 'for sale'))],
       look: 'decision',
       waits: 'all copies',
       until: ({ all }) => all.every(({ store }) => store['car'] === 'for sale'),
     },
     {
       title: 'Split',
-      say: '{L} and {A} cut their links to the other three.',
-      acts: [act(['L', 'A'], 'Cut off the three', split)],
+      caption: '{L} and {A} cut their links to the other three.',
+      acts: [roleAct(['L', 'A'], 'Cut off the three', split)],
       waits: 'the partition',
       until: ({ L, A }) => L.cutTo.length >= 3 && A.cutTo.length >= 3,
     },
     {
       title: 'Buy',
-      say: '{A} and {C} each buy the car if it is for sale.',
-      acts: [act('A', 'Buy the car', buy('sale 1')), act('C', 'Buy the car', buy('sale 2'))],
+      caption: '{A} and {C} each buy the car if it is for sale.',
+      acts: [
+        roleAct('A', 'Buy the car', buy('sale 1')),
+        roleAct('C', 'Buy the car', buy('sale 2')),
+      ],
       look: 'decision',
       waits: 'two answers',
       until: ({ A, C, isAnswered }) => isAnswered && A.answer !== null && C.answer !== null,
       settles: true,
       show: ({ A, C }) => ({
-        facts: factAbout([A, C], ({ answer }) => answer?.ok, 'told', 'got the car'),
+        facts: seatFacts([A, C], ({ answer }) => answer?.ok, 'told', 'got the car'),
       }),
       result: ({ A, C }) =>
         A.answer?.ok && C.answer?.ok
           ? '{A} and {C} both got the car, and neither had to wait. No order of the two commands explains both answers.'
-          : unexpected('One buyer heard of the other.'),
+          : unexpectedOutcome('One buyer heard of the other.'),
     },
     {
       title: 'Soup',
@@ -86,45 +89,47 @@ export const alwaysOpen: Lesson = {
         right: 1,
         why: 'Nobody counts votes here. Each write has the time of its writer’s clock, and the later time wins.',
       },
-      say: '{B} writes soup on the larger side.',
-      acts: [order('B', 'soup')],
+      caption: '{B} writes soup on the larger side.',
+      acts: [writeLunchAct('B', 'soup')],
       look: 'decision',
       waits: 'three copies',
-      until: ({ B, C, D }) => allHave([B, C, D], 'soup'),
+      until: ({ B, C, D }) => allHaveLunch([B, C, D], 'soup'),
     },
     {
       title: 'Pizza',
-      say: '{L} writes pizza on the smaller side.',
-      acts: [order('L', 'pizza')],
+      caption: '{L} writes pizza on the smaller side.',
+      acts: [writeLunchAct('L', 'pizza')],
       look: 'decision',
       waits: 'two copies',
-      until: ({ L, A, isAnswered }) => isAnswered && allHave([L, A], 'pizza'),
+      until: ({ L, A, isAnswered }) => isAnswered && allHaveLunch([L, A], 'pizza'),
       show: ({ all }) => ({
         facts: lunches(all),
-        figures: [whoHas(all, 'soup'), whoHas(all, 'pizza')],
+        figures: [lunchCopiesFigure(all, 'soup'), lunchCopiesFigure(all, 'pizza')],
       }),
       result: () => 'Both writers were told “written”. Three have soup, and two have pizza.',
     },
     {
       title: 'Heal',
-      say: 'The network heals. The replicas compare their copies.',
-      acts: [together(act(['L', 'A'], 'Heal the links', heal))],
+      caption: 'The network heals. The replicas compare their copies.',
+      acts: [asSimultaneous(roleAct(['L', 'A'], 'Heal the links', healAction))],
       look: 'decision',
       waits: 'equal copies',
-      until: (seen) => {
-        const car = agreed(seen.all, ({ store }) => store['car']);
-        const hasOneCar = seen.all.every(({ store }) => store['car'] === car);
-        return hasOneCar && allHave(seen.all, agreedLunch(seen));
+      until: (observed) => {
+        const car = majorityValue(observed.all, ({ store }) => store['car']);
+        const hasOneCar = observed.all.every(({ store }) => store['car'] === car);
+        return hasOneCar && allHaveLunch(observed.all, majorityLunch(observed));
       },
       settles: true,
-      show: (seen) => ({
-        facts: lunches(seen.all),
-        figures: [whoHas(seen.all, agreedLunch(seen))],
+      show: (observed) => ({
+        facts: lunches(observed.all),
+        figures: [lunchCopiesFigure(observed.all, majorityLunch(observed))],
       }),
-      result: (seen) =>
-        agreedLunch(seen) === 'pizza'
-          ? `All ${seen.all.length} have pizza, which was written later. {B} lost a write, and got no error. One sale of the car is gone too.`
-          : unexpected(`All have ${agreedLunch(seen)}. The clock of {L} may be behind.`),
+      result: (observed) =>
+        majorityLunch(observed) === 'pizza'
+          ? `All ${observed.all.length} have pizza, which was written later. {B} lost a write, and got no error. One sale of the car is gone too.`
+          : unexpectedOutcome(
+              `All have ${majorityLunch(observed)}. The clock of {L} may be behind.`,
+            ),
     },
   ],
   verdict:

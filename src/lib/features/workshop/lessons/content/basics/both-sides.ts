@@ -1,23 +1,23 @@
 import { seconds } from '#protocols/shared/contract/words.ts';
 import {
-  act,
-  agreedLunch,
-  allHave,
-  atRest,
-  get,
-  heal,
-  order,
-  put,
-  together,
-  unexpected,
+  roleAct,
+  majorityLunch,
+  allHaveLunch,
+  isQuiescent,
+  getAction,
+  healAction,
+  writeLunchAct,
+  putAction,
+  asSimultaneous,
+  unexpectedOutcome,
   type Lesson,
   type LessonAction,
 } from '../../lesson.ts';
-import { answerFact, answerTime, whoHas } from '../../scenes/show.ts';
+import { answerFact, answerTimeFigure, lunchCopiesFigure } from '../../scenes/scene-extras.ts';
 
 const split: LessonAction = { links: ['B', 'C', 'D'], cut: 'both' };
 
-export const bothSides: Lesson = {
+export const bothSidesLesson: Lesson = {
   id: 'both-sides',
   title: 'Both sides stay open',
   chapter: 2,
@@ -40,31 +40,33 @@ export const bothSides: Lesson = {
         right: 0,
         why: 'Nobody ever refused pizza. Its client kept asking, so pizza was committed after soup. If the client had given up, soup would have stayed.',
       },
-      say: '{L} and {A} cut their links to the other three. {L} still leads, and writes pizza.',
+      caption: '{L} and {A} cut their links to the other three. {L} still leads, and writes pizza.',
       acts: [
-        act('A', 'Cut off the three', split),
-        together(act('L', 'Cut off the three, write pizza', split, put('lunch', 'pizza'))),
+        roleAct('A', 'Cut off the three', split),
+        asSimultaneous(
+          roleAct('L', 'Cut off the three, write pizza', split, putAction('lunch', 'pizza')),
+        ),
       ],
       waits: 'a leader on the larger side',
       until: ({ B, C, D, leader }) => [B, C, D].some((one) => one === leader),
     },
     {
       title: 'Write',
-      say: 'The three have elected their own leader. {B} writes soup.',
-      acts: [order('B', 'soup')],
+      caption: 'The three have elected their own leader. {B} writes soup.',
+      acts: [writeLunchAct('B', 'soup')],
       look: 'logs',
       waits: 'soup to be committed',
-      until: ({ B, C, D }) => allHave([B, C, D], 'soup'),
-      show: ({ all }) => ({ figures: [whoHas(all, 'soup')] }),
+      until: ({ B, C, D }) => allHaveLunch([B, C, D], 'soup'),
+      show: ({ all }) => ({ figures: [lunchCopiesFigure(all, 'soup')] }),
       result: ({ L }) =>
         L.answer
-          ? unexpected('Pizza was committed before the split.')
+          ? unexpectedOutcome('Pizza was committed before the split.')
           : 'Three of five have committed soup. Pizza waits: two are no majority. If two were enough, the sides would now disagree.',
     },
     {
       title: 'Read',
-      say: '{A} reads the lunch from its own copy, and asks nobody else.',
-      acts: [act('A', 'Read without asking', get('lunch', 'local'))],
+      caption: '{A} reads the lunch from its own copy, and asks nobody else.',
+      acts: [roleAct('A', 'Read without asking', getAction('lunch', 'local'))],
       look: 'logs',
       waits: 'an answer',
       until: ({ A }) => A.answer !== null,
@@ -72,21 +74,27 @@ export const bothSides: Lesson = {
       result: ({ A }) =>
         A.answer?.value === null
           ? '{A} read that there is no lunch yet, although soup is committed. The smaller side can answer, but its answer may be old.'
-          : unexpected(`{A} read ${A.answer?.value}.`),
+          : unexpectedOutcome(`{A} read ${A.answer?.value}.`),
     },
     {
       title: 'Heal',
-      say: 'The network heals. Watch the log of {L}.',
-      acts: [together(act(['L', 'A'], 'Heal the links', heal))],
+      caption: 'The network heals. Watch the log of {L}.',
+      acts: [asSimultaneous(roleAct(['L', 'A'], 'Heal the links', healAction))],
       look: 'logs',
       waits: 'all copies',
-      until: (seen) => atRest(seen) && allHave(seen.all, agreedLunch(seen)),
+      until: (observed) =>
+        isQuiescent(observed) && allHaveLunch(observed.all, majorityLunch(observed)),
       settles: true,
-      show: (seen) => ({ figures: [whoHas(seen.all, agreedLunch(seen)), ...answerTime(seen.L)] }),
-      result: (seen) =>
-        agreedLunch(seen) === 'pizza'
-          ? `All ${seen.all.length} have pizza. Its client kept asking for ${seconds(seen.L.answer?.ms ?? 0)}, and it was committed after soup.`
-          : unexpected(`All ${seen.all.length} have ${agreedLunch(seen)}.`),
+      show: (observed) => ({
+        figures: [
+          lunchCopiesFigure(observed.all, majorityLunch(observed)),
+          ...answerTimeFigure(observed.L),
+        ],
+      }),
+      result: (observed) =>
+        majorityLunch(observed) === 'pizza'
+          ? `All ${observed.all.length} have pizza. Its client kept asking for ${seconds(observed.L.answer?.ms ?? 0)}, and it was committed after soup.`
+          : unexpectedOutcome(`All ${observed.all.length} have ${majorityLunch(observed)}.`),
     },
   ],
   verdict:

@@ -1,17 +1,17 @@
 import {
-  act,
-  card,
-  crash,
-  cutOff,
-  heal,
+  roleAct,
+  secretCardAct,
+  crashAction,
+  cutOffAction,
+  healAction,
   isUp,
-  restart,
-  together,
+  restartAction,
+  asSimultaneous,
   type Lesson,
 } from '../../lesson.ts';
-import { factAbout } from '../../scenes/show.ts';
+import { seatFacts } from '../../scenes/scene-extras.ts';
 
-export const deadOrSlow: Lesson = {
+export const deadOrSlowLesson: Lesson = {
   id: 'dead-or-slow',
   title: 'Dead, asleep, or cut off?',
   chapter: 3,
@@ -26,13 +26,14 @@ export const deadOrSlow: Lesson = {
     {
       title: 'Cards',
       cluster: { protocol: 'raft', seats: 5 },
-      say: 'Everybody with a seat gets a secret card. One replica will crash, one will sleep, and one will be cut off.',
+      caption:
+        'Everybody with a seat gets a secret card. One replica will crash, one will sleep, and one will be cut off.',
       acts: [
-        card('A', 'Your replica crashes. Tell nobody.', crash),
-        card('B', 'Your replica goes to sleep. Tell nobody.', { pull: 'pause' }),
-        card('C', 'Your replica is cut off. Tell nobody.', cutOff),
-        card('all', 'Your replica keeps running.'),
-      ].map(together),
+        secretCardAct('A', 'Your replica crashes. Tell nobody.', crashAction),
+        secretCardAct('B', 'Your replica goes to sleep. Tell nobody.', { control: 'pause' }),
+        secretCardAct('C', 'Your replica is cut off. Tell nobody.', cutOffAction),
+        secretCardAct('all', 'Your replica keeps running.'),
+      ].map(asSimultaneous),
       waits: 'three replicas to fall silent',
       until: ({ leader, A, B }) => !leader && !isUp(A) && !isUp(B),
     },
@@ -45,7 +46,7 @@ export const deadOrSlow: Lesson = {
         right: 'A',
         why: 'A guess is right one time in three. Waiting longer does not help: all three stay equally silent.',
       },
-      say: 'The cards are opened.',
+      caption: 'The cards are opened.',
       waits: 'the cards',
       until: ({ A, B, C }) => A.condition === 'crashed' && B.condition === 'paused' && isUp(C),
       settles: true,
@@ -53,17 +54,17 @@ export const deadOrSlow: Lesson = {
     },
     {
       title: 'Return',
-      say: 'All three come back.',
+      caption: 'All three come back.',
       acts: [
-        act('A', 'Restart', restart),
-        act('B', 'Wake up', { pull: 'wake' }),
-        act('C', 'Heal the links', heal),
+        roleAct('A', 'Restart', restartAction),
+        roleAct('B', 'Wake up', { control: 'wake' }),
+        roleAct('C', 'Heal the links', healAction),
       ],
       waits: 'a leader',
       until: ({ all, leader }) => all.every((one) => isUp(one) && one.term === leader?.term),
       show: ({ A, B, C }) => ({
         era: 'term',
-        facts: factAbout([A, B, C], isUp, 'yes', 'was silent, and runs'),
+        facts: seatFacts([A, B, C], isUp, 'yes', 'was silent, and runs'),
       }),
       result: ({ leader }) =>
         `${leader?.name} leads term ${leader?.term}. Raft never needed to know why the three were silent.`,

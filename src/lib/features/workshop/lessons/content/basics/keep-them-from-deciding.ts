@@ -1,20 +1,25 @@
 import {
-  act,
-  agreed,
-  allHave,
-  heal,
-  order,
-  put,
-  together,
-  unexpected,
+  roleAct,
+  majorityValue,
+  allHaveLunch,
+  healAction,
+  writeLunchAct,
+  putAction,
+  asSimultaneous,
+  unexpectedOutcome,
   type Lesson,
   type LessonAction,
 } from '../../lesson.ts';
-import { bars, stated, stillWaiting, whoHas } from '../../scenes/show.ts';
+import {
+  barFigures,
+  textFigure,
+  waitTimeFigure,
+  lunchCopiesFigure,
+} from '../../scenes/scene-extras.ts';
 
 const delay: LessonAction = { links: 'all', delayMs: 3_000 };
 
-export const keepThemFromDeciding: Lesson = {
+export const keepThemFromDecidingLesson: Lesson = {
   id: 'keep-them-from-deciding',
   title: 'Keep them from deciding',
   chapter: 2,
@@ -41,36 +46,36 @@ export const keepThemFromDeciding: Lesson = {
         right: 2,
         why: 'Every vote arrives after its candidate has given up. That costs liveness: nothing is decided. It does not cost safety: nothing is wrong.',
       },
-      say: 'You are the bad network. Everybody delays their messages by 3 s.',
-      acts: [together(act('all', 'Delay by 3 s', delay))],
+      caption: 'You are the bad network. Everybody delays their messages by 3 s.',
+      acts: [asSimultaneous(roleAct('all', 'Delay by 3 s', delay))],
       waits: 'the leader to give up',
       until: ({ leader }) => !leader,
     },
     {
       title: 'Write',
-      say: 'Nobody leads. {A} writes pizza. Can the network keep it waiting for 20 s?',
-      acts: [order('A', 'pizza')],
+      caption: 'Nobody leads. {A} writes pizza. Can the network keep it waiting for 20 s?',
+      acts: [writeLunchAct('A', 'pizza')],
       waits: 'a commit, or 20 s without one',
       until: ({ A, seconds }) => A.answer !== null || seconds >= 20,
       settles: true,
       show: ({ A, seconds, events }) => ({
         figures: [
-          ...stillWaiting(A, seconds),
-          stated('Tries to become the leader', events('preVoteStarted').length),
+          ...waitTimeFigure(A, seconds),
+          textFigure('Tries to become the leader', events('preVoteStarted').length),
         ],
       }),
       result: ({ A, seconds, events }) =>
         A.answer
-          ? unexpected(`The cluster won: it committed pizza after ${seconds} s.`)
+          ? unexpectedOutcome(`The cluster won: it committed pizza after ${seconds} s.`)
           : `Pizza has waited for ${seconds} s. Replicas tried ${events('preVoteStarted').length} times to become the leader.`,
     },
     {
       title: 'Heal',
-      say: 'Now let the messages arrive in time.',
-      acts: [together(act('all', 'End the delay', heal))],
+      caption: 'Now let the messages arrive in time.',
+      acts: [asSimultaneous(roleAct('all', 'End the delay', healAction))],
       waits: 'pizza to be committed',
-      until: ({ all, leader }) => leader !== undefined && allHave(all, 'pizza'),
-      show: ({ all }) => ({ logs: 'committed', figures: [whoHas(all, 'pizza')] }),
+      until: ({ all, leader }) => leader !== undefined && allHaveLunch(all, 'pizza'),
+      show: ({ all }) => ({ logs: 'committed', figures: [lunchCopiesFigure(all, 'pizza')] }),
       result: ({ leader, all }) =>
         `Without the delay, ${leader?.name} leads, and all ${all.length} have pizza.`,
     },
@@ -89,25 +94,26 @@ export const keepThemFromDeciding: Lesson = {
         right: 1,
         why: 'A timeout that keeps growing is at last longer than any fixed delay.',
       },
-      say: 'Everybody delays their messages by 3 s again, and {A} writes pizza. This can take half a minute.',
+      caption:
+        'Everybody delays their messages by 3 s again, and {A} writes pizza. This can take half a minute.',
       acts: [
-        act('A', 'Delay by 3 s, write pizza', delay, put('lunch', 'pizza')),
-        act('all', 'Delay by 3 s', delay),
-      ].map(together),
+        roleAct('A', 'Delay by 3 s, write pizza', delay, putAction('lunch', 'pizza')),
+        roleAct('all', 'Delay by 3 s', delay),
+      ].map(asSimultaneous),
       waits: 'pizza to be committed',
       until: ({ A }) => A.answer !== null,
       settles: true,
       show: ({ seconds }) => ({
         logs: 'committed',
-        figures: bars((amount) => `${amount} s`, {
+        figures: barFigures((amount) => `${amount} s`, {
           'Each message takes': 3,
           'The commit took': seconds,
         }),
       }),
       result: ({ all, seconds }) =>
-        agreed(all, ({ term }) => term > 0)
+        majorityValue(all, ({ term }) => term > 0)
           ? `At first their timeouts ran out too. But after ${seconds} s pizza is committed, although every message still takes 3 s.`
-          : unexpected('No timeout ran out.'),
+          : unexpectedOutcome('No timeout ran out.'),
     },
   ],
   verdict:

@@ -1,18 +1,18 @@
 import { seconds } from '#protocols/shared/contract/words.ts';
 import {
-  act,
-  agreedLunch,
-  allHave,
-  atRest,
-  heal,
-  order,
-  put,
-  unexpected,
+  roleAct,
+  majorityLunch,
+  allHaveLunch,
+  isQuiescent,
+  healAction,
+  writeLunchAct,
+  putAction,
+  unexpectedOutcome,
   type Lesson,
 } from '../../lesson.ts';
-import { answerFact, answerTime, whoHas } from '../../scenes/show.ts';
+import { answerFact, answerTimeFigure, lunchCopiesFigure } from '../../scenes/scene-extras.ts';
 
-export const noAnswerYet: Lesson = {
+export const noAnswerYetLesson: Lesson = {
   id: 'no-answer-yet',
   title: 'No answer yet',
   chapter: 1,
@@ -38,23 +38,28 @@ export const noAnswerYet: Lesson = {
         right: 2,
         why: 'A lost command and a lost answer look the same to the sender.',
       },
-      say: '{A} can still send, but receives nothing. Then {A} writes pizza.',
+      caption: '{A} can still send, but receives nothing. Then {A} writes pizza.',
       acts: [
-        act('A', 'Stop receiving, and write', { links: 'all', cut: 'in' }, put('lunch', 'pizza')),
+        roleAct(
+          'A',
+          'Stop receiving, and write',
+          { links: 'all', cut: 'in' },
+          putAction('lunch', 'pizza'),
+        ),
       ],
       look: 'logs',
       waits: 'pizza to be committed',
-      until: (seen) => agreedLunch(seen) === 'pizza',
+      until: (observed) => majorityLunch(observed) === 'pizza',
       settles: true,
       result: ({ A }) =>
         A.answer
-          ? unexpected('{A} got the answer.')
+          ? unexpectedOutcome('{A} got the answer.')
           : 'The others have committed pizza. {A} does not know, and will send it again.',
     },
     {
       title: 'Overwrite',
-      say: '{B} changes the lunch to soup, while {A} still tries.',
-      acts: [order('B', 'soup')],
+      caption: '{B} changes the lunch to soup, while {A} still tries.',
+      acts: [writeLunchAct('B', 'soup')],
       look: 'logs',
       waits: 'soup to be committed',
       until: ({ B }) => B.answer !== null,
@@ -69,20 +74,21 @@ export const noAnswerYet: Lesson = {
         right: 1,
         why: 'Each command has a number. The replicas know this one, and only repeat the old answer.',
       },
-      say: '{A} receives messages again.',
-      acts: [act('A', 'Heal the links', heal)],
+      caption: '{A} receives messages again.',
+      acts: [roleAct('A', 'Heal the links', healAction)],
       look: 'logs',
       waits: 'the answer',
-      until: (seen) => atRest(seen) && allHave(seen.all, agreedLunch(seen)),
+      until: (observed) =>
+        isQuiescent(observed) && allHaveLunch(observed.all, majorityLunch(observed)),
       settles: true,
       show: ({ A, all }) => ({
         facts: answerFact(A),
-        figures: [whoHas(all, 'soup'), ...answerTime(A)],
+        figures: [lunchCopiesFigure(all, 'soup'), ...answerTimeFigure(A)],
       }),
       result: ({ A, all }) =>
-        allHave(all, 'soup')
+        allHaveLunch(all, 'soup')
           ? `{A} got “written” after ${seconds(A.answer?.ms ?? 0)}, and the lunch is still soup. Pizza took effect only once.`
-          : unexpected('The lunch is not soup.'),
+          : unexpectedOutcome('The lunch is not soup.'),
     },
   ],
   verdict:

@@ -1,25 +1,25 @@
 import {
-  act,
-  agreed,
-  agreedLunch,
-  allHave,
-  atRest,
-  copies,
-  order,
-  put,
-  together,
-  unexpected,
+  roleAct,
+  majorityValue,
+  majorityLunch,
+  allHaveLunch,
+  isQuiescent,
+  countInLog,
+  writeLunchAct,
+  putAction,
+  asSimultaneous,
+  unexpectedOutcome,
   type Lesson,
   type ReportedReplica,
 } from '../../lesson.ts';
-import { whoHas } from '../../scenes/show.ts';
+import { lunchCopiesFigure } from '../../scenes/scene-extras.ts';
 
 /** A command that its client sent again may be in the log twice. Only the first one counts. */
 const lunchesIn = ({ log }: ReportedReplica): readonly string[] => [
   ...new Set(log.flatMap((entry) => /pizza|soup|rice/.exec(entry) ?? [])),
 ];
 
-export const oneList: Lesson = {
+export const oneListLesson: Lesson = {
   id: 'one-list',
   title: 'One list, many copies',
   chapter: 1,
@@ -46,46 +46,58 @@ export const oneList: Lesson = {
         right: 2,
         why: 'No computer knows who pressed first. The leader chooses one order, and all follow it.',
       },
-      say: '{A}, {B} and {C} each write a lunch. The three commands start together.',
-      acts: [order('A', 'pizza'), order('B', 'soup'), order('C', 'rice')].map(together),
+      caption: '{A}, {B} and {C} each write a lunch. The three commands start together.',
+      acts: [
+        writeLunchAct('A', 'pizza'),
+        writeLunchAct('B', 'soup'),
+        writeLunchAct('C', 'rice'),
+      ].map(asSimultaneous),
       look: 'logs',
       waits: 'all copies',
-      until: (seen) => atRest(seen) && allHave(seen.all, agreedLunch(seen)),
+      until: (observed) =>
+        isQuiescent(observed) && allHaveLunch(observed.all, majorityLunch(observed)),
       settles: true,
-      show: (seen) => ({ figures: [whoHas(seen.all, agreedLunch(seen))] }),
-      result: (seen) => {
-        const lunches = agreed(seen.all, lunchesIn) ?? [];
-        return lunches.length === 3 && lunches.at(-1) === agreedLunch(seen)
-          ? `All ${seen.all.length} computers have ${agreedLunch(seen)}. The order in the log is: ${lunches.join(', ')}.`
-          : unexpected('The lunch is not the last of the three in the log.');
+      show: (observed) => ({ figures: [lunchCopiesFigure(observed.all, majorityLunch(observed))] }),
+      result: (observed) => {
+        const lunches = majorityValue(observed.all, lunchesIn) ?? [];
+        return lunches.length === 3 && lunches.at(-1) === majorityLunch(observed)
+          ? `All ${observed.all.length} computers have ${majorityLunch(observed)}. The order in the log is: ${lunches.join(', ')}.`
+          : unexpectedOutcome('The lunch is not the last of the three in the log.');
       },
     },
     {
       title: 'Sleep',
-      say: '{D} goes to sleep, like a closed laptop.',
-      acts: [act('D', 'Go to sleep', { pull: 'pause' })],
+      caption: '{D} goes to sleep, like a closed laptop.',
+      acts: [roleAct('D', 'Go to sleep', { control: 'pause' })],
       waits: '{D} to sleep',
       until: ({ D }) => D.condition === 'paused',
     },
     {
       title: 'Go on',
-      say: 'The others go on without {D}.',
-      acts: [act('L', 'Write salad, then curry', put('lunch', 'salad'), put('lunch', 'curry'))],
+      caption: 'The others go on without {D}.',
+      acts: [
+        roleAct(
+          'L',
+          'Write salad, then curry',
+          putAction('lunch', 'salad'),
+          putAction('lunch', 'curry'),
+        ),
+      ],
       look: 'logs',
       waits: 'two commits',
-      until: ({ L }) => allHave([L], 'curry'),
+      until: ({ L }) => allHaveLunch([L], 'curry'),
     },
     {
       title: 'Wake',
-      say: '{D} has missed two commands, and wakes up. Watch the log of {D}.',
-      acts: [act('D', 'Wake up', { pull: 'wake' })],
+      caption: '{D} has missed two commands, and wakes up. Watch the log of {D}.',
+      acts: [roleAct('D', 'Wake up', { control: 'wake' })],
       look: 'logs',
       waits: '{D} to catch up',
-      until: ({ D }) => allHave([D], 'curry'),
+      until: ({ D }) => allHaveLunch([D], 'curry'),
       result: ({ D }) =>
-        copies(D, 'salad') > 0
+        countInLog(D, 'salad') > 0
           ? '{D} got salad and then curry: both commands, not only their result.'
-          : unexpected('{D} got only the result.'),
+          : unexpectedOutcome('{D} got only the result.'),
     },
   ],
   verdict:

@@ -1,52 +1,56 @@
 import {
-  act,
-  allHave,
-  copies,
-  crash,
-  get,
+  roleAct,
+  allHaveLunch,
+  countInLog,
+  crashAction,
+  getAction,
   isUp,
-  order,
-  restart,
-  together,
-  unexpected,
+  writeLunchAct,
+  restartAction,
+  asSimultaneous,
+  unexpectedOutcome,
   type Lesson,
   type LessonStep,
 } from '../../lesson.ts';
-import { answerFact, countOf } from '../../scenes/show.ts';
+import { answerFact, ratioFigure } from '../../scenes/scene-extras.ts';
 
-const write: Omit<LessonStep, 'say'> = {
+const write: Omit<LessonStep, 'caption'> = {
   title: 'Write',
-  acts: [order('A', 'pizza')],
+  acts: [writeLunchAct('A', 'pizza')],
   look: 'logs',
   waits: 'all copies',
-  until: ({ all, isAnswered }) => isAnswered && allHave(all, 'pizza'),
+  until: ({ all, isAnswered }) => isAnswered && allHaveLunch(all, 'pizza'),
 };
 const outage: LessonStep = {
   title: 'Crash',
-  say: 'All three have committed pizza. Now the power fails.',
-  acts: [together(act('all', 'Crash', crash))],
+  caption: 'All three have committed pizza. Now the power fails.',
+  acts: [asSimultaneous(roleAct('all', 'Crash', crashAction))],
   waits: 'three crashes',
   until: ({ all }) => !all.some(isUp),
 };
 const read: LessonStep = {
   title: 'Read',
-  say: 'The power is back. {A} asks for the lunch.',
+  caption: 'The power is back. {A} asks for the lunch.',
   acts: [
-    act('A', 'Restart, and read', restart, get('lunch')),
-    act(['L', 'B'], 'Restart', restart),
-  ].map(together),
+    roleAct('A', 'Restart, and read', restartAction, getAction('lunch')),
+    roleAct(['L', 'B'], 'Restart', restartAction),
+  ].map(asSimultaneous),
   look: 'logs',
   waits: 'an answer',
   until: ({ A }) => A.answer !== null,
   show: ({ A, all }) => ({
     facts: [...answerFact(A, 0), ...answerFact(A, 1)],
     figures: [
-      countOf('Logs with pizza', all.filter((one) => copies(one, 'pizza') > 0).length, all.length),
+      ratioFigure(
+        'Logs with pizza',
+        all.filter((one) => countInLog(one, 'pizza') > 0).length,
+        all.length,
+      ),
     ],
   }),
 };
 
-export const powerCut: Lesson = {
+export const powerCutLesson: Lesson = {
   id: 'power-cut',
   title: 'Power cut',
   chapter: 3,
@@ -69,7 +73,7 @@ export const powerCut: Lesson = {
         right: 0,
         why: 'A majority helps only if its members remember what they have confirmed.',
       },
-      say: '{A} writes pizza.',
+      caption: '{A} writes pizza.',
     },
     outage,
     {
@@ -78,12 +82,12 @@ export const powerCut: Lesson = {
       result: ({ A }) =>
         A.answer?.value === null
           ? '{A} was told “written”, and now reads that there is no lunch. A committed entry is lost.'
-          : unexpected(`{A} read ${A.answer?.value}.`),
+          : unexpectedOutcome(`{A} read ${A.answer?.value}.`),
     },
     {
       ...write,
       cluster: { protocol: 'raft', seats: 3 },
-      say: 'The same again. Now each replica writes to its disk before it answers.',
+      caption: 'The same again. Now each replica writes to its disk before it answers.',
     },
     outage,
     {
@@ -91,7 +95,7 @@ export const powerCut: Lesson = {
       result: ({ A }) =>
         A.answer?.value === 'pizza'
           ? 'With entries on the disks, {A} reads pizza after the same power cut.'
-          : unexpected('Pizza is lost.'),
+          : unexpectedOutcome('Pizza is lost.'),
     },
   ],
   verdict:

@@ -1,16 +1,16 @@
 import {
-  act,
-  agreed,
-  allHave,
-  answeredOrStuck,
-  heal,
-  order,
-  unexpected,
+  roleAct,
+  majorityValue,
+  allHaveLunch,
+  isAnsweredOrStuck,
+  healAction,
+  writeLunchAct,
+  unexpectedOutcome,
   type Lesson,
 } from '../../lesson.ts';
-import { factAbout, isVoter, stillWaiting } from '../../scenes/show.ts';
+import { seatFacts, isVoter, waitTimeFigure } from '../../scenes/scene-extras.ts';
 
-export const whoCounts: Lesson = {
+export const whoCountsLesson: Lesson = {
   id: 'who-counts',
   title: 'Who counts?',
   chapter: 0,
@@ -33,46 +33,47 @@ export const whoCounts: Lesson = {
         right: 1,
         why: 'Only those with a seat count. {Z} may write, but not vote.',
       },
-      say: '{A} and {B} cut all their links.',
-      acts: [act(['A', 'B'], 'Cut all links', { links: ['L', 'A', 'B', 'Z'], cut: 'both' })],
+      caption: '{A} and {B} cut all their links.',
+      acts: [roleAct(['A', 'B'], 'Cut all links', { links: ['L', 'A', 'B', 'Z'], cut: 'both' })],
       waits: 'the leader to notice',
       until: ({ L }) => !L.leads,
     },
     {
       title: 'Write',
-      say: '{Z} has no seat, but anybody may send a command.',
-      acts: [order('Z', 'pizza')],
+      caption: '{Z} has no seat, but anybody may send a command.',
+      acts: [writeLunchAct('Z', 'pizza')],
       waits: 'an answer',
-      until: answeredOrStuck,
+      until: isAnsweredOrStuck,
       settles: true,
       show: ({ Z, seconds }) => ({
         headline: '{Z} reaches 1 of 3 voters, and needs 2.',
-        figures: stillWaiting(Z, seconds),
+        figures: waitTimeFigure(Z, seconds),
       }),
       result: ({ Z, seconds }) =>
         Z.answer
-          ? unexpected('Pizza was committed.')
+          ? unexpectedOutcome('Pizza was committed.')
           : `Pizza has waited for ${seconds} s. {Z} reaches one of three voters, and needs two.`,
     },
     {
       title: 'Heal',
-      say: '{A} and {B} come back.',
-      acts: [act(['A', 'B'], 'Heal the links', heal)],
+      caption: '{A} and {B} come back.',
+      acts: [roleAct(['A', 'B'], 'Heal the links', healAction)],
       look: 'logs',
       waits: 'pizza to be committed',
-      until: ({ all }) => allHave(all, 'pizza'),
+      until: ({ all }) => allHaveLunch(all, 'pizza'),
     },
     {
       title: 'Admit',
-      say: 'Pizza is committed. Now {Z} asks for a seat, and that needs a majority of the voters too.',
-      acts: [act('Z', 'Ask for a seat', { voters: ['L', 'A', 'B', 'Z'] })],
+      caption:
+        'Pizza is committed. Now {Z} asks for a seat, and that needs a majority of the voters too.',
+      acts: [roleAct('Z', 'Ask for a seat', { voters: ['L', 'A', 'B', 'Z'] })],
       look: 'logs',
       waits: '{Z} to get a seat',
       until: ({ all, Z }) =>
         Z.committed === Z.log.length && [Z, ...all].every(({ voters }) => voters.length === 4),
-      show: ({ all, Z }) => ({ facts: factAbout([...all, Z], isVoter, 'yes', 'is a voter') }),
+      show: ({ all, Z }) => ({ facts: seatFacts([...all, Z], isVoter, 'yes', 'is a voter') }),
       result: ({ all, names }) =>
-        `The voters are now ${names(agreed(all, ({ voters }) => voters))}. This change is in the log, like every other decision.`,
+        `The voters are now ${names(majorityValue(all, ({ voters }) => voters))}. This change is in the log, like every other decision.`,
     },
   ],
   verdict: 'A majority is counted on a list of voters, and only those voters can change the list.',

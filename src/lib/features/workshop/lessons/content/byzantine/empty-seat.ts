@@ -1,18 +1,27 @@
 import { seconds } from '#protocols/shared/contract/words.ts';
-import { act, countTo, crash, together, type Lesson, type Seen } from '../../lesson.ts';
-import { barsSoFar } from '../../scenes/show.ts';
+import {
+  roleAct,
+  counterWrites,
+  crashAction,
+  asSimultaneous,
+  type Lesson,
+  type ObservedCluster,
+} from '../../lesson.ts';
+import { stepBarFigures } from '../../scenes/scene-extras.ts';
 
-const writes = together(act('A', 'Write three times', ...countTo(3)));
-const ms = ({ A }: Seen): number => A.answer?.ms ?? 0;
+const writes = asSimultaneous(roleAct('A', 'Write three times', ...counterWrites(3)));
+const ms = ({ A }: ObservedCluster): number => A.answer?.ms ?? 0;
 const cases = ['A write with all four', 'With one crashed', 'With one crashed, and the rule'];
 const timed = {
-  show: (seen: Seen) => ({ figures: barsSoFar(seconds, cases, [...seen.figures, ms(seen)]) }),
+  show: (observed: ObservedCluster) => ({
+    figures: stepBarFigures(seconds, cases, [...observed.figures, ms(observed)]),
+  }),
   look: 'decision',
   waits: 'three commits',
-  until: ({ isAnswered }: Seen) => isAnswered,
+  until: ({ isAnswered }: ObservedCluster) => isAnswered,
 } as const;
 
-export const emptySeat: Lesson = {
+export const emptySeatLesson: Lesson = {
   id: 'empty-seat',
   title: 'The empty seat',
   chapter: 9,
@@ -27,12 +36,12 @@ export const emptySeat: Lesson = {
     {
       title: 'All four',
       cluster: { protocol: 'hotstuff', seats: 4 },
-      say: 'In HotStuff, the replicas take turns to lead. {A} writes three times.',
+      caption: 'In HotStuff, the replicas take turns to lead. {A} writes three times.',
       acts: [writes],
       ...timed,
-      result: (seen) => ({
-        text: `With all four, the last write took ${seconds(ms(seen))}.`,
-        figure: ms(seen),
+      result: (observed) => ({
+        text: `With all four, the last write took ${seconds(ms(observed))}.`,
+        figure: ms(observed),
         isExpected: true,
       }),
     },
@@ -45,25 +54,26 @@ export const emptySeat: Lesson = {
         right: 2,
         why: 'Every fourth view has a dead leader. The others must wait for a timeout each time.',
       },
-      say: '{C} crashes, and {A} writes three times again.',
-      acts: [act('C', 'Crash', crash), writes],
+      caption: '{C} crashes, and {A} writes three times again.',
+      acts: [roleAct('C', 'Crash', crashAction), writes],
       ...timed,
       settles: true,
-      result: (seen) => ({
-        text: `This time, the last write took ${seconds(ms(seen))}.`,
-        figure: ms(seen),
-        isExpected: ms(seen) > 2 * (seen.figures.at(-1) ?? 0),
+      result: (observed) => ({
+        text: `This time, the last write took ${seconds(ms(observed))}.`,
+        figure: ms(observed),
+        isExpected: ms(observed) > 2 * (observed.figures.at(-1) ?? 0),
       }),
     },
     {
       title: 'Reputation',
       cluster: { protocol: 'hotstuff', seats: 4, switches: ['reputation'] },
-      say: 'The same with one more rule: a replica that has not voted lately is not chosen to lead.',
-      acts: [act('C', 'Crash', crash), writes],
+      caption:
+        'The same with one more rule: a replica that has not voted lately is not chosen to lead.',
+      acts: [roleAct('C', 'Crash', crashAction), writes],
       ...timed,
-      result: (seen) => ({
-        text: `With this rule, the last write took ${seconds(ms(seen))}.`,
-        isExpected: ms(seen) < (seen.figures.at(-1) ?? 0),
+      result: (observed) => ({
+        text: `With this rule, the last write took ${seconds(ms(observed))}.`,
+        isExpected: ms(observed) < (observed.figures.at(-1) ?? 0),
       }),
     },
   ],

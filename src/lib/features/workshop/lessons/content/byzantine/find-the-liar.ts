@@ -1,20 +1,20 @@
 import { list } from '#protocols/shared/contract/words.ts';
 import {
-  agreedLunch,
-  allHave,
-  atRest,
-  card,
-  put,
-  together,
+  majorityLunch,
+  allHaveLunch,
+  isQuiescent,
+  secretCardAct,
+  putAction,
+  asSimultaneous,
   type Lesson,
   type ReportedReplica,
 } from '../../lesson.ts';
-import { stated, type AlsoShown } from '../../scenes/show.ts';
+import { textFigure, type SceneExtras } from '../../scenes/scene-extras.ts';
 
 const lunchIn = (entry: string): string => /pizza|soup/.exec(entry)?.[0] ?? 'nothing';
 
 /** By the reports of those who were told, not by that of the liar. */
-function whoWasTold(liar: ReportedReplica, honest: readonly ReportedReplica[]): AlsoShown {
+function whoWasTold(liar: ReportedReplica, honest: readonly ReportedReplica[]): SceneExtras {
   const told = ({ firstEntry }: ReportedReplica): string => lunchIn(firstEntry);
   const stories = [...new Set(honest.map(told))].map((lunch) => {
     const names = honest.filter((one) => told(one) === lunch).map(({ name }) => name);
@@ -22,12 +22,12 @@ function whoWasTold(liar: ReportedReplica, honest: readonly ReportedReplica[]): 
   });
   return {
     headline: `${liar.name} told ${stories.join(', but ')}.`,
-    figures: [stated('Different proposals with its signature', 2)],
+    figures: [textFigure('Different proposals with its signature', 2)],
     arrows: honest.map((one) => [liar, one, told(one)]),
   };
 }
 
-export const findTheLiar: Lesson = {
+export const findTheLiarLesson: Lesson = {
   id: 'find-the-liar',
   title: 'Find the liar',
   chapter: 7,
@@ -54,42 +54,47 @@ export const findTheLiar: Lesson = {
         right: 0,
         why: 'Replicas compare what they were told before they execute it. Two different stories cannot both get a quorum.',
       },
-      say: 'Everybody with a seat gets a secret card. The screens hide who the primary is.',
+      caption: 'Everybody with a seat gets a secret card. The screens hide who the primary is.',
       acts: [
-        card(
+        secretCardAct(
           'L',
           'You are the liar. You tell some “pizza first”, and others “soup first”. Deny it.',
           { lie: 'PB1' },
         ),
-        together(
-          card(
+        asSimultaneous(
+          secretCardAct(
             'A',
             'You are honest. You order pizza. Later, tell the others what you were told.',
-            put('lunch', 'pizza'),
+            putAction('lunch', 'pizza'),
           ),
         ),
-        together(
-          card(
+        asSimultaneous(
+          secretCardAct(
             'B',
             'You are honest. You order soup. Later, tell the others what you were told.',
-            put('lunch', 'soup'),
+            putAction('lunch', 'soup'),
           ),
         ),
-        card('all', 'You are honest. You only vote. Later, tell the others what you were told.'),
+        secretCardAct(
+          'all',
+          'You are honest. You only vote. Later, tell the others what you were told.',
+        ),
       ],
       clue: (entry) => `“I was told ${lunchIn(entry)} first.”`,
       waits: 'both lunches',
-      until: (seen) =>
-        atRest(seen) &&
-        allHave(
-          seen.all.filter((one) => one !== seen.L),
-          agreedLunch(seen),
+      until: (observed) =>
+        isQuiescent(observed) &&
+        allHaveLunch(
+          observed.all.filter((one) => one !== observed.L),
+          majorityLunch(observed),
         ),
       settles: true,
-      show: (seen) => ({
-        figures: [stated('The lunch of every honest replica', agreedLunch(seen) ?? 'none')],
+      show: (observed) => ({
+        figures: [
+          textFigure('The lunch of every honest replica', majorityLunch(observed) ?? 'none'),
+        ],
       }),
-      result: (seen) => `All honest replicas have ${agreedLunch(seen)}.`,
+      result: (observed) => `All honest replicas have ${majorityLunch(observed)}.`,
     },
     {
       title: 'Accuse',
@@ -101,7 +106,7 @@ export const findTheLiar: Lesson = {
         right: 'L',
         why: 'What people say proves nothing. A signature does: only {L} can sign as {L}.',
       },
-      say: 'The evidence is opened.',
+      caption: 'The evidence is opened.',
       look: 'evidence',
       waits: 'evidence',
       until: ({ convicted }) => convicted.length > 0,

@@ -1,10 +1,16 @@
-import { allHave, order, unexpected, type Lesson, type Seen } from '../../lesson.ts';
+import {
+  allHaveLunch,
+  writeLunchAct,
+  unexpectedOutcome,
+  type Lesson,
+  type ObservedCluster,
+} from '../../lesson.ts';
 
 /** What each of three certificates in a row does to the first block. */
 const effects = ['prepares pizza', 'locks pizza', 'commits pizza'];
 
 /** The first three views in a row that have a certificate; empty if there are none. */
-function certifiedInARow({ events }: Seen): readonly number[] {
+function certifiedInARow({ events }: ObservedCluster): readonly number[] {
   const views = new Set(events('certified').map(({ number }) => number));
   const first = [...views]
     .sort((a, b) => a - b)
@@ -12,7 +18,7 @@ function certifiedInARow({ events }: Seen): readonly number[] {
   return first === undefined ? [] : [first, first + 1, first + 2];
 }
 
-export const isItFinal: Lesson = {
+export const isItFinalLesson: Lesson = {
   id: 'is-it-final',
   title: 'Is it final yet?',
   chapter: 9,
@@ -26,7 +32,7 @@ export const isItFinal: Lesson = {
   steps: [
     {
       title: 'Write',
-      cluster: { protocol: 'hotstuff', seats: 4, pace: 'lecture' },
+      cluster: { protocol: 'hotstuff', seats: 4, profile: 'lecture' },
       ask: {
         given:
           '{A} orders pizza. A leader puts the order into a block, and three of four replicas vote for it. Their votes are a certificate.',
@@ -35,24 +41,24 @@ export const isItFinal: Lesson = {
         right: 1,
         why: 'At first only one replica knows the certificate. Another block could still win, until a quorum holds a lock on this one.',
       },
-      say: '{A} writes pizza. Follow its block, and count the blocks on top of it.',
-      acts: [order('A', 'pizza')],
+      caption: '{A} writes pizza. Follow its block, and count the blocks on top of it.',
+      acts: [writeLunchAct('A', 'pizza')],
       look: 'decision',
       waits: 'pizza to be committed',
-      until: ({ all }) => allHave(all, 'pizza'),
+      until: ({ all }) => allHaveLunch(all, 'pizza'),
       settles: true,
-      show: (seen) => ({
+      show: (observed) => ({
         logs: 'committed',
-        figures: certifiedInARow(seen).map((view, i) => ({
+        figures: certifiedInARow(observed).map((view, i) => ({
           label: `Certificate ${i + 1}, of view ${view}`,
           value: effects[i] ?? '',
           share: (i + 1) / effects.length,
         })),
       }),
-      result: (seen) => {
-        const [first] = certifiedInARow(seen);
+      result: (observed) => {
+        const [first] = certifiedInARow(observed);
         return first === undefined
-          ? unexpected('The replicas reported no three certificates in a row.')
+          ? unexpectedOutcome('The replicas reported no three certificates in a row.')
           : `It took three certificates in a row to commit pizza: those of views ${first}, ${first + 1} and ${first + 2}.`;
       },
     },

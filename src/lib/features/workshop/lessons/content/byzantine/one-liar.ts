@@ -1,19 +1,19 @@
 import {
-  act,
-  get,
-  put,
-  together,
-  unexpected,
+  roleAct,
+  getAction,
+  putAction,
+  asSimultaneous,
+  unexpectedOutcome,
   type Lesson,
   type ReportedReplica,
 } from '../../lesson.ts';
-import { answerFact } from '../../scenes/show.ts';
+import { answerFact } from '../../scenes/scene-extras.ts';
 
-const write = together(act('A', 'Write price = 10', put('price', '10')));
+const write = asSimultaneous(roleAct('A', 'Write price = 10', putAction('price', '10')));
 const hasPrice = ({ store }: ReportedReplica): boolean => store['price'] === '10';
 const isFooled = ({ store }: ReportedReplica): boolean => 'lie' in store;
 
-export const oneLiar: Lesson = {
+export const oneLiarLesson: Lesson = {
   id: 'one-liar',
   title: 'One liar in five',
   chapter: 7,
@@ -38,8 +38,9 @@ export const oneLiar: Lesson = {
         right: 2,
         why: 'Raft assumes that every message is true. A follower believes its leader, and never compares with the others.',
       },
-      say: '{A} writes price = 10. The leader {L} lies to {B}, and sends it another command. Watch the log of {B}.',
-      acts: [act('L', 'Lie to {B}', { lie: 'RB5', to: 'B' }), write],
+      caption:
+        '{A} writes price = 10. The leader {L} lies to {B}, and sends it another command. Watch the log of {B}.',
+      acts: [roleAct('L', 'Lie to {B}', { lie: 'RB5', to: 'B' }), write],
       look: 'logs',
       waits: 'the price to be committed',
       until: ({ A, B, C, D }) => [A, C, D].every(hasPrice) && B.committed >= A.committed,
@@ -50,12 +51,13 @@ export const oneLiar: Lesson = {
       result: ({ B }) =>
         isFooled(B)
           ? '{A}, {C} and {D} have committed price = 10. In the same place, the honest {B} has committed “lie = lie”, which no client wrote.'
-          : unexpected('{B} got the true command.'),
+          : unexpectedOutcome('{B} got the true command.'),
     },
     {
       title: 'Read',
-      say: '{B} and {C} read the price. Each first makes sure that its copy has all committed entries.',
-      acts: [act(['B', 'C'], 'Read the price', get('price', 'index'))],
+      caption:
+        '{B} and {C} read the price. Each first makes sure that its copy has all committed entries.',
+      acts: [roleAct(['B', 'C'], 'Read the price', getAction('price', 'index'))],
       look: 'logs',
       waits: 'two answers',
       until: ({ isAnswered }) => isAnswered,
@@ -64,13 +66,14 @@ export const oneLiar: Lesson = {
       result: ({ B, C }) =>
         C.answer?.value === '10' && B.answer?.value === null
           ? '{C} read “10”. {B} read that there is no price. {B} has followed every rule, and has a wrong answer.'
-          : unexpected('{B} was not fooled.'),
+          : unexpectedOutcome('{B} was not fooled.'),
     },
     {
       title: 'PBFT',
       cluster: { protocol: 'pbft', seats: 5 },
-      say: 'The same with PBFT, a protocol that expects liars. {A} writes the price, and {L} tells {B} the same lie.',
-      acts: [act('L', 'Lie to {B}', { lie: 'PB20', to: 'B' }), write],
+      caption:
+        'The same with PBFT, a protocol that expects liars. {A} writes the price, and {L} tells {B} the same lie.',
+      acts: [roleAct('L', 'Lie to {B}', { lie: 'PB20', to: 'B' }), write],
       look: 'logs',
       waits: 'all copies',
       until: ({ A, B, C, D }) => [A, C, D].every(hasPrice) && B.committed >= A.committed,
@@ -81,7 +84,7 @@ export const oneLiar: Lesson = {
       result: ({ B }) =>
         hasPrice(B) && !isFooled(B)
           ? '{B} has price = 10, like the others. In PBFT, a command counts only with the signature of its client, and {L} cannot forge that.'
-          : unexpected('{B} was fooled again.'),
+          : unexpectedOutcome('{B} was fooled again.'),
     },
   ],
   verdict:

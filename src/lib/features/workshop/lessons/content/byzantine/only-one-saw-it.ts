@@ -1,18 +1,18 @@
 import {
-  act,
-  allHave,
-  crash,
+  roleAct,
+  allHaveLunch,
+  crashAction,
   hasReported,
-  heal,
+  healAction,
   isUp,
-  put,
-  together,
-  unexpected,
+  putAction,
+  asSimultaneous,
+  unexpectedOutcome,
   type Lesson,
 } from '../../lesson.ts';
-import { factAbout } from '../../scenes/show.ts';
+import { seatFacts } from '../../scenes/scene-extras.ts';
 
-export const onlyOneSawIt: Lesson = {
+export const onlyOneSawItLesson: Lesson = {
   id: 'only-one-saw-it',
   title: 'Only one saw it happen',
   chapter: 8,
@@ -26,37 +26,38 @@ export const onlyOneSawIt: Lesson = {
   steps: [
     {
       title: 'Execute',
-      cluster: { protocol: 'pbft', seats: 4, pace: 'lecture' },
-      say: '{C} can no longer send, and the primary {L} can no longer receive. {L} proposes pizza. A replica that has prepared it sends a commit: a second vote. Who collects three of these?',
+      cluster: { protocol: 'pbft', seats: 4, profile: 'lecture' },
+      caption:
+        '{C} can no longer send, and the primary {L} can no longer receive. {L} proposes pizza. A replica that has prepared it sends a commit: a second vote. Who collects three of these?',
       acts: [
-        act('C', 'Stop sending', { links: 'all', cut: 'out' }),
-        together(
-          act(
+        roleAct('C', 'Stop sending', { links: 'all', cut: 'out' }),
+        asSimultaneous(
+          roleAct(
             'L',
             'Stop receiving, write pizza',
             { links: 'all', cut: 'in' },
-            put('lunch', 'pizza'),
+            putAction('lunch', 'pizza'),
           ),
         ),
       ],
       look: 'logs',
       waits: 'somebody to execute pizza',
-      until: ({ C, stillSeconds }) => allHave([C], 'pizza') && stillSeconds >= 1,
+      until: ({ C, stillSeconds }) => allHaveLunch([C], 'pizza') && stillSeconds >= 1,
       show: ({ A, B, C }) => ({
         logs: 'executed',
         facts: [
-          ...factAbout(
+          ...seatFacts(
             [A, B],
             (one) => hasReported(one, 'prepared') && one.committed === 0,
             'waits',
             'prepared, with 2 of 3 commits',
           ),
-          ...factAbout([C], ({ committed }) => committed > 0, 'yes', 'has 3 of 3 commits'),
+          ...seatFacts([C], ({ committed }) => committed > 0, 'yes', 'has 3 of 3 commits'),
         ],
       }),
       result: ({ L, A, B }) =>
         [L, A, B].some(({ committed }) => committed > 0)
-          ? unexpected('Others have executed pizza too.')
+          ? unexpectedOutcome('Others have executed pizza too.')
           : 'Only {C} has executed pizza. {A} and {B} have prepared it, but have only two of the three commits that they need.',
     },
     {
@@ -69,15 +70,16 @@ export const onlyOneSawIt: Lesson = {
         right: 0,
         why: '{C} executed pizza only after a quorum had prepared it. So every new primary hears of pizza from one of them.',
       },
-      say: '{C} crashes. {A} and {B} stop waiting for {L}.',
-      acts: [act('C', 'Crash', crash)],
+      caption: '{C} crashes. {A} and {B} stop waiting for {L}.',
+      acts: [roleAct('C', 'Crash', crashAction)],
       waits: 'a view change',
       until: ({ A, B, C }) => !isUp(C) && A.term > 0 && B.term > 0,
     },
     {
       title: 'New view',
-      say: '{A} and {B} ask for a new view, and need a third replica. {L} receives messages again.',
-      acts: [act('L', 'Heal the links', heal)],
+      caption:
+        '{A} and {B} ask for a new view, and need a third replica. {L} receives messages again.',
+      acts: [roleAct('L', 'Heal the links', healAction)],
       look: 'decision',
       waits: 'slot 1 to be executed',
       until: ({ A, B }) => A.committed > 0 && B.committed > 0,
@@ -86,12 +88,12 @@ export const onlyOneSawIt: Lesson = {
         logs: 'executed',
         place: 'slot',
         era: 'view',
-        facts: factAbout([C], ({ committed }) => committed > 0, 'yes', 'executed it in view 0'),
+        facts: seatFacts([C], ({ committed }) => committed > 0, 'yes', 'executed it in view 0'),
       }),
       result: ({ A }) =>
         A.log[0]?.includes('pizza')
           ? `In view ${A.term}, the others have executed pizza in slot 1, as {C} did in view 0.`
-          : unexpected('Slot 1 has another command.'),
+          : unexpectedOutcome('Slot 1 has another command.'),
     },
   ],
   verdict:

@@ -1,19 +1,19 @@
 import { list } from '#protocols/shared/contract/words.ts';
 import {
-  act,
-  heal,
-  order,
-  put,
-  together,
-  unexpected,
+  roleAct,
+  healAction,
+  writeLunchAct,
+  putAction,
+  asSimultaneous,
+  unexpectedOutcome,
   type Lesson,
   type ReportedReplica,
 } from '../../lesson.ts';
-import { plainEntry } from '../../scenes/show.ts';
+import { formatLogEntry } from '../../scenes/scene-extras.ts';
 
-const first = ({ log }: ReportedReplica): string => plainEntry(log[0] || 'nothing');
+const first = ({ log }: ReportedReplica): string => formatLogEntry(log[0] || 'nothing');
 
-export const twoLedgers: Lesson = {
+export const twoLedgersLesson: Lesson = {
   id: 'two-ledgers',
   title: 'Two liars of four',
   chapter: 8,
@@ -27,7 +27,7 @@ export const twoLedgers: Lesson = {
   steps: [
     {
       title: 'Conspire',
-      cluster: { protocol: 'pbft', seats: 4, pace: 'lecture' },
+      cluster: { protocol: 'pbft', seats: 4, profile: 'lecture' },
       ask: {
         given:
           'Four PBFT replicas tolerate one liar. Now {L} and {A} will lie together, and the honest {B} and {C} cannot reach each other.',
@@ -40,14 +40,20 @@ export const twoLedgers: Lesson = {
         right: 2,
         why: 'Two liars and one honest replica are a quorum. The liars form one with {B}, and another with {C}.',
       },
-      say: '{B} writes pizza, and {C} writes soup. {L} proposes a different one to each of them, and both liars vote for both.',
+      caption:
+        '{B} writes pizza, and {C} writes soup. {L} proposes a different one to each of them, and both liars vote for both.',
       acts: [
-        act('L', 'Lie together with {A}', { lie: 'PB1', with: 'A' }, { lie: 'PB5', with: 'A' }),
-        act('A', 'Lie together with {L}', { lie: 'PB5', with: 'L' }),
-        together(
-          act('B', 'Cut off {C}, write pizza', { links: 'C', cut: 'both' }, put('lunch', 'pizza')),
+        roleAct('L', 'Lie together with {A}', { lie: 'PB1', with: 'A' }, { lie: 'PB5', with: 'A' }),
+        roleAct('A', 'Lie together with {L}', { lie: 'PB5', with: 'L' }),
+        asSimultaneous(
+          roleAct(
+            'B',
+            'Cut off {C}, write pizza',
+            { links: 'C', cut: 'both' },
+            putAction('lunch', 'pizza'),
+          ),
         ),
-        together(order('C', 'soup')),
+        asSimultaneous(writeLunchAct('C', 'soup')),
       ],
       look: 'logs',
       waits: 'both to execute slot 1',
@@ -61,13 +67,14 @@ export const twoLedgers: Lesson = {
       }),
       result: ({ B, C }) =>
         B.log[0] === C.log[0]
-          ? unexpected('{B} and {C} have the same in slot 1.')
+          ? unexpectedOutcome('{B} and {C} have the same in slot 1.')
           : `In slot 1, {B} has executed “${first(B)}”, and {C} “${first(C)}”. Two honest replicas disagree: this is a fork.`,
     },
     {
       title: 'Compare',
-      say: 'The liars had to sign all of this. {B} and {C} reach each other again, and put their evidence together.',
-      acts: [act('B', 'Heal the links', heal)],
+      caption:
+        'The liars had to sign all of this. {B} and {C} reach each other again, and put their evidence together.',
+      acts: [roleAct('B', 'Heal the links', healAction)],
       look: 'evidence',
       waits: 'evidence',
       until: ({ isForked, convicted }) => isForked && convicted.length >= 2,

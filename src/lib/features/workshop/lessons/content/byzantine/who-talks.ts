@@ -1,17 +1,24 @@
-import { allHave, atRest, order, type Lesson, type Seen } from '../../lesson.ts';
-import { barsSoFar, inMessages, stated } from '../../scenes/show.ts';
+import {
+  allHaveLunch,
+  isQuiescent,
+  writeLunchAct,
+  type Lesson,
+  type ObservedCluster,
+} from '../../lesson.ts';
+import { stepBarFigures, formatMessageCount, textFigure } from '../../scenes/scene-extras.ts';
 
 const cases = ['PBFT with 4', 'PBFT with 7', 'HotStuff with 7'];
-const messageBars = ({ figures, messages }: Seen) =>
-  barsSoFar(inMessages, cases, [...figures, messages]);
+const messageBars = ({ figures, messages }: ObservedCluster) =>
+  stepBarFigures(formatMessageCount, cases, [...figures, messages]);
 const counted = {
-  show: (seen: Seen) => ({ figures: messageBars(seen) }),
-  acts: [order('L', 'pizza')],
+  show: (observed: ObservedCluster) => ({ figures: messageBars(observed) }),
+  acts: [writeLunchAct('L', 'pizza')],
   waits: 'the last message',
-  until: (seen: Seen) => atRest(seen) && allHave(seen.all, 'pizza'),
+  until: (observed: ObservedCluster) =>
+    isQuiescent(observed) && allHaveLunch(observed.all, 'pizza'),
 };
 
-export const whoTalks: Lesson = {
+export const whoTalksLesson: Lesson = {
   id: 'who-talks',
   title: 'Who talks to whom?',
   chapter: 9,
@@ -26,7 +33,7 @@ export const whoTalks: Lesson = {
     {
       title: 'Four',
       cluster: { protocol: 'pbft', seats: 4 },
-      say: 'Four PBFT replicas decide one command. We count their messages.',
+      caption: 'Four PBFT replicas decide one command. We count their messages.',
       ...counted,
       result: ({ messages }) => ({
         text: `Four PBFT replicas sent ${messages} messages.`,
@@ -36,7 +43,7 @@ export const whoTalks: Lesson = {
     },
     {
       title: 'Seven',
-      cluster: { protocol: 'pbft', seats: 7, pace: 'lecture' },
+      cluster: { protocol: 'pbft', seats: 7, profile: 'lecture' },
       ask: {
         given: 'Now seven replicas will decide one command. That is not quite twice as many.',
         text: 'How many messages will they send?',
@@ -48,7 +55,7 @@ export const whoTalks: Lesson = {
         right: 2,
         why: 'Everybody talks to everybody, twice. That makes 2n(n − 1) messages for n replicas.',
       },
-      say: 'Seven PBFT replicas decide one command.',
+      caption: 'Seven PBFT replicas decide one command.',
       ...counted,
       settles: true,
       result: ({ messages, figures: [four = 0] }) => ({
@@ -59,13 +66,13 @@ export const whoTalks: Lesson = {
     },
     {
       title: 'HotStuff',
-      cluster: { protocol: 'hotstuff', seats: 7, pace: 'lecture' },
-      say: 'In HotStuff, the replicas send their votes only to a leader.',
+      cluster: { protocol: 'hotstuff', seats: 7, profile: 'lecture' },
+      caption: 'In HotStuff, the replicas send their votes only to a leader.',
       ...counted,
-      show: (seen) => ({
+      show: (observed) => ({
         figures: [
-          ...messageBars(seen),
-          stated('Blocks of HotStuff', seen.events('proposed').length),
+          ...messageBars(observed),
+          textFigure('Blocks of HotStuff', observed.events('proposed').length),
         ],
       }),
       result: ({ messages, figures, events }) => ({

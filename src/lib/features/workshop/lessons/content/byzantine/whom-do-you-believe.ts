@@ -1,15 +1,23 @@
-import { act, input, together, unexpected, type Lesson, type Seen } from '../../lesson.ts';
-import { decisionFacts } from '../../scenes/show.ts';
+import {
+  roleAct,
+  inputAction,
+  asSimultaneous,
+  unexpectedOutcome,
+  type Lesson,
+  type ObservedCluster,
+} from '../../lesson.ts';
+import { decisionFacts } from '../../scenes/scene-extras.ts';
 
-const cluster = { protocol: 'generals', pace: 'lecture' } as const;
-const attack = input(1);
+const cluster = { protocol: 'generals', profile: 'lecture' } as const;
+const attack = inputAction(1);
 const acts = [
-  act('A', 'Get ready to lie', { lie: 'GL2' }),
-  together(act('L', 'Order the attack', attack)),
+  roleAct('A', 'Get ready to lie', { lie: 'GL2' }),
+  asSimultaneous(roleAct('L', 'Order the attack', attack)),
 ];
-const haveDecided = ({ all }: Seen): boolean => all.every(({ decisions }) => decisions.length > 0);
+const haveDecided = ({ all }: ObservedCluster): boolean =>
+  all.every(({ decisions }) => decisions.length > 0);
 
-export const whomDoYouBelieve: Lesson = {
+export const whomDoYouBelieveLesson: Lesson = {
   id: 'whom-do-you-believe',
   title: 'Whom do you believe?',
   chapter: 7,
@@ -32,7 +40,7 @@ export const whomDoYouBelieve: Lesson = {
         right: 2,
         why: '{B} would hear the same if {A} were honest and {L} had given two orders. No rule is right in both cases.',
       },
-      say: '{L} orders the attack. {A} lies, and tells {B} that the order was “retreat”.',
+      caption: '{L} orders the attack. {A} lies, and tells {B} that the order was “retreat”.',
       acts,
       look: 'decision',
       waits: 'the end of both rounds',
@@ -50,12 +58,12 @@ export const whomDoYouBelieve: Lesson = {
       result: ({ B }) =>
         B.decisions[0] === 'retreat'
           ? '{B} heard one “attack” and one “retreat”, and retreats in doubt. The honest {L} attacks alone.'
-          : unexpected('{B} attacks.'),
+          : unexpectedOutcome('{B} attacks.'),
     },
     {
       title: 'Four',
       cluster: { ...cluster, seats: 4 },
-      say: '{C} joins as a fourth general. {L} orders the attack, and {A} lies again.',
+      caption: '{C} joins as a fourth general. {L} orders the attack, and {A} lies again.',
       acts,
       look: 'decision',
       waits: 'the end of both rounds',
@@ -68,7 +76,7 @@ export const whomDoYouBelieve: Lesson = {
       result: ({ B, C }) =>
         B.decisions[0] === 'attack' && C.decisions[0] === 'attack'
           ? '{B} and {C} each heard “attack” twice and “retreat” once. Both attack, and neither knows who lied.'
-          : unexpected('Not all honest generals attack. A message was later than assumed.'),
+          : unexpectedOutcome('Not all honest generals attack. A message was later than assumed.'),
     },
     {
       title: 'Signed',
@@ -81,8 +89,8 @@ export const whomDoYouBelieve: Lesson = {
         right: 1,
         why: 'A lieutenant can show a signed order to the other, and cannot invent one. So both end with the same two orders.',
       },
-      say: '{L} signs “retreat” for {A}, and “attack” for {B}.',
-      acts: [act('L', 'Give two orders', { lie: 'GL1' }, attack)],
+      caption: '{L} signs “retreat” for {A}, and “attack” for {B}.',
+      acts: [roleAct('L', 'Give two orders', { lie: 'GL1' }, attack)],
       look: 'decision',
       waits: 'the end of both rounds',
       until: haveDecided,
@@ -98,7 +106,7 @@ export const whomDoYouBelieve: Lesson = {
       result: ({ A, B, convicted }) =>
         A.decisions[0] === B.decisions[0] && convicted.length > 0
           ? `{A} and {B} both ${A.decisions[0]}. The two signatures convict {L}.`
-          : unexpected('The lieutenants did not both get two orders.'),
+          : unexpectedOutcome('The lieutenants did not both get two orders.'),
     },
   ],
   more: { title: 'See both worlds', href: '#/generals' },

@@ -1,16 +1,16 @@
 import {
-  act,
-  agreed,
-  allHave,
-  crash,
-  order,
-  restart,
-  together,
+  roleAct,
+  majorityValue,
+  allHaveLunch,
+  crashAction,
+  writeLunchAct,
+  restartAction,
+  asSimultaneous,
   type Lesson,
 } from '../../lesson.ts';
-import { factAbout, isVoter } from '../../scenes/show.ts';
+import { seatFacts, isVoter } from '../../scenes/scene-extras.ts';
 
-export const aNewDisk: Lesson = {
+export const aNewDiskLesson: Lesson = {
   id: 'a-new-disk',
   title: 'A new disk',
   chapter: 5,
@@ -25,11 +25,11 @@ export const aNewDisk: Lesson = {
     {
       title: 'Write',
       cluster: { protocol: 'raft', seats: 3, hasNewcomer: true },
-      say: '{B} crashes, and {L} writes pizza. So the commit depends on {A}.',
-      acts: [act('B', 'Crash', crash), together(order('L', 'pizza'))],
+      caption: '{B} crashes, and {L} writes pizza. So the commit depends on {A}.',
+      acts: [roleAct('B', 'Crash', crashAction), asSimultaneous(writeLunchAct('L', 'pizza'))],
       look: 'logs',
       waits: 'pizza to be committed',
-      until: ({ L, A }) => allHave([L, A], 'pizza'),
+      until: ({ L, A }) => allHaveLunch([L, A], 'pizza'),
     },
     {
       title: 'Wipe',
@@ -44,13 +44,13 @@ export const aNewDisk: Lesson = {
         right: 2,
         why: '{A} could vote twice in one term. Or it could elect {B}, and pizza would be lost.',
       },
-      say: '{A} loses its disk and its key. {B} starts again.',
+      caption: '{A} loses its disk and its key. {B} starts again.',
       acts: [
-        act('B', 'Restart', restart),
-        together(act('A', 'Wipe the disk', crash, { pull: 'restartWiped' })),
+        roleAct('B', 'Restart', restartAction),
+        asSimultaneous(roleAct('A', 'Wipe the disk', crashAction, { control: 'restartWiped' })),
       ],
       waits: 'the disk to be gone',
-      until: ({ A, B }) => A.condition === 'wiped' && allHave([B], 'pizza'),
+      until: ({ A, B }) => A.condition === 'wiped' && allHaveLunch([B], 'pizza'),
       settles: true,
       show: () => ({ logs: 'committed' }),
       result: () =>
@@ -58,15 +58,16 @@ export const aNewDisk: Lesson = {
     },
     {
       title: 'Afterwards',
-      say: '{Z} has an empty disk too, but has never voted here. It first gets the log, and then the seat.',
-      acts: [act('Z', 'Take the seat', { voters: ['L', 'B', 'Z'] })],
+      caption:
+        '{Z} has an empty disk too, but has never voted here. It first gets the log, and then the seat.',
+      acts: [roleAct('Z', 'Take the seat', { voters: ['L', 'B', 'Z'] })],
       look: 'logs',
       waits: 'the new voter',
       until: ({ Z, events }) =>
-        allHave([Z], 'pizza') && events('membershipChanged').some(({ ids }) => ids.length > 0),
-      show: ({ L, B, Z }) => ({ facts: factAbout([L, B, Z], isVoter, 'yes', 'is a voter') }),
+        allHaveLunch([Z], 'pizza') && events('membershipChanged').some(({ ids }) => ids.length > 0),
+      show: ({ L, B, Z }) => ({ facts: seatFacts([L, B, Z], isVoter, 'yes', 'is a voter') }),
       result: ({ L, B, Z, names }) =>
-        `The voters are now ${names(agreed([L, B, Z], ({ voters }) => voters))}, and {Z} has pizza.`,
+        `The voters are now ${names(majorityValue([L, B, Z], ({ voters }) => voters))}, and {Z} has pizza.`,
     },
   ],
   verdict:

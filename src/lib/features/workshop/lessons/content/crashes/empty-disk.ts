@@ -1,23 +1,23 @@
 import {
-  act,
-  allHave,
-  answeredOrStuck,
-  copies,
-  crash,
-  cutOff,
+  roleAct,
+  allHaveLunch,
+  isAnsweredOrStuck,
+  countInLog,
+  crashAction,
+  cutOffAction,
   hasReported,
-  heal,
+  healAction,
   isUp,
-  order,
-  put,
-  restart,
-  together,
-  unexpected,
+  writeLunchAct,
+  putAction,
+  restartAction,
+  asSimultaneous,
+  unexpectedOutcome,
   type Lesson,
 } from '../../lesson.ts';
-import { factAbout, stillWaiting } from '../../scenes/show.ts';
+import { seatFacts, waitTimeFigure } from '../../scenes/scene-extras.ts';
 
-export const emptyDisk: Lesson = {
+export const emptyDiskLesson: Lesson = {
   id: 'empty-disk',
   title: 'Back without its memory',
   chapter: 6,
@@ -32,20 +32,25 @@ export const emptyDisk: Lesson = {
     {
       title: 'Write',
       cluster: { protocol: 'vr', seats: 3, switches: ['memory-only'] },
-      say: 'These three run Viewstamped Replication, and keep their logs only in memory. {B} is cut off, and the primary {L} writes pizza.',
-      acts: [act('B', 'Cut all links', cutOff), together(order('L', 'pizza'))],
+      caption:
+        'These three run Viewstamped Replication, and keep their logs only in memory. {B} is cut off, and the primary {L} writes pizza.',
+      acts: [
+        roleAct('B', 'Cut all links', cutOffAction),
+        asSimultaneous(writeLunchAct('L', 'pizza')),
+      ],
       look: 'logs',
       waits: 'pizza to be committed',
-      until: ({ L, A }) => allHave([L, A], 'pizza'),
+      until: ({ L, A }) => allHaveLunch([L, A], 'pizza'),
       result: ({ B }) =>
-        copies(B, 'pizza') === 0
+        countInLog(B, 'pizza') === 0
           ? 'Pizza is committed. {L} and {A} have it, and {B} does not.'
-          : unexpected('{B} has got pizza too.'),
+          : unexpectedOutcome('{B} has got pizza too.'),
     },
     {
       title: 'Forget',
-      say: '{A} crashes, and so forgets its log. {L} has the last copy of pizza, and is cut off.',
-      acts: [act('A', 'Crash', crash), act('L', 'Cut all links', cutOff)],
+      caption:
+        '{A} crashes, and so forgets its log. {L} has the last copy of pizza, and is cut off.',
+      acts: [roleAct('A', 'Crash', crashAction), roleAct('L', 'Cut all links', cutOffAction)],
       look: 'logs',
       waits: 'the crash',
       until: ({ A }) => !isUp(A),
@@ -64,39 +69,42 @@ export const emptyDisk: Lesson = {
         right: 2,
         why: '{A} has forgotten that it confirmed pizza. If it voted now, the two would put soup in the place of pizza.',
       },
-      say: '{A} starts again, and asks the others what it has forgotten. {B} is connected again, and writes soup.',
+      caption:
+        '{A} starts again, and asks the others what it has forgotten. {B} is connected again, and writes soup.',
       acts: [
-        act('A', 'Restart', restart),
-        together(act('B', 'Heal the links, write soup', heal, put('lunch', 'soup'))),
+        roleAct('A', 'Restart', restartAction),
+        asSimultaneous(
+          roleAct('B', 'Heal the links, write soup', healAction, putAction('lunch', 'soup')),
+        ),
       ],
       look: 'logs',
       waits: 'an answer',
-      until: answeredOrStuck,
+      until: isAnsweredOrStuck,
       settles: true,
       show: ({ B, seconds }) => ({
         headline: '{A} needs 2 answers, one of them from the primary.',
-        figures: stillWaiting(B, seconds),
+        figures: waitTimeFigure(B, seconds),
       }),
       result: ({ A, B, seconds }) =>
         B.answer || !isUp(A) || A.log.length > 0
-          ? unexpected('{A} did not have to wait for {L}.')
+          ? unexpectedOutcome('{A} did not have to wait for {L}.')
           : `Soup has waited for ${seconds} s, and {A} is still recovering. It needs answers from two others, and one of them must be the primary.`,
     },
     {
       title: 'Recover',
-      say: '{L} is connected again. Watch the log of {A}.',
-      acts: [act('L', 'Heal the links', heal)],
+      caption: '{L} is connected again. Watch the log of {A}.',
+      acts: [roleAct('L', 'Heal the links', healAction)],
       look: 'logs',
       waits: '{A} to recover',
       until: ({ A, all, leader }) =>
-        hasReported(A, 'memoryRecovered') && leader !== undefined && allHave(all, 'soup'),
+        hasReported(A, 'memoryRecovered') && leader !== undefined && allHaveLunch(all, 'soup'),
       show: ({ A }) => ({
-        facts: factAbout([A], (one) => hasReported(one, 'memoryRecovered'), 'yes', 'votes again'),
+        facts: seatFacts([A], (one) => hasReported(one, 'memoryRecovered'), 'yes', 'votes again'),
       }),
       result: ({ A, leader }) =>
         A.log[0]?.includes('pizza')
           ? `Both others have answered, and {A} has got the log of the primary ${leader?.name}: first pizza, then soup. {A} votes again, in its old seat.`
-          : unexpected('Pizza is lost.'),
+          : unexpectedOutcome('Pizza is lost.'),
     },
   ],
   verdict:

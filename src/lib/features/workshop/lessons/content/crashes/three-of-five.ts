@@ -1,9 +1,9 @@
-import { act, copies, unexpected, type Lesson } from '../../lesson.ts';
-import { countOf } from '../../scenes/show.ts';
+import { roleAct, countInLog, unexpectedOutcome, type Lesson } from '../../lesson.ts';
+import { ratioFigure } from '../../scenes/scene-extras.ts';
 
 const figure8 = { protocol: 'raft', seats: 5, scenario: 'figure-8' } as const;
 
-export const threeOfFive: Lesson = {
+export const threeOfFiveLesson: Lesson = {
   id: 'three-of-five',
   title: 'On three of five: safe?',
   chapter: 5,
@@ -19,24 +19,26 @@ export const threeOfFive: Lesson = {
     {
       title: 'Two entries',
       cluster: { ...figure8, bug: 'old-term-committed-by-counting' },
-      say: '{L} copies “pizza” only to {A}, and crashes. {D} leads next, and writes “soup” at the same place.',
-      acts: [act('L', 'Write, and crash', { play: [0, 950] })],
+      caption:
+        '{L} copies “pizza” only to {A}, and crashes. {D} leads next, and writes “soup” at the same place.',
+      acts: [roleAct('L', 'Write, and crash', { play: [0, 950] })],
       look: 'logs',
       waits: 'both entries',
-      until: ({ D }) => copies(D, 'soup') > 0,
+      until: ({ D }) => countInLog(D, 'soup') > 0,
     },
     {
       title: 'Copy',
-      say: '{D} crashes. {L} comes back, leads again, and copies “pizza” to {B}. It cannot reach {C}.',
-      acts: [act('L', 'Come back', { play: [950, 1_950] })],
+      caption:
+        '{D} crashes. {L} comes back, leads again, and copies “pizza” to {B}. It cannot reach {C}.',
+      acts: [roleAct('L', 'Come back', { play: [950, 1_950] })],
       look: 'logs',
       waits: 'a third copy',
-      until: ({ B }) => copies(B, 'pizza') > 0,
+      until: ({ B }) => countInLog(B, 'pizza') > 0,
       show: ({ all }) => ({
         figures: [
-          countOf(
+          ratioFigure(
             'Logs with pizza',
-            all.filter((one) => copies(one, 'pizza') > 0).length,
+            all.filter((one) => countInLog(one, 'pizza') > 0).length,
             all.length,
           ),
         ],
@@ -44,7 +46,7 @@ export const threeOfFive: Lesson = {
       result: ({ L }) =>
         L.committed > 0
           ? '“Pizza” is on three of five. This Raft lacks one rule, so {L} counts the copies and commits it.'
-          : unexpected('{L} has not committed “pizza”.'),
+          : unexpectedOutcome('{L} has not committed “pizza”.'),
     },
     {
       title: 'Crash',
@@ -56,11 +58,11 @@ export const threeOfFive: Lesson = {
         right: 1,
         why: 'Voters compare the terms of the last entries, not the number of copies. So {D} gets their votes.',
       },
-      say: '{L} crashes, and {D} comes back.',
-      acts: [act('D', 'Come back', { play: [1_950, 2_750] })],
+      caption: '{L} crashes, and {D} comes back.',
+      acts: [roleAct('D', 'Come back', { play: [1_950, 2_750] })],
       look: 'logs',
       waits: '“soup” to spread',
-      until: ({ B }) => copies(B, 'soup') > 0,
+      until: ({ B }) => countInLog(B, 'soup') > 0,
       settles: true,
       show: () => ({ era: 'term' }),
       result: ({ D }) =>
@@ -69,15 +71,16 @@ export const threeOfFive: Lesson = {
     {
       title: 'With the rule',
       cluster: { ...figure8, bug: 'no-entry-of-its-own' },
-      say: 'The same steps with Raft’s rule: a leader counts copies only for entries of its own term.',
-      acts: [act('L', 'Play it again', { play: [0, 2_750] })],
+      caption:
+        'The same steps with Raft’s rule: a leader counts copies only for entries of its own term.',
+      acts: [roleAct('L', 'Play it again', { play: [0, 2_750] })],
       look: 'logs',
       waits: '“soup” to spread',
-      until: ({ B }) => copies(B, 'soup') > 0,
+      until: ({ B }) => countInLog(B, 'soup') > 0,
       result: ({ L }) =>
         L.committed === 0
           ? '“Pizza” is overwritten again. But {L} never committed it, so no client was told “written”.'
-          : unexpected('{L} has committed “pizza”.'),
+          : unexpectedOutcome('{L} has committed “pizza”.'),
     },
   ],
   verdict:

@@ -1,18 +1,18 @@
 import {
-  act,
-  allHave,
-  answeredOrStuck,
-  crash,
+  roleAct,
+  allHaveLunch,
+  isAnsweredOrStuck,
+  crashAction,
   isUp,
-  order,
-  restart,
-  together,
-  unexpected,
+  writeLunchAct,
+  restartAction,
+  asSimultaneous,
+  unexpectedOutcome,
   type Lesson,
 } from '../../lesson.ts';
-import { countOf, stillWaiting, whoHas } from '../../scenes/show.ts';
+import { ratioFigure, waitTimeFigure, lunchCopiesFigure } from '../../scenes/scene-extras.ts';
 
-export const twoAreLeft: Lesson = {
+export const twoAreLeftLesson: Lesson = {
   id: 'two-are-left',
   title: 'Two are left',
   chapter: 5,
@@ -39,32 +39,37 @@ export const twoAreLeft: Lesson = {
         right: 1,
         why: 'The other two might only be cut off. If half were enough, they could make soup final at the same time.',
       },
-      say: '{B} and {C} crash, and {L} writes pizza.',
-      acts: [act(['B', 'C'], 'Crash', crash), together(order('L', 'pizza'))],
+      caption: '{B} and {C} crash, and {L} writes pizza.',
+      acts: [
+        roleAct(['B', 'C'], 'Crash', crashAction),
+        asSimultaneous(writeLunchAct('L', 'pizza')),
+      ],
       look: 'logs',
       waits: 'an answer',
-      until: answeredOrStuck,
+      until: isAnsweredOrStuck,
       settles: true,
       show: ({ L, all, seconds }) => ({
         figures: [
-          countOf('Computers that run', all.filter(isUp).length, 4),
-          countOf('A majority', 3, 4),
-          ...stillWaiting(L, seconds),
+          ratioFigure('Computers that run', all.filter(isUp).length, 4),
+          ratioFigure('A majority', 3, 4),
+          ...waitTimeFigure(L, seconds),
         ],
       }),
       result: ({ L, all, seconds }) =>
         L.answer
-          ? unexpected(`Pizza is committed: ${all.filter(isUp).length} of 4 computers run.`)
+          ? unexpectedOutcome(`Pizza is committed: ${all.filter(isUp).length} of 4 computers run.`)
           : `Pizza has waited for ${seconds} s. Only ${all.filter(isUp).length} of 4 computers run, and a majority is 3.`,
     },
     {
       title: 'Come back',
-      say: '{B} starts again. Watch pizza.',
-      acts: [act('B', 'Restart', restart)],
+      caption: '{B} starts again. Watch pizza.',
+      acts: [roleAct('B', 'Restart', restartAction)],
       look: 'logs',
       waits: 'pizza to be committed',
-      until: ({ L, A, B }) => allHave([L, A, B], 'pizza'),
-      show: ({ all }) => ({ figures: [whoHas(all, 'pizza'), countOf('A majority', 3, 4)] }),
+      until: ({ L, A, B }) => allHaveLunch([L, A, B], 'pizza'),
+      show: ({ all }) => ({
+        figures: [lunchCopiesFigure(all, 'pizza'), ratioFigure('A majority', 3, 4)],
+      }),
       result: ({ all }) =>
         `${all.filter(isUp).length} of 4 have pizza. Now it is committed: nobody can take it back.`,
     },

@@ -1,26 +1,29 @@
 import {
-  agreed,
-  order,
-  together,
-  unexpected,
+  majorityValue,
+  writeLunchAct,
+  asSimultaneous,
+  unexpectedOutcome,
   type Lesson,
   type ReportedReplica,
-  type Seen,
+  type ObservedCluster,
 } from '../../lesson.ts';
-import { factAbout, stated, type SeatFact } from '../../scenes/show.ts';
+import { seatFacts, textFigure, type SeatFact } from '../../scenes/scene-extras.ts';
 
-const both = [together(order('L', 'pizza')), together(order('A', 'soup'))];
+const both = [
+  asSimultaneous(writeLunchAct('L', 'pizza')),
+  asSimultaneous(writeLunchAct('A', 'soup')),
+];
 const isChosen = (all: readonly ReportedReplica[]): boolean =>
-  agreed(all, ({ committed }) => committed > 0) ?? false;
-const cluster = { protocol: 'paxos', seats: 5, pace: 'lecture' } as const;
+  majorityValue(all, ({ committed }) => committed > 0) ?? false;
+const cluster = { protocol: 'paxos', seats: 5, profile: 'lecture' } as const;
 
-const lostBallots = ({ all }: Seen): readonly SeatFact[] =>
+const lostBallots = ({ all }: ObservedCluster): readonly SeatFact[] =>
   all.flatMap((one) => {
     const lost = one.notes.filter(({ note }) => note === 'ballotLost').length;
-    return factAbout([one], () => lost > 0, 'no', `ballots lost: ${lost}`);
+    return seatFacts([one], () => lost > 0, 'no', `ballots lost: ${lost}`);
   });
 
-export const twoStubbornProposers: Lesson = {
+export const twoStubbornProposersLesson: Lesson = {
   id: 'two-stubborn-proposers',
   title: 'Two stubborn proposers',
   chapter: 4,
@@ -35,21 +38,22 @@ export const twoStubbornProposers: Lesson = {
     {
       title: 'Duel',
       cluster: { ...cluster, bug: 'no-back-off' },
-      say: '{L} and {A} write at the same time. Each answers a higher ballot at once with a still higher one.',
+      caption:
+        '{L} and {A} write at the same time. Each answers a higher ballot at once with a still higher one.',
       acts: both,
       look: 'decision',
       waits: 'eight lost ballots',
       until: ({ all, events }) => events('ballotLost').length >= 8 || isChosen(all),
-      show: (seen) => ({
-        facts: lostBallots(seen),
+      show: (observed) => ({
+        facts: lostBallots(observed),
         figures: [
-          stated('Ballots lost', seen.events('ballotLost').length),
-          stated('Chosen', isChosen(seen.all) ? 'a value' : 'nothing'),
+          textFigure('Ballots lost', observed.events('ballotLost').length),
+          textFigure('Chosen', isChosen(observed.all) ? 'a value' : 'nothing'),
         ],
       }),
       result: ({ all, events }) =>
         isChosen(all)
-          ? unexpected('One of them was so early that its value was chosen.')
+          ? unexpectedOutcome('One of them was so early that its value was chosen.')
           : `${events('ballotLost').length} ballots are lost, and nothing is chosen. No message was lost, and nobody broke a rule.`,
     },
     {
@@ -67,7 +71,7 @@ export const twoStubbornProposers: Lesson = {
         right: 1,
         why: 'There is always a higher number, and acceptors must promise it. Only a pause of one proposer gives the other time for both phases.',
       },
-      say: 'The same again. But now a proposer that loses its ballot waits for a random time.',
+      caption: 'The same again. But now a proposer that loses its ballot waits for a random time.',
       acts: both,
       look: 'decision',
       waits: 'both writes',
@@ -76,8 +80,8 @@ export const twoStubbornProposers: Lesson = {
       show: ({ events, seconds }) => ({
         logs: 'decided',
         figures: [
-          stated('Ballots lost', events('ballotLost').length),
-          stated('Both are decided after', `${seconds} s`),
+          textFigure('Ballots lost', events('ballotLost').length),
+          textFigure('Both are decided after', `${seconds} s`),
         ],
       }),
       result: ({ events, seconds }) =>

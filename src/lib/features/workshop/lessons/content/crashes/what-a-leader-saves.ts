@@ -1,27 +1,32 @@
 import {
-  act,
-  atRest,
-  countTo,
-  crash,
+  roleAct,
+  isQuiescent,
+  counterWrites,
+  crashAction,
   hasReported,
   isUp,
-  put,
-  restart,
-  together,
-  unexpected,
+  putAction,
+  restartAction,
+  asSimultaneous,
+  unexpectedOutcome,
   type Lesson,
-  type Seen,
+  type ObservedCluster,
 } from '../../lesson.ts';
-import { bars, factAbout, inMessages, stated } from '../../scenes/show.ts';
+import {
+  barFigures,
+  seatFacts,
+  formatMessageCount,
+  textFigure,
+} from '../../scenes/scene-extras.ts';
 
 const tenWrites = {
-  acts: [act('L', 'Write ten times', ...countTo(10))],
+  acts: [roleAct('L', 'Write ten times', ...counterWrites(10))],
   look: 'logs',
   waits: 'ten decisions',
-  until: (seen: Seen) => atRest(seen) && seen.L.store['count'] === '10',
+  until: (observed: ObservedCluster) => isQuiescent(observed) && observed.L.store['count'] === '10',
 } as const;
 
-export const whatALeaderSaves: Lesson = {
+export const whatALeaderSavesLesson: Lesson = {
   id: 'what-a-leader-saves',
   title: 'What a leader saves',
   chapter: 4,
@@ -36,14 +41,15 @@ export const whatALeaderSaves: Lesson = {
     {
       title: 'Paxos',
       cluster: { protocol: 'paxos', seats: 5 },
-      say: 'Paxos has two phases: a proposer first collects promises, and then asks the others to accept its value. {L} writes ten times.',
+      caption:
+        'Paxos has two phases: a proposer first collects promises, and then asks the others to accept its value. {L} writes ten times.',
       ...tenWrites,
       show: ({ events, messages }) => ({
         logs: '',
         figures: [
-          stated('Writes', 10),
-          stated('First phases', events('prepared').length),
-          stated('Messages', messages),
+          textFigure('Writes', 10),
+          textFigure('First phases', events('prepared').length),
+          textFigure('Messages', messages),
         ],
       }),
       result: ({ events, messages }) => ({
@@ -55,7 +61,8 @@ export const whatALeaderSaves: Lesson = {
     {
       title: 'A leader',
       cluster: { protocol: 'multipaxos', seats: 5 },
-      say: 'Now the five run Multi-Paxos. One of them collects promises, and becomes the leader.',
+      caption:
+        'Now the five run Multi-Paxos. One of them collects promises, and becomes the leader.',
       waits: 'a leader',
       until: ({ leader }) => leader !== undefined,
       show: () => ({ era: 'ballot' }),
@@ -71,43 +78,43 @@ export const whatALeaderSaves: Lesson = {
         right: 2,
         why: 'In Multi-Paxos, one promise holds for all slots, also for future ones. In Raft, the election does the same job.',
       },
-      say: '{L} writes ten times.',
+      caption: '{L} writes ten times.',
       ...tenWrites,
       settles: true,
       show: ({ events, messages, figures: [before] }) => ({
         logs: '',
         figures: [
-          ...bars(inMessages, {
+          ...barFigures(formatMessageCount, {
             '10 writes without a leader': before,
             '10 writes with a leader': messages,
           }),
-          stated('New first phases', events('electionStarted').length),
+          textFigure('New first phases', events('electionStarted').length),
         ],
       }),
       result: ({ events, messages, figures: [before = 0] }) =>
         events('electionStarted').length > 0
-          ? unexpected('A replica began a new ballot meanwhile.')
+          ? unexpectedOutcome('A replica began a new ballot meanwhile.')
           : `With a leader, ten writes took no first phase, and ${messages} messages instead of ${before}. Heartbeats, and passing a write to the leader, are not counted.`,
     },
     {
       title: 'Crash',
-      say: 'The power fails, and the leader is gone with all others.',
-      acts: [together(act('all', 'Crash', crash))],
+      caption: 'The power fails, and the leader is gone with all others.',
+      acts: [asSimultaneous(roleAct('all', 'Crash', crashAction))],
       waits: 'five crashes',
       until: ({ all }) => !all.some(isUp),
     },
     {
       title: 'Again',
-      say: 'All five start again, and {L} writes once more.',
+      caption: 'All five start again, and {L} writes once more.',
       acts: [
-        act('L', 'Restart, and write', restart, put('count', '11')),
-        act('all', 'Restart', restart),
-      ].map(together),
+        roleAct('L', 'Restart, and write', restartAction, putAction('count', '11')),
+        roleAct('all', 'Restart', restartAction),
+      ].map(asSimultaneous),
       waits: 'a decision',
       until: ({ L, leader }) => L.answer !== null && leader !== undefined,
       show: ({ all }) => ({
         era: 'ballot',
-        facts: factAbout(
+        facts: seatFacts(
           all,
           (one) => hasReported(one, 'electionStarted'),
           'yes',
@@ -117,7 +124,7 @@ export const whatALeaderSaves: Lesson = {
       result: ({ events, leader }) =>
         events('electionStarted').length > 0
           ? `This write had to wait for a new first phase. ${leader?.name} now leads with ballot ${leader?.term}.`
-          : unexpected('Nobody began a new ballot.'),
+          : unexpectedOutcome('Nobody began a new ballot.'),
     },
   ],
   verdict: 'Multi-Paxos pays for the first phase once for each leader, not once for each decision.',

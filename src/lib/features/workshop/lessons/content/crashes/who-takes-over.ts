@@ -1,19 +1,19 @@
 import {
-  act,
-  crash,
+  roleAct,
+  crashAction,
   isUp,
-  restart,
-  unexpected,
+  restartAction,
+  unexpectedOutcome,
   type Lesson,
   type ReportedReplica,
 } from '../../lesson.ts';
-import { mention } from '../../run.ts';
-import { countOf, stated } from '../../scenes/show.ts';
+import { mentionOf } from '../../lesson-run.ts';
+import { ratioFigure, textFigure } from '../../scenes/scene-extras.ts';
 
 const votesFor = (leader: ReportedReplica | undefined) =>
   leader?.notes.findLast(({ note }) => note === 'becameLeader')?.ids ?? [];
 
-export const whoTakesOver: Lesson = {
+export const whoTakesOverLesson: Lesson = {
   id: 'who-takes-over',
   title: 'Who takes over?',
   chapter: 5,
@@ -27,7 +27,7 @@ export const whoTakesOver: Lesson = {
   steps: [
     {
       title: 'Crash',
-      cluster: { protocol: 'raft', seats: 5, seatsMax: 9, pace: 'lecture' },
+      cluster: { protocol: 'raft', seats: 5, seatsMax: 9, profile: 'lecture' },
       ask: {
         given:
           'Several computers must agree on one list. One of them is the leader, and tells the others what to write. The leader is {L}, and it will crash.',
@@ -40,14 +40,15 @@ export const whoTakesOver: Lesson = {
         right: 2,
         why: 'There is no deputy. When a computer’s timer runs out, it asks the others for their votes.',
       },
-      say: '{L} crashes. Each of the others has a timer: the arc around it. Whose runs out first?',
-      acts: [act('L', 'Crash', crash)],
+      caption:
+        '{L} crashes. Each of the others has a timer: the arc around it. Whose runs out first?',
+      acts: [roleAct('L', 'Crash', crashAction)],
       waits: 'a new leader',
       until: ({ L, leader }) => !isUp(L) && leader !== undefined,
       settles: true,
       show: ({ all, leader, seconds, seats }) => {
         const voters = all.filter(({ name }) =>
-          votesFor(leader).some((id) => mention(id) === name),
+          votesFor(leader).some((id) => mentionOf(id) === name),
         );
         return {
           era: 'term',
@@ -55,8 +56,8 @@ export const whoTakesOver: Lesson = {
             ? voters.filter((one) => one !== leader).map((one) => [one, leader, 'vote'])
             : [],
           figures: [
-            countOf(`Votes for ${leader?.name}, with its own`, voters.length, seats),
-            stated('Without a leader', `${seconds} s`),
+            ratioFigure(`Votes for ${leader?.name}, with its own`, voters.length, seats),
+            textFigure('Without a leader', `${seconds} s`),
           ],
         };
       },
@@ -75,15 +76,15 @@ export const whoTakesOver: Lesson = {
         right: 0,
         why: 'Every message names its term, and the higher term always wins.',
       },
-      say: '{L} starts again. The number in each circle is its term.',
-      acts: [act('L', 'Restart', restart)],
+      caption: '{L} starts again. The number in each circle is its term.',
+      acts: [roleAct('L', 'Restart', restartAction)],
       waits: '{L} to hear from the others',
       until: ({ L, leader }) => isUp(L) && L.follows !== null && L.term === leader?.term,
       settles: true,
       show: ({ L, leader }) => ({ era: 'term', arrows: leader ? [[L, leader, 'follows']] : [] }),
       result: ({ L, leader }) =>
         L.leads
-          ? unexpected('{L} leads.')
+          ? unexpectedOutcome('{L} leads.')
           : `{L} has heard of term ${L.term}, and follows ${leader?.name}.`,
     },
   ],

@@ -1,20 +1,20 @@
 import {
-  act,
-  allHave,
-  crash,
-  heal,
+  roleAct,
+  allHaveLunch,
+  crashAction,
+  healAction,
   isUp,
-  order,
-  put,
-  together,
-  unexpected,
+  writeLunchAct,
+  putAction,
+  asSimultaneous,
+  unexpectedOutcome,
   type Lesson,
   type LessonAction,
 } from '../../lesson.ts';
 
 const split: LessonAction = { links: ['A', 'B', 'C'], cut: 'both' };
 
-export const whoseLog: Lesson = {
+export const whoseLogLesson: Lesson = {
   id: 'whose-log',
   title: 'Whose log is it now?',
   chapter: 6,
@@ -28,11 +28,16 @@ export const whoseLog: Lesson = {
   steps: [
     {
       title: 'Split',
-      cluster: { protocol: 'vr', seats: 5, pace: 'lecture' },
-      say: 'The primary {L} and {D} cut their links to the other three. Each of the two writes a command.',
+      cluster: { protocol: 'vr', seats: 5, profile: 'lecture' },
+      caption:
+        'The primary {L} and {D} cut their links to the other three. Each of the two writes a command.',
       acts: [
-        together(act('L', 'Cut off the three, write pizza', split, put('lunch', 'pizza'))),
-        together(act('D', 'Cut off the three, write cake', split, put('lunch', 'cake'))),
+        asSimultaneous(
+          roleAct('L', 'Cut off the three, write pizza', split, putAction('lunch', 'pizza')),
+        ),
+        asSimultaneous(
+          roleAct('D', 'Cut off the three, write cake', split, putAction('lunch', 'cake')),
+        ),
       ],
       look: 'logs',
       waits: 'a new primary on the larger side',
@@ -40,20 +45,20 @@ export const whoseLog: Lesson = {
       result: ({ L }) =>
         L.log.length === 2 && L.committed === 0
           ? '{L} has two operations, but no majority for them. Nobody was elected: {A} is the primary because it is next in turn.'
-          : unexpected('{L} does not have two operations that wait.'),
+          : unexpectedOutcome('{L} does not have two operations that wait.'),
     },
     {
       title: 'Write',
-      say: '{B} writes soup.',
-      acts: [order('B', 'soup')],
+      caption: '{B} writes soup.',
+      acts: [writeLunchAct('B', 'soup')],
       look: 'logs',
       waits: 'soup to be committed',
-      until: ({ A, B, C }) => allHave([A, B, C], 'soup'),
+      until: ({ A, B, C }) => allHaveLunch([A, B, C], 'soup'),
     },
     {
       title: 'Crash',
-      say: 'Three have committed soup. Now their primary {A} crashes.',
-      acts: [act('A', 'Crash', crash)],
+      caption: 'Three have committed soup. Now their primary {A} crashes.',
+      acts: [roleAct('A', 'Crash', crashAction)],
       look: 'logs',
       waits: 'the others to miss {A}',
       until: ({ A, B, C }) => !isUp(A) && B.follows === null && C.follows === null,
@@ -72,8 +77,8 @@ export const whoseLog: Lesson = {
         right: 2,
         why: 'A long log from an old view can lack what a later view has committed. And the new primary itself may have missed operations.',
       },
-      say: 'The network heals. The next primary collects the logs of a majority.',
-      acts: [together(act(['L', 'D'], 'Heal the links', heal))],
+      caption: 'The network heals. The next primary collects the logs of a majority.',
+      acts: [asSimultaneous(roleAct(['L', 'D'], 'Heal the links', healAction))],
       look: 'decision',
       waits: 'a new view',
       until: ({ leader, L, D }) => leader !== undefined && L.committed > 0 && D.committed > 0,
@@ -86,7 +91,7 @@ export const whoseLog: Lesson = {
       result: ({ L, events, names }) =>
         L.log[0]?.includes('soup')
           ? `The log of ${names(events('viewStarted')[0]?.ids)} won: it was shorter, but its label names a later view. Soup is still operation 1. The clients of pizza and cake send them again.`
-          : unexpected('Soup is not operation 1.'),
+          : unexpectedOutcome('Soup is not operation 1.'),
     },
   ],
   verdict:

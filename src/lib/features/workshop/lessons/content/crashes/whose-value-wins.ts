@@ -1,20 +1,20 @@
 import {
-  act,
-  copies,
-  crash,
-  cutOff,
-  heal,
-  put,
-  together,
-  unexpected,
+  roleAct,
+  countInLog,
+  crashAction,
+  cutOffAction,
+  healAction,
+  putAction,
+  asSimultaneous,
+  unexpectedOutcome,
   type Lesson,
   type LessonAction,
 } from '../../lesson.ts';
-import { countOf } from '../../scenes/show.ts';
+import { ratioFigure } from '../../scenes/scene-extras.ts';
 
-const withoutL: readonly LessonAction[] = [heal, { links: 'L', cut: 'both' }];
+const withoutL: readonly LessonAction[] = [healAction, { links: 'L', cut: 'both' }];
 
-export const whoseValueWins: Lesson = {
+export const whoseValueWinsLesson: Lesson = {
   id: 'whose-value-wins',
   title: 'Whose value wins?',
   chapter: 4,
@@ -28,37 +28,39 @@ export const whoseValueWins: Lesson = {
   steps: [
     {
       title: 'Tea',
-      cluster: { protocol: 'paxos', seats: 3, pace: 'lecture' },
-      say: '{A} is cut off. {L} proposes tea, and {B} accepts it. But the answer of {B} gets lost.',
+      cluster: { protocol: 'paxos', seats: 3, profile: 'lecture' },
+      caption:
+        '{A} is cut off. {L} proposes tea, and {B} accepts it. But the answer of {B} gets lost.',
       acts: [
-        together(
-          act(
+        asSimultaneous(
+          roleAct(
             'L',
             'Write tea, then stop receiving',
-            put('lunch', 'tea'),
+            putAction('lunch', 'tea'),
             { on: 'proposed' },
             { links: 'all', cut: 'in' },
           ),
         ),
-        act('A', 'Cut yourself off', cutOff),
-        act('B', 'Accept, then cut yourself off', { on: 'accepted' }, cutOff),
+        roleAct('A', 'Cut yourself off', cutOffAction),
+        roleAct('B', 'Accept, then cut yourself off', { on: 'accepted' }, cutOffAction),
       ],
       look: 'decision',
       waits: '{B} to accept tea',
-      until: ({ L, B, seconds }) => [L, B].every((one) => copies(one, 'tea') > 0) && seconds >= 4,
+      until: ({ L, B, seconds }) =>
+        [L, B].every((one) => countInLog(one, 'tea') > 0) && seconds >= 4,
       show: ({ L, B, all }) => ({
         logs: 'known to be chosen',
         figures: [
-          countOf(
+          ratioFigure(
             'Have accepted tea',
-            [L, B].filter((one) => copies(one, 'tea') > 0).length,
+            [L, B].filter((one) => countInLog(one, 'tea') > 0).length,
             all.length,
           ),
         ],
       }),
       result: ({ all }) =>
         all.some(({ committed }) => committed > 0)
-          ? unexpected('The answer arrived, so tea is known to be chosen.')
+          ? unexpectedOutcome('The answer arrived, so tea is known to be chosen.')
           : 'Two of three have accepted tea in one ballot, so tea is chosen. No replica knows that.',
     },
     {
@@ -71,11 +73,18 @@ export const whoseValueWins: Lesson = {
         right: 1,
         why: '{B} reports tea, and tea may be chosen already. A proposer takes the value of the highest ballot that it is told of, however few hold it.',
       },
-      say: '{L} crashes. {A} and {B} can talk again, and {A} writes coffee.',
+      caption: '{L} crashes. {A} and {B} can talk again, and {A} writes coffee.',
       acts: [
-        act('L', 'Crash', crash),
-        together(act('A', 'Talk to the other, write coffee', ...withoutL, put('lunch', 'coffee'))),
-        together(act('B', 'Talk to the other', ...withoutL)),
+        roleAct('L', 'Crash', crashAction),
+        asSimultaneous(
+          roleAct(
+            'A',
+            'Talk to the other, write coffee',
+            ...withoutL,
+            putAction('lunch', 'coffee'),
+          ),
+        ),
+        asSimultaneous(roleAct('B', 'Talk to the other', ...withoutL)),
       ],
       look: 'decision',
       waits: 'coffee to get a slot',
@@ -83,9 +92,9 @@ export const whoseValueWins: Lesson = {
       settles: true,
       show: () => ({ logs: 'known to be chosen', place: 'slot' }),
       result: ({ A }) =>
-        A.log[0]?.includes('tea') && copies(A, 'coffee') > 0
+        A.log[0]?.includes('tea') && countInLog(A, 'coffee') > 0
           ? 'Slot 1 has tea, although {L} is gone and {A} wanted coffee. Coffee has a later slot.'
-          : unexpected('The slots do not have tea, and then coffee.'),
+          : unexpectedOutcome('The slots do not have tea, and then coffee.'),
     },
   ],
   verdict:

@@ -1,29 +1,35 @@
 import {
-  act,
-  allHave,
-  copies,
-  cutOff,
-  get,
-  heal,
+  roleAct,
+  allHaveLunch,
+  countInLog,
+  cutOffAction,
+  getAction,
+  healAction,
   hasNewLeader,
-  put,
-  unexpected,
+  putAction,
+  unexpectedOutcome,
   type Lesson,
-  type Seen,
+  type ObservedCluster,
 } from '../../lesson.ts';
-import { answerFact, factAbout, stillWaiting } from '../../scenes/show.ts';
+import { answerFact, seatFacts, waitTimeFigure } from '../../scenes/scene-extras.ts';
 
 /** *Sydney* tells another part of the same outage. */
-export const githubReport = {
+export const githubPostmortem = {
   title: 'GitHub: October 21 post-incident analysis',
   href: 'https://github.blog/news-insights/company-news/oct21-post-incident-analysis/',
 };
 
-const cutAndWrite = act('L', 'Cut all links, write pizza', cutOff, put('lunch', 'pizza'));
+const cutAndWrite = roleAct(
+  'L',
+  'Cut all links, write pizza',
+  cutOffAction,
+  putAction('lunch', 'pizza'),
+);
 /** The pictures of these steps show one leader, so they also wait until L has stepped down. */
-const hasOneNewLeader = (seen: Seen): boolean => hasNewLeader(seen) && !seen.L.leads;
+const hasOneNewLeader = (observed: ObservedCluster): boolean =>
+  hasNewLeader(observed) && !observed.L.leads;
 
-export const fortyThreeSeconds: Lesson = {
+export const fortyThreeSecondsLesson: Lesson = {
   id: 'forty-three-seconds',
   title: '43 seconds',
   chapter: 13,
@@ -51,7 +57,7 @@ export const fortyThreeSeconds: Lesson = {
         right: 2,
         why: 'The election was correct. But no voter had pizza, so the new leader could not know of it.',
       },
-      say: 'The leader {L} answers before copying. It is cut off, and writes pizza.',
+      caption: 'The leader {L} answers before copying. It is cut off, and writes pizza.',
       acts: [cutAndWrite],
       look: 'logs',
       waits: 'a new leader',
@@ -60,51 +66,52 @@ export const fortyThreeSeconds: Lesson = {
       result: ({ L, leader }) =>
         L.answer?.ok
           ? `{L} was told “written”, but no other log has pizza. ${leader?.name} now leads.`
-          : unexpected('{L} has got no answer.'),
+          : unexpectedOutcome('{L} has got no answer.'),
     },
     {
       title: 'Other side',
-      say: '{A} looks for a lunch, and then writes soup.',
-      acts: [act('A', 'Read, then write soup', get('lunch'), put('lunch', 'soup'))],
+      caption: '{A} looks for a lunch, and then writes soup.',
+      acts: [roleAct('A', 'Read, then write soup', getAction('lunch'), putAction('lunch', 'soup'))],
       look: 'logs',
       waits: 'a commit',
-      until: ({ A, B, isAnswered }) => isAnswered && allHave([A, B], 'soup'),
+      until: ({ A, B, isAnswered }) => isAnswered && allHaveLunch([A, B], 'soup'),
       show: ({ L, A }) => ({
         facts: [...answerFact(L), ...answerFact(A, 0), ...(A.answers[1] ? answerFact(A, 1) : [])],
       }),
       result: ({ A }) =>
         A.answers[0]?.value === null
           ? '{A} read that there is no lunch, and wrote soup. Now each side has a confirmed write that the other lacks.'
-          : unexpected('{A} has found a lunch.'),
+          : unexpectedOutcome('{A} has found a lunch.'),
     },
     {
       title: 'Heal',
-      say: 'The network is back.',
-      acts: [act('L', 'Heal the links', heal)],
+      caption: 'The network is back.',
+      acts: [roleAct('L', 'Heal the links', healAction)],
       look: 'logs',
       waits: '{L} to hear the new leader',
-      until: ({ L }) => L.hasStoppedVoting || copies(L, 'soup') > 0,
+      until: ({ L }) => L.hasStoppedVoting || countInLog(L, 'soup') > 0,
       settles: true,
       show: ({ L }) => ({
-        facts: factAbout([L], (one) => one.hasStoppedVoting, 'no', 'has stopped voting'),
+        facts: seatFacts([L], (one) => one.hasStoppedVoting, 'no', 'has stopped voting'),
       }),
       result: ({ L, A }) =>
-        L.hasStoppedVoting && copies(A, 'pizza') === 0
+        L.hasStoppedVoting && countInLog(A, 'pizza') === 0
           ? '{L} has committed pizza, and the others soup. No rule can join these logs, so {L} has stopped voting.'
-          : unexpected('The logs do not contradict each other.'),
+          : unexpectedOutcome('The logs do not contradict each other.'),
     },
     {
       title: 'Copy first',
       cluster: { protocol: 'raft', seats: 3 },
-      say: 'The same cut with the rule of Raft: the leader answers only after a majority has the write.',
+      caption:
+        'The same cut with the rule of Raft: the leader answers only after a majority has the write.',
       acts: [cutAndWrite],
       look: 'logs',
       waits: 'a new leader',
       until: hasOneNewLeader,
-      show: ({ L, seconds }) => ({ figures: stillWaiting(L, seconds) }),
+      show: ({ L, seconds }) => ({ figures: waitTimeFigure(L, seconds) }),
       result: ({ L, leader }) =>
         L.answer
-          ? unexpected('{L} has got an answer.')
+          ? unexpectedOutcome('{L} has got an answer.')
           : `${leader?.name} now leads, and pizza waits. {L} has promised nothing, so no promise can be broken.`,
     },
   ],
@@ -113,7 +120,7 @@ export const fortyThreeSeconds: Lesson = {
     model:
       'Raft did not fail at GitHub: it only served to choose the primary, and MySQL copied the data later. We model both with one Raft whose leader commits alone.',
     sources: [
-      githubReport,
+      githubPostmortem,
       {
         title: 'MongoDB: Rollbacks During Replica Set Failover',
         href: 'https://www.mongodb.com/docs/manual/core/replica-set-rollbacks/',

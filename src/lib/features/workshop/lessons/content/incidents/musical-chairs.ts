@@ -1,15 +1,15 @@
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import { seconds } from '#protocols/shared/contract/words.ts';
 import {
-  act,
-  crash,
+  roleAct,
+  crashAction,
   isUp,
-  unexpected,
+  unexpectedOutcome,
   type Lesson,
   type LessonStep,
-  type Seen,
+  type ObservedCluster,
 } from '../../lesson.ts';
-import { bars, barsSoFar, factAbout, stated } from '../../scenes/show.ts';
+import { barFigures, stepBarFigures, seatFacts, textFigure } from '../../scenes/scene-extras.ts';
 
 /** With the time to the next heartbeat, it is above most timeouts of Wi-Fi, and below all of Lecture. */
 const stallMs = 2_500;
@@ -18,35 +18,35 @@ const short = seconds(profiles.wifi.electionTicksMin);
 const long = seconds(profiles.lecture.electionTicksMin);
 
 /** One report adds at most what the step waits for. */
-const stallsIn = ({ all }: Seen): number =>
+const stallsIn = ({ all }: ObservedCluster): number =>
   all.reduce((sum, { stalls }) => sum + Math.min(stalls, stallsWanted), 0);
-const electionsIn = ({ events }: Seen): number => events('becameLeader').length;
+const electionsIn = ({ events }: ObservedCluster): number => events('becameLeader').length;
 const times = (count: number): string => (count === 1 ? 'once' : `${count} times`);
 
 const stalling: Pick<LessonStep, 'acts' | 'waits' | 'until' | 'show'> = {
-  acts: [act('all', 'Stall whenever I lead', { stallMs })],
+  acts: [roleAct('all', 'Stall whenever I lead', { stallMs })],
   waits: `${stallsWanted} pauses`,
-  until: (seen) =>
-    stallsIn(seen) >= stallsWanted &&
-    seen.all.every(isUp) &&
-    seen.leader !== undefined &&
-    seen.stillSeconds >= 1,
-  show: (seen) => ({
-    facts: seen.all.flatMap((one) =>
-      factAbout([one], ({ stalls }) => stalls, 'waits', `stalled ${times(one.stalls)}`),
+  until: (observed) =>
+    stallsIn(observed) >= stallsWanted &&
+    observed.all.every(isUp) &&
+    observed.leader !== undefined &&
+    observed.stillSeconds >= 1,
+  show: (observed) => ({
+    facts: observed.all.flatMap((one) =>
+      seatFacts([one], ({ stalls }) => stalls, 'waits', `stalled ${times(one.stalls)}`),
     ),
     figures: [
-      stated('Pauses', stallsIn(seen)),
-      ...barsSoFar(
+      textFigure('Pauses', stallsIn(observed)),
+      ...stepBarFigures(
         String,
         [`Elections, timeout ${short}`, `Elections, timeout ${long}`],
-        [...seen.figures, electionsIn(seen)],
+        [...observed.figures, electionsIn(observed)],
       ),
     ],
   }),
 };
 
-export const musicalChairs: Lesson = {
+export const musicalChairsLesson: Lesson = {
   id: 'musical-chairs',
   title: 'Musical chairs',
   chapter: 13,
@@ -72,33 +72,33 @@ export const musicalChairs: Lesson = {
         right: 2,
         why: 'Followers cannot tell a pause from a crash. And an election does not end the overload: it only moves it.',
       },
-      say: `Whoever leads stalls for ${seconds(stallMs)}, again and again. Watch who leads.`,
+      caption: `Whoever leads stalls for ${seconds(stallMs)}, again and again. Watch who leads.`,
       ...stalling,
       settles: true,
-      result: (seen) => ({
-        text: `No computer has crashed. Leaders stalled ${stallsIn(seen)} times, and the cluster elected a leader ${times(electionsIn(seen))}.`,
-        figure: electionsIn(seen),
-        isExpected: electionsIn(seen) > 1,
+      result: (observed) => ({
+        text: `No computer has crashed. Leaders stalled ${stallsIn(observed)} times, and the cluster elected a leader ${times(electionsIn(observed))}.`,
+        figure: electionsIn(observed),
+        isExpected: electionsIn(observed) > 1,
       }),
     },
     {
       title: 'Long timeout',
-      cluster: { protocol: 'raft', seats: 5, seatsMax: 7, pace: 'lecture' },
-      say: `The same machines, but now the followers wait for at least ${long}.`,
+      cluster: { protocol: 'raft', seats: 5, seatsMax: 7, profile: 'lecture' },
+      caption: `The same machines, but now the followers wait for at least ${long}.`,
       ...stalling,
-      result: (seen) =>
-        electionsIn(seen) === 0
-          ? `{L} stalled ${stallsIn(seen)} times, and there was no election. {L} still leads.`
-          : unexpected(`The cluster elected a leader ${times(electionsIn(seen))}.`),
+      result: (observed) =>
+        electionsIn(observed) === 0
+          ? `{L} stalled ${stallsIn(observed)} times, and there was no election. {L} still leads.`
+          : unexpectedOutcome(`The cluster elected a leader ${times(electionsIn(observed))}.`),
     },
     {
       title: 'The price',
-      say: 'Now {L} really crashes. Count the seconds.',
-      acts: [act('L', 'Crash', crash)],
+      caption: 'Now {L} really crashes. Count the seconds.',
+      acts: [roleAct('L', 'Crash', crashAction)],
       waits: 'a new leader',
       until: ({ L, leader }) => !isUp(L) && leader !== undefined,
       show: ({ seconds: waited }) => ({
-        figures: bars(seconds, {
+        figures: barFigures(seconds, {
           'One pause': stallMs,
           'Shortest timeout': profiles.lecture.electionTicksMin,
           'Without a leader for': 1_000 * waited,
@@ -107,7 +107,7 @@ export const musicalChairs: Lesson = {
       result: ({ leader, events, seconds: waited }) =>
         events('becameLeader').length > 0
           ? `{L} has crashed, and ${leader?.name} took over only after ${seconds(1_000 * waited)}. Until then, nothing could be committed.`
-          : unexpected('{L} was not the leader.'),
+          : unexpectedOutcome('{L} was not the leader.'),
     },
   ],
   realCase: {

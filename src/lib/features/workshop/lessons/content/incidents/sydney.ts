@@ -1,44 +1,44 @@
 import { seconds } from '#protocols/shared/contract/words.ts';
 import {
-  act,
-  crash,
-  order,
-  put,
-  together,
+  roleAct,
+  crashAction,
+  writeLunchAct,
+  putAction,
+  asSimultaneous,
   type Lesson,
   type LessonAction,
   type LessonOutcome,
   type LessonStep,
-  type Seen,
-  type Who,
+  type ObservedCluster,
+  type RoleSelector,
 } from '../../lesson.ts';
-import { barsSoFar, factAbout } from '../../scenes/show.ts';
-import { githubReport } from './forty-three-seconds.ts';
+import { stepBarFigures, seatFacts } from '../../scenes/scene-extras.ts';
+import { githubPostmortem } from './forty-three-seconds.ts';
 
 /** To Sydney and back. It is below the election timeout, so distance alone causes no election. */
 const tripMs = 800;
 const labels = ['To Sydney and back', 'Write', 'Write after a crash', 'Write from Sydney'];
 
-const farFrom = (europe: Who): LessonAction => ({ links: europe, delayMs: tripMs });
+const farFrom = (europe: RoleSelector): LessonAction => ({ links: europe, delayMs: tripMs });
 
 const timed: Pick<LessonStep, 'waits' | 'until' | 'show'> = {
   waits: 'a commit',
   until: ({ L }) => L.answer !== null,
   show: ({ L, all, figures }) => ({
-    facts: factAbout(all, ({ isDelayed }) => isDelayed, 'waits', 'is in Sydney'),
-    figures: barsSoFar(seconds, labels, [tripMs, ...figures, L.answer?.ms ?? 0]),
+    facts: seatFacts(all, ({ isDelayed }) => isDelayed, 'waits', 'is in Sydney'),
+    figures: stepBarFigures(seconds, labels, [tripMs, ...figures, L.answer?.ms ?? 0]),
   }),
 };
 
 /** The time of the write, and `why` if it is as `expected`. */
-function timeOf({ L }: Seen, expected: 'near' | 'far', why: string): LessonOutcome {
+function timeOf({ L }: ObservedCluster, expected: 'near' | 'far', why: string): LessonOutcome {
   const ms = L.answer?.ms ?? 0;
   const isExpected = expected === (ms < tripMs ? 'near' : 'far');
   const took = `The write took ${seconds(ms)}.`;
   return { text: isExpected ? `${took} ${why}` : took, figure: ms, isExpected };
 }
 
-export const sydney: Lesson = {
+export const sydneyLesson: Lesson = {
   id: 'sydney',
   title: 'Sydney',
   chapter: 14,
@@ -64,15 +64,15 @@ export const sydney: Lesson = {
         right: 0,
         why: 'The leader waits only for the fastest majority. The others get the write later.',
       },
-      say: '{C} and {D} move to Sydney, and {L} writes.',
+      caption: '{C} and {D} move to Sydney, and {L} writes.',
       acts: [
-        act(['C', 'D'], 'Move to Sydney', farFrom(['L', 'A', 'B'])),
-        together(order('L', 'pizza')),
+        roleAct(['C', 'D'], 'Move to Sydney', farFrom(['L', 'A', 'B'])),
+        asSimultaneous(writeLunchAct('L', 'pizza')),
       ],
       ...timed,
       settles: true,
-      result: (seen) =>
-        timeOf(seen, 'near', '{L} has a majority in Europe, and did not wait for Sydney.'),
+      result: (observed) =>
+        timeOf(observed, 'near', '{L} has a majority in Europe, and did not wait for Sydney.'),
     },
     {
       title: 'Crash',
@@ -83,31 +83,36 @@ export const sydney: Lesson = {
         right: 1,
         why: 'The cluster goes on, but every majority now includes a replica in Sydney.',
       },
-      say: '{B} crashes, and {L} writes again.',
-      acts: [act('B', 'Crash', crash), together(order('L', 'soup'))],
+      caption: '{B} crashes, and {L} writes again.',
+      acts: [roleAct('B', 'Crash', crashAction), asSimultaneous(writeLunchAct('L', 'soup'))],
       ...timed,
       settles: true,
-      result: (seen) =>
-        timeOf(seen, 'far', '{B} has crashed, so {L} needed an answer from Sydney.'),
+      result: (observed) =>
+        timeOf(observed, 'far', '{B} has crashed, so {L} needed an answer from Sydney.'),
     },
     {
       title: 'Far leader',
       cluster: { protocol: 'raft', seats: 5 },
-      say: 'All five run again. But now the leader {L} is one of the two in Sydney.',
+      caption: 'All five run again. But now the leader {L} is one of the two in Sydney.',
       acts: [
-        act('D', 'Move to Sydney', farFrom(['A', 'B', 'C'])),
-        act('L', 'Move to Sydney, write tea', farFrom(['A', 'B', 'C']), put('lunch', 'tea')),
+        roleAct('D', 'Move to Sydney', farFrom(['A', 'B', 'C'])),
+        roleAct(
+          'L',
+          'Move to Sydney, write tea',
+          farFrom(['A', 'B', 'C']),
+          putAction('lunch', 'tea'),
+        ),
       ],
       ...timed,
-      result: (seen) =>
-        timeOf(seen, 'far', 'Nothing has failed, but {L} needed an answer from Europe.'),
+      result: (observed) =>
+        timeOf(observed, 'far', 'Nothing has failed, but {L} needed an answer from Europe.'),
     },
   ],
   realCase: {
     text: 'In GitHub’s outage of October 2018, a failover moved the primary databases from the east coast of the USA to the west. The applications stayed in the east, and could not cope with the trip across the country. GitHub then decided to allow no failover between regions.',
     model:
       'At GitHub the clients were far from the leader; here the majority is. We delay only the messages that leave Sydney, and by a time that we chose, not measured.',
-    sources: [githubReport],
+    sources: [githubPostmortem],
   },
   verdict:
     'A write takes one round trip from the leader to its nearest majority. One crash or one election can put that majority a continent away.',

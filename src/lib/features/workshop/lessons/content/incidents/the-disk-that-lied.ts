@@ -1,20 +1,20 @@
 import { lyingDisk } from '#protocols/shared/contract/disk-fault.ts';
 import {
-  act,
-  allHave,
-  copies,
-  crash,
-  get,
+  roleAct,
+  allHaveLunch,
+  countInLog,
+  crashAction,
+  getAction,
   isUp,
-  order,
-  restart,
-  together,
-  unexpected,
+  writeLunchAct,
+  restartAction,
+  asSimultaneous,
+  unexpectedOutcome,
   type Lesson,
 } from '../../lesson.ts';
-import { answerFact, countOf, factAbout } from '../../scenes/show.ts';
+import { answerFact, ratioFigure, seatFacts } from '../../scenes/scene-extras.ts';
 
-export const theDiskThatLied: Lesson = {
+export const theDiskThatLiedLesson: Lesson = {
   id: 'the-disk-that-lied',
   title: 'The disk that lied',
   chapter: 13,
@@ -30,7 +30,7 @@ export const theDiskThatLied: Lesson = {
     {
       title: 'Write',
       // With a faster timing profile, a short stall causes an election, and the lying disk forgets that term too.
-      cluster: { protocol: 'raft', seats: 3, pace: 'lecture' },
+      cluster: { protocol: 'raft', seats: 3, profile: 'lecture' },
       ask: {
         given:
           'One of three disks lies: it says “stored”, but keeps the write in memory. The other two disks are good, and all replicas follow Raft.',
@@ -43,43 +43,46 @@ export const theDiskThatLied: Lesson = {
         right: 2,
         why: 'Two majorities may share only one replica. If that one forgets, the second majority knows nothing of the first.',
       },
-      say: '{B} crashes. The disk of {A} begins to lie, and {L} writes pizza.',
+      caption: '{B} crashes. The disk of {A} begins to lie, and {L} writes pizza.',
       acts: [
-        act('A', 'Make my disk lie', { device: { disk: lyingDisk } }),
-        act('B', 'Crash', crash),
-        together(order('L', 'pizza')),
+        roleAct('A', 'Make my disk lie', { device: { disk: lyingDisk } }),
+        roleAct('B', 'Crash', crashAction),
+        asSimultaneous(writeLunchAct('L', 'pizza')),
       ],
       look: 'logs',
       waits: 'pizza to be committed',
-      until: ({ L, A }) => L.answer !== null && allHave([L, A], 'pizza'),
+      until: ({ L, A }) => L.answer !== null && allHaveLunch([L, A], 'pizza'),
       show: ({ L, A }) => ({
         facts: [
           ...answerFact(L),
-          ...factAbout(
+          ...seatFacts(
             [A],
-            (one) => one.disk && copies(one, 'pizza'),
+            (one) => one.disk && countInLog(one, 'pizza'),
             'no',
             'has it only in memory',
           ),
         ],
       }),
       result: ({ A, B }) =>
-        A.disk === 'lying' && copies(B, 'pizza') === 0
+        A.disk === 'lying' && countInLog(B, 'pizza') === 0
           ? 'Pizza is committed, and {L} was told “written”. But the copy of {A} is only in memory.'
-          : unexpected('Pizza is on two good disks.'),
+          : unexpectedOutcome('Pizza is on two good disks.'),
     },
     {
       title: 'Power cut',
-      say: '{L} and {A} lose their power.',
-      acts: [act(['L', 'A'], 'Crash', crash)],
+      caption: '{L} and {A} lose their power.',
+      acts: [roleAct(['L', 'A'], 'Crash', crashAction)],
       look: 'logs',
       waits: 'two crashes',
       until: ({ all }) => !all.some(isUp),
     },
     {
       title: 'Read',
-      say: '{A} and {B} start again, and are a majority. {B} reads the lunch.',
-      acts: [act('A', 'Restart', restart), act('B', 'Restart, and read', restart, get('lunch'))],
+      caption: '{A} and {B} start again, and are a majority. {B} reads the lunch.',
+      acts: [
+        roleAct('A', 'Restart', restartAction),
+        roleAct('B', 'Restart, and read', restartAction, getAction('lunch')),
+      ],
       look: 'logs',
       waits: 'an answer',
       until: ({ B, leader }) => B.answer !== null && leader !== undefined,
@@ -87,27 +90,31 @@ export const theDiskThatLied: Lesson = {
       result: ({ B }) =>
         B.answer?.value === null
           ? '{B} read that there is no lunch. Only the disk of {L} still holds pizza.'
-          : unexpected('{B} has found the lunch.'),
+          : unexpectedOutcome('{B} has found the lunch.'),
     },
     {
       title: 'Return',
-      say: '{L} starts again, with the last copy of pizza on its good disk.',
-      acts: [act('L', 'Restart', restart)],
+      caption: '{L} starts again, with the last copy of pizza on its good disk.',
+      acts: [roleAct('L', 'Restart', restartAction)],
       look: 'logs',
       waits: '{L} to catch up',
       until: ({ L, leader }) =>
         isUp(L) && L.term === leader?.term && L.committed === leader.committed,
       settles: true,
       show: ({ L, all }) => ({
-        facts: factAbout([L], (one) => copies(one, 'pizza') === 0, 'no', 'has removed pizza'),
+        facts: seatFacts([L], (one) => countInLog(one, 'pizza') === 0, 'no', 'has removed pizza'),
         figures: [
-          countOf('Logs with pizza', all.filter((one) => copies(one, 'pizza')).length, all.length),
+          ratioFigure(
+            'Logs with pizza',
+            all.filter((one) => countInLog(one, 'pizza')).length,
+            all.length,
+          ),
         ],
       }),
       result: ({ L }) =>
-        copies(L, 'pizza') === 0
+        countInLog(L, 'pizza') === 0
           ? '{L} obeyed the newer leader, and removed pizza from its own log. The committed write is gone.'
-          : unexpected('{L} still has pizza.'),
+          : unexpectedOutcome('{L} still has pizza.'),
     },
   ],
   realCase: {

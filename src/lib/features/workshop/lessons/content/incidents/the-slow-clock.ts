@@ -1,25 +1,25 @@
 import type { ClockRate } from '#protocols/shared/contract/device-clock.ts';
 import {
-  act,
-  answeredOrStuck,
-  cutOff,
-  get,
-  heal,
+  roleAct,
+  isAnsweredOrStuck,
+  cutOffAction,
+  getAction,
+  healAction,
   hasNewLeader,
-  put,
-  unexpected,
+  putAction,
+  unexpectedOutcome,
   type Lesson,
   type LessonAction,
   type ReportedReplica,
 } from '../../lesson.ts';
-import { answerFact, answerTime, factAbout, stated } from '../../scenes/show.ts';
-import { raisePrice } from '../practice/fresh-reads.ts';
+import { answerFact, answerTimeFigure, seatFacts, textFigure } from '../../scenes/scene-extras.ts';
+import { raisePriceStep } from '../practice/fresh-reads.ts';
 
 const clockAt = (rate: ClockRate): LessonAction => ({ device: { clock: { rate, offsetMs: 0 } } });
 const attemptsOf = ({ notes }: ReportedReplica): number =>
   notes.filter(({ note }) => note === 'preVoteStarted').length;
 
-export const theSlowClock: Lesson = {
+export const theSlowClockLesson: Lesson = {
   id: 'the-slow-clock',
   title: 'The slow clock',
   chapter: 13,
@@ -34,18 +34,18 @@ export const theSlowClock: Lesson = {
     {
       title: 'Fast clock',
       cluster: { protocol: 'raft', seats: 3, seatsMax: 7 },
-      say: 'The clock of the follower {B} runs 10 times too fast. Its timeouts end too early.',
-      acts: [act('B', 'Speed up my clock', clockAt(10))],
+      caption: 'The clock of the follower {B} runs 10 times too fast. Its timeouts end too early.',
+      acts: [roleAct('B', 'Speed up my clock', clockAt(10))],
       waits: '{B} to ask for votes',
       until: ({ B, seconds }) => attemptsOf(B) > 1 && seconds >= 5,
       show: ({ B }) => ({
-        facts: factAbout([B], attemptsOf, 'no', 'asks for votes'),
-        figures: [stated('{B} has asked', `${attemptsOf(B)} times`)],
+        facts: seatFacts([B], attemptsOf, 'no', 'asks for votes'),
+        figures: [textFigure('{B} has asked', `${attemptsOf(B)} times`)],
       }),
       result: ({ L, B, leader }) =>
         leader === L
           ? `{B} asked for votes ${attemptsOf(B)} times, in vain: the others still hear their leader. {L} still leads.`
-          : unexpected('{L} has lost the lead.'),
+          : unexpectedOutcome('{L} has lost the lead.'),
     },
     {
       title: 'Slow clock',
@@ -62,47 +62,49 @@ export const theSlowClock: Lesson = {
         right: 1,
         why: 'Each replica measures the lease on its own clock. A late message only makes the lease shorter, but a slow clock makes it too long.',
       },
-      say: '{L} writes price = 10, and gets a lease. Its clock now runs 100 times too slowly, and it is cut off.',
+      caption:
+        '{L} writes price = 10, and gets a lease. Its clock now runs 100 times too slowly, and it is cut off.',
       // At this rate the lease lasts two minutes, which is enough for the next two presses.
       acts: [
-        act(
+        roleAct(
           'L',
           'Write, slow the clock, cut all links',
-          put('price', '10'),
+          putAction('price', '10'),
           clockAt(0.01),
-          get('price', 'lease'),
-          cutOff,
+          getAction('price', 'lease'),
+          cutOffAction,
         ),
       ],
       waits: 'a new leader',
       until: hasNewLeader,
     },
     {
-      ...raisePrice,
-      say: 'For the others, the lease is over. They have a new leader, and {A} raises the price.',
+      ...raisePriceStep,
+      caption:
+        'For the others, the lease is over. They have a new leader, and {A} raises the price.',
     },
     {
       title: 'Read',
-      say: '{L} reads the price twice: under its lease, and after it has asked a majority.',
-      acts: [act('L', 'Read twice', get('price', 'lease'), get('price', 'index'))],
+      caption: '{L} reads the price twice: under its lease, and after it has asked a majority.',
+      acts: [roleAct('L', 'Read twice', getAction('price', 'lease'), getAction('price', 'index'))],
       look: 'logs',
       waits: 'two answers',
-      until: answeredOrStuck,
+      until: isAnsweredOrStuck,
       settles: true,
       show: ({ L }) => ({ facts: answerFact(L, 2) }),
       result: ({ L }) =>
         L.answers[2]?.value === '10' && !L.answer
           ? '{L} answered “10” under its lease, although 99 is committed. The read that asks a majority still waits.'
-          : unexpected('The lease of {L} did not give the old price.'),
+          : unexpectedOutcome('The lease of {L} did not give the old price.'),
     },
     {
       title: 'Heal',
-      say: '{L} gets its links back, and a good clock.',
-      acts: [act('L', 'Heal the links and the clock', heal)],
+      caption: '{L} gets its links back, and a good clock.',
+      acts: [roleAct('L', 'Heal the links and the clock', healAction)],
       look: 'logs',
       waits: 'the second answer',
       until: ({ L }) => L.answer !== null,
-      show: ({ L }) => ({ facts: answerFact(L), figures: answerTime(L) }),
+      show: ({ L }) => ({ facts: answerFact(L), figures: answerTimeFigure(L) }),
       result: ({ L: { answer } }) => ({
         text: `{L} read “${answer?.value}” after it had asked a majority. That way needs no clock.`,
         isExpected: answer?.value === '99',

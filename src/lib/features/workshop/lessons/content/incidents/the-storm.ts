@@ -1,19 +1,19 @@
 import { slowDisk } from '#protocols/shared/contract/disk-fault.ts';
 import { seconds } from '#protocols/shared/contract/words.ts';
 import {
-  act,
-  atRest,
-  copies,
-  order,
-  put,
-  together,
-  unexpected,
+  roleAct,
+  isQuiescent,
+  countInLog,
+  writeLunchAct,
+  putAction,
+  asSimultaneous,
+  unexpectedOutcome,
   type Lesson,
   type LessonAction,
   type LessonStep,
-  type Seen,
+  type ObservedCluster,
 } from '../../lesson.ts';
-import { bars, barsSoFar, factAbout, stated } from '../../scenes/show.ts';
+import { barFigures, stepBarFigures, seatFacts, textFigure } from '../../scenes/scene-extras.ts';
 
 const slowMs = 1_000;
 /** `ticksOfSilence` in this timing profile: then the client at a silent leader sends its write to a second replica. */
@@ -25,18 +25,18 @@ const writers = 3;
 const slowDown: LessonAction = { device: { disk: slowDisk(slowMs) } };
 
 /** How far the log has grown in this step. Each result before it has noted the commit index. */
-const entriesIn = ({ L, figures }: Seen): number =>
+const entriesIn = ({ L, figures }: ObservedCluster): number =>
   Math.max(0, L.committed - (figures.at(-1) ?? 0));
 
 /** The entries of the steps with three writers, up to this one. */
-function entriesSoFar(seen: Seen): readonly number[] {
-  const [before, afterStorm] = seen.figures;
+function entriesSoFar(observed: ObservedCluster): readonly number[] {
+  const [before, afterStorm] = observed.figures;
   const earlier = before === undefined || afterStorm === undefined ? [] : [afterStorm - before];
-  return [...earlier, entriesIn(seen)];
+  return [...earlier, entriesIn(observed)];
 }
 
 /** The disks use up two thirds of the election timeout, so a short delay in a real room is enough for an election. */
-const moralOf = ({ events }: Seen): string =>
+const moralOf = ({ events }: ObservedCluster): string =>
   events('becameLeader').length > 0
     ? 'There was also an election, so requests went to a new leader, which may store them again.'
     : 'The cluster got the most work when it was slowest.';
@@ -49,26 +49,26 @@ function writing(
   const timeoutsMs = Array.from({ length: attemptsMax - 1 }, (_, i) => timeoutMs * growth ** i);
   const send = { op: 'put', key: 'lunch', value: food } as const;
   return {
-    acts: [together(act('all', `Write ${food}, and retry`, { send, timeoutsMs }))],
+    acts: [asSimultaneous(roleAct('all', `Write ${food}, and retry`, { send, timeoutsMs }))],
     look: 'logs',
     waits: 'all answers',
-    until: atRest,
-    show: (seen) => ({
+    until: isQuiescent,
+    show: (observed) => ({
       logs: '',
-      facts: seen.all.flatMap((one) => {
-        const attempts = one.asked.filter((command) => command.includes(food)).length;
-        return factAbout([one], () => attempts > 1, 'waits', `tried ${attempts} times`);
+      facts: observed.all.flatMap((one) => {
+        const attempts = one.commands.filter((command) => command.includes(food)).length;
+        return seatFacts([one], () => attempts > 1, 'waits', `tried ${attempts} times`);
       }),
-      figures: barsSoFar(
+      figures: stepBarFigures(
         String,
         ['Writes', 'Entries, same timeout', 'Entries, doubled timeout'],
-        [writers, ...entriesSoFar(seen)],
+        [writers, ...entriesSoFar(observed)],
       ),
     }),
   };
 }
 
-export const theStorm: Lesson = {
+export const theStormLesson: Lesson = {
   id: 'the-storm',
   title: 'The storm',
   chapter: 13,
@@ -83,42 +83,44 @@ export const theStorm: Lesson = {
     {
       title: 'One disk',
       cluster: { protocol: 'raft', seats: writers },
-      say: `The disk of the follower {B} now takes ${seconds(slowMs)} for each write. {L} writes pizza.`,
-      acts: [act('B', 'Slow my disk', slowDown), together(order('L', 'pizza'))],
+      caption: `The disk of the follower {B} now takes ${seconds(slowMs)} for each write. {L} writes pizza.`,
+      acts: [roleAct('B', 'Slow my disk', slowDown), asSimultaneous(writeLunchAct('L', 'pizza'))],
       look: 'logs',
       waits: 'a commit',
       until: ({ L }) => L.answer !== null,
       show: ({ L }) => ({
         logs: '',
-        figures: bars(seconds, { 'The slow disk': slowMs, 'Commit of pizza': L.answer?.ms }),
+        figures: barFigures(seconds, { 'The slow disk': slowMs, 'Commit of pizza': L.answer?.ms }),
       }),
       result: ({ L, B }) =>
         B.disk && L.answer && L.answer.ms < slowMs
           ? `The write took ${seconds(L.answer.ms)}. The majority did not need the slow disk of {B}.`
-          : unexpected('The majority was not faster than the disk of {B}.'),
+          : unexpectedOutcome('The majority was not faster than the disk of {B}.'),
     },
     {
       title: 'All disks',
-      say: `Now all three disks are as slow, and {L} writes soup. After ${seconds(silenceMs)} without an answer, its client repeats the request, with the same number.`,
+      caption: `Now all three disks are as slow, and {L} writes soup. After ${seconds(silenceMs)} without an answer, its client repeats the request, with the same number.`,
       acts: [
-        act('A', 'Slow my disk', slowDown),
-        together(act('L', 'Slow my disk, write soup', slowDown, put('lunch', 'soup'))),
+        roleAct('A', 'Slow my disk', slowDown),
+        asSimultaneous(
+          roleAct('L', 'Slow my disk, write soup', slowDown, putAction('lunch', 'soup')),
+        ),
       ],
       look: 'logs',
       waits: 'a commit',
-      until: atRest,
+      until: isQuiescent,
       show: ({ L }) => ({
         figures: [
-          ...bars(seconds, { 'Retry after': silenceMs, 'Answer after': L.answer?.ms }),
-          stated('Entries with soup', copies(L, 'soup')),
+          ...barFigures(seconds, { 'Retry after': silenceMs, 'Answer after': L.answer?.ms }),
+          textFigure('Entries with soup', countInLog(L, 'soup')),
         ],
       }),
       result: ({ L }) => {
         const ms = L.answer?.ms ?? 0;
-        const isExpected = ms >= slowMs && copies(L, 'soup') === 1;
+        const isExpected = ms >= slowMs && countInLog(L, 'soup') === 1;
         const text = isExpected
           ? `Soup took ${seconds(ms)}, so its client has retried. That did no harm: {L} recognised the number, and stored the request only once.`
-          : `Soup took ${seconds(ms)}, and is ${copies(L, 'soup')} times in the log.`;
+          : `Soup took ${seconds(ms)}, and is ${countInLog(L, 'soup')} times in the log.`;
         return { text, isExpected, figure: L.committed };
       },
     },
@@ -135,24 +137,25 @@ export const theStorm: Lesson = {
         right: 2,
         why: 'A timeout ends only the waiting, not the work. And the leader cannot know that a new request means an old write.',
       },
-      say: `All three write tea. After ${seconds(timeoutMs)} without an answer, each makes a new request.`,
+      caption: `All three write tea. After ${seconds(timeoutMs)} without an answer, each makes a new request.`,
       ...writing('tea', 1),
       settles: true,
-      result: (seen) => ({
-        text: `${writers} writes became ${entriesIn(seen)} entries. ${moralOf(seen)}`,
-        isExpected: entriesIn(seen) > (writers * attemptsMax) / 2,
-        figure: seen.L.committed,
+      result: (observed) => ({
+        text: `${writers} writes became ${entriesIn(observed)} entries. ${moralOf(observed)}`,
+        isExpected: entriesIn(observed) > (writers * attemptsMax) / 2,
+        figure: observed.L.committed,
       }),
     },
     {
       title: 'Back off',
-      say: 'All three write salad, on the same slow disks. But now each doubles its timeout after every attempt.',
+      caption:
+        'All three write salad, on the same slow disks. But now each doubles its timeout after every attempt.',
       ...writing('salad', 2),
-      result: (seen) => {
-        const [storm = 0, entries = 0] = entriesSoFar(seen);
+      result: (observed) => {
+        const [storm = 0, entries = 0] = entriesSoFar(observed);
         return entries < storm
           ? `Now ${writers} writes became ${entries} entries, not ${storm}. Soon the timeout was longer than the work, and the retries ended.`
-          : unexpected('The longer timeouts saved no entries.');
+          : unexpectedOutcome('The longer timeouts saved no entries.');
       },
     },
   ],

@@ -1,7 +1,16 @@
-import { act, allHave, crash, heal, order, restart, together, type Lesson } from '../../lesson.ts';
-import { bars } from '../../scenes/show.ts';
+import {
+  roleAct,
+  allHaveLunch,
+  crashAction,
+  healAction,
+  writeLunchAct,
+  restartAction,
+  asSimultaneous,
+  type Lesson,
+} from '../../lesson.ts';
+import { barFigures } from '../../scenes/scene-extras.ts';
 
-export const findItInThePaper: Lesson = {
+export const findItInThePaperLesson: Lesson = {
   id: 'find-it-in-the-paper',
   title: 'Find it in the paper',
   chapter: 15,
@@ -16,11 +25,11 @@ export const findItInThePaper: Lesson = {
     {
       title: 'Write',
       cluster: { protocol: 'raft', seats: 3 },
-      say: '{B} crashes, and misses pizza.',
-      acts: [act('B', 'Crash', crash), together(order('L', 'pizza'))],
+      caption: '{B} crashes, and misses pizza.',
+      acts: [roleAct('B', 'Crash', crashAction), asSimultaneous(writeLunchAct('L', 'pizza'))],
       look: 'logs',
       waits: 'a commit',
-      until: ({ L, A }) => allHave([L, A], 'pizza'),
+      until: ({ L, A }) => allHaveLunch([L, A], 'pizza'),
     },
     {
       title: 'Ask',
@@ -36,11 +45,12 @@ export const findItInThePaper: Lesson = {
         right: 1,
         why: 'In Raft, a new leader never fetches entries. The voters protect them: every majority has a voter with pizza.',
       },
-      say: '{L} crashes, and {B} starts again. {A} stops sending for a while, so that it cannot win first.',
+      caption:
+        '{L} crashes, and {B} starts again. {A} stops sending for a while, so that it cannot win first.',
       acts: [
-        act('L', 'Crash', crash),
-        act('A', 'Stop sending', { links: 'B', cut: 'out' }),
-        together(act('B', 'Restart', restart)),
+        roleAct('L', 'Crash', crashAction),
+        roleAct('A', 'Stop sending', { links: 'B', cut: 'out' }),
+        asSimultaneous(roleAct('B', 'Restart', restartAction)),
       ],
       waits: 'a refusal',
       until: ({ A }) =>
@@ -49,7 +59,7 @@ export const findItInThePaper: Lesson = {
       show: ({ A, B }) => ({
         headline: '{A} refuses to vote for {B}.',
         logs: 'committed',
-        figures: bars((index) => `entry ${index}`, {
+        figures: barFigures((index) => `entry ${index}`, {
           'The log of {A} ends at': A.log.length,
           'The log of {B} ends at': B.log.length,
         }),
@@ -59,11 +69,11 @@ export const findItInThePaper: Lesson = {
     },
     {
       title: 'Elect',
-      say: '{A} sends again.',
-      acts: [act('A', 'Heal the links', heal)],
+      caption: '{A} sends again.',
+      acts: [roleAct('A', 'Heal the links', healAction)],
       look: 'logs',
       waits: 'a leader',
-      until: ({ B, leader }) => leader !== undefined && allHave([B], 'pizza'),
+      until: ({ B, leader }) => leader !== undefined && allHaveLunch([B], 'pizza'),
       result: ({ leader }) => `${leader?.name} leads, and {B} has got pizza.`,
     },
   ],

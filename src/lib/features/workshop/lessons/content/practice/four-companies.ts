@@ -1,13 +1,20 @@
 import { seconds } from '#protocols/shared/contract/words.ts';
-import { act, put, together, unexpected, type Lesson, type LessonStep } from '../../lesson.ts';
-import { answerTime, factAbout } from '../../scenes/show.ts';
+import {
+  roleAct,
+  putAction,
+  asSimultaneous,
+  unexpectedOutcome,
+  type Lesson,
+  type LessonStep,
+} from '../../lesson.ts';
+import { answerTimeFigure, seatFacts } from '../../scenes/scene-extras.ts';
 
 const buy = (who: 'A' | 'B', value: string) =>
-  together(
-    act(who, 'Buy the car', { send: { op: 'cas', key: 'car', expected: 'for sale', value } }),
+  asSimultaneous(
+    roleAct(who, 'Buy the car', { send: { op: 'cas', key: 'car', expected: 'for sale', value } }),
   );
 
-const offer = act('L', 'Write car = for sale', put('car', 'for sale'));
+const offer = roleAct('L', 'Write car = for sale', putAction('car', 'for sale'));
 const purchases = [buy('A', 'buyer 1'), buy('B', 'buyer 2')];
 
 const saleUnder = (protocol: string): Pick<LessonStep, 'waits' | 'until' | 'show' | 'result'> => ({
@@ -15,25 +22,25 @@ const saleUnder = (protocol: string): Pick<LessonStep, 'waits' | 'until' | 'show
   until: ({ isAnswered }) => isAnswered,
   show: ({ A, B }) => ({
     facts: [
-      ...factAbout([A, B], ({ answer }) => answer?.ok, 'yes', 'got the car'),
-      ...factAbout(
+      ...seatFacts([A, B], ({ answer }) => answer?.ok, 'yes', 'got the car'),
+      ...seatFacts(
         [A, B],
         ({ answer }) => answer?.ok === false,
         'no',
         'was refused: the car is no longer for sale',
       ),
     ],
-    figures: [A, B].filter(({ answer }) => answer?.ok).flatMap(answerTime),
+    figures: [A, B].filter(({ answer }) => answer?.ok).flatMap(answerTimeFigure),
   }),
   result: ({ A, B }) => {
     const [first, second] = A.answer?.ok ? [A, B] : [B, A];
     return first.answer?.ok && second.answer?.ok === false
       ? `Under ${protocol}, ${first.name} got the car in ${seconds(first.answer.ms)}. ${second.name} was refused: it was no longer for sale.`
-      : unexpected('There were not two buyers for one car.');
+      : unexpectedOutcome('There were not two buyers for one car.');
   },
 });
 
-export const fourCompanies: Lesson = {
+export const fourCompaniesLesson: Lesson = {
   id: 'four-companies',
   title: 'Four companies, no boss',
   chapter: 12,
@@ -48,7 +55,7 @@ export const fourCompanies: Lesson = {
     {
       title: 'Offer',
       cluster: { protocol: 'pbft', seats: 4 },
-      say: 'Four companies keep one register of cars. Each runs one replica. {L} offers a car.',
+      caption: 'Four companies keep one register of cars. Each runs one replica. {L} offers a car.',
       acts: [offer],
       look: 'logs',
       waits: 'a commit',
@@ -68,7 +75,7 @@ export const fourCompanies: Lesson = {
         right: 2,
         why: 'Mining is for networks that anybody can join. These four know each other, so they can simply vote.',
       },
-      say: '{A} and {B} both buy the car, if it is still for sale.',
+      caption: '{A} and {B} both buy the car, if it is still for sale.',
       acts: purchases,
       look: 'decision',
       settles: true,
@@ -77,7 +84,8 @@ export const fourCompanies: Lesson = {
     {
       title: 'Under Raft',
       cluster: { protocol: 'raft', seats: 4 },
-      say: 'Now the four trust each other not to lie, and run Raft. {L} offers a car, and {A} and {B} both buy it.',
+      caption:
+        'Now the four trust each other not to lie, and run Raft. {L} offers a car, and {A} and {B} both buy it.',
       acts: [offer, ...purchases],
       ...saleUnder('Raft'),
     },

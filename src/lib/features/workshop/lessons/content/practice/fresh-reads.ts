@@ -1,29 +1,29 @@
 import { seconds } from '#protocols/shared/contract/words.ts';
 import {
-  act,
-  answeredOrStuck,
-  cutOff,
-  get,
-  heal,
+  roleAct,
+  isAnsweredOrStuck,
+  cutOffAction,
+  getAction,
+  healAction,
   hasNewLeader,
-  put,
-  unexpected,
+  putAction,
+  unexpectedOutcome,
   type Lesson,
   type LessonStep,
 } from '../../lesson.ts';
-import { answerFact, answerTime, stated } from '../../scenes/show.ts';
+import { answerFact, answerTimeFigure, textFigure } from '../../scenes/scene-extras.ts';
 
 /** While L is cut off with the old price. *The slow clock* has this step too. */
-export const raisePrice: LessonStep = {
+export const raisePriceStep: LessonStep = {
   title: 'Write',
-  say: 'The others have a new leader. {A} raises the price.',
-  acts: [act('A', 'Write price = 99', put('price', '99'))],
+  caption: 'The others have a new leader. {A} raises the price.',
+  acts: [roleAct('A', 'Write price = 99', putAction('price', '99'))],
   look: 'logs',
   waits: 'a commit',
   until: ({ A }) => A.answer !== null,
 };
 
-export const freshReads: Lesson = {
+export const freshReadsLesson: Lesson = {
   id: 'fresh-reads',
   title: 'How fresh is your read?',
   chapter: 11,
@@ -47,23 +47,23 @@ export const freshReads: Lesson = {
         right: 1,
         why: 'A replica cannot know what it has missed. A majority always includes one replica that knows.',
       },
-      say: '{L} writes price = 10, and is then cut off.',
-      acts: [act('L', 'Write, then cut all links', put('price', '10'), cutOff)],
+      caption: '{L} writes price = 10, and is then cut off.',
+      acts: [roleAct('L', 'Write, then cut all links', putAction('price', '10'), cutOffAction)],
       waits: 'a new leader',
       until: hasNewLeader,
     },
-    raisePrice,
+    raisePriceStep,
     {
       title: 'Read',
-      say: '{L} reads the price in both ways.',
-      acts: [act('L', 'Read twice', get('price', 'local'), get('price', 'index'))],
+      caption: '{L} reads the price in both ways.',
+      acts: [roleAct('L', 'Read twice', getAction('price', 'local'), getAction('price', 'index'))],
       waits: 'two answers',
-      until: answeredOrStuck,
+      until: isAnsweredOrStuck,
       show: ({ L }) => ({
         logs: 'committed',
         facts: answerFact(L, 1),
         figures: L.answers[1]
-          ? [stated('Its own copy answered after', seconds(L.answers[1].ms))]
+          ? [textFigure('Its own copy answered after', seconds(L.answers[1].ms))]
           : [],
       }),
       result: ({
@@ -73,16 +73,16 @@ export const freshReads: Lesson = {
       }) =>
         own?.value === '10' && !asked
           ? `The copy of {L} answered “10” in ${seconds(own.ms)}. That is the old price. The other read still waits.`
-          : unexpected('The copy of {L} did not give the old price.'),
+          : unexpectedOutcome('The copy of {L} did not give the old price.'),
     },
     {
       title: 'Heal',
-      say: '{L} comes back.',
-      acts: [act('L', 'Heal the links', heal)],
+      caption: '{L} comes back.',
+      acts: [roleAct('L', 'Heal the links', healAction)],
       waits: 'the second answer',
       until: ({ L }) => L.answer !== null,
       settles: true,
-      show: ({ L }) => ({ logs: 'committed', facts: answerFact(L), figures: answerTime(L) }),
+      show: ({ L }) => ({ logs: 'committed', facts: answerFact(L), figures: answerTimeFigure(L) }),
       result: ({ L: { answer } }) => ({
         text: `The read that asks a majority answered “${answer?.value}” after ${seconds(answer?.ms ?? 0)}.`,
         isExpected: answer?.value === '99',

@@ -1,22 +1,22 @@
 import {
-  act,
-  allHave,
-  atRest,
-  copies,
-  crash,
-  cutOff,
-  heal,
+  roleAct,
+  allHaveLunch,
+  isQuiescent,
+  countInLog,
+  crashAction,
+  cutOffAction,
+  healAction,
   isUp,
-  order,
-  put,
-  restart,
-  together,
-  unexpected,
+  writeLunchAct,
+  putAction,
+  restartAction,
+  asSimultaneous,
+  unexpectedOutcome,
   type Lesson,
 } from '../../lesson.ts';
-import { factAbout } from '../../scenes/show.ts';
+import { seatFacts } from '../../scenes/scene-extras.ts';
 
-export const halfAWrite: Lesson = {
+export const halfAWriteLesson: Lesson = {
   id: 'half-a-write',
   title: 'Half a write in ZooKeeper',
   chapter: 11,
@@ -33,16 +33,16 @@ export const halfAWrite: Lesson = {
       // Anybody may be the first leader of Zab. The first three steps make sure that A is the next.
       title: 'Write',
       cluster: { protocol: 'zab', seats: 3 },
-      say: 'These three run Zab, the protocol of ZooKeeper. {B} crashes, and misses tea.',
-      acts: [act('B', 'Crash', crash), together(order('L', 'tea'))],
+      caption: 'These three run Zab, the protocol of ZooKeeper. {B} crashes, and misses tea.',
+      acts: [roleAct('B', 'Crash', crashAction), asSimultaneous(writeLunchAct('L', 'tea'))],
       look: 'logs',
       waits: 'tea to be committed',
-      until: ({ L, A }) => allHave([L, A], 'tea'),
+      until: ({ L, A }) => allHaveLunch([L, A], 'tea'),
     },
     {
       title: 'Crash',
-      say: '{L} and {A} have committed tea. Now they crash too.',
-      acts: [act(['L', 'A'], 'Crash', crash)],
+      caption: '{L} and {A} have committed tea. Now they crash too.',
+      acts: [roleAct(['L', 'A'], 'Crash', crashAction)],
       look: 'logs',
       waits: 'two crashes',
       until: ({ all }) => !all.some(isUp),
@@ -60,34 +60,34 @@ export const halfAWrite: Lesson = {
         right: 1,
         why: 'In this election the replicas compare their logs, and each votes for the newest one that it hears of.',
       },
-      say: '{A} and {B} start again. Watch their phases.',
-      acts: [together(act(['A', 'B'], 'Restart', restart))],
+      caption: '{A} and {B} start again. Watch their phases.',
+      acts: [asSimultaneous(roleAct(['A', 'B'], 'Restart', restartAction))],
       look: 'decision',
       waits: 'a leader',
-      until: ({ B, leader }) => leader !== undefined && allHave([B], 'tea'),
+      until: ({ B, leader }) => leader !== undefined && allHaveLunch([B], 'tea'),
       settles: true,
       show: () => ({ logs: 'committed', era: 'epoch' }),
       result: ({ A, leader }) =>
         leader === A
           ? `{A} leads, and {B} has got tea. Zab calls the time of one leader an epoch: this is epoch ${A.term}.`
-          : unexpected(`${leader?.name} leads.`),
+          : unexpectedOutcome(`${leader?.name} leads.`),
     },
     {
       title: 'Half a write',
-      say: '{A} is cut off, and writes pizza.',
-      acts: [act('A', 'Cut all links, write pizza', cutOff, put('lunch', 'pizza'))],
+      caption: '{A} is cut off, and writes pizza.',
+      acts: [roleAct('A', 'Cut all links, write pizza', cutOffAction, putAction('lunch', 'pizza'))],
       look: 'logs',
       waits: '{A} to give up',
       until: ({ A }) => !A.leads,
-      show: ({ A }) => ({ facts: factAbout([A], ({ leads }) => !leads, 'no', 'no longer leads') }),
+      show: ({ A }) => ({ facts: seatFacts([A], ({ leads }) => !leads, 'no', 'no longer leads') }),
       result: ({ A, B }) =>
-        copies(A, 'pizza') > 0 && copies(B, 'pizza') === 0
+        countInLog(A, 'pizza') > 0 && countInLog(B, 'pizza') === 0
           ? {
               text: 'Pizza is only in the log of {A}, and is not committed. {A} hears no majority, and no longer leads.',
               figure: A.log.length,
               isExpected: true,
             }
-          : unexpected('Pizza is not in the log of {A} alone.'),
+          : unexpectedOutcome('Pizza is not in the log of {A} alone.'),
     },
     {
       title: 'Next epoch',
@@ -103,17 +103,17 @@ export const halfAWrite: Lesson = {
         right: 2,
         why: 'A new leader cannot always tell which old entries were committed. So it first gives its whole log to a majority, and that commits all of it.',
       },
-      say: '{A} is connected again.',
-      acts: [act('A', 'Heal the links', heal)],
+      caption: '{A} is connected again.',
+      acts: [roleAct('A', 'Heal the links', healAction)],
       look: 'logs',
       waits: 'pizza to be committed',
-      until: (seen) => atRest(seen) && allHave([seen.A, seen.B], 'pizza'),
+      until: (observed) => isQuiescent(observed) && allHaveLunch([observed.A, observed.B], 'pizza'),
       settles: true,
       show: () => ({ era: 'epoch' }),
       result: ({ A, figures }) =>
         A.notes.some(({ note, number }) => note === 'established' && number === figures.at(-1))
           ? `{A} copied its whole log to {B}, and only then began to lead epoch ${A.term}. That committed pizza, without any new entry.`
-          : unexpected('{A} did not begin its epoch with the old entry.'),
+          : unexpectedOutcome('{A} did not begin its epoch with the old entry.'),
     },
   ],
   verdict:

@@ -1,13 +1,19 @@
 import { seconds } from '#protocols/shared/contract/words.ts';
-import { act, order, together, unexpected, type Lesson } from '../../lesson.ts';
-import { answerTime, factAbout, stillWaiting } from '../../scenes/show.ts';
+import {
+  roleAct,
+  writeLunchAct,
+  asSimultaneous,
+  unexpectedOutcome,
+  type Lesson,
+} from '../../lesson.ts';
+import { answerTimeFigure, seatFacts, waitTimeFigure } from '../../scenes/scene-extras.ts';
 
 const acts = [
-  act('L', 'Stop receiving', { links: 'all', cut: 'in' }),
-  together(order('A', 'pizza')),
+  roleAct('L', 'Stop receiving', { links: 'all', cut: 'in' }),
+  asSimultaneous(writeLunchAct('A', 'pizza')),
 ];
 
-export const iAmHealthy: Lesson = {
+export const iAmHealthyLesson: Lesson = {
   id: 'i-am-healthy',
   title: '“I am healthy”',
   chapter: 13,
@@ -34,32 +40,32 @@ export const iAmHealthy: Lesson = {
         right: 0,
         why: 'Each heartbeat restarts their timers. They have no reason to suspect {L}.',
       },
-      say: '{L} stops receiving, and {A} writes pizza.',
+      caption: '{L} stops receiving, and {A} writes pizza.',
       acts,
       waits: 'an answer',
       until: ({ isAnswered, seconds }) => isAnswered || seconds >= 15,
       settles: true,
-      show: ({ A, seconds }) => ({ figures: stillWaiting(A, seconds) }),
+      show: ({ A, seconds }) => ({ figures: waitTimeFigure(A, seconds) }),
       result: ({ A, L, seconds }) =>
         A.answer || !L.leads
-          ? unexpected('The cluster did not stop.')
+          ? unexpectedOutcome('The cluster did not stop.')
           : `Pizza has waited for ${seconds} s, and {L} still leads. Every replica looks healthy.`,
     },
     {
       title: 'With the rule',
       cluster: { protocol: 'raft', seats: 5 },
-      say: 'The same with one more rule: a leader that hears no majority steps down.',
+      caption: 'The same with one more rule: a leader that hears no majority steps down.',
       acts,
       waits: 'a commit',
       until: ({ A, leader }) => A.answer !== null && leader !== undefined,
       show: ({ A, L }) => ({
         logs: 'committed',
-        facts: factAbout([L], ({ leads }) => !leads, 'no', 'stepped down'),
-        figures: answerTime(A),
+        facts: seatFacts([L], ({ leads }) => !leads, 'no', 'stepped down'),
+        figures: answerTimeFigure(A),
       }),
       result: ({ A, L, leader }) =>
         L.leads
-          ? unexpected('{L} still leads.')
+          ? unexpectedOutcome('{L} still leads.')
           : `{L} stepped down, and ${leader?.name} took over. Pizza was committed after ${seconds(A.answer?.ms ?? 0)}.`,
     },
   ],

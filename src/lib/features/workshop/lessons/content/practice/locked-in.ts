@@ -1,31 +1,36 @@
 import {
-  act,
-  crash,
-  cutOff,
+  roleAct,
+  crashAction,
+  cutOffAction,
   hasReported,
-  heal,
+  healAction,
   isUp,
-  put,
-  restart,
-  together,
-  unexpected,
+  putAction,
+  restartAction,
+  asSimultaneous,
+  unexpectedOutcome,
   type Lesson,
   type ReportedReplica,
-  type Seen,
+  type ObservedCluster,
 } from '../../lesson.ts';
-import { countOf, factAbout, plainEntry, type SeatFact } from '../../scenes/show.ts';
+import {
+  ratioFigure,
+  seatFacts,
+  formatLogEntry,
+  type SeatFact,
+} from '../../scenes/scene-extras.ts';
 
 /** While a replica is locked, its open entry has the value of its lock. */
-const locks = ({ all }: Seen): readonly SeatFact[] =>
+const locks = ({ all }: ObservedCluster): readonly SeatFact[] =>
   all.flatMap((one) => {
-    const text = `is locked on ${plainEntry(one.log[0] ?? 'a value')}, since round ${one.lockedSince}`;
+    const text = `is locked on ${formatLogEntry(one.log[0] ?? 'a value')}, since round ${one.lockedSince}`;
     const isLocked = one.lockedSince !== null && !hasReported(one, 'lockOpened');
-    return factAbout([one], () => isLocked && one.committed === 0, 'lock', text);
+    return seatFacts([one], () => isLocked && one.committed === 0, 'lock', text);
   });
 const refusesSoup = ({ notes }: ReportedReplica): boolean =>
   notes.some(({ note, reason }) => note === 'prevotedNil' && reason === 'locked');
 
-export const lockedIn: Lesson = {
+export const lockedInLesson: Lesson = {
   id: 'locked-in',
   title: 'Locked on pizza',
   chapter: 12,
@@ -40,16 +45,17 @@ export const lockedIn: Lesson = {
   steps: [
     {
       title: 'Lock',
-      cluster: { protocol: 'tendermint', seats: 4, pace: 'lecture' },
-      say: 'In Tendermint, a replica that sees three prevotes for a value locks on it. {L} proposes pizza. The network is so bad that only {L} gets three prevotes, and then {L} can no longer send.',
+      cluster: { protocol: 'tendermint', seats: 4, profile: 'lecture' },
+      caption:
+        'In Tendermint, a replica that sees three prevotes for a value locks on it. {L} proposes pizza. The network is so bad that only {L} gets three prevotes, and then {L} can no longer send.',
       acts: [
-        act('A', 'Cut yourself off, write soup', cutOff, put('lunch', 'soup')),
-        act('B', 'Cut off {C}', { links: 'C', cut: 'both' }),
-        together(
-          act(
+        roleAct('A', 'Cut yourself off, write soup', cutOffAction, putAction('lunch', 'soup')),
+        roleAct('B', 'Cut off {C}', { links: 'C', cut: 'both' }),
+        asSimultaneous(
+          roleAct(
             'L',
             'Write pizza',
-            put('lunch', 'pizza'),
+            putAction('lunch', 'pizza'),
             { on: 'locked' },
             { links: 'all', cut: 'out' },
           ),
@@ -58,19 +64,20 @@ export const lockedIn: Lesson = {
       look: 'decision',
       waits: 'a lock',
       until: ({ L, stillSeconds }) => hasReported(L, 'locked') && stillSeconds >= 1,
-      show: (seen) => ({
-        facts: locks(seen),
-        figures: [countOf('Precommits for pizza', seen.events('locked').length, 3)],
+      show: (observed) => ({
+        facts: locks(observed),
+        figures: [ratioFigure('Precommits for pizza', observed.events('locked').length, 3)],
       }),
       result: ({ events }) =>
         events('locked').length === 1
           ? 'Only {L} is locked on pizza, and has precommitted it. A decision takes three precommits.'
-          : unexpected('Others have locked too.'),
+          : unexpectedOutcome('Others have locked too.'),
     },
     {
       title: 'Crash',
-      say: '{B} and {C} crash. Their disks keep their own votes, but not the votes that they have received.',
-      acts: [act(['B', 'C'], 'Crash', crash, heal)],
+      caption:
+        '{B} and {C} crash. Their disks keep their own votes, but not the votes that they have received.',
+      acts: [roleAct(['B', 'C'], 'Crash', crashAction, healAction)],
       look: 'decision',
       waits: 'two crashes',
       until: ({ B, C }) => !isUp(B) && !isUp(C),
@@ -85,46 +92,54 @@ export const lockedIn: Lesson = {
         right: 2,
         why: 'A prevote is for the proposal or for nothing. And a replica cannot be sure that a round has failed: somebody may have decided with its precommit.',
       },
-      say: '{A}, {B} and {C} come back, and end round 0. Then {C} stops receiving, so that round 1 stands still.',
+      caption:
+        '{A}, {B} and {C} come back, and end round 0. Then {C} stops receiving, so that round 1 stands still.',
       acts: [
-        act('A', 'Heal the links', heal),
-        together(act('B', 'Restart', restart)),
-        together(
-          act('C', 'Restart', restart, { on: 'precommittedNil' }, { links: 'all', cut: 'in' }),
+        roleAct('A', 'Heal the links', healAction),
+        asSimultaneous(roleAct('B', 'Restart', restartAction)),
+        asSimultaneous(
+          roleAct(
+            'C',
+            'Restart',
+            restartAction,
+            { on: 'precommittedNil' },
+            { links: 'all', cut: 'in' },
+          ),
         ),
       ],
       look: 'decision',
       waits: 'the votes of {L} in round 1',
       until: ({ L }) => hasReported(L, 'precommittedNil'),
       settles: true,
-      show: (seen) => ({
+      show: (observed) => ({
         headline: '{A} proposes soup, without a proof.',
         facts: [
-          ...locks(seen),
-          ...factAbout([seen.L], refusesSoup, 'no', 'refused soup, and prevoted nil'),
+          ...locks(observed),
+          ...seatFacts([observed.L], refusesSoup, 'no', 'refused soup, and prevoted nil'),
         ],
-        arrows: [[seen.A, seen.L, 'soup']],
+        arrows: [[observed.A, observed.L, 'soup']],
       }),
       result: ({ L }) =>
         refusesSoup(L)
           ? '{L} has refused soup, and prevoted nil. {L} is locked on pizza, and {A} shows no proof for soup.'
-          : unexpected('{L} did not get the proposal in time.'),
+          : unexpectedOutcome('{L} did not get the proposal in time.'),
     },
     {
       title: 'A proof',
-      say: '{L} is cut off, and {A} crashes. {C} receives again, and casts the third prevote for soup.',
+      caption:
+        '{L} is cut off, and {A} crashes. {C} receives again, and casts the third prevote for soup.',
       acts: [
-        act('L', 'Cut yourself off', cutOff),
-        act('A', 'Crash', crash),
-        together(act('C', 'Heal the links', heal)),
+        roleAct('L', 'Cut yourself off', cutOffAction),
+        roleAct('A', 'Crash', crashAction),
+        asSimultaneous(roleAct('C', 'Heal the links', healAction)),
       ],
       look: 'decision',
       waits: 'three prevotes for soup',
       until: ({ B, C }) => [B, C].every((one) => hasReported(one, 'locked')),
-      show: (seen) => ({
+      show: (observed) => ({
         headline: 'The proof: 3 prevotes for soup in round 1.',
-        facts: locks(seen),
-        figures: [countOf('Precommits for soup', seen.events('locked').length, 3)],
+        facts: locks(observed),
+        figures: [ratioFigure('Precommits for soup', observed.events('locked').length, 3)],
       }),
       result: () =>
         'Three prevotes of one round are a proof. {B} and {C} have one for soup, and are locked on soup. But two precommits decide nothing.',
@@ -143,37 +158,38 @@ export const lockedIn: Lesson = {
         right: 1,
         why: 'If pizza had been decided, three replicas would be locked on it. Even if one of them lied, soup could have got only two prevotes. So the proof shows that pizza was not decided.',
       },
-      say: '{L} is connected again, and round 1 ends. {C} then cuts itself off, so that round 2 stands still.',
+      caption:
+        '{L} is connected again, and round 1 ends. {C} then cuts itself off, so that round 2 stands still.',
       acts: [
-        act('C', 'Cut yourself off in round 2', { on: 'roundBegan' }, cutOff),
-        together(act('L', 'Heal the links', heal)),
+        roleAct('C', 'Cut yourself off in round 2', { on: 'roundBegan' }, cutOffAction),
+        asSimultaneous(roleAct('L', 'Heal the links', healAction)),
       ],
       look: 'decision',
       waits: 'the prevote of {L} in round 2',
       until: ({ L }) => hasReported(L, 'lockOpened') || L.committed > 0,
       settles: true,
-      show: (seen) => ({
+      show: (observed) => ({
         headline: '{B} shows the proof from round 1.',
         facts: [
-          ...locks(seen),
-          ...factAbout(
-            [seen.L],
+          ...locks(observed),
+          ...seatFacts(
+            [observed.L],
             (one) => hasReported(one, 'lockOpened'),
             'yes',
             'opened its lock of round 0, and prevoted soup',
           ),
         ],
-        arrows: [[seen.B, seen.L, 'proof']],
+        arrows: [[observed.B, observed.L, 'proof']],
       }),
       result: ({ L }) =>
         hasReported(L, 'lockOpened')
           ? '{L} has prevoted soup: the proof from round 1 opened its lock of round 0.'
-          : unexpected('{L} did not vote against its lock.'),
+          : unexpectedOutcome('{L} did not vote against its lock.'),
     },
     {
       title: 'Decide',
-      say: '{C} is connected again. Pizza has to wait for a later height.',
-      acts: [act('C', 'Heal the links', heal)],
+      caption: '{C} is connected again. Pizza has to wait for a later height.',
+      acts: [roleAct('C', 'Heal the links', healAction)],
       look: 'decision',
       waits: 'a decision',
       until: ({ L, B, C }) => [L, B, C].every(({ committed }) => committed > 0),
@@ -181,7 +197,7 @@ export const lockedIn: Lesson = {
       result: ({ L }) =>
         L.log[0]?.includes('soup')
           ? '{L}, {B} and {C} have decided soup.'
-          : unexpected('Height 1 has another command.'),
+          : unexpectedOutcome('Height 1 has another command.'),
     },
   ],
   verdict:

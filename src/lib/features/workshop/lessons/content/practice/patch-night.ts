@@ -1,17 +1,17 @@
 import { seconds } from '#protocols/shared/contract/words.ts';
 import {
-  act,
-  answeredOrStuck,
-  crash,
+  roleAct,
+  isAnsweredOrStuck,
+  crashAction,
   isUp,
-  order,
-  together,
-  unexpected,
+  writeLunchAct,
+  asSimultaneous,
+  unexpectedOutcome,
   type Lesson,
 } from '../../lesson.ts';
-import { answerTime, countOf, stillWaiting } from '../../scenes/show.ts';
+import { answerTimeFigure, ratioFigure, waitTimeFigure } from '../../scenes/scene-extras.ts';
 
-export const patchNight: Lesson = {
+export const patchNightLesson: Lesson = {
   id: 'patch-night',
   title: 'Patch night',
   chapter: 11,
@@ -33,41 +33,41 @@ export const patchNight: Lesson = {
         right: 0,
         why: 'The protocol does not care why a replica is away. A planned absence counts as a failure.',
       },
-      say: '{A} is switched off for an update, and {L} writes.',
-      acts: [act('A', 'Switch off', crash), together(order('L', 'pizza'))],
+      caption: '{A} is switched off for an update, and {L} writes.',
+      acts: [roleAct('A', 'Switch off', crashAction), asSimultaneous(writeLunchAct('L', 'pizza'))],
       waits: 'a commit',
       until: ({ L }) => L.answer !== null,
     },
     {
       title: 'Failure',
-      say: 'That worked. But now {B} loses its power, and {L} writes again.',
-      acts: [act('B', 'Crash', crash), together(order('L', 'soup'))],
+      caption: 'That worked. But now {B} loses its power, and {L} writes again.',
+      acts: [roleAct('B', 'Crash', crashAction), asSimultaneous(writeLunchAct('L', 'soup'))],
       waits: 'an answer',
-      until: answeredOrStuck,
+      until: isAnsweredOrStuck,
       settles: true,
       show: ({ L, all, seconds }) => ({
         figures: [
-          countOf('Replicas that run', all.filter(isUp).length, all.length),
-          ...stillWaiting(L, seconds),
+          ratioFigure('Replicas that run', all.filter(isUp).length, all.length),
+          ...waitTimeFigure(L, seconds),
         ],
       }),
       result: ({ L, seconds }) =>
         L.answer
-          ? unexpected('Soup was committed.')
+          ? unexpectedOutcome('Soup was committed.')
           : `With three seats, the cluster has stopped. Soup has waited for ${seconds} s.`,
     },
     {
       title: 'Five',
       cluster: { protocol: 'raft', seats: 5 },
-      say: 'The same night with five replicas: {A} is off, and {B} fails.',
-      acts: [act(['A', 'B'], 'Crash', crash), together(order('L', 'soup'))],
+      caption: 'The same night with five replicas: {A} is off, and {B} fails.',
+      acts: [roleAct(['A', 'B'], 'Crash', crashAction), asSimultaneous(writeLunchAct('L', 'soup'))],
       waits: 'a commit',
       until: ({ L }) => L.answer !== null,
       show: ({ L, all }) => ({
         logs: 'committed',
         figures: [
-          countOf('Replicas that run', all.filter(isUp).length, all.length),
-          ...answerTime(L),
+          ratioFigure('Replicas that run', all.filter(isUp).length, all.length),
+          ...answerTimeFigure(L),
         ],
       }),
       result: ({ L }) => `With five seats, soup was committed in ${seconds(L.answer?.ms ?? 0)}.`,

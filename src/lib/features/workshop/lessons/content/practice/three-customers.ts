@@ -1,26 +1,33 @@
 import {
-  act,
-  answeredOrStuck,
-  atRest,
-  crash,
-  cutOff,
-  get,
-  heal,
+  roleAct,
+  isAnsweredOrStuck,
+  isQuiescent,
+  crashAction,
+  cutOffAction,
+  getAction,
+  healAction,
   isUp,
-  put,
-  together,
-  unexpected,
+  putAction,
+  asSimultaneous,
+  unexpectedOutcome,
   type Lesson,
   type ReportedReplica,
 } from '../../lesson.ts';
-import { answerFact, bars, countOf, inMessages, stated, stillWaiting } from '../../scenes/show.ts';
+import {
+  answerFact,
+  barFigures,
+  ratioFigure,
+  formatMessageCount,
+  textFigure,
+  waitTimeFigure,
+} from '../../scenes/scene-extras.ts';
 
 const answers = ['Raft.', 'PBFT.', 'No consensus at all.'] as const;
 
 const hasChat = ({ store }: ReportedReplica): boolean =>
   store['chat 1'] === 'hello' && store['chat 2'] === 'hi';
 
-export const threeCustomers: Lesson = {
+export const threeCustomersLesson: Lesson = {
   id: 'three-customers',
   title: 'Three customers',
   chapter: 14,
@@ -43,14 +50,17 @@ export const threeCustomers: Lesson = {
         right: 0,
         why: 'The shop trusts its own servers. PBFT would need more servers and more messages for no gain.',
       },
-      say: 'We try Raft with three replicas. {B} crashes, and {A} writes.',
-      acts: [act('B', 'Crash', crash), together(act('A', 'Write open = yes', put('open', 'yes')))],
+      caption: 'We try Raft with three replicas. {B} crashes, and {A} writes.',
+      acts: [
+        roleAct('B', 'Crash', crashAction),
+        asSimultaneous(roleAct('A', 'Write open = yes', putAction('open', 'yes'))),
+      ],
       waits: 'a commit',
-      until: (seen) => atRest(seen) && !isUp(seen.B),
+      until: (observed) => isQuiescent(observed) && !isUp(observed.B),
       settles: true,
       show: ({ A, messages }) => ({
         facts: answerFact(A),
-        figures: [stated('The write took', inMessages(messages))],
+        figures: [textFigure('The write took', formatMessageCount(messages))],
       }),
       result: ({ messages }) => ({
         text: `Raft survived the crash with 3 replicas. The write took ${messages} messages.`,
@@ -68,17 +78,19 @@ export const threeCustomers: Lesson = {
         right: 1,
         why: 'With Raft, one cheating bank could give any answer.',
       },
-      say: 'We try PBFT with four replicas. {B} lies to clients, and {A} writes and reads.',
+      caption: 'We try PBFT with four replicas. {B} lies to clients, and {A} writes and reads.',
       acts: [
-        act('B', 'Lie', { lie: 'G13' }),
-        together(act('A', 'Write and read', put('balance', '10'), get('balance'))),
+        roleAct('B', 'Lie', { lie: 'G13' }),
+        asSimultaneous(
+          roleAct('A', 'Write and read', putAction('balance', '10'), getAction('balance')),
+        ),
       ],
       waits: 'two answers',
-      until: atRest,
+      until: isQuiescent,
       settles: true,
       show: ({ A, messages, figures: [raft] }) => ({
         facts: [...answerFact(A, 0), ...answerFact(A, 1)],
-        figures: bars(inMessages, {
+        figures: barFigures(formatMessageCount, {
           'A command with Raft': raft,
           'A command with PBFT': Math.round(messages / 2),
         }),
@@ -98,23 +110,24 @@ export const threeCustomers: Lesson = {
         right: 2,
         why: 'Every consensus protocol stops without a quorum. A chat can accept messages now, and merge them later.',
       },
-      say: 'We try PBFT again. {C} is cut off, and writes a message.',
-      acts: [act('C', 'Cut all links, and write', cutOff, put('chat', 'hello'))],
+      caption: 'We try PBFT again. {C} is cut off, and writes a message.',
+      acts: [roleAct('C', 'Cut all links, and write', cutOffAction, putAction('chat', 'hello'))],
       waits: 'an answer',
-      until: answeredOrStuck,
-      show: ({ C, seconds }) => ({ figures: stillWaiting(C, seconds) }),
+      until: isAnsweredOrStuck,
+      show: ({ C, seconds }) => ({ figures: waitTimeFigure(C, seconds) }),
       result: ({ C, seconds }) =>
         C.answer
-          ? unexpected('The message was committed.')
+          ? unexpectedOutcome('The message was committed.')
           : `With the strongest protocol, “hello” has waited for ${seconds} s.`,
     },
     {
       title: 'Cut off',
       cluster: { protocol: 'noconsensus', seats: 3 },
-      say: 'Now we try no consensus. Each message has its own key. {B} is cut off, and writes. {A} writes too.',
+      caption:
+        'Now we try no consensus. Each message has its own key. {B} is cut off, and writes. {A} writes too.',
       acts: [
-        act('B', 'Cut all links, and write', cutOff, put('chat 1', 'hello')),
-        act('A', 'Write', put('chat 2', 'hi')),
+        roleAct('B', 'Cut all links, and write', cutOffAction, putAction('chat 1', 'hello')),
+        roleAct('A', 'Write', putAction('chat 2', 'hi')),
       ],
       look: 'decision',
       waits: 'two answers',
@@ -122,14 +135,14 @@ export const threeCustomers: Lesson = {
     },
     {
       title: 'Merge',
-      say: 'Both were answered at once. {B} heals its links.',
-      acts: [act('B', 'Heal the links', heal)],
+      caption: 'Both were answered at once. {B} heals its links.',
+      acts: [roleAct('B', 'Heal the links', healAction)],
       look: 'decision',
       waits: 'all copies',
       until: ({ all }) => all.every(hasChat),
       settles: true,
       show: ({ all }) => ({
-        figures: [countOf('Copies with both messages', all.filter(hasChat).length, all.length)],
+        figures: [ratioFigure('Copies with both messages', all.filter(hasChat).length, all.length)],
       }),
       result: () => 'Without consensus, nobody waited, and all have both messages.',
     },

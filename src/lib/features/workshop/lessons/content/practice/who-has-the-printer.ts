@@ -1,43 +1,48 @@
 import {
-  act,
-  together,
-  unexpected,
+  roleAct,
+  asSimultaneous,
+  unexpectedOutcome,
   type Lesson,
   type LessonStep,
-  type Seen,
+  type ObservedCluster,
 } from '../../lesson.ts';
-import { atDesk, hasPrinted, printedBy } from '../../printer.ts';
-import { countOf, type AlsoShown } from '../../scenes/show.ts';
+import { printClientAction, hasPrinted, linesPrintedBy } from '../../printer-helpers.ts';
+import { ratioFigure, type SceneExtras } from '../../scenes/scene-extras.ts';
 
-const print = atDesk({ type: 'print' });
+const print = printClientAction({ type: 'print' });
 const raft = { protocol: 'raft', seats: 3, seatsMax: 4 } as const;
 
-function strayLines({ board }: Seen): AlsoShown {
+function strayLines({ board }: ObservedCluster): SceneExtras {
   const printed = board.paper.lines.filter(({ fate }) => fate !== 'refused');
   const stray = printed.filter(({ fate }) => fate === 'mixed');
-  return { figures: [countOf('Lines on a wrong page', stray.length, printed.length)] };
+  return { figures: [ratioFigure('Lines on a wrong page', stray.length, printed.length)] };
 }
 
-const allPrint: Omit<LessonStep, 'title' | 'say'> = {
-  acts: [together(act('all', 'Print my page', print))],
+const allPrint: Omit<LessonStep, 'title' | 'caption'> = {
+  acts: [asSimultaneous(roleAct('all', 'Print my page', print))],
   look: 'paper',
   waits: 'all pages',
   until: ({ all, stillSeconds }) => all.every(hasPrinted) && stillSeconds >= 1,
   show: strayLines,
 };
 
-const fallAsleep: Omit<LessonStep, 'title' | 'say'> = {
-  acts: [act('A', 'Print, and fall asleep', atDesk({ type: 'sleep', line: 3 }), print)],
+const fallAsleep: Omit<LessonStep, 'title' | 'caption'> = {
+  acts: [
+    roleAct('A', 'Print, and fall asleep', printClientAction({ type: 'sleep', line: 3 }), print),
+  ],
   look: 'paper',
   waits: '{A} to fall asleep',
-  until: ({ A }) => A.desk?.isAsleep === true,
+  until: ({ A }) => A.printClient?.isAsleep === true,
 };
 
 const wakeUp: Omit<LessonStep, 'title'> = {
-  say: '{B} wants to print. When the lock has not changed for 12 s, {B} takes it over. Then {A} wakes up.',
+  caption:
+    '{B} wants to print. When the lock has not changed for 12 s, {B} takes it over. Then {A} wakes up.',
   acts: [
-    together(act('B', 'Print my page', print)),
-    together(act('A', 'Wake up while {B} prints', atDesk({ type: 'wakeOnNextPage' }))),
+    asSimultaneous(roleAct('B', 'Print my page', print)),
+    asSimultaneous(
+      roleAct('A', 'Wake up while {B} prints', printClientAction({ type: 'wakeOnNextPage' })),
+    ),
   ],
   look: 'paper',
   waits: 'the page of {B}',
@@ -46,7 +51,7 @@ const wakeUp: Omit<LessonStep, 'title'> = {
   settles: true,
 };
 
-export const whoHasThePrinter: Lesson = {
+export const whoHasThePrinterLesson: Lesson = {
   id: 'who-has-the-printer',
   title: 'Who has the printer?',
   chapter: 11,
@@ -61,22 +66,23 @@ export const whoHasThePrinter: Lesson = {
     {
       title: 'No lock',
       cluster: { ...raft, printer: 'none' },
-      say: 'There is one printer. Everybody prints a page of five lines, all at the same time.',
+      caption: 'There is one printer. Everybody prints a page of five lines, all at the same time.',
       ...allPrint,
       result: ({ board }) =>
         board.paper.mixedPages > 0
           ? 'The lines arrived in any order. Nobody got a whole page.'
-          : unexpected('No page is mixed, although nobody had a lock.'),
+          : unexpectedOutcome('No page is mixed, although nobody had a lock.'),
     },
     {
       title: 'Lock',
       cluster: { ...raft, printer: 'lock' },
-      say: 'Now a program first takes a lock: it writes its name and the next ticket into one key, by cas. It renews the lock while it prints, and then frees it.',
+      caption:
+        'Now a program first takes a lock: it writes its name and the next ticket into one key, by cas. It renews the lock while it prints, and then frees it.',
       ...allPrint,
       result: ({ board: { paper }, all }) =>
         paper.mixedPages === 0 && paper.pages === all.length
           ? 'They printed one after the other, each with a higher ticket. No page is mixed.'
-          : unexpected('The pages did not come one after the other.'),
+          : unexpectedOutcome('The pages did not come one after the other.'),
     },
     {
       title: 'Sleep',
@@ -93,17 +99,17 @@ export const whoHasThePrinter: Lesson = {
         right: 2,
         why: 'A program can stop just after its check. When it goes on, it does not know that time has passed.',
       },
-      say: '{A} prints, and falls asleep between the check and the third line.',
+      caption: '{A} prints, and falls asleep between the check and the third line.',
       ...fallAsleep,
     },
     {
       title: 'Wake',
       ...wakeUp,
-      result(seen) {
-        const late = printedBy(seen, seen.A).find(({ fate }) => fate === 'mixed');
+      result(observed) {
+        const late = linesPrintedBy(observed, observed.A).find(({ fate }) => fate === 'mixed');
         return late
           ? `{A} woke up and printed line ${late.number} on the page of {B}, with the old ticket ${late.token}.`
-          : unexpected('No line of {A} is on another page.');
+          : unexpectedOutcome('No line of {A} is on another page.');
       },
     },
     {
@@ -121,17 +127,17 @@ export const whoHasThePrinter: Lesson = {
         right: 1,
         why: 'The sleeper still believes that it holds the lock. But the printer has seen a higher ticket, and it checks and prints in one step.',
       },
-      say: '{A} prints, and falls asleep again.',
+      caption: '{A} prints, and falls asleep again.',
       ...fallAsleep,
     },
     {
       title: 'Wake',
       ...wakeUp,
-      result(seen) {
-        const late = printedBy(seen, seen.A).find(({ fate }) => fate === 'refused');
-        return late && seen.board.paper.mixedPages === 0
+      result(observed) {
+        const late = linesPrintedBy(observed, observed.A).find(({ fate }) => fate === 'refused');
+        return late && observed.board.paper.mixedPages === 0
           ? `The printer refused the late line of {A}, which had ticket ${late.token}. The page of {B} is clean.`
-          : unexpected('The printer did not refuse a line of {A}.');
+          : unexpectedOutcome('The printer did not refuse a line of {A}.');
       },
     },
   ],

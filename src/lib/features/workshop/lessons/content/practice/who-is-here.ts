@@ -1,30 +1,30 @@
 import {
-  act,
-  cutOff,
-  heal,
-  together,
-  unexpected,
+  roleAct,
+  cutOffAction,
+  healAction,
+  asSimultaneous,
+  unexpectedOutcome,
   type Lesson,
   type ReportedReplica,
-  type Seen,
+  type ObservedCluster,
 } from '../../lesson.ts';
-import { atDesk, isHere } from '../../printer.ts';
-import { countOf, factAbout, type AlsoShown } from '../../scenes/show.ts';
+import { printClientAction, hasLiveSession } from '../../printer-helpers.ts';
+import { ratioFigure, seatFacts, type SceneExtras } from '../../scenes/scene-extras.ts';
 
-const seenBy = ({ desk }: ReportedReplica): number => desk?.sessions ?? 0;
+const seenBy = ({ printClient }: ReportedReplica): number => printClient?.sessions ?? 0;
 
-const sessions = (seen: Seen): AlsoShown => ({
+const sessions = (observed: ObservedCluster): SceneExtras => ({
   facts: [
-    ...factAbout(seen.all, (one) => isHere(seen, one), 'yes', 'has a session'),
-    ...factAbout(seen.all, (one) => !isHere(seen, one), 'no', 'has no session'),
+    ...seatFacts(observed.all, (one) => hasLiveSession(observed, one), 'yes', 'has a session'),
+    ...seatFacts(observed.all, (one) => !hasLiveSession(observed, one), 'no', 'has no session'),
   ],
   figures: [
-    countOf('Here, by the cluster', seen.board.here.length, seen.seats),
-    countOf('Here, by the watch of {B}', seenBy(seen.B), seen.seats),
+    ratioFigure('Here, by the cluster', observed.board.here.length, observed.seats),
+    ratioFigure('Here, by the watch of {B}', seenBy(observed.B), observed.seats),
   ],
 });
 
-export const whoIsHere: Lesson = {
+export const whoIsHereLesson: Lesson = {
   id: 'who-is-here',
   title: 'Who is here?',
   chapter: 11,
@@ -39,8 +39,9 @@ export const whoIsHere: Lesson = {
     {
       title: 'Arrive',
       cluster: { protocol: 'raft', seats: 5, seatsMax: 7, printer: 'lock' },
-      say: 'Everybody opens a session: a key that their phone renews every 3 s. Each phone also has a watch: a feed of the changes of these keys.',
-      acts: [act('all', 'Open my session', atDesk({ type: 'arrive' }))],
+      caption:
+        'Everybody opens a session: a key that their phone renews every 3 s. Each phone also has a watch: a feed of the changes of these keys.',
+      acts: [roleAct('all', 'Open my session', printClientAction({ type: 'openSession' }))],
       look: 'sessions',
       waits: 'all sessions',
       until: ({ board, all, seats }) =>
@@ -56,32 +57,36 @@ export const whoIsHere: Lesson = {
         right: 3,
         why: 'A watch tells the changes that its own replica commits. A replica that is cut off commits nothing, and that looks just like no change.',
       },
-      say: '{A} falls asleep, as a locked phone does. {B} is cut off. Neither tells anybody.',
+      caption: '{A} falls asleep, as a locked phone does. {B} is cut off. Neither tells anybody.',
       acts: [
-        together(act('A', 'Fall asleep', { pull: 'pause' })),
-        together(act('B', 'Cut all links', cutOff)),
+        asSimultaneous(roleAct('A', 'Fall asleep', { control: 'pause' })),
+        asSimultaneous(roleAct('B', 'Cut all links', cutOffAction)),
       ],
       look: 'sessions',
       waits: 'two sessions to end',
-      until: (seen) => seen.seconds >= 2 && !isHere(seen, seen.A) && !isHere(seen, seen.B),
+      until: (observed) =>
+        observed.seconds >= 2 &&
+        !hasLiveSession(observed, observed.A) &&
+        !hasLiveSession(observed, observed.B),
       settles: true,
       show: sessions,
       result: ({ B, seats }) =>
         seenBy(B) === seats
           ? `The sessions of {A} and {B} have ended. But the watch of {B} still shows all ${seats}.`
-          : unexpected('The watch of {B} did not stay as it was.'),
+          : unexpectedOutcome('The watch of {B} did not stay as it was.'),
     },
     {
       title: 'Return',
-      say: '{B} comes back.',
-      acts: [act('B', 'Heal the links', heal)],
+      caption: '{B} comes back.',
+      acts: [roleAct('B', 'Heal the links', healAction)],
       look: 'sessions',
       waits: 'the session of {B}',
-      until: (seen) => isHere(seen, seen.B) && seenBy(seen.B) === seen.board.here.length,
+      until: (observed) =>
+        hasLiveSession(observed, observed.B) && seenBy(observed.B) === observed.board.here.length,
       show: sessions,
-      result: (seen) =>
-        isHere(seen, seen.A)
-          ? unexpected('{A} still has a session.')
+      result: (observed) =>
+        hasLiveSession(observed, observed.A)
+          ? unexpectedOutcome('{A} still has a session.')
           : 'The watch of {B} has caught up on what it missed. {B} found its own session ended, and opened a new one. {A} still sleeps.',
     },
   ],

@@ -1,37 +1,38 @@
 import { seconds } from '#protocols/shared/contract/words.ts';
 import {
-  act,
-  allHave,
-  heal,
-  order,
-  together,
-  unexpected,
+  roleAct,
+  allHaveLunch,
+  healAction,
+  writeLunchAct,
+  asSimultaneous,
+  unexpectedOutcome,
   type Lesson,
-  type Seen,
-  type Who,
+  type ObservedCluster,
+  type RoleSelector,
 } from '../../lesson.ts';
-import { answerTime, factAbout, type AlsoShown } from '../../scenes/show.ts';
+import { answerTimeFigure, seatFacts, type SceneExtras } from '../../scenes/scene-extras.ts';
 
 const delayMs = 10_000;
-const slow = (who: Who) => together(act(who, 'Slow down my links', { links: 'all', delayMs }));
-const until = ({ B }: Seen): boolean => B.answer !== null;
-const took = ({ B }: Seen): string => seconds(B.answer?.ms ?? 0);
+const slow = (who: RoleSelector) =>
+  asSimultaneous(roleAct(who, 'Slow down my links', { links: 'all', delayMs }));
+const until = ({ B }: ObservedCluster): boolean => B.answer !== null;
+const took = ({ B }: ObservedCluster): string => seconds(B.answer?.ms ?? 0);
 
 /** The names of the replicas whose batch was left out. */
-const leftOut = ({ events, names }: Seen): readonly string[] =>
+const leftOut = ({ events, names }: ObservedCluster): readonly string[] =>
   events('subsetAgreed').map(({ ids }) => names(ids));
 
-const batches = (seen: Seen): AlsoShown => ({
-  facts: factAbout(
-    seen.all,
-    ({ name }) => leftOut(seen).includes(name),
+const batches = (observed: ObservedCluster): SceneExtras => ({
+  facts: seatFacts(
+    observed.all,
+    ({ name }) => leftOut(observed).includes(name),
     'no',
     'its batch was left out',
   ),
-  figures: answerTime(seen.B),
+  figures: answerTimeFigure(observed.B),
 });
 
-export const nobodyToSlowDown: Lesson = {
+export const nobodyToSlowDownLesson: Lesson = {
   id: 'nobody-to-slow-down',
   title: 'Slow down the leader',
   chapter: 10,
@@ -50,23 +51,24 @@ export const nobodyToSlowDown: Lesson = {
     {
       title: 'PBFT',
       cluster: { protocol: 'pbft', seats: 4 },
-      say: 'Under PBFT, {L} leads. An attacker delays all its messages by ten seconds, and {B} writes.',
-      acts: [slow('L'), together(order('B', 'pizza'))],
+      caption:
+        'Under PBFT, {L} leads. An attacker delays all its messages by ten seconds, and {B} writes.',
+      acts: [slow('L'), asSimultaneous(writeLunchAct('B', 'pizza'))],
       waits: 'the write',
       until,
       show: ({ L, B, events }) => ({
-        facts: factAbout(
+        facts: seatFacts(
           [L],
           () => events('viewChangeStarted').length > 0,
           'no',
           'the others replace it after their timeout',
         ),
-        figures: answerTime(B),
+        figures: answerTimeFigure(B),
       }),
-      result: (seen) =>
-        seen.events('viewChangeStarted').length === 0
-          ? unexpected('Nobody had to replace {L}.')
-          : `The write took ${took(seen)}. The others waited for their timeout, and then replaced {L}. The attacker can do the same to the next primary.`,
+      result: (observed) =>
+        observed.events('viewChangeStarted').length === 0
+          ? unexpectedOutcome('Nobody had to replace {L}.')
+          : `The write took ${took(observed)}. The others waited for their timeout, and then replaced {L}. The attacker can do the same to the next primary.`,
     },
     {
       title: 'No leader',
@@ -83,26 +85,28 @@ export const nobodyToSlowDown: Lesson = {
         right: 2,
         why: 'They count batches, not seconds. If they disagree whether a batch came in time, they vote again, and a common coin ends the tie.',
       },
-      say: 'The same attack on {L}, and {B} writes again.',
-      acts: [slow('L'), together(order('B', 'soup'))],
+      caption: 'The same attack on {L}, and {B} writes again.',
+      acts: [slow('L'), asSimultaneous(writeLunchAct('B', 'soup'))],
       look: 'decision',
       waits: 'the write',
       until,
       settles: true,
       show: batches,
-      result: (seen) =>
-        leftOut(seen).includes(seen.L.name)
-          ? `The write took ${took(seen)}. The others left out the batch of {L}, and no timeout was needed.`
-          : unexpected('The batch of {L} came in time.'),
+      result: (observed) =>
+        leftOut(observed).includes(observed.L.name)
+          ? `The write took ${took(observed)}. The others left out the batch of {L}, and no timeout was needed.`
+          : unexpectedOutcome('The batch of {L} came in time.'),
     },
     {
       title: 'Too late',
-      say: 'The attacker leaves {L} alone. Its last delayed messages need up to ten more seconds.',
-      acts: [act('L', 'Heal my links', heal)],
+      caption:
+        'The attacker leaves {L} alone. Its last delayed messages need up to ten more seconds.',
+      acts: [roleAct('L', 'Heal my links', healAction)],
       look: 'decision',
       waits: 'the delayed messages',
       // A link keeps the order of its messages, so {L} stays slow until the last delayed one has arrived.
-      until: (seen) => seen.seconds * 1_000 >= delayMs && allHave(seen.all, 'soup'),
+      until: (observed) =>
+        observed.seconds * 1_000 >= delayMs && allHaveLunch(observed.all, 'soup'),
       show: () => ({
         headline: 'Slot 1 is closed, without the batch of {L}.',
         logs: 'decided',
@@ -112,16 +116,16 @@ export const nobodyToSlowDown: Lesson = {
     },
     {
       title: 'Next victim',
-      say: 'Now the attacker slows down {A}, and {B} writes once more.',
-      acts: [slow('A'), together(order('B', 'tea'))],
+      caption: 'Now the attacker slows down {A}, and {B} writes once more.',
+      acts: [slow('A'), asSimultaneous(writeLunchAct('B', 'tea'))],
       look: 'decision',
       waits: 'the write',
-      until: (seen) => until(seen) && seen.B.store['lunch'] === 'tea',
+      until: (observed) => until(observed) && observed.B.store['lunch'] === 'tea',
       show: batches,
-      result: (seen) =>
-        leftOut(seen).includes(seen.A.name)
-          ? `The write took ${took(seen)}. This time the batch of {A} was left out.`
-          : unexpected('The batch of {A} came in time.'),
+      result: (observed) =>
+        leftOut(observed).includes(observed.A.name)
+          ? `The write took ${took(observed)}. This time the batch of {A} was left out.`
+          : unexpectedOutcome('The batch of {A} came in time.'),
     },
   ],
   verdict:

@@ -1,25 +1,25 @@
 import {
-  act,
+  roleAct,
   hasReported,
-  input,
-  together,
-  unexpected,
+  inputAction,
+  asSimultaneous,
+  unexpectedOutcome,
   type Lesson,
   type ReportedReplica,
-  type Seen,
+  type ObservedCluster,
 } from '../../lesson.ts';
-import { countOf, decisionFacts, factAbout, stated } from '../../scenes/show.ts';
+import { ratioFigure, decisionFacts, seatFacts, textFigure } from '../../scenes/scene-extras.ts';
 
-const tea = input(0);
-const soup = input(1);
+const tea = inputAction(0);
+const soup = inputAction(1);
 const sidesIn = (notes: ReportedReplica['notes']) =>
   notes.filter(({ note }) => note === 'coinOpened').map(({ number }) => (number ? 'soup' : 'tea'));
-const coinsIn = ({ events }: Seen) => sidesIn(events('coinOpened'));
+const coinsIn = ({ events }: ObservedCluster) => sidesIn(events('coinOpened'));
 const coinOf = ({ notes }: ReportedReplica) => sidesIn(notes)[0];
-const lastRound = ({ events }: Seen): number =>
+const lastRound = ({ events }: ObservedCluster): number =>
   Math.max(0, ...events('instanceDecided').map(({ number }) => number));
 
-export const oneCoinForAll: Lesson = {
+export const oneCoinForAllLesson: Lesson = {
   id: 'one-coin-for-all',
   title: 'One coin for all',
   chapter: 10,
@@ -43,13 +43,14 @@ export const oneCoinForAll: Lesson = {
         right: 1,
         why: 'If one share were enough, the liar could look first. If all four were needed, it could keep the coin closed for ever. With two, the liar needs an honest replica, but the honest ones do not need the liar.',
       },
-      say: 'All four want soup. A round ends with a coin, and they decide soup only if the coin shows soup too.',
-      acts: [together(act('all', 'I want soup', soup))],
+      caption:
+        'All four want soup. A round ends with a coin, and they decide soup only if the coin shows soup too.',
+      acts: [asSimultaneous(roleAct('all', 'I want soup', soup))],
       look: 'decision',
       waits: 'the votes of round 1',
       until: ({ events }) => events('valuesFixed').length >= 4,
       show: ({ all }) => ({
-        facts: factAbout(
+        facts: seatFacts(
           all,
           (one) => hasReported(one, 'valuesFixed'),
           'yes',
@@ -61,40 +62,43 @@ export const oneCoinForAll: Lesson = {
     },
     {
       title: 'A share',
-      say: '{C} gives a share.',
-      acts: [act('C', 'Give my share', { toss: true })],
+      caption: '{C} gives a share.',
+      acts: [roleAct('C', 'Give my share', { toss: true })],
       look: 'decision',
       waits: 'the coin, or 3 s without it',
-      until: (seen) => coinsIn(seen).length > 0 || seen.seconds >= 3,
-      show: (seen) => ({
+      until: (observed) => coinsIn(observed).length > 0 || observed.seconds >= 3,
+      show: (observed) => ({
         headline: 'The coin is closed.',
-        arrows: [seen.L, seen.A, seen.B].map((one) => [seen.C, one, 'share']),
-        figures: coinsIn(seen).length > 0 ? [] : [countOf('Shares for the coin', 1, 2)],
+        arrows: [observed.L, observed.A, observed.B].map((one) => [observed.C, one, 'share']),
+        figures: coinsIn(observed).length > 0 ? [] : [ratioFigure('Shares for the coin', 1, 2)],
       }),
-      result: (seen) =>
-        coinsIn(seen).length > 0
-          ? unexpected('Somebody else has given a share too, and the coin is open.')
+      result: (observed) =>
+        coinsIn(observed).length > 0
+          ? unexpectedOutcome('Somebody else has given a share too, and the coin is open.')
           : 'All have the share of {C}, and the coin is still closed. One share tells nothing about it.',
     },
     {
       title: 'The coin',
-      say: '{A} gives a share too. {L} and {B} keep theirs.',
-      acts: [act('A', 'Give my share', { toss: true })],
+      caption: '{A} gives a share too. {L} and {B} keep theirs.',
+      acts: [roleAct('A', 'Give my share', { toss: true })],
       look: 'decision',
       waits: 'the coin',
-      until: (seen) => coinsIn(seen).length > 0 && seen.stillSeconds >= 1,
+      until: (observed) => coinsIn(observed).length > 0 && observed.stillSeconds >= 1,
       settles: true,
-      show: (seen) => ({
+      show: (observed) => ({
         headline:
-          coinsIn(seen)[0] === 'soup' ? 'Soup is decided.' : 'All keep soup for one more round.',
-        facts: seen.all.flatMap((one) =>
-          factAbout([one], () => coinOf(one), 'coin', `sees the coin: ${coinOf(one)}`),
+          coinsIn(observed)[0] === 'soup'
+            ? 'Soup is decided.'
+            : 'All keep soup for one more round.',
+        facts: observed.all.flatMap((one) =>
+          seatFacts([one], () => coinOf(one), 'coin', `sees the coin: ${coinOf(one)}`),
         ),
-        figures: [countOf('Shares for the coin', 2, 2)],
+        figures: [ratioFigure('Shares for the coin', 2, 2)],
       }),
-      result: (seen) => {
-        const [side, ...others] = coinsIn(seen);
-        if (others.some((other) => other !== side)) return unexpected('They see different coins.');
+      result: (observed) => {
+        const [side, ...others] = coinsIn(observed);
+        if (others.some((other) => other !== side))
+          return unexpectedOutcome('They see different coins.');
         const end = side === 'soup' ? 'so soup is decided' : 'so they keep soup for one more round';
         return `Two shares have opened the coin. It shows ${side} for everybody, ${end}.`;
       },
@@ -114,26 +118,26 @@ export const oneCoinForAll: Lesson = {
         right: 2,
         why: 'A false share gives no valid signature, so a replica takes another one. And in each round, the true coin shows the helpful side one time in two.',
       },
-      say: '{C} starts to lie. Everybody chooses.',
+      caption: '{C} starts to lie. Everybody chooses.',
       acts: [
-        together(act('C', 'Lie', { lie: 'CL1' }, { lie: 'CL3' }, tea)),
-        together(act('L', 'I want tea', tea)),
-        together(act(['A', 'B'], 'I want soup', soup)),
+        asSimultaneous(roleAct('C', 'Lie', { lie: 'CL1' }, { lie: 'CL3' }, tea)),
+        asSimultaneous(roleAct('L', 'I want tea', tea)),
+        asSimultaneous(roleAct(['A', 'B'], 'I want soup', soup)),
       ],
       look: 'decision',
       waits: 'a decision',
       until: ({ L, A, B }) => [L, A, B].every(({ decisions }) => decisions.length > 0),
       settles: true,
-      show: (seen) => ({
-        facts: decisionFacts([seen.L, seen.A, seen.B]),
-        figures: [stated('Decided in round', lastRound(seen))],
+      show: (observed) => ({
+        facts: decisionFacts([observed.L, observed.A, observed.B]),
+        figures: [textFigure('Decided in round', lastRound(observed))],
       }),
-      result: (seen) => {
-        const { L, A, B } = seen;
+      result: (observed) => {
+        const { L, A, B } = observed;
         const [value, ...others] = [L, A, B].map(({ decisions }) => decisions[0]);
         if (others.some((other) => other !== value))
-          return unexpected('They have decided differently.');
-        return `{L}, {A} and {B} have decided ${value} in round ${lastRound(seen)}, without a leader and without a timeout.`;
+          return unexpectedOutcome('They have decided differently.');
+        return `{L}, {A} and {B} have decided ${value} in round ${lastRound(observed)}, without a leader and without a timeout.`;
       },
     },
   ],

@@ -1,15 +1,15 @@
 import {
-  act,
-  input,
-  together,
-  unexpected,
+  roleAct,
+  inputAction,
+  asSimultaneous,
+  unexpectedOutcome,
   type Lesson,
   type LessonAction,
-  type Seen,
+  type ObservedCluster,
 } from '../../lesson.ts';
-import { bars, decisionFacts, factAbout, stated } from '../../scenes/show.ts';
+import { barFigures, decisionFacts, seatFacts, textFigure } from '../../scenes/scene-extras.ts';
 
-const cluster = { protocol: 'benor', seats: 4, seatsMax: 7, pace: 'lecture' } as const;
+const cluster = { protocol: 'benor', seats: 4, seatsMax: 7, profile: 'lecture' } as const;
 const tea = ['L', 'B', 'D', 'F'] as const;
 const soup = ['A', 'C', 'E'] as const;
 
@@ -19,21 +19,26 @@ const laterFlips = Array.from({ length: 40 }, () => [{ on: 'tossAwaited' }, toss
 const loadCoin: LessonAction = { lie: 'OL4' };
 
 /** The mean last phase under a fair network, by the number of replicas (`protocols/benor/chances.ts`). */
-export const phasesExpected: Readonly<Record<number, number>> = { 4: 4.2, 5: 3.9, 6: 5.7, 7: 5.3 };
+export const benOrExpectedPhases: Readonly<Record<number, number>> = {
+  4: 4.2,
+  5: 3.9,
+  6: 5.7,
+  7: 5.3,
+};
 
 /** What all have decided; `undefined` until they have, and if they differ. */
-function decisionIn({ all }: Seen): string | undefined {
+function decisionIn({ all }: ObservedCluster): string | undefined {
   const [first, ...others] = all.map(({ decisions }) => decisions[0]);
   return others.every((other) => other === first) ? first : undefined;
 }
 /** The phase of the last decision; `undefined` if none was reported in this step. */
-const lastPhase = ({ events }: Seen): number | undefined =>
+const lastPhase = ({ events }: ObservedCluster): number | undefined =>
   events('instanceDecided')
     .map(({ number }) => number)
     .sort((a, b) => b - a)[0];
 const stubbornPhases = 8;
 
-export const tossForIt: Lesson = {
+export const tossForItLesson: Lesson = {
   id: 'toss-for-it',
   title: 'Toss for it',
   chapter: 10,
@@ -48,36 +53,38 @@ export const tossForIt: Lesson = {
     {
       title: 'Wishes',
       cluster: { ...cluster, switches: ['toss-by-hand'] },
-      say: 'Tea or soup? Nobody leads here. Each replica tells the others what it wants, and looks for a majority.',
+      caption:
+        'Tea or soup? Nobody leads here. Each replica tells the others what it wants, and looks for a majority.',
       acts: [
-        together(act(tea, 'I want tea', input(0))),
-        together(act(soup, 'I want soup', input(1))),
+        asSimultaneous(roleAct(tea, 'I want tea', inputAction(0))),
+        asSimultaneous(roleAct(soup, 'I want soup', inputAction(1))),
       ],
       look: 'decision',
       waits: 'the first answers',
-      until: (seen) =>
-        seen.events('tossAwaited').length > 0 ||
-        seen.all.some(({ term, committed }) => term > 1 || committed > 0),
+      until: (observed) =>
+        observed.events('tossAwaited').length > 0 ||
+        observed.all.some(({ term, committed }) => term > 1 || committed > 0),
     },
     {
       title: 'Coins',
-      say: 'No majority is in sight. Flip your coin: it says what you want now. If more flips are needed, your replica makes them.',
-      acts: [act('all', 'Flip my coin', toss, ...laterFlips)],
+      caption:
+        'No majority is in sight. Flip your coin: it says what you want now. If more flips are needed, your replica makes them.',
+      acts: [roleAct('all', 'Flip my coin', toss, ...laterFlips)],
       look: 'decision',
       waits: 'everybody to decide',
-      until: (seen) => decisionIn(seen) !== undefined,
-      show: (seen) => ({
-        facts: decisionFacts(seen.all),
-        figures: bars((amount) => `${amount} phases`, {
-          'This run': lastPhase(seen),
-          'On average': phasesExpected[seen.seats],
+      until: (observed) => decisionIn(observed) !== undefined,
+      show: (observed) => ({
+        facts: decisionFacts(observed.all),
+        figures: barFigures((amount) => `${amount} phases`, {
+          'This run': lastPhase(observed),
+          'On average': benOrExpectedPhases[observed.seats],
         }),
       }),
-      result: (seen) => {
-        const { all, seats } = seen;
-        const phase = lastPhase(seen);
+      result: (observed) => {
+        const { all, seats } = observed;
+        const phase = lastPhase(observed);
         const when = phase === undefined ? '' : ` in phase ${phase}`;
-        return `All ${all.length} decided ${decisionIn(seen)}${when}. With ${seats} replicas, that takes ${phasesExpected[seats]} phases on average.`;
+        return `All ${all.length} decided ${decisionIn(observed)}${when}. With ${seats} replicas, that takes ${benOrExpectedPhases[seats]} phases on average.`;
       },
     },
     {
@@ -95,30 +102,38 @@ export const tossForIt: Lesson = {
         right: 1,
         why: 'A coin only says what a replica wants next. A decision still needs a majority in one phase, and after it no other value can get one.',
       },
-      say: 'The same again, but every coin shows what its owner wanted at first.',
+      caption: 'The same again, but every coin shows what its owner wanted at first.',
       acts: [
-        together(act(tea, 'Load my coin for tea', loadCoin, input(0))),
-        together(act(soup, 'Load my coin for soup', loadCoin, input(1))),
+        asSimultaneous(roleAct(tea, 'Load my coin for tea', loadCoin, inputAction(0))),
+        asSimultaneous(roleAct(soup, 'Load my coin for soup', loadCoin, inputAction(1))),
       ],
       look: 'decision',
       waits: `a decision, or ${stubbornPhases} phases without one`,
-      until: (seen) =>
-        decisionIn(seen) !== undefined || seen.all.every(({ term }) => term > stubbornPhases),
+      until: (observed) =>
+        decisionIn(observed) !== undefined ||
+        observed.all.every(({ term }) => term > stubbornPhases),
       settles: true,
-      show: (seen) => ({
+      show: (observed) => ({
         facts: [
-          ...decisionFacts(seen.all),
-          ...factAbout(seen.all, ({ decisions }) => decisions.length === 0, 'waits', 'undecided'),
+          ...decisionFacts(observed.all),
+          ...seatFacts(
+            observed.all,
+            ({ decisions }) => decisions.length === 0,
+            'waits',
+            'undecided',
+          ),
         ],
-        figures: decisionIn(seen) ? [] : [stated('Phases without a decision', stubbornPhases)],
+        figures: decisionIn(observed)
+          ? []
+          : [textFigure('Phases without a decision', stubbornPhases)],
       }),
-      result: (seen) => {
-        const value = decisionIn(seen);
+      result: (observed) => {
+        const value = decisionIn(observed);
         if (!value)
           return `After ${stubbornPhases} phases, nothing is decided, and so nothing is wrong.`;
-        return seen.seats % 2 === 1
+        return observed.seats % 2 === 1
           ? `All decided ${value}: one side had one replica more, and the order of messages showed that.`
-          : unexpected(`All decided ${value}, so some coin was not loaded.`);
+          : unexpectedOutcome(`All decided ${value}, so some coin was not loaded.`);
       },
     },
   ],

@@ -1,30 +1,33 @@
 <script lang="ts">
   import { agendaVersion } from '#features/workshop/lessons/agenda.ts';
-  import { agendas } from '#features/workshop/lessons/content/index.ts';
-  import { count, lastSeenWords } from '#ui/base/kit/words/amounts.ts';
+  import { builtInAgendas } from '#features/workshop/lessons/content/index.ts';
+  import { pluralize, formatLastSeen } from '#ui/base/kit/text/amounts.ts';
   import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { agendaTitle, totalMinutes } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
   import {
-    dropAgenda,
-    editorAddress,
-    keptAgendaProblems,
-    keptAgendas,
-  } from '#features/workshop/ui/lessons/agendas/kept-agendas.ts';
+    agendaTitle,
+    agendaMinutes,
+  } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
+  import {
+    deleteAgenda,
+    agendaEditorAddress,
+    storedAgendaProblems,
+    storedAgendas,
+  } from '#features/workshop/ui/lessons/agendas/stored-agendas.ts';
   import OpenAgenda from '#features/workshop/ui/lessons/picker/OpenAgenda.svelte';
-  import { editCopy } from '../actions.ts';
+  import { editAgendaCopy } from '../actions.ts';
 
   /** The agendas of this browser, and the ways to begin one. */
-  let kept = $state.raw(keptAgendas());
-  let problems = $state.raw(keptAgendaProblems());
+  let stored = $state.raw(storedAgendas());
+  let problems = $state.raw(storedAgendaProblems());
 
   function refresh() {
-    kept = keptAgendas();
-    problems = keptAgendaProblems();
+    stored = storedAgendas();
+    problems = storedAgendaProblems();
   }
 
   function drop(id: string) {
-    dropAgenda(id);
+    deleteAgenda(id);
     refresh();
   }
 </script>
@@ -38,15 +41,18 @@
       class="primary"
       type="button"
       onclick={() =>
-        editCopy({ agenda: { version: agendaVersion, title: '', items: [] }, isForeign: false })}
+        editAgendaCopy({
+          agenda: { version: agendaVersion, title: '', items: [] },
+          isForeign: false,
+        })}
     >
       New agenda
     </button>
-    {#each agendas as [minutes, agenda] (minutes)}
+    {#each builtInAgendas as [minutes, agenda] (minutes)}
       <button
         type="button"
         onclick={() =>
-          editCopy({
+          editAgendaCopy({
             agenda: { ...agenda, title: `My workshop of ${minutes} minutes` },
             isForeign: false,
           })}
@@ -57,23 +63,23 @@
   </section>
   <section class="surface stack">
     <h2>Open one</h2>
-    <OpenAgenda onOpen={(agenda) => editCopy({ agenda, isForeign: true })} />
+    <OpenAgenda onOpen={(agenda) => editAgendaCopy({ agenda, isForeign: true })} />
   </section>
   <section class="kept surface stack">
     <h2>In this browser</h2>
-    {#if kept.length + problems.length === 0}<p class="soft">You have no agenda yet.</p>{/if}
+    {#if stored.length + problems.length === 0}<p class="soft">You have no agenda yet.</p>{/if}
     <ul>
-      {#each kept as { id, agenda, isForeign, changedAt } (id)}
+      {#each stored as { id, agenda, isForeign, changedAt } (id)}
         <li class="listed">
           <div>
             <bdi id="agenda-{id}">
-              <a href={editorAddress(id)}><Text value={agendaTitle(agenda)} /></a>
+              <a href={agendaEditorAddress(id)}><Text value={agendaTitle(agenda)} /></a>
             </bdi>
             <span class="small soft">
               <Text
-                value="{count(agenda.items.length, 'item')}, {totalMinutes(
+                value="{pluralize(agenda.items.length, 'item')}, {agendaMinutes(
                   agenda,
-                )} min · changed {lastSeenWords(changedAt, Date.now())}{isForeign
+                )} min · changed {formatLastSeen(changedAt, Date.now())}{isForeign
                   ? ' · from a link or a file'
                   : ''}"
               />
@@ -82,7 +88,7 @@
           <button
             type="button"
             aria-describedby="agenda-{id}"
-            onclick={() => editCopy({ agenda, isForeign })}
+            onclick={() => editAgendaCopy({ agenda, isForeign })}
           >
             Copy
           </button>

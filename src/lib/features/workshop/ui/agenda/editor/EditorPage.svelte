@@ -2,27 +2,28 @@
   import { goto } from '$app/navigation';
   import { isSame } from '#protocols/shared/kit/same.ts';
   import {
-    keptAgenda,
-    keptAgendaProblem,
-  } from '#features/workshop/ui/lessons/agendas/kept-agendas.ts';
+    loadAgenda,
+    storedAgendaProblem,
+  } from '#features/workshop/ui/lessons/agendas/stored-agendas.ts';
   import Page from '#ui/base/site/Page.svelte';
   import { AgendaDraft } from './draft.svelte.ts';
-  import Editor from './Editor.svelte';
+  import AgendaEditor from './AgendaEditor.svelte';
   import Handout from '../handout/Handout.svelte';
 
   /** The page of one of this browser's agendas. */
   const { id }: { id: string } = $props();
   const draft = $derived.by(() => {
-    const kept = keptAgenda(id);
-    return kept && new AgendaDraft(kept);
+    const stored = loadAgenda(id);
+    return stored && new AgendaDraft(stored);
   });
-  const problem = $derived(keptAgendaProblem(id));
+  const problem = $derived(storedAgendaProblem(id));
   let isHandout = $state(false);
 
   /** Otherwise the next change here would undo the work of another tab. */
   function onstorage() {
-    const kept = keptAgenda(id);
-    if (kept && draft?.isSaved && !isSame(kept.agenda, draft.agenda)) draft.follow(kept.agenda);
+    const stored = loadAgenda(id);
+    if (stored && draft?.isSaved && !isSame(stored.agenda, draft.agenda))
+      draft.follow(stored.agenda);
   }
 </script>
 
@@ -47,7 +48,7 @@
         <a href="#/agendas">All your agendas</a>
       </div>
     {/snippet}
-    {#key draft}<Editor {draft} onHandout={() => (isHandout = true)} />{/key}
+    {#key draft}<AgendaEditor {draft} onHandout={() => (isHandout = true)} />{/key}
   </Page>
 {/if}
 

@@ -1,12 +1,19 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
-  import { agendaLimits, faultOf, type AgendaItem } from '#features/workshop/lessons/agenda.ts';
+  import {
+    agendaLimits,
+    agendaItemProblem,
+    type AgendaItem,
+  } from '#features/workshop/lessons/agenda.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { minutesOf, titleOf } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
-  import type { AgendaDraft, DraftRow } from './draft.svelte.ts';
-  import Facts from '../Facts.svelte';
-  import { itemFacts, kindWords, orderWarning } from '../facts.ts';
+  import {
+    itemMinutesOf,
+    itemTitleOf,
+  } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
+  import type { AgendaDraft, AgendaDraftRow } from './draft.svelte.ts';
+  import ItemDetails from '../ItemDetails.svelte';
+  import { agendaItemInfo, itemTypeLabels, prerequisiteWarning } from '../item-info.ts';
   import ItemProblem from '../ItemProblem.svelte';
   import QuestionFields from './QuestionFields.svelte';
   import TextField from '../TextField.svelte';
@@ -14,15 +21,15 @@
   /** One item in the editor. An unfinished one is open at first. */
   interface Props {
     readonly draft: AgendaDraft;
-    readonly row: DraftRow;
+    readonly row: AgendaDraftRow;
     readonly index: number;
     readonly onRemove: () => void;
   }
   const { draft, row, index, onRemove }: Props = $props();
   const { item } = $derived(row);
-  const facts = $derived(itemFacts(item));
-  const fault = $derived(faultOf(item));
-  const warning = $derived(orderWarning(draft.agenda.items, index));
+  const info = $derived(agendaItemInfo(item));
+  const fault = $derived(agendaItemProblem(item));
+  const warning = $derived(prerequisiteWarning(draft.agenda.items, index));
   const number = $derived(index + 1);
   let isOpen = $state(untrack(() => fault !== ''));
   const change = (changed: AgendaItem) => draft.change(row.key, changed);
@@ -55,12 +62,12 @@
     <div>
       <p class="small soft">
         <Text
-          value="{number}. {kindWords[item.type]} · {minutesOf(item)} min{item.note
+          value="{number}. {itemTypeLabels[item.type]} · {itemMinutesOf(item)} min{item.note
             ? ' · with a note'
             : ''}"
         />
       </p>
-      <h3 dir="auto"><Text value={titleOf(item)} /></h3>
+      <h3 dir="auto"><Text value={itemTitleOf(item)} /></h3>
     </div>
     <div class="row tight">
       <button
@@ -104,7 +111,7 @@
       </button>
     </div>
   </div>
-  {#if facts}<div><Facts {facts} /></div>{/if}
+  {#if info}<div><ItemDetails {info} /></div>{/if}
   <ItemProblem {item} />
   {#if warning !== ''}<p class="row small tone-unknown">
       <Icon name="warning" size={16} /><Text value={warning} />
@@ -137,7 +144,7 @@
           min="0"
           max={agendaLimits.minutesMax}
           value={item.minutes}
-          placeholder={String(minutesOf(item))}
+          placeholder={String(itemMinutesOf(item))}
           oninput={({ currentTarget }) => setMinutes(currentTarget)}
         />
       </label>

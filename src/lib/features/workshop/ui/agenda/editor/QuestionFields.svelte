@@ -1,14 +1,15 @@
 <script lang="ts">
-  import { agendaLimits, type OwnQuestion } from '#features/workshop/lessons/agenda.ts';
+  import { agendaLimits, type CustomQuestion } from '#features/workshop/lessons/agenda.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import TextField from '../TextField.svelte';
 
   /** A custom question with its answers. */
-  const { item, onChange }: { item: OwnQuestion; onChange: (item: OwnQuestion) => void } = $props();
+  const { item, onChange }: { item: CustomQuestion; onChange: (item: CustomQuestion) => void } =
+    $props();
   const { textMax, answerMax, answersMin, answersMax } = agendaLimits;
   const name = $props.id();
   const { answers, right } = $derived(item);
-  const change = (part: Partial<OwnQuestion>) => onChange({ ...item, ...part });
+  const change = (part: Partial<CustomQuestion>) => onChange({ ...item, ...part });
 
   function remove(index: number) {
     const moved = right !== null && right > index ? right - 1 : right;

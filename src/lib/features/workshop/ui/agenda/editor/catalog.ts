@@ -1,14 +1,14 @@
 /** All that a lecturer can add to an agenda, in groups. */
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 import { agendaLimits, type AgendaItem } from '#features/workshop/lessons/agenda.ts';
-import { chapters } from '#features/workshop/lessons/chapters.ts';
+import { chapterTitles } from '#features/workshop/lessons/chapters.ts';
 import { lessons } from '#features/workshop/lessons/content/index.ts';
-import { titleOf } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
-import { itemFacts, type ItemFacts } from '../facts.ts';
+import { itemTitleOf } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
+import { agendaItemInfo, type AgendaItemInfo } from '../item-info.ts';
 
 export interface CatalogEntry {
   readonly item: AgendaItem;
-  readonly facts: ItemFacts;
+  readonly info: AgendaItemInfo;
 }
 
 export interface CatalogGroup {
@@ -16,12 +16,12 @@ export interface CatalogGroup {
   readonly entries: readonly CatalogEntry[];
 }
 
-const entryOf = (item: AgendaItem, more: Partial<ItemFacts> = {}): CatalogEntry => ({
+const entryOf = (item: AgendaItem, more: Partial<AgendaItemInfo> = {}): CatalogEntry => ({
   item,
-  facts: { ...(itemFacts(item) as ItemFacts), ...more },
+  info: { ...(agendaItemInfo(item) as AgendaItemInfo), ...more },
 });
 
-export const lessonGroups: readonly CatalogGroup[] = chapters.map((title, number) => ({
+export const lessonCatalog: readonly CatalogGroup[] = chapterTitles.map((title, number) => ({
   title,
   entries: lessons
     .filter(({ chapter }) => chapter === number)
@@ -29,8 +29,8 @@ export const lessonGroups: readonly CatalogGroup[] = chapters.map((title, number
 }));
 
 /** As on the page *Scenarios*: those of each protocol, and its classic mistakes. */
-export async function scenarioGroups(): Promise<readonly CatalogGroup[]> {
-  const { mistakesOf } = await import('#ui/screens/alone/scenarios.ts');
+export async function loadScenarioCatalog(): Promise<readonly CatalogGroup[]> {
+  const { bugScenariosOf } = await import('#ui/screens/alone/scenarios.ts');
   const groups = protocolNames.map(async (protocol) => {
     const harness = await protocolNamed(protocol).harness();
     const entriesOf = (scenarios: typeof harness.scenarios) =>
@@ -43,18 +43,21 @@ export async function scenarioGroups(): Promise<readonly CatalogGroup[]> {
     const { title } = protocolNamed(protocol);
     return [
       { title, entries: entriesOf(harness.scenarios) },
-      { title: `${title}: classic mistakes`, entries: entriesOf(mistakesOf(harness)) },
+      { title: `${title}: classic mistakes`, entries: entriesOf(bugScenariosOf(harness)) },
     ];
   });
   return (await Promise.all(groups)).flat();
 }
 
 /** The entries that have every word of `query` in their group, title, goal or protocols. No group is empty. */
-export function matching(groups: readonly CatalogGroup[], query: string): readonly CatalogGroup[] {
+export function searchCatalog(
+  groups: readonly CatalogGroup[],
+  query: string,
+): readonly CatalogGroup[] {
   const words = query.toLowerCase().split(/\s+/);
   return groups.flatMap(({ title, entries }) => {
-    const found = entries.filter(({ item, facts }) => {
-      const text = `${title} ${titleOf(item)} ${facts.goal} ${facts.protocols}`.toLowerCase();
+    const found = entries.filter(({ item, info }) => {
+      const text = `${title} ${itemTitleOf(item)} ${info.goal} ${info.protocols}`.toLowerCase();
       return words.every((word) => text.includes(word));
     });
     return found.length > 0 ? { title, entries: found } : [];

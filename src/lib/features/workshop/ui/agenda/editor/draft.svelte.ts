@@ -5,22 +5,25 @@ import {
   type Agenda,
   type AgendaItem,
 } from '#features/workshop/lessons/agenda.ts';
-import { titleOf, totalMinutes } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
-import { keepAgenda, type KeptAgenda } from '#features/workshop/ui/lessons/agendas/kept-agendas.ts';
+import { itemTitleOf, agendaMinutes } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
+import {
+  saveAgenda,
+  type StoredAgenda,
+} from '#features/workshop/ui/lessons/agendas/stored-agendas.ts';
 
 /** `key` stays with an item while it moves and changes. */
-export interface DraftRow {
+export interface AgendaDraftRow {
   readonly key: number;
   readonly item: AgendaItem;
 }
 
 export class AgendaDraft {
   title = $state('');
-  rows = $state.raw<readonly DraftRow[]>([]);
+  rows = $state.raw<readonly AgendaDraftRow[]>([]);
   /** What can be brought back, the newest last. */
-  removed = $state.raw<readonly { readonly row: DraftRow; readonly index: number }[]>([]);
+  removed = $state.raw<readonly { readonly row: AgendaDraftRow; readonly index: number }[]>([]);
   /** What the last change of the list did, as a sentence. */
-  said = $state('');
+  statusText = $state('');
   /** `false` if the browser has refused the last change. */
   isSaved = $state(true);
   readonly isForeign: boolean;
@@ -34,7 +37,7 @@ export class AgendaDraft {
   });
   readonly isFull = $derived(this.rows.length >= agendaLimits.itemsMax);
 
-  constructor({ id, agenda, isForeign }: KeptAgenda) {
+  constructor({ id, agenda, isForeign }: StoredAgenda) {
     this.#id = id;
     this.isForeign = isForeign;
     this.follow(agenda);
@@ -56,7 +59,7 @@ export class AgendaDraft {
     if (this.isFull) return;
     this.#save([...this.rows, { key: this.#keys++, item }]);
     const full = this.isFull ? ' It is full.' : '';
-    this.said = `Added as item ${this.rows.length}. The agenda takes ${totalMinutes(this.agenda)} minutes.${full}`;
+    this.statusText = `Added as item ${this.rows.length}. The agenda takes ${agendaMinutes(this.agenda)} minutes.${full}`;
   }
 
   change(key: number, item: AgendaItem): void {
@@ -68,7 +71,7 @@ export class AgendaDraft {
     const row = this.rows[index];
     if (!row || !this.rows[index + by]) return;
     this.#save(this.rows.toSpliced(index, 1).toSpliced(index + by, 0, row));
-    this.said = `“${titleOf(row.item)}” is now item ${index + by + 1}.`;
+    this.statusText = `“${itemTitleOf(row.item)}” is now item ${index + by + 1}.`;
   }
 
   remove(index: number): void {
@@ -76,7 +79,7 @@ export class AgendaDraft {
     if (!row) return;
     this.removed = [...this.removed, { row, index }];
     this.#save(this.rows.toSpliced(index, 1));
-    this.said = `“${titleOf(row.item)}” is removed.`;
+    this.statusText = `“${itemTitleOf(row.item)}” is removed.`;
   }
 
   /** Brings back what was removed last, and returns its key; `null` if it cannot. */
@@ -85,12 +88,12 @@ export class AgendaDraft {
     if (!last || this.isFull) return null;
     this.removed = this.removed.slice(0, -1);
     this.#save(this.rows.toSpliced(last.index, 0, last.row));
-    this.said = `“${titleOf(last.row.item)}” is back.`;
+    this.statusText = `“${itemTitleOf(last.row.item)}” is back.`;
     return last.row.key;
   }
 
-  #save(rows: readonly DraftRow[]): void {
+  #save(rows: readonly AgendaDraftRow[]): void {
     this.rows = rows;
-    this.isSaved = keepAgenda(this.#id, this);
+    this.isSaved = saveAgenda(this.#id, this);
   }
 }

@@ -1,20 +1,20 @@
 <script lang="ts">
   import type { Agenda } from '#features/workshop/lessons/agenda.ts';
-  import { count } from '#ui/base/kit/words/amounts.ts';
-  import Choice from '#ui/base/kit/Choice.svelte';
+  import { pluralize } from '#ui/base/kit/text/amounts.ts';
+  import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
   import {
     agendaTitle,
-    lessonIn,
-    minutesOf,
-    titleOf,
-    totalMinutes,
+    lessonOfItem,
+    itemMinutesOf,
+    itemTitleOf,
+    agendaMinutes,
   } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
-  import Title from '#ui/base/site/Title.svelte';
+  import DocumentTitle from '#ui/base/site/DocumentTitle.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import Facts from '../Facts.svelte';
-  import { itemFacts, kindWords } from '../facts.ts';
-  import { printedQuestions, withLetters } from './handout.ts';
-  import Paper from '../Paper.svelte';
+  import ItemDetails from '../ItemDetails.svelte';
+  import { agendaItemInfo, itemTypeLabels } from '../item-info.ts';
+  import { handoutQuestions, withRoleLetters } from './handout.ts';
+  import PrintLayout from '../PrintLayout.svelte';
 
   /** An agenda on paper: for students without answers, or for the lecturer with answers and notes. */
   interface Props {
@@ -26,16 +26,16 @@
   const { agenda, isForStudents = false, onClose }: Props = $props();
   let hasAnswers = $state(false);
   const startOf = (index: number) =>
-    totalMinutes({ ...agenda, items: agenda.items.slice(0, index) });
+    agendaMinutes({ ...agenda, items: agenda.items.slice(0, index) });
 </script>
 
-<Title title="Handout" />
+<DocumentTitle title="Handout" />
 
-<Paper>
+<PrintLayout>
   {#snippet tools()}
     <button type="button" onclick={onClose}>Back</button>
     {#if !isForStudents}
-      <Choice
+      <SegmentedControl
         label="Handout"
         options={['For students', 'For the lecturer']}
         chosen={Number(hasAnswers)}
@@ -46,27 +46,27 @@
   <h1 dir="auto"><Text value={agendaTitle(agenda)} /></h1>
   <p class="soft">
     <Text
-      value="{count(agenda.items.length, 'item')}, {count(totalMinutes(agenda), 'minute')}.
+      value="{pluralize(agenda.items.length, 'item')}, {pluralize(agendaMinutes(agenda), 'minute')}.
       {hasAnswers
         ? 'For the lecturer: with answers and private notes.'
         : 'Guess first, and mark your answer.'}
-      {agenda.items.some(lessonIn)
+      {agenda.items.some(lessonOfItem)
         ? 'In a lesson, L, A, B and so on are computers. L leads at first.'
         : ''}"
     />
   </p>
   {#each agenda.items as item, index (index)}
-    {@const facts = itemFacts(item)}
-    {@const lesson = lessonIn(item)}
+    {@const info = agendaItemInfo(item)}
+    {@const lesson = lessonOfItem(item)}
     <section>
       <p class="small soft">
         <Text
-          value={`${index + 1}. ${kindWords[item.type]} · ${minutesOf(item)} min${hasAnswers ? `, from minute ${startOf(index)}` : ''}`}
+          value={`${index + 1}. ${itemTypeLabels[item.type]} · ${itemMinutesOf(item)} min${hasAnswers ? `, from minute ${startOf(index)}` : ''}`}
         />
       </p>
-      <h2 dir="auto"><Text value={titleOf(item)} /></h2>
-      {#if facts}<Facts {facts} />{/if}
-      {#each printedQuestions(item, hasAnswers) as { text, answers, right, why }, i (i)}
+      <h2 dir="auto"><Text value={itemTitleOf(item)} /></h2>
+      {#if info}<ItemDetails {info} />{/if}
+      {#each handoutQuestions(item, hasAnswers) as { text, answers, right, why }, i (i)}
         {#if lesson}<p class="question"><Text value={text} /></p>{/if}
         <ul>
           {#each answers as answer, place (place)}
@@ -82,7 +82,7 @@
       {/each}
       {#if hasAnswers && lesson}
         <p><strong>Many people believe:</strong> <Text value={lesson.notes.belief} /></p>
-        <p><strong>The lesson shows:</strong> <Text value={withLetters(lesson.verdict)} /></p>
+        <p><strong>The lesson shows:</strong> <Text value={withRoleLetters(lesson.verdict)} /></p>
         {#if lesson.realCase}
           <p><strong>The real case:</strong> <Text value={lesson.realCase.text} /></p>
           <p><strong>Where our model differs:</strong> <Text value={lesson.realCase.model} /></p>
@@ -93,7 +93,7 @@
           {/each}
         {/if}
         <p><strong>Ask afterwards:</strong> <Text value={lesson.notes.talk} /></p>
-      {:else if facts && !hasAnswers}
+      {:else if info && !hasAnswers}
         <p class="lines small soft">What happened?</p>
       {/if}
       {#if hasAnswers && item.note}<p>
@@ -101,7 +101,7 @@
         </p>{/if}
     </section>
   {/each}
-</Paper>
+</PrintLayout>
 
 <style>
   .question {

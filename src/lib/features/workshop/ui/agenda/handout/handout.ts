@@ -1,8 +1,8 @@
 /** The questions of a handout. */
 import type { AgendaItem } from '#features/workshop/lessons/agenda.ts';
-import { lessonIn } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
+import { lessonOfItem } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
 
-export interface PrintedQuestion {
+export interface HandoutQuestion {
   readonly text: string;
   /** Empty if the answers are people. */
   readonly answers: readonly string[];
@@ -11,22 +11,22 @@ export interface PrintedQuestion {
 }
 
 /** On paper, nobody has a role yet, so a computer is its letter. */
-export const withLetters = (text: string): string => text.replace(/\{([A-Z])\}/g, '$1');
+export const withRoleLetters = (text: string): string => text.replace(/\{([A-Z])\}/g, '$1');
 
 /** Students get only the first question of a lesson, because a later one may tell the answer to it. */
-export function printedQuestions(
+export function handoutQuestions(
   item: AgendaItem,
   hasAnswers: boolean,
-): readonly PrintedQuestion[] {
-  const asked = (lessonIn(item)?.steps ?? []).flatMap(({ ask }): PrintedQuestion | [] => {
+): readonly HandoutQuestion[] {
+  const asked = (lessonOfItem(item)?.steps ?? []).flatMap(({ ask }): HandoutQuestion | [] => {
     if (!ask) return [];
     const choices = 'answers' in ask ? ask : { answers: [], right: null };
-    const text = withLetters(`${ask.given} ${ask.text}`);
+    const text = withRoleLetters(`${ask.given} ${ask.text}`);
     return {
       text,
-      answers: choices.answers.map(withLetters),
+      answers: choices.answers.map(withRoleLetters),
       right: choices.right,
-      why: withLetters(ask.why),
+      why: withRoleLetters(ask.why),
     };
   });
   const all = item.type === 'question' ? [item] : asked;

@@ -1,16 +1,16 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { faultOf, type AgendaItem } from '#features/workshop/lessons/agenda.ts';
+  import { agendaItemProblem, type AgendaItem } from '#features/workshop/lessons/agenda.ts';
   import type { Lesson } from '#features/workshop/lessons/lesson.ts';
-  import { stepToContinue } from '#features/workshop/ui/learn/standing.ts';
+  import { stepToContinue } from '#features/workshop/ui/learn/completion.ts';
   import {
-    lessonIn,
-    titleOf,
-    unknownIn,
+    lessonOfItem,
+    itemTitleOf,
+    unknownItemProblem,
   } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
   import { ScenarioPlayer } from '#features/workshop/ui/lessons/scenario/scenario-player.svelte.ts';
-  import { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated.ts';
+  import { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated-lesson.ts';
   import type { Homework } from './homework.svelte.ts';
   import HomeworkLesson from './HomeworkLesson.svelte';
   import HomeworkScenario from './HomeworkScenario.svelte';
@@ -20,7 +20,7 @@
   /** Opens one item where the person stopped. Each item needs a component of its own. */
   const props: { homework: Homework; item: AgendaItem } = $props();
   const { homework, item } = untrack(() => ({ ...props }));
-  const { index, step } = homework.standing;
+  const { index, step } = homework.progress;
   const next = index + 1 < homework.agenda.items.length ? 'Next item' : 'Finish';
 
   function openLesson(lesson: Lesson): Promise<SimulatedLesson> {
@@ -31,8 +31,8 @@
 
   /** A sentence if the item cannot be played, and `null` for a custom text. */
   async function open(): Promise<SimulatedLesson | ScenarioPlayer | string | null> {
-    const problem = faultOf(item) || (await unknownIn(item));
-    const lesson = lessonIn(item);
+    const problem = agendaItemProblem(item) || (await unknownItemProblem(item));
+    const lesson = lessonOfItem(item);
     if (problem !== '') return problem;
     if (lesson) return openLesson(lesson);
     return item.type === 'scenario' ? ScenarioPlayer.open(item.protocol, item.name) : null;
@@ -48,7 +48,7 @@
   {#if typeof opened === 'string'}
     <HomeworkSlide
       {homework}
-      title={titleOf(item)}
+      title={itemTitleOf(item)}
       remark="cannot be played"
       next="Skip"
       onBack={() => homework.go(-1)}
@@ -58,7 +58,7 @@
       {#snippet caption()}<p>Your answers are kept. You can go on with the next item.</p>{/snippet}
     </HomeworkSlide>
   {:else if opened instanceof SimulatedLesson}
-    <HomeworkLesson {homework} played={opened} {next} />
+    <HomeworkLesson {homework} simulation={opened} {next} />
   {:else if opened && item.type === 'scenario'}
     <HomeworkScenario
       {homework}

@@ -1,26 +1,29 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import { markDone } from '#features/workshop/ui/learn/progress.ts';
-  import { LessonAlone } from '#features/workshop/ui/lessons/alone/alone.svelte.ts';
+  import { markLessonDone } from '#features/workshop/ui/learn/progress.ts';
+  import { AloneLessonPlayer } from '#features/workshop/ui/lessons/alone/alone-lesson-player.svelte.ts';
   import LessonSlide from '#features/workshop/ui/lessons/slide/LessonSlide.svelte';
   import LivePicture from '#features/workshop/ui/lessons/slide/LivePicture.svelte';
-  import type { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated.ts';
+  import type { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated-lesson.ts';
   import StepButtons from '#features/workshop/ui/lessons/slide/StepButtons.svelte';
   import type { LessonActions } from '#features/workshop/ui/lessons/view.ts';
   import { setRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
-  import { setLookBack } from '#ui/cluster/time/context.ts';
+  import { setTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import type { Homework } from './homework.svelte.ts';
 
   /** A lesson as homework: it saves the step and the answers. */
-  const { homework, played, next }: { homework: Homework; played: SimulatedLesson; next: string } =
-    $props();
-  const alone = new LessonAlone(untrack(() => played));
-  setLookBack(() => alone.lookBack);
+  const {
+    homework,
+    simulation,
+    next,
+  }: { homework: Homework; simulation: SimulatedLesson; next: string } = $props();
+  const alone = new AloneLessonPlayer(untrack(() => simulation));
+  setTimeTravel(() => alone.timeTravel);
   setRoomProtocol(() => alone.picture.header.protocol);
-  $effect(() => () => alone.lookBack.close());
+  $effect(() => () => alone.timeTravel.close());
 
   const place = untrack(() => ({
-    index: homework.standing.index,
+    index: homework.progress.index,
     count: homework.agenda.items.length,
   }));
   const view = $derived({ ...alone.view, place });
@@ -32,7 +35,7 @@
     answer(answer) {
       const chosen = question?.answers.find((one) => one.answer === answer)?.text ?? '';
       const asked = `${question?.given} ${question?.text}`;
-      homework.keep({ step, question: asked, answer, chosen, outcome: null });
+      homework.saveAnswer({ step, question: asked, answer, chosen, outcome: null });
       alone.answer(answer);
     },
   };
@@ -43,21 +46,24 @@
     if (given && question && !question.isAccusation) alone.answer(given.answer);
   });
 
-  function note(): void {
+  function saveProgress(): void {
     const { poll, own, record } = view;
     homework.change({ step });
     const given = poll && homework.answerAt(poll.step);
     if (poll && given && own?.chosen === given.answer) {
       const right = poll.answers[poll.right ?? -1]?.text ?? null;
-      homework.keep({ ...given, outcome: { right, isRight: own.isRight ?? false, why: poll.why } });
+      homework.saveAnswer({
+        ...given,
+        outcome: { right, isRight: own.isRight ?? false, why: poll.why },
+      });
     }
     if (!record) return;
     homework.finishItem();
-    markDone(played.lesson.id);
+    markLessonDone(simulation.lesson.id);
   }
   $effect(() => {
     void [step, phase];
-    untrack(note);
+    untrack(saveProgress);
   });
 
   const onBack = () => (step === 0 && question ? homework.go(-1) : alone.back());

@@ -14,9 +14,9 @@
     readonly next: string;
   }
   const { homework, player, href, next }: Props = $props();
-  const { title, tasks } = $derived(player.world.scenario);
+  const { title, tasks } = $derived(player.cluster.scenario);
   const last = $derived(tasks ? 0 : player.stops.length - 1);
-  const step = $derived(Math.min(homework.standing.step, last));
+  const step = $derived(Math.min(homework.progress.step, last));
 
   function onNext() {
     if (step < last) return homework.change({ step: step + 1 });

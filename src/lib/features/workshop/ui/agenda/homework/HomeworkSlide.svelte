@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import Slide from '#ui/cluster/stage/Slide.svelte';
+  import SlideLayout from '#ui/cluster/stage/SlideLayout.svelte';
   import type { Homework } from './homework.svelte.ts';
 
   /** The frame of an item of homework that is no lesson. */
@@ -18,10 +18,10 @@
     readonly caption: Snippet;
   }
   const { homework, title, remark, next, onBack, onNext, children, caption }: Props = $props();
-  const { index, step } = $derived(homework.standing);
+  const { index, step } = $derived(homework.progress);
 </script>
 
-<Slide isWall={false} {children} {caption}>
+<SlideLayout isWall={false} {children} {caption}>
   {#snippet head()}
     <div>
       <h1 dir="auto"><Text value={title} /></h1>
@@ -45,7 +45,7 @@
       <Text value={next} />
     </button>
   {/snippet}
-</Slide>
+</SlideLayout>
 
 <style>
   div {

@@ -1,17 +1,17 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
   import { agendaLimits } from '#features/workshop/lessons/agenda.ts';
-  import { agendaTitle, titleOf } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
-  import { saveAs } from '../actions.ts';
-  import { kindWords } from '../facts.ts';
+  import { agendaTitle, itemTitleOf } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
+  import { downloadWithTitle } from '../actions.ts';
+  import { itemTypeLabels } from '../item-info.ts';
   import type { Homework } from './homework.svelte.ts';
-  import Paper from '../Paper.svelte';
+  import PrintLayout from '../PrintLayout.svelte';
   import TextField from '../TextField.svelte';
 
   /** What one person has played and answered, to print or to save. */
   const { homework }: { homework: Homework } = $props();
-  const { agenda, standing } = $derived(homework);
-  const { answers, done, name } = $derived(standing);
+  const { agenda, progress } = $derived(homework);
+  const { answers, done, name } = $derived(progress);
   const judged = $derived(answers.filter(({ outcome }) => outcome?.right));
   const right = $derived(judged.filter(({ outcome }) => outcome?.isRight));
   let summary: HTMLElement;
@@ -21,7 +21,7 @@
     const head = `<!doctype html><html lang="en"><meta charset="utf-8"><title>Homework</title>
 <meta name="viewport" content="width=device-width">
 <body style="font:1rem/1.5 system-ui;max-width:46rem;margin:auto;padding:1rem;overflow-wrap:anywhere">`;
-    saveAs(
+    downloadWithTitle(
       new Blob([head, summary.innerHTML], { type: 'text/html' }),
       `${agenda.title} ${name}`,
       'homework.html',
@@ -29,7 +29,7 @@
   }
 </script>
 
-<Paper>
+<PrintLayout>
   {#snippet tools()}
     <button type="button" onclick={() => homework.change({ isOpen: false })}>Overview</button>
     <button type="button" onclick={save}>Save</button>
@@ -58,12 +58,12 @@
       <section>
         <p class="small soft">
           <Text
-            value="{index + 1}. {kindWords[item.type]} · {done.includes(index)
+            value="{index + 1}. {itemTypeLabels[item.type]} · {done.includes(index)
               ? 'done'
               : 'not done'}"
           />
         </p>
-        <h2 dir="auto"><Text value={titleOf(item)} /></h2>
+        <h2 dir="auto"><Text value={itemTitleOf(item)} /></h2>
         {#each answers
           .filter((one) => one.index === index)
           .toSorted((a, b) => a.step - b.step) as { step, question, chosen, outcome } (step)}
@@ -80,7 +80,7 @@
       </section>
     {/each}
   </div>
-</Paper>
+</PrintLayout>
 
 <style>
   @media print {

@@ -1,6 +1,6 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
-  import type { AgendaItem, OwnQuestion } from '#features/workshop/lessons/agenda.ts';
+  import type { AgendaItem, CustomQuestion } from '#features/workshop/lessons/agenda.ts';
   import { agendaTitle } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
   import type { Homework } from './homework.svelte.ts';
   import HomeworkSlide from './HomeworkSlide.svelte';
@@ -15,9 +15,9 @@
   const given = $derived(homework.answerAt(0));
   const isOpen = $derived(item.type === 'question' && !given);
 
-  function answer({ text, answers, right, why }: OwnQuestion, chosen: number) {
+  function answer({ text, answers, right, why }: CustomQuestion, chosen: number) {
     const outcome = { right: answers[right ?? -1] ?? null, isRight: chosen === right, why };
-    homework.keep({
+    homework.saveAnswer({
       step: 0,
       question: text,
       answer: chosen,

@@ -1,7 +1,7 @@
 /** How far one person is with an agenda, and what they have answered. This browser stores it. */
 import * as v from 'valibot';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
-import { withoutNotes, type Agenda } from '#features/workshop/lessons/agenda.ts';
+import { withoutPrivateNotes, type Agenda } from '#features/workshop/lessons/agenda.ts';
 import { browserStorage } from '#runtime/tab/storage/site-data.ts';
 
 const number = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
@@ -21,7 +21,7 @@ const answerSchema = v.object({
 });
 export type HomeworkAnswer = v.InferOutput<typeof answerSchema>;
 
-const standingSchema = v.object({
+const homeworkProgressSchema = v.object({
   /** Whether the person is in it, and not at its overview. */
   isOpen: v.boolean(),
   /** After the last item comes the summary. */
@@ -32,9 +32,9 @@ const standingSchema = v.object({
   done: v.array(number),
   name: v.string(),
 });
-type HomeworkStanding = v.InferOutput<typeof standingSchema>;
+type HomeworkProgress = v.InferOutput<typeof homeworkProgressSchema>;
 
-const notBegun: HomeworkStanding = {
+const notBegun: HomeworkProgress = {
   isOpen: false,
   index: 0,
   step: 0,
@@ -45,32 +45,32 @@ const notBegun: HomeworkStanding = {
 
 export class Homework {
   readonly agenda: Agenda;
-  standing = $state.raw(notBegun);
-  readonly #note: string;
+  progress = $state.raw(notBegun);
+  readonly #storageKey: string;
 
   constructor(agenda: Agenda) {
     this.agenda = agenda;
-    this.#note = `synod-homework/${sha256Hex(JSON.stringify(withoutNotes(agenda))).slice(0, 16)}`;
-    const kept = v.safeParse(
-      v.pipe(v.string(), v.parseJson(), standingSchema),
-      browserStorage.get(this.#note),
+    this.#storageKey = `synod-homework/${sha256Hex(JSON.stringify(withoutPrivateNotes(agenda))).slice(0, 16)}`;
+    const stored = v.safeParse(
+      v.pipe(v.string(), v.parseJson(), homeworkProgressSchema),
+      browserStorage.get(this.#storageKey),
     );
-    if (kept.success) this.standing = kept.output;
+    if (stored.success) this.progress = stored.output;
   }
 
   get isBegun(): boolean {
-    const { index, step, answers } = this.standing;
+    const { index, step, answers } = this.progress;
     return index > 0 || step > 0 || answers.length > 0;
   }
 
   /** After *Forget me*, which has deleted the stored progress. */
   forget(): void {
-    this.standing = notBegun;
+    this.progress = notBegun;
   }
 
-  change(part: Partial<HomeworkStanding>): void {
-    this.standing = { ...this.standing, ...part };
-    browserStorage.set(this.#note, JSON.stringify(this.standing));
+  change(part: Partial<HomeworkProgress>): void {
+    this.progress = { ...this.progress, ...part };
+    browserStorage.set(this.#storageKey, JSON.stringify(this.progress));
   }
 
   /** Forgets all answers. */
@@ -80,27 +80,27 @@ export class Homework {
 
   /** To the start of the next or the previous item. */
   go(by: 1 | -1): void {
-    this.change({ index: Math.max(0, this.standing.index + by), step: 0 });
+    this.change({ index: Math.max(0, this.progress.index + by), step: 0 });
   }
 
   /** The person has played the open item to its end. */
   finishItem(): void {
-    const { done, index } = this.standing;
+    const { done, index } = this.progress;
     if (!done.includes(index)) this.change({ done: [...done, index] });
   }
 
   /** To the question at `step` of the open item. */
   answerAt(step: number): HomeworkAnswer | undefined {
-    return this.standing.answers.find(
-      (one) => one.index === this.standing.index && one.step === step,
+    return this.progress.answers.find(
+      (one) => one.index === this.progress.index && one.step === step,
     );
   }
 
   /** Once the person has seen the result of a question, their answer stays. */
-  keep(answer: Omit<HomeworkAnswer, 'index'>): void {
+  saveAnswer(answer: Omit<HomeworkAnswer, 'index'>): void {
     const before = this.answerAt(answer.step);
     if (before?.outcome) return;
-    const { answers, index } = this.standing;
+    const { answers, index } = this.progress;
     this.change({ answers: [...answers.filter((one) => one !== before), { ...answer, index }] });
   }
 }

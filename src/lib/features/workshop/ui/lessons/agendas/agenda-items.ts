@@ -1,55 +1,55 @@
 /** What the items of an agenda mean: their titles and minutes, and how a room plays them. */
 import {
-  faultOf,
+  agendaItemProblem,
   type Agenda,
   type AgendaItem,
-  type PlayedItem,
+  type SlideItem,
 } from '#features/workshop/lessons/agenda.ts';
 import { lessonNamed } from '#features/workshop/lessons/content/index.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import type { LessonRun } from '#features/workshop/lessons/messages.ts';
-import { isForRooms } from '#features/workshop/lessons/run.ts';
+import { isForRooms } from '#features/workshop/lessons/lesson-run.ts';
 
 const usualMinutes = { lesson: 0, scenario: 4, question: 2, sentence: 1 } as const;
 
-export const lessonIn = (item: AgendaItem): Lesson | undefined =>
+export const lessonOfItem = (item: AgendaItem): Lesson | undefined =>
   item.type === 'lesson' ? lessonNamed(item.id) : undefined;
 
 export const agendaTitle = ({ title }: Agenda): string => title.trim() || 'Agenda without a title';
 
-export function titleOf(item: AgendaItem): string {
-  if (item.type === 'lesson') return lessonIn(item)?.title ?? item.id;
+export function itemTitleOf(item: AgendaItem): string {
+  if (item.type === 'lesson') return lessonOfItem(item)?.title ?? item.id;
   return item.type === 'scenario' ? item.title : item.text.trim() || `New ${item.type}`;
 }
 
 /** For a wall, where a custom question must not be read before its time. */
-export const publicTitleOf = (item: AgendaItem): string =>
-  'text' in item ? `Your ${item.type}` : titleOf(item);
+export const publicItemTitleOf = (item: AgendaItem): string =>
+  'text' in item ? `Your ${item.type}` : itemTitleOf(item);
 
-export const minutesOf = (item: AgendaItem): number =>
-  item.minutes ?? lessonIn(item)?.minutes ?? usualMinutes[item.type];
+export const itemMinutesOf = (item: AgendaItem): number =>
+  item.minutes ?? lessonOfItem(item)?.minutes ?? usualMinutes[item.type];
 
-export const totalMinutes = ({ items }: Agenda): number =>
-  items.reduce((sum, item) => sum + minutesOf(item), 0);
+export const agendaMinutes = ({ items }: Agenda): number =>
+  items.reduce((sum, item) => sum + itemMinutesOf(item), 0);
 
 /**
  * A sentence if this version does not have the lesson or the scenario of `item`; else empty.
  *
  * @throws if the code of the scenario does not load
  */
-export async function unknownIn(item: AgendaItem): Promise<string> {
+export async function unknownItemProblem(item: AgendaItem): Promise<string> {
   if (item.type === 'lesson')
-    return lessonIn(item) ? '' : `This version of Synod has no lesson “${item.id}”.`;
+    return lessonOfItem(item) ? '' : `This version of Synod has no lesson “${item.id}”.`;
   if (item.type !== 'scenario') return '';
-  const { isScenario } = await import('../scenario/scenario-stops.ts');
-  return (await isScenario(item.protocol, item.name))
+  const { scenarioExists } = await import('../scenario/scenario-stops.ts');
+  return (await scenarioExists(item.protocol, item.name))
     ? ''
     : `This version of Synod has no scenario “${item.name}”.`;
 }
 
 /** Why the agenda is not finished, as a sentence; empty if it is. */
 export function agendaProblem({ items }: Agenda): string {
-  const problems = items.map(faultOf);
+  const problems = items.map(agendaItemProblem);
   const index = problems.findIndex(Boolean);
   if (items.length === 0) return 'The agenda has no items yet.';
   return index < 0 ? '' : `Item ${index + 1}: ${problems[index]}`;
@@ -65,32 +65,32 @@ export type LessonChoice =
  *
  * @throws a sentence if the item is unfinished
  */
-export async function chosen(
+export async function resolveLessonChoice(
   choice: LessonChoice,
-): Promise<{ readonly played: Lesson | PlayedItem; readonly within: Pick<LessonRun, 'place'> }> {
+): Promise<{ readonly content: Lesson | SlideItem; readonly within: Pick<LessonRun, 'place'> }> {
   if ('lesson' in choice)
-    return { played: await playable({ type: 'lesson', id: choice.lesson }, ''), within: {} };
+    return { content: await resolveItem({ type: 'lesson', id: choice.lesson }, ''), within: {} };
   const { agenda, index } = choice;
   const item = agenda.items[index];
   if (!item) throw new Error(`The agenda has no item ${index + 1}.`);
   const place = { index, count: agenda.items.length };
-  return { played: await playable(item, agenda.title), within: { place } };
+  return { content: await resolveItem(item, agenda.title), within: { place } };
 }
 
 /** @param title that of its agenda */
-async function playable(item: AgendaItem, title: string): Promise<Lesson | PlayedItem> {
-  if (faultOf(item) !== '') throw new Error(faultOf(item));
-  const unknown = await unknownIn(item);
+async function resolveItem(item: AgendaItem, title: string): Promise<Lesson | SlideItem> {
+  if (agendaItemProblem(item) !== '') throw new Error(agendaItemProblem(item));
+  const unknown = await unknownItemProblem(item);
   // One such item must not stop the workshop.
   if (unknown !== '') return { type: 'sentence', title: 'A missing item', text: unknown };
   switch (item.type) {
     case 'lesson': {
-      const lesson = lessonIn(item) as Lesson;
+      const lesson = lessonOfItem(item) as Lesson;
       const route = `lessons/${lesson.id}`;
       return isForRooms(lesson) ? lesson : { type: 'alone', title: lesson.title, route };
     }
     case 'scenario':
-      return (await import('../scenario/scenario-stops.ts')).playedScenario(
+      return (await import('../scenario/scenario-stops.ts')).scenarioSlideItem(
         item.protocol,
         item.name,
       );

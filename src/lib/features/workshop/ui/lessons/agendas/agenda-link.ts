@@ -1,9 +1,9 @@
 /** An agenda as a link and as a file. Every error is one sentence for people, and repeats no foreign text. */
 import * as v from 'valibot';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
-import { parseJson } from '#runtime/budget/json.ts';
-import { budgets, mebibytes } from '#runtime/budget/limits.ts';
-import { linkLetters, linkText } from '#runtime/budget/packed.ts';
+import { parseBoundedJson } from '#runtime/budget/json.ts';
+import { inputBudgets, formatMebibytes } from '#runtime/budget/limits.ts';
+import { encodeLinkPayload, decodeLinkPayload } from '#runtime/budget/link-payload.ts';
 import {
   agendaSchema,
   agendaVersionProblem,
@@ -13,41 +13,41 @@ import {
 const linkStart = '#/agenda/';
 
 /** Our gzip does not check its own sum, and one wrong letter could change an answer. */
-const checkOf = (letters: string): string => sha256Hex(letters).slice(0, 8);
+const checksumOf = (payload: string): string => sha256Hex(payload).slice(0, 8);
 
 /** The address of `agenda` within the page; `null` if it is too long for a link. */
 export function agendaLink(agenda: Agenda): string | null {
-  const letters = linkLetters(JSON.stringify(agenda));
-  return letters && `${linkStart}${checkOf(letters)}/${letters}`;
+  const payload = encodeLinkPayload(JSON.stringify(agenda));
+  return payload && `${linkStart}${checksumOf(payload)}/${payload}`;
 }
 
 /** @param link a whole address, or its part from `#` on */
-export function agendaInLink(link: string): Agenda {
+export function parseAgendaLink(link: string): Agenda {
   const [, code] = link.trim().split(linkStart);
   if (code === undefined) throw new Error('This is not the link of an agenda.');
   // Some mail programs break long lines, and some sites add a query.
-  const [check, letters = ''] = code.replace(/\s|[?&].*/g, '').split('/');
-  const text = linkText(letters);
-  if (text === '' || check !== checkOf(letters))
+  const [checksum, payload = ''] = code.replace(/\s|[?&].*/g, '').split('/');
+  const text = decodeLinkPayload(payload);
+  if (text === '' || checksum !== checksumOf(payload))
     throw new Error('The link is incomplete or damaged. Copy all of it, or ask for the file.');
-  return agendaIn(text, 'link');
+  return parseAgenda(text, 'link');
 }
 
 export const agendaFile = (agenda: Agenda): Blob =>
   new Blob([`${JSON.stringify(agenda, null, 2)}\n`], { type: 'application/json' });
 
-export async function agendaInFile(file: Blob): Promise<Agenda> {
-  const { bytesMax } = budgets.link;
+export async function readAgendaFile(file: Blob): Promise<Agenda> {
+  const { bytesMax } = inputBudgets.link;
   if (file.size > bytesMax)
-    throw new Error(`The file is no agenda: it has more than ${mebibytes(bytesMax)}.`);
-  return agendaIn(await file.text(), 'file');
+    throw new Error(`The file is no agenda: it has more than ${formatMebibytes(bytesMax)}.`);
+  return parseAgenda(await file.text(), 'file');
 }
 
-function agendaIn(text: string, from: 'link' | 'file'): Agenda {
+function parseAgenda(text: string, from: 'link' | 'file'): Agenda {
   const damaged = `The ${from} is no agenda of Synod, or it is damaged.`;
   let data: unknown;
   try {
-    data = parseJson(text);
+    data = parseBoundedJson(text);
   } catch {
     throw new Error(damaged);
   }

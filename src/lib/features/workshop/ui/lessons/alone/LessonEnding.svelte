@@ -1,10 +1,10 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
-  import { isOnShortPath, shortPath } from '#features/workshop/ui/learn/course.ts';
-  import { chapters } from '#features/workshop/lessons/chapters.ts';
+  import { isOnShortPath, shortPathLessons } from '#features/workshop/ui/learn/course.ts';
+  import { chapterTitles } from '#features/workshop/lessons/chapters.ts';
   import { lessons } from '#features/workshop/lessons/content/index.ts';
   import type { Lesson } from '#features/workshop/lessons/lesson.ts';
-  import Tick from '#features/workshop/ui/learn/Tick.svelte';
+  import CompletionIcon from '#features/workshop/ui/learn/CompletionIcon.svelte';
 
   /** Below the verdict of a lesson alone: how far the person is, which lesson comes next, and where to see more. */
   interface Props {
@@ -18,17 +18,19 @@
   const countOf = (some: readonly Lesson[]): string =>
     `${some.filter(({ id }) => done.includes(id)).length} of ${some.length} lessons`;
   const count = $derived(
-    isOnShortPath(lesson) ? `${countOf(shortPath)} of the short path` : countOf(lessons),
+    isOnShortPath(lesson) ? `${countOf(shortPathLessons)} of the short path` : countOf(lessons),
   );
 </script>
 
 <div class="surface row loose wrap">
-  <Tick standing="done" />
+  <CompletionIcon completion="done" />
   <p>
     <strong><Text value="You have finished {count}." /></strong>
     {#if next}
       <span class="soft">
-        <Text value="The next one is “{next.title}”, from the chapter {chapters[next.chapter]}." />
+        <Text
+          value="The next one is “{next.title}”, from the chapter {chapterTitles[next.chapter]}."
+        />
       </span>
     {/if}
   </p>

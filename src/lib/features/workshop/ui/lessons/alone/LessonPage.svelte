@@ -1,12 +1,16 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { lessonAfter } from '#features/workshop/ui/learn/course.ts';
-  import { readProgress } from '#features/workshop/ui/learn/progress.ts';
-  import { lessonAddress, noteFinished, noteStep } from '#features/workshop/ui/learn/standing.ts';
-  import { LessonAlone } from './alone.svelte.ts';
-  import type { SimulatedLesson } from './simulated.ts';
+  import { readCourseProgress } from '#features/workshop/ui/learn/progress.ts';
+  import {
+    lessonAddress,
+    completeLesson,
+    bookmarkStep,
+  } from '#features/workshop/ui/learn/completion.ts';
+  import { AloneLessonPlayer } from './alone-lesson-player.svelte.ts';
+  import type { SimulatedLesson } from './simulated-lesson.ts';
   import { setRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
-  import { setLookBack } from '#ui/cluster/time/context.ts';
+  import { setTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import LessonEnding from './LessonEnding.svelte';
   import LessonSlide from '../slide/LessonSlide.svelte';
   import AlonePicture from './AlonePicture.svelte';
@@ -14,19 +18,20 @@
   import StepButtons from '../slide/StepButtons.svelte';
 
   /** A lesson alone. It keeps the person's progress, and ends with the next lesson. */
-  const { played, onGo }: { played: SimulatedLesson; onGo: (href: string) => void } = $props();
-  const alone = new LessonAlone(untrack(() => played));
-  setLookBack(() => alone.lookBack);
+  const { simulation, onGo }: { simulation: SimulatedLesson; onGo: (href: string) => void } =
+    $props();
+  const alone = new AloneLessonPlayer(untrack(() => simulation));
+  setTimeTravel(() => alone.timeTravel);
   setRoomProtocol(() => alone.picture.header.protocol);
-  $effect(() => () => alone.lookBack.close());
+  $effect(() => () => alone.timeTravel.close());
 
   const { view } = $derived(alone);
-  const { lesson } = $derived(played);
+  const { lesson } = $derived(simulation);
   const step = $derived(view.step);
   const isFinished = $derived(view.record !== null);
-  $effect(() => (isFinished ? noteFinished(lesson) : noteStep(lesson, step)));
+  $effect(() => (isFinished ? completeLesson(lesson) : bookmarkStep(lesson, step)));
 
-  const done = $derived(isFinished ? [...readProgress().done, lesson.id] : []);
+  const done = $derived(isFinished ? [...readCourseProgress().done, lesson.id] : []);
   const next = $derived(lessonAfter(lesson, done));
   const onNext = () => (isFinished ? onGo(next ? lessonAddress(next) : '#/learn') : alone.next());
 </script>

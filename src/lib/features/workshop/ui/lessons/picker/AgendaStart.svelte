@@ -1,15 +1,15 @@
 <script lang="ts">
-  import { count } from '#ui/base/kit/words/amounts.ts';
+  import { pluralize } from '#ui/base/kit/text/amounts.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import {
     agendaProblem,
     agendaTitle,
-    minutesOf,
-    publicTitleOf,
-    totalMinutes,
+    itemMinutesOf,
+    publicItemTitleOf,
+    agendaMinutes,
   } from '../agendas/agenda-items.ts';
-  import ForeignNote from '../agendas/ForeignNote.svelte';
-  import type { OpenedAgenda } from '../agendas/kept-agendas.ts';
+  import ForeignAgendaNote from '../agendas/ForeignAgendaNote.svelte';
+  import type { OpenedAgenda } from '../agendas/stored-agendas.ts';
 
   /** One agenda in a room, to start at any of its items. It may stand on a wall, so it shows no question and no note. */
   interface Props {
@@ -25,7 +25,7 @@
 </script>
 
 <h3 dir="auto"><Text value={agendaTitle(agenda)} /></h3>
-{#if opened.isForeign}<ForeignNote />{/if}
+{#if opened.isForeign}<ForeignAgendaNote />{/if}
 {#if problem !== ''}<p class="tone-fail" role="alert"><Text value={problem} /></p>{/if}
 <div class="row wrap">
   <button class="primary" type="button" disabled={problem !== ''} onclick={() => onStart(0)}>
@@ -33,16 +33,16 @@
   </button>
   <button class="quiet" type="button" onclick={onBack}>All agendas and lessons</button>
   <span class="soft">
-    <Text value="{count(agenda.items.length, 'item')}, {totalMinutes(agenda)} min" />
+    <Text value="{pluralize(agenda.items.length, 'item')}, {agendaMinutes(agenda)} min" />
   </span>
 </div>
 <ol aria-label="Items">
   {#each agenda.items as item, index (index)}
     <li class="listed" aria-current={index === running ? 'step' : undefined}>
       <div>
-        <bdi><Text value="{index + 1}. {publicTitleOf(item)}" /></bdi>
+        <bdi><Text value="{index + 1}. {publicItemTitleOf(item)}" /></bdi>
         <span class="small soft">
-          <Text value="{minutesOf(item)} min{index === running ? ' · runs now' : ''}" />
+          <Text value="{itemMinutesOf(item)} min{index === running ? ' · runs now' : ''}" />
         </span>
       </div>
       <button

@@ -2,21 +2,21 @@
   import { untrack } from 'svelte';
   import type { MemberId } from '#protocols/shared/contract/ids.ts';
   import { isSame } from '#protocols/shared/kit/same.ts';
-  import { agendas } from '#features/workshop/lessons/content/index.ts';
+  import { builtInAgendas } from '#features/workshop/lessons/content/index.ts';
   import type { Lesson } from '#features/workshop/lessons/lesson.ts';
-  import { hasCards } from '#features/workshop/lessons/run.ts';
-  import { count } from '#ui/base/kit/words/amounts.ts';
+  import { hasSecretCards } from '#features/workshop/lessons/lesson-run.ts';
+  import { pluralize } from '#ui/base/kit/text/amounts.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import type { LobbyMember } from '#ui/cluster/model/members.ts';
   import {
     agendaProblem,
     agendaTitle,
-    totalMinutes,
+    agendaMinutes,
     type LessonChoice,
   } from '../agendas/agenda-items.ts';
   import AgendaStart from './AgendaStart.svelte';
-  import { keptAgendas, type OpenedAgenda } from '../agendas/kept-agendas.ts';
+  import { storedAgendas, type OpenedAgenda } from '../agendas/stored-agendas.ts';
   import LessonList from './LessonList.svelte';
   import OpenAgenda from './OpenAgenda.svelte';
   import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
@@ -37,13 +37,13 @@
   /** The chosen lesson, while the facilitator decides who gets its card. */
   let dealing = $state.raw<Lesson | null>(null);
   let shown = $state.raw(untrack(() => first));
-  let kept = $state.raw(keptAgendas());
+  let stored = $state.raw(storedAgendas());
 
   const isChosen = ({ agenda }: OpenedAgenda): boolean => isSame(agenda, lessons.agenda);
   const isStarted = (opened: OpenedAgenda): boolean => lessons.isOn && isChosen(opened);
   const offered = $derived.by(() => {
-    const built = [...agendas.values()].map((agenda) => ({ agenda, isForeign: false }));
-    const all: readonly OpenedAgenda[] = lessons.isGroup ? built : [...kept, ...built];
+    const built = [...builtInAgendas.values()].map((agenda) => ({ agenda, isForeign: false }));
+    const all: readonly OpenedAgenda[] = lessons.isGroup ? built : [...stored, ...built];
     const started =
       lessons.agenda && (all.find(isChosen) ?? { agenda: lessons.agenda, isForeign: false });
     return started ? [started, ...all.filter((one) => one !== started)] : all;
@@ -51,7 +51,7 @@
 
   async function start(choice: LessonChoice, holder: MemberId | null = null) {
     isStarting = true;
-    await lessons.lead.give({ type: 'start', choice, isScored, isByName, holder });
+    await lessons.controls.dispatch({ type: 'start', choice, isScored, isByName, holder });
     onClose();
   }
 
@@ -63,7 +63,7 @@
   }
 </script>
 
-<svelte:window onstorage={() => (kept = keptAgendas())} />
+<svelte:window onstorage={() => (stored = storedAgendas())} />
 
 {#if isStarting}
   <p role="status">Starting…</p>
@@ -85,8 +85,11 @@
     <label class="checkable">
       <input type="checkbox" bind:checked={isByName} />Save answers by name, and tell everybody
     </label>
-    {#if lessons.view && (lessons.isConductor || lessons.lead.isRemote)}
-      <button type="button" onclick={() => (lessons.lead.give({ type: 'finish' }), onClose())}>
+    {#if lessons.view && (lessons.isPresenter || lessons.controls.isRemote)}
+      <button
+        type="button"
+        onclick={() => (lessons.controls.dispatch({ type: 'finish' }), onClose())}
+      >
         End the lessons
       </button>
     {/if}
@@ -110,10 +113,10 @@
             <bdi id="{id}-{i}"><Text value={agendaTitle(agenda)} /></bdi>
             <span class="small soft">
               <Text
-                value="{isStarted(opened) ? 'started · ' : ''}{count(
+                value="{isStarted(opened) ? 'started · ' : ''}{pluralize(
                   agenda.items.length,
                   'item',
-                )}, {totalMinutes(agenda)} min"
+                )}, {agendaMinutes(agenda)} min"
               />
             </span>
           </button>
@@ -144,7 +147,8 @@
       questions.
     </p>
     <LessonList
-      onChoose={(lesson) => (hasCards(lesson) ? (dealing = lesson) : start({ lesson: lesson.id }))}
+      onChoose={(lesson) =>
+        hasSecretCards(lesson) ? (dealing = lesson) : start({ lesson: lesson.id })}
     />
   {/if}
 {/if}

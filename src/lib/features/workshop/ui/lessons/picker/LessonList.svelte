@@ -1,9 +1,9 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
-  import { chapters } from '#features/workshop/lessons/chapters.ts';
+  import { chapterTitles } from '#features/workshop/lessons/chapters.ts';
   import { lessons } from '#features/workshop/lessons/content/index.ts';
   import type { Lesson } from '#features/workshop/lessons/lesson.ts';
-  import { isForRooms } from '#features/workshop/lessons/run.ts';
+  import { isForRooms } from '#features/workshop/lessons/lesson-run.ts';
 
   /** The lessons by chapter, as buttons that start them in a room. */
   const { onChoose }: { onChoose: (lesson: Lesson) => void } = $props();
@@ -11,7 +11,7 @@
 </script>
 
 <ol>
-  {#each chapters as name, number (number)}
+  {#each chapterTitles as name, number (number)}
     <li>
       <h3 class="small soft"><Text value="{number || ''} {name}" /></h3>
       {#each offered.filter(({ chapter }) => chapter === number) as lesson (lesson.id)}

@@ -3,7 +3,7 @@
   import Icon from '#ui/base/kit/Icon.svelte';
   import Sheet from '#ui/base/kit/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { readyAgenda, type OpenedAgenda } from '../agendas/kept-agendas.ts';
+  import { pendingAgenda, type OpenedAgenda } from '../agendas/stored-agendas.ts';
   import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
 
   /** The facilitator's button that starts an agenda or a single lesson. */
@@ -16,7 +16,7 @@
   /** `first`: the agenda that the sheet shows first. */
   let sheet = $state.raw<{ readonly first: OpenedAgenda | null } | null>(null);
   /** After *Start a room with it*. */
-  const ready = $derived(lessons.isOn || lessons.isGroup ? null : readyAgenda());
+  const ready = $derived(lessons.isOn || lessons.isGroup ? null : pendingAgenda());
   const close = () => (sheet = null);
 </script>
 

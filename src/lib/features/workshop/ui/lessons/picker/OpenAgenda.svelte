@@ -1,7 +1,7 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
   import type { Agenda } from '#features/workshop/lessons/agenda.ts';
-  import { agendaInFile, agendaInLink } from '../agendas/agenda-link.ts';
+  import { readAgendaFile, parseAgendaLink } from '../agendas/agenda-link.ts';
 
   /** Opens an agenda from a pasted link or from a file. */
   const { onOpen }: { onOpen: (agenda: Agenda) => void } = $props();
@@ -20,12 +20,12 @@
 
   function onsubmit(event: SubmitEvent) {
     event.preventDefault();
-    void open(() => agendaInLink(link));
+    void open(() => parseAgendaLink(link));
   }
 
   async function choose(field: HTMLInputElement) {
     const [file] = field.files ?? [];
-    if (file) await open(() => agendaInFile(file));
+    if (file) await open(() => readAgendaFile(file));
     field.value = '';
   }
 </script>

@@ -4,13 +4,13 @@
 
   /** A facilitator's way to the results, during the lessons and after them. */
   const { session, lessons }: { session: RoomSession; lessons: RoomLessons } = $props();
-  const { conducting, workshop, lead } = $derived(lessons);
-  // `conducting` is not reactive, but the view changes whenever its records do.
-  const records = $derived((void [workshop, lessons.view], conducting?.records ?? []));
+  const { controller, workshop, controls } = $derived(lessons);
+  // `controller` is not reactive, but the view changes whenever its records do.
+  const records = $derived((void [workshop, lessons.view], controller?.records ?? []));
   let isOpen = $state(false);
 </script>
 
-{#if conducting && (workshop || records.length > 0)}
+{#if controller && (workshop || records.length > 0)}
   <button class="quiet" type="button" aria-haspopup="dialog" onclick={() => (isOpen = true)}>
     Results
   </button>
@@ -19,9 +19,9 @@
       <ResultsSheet
         {session}
         {records}
-        results={conducting}
+        results={controller}
         isByName={workshop?.isByName ?? false}
-        onByName={(isByName) => void lead.give({ type: 'setByName', isByName })}
+        onByName={(isByName) => void controls.dispatch({ type: 'setByName', isByName })}
         onClose={() => (isOpen = false)}
       />
     {/await}

@@ -1,12 +1,12 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { Workshop } from '#features/workshop/lessons/messages.ts';
-  import { shownVerdict } from '#features/workshop/lessons/public-view.ts';
-  import { Saving } from '#ui/screens/saved-run/saving.svelte.ts';
+  import { verdictSummaryOf } from '#features/workshop/lessons/public-view.ts';
+  import { SaveTask } from '#ui/screens/saved-run/save-task.svelte.ts';
   import type { RoomSession } from '#runtime/room/session.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
-  import Slide from '#ui/cluster/stage/Slide.svelte';
+  import SlideLayout from '#ui/cluster/stage/SlideLayout.svelte';
   import Verdicts from '../slide/Verdicts.svelte';
 
   /** The end of a workshop: all verdicts, and the file to take home. */
@@ -16,8 +16,8 @@
     readonly isWall: boolean;
   }
   const { screen, workshop, isWall, notes, foot }: Props = $props();
-  const { conducting, lead, past } = $derived(screen.lessons);
-  const saving = new Saving('Saved.');
+  const { controller, controls, past } = $derived(screen.lessons);
+  const saving = new SaveTask('Saved.');
   const recordings = $derived(
     screen.session.isFacilitator ? 'the recording' : 'your own recording',
   );
@@ -32,12 +32,12 @@
   }
 </script>
 
-<Slide {isWall} {notes} {foot}>
+<SlideLayout {isWall} {notes} {foot}>
   {#snippet head()}<h1>What we have seen</h1>{/snippet}
   <Verdicts
-    past={past.map(shownVerdict)}
+    past={past.map(verdictSummaryOf)}
     {isWall}
-    best={workshop.isScored ? workshop.best : null}
+    topScores={workshop.isScored ? workshop.topScores : null}
   />
   {#snippet caption()}
     <div class="row wrap">
@@ -52,12 +52,12 @@
           <Text value={saving.isBusy ? 'Cancel' : 'Save the workshop'} />
         </button>
       {/if}
-      {#if conducting}<button type="button" onclick={() => lead.give({ type: 'leave' })}>
+      {#if controller}<button type="button" onclick={() => controls.dispatch({ type: 'leave' })}>
           Play freely
         </button>{/if}
     </div>
   {/snippet}
-</Slide>
+</SlideLayout>
 
 <style>
   .row {

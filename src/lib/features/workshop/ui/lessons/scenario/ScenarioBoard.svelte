@@ -1,30 +1,30 @@
 <script lang="ts">
-  import Board from '#ui/cluster/stage/Board.svelte';
-  import { setLookBack } from '#ui/cluster/time/context.ts';
+  import CompactStage from '#ui/cluster/stage/CompactStage.svelte';
+  import { setTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import WallStage from '#ui/cluster/wall/WallStage.svelte';
   import type { ScenarioPlayer } from './scenario-player.svelte.ts';
 
   /** The simulated cluster of a scenario at one of its stops, from 0. It closes the player when it goes. */
   const { player, stop, large }: { player: ScenarioPlayer; stop: number; large: boolean } =
     $props();
-  const { world, picture } = $derived(player);
+  const { cluster, picture } = $derived(player);
   const index = $derived(stop);
-  setLookBack(() => world.lookBack);
+  setTimeTravel(() => cluster.timeTravel);
   $effect(() => player.show(index));
-  $effect(() => () => world.close());
+  $effect(() => () => cluster.close());
 </script>
 
 {#if large}
   <WallStage
     {picture}
-    epoch={world.timeline.genesis.epoch}
-    said={null}
+    epoch={cluster.timeline.genesis.epoch}
+    introducedTerms={null}
     isFacilitator={false}
     isSimulated
   />
 {:else}
   <div>
-    <Board {picture} />
+    <CompactStage {picture} />
     <p class="soft">Simulated in this page</p>
   </div>
 {/if}

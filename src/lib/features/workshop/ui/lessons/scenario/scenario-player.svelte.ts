@@ -1,30 +1,30 @@
 /** Plays a scenario from stop to stop. */
-import { simulatedPicture } from '#ui/screens/alone/picture.ts';
-import { scenarioNamed } from '#ui/screens/alone/scenarios.ts';
-import { World } from '#ui/screens/alone/world.svelte.ts';
-import { playbackRates } from '#ui/cluster/time/look-back.svelte.ts';
-import { stopsOf, type ScenarioStop } from './scenario-stops.ts';
+import { simulatedPicture } from '#ui/screens/alone/simulated-picture.ts';
+import { loadScenario } from '#ui/screens/alone/scenarios.ts';
+import { SimulatedCluster } from '#ui/screens/alone/simulated-cluster.svelte.ts';
+import { playbackRates } from '#ui/cluster/time/time-travel.svelte.ts';
+import { scenarioStopsOf, type ScenarioStop } from './scenario-stops.ts';
 
 /** The way to the next stop takes at most this long, in ms: its caption is on the screens already. */
-const wayMsMax = 3_000;
+const transitionMsMax = 3_000;
 
 export class ScenarioPlayer {
-  readonly world = new World();
+  readonly cluster = new SimulatedCluster();
   readonly stops: readonly ScenarioStop[];
   #shown = 0;
   #moves: Promise<void> = Promise.resolve();
 
   /** Nobody has a replica of their own in it. */
   readonly picture = $derived.by(() => {
-    const { frame, cast, picture } = this.world;
-    return { ...simulatedPicture(frame, { ...cast, self: null }), flights: picture.flights };
+    const { frame, viewContext, picture } = this.cluster;
+    return { ...simulatedPicture(frame, { ...viewContext, self: null }), flights: picture.flights };
   });
 
-  /** @throws UnknownScenario */
+  /** @throws UnknownScenarioError */
   static async open(protocol: string, name: string): Promise<ScenarioPlayer> {
-    const opening = await scenarioNamed(protocol, name);
-    const player = new ScenarioPlayer(await stopsOf(opening.scenario));
-    await player.world.open(opening);
+    const opening = await loadScenario(protocol, name);
+    const player = new ScenarioPlayer(await scenarioStopsOf(opening.scenario));
+    await player.cluster.open(opening);
     return player;
   }
 
@@ -38,21 +38,22 @@ export class ScenarioPlayer {
   }
 
   async #move(index: number): Promise<void> {
-    const { world, stops } = this;
+    const { cluster, stops } = this;
     const stop = stops[index];
     const from = index === this.#shown + 1 ? stops[this.#shown] : undefined;
     this.#shown = index;
     if (!stop) return;
-    if (stop.version !== world.version) await world.choose(stop.version);
-    await world.goToStop(stop);
+    if (stop.version !== cluster.version) await cluster.choose(stop.version);
+    await cluster.goToStop(stop);
     // Time stops by itself only at a caption of the scenario.
-    const isPlayed = from && from.at < stop.at && world.stops.some(({ at }) => at === stop.at);
+    const isPlayed = from && from.at < stop.at && cluster.stops.some(({ at }) => at === stop.at);
     if (!isPlayed) return;
-    const before = world.stops.findLast(({ at }) => at < stop.at)?.at ?? 0;
+    const before = cluster.stops.findLast(({ at }) => at < stop.at)?.at ?? 0;
     const start = Math.max(before, from.at);
-    const { lookBack } = world;
-    lookBack.show(start);
-    lookBack.rate = playbackRates.find((rate) => (stop.at - start) / rate <= wayMsMax) ?? 10;
-    lookBack.toggle();
+    const { timeTravel } = cluster;
+    timeTravel.show(start);
+    timeTravel.rate =
+      playbackRates.find((rate) => (stop.at - start) / rate <= transitionMsMax) ?? 10;
+    timeTravel.toggle();
   }
 }

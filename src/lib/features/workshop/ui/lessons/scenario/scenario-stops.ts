@@ -1,12 +1,12 @@
 /** A scenario as one row of stops, through which a lecturer goes with *Next*. */
 import type { Scenario, Stop, Version } from '#protocols/shared/checking/scenario.ts';
 import type { Script } from '#protocols/shared/checking/schedule.ts';
-import { pauses } from '#runtime/budget/time.ts';
-import { agendaLimits, type PlayedItem } from '#features/workshop/lessons/agenda.ts';
+import { createYielder } from '#runtime/budget/time-budget.ts';
+import { agendaLimits, type SlideItem } from '#features/workshop/lessons/agenda.ts';
 import { lessonLimits } from '#features/workshop/lessons/messages.ts';
-import { scenarioNamed, UnknownScenario } from '#ui/screens/alone/scenarios.ts';
+import { loadScenario, UnknownScenarioError } from '#ui/screens/alone/scenarios.ts';
 import { Timeline } from '#ui/screens/alone/timeline.ts';
-import { protocolOf } from '#ui/screens/alone/words.ts';
+import { protocolOfScript } from '#ui/screens/alone/script-text.ts';
 
 export interface ScenarioStop extends Stop {
   readonly version: Version;
@@ -14,17 +14,17 @@ export interface ScenarioStop extends Stop {
 
 /** A script without captions, such as that of a classic mistake, stops at the first violation, or at its end. */
 async function endOf(script: Script): Promise<Stop> {
-  const timeline = new Timeline(script, await protocolOf(script).harness());
-  const { story } = timeline;
-  const pause = pauses(new AbortController().signal);
+  const timeline = new Timeline(script, await protocolOfScript(script).harness());
+  const { observer } = timeline;
+  const pause = createYielder(new AbortController().signal);
   const work = timeline.play();
-  while (!story.violation && !work.next().done) await pause();
+  while (!observer.violation && !work.next().done) await pause();
   const title = script.bug === null ? 'Without it' : 'With it';
-  return story.violation
+  return observer.violation
     ? {
         title,
-        at: story.violation.at,
-        text: `A checker found a violation: ${story.violation.text}`,
+        at: observer.violation.at,
+        text: `A checker found a violation: ${observer.violation.text}`,
       }
     : { title, at: script.until, text: 'Up to this moment, no checker has found a violation.' };
 }
@@ -36,7 +36,7 @@ const cut = (script: Script, until: number): Script => ({
 });
 
 /** The start, and then the stops of each version. */
-export async function stopsOf(scenario: Scenario): Promise<readonly ScenarioStop[]> {
+export async function scenarioStopsOf(scenario: Scenario): Promise<readonly ScenarioStop[]> {
   const { script, versions, intro = `${scenario.title}. Nothing has happened yet.` } = scenario;
   const all: ScenarioStop[] = [
     { title: 'Start', at: 0, text: intro, version: versions[0] as Version },
@@ -55,26 +55,26 @@ export async function stopsOf(scenario: Scenario): Promise<readonly ScenarioStop
 }
 
 /** @throws if the code of the protocol does not load */
-export async function isScenario(protocol: string, name: string): Promise<boolean> {
+export async function scenarioExists(protocol: string, name: string): Promise<boolean> {
   try {
-    await scenarioNamed(protocol, name);
+    await loadScenario(protocol, name);
     return true;
   } catch (error) {
-    if (error instanceof UnknownScenario) return false;
+    if (error instanceof UnknownScenarioError) return false;
     throw error;
   }
 }
 
-/** @throws UnknownScenario */
-export async function playedScenario(protocol: string, name: string): Promise<PlayedItem> {
-  const { scenario } = await scenarioNamed(protocol, name);
+/** @throws UnknownScenarioError */
+export async function scenarioSlideItem(protocol: string, name: string): Promise<SlideItem> {
+  const { scenario } = await loadScenario(protocol, name);
   const { titleMax, textMax } = agendaLimits;
   const named = {
     title: scenario.title.slice(0, titleMax),
     route: `scenarios/${protocol}/${name}`,
   };
   if (scenario.tasks) return { type: 'alone', ...named };
-  const stops = (await stopsOf(scenario)).map(({ title, text }) => ({
+  const stops = (await scenarioStopsOf(scenario)).map(({ title, text }) => ({
     title,
     text: text.slice(0, textMax),
   }));

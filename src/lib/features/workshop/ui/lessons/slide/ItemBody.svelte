@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { fit } from '#ui/base/kit/fit.ts';
+  import { fitToHeight } from '#ui/base/kit/fit-to-height.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import Predictions from './Predictions.svelte';
   import Scores from './Scores.svelte';
@@ -14,7 +14,7 @@
     readonly scenario?: Snippet<[route: string]> | undefined;
   }
   const { view, isWall, scenario }: Props = $props();
-  const { item, poll, best } = $derived(view);
+  const { item, poll, topScores } = $derived(view);
   const own = $derived(isWall ? null : view.own);
   const text = $derived(poll?.text ?? view.caption);
 </script>
@@ -22,7 +22,7 @@
 {#if item?.type === 'scenario' && item.route && scenario}
   {@render scenario(item.route)}
 {:else}
-  <div class="stack" class:large={isWall} {@attach isWall && fit}>
+  <div class="stack" class:large={isWall} {@attach isWall && fitToHeight}>
     {#if item?.route}
       {@const href = `#/${item.route}`}
       {#if item.type === 'scenario'}
@@ -40,7 +40,7 @@
       <h2 dir="auto" class:long={text.length > 160} class:answered={poll}><Text value={text} /></h2>
       {#if poll}
         <Predictions {poll} chosen={own?.chosen ?? null} isAlone={false} hasQuestion={false} />
-        {#if best}<Scores {best} own={own?.score ?? null} />{/if}
+        {#if topScores}<Scores {topScores} own={own?.score ?? null} />{/if}
       {/if}
     {/if}
   </div>

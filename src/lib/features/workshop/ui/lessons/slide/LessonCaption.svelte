@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { LessonActions, LessonView, OwnPart } from '../view.ts';
+  import type { LessonActions, LessonView, PersonalLessonView } from '../view.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
@@ -9,10 +9,10 @@
   /** The lower part of a lesson, where the thumb is: the answers, or one sentence and one button. */
   interface Props {
     readonly view: LessonView;
-    readonly own: OwnPart | null;
+    readonly own: PersonalLessonView | null;
     readonly actions: LessonActions;
     /** `null` alone. */
-    readonly room: { readonly conductorName: string; readonly isConductor: boolean } | null;
+    readonly room: { readonly presenterName: string; readonly isPresenter: boolean } | null;
   }
   const { view, own, actions, room }: Props = $props();
   const { question, poll, phase, turn, progress } = $derived(view);
@@ -51,11 +51,11 @@
         {own?.isAudience && !isOver
           ? 'You have no seat in this lesson, but you answer its questions.'
           : ''}
-        {progress.isSlow && (room?.isConductor ?? true)
+        {progress.isSlow && (room?.isPresenter ?? true)
           ? `“${room ? 'Play again' : 'Back'}” tries again, and “Skip” goes on.`
           : ''}
-        {isOver && own && room && !room.isConductor
-          ? `${room.conductorName} will start the next step.`
+        {isOver && own && room && !room.isPresenter
+          ? `${room.presenterName} will start the next step.`
           : ''}"
       />
     </p>

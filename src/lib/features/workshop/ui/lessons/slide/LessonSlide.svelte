@@ -2,13 +2,13 @@
   import type { Snippet } from 'svelte';
   import type { LessonActions, LessonView } from '../view.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
-  import { fit } from '#ui/base/kit/fit.ts';
+  import { fitToHeight } from '#ui/base/kit/fit-to-height.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
-  import { setSubject } from '#ui/base/kit/glossary/subject.ts';
+  import { setGlossarySubject } from '#ui/base/kit/glossary/subject-context.ts';
   import { printerDictionary } from '#features/printer/ui/glossary.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import HeldScene from '#ui/cluster/scene/HeldScene.svelte';
-  import Slide from '#ui/cluster/stage/Slide.svelte';
+  import ResultScene from '#ui/cluster/scene/ResultScene.svelte';
+  import SlideLayout from '#ui/cluster/stage/SlideLayout.svelte';
   import ItemBody from './ItemBody.svelte';
   import ItemCaption from './ItemCaption.svelte';
   import LessonCaption from './LessonCaption.svelte';
@@ -22,8 +22,8 @@
     readonly actions: LessonActions;
     /** `null` alone. */
     readonly room: {
-      conductorName: string;
-      isConductor: boolean;
+      presenterName: string;
+      isPresenter: boolean;
       isWall: boolean;
       /** The id of this tab's person, if the screen is theirs alone. */
       self?: string | null;
@@ -42,7 +42,7 @@
   }
   const { view, actions, room, live, scenario, corner, notes, ending, foot }: Props = $props();
   const { question, record, progress } = $derived(view);
-  setSubject(() =>
+  setGlossarySubject(() =>
     view.look === 'paper' || view.look === 'sessions' ? printerDictionary : 'protocols',
   );
   const isWall = $derived(room?.isWall ?? false);
@@ -61,13 +61,13 @@
   };
 </script>
 
-<Slide {isWall} {notes} {foot} isCaptionFirst={record !== null && !view.item}>
+<SlideLayout {isWall} {notes} {foot} isCaptionFirst={record !== null && !view.item}>
   {#snippet head()}<LessonSteps {view} />{@render corner?.()}{/snippet}
   {#if view.item && !question}
     <ItemBody {view} {isWall} {scenario} />
   {:else if view.scene && view.phase === 'result'}
     {#key view.turn}
-      <HeldScene
+      <ResultScene
         scene={view.scene}
         replay={view.replay}
         self={room?.self ?? null}
@@ -81,7 +81,12 @@
   {:else if live && !view.isHidden && !record}
     {@render live()}
   {:else}
-    <div class="text" class:wide={view.realCase} class:large={isWall} {@attach isWall && fit}>
+    <div
+      class="text"
+      class:wide={view.realCase}
+      class:large={isWall}
+      {@attach isWall && fitToHeight}
+    >
       {#if secrets.length}
         <details
           bind:open={isCardOpen}
@@ -123,7 +128,7 @@
           </div>
           {#if view.realCase}<RealCaseNote realCase={view.realCase} {isWall} />{/if}
         </div>
-        {#if view.best}<Scores best={view.best} own={own?.score ?? null} />{/if}
+        {#if view.topScores}<Scores topScores={view.topScores} own={own?.score ?? null} />{/if}
         {@render ending?.()}
       {:else if view.isHidden && !secrets.length}
         <h2>The cards are secret</h2>
@@ -139,7 +144,7 @@
         {room}
       />{/if}
   {/snippet}
-</Slide>
+</SlideLayout>
 
 <style>
   .text {

@@ -1,6 +1,6 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
-  import { chapters } from '#features/workshop/lessons/chapters.ts';
+  import { chapterTitles } from '#features/workshop/lessons/chapters.ts';
   import type { LessonView } from '../view.ts';
 
   /** The title of a lesson, its chapter, and how far it is. */
@@ -17,7 +17,7 @@
     <Text
       value="{place
         ? `Item ${place.index + 1} of ${place.count}`
-        : `${chapter > 0 ? `Chapter ${chapter}: ` : ''}${chapters[chapter]}`}
+        : `${chapter > 0 ? `Chapter ${chapter}: ` : ''}${chapterTitles[chapter]}`}
       {hasSteps ? `· ${isDone ? 'done' : `step ${step + 1} of ${steps.length}`}` : ''}"
     />
   </p>

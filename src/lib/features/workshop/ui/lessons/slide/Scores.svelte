@@ -1,14 +1,16 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
-  import type { Best } from '#features/workshop/lessons/messages.ts';
+  import type { TopScores } from '#features/workshop/lessons/messages.ts';
 
   /** The best few, and on a person's screen their own score. */
-  const { best, own = null }: { best: Best; own?: number | null } = $props();
+  const { topScores, own = null }: { topScores: TopScores; own?: number | null } = $props();
 </script>
 
 <p>
   <strong>Right answers so far:</strong>
-  {#each best as { id, name, sum }, i (id)}<Text value={i > 0 ? ' · ' : ''} /><span translate="no">
+  {#each topScores as { id, name, sum }, i (id)}<Text value={i > 0 ? ' · ' : ''} /><span
+      translate="no"
+    >
       <bdi>{name}</bdi>
       {sum}
     </span>{:else}<Text value="none" />{/each}

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { Best } from '#features/workshop/lessons/messages.ts';
+  import type { TopScores } from '#features/workshop/lessons/messages.ts';
   import type { HallView } from '#features/workshop/lessons/public-view.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
-  import { fit } from '#ui/base/kit/fit.ts';
+  import { fitToHeight } from '#ui/base/kit/fit-to-height.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import Scores from './Scores.svelte';
 
@@ -10,24 +10,24 @@
   interface Props {
     readonly past: NonNullable<HallView['summary']>['verdicts'];
     /** `null` unless the room keeps a score. */
-    readonly best: Best | null;
+    readonly topScores: TopScores | null;
     /** This person's score. */
     readonly own?: number | null;
     readonly isWall?: boolean;
   }
-  const { past, best, own = null, isWall = false }: Props = $props();
+  const { past, topScores, own = null, isWall = false }: Props = $props();
 </script>
 
-<div class="verdicts" class:large={isWall} {@attach isWall && fit}>
-  {#each past as { title, verdict, isOwnText }, i (i)}
+<div class="verdicts" class:large={isWall} {@attach isWall && fitToHeight}>
+  {#each past as { title, verdict, isCustomText }, i (i)}
     <div data-spare={past.length + i}>
       <h2 dir="auto"><Text value={title} /></h2>
       <p data-spare={i} dir="auto">
-        {#if isOwnText}<Text value={verdict} />{:else}<Explained text={verdict} />{/if}
+        {#if isCustomText}<Text value={verdict} />{:else}<Explained text={verdict} />{/if}
       </p>
     </div>
   {:else}<p>No lesson has reached its end.</p>{/each}
-  {#if best}<Scores {best} {own} />{/if}
+  {#if topScores}<Scores {topScores} {own} />{/if}
 </div>
 
 <style>

@@ -1,12 +1,12 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
-  import type { OwnAnswer, PublicView } from '#features/workshop/lessons/public-view.ts';
+  import type { OwnAnswer, PublicLessonView } from '#features/workshop/lessons/public-view.ts';
 
   /** Below the answers in a room: what has become of this person's vote, and who will learn it. */
-  const { view, own }: { view: PublicView; own: OwnAnswer | null } = $props();
+  const { view, own }: { view: PublicLessonView; own: OwnAnswer | null } = $props();
   const isAgain = $derived(view.question?.round === 2);
 
-  const standing = $derived.by(() => {
+  const statusText = $derived.by(() => {
     if (view.phase === 'voted') {
       if (!own) return '';
       return own.isCounted ? 'Your answer is counted.' : 'You have no answer in this vote.';
@@ -20,7 +20,7 @@
   });
 </script>
 
-<span role="status"><Text value={standing} /></span>
+<span role="status"><Text value={statusText} /></span>
 {#if view.question?.isByName}
   <strong>The lecturer can save your answer with your name.</strong>
 {:else if own}

@@ -1,0 +1,21 @@
+/** Splits long lists of who came and who left into messages of the size that tabs read. */
+import { signalingLimits } from './messages.ts';
+
+export interface PresenceChanges<Person> {
+  readonly came: Person[];
+  /** Member ids. */
+  readonly left: string[];
+}
+
+/** No batch is empty, so there is none if nobody came or left. */
+export function batchPresenceChanges<Person>({
+  came,
+  left,
+}: PresenceChanges<Person>): PresenceChanges<Person>[] {
+  const { presenceBatchMax } = signalingLimits;
+  const length = Math.ceil(Math.max(came.length, left.length) / presenceBatchMax);
+  return Array.from({ length }, (_, i) => ({
+    came: came.slice(i * presenceBatchMax, (i + 1) * presenceBatchMax),
+    left: left.slice(i * presenceBatchMax, (i + 1) * presenceBatchMax),
+  }));
+}

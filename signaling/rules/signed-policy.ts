@@ -1,0 +1,255 @@
+/**
+ * Who may sign the policy of a room (who leads, who may enter), and which policy holds. Tabs and the signaling server
+ * both use these rules.
+ *
+ * 1. The founder is the key that opened the room. Nobody else gets a right by any means but the founder's signature.
+ * 2. The founder signs a {@link Delegation} that lists the deputies. Each change of the list is a new edition.
+ * 3. The founder and the deputies are the facilitators. Each of them can sign a {@link SignedPolicy}. It contains the
+ *    delegation, so it proves its own right to anybody who knows the founder's id.
+ * 4. Of two policies, the one with the later edition holds; then the one with the higher number; then the founder's.
+ *    So a withdrawal beats every policy of that deputy, whatever its number.
+ * 5. No policy keeps a facilitator out of the room.
+ *
+ * This file checks no signature: tabs and the server do that in their own ways, for the {@link signedTextsOf}.
+ */
+import { hexToBytes } from '@noble/hashes/utils.js';
+import * as v from 'valibot';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { isAcceptableKey, memberIdOf } from '#protocols/shared/contract/keys.ts';
+
+/** With these limits the longest policy has 53 kB, and fits into one message to the signaling server. */
+export const policyLimits = {
+  /** In a room that is split into groups, each facilitator keeps a link with everybody. */
+  deputiesMax: 4,
+  /** Four times a full room: the list also has the people who have left. */
+  admittedMax: 256,
+  /** A full hall, and a third more who have left. */
+  admittedGuestsMax: 2_000,
+  /** The places of a room's members. */
+  hallMembersMax: 64,
+  /** A script can make keys without end. Against that, lock the room. */
+  removedMax: 256,
+  /** The founder begins a new edition when a deputy has used up the numbers. */
+  numberMax: 2 ** 32 - 1,
+} as const;
+
+const hexSchema = (digits: number): v.GenericSchema<string> =>
+  v.pipe(v.string(), v.regex(new RegExp(`^[0-9a-f]{${digits}}$`)));
+const idsSchema = (max: number): v.GenericSchema<MemberId[]> =>
+  v.pipe(v.array(hexSchema(32) as v.GenericSchema<MemberId>), v.maxLength(max));
+const countSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+
+/**
+ * A list of a whole hall has only the first digits of each id. To make a key that fits one of 2,000 such ids takes 2^53
+ * tries.
+ */
+const shortIdDigits = 16;
+
+export const shortIdOf = (id: string): string => id.slice(0, shortIdDigits);
+
+/** Short ids in one text, without anything between them. */
+export const shortIdsSchema = v.pipe(
+  v.string(),
+  v.maxLength(policyLimits.admittedGuestsMax * shortIdDigits),
+  v.regex(new RegExp(`^(?:[0-9a-f]{${shortIdDigits}})*$`)),
+);
+
+/** Writes ids or short ids for {@link shortIdsSchema}, each once. Of too many, the last ones stay. */
+export const packShortIds = (ids: readonly string[]): string =>
+  [...new Set(ids.map(shortIdOf))].slice(-policyLimits.admittedGuestsMax).join('');
+
+export const unpackShortIds = (packed: string): string[] =>
+  packed.match(new RegExp(`.{${shortIdDigits}}`, 'g')) ?? [];
+
+export const delegationSchema = v.strictObject({
+  /** The room's code. */
+  room: v.pipe(v.string(), v.regex(/^[0-9A-Z]{1,16}$/)),
+  /** The founder's public key. The founder's id is its digest. */
+  founderKey: hexSchema(64),
+  /** 0 in a new room. It grows with each change of `deputies`. */
+  edition: countSchema,
+  deputies: idsSchema(policyLimits.deputiesMax),
+  /** The founder's signature of {@link delegationText}. */
+  signature: hexSchema(128),
+});
+export type Delegation = v.InferOutput<typeof delegationSchema>;
+
+export const doorSchema = v.strictObject({
+  /** `open`: anybody may enter. `approval`: newcomers wait for a facilitator. `locked`: newcomers are refused. */
+  entry: v.picklist(['open', 'approval', 'locked']),
+  /** The people who may enter when the door is not open. */
+  admitted: idsSchema(policyLimits.admittedMax),
+  /** The people who may not enter, whatever else the door says. */
+  removed: idsSchema(policyLimits.removedMax),
+  /** More people who may enter when the door is not open: those who were in the hall. See {@link packShortIds}. */
+  admittedGuests: shortIdsSchema,
+  /** While it is there, only the facilitators and these people are members. All others are guests in the hall. */
+  hall: v.exactOptional(v.strictObject({ members: idsSchema(policyLimits.hallMembersMax) })),
+});
+export type Door = v.InferOutput<typeof doorSchema>;
+
+/** The door of a new room. */
+export const openDoor: Door = { entry: 'open', admitted: [], removed: [], admittedGuests: '' };
+
+export const signedPolicySchema = v.strictObject({
+  delegation: delegationSchema,
+  /** Counts from 0 in each edition of the delegation. */
+  number: v.pipe(countSchema, v.maxValue(policyLimits.numberMax)),
+  door: doorSchema,
+  /** SHA-256 of the room config: all other settings of the facilitators. The server never sees them. */
+  roomConfig: hexSchema(64),
+  /** The public key of the founder or of a deputy. */
+  signerKey: hexSchema(64),
+  /** That key's signature of {@link policyText}. */
+  signature: hexSchema(128),
+});
+export type SignedPolicy = v.InferOutput<typeof signedPolicySchema>;
+
+/** A tab asks for its facilitators with nearly every message, and an id is a hash. */
+const founders = new WeakMap<Delegation, MemberId>();
+
+export function founderOf(delegation: Delegation): MemberId {
+  const founder = founders.get(delegation) ?? memberIdOf(hexToBytes(delegation.founderKey));
+  founders.set(delegation, founder);
+  return founder;
+}
+
+export const signerOf = (policy: SignedPolicy): MemberId =>
+  memberIdOf(hexToBytes(policy.signerKey));
+
+/** The founder, then the deputies. */
+export const facilitatorsOf = ({ delegation }: SignedPolicy): readonly MemberId[] => [
+  founderOf(delegation),
+  ...delegation.deputies,
+];
+
+/** The door's decision about a person. `waiting`: a facilitator has to approve them first. */
+export type Admission = 'admitted' | 'waiting' | 'locked' | 'removed';
+
+/** The decision of `policy` about the person with this id. `null`: no policy is known yet, and the door is open. */
+export function admissionOf(policy: SignedPolicy | null, id: string): Admission {
+  if (!policy) return 'admitted';
+  const { entry, removed } = policy.door;
+  const member = id as MemberId;
+  if (facilitatorsOf(policy).includes(member)) return 'admitted';
+  if (removed.includes(member)) return 'removed';
+  if (entry === 'open' || isOnDoorList(policy.door, id)) return 'admitted';
+  return entry === 'approval' ? 'waiting' : 'locked';
+}
+
+/** The server asks for each guest of a hall. */
+const lists = new WeakMap<Door, ReadonlySet<string>>();
+
+/** Whether `door` admits this person by name. */
+export function isOnDoorList(door: Door, id: string): boolean {
+  const list =
+    lists.get(door) ?? new Set([...door.admitted, ...unpackShortIds(door.admittedGuests)]);
+  lists.set(door, list);
+  return list.has(id) || list.has(shortIdOf(id));
+}
+
+/** Whether `policy` puts this person into the hall, if it admits them. Those who find no place as members are there too. */
+export function isInHall(policy: SignedPolicy | null, id: string): boolean {
+  if (!policy?.door.hall) return false;
+  return ![...facilitatorsOf(policy), ...policy.door.hall.members].includes(id as MemberId);
+}
+
+/** Whether `a` replaces `b`, which is of the same room and founder (rule 4). Any policy replaces `null`. */
+export function policyOutranks(a: SignedPolicy, b: SignedPolicy | null): boolean {
+  if (!b) return true;
+  const difference =
+    a.delegation.edition - b.delegation.edition ||
+    a.number - b.number ||
+    Number(isByFounder(a)) - Number(isByFounder(b));
+  // Two deputies may sign at the same moment. All members must follow the same one.
+  return difference === 0 ? policyText(a) > policyText(b) : difference > 0;
+}
+
+const isByFounder = (policy: SignedPolicy): boolean =>
+  policy.signerKey === policy.delegation.founderKey;
+
+/**
+ * Why `policy` cannot hold in the room with this code and founder, in words, or `null`. It holds if also its
+ * {@link signedTextsOf} are all signed.
+ */
+export function policyProblem(policy: SignedPolicy, room: RoomIdentity): string | null {
+  // With a key of small order, one signature is valid for every text.
+  const keys = [...new Set([policy.delegation.founderKey, policy.signerKey])];
+  const hasValidKeys = (): boolean => keys.every((key) => isAcceptableKey(hexToBytes(key)));
+  return policyTermsProblem(policy, room) ?? (hasValidKeys() ? null : 'an invalid key');
+}
+
+/** Names a room. Rooms of different founders may have the same code. */
+export interface RoomIdentity {
+  readonly code: string;
+  readonly founder: string;
+}
+
+/** {@link policyProblem} without the check of the keys, which takes milliseconds. The server has a cheaper one. */
+export function policyTermsProblem(policy: SignedPolicy, room: RoomIdentity): string | null {
+  const { delegation, door } = policy;
+  if (delegation.room !== room.code) return 'an order for another room';
+  if (founderOf(delegation) !== room.founder) return 'an order of another founder';
+  const facilitators = facilitatorsOf(policy);
+  if (new Set(facilitators).size < facilitators.length) return 'a facilitator who is named twice';
+  if (!facilitators.includes(signerOf(policy))) return 'an order of somebody who is no facilitator';
+  if (facilitators.some((id) => door.removed.includes(id))) return 'the removal of a facilitator';
+  return null;
+}
+
+/** An Ed25519 signature with its key, both as hex, and the text that it must cover. */
+export interface SignedText {
+  readonly publicKey: string;
+  readonly text: string;
+  readonly signature: string;
+}
+
+/** The two signatures that must be valid for `policy` to hold. */
+export function signedTextsOf(policy: SignedPolicy): readonly SignedText[] {
+  const { delegation } = policy;
+  return [
+    { publicKey: policy.signerKey, text: policyText(policy), signature: policy.signature },
+    {
+      publicKey: delegation.founderKey,
+      text: delegationText(delegation),
+      signature: delegation.signature,
+    },
+  ];
+}
+
+/** What the founder signs. */
+export function delegationText(delegation: Omit<Delegation, 'signature'>): string {
+  const { room, founderKey, edition, deputies } = delegation;
+  return `synod/delegation/1 ${room} ${founderKey} ${edition} ${deputies.join(',')}`;
+}
+
+/** What a facilitator signs. */
+export function policyText(policy: Omit<SignedPolicy, 'signature'>): string {
+  const { delegation, number, door, roomConfig, signerKey } = policy;
+  const people = [door.admitted, door.removed].map((ids) => ids.join(','));
+  const words = [number, roomConfig, signerKey, door.entry, ...people, delegationText(delegation)];
+  const hall = door.hall?.members.join(',') ?? 'none';
+  return `synod/order/1 ${words.join(' ')} guests:${door.admittedGuests} hall:${hall}`;
+}
+
+/** Signs the UTF-8 bytes of a text with Ed25519. Keys and signatures are hex. */
+export interface TextSigner {
+  readonly publicKey: string;
+  sign(text: string): Promise<string> | string;
+}
+
+export async function signDelegation(
+  terms: Pick<Delegation, 'room' | 'edition' | 'deputies'>,
+  founder: TextSigner,
+): Promise<Delegation> {
+  const unsigned = { ...terms, founderKey: founder.publicKey };
+  return { ...unsigned, signature: await founder.sign(delegationText(unsigned)) };
+}
+
+export async function signPolicy(
+  terms: Omit<SignedPolicy, 'signerKey' | 'signature'>,
+  facilitator: TextSigner,
+): Promise<SignedPolicy> {
+  const unsigned = { ...terms, signerKey: facilitator.publicKey };
+  return { ...unsigned, signature: await facilitator.sign(policyText(unsigned)) };
+}

@@ -1,0 +1,190 @@
+/** The open sockets of a server: what is counted for each, and how messages are sent to it. */
+import { randomBytes } from 'node:crypto';
+import type { WebSocket } from 'ws';
+import type { RoomIdentity } from '../rules/signed-policy.ts';
+import type { SocketMeter } from './budgets.ts';
+import { incrementCount, type ServerCounts } from './metrics.ts';
+import {
+  socketCloseCodes,
+  relayHeaderBytes,
+  type SignalingError,
+  type MessageToTab,
+} from '../rules/messages.ts';
+import { HallUpdateBatcher } from './hall-update-batcher.ts';
+import type { SocketOutbox } from '../network/outbox.ts';
+import { createBucket, signalingRates, type TokenBucket } from '../rules/token-bucket.ts';
+import type { ConnectionId, SignalingRoom, RoomOutput } from '../rules/room-state.ts';
+import type { ServerPlatform } from './platform.ts';
+
+export const connectedClientLimits = {
+  /** Malformed messages before a socket is closed. An old tab sends one; a fuzzer sends more. */
+  badMessagesMax: 16,
+  /** Messages dropped for coming too fast before a socket is closed. */
+  droppedMax: 2_000,
+  /** A tab enters a room at once. A socket that has not after this long is closed. */
+  enterWithinMs: 60_000,
+  /** `too-fast` is sent at most this often: a flood is not answered message by message. */
+  tooFastEveryMs: 1_000,
+} as const;
+
+export type JoinedMessage = Extract<MessageToTab, { type: 'joined' | 'inHall' }>;
+
+export interface ConnectedClient {
+  readonly id: ConnectionId;
+  readonly socket: WebSocket;
+  readonly address: string;
+  readonly counts: ServerCounts;
+  /** 32 hex digits, fresh for each connection: a proof cannot be used twice. */
+  readonly nonce: string;
+  readonly meter: SocketMeter;
+  readonly outbox: SocketOutbox;
+  readonly entries: TokenBucket;
+  /** Only a facilitator gets any. */
+  readonly hallUpdates: HallUpdateBatcher;
+  /** Called before it gets `joined` or `inHall`. */
+  readonly onJoined: (joined: JoinedMessage) => void;
+  /** When it connected, ms. */
+  readonly since: number;
+  /** The room that last let it in, or let it wait; `null` before the first one. */
+  room: RoomIdentity | null;
+  /** Whether it is entering a room, which another process may have. */
+  entering: boolean;
+  /** When it last got TURN credentials, ms. */
+  turnAt: number;
+  /** Time of the last sign of life, ms. */
+  receivedAt: number;
+  badMessages: number;
+  dropped: number;
+  sentTooFastAt: number;
+}
+
+type ClientOptions = Pick<ConnectedClient, 'id' | 'meter' | 'outbox' | 'counts' | 'onJoined'> & {
+  platform: ServerPlatform;
+};
+
+export function createConnectedClient(
+  socket: WebSocket,
+  { id, meter, outbox, counts, onJoined, platform }: ClientOptions,
+): ConnectedClient {
+  const now = platform.now();
+  const client: ConnectedClient = {
+    id,
+    socket,
+    address: meter.address,
+    counts,
+    nonce: randomBytes(16).toString('hex'),
+    meter,
+    outbox,
+    entries: createBucket(signalingRates.entriesPerSocket, now),
+    hallUpdates: new HallUpdateBatcher(platform, (message) =>
+      sendOwn(client, JSON.stringify(message)),
+    ),
+    onJoined,
+    since: now,
+    room: null,
+    entering: false,
+    turnAt: now,
+    receivedAt: now,
+    badMessages: 0,
+    dropped: 0,
+    sentTooFastAt: -Infinity,
+  };
+  return client;
+}
+
+/** Why a connection is cut without a close code: its tab could not read one anyway. */
+export type TerminationReason =
+  | 'not-reading'
+  | 'silent'
+  | 'never-entered'
+  | 'evicted'
+  | 'our-mistake';
+
+export function terminateClient(client: ConnectedClient, why: TerminationReason): void {
+  incrementCount(client.counts.hangUps, why);
+  client.socket.terminate();
+}
+
+/** Ends a connection with a reason that its tab can read. */
+export function closeClient(client: ConnectedClient, why: keyof typeof socketCloseCodes): void {
+  incrementCount(client.counts.hangUps, why);
+  client.socket.close(socketCloseCodes[why]);
+}
+
+/** Sends a frame of somebody else in `room`, which begins with that person's id. */
+export function sendRelayedFrame(
+  client: ConnectedClient,
+  frame: Buffer,
+  room: SignalingRoom,
+): void {
+  const { outbox, hallUpdates } = client;
+  const sender = frame.toString('hex', 0, relayHeaderBytes);
+  if (hallUpdates.isAbout(sender)) hallUpdates.flush();
+  const isSent = room.hall.has(sender)
+    ? outbox.forwardFromHall(sender, frame)
+    : outbox.forward(sender, frame);
+  if (isSent) client.counts.relayedBytes += frame.length;
+  else incrementCount(client.counts.messages, 'unread');
+}
+
+/** Sends `message` if the socket is open; cuts a socket that has stopped reading. Never throws. */
+export function sendToClient(
+  client: ConnectedClient,
+  message: MessageToTab,
+  text = JSON.stringify(message),
+): void {
+  if (message.type === 'hall') return client.hallUpdates.add(message);
+  // A guest has left the hall before it arrives as a member.
+  if (message.type === 'arrived' || message.type === 'joined') client.hallUpdates.flush();
+  if (message.type === 'error') incrementCount(client.counts.refusals, message.error);
+  if (message.type === 'joined' || message.type === 'inHall') client.onJoined(message);
+  if (message.type === 'signal') {
+    if (!client.outbox.forward(message.from, text))
+      incrementCount(client.counts.messages, 'unread');
+  } else sendOwn(client, text);
+}
+
+function sendOwn(client: ConnectedClient, text: string): void {
+  if (!client.outbox.send(text)) terminateClient(client, 'not-reading');
+}
+
+export const sendErrorToClient = (client: ConnectedClient, error: SignalingError): void =>
+  sendToClient(client, { type: 'error', error });
+
+/** Answers and counts a malformed message. Closes the socket after {@link connectedClientLimits.badMessagesMax} of them. */
+export function rejectMalformed(client: ConnectedClient): void {
+  incrementCount(client.counts.messages, 'malformed');
+  client.badMessages += 1;
+  sendErrorToClient(client, 'bad-message');
+  if (client.badMessages >= connectedClientLimits.badMessagesMax) closeClient(client, 'misbehaved');
+}
+
+/** Counts a message that was dropped for coming too fast. */
+export function rejectTooFast(client: ConnectedClient, now: number): void {
+  incrementCount(client.counts.messages, 'dropped');
+  client.dropped += 1;
+  if (client.dropped >= connectedClientLimits.droppedMax) return closeClient(client, 'misbehaved');
+  if (now - client.sentTooFastAt < connectedClientLimits.tooFastEveryMs) return;
+  client.sentTooFastAt = now;
+  sendErrorToClient(client, 'too-fast');
+}
+
+/** Sends what the directory decided. Skips connections that are gone, or belong to another process. */
+export function deliverRoomOutput(
+  clients: ReadonlyMap<ConnectionId, ConnectedClient>,
+  outgoing: readonly RoomOutput[],
+): void {
+  const texts = new Map<MessageToTab, string>();
+  for (const item of outgoing) {
+    const client = clients.get(item.to);
+    if (!client) continue;
+    if ('close' in item) {
+      closeClient(client, item.close);
+      continue;
+    }
+    // One message often goes to everybody in a room.
+    const text = texts.get(item.message) ?? JSON.stringify(item.message);
+    texts.set(item.message, text);
+    sendToClient(client, item.message, text);
+  }
+}

@@ -1,0 +1,40 @@
+/** Collects who came into the hall and who left, so that a facilitator's tab gets a few messages a second. */
+import type { PresentMember, MessageToTab } from '../rules/messages.ts';
+import { batchPresenceChanges, type PresenceChanges } from '../rules/presence-changes.ts';
+import type { ServerPlatform } from './platform.ts';
+
+/** How long a change waits for more, in ms. */
+const collectMs = 100;
+
+export class HallUpdateBatcher {
+  /** By member id: the guest, or `null` if it has left. Only the last change of each counts. */
+  readonly #changes = new Map<string, PresentMember | null>();
+  /** Cancels the timer; `null` while no change waits. */
+  #cancel: (() => void) | null = null;
+
+  constructor(
+    private readonly platform: Pick<ServerPlatform, 'after'>,
+    private readonly send: (message: MessageToTab) => void,
+  ) {}
+
+  add({ came, left }: PresenceChanges<PresentMember>): void {
+    for (const id of left) this.#changes.set(id, null);
+    for (const guest of came) this.#changes.set(guest.id, guest);
+    this.#cancel ??= this.platform.after(collectMs, () => this.flush());
+  }
+
+  /** Whether a change about this guest has not been sent yet. */
+  isAbout(id: string): boolean {
+    return this.#changes.has(id);
+  }
+
+  flush(): void {
+    if (!this.#cancel) return;
+    this.#cancel();
+    this.#cancel = null;
+    const came = [...this.#changes.values()].filter((guest) => guest !== null);
+    const left = [...this.#changes.keys()].filter((id) => this.#changes.get(id) === null);
+    this.#changes.clear();
+    for (const batch of batchPresenceChanges({ came, left })) this.send({ type: 'hall', ...batch });
+  }
+}

@@ -1,0 +1,19 @@
+import { roomCodeAlphabet, roomCodeLength } from '../rules/messages.ts';
+
+/** An unpredictable room code: one of 30^6, about 29 bits. It begins with one of `first`. */
+export function randomRoomCode(first: string, randomBelow: (n: number) => number): string {
+  const letters = Array.from({ length: roomCodeLength }, (_, i) => {
+    const alphabet = i === 0 ? first : roomCodeAlphabet;
+    return alphabet[randomBelow(alphabet.length)];
+  });
+  return letters.join('');
+}
+
+/**
+ * `23456789`: codes of rooms opened here begin with one of these, by which a proxy finds this server. All, if absent.
+ */
+export function parseFirstLetters(text: string | undefined): string | null {
+  const letters = (text ?? '').toUpperCase();
+  if (letters === '') return roomCodeAlphabet;
+  return [...letters].every((letter) => roomCodeAlphabet.includes(letter)) ? letters : null;
+}

@@ -1,0 +1,288 @@
+/**
+ * The rooms of this process. It turns what a client does into an event, steps the room's rules with it (rules/room.ts),
+ * and sends their output to the sockets.
+ *
+ * Events pass through a {@link RoomReplication}, so that several processes can share a room. In a lone process, that
+ * changes nothing: `subscribe` calls back at once, and a published event or an envelope comes straight back.
+ */
+import { policyOutranks, type SignedPolicy, type RoomIdentity } from '../rules/signed-policy.ts';
+import type { BusPayload, BusEnvelope } from '../cluster/bus-messages.ts';
+import { RoomReplication } from '../cluster/replication.ts';
+import type { RoomBus } from '../cluster/bus.ts';
+import type { ServerCounts } from './metrics.ts';
+import {
+  dropRoom,
+  expireRooms,
+  mayCreateRoom,
+  findRoom,
+  roomsWithCode,
+  roomForTypedCode,
+  stepDirectory,
+  type DirectoryEvent,
+  type RoomEntryEvent,
+  type RoomDirectory,
+} from '../rules/directory.ts';
+import {
+  deliverRoomOutput,
+  sendToClient,
+  sendRelayedFrame,
+  type ConnectedClient,
+} from './connected-client.ts';
+import { randomRoomCode } from './room-code.ts';
+import { detachFrame } from '../network/outbox.ts';
+import { hallBroadcastId, type SignalingError } from '../rules/messages.ts';
+import { RoomQuota } from './room-quota.ts';
+import { errorOutput } from '../rules/room.ts';
+import {
+  connectionsOf,
+  personIdAt,
+  roomPresenceOf,
+  processOf,
+  receiverOf,
+  waitingEntrantAt,
+  type ConnectionId,
+  type RoomOutput,
+  type SignalingRoom,
+} from '../rules/room-state.ts';
+import type { ServerPlatform } from './platform.ts';
+
+export interface RoomServiceOptions {
+  readonly directory: RoomDirectory;
+  readonly clients: ReadonlyMap<ConnectionId, ConnectedClient>;
+  readonly bus: RoomBus;
+  readonly counts: ServerCounts;
+  /** What the codes of rooms opened here begin with. */
+  readonly firstLetters: string;
+  readonly platform: ServerPlatform;
+}
+
+type OmitInEach<E, Keys extends PropertyKey> = E extends unknown ? Omit<E, Keys> : never;
+/** What a client claims about itself at the door. */
+export type EntryRequest = Omit<RoomEntryEvent, keyof RoomIdentity | 'at' | 'connection'>;
+/** What a client does in a room, or while it waits for one. */
+type Act = OmitInEach<
+  Exclude<DirectoryEvent, RoomEntryEvent>,
+  keyof RoomIdentity | 'at' | 'connection'
+>;
+
+export class RoomService {
+  readonly #options: RoomServiceOptions;
+  readonly #quota: RoomQuota;
+  readonly #replication: RoomReplication;
+  /** By code: how many entries this process has published and not stepped yet. Never 0. */
+  readonly #pendingEntries = new Map<string, number>();
+
+  constructor(options: RoomServiceOptions) {
+    const { directory, bus, counts, platform } = options;
+    this.#options = options;
+    this.#quota = new RoomQuota(directory, (room) => {
+      dropRoom(directory, room);
+      // Later, since the entry that needs the place may be for the same code.
+      queueMicrotask(() => this.#replication.unsubscribeIfUnused(room.code));
+    });
+    this.#replication = new RoomReplication({
+      directory,
+      bus,
+      now: platform.now,
+      after: platform.after,
+      onEvent: (event) => this.#step(event),
+      onEnvelope: (envelope) => this.#onEnvelope(envelope),
+      onOutput: (output) => this.#deliver(output),
+      onMerged: (room) => this.#disconnectClosed(room, connectionsOf(room)),
+      onBadMessage: () => counts.busMessagesBad++,
+      isInUse: (code) => directory.byCode.has(code) || this.#pendingEntries.has(code),
+    });
+  }
+
+  /** Opens a room with a code that no other room has. */
+  create(client: ConnectedClient, entry: EntryRequest): void {
+    const code = randomRoomCode(this.#options.firstLetters, this.#options.platform.randomBelow);
+    this.#lookUp(client, code, () => {
+      if (roomsWithCode(this.#options.directory, code).length > 0) this.create(client, entry);
+      else this.#publishEntry(client, { code, founder: entry.member.id }, entry);
+    });
+  }
+
+  /** Admits `client`, whichever process has its room, or sends it an error. Other rooms with its code do not matter. */
+  enter(client: ConnectedClient, name: RoomIdentity, entry: EntryRequest): void {
+    this.#lookUp(client, name.code, () => this.#publishEntry(client, name, entry));
+  }
+
+  /** Like {@link enter}, for a code that a person typed. Calls `found` first if it names a room. */
+  enterTyped(
+    client: ConnectedClient,
+    code: string,
+    entry: EntryRequest,
+    found: (room: SignalingRoom) => void,
+  ): void {
+    this.#lookUp(client, code, () => {
+      const room = roomForTypedCode(this.#options.directory, code);
+      if (typeof room === 'string') return this.#refuse(client, room);
+      found(room);
+      this.#publishEntry(client, { code, founder: room.founder }, entry);
+    });
+  }
+
+  /** Publishes what `client` does in the room it is in. */
+  act(client: ConnectedClient, act: Act): void {
+    if (!client.room) return;
+    this.#replication.publish({
+      ...act,
+      ...client.room,
+      connection: client.id,
+      at: this.#options.platform.wallClock(),
+    });
+  }
+
+  /** Whether `policy` would replace the one that this process knows for that room. */
+  isNewerPolicy(name: RoomIdentity, policy: SignedPolicy): boolean {
+    return policyOutranks(policy, findRoom(this.#options.directory, name)?.policy ?? null);
+  }
+
+  /** The room that last let `client` in, or let it wait. */
+  roomOf({ room }: ConnectedClient): SignalingRoom | undefined {
+    return room ? findRoom(this.#options.directory, room) : undefined;
+  }
+
+  /** The member behind `client`; `null` outside a room, in the hall, and while it waits for approval. */
+  memberOf(client: ConnectedClient): string | null {
+    return this.roomOf(client)?.membersByConnection.get(client.id) ?? null;
+  }
+
+  /** Forwards a payload of `client` to the person `to` of its room, or answers that it is not there. */
+  forward(client: ConnectedClient, to: string, payload: BusPayload): void {
+    const notThere = (): void => this.#deliver(errorOutput(client.id, 'not-there', { about: to }));
+    const room = this.roomOf(client);
+    const from = room && personIdAt(room, client.id);
+    if (!room || !from) return notThere();
+    const target = receiverOf(room, from, to);
+    // Signals make links, and the hall has none.
+    const isAllowed = 'frame' in payload || (room.present.has(from) && room.present.has(to));
+    if (!target || !isAllowed) return notThere();
+    const envelope: BusEnvelope = { code: room.code, founder: room.founder, to, ...payload };
+    this.#replication.sendEnvelope(processOf(target.connection), envelope, notThere);
+  }
+
+  /** Forwards a frame to all guests in the hall. It travels once to each process that has some of them. */
+  forwardToHall({ code, founder, guestsByConnection }: SignalingRoom, frame: Buffer): void {
+    const envelope: BusEnvelope = { code, founder, to: hallBroadcastId, frame };
+    for (const process of new Set([...guestsByConnection.keys()].map(processOf))) {
+      this.#replication.sendEnvelope(process, envelope, () => undefined);
+    }
+  }
+
+  /** Forgets rooms that have been empty too long. */
+  expire(): void {
+    for (const code of expireRooms(this.#options.directory, this.#options.platform.now())) {
+      this.#replication.unsubscribeIfUnused(code);
+    }
+    this.#quota.forgetGone((code) => this.#pendingEntries.has(code));
+  }
+
+  #onEnvelope(envelope: BusEnvelope): void {
+    const room = findRoom(this.#options.directory, envelope);
+    if (!room) return;
+    const targets =
+      envelope.to === hallBroadcastId
+        ? [...room.hall.values()]
+        : [roomPresenceOf(room, envelope.to)];
+    const receivers = targets.flatMap(
+      (target) => (target && this.#options.clients.get(target.connection)) ?? [],
+    );
+    if ('signal' in envelope) {
+      for (const receiver of receivers) sendToClient(receiver, envelope.signal);
+      return;
+    }
+    // All outboxes share one copy.
+    const frame = detachFrame(envelope.frame);
+    for (const receiver of receivers) sendRelayedFrame(receiver, frame, room);
+  }
+
+  /** Publishes the entry, if its room exists or may be made. */
+  #publishEntry(client: ConnectedClient, name: RoomIdentity, entry: EntryRequest): void {
+    const event = {
+      ...entry,
+      ...name,
+      connection: client.id,
+      at: this.#options.platform.wallClock(),
+    };
+    if (!findRoom(this.#options.directory, name)) {
+      if (!mayCreateRoom(event)) return this.#refuse(client, 'no-such-room');
+      if (!this.#quota.makePlace(client.address)) return this.#refuse(client, 'server-full');
+      this.#quota.add(client.address, name);
+    }
+    this.#countEntry(name.code, 1);
+    this.#replication.publish(event);
+  }
+
+  #refuse(client: ConnectedClient, why: SignalingError): void {
+    client.entering = false;
+    this.#deliver(errorOutput(client.id, why));
+  }
+
+  /** Begins an entry. The rooms that other processes send for it take memory here, so they count for its address. */
+  #lookUp(client: ConnectedClient, code: string, onSynced: () => void): void {
+    client.entering = true;
+    this.#replication.subscribe(code, () => {
+      for (const room of roomsWithCode(this.#options.directory, code)) {
+        this.#quota.add(client.address, room);
+      }
+      onSynced();
+    });
+  }
+
+  #countEntry(code: string, change: 1 | -1): void {
+    const count = (this.#pendingEntries.get(code) ?? 0) + change;
+    if (count > 0) this.#pendingEntries.set(code, count);
+    else this.#pendingEntries.delete(code);
+  }
+
+  #step(event: DirectoryEvent): void {
+    const { directory, bus, platform } = this.#options;
+    this.#deliver(stepDirectory(directory, event, platform.now()));
+    if ('member' in event && processOf(event.connection) === bus.process) this.#entered(event);
+  }
+
+  /** An entry of this process has been stepped: the client is in, or waits, or has got an error. */
+  #entered({ code, founder, connection }: RoomEntryEvent): void {
+    this.#countEntry(code, -1);
+    const client = this.#options.clients.get(connection);
+    const room = findRoom(this.#options.directory, { code, founder });
+    const hasPlace =
+      room !== undefined &&
+      (personIdAt(room, connection) ?? waitingEntrantAt(room, connection)) !== undefined;
+    if (client) {
+      client.entering = false;
+      // A tab may change rooms on one connection.
+      if (hasPlace && !isAt(client, room)) {
+        this.act(client, { type: 'disconnect' });
+        client.room = { code, founder };
+      }
+    }
+    if (hasPlace) this.#disconnectClosed(room, [connection]);
+    this.#replication.unsubscribeIfUnused(code);
+  }
+
+  /** Gives up places whose sockets, of this process, have closed or moved to another room. */
+  #disconnectClosed(room: SignalingRoom, connections: readonly ConnectionId[]): void {
+    const { clients, bus } = this.#options;
+    const { code, founder } = room;
+    for (const connection of connections) {
+      if (processOf(connection) !== bus.process || isAt(clients.get(connection), room)) continue;
+      this.#replication.publish({
+        type: 'disconnect',
+        code,
+        founder,
+        connection,
+        at: this.#options.platform.wallClock(),
+      });
+    }
+  }
+
+  #deliver(outgoing: readonly RoomOutput[]): void {
+    deliverRoomOutput(this.#options.clients, outgoing);
+  }
+}
+
+const isAt = (client: ConnectedClient | undefined, room: RoomIdentity): boolean =>
+  client?.room?.code === room.code && client.room.founder === room.founder;

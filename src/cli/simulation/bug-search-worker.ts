@@ -1,0 +1,18 @@
+/** One process of the bug lab: receives the index of a bug in the list, searches for it, and returns the result. */
+import { searchForBug, type BugSearchResult } from '#runtime/simulator/bug-lab.ts';
+import { bugsToPlant, type BugsOptions } from './arguments.ts';
+import { readWorkerConfig } from './process-pool.ts';
+
+export interface BugWorkerResult extends BugSearchResult {
+  readonly place: number;
+  readonly protocol: string;
+}
+
+const options = readWorkerConfig<BugsOptions>();
+const planted = await bugsToPlant(options);
+
+process.on('message', ({ place }: { readonly place: number }) => {
+  const { harness, bug } = planted[place] as (typeof planted)[number];
+  const result = searchForBug({ harness, bug, eventsMax: options.events, firstSeed: options.seed });
+  process.send?.({ ...result, place, protocol: harness.protocol.name } satisfies BugWorkerResult);
+});

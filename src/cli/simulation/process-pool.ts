@@ -1,0 +1,97 @@
+/** Runs a campaign in several processes. Each takes a few seeds at a time, and the results are added up. */
+import { fork, type Serializable } from 'node:child_process';
+import { once } from 'node:events';
+import type { CampaignPlan } from '#runtime/simulator/campaign.ts';
+import { mergeRunSummary, emptyRunSummary, type RunSummary } from '#runtime/simulator/summary.ts';
+import type { SimulateOptions } from './arguments.ts';
+
+/** Seeds `first` to `last` for a cluster of `nodes`. */
+export interface SeedBatch {
+  readonly nodes: number;
+  readonly seeds: readonly [first: number, last: number];
+}
+
+/** The result of a batch. */
+export interface SeedBatchResult {
+  readonly summary: RunSummary;
+  /** Processor time since the last result, in seconds. */
+  readonly cpu: number;
+}
+
+const seedsPerBatch = 20;
+const worker = new URL('./campaign-worker.ts', import.meta.url);
+
+/**
+ * Runs `plan` in `options.jobs` processes. Returns the same results as one process, and the
+ * processor time of all processes in seconds.
+ *
+ * @throws Error if one of them dies.
+ */
+export async function runCampaignInProcesses(
+  options: SimulateOptions,
+  plan: CampaignPlan,
+  onProgress: (summary: RunSummary) => void,
+): Promise<{ readonly summaries: RunSummary[]; readonly cpu: number }> {
+  const summaries = plan.nodes.map(emptyRunSummary);
+  const batches = batchesOf(plan);
+  let cpu = 0;
+  const onResult = (result: SeedBatchResult): void => {
+    const sum = summaries.find(({ nodes }) => nodes === result.summary.nodes) as RunSummary;
+    mergeRunSummary(sum, result.summary);
+    cpu += result.cpu;
+    onProgress(sum);
+  };
+  await runInProcessPool({ jobs: options.jobs, worker, config: options }, batches, onResult);
+  return { summaries, cpu };
+}
+
+function* batchesOf({ nodes, seeds: [first, last] }: CampaignPlan): Generator<SeedBatch, void> {
+  for (const size of nodes) {
+    for (let seed = first; seed <= last; seed += seedsPerBatch) {
+      yield { nodes: size, seeds: [seed, Math.min(last, seed + seedsPerBatch - 1)] };
+    }
+  }
+}
+
+export interface ProcessPoolOptions {
+  readonly jobs: number;
+  /** A module that answers each batch with its result. */
+  readonly worker: URL;
+  /** Each process gets it as JSON, and reads it with {@link readWorkerConfig}. */
+  readonly config: object;
+}
+
+/** In a process of {@link runInProcessPool}: its `config`. */
+export const readWorkerConfig = <Config>(): Config => JSON.parse(process.argv[2] ?? '') as Config;
+
+/**
+ * Distributes `batches` over several processes. Each takes the next one when it is free.
+ *
+ * @throws Error if one of them dies.
+ */
+export async function runInProcessPool<P extends Serializable, S>(
+  { jobs, ...work }: ProcessPoolOptions,
+  batches: Iterator<P, void>,
+  onResult: (result: S) => void,
+): Promise<void> {
+  await Promise.all(Array.from({ length: jobs }, () => runWorker(work, batches, onResult)));
+}
+
+/** Feeds one process until no batches are left. */
+async function runWorker<P extends Serializable, S>(
+  { worker, config }: Omit<ProcessPoolOptions, 'jobs'>,
+  batches: Iterator<P, void>,
+  onResult: (result: S) => void,
+): Promise<void> {
+  const child = fork(worker, [JSON.stringify(config)]);
+  const died = once(child, 'exit').then(([code]) => {
+    throw new Error(`a process of the campaign ended with ${String(code)}`);
+  });
+  died.catch(() => undefined);
+  for (let next = batches.next(); !next.done; next = batches.next()) {
+    child.send(next.value);
+    const [result] = (await Promise.race([once(child, 'message'), died])) as [S];
+    onResult(result);
+  }
+  child.disconnect();
+}

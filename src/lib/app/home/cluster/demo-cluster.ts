@@ -1,0 +1,168 @@
+/**
+ * The cluster of the first page: the simulation that *Try alone* opens with, and what a picture needs of it. It keeps no
+ * past, so it can run for any time.
+ */
+import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
+import type { Command } from '#protocols/shared/contract/commands.ts';
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import type { EntrySummary, ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import { protocolNamed } from '#protocols/registry.ts';
+import { safeMessageSummary } from '#runtime/host/message-summary.ts';
+import { Membership } from '#runtime/room/membership.ts';
+import { playbackOf, type ScriptPlayback } from '#runtime/simulator/scripts/playback.ts';
+import { messagesInPacket } from '#ui/screens/alone/simulated-picture.ts';
+import { runningClusterSetup } from '#ui/screens/alone/scenarios.ts';
+import { endpointNameIn } from '#ui/screens/alone/script-text.ts';
+import type { InFlightMessage } from '#ui/cluster/model/in-flight-messages.ts';
+import { isAlive, isLeading, seatView, type SeatView } from '#ui/cluster/model/seat.ts';
+import { leaderSentence } from '#ui/cluster/stage/captions.ts';
+
+export const demoProtocol = 'raft';
+const { script } = runningClusterSetup(demoProtocol).scenario;
+
+/** As many commands as the widest picture shows. */
+const entriesShown = 4;
+/** By then, so many commands are written. */
+const headStartTicks = 30_000;
+
+export interface DemoEntryView {
+  readonly index: number;
+  readonly term: number;
+  readonly command: Command;
+  /** For each seat, whether its log has this entry. The disk of a crashed replica counts. */
+  readonly copies: readonly boolean[];
+  readonly isCommitted: boolean;
+}
+
+export interface DemoClusterView {
+  /** In the order of the ring, which begins with the first leader. A seat's `index` is its machine. */
+  readonly seats: readonly SeatView[];
+  readonly flights: readonly InFlightMessage[];
+  readonly quorum: number;
+  /** The last commands of the most recent log, oldest first. */
+  readonly entries: readonly DemoEntryView[];
+  /** How the cluster stands, in a short sentence. */
+  readonly state: { readonly text: string; readonly tone: 'ok' | 'unknown' | 'fail' };
+}
+
+export class DemoCluster {
+  /** Everything up to this tick has happened. */
+  now: Ticks = 0;
+  readonly #playback: ScriptPlayback;
+  readonly #firstLeader: number;
+  /** By machine; of a crashed one, its last. */
+  #summaries: readonly (ReplicaSummary | null)[] = [];
+  /** A replica forgets its commit index in a crash, but what was committed stays so. */
+  #commitIndex = 0;
+
+  /** Resolves to a cluster that has a leader and some entries. */
+  static async open(): Promise<DemoCluster> {
+    return new DemoCluster(await protocolNamed(demoProtocol).harness());
+  }
+
+  private constructor(harness: AnyHarness) {
+    this.#playback = playbackOf(script, harness, { checkers: 'off' });
+    this.#playback.simulation.start();
+    this.advance(headStartTicks);
+    this.#firstLeader = Math.max(0, this.#playback.simulation.leader());
+  }
+
+  /** When the next event is due. */
+  get next(): Ticks {
+    return this.#playback.next;
+  }
+
+  advance(to: Ticks): void {
+    while (this.#playback.next <= to) this.#playback.runNext();
+    this.now = Math.max(this.now, to);
+    this.#readSummaries();
+  }
+
+  /** Crashes a machine that is up, and restarts one that is down. */
+  toggle(machine: number): void {
+    const { simulation } = this.#playback;
+    const at = this.now;
+    // The picture counts a copy once its replica has it, so a write that is under way is completed.
+    if (simulation.machines[machine]?.isUp)
+      simulation.inject({ type: 'crash', at, machine, write: 'kept' });
+    else simulation.inject({ type: 'restart', at, machine });
+    this.#readSummaries();
+  }
+
+  get view(): DemoClusterView {
+    const machines = this.#machines();
+    const first = this.#firstLeader;
+    const seats = [...machines.slice(first), ...machines.slice(0, first)];
+    const quorum = protocolNamed(demoProtocol).quorum(seats.length, []);
+    const entries = this.#entries(seats);
+    return { seats, flights: this.#flights(), quorum, entries, state: stateOf(seats, quorum) };
+  }
+
+  #readSummaries(): void {
+    const { simulation } = this.#playback;
+    this.#summaries = simulation.machines.map((_, i) => {
+      const summary = simulation.summary(i);
+      this.#commitIndex = Math.max(this.#commitIndex, summary?.commitIndex ?? 0);
+      return summary ?? this.#summaries[i] ?? null;
+    });
+  }
+
+  #machines(): SeatView[] {
+    const { machines, queue } = this.#playback.simulation;
+    const { patience } = protocolNamed(demoProtocol).terms;
+    const membership = new Membership(machines.map(({ self }) => self));
+    return machines.map(({ self: id, isUp, timers }, index) => {
+      const running = timers.find(({ name }) => patience.includes(name));
+      const timer = running
+        ? { setAt: queue.now + running.leftTicks - running.ticks, ticks: running.ticks }
+        : null;
+      const condition = isUp ? 'running' : 'crashed';
+      const summary = this.#summaries[index] ?? null;
+      const name = endpointNameIn(script, index);
+      return seatView({ id, name, index, condition, summary, timer }, membership);
+    });
+  }
+
+  #flights(): InFlightMessage[] {
+    const { network, idOf } = this.#playback.simulation;
+    return network.transit.map((one) => ({
+      id: one.id,
+      from: idOf(one.from),
+      to: idOf(one.to),
+      message: safeMessageSummary(protocolNamed(demoProtocol), messagesInPacket(one)[0]),
+      startedAt: one.dueAt - one.ticks,
+      durationMs: one.ticks,
+    }));
+  }
+
+  #entries(seats: readonly SeatView[]): DemoEntryView[] {
+    const logs = seats.map(({ summary }) => summary?.log ?? []);
+    const [newest = []] = logs.toSorted(newerFirst);
+    const commands = newest.flatMap(({ index, term, batch: { command } }) =>
+      command ? { index, term, command } : [],
+    );
+    return commands.slice(-entriesShown).map(({ index, term, command }) => ({
+      index,
+      term,
+      command,
+      copies: logs.map((log) => log.some((own) => own.index === index && own.term === term)),
+      isCommitted: index <= this.#commitIndex,
+    }));
+  }
+}
+
+/** Raft §5.4.1. The most up-to-date log has every committed entry. */
+function newerFirst(one: readonly EntrySummary[], other: readonly EntrySummary[]): number {
+  const a = one.at(-1);
+  const b = other.at(-1);
+  return (b?.term ?? 0) - (a?.term ?? 0) || (b?.index ?? 0) - (a?.index ?? 0);
+}
+
+function stateOf(seats: readonly SeatView[], quorum: number): DemoClusterView['state'] {
+  const alive = seats.filter(isAlive).length;
+  if (alive < quorum) {
+    return { text: `${alive} left, ${quorum} needed: no decisions.`, tone: 'fail' };
+  }
+  if (!seats.some(isLeading)) return { text: 'No leader. Who takes over?', tone: 'unknown' };
+  return { text: leaderSentence(seats, protocolNamed(demoProtocol).terms), tone: 'ok' };
+}

@@ -1,0 +1,56 @@
+<script lang="ts">
+  import '#ui/base/kit/styles/index.css';
+  import { onMount, type Snippet } from 'svelte';
+  import { afterNavigate, goto } from '$app/navigation';
+  import { page } from '$app/state';
+  import { upgradeMonitor } from '#ui/base/upgrade/upgrade-monitor.svelte.ts';
+  import { setLessonTitleLoader } from '#ui/base/kit/glossary/lesson-titles.ts';
+  import { loadLessonTitle } from '#app/lesson-title.ts';
+  import type { App } from '#app/shell/app.svelte.ts';
+  import { setAppContext } from '#app/shell/app-context.ts';
+
+  /** Loads the app for all pages. All but a screen that watches a room are drawn before it is there. */
+  const { children }: { children: Snippet } = $props();
+  let app = $state.raw<App | null>(null);
+  setLessonTitleLoader(loadLessonTitle);
+
+  const isRoom = (route: string | null | undefined): boolean =>
+    route === '/r/[code]' || route === '/watch/[code]';
+
+  async function open(): Promise<App> {
+    const { App } = await import('#app/shell/app.svelte.ts');
+    const { isLocalhostUrl } = await import('#ui/base/addresses/addresses.ts');
+    const { browserPagePlatform } = await import('#runtime/platform/browser.ts');
+    const ready = new App(browserPagePlatform, () => import('#app/room/member-bundle.ts'));
+    ready.onStanding = (standing) => upgradeMonitor.setRoomStatus(standing);
+    ready.onEntered = (code, hash) => {
+      if (page.params.code !== code) void goto(hash);
+    };
+    const discovery = ready.rendezvous.discover();
+    // A page opened as localhost must ask the server for an address that others can open.
+    if (isLocalhostUrl(location.href)) await discovery;
+    // For tests, and for people who look at it in the browser's console.
+    Object.assign(globalThis, { synod: ready });
+    return (app = ready);
+  }
+
+  const ready = new Promise<App>((resolve) => {
+    // In a separate task, so that the first screen is shown before anything else is loaded.
+    onMount(() => void setTimeout(() => void open().then(resolve)));
+  });
+  setAppContext({
+    get app() {
+      return app;
+    },
+    ready,
+  });
+
+  // No replica runs on behind a page that does not show its room.
+  afterNavigate(({ from, to }) => {
+    if (isRoom(from?.route.id) && !isRoom(to?.route.id)) void app?.goHome();
+  });
+</script>
+
+{#if app || page.route.id !== '/watch/[code]'}
+  {@render children()}
+{/if}

@@ -1,0 +1,73 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { goto } from '$app/navigation';
+  import { page } from '$app/state';
+  import { parseRoomCode } from '#signaling/rules/messages.ts';
+  import NoticePage from '#ui/base/site/NoticePage.svelte';
+  import type { NoticeChoiceId } from '#ui/base/kit/text/notices.ts';
+  import {
+    parseDeviceCode,
+    parseFounderId,
+    parsePeerServerParams,
+    withoutDeviceCode,
+    type RoomLink,
+  } from '#ui/base/addresses/addresses.ts';
+  import { isRemoteInvitation } from '#ui/base/addresses/invitation-params.ts';
+  import { getApp } from '#app/shell/app-context.ts';
+  // Loaded together with this page, not after it.
+  import '#app/shell/app.svelte.ts';
+  import RoomOrHall from './RoomOrHall.svelte';
+
+  /** Enters the room of the address, and shows it or the problem. */
+  const app = getApp();
+  const typed = $derived(page.params.code ?? '');
+  const code = $derived(parseRoomCode(typed) ?? typed);
+  const founder = $derived(parseFounderId(page.url.hash));
+  $effect(() => {
+    const to = { code, founder };
+    // Only a new address may run this again, not a change in the room.
+    untrack(() => arrive(to));
+  });
+
+  // The link may be for a second device of the founder. Its code works once, so a reload must not send it again.
+  $effect(() => {
+    const { screen, place } = app;
+    const deviceCode = parseDeviceCode(page.url.hash);
+    if (deviceCode === null) return;
+    untrack(() => {
+      // In the hall, the code only makes this device a member.
+      if (place.at === 'hall') place.handle.guest.askPairing(deviceCode);
+      if (!screen) return;
+      if (isRemoteInvitation(page.url.hash)) screen.lessons.controls.setRemote(true);
+      screen.facilitatorActions.askPairing(deviceCode);
+      void goto(withoutDeviceCode(page.url.hash), { replaceState: true });
+    });
+  });
+
+  function arrive(to: RoomLink): void {
+    const { hash } = page.url;
+    if (isRemoteInvitation(hash)) void app.watch(to, parsePeerServerParams(hash), true);
+    else void app.arrive(to, parsePeerServerParams(hash));
+  }
+
+  function choose(choice: NoticeChoiceId): void {
+    if (choice === 'newSeat') app.askName(code);
+    else if (choice === 'secondDevice') void app.joinOnAnotherDevice(code);
+    else if (choice === 'retry') arrive({ code, founder });
+    else if (choice === 'takeOver') void app.takeOver({ code, founder });
+    else if (choice === 'twin') void app.beTwin();
+    else void goto('#/');
+  }
+</script>
+
+<RoomOrHall />
+{#if app.place.at === 'notice'}
+  <NoticePage
+    kind={app.place.notice}
+    detail={app.place.detail}
+    offers={app.seatOffers}
+    busy={app.busy}
+    onChoose={choose}
+    onResume={(offer) => void app.resume(offer)}
+  />
+{/if}

@@ -1,0 +1,60 @@
+<script lang="ts">
+  import { onMount, untrack, type Component } from 'svelte';
+  import { page } from '$app/state';
+  import JoinScreen from '#ui/screens/entry/JoinScreen.svelte';
+  import DocumentTitle from '#ui/base/site/DocumentTitle.svelte';
+  import { getAppContext } from '#app/shell/app-context.ts';
+  import { lastUsedName } from '#ui/screens/entry/last-used-name.ts';
+  import {
+    parseFacilitatorName,
+    isRemoteInvitation,
+    roomName,
+  } from '#ui/base/addresses/invitation-params.ts';
+  import { addVerbatimName } from '#ui/base/translation/verbatim.ts';
+  import Text from '#ui/base/translation/Text.svelte';
+
+  /** What a scanned link shows. It asks for the name at once; the room loads while its owner types. */
+  const appContext = getAppContext();
+  const app = $derived(appContext.app);
+  let EnterRoom = $state.raw<Component | null>(null);
+  let failure = $state('');
+  const load = () =>
+    import('./EnterRoom.svelte').then(
+      (loaded) => (EnterRoom = loaded.default),
+      () => (failure = 'The room did not load. Check your network, and reload this page.'),
+    );
+  // After the first screen is shown.
+  onMount(() => void setTimeout(load));
+
+  const facilitator = $derived(parseFacilitatorName(page.url.hash));
+  $effect.pre(() => addVerbatimName(facilitator));
+
+  const place = $derived(EnterRoom ? app?.place : undefined);
+  const isEntering = $derived(!place || place.at === 'home' || place.at === 'entering');
+  const problem = $derived(failure || (app?.problem ?? ''));
+  /** A browser that knows a name may have a seat here. It has loaded the room before, so it can wait. */
+  let asksEarly = $state(lastUsedName() === '' && !isRemoteInvitation(page.url.hash));
+  /** The name after a press on Join, until the room's code can take it. */
+  let submittedName = $state('');
+
+  $effect(() => {
+    if (isEntering) return;
+    if (place?.at === 'name' && submittedName !== '')
+      untrack(() => void app?.join(place.code, submittedName));
+    asksEarly = false;
+    submittedName = '';
+  });
+</script>
+
+{#if app && EnterRoom}<EnterRoom />{/if}
+{#if asksEarly || place?.at === 'name'}
+  <JoinScreen
+    room={roomName(page.params.code ?? '', facilitator)}
+    {problem}
+    busy={submittedName !== '' || (app?.busy ?? false)}
+    onJoin={(name) => (submittedName = name)}
+  />
+{:else if isEntering}
+  <DocumentTitle title="Entering the room" />
+  <p class="entering" role="status"><Text value={problem || 'Entering the room…'} /></p>
+{/if}

@@ -1,0 +1,62 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
+  import { goto } from '$app/navigation';
+  import { page } from '$app/state';
+  import { pairingUrl, inviteUrl, withoutDeviceCode } from '#ui/base/addresses/addresses.ts';
+  import { hallInvitationUrl } from '#ui/base/addresses/invitation-params.ts';
+  import HallPage from '#features/workshop/ui/hall/HallPage.svelte';
+  import { media } from '#ui/base/kit/styles/media.ts';
+  import DocumentTitle from '#ui/base/site/DocumentTitle.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
+  import { getApp } from '#app/shell/app-context.ts';
+
+  /** What a tab shows inside a room: the screen of a member, or the hall. Outside a room it shows nothing. */
+  interface Props {
+    /** Opened by a link to watch. */
+    readonly watching?: boolean;
+  }
+  const { watching = false }: Props = $props();
+  const app = getApp();
+  const { screen, memberCode } = $derived(app);
+  const large = new MediaQuery(media['not-phone']);
+  const selected = $derived(
+    app.screens.select(app.place, { isWatching: watching, isLarge: large.current }),
+  );
+  const onLeave = () => void goto('#/rooms');
+
+  /** The address keeps the code until this device is a member, and can pair. */
+  function onDeviceCode(code: string): void {
+    void goto(pairingUrl(withoutDeviceCode(page.url.hash), code), { replaceState: true });
+  }
+</script>
+
+{#if selected.type === 'hall'}
+  <HallPage
+    handle={selected.handle}
+    inviteUrl={hallInvitationUrl(inviteUrl(app.platform, selected.handle, null))}
+    signaling={app.signaling}
+    isWall={selected.isWall}
+    onHandRaised={() => untrack(() => void app.loadMembers())}
+    {onDeviceCode}
+    {onLeave}
+  />
+{:else if selected.type === 'moving'}
+  <DocumentTitle title="Entering the room" />
+  <p class="entering" role="status">
+    <Text
+      value={selected.to === 'hall'
+        ? 'Going back to the hall…'
+        : 'You leave the hall. This device connects to the others…'}
+    />
+  </p>
+{:else if selected.type !== 'outside' && screen && memberCode}
+  {@const mayWipe = !watching && app.screens.chosen === 0}
+  <memberCode.RoomPage
+    {screen}
+    selected={selected.type === 'loading' ? null : selected}
+    {watching}
+    {onLeave}
+    onWipe={mayWipe ? () => void app.wipe() : null}
+  />
+{/if}

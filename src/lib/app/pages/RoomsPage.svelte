@@ -1,0 +1,62 @@
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { goto } from '$app/navigation';
+  import { page } from '$app/state';
+  import type { RoomsActions } from '#ui/screens/entry/actions.ts';
+  import RoomsScreen from '#ui/screens/entry/RoomsScreen.svelte';
+  import { openOtherTabs } from '#ui/screens/entry/three-tabs.ts';
+  import NoticePage from '#ui/base/site/NoticePage.svelte';
+  import type { App } from '#app/shell/app.svelte.ts';
+  import { getAppContext } from '#app/shell/app-context.ts';
+  import { goToRoom } from './go-to-room.ts';
+
+  /** The page *Rooms*. Its buttons work before the app is loaded: they wait for it. */
+  const appContext = getAppContext();
+  const app = $derived(appContext.app);
+  /** Whether somebody pressed a button before the app was loaded. */
+  let waiting = $state(false);
+
+  function whenReady(act: (app: App) => unknown): void {
+    waiting = true;
+    void appContext.ready.then(act);
+  }
+
+  /** The page of a protocol and *Write code* link here with `?protocol=<name>`. */
+  const wanted = $derived(/[?&]protocol=(\w+)/.exec(page.url.hash)?.[1]);
+  const brings = $derived.by(() => {
+    if (/[?&]agenda\b/.test(page.url.hash)) return 'agenda';
+    return wanted === 'own' ? 'file' : 'nothing';
+  });
+
+  async function start(app: App, name: string): Promise<void> {
+    const { roomProtocolNames } = await import('#protocols/registry.ts');
+    const protocol = roomProtocolNames.find((known) => known === wanted);
+    await app.startRoom(name, ({ facilitatorActions }) => {
+      if (protocol) void facilitatorActions.chooseProtocol(protocol);
+    });
+  }
+
+  const actions: RoomsActions = {
+    start: (name) => whenReady((app) => start(app, name)),
+    follow: (typed) => goToRoom(appContext, typed),
+    openThreeTabs: () => void goto(openOtherTabs(app?.rendezvous.query ?? '')),
+    resume: (offer) => whenReady((app) => app.resume(offer)),
+    refresh: () => void appContext.ready.then((app) => app.goHome()),
+  };
+  onMount(actions.refresh);
+  onMount(() => void appContext.ready.then((app) => app.loadMembers()));
+</script>
+
+{#if app?.place.at === 'notice'}
+  <NoticePage kind={app.place.notice} detail={app.place.detail} onChoose={actions.refresh} />
+{:else}
+  <RoomsScreen
+    {actions}
+    offers={app?.seatOffers ?? []}
+    seatVersionProblem={app?.seatVersionProblem ?? ''}
+    rendezvous={app?.rendezvous ?? null}
+    problem={app?.problem ?? ''}
+    busy={app?.busy ?? waiting}
+    {brings}
+  />
+{/if}

@@ -1,0 +1,31 @@
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { goto } from '$app/navigation';
+  import { page } from '$app/state';
+  import NoticePage from '#ui/base/site/NoticePage.svelte';
+  import DocumentTitle from '#ui/base/site/DocumentTitle.svelte';
+  import { parseFounderId, parsePeerServerParams } from '#ui/base/addresses/addresses.ts';
+  import Text from '#ui/base/translation/Text.svelte';
+  import { getApp } from '#app/shell/app-context.ts';
+  import RoomOrHall from './RoomOrHall.svelte';
+
+  /** What a link to watch shows: the room of the address, without a seat. */
+  const app = getApp();
+  function watch(): void {
+    const link = { code: page.params.code ?? '', founder: parseFounderId(page.url.hash) };
+    void app.watch(link, parsePeerServerParams(page.url.hash));
+  }
+  onMount(watch);
+</script>
+
+<RoomOrHall watching />
+{#if app.place.at === 'notice'}
+  <NoticePage
+    kind={app.place.notice}
+    detail={app.place.detail}
+    onChoose={(choice) => (choice === 'home' ? void goto('#/') : watch())}
+  />
+{:else if app.place.at === 'home' || app.place.at === 'entering'}
+  <DocumentTitle title="Entering the room" />
+  <p class="entering" role="status"><Text value={app.problem || 'Entering the room…'} /></p>
+{/if}

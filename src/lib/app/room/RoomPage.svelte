@@ -1,0 +1,271 @@
+<script lang="ts">
+  import { onMount, untrack } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
+  import { defaultProtocol } from '#protocols/registry.ts';
+  import type { RoomActions, RoomView } from '#ui/screens/room/view.ts';
+  import type { LobbyActions } from '#ui/screens/lobby/view.ts';
+  import type { RoomMoveActions } from '#ui/cluster/status/facilitation.ts';
+  import { setTextFilter } from '#ui/cluster/model/foreign/filter-context.ts';
+  import { setPeopleDirectory } from '#ui/cluster/model/people-context.ts';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import { keyAction } from '#ui/base/kit/shortcuts.ts';
+  import { media } from '#ui/base/kit/styles/media.ts';
+  import BlankWall from '#ui/panels/people/BlankWall.svelte';
+  import { setPeopleSheetOpener } from '#ui/panels/people/context.ts';
+  import PeopleSheet from '#ui/panels/people/PeopleSheet.svelte';
+  import PairingSheet from '#ui/panels/people/PairingSheet.svelte';
+  import GuestLobby from '#ui/screens/lobby/GuestLobby.svelte';
+  import Lobby from '#ui/screens/lobby/Lobby.svelte';
+  import { presentGuestNames } from '#ui/screens/lobby/lobby-text.ts';
+  import WallLobby from '#ui/screens/lobby/WallLobby.svelte';
+  import PeopleButton from '#ui/panels/people/PeopleButton.svelte';
+  import RoomNotes from '#ui/cluster/status/RoomNotes.svelte';
+  import KeepScreenOnNote from '#ui/screens/room/KeepScreenOnNote.svelte';
+  import { setRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import LessonPicker from '#features/workshop/ui/lessons/picker/LessonPicker.svelte';
+  import ResultsButton from '#features/workshop/ui/lessons/room/ResultsButton.svelte';
+  import Clicker from '#features/workshop/ui/remote/Clicker.svelte';
+  import RemoteButton from '#features/workshop/ui/remote/RemoteButton.svelte';
+  import RemoteScreen from '#features/workshop/ui/remote/RemoteScreen.svelte';
+  import RoomSlide from './RoomSlide.svelte';
+  import { prefetchWorkers } from '#runtime/tab/prefetch-workers.ts';
+  import { setTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
+  import DocumentTitle from '#ui/base/site/DocumentTitle.svelte';
+  import Room from '#ui/screens/room/Room.svelte';
+  import { roomHash } from '#ui/base/addresses/addresses.ts';
+  import Text from '#ui/base/translation/Text.svelte';
+  import { getApp } from '#app/shell/app-context.ts';
+  import ActivityScreen from '#ui/screens/room/ActivityScreen.svelte';
+  import ActivityStartButtons from '#ui/screens/room/ActivityStartButtons.svelte';
+  import FilePanelsLoader from './FilePanelsLoader.svelte';
+  import ScreenNav from './ScreenNav.svelte';
+  import type { MemberScreen } from './select-screen.ts';
+  import { saveRun, saveTranscript } from '#ui/screens/saved-run/export.ts';
+  import { stepByHand } from '#ui/panels/controls/by-hand/room-steps.ts';
+  import { createStepFinder } from '#ui/cluster/diagram/recorded-steps.ts';
+  import type { RoomScreen } from './room-screen.svelte.ts';
+
+  /** Draws the screen of one member: the lobby, the running room, a lesson or the wall. */
+  interface Props {
+    readonly screen: RoomScreen;
+    /** `null` before the first view. */
+    readonly selected: MemberScreen | null;
+    readonly onLeave: () => void;
+    /** `null` if this page cannot wipe the disk. */
+    readonly onWipe: (() => void) | null;
+    /** Opened by a link to watch: it offers no screens of bots. */
+    readonly watching?: boolean;
+  }
+  const { screen, selected, onLeave, onWipe, watching = false }: Props = $props();
+
+  const app = getApp();
+  const { screens } = app;
+  const view = $derived(screen.view);
+  onMount(prefetchWorkers);
+  setRoomProtocol(() => view?.header.protocol ?? defaultProtocol);
+  setTextFilter(() => screen.filterText);
+  setPeopleDirectory(() => screen.peopleDirectory);
+  setTimeTravel(() => screen.timeTravel);
+  const { lessons } = $derived(screen);
+  const groupActivity = $derived(screen.runningActivity('groups'));
+  const { controls } = $derived(lessons);
+  $effect(() => {
+    screen.session.controls.onWipe = onWipe;
+  });
+
+  const turn = $derived(lessons.view?.turn);
+  // Each step of a lesson brings everybody back to it, and to the present.
+  $effect(() => {
+    if (turn === undefined) return;
+    screens.wantsControls = false;
+    untrack(() => (screens.choose(0), screen.timeTravel.live()));
+  });
+
+  function showControls(isShown: boolean) {
+    screens.wantsControls = isShown;
+    screen.setWallChosen(!isShown && !lessons.isOn && isRunning);
+  }
+
+  const isFacilitator = $derived(view?.header.facilitator ?? false);
+  const large = new MediaQuery(media['not-phone']);
+  const isBlank = $derived(selected?.type === 'blank');
+  const shownGame = $derived(screens.wantsControls ? null : (groupActivity?.instance ?? null));
+  const isRunning = $derived(view?.header.phase === 'running');
+  // The start ends the settings of the lobby.
+  $effect(() => {
+    if (isRunning) screens.wantsControls = false;
+  });
+  let isPeopleOpen = $state(false);
+  const waiting = $derived(view?.door?.waiting.length ?? 0);
+  const flooding = $derived(view?.people.all.filter(({ flood }) => flood).length ?? 0);
+  const hands = $derived(view && !view.hall.isInLesson ? view.hall.hands.length : 0);
+  const open = () => (isPeopleOpen = true);
+  setPeopleSheetOpener(() => (isFacilitator ? { open, waiting, flooding, hands } : null));
+
+  function onkeydown(event: KeyboardEvent) {
+    if (isFacilitator && keyAction(event, event.target) === 'people') isPeopleOpen = true;
+  }
+
+  const seated = $derived(
+    lessons.isOn || controls.isRemote || (view?.header.phase === 'running' && view.header.seated),
+  );
+  $effect(() => {
+    app.lifecycle.keepScreenOn(seated);
+    return () => app.lifecycle.keepScreenOn(false);
+  });
+
+  const move: RoomMoveActions = {
+    openNewRoom: () => void app.openNewRoom(),
+    acceptInvitation: (invitation) => void app.acceptInvitation(invitation),
+    declineInvitation: (from) => screen.session.invitations.decline(from),
+  };
+
+  const room: RoomActions = $derived({
+    ...screen.facilitatorActions,
+    ...move,
+    perform: (action) => screen.session.controls.perform(action),
+    stepByHand: (step) => stepByHand(screen.session, step),
+    startLinearizabilityCheck: (local) => screen.startLinearizabilityCheck(local),
+    saveTranscript: () => void saveTranscript(screen.session),
+    findStep: createStepFinder(screen.session),
+    saveRun: (options) => saveRun(screen.session, options),
+    leave: () => onLeave(),
+  });
+
+  const lobby: LobbyActions = $derived({
+    ...screen.facilitatorActions,
+    ...move,
+    takeSeat: () => screen.session.setWantsSeat(true),
+    beScreen: () => screen.becomeSeatless(),
+    hrefOf: (link, route) => roomHash(link, app.rendezvous.place, route),
+    leave: () => onLeave(),
+  });
+</script>
+
+<svelte:window {onkeydown} />
+
+{#snippet toWall()}
+  <button type="button" onclick={() => showControls(false)}>
+    <Icon name="screen" />Wall screen
+  </button>
+{/snippet}
+
+{#snippet startButtons(view: RoomView, place: 'lobby' | 'controls')}
+  <ActivityStartButtons
+    controllers={screen.activities.all}
+    {view}
+    {place}
+    onStart={() => (screens.wantsControls = false)}
+  />
+{/snippet}
+
+{#snippet files()}
+  {#if view?.header.protocol === 'own'}<FilePanelsLoader {screen} {view} />{/if}
+{/snippet}
+
+{#if view && selected}
+  <!-- With the name, people can tell several tabs of one room apart. -->
+  <DocumentTitle
+    title="{view.members.find(({ mine }) => mine)?.name ?? 'You'} in room {view.header.code}"
+  />
+  {#if selected.back && selected.type !== 'room'}
+    <ScreenNav
+      back={selected.back}
+      screens={null}
+      {toWall}
+      onBack={() => (screens.wantsControls = false)}
+    />
+  {/if}
+  {#if selected.type === 'remote'}
+    <RemoteScreen
+      {screen}
+      header={view.header}
+      hall={view.hall}
+      members={view.members}
+      isWallBlank={view.people.isBlank}
+      maySleep={app.lifecycle.showsScreenNote}
+    />
+  {:else if selected.type === 'blank'}
+    <BlankWall onShow={isFacilitator ? () => screen.facilitatorActions.blankWall(false) : null} />
+  {:else if selected.type === 'activityPage' && groupActivity}
+    <ActivityScreen controller={groupActivity} onControls={() => (screens.wantsControls = true)} />
+  {:else if selected.type === 'slide'}
+    <RoomSlide {screen} {view} {selected} actions={room} onControls={() => showControls(true)} />
+  {:else if selected.type === 'room'}
+    <Room {view} actions={room} {files}>
+      {#snippet menuItems()}
+        {#if !lessons.isOn}
+          {#if lessons.controller}<LessonPicker {lessons} members={view.members} />{/if}
+          <ResultsButton session={screen.session} {lessons} />
+          {@render startButtons(view, 'controls')}
+          {@render toWall()}
+        {/if}
+      {/snippet}
+      {#if app.lifecycle.showsScreenNote}<KeepScreenOnNote
+          onRead={() => app.lifecycle.dismissScreenNote()}
+        />{/if}
+      <ScreenNav
+        back={selected.back}
+        caption={lessons.view?.caption}
+        screens={watching ? null : screens}
+        {toWall}
+        onBack={() => (lessons.isOn ? showControls(false) : (screens.wantsControls = false))}
+      />
+    </Room>
+  {:else if selected.type === 'wallLobby'}
+    <WallLobby code={view.header.code} url={view.header.inviteUrl} names={presentGuestNames(view)}>
+      {#snippet notes()}<RoomNotes header={view.header} actions={move} />{/snippet}
+      {#snippet foot()}
+        <PeopleButton isTool />
+        <button class="quiet" type="button" onclick={() => (screens.wantsControls = true)}>
+          Settings
+        </button>
+        {#if isFacilitator}
+          <LessonPicker {lessons} members={view.members} quiet />
+          <RemoteButton header={view.header} actions={room} {controls} />
+          <button
+            class="quiet"
+            type="button"
+            disabled={view.startDisabledBecause !== null}
+            title={view.startDisabledBecause}
+            onclick={lobby.start}
+          >
+            <Text value="Start {view.header.protocolTitle}" />
+          </button>
+        {/if}
+      {/snippet}
+    </WallLobby>
+  {:else if selected.type === 'guestLobby'}
+    <GuestLobby {view} actions={lobby} {files} />
+  {:else if selected.type === 'lobby'}
+    <Lobby
+      header={view.header}
+      members={view.members}
+      actions={lobby}
+      startDisabledBecause={view.startDisabledBecause}
+      split={view.split}
+      bots={view.bots}
+      hall={view.hall}
+      {files}
+    >
+      <LessonPicker {lessons} members={view.members} />
+      {@render startButtons(view, 'lobby')}
+      <RemoteButton header={view.header} actions={room} {controls} quiet={false} />
+      {#if selected.offersWall}{@render toWall()}{/if}
+    </Lobby>
+  {/if}
+  {#if isFacilitator}
+    <Clicker
+      {controls}
+      isOn={shownGame !== null || lessons.isOn || controls.status?.nextRefusal === null}
+      isWall={selected.isProjected || (shownGame !== null && large.current)}
+      {isBlank}
+      onTurn={(type) => (shownGame ? shownGame.turn?.(type) : void controls.dispatch({ type }))}
+      onBlank={room.blankWall}
+    />
+  {/if}
+  <PairingSheet pairing={view.header.facilitation.pairing} onClose={room.endPairing} />
+  {#if isPeopleOpen && isFacilitator}
+    <PeopleSheet {view} actions={room} isOnWall={isBlank} onClose={() => (isPeopleOpen = false)} />
+  {/if}
+{/if}

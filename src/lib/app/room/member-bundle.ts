@@ -1,0 +1,4 @@
+/** The bundle that a member loads in a browser: the members' modules, the platform and the room's page. */
+export * from './member-modules.ts';
+export { browserMemberPlatform as platform } from '#runtime/platform/browser-member.ts';
+export { default as RoomPage } from './RoomPage.svelte';

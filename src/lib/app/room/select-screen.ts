@@ -1,0 +1,203 @@
+/** Decides which screen a tab shows. Components only draw the result, and simulated rooms read it. */
+import type { HallHandle } from '#runtime/room/entry/hall-entry.ts';
+import type { HallView } from '#features/workshop/lessons/public-view.ts';
+import type { TabLocation } from '#app/shell/tab-location.ts';
+
+/** An activity that is open in the room. */
+export interface OpenActivity {
+  readonly name: string;
+  /** Its name inside a sentence, with the article: `the game`. */
+  readonly noun: string;
+  /**
+   * - `groups`: it spans several clusters. So it has a page of its own: also without an epoch, in a lesson, and on a remote.
+   * - `room`: it stands in the room's slide while the cluster runs. A lesson comes first.
+   */
+  readonly scope: 'groups' | 'room';
+}
+
+export interface LessonScreenState {
+  /** `null` until it has arrived. `isRewound`: after *Back*, the screens show an earlier page. */
+  readonly workshop: { readonly isOver: boolean; readonly isRewound: boolean } | null;
+  /** `null` after the last lesson, and if this page does not know the lesson. `isHidden`: it hides the cluster. */
+  readonly step: { readonly isHidden: boolean; readonly epoch: number } | null;
+}
+
+/** The member whose screen is visible, and its room. */
+export interface MemberScreenState {
+  readonly isFacilitator: boolean;
+  /** It has no seat in the cluster, and wants none. */
+  readonly isSeatless: boolean;
+  /** It is a lecturer's remote. */
+  readonly isRemote: boolean;
+  /** Its person has pressed *Wall screen*. */
+  readonly isWallChosen: boolean;
+  /** Its person has pressed *Controls* or *Settings*. */
+  readonly wantsControls: boolean;
+  readonly epoch: number;
+  /** Whether a cluster runs. */
+  readonly isRunning: boolean;
+  /** Whether the room is split into groups. */
+  readonly hasGroups: boolean;
+  /** Whether a facilitator has blanked the wall. */
+  readonly isWallBlank: boolean;
+  /** `null` while the room shows no lessons. */
+  readonly lessons: LessonScreenState | null;
+  /** Of two with the same scope, the first is shown. */
+  readonly activities: readonly OpenActivity[];
+}
+
+export interface DisplayState {
+  /** The tab was opened by a link to watch. */
+  readonly isWatching: boolean;
+  /** The window is larger than a phone's. */
+  readonly isLarge: boolean;
+}
+
+/** The screens that stand in the room's slide. */
+export type SlideContent =
+  | { readonly type: 'wall' }
+  | { readonly type: 'activitySlide'; readonly name: string }
+  | { readonly type: 'lesson' | 'summary' | 'joiningLesson' | 'unknownLesson' };
+
+type MemberContent =
+  | { readonly type: 'remote' | 'blank' }
+  | { readonly type: 'activityPage'; readonly name: string }
+  /** `offersControls`: `false` while the controls would give away an answer or a secret card. */
+  | { readonly type: 'slide'; readonly content: SlideContent; readonly offersControls: boolean }
+  /** The running room with all its controls. */
+  | { readonly type: 'room' }
+  | { readonly type: 'wallLobby' | 'guestLobby' }
+  /** The lobby with all settings. `offersWall`: it has a button to the wall's lobby. */
+  | { readonly type: 'lobby'; readonly offersWall: boolean };
+
+/** Where the button above the controls leads. */
+export type BackTarget =
+  | { readonly type: 'lesson' | 'wall' }
+  | { readonly type: 'activity'; readonly noun: string };
+
+export type MemberScreen = MemberContent & {
+  /** It is drawn for the last row, without a part of its own. */
+  readonly isWall: boolean;
+  /** The room may see it: a wall, or a facilitator's own lesson at the projector. */
+  readonly isProjected: boolean;
+  readonly back: BackTarget | null;
+};
+
+export type SlideScreen = Extract<MemberScreen, { readonly type: 'slide' }>;
+
+export type TabScreen =
+  /** The tab is in no room. Its route draws the place: a form, a wait or a problem. */
+  | { readonly type: 'outside' }
+  | { readonly type: 'hall'; readonly handle: HallHandle<HallView>; readonly isWall: boolean }
+  | { readonly type: 'moving'; readonly to: 'hall' | 'members' }
+  /** A member whose first view is not there yet. */
+  | { readonly type: 'loading' }
+  | MemberScreen;
+
+/** @param member `null` unless the tab has the view of a member */
+export function selectScreen(
+  place: TabLocation,
+  member: MemberScreenState | null,
+  display: DisplayState,
+): TabScreen {
+  switch (place.at) {
+    case 'room':
+      return member ? memberScreenOf(member, display) : { type: 'loading' };
+    case 'hall':
+      return { type: 'hall', handle: place.handle, isWall: display.isWatching };
+    case 'moving':
+      return { type: 'moving', to: place.to };
+    case 'home':
+    case 'name':
+    case 'entering':
+    case 'notice':
+      return { type: 'outside' };
+  }
+}
+
+/** A member's state, and what follows from it for a projector. */
+interface Viewer extends MemberScreenState, DisplayState {
+  /** The device only shows the room, and no person plays on it. */
+  readonly isDisplayOnly: boolean;
+  readonly isWall: boolean;
+}
+
+function memberScreenOf(member: MemberScreenState, display: DisplayState): MemberScreen {
+  const { isFacilitator, isSeatless, isRemote, isWallChosen, lessons } = member;
+  const isDisplayOnly =
+    isSeatless && !isRemote && (display.isWatching || isFacilitator || lessons !== null);
+  // A person who has chosen the wall still plays their own part in a lesson.
+  const isWall = isDisplayOnly || (isWallChosen && lessons === null);
+  const viewer = { ...member, ...display, isDisplayOnly, isWall };
+  const content = contentOf(viewer);
+  return { ...content, isWall, isProjected: isWall || isWallChosen, back: backOf(viewer, content) };
+}
+
+/** The first rule that applies decides. */
+function contentOf(viewer: Viewer): MemberContent {
+  const { isRemote, wantsControls, isRunning } = viewer;
+  if (isBlanked(viewer)) return { type: 'blank' };
+  const page = activityOf(viewer, 'groups');
+  if (page && !wantsControls) return { type: 'activityPage', name: page.name };
+  if (isRemote) return { type: 'remote' };
+  const content = slideOf(viewer);
+  const offersControls = !hasSecrets(viewer);
+  if (content && !(wantsControls && offersControls))
+    return { type: 'slide', content, offersControls };
+  return isRunning ? { type: 'room' } : lobbyOf(viewer);
+}
+
+/** A facilitator's laptop may be at the projector, whatever it shows. */
+function isBlanked(viewer: Viewer): boolean {
+  const { isWallBlank, isRemote, isWall, isSeatless, isFacilitator, isLarge } = viewer;
+  return isWallBlank && !isRemote && (isWall || ((isSeatless || isFacilitator) && isLarge));
+}
+
+function slideOf(viewer: Viewer): SlideContent | null {
+  if (viewer.lessons) return lessonSlideOf(viewer.lessons);
+  if (!viewer.isRunning) return null;
+  const activity = activityOf(viewer, 'room');
+  if (activity) return { type: 'activitySlide', name: activity.name };
+  return viewer.isWall ? { type: 'wall' } : null;
+}
+
+function lessonSlideOf({ workshop, step }: LessonScreenState): SlideContent {
+  if (!workshop) return { type: 'joiningLesson' };
+  if (step) return { type: 'lesson' };
+  return { type: workshop.isOver ? 'summary' : 'unknownLesson' };
+}
+
+/** Whether the controls could give something away. They do if they show another cluster or moment than the slide. */
+function hasSecrets({ lessons, epoch }: Viewer): boolean {
+  if (!lessons) return false;
+  const { workshop, step } = lessons;
+  if (!workshop || workshop.isRewound) return true;
+  return step !== null && (step.isHidden || step.epoch !== epoch);
+}
+
+function lobbyOf(viewer: Viewer): MemberContent {
+  const { isDisplayOnly, isLarge, hasGroups, wantsControls, isFacilitator } = viewer;
+  const offersWall = isDisplayOnly && isLarge;
+  if (hasGroups) return { type: 'lobby', offersWall };
+  if (offersWall && !wantsControls) return { type: 'wallLobby' };
+  return isFacilitator ? { type: 'lobby', offersWall } : { type: 'guestLobby' };
+}
+
+function backOf(viewer: Viewer, { type }: MemberContent): BackTarget | null {
+  const page = activityOf(viewer, 'groups');
+  const toPage = page ? ({ type: 'activity', noun: page.noun } as const) : null;
+  if (type !== 'room') return viewer.wantsControls && !viewer.isRunning ? toPage : null;
+  if (toPage) return toPage;
+  if (viewer.lessons) return { type: 'lesson' };
+  const activity = activityOf(viewer, 'room');
+  if (activity) return { type: 'activity', noun: activity.noun };
+  // A facilitator has this button in the menu *Room*.
+  return viewer.isDisplayOnly && !viewer.isFacilitator ? { type: 'wall' } : null;
+}
+
+function activityOf(
+  { activities }: Viewer,
+  scope: OpenActivity['scope'],
+): OpenActivity | undefined {
+  return activities.find((activity) => activity.scope === scope);
+}

@@ -1,0 +1,111 @@
+/** The screens of all members in this tab: its owner and its bots. */
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
+import type { RoomScreen } from './room-screen.svelte.ts';
+import type { SignalingView } from '#ui/cluster/status/signaling.ts';
+import type { TabLocation } from '#app/shell/tab-location.ts';
+import {
+  selectScreen,
+  type DisplayState,
+  type MemberScreenState,
+  type OpenActivity,
+  type TabScreen,
+} from './select-screen.ts';
+
+export class TabScreens {
+  all = $state.raw<readonly RoomScreen[]>([]);
+  /** The index of the visible screen. */
+  chosen = $state(0);
+  /** Whether the person has asked for the controls. It also holds for the screen that is chosen next. */
+  wantsControls = $state(false);
+  #signaling: SignalingView = { state: 'none', text: '' };
+  #storage = '';
+
+  /** The visible screen. */
+  get current(): RoomScreen | null {
+    return this.all[this.chosen] ?? null;
+  }
+
+  /** What the tab shows at `place`. */
+  select(place: TabLocation, display: DisplayState): TabScreen {
+    return selectScreen(
+      place,
+      this.current && screenStateOf(this.current, this.wantsControls),
+      display,
+    );
+  }
+
+  /** Makes the screens match `handles`. Existing screens stay, and so does the choice of the visible one. */
+  sync(handles: readonly RoomHandle[], open: (handle: RoomHandle) => RoomScreen): void {
+    const before = this.all;
+    const current = this.current?.session;
+    this.all = handles.map((handle) => {
+      const known = before.find(({ session }) => session === handle.session);
+      return known ?? this.#initialize(open(handle));
+    });
+    for (const screen of before) if (!this.all.includes(screen)) screen.close();
+    this.choose(
+      Math.max(
+        0,
+        handles.findIndex(({ session }) => session === current),
+      ),
+    );
+  }
+
+  close(): void {
+    for (const screen of this.all) screen.close();
+    this.all = [];
+    this.chosen = 0;
+    this.wantsControls = false;
+  }
+
+  choose(index: number): void {
+    this.chosen = index;
+    for (const [i, screen] of this.all.entries()) screen.show(i === index);
+  }
+
+  setSignaling(signaling: SignalingView): void {
+    this.#signaling = signaling;
+    for (const screen of this.all) screen.setSignaling(signaling);
+  }
+
+  setStorage(storage: string): void {
+    this.#storage = storage;
+    for (const screen of this.all) screen.setStorage(storage);
+  }
+
+  #initialize(screen: RoomScreen): RoomScreen {
+    screen.setSignaling(this.#signaling);
+    screen.setStorage(this.#storage);
+    return screen;
+  }
+}
+
+/** `null` before the first view of `screen`. */
+function screenStateOf(screen: RoomScreen, wantsControls: boolean): MemberScreenState | null {
+  const { view, lessons } = screen;
+  if (!view) return null;
+  const { workshop } = lessons;
+  const lessonState = {
+    workshop: workshop && { isOver: !workshop.run, isRewound: workshop.earlier !== undefined },
+    step: lessons.view && { isHidden: lessons.view.isHidden, epoch: lessons.view.epoch },
+  };
+  return {
+    isFacilitator: view.header.facilitator,
+    isSeatless: screen.isSeatless,
+    isRemote: lessons.controls.isRemote,
+    isWallChosen: screen.isWallChosen,
+    wantsControls,
+    epoch: view.header.epoch,
+    isRunning: view.header.phase === 'running',
+    hasGroups: Boolean(view.split.groups),
+    isWallBlank: view.people.isBlank,
+    lessons: lessons.isOn ? lessonState : null,
+    activities: openActivitiesOf(screen),
+  };
+}
+
+function openActivitiesOf({ activities }: RoomScreen): OpenActivity[] {
+  return activities.all
+    .filter(({ config }) => config !== null)
+    .map(({ ui: { activity, noun } }) => ({ name: activity.name, noun, scope: activity.scope }));
+}

@@ -1,0 +1,82 @@
+/** Performs the effects of the tab's lifecycle (tab/lifecycle.ts), and keeps the screen on. */
+import type { RoomConnection } from '#runtime/room/entry/room-connection.ts';
+import {
+  stepTabLifecycle,
+  type TabEvent,
+  type TabEffect,
+  type TabState,
+} from '#runtime/tab/lifecycle.ts';
+import { ScreenWakeLock } from '#runtime/tab/wake-lock.ts';
+import type { PagePlatform } from '#runtime/platform/platform.ts';
+
+const noteReadKey = 'synod-screen-note';
+
+export interface TabLifecycleHooks {
+  /** `null` outside a room. */
+  session(): RoomConnection['side'];
+  enterAgain(): void;
+}
+
+export class TabLifecycle {
+  /** Whether to ask the person to keep the screen on: once per browser. */
+  showsScreenNote = $state(false);
+  readonly #platform: PagePlatform;
+  readonly #screen: ScreenWakeLock;
+  readonly #hooks: TabLifecycleHooks;
+  #state: TabState;
+
+  constructor(platform: PagePlatform, hooks: TabLifecycleHooks) {
+    this.#platform = platform;
+    this.#state = {
+      presence: platform.isHidden() ? 'hidden' : 'visible',
+      network: platform.isOnline() ? 'online' : 'offline',
+    };
+    this.#hooks = hooks;
+    this.#screen = new ScreenWakeLock(() => {
+      this.showsScreenNote = platform.browserStorage.get(noteReadKey) === null;
+    });
+    platform.onTabEvent((event) => this.#onEvent(event));
+  }
+
+  get tab(): TabState {
+    return this.#state;
+  }
+
+  slept(ms: number): void {
+    this.#onEvent({ type: 'slept', ms });
+  }
+
+  /** Keeps the screen on while this tab holds a seat of a running epoch. */
+  keepScreenOn(held: boolean): void {
+    this.#screen.setWanted(held);
+  }
+
+  dismissScreenNote(): void {
+    this.#platform.browserStorage.set(noteReadKey, 'read');
+    this.showsScreenNote = false;
+  }
+
+  #onEvent(event: TabEvent): void {
+    const { state, effects } = stepTabLifecycle(this.#state, event);
+    this.#state = state;
+    for (const effect of effects) this.#perform(effect);
+  }
+
+  #perform(effect: TabEffect): void {
+    const session = this.#hooks.session();
+    switch (effect) {
+      case 'broadcast':
+        return session?.report();
+      case 'goodbye':
+        return session?.disconnect();
+      case 'enter again':
+        return this.#hooks.enterAgain();
+      case 'probe links':
+        return session?.probe();
+      case 'restart links':
+        return session?.restart();
+      case 'hold the screen':
+        return void this.#screen.reacquire();
+    }
+  }
+}

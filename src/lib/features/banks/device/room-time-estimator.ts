@@ -1,0 +1,32 @@
+/** A phone's estimate of the room's time, from round trips to the hub (SH14). Cristian, 1989. */
+
+interface Sample {
+  /** The room's time minus the own clock. */
+  readonly differenceMs: number;
+  /** Half the round trip, and 1 ms for rounding. */
+  readonly errorMs: number;
+}
+
+/** About twenty seconds, in which two clocks drift apart by far less than 1 ms. */
+const samplesMax = 20;
+
+export class RoomTimeEstimator {
+  #samples: readonly Sample[] = [];
+
+  /** The sample with the shortest round trip; `null` before the first. */
+  get best(): Sample | null {
+    return this.#samples.toSorted((a, b) => a.errorMs - b.errorMs)[0] ?? null;
+  }
+
+  /** `sentAt` and `now` are by the own clock. */
+  add(sentAt: number, roomTime: number, now: number): void {
+    if (sentAt > now) return;
+    const differenceMs = roomTime - (sentAt + now) / 2;
+    const errorMs = (now - sentAt) / 2 + 1;
+    // The clock of a phone may stand still while it sleeps. Then the older samples contradict this one.
+    const agreeing = this.#samples.filter(
+      (old) => Math.abs(old.differenceMs - differenceMs) <= old.errorMs + errorMs,
+    );
+    this.#samples = [...agreeing, { differenceMs, errorMs }].slice(-samplesMax);
+  }
+}

@@ -1,0 +1,116 @@
+/** The keys and texts of accounts and records. Anybody can write a key, so every text is checked when it is read. */
+import * as v from 'valibot';
+
+export type BankIndex = 0 | 1;
+export const bankIndices = [0, 1] as const;
+
+/** Accounts have numbers from 0, and alternate between the banks (SH1). */
+export const bankOf = (account: number): BankIndex => (account % 2) as BankIndex;
+
+export const openingBalance = 100;
+export const balanceMax = 999_999;
+export const accountVersionsMax = 16;
+/** Texts are padded to these lengths, so that no step after the first needs more room in a store (SH6). */
+export const encodedAccountLength = 512;
+const recordCharacters = 24;
+
+const integer = (min: number, max: number) =>
+  v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));
+const money = integer(-balanceMax, balanceMax);
+const transferPattern = /^\d{1,2}-[0-9a-z]{1,18}$/;
+
+const accountSchema = v.pipe(
+  v.string(),
+  v.parseJson(),
+  v.strictObject({
+    revision: integer(1, 999_999_999),
+    hold: v.nullable(
+      v.strictObject({ transfer: v.pipe(v.string(), v.regex(transferPattern)), amount: money }),
+    ),
+    versions: v.pipe(
+      v.array(v.strictTuple([integer(0, 9_999_999_999), money])),
+      v.minLength(1),
+      v.maxLength(accountVersionsMax),
+    ),
+  }),
+);
+
+/** `timestamp`: in ms of the room's time. */
+export type BalanceVersion = readonly [timestamp: number, balance: number];
+
+export interface AccountHold {
+  readonly transfer: string;
+  /** What a commit adds to the balance: negative for the payer. */
+  readonly amount: number;
+}
+
+export interface Account {
+  /** Rises with each write, so that a late copy of a command finds no match (SH3). 0: the key is absent. */
+  readonly revision: number;
+  readonly hold: AccountHold | null;
+  /** At least one; the oldest first. */
+  readonly versions: readonly BalanceVersion[];
+}
+
+const unwritten: Account = { revision: 0, hold: null, versions: [[0, openingBalance]] };
+
+export const newestVersionOf = ({ versions }: Account): BalanceVersion =>
+  versions.at(-1) as BalanceVersion;
+
+/** `null` for an account that was never written. */
+export function encodeAccount({ revision, hold, versions }: Account): string | null {
+  if (revision === 0) return null;
+  return JSON.stringify({ revision, hold, versions }).padEnd(encodedAccountLength);
+}
+
+/** `null` if no program has written this text. */
+export function decodeAccount(text: string | null): Account | null {
+  if (text === null) return unwritten;
+  const parsed = v.safeParse(accountSchema, text);
+  return parsed.success && encodeAccount(parsed.output) === text ? parsed.output : null;
+}
+
+export type TransferDecision =
+  | { readonly state: 'commit'; readonly timestamp: number }
+  | { readonly state: 'abort' };
+export type TransferRecord = TransferDecision | { readonly state: 'open' };
+
+export function encodeTransferRecord(record: TransferRecord): string {
+  const text = record.state === 'commit' ? `commit ${record.timestamp}` : record.state;
+  return text.padEnd(recordCharacters);
+}
+
+export const encodedOpenRecord = encodeTransferRecord({ state: 'open' });
+export const encodedAbortRecord = encodeTransferRecord({ state: 'abort' });
+
+/** `null` if the key is absent, or if no program has written this text. */
+export function decodeTransferRecord(text: string | null): TransferRecord | null {
+  if (text === encodedOpenRecord) return { state: 'open' };
+  if (text === encodedAbortRecord) return { state: 'abort' };
+  const digits = /^commit (\d{1,10}) +$/.exec(text ?? '')?.[1];
+  return digits === undefined ? null : { state: 'commit', timestamp: Number(digits) };
+}
+
+/** The id of a transfer begins with its payer's account, which tells the bank of its record. */
+export const payerOf = (transfer: string): number => Number.parseInt(transfer);
+
+/** `ledger`: each start with fresh accounts has another number, and so other keys. */
+export const accountKey = (ledger: number, account: number): string =>
+  `bank/${ledger}/account/${account}`;
+export const transferRecordKey = (ledger: number, transfer: string): string =>
+  `bank/${ledger}/transfer/${transfer}`;
+
+/** `account`: the account itself, or the payer of `transfer`. */
+export interface ParsedLedgerKey {
+  readonly account: number;
+  readonly transfer: string | null;
+}
+
+/** `null` if `key` is no key of this ledger. */
+export function parseLedgerKey(ledger: number, key: string): ParsedLedgerKey | null {
+  const name = key.slice(key.lastIndexOf('/') + 1);
+  const account = Number.parseInt(name);
+  if (account >= 0 && key === accountKey(ledger, account)) return { account, transfer: null };
+  const isRecord = transferPattern.test(name) && key === transferRecordKey(ledger, name);
+  return isRecord ? { account, transfer: name } : null;
+}

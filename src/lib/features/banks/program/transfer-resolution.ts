@@ -1,0 +1,94 @@
+/** Deciding and settling, which anybody may do for any transfer. After CockroachDB's intents and transaction record. */
+import { changeAccount, readAccount, type LedgerConfig } from './ledger.ts';
+import { readCurrentMoment, sendToBank, sleep, type Coroutine } from './coroutine.ts';
+import {
+  bankOf,
+  newestVersionOf,
+  payerOf,
+  transferRecordKey,
+  decodeTransferRecord,
+  accountVersionsMax,
+  type Account,
+  type TransferDecision,
+  type BalanceVersion,
+} from './account-encoding.ts';
+
+/** The pause between two reads of an undecided transfer. */
+const pollTicks = 400;
+
+/**
+ * SH10. Returns the decision that stands, which may be another's; `null` if the record is damaged.
+ *
+ * @param ifLate an output for the case that the answer takes long
+ */
+export function* decideTransfer<Output = never>(
+  { number, rules }: LedgerConfig,
+  transfer: string,
+  wanted: TransferDecision,
+  ifLate?: Output,
+): Coroutine<Output, TransferDecision | null> {
+  const command = rules.decisionCommand(transferRecordKey(number, transfer), wanted);
+  const { value } = yield* sendToBank(bankOf(payerOf(transfer)), command, ifLate);
+  return rules.standingDecision(decodeTransferRecord(value), wanted);
+}
+
+/** SH11. Removes the hold that `held` has. Returns the account at some time after that; `null` if it is damaged. */
+export function* settleHold(
+  ledger: LedgerConfig,
+  number: number,
+  held: Account,
+  decision: TransferDecision,
+): Coroutine<never, Account | null> {
+  let current: Account | null = held;
+  while (current?.hold && current.hold.transfer === held.hold?.transfer) {
+    const balance: number = newestVersionOf(current)[1] + current.hold.amount;
+    const added: BalanceVersion[] =
+      decision.state === 'commit' ? [[decision.timestamp, balance]] : [];
+    const versions: BalanceVersion[] = [...current.versions, ...added].slice(-accountVersionsMax);
+    current = yield* changeAccount(ledger, number, current, { hold: null, versions });
+  }
+  return current;
+}
+
+/** SH12. Returns like {@link settleHold}, once the hold is gone. */
+export function* resolveHold(
+  ledger: LedgerConfig,
+  number: number,
+  held: Account,
+): Coroutine<never, Account | null> {
+  if (!held.hold) return held;
+  const { transfer } = held.hold;
+  if (ledger.hasRecord)
+    return yield* settleHold(ledger, number, held, yield* awaitDecision(ledger, transfer));
+  // SH13: only its teller can remove this hold, so it may stay for ever.
+  for (;;) {
+    yield* sleep(pollTicks);
+    const current = yield* readAccount(ledger, number);
+    if (current?.hold?.transfer !== transfer) return current;
+  }
+}
+
+/**
+ * Waits for the decision of a transfer that has a hold, and after a while tries to abort it. A teller writes its record
+ * first (SH6), and commits only an open one. So a hold without a sound record is forged, and counts as aborted.
+ */
+function* awaitDecision(
+  ledger: LedgerConfig,
+  transfer: string,
+): Coroutine<never, TransferDecision> {
+  const abort = { state: 'abort' } as const;
+  const payer = payerOf(transfer);
+  if (payer >= ledger.accounts) return abort;
+  const key = transferRecordKey(ledger.number, transfer);
+  const patientUntil = (yield* readCurrentMoment()).now + ledger.rules.patience(ledger.epsilonMs);
+  for (;;) {
+    const record =
+      decodeTransferRecord((yield* sendToBank(bankOf(payer), { op: 'get', key })).value) ?? abort;
+    if (record.state !== 'open') return record;
+    const decision =
+      (yield* readCurrentMoment()).now >= patientUntil &&
+      (yield* decideTransfer(ledger, transfer, abort));
+    if (decision) return decision;
+    yield* sleep(pollTicks);
+  }
+}

@@ -1,0 +1,332 @@
+/** Plays a run, and records its trace. */
+import type { DiskChange } from '#protocols/own/calls.ts';
+import type { OwnEntry } from '#protocols/own/messages.ts';
+import { fieldsIn } from '#protocols/own/records.ts';
+import type {
+  RunTrace,
+  RunTraceStepCause,
+  TracedDiskChange,
+  TracedMessage,
+  TracedReplica,
+  RunTraceStep,
+} from '../run-trace.ts';
+import type { JudgedRun, RunStep } from '../run-schema.ts';
+import type {
+  JudgedCluster,
+  JudgedFiles,
+  JudgedReplica,
+  ExecutedFileCall,
+  PostedMessage,
+} from './cluster.ts';
+import { playRunSteps, type RunObserver } from './run-player.ts';
+
+/** A healing shows so many of its first calls that change something. */
+const changesShownMax = 8;
+
+/** The cluster at one time. */
+interface ClusterSnapshot {
+  readonly at: number;
+  readonly replicas: readonly TracedReplica[];
+}
+
+interface RecordedCall extends ExecutedFileCall, ClusterSnapshot {
+  readonly isRepeat: boolean;
+  /** The time that has passed at the replica since its call before. */
+  readonly waitedMs: number;
+  readonly logBefore: readonly OwnEntry[];
+}
+
+/** The calls that become one step of the trace. */
+interface CallGroup extends ClusterSnapshot {
+  /** `null`: the cause of its first call. */
+  readonly cause: RunTraceStepCause | null;
+  readonly replica: number | null;
+  readonly recordedCalls: readonly RecordedCall[];
+  readonly cutOff: readonly number[];
+}
+
+export function recordRunTrace(judged: JudgedFiles, run: JudgedRun): RunTrace {
+  const recorder = new RunRecorder();
+  const { failure, skipped } = playRunSteps(judged, run, recorder);
+  const groups = withFewHeartbeats([...recorder.start, ...recorder.groups]);
+  const last = recorder.groups.at(-1);
+  // A replica that has been silent for too long breaks a rule between two calls.
+  if (
+    failure?.replica &&
+    last &&
+    ['stands', 'heartbeats'].includes(failure.rule) &&
+    (last.replica !== failure.replica || last.cause?.type !== 'timer')
+  ) {
+    const cause = { type: 'timer', names: [], waitedMs: recorder.snapshot.at - last.at } as const;
+    groups.push({
+      ...last,
+      ...recorder.snapshot,
+      cause,
+      replica: failure.replica,
+      recordedCalls: [],
+    });
+  }
+  const steps = stepsOf(groups, recorder.start.length);
+  return {
+    run,
+    start: steps.slice(0, recorder.start.length),
+    steps: steps.slice(recorder.start.length),
+    failure,
+    skipped: skipped.length,
+  };
+}
+
+class RunRecorder implements RunObserver {
+  readonly start: CallGroup[] = [];
+  readonly groups: CallGroup[] = [];
+  /** After the last step. */
+  snapshot: ClusterSnapshot = { at: 0, replicas: [] };
+  #recordedCalls: RecordedCall[] = [];
+  /** By replica. */
+  readonly #disks: Record<string, string>[] = [];
+  readonly #calledAt: number[] = [];
+
+  onCall(call: ExecutedFileCall, cluster: JudgedCluster): void {
+    const replica = cluster.replica(call.id);
+    if (call.step.writes.length > 0) this.#disks[call.id] = diskOf(replica);
+    this.#recordedCalls.push({
+      ...call,
+      ...this.#snapshotOf(cluster),
+      isRepeat: (call.posted?.arrivals ?? 0) > 1,
+      waitedMs: replica.clock - (this.#calledAt[call.id] ?? 0),
+      logBefore: (this.#recordedCalls.at(-1) ?? this.snapshot).replicas[call.id - 1]?.log ?? [],
+    });
+    this.#calledAt[call.id] = replica.clock;
+  }
+
+  onStep(step: RunStep | null, cluster: JudgedCluster): void {
+    const recordedCalls = this.#recordedCalls;
+    const before = this.snapshot;
+    this.#recordedCalls = [];
+    this.snapshot = this.#snapshotOf(cluster);
+    if (step === null) this.start.push(...recordedCalls.map((recorded) => groupOf(recorded, [])));
+    else if (step.type === 'heal') {
+      const among = cluster.ids.filter((id) => step.among.includes(id));
+      const cutOff = cluster.ids.filter((id) => !among.includes(id));
+      this.groups.push({
+        ...before,
+        cause: { type: 'heal', among },
+        replica: null,
+        recordedCalls: [],
+        cutOff,
+      });
+      this.groups.push(...foldHealing(recordedCalls, before, cutOff));
+    } else {
+      const names = recordedCalls.flatMap(({ input }) =>
+        input.type === 'timer' ? input.name : [],
+      );
+      const waited = { type: 'timer', names, waitedMs: this.snapshot.at - before.at } as const;
+      const replica = step.type === 'deliver' ? step.to : step.replica;
+      this.groups.push({
+        ...this.snapshot,
+        cause: step.type === 'wait' ? waited : null,
+        replica,
+        recordedCalls,
+        cutOff: [],
+      });
+    }
+  }
+
+  #snapshotOf({ now, replicas }: JudgedCluster): ClusterSnapshot {
+    return {
+      at: now,
+      replicas: replicas.map(({ id, observed, timers, clock }) => ({
+        ...observed,
+        disk: this.#disks[id] ?? {},
+        timers: [...timers.values()].map(({ name, due }) => ({ name, leftMs: due - clock })),
+      })),
+    };
+  }
+}
+
+function diskOf({ records, observed }: JudgedReplica): Record<string, string> {
+  const fields = [...fieldsIn(records)].filter(([, value]) => value !== undefined);
+  return Object.fromEntries(
+    fields.map(([name, value]) => [name, JSON.stringify(name === 'log' ? observed.log : value)]),
+  );
+}
+
+function groupOf(recorded: RecordedCall, cutOff: readonly number[]): CallGroup {
+  const { at, replicas, id } = recorded;
+  return { at, replicas, cause: null, replica: id, recordedCalls: [recorded], cutOff };
+}
+
+/**
+ * A healing can have thousands of calls. Its trace shows the first ones that change something, and the last one of each kind
+ * at each replica, which is the loop in which a stuck cluster turns. The calls between them become stretches.
+ */
+function foldHealing(
+  recordedCalls: readonly RecordedCall[],
+  start: ClusterSnapshot,
+  cutOff: readonly number[],
+): CallGroup[] {
+  const changes = recordedCalls.filter((recorded, i) =>
+    hasChanged(recordedCalls[i - 1] ?? start, recorded),
+  );
+  const shown = new Set(changes.slice(0, changesShownMax));
+  const lastOfKind = new Map<string, RecordedCall>();
+  for (const recorded of recordedCalls.slice(Math.floor(recordedCalls.length / 2))) {
+    lastOfKind.set(
+      `${recorded.id} ${recorded.posted?.message.type ?? recorded.input.type}`,
+      recorded,
+    );
+  }
+  for (const recorded of lastOfKind.values()) shown.add(recorded);
+
+  const groups = recordedCalls.map((recorded) => groupOf(recorded, cutOff));
+  return withStretches(groups, start, (i) => shown.has(recordedCalls[i] as RecordedCall));
+}
+
+/** A leader that waits for a whole timeout sends many heartbeats. If they are lost, a trace shows the first and the last. */
+function withFewHeartbeats(groups: readonly CallGroup[]): CallGroup[] {
+  return withStretches(groups, { at: 0, replicas: [] }, (i) => {
+    const { replica, recordedCalls, replicas } = groups[i] as CallGroup;
+    const isWait = (one: CallGroup | undefined) =>
+      one?.cause?.type === 'timer' && one.replica === replica;
+    if (![i - 1, i, i + 1].every((near) => isWait(groups[near]))) return true;
+    const isLeader = replicas[(replica as number) - 1]?.role === 'leader';
+    const matters = (recorded: RecordedCall) =>
+      hasChanged(groups[i - 1] as CallGroup, recorded) ||
+      recorded.sent.some(({ arrivals }) => arrivals > 0);
+    return !isLeader || recordedCalls.some(matters);
+  });
+}
+
+/** Two or more groups in a row that are not shown become one stretch. The last group must be shown. */
+function withStretches(
+  all: readonly CallGroup[],
+  start: ClusterSnapshot,
+  isShown: (i: number) => boolean,
+): CallGroup[] {
+  const groups: CallGroup[] = [];
+  let hidden: CallGroup[] = [];
+  for (const [i, group] of all.entries()) {
+    if (!isShown(i)) {
+      hidden.push(group);
+      continue;
+    }
+    const last = hidden.at(-1);
+    if (last && hidden.length === 1) groups.push(last);
+    else if (last) {
+      const recordedCalls = hidden.flatMap((one) => one.recordedCalls);
+      const ms = last.at - (groups.at(-1) ?? start).at;
+      groups.push({
+        ...last,
+        cause: { type: 'stretch', ms, calls: recordedCalls.length },
+        replica: null,
+        recordedCalls,
+      });
+    }
+    groups.push(group);
+    hidden = [];
+  }
+  return groups;
+}
+
+function hasChanged(before: ClusterSnapshot, { id, replicas }: RecordedCall): boolean {
+  const old = before.replicas[id - 1] as TracedReplica;
+  const { role, term, log, committed } = replicas[id - 1] as TracedReplica;
+  return role !== old.role || term !== old.term || log !== old.log || committed !== old.committed;
+}
+
+/** @param starts the number of groups that belong to the start */
+function stepsOf(groups: readonly CallGroup[], starts: number): RunTraceStep[] {
+  /** By message: the group that sent it, and the last one that delivers it. */
+  const transits = new Map<PostedMessage, { readonly sent: number; arrived: number | null }>();
+  for (const [i, { recordedCalls }] of groups.entries()) {
+    for (const { posted, sent } of recordedCalls) {
+      for (const one of sent) transits.set(one, { sent: i, arrived: null });
+      const transit = posted && transits.get(posted);
+      if (transit) transit.arrived = i;
+    }
+  }
+  const messageOf = (posted: PostedMessage): TracedMessage => {
+    const { id, from, to, message, arrivals } = posted;
+    const sentIn = Math.max(-1, (transits.get(posted)?.sent ?? 0) - starts);
+    return { id, from, to, message, sentIn, isLost: arrivals === 0 };
+  };
+  return groups.map(({ cause, replica, at, replicas, cutOff, recordedCalls: all }, i) => {
+    const recordedCalls = replica === null ? [] : all;
+    const actions = recordedCalls.flatMap(({ step }) => step.actions);
+    const flying = [...transits].filter(([, { sent, arrived }]) =>
+      arrived === null ? sent === i && replica !== null : sent <= i && i < arrived,
+    );
+    return {
+      cause: cause ?? causeOf(recordedCalls, messageOf),
+      replica,
+      at,
+      lines: [...new Set(recordedCalls.flatMap(({ step }) => step.lines))].sort((a, b) => a - b),
+      diskChanges: diskChangesOf(recordedCalls),
+      prints: actions.flatMap((action) => (action.type === 'print' ? action.text : [])),
+      sent: recordedCalls.flatMap(({ sent }) => sent.map(messageOf)),
+      commits: actions.flatMap((one) =>
+        one.type === 'commit' ? { index: one.index, command: one.command } : [],
+      ),
+      timers: recordedCalls.flatMap(({ timers }) => timers),
+      replicas,
+      inFlight: flying.map(([posted]) => messageOf(posted)),
+      cutOff,
+    };
+  });
+}
+
+function causeOf(
+  recordedCalls: readonly RecordedCall[],
+  messageOf: (posted: PostedMessage) => TracedMessage,
+): RunTraceStepCause {
+  const { input, posted, isRepeat, waitedMs } = recordedCalls[0] as RecordedCall;
+  switch (input.type) {
+    case 'start':
+    case 'restart':
+      return { type: input.type };
+    case 'timer':
+      return { type: 'timer', names: [input.name], waitedMs };
+    case 'request':
+      return {
+        type: 'request',
+        commands: recordedCalls.flatMap((one) =>
+          one.input.type === 'request' ? one.input.command : [],
+        ),
+      };
+    case 'message': {
+      const whole = messageOf(posted as PostedMessage);
+      const entriesLeftOff = entryCount(whole) - entryCount(input);
+      return {
+        type: 'message',
+        arrived: { ...whole, message: input.message },
+        isRepeat,
+        entriesLeftOff,
+      };
+    }
+  }
+}
+
+const entryCount = ({ message }: Pick<PostedMessage, 'message'>): number =>
+  message.type === 'Append' ? message.entries.length : 0;
+
+/** One change for each field, from before the first call to after the last. */
+function diskChangesOf(recordedCalls: readonly RecordedCall[]): TracedDiskChange[] {
+  const changes = new Map<string, TracedDiskChange>();
+  for (const recorded of recordedCalls) {
+    for (const change of recorded.step.changes.map((one) => diskChangeOf(one, recorded))) {
+      changes.set(change.name, { ...change, before: (changes.get(change.name) ?? change).before });
+    }
+  }
+  return [...changes.values()];
+}
+
+function diskChangeOf(
+  change: DiskChange,
+  { id, replicas, logBefore }: RecordedCall,
+): TracedDiskChange {
+  const json = (value: unknown) => (value === undefined ? null : JSON.stringify(value));
+  const line = change.lines.at(-1) ?? null;
+  if (change.type === 'field')
+    return { name: change.name, before: json(change.before), after: json(change.after), line };
+  return { name: 'log', before: json(logBefore), after: json(replicas[id - 1]?.log), line };
+}

@@ -1,0 +1,182 @@
+/** Plays the steps of a run on a cluster. */
+import { majority } from '#protocols/shared/contract/quorum.ts';
+import { judgedTiming } from '../checks/checked-call.ts';
+import { BrokenRuleError } from '../checks/rule-monitor.ts';
+import type { BrokenRule } from '../rules.ts';
+import type { JudgedRun, RunStep, RunStepOf } from '../run-schema.ts';
+import {
+  JudgedCluster,
+  type JudgedFiles,
+  type ExecutedFileCall,
+  type PostedMessage,
+} from './cluster.ts';
+import { playHealStep } from './healing.ts';
+
+/** How long a file that counts ticks waits when it is to wait almost a timeout. */
+const almostMs = 0.8 * judgedTiming.electionMin;
+
+export interface JudgedRunOutcome {
+  /** Its steps up to the failure. */
+  readonly run: JudgedRun;
+  /** The indices of the steps that did not apply. */
+  readonly skipped: readonly number[];
+  readonly failure: BrokenRule | null;
+}
+
+/** Sees a run while it plays. */
+export interface RunObserver {
+  onCall(call: ExecutedFileCall, cluster: JudgedCluster): void;
+  /** After each step that applied, also if it failed. `null` is the start. */
+  onStep(step: RunStep | null, cluster: JudgedCluster): void;
+}
+
+export class RunPlayer {
+  readonly cluster: JudgedCluster;
+  readonly setting: Omit<JudgedRun, 'steps'>;
+  readonly #observer: RunObserver | null;
+  readonly #steps: RunStep[] = [];
+  readonly #skipped: number[] = [];
+
+  constructor(
+    judged: JudgedFiles,
+    setting: Omit<JudgedRun, 'steps'>,
+    observer: RunObserver | null = null,
+  ) {
+    this.setting = setting;
+    this.#observer = observer;
+    this.cluster = new JudgedCluster(
+      judged,
+      setting,
+      observer && ((call) => observer.onCall(call, this.cluster)),
+    );
+  }
+
+  get stepCount(): number {
+    return this.#steps.length;
+  }
+
+  /** Starts all replicas, and calls `script`, which calls {@link apply} for each step. A broken rule ends it. */
+  play(script: () => void): JudgedRunOutcome {
+    let failure: BrokenRule | null = null;
+    try {
+      this.#watched(null, () => this.cluster.ids.forEach((id) => this.cluster.start(id)));
+      script();
+    } catch (error) {
+      if (!(error instanceof BrokenRuleError)) throw error;
+      failure = withNeighbours(error.broken, this.setting);
+    } finally {
+      this.cluster.close();
+    }
+    return { run: { ...this.setting, steps: this.#steps }, skipped: this.#skipped, failure };
+  }
+
+  apply(step: RunStep): void {
+    this.cluster.step = this.#steps.push(step) - 1;
+    const action = this.#actionOf(step);
+    if (action) this.#watched(step, action);
+    else this.#skipped.push(this.cluster.step);
+  }
+
+  /** The step that delivers `posted`. */
+  stepFor(posted: PostedMessage): RunStepOf<'deliver'> {
+    const { from, to, message, step: sentBy } = posted;
+    const step = { type: 'deliver', from, to, kind: message.type, sentBy } as const;
+    const earlier = this.#candidatesFor(step).reverse().indexOf(posted);
+    return earlier > 0 ? { ...step, earlier } : step;
+  }
+
+  #watched(step: RunStep | null, action: () => void): void {
+    try {
+      action();
+    } finally {
+      this.#observer?.onStep(step, this.cluster);
+    }
+  }
+
+  /** `null` if the step does not apply. */
+  #actionOf(step: RunStep): (() => void) | null {
+    const { cluster } = this;
+    if ('replica' in step && !cluster.ids.includes(step.replica)) return null;
+    switch (step.type) {
+      case 'wait':
+        return () =>
+          step.isAlmost ? this.#waitAlmost(step.replica) : this.#wait(step.replica, Infinity);
+      case 'deliver': {
+        const posted = this.#candidatesFor(step).at(-1 - (step.earlier ?? 0));
+        return posted ? () => cluster.deliver(posted, step.entriesMax) : null;
+      }
+      case 'request': {
+        const leads = () => cluster.replica(step.replica).observed.role === 'leader';
+        if (!leads()) return null;
+        return () => {
+          for (let i = 0; i < step.count && leads(); i++) {
+            cluster.request(step.replica, step.isRetry && i === 0 ? 'last' : 'new');
+          }
+        };
+      }
+      case 'restart':
+        return () => cluster.start(step.replica);
+      case 'heal': {
+        const among = cluster.ids.filter((id) => step.among.includes(id));
+        if (among.length < majority(cluster.ids.length)) return null;
+        return () => playHealStep(cluster, { ...step, among }, this.setting.stage);
+      }
+    }
+  }
+
+  #candidatesFor({ from, to, kind, sentBy }: RunStepOf<'deliver'>): PostedMessage[] {
+    return this.cluster.posted.filter(
+      (one) =>
+        one.from === from && one.to === to && one.message.type === kind && one.step <= sentBy,
+    );
+  }
+
+  /** @returns whether all of `ms` has passed, and the replica has neither sent anything nor changed its role */
+  #wait(id: number, ms: number): boolean {
+    const { cluster } = this;
+    const replica = cluster.replica(id);
+    const end = replica.clock + ms;
+    const messages = cluster.posted.length;
+    const { role, term } = replica.observed;
+    while (replica.clock + cluster.idleMs(id) <= end) {
+      cluster.pass([id], cluster.idleMs(id));
+      cluster.expire(id);
+      const { observed } = replica;
+      if (cluster.posted.length > messages || observed.role !== role || observed.term !== term)
+        return false;
+    }
+    cluster.pass([id], end - replica.clock);
+    return true;
+  }
+
+  #waitAlmost(id: number): void {
+    const replica = this.cluster.replica(id);
+    const untilLongTimer = (): number => {
+      const long = [...replica.timers.values()].filter(({ isLong }) => isLong);
+      return Math.min(...long.map(({ due }) => due - replica.clock));
+    };
+    // An earlier step has already waited for this timer.
+    if (untilLongTimer() <= 1 && !this.#wait(id, 1)) return;
+    const ms = untilLongTimer();
+    this.#wait(id, ms === Infinity ? almostMs : ms - 1);
+  }
+}
+
+function withNeighbours(
+  broken: BrokenRule,
+  { replicas, neighbours = [] }: Omit<JudgedRun, 'steps'>,
+): BrokenRule {
+  const names = [...new Set(neighbours)].filter((id) => id <= replicas).map((id) => `S${id}`);
+  if (names.length === 0) return broken;
+  const note = `In this run, ${names.join(' and ')} ${names.length > 1 ? 'run' : 'runs'} another Raft, as in a room.`;
+  return { ...broken, sentence: `${broken.sentence} ${note}` };
+}
+
+export function playRunSteps(
+  judged: JudgedFiles,
+  { steps, ...setting }: JudgedRun,
+  observer: RunObserver | null = null,
+): JudgedRunOutcome {
+  const player = new RunPlayer(judged, setting, observer);
+  return player.play(() => steps.forEach((step) => player.apply(step)));
+}

@@ -1,0 +1,90 @@
+/** A played run as plain data. A page steps through it, and never runs the file. Replicas and lines count from 1. */
+import type { FileStatus } from '#protocols/own/calls.ts';
+import type { OwnEntry, OwnMessage } from '#protocols/own/messages.ts';
+import type { BrokenRule } from './rules.ts';
+import type { JudgedRun } from './run-schema.ts';
+
+export interface RunTrace {
+  /** It produces this trace again. Steps that did not apply are still in it. */
+  readonly run: JudgedRun;
+  /** The start of all replicas, before the first step. Empty from the first replica on that failed to start. */
+  readonly start: readonly RunTraceStep[];
+  readonly steps: readonly RunTraceStep[];
+  /** It happened in the last step, or in the start if there is no step. `null`: nothing was found in this run. */
+  readonly failure: BrokenRule | null;
+  /** Steps of the run that did not apply, for example since the edited file no longer sends their message. */
+  readonly skipped: number;
+}
+
+export interface TracedMessage {
+  /** Unique in a trace. */
+  readonly id: number;
+  readonly from: number;
+  readonly to: number;
+  readonly message: OwnMessage;
+  /** The index in `steps` of the step that sent it; -1 for the start. */
+  readonly sentIn: number;
+  /** No step of the trace delivers it. */
+  readonly isLost: boolean;
+}
+
+export type RunTraceStepCause =
+  | { readonly type: 'start' }
+  /** Timers expire. All but the last one sent nothing. No name: the replica waited, and no timer expired. */
+  | { readonly type: 'timer'; readonly names: readonly string[]; readonly waitedMs: number }
+  | {
+      readonly type: 'message';
+      /** As it arrived. */
+      readonly arrived: TracedMessage;
+      /** It has arrived before. */
+      readonly isRepeat: boolean;
+      /** Entries that the judge left off an `Append`, as a leader with smaller batches would. */
+      readonly entriesLeftOff: number;
+    }
+  | { readonly type: 'request'; readonly commands: readonly string[] }
+  /** A crash, and a start from the disk. */
+  | { readonly type: 'restart' }
+  /** From now on, all clocks run and the network works between these replicas. The others are cut off. */
+  | { readonly type: 'heal'; readonly among: readonly number[] }
+  /** Many timers and messages of a healing, or many lost heartbeats of a leader, shown as one step. */
+  | { readonly type: 'stretch'; readonly ms: number; readonly calls: number };
+
+/** A field of the object from `disk`, as JSON. `null`: it did not exist. */
+export interface TracedDiskChange {
+  readonly name: string;
+  readonly before: string | null;
+  readonly after: string | null;
+  /** The line that changed it, if the sandbox knows. */
+  readonly line: number | null;
+}
+
+export interface TracedReplica extends FileStatus {
+  readonly log: readonly OwnEntry[];
+  /** The last index that it has committed since its start. */
+  readonly committed: number;
+  /** Every field of its disk, as JSON. */
+  readonly disk: Readonly<Record<string, string>>;
+  readonly timers: readonly { readonly name: string; readonly leftMs: number }[];
+}
+
+export interface RunTraceStep {
+  readonly cause: RunTraceStepCause;
+  /** The replica whose file ran. `null` for `heal` and `stretch`, which have no lines, changes, prints or sends. */
+  readonly replica: number | null;
+  /** Since the start, in ms. */
+  readonly at: number;
+  /** The lines that ran, ascending. */
+  readonly lines: readonly number[];
+  readonly diskChanges: readonly TracedDiskChange[];
+  readonly prints: readonly string[];
+  readonly sent: readonly TracedMessage[];
+  readonly commits: readonly { readonly index: number; readonly command: string | null }[];
+  /** `ms: null` cancels the timer. */
+  readonly timers: readonly { readonly name: string; readonly ms: number | null }[];
+  /** After the step: all replicas, S1 first. */
+  readonly replicas: readonly TracedReplica[];
+  /** After the step: the messages that it sent, and earlier ones that a later step delivers. */
+  readonly inFlight: readonly TracedMessage[];
+  /** Replicas that the last healing left out. Before a healing, single messages are lost, and no link is cut. */
+  readonly cutOff: readonly number[];
+}

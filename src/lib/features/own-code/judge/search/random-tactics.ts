@@ -1,0 +1,200 @@
+/**
+ * Random runs. As in the simulator's swarm, each run draws its tactics, and leaves some out. Most of them are those of
+ * `simulator/faults/tactics`, turned into single steps.
+ */
+import type { PostedMessage } from '../playing/cluster.ts';
+import type { ScheduleBuilder } from './schedule-builder.ts';
+import { buildFirstElection, waitOutElectionTimeout } from './prepared-elections.ts';
+import { electWithoutFaults } from './prepared-logs.ts';
+
+type StepTactic = (run: ScheduleBuilder) => void;
+
+/** The receiver's answer often arrives next, and so on. */
+function deliverChain(run: ScheduleBuilder, first: PostedMessage | undefined): void {
+  let answer = run.deliver(first);
+  for (let i = 0; i < 4 && answer && run.random.chance(600); i++) answer = run.deliver(answer);
+}
+
+function anyOf<Item>(run: ScheduleBuilder, items: readonly Item[]): Item | undefined {
+  return items.length > 0 ? run.random.pick(items) : undefined;
+}
+
+/** Mostly the leader of the highest term, and sometimes one that does not know yet that it is deposed. */
+function someLeader(run: ScheduleBuilder): number | undefined {
+  const leaders = run.ids
+    .filter((id) => run.leads(id))
+    .sort((a, b) => run.at(b).term - run.at(a).term);
+  return run.random.chance(750) ? leaders[0] : anyOf(run, leaders);
+}
+
+/** A tactic for a leader and one of its followers. Without a leader, it elects one. */
+const withLeader =
+  (act: (run: ScheduleBuilder, leader: number, follower: number) => void): StepTactic =>
+  (run) => {
+    const leader = someLeader(run);
+    if (leader === undefined) churn(run);
+    else act(run, leader, run.random.pick(run.othersThan(leader)));
+  };
+
+/** A random majority elects a new leader, and the others hear nothing of it. */
+const churn: StepTactic = (run) => {
+  const [id, ...others] = run.random.shuffle(run.ids) as [number, ...number[]];
+  run.elect(id, run.enoughOf(others));
+  if (run.stage >= 4 && run.random.chance(600)) run.write(id, run.random.between(1, 2));
+};
+
+/** Timers expire early, so that elections overlap. */
+const earlyTimeout: StepTactic = (run) => {
+  const id = run.random.pick(run.ids);
+  run.wait(id);
+  if (run.at(id).role !== 'candidate') return;
+  for (const voter of run.othersThan(id)) {
+    if (run.random.chance(400)) deliverChain(run, run.newest(id, voter, 'RequestVote'));
+  }
+};
+
+/** One of the last messages arrives. */
+const deliverRecent: StepTactic = (run) => {
+  const waiting = run.posted.filter(({ arrivals }) => arrivals === 0);
+  deliverChain(run, anyOf(run, waiting.slice(-3 * run.ids.length)));
+};
+
+/** Any message of the past arrives, perhaps again. */
+const deliverAny: StepTactic = (run) => deliverChain(run, anyOf(run, run.posted));
+
+/** An old answer reaches a replica that has just asked something. */
+const deliverStaleAnswer: StepTactic = (run) => {
+  const awaited = { candidate: 'Vote', leader: 'Appended', follower: null };
+  const answers = run.posted.filter(({ to, message }) => message.type === awaited[run.at(to).role]);
+  run.deliver(anyOf(run, answers));
+};
+
+/** A message of the receiver's own term arrives: it may ask for a second vote, or be overtaken by a later one. */
+const deliverSameTerm: StepTactic = (run) => {
+  const current = run.posted.filter(({ to, message }) => message.term === run.at(to).term);
+  deliverChain(run, anyOf(run, current));
+};
+
+/** A request arrives just before the timeout of its receiver. */
+const deliverBeforeTimeout: StepTactic = (run) => {
+  const waiting = run.posted.filter(
+    ({ to, arrivals, message: { type, term } }) =>
+      arrivals === 0 && (type === 'RequestVote' || type === 'Append') && term >= run.at(to).term,
+  );
+  run.deliverLate(anyOf(run, waiting));
+};
+
+const heartbeat = withLeader((run, leader, follower) =>
+  deliverChain(run, run.nextAppend(leader, follower)),
+);
+const clientWrite = withLeader((run, leader) => run.write(leader, run.random.pick([1, 1, 2, 3])));
+const replicate = withLeader((run, leader, follower) => run.replicate(leader, follower));
+const partialAppend = withLeader((run, leader, follower) =>
+  run.exchange(leader, follower, run.random.between(0, 2)),
+);
+const longLeadership = withLeader(
+  (run, leader) => run.random.chance(250) && waitOutElectionTimeout(run, leader),
+);
+const retry = withLeader((run, leader) => run.writeAgain(leader));
+const crash: StepTactic = (run) => run.restart(run.random.pick(run.ids));
+
+const electing = [
+  churn,
+  earlyTimeout,
+  earlyTimeout,
+  deliverRecent,
+  deliverRecent,
+  deliverAny,
+  deliverStaleAnswer,
+  deliverSameTerm,
+  deliverSameTerm,
+  deliverBeforeTimeout,
+  heartbeat,
+  longLeadership,
+];
+const repairing = [
+  ...electing,
+  churn,
+  clientWrite,
+  clientWrite,
+  retry,
+  replicate,
+  replicate,
+  partialAppend,
+  heartbeat,
+];
+
+/** A replica crashes just after a message has reached it. */
+export function crashAfterDeliveries(
+  run: ScheduleBuilder,
+  perMille: number,
+  mayCrash: (id: number) => boolean,
+): void {
+  run.afterDelivery = (id) => {
+    if (mayCrash(id) && run.random.chance(perMille)) run.restart(id);
+  };
+}
+
+function useSome(run: ScheduleBuilder, tactics: readonly StepTactic[], steps: number): void {
+  const chosen = [churn, ...tactics.filter(() => run.random.chance(700))];
+  // A tactic can find nothing to do, so its turns are counted too.
+  for (let turn = 0; turn < steps && run.stepCount < steps; turn++) run.random.pick(chosen)(run);
+}
+
+/** Half of the runs end with a healing, of all or of a bare majority. In the others, each replica must still have a timer. */
+function finish(run: ScheduleBuilder): void {
+  if (run.random.chance(500)) return run.ids.forEach((id) => run.wait(id));
+  const [first, ...others] = run.random.shuffle(run.ids) as [number, ...number[]];
+  const among = run.random.chance(500)
+    ? [first, ...run.enoughOf(others)].sort((a, b) => a - b)
+    : [...run.ids];
+  run.heal({ among });
+}
+
+/** Stage 3: S1 leads throughout, and each link keeps its order. Messages are slow or repeated, but never lost. */
+function oneLeader(run: ScheduleBuilder): void {
+  const inOrder: StepTactic = () => {
+    const some = anyOf(
+      run,
+      run.posted.filter(({ arrivals }) => arrivals === 0),
+    );
+    run.deliver(
+      run.posted.find(
+        ({ from, to, arrivals }) => arrivals === 0 && from === some?.from && to === some.to,
+      ),
+    );
+  };
+  // A RequestVote would make its receiver compare logs, which only stage 4 teaches.
+  const isRepeatable = ({ arrivals, message }: PostedMessage) =>
+    arrivals > 0 && message.type !== 'RequestVote';
+  const again: StepTactic = () => run.deliver(anyOf(run, run.posted.filter(isRepeatable)));
+  const moves: StepTactic[] = [
+    () => run.write(1),
+    () => run.wait(1),
+    again,
+    again,
+    ...Array<StepTactic>(8).fill(inOrder),
+  ];
+  electWithoutFaults(run);
+  for (let turn = 0; turn < 80 && run.leads(1); turn++) run.random.pick(moves)(run);
+  run.heal({ keepsMessages: true });
+}
+
+export function buildRandomSchedule(run: ScheduleBuilder): void {
+  switch (run.stage) {
+    case 1:
+      return buildFirstElection(run);
+    case 2:
+      useSome(run, electing, 70);
+      return finish(run);
+    case 3:
+      return oneLeader(run);
+    case 4:
+      useSome(run, repairing, 130);
+      return finish(run);
+    case 5:
+      crashAfterDeliveries(run, run.random.pick([0, 50, 200]), () => true);
+      useSome(run, [...repairing, crash, crash], 130);
+      return finish(run);
+  }
+}

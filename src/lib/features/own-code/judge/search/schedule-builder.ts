@@ -1,0 +1,233 @@
+/**
+ * Builds the schedule of a run step by step, by what the replicas show, with moves such as "S1 wins an election".
+ * A move takes as many steps as the file needs for it, and gives up if the file cannot get there. So the same template
+ * fits every file.
+ */
+import { majority } from '#protocols/shared/contract/quorum.ts';
+import type { OwnMessage } from '#protocols/own/messages.ts';
+import { SeededRandom } from '#runtime/simulator/random.ts';
+import { commonLogPrefixLength, type ReplicaObservation } from '../checks/checked-call.ts';
+import type { JudgedCluster, PostedMessage } from '../playing/cluster.ts';
+import type { RunPlayer } from '../playing/run-player.ts';
+import type { StageNumber, RunStepOf } from '../run-schema.ts';
+
+/** A candidate may send its requests again several times before it stands again. */
+const waitsMax = 40;
+const electionsMax = 4;
+const roundsMax = 12;
+
+type Kind = OwnMessage['type'];
+
+export class ScheduleBuilder {
+  readonly ids: readonly number[];
+  readonly stage: StageNumber;
+  readonly random: SeededRandom;
+  /** Called with the receiver after each delivery. */
+  afterDelivery: (id: number) => void = () => {};
+  readonly #player: RunPlayer;
+  readonly #cluster: JudgedCluster;
+
+  constructor(player: RunPlayer) {
+    this.#player = player;
+    this.#cluster = player.cluster;
+    this.ids = player.cluster.ids;
+    this.stage = player.setting.stage;
+    this.random = new SeededRandom(player.setting.seed, `judge/stage/${this.stage}`);
+  }
+
+  get stepCount(): number {
+    return this.#player.stepCount;
+  }
+
+  /** All messages so far, the oldest first. */
+  get posted(): readonly PostedMessage[] {
+    return this.#cluster.posted;
+  }
+
+  at(id: number): ReplicaObservation {
+    return this.#cluster.replica(id).observed;
+  }
+
+  clockOf(id: number): number {
+    return this.#cluster.replica(id).clock;
+  }
+
+  leads(id: number): boolean {
+    return this.at(id).role === 'leader';
+  }
+
+  othersThan(id: number): number[] {
+    return this.ids.filter((other) => other !== id);
+  }
+
+  /** The fewest of `others` that make a majority with one more replica. */
+  enoughOf(others: readonly number[]): number[] {
+    return others.slice(0, majority(this.ids.length) - 1);
+  }
+
+  newest(from: number, to: number, kind: Kind): PostedMessage | undefined {
+    return this.posted.findLast(
+      (one) => one.from === from && one.to === to && one.message.type === kind,
+    );
+  }
+
+  // Single steps
+
+  wait(replica: number): void {
+    this.#player.apply({ type: 'wait', replica });
+  }
+
+  waitAlmost(replica: number): void {
+    this.#player.apply({ type: 'wait', replica, isAlmost: true });
+  }
+
+  write(replica: number, count = 1): void {
+    if (this.leads(replica)) this.#player.apply({ type: 'request', replica, count });
+  }
+
+  writeAgain(replica: number): void {
+    if (this.leads(replica))
+      this.#player.apply({ type: 'request', replica, count: 1, isRetry: true });
+  }
+
+  restart(replica: number): void {
+    this.#player.apply({ type: 'restart', replica });
+  }
+
+  heal(options: Partial<Omit<RunStepOf<'heal'>, 'type'>> = {}): void {
+    this.#player.apply({ type: 'heal', among: [...this.ids], ...options });
+  }
+
+  /** Does nothing without a message. @returns the receiver's answer, which has not arrived yet */
+  deliver(posted: PostedMessage | undefined, entriesMax?: number): PostedMessage | undefined {
+    if (!posted || this.#isTooEarlyFor(posted)) return undefined;
+    const { message } = posted;
+    const step = this.#player.stepFor(posted);
+    const isCut =
+      entriesMax !== undefined && message.type === 'Append' && message.entries.length > entriesMax;
+    const known = this.posted.length;
+    this.#player.apply(isCut ? { ...step, entriesMax } : step);
+    const answer = this.posted.slice(known).findLast(({ to }) => to === posted.from);
+    this.afterDelivery(posted.to);
+    return answer;
+  }
+
+  // Moves
+
+  /** The message arrives just before the receiver's timeout. If it must restart the timer and does not, that shows at once. */
+  deliverLate(posted: PostedMessage | undefined): PostedMessage | undefined {
+    if (!posted) return undefined;
+    this.waitAlmost(posted.to);
+    const answer = this.deliver(posted);
+    this.waitAlmost(posted.to);
+    return answer;
+  }
+
+  /** Time passes at a follower or candidate until it stands for a new term. */
+  stand(id: number): void {
+    const { term } = this.at(id);
+    for (let i = 0; i < waitsMax && this.at(id).term === term && !this.leads(id); i++)
+      this.wait(id);
+  }
+
+  /** The voter gets the candidate's last request. @returns the vote, which has not arrived yet */
+  ask(candidate: number, voter: number): PostedMessage | undefined {
+    return this.deliver(this.newest(candidate, voter, 'RequestVote'));
+  }
+
+  /** The replica learns the highest term that was sent to it, if possible from a message that leaves its log alone. */
+  learnTerm(id: number): void {
+    for (const kind of ['RequestVote', 'Vote', 'Appended', 'Append'] as const) {
+      const sent = this.posted.filter(({ to, message }) => to === id && message.type === kind);
+      const highest = sent.toSorted((a, b) => a.message.term - b.message.term).at(-1);
+      if (highest && highest.message.term > this.at(id).term) this.deliver(highest, 0);
+    }
+  }
+
+  /** The replica stands until `voters` have elected it. Its other messages stay on their way. */
+  elect(id: number, voters = this.enoughOf(this.othersThan(id))): void {
+    for (let i = 0; i < electionsMax; i++) {
+      this.learnTerm(id);
+      if (this.leads(id)) return;
+      this.stand(id);
+      const votes = voters.map((voter) => {
+        const vote = this.ask(id, voter);
+        this.deliver(vote);
+        return vote;
+      });
+      if (this.leads(id)) return;
+      // A voter that follows §6 listens to candidates only once it has given up on its leader.
+      const deaf = voters.filter((voter) => this.at(voter).term < this.at(id).term);
+      for (const voter of deaf) {
+        if (this.leads(voter)) this.exchange(voter, id, 0);
+        else this.stand(voter);
+      }
+      const isOutbid = votes.some((vote) => vote && vote.message.term >= this.at(id).term);
+      if (deaf.length === 0 && (!isOutbid || i > 0)) return;
+    }
+  }
+
+  /** The leader's last Append for the follower. If that one has arrived, the leader sends a new one. */
+  nextAppend(leader: number, follower: number): PostedMessage | undefined {
+    for (let i = 0; i < this.ids.length && this.leads(leader); i++) {
+      const append = this.newest(leader, follower, 'Append');
+      if (append?.arrivals === 0 && append.message.term === this.at(leader).term) return append;
+      this.wait(leader);
+    }
+    return undefined;
+  }
+
+  /** One Append and its answer. */
+  exchange(leader: number, follower: number, entriesMax?: number): void {
+    this.deliver(this.deliver(this.nextAppend(leader, follower), entriesMax));
+  }
+
+  /** Exchanges until the follower has the leader's log. @returns its last answer, which has not arrived yet */
+  copy(leader: number, follower: number): PostedMessage | undefined {
+    for (let i = 0; i < roundsMax && this.leads(leader); i++) {
+      const answer = this.deliver(this.nextAppend(leader, follower));
+      if (this.#hasLogOf(follower, leader)) return answer;
+      this.deliver(answer);
+    }
+    return undefined;
+  }
+
+  /** Like {@link copy}, and the leader hears of it. */
+  replicate(leader: number, ...followers: number[]): void {
+    for (const follower of followers) this.deliver(this.copy(leader, follower));
+  }
+
+  /** Like {@link replicate}, but each Append first arrives without entries, then with one, and then whole. */
+  replicateInPieces(leader: number, follower: number): void {
+    for (let i = 0; i < roundsMax && !this.#hasLogOf(follower, leader); i++) {
+      const append = this.nextAppend(leader, follower);
+      if (append?.message.type !== 'Append') return;
+      const sizes = [0, 1].slice(0, append.message.entries.length);
+      for (const size of [...sizes, undefined]) this.deliver(this.deliver(append, size));
+    }
+  }
+
+  /** A refusal makes a leader back up, which only stage 4 teaches. */
+  #isTooEarlyFor({ to, message }: PostedMessage): boolean {
+    const isRefusal = message.type === 'Appended' && !message.success;
+    return this.stage === 2 && isRefusal && this.leads(to) && message.term === this.at(to).term;
+  }
+
+  #hasLogOf(follower: number, leader: number): boolean {
+    const { log } = this.at(leader);
+    return commonLogPrefixLength(this.at(follower).log, log) === log.length;
+  }
+}
+
+/** How to build the schedule of one run. */
+export interface ScheduleTemplate {
+  readonly replicas: number;
+  readonly neighbours?: number[];
+  readonly build: (builder: ScheduleBuilder) => void;
+}
+
+/** The same template for clusters of each of these sizes. */
+export const forClusterSizes = (
+  sizes: readonly number[],
+  build: ScheduleTemplate['build'],
+): ScheduleTemplate[] => sizes.map((replicas) => ({ replicas, build }));

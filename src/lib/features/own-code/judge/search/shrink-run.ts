@@ -1,0 +1,110 @@
+/**
+ * Shrinks a failing run. A change is kept if the run still breaks the same rule. Steps are explicit, so removing one moves
+ * no other, and delta debugging (Zeller and Hildebrandt 2002) gets very far.
+ */
+import type { JudgedFiles } from '../playing/cluster.ts';
+import { playRunSteps, type JudgedRunOutcome } from '../playing/run-player.ts';
+import type { JudgedRun, RunStep } from '../run-schema.ts';
+
+/** @param mayContinue asked before each attempt */
+export function shrinkRun(
+  judged: JudgedFiles,
+  failed: JudgedRunOutcome,
+  mayContinue: () => boolean,
+): JudgedRun {
+  let best = withoutSteps(failed.run, failed.skipped);
+  const attempt = (run: JudgedRun): boolean => {
+    if (!mayContinue()) return false;
+    const played = playRunSteps(judged, run);
+    const isSame =
+      played.failure?.rule === failed.failure?.rule &&
+      played.failure?.line === failed.failure?.line;
+    if (isSame) best = withoutSteps(played.run, played.skipped);
+    return isSame;
+  };
+  const removeParts = (size: number, stride: number): void => {
+    for (let end = best.steps.length; end > 0; end = Math.min(end - stride, best.steps.length)) {
+      const start = Math.max(0, end - size);
+      attempt(
+        withoutSteps(
+          best,
+          Array.from({ length: end - start }, (_, i) => start + i),
+        ),
+      );
+    }
+  };
+
+  const { neighbours, ...alone } = best;
+  if (neighbours) attempt(alone);
+  for (let size = best.steps.length >> 1; size > 3; size >>= 1) removeParts(size, size);
+  for (let before = ''; before !== JSON.stringify(best);) {
+    before = JSON.stringify(best);
+    for (let id = best.replicas; id > 0 && best.replicas > 3; id--)
+      attempt(withoutReplica(best, id));
+    // A question with its answer has two steps, and a whole election three.
+    for (const size of [1, 2, 3]) removeParts(size, 1);
+    for (let i = 0; i < best.steps.length; i++) {
+      for (const step of simplerThan(best.steps[i] as RunStep, i)) {
+        if (attempt({ ...best, steps: best.steps.with(i, step) })) break;
+      }
+    }
+    for (let i = 0; i < best.steps.length; i++) {
+      for (const run of withoutTwoWaits(best, i)) if (attempt(run)) break;
+    }
+  }
+  return best;
+}
+
+/** A delivery whose sender's step is gone then means the last such message before it. */
+function withoutSteps(run: JudgedRun, removed: readonly number[]): JudgedRun {
+  const moved = (index: number): number => index - removed.filter((one) => one <= index).length;
+  const steps = run.steps
+    .filter((_, i) => !removed.includes(i))
+    .map((step) => (step.type === 'deliver' ? { ...step, sentBy: moved(step.sentBy) } : step));
+  return { ...run, steps };
+}
+
+function withoutReplica(run: JudgedRun, gone: number): JudgedRun {
+  const renamed = (id: number): number => (id > gone ? id - 1 : id);
+  const involves = (step: RunStep): boolean =>
+    step.type === 'deliver'
+      ? step.from === gone || step.to === gone
+      : step.type !== 'heal' && step.replica === gone;
+  const kept = withoutSteps(
+    run,
+    run.steps.flatMap((step, i) => (involves(step) ? i : [])),
+  );
+  const steps = kept.steps.map((step): RunStep => {
+    if (step.type === 'deliver') return { ...step, from: renamed(step.from), to: renamed(step.to) };
+    if (step.type !== 'heal') return { ...step, replica: renamed(step.replica) };
+    return { ...step, among: step.among.filter((id) => id !== gone).map(renamed) };
+  });
+  const neighbours = run.neighbours?.filter((id) => id !== gone).map(renamed);
+  return { ...run, ...(neighbours && { neighbours }), replicas: run.replicas - 1, steps };
+}
+
+/** Steps that are easier to understand than `step`, which has the index `i`. The simplest comes first. */
+function simplerThan(step: RunStep, i: number): RunStep[] {
+  if (step.type === 'request') {
+    const counts = new Set([1, 2, step.count >> 1, step.count - 1]);
+    return [...counts]
+      .filter((count) => count > 0 && count < step.count)
+      .map((count) => ({ ...step, count }));
+  }
+  if (step.type !== 'deliver') return [];
+  const { entriesMax, ...whole } = step;
+  const { earlier, ...last } = step;
+  const isNewest = earlier === undefined && step.sentBy === i - 1;
+  return [
+    ...(entriesMax === undefined ? [] : [whole]),
+    ...(isNewest ? [] : [{ ...last, sentBy: i - 1 }]),
+  ];
+}
+
+/** Runs without the wait at `i` and a later one: a term that is left out at one replica must be left out at another. */
+function withoutTwoWaits(run: JudgedRun, i: number): JudgedRun[] {
+  if (run.steps[i]?.type !== 'wait') return [];
+  return run.steps.flatMap((step, later) =>
+    later > i + 1 && step.type === 'wait' ? withoutSteps(run, [i, later]) : [],
+  );
+}

@@ -1,0 +1,48 @@
+/** The runs of each stage, in the order in which they play. */
+import type { JudgedFiles } from '../playing/cluster.ts';
+import { RunPlayer, type JudgedRunOutcome } from '../playing/run-player.ts';
+import type { StageNumber } from '../run-schema.ts';
+import { ScheduleBuilder, type ScheduleTemplate } from './schedule-builder.ts';
+import { faultFreeElectionSchedules, faultyElectionSchedules } from './prepared-elections.ts';
+import { faultFreeLogSchedules, crashSchedules, faultyLogSchedules } from './prepared-logs.ts';
+import { crashAfterDeliveries, buildRandomSchedule } from './random-tactics.ts';
+
+/** The same template, and every follower crashes after each message. So whatever it has just learnt must be on its disk. */
+const withCrashes = (template: ScheduleTemplate): ScheduleTemplate => ({
+  ...template,
+  build(run) {
+    crashAfterDeliveries(run, 1_000, (id) => run.at(id).role === 'follower');
+    template.build(run);
+  },
+});
+
+export const preparedSchedules: Readonly<Record<StageNumber, readonly ScheduleTemplate[]>> = {
+  1: faultFreeElectionSchedules,
+  2: faultyElectionSchedules,
+  3: faultFreeLogSchedules,
+  4: faultyLogSchedules,
+  5: [
+    ...crashSchedules,
+    ...[...faultyElectionSchedules, ...faultyLogSchedules]
+      .filter(({ replicas }) => replicas === 3)
+      .map(withCrashes),
+  ],
+};
+
+/** Small clusters give short runs. Some mistakes need an even size, or two followers that are not yet a majority. */
+const randomSizes = [3, 5, 3, 4] as const;
+
+/** @param seed from 0. The first seeds of a stage are its prepared runs, and all later ones are random. */
+export function playStageSeed(
+  judged: JudgedFiles,
+  stage: StageNumber,
+  seed: number,
+): JudgedRunOutcome {
+  const random = {
+    replicas: randomSizes[seed % randomSizes.length] as number,
+    build: buildRandomSchedule,
+  };
+  const { build, ...cluster } = preparedSchedules[stage][seed] ?? random;
+  const player = new RunPlayer(judged, { stage, seed, ...cluster });
+  return player.play(() => build(new ScheduleBuilder(player)));
+}

@@ -1,0 +1,41 @@
+/**
+ * The page's interface to the judge. Each job has a worker of its own, which ends with the job, with `signal`, or when the
+ * file keeps it silent. The promise then rejects with the signal's reason, or with `JobStalledError`.
+ */
+import { fileSilenceMsMax } from '#protocols/shared/contract/sandbox.ts';
+import { superviseJob, jobThreadOf, type SuperviseOptions } from '#runtime/budget/supervisor.ts';
+import { watchLoading } from '#runtime/version/missing-chunks.ts';
+import type { RunTrace } from './run-trace.ts';
+import type { JudgeJobInput, TraceJobInput } from './jobs.ts';
+import type { JudgedRun, StageNumber } from './run-schema.ts';
+import type { JudgeProgress, JudgeVerdict } from './verdict.ts';
+
+function inWorker<Progress, Result>(
+  job: JudgeJobInput | TraceJobInput,
+  supervision: SuperviseOptions<Progress>,
+): Promise<Result> {
+  const newWorker = (): Worker =>
+    watchLoading(new Worker(new URL('./judge.worker.ts', import.meta.url), { type: 'module' }));
+  return superviseJob<unknown, Progress, Result>(
+    (input, onMessage) => jobThreadOf(newWorker(), input, onMessage),
+    job,
+    { stallMs: fileSilenceMsMax, ...supervision },
+  );
+}
+
+/** Plays the stages from 1 to `upTo`, until one fails. */
+export function judgeInWorker(
+  source: string,
+  { upTo }: { readonly upTo: StageNumber },
+  supervision: SuperviseOptions<JudgeProgress> = {},
+): Promise<JudgeVerdict> {
+  return inWorker({ source, upTo }, supervision);
+}
+
+export function traceInWorker(
+  source: string,
+  run: JudgedRun,
+  supervision: SuperviseOptions<null> = {},
+): Promise<RunTrace> {
+  return inWorker({ source, run }, supervision);
+}

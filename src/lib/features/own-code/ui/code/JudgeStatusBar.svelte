@@ -1,0 +1,75 @@
+<script lang="ts">
+  import type { StageNumber } from '#features/own-code/judge/run-schema.ts';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
+  import StatusIcon from './StatusIcon.svelte';
+  import type { JudgeController } from './judge-controller.svelte.ts';
+  import { describeJudgeState } from './judge-text.ts';
+
+  /** What the judge does or has found, and the next thing to do. */
+  interface Props {
+    readonly judge: JudgeController;
+    /** The text has changed since. */
+    readonly isStale: boolean;
+    readonly onStage: (stage: StageNumber) => void;
+    readonly stage: StageNumber;
+  }
+  const { judge, isStale, stage, onStage }: Props = $props();
+
+  const outcome = $derived(judge.outcome);
+  const { tone, title, text } = $derived(describeJudgeState(outcome, judge.run !== null));
+  const isPassed = $derived(
+    outcome.type === 'checked' && tone === 'ok' && outcome.verdict.stages.length === stage,
+  );
+</script>
+
+<div class="bar surface row wrap loose {tone === 'plain' ? '' : `wash-${tone}`}">
+  <div class="said row loose" role="status">
+    <StatusIcon {tone} />
+    <div>
+      <p class="title">
+        <strong><Text value={title} /></strong>
+        {#if isStale && tone !== 'plain'}<span class="small">(before your last edit)</span>{/if}
+      </p>
+      <p class="small"><Text value={text} /></p>
+    </div>
+  </div>
+  {#if outcome.type === 'checking'}
+    {@const { passed = 0, runs = 1 } = outcome.progress ?? {}}
+    <progress aria-label="Runs of this stage" value={passed} max={runs}></progress>
+    <button type="button" onclick={() => judge.cancel()}>Cancel</button>
+  {:else if isPassed && stage < 5}
+    <button type="button" onclick={() => onStage((stage + 1) as StageNumber)}>
+      <Text value="Go on to stage {stage + 1}" /><Icon name="right" size={16} />
+    </button>
+  {:else if judge.run}
+    <button
+      class="compact"
+      class:primary={!judge.displayed}
+      type="button"
+      onclick={() => judge.playAgain()}
+    >
+      <Icon name={judge.displayed ? 'restart' : 'play'} size={16} />
+      <Text value={judge.displayed ? 'Play this run again' : 'Play this run'} />
+    </button>
+  {/if}
+</div>
+
+<style>
+  .bar {
+    min-height: 58px;
+    padding: var(--s2) var(--s3);
+    color: var(--ink);
+  }
+
+  .said {
+    flex: 1 1 15rem;
+    min-width: 0;
+    line-height: 1.3;
+    overflow-wrap: anywhere;
+  }
+
+  progress {
+    width: 9rem;
+  }
+</style>

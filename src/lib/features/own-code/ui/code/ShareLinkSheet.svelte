@@ -1,0 +1,33 @@
+<script lang="ts">
+  import { codeLink, type CodeLinkPayload } from '#features/own-code/judge/code-link.ts';
+  import CopyField from '#ui/base/kit/CopyField.svelte';
+  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
+
+  /** The link to a file, or to a run of it. */
+  interface Props {
+    readonly code: CodeLinkPayload;
+    readonly onClose: () => void;
+  }
+  const { code, onClose }: Props = $props();
+  const link = $derived(codeLink(code));
+</script>
+
+<Sheet title="Share a link" {onClose}>
+  {#if link}
+    <p>
+      <Text
+        value="{code.run
+          ? 'The link contains this run, and the text that played it.'
+          : 'The link contains your text as it is now, and the stage.'}
+        No server stores it. The text runs only when its reader presses a button."
+      />
+    </p>
+    <CopyField
+      label={code.run ? 'Link to this run' : 'Link to this file'}
+      text={new URL(link, location.href).href}
+    />
+  {:else}
+    <p role="alert">This text is too long for a link. Download the file, and send that.</p>
+  {/if}
+</Sheet>

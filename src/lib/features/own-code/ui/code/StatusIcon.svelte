@@ -1,0 +1,38 @@
+<script lang="ts">
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import type { StageStatusTone } from './judge-text.ts';
+
+  /** A tick, a cross or an empty circle. Words beside it say the same. */
+  const { tone }: { readonly tone: StageStatusTone } = $props();
+</script>
+
+<span class={tone}>
+  {#if tone !== 'plain'}<Icon name={tone === 'fail' ? 'close' : 'check'} size={14} />{/if}
+</span>
+
+<style>
+  span {
+    display: grid;
+    flex: none;
+    place-items: center;
+    width: 20px;
+    height: 20px;
+    color: var(--surface);
+    border-radius: 50%;
+  }
+
+  .plain,
+  .earlier {
+    color: var(--ink-soft);
+    background: var(--raised);
+    border: 1px solid var(--line-strong);
+  }
+
+  .ok {
+    background: var(--ok);
+  }
+
+  .fail {
+    background: var(--fail);
+  }
+</style>

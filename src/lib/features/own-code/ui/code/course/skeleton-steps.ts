@@ -1,0 +1,71 @@
+/** The numbered steps of a skeleton, for a student who keeps their own file. */
+import { judgeStageSchema, type StageNumber } from '#features/own-code/judge/run-schema.ts';
+import { skeletonOf } from './skeleton.ts';
+
+export interface SkeletonStep {
+  /** Such as `2.4`. */
+  readonly number: string;
+  readonly text: string;
+  /** The function of the skeleton that has the step; `null` for the top of the file. */
+  readonly place: string | null;
+  /** Its lines of comment, as the skeleton has them. */
+  readonly lines: readonly string[];
+}
+
+const functionStart = /^function (\w+)\(.*\{\s*$/;
+const variable = /^(let|const) .*;\s*$/;
+const stepStart = /^ *\/\/ (\d\.\d) /;
+const stepRest = /^ *\/\/ {5}/;
+
+export function skeletonSteps(stage: StageNumber): readonly SkeletonStep[] {
+  const found: { number: string; place: string | null; lines: string[] }[] = [];
+  let place: string | null = null;
+  for (const line of skeletonOf(stage).split('\n')) {
+    place = functionStart.exec(line)?.[1] ?? place;
+    const number = stepStart.exec(line)?.[1];
+    if (number) found.push({ number, place, lines: [line] });
+    else if (stepRest.test(line)) found.at(-1)?.lines.push(line);
+  }
+  return found.map((step) => ({
+    ...step,
+    text: step.lines.map((line) => line.replace(stepStart, '').replace(stepRest, '')).join(' '),
+  }));
+}
+
+/** The comments that only the skeletons of earlier stages have, without their indentation. */
+function outdatedComments(stage: StageNumber): ReadonlySet<string> {
+  const commentsOf = (each: StageNumber): string[] =>
+    skeletonOf(each)
+      .split('\n')
+      .map((line) => line.trim())
+      .filter((line) => line.startsWith('//'));
+  const current = commentsOf(stage);
+  const earlier = judgeStageSchema.options.filter((each) => each < stage).flatMap(commentsOf);
+  return new Set(earlier.filter((line) => !current.includes(line)));
+}
+
+/** The steps of a stage that `source` does not have as comments. */
+export const missingSkeletonSteps = (source: string, stage: StageNumber): readonly SkeletonStep[] =>
+  skeletonSteps(stage).filter(({ number }) => !source.includes(`// ${number} `));
+
+/**
+ * `source` with the steps of a stage as comments, in place of those of earlier stages, which they may contradict. Each goes
+ * into the function that has its name in the skeleton, or else below the first variables. The student's code and own
+ * comments stay, and a step that is there already is not added again.
+ */
+export function insertStepComments(source: string, stage: StageNumber): string {
+  const outdated = outdatedComments(stage);
+  const lines = source.split('\n').filter((line) => !outdated.has(line.trim()));
+  const names = lines.map((line) => functionStart.exec(line)?.[1]);
+  const missing = missingSkeletonSteps(source, stage);
+  const outside = missing.filter(({ place }) => place === null || !names.includes(place));
+  const commented = lines.map((line, i) => [
+    line,
+    ...missing.filter(({ place }) => place === names[i]).flatMap((step) => step.lines),
+  ]);
+  const headEnd = lines.findIndex((line) => /^(function|class) /.test(line));
+  const head = lines.slice(0, Math.max(headEnd, 0));
+  const afterVariables = head.findLastIndex((line) => variable.test(line)) + 1;
+  const loose = outside.flatMap((step) => step.lines.map((line) => line.trimStart()));
+  return commented.toSpliced(afterVariables, 0, loose).flat().join('\n');
+}

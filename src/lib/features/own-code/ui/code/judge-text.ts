@@ -1,0 +1,118 @@
+/** What the page says about the stages, and about the judge's work. */
+import type { RunTrace } from '#features/own-code/judge/run-trace.ts';
+import type { BrokenRule } from '#features/own-code/judge/rules.ts';
+import type { StageNumber } from '#features/own-code/judge/run-schema.ts';
+import { runsPerStage } from '#features/own-code/judge/runs-per-stage.ts';
+import {
+  describeJudgeVerdict,
+  type JudgeProgress,
+  type JudgeVerdict,
+} from '#features/own-code/judge/verdict.ts';
+import type { StagePassStatus } from '#features/own-code/ui/editor/draft.svelte.ts';
+import { pluralize } from '#ui/base/kit/text/amounts.ts';
+import type { JudgeState } from './judge-controller.svelte.ts';
+
+export type JudgeStatusTone = 'plain' | 'ok' | 'fail';
+/** `earlier`: another text has passed the stage. */
+export type StageStatusTone = JudgeStatusTone | 'earlier';
+
+export interface JudgeStatusText {
+  readonly tone: JudgeStatusTone;
+  readonly title: string;
+  readonly text: string;
+}
+
+const plain = (title: string, text: string): JudgeStatusText => ({ tone: 'plain', title, text });
+
+/** @param hasRun whether there is a run to play again */
+export function describeJudgeState(outcome: JudgeState, hasRun: boolean): JudgeStatusText {
+  switch (outcome.type) {
+    case 'none':
+      return hasRun
+        ? plain(
+            'A run is ready',
+            'It plays with the text in the editor, once you press the button.',
+          )
+        : plain('Not checked yet', 'Press “Check”. The simulator then tries to break your file.');
+    case 'checking':
+      return describeProgress(outcome.progress);
+    case 'checked':
+      return describeVerdict(outcome.verdict);
+    case 'playing':
+      return plain('Playing the run…', 'It has the same steps, with the text as it is now.');
+    case 'played':
+      return describeTrace(outcome.trace);
+    case 'cancelled':
+      return plain('Cancelled', 'Press “Check” to begin again.');
+    case 'hung':
+      return {
+        tone: 'fail',
+        title: 'The file did not answer, and was stopped',
+        text: 'Look for a call that never ends, or that needs very much memory. Your text is kept.',
+      };
+    case 'broken':
+      return { tone: 'fail', title: 'The check could not run', text: outcome.why };
+  }
+}
+
+function describeProgress(progress: JudgeProgress | null): JudgeStatusText {
+  if (!progress) return plain('Checking…', 'The judge starts.');
+  const { stage, failure } = progress;
+  return failure
+    ? plain(`A run of stage ${stage} fails`, 'The judge looks for a shorter one…')
+    : plain(`Checking stage ${stage}…`, 'You can go on writing.');
+}
+
+function describeVerdict(verdict: JudgeVerdict): JudgeStatusText {
+  const { failure, stages } = verdict;
+  if (failure) {
+    const { stage, trace } = failure;
+    if (trace.steps.length === 0) return describeFailure('The file fails at its start', failure);
+    return describeFailure(
+      `Stage ${stage} fails in ${pluralize(trace.steps.length, 'step')}`,
+      failure,
+    );
+  }
+  const span = stages.length === 2 ? 'and' : 'to';
+  const title = stages.length === 1 ? 'Stage 1 passed' : `Stages 1 ${span} ${stages.length} passed`;
+  const next = stages.length === 5 ? ' Now take it to a room.' : '';
+  return { tone: 'ok', title, text: `${describeJudgeVerdict(verdict)} That is no proof.${next}` };
+}
+
+function describeTrace({ failure, steps, skipped }: RunTrace): JudgeStatusText {
+  if (failure) {
+    const title = steps.length === 0 ? 'The file fails at its start' : 'This run fails';
+    return describeFailure(title, failure);
+  }
+  const left = skipped > 0 ? `It left out ${pluralize(skipped, 'step')} that no longer fit. ` : '';
+  const text = `${left}Press “Check” to try all runs.`;
+  return { tone: 'ok', title: 'Nothing found in this run', text };
+}
+
+function describeFailure(title: string, { sentence }: BrokenRule): JudgeStatusText {
+  return { tone: 'fail', title, text: sentence };
+}
+
+export interface StageStatusText {
+  readonly tone: StageStatusTone;
+  readonly text: string;
+}
+
+/** @param outcome about the text as it is now */
+export function describeStageStatus(
+  stage: StageNumber,
+  passStatus: StagePassStatus,
+  outcome: JudgeState,
+): StageStatusText {
+  const runs = pluralize(runsPerStage[stage], 'run');
+  if (outcome.type === 'checking' && outcome.progress?.stage === stage) {
+    return { tone: 'plain', text: `${outcome.progress.passed} of ${runs}` };
+  }
+  if (outcome.type === 'checked' && outcome.verdict.failure?.stage === stage) {
+    const passed = outcome.verdict.stages.at(-1)?.passed ?? 0;
+    return { tone: 'fail', text: `Run ${passed + 1} of ${runsPerStage[stage]} fails` };
+  }
+  if (passStatus === 'passed') return { tone: 'ok', text: `${runs} passed` };
+  if (passStatus === 'passedEarlier') return { tone: 'earlier', text: 'Passed before an edit' };
+  return { tone: 'plain', text: runs };
+}

@@ -1,0 +1,64 @@
+/** What this browser stores of a file that somebody writes. A room reads it without loading the editor. */
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
+import * as v from 'valibot';
+import { browserStorage, tabStorage } from '#runtime/tab/storage/site-data.ts';
+
+const textEntries = {
+  source: v.string(),
+  /** It came from a link or a file, and nobody has pressed a button to run it yet. */
+  isForeign: v.boolean(),
+};
+
+const earlierTextSchema = v.object({
+  ...textEntries,
+  /** When another text took its place, in ms since 1970. */
+  until: v.number(),
+});
+export type DraftHistoryEntry = v.InferOutput<typeof earlierTextSchema>;
+
+/** One record, so that a browser never takes a new text and refuses the one that it replaces. */
+const draftRecordSchema = v.object({
+  ...textEntries,
+  /** Newest first. */
+  earlier: v.fallback(v.array(earlierTextSchema), []),
+  /** For each stage or challenge, the digest of the last text that passed it. */
+  passed: v.fallback(v.record(v.string(), v.string()), {}),
+});
+export type DraftRecord = v.InferOutput<typeof draftRecordSchema>;
+
+export const draftStorageKey = (name: string): string => `synod-code:${name}`;
+
+export const sourceDigest = (source: string): string => bytesToHex(sha256(utf8ToBytes(source)));
+
+export function readDraftRecord(name: string): DraftRecord | null {
+  const record = tabStorage.get(draftStorageKey(name)) ?? browserStorage.get(draftStorageKey(name));
+  const read = v.safeParse(v.pipe(v.string(), v.parseJson(), draftRecordSchema), record);
+  return read.success ? read.output : null;
+}
+
+/** Returns whether the browser has taken it. If not, the tab's storage keeps it over a reload: it has its own quota. */
+export function writeDraftRecord(name: string, record: DraftRecord): boolean {
+  const text = JSON.stringify(record);
+  const isTaken = browserStorage.set(draftStorageKey(name), text);
+  if (isTaken) tabStorage.drop(draftStorageKey(name));
+  else tabStorage.set(draftStorageKey(name), text);
+  return isTaken;
+}
+
+export interface StoredDraft {
+  readonly source: string;
+  /** Then it may run only after a press. */
+  readonly isForeign: boolean;
+  /** The stages or challenges that this very text has passed. */
+  readonly passed: readonly string[];
+}
+
+/** `null` if nobody has written the file `name` in this browser. */
+export function readStoredDraft(name: string): StoredDraft | null {
+  const record = readDraftRecord(name);
+  if (!record) return null;
+  const digest = sourceDigest(record.source);
+  const passed = Object.keys(record.passed).filter((id) => record.passed[id] === digest);
+  return { source: record.source, isForeign: record.isForeign, passed };
+}

@@ -1,0 +1,108 @@
+/** Answers queries about one file with TypeScript's language service. It reads the file, and never runs it. */
+import { createSystem, createVirtualTypeScriptEnvironment } from '@typescript/vfs';
+import ts from 'typescript';
+
+/** Positions count UTF-16 units from the beginning of `source`. */
+export interface TypeScriptQuery {
+  readonly source: string;
+  /** The text of a `.d.ts` with all that the file may use. */
+  readonly declarations: string;
+  readonly at: number;
+  /** For `detail`: the completion that is meant. */
+  readonly name?: string;
+}
+
+export interface TypeDiagnostic {
+  readonly from: number;
+  readonly to: number;
+  readonly message: string;
+}
+
+export interface SymbolInfo {
+  readonly signature: string;
+  readonly comment: string;
+}
+
+export interface TypeScriptResponses {
+  readonly problems: readonly TypeDiagnostic[];
+  /** The names that fit at `at`. Those with `isNear` are the file's own, or fields. */
+  readonly completions: readonly { readonly name: string; readonly isNear: boolean }[];
+  readonly detail: SymbolInfo | null;
+  readonly hover: (SymbolInfo & { readonly from: number; readonly to: number }) | null;
+}
+
+export type TypeScriptService = {
+  readonly [Kind in keyof TypeScriptResponses]: (
+    query: TypeScriptQuery,
+  ) => TypeScriptResponses[Kind];
+};
+
+const file = '/file.ts';
+const declared = '/declared.d.ts';
+const problemsMax = 50;
+
+const options: ts.CompilerOptions = {
+  strict: true,
+  target: ts.ScriptTarget.ES2023,
+  lib: ['lib.es2023.d.ts'],
+  types: [],
+};
+
+/** Codes from 7000 to 7099 mostly ask for a type that is missing. A file may be plain JavaScript. */
+const asksForType = ({ code }: ts.Diagnostic): boolean => code >= 7_000 && code < 7_100;
+
+const symbolInfoOf = (info: ts.QuickInfo | ts.CompletionEntryDetails): SymbolInfo => ({
+  signature: ts.displayPartsToString(info.displayParts),
+  comment: ts.displayPartsToString(info.documentation),
+});
+
+/** @param library the texts of TypeScript's `lib.*.d.ts` up to ES2023, by paths such as `/lib.es5.d.ts` */
+export function createTypeScriptService(library: ReadonlyMap<string, string>): TypeScriptService {
+  const system = createSystem(new Map([...library, [file, '\n'], [declared, '\n']]));
+  const files = createVirtualTypeScriptEnvironment(system, [file, declared], ts, options);
+
+  function serviceFor({ source, declarations }: TypeScriptQuery): ts.LanguageService {
+    // An empty file would count as missing.
+    const texts = { [file]: `${source}\n`, [declared]: `${declarations}\n` };
+    for (const [path, text] of Object.entries(texts)) {
+      if (system.readFile(path) !== text) files.createFile(path, text);
+    }
+    return files.languageService;
+  }
+
+  return {
+    problems(query) {
+      const service = serviceFor(query);
+      const syntax = service.getSyntacticDiagnostics(file);
+      // After a missing bracket, the other problems are only its consequences.
+      const found = syntax.length > 0 ? syntax : service.getSemanticDiagnostics(file);
+      const inText = (at: number): number => Math.min(at, query.source.length);
+      return found
+        .filter((problem) => !asksForType(problem))
+        .slice(0, problemsMax)
+        .map(({ start = 0, length = 0, messageText }) => ({
+          from: inText(start),
+          to: inText(start + length),
+          message: ts.flattenDiagnosticMessageText(messageText, '\n'),
+        }));
+    },
+    completions(query) {
+      const found = serviceFor(query).getCompletionsAtPosition(file, query.at, {});
+      return (found?.entries ?? [])
+        .filter(({ kind }) => kind !== ts.ScriptElementKind.warning)
+        .map(({ name, sortText }) => ({ name, isNear: sortText < '15' }));
+    },
+    detail(query) {
+      const { at, name = '' } = query;
+      const service = serviceFor(query);
+      const info = service.getCompletionEntryDetails(file, at, name, {}, undefined, {}, undefined);
+      return info && info.kind !== ts.ScriptElementKind.keyword ? symbolInfoOf(info) : null;
+    },
+    hover(query) {
+      const info = serviceFor(query).getQuickInfoAtPosition(file, query.at);
+      if (!info) return null;
+      const { start, length } = info.textSpan;
+      return { ...symbolInfoOf(info), from: start, to: start + length };
+    },
+  };
+}

@@ -1,0 +1,100 @@
+<script lang="ts">
+  import type { FilesState, RoomFiles } from '#runtime/room/files/room-files.ts';
+  import { sourceCharactersMax } from '#protocols/shared/contract/sandbox.ts';
+  import Panel from '#ui/base/kit/Panel.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
+  import type { LobbyMember } from '#ui/cluster/model/members.ts';
+  import OpenFileButton from './OpenFileButton.svelte';
+  import {
+    formatLineCount,
+    fileOriginLabels,
+    stageNumbers,
+    highestPassedStage,
+  } from './file-text.ts';
+
+  /** For a facilitator: who has passed which stage, who runs what, and the offer of a file to all. */
+  interface Props {
+    readonly files: RoomFiles;
+    readonly filesState: FilesState;
+    readonly members: readonly LobbyMember[];
+    /** Whether the panel is open at first. */
+    readonly open: boolean;
+  }
+  const { files, filesState, members, open }: Props = $props();
+  const { draft, offer, claims } = $derived(filesState);
+  const rows = $derived(
+    members
+      .filter(({ bot, wantsSeat }) => bot === '' && wantsSeat)
+      .map(({ id, name }) => {
+        const claim = claims.get(id);
+        const reached = claim?.passed ? highestPassedStage(claim.passed) : null;
+        return { id, name, claim, reached };
+      }),
+  );
+  const done = $derived(rows.filter(({ reached }) => reached === stageNumbers.length).length);
+  const isMine = $derived(members.some(({ id, mine }) => mine && id === offer?.from));
+
+  function stagesOf(reached: number | null): string {
+    if (reached === null) return 'no draft';
+    if (reached === 0) return 'none yet';
+    return reached === stageNumbers.length ? `all ${reached}` : `up to ${reached}`;
+  }
+</script>
+
+<Panel title="Everybody’s files" summary="{done} of {rows.length} passed all" {open}>
+  <div class="stack small" role="group" aria-label="Everybody’s files">
+    <table class="ruled">
+      <thead>
+        <tr class="soft">
+          <th scope="col">Who</th>
+          <th scope="col">Stages passed</th>
+          <th scope="col">Runs</th>
+        </tr>
+      </thead>
+      <tbody>
+        {#each rows as { id, name, claim, reached } (id)}
+          <tr>
+            <th scope="row" translate="no">{name}</th>
+            <td class="number"><Text value={claim ? stagesOf(reached) : 'not heard'} /></td>
+            <td><Text value={claim ? fileOriginLabels[claim.runs].theirs : ''} /></td>
+          </tr>
+        {/each}
+      </tbody>
+    </table>
+    <p class="soft">Each tab says this about its own draft, as it is now. Nobody checks it.</p>
+    {#if offer && isMine}
+      <p role="status">
+        <Text value="You offer a file of {formatLineCount(offer.source)}. Each person decides." />
+      </p>
+    {/if}
+    <div class="row wrap tight">
+      <OpenFileButton label="Offer a file to all" onOpen={(source) => files.offer(source)} />
+      {#if draft && draft.source !== offer?.source && draft.source.length <= sourceCharactersMax}
+        <button class="compact" type="button" onclick={() => files.offer(draft.source)}>
+          Offer my draft
+        </button>
+      {/if}
+      {#if isMine}
+        <button class="compact" type="button" onclick={() => files.offer(null)}>
+          End the offer
+        </button>
+      {/if}
+    </div>
+  </div>
+</Panel>
+
+<style>
+  .stack {
+    grid-template-columns: minmax(0, 1fr);
+  }
+
+  th,
+  td {
+    padding: 2px var(--s1);
+    overflow-wrap: anywhere;
+  }
+
+  thead th {
+    font-weight: var(--regular);
+  }
+</style>

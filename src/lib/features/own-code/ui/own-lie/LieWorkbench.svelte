@@ -1,0 +1,204 @@
+<script lang="ts">
+  import { onMount, type Snippet } from 'svelte';
+  import { lieCharactersMax } from '#protocols/shared/checking/behaviour.ts';
+  import { failureInWords, type FileFailure } from '#protocols/shared/contract/sandbox.ts';
+  import { isSame } from '#protocols/shared/kit/same.ts';
+  import { formatThousands } from '#runtime/budget/limits.ts';
+  import type { CodeDraft } from '#features/own-code/ui/editor/draft.svelte.ts';
+  import type { LineMark } from '#features/own-code/ui/editor/line-mark.ts';
+  import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
+  import ErrorBoundary from '#ui/base/kit/ErrorBoundary.svelte';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
+  import LieRun from './LieRun.svelte';
+  import LieSourcePane from './LieSourcePane.svelte';
+  import { lieLineMarks } from './line-marks.ts';
+  import MessageComparison from './MessageComparison.svelte';
+  import type { LieCluster, LieMessageSample, MessageTypeSamples } from './trial-types.ts';
+  import { LieTrialRunner, type LieTrialResult } from './trial-runner.svelte.ts';
+
+  /** The editor, the honest and the sent messages, and the run. The page and the room share it. */
+  interface Props {
+    readonly draft: CodeDraft;
+    readonly cluster: LieCluster;
+    readonly subject: string;
+    /** The newest lie of a live replica: what it has really sent, and why it has ended. */
+    readonly live?: {
+      readonly source: string;
+      readonly messages: readonly MessageTypeSamples[];
+      readonly failure: FileFailure | null;
+    } | null;
+    readonly onTrialEnd?: (trialResult: LieTrialResult) => void;
+    /** The main buttons, if *Try it* is not the main one. */
+    readonly actions?: Snippet;
+    /** The task or the rules. It gets the trial of the present text, if there is one. */
+    readonly children: Snippet<[LieTrialResult | null]>;
+  }
+  const { draft, cluster, subject, live = null, onTrialEnd, actions, children }: Props = $props();
+
+  const id = $props.id();
+  const trialRunner = new LieTrialRunner();
+  const trial = $derived({ ...cluster, source: draft.source });
+  const trialResult = $derived(isSame(trialRunner.last?.trial, trial) ? trialRunner.last : null);
+  const trace = $derived(trialRunner.last?.trace ?? null);
+  const isTooLong = $derived(draft.source.length > lieCharactersMax);
+  const isLive = $derived(live?.source === draft.source);
+  const failure = $derived(
+    isTooLong
+      ? { text: `A lie may have ${formatThousands(lieCharactersMax)} characters.`, line: null }
+      : ((isLive ? live?.failure : null) ?? trialResult?.failure ?? null),
+  );
+  let prefersRoom = $state(true);
+  const sent = $derived(live && live.messages.length > 0 ? live.messages : null);
+  const showsRoom = $derived(sent !== null && prefersRoom);
+  const messages = $derived(showsRoom ? sent : trace?.messages);
+  let sample = $state.raw<LieMessageSample | null>(null);
+  const isCurrent = $derived(showsRoom ? isLive : trialResult !== null);
+  // A room makes its samples anew with each drawing, and the editor scrolls whenever it gets other marks.
+  const marksText = $derived(
+    JSON.stringify(lieLineMarks(failure, isCurrent ? sample : null, cluster.names)),
+  );
+  const marks = $derived(JSON.parse(marksText) as LineMark[]);
+  let run = $state<LieRun>();
+
+  /** Call it only for a press, or for a text that is not foreign. Resolves to `null` if no trial has ended. */
+  export async function runTrial(): Promise<LieTrialResult | null> {
+    if (isTooLong) return null;
+    draft.allowRun();
+    const result = await trialRunner.run($state.snapshot(trial));
+    if (result) onTrialEnd?.(result);
+    return result;
+  }
+
+  function onRun() {
+    prefersRoom = false;
+    void runTrial();
+  }
+
+  function onShow(next: LieMessageSample | null, by: 'person' | 'page') {
+    sample = next;
+    if (by === 'person' && next && next.at !== null) run?.show(next.at);
+  }
+
+  onMount(() => {
+    if (!draft.isForeign) void runTrial();
+    return () => trialRunner.cancel();
+  });
+</script>
+
+<div class="bench">
+  <div class="left">
+    <section class="task surface" aria-label="Task">{@render children(trialResult)}</section>
+    <LieSourcePane {draft} {cluster} {subject} {marks} {onRun}>
+      {#if failure}
+        <p class="small tone-fail" role="alert" translate="no">{failureInWords(failure)}</p>
+      {/if}
+      <div class="row wrap">
+        {@render actions?.()}
+        <button class:primary={!actions} type="button" onclick={onRun}>
+          <Icon name="play" /><Text value={actions ? 'Try it alone' : 'Try it'} />
+        </button>
+        {#if trialRunner.progress !== null}<p class="small soft" role="status">Trying…</p>{/if}
+        {#if trialRunner.last && !trialResult && trialRunner.progress === null}
+          <p class="small soft">Not tried since your change.</p>
+        {/if}
+      </div>
+    </LieSourcePane>
+  </div>
+  <section class="result surface" aria-label="Messages">
+    <div class="row wrap spread">
+      <h2>
+        <Text value={showsRoom ? 'What your replica has sent' : 'Your lie in a simulated run'} />
+      </h2>
+      {#if sent}
+        <SegmentedControl
+          label="Messages of"
+          options={['This room', 'The trial']}
+          chosen={showsRoom ? 0 : 1}
+          onChoose={(index) => (prefersRoom = index === 0)}
+        />
+      {/if}
+    </div>
+    {#if messages}
+      {#key showsRoom || trace}<MessageComparison {messages} names={cluster.names} {onShow} />{/key}
+    {:else}
+      <p class="soft">When the lie has run, each message stands here beside the honest one.</p>
+    {/if}
+  </section>
+  <section class="result surface" aria-label="The simulated run">
+    {#if trialRunner.progress !== null}
+      <div class="row small">
+        <span id="{id}-progress">The simulator runs your lie…</span>
+        <progress aria-labelledby="{id}-progress" value={trialRunner.progress}></progress>
+        <button class="compact" type="button" onclick={() => trialRunner.cancel()}>Cancel</button>
+      </div>
+    {:else if trace && trialRunner.last}
+      {#key trace}
+        <ErrorBoundary>
+          <LieRun bind:this={run} {trace} cluster={trialRunner.last.trial} />
+        </ErrorBoundary>
+      {/key}
+    {:else}
+      <p class="soft">Here you will see what the cluster makes of it, step by step.</p>
+    {/if}
+  </section>
+</div>
+
+<style>
+  .bench {
+    display: grid;
+    grid-template: minmax(0, 1fr) minmax(0, 1.2fr) / minmax(0, 5fr) minmax(0, 6fr);
+    gap: var(--s2);
+    height: 100%;
+    min-height: 0;
+  }
+
+  .left {
+    display: grid;
+    grid-row: span 2;
+    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
+    gap: var(--s2);
+  }
+
+  .task,
+  .result {
+    padding: var(--s2) var(--s3);
+  }
+
+  .result {
+    display: flex;
+    flex-direction: column;
+    gap: var(--s1);
+    min-height: 0;
+  }
+
+  h2 {
+    font-size: var(--t-m);
+  }
+
+  progress {
+    flex: 1;
+    width: 60px;
+  }
+
+  [role='alert'] {
+    font-weight: var(--semibold);
+    overflow-wrap: anywhere;
+  }
+
+  @media (max-width: 1000px), (--short) {
+    .bench {
+      grid-template: none / minmax(0, 1fr);
+      height: auto;
+    }
+
+    .left {
+      grid-row: auto;
+      grid-template-rows: auto 460px;
+    }
+
+    .result {
+      min-height: 120px;
+    }
+  }
+</style>

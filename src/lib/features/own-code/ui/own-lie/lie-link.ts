@@ -1,0 +1,70 @@
+/** The addresses of the page: `#/code/lie/` and a protocol, a challenge, or the payload of a whole lie. */
+import * as v from 'valibot';
+import { lieCharactersMax } from '#protocols/shared/checking/behaviour.ts';
+import { familyOf, protocolNames } from '#protocols/registry.ts';
+import { parseBoundedJson } from '#runtime/budget/json.ts';
+import { encodeLinkPayload, decodeLinkPayload } from '#runtime/budget/link-payload.ts';
+import { lieChallenges, type LieChallenge } from './challenges.ts';
+import { defaultLieCluster } from './trial-cluster.ts';
+import type { LieCluster } from './trial-types.ts';
+
+const linkSchema = v.strictObject({
+  /** A protocol's name, or a challenge's id. */
+  subject: v.string(),
+  liars: v.pipe(v.array(v.number()), v.maxLength(64)),
+  source: v.pipe(v.string(), v.maxLength(lieCharactersMax)),
+});
+
+export type LieLinkPayload = v.InferOutput<typeof linkSchema>;
+
+/** What the page opens with. */
+export interface LiePageParams {
+  readonly subject: string;
+  readonly cluster: LieCluster;
+  readonly challenge: LieChallenge | null;
+  /** A stranger's text; `null`: the browser's own. */
+  readonly source: string | null;
+}
+
+export const defaultLieSubject = 'pbft';
+
+export const lieAddress = (subject: string): string => `#/code/lie/${subject}`;
+
+/** `null` if the lie is too long. */
+export function lieLink(lie: LieLinkPayload): string | null {
+  const payload = v.is(linkSchema, lie) ? encodeLinkPayload(JSON.stringify(lie)) : null;
+  return payload && lieAddress(payload);
+}
+
+/** @param rest the address after `#/code/lie/` @returns `null` if it is damaged or too large */
+export function parseLieAddress(rest: string): LiePageParams | null {
+  const plain = paramsOf(rest || defaultLieSubject, []);
+  if (plain) return plain;
+  try {
+    const { subject, liars, source } = v.parse(
+      linkSchema,
+      parseBoundedJson(decodeLinkPayload(rest)),
+    );
+    const params = paramsOf(subject, liars);
+    return params && { ...params, source };
+  } catch {
+    return null;
+  }
+}
+
+/** Without fitting `wanted` liars, the first replica lies. */
+function paramsOf(subject: string, wanted: readonly number[]): LiePageParams | null {
+  const challenge = lieChallenges.find(({ id }) => id === subject);
+  if (challenge) return { subject, cluster: challenge.cluster, challenge, source: null };
+  const protocol = protocolNames.find((name) => name === subject);
+  if (!protocol) return null;
+  const all = Array.from({ length: familyOf(protocol).alone }, (_, i) => i + 1);
+  const liars = all.filter((id) => wanted.includes(id));
+  const doFit = liars.length > 0 && liars.length < all.length;
+  return {
+    subject,
+    cluster: defaultLieCluster(protocol, doFit ? liars : [1]),
+    challenge: null,
+    source: null,
+  };
+}

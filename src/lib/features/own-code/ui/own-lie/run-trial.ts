@@ -1,0 +1,226 @@
+/** Plays a lie in a simulated cluster, and the same cluster without it. Call it only in a worker or in Node. */
+import { ownLieId } from '#protocols/shared/checking/behaviour.ts';
+import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
+import { quietWorld, stepsAt, type Script } from '#protocols/shared/checking/schedule.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import type { FileFailure, Sandbox } from '#protocols/shared/contract/sandbox.ts';
+import { protocolNamed } from '#protocols/registry.ts';
+import {
+  compareLieCalls,
+  hasChanges,
+  isUnchangedByLie,
+  messageTypeOf,
+  type LieCall,
+} from '#runtime/lie/comparison.ts';
+import { ownLieKind } from '#runtime/lie/own-lie.ts';
+import type { TimelineFrame } from '#ui/screens/alone/timeline-frame.ts';
+import { flightsAt, simulatedPicture } from '#ui/screens/alone/simulated-picture.ts';
+import { Timeline } from '#ui/screens/alone/timeline.ts';
+import type { HistoryMoment } from '#ui/cluster/time/stage-history.ts';
+import type {
+  LieEvent,
+  LieTrialTrace,
+  LieMessageSample,
+  LieTrialInput,
+  MessageTypeSamples,
+} from './trial-types.ts';
+
+/** A run ends early after so many events, because two liars can multiply each other's messages. */
+const eventsMax = 60_000;
+/** And after so many characters of changed messages, because the frames keep all packets. */
+const charactersMax = 32_000_000;
+/** Samples of one type of message, if the lie has changed some, and if it has not. */
+const samplesMax = { changed: 30, unchanged: 3 } as const;
+/** The client waits this long after each answer. */
+const pauseTicks = 500;
+
+/**
+ * The same input gives the same trace on every device.
+ *
+ * @param onProgress gets the share that is done, after every tick
+ */
+export async function runLieTrial(
+  trial: LieTrialInput,
+  sandbox: Sandbox,
+  onProgress: (share: number) => void = () => undefined,
+): Promise<LieTrialTrace> {
+  const { source, liars, ticks } = trial;
+  const harness = await protocolNamed(trial.protocol).harness();
+  const script = scriptOf(trial, harness);
+  const log = new SampleLog();
+  let failure: FileFailure | null = null;
+  const kind = ownLieKind(harness, sandbox, {
+    stepped: (self, calls) => log.add(timeline, self, calls),
+    failed: (_, first) => (failure ??= first),
+  });
+  const behaviour = { what: ownLieId, to: null, with: [], when: null, source };
+  const turns = liars.map((id) => ({ type: 'turn', machine: id - 1, behaviour }) as const);
+  const timeline = timelineOf(
+    { ...script, steps: [...stepsAt(0, ...turns), ...script.steps] },
+    { ...harness, behaviours: [kind] },
+  );
+  const decided = play(timeline, trial, (now) => {
+    onProgress((0.8 * now) / ticks);
+    return log.characters > charactersMax;
+  });
+  const isCut = timeline.now < ticks;
+  const honest = timelineOf(script, harness);
+  const asLong = { ...trial, ticks: timeline.now };
+  const decidedHonestly = play(honest, asLong, (now) => {
+    onProgress(0.8 + (0.2 * now) / ticks);
+    return false;
+  });
+  const moments = momentsOf(timeline);
+  const tooBusy = `The run ends after ${Math.floor(timeline.now / 1_000)} s: it has too many messages.`;
+  return {
+    outcome: {
+      failure,
+      problem: timeline.problem || (isCut ? tooBusy : ''),
+      seen: log.seen,
+      changed: log.changed,
+      withheld: log.withheld,
+      refused: timeline.simulation.counts.refused,
+      decided,
+      decidedHonestly,
+      leader: timeline.simulation.leader() + 1 || null,
+      ...eventsOf(timeline, moments),
+    },
+    messages: log.types,
+    run: { ...timeline.run, moments },
+  };
+}
+
+/** No clock may decide the outcome. The watchdog ends a worker that hangs. */
+function timelineOf(script: Script, harness: AnyHarness): Timeline {
+  const timeline = new Timeline(script, harness);
+  timeline.stallMsMax = Infinity;
+  return timeline;
+}
+
+/** With the timing profile of a lecture, with a client that keeps writing. It belongs to no replica. */
+function scriptOf({ protocol, switches, names }: LieTrialInput, harness: AnyHarness): Script {
+  const nodes = names.length;
+  const world = {
+    ...quietWorld,
+    nodes,
+    clients: nodes + 1,
+    pace: 'lecture' as const,
+    switches: [...switches],
+    names: [...names],
+  };
+  const steps = stepsAt(0, { type: 'writer', client: nodes, pauseTicks });
+  const script = { title: 'Your own lie', protocol, bug: null, world, steps, until: 0 };
+  // Where a timeout decides who leads first, the first replica gets it.
+  const probe = timelineOf(script, harness);
+  probe.advance(1);
+  const { patience } = harness.protocol.terms;
+  const timer = probe.simulation.machines[0]?.timers.find(({ name }) => patience.includes(name));
+  if (!timer || harness.protocol.signed || probe.simulation.leader() >= 0) return script;
+  return { ...script, steps: [...steps, { type: 'ring', at: 2, machine: 0, timer: timer.name }] };
+}
+
+/**
+ * Returns the most commands or instances that one of the honest replicas has decided.
+ *
+ * @param isEnough called after each tick
+ */
+function play(
+  timeline: Timeline,
+  { liars, ticks }: LieTrialInput,
+  isEnough: (now: Ticks) => boolean,
+): number {
+  const { simulation } = timeline;
+  const honest = simulation.machines.filter((_, i) => !liars.includes(i + 1));
+  const decisions = new Map(honest.map(({ self }) => [self, new Set<string>()]));
+  timeline.onEvent = ({ replica, effects }) => {
+    for (const effect of effects) {
+      const milestone = effect.type === 'note' ? timeline.harness.milestoneOf(effect.note) : null;
+      if (milestone?.type === 'decision') decisions.get(replica)?.add(String(milestone.index));
+      // The client writes no command twice, but a leader may propose one twice.
+      if (effect.type === 'take' || (effect.type === 'apply' && effect.command))
+        decisions.get(replica)?.add(JSON.stringify(effect.command));
+    }
+  };
+  timeline.advance(ticks, () => isEnough(timeline.now) || simulation.events > eventsMax);
+  timeline.observer.judge();
+  return Math.max(0, ...[...decisions.values()].map(({ size }) => size));
+}
+
+function momentsOf(timeline: Timeline): HistoryMoment[] {
+  const { genesis, observer, frames } = timeline;
+  const cast = { genesis, name: observer.name, self: null };
+  return frames.map((frame) => {
+    const picture = simulatedPicture(withActiveLiars(frame), cast);
+    const flights = flightsAt(timeline, frame.at, 1);
+    return { at: frame.at, picture: { ...picture, flights }, sent: 0 };
+  });
+}
+
+/** A replica is drawn as a liar only once it has sent something else than an honest one. */
+function withActiveLiars(frame: TimelineFrame): TimelineFrame {
+  const replicas = frame.replicas.map((one) => (one.lies.length > 0 ? one : { ...one, lying: [] }));
+  return { ...frame, replicas };
+}
+
+function eventsOf(timeline: Timeline, moments: readonly HistoryMoment[]) {
+  const { frames, observer, harness, simulation } = timeline;
+  const convictions = new Map<ReplicaId, LieEvent>();
+  for (const { at, picture } of moments) {
+    for (const { accused, name, title } of picture.convictions) {
+      if (!convictions.has(accused))
+        convictions.set(accused, { at, text: `${name} signed ${title}.` });
+    }
+  }
+  const forked = frames.find(({ fork }) => fork);
+  const names = forked?.fork?.sides.map(({ replica }) => observer.name(replica)) ?? [];
+  const text = `${names.join(' and ')} have decided ${forked?.fork?.what} differently.`;
+  // With more liars than a signed log tolerates, the checkers' rules do not apply. Only a proved fork counts then.
+  const { accountability, instances } = harness.protocol;
+  const { nodes, switches } = simulation.options.world;
+  const isBeyond = simulation.liars.size > harness.liarsTolerated(nodes, switches);
+  const violation = accountability && !instances && isBeyond ? null : observer.violation;
+  return {
+    convictions: [...convictions.values()],
+    fork: forked ? { at: forked.at, text } : null,
+    violation: violation && { at: violation.at, text: violation.text },
+  };
+}
+
+/** Counts the calls of the lie, and keeps a few of each type of message. */
+class SampleLog {
+  seen = 0;
+  changed = 0;
+  withheld = 0;
+  characters = 0;
+  readonly #types = new Map<string, { changed: number; samples: LieMessageSample[] }>();
+
+  /** In the order of their first message. */
+  get types(): MessageTypeSamples[] {
+    return [...this.#types].map(([type, entry]) => ({ type, ...entry }));
+  }
+
+  add({ simulation }: Timeline, self: ReplicaId, calls: readonly LieCall[]): void {
+    const voters = simulation.machines.map((machine) => machine.self);
+    const changed = calls.filter((call) => !isUnchangedByLie(call));
+    this.seen += calls.length;
+    this.changed += changed.length;
+    this.characters += JSON.stringify(changed.map(({ sent }) => sent)).length;
+    this.withheld += changed.filter(({ sent }) => sent.length === 0).length;
+    for (const comparison of compareLieCalls(calls, voters)) {
+      const { type } = comparison;
+      const entry = this.#types.get(type) ?? { changed: 0, samples: [] };
+      this.#types.set(type, entry);
+      const isChanged = hasChanges(comparison);
+      if (isChanged && entry.changed === 0) entry.samples = [];
+      entry.changed += changed.filter(({ honest }) => messageTypeOf(honest) === type).length;
+      const room = isChanged ? samplesMax.changed : entry.changed === 0 ? samplesMax.unchanged : 0;
+      if (entry.samples.length >= room) continue;
+      entry.samples.push({
+        ...comparison,
+        from: voters.indexOf(self) + 1,
+        at: simulation.queue.now,
+      });
+    }
+  }
+}

@@ -1,0 +1,58 @@
+/** The page's side of trials: starts a worker for each, watches it, and keeps the last result. */
+import {
+  fileSilenceMsMax,
+  silentFailure,
+  type FileFailure,
+} from '#protocols/shared/contract/sandbox.ts';
+import { JobStalledError, superviseJob, jobThreadOf } from '#runtime/budget/supervisor.ts';
+import { watchLoading } from '#runtime/version/missing-chunks.ts';
+import type { LieTrialTrace, LieTrialInput } from './trial-types.ts';
+
+const trialWorker = (): Worker =>
+  watchLoading(new Worker(new URL('./trial.worker.ts', import.meta.url), { type: 'module' }));
+
+export interface LieTrialResult {
+  readonly trial: LieTrialInput;
+  /** `null` if the worker gave no answer. */
+  readonly trace: LieTrialTrace | null;
+  readonly failure: FileFailure | null;
+}
+
+export class LieTrialRunner {
+  last = $state.raw<LieTrialResult | null>(null);
+  /** From 0 to 1; `null` while no trial runs. */
+  progress = $state<number | null>(null);
+  #running: AbortController | null = null;
+
+  /** Ends a trial that still runs. Resolves to `null` if this one is cancelled. */
+  async run(trial: LieTrialInput): Promise<LieTrialResult | null> {
+    this.cancel();
+    this.#running = new AbortController();
+    const { signal } = this.#running;
+    this.progress = 0;
+    const trialResult = await this.#play(trial, signal);
+    if (signal.aborted) return null;
+    this.progress = null;
+    return (this.last = trialResult);
+  }
+
+  cancel(): void {
+    this.#running?.abort();
+    this.progress = null;
+  }
+
+  async #play(trial: LieTrialInput, signal: AbortSignal): Promise<LieTrialResult> {
+    try {
+      const trace = await superviseJob<LieTrialInput, number, LieTrialTrace>(
+        (input, onMessage) => jobThreadOf(trialWorker(), input, onMessage),
+        trial,
+        { signal, stallMs: fileSilenceMsMax, onProgress: (share) => (this.progress = share) },
+      );
+      return { trial, trace, failure: trace.outcome.failure };
+    } catch (error) {
+      const text = `The lie could not be tried. ${(error as Error).message}`;
+      const failure = error instanceof JobStalledError ? silentFailure : { text, line: null };
+      return { trial, trace: null, failure };
+    }
+  }
+}

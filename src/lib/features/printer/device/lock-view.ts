@@ -1,0 +1,93 @@
+/** What one device knows of the lock and the sessions: from its own replica's watch, or without a replica by polling. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import type { KeyObservation } from '#features/printer/program/lock.ts';
+import { lockStateOf, sessionKey } from '#features/printer/program/lock-encoding.ts';
+import { PollProgram, type Polled } from '#protocols/shared/programs/poll.ts';
+import { KeyWatch, type WatchEvent, type WatchUpdate } from '#protocols/shared/programs/watch.ts';
+import type { ProgramRunner } from '#runtime/host/program-runner.ts';
+import type { PrintingDevice } from './device.ts';
+
+export class LockView {
+  watch = new KeyWatch();
+  readonly #device: PrintingDevice;
+  readonly #onChange: (observed: KeyObservation) => void;
+  readonly #poll: ProgramRunner<readonly string[], Polled>;
+  readonly #polled = new Map<string, string | null>();
+  #polledKeys: readonly string[] = [];
+  #keys: readonly string[] = [];
+  /** The last text of each key that `onChange` got. */
+  readonly #lastEmitted = new Map<string, string | null>();
+
+  /** @param onChange called when a followed key has another text than before */
+  constructor(
+    device: PrintingDevice,
+    pollTicks: Ticks,
+    onChange: (observed: KeyObservation) => void,
+  ) {
+    this.#device = device;
+    this.#onChange = onChange;
+    this.#poll = device.run(new PollProgram(pollTicks), ({ key, value }) => {
+      this.#polled.set(key, value);
+      this.#emitChanges();
+    });
+  }
+
+  get isPolling(): boolean {
+    return !this.#device.seats().includes(this.#device.self);
+  }
+
+  /** The seats whose sessions live, as far as it knows. */
+  get here(): readonly MemberId[] {
+    return this.#device.seats().filter((member) => this.beatOf(member) !== null);
+  }
+
+  /** How often the session of `member` has been renewed; `null` if it has none. */
+  beatOf(member: MemberId): number | null {
+    const state = lockStateOf(this.#read(sessionKey(member)) ?? null);
+    return state.type === 'held' ? state.beat : null;
+  }
+
+  /** Sets the keys that matter now. It must be called again when the seats have changed. */
+  updateKeys(keys: readonly string[]): void {
+    this.#keys = keys;
+    const polledKeys = this.isPolling ? keys : [];
+    if (!isSame(polledKeys, this.#polledKeys)) {
+      this.#polledKeys = polledKeys;
+      this.#poll.input(polledKeys);
+    }
+    this.#emitChanges();
+  }
+
+  /** Takes a watch update of the own replica, and returns the events that are new. */
+  applyUpdate(update: WatchUpdate): readonly WatchEvent[] {
+    const events = this.watch.addNews(update);
+    if (events.length > 0) this.#emitChanges();
+    return events;
+  }
+
+  /** The log of a new epoch counts from 1 again. */
+  onEpoch(): void {
+    this.watch = new KeyWatch();
+  }
+
+  close(): void {
+    this.#poll.end();
+  }
+
+  /** `undefined`: it does not know. */
+  #read(key: string): string | null | undefined {
+    if (this.isPolling) return this.#polled.get(key);
+    return this.watch.index < 0 ? undefined : (this.watch.values.get(key) ?? null);
+  }
+
+  #emitChanges(): void {
+    for (const key of this.#keys) {
+      const text = this.#read(key);
+      if (text === undefined || text === this.#lastEmitted.get(key)) continue;
+      this.#lastEmitted.set(key, text);
+      this.#onChange({ type: 'observed', key, text });
+    }
+  }
+}

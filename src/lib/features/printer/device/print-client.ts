@@ -1,0 +1,236 @@
+/** One person's side of the printer: the program that prints a page, the session, and the watch that feeds both. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { KeyObservation, LockConfig } from '#features/printer/program/lock.ts';
+import {
+  PrintPageProgram,
+  type PageProgramInput,
+  type PageProgramOutput,
+  type PrintJobPhase,
+} from '#features/printer/program/page-program.ts';
+import { linesPerPage, type PageLine } from '#features/printer/program/paper.ts';
+import { SessionProgram } from '#features/printer/program/sessions.ts';
+import {
+  lockHolderIdOf,
+  lockStateOf,
+  printerLockKey,
+  sessionKey,
+  type LockState,
+} from '#features/printer/program/lock-encoding.ts';
+import type { WatchEvent, WatchUpdate } from '#protocols/shared/programs/watch.ts';
+import type { ProgramRunner } from '#runtime/host/program-runner.ts';
+import type { PrintingDevice } from './device.ts';
+import {
+  printingLimits,
+  type PrintClientCommand,
+  type PrinterStatusBoard,
+  type PrintRequest,
+} from './messages.ts';
+import { LockView } from './lock-view.ts';
+
+/** A request goes out again after this many ms, and so many times after the last change. */
+const repeatMs = 2_000;
+const repeatsMax = 15;
+/** The events of its watch that a client keeps for its screen. */
+const recentEventsMax = 60;
+
+export interface PrintClientView {
+  readonly phase: PrintJobPhase;
+  /** The line that the program prepares, or its last one. */
+  readonly line: PageLine;
+  /** What is left of the lease, from 1 to 0, by the device's clock. */
+  readonly leaseLeft: number;
+  /** `set`: it will stop the program before a line. `asleep`: it has. */
+  readonly sleepState: 'off' | 'set' | 'asleep';
+  /** Whether the whole device is paused. */
+  readonly isPaused: boolean;
+  /** The lock as the program knows it, and for how many ms of its clock; `null` if it knows nothing. */
+  readonly lock: { readonly state: LockState; readonly unchangedMs: number } | null;
+  /** `null` without a replica. `recentEvents`: its newest events, oldest first. */
+  readonly watch: {
+    readonly index: number;
+    readonly recentEvents: readonly WatchEvent[];
+    readonly here: readonly MemberId[];
+  } | null;
+}
+
+export class PrintClient {
+  readonly lockView: LockView;
+  readonly #device: PrintingDevice;
+  readonly #send: (request: PrintRequest) => void;
+  readonly #page: PrintPageProgram;
+  readonly #runner: ProgramRunner<PageProgramInput, PageProgramOutput>;
+  #session: ProgramRunner<KeyObservation, never> | null = null;
+  #wantsSession = false;
+  #sleepState: 'off' | 'set' | 'wakes on next page' = 'off';
+  #recentEvents: readonly WatchEvent[] = [];
+  #lines: PrintRequest['lines'] = [];
+  #believes = false;
+  /** A first request tells the printer that an earlier page of this member no longer believes anything. */
+  #sent = { at: -Infinity, repeatsLeft: 1 };
+  /** The lock's text, as the program knew it at the last request. */
+  #lastSentText: string | null | undefined;
+
+  /** @param send sends to the print server; a request may get lost */
+  constructor(device: PrintingDevice, send: (request: PrintRequest) => void) {
+    this.#device = device;
+    this.#send = send;
+    this.#page = new PrintPageProgram(this.#lockConfig(printerLockKey));
+    this.#runner = device.run(this.#page, (output) => this.#onOutput(output));
+    this.lockView = new LockView(device, device.ttl / 10, (observed) =>
+      (observed.key === printerLockKey ? this.#runner : this.#session)?.input(observed),
+    );
+    this.#updateKeys();
+  }
+
+  /** LK4: the token under which its program holds the lock now; `null` if it does not. */
+  get token(): number | null {
+    return this.#page.lock.leaseAt(this.#runner.now)?.token ?? null;
+  }
+
+  get phase(): PrintJobPhase {
+    return this.#page.phase;
+  }
+
+  get view(): PrintClientView {
+    const { now, isStopped, condition } = this.#runner;
+    const { phase, line, lock } = this.#page;
+    const { lockView } = this;
+    const leftTicks = (lock.leaseAt(now)?.until ?? now) - now;
+    const observed = lockView.isPolling && phase !== 'waiting' ? null : lock.observed;
+    const set = this.#sleepState === 'off' ? 'off' : 'set';
+    return {
+      phase,
+      line,
+      leaseLeft: leftTicks / (0.8 * this.#device.ttl),
+      sleepState: isStopped ? 'asleep' : set,
+      isPaused: condition.isPaused,
+      lock: observed && { state: lockStateOf(observed.text), unchangedMs: now - observed.since },
+      watch: lockView.isPolling
+        ? null
+        : {
+            index: Math.max(0, lockView.watch.index),
+            recentEvents: this.#recentEvents,
+            here: lockView.here,
+          },
+    };
+  }
+
+  perform(command: PrintClientCommand): void {
+    switch (command.type) {
+      case 'print': {
+        const { guard, waitsAtRandom } = this.#device.switches();
+        return this.#runner.input({ type: 'print', isLocked: guard !== 'none', waitsAtRandom });
+      }
+      case 'cancel':
+        return this.#runner.input({ type: 'cancel' });
+      case 'sleep':
+        this.#sleepState = 'set';
+        return this.#runner.stopBefore(
+          (effect) =>
+            effect.type === 'output' &&
+            effect.output.type === 'line' &&
+            effect.output.number >= command.line,
+        );
+      case 'wake':
+        this.#sleepState = 'off';
+        return this.#runner.resume();
+      case 'wakeOnNextPage':
+        this.#sleepState = 'wakes on next page';
+        return;
+      case 'openSession':
+        this.#wantsSession = true;
+        return this.#updateSession();
+    }
+  }
+
+  /** Takes a watch update of the own replica, and returns the events that are new. */
+  onWatch(update: WatchUpdate): readonly WatchEvent[] {
+    const events = this.lockView.applyUpdate(update);
+    if (events.length > 0)
+      this.#recentEvents = [...this.#recentEvents, ...events].slice(-recentEventsMax);
+    return events;
+  }
+
+  onBoard({ paper }: PrinterStatusBoard): void {
+    const last = paper.lines.at(-1);
+    const isNextPage = last && last.token > this.#page.line.token && last.number >= 2;
+    if (isNextPage && this.#sleepState === 'wakes on next page') this.perform({ type: 'wake' });
+  }
+
+  tick(): void {
+    this.#updateKeys();
+    this.#updateSession();
+    const { at, repeatsLeft } = this.#sent;
+    const isWaiting = this.#isWaiting;
+    const isDue = this.#device.now() - at >= repeatMs;
+    const hasChanged = isWaiting && this.#page.lock.observed?.text !== this.#lastSentText;
+    if (hasChanged || (isDue && (repeatsLeft > 0 || this.#believes || isWaiting))) {
+      this.#sendRequest(Math.max(0, repeatsLeft - 1));
+    }
+  }
+
+  /** Ends its programs without notifying anybody, as closing the tab does. */
+  close(): void {
+    this.#runner.end();
+    this.#session?.end();
+    this.lockView.close();
+  }
+
+  /** A paused program takes no lock. */
+  get #isWaiting(): boolean {
+    return this.phase === 'waiting' && !this.#runner.condition.isPaused;
+  }
+
+  /** In true ms. */
+  get #waitsMs(): number {
+    const { observed } = this.#page.lock;
+    if (!observed || lockStateOf(observed.text).type === 'free') return 0;
+    const { now, condition } = this.#runner;
+    const left = (observed.since + this.#device.ttl - now) / condition.rate;
+    return Math.round(Math.min(printingLimits.waitsMsMax, Math.max(0, left)));
+  }
+
+  #lockConfig(key: string): LockConfig {
+    const { self, ttl, rules } = this.#device;
+    return { key, holder: lockHolderIdOf(self, this.#device.random()), ttl, rules };
+  }
+
+  /** Each poll is an entry of the log, so a device without a replica polls only while it waits. */
+  #updateKeys(): void {
+    if (this.lockView.isPolling)
+      this.lockView.updateKeys(this.phase === 'waiting' ? [printerLockKey] : []);
+    else this.lockView.updateKeys([printerLockKey, sessionKey(this.#device.self)]);
+  }
+
+  /** Only a seat has a session. Nobody would read the renewals of another device. */
+  #updateSession(): void {
+    if (this.lockView.isPolling) {
+      this.#session?.end();
+      this.#session = null;
+    } else if (this.#wantsSession) {
+      this.#session ??= this.#device.run(
+        new SessionProgram(this.#lockConfig(sessionKey(this.#device.self))),
+        () => undefined,
+      );
+    }
+  }
+
+  #onOutput(output: PageProgramOutput): void {
+    if (output.type === 'line') {
+      const { number, token } = output;
+      const serial = Math.max(
+        Math.floor(this.#device.now()),
+        (this.#lines.at(-1)?.serial ?? 0) + 1,
+      );
+      this.#lines = [...this.#lines, { serial, number, token }].slice(-linesPerPage);
+    } else this.#believes = output.phase === 'printing' && this.#page.line.token > 0;
+    this.#sendRequest(repeatsMax);
+  }
+
+  #sendRequest(repeatsLeft: number): void {
+    this.#sent = { at: this.#device.now(), repeatsLeft };
+    this.#lastSentText = this.#page.lock.observed?.text;
+    const request = { epoch: this.#device.epoch(), believes: this.#believes, lines: this.#lines };
+    this.#send(this.#isWaiting ? { ...request, waitsMs: this.#waitsMs } : request);
+  }
+}

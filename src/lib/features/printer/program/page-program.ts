@@ -1,0 +1,103 @@
+/**
+ * Prints one page under the lock. For each line it checks its lease, prepares the line, and sends it. Whatever stops the
+ * program after a check, the line is still sent: no program can check and print in one instant.
+ */
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import type {
+  Moment,
+  Program,
+  ProgramEffect,
+  ProgramEvent,
+} from '#protocols/shared/programs/program.ts';
+import { LeaseLock, type KeyObservation, type LockConfig } from './lock.ts';
+import { linesPerPage, type PageLine } from './paper.ts';
+
+/** How long it takes to prepare a line: well within the fifth of T by which a lease ends early. */
+export const ticksPerLineOf = (ttl: Ticks): Ticks => Math.min(1_000, ttl / 10);
+
+export type PageProgramInput =
+  /** Has no effect while a page is under way. */
+  | { readonly type: 'print'; readonly isLocked: boolean; readonly waitsAtRandom: boolean }
+  /** Stops waiting for the lock. */
+  | { readonly type: 'cancel' }
+  | KeyObservation;
+
+/** `lost`: a check has found the lease over, and the page stays unfinished. With line 0, it never began (LK14). */
+export type PrintJobPhase = 'idle' | 'waiting' | 'printing' | 'done' | 'lost';
+
+export type PageProgramOutput =
+  | ({ readonly type: 'line' } & PageLine)
+  | { readonly type: 'phase'; readonly phase: PrintJobPhase };
+
+type Effects = readonly ProgramEffect<PageProgramOutput>[];
+
+const noLine: PageLine = { number: 0, token: 0 };
+
+export class PrintPageProgram implements Program<PageProgramInput, PageProgramOutput> {
+  readonly lock: LeaseLock;
+  phase: PrintJobPhase = 'idle';
+  /** The line that it prepares, or the last one that it did. */
+  line = noLine;
+  readonly #lineTicks: Ticks;
+
+  constructor(config: LockConfig) {
+    this.lock = new LeaseLock(config);
+    this.#lineTicks = ticksPerLineOf(config.ttl);
+  }
+
+  step(event: ProgramEvent<PageProgramInput>, moment: Moment): Effects {
+    this.lock.onEvent(event, moment.now);
+    const effects = [...this.#handleEvent(event, moment.now), ...this.#begin(moment.now)];
+    return [...effects, ...this.lock.step(moment)];
+  }
+
+  #handleEvent(event: ProgramEvent<PageProgramInput>, now: Ticks): Effects {
+    if (event.type === 'timer' && event.timer === 'line') return this.#print();
+    if (event.type === 'timer' && event.timer === 'check') return this.#check(now);
+    if (event.type !== 'input') return [];
+    const { input } = event;
+    if (input.type === 'observed') this.lock.onWatched(input.text, now);
+    if (input.type === 'cancel' && this.phase === 'waiting') return this.#become('idle');
+    if (input.type !== 'print' || this.phase === 'waiting' || this.phase === 'printing') return [];
+    if (!input.isLocked) return [...this.#become('printing'), this.#prepare(1, 0)];
+    this.lock.isWanted = true;
+    this.lock.waitsAtRandom = input.waitsAtRandom;
+    return this.#become('waiting');
+  }
+
+  #begin(now: Ticks): Effects {
+    if (this.phase !== 'waiting') return [];
+    const lease = this.lock.leaseAt(now);
+    if (lease) return [...this.#become('printing'), this.#prepare(1, lease.token)];
+    // LK14: otherwise it would renew for ever, and nobody would print.
+    if (!this.lock.isTooSlow) return [];
+    this.line = noLine;
+    return this.#become('lost');
+  }
+
+  #prepare(number: number, token: number): Effects[number] {
+    this.line = { number, token };
+    return { type: 'setTimer', timer: 'line', ticks: this.#lineTicks };
+  }
+
+  /** The next check is a step of its own, so that it reads the clock after the line has left. */
+  #print(): Effects {
+    return [
+      { type: 'output', output: { type: 'line', ...this.line } },
+      { type: 'setTimer', timer: 'check', ticks: 0 },
+    ];
+  }
+
+  #check(now: Ticks): Effects {
+    const { number, token } = this.line;
+    if (number === linesPerPage) return this.#become('done');
+    if (token > 0 && this.lock.leaseAt(now)?.token !== token) return this.#become('lost');
+    return [this.#prepare(number + 1, token)];
+  }
+
+  #become(phase: PrintJobPhase): Effects {
+    this.phase = phase;
+    if (phase !== 'waiting' && phase !== 'printing') this.lock.isWanted = false;
+    return [{ type: 'output', output: { type: 'phase', phase } }];
+  }
+}

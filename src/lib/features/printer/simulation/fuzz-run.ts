@@ -1,0 +1,216 @@
+/**
+ * One seed of the printer under all faults: those of `npm run synod -- simulate` with its liars and tactics, bad disks and clocks,
+ * freezes, people who print, fall asleep and reload, requests that are late or lost, and a printer that loses its state.
+ * Afterwards it heals all, for LKI4 and LKI6.
+ */
+import type { Violation } from '#protocols/shared/checking/checker.ts';
+import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
+import type { ScriptAction } from '#protocols/shared/checking/schedule.ts';
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import { linesPerPage } from '#features/printer/program/paper.ts';
+import type { TraceEvent } from '#runtime/host/trace.ts';
+import type { PrintRequest } from '#features/printer/device/messages.ts';
+import { faultsForPrograms } from '#runtime/simulator/faults/programs.ts';
+import { SeededRandom } from '#runtime/simulator/random.ts';
+import { runSeed } from '#runtime/simulator/run.ts';
+import type { Simulation } from '#runtime/simulator/simulation.ts';
+import type { PrintingBug } from './bugs.ts';
+import { createPrintingWithChecker, type PrintingWithChecker } from './with-checker.ts';
+import { leaseClockDriftMax, type PrintingChecker } from './checker.ts';
+import type { SimulatedPrinting } from './simulated-printing.ts';
+
+export interface PrinterFuzzOptions {
+  readonly harness: AnyHarness;
+  readonly nodes: number;
+  readonly seed: number;
+  readonly eventsMax: number;
+  readonly bug?: PrintingBug | null;
+}
+
+export interface PrinterFuzzOutcome {
+  readonly violation: Violation | null;
+  /** Events and counts end at the healing. `liars`: replicas that lied, or lost acknowledged writes. */
+  readonly events: number;
+  readonly counts: PrintingChecker['counts'] & { readonly liars: number };
+  /** From the end of a holder until a waiter had the lock, in T; `null` if the cluster did not recover (LKI4). */
+  readonly takeoverTtls: number | null;
+}
+
+export function runPrinterFuzz(options: PrinterFuzzOptions): PrinterFuzzOutcome {
+  const { harness, nodes, seed, eventsMax } = options;
+  let fuzzRun!: PrinterFuzzRun;
+  const onCreated = (simulation: Simulation): void =>
+    void (fuzzRun = new PrinterFuzzRun(simulation, options));
+  const trace = (event: TraceEvent<unknown, unknown>): void => fuzzRun.printing.onEvent(event);
+  // One person has no replica, and the last client is the printer's.
+  const seedOptions = { ...faultsForPrograms(harness, seed), nodes, eventsMax, clients: nodes + 2 };
+  const { violation, events, liars } = runSeed({ harness, onCreated, trace }, seedOptions);
+  const counts = { ...fuzzRun.checker.counts, liars };
+  const takeoverTtls = violation ? null : fuzzRun.healAndMeasureTakeover();
+  if (takeoverTtls !== null) fuzzRun.checkAtRest();
+  return {
+    violation: violation ?? fuzzRun.simulation.monitor.violation,
+    events,
+    counts,
+    takeoverTtls,
+  };
+}
+
+class PrinterFuzzRun implements PrintingWithChecker {
+  readonly simulation: Simulation;
+  readonly printing: SimulatedPrinting;
+  readonly checker: PrintingChecker;
+  readonly #random: SeededRandom;
+  readonly #hasSessions: boolean;
+  #isOver = false;
+
+  constructor(simulation: Simulation, { nodes, seed, bug }: PrinterFuzzOptions) {
+    this.simulation = simulation;
+    this.#random = new SeededRandom(seed, 'storm');
+    this.#hasSessions = !bug;
+    const planted = bug?.options(simulation, () => this.printing);
+    const { printing, checker } = createPrintingWithChecker(simulation, {
+      people: nodes + 1,
+      switches: { guard: 'fencing', waitsAtRandom: this.#random.chance(500) },
+      // The shortest T that the rules allow, so that the short faults of a run outlast it.
+      ttl: 4 * simulation.timing.clientRetryTicks,
+      ...planted,
+      // Whatever a bug does with a request, any time may pass between that and the printing.
+      transmit: (person, request, deliver) => {
+        const delay = (passed: PrintRequest): void => this.#delay(() => deliver(passed));
+        if (planted?.transmit) planted.transmit(person, request, delay);
+        else delay(request);
+      },
+    });
+    this.printing = printing;
+    this.checker = checker;
+    this.#openSessions();
+    // Clocks as far apart as LKI2 allows.
+    for (const machine of this.#random.chance(500) ? simulation.machines : []) {
+      machine.drift(this.#random.pick([-leaseClockDriftMax, leaseClockDriftMax]));
+    }
+    this.#actLater();
+  }
+
+  /** Ends all faults, lets a holder's tab close, and measures how long the others wait. */
+  healAndMeasureTakeover(): number | null {
+    const { machines, monitor, queue, liars, idOf } = this.simulation;
+    const { printClients, ttl } = this.printing;
+    this.#isOver = true;
+    this.#inject({ type: 'unfreeze' });
+    for (const machine of machines.keys()) {
+      if (liars.has(idOf(machine))) this.#inject({ type: 'turn', machine, behaviour: null });
+    }
+    this.#inject({ type: 'heal', core: machines.map((_, machine) => machine) });
+    for (const printClient of printClients) printClient.perform({ type: 'wake' });
+    // Lost disks can leave the last voters without a quorum, and timeouts that have grown take long to expire.
+    const isDone = (): boolean => printClients.every(({ phase }) => phase !== 'waiting');
+    if (!this.#awaitLock(isDone)) return null;
+    this.#runUntil(() => false, 2 * ttl);
+    for (const printClient of printClients) printClient.perform({ type: 'print' });
+    const holder = (): number => printClients.findIndex(({ token }) => token !== null);
+    if (!this.#awaitLock(() => holder() >= 0)) return null;
+    const endedAt = queue.now;
+    this.#inject({ type: 'vanish', client: holder() });
+    if (!this.#runUntil(() => holder() >= 0, 2 * ttl)) {
+      monitor.found([{ id: 'LKI4', text: 'nobody has the lock 2 T after the end of its holder' }]);
+    }
+    return (queue.now - endedAt) / ttl;
+  }
+
+  /** LKI6, and that no watch has fallen silent. Only one person keeps its tab open. */
+  checkAtRest(): void {
+    const { machines, monitor, isFaulty } = this.simulation;
+    const { printing } = this;
+    if (!this.#hasSessions) return;
+    for (const client of machines.keys()) if (client > 0) this.#inject({ type: 'vanish', client });
+    this.#openSessions(1);
+    const here = (): string => printing.printServer.lockView.here.join();
+    if (!this.#runUntil(() => here() === machines[0]?.self, 3 * printing.ttl)) {
+      monitor.found([{ id: 'LKI6', text: `after 3 T, the sessions are [${here()}]` }]);
+    }
+    for (const [person, { self, isUp }] of machines.entries()) {
+      const isLevel = () =>
+        printing.printClients[person]?.lockView.watch.index === printing.committedAt(person);
+      if (!isUp || isFaulty(self) || this.#runUntil(isLevel, printing.ttl)) continue;
+      monitor.found([
+        { id: 'LKI5', text: `the watch of person ${person} stays behind its replica` },
+      ]);
+    }
+  }
+
+  /** Returns whether `isThere` holds in the end. If it does not although the cluster answers, the lock is stuck. */
+  #awaitLock(isReached: () => boolean): boolean {
+    const { clients, queue, monitor } = this.simulation;
+    const { ttl } = this.printing;
+    if (this.#runUntil(isReached, 60 * ttl)) return true;
+    if (clients.waitingSince() > queue.now - ttl / 10 && !this.#runUntil(isReached, 20 * ttl)) {
+      monitor.found([
+        { id: 'LKI4', text: 'the cluster answers, but a waiter never gets the lock' },
+      ]);
+    }
+    return false;
+  }
+
+  /** Opens the sessions of the first `seats` clients, unless they are open. */
+  #openSessions(seats = this.simulation.machines.length): void {
+    if (!this.#hasSessions) return;
+    for (const printClient of this.printing.printClients.slice(0, seats))
+      printClient.perform({ type: 'openSession' });
+  }
+
+  /** Some requests are lost, and some take longer than T. */
+  #delay(deliver: () => void): void {
+    const random = this.#random;
+    if (random.chance(50)) return;
+    this.#after(random.exponential(random.chance(100) ? this.printing.ttl : 20), deliver);
+  }
+
+  #actLater(): void {
+    this.#after(this.#random.exponential(this.printing.ttl / 6), () => {
+      if (this.#isOver) return;
+      this.#act();
+      this.#actLater();
+    });
+  }
+
+  #act(): void {
+    const random = this.#random;
+    const { printClients, ttl } = this.printing;
+    const person = random.between(0, printClients.length - 1);
+    const printClient = printClients[person];
+    const draw = random.between(1, 100);
+    if (draw <= 75) printClient?.perform({ type: 'print' });
+    else if (draw <= 78) printClient?.perform({ type: 'cancel' });
+    else if (draw <= 90) {
+      printClient?.perform({ type: 'sleep', line: random.between(1, linesPerPage) });
+      this.#after(random.between(0, 4 * ttl), () => printClient?.perform({ type: 'wake' }));
+    } else if (draw <= 93) this.#inject({ type: 'vanish', client: person });
+    else if (draw <= 95) this.printing.wipePrinter();
+    else if (draw <= 99) this.#openSessions();
+    else {
+      this.#inject({ type: 'freeze' });
+      this.#after(random.between(0, 2 * ttl), () => this.#inject({ type: 'unfreeze' }));
+    }
+  }
+
+  #inject(action: ScriptAction): void {
+    this.simulation.inject({ ...action, at: this.simulation.queue.now });
+  }
+
+  #after(ticks: Ticks, run: () => void): void {
+    this.simulation.queue.after(ticks, () => {
+      run();
+      return true;
+    });
+  }
+
+  #runUntil(isReached: () => boolean, ticksMax: Ticks): boolean {
+    const { simulation } = this;
+    const end = simulation.queue.now + ticksMax;
+    while (!isReached() && simulation.queue.next <= end && !simulation.monitor.violation) {
+      simulation.runNext();
+    }
+    return isReached();
+  }
+}

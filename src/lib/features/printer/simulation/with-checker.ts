@@ -1,0 +1,33 @@
+/** Print clients and a print server under their checker. A violation ends the run, like one of the protocol. */
+import { timeToLiveOf } from '#features/printer/program/lock-encoding.ts';
+import type { Simulation } from '#runtime/simulator/simulation.ts';
+import { PrintingChecker } from './checker.ts';
+import { SimulatedPrinting, type SimulatedPrintingOptions } from './simulated-printing.ts';
+
+export interface PrintingWithChecker {
+  readonly printing: SimulatedPrinting;
+  readonly checker: PrintingChecker;
+}
+
+export function createPrintingWithChecker(
+  simulation: Simulation,
+  options: SimulatedPrintingOptions,
+): PrintingWithChecker {
+  const checker = new PrintingChecker(simulation, options.ttl ?? timeToLiveOf(simulation.timing));
+  // The first update of a watch comes while the clients are made, and is empty.
+  let made: SimulatedPrinting | null = null;
+  made = new SimulatedPrinting(simulation, {
+    ...options,
+    onAnswer: () => checker.checkHolders(made?.printClients ?? []),
+    onSaved(state) {
+      if (made?.switches.guard === 'fencing') checker.checkPaper(state);
+    },
+    onWatched(person, events) {
+      const printClient = made?.printClients[person];
+      // A liar's store may have anything.
+      if (printClient && !simulation.isFaulty(simulation.idOf(person)))
+        checker.checkWatch(printClient, events);
+    },
+  });
+  return { printing: made, checker };
+}

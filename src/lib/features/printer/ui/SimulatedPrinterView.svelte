@@ -1,0 +1,108 @@
+<script lang="ts">
+  import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
+  import type { SimulatedPrinterModel } from './alone.svelte.ts';
+  import PrintClientPanel from './PrintClientPanel.svelte';
+  import PrinterStatusView from './PrinterStatusView.svelte';
+  import PrinterSwitches from './PrinterSwitches.svelte';
+  import { describeLockHolders, describeLateLine, describePaper } from './view.ts';
+
+  /** One simulated person's phone, beside the wall. Time passes while the page is in sight. */
+  const { model }: { readonly model: SimulatedPrinterModel } = $props();
+  const { people } = $derived(model);
+  const { board, printClient, hint, switches, rate, isCutOff } = $derived(model.view);
+
+  const stepMs = 100;
+  $effect(() => {
+    const timer = setInterval(() => document.hidden || model.pass(stepMs), stepMs);
+    return () => clearInterval(timer);
+  });
+</script>
+
+<div class="table">
+  <p class="hint surface" aria-live="polite"><strong>Next:</strong> <Text value={hint} /></p>
+  <div class="phone surface stack">
+    <div class="whose row">
+      <span class="soft small" aria-hidden="true">Phone of</span>
+      <SegmentedControl
+        label="Whose phone"
+        options={people.seats.map(people.nameOf)}
+        chosen={model.person}
+        onChoose={(person) => model.show(person)}
+      />
+    </div>
+    {#if printClient}<PrintClientPanel {printClient} {people} {rate} actions={model}>
+        <div class="wrap">
+          <button class="compact" type="button" onclick={() => model.togglePause()}>
+            <Icon name={printClient?.isPaused ? 'play' : 'pause'} /><Text
+              value={printClient?.isPaused ? 'Wake the device' : 'Pause the device'}
+            />
+          </button>
+          <button class="compact" type="button" onclick={() => model.toggleCut()}>
+            <Icon name={isCutOff ? 'heal' : 'cut'} /><Text
+              value={isCutOff ? 'Heal the links' : 'Cut off'}
+            />
+          </button>
+        </div>
+      </PrintClientPanel>{/if}
+  </div>
+  <div class="wall stack">
+    <PrinterStatusView {board} {people} />
+    <div class="row spread">
+      <p role="status">
+        <strong><Text value={describeLockHolders(board, people)} /></strong>
+        <Text value="{describePaper(board)} {describeLateLine(board, people)}" />
+      </p>
+      <button class="all" type="button" onclick={() => model.printAll()}>Everybody prints</button>
+    </div>
+    <PrinterSwitches {switches} onChange={(change) => model.switch(change)} />
+  </div>
+</div>
+
+<style>
+  .table {
+    display: grid;
+    grid-template-columns: 22rem minmax(0, 1fr);
+    gap: var(--s4) var(--s5);
+    align-items: start;
+  }
+
+  .hint {
+    grid-column: 1 / -1;
+    padding: var(--s2) var(--s3);
+  }
+
+  .whose > :global(div) {
+    flex: 1;
+  }
+
+  .all {
+    flex: none;
+  }
+
+  .phone,
+  .wall {
+    grid-template-columns: minmax(0, 1fr);
+  }
+
+  .phone {
+    padding: var(--s3);
+  }
+
+  .wall {
+    font-size: 1.05rem;
+  }
+
+  @media (--narrow) {
+    .table {
+      grid-template-columns: minmax(0, 1fr);
+      gap: var(--s2);
+    }
+
+    /* Room for the longest hint, so that the buttons do not move. */
+    .hint {
+      min-height: calc(3lh + 2 * var(--s2) + 2px);
+    }
+  }
+</style>

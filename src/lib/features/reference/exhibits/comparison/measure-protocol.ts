@@ -1,0 +1,344 @@
+/**
+ * One script of requests and faults, played under any protocol. The script names roles ("the leader"), so each run
+ * turns it into steps of its own. Every figure is measured in such a run, and comes with the moment that shows it.
+ */
+import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
+import {
+  quietWorld,
+  stepsAt,
+  type ScriptAction,
+  type Script,
+  type ScriptStep,
+} from '#protocols/shared/checking/schedule.ts';
+import type { Command } from '#protocols/shared/contract/commands.ts';
+import type { CountSorter } from '#protocols/shared/contract/counts.ts';
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import { sumMessageTotals, type MessageTotals } from '#runtime/host/message-tally.ts';
+import type { TraceEvent } from '#runtime/host/trace.ts';
+import { checkClientAnswers } from '#runtime/simulator/checks/history.ts';
+import { playbackOf, type ScriptPlayback } from '#runtime/simulator/scripts/playback.ts';
+import type { Simulation } from '#runtime/simulator/simulation.ts';
+import type { ComparisonFault } from './faults.ts';
+import { simulatedNames } from '#ui/screens/alone/scenarios.ts';
+
+/** Every message takes this long, and during the fault the client writes once in this time. */
+export const messageDelayTicks = 100;
+/** A command that follows another by this time arrives just after a round trip, so it can announce a commit. */
+const roundTicks = 2 * messageDelayTicks + 1;
+/** A run waits this long for something that should happen, and then goes on without it. */
+const patienceTicks = 60_000;
+/** Where nobody leads, the attacker slows down each replica for this long. */
+const turnTicks = 2_000;
+/** After this long, no message of an earlier command is on its way. */
+const quietTicks = 2_000;
+/** A shorter time without a commit is no stop: one slot of HoneyBadger can take 11 delays. */
+const stopTicks = 1_500;
+
+export interface ComparisonPlan {
+  readonly fault: ComparisonFault;
+  readonly nodes: number;
+  /** The random timeouts are drawn from it. */
+  readonly seed: number;
+}
+
+/** Messages between replicas by name, and when the first was sent. */
+export interface MessageCountsByName {
+  readonly at: Ticks;
+  readonly byName: MessageTotals;
+}
+
+/** A client that tried to buy the car. */
+export interface CarBuyerResult {
+  readonly hasCar: boolean;
+  /** From its request to its answer; `null` without an answer. */
+  readonly waitedTicks: Ticks | null;
+}
+
+export interface ProtocolMeasurements {
+  /** The run: it plays the same anywhere. */
+  readonly script: Script;
+  /** One command, sent to the leader of a quiet cluster: how long until one replica, and until all, executed it. */
+  readonly alone: MessageCountsByName & { readonly firstTicks: Ticks; readonly allTicks: Ticks };
+  /** For each command of a stream that is sent to the leader, before the fault. */
+  readonly streamed: MessageCountsByName;
+  /** The longest time in which no replica executed a new command, from the fault on. */
+  readonly stop: { readonly at: Ticks; readonly ticks: Ticks };
+  /** The commands that were executed while the fault lasted, and when it ended. */
+  readonly meanwhile: { readonly at: Ticks; readonly commands: number };
+  /** All such times of more than `stopTicks`. Where leaders take turns, a dead one stops the cluster again and again. */
+  readonly stops: readonly ProtocolMeasurements['stop'][];
+  /** From the fault to the end of the longest stop: the messages of all kinds that the stream did not need before. */
+  readonly extra: MessageCountsByName;
+  /** The machines that led at the fault and at the end of the stop; -1: none. */
+  readonly leaders: readonly [number, number];
+  /** Whether every machine led during the stream, without any fault. */
+  readonly takesTurns: boolean;
+  /** The buyer on the smaller side, then the one on the larger; empty in a script without buyers. */
+  readonly buyers: readonly CarBuyerResult[];
+  /** `linearizable`: the checker found no violation. `judged`: it came to an end. */
+  readonly held: Readonly<
+    Record<'invariants' | 'linearizable' | 'judged' | 'answered' | 'equal', boolean>
+  >;
+}
+
+/** Plays the script. It yields from time to time, so that a page can draw. */
+export function* measureProtocol(
+  harness: AnyHarness,
+  plan: ComparisonPlan,
+): Generator<void, ProtocolMeasurements> {
+  const run = new ComparisonRun(harness, plan);
+  const { simulation, sent, executed } = run;
+  const { clients, monitor, machines, queue } = simulation;
+  const isAnswered = () => clients.unanswered() === 0;
+  const count = (
+    from: Ticks,
+    to: Ticks,
+    isCounted: (one: SentMessage) => boolean,
+    per = 1,
+  ): MessageCountsByName => {
+    const all = sent.filter((one) => one.at >= from && one.at < to && isCounted(one));
+    const sums = Object.entries(sumMessageTotals(all.map(({ name }) => ({ [name]: 1 }))));
+    const byName = Object.fromEntries(sums.map(([name, sum]) => [name, sum / per]));
+    return { at: all[0]?.at ?? from, byName };
+  };
+  const decides = ({ isForDecision }: SentMessage) => isForDecision;
+
+  if (plan.fault.hasBuyers) run.ask(0, { op: 'put', key: 'car', value: 'for sale' });
+  else run.write(0);
+  yield* run.waitFor(isAnswered);
+  yield* run.wait(quietTicks);
+  const askedAt = queue.now + messageDelayTicks;
+  run.write(run.fromLeader()[0] as number);
+  yield* run.wait(2 * quietTicks);
+  const times = executed.filter(({ at }) => at >= askedAt).map(({ at }) => at - askedAt);
+  const firstTicks = times[0] ?? Infinity;
+  const allTicks = times[plan.nodes - 1] ?? Infinity;
+  const alone = { ...count(askedAt, queue.now, decides), firstTicks, allTicks };
+
+  const streamAt = queue.now;
+  yield* run.stream(run.fromLeader()[0] as number, 30 * roundTicks, roundTicks);
+  // Some protocols decide 2, 3 or 4 commands at once.
+  const lastArrival = queue.now - roundTicks + messageDelayTicks;
+  const streamed = count(lastArrival - 24 * roundTicks, lastArrival, decides, 24);
+  yield* run.stream(run.fromLeader().at(-1) as number, quietTicks);
+  const usual = new Set(sent.filter(({ at }) => at >= streamAt).map(({ kind }) => kind));
+
+  const led = run.leaders.filter(({ at, machine }) => at >= streamAt && machine >= 0);
+  const takesTurns = new Set(led.map(({ machine }) => machine)).size === plan.nodes;
+
+  const faultAt = queue.now;
+  const client = run.fromLeader().at(-1) as number;
+  yield* run.streamThrough(client, plan.fault);
+  yield* run.stream(client, 5_000);
+  const isEqual = () => new Set(machines.map(({ service }) => service?.digest())).size === 1;
+  yield* run.waitFor(() => isAnswered() && isEqual());
+
+  const firstTimes = executed.filter(({ isFirst }) => isFirst).map(({ at }) => at);
+  const gaps = gapsIn(isAnswered() ? firstTimes : [...firstTimes, queue.now], faultAt);
+  const stop = gaps.reduce((a, b) => (b.ticks > a.ticks ? b : a), { at: faultAt, ticks: 0 });
+  const stops = gaps.filter(({ ticks }) => ticks > stopTicks);
+  const end = stop.at + stop.ticks + 1;
+  const faultEnd = faultAt + plan.fault.ticks;
+  const commands = firstTimes.filter((at) => at >= faultAt && at < faultEnd).length;
+  const leaderAt = (at: Ticks) => run.leaders.find((one) => one.at >= at)?.machine ?? -1;
+  const verdict = checkClientAnswers(simulation);
+  return {
+    script: run.script,
+    alone,
+    streamed,
+    stop,
+    stops,
+    takesTurns,
+    meanwhile: { at: faultEnd, commands },
+    extra: count(faultAt, end, ({ kind }) => !usual.has(kind)),
+    leaders: [leaderAt(faultAt), leaderAt(end)],
+    buyers: buyersIn(simulation),
+    held: {
+      invariants: monitor.violation === null,
+      linearizable: typeof verdict !== 'object',
+      judged: verdict !== 'open',
+      answered: isAnswered(),
+      equal: isEqual(),
+    },
+  };
+}
+
+function buyersIn({ clients }: Simulation): CarBuyerResult[] {
+  const calls = clients.history.filter(({ command }) => command.op === 'cas');
+  return calls.map(({ result, calledAt, answeredAt }) => ({
+    hasCar: result?.ok ?? false,
+    waitedTicks: answeredAt === null ? null : answeredAt - calledAt,
+  }));
+}
+
+/** The gaps between `times` that end after `from`. */
+function gapsIn(times: readonly Ticks[], from: Ticks): ProtocolMeasurements['stop'][] {
+  return times.flatMap((end, i) => {
+    const at = times[i - 1] ?? 0;
+    return end > from ? { at, ticks: end - at } : [];
+  });
+}
+
+interface SentMessage {
+  readonly at: Ticks;
+  readonly name: string;
+  /** Its name and its shape: a refusal or a vote for nothing is a kind of its own. */
+  readonly kind: string;
+  /** Whether its protocol counts it towards a decision. Heartbeats and forwarded requests are not. */
+  readonly isForDecision: boolean;
+}
+
+/** A cluster whose steps are decided while it runs, with a record of what it does. */
+class ComparisonRun {
+  readonly simulation: Simulation;
+  readonly sent: SentMessage[] = [];
+  /** When a replica executed a command, and whether it was the first to reach that index. */
+  readonly executed: { readonly at: Ticks; readonly isFirst: boolean }[] = [];
+  readonly leaders: { readonly at: Ticks; readonly machine: number }[] = [];
+  readonly #script: Script & { readonly steps: ScriptStep[] };
+  readonly #playback: ScriptPlayback;
+  readonly #protocol: AnyHarness['protocol'];
+  readonly #sorters = new Map<string, CountSorter<unknown> | undefined>();
+  #written = 0;
+  #reached = 0;
+  /** Without a log: the keys that some replica has taken. */
+  readonly #taken = new Set<string>();
+
+  constructor(harness: AnyHarness, { fault, nodes, seed }: ComparisonPlan) {
+    const { name: protocol, title } = (this.#protocol = harness.protocol);
+    const world = {
+      ...quietWorld,
+      seed,
+      nodes,
+      clients: nodes,
+      names: simulatedNames.slice(0, nodes),
+      pace: 'wifi' as const,
+      network: { ...quietWorld.network, delayMin: messageDelayTicks },
+      disk: { ...quietWorld.disk, delayMin: 0 },
+    };
+    const about = `${title}: ${fault.title.toLowerCase()}`;
+    this.#script = { title: about, protocol, bug: null, world, steps: [], until: 0 };
+    this.#playback = playbackOf(this.#script, harness, { trace: (event) => this.#note(event) });
+    this.simulation = this.#playback.simulation;
+    this.simulation.start();
+  }
+
+  get script(): Script {
+    return { ...this.#script, until: this.simulation.queue.now };
+  }
+
+  /** All machines in the order of their seats, from the leader on; from the first on if none leads. */
+  fromLeader(): number[] {
+    const { machines } = this.simulation;
+    const leader = Math.max(0, this.simulation.leader());
+    return machines.map((_, i) => (leader + i) % machines.length);
+  }
+
+  /** The client at that machine sends `command`. */
+  ask(client: number, command: Command): void {
+    this.#act([{ type: 'request', client, command }]);
+  }
+
+  /** The client at that machine writes a new key. */
+  write(client: number): void {
+    this.ask(client, { op: 'put', key: `k${++this.#written}`, value: 'tea' });
+  }
+
+  *stream(client: number, ticks: Ticks, every = messageDelayTicks): Generator<void> {
+    for (let passed = 0; passed < ticks; passed += every) {
+      this.write(client);
+      yield* this.wait(every);
+    }
+  }
+
+  /** The fault begins and ends while the client writes. */
+  *streamThrough(
+    client: number,
+    { hits, kind, ticks, hasBuyers }: ComparisonFault,
+  ): Generator<void> {
+    const all = this.fromLeader();
+    const from = hits(all);
+    if (kind === 'slow') return yield* this.#streamSlowed(client, ticks);
+    const to = all.filter((machine) => !from.includes(machine));
+    if (hasBuyers) return yield* this.#streamSelling(client, { from, to }, ticks);
+    if (kind === 'cut') this.#act([{ type: 'cut', from, to, bothWays: true }]);
+    else this.#act(from.map((machine) => ({ type: 'crash', machine, write: 'lost' })));
+    yield* this.stream(client, ticks);
+    if (kind === 'cut') this.#act([{ type: 'mend', from, to }]);
+    else this.#act(from.map((machine) => ({ type: 'restart', machine })));
+  }
+
+  /** The first of the smaller side and `client` buy the car. Unlike `cut`, a `link` also keeps clients on their sides. */
+  *#streamSelling(
+    client: number,
+    sides: Record<'from' | 'to', number[]>,
+    ticks: Ticks,
+  ): Generator<void> {
+    const links = (cut: 'both' | null): ScriptAction[] =>
+      sides.from.map((machine) => ({ type: 'link', machine, peers: sides.to, cut, faults: null }));
+    this.#act(links('both'));
+    for (const buyer of [sides.from[0] as number, client]) {
+      const value = `sold to ${simulatedNames[buyer]}`;
+      this.ask(buyer, { op: 'cas', key: 'car', expected: 'for sale', value });
+    }
+    yield* this.stream(client, ticks);
+    this.#act(links(null));
+  }
+
+  /** The attacker chooses its victim again after each delay, so no message of a new leader gets through. */
+  *#streamSlowed(client: number, ticks: Ticks): Generator<void> {
+    const all = this.simulation.machines.map((_, i) => i);
+    for (let passed = 0; passed < ticks; passed += messageDelayTicks) {
+      const leader = this.simulation.leader();
+      const from = leader >= 0 ? leader : Math.floor(passed / turnTicks) % all.length;
+      const others = all.filter((to) => to !== from);
+      this.#act(others.map((to) => ({ type: 'clog', from, to, ticks: messageDelayTicks + 1 })));
+      yield* this.stream(client, messageDelayTicks);
+    }
+  }
+
+  /** Plays everything before the tick that is `ticks` from now. Steps come first at one tick, also in a replay. */
+  *wait(ticks: Ticks): Generator<void> {
+    const { queue } = this.simulation;
+    const until = queue.now + ticks;
+    while (this.#playback.next < until) this.#playback.runNext();
+    queue.now = until;
+    this.leaders.push({ at: until, machine: this.simulation.leader() });
+    yield;
+  }
+
+  *waitFor(isDone: () => boolean): Generator<void> {
+    const until = this.simulation.queue.now + patienceTicks;
+    do yield* this.wait(messageDelayTicks);
+    while (!isDone() && this.simulation.queue.now < until);
+  }
+
+  #act(actions: readonly ScriptAction[]): void {
+    this.#script.steps.push(...stepsAt(this.simulation.queue.now, ...actions));
+  }
+
+  #note({ replica, cause, effects }: TraceEvent<unknown, unknown>): void {
+    const { counts } = this.#protocol;
+    const at = this.simulation.queue.now;
+    if (cause.type === 'start') this.#sorters.set(replica, counts?.sorter());
+    const sorter = this.#sorters.get(replica);
+    sorter?.begin(cause.type === 'receive' ? cause : null);
+    for (const effect of effects) {
+      if (effect.type === 'apply' && effect.command) {
+        this.executed.push({ at, isFirst: effect.index > this.#reached });
+        this.#reached = Math.max(this.#reached, effect.index);
+      }
+      if (effect.type === 'take') {
+        this.executed.push({ at, isFirst: !this.#taken.has(effect.command.key) });
+        this.#taken.add(effect.command.key);
+      }
+      if (effect.type !== 'send') continue;
+      const { name, shape } = this.#protocol.summarizeMessage(effect.message);
+      for (const to of effect.to.filter((id) => id !== replica)) {
+        const purpose = sorter?.sort(to, effect.message);
+        const isForDecision = counts?.kinds.some(({ id }) => id === purpose) ?? true;
+        this.sent.push({ at, name, kind: `${name} ${shape}`, isForDecision });
+      }
+    }
+  }
+}

@@ -1,0 +1,168 @@
+/** The exhibit "Three generals". Real cores play every world in it. */
+import { list } from '#protocols/shared/contract/words.ts';
+import { wordFor } from '#protocols/generals/events.ts';
+import {
+  attack,
+  commander,
+  retreat,
+  type Heard,
+  type Order,
+  type Rules,
+} from '#protocols/generals/rules.ts';
+import { signedOrders } from '#protocols/generals/setting.ts';
+import {
+  play,
+  situationsOf,
+  type Result,
+  type Situation,
+} from '#protocols/generals/testing/lockstep.ts';
+
+export const generalNames = ['Ana', 'Ben', 'Eva', 'Ida', 'Leo', 'Max', 'Noa', 'Uma', 'Zoe', 'Kim'];
+const ben = 1;
+const you = 2;
+
+/** What a lieutenant does, by what it heard from the commander and what the other reported. */
+type Rule = (own: Order, reported: Order) => Order;
+const following = (rule: Rule): Partial<Rules> => ({
+  majority: (own, [reported = retreat]) => rule(own, reported),
+});
+
+/** The visitor attacks or retreats. The second is the rule of the paper. */
+export type AttackOrRetreat = 'attack' | 'retreat';
+export type GeneralsSetup = 'three' | 'four' | 'signed';
+
+export interface GeneralsCase {
+  readonly liar: string;
+  /** What Ana told the other lieutenants. */
+  readonly hidden: readonly { readonly to: string; readonly order: string }[];
+  /** What reaches the visitor. */
+  readonly seen: readonly (Heard & { readonly isForged: boolean })[];
+  readonly isRight: boolean;
+  readonly outcome: string;
+  readonly why: string;
+}
+
+/** The world in which Ben lies, and the one in which Ana does. In both, Ana tells the visitor to attack. */
+export function generalsCasesOf(
+  setup: GeneralsSetup,
+  answer: AttackOrRetreat,
+): readonly GeneralsCase[] {
+  const base = {
+    n: setup === 'four' ? 4 : 3,
+    switches: setup === 'signed' ? [signedOrders.name] : [],
+    order: attack,
+    rules: setup === 'three' && answer === 'attack' ? following((own) => own) : {},
+  } as const;
+  const situations: Situation[] = [
+    { ...base, liars: [ben], lie: () => [retreat] },
+    { ...base, liars: [commander], lie: ({ to }) => [to === ben ? retreat : attack] },
+  ];
+  return situations.map((situation) => {
+    const result = play(situation);
+    const { messages, forged } = result;
+    const isForged = (path: string) => forged.some((one) => one.path === path && one.to === you);
+    return {
+      liar: generalNames[situation.liars[0] ?? 0] ?? '',
+      hidden: messages
+        .filter(({ path, to }) => path.length === 1 && to !== you)
+        .map(({ to, order }) => ({ to: generalNames[to] ?? '', order: wordFor(order) })),
+      seen: messages
+        .filter(({ to }) => to === you)
+        .map(({ path, order }) => ({ path, order, isForged: isForged(path) })),
+      isRight: result.broken === null,
+      ...verdictOn(situation, result),
+    };
+  });
+}
+
+function verdictOn({ liars, switches = [] }: Situation, { decisions, broken, forged }: Result) {
+  const own = decisions[you] ?? retreat;
+  const honest = decisions.flatMap((_, i) => (i === commander || liars.includes(i) ? [] : i));
+  const others = honest
+    .filter((i) => i !== you && decisions[i] === own)
+    .map((i) => generalNames[i] ?? '');
+  const does = `${list(['You', ...others])} ${wordFor(own)}`;
+  if (broken === 'IC1') {
+    return { outcome: `${does} alone.`, why: 'Ben follows the same rule, and does the opposite.' };
+  }
+  if (broken === 'IC2') {
+    return { outcome: `${does}, and Ana attacks alone.`, why: 'She was honest. You did not obey.' };
+  }
+  const isSigned = switches.length > 0;
+  const why = liars.includes(commander)
+    ? isSigned
+      ? 'Ana signed both orders. That convicts her, and you both know it.'
+      : 'Ana lied, but all honest generals do the same.'
+    : forged.length > 0
+      ? 'Ben cannot make Ana’s signature, so his report does not count.'
+      : 'Ana was honest, and her order is obeyed.';
+  return { outcome: `${does}.`, why };
+}
+
+/** What the commander said, and what the other lieutenant reported. */
+const cases = [
+  [attack, attack],
+  [attack, retreat],
+  [retreat, attack],
+  [retreat, retreat],
+] as const;
+export const orderCaseLabels = cases.map((orders) => orders.map(wordFor));
+
+export interface LieutenantRuleResult {
+  /** By case. */
+  readonly does: readonly string[];
+  /** In how many of the `worlds` it fails, and how in the first of them. */
+  readonly failures: number;
+  readonly worlds: number;
+  readonly how: string;
+}
+
+/** BGS2: every rule of a lieutenant, against everything that one liar of three can say. */
+export function tryAllLieutenantRules(): readonly LieutenantRuleResult[] {
+  return Array.from({ length: 16 }, (_, number) => {
+    const rule: Rule = (own, reported) => (((15 - number) >> (2 * own + reported)) & 1) as Order;
+    const situations = [1, 2, commander].flatMap((liar) => [
+      ...situationsOf({ n: 3, liars: [liar], rules: following(rule) }, [[retreat], [attack]]),
+    ]);
+    const failed = situations.filter((one) => play(one).broken !== null);
+    const [first] = failed;
+    const how = !first
+      ? ''
+      : first.liars.includes(commander)
+        ? 'a lying Ana splits you'
+        : `disobeys an honest “${wordFor(first.order)}”`;
+    const does = cases.map(([own, reported]) => wordFor(rule(own, reported)));
+    return { does, failures: failed.length, worlds: situations.length, how };
+  });
+}
+
+export interface OralMessagesCost {
+  readonly n: number;
+  readonly liars: readonly string[];
+  readonly messages: number;
+  /** By the visitor. */
+  readonly heard: readonly Heard[];
+  readonly decision: string;
+}
+
+/** OM(m) among 3m + 1 generals. Ana orders the attack, and m lieutenants always say retreat. */
+export function oralMessagesCostOf(m: number): OralMessagesCost {
+  const n = 3 * m + 1;
+  const liars = [ben, 4, 5].slice(0, m);
+  const rules = { depthFor: () => m };
+  const { messages, heard, decisions } = play({
+    n,
+    order: attack,
+    liars,
+    lie: () => [retreat],
+    rules,
+  });
+  const own = (heard[you] ?? []).toSorted((a, b) => a.path.localeCompare(b.path));
+  return {
+    n,
+    messages: messages.length,
+    heard: own,
+    liars: liars.map((i) => generalNames[i] ?? ''),
+    decision: wordFor(decisions[you] ?? retreat),
+  };
+}

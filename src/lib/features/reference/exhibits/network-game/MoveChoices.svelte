@@ -1,0 +1,68 @@
+<script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
+  import ValueIcon from '#ui/cluster/protocols/benor/ValueIcon.svelte';
+  import {
+    possibleMoves,
+    reachableDecisionsOf,
+    playerNames,
+    type NetworkGameState,
+    type GameMove,
+  } from './game.ts';
+  import { describeMoveAction, describeMoveReason } from './game-text.ts';
+  import { bitLabel } from '#ui/cluster/protocols/benor/phases.ts';
+  import PossibleOutcomes from './PossibleOutcomes.svelte';
+
+  /** The two votes that can arrive first, each with what would follow. */
+  interface Props {
+    readonly game: NetworkGameState;
+    readonly onChoose: (move: GameMove) => void;
+  }
+  const { game, onChoose }: Props = $props();
+</script>
+
+<div class="choices">
+  <!-- By position, so that the keyboard's focus stays. -->
+  {#each possibleMoves(game) as move, i (i)}
+    <button type="button" onclick={() => onChoose(move)}>
+      <span class="who row">
+        <ValueIcon value={move.received} /><Text
+          value="{playerNames[move.from]}: {bitLabel(move.received)}"
+        />
+      </span>
+      <strong><Text value="{playerNames[move.to]} {describeMoveAction(move)}." /></strong>
+      <span class="why small soft"><Text value={describeMoveReason(move)} /></span>
+      <PossibleOutcomes endings={reachableDecisionsOf(game, move)} size={28} />
+    </button>
+  {/each}
+</div>
+
+<style>
+  .choices {
+    display: grid;
+    grid-template-columns: 1fr 1fr;
+    gap: var(--s2);
+  }
+
+  button {
+    flex-direction: column;
+    gap: var(--s1);
+    align-items: stretch;
+    min-width: 0;
+    padding: var(--s2);
+    line-height: 1.3;
+    text-align: left;
+  }
+
+  .who {
+    justify-content: center;
+    min-height: var(--touch);
+    color: var(--surface);
+    background: var(--ink);
+    border-radius: var(--radius);
+  }
+
+  .why {
+    flex: 1;
+    font-weight: var(--regular);
+  }
+</style>

@@ -1,0 +1,117 @@
+<script lang="ts">
+  import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
+  import type { Guide } from '#protocols/shared/contract/guide.ts';
+  import { scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
+  import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
+  import { flowFaultsOf, recordMessageFlow, type FlowFault } from './message-flow.ts';
+  import { flowFaultTitle, flowLanesOf, messageMeaningsIn } from './message-flow-text.ts';
+  import MessageFlowDiagram from './MessageFlowDiagram.svelte';
+
+  /** One decision of the protocol, with or without a fault. The page simulates it when it is chosen. */
+  const { harness, guide }: { harness: AnyHarness; guide: Guide } = $props();
+  const { protocol } = $derived(harness);
+  const faults = $derived(flowFaultsOf(protocol));
+
+  let fault = $state<FlowFault>('none');
+  const flow = $derived(recordMessageFlow(harness, guide, fault));
+  const value = $derived(protocol.instances?.values[1]);
+</script>
+
+<section class="surface" aria-labelledby="flow">
+  <div class="head row wrap">
+    <h2 id="flow">
+      <Text value="{value ? 'One decision' : 'One command'}, {flow.names.length} replicas" />
+    </h2>
+    <SegmentedControl
+      label="Fault"
+      options={faults.map((one) => flowFaultTitle(one, protocol))}
+      chosen={faults.indexOf(fault)}
+      onChoose={(index) => (fault = faults[index] ?? 'none')}
+    />
+    <a class="button compact" href={scriptLinkOf(flow.script)}>
+      <Icon name="play" size={16} /><span>Play<span class="unseen">&nbsp;this run</span></span>
+    </a>
+  </div>
+  {#key flow}
+    <MessageFlowDiagram {flow} lanes={flowLanesOf(flow, protocol)} />
+    <dl class="small">
+      {#each messageMeaningsIn(flow, protocol, guide) as { name, means } (name)}
+        <div>
+          <dt translate="no">{name}</dt>
+          <dd class="soft"><Text value={means} /></dd>
+        </div>
+      {/each}
+    </dl>
+  {/key}
+  <p class="small soft">
+    <Text
+      value="This page has just simulated the run. Each step takes one message delay.
+      {value
+        ? `Every input is ${value}. A tick marks the moment at which a replica decides.`
+        : 'A tick marks the moment at which a replica executes the command. Heartbeats are left out.'}
+      {flow.crashed !== null ? 'Dashed messages are lost, because their receiver is down.' : ''}"
+    />
+  </p>
+</section>
+
+<style>
+  .head {
+    padding: var(--s2) var(--s2) var(--s2) var(--s4);
+    border-bottom: 1px solid var(--line);
+  }
+
+  h2 {
+    flex: 1 0 auto;
+    font-size: var(--t-m);
+  }
+
+  dl {
+    columns: 2 20rem;
+    column-gap: var(--s5);
+    padding: var(--s3) var(--s4) var(--s2);
+    border-top: 1px solid var(--line);
+  }
+
+  dl div {
+    padding-bottom: var(--s1);
+    break-inside: avoid;
+  }
+
+  dt,
+  dd {
+    display: inline;
+  }
+
+  dt {
+    margin-right: var(--s1);
+    font-weight: var(--semibold);
+  }
+
+  p {
+    padding: 0 var(--s4) var(--s3);
+  }
+
+  @media (--narrow) {
+    .head {
+      padding-left: var(--s2);
+    }
+
+    h2 {
+      padding-left: var(--s1);
+    }
+
+    .head > :global([role='radiogroup']) {
+      flex-basis: 100%;
+      flex-wrap: nowrap;
+      order: 1;
+      line-height: 1.15;
+    }
+
+    .head :global([role='radio']) {
+      flex: auto;
+      padding-inline: 6px;
+    }
+  }
+</style>

@@ -1,0 +1,278 @@
+/** Handles the lecturer's commands in the presenter's tab: it builds the status, and checks and executes each command. */
+import * as v from 'valibot';
+import { integerSchema } from '#protocols/shared/contract/client.ts';
+import type { Json } from '#protocols/shared/contract/replica.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import {
+  presenterStatusLimits,
+  type CommandRefusal,
+  type PresenterStatus,
+  type LecturerCommand,
+  type VersionedCommand,
+} from '#features/workshop/lessons/commands.ts';
+import { lessonOf } from '#features/workshop/lessons/content/index.ts';
+import type { LessonPage, LessonRun } from '#features/workshop/lessons/messages.ts';
+import {
+  availableCommands,
+  commandRefusalOf,
+  advancesByItself,
+  pageDisplayMsMin,
+  nextRefusalOf,
+  type CommandContext,
+} from '#features/workshop/lessons/command-rules.ts';
+import {
+  adjacentPages,
+  pageHistorySchema,
+  appendPage,
+} from '#features/workshop/lessons/page-history.ts';
+import { StepDurations } from '#features/workshop/lessons/step-durations.ts';
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
+import { publicItemTitleOf } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
+import { nextAgendaItem, type WorkshopController } from './workshop-controller.ts';
+import { setPendingAgenda } from '#features/workshop/ui/lessons/agendas/stored-agendas.ts';
+
+const minuteMs = 60_000;
+
+/** What outlasts a reload. `began`: the start of the lessons, in ms since 1970. */
+const shownHistorySchema = v.strictObject({
+  began: v.nullable(integerSchema),
+  pages: pageHistorySchema,
+});
+interface ShownHistory {
+  readonly began: number | null;
+  readonly pages: readonly LessonPage[];
+}
+
+export class LessonCommandHandler {
+  readonly #handle: RoomHandle;
+  readonly #controller: WorkshopController;
+  readonly #durations = new StepDurations();
+  #history: ShownHistory = { began: null, pages: [] };
+  /** It starts at the time of day, so that no command from before a reload fits. */
+  #commands: number;
+  /** The page on the screens, and since when it is shown, on the session's clock. */
+  #page = { key: '', since: 0 };
+  /** The last `playAgain`: how many seconds it should take, and when it began. */
+  #replay: { readonly seconds: number; readonly since: number } | null = null;
+
+  constructor(handle: RoomHandle, controller: WorkshopController) {
+    this.#handle = handle;
+    this.#commands = handle.session.options.clock.wallClock();
+    this.#controller = controller;
+    void handle.session.options.seat.get(this.#key).then((stored) => {
+      const parsed = v.safeParse(shownHistorySchema, stored.ok ? stored.value : null);
+      if (parsed.success) this.#history = parsed.output;
+    });
+  }
+
+  get status(): PresenterStatus {
+    const context = this.#context();
+    const { began } = this.#history;
+    const { hall, session } = this.#handle;
+    const hands = hall.guests
+      .filter(({ isPresent, handSince }) => isPresent && handSince !== null)
+      .toSorted((a, b) => (a.handSince ?? 0) - (b.handSince ?? 0));
+    return {
+      version: context.version,
+      next: this.#nextLabel(context),
+      nextRefusal: nextRefusalOf(context),
+      available: availableCommands(context),
+      isSettled: context.pageAgeMs >= pageDisplayMsMin && !context.isBusy,
+      again: this.#again(context),
+      replaying: this.#replaying(context),
+      minutes:
+        began === null
+          ? null
+          : Math.max(
+              0,
+              Math.floor((this.#handle.session.options.clock.wallClock() - began) / minuteMs),
+            ),
+      hands: hands.length,
+      firstHands: hands.slice(0, presenterStatusLimits.handsMax).map(({ id }) => id),
+      written: session.moderation.writers.latestProxied,
+      problem: this.#controller.problem.slice(0, 1_000),
+    };
+  }
+
+  /** In every facilitator's tab, since any of them may take over: the screens have shown `page` for `ms`. */
+  recordPage(page: LessonPage, ms: number): void {
+    this.#durations.tick(page.run, ms);
+    const pages = appendPage(this.#history.pages, page);
+    if (pages !== this.#history.pages) this.#save({ ...this.#history, pages });
+  }
+
+  /** Sets the clock by the presenter's status. */
+  follow({ minutes }: PresenterStatus): void {
+    if (minutes === null || minutes === this.status.minutes) return;
+    this.#save({
+      ...this.#history,
+      began: this.#handle.session.options.clock.wallClock() - minutes * minuteMs,
+    });
+  }
+
+  forgetPages(): void {
+    this.#save({ ...this.#history, pages: [] });
+  }
+
+  /** Returns why it was ignored; `null` if it was executed. */
+  execute({ version, command }: VersionedCommand): CommandRefusal | null {
+    const context = this.#context();
+    const refusal = commandRefusalOf(command, version, context);
+    if (refusal) return refusal;
+    this.#commands++;
+    this.#apply(command, context);
+    return null;
+  }
+
+  #apply(command: LecturerCommand, context: CommandContext): void {
+    const controller = this.#controller;
+    switch (command.type) {
+      case 'next':
+        return this.#next(context);
+      case 'back':
+        return controller.showEarlier(this.#adjacentPages.before);
+      case 'present':
+        return controller.showEarlier(undefined);
+      case 'closeVote':
+      case 'skip':
+        return controller.next();
+      case 'askAgain':
+        return controller.askAgain();
+      case 'showAgain':
+        return controller.showAgain();
+      case 'playAgain':
+        return this.#playAgain(context);
+      case 'finish':
+        return controller.finish();
+      case 'leave':
+        return controller.leave();
+      case 'setByName':
+        return controller.setByName(command.isByName);
+      case 'start':
+        return this.#start(command, context);
+    }
+  }
+
+  #next(context: CommandContext): void {
+    const controller = this.#controller;
+    const { agenda, isScored, isByName } = controller.workshop;
+    if (context.earlier) controller.showEarlier(this.#adjacentPages.after);
+    else if (!context.run && agenda)
+      this.#start({ choice: { agenda, index: 0 }, isScored, isByName, holder: null }, context);
+    else if (context.run?.phase === 'ask' && !context.progress.isCounting)
+      controller.startCountdown();
+    else controller.next();
+  }
+
+  /** Another agenda has its own clock, and the places of the earlier pages mean nothing in it. */
+  #start(
+    {
+      choice,
+      isScored,
+      isByName,
+      holder,
+    }: Omit<Extract<LecturerCommand, { type: 'start' }>, 'type'>,
+    { isOn }: CommandContext,
+  ): void {
+    const isOther = 'agenda' in choice && !isSame(choice.agenda, this.#controller.workshop.agenda);
+    if ('agenda' in choice) setPendingAgenda(null);
+    if (isOther || !isOn)
+      this.#save({ began: this.#handle.session.options.clock.wallClock(), pages: [] });
+    void this.#controller.start(choice, { isScored, isByName, holder });
+  }
+
+  #playAgain(context: CommandContext): void {
+    const controller = this.#controller;
+    const { agenda, isScored, isByName } = controller.workshop;
+    const shown = context.earlier ?? context.run;
+    if (!shown) return;
+    const { what, seconds } = this.#again(context);
+    this.#replay = { seconds, since: this.#handle.session.options.clock.now() };
+    if (what === 'step') return controller.playAgain(Math.max(shown.step, shown.replayTo));
+    const choice =
+      agenda && shown.place ? { agenda, index: shown.place.index } : { lesson: shown.lesson };
+    void controller.start(choice, { isScored, isByName, holder: null });
+  }
+
+  /** A lesson that has reached its verdict keeps its record, so it can only begin anew. */
+  #again({ run, earlier }: CommandContext): PresenterStatus['again'] {
+    const shown = earlier ?? run;
+    const lesson = lessonOf(shown);
+    if (!shown || !lesson) return { what: 'lesson', seconds: 0 };
+    const isOfRun = shown.lesson === run?.lesson && shown.step <= Math.max(run.step, run.replayTo);
+    return isOfRun && run.phase !== 'verdict' && shown.phase !== 'verdict'
+      ? { what: 'step', seconds: this.#durations.secondsTo(lesson, shown.step) }
+      : { what: 'lesson', seconds: this.#durations.secondsTo(lesson, 0) };
+  }
+
+  #replaying({ run, isBusy }: CommandContext): PresenterStatus['replaying'] {
+    const isUnderWay = isBusy || (run && (run.step < run.replayTo || run.phase === 'setup'));
+    if (!isUnderWay) this.#replay = null;
+    if (!this.#replay) return null;
+    const { seconds, since } = this.#replay;
+    const passed = Math.floor((this.#handle.session.options.clock.now() - since) / 1_000);
+    return { seconds, left: Math.max(0, seconds - passed) };
+  }
+
+  #nextLabel({ run, earlier, progress }: CommandContext): string {
+    if (earlier) return 'Forward';
+    if (!run) return 'Start the agenda';
+    if (advancesByItself(run)) return progress.isSlow ? 'Skip' : 'Wait for the result';
+    switch (run.phase) {
+      case 'ask':
+        return progress.isCounting ? 'Close the vote' : 'Start the countdown';
+      case 'voted':
+        return 'Go on';
+      case 'act':
+        return 'Let a bot do it';
+      case 'result':
+        return this.#isLastStep(run) ? 'See the verdict' : 'Next step';
+      default: {
+        const item = nextAgendaItem(this.#controller.workshop);
+        return item ? `Next: ${publicItemTitleOf(item)}` : 'Finish';
+      }
+    }
+  }
+
+  #isLastStep(run: LessonRun): boolean {
+    return run.step + 1 === lessonOf(run)?.steps.length;
+  }
+
+  #context(): CommandContext {
+    const { session } = this.#handle;
+    const { progress, isBusy, workshop, run: currentRun } = this.#controller;
+    const isOn = session.presenter !== null;
+    const run = isOn ? currentRun : null;
+    const earlier = workshop.earlier?.run ?? null;
+    const { isCounting, isSlow } = progress;
+    const parts = [run?.turn, run?.phase, run?.isLate, isCounting, isSlow];
+    const key = [...parts, earlier?.turn, earlier?.phase].join(' ');
+    const now = session.options.clock.now();
+    if (key !== this.#page.key) this.#page = { key, since: now };
+    return {
+      version: { commands: this.#commands, page: key },
+      pageAgeMs: now - this.#page.since,
+      run,
+      progress,
+      isOn,
+      isBusy,
+      isPrepared: workshop.agenda !== null && this.#history.began === null,
+      earlier,
+      hasPageBefore: isOn && this.#adjacentPages.before !== undefined,
+    };
+  }
+
+  get #adjacentPages() {
+    const { run, workshop } = this.#controller;
+    return adjacentPages(this.#history.pages, run, workshop.earlier);
+  }
+
+  #save(history: ShownHistory): void {
+    this.#history = history;
+    void this.#handle.session.options.seat.put(this.#key, history as unknown as Json);
+  }
+
+  get #key(): string {
+    return `synod-pages/${this.#handle.code}/${this.#handle.session.id}`;
+  }
+}

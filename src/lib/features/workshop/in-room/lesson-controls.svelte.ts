@@ -1,0 +1,194 @@
+/**
+ * Lets a facilitator lead lessons from any device: it receives the presenter's status, and sends commands to that tab.
+ * Before the lessons, the founder's tab executes commands. So a phone can start them, and the bots run on the wall.
+ */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import {
+  commandRefusalLabels,
+  type CommandRefusal,
+  type PresenterStatus,
+  type LecturerCommand,
+  type VersionedCommand,
+} from '#features/workshop/lessons/commands.ts';
+import type { LessonMessage } from '#features/workshop/lessons/messages.ts';
+import { lessonChannelOf } from '#features/workshop/activity.ts';
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
+import { PeerRequests } from '#runtime/room/peer-requests.ts';
+import type { WorkshopController } from './workshop-controller.ts';
+import type { LessonCipher } from './lesson-cipher.ts';
+import { LessonCommandHandler } from './lesson-command-handler.ts';
+
+/** In ms: the status is resent this often, and counts as lost after this long. A command times out then too. */
+const repeatMs = 1_000;
+const lostMs = 5_000;
+
+/** Has the id of the seat that this browser uses as a remote. */
+const remoteKey = 'synod-remote';
+
+export class LessonControls {
+  /** The last one that came; `null` for a guest, and before the first. */
+  status = $state.raw<PresenterStatus | null>(null);
+  isConnected = $state(false);
+  /** Whether the tab of `owner` has left the room, as far as this one can tell. */
+  isOwnerGone = $state(false);
+  /** Whether this device shows the remote instead of the lesson. */
+  isRemote = $state(false);
+  /** Why the last press did nothing. Each press makes a new object. */
+  ignored = $state.raw<{ readonly why: string } | null>(null);
+  readonly #handle: RoomHandle;
+  readonly #cipher: LessonCipher;
+  readonly #changed: () => void;
+  readonly #answers: PeerRequests<number, { readonly refusal: CommandRefusal | null }>;
+  #own: {
+    readonly controller: WorkshopController;
+    readonly commandHandler: LessonCommandHandler;
+  } | null = null;
+  #receivedAt = -Infinity;
+  #sentAt = -Infinity;
+  #lastId: number;
+
+  /** @param changed shows a change of the workshop at once */
+  constructor(handle: RoomHandle, cipher: LessonCipher, changed: () => void) {
+    const { id, options } = handle.session;
+    this.#handle = handle;
+    this.#cipher = cipher;
+    this.#changed = changed;
+    this.#answers = new PeerRequests(options.clock);
+    this.#lastId = options.clock.wallClock();
+    this.isRemote = options.platform.browserStorage.get(remoteKey) === id;
+  }
+
+  /** The facilitator whose tab executes commands: the presenter, or else the founder. */
+  get owner(): MemberId {
+    const { presenter, founder } = this.#handle.session;
+    return presenter ?? founder;
+  }
+
+  /** Only in a facilitator's tab. */
+  get commandHandler(): LessonCommandHandler | undefined {
+    return this.#own?.commandHandler;
+  }
+
+  /** A remote takes no seat, no role and no vote. */
+  setRemote(isRemote: boolean): void {
+    const { session } = this.#handle;
+    const { browserStorage } = session.options.platform;
+    this.isRemote = isRemote;
+    if (isRemote) browserStorage.set(remoteKey, session.id);
+    else browserStorage.drop(remoteKey);
+    if (isRemote) session.setWantsSeat(false);
+  }
+
+  /** Resolves to whether it was executed. If not, `ignored` says why. A start in this tab resolves when it is done. */
+  async dispatch(command: LecturerCommand): Promise<boolean> {
+    const refusal = await (this.#isForOwnTab(command)
+      ? this.#execute(command)
+      : this.#send(command));
+    this.ignore(refusal);
+    return refusal === null;
+  }
+
+  /** Says why a press did nothing; `null` takes that away. */
+  ignore(refusal: CommandRefusal | null): void {
+    this.ignored = refusal && { why: commandRefusalLabels[refusal] };
+  }
+
+  /** @param controller `null` unless this member is a facilitator */
+  tick(controller: WorkshopController | null): void {
+    const { id, facilitators, facilitatorPresence, members, options } = this.#handle.session;
+    if (controller !== (this.#own?.controller ?? null))
+      this.#own = controller && {
+        controller,
+        commandHandler: new LessonCommandHandler(this.#handle, controller),
+      };
+    if (!this.#own) {
+      this.status = null;
+      return;
+    }
+    const now = options.clock.now();
+    const isOwner = this.owner === id;
+    this.isConnected = isOwner || now - this.#receivedAt < lostMs;
+    this.isOwnerGone = !this.isConnected && !facilitatorPresence.isHere(this.owner);
+    if (!isOwner) return;
+    const { status } = this.#own.commandHandler;
+    const isNew = !isSame(status, this.status);
+    if (isNew) this.status = status;
+    if (!isNew && now - this.#sentAt < repeatMs) return;
+    this.#sentAt = now;
+    for (const { id: member } of members.present())
+      if (member !== id && facilitators.includes(member))
+        lessonChannelOf(this.#handle.session).send(member, { type: 'lessonStatus', status });
+  }
+
+  /** The guard has checked that a facilitator sent it. */
+  receive(from: MemberId, message: LessonMessage): void {
+    const { options } = this.#handle.session;
+    if (message.type === 'lessonStatus' && from === this.owner && this.#own) {
+      this.#receivedAt = options.clock.now();
+      this.isConnected = true;
+      this.isOwnerGone = false;
+      if (!isSame(message.status, this.status)) this.status = message.status;
+      this.#own.commandHandler.follow(message.status);
+      this.#followHall(from, message.status);
+    }
+    if (message.type === 'lessonReply') this.#answers.answer(message.id, message);
+    if (message.type !== 'lessonCommand') return;
+    const sent = this.#own && this.#cipher.openCommand(from, message.command);
+    if (!sent) return;
+    const refusal = this.owner === this.#handle.session.id ? this.#executeNow(sent) : 'elsewhere';
+    lessonChannelOf(this.#handle.session).send(from, {
+      type: 'lessonReply',
+      id: message.id,
+      refusal,
+    });
+  }
+
+  /** Guests of the hall talk only with its host. With the host's status, *People* works on a remote as it does there. */
+  #followHall(host: MemberId, { firstHands, written }: PresenterStatus): void {
+    const { hall, session } = this.#handle;
+    if (!hall.isHost) hall.followHands(firstHands);
+    for (const one of written) session.moderation.writers.onProxiedWrite(one, host);
+  }
+
+  /** A facilitator who starts a lesson becomes the presenter, unless the device is a remote of a tab that is here. */
+  #isForOwnTab({ type }: LecturerCommand): boolean {
+    if (this.owner === this.#handle.session.id) return true;
+    if (this.isRemote) return type === 'start' && this.isOwnerGone;
+    return type === 'start' || type === 'leave';
+  }
+
+  async #execute(command: LecturerCommand): Promise<CommandRefusal | null> {
+    if (!this.#own) return 'elsewhere';
+    const { commandHandler, controller } = this.#own;
+    const shown = this.owner === this.#handle.session.id ? this.status : null;
+    const refusal = this.#executeNow({
+      version: (shown ?? commandHandler.status).version,
+      command,
+    });
+    if (refusal === null && command.type === 'start') await controller.finished;
+    return refusal;
+  }
+
+  #executeNow(sent: VersionedCommand): CommandRefusal | null {
+    if (!this.#own) return 'elsewhere';
+    const refusal = this.#own.commandHandler.execute(sent);
+    this.#changed();
+    void this.#own.controller.finished.then(this.#changed);
+    return refusal;
+  }
+
+  async #send(command: LecturerCommand): Promise<CommandRefusal | null> {
+    const { status, owner } = this;
+    const sealed =
+      status &&
+      this.isConnected &&
+      this.#cipher.sealCommand(owner, { version: status.version, command });
+    if (!sealed) return 'silent';
+    const id = ++this.#lastId;
+    const message = { type: 'lessonCommand', id, command: sealed } as const;
+    const send = (): void => lessonChannelOf(this.#handle.session).send(owner, message);
+    const answer = await this.#answers.ask(id, { send, waitMs: lostMs });
+    return answer ? answer.refusal : 'silent';
+  }
+}

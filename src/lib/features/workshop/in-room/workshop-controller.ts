@@ -1,0 +1,494 @@
+/**
+ * A facilitator's side of lessons in a room: it assigns the roles, starts the epochs, and drives the lesson runner.
+ * Only the presenter does so. Another facilitator takes over by changing the room config, which also settles a tie.
+ */
+import {
+  lessonFromItem,
+  withRightAnswer,
+  withoutRightAnswer,
+} from '#features/workshop/lessons/agenda-lesson.ts';
+import type { Agenda, AgendaItem } from '#features/workshop/lessons/agenda.ts';
+import { lessonOf } from '#features/workshop/lessons/content/index.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import type { Ballots } from '#features/workshop/lessons/votes/ballots.ts';
+import {
+  assignRoles,
+  peopleMaxWithoutWipe,
+  wipesDisks,
+} from '#features/workshop/lessons/roles/assign-roles.ts';
+import {
+  LessonRunner,
+  emptyLessonProgress,
+  type LessonRunnerInput,
+} from '#features/workshop/lessons/lesson-runner.ts';
+import { initialLessonRun, restartStep } from '#features/workshop/lessons/run-transitions.ts';
+import type { Lesson } from '#features/workshop/lessons/lesson.ts';
+import {
+  lessonLimits,
+  type LessonPage,
+  type LessonProgress,
+  type LessonRecord,
+  type LessonReport,
+  type LessonRun,
+  type VoteState,
+  type Workshop,
+} from '#features/workshop/lessons/messages.ts';
+import type { Vote } from '#runtime/hall/content.ts';
+import {
+  hasSecretCards,
+  isQuestionPhase,
+  isStepRunning,
+  lessonRecordOf,
+  lessonRolesOf,
+  sortedById,
+  voteStateOf,
+  type RoleCandidate,
+} from '#features/workshop/lessons/lesson-run.ts';
+import { withoutPastScenes } from '#features/workshop/lessons/scenes/past-scenes.ts';
+import type { Scene } from '#runtime/hall/scene.ts';
+import { areRolesSecret, publicLessonRun } from '#features/workshop/lessons/roles/secret-roles.ts';
+import {
+  voteCountsOf,
+  unfinishedLessonRecord,
+} from '#features/workshop/lessons/votes/vote-state.ts';
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
+import {
+  resolveLessonChoice,
+  type LessonChoice,
+} from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
+import {
+  printerBoardOf,
+  startDefaultCluster,
+  startLessonCluster,
+  type LessonClusterControls,
+} from './cluster-setup.ts';
+import type { LessonCipher } from './lesson-cipher.ts';
+import { SeatRotation } from './seat-rotation.ts';
+import type { VoteCounter } from './vote-counter.ts';
+
+/** A member that has not reported for this long counts as gone, in ms. */
+const silentMs = 10_000;
+/** A step waits this long for somebody who is gone, and then begins again without them. */
+const goneMsMax = 20_000;
+
+export interface LessonStartOptions extends Pick<Workshop, 'isScored' | 'isByName'> {
+  /** Who gets the first secret card; `null`: it is drawn. */
+  readonly holder: MemberId | null;
+}
+
+/** The item after the running one. Only a facilitator's workshop has an agenda. */
+export const nextAgendaItem = ({
+  agenda,
+  run,
+}: Pick<Workshop, 'agenda' | 'run'>): AgendaItem | undefined =>
+  run?.place && agenda?.items[run.place.index + 1];
+
+const withoutEarlier = ({ earlier: _earlier, ...workshop }: Workshop): Workshop => workshop;
+
+/** What lessons need of the facilitator's screen. */
+export interface FacilitatorScreen extends LessonClusterControls {
+  setProblem(problem: string): void;
+}
+
+export class WorkshopController {
+  /** Replaced at every change. While this tab presents, it has the true roles and no cards. */
+  workshop: Workshop;
+  /** Why the last work failed, as a sentence; empty if it did not. */
+  problem = '';
+  readonly #handle: RoomHandle;
+  readonly #screen: FacilitatorScreen;
+  readonly #cipher: LessonCipher;
+  readonly #counter: VoteCounter;
+  readonly #seatRotation: SeatRotation;
+  #runner: LessonRunner | null = null;
+  /** For how many ms each member has not reported. */
+  readonly #silent = new Map<MemberId, number>();
+  /** Asynchronous tasks run one after the other. */
+  #work: Promise<void> = Promise.resolve();
+  #working = 0;
+  #isStartingCluster = false;
+  #goneMs = 0;
+  /** As of the last tick. */
+  #voters: ReadonlySet<MemberId> = new Set();
+  /** For so many more ms, voters may still be on their way back: after a reload here or there, or a takeover. */
+  #returningMs: number;
+
+  /** The workshop and its ballots are as this tab last knew them: before a reload, or from the presenter. */
+  constructor(
+    handle: RoomHandle,
+    screen: FacilitatorScreen,
+    cipher: LessonCipher,
+    { workshop, counter }: { readonly workshop: Workshop; readonly counter: VoteCounter },
+  ) {
+    this.#handle = handle;
+    this.#screen = screen;
+    this.#cipher = cipher;
+    this.#counter = counter;
+    this.#seatRotation = new SeatRotation(handle);
+    this.workshop = workshop;
+    this.#returningMs = workshop.run?.phase === 'ask' ? silentMs : 0;
+    this.#setRun(workshop.run);
+  }
+
+  /** It can be one tick ahead of `workshop.run`. */
+  get run(): LessonRun | null {
+    return this.#runner?.run ?? this.workshop.run;
+  }
+
+  /** Whether a lesson is about to begin, or to begin again. */
+  get isBusy(): boolean {
+    return this.#working > Number(this.#isStartingCluster);
+  }
+
+  /** Resolves when the work that was queued so far is done. */
+  get finished(): Promise<void> {
+    return this.#work;
+  }
+
+  get progress(): LessonProgress {
+    return this.#runner?.progress ?? emptyLessonProgress;
+  }
+
+  /** Who has voted what. Another facilitator has them as they were at most a second ago. */
+  get ballots(): Ballots {
+    return this.#counter.ballots;
+  }
+
+  /** The votes on the question of this step so far, by round and answer; empty without one. Never for a wall. */
+  get tally(): VoteState['counts'] {
+    const { run } = this.workshop;
+    const lesson = lessonOf(run);
+    const voteState = run && voteStateOf(run);
+    return lesson && voteState ? voteCountsOf(lesson, run, voteState, this.ballots) : [];
+  }
+
+  /** The finished lessons, and what the running one has so far. */
+  get records(): readonly LessonRecord[] {
+    const { run, past } = this.workshop;
+    const lesson = lessonOf(run);
+    if (!run || !lesson || run.phase === 'verdict') return past;
+    const record = unfinishedLessonRecord(lesson, publicLessonRun(lesson, run), this.ballots);
+    return record ? [...past, record].slice(-lessonLimits.pastMax) : past;
+  }
+
+  /** The workshop as every member may know it. */
+  publicWorkshop(): Workshop {
+    const workshop = withoutPastScenes(this.workshop);
+    const { run } = workshop;
+    const lesson = lessonOf(run);
+    if (!run || !lesson || !areRolesSecret(lesson, run))
+      return { ...workshop, run: run && withoutRightAnswer(run), cards: [], agenda: null };
+    const holders = run.epoch > 0 ? sortedById(run.cast) : [];
+    const cards = holders.flatMap(({ id, role }) => {
+      const sealed = this.#cipher.sealCard(id, role);
+      return sealed ? { holder: id, role: sealed } : [];
+    });
+    return { ...workshop, run: publicLessonRun(lesson, run), cards, agenda: null };
+  }
+
+  /** Another facilitator is the presenter, and has sent this. */
+  follow(workshop: Workshop): void {
+    if (this.#working > 0) return;
+    this.workshop = { ...workshop, agenda: this.workshop.agenda };
+    this.#runner = null;
+    this.#silent.clear();
+  }
+
+  /** The same for its agenda; `null` forgets it. */
+  followAgenda(agenda: Agenda | null): void {
+    if (this.#working > 0 || isSame(agenda, this.workshop.agenda)) return;
+    this.workshop = { ...this.workshop, agenda };
+  }
+
+  /** Makes this facilitator the presenter. The step begins again, with new cards if there are any. */
+  takeOver(): Promise<void> {
+    return this.#enqueue(async () => {
+      const { run, agenda } = this.workshop;
+      this.#returningMs = silentMs;
+      this.#setRun(run && { ...withRightAnswer(run, agenda), turn: this.#now });
+      if (run?.phase !== 'verdict') await this.#restart(restartStep);
+      await this.#handle.facilitator.setPresenter(this.#handle.session.id);
+    });
+  }
+
+  /** A single lesson keeps the agenda, so that the lecturer can go back to it. */
+  start(choice: LessonChoice, { holder, ...plan }: LessonStartOptions): Promise<void> {
+    return this.#enqueue(async () => {
+      const { session, facilitator } = this.#handle;
+      const run = await this.#firstRun(choice, holder);
+      const { agenda } = 'agenda' in choice ? choice : this.workshop;
+      this.workshop = { ...this.workshop, ...plan, agenda, past: this.records };
+      this.#setRun(run);
+      if (session.presenter !== session.id) await facilitator.setPresenter(session.id);
+    });
+  }
+
+  async #firstRun(choice: LessonChoice, holder: MemberId | null): Promise<LessonRun> {
+    const { session, group } = this.#handle;
+    const { content, within } = await resolveLessonChoice(choice);
+    if (!('steps' in content)) {
+      if (group) throw new Error('A group can only play the lessons of Synod.');
+      const lesson = lessonFromItem(`${content.type}/${this.#now}`, content);
+      return { ...initialLessonRun(lesson, [], this.#now), item: content, ...within };
+    }
+    const guestsFirst = this.#people.toSorted(
+      (a, b) => Number(a.id === session.id) - Number(b.id === session.id),
+    );
+    const cast = await this.#cast(content, guestsFirst, {
+      holder,
+      staying: holder ? [holder] : [],
+    });
+    return { ...initialLessonRun(content, cast, this.#now), ...within };
+  }
+
+  /** Ends the phase. After a verdict, the next item of the agenda begins, or the summary. */
+  next(): void {
+    const { run, agenda, isScored, isByName } = this.workshop;
+    if (run?.phase !== 'verdict') this.#runner?.next();
+    else if (!agenda || !run.place || !nextAgendaItem(this.workshop)) this.finish();
+    else if (this.#working === 0)
+      void this.start({ agenda, index: run.place.index + 1 }, { isScored, isByName, holder: null });
+  }
+
+  startCountdown(): void {
+    this.#runner?.startCountdown();
+  }
+
+  /** Every screen shows the result again, slowly. */
+  showAgain(): void {
+    this.#runner?.showAgain();
+  }
+
+  /** For the hall, which has no traces: see `LessonRunner.liveScene`. */
+  get liveScene(): Scene | null {
+    return this.#runner?.liveScene ?? null;
+  }
+
+  askAgain(): void {
+    this.#runner?.askAgain();
+  }
+
+  /** Holds from the next question on. */
+  setByName(isByName: boolean): void {
+    this.workshop = { ...this.workshop, isByName };
+  }
+
+  /** All screens show `page`, and the lesson waits. Without one, they show the lesson again. */
+  showEarlier(page: LessonPage | undefined): void {
+    const workshop = withoutEarlier(this.workshop);
+    this.workshop = page ? { ...workshop, earlier: page } : workshop;
+  }
+
+  /** Plays `step` of the running lesson again. The votes up to it stay. */
+  playAgain(step: number): void {
+    void this.#enqueue(() =>
+      this.#restart((lesson, run, cast) =>
+        restartStep(lesson, { ...run, step, replayTo: step }, cast),
+      ),
+    );
+  }
+
+  /** People keep their roles, unless somebody is gone or the roles are secret. */
+  async #restart(transition: typeof restartStep): Promise<void> {
+    if (!this.#runner) return;
+    const { lesson, run } = this.#runner;
+    const { present } = this.#runnerInput();
+    const isKept = run.cast.every(({ id }) => present.includes(id)) && !hasSecretCards(lesson);
+    const staying = run.cast.map(({ id }) => id);
+    const cast = isKept
+      ? run.cast
+      : await this.#cast(lesson, this.#people, { holder: null, staying });
+    this.#setRun(transition(lesson, run, cast));
+  }
+
+  /** Shows the summary on all screens. */
+  finish(): void {
+    this.workshop = { ...this.workshop, past: this.records };
+    this.#setRun(null);
+  }
+
+  /** Gives everybody a seat in a new epoch of the default protocol, and all controls. */
+  leave(): void {
+    void this.#enqueue(async () => {
+      await startDefaultCluster(this.#handle.session, this.#screen);
+      await this.#handle.facilitator.setPresenter(null);
+    });
+  }
+
+  onReport(from: MemberId, report: LessonReport): void {
+    this.#silent.set(from, 0);
+    this.#runner?.onReport(from, report);
+  }
+
+  /** Bots and screens have no vote. */
+  onVote(from: MemberId, vote: Vote): void {
+    if (this.#voters.has(from) || this.#hallVoters.includes(from)) this.#runner?.onVote(from, vote);
+  }
+
+  tick(ms: number): void {
+    const { session, facilitator } = this.#handle;
+    const runner = this.#runner;
+    this.#count(ms);
+    if (!runner) return this.#silent.clear();
+    for (const { id } of session.members.present())
+      this.#silent.set(id, (this.#silent.get(id) ?? 0) + ms);
+    this.#findVoters(ms);
+    const isWaiting = session.freeze.frozen || this.workshop.earlier !== undefined;
+    runner.tick(isWaiting ? 0 : ms);
+    const { run, lesson } = runner;
+    if (run !== this.workshop.run) this.#recordRun(lesson, run);
+    if (this.#working > 0 || run.item) return;
+    const isBlocked = isStepRunning(run) && !isWaiting && this.progress.gone.length > 0;
+    this.#goneMs = isBlocked ? this.#goneMs + ms : 0;
+    if (this.#goneMs >= goneMsMax) void this.#enqueue(() => this.#restart(restartStep));
+    else if (run.epoch === 0) {
+      // The order of the seats can tell a secret role, so such a cluster starts only with the cards.
+      const isEarly = hasSecretCards(lesson) && isQuestionPhase(run);
+      if (isEarly) return;
+      this.#isStartingCluster = true;
+      void this.#enqueue(() => startLessonCluster(session, this.#screen, runner)).then(() => {
+        this.#isStartingCluster = false;
+      });
+    } else if (run.epoch < (session.run?.genesis.epoch ?? 0)) {
+      // A facilitator has started an epoch of their own.
+      this.finish();
+      void facilitator.setPresenter(null);
+    }
+  }
+
+  /** An item without a cluster is among the finished ones only while it stands at its end, so it counts once. */
+  #recordRun(lesson: Lesson, run: LessonRun): void {
+    const past = [
+      ...this.workshop.past.filter((record) => !run.item || record.lesson !== run.lesson),
+      ...(run.phase === 'verdict' ? [lessonRecordOf(lesson, run)] : []),
+    ];
+    this.workshop = { ...this.workshop, run, past: past.slice(-lessonLimits.pastMax) };
+  }
+
+  #findVoters(ms: number): void {
+    const voters = new Set([...this.#people.map(({ id }) => id), ...this.#hallVoters]);
+    const hasLeft = [...this.#voters].some((id) => !voters.has(id));
+    this.#returningMs =
+      hasLeft && this.workshop.run?.phase === 'ask' ? silentMs : this.#returningMs - ms;
+    this.#voters = voters;
+  }
+
+  get #hallVoters(): readonly MemberId[] {
+    const { guests } = this.#handle.hall;
+    return guests
+      .filter(({ isPresent, isWatching }) => isPresent && !isWatching)
+      .map(({ id }) => id);
+  }
+
+  #count(ms: number): void {
+    // The first device of a person may still vote, so this is not done only once.
+    for (const { id, was } of this.#handle.session.moderation.rules.given) {
+      if (was) this.#counter.ballots.move(was, id);
+    }
+    this.#counter.tick(ms, this.workshop);
+    const { topScores } = this.#counter;
+    if (!isSame(topScores, this.workshop.topScores))
+      this.workshop = { ...this.workshop, topScores };
+  }
+
+  /** In ms since 1970. */
+  get #now(): number {
+    return this.#handle.session.options.clock.wallClock();
+  }
+
+  #setRun(run: LessonRun | null): void {
+    const lesson = lessonOf(run);
+    const counter = this.#counter;
+    this.showEarlier(undefined);
+    const box = {
+      get ballots() {
+        return counter.ballots;
+      },
+      isByName: () => this.workshop.isByName,
+    };
+    this.#runner =
+      lesson && run ? new LessonRunner(lesson, run, () => this.#runnerInput(), box) : null;
+    this.workshop = { ...this.workshop, run: this.#runner?.run ?? null };
+    if (this.#runner?.run.item) this.#recordRun(this.#runner.lesson, this.#runner.run);
+  }
+
+  #enqueue(work: () => Promise<void>): Promise<void> {
+    this.#working++;
+    this.#work = this.#work
+      .then(work)
+      .then(() => void (this.problem = ''))
+      .catch((error: Error) => {
+        this.problem = error.message;
+        this.#screen.setProblem(error.message);
+      })
+      .finally(() => this.#working--);
+    return this.#work;
+  }
+
+  get #present() {
+    return this.#handle.session.members
+      .present()
+      .filter(({ id }) => (this.#silent.get(id) ?? 0) < silentMs);
+  }
+
+  /** Without bots and screens, and without those whose key has not arrived yet. */
+  get #people(): readonly RoleCandidate[] {
+    const { roomConfig, relays, id: own } = this.#handle.session;
+    return this.#present
+      .filter(({ id, wantsSeat }) => wantsSeat && !roomConfig?.bots.some((bot) => bot.id === id))
+      .filter(({ id }) => id === own || relays.keyOf(id))
+      .map(({ id }) => ({ id, isBot: false }));
+  }
+
+  /** `staying`: these members get seats, even if it is the turn of others. */
+  async #cast(
+    lesson: Lesson,
+    willing: readonly RoleCandidate[],
+    {
+      holder,
+      staying,
+    }: Pick<LessonStartOptions, 'holder'> & { readonly staying: readonly MemberId[] },
+  ): Promise<LessonRun['cast']> {
+    const { bots: own, session, group } = this.#handle;
+    // A wiped disk takes the key with it. Only one role is safe from that, and the presenter gets it.
+    const isAtRisk = ({ id }: RoleCandidate): boolean =>
+      wipesDisks(lesson) && id !== session.id && session.facilitators.includes(id);
+    // In a group, no person's tab executes a wipe: see room-lessons.svelte.ts.
+    const peopleMax = group ? peopleMaxWithoutWipe(lesson) : Infinity;
+    const seats = Math.min(lessonRolesOf(lesson, Infinity).length, peopleMax);
+    const members = willing.filter((person) => !isAtRisk(person));
+    const people = await this.#seatRotation.fill(seats, members, staying);
+    const missing = (): number =>
+      lessonRolesOf(lesson, people.length).length - people.length - own.handles.length;
+    const problem = missing() > 0 ? await own.add(missing()) : '';
+    if (missing() > 0)
+      throw new Error(`This lesson needs ${missing()} more people or bots. ${problem}`);
+    const bots = own.handles.map(({ session: { id } }) => ({ id, isBot: true }));
+    return assignRoles(lesson, {
+      people,
+      bots,
+      holder,
+      facilitator: session.id,
+      random: session.options.platform.random,
+    });
+  }
+
+  #runnerInput(): LessonRunnerInput {
+    const { session } = this.#handle;
+    const { forensics } = session;
+    const cast = this.workshop.run?.cast.map(({ id }) => id) ?? [];
+    return {
+      voters: this.#voters,
+      areVotersKnown: this.#returningMs <= 0,
+      present: this.#present.map(({ id }) => id),
+      convicted: cast.filter((id) =>
+        forensics.archive?.convictions.some(({ accused }) => accused === id),
+      ),
+      wiped: cast.filter((id) => forensics.declarationOf(id).lostDisk),
+      isForked: Boolean(forensics.archive?.fork),
+      board: printerBoardOf(session, this.#screen),
+      now: this.#now,
+    };
+  }
+}

@@ -1,0 +1,189 @@
+/** What follows from a lesson and the state of its run: who plays what, what is hidden, and the verdict. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { protocolNamed } from '#protocols/registry.ts';
+import type {
+  RoleAct,
+  LessonCluster,
+  Lesson,
+  LessonQuestion,
+  LessonStep,
+  RoleSelector,
+} from './lesson.ts';
+import {
+  lessonRoles,
+  type LessonRecord,
+  type LessonPlayer,
+  type Poll,
+  type LessonRole,
+  type LessonRun,
+  type VoteState,
+} from './messages.ts';
+
+export type RoleCandidate = Omit<LessonPlayer, 'role'>;
+
+export const lessonStepOf = ({ steps }: Lesson, { step }: Pick<LessonRun, 'step'>): LessonStep =>
+  steps[step] ?? steps[0];
+
+/** The step that started the cluster of `step`. */
+export const clusterStartStep = ({ steps }: Lesson, step: number): number =>
+  steps.findLastIndex(({ cluster }, i) => cluster && i <= step);
+
+export const lessonClusterOf = (lesson: Lesson, { step }: LessonRun): LessonCluster =>
+  lesson.steps[clusterStartStep(lesson, step)]?.cluster ?? lesson.steps[0].cluster;
+
+/** Whether anybody may become its first leader, who must then transfer leadership to L. */
+export const electsFirstLeader = ({ protocol, scenario }: LessonCluster): boolean =>
+  !scenario && protocolNamed(protocol).operations.includes('transferLeadership');
+
+export const isSecretStep = (step: LessonStep | undefined): boolean =>
+  step?.acts?.some(({ card }) => card) ?? false;
+export const hasSecretCards = ({ steps }: Lesson): boolean => steps.some(isSecretStep);
+/** A lesson that plays a scenario chooses the fate of single messages, which only the simulator can. */
+export const isForRooms = ({ steps }: Lesson): boolean => !steps[0].cluster.scenario;
+/** A custom question, a custom sentence and a scenario have none. */
+export const hasCluster = ({ steps }: Lesson): boolean => steps[0].cluster.seats > 0;
+export const isCustomText = ({ item }: LessonRun): boolean => item !== undefined && 'text' in item;
+export const isQuestionPhase = ({ phase }: LessonRun): boolean =>
+  phase === 'ask' || phase === 'voted';
+/** Whether the step waits for the cluster or for acts. */
+export const isStepRunning = ({ phase }: LessonRun): boolean =>
+  ['setup', 'act', 'watch'].includes(phase);
+export const lessonActionsOf = ({ steps }: Lesson) =>
+  steps.flatMap(({ acts = [] }) => acts.flatMap(({ actions }) => actions));
+
+/** The step whose cards are secret now, if any. */
+export const currentSecretStep = (lesson: Lesson, run: LessonRun): LessonStep | undefined =>
+  [lessonStepOf(lesson, run), isQuestionPhase(run) ? lesson.steps[run.step - 1] : undefined].find(
+    isSecretStep,
+  );
+
+/** The roles of `lesson` if so many people want one. */
+export function lessonRolesOf({ steps }: Lesson, people: number): readonly LessonRole[] {
+  const clusters = steps.flatMap(({ cluster }) => cluster ?? []);
+  const sizes = clusters.map(({ seats, seatsMax = seats }) =>
+    Math.max(seats, Math.min(people, seatsMax)),
+  );
+  const seats = lessonRoles.slice(0, Math.max(...sizes));
+  return clusters.some(({ hasNewcomer }) => hasNewcomer) ? [...seats, 'Z'] : seats;
+}
+
+/** In the order of the ring. */
+export function playersOf(
+  lesson: Lesson,
+  run: LessonRun,
+  who: RoleSelector,
+): readonly LessonPlayer[] {
+  if (who !== 'all')
+    return run.cast.filter(({ role }) =>
+      typeof who === 'string' ? who === role : who.includes(role),
+    );
+  const { seats, seatsMax = seats } = lessonClusterOf(lesson, run);
+  return run.cast.filter(({ role }) => role !== 'Z').slice(0, seatsMax);
+}
+
+export const playerActOf = (
+  lesson: Lesson,
+  run: LessonRun,
+  id: MemberId,
+  step = lessonStepOf(lesson, run),
+): RoleAct | undefined =>
+  step.acts?.find(({ who }) => playersOf(lesson, run, who).some((one) => one.id === id));
+
+/** Stands in a text for the name of `id`. */
+export const mentionOf = (id: MemberId): string => `{${id}}`;
+
+/** `text` such that nothing in it counts as a role or a mention. {@link withNames} turns it back. */
+export const escapeMentions = (text: string): string => text.replaceAll('{', '{}');
+
+/** `text` with players instead of roles. */
+export const substituteRoles = ({ cast }: LessonRun, text: string): string =>
+  text.replace(/\{([A-Z])\}/g, (all, role) => {
+    const player = cast.find((one) => one.role === role);
+    return player ? mentionOf(player.id) : all;
+  });
+
+/** Plain data with names instead of the mentions in all its texts. Call it once for each text. */
+export const withNames = <T>(data: T, nameOf: (id: MemberId) => string): T =>
+  JSON.parse(JSON.stringify(data), (_key, value: unknown) =>
+    typeof value === 'string'
+      ? value.replace(/\{([\da-f]{32})?\}/g, (_all, id?: MemberId) => (id ? nameOf(id) : '{'))
+      : value,
+  ) as T;
+
+/** By id, so that the order tells nothing about the roles, and is the same on every screen. */
+export const sortedById = <T extends Pick<RoleCandidate, 'id'>>(
+  people: readonly T[],
+): readonly T[] => people.toSorted((a, b) => (a.id < b.id ? -1 : 1));
+
+export function answerChoicesOf(
+  lesson: Lesson,
+  run: LessonRun,
+  ask: LessonQuestion,
+): { answers: readonly string[]; right: number | null } {
+  if ('answers' in ask)
+    return { answers: ask.answers.map((text) => substituteRoles(run, text)), right: ask.right };
+  const suspects = sortedById(playersOf(lesson, run, ask.suspects));
+  return {
+    answers: suspects.map(({ id }) => mentionOf(id)),
+    right: suspects.findIndex(({ role }) => role === ask.right),
+  };
+}
+
+/** The vote on the question of this step, once that has been asked. */
+export const voteStateOf = ({ votes, step }: LessonRun): VoteState | undefined =>
+  votes.find((one) => one.step === step);
+
+/** The turn that the votes of the newest round name. */
+export const voteRoundOf = ({ turns }: VoteState): number => turns.at(-1) ?? 0;
+
+/** A question has at most two rounds, and the second comes before its answer is shown. */
+export const mayAskAgain = (run: LessonRun): boolean =>
+  run.phase === 'voted' && voteStateOf(run)?.turns.length === 1;
+
+/** The results from the question of `step` up to the one that answers it; `null` before that one. */
+export function settlingResults(
+  lesson: Lesson,
+  run: LessonRun,
+  step: number,
+): LessonRun['results'] | null {
+  if (!hasCluster(lesson)) return run.phase === 'verdict' ? [] : null;
+  const settling = lesson.steps.findIndex(({ settles }, i) => settles && i >= step);
+  const results = run.results.filter((one) => one.step >= step && one.step <= settling);
+  return results.at(-1)?.step === settling ? results : null;
+}
+
+/** The questions whose counts are in `run`. One has its right answer once a result has shown that. */
+export function pollsOf(lesson: Lesson, run: LessonRun): readonly Poll[] {
+  return run.votes.flatMap(({ step, turns, isByName, counts }): Poll | [] => {
+    const { ask } = lessonStepOf(lesson, { step });
+    if (!ask || counts.length === 0) return [];
+    const choices = answerChoicesOf(lesson, run, ask);
+    const answers = choices.answers.map((text, answer) => ({
+      text,
+      count: counts.at(-1)?.[answer] ?? 0,
+      before: counts.at(-2)?.[answer] ?? null,
+    }));
+    const isShown = settlingResults(lesson, run, step)?.every(({ isExpected }) => isExpected);
+    const answer = isShown
+      ? { right: choices.right, why: substituteRoles(run, ask.why) }
+      : { right: null, why: '' };
+    const texts = { given: substituteRoles(run, ask.given), text: substituteRoles(run, ask.text) };
+    return { step, turns, isByName, ...texts, answers, ...answer };
+  });
+}
+
+export function lessonRecordOf(lesson: Lesson, run: LessonRun): LessonRecord {
+  const { results } = run;
+  const other = results.find(({ isExpected }) => !isExpected);
+  const verdict = other
+    ? `This run did not go as the lesson expects. ${other.text}`
+    : substituteRoles(run, lesson.verdict);
+  const record = {
+    lesson: lesson.id,
+    title: lesson.title,
+    verdict,
+    results,
+    polls: pollsOf(lesson, run),
+  };
+  return isCustomText(run) ? { ...record, isCustomText: true } : record;
+}

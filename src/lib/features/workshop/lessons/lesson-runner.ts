@@ -1,0 +1,413 @@
+/**
+ * Moves a lesson from step to step. It knows the cluster only from the reports of the participants and from evidence.
+ * It has no clock and does no I/O: a room and a simulated cluster drive the same code.
+ */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { list } from '#protocols/shared/contract/words.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import type { PrinterStatusBoard } from '#features/printer/device/messages.ts';
+import type { Ballots } from './votes/ballots.ts';
+import {
+  isUp,
+  unexpectedOutcome,
+  type Lesson,
+  type LessonOutcome,
+  type ObservedCluster,
+} from './lesson.ts';
+import type { LessonProgress, LessonReport, LessonRun } from './messages.ts';
+import type { Vote } from '#runtime/hall/content.ts';
+import { enterStep, phaseAfterQuestion } from './run-transitions.ts';
+import { LessonStringTable } from './report.ts';
+import {
+  playerActOf,
+  answerChoicesOf,
+  lessonClusterOf,
+  substituteRoles,
+  hasSecretCards,
+  isQuestionPhase,
+  electsFirstLeader,
+  isStepRunning,
+  mayAskAgain,
+  mentionOf,
+  voteRoundOf,
+  sortedById,
+  lessonStepOf,
+  voteStateOf,
+  type RoleCandidate,
+} from './lesson-run.ts';
+import type { Scene } from '#runtime/hall/scene.ts';
+import { buildScene } from './scenes/build-scene.ts';
+import { areRolesSecret } from './roles/secret-roles.ts';
+import {
+  observeCluster,
+  withoutReportOf,
+  type LastReport,
+  type CollectedReports,
+} from './observed-cluster.ts';
+import { StepScenes } from './scenes/step-scenes.ts';
+import { withVoteChange, withVoteCounts, withOpenedVote } from './votes/vote-state.ts';
+
+/** All in ms. */
+export const lessonTimeoutsMs = {
+  /** The countdown of a vote, once the lecturer has started it. */
+  vote: 30_000,
+  /** Once all have answered, for a last change. */
+  change: 2_000,
+  act: 30_000,
+  /** For the reports that bots have acted. */
+  lateAct: 5_000,
+  /** After this long, the lesson goes on if only one report holds it up. */
+  dissent: 30_000,
+  /** After this long, screens say that a step is slow. */
+  watch: 45_000,
+  /** After this long, it goes on with what it has: no player can stop a lesson. */
+  total: 120_000,
+} as const;
+
+/** What the driver knows at a tick. */
+export interface LessonRunnerInput {
+  /** The people who are here and may answer questions. */
+  readonly voters: ReadonlySet<MemberId>;
+  /** `false` while the driver may not know all of them yet, as after a reload. */
+  readonly areVotersKnown: boolean;
+  readonly present: readonly MemberId[];
+  readonly convicted: readonly MemberId[];
+  readonly wiped: readonly MemberId[];
+  readonly isForked: boolean;
+  /** Only with a printer. */
+  readonly board?: PrinterStatusBoard | undefined;
+  /** The time that results get, in whole ms. */
+  readonly now: number;
+}
+
+/** Where the runner counts votes. It outlasts a lesson. */
+export interface BallotBox {
+  readonly ballots: Ballots;
+  /** Whether a new question announces that the lecturer may save who answered what. */
+  isByName(): boolean;
+}
+
+export const emptyLessonProgress: LessonProgress = {
+  secondsLeft: 0,
+  isCounting: false,
+  answered: 0,
+  voters: 0,
+  waiting: [],
+  helped: [],
+  gone: [],
+  isSlow: false,
+};
+
+export class LessonRunner {
+  readonly lesson: Lesson;
+  /** Replaced at every change. While its `epoch` is 0, the driver must start the cluster and call {@link started}. */
+  run: LessonRun;
+  readonly #strings: LessonStringTable;
+  /** By sender. Only those of players have a replica and an act. */
+  readonly #reports = new Map<MemberId, LessonReport>();
+  /** By player: when its replica last changed in this phase, as a value of `#elapsed`. */
+  readonly #changedAt = new Map<MemberId, number>();
+  #scenes = new StepScenes();
+  /** Whether a report has changed since the last scene. */
+  #hasChanged = false;
+  readonly #box: BallotBox;
+  readonly #getInput: () => LessonRunnerInput;
+  /** In ms since the phase began: now, the end of the countdown, and the moment at which all had answered. */
+  #elapsed = 0;
+  #closesAt: number | null = null;
+  #completeAt: number | null = null;
+
+  constructor(lesson: Lesson, run: LessonRun, getInput: () => LessonRunnerInput, box: BallotBox) {
+    this.lesson = lesson;
+    this.#strings = new LessonStringTable(lesson);
+    this.run = run;
+    this.#getInput = getInput;
+    this.#box = box;
+    this.#transition(run);
+  }
+
+  get progress(): LessonProgress {
+    const { present, wiped } = this.#getInput();
+    const { phase, cast } = this.run;
+    const ids = (people: readonly RoleCandidate[]) => sortedById(people).map(({ id }) => id);
+    const actors = isQuestionPhase(this.run) ? [] : this.#actors;
+    const end = phase === 'act' ? lessonTimeoutsMs.act : (this.#closesAt ?? 0);
+    const { answered, missing } = this.#turnout();
+    return {
+      secondsLeft: Math.max(0, Math.ceil((end - this.#elapsed) / 1_000)),
+      isCounting: this.#closesAt !== null,
+      answered,
+      voters: answered + missing,
+      waiting: ids(actors.filter(({ id }) => !this.#reports.get(id)?.actedBy)),
+      helped: ids(
+        cast.filter(({ id, isBot }) => !isBot && this.#reports.get(id)?.actedBy === 'bot'),
+      ),
+      gone: ids(cast.filter(({ id }) => !present.includes(id) && !wiped.includes(id))),
+      isSlow: isStepRunning(this.run) && this.#elapsed > lessonTimeoutsMs.watch,
+    };
+  }
+
+  /** How the cluster looks while a step runs. It changes at most once a second; `null` while screens hide the cluster. */
+  get liveScene(): Scene | null {
+    return isStepRunning(this.run) ? this.#scenes.live : null;
+  }
+
+  /** Lets every screen show the result again, slowly. Does nothing in another phase. */
+  showAgain(): void {
+    const { phase, replay } = this.run;
+    if (phase === 'result' && replay)
+      this.run = { ...this.run, replay: { ...replay, shown: replay.shown + 1 } };
+  }
+
+  started(epoch: number): void {
+    this.run = { ...this.run, epoch };
+  }
+
+  /** Records the report of a player. */
+  onReport(from: MemberId, report: LessonReport): void {
+    if (report.turn !== this.run.turn || !this.run.cast.some(({ id }) => id === from)) return;
+    const before = this.#reports.get(from)?.replica ?? null;
+    if (!isSame(report.replica, before)) {
+      this.#changedAt.set(from, this.#elapsed);
+      this.#hasChanged = true;
+    }
+    this.#reports.set(from, report);
+  }
+
+  /** Counts a vote if it answers the open round. The driver has checked that `from` may vote. */
+  onVote(from: MemberId, vote: Vote): void {
+    const { lesson, run } = this;
+    const voteState = voteStateOf(run);
+    const { ask } = lessonStepOf(lesson, run);
+    if (run.phase !== 'ask' || !ask || !voteState || vote.turn !== voteRoundOf(voteState)) return;
+    if (vote.answer < answerChoicesOf(lesson, run, ask).answers.length)
+      this.#box.ballots.cast(from, vote, (id) => this.#getInput().voters.has(id));
+  }
+
+  /** The open vote closes in `lessonTimeoutsMs.vote`. Nothing makes a countdown longer, but a freeze. */
+  startCountdown(): void {
+    if (this.run.phase === 'ask') this.#closesAt ??= this.#elapsed + lessonTimeoutsMs.vote;
+  }
+
+  /** Opens the second round of the vote that has just closed. Does nothing unless `mayAskAgain`. */
+  askAgain(): void {
+    const voteState = voteStateOf(this.run);
+    if (!voteState || !mayAskAgain(this.run)) return;
+    const turn = this.run.turn + 1;
+    const run = withVoteChange(this.run, { phase: 'ask', turns: [...voteState.turns, turn] });
+    this.#transition({ ...run, turn, phase: 'ask' });
+  }
+
+  /** `ms` have passed. Ends the phase if what it waits for has happened. */
+  tick(ms: number): void {
+    this.#elapsed += ms;
+    this.#scenes.tick(ms, this.#newScene());
+    const haveActed = this.#actors.every(({ id }) => this.#reports.get(id)?.actedBy);
+    if (this.run.phase === 'act' && haveActed) this.#transition({ ...this.run, phase: 'watch' });
+    else if (this.#isDue()) this.next();
+  }
+
+  /** Ends the phase now. If people have yet to act, bots do it for them first. */
+  next(): void {
+    const { run, lesson } = this;
+    switch (run.phase) {
+      case 'ask':
+        return this.#transition({ ...withVoteChange(run, { phase: 'voted' }), phase: 'voted' });
+      case 'voted': {
+        const phase = phaseAfterQuestion(lesson, run.step);
+        return this.#transition({ ...withVoteChange(run, { phase: 'over' }), phase });
+      }
+      case 'setup':
+        return this.#transition({ ...run, phase: 'act' });
+      case 'act':
+        return this.#transition(run.isLate ? { ...run, phase: 'watch' } : { ...run, isLate: true });
+      case 'watch':
+        return this.#endStep();
+      case 'result':
+        return this.#transition(enterStep(lesson, run, run.step + 1));
+    }
+  }
+
+  get #actors(): readonly RoleCandidate[] {
+    return this.run.cast.filter(({ id }) => playerActOf(this.lesson, this.run, id));
+  }
+
+  #transition(run: LessonRun): void {
+    if (run.turn !== this.run.turn) {
+      this.#reports.clear();
+      this.#scenes = new StepScenes();
+    }
+    this.run = withVoteCounts(
+      this.lesson,
+      withOpenedVote(run, this.#box.isByName()),
+      this.#box.ballots,
+    );
+    this.#elapsed = 0;
+    this.#changedAt.clear();
+    this.#closesAt = null;
+    this.#completeAt = null;
+  }
+
+  /** `null` if nothing has changed, or if there is nothing to show yet. */
+  #newScene(): Scene | null {
+    const { lesson, run } = this;
+    const isShown = (run.phase === 'act' || run.phase === 'watch') && !areRolesSecret(lesson, run);
+    if (!isShown || !this.#hasChanged || !this.#haveReported(null)) return null;
+    this.#hasChanged = false;
+    return buildScene(this.#collected());
+  }
+
+  /** Without a report, a replica would seem to be down. */
+  #haveReported(leftOut: MemberId | null): boolean {
+    const { present } = this.#getInput();
+    return this.run.cast.every(
+      ({ id }) => id === leftOut || this.#reports.has(id) || !present.includes(id),
+    );
+  }
+
+  #isDue(): boolean {
+    const isOverdue = this.#elapsed >= lessonTimeoutsMs.total;
+    switch (this.run.phase) {
+      case 'ask':
+        return this.#isVoteOver();
+      case 'act':
+        return this.#elapsed >= (this.run.isLate ? lessonTimeoutsMs.lateAct : lessonTimeoutsMs.act);
+      case 'setup':
+        return (
+          this.run.epoch > 0 &&
+          (isOverdue || this.#find((observed) => this.#isReady(observed)) !== null)
+        );
+      case 'watch':
+        return isOverdue || this.#findEffect() !== null;
+      default:
+        return false;
+    }
+  }
+
+  /** No share of the voters ends a vote, since a script can have any number of keys. */
+  #isVoteOver(): boolean {
+    const { answered, missing } = this.#turnout();
+    const isComplete = answered > 0 && missing === 0 && this.#getInput().areVotersKnown;
+    this.#completeAt = isComplete ? (this.#completeAt ?? this.#elapsed) : null;
+    const lastChange = (this.#completeAt ?? Infinity) + lessonTimeoutsMs.change;
+    return this.#elapsed >= Math.min(this.#closesAt ?? Infinity, lastChange);
+  }
+
+  /** Somebody who has answered counts also after leaving. */
+  #turnout(): { answered: number; missing: number } {
+    const voteState = voteStateOf(this.run);
+    if (!voteState || !isQuestionPhase(this.run)) return { answered: 0, missing: 0 };
+    const answers = this.#box.ballots.answersIn(voteRoundOf(voteState));
+    let missing = 0;
+    for (const id of this.#getInput().voters) if (!answers.has(id)) missing++;
+    return { answered: answers.size, missing };
+  }
+
+  #isReady({ all, leader, L, Z }: ObservedCluster): boolean {
+    const cluster = lessonClusterOf(this.lesson, this.run);
+    if (!all.every(isUp) || (cluster.hasNewcomer && !isUp(Z))) return false;
+    if (cluster.printer && !all.every(({ printClient }) => printClient)) return false;
+    if (!electsFirstLeader(cluster)) return true;
+    if (!leader || (leader !== L && !hasSecretCards(this.lesson))) return false;
+    // The tab of a printer keeps reading through the log, which so outgrows a report.
+    if (cluster.printer) return true;
+    return all.every(
+      ({ term, committed }) => term === leader.term && committed === leader.log.length,
+    );
+  }
+
+  /** Whether `holds` is true by all reports, or after a while by all but one. `null`: it is not. */
+  #find(
+    holds: (observed: ObservedCluster) => boolean,
+  ): { readonly leftOut: MemberId | null } | null {
+    const { cast } = this.run;
+    const collected = this.#collected();
+    const players =
+      this.#elapsed >= lessonTimeoutsMs.dissent ? sortedById(cast).map(({ id }) => id) : [];
+    for (const leftOut of [null, ...players]) {
+      if (this.#haveReported(leftOut) && holds(observeCluster(collected, leftOut)))
+        return { leftOut };
+    }
+    return null;
+  }
+
+  #findEffect() {
+    return this.#find(lessonStepOf(this.lesson, this.run).until);
+  }
+
+  #endStep(): void {
+    const { lesson, run } = this;
+    const { waits } = lessonStepOf(lesson, run);
+    const effect = this.#findEffect();
+    const leftOut = effect?.leftOut ?? null;
+    const missed =
+      this.#elapsed >= lessonTimeoutsMs.total
+        ? `The step has waited too long for ${waits}.`
+        : `The step was skipped while it waited for ${waits}.`;
+    const outcome = effect
+      ? this.#outcome(observeCluster(this.#collected(), leftOut))
+      : unexpectedOutcome(missed);
+    if (!outcome) return this.#transition(enterStep(lesson, run, run.step + 1));
+    const resolved = { ...outcome, text: substituteRoles(run, outcome.text) };
+    const last = {
+      ...resolved,
+      scene: buildScene(this.#collected(), {
+        outcome: resolved,
+        hasEffect: effect !== null,
+        leftOut,
+      }),
+      step: run.step,
+      source: effect ? this.#source(outcome, leftOut) : '',
+      at: this.#getInput().now,
+    };
+    const replay = this.#scenes.replay();
+    this.#transition({ ...run, phase: 'result', results: [...run.results, last], replay });
+    if (run.step < run.replayTo) this.next();
+  }
+
+  /** `null` if the step has no result, or if its effect has not happened. */
+  #outcome(observed: ObservedCluster): LessonOutcome | null {
+    const { until, result } = lessonStepOf(this.lesson, this.run);
+    const resolved = until(observed) ? result?.(observed) : undefined;
+    return typeof resolved === 'string' ? { text: resolved, isExpected: true } : (resolved ?? null);
+  }
+
+  /** Names the players without whose report the step would not have this outcome. */
+  #source(outcome: LessonOutcome, leftOut: MemberId | null): string {
+    const collected = this.#collected();
+    const players = sortedById(this.run.cast).map(({ id }) => id);
+    const needed = players.filter(
+      (id) =>
+        !isSame(outcome, this.#outcome(observeCluster(withoutReportOf(collected, id), leftOut))),
+    );
+    const who = needed.length === players.length ? 'every replica' : list(needed.map(mentionOf));
+    return [
+      needed.length > 0 && `Reported by ${who}.`,
+      leftOut && `The report of ${mentionOf(leftOut)} did not fit the others, and was left out.`,
+    ]
+      .filter(Boolean)
+      .join(' ');
+  }
+
+  #collected(): CollectedReports {
+    const { run, lesson } = this;
+    const { convicted, wiped, isForked, board } = this.#getInput();
+    const elapsedMs = this.#elapsed;
+    const reports = new Map<MemberId, LastReport>();
+    for (const { id } of run.cast) {
+      const replica = this.#reports.get(id)?.replica ?? null;
+      reports.set(id, { replica, stillMs: elapsedMs - (this.#changedAt.get(id) ?? 0) });
+    }
+    return {
+      lesson,
+      strings: this.#strings,
+      run,
+      reports,
+      elapsedMs,
+      convicted,
+      wiped,
+      isForked,
+      board,
+    };
+  }
+}

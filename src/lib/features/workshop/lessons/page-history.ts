@@ -1,0 +1,37 @@
+/** The pages that the screens have shown: closed votes, results and verdicts. *Back* shows them again at once. */
+import * as v from 'valibot';
+import { lessonPageSchema, type LessonPage, type LessonRun } from './messages.ts';
+
+/** Enough for the longest built-in agenda. Older pages are forgotten. */
+const pagesMax = 80;
+
+export const pageHistorySchema = v.pipe(v.array(lessonPageSchema), v.maxLength(pagesMax));
+
+export const isSamePage = (a: LessonRun, b: LessonRun | null): boolean =>
+  a.lesson === b?.lesson && a.turn === b.turn && a.phase === b.phase;
+
+const withoutReplay = ({ replay: _replay, ...run }: LessonRun): LessonRun => run;
+
+/** `pages` with `page` at their end; the same array if it is there, or if it is no page to come back to. */
+export function appendPage(pages: readonly LessonPage[], page: LessonPage): readonly LessonPage[] {
+  const { run } = page;
+  const isStill = ['voted', 'result', 'verdict'].includes(run.phase);
+  if (!isStill || pages.some((one) => isSamePage(one.run, run))) return pages;
+  return [...pages, { ...page, run: withoutReplay(run) }].slice(-pagesMax);
+}
+
+/**
+ * The neighbours of what the screens show. `after` is missing if the present comes next.
+ *
+ * @param present the running lesson
+ * @param shown the earlier page on the screens, if any
+ */
+export function adjacentPages(
+  pages: readonly LessonPage[],
+  present: LessonRun | null,
+  shown: LessonPage | undefined,
+): Record<'before' | 'after', LessonPage | undefined> {
+  const earlier = pages.filter(({ run }) => !isSamePage(run, present));
+  const at = shown ? earlier.findIndex(({ run }) => isSamePage(run, shown.run)) : earlier.length;
+  return { before: earlier[at - 1], after: earlier[at + 1] };
+}

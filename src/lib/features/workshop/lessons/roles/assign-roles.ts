@@ -1,0 +1,75 @@
+/** Who plays what in a room. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { RoleAct, LessonAction, Lesson } from '../lesson.ts';
+import type { LessonRole, LessonRun } from '../messages.ts';
+import {
+  lessonActionsOf,
+  hasSecretCards,
+  lessonRolesOf,
+  type RoleCandidate,
+} from '../lesson-run.ts';
+
+export interface RoleAssignmentOptions {
+  /** Those who are first get roles. */
+  readonly people: readonly RoleCandidate[];
+  /** Enough for the roles that are left. */
+  readonly bots: readonly RoleCandidate[];
+  readonly facilitator: MemberId;
+  /** Who gets the first secret card; `null`: it is drawn like the others. */
+  readonly holder: MemberId | null;
+  /** From 0 to 1. */
+  readonly random: () => number;
+}
+
+const isWipe = (action: LessonAction): boolean =>
+  'control' in action && action.control === 'restartWiped';
+
+/** Whether the room must allow lies for `action`. */
+export const isLieAction = (action: LessonAction): boolean =>
+  'lie' in action || ('device' in action && action.device.disk?.type === 'lying');
+
+export const wipesDisks = (lesson: Lesson): boolean => lessonActionsOf(lesson).some(isWipe);
+
+const actsOf = ({ steps }: Lesson): readonly RoleAct[] => steps.flatMap(({ acts = [] }) => acts);
+
+/** The roles that act, in the order of their first acts. */
+const actingIn = (acts: readonly RoleAct[]): readonly LessonRole[] => [
+  ...new Set(acts.flatMap(({ who }) => (who === 'all' ? [] : who))),
+];
+
+/** How many people can play if only bots may lose their disks; `Infinity` if the lesson wipes none. */
+export function peopleMaxWithoutWipe(lesson: Lesson): number {
+  const acts = actsOf(lesson);
+  const wiped = actingIn(acts.filter(({ actions }) => actions.some(isWipe)));
+  return Math.min(...wiped.map((role) => actingIn(acts).indexOf(role)));
+}
+
+/** People get the roles that act first. */
+export function assignRoles(
+  lesson: Lesson,
+  { people, bots, facilitator, holder, random }: RoleAssignmentOptions,
+): LessonRun['cast'] {
+  const roles = lessonRolesOf(lesson, people.length);
+  const acting = actingIn(actsOf(lesson));
+  // An act may name roles that exist only in a larger room.
+  const wanted = [...new Set([...acting, ...roles])].filter((role) => roles.includes(role));
+  let players = [...people, ...bots].slice(0, roles.length);
+  if (hasSecretCards(lesson)) {
+    // Among three people or more, the cards stay secret without the help of bots.
+    const areBotsLast = people.length >= 3;
+    const rankOf = ({ isBot }: RoleCandidate): number => random() + (isBot && areBotsLast ? 1 : 0);
+    const shuffled = players
+      .map((player) => ({ player, rank: rankOf(player) }))
+      .sort((a, b) => a.rank - b.rank)
+      .map(({ player }) => player);
+    const first = people.filter(({ id }) => id === holder);
+    players = [...new Set([...first, ...shuffled])];
+  }
+  // The facilitator's key signs the room config, so its disk must stay. No lesson wipes that of L.
+  // Its tab also ends sessions, so it must not be the one that sleeps or is cut off.
+  const own = players.find(({ id }) => id === facilitator);
+  if (own && (wipesDisks(lesson) || lesson.steps.some(({ look }) => look === 'sessions'))) {
+    players = players.filter((one) => one !== own).toSpliced(wanted.indexOf('L'), 0, own);
+  }
+  return roles.map((role) => ({ ...(players[wanted.indexOf(role)] as RoleCandidate), role }));
+}

@@ -1,0 +1,35 @@
+<script lang="ts">
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import type { LessonCompletion } from './completion.ts';
+
+  /** A circle that is empty, half full, or ticked. The text beside it must say the same. */
+  const { completion }: { completion: LessonCompletion } = $props();
+</script>
+
+<span class={completion}>
+  {#if completion === 'done'}<Icon name="check" size={14} />{/if}
+</span>
+
+<style>
+  span {
+    display: grid;
+    flex: none;
+    place-items: center;
+    width: 20px;
+    height: 20px;
+    background: var(--raised);
+    border: 1px solid var(--line-strong);
+    border-radius: 50%;
+  }
+
+  .begun {
+    background: linear-gradient(90deg, var(--raised) 50%, var(--ink) 50%);
+    border-color: var(--ink);
+  }
+
+  .done {
+    color: var(--surface);
+    background: var(--ok);
+    border-color: var(--ok);
+  }
+</style>

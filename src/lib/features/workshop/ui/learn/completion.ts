@@ -1,0 +1,46 @@
+/** What the progress in this browser means for the lessons. */
+import { lessonAfter } from './course.ts';
+import { lessonNamed } from '#features/workshop/lessons/content/index.ts';
+import type { Lesson } from '#features/workshop/lessons/lesson.ts';
+import {
+  markLessonDone,
+  readCourseProgress,
+  setBookmark,
+  type CourseProgress,
+} from './progress.ts';
+
+export type LessonCompletion = 'new' | 'begun' | 'done';
+
+export function lessonCompletionOf(
+  { id }: Lesson,
+  { done, bookmark }: CourseProgress,
+): LessonCompletion {
+  if (done.includes(id)) return 'done';
+  return bookmark?.id === id && bookmark.step !== null ? 'begun' : 'new';
+}
+
+/** Where the person stopped, or else the first lesson that is left; `null` if all are done. */
+export const lessonToContinue = ({ done, bookmark }: CourseProgress): Lesson | null =>
+  lessonNamed(bookmark?.id) ?? lessonAfter(null, done);
+
+/** The step at which `lesson` opens: where the person stopped, or at the question that this step answers. */
+export function stepToContinue({ id, steps }: Lesson, { bookmark }: CourseProgress): number {
+  const reached = bookmark?.id === id ? (bookmark.step ?? 0) : 0;
+  if (reached >= steps.length) return 0;
+  const asked = steps.findLastIndex(({ ask }, step) => ask && step <= reached);
+  const isOpen = asked >= 0 && !steps.slice(asked, reached).some(({ settles }) => settles);
+  return isOpen ? asked : reached;
+}
+
+export function bookmarkStep({ id, title }: Lesson, step: number): void {
+  setBookmark({ id, title, step });
+}
+
+/** Ticks `lesson`, whatever the guesses were, and moves the bookmark to the next one. */
+export function completeLesson(lesson: Lesson): void {
+  markLessonDone(lesson.id);
+  const next = lessonAfter(lesson, readCourseProgress().done);
+  setBookmark(next && { id: next.id, title: next.title, step: null });
+}
+
+export const lessonAddress = ({ id }: Lesson): string => `#/lessons/${id}`;

@@ -1,0 +1,316 @@
+/** A lesson in a simulated cluster: the runner and all participants in one place, on the cluster's clock. */
+import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
+import {
+  stepsAt,
+  type ScriptAction,
+  type Script,
+  type ScriptStep,
+} from '#protocols/shared/checking/schedule.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { protocolNamed } from '#protocols/registry.ts';
+import {
+  hasReplicaSettings,
+  setsLinkFault,
+  replicaSettingsOf,
+  type ReplicaAction,
+} from '#runtime/controls/actions.ts';
+import { Ballots } from '#features/workshop/lessons/votes/ballots.ts';
+import { isLinkCut } from '#runtime/controls/link-fault.ts';
+import { LessonRunner, type LessonRunnerInput } from '#features/workshop/lessons/lesson-runner.ts';
+import { rewindStep, runFromStep } from '#features/workshop/lessons/run-transitions.ts';
+import type { Lesson, LessonCluster } from '#features/workshop/lessons/lesson.ts';
+import type { LessonRun } from '#features/workshop/lessons/messages.ts';
+import type { Vote } from '#runtime/hall/content.ts';
+import type {
+  ProtocolEvent,
+  LessonReplicaState,
+  LessonReplica,
+  AnswerCallback,
+} from '#features/workshop/lessons/replica.ts';
+import { LessonParticipant } from '#features/workshop/lessons/participant.ts';
+import {
+  lessonClusterOf,
+  hasSecretCards,
+  electsFirstLeader,
+  playersOf,
+  lessonRolesOf,
+  voteRoundOf,
+  voteStateOf,
+} from '#features/workshop/lessons/lesson-run.ts';
+import type { SimulatedPrinting } from '#features/printer/simulation/simulated-printing.ts';
+import { SeededRandom } from '#runtime/simulator/random.ts';
+import { replicaNumbered } from '#runtime/simulator/machine.ts';
+import { timerExpiryActions, scriptActionsOf } from '#ui/screens/alone/script-actions.ts';
+import { clusterSetup, simulatedNames } from '#ui/screens/alone/scenarios.ts';
+import { Timeline } from '#ui/screens/alone/timeline.ts';
+
+/** The runner checks the reports this often, in ticks. */
+const tickMs = 100;
+/** A scenario is played this many times slower, so that people can follow it. */
+const slowdown = 6;
+/** The one person who answers the questions. */
+const voter = replicaNumbered(0);
+
+/** What a lesson loads before it begins. */
+interface LessonCode {
+  /** Of its clusters. */
+  readonly harnesses: readonly AnyHarness[];
+  /** `null` if it has no printer. */
+  readonly Printing: typeof SimulatedPrinting | null;
+}
+
+export class SimulatedLesson {
+  readonly lesson: Lesson;
+  runner: LessonRunner;
+  /** By machine. */
+  readonly participants: readonly LessonParticipant[];
+  /** Replaced whenever a cluster starts. */
+  timeline!: Timeline;
+  /** The same; `null` in a cluster without a printer. */
+  printing: SimulatedPrinting | null = null;
+  readonly #code: LessonCode;
+  readonly #seed: number;
+  readonly #box = { ballots: new Ballots(), isByName: () => false };
+  #epoch = 0;
+  /** By machine. */
+  #names: readonly string[] = [];
+  #scenario: Script | undefined;
+  /** Steps of the scenario that are still to come. */
+  #planned: ScriptStep[] = [];
+  /** Each returns whether its command has been answered. */
+  readonly #waiting = new Set<() => boolean>();
+  /** By machine: the steps with which its person set faults of links. The network does not know who has cut a link. */
+  readonly #links = new Map<number, readonly ScriptAction[]>();
+
+  /**
+   * @param seed decides the timeouts, the delays, and who gets which secret card
+   * @param step the step to go on at
+   */
+  static async open(lesson: Lesson, seed: number, step = 0): Promise<SimulatedLesson> {
+    const harnesses = lesson.steps.flatMap(({ cluster }) =>
+      cluster ? protocolNamed(cluster.protocol).harness() : [],
+    );
+    const hasPrinter = lesson.steps.some(({ cluster }) => cluster?.printer);
+    const code = {
+      harnesses: await Promise.all(harnesses),
+      Printing: hasPrinter
+        ? (await import('#features/printer/simulation/simulated-printing.ts')).SimulatedPrinting
+        : null,
+    };
+    return new SimulatedLesson(lesson, code, seed, step);
+  }
+
+  private constructor(lesson: Lesson, code: LessonCode, seed: number, step: number) {
+    this.lesson = lesson;
+    this.#code = code;
+    this.#seed = seed;
+    const run = runFromStep(lesson, this.#cast(), step);
+    this.runner = new LessonRunner(lesson, run, () => this.#runnerInput(), this.#box);
+    this.participants = run.cast.map(
+      ({ id }, i) => new LessonParticipant(id, this.#replica(i), lesson, run),
+    );
+    this.#exchange(0);
+  }
+
+  get run(): LessonRun {
+    return this.runner.run;
+  }
+
+  readonly nameOf = (id: MemberId): string =>
+    this.#names[this.run.cast.findIndex((one) => one.id === id)] ?? '';
+
+  /** The person's newest vote. */
+  get vote(): Vote | null {
+    return this.#box.ballots.newest().get(voter) ?? null;
+  }
+
+  /** Gives or changes the person's answer, while a question is open. */
+  answer(answer: number): void {
+    const voteState = voteStateOf(this.run);
+    if (voteState) this.runner.onVote(voter, { turn: voteRoundOf(voteState), answer });
+  }
+
+  /** Lets at most a tenth of a second pass. */
+  tick(ms = tickMs): void {
+    const { timeline } = this;
+    const passed = Math.min(ms, tickMs);
+    const to = timeline.now + passed;
+    const at = this.#planned[0]?.at ?? Infinity;
+    if (at <= to) {
+      this.#act(...this.#planned.filter((step) => step.at === at));
+      this.#planned = this.#planned.filter((step) => step.at > at);
+    }
+    timeline.advance(to);
+    for (const isAnswered of this.#waiting) if (isAnswered()) this.#waiting.delete(isAnswered);
+    this.#exchange(passed);
+    if (this.#planned.length === 0) this.runner.tick(passed);
+    this.#exchange(0);
+  }
+
+  next(): void {
+    this.#exchange(0);
+    this.runner.next();
+    this.#exchange(0);
+  }
+
+  back(): void {
+    const run = rewindStep(this.lesson, this.run, this.#cast());
+    this.runner = new LessonRunner(this.lesson, run, () => this.#runnerInput(), this.#box);
+    this.#exchange(0);
+  }
+
+  #exchange(ms: number): void {
+    // One person has nobody to discuss with.
+    if (this.run.phase === 'voted') this.runner.next();
+    if (this.run.epoch === 0) this.#start();
+    for (const one of this.participants) one.follow(this.run, ms);
+    for (const one of this.participants) this.runner.onReport(one.id, one.report);
+  }
+
+  #cast(): LessonRun['cast'] {
+    const roles = lessonRolesOf(this.lesson, 0);
+    const random = new SeededRandom(this.#seed + this.#epoch, 'cards');
+    const inOrder = simulatedNames.slice(0, roles.length);
+    this.#names = hasSecretCards(this.lesson) ? random.shuffle(inOrder) : inOrder;
+    return roles.map((role, i) => ({
+      role,
+      id: replicaNumbered(i),
+      isBot: false,
+    }));
+  }
+
+  #start(): void {
+    const cluster = lessonClusterOf(this.lesson, this.run);
+    const { protocol, profile = 'wifi', bug = null, switches = [] } = cluster;
+    const harness = this.#code.harnesses.find(
+      (one) => one.protocol.name === protocol,
+    ) as AnyHarness;
+    const newcomers = cluster.hasNewcomer ? 1 : 0;
+    const nodes = playersOf(this.lesson, this.run, 'all').length + newcomers;
+    this.#scenario = harness.scenarios.find(({ name }) => name === cluster.scenario)?.script;
+    const script =
+      this.#scenario ??
+      clusterSetup(protocol, { nodes, profile, switches, entries: [] }).scenario.script;
+    const names = [...this.#names];
+    // The printer has a client of its own.
+    const clients = script.world.clients + (cluster.printer ? 1 : 0);
+    const world = { ...script.world, clients, names, newcomers, seed: this.#seed + this.#epoch };
+    // Here, unlike in a room, L can simply be the first to stand for election.
+    const [timer = ''] = harness.protocol.terms.patience;
+    const stands = electsFirstLeader(cluster)
+      ? timerExpiryActions(protocolNamed(protocol), nodes, { machine: 0, timer })
+      : [];
+    const steps = [...script.steps.filter(({ at }) => at === 0), ...stepsAt(10, ...stands)];
+    this.timeline = new Timeline(
+      { ...script, title: this.lesson.title, bug, world, steps },
+      harness,
+    );
+    this.timeline.advance(10);
+    this.printing = this.#printingFor(cluster, nodes);
+    this.timeline.onEvent = (event) => {
+      const { replica, effects } = event;
+      this.printing?.onEvent(event);
+      const participant = this.participants.find(({ id }) => id === replica);
+      for (const effect of effects)
+        if (effect.type === 'note') participant?.note(effect.note as ProtocolEvent);
+    };
+    this.#planned = [];
+    this.#waiting.clear();
+    this.#links.clear();
+    this.runner.started(++this.#epoch);
+  }
+
+  #printingFor({ printer: guard }: LessonCluster, people: number): SimulatedPrinting | null {
+    const { Printing } = this.#code;
+    if (!guard || !Printing) return null;
+    const switches = { guard, waitsAtRandom: true };
+    return new Printing(this.timeline.simulation, { people, switches });
+  }
+
+  #runnerInput(): LessonRunnerInput {
+    const { last, now } = this.timeline;
+    return {
+      voters: new Set([voter]),
+      areVotersKnown: true,
+      present: this.participants.map(({ id }) => id),
+      convicted: last.convictions.map(({ accused }) => accused as MemberId),
+      wiped: [],
+      isForked: last.fork !== null,
+      board: this.printing?.printServer.board,
+      now,
+    };
+  }
+
+  #act(...actions: readonly ScriptAction[]): void {
+    this.timeline.act(this.timeline.now + 1, actions);
+  }
+
+  #replica(machine: number): LessonReplica {
+    return {
+      state: () => this.#stateOf(machine),
+      perform: (action) => this.#perform(machine, action),
+      awaitAnswer: (onAnswer) => this.#awaitAnswer(onAnswer),
+      printClient: () => this.printing?.printClients[machine] ?? null,
+      play: (after, until) => this.#plan(after, until),
+    };
+  }
+
+  #stateOf(machine: number): LessonReplicaState | null {
+    const own = this.timeline.last.replicas[machine];
+    if (!own?.summary) return null;
+    return {
+      epoch: this.#epoch,
+      condition: own.condition,
+      summary: own.summary,
+      sent: own.sent,
+      store: own.store.entries.map(({ key, value }) => [key, value]),
+      hasSettings: this.#links.has(machine) || hasReplicaSettings({ ...own, faults: [] }),
+      settings: replicaSettingsOf(own),
+      lies: own.lying,
+    };
+  }
+
+  #perform(machine: number, action: ReplicaAction): void {
+    const { last, script } = this.timeline;
+    const steps = scriptActionsOf(action, machine, last, script);
+    if (setsLinkFault(action))
+      this.#links.set(machine, [...(this.#links.get(machine) ?? []), ...steps]);
+    if (action.type !== 'healMine' && action.type !== 'healLinks')
+      return this.#act(...steps.map((step) => this.#withPeersCut(step)));
+    // As in a room, a person heals only their own faults, not those that others have set on the same links.
+    const heals = this.#links.delete(machine)
+      ? [...steps, ...[...this.#links.values()].flat()]
+      : steps.filter(({ type }) => type !== 'link');
+    if (heals.length > 0) this.#act(...heals.map((step) => this.#withPeersCut(step)));
+  }
+
+  /** A step sets both directions of a link. As in a room, it must not open one that the other end has cut. */
+  #withPeersCut(step: ScriptAction): ScriptAction {
+    if (step.type !== 'link' || step.peers.length !== 1) return step;
+    const theirs = this.#links
+      .get(step.peers[0] ?? -1)
+      ?.findLast((one) => one.type === 'link' && one.peers.includes(step.machine));
+    if (theirs?.type !== 'link') return step;
+    const isOut = isLinkCut(step, 'out') || isLinkCut(theirs, 'in');
+    const isIn = isLinkCut(step, 'in') || isLinkCut(theirs, 'out');
+    if (isOut) return { ...step, cut: isIn ? 'both' : 'out' };
+    return isIn ? { ...step, cut: 'in' } : step;
+  }
+
+  #awaitAnswer(onAnswer: AnswerCallback): void {
+    const call = this.timeline.simulation.clients.history.at(-1);
+    this.#waiting.add(() => {
+      if (!call?.result || call.answeredAt === null) return false;
+      onAnswer(call.result, call.answeredAt - call.calledAt);
+      return true;
+    });
+  }
+
+  #plan(after: number, until: number): void {
+    const steps = this.#scenario?.steps.filter(({ at }) => at > after && at <= until) ?? [];
+    const from = Math.max(this.timeline.now, this.#planned.at(-1)?.at ?? 0);
+    for (const step of steps) {
+      this.#planned.push({ ...step, at: from + slowdown * (step.at - after) });
+    }
+  }
+}

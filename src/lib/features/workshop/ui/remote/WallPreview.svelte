@@ -1,0 +1,65 @@
+<script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
+  import type { PublicLessonView } from '#features/workshop/lessons/public-view.ts';
+  import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
+  import Predictions from '#features/workshop/ui/lessons/slide/Predictions.svelte';
+  import { lecturerNotesOf } from './notes.ts';
+  import LiveVoteCounts from './LiveVoteCounts.svelte';
+
+  /** What the wall says now, so that the lecturer need not turn round. With a question, also the votes so far. */
+  const { lessons, view }: { lessons: RoomLessons; view: PublicLessonView } = $props();
+  const { question, poll, progress } = $derived(view);
+  const { workshop, agenda, controller } = $derived(lessons);
+  const run = $derived(workshop?.run);
+
+  /** The ballots are not reactive, and they arrive on their own. In ms. */
+  const refreshMs = 300;
+  let tally = $state.raw<readonly (readonly number[])[]>([]);
+  $effect(() => {
+    if (!question) return;
+    const refresh = () => (tally = controller?.tally ?? []);
+    const timer = setInterval(refresh, refreshMs);
+    refresh();
+    return () => clearInterval(timer);
+  });
+
+  const turnout = $derived(
+    [
+      `${progress.answered} of ${progress.voters} have answered.`,
+      view.phase === 'voted' && 'The vote is closed.',
+      progress.isCounting && `${progress.secondsLeft} s left.`,
+    ]
+      .filter(Boolean)
+      .join(' '),
+  );
+</script>
+
+{#if question}
+  {#if question.given !== ''}<p><Text value={question.given} /></p>{/if}
+  <p class="says" dir="auto"><Text value={question.text} /></p>
+  <p class="small number"><Text value={turnout} /></p>
+  {#if run && !workshop?.earlier}
+    <LiveVoteCounts {question} {tally} right={lecturerNotesOf(run, agenda, lessons.nameOf).right} />
+  {/if}
+{:else}
+  <p class="says" dir="auto"><Text value={view.caption} /></p>
+  {#if poll}<div class="votes"><Predictions {poll} chosen={null} isAlone={false} /></div>{/if}
+{/if}
+{#if view.status !== ''}<p class="small soft"><Text value={view.status} /></p>{/if}
+
+<style>
+  p,
+  .votes {
+    overflow-wrap: anywhere;
+  }
+
+  .votes {
+    --poll-width: 100%;
+  }
+
+  .says {
+    font-size: var(--t-l);
+    font-weight: var(--bold);
+    line-height: 1.25;
+  }
+</style>

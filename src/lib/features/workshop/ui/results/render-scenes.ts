@@ -1,0 +1,45 @@
+/** Scenes as HTML that needs no script and no other file: what the screens draw, with the rules that style it. */
+import { flushSync, mount, unmount } from 'svelte';
+import type { Scene } from '#runtime/hall/scene.ts';
+import SceneDrawing from '#ui/cluster/scene/Scene.svelte';
+import type { RenderedScenes } from './workshop-page.ts';
+
+/** `element.matches` never finds these, and the element that they belong to is enough. */
+const pseudoElements = /::?(?:before|after)\b/g;
+
+/** The variables of the page, and the rules that apply to something in `drawn`. These hold only inside a `figure`. */
+function stylesOf(rules: CSSRuleList, drawn: Element): string {
+  const texts = [...rules].map((rule) => {
+    if (rule instanceof CSSConditionRule) {
+      const inner = stylesOf(rule.cssRules, drawn);
+      return inner && `${rule.cssText.slice(0, rule.cssText.indexOf('{'))}{${inner}}`;
+    }
+    if (!(rule instanceof CSSStyleRule)) return '';
+    const { selectorText, style, cssText } = rule;
+    if (/^:root(?:,|$)/.test(selectorText)) {
+      const variables = [...style].filter((name) => name.startsWith('--'));
+      return `:root{${variables.map((name) => `${name}:${style.getPropertyValue(name) || ' '}`).join(';')}}`;
+    }
+    const selector = selectorText.replace(pseudoElements, ':where(*)');
+    return drawn.querySelector(selector) ? `figure{${cssText}}` : '';
+  });
+  return texts.join('');
+}
+
+/** @param scenes with names */
+export function renderScenes(scenes: readonly Scene[]): RenderedScenes {
+  const drawn = document.createElement('div');
+  const mounted = scenes.map((scene) => {
+    const target = drawn.appendChild(document.createElement('figure'));
+    return { scene, target, component: mount(SceneDrawing, { target, props: { scene } }) };
+  });
+  flushSync();
+  const html = new Map(mounted.map(({ scene, target }) => [scene, target.outerHTML]));
+  // A browser's translator adds sheets from elsewhere, which a page may not read.
+  const sheets = [...document.styleSheets].filter(
+    ({ href }) => !href || new URL(href).origin === location.origin,
+  );
+  const styles = sheets.map(({ cssRules }) => stylesOf(cssRules, drawn)).join('');
+  for (const { component } of mounted) void unmount(component);
+  return { html, styles };
+}

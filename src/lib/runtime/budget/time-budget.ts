@@ -1,0 +1,76 @@
+/** Measures long work, and lets a page do other things in between. */
+
+/** Milliseconds since any fixed moment. */
+export type TimeSource = () => number;
+
+const pageNow: TimeSource = () => performance.now();
+
+/** The most that the time between two readings counts: a device may have slept, or run other programs. */
+const lapMsMax = 500;
+
+/** Adds up the time of some work. Read it often. */
+export class Stopwatch {
+  readonly #now: TimeSource;
+  #readAt: number;
+  #ms = 0;
+
+  constructor(now = pageNow) {
+    this.#now = now;
+    this.#readAt = now();
+  }
+
+  /** The time so far, in ms. */
+  read(): number {
+    const now = this.#now();
+    this.#ms += Math.min(now - this.#readAt, lapMsMax);
+    this.#readAt = now;
+    return this.#ms;
+  }
+
+  /** The time since the last reading does not count. */
+  resume(): void {
+    this.#readAt = this.#now();
+  }
+
+  /** Counts from 0 again. */
+  reset(): void {
+    this.#ms = 0;
+    this.resume();
+  }
+}
+
+/** The time that may be spent on `bytes` of packed input, in ms. */
+export const timeBudgetMsFor = (
+  bytes: number,
+  { ms, msPerMebibyte }: { readonly ms: number; readonly msPerMebibyte: number },
+): number => ms + (msPerMebibyte * bytes) / 2 ** 20;
+
+/** After so much work, in ms, its progress shows whether the rest is hopeless. */
+const sampleMs = 700;
+/** The beginning of some work may be its slowest part. So only an estimate of so many times the budget counts. */
+const hopeless = 10;
+
+/** Whether work that has done `share` (0 to 1) in `spentMs` has used up `budgetMs`, or clearly will. */
+export function exceedsTimeBudget(spentMs: number, share: number, budgetMs: number): boolean {
+  return spentMs > budgetMs || (spentMs > sampleMs && spentMs > hopeless * budgetMs * share);
+}
+
+/** How long a page may be busy before it draws and answers again, in ms. */
+const busyMsMax = 40;
+
+/**
+ * Creates a function for long loops: it lets the page do its other work when that is due, and resolves to whether it
+ * did. It rejects once `signal` is aborted.
+ */
+export function createYielder(signal?: AbortSignal): () => Promise<boolean> {
+  let pausedAt = performance.now();
+  return async () => {
+    const isDue = performance.now() - pausedAt >= busyMsMax;
+    if (isDue) {
+      await new Promise((resolve) => setTimeout(resolve));
+      pausedAt = performance.now();
+    }
+    signal?.throwIfAborted();
+    return isDue;
+  };
+}

@@ -1,0 +1,197 @@
+/** The guests of a hall, as a facilitator's tab knows them: from the server, from their own word, and from its disk. */
+import * as v from 'valibot';
+import { hexToBytes } from '@noble/hashes/utils.js';
+import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { memberIdOf } from '#protocols/shared/contract/keys.ts';
+import { policyLimits } from '#signaling/rules/signed-policy.ts';
+import { signalingLimits, type PresentMember } from '#signaling/rules/messages.ts';
+import { createBucket, spendTokens, type TokenBucket } from '#signaling/rules/token-bucket.ts';
+import type { Clock } from '#runtime/tab/clock.ts';
+import type { OwnVotes } from './content.ts';
+import type { HallStore } from './connection.ts';
+import type { GuestCipher } from './sealed-frames.ts';
+import { guestMessageRules, guestMutedMs, guestRefusalRate } from './message-table.ts';
+
+/** One guest of the hall. */
+export interface HallPerson {
+  readonly id: MemberId;
+  /** What the person typed. Screens show the room's `nameOf` instead. */
+  readonly name: string;
+  /** When this tab first learned of the guest, in ms since 1970. */
+  readonly since: number;
+  readonly isPresent: boolean;
+  /** Whether it has ever proved its key to this tab. A bare socket at the server has not. */
+  readonly hasSpoken: boolean;
+  /** A screen that only watches. */
+  readonly isWatching: boolean;
+  /** When it raised its hand for a seat, in ms since 1970; `null`: the hand is down. */
+  readonly handSince: number | null;
+  /** Whether it has sent too much in the last minutes. */
+  readonly isFlooding: boolean;
+}
+
+export type NamedGuest = Pick<HallPerson, 'id' | 'name' | 'isPresent'>;
+
+const storedSchema = v.array(
+  v.strictTuple([replicaIdSchema, v.string(), integerSchema, v.nullable(integerSchema)]),
+);
+
+/** A guest stays marked for this long after it was muted, in ms: the facilitator may be busy. */
+const floodingMs = 300_000;
+/** A thousand arrivals cause few writes. */
+const storeEveryMs = 2_000;
+
+/** A guest with its cipher and its rate limits. They belong to the key, so a new connection does not refill them. */
+export class GuestSession {
+  person: HallPerson;
+  /** `null` until the server has announced the guest to this page. */
+  publicKey: Uint8Array | null = null;
+  secret: Promise<Uint8Array | null> | null = null;
+  /** `null` before the handshake. */
+  seal: GuestCipher | null = null;
+  /** Whether it has sent something under `seal`. */
+  isWelcomed = false;
+  votes: OwnVotes | null = null;
+  /** The `hand` of its last status, and the last one that this tab has lowered. */
+  hand: number | null = null;
+  loweredHand: number | null = null;
+  /** The name that was last sent to it. */
+  sentName = '';
+  /** When it last got a state of its own, by the host's clock. */
+  repeatedAt = -Infinity;
+  mutedUntil = -Infinity;
+  readonly #buckets: Partial<Record<keyof typeof guestMessageRules | 'refusals', TokenBucket>> = {};
+
+  constructor(id: MemberId, name: string, since: number) {
+    const unknown = { hasSpoken: false, isWatching: false, handSince: null, isFlooding: false };
+    this.person = { id, name, since, isPresent: false, ...unknown };
+  }
+
+  /** Whether a message of this type and size is within its rule. If so, it counts. */
+  allows(type: keyof typeof guestMessageRules, bytes: number, now: number): boolean {
+    const { kB, rate } = guestMessageRules[type];
+    return (
+      bytes <= kB * 1_000 &&
+      spendTokens((this.#buckets[type] ??= createBucket(rate, now)), rate, now)
+    );
+  }
+
+  /** Counts a frame that was dropped, and mutes the guest after too many. */
+  refuse(now: number): void {
+    const refusals = (this.#buckets.refusals ??= createBucket(guestRefusalRate, now));
+    if (!spendTokens(refusals, guestRefusalRate, now)) this.mutedUntil = now + guestMutedMs;
+  }
+}
+
+export interface GuestRegistryOptions {
+  readonly clock: Pick<Clock, 'now' | 'wallClock'>;
+  readonly store: HallStore;
+  readonly code: string;
+}
+
+export class GuestRegistry {
+  readonly #options: GuestRegistryOptions;
+  /** Earliest first. */
+  readonly #all = new Map<MemberId, GuestSession>();
+  #people: readonly HallPerson[] | null = [];
+  #named: readonly HallPerson[] | null = null;
+  #present = 0;
+  #stored: { people: readonly HallPerson[]; at: number } = { people: [], at: -Infinity };
+
+  constructor(options: GuestRegistryOptions) {
+    this.#options = options;
+  }
+
+  /** It stays the same array until somebody changes. */
+  get people(): readonly HallPerson[] {
+    return (this.#people ??= Array.from(this.#all.values(), ({ person }) => person));
+  }
+
+  /** The same people. It stays the same array until somebody comes or goes. */
+  get named(): readonly NamedGuest[] {
+    return (this.#named ??= this.people);
+  }
+
+  get(id: MemberId): GuestSession | undefined {
+    return this.#all.get(id);
+  }
+
+  all(): Iterable<GuestSession> {
+    return this.#all.values();
+  }
+
+  /** Notes a guest whom the server announces. `null` if its key is not that of its id, or the hall is full. */
+  add({ id, name, publicKey }: PresentMember): GuestSession | null {
+    const key = hexToBytes(publicKey);
+    const member = memberIdOf(key);
+    const guest =
+      this.#all.get(member) ?? new GuestSession(member, name, this.#options.clock.wallClock());
+    const fits = guest.person.isPresent || this.#present < signalingLimits.hallGuestsMax;
+    if (member !== id || !fits) return null;
+    this.#all.set(member, guest);
+    guest.publicKey = key;
+    this.update(guest, { isPresent: true });
+    if (this.#all.size > policyLimits.admittedGuestsMax) this.#forgetOne();
+    return guest;
+  }
+
+  /** A socket that never spoke leaves no trace, unless it has sent too much. */
+  leave(id: MemberId): void {
+    const guest = this.#all.get(id);
+    if (!guest?.person.isPresent) return;
+    this.update(guest, { isPresent: false });
+    if (!guest.person.hasSpoken && !guest.person.isFlooding) this.#all.delete(id);
+  }
+
+  update(guest: GuestSession, changes: Partial<HallPerson>): void {
+    const before = guest.person;
+    if (
+      Object.entries(changes).every(([name, value]) => before[name as keyof HallPerson] === value)
+    )
+      return;
+    guest.person = { ...before, ...changes };
+    this.#present += Number(guest.person.isPresent) - Number(before.isPresent);
+    if (guest.person.isPresent !== before.isPresent) this.#named = null;
+    this.#people = null;
+  }
+
+  /** Adds the guests of an earlier page, as absent: a lock admits only those on the list, and results need their names. */
+  async load(): Promise<void> {
+    const stored = v.safeParse(storedSchema, (await this.#options.store.get(this.#key)).value);
+    for (const [id, name, since, handSince] of stored.success ? stored.output : []) {
+      const guest = this.#all.get(id) ?? new GuestSession(id, name, since);
+      this.#all.set(id, guest);
+      this.update(guest, { since, handSince, hasSpoken: true });
+    }
+    this.#named = null;
+  }
+
+  /** Marks those who flood, and stores the list. To be called several times a second. */
+  tick(): void {
+    const now = this.#options.clock.now();
+    for (const guest of this.#all.values()) {
+      const isFlooding = now < guest.mutedUntil + floodingMs;
+      if (isFlooding !== guest.person.isFlooding) this.update(guest, { isFlooding });
+    }
+    const { people } = this;
+    const isStored = people === this.#stored.people || people.length === 0;
+    if (isStored || now - this.#stored.at < storeEveryMs) return;
+    this.#stored = { people, at: now };
+    const rows = people
+      .filter(({ hasSpoken }) => hasSpoken)
+      .map(({ id, name, since, handSince }) => [id, name, since, handSince]);
+    void this.#options.store.put(this.#key, rows);
+  }
+
+  get #key(): string {
+    return `hall/${this.#options.code}`;
+  }
+
+  /** If a script brings too many keys, its own go first. */
+  #forgetOne(): void {
+    const last = this.people.findLast(({ isPresent }) => !isPresent);
+    if (last) this.#all.delete(last.id);
+    this.#people = null;
+  }
+}

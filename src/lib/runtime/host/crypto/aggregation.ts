@@ -1,0 +1,95 @@
+/** Adds signature shares and checks the sum once. Only if that check fails, it searches for the false shares. */
+import {
+  bitmapOf,
+  type Aggregate,
+  type AggregateAnswer,
+} from '#protocols/shared/kit/signatures/aggregate.ts';
+import { canonical } from '#protocols/shared/kit/encoding/canonical.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { Json } from '#protocols/shared/contract/replica.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
+
+/** BLS in a tab, sums of a keyed hash in the simulator. A sum with one false share must be false. */
+export interface AggregateScheme {
+  /** In the order of the roster. */
+  readonly voters: readonly MemberId[];
+  /** Whether this is a well-formed share. Nothing else may be added. */
+  isShare(share: string): boolean;
+  /** The sum of `shares`. */
+  add(shares: readonly string[]): string;
+  /** Whether it is the sum of the shares of exactly these signers. Slow. Never throws. */
+  isGood(aggregate: Aggregate): boolean;
+}
+
+/** @param shares equal bodies of distinct voters, each with a share */
+export function aggregateShares(
+  scheme: AggregateScheme,
+  shares: readonly Signed[],
+): AggregateAnswer {
+  const [first] = shares;
+  if (!first) throw new Error('no shares to add');
+  const wellFormed = shares.filter(({ share }) => share !== undefined && scheme.isShare(share));
+  const malformed = shares.filter((share) => !wellFormed.includes(share));
+  const combined = aggregateOf(scheme, wellFormed);
+  const isGood = combined !== null && scheme.isGood(combined);
+  if (isGood && malformed.length === 0) return { type: 'aggregate', aggregate: combined };
+  const found = isGood ? malformed : [...malformed, ...falseAmong(scheme, wellFormed)];
+  const signers = found.map(({ signer }) => signer);
+  return { type: 'falseShares', body: first.body, signers };
+}
+
+/** Bisection. The sum of `shares` is known to be false; so if one half is good, the other half is false. */
+function falseAmong(scheme: AggregateScheme, shares: readonly Signed[]): readonly Signed[] {
+  if (shares.length < 2) return shares;
+  const middle = shares.length >> 1;
+  const left = shares.slice(0, middle);
+  const right = shares.slice(middle);
+  if (isGood(scheme, left)) return falseAmong(scheme, right);
+  const rightIsGood = isGood(scheme, right);
+  return [...falseAmong(scheme, left), ...(rightIsGood ? [] : falseAmong(scheme, right))];
+}
+
+function isGood(scheme: AggregateScheme, shares: readonly Signed[]): boolean {
+  const combined = aggregateOf(scheme, shares);
+  return combined !== null && scheme.isGood(combined);
+}
+
+/** `null` without shares. */
+function aggregateOf(scheme: AggregateScheme, shares: readonly Signed[]): Aggregate | null {
+  const [first] = shares;
+  if (!first) return null;
+  const signers = bitmapOf(
+    shares.map(({ signer }) => signer),
+    scheme.voters,
+  );
+  return {
+    body: first.body,
+    signers,
+    aggregate: scheme.add(shares.map(({ share = '' }) => share)),
+  };
+}
+
+/** The `statements` with a false share. Equal bodies are checked together. Statements without a share are skipped. */
+export function falseSharesAmong(
+  scheme: AggregateScheme,
+  statements: readonly Signed[],
+): readonly Signed[] {
+  /** Of equal bodies, each signer once. */
+  const groups = new Map<string, Map<MemberId, Signed>>();
+  for (const statement of statements) {
+    if (statement.share === undefined) continue;
+    const text = canonical(statement.body as unknown as Json);
+    let again = 0;
+    while (groups.get(`${again} ${text}`)?.has(statement.signer)) again++;
+    const key = `${again} ${text}`;
+    groups.set(
+      key,
+      (groups.get(key) ?? new Map<MemberId, Signed>()).set(statement.signer, statement),
+    );
+  }
+  return [...groups.values()].flatMap((group) => {
+    const answer = aggregateShares(scheme, [...group.values()]);
+    if (answer.type === 'aggregate') return [];
+    return answer.signers.flatMap((signer) => group.get(signer) ?? []);
+  });
+}

@@ -1,0 +1,55 @@
+/** Runs the jobs that a core requests: flips, and work that needs keys. */
+import type { JobResult, Job, KeyAnswer, KeyJob } from '#protocols/shared/contract/replica.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
+import type { HostEnvironment } from '../environment.ts';
+import type { ReplicaHostOptions } from '../host.ts';
+import { isPromise, type MaybePromise, type Verifier } from './signer.ts';
+
+/** @param receive gets the answer, at once or later; a crash in between loses it. */
+export function runCoreJob(
+  { answer }: Pick<ReplicaHostOptions, 'answer'>,
+  environment: Pick<HostEnvironment<unknown, unknown>, 'random'>,
+  job: Job,
+  receive: (arrival: { readonly type: 'answer'; readonly answer: JobResult }) => void,
+): void {
+  const deliver = (result: JobResult): void => receive({ type: 'answer', answer: result });
+  if (job.type === 'flip') {
+    return deliver({ type: 'flipped', value: environment.random('flip') % job.below });
+  }
+  if (!answer) throw new Error('this host cannot run jobs');
+  const result = answer(job);
+  // Outside the promise, which would swallow the core's exceptions.
+  if (isPromise(result)) void result.then((later) => queueMicrotask(() => deliver(later)));
+  else deliver(result);
+}
+
+/**
+ * Runs jobs with the keys of an epoch. `refused` first gets every statement with a false share. The statement's
+ * signature covers the share, so it convicts the signer.
+ */
+export function createKeyJobRunner(
+  verifier: Verifier,
+  refused: (statement: Signed) => void,
+): (job: KeyJob) => MaybePromise<KeyAnswer> {
+  const { aggregates, threshold } = verifier;
+  const checkAnswer = (job: KeyJob, result: KeyAnswer): MaybePromise<KeyAnswer> => {
+    if (result.type === 'falseShares' && 'shares' in job) {
+      for (const share of job.shares) if (result.signers.includes(share.signer)) refused(share);
+    }
+    if (result.type !== 'decrypted') return result;
+    // These requests have not passed an `InboundVerifier`.
+    const checks = result.batch.map((request) => verifier.verifyRequest(request));
+    const withValidBatch = (good: readonly unknown[]) =>
+      good.every(Boolean) ? result : { ...result, batch: [] };
+    return checks.some(isPromise)
+      ? Promise.all(checks).then(withValidBatch)
+      : withValidBatch(checks);
+  };
+  return (job) => {
+    const result = job.type === 'aggregate' ? aggregates?.answer(job) : threshold?.answer(job);
+    if (!result) throw new Error(`this epoch has no keys for the job ${job.type}`);
+    return isPromise(result)
+      ? result.then((later) => checkAnswer(job, later))
+      : checkAnswer(job, result);
+  };
+}

@@ -1,0 +1,65 @@
+/** Finds everything in a message that claims to be signed: statements, aggregates and clients' requests. */
+import {
+  isAggregate,
+  statementsOf,
+  type Aggregate,
+} from '#protocols/shared/kit/signatures/aggregate.ts';
+import type { SignedRequest } from '#protocols/shared/contract/client.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { isSigned, isSignedRequest, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
+
+export interface SignatureClaims {
+  /** Outermost first: if the whole is forged, its parts need no check. */
+  readonly statements: Signed[];
+  readonly requests: SignedRequest[];
+  readonly aggregates: Aggregate[];
+}
+
+/** Searches all of `value`, which has passed a schema. */
+export function signatureClaimsIn(value: unknown): SignatureClaims {
+  const claims: SignatureClaims = { statements: [], requests: [], aggregates: [] };
+  if (typeof value === 'object' && value !== null) collect(value, claims);
+  return claims;
+}
+
+/** The statement in `message`, if it is signed by `signer` and nothing else in it needs to be verified. */
+export function soleStatementIn(message: unknown, signer: MemberId): Signed | null {
+  const { statements, requests, aggregates } = signatureClaimsIn(message);
+  const [statement] = statements;
+  const isSole = statements.length === 1 && requests.length === 0 && aggregates.length === 0;
+  return isSole && statement?.signer === signer ? statement : null;
+}
+
+/** The statements of `self` in `value`, alone or with others; without those that it only passes on. */
+export function ownStatementsIn(
+  value: unknown,
+  self: MemberId,
+  voters: readonly MemberId[],
+): Signed[] {
+  const { statements, aggregates } = signatureClaimsIn(value);
+  const shown = aggregates.flatMap((aggregate) => statementsOf(aggregate, voters));
+  return [...statements, ...shown].filter(({ signer }) => signer === self);
+}
+
+function collect(value: object, claims: SignatureClaims): void {
+  if (Array.isArray(value)) {
+    for (const part of value as unknown[]) {
+      if (typeof part === 'object' && part !== null) collect(part, claims);
+    }
+  } else if (isSignedRequest(value)) {
+    claims.requests.push(value);
+  } else if (isSigned(value)) {
+    claims.statements.push(value);
+    collectParts(value.body, claims);
+  } else if (isAggregate(value)) {
+    claims.aggregates.push(value);
+  } else collectParts(value, claims);
+}
+
+function collectParts(whole: object, claims: SignatureClaims): void {
+  // A value that has passed a schema has no inherited fields, so `for … in` is safe and makes no list.
+  for (const key in whole) {
+    const part = (whole as Record<string, unknown>)[key];
+    if (typeof part === 'object' && part !== null) collect(part, claims);
+  }
+}

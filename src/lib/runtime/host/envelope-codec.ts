@@ -1,0 +1,130 @@
+/**
+ * Envelopes of one protocol as bytes. Messages that the protocol's codec supports are binary, all others JSON. Without
+ * a codec the whole envelope is JSON, which any debugger shows. Either way the schema checks what arrives. A failure is
+ * a value that is counted and shown, never an exception.
+ *
+ * | bytes | of a binary envelope |
+ * |---|---|
+ * | 1 | {@link binaryEnvelopeMarker}; JSON and packed data begin with other bytes |
+ * | 8 | `cluster` |
+ * | 1– each | `incarnation`, `lamport`, the length of `clock` and its counts, the number of messages |
+ * | | for each message: 1 and the codec's bytes, which have a known end; or 0, the length of the JSON, and the JSON |
+ */
+import * as v from 'valibot';
+import { integerBlock } from '#protocols/shared/kit/encoding/binary-blocks.ts';
+import { Reader, Writer, type Codec } from '#protocols/shared/kit/encoding/binary.ts';
+import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Protocol } from '#protocols/shared/contract/protocol.ts';
+import type { Envelope } from './environment.ts';
+import { packMessages, unpackMessages } from './packing.ts';
+import {
+  bytesOfJson,
+  clusterSchema,
+  validateWithSchema,
+  parseJsonBytes,
+  type Decoded,
+} from './wire.ts';
+
+export const binaryEnvelopeMarker = 1;
+const clusterBytes = 8;
+
+export function envelopeSchema<M>(
+  message: v.GenericSchema<unknown, M>,
+): v.GenericSchema<unknown, Envelope<M>> {
+  return v.strictObject({
+    cluster: clusterSchema,
+    incarnation: integerSchema,
+    lamport: integerSchema,
+    clock: v.pipe(v.array(integerSchema), v.maxLength(limits.votersMax)),
+    messages: v.pipe(v.array(message), v.maxLength(limits.messagesPerEnvelopeMax)),
+  });
+}
+
+export class EnvelopeCodec<M> {
+  readonly #schema: v.GenericSchema<unknown, Envelope<M>>;
+  readonly #codec: Codec<M> | null;
+
+  constructor({ message, codec }: Pick<Protocol<M, unknown, unknown>, 'message' | 'codec'>) {
+    this.#codec = codec ?? null;
+    this.#schema = envelopeSchema(message);
+  }
+
+  /** One envelope, or several if one would exceed what a receiver accepts. */
+  encode(envelope: Envelope<M>): Uint8Array[] {
+    const { messages } = envelope;
+    const plain = this.#codec ? write(this.#codec, envelope) : bytesOfJson(envelope);
+    const fits =
+      plain.byteLength <= limits.messageBytesMax &&
+      messages.length <= limits.messagesPerEnvelopeMax;
+    if (fits || messages.length < 2) return [packMessages(plain)];
+    const middle = messages.length >> 1;
+    return [messages.slice(0, middle), messages.slice(middle)].flatMap((some) =>
+      this.encode({ ...envelope, messages: some }),
+    );
+  }
+
+  /** `value`, if it is an envelope of this protocol. */
+  validate(value: unknown): Decoded<Envelope<M>> {
+    return validateWithSchema(this.#schema, value);
+  }
+
+  decode(bytes: Uint8Array): Decoded<Envelope<M>> {
+    const unpacked = unpackMessages(bytes, limits.messageBytesMax);
+    if (!unpacked.ok) return unpacked;
+    const { plain } = unpacked;
+    const isBinary = this.#codec !== null && plain[0] === binaryEnvelopeMarker;
+    const envelope = isBinary ? read(this.#codec, plain) : parseJsonBytes(plain);
+    return envelope.ok ? validateWithSchema(this.#schema, envelope.value) : envelope;
+  }
+}
+
+function write<M>(codec: Codec<M>, envelope: Envelope<M>): Uint8Array<ArrayBuffer> {
+  const { cluster, incarnation, lamport, clock, messages } = envelope;
+  const out = new Writer();
+  out.byte(binaryEnvelopeMarker);
+  for (let i = 0; i < clusterBytes; i++) out.byte(parseInt(cluster.slice(2 * i, 2 * i + 2), 16));
+  const counts = [incarnation, lamport, clock.length, ...clock, messages.length];
+  for (const count of counts) integerBlock.write(out, count);
+  for (const message of messages) {
+    out.byte(1);
+    if (out.tries(codec, message)) continue;
+    out.bytes[out.length - 1] = 0;
+    const bytes = bytesOfJson(message);
+    integerBlock.write(out, bytes.byteLength);
+    out.append(bytes);
+  }
+  return out.taken();
+}
+
+/** Decodes the bytes without a check by the schema. */
+function read(codec: Codec<unknown>, bytes: Uint8Array): Decoded<unknown> {
+  const from = new Reader(bytes.subarray(1));
+  let cluster = '';
+  for (let i = 0; i < clusterBytes; i++) cluster += from.byte().toString(16).padStart(2, '0');
+  const incarnation = integerBlock.read(from);
+  const lamport = integerBlock.read(from);
+  const clock = repeat(from, () => integerBlock.read(from));
+  const messages = repeat(from, () => readMessage(codec, from));
+  if (from.error === null && from.left > 0) from.fail('bytes after the envelope');
+  if (from.error !== null) return { ok: false, error: from.error };
+  return ok({ cluster, incarnation, lamport, clock, messages });
+}
+
+function readMessage(codec: Codec<unknown>, from: Reader): unknown {
+  if (from.byte() === 1) return codec.read(from);
+  const message = parseJsonBytes(from.nextBytes(integerBlock.read(from)));
+  if (message.ok) return message.value;
+  from.fail(message.error);
+  return null;
+}
+
+/** Reads a count and that many values. Stops at the end of the bytes, so that a false count costs nothing. */
+function repeat<T>(from: Reader, next: () => T): T[] {
+  const values: T[] = [];
+  const count = integerBlock.read(from);
+  while (values.length < count && from.error === null) values.push(next());
+  return values;
+}
+
+const ok = (value: unknown) => ({ ok: true, value }) as const;

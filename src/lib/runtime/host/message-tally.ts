@@ -1,0 +1,56 @@
+/** Counts the messages that one replica has sent to others since it started, by kind. */
+import { countedIds, type Counts, type CountSorter } from '#protocols/shared/contract/counts.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { TraceEvent } from './trace.ts';
+
+/** Numbers of messages by the id of their kind, without zeros. */
+export type MessageTotals = Readonly<Record<string, number>>;
+
+export class MessageTally<M> {
+  readonly #sorter: CountSorter<M> | null;
+  /** A liar's malformed message may be sorted into another kind, and screens refuse a trace that has one. */
+  readonly #kinds: ReadonlySet<string>;
+  readonly #totals: Record<string, number> = {};
+
+  constructor(counts: Counts<M> | undefined) {
+    this.#sorter = counts?.sorter() ?? null;
+    this.#kinds = new Set(countedIds(counts));
+  }
+
+  get totals(): MessageTotals {
+    return this.#totals;
+  }
+
+  add({ replica, cause, effects }: TraceEvent<M, unknown>): void {
+    const sorter = this.#sorter;
+    if (!sorter) return;
+    sorter.begin(cause.type === 'receive' ? cause : null);
+    for (const effect of effects) {
+      if (effect.type !== 'send') continue;
+      for (const to of effect.to) {
+        if (to === replica) continue;
+        const kind = kindOf(effect.message, to, sorter);
+        if (kind === null || !this.#kinds.has(kind)) continue;
+        this.#totals[kind] = (this.#totals[kind] ?? 0) + 1;
+      }
+    }
+  }
+}
+
+/** `null` for a malformed message of a liar (G6). */
+function kindOf<M>(message: M, to: ReplicaId, sorter: CountSorter<M>): string | null {
+  try {
+    return sorter.sort(to, message);
+  } catch {
+    // A protocol can only sort messages that pass its schema.
+    return null;
+  }
+}
+
+export function sumMessageTotals(all: readonly MessageTotals[]): MessageTotals {
+  const sum: Record<string, number> = {};
+  for (const totals of all) {
+    for (const [kind, count] of Object.entries(totals)) sum[kind] = (sum[kind] ?? 0) + count;
+  }
+  return sum;
+}

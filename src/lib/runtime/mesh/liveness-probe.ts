@@ -1,0 +1,29 @@
+/** Checks whether the network stack at the other end of a silent link still answers. If so, its page is only slow. */
+import type { Clock } from '#runtime/tab/clock.ts';
+import type { Channel } from './channel.ts';
+import { meshLimits } from './limits.ts';
+
+export class LivenessProbe {
+  #count: number | null = null;
+  #answeredAt = -Infinity;
+  #isPolling = false;
+
+  constructor(private readonly clock: Clock) {}
+
+  /** Whether it has answered between two checks within the last {@link meshLimits.livenessFreshMs}. */
+  get isAlive(): boolean {
+    return this.clock.now() - this.#answeredAt < meshLimits.livenessFreshMs;
+  }
+
+  /** Runs one check. A result needs two checks, some seconds apart. */
+  poll(channel: Channel): void {
+    if (this.#isPolling || !channel.iceResponses) return;
+    this.#isPolling = true;
+    void channel.iceResponses().then((count) => {
+      this.#isPolling = false;
+      if (count === null) return;
+      if (this.#count !== null && count > this.#count) this.#answeredAt = this.clock.now();
+      this.#count = count;
+    });
+  }
+}

@@ -1,0 +1,37 @@
+/** Limits the steps of negotiations by sender. They come through a server, before there is a link. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
+import type { Clock } from '#runtime/tab/clock.ts';
+import { RateLimiter } from '../rate-limiter.ts';
+import { meshLimits } from '../limits.ts';
+
+const rates = {
+  offer: { burst: meshLimits.offersBurst, everyMs: meshLimits.offerEveryMs },
+  signal: { burst: meshLimits.signalsBurst, everyMs: meshLimits.signalEveryMs },
+};
+
+export class OfferRateLimiter {
+  readonly #limiters = {
+    offer: new MemberMap<RateLimiter>(),
+    signal: new MemberMap<RateLimiter>(),
+  };
+
+  constructor(private readonly clock: Clock) {}
+
+  /** Whether to accept another offer or dial request of `from`. */
+  allowOffer(from: MemberId): boolean {
+    return this.#allow('offer', from);
+  }
+
+  /** Whether to read another signal of `from`, of any kind. */
+  takeSignal(from: MemberId): boolean {
+    return this.#allow('signal', from);
+  }
+
+  #allow(what: keyof typeof rates, from: MemberId): boolean {
+    const { burst, everyMs } = rates[what];
+    // The last one of a burst begins `burst - 1` pauses ahead of the clock.
+    const create = (): RateLimiter => new RateLimiter((burst - 1) * everyMs + 1);
+    return this.#limiters[what].ensure(from, create).trySpend(everyMs, this.clock.now());
+  }
+}

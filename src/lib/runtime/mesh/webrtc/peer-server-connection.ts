@@ -1,0 +1,278 @@
+/**
+ * An id that this tab holds at a PeerServer, to make and receive calls. The server names the sender of each message,
+ * and passes everything on unread. So messages are checked here before PeerJS acts on them.
+ *
+ * If the server is lost, this connection ends, but the channels dialled over it stay open.
+ */
+import type { Peer } from 'peerjs';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
+import { meshLimits } from '../limits.ts';
+import { PeerCall } from './peerjs-call.ts';
+import {
+  parsePeerServerMessage,
+  type PeerCallMetadata,
+  type PeerServerMessage,
+} from './peerjs-messages.ts';
+
+export interface PeerIdClaimOptions {
+  /** `http:` or `https:` address of the PeerServer, with its path. */
+  readonly server: URL;
+  readonly id: string;
+  /** Kept over reloads: with it, a page takes the id over from its predecessor. */
+  readonly token: string;
+  /** Explicit: with PeerJS's own list, a room in a LAN would contact the internet. */
+  readonly iceServers: readonly RTCIceServer[];
+  readonly clock: Clock;
+}
+
+export type PeerIdOutcome =
+  | { readonly ok: true; readonly connection: PeerServerConnection }
+  /** `taken`: somebody with another token holds the id. `why` is a sentence for the person. */
+  | { readonly ok: false; readonly taken: boolean; readonly why: string };
+
+/** Why a call failed if nobody holds the id at the server. */
+export const peerAbsentReason = 'it is not at the PeerServer';
+const noAnswer = 'The PeerServer does not answer.';
+const refused = 'The PeerServer refuses this page. Check its address and its key.';
+const notLoaded = 'A part of this page did not load: reload it.';
+const taken: PeerIdOutcome = {
+  ok: false,
+  taken: true,
+  why: 'Somebody else holds this place at the PeerServer.',
+};
+
+/** Claims the id. A `taken` id becomes free when its holder leaves, or when the server gives up a silent holder. */
+export async function claimPeerId(options: PeerIdClaimOptions): Promise<PeerIdOutcome> {
+  const library = await import('peerjs').catch(() => null);
+  if (!library) return { ok: false, taken: false, why: notLoaded };
+  const { server, id, token, iceServers } = options;
+  const secure = server.protocol === 'https:';
+  const settings = {
+    host: server.hostname,
+    port: Number(server.port) || (secure ? 443 : 80),
+    path: server.pathname,
+    secure,
+    token,
+    config: { iceServers: [...iceServers] },
+    debug: 0,
+  };
+  try {
+    const peer = new library.Peer(id, settings);
+    return await new Promise((resolve) => void new PeerServerConnection(peer, options, resolve));
+  } catch {
+    // The browser rejects the address.
+    return { ok: false, taken: false, why: noAnswer };
+  }
+}
+
+/** The internal socket of PeerJS: the only place where messages can be checked before its connections get them. */
+interface ServerSocket {
+  listeners(event: 'message'): ((message: PeerServerMessage) => void)[];
+  removeAllListeners(event: 'message'): void;
+  on(event: 'message', listener: (message: unknown) => void): void;
+  send(message: object): void;
+}
+
+export class PeerServerConnection {
+  readonly id: string;
+  readonly #peer: Peer;
+  readonly #clock: Clock;
+  #state: 'claiming' | 'held' | 'lost' = 'claiming';
+  #claimed: (outcome: PeerIdOutcome) => void;
+  #timers: TimerHandle[] = [];
+  /** Callbacks for the next message that this tab sent to itself. */
+  readonly #echoed: (() => void)[] = [];
+  /** Our calls that have not opened yet: the server reports ids that nobody holds. */
+  readonly #dialling = new Map<PeerCall, string>();
+  /** By connection: the answers and candidates so far. */
+  readonly #steps = new WeakMap<object, number>();
+  #accepts: (from: string, caller: PeerCallMetadata) => boolean = () => false;
+  #called: (call: PeerCall<MemberId>, from: string) => void = () => undefined;
+  #lost: (why: string) => void = () => undefined;
+  /** Messages that were malformed, or not allowed from their sender. */
+  badMessages = 0;
+
+  constructor(
+    peer: Peer,
+    { id, clock }: Pick<PeerIdClaimOptions, 'id' | 'clock'>,
+    claimed: (outcome: PeerIdOutcome) => void,
+  ) {
+    this.id = id;
+    this.#peer = peer;
+    this.#clock = clock;
+    this.#claimed = claimed;
+    const socket = this.#socket;
+    const [toPeerJs] = socket.listeners('message');
+    socket.removeAllListeners('message');
+    socket.on('message', (message) => {
+      const known = parsePeerServerMessage(message);
+      if (known !== null && this.#receive(known)) toPeerJs?.(known);
+      else if (known === null) this.badMessages++;
+    });
+    peer.on('open', () => this.#hold());
+    peer.on('connection', (connection) => {
+      const { member } = connection.metadata as PeerCallMetadata;
+      this.#called(new PeerCall(member, connection), connection.peer);
+    });
+    peer.on('error', ({ type }) => this.#onError(type));
+    peer.on('disconnected', () => this.#end(noAnswer));
+    this.#timers.push(clock.setTimeout(() => this.#end(noAnswer), meshLimits.claimTimeoutMs));
+    this.#pollEcho();
+  }
+
+  get held(): boolean {
+    return this.#state === 'held';
+  }
+
+  /** Whether the server answers now. After a change of network the connection may be dead without an event. */
+  answers(): Promise<boolean> {
+    return new Promise((resolve) => {
+      const timer = this.#clock.setTimeout(() => resolve(false), meshLimits.echoTimeoutMs);
+      this.#echoed.push(() => {
+        this.#clock.clear(timer);
+        resolve(true);
+      });
+      this.#sendEcho();
+    });
+  }
+
+  /** Dials `to`, as `caller`. `null`: the browser allows no more connections. */
+  call<P extends MemberId | null>(
+    to: string,
+    peer: P,
+    caller: PeerCallMetadata,
+  ): PeerCall<P> | null {
+    try {
+      const options = { serialization: 'raw', reliable: true, label: 'synod', metadata: caller };
+      const call = new PeerCall(peer, this.#peer.connect(to, options));
+      this.#dialling.set(call, to);
+      return call;
+    } catch {
+      return null;
+    }
+  }
+
+  /** `accepts` decides whether to accept an offer. `called` then gets the call, which is still opening. */
+  onCall(
+    accepts: (from: string, caller: PeerCallMetadata) => boolean,
+    called: (call: PeerCall<MemberId>, from: string) => void,
+  ): void {
+    this.#accepts = accepts;
+    this.#called = called;
+  }
+
+  /** Called once when the server is gone, or has given the id to somebody else. Not called after {@link close}. */
+  onLost(lost: (why: string) => void): void {
+    this.#lost = lost;
+  }
+
+  /** Releases the id. The channels stay open. */
+  close(): void {
+    this.#lost = () => undefined;
+    this.#end('');
+  }
+
+  get #socket(): ServerSocket {
+    return this.#peer.socket as unknown as ServerSocket;
+  }
+
+  /** Whether to pass the message on to PeerJS. */
+  #receive(message: PeerServerMessage): boolean {
+    switch (message.type) {
+      case 'OPEN':
+      case 'ID-TAKEN':
+      case 'ERROR':
+      case 'INVALID-KEY':
+        return true;
+      case 'LEAVE':
+        // On this message PeerJS would close working channels. They notice by themselves when they end.
+        if (message.src === this.id) this.#onEcho();
+        return false;
+      case 'EXPIRE':
+        for (const [call, to] of this.#dialling) {
+          if (to === message.src && call.isOpening) call.fail(peerAbsentReason);
+        }
+        this.#forgetDialled();
+        return false;
+      case 'OFFER':
+        return this.#acceptsOffer(message);
+      case 'ANSWER':
+      case 'CANDIDATE':
+        return this.#acceptsStep(
+          this.#peer.getConnection(message.src, message.payload.connectionId),
+        );
+    }
+  }
+
+  #acceptsStep(connection: object | null): boolean {
+    // PeerJS would keep messages without a connection for ever.
+    if (connection === null) return false;
+    const steps = (this.#steps.get(connection) ?? 0) + 1;
+    this.#steps.set(connection, steps);
+    return steps <= meshLimits.signalsBurst;
+  }
+
+  #acceptsOffer({ src, payload }: Extract<PeerServerMessage, { type: 'OFFER' }>): boolean {
+    const { connectionId, metadata } = payload;
+    const known = this.#peer.getConnection(src, connectionId) !== null;
+    const accepts = !known && this.held && this.#accepts(src, metadata);
+    if (!accepts) this.badMessages++;
+    return accepts;
+  }
+
+  /**
+   * If the server has not yet noticed that the previous page is gone, it hands over the id without an answer. From then
+   * on, a message to our own id comes back.
+   */
+  #pollEcho(): void {
+    if (this.#state !== 'claiming') return;
+    this.#sendEcho();
+    this.#timers.push(this.#clock.setTimeout(() => this.#pollEcho(), meshLimits.echoEveryMs));
+  }
+
+  #sendEcho(): void {
+    this.#socket.send({ type: 'LEAVE', dst: this.id });
+  }
+
+  #onEcho(): void {
+    this.#hold();
+    for (const echoed of this.#echoed.splice(0)) echoed();
+  }
+
+  #hold(): void {
+    if (this.#state !== 'claiming') return;
+    this.#state = 'held';
+    this.#stopTimers();
+    this.#claimed({ ok: true, connection: this });
+  }
+
+  #onError(type: string): void {
+    if (this.#state !== 'claiming') return;
+    if (type === 'unavailable-id') this.#claimed(taken);
+    else if (type === 'server-error' || type === 'invalid-key') {
+      this.#claimed({ ok: false, taken: false, why: refused });
+    } else return;
+    // The claim has been answered. Only the end of the connection follows.
+    this.#claimed = () => undefined;
+  }
+
+  #end(why: string): void {
+    const before = this.#state;
+    if (before === 'lost') return;
+    this.#state = 'lost';
+    this.#stopTimers();
+    this.#peer.disconnect();
+    if (before === 'claiming') this.#claimed({ ok: false, taken: false, why });
+    else this.#lost(why);
+  }
+
+  #forgetDialled(): void {
+    for (const call of this.#dialling.keys()) if (!call.isOpening) this.#dialling.delete(call);
+  }
+
+  #stopTimers(): void {
+    for (const timer of this.#timers) this.#clock.clear(timer);
+    this.#timers = [];
+  }
+}

@@ -1,0 +1,159 @@
+/**
+ * Puts the steps of all recorded incarnations into one order: a step comes after the steps that sent what it received, and
+ * otherwise by time. Each device has its own clock, so their differences are estimated first.
+ */
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+
+/** The data of a step that determines its place in the order. */
+export interface StepPosition {
+  /** In ms since 1970 on the replica's own machine. */
+  readonly at: number;
+  /** The message that it received: from whom, and how many steps the sender had taken in its incarnation; `null`: none. */
+  readonly received: { readonly from: ReplicaId; readonly steps: number } | null;
+}
+
+export interface IncarnationSteps {
+  readonly member: ReplicaId;
+  readonly epoch: number;
+  /** Whether its disk was not empty at its start. After a reload, the first incarnation of an epoch is not in the file. */
+  readonly isLater: boolean;
+  /** Of its steps, in order. */
+  readonly marks: readonly StepPosition[];
+}
+
+export interface OrderedStep {
+  /** The index of the incarnation that takes its next step. */
+  readonly incarnation: number;
+  /** In ms since 1970 on the clock of the first incarnation's machine. Never decreases. */
+  readonly at: number;
+}
+
+/** A step waits this long for the one that caused it, in ms: longer than the error of the estimated clocks. */
+const causeWaitMs = 100;
+/** A round trip that seems longer than this, in ms, is probably wrong: messages in one direction tell more. */
+const tripMsMax = 1_500;
+/** Steps from which the clocks are estimated, about. Nothing else runs meanwhile. */
+const samplesMax = 200_000;
+
+/** @param incarnations those of each replica, oldest first */
+export function* inCausalOrder(incarnations: readonly IncarnationSteps[]): Generator<OrderedStep> {
+  const ahead = clockOffsetsOf(incarnations);
+  const notBefore = epochStartsOf(incarnations, ahead);
+  const next = incarnations.map(() => 0);
+  /** By replica: the indices of its incarnations that have steps left, the oldest last. */
+  const left = new Map<ReplicaId, number[]>(incarnations.map(({ member }) => [member, []]));
+  for (const [incarnation, { member, marks }] of incarnations.entries()) {
+    if (marks.length > 0) left.get(member)?.unshift(incarnation);
+  }
+  /** By replica: how many steps it has taken in its present incarnation. */
+  const taken = new Map<ReplicaId, number>();
+  /** When a step is due, even without its cause: the last steps before a crash may not be recorded. */
+  const dueAt = ({ at, received }: StepPosition): number =>
+    !received || (taken.get(received.from) ?? 0) >= received.steps ? at : at + causeWaitMs;
+  for (let last = -Infinity; ;) {
+    let best: { incarnation: number; at: number; due: number } | null = null;
+    for (const [member, open] of left) {
+      const incarnation = open.at(-1);
+      if (incarnation === undefined) continue;
+      const { marks, epoch } = incarnations[incarnation] as IncarnationSteps;
+      const mark = marks[next[incarnation] ?? 0] as StepPosition;
+      const early = ahead.get(member) ?? 0;
+      const due = Math.max(dueAt(mark) - early, notBefore.get(epoch) ?? -Infinity);
+      if (!best || due < best.due) best = { incarnation, at: mark.at - early, due };
+    }
+    if (!best) return;
+    const { incarnation } = best;
+    const steps = (next[incarnation] ?? 0) + 1;
+    next[incarnation] = steps;
+    const { member, marks } = incarnations[incarnation] as IncarnationSteps;
+    if (steps === marks.length) left.get(member)?.pop();
+    taken.set(member, steps);
+    last = Math.max(last, best.at);
+    yield { incarnation, at: last };
+  }
+}
+
+/**
+ * By epoch: when most replicas had ended the epoch before it. A stage leaves an epoch at the first step of the next, so
+ * one recording with false times must not begin that early (T4).
+ */
+function epochStartsOf(
+  incarnations: readonly IncarnationSteps[],
+  ahead: ReadonlyMap<ReplicaId, number>,
+): ReadonlyMap<number, number> {
+  const ends = new Map<number, Map<ReplicaId, number>>();
+  for (const { member, epoch, marks } of incarnations) {
+    const last = marks.at(-1);
+    if (!last) continue;
+    const ofEpoch = ends.get(epoch) ?? new Map<ReplicaId, number>();
+    ends.set(epoch, ofEpoch.set(member, last.at - (ahead.get(member) ?? 0)));
+  }
+  const starts = new Map<number, number>();
+  let start = -Infinity;
+  for (const [epoch, ofEpoch] of [...ends].sort(([a], [b]) => a - b)) {
+    starts.set(epoch, start);
+    const times = [...ofEpoch.values()].sort((a, b) => a - b);
+    // The end of an epoch that only one member recorded could be false, too.
+    if (times.length > 1) start = Math.max(start, times[(times.length - 1) >> 1] as number);
+  }
+  return starts;
+}
+
+/**
+ * How far the clock of each machine is ahead of the first one's, in ms. The fastest messages in both directions took
+ * about the same time, so half the difference of their apparent times is that of the clocks. If all messages went in
+ * one direction, the fastest is taken to have needed no time. The pairs with the shortest round trips are used first.
+ */
+function clockOffsetsOf(incarnations: readonly IncarnationSteps[]): ReadonlyMap<ReplicaId, number> {
+  const quickest = quickestOf(incarnations);
+  const pairs = [...quickest.values()].map(({ epoch, from, to, ms }) => {
+    const back = quickest.get(`${epoch} ${to} ${from}`)?.ms;
+    const errorMs = back === undefined ? tripMsMax : Math.abs(ms + back);
+    return { from, to, errorMs, difference: (ms - (back ?? -ms)) / 2 };
+  });
+  pairs.sort((a, b) => a.errorMs - b.errorMs || a.difference - b.difference);
+  const ahead = new Map<ReplicaId, number>();
+  for (const { member } of incarnations) {
+    if (!ahead.has(member)) ahead.set(member, 0);
+    for (let pair; (pair = pairs.find(({ from, to }) => ahead.has(from) !== ahead.has(to)));) {
+      const { from, to, difference } = pair;
+      if (ahead.has(from)) ahead.set(to, (ahead.get(from) ?? 0) + difference);
+      else ahead.set(from, (ahead.get(to) ?? 0) - difference);
+    }
+  }
+  return ahead;
+}
+
+/** By `epoch sender receiver`: the shortest time of a message, in ms, by the clocks of both. */
+function quickestOf(incarnations: readonly IncarnationSteps[]) {
+  const quickest = new Map<string, { epoch: number; from: ReplicaId; to: ReplicaId; ms: number }>();
+  const steps = incarnations.reduce((sum, { marks }) => sum + marks.length, 0);
+  const stride = Math.ceil(steps / samplesMax);
+  // By `epoch member`: its first incarnation in that epoch, and its first later one.
+  const firsts = new Map<string, IncarnationSteps>();
+  const laters = new Map<string, IncarnationSteps>();
+  for (const incarnation of incarnations) {
+    const key = `${incarnation.epoch} ${incarnation.member}`;
+    if (laters.has(key)) continue;
+    (incarnation.isLater || firsts.has(key) ? laters : firsts).set(key, incarnation);
+  }
+  for (const isLater of [false, true]) {
+    const senders = isLater ? laters : firsts;
+    for (const { member: to, epoch, marks } of incarnations) {
+      for (let i = 0; i < marks.length; i += stride) {
+        const { at, received } = marks[i] as StepPosition;
+        if (!received || received.from === to) continue;
+        const { from } = received;
+        // If it sent the message in a later incarnation, this step was earlier, and the message only seems slower.
+        const sent = senders.get(`${epoch} ${from}`)?.marks[received.steps - 1];
+        if (!sent) continue;
+        const pair = `${epoch} ${from} ${to}`;
+        const ms = at - sent.at;
+        // A step of a later incarnation cannot have sent it if a round trip would then take less than no time.
+        if (isLater && ms + (quickest.get(`${epoch} ${to} ${from}`)?.ms ?? -Infinity) < 0) continue;
+        if (ms < (quickest.get(pair)?.ms ?? Infinity)) quickest.set(pair, { epoch, from, to, ms });
+      }
+    }
+  }
+  return quickest;
+}

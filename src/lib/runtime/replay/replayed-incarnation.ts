@@ -1,0 +1,272 @@
+/** Plays one incarnation of a replica again: steps a new core through its events, and compares every effect. */
+import * as v from 'valibot';
+import { declaredLies, type Behaviour } from '#protocols/shared/checking/behaviour.ts';
+import { replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { DurableState } from '#protocols/shared/contract/replica.ts';
+import type { Sandbox } from '#protocols/shared/contract/sandbox.ts';
+import { Service } from '#protocols/shared/contract/service.ts';
+import { protocolNamed } from '#protocols/registry.ts';
+import { inputBudgets } from '#runtime/budget/limits.ts';
+import { faultlessDevice } from '#runtime/controls/actions.ts';
+import { epochSettingOf } from '#runtime/room/epoch/genesis.ts';
+import type {
+  RecordingEndReason,
+  IncarnationHeader,
+  SavedRunLine,
+} from '#runtime/room/recording/saved-run-format.ts';
+import { loadCoreFactory, type CoreFactory } from '#runtime/tab/replica/core-factory.ts';
+import { makeLiar } from '#runtime/tab/replica/make-liar.ts';
+import {
+  eventFromRecording,
+  isRecordedAs,
+  durableStateFromRecords,
+} from '#runtime/tab/replica/recorder.ts';
+import type { AnyReplica } from '#runtime/tab/replica/switchable-replica.ts';
+import type { StepPosition, IncarnationSteps } from './causal-order.ts';
+
+type Step = Extract<SavedRunLine, { type: 'step' }>;
+
+/** A step with other effects than recorded. */
+export interface ReplayDifference {
+  /** From 1. */
+  readonly step: number;
+  readonly recorded: Step;
+  /** The effects of the new core, or the message of its exception. */
+  readonly now: { readonly effects: readonly unknown[] } | { readonly failure: string };
+}
+
+/** Where an incarnation begins in its file: in the gzip file at `start`, after `incarnations` others. */
+export interface IncarnationPosition {
+  readonly start: number;
+  readonly incarnations: number;
+}
+
+/**
+ * Gives one incarnation the sandbox for its strangers' code: a real one in a thread that can be ended, or a sandbox log
+ * in a page.
+ */
+export type LoadSandbox = () => Promise<Sandbox>;
+
+export interface ReplayedIncarnationOptions {
+  /** Whether names and values were left out of its file. */
+  readonly anonymous: boolean;
+  readonly position?: IncarnationPosition;
+  /** Without it, strangers' code does not run, and an incarnation with such code is not replayed. */
+  readonly loadSandbox?: LoadSandbox | undefined;
+}
+
+/** The recording has a stranger's code, and nobody has allowed it to run. */
+class NotAllowed extends Error {}
+
+export class ReplayedIncarnation implements IncarnationSteps {
+  readonly head: IncarnationHeader;
+  readonly position: IncarnationPosition;
+  /** Of each step so far. */
+  readonly marks: StepPosition[] = [];
+  /** Evidence and forks that its page knew, not verified, by the number of steps before them. */
+  readonly proofs = new Map<number, unknown[]>();
+  /** Of its last step. Effects that were recorded as checksums are known only if the new core repeats them. */
+  effects: readonly unknown[] = [];
+  /** `null`: the replica was running when the run was saved. */
+  end: RecordingEndReason | null = null;
+  /** The settings of its device at the present step. */
+  device = faultlessDevice;
+  /** Its lies at the present step, as they were declared to other members. It is replaced when they change. */
+  declared: readonly Behaviour[] = [];
+  /** Whether its disk was not empty at its start. */
+  isLater = false;
+  difference: ReplayDifference | null = null;
+  /** Why it cannot be replayed, as a sentence; `null` if it can. */
+  problem: string | null = null;
+  /** Whether its recording is false or too much work, so that no stage may show it. */
+  isRefused = false;
+  /** Whether its recording has a stranger's code. */
+  hasCode = false;
+  /** The replicated state that it holds. */
+  readonly service = new Service();
+  readonly #options: ReplayedIncarnationOptions;
+  #create: CoreFactory | null = null;
+  #honest: AnyReplica | null = null;
+  #current: AnyReplica | null = null;
+  #sandbox: Promise<Sandbox> | null = null;
+  #proofCount = 0;
+  /** The content of the disk, for the next lie that reads it. */
+  #disk: DurableState = new Map();
+
+  private constructor(head: IncarnationHeader, options: ReplayedIncarnationOptions) {
+    this.head = head;
+    this.position = options.position ?? first;
+    this.#options = options;
+  }
+
+  static async begin(
+    head: IncarnationHeader,
+    options: ReplayedIncarnationOptions,
+  ): Promise<ReplayedIncarnation> {
+    const incarnation = new ReplayedIncarnation(head, options);
+    incarnation.problem = options.anonymous ? withoutValues : versionProblem(head);
+    if (incarnation.problem === null) await incarnation.#start();
+    return incarnation;
+  }
+
+  static refused(head: IncarnationHeader, why: string): ReplayedIncarnation {
+    const incarnation = new ReplayedIncarnation(head, { anonymous: false });
+    incarnation.refuse(why);
+    return incarnation;
+  }
+
+  /** It takes no more steps. Its state stays, and the next incarnation gets the memory of its sandbox. */
+  close(): void {
+    this.#honest?.close?.();
+    this.#current = null;
+  }
+
+  /** The same incarnation before its first step. */
+  again(): Promise<ReplayedIncarnation> {
+    return ReplayedIncarnation.begin(this.head, this.#options);
+  }
+
+  async #start(): Promise<void> {
+    const { member: self, genesis, base, source = null } = this.head;
+    const origin = { self, epoch: epochSettingOf(genesis), base, source };
+    try {
+      this.#create = await loadCoreFactory(origin, { sandbox: () => this.#loadSandbox() });
+    } catch (error) {
+      if (!(error instanceof NotAllowed)) throw error;
+      return this.#leaveUnplayed(notAllowed);
+    }
+    if (!this.#create) {
+      return this.#leaveUnplayed(
+        `It has the bug “${genesis.bug}”, which this version does not know.`,
+      );
+    }
+    try {
+      this.#honest = this.#create(this.service);
+      this.#current = this.#honest;
+    } catch {
+      this.refuse('No replica can start from its head.');
+    }
+  }
+
+  /** @throws NotAllowed */
+  async #loadSandbox(): Promise<Sandbox> {
+    const { loadSandbox } = this.#options;
+    this.hasCode = true;
+    if (!loadSandbox) throw new NotAllowed();
+    this.#sandbox ??= loadSandbox();
+    return this.#sandbox;
+  }
+
+  /** @param why a sentence */
+  refuse(why: string): void {
+    this.#leaveUnplayed(why);
+    this.isRefused = true;
+    this.difference = null;
+  }
+
+  /** Its further steps are only counted. */
+  #leaveUnplayed(why: string): void {
+    this.problem = why;
+    this.#honest = null;
+    this.#current = null;
+  }
+
+  get member(): IncarnationSteps['member'] {
+    return this.head.member;
+  }
+
+  get epoch(): number {
+    return this.head.genesis.epoch;
+  }
+
+  get steps(): number {
+    return this.marks.length;
+  }
+
+  /** Its present state; `null` if it cannot be replayed. */
+  get summary(): ReplicaSummary | null {
+    const { protocol } = this.head.genesis;
+    try {
+      return this.#honest && protocolNamed(protocol).summarize(this.#honest.state);
+    } catch {
+      // A forged disk can give a core a state that no run reaches.
+      return null;
+    }
+  }
+
+  /** Never rejects: a line that cannot be taken spoils only this incarnation. */
+  async playLine(line: Exclude<SavedRunLine, { type: 'run' | 'life' }>): Promise<void> {
+    try {
+      if (line.type === 'step') this.#step(line);
+      else if (line.type === 'lies') await this.#setLies(line.behaviours);
+      else if (line.type === 'disk') this.#disk = durableStateFromRecords(line.records);
+      else if (line.type === 'device') this.device = line.device;
+      else if (line.type === 'end') this.end = line.why;
+      else if (++this.#proofCount <= inputBudgets.recording.proofsMax) {
+        this.proofs.set(this.steps, [...(this.proofs.get(this.steps) ?? []), line.message]);
+      }
+    } catch (error) {
+      if (error instanceof NotAllowed) this.#leaveUnplayed(notAllowed);
+      else this.refuse(`It is damaged after step ${this.steps}.`);
+    }
+  }
+
+  #step(recorded: Step): void {
+    const { at, event, effects, clock } = recorded;
+    const given = eventFromRecording(event);
+    const from = 'from' in given && v.is(replicaIdSchema, given.from) ? given.from : null;
+    const seat = this.head.genesis.roster.findIndex(({ id }) => id === from);
+    this.marks.push({ at, received: from && { from, steps: clock?.[seat] ?? 0 } });
+    if (given.type === 'start') this.isLater = given.durable.size > 0;
+    this.effects = effects.filter((effect) => typeof effect !== 'number');
+    if (!this.#current || this.difference) return;
+    const step = this.steps;
+    try {
+      const now = this.#current.step(given);
+      const isEqual =
+        now.length === effects.length && now.every((one, i) => isRecordedAs(one, effects[i]));
+      if (isEqual) this.effects = now;
+      else this.difference = { step, recorded, now: { effects: now } };
+    } catch (error) {
+      this.difference = { step, recorded, now: { failure: String(error).slice(0, failureMax) } };
+    }
+  }
+
+  async #setLies(behaviours: Extract<SavedRunLine, { type: 'lies' }>['behaviours']): Promise<void> {
+    this.declared = declaredLies(behaviours, { hasLied: false });
+    const create = this.#create;
+    const honest = this.#honest;
+    if (!create || !honest) return;
+    const { member: self, genesis } = this.head;
+    const { voters, timing, protocol } = epochSettingOf(genesis);
+    const another = (): AnyReplica => create(new Service());
+    const tools = { self, voters, timing, another, durable: () => this.#disk };
+    const tell = () => undefined;
+    const sandbox = () => this.#loadSandbox();
+    const declared = declaredLies(behaviours, { hasLied: true });
+    const observer = { changed: () => (this.declared = declared) };
+    this.#current = await makeLiar(honest, {
+      protocol,
+      behaviours,
+      tools,
+      tell,
+      sandbox,
+      observer,
+    });
+  }
+}
+
+/** Characters of a core's exception that are kept. */
+const failureMax = 1_000;
+const first: IncarnationPosition = { start: 0, incarnations: 0 };
+
+const notAllowed = 'It has code that a person wrote, and that code has not run yet.';
+const withoutValues =
+  'Names and values were left out of this file. Without them, a replica computes other digests.';
+
+function versionProblem({ genesis }: IncarnationHeader): string | null {
+  const { title, version } = protocolNamed(genesis.protocol);
+  if (genesis.protocolVersion === version) return null;
+  return `It ran version ${genesis.protocolVersion} of ${title}; this is version ${version}.`;
+}

@@ -1,0 +1,106 @@
+/**
+ * Lets a page show a run of strangers' code without running that code. A worker plays the run, and writes every answer of
+ * the sandbox to a log. The page plays the same run, so it asks the same questions in the same order, and the log
+ * answers them.
+ */
+import {
+  FileError,
+  type FileFailure,
+  type FileHost,
+  type Sandbox,
+} from '#protocols/shared/contract/sandbox.ts';
+
+type Entry =
+  | readonly [type: 'value', value: unknown]
+  | readonly [type: 'failure', failure: FileFailure]
+  /** In the middle of a call, the file gave this text to its host. */
+  | readonly [type: 'host', text: string];
+
+/** What the sandbox of one incarnation has answered, in order. Plain data. */
+export type SandboxLog = Entry[];
+
+/**
+ * `sandbox`, with all its answers added to `log`.
+ *
+ * @param spend called with about the bytes of each entry; it throws if there is no more space
+ */
+export function recordingSandbox(
+  sandbox: Sandbox,
+  log: SandboxLog,
+  spend: (bytes: number) => void,
+): Sandbox {
+  function add(entry: Entry): void {
+    spend(entryBytes + String(entry[1]).length);
+    log.push(entry);
+  }
+  function recorded<T>(ask: () => T, toLogged: (value: T) => unknown = (value) => value): T {
+    try {
+      const value = ask();
+      add(['value', toLogged(value)]);
+      return value;
+    } catch (error) {
+      if (error instanceof FileError) add(['failure', error.failure]);
+      throw error;
+    }
+  }
+  const recordingHost =
+    (host?: FileHost): FileHost =>
+    (text) => {
+      add(['host', text]);
+      return host?.(text);
+    };
+  return {
+    compile(source, runtime) {
+      const file = recorded(
+        () => sandbox.compile(source, runtime),
+        () => null,
+      );
+      return {
+        linesWriting: (name) => recorded(() => file.linesWriting(name)),
+        open(seed) {
+          const instance = file.open(seed);
+          return {
+            call: (text, host) => recorded(() => instance.call(text, recordingHost(host))),
+            line: () => recorded(() => instance.line()),
+            lines: () => recorded(() => instance.lines()),
+            close: () => instance.close(),
+          };
+        },
+      };
+    },
+  };
+}
+
+/** What an entry takes in the memory besides its text. */
+const entryBytes = 48;
+
+/** A sandbox that runs nothing, and answers from the start of `log`. It throws at the end of the log. */
+export function replayingSandbox(log: Readonly<SandboxLog>): Sandbox {
+  let index = 0;
+  function next<T>(host?: FileHost): T {
+    for (;;) {
+      const entry = log[index++];
+      if (!entry) throw new Error('the tape has ended');
+      if (entry[0] === 'value') return entry[1] as T;
+      if (entry[0] === 'failure') throw new FileError(entry[1].text, entry[1].line);
+      try {
+        host?.(entry[1]);
+      } catch (error) {
+        // The log has this failure next, as the sandbox reported it.
+        if (!(error instanceof FileError)) throw error;
+      }
+    }
+  }
+  const instance = {
+    call: (_text: string, host?: FileHost) => next<string>(host),
+    line: () => next<number | null>(),
+    lines: () => next<number[]>(),
+    close: () => undefined,
+  };
+  return {
+    compile() {
+      next();
+      return { open: () => instance, linesWriting: () => next() };
+    },
+  };
+}

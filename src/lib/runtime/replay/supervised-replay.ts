@@ -1,0 +1,51 @@
+/**
+ * A stranger's recording first plays in a thread that can be ended (T9). If a core hangs there, its member's recordings
+ * are skipped, and the others play again. A page then plays only what has passed.
+ */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { inputBudgets, OverBudgetError } from '#runtime/budget/limits.ts';
+import {
+  JobStalledError,
+  superviseJob,
+  type StartJobThread,
+  type SuperviseOptions,
+} from '#runtime/budget/supervisor.ts';
+import type { replayJob, ReplayJobInput, ReplayJobResult } from './jobs.ts';
+
+/** @throws an error whose message says why the file cannot be played */
+export async function superviseReplay(
+  start: StartJobThread<typeof replayJob>,
+  wanted: Omit<ReplayJobInput, 'skipped'>,
+  { onProgress, signal }: SuperviseOptions<number>,
+): Promise<ReplayJobResult> {
+  const { stallMsMax: stallMs } =
+    wanted.foreignCode === 'skip' ? inputBudgets : inputBudgets.foreignCode;
+  const skipped: MemberId[] = [];
+  for (;;) {
+    let currentMember = null as MemberId | null;
+    try {
+      return await superviseJob(
+        start,
+        { ...wanted, skipped },
+        {
+          signal,
+          stallMs,
+          onProgress: ({ share, member }) => {
+            currentMember = member;
+            onProgress?.(share);
+          },
+        },
+      );
+    } catch (error) {
+      if (!(error instanceof JobStalledError)) throw error;
+      if (
+        !currentMember ||
+        skipped.includes(currentMember) ||
+        skipped.length >= inputBudgets.run.stallsMax
+      ) {
+        throw new OverBudgetError('The file is too much to play: some of its steps do not end.');
+      }
+      skipped.push(currentMember);
+    }
+  }
+}

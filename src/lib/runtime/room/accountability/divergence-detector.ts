@@ -1,0 +1,169 @@
+/**
+ * Compares what others executed with what this tab's replica executed, by one digest over the whole history: one
+ * difference stays visible for ever. What a page says of its replica proves nothing. So where two replicas differ, this
+ * looks for the first slot that differs and asks both for the votes that decided it.
+ */
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { ExecutedSlot } from '#protocols/shared/contract/protocol.ts';
+import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
+
+/** Slots of this tab's replica that are remembered: a quarter of an hour in a room, seconds in a benchmark; 1 MB. */
+export const ownSlotsMax = 4_096;
+
+/** Slots in one answer: 10 KB. */
+export const slotsPerAnswerMax = 64;
+
+/** What a replica says it has executed: every slot up to `n`. */
+export type ProgressClaim = Pick<ExecutedSlot, 'n' | 'history'>;
+
+/**
+ * Claims of a replica to ignore after a question before it is asked again. Few at first, since the proof of a fork may
+ * still be on its way; then twice as many each time, so that a liar costs little.
+ */
+const claimsMin = 2;
+const claimsMax = 32;
+
+export type DigestQuestion =
+  /** For its slots from `first` on, {@link slotsPerAnswerMax} of them. */
+  | { readonly about: 'slots'; readonly replica: ReplicaId; readonly first: number }
+  /** It claims another decision of this slot than this tab's replica: both must show their votes. */
+  | {
+      readonly about: 'votes';
+      readonly replica: ReplicaId;
+      readonly slot: number;
+      /** How often this replica's claims have led to this question, this time included. */
+      readonly times: number;
+    };
+
+interface SlotSearch {
+  /** Claims to ignore before the next question. */
+  readonly pause: number;
+  /** Claims since the last question. */
+  claims: number;
+  /** The first slot of the open question; `null`: there is none. */
+  first: number | null;
+  /** A slot that differs, while this looks for an earlier one. */
+  suspect: number | null;
+}
+
+const newSlotSearch = (pause: number): SlotSearch => ({
+  pause,
+  claims: 0,
+  first: null,
+  suspect: null,
+});
+
+export class DivergenceDetector {
+  /** Slots of this tab's replica, in order. */
+  readonly #own = new BoundedMap<number, ExecutedSlot>(ownSlotsMax);
+  /** The newest of them. */
+  #last = 0;
+  /** By other replica: its first claim about slots that this tab's replica has not executed yet. */
+  readonly #waiting = new Map<ReplicaId, ProgressClaim>();
+  readonly #searches = new Map<ReplicaId, SlotSearch>();
+  readonly #claimants = new Set<ReplicaId>();
+  /** Number of questions for votes, by the replica whose claims led to them. */
+  readonly #asked = new Map<ReplicaId, number>();
+
+  /** This tab's replica executed `slots`. */
+  executed(slots: readonly ExecutedSlot[]): readonly DigestQuestion[] {
+    const questions: DigestQuestion[] = [];
+    for (const slot of slots) {
+      const { n, digest } = slot;
+      // A snapshot hides what the others did in the slots that it skips, so ask them about the slots before it.
+      if (digest === null && n > this.#last && this.#last > 0) questions.push(...this.#askAll());
+      if (digest === null && this.#own.has(n)) continue;
+      this.#own.set(n, slot);
+      this.#last = Math.max(this.#last, n);
+    }
+    for (const [replica, claim] of this.#waiting) {
+      if (claim.n > this.#last) continue;
+      this.#waiting.delete(replica);
+      questions.push(...this.#checkClaim(replica, claim));
+    }
+    return questions;
+  }
+
+  /** Handles another replica's claim of how far it is. */
+  compare(from: ReplicaId, claim: ProgressClaim): readonly DigestQuestion[] {
+    this.#claimants.add(from);
+    const search = this.#searches.get(from);
+    if (search) search.claims++;
+    if (claim.n <= this.#last) return this.#checkClaim(from, claim);
+    if (!this.#waiting.has(from)) this.#waiting.set(from, claim);
+    return [];
+  }
+
+  /** What this tab's replica executed as slot `n`; `null` if that is not known. */
+  at(n: number): ExecutedSlot | null {
+    return this.#own.get(n) ?? null;
+  }
+
+  /** What this tab's replica executed from slot `first` on, to answer a question. */
+  from(first: number): readonly ExecutedSlot[] {
+    const slots: ExecutedSlot[] = [];
+    for (let n = first; n < first + slotsPerAnswerMax; n++) {
+      const slot = this.#own.get(n);
+      if (slot) slots.push(slot);
+    }
+    return slots;
+  }
+
+  /** Handles an answer of `from`. Answers without a question are ignored. */
+  onAnswer(from: ReplicaId, slots: readonly ExecutedSlot[]): readonly DigestQuestion[] {
+    const search = this.#searches.get(from);
+    const first = search?.first;
+    if (!search || first === null || first === undefined) return [];
+    search.first = null;
+    const shared = slots
+      .filter(({ n }) => n >= first && n < first + slotsPerAnswerMax)
+      .sort((a, b) => a.n - b.n)
+      .flatMap((theirs) => {
+        const own = this.#own.get(theirs.n);
+        return own ? [{ own, theirs }] : [];
+      });
+    const [lowest] = shared;
+    const differing = shared.find(
+      ({ own, theirs }) =>
+        own.digest !== null && theirs.digest !== null && own.digest !== theirs.digest,
+    );
+    search.suspect = differing?.theirs.n ?? search.suspect;
+    const divergesEarlier =
+      lowest !== undefined &&
+      lowest !== differing &&
+      lowest.own.history !== lowest.theirs.history &&
+      this.#own.has(lowest.own.n - 1);
+    if (divergesEarlier) return this.#ask(from, lowest.own.n - slotsPerAnswerMax, search);
+    const { suspect: slot } = search;
+    if (slot === null) return [];
+    const times = (this.#asked.get(from) ?? 0) + 1;
+    this.#asked.set(from, times);
+    return [{ about: 'votes', replica: from, slot, times }];
+  }
+
+  /** Compares a claim with what this tab's replica executed. It must have executed these slots. */
+  #checkClaim(from: ReplicaId, { n, history }: ProgressClaim): readonly DigestQuestion[] {
+    const own = this.#own.get(n);
+    if (!own || own.history === history) return [];
+    const last = this.#searches.get(from);
+    if (last && last.claims < last.pause) return [];
+    const pause = last ? Math.min(2 * last.pause, claimsMax) : claimsMin;
+    return this.#ask(from, n - slotsPerAnswerMax + 1, newSlotSearch(pause));
+  }
+
+  #askAll(): DigestQuestion[] {
+    const first = this.#last - slotsPerAnswerMax + 1;
+    return [...this.#claimants].flatMap((replica) => this.#ask(replica, first));
+  }
+
+  #ask(
+    replica: ReplicaId,
+    from: number,
+    search: SlotSearch = newSlotSearch(claimsMin),
+  ): DigestQuestion[] {
+    const first = Math.max(1, from);
+    search.first = first;
+    this.#searches.set(replica, search);
+    return [{ about: 'slots', replica, first }];
+  }
+}

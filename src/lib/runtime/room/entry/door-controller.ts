@@ -1,0 +1,233 @@
+/**
+ * Controls the door from a facilitator's tab: the list of guests, who waits, and who is admitted. It also sends the
+ * signaling server each policy that changes the door or the deputies, and reports who has made a link.
+ */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import {
+  policyLimits,
+  packShortIds,
+  type Door,
+  type SignedPolicy,
+} from '#signaling/rules/signed-policy.ts';
+import { signalingLimits, type Applicant } from '#signaling/rules/messages.ts';
+import {
+  createBucket,
+  signalingRates,
+  spendTokens,
+  type TokenBucket,
+} from '#signaling/rules/token-bucket.ts';
+import type { HallHost } from '#runtime/hall/host.ts';
+import {
+  withAdmitted,
+  withEntryMode,
+  withGuestsAdmitted,
+  withHall,
+  withRemoved,
+} from '../config/door-changes.ts';
+import type { Facilitator } from '../config/facilitator.ts';
+import type { RoomSession } from '../session.ts';
+import { GuestList, type ListedGuest } from './guest-list.ts';
+import type { SignalingClient, SignalingEvent } from './signaling-client.ts';
+
+export type DoorSignaling = Pick<
+  SignalingClient,
+  'connected' | 'on' | 'sendPolicy' | 'reportLinked'
+>;
+
+/** How often the list and the server are brought up to date, in ms. */
+const pollMs = 1_000;
+/** Below the server's limit, so that it drops no policy. Of policies that come faster, only the newest is sent. */
+const policyRate = {
+  burst: signalingRates.entriesPerSocket.burst - 4,
+  perSecond: signalingRates.entriesPerSocket.perSecond * 0.8,
+};
+
+/** The part of a policy that matters to the server. */
+const termsOf = ({ delegation, door }: SignedPolicy): string =>
+  JSON.stringify([delegation.edition, door]);
+
+export class DoorController {
+  readonly #session: RoomSession;
+  readonly #facilitator: Facilitator;
+  readonly #signaling: DoorSignaling;
+  readonly #hall: Pick<HallHost, 'guests'>;
+  readonly #list: GuestList;
+  readonly #waiting = new Map<string, Applicant>();
+  readonly #policyBucket: TokenBucket;
+  /** What was last sent to the server over this connection. */
+  #lastSent = { terms: '', linked: '' };
+  #lastRemoved: readonly MemberId[] = [];
+  readonly #listeners = new Set<() => void>();
+
+  constructor(
+    session: RoomSession,
+    facilitator: Facilitator,
+    signaling: DoorSignaling,
+    hall: Pick<HallHost, 'guests'>,
+  ) {
+    this.#hall = hall;
+    this.#session = session;
+    this.#facilitator = facilitator;
+    this.#signaling = signaling;
+    this.#list = new GuestList(session);
+    this.#policyBucket = createBucket(policyRate, session.options.clock.now());
+  }
+
+  /** Before the session begins. Runs until the session's clock is closed. */
+  async begin(): Promise<void> {
+    this.#signaling.on((event) => this.#onSignaling(event));
+    this.#session.listen((event) => {
+      if (event.type === 'roomConfig') this.#sendPolicy();
+      if (event.type === 'link' && event.status.state === 'up') this.#list.update();
+    });
+    await this.#list.load();
+    this.#schedulePoll();
+  }
+
+  /** Calls `changed` when somebody begins or ceases to wait. Returns a function that stops this. */
+  onChange(changed: () => void): () => void {
+    this.#listeners.add(changed);
+    return () => this.#listeners.delete(changed);
+  }
+
+  /** The guests that a lock would admit, earliest first. */
+  get guests(): readonly ListedGuest[] {
+    const { door, facilitators } = this.#session;
+    const others = new Set([...door.removed, ...facilitators]);
+    return this.#list.all.filter(({ id }) => !others.has(id));
+  }
+
+  /** As the server says, earliest first. */
+  get waiting(): readonly Applicant[] {
+    return [...this.#waiting.values()];
+  }
+
+  /** Those whom {@link removeAll} removed last, and who are still removed. */
+  get lastRemoved(): readonly MemberId[] {
+    return this.#lastRemoved.filter((id) => this.#session.door.removed.includes(id));
+  }
+
+  setEntry(entry: Door['entry']): Promise<void> {
+    return this.#change((door, listed) => withEntryMode(door, entry, listed));
+  }
+
+  /** Approves guests who wait, or undoes removals. */
+  admit(ids: readonly MemberId[]): Promise<void> {
+    const present = this.#session.members.present().map(({ id }) => id);
+    return this.#change((door) => {
+      if (!door.hall) return withAdmitted(door, ids, present);
+      const removed = door.removed.filter((id) => !ids.includes(id));
+      return withGuestsAdmitted({ ...door, removed }, ids);
+    });
+  }
+
+  remove(id: MemberId): Promise<void> {
+    return this.#change((door, listed) => withRemoved(door, [id], listed), [id]);
+  }
+
+  /** Removes many at once. An open door changes to approval, or their script would be back within seconds. */
+  removeAll(ids: readonly MemberId[]): Promise<void> {
+    this.#lastRemoved = ids;
+    return this.#change((door, listed) => {
+      const closed = door.entry === 'open' ? withEntryMode(door, 'approval', listed) : door;
+      return withRemoved(closed, ids, listed);
+    }, ids);
+  }
+
+  /** Opens the hall. Whoever has a place in this epoch, the next or a group stays a member; the others go there. */
+  openHall(): Promise<void> {
+    const { run, roomConfig } = this.#session;
+    const bots = new Set(roomConfig?.bots.map(({ id }) => id));
+    const drawn = roomConfig?.split?.groups.flatMap(({ members }) => members.map(({ id }) => id));
+    const planned = roomConfig?.next?.draft.roster.map(({ id }) => id) ?? [];
+    const seats = [...(run?.membership.members ?? []), ...planned];
+    const seated = (drawn ?? seats).filter((id) => !bots.has(id));
+    return this.#change((door) => (door.hall ? door : withHall(door, seated)));
+  }
+
+  /** The guests of the hall become members, as far as there are places. */
+  closeHall(): Promise<void> {
+    return this.#change((door) => withHall(door, null));
+  }
+
+  /** Makes guests of the hall members, up to `promotedGuestsMax` in all. Does nothing while the hall is closed. */
+  bringIn(ids: readonly MemberId[]): Promise<void> {
+    return this.#changeMembers((members) => [...members, ...ids]);
+  }
+
+  /** Does nothing while the hall is closed. */
+  sendToHall(ids: readonly MemberId[]): Promise<void> {
+    return this.#changeMembers((members) => members.filter((id) => !ids.includes(id)));
+  }
+
+  #changeMembers(change: (members: readonly MemberId[]) => readonly MemberId[]): Promise<void> {
+    return this.#change((door) => (door.hall ? withHall(door, change(door.hall.members)) : door));
+  }
+
+  #change(
+    change: (door: Door, listed: readonly MemberId[]) => Door,
+    removing: readonly MemberId[] = [],
+  ): Promise<void> {
+    this.#list.update();
+    const listed = this.guests.map(({ id }) => id);
+    const inHall = this.#hall.guests.map(({ id }) => id);
+    const removedNow = new Set(removing);
+    return this.#facilitator.changeDoor((door) => {
+      const changed = change(door, listed);
+      if (door.entry !== 'open') return changed;
+      // An open door that closes admits the hall too.
+      const stay = inHall.filter((id) => !removedNow.has(id) && !door.removed.includes(id));
+      return withGuestsAdmitted(changed, stay);
+    });
+  }
+
+  #onSignaling(event: SignalingEvent): void {
+    if (event.type === 'state') {
+      this.#lastSent = { terms: '', linked: '' };
+      this.#waiting.clear();
+    } else if (event.type === 'waiting') {
+      for (const id of event.left) this.#waiting.delete(id);
+      const { hallGuestsMax, waitingPerRoomMax } = signalingLimits;
+      const waitingMax = this.#session.door.hall ? hallGuestsMax : waitingPerRoomMax;
+      for (const guest of event.came) {
+        const fits = this.#waiting.size < waitingMax;
+        if (fits) this.#waiting.set(guest.id, guest);
+      }
+    } else return;
+    for (const changed of this.#listeners) changed();
+  }
+
+  #schedulePoll(): void {
+    this.#session.options.clock.setTimeout(() => {
+      this.#list.update();
+      this.#sendPolicy();
+      this.#reportLinked();
+      this.#schedulePoll();
+    }, pollMs);
+  }
+
+  #sendPolicy(): void {
+    const { policy, isFacilitator, options } = this.#session;
+    if (!policy || !isFacilitator || !this.#signaling.connected) return;
+    const terms = termsOf(policy);
+    if (
+      terms === this.#lastSent.terms ||
+      !spendTokens(this.#policyBucket, policyRate, options.clock.now())
+    )
+      return;
+    this.#lastSent.terms = terms;
+    this.#signaling.sendPolicy(policy);
+  }
+
+  #reportLinked(): void {
+    if (!this.#session.isFacilitator || !this.#signaling.connected) return;
+    const linked = this.guests.filter(({ hasLinked }) => hasLinked).map(({ id }) => id);
+    const guests = packShortIds(
+      this.#hall.guests.flatMap(({ id, hasSpoken }) => (hasSpoken ? id : [])),
+    );
+    const text = [...linked, guests].join();
+    if (text === this.#lastSent.linked) return;
+    this.#lastSent.linked = text;
+    this.#signaling.reportLinked(linked.slice(0, policyLimits.admittedMax), guests);
+  }
+}

@@ -1,0 +1,43 @@
+/**
+ * The connection between a tab and the signaling of its room: a WebSocket to a server, or a call to the hosting tab.
+ */
+import type { Bytes } from '#runtime/mesh/framing.ts';
+import type { SignalingEntryRequest } from './signaling-events.ts';
+import type { PagePlatform } from '#runtime/platform/platform.ts';
+
+export interface SignalingConnection {
+  /** Only after the first message has come. Drops the message if the connection has closed. */
+  send(message: string | Bytes): void;
+  /** Closes the connection after what was sent before. No event follows. */
+  close(): void;
+}
+
+export interface SignalingConnectionEvents {
+  /** A text, or the bytes of a relayed frame. */
+  onMessage(message: unknown): void;
+  /** Last event. `code` is one of `socketCloseCodes` or any other; `why` is a sentence, or empty. */
+  onClose(code: number, why: string): void;
+}
+
+/** Opens a connection for `entry`. Never calls back before it returns. */
+export type OpenSignalingConnection = (
+  entry: SignalingEntryRequest,
+  events: SignalingConnectionEvents,
+) => SignalingConnection;
+
+/** The first letter of the code, by which a proxy chooses between several servers. The rest stays out of its log. */
+function queryOf(entry: SignalingEntryRequest): string {
+  return entry.type === 'create' ? '' : `?room=${entry.code.slice(0, 1)}`;
+}
+
+/** A connection over a WebSocket to the server at `url`. */
+export function signalingOverWebSocket(
+  platform: Pick<PagePlatform, 'openSocket'>,
+  url: string,
+): OpenSignalingConnection {
+  return (entry, events) =>
+    platform.openSocket(url + queryOf(entry), {
+      message: (data) => events.onMessage(data),
+      close: (code) => events.onClose(code, ''),
+    });
+}

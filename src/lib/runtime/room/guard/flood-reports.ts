@@ -1,0 +1,86 @@
+/**
+ * Who is muted for flooding (T5): at this tab, and at other tabs by their own word. A flood may aim at one guest only,
+ * so tabs report it to each other. Such a report proves nothing and mutes nobody; the facilitator sees it with its
+ * reporter.
+ */
+import * as v from 'valibot';
+import { replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
+import type { Clock } from '#runtime/tab/clock.ts';
+
+/** Members in one report: the newest. */
+const reportedMax = 64;
+/** How long a member is still listed after its mute, in ms: the facilitator may be busy. */
+export const flooderListedMs = 300_000;
+/** Changes are collected for this long, in ms, so that a guest with many keys cannot make this tab flood the others. */
+const debounceMs = 500;
+
+/** The members that the sender's tab has muted lately. */
+export const floodReportSchema = v.strictObject({
+  type: v.literal('overspent'),
+  members: v.pipe(v.array(replicaIdSchema), v.maxLength(reportedMax)),
+});
+export type FloodReport = v.InferOutput<typeof floodReportSchema>;
+
+export interface FloodReportsOptions {
+  readonly self: MemberId;
+  readonly clock: Clock;
+  readonly broadcast: (report: FloodReport) => void;
+  readonly changed: () => void;
+}
+
+export class FloodReports {
+  readonly #options: FloodReportsOptions;
+  /** By member that this tab muted: until when it is listed. */
+  readonly #own = new MemberMap<number>();
+  /** By reporter, this tab included. */
+  readonly #reports = new MemberMap<ReadonlySet<MemberId>>();
+  #isDue = false;
+
+  constructor(options: FloodReportsOptions) {
+    this.#options = options;
+  }
+
+  /** The members whose tabs report `member`, this tab included. */
+  reportersOf(member: MemberId): readonly MemberId[] {
+    return [...this.#reports].flatMap(([from, members]) => (members.has(member) ? from : []));
+  }
+
+  /** This tab has muted `member` for `ms`. */
+  muted(member: MemberId, ms: number): void {
+    const { clock } = this.#options;
+    this.#own.set(member, clock.now() + ms + flooderListedMs);
+    this.#broadcastSoon();
+    clock.setTimeout(this.#options.changed, ms + 1);
+    clock.setTimeout(() => this.#broadcastSoon(), ms + flooderListedMs);
+  }
+
+  onReport(from: MemberId, { members }: FloodReport): void {
+    this.#reports.set(from, new Set(members));
+    this.#options.changed();
+  }
+
+  /** The messages that a latecomer needs. */
+  catchUpMessages(): readonly FloodReport[] {
+    return this.#own.size > 0 ? [this.#report()] : [];
+  }
+
+  #broadcastSoon(): void {
+    if (this.#isDue) return;
+    this.#isDue = true;
+    const { self, clock, broadcast } = this.#options;
+    clock.setTimeout(() => {
+      this.#isDue = false;
+      const report = this.#report();
+      this.onReport(self, report);
+      broadcast(report);
+    }, debounceMs);
+  }
+
+  #report(): FloodReport {
+    const now = this.#options.clock.now();
+    const listed = [...this.#own].flatMap(([member, until]) => (until > now ? member : []));
+    return { type: 'overspent', members: listed.slice(-reportedMax) };
+  }
+}

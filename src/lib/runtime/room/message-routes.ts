@@ -1,0 +1,74 @@
+/** Which part of a session handles which message, and what these parts send over a new link. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { ForensicsMessage, RoomMessage } from './messages.ts';
+import type { MessageRoutes } from './router.ts';
+import type { RoomSession } from './session.ts';
+import type { SessionEvent } from './session-events.ts';
+
+/** A message without a handler does not compile. `emit` reaches the session's listeners. */
+export function messageRoutesOf(
+  session: RoomSession,
+  emit: (event: SessionEvent) => void,
+): MessageRoutes {
+  const toForensics = (from: MemberId, message: ForensicsMessage) =>
+    session.forensics.receive(from, message);
+  return {
+    // The room and its people.
+    roomConfig: (_from, { signed }) => session.configStore.offer(signed),
+    member: (from, message) => session.presence.onIntroduction(from, message),
+    device: (from, report) => session.presence.onDevice(from, report),
+    pairRequest: (from, message) => session.pairing.onMessage(from, message),
+    pairAnswer: (from, message) => session.pairing.onMessage(from, message),
+    invitation: (from, message) => session.invitations.onInvitation(from, message),
+    seats: (from, claim) => session.seatClaims.onClaim(from, claim),
+    overspent: (from, report) => session.floodReports.onReport(from, report),
+
+    // What people do.
+    faults: (from, { cluster, faults }) => {
+      if (cluster === session.run?.setting.cluster) emit({ type: 'faults', from, faults });
+    },
+    stepped: () => session.freeze.prolong(),
+    lookBack: (from, order) => emit({ ...order, from }),
+    fileClaim: (from, message) => session.files.onMessage(from, message),
+    fileOffer: (from, message) => session.files.onMessage(from, message),
+
+    // From one epoch to the next.
+    ended: (from, end) => session.ends.onReport(from, end),
+    stateWanted: async (from, { state }) => {
+      const snapshot = await session.baseStates.find(state);
+      if (snapshot !== null) session.router.send(from, { type: 'state', state, snapshot });
+    },
+    state: (_from, { state, snapshot }) => session.baseStates.offer(state, snapshot),
+    shareKeyWanted: (from) => session.shareKeys.answer(from),
+    shareKey: (from, { shareKey }) => session.shareKeys.onShareKey(from, shareKey),
+
+    declared: toForensics,
+    diskLost: toForensics,
+    evidence: toForensics,
+    fork: toForensics,
+    slotsWanted: toForensics,
+    slots: toForensics,
+    certificateWanted: toForensics,
+    certificate: toForensics,
+
+    // Collected on request.
+    historyWanted: (from, message) => session.linearizability?.onMessage(from, message),
+    history: (from, message) => session.linearizability?.onMessage(from, message),
+    recordingWanted: (from, message) => session.recordings.onMessage(from, message),
+    recording: (from, message) => session.recordings.onMessage(from, message),
+  };
+}
+
+/** All that a member may have missed before its link came up. */
+export function catchUpMessagesOf(session: RoomSession): readonly RoomMessage[] {
+  const { newest } = session.configStore;
+  return [
+    ...(newest ? [{ type: 'roomConfig', signed: newest } as const] : []),
+    ...session.reporter.catchUpMessages(),
+    ...session.seatClaims.catchUpMessages(),
+    ...session.floodReports.catchUpMessages(),
+    ...session.files.catchUpMessages(),
+    ...(session.isSecret ? [] : session.forensics.catchUpMessages()),
+    ...session.ends.catchUpMessages(),
+  ];
+}

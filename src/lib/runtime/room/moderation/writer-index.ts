@@ -1,0 +1,199 @@
+/**
+ * Who wrote each key and value, as far as replicas have reported to this tab. A text may have several writers, so a
+ * guest who copies a value cannot get it hidden. Each claim names its reporters, so the claims of a removed seat count
+ * no more.
+ */
+import * as v from 'valibot';
+import { replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
+import { latestWritesMax } from '#runtime/hall/content.ts';
+import type { KeyValueStorage } from '#runtime/platform/platform.ts';
+
+/**
+ * Pairs of a text and a writer that a tab remembers. The reporters share them equally, so one seat's flood cannot push
+ * out what the others said.
+ */
+export const writerClaimsMax = 20_000;
+/** The share of one reporter is at least this: its store and its log. */
+const shareMin = 600;
+/** Keys and values that survive a reload: twice the entries that a screen shows of the store. */
+const storedMax = 400;
+/** A text is known by its start, because watchers get no more of a long value. */
+export const textCharactersMax = 256;
+
+export const truncateText = (text: string): string =>
+  text.slice(0, textCharactersMax).toWellFormed();
+
+/** `words`: any other text of a replica, such as the name of a message. */
+export type TextKind = 'key' | 'value' | 'words';
+
+export interface WriterClaim {
+  /** `null`: the reporter does not say who it was. */
+  readonly writer: MemberId | null;
+  /** The member who reported it to this tab. */
+  readonly reporter: MemberId;
+}
+
+/** A text that a facilitator's tab wrote for `writer`, a guest of the hall. */
+export interface ProxiedWrite {
+  readonly text: string;
+  readonly kind: 'key' | 'value';
+  readonly writer: MemberId;
+}
+
+/** What one reporter said of one text. */
+interface TextClaims {
+  readonly kind: TextKind;
+  readonly writers: Set<MemberId | null>;
+  /** Grows with each new claim. */
+  number: number;
+}
+
+interface ReporterClaims {
+  /** In the order of their last mention. */
+  readonly texts: Map<string, TextClaims>;
+  claims: number;
+}
+
+/** What all reporters said of one text. */
+export interface TextAuthorship {
+  readonly text: string;
+  readonly kind: TextKind;
+  /** The reporters, by writer. */
+  readonly claims: Map<MemberId | null, MemberId[]>;
+}
+
+const storedSchema = v.pipe(
+  v.string(),
+  v.parseJson(),
+  v.array(
+    v.strictTuple([v.string(), v.picklist(['key', 'value']), replicaIdSchema, replicaIdSchema]),
+  ),
+);
+
+export class WriterIndex {
+  readonly #reporters = new Map<MemberId, ReporterClaims>();
+  /** By text: the member who wrote it for a guest of the hall. */
+  readonly #proxied = new BoundedMap<string, MemberId>(writerClaimsMax);
+  #latest: readonly ProxiedWrite[] = [];
+  #number = 0;
+
+  /** The last texts that this tab wrote for guests and never for itself, the oldest first. */
+  get latestProxied(): readonly ProxiedWrite[] {
+    return this.#latest;
+  }
+
+  /**
+   * The reporter writes `whole` for a guest of the hall. Replicas will name the reporter as its writer; such claims do
+   * not count, unless the reporter had written this text before.
+   */
+  recordProxied(
+    whole: string,
+    kind: ProxiedWrite['kind'],
+    claim: WriterClaim & { readonly writer: MemberId },
+  ): void {
+    const text = truncateText(whole);
+    if (text === '') return;
+    if (!this.of(text, new Set()).includes(claim.reporter)) {
+      this.#proxied.set(text, claim.reporter);
+      this.#latest = [...this.#latest, { text, kind, writer: claim.writer }].slice(
+        -latestWritesMax,
+      );
+    }
+    this.note(text, kind, claim);
+  }
+
+  /**
+   * The facilitator `host` has sent this tab one of its {@link latestProxied}. Replicas may have named `host` already.
+   */
+  onProxiedWrite({ text, kind, writer }: ProxiedWrite, host: MemberId): void {
+    this.#proxied.set(text, host);
+    for (const reporter of this.#reporters.values()) {
+      if (reporter.texts.get(text)?.writers.delete(host)) reporter.claims--;
+    }
+    this.note(text, kind, { writer, reporter: host });
+  }
+
+  /** The texts that `host` wrote for one of `guests`, and that only `removed` people wrote. The oldest first. */
+  proxiedOnlyFor(
+    host: MemberId,
+    guests: readonly MemberId[],
+    removed: ReadonlySet<MemberId>,
+  ): readonly string[] {
+    if (guests.length === 0) return [];
+    return [...this.#proxied.keys()].filter(
+      (text) =>
+        this.#proxied.get(text) === host &&
+        this.of(text, removed).length === 0 &&
+        this.of(text, new Set()).some((writer) => guests.includes(writer)),
+    );
+  }
+
+  note(whole: string, kind: TextKind, { writer: named, reporter: id }: WriterClaim): void {
+    const text = truncateText(whole);
+    const writer = named === this.#proxied.get(text) ? null : named;
+    const reporter: ReporterClaims = this.#reporters.get(id) ?? { texts: new Map(), claims: 0 };
+    this.#reporters.set(id, reporter);
+    const { texts } = reporter;
+    const textClaims: TextClaims = texts.get(text) ?? { kind, writers: new Set(), number: 0 };
+    texts.delete(text);
+    texts.set(text, textClaims);
+    if (textClaims.writers.has(writer)) return;
+    textClaims.writers.add(writer);
+    textClaims.number = ++this.#number;
+    reporter.claims++;
+    const share = Math.max(shareMin, writerClaimsMax / this.#reporters.size);
+    for (const [oldest, { writers }] of texts) {
+      if (reporter.claims <= share) break;
+      texts.delete(oldest);
+      reporter.claims -= writers.size;
+    }
+  }
+
+  /** The writers of `text` who are not `removed`, by reporters who are not removed either. */
+  of(whole: string, removed: ReadonlySet<MemberId>): readonly MemberId[] {
+    const text = truncateText(whole);
+    const found = new Set<MemberId>();
+    for (const [id, { texts }] of this.#reporters) {
+      if (removed.has(id)) continue;
+      for (const writer of texts.get(text)?.writers ?? []) {
+        if (writer !== null && !removed.has(writer)) found.add(writer);
+      }
+    }
+    return [...found];
+  }
+
+  /** All texts, the newest first. */
+  newest(): readonly TextAuthorship[] {
+    const reports = [...this.#reporters].flatMap(([reporter, { texts }]) =>
+      [...texts].map(([text, textClaims]) => ({ reporter, text, ...textClaims })),
+    );
+    const all = new Map<string, TextAuthorship>();
+    for (const { reporter, text, kind, writers } of reports.sort((a, b) => b.number - a.number)) {
+      const written: TextAuthorship = all.get(text) ?? { text, kind, claims: new Map() };
+      all.set(text, written);
+      const { claims } = written;
+      for (const writer of writers) claims.set(writer, [...(claims.get(writer) ?? []), reporter]);
+    }
+    return [...all.values()];
+  }
+
+  /** Saves what one member last reported of keys and values. The state of a new epoch does not name its writers. */
+  save(storage: KeyValueStorage, storageKey: string, reporter: MemberId): void {
+    const claims = [...(this.#reporters.get(reporter)?.texts ?? [])].flatMap(
+      ([text, { kind, writers }]) =>
+        kind === 'words'
+          ? []
+          : [...writers].flatMap((writer) => (writer ? [[text, kind, writer, reporter]] : [])),
+    );
+    if (claims.length > 0) storage.set(storageKey, JSON.stringify(claims.slice(-storedMax)));
+  }
+
+  load(storage: KeyValueStorage, storageKey: string): void {
+    const stored = v.safeParse(storedSchema, storage.get(storageKey));
+    if (!stored.success) return;
+    for (const [text, kind, writer, reporter] of stored.output)
+      this.note(text, kind, { writer, reporter });
+  }
+}

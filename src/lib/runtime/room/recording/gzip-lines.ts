@@ -1,0 +1,83 @@
+/** The text of recordings: lines of JSON, compressed with gzip. Several gzip files after each other are one, too. */
+import { Gunzip } from 'fflate';
+import { jsonTooLongError } from '#runtime/budget/json.ts';
+import { inputBudgets, OverBudgetError } from '#runtime/budget/limits.ts';
+import type { Bytes } from '#runtime/mesh/framing.ts';
+
+/** Compressed bytes that are read at once. They may expand to a thousand times as many. */
+const sliceBytes = 8_192;
+
+const encoder = new TextEncoder();
+
+export const toJsonLine = (value: unknown): string => `${JSON.stringify(value)}\n`;
+export const encodeJsonLine = (value: unknown): Bytes => encoder.encode(toJsonLine(value));
+
+export async function concatChunks(chunks: Bytes[]): Promise<Bytes> {
+  return new Uint8Array(await new Blob(chunks).arrayBuffer());
+}
+
+export async function gzip(text: Bytes[]): Promise<Bytes> {
+  // To create a Blob, the page would wait for the browser's main process.
+  const plain = new ReadableStream<BufferSource>({
+    start(stream) {
+      for (const piece of text) stream.enqueue(piece);
+      stream.close();
+    },
+  });
+  const packed = new Response(plain.pipeThrough(new CompressionStream('gzip')));
+  return new Uint8Array(await packed.arrayBuffer());
+}
+
+export interface LineBatch {
+  /** The lines that end in this slice. */
+  readonly lines: readonly string[];
+  /** How many of the compressed bytes have been read. */
+  readonly read: number;
+  /** Where the gzip file with these lines begins: the text can be read from there, too. */
+  readonly start: number;
+}
+
+/**
+ * Reads `packed` in small slices, from the gzip file that begins at `start`.
+ *
+ * @throws OverBudgetError, or another error if it is no such text
+ */
+export function* readGzipLines(packed: Bytes, start = 0): Generator<LineBatch> {
+  const decoder = new TextDecoder('utf-8', { fatal: true });
+  const slices: LineBatch[] = [];
+  let read = start;
+  let from = start;
+  /** The beginning of a line, and the text that came after the last cut. */
+  let open = '';
+  let fresh = '';
+  let textAt = start;
+  let count = 0;
+  const cut = (): void => {
+    const lines = fresh.split('\n');
+    if (fresh !== '') textAt = read;
+    lines[0] = open + lines[0];
+    fresh = '';
+    open = lines.pop() ?? '';
+    count += lines.length;
+    slices.push({ lines, read, start: from });
+  };
+  const gunzip = new Gunzip((plain) => (fresh += decoder.decode(plain, { stream: true })));
+  gunzip.onmember = (offset) => {
+    cut();
+    from = start + offset;
+  };
+  const { lines, emptyBytesMax } = inputBudgets.run;
+  while (read < packed.byteLength) {
+    const slice = packed.subarray(read, read + sliceBytes);
+    read += slice.byteLength;
+    gunzip.push(slice, read === packed.byteLength);
+    cut();
+    if (open.length > inputBudgets.json.charactersMax) throw jsonTooLongError();
+    if (read - textAt > emptyBytesMax) throw new Error('a part of it has no text');
+    if (count > lines.count + lines.perByte * read) {
+      throw new OverBudgetError('it has far more lines than a run of its size');
+    }
+    yield* slices.splice(0);
+  }
+  if (open !== '') throw new Error('the end is missing');
+}

@@ -1,0 +1,155 @@
+/**
+ * Sanitizes a member's recording: it stays that member's own, whatever it contains (T4). No byte of an answer is copied
+ * into a saved run: each line is checked and written again, so that an answer cannot damage or continue another's
+ * recording.
+ */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { inputBudgets } from '#runtime/budget/limits.ts';
+import { timeBudgetMsFor, createYielder, Stopwatch } from '#runtime/budget/time-budget.ts';
+import { genesisDigest, type Genesis } from '../epoch/genesis.ts';
+import type { Anonymizer } from './anonymizer.ts';
+import {
+  parseSavedRunLine,
+  type IncarnationHeader,
+  type SavedRunLine,
+} from './saved-run-format.ts';
+import type { Bytes } from '#runtime/mesh/framing.ts';
+import { gzip, readGzipLines, toJsonLine } from './gzip-lines.ts';
+
+/** Text that is compressed at once, in characters. */
+const pieceCharacters = 262_144;
+/** Lines of one recording that need no packed bytes: its share of what a reader allows the whole file. */
+const freeLines = inputBudgets.run.lines.count / inputBudgets.run.membersMax;
+
+const encoder = new TextEncoder();
+
+export interface SanitizedRecording {
+  /** The valid lines, up to the first invalid one. Each incarnation begins a new gzip file. */
+  readonly packed: readonly Bytes[];
+  /** `invalid`: a line was not valid, not the sender's own, or over its budget. `late`: the saver had no more time. */
+  readonly end: 'whole' | 'invalid' | 'late';
+}
+
+export interface RecordingSanitizerOptions {
+  /** The genesis of the epoch that runs now. */
+  readonly current: () => Genesis | null;
+  /** `null`: the file keeps names and values. */
+  readonly anonymizer: Anonymizer | null;
+  readonly signal: AbortSignal;
+}
+
+/** Who has answered, as the saver knows it. */
+export interface RecordingSender {
+  readonly id: MemberId;
+  readonly name: string;
+  /** Whether it is the saver itself. Its recording comes first, and says what the earlier epochs were. */
+  readonly isSelf: boolean;
+}
+
+export class RecordingSanitizer {
+  readonly #options: RecordingSanitizerOptions;
+  /** The digest of each genesis in the saver's own recording, by epoch. */
+  readonly #known = new Map<number, string>();
+  readonly #spent = new Stopwatch();
+
+  constructor(options: RecordingSanitizerOptions) {
+    this.#options = options;
+  }
+
+  /** Rejects only if the signal is aborted. */
+  async file(sender: RecordingSender, answer: Bytes): Promise<SanitizedRecording> {
+    const { anonymizer, signal } = this.#options;
+    const pause = createYielder(signal);
+    const writer = new Writer();
+    this.#spent.resume();
+    const begunMs = this.#spent.read();
+    let end: SanitizedRecording['end'] = 'whole';
+    try {
+      let incarnations = 0;
+      for (const text of textsIn(answer)) {
+        const spentMs = this.#spent.read();
+        if (spentMs > inputBudgets.saving.checkingMsMax) {
+          end = 'late';
+          break;
+        }
+        const isSlow =
+          spentMs - begunMs > timeBudgetMsFor(answer.byteLength, inputBudgets.recording.work);
+        if (isSlow && !sender.isSelf) throw new Error('it takes too long');
+        if (await pause()) this.#spent.resume();
+        if (text === null) continue;
+        const line = this.#ownLine(sender, parseSavedRunLine(text));
+        if (line.type === 'life') incarnations++;
+        if (incarnations === 0) throw new Error('a line has no head');
+        if (incarnations > inputBudgets.recording.incarnationsMax)
+          throw new Error('too many lives');
+        const output = anonymizer ? await anonymizer.line(line) : line;
+        if (output) await writer.add(output);
+      }
+    } catch {
+      signal.throwIfAborted();
+      end = 'invalid';
+    }
+    await writer.flush().catch(() => (end = 'invalid'));
+    return { packed: writer.packed, end };
+  }
+
+  /** `line` under the sender's true name. Throws if it speaks for the room or for somebody else. */
+  #ownLine(sender: RecordingSender, line: SavedRunLine): Exclude<SavedRunLine, { type: 'run' }> {
+    if (line.type === 'run') throw new Error('a line about the room');
+    if (line.type !== 'life') return line;
+    if (line.member !== sender.id) throw new Error('the life of another member');
+    if (sender.isSelf) this.#known.set(line.genesis.epoch, genesisDigest(line.genesis));
+    else if (!this.#isOfRoom(line)) throw new Error('a false genesis');
+    return { ...line, name: sender.name };
+  }
+
+  /** An epoch that the saver has not seen cannot be checked here. A replay compares the recordings of it. */
+  #isOfRoom({ genesis }: IncarnationHeader): boolean {
+    const current = this.#options.current();
+    if (!current || genesis.room !== current.room || genesis.epoch < 1) return false;
+    const known =
+      genesis.epoch < current.epoch ? this.#known.get(genesis.epoch) : genesisDigest(current);
+    return known === undefined || known === genesisDigest(genesis);
+  }
+}
+
+/** The lines of `answer`, and `null` after each slice of it, even one without lines. */
+function* textsIn(answer: Bytes): Generator<string | null> {
+  for (const { lines } of readGzipLines(answer)) {
+    yield* lines;
+    yield null;
+  }
+}
+
+/** Packs the lines of one recording. It throws before it keeps a piece for which a reader would refuse the file. */
+class Writer {
+  readonly packed: Bytes[] = [];
+  #text = '';
+  #lines = 0;
+  #characters = 0;
+  #bytes = 0;
+
+  async add(line: SavedRunLine): Promise<void> {
+    const text = toJsonLine(line);
+    // A number such as 1e20 grows when it is written again.
+    if (text.length > inputBudgets.json.charactersMax) throw new Error('a line is too long');
+    if (line.type === 'life' || this.#text.length >= pieceCharacters) await this.flush();
+    this.#text += text;
+    this.#lines++;
+  }
+
+  async flush(): Promise<void> {
+    const text = this.#text;
+    this.#text = '';
+    if (text === '') return;
+    const piece = await gzip([encoder.encode(text)]);
+    this.#bytes += piece.byteLength;
+    this.#characters += text.length;
+    const { bytesMax, charactersMax } = inputBudgets.recording;
+    // A tab stops recording just after it has passed its limits.
+    const isLarge = this.#bytes > 2 * bytesMax || this.#characters > 2 * charactersMax;
+    const isRepeated = this.#lines > freeLines + inputBudgets.run.lines.perByte * this.#bytes;
+    if (isLarge || isRepeated) throw new Error('over its budget');
+    this.packed.push(piece);
+  }
+}

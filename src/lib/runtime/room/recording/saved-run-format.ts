@@ -1,0 +1,152 @@
+/**
+ * The format of a saved run: text, compressed with gzip, with one JSON value per line. It begins with the run. Each
+ * incarnation of a replica follows with its header, what its worker recorded (`tab/replica/recorder.ts`), and its end.
+ */
+import * as v from 'valibot';
+import { behaviourSchema } from '#protocols/shared/checking/behaviour.ts';
+import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { serviceSnapshotSchema } from '#protocols/shared/contract/service.ts';
+import { nameSchema } from '#signaling/rules/names.ts';
+import { parseBoundedJson } from '#runtime/budget/json.ts';
+import { inputBudgets } from '#runtime/budget/limits.ts';
+import { deviceSettingsSchema } from '#runtime/controls/actions.ts';
+import {
+  formatVersionProblem,
+  storedFormats,
+  FormatVersionError,
+} from '#runtime/version/formats.ts';
+import { roomFieldSchema, genesisSchema } from '../epoch/genesis.ts';
+import { fileSourceSchema } from '../files/messages.ts';
+
+/** Set by the build (`vite.config.ts`). */
+declare const __CODE_VERSION__: string | undefined;
+/** Names the version of the protocols' code in this page: the first digits of a digest over its files. */
+export const codeVersion = typeof __CODE_VERSION__ === 'string' ? __CODE_VERSION__ : '';
+
+/** Why a recording is missing, in whole or in part. */
+const whyMissing = {
+  left: 'is missing: the tab had left the room',
+  silent: 'is missing: the tab did not answer',
+  unrecorded: 'is missing: the tab had no recording',
+  unasked: 'is missing: only a facilitator can save it',
+  late: 'is incomplete: it took too long',
+  invalid:
+    'is missing or incomplete: the tab sent lines that are invalid, too large or not its own',
+} as const;
+
+const missingSchema = v.strictObject({
+  member: replicaIdSchema,
+  name: nameSchema,
+  why: v.picklist(Object.keys(whyMissing) as (keyof typeof whyMissing)[]),
+});
+
+export const describeMissingRecording = ({
+  name,
+  why,
+}: v.InferOutput<typeof missingSchema>): string => `The recording of ${name} ${whyMissing[why]}.`;
+
+/** A list whose length is checked before its items are. */
+const listOf = <T>(item: v.GenericSchema<unknown, T>, lengthMax: number) =>
+  v.pipe(
+    v.custom<unknown[]>((value) => Array.isArray(value) && value.length <= lengthMax),
+    v.array(item),
+  );
+
+const runSchema = v.strictObject({
+  type: v.literal('run'),
+  version: v.literal(storedFormats.savedRun.version),
+  /** Empty if the file is anonymous. */
+  room: roomFieldSchema,
+  /** Milliseconds since 1970 on the machine that saved the run. */
+  savedAt: integerSchema,
+  /** Whether names and values were left out. Then cores compute other digests, so the run cannot be replayed. */
+  anonymous: v.boolean(),
+  /** Seats of the last epoch without a whole recording, and other members whose answers were cut. */
+  missing: listOf(missingSchema, inputBudgets.run.membersMax),
+});
+export type SavedRunHeader = v.InferOutput<typeof runSchema>;
+
+/** From the start of a replica to its crash, or to the end of its epoch. */
+const incarnationSchema = v.strictObject({
+  type: v.literal('life'),
+  member: replicaIdSchema,
+  name: nameSchema,
+  /** Counts the starts of this seat's replicas, in all epochs. */
+  incarnation: integerSchema,
+  genesis: genesisSchema,
+  /** The state the epoch started from; `null`: an empty one. */
+  base: v.nullable(serviceSnapshotSchema),
+  /** The student's file that it ran; absent under a built-in protocol, and in an anonymous run. */
+  source: v.exactOptional(fileSourceSchema),
+  /** In an earlier incarnation of this epoch, its disk has lost writes that it had acknowledged. */
+  hasLostWrites: v.exactOptional(v.literal(true)),
+  /** The {@link codeVersion} of its page. */
+  code: v.pipe(v.string(), v.regex(/^[0-9a-f]{0,16}$/)),
+});
+export type IncarnationHeader = v.InferOutput<typeof incarnationSchema>;
+
+/**
+ * Why a recording ends. `crashed`: the replica crashed, was restarted, or stopped by itself. `over`: its epoch was
+ * over. `full`: there was no more space. An incarnation without an end was still going on when the run was saved.
+ */
+const endSchema = v.strictObject({
+  type: v.literal('end'),
+  why: v.picklist(['crashed', 'over', 'full']),
+});
+export type RecordingEndReason = v.InferOutput<typeof endSchema>['why'];
+
+/** Not copied, so that its fields keep their order. */
+const typed = v.custom<{ readonly type: string; readonly [key: string]: unknown }>(
+  (value) =>
+    typeof value === 'object' &&
+    value !== null &&
+    'type' in value &&
+    typeof value.type === 'string',
+);
+
+/**
+ * Any line. Events and effects are not checked in detail: the cores of a replay only read them, and a core that fails
+ * is reported.
+ */
+const lineSchema = v.variant('type', [
+  runSchema,
+  incarnationSchema,
+  v.strictObject({
+    type: v.literal('step'),
+    at: integerSchema,
+    event: typed,
+    /** Of a busy replica: the checksum of each. */
+    effects: listOf(v.union([typed, v.number()]), inputBudgets.simulation.effectsMax),
+    clock: v.optional(listOf(integerSchema, limits.votersMax)),
+    ticks: v.optional(listOf(integerSchema, inputBudgets.simulation.effectsMax)),
+  }),
+  v.strictObject({
+    type: v.literal('lies'),
+    at: integerSchema,
+    behaviours: listOf(behaviourSchema, inputBudgets.script.liesMax),
+  }),
+  v.strictObject({
+    type: v.literal('disk'),
+    at: integerSchema,
+    records: v.array(v.strictTuple([v.string(), v.unknown()])),
+  }),
+  v.strictObject({ type: v.literal('device'), device: deviceSettingsSchema }),
+  /** Evidence or a fork that the page knew by then, as a room message. Readers must verify it. */
+  v.strictObject({ type: v.literal('proof'), message: v.unknown() }),
+  endSchema,
+]);
+export type SavedRunLine = v.InferOutput<typeof lineSchema>;
+
+/** @throws OverBudgetError, FormatVersionError, or another error if `text` is no line. No message repeats foreign text */
+export function parseSavedRunLine(text: string): SavedRunLine {
+  const value = parseBoundedJson(text);
+  const line = v.safeParse(lineSchema, value, { abortEarly: true });
+  if (line.success) return line.output;
+  const { type, version } = Object(value) as Readonly<Record<string, unknown>>;
+  const problem = type === 'run' ? formatVersionProblem(storedFormats.savedRun, version) : null;
+  throw problem ? new FormatVersionError(problem) : new Error('a line has the wrong form');
+}
+
+/** Whether a line that Synod wrote is the header of an incarnation. It needs no parsing. */
+export const isIncarnationHeader = (text: string): boolean => text.startsWith('{"type":"life"');

@@ -1,0 +1,41 @@
+/**
+ * Keeps what this tab writes by relay to single members within the rate of each row (T5). The next tab counts these
+ * messages by author, and most of them are answers. Without this, a guest could ask with several keys at once: the
+ * honest author would be muted for its answers, and its answers to everybody else would be dropped.
+ */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
+import { signalingLimits } from '#signaling/rules/messages.ts';
+import { RateLimiter } from '#runtime/mesh/rate-limiter.ts';
+import { guardBurstMs, guardQueueMs, relayCostMsOf } from '../guard/guard.ts';
+import type { ClassifiedSection } from '../guard/sections.ts';
+import type { MessageType } from '../guard/message-table.ts';
+
+interface Limits {
+  /** What the next tab passes or queues. */
+  readonly whole: RateLimiter;
+  /** The part of it for receivers who got more than their share. The rest is kept for the others. */
+  readonly open: RateLimiter;
+  /** By receiver: its equal share in a full room. */
+  readonly shares: MemberMap<RateLimiter>;
+}
+
+export class RelayRateLimiter {
+  readonly #limits: Partial<Record<MessageType, Limits>> = {};
+
+  /** Whether `message` may be sent to `to` now. If so, it is counted. */
+  trySpend(to: MemberId, message: ClassifiedSection, nowMs: number): boolean {
+    const { whole, open, shares } = (this.#limits[message.type] ??= {
+      whole: new RateLimiter(guardBurstMs + guardQueueMs),
+      open: new RateLimiter(guardBurstMs + guardQueueMs / 2),
+      shares: new MemberMap(),
+    });
+    const costMs = relayCostMsOf(message);
+    const share = shares.ensure(to, () => new RateLimiter(guardBurstMs));
+    const isInShare = share.trySpend(costMs * signalingLimits.membersPerRoomMax, nowMs);
+    if (!(isInShare ? whole : open).isOpen(nowMs)) return false;
+    whole.spend(costMs, nowMs);
+    open.spend(costMs, nowMs);
+    return true;
+  }
+}

@@ -1,0 +1,104 @@
+/**
+ * Reports this tab's machine to the screens, and its store to watchers. Both are repeated, and not only sent at a
+ * change: a screen may have been away, cut off or not there yet.
+ */
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { FromReplicaWorker } from '#runtime/tab/worker-messages.ts';
+import type { EpochRun } from './epoch/epoch-run.ts';
+import { encodeSection } from './guard/sections.ts';
+import type { RoomMessage } from './messages.ts';
+import {
+  declaredFaults,
+  buildMachineReport,
+  ReportFilter,
+  buildStoreReport,
+} from './status-reports.ts';
+import type { RoomSession } from './session.ts';
+import type { SessionEvent } from './session-events.ts';
+
+type Store = Extract<FromReplicaWorker, { type: 'store' }>;
+
+/** An unchanged store is repeated after this long, in ms. It may have 170 kB. */
+const storeRepeatMs = 10_000;
+
+export class StatusReporter {
+  readonly #session: RoomSession;
+  readonly #emit: (update: SessionEvent) => void;
+  readonly #filter = new ReportFilter();
+  #store: { readonly run: EpochRun; readonly update: Store } | null = null;
+  #storeDueAt = 0;
+  #faults: RoomMessage | null = null;
+
+  /** @param emit notifies this tab's own screen */
+  constructor(session: RoomSession, emit: (update: SessionEvent) => void) {
+    this.#session = session;
+    this.#emit = emit;
+  }
+
+  /** Broadcasts the faults of this tab's links, unless they are secret. */
+  declareFaults(): void {
+    const { run, mesh, isSecret, router } = this.#session;
+    if (!run || isSecret) return;
+    const { cluster } = run.setting;
+    this.#faults = { type: 'faults', cluster, faults: declaredFaults(run, mesh) };
+    router.broadcast(this.#faults);
+  }
+
+  /** The messages that a latecomer needs. */
+  catchUpMessages(): readonly RoomMessage[] {
+    return this.#faults ? [this.#faults] : [];
+  }
+
+  /** Reports the machine at once. */
+  report(): void {
+    this.#filter.forget();
+    this.reportChange();
+  }
+
+  /** Reports the machine, unless the others know all that already. */
+  reportChange(to: 'all' | 'own screen' = 'all'): void {
+    const { id, run, machine, mesh, controls, options, relays, isSecret } = this.#session;
+    if (!run?.machine || !machine) return;
+    const settings = { ...controls.settings, faults: declaredFaults(run, mesh) };
+    const report = buildMachineReport(run, machine, settings, options.lag());
+    const isDue = to === 'all' && this.#filter.passes(report, options.clock.now());
+    if (isDue && run.seated && !isSecret) relays.messenger.broadcast(encodeSection(report));
+    this.#emit({ type: 'machine', from: id, report });
+  }
+
+  /** A new link or a new screen knows nothing yet. The next regular report has everything. */
+  forget(): void {
+    this.#filter.forget();
+    this.#storeDueAt = 0;
+  }
+
+  /** The replica's trace was sent. */
+  traced(): void {
+    this.#filter.traced(this.#session.options.clock.now());
+  }
+
+  /** The store of the replica of `run` has changed. */
+  onStore(run: EpochRun, update: Store): void {
+    this.#store = { run, update };
+    this.#reportStore();
+  }
+
+  /** To be called every second or two. `members`: this one and those that it has links with. */
+  tick(members: number): void {
+    const { roomConfig, machine, options } = this.#session;
+    // In a large room, hidden pages and relays get no trace, and rely on these reports.
+    if (roomConfig?.relayed || members > limits.smallRoomMax) this.report();
+    else this.reportChange();
+    const isDue = options.clock.now() >= this.#storeDueAt;
+    if (isDue && machine?.condition === 'running') this.#reportStore();
+  }
+
+  #reportStore(): void {
+    const { id, run, relays, moderation, options } = this.#session;
+    if (!run?.seated || this.#store?.run !== run) return;
+    const { update } = this.#store;
+    this.#storeDueAt = options.clock.now() + storeRepeatMs;
+    this.#emit({ ...update, from: id });
+    relays.reportStore(() => encodeSection(buildStoreReport(run, update, moderation)));
+  }
+}

@@ -1,0 +1,123 @@
+/** What a page reports about its machine and its store, besides the trace of its replica. */
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { ReplicaSettings } from '#runtime/controls/actions.ts';
+import { isLinkFaulty, type LinkFault } from '#runtime/controls/link-fault.ts';
+import type { FaultyMesh } from '#runtime/mesh/faults.ts';
+import type { ReplicaMachineState } from '#runtime/tab/replica/replica-machine.ts';
+import type { FromReplicaWorker, ValuePart } from '#runtime/tab/worker-messages.ts';
+import type { EpochRun } from './epoch/epoch-run.ts';
+import {
+  storeReportEntriesMax,
+  type MachineReport,
+  type StoreReport,
+  type TabLagReport,
+  storeReportPartsMax,
+} from './messages.ts';
+import type { Moderation } from './moderation/moderation.ts';
+import { truncateText, textCharactersMax } from './moderation/writer-index.ts';
+
+/** Pause between a tab's reports about its machine, in ms. After three missing reports its seat counts as stale. */
+export const reportIntervalMs = 1_000;
+
+/**
+ * Twice as long with many members, since everybody reports to everybody. The trace of a running replica comes in
+ * between.
+ */
+export const reportIntervalMsFor = (members: number): number =>
+  (members <= limits.smallRoomMax ? 1 : 2) * reportIntervalMs;
+
+/** An unchanged report is repeated after this long, in ms, for screens that have missed it. */
+const repeatMs = 3 * reportIntervalMs;
+/** Lags that differ by less than this, in ms, count as unchanged. */
+const lagStepMs = 250;
+
+/**
+ * Finds regular reports that need not be sent. In an idle room they would be a quarter of all frames, although the trace
+ * of a running replica already shows that it lives.
+ */
+export class ReportFilter {
+  #sent = { text: '', at: -Infinity };
+  #tracedAt = -Infinity;
+
+  /** The replica's trace was sent at `now`, in ms. */
+  traced(now: number): void {
+    this.#tracedAt = now;
+  }
+
+  /** Somebody may not know the last report, so the next one must be sent. */
+  forget(): void {
+    this.#sent = { text: '', at: -Infinity };
+  }
+
+  /** Whether to send `report` at `now`. If so, it counts as sent. */
+  passes(report: MachineReport, now: number): boolean {
+    const { lag } = report;
+    const lags = lag && [lag.lagMs, lag.pageLagMs].map((ms) => Math.floor(ms / lagStepMs));
+    const text = JSON.stringify([{ ...report, lag: { ...lag, lagMs: 0, pageLagMs: 0 } }, lags]);
+    const isHeard = now - this.#tracedAt < 1.5 * reportIntervalMs;
+    if (isHeard && text === this.#sent.text && now - this.#sent.at < repeatMs) return false;
+    this.#sent = { text, at: now };
+    return true;
+  }
+}
+
+export function buildMachineReport(
+  run: EpochRun,
+  { condition }: ReplicaMachineState,
+  settings: ReplicaSettings,
+  lag: TabLagReport | null,
+): MachineReport {
+  const { unstored } = run.lostWrites;
+  return {
+    type: 'machine',
+    cluster: run.setting.cluster,
+    condition,
+    incarnation: run.machine?.incarnation ?? 0,
+    ...settings,
+    lag,
+    ...(run.waiting && { waiting: run.waiting.total }),
+    ...(unstored && { unstored }),
+  };
+}
+
+/** The faults of this tab's links to the members of the cluster, with the cuts of a partition. */
+export function declaredFaults({ membership }: EpochRun, mesh: FaultyMesh): readonly LinkFault[] {
+  return membership.members.map((peer) => mesh.faultOf(peer)).filter(isLinkFaulty);
+}
+
+/**
+ * The first entries, for members without a copy. Long texts are shortened. The page may know a writer of an earlier
+ * epoch.
+ */
+export function buildStoreReport(
+  run: EpochRun,
+  { entries, writers, parts, total }: Extract<FromReplicaWorker, { type: 'store' }>,
+  moderation: Moderation,
+): StoreReport {
+  const shown = entries.slice(0, storeReportEntriesMax);
+  return {
+    type: 'store',
+    cluster: run.setting.cluster,
+    entries: shown.map(([key, value]) => [key, truncateText(value)]),
+    writers: shown.map((entry, i) => writers[i] ?? moderation.writerOf(entry)),
+    parts: reportedParts(shown.map((_, i) => parts[i] ?? [])),
+    total,
+  };
+}
+
+/** The parts that begin in the reported start of each value. Above the limit, a value is one part without a writer. */
+function reportedParts(all: readonly (readonly ValuePart[])[]): [number, MemberId | null][][] {
+  let room = storeReportPartsMax;
+  return all.map((parts) => {
+    const kept: [number, MemberId | null][] = [];
+    let start = 0;
+    for (const [characters, writer] of parts) {
+      if (start < textCharactersMax) kept.push([characters, writer]);
+      start += characters;
+    }
+    if (kept.length > room) return [[textCharactersMax, null]];
+    room -= kept.length;
+    return kept;
+  });
+}

@@ -1,0 +1,31 @@
+/** I17: once a core is healed, no client waits longer for an answer than the protocol needs. */
+import type { Violation } from '#protocols/shared/checking/checker.ts';
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import type { Simulation } from '../simulation.ts';
+
+export class AnswerLatencyCheck {
+  /** The longest wait so far. A request that is older than the healing waits from the healing on. */
+  longest: Ticks = 0;
+  readonly #simulation: Simulation;
+  readonly #healedAt: Ticks;
+  readonly #timeoutsMax: number;
+
+  /** @param core the number of healed machines */
+  constructor(simulation: Simulation, core: number) {
+    const { harness, world } = simulation.options;
+    const faultsLasted = Math.ceil(simulation.queue.now / simulation.timing.electionTicksMax);
+    this.#simulation = simulation;
+    this.#healedAt = simulation.queue.now;
+    this.#timeoutsMax =
+      harness.answerTimeoutsMax(world.nodes - core) + (harness.backsOff ? faultsLasted : 0);
+  }
+
+  check(): Violation | null {
+    const { clients, queue, timing } = this.#simulation;
+    const waited = queue.now - Math.max(this.#healedAt, clients.waitingSince());
+    this.longest = Math.max(this.longest, waited);
+    if (waited <= this.#timeoutsMax * timing.electionTicksMax) return null;
+    const text = `a client waits for more than ${this.#timeoutsMax} election timeouts, although the faults have ended`;
+    return { id: 'I17', text };
+  }
+}

@@ -1,0 +1,40 @@
+/** Checks that a replica does not repeat a question at once after each useless answer. */
+import type { Violation } from '#protocols/shared/checking/checker.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Effect, Event } from '#protocols/shared/contract/replica.ts';
+
+/** Allowed repetitions between two timeouts, because liars and replicas that lag may give useless answers. */
+const repeatsMax = 20;
+
+export class RequestLoopCheck {
+  readonly #names: ReadonlySet<string>;
+  /** By replica: how often it has repeated each question since its last timeout. */
+  readonly #asked = new Map<ReplicaId, Map<string, number>>();
+
+  /** @param names the names of messages that are questions */
+  constructor(names: readonly string[]) {
+    this.#names = new Set(names);
+  }
+
+  check(
+    self: ReplicaId,
+    { type }: Event<unknown>,
+    effects: readonly Effect<unknown, unknown>[],
+  ): Violation | null {
+    if (type === 'timeout' || type === 'start') this.#asked.delete(self);
+    for (const effect of effects) {
+      if (effect.type !== 'send') continue;
+      const { type: name } = effect.message as { readonly type: string };
+      if (!this.#names.has(name)) continue;
+      const asked = this.#asked.get(self) ?? new Map<string, number>();
+      this.#asked.set(self, asked);
+      const question = JSON.stringify(effect.message);
+      const times = (asked.get(question) ?? 0) + 1;
+      asked.set(question, times);
+      if (times > repeatsMax) {
+        return { id: 'K11', text: `${self} asks the same again with each answer: ${question}` };
+      }
+    }
+    return null;
+  }
+}

@@ -1,0 +1,84 @@
+/**
+ * Draws the liars of a run from its seed: who lies, how, to whom and from when, as steps that a script can replay. The
+ * adversary also controls the network. With more liars than tolerated, this decides whether a fork happens.
+ */
+import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
+import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
+import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
+import { SeededRandom } from '../random.ts';
+
+export interface LiarPlan {
+  readonly liars: readonly number[];
+  /** In order of time. */
+  readonly turns: readonly ScriptStep[];
+}
+
+/** Of 1,000 behaviours, how many start at once; and how many are directed at only some replicas. */
+const atOncePerMille = 600;
+const toSomePerMille = 500;
+/** Of 1,000 liars, how many have two behaviours. */
+const twoLiesPerMille = 500;
+/**
+ * Of 1,000 runs, in how many all liars cooperate. There are more with too many liars, because those runs need forks.
+ */
+const plotPerMille = 400;
+const plotBeyondPerMille = 800;
+/** Of 1,000 such runs with too many liars, in how many the network separates the two groups of victims. */
+const apartPerMille = 700;
+const latestTurn = 2_000;
+
+type PlannedLie = Pick<Behaviour, 'what' | 'to'> & { readonly at: number };
+
+interface Counts {
+  readonly seed: number;
+  readonly nodes: number;
+  /** Number of liars; `tolerated`: a random number that the protocol tolerates. */
+  readonly count: number | 'tolerated';
+  readonly switches?: readonly string[];
+}
+
+export function drawLiarPlan(
+  { behaviours, plots, liarsTolerated }: AnyHarness,
+  { seed, nodes, count, switches }: Counts,
+): LiarPlan {
+  const random = new SeededRandom(seed, 'conspiracy');
+  const all = Array.from({ length: nodes }, (_, i) => i);
+  // In half of the runs, the first leader is a liar.
+  const order = random.chance(500) ? [0, ...random.shuffle(all.slice(1))] : random.shuffle(all);
+  const most = liarsTolerated(nodes, switches);
+  const liars = order.slice(0, count === 'tolerated' ? random.between(0, most) : count);
+  const honest = order.slice(liars.length);
+  const isBeyond = liars.length > most;
+  const accomplices = (machine: number): number[] => liars.filter((other) => other !== machine);
+  const some = (): number[] => all.filter(() => random.chance(500));
+  const time = (): number => (random.chance(atOncePerMille) ? 0 : random.between(1, latestTurn));
+  const turnOf = (machine: number, lie: PlannedLie): ScriptStep => ({
+    type: 'turn',
+    at: lie.at,
+    machine,
+    behaviour: { what: lie.what, to: lie.to, with: accomplices(machine), when: null },
+  });
+  const oftenPerMille = isBeyond ? plotBeyondPerMille : plotPerMille;
+  const plot = plots.length > 0 && random.chance(oftenPerMille) ? random.pick(plots) : null;
+  // Cooperating liars start at the same time and choose the same victims.
+  const agreed = { at: time(), to: isBeyond ? halfOf(honest, random) : some() };
+  const turns = liars.flatMap((machine) => {
+    if (plot) return plot.map((what) => turnOf(machine, { ...agreed, what }));
+    const lies = random.chance(twoLiesPerMille) ? 2 : 1;
+    return Array.from({ length: lies }, () => {
+      const to = random.chance(toSomePerMille) ? some() : null;
+      return turnOf(machine, { at: time(), what: random.pick(behaviours).id, to });
+    });
+  });
+  if (plot && isBeyond && random.chance(apartPerMille)) {
+    const to = honest.filter((machine) => !agreed.to.includes(machine));
+    turns.push({ type: 'cut', at: agreed.at, from: agreed.to, to, bothWays: true });
+  }
+  return { liars, turns: turns.sort((a, b) => a.at - b.at) };
+}
+
+/** Half of `machines`; for an odd number, the larger or the smaller half. */
+function halfOf(machines: readonly number[], random: SeededRandom): number[] {
+  const size = Math.floor((machines.length + random.between(0, 1)) / 2);
+  return machines.slice(0, size).sort((a, b) => a - b);
+}

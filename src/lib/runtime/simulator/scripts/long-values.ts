@@ -1,0 +1,39 @@
+/** Expands a script's short values to long texts, with the length that its world defines. */
+import { type Command, withTexts } from '#protocols/shared/contract/commands.ts';
+import type { ScriptWorld } from '#protocols/shared/checking/schedule.ts';
+import { SeededRandom } from '../random.ts';
+
+/** Lengths are halved up to this many times, so most texts are short. */
+const halvingsMax = 14;
+/** Number of keys with the longest texts. With the keys of the workload, they just fit into the state. */
+const longKeys = 24;
+
+export class LongValueGenerator {
+  readonly #seed: number;
+  readonly #charactersMax: number;
+  #long = 0;
+
+  constructor({ seed, charactersMax }: ScriptWorld) {
+    this.#seed = seed;
+    this.#charactersMax = charactersMax;
+  }
+
+  /** The command with its full text. */
+  commandOf(command: Command): Command {
+    if (this.#charactersMax === 0 || command.op === 'stop') return command;
+    return withTexts(command, (text, holds) => (holds === 'value' ? this.#textOf(text) : text));
+  }
+
+  /** Writes the next long text. */
+  long(): Command {
+    const number = ++this.#long;
+    const value = `text ${number}`.padEnd(this.#charactersMax, '.');
+    return { op: 'put', key: `text ${number % longKeys}`, value };
+  }
+
+  /** Always the same text for the same value, so that a compare-and-swap works. */
+  #textOf(value: string): string {
+    const random = new SeededRandom(this.#seed, `text/${value}`);
+    return value.padEnd(this.#charactersMax >> random.between(0, halvingsMax), '.');
+  }
+}

@@ -1,0 +1,70 @@
+/** Ends a simulation that a stranger's script has made too busy (T9). It never changes what happens before that. */
+import type { Replica, Ticks } from '#protocols/shared/contract/replica.ts';
+import { inputBudgets, formatThousands, OverBudgetError } from '#runtime/budget/limits.ts';
+import type { EventQueue } from '../event-queue.ts';
+
+type AnyReplica = Replica<unknown, unknown, unknown>;
+
+const { workPerTickMax, effectsMax, queuedMax } = inputBudgets.simulation;
+
+/** Called with the present tick at every event and every step of a replica. It may throw `OverBudgetError`. */
+export type WorkBudgetCheck = (now: Ticks) => void;
+
+/** Says that the run needs too much of something at tick `at`. */
+export const tooBusyError = (at: Ticks, what: string): OverBudgetError =>
+  new OverBudgetError(`The run is too busy: at ${(at / 1_000).toFixed(3)} s, ${what}.`);
+
+export class WorkMeter {
+  /** Off while the machines start: a machine that continues a real room then takes all its recorded steps. */
+  isOn = false;
+  readonly #queue: EventQueue;
+  readonly #spend: WorkBudgetCheck;
+  #tick: Ticks = 0;
+  #work = 0;
+
+  constructor(queue: EventQueue, spend: WorkBudgetCheck) {
+    this.#queue = queue;
+    this.#spend = spend;
+  }
+
+  /** Counts an event or a step. @throws OverBudgetError */
+  count(): void {
+    if (!this.isOn) return;
+    const { now, size } = this.#queue;
+    this.#work = now === this.#tick ? this.#work + 1 : 1;
+    this.#tick = now;
+    if (this.#work > workPerTickMax) {
+      throw tooBusyError(
+        now,
+        `more than ${formatThousands(workPerTickMax)} events happen in one millisecond`,
+      );
+    }
+    if (size > queuedMax)
+      throw tooBusyError(now, `more than ${formatThousands(queuedMax)} events wait`);
+    this.#spend(now);
+  }
+
+  /** `core`, with each of its steps counted. */
+  overCore(core: AnyReplica): AnyReplica {
+    return {
+      state: core.state,
+      step: (event) => {
+        this.count();
+        return core.step(event);
+      },
+    };
+  }
+
+  /** `liar`, with a limit on the effects of its steps. */
+  overLie(liar: AnyReplica): AnyReplica {
+    return {
+      state: liar.state,
+      step: (event) => {
+        const effects = liar.step(event);
+        if (effects.length <= effectsMax) return effects;
+        const what = `one step of a liar has more than ${formatThousands(effectsMax)} effects`;
+        throw tooBusyError(this.#queue.now, what);
+      },
+    };
+  }
+}

@@ -1,0 +1,110 @@
+/**
+ * A client that keeps writing, slowly enough for people to follow: one command at a time, and a pause after each answer.
+ * In a protocol without a log, it gives inputs instead. One step of a script starts it, so a link stays short however
+ * long the run is.
+ */
+import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
+import type { Command } from '#protocols/shared/contract/commands.ts';
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import { injectStep } from './faults/inject.ts';
+import { SeededRandom } from './random.ts';
+import type { Simulation } from './simulation.ts';
+
+/** Few keys keep the state small. With eight values each, a log on a screen shows no command twice. */
+const menu = [
+  { key: 'lunch', values: ['pizza', 'soup', 'rice', 'salad', 'pasta', 'curry', 'sushi', 'tacos'] },
+  { key: 'drink', values: ['tea', 'juice', 'water', 'milk', 'coffee', 'cocoa', 'soda', 'lassi'] },
+  {
+    key: 'cake',
+    values: ['plum', 'lemon', 'honey', 'cheese', 'carrot', 'nut', 'cherry', 'ginger'],
+  },
+  { key: 'fruit', values: ['pear', 'mango', 'apple', 'melon', 'fig', 'kiwi', 'peach', 'lime'] },
+] as const;
+
+/** How often the writer checks whether its pause is over. */
+const pollTicks = 250;
+
+export class SteadyWriter {
+  /** The client that writes; `null` until a step has named one. */
+  client: number | null = null;
+  /** `null` while it is stopped. */
+  #pauseTicks: Ticks | null = null;
+  /** How long it has had nothing to wait for. Time in a freeze does not count. */
+  #restedTicks: Ticks = 0;
+  #isPollScheduled = false;
+  #writes = 0;
+  readonly #simulation: Simulation;
+  readonly #random: SeededRandom;
+
+  constructor(simulation: Simulation) {
+    this.#simulation = simulation;
+    this.#random = new SeededRandom(simulation.options.world.seed, 'writer');
+  }
+
+  get isOn(): boolean {
+    return this.#pauseTicks !== null;
+  }
+
+  /** Starts without a pause, or stops. */
+  set({ client, pauseTicks }: Extract<ScriptStep, { type: 'writer' }>): void {
+    this.client = client;
+    this.#pauseTicks = pauseTicks;
+    this.#restedTicks = pauseTicks ?? 0;
+    this.#schedulePoll();
+  }
+
+  /** A command that is on its way still gets its answer. */
+  stop(): void {
+    this.#pauseTicks = null;
+  }
+
+  #schedulePoll(): void {
+    if (this.#isPollScheduled || !this.isOn) return;
+    this.#isPollScheduled = true;
+    this.#simulation.queue.after(pollTicks, () => {
+      this.#isPollScheduled = false;
+      this.#schedulePoll();
+      return this.#poll();
+    });
+  }
+
+  /** Returns whether it has written. */
+  #poll(): boolean {
+    const { network, clients, options } = this.#simulation;
+    if (this.client === null || this.#pauseTicks === null || network.frozenAt !== null)
+      return false;
+    const { instances } = options.harness.protocol;
+    const asking = instances ? this.#machinesWithoutInput() : [];
+    const isFree = instances ? asking.length > 0 : !clients.isWaiting(this.client);
+    this.#restedTicks = isFree ? this.#restedTicks + pollTicks : 0;
+    if (this.#restedTicks <= this.#pauseTicks) return false;
+    this.#restedTicks = 0;
+    if (instances) for (const machine of asking) this.#proposeInput(machine);
+    else clients.ask(this.client, this.#nextCommand());
+    return true;
+  }
+
+  #machinesWithoutInput(): number[] {
+    const simulation = this.#simulation;
+    return simulation.machines.flatMap(({ paused }, i) =>
+      !paused && simulation.summary(i)?.instances?.open.wantsInput ? i : [],
+    );
+  }
+
+  #proposeInput(machine: number): void {
+    const value = this.#random.chance(500) ? 1 : 0;
+    injectStep(this.#simulation, {
+      type: 'propose',
+      at: this.#simulation.queue.now,
+      machine,
+      value,
+    });
+  }
+
+  #nextCommand(): Command {
+    const number = this.#writes++;
+    const { key, values } = menu[number % menu.length] as (typeof menu)[number];
+    const value = values[Math.floor(number / menu.length) % values.length] as string;
+    return { op: 'put', key, value };
+  }
+}

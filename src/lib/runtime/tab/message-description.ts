@@ -1,0 +1,155 @@
+/**
+ * Describes a message of any protocol: its numbers, the first digits of its digests, and its commands. A description is
+ * data, so that a room's screen can moderate it before it becomes text.
+ */
+import * as v from 'valibot';
+import { shortCommand, shortenCommand } from '#protocols/shared/contract/command-text.ts';
+import type { Command } from '#protocols/shared/contract/commands.ts';
+import {
+  type ClientMessage,
+  type ClientReply,
+  commandSchema,
+  isQuery,
+} from '#protocols/shared/contract/client.ts';
+import { foreignText } from '#protocols/shared/contract/foreign-text.ts';
+import type { Instances } from '#protocols/shared/contract/instances.ts';
+import {
+  type BatchSummary,
+  type Frozen,
+  moreText,
+  summarizeBatch,
+} from '#protocols/shared/contract/summary.ts';
+import { shorten } from '#protocols/shared/contract/words.ts';
+import {
+  describeScalar,
+  type FieldValue,
+  fieldValueSchema,
+  fieldValueText,
+} from '#runtime/host/field-value.ts';
+import { commandsIn } from '#runtime/host/message-summary.ts';
+
+/** Fields shown for one message, and commands shown of requests. */
+const fieldsMax = 8;
+
+export const messageDescriptionSchema = v.variant('type', [
+  v.strictObject({
+    type: v.literal('message'),
+    fields: v.array(
+      v.strictObject({ name: foreignText('words', v.string()), value: fieldValueSchema }),
+    ),
+  }),
+  /** `more`: the number of requests besides those in `commands`. */
+  v.strictObject({
+    type: v.literal('requests'),
+    commands: v.array(commandSchema),
+    more: v.number(),
+  }),
+  v.strictObject({
+    type: v.literal('reply'),
+    to: v.picklist(['command', 'query']),
+    number: v.number(),
+    outcome: fieldValueSchema,
+  }),
+]);
+export type MessageDescription = Frozen<v.InferOutput<typeof messageDescriptionSchema>>;
+
+/**
+ * @param message may be anything. It has no fields unless it is an object
+ * @param instances of a protocol without a log: its values are shown as words
+ */
+export function describeMessage(message: unknown, instances?: Instances): MessageDescription {
+  return { type: 'message', fields: [...fieldsOf(message, instances)].slice(0, fieldsMax) };
+}
+
+/** A malformed request, which a forged recording may have, is only counted. */
+export function describeRequests(requests: readonly ClientMessage[]): MessageDescription {
+  const commands = requests
+    .slice(0, fieldsMax)
+    .flatMap(
+      (one) => commandOf(isQuery(one) ? { command: { op: 'get', key: one.key } } : one) ?? [],
+    )
+    .map(shortenCommand);
+  return { type: 'requests', commands, more: requests.length - commands.length };
+}
+
+export function describeReply(reply: ClientReply): MessageDescription {
+  const outcome = outcomeOf(reply);
+  return 'seq' in reply
+    ? { type: 'reply', to: 'command', number: reply.seq, outcome }
+    : { type: 'reply', to: 'query', number: reply.query, outcome };
+}
+
+/**
+ * `view 0, n 3, digest 1f3a9c02, batch put x=1 and 2 more`, `put x=1, get y and 3 more`, `its command 3: a lie`. Empty
+ * for a message without fields.
+ */
+export function descriptionText(description: MessageDescription): string {
+  switch (description.type) {
+    case 'message':
+      return description.fields
+        .map(({ name, value }) => `${name} ${fieldValueText(value)}`)
+        .join(', ');
+    case 'requests':
+      return description.commands.map(shortCommand).join(', ') + moreText(description);
+    case 'reply':
+      return `its ${description.to} ${description.number}: ${fieldValueText(description.outcome)}`;
+  }
+}
+
+/** The description as text. Only for a message without foreign text, or where nobody moderates. */
+export const formatMessage = (message: unknown, instances?: Instances): string =>
+  descriptionText(describeMessage(message, instances));
+
+/** The commands in a message, or else its value as a label; `null` if it has neither. */
+export function payloadSummaryOf(message: unknown, instances?: Instances): BatchSummary | null {
+  const commands = commandsIn(message);
+  if (commands.length > 0) return summarizeBatch(commands.map((command) => ({ command })));
+  for (const { value } of fieldsOf(message, instances)) {
+    if (value.type === 'label') return { label: value.text };
+  }
+  return null;
+}
+
+function outcomeOf(reply: ClientReply): FieldValue {
+  if (!('result' in reply)) return { type: 'label', text: reply.reason };
+  const { result } = reply;
+  if (!result.ok) return { type: 'label', text: result.error };
+  if (result.value === null) return { type: 'label', text: 'no value' };
+  return { type: 'string', text: shorten(result.value) };
+}
+
+/** These tell a reader nothing. `saw` holds signed votes of others, which serve only as evidence. */
+const hiddenFields = new Set(['type', 'kind', 'signature', 'saw']);
+
+function* fieldsOf(
+  message: unknown,
+  instances?: Instances,
+): Generator<{ readonly name: string; readonly value: FieldValue }> {
+  if (typeof message !== 'object' || message === null) return;
+  for (const [name, value] of Object.entries(message)) {
+    if (hiddenFields.has(name)) continue;
+    if (name === 'statement') yield* fieldsOf((value as { body: unknown }).body, instances);
+    else if (Array.isArray(value)) yield { name, value: describeList(value) };
+    else if (typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean') {
+      const word = name === 'value' || name === 'order' ? instances?.values[Number(value)] : null;
+      yield { name, value: word ? { type: 'label', text: word } : describeScalar(value) };
+    }
+  }
+}
+
+/** The first command of a batch or of entries, and the number of further ones. */
+function describeList(values: readonly unknown[]): FieldValue {
+  const commands = values.map(commandOf).filter((command) => command !== null);
+  if (commands.length === 0) return { type: 'list', length: values.length };
+  return { type: 'commands', batch: summarizeBatch(commands.map((command) => ({ command }))) };
+}
+
+function commandOf(value: unknown): Command | null {
+  if (typeof value !== 'object' || value === null) return null;
+  // A liar, or a student's file, may send anything under this name.
+  if ('command' in value) {
+    const parsed = v.safeParse(commandSchema, value.command);
+    return parsed.success ? parsed.output : null;
+  }
+  return 'request' in value ? commandOf(value.request) : null;
+}

@@ -1,0 +1,67 @@
+/** Creates the cores of one replica: the one that runs in a tab, those that its lies use, and those of a replay. */
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
+import type { Service, ServiceSnapshot } from '#protocols/shared/contract/service.ts';
+import type { Sandbox } from '#protocols/shared/contract/sandbox.ts';
+import type { FileWatcher } from '#protocols/own/room-replica.ts';
+import { isBuiltIn, protocolNamed } from '#protocols/registry.ts';
+import type { AnyReplica } from './switchable-replica.ts';
+import type { EpochConfig } from '../worker-messages.ts';
+import type { Platform } from '#runtime/platform/platform.ts';
+
+/** What a core is made from, besides its disk. */
+export interface CoreSpec {
+  readonly self: ReplicaId;
+  readonly epoch: Pick<EpochConfig, 'protocol' | 'voters' | 'timing' | 'switches' | 'bug'>;
+  /** The state the epoch starts from; `null` for an empty one. */
+  readonly base: ServiceSnapshot | null;
+  /** The student's file, under the protocol `own`. */
+  readonly source?: string | null;
+}
+
+/** Where a student's file runs. This module also runs in pages, so it loads no sandbox itself. */
+export interface FileEnvironment extends FileWatcher {
+  readonly sandbox: () => Promise<Sandbox>;
+  /** Loads other code; a plain `import()` if absent. */
+  readonly load?: Platform['load'];
+}
+
+/** Creates a new core, not yet started. It loads the epoch's initial state into `service`. */
+export type CoreFactory = (service: Service) => AnyReplica;
+
+/** The protocol's own rule decides when to take snapshots. */
+const asUsual = { every: 0, kept: 0 } as const;
+
+/** The honest core, in a lab the core with the planted bug, or that of a file; `null` if this version has no such bug. */
+export async function loadCoreFactory(
+  spec: CoreSpec,
+  environment: FileEnvironment,
+): Promise<CoreFactory | null> {
+  const { self, epoch, base } = spec;
+  const { voters, timing, switches } = epoch;
+  const create = await creatorOf(spec, environment);
+  if (!create) return null;
+  return (service) => {
+    if (base) service.restore(base);
+    return create({ self, voters, timing, service, switches });
+  };
+}
+
+async function creatorOf(
+  { epoch: { protocol: name, bug }, source }: CoreSpec,
+  environment: FileEnvironment,
+): Promise<((context: ReplicaContext) => AnyReplica) | null> {
+  const { load = (importing) => importing() } = environment;
+  if (!isBuiltIn(name)) {
+    const [{ RoomReplica }, sandbox] = await Promise.all([
+      load(() => import('#protocols/own/room-replica.ts')),
+      environment.sandbox(),
+    ]);
+    const file = { sandbox, source: source ?? '' };
+    return bug === null ? (context) => new RoomReplica(context, file, environment) : null;
+  }
+  const protocol = protocolNamed(name);
+  if (bug === null) return (context) => protocol.create(context);
+  const planted = (await load(() => protocol.harness())).bugs.find((known) => known.name === bug);
+  return planted ? (context) => planted.create(context, asUsual) : null;
+}

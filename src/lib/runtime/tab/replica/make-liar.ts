@@ -1,0 +1,123 @@
+/** Lies of this tab's own replica. Loaded only when its owner chooses a lie. */
+import { byzantine, type LieTold } from '#protocols/shared/byzantine/liar.ts';
+import {
+  ownLieId,
+  type Behaviour,
+  type LiarContext,
+} from '#protocols/shared/checking/behaviour.ts';
+import { ownerOf, type MemberId } from '#protocols/shared/contract/ids.ts';
+import {
+  isBuiltIn,
+  protocolNamed,
+  type AnyProtocol,
+  type RoomProtocolName,
+} from '#protocols/registry.ts';
+import type { Sandbox } from '#protocols/shared/contract/sandbox.ts';
+import type { LieObserver } from '#runtime/lie/own-lie.ts';
+import { safeMessageSummary } from '#runtime/host/message-summary.ts';
+import type { AnyReplica } from './switchable-replica.ts';
+import {
+  payloadSummaryOf,
+  describeMessage,
+  describeReply,
+  describeRequests,
+} from '../message-description.ts';
+import { lieReportsMax, type LieReport, type LieReportMessage } from '../worker-messages.ts';
+import type { Platform } from '#runtime/platform/platform.ts';
+
+export type LiarTools = Omit<LiarContext<unknown, unknown, unknown>, 'state'>;
+
+export interface LiarOptions {
+  readonly protocol: RoomProtocolName;
+  readonly behaviours: readonly Behaviour[];
+  readonly tools: LiarTools;
+  readonly tell: (lie: LieReport) => void;
+  /** Only for a lie that a person has written. This module also runs in pages, so it loads no sandbox itself. */
+  readonly sandbox: () => Promise<Sandbox>;
+  readonly observer?: LieObserver;
+  /** Loads other code; a plain `import()` if absent. */
+  readonly load?: Platform['load'];
+}
+
+type AnyLieTold = LieTold<unknown, unknown>;
+
+/** Makes `honest` lie in all the chosen ways. Lies that are not on the protocol's menu have no effect. */
+export async function makeLiar(
+  honest: AnyReplica,
+  {
+    protocol: name,
+    behaviours,
+    tools,
+    tell,
+    sandbox,
+    observer,
+    load = (importing) => importing(),
+  }: LiarOptions,
+): Promise<AnyReplica> {
+  if (!isBuiltIn(name)) return honest;
+  const protocol = protocolNamed(name);
+  const harness = await load(() => protocol.harness());
+  const menu = [...harness.behaviours];
+  if (behaviours.some(({ what }) => what === ownLieId)) {
+    const [{ ownLieKind }, loaded] = await Promise.all([
+      load(() => import('#runtime/lie/own-lie.ts')),
+      sandbox(),
+    ]);
+    menu.push(ownLieKind(harness, loaded, observer));
+  }
+  return behaviours.reduce((replica, behaviour) => {
+    const kind = menu.find(({ id }) => id === behaviour.what);
+    if (!kind) return replica;
+    return byzantine(replica, {
+      kind,
+      behaviour,
+      context: tools,
+      viewOf: (state) => protocol.summarize(state).term,
+      tell: (lie) => tell(describeLie(protocol, kind.id, lie)),
+    });
+  }, honest);
+}
+
+/** A lie of the kind `what`, for the liar's own screen. */
+export function describeLie(protocol: AnyProtocol, what: string, lie: AnyLieTold): LieReport {
+  return {
+    what,
+    instead: lie.instead.slice(0, lieReportsMax).map((effect) => describeSent(protocol, effect)),
+    sent: lie.sent.slice(0, lieReportsMax).map((effect) => describeSent(protocol, effect)),
+    heard: lie.heard.map((received) => describeReceived(protocol, received)),
+    taken: lie.taken.slice(0, lieReportsMax).map((taken) => describeReceived(protocol, taken)),
+  };
+}
+
+function describeSent(protocol: AnyProtocol, effect: AnyLieTold['sent'][number]): LieReportMessage {
+  if (effect.type === 'reply') {
+    const { to, reply } = effect;
+    return { with: [ownerOf(to)], name: 'answer', description: describeReply(reply) };
+  }
+  return describeLieMessage(protocol, effect.message, effect.to);
+}
+
+function describeReceived(
+  protocol: AnyProtocol,
+  received: AnyLieTold['heard'][number],
+): LieReportMessage {
+  if (received.type === 'receive')
+    return describeLieMessage(protocol, received.message, [received.from]);
+  const { requests } = received;
+  const members = requests.map(({ client }) => ownerOf(client));
+  return { with: [...new Set(members)], name: 'requests', description: describeRequests(requests) };
+}
+
+function describeLieMessage(
+  protocol: AnyProtocol,
+  message: unknown,
+  members: readonly MemberId[],
+): LieReportMessage {
+  const carries = payloadSummaryOf(message, protocol.instances);
+  return {
+    with: members,
+    name: safeMessageSummary(protocol, message).name,
+    description: describeMessage(message, protocol.instances),
+    ...(carries && { carries }),
+  };
+}

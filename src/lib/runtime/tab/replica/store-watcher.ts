@@ -1,0 +1,49 @@
+/** Feeds the page's watches from the replica's store. The code for that is loaded only when somebody watches. */
+import type { Service } from '#protocols/shared/contract/service.ts';
+import type { ChangeFeed, WatchUpdate } from '#protocols/shared/programs/watch.ts';
+import type { TracedEffect } from '#runtime/host/trace.ts';
+import type { Platform } from '#runtime/platform/platform.ts';
+
+export class StoreWatcher {
+  /** A replica must not start before this resolves, or its watches would miss what it executes from its disk. */
+  loaded: Promise<void> = Promise.resolve();
+  readonly #platform: Platform;
+  readonly #emit: (update: WatchUpdate) => void;
+  #service: Service | null = null;
+  #createFeed: ((service: Service) => ChangeFeed) | null = null;
+  #feed: ChangeFeed | null = null;
+  #committed = 0;
+
+  constructor(platform: Platform, emit: (update: WatchUpdate) => void) {
+    this.#platform = platform;
+    this.#emit = emit;
+  }
+
+  /** Replaces the watched prefixes. If the code does not load, the watch is silent, and the replica goes on. */
+  set(prefixes: readonly string[]): void {
+    this.loaded = this.#platform
+      .load(() => import('#protocols/shared/programs/watch.ts'))
+      .then(
+        ({ ChangeFeed }) => {
+          const create = (service: Service): ChangeFeed =>
+            new ChangeFeed(service, { prefixes, committed: this.#committed }, this.#emit);
+          this.#createFeed = prefixes.length > 0 ? create : null;
+          if (this.#service) this.begin(this.#service);
+        },
+        () => this.#platform.warn('The code of watches did not load.'),
+      );
+  }
+
+  begin(service: Service): void {
+    this.#service = service;
+    service.onChange = null;
+    this.#feed = this.#createFeed?.(service) ?? null;
+  }
+
+  afterStep(effects: readonly TracedEffect<unknown, unknown>[]): void {
+    for (const effect of effects) {
+      if (effect.type === 'apply' || effect.type === 'restore') this.#committed = effect.index;
+    }
+    this.#feed?.afterStep(effects);
+  }
+}

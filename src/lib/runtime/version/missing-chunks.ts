@@ -1,0 +1,36 @@
+/**
+ * A tab loads chunks of its code only when it needs them. They may be gone by then: after an upgrade, or without a
+ * network. Every such failure is reported here, for one note on the screen.
+ */
+
+const reports = new EventTarget();
+
+export function reportMissingChunk(): void {
+  reports.dispatchEvent(new Event('missing'));
+}
+
+/** Calls `listener` for each chunk that does not load, in the page or in a worker. Returns a function that stops this. */
+export function onMissingChunk(listener: () => void): () => void {
+  const listening = new AbortController();
+  reports.addEventListener('missing', listener, { signal: listening.signal });
+  // Vite wraps each `import()` of the page, and sends this event if it fails.
+  addEventListener('vite:preloadError', listener, { signal: listening.signal });
+  return () => listening.abort();
+}
+
+/** The message of an error for a chunk that is fetched, not imported. */
+export const chunkLoadErrorText = 'A part of Synod did not load. Reload.';
+
+/** Whether an error's message is that, or that of a failed `import()` in Chromium, Firefox or Safari, which has no type. */
+export const isChunkLoadFailure = (message: string): boolean =>
+  message === chunkLoadErrorText ||
+  /dynamically imported module|importing a module script failed/i.test(message);
+
+/** Returns `worker`, and reports if its program does not load. The bundler needs `new Worker(new URL(…))` spelt out. */
+export function watchLoading(worker: Worker): Worker {
+  worker.addEventListener('error', ({ message }) => {
+    // Only an error of a program that runs has a message.
+    if (!message || isChunkLoadFailure(message)) reportMissingChunk();
+  });
+  return worker;
+}

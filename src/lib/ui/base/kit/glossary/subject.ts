@@ -1,9 +1,0 @@
-/** Says what a part of a screen is about, so that a word with several meanings gets the right explanation. */
-import { getContext, setContext } from 'svelte';
-import type { GlossarySubject } from './glossary.ts';
-
-const key = Symbol('subject');
-
-export const setSubject = (subject: () => GlossarySubject): void => void setContext(key, subject);
-
-export const getSubject = (): (() => GlossarySubject) => getContext(key) ?? (() => 'protocols');

@@ -1,0 +1,102 @@
+/** Decides when a screen is redrawn: a few times a second, less often on a slow device, and never while hidden. */
+import type { PagePlatform } from '#runtime/platform/platform.ts';
+import { repeatOnClock, type Clock, type TimerHandle } from '#runtime/tab/clock.ts';
+
+/**
+ * A page draws when the clock passes a multiple of this, in ms. Heartbeats come more often than people can see, and
+ * what changes by itself, such as the arcs of timers, then needs no frame of its own.
+ */
+const stepMs = 250;
+/** Milliseconds from `now` to the first of these moments after `restMs`. */
+export const msUntilNextRedraw = (now: number, restMs = 0): number => {
+  const rest = Math.max(0, restMs);
+  return rest + stepMs - ((now + rest) % stepMs);
+};
+
+/**
+ * The pause between drawings is this many times the cost of the last one, including its wait for the processor. So slow
+ * and busy devices draw less often, and replicas do not wait.
+ */
+const costFactor = 8;
+/** The longest such pause, in ms. */
+const pauseMsMax = 1_000;
+
+/** A screen without changes for `afterMs` is idle: it is drawn only every `everyMs`, to move its time bar. */
+const idle = { afterMs: 30_000, everyMs: 8_000 } as const;
+
+type Page = Pick<PagePlatform, 'clock' | 'isHidden' | 'onTabEvent'>;
+
+export class RedrawScheduler {
+  readonly #draw: () => void;
+  readonly #page: Page;
+  readonly #clock: Clock;
+  readonly #stops: readonly (() => void)[];
+  #due: TimerHandle | null = null;
+  /** When the next drawing is due, or the last one was. */
+  #dueAt = 0;
+  #drawnAt = 0;
+  /** How long the last one took, with its delay, in ms. */
+  #cost = 0;
+  #isShown = true;
+  #changedAt: number;
+
+  /**
+   * Calls `draw` when asked to, and every `everyMs`, since some texts say how long ago something was. While the screen
+   * is hidden or idle, it calls `recordHistory` instead.
+   *
+   * @param recordHistory returns whether the picture changes with time, so that the screen is not idle
+   */
+  constructor(page: Page, draw: () => void, recordHistory: () => boolean, everyMs: number) {
+    this.#draw = draw;
+    this.#page = page;
+    this.#clock = page.clock;
+    this.#changedAt = page.clock.now();
+    const stopDrawing = repeatOnClock(page.clock, everyMs, () => {
+      const now = this.#clock.now();
+      const isIdle = now - this.#changedAt > idle.afterMs && now % idle.everyMs >= everyMs;
+      if (this.#isVisible && !isIdle) this.#schedule();
+      else if (recordHistory()) this.soon();
+    });
+    this.#stops = [stopDrawing, page.onTabEvent(({ type }) => type === 'visible' && this.soon())];
+  }
+
+  get #isVisible(): boolean {
+    return this.#isShown && !this.#page.isHidden();
+  }
+
+  /** Draws once, not too soon after the last time. */
+  readonly soon = (): void => {
+    this.#changedAt = this.#clock.now();
+    this.#schedule();
+  };
+
+  #schedule(): void {
+    if (this.#due !== null || !this.#isVisible) return;
+    const now = this.#clock.now();
+    const earliest = Math.max(now, this.#drawnAt + Math.min(pauseMsMax, costFactor * this.#cost));
+    this.#dueAt = earliest + msUntilNextRedraw(earliest);
+    this.#due = this.#clock.setTimeout(() => this.now(), this.#dueAt - now);
+  }
+
+  /** Draws at once, so that people see the effect of what they do. */
+  now(): void {
+    if (this.#due !== null) this.#clock.clear(this.#due);
+    this.#drawnAt = this.#clock.now();
+    // If the drawing ran early, its waiting time is zero.
+    const since = this.#due === null ? this.#drawnAt : Math.min(this.#dueAt, this.#drawnAt);
+    this.#due = null;
+    this.#draw();
+    this.#cost = this.#clock.now() - since;
+  }
+
+  /** Shows or hides this screen: a page shows one at a time. */
+  show(isShown: boolean): void {
+    this.#isShown = isShown;
+    this.soon();
+  }
+
+  close(): void {
+    for (const stop of this.#stops) stop();
+    if (this.#due !== null) this.#clock.clear(this.#due);
+  }
+}

@@ -1,0 +1,108 @@
+/** The keyboard shortcuts of the room. */
+
+export type KeyAction = 'legend' | 'command' | 'freeze' | 'measured' | 'people' | 'steps';
+
+const actions: Readonly<Record<string, KeyAction>> = {
+  '?': 'legend',
+  c: 'command',
+  f: 'freeze',
+  m: 'measured',
+  p: 'people',
+  w: 'steps',
+};
+
+export type TimeBarAction = 'play' | 'earlier' | 'later' | 'start' | 'live';
+
+/** The keys of a video player. */
+const timeActions: Readonly<Record<string, TimeBarAction>> = {
+  ' ': 'play',
+  ArrowLeft: 'earlier',
+  ArrowRight: 'later',
+  Home: 'start',
+  Escape: 'live',
+  End: 'live',
+};
+
+/** `ignore`: the browser must not act on the key. */
+export type ClickerAction = 'next' | 'back' | 'blank' | 'ignore';
+
+const pageActions: Readonly<Record<string, ClickerAction>> = { PageDown: 'next', PageUp: 'back' };
+
+/** The other keys that clickers send. F5 starts a slide show; here it would restart the bots. */
+const wallActions: Readonly<Record<string, ClickerAction>> = {
+  ArrowRight: 'next',
+  ArrowDown: 'next',
+  ArrowLeft: 'back',
+  ArrowUp: 'back',
+  b: 'blank',
+  B: 'blank',
+  '.': 'blank',
+};
+
+const choiceSteps: Readonly<Record<string, 1 | -1>> = {
+  ArrowRight: 1,
+  ArrowDown: 1,
+  ArrowLeft: -1,
+  ArrowUp: -1,
+};
+
+/** The fields of a KeyboardEvent that matter here. */
+export interface KeyPress {
+  readonly key: string;
+  readonly ctrlKey: boolean;
+  readonly metaKey: boolean;
+  readonly altKey: boolean;
+  readonly repeat: boolean;
+}
+
+/** The action of `press`; `null` for the browser's own shortcuts and while somebody is typing. */
+export function keyAction(press: KeyPress, target: unknown): KeyAction | null {
+  if (press.ctrlKey || press.metaKey || press.altKey || press.repeat) return null;
+  return isTyping(target) ? null : (actions[press.key] ?? null);
+}
+
+/** The action of `press` on the time bar; `null` where the focused element needs the key itself. */
+export function timeBarAction(press: KeyPress, target: object): TimeBarAction | null {
+  if (press.ctrlKey || press.metaKey || press.altKey) return null;
+  // The document itself has no `matches`.
+  const is = (selector: string): boolean =>
+    (target as Partial<Element>).matches?.(selector) ?? false;
+  const isTaken =
+    // A slider needs the arrow keys, but not these.
+    (isTyping(target) && !(is('[type=range]') && [' ', 'Escape'].includes(press.key))) ||
+    // The page itself has the focus when a button in a dialog was disabled.
+    is('dialog, dialog *, :has(dialog[open])') ||
+    (press.key === ' ' && is('button, a, summary, [role=button]')) ||
+    (press.key !== 'Escape' && is('[role=region], [role=log]'));
+  return isTaken ? null : (timeActions[press.key] ?? null);
+}
+
+/**
+ * The action of `press` while somebody leads lessons. The page keys work wherever the focus is. The others work only on
+ * a wall, without Shift, and not where the focused element needs them.
+ */
+export function clickerAction(
+  press: KeyPress & { readonly shiftKey: boolean },
+  target: object,
+  isWall: boolean,
+): ClickerAction | null {
+  if (press.ctrlKey || press.metaKey || press.altKey) return null;
+  if (isWall && press.key === 'F5') return 'ignore';
+  const isTaken =
+    isTyping(target) ||
+    (target as Partial<Element>).matches?.('dialog, dialog *, [role=radio]') === true;
+  const isFree = isWall && !press.shiftKey && !isTaken;
+  return pageActions[press.key] ?? (isFree ? (wallActions[press.key] ?? null) : null);
+}
+
+/** Whether `press` chooses the next or the previous option of a radio group; `null` if neither. */
+export function radioGroupStep(press: KeyPress): 1 | -1 | null {
+  if (press.ctrlKey || press.metaKey || press.altKey || press.repeat) return null;
+  return choiceSteps[press.key] ?? null;
+}
+
+function isTyping(target: unknown): boolean {
+  if (typeof target !== 'object' || target === null) return false;
+  const { tagName, isContentEditable } = target as Partial<HTMLElement>;
+  return isContentEditable === true || ['INPUT', 'TEXTAREA', 'SELECT'].includes(tagName ?? '');
+}

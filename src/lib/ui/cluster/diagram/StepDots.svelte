@@ -1,0 +1,98 @@
+<script lang="ts">
+  import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+  import type { ChartPoint } from '#ui/cluster/model/events/space-time-chart.ts';
+  import { diagramRowHeight, timeColumnWidth } from './layout.ts';
+  import { getTextFilter } from '#ui/cluster/model/foreign/filter-context.ts';
+
+  /** The steps on the columns, with the names of the messages that they send. */
+  interface Props {
+    readonly points: readonly ChartPoint[];
+    readonly chosen: ChartPoint | null;
+    /** The one under the pointer. */
+    pointed: ChartPoint | null;
+    readonly width: number;
+    readonly x: (seat: ReplicaId) => number;
+    readonly y: (row: number) => number;
+    readonly relation: (point: ChartPoint) => string;
+    readonly onChoose: (point: ChartPoint) => void;
+  }
+  let { points, chosen, pointed = $bindable(), width, x, y, relation, onChoose }: Props = $props();
+  const filterText = getTextFilter();
+
+  /** A row has space for the name of one message: its first request. Answers are paler. */
+  const named = $derived(
+    points
+      .filter(({ sent }) => sent[0]?.message.shape === 'request')
+      .filter(({ row }, i, all) => row !== all[i - 1]?.row),
+  );
+</script>
+
+{#each named as { id, seat, row, sent } (id)}
+  {@const side = x(seat) > (width + timeColumnWidth) / 2 ? -1 : 1}
+  <text
+    translate="no"
+    x={x(seat) + 11 * side}
+    y={y(row) - 3}
+    text-anchor={side > 0 ? 'start' : 'end'}
+  >
+    {filterText(sent[0]?.message.name)}
+  </text>
+{/each}
+{#each points as point (point.id)}
+  <circle
+    class="point {relation(point)}"
+    class:machine={!point.event}
+    cx={x(point.seat)}
+    cy={y(point.row)}
+    r={point === chosen ? 8 : 5.5}
+  />
+  <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions (the sentence beside it
+       is a button that does the same) -->
+  <circle
+    class="target"
+    cx={x(point.seat)}
+    cy={y(point.row)}
+    r={diagramRowHeight / 2}
+    onclick={() => onChoose(point)}
+    onpointerenter={() => (pointed = point)}
+    onpointerleave={() => (pointed = null)}
+  />
+{/each}
+
+<style>
+  text {
+    font-size: var(--t-xs);
+    fill: var(--ink-soft);
+    stroke: var(--surface);
+    stroke-width: 3;
+    stroke-linejoin: round;
+    paint-order: stroke;
+  }
+
+  .target {
+    cursor: pointer;
+    fill: transparent;
+  }
+
+  .point {
+    fill: var(--surface);
+    stroke: var(--ink);
+    stroke-width: 2;
+  }
+
+  .point.machine {
+    fill: var(--fail);
+  }
+
+  .point.after {
+    stroke: var(--ok);
+  }
+
+  .point.chosen {
+    fill: var(--ink);
+  }
+
+  .point.apart {
+    opacity: 0.25;
+  }
+</style>

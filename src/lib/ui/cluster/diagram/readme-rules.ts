@@ -1,0 +1,32 @@
+/** Reads the table of rules in the README of a protocol. */
+import type { RuleChoice } from '#protocols/shared/contract/guide.ts';
+
+export interface ReadmeRule {
+  /** Such as `R4`. */
+  readonly id: string;
+  readonly text: string;
+  /** The first function that applies it; empty if the table names none. */
+  readonly code: string;
+}
+
+/** A row of a table of rules. A rule that is not built has a dash before its id, and does not match. */
+const row = /^\| (?:✓ )?([A-Z]+\d+) \| (.*?) \| (.*?) ?\|/gm;
+
+function rulesIn(readme: string): ReadmeRule[] {
+  return [...readme.matchAll(row)].map(([, id = '', text = '', where = '']) => ({
+    id,
+    text: text.replace(/\*\*|[`\\]/g, '').replace(/\*(\w[^*]*\w)\*/g, '“$1”'),
+    code: /^`(\w+)`/.exec(where)?.[1] ?? '',
+  }));
+}
+
+/** The text of a rule such as `R4`; empty if no README has it. */
+export function findRuleText(readmes: readonly string[], rule: string): string {
+  return readmes.flatMap(rulesIn).find(({ id }) => id === rule)?.text ?? '';
+}
+
+/** The rules to read first, and then the others in the order of the README. */
+export function selectReadmeRules(readme: string, { ids, first }: RuleChoice): ReadmeRule[] {
+  const rules = rulesIn(readme).filter(({ id }) => ids.test(id));
+  return [...new Set([...rules.filter(({ id }) => first.includes(id)), ...rules])];
+}

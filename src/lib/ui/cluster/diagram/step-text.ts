@@ -1,0 +1,72 @@
+/** The sentences of the space–time diagram. */
+import type { Tone } from '#protocols/shared/contract/events.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { seconds } from '#protocols/shared/contract/words.ts';
+import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
+import type { RoutineStepsRow, ChartPoint } from '#ui/cluster/model/events/space-time-chart.ts';
+import { pluralize } from '#ui/base/kit/text/amounts.ts';
+import { conditionLabels } from '#ui/cluster/model/seat-text.ts';
+import { formatShortList } from '#ui/base/kit/text/names.ts';
+import { formatDuration } from '#ui/base/kit/text/durations.ts';
+import type { ForeignTextFilter } from '#ui/cluster/model/foreign/filter.ts';
+
+export interface StepSentence {
+  readonly text: string;
+  readonly tone: Tone;
+  /** The rule that decided, if its event names one. */
+  readonly rule?: string | null;
+}
+
+/** What sentences need besides the point. */
+export interface StepTextContext {
+  readonly protocol: RoomProtocolName;
+  readonly quorum: number;
+  readonly nameOf: (id: ReplicaId) => string;
+  /** Points have not passed the filter for foreign text. */
+  readonly filterText: ForeignTextFilter;
+}
+
+/** What happened at `point`: its events, or else its message. Never empty. */
+export function describeStep(point: ChartPoint, context: StepTextContext): readonly StepSentence[] {
+  const { event, seat: who, condition } = point;
+  const name = context.nameOf(who);
+  if (!event) {
+    const text = `${name} is ${conditionLabels[condition]}`;
+    return [{ text, tone: condition === 'running' ? 'plain' : 'fault' }];
+  }
+  const { events, terms } = protocolNamed(context.protocol);
+  const { cause, effects } = event;
+  const waited = cause.type === 'timeout' ? seconds(cause.silentTicks) : '';
+  const noteSentences = effects.flatMap((effect): StepSentence[] => {
+    if (effect.type !== 'note') return [];
+    const line = events.tell(effect.note, { who, nameOf: context.nameOf, waited });
+    return line ? [line] : [];
+  });
+  const last = effects.findLast((effect) => effect.type === 'apply' || effect.type === 'restore');
+  const index = last && 'index' in last ? last.index : null;
+  const done: StepSentence[] =
+    index === null
+      ? []
+      : [{ text: `${name} has executed up to ${terms.position(index)}`, tone: 'commit' }];
+  const all = [...noteSentences, ...done];
+  return context.filterText(
+    all.length > 0 ? all : [{ text: messagesOf(point, context), tone: 'plain' }],
+  );
+}
+
+/** `Ben receives RequestVote from Eva`, `Ana sends AppendEntries to Ben and Eva`. */
+function messagesOf({ seat, event, sent }: ChartPoint, { nameOf }: StepTextContext): string {
+  const name = nameOf(seat);
+  const [first] = sent;
+  if (event?.cause.type === 'receive') {
+    const { message, from } = event.cause;
+    return `${name} receives ${message.name} from ${nameOf(from)}`;
+  }
+  if (!first) return `${name} ${event?.cause.type === 'start' ? 'starts' : 'takes a step'}`;
+  const to = sent.filter(({ message }) => message.name === first.message.name).map((one) => one.to);
+  return `${name} sends ${first.message.name} to ${formatShortList(to.map(nameOf))}`;
+}
+
+/** `12 s, 40 routine messages`. */
+export const describeRoutineRow = ({ from, to, messages }: RoutineStepsRow): string =>
+  `${formatDuration(to - from)}, ${pluralize(messages, 'routine message')}`;

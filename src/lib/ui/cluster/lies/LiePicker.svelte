@@ -1,0 +1,45 @@
+<script lang="ts">
+  import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
+  import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
+  import Text from '#ui/base/translation/Text.svelte';
+  import type { LiarView } from './forensics.ts';
+  import { loadLieMenu } from './lie-and-bug-menus.ts';
+  import LieCards from './LieCards.svelte';
+
+  /** Loads the menu of lies, and says first if the protocol tolerates none. */
+  interface Props {
+    readonly protocol: RoomProtocolName;
+    readonly liar: LiarView;
+    readonly isLeader: boolean;
+    readonly onBehave: (behaviours: readonly Behaviour[]) => void;
+    readonly onWrite?: (() => void) | undefined;
+  }
+  const { protocol, liar, isLeader, onBehave, onWrite }: Props = $props();
+  // A plain value: the props are new with each drawing of the room, and the menu must load only once.
+  const name = $derived(protocol);
+  const loading = $derived(loadLieMenu(name));
+  const { title, signed } = $derived(protocolNamed(name));
+</script>
+
+{#if liar.f === 0}
+  <p class="small tone-unknown">
+    <Text
+      value={signed
+        ? `Here, ${title} tolerates no liar.`
+        : `${title} tolerates no liar, and its messages are not signed: nobody can prove a lie.`}
+    />
+  </p>
+{/if}
+{#await loading}
+  <p class="small soft" role="status">Loading the lies…</p>
+{:then menu}
+  {#if menu({ n: liar.n, f: liar.f, liars: 1, isLeader }).length > 0}
+    <LieCards {menu} {liar} {isLeader} {onBehave} {onWrite} />
+  {:else}
+    <p class="small"><Text value="Nobody has written a lie for {title} yet." /></p>
+  {/if}
+{:catch}
+  <p class="small tone-fail" role="alert">
+    The lies could not be loaded. Check your network, and reload the page.
+  </p>
+{/await}

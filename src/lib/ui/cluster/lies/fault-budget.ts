@@ -1,0 +1,70 @@
+/** How many tolerated faults are left, given the declared faults and the replicas that are not heard. */
+import type { FaultBudgetView } from './forensics.ts';
+import { type SeatView, isAlive, isUnheard } from '#ui/cluster/model/seat.ts';
+import { pluralize } from '#ui/base/kit/text/amounts.ts';
+import { formatShortList } from '#ui/base/kit/text/names.ts';
+
+export interface FaultBudgetUsage {
+  /** How many replicas may fail in any way while the rest can still decide. */
+  readonly tolerated: number;
+  /** One for each faulty replica: it declared that it lies or lost its memory, or it is away. */
+  readonly spent: readonly ('declared' | 'away')[];
+  /** More faults than the protocol tolerates: some of its guarantees no longer hold. */
+  readonly isPast: boolean;
+  readonly text: string;
+}
+
+export function faultBudgetUsageOf(
+  budget: FaultBudgetView,
+  seats: readonly SeatView[],
+  title: string,
+): FaultBudgetUsage {
+  const { crashes, declared } = budget;
+  const declaredIds = declared.map(({ id }) => id);
+  const away = seats.filter(
+    (seat) =>
+      seat.membership === 'voter' &&
+      !isAlive(seat) &&
+      !isUnheard(seat) &&
+      !declaredIds.includes(seat.id),
+  );
+  const who = [
+    ...declared.map(({ name, what }) => `${name} ${what}, as declared`),
+    ...away.map(({ name }) => `${name} is away`),
+  ];
+  const spent = [...declared.map(() => 'declared' as const), ...away.map(() => 'away' as const)];
+  const faults =
+    who.length === 0
+      ? 'no fault now'
+      : `${pluralize(who.length, 'fault')} (${formatShortList(who, 4)})`;
+  const past = exceededText(budget, away.length, title);
+  const text = `${toleratedText(budget)}: ${faults}${past}`;
+  return { tolerated: crashes, spent, isPast: past !== '', text };
+}
+
+/** `f = 1` if lies and crashes share one budget; otherwise both numbers. */
+function toleratedText({ f, crashes }: FaultBudgetView): string {
+  if (f === crashes) return `f = ${f}`;
+  return `${crashes} may crash, ${f === 0 ? 'none' : f} may lie`;
+}
+
+/** Which guarantee no longer holds; empty while all hold. Only liars can break what was decided. */
+function exceededText(
+  { f, crashes, declared }: FaultBudgetView,
+  away: number,
+  title: string,
+): string {
+  if (declared.length > f) return `. More than ${title} tolerates: errors are now possible`;
+  if (declared.length + away <= crashes) return '';
+  const stands = away > crashes ? 'stands' : 'may stand';
+  return `. More than ${title} tolerates: it ${stands} still until somebody is back, and loses nothing`;
+}
+
+/** How many replicas are heard and declare that they lie. They count against f although they seem healthy. */
+export function countActiveLiars(
+  budget: FaultBudgetView | null,
+  seats: readonly SeatView[],
+): number {
+  const heard = seats.filter((seat) => isAlive(seat)).map(({ id }) => id);
+  return (budget?.declared ?? []).filter(({ id }) => heard.includes(id)).length;
+}

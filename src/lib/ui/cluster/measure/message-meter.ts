@@ -1,0 +1,185 @@
+/**
+ * Recent messages per decision, from the replicas' own counts. These counts arrive at different moments, so a
+ * measurement begins when the room was quiet: then the senders had counted every message of all decisions. If the room
+ * is never quiet, a measurement begins some seconds ago. Messages in flight at its start and end then cause a small
+ * error.
+ */
+import type { Counts } from '#protocols/shared/contract/counts.ts';
+import type { Terms } from '#protocols/shared/contract/terms.ts';
+import type { MessageTotals } from '#runtime/host/message-tally.ts';
+
+/** Messages of one kind between replicas. */
+export interface MessageKindCount {
+  readonly title: string;
+  readonly count: number;
+}
+
+/** Recent messages per decision, beside those in theory. */
+export interface MessageCountsView {
+  /** Members of the cluster. */
+  readonly n: number;
+  /** What is counted instead of decisions. */
+  readonly per: 'phase' | 'round' | null;
+  /** Log entries in the measurement. The following fields are about their messages. */
+  readonly decisions: number;
+  readonly all: number;
+  /** Entries that shared a round of messages, on average; 0 before the first. */
+  readonly perRound: number;
+  /** In the order in which they are sent. */
+  readonly kinds: readonly MessageKindCount[];
+  /** For one entry, by the same kinds; the most expensive first. */
+  readonly theory: readonly {
+    readonly title: string;
+    readonly text: string;
+    readonly perKind: readonly number[];
+    readonly all: number;
+  }[];
+  /** Messages per decision of other protocols, in theory, with as many members. */
+  readonly elsewhere: readonly {
+    readonly title: string;
+    readonly text: string;
+    readonly all: number;
+  }[];
+  /** Messages since the epoch began that belong to no entry. */
+  readonly apart: readonly MessageKindCount[];
+}
+
+/** The least number of decisions in a measurement, once there are so many. */
+export const measuredDecisionsMin = 100;
+/** Its least duration in ms: an error of 0.1 s in a room that is never quiet is then 1 %. */
+const spanMs = 10_000;
+const samplesMax = 64;
+/** How late a replica's counts may be, in ms: in a large room they come once a second, and links may be busy. */
+const reportDelayMs = 3_000;
+/** How often a sample is taken, in ms. */
+const sampleMs = 500;
+
+interface Sample {
+  readonly at: number;
+  readonly decided: number;
+  readonly totals: MessageTotals;
+}
+
+const nothing: Sample = { at: -Infinity, decided: 0, totals: {} };
+
+export class MessageMeter {
+  readonly #counts: Counts<unknown>;
+  /** After this long without a message, in ms, all have arrived and all counts are known. */
+  readonly #quietMs: number;
+  #samples: readonly Sample[] = [nothing];
+  #now: Sample = nothing;
+  #changedAt = 0;
+
+  /** @param flightMs how long a message takes. */
+  constructor(counts: Counts<unknown>, flightMs: number) {
+    this.#counts = counts;
+    this.#quietMs = reportDelayMs + 2 * flightMs;
+  }
+
+  /** `decided`: the number of decided log entries. `totals`: all messages that the replicas ever sent. */
+  addSample(at: number, decided: number, totals: MessageTotals): void {
+    if (this.#now === nothing) {
+      // A latecomer does not know what replicas sent before they restarted.
+      const isLate = decided > measuredDecisionsMin;
+      this.#samples = [isLate ? { at, decided, totals } : { ...nothing, at }];
+    }
+    // A decision may arrive before the counts of its messages.
+    const isQuiet =
+      decided === this.#now.decided &&
+      this.#ofDecisions(totals) === this.#ofDecisions(this.#now.totals);
+    if (!isQuiet) this.#changedAt = at;
+    this.#now = { at, decided, totals };
+    const last = this.#samples.at(-1) ?? nothing;
+    if (decided === last.decided || at - last.at < sampleMs) return;
+    const settled = at - this.#changedAt >= this.#quietMs;
+    const busy = at - last.at >= spanMs;
+    if (settled || busy) this.#samples = [...this.#samples, this.#now].slice(-samplesMax);
+  }
+
+  /** For `n` replicas. */
+  view(n: number): Omit<MessageCountsView, 'elsewhere'> {
+    const { decided, totals } = this.#now;
+    const since = this.#since();
+    const decisions = decided - since.decided;
+    const sent = (id: string): number => (totals[id] ?? 0) - (since.totals[id] ?? 0);
+    const { kinds, apart, formulas, per = null } = this.#counts;
+    const all = kinds.reduce((sum, { id }) => sum + sent(id), 0);
+    const rounds = n > 1 ? sent(kinds[0]?.id ?? '') / (n - 1) : 0;
+    const theory = formulas.map(({ title, text, perDecision }) => {
+      const each = perDecision(n);
+      const perKind = kinds.map(({ id }) => each[id] ?? 0);
+      return { title, text, perKind, all: perKind.reduce((sum, count) => sum + count, 0) };
+    });
+    return {
+      n,
+      per,
+      decisions,
+      all,
+      perRound: rounds === 0 ? 0 : decisions / rounds,
+      kinds: kinds.map(({ title, id }): MessageKindCount => ({ title, count: sent(id) })),
+      theory,
+      apart: apart.map(({ title, id }): MessageKindCount => ({ title, count: totals[id] ?? 0 })),
+    };
+  }
+
+  /** The latest sample that is old enough, else the first. */
+  #since(): Sample {
+    const { at, decided } = this.#now;
+    const longAgo = this.#samples.findLast((sample) => {
+      return decided - sample.decided >= measuredDecisionsMin && at - sample.at >= spanMs;
+    });
+    return longAgo ?? this.#samples[0] ?? nothing;
+  }
+
+  #ofDecisions(totals: MessageTotals): number {
+    return this.#counts.kinds.reduce((sum, { id }) => sum + (totals[id] ?? 0), 0);
+  }
+}
+
+/** The words for what a protocol decides one by one: entries, slots or blocks. */
+export type DecisionLabels = Pick<Terms, 'entry' | 'anEntry' | 'entries' | 'decision'>;
+
+/** The measured counts and what theory predicts. */
+type Measurement = Pick<MessageCountsView, 'n' | 'decisions' | 'all' | 'perRound' | 'theory'>;
+
+/** `8.0`, `0.17`. */
+export function formatMessageRate(messages: number): string {
+  return messages.toFixed(messages > 0 && messages < 1 ? 2 : 1);
+}
+
+/** `Measured: 8.0 messages for each of the last 12 entries.` */
+export function describeMeasuredCounts(
+  { n, decisions, all }: Measurement,
+  labels: DecisionLabels,
+): string {
+  if (n < 2) return 'One replica alone sends no messages.';
+  if (decisions === 0)
+    return `Nothing is decided yet: ${labels.decision ? 'give an input' : 'send a command'}.`;
+  const each =
+    decisions === 1
+      ? `the only ${labels.entry}`
+      : `each of the last ${decisions} ${labels.entries}`;
+  return `Measured: ${formatMessageRate(all / decisions)} messages for ${each}.`;
+}
+
+/** Compares the measured counts with theory; empty before anything was measured. */
+export function describeTheoryComparison(
+  { n, decisions, all, perRound, theory }: Measurement,
+  { anEntry, entries, decision }: DecisionLabels,
+): string {
+  const most = theory[0];
+  const least = theory.at(-1);
+  if (n < 2 || decisions === 0 || !most || !least) return '';
+  const describeFormula = ({ title, text, all }: typeof least) =>
+    `for ${anEntry} ${title}: ${`${text} = ${all}`.replaceAll(' ', '\u00a0')}`;
+  const same = theory.find((formula) => all === decisions * formula.all);
+  if (same) return `As theory predicts ${describeFormula(same)}.`;
+  if (all > decisions * most.all) {
+    return `Theory predicts ${describeFormula(most)}. More was sent: one is in progress, or ${decision ? 'messages were repeated' : 'a leader has changed'}.`;
+  }
+  if (perRound >= 1.1 && !decision) {
+    return `${formatMessageRate(perRound)} ${entries} on average shared a round of messages, and its cost. Theory predicts ${describeFormula(least)}.`;
+  }
+  const predictions = [...new Set([describeFormula(least), describeFormula(most)])].join('; ');
+  return `Theory predicts ${predictions}. A replica sends fewer messages while it is down, cut off, or behind the others.`;
+}

@@ -1,0 +1,249 @@
+/** What a room measures about itself: its messages, and whether its clients' histories are linearizable. */
+import type { Served } from '#protocols/shared/contract/client.ts';
+import { isClientId, ownerOf, type MemberId } from '#protocols/shared/contract/ids.ts';
+import { tellOperations, tellViolation } from '#protocols/shared/checking/linearizability/text.ts';
+import type { HistoryVerdict } from '#protocols/shared/checking/linearizability/index.ts';
+import type { Counts } from '#protocols/shared/contract/counts.ts';
+import { hasLog } from '#protocols/shared/contract/protocol.ts';
+import { list } from '#protocols/shared/contract/words.ts';
+import {
+  defaultProtocol,
+  protocolNamed,
+  protocolNames,
+  type RoomProtocolName,
+} from '#protocols/registry.ts';
+import type {
+  LinearizabilityResult,
+  LinearizabilityCheck,
+  LinearizabilityProgress,
+} from '#runtime/room/epoch/linearizability-check.ts';
+import { highestCorroborated } from '#runtime/room/corroboration.ts';
+import type { EpochConfig } from '#runtime/tab/worker-messages.ts';
+import { MessageMeter, type MessageCountsView } from './message-meter.ts';
+import type { SeatTrackers } from '#ui/cluster/model/seat-tracker.ts';
+
+/** One operation of a violation. Times are in ms since the first of them. */
+export interface ViolationOperationView {
+  readonly id: number;
+  readonly who: string;
+  /** Its place on the time bar: the time of its answer, or of its call if it has no answer. */
+  readonly moment: number;
+  readonly from: number;
+  /** `null` while it has no answer. */
+  readonly to: number | null;
+  readonly command: string;
+  readonly answer: string;
+  /** `the last of 968 that wrote "teal"`; empty for a single operation. */
+  readonly count: string;
+  readonly isUnexplained: boolean;
+}
+
+/** The check whether one order of the operations explains what the clients saw. */
+export type LinearizabilityView =
+  | { readonly state: 'idle' }
+  /** `share` of the work is done, in [0, 1]. */
+  | { readonly state: 'working'; readonly text: string; readonly share: number }
+  | {
+      readonly state: 'done';
+      readonly verdict: 'ok' | 'violation' | 'unknown';
+      readonly title: string;
+      /** What was checked, and what the verdict is based on, sentence by sentence. */
+      readonly notes: readonly string[];
+      /** The smallest set of operations that shows a violation. */
+      readonly witness: readonly ViolationOperationView[];
+    };
+
+/** Reads that promise the newest value. */
+const promised: readonly Served[] = ['log', 'index', 'lease', 'quorum'];
+
+export interface LinearizabilityCheckOptions {
+  /** Puts tags in place of the keys and values. */
+  readonly tagged: (verdict: HistoryVerdict) => HistoryVerdict;
+  /** Whether reads by `local` are also judged as if they promised the newest value. */
+  readonly local: boolean;
+  /** Called when the view changed. */
+  readonly onProgress: () => void;
+  readonly name: (id: MemberId) => string;
+}
+
+export class RoomMeasurements {
+  linearizability: LinearizabilityView = { state: 'idle' };
+  #protocol: RoomProtocolName = defaultProtocol;
+  #decided: Counts<unknown>['decided'] = () => 0;
+  #meter: MessageMeter | null = null;
+  #checkNumber = 0;
+
+  /** Starts again for a new epoch. */
+  begin({ protocol, timing }: Pick<EpochConfig, 'protocol' | 'timing'>): void {
+    const { counts } = protocolNamed(protocol);
+    this.#protocol = protocol;
+    this.#decided = counts?.decided ?? (() => 0);
+    this.#meter = counts ? new MessageMeter(counts, timing.flightTicks) : null;
+    this.#checkNumber++;
+    this.linearizability = { state: 'idle' };
+  }
+
+  /** For `n` members; `null` if the protocol counts nothing. */
+  counts(
+    seats: Pick<SeatTrackers, 'claimSources' | 'sent'>,
+    n: number,
+    now: number,
+  ): MessageCountsView | null {
+    if (!this.#meter) return null;
+    const decided = highestCorroborated(seats.claimSources, ({ summary }) =>
+      summary ? this.#decided(summary) : undefined,
+    );
+    this.#meter.addSample(now, decided ?? 0, seats.sent);
+    return { ...this.#meter.view(n), elsewhere: elsewhere(this.#protocol, n) };
+  }
+
+  /** @param linearizability gives its operations the times of the time bar */
+  async startLinearizabilityCheck(
+    linearizability: Pick<LinearizabilityCheck, 'ask'> | null,
+    { local, onProgress: operations, name, tagged }: LinearizabilityCheckOptions,
+  ): Promise<void> {
+    if (!linearizability || this.linearizability.state === 'working') return;
+    const mine = ++this.#checkNumber;
+    const show = (view: LinearizabilityView): void => {
+      if (mine !== this.#checkNumber) return;
+      this.linearizability = view;
+      operations();
+    };
+    show({ state: 'working', text: 'Asking', share: 0 });
+    try {
+      const judged = new Set<Served>(local ? [...promised, 'local'] : promised);
+      const result = await linearizability.ask(judged, (progress) =>
+        show(progressViewOf(progress)),
+      );
+      show(resultViewOf({ ...result, verdict: tagged(result.verdict) }, { local, name }));
+    } catch {
+      const title = 'The checker could not start.';
+      show({ state: 'done', verdict: 'unknown', title, notes: [], witness: [] });
+    }
+  }
+}
+
+/** Messages per decision of the other protocols with a log that run with `n` members, by their first formula. */
+function elsewhere(own: RoomProtocolName, n: number): MessageCountsView['elsewhere'] {
+  return protocolNames.flatMap((name) => {
+    const protocol = protocolNamed(name);
+    const { title, counts, votersMin } = protocol;
+    const [formula] = counts?.formulas ?? [];
+    if (name === own || !formula || !hasLog(protocol) || n < votersMin) return [];
+    const all = Object.values(formula.perDecision(n)).reduce((sum, count) => sum + count, 0);
+    return [{ title, text: formula.text, all }];
+  });
+}
+
+/** Gathering the histories counts as the first half of the work. */
+function progressViewOf(progress: LinearizabilityProgress): LinearizabilityView {
+  if (progress.step === 'gathering') {
+    const { answered, members } = progress;
+    const text = `Collecting everybody’s answers: ${answered} of ${members}`;
+    return { state: 'working', text, share: (0.5 * answered) / Math.max(1, members) };
+  }
+  const { checked, keys } = progress;
+  const text = `Looking for an order that explains them: ${checked} of ${keys} keys`;
+  return { state: 'working', text, share: 0.5 + (0.5 * checked) / keys };
+}
+
+function resultViewOf(
+  result: LinearizabilityResult,
+  { local, name }: Pick<LinearizabilityCheckOptions, 'local' | 'name'>,
+): LinearizabilityView {
+  const { verdict } = result;
+  const doubts = describeMissingHistories(result, name);
+  const others = verdict.verdict === 'violation' ? verdict.others : 0;
+  const more =
+    others > 0 ? [`The violation involves ${others} more operations, not shown here.`] : [];
+  const notes = [...more, ...doubts, ...describeCheckScope(result, local, name)];
+  const nameOf = (client: string) => (isClientId(client) ? name(ownerOf(client)) : client);
+  const witness = witnessOf(verdict, nameOf);
+  if (verdict.verdict === 'ok') {
+    const title = 'One order explains every answer that clients were given.';
+    return { state: 'done', verdict: 'ok', title, notes, witness };
+  }
+  if (verdict.verdict === 'unknown') {
+    const title = verdict.key === '' ? verdict.why : `Key “${verdict.key}”: ${verdict.why}`;
+    return { state: 'done', verdict: 'unknown', title: `Undecided. ${title}.`, notes, witness };
+  }
+  const certain = doubts.length === 0;
+  const title = certain
+    ? `${tellViolation(verdict)}.${describeTrustedHistories(result, name)}`
+    : `Undecided. ${tellViolation(verdict)}, but somebody’s answers are missing.`;
+  return { state: 'done', verdict: certain ? 'violation' : 'unknown', title, notes, witness };
+}
+
+function witnessOf(
+  verdict: HistoryVerdict,
+  nameOf: (client: string) => string,
+): readonly ViolationOperationView[] {
+  if (verdict.verdict !== 'violation') return [];
+  const operations = tellOperations(verdict);
+  const first = Math.min(...operations.map(({ calledAt }) => calledAt));
+  return operations.map(({ client, calledAt, answeredAt, ...operation }, id) => ({
+    ...operation,
+    id,
+    who: nameOf(client),
+    moment: answeredAt ?? calledAt,
+    from: calledAt - first,
+    to: answeredAt === null ? null : answeredAt - first,
+  }));
+}
+
+const listed = (ids: readonly MemberId[], name: (id: MemberId) => string) =>
+  [...new Set(ids.map(name))].join(', ');
+
+/** Why a violation might not be one; empty if no data is missing. */
+export function describeMissingHistories(
+  { lost, silent, uneven }: Pick<LinearizabilityResult, 'lost' | 'silent' | 'uneven'>,
+  name: (id: MemberId) => string,
+): string[] {
+  const doubts: string[] = [];
+  if (silent.length > 0) doubts.push(`No answer came from ${listed(silent, name)}.`);
+  if (lost.length > 0) {
+    doubts.push(
+      `${listed(lost.map(ownerOf), name)} sent commands from a tab that was closed or reloaded. Its record of them is lost.`,
+    );
+  }
+  if (uneven.length > 0) {
+    doubts.push(`The clock of ${listed(uneven, name)} was changed, or the device slept.`);
+  }
+  return doubts;
+}
+
+/** Names the other people on whose histories a violation rests (T4); empty if nobody else was asked. */
+export function describeTrustedHistories(
+  { verdict, asked }: Pick<LinearizabilityResult, 'verdict' | 'asked'>,
+  name: (id: MemberId) => string,
+): string {
+  if (verdict.verdict !== 'violation' || asked.length === 0) return '';
+  const owners = verdict.witness.flatMap(({ client }) =>
+    isClientId(client) ? ownerOf(client) : [],
+  );
+  const others = [...new Set(owners)].filter((id) => asked.includes(id));
+  const word = others.length === 0 ? '' : ` This rests on the word of ${list(others.map(name))}.`;
+  return `${word} A tab that invents or hides operations can cause this too.`;
+}
+
+/** What was checked. */
+export function describeCheckScope(
+  { clients, operations, keys, full, errorMs }: Omit<LinearizabilityResult, 'verdict'>,
+  local: boolean,
+  name: (id: MemberId) => string,
+): string[] {
+  const reads = local ? ' Reads by “local” were judged as if they promised the newest value.' : '';
+  const counted = (n: number, noun: string) => `${n} ${noun}${n === 1 ? '' : 's'}`;
+  const what = `${counted(operations, 'operation')} on ${counted(keys, 'key')}`;
+  const scope = [`Judged: ${what} by ${counted(clients, 'client')} in this epoch.${reads}`];
+  if (errorMs > 0) {
+    scope.push(
+      `The tabs’ clocks were compared just now, to within ${Math.ceil(errorMs)} ms. Before that they are assumed to run evenly, to 0.02 %. Every operation was given that much extra time: this can hide a violation, but never create one.`,
+    );
+  }
+  if (full.length > 0) {
+    const who = listed(full, name);
+    scope.push(`${who} sent more commands than are recorded: later ones were not judged.`);
+  }
+  return scope;
+}

@@ -1,0 +1,33 @@
+/** The numbers of the sheet *Health*. */
+import type { RoomSession } from '#runtime/room/session.ts';
+import type { SeatTrackers } from '#ui/cluster/model/seat-tracker.ts';
+import { nameTag } from '#ui/cluster/model/foreign/tags.ts';
+
+/** Numbers for when something is slow or odd. */
+export interface TabHealth {
+  /** Frames, envelopes or messages refused as malformed, oversized or hostile, by peer. */
+  readonly refusedByPeer: readonly { readonly peer: string; readonly count: number }[];
+  /** Trace events that this screen never saw: a busy replica sends only some of them. */
+  readonly traceGaps: number;
+  /** RTCPeerConnections this page made; Chromium refuses the 500th. */
+  readonly connections: number;
+  /** Whether the disk survives eviction: `persisted`, `best effort`. */
+  readonly storage: string;
+}
+
+export function tabHealthOf(
+  session: RoomSession,
+  trackers: SeatTrackers,
+  storage: string,
+): TabHealth {
+  const links = session.mesh.links();
+  return {
+    refusedByPeer: [...session.guard.budgets.refused].map(([peer, count]) => ({
+      peer: session.moderation.names.has(peer) ? nameTag(peer) : peer.slice(0, 8),
+      count,
+    })),
+    traceGaps: trackers.all().reduce((sum, { gaps }) => sum + gaps, 0),
+    connections: links.reduce((sum, { connections }) => sum + connections, 0),
+    storage,
+  };
+}

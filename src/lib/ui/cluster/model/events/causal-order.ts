@@ -1,0 +1,247 @@
+/**
+ * The order in which a screen shows the traces of the replicas. Traces arrive at different times, and each machine has
+ * its own clock. A trace waits here until its causes have arrived. Traces leave in consistent cuts: no effect in a cut
+ * lacks its cause, and all times are on the clock of this screen.
+ *
+ * A silent replica does not delay the others for long. After a while they are shown without it, and do not wait for it
+ * again until its traces have caught up. Those traces are marked as late.
+ */
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { isLinkCut, type LinkFault } from '#runtime/controls/link-fault.ts';
+import { isLaterMoment, type LogicalMoment } from '#runtime/host/logical-clock.ts';
+import type { WireTraceEvent } from '#runtime/host/trace-wire.ts';
+import type { SessionEvent } from '#runtime/room/session-events.ts';
+import { RemoteClock } from './remote-clock.ts';
+
+/**
+ * How long updates wait for their causes, in ms. A running, connected replica has sent a trace by then. In a large
+ * room replicas report at different moments, so waiting would not help.
+ */
+export const causalWaitMsOf = (voters: number): number =>
+  voters > limits.smallRoomMax ? 0 : 1_000;
+
+/**
+ * A step that took less than this to arrive, in ms, is not late, whatever other replicas say that they know of it.
+ */
+const promptMs = 250;
+/** Waiting updates of one seat. With more, the oldest wait no longer: each new one makes a screen scan them all. */
+const waitingMax = 128;
+
+/** Between two steps with the same time, in ms. */
+const instantMs = 0.001;
+
+/** A session event about one seat. */
+export type SeatUpdate = Extract<SessionEvent, { type: 'steps' | 'machine' | 'faults' | 'store' }>;
+
+export interface ReceivedUpdate {
+  readonly update: SeatUpdate;
+  readonly heardAt: number;
+}
+
+export interface TracedStep {
+  readonly from: ReplicaId;
+  /** How often its replica had started. */
+  readonly incarnation: number;
+  readonly event: WireTraceEvent<unknown>;
+  /** Its possible effects were shown before it. */
+  readonly isLate: boolean;
+}
+
+export interface ConsistentCut {
+  /** The updates of each seat are in the order in which they came. */
+  readonly updates: readonly ReceivedUpdate[];
+  /** All steps in it, causes before effects. No two have the same time. */
+  readonly steps: readonly TracedStep[];
+}
+
+interface Waiting extends ReceivedUpdate {
+  /** The steps of its seat are shown up to this moment once it is shown. */
+  readonly reach: LogicalMoment;
+}
+
+interface Seat {
+  readonly clock: RemoteClock;
+  waiting: readonly Waiting[];
+  /** Its steps are shown up to this moment. */
+  shown: LogicalMoment;
+  /** Effects of its steps up to this moment may have been shown already. */
+  owes: LogicalMoment;
+  /** Its machine is down, by its tab's report. */
+  isDown: boolean;
+  faults: readonly LinkFault[];
+}
+
+/** The steps of a replica up to a moment. */
+type Cause = readonly [ReplicaId, LogicalMoment];
+
+/** The updates that can be shown, by seat. */
+type Ready = ReadonlyMap<ReplicaId, readonly Waiting[]>;
+
+export class CausalOrderBuffer {
+  readonly #self: ReplicaId;
+  readonly patienceMs: number;
+  readonly #seats = new Map<ReplicaId, Seat>();
+  /** The time of the last step that was shown. */
+  #lastAt = 0;
+
+  /**
+   * @param self the member whose screen it is.
+   * @param patienceMs how long updates wait for their causes.
+   */
+  constructor(self: ReplicaId, patienceMs: number) {
+    this.#self = self;
+    this.patienceMs = patienceMs;
+  }
+
+  /** Buffers an update that arrived at `now`, in ms on the clock of this screen. */
+  receive(update: SeatUpdate, now: number): void {
+    const seat = this.#seat(update.from);
+    const before = reach(seat, seat.waiting);
+    const own: LogicalMoment =
+      update.type === 'steps' ? [update.batch.incarnation, update.batch.lamport] : before;
+    seat.waiting = [...seat.waiting, { update, heardAt: now, reach: latest(before, own) }];
+    if (update.type === 'steps') seat.clock.learn(update.batch.at, now);
+    if (update.type === 'faults') seat.faults = update.faults;
+    if (update.type !== 'machine') return;
+    seat.faults = update.report.faults;
+    seat.isDown = ['crashed', 'halted'].includes(update.report.condition);
+  }
+
+  /** Drops the waiting updates of `id`. Nobody waits for it any more. */
+  forget(id: ReplicaId): void {
+    const seat = this.#seat(id);
+    seat.waiting = [];
+    seat.isDown = true;
+  }
+
+  /** The updates that were received but not shown yet. */
+  get waiting(): readonly SeatUpdate[] {
+    return [...this.#seats.values()].flatMap(({ waiting }) => waiting.map(({ update }) => update));
+  }
+
+  /** Everything new that can be shown at `now`. */
+  next(now: number): ConsistentCut {
+    const ready = this.#ready(now);
+    const cut = this.#toCut([...ready.values()].flat());
+    for (const { update } of cut.updates) {
+      for (const [id, moment] of this.#missing(update, ready)) {
+        const seat = this.#seat(id);
+        seat.owes = latest(seat.owes, moment);
+      }
+    }
+    for (const [id, updates] of ready) {
+      const seat = this.#seat(id);
+      seat.shown = reach(seat, updates);
+      seat.waiting = seat.waiting.slice(updates.length);
+    }
+    return cut;
+  }
+
+  /** The largest consistent cut. It exists, since the union of two consistent cuts is consistent. */
+  #ready(now: number): Ready {
+    const ready = new Map([...this.#seats].map(([id, { waiting }]) => [id, waiting]));
+    const mustWait = ({ update, heardAt }: ReceivedUpdate): boolean =>
+      now - heardAt < this.patienceMs &&
+      this.#missing(update, ready).some((cause) => !this.#isSilent(cause, ready));
+    for (let isSettled = false; !isSettled;) {
+      isSettled = true;
+      for (const [id, updates] of ready) {
+        const overdue = this.#seat(id).waiting.length - waitingMax;
+        const end = updates.findIndex((one, i) => i >= overdue && mustWait(one));
+        if (end < 0) continue;
+        ready.set(id, updates.slice(0, end));
+        isSettled = false;
+      }
+    }
+    return ready;
+  }
+
+  /** The causes of `update` that are neither shown nor ready. */
+  #missing(update: SeatUpdate, ready: Ready): readonly Cause[] {
+    if (update.type !== 'steps') return [];
+    return Object.entries(update.batch.heard).flatMap(([id, moment]) => {
+      const cause = [id as ReplicaId, moment] as const;
+      const [incarnation, lamport] = reach(this.#seat(cause[0]), ready.get(cause[0]));
+      if (incarnation === moment[0] && lamport >= moment[1]) return [];
+      if (!this.#isSilent(cause, ready)) return [cause];
+      // Its trace will not come soon. The causes of its steps are earlier steps of the others.
+      const others = [...this.#seats].map(([other, seat]): Cause => {
+        return [other, [reach(seat, ready.get(other))[0], moment[1]]];
+      });
+      const earlier = others.filter(([other, moment]) => {
+        return other !== id && isLaterMoment(moment, reach(this.#seat(other), ready.get(other)));
+      });
+      return [cause, ...earlier];
+    });
+  }
+
+  /** Whether `cause` will not arrive soon: its replica is down, cut off, restarted, or was waited for in vain. */
+  #isSilent([id, moment]: Cause, ready: Ready): boolean {
+    const seat = this.#seat(id);
+    const own = this.#seat(this.#self);
+    const reached = reach(seat, ready.get(id));
+    const isCut =
+      seat.faults.some((fault) => fault.peer === this.#self && isLinkCut(fault, 'out')) ||
+      own.faults.some((fault) => fault.peer === id && isLinkCut(fault, 'in'));
+    return seat.isDown || isCut || reached[0] > moment[0] || isLaterMoment(seat.owes, reached);
+  }
+
+  /** Converts all times to the clock of this screen, and sorts the steps. */
+  #toCut(ready: readonly ReceivedUpdate[]): ConsistentCut {
+    const updates = ready.map((one) => this.#toLocalTime(one));
+    const ranks = new Map<ReplicaId, number>();
+    const steps = updates.flatMap(({ update, heardAt }) => {
+      if (update.type !== 'steps') return [];
+      const { from, batch } = update;
+      const { incarnation } = batch;
+      const { shown, owes } = this.#seat(from);
+      return batch.events.map((event) => {
+        // A restarted replica counts from the beginning again, but its steps come after the earlier ones.
+        const rank = Math.max(ranks.get(from) ?? 0, event.lamport);
+        ranks.set(from, rank);
+        const isOwed = !isLaterMoment([incarnation, event.lamport], latest(shown, owes));
+        const isLate = isOwed && heardAt - event.at > promptMs;
+        return { rank, step: { from, incarnation, event, isLate } };
+      });
+    });
+    steps.sort((a, b) => a.rank - b.rank);
+    return { updates, steps: steps.map(({ step }) => this.#afterPrevious(step)) };
+  }
+
+  #toLocalTime({ update, heardAt }: ReceivedUpdate): ReceivedUpdate {
+    if (update.type !== 'steps') return { update, heardAt };
+    const { clock } = this.#seat(update.from);
+    const read = (at: number): number => Math.min(clock.read(at), heardAt);
+    const events = update.batch.events.map((event) => ({ ...event, at: read(event.at) }));
+    const batch = { ...update.batch, at: read(update.batch.at), events };
+    return { update: { ...update, batch }, heardAt };
+  }
+
+  /** Makes the time of `step` later than that of the step before, whatever the clocks say. */
+  #afterPrevious(step: TracedStep): TracedStep {
+    this.#lastAt = Math.max(step.event.at, this.#lastAt + instantMs);
+    return { ...step, event: { ...step.event, at: this.#lastAt } };
+  }
+
+  #seat(id: ReplicaId): Seat {
+    const known = this.#seats.get(id);
+    if (known) return known;
+    const seat: Seat = {
+      clock: new RemoteClock(),
+      waiting: [],
+      shown: [0, 0],
+      owes: [0, 0],
+      isDown: false,
+      faults: [],
+    };
+    this.#seats.set(id, seat);
+    return seat;
+  }
+}
+
+const latest = (a: LogicalMoment, b: LogicalMoment): LogicalMoment => (isLaterMoment(a, b) ? a : b);
+
+/** The moment up to which `seat` is shown once these updates are shown. */
+const reach = ({ shown }: Seat, updates: readonly Waiting[] = []): LogicalMoment =>
+  updates.at(-1)?.reach ?? shown;

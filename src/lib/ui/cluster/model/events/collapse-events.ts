@@ -1,0 +1,52 @@
+/** Collapses many events into few lines. The log has them all, so each past moment is collapsed as it was then. */
+import { list } from '#protocols/shared/contract/words.ts';
+import type { EventLogLine } from './event-log.ts';
+import type { SeatView } from '../seat.ts';
+
+/** More replicas than this are counted, not named. */
+const namedMax = 4;
+
+/** Collapses only between other events, such as faults and commits, so that no effect moves before its cause. */
+export function collapseEvents(lines: readonly EventLogLine[]): EventLogLine[] {
+  const stretches: EventLogLine[][] = [[]];
+  for (const line of lines) {
+    if (line.folding) stretches.at(-1)?.push(line);
+    else stretches.push([line]);
+  }
+  return stretches.flatMap(foldStretch);
+}
+
+/** Leaves out the steps that another line sums up. Replicas that do the same share one line. */
+function foldStretch(lines: readonly EventLogLine[]): EventLogLine[] {
+  const summed = new Set(lines.map(({ folding }) => folding?.sumsUp));
+  const groups = new Map<string | number, { first: EventLogLine; names: Set<string> }>();
+  for (const line of lines) {
+    const { who = '', action, stepOf } = line.folding ?? {};
+    if (stepOf && summed.has(stepOf)) continue;
+    const group = groups.get(action ?? line.id) ?? { first: line, names: new Set() };
+    groups.set(action ?? line.id, group);
+    group.names.add(who);
+  }
+  return [...groups.values()].map(({ first, names: [, ...others] }) => {
+    if (others.length === 0) return first;
+    const who = others.length > namedMax ? `${others.length} others` : list(others);
+    return {
+      ...first,
+      text: `${first.text}. ${who} ${others.length > 1 ? 'do' : 'does'} the same`,
+    };
+  });
+}
+
+/** The last line up to `until` that is worth a caption: no single step of an election, and no link of a screen. */
+export function latestHeadlineEvent(
+  lines: readonly EventLogLine[],
+  seats: readonly Pick<SeatView, 'id'>[],
+  until: number,
+): EventLogLine | undefined {
+  const isOfCluster = ({ tone, about }: EventLogLine): boolean =>
+    tone !== 'fault' || about.length === 0 || seats.some(({ id }) => about.includes(id));
+  return lines.findLast(
+    (line) =>
+      line.moment <= until && line.tone !== 'plain' && !line.folding?.stepOf && isOfCluster(line),
+  );
+}

@@ -1,0 +1,16 @@
+/** Why a command did not do what it asked for. */
+import type { Result } from '#protocols/shared/contract/client.ts';
+import { isStoreError, storeErrors } from '#protocols/shared/contract/commands.ts';
+
+const errors = {
+  'epoch-ended': 'not executed: the epoch has ended',
+  'too-many-clients': 'refused: the cluster cannot take more clients',
+  'too-many-in-flight': 'refused: this tab has too many unanswered commands. Try again',
+  forgotten: 'unknown: the cluster has dropped the answer. Read the key to see its value',
+} as const;
+
+export function describeCommandError({ error, value }: Extract<Result, { ok: false }>): string {
+  if (!isStoreError(error)) return errors[error];
+  const { says, isCondition } = storeErrors[error];
+  return isCondition ? `${says} (${value ?? 'absent'})` : says;
+}

@@ -1,0 +1,123 @@
+/** The commands that this tab's client sent, and their results. */
+import type { Result, Served } from '#protocols/shared/contract/client.ts';
+import { describeCommand } from '#protocols/shared/contract/command-text.ts';
+import { definitionOf, isStoreError, storeErrors } from '#protocols/shared/contract/commands.ts';
+import type { ClientCommand } from '#runtime/controls/actions.ts';
+import type { SettledCommand } from '#runtime/tab/client/client-machine.ts';
+import { markCommandVerbatim } from '../foreign/mark-verbatim.ts';
+import { describeCommandError } from './command-error-text.ts';
+
+/** A command this tab's client sent. */
+export interface CommandHistoryEntry {
+  readonly id: number;
+  /** When it was sent. */
+  readonly moment: number;
+  /** As typed: `put colour = teal`. */
+  readonly text: string;
+  readonly state: 'waiting' | 'done' | 'refused' | 'unknown';
+  /** In words, empty while waiting. */
+  readonly outcome: string;
+  /** How a read was served and its cost, in words; empty for writes and while waiting. */
+  readonly served: string;
+  readonly latencyMs: number | null;
+  /** Log position at which it executed; `null` if it has none. */
+  readonly index: number | null;
+}
+
+/** Lines kept. */
+const linesMax = 100;
+
+/** What a read cost, and how far it can be trusted. */
+const costs: Readonly<Record<Served, string>> = {
+  log: 'through the log: an entry on a quorum of disks',
+  index: 'by a read index: one round of heartbeats, nothing written',
+  lease: "by the leader's lease: no extra round, but relies on its clock",
+  local: 'from one replica’s own copy: asks nobody else, may be out of date',
+  quorum: 'by a quorum of equal answers: nothing ordered, nothing written',
+};
+
+function outcomeOf(command: ClientCommand, result: Result): string {
+  return result.ok ? definitionOf(command.op).answer(result.value) : describeCommandError(result);
+}
+
+function isDone(result: Result): boolean {
+  return result.ok || (isStoreError(result.error) && storeErrors[result.error].isCondition);
+}
+
+/** How a read was served, and whether the answer came before the commit. */
+function servedText(command: ClientCommand, { served, tentative, index }: SettledCommand): string {
+  const read = command.op === 'get' ? command.read : null;
+  if (read !== null && served === 'log' && index === 0) return 'without a log: may be out of date';
+  const tooFew = read === 'quorum' && served === 'log';
+  const words = tooFew ? ['too few equal answers, so it was ordered'] : [];
+  if (read !== null && !tooFew) words.push(costs[served]);
+  if (tentative) words.push('answered tentatively: by a quorum, before it was committed');
+  return words.join('; ');
+}
+
+export class CommandHistory {
+  #lines: CommandHistoryEntry[] = [];
+  /** Unanswered commands, by the session's id, which starts from 1 again in every epoch. */
+  readonly #waiting = new Map<number, { readonly line: number; readonly command: ClientCommand }>();
+  #nextLine = 1;
+  /** Answers whose commits are not on the screen yet, and when each came. */
+  #early: readonly (readonly [SettledCommand, number])[] = [];
+
+  get lines(): readonly CommandHistoryEntry[] {
+    return this.#lines;
+  }
+
+  sent(id: number, command: ClientCommand, moment = performance.now()): void {
+    const line = this.#nextLine++;
+    this.#waiting.set(id, { line, command });
+    markCommandVerbatim(command);
+    const way = command.op === 'get' && command.read !== 'log' ? ` by ${command.read}` : '';
+    const text = describeCommand(command) + way;
+    const none = { outcome: '', served: '', latencyMs: null, index: null };
+    const fresh = { state: 'waiting', ...none } as const;
+    this.#lines = [...this.#lines.slice(1 - linesMax), { id: line, moment, text, ...fresh }];
+  }
+
+  /** An answer came at `now`, in ms. */
+  answered(answer: SettledCommand, now: number): void {
+    this.#early = [...this.#early, [answer, now]];
+  }
+
+  /**
+   * Shows the answers of all entries up to `committed`, which the screen shows as committed. The client may get an
+   * answer before the screen shows the commit. No answer waits for longer than `patienceMs`.
+   */
+  settle(committed: number, now: number, patienceMs: number): void {
+    const isEarly = ([{ index, tentative }, cameAt]: readonly [SettledCommand, number]): boolean =>
+      index > committed && !tentative && now - cameAt < patienceMs;
+    for (const early of this.#early) if (!isEarly(early)) this.settled(early[0]);
+    this.#early = this.#early.filter(isEarly);
+  }
+
+  /** Shows an answer at once, and returns its line. */
+  settled(answer: SettledCommand): CommandHistoryEntry | undefined {
+    const { id, index, result, latencyMs } = answer;
+    const sent = this.#waiting.get(id);
+    if (!sent) return;
+    this.#waiting.delete(id);
+    const state = isDone(result) ? 'done' : 'refused';
+    const outcome = outcomeOf(sent.command, result);
+    const served = servedText(sent.command, answer);
+    this.#lines = this.#lines.map((line) =>
+      line.id === sent.line
+        ? { ...line, state, outcome, served, latencyMs, index: index || null }
+        : line,
+    );
+    return this.#lines.find((line) => line.id === sent.line);
+  }
+
+  /** The client's session is over: the outcome of unanswered commands stays unknown. */
+  forgetWaiting(): void {
+    this.#waiting.clear();
+    this.#lines = this.#lines.map((line) =>
+      line.state === 'waiting'
+        ? { ...line, state: 'unknown', outcome: 'no answer before the epoch changed' }
+        : line,
+    );
+  }
+}

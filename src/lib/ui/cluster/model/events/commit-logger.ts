@@ -1,0 +1,135 @@
+/** Logs each commit once, when enough replicas have executed it. A busy replica shows only some of its steps. */
+import type { Command } from '#protocols/shared/contract/commands.ts';
+import { describeCommand } from '#protocols/shared/contract/command-text.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Terms } from '#protocols/shared/contract/terms.ts';
+import {
+  isCorroborated,
+  highestCorroborated,
+  type ClaimSource,
+} from '#runtime/room/corroboration.ts';
+import { markCommandVerbatim } from '../foreign/mark-verbatim.ts';
+import type { ConsistentCut } from './causal-order.ts';
+import type { EventLog } from './event-log.ts';
+
+/** Commits of a batch that get a line each. If there are more, or some are missing, one line counts them. */
+const commitsListedMax = 3;
+/** Such a line keeps counting for this long, in ms. */
+const burstMs = 3_000;
+/** How long a commit waits, in ms, until enough seats name its command. */
+const commandMsMax = 1_000;
+/** Executed entries of one seat that wait for the others: a liar must not fill the memory with them. */
+const appliedMax = 16;
+
+/** How a replica executed an entry. */
+interface Applied extends ClaimSource {
+  /** `null`: an entry without a command, such as a new leader's. */
+  readonly command: Command | null;
+  readonly from: ReplicaId;
+  readonly at: number;
+}
+
+interface Seat extends ClaimSource {
+  /** The highest index that it says is committed. */
+  readonly upTo: number;
+  /** By index, the entries that are not logged yet. */
+  readonly applied: Map<number, Applied>;
+}
+
+export class CommitLogger {
+  /** The highest index that was logged as committed. */
+  loggedUpTo = 0;
+  readonly #eventLog: EventLog;
+  readonly #claimSource: (id: ReplicaId) => ClaimSource;
+  readonly #seats = new Map<ReplicaId, Seat>();
+  /** The line that counts many commits, from `first` on, while it is fresh. */
+  #burst = { id: 0, first: 0, since: -Infinity };
+  #waitsSince: number | null = null;
+
+  constructor(eventLog: EventLog, claimSource: (id: ReplicaId) => ClaimSource) {
+    this.#eventLog = eventLog;
+    this.#claimSource = claimSource;
+  }
+
+  addCut({ updates, steps }: ConsistentCut, terms: Terms): void {
+    for (const { from, event } of steps) {
+      for (const effect of event.effects) {
+        if (effect.type !== 'apply' || effect.index <= this.loggedUpTo) continue;
+        const { applied, confirmationsNeeded } = this.#reach(from, effect.index);
+        if (applied.size >= appliedMax) continue;
+        applied.set(effect.index, {
+          command: effect.command,
+          from,
+          at: event.at,
+          confirmationsNeeded,
+        });
+      }
+    }
+    for (const { update } of terms.countsCommands ? updates : []) {
+      if (update.type === 'steps') this.#reach(update.from, update.batch.summary.commitIndex);
+    }
+    const seats = [...this.#seats.values()];
+    const upTo = highestCorroborated(seats, (seat) => seat.upTo) ?? 0;
+    if (upTo <= this.loggedUpTo || !this.#logCommits(upTo, terms)) return;
+    this.loggedUpTo = upTo;
+    this.#waitsSince = null;
+    for (const { applied } of seats) {
+      for (const index of applied.keys()) if (index <= upTo) applied.delete(index);
+    }
+  }
+
+  forget(id: ReplicaId): void {
+    this.#seats.delete(id);
+  }
+
+  #reach(id: ReplicaId, index: number): Seat {
+    const { upTo = 0, applied = new Map<number, Applied>() } = this.#seats.get(id) ?? {};
+    const seat = { ...this.#claimSource(id), upTo: Math.max(upTo, index), applied };
+    this.#seats.set(id, seat);
+    return seat;
+  }
+
+  /** Returns `false` if the commits up to `upTo` still wait for their commands. */
+  #logCommits(upTo: number, terms: Terms): boolean {
+    const first = this.loggedUpTo + 1;
+    const now = this.#eventLog.now();
+    const many = (from: number): string => terms.executedMany(upTo - from + 1, upTo);
+    const burst = this.#burst;
+    if (now - burst.since < burstMs && this.#eventLog.replaceNewest(burst.id, many(burst.first)))
+      return true;
+    const count = upTo - first + 1;
+    const length = count > commitsListedMax ? 0 : count;
+    const claims = Array.from({ length }, (_, i) => this.#claimsOn(first + i));
+    const entries = claims.flatMap((all) => confirming(all) ?? []);
+    if (entries.length === count) {
+      for (const [i, { command, from, at }] of entries.entries()) {
+        if (command) markCommandVerbatim(command);
+        const text = command && terms.executed(first + i, describeCommand(command));
+        if (text) this.#eventLog.add(text, 'commit', [from], at);
+      }
+      return true;
+    }
+    this.#waitsSince ??= now;
+    const mayCome = length > 0 && claims.every((all) => all.length > 0);
+    if (mayCome && now - this.#waitsSince < commandMsMax) return false;
+    this.#burst = { id: this.#eventLog.add(many(first), 'commit', []), first, since: now };
+    return true;
+  }
+
+  /** The earliest first. */
+  #claimsOn(index: number): readonly Applied[] {
+    const claims = [...this.#seats.values()].flatMap(({ applied }) => applied.get(index) ?? []);
+    return claims.sort((one, other) => one.at - other.at);
+  }
+}
+
+/** The claim with which enough seats name the same command. */
+function confirming(claims: readonly Applied[]): Applied | undefined {
+  const alike = new Map<string, readonly Applied[]>();
+  return claims.find((claim) => {
+    const key = JSON.stringify(claim.command);
+    const supporters = [...(alike.get(key) ?? []), claim];
+    alike.set(key, supporters);
+    return isCorroborated(supporters);
+  });
+}

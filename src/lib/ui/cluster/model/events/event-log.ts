@@ -1,0 +1,110 @@
+/** The list of events in plain words, newest last, bounded. */
+import type { ReplicaId, MemberId } from '#protocols/shared/contract/ids.ts';
+import type { EventSentence, Tone } from '#protocols/shared/contract/events.ts';
+import type { Terms } from '#protocols/shared/contract/terms.ts';
+import { wallClockOf } from '#ui/base/kit/text/durations.ts';
+
+/** One line of the plain-words list: "Ana heard nothing for 1.9 s and stands for election in term 3". */
+export interface EventLogLine extends Partial<Pick<EventSentence, 'why' | 'folding'>> {
+  readonly id: number;
+  /** Wall clock, ms since 1970. */
+  readonly at: number;
+  /** The time when the screen showed it. If the event arrived late, the time when it happened. */
+  readonly moment: number;
+  readonly about: readonly ReplicaId[];
+  /** The member that alone has reported it, if there is one. */
+  readonly reportedBy?: MemberId | null;
+  readonly text: string;
+  readonly tone: Tone;
+}
+
+/** Lines kept: enough for half an hour of a busy room. */
+const linesMax = 2_000;
+/** A line that comes later than this, in ms, counts as heard late: traces wait for a second at most. */
+const lateMs = 2_000;
+
+/** Whether older lines may have been dropped. */
+export const isEventLogFull = (lines: readonly EventLogLine[]): boolean =>
+  lines.length === linesMax;
+
+export class EventLog {
+  /** The present, in ms of `performance.now()`; an earlier time while a saved run is played. */
+  readonly now: () => number;
+  #lines: readonly EventLogLine[] = [];
+  /** When each line happened. */
+  #times: readonly number[] = [];
+  readonly #zeroAt: () => number | undefined;
+  #nextId = 1;
+
+  /** @param simulatedZeroAt gives the wall clock at time 0; `undefined` for the times of `performance.now()` */
+  constructor(
+    now: () => number = () => performance.now(),
+    zeroAt: () => number | undefined = () => undefined,
+  ) {
+    this.#zeroAt = zeroAt;
+    this.now = now;
+  }
+
+  get lines(): readonly EventLogLine[] {
+    return this.#lines;
+  }
+
+  /**
+   * Adds a line in the order of time, and returns its id. Events of replicas arrive a moment later than those that this
+   * tab sees itself.
+   */
+  add(
+    content: string | Pick<EventLogLine, 'text' | 'why' | 'folding' | 'reportedBy'>,
+    tone: EventLogLine['tone'],
+    about: readonly ReplicaId[],
+    at = this.now(),
+  ): number {
+    const now = this.now();
+    const place = this.#times.findLastIndex((time) => time <= at) + 1;
+    const wallClock = Math.round(wallClockOf({ zeroAt: this.#zeroAt() }, at));
+    // The list never runs backwards, even if somebody sets the clock of this device.
+    const before = this.#lines[place - 1]?.at ?? 0;
+    const after = this.#lines[place]?.at ?? Infinity;
+    const shownAt = Math.min(after, Math.max(before, wallClock));
+    const moment = now - at < lateMs ? now : at;
+    const fields = typeof content === 'string' ? { text: content } : content;
+    const line = { id: this.#nextId++, at: shownAt, moment, about, tone, ...fields };
+    this.#lines = this.#lines.toSpliced(place, 0, line);
+    this.#times = this.#times.toSpliced(place, 0, at);
+    if (this.#lines.length > linesMax) this.#dropOne(line);
+    return line.id;
+  }
+
+  /** Drops the oldest line. A member that has reported half of all lines displaces only its own. */
+  #dropOne({ reportedBy }: EventLogLine): void {
+    const own = reportedBy ? this.#lines.filter((line) => line.reportedBy === reportedBy) : [];
+    const place = own.length > linesMax / 2 ? this.#lines.indexOf(own[0] as EventLogLine) : 0;
+    this.#lines = this.#lines.toSpliced(place, 1);
+    this.#times = this.#times.toSpliced(place, 1);
+  }
+
+  /** Changes line `id`, if it is still kept. */
+  amend(id: number, content: Required<Pick<EventLogLine, 'text' | 'reportedBy'>>): void {
+    const place = this.#lines.findLastIndex((line) => line.id === id);
+    const line = this.#lines[place];
+    if (line) this.#lines = this.#lines.with(place, { ...line, ...content });
+  }
+
+  /** Drops all lines that only `member` has reported. */
+  forget(member: ReplicaId): void {
+    this.#times = this.#times.filter((_, i) => this.#lines[i]?.reportedBy !== member);
+    this.#lines = this.#lines.filter(({ reportedBy }) => reportedBy !== member);
+  }
+
+  /** Replaces the text of the newest line; `false` if `id` is no longer the newest. */
+  replaceNewest(id: number, text: string): boolean {
+    const newest = this.#lines.at(-1);
+    if (newest?.id !== id) return false;
+    this.#lines = [...this.#lines.slice(0, -1), { ...newest, text }];
+    return true;
+  }
+}
+
+/** The word in front of an event, and beside its mark on the time bar; empty for plain ones. */
+export const eventToneLabel = (tone: EventLogLine['tone'], { change, decision }: Terms): string =>
+  ({ plain: '', election: change, commit: decision })[tone as string] ?? tone;

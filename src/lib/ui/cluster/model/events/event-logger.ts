@@ -1,0 +1,295 @@
+/** Turns the events of a session into lines of the event log. */
+import { isTrueClock } from '#protocols/shared/contract/device-clock.ts';
+import type { Tone } from '#protocols/shared/contract/events.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { timingOf } from '#protocols/shared/contract/timing.ts';
+import { list } from '#protocols/shared/contract/words.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
+import type { LinkFault } from '#runtime/controls/link-fault.ts';
+import type { LinkStatus } from '#runtime/mesh/transport.ts';
+import { type Door, type SignedPolicy, signerOf } from '#signaling/rules/signed-policy.ts';
+import { otherPartitionSide, type PartitionSides } from '#runtime/room/config/room-config.ts';
+import type { RoomConfigUpdate } from '#runtime/room/config/config-store.ts';
+import type { Genesis } from '#runtime/room/epoch/genesis.ts';
+import type { SessionEvent } from '#runtime/room/session-events.ts';
+import type { ConsistentCut } from './causal-order.ts';
+import { describeDeclaration } from './evidence-views.ts';
+import { describeForkPosition, type ReportedFork } from '../fork-detector.ts';
+import type { ReplicaCondition } from '../seat.ts';
+import type { SeatTracker } from '../seat-tracker.ts';
+import { CommitLogger } from './commit-logger.ts';
+import type { EventLog } from './event-log.ts';
+import { NoteLogger } from './note-logger.ts';
+import { EventSources } from './event-sources.ts';
+import { isCorroborated, trustedClaimSource } from '#runtime/room/corroboration.ts';
+import { linkPathLabels } from '../link-text.ts';
+import { describeClockChange, describeDiskChange } from '../seat-text.ts';
+import { describeLagChange } from '../slowness.ts';
+
+/** Changes of a replica's delays within this time, in ms, get one line. */
+const oneChangeMs = 1_000;
+
+const conditions: Readonly<Record<ReplicaCondition, string | null>> = {
+  running: 'runs',
+  crashed: 'crashed: only its disk is left',
+  paused: 'is paused: its clock and inbox have stopped',
+  frozen: null,
+  wiped: null,
+  removed: null,
+  starting: 'starts and reads its disk',
+  halted: 'halted: it cannot continue; its own screen says why',
+  unknown: null,
+};
+
+type SeatState = Pick<SeatTracker, 'condition' | 'lag' | 'settings'>;
+
+const entryLabels: Readonly<Record<Door['entry'], string>> = {
+  open: 'unlocked the room',
+  approval: 'now approves each newcomer',
+  locked: 'locked the room',
+};
+
+export class EventLogger {
+  readonly sources: EventSources;
+  readonly #eventLog: EventLog;
+  readonly #name: (id: ReplicaId) => string;
+  /** For this epoch. */
+  #notes: NoteLogger;
+  #commits: CommitLogger;
+  /** One line reports the facilitator's partition, so its single cuts get none. */
+  #partition: PartitionSides | null = null;
+  readonly #delayLoggedAt = new Map<ReplicaId, number>();
+
+  /** @param claimSource how far a member's reports are trusted; absent: the page simulates or plays all replicas */
+  constructor(
+    eventLog: EventLog,
+    name: (id: ReplicaId) => string,
+    claimSource: EventSources['claimSource'] = () => trustedClaimSource,
+  ) {
+    this.sources = new EventSources(name, claimSource, eventLog.now);
+    this.#notes = new NoteLogger(eventLog, this.sources);
+    this.#commits = new CommitLogger(eventLog, claimSource);
+    this.#eventLog = eventLog;
+    this.#name = name;
+  }
+
+  /** The highest index that was logged as committed. */
+  get committed(): number {
+    return this.#commits.loggedUpTo;
+  }
+
+  newEpoch(genesis: Genesis): void {
+    this.#notes = new NoteLogger(this.#eventLog, this.sources);
+    this.#commits = new CommitLogger(this.#eventLog, this.sources.claimSource);
+    const names = list(genesis.roster.map(({ id }) => this.#name(id)));
+    const state = genesis.carried
+      ? 'It starts with the data of the epoch before.'
+      : 'It starts empty.';
+    const hasClients = !protocolNamed(genesis.protocol).instances;
+    const text = `Epoch ${genesis.epoch} begins with ${names}${hasClients ? `. ${state}` : ''}`;
+    this.#eventLog.add(text, 'room', []);
+    const on = protocolNamed(genesis.protocol).switches.filter(({ name }) =>
+      genesis.switches.includes(name),
+    );
+    for (const { title, gives, costs } of on) {
+      this.#eventLog.add(`${title} is on. ${gives} ${costs}`, 'room', []);
+    }
+    if (genesis.bug) {
+      const lab = `This epoch is a lab: every replica has the bug “${genesis.bug}”`;
+      this.#eventLog.add(lab, 'warning', []);
+    }
+  }
+
+  /** Logs the steps of replicas. */
+  addCut(cut: ConsistentCut, name: RoomProtocolName): void {
+    const protocol = protocolNamed(name);
+    this.#notes.addCut(cut, protocol);
+    this.#commits.addCut(cut, protocol.terms);
+  }
+
+  /** Drops everything that only `member` has reported. */
+  forget(member: ReplicaId): void {
+    this.#notes.forget(member);
+    this.#commits.forget(member);
+    this.#eventLog.forget(member);
+  }
+
+  /** Adds a line that only its first member reports, unless that member is over its rate limit. */
+  #report(
+    text: string,
+    tone: Tone,
+    about: readonly [ReplicaId, ...ReplicaId[]],
+    at?: number,
+  ): void {
+    const [reportedBy] = about;
+    if (this.sources.mayLog(reportedBy)) this.#eventLog.add({ text, reportedBy }, tone, about, at);
+  }
+
+  /** Logs declarations, convictions, doubtful claims and forks. */
+  forensics(
+    event: Extract<SessionEvent, { type: 'declared' | 'convicted' | 'doubt' | 'forked' }>,
+  ): void {
+    switch (event.type) {
+      case 'declared': {
+        const { from, declaration } = event;
+        const declared = describeDeclaration(declaration);
+        const text = declared === '' ? 'says it is honest again' : `declares: it ${declared}`;
+        return this.#report(`${this.#name(from)}'s replica ${text}`, 'fault', [from]);
+      }
+      case 'convicted': {
+        const { accused, kind, claim } = event.evidence;
+        const text = `${this.#name(accused)} is convicted (${kind}): ${claim}`;
+        return void this.#eventLog.add(text, 'warning', [accused]);
+      }
+      case 'doubt': {
+        const { replica, slot } = event;
+        const claim = `${this.#name(replica)} claims a different decision for slot ${slot} than yours`;
+        const text = `${claim}. No votes prove it`;
+        return this.#report(text, 'warning', [replica]);
+      }
+      case 'forked': {
+        const { what, verdict } = event.fork;
+        const named = [...new Set(verdict.evidence.map(({ accused }) => accused))];
+        const found =
+          verdict.verdict === 'liars'
+            ? `the evidence names ${list(named.map(this.#name))}`
+            : 'the evidence cannot tell who lied';
+        return void this.#eventLog.add(
+          `Fork: ${what} is decided twice; ${found}`,
+          'warning',
+          named,
+        );
+      }
+    }
+  }
+
+  /** Logs a fork for which there are only digests. Without two backed sides, it relies on the report of one seat. */
+  reportedFork(fork: ReportedFork): void {
+    const about = [...new Set(fork.sides.flatMap(({ seats }) => seats))];
+    const weak = fork.sides.filter(
+      ({ seats }) => !isCorroborated(seats.map(this.sources.claimSource)),
+    );
+    const isSure = fork.sides.length - weak.length > 1;
+    const reportedBy = isSure ? null : (weak[0]?.seats[0] ?? null);
+    const doubt = reportedBy ? `, if ${this.#name(reportedBy)} tells the truth` : '';
+    const text = `Replicas report different digests for ${describeForkPosition(fork)}: the log has forked${doubt}`;
+    this.#eventLog.add({ text, reportedBy }, 'warning', about);
+  }
+
+  /** Logs unusual changes of the machine, the lag and the settings of `from`, as its tab reports them. */
+  seat(from: ReplicaId, before: SeatState, after: SeatState, at: number): void {
+    const text = before.condition === after.condition ? null : conditions[after.condition];
+    const tone = ['running', 'starting'].includes(after.condition) ? 'plain' : 'fault';
+    if (text) this.#report(`${this.#name(from)}'s replica ${text}`, tone, [from], at);
+    const lag = describeLagChange(this.#name(from), before.lag, after.lag);
+    if (lag) this.#report(lag, 'plain', [from], at);
+    this.#faults(from, before.settings.faults, after.settings.faults, at);
+    const { clock, disk } = after.settings;
+    if (!isSame(before.settings.clock, clock)) {
+      const event = `${this.#name(from)}'s ${describeClockChange(clock)}`;
+      this.#report(event, isTrueClock(clock) ? 'plain' : 'fault', [from], at);
+    }
+    if (!isSame(before.settings.disk, disk)) {
+      this.#report(
+        `${this.#name(from)}'s ${describeDiskChange(disk)}`,
+        disk ? 'fault' : 'plain',
+        [from],
+        at,
+      );
+    }
+  }
+
+  #faults(
+    from: ReplicaId,
+    before: readonly LinkFault[],
+    after: readonly LinkFault[],
+    at: number,
+  ): void {
+    const cut = (faults: readonly LinkFault[]): string[] =>
+      faults.filter(({ cut }) => cut).map(({ peer }) => peer);
+    const cutNow = cut(after).filter((peer) => !cut(before).includes(peer)) as ReplicaId[];
+    const healed = cut(before).filter((peer) => !cut(after).includes(peer)) as ReplicaId[];
+    const who = this.#name(from);
+    const names = (ids: readonly ReplicaId[]): string => list(ids.map(this.#name));
+    if (cutNow.some((peer) => !otherPartitionSide(this.#partition, from).includes(peer))) {
+      this.#report(`${who} cuts the link to ${names(cutNow)}`, 'fault', [from, ...cutNow], at);
+    }
+    if (healed.length > 0) {
+      this.#report(`${who} heals the link to ${names(healed)}`, 'plain', [from, ...healed], at);
+    }
+    const other = (faults: readonly LinkFault[]): string =>
+      JSON.stringify(faults.map((fault) => ({ ...fault, cut: null })));
+    if (cutNow.length + healed.length === 0 && other(before) !== other(after)) {
+      // A tab reports its links one by one.
+      const isLogged = at - (this.#delayLoggedAt.get(from) ?? -Infinity) < oneChangeMs;
+      if (isLogged) return;
+      this.#delayLoggedAt.set(from, at);
+      this.#report(`${who} changes the delay or loss of its links`, 'fault', [from], at);
+    }
+  }
+
+  /** Logs a change of this tab's link to the tab of `peer`. */
+  link({ peer, state, why, path, deviceAnswers }: LinkStatus): void {
+    if (state === 'connecting' || !this.sources.mayLog(peer)) return;
+    const name = this.#name(peer);
+    if (state === 'down')
+      this.#eventLog.add(`The link to ${name} is gone: ${why}`, 'fault', [peer]);
+    if (state === 'suspect') {
+      const what = deviceAnswers
+        ? 'says nothing, but its device still answers: slow, not dead'
+        : 'is silent: asleep, slow or cut off';
+      this.#eventLog.add(`${name}'s tab ${what}`, 'fault', [peer]);
+    }
+    const how = path === null ? '' : ` ${linkPathLabels[path]}`;
+    if (state === 'up') this.#eventLog.add(`Linked with ${name}${how}`, 'plain', [peer]);
+  }
+
+  /** Logs an epoch that a concurrent room config has undone. Returns that sentence; empty if there is none. */
+  lostEpoch({ before, roomConfig }: RoomConfigUpdate): string {
+    const ended = before?.genesis;
+    const goesOn = roomConfig.genesis;
+    // Two facilitators may sign the same genesis, and one that waits again comes back with its disks.
+    if (!ended || isSame(ended.genesis, goesOn?.genesis)) return '';
+    if (isSame({ ...ended.genesis, carried: null }, roomConfig.next?.draft)) return '';
+    if (goesOn && goesOn.genesis.epoch > ended.genesis.epoch) return '';
+    const loss = `Two facilitators gave orders at the same time, and epoch ${ended.genesis.epoch} was undone. What was written in it may be lost.`;
+    this.#eventLog.add(loss, 'warning', []);
+    return loss;
+  }
+
+  roomConfig({ before, roomConfig: after, policy, policyBefore }: RoomConfigUpdate): void {
+    const log = (text: string): void => {
+      this.#eventLog.add(`${this.#name(signerOf(policy))} ${text}`, 'room', []);
+    };
+    if (after.frozen && !before?.frozen) log('froze the room: all clocks stand still');
+    if (after.byHand && !before?.byHand) log('handed time to the people: they take each step');
+    if (after.frozen && !after.byHand && before?.byHand) log('took time back');
+    if (!after.frozen && before?.frozen) log('let time go on');
+    if (before && after.heals !== before.heals) log('healed all links, clocks and disks');
+    this.#partition = after.partition;
+    if (before && after.partition && after.partition.join('|') !== before.partition?.join('|')) {
+      const sides = after.partition.map((side) => list(side.map(this.#name)));
+      log(`cut the network in two: ${sides.join(' | ')}`);
+    }
+    const { heartbeatTicks } = timingOf(after.profile);
+    if (before && timingOf(before.profile).heartbeatTicks !== heartbeatTicks) {
+      log(`set the pace: heartbeat ${heartbeatTicks} ms`);
+    }
+    if (policyBefore) for (const text of this.#rightsChanged(policyBefore, policy)) log(text);
+  }
+
+  /** What the signer of `after` did about the door and the deputies. */
+  #rightsChanged(before: SignedPolicy, after: SignedPolicy): readonly string[] {
+    const added = (old: readonly ReplicaId[], now: readonly ReplicaId[]): string[] =>
+      now.filter((id) => !old.includes(id)).map((id) => this.#name(id));
+    const { entry, removed } = after.door;
+    const { deputies } = after.delegation;
+    return [
+      ...(entry === before.door.entry ? [] : [entryLabels[entry]]),
+      ...added(before.door.removed, removed).map(() => 'removed a guest'),
+      ...added(before.delegation.deputies, deputies).map((name) => `made ${name} a deputy`),
+      ...added(deputies, before.delegation.deputies).map((name) => `made ${name} a guest again`),
+    ];
+  }
+}

@@ -1,0 +1,56 @@
+/** Chooses the events for the list: each topic once for all replicas, and under load only a few decisions. */
+import type { EventCircumstances, EventSentence } from '#protocols/shared/contract/events.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { seconds } from '#protocols/shared/contract/words.ts';
+import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
+import type { TracedStep } from './causal-order.ts';
+
+/** At most this many decisions per period (in ms): nobody can read more. */
+const decisionsMax = 4;
+const periodMs = 3_000;
+/** Topics and decisions remembered. */
+const knownMax = 512;
+
+/** What the sentences about a step need besides its notes. */
+export function eventCircumstancesOf(
+  { from, event: { cause } }: TracedStep,
+  nameOf: EventCircumstances['nameOf'],
+): EventCircumstances {
+  return { who: from, nameOf, waited: cause.type === 'timeout' ? seconds(cause.silentTicks) : '' };
+}
+
+interface Decision {
+  readonly from: ReplicaId;
+  readonly at: number;
+}
+
+export class EventSampler {
+  /** Topics and decisions that came up, and whether they are logged. */
+  readonly #known = new BoundedMap<string, boolean>(knownMax);
+  /** The last logged decisions: who began them, and when. */
+  #recent: readonly Decision[] = [];
+
+  /** Whether to log an event of the replica `from` that happened at `at`, in ms. */
+  select({ topic, decision }: EventSentence, from: ReplicaId, at: number): boolean {
+    if (decision !== null && !this.#isChosen(decision, { from, at })) return false;
+    if (topic === null) return true;
+    const isFirst = !this.#known.has(topic);
+    this.#known.set(topic, true);
+    return isFirst;
+  }
+
+  #isChosen(key: string, decision: Decision): boolean {
+    const known = this.#known.get(key);
+    if (known !== undefined) return known;
+    this.#recent = this.#recent.filter(({ at }) => decision.at - at < periodMs);
+    // One replica that invents decisions must not take the places of all others.
+    const [first] = this.#recent;
+    const rest = this.#recent.filter(({ from }) => from !== first?.from);
+    const isOfOne =
+      first?.from !== decision.from && this.#recent.length - rest.length >= decisionsMax;
+    const isChosen = (isOfOne ? rest : this.#recent).length < decisionsMax;
+    if (isChosen) this.#recent = [...this.#recent, decision];
+    this.#known.set(key, isChosen);
+    return isChosen;
+  }
+}

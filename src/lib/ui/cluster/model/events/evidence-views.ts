@@ -1,0 +1,165 @@
+/**
+ * Describes convictions and forks by their commands, not digests. Names only commands and receivers that replicas
+ * reported.
+ */
+import { list } from '#protocols/shared/contract/words.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { Evidence, Subject } from '#protocols/shared/kit/evidence/evidence.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
+import { protocolNamed } from '#protocols/registry.ts';
+import type { ProvedFork, ForkSide } from '#runtime/room/accountability/evidence-archive.ts';
+import { formatMessage } from '#runtime/tab/message-description.ts';
+import type { Genesis } from '#runtime/room/epoch/genesis.ts';
+import type { FaultDeclaration } from '#runtime/room/messages.ts';
+import { proposalKey, type ProposalReports } from './proposal-index.ts';
+
+/** An epoch as one member sees it: in a room, in a saved run or in a simulated cluster. */
+export interface EvidenceContext {
+  readonly genesis: Pick<Genesis, 'protocol' | 'roster' | 'switches'>;
+  /** `null`: the screen belongs to no member. */
+  readonly self: MemberId | null;
+  readonly name: (id: MemberId) => string;
+}
+
+export interface SignedStatementView {
+  /** `PRE-PREPARE`. */
+  readonly kind: string;
+  /** `view 0, n 3, digest 1f3a9c02`. */
+  readonly text: string;
+  /** 128 hex digits. */
+  readonly signature: string;
+  readonly subject: Subject | null;
+  /** The commands of its subject: `lunch = soup`; `null` if no replica has reported them to this screen. Without a subject: its own words. */
+  readonly value: string | null;
+  /** For a proposal: the names of the replicas that have reported it. */
+  readonly to: readonly string[];
+}
+
+/** A member convicted by evidence. */
+export interface ConvictionView {
+  readonly id: string;
+  readonly accused: MemberId;
+  readonly name: string;
+  readonly mine: boolean;
+  /** Its number in the catalogue: `E1`. */
+  readonly kind: string;
+  /** `two proposals for one slot`. */
+  readonly title: string;
+  /** `Ben told Eva “x = 1”, and told Ana “x = 2”.` Empty unless two values for one place are known. */
+  readonly story: string;
+  /** What the statements prove, after the name: `proposed two batches …`. */
+  readonly claim: string;
+  /** One or two, all signed by the accused. */
+  readonly statements: readonly SignedStatementView[];
+  /** Verifies the signatures: 64 hex digits. */
+  readonly publicKey: string;
+}
+
+export interface ForkSideView {
+  readonly holder: string;
+  /** Whether the holder signed one of the votes. Otherwise it only claims to hold them. */
+  readonly signed: boolean;
+  /** One of its equal votes. */
+  readonly decided: SignedStatementView;
+  readonly signers: readonly { readonly id: MemberId; readonly name: string }[];
+}
+
+/** Two logs that contradict each other, and the verdict of forensics. */
+export interface ForkView {
+  /** `slot 3`. */
+  readonly what: string;
+  readonly ledgers: readonly [ForkSideView, ForkSideView];
+  /** The names that the evidence gives; empty if it cannot tell. */
+  readonly liars: readonly string[];
+  readonly because: string;
+}
+
+export function convictionViewOf(
+  evidence: Evidence,
+  context: EvidenceContext,
+  reports: ProposalReports,
+): ConvictionView {
+  const { kind, accused, claim, parts } = evidence;
+  const { genesis, self, name } = context;
+  const kinds = protocolNamed(genesis.protocol).accountability?.kinds ?? [];
+  const statements = parts.map((part) => statementOf(part, context, reports));
+  return {
+    id: `${accused} ${kind}`,
+    accused,
+    name: name(accused),
+    mine: accused === self,
+    kind,
+    title: kinds.find(({ id }) => id === kind)?.title ?? kind,
+    story: storyOf(name(accused), statements),
+    claim,
+    statements,
+    publicKey: genesis.roster.find(({ id }) => id === accused)?.publicKey ?? '',
+  };
+}
+
+function statementOf(
+  statement: Signed,
+  { genesis, name }: EvidenceContext,
+  reports: ProposalReports,
+): SignedStatementView {
+  const { body, signer, signature, share } = statement;
+  const { accountability } = protocolNamed(genesis.protocol);
+  const subject = accountability?.subjectOf(body) ?? null;
+  const words = accountability?.wordsFor?.(body) ?? null;
+  const report = subject && reports[proposalKey(subject)];
+  const receivers = subject?.act === 'proposal' ? (report?.receivers ?? []) : [];
+  const to = genesis.roster.filter(({ id }) => id !== signer && receivers.includes(id));
+  return {
+    kind: body.kind,
+    text: formatMessage(share === undefined ? body : { ...body, share }),
+    signature,
+    subject,
+    value: report ? report.text || 'no command' : words,
+    to: to.map(({ id }) => name(id)),
+  };
+}
+
+function storyOf(liar: string, [first, second]: readonly SignedStatementView[]): string {
+  if (!first?.value || !second?.value || first.value === second.value) return '';
+  if (!first.subject || first.subject.place !== second.subject?.place) return '';
+  const action = ({ subject, to, value }: SignedStatementView): string => {
+    if (to.length > 0) return `told ${list(to)} “${value}”`;
+    return `${subject?.act === 'vote' ? 'voted for' : 'proposed'} “${value}”`;
+  };
+  return `${liar} ${action(first)}, and ${action(second)}.`;
+}
+
+export function forkViewOf(
+  { what, sides, verdict }: ProvedFork,
+  context: EvidenceContext,
+  reports: ProposalReports,
+): ForkView {
+  const { name } = context;
+  const sideViewOf = ({ replica, votes }: ForkSide): ForkSideView => ({
+    holder: name(replica),
+    signed: votes.some(({ signer }) => signer === replica),
+    decided: statementOf(votes[0] as Signed, context, reports),
+    signers: votes.map(({ signer: id }) => ({ id, name: name(id) })),
+  });
+  const accused = [...new Set(verdict.evidence.map((evidence) => evidence.accused))];
+  return {
+    what,
+    ledgers: [sideViewOf(sides[0]), sideViewOf(sides[1])],
+    liars: verdict.verdict === 'liars' ? accused.map(name) : [],
+    because: verdict.because,
+  };
+}
+
+/** `lies (PB1, PB5)` or `lost its disk`; empty for an honest replica. */
+export function describeDeclaration({
+  behaviours,
+  lostDisk,
+  lostWrites,
+}: FaultDeclaration): string {
+  const words = lostDisk ? ['lost its disk'] : [];
+  if (lostWrites) words.push('lost writes to a lying disk');
+  const kinds = behaviours.map(({ what }) => what);
+  if (kinds.includes('G9')) words.push('runs twice with one key');
+  if (kinds.length > 0) words.push(`lies (${[...new Set(kinds)].join(', ')})`);
+  return words.length === 0 ? '' : list(words);
+}

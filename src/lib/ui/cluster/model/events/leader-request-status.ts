@@ -1,0 +1,63 @@
+/** Requests of this tab to its leading replica (a membership change or a leadership transfer), and their outcome. */
+import type { LeaderRequest } from '#protocols/shared/contract/events.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import { list } from '#protocols/shared/contract/words.ts';
+import type { AnyOutline } from '#protocols/registry.ts';
+import type { ConsistentCut } from './causal-order.ts';
+import { eventCircumstancesOf } from './event-sampler.ts';
+
+export class LeaderRequestStatus {
+  /** The newest sentence about the last request; empty before the first. */
+  text = '';
+  /** The last request, until its outcome is known. */
+  #open: LeaderRequest | null = null;
+  readonly #isOurs: (id: ReplicaId) => boolean;
+  readonly #name: (id: ReplicaId) => string;
+
+  /** @param isOurs whether a replica takes requests from this tab. */
+  constructor(isOurs: (id: ReplicaId) => boolean, name: (id: ReplicaId) => string) {
+    this.#isOurs = isOurs;
+    this.#name = name;
+  }
+
+  addCut({ updates, steps }: ConsistentCut, { events, turnOf }: AnyOutline): void {
+    if (!turnOf) return;
+    for (const step of steps) {
+      const { from, event } = step;
+      if (event.cause.type === 'operate' && this.#isOurs(from)) {
+        this.#open = { of: from, operation: event.cause.operation };
+        this.text = 'Not done yet.';
+      }
+      for (const effect of event.effects) {
+        if (!this.#open || effect.type !== 'note') continue;
+        const turn = turnOf(effect.note, from, this.#open);
+        if (turn === null) continue;
+        this.text =
+          events.tell(effect.note, eventCircumstancesOf(step, this.#name))?.text ?? this.text;
+        if (turn === 'over') this.#open = null;
+      }
+    }
+    const open = this.#open;
+    const update = updates.findLast(
+      ({ update }) => update.type === 'steps' && update.from === open?.of,
+    )?.update;
+    // A replica that was cut off missed the note of the outcome, but its log shows it.
+    if (open && update?.type === 'steps' && isCommitted(open.operation, update.batch.summary)) {
+      this.text = `${list(update.batch.summary.configuration.voters.map(this.#name))} vote now`;
+      this.#open = null;
+    }
+  }
+}
+
+/** Whether the voters are those of `operation`, and no membership change is uncommitted. */
+function isCommitted(
+  operation: OperatorRequest,
+  { configuration, log, commitIndex }: ReplicaSummary,
+): boolean {
+  if (operation.type !== 'changeMembership') return false;
+  const { voters, votersOld } = configuration;
+  const isOpen = log.some(({ kind, index }) => kind === 'config' && index > commitIndex);
+  return !isOpen && votersOld.length === 0 && voters.join() === operation.voters.join();
+}

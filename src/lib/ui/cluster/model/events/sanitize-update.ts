@@ -1,0 +1,79 @@
+/**
+ * Removes from a seat's update what no replica can report (T4): replicas that have no seat, and a roster that cannot
+ * change. What is left can be false, but only about its sender.
+ */
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { AnyOutline } from '#protocols/registry.ts';
+import type { LinkFault } from '#runtime/controls/link-fault.ts';
+import {
+  effectsPerKindMax,
+  type WireTraceEffect,
+  type WireTraceEvent,
+  type TraceBatch,
+} from '#runtime/host/trace-wire.ts';
+import type { SeatUpdate } from './causal-order.ts';
+
+export interface ClusterRoster {
+  readonly protocol: AnyOutline;
+  readonly members: readonly ReplicaId[];
+}
+
+export function sanitizeSeatUpdate(update: SeatUpdate, cluster: ClusterRoster): SeatUpdate {
+  switch (update.type) {
+    case 'steps':
+      return { ...update, batch: confinedBatch(update.batch, cluster) };
+    case 'machine':
+      return {
+        ...update,
+        report: { ...update.report, faults: toSeats(update.report.faults, cluster) },
+      };
+    case 'faults':
+      return { ...update, faults: toSeats(update.faults, cluster) };
+    case 'store':
+      return { ...update, entries: [...new Map(update.entries)] };
+  }
+}
+
+function confinedBatch(batch: TraceBatch<unknown>, cluster: ClusterRoster): TraceBatch<unknown> {
+  return {
+    ...batch,
+    heard: only(batch.heard, cluster.members),
+    summary: confinedSummary(batch.summary, cluster),
+    events: batch.events.map((event) => ({ ...event, effects: confinedEffects(event, cluster) })),
+  };
+}
+
+/** Each receiver of a message becomes an arrow in the diagram. */
+function confinedEffects({ effects }: WireTraceEvent<unknown>, { members }: ClusterRoster) {
+  let sends = 0;
+  return effects.flatMap((effect): WireTraceEffect<unknown> | readonly [] => {
+    if (effect.type !== 'send') return effect;
+    const to = [...new Set(effect.to)].filter((id) => members.includes(id));
+    return ++sends > effectsPerKindMax ? [] : { ...effect, to };
+  });
+}
+
+function confinedSummary(
+  summary: ReplicaSummary,
+  { protocol, members }: ClusterRoster,
+): ReplicaSummary {
+  const { instances, keys = 0, ...rest } = summary;
+  const isFixed = !protocol.operations.includes('changeMembership');
+  const isLeaderless = protocol.terms.legend.leader === null;
+  return {
+    ...rest,
+    ...(protocol.instances && instances && { instances }),
+    ...(protocol.isUnordered && { keys }),
+    ...(isFixed && { configuration: { voters: members, votersOld: [], learners: [] } }),
+    role: isLeaderless && summary.role === 'leader' ? 'follower' : summary.role,
+    log: [...new Map(summary.log.map((entry) => [entry.index, entry])).values()],
+  };
+}
+
+/** One fault for each seat at most. */
+const toSeats = (faults: readonly LinkFault[], { members }: ClusterRoster): readonly LinkFault[] =>
+  members.flatMap((member) => faults.find(({ peer }) => peer === member) ?? []);
+
+const only = <T>(record: Readonly<Record<string, T>>, keys: readonly string[]): Record<string, T> =>
+  Object.fromEntries(Object.entries(record).filter(([key]) => keys.includes(key)));

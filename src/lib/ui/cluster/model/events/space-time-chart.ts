@@ -1,0 +1,285 @@
+/**
+ * The space–time diagram of one epoch (Lamport 1978): a column for each replica, time downwards, and an arrow for each
+ * message. It grows step by step as traces arrive, and forgets the oldest steps.
+ *
+ * Heartbeats, their answers and other routine steps are not drawn but counted: one row stands for all of them between
+ * two drawn steps. Whether one step could have caused another follows from the messages alone, never from clocks.
+ */
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { MessageSummary } from '#protocols/shared/contract/summary.ts';
+import type { WireTraceEvent } from '#runtime/host/trace-wire.ts';
+import type { ReplicaCondition } from '../seat.ts';
+import type { ConsistentCut, TracedStep } from './causal-order.ts';
+import { messagesSentBy, MessageMatcher, type SentMessage } from './message-matcher.ts';
+
+/** Points kept by default. */
+const pointsMax = 20_000;
+/**
+ * Characters of events that the column of another tab's replica keeps, and the least that a point counts. So a false
+ * trace can neither fill the memory nor displace the points of the others.
+ */
+const columnCharactersMax = 4_000_000;
+const pointCharactersMin = 500;
+/** Routine steps get a row of their own if nothing else happened for this long, in ms. */
+const quietMs = 700;
+
+/** A drawn step of a replica, or a change of its machine. */
+export interface ChartPoint {
+  /** Its place in the order of all steps, drawn or not. */
+  readonly id: number;
+  readonly seat: ReplicaId;
+  /** From 0, never decreasing with `id`. Points of one row have no influence on each other. */
+  readonly row: number;
+  readonly at: number;
+  /** The replica's term or view after it. */
+  readonly era: number | null;
+  /** How often it had started. */
+  readonly incarnation: number;
+  /** `null` for a change of its machine. */
+  readonly event: WireTraceEvent<unknown> | null;
+  /** The condition of its machine from here on. */
+  readonly condition: ReplicaCondition;
+  /** The point that sent the message which caused this one; `null` if there was none, or if it is not drawn any more. */
+  cause: ChartPoint | null;
+  /** The messages that it sent, and where they arrived as far as this screen knows. */
+  readonly sent: readonly SentMessage[];
+  /** The last step of each replica that could have influenced this one, by {@link Point.id}. */
+  readonly knows: StepVectorClock;
+}
+
+/** By replica, the `id` of the last known step. */
+export type StepVectorClock = ReadonlyMap<ReplicaId, number>;
+
+/** A row that stands for routine steps. */
+export interface RoutineStepsRow {
+  readonly row: number;
+  /** Of the steps, on the clock of this screen. */
+  readonly from: number;
+  readonly to: number;
+  /** Messages that arrived. */
+  readonly messages: number;
+}
+
+export type IsNotableStep = (event: WireTraceEvent<unknown>) => boolean;
+
+interface Column {
+  points: ChartPoint[];
+  /** The size of its first `weighed` points. */
+  characters: number;
+  weighed: number;
+  knows: StepVectorClock;
+  era: number | null;
+  condition: ReplicaCondition;
+}
+
+export class SpaceTimeChart {
+  readonly #isNotable: IsNotableStep;
+  readonly #pointsMax: number;
+  readonly #matcher: MessageMatcher;
+  readonly #columns = new Map<ReplicaId, Column>();
+  /** In the order of rows. */
+  #points: ChartPoint[] = [];
+  #folds: RoutineStepsRow[] = [];
+  #nextId = 0;
+  #routine = { messages: 0, from: 0, to: 0 };
+
+  /**
+   * @param voters of the epoch, in the order of the vector clocks
+   * @param isNotable whether a step has a sentence in the list of events: such steps are always drawn
+   */
+  constructor(voters: readonly ReplicaId[], isNotable: IsNotableStep, max = pointsMax) {
+    this.#matcher = new MessageMatcher(voters);
+    this.#isNotable = isNotable;
+    this.#pointsMax = max;
+  }
+
+  /** In the order of rows; the array is replaced when it grows. */
+  get points(): readonly ChartPoint[] {
+    return this.#points;
+  }
+
+  get folds(): readonly RoutineStepsRow[] {
+    return this.#folds;
+  }
+
+  /** The points of one replica, in the order of rows. */
+  of(seat: ReplicaId): readonly ChartPoint[] {
+    return this.#columns.get(seat)?.points ?? [];
+  }
+
+  /** The row after the last. */
+  get end(): number {
+    return Math.max(this.#points.at(-1)?.row ?? -1, this.#folds.at(-1)?.row ?? -1) + 1;
+  }
+
+  /** Adds everything in `cut`. */
+  addCut(cut: ConsistentCut): void {
+    for (const step of cut.steps) this.#add(step);
+    for (const { update, heardAt } of cut.updates) {
+      if (update.type === 'steps') this.#column(update.from).era = update.batch.summary.term;
+      if (update.type === 'machine') this.become(update.from, update.report.condition, heardAt);
+    }
+    this.#forget();
+  }
+
+  #add({ from: seat, incarnation, event }: TracedStep): void {
+    const id = this.#nextId++;
+    const column = this.#column(seat);
+    const { cause, effects, at } = event;
+    const received = cause.type === 'receive' ? this.#matcher.receive(seat, cause, event) : null;
+    const sent = messagesSentBy(seat, event);
+    column.knows = joined(column.knows, received?.knows, [seat, id]);
+    column.era = sent.reduce((era, { message }) => laterEra(era, message), column.era);
+    if (cause.type === 'start') {
+      column.condition = 'running';
+      this.#matcher.restart(seat);
+    }
+    const isDrawn =
+      received?.point !== undefined ||
+      sent.some(({ message }) => message.heavy) ||
+      (cause.type === 'receive' && cause.from !== seat && cause.message.heavy) ||
+      ['start', 'wake', 'operate'].includes(cause.type) ||
+      effects.some(({ type }) => type === 'apply') ||
+      this.#isNotable(event);
+    const sentMessages = this.#matcher.add(seat, sent, { event, knows: column.knows });
+    if (!isDrawn) return this.#count(cause.type === 'receive', at);
+    const point = this.#draw(seat, {
+      id,
+      at,
+      incarnation,
+      event,
+      sent: sentMessages,
+      cause: received?.point ?? null,
+    });
+    for (const sentMessage of sentMessages) sentMessage.point = point;
+    if (received) received.arrived = point;
+  }
+
+  /** The machine of `seat` is in this condition from `at` on. */
+  become(seat: ReplicaId, condition: ReplicaCondition, at: number): void {
+    const column = this.#column(seat);
+    if (column.condition === condition || condition === 'starting') return;
+    const isFirst = column.condition === 'unknown';
+    column.condition = condition;
+    if (isFirst && condition === 'running') return;
+    const id = this.#nextId++;
+    column.knows = joined(column.knows, undefined, [seat, id]);
+    this.#draw(seat, { id, at, incarnation: 0, event: null, cause: null, sent: [] });
+  }
+
+  #draw(
+    seat: ReplicaId,
+    about: Pick<ChartPoint, 'id' | 'at' | 'incarnation' | 'event' | 'cause' | 'sent'>,
+  ): ChartPoint {
+    this.#fold(about.at);
+    const column = this.#column(seat);
+    const { knows, era, condition } = column;
+    const after = Math.max(column.points.at(-1)?.row ?? -1, about.cause?.row ?? -1) + 1;
+    const row = Math.max(after, this.#points.at(-1)?.row ?? 0, (this.#folds.at(-1)?.row ?? -1) + 1);
+    const point = { ...about, seat, row, era, condition, knows };
+    column.points.push(point);
+    this.#points.push(point);
+    return point;
+  }
+
+  #count(isMessage: boolean, at: number): void {
+    const { messages, from } = this.#routine;
+    this.#routine = { messages: messages + Number(isMessage), from: from || at, to: at };
+  }
+
+  /** Ends a quiet time with a row that counts its messages. */
+  #fold(at: number): void {
+    const last = this.#points.at(-1);
+    const { messages, ...time } = this.#routine;
+    this.#routine = { messages: 0, from: 0, to: 0 };
+    if (last && messages > 0 && at - last.at >= quietMs) {
+      this.#folds.push({ row: this.end, messages, ...time });
+    }
+  }
+
+  /** Drops the older half of the points of `seat` if they take too much memory. */
+  limit(seat: ReplicaId): void {
+    const column = this.#column(seat);
+    for (const { event, sent } of column.points.slice(column.weighed)) {
+      column.characters += Math.max(
+        pointCharactersMin,
+        JSON.stringify(event).length + 50 * sent.length,
+      );
+    }
+    column.weighed = column.points.length;
+    if (column.characters <= columnCharactersMax) return;
+    const first = column.points[column.points.length >> 1]?.id ?? 0;
+    this.#keep((point) => point.seat !== seat || point.id >= first);
+  }
+
+  /** Drops all points of `seat`. */
+  clear(seat: ReplicaId): void {
+    this.#keep((point) => point.seat !== seat);
+    this.#columns.delete(seat);
+  }
+
+  /** Drops the older half once there are too many points. */
+  #forget(): void {
+    if (this.#points.length <= this.#pointsMax) return;
+    const first = this.#points.at(-Math.ceil(this.#pointsMax / 2))?.row ?? 0;
+    this.#keep(({ row }) => row >= first);
+    this.#folds = this.#folds.filter(({ row }) => row >= first);
+  }
+
+  #keep(isKept: (point: ChartPoint) => boolean): void {
+    for (const point of this.#points) {
+      // Otherwise each point would keep its causes, and theirs, for ever.
+      if (point.cause && !isKept(point.cause)) point.cause = null;
+      for (const sentMessage of point.sent) {
+        if (!isKept(point)) delete sentMessage.point;
+        if (sentMessage.arrived && !isKept(sentMessage.arrived)) delete sentMessage.arrived;
+      }
+    }
+    this.#points = this.#points.filter(isKept);
+    for (const column of this.#columns.values()) {
+      if (column.points.every(isKept)) continue;
+      column.points = column.points.filter(isKept);
+      column.characters = 0;
+      column.weighed = 0;
+    }
+  }
+
+  #column(seat: ReplicaId): Column {
+    const known = this.#columns.get(seat);
+    if (known) return known;
+    const column: Column = {
+      points: [],
+      characters: 0,
+      weighed: 0,
+      knows: new Map(),
+      era: null,
+      condition: 'unknown',
+    };
+    this.#columns.set(seat, column);
+    return column;
+  }
+}
+
+/** Whether `one` could have influenced `other`. */
+export const couldCause = (one: ChartPoint, other: ChartPoint): boolean =>
+  one !== other && (other.knows.get(one.seat) ?? -1) >= one.id;
+
+function joined(
+  one: StepVectorClock,
+  other: StepVectorClock | undefined,
+  [seat, id]: readonly [ReplicaId, number],
+): StepVectorClock {
+  const all = new Map(one);
+  for (const [of, last] of other ?? []) all.set(of, Math.max(last, all.get(of) ?? -1));
+  return all.set(seat, id);
+}
+
+/** A replica sends its own term or view with its messages. */
+const laterEra = (era: number | null, { term }: MessageSummary): number | null =>
+  term === null ? era : Math.max(term, era ?? 0);
+
+/** The diagram as one published view shows it: the rows before `end`. */
+export interface SpaceTimeView {
+  readonly chart: SpaceTimeChart;
+  readonly end: number;
+}

@@ -1,0 +1,37 @@
+/** Answers to "Why?" for what a screen shows of any protocol. The answers for events are in each protocol's folder. */
+import type { Why } from '#protocols/shared/contract/events.ts';
+import { type SeatView, isAlive, isLeading } from './seat.ts';
+
+/** Why a command has no answer, as far as this screen can tell. */
+export function explainPendingCommand(seats: readonly SeatView[], quorum: number): Why {
+  const heard = seats.filter((seat) => seat.membership !== 'learner' && isAlive(seat));
+  if (heard.some(({ condition }) => condition === 'frozen')) {
+    const text = 'Time stands still, so the messages about this command wait too.';
+    return { lesson: 'keep-them-from-deciding', text };
+  }
+  if (heard.length < quorum) {
+    const text = `A decision needs ${quorum} replicas, and this screen hears ${heard.length}. Fewer must not decide: the others could be deciding something else.`;
+    return { lesson: 'two-are-left', text };
+  }
+  if (!heard.some((seat) => isLeading(seat) || seat.summary?.keys !== undefined)) {
+    const text =
+      'A leader must propose the command, and this screen hears no leader now. The client asks again until there is one.';
+    return { lesson: 'who-takes-over', text };
+  }
+  const text = `A decision needs ${quorum} replicas, and messages can be slow or lost. The command may even be done already. The client cannot know, so it asks again until it gets an answer.`;
+  return { lesson: 'no-answer-yet', text };
+}
+
+export const duplicateCommandExplanation: Why = {
+  lesson: 'no-answer-yet',
+  text: 'A client that gets no answer in time sends its command again. The replicas know the copy by its serial number, and execute the command only once. If people sent the same words twice, these are two commands, and both count.',
+};
+
+/** Why a cluster tolerates `f` liars and no more. */
+export function explainFaultTolerance(f: number): Why {
+  const text =
+    f === 0
+      ? 'These replicas and their clients believe what they are told, so one liar can cause wrong answers. To tolerate a liar, you need at least four seats and a protocol that checks every claim.'
+      : `The letter f stands for the number of replicas that may fail or lie. Any two quorums share at least ${f + 1} replicas. If at most f lie, one of these is honest, and it never votes for both sides.`;
+  return { lesson: f === 0 ? 'one-liar' : 'two-ledgers', text };
+}

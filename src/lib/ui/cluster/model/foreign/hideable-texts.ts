@@ -1,0 +1,129 @@
+/** The keys and values that a facilitator can hide, with their writers. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { list } from '#protocols/shared/contract/words.ts';
+import type { Moderation } from '#runtime/room/moderation/moderation.ts';
+import {
+  textFingerprintOf,
+  wholeValueFingerprintOf,
+} from '#runtime/room/moderation/moderation-config.ts';
+import {
+  joinValueParts,
+  valuePrefixesOf,
+  type ValuePartIndex,
+  type WrittenPart,
+} from '#runtime/room/moderation/value-parts.ts';
+import {
+  truncateText,
+  type TextKind,
+  type TextAuthorship,
+} from '#runtime/room/moderation/writer-index.ts';
+import { nameTag, textTag, valueTag } from './tags.ts';
+
+/** As many keys and values as a screen shows of the store. */
+const rowsMax = 400;
+/** Writers that a row names. */
+const namedMax = 3;
+/** Values that are hidden at once for one of their parts. More would push older entries out of the room config. */
+const undividedMax = 16;
+
+/** It contains tags. */
+export interface HideableText {
+  readonly text: string;
+  readonly kind: TextKind;
+  /** `by Eve`; empty if nobody knows. */
+  readonly by: string;
+  /** Those of the text, of its shortened forms in logs, and of values with it as a part. The text's own is first. */
+  readonly fingerprints: readonly string[];
+}
+
+const isShortened = ({ text }: TextAuthorship): boolean => text.length > 1 && text.endsWith('…');
+
+/** Keys and values, the newest first. Then the words that only one other replica uses, and values with several parts. */
+export function hideableTextsOf(
+  { writers, valueParts, rules }: Pick<Moderation, 'writers' | 'valueParts' | 'rules'>,
+  self: MemberId,
+): readonly HideableText[] {
+  const { removed } = rules;
+  const all = writers
+    .newest()
+    .filter(({ text }) => removed.size === 0 || writers.of(text, removed).length > 0);
+  const data = all.filter(({ kind }) => kind !== 'words').slice(0, rowsMax);
+  const words = all.filter(
+    ({ kind, claims }) => kind === 'words' && claims.size === 1 && !claims.has(self),
+  );
+  const texts = [...data, ...words.slice(0, rowsMax)];
+  const shortened = data.filter(isShortened);
+  const formsOf = (whole: TextAuthorship): readonly TextAuthorship[] =>
+    isShortened(whole)
+      ? []
+      : shortened.filter(({ text }) => whole.text.startsWith(text.slice(0, -1)));
+  const forms = new Set(texts.flatMap(formsOf));
+  const containing = undividedByPart(valueParts);
+  const rows = texts
+    .filter((one) => !forms.has(one))
+    .map((one) => ({
+      text: textTag(one.text),
+      kind: one.kind,
+      by: writersText(one, self),
+      fingerprints: [
+        ...[one, ...formsOf(one)].map(({ text }) => textFingerprintOf(text)),
+        ...(containing.get(one.text) ?? []),
+      ],
+    }));
+  return [...rows, ...joinedRows(valueParts, rows)];
+}
+
+/** The fingerprints of the newest values that contain a part, by the part's start. */
+function undividedByPart(valueParts: ValuePartIndex): Map<string, string[]> {
+  const byPart = new Map<string, string[]>();
+  for (const parts of valueParts.newest()) {
+    const fingerprint = wholeValueFingerprintOf(joinValueParts(parts));
+    for (const start of new Set(parts.map(({ text }) => truncateText(text)))) {
+      const found = byPart.get(start) ?? [];
+      if (found.length < undividedMax) byPart.set(start, [...found, fingerprint]);
+    }
+  }
+  return byPart;
+}
+
+/** A row for each value with several parts, unless the same text is among `others`. */
+function joinedRows(valueParts: ValuePartIndex, others: readonly HideableText[]): HideableText[] {
+  const listed = new Set(others.map(({ fingerprints }) => fingerprints[0]));
+  const rows: HideableText[] = [];
+  for (const parts of valueParts.newest()) {
+    const fingerprint = textFingerprintOf(joinValueParts(parts));
+    if (listed.has(fingerprint)) continue;
+    listed.add(fingerprint);
+    rows.push({ text: valueTag(parts), kind: 'value', by: '', fingerprints: [fingerprint] });
+  }
+  return rows;
+}
+
+/** The fingerprints that the room config lacks, for values that have grown since a part of them was hidden. */
+export function missingFingerprints({
+  valueParts,
+  rules,
+}: Pick<Moderation, 'valueParts' | 'rules'>): string[] {
+  const hidden = new Set(rules.hidden);
+  if (hidden.size === 0) return [];
+  const isHidden = (text: string): boolean => hidden.has(textFingerprintOf(text));
+  const isHiddenPart = ({ text, writer }: WrittenPart): boolean =>
+    isHidden(text) || (writer === null && hidden.has(wholeValueFingerprintOf(text)));
+  return valueParts
+    .newest()
+    .filter((parts) => parts.some(isHiddenPart) || valuePrefixesOf(parts).some(isHidden))
+    .map((parts) => wholeValueFingerprintOf(joinValueParts(parts)))
+    .filter((fingerprint) => !hidden.has(fingerprint))
+    .slice(0, undividedMax);
+}
+
+/** A seat can claim that anybody wrote anything. So a claim with one witness names that witness. */
+function writersText({ claims }: TextAuthorship, self: MemberId): string {
+  const named = [...claims].flatMap(([writer, [witness, second]]) => {
+    if (writer === null || witness === undefined) return [];
+    const isSure = second !== undefined || witness === self || witness === writer;
+    return isSure ? nameTag(writer) : `${nameTag(writer)} (says ${nameTag(witness)})`;
+  });
+  const shown = named.length > namedMax ? [...named.slice(0, namedMax), 'others'] : named;
+  return named.length === 0 ? '' : `by ${list(shown)}`;
+}

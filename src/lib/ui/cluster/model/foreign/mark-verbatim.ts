@@ -1,0 +1,16 @@
+/** Marks the keys and values that a browser's translator must leave as they are. */
+import { textsIn, type Command } from '#protocols/shared/contract/commands.ts';
+import { inSentence } from '#protocols/shared/contract/words.ts';
+import { addVerbatimValue } from '#ui/base/translation/verbatim.ts';
+import { hasTags } from './tags.ts';
+
+/** A tag is skipped: its text was marked when the tag was made. */
+export function markVerbatim(text: string): void {
+  if (hasTags(text)) return;
+  addVerbatimValue(text);
+  addVerbatimValue(inSentence(text));
+}
+
+export function markCommandVerbatim(command: Command): void {
+  for (const text of [...textsIn(command, 'key'), ...textsIn(command, 'value')]) markVerbatim(text);
+}

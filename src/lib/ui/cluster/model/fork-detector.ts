@@ -1,0 +1,110 @@
+/**
+ * Finds a fork in the digests that replicas report for equal indices (DK5). Nobody signs them, so they convict nobody,
+ * and any seat can report a false one (T4). So a difference counts only if enough seats back each of two digests, or
+ * if the cluster has more faults than it tolerates anyway. Screens always name who reports what.
+ */
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import type { ExecutedDigest } from '#runtime/host/executed-digests.ts';
+import { isCorroborated, type ClaimSource } from '#runtime/room/corroboration.ts';
+
+/** Places remembered for each seat. A flood of digests displaces only those of its sender. */
+export const digestsPerSeatMax = 512;
+
+interface DigestPosition {
+  readonly of: ExecutedDigest[0];
+  readonly index: number;
+}
+
+export interface ReportedFork extends DigestPosition {
+  /** Two or more. A replica that lost writes may stand on two sides: before its crash, and after it. */
+  readonly sides: readonly { readonly digest: string; readonly seats: readonly ReplicaId[] }[];
+}
+
+/** The index of a command is not the number of its slot: in most protocols, one slot holds several. */
+export const describeForkPosition = ({ of, index }: DigestPosition): string =>
+  of === 'command' ? `index ${index}` : `the state at index ${index}`;
+
+const keyOf = ({ of, index }: DigestPosition): string => `${of} ${index}`;
+
+export class ForkDetector {
+  /** The first fork of the epoch. It stays, even if the replicas agree again later. */
+  found: ReportedFork | null = null;
+  readonly #claimSource: (id: ReplicaId) => ClaimSource;
+  /** By seat and place: its first digest, and its latest if that is another. */
+  readonly #digests = new Map<ReplicaId, Map<string, readonly string[]>>();
+  /** The places with more than one digest. */
+  readonly #disputed = new Map<string, DigestPosition>();
+  /** Those with new digests since the last check. A guest can dispute hundreds, and a screen checks very often. */
+  readonly #changed = new Set<string>();
+  /** The argument of the last check; `null`: the next one must judge all disputed places. */
+  #wasUnsafe: boolean | null = null;
+  readonly #liars = new Set<ReplicaId>();
+
+  constructor(claimSource: (id: ReplicaId) => ClaimSource) {
+    this.#claimSource = claimSource;
+  }
+
+  add(from: ReplicaId, digests: readonly ExecutedDigest[]): void {
+    if (digests.length === 0 || this.#liars.has(from)) return;
+    const reported = this.#digests.get(from) ?? new Map<string, readonly string[]>();
+    this.#digests.set(from, reported);
+    for (const [of, index, digest] of digests) {
+      const key = keyOf({ of, index });
+      const [first = digest, latest = digest] = reported.get(key) ?? [];
+      reported.set(key, [...new Set([first, digest === first ? latest : digest])]);
+      if (this.#sidesAt(key).length < 2) continue;
+      this.#disputed.set(key, { of, index });
+      this.#changed.add(key);
+    }
+    for (const [oldest] of evictOldest(reported, digestsPerSeatMax)) {
+      if (this.#sidesAt(oldest).length < 2) this.#disputed.delete(oldest);
+    }
+  }
+
+  /** Its person makes it lie: from now on, what it executes says nothing about the cluster. */
+  distrust(id: ReplicaId): void {
+    this.#liars.add(id);
+  }
+
+  /** Drops everything that `id` has reported. */
+  forget(id: ReplicaId): void {
+    this.#digests.delete(id);
+    this.#wasUnsafe = null;
+    if (this.found?.sides.some(({ seats }) => seats.includes(id))) this.found = null;
+  }
+
+  /**
+   * Updates {@link found}, and returns whether there was none before.
+   *
+   * @param isEpochUnsafe more replicas are faulty than the protocol tolerates, or all have a planted bug
+   */
+  check(isUnsafe: boolean): boolean {
+    const before = this.found;
+    const keys = isUnsafe === this.#wasUnsafe ? this.#changed : this.#disputed.keys();
+    const places = before ? [before] : [...keys].flatMap((key) => this.#disputed.get(key) ?? []);
+    this.#wasUnsafe = isUnsafe;
+    this.#changed.clear();
+    for (const { of, index } of places.sort((a, b) => a.index - b.index)) {
+      const sides = this.#sidesAt(keyOf({ of, index }));
+      const backed = sides.filter(({ seats }) => isCorroborated(seats.map(this.#claimSource)));
+      // A seat that only contradicts itself can invent any place, and would hide the real fork.
+      const reporters = new Set(sides.flatMap(({ seats }) => seats));
+      if (backed.length < 2 && !(isUnsafe && sides.length > 1 && reporters.size > 1)) continue;
+      if (!isSame(sides, before?.sides)) this.found = { of, index, sides };
+      return before === null;
+    }
+    return false;
+  }
+
+  #sidesAt(key: string): ReportedFork['sides'] {
+    const sides = new Map<string, ReplicaId[]>();
+    for (const [seat, reported] of this.#digests) {
+      for (const digest of reported.get(key) ?? []) {
+        sides.set(digest, [...(sides.get(digest) ?? []), seat]);
+      }
+    }
+    return [...sides].map(([digest, seats]) => ({ digest, seats }));
+  }
+}

@@ -1,0 +1,102 @@
+/** Messages in flight, for the picture, from the traces of their senders. */
+import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { TraceBatch } from '#runtime/host/trace-wire.ts';
+import type { MessageSummary } from '#protocols/shared/contract/summary.ts';
+
+/** A message in flight, drawn as a dot from seat to seat. */
+export interface InFlightMessage {
+  readonly id: number;
+  readonly from: ReplicaId;
+  readonly to: ReplicaId;
+  readonly message: MessageSummary;
+  readonly startedAt: number;
+  /** How long the dot takes: the real flight time in a lecture, a visible minimum otherwise. */
+  readonly durationMs: number;
+  /** It will not arrive, as far as this screen knows: a cut link or injected loss drops it half way. */
+  readonly lost?: boolean;
+}
+
+/** Dots at once: more are confusing, and slow on a phone. */
+export const inFlightMessagesMax = 40;
+/** Without a real flight time, heartbeats and their answers are shown for only this part of each period, in ms. */
+const lightShownMs = 1_000;
+const lightPeriodMs = 8_000;
+export const areHeartbeatsShown = (now: number): boolean => now % lightPeriodMs < lightShownMs;
+/** Dots of one batch: a busy replica shows only some of its messages. */
+const flightsPerBatchMax = 12;
+/** Each dot is visible for at least this long, in ms, however fast the message was. */
+export const flightVisibleMsMin = 320;
+
+export class InFlightMessages {
+  #flights: InFlightMessage[] = [];
+  #nextId = 1;
+
+  /** Messages still in flight at `now`. */
+  at(now: number): readonly InFlightMessage[] {
+    this.#flights = this.#flights.filter(
+      ({ startedAt, durationMs }) => now < startedAt + durationMs + 50,
+    );
+    return this.#flights;
+  }
+
+  forget(sender: ReplicaId): void {
+    this.#flights = this.#flights.filter(({ from }) => from !== sender);
+  }
+
+  /** Whether `sender` gets a dot. If all are taken, it gets one of another replica that has more than half of them. */
+  #makeRoom(sender: ReplicaId): boolean {
+    if (this.#flights.length < inFlightMessagesMax) return true;
+    const senders = this.#flights.map(({ from }) => from).sort();
+    const middle = senders[inFlightMessagesMax / 2];
+    const isGreedy = senders.filter((from) => from === middle).length > inFlightMessagesMax / 2;
+    if (!isGreedy || middle === sender) return false;
+    this.#flights = this.#flights.toSpliced(
+      this.#flights.findLastIndex(({ from }) => from === middle),
+      1,
+    );
+    return true;
+  }
+
+  /** Whether a dot that starts at `now` would cover an equal one. */
+  #covers({ from, to, message }: Pick<InFlightMessage, 'from' | 'to' | 'message'>, now: number) {
+    return this.#flights.some((one) => {
+      const isTwin = one.startedAt === now && one.from === from && one.to === to;
+      return isTwin && one.message.name === message.name;
+    });
+  }
+
+  addSteps(
+    from: ReplicaId,
+    batch: TraceBatch<unknown>,
+    options: {
+      readonly now: number;
+      readonly flightMs: number;
+      readonly lost: (to: MemberId) => boolean;
+    },
+  ): void {
+    const { now, flightMs, lost } = options;
+    let room = flightsPerBatchMax;
+    const durationMs = Math.max(flightMs, flightVisibleMsMin);
+    const showLight = flightMs > 0 || areHeartbeatsShown(now);
+    for (const { at, effects } of batch.events) {
+      for (const effect of effects) {
+        if (effect.type !== 'send' || !(showLight || effect.message.heavy)) continue;
+        for (const to of effect.to) {
+          if (to === from) continue;
+          if (flightMs === 0 && this.#covers({ from, to, message: effect.message }, now)) continue;
+          if (room-- <= 0 || !this.#makeRoom(from)) return;
+          this.#flights.push({
+            id: this.#nextId++,
+            from,
+            to,
+            message: effect.message,
+            // Without a real flight time, the dot starts when it is drawn.
+            startedAt: flightMs > 0 ? at : now,
+            durationMs,
+            lost: lost(to),
+          });
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,110 @@
+/** A seat in words. Every colour and mark of its picture also has words here. */
+import {
+  isTrueClock,
+  type ClockRate,
+  type ClockSetting,
+} from '#protocols/shared/contract/device-clock.ts';
+import type { DiskFault } from '#protocols/shared/contract/disk-fault.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { Terms } from '#protocols/shared/contract/terms.ts';
+import { formatDuration } from '#ui/base/kit/text/durations.ts';
+import { slownessLabels } from './slowness.ts';
+import type { ReplicaCondition, SeatView } from './seat.ts';
+
+export const conditionLabels: Readonly<Record<ReplicaCondition, string>> = {
+  running: 'running',
+  crashed: 'crashed',
+  paused: 'paused',
+  frozen: 'frozen',
+  starting: 'starting',
+  wiped: 'disk wiped',
+  removed: 'removed',
+  halted: 'halted',
+  unknown: 'not heard yet',
+};
+
+export const liarLabels = { declared: 'says it lies', convicted: 'caught lying' } as const;
+
+/** The text below a node: its problem, or else its role. */
+export function seatStatusText(seat: SeatView, { roles }: Terms): string {
+  if (seat.condition !== 'running' && seat.condition !== 'frozen') {
+    return conditionLabels[seat.condition];
+  }
+  if (seat.summary?.assumptionBroken) return 'stopped voting';
+  const { slow } = seat;
+  if (slow && slow.why !== 'late') return `${slownessLabels[slow.why]} ${formatDuration(slow.ms)}`;
+  if (seat.stale)
+    return seat.heardAgoMs === null ? 'stale' : `stale ${formatDuration(seat.heardAgoMs)}`;
+  const own = seat.summary && (seat.summary.isRecovering ? 'recovering' : roles[seat.summary.role]);
+  const role = seat.membership === 'voter' ? own : seat.membership;
+  if (seat.condition === 'frozen' && seat.waiting === undefined)
+    return `${role ?? 'replica'}, frozen`;
+  if (seat.heardLaterMs > 0 && !seat.summary?.instances)
+    return `${role}, log heard ${formatDuration(seat.heardLaterMs)} later`;
+  const late = slow ? `, ${slownessLabels.late} ${formatDuration(slow.ms)}` : '';
+  return `${role ?? conditionLabels.unknown}${late}`;
+}
+
+type Device = Pick<SeatView, 'clock' | 'disk' | 'hasLostWrites'>;
+
+/** What is wrong with a device: each fault's name in two words, and its figure if it has one. */
+export function deviceFaults({
+  clock,
+  disk,
+  hasLostWrites,
+}: Device): readonly { name: string; figure?: string }[] {
+  const { rate, offsetMs } = clock;
+  const offset = {
+    name: `clock ${offsetMs < 0 ? 'behind' : 'ahead'}`,
+    figure: formatDuration(Math.abs(offsetMs)),
+  };
+  return [
+    ...(rate === 1
+      ? []
+      : [{ name: `${rate < 1 ? 'slow' : 'fast'} clock`, figure: formatClockRate(rate) }]),
+    ...(offsetMs === 0 ? [] : [offset]),
+    ...(disk?.type === 'slow'
+      ? [{ name: 'slow disk', figure: formatDiskWriteTime(disk.writeMs) }]
+      : []),
+    ...(disk?.type === 'lying' ? [{ name: 'lying disk' }] : []),
+    ...(hasLostWrites ? [{ name: 'lost writes' }] : []),
+  ];
+}
+
+/** The same in one text each: `slow clock 1/100×`. */
+export const deviceFaultTexts = (device: Device): readonly string[] =>
+  deviceFaults(device).map(({ name, figure }) => (figure ? `${name} ${figure}` : name));
+
+/** `1/100×`, `10×`. */
+export const formatClockRate = (rate: ClockRate): string => `${rate < 1 ? `1/${1 / rate}` : rate}×`;
+
+/** `10 s ahead`, `10 s behind`. */
+export const formatClockOffset = (offsetMs: number): string =>
+  `${Math.abs(offsetMs) / 1_000} s ${offsetMs < 0 ? 'behind' : 'ahead'}`;
+
+/** Follows `Ana’s` in the list of events: `clock runs at 10× speed`. */
+export function describeClockChange(clock: ClockSetting): string {
+  if (isTrueClock(clock)) return 'clock is correct again';
+  const { rate, offsetMs } = clock;
+  const speed = `clock runs at ${rate === 1 ? 'normal' : formatClockRate(rate)} speed`;
+  return offsetMs === 0 ? speed : `${speed}, and is set ${formatClockOffset(offsetMs)}`;
+}
+
+/** `0.2 s`, `5 s`. */
+export const formatDiskWriteTime = (writeMs: number): string => `${writeMs / 1_000} s`;
+
+/** Follows `Ana’s` in the list of events: `disk takes 1 s for each write`. */
+export function describeDiskChange(disk: DiskFault): string {
+  if (disk === null) return 'disk is good again';
+  if (disk.type === 'slow') return `disk takes ${formatDiskWriteTime(disk.writeMs)} for each write`;
+  return 'disk lies: it says “written”, and keeps the writes in memory';
+}
+
+/** `log to 7, committed to 5`. */
+export function describeLogProgress(summary: ReplicaSummary, { log, done, entry }: Terms): string {
+  const { lastIndex, commitIndex, instances, keys } = summary;
+  if (keys !== undefined) return keys === 1 ? '1 key' : `${keys} keys`;
+  if (instances)
+    return commitIndex === 0 ? `nothing ${done}` : `${done} up to ${entry} ${commitIndex}`;
+  return `${log} to ${lastIndex}, ${done} to ${commitIndex}`;
+}

@@ -1,0 +1,26 @@
+/** The copy of the replicated state that a screen shows. */
+import type { RoomSession } from '#runtime/room/session.ts';
+import type { SeatUpdate } from './events/causal-order.ts';
+import { nameTag } from './foreign/tags.ts';
+
+export interface StoreView {
+  /** The latest entries, newest first. */
+  readonly entries: readonly { readonly key: string; readonly value: string }[];
+  /** How many there are. */
+  readonly total: number;
+  /** Whose copy it is: `your replica`, or a name such as `Ana`. */
+  readonly holder: string;
+}
+
+/** `shown`: the latest copy; `null` before the first. */
+export function storeViewOf(
+  session: RoomSession,
+  shown: Extract<SeatUpdate, { type: 'store' }> | null,
+): StoreView {
+  const { entries, total, from } = shown ?? { entries: [], total: 0, from: session.id };
+  return {
+    entries: entries.map(([key, value]) => ({ key, value })),
+    total,
+    holder: from === session.id ? 'your replica' : nameTag(from),
+  };
+}

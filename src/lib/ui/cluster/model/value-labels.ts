@@ -1,0 +1,74 @@
+/**
+ * Values that a picture must tell apart, such as two proposals for one slot. Each gets a colour and a short name. The
+ * colour follows from the value alone, so it is the same in every picture and on every screen.
+ */
+import { fieldIn, fieldsOf } from '#protocols/shared/contract/commands.ts';
+import type { BatchSummary } from '#protocols/shared/contract/summary.ts';
+import { valueColour } from '#ui/base/kit/colours.ts';
+import { batchText } from './batch-text.ts';
+import { hiddenText } from './foreign/filter.ts';
+import { inSentence } from '#protocols/shared/contract/words.ts';
+
+export interface ValueLabel {
+  /** `pizza`; or its letter, if no short word tells it from the others. It is never cut off. */
+  readonly name: string;
+  /** For places that are too narrow for any word. */
+  readonly letter: string;
+  /** Its commands in short. A picture spells them once wherever it shows the letter. */
+  readonly text: string;
+  readonly colour: string;
+}
+
+export interface ValueLabelOptions {
+  /** The longest word that fits. */
+  readonly charactersMax: number;
+  /** The word for a batch without commands. */
+  readonly empty: string;
+}
+
+/** The colour of a value that has passed the filter of foreign text. Hidden ones are grey. */
+export const filteredValueColour = (value: string | null): string =>
+  valueColour(value?.includes(hiddenText) ? null : value);
+
+const alphabet = Array.from({ length: 26 }, (_, i) => String.fromCharCode(65 + i));
+
+/**
+ * One for each batch, in their order.
+ *
+ * @param batches different values, after the filter of foreign text; `null`: its commands are not known here
+ */
+export function valueLabelsOf(
+  batches: readonly (BatchSummary | null)[],
+  { charactersMax, empty }: ValueLabelOptions,
+): ValueLabel[] {
+  const words = batches.map((batch) => (batch ? wordFor(batch, empty) : ''));
+  // The value “B” must not stand beside another value with the letter B.
+  const letters = alphabet.filter((letter) => !words.includes(letter));
+  return batches.map((batch, i) => {
+    const word = words[i] ?? '';
+    const letter = letters[i] ?? `#${i + 1}`;
+    const isUnique = words.indexOf(word) === words.lastIndexOf(word);
+    // A vote for nothing is called nil.
+    const isPlain =
+      isUnique && word.trim() !== '' && word.length <= charactersMax && word !== 'nil';
+    return {
+      name: isPlain ? word : letter,
+      letter,
+      text: batch ? batchText(batch) || 'no command' : 'commands unknown',
+      colour: filteredValueColour(batch && valueIn(batch)),
+    };
+  });
+}
+
+/** What the first command writes, or else the command itself; `null` if there is no command. */
+function valueIn({ command }: BatchSummary): string | null {
+  if (!command) return null;
+  const writes = fieldsOf(command.op).some(({ name }) => name === 'value');
+  return writes ? String(fieldIn(command, 'value')) : batchText({ command });
+}
+
+/** `soup` for `put lunch = soup`, and `soup +2` if two more commands follow. */
+function wordFor(batch: BatchSummary, empty: string): string {
+  const word = inSentence(valueIn(batch) ?? batch.label ?? empty);
+  return batch.more ? `${word} +${batch.more}` : word;
+}

@@ -1,0 +1,21 @@
+/** What a general heard, in words. */
+import { seconds } from '#protocols/shared/contract/words.ts';
+import { wordFor } from '#protocols/generals/events.ts';
+import { generalsOn, type Heard } from '#protocols/generals/rules.ts';
+
+export const orderLabel = ({ order }: Pick<Heard, 'order'>): string =>
+  order === null ? 'nothing' : wordFor(order);
+
+export const namesOnPath = (path: string, names: readonly string[]): string[] =>
+  generalsOn(path).map((place) => names[place] ?? '?');
+
+/** The words of the last general on the path: `“Ben said: Ana said: attack.”` */
+export function quoteRelayedOrder({ path, order }: Heard, names: readonly string[]): string {
+  if (order === null) return 'Nothing came in time.';
+  const before = namesOnPath(path, names).slice(0, -1).toReversed();
+  const text = before.map((name) => `${name} said: `).join('') + wordFor(order);
+  return `“${text.charAt(0).toUpperCase()}${text.slice(1)}.”`;
+}
+
+export const describeSynchronyAssumption = (delayTicks: number): string =>
+  `Assumption: every honest message arrives within ${seconds(delayTicks)}. Nobody can check that. A later one may count as silence, and silence as retreat.`;

@@ -1,0 +1,65 @@
+/** The places of replicas in the tree: the block that each is locked on, and the last that it committed. */
+import type { StepSummary } from '#protocols/hotstuff/summary.ts';
+import { eraColour } from '#ui/base/kit/colours.ts';
+import { list } from '#protocols/shared/contract/words.ts';
+import type { MergedBlockTree, ReplicaTree } from './merged-tree.ts';
+
+export type BlockMarkKind = 'lock' | 'commit';
+
+export interface BlockMark {
+  readonly kind: BlockMarkKind;
+  /** `all 4`, `Ana and Ben`, `12 replicas`. */
+  readonly text: string;
+  /** All names: `locked on it: Ana, Ben and Cleo`. */
+  readonly title: string;
+  /** The colours of these replicas' views, as on their nodes: each once, and only a few. */
+  readonly colours: readonly string[];
+}
+
+/** More names do not fit beside a block on a phone. */
+const namesMax = 2;
+const coloursMax = 3;
+
+const words: Readonly<Record<BlockMarkKind, string>> = {
+  lock: 'locked on it',
+  commit: 'committed up to it',
+};
+
+const stepOf = ({ tree }: ReplicaTree, kind: BlockMarkKind): StepSummary =>
+  kind === 'lock' ? tree.lock : tree.committed;
+
+/** Marks on the block with this digest; `null`: on blocks older than those shown. */
+export function blockMarksAt(
+  block: string | null,
+  shown: ReadonlySet<string>,
+  { sources }: MergedBlockTree,
+): BlockMark[] {
+  const kinds: readonly BlockMarkKind[] = ['commit', 'lock'];
+  return kinds.flatMap((kind) => {
+    const here = sources.filter((source) => {
+      const step = stepOf(source, kind);
+      return block === null ? !shown.has(step.block) : step.block === block;
+    });
+    return here.length > 0 ? [markOf(kind, here, sources.length)] : [];
+  });
+}
+
+function markOf(kind: BlockMarkKind, here: readonly ReplicaTree[], all: number): BlockMark {
+  const names = here.map(({ seat }) => seat.name);
+  const dated = here.map(({ seat }) => seat.name + (isAway(seat) ? ' (long ago)' : ''));
+  const colours = new Set(here.map(({ tree }) => eraColour(tree.view, 1)));
+  return {
+    kind,
+    text: textOf(names, all),
+    title: `${words[kind]}: ${list(dated)}`,
+    colours: [...colours].slice(0, coloursMax),
+  };
+}
+
+const isAway = ({ stale, condition }: ReplicaTree['seat']): boolean =>
+  stale || condition === 'crashed' || condition === 'halted';
+
+function textOf(names: readonly string[], all: number): string {
+  if (names.length === all && all > 1) return `all ${all}`;
+  return names.length > namesMax ? `${names.length} replicas` : list(names);
+}

@@ -1,0 +1,126 @@
+/** The state of a block in words. */
+import type { VotesSummary, BlockSummary } from '#protocols/hotstuff/summary.ts';
+import { list } from '#protocols/shared/contract/words.ts';
+import { batchText } from '#ui/cluster/model/batch-text.ts';
+import { voteTallyOf } from '#ui/cluster/protocols/vote-tally.ts';
+import { blockMarksAt } from './block-marks.ts';
+import {
+  formatVoterNames,
+  branchEndingAt,
+  type MergedBlockTree,
+  type TreeBlock,
+  type ReplicaTree,
+} from './merged-tree.ts';
+
+/** The name of a phase's votes, and of a block with a certificate of that phase. */
+export const phaseLabels: Readonly<
+  Record<VotesSummary['phase'], { readonly votes: string; readonly certified: string }>
+> = {
+  generic: { votes: 'votes', certified: 'certified' },
+  prepare: { votes: 'prepare votes', certified: 'prepared' },
+  'pre-commit': { votes: 'pre-commit votes', certified: 'pre-committed' },
+  commit: { votes: 'commit votes', certified: 'decided' },
+};
+
+/** `committed`, `proposed, votes 2 of 3`. */
+export function blockStatusText(block: TreeBlock, merged: MergedBlockTree): string {
+  const { standing, lane } = block;
+  if (standing === 'committed') return lane === 0 ? 'committed' : 'committed: a fork';
+  if (standing === 'abandoned') return 'abandoned';
+  const certified = certifiedWord(block, merged);
+  const ballot = ballotFor(block, merged);
+  const { quorum } = merged.frontier.tree;
+  if (!ballot) return certified ?? 'proposed';
+  const votes = `${phaseLabels[ballot.phase].votes} ${ballot.signers.length} of ${quorum}`;
+  return certified ? votes : `proposed, ${votes}`;
+}
+
+/** By the latest certificate that any replica has or is locked on. */
+function certifiedWord(
+  { digest, certificate }: BlockSummary,
+  merged: MergedBlockTree,
+): string | null {
+  if (!certificate) return null;
+  const { phase } = certificate;
+  const isLocked = merged.sources.some(({ tree }) => tree.lock.block === digest);
+  return phaseLabels[phase === 'prepare' && isLocked ? 'pre-commit' : phase].certified;
+}
+
+/** The votes being collected for its latest phase, if no replica has that certificate yet. */
+function ballotFor(
+  { digest, certificate }: BlockSummary,
+  { sources }: MergedBlockTree,
+): VotesSummary | null {
+  const phases = Object.keys(phaseLabels);
+  const rank = ({ phase }: Pick<VotesSummary, 'phase'>): number => phases.indexOf(phase);
+  const have = certificate ? rank(certificate) : -1;
+  const collections = sources.flatMap(({ tree: { collected } }) =>
+    collected?.block === digest && rank(collected) > have ? [collected] : [],
+  );
+  const later = (a: VotesSummary, b: VotesSummary): number =>
+    rank(b) - rank(a) || b.signers.length - a.signers.length;
+  return collections.toSorted(later)[0] ?? null;
+}
+
+/** `QC 3 of 4: Ana, Ben and Cleo`. */
+export function describeCertificate(
+  { certificate }: BlockSummary,
+  merged: MergedBlockTree,
+): string {
+  if (!certificate) return 'no QC';
+  const { phase, signers } = certificate;
+  const kind = phase === 'generic' ? 'QC' : `${phase} QC`;
+  return `${kind} ${signers.length} of ${merged.names.length}: ${formatVoterNames(signers, merged)}`;
+}
+
+export function describeBlock(block: TreeBlock, merged: MergedBlockTree): string {
+  const { name, view, height, proposer, parentView, batch, digest } = block;
+  const on = parentView === 0 ? 'genesis' : `the block of view ${parentView}`;
+  const marks = blockMarksAt(digest, new Set([digest]), merged).map(({ title }) => title);
+  return [
+    `${name}, view ${view}, height ${height}, by ${merged.names[proposer] ?? '?'}, on ${on}: ${batchText(batch) || 'empty block'}.`,
+    `${upper(describeCertificate(block, merged))}.`,
+    blockStatusSentence(block, merged),
+    ...marks.map((mark) => `${upper(mark)}.`),
+    `Digest ${digest}.`,
+  ].join(' ');
+}
+
+function blockStatusSentence(block: TreeBlock, merged: MergedBlockTree): string {
+  if (block.standing === 'abandoned') return 'Abandoned: the chain goes on without it.';
+  if (block.standing !== 'committed') return `${upper(blockStatusText(block, merged))}.`;
+  const done = merged.sources.filter((source) => hasCommitted(source, block, merged));
+  const rest = merged.sources.filter((source) => !done.includes(source));
+  const fork = block.lane > 0 ? ' The chain goes on elsewhere: this is a fork.' : '';
+  if (rest.length === 0) return `Committed and executed by all ${done.length}.${fork}`;
+  const names = (some: readonly ReplicaTree[]): string => list(some.map(({ seat }) => seat.name));
+  return `Committed and executed by ${names(done)}, not yet by ${names(rest)}.${fork}`;
+}
+
+/** Whether it reports the block as committed, or has committed a descendant. */
+export function hasCommitted(
+  { tree }: ReplicaTree,
+  { digest }: BlockSummary,
+  { blocks }: Pick<MergedBlockTree, 'blocks'>,
+): boolean {
+  if (tree.blocks.some((block) => block.digest === digest && block.committed)) return true;
+  const head = blocks.find((block) => block.digest === tree.committed.block);
+  return (
+    head !== undefined && branchEndingAt(head, blocks).some((block) => block.digest === digest)
+  );
+}
+
+const upper = (text: string): string => text.slice(0, 1).toUpperCase() + text.slice(1);
+
+/** The votes that a replica collects: `view 7: votes for b7 2 of 3, one more`. */
+export function describeCollectedVotes(
+  { phase, view, signers }: VotesSummary,
+  quorum: number,
+): { readonly brief: string; readonly text: string } {
+  const { votes } = phaseLabels[phase];
+  const { text } = voteTallyOf(signers.length, quorum);
+  return {
+    brief: `${votes} ${signers.length} of ${quorum}`,
+    text: `view ${view}: ${votes} for b${view} ${text}`,
+  };
+}

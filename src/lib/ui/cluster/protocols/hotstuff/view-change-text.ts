@@ -1,0 +1,87 @@
+/** Views that were given up, in words. */
+import type { TimeoutsSummary } from '#protocols/hotstuff/summary.ts';
+import { list } from '#protocols/shared/contract/words.ts';
+import { voteTallyOf } from '#ui/cluster/protocols/vote-tally.ts';
+import { formatVoterNames, type MergedBlockTree } from './merged-tree.ts';
+
+/** The places of those who gave up `view`, as far as any replica shows it, ascending. */
+function whoGaveUp(view: number, { sources }: MergedBlockTree): number[] {
+  const reported = sources.flatMap(({ tree }) => [tree.timeouts, ...tree.tcs]);
+  const places = reported.flatMap((timeouts) => (timeouts?.view === view ? timeouts.signers : []));
+  return [...new Set(places)].sort((a, b) => a - b);
+}
+
+/** Who gives up the current view, by the timeouts of the most advanced replica: a quorum of them ends it. */
+function givingUpNow({ frontier: { tree } }: MergedBlockTree): readonly number[] {
+  return tree.timeouts?.view === tree.view ? tree.timeouts.signers : [];
+}
+
+/** `Gave up on view 7: Ana and Ben (2 of 3, one more).`; empty if nobody did. */
+function givingUpText(merged: MergedBlockTree): string {
+  const { view, quorum } = merged.frontier.tree;
+  const places = givingUpNow(merged);
+  if (places.length === 0) return '';
+  const { text } = voteTallyOf(places.length, quorum);
+  return `Gave up on view ${view}: ${formatVoterNames(places, merged)} (${text}).`;
+}
+
+/** `FaultTargetView 7 ended by timeouts of Ana, Ben and Dan (TC); …`; empty if a certificate of votes began the view. */
+function endingText(merged: MergedBlockTree): string {
+  const { tcs, view } = merged.frontier.tree;
+  const tc = tcs.find((ended) => ended.view === view - 1);
+  return tc ? tcText(tc, merged) : '';
+}
+
+function tcText({ view, signers, highView }: TimeoutsSummary, merged: MergedBlockTree): string {
+  const highest = highView === 0 ? 'only that of genesis' : `view ${highView}`;
+  return `View ${view} ended by timeouts of ${formatVoterNames(signers, merged)} (TC); highest certificate among them: ${highest}.`;
+}
+
+/** For views without a block, the last of which is `view`. */
+export function describeSkippedViews(view: number, merged: MergedBlockTree): string {
+  const places = whoGaveUp(view, merged);
+  if (places.length < merged.frontier.tree.quorum) return 'no block';
+  return `no block, given up by ${formatVoterNames(places, merged)}`;
+}
+
+/** `Ben leads view 7, next Cleo, Dan and Ana`. In a resting chain, the ring still shows the previous leader. */
+export function describeLeaders({ frontier, names }: MergedBlockTree): string {
+  const { leaders, view, resting } = frontier.tree;
+  const [leader, ...next] = leaders.map((place) => names[place] ?? '?');
+  const then = next.length > 0 ? `, next ${list(next)}` : '';
+  return `${leader ?? '?'} ${resting ? 'will lead' : 'leads'} view ${view}${then}.`;
+}
+
+/** Why the chain does not grow; empty if it does. `waits` comes from its pipeline. */
+export function describeChainStall(merged: MergedBlockTree, waits: string): string {
+  const parts = [endingText(merged), givingUpText(merged), waits && `${waits}.`];
+  return parts.filter((text) => text !== '').join(' ');
+}
+
+/** For the current view, while it has no block. */
+export function describeCurrentView(merged: MergedBlockTree): string {
+  const { resting, leaders } = merged.frontier.tree;
+  const place = leaders[0] ?? -1;
+  const leader = merged.names[place] ?? '?';
+  const trouble = absenceText(place, merged);
+  // With nothing to order, no view is given up, even if its leader is gone. So say what is known of the leader.
+  if (resting) {
+    return trouble
+      ? `nothing to order, and ${leader} ${trouble}`
+      : `nothing to order, so ${leader} waits`;
+  }
+  const places = givingUpNow(merged);
+  if (places.length === 0) return `${leader} ${trouble || 'has not proposed yet'}`;
+  const who = trouble ? `${leader}, who ${trouble}` : leader;
+  return `no block by ${who}, given up by ${formatVoterNames(places, merged)}`;
+}
+
+/** Why the voter at `place` cannot act now, by its last report or its silence; empty if it can. */
+function absenceText(place: number, { voters }: MergedBlockTree): string {
+  const seat = voters[place];
+  if (!seat) return '';
+  if (seat.condition === 'crashed' || seat.condition === 'halted') return `has ${seat.condition}`;
+  if (seat.slow && seat.slow.why !== 'late') return 'is slow, not dead';
+  if (seat.stale) return 'is silent';
+  return seat.condition === 'paused' ? 'is paused' : '';
+}

@@ -1,0 +1,120 @@
+/** What the pictures of a room without consensus show: each seat's value of the newest keys, and the lost writes. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { detailOf, type ShownVersion } from '#protocols/noconsensus/summary.ts';
+import { clientOfMember } from '#runtime/simulator/client-members.ts';
+import { seatColour } from '#ui/base/kit/colours.ts';
+import { formatDuration } from '#ui/base/kit/text/durations.ts';
+import { markCommandVerbatim } from '#ui/cluster/model/foreign/mark-verbatim.ts';
+import { inSentence } from '#protocols/shared/contract/words.ts';
+import type { PeopleDirectory } from '#ui/cluster/model/people-context.ts';
+import type { SeatView } from '#ui/cluster/model/seat.ts';
+import type { LostWrite } from '#ui/cluster/protocols/protocol-ui.ts';
+
+export interface WriteView {
+  readonly key: string;
+  /** `null`: the key is deleted. */
+  readonly value: string | null;
+  /** The name of its writer; empty for a value that the epoch began with. */
+  readonly by: string;
+  readonly isMine: boolean;
+  /** That of its writer's seat; grey without one. */
+  readonly colour: string;
+}
+
+export interface KeyRow {
+  readonly key: string;
+  /** By seat. `absent`: it lacks the key. `unknown`: it has not said, or reports only newer keys. */
+  readonly cells: readonly (WriteView | 'absent' | 'unknown')[];
+}
+
+function seatOf(writer: MemberId, seats: readonly SeatView[]): SeatView | undefined {
+  const client = clientOfMember(writer);
+  return seats.find(({ id, index }) => id === writer || index === client);
+}
+
+const keyOf = ({ command }: ShownVersion): string => ('key' in command ? command.key : '');
+
+function writeViewOf(
+  version: ShownVersion,
+  seats: readonly SeatView[],
+  people: PeopleDirectory,
+): WriteView {
+  const { command, writer } = version;
+  const seat = writer === null ? undefined : seatOf(writer, seats);
+  markCommandVerbatim(command);
+  return {
+    key: keyOf(version),
+    value: 'value' in command ? command.value : null,
+    by: seat?.name ?? (writer === null ? '' : people.nameOf(writer)),
+    isMine: seat?.mine ?? (writer !== null && people.isSelf(writer)),
+    colour: seatColour(seat?.index ?? null),
+  };
+}
+
+/** The `rowsMax` keys that were written last. They stand in alphabetical order, so that a write moves no row. */
+export function keyRows(
+  seats: readonly SeatView[],
+  rowsMax: number,
+  people: PeopleDirectory,
+): KeyRow[] {
+  const all = seats.flatMap(({ summary }) => detailOf(summary)?.newest ?? []);
+  const keys = new Set(all.toSorted((a, b) => b.time - a.time).map(keyOf));
+  const shown = [...keys].slice(0, rowsMax).sort();
+  return shown.map((key) => ({
+    key,
+    cells: seats.map(({ summary }) => {
+      const newest = detailOf(summary)?.newest;
+      const version = newest?.find((one) => keyOf(one) === key);
+      if (version) return writeViewOf(version, seats, people);
+      return newest && newest.length === summary?.keys ? 'absent' : 'unknown';
+    }),
+  }));
+}
+
+/** Whether the seats that are heard hold the same versions. Empty if there is nothing to compare. */
+export function describeConvergence(seats: readonly SeatView[]): string {
+  const heard = seats.filter(({ stale, summary }) => !stale && summary);
+  if (heard.length < 2) return '';
+  const { size } = new Set(heard.map(({ summary }) => detailOf(summary)?.digest));
+  if (size > 1) return `There are ${size} different copies.`;
+  return heard.length < seats.length
+    ? `The ${heard.length} copies that are heard are equal.`
+    : `All ${heard.length} copies are equal.`;
+}
+
+const wordOf = ({ value }: WriteView): string => (value === null ? 'delete' : inSentence(value));
+
+/** No clock that a person sets is so far ahead, and a console can write any stamp. */
+const aheadMsMax = 86_400_000;
+
+const byName = (write: WriteView): string => `${write.by}’s “${wordOf(write)}”`;
+
+/** Why a write lost to an earlier one: one of the two clocks is wrong (NC2). */
+function clockSkewText(aheadMs: number): string {
+  const ahead = aheadMs > aheadMsMax ? 'more than a day' : formatDuration(aheadMs);
+  return `, an older write whose stamp is ${ahead} ahead`;
+}
+
+/** The writes that any seat reports as overwritten unseen, the newest first: `lunch: Your soup lost to Ana’s pizza.` */
+export function lostWrites(seats: readonly SeatView[], people: PeopleDirectory): LostWrite[] {
+  const all = seats.flatMap(({ summary }) => detailOf(summary)?.losses ?? []);
+  const byLoser = new Map(all.map((loss) => [JSON.stringify(loss.loser), loss]));
+  const newest = [...byLoser.values()].sort(
+    (a, b) => b.loser.time - a.loser.time || b.loser.seq - a.loser.seq,
+  );
+  return newest.map((loss) => {
+    const loser = writeViewOf(loss.loser, seats, people);
+    const winner = writeViewOf(loss.winner, seats, people);
+    const lost = loser.isMine ? `Your “${wordOf(loser)}”` : byName(loser);
+    const won = winner.isMine ? `your “${wordOf(winner)}”` : byName(winner);
+    const why = loss.isWinnerOlder ? clockSkewText(loss.winner.time - loss.loser.time) : '';
+    return {
+      text: `${inSentence(loser.key)}: ${lost} lost to ${won}${why}.`,
+      isMine: loser.isMine,
+      key: loser.key,
+      value: loser.value,
+      id: `${loss.loser.time}/${loss.loser.seq}`,
+      winner: byName(winner) + why,
+    };
+  });
+}

@@ -1,0 +1,43 @@
+/** What a replica's summary says, line by line, in the terms of its protocol. */
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { ProtocolUi } from './protocol-ui.ts';
+import { formatShortList } from '#ui/base/kit/text/names.ts';
+
+export interface SummaryField {
+  readonly label: string;
+  readonly value: string;
+  /** The term or view that the value names; it is drawn in its colour. */
+  readonly era?: number;
+}
+
+const capital = (text: string): string => text.slice(0, 1).toUpperCase() + text.slice(1);
+
+export function summaryFieldsOf(
+  summary: ReplicaSummary,
+  { terms, progress }: Pick<ProtocolUi, 'terms' | 'progress'>,
+  { quorum, nameOf }: { readonly quorum: number; readonly nameOf: (id: ReplicaId) => string },
+): readonly SummaryField[] {
+  const name = (id: ReplicaId | null): string => (id === null ? 'nobody' : nameOf(id));
+  const { role, term, votes, lastIndex, commitIndex } = summary;
+  if (summary.keys !== undefined) return [{ label: 'Keys', value: `${summary.keys}` }];
+  const facts: (SummaryField | null)[] = [
+    { label: 'Role', value: terms.roles[role] },
+    { label: capital(terms.era), value: `${term}`, era: term },
+    summary.instances ? null : { label: terms.leaderKnown, value: name(summary.leader) },
+    terms.votedFor === null ? null : { label: terms.votedFor, value: name(summary.votedFor) },
+    role !== 'candidate'
+      ? null
+      : {
+          label: terms.votesFor,
+          value: `${terms.votes(votes.length, quorum)}: ${formatShortList(votes.map(nameOf), 31)}`,
+        },
+    summary.instances ? null : { label: terms.logs, value: `to ${terms.entry} ${lastIndex}` },
+    { label: capital(terms.done), value: `to ${terms.entry} ${commitIndex}` },
+  ];
+  const works = progress(summary);
+  return [
+    ...facts,
+    works && { label: summary.instances ? 'Now' : 'Works on', value: works.text },
+  ].filter((fact) => fact !== null);
+}

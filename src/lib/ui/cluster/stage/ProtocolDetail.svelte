@@ -1,0 +1,26 @@
+<script lang="ts">
+  import type { ProtocolUiParts as Own } from '#ui/cluster/protocols/protocol-ui.ts';
+  import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
+  import Explained from '#ui/base/kit/glossary/Explained.svelte';
+  import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
+  import ErrorBoundary from '#ui/base/kit/ErrorBoundary.svelte';
+
+  /** The protocol's own picture. A room loads only the one that it shows. */
+  interface Props {
+    readonly load: Own['closeUp'];
+    readonly of: Pick<StagePicture, 'header' | 'seats'>;
+  }
+  const { load, of }: Props = $props();
+  const timeTravel = getTimeTravel();
+</script>
+
+<!-- Without the key, the old picture would get the seats of the next protocol until that one is loaded. -->
+{#key load}
+  {#await load() then { default: Detail }}
+    <ErrorBoundary>
+      <Detail seats={of.seats} switches={of.header.switches} time={timeTravel()} {Explained} />
+    </ErrorBoundary>
+  {:catch}
+    <p class="small soft">This protocol’s picture could not be loaded.</p>
+  {/await}
+{/key}

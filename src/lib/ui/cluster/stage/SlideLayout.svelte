@@ -1,0 +1,227 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { fitToHeight } from '#ui/base/kit/fit-to-height.ts';
+
+  /** A screen with one picture and one caption: a lesson, or a wall. */
+  interface Props {
+    /** Readable from the last row of a classroom. */
+    readonly isWall: boolean;
+    readonly head?: Snippet;
+    readonly notes?: Snippet | undefined;
+    readonly children: Snippet;
+    readonly caption?: Snippet;
+    /** On a phone, the caption stands above the picture: a long text would push it out of sight. */
+    readonly isCaptionFirst?: boolean;
+    readonly foot: Snippet;
+  }
+  const { isWall, head, notes, children, caption, isCaptionFirst = false, foot }: Props = $props();
+</script>
+
+<div class="slide" class:wall={isWall}>
+  {#if head}<header class="row wrap">{@render head()}</header>{/if}
+  <main>
+    {@render notes?.()}
+    <div class="picture">{@render children()}</div>
+    {#if caption}<section
+        class:dark={isWall}
+        class:first={isCaptionFirst}
+        aria-label="Now"
+        {@attach isWall && fitToHeight}
+      >
+        {@render caption()}
+      </section>{/if}
+  </main>
+  <footer class="row wrap">{@render foot()}</footer>
+</div>
+
+<style>
+  .slide {
+    --edge: clamp(var(--s4), 2.4vw, var(--s7));
+    display: flex;
+    flex-direction: column;
+    min-height: 100dvh;
+    font-size: clamp(1.07rem, 0.8rem + 0.45vw, 1.5rem);
+    background: var(--surface);
+  }
+
+  /* At 1920 × 1080, the smallest type has 24.6 px. */
+  .wall {
+    --type: max(1rem, min(1.6vw, 2.9dvh));
+    --t-s: calc(0.8 * var(--type));
+    --t-xs: var(--t-s);
+    --t-m: var(--t-s);
+    --t-l: var(--type);
+    font-size: var(--type);
+  }
+
+  .wall :global(dialog) {
+    font-size: var(--t-m);
+  }
+
+  header,
+  footer {
+    gap: var(--s1) var(--s2);
+    padding: var(--s2) var(--edge);
+  }
+
+  header :global(h1) {
+    font-size: 1.25em;
+  }
+
+  main {
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+  }
+
+  .picture {
+    display: grid;
+    flex: 1;
+    grid-template-columns: minmax(0, 1fr);
+  }
+
+  .picture > :global(.frame) {
+    display: flex;
+    gap: var(--s1);
+    margin: 0 var(--s2) var(--s2);
+    font-size: 1rem;
+  }
+
+  section {
+    display: grid;
+    padding: 0.8em var(--edge);
+    background: var(--paper);
+    border-top: 1px solid var(--line);
+  }
+
+  footer {
+    position: sticky;
+    bottom: 0;
+    padding-block: var(--s1) max(var(--s1), env(safe-area-inset-bottom));
+    font-size: max(1rem, 0.6em);
+    background: var(--paper);
+    border-top: 1px solid var(--line);
+  }
+
+  /* Nobody scrolls a wall. The picture gets the height that the caption leaves. */
+  @media (--not-phone) {
+    .wall {
+      height: 100dvh;
+
+      main {
+        min-height: 0;
+      }
+
+      .picture {
+        grid-template-rows: minmax(0, 1fr);
+        min-height: 0;
+      }
+
+      section {
+        flex: none;
+        max-height: var(--caption-max, 36dvh);
+        padding-block: 0.55em;
+        overflow: hidden;
+        font-size: max(var(--t-s), var(--fit, 1) * 1em);
+      }
+
+      footer {
+        column-gap: 0;
+        font-size: var(--t-s);
+        line-height: 1.2;
+      }
+
+      /* A long title of the next lesson must not add a second line. */
+      footer :global(.next) {
+        display: block;
+        max-width: 16em;
+        overflow: hidden;
+        white-space: nowrap;
+        text-overflow: ellipsis;
+      }
+
+      footer > :global(:is(.quiet, .tool)) {
+        padding-inline: 0.5em;
+        font-weight: var(--regular);
+        color: var(--ink-soft);
+      }
+    }
+
+    /* Without a cluster, the caption may take more. */
+    .wall:not(:has(:global(:is(.stage, .scene)))) {
+      --caption-max: 50dvh;
+    }
+  }
+
+  /* Here is room for tools to look like the buttons beside them. */
+  @media (--not-phone) {
+    footer > :global(.tool) {
+      flex-direction: row;
+      gap: var(--s2);
+      padding-inline: var(--s3);
+      font-size: inherit;
+      font-weight: var(--semibold);
+    }
+
+    footer > :global(.tool > .count) {
+      position: static;
+    }
+  }
+
+  @media (--phone) {
+    /* A phone has no room for the time bar, unless it shows the past of a room. */
+    .picture :global(.time-bar) {
+      position: static;
+    }
+
+    .picture :global(.time-bar:not(.away)) {
+      display: none;
+    }
+
+    footer {
+      column-gap: 0;
+      padding-inline: var(--s2);
+    }
+
+    footer > :global(.quiet) {
+      padding-inline: var(--s2);
+    }
+  }
+
+  @media (--phone-upright) {
+    .first {
+      order: -1;
+      border-bottom: 1px solid var(--line);
+    }
+  }
+
+  @media (--short) {
+    .slide {
+      font-size: 0.95rem;
+    }
+    header {
+      padding-block: var(--s1);
+    }
+    footer {
+      padding-block: 0;
+    }
+  }
+
+  /* A phone held sideways: the picture takes the whole left half. */
+  @media (--phone-sideways) {
+    .slide {
+      padding-left: 50%;
+    }
+    .picture {
+      position: fixed;
+      inset: 0 50% 0 0;
+    }
+    .picture > :global(.frame) {
+      margin: 0;
+    }
+    section {
+      flex: 1;
+      padding-block: var(--s1);
+    }
+  }
+</style>

@@ -1,0 +1,103 @@
+/** The captions of the stage's pictures, and their text for screen readers. */
+import type { Terms } from '#protocols/shared/contract/terms.ts';
+import { pluralize } from '#ui/base/kit/text/amounts.ts';
+import { formatDuration } from '#ui/base/kit/text/durations.ts';
+import type { ProtocolUi } from '#ui/cluster/protocols/protocol-ui.ts';
+import { highestPlausible } from '#runtime/room/corroboration.ts';
+import {
+  isConfirmedLeader,
+  hasOutdatedTerm,
+  clusterCommitIndex,
+} from '#ui/cluster/model/confirmed-state.ts';
+import { eraOf, instanceSentence } from '#ui/cluster/model/instances.ts';
+import { type SeatView, isUnheard, isLeading } from '#ui/cluster/model/seat.ts';
+import type { StoreView } from '#ui/cluster/model/store-view.ts';
+import {
+  deviceFaultTexts,
+  liarLabels,
+  seatStatusText,
+  describeLogProgress,
+} from '#ui/cluster/model/seat-text.ts';
+
+/** A replica that is up and connected reports within this time, in ms. */
+const freshMs = 1_500;
+
+/** `Ana leads term 3.` It also names others that led, that still believe they lead, or that only say so. */
+export function leaderSentence(seats: readonly SeatView[], terms: Terms): string {
+  const { leads, led, stillLeads } = terms;
+  const leading = seats
+    .filter(isLeading)
+    .sort((a, b) => (b.summary?.term ?? 0) - (a.summary?.term ?? 0));
+  if (leading.length === 0) {
+    const mayHaveLeader = terms.legend.leader !== null && seats.some(isUnheard);
+    return mayHaveLeader ? 'Nobody has said yet who leads.' : terms.nobodyLeads;
+  }
+  const leader = leading.find((seat) => isConfirmedLeader(seats, seat));
+  const inOrder = leader ? [leader, ...leading.filter((seat) => seat !== leader)] : leading;
+  const claims = (stillLeads ? inOrder : inOrder.slice(0, 1)).map((seat) => {
+    const name = seat.name;
+    const term = seat.summary?.term ?? 0;
+    const ago = seat.heardAgoMs ?? 0;
+    const isOutdated = hasOutdatedTerm(seats, seat);
+    const isPast = seat === leader ? seat.stale : ago > freshMs;
+    const isKnown = seat === leader || isOutdated || isConfirmedLeader(seats, seat);
+    if (isPast && isKnown) return `${led(name, term)} when last heard, ${formatDuration(ago)} ago.`;
+    if (seat === leader) return `${leads(name, term)}.`;
+    if (isKnown && stillLeads) return `${stillLeads(name, term)}.`;
+    return `${name} says that ${leads('it', term)}.`;
+  });
+  return claims.join(' ');
+}
+
+/** `committed to entry 5`. If too few seats are heard to confirm anything, it names the one that says the least. */
+export function committedSentence(seats: readonly SeatView[], { done, entry }: Terms): string {
+  const indexOf = ({ summary }: SeatView): number | undefined => summary?.commitIndex;
+  const index = highestPlausible(seats, indexOf, 0);
+  const speaker = seats.find((seat) => indexOf(seat) === index);
+  if (!speaker) return `${done} to ${entry} 0`;
+  const says = index > clusterCommitIndex(seats) ? `, says ${speaker.name}` : '';
+  return `${done} to ${entry} ${index}${says}`;
+}
+
+/** The caption of the ring: who leads, or without a log how the newest instance stands. */
+export const clusterSentence = (seats: readonly SeatView[], { terms, instances }: ProtocolUi) =>
+  instances ? instanceSentence(seats, instances, terms.entry) : leaderSentence(seats, terms);
+
+/** Seats that {@link devicesSentence} names. */
+const namedMax = 2;
+
+/** For the caption of the ring: `Ana: slow clock 1/100×. Ben: lying disk. And 3 more.` Empty if all devices are sound. */
+export function devicesSentence(seats: readonly SeatView[]): string {
+  const faulty = seats.filter((seat) => deviceFaultTexts(seat).length > 0);
+  const named = faulty
+    .slice(0, namedMax)
+    .map((seat) => `${seat.name}: ${deviceFaultTexts(seat).join(', ')}.`);
+  const more = faulty.length > namedMax ? [`And ${faulty.length - namedMax} more.`] : [];
+  return [...named, ...more].join(' ');
+}
+
+/** Everything that the picture of a node shows, as text for screen readers. */
+export function seatSentence(seat: SeatView, quorum: number, screen: ProtocolUi): string {
+  const { terms: words, progress } = screen;
+  const { summary } = seat;
+  const who = seat.mine ? ' (you)' : seat.bot === '' ? '' : ` (${seat.bot})`;
+  const parts = [`${seat.name}${who}`, seatStatusText(seat, words)];
+  if (seat.liar) parts.push(liarLabels[seat.liar]);
+  parts.push(...deviceFaultTexts(seat));
+  if (seat.waiting) parts.push(`${seat.waiting} waiting`);
+  if (summary !== null) {
+    if (!screen.isUnordered) parts.push(`${words.era} ${eraOf(summary)}`);
+    if (summary.role === 'candidate') parts.push(words.votes(summary.votes.length, quorum));
+    const under = progress(summary)?.text;
+    if (under !== undefined) parts.push(under);
+    parts.push(describeLogProgress(summary, words));
+  }
+  return parts.join(', ');
+}
+
+/** `173 keys, the newest first, 48 shown, as Ana holds them`. */
+export function storeSentence({ entries, total, holder }: StoreView): string {
+  const order = total > 1 ? ', the newest first' : '';
+  const shown = entries.length < total ? `, ${entries.length} shown` : '';
+  return `${pluralize(total, 'key')}${order}${shown}, as ${holder} holds ${total === 1 ? 'it' : 'them'}`;
+}

@@ -1,0 +1,47 @@
+<script lang="ts">
+  import { eraColour } from '#ui/base/kit/colours.ts';
+  import Text from '#ui/base/translation/Text.svelte';
+  import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+
+  /** Explains the letters on messages, if the protocol uses any. */
+  const room = getRoomProtocol();
+  const terms = $derived(room.screen.terms);
+</script>
+
+{#if terms.letters.length > 0}
+  <section>
+    <h3>Messages</h3>
+    <dl>
+      {#each terms.letters as { letters, name, means } (letters)}
+        <dt><b style:background={eraColour(3, terms.firstEra)}><Text value={letters} /></b></dt>
+        <dd><strong><Text value={name} /></strong><Text value=": {means}" /></dd>
+      {/each}
+    </dl>
+  </section>
+{/if}
+
+<style>
+  h3 {
+    margin-bottom: var(--s2);
+    font-size: var(--t-m);
+  }
+
+  dl {
+    display: grid;
+    grid-template-columns: 40px minmax(0, 1fr);
+    gap: var(--s1) var(--s3);
+    font-size: var(--t-s);
+  }
+
+  b {
+    display: inline-block;
+    min-width: 30px;
+    padding: 0 6px;
+    color: var(--on-term);
+    font-size: var(--t-xs);
+    line-height: 1.5;
+    text-align: center;
+    border: 1.2px solid var(--ink);
+    border-radius: 9px;
+  }
+</style>

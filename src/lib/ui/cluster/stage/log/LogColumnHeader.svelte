@@ -1,0 +1,98 @@
+<script lang="ts">
+  import { type SeatView, isLeading } from '#ui/cluster/model/seat.ts';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import { conditionLabels } from '#ui/cluster/model/seat-text.ts';
+  import { formatDuration } from '#ui/base/kit/text/durations.ts';
+  import Text from '#ui/base/translation/Text.svelte';
+
+  /** The head of one log: whose it is, and why it stands still or is out of sight, if it does. */
+  interface Props {
+    readonly seat: SeatView;
+    /** The index of the table's first row. */
+    readonly first: number;
+    readonly isUpright: boolean;
+  }
+  const { seat, first, isUpright }: Props = $props();
+  const { condition, stale, slow, summary, heardLaterMs } = $derived(seat);
+  const isOut = $derived(
+    ['wiped', 'removed'].includes(condition) ||
+      (!stale && ['crashed', 'paused'].includes(condition)),
+  );
+</script>
+
+<span class="owner" class:upright={isUpright}>
+  <span class="who">
+    {#if isLeading(seat)}<Icon name="crown" size={13} />{/if}
+    <span class="name ellipsis" class:mine={seat.mine} translate="no">{seat.name}</span>
+  </span>
+  {#if heardLaterMs > 0}
+    <span class="note">
+      <Icon name="clock" size={11} />
+      <Text value="{formatDuration(heardLaterMs)} later" />
+    </span>
+  {:else if isOut}
+    <b class="note tone-unknown"><Text value={conditionLabels[condition]} /></b>
+  {:else if stale}
+    <span class="note"><Text value={slow ? 'slow' : 'stale'} /></span>
+  {:else if summary && summary.lastIndex < first - 1}
+    <span class="note"><Text value="at {summary.lastIndex}" /></span>
+  {/if}
+</span>
+
+<style>
+  .owner {
+    display: flex;
+    /* Notes stand above, so all names keep to one line. */
+    flex-direction: column-reverse;
+    line-height: 1.3;
+  }
+
+  .who {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    column-gap: 2px;
+  }
+
+  .name:not(.mine) {
+    margin-inline-end: 3px;
+  }
+
+  .mine {
+    padding-inline: 4px;
+    color: var(--surface);
+    background: var(--ink);
+    border-radius: 8px;
+  }
+
+  .note {
+    font-size: 10px;
+    font-weight: var(--regular);
+    letter-spacing: -0.03em;
+    overflow-wrap: normal;
+  }
+
+  span.note {
+    color: var(--ink-soft);
+  }
+
+  .upright {
+    flex-direction: row;
+    align-items: center;
+    max-height: 7em;
+    margin: 0 auto;
+    line-height: 1.1;
+    white-space: nowrap;
+    writing-mode: vertical-rl;
+    rotate: 180deg;
+  }
+
+  .upright .who {
+    flex-wrap: nowrap;
+    min-height: 0;
+  }
+
+  .upright :global(svg) {
+    rotate: 180deg;
+  }
+</style>

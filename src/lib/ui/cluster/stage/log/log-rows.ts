@@ -1,0 +1,121 @@
+/** The rows of the log table, from the newest entries that each replica shows. */
+import type { EntrySummary } from '#protocols/shared/contract/summary.ts';
+import { batchText } from '#ui/cluster/model/batch-text.ts';
+import {
+  valueLabelsOf,
+  type ValueLabel,
+  type ValueLabelOptions,
+} from '#ui/cluster/model/value-labels.ts';
+import { highestPlausible, isCorroborated } from '#runtime/room/corroboration.ts';
+import { isReplicaDown, type SeatView } from '#ui/cluster/model/seat.ts';
+
+export type LogCell =
+  | {
+      readonly kind: 'entry';
+      readonly entry: EntrySummary;
+      readonly committed: boolean;
+      /** Its place among the versions of its row; -1 if the replica knows only a digest, and others know more. */
+      readonly version: number;
+    }
+  /** The replica holds it, but its summary no longer shows it. */
+  | { readonly kind: 'older'; readonly committed: boolean }
+  | { readonly kind: 'none' };
+
+export interface LogRow {
+  readonly index: number;
+  /** One entry for each command that replicas hold here: more than one where they differ, none if no summary shows it. */
+  readonly versions: readonly EntrySummary[];
+  /** One cell for each seat, in the order of the seats. */
+  readonly cells: readonly LogCell[];
+}
+
+const none: LogCell = { kind: 'none' };
+
+/** Rows that too few logs have reached. With more, one false log would push all others out of sight (T4). */
+const rowsAheadMax = 5;
+
+/** At most `rowsMax` rows, oldest first: the end of the longest log. */
+export function logRows(seats: readonly SeatView[], rowsMax: number): readonly LogRow[] {
+  const lastOf = ({ summary }: SeatView): number | undefined => summary?.lastIndex;
+  const limit = highestPlausible(seats, lastOf, Math.min(rowsAheadMax, rowsMax >> 1));
+  const ends = seats.flatMap(({ summary }) => {
+    return summary ? [summary.lastIndex, ...summary.log.map(({ index }) => index)] : [];
+  });
+  const last = Math.max(0, ...ends.filter((index) => index <= limit));
+  const first = Math.max(1, last - rowsMax + 1);
+  const entries = seats.map(
+    (seat) => new Map((seat.summary?.log ?? []).map((entry) => [entry.index, entry])),
+  );
+  return Array.from({ length: last - first + 1 }, (_, row): LogRow => {
+    const index = first + row;
+    const held = seats.map((seat, i) => (holds(seat, index) ? entries[i]?.get(index) : undefined));
+    const versions = versionsAmong(held.filter((entry) => entry !== undefined));
+    const contents = versions.map(contentOf);
+    const cells = seats.map((seat, i): LogCell => {
+      if (!holds(seat, index)) return none;
+      const committed = index <= (seat.summary?.commitIndex ?? 0);
+      const entry = held[i];
+      if (!entry) return { kind: 'older', committed };
+      return { kind: 'entry', entry, committed, version: contents.indexOf(contentOf(entry)) };
+    });
+    return { index, versions, cells };
+  });
+}
+
+const holds = ({ condition, summary }: SeatView, index: number): boolean =>
+  condition !== 'wiped' && index <= (summary?.lastIndex ?? 0);
+
+/** Why an entry that a replica says it has stored is not on its disk (DK6). */
+export type NotStoredReason = 'only in memory' | 'lost in the crash';
+
+/** `null` if the entry at `index` is really stored, or if the replica does not hold it. */
+export function notStoredReasonAt(seat: SeatView, index: number): NotStoredReason | null {
+  if (!seat.unstored || index <= seat.unstored.storedIndex || !holds(seat, index)) return null;
+  return isReplicaDown(seat) ? 'lost in the crash' : 'only in memory';
+}
+
+/** With the writer: two commands may read alike because they are hidden or shortened. The term has its own mark. */
+const contentOf = ({ batch, writer }: EntrySummary): string =>
+  `${batchText(batch)} ${writer ?? ''}`;
+
+/** Sorted by their content, so that screens that know the same logs give the same letters. */
+function versionsAmong(entries: readonly EntrySummary[]): readonly EntrySummary[] {
+  // A digest without its commands may be that of any version.
+  const known = entries.filter(({ kind, batch }) => kind !== 'command' || batch.command);
+  const byContent = new Map(
+    (known.length > 0 ? known : entries).map((one) => [contentOf(one), one]),
+  );
+  return [...byContent].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, entry]) => entry);
+}
+
+/** The words and colours of the cells of `row`, by version. Cells need none where all replicas agree. */
+export function versionLabelsOf(
+  { versions }: LogRow,
+  naming: ValueLabelOptions,
+): readonly ValueLabel[] {
+  const batches = versions.map(({ batch }) => batch);
+  return batches.length > 1 ? valueLabelsOf(batches, naming) : [];
+}
+
+/** The highest term in `rows`; 0 if they have no entry. */
+export function highestTermIn(rows: readonly LogRow[]): number {
+  const terms = rows.flatMap(({ cells }) =>
+    cells.flatMap((cell) => (cell.kind === 'entry' ? cell.entry.term : [])),
+  );
+  return Math.max(0, ...terms);
+}
+
+/** The newest command whose words stand twice in the logs of enough seats; `null` if there is none. */
+export function findDuplicateCommand(seats: readonly SeatView[]): string | null {
+  const twices = seats.map(({ summary }) => {
+    // Shortened texts may be those of different commands.
+    const texts = (summary?.log ?? []).flatMap(({ kind, batch }) => {
+      const text = batchText(batch);
+      return kind === 'command' && !text.includes('…') ? text : [];
+    });
+    return texts.findLast((text, i) => texts.indexOf(text) < i);
+  });
+  const isShared = (twice?: string): boolean =>
+    isCorroborated(seats.filter((_, i) => twices[i] === twice));
+  return twices.find((twice) => twice && isShared(twice)) ?? null;
+}

@@ -1,0 +1,109 @@
+<script lang="ts">
+  import type { InFlightMessage } from '#ui/cluster/model/in-flight-messages.ts';
+  import type { StageClock } from '#ui/cluster/time/stage-clock.ts';
+  import { eraColour } from '#ui/base/kit/colours.ts';
+  import { trimSegment, offsetSegment, type Point } from './geometry.ts';
+  import { animateMessage } from './animations.ts';
+  import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+
+  /** A message in flight, with its letters. Without letters, requests are filled, and replies hollow with + or −. */
+  interface Props {
+    readonly flight: InFlightMessage;
+    readonly from: Point;
+    readonly to: Point;
+    readonly nodeRadius: number;
+    readonly clock: StageClock;
+    /** Without letters, for a wall. */
+    readonly isBare?: boolean;
+    /** Default: that of its term. */
+    readonly colour?: string | undefined;
+  }
+  const { flight, from, to, nodeRadius, clock, isBare = false, colour }: Props = $props();
+
+  // A flight itself never changes, only the picture around it.
+  const { message, startedAt, durationMs, lost = false } = $derived(flight);
+  const room = getRoomProtocol();
+  const meanings = $derived(isBare ? [] : room.screen.terms.letters);
+  const letters = $derived(meanings.find((one) => one.message === message.name)?.letters ?? '');
+  const x0 = $derived(from.x);
+  const y0 = $derived(from.y);
+  const x1 = $derived(to.x);
+  const y1 = $derived(to.y);
+  const small = $derived(nodeRadius < 20 ? 0.75 : 1);
+  const line = $derived(trimSegment({ x: x0, y: y0 }, { x: x1, y: y1 }, nodeRadius * 0.8));
+  // Two messages that meet must not cover each other's letters.
+  const path = $derived(letters === '' ? line : offsetSegment(line, 9 * small));
+  const radius = $derived((message.shape === 'request' ? (message.heavy ? 8 : 5) : 6.5) * small);
+  const arm = $derived(radius * 0.5);
+  const fill = $derived(colour ?? eraColour(message.term, room.screen.terms.firstEra));
+  const half = $derived((letters.length > 1 ? 11 : 8) * small);
+</script>
+
+<g
+  class={letters === '' ? message.shape : 'lettered'}
+  {@attach animateMessage(path, { startedAt, durationMs }, { lost, clock })}
+>
+  {#if letters !== ''}
+    <rect x={-half} y={-8 * small} width={2 * half} height={16 * small} rx={8 * small} {fill} />
+    <text translate="no" font-size={10.5 * small}>{letters}</text>
+  {:else}
+    {#if message.heavy && message.shape === 'request'}
+      <rect
+        x={-radius}
+        y={-radius * 0.8}
+        width={radius * 2}
+        height={radius * 1.6}
+        rx="2.5"
+        {fill}
+      />
+    {:else}
+      <circle r={radius} {fill} />
+    {/if}
+    {#if message.shape === 'granted'}
+      <path d="M{-arm} 0H{arm}M0 {-arm}V{arm}" />
+    {:else if message.shape === 'refused'}
+      <path d="M{-arm} 0H{arm}" />
+    {/if}
+  {/if}
+</g>
+
+<style>
+  g {
+    opacity: 0;
+    pointer-events: none;
+    will-change: transform;
+  }
+
+  text {
+    fill: var(--on-term);
+    font-weight: var(--bold);
+    text-anchor: middle;
+    dominant-baseline: central;
+  }
+
+  circle,
+  rect {
+    stroke: var(--ink);
+    stroke-width: 1.2;
+  }
+
+  .granted circle,
+  .refused circle {
+    fill: var(--surface);
+    stroke-width: 1.6;
+  }
+
+  .refused circle {
+    stroke: var(--fail);
+  }
+
+  path {
+    fill: none;
+    stroke: var(--ink);
+    stroke-width: 1.8;
+  }
+
+  .refused path {
+    stroke: var(--fail);
+  }
+</style>

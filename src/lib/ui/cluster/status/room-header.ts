@@ -1,0 +1,187 @@
+/**
+ * The status of a live room as a whole: its phase, epoch and protocol, who facilitates it, and whether it has a quorum.
+ * The lobby, the running room and the wall all show it.
+ */
+import type { Served } from '#protocols/shared/contract/client.ts';
+import type { PaceChoice } from '#protocols/shared/contract/timing.ts';
+import { type RoomProtocolName, defaultProtocol, protocolNamed } from '#protocols/registry.ts';
+import type { GroupPlacement } from '#runtime/room/epoch/group-split.ts';
+import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
+import type { RoomSession } from '#runtime/room/session.ts';
+import { type SeatView, isAlive, isUnheard } from '#ui/cluster/model/seat.ts';
+import { nameTag } from '#ui/cluster/model/foreign/tags.ts';
+import { type FacilitationView, displayedFacilitatorOf } from './facilitation.ts';
+import type { SignalingView } from './signaling.ts';
+
+/** What the room of a group shows about itself. */
+export interface GroupView {
+  /** From 1. */
+  readonly number: number;
+  readonly groups: number;
+  /** Code of the big room. */
+  readonly home: string;
+}
+
+/** An epoch that is requested and has not begun. */
+export interface NextEpochView {
+  readonly epoch: number;
+  /** `quorum`: the running cluster has to commit its end. `facilitator`: it has, and one has to sign the genesis. */
+  readonly waitsFor: 'quorum' | 'facilitator';
+  /** Whether it has waited for longer than usual. Only then do screens say so. */
+  readonly isLate: boolean;
+}
+
+/** A healthy cluster commits its end in less than this, in ms. */
+const usualWaitMs = 2_000;
+
+export interface RoomHeader {
+  readonly code: string;
+  /** The link in the QR code. */
+  readonly inviteUrl: string;
+  /** What another tab of this browser opens. */
+  readonly tabUrl: string;
+  readonly phase: 'joining' | 'lobby' | 'running' | 'ended' | 'removed' | 'failed';
+  /** Why it failed or ended, in words. */
+  readonly problem: string;
+  readonly epoch: number;
+  /** `null` when no epoch waits. */
+  readonly nextEpoch: NextEpochView | null;
+  readonly protocol: RoomProtocolName;
+  readonly protocolTitle: string;
+  /** How its replicas can serve a read, by cost. */
+  readonly ways: readonly Served[];
+  /** The bug that all replicas of this epoch have on purpose; `null` if none. */
+  readonly bug: string | null;
+  /** Names of the switches that are on, or will be in the first epoch. */
+  readonly switches: readonly string[];
+  readonly profile: PaceChoice;
+  readonly facilitator: boolean;
+  readonly facilitatorName: string;
+  readonly facilitation: FacilitationView;
+  readonly frozen: boolean;
+  readonly locked: boolean;
+  /** Whether people may make their replicas lie. */
+  readonly lies: boolean;
+  readonly recorded: boolean;
+  /** Whether there are too many members to link each pair. */
+  readonly relayed: boolean;
+  /** Voters. `alive` of them are reachable, as far as this screen knows, and `quorum` are needed. */
+  readonly voters: number;
+  /** Members that get the log but have no vote yet. */
+  readonly learners: number;
+  readonly alive: number;
+  readonly quorum: number;
+  /** Voters of which this screen knows nothing yet. */
+  readonly unheard: number;
+  readonly signaling: SignalingView;
+  /** Whether this tab has a seat in the epoch. Otherwise it is an observer and client. */
+  readonly seated: boolean;
+  /** Why it has none, in words: it came late, lost its disk, or is only a screen. */
+  readonly unseatedBecause: string;
+  /** The group that uses this room; `null` if this room was not made by a split into groups. */
+  readonly group: GroupView | null;
+}
+
+/** What the header needs besides the session. */
+export interface RoomHeaderContext {
+  readonly signaling: SignalingView;
+  readonly problem: string;
+  /** Whether this screen has the facilitator's controls. */
+  readonly mayOrder: boolean;
+  readonly group: GroupPlacement | null;
+  readonly facilitation: FacilitationView;
+  readonly nextEpoch: NextEpochView | null;
+}
+
+export function roomHeaderOf(
+  session: RoomSession,
+  seats: readonly SeatView[],
+  { signaling, problem, mayOrder, group, facilitation, nextEpoch }: RoomHeaderContext,
+): Omit<RoomHeader, 'inviteUrl' | 'tabUrl'> {
+  const { run, roomConfig, options } = session;
+  const name = run?.setting.protocol ?? roomConfig?.protocol ?? defaultProtocol;
+  const protocol = protocolNamed(name);
+  const switches = run?.genesis.switches ?? roomConfig?.switches ?? [];
+  const removed = session.door.removed.includes(session.id);
+  const voters = seats.filter(({ membership }) => membership === 'voter');
+  const leading = displayedFacilitatorOf(session);
+  const facilitator = session.moderation.names.has(leading) ? nameTag(leading) : '';
+  return {
+    code: options.code,
+    phase: removed ? 'removed' : !roomConfig ? 'joining' : run ? 'running' : 'lobby',
+    problem,
+    epoch: run?.genesis.epoch ?? 0,
+    nextEpoch,
+    protocol: name,
+    protocolTitle: protocol.title,
+    ways: ['log', ...protocol.reads(switches)],
+    bug: run?.genesis.bug ?? null,
+    switches,
+    profile: run?.genesis.profile ?? roomConfig?.profile ?? 'wifi',
+    facilitator: mayOrder,
+    facilitatorName: facilitator,
+    facilitation,
+    frozen: session.freeze.frozen,
+    locked: session.door.entry === 'locked',
+    lies: roomConfig?.lies ?? true,
+    recorded: roomConfig?.recorded ?? true,
+    relayed: roomConfig?.relayed ?? false,
+    voters: voters.length,
+    learners: seats.filter(({ membership }) => membership === 'learner').length,
+    alive: voters.filter((seat) => isAlive(seat) && !seat.summary?.isRecovering).length,
+    quorum: protocol.quorum(voters.length, switches),
+    unheard: voters.filter(isUnheard).length,
+    signaling,
+    seated: run?.seated ?? false,
+    unseatedBecause: unseatedBecause(session),
+    group: groupView(group),
+  };
+}
+
+export function nextEpochOf({
+  session: { roomConfig, run },
+  facilitator: { epochs },
+}: Pick<RoomHandle, 'session' | 'facilitator'>): NextEpochView | null {
+  if (!roomConfig?.next || !run) return null;
+  return {
+    epoch: roomConfig.next.draft.epoch,
+    waitsFor: epochs.agreedEnd(run) ? 'facilitator' : 'quorum',
+    isLate: epochs.waitedMs >= usualWaitMs,
+  };
+}
+
+function unseatedBecause({ run, presence, options, id }: RoomSession): string {
+  if (!run || run.seated) return '';
+  if (options.cameBackWiped) {
+    return wipedBecause(run);
+  }
+  if (!presence.wantsSeat) return 'This screen takes no seat.';
+  if (run.setting.voters.includes(id)) {
+    return 'You were removed from the cluster. Your replica keeps its log; the leader can admit it again.';
+  }
+  if (!isRosterFixed(run)) {
+    return 'This epoch began without you. Your replica is ready: the leader can admit it now, or the facilitator in the next epoch.';
+  }
+  return 'This epoch began without you, and its roster is fixed: the facilitator can give you a seat in the next epoch.';
+}
+
+const isRosterFixed = ({ setting: { protocol } }: EpochRun): boolean =>
+  !protocolNamed(protocol).operations.includes('changeMembership');
+
+function wipedBecause(run: EpochRun): string {
+  const { signed, title, isUnordered } = protocolNamed(run.setting.protocol);
+  const stranger = 'Your disk was wiped, so you are a newcomer here:';
+  if (!signed) {
+    const who = isRosterFixed(run)
+      ? 'The facilitator can admit you'
+      : 'The leader can admit you now, or the facilitator';
+    const why = isUnordered ? 'stays empty' : 'must not vote with an empty log';
+    return `${stranger} your old seat ${why}. ${who} in the next epoch.`;
+  }
+  return `${stranger} a replica that forgot its votes could contradict them, which ${title} counts as Byzantine. Your old seat stays empty and counts against f until the next epoch.`;
+}
+
+function groupView(place: GroupPlacement | null): GroupView | null {
+  return place && { number: place.number, groups: place.groups, home: place.home };
+}

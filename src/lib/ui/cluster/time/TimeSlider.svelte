@@ -1,0 +1,158 @@
+<script lang="ts">
+  import type { TimeTravel } from './time-travel.svelte.ts';
+  import { formatAgo, formatClockTime, wallClockOf } from '#ui/base/kit/text/durations.ts';
+  import Text from '#ui/base/translation/Text.svelte';
+  import { nearestEventAt, xToTime, timeToX } from './timeline-layout.ts';
+  import TimelineChart from './TimelineChart.svelte';
+
+  /** The slider of the time bar. Pointing at it says what happened there. */
+  interface Props {
+    readonly timeTravel: TimeTravel;
+    readonly from: number;
+    readonly to: number;
+    readonly now: number;
+  }
+  const { timeTravel, from, to, now }: Props = $props();
+
+  /** Nearer events attract the pointer, in px. */
+  const reach = 5;
+  /** Moments younger than this are live, in ms. */
+  const freshMs = 500;
+
+  let width = $state(0);
+  /** Where the pointer is, in px. */
+  let pointed = $state<number | null>(null);
+  const frame = $derived({ from, to, width });
+  const run = $derived(timeTravel.run);
+  const past = $derived(timeTravel.picture !== null);
+  const at = $derived(past ? timeTravel.position : now);
+  const near = $derived(pointed === null ? null : nearestEventAt(run, frame, pointed, reach));
+  /** The wall clock of a moment. */
+  const dated = (moment: number) => formatClockTime(wallClockOf(run, moment));
+
+  function drag(event: PointerEvent & { currentTarget: HTMLElement }) {
+    const { left } = event.currentTarget.getBoundingClientRect();
+    const x = Math.min(width, Math.max(0, event.clientX - left));
+    pointed = x;
+    if (event.buttons === 0) return;
+    const moment = nearestEventAt(run, frame, x, reach)?.moment ?? xToTime(frame, x);
+    if (!timeTravel.isOpen || moment < now - freshMs) timeTravel.seek(moment);
+    else if (past) timeTravel.live();
+  }
+</script>
+
+<div
+  class="strip"
+  role="slider"
+  tabindex="0"
+  aria-label="Time"
+  aria-valuemin={0}
+  aria-valuemax={Math.round((now - (run.moments[0]?.at ?? now)) / 1_000)}
+  aria-valuenow={Math.round((now - at) / 1_000)}
+  aria-valuetext={!past
+    ? 'live'
+    : timeTravel.isOpen
+      ? `${formatAgo(now - at)}, ${dated(at)}`
+      : dated(at)}
+  bind:clientWidth={width}
+  onpointerdown={(event) => {
+    event.currentTarget.setPointerCapture(event.pointerId);
+    drag(event);
+  }}
+  onpointermove={drag}
+  onpointerleave={() => (pointed = null)}
+>
+  {#if width > 0}<TimelineChart {run} {frame} />{/if}
+  <p class="scale number" class:past>
+    {#if timeTravel.isOpen}
+      <span><Text value={formatAgo(now - from)} /></span>
+      <span><Text value={to > now ? '' : now - to < 1_000 ? 'now' : formatAgo(now - to)} /></span>
+    {:else}
+      <span><Text value={dated(from)} /></span>
+      <span><Text value={dated(to)} /></span>
+    {/if}
+  </p>
+  <i class="playhead" style:translate="{past ? timeToX(frame, at) : width}px"></i>
+  {#if pointed !== null}
+    <p class="tip small" class:left={pointed > width / 2} style:translate="{pointed}px">
+      <span>
+        <b class="number"><Text value={dated(near?.moment ?? xToTime(frame, pointed))} /></b>
+        <Text value={near?.text ?? ''} />
+      </span>
+    </p>
+  {/if}
+</div>
+
+<style>
+  .strip {
+    position: relative;
+    min-width: 0;
+    margin-inline: var(--s2);
+    background: linear-gradient(var(--line) 0 0) 0 36px / 100% 12px no-repeat;
+    cursor: ew-resize;
+    touch-action: pan-y;
+    user-select: none;
+  }
+
+  .scale {
+    display: flex;
+    justify-content: space-between;
+    color: var(--ink-soft);
+    font-size: 11px;
+    line-height: 15px;
+  }
+
+  @media (--phone) {
+    .scale:not(.past) {
+      display: none;
+    }
+  }
+
+  .playhead {
+    position: absolute;
+    inset: 4px auto auto -1.5px;
+    width: 3px;
+    height: 38px;
+    background: var(--ink);
+  }
+
+  .playhead::after {
+    position: absolute;
+    top: 100%;
+    left: 50%;
+    width: 16px;
+    height: 16px;
+    background: var(--ink);
+    border-radius: 50%;
+    content: '';
+    translate: -50% -50%;
+  }
+
+  .tip {
+    position: absolute;
+    bottom: 100%;
+    left: 0;
+    z-index: 4;
+    width: 0;
+    pointer-events: none;
+  }
+
+  .tip span {
+    position: absolute;
+    bottom: 2px;
+    left: -12px;
+    width: max-content;
+    max-width: min(320px, 60vw);
+    padding: var(--s1) var(--s2);
+    color: var(--ink);
+    background: var(--raised);
+    border: 1px solid var(--line-strong);
+    border-radius: var(--radius);
+    box-shadow: var(--lift);
+  }
+
+  .tip.left span {
+    right: -12px;
+    left: auto;
+  }
+</style>

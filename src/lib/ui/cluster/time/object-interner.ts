@@ -1,0 +1,60 @@
+/**
+ * Replaces equal parts of many values by one object. A picture of a room is mostly equal to the one before it, and
+ * replicas hold the same entries, so a long history costs little memory.
+ */
+
+/** Objects of each generation. The older generation is forgotten when the newer one is full. */
+const generationMax = 4_096;
+
+interface Shared {
+  readonly id: number;
+  readonly value: object;
+}
+
+export class ObjectInterner {
+  /** By a text of their fields. */
+  #newer = new Map<string, Shared>();
+  #older = new Map<string, Shared>();
+  /** Objects that were seen before, so that unchanged parts need no work. */
+  readonly #cache = new WeakMap<object, Shared>();
+  #nextId = 1;
+
+  /** An equal value. Its parts may be those of earlier values. `value` must be plain data that nobody changes. */
+  share<T extends object>(value: T): T {
+    return this.#of(value).value as T;
+  }
+
+  #of(value: object): Shared {
+    const cache = this.#cache.get(value);
+    if (cache) return cache;
+    const isList = Array.isArray(value);
+    let text = isList ? '[' : '{';
+    let same = value as Record<string, unknown>;
+    for (const [key, part] of Object.entries(value)) {
+      if (typeof part === 'object' && part !== null) {
+        const shared = this.#of(part as object);
+        text += `${key}#${shared.id},`;
+        if (shared.value === part) continue;
+        if (same === value)
+          same = (isList ? [...(value as unknown[])] : { ...value }) as typeof same;
+        same[key] = shared.value;
+      } else text += `${key}:${typeof part === 'string' ? JSON.stringify(part) : String(part)},`;
+    }
+    const shared = this.#find(text) ?? { id: this.#nextId++, value: same };
+    this.#store(text, shared);
+    this.#cache.set(value, shared);
+    this.#cache.set(shared.value, shared);
+    return shared;
+  }
+
+  #find(text: string): Shared | undefined {
+    return this.#newer.get(text) ?? this.#older.get(text);
+  }
+
+  #store(text: string, shared: Shared): void {
+    this.#newer.set(text, shared);
+    if (this.#newer.size < generationMax) return;
+    this.#older = this.#newer;
+    this.#newer = new Map();
+  }
+}

@@ -1,0 +1,16 @@
+/** The clock by which a picture moves: that of the page, or one in the past, which may be slower, faster or still. */
+
+export interface StageClock {
+  /** The time that it showed at `since`, in ms. */
+  readonly at: number;
+  /** By `performance.now()`. */
+  readonly since: number;
+  /** 1: as fast as real time; 0: it stands still. */
+  readonly rate: number;
+}
+
+export const liveClock: StageClock = { at: 0, since: 0, rate: 1 };
+
+/** What `clock` shows when the page's clock shows `now`. */
+export const readStageClock = ({ at, since, rate }: StageClock, now = performance.now()): number =>
+  at + (now - since) * rate;

@@ -1,0 +1,228 @@
+/**
+ * A room's history: its pictures and events, by time. A stage draws any moment. In a live room they come from the
+ * traces that the screen received; a saved run (`ui/screens/saved-run`) and a simulated cluster (`ui/screens/alone`) are played for
+ * them. Times are ms of `performance.now()`, so times before the page was loaded are negative; in a simulated cluster
+ * they are its ticks.
+ */
+import type { EntrySummary } from '#protocols/shared/contract/summary.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Terms } from '#protocols/shared/contract/terms.ts';
+import { defaultProtocol, protocolNamed } from '#protocols/registry.ts';
+import { isConfirmedLeader } from '#ui/cluster/model/confirmed-state.ts';
+import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts';
+import type { InFlightMessage } from '#ui/cluster/model/in-flight-messages.ts';
+import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
+import type { EventLogLine } from '#ui/cluster/model/events/event-log.ts';
+import type { CommandHistoryEntry } from '#ui/cluster/model/events/command-history.ts';
+import type { SeatView } from '#ui/cluster/model/seat.ts';
+import type { StoreView } from '#ui/cluster/model/store-view.ts';
+
+/** What a stage draws of one moment. */
+export interface StagePicture {
+  readonly header: Pick<RoomHeader, 'epoch' | 'protocol' | 'quorum' | 'switches'>;
+  readonly seats: readonly SeatView[];
+  readonly flights: readonly InFlightMessage[];
+  readonly commands: readonly CommandHistoryEntry[];
+  readonly store: StoreView;
+  readonly convictions: readonly ConvictionView[];
+  readonly isForked: boolean;
+}
+
+/** Entries that a replica removed later, and after how many ms: by seat, then by index. */
+export type RemovedEntries = ReadonlyMap<ReplicaId, ReadonlyMap<number, number>>;
+
+/** A picture, with facts that became known later. */
+export interface PastStagePicture extends StagePicture {
+  readonly removed: RemovedEntries;
+}
+
+export interface HistoryMoment {
+  readonly at: number;
+  readonly picture: StagePicture;
+  /** Messages that the replicas had sent until then, as far as the screen knew. */
+  readonly sent: number;
+}
+
+export interface StageHistory {
+  /** Oldest first. Older ones are further apart. */
+  readonly moments: readonly HistoryMoment[];
+  /** What happened, in words, oldest first. */
+  readonly events: readonly EventLogLine[];
+  /** Whether there is a picture of each change. A live screen draws only from time to time. */
+  readonly isExact?: boolean;
+  /** Outside a live room: time 0 in ms since 1970. */
+  readonly zeroAt?: number;
+  /** How far a simulated cluster is played. */
+  readonly end?: number;
+}
+
+/**
+ * The index of the moment that shows `time`. In an exact run it is the last one until then; otherwise the next one, which
+ * includes all events up to `time`.
+ */
+export function momentIndexAt(
+  {
+    moments,
+    isExact = false,
+  }: { readonly moments: readonly { readonly at: number }[]; readonly isExact?: boolean },
+  time: number,
+): number {
+  let low = 0;
+  let high = moments.length - 1;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((moments[middle]?.at ?? time) < time) low = middle + 1;
+    else high = middle;
+  }
+  const isLater = (moments[low]?.at ?? time) > time;
+  return isExact && isLater ? Math.max(0, low - 1) : low;
+}
+
+/** The picture of `time`; `null` if the run is empty. */
+export function stagePictureAt(run: StageHistory, time: number): PastStagePicture | null {
+  const index = momentIndexAt(run, time);
+  const picture = run.moments[index]?.picture;
+  if (!picture) return null;
+  const seats = picture.seats.map((seat) =>
+    run.isExact ? seat : heardLater(run, index, seat, time),
+  );
+  const removed = removedLater(run, seats, time);
+  return { ...picture, seats, removed, flights: flightsAround(run, index) };
+}
+
+/** During a silence, a seat shows the log of its next report. Everything else is from its last report before. */
+function heardLater(
+  { moments }: StageHistory,
+  from: number,
+  seat: SeatView,
+  time: number,
+): SeatView {
+  const { summary, condition } = seat;
+  if (summary === null || condition !== 'running') return seat;
+  for (const { picture } of moments.slice(from)) {
+    const silence = picture.seats.find(({ id }) => id === seat.id)?.silence;
+    if (!silence || silence.to < time) continue;
+    if (silence.from > time) return seat;
+    const { log, lastIndex } = silence.summary;
+    const shown = { summary: { ...summary, log, lastIndex }, heardLaterMs: silence.to - time };
+    return { ...seat, ...shown, stale: false, slow: null, heardAgoMs: 0 };
+  }
+  return seat;
+}
+
+/** Each picture has only the messages that were in flight when it was drawn. */
+function flightsAround({ moments }: StageHistory, index: number): readonly InFlightMessage[] {
+  const near = moments.slice(Math.max(0, index - 1), index + 2);
+  const flights = near.flatMap(({ picture }) => picture.flights);
+  return [...new Map(flights.map((flight) => [flight.id, flight])).values()];
+}
+
+/** When the screen first showed a picture with this; `null` if that is no longer known. */
+export const firstTimeMatching = (
+  { moments }: StageHistory,
+  has: (picture: StagePicture) => boolean,
+): number | null => moments.find(({ picture }) => has(picture))?.at ?? null;
+
+/** Whether some replica of `picture` holds this entry. */
+export const holdsLogEntry =
+  ({ index, term }: EntrySummary) =>
+  ({ seats }: StagePicture): boolean =>
+    seats.some(({ summary }) =>
+      summary?.log.some((entry) => entry.index === index && entry.term === term),
+    );
+
+/** An entry is removed when another takes its place. */
+function removedLater(
+  { moments }: StageHistory,
+  seats: readonly SeatView[],
+  time: number,
+): RemovedEntries {
+  const later = moments.filter(({ at }) => at > time);
+  return new Map(
+    seats.map(({ id, summary }) => {
+      const open = (summary?.log ?? []).filter(({ index }) => index > (summary?.commitIndex ?? 0));
+      const removed = open.flatMap((entry) => {
+        const at = removedAt(later, id, entry);
+        return at === null ? [] : [[entry.index, at - time] as const];
+      });
+      return [id, new Map(removed)];
+    }),
+  );
+}
+
+function removedAt(
+  later: readonly HistoryMoment[],
+  id: ReplicaId,
+  entry: EntrySummary,
+): number | null {
+  for (const { at, picture } of later) {
+    const summary = picture.seats.find((seat) => seat.id === id)?.summary;
+    const now = summary?.log.find(({ index }) => index === entry.index);
+    if (now && now.term !== entry.term) return at;
+    if (summary && summary.commitIndex >= entry.index) return null;
+  }
+  return null;
+}
+
+/** The words of the protocol that ran at `time`. Each epoch may have another one. */
+export const protocolTermsAt = (run: StageHistory, time: number): Terms =>
+  protocolNamed(run.moments[momentIndexAt(run, time)]?.picture.header.protocol ?? defaultProtocol)
+    .terms;
+
+/** An important event, which the time bar marks. */
+export interface TimelineMilestone {
+  readonly moment: number;
+  readonly tone: EventLogLine['tone'];
+  /** The replica that it is about; `null`: none. */
+  readonly about: ReplicaId | null;
+  /** The term or view that it began to lead; `null` for other milestones. */
+  readonly era: number | null;
+  /** The sentence of a fault. */
+  readonly faultText?: string;
+}
+
+/** Events of one kind that follow each other this closely, in ms, are one milestone: four links cut at once, say. */
+const burstMs = 1_000;
+
+/** Oldest first. A new leader is one milestone, however many vote; none if every decision may have a new leader. */
+export function milestonesOf(run: StageHistory): readonly TimelineMilestone[] {
+  const last = new Map<EventLogLine['tone'], number>();
+  const marked = run.events.flatMap(
+    ({ tone, moment, about, text }): TimelineMilestone | readonly [] => {
+      if (tone === 'plain' || tone === 'commit') return [];
+      if (tone === 'election' && protocolTermsAt(run, moment).stillLeads) return [];
+      const isOne = moment - (last.get(tone) ?? -Infinity) < burstMs;
+      last.set(tone, moment);
+      return isOne
+        ? []
+        : {
+            moment,
+            tone,
+            about: about[0] ?? null,
+            era: null,
+            ...(tone === 'fault' && { faultText: text }),
+          };
+    },
+  );
+  const elected = leaderships(run).filter(({ moment }) => protocolTermsAt(run, moment).stillLeads);
+  return [...elected, ...marked].sort((a, b) => a.moment - b.moment);
+}
+
+/** When this screen first showed each new leader. */
+function leaderships({ moments }: StageHistory): readonly TimelineMilestone[] {
+  let epoch = 0;
+  let newest = 0;
+  return moments.flatMap(({ at, picture }) => {
+    if (picture.header.epoch !== epoch) {
+      epoch = picture.header.epoch;
+      newest = 0;
+    }
+    return picture.seats.flatMap((seat) => {
+      const { id, summary, stale } = seat;
+      if (!summary || stale || summary.term <= newest || !isConfirmedLeader(picture.seats, seat))
+        return [];
+      newest = summary.term;
+      return { moment: at, tone: 'election', about: id, era: newest } as const;
+    });
+  });
+}

@@ -1,0 +1,102 @@
+/** For a wall: what a liar has sent to whom, and the marks on its time line. */
+import { formatShortList } from '#ui/base/kit/text/names.ts';
+import { isConfirmedLeader } from '#ui/cluster/model/confirmed-state.ts';
+import { isLeading, type SeatView } from '#ui/cluster/model/seat.ts';
+import { proposalText } from '#ui/cluster/model/events/proposal-index.ts';
+import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
+import type { ReceivedValue } from '#ui/cluster/protocols/wall-table.ts';
+import { logRows } from '#ui/cluster/stage/log/log-rows.ts';
+import type { HistoryMoment, StagePicture } from '#ui/cluster/time/stage-history.ts';
+import { partitionSidesOf } from './layout.ts';
+import { wallSeatStatusOf } from './wall-text.ts';
+
+/** `Ana told Ben and Cleo “soup”, and told Dan “tea”.` Empty unless `heard` has two different texts. */
+export function describeEquivocation(liar: SeatView, heard: readonly ReceivedValue[]): string {
+  const texts = [...new Set(heard.map(({ text }) => text))].slice(0, 2);
+  if (texts.length < 2) return '';
+  const claims = texts.map((text) => {
+    const names = heard.flatMap((one) => (one.text === text ? one.name : []));
+    return `told ${formatShortList(names)} “${text}”`;
+  });
+  return `${liar.name} ${claims.join(', and ')}.`;
+}
+
+const rowsSearched = 8;
+
+/** Without evidence, the logs of honest followers still show that their leader gave them different entries. */
+function lieInLogs(seats: readonly SeatView[]): string {
+  const liars = seats.filter(({ liar }) => liar);
+  const rows = liars.length > 0 ? logRows(seats, rowsSearched) : [];
+  const sentences = liars.flatMap((liar) =>
+    rows.map(({ cells }) => {
+      const heard = cells.flatMap((cell, i) => {
+        const seat = seats[i];
+        if (cell.kind !== 'entry' || !seat?.summary || seat.liar) return [];
+        const { term, batch } = cell.entry;
+        if (seat.summary.leader !== liar.id || seat.summary.term !== term || !batch.command)
+          return [];
+        return { name: seat.name, text: proposalText(batch) };
+      });
+      return describeEquivocation(liar, heard);
+    }),
+  );
+  return sentences.findLast(Boolean) ?? '';
+}
+
+/** A cache: every drawing reads all pictures again. */
+function memoized<T>(read: (picture: StagePicture) => T): (picture: StagePicture) => T {
+  const known = new WeakMap<StagePicture, T>();
+  return (picture) => {
+    const value = known.get(picture) ?? read(picture);
+    known.set(picture, value);
+    return value;
+  };
+}
+
+const lieIn = memoized(({ seats }) => lieInLogs(seats));
+
+/**
+ * Who told what to whom; empty if nobody is known to lie. It stays as long as the liar is marked.
+ *
+ * @param earlier the moments of this epoch up to `picture`
+ */
+export function describeKnownLie(
+  { seats, convictions }: Pick<StagePicture, 'seats' | 'convictions'>,
+  earlier: readonly HistoryMoment[],
+): string {
+  if (!seats.some(({ liar }) => liar)) return '';
+  const proved = convictions.find(({ story }) => story !== '')?.story;
+  if (proved) return proved;
+  const seen = earlier.findLast(({ picture }) => lieIn(picture) !== '');
+  return lieInLogs(seats) || (seen ? lieIn(seen.picture) : '');
+}
+
+/** What is worth a mark on the time line when it begins. */
+const markTextsIn = memoized(({ seats, header }): readonly string[] => {
+  const screen = protocolUiOf(header.protocol);
+  const texts = seats.flatMap((seat) => {
+    const { text, tone } = wallSeatStatusOf(seat, seats, screen);
+    if (tone === 'fail' || seat.condition === 'crashed' || seat.condition === 'paused') {
+      return `${seat.name} ${text}`;
+    }
+    const leads = screen.terms.stillLeads && isLeading(seat) && isConfirmedLeader(seats, seat);
+    return leads ? `${seat.name} leads` : [];
+  });
+  return partitionSidesOf(seats).length > 1 ? ['Links cut', ...texts] : texts;
+});
+
+export interface WallTimelineMark {
+  readonly at: number;
+  readonly text: string;
+}
+
+/** Oldest first. */
+export const wallTimelineMarksOf = (
+  moments: readonly HistoryMoment[],
+): readonly WallTimelineMark[] =>
+  moments.flatMap(({ at, picture }, i) => {
+    const before = moments[i - 1];
+    const known = before ? markTextsIn(before.picture) : [];
+    const text = markTextsIn(picture).find((one) => !known.includes(one));
+    return text ? { at, text } : [];
+  });

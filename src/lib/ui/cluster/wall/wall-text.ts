@@ -1,0 +1,103 @@
+/** The words of a wall: one plain state for each seat, and no word that the audience does not know. */
+import { jargonIn, type Jargon } from './jargon.ts';
+import { formatShortList } from '#ui/base/kit/text/names.ts';
+import { isConfirmedLeader } from '#ui/cluster/model/confirmed-state.ts';
+import { instanceProgress } from '#ui/cluster/model/instances.ts';
+import { isLeading, type ReplicaCondition, type SeatView } from '#ui/cluster/model/seat.ts';
+import { deviceFaults } from '#ui/cluster/model/seat-text.ts';
+import type { ProtocolUi } from '#ui/cluster/protocols/protocol-ui.ts';
+
+export type IsKnownWord = (word: string) => boolean;
+
+/** @param introduced what the running lesson has said; `null` between lessons, where the wall explains its numbers itself */
+export const createKnownWordCheck =
+  (introduced: readonly Jargon[] | null): IsKnownWord =>
+  (word) =>
+    introduced ? introduced.some((one) => one === word) : word !== 'no-op';
+
+/** `text` without the sentences that have an unknown word. */
+export const dropJargonSentences = (text: string, knows: IsKnownWord): string =>
+  text
+    .split(/(?<=[.?]) /)
+    .filter((sentence) => jargonIn(sentence).every(knows))
+    .join(' ');
+
+/** The sentence of an event without the numbers of lies and evidence in the catalogue: `(PB1, PB5)`. */
+export const stripCatalogueIds = (text: string): string =>
+  text.replaceAll(/ \((?:[A-Z]{1,4}\d+[a-z]?(?:, )?)+\)/g, '');
+
+export interface WallSeatStatus {
+  /** Empty for a seat that simply runs. */
+  readonly text: string;
+  readonly tone: 'plain' | 'unknown' | 'fail';
+}
+
+const conditions: Partial<Record<ReplicaCondition, string>> = {
+  crashed: 'crashed',
+  paused: 'asleep',
+  starting: 'starting',
+  wiped: 'lost its disk',
+  halted: 'stopped',
+  removed: 'removed',
+  unknown: 'starting',
+};
+
+function troubleOf(seat: SeatView): string | undefined {
+  if (seat.summary?.assumptionBroken) return 'stopped';
+  if (seat.stale) return 'not heard';
+  return seat.summary?.isRecovering ? 'recovering' : undefined;
+}
+
+function roleOf(seat: SeatView, seats: readonly SeatView[], screen: ProtocolUi): string {
+  const { summary, membership } = seat;
+  const { terms, instances } = screen;
+  if (!summary) return '';
+  if (instances) {
+    if (isLeading(seat)) return terms.roles.leader;
+    return instanceProgress(summary, instances)?.brief ?? '';
+  }
+  if (isLeading(seat)) {
+    const isReplaced = seats.some(
+      (one) => (one.summary?.term ?? 0) > summary.term && isConfirmedLeader(seats, one),
+    );
+    return terms.stillLeads && isReplaced ? 'thinks it leads' : 'leads';
+  }
+  if (summary.role === 'candidate') {
+    return terms.votedFor === null && terms.era === 'view'
+      ? 'wants a new leader'
+      : 'asks for votes';
+  }
+  if (membership === 'voter') return '';
+  return membership === 'learner' ? 'has no vote' : 'leaving';
+}
+
+/** A leader's clock and disk matter most of all. The other roles pass soon, and their words fill the line. */
+function deviceTroubleOf(seat: SeatView, role: string): string | undefined {
+  const fault = deviceFaults(seat)[0]?.name;
+  if (fault && role === 'leads') return `leads, ${fault}`;
+  return role === '' ? fault : undefined;
+}
+
+/** The one thing about `seat` that matters most. */
+export function wallSeatStatusOf(
+  seat: SeatView,
+  seats: readonly SeatView[],
+  screen: ProtocolUi,
+): WallSeatStatus {
+  const condition = conditions[seat.condition];
+  if (condition) return { text: condition, tone: condition === 'starting' ? 'plain' : 'unknown' };
+  if (seat.liar) return { text: seat.liar === 'declared' ? 'lies' : 'caught lying', tone: 'fail' };
+  const role = roleOf(seat, seats, screen);
+  const trouble = troubleOf(seat) ?? deviceTroubleOf(seat, role);
+  return trouble ? { text: trouble, tone: 'unknown' } : { text: role, tone: 'plain' };
+}
+
+/** For a ring without room for names: `Ana: leads. Ben, Cleo and 3 more: crashed.` */
+export function describeSeatStatuses(seats: readonly SeatView[], screen: ProtocolUi): string {
+  const states = seats.map((seat) => wallSeatStatusOf(seat, seats, screen).text);
+  const sentenceOf = (state: string): string => {
+    const names = seats.flatMap(({ name }, i) => (states[i] === state ? name : []));
+    return `${formatShortList(names, 2)}: ${state}.`;
+  };
+  return [...new Set(states)].filter(Boolean).slice(0, 3).map(sentenceOf).join(' ');
+}

@@ -1,0 +1,146 @@
+/** What a screen says about bots, and what the facilitator can do with them, with a forecast. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
+import {
+  defaultProtocol,
+  protocolNamed,
+  seatsEnough,
+  type RoomProtocolName,
+} from '#protocols/registry.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Bots } from '#runtime/room/seats/bots.ts';
+import { botsMax } from '#runtime/room/config/room-config.ts';
+import type { Membership } from '#runtime/room/membership.ts';
+import type { RoomSession } from '#runtime/room/session.ts';
+import type { LobbyMember } from '#ui/cluster/model/members.ts';
+import type { SeatView } from '#ui/cluster/model/seat.ts';
+import { nameTag } from '#ui/cluster/model/foreign/tags.ts';
+
+export interface NamedMember {
+  readonly id: MemberId;
+  readonly name: string;
+}
+
+/** The bots of a room, and how many more there can be. */
+export interface BotsView {
+  /** In the order in which they came. */
+  readonly bots: readonly NamedMember[];
+  /** Seats of the smallest room that tolerates a fault. */
+  readonly enough: number;
+  /** How many bots are missing for that. */
+  readonly missing: number;
+  /** Why no bot can be added; `null` if one can. */
+  readonly fullBecause: string | null;
+}
+
+/** A person without a seat, and the bot that can give up its seat for them. */
+export interface SeatTransfer {
+  readonly person: NamedMember;
+  readonly bot: NamedMember;
+  /** What it will do to the room. */
+  readonly forecast: string;
+  /** The leader, if it is in this tab and can do it while the cluster runs; `null`: it takes a new epoch. */
+  readonly by: MemberId | null;
+}
+
+/** `own`: the bots of this tab, if its owner may control them. */
+export function botSeatsOf(
+  session: RoomSession,
+  seats: readonly SeatView[],
+  own: Bots | null,
+): { readonly bots: BotsView; readonly seatTransfers: readonly SeatTransfer[] } {
+  const here = new Set(own?.sessions.map(({ id }) => id));
+  return {
+    bots: botsView(session),
+    seatTransfers: own ? seatTransfersOf(session, seats, here) : [],
+  };
+}
+
+function botsView({ roomConfig, members }: RoomSession): BotsView {
+  const configured = roomConfig?.bots ?? [];
+  const taken = members.present().filter(({ wantsSeat }) => wantsSeat).length;
+  const enough = seatsEnough(roomConfig?.protocol ?? defaultProtocol, roomConfig?.switches);
+  return {
+    bots: configured.map(({ id }) => ({ id, name: nameTag(id) })),
+    enough,
+    missing: Math.max(0, enough - taken),
+    fullBecause:
+      taken >= limits.votersMax
+        ? `At most ${limits.votersMax} can vote.`
+        : configured.length >= botsMax
+          ? `A tab can run at most ${botsMax} bots.`
+          : null,
+  };
+}
+
+/** Offers latecomers who want a seat that of a bot, preferably not of the leader. */
+function seatTransfersOf(
+  { run, roomConfig, members }: RoomSession,
+  seats: readonly SeatView[],
+  here: ReadonlySet<MemberId>,
+): readonly SeatTransfer[] {
+  const bot = botToReplace(seats);
+  if (!run || !bot) return [];
+  const placed = new Set([...seats, ...(roomConfig?.bots ?? [])].map(({ id }) => id));
+  const waiting = members
+    .present()
+    .filter(({ id, wantsSeat }) => wantsSeat && !placed.has(id))
+    .map(({ id }) => ({ id, name: nameTag(id) }));
+  const mayAdmit = protocolNamed(run.setting.protocol).operations.includes('changeMembership');
+  const leader = seats.find((seat) => mayAdmit && leads(seat) && here.has(seat.id));
+  return waiting.map(({ id, name }) => ({
+    person: { id, name },
+    bot,
+    forecast: leader
+      ? `${leader.name} leads and admits ${name} while the cluster runs; then ${bot.name} leaves.`
+      : `The next epoch keeps the state, and ${name} replaces ${bot.name}.`,
+    by: leader?.id ?? null,
+  }));
+}
+
+/** The members that get no vote in the next epoch by default: screens, and one bot for each newcomer. */
+export function unseatedByDefault(
+  members: readonly LobbyMember[],
+  votes: (id: MemberId) => boolean,
+): readonly MemberId[] {
+  const newcomers = members.filter(
+    ({ id, wantsSeat, bot }) => wantsSeat && bot === '' && !votes(id),
+  );
+  const bots = members.filter(({ id, bot }) => bot !== '' && votes(id));
+  const replaced = newcomers.length === 0 ? [] : bots.slice(-newcomers.length);
+  const screens = members.filter(({ id, wantsSeat }) => !wantsSeat && !votes(id));
+  return [...screens, ...replaced].map(({ id }) => id);
+}
+
+/** The order of the seats of an epoch. If only the first seat gives inputs, a person gets it. */
+export function seatOrder(
+  protocol: RoomProtocolName,
+  seats: readonly MemberId[],
+  bots: readonly { readonly id: string }[],
+): readonly MemberId[] {
+  const person = seats.find((seat) => bots.every(({ id }) => id !== seat));
+  if (!person || protocolNamed(protocol).instances?.inputs !== 'first') return seats;
+  return [person, ...seats.filter((id) => id !== person)];
+}
+
+const leads = ({ summary, stale, condition }: SeatView): boolean =>
+  !stale && condition === 'running' && summary?.role === 'leader';
+
+/** The last bot that votes. One that leads is chosen only if there is no other. */
+export function botToReplace(seats: readonly SeatView[]): NamedMember | null {
+  const bots = seats.filter(({ bot, membership }) => bot !== '' && membership === 'voter');
+  const found = bots.findLast((seat) => !leads(seat)) ?? bots.at(-1);
+  return found ? { id: found.id, name: found.name } : null;
+}
+
+/** Gives `person` the seat of `bot`, in one membership change, so that the number of voters stays the same. */
+export function seatTransferRequest(
+  { voters, learners }: Pick<Membership, 'voters' | 'learners'>,
+  { person, bot }: { readonly person: MemberId; readonly bot: MemberId },
+): OperatorRequest {
+  return {
+    type: 'changeMembership',
+    voters: voters.map((id) => (id === bot ? person : id)),
+    learners: learners.filter((id) => id !== person),
+  };
+}

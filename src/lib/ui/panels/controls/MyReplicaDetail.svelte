@@ -1,0 +1,26 @@
+<script lang="ts">
+  import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
+  import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import type { ControlsView } from './view.ts';
+
+  /** What a protocol without clients shows a person of the own replica. */
+  interface Props {
+    readonly view: ControlsView;
+    readonly operate: (operation: OperatorRequest) => void;
+  }
+  const { view, operate }: Props = $props();
+  const { seats } = $derived(view);
+  const room = getRoomProtocol();
+  const { mine } = $derived(room.screen);
+  const seat = $derived(seats.find((one) => one.mine));
+</script>
+
+{#if mine && seat}
+  {#key mine}
+    {#await mine() then { default: Mine }}
+      <Mine {seat} {seats} switches={view.header.switches} {operate} />
+    {:catch}
+      <p class="small soft">This protocol’s picture could not be loaded.</p>
+    {/await}
+  {/key}
+{/if}

@@ -1,0 +1,57 @@
+<script lang="ts">
+  import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+  import { eraColour } from '#ui/base/kit/colours.ts';
+  import Text from '#ui/base/translation/Text.svelte';
+  import { batchText } from '#ui/cluster/model/batch-text.ts';
+  import type { SeatView } from '#ui/cluster/model/seat.ts';
+  import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import { describeLogProgress } from '#ui/cluster/model/seat-text.ts';
+
+  /** What a step by hand may change in this tab's replica: the end of its log, and its vote. */
+  interface Props {
+    readonly summary: ReplicaSummary;
+    readonly seats: readonly SeatView[];
+  }
+  const { summary, seats }: Props = $props();
+  const room = getRoomProtocol();
+  const terms = $derived(room.screen.terms);
+  const vote = $derived(seats.find(({ id }) => id === summary.votedFor)?.name ?? 'still free');
+</script>
+
+<p class="small soft number">
+  {#each summary.log.slice(-4) as { index, term, batch } (index)}
+    <b
+      class:open={index > summary.commitIndex}
+      style:background={eraColour(term, terms.firstEra)}
+      title={batchText(batch)}
+      aria-hidden="true"
+    >
+      <Text value={terms.eraMark(term)} />
+    </b>
+  {/each}
+  <Text value={describeLogProgress(summary, terms)} />
+</p>
+{#if terms.votedFor !== null}
+  <p class="small soft number">
+    <Text value="Vote in {terms.era} {summary.term}:" /> <strong><Text value={vote} /></strong>
+  </p>
+{/if}
+
+<style>
+  p {
+    margin-top: var(--s1);
+  }
+
+  b {
+    display: inline-block;
+    margin-right: 3px;
+    padding: 0 6px;
+    color: var(--on-term);
+    border: 1px solid var(--ink);
+    border-radius: 4px;
+  }
+
+  .open {
+    border-style: dashed;
+  }
+</style>

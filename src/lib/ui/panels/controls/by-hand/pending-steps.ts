@@ -1,0 +1,94 @@
+/**
+ * The messages and timers that wait for one replica while a person takes its steps by hand. `room-steps.ts` makes this list
+ * in a frozen room, and `ui/screens/alone/by-hand/pending-steps.ts` in a simulated cluster. `Step` is what a press does there.
+ */
+import type { MessageSummary } from '#protocols/shared/contract/summary.ts';
+import type { Terms } from '#protocols/shared/contract/terms.ts';
+import { formatLatency } from '#ui/base/kit/text/durations.ts';
+
+export interface PendingStepsView<Step> {
+  /** Oldest first. */
+  readonly messages: readonly PendingMessageView<Step>[];
+  /** Includes the messages that are not shown, because too many wait. */
+  readonly total: number;
+  readonly timers: readonly PendingTimerView<Step>[];
+}
+
+export interface PendingMessageText {
+  /** Addressed to the receiver: `Ben asks for your vote`. */
+  readonly title: string;
+  /** `RequestVote: term 3, lastLogIndex 4`. */
+  readonly text: string;
+  /** Its term or view; `null`: it has none. */
+  readonly era: number | null;
+}
+
+/** What a network can do to a message instead of delivering it. */
+export type MessageFault = 'drop' | 'repeat' | 'hold' | 'release';
+
+export interface PendingMessageView<Step> extends PendingMessageText {
+  readonly id: number;
+  readonly isHeld: boolean;
+  /** `null` while its receiver does not run. */
+  readonly deliver: Step | null;
+  /** Only the simulator offers these. In a room, a message that waits has already crossed the network. */
+  readonly faults: readonly { readonly type: MessageFault; readonly step: Step }[];
+}
+
+export interface PendingTimerView<Step> {
+  /** As the protocol calls it; empty for the timer of the client. */
+  readonly name: string;
+  /** What happens when it expires: `Stand for election`. */
+  readonly does: string;
+  /** `in 1.2 s`. */
+  readonly note: string;
+  readonly expire: Step;
+}
+
+/** One message of a replica. `fields`: `term 3, lastLogIndex 4`. */
+export interface DescribedMessage {
+  readonly summary: MessageSummary;
+  readonly fields: string;
+}
+
+/** For messages that `sender` has sent together. */
+export function describePendingMessages(
+  terms: Terms,
+  sender: string,
+  messages: readonly DescribedMessage[],
+): PendingMessageText {
+  const verbs = messages.map(({ summary }) => terms.says?.(summary) ?? `sends ${summary.name}`);
+  const texts = messages.map(({ summary: { name, term }, fields }) => {
+    if (fields !== '') return `${name}: ${fields}`;
+    return term === null ? name : `${name}: ${terms.era} ${term}`;
+  });
+  return {
+    title: `${sender} ${[...new Set(verbs)].join(', ')}`,
+    text: texts.join('; '),
+    era: messages[0]?.summary.term ?? null,
+  };
+}
+
+/** What a replica does when the timer expires: `Stand for election`. */
+export function timerActionText(terms: Terms, timer: string): string {
+  return terms.timers[timer]?.does ?? `Timer “${timer}”`;
+}
+
+export function replicaTimerView<Step>(
+  terms: Terms,
+  timer: string,
+  leftMs: number,
+  expire: Step,
+): PendingTimerView<Step> {
+  return {
+    name: timer,
+    does: timerActionText(terms, timer),
+    note: `in ${formatLatency(leftMs)}`,
+    expire,
+  };
+}
+
+/** The timer of a client that has commands without an answer. */
+export function clientTimerView<Step>(expire: Step): PendingTimerView<Step> {
+  return { name: '', does: 'Send commands again', note: 'client', expire };
+}

@@ -1,0 +1,74 @@
+/** By hand, in a frozen room: the steps that a person can take next for their own replica. */
+import type { Terms } from '#protocols/shared/contract/terms.ts';
+import { protocolNamed } from '#protocols/registry.ts';
+import type { CommandHistoryEntry } from '#ui/cluster/model/events/command-history.ts';
+import type { RoomSession } from '#runtime/room/session.ts';
+import { messageDescriptionSchema, descriptionText } from '#runtime/tab/message-description.ts';
+import type { ManualStep, WaitingMessage } from '#runtime/tab/replica/waiting-input.ts';
+import { ForeignTextTagger } from '#ui/cluster/model/foreign/tagger.ts';
+import { nameTag } from '#ui/cluster/model/foreign/tags.ts';
+import {
+  clientTimerView,
+  describePendingMessages,
+  replicaTimerView,
+  type PendingMessageText,
+  type PendingMessageView,
+  type PendingStepsView,
+} from './pending-steps.ts';
+
+/**
+ * `null` unless the room is played by hand. Nothing waits for a replica that does not run.
+ *
+ * @param commands those of this tab's client
+ */
+export function pendingStepsInRoom(
+  session: RoomSession,
+  commands: readonly CommandHistoryEntry[],
+): PendingStepsView<ManualStep> | null {
+  const { run, freeze, machine } = session;
+  if (!run || !freeze.isByHand) return null;
+  const isUnanswered = commands.some(({ state }) => state === 'waiting');
+  const ofClient = isUnanswered ? [clientTimerView<ManualStep>({ type: 'retry' })] : [];
+  if (!run.waiting || machine?.condition !== 'running') {
+    return { messages: [], total: 0, timers: ofClient };
+  }
+  const { terms } = protocolNamed(run.setting.protocol);
+  const tagging = new ForeignTextTagger(session.moderation);
+  const messages = run.waiting.messages.map((message): PendingMessageView<ManualStep> => ({
+    ...describeWaitingMessage(message, terms, tagging),
+    id: message.id,
+    isHeld: false,
+    deliver: { type: 'deliver', ids: [message.id] },
+    faults: [],
+  }));
+  const ofReplica = run.waiting.timers.map(({ name, leftTicks }) =>
+    replicaTimerView<ManualStep>(terms, name, leftTicks, { type: 'expire', timer: name }),
+  );
+  return { messages, total: run.waiting.total, timers: [...ofReplica, ...ofClient] };
+}
+
+/** Unlike in the simulator, commands and the person's own operator requests wait too. */
+function describeWaitingMessage(
+  message: WaitingMessage,
+  terms: Terms,
+  tagging: ForeignTextTagger,
+): PendingMessageText {
+  const { from, what } = message;
+  const writer = what === 'requests' ? from : null;
+  const text = descriptionText(
+    tagging.data(messageDescriptionSchema, message.description, from, writer),
+  );
+  if (what === 'requests') return { title: `A command of ${nameTag(from)}`, text, era: null };
+  if (what === 'operation') {
+    return { title: terms.decision ? 'Your choice' : 'Your order as the leader', text, era: null };
+  }
+  return describePendingMessages(terms, nameTag(from), [{ summary: what, fields: text }]);
+}
+
+/** Takes a step, and broadcasts that, so that the freeze does not lapse. */
+export function stepByHand({ run, freeze, router }: RoomSession, step: ManualStep): void {
+  if (!freeze.isByHand) return;
+  run?.step(step);
+  freeze.prolong();
+  router.broadcast({ type: 'stepped' });
+}

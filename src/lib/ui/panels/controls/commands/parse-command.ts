@@ -1,0 +1,115 @@
+/** Parses and validates the one-line language of the command bar. */
+import * as v from 'valibot';
+import type { Served } from '#protocols/shared/contract/client.ts';
+import { partsOfWording } from '#protocols/shared/contract/command-text.ts';
+import {
+  definitionOf,
+  fieldIn,
+  fieldsOf,
+  type StoreCommand,
+  storeOps,
+  textsIn,
+} from '#protocols/shared/contract/commands.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { ClientCommand } from '#runtime/controls/actions.ts';
+
+export type ParsedCommand =
+  | { readonly ok: true; readonly command: ClientCommand }
+  | { readonly ok: false; readonly error: string };
+
+const alternatives = new Intl.ListFormat('en-GB', { type: 'disjunction' });
+const fail = (error: string): ParsedCommand => ({ ok: false, error });
+
+/** Sample commands for the quick buttons, in a room with these read modes. */
+export function sampleCommandsFor(ways: readonly Served[]): readonly string[] {
+  const [mode] = ways.filter((one) => one === 'index' || one === 'quorum');
+  const outside = mode ? [`get colour by ${mode}`] : [];
+  return ['put colour = teal', 'get colour', ...outside, 'cas colour = teal -> plum'];
+}
+
+/** How to type a command: `cas key = old -> new`. */
+export function commandUsageOf(op: StoreCommand['op']): string {
+  const wordFor = (name: string): string =>
+    fieldsOf(op).find((field) => field.name === name)?.placeholder ?? name;
+  const { head, fields } = partsOfWording(definitionOf(op).typed);
+  return head + fields.map(({ name, after }) => wordFor(name) + after).join('');
+}
+
+/** The help for a line that begins with a command's name and a space. */
+export function commandHelpFor(line: string): string | undefined {
+  const op = storeOps.find((name) => line.startsWith(`${name} `));
+  return op && definitionOf(op).help;
+}
+
+/**
+ * Reads a command as its row in the table of commands says, such as `cas colour = teal -> plum`. A `get` may end with
+ * its read mode: `get colour by index`.
+ *
+ * @param ways the read modes that the room's protocol supports
+ */
+export function parseCommand(line: string, ways: readonly Served[]): ParsedCommand {
+  const [, name = '', rest = ''] = /^\s*(\S+)(?:\s+(.*\S))?\s*$/s.exec(line) ?? [];
+  const op = storeOps.find((known) => known.toLowerCase() === name.toLowerCase());
+  if (!op) return fail(`Start with ${alternatives.format(storeOps)}.`);
+  if (op === 'get') return parseGet(rest, ways);
+  const texts = fieldTexts(op, rest);
+  return texts
+    ? validateCommand(commandFromFields(op, texts))
+    : fail(`Write it as: ${commandUsageOf(op)}`);
+}
+
+/** Reads `colour` or `colour by lease`. Without a mode, the read goes through the log. */
+function parseGet(rest: string, ways: readonly Served[]): ParsedCommand {
+  const [, key = rest, mode = 'log'] = /^(.+)\s+by\s+(\S+)$/s.exec(rest) ?? [];
+  const read = ways.find((known) => known === mode.toLowerCase());
+  if (!read) return fail(`This room can read by ${alternatives.format(ways)}.`);
+  return validateCommand({ op: 'get', key, read });
+}
+
+/** Divides what follows the command's name at the first of each separator; `null` if one is missing. */
+function fieldTexts(op: StoreCommand['op'], operands: string): CommandFieldValues | null {
+  const texts: Record<string, string> = {};
+  let rest = operands;
+  for (const { name, after } of partsOfWording(definitionOf(op).typed).fields) {
+    // A sign such as `=` needs no spaces around it, but a word does.
+    const separator = /^ [^\w ]+ $/.test(after) ? after.trim() : after;
+    const end = separator === '' ? rest.length : rest.indexOf(separator);
+    if (end < 0) return null;
+    texts[name] = rest.slice(0, end).trim();
+    rest = rest.slice(end + separator.length).trimStart();
+  }
+  return texts;
+}
+
+/** What a person typed, by the names of the fields. */
+export type CommandFieldValues = Readonly<Record<string, string>>;
+
+/** @param read how a `get` is served */
+export function commandFromFields(
+  op: StoreCommand['op'],
+  texts: CommandFieldValues,
+  read: Served = 'log',
+): ClientCommand {
+  const fields = fieldsOf(op).map(({ name, fromText }) => [name, fromText(texts[name] ?? '')]);
+  return { op, ...Object.fromEntries(fields), ...(op === 'get' && { read }) } as ClientCommand;
+}
+
+/** Checks a command against the limits of the replicas before it is sent. */
+export function validateCommand(command: ClientCommand): ParsedCommand {
+  const keys = textsIn(command, 'key');
+  const values = textsIn(command, 'value');
+  if (keys.includes('')) return fail('Enter a key.');
+  if (keys.some((key) => key.length > limits.keyCharactersMax)) {
+    return fail(`A key has at most ${limits.keyCharactersMax} characters.`);
+  }
+  if (values.some((value) => value.length > limits.valueCharactersMax)) {
+    return fail(`A value has at most ${limits.valueCharactersMax} characters.`);
+  }
+  if ([...keys, ...values].some((text) => /\p{Surrogate}/u.test(text))) {
+    return fail('This text contains a broken character.');
+  }
+  const invalid = fieldsOf(command.op).find(
+    ({ name, schema }) => !v.is(schema, fieldIn(command, name)),
+  );
+  return invalid ? fail(`“${invalid.label}” is not valid.`) : { ok: true, command };
+}

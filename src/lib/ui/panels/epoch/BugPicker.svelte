@@ -1,0 +1,68 @@
+<script lang="ts">
+  import type { ProtocolName } from '#protocols/registry.ts';
+  import Text from '#ui/base/translation/Text.svelte';
+  import { loadBugChoices, type BugChoice } from '#ui/cluster/lies/lie-and-bug-menus.ts';
+
+  /** Makes an epoch a lab: all its replicas make one classic mistake. The list of mistakes is loaded on request. */
+  interface Props {
+    readonly protocol: ProtocolName;
+    readonly chosen: string | null;
+    /** `needs`: the switches that the bug needs to show itself. */
+    readonly onChoose: (bug: string | null, needs: readonly string[]) => void;
+  }
+  const { protocol, chosen, onChoose }: Props = $props();
+  const id = $props.id();
+
+  let choices = $state.raw<readonly BugChoice[] | null>(null);
+  let problem = $state('');
+  const bug = $derived(choices?.find(({ name }) => name === chosen) ?? null);
+
+  function choose(name: string) {
+    const needs = choices?.find((choice) => choice.name === name)?.switches ?? [];
+    onChoose(name || null, needs);
+  }
+
+  async function open() {
+    try {
+      choices = await loadBugChoices(protocol);
+    } catch {
+      problem = 'The list of bugs could not be loaded.';
+    }
+  }
+</script>
+
+<fieldset>
+  <legend>Lab</legend>
+  {#if choices === null}
+    <button type="button" onclick={open}>Plant a bug in every replica…</button>
+    {#if problem}<p class="small" role="status"><Text value={problem} /></p>{/if}
+  {:else}
+    <label class="small" for="{id}-bug">The mistake that every replica makes</label>
+    <select
+      id="{id}-bug"
+      value={chosen ?? ''}
+      onchange={({ currentTarget }) => choose(currentTarget.value)}
+    >
+      <option value="">None: honest replicas</option>
+      {#each choices as { name, title } (name)}
+        {#key title}<option value={name}>{title}</option>{/key}
+      {/each}
+    </select>
+    <p class="small soft" role="status">
+      {#if bug}
+        <Text
+          value="Breaks {bug.breaks}. Seen in: {bug.seenIn}. Everybody sees that this room is a
+          lab."
+        />
+      {:else}
+        <Text value="No bug is planted." />
+      {/if}
+    </p>
+  {/if}
+</fieldset>
+
+<style>
+  select {
+    width: 100%;
+  }
+</style>

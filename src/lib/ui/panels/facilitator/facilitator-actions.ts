@@ -1,0 +1,146 @@
+/**
+ * The facilitator's actions. The lobby, the controls of a running room, *People* and lessons all call them. Most
+ * actions publish a new room config (room/config). Errors are shown as sentences.
+ */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { PaceChoice } from '#protocols/shared/contract/timing.ts';
+import type { RoomProtocolName } from '#protocols/registry.ts';
+import type { Door } from '#signaling/rules/signed-policy.ts';
+import type { PartitionSides } from '#runtime/room/config/room-config.ts';
+import { promoteGuests } from '#runtime/room/entry/promote-guests.ts';
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
+import type { GroupMember } from '#runtime/room/epoch/group-split.ts';
+import { seatTransferRequest, type SeatTransfer } from '#ui/panels/bots/bot-seats.ts';
+import { hallStatusOf } from '#ui/cluster/status/hall.ts';
+import { type ModerationActions, moderationActionsOf } from './moderation-actions.ts';
+import {
+  plannedVoters,
+  changeVoters,
+  type SeatingActions,
+  seatingActionsOf,
+} from './seating-actions.ts';
+import {
+  type EpochChoice,
+  firstEpochChoice,
+  firstEpochGuests,
+} from '#ui/panels/epoch/epoch-choice.ts';
+
+/** Each action resolves when its change is written. A failure is shown on the screen. */
+export interface FacilitatorActions extends ModerationActions, SeatingActions {
+  chooseProtocol(protocol: RoomProtocolName): Promise<void>;
+  /** One of the protocol's switches, by its name. */
+  turnSwitch(name: string, on: boolean): Promise<void>;
+  chooseProfile(profile: PaceChoice): Promise<void>;
+  /** Starts the first epoch with everybody who wants a seat, up to the protocol's maximum. A hall fills it up. */
+  start(): Promise<void>;
+  /** An epoch that carries the state may still wait when this resolves: see `RoomHeader.nextEpoch`. */
+  newEpoch(plan: EpochChoice): Promise<void>;
+  /** Sends everybody drawn to the room of its group. */
+  split(groups: readonly (readonly GroupMember[])[]): Promise<void>;
+  /** Calls the groups back to this room. */
+  callBack(): Promise<void>;
+  freeze(frozen: boolean): Promise<void>;
+  /** Everybody takes the steps of their own replica, until the next `freeze`. */
+  playByHand(): Promise<void>;
+  /** Cuts all links between the two sides. */
+  partition(sides: PartitionSides): Promise<void>;
+  healAll(): Promise<void>;
+  setEntry(entry: Door['entry']): Promise<void>;
+  /** Approves guests who wait, or undoes their removal. */
+  admit(guests: readonly MemberId[]): Promise<void>;
+  /** Removes many guests. Newcomers then need approval. */
+  removeAll(guests: readonly MemberId[]): Promise<void>;
+  /** Whether people may have their own replicas lie. */
+  allowLies(allowed: boolean): Promise<void>;
+  /** Whether the room is recorded. */
+  record(recorded: boolean): Promise<void>;
+  remove(member: MemberId): Promise<void>;
+  /** So many more bots live in this tab. */
+  addBots(more: number): Promise<void>;
+  /** A person gets the seat of a bot, which leaves. */
+  giveSeat(transfer: SeatTransfer): Promise<void>;
+  /** Founder only: makes a member a deputy. */
+  delegate(member: MemberId): Promise<void>;
+  /** Founder only: makes a deputy a guest again. */
+  withdraw(deputy: MemberId): Promise<void>;
+  /** Founder only: shows a code for a second device; makes the device that sent it a deputy. */
+  offerPairing(): void;
+  confirmPairing(): Promise<void>;
+  /** On the second device: sends that code. */
+  askPairing(code: string): void;
+  /** Gives up, on either device. */
+  endPairing(): void;
+}
+
+/** @param onProblem shows a sentence to the person; an empty one clears it. */
+export function facilitatorActionsOf(
+  handle: RoomHandle,
+  onProblem: (problem: string) => void,
+): FacilitatorActions {
+  const { facilitator, door, session } = handle;
+  const { pairing } = session;
+
+  /** The choices of the lobby that are still being written. A start must not overtake them. */
+  let choices: Promise<unknown> = Promise.resolve();
+  const beforeStart = <T>(choice: Promise<T>): Promise<T> => {
+    choices = Promise.allSettled([choices, choice]);
+    return choice;
+  };
+
+  const newEpoch = async (choice: EpochChoice): Promise<void> => {
+    onProblem('');
+    const outcome = await facilitator.epochs.order(choice);
+    if (!outcome.ok) onProblem(outcome.error);
+  };
+
+  return {
+    ...moderationActionsOf(handle),
+    ...seatingActionsOf(handle),
+    newEpoch,
+    chooseProtocol: (protocol) => beforeStart(facilitator.setProtocol(protocol)),
+    turnSwitch: (name, on) => beforeStart(facilitator.turnSwitch(name, on)),
+    chooseProfile: (profile) => beforeStart(facilitator.setProfile(profile)),
+    split: (groups) => facilitator.split(groups),
+    callBack: () => facilitator.callBack(),
+    freeze: (frozen) => facilitator.freeze(frozen),
+    playByHand: () => facilitator.playByHand(),
+    partition: (sides) => facilitator.partition(sides),
+    healAll: () => facilitator.healAll(),
+    setEntry: (entry) => door.setEntry(entry),
+    admit: (guests) => door.admit(guests),
+    removeAll: (guests) => door.removeAll(guests),
+    allowLies: (allowed) => facilitator.allowLies(allowed),
+    record: (recorded) => facilitator.record(recorded),
+    delegate: (member) => facilitator.delegate(member),
+    withdraw: (deputy) => facilitator.withdraw(deputy),
+    offerPairing: () => pairing.offer(),
+    confirmPairing: () => pairing.confirm(),
+    askPairing: (code) => pairing.ask(code),
+    endPairing: () => pairing.end(),
+    async start() {
+      await choices;
+      const guests = firstEpochGuests(session, hallStatusOf(handle));
+      if (guests.length > 0) await promoteGuests(handle, guests);
+      await newEpoch(firstEpochChoice(session));
+    },
+    async remove(member) {
+      if (!(await handle.bots.remove(member))) await door.remove(member);
+    },
+    async addBots(more) {
+      onProblem((await beforeStart(handle.bots.add(more))) ?? '');
+    },
+    async giveSeat({ person, bot, by }) {
+      const { run } = session;
+      if (!run) return;
+      const change = { person: person.id, bot: bot.id };
+      const leader = handle.bots.sessions.find(({ id }) => id === by);
+      // An epoch that waits has its own roster, and would undo a change of this one.
+      if (leader && !session.roomConfig?.next) {
+        const operation = seatTransferRequest(run.membership, change);
+        return leader.controls.perform({ type: 'operate', operation });
+      }
+      const voters = plannedVoters(session).map((id) => (id === bot.id ? person.id : id));
+      onProblem(await changeVoters(handle, [...new Set(voters)]));
+    },
+  };
+}

@@ -1,0 +1,83 @@
+/** The facilitator's actions for names, values and the wall. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { nameRuleText, parseName } from '#signaling/rules/names.ts';
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
+import { randomNameFor } from '#runtime/room/moderation/random-names.ts';
+import { TakenNames } from '#runtime/room/moderation/name-table.ts';
+import {
+  assignRandomNames,
+  hideTexts,
+  transferName,
+  renameMember,
+  unhideTexts,
+} from '#runtime/room/moderation/moderation-config.ts';
+import type { ReturningMember } from '#runtime/room/moderation/second-device.ts';
+import { hideableTextsOf, type HideableText } from '#ui/cluster/model/foreign/hideable-texts.ts';
+
+export interface ReturningMemberView extends ReturningMember {
+  /** As screens show `id`, and as they show `was`. */
+  readonly name: string;
+  readonly nameBefore: string;
+  /** Whether the first device is connected. */
+  readonly isStillHere: boolean;
+}
+
+export interface ModerationActions {
+  /** Gives `member` a drawn name that nobody has. */
+  drawName(member: MemberId): Promise<void>;
+  /** Gives `member` a name that the facilitator typed. Resolves to what is wrong with it; empty if nothing is. */
+  rename(member: MemberId, typed: string): Promise<string>;
+  /** `member` has the name again that they typed. */
+  restoreName(member: MemberId): Promise<void>;
+  /** `member` is the person who was `was` on another device, and gets that name and score. */
+  passOn(was: MemberId, member: MemberId): Promise<void>;
+  /** The members that seem to be such a person. */
+  returners(): readonly ReturningMemberView[];
+  /** Whether the room draws all names. */
+  drawNames(drawn: boolean): Promise<void>;
+  /** The keys and values that can be hidden now. */
+  written(): readonly HideableText[];
+  /** Whether all screens hide the keys and values with these fingerprints. */
+  hide(fingerprints: readonly string[], hidden: boolean): Promise<void>;
+  blankWall(blank: boolean): Promise<void>;
+}
+
+export function moderationActionsOf({ facilitator, session, hall }: RoomHandle): ModerationActions {
+  const { moderation, members } = session;
+  return {
+    drawName(member) {
+      const taken = new TakenNames(moderation.names.values());
+      const name = randomNameFor(member, (word) => taken.has(word));
+      return facilitator.moderate(renameMember(member, name));
+    },
+    async rename(member, typed) {
+      const name = parseName(typed);
+      if (name === null) return nameRuleText;
+      const others = [...moderation.names].flatMap(([id, held]) => (id === member ? [] : held));
+      if (new TakenNames(others).has(name)) return 'This name is not free. Type another.';
+      await facilitator.moderate(renameMember(member, name));
+      return '';
+    },
+    restoreName: (member) => facilitator.moderate(renameMember(member, null)),
+    passOn: (was, member) =>
+      facilitator.moderate(transferName(was, member, moderation.nameOf(was))),
+    returners: () =>
+      moderation.returners(session.facilitators).map(({ id, was }) => ({
+        id,
+        was,
+        name: moderation.nameOf(id),
+        nameBefore: moderation.nameOf(was),
+        isStillHere:
+          Boolean(members.get(was)?.present) ||
+          hall.guests.some((guest) => guest.id === was && guest.isPresent),
+      })),
+    drawNames(drawn) {
+      const people = members.present().map(({ id }) => id);
+      return facilitator.moderate(drawn ? assignRandomNames(people) : () => ({ drawn: null }));
+    },
+    written: () => hideableTextsOf(moderation, session.id),
+    hide: (fingerprints, hidden) =>
+      facilitator.moderate((hidden ? hideTexts : unhideTexts)(fingerprints)),
+    blankWall: (blank) => facilitator.moderate(() => ({ blank })),
+  };
+}

@@ -1,0 +1,91 @@
+/** The facilitator's actions for the hall: its switch, and seats for its guests outside lessons. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { protocolNamed } from '#protocols/registry.ts';
+import { promoteGuests } from '#runtime/room/entry/promote-guests.ts';
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
+import type { RoomSession } from '#runtime/room/session.ts';
+import { seatOrder } from '#ui/panels/bots/bot-seats.ts';
+import { pluralize } from '#ui/base/kit/text/amounts.ts';
+
+export interface SeatingActions {
+  setHall(isOpen: boolean): Promise<void>;
+  /**
+   * Brings guests from the hall. If a cluster runs, the next epoch keeps its state, and they replace its bots or get
+   * new seats. Resolves to what went wrong; empty if nothing did.
+   */
+  giveSeats(guests: readonly MemberId[]): Promise<string>;
+  /** A member who votes goes when an epoch without it begins. Resolves as {@link giveSeats} does. */
+  sendToHall(member: MemberId): Promise<string>;
+}
+
+/** The voters of the epoch that waits, or else of the running one. So a change of seats keeps those that still wait. */
+export const plannedVoters = ({ roomConfig, run }: RoomSession): readonly MemberId[] =>
+  roomConfig?.next?.draft.roster.map(({ id }) => id) ?? run?.membership.voters ?? [];
+
+const plannedRules = ({ roomConfig, run }: RoomSession) => roomConfig?.next?.draft ?? run?.genesis;
+
+/** Requests an epoch with these voters, and the same rules and state. Resolves to the error; empty if there is none. */
+export async function changeVoters(
+  { session, facilitator }: RoomHandle,
+  voters: readonly MemberId[],
+  toHall: readonly MemberId[] = [],
+): Promise<string> {
+  const rules = plannedRules(session);
+  if (!rules) return '';
+  const { protocol, profile, bug, switches } = rules;
+  const seats = seatOrder(protocol, voters, session.roomConfig?.bots ?? []);
+  const plan = { protocol, profile, seats, bug, switches, toHall };
+  const outcome = await facilitator.epochs.order({ ...plan, state: 'carried' });
+  return outcome.ok ? '' : outcome.error;
+}
+
+export function seatingActionsOf(handle: RoomHandle): SeatingActions {
+  const { session, door } = handle;
+  const voters = (): readonly MemberId[] => plannedVoters(session);
+
+  /** The voters after `people` have come. Bots go first, and the last of them first. */
+  function votersWith(people: readonly MemberId[]): readonly MemberId[] {
+    const bots = voters().filter((id) => session.roomConfig?.bots.some((bot) => bot.id === id));
+    const replaced = bots.toReversed().slice(0, people.length);
+    return [...new Set([...voters().filter((id) => !replaced.includes(id)), ...people])];
+  }
+
+  /** Guests take up to 20 s to arrive. Meanwhile this key stores their ids, so that the request survives a reload. */
+  const awaitedKey = `synod-awaited/${session.options.code}/${session.id}`;
+  const { tabStorage } = session.options.platform;
+
+  async function bringAndSeat(guests: readonly MemberId[]): Promise<string> {
+    tabStorage.set(awaitedKey, guests.join());
+    const arrived = await promoteGuests(handle, guests);
+    const unseated = arrived.filter((id) => !voters().includes(id));
+    const problem = unseated.length > 0 ? await changeVoters(handle, votersWith(unseated)) : '';
+    tabStorage.drop(awaitedKey);
+    const late = guests.length - arrived.length;
+    return problem || (late > 0 ? `${pluralize(late, 'guest')} did not connect in time.` : '');
+  }
+
+  // For a guest who is still in the hall, the request has had no effect.
+  const awaited = tabStorage.get(awaitedKey)?.split(',') ?? [];
+  tabStorage.drop(awaitedKey);
+  const brought = session.door.hall?.members.filter((id) => awaited.includes(id)) ?? [];
+  if (brought.length > 0) void bringAndSeat(brought);
+
+  return {
+    setHall: (isOpen) => (isOpen ? door.openHall() : door.closeHall()),
+    async giveSeats(guests) {
+      const rules = plannedRules(session);
+      const protocol = rules && protocolNamed(rules.protocol);
+      if (protocol && votersWith(guests).length > protocol.votersMax) {
+        return `${protocol.title} has at most ${protocol.votersMax} seats. Send somebody to the hall first.`;
+      }
+      return bringAndSeat(guests);
+    },
+    async sendToHall(member) {
+      const others = voters().filter((id) => id !== member);
+      const votes = [...voters(), ...(session.run?.membership.voters ?? [])].includes(member);
+      if (votes) return changeVoters(handle, others, [member]);
+      await door.sendToHall([member]);
+      return '';
+    },
+  };
+}

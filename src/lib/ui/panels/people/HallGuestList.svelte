@@ -1,0 +1,116 @@
+<script lang="ts">
+  import type { MemberId } from '#protocols/shared/contract/ids.ts';
+  import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
+  import { pluralize } from '#ui/base/kit/text/amounts.ts';
+  import Text from '#ui/base/translation/Text.svelte';
+  import type { HallGuestView, HallStatus } from '#ui/cluster/status/hall.ts';
+  import { personViewOfGuest, findHallGuests } from './people-view.ts';
+  import PersonRow from './PersonRow.svelte';
+
+  /** The guests of the hall in the sheet *People*. There may be a thousand, so it lists a few and has a search. */
+  interface Props {
+    readonly hall: HallStatus;
+    readonly actions: FacilitatorActions;
+    /** Whether the hall must not read names. */
+    readonly isMasked: boolean;
+  }
+  const { hall, actions, isMasked }: Props = $props();
+
+  const shownMax = 20;
+  /** Hands that one press serves. */
+  const servedMax = 5;
+  let query = $state('');
+  const found = $derived(findHallGuests(hall, query));
+  const served = $derived(hall.hands.slice(0, servedMax));
+  const maySeat = $derived(hall.isOpen && !hall.isInLesson);
+
+  let isSeating = $state(false);
+  let problem = $state('');
+  async function seat(guests: readonly MemberId[]) {
+    isSeating = true;
+    problem = await actions.giveSeats(guests);
+    isSeating = false;
+  }
+
+  const remarksOf = ({ isHandRaised, isWatching, isFlooding }: HallGuestView): string[] =>
+    [
+      isHandRaised && 'hand raised',
+      isWatching && 'a screen',
+      isFlooding && 'sends too much',
+    ].filter((remark) => remark !== false);
+</script>
+
+<section class="stack" aria-labelledby="people-hall">
+  <h3 id="people-hall">
+    In the hall
+    <span class="soft number">
+      <Text value="{hall.count} here, {pluralize(hall.hands.length, 'hand')} raised" />
+    </span>
+  </h3>
+  {#if hall.isInLesson}
+    <p class="small soft">Each lesson gives out the seats. Raised hands count there.</p>
+  {:else if maySeat && served.length > 0}
+    <button class="primary" type="button" disabled={isSeating} onclick={() => seat(served)}>
+      <Text
+        value={served.length === 1
+          ? 'Give a seat to the raised hand'
+          : `Give seats to the first ${served.length} raised hands`}
+      />
+    </button>
+  {/if}
+  <p class="small" class:tone-fail={!isSeating} role="status">
+    {#if isSeating}<Text value="Their devices connect to the others…" />
+    {:else if problem}<Text value={problem} />{/if}
+  </p>
+  <input
+    type="search"
+    aria-label="Find somebody in the hall"
+    placeholder="Find by name"
+    autocomplete="off"
+    bind:value={query}
+  />
+  <ul>
+    {#each found.slice(0, shownMax) as guest (guest.id)}
+      {@const mayCome = maySeat && guest.isPresent && !guest.isWatching && !isSeating}
+      <PersonRow
+        person={personViewOfGuest(guest)}
+        remarks={remarksOf(guest)}
+        move={mayCome ? { label: 'Give a seat', press: () => void seat([guest.id]) } : null}
+        {actions}
+        {isMasked}
+      />
+    {/each}
+  </ul>
+  {#if found.length > shownMax}
+    <p class="small soft">
+      <Text value="And {found.length - shownMax} more. Find them by name." />
+    </p>
+  {:else if found.length === 0 && query !== ''}
+    <p class="small soft">Nobody in the hall has such a name.</p>
+  {/if}
+</section>
+
+<style>
+  section {
+    grid-template-columns: minmax(0, 1fr);
+  }
+
+  h3 {
+    font-size: var(--t-m);
+  }
+
+  h3 span {
+    margin-left: var(--s1);
+    font-weight: var(--regular);
+  }
+
+  [role='status']:empty {
+    display: none;
+  }
+
+  ul {
+    max-height: 44dvh;
+    overflow-y: auto;
+    border-bottom: 1px solid var(--line);
+  }
+</style>

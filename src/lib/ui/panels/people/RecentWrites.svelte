@@ -1,0 +1,86 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import type { ModerationActions } from '#ui/panels/facilitator/moderation-actions.ts';
+  import { hiddenText } from '#ui/cluster/model/foreign/filter.ts';
+  import { getTextFilter } from '#ui/cluster/model/foreign/filter-context.ts';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
+  import { maskText } from './people-view.ts';
+
+  /** The latest keys and values with their writers. The list stands still, so that no row moves under a finger. */
+  interface Props {
+    /** The fingerprints of all that the facilitator has hidden. */
+    readonly hidden: readonly string[];
+    readonly actions: Pick<ModerationActions, 'written' | 'hide'>;
+    /** Whether the hall must not read them. */
+    readonly isMasked: boolean;
+  }
+  const { hidden, actions, isMasked }: Props = $props();
+  const filterText = getTextFilter();
+
+  const rowsAtFirst = 4;
+  const kinds = { key: 'key', value: 'value', words: 'words of a replica' } as const;
+
+  let written = $state.raw(untrack(() => actions.written()));
+  let isLong = $state(false);
+  const first = $derived(written.filter(({ kind }) => kind !== 'words').slice(0, rowsAtFirst));
+  const rows = $derived(filterText(isLong ? written : first));
+</script>
+
+<section aria-labelledby="people-written">
+  <div class="row spread">
+    <h3 id="people-written">Latest keys and values</h3>
+    <button class="quiet compact" type="button" onclick={() => (written = actions.written())}>
+      <Icon name="restart" size={16} />Refresh
+    </button>
+  </div>
+  <ul>
+    {#each rows as { text, kind, by, fingerprints } (fingerprints[0])}
+      {@const isHidden = hidden.includes(fingerprints[0] ?? '')}
+      {@const label = isMasked && text !== hiddenText ? maskText(text) : text}
+      <li class="listed">
+        <div>
+          <bdi
+            translate={text === hiddenText ? undefined : 'no'}
+            class="mono"
+            class:soft={text === hiddenText}
+          >
+            <Text value={label} />
+          </bdi>
+          <span class="small soft"><Text value="{kinds[kind]} {isMasked ? '' : by}" /></span>
+        </div>
+        {#if isHidden || text !== hiddenText}
+          <button
+            type="button"
+            aria-label={isHidden ? `Show the ${kinds[kind]} again` : `Hide ${label}`}
+            onclick={() => actions.hide(fingerprints, !isHidden)}
+          >
+            <Text value={isHidden ? 'Show' : 'Hide'} />
+          </button>
+        {/if}
+      </li>
+    {:else}
+      <li class="listed small soft">Nobody has written anything yet.</li>
+    {/each}
+  </ul>
+  {#if written.length > first.length}
+    <button
+      class="quiet compact all"
+      type="button"
+      aria-expanded={isLong}
+      onclick={() => (isLong = !isLong)}
+    >
+      <Text value={isLong ? 'List only the latest' : `List all ${written.length}`} />
+    </button>
+  {/if}
+</section>
+
+<style>
+  h3 {
+    font-size: var(--t-m);
+  }
+
+  .all {
+    width: 100%;
+  }
+</style>

@@ -1,0 +1,99 @@
+<script lang="ts">
+  import type { Attachment } from 'svelte/attachments';
+  import type { PairingView } from '#ui/cluster/status/facilitation.ts';
+  import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
+  import { pairingUrl } from '#ui/base/addresses/addresses.ts';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import QrCode from '#ui/base/kit/QrCode.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
+
+  /** The founder's side of adding a second device: a code on request, then a number to compare. */
+  interface Props {
+    readonly pairing: PairingView;
+    readonly inviteUrl: string;
+    /** Whether the room has left its lobby. */
+    readonly isRunning: boolean;
+    readonly actions: Pick<FacilitatorActions, 'offerPairing' | 'confirmPairing' | 'endPairing'>;
+    /** A name as this screen may show it. */
+    readonly displayName: (name: string) => string;
+  }
+  const { pairing, inviteUrl, isRunning, actions, displayName }: Props = $props();
+
+  // A code that nobody can see must not stay valid.
+  $effect(() => () => actions.endPairing());
+
+  /** The button that was pressed is gone, and the step may begin below the edge of a phone. */
+  const reached: Attachment<HTMLElement> = (step) => {
+    step.focus({ preventScroll: true });
+    step.scrollIntoView({ block: 'nearest' });
+  };
+</script>
+
+{#if pairing.step === 'offering'}
+  <div class="step stack" role="group" aria-label="Second device" tabindex="-1" {@attach reached}>
+    <p>Scan this with <strong>your own</strong> second device.</p>
+    <div class="qr">
+      <QrCode text={pairingUrl(inviteUrl, pairing.code)} label="QR code for your second device" />
+    </div>
+    <p class="small">
+      <Text
+        value="Or join the room there, and type this code under
+        “{isRunning ? 'Facilitators' : 'More'}”:"
+      />
+    </p>
+    <p class="large mono" data-device-code translate="no">{pairing.code}</p>
+    <p class="small soft">
+      The code works once, for two minutes. If the room is locked, let the device in first.
+    </p>
+    <button type="button" onclick={actions.endPairing}>Cancel</button>
+  </div>
+{:else if pairing.step === 'confirming'}
+  <div class="step stack" role="group" aria-label="Second device" tabindex="-1" {@attach reached}>
+    <p role="status">
+      <bdi><Text value={displayName(pairing.name)} /></bdi> has used the code. Does
+      <strong>your own</strong> device show this number?
+    </p>
+    <p class="large mono" data-device-number><Text value={pairing.number} /></p>
+    <div class="answers">
+      <button type="button" onclick={actions.endPairing}>No</button>
+      <button class="primary" type="button" onclick={actions.confirmPairing}>Yes, the same</button>
+    </div>
+    <p class="small soft">If it does not, somebody else was faster. Press “No”, and try again.</p>
+  </div>
+{:else}
+  {#if pairing.step === 'expired'}<p class="small" role="status">The code has expired.</p>{/if}
+  <button type="button" onclick={actions.offerPairing}>
+    <Icon name="qr" />Add a second device
+  </button>
+{/if}
+
+<style>
+  .step {
+    padding: var(--s3);
+    text-align: center;
+    background: var(--sunken);
+    border-radius: var(--radius);
+    outline: none;
+  }
+
+  .qr {
+    justify-self: center;
+    width: 176px;
+  }
+
+  .large {
+    font-size: var(--t-2xl);
+    font-weight: var(--bold);
+    letter-spacing: 0.08em;
+  }
+
+  bdi {
+    font-weight: var(--semibold);
+  }
+
+  .answers {
+    display: grid;
+    grid-template-columns: 1fr 2fr;
+    gap: var(--s2);
+  }
+</style>

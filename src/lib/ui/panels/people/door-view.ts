@@ -1,0 +1,66 @@
+/** What a facilitator sees of the door. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { policyLimits, type Door } from '#signaling/rules/signed-policy.ts';
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
+import { applicantNumberOf } from '#ui/cluster/status/signaling.ts';
+import { nameTag } from '#ui/cluster/model/foreign/tags.ts';
+
+export interface WaitingGuest {
+  readonly id: MemberId;
+  /** As the guest typed it, unless the room draws the names. */
+  readonly name: string;
+  /** Four digits that the guest's screen shows too. */
+  readonly number: string;
+  /** By its own word: it was here, and has wiped its disk. */
+  readonly wiped: boolean;
+}
+
+export interface DoorGuest {
+  readonly id: MemberId;
+  readonly name: string;
+  /** When it came, in ms since 1970. */
+  readonly since: number;
+}
+
+export interface DoorView {
+  readonly entry: Door['entry'];
+  readonly waiting: readonly WaitingGuest[];
+  /** The guests on the list, earliest first. */
+  readonly guests: readonly DoorGuest[];
+  /** Guests who are at the server and have made no link, though they had time for it. */
+  readonly unlinked: readonly MemberId[];
+  /** Those of the last removal of many. */
+  readonly lastRemoved: readonly MemberId[];
+  /** Whether the next removal pushes the oldest key off the list of removed keys. */
+  readonly isRemovedFull: boolean;
+}
+
+/** A link falls back to the server's relay after four seconds, so an honest guest has one by now. In ms. */
+const linkedWithinMs = 6_000;
+
+/** `null` on the screens of guests. */
+export function doorViewOf({
+  session,
+  door,
+}: Pick<RoomHandle, 'session' | 'door'>): DoorView | null {
+  if (!session.isFacilitator) return null;
+  const { guests } = door;
+  const { moderation } = session;
+  const now = session.options.clock.wallClock();
+  return {
+    entry: session.door.entry,
+    waiting: door.waiting.map(({ id, name, wiped }) => ({
+      id: id as MemberId,
+      name: moderation.rules.drawn === null ? name : 'A guest',
+      number: applicantNumberOf(id),
+      wiped,
+    })),
+    guests: guests.map(({ id, since }) => ({ id, name: nameTag(id), since })),
+    unlinked: guests
+      .filter(({ hasLinked, since }) => !hasLinked && now - since >= linkedWithinMs)
+      .filter(({ id }) => session.members.get(id)?.present)
+      .map(({ id }) => id),
+    lastRemoved: door.lastRemoved,
+    isRemovedFull: session.door.removed.length >= policyLimits.removedMax,
+  };
+}

@@ -1,0 +1,53 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { votersMinOf } from '#protocols/shared/contract/switches.ts';
+  import { families, protocolNamed, type ProtocolName } from '#protocols/registry.ts';
+  import Text from '#ui/base/translation/Text.svelte';
+  import { clusterSetup, simulatedNames, withAutoWriter } from './scenarios.ts';
+  import type { SimulatedCluster } from './simulated-cluster.svelte.ts';
+  import RulesPicker, { type EpochRules } from '#ui/panels/epoch/RulesPicker.svelte';
+
+  /** Plans another simulated cluster. The present one stays among the branches. */
+  const { cluster, onClose }: { cluster: SimulatedCluster; onClose: () => void } = $props();
+  const { protocol, profile, switches, roster } = untrack(() => cluster.timeline.genesis);
+  let rules = $state<EpochRules<ProtocolName>>({ protocol, profile, switches, bug: null });
+  let wanted = $state(Math.min(roster.length, simulatedNames.length));
+  let isCarried = $state(true);
+  const next = $derived(protocolNamed(rules.protocol));
+  const votersMin = $derived(votersMinOf(next, rules.switches));
+  const nodes = $derived(Math.max(votersMin, wanted));
+  const { instances, isUnordered } = protocolNamed(protocol);
+  // Without an order the copies may differ, so none of them is carried over.
+  const store = $derived(
+    isUnordered ? null : instances ? cluster.carriedStore : cluster.picture.store,
+  );
+
+  function start() {
+    cluster.carriedStore = isCarried ? store : null;
+    const written = next.instances
+      ? {}
+      : { entries: cluster.carriedStore?.entries.toReversed() ?? [] };
+    const setup = clusterSetup(rules.protocol, { ...$state.snapshot(rules), nodes, ...written });
+    void cluster.open(withAutoWriter(setup, cluster.frame.writer?.isOn ? 'on' : 'off'));
+    onClose();
+  }
+</script>
+
+<label>
+  <Text value="Replicas: {nodes}" />
+  <input type="range" min={votersMin} max={simulatedNames.length} bind:value={wanted} />
+</label>
+<RulesPicker bind:rules {families} seats={nodes} />
+{#if store}<div class="cards">
+    <label>
+      <input type="checkbox" bind:checked={isCarried} />
+      <Text
+        value={next.instances
+          ? `Keep the keys and values that ${store.holder} holds for a later epoch`
+          : `Write the keys and values that ${store.holder} holds into the new cluster`}
+      />
+    </label>
+  </div>{/if}
+<button class="primary" type="button" onclick={start}>
+  <Text value="Start epoch {cluster.epochs.length + 1}" />
+</button>

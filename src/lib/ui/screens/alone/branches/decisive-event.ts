@@ -1,0 +1,221 @@
+/**
+ * What decided it? Searches for the event of a run from which on its end was certain. From a moment of the run, it
+ * plays several futures in which the script's faults are over. The end counts as certain if all of them reach it. A
+ * binary search finds an event after which they all do, and before which one does not. This is a test, not a proof.
+ */
+import { stepsAt, type ScriptAction, type Script } from '#protocols/shared/checking/schedule.ts';
+import type { Bit } from '#protocols/shared/contract/instances.ts';
+import { describeCommand } from '#protocols/shared/contract/command-text.ts';
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import { stoppedClockDrift } from '#runtime/simulator/clock.ts';
+import { wrongAnswerIn } from '#runtime/simulator/checks/history.ts';
+import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
+import type { Simulation } from '#runtime/simulator/simulation.ts';
+import { startedInstancesOf } from '#ui/cluster/model/instances.ts';
+import { healAllActions, timerExpiryActions, autoWriterAction } from '../script-actions.ts';
+import type { TimelineFrame } from '../timeline-frame.ts';
+import type { Timeline } from '../timeline.ts';
+import { endpointNameIn } from '../script-text.ts';
+
+export interface DecisiveEvent {
+  /** The tick of the event that decided; `null`: none was found. */
+  readonly at: Ticks | null;
+  readonly text: string;
+}
+
+/** Yields the share of the work that is done, from 0 to 1. */
+type Work<T> = Generator<number, T>;
+
+/** `first`: the only machine whose clock runs at the beginning. `isHarsh`: all machines crash, and all packets are lost. */
+interface Future {
+  readonly first: number | null;
+  readonly isHarsh: boolean;
+}
+
+interface End {
+  /** Completes "In the end, …". */
+  readonly text: string;
+  readonly isReached: (simulation: Simulation) => boolean;
+  /** Whether it must survive crashes, as a committed command does. */
+  readonly isDurable: boolean;
+}
+
+const calm: Future = { first: null, isHarsh: false };
+/** A future ends with this command, because some leaders commit old entries only with a new one. */
+const probe = { op: 'get', key: 'what decided it' } as const;
+
+/** The violation in `timeline`, or if `other` is given, the first thing in which the two end differently. */
+export function* findDecisiveEvent(
+  timeline: Timeline,
+  other: Timeline | null,
+): Work<DecisiveEvent> {
+  const { violation } = timeline.observer;
+  const end =
+    violation && !other?.observer.violation
+      ? violated
+      : other && (yield* differenceOf(timeline, other));
+  const same = timeline.harness.protocol.instances ? 'decisions' : 'commands and the same leader';
+  if (!end) return { at: null, text: `Both branches end with the same ${same}.` };
+  const firsts = healOf(timeline) ? [null] : [null, ...timeline.simulation.machines.keys()];
+  const futures = firsts.flatMap((first) =>
+    (end.isDurable ? [false, true] : [false]).map((isHarsh) => ({ first, isHarsh })),
+  );
+  const { frames } = timeline;
+  const rounds = Math.log2(frames.length) + 2;
+  let round = 0;
+  function* reachedFrom(index: number): Work<number> {
+    let reached = 0;
+    for (const [i, future] of futures.entries()) {
+      const share = (round + i / futures.length) / rounds;
+      const ended = yield* playFuture(timeline, (frames[index] as TimelineFrame).at, future, share);
+      if (end?.isReached(ended)) reached++;
+    }
+    round++;
+    return reached;
+  }
+  const all = futures.length;
+  let open = -1;
+  let certain = frames.length - 1;
+  let before = yield* reachedFrom(certain);
+  if (before < all) {
+    const text = `Nothing has decided it yet. In ${before} of ${all} tested futures, ${end.text}.`;
+    return { at: null, text };
+  }
+  while (certain - open > 1) {
+    const middle = (open + certain) >> 1;
+    const reached = yield* reachedFrom(middle);
+    if (reached === all) certain = middle;
+    else {
+      open = middle;
+      before = reached;
+    }
+  }
+  const { at, cause } = frames[certain] as TimelineFrame;
+  const always = `${end.text} in ${all === 1 ? 'the tested future' : `all ${all} tested futures`}`;
+  if (open < 0) return { at, text: `From the start, ${always}.` };
+  const earlier = `Just before it, ${all - before} of ${all} still ended differently`;
+  return {
+    at,
+    text: `Event ${certain} made it certain: ${cause}. After it, ${always}. ${earlier}.`,
+  };
+}
+
+/** The step after which the run failed to converge, if it did. Its only future is to heal it earlier. */
+const healOf = ({ observer, script }: Timeline) =>
+  observer.violation?.id === 'I17' ? script.steps.find(({ type }) => type === 'heal') : undefined;
+
+const violated: End = {
+  text: 'a checker finds a violation',
+  isReached: (one) => one.monitor.violation !== null || wrongAnswerIn(one) !== null,
+  isDurable: false,
+};
+
+/** Each command once: a client that asks again may put its command into the log twice. */
+function commandsOf({ monitor }: Simulation): readonly string[] {
+  const texts = monitor.applied.flatMap(({ command }) => (command ? describeCommand(command) : []));
+  return [...new Set(texts)].filter((text) => text !== describeCommand(probe));
+}
+
+/** By instance: what an honest replica has decided. */
+function decisionsOf(simulation: Simulation): ReadonlyMap<number, Bit> {
+  const begun = simulation.machines.flatMap(({ self }, i) =>
+    simulation.liars.has(self) ? [] : startedInstancesOf(simulation.summary(i)),
+  );
+  return new Map(
+    begun.flatMap(({ instance, decision }) => (decision === null ? [] : [[instance, decision]])),
+  );
+}
+
+function* differenceOf(timeline: Timeline, other: Timeline): Work<End | null> {
+  const ours = yield* playFuture(timeline, timeline.now, calm, 0);
+  const theirs = yield* playFuture(other, other.now, calm, 0);
+  const { instances, terms } = timeline.harness.protocol;
+  if (instances) {
+    const decisions = decisionsOf(ours);
+    const others = decisionsOf(theirs);
+    const instance = [...decisions.keys(), ...others.keys()].find(
+      (one) => decisions.get(one) !== others.get(one),
+    );
+    if (instance === undefined) return null;
+    const value = decisions.get(instance);
+    const outcome = value === undefined ? 'stays open' : `ends with ${instances.values[value]}`;
+    const isReached = (one: Simulation) => decisionsOf(one).get(instance) === value;
+    return { text: `${terms.entry} ${instance} ${outcome}`, isReached, isDurable: false };
+  }
+  const commands = commandsOf(ours);
+  const others = commandsOf(theirs);
+  const place = [...commands, undefined].findIndex((text, i) => text !== others[i]);
+  const command = commands[place];
+  if (place >= 0) {
+    const text = command
+      ? `“${command}” is command ${place + 1}`
+      : `“${others[place]}” is never executed`;
+    return { text, isReached: (one) => commandsOf(one)[place] === command, isDurable: true };
+  }
+  const leader = ours.leader();
+  if (leader === theirs.leader()) return null;
+  const text = `${leader < 0 ? 'nobody' : endpointNameIn(timeline.script, leader)} leads`;
+  return { text, isReached: (one) => one.leader() === leader, isDurable: false };
+}
+
+function* playFuture(
+  timeline: Timeline,
+  from: Ticks,
+  future: Future,
+  share: number,
+): Work<Simulation> {
+  const script = scriptOf(timeline, from, future);
+  const playback = playbackOf(script, timeline.harness, { spend: () => undefined });
+  playback.simulation.start();
+  while (playback.next <= script.until || playback.convergence) {
+    playback.runNext();
+    yield share;
+  }
+  return playback.simulation;
+}
+
+function scriptOf(timeline: Timeline, from: Ticks, { first, isHarsh }: Future): Script {
+  const { script, simulation, harness } = timeline;
+  const heal = healOf(timeline);
+  const kept = script.steps.filter(({ at, type }) => at <= from && (!heal || type !== 'heal'));
+  if (heal) {
+    const until = Math.min(from + 1, heal.at);
+    return {
+      ...script,
+      until,
+      steps: [...kept.filter(({ at }) => at <= until), { ...heal, at: until }],
+    };
+  }
+  const frame = timeline.frameAt(from);
+  const each = (action: (machine: number) => ScriptAction): ScriptAction[] =>
+    frame.replicas.map((_, i) => action(i));
+  const crashes = each((machine) => ({ type: 'crash', machine, write: 'lost' }));
+  // A replica whose clock stands still would keep to its old leader for ever.
+  const [patience = ''] = harness.protocol.terms.patience;
+  const prepared = timerExpiryActions(harness.protocol, script.world.nodes, {
+    machine: 0,
+    timer: patience,
+  }).slice(0, -1);
+  const isHeld = (machine: number): boolean => first !== null && machine !== first;
+  const phase = 4 * simulation.timing.electionTicksMax;
+  const steps = [
+    ...kept,
+    // Further writes would give each future another end.
+    ...(frame.writer ? stepsAt(from + 1, autoWriterAction(frame.writer.client, 'off')) : []),
+    ...stepsAt(from + 1, { type: 'unfreeze' }, { type: 'calm' }, ...healAllActions(frame, script)),
+    ...(isHarsh ? stepsAt(from + 1, ...crashes, { type: 'dropAll' }) : []),
+    ...stepsAt(
+      from + 1,
+      ...each((machine) => ({ type: 'restart', machine })),
+      ...each((machine) => ({ type: 'wake', machine })),
+      ...each((machine) => ({
+        type: 'drift',
+        machine,
+        millionths: isHeld(machine) ? stoppedClockDrift : 0,
+      })),
+      ...(first === null ? [] : prepared),
+    ),
+    ...stepsAt(from + phase, { type: 'unfreeze' }, { type: 'request', client: 0, command: probe }),
+  ];
+  return { ...script, steps, until: from + 2 * phase };
+}

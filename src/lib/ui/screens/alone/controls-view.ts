@@ -1,0 +1,99 @@
+/** What the controls of one replica show at one moment of a simulated cluster. */
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { protocolNamed } from '#protocols/registry.ts';
+import { replicaPanelViewOf } from '#ui/panels/controls/replica-buttons.ts';
+import { forensicsOf, type LiarView } from '#ui/cluster/lies/forensics.ts';
+import { outageWaitMs } from '#ui/panels/controls/fault-forecast.ts';
+import { leaderActionsOf } from '#ui/panels/controls/leader-actions.ts';
+import type { ControlsView } from '#ui/panels/controls/view.ts';
+import type { SeatView } from '#ui/cluster/model/seat.ts';
+import type { TimelineFrame, ReplicaFrame } from './timeline-frame.ts';
+import { machineViewsOf, membershipOf, type SimulationViewContext } from './simulated-picture.ts';
+
+const wiped = {
+  condition: 'halted',
+  why: 'Its disk is wiped, so its seat stays empty until the next epoch.',
+  forGood: true,
+} as const;
+
+/** Of `viewContext.self`. */
+export function simulatedControlsView(
+  frame: TimelineFrame,
+  viewContext: SimulationViewContext,
+): ControlsView {
+  const { protocol: name, switches, epoch } = viewContext.genesis;
+  const protocol = protocolNamed(name);
+  const replica = (id: string | null) => frame.replicas.find((one) => one.id === id);
+  const own = replica(viewContext.self) as ReplicaFrame;
+  const { condition, summary, faults, lies } = own;
+  const seats = machineViewsOf(frame, viewContext);
+  const membership = membershipOf(frame, viewContext.genesis);
+  const { voters, members } = membership;
+  const present = seats
+    .filter((seat) => voters.includes(seat.id) && takesPart(seat, seats))
+    .map(({ id }) => id);
+  const self = viewContext.self as ReplicaId;
+  const forensics = forensicsOf({
+    ...viewContext,
+    voters,
+    lies,
+    convictions: frame.convictions,
+    fork: frame.fork,
+    isRunning: condition === 'running',
+    isLoadingLies: false,
+    mayLie: true,
+    reports: frame.reports,
+    declarationOf: (id) => ({
+      behaviours: [...(replica(id)?.lying ?? [])],
+      lostDisk: replica(id)?.condition === 'wiped',
+      lostWrites: replica(id)?.hasLostWrites ?? false,
+    }),
+  });
+  const buttons = replicaPanelViewOf({
+    quorum: protocol.quorum(voters.length, switches),
+    others: present.filter((id) => id !== self).length,
+    peers: seats.length - 1,
+    isVoter: voters.includes(self),
+    machine: condition === 'wiped' ? wiped : { condition },
+    waitMs: outageWaitMs({ self, summary, voters, present }, viewContext.genesis),
+    settings: own,
+    unstoredWrites: own.unstored?.writes ?? 0,
+    liar: forensics.liar as LiarView,
+    frozen: false,
+    wipeDisabledBecause: 'Its replica would come back as a newcomer, and that needs a room.',
+    terms: protocol.terms,
+  });
+  const ways = ['log', ...protocol.reads(switches)] as const;
+  return {
+    header: {
+      protocol: name,
+      switches,
+      epoch,
+      ways,
+      voters: voters.length,
+      unseatedBecause: '',
+      profile: viewContext.genesis.profile,
+      lies: true,
+    },
+    seats,
+    faults,
+    forensics,
+    commands: frame.commands,
+    requestStatus: frame.requestStatus,
+    replica: buttons,
+    leadership: leaderActionsOf({
+      protocol,
+      membership,
+      seats: seats.filter(({ id }) => members.includes(id)),
+      newcomers: seats.filter(({ id }) => !members.includes(id)),
+    }),
+  };
+}
+
+export const isCutOff = ({ faults }: SeatView, all: readonly SeatView[]): boolean =>
+  all.length > 1 && faults.filter(({ cut }) => cut === 'both').length === all.length - 1;
+
+const takesPart = (seat: SeatView, all: readonly SeatView[]): boolean =>
+  seat.condition === 'running' &&
+  !seat.summary?.isRecovering &&
+  (seat.mine || !isCutOff(seat, all));

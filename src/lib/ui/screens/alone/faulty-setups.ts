@@ -1,0 +1,87 @@
+/** Simulated clusters in which one replica lies, or all have a classic mistake. The page of a protocol leads to them. */
+import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
+import type { Script } from '#protocols/shared/checking/schedule.ts';
+import { votersMinOf } from '#protocols/shared/contract/switches.ts';
+import { familyOf, protocolNamed, type ProtocolName } from '#protocols/registry.ts';
+import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
+import {
+  clusterSetup,
+  simulatedNames,
+  scenarioOf,
+  withAutoWriter,
+  type ClusterSetupOptions,
+} from './scenarios.ts';
+import type { SimulationSetup } from './simulated-cluster.svelte.ts';
+
+/** Long enough for an election and a few commands. */
+const trialTicks = 8_000;
+
+const scriptWithAutoWriter = (
+  protocol: ProtocolName,
+  plan: Partial<ClusterSetupOptions> = {},
+): Script => withAutoWriter(clusterSetup(protocol, { ...plan, entries: [] }), 'on').scenario.script;
+
+/** Whether a lie changes a message in the first seconds of `script`. */
+function lieTakesEffect(script: Script, harness: AnyHarness): boolean {
+  const playback = playbackOf(script, harness, { checkers: 'off' });
+  playback.simulation.start();
+  while (playback.next < trialTicks) playback.runNext();
+  return Object.keys(playback.simulation.liars.lies).length > 0;
+}
+
+/**
+ * Many lies need a role, such as that of the leader. So the liar is the first replica that gets to tell the lie. If none
+ * does, it is the last, which does not lead.
+ *
+ * @returns `null` if the protocol has no lie with this id
+ */
+export async function setupWithLie(
+  protocol: ProtocolName,
+  id: string,
+): Promise<SimulationSetup | null> {
+  const harness = await protocolNamed(protocol).harness();
+  const lie = harness.behaviours.find((one) => one.id === id);
+  if (!lie) return null;
+
+  const honest = scriptWithAutoWriter(protocol);
+  const behaviour = { what: id, to: null, with: [], when: null };
+  const scriptWithLiar = (machine: number): Script => ({
+    ...honest,
+    steps: [{ type: 'turn', at: 0, machine, behaviour }, ...honest.steps],
+  });
+  const n = honest.world.nodes;
+  const liar = simulatedNames
+    .slice(0, n)
+    .findIndex((_, one) => lieTakesEffect(scriptWithLiar(one), harness));
+  const machine = liar < 0 ? n - 1 : liar;
+  const intro = [
+    `${simulatedNames[machine]} has the lie “${lie.title}”.`,
+    lie.forecast({ n, f: harness.liarsTolerated(n, []), liars: 1 }),
+    liar < 0 && 'It may need a fault to show: crash another replica, or cut it off.',
+  ];
+  const scenario = {
+    ...scenarioOf(scriptWithLiar(machine)),
+    intro: intro.filter(Boolean).join(' '),
+  };
+  return { scenario, at: 'start', machine };
+}
+
+/**
+ * For a mistake without a script: the person has to find the faults that show it.
+ *
+ * @returns `null` if the protocol has no mistake with this name
+ */
+export async function setupWithBug(
+  protocol: ProtocolName,
+  name: string,
+): Promise<SimulationSetup | null> {
+  const harness = await protocolNamed(protocol).harness();
+  const bug = harness.bugs.find((one) => one.name === name);
+  if (!bug) return null;
+
+  const { switches = [], title } = bug;
+  const nodes = Math.max(familyOf(protocol).alone, votersMinOf(harness.protocol, switches));
+  const script = scriptWithAutoWriter(protocol, { bug: name, switches, nodes });
+  const intro = `Every replica has this mistake: “${title.replace(/\.$/, '')}”. Find the faults that make it show.`;
+  return { scenario: { ...scenarioOf(script), intro }, at: 'start' };
+}

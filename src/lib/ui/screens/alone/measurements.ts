@@ -1,0 +1,68 @@
+/** What a room measures about itself, for one moment of a simulated cluster. */
+import type { Served } from '#protocols/shared/contract/client.ts';
+import { sumMessageTotals } from '#runtime/host/message-tally.ts';
+import type { LinearizabilityResult } from '#runtime/room/epoch/linearizability-check.ts';
+import { checkHistoryInWorker } from '#runtime/tab/client/history-worker-client.ts';
+import {
+  RoomMeasurements,
+  type LinearizabilityView,
+} from '#ui/cluster/measure/room-measurements.ts';
+import type { MessageCountsView } from '#ui/cluster/measure/message-meter.ts';
+import type { TimelineFrame } from './timeline-frame.ts';
+import { membershipOf } from './simulated-picture.ts';
+import { trustedClaimSource } from '#runtime/room/corroboration.ts';
+import type { Timeline } from './timeline.ts';
+import { startWorker } from '#runtime/platform/browser-workers.ts';
+
+/** Messages per decision from the start to `frame`. */
+export function messageCountsAt(
+  timeline: Timeline,
+  frame: TimelineFrame,
+): MessageCountsView | null {
+  const { genesis, simulation } = timeline;
+  const measured = new RoomMeasurements();
+  measured.begin({ protocol: genesis.protocol, timing: simulation.timing });
+  const { length: n } = membershipOf(frame, genesis).members;
+  const sample = ({ replicas, at }: TimelineFrame) => {
+    const claimSources = replicas.map(({ summary }) => ({ summary, ...trustedClaimSource }));
+    return measured.counts(
+      { claimSources, sent: sumMessageTotals(replicas.map(({ sent }) => sent)) },
+      n,
+      at,
+    );
+  };
+  sample(timeline.frameAt(0));
+  return sample(frame);
+}
+
+/** Checks whether one order explains all answers of the branch. `local`: includes reads by `local`. */
+export function checkTimelineLinearizability(
+  timeline: Timeline,
+  local: boolean,
+  onUpdate: (view: LinearizabilityView) => void,
+): void {
+  const ask = async (judged: ReadonlySet<Served>): Promise<LinearizabilityResult> => {
+    const operations = timeline.simulation.clients.history.filter(({ served }) =>
+      judged.has(served),
+    );
+    const why = 'a recording does not have the earlier answers of the room';
+    const found = timeline.script.world.past
+      ? ({ verdict: { verdict: 'unknown', key: '', why }, keys: 0 } as const)
+      : await checkHistoryInWorker(
+          { startWorker },
+          { operations, initial: new Map() },
+          () => undefined,
+        );
+    const clients = new Set(operations.map(({ client }) => client)).size;
+    const complete = { silent: [], uneven: [], lost: [], full: [], asked: [], errorMs: 0 };
+    return { ...found, ...complete, clients, operations: operations.length };
+  };
+  const measured = new RoomMeasurements();
+  const { name } = timeline.observer;
+  const notify = (): void => onUpdate(measured.linearizability);
+  // A simulated cluster has no guests, so its text needs no tags.
+  void measured.startLinearizabilityCheck(
+    { ask },
+    { local, name, onProgress: notify, tagged: (verdict) => verdict },
+  );
+}

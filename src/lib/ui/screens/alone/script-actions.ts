@@ -1,0 +1,226 @@
+/** What people do to a simulated cluster, as steps of its script. */
+import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
+import type { ScriptAction, Script } from '#protocols/shared/checking/schedule.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Bit } from '#protocols/shared/contract/instances.ts';
+import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import type { AnyOutline } from '#protocols/registry.ts';
+import type { PartitionSides } from '#runtime/room/config/room-config.ts';
+import {
+  faultlessDevice,
+  toLogCommand,
+  type ClientCommand,
+  type DeviceSettings,
+  type ReplicaAction,
+} from '#runtime/controls/actions.ts';
+import {
+  linkFaultAfter,
+  isLinkDegraded,
+  type LinkFaultChange,
+} from '#runtime/controls/link-fault.ts';
+import type { TimelineFrame } from './timeline-frame.ts';
+
+// One replica
+
+/** The steps that perform `action` on `machine` at the moment of `frame`. */
+export function scriptActionsOf(
+  action: ReplicaAction,
+  machine: number,
+  frame: TimelineFrame,
+  { world }: Script,
+): readonly ScriptAction[] {
+  switch (action.type) {
+    case 'crash':
+      return [{ type: 'crash', machine, write: 'lost' }];
+    case 'restart':
+    case 'pause':
+    case 'wake':
+      return [{ type: action.type, machine }];
+    case 'restartWiped':
+      return [{ type: 'lose', machine }];
+    case 'cutAll':
+      return cutAll(frame, machine);
+    case 'healLinks':
+      return healLinks(frame, machine);
+    case 'healMine':
+      return heal(frame, machine);
+    case 'setLink':
+      return [setLink(frame, machine, action.fault)];
+    case 'setDevice':
+      return deviceSteps(frame, machine, action.device);
+    case 'behave':
+      return behave(frame, machine, action.behaviours);
+    case 'operate':
+      return [operate(frame, machine, action.operation)];
+    case 'send':
+      // A scenario may have fewer clients than machines.
+      return [send(machine % world.clients, action.command)];
+  }
+}
+
+const machineIndexOf = ({ replicas }: TimelineFrame, id: ReplicaId): number =>
+  replicas.findIndex((one) => one.id === id);
+
+/** Also ends the other faults of these links. */
+function setCut(machine: number, peers: number[], cut: 'both' | null): readonly ScriptAction[] {
+  return peers.length > 0 ? [{ type: 'link', machine, peers, cut, faults: null }] : [];
+}
+
+/** The other faults of the links stay, as in a room. */
+function cutAll(frame: TimelineFrame, machine: number): readonly ScriptAction[] {
+  const disturbed = frame.replicas[machine]?.faults.filter(isLinkDegraded) ?? [];
+  const places = disturbed.map(({ peer }) => machineIndexOf(frame, peer));
+  const rest = [...frame.replicas.keys()].filter(
+    (other) => other !== machine && !places.includes(other),
+  );
+  return [
+    ...setCut(machine, rest, 'both'),
+    ...disturbed.map(({ peer }) => setLink(frame, machine, { peer, cut: 'both' })),
+  ];
+}
+
+function heal(frame: TimelineFrame, machine: number): readonly ScriptAction[] {
+  return [...healLinks(frame, machine), ...deviceSteps(frame, machine, faultlessDevice)];
+}
+
+/** One step for each part of `wanted` that differs from what the machine has. */
+function deviceSteps(
+  { replicas }: TimelineFrame,
+  machine: number,
+  wanted: Partial<DeviceSettings>,
+): readonly ScriptAction[] {
+  const steps: ScriptAction[] = [];
+  const { clock, disk } = wanted;
+  if (clock && !isSame(clock, replicas[machine]?.clock))
+    steps.push({ type: 'clock', machine, clock });
+  if (disk !== undefined && !isSame(disk, replicas[machine]?.disk))
+    steps.push({ type: 'disk', machine, disk });
+  return steps;
+}
+
+function healLinks(frame: TimelineFrame, machine: number): readonly ScriptAction[] {
+  const peers =
+    frame.replicas[machine]?.faults.map(({ peer }) => machineIndexOf(frame, peer)) ?? [];
+  return setCut(machine, peers, null);
+}
+
+/** Scripts are stored, and have their own names for a link's faults. `timeline-frame.ts` converts them back. */
+function setLink(frame: TimelineFrame, machine: number, change: LinkFaultChange): ScriptAction {
+  const fault = linkFaultAfter(frame.replicas[machine]?.faults ?? [], change);
+  const { peer, cut, delayMs, jitterMs, loss, duplicate, reorder } = fault;
+  const faults = { delay: delayMs, jitter: jitterMs, loss, duplicate, reorder };
+  return {
+    type: 'link',
+    machine,
+    peers: [machineIndexOf(frame, peer)],
+    cut,
+    faults: isLinkDegraded(fault) ? faults : null,
+  };
+}
+
+/** A step adds one lie, or ends all. So the current lies end first, unless `wanted` only adds to them. */
+function behave(
+  frame: TimelineFrame,
+  machine: number,
+  wanted: readonly Behaviour[],
+): readonly ScriptAction[] {
+  const current = frame.replicas[machine]?.lying ?? [];
+  const onlyAdds = isSame(current, wanted.slice(0, current.length));
+  const turns = onlyAdds ? wanted.slice(current.length) : [null, ...wanted];
+  return turns.map((behaviour) => ({ type: 'turn', machine, behaviour }));
+}
+
+function operate(frame: TimelineFrame, machine: number, operation: OperatorRequest): ScriptAction {
+  const place = (id: ReplicaId): number => machineIndexOf(frame, id);
+  switch (operation.type) {
+    case 'propose':
+      return { type: 'propose', machine, value: operation.value };
+    case 'toss':
+      return { type: 'toss', machine };
+    case 'transferLeadership':
+      return { type: 'transfer', machine, to: place(operation.to) };
+    case 'changeMembership':
+      return {
+        type: 'membership',
+        machine,
+        voters: operation.voters.map(place),
+        learners: operation.learners.map(place),
+      };
+  }
+}
+
+function send(client: number, command: ClientCommand): ScriptAction {
+  return command.op === 'get' && command.read !== 'log'
+    ? { type: 'query', client, key: command.key, read: command.read }
+    : { type: 'request', client, command: toLogCommand(command) };
+}
+
+// The whole cluster
+
+/** Starts or stops the client that keeps writing. Its pause is long enough to read a command. */
+export function autoWriterAction(client: number, state: 'on' | 'off'): ScriptAction {
+  return { type: 'writer', client, pauseTicks: state === 'on' ? 2_500 : null };
+}
+
+/** Lets time run again. The step `unfreeze` ends every drift, so each clock then gets its own back. */
+export function unfreezeActions({ replicas }: TimelineFrame): readonly ScriptAction[] {
+  const drifts = replicas.flatMap(({ driftMillionths: millionths }, machine): ScriptAction | [] =>
+    millionths === 0 ? [] : { type: 'drift', machine, millionths },
+  );
+  return [{ type: 'unfreeze' }, ...drifts];
+}
+
+/** Ends the faults of all links and devices, and the filters of `script`. */
+export function healAllActions(frame: TimelineFrame, { steps }: Script): readonly ScriptAction[] {
+  const heals = frame.replicas.flatMap((_, machine) => heal(frame, machine));
+  const last = steps.findLast(({ at, type }) => at <= frame.at && type.endsWith('filter'));
+  return last?.type === 'filter' ? [...heals, { type: 'unfilter' }] : heals;
+}
+
+/** Cuts all links between the sides. Cuts within a side end, so that it replaces an earlier partition. */
+export function partitionActions(
+  frame: TimelineFrame,
+  sides: PartitionSides,
+): readonly ScriptAction[] {
+  const place = (id: ReplicaId): number => machineIndexOf(frame, id);
+  const isCut = (id: ReplicaId, other: ReplicaId) =>
+    frame.replicas[place(id)]?.faults.some(({ peer, cut }) => peer === other && cut);
+  const actions: ScriptAction[] = [];
+  for (const side of sides) {
+    for (const [i, id] of side.entries()) {
+      const cutOff = side.slice(i + 1).filter((other) => isCut(id, other));
+      actions.push(...setCut(place(id), cutOff.map(place), null));
+    }
+  }
+  const [left, right] = sides;
+  for (const id of left) actions.push(...setCut(place(id), right.map(place), 'both'));
+  return actions;
+}
+
+/** An input for `machine`, and random ones for all others that wait for one in the same instance. */
+export function inputActions(
+  { replicas }: TimelineFrame,
+  machine: number,
+  value: Bit,
+): readonly ScriptAction[] {
+  const openAt = (i: number) => replicas[i]?.summary?.instances?.open;
+  return replicas.flatMap(({ condition }, i): ScriptAction | [] => {
+    if (i === machine) return { type: 'propose', machine, value };
+    const waits = openAt(i)?.wantsInput && openAt(i)?.instance === openAt(machine)?.instance;
+    if (!waits || condition !== 'running') return [];
+    return { type: 'propose', machine: i, value: Math.random() < 0.5 ? 0 : 1 };
+  });
+}
+
+/** Lets a timer expire, after the shorter ones that would have expired by then on all `nodes` machines. */
+export function timerExpiryActions(
+  { terms }: AnyOutline,
+  nodes: number,
+  expiry: { readonly machine: number; readonly timer: string },
+): readonly ScriptAction[] {
+  const earlier = (terms.timers[expiry.timer]?.after ?? []).flatMap((timer) =>
+    Array.from({ length: nodes }, (_, machine) => ({ machine, timer })),
+  );
+  return [...earlier, expiry].map((one) => ({ type: 'ring', ...one }));
+}

@@ -1,0 +1,5 @@
+/** A worker that tries a stranger's script before the page plays it. */
+import { serveJobInWorker } from '#runtime/budget/supervisor.ts';
+import { scriptDryRunJob } from '#runtime/simulator/scripts/dry-run.ts';
+
+serveJobInWorker(scriptDryRunJob);

@@ -1,0 +1,306 @@
+/**
+ * A simulated cluster in the page, with all its branches. Everything that a person does is a step of a script. A step
+ * at the end of a branch extends it; a step in its past begins another.
+ */
+import type { Scenario, Stop, Version } from '#protocols/shared/checking/scenario.ts';
+import { stepsAt, type ScriptAction, type Script } from '#protocols/shared/checking/schedule.ts';
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import type { ReplicaAction } from '#runtime/controls/actions.ts';
+import { inputBudgets } from '#runtime/budget/limits.ts';
+import type { SuperviseOptions } from '#runtime/budget/supervisor.ts';
+import { exceedsTimeBudget, createYielder, Stopwatch } from '#runtime/budget/time-budget.ts';
+import type { StoreView } from '#ui/cluster/model/store-view.ts';
+import { TimeTravel } from '#ui/cluster/time/time-travel.svelte.ts';
+import type { PastStagePicture } from '#ui/cluster/time/stage-history.ts';
+import { scriptActionsOf } from './script-actions.ts';
+import { divergenceTickOf, type SimulationBranch } from './branches/branch-tree.ts';
+import type { TimelineFrame } from './timeline-frame.ts';
+import {
+  flightsAt,
+  subjectiveMachineViews,
+  machineViewsOf,
+  simulatedPicture,
+  type SimulationViewContext,
+} from './simulated-picture.ts';
+import { simulatedTime } from './simulated-time.ts';
+import { Timeline } from './timeline.ts';
+import { protocolOfScript } from './script-text.ts';
+
+/** How a simulated cluster begins. */
+export interface SimulationSetup {
+  readonly scenario: Scenario;
+  /** `running`: it plays at once. `start`, `end`: it waits at that end of its script. */
+  readonly at: 'running' | 'start' | 'end';
+  /** The machine whose controls are shown first; 0 by default. */
+  readonly machine?: number;
+  /** A sentence that people must read first. */
+  readonly warning?: string;
+  /** Set for a stranger's script: it rejects with the reason if the page must not play it. */
+  readonly check?: (supervision: SuperviseOptions<number>) => Promise<void>;
+}
+
+/** Events before the progress says anything about the rest: the first ones run in code that is not compiled yet. */
+const sampleEvents = 2_000;
+
+export class SimulatedCluster {
+  /** The scenario of each epoch. */
+  epochs = $state.raw<readonly Scenario[]>([]);
+  branches = $state.raw<readonly SimulationBranch[]>([]);
+  /** The branch on the stage, and how far it is played. */
+  branch = $state.raw() as SimulationBranch;
+  timeline = $state.raw() as Timeline;
+  timeTravel = $state.raw() as TimeTravel;
+  /** The machine whose controls are shown. */
+  machine = $state(0);
+  /** Whether the stage shows only what that machine can know. */
+  isSubjective = $state(false);
+  isByHand = $state(false);
+  /** The state that an epoch without a log passes on to the next. */
+  carriedStore = $state.raw<StoreView | null>(null);
+  /** The share of long work that is done, from 0 to 1; `null`: there is none. */
+  progress = $state<number | null>(null);
+  problem = $state('');
+  /** Set while a stranger's script has used up its time, and waits: this function lets it go on. */
+  resumeWork = $state.raw<(() => void) | null>(null);
+  /** Changes take place in the order in which they were asked for. */
+  #changes: Promise<void> = Promise.resolve();
+  /** Aborted to end the long work that is going on. */
+  #work = new AbortController();
+
+  readonly scenario = $derived(this.epochs[this.branch.epoch] as Scenario);
+  readonly version = $derived(
+    this.scenario.versions.find(({ bug }) => bug === this.branch.script.bug) as Version,
+  );
+  /** The stops that this branch passes. */
+  readonly stops = $derived(this.version.stops.filter((stop) => this.#passes(this.branch, stop)));
+  /** The number of the event on the stage. */
+  readonly event = $derived(this.timeline.indexAt(this.timeTravel.position));
+  readonly frame = $derived(this.timeline.frames[this.event] as TimelineFrame);
+  readonly viewContext: SimulationViewContext = $derived({
+    genesis: { ...this.timeline.genesis, epoch: this.branch.epoch + 1 },
+    name: this.timeline.observer.name,
+    self: this.timeline.simulation.idOf(this.machine),
+  });
+  readonly machines = $derived(
+    this.isSubjective
+      ? subjectiveMachineViews(this.timeline.frames, this.event, this.viewContext)
+      : machineViewsOf(this.frame, this.viewContext),
+  );
+  readonly events = $derived(
+    this.isSubjective
+      ? this.timeTravel.run.events.filter(({ about }) => about[0] === this.viewContext.self)
+      : this.timeTravel.run.events,
+  );
+  readonly picture: PastStagePicture = $derived.by(() => {
+    const { timeline, timeTravel, frame, viewContext, isSubjective } = this;
+    const flights = flightsAt(timeline, timeTravel.position, timeTravel.clock.rate);
+    return {
+      ...simulatedPicture(frame, viewContext, this.machines),
+      flights: isSubjective ? flights.filter(({ from }) => from === viewContext.self) : flights,
+      removed: (timeTravel.picture as PastStagePicture).removed,
+    };
+  });
+
+  /** Begins the first or a further epoch. Until the first has begun, only `progress` and `problem` can be read. */
+  open(setup: SimulationSetup | Promise<SimulationSetup>): Promise<void> {
+    return this.#change(async () => {
+      const { scenario, at, machine = 0, warning = '', check } = await setup;
+      const { script, versions } = scenario;
+      await check?.({ signal: this.#work.signal, onProgress: (share) => (this.progress = share) });
+      const timeline = await this.#simulate(
+        script,
+        check ? inputBudgets.simulation.pageMs : Infinity,
+      );
+      const epoch = this.epochs.length;
+      this.epochs = [...this.epochs, scenario];
+      this.machine = machine;
+      this.#show(this.#addBranch(epoch, timeline.script), timeline);
+      for (const { steps, at: until } of versions[0]?.stops ?? []) {
+        if (steps) this.#addBranch(epoch, { ...script, steps: [...steps], until });
+      }
+      // A run that never converges is detected only after the end of its script.
+      const isJudgedLater = script.steps.some(({ type }) => type === 'heal');
+      const end = isJudgedLater ? (timeline.observer.violation?.at ?? script.until) : script.until;
+      this.timeTravel.show(at === 'start' ? 0 : end);
+      this.timeTravel.rate = script.world.pace ? 1 : 0.1;
+      this.isByHand = this.frame.isFrozen && !scenario.showsPicture;
+      this.problem = warning;
+      if (at === 'running') this.timeTravel.toggle();
+    });
+  }
+
+  /** The steps that perform a person's `action` on `machine` at the moment on the stage. */
+  stepsFor(action: ReplicaAction, machine: number): readonly ScriptAction[] {
+    return scriptActionsOf(action, machine, this.frame, this.branch.script);
+  }
+
+  /** Does this at the moment on the stage. By hand, time stands still from then on. */
+  act(...wanted: readonly ScriptAction[]): Promise<void> {
+    return this.#change(() => this.#act(wanted));
+  }
+
+  /** The same for a person's `action`. Its steps build on those of the action before, which may still be played. */
+  perform(action: ReplicaAction, machine: number): Promise<void> {
+    return this.#change(() => this.#act(this.stepsFor(action, machine)));
+  }
+
+  /** Shows the branch with this number at tick `at`, by default at its end. */
+  goTo(number: number, at: Ticks = Infinity): Promise<void> {
+    return this.#change(async () => {
+      const branch = this.branches[number - 1] as SimulationBranch;
+      const timeline = await this.timelineOf(branch);
+      if (branch.epoch !== this.branch.epoch) this.machine = 0;
+      this.#show(branch, timeline);
+      this.timeTravel.show(at);
+    });
+  }
+
+  goToStop(stop: Stop): Promise<void> {
+    const ours = [this.branch, ...this.branches].filter(({ epoch }) => epoch === this.branch.epoch);
+    return this.goTo((ours.find((one) => this.#passes(one, stop)) ?? this.branch).number, stop.at);
+  }
+
+  /** Plays the same steps of all branches of this epoch with another version of the rules. */
+  choose({ bug }: Version): Promise<void> {
+    return this.#change(async () => {
+      const { branch, frame } = this;
+      const { position } = this.timeTravel;
+      const timeline = await this.#simulate({ ...this.timeline.script, bug });
+      const next = timeline.script.steps.find(({ at }) => at > position)?.at ?? Infinity;
+      this.branches = this.branches.map((one) =>
+        one.epoch === branch.epoch ? { ...one, script: { ...one.script, bug } } : one,
+      );
+      this.#show(branch, timeline);
+      // With other rules, the last step by hand may take longer.
+      this.timeTravel.show(
+        frame.isFrozen ? Math.max(position, timeline.frameAt(next - 1).at) : position,
+      );
+    });
+  }
+
+  /** `branch`, played to its end. */
+  async timelineOf({ number, script }: SimulationBranch): Promise<Timeline> {
+    return number === this.branch.number ? this.timeline : this.#simulate(script);
+  }
+
+  /**
+   * Does `work` piece by piece, and shows its progress. Time stands still meanwhile.
+   *
+   * @param budgetMs after so much work, it waits for {@link resumeWork}
+   */
+  async runWithProgress<T>(work: Generator<number, T>, budgetMs = Infinity): Promise<T> {
+    const pause = createYielder(this.#work.signal);
+    const spent = new Stopwatch();
+    let mayAsk = budgetMs < Infinity;
+    this.progress = 0;
+    try {
+      for (let events = 0; ; events++) {
+        const next = work.next();
+        if (next.done) return next.value;
+        const spentMs = spent.read();
+        if (!(await pause())) continue;
+        this.progress = next.value;
+        if (
+          mayAsk &&
+          exceedsTimeBudget(spentMs, events < sampleEvents ? 1 : next.value, budgetMs)
+        ) {
+          mayAsk = false;
+          await new Promise<void>((resolve) => (this.resumeWork = resolve));
+          this.resumeWork = null;
+        }
+        spent.resume();
+      }
+    } finally {
+      this.progress = null;
+    }
+  }
+
+  /** Ends the long work that is going on. The stage stays as it was. */
+  cancel(): void {
+    this.#work.abort(new Error('You have cancelled the simulation.'));
+    this.#work = new AbortController();
+  }
+
+  close(): void {
+    this.#work.abort(new Error('The simulation was closed.'));
+    this.timeTravel?.close();
+  }
+
+  #change(change: () => Promise<void>): Promise<void> {
+    this.#changes = this.#changes.then(change).catch((error: Error) => {
+      this.problem = error.message;
+    });
+    return this.#changes;
+  }
+
+  async #act(wanted: readonly ScriptAction[]): Promise<void> {
+    const { timeline, frame, timeTravel } = this;
+    if (wanted.length === 0) return;
+    if (this.isByHand) timeTravel.show(timeTravel.position);
+    const actions: readonly ScriptAction[] =
+      this.isByHand && !frame.isFrozen ? [{ type: 'freeze' }, ...wanted] : wanted;
+    const until = frame.isFrozen ? frame.at : Math.floor(timeTravel.position);
+    // Steps by hand keep a distance, so that the time bar can show and play them one by one.
+    const isAtRest = frame.isFrozen && !frame.isFlowing;
+    const at = until + (isAtRest ? 2 * timeline.simulation.timing.heartbeatTicks : 1);
+    if (frame !== timeline.last) return this.#branchOff(until, at, actions);
+    timeline.act(Math.max(at, timeline.now + 1), actions);
+    this.#show(this.branch, timeline);
+    timeTravel.seek(timeline.now);
+  }
+
+  #passes({ script }: SimulationBranch, stop: Stop): boolean {
+    return divergenceTickOf(script.steps, stop.steps ?? this.scenario.script.steps) > stop.at;
+  }
+
+  /** Keeps the steps up to `until`, and adds `actions` at `at`. If a branch does just that already, shows that one. */
+  async #branchOff(until: Ticks, at: Ticks, actions: readonly ScriptAction[]): Promise<void> {
+    const { epoch, script: before } = this.branch;
+    const steps = [...before.steps.filter((step) => step.at <= until), ...stepsAt(at, ...actions)];
+    const known = [this.branch, ...this.branches].find(
+      (one) => one.epoch === epoch && divergenceTickOf(one.script.steps, steps) > at,
+    );
+    const script = { ...before, steps, until: at };
+    const timeline = await (known ? this.timelineOf(known) : this.#simulate(script));
+    this.#show(known ?? this.#addBranch(epoch, script), timeline);
+    this.timeTravel.seek(timeline.frames.find((one) => one.at >= at && !one.isFlowing)?.at ?? at);
+  }
+
+  async #simulate(script: Script, budgetMs = Infinity): Promise<Timeline> {
+    const harness = await protocolOfScript(script).harness();
+    const shown = this.timeline?.script;
+    const isAlike = shown?.world === script.world && shown.bug === script.bug;
+    const until = isAlike
+      ? Math.min(script.until, divergenceTickOf(shown.steps, script.steps) - 1)
+      : 0;
+    const timeline = new Timeline(
+      script,
+      harness,
+      until > 0 ? { of: this.timeline, until } : undefined,
+    );
+    await this.runWithProgress(timeline.play(), budgetMs);
+    return timeline;
+  }
+
+  #addBranch(epoch: number, script: Script): SimulationBranch {
+    const branch = { number: this.branches.length + 1, epoch, script };
+    this.branches = [...this.branches, branch];
+    return branch;
+  }
+
+  /** Puts `branch` on the stage. The branch that leaves it keeps all that was played. */
+  #show({ number }: SimulationBranch, timeline: Timeline): void {
+    this.branches = this.branches.map((one) => {
+      if (one.number === number) return { ...one, script: timeline.script };
+      return one.number === this.branch?.number ? { ...one, script: this.timeline.script } : one;
+    });
+    this.branch = this.branches[number - 1] as SimulationBranch;
+    this.timeline = timeline;
+    this.timeTravel ??= new TimeTravel({
+      run: () => this.timeline.run,
+      broadcast: null,
+      simulated: simulatedTime(this, () => this.#show(this.branch, this.timeline)),
+    });
+    this.timeTravel.publish();
+  }
+}

@@ -1,0 +1,181 @@
+/** Frames of a simulated cluster as a stage draws them: as they are, or as far as one replica can know them. */
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import { timingOf } from '#protocols/shared/contract/timing.ts';
+import { protocolNamed } from '#protocols/registry.ts';
+import { noReplicaSettings, replicaSettingsOf } from '#runtime/controls/actions.ts';
+import { isLinkCut } from '#runtime/controls/link-fault.ts';
+import { safeMessageSummary } from '#runtime/host/message-summary.ts';
+import type { Genesis } from '#runtime/room/epoch/genesis.ts';
+import { Membership } from '#runtime/room/membership.ts';
+import type { PacketInTransit } from '#runtime/simulator/packets.ts';
+import { convictionViewOf, type EvidenceContext } from '#ui/cluster/model/events/evidence-views.ts';
+import {
+  inFlightMessagesMax,
+  areHeartbeatsShown,
+  flightVisibleMsMin,
+  type InFlightMessage,
+} from '#ui/cluster/model/in-flight-messages.ts';
+import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
+import {
+  type SeatView,
+  liarStatusOf,
+  seatView,
+  type SeatViewInput,
+} from '#ui/cluster/model/seat.ts';
+import type { TimelineFrame, ReplicaFrame } from './timeline-frame.ts';
+import type { Timeline } from './timeline.ts';
+
+export interface SimulationViewContext extends EvidenceContext {
+  readonly genesis: Genesis;
+}
+
+export function membershipOf({ replicas }: TimelineFrame, { roster }: Genesis): Membership {
+  const membership = new Membership(roster.map(({ id }) => id));
+  for (const { summary } of replicas) if (summary) membership.learn(summary);
+  return membership;
+}
+
+/** All machines, also those that are not members of the cluster. */
+export function machineViewsOf(
+  frame: TimelineFrame,
+  { genesis, self, name }: SimulationViewContext,
+): readonly SeatView[] {
+  const { patience } = protocolNamed(genesis.protocol).terms;
+  const membership = membershipOf(frame, genesis);
+  return frame.replicas.map((replica, index) => {
+    const { id, at, condition, summary, timers, lying, unstored, hasLostWrites } = replica;
+    const isTicking = condition === 'running' && !frame.isFrozen;
+    const timer = isTicking && timers.find((one) => patience.includes(one.name));
+    const known: SeatViewInput = {
+      id,
+      name: name(id),
+      index,
+      mine: id === self,
+      condition,
+      summary,
+      ...replicaSettingsOf(replica),
+      unstored,
+      hasLostWrites,
+      fork: frame.reportedFork,
+      liar: liarStatusOf(id, lying, frame.convictions),
+      timer: timer ? { setAt: at + timer.leftTicks - timer.ticks, ticks: timer.ticks } : null,
+    };
+    return seatView(known, membership);
+  });
+}
+
+/** Without flights. The store is that of `viewContext.self`, or of the first machine. */
+export function simulatedPicture(
+  frame: TimelineFrame,
+  viewContext: SimulationViewContext,
+  machines = machineViewsOf(frame, viewContext),
+): StagePicture {
+  const { epoch, protocol, switches } = viewContext.genesis;
+  const { members, voters } = membershipOf(frame, viewContext.genesis);
+  const own = (frame.replicas.find(({ id }) => id === viewContext.self) ??
+    frame.replicas[0]) as ReplicaFrame;
+  return {
+    header: {
+      epoch,
+      protocol,
+      switches,
+      quorum: protocolNamed(protocol).quorum(voters.length, switches),
+    },
+    seats: machines.filter(({ id }) => members.includes(id)),
+    flights: [],
+    commands: frame.commands,
+    store: { ...own.store, holder: viewContext.name(own.id) },
+    convictions: frame.convictions.map((evidence) =>
+      convictionViewOf(evidence, viewContext, frame.reports),
+    ),
+    isForked: frame.fork !== null,
+  };
+}
+
+/**
+ * The machines at frame `index`, as far as `viewContext.self` can know them (Lamport 1978). Each is shown as it was when it
+ * sent the last message that has reached this replica, directly or through others.
+ */
+export function subjectiveMachineViews(
+  frames: readonly TimelineFrame[],
+  index: number,
+  viewContext: SimulationViewContext,
+): readonly SeatView[] {
+  const present = frames[index] as TimelineFrame;
+  const heardAt = present.replicas.map(({ id }) => (id === viewContext.self ? present.at : -1));
+  const known: (TimelineFrame | undefined)[] = heardAt.map(() => undefined);
+  for (let i = index; i >= 0 && known.includes(undefined); i--) {
+    const frame = frames[i] as TimelineFrame;
+    const since = frames[i - 1]?.at ?? -1;
+    for (const { from, to, sentAt } of frame.arrived.toReversed()) {
+      const isPassedOn = (heardAt[to] ?? -1) > Math.max(since, sentAt - 1);
+      if (isPassedOn) heardAt[from] = Math.max(heardAt[from] ?? -1, sentAt);
+    }
+    for (const [machine, at] of heardAt.entries()) if (at > since) known[machine] ??= frame;
+  }
+  const { electionTicksMin } = timingOf(viewContext.genesis.profile);
+  return machineViewsOf(present, viewContext).map((seat, machine): SeatView => {
+    if (seat.mine) return { ...seat, faults: [], fork: null };
+    const summary = known[machine]?.replicas[machine]?.summary ?? null;
+    const heardAgoMs = summary && present.at - (heardAt[machine] ?? 0);
+    const stale = (heardAgoMs ?? 0) > electionTicksMin;
+    const condition = summary ? 'running' : 'unknown';
+    // No message declares a lie, and the simulated evidence is that of all replicas together.
+    return {
+      ...seat,
+      summary,
+      condition,
+      heardAgoMs,
+      stale,
+      ...noReplicaSettings,
+      timer: null,
+      liar: null,
+      unstored: null,
+      hasLostWrites: false,
+      fork: null,
+    };
+  });
+}
+
+export const messagesInPacket = ({ packet }: PacketInTransit): readonly unknown[] =>
+  packet.type === 'envelope' ? packet.envelope.messages : [];
+
+/** A flight so long that its dot stands still, near its receiver. */
+const waits = { startedAt: -8e9, durationMs: 1e10 } as const;
+
+/**
+ * The packets at `position`, and recent ones that were too fast to be seen at this `rate`. At full speed,
+ * heartbeats are shown only from time to time, as in a room.
+ */
+export function flightsAt(
+  timeline: Timeline,
+  position: Ticks,
+  rate: number,
+): readonly InFlightMessage[] {
+  const ticksMin = flightVisibleMsMin * rate;
+  const frames = timeline.frames.slice(
+    timeline.indexAt(position - ticksMin),
+    timeline.indexAt(position) + 1,
+  );
+  const { transit, replicas, isFrozen } = frames.at(-1) as TimelineFrame;
+  const recent = isFrozen
+    ? []
+    : frames.flatMap((frame) => frame.transit.filter((one) => one.ticks < ticksMin));
+  const packets = new Map([...recent, ...transit].map((one) => [one.id, one]));
+  return [...packets.values()].slice(-inFlightMessagesMax).flatMap((one) => {
+    const message = safeMessageSummary(timeline.harness.protocol, messagesInPacket(one)[0]);
+    const isWaiting = isFrozen || one.isHeld;
+    const isBlurred = !isWaiting && one.ticks < ticksMin && ticksMin >= flightVisibleMsMin;
+    if (isBlurred && !message.heavy && !areHeartbeatsShown(one.sentAt)) return [];
+    const [from, to] = [replicas[one.from], replicas[one.to]] as [ReplicaFrame, ReplicaFrame];
+    const moves = { startedAt: one.dueAt - one.ticks, durationMs: Math.max(one.ticks, ticksMin) };
+    return {
+      id: one.id,
+      from: from.id,
+      to: to.id,
+      ...(isWaiting ? waits : moves),
+      message,
+      lost: from.faults.some((fault) => fault.peer === to.id && isLinkCut(fault, 'out')),
+    };
+  });
+}

@@ -1,0 +1,200 @@
+/** The whole state of a simulated cluster at one tick, as plain values. Frames share the parts that did not change. */
+import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
+import type { Evidence } from '#protocols/shared/kit/evidence/evidence.ts';
+import type { AnyProtocol } from '#protocols/registry.ts';
+import { replicaSettingsOf, type ReplicaSettings } from '#runtime/controls/actions.ts';
+import { isLinkFaulty, noLinkFault, type LinkFault } from '#runtime/controls/link-fault.ts';
+import type { UnstoredWrites } from '#runtime/host/disk-cache.ts';
+import { sumMessageTotals, MessageTally, type MessageTotals } from '#runtime/host/message-tally.ts';
+import type { RunningTimer } from '#runtime/host/timers.ts';
+import type { TraceEvent } from '#runtime/host/trace.ts';
+import type { SimulatedFork } from '#runtime/simulator/checks/forensics.ts';
+import type { SimulatedMachine } from '#runtime/simulator/machine.ts';
+import type { PacketInTransit } from '#runtime/simulator/packets.ts';
+import type { Simulation } from '#runtime/simulator/simulation.ts';
+import { StorePublisher } from '#runtime/tab/replica/store-publisher.ts';
+import { lieReportsMax, type LieReport } from '#runtime/tab/worker-messages.ts';
+import type { ReportedFork } from '#ui/cluster/model/fork-detector.ts';
+import type { StoreView } from '#ui/cluster/model/store-view.ts';
+import type { ProposalReports } from '#ui/cluster/model/events/proposal-index.ts';
+import { ObjectInterner } from '#ui/cluster/time/object-interner.ts';
+import type { CommandHistoryEntry } from '#ui/cluster/model/events/command-history.ts';
+
+export interface ReplicaFrame extends ReplicaSettings {
+  readonly id: ReplicaId;
+  /** When it last changed. `timers` are as they were then. */
+  readonly at: Ticks;
+  readonly condition: 'running' | 'paused' | 'crashed' | 'wiped';
+  /** While it is down: its last one. */
+  readonly summary: ReplicaSummary | null;
+  readonly timers: readonly RunningTimer[];
+  readonly store: Omit<StoreView, 'holder'>;
+  /** The drift of its clock; during a freeze, the one that it had before. */
+  readonly driftMillionths: number;
+  readonly unstored: UnstoredWrites | null;
+  readonly hasLostWrites: boolean;
+  readonly lying: readonly Behaviour[];
+  /** Its latest lies, oldest first. */
+  readonly lies: readonly (LieReport & { readonly number: number })[];
+  /** Its messages in all its incarnations. */
+  readonly sent: MessageTotals;
+}
+
+export interface TimelineFrame {
+  readonly at: Ticks;
+  /** Its cause, as a sentence: `S2 gets RequestVote from S1`. */
+  readonly cause: string;
+  /** By machine. */
+  readonly replicas: readonly ReplicaFrame[];
+  /** Packets between machines: in flight, and received by a running replica since the last frame. */
+  readonly transit: readonly PacketInTransit[];
+  readonly arrived: readonly PacketInTransit[];
+  /** Whether clocks stand still and packets wait. */
+  readonly isFrozen: boolean;
+  /** In the middle of “Deliver all”: the packets arrive in the next tick, unless a step comes first. */
+  readonly isFlowing: boolean;
+  /** Of all clients but the `writer`. */
+  readonly commands: readonly CommandHistoryEntry[];
+  /** The client that keeps writing, and its last command; `null` in a run without one. */
+  readonly writer: {
+    readonly client: number;
+    readonly isOn: boolean;
+    readonly last: CommandHistoryEntry | null;
+  } | null;
+  /** The clients that wait for an answer. */
+  readonly waiting: readonly number[];
+  readonly convictions: readonly Evidence[];
+  /** By signed votes, and by digests. */
+  readonly fork: SimulatedFork | null;
+  readonly reportedFork: ReportedFork | null;
+  /** On the proposals that the convictions and the fork name. */
+  readonly reports: ProposalReports;
+  /** A sentence on the last request to a leader; empty if there was none. */
+  readonly requestStatus: string;
+}
+
+/** 16 hex digits over the replicas, their timers and all packets. Equal runs have equal digests in every browser. */
+export function frameDigest({ replicas, transit }: TimelineFrame): string {
+  const states = replicas.map(({ at, condition, summary, timers, store }) => [
+    at,
+    condition,
+    summary,
+    timers,
+    store,
+  ]);
+  return sha256Hex(JSON.stringify([states, transit])).slice(0, 16);
+}
+
+export function machineConditionOf({
+  lost,
+  isUp,
+  paused,
+}: SimulatedMachine): ReplicaFrame['condition'] {
+  if (lost) return 'wiped';
+  if (!isUp) return 'crashed';
+  return paused ? 'paused' : 'running';
+}
+
+/** Follows one machine, and makes its frames. */
+export class ReplicaFrameBuilder {
+  readonly #simulation: Simulation;
+  readonly #protocol: AnyProtocol;
+  readonly #index: number;
+  readonly #machine: SimulatedMachine;
+  readonly #sharing = new ObjectInterner();
+  #store: StorePublisher | null = null;
+  readonly #tallies: MessageTally<unknown>[] = [];
+  #lies: ReplicaFrame['lies'] = [];
+  #summaryText = '';
+  #hasStepped = false;
+
+  constructor(simulation: Simulation, protocol: AnyProtocol, index: number) {
+    this.#simulation = simulation;
+    this.#protocol = protocol;
+    this.#index = index;
+    this.#machine = simulation.machines[index] as SimulatedMachine;
+  }
+
+  add(event: TraceEvent<unknown, unknown>): void {
+    const { service } = this.#machine;
+    if (event.cause.type === 'start' && service) {
+      this.#store = new StorePublisher(service, 0);
+      this.#tallies.push(new MessageTally(this.#protocol.counts));
+    }
+    this.#store?.add(event);
+    this.#tallies.at(-1)?.add(event);
+    this.#hasStepped = true;
+  }
+
+  lied(lie: LieReport): void {
+    const number = (this.#lies.at(-1)?.number ?? 0) + 1;
+    this.#lies = [...this.#lies.slice(1 - lieReportsMax), { ...lie, number }];
+  }
+
+  /** @param after `a step` of the script may have changed anything, `events` only a replica that took them */
+  next(before: ReplicaFrame | undefined, after: 'a step' | 'events'): ReplicaFrame {
+    const same = after === 'events' ? before : undefined;
+    const { unstored, hasLostWrites } = this.#machine;
+    // A repaired disk stores what it has kept, and its replica takes no step for that.
+    if (same && !this.#hasStepped && same.unstored?.writes === unstored?.writes) return same;
+    this.#hasStepped = false;
+    const { queue, liars } = this.#simulation;
+    const { self: id, timers, driftMillionths } = this.#machine;
+    const shown = this.#store?.nextReport(queue.now);
+    const entries = shown?.entries.map(([key, value]) => ({ key, value })) ?? [];
+    return {
+      id,
+      at: queue.now,
+      condition: machineConditionOf(this.#machine),
+      summary: this.#newSummary() ?? before?.summary ?? null,
+      timers,
+      store: !shown && before ? before.store : { entries, total: shown?.total ?? 0 },
+      ...(same ? replicaSettingsOf(same) : this.#readSettings()),
+      driftMillionths,
+      unstored,
+      hasLostWrites,
+      lying: same?.lying ?? liars.of(id),
+      lies: this.#lies,
+      sent: sumMessageTotals(this.#tallies.map(({ totals }) => totals)),
+    };
+  }
+
+  /** `null` if it is as before, or if the machine is down. */
+  #newSummary(): ReplicaSummary | null {
+    const summary = this.#simulation.summary(this.#index);
+    const text = JSON.stringify(summary);
+    if (!summary || text === this.#summaryText) return null;
+    this.#summaryText = text;
+    // A copy, because a summary may contain parts of the core's state.
+    return this.#sharing.share(JSON.parse(text) as ReplicaSummary);
+  }
+
+  #readSettings(): ReplicaSettings {
+    const faults = this.#simulation.machines.map(({ self }, other) => this.#faultOf(self, other));
+    return {
+      faults: faults.filter(isLinkFaulty),
+      clock: this.#machine.deviceClock,
+      disk: this.#machine.diskFault,
+    };
+  }
+
+  /** The faults of its link to `peer`, which is the machine `other`. */
+  #faultOf(peer: ReplicaId, other: number): LinkFault {
+    const { network } = this.#simulation;
+    const outgoing = network.faultsOf(this.#index, other);
+    const incoming = network.faultsOf(other, this.#index);
+    const cut = cutOf(outgoing, incoming);
+    if (!outgoing.faults) return { ...noLinkFault(peer), cut };
+    const { delay, jitter, loss, duplicate, reorder } = outgoing.faults;
+    return { peer, cut, delayMs: delay, jitterMs: jitter, loss, duplicate, reorder };
+  }
+}
+
+function cutOf(outgoing: { cut: boolean }, incoming: { cut: boolean }): LinkFault['cut'] {
+  if (outgoing.cut) return incoming.cut ? 'both' : 'out';
+  return incoming.cut ? 'in' : null;
+}

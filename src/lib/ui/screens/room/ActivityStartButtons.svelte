@@ -1,0 +1,13 @@
+<script lang="ts">
+  import type { ActivityController, StartButtonProps } from './activity-controller.svelte.ts';
+
+  /** The buttons that start activities, at one place of a facilitator's screen. */
+  interface Props extends Omit<StartButtonProps<unknown, never>, 'controller'> {
+    readonly controllers: readonly ActivityController[];
+  }
+  const { controllers, ...props }: Props = $props();
+</script>
+
+{#each controllers as controller (controller)}
+  <controller.ui.StartButton {controller} {...props} />
+{/each}

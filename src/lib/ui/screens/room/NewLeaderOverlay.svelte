@@ -1,0 +1,135 @@
+<script lang="ts">
+  import { eraColour } from '#ui/base/kit/colours.ts';
+  import { type SeatView, isAlive, isLeading } from '#ui/cluster/model/seat.ts';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
+  import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+
+  /** Tells a person that their replica has just become the leader. Presses pass through it, and end it. */
+  interface Props {
+    /** As they are now, not in the past. */
+    readonly seats: readonly SeatView[];
+    readonly quorum: number;
+  }
+  const { seats, quorum }: Props = $props();
+
+  const shownMs = 4_000;
+  /** More names do not fit a phone. */
+  const namedMax = 7;
+  const room = getRoomProtocol();
+  const terms = $derived(room.screen.terms);
+  const mine = $derived(seats.find((seat) => seat.mine));
+  const self = $derived(mine?.id);
+  /** The term or view that it leads; `null` also if the leader changes with every decision. */
+  const era = $derived(
+    mine?.summary?.role === 'leader' && terms.stillLeads ? mine.summary.term : null,
+  );
+  const voters = $derived(seats.filter(({ membership }) => membership !== 'learner'));
+
+  let isShown = $state(false);
+  let watched: typeof self;
+  const hide = () => (isShown = false);
+  $effect(() => {
+    // A screen that opens on a leader has not seen it become one.
+    const hasJustWon = era !== null && watched === self;
+    watched = self;
+    isShown = hasJustWon;
+    if (!hasJustWon) return;
+    // Not all browsers can vibrate, and none before the first press.
+    if (navigator.userActivation?.hasBeenActive) navigator.vibrate?.(200);
+    const timer = setTimeout(hide, shownMs);
+    return () => clearTimeout(timer);
+  });
+
+  function answerOf(seat: SeatView): 'you' | 'yes' | 'not yet' | 'silent' {
+    const { summary } = seat;
+    if (seat.mine) return 'you';
+    if (summary?.term === era && (summary.leader ?? summary.votedFor) === self) return 'yes';
+    return isAlive(seat) ? 'not yet' : 'silent';
+  }
+  const icons = { you: 'check', yes: 'check', 'not yet': 'clock', silent: 'close' } as const;
+</script>
+
+<svelte:window onpointerdown={hide} onkeydown={hide} />
+
+<div aria-live="polite">
+  {#if isShown && mine && isLeading(mine)}
+    <div class="frame" style:--era={eraColour(era, terms.firstEra)}>
+      <div class="card">
+        <Icon name="crown" size={64} />
+        <strong>You lead now</strong>
+        <p><Text value="In {terms.era} {era}, your device puts the commands in order." /></p>
+        {#if voters.length <= namedMax}
+          <ul aria-hidden="true">
+            {#each voters as seat (seat.id)}
+              {@const answer = answerOf(seat)}
+              <li class={icons[answer]}>
+                <i><Icon name={icons[answer]} /></i><b class="ellipsis" translate="no">
+                  {seat.name}
+                </b><Text value={answer} />
+              </li>
+            {/each}
+          </ul>
+        {/if}
+        <p><b><Text value="{quorum} of {voters.length}" /></b> must be with you.</p>
+      </div>
+    </div>
+  {/if}
+</div>
+
+<style>
+  div[aria-live] {
+    display: contents;
+  }
+
+  /* The controls stay in sight: nobody should press what they cannot see. */
+  .frame {
+    position: fixed;
+    inset: 0;
+    z-index: 10;
+    border: var(--s2) solid var(--era);
+    pointer-events: none;
+  }
+
+  .card {
+    display: grid;
+    gap: var(--s3);
+    place-items: center;
+    align-content: center;
+    max-width: 480px;
+    min-height: 50dvh;
+    padding: var(--s4);
+    color: var(--on-term);
+    background: var(--era);
+    font-size: var(--t-l);
+    text-align: center;
+  }
+
+  strong {
+    font-size: var(--t-2xl);
+    line-height: 1;
+  }
+
+  ul {
+    display: grid;
+    grid-auto-columns: minmax(0, 64px);
+    grid-auto-flow: column;
+    font-size: var(--t-s);
+  }
+
+  li b {
+    display: block;
+  }
+
+  i {
+    display: inline-flex;
+    padding: var(--s2);
+    border: 2px dashed var(--on-term);
+    border-radius: 50%;
+  }
+
+  .check i {
+    color: var(--era);
+    background: var(--on-term);
+  }
+</style>

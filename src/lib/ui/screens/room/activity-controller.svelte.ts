@@ -1,0 +1,126 @@
+/** The screens' half of an activity (runtime/room/activity.ts), and what runs it for one member. */
+import type { Component, Snippet } from 'svelte';
+import type { Scene } from '#runtime/hall/scene.ts';
+import {
+  activityConfigOf,
+  type Activity,
+  type ActivityConfigChange,
+} from '#runtime/room/activity.ts';
+import type { GroupAssignment } from '#runtime/room/config/facilitator.ts';
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
+import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
+import type { RoomView } from './view.ts';
+
+/** Every member loads this at once, so it must import the rest only in `load` and `loadScreen`. */
+export interface ActivityUi<Config, Instance extends ActivityInstance<Config>> {
+  readonly activity: Activity<Config>;
+  /** Its name inside a sentence, with the article: `the game`. */
+  readonly noun: string;
+  /** A config with another key closes the instance, and opens a new one. */
+  keyOf(config: Config): string;
+  /** It gets each place where a facilitator starts things, and draws nothing at those that do not suit it. */
+  readonly StartButton: Component<StartButtonProps<Config, Instance>>;
+  /** Resolves to the function that opens an instance. Every member calls it while the activity runs, bots too. */
+  load(): Promise<(controller: ActivityController<Config, Instance>, config: Config) => Instance>;
+  loadScreen(): Promise<{ readonly default: Component<ActivityScreenProps<Config, Instance>> }>;
+}
+
+/** One member's part in an activity that runs. */
+export interface ActivityInstance<Config> {
+  /** Takes a later config with the same key. */
+  update?(config: Config): void;
+  close(): void;
+  /** Takes a press of a clicker. Only an activity of groups gets these; otherwise they belong to the lessons. */
+  turn?(direction: 'next' | 'back'): void;
+  /** What the hall sees in the place of the seats. */
+  hallScene?(): Scene;
+}
+
+export interface StartButtonProps<Config, Instance extends ActivityInstance<Config>> {
+  readonly controller: ActivityController<Config, Instance>;
+  readonly view: RoomView;
+  /** `controls` and `wall` are those of a running room. */
+  readonly place: 'lobby' | 'controls' | 'wall';
+  /** To be called when the person starts it. This tab then leaves the controls. */
+  readonly onStart?: (() => void) | undefined;
+}
+
+export interface ActivityScreenProps<Config, Instance extends ActivityInstance<Config>> {
+  /** Its `instance` is `null` until that has loaded. */
+  readonly controller: ActivityController<Config, Instance>;
+  /** Shows the room's controls; `null` while they would give something away. */
+  readonly onControls: (() => void) | null;
+  /** The room's own parts of a slide. An activity of groups gets none, because it shows no single room. */
+  readonly frame?: { readonly isWall: boolean } & Record<'corner' | 'notes' | 'tools', Snippet>;
+}
+
+/** Opens, updates and closes a member's instance of one activity, as the room config says. */
+export class ActivityController<
+  Config = unknown,
+  Instance extends ActivityInstance<Config> = ActivityInstance<Config>,
+> {
+  /** `null` while the activity does not run. */
+  config = $state.raw<Config | null>(null);
+  /** `null` also while its code loads. */
+  instance = $state.raw<Instance | null>(null);
+  /** Whether its code did not load. */
+  hasFailed = $state(false);
+  readonly ui: ActivityUi<Config, Instance>;
+  /** The room that this member's screen shows, and the facilitator's actions in it. */
+  readonly handle: RoomHandle;
+  readonly facilitatorActions: FacilitatorActions;
+  /** The room that stores the activity's config: for an activity of groups the big room, otherwise {@link handle}. */
+  readonly owner: RoomHandle;
+  readonly #stopListening: () => void;
+
+  constructor(
+    ui: ActivityUi<Config, Instance>,
+    handle: RoomHandle,
+    facilitatorActions: FacilitatorActions,
+  ) {
+    this.ui = ui;
+    this.handle = handle;
+    this.facilitatorActions = facilitatorActions;
+    this.owner = ui.activity.scope === 'groups' ? (handle.home ?? handle) : handle;
+    const { session } = this.owner;
+    const follow = (): void => this.#follow(activityConfigOf(session.roomConfig, ui.activity));
+    this.#stopListening = session.listen(({ type }) => type === 'roomConfig' && follow());
+    follow();
+  }
+
+  /** The sentence for a part of this activity that did not load. */
+  get failureText(): string {
+    const noun = this.ui.noun.replace(/^./, (first) => first.toUpperCase());
+    return `${noun} did not load. Check your network, and reload.`;
+  }
+
+  /** Starts, changes or ends the activity for everybody: see `Facilitator.setActivity`. Does nothing for a guest. */
+  set(change: ActivityConfigChange<Config>, groups?: GroupAssignment): Promise<void> {
+    return this.owner.facilitator.setActivity(this.ui.activity, change, groups);
+  }
+
+  close(): void {
+    this.#stopListening();
+    this.#follow(null);
+  }
+
+  #follow(config: Config | null): void {
+    const { ui, config: before } = this;
+    this.config = config;
+    if (config !== null && before !== null && ui.keyOf(config) === ui.keyOf(before)) {
+      return this.instance?.update?.(config);
+    }
+    this.instance?.close();
+    this.instance = null;
+    if (config === null) return;
+    this.owner.session.options.platform
+      .load(() => ui.load())
+      .then(
+        (open) => {
+          // The config may have changed meanwhile.
+          if (this.config !== null) this.instance ??= open(this, this.config);
+        },
+        () => (this.hasFailed = true),
+      );
+  }
+}

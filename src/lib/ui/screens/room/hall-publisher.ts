@@ -1,0 +1,123 @@
+/** What the hall sees of the running cluster outside lessons: the host's own view, after its filter. */
+import { shorten } from '#protocols/shared/contract/words.ts';
+import { protocolNamed } from '#protocols/registry.ts';
+import { hallLimits, type HallCluster, type HallLostWrite } from '#runtime/hall/messages.ts';
+import { sceneLimits, type Scene, type SceneSeat } from '#runtime/hall/scene.ts';
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
+import type { TimerHandle } from '#runtime/tab/clock.ts';
+import type { PeopleDirectory } from '#ui/cluster/model/people-context.ts';
+import { isAlive, type SeatView } from '#ui/cluster/model/seat.ts';
+import type { LostWrite, LostWritesFinder } from '#ui/cluster/protocols/protocol-ui.ts';
+import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
+import type { RoomView } from './view.ts';
+
+const everyMs = 1_000;
+
+const ignore = (): void => undefined;
+
+type HostView = Pick<RoomView, 'header' | 'seats' | 'store'> & {
+  /** That of an activity. It takes the place of the seats. */
+  readonly activityScene: Scene | null;
+  readonly people: PeopleDirectory;
+};
+
+/** Publishes `hostView()` to the hall once a second, while this tab is its host. Returns a function that stops this. */
+export function publishClusterToHall(
+  { hall, session }: RoomHandle,
+  hostView: () => HostView,
+): () => void {
+  const { clock } = session.options;
+  let timer: TimerHandle | null = null;
+  let lostWrites: LostWritesFinder | null = null;
+  const show = (): void => {
+    timer = null;
+    // A bot's screen has the hall of its tab.
+    if (!hall.isHost || !session.isFacilitator) return;
+    const now = hostView();
+    const { losses } = protocolUiOf(now.header.protocol);
+    // The page has its own note for a chunk that does not load.
+    if (losses && !lostWrites) losses().then((part) => (lostWrites = part.lostWrites), ignore);
+    const lost = losses && lostWrites ? lostWrites(now.seats, now.people) : [];
+    hall.showCluster(hallClusterOf(now, lost));
+    timer = clock.setTimeout(show, everyMs);
+  };
+  const stop = hall.listen(({ type }) => type === 'changed' && timer === null && show());
+  timer = clock.setTimeout(show, 0);
+  return () => {
+    stop();
+    if (timer !== null) clock.clear(timer);
+  };
+}
+
+/** `null` before the first epoch. */
+function hallClusterOf(hostView: HostView, lost: readonly LostWrite[]): HallCluster | null {
+  const { header, seats, store, activityScene } = hostView;
+  if (seats.length === 0) return null;
+  const newest = store.entries.slice(0, hallLimits.entriesMax);
+  return {
+    protocol: header.protocolTitle,
+    scene: activityScene ?? sceneOf(seats, header.quorum),
+    entries: newest.map(({ key, value }) => [shortened(key), shortened(value)]),
+    total: store.total,
+    isUnordered: protocolNamed(header.protocol).isUnordered === true,
+    losses: lost.flatMap(hallLossOf).slice(0, hallLimits.lossesMax),
+  };
+}
+
+/** The hall only puts, and only through this tab's client. */
+function hallLossOf({ isMine, key, value, id, winner }: LostWrite): HallLostWrite[] {
+  if (!isMine || value === null) return [];
+  const winnerText = shorten(winner, hallLimits.winnerCharactersMax);
+  return [{ key: shortened(key), value: shortened(value), id, winner: winnerText }];
+}
+
+const shortened = (text: string): string => shorten(text, hallLimits.shownCharactersMax);
+
+/** A seat leads only if a quorum says so (T4). Of more seats than a scene can draw, it has only the sentence. */
+function sceneOf(seats: readonly SeatView[], quorum: number): Scene {
+  const alive = seats.filter(isAlive);
+  const followersOf = (id: string): number =>
+    alive.filter(({ summary }) => summary?.leader === id).length;
+  const leader = alive.find(({ id }) => followersOf(id) >= quorum);
+  const running = `${alive.length} of ${seats.length} replicas run.`;
+  const drawn = seats.length <= sceneLimits.seatsMax ? seats : [];
+  return {
+    seats: drawn.map((seat) => sceneSeatOf(seat, seats, leader)),
+    cuts: drawn.flatMap((one, i) =>
+      drawn.flatMap((other, j) => (i < j && isCut(one, other) ? [[i, j] as const] : [])),
+    ),
+    arrows: [],
+    eraLabel: '',
+    logLabels: null,
+    headline: leader ? `${leader.name} leads. ${running}` : running,
+    figures: [],
+  };
+}
+
+const cuts = (seat: SeatView, other: SeatView): boolean =>
+  seat.faults.some(({ peer, cut }) => peer === other.id && cut);
+const isCut = (one: SeatView, other: SeatView): boolean => cuts(one, other) || cuts(other, one);
+
+function sceneSeatOf(seat: SeatView, seats: readonly SeatView[], leader?: SeatView): SceneSeat {
+  const named = isAlive(seat) ? seat.summary?.leader : null;
+  const follows = seats.findIndex(({ id }) => id === named);
+  return {
+    id: seat.id,
+    name: seat.name,
+    condition: conditionOf(seat),
+    lead: seat === leader ? 'leads' : named === seat.id ? 'claims' : null,
+    follows: follows < 0 ? null : follows,
+    era: null,
+    liar: seat.liar === 'declared' ? 'lies' : seat.liar,
+    remarks: [],
+    side: 0,
+    isMarked: false,
+    log: [],
+    facts: [],
+  };
+}
+
+function conditionOf({ condition, stale }: SeatView): SceneSeat['condition'] {
+  if (condition === 'running' || condition === 'frozen') return stale ? 'unknown' : 'running';
+  return condition === 'removed' ? 'unknown' : condition;
+}

@@ -1,0 +1,79 @@
+/** One epoch's cluster as a live screen knows it: from the updates of other tabs, of which any may lie (T4). */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { protocolNamed } from '#protocols/registry.ts';
+import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
+import { ClusterTracker } from '#ui/cluster/model/cluster-tracker.ts';
+import type { LeaderRequestStatus } from '#ui/cluster/model/events/leader-request-status.ts';
+import {
+  CausalOrderBuffer,
+  causalWaitMsOf,
+  type SeatUpdate,
+} from '#ui/cluster/model/events/causal-order.ts';
+import { sanitizeSeatUpdate } from '#ui/cluster/model/events/sanitize-update.ts';
+import type { EventLogger } from '#ui/cluster/model/events/event-logger.ts';
+
+type Epoch = Pick<EpochRun, 'setting' | 'membership'>;
+
+interface Screen {
+  readonly self: MemberId;
+  readonly eventLogger: EventLogger;
+  readonly requestStatus: LeaderRequestStatus;
+}
+
+export class LiveCluster {
+  readonly tracker: ClusterTracker;
+  readonly #epoch: Epoch;
+  readonly #self: MemberId;
+  readonly #order: CausalOrderBuffer;
+  readonly #removed = new Set<MemberId>();
+
+  constructor(epoch: Epoch, { self, eventLogger, requestStatus }: Screen) {
+    this.#epoch = epoch;
+    this.#self = self;
+    this.#order = new CausalOrderBuffer(self, causalWaitMsOf(epoch.setting.voters.length));
+    this.tracker = new ClusterTracker(epoch.setting, { eventLogger, requestStatus });
+  }
+
+  /** How long updates wait for their causes, in ms. */
+  get patienceMs(): number {
+    return this.#order.patienceMs;
+  }
+
+  /** Takes an update that arrived at `now`. Returns whether anything waits that changes the picture. */
+  receive(update: SeatUpdate, now: number): boolean {
+    const { setting, membership } = this.#epoch;
+    const { members } = membership;
+    // A watcher has links, and may declare faults of them.
+    const maySend =
+      update.type === 'faults' || update.from === this.#self || members.includes(update.from);
+    if (!maySend || this.#removed.has(update.from)) return false;
+    this.#order.receive(
+      sanitizeSeatUpdate(update, { protocol: protocolNamed(setting.protocol), members }),
+      now,
+    );
+    return !this.#order.waiting.every((one) => this.tracker.isRepeated(one));
+  }
+
+  /** Applies everything that can be shown at `now`. With `Infinity`, nothing waits any longer. */
+  advance(now: number, shownAt = now): void {
+    this.tracker.addCut(this.#order.next(now), shownAt);
+  }
+
+  /** The facilitator removed `id`: nothing that it sent is shown any more. Returns whether this is new. */
+  remove(id: MemberId): boolean {
+    if (this.#removed.has(id)) return false;
+    this.#removed.add(id);
+    this.#order.forget(id);
+    this.tracker.forget(id);
+    return true;
+  }
+
+  /** Accepts updates again from each removed member that is no longer in `removed`. */
+  readmitExcept(removed: readonly MemberId[]): void {
+    for (const id of this.#removed) {
+      if (removed.includes(id)) continue;
+      this.#removed.delete(id);
+      this.tracker.seats.readmit(id);
+    }
+  }
+}

@@ -1,0 +1,83 @@
+/** Keeps the pictures that a screen showed, in bounded memory: all of the newest, and ever fewer of the older ones. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { MessageTotals } from '#runtime/host/message-tally.ts';
+import type { StoreView } from '#ui/cluster/model/store-view.ts';
+import type { ForensicsView } from '#ui/cluster/lies/forensics.ts';
+import type { HistoryMoment, StageHistory, StagePicture } from '#ui/cluster/time/stage-history.ts';
+import { ObjectInterner } from '#ui/cluster/time/object-interner.ts';
+
+/** How far apart pictures are at least, up to each age, in ms. Idle screens draw every two seconds. */
+const steps = [
+  { ageMs: 90_000, apartMs: 0 },
+  { ageMs: 660_000, apartMs: 900 },
+  { ageMs: Infinity, apartMs: 9_500 },
+] as const;
+/** Seats in all pictures together. A picture of a large room has many, so fewer pictures are kept. */
+export const seatPicturesMax = 10_000;
+
+/** The parts of a view that the history keeps. */
+export interface PictureHistoryInput extends Omit<StagePicture, 'convictions' | 'isForked'> {
+  readonly events: StageHistory['events'];
+  readonly forensics: Pick<ForensicsView, 'convictions' | 'fork'> | null;
+}
+
+export class PictureHistory {
+  #run: StageHistory = { moments: [], events: [] };
+  readonly #sharing = new ObjectInterner();
+
+  get run(): StageHistory {
+    return this.#run;
+  }
+
+  keep(view: PictureHistoryInput, at: number, totals: MessageTotals): void {
+    const sent = Object.values(totals).reduce((sum, count) => sum + count, 0);
+    const { header, seats, flights, commands, store, forensics } = view;
+    const convictions = forensics?.convictions ?? [];
+    const picture = this.#sharing.share({
+      header,
+      seats,
+      flights,
+      commands,
+      store,
+      convictions,
+      isForked: Boolean(forensics?.fork),
+    });
+    const moments = thinned([...this.#run.moments, { at, picture, sent }], at);
+    const most = Math.ceil(seatPicturesMax / Math.max(5, seats.length));
+    this.#run = { moments: moments.slice(-most), events: view.events };
+  }
+
+  /** Takes what `member` reported about its replica out of all pictures. */
+  forget(member: MemberId): void {
+    /** The latest copy of another holder stands in for the copies of `member`. */
+    let store: StoreView = { entries: [], total: 0, holder: 'nobody' };
+    const moments = this.#run.moments.map((moment) => {
+      const { picture } = moment;
+      const seat = picture.seats.find(({ id }) => id === member);
+      if (!seat) return moment;
+      const blank = {
+        ...seat,
+        condition: 'removed',
+        summary: null,
+        silence: null,
+        timer: null,
+      } as const;
+      const seats = picture.seats.map((one) => (one === seat ? blank : one));
+      const flights = picture.flights.filter(({ from }) => from !== member);
+      if (picture.store.holder !== seat.name) store = picture.store;
+      return { ...moment, picture: { ...picture, seats, flights, store } };
+    });
+    this.#run = { ...this.#run, moments };
+  }
+}
+
+/** The pictures that are kept at `now`. */
+function thinned(moments: readonly HistoryMoment[], now: number): readonly HistoryMoment[] {
+  let last = -Infinity;
+  return moments.filter(({ at }) => {
+    const apartMs = steps.find(({ ageMs }) => now - at < ageMs)?.apartMs ?? 0;
+    if (at - last < apartMs) return false;
+    last = at;
+    return true;
+  });
+}

@@ -1,0 +1,78 @@
+/** The seats of a live room, from their traces and reports. */
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { RoomSession } from '#runtime/room/session.ts';
+import {
+  type SeatTracker,
+  type SeatTrackers,
+  seatStaleMs,
+  visibleTimerOf,
+} from '#ui/cluster/model/seat-tracker.ts';
+import type { ReportedFork } from '#ui/cluster/model/fork-detector.ts';
+import { slownessOf } from '#ui/cluster/model/slowness.ts';
+import { describeBotHost, linksByPeer } from '#ui/cluster/model/members.ts';
+import {
+  type ReplicaCondition,
+  type SeatView,
+  liarStatusOf,
+  seatView,
+  type SeatViewInput,
+} from '#ui/cluster/model/seat.ts';
+import { nameTag } from '#ui/cluster/model/foreign/tags.ts';
+
+export function liveSeatViewsOf(
+  session: RoomSession,
+  seatTrackers: SeatTrackers,
+  now: number,
+  fork: ReportedFork | null = null,
+): readonly SeatView[] {
+  const { run, freeze, forensics } = session;
+  if (!run) return [];
+  const links = linksByPeer(session);
+  const { membership } = run;
+  return membership.inRosterOrder.map((id, index): SeatView => {
+    const tracker = seatTrackers.of(id);
+    const mine = id === session.id;
+    const heardAgoMs = mine ? 0 : tracker.heardAt === null ? null : now - tracker.heardAt;
+    const isSilent = heardAgoMs === null || heardAgoMs > seatStaleMs;
+    const link = links.get(id) ?? null;
+    const running = tracker.condition === 'running' || tracker.condition === 'paused';
+    const condition = conditionOf(session, id, tracker);
+    // A screen that came after the removal cannot know what the seat had declared.
+    const declared = condition === 'removed' ? [] : forensics.declarationOf(id).behaviours;
+    const known: SeatViewInput = {
+      id,
+      name: nameTag(id),
+      index,
+      mine,
+      ...seatTrackers.claimSource(id),
+      bot: describeBotHost(session, id),
+      condition,
+      liar: liarStatusOf(id, declared, forensics.archive?.convictions),
+      unstored: tracker.unstored,
+      hasLostWrites: forensics.declarationOf(id).lostWrites,
+      fork,
+      stale: isSilent && heardAgoMs !== null,
+      heardAgoMs,
+      silence: tracker.silence,
+      slow: slownessOf({ lag: tracker.lag, stale: isSilent, heardAgoMs, link }),
+      lag: tracker.lag,
+      summary: tracker.summary,
+      timer: running && !freeze.frozen ? visibleTimerOf(tracker, run.setting.timing) : null,
+      link,
+      ...tracker.settings,
+      ...(freeze.isByHand && { waiting: tracker.waiting }),
+    };
+    return seatView(known, membership);
+  });
+}
+
+/** The state of its machine. Every screen knows by itself whether the room is frozen, even if it is cut off. */
+function conditionOf(session: RoomSession, id: ReplicaId, tracker: SeatTracker): ReplicaCondition {
+  if (session.forensics.declarationOf(id).lostDisk) return 'wiped';
+  const mine = id === session.id;
+  const reported = (mine ? session.machine?.condition : tracker.condition) ?? 'unknown';
+  if (reported !== 'running') return reported;
+  // It runs, but its first steps have not arrived here yet.
+  if (!tracker.isSummaryCurrent) return mine || tracker.summary ? 'starting' : 'unknown';
+  return session.freeze.frozen ? 'frozen' : 'running';
+}

@@ -1,0 +1,30 @@
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { goto } from '$app/navigation';
+  import { page } from '$app/state';
+  import Page from '#ui/base/site/Page.svelte';
+  import RunFileLoader from './RunFileLoader.svelte';
+  import SavedRunPlayer from './SavedRunPlayer.svelte';
+  import { runRequestMessage } from './workshop-file.ts';
+  import type { SavedRoom } from './replay-file.ts';
+
+  /** A moment of a workshop. The run comes from the workshop's file, whose link has opened this page. */
+  let saved = $state.raw<SavedRoom | null>(null);
+  let replay = $state<RunFileLoader>();
+  onMount(() => (window.opener as Window | null)?.postMessage(runRequestMessage, '*'));
+
+  function onmessage({ source, data }: MessageEvent<unknown>) {
+    if (source === window.opener && typeof data === 'string')
+      void replay?.watch(new File([data], 'the workshop'));
+  }
+</script>
+
+<svelte:window {onmessage} />
+
+{#if saved}
+  <SavedRunPlayer {saved} at={Number(page.params.at) || 0} onClose={() => void goto('#/')} />
+{:else}
+  <Page title="A moment of your workshop" section="rooms">
+    <RunFileLoader bind:this={replay} onShow={(room) => (saved = room)} />
+  </Page>
+{/if}

@@ -1,0 +1,151 @@
+/** Turns a moment of a saved run into a script, so that a simulated cluster can carry on from there. */
+import { ownLieId } from '#protocols/shared/checking/behaviour.ts';
+import {
+  stepsAt,
+  type ScriptAction,
+  type PastLife,
+  type Script,
+} from '#protocols/shared/checking/schedule.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { isBuiltIn } from '#protocols/registry.ts';
+import { createYielder } from '#runtime/budget/time-budget.ts';
+import type { ReplayedIncarnation } from '#runtime/replay/replayed-incarnation.ts';
+import { inCausalOrder } from '#runtime/replay/causal-order.ts';
+import type { ReplayedRun } from '#runtime/replay/replay.ts';
+import type { Bytes } from '#runtime/mesh/framing.ts';
+import { clusterSetup, scenarioOf } from '#ui/screens/alone/scenarios.ts';
+import type { SimulationSetup } from '#ui/screens/alone/simulated-cluster.svelte.ts';
+import { storedFormats } from '#runtime/version/formats.ts';
+import { readRecordingLines } from './play-saved-run.ts';
+
+/** A message that arrives later than this, in ms, is not looked for. */
+const flightMsMax = 5_000;
+
+/** How many steps an incarnation had taken at the moment, and how many when the messages of that moment had arrived. */
+interface Progress {
+  readonly incarnation: ReplayedIncarnation;
+  taken: number;
+  soon: number;
+}
+
+/**
+ * @param moment in ms since 1970, on the clock of {@link inCausalOrder}
+ * @throws an error that says why the replicas cannot be brought to that moment
+ */
+export async function setupFromSavedRun(
+  file: Bytes,
+  replayed: ReplayedRun,
+  moment: number,
+): Promise<SimulationSetup> {
+  const incarnations = replayed.incarnations.filter(({ isRefused }) => !isRefused);
+  const begun = (await progressAt(incarnations, moment)).filter(({ taken }) => taken > 0);
+  const epoch = Math.max(...begun.map(({ incarnation }) => incarnation.head.genesis.epoch));
+  const current = begun.filter(({ incarnation }) => incarnation.head.genesis.epoch === epoch);
+  const newest = new Map(current.map((one) => [one.incarnation.head.member, one]));
+  const { genesis, base } = current[0]?.incarnation.head ?? {};
+  if (!genesis) throw new Error('No replica has started at this moment.');
+  if (!isBuiltIn(genesis.protocol)) {
+    throw new Error('This epoch ran students’ files. A simulated cluster cannot carry them on.');
+  }
+  for (const { incarnation, taken } of newest.values()) {
+    if (incarnation.problem !== null) throw new Error(incarnation.problem);
+    if ((incarnation.difference?.step ?? Infinity) <= taken) {
+      throw new Error(
+        `With this version, ${incarnation.head.name}’s replica does not reach the recorded state.`,
+      );
+    }
+  }
+  const names = new Map(genesis.roster.map(({ id, name }) => [id, name]));
+  for (const [id, { incarnation }] of newest)
+    if (!names.has(id)) names.set(id, incarnation.head.name);
+  const ids = [...names.keys()];
+  const down = ids.flatMap((id, machine): ScriptAction | [] => {
+    const first = incarnations.find(
+      ({ head }) => head.member === id && head.genesis.epoch === epoch,
+    );
+    const known = newest.get(id);
+    // Without its recording, nobody knows what a replica has promised.
+    if (!known) return first && !first.isLater ? [] : { type: 'lose', machine };
+    const end = known.taken === known.incarnation.steps ? known.incarnation.end : null;
+    if (end === 'full') return { type: 'lose', machine };
+    return end === 'crashed' ? { type: 'crash', machine, write: 'kept' } : [];
+  });
+  const { script: plain } = clusterSetup(genesis.protocol, {
+    ...genesis,
+    nodes: ids.length,
+  }).scenario;
+  const past = {
+    version: storedFormats.savedRun.version,
+    base: base ?? null,
+    lives: await pastsOf(file, ids, newest),
+  };
+  const newcomers = ids.length - genesis.roster.length;
+  const world = { ...plain.world, names: [...names.values()], newcomers, past };
+  const script: Script = {
+    ...plain,
+    title: `Room ${replayed.run.room}, carried on`,
+    world,
+    steps: stepsAt(0, ...down),
+  };
+  const warning =
+    'Each replica has its recorded state. All links work, and timers begin again. No checker watches this run.';
+  return {
+    scenario: { ...scenarioOf(script), versions: [{ title: '', bug: script.bug, stops: [] }] },
+    at: 'end',
+    warning,
+  };
+}
+
+async function progressAt(
+  incarnations: readonly ReplayedIncarnation[],
+  moment: number,
+): Promise<Progress[]> {
+  const pause = createYielder();
+  const all = incarnations.map((incarnation) => ({ incarnation, taken: 0, soon: 0 }));
+  for (const { incarnation, at } of inCausalOrder(incarnations)) {
+    const one = all[incarnation] as Progress;
+    // A replica that starts again counts its steps anew, so its messages would look like earlier ones.
+    const isRestart = one.soon === 0 && one.incarnation.isLater;
+    if (at > moment + flightMsMax || (at > moment && isRestart)) break;
+    one.soon++;
+    if (at <= moment) one.taken++;
+    await pause();
+  }
+  return all;
+}
+
+async function pastsOf(
+  file: Bytes,
+  ids: readonly ReplicaId[],
+  newest: ReadonlyMap<ReplicaId, Progress>,
+): Promise<PastLife[]> {
+  const pause = createYielder();
+  const pasts = ids.map((id): PastLife => {
+    return {
+      id,
+      incarnation: newest.get(id)?.incarnation.head.incarnation ?? 1,
+      inputs: [],
+      sent: [],
+    };
+  });
+  for (const [to, { incarnation, taken, soon }] of newest) {
+    const { inputs } = pasts[ids.indexOf(to)] as PastLife;
+    let step = 0;
+    for await (const line of readRecordingLines(file, incarnation.position, pause)) {
+      if (step === soon) break;
+      // The page runs no stranger's code, so a written lie ends here.
+      if (line.type === 'lies' && step < taken)
+        inputs.push({ lies: line.behaviours.filter(({ what }) => what !== ownLieId) });
+      if (line.type !== 'step') continue;
+      const { received } = incarnation.marks[step++] ?? {};
+      if (step <= taken) inputs.push({ event: line.event });
+      else if (received && received.from !== to && line.event.type === 'receive') {
+        const hadLeft =
+          received.steps > 0 && received.steps <= (newest.get(received.from)?.taken ?? 0);
+        if (hadLeft)
+          pasts[ids.indexOf(received.from)]?.sent.push({ to, message: line.event['message'] });
+      }
+    }
+  }
+  return pasts;
+}

@@ -1,0 +1,70 @@
+/** The evidence in one epoch of a saved run. It is verified against the genesis, as a watcher in the room would do. */
+import * as v from 'valibot';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { protocolNamed } from '#protocols/registry.ts';
+import { EvidenceArchive } from '#runtime/room/accountability/evidence-archive.ts';
+import { epochSettingOf, type Genesis } from '#runtime/room/epoch/genesis.ts';
+import { roomMessageSchema } from '#runtime/room/messages.ts';
+import type { SessionEvent } from '#runtime/room/session-events.ts';
+import type { ForensicsView } from '#ui/cluster/lies/forensics.ts';
+import type { ProposalIndex } from '#ui/cluster/model/events/proposal-index.ts';
+import {
+  convictionViewOf,
+  forkViewOf,
+  type EvidenceContext,
+} from '#ui/cluster/model/events/evidence-views.ts';
+
+type EvidenceEvent = Extract<SessionEvent, { type: 'convicted' | 'forked' }>;
+
+export class PlaybackEvidence {
+  readonly #context: EvidenceContext;
+  readonly #proposals: ProposalIndex;
+  /** `null` in a protocol without signatures. */
+  readonly #archive: EvidenceArchive | null;
+  readonly #events: EvidenceEvent[] = [];
+
+  constructor(genesis: Genesis, name: EvidenceContext['name'], proposals: ProposalIndex) {
+    this.#proposals = proposals;
+    this.#context = { genesis, name, self: null };
+    const rules = protocolNamed(genesis.protocol).accountability;
+    this.#archive =
+      rules &&
+      new EvidenceArchive({
+        genesis,
+        cluster: epochSettingOf(genesis).cluster,
+        rules,
+        broadcast: () => undefined,
+        testify: () => Promise.resolve(null),
+        convicted: (evidence) => this.#events.push({ type: 'convicted', evidence }),
+        forked: (fork) => this.#events.push({ type: 'forked', fork }),
+      });
+  }
+
+  /** Everything that is proved so far. */
+  get shown(): Pick<ForensicsView, 'convictions' | 'fork'> {
+    const { convictions = [], fork = null } = this.#archive ?? {};
+    const reports = this.#proposals.about(convictions, fork);
+    return {
+      convictions: convictions.map((evidence) =>
+        convictionViewOf(evidence, this.#context, reports),
+      ),
+      fork: fork && forkViewOf(fork, this.#context, reports),
+    };
+  }
+
+  /** Resolves to the facts that `message` proves for the first time. */
+  async offer(from: MemberId, message: unknown): Promise<readonly EvidenceEvent[]> {
+    const { success, output } = v.safeParse(roomMessageSchema, message, { abortEarly: true });
+    if (!success) return [];
+    try {
+      if (output.type === 'evidence') this.#archive?.offer(from, output.evidence);
+      if (output.type === 'fork') this.#archive?.offerFork(from, output);
+    } catch {
+      // Nobody has checked the keys in the genesis of a file.
+      return [];
+    }
+    // Forensics on a fork wait for no replica here, so they have ended before the next task.
+    if (this.#archive?.fork) await new Promise((resolve) => setTimeout(resolve));
+    return this.#events.splice(0);
+  }
+}

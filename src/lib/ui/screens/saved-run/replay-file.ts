@@ -1,0 +1,97 @@
+/**
+ * Plays a saved run again in a page; loaded only for that. play-saved-run.ts steps its replicas, playback-builder.ts keeps their
+ * pictures, and SavedRunPlayer.svelte shows them. export.ts writes the files.
+ */
+import { inputBudgets, formatMebibytes, OverBudgetError } from '#runtime/budget/limits.ts';
+import { createYielder } from '#runtime/budget/time-budget.ts';
+import { replaySavedRun } from '#runtime/replay/replay.ts';
+import { replayingSandbox } from '#runtime/replay/sandbox-log.ts';
+import type { ReplayReport } from '#runtime/replay/report.ts';
+import { findStepInWorker, replayInWorker } from '#runtime/replay/workers.ts';
+import type { Bytes } from '#runtime/mesh/framing.ts';
+import { extractSavedRun } from './workshop-file.ts';
+import type { RecordedStepFinder } from '#ui/cluster/diagram/recorded-steps.ts';
+import type { SimulationSetup } from '#ui/screens/alone/simulated-cluster.svelte.ts';
+import { setupFromSavedRun } from './continue-run.ts';
+import { playSavedRun } from './play-saved-run.ts';
+import type { RunPlayback } from './playback-builder.ts';
+
+/** Long work. */
+export interface LoadingProgress {
+  /** Gets the share that is done, from 0 to 1. */
+  readonly onProgress: (share: number) => void;
+  /** Cancels the work, which then rejects. */
+  readonly signal: AbortSignal;
+}
+
+/** A saved room, ready to be shown on a stage. */
+export interface SavedRoom {
+  /** Empty if the file is anonymous. */
+  readonly code: string;
+  readonly run: RunPlayback;
+  readonly findStep: RecordedStepFinder;
+  /** A simulated cluster that continues from `moment`, in ms since 1970. Rejects with the reason if none can. */
+  readonly continueFrom: (moment: number) => Promise<SimulationSetup>;
+}
+
+export interface ReplayedRunFile {
+  readonly report: ReplayReport;
+  /** Plays the file again with the foreign code in it; `null` if it has none, or if that has run. Only a press may call it. */
+  readonly runCode: ((progress: LoadingProgress) => Promise<ReplayedRunFile>) | null;
+  readonly show: (progress: LoadingProgress) => Promise<SavedRoom>;
+}
+
+/** The share of showing a run that comes before the first picture. */
+const readingShare = 0.25;
+
+/** Throws an error that says why `file` is no saved run, or is too much to play. */
+export async function replayRunFile(
+  file: Blob,
+  progress: LoadingProgress,
+): Promise<ReplayedRunFile> {
+  if (file.size > inputBudgets.run.bytesMax) {
+    throw new OverBudgetError(
+      `The file is larger than ${formatMebibytes(inputBudgets.run.bytesMax)}.`,
+    );
+  }
+  const bytes = await extractSavedRun(
+    new Uint8Array(await file.arrayBuffer()),
+    createYielder(progress.signal),
+  );
+  return replayBytes(bytes, 'skip', progress);
+}
+
+async function replayBytes(
+  bytes: Bytes,
+  foreignCode: 'skip' | 'record',
+  progress: LoadingProgress,
+): Promise<ReplayedRunFile> {
+  const { report, skipped, hasForeignCode, sandboxLogs } = await replayInWorker(
+    bytes,
+    foreignCode,
+    progress,
+  );
+  const sandboxFor = (incarnation: number) =>
+    Promise.resolve(replayingSandbox(sandboxLogs.get(incarnation) ?? []));
+  // A step runs code only if the person has allowed that.
+  const codeOfSteps = foreignCode === 'skip' ? 'skip' : 'run';
+  async function show({ onProgress, signal }: LoadingProgress): Promise<SavedRoom> {
+    const pause = createYielder(signal);
+    const part = (from: number, to: number) => async (share: number) => {
+      if (await pause()) onProgress(from + share * (to - from));
+    };
+    const outcome = await replaySavedRun(bytes, part(0, readingShare), { skipped, sandboxFor });
+    signal.throwIfAborted();
+    if (!outcome.ok) throw new Error(outcome.error);
+    return {
+      code: outcome.run.room,
+      run: await playSavedRun(bytes, outcome, part(readingShare, 1)),
+      continueFrom: (moment) => setupFromSavedRun(bytes, outcome, moment),
+      findStep: async ({ seat: member, event, incarnation }) =>
+        event &&
+        findStepInWorker(bytes, { member, incarnation, number: event.number }, codeOfSteps),
+    };
+  }
+  const isWaiting = hasForeignCode && foreignCode === 'skip';
+  return { report, show, runCode: isWaiting ? (next) => replayBytes(bytes, 'record', next) : null };
+}

@@ -1,0 +1,228 @@
+/** Which screen a tab shows. Each row changes the state of a guest with a seat, on a phone, in a running room. */
+import { describe, expect, test } from 'vitest';
+import type { TabLocation } from '#app/shell/tab-location.ts';
+import {
+  selectScreen,
+  type DisplayState,
+  type LessonScreenState,
+  type MemberScreenState,
+  type SlideContent,
+} from '#app/room/select-screen.ts';
+
+type Overrides = Partial<MemberScreenState & DisplayState>;
+type Row = readonly [title: string, facts: Overrides, expected: object];
+
+const guest: MemberScreenState & DisplayState = {
+  isFacilitator: false,
+  isSeatless: false,
+  isRemote: false,
+  isWallChosen: false,
+  wantsControls: false,
+  epoch: 3,
+  isRunning: true,
+  hasGroups: false,
+  isWallBlank: false,
+  lessons: null,
+  activities: [],
+  isWatching: false,
+  isLarge: false,
+};
+const room: TabLocation = { at: 'room', code: 'K7PQ2X' };
+
+const lobby: Overrides = { isRunning: false };
+const laptop: Overrides = { isFacilitator: true, isLarge: true };
+const projector: Overrides = { ...laptop, isSeatless: true };
+const watcher: Overrides = { isSeatless: true, isWatching: true };
+const remote: Overrides = { isFacilitator: true, isSeatless: true, isRemote: true };
+const controls: Overrides = { wantsControls: true };
+const blank: Overrides = { isWallBlank: true };
+const game = { name: 'game', noun: 'the game', scope: 'groups' } as const;
+const demo = { name: 'demo', noun: 'the demo', scope: 'room' } as const;
+
+const workshop = { isOver: false, isRewound: false };
+const step = { isHidden: false, epoch: 3 };
+const lessonWith = (changes: Partial<LessonScreenState>): Overrides => ({
+  lessons: { workshop, step, ...changes },
+});
+const lesson = lessonWith({});
+
+const slide = (type: SlideContent['type']) => ({ type: 'slide', content: { type } });
+const secret = { ...slide('lesson'), offersControls: false };
+const backTo = (name: string) => ({ back: { type: 'activity', noun: `the ${name}` } });
+
+const tables: Record<string, readonly Row[]> = {
+  'before the first epoch': [
+    ['a guest waits', lobby, { type: 'guestLobby' }],
+    [
+      'a facilitator has the settings',
+      { ...lobby, ...laptop },
+      { type: 'lobby', offersWall: false },
+    ],
+    ['a projector invites', { ...lobby, ...projector }, { type: 'wallLobby' }],
+    [
+      'its settings lead back',
+      { ...lobby, ...projector, ...controls },
+      { type: 'lobby', offersWall: true },
+    ],
+    ['a phone is too small for that', { ...lobby, ...watcher }, { type: 'guestLobby' }],
+    ['a guest chooses a group', { ...lobby, hasGroups: true }, { type: 'lobby' }],
+    [
+      'a projector shows the groups',
+      { ...lobby, ...projector, hasGroups: true },
+      { type: 'lobby' },
+    ],
+  ],
+  'a running room': [
+    [
+      'a guest has the controls',
+      {},
+      { type: 'room', isWall: false, isProjected: false, back: null },
+    ],
+    ['so has one without a seat', { isSeatless: true }, { type: 'room', back: null }],
+    ['a link to watch is a wall', watcher, { ...slide('wall'), isWall: true, isProjected: true }],
+    ['unless it has a seat', { isWatching: true }, { type: 'room' }],
+    ['a facilitator without a seat is a wall', projector, slide('wall')],
+    ['one with a seat can choose it', { ...laptop, isWallChosen: true }, slide('wall')],
+    [
+      'a watcher gets back to it',
+      { ...watcher, ...controls },
+      { type: 'room', back: { type: 'wall' } },
+    ],
+    [
+      'a facilitator needs no such button',
+      { ...projector, ...controls },
+      { type: 'room', back: null },
+    ],
+    ['a remote is no wall', remote, { type: 'remote', isWall: false }],
+  ],
+  lessons: [
+    ['a guest plays', lesson, { ...slide('lesson'), offersControls: true, isWall: false }],
+    ['also without a cluster', { ...lesson, ...lobby }, slide('lesson')],
+    ['whoever has no seat is a wall', { ...lesson, isSeatless: true }, { isWall: true }],
+    [
+      'a chosen wall shows its own part',
+      { ...lesson, isWallChosen: true },
+      { isWall: false, isProjected: true },
+    ],
+    ['a remote stays', { ...lesson, ...remote }, { type: 'remote' }],
+    [
+      'the controls lead back',
+      { ...lesson, ...controls },
+      { type: 'room', back: { type: 'lesson' } },
+    ],
+    [
+      'no controls in a hidden step',
+      { ...lessonWith({ step: { ...step, isHidden: true } }), ...controls },
+      secret,
+    ],
+    [
+      'nor for another epoch',
+      { ...lessonWith({ step: { ...step, epoch: 4 } }), ...controls },
+      secret,
+    ],
+    [
+      'nor on an earlier page',
+      { ...lessonWith({ workshop: { ...workshop, isRewound: true } }), ...controls },
+      secret,
+    ],
+    [
+      'nor before the workshop arrives',
+      { ...lessonWith({ workshop: null, step: null }), ...controls },
+      slide('joiningLesson'),
+    ],
+    [
+      'the end',
+      lessonWith({ workshop: { ...workshop, isOver: true }, step: null }),
+      slide('summary'),
+    ],
+    ['a lesson that this page lacks', lessonWith({ step: null }), slide('unknownLesson')],
+  ],
+  'an activity in the slide': [
+    [
+      'a guest sees it',
+      { activities: [demo] },
+      { content: { type: 'activitySlide', name: 'demo' } },
+    ],
+    [
+      'so does a wall',
+      { activities: [demo], ...projector },
+      { ...slide('activitySlide'), isWall: true },
+    ],
+    ['it needs a cluster', { activities: [demo], ...lobby }, { type: 'guestLobby' }],
+    ['a lesson comes first', { activities: [demo], ...lesson }, slide('lesson')],
+    ['a remote stays', { activities: [demo], ...remote }, { type: 'remote' }],
+    [
+      'the controls lead back',
+      { activities: [demo], ...controls },
+      { type: 'room', ...backTo('demo') },
+    ],
+    [
+      'or to its lesson',
+      { activities: [demo], ...lesson, ...controls },
+      { back: { type: 'lesson' } },
+    ],
+  ],
+  'an activity with a page': [
+    ['a guest sees it', { activities: [game] }, { type: 'activityPage', name: 'game', back: null }],
+    [
+      'also without a cluster',
+      { activities: [game], ...lobby },
+      { type: 'activityPage', back: null },
+    ],
+    ['it comes before all slides', { activities: [demo, game], ...lesson }, { name: 'game' }],
+    ['a remote shows it', { activities: [game], ...remote }, { type: 'activityPage' }],
+    [
+      'until it asks for its controls',
+      { activities: [game], ...remote, ...controls },
+      { type: 'remote' },
+    ],
+    [
+      'the controls lead back',
+      { activities: [game], ...lesson, ...controls },
+      { type: 'room', ...backTo('game') },
+    ],
+    [
+      'so does the lobby',
+      { activities: [game], ...lobby, ...controls },
+      { type: 'guestLobby', ...backTo('game') },
+    ],
+  ],
+  'a blank wall': [
+    ['a wall of any size is blank', { ...blank, ...watcher }, { type: 'blank' }],
+    ['so is a laptop of a facilitator', { ...blank, ...laptop }, { type: 'blank' }],
+    [
+      'and a laptop without a seat',
+      { ...blank, isSeatless: true, isLarge: true },
+      { type: 'blank' },
+    ],
+    ['also in an activity', { ...blank, ...projector, activities: [game] }, { type: 'blank' }],
+    ['a laptop of a player is not', { ...blank, isLarge: true }, { type: 'room' }],
+    ['nor a phone of a facilitator', { ...blank, isFacilitator: true }, { type: 'room' }],
+    ['nor a remote', { ...blank, ...remote, isLarge: true }, { type: 'remote' }],
+  ],
+};
+
+describe.each(Object.entries(tables))('%s', (_title, rows) => {
+  test.each(rows)('%s', (_row, changes, expected) => {
+    const state = { ...guest, ...changes };
+    expect(selectScreen(room, state, state)).toMatchObject(expected);
+  });
+});
+
+describe('without the view of a member', () => {
+  const handle = { code: 'K7PQ2X' };
+  const hall = { at: 'hall', handle } as TabLocation;
+
+  test.each<[TabLocation, Overrides, object]>([
+    [{ at: 'home' }, {}, { type: 'outside' }],
+    [{ at: 'name', code: 'K7PQ2X' }, {}, { type: 'outside' }],
+    [{ at: 'entering' }, {}, { type: 'outside' }],
+    [{ at: 'notice', notice: 'removed', detail: '' }, {}, { type: 'outside' }],
+    [hall, {}, { type: 'hall', handle, isWall: false }],
+    [hall, watcher, { type: 'hall', handle, isWall: true }],
+    [{ at: 'moving', to: 'members' }, {}, { type: 'moving', to: 'members' }],
+    [room, {}, { type: 'loading' }],
+  ])('%j, %j', (place, changes, expected) => {
+    expect(selectScreen(place, null, { ...guest, ...changes })).toEqual(expected);
+  });
+});

@@ -1,5 +1,0 @@
-/** A worker that starts quickly, because it loads no protocol. It doubles each number, and dies of a zero. */
-process.on('message', (portion: number) => {
-  if (portion === 0) process.exit(1);
-  process.send?.(2 * portion);
-});

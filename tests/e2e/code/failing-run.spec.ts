@@ -1,0 +1,64 @@
+/** A student learns from a failing run, from the hints, and from the steps of a stage. */
+import type { Page } from '@playwright/test';
+import { codeLink } from '#features/own-code/judge/code-link.ts';
+import type { StageNumber } from '#features/own-code/judge/run-schema.ts';
+import { skeletonOf } from '#features/own-code/ui/code/course/skeleton.ts';
+import { buggyRaftFiles } from '../../features/own-code/judge/files/index.ts';
+import { present } from '../../setup/present.ts';
+import { expectAccessible } from '../helpers/axe.ts';
+import { checkOutcomeOf, setEditorText } from '../helpers/code-page.ts';
+import { expect, test } from '../helpers/fixtures.ts';
+import { buttonNamed, press } from '../helpers/room.ts';
+
+async function check(page: Page, source: string, stage: StageNumber): Promise<void> {
+  await page.goto(`/${present(codeLink({ source, stage }))}`);
+  await press(buttonNamed(page, 'Check'));
+}
+
+const runOf = (page: Page) => page.getByRole('region', { name: 'The run' });
+const currentStep = (page: Page) => runOf(page).locator('[aria-current=step]');
+
+test('a failure opens at its last step, and the step before shows the line that caused it', async ({
+  page,
+}) => {
+  const { source } = present(buggyRaftFiles.find(({ name }) => name === 'heartbeat-clears-vote'));
+  await check(page, source, 2);
+  await expect(checkOutcomeOf(page)).toContainText(/voted for .+ and for S\d in term/);
+  await expect(currentStep(page)).toContainText('This step breaks a rule.');
+  await expectAccessible(page);
+
+  await currentStep(page).press('ArrowUp');
+  await expect(currentStep(page)).toContainText('gets a heartbeat');
+  await expect(currentStep(page)).toBeFocused();
+  await expect(page.getByRole('region', { name: 'This step in detail' })).toContainText(
+    /votedFor:\s+\d → null/,
+  );
+  await expect(page.locator('.cm-line.cm-disk')).toContainText('state.votedFor = null;');
+  await page.keyboard.press('Home');
+  await expect(currentStep(page)).toContainText('All replicas start.');
+
+  await press(buttonNamed(page, 'Give me a hint'));
+  await expect(page.getByText('Go back to the first vote of this replica')).toBeVisible();
+});
+
+test('a file that passes gets a run to watch, and the steps of the next stage', async ({
+  page,
+}) => {
+  await check(page, skeletonOf(2).replaceAll(/^ *\/\/.*\n/gm, ''), 1);
+  await expect(checkOutcomeOf(page)).toContainText('Stage 1 passed');
+  await expect(currentStep(page)).toContainText('All replicas start.');
+  await press(runOf(page).getByRole('button', { name: 'Play' }));
+  await expect(currentStep(page)).not.toContainText('All replicas start.');
+
+  await press(buttonNamed(page, 'Go on to stage 2'));
+  await expectAccessible(page);
+  await press(buttonNamed(page, 'Add these steps to my file'));
+  await expect(page.locator('.cm-line', { hasText: '// 2.1 Add a variable' })).toBeInViewport();
+});
+
+test('Ctrl Enter brings the line of an error into sight', async ({ page }) => {
+  await page.goto('/#/code');
+  await setEditorText(page, `missing();\n${skeletonOf(2)}`);
+  await page.keyboard.press('ControlOrMeta+Enter');
+  await expect(page.locator('.cm-line.cm-error')).toBeInViewport();
+});

@@ -1,2 +1,0 @@
-/** How long a test waits for one thing, in ms. Five tabs on two busy cores need time to load, link, elect and draw. */
-export const patienceMs = 40_000;

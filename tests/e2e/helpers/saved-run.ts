@@ -1,0 +1,32 @@
+/** Saves a run from the screen, and plays it again. */
+import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { expect } from './expect.ts';
+import { replaySavedRun, type ReplayedRun } from '#runtime/replay/replay.ts';
+import { loadFresh } from './navigation.ts';
+import { buttonNamed, press } from './room.ts';
+
+/** Presses *Save this run*. Resolves to the path of the file. */
+export async function saveRun(page: Page): Promise<string> {
+  const saved = page.waitForEvent('download');
+  await press(buttonNamed(page, 'Save this run'));
+  return (await saved).path();
+}
+
+export async function replayFile(file: string): Promise<ReplayedRun> {
+  const outcome = await replaySavedRun(new Uint8Array(readFileSync(file)), () => undefined);
+  if (!outcome.ok) throw new Error(outcome.error);
+  return outcome;
+}
+
+/** Gives `file` to the page *Rooms*, where all its steps must be equal. */
+export async function replayInPage(page: Page, file: string): Promise<void> {
+  await loadFresh(page, '/#/rooms');
+  await page.getByLabel('Play a saved run again').setInputFiles(file);
+  await expect(page.getByText(/every effect and every write is equal/)).toBeVisible();
+}
+
+export async function watchRoom(page: Page): Promise<void> {
+  await press(buttonNamed(page, 'Watch this room'));
+  await expect(page.getByText('A saved run', { exact: true })).toBeVisible();
+}

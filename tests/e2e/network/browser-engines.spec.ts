@@ -1,0 +1,75 @@
+/**
+ * Firefox and WebKit in a room of Chromium: other timers, other verifiers, the same bytes. Firefox has its
+ * own WebRTC. WebKit has none here, so the server relays for it.
+ */
+import { type EnginePage, openFirefox } from '../../setup/firefox.ts';
+import { missingPackages } from '../../setup/programs.mjs';
+import { missingWebKitPackages, WebKit } from '../../setup/webkit.ts';
+import { expect, test } from '../helpers/fixtures.ts';
+import {
+  tabAt,
+  expectLinked,
+  openLobby,
+  startEpoch,
+  waitCommitted,
+  writeKey,
+} from '../helpers/room.ts';
+
+/** Includes panels that are hidden on a phone. */
+const shows = (page: EnginePage, text: string): Promise<void> =>
+  expect.poll(() => page.evaluate(() => document.body.textContent)).toContain(text);
+
+declare global {
+  interface Window {
+    /** Errors of this page. */
+    heard?: string[];
+  }
+}
+
+/** Gives a name, and notes the errors of the page from then on. */
+async function join(page: EnginePage, name: string): Promise<void> {
+  await shows(page, 'Your name');
+  await page.evaluate(() => {
+    const heard: string[] = (window.heard = []);
+    addEventListener('error', ({ message }) => heard.push(message));
+    addEventListener('unhandledrejection', ({ reason }) => heard.push(String(reason)));
+    console.error = (...words) => void heard.push(words.join(' '));
+    document.getElementById('guest')?.focus();
+  });
+  await page.type(`${name}\n`);
+}
+
+test(
+  'Firefox, WebKit and two tabs of Chromium run PBFT, and each verifies what the others sign',
+  { tag: '@tabs' },
+  async ({ context, server, atEnd }) => {
+    const lacks = missingPackages(['firefox']) || missingWebKitPackages;
+    test.skip(lacks !== '', `needs ${lacks}`);
+    const room = await openLobby(context, 2, { protocol: 'pbft', url: server.url });
+    const ana = tabAt(room.tabs, 0);
+    const link = `${server.url}/#/r/${room.code}`;
+    const firefox = await openFirefox(link);
+    atEnd(() => firefox.close());
+    const webKit = await WebKit.open(link);
+    atEnd(() => webKit.close());
+    const others = Object.entries<EnginePage>({ Firefox: firefox, WebKit: webKit });
+    for (const [name, page] of others) await join(page, name);
+    for (const { page } of room.tabs) await expectLinked(page, 4);
+    await startEpoch(room);
+    for (const [name, page] of others) {
+      await shows(page, 'Epoch 1, PBFT');
+      // This key leads to the field for a command.
+      await page.type('c');
+      await page.type(`put from = ${name}\n`);
+      await waitCommitted(room.tabs, 'from', name);
+    }
+
+    // The quorum is three of four. One tab of Chromium is gone, so every decision needs all three engines.
+    await tabAt(room.tabs, 1).page.close();
+    await writeKey(ana.page, 'needs', 'all three');
+    for (const [name, page] of others) {
+      await shows(page, 'all three');
+      expect(await page.evaluate(() => window.heard), name).toEqual([]);
+    }
+  },
+);

@@ -1,0 +1,137 @@
+/** A guest's first minute, and axe on the screens that no other test checks on its way. */
+import type { Locator, Page } from '@playwright/test';
+import { expectAccessible } from '../helpers/axe.ts';
+import { controlButton, openMenuItem, menuButton } from '../helpers/controls.ts';
+import { expect, test } from '../helpers/fixtures.ts';
+import { loadFresh } from '../helpers/navigation.ts';
+import {
+  tabAt,
+  commandLine,
+  expectDone,
+  expectLinked,
+  enterName,
+  buttonNamed,
+  openLobby,
+  press,
+  startEpoch,
+  unfoldSection,
+  waitForLeader,
+  tabsExcept,
+  type NamedTab,
+} from '../helpers/room.ts';
+import { eventList } from '../helpers/screen.ts';
+
+/** Opens a sheet by the keyboard, checks it, and closes it. */
+async function checkSheet(opener: Locator, text = /./): Promise<void> {
+  const page = opener.page();
+  await opener.press('Enter');
+  await expect(page.getByRole('dialog')).toContainText(text);
+  await expectAccessible(page);
+  await page.keyboard.press('Escape');
+}
+
+const briefly = { timeout: 5_000 };
+
+const panel = (page: Page, name: string) =>
+  press(page.getByRole('navigation', { name: 'Panels' }).getByRole('button', { name }));
+
+/** Resolves to the page that says “You lead now”. A stall of the machine ends a handover, and the note lasts 4 s. */
+async function handOver(tabs: readonly NamedTab[]): Promise<Page> {
+  let next = tabAt(tabs, 0).page;
+  await expect(async () => {
+    const first = await waitForLeader(tabs);
+    next = tabAt(tabsExcept(tabs, first), 0).page;
+    await expect(next.getByText('You lead now')).toBeHidden();
+    await first.page.getByRole('button', { name: /^Hand over to/ }).press('Enter', briefly);
+    await expect(next.getByText('You lead now')).toBeVisible(briefly);
+  }).toPass();
+  return next;
+}
+
+test(
+  'a phone scans, joins while the room loads, waits, leads, writes and asks why',
+  { tag: '@layout' },
+  async ({ context, browser, consoleErrors }) => {
+    const ana = tabAt((await openLobby(context, 1)).tabs, 0);
+    const page = await (
+      await browser.newContext({
+        viewport: { width: 390, height: 700 },
+        isMobile: true,
+        hasTouch: true,
+      })
+    ).newPage();
+    consoleErrors.watch(page.context());
+    // On localhost, the room waits for this answer.
+    const held = new Promise<() => Promise<void>>((resolve) => {
+      void page.route('**/addresses', (route) => resolve(() => route.continue()));
+    });
+    await page.goto(`/${new URL(await ana.page.getByLabel('Invite link').inputValue()).hash}`);
+    await expect(page.locator('main')).toHaveText('Ana’s room Your name Join');
+    await expect(page.getByLabel('Your name')).toBeFocused();
+    await expectAccessible(page);
+    await enterName(page, 'Ben');
+    await expect(buttonNamed(page, 'Joining…')).toBeVisible();
+    await (
+      await held
+    )();
+    await expectLinked(page, 2);
+    await expect(page.locator('h1')).toHaveText(/^Ben, .* one of two computers that must agree/);
+    await expect(page.getByRole('table')).toHaveCount(0);
+    for (const title of ['Connection', 'More'] as const) await unfoldSection(page, title);
+    for (const one of [page, ana.page]) await expectAccessible(one);
+
+    await checkSheet(buttonNamed(page, 'Show the QR code on the whole screen'));
+
+    const tabs = [ana, { name: 'Ben', page }];
+    await startEpoch({ tabs });
+    const next = await handOver(tabs);
+    await expectAccessible(next);
+
+    await panel(page, 'Write');
+    await press(buttonNamed(page, 'put colour = teal'));
+    await expect(page.getByLabel(/^Command,/)).toHaveValue('put colour = teal');
+    await press(controlButton(ana.page, 'Cut'));
+    await press(buttonNamed(page, 'Send'));
+    const line = commandLine(page, 'put colour');
+    await expect(line).toBeInViewport({ ratio: 1 });
+    await expectAccessible(page);
+    const why = line.getByRole('button', { name: 'Why?' });
+    await checkSheet(why, /A decision needs 2 replicas|hears no leader/);
+    await expect(why).toBeFocused();
+    await expect(eventList(ana.page)).toContainText('no longer leads');
+    await expectAccessible(ana.page);
+    await press(controlButton(ana.page, 'Heal'));
+    await expectDone(page, 'put colour');
+    await checkSheet(buttonNamed(page, 'Find out'), /Check what clients saw/);
+    // A press on a reason does not go back to the moment of its line.
+    await press(eventList(ana.page).getByRole('button', { name: 'Why?' }).last());
+    await press(buttonNamed(ana.page, 'Close'));
+    await expect(eventList(ana.page)).not.toContainText('You are here');
+    for (const name of [/^Measured$/, /^Health$/, /show code and QR/, /^Ben, /]) {
+      await checkSheet(ana.page.getByRole('button', { name }));
+    }
+    const newEpoch = await openMenuItem(ana.page, 'Room', 'New epoch');
+    await expectAccessible(ana.page);
+    await checkSheet(newEpoch);
+    await expect(menuButton(ana.page, 'Room')).toBeFocused();
+    await ana.page.keyboard.press('ArrowLeft');
+    await expectAccessible(ana.page);
+    await page.context().close();
+  },
+);
+
+test('words explain themselves once per screen; the pictures of all protocols are accessible', async ({
+  page,
+}) => {
+  for (const path of ['hotstuff/lock', 'pbft/fork']) {
+    await loadFresh(page, `/#/scenarios/${path}`);
+    await press(page.getByRole('radiogroup', { name: 'Stops' }).getByRole('radio').nth(1));
+    await expect(page.getByRole('log')).toContainText(/leaves out|Fork/);
+    await expectAccessible(page);
+  }
+  expect(await page.locator('[data-word=slot]').count()).toBeGreaterThan(1);
+  await expect(page.locator('[data-word=slot][role]')).toHaveCount(1);
+  await checkSheet(page.locator('[data-word=slot][role]'), /A slot is.*Lesson: Only one saw/s);
+  for (const name of ['Legend', 'New epoch', 'What decided it?'])
+    await checkSheet(buttonNamed(page, name));
+});

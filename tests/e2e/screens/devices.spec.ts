@@ -1,0 +1,228 @@
+/** The page on a projector, by keyboard and on a phone. */
+import type { Locator, Page } from '@playwright/test';
+import { myReplicaPanel } from '../helpers/controls.ts';
+import { expect, test } from '../helpers/fixtures.ts';
+import { pressByKeyboard } from '../helpers/keyboard.ts';
+import {
+  tabAt,
+  expectEpoch,
+  expectLinked,
+  joinRoom,
+  buttonNamed,
+  openLobby,
+  press,
+  startEpoch,
+  startRoom,
+  waitCommitted,
+  waitForLeader,
+  writeKey,
+} from '../helpers/room.ts';
+import { drawIntervalMs } from '../helpers/screen.ts';
+import { expectReadableWall } from '../helpers/wall.ts';
+
+test(
+  'a facilitator without a seat shows the room, and no controls',
+  { tag: '@layout' },
+  async ({ context }) => {
+    const room = await openLobby(context, 4);
+    const wall = tabAt(room.tabs, 0);
+    const voter = tabAt(room.tabs, 1);
+    await press(wall.page.getByRole('radio', { name: /Be a screen/ }));
+    await expect(wall.page.getByRole('heading', { name: '3 people have come' })).toBeVisible();
+    await expect(wall.page.getByText(`/#/r/${room.code}`)).toBeVisible();
+    await expect(wall.page.locator('input, table')).toHaveCount(0);
+    await expectReadableWall(wall.page);
+    await press(buttonNamed(wall.page, 'Settings'));
+    await expect(wall.page.getByRole('heading', { level: 1 })).toContainText('3 seats');
+    await press(wall.page.getByRole('button', { name: /^Start (?!without)/ }));
+    await waitForLeader(room.tabs);
+    await expect(wall.page.getByRole('button', { name: /^Invite/ })).toHaveText(room.code);
+    await expect(wall.page.getByText('3 seats, 3 heard, 2 needed')).toBeVisible();
+    for (const name of ['Crash', 'Send', 'Health', 'Copy']) {
+      await expect(wall.page.getByRole('button', { name, exact: true })).toHaveCount(0);
+    }
+    await expect(wall.page.getByRole('textbox')).toHaveCount(0);
+    // The caption is the last event. On a busy machine, a slow tab may take its place before the write is drawn.
+    await expect(async () => {
+      await writeKey(voter.page, 'seen', 'on the wall');
+      const caption = wall.page.getByRole('region', { name: 'Now' });
+      await expect(caption).toContainText('put seen = on the wall', { timeout: 5_000 });
+    }).toPass();
+    // A room may have more such screens, and phones in landscape can be one.
+    for (const page of [await context.newPage(), await context.newPage()]) {
+      await page.setViewportSize({ width: 740, height: 360 });
+      await page.goto(`/#/watch/${room.code}`);
+      await expect(page.getByText('3 seats, 3 heard, 2 needed')).toBeVisible();
+      await expectWholeRing(page, 3);
+    }
+    await press(wall.page.getByRole('button', { name: 'Controls' }));
+    await press(buttonNamed(wall.page, 'Freeze'));
+    const frozen = voter.page.getByText('Frozen', { exact: true });
+    await expect(frozen.first()).toBeVisible();
+  },
+);
+
+test('the keyboard is enough to start a room and write a value', async ({ page }) => {
+  const controls = page.locator('a, button:enabled');
+  const reach = (text: string): Promise<void> =>
+    pressByKeyboard(controls.filter({ hasText: text, visible: true }).first(), 80);
+  await page.goto('/');
+  await reach('Start a room');
+  await expect(page.getByLabel('Your name')).toBeFocused();
+  await page.keyboard.type('Ana');
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('heading', { name: '1 here' })).toBeVisible();
+  await reach('Start Raft');
+  await expectEpoch(page, 1);
+  await waitForLeader([{ name: 'Ana', page }]);
+  await page.keyboard.press('c');
+  await expect(page.getByRole('textbox', { name: /^Command/ })).toBeFocused();
+  await page.keyboard.type('put by = keyboard');
+  await page.keyboard.press('Enter');
+  await waitCommitted([{ name: 'Ana', page }], 'by', 'keyboard');
+  await reach('Crash');
+  await expect(buttonNamed(page, 'Restart from its disk')).toBeEnabled();
+  // The opposite has taken the place of the button, and kept the focus.
+  await page.keyboard.press('Enter');
+  await expect(buttonNamed(page, 'Crash')).toBeFocused();
+  await page.keyboard.press('?');
+  await expect(page.getByRole('dialog')).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('dialog')).toBeHidden();
+});
+
+/** How many pixels the page is wider than the screen. */
+const overhang = (page: Page): Promise<number> =>
+  page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
+
+/** Fields with text so small that an iPhone zooms in. */
+const smallFields = (page: Page): Promise<string[]> =>
+  page.evaluate(() =>
+    [...document.querySelectorAll('input:not([type]), input[type="text"], select, textarea')]
+      .filter((field) => parseFloat(getComputedStyle(field).fontSize) < 16)
+      .map((field) => field.outerHTML),
+  );
+
+test(
+  'nothing scrolls sideways or zooms in on a phone',
+  { tag: '@layout' },
+  async ({ context, browser, consoleErrors }) => {
+    const phones = await browser.newContext({
+      viewport: { width: 390, height: 844 },
+      hasTouch: true,
+      isMobile: true,
+      reducedMotion: 'reduce',
+    });
+    consoleErrors.watch(phones);
+    const phone = await phones.newPage();
+    await phone.goto('/#/rooms');
+    await expect(phone.getByRole('button', { name: 'Start a room' })).toBeVisible();
+    expect(await overhang(phone)).toBe(0);
+    expect(await smallFields(phone)).toEqual([]);
+    const host = await context.newPage();
+    const code = await startRoom(host, 'Ana the Facilitator Name');
+    const room = { code, url: '', tabs: [] };
+    await joinRoom(phone, room, 'Ben');
+    for (const page of [host, phone]) await expectLinked(page, 2);
+    expect(await overhang(phone)).toBe(0);
+    const tabs = [
+      { name: 'Ana the Facilitator Name', page: host },
+      { name: 'Ben', page: phone },
+    ];
+    await startEpoch({ tabs });
+    await waitForLeader(tabs);
+    const panels = phone.getByRole('navigation', { name: 'Panels' });
+    for (const panel of ['Write', 'Logs', 'State', 'Events', 'Mine']) {
+      await panels.getByRole('button', { name: panel }).tap();
+      expect(await overhang(phone), panel).toBe(0);
+      expect(await smallFields(phone), panel).toEqual([]);
+    }
+    await panels.getByRole('button', { name: 'Write' }).tap();
+    await writeKey(phone, 'from', 'a phone');
+    await panels.getByRole('button', { name: 'State' }).tap();
+    await waitCommitted(tabs, 'from', 'a phone');
+    await phones.close();
+  },
+);
+
+const box = async (of: Locator) => (await of.boundingBox()) ?? { x: 0, y: 0, width: 0, height: 0 };
+
+/** The ring is as high as the screen above the time bar, and its `seats` replicas and their names do not overlap. */
+async function expectWholeRing(page: Page, seats: number): Promise<void> {
+  // The ring is laid out a frame after its size has changed.
+  await expect(() => expectWholeRingNow(page, seats)).toPass();
+}
+
+async function expectWholeRingNow(page: Page, seats: number): Promise<void> {
+  const ring = page.getByRole('region', { name: 'Cluster' });
+  const { width, height: whole } = page.viewportSize() ?? { width: 0, height: 0 };
+  const bar = page.getByRole('region', { name: 'Time bar' });
+  const height = (await bar.isVisible()) ? (await box(bar)).y : whole;
+  expect((await box(ring)).height).toBeCloseTo(height, 0);
+  const nodes = await Promise.all((await ring.locator('.body').all()).map(box));
+  const names = await Promise.all((await ring.locator('.name').all()).map(box));
+  const all = [...nodes, ...names];
+  expect(all).toHaveLength(2 * seats);
+  for (const [i, a] of all.entries()) {
+    expect(a.x >= 0 && a.y >= 0 && a.y + a.height <= height, `${width}: ${i} is seen`).toBe(true);
+    for (const b of all.slice(i + 1)) {
+      const apart =
+        Math.max(a.x - b.x - b.width, b.x - a.x - a.width) > 0 ||
+        Math.max(a.y - b.y - b.height, b.y - a.y - a.height) > 0;
+      expect(apart, `${width}: ${JSON.stringify([a, b])} are apart`).toBe(true);
+    }
+  }
+}
+
+test('a phone in landscape shows the whole ring, with the controls beside it', async ({ page }) => {
+  await page.goto('/#/alone/raft');
+  const ring = page.getByRole('region', { name: 'Cluster' });
+  await expect(ring.getByText('leader', { exact: true })).toBeVisible();
+  // An open sheet stays open when the screen shrinks, and covers everything else.
+  await press(buttonNamed(page, 'New epoch'));
+  await page.setViewportSize({ width: 740, height: 360 });
+  await press(page.getByRole('dialog').getByRole('button', { name: 'Close' }));
+  for (const [width, height] of [
+    [568, 320],
+    [667, 375],
+    [740, 360],
+    [932, 430],
+  ] as const) {
+    await page.setViewportSize({ width, height });
+    await expectWholeRing(page, 5);
+    const { x, width: wide } = await box(myReplicaPanel(page));
+    expect(x).toBeGreaterThanOrEqual((await box(ring)).width);
+    expect(x + wide).toBeLessThan(width);
+    expect(await overhang(page)).toBe(0);
+  }
+});
+
+/** The progress of each timer's arc. */
+const arcs = (page: Page): Promise<number[]> =>
+  page.locator('.timer').evaluateAll((all) => {
+    return all.map((arc) => Number((arc as SVGElement).style.strokeDashoffset));
+  });
+
+test('a room with all its animations causes no errors, and draws no frames for the arcs of timers, which move in steps', async ({
+  browser,
+  consoleErrors,
+}) => {
+  const context = await browser.newContext({ reducedMotion: 'no-preference' });
+  consoleErrors.watch(context);
+  const page = await context.newPage();
+  await startRoom(page, 'Ana');
+  await press(buttonNamed(page, 'One bot more'));
+  await expect(page.getByText('1 here and 1 bot, 2 seats')).toBeVisible();
+  await startEpoch({ tabs: [{ name: 'Ana', page }] });
+  await writeKey(page, 'motion', 'on');
+  // Of two, the one that is left cannot be elected, so its timer runs down again and again.
+  await press(buttonNamed(page, 'Crash'));
+  const longest = async () => Math.max(...(await arcs(page)));
+  await expect.poll(longest, { intervals: [drawIntervalMs] }).toBeGreaterThan(0.4);
+  const running = page.evaluate(() => {
+    const targets = document.getAnimations().map(({ effect }) => (effect as KeyframeEffect).target);
+    return targets.filter((target) => target?.matches('.timer')).length;
+  });
+  expect(await running).toBe(0);
+  await context.close();
+});

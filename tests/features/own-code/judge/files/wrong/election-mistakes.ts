@@ -1,0 +1,96 @@
+/** Stage 1: mistakes that show without any fault. */
+import type { RaftMistake } from '../replacements.ts';
+
+export const electionMistakes: readonly RaftMistake[] = [
+  {
+    name: 'no-first-timer',
+    mistake: 'No timer is set at the start.',
+    base: 'textbook',
+    replace: [['= {};\n\nresetElectionTimer();', '= {};']],
+  },
+  {
+    name: 'one-heartbeat',
+    mistake: 'The leader sends only its first heartbeat.',
+    base: 'class',
+    replace: [["setTimer('pulse', timing.heartbeat);", '']],
+  },
+  {
+    name: 'slow-heartbeat',
+    mistake: 'Heartbeats are as rare as elections.',
+    base: 'one-entry',
+    replace: [["setTimer('t', timing.heartbeat)", "setTimer('t', timing.electionMax)"]],
+  },
+  {
+    name: 'equal-timeouts',
+    mistake: 'All replicas have the same election timeout.',
+    base: 'textbook',
+    replace: [['timing.electionMin, timing.electionMax', 'timing.electionMin']],
+  },
+  {
+    name: 'heartbeat-keeps-timer',
+    mistake: 'A heartbeat does not restart the election timer.',
+    base: 'optimistic',
+    replace: [['leader = from;\n    expectLeader();', 'leader = from;']],
+  },
+  {
+    name: 'leader-stands-again',
+    mistake: 'The election timer of a leader still starts an election.',
+    base: 'class',
+    replace: [["cancelTimer('timeout');", '']],
+  },
+  {
+    name: 'leader-unknown',
+    mistake: 'A follower does not note who leads.',
+    base: 'ticking',
+    replace: [['knownLeader = sender;', '']],
+  },
+  {
+    name: 'same-term-again',
+    mistake: 'A candidate does not raise its term.',
+    base: 'textbook',
+    replace: [['state.currentTerm += 1;', '']],
+  },
+  {
+    name: 'leads-at-once',
+    mistake: 'A candidate leads with its own vote alone.',
+    base: 'textbook',
+    isAboutVotes: true,
+    replace: [
+      [
+        'lastLogIndex, lastLogTerm });\n  }',
+        'lastLogIndex, lastLogTerm });\n  }\n  becomeLeader();',
+      ],
+    ],
+  },
+  {
+    name: 'equal-log-refused',
+    mistake: 'A voter wants a log that is longer than its own.',
+    base: 'textbook',
+    replace: [['lastLogIndex >= state.log.length', 'lastLogIndex > state.log.length']],
+  },
+  {
+    name: 'vote-with-old-term',
+    mistake: 'A vote carries the term before the election.',
+    base: 'class',
+    replace: [
+      ["{ type: 'Vote', term: this.store.epoch,", "{ type: 'Vote', term: this.store.epoch - 1,"],
+    ],
+  },
+  {
+    name: 'vote-keeps-flag',
+    mistake: 'A granted vote does not count as a sign of life.',
+    base: 'patient',
+    replace: [['hasHeard ||= granted;', '']],
+  },
+  {
+    name: 'first-heartbeat-late',
+    mistake: 'A new leader waits before its first heartbeat.',
+    base: 'textbook',
+    replace: [
+      [
+        'matchIndex[peer] = 0;\n  }\n  broadcast();',
+        "matchIndex[peer] = 0;\n  }\n  setTimer('heartbeat', timing.heartbeat);",
+      ],
+    ],
+  },
+];

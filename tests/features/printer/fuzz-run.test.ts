@@ -1,0 +1,41 @@
+/** The invariants under random faults, and the planted bugs. `npm run lab -- fuzz-printer` runs more of the same. */
+import { expect, test } from 'vitest';
+import { printingBugs } from '#features/printer/simulation/bugs.ts';
+import { runPrinterFuzz } from '#features/printer/simulation/fuzz-run.ts';
+import { harnessOf, logProtocols } from '../../protocols/fixtures/harnesses.ts';
+import { isFullSize, bySuiteSize } from '../../setup/size.ts';
+
+test.each(bySuiteSize({ quick: ['raft'] as const, full: logProtocols }))(
+  '[LKI1 to LKI6] hold under %s with all faults',
+  (protocol) => {
+    const harness = harnessOf(protocol);
+    const outcomes = bySuiteSize({ quick: [1], full: [1, 2, 3] }).map((seed) =>
+      runPrinterFuzz({
+        harness,
+        nodes: 4,
+        seed,
+        eventsMax: bySuiteSize({ quick: 2_000, full: 6_000 }),
+      }),
+    );
+    expect(outcomes.flatMap(({ violation }) => violation ?? [])).toEqual([]);
+    expect(Math.max(...outcomes.map(({ takeoverTtls }) => takeoverTtls ?? 0))).toBeGreaterThan(0);
+    expect(Math.max(...outcomes.map(({ counts }) => counts.takes))).toBeGreaterThan(0);
+  },
+);
+
+/** Where the search for a bug begins, if not at seed 1. */
+const firstSeeds: Readonly<Record<string, number>> = {
+  'lease-from-answer': 9,
+  'lease-without-margin': 30,
+  'same-beat': 13,
+  'printer-asks': 8,
+};
+
+if (isFullSize) {
+  test.each(printingBugs)('random faults find $name by $breaks', (bug) => {
+    const options = { harness: harnessOf('raft'), nodes: 4, eventsMax: 10_000, bug };
+    let seed = firstSeeds[bug.name] ?? 1;
+    while (seed < 100 && runPrinterFuzz({ ...options, seed }).violation?.id !== bug.breaks) seed++;
+    expect(seed).toBeLessThan(100);
+  });
+}

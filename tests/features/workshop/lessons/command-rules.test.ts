@@ -1,0 +1,133 @@
+/** A lecturer's presses against the real lesson runner: what a second press, a late one and *Back* can do. */
+import { describe, expect, test } from 'vitest';
+import { Ballots } from '#features/workshop/lessons/votes/ballots.ts';
+import type { StepCommand } from '#features/workshop/lessons/commands.ts';
+import { LessonRunner, emptyLessonProgress } from '#features/workshop/lessons/lesson-runner.ts';
+import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
+import {
+  lessonPhases,
+  type LessonPage,
+  type LessonRun,
+} from '#features/workshop/lessons/messages.ts';
+import { initialLessonRun } from '#features/workshop/lessons/run-transitions.ts';
+import {
+  countdownMsMin,
+  commandRefusalOf,
+  pageDisplayMsMin,
+  type CommandContext,
+} from '#features/workshop/lessons/command-rules.ts';
+import { adjacentPages, appendPage } from '#features/workshop/lessons/page-history.ts';
+import { StepDurations } from '#features/workshop/lessons/step-durations.ts';
+import { replicaNumbered } from '#runtime/simulator/machine.ts';
+import { formatAgendaClock } from '#features/workshop/ui/remote/agenda-clock.ts';
+
+const asking = initialLessonRun(twoAreLeftLesson, [], 0);
+const version = { commands: 7, page: 'a page' };
+const inPhase = (phase: LessonRun['phase'], turn = 1): LessonRun => ({ ...asking, phase, turn });
+
+function press(type: StepCommand, change: Partial<CommandContext>, senderVersion = version) {
+  const usual = {
+    isOn: true,
+    isBusy: false,
+    isPrepared: false,
+    earlier: null,
+    hasPageBefore: true,
+  };
+  const context = {
+    ...usual,
+    version,
+    pageAgeMs: 60_000,
+    run: asking,
+    progress: emptyLessonProgress,
+    ...change,
+  };
+  return commandRefusalOf({ type }, senderVersion, context);
+}
+
+describe('a press', () => {
+  test.each(lessonPhases)('one second after the phase %s began ends nothing', (phase) => {
+    const steps = ['next', 'closeVote', 'askAgain', 'skip', 'playAgain'] as const;
+    const refusals = steps.map((type) => press(type, { run: inPhase(phase), pageAgeMs: 1_000 }));
+    expect(refusals).not.toContain(null);
+  });
+
+  test('ends a result that was shown long enough', () => {
+    expect(press('next', { run: inPhase('result'), pageAgeMs: pageDisplayMsMin })).toBeNull();
+  });
+
+  test('does nothing if another command or the lesson itself was faster', () => {
+    const run = inPhase('result');
+    expect(press('next', { run }, { ...version, commands: 6 })).toBe('stale');
+    expect(press('next', { run }, { ...version, page: 'the page before' })).toBe('stale');
+  });
+
+  test('closes a vote only after a while, and not an empty one', () => {
+    const runner = new LessonRunner(
+      twoAreLeftLesson,
+      asking,
+      () => ({
+        voters: new Set([replicaNumbered(0), replicaNumbered(1)]),
+        areVotersKnown: true,
+        present: [],
+        convicted: [],
+        wiped: [],
+        isForked: false,
+        now: 0,
+      }),
+      { ballots: new Ballots(), isByName: () => false },
+    );
+    runner.startCountdown();
+    expect(press('next', { progress: runner.progress })).toBe('unanswered');
+    runner.onVote(replicaNumbered(0), { turn: asking.turn, answer: 0 });
+    const { progress } = runner;
+    expect(press('next', { progress, pageAgeMs: countdownMsMin - 1 })).toBe('counting');
+    expect(press('next', { progress, pageAgeMs: countdownMsMin })).toBeNull();
+  });
+
+  test('skips a running step only by its own button, or if the step is slow', () => {
+    const run = inPhase('watch');
+    expect(press('next', { run })).toBe('running');
+    expect(press('skip', { run })).toBeNull();
+    expect(press('next', { run, progress: { ...emptyLessonProgress, isSlow: true } })).toBeNull();
+  });
+});
+
+describe('Back', () => {
+  const page = (run: LessonRun): LessonPage => ({ run, answered: 0, voters: 0 });
+  const voted = page(inPhase('voted'));
+  const result = page(inPhase('result'));
+  const other = page({ ...inPhase('verdict', 9), lesson: 'another-lesson' });
+  const pages = [page(asking), voted, voted, page(inPhase('watch')), result, other].reduce(
+    appendPage,
+    [],
+  );
+
+  test('goes through closed votes, results and verdicts, across lessons', () => {
+    expect(pages).toEqual([voted, result, other]);
+    expect(adjacentPages(pages, other.run, undefined).before).toEqual(result);
+    expect(adjacentPages(pages, null, undefined).before).toEqual(other);
+    expect(adjacentPages(pages, null, result)).toEqual({ before: voted, after: other });
+    expect(adjacentPages(pages, other.run, result).after).toBeUndefined();
+    expect(adjacentPages(pages, other.run, voted).before).toBeUndefined();
+  });
+
+  test('says how long a replay takes, from what the steps took last', () => {
+    const times = new StepDurations();
+    times.tick(inPhase('setup'), 6_000);
+    times.tick(inPhase('watch'), 20_000);
+    expect(times.secondsTo(twoAreLeftLesson, 0)).toBe(6);
+    expect(times.secondsTo(twoAreLeftLesson, 1)).toBe(27);
+    times.tick(inPhase('watch', 2), 3_000);
+    expect(times.secondsTo(twoAreLeftLesson, 1)).toBe(10);
+  });
+});
+
+test('the clock compares the time used with the running item', () => {
+  const item = { type: 'sentence', text: 'Hello', minutes: 10 } as const;
+  const agenda = { version: 1, title: '', items: [item, item, item] } as const;
+  expect([7, 15, 24].map((minutes) => formatAgendaClock(minutes, agenda, 1))).toEqual([
+    '7 of 30 min, 3 min ahead',
+    '15 of 30 min, on time',
+    '24 of 30 min, 4 min behind',
+  ]);
+});

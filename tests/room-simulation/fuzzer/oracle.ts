@@ -1,0 +1,115 @@
+/** What the fuzzer remembers of a run: what people were promised, and who has left the protocol's fault model. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { protocolNamed } from '#protocols/registry.ts';
+import { genesisDigest, type Genesis } from '#runtime/room/epoch/genesis.ts';
+import type { RoomSession } from '#runtime/room/session.ts';
+import { writtenKeyOf, RoomFailure, type SimulatedRoom } from '../simulated-room.ts';
+import type { Person } from '../person.ts';
+
+/** Time for a screen to draw what an order has done, in ms. */
+const orderShownMs = 1_000;
+
+export class FuzzOracle {
+  /** Whether lies or a lesson may have harmed the cluster. Then the protocol promises nothing until an empty epoch. */
+  isHarmed = false;
+  /** The one member who may lie without harm. */
+  liar: MemberId | null = null;
+  readonly #room: SimulatedRoom;
+  #keys = 0;
+  /** By digest. */
+  readonly #epochs = new Map<string, Genesis>();
+  readonly #known = new WeakSet<Genesis>();
+  /** By key: the epoch whose screen first showed the write as done. */
+  readonly #acknowledged = new Map<string, Genesis>();
+  /** By key: the epoch that ran in its writer's tab when the write was first shown. */
+  readonly #sentIn = new Map<string, Genesis>();
+  #failed: string | null = null;
+
+  constructor(room: SimulatedRoom) {
+    this.#room = room;
+  }
+
+  newKey(): string {
+    return `k${++this.#keys}`;
+  }
+
+  toleratesLie({ id, run }: RoomSession): boolean {
+    return run !== null && toleratesLiar(run.genesis) && (this.liar ?? id) === id;
+  }
+
+  noteLiar(session: RoomSession): void {
+    if (this.toleratesLie(session)) this.liar = session.id;
+    else this.isHarmed = true;
+  }
+
+  /** Lessons plant bugs, wipe disks and make several people lie. */
+  noteLesson(): void {
+    this.isHarmed = true;
+  }
+
+  /** A possible order of the only facilitator must soon have begun its epoch, or be shown as waiting. */
+  async watchOrder(person: Person, order: Promise<void>): Promise<void> {
+    const { screen } = person;
+    const before = screen?.session.run;
+    await order;
+    this.#room.world.scheduler.after(orderShownMs, () => {
+      const header = screen?.view?.header;
+      const isDrawn = screen === person.tab.app?.screen && person.isLooking;
+      if (!header || !isDrawn || screen.session.facilitators.length > 1) return;
+      if (screen.session.run !== before || header.nextEpoch) return;
+      this.#failed ??= `no epoch has begun or waits, and the screen says “${header.problem}”`;
+    });
+  }
+
+  /** Reads all screens. */
+  look(): void {
+    if (this.#failed) throw new RoomFailure('order not shown', this.#failed);
+    for (const { screen, view, guest } of this.#room.people) {
+      const genesis = screen?.session.run?.genesis;
+      if (genesis) this.#noteEpoch(genesis);
+      if (genesis && view?.header.epoch === genesis.epoch) {
+        for (const line of view.commands)
+          this.#noteWrite(writtenKeyOf(line), line.state === 'done', genesis);
+      }
+      const hosts = this.#room.founder.screen?.session.run?.genesis;
+      for (const { key, outcome } of guest?.state.writes ?? []) {
+        if (hosts) this.#noteWrite(key, outcome.type === 'answered' && outcome.result.ok, hosts);
+      }
+    }
+  }
+
+  /**
+   * The acknowledged keys that `last` must have: those of its room, since the last epoch that began without a state.
+   */
+  owedBy(last: Genesis): readonly string[] {
+    let first = last;
+    for (let earlier = this.#before(first); earlier; earlier = this.#before(first)) first = earlier;
+    const isOwed = ({ room, epoch }: Genesis) => room === last.room && epoch >= first.epoch;
+    return [...this.#acknowledged].flatMap(([key, genesis]) => (isOwed(genesis) ? key : []));
+  }
+
+  #before({ carried }: Genesis): Genesis | undefined {
+    return carried ? this.#epochs.get(carried.cluster) : undefined;
+  }
+
+  #noteEpoch(genesis: Genesis): void {
+    if (this.#known.has(genesis)) return;
+    this.#known.add(genesis);
+    this.#epochs.set(genesisDigest(genesis), genesis);
+    // A lying disk stays through a new epoch.
+    const isSeated = genesis.roster.some(({ id }) => id === this.liar);
+    if (isSeated && !toleratesLiar(genesis)) this.isHarmed = true;
+  }
+
+  #noteWrite(key: string | undefined, isDone: boolean, genesis: Genesis): void {
+    if (key === undefined) return;
+    const sentIn = this.#sentIn.get(key) ?? genesis;
+    this.#sentIn.set(key, sentIn);
+    // Without consensus, a write may live on one disk only.
+    if (isDone && !protocolNamed(sentIn.protocol).isUnordered) this.#acknowledged.set(key, sentIn);
+  }
+}
+
+function toleratesLiar({ protocol, roster }: Genesis): boolean {
+  return protocolNamed(protocol).signed && roster.length >= 4;
+}

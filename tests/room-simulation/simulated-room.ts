@@ -1,0 +1,159 @@
+/** A room with its people in a simulated world. Written stories and the fuzzer both begin here. */
+import type { ProfileName } from '#protocols/shared/contract/timing.ts';
+import type { RoomProtocolName } from '#protocols/registry.ts';
+import { roomHash } from '#ui/base/addresses/addresses.ts';
+import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
+import type { CommandHistoryEntry } from '#ui/cluster/model/events/command-history.ts';
+import { Person } from './person.ts';
+import type { DeviceTraits } from './world/device.ts';
+import { roomsAddress } from './world/tab.ts';
+import { SimulatedWorld } from './world/world.ts';
+
+export const personNames = ['Ana', 'Ben', 'Cleo', 'Dan', 'Eva', 'Finn', 'Gus'];
+/** How often people look at their screens, in ms. */
+const pollMs = 250;
+/** Time for each part of the opening of a room, in ms. */
+const openingMsMax = 30_000;
+
+export interface RoomSetup {
+  readonly protocol: RoomProtocolName;
+  readonly pace: ProfileName;
+  readonly switches: readonly string[];
+  /** The devices of the people. The first person is the founder. */
+  readonly people: readonly Partial<DeviceTraits>[];
+  readonly bots: number;
+}
+
+/** A promise of the room was broken. `kind` names the promise. */
+export class RoomFailure extends Error {
+  readonly kind: string;
+
+  constructor(kind: string, detail: string) {
+    super(`${kind}: ${detail}`);
+    this.kind = kind;
+  }
+}
+
+export class SimulatedRoom {
+  readonly world: SimulatedWorld;
+  readonly people: Person[] = [];
+  /** Called each time that people have looked at their screens. */
+  onPoll: () => void = () => undefined;
+  #link = roomsAddress;
+
+  private constructor(seed: number) {
+    this.world = new SimulatedWorld(seed);
+  }
+
+  /** Plays `story` in a new world. */
+  static play<T>(seed: number, story: (room: SimulatedRoom) => Promise<T>): Promise<T> {
+    const room = new SimulatedRoom(seed);
+    return room.world.scheduler.play(() => story(room));
+  }
+
+  /** Milliseconds since the world began. */
+  get now(): number {
+    return this.world.scheduler.now;
+  }
+
+  get founder(): Person {
+    return this.people[0] as Person;
+  }
+
+  get isFull(): boolean {
+    return this.people.length === personNames.length;
+  }
+
+  /** The founder's buttons. */
+  get facilitatorActions(): FacilitatorActions {
+    const { screen, place } = this.founder;
+    if (!screen) throw new RoomFailure('outside', `the founder sees ${JSON.stringify(place)}`);
+    return screen.facilitatorActions;
+  }
+
+  /** Somebody new opens the room's link: to take part, or as a screen that only watches. */
+  invite(traits: Partial<DeviceTraits> = {}, route: 'r' | 'watch' = 'r'): Person {
+    const browser = this.world.addBrowser(personNames[this.people.length] as string, traits);
+    const person = new Person(this.world, browser, this.#link.replace('#/r/', `#/${route}/`));
+    this.people.push(person);
+    return person;
+  }
+
+  /** Opens the room, and waits until all are in its lobby. */
+  async open({
+    people: [first, ...guests],
+    bots,
+  }: Pick<RoomSetup, 'people' | 'bots'>): Promise<void> {
+    const founder = this.invite(first);
+    await this.#expect('the first page', () => founder.tab.app);
+    void founder.tab.app?.startRoom(founder.name);
+    const { header } = await this.#expect('the lobby', () => founder.view);
+    this.#link = roomHash({ code: header.code, founder: founder.screen?.session.id ?? null }, null);
+    founder.link = this.#link;
+    for (const traits of guests) this.invite(traits);
+    if (bots > 0) void this.facilitatorActions.addBots(bots);
+    const linked = () => founder.view?.members.filter(({ hasLinked }) => hasLinked).length;
+    await this.#expect('the links', () => linked() === this.people.length + bots);
+  }
+
+  /** Opens the room, and waits until its first epoch runs on all screens. */
+  async start(setup: RoomSetup): Promise<void> {
+    await this.open(setup);
+    const { facilitatorActions } = this;
+    void facilitatorActions.chooseProtocol(setup.protocol);
+    void facilitatorActions.chooseProfile(setup.pace);
+    for (const name of setup.switches) void facilitatorActions.turnSwitch(name, true);
+    void facilitatorActions.start();
+    const runs = ({ view }: Person) => view?.seats.some(({ mine, summary }) => mine && summary);
+    await this.#expect('the first epoch', () => this.people.every(runs));
+  }
+
+  /**
+   * Lets `ms` pass. People give their names, and press what a page that keeps them out asks for.
+   *
+   * @throws RoomFailure if any code of the room throws or warns meanwhile
+   */
+  async pass(ms: number): Promise<void> {
+    const { scheduler } = this.world;
+    for (const end = this.now + ms; this.now < end;) {
+      await scheduler.run(Math.min(pollMs, end - this.now));
+      const [error] = scheduler.errors;
+      if (error !== undefined) throw new RoomFailure('exception', error);
+      this.onPoll();
+      for (const person of this.people) person.followScreen();
+    }
+  }
+
+  /** Waits for at most `msMax` until `read` gives a truthy value, and resolves to its last value. */
+  async until<T>(msMax: number, read: () => T): Promise<T> {
+    const end = this.now + msMax;
+    for (let seen = read(); ; seen = read()) {
+      if (seen || this.now >= end) return seen;
+      await this.pass(pollMs);
+    }
+  }
+
+  async #expect<T>(what: string, read: () => T): Promise<NonNullable<T>> {
+    const seen = await this.until(openingMsMax, read);
+    if (!seen)
+      throw new RoomFailure(
+        'opening',
+        `${what} did not come: ${this.founder.view?.header.problem}`,
+      );
+    return seen;
+  }
+}
+
+/** Sends `put key = x` from the screen of `person`. */
+export function sendPut(person: Person, key: string): void {
+  const command = { op: 'put', key, value: 'x' } as const;
+  person.screen?.session.controls.perform({ type: 'send', command });
+}
+
+/** The key that a line of {@link sendPut} writes. */
+export const writtenKeyOf = ({ text }: CommandHistoryEntry): string | undefined =>
+  /^put (\S+) = /.exec(text)?.[1];
+
+/** The newest line on the screen of `person` for a write of `key`. */
+export const commandLineOf = (person: Person, key: string): CommandHistoryEntry | undefined =>
+  person.view?.commands.findLast((line) => writtenKeyOf(line) === key);

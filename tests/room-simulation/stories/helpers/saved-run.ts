@@ -1,0 +1,71 @@
+/** Saves the run of a simulated room, and plays it again. */
+import { gunzipSync } from 'node:zlib';
+import { vi } from 'vitest';
+import type { Bytes } from '#runtime/mesh/framing.ts';
+import { replayJob, type ForeignCodeMode } from '#runtime/replay/jobs.ts';
+import { replaySavedRun, type ReplayedRun } from '#runtime/replay/replay.ts';
+import type { ReplayReport } from '#runtime/replay/report.ts';
+import { buildSavedRun, type SavedRun } from '#runtime/room/recording/saved-run.ts';
+import type { SimulatedRoom } from '../../simulated-room.ts';
+import type { Person } from '../../person.ts';
+import { sessionOf } from './screen.ts';
+import { screenWaitMsMax, waitFor } from './story.ts';
+
+/**
+ * Node compresses and joins bytes in real time. Virtual time must stand still meanwhile, so that equal runs stay equal.
+ * Returns a function that ends this.
+ */
+function waitForRealBytes({ world: { scheduler } }: SimulatedRoom): () => void {
+  const spies = [Response.prototype, Blob.prototype].map((body: Pick<Blob, 'arrayBuffer'>) => {
+    const { arrayBuffer } = body;
+    return vi.spyOn(body, 'arrayBuffer').mockImplementation(function (this: unknown) {
+      return new Promise((resolve, reject) => {
+        scheduler.after(0, () => scheduler.waitFor(arrayBuffer.call(this).then(resolve, reject)));
+      });
+    });
+  });
+  return () => spies.forEach((spy) => spy.mockRestore());
+}
+
+/** Presses *Save this run*. */
+export async function saveRun(
+  room: SimulatedRoom,
+  saver: Person,
+  { anonymous = false } = {},
+): Promise<SavedRun> {
+  const stopWaiting = waitForRealBytes(room);
+  let hasAnswers = false;
+  const saving = buildSavedRun(sessionOf(saver), {
+    anonymous,
+    signal: new AbortController().signal,
+    onProgress({ step }) {
+      // The rest of the work needs nothing from the room.
+      hasAnswers = step === 'checking';
+      if (hasAnswers) stopWaiting();
+    },
+  });
+  await waitFor(room, screenWaitMsMax, () => hasAnswers).finally(stopWaiting);
+  return saving;
+}
+
+export const gunzipText = (file: Bytes): string => gunzipSync(file).toString();
+
+/** What the page *Rooms* says of a file. The clock for its budgets stands still, so a busy machine uses up none. */
+export async function replaySummaryOf(
+  file: Bytes,
+  foreignCode: ForeignCodeMode = 'skip',
+): Promise<ReplayReport> {
+  const job = { file, code: '', skipped: [], foreignCode };
+  const { report } = await replayJob(
+    job,
+    () => undefined,
+    () => 0,
+  );
+  return report;
+}
+
+export async function replayFile(file: Bytes): Promise<ReplayedRun> {
+  const outcome = await replaySavedRun(file, () => undefined);
+  if (!outcome.ok) throw new Error(outcome.error);
+  return outcome;
+}

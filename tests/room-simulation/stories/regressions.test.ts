@@ -1,0 +1,367 @@
+/** Faults that the fuzzer has found, or that a real class has met. Each is the shortest story that showed it. */
+import { describe, expect, test } from 'vitest';
+import { slowDisk } from '#protocols/shared/contract/disk-fault.ts';
+import { present } from '../../setup/present.ts';
+import type { SimulatedRoom } from '../simulated-room.ts';
+import type { Person } from '../person.ts';
+import { roomsAddress } from '../world/tab.ts';
+import { requestEpoch, performAction, sendCommand, writeKey } from './helpers/actions.ts';
+import { keysOn, namesOn, sessionOf } from './helpers/screen.ts';
+import { expectRecovery, expectWithin, inLobby, inRoom, plainDevices } from './helpers/story.ts';
+
+const conditionOn = ({ view }: Person, place: number) => view?.seats[place]?.condition;
+const placeOf = (person: Person): number =>
+  present(person.view).seats.findIndex(({ mine }) => mine);
+
+describe('orders', () => {
+  test('a new epoch without a quorum waits on every screen, also through a reload, and then begins', () =>
+    inRoom(async (room, [ana, ben, cleo]) => {
+      await writeKey(room, ana, 'before');
+      performAction(ben, { type: 'crash' });
+      performAction(cleo, { type: 'crash' });
+      requestEpoch(ana);
+      await room.pass(15_000);
+      for (const { view } of [ana, ben, cleo]) {
+        expect(present(view).header).toMatchObject({
+          problem: '',
+          nextEpoch: { epoch: 2, isLate: true },
+        });
+      }
+      ana.tab.reload();
+      await room.pass(2_000);
+      performAction(ben, { type: 'restart' });
+      await expectWithin(room, 15_000, () => cleo.view?.header.epoch, 2);
+      await writeKey(room, cleo, 'after', 10_000);
+      await expectWithin(room, 2_000, () => keysOn(ben), ['after', 'before']);
+    }));
+
+  test('orders that a facilitator gives without a network do not undo an epoch that has writes', () =>
+    inRoom(async (room, [ana, ben, cleo]) => {
+      void room.facilitatorActions.delegate(sessionOf(ben).id);
+      await room.pass(1_000);
+      ana.setNetwork('silent');
+      await room.pass(6_000);
+      requestEpoch(ben);
+      await expectWithin(room, 15_000, () => cleo.view?.header.epoch, 2);
+      await writeKey(room, cleo, 'late', 15_000);
+      for (let presses = 0; presses < 4; presses++) void room.facilitatorActions.healAll();
+      await room.pass(65_000);
+      ana.setNetwork('online');
+      await expectWithin(room, 45_000, () => keysOn(ana), ['late']);
+    }));
+
+  test('Heal all reaches a tab that was away meanwhile', () =>
+    inRoom(async (room, [ana, ben]) => {
+      const device = { clock: { rate: 0.5, offsetMs: 0 }, disk: slowDisk(200) } as const;
+      performAction(ben, { type: 'setDevice', device });
+      await room.pass(1_000);
+      ben.tab.navigate(roomsAddress);
+      void room.facilitatorActions.healAll();
+      await room.pass(1_000);
+      ben.comeBack();
+      await expectWithin(room, 5_000, () => ana.view?.seats.filter(({ disk }) => disk).length, 0);
+      await expectRecovery(room);
+    }));
+
+  test('a seat whose removal was undone is shown again', () =>
+    inRoom(async (room, [ana, ben]) => {
+      const { id } = sessionOf(ben);
+      const place = placeOf(ben);
+      void room.facilitatorActions.remove(id);
+      await expectWithin(room, 2_000, () => conditionOn(ana, place), 'removed');
+      await room.pass(2_000);
+      void room.facilitatorActions.admit([id]);
+      await room.pass(1_000);
+      ben.tab.navigate(ben.link);
+      await expectWithin(room, 10_000, () => conditionOn(ana, place), 'running');
+    }));
+});
+
+describe('the hall', () => {
+  test.each(['stays', 'restarts'])(
+    'people who came while the facilitator was offline follow her order into the hall (the server %s)',
+    (server) =>
+      inRoom(
+        async (room, [ana, ben]) => {
+          ana.setNetwork('silent');
+          const late = [room.invite(), room.invite()];
+          // They learn the old order from Ben, who is gone before the new one comes.
+          await expectWithin(
+            room,
+            10_000,
+            () => late.map(({ view }) => view?.header.epoch),
+            [1, 1],
+          );
+          ben.tab.close();
+          await expectWithin(
+            room,
+            10_000,
+            () => late.every(({ view }) => view?.members.some(({ link }) => link?.state === 'up')),
+            true,
+          );
+          void room.facilitatorActions.setHall(true);
+          if (server === 'restarts') room.world.server.stop('killed');
+          await room.pass(1_000);
+          room.world.server.start();
+          ana.setNetwork('online');
+          await expectWithin(room, 30_000, () => late.map(({ place }) => place?.at), [
+            'hall',
+            'hall',
+          ]);
+        },
+        { people: plainDevices(2) },
+      ),
+  );
+});
+
+describe('connections that die without an event', () => {
+  test('a tab whose socket is dead connects again, and its write is answered', () =>
+    inRoom(
+      async (room, [, ben]) => {
+        for (const { connection } of present(ben.tab.page).sockets) connection.cut();
+        await writeKey(room, ben, 'after', 45_000);
+      },
+      { people: [{}, { isIsolated: true }] },
+    ));
+
+  test('a guest in the hall, and one who waits at the door, notice it too', () =>
+    inRoom(async (room, [ana]) => {
+      void room.facilitatorActions.setHall(true);
+      await room.pass(1_000);
+      const dan = room.invite();
+      await room.pass(3_000);
+      void room.facilitatorActions.setEntry('approval');
+      await room.pass(1_000);
+      const eva = room.invite();
+      await expectWithin(room, 3_000, () => ana.view?.door?.waiting.length, 1);
+      for (const { tab } of [dan, eva])
+        for (const { connection } of present(tab.page).sockets) connection.cut();
+      void room.facilitatorActions.setEntry('open');
+      await room.pass(30_000);
+      expect([dan, eva].map(({ guest }) => guest?.state.isHostReachable)).toEqual([true, true]);
+    }));
+
+  test('page and replica open their database again, and lose nothing', () =>
+    inRoom(
+      async (room, [ana]) => {
+        await writeKey(room, ana, 'before');
+        ana.browser.dropConnections(() => true);
+        await writeKey(room, ana, 'after');
+        performAction(ana, { type: 'crash' });
+        performAction(ana, { type: 'restart' });
+        await writeKey(room, ana, 'restarted', 10_000);
+        await expectWithin(room, 2_000, () => keysOn(ana), ['after', 'before', 'restarted']);
+      },
+      { people: plainDevices(1) },
+    ));
+});
+
+describe('links', () => {
+  test.each([1, 2, 3])(
+    'people who scan the code at one moment all link with each other at once (seed %i)',
+    (seed) =>
+      inLobby(
+        async (room) => {
+          const linksOf = ({ view }: Person) =>
+            view?.members.filter(({ link }) => link?.state === 'up').length;
+          await expectWithin(room, 3_000, () => room.people.map(linksOf), Array<number>(7).fill(6));
+        },
+        { people: plainDevices(7) },
+        seed,
+      ),
+  );
+
+  test('a member whose device has vanished leaves every screen, also that of a latecomer', () =>
+    inRoom(
+      async (room) => {
+        for (const { tab } of room.people.slice(1)) tab.close('vanished');
+        const late = room.invite();
+        await expectWithin(room, 40_000, () => namesOn(late), ['Ana', 'Finn']);
+      },
+      { people: plainDevices(5) },
+    ));
+});
+
+describe('state that was sent only once', () => {
+  test('a late watcher sees the store', () =>
+    inRoom(async (room, [ana]) => {
+      await writeKey(room, ana, 'early');
+      await room.pass(1_000);
+      const wall = room.invite({}, 'watch');
+      await expectWithin(room, 4_000, () => keysOn(wall), ['early']);
+    }));
+
+  test('a watcher follows the store of the only seat that is left', () =>
+    inRoom(
+      async (room, [ana, ben]) => {
+        performAction(ben, { type: 'crash' });
+        performAction(ben, { type: 'restartWiped' });
+        await room.pass(6_000);
+        await writeKey(room, ana, 'first');
+        await room.pass(1_000);
+        await writeKey(room, ana, 'second');
+        await expectWithin(room, 4_000, () => keysOn(ben), ['first', 'second']);
+      },
+      { protocol: 'noconsensus', people: plainDevices(2) },
+    ));
+
+  test('all screens show a seat as wiped, although its links were down at that moment', () =>
+    inRoom(async (room, [ana, ben, cleo]) => {
+      const place = placeOf(ben);
+      ben.device.address++;
+      performAction(ben, { type: 'crash' });
+      performAction(ben, { type: 'restartWiped' });
+      const conditions = () => [ana, ben, cleo].map((person) => conditionOn(person, place));
+      await expectWithin(room, 30_000, conditions, ['wiped', 'wiped', 'wiped']);
+    }));
+
+  test('old and new screens show a removed liar alike', () =>
+    inRoom(async (room, [ana, ben]) => {
+      const place = placeOf(ben);
+      performAction(ben, {
+        type: 'behave',
+        behaviours: [{ what: 'G1', to: null, with: [], when: null }],
+      });
+      await expectWithin(room, 2_000, () => ana.view?.seats[place]?.liar, 'declared');
+      void room.facilitatorActions.remove(sessionOf(ben).id);
+      await room.pass(1_000);
+      room.invite();
+      await expectRecovery(room);
+    }));
+
+  test('a screen that comes after a bot was removed still calls its seat by that name', () =>
+    inRoom(
+      async (room, [ana]) => {
+        void room.facilitatorActions.remove(present(present(ana.view).bots.bots[0]).id);
+        await room.pass(1_000);
+        const late = room.invite();
+        const seats = () => late.view?.seats.map(({ name }) => name).sort();
+        await expectWithin(room, 5_000, seats, ['Ana', 'Ben', 'Bot 1']);
+      },
+      { people: plainDevices(2), bots: 1 },
+    ));
+
+  test("bots stay reachable when a deputy's lesson drops them from the room config", () =>
+    inRoom(
+      async (room, [ana, ben]) => {
+        void room.facilitatorActions.delegate(sessionOf(ben).id);
+        await room.pass(1_000);
+        const choice = { lesson: 'one-list' };
+        const start = {
+          type: 'start',
+          choice,
+          isScored: false,
+          isByName: false,
+          holder: null,
+        } as const;
+        void present(ben.screen).lessons.controls.dispatch(start);
+        await expectWithin(room, 10_000, () => ana.view?.header.epoch, 2);
+        ben.tab.reload();
+        await room.pass(10_000);
+        expect(namesOn(ben)).toEqual(namesOn(ana));
+      },
+      { people: plainDevices(2), bots: 3 },
+    ));
+});
+
+describe('groups', () => {
+  const five = { people: plainDevices(5) };
+
+  async function split(room: SimulatedRoom): Promise<void> {
+    const { drawable } = present(room.founder.view).split;
+    void room.facilitatorActions.split([drawable.slice(0, 2), drawable.slice(2)]);
+    await room.pass(3_000);
+  }
+
+  test('somebody who opens a closed tab again gets the old seat, and is called back', () =>
+    inRoom(async (room, [, ben]) => {
+      const { id } = sessionOf(ben);
+      await split(room);
+      ben.reopens = ben.tab.address;
+      ben.tab.close();
+      await room.pass(1_000);
+      ben.comeBack();
+      await expectWithin(room, 10_000, () => ben.screen?.session.id, id);
+      await expectRecovery(room);
+    }, five));
+
+  test("somebody who came by a group's link is offered the way to the big room", () =>
+    inRoom(async (room, [ana, ben]) => {
+      await split(room);
+      const late = room.invite();
+      late.tab.navigate(present(ben.view).header.tabUrl);
+      await room.pass(3_000);
+      void room.facilitatorActions.callBack();
+      const offer = () =>
+        late.view?.header.facilitation.mayMove && late.view.header.facilitation.wayBack?.code;
+      await expectWithin(room, 30_000, offer, present(ana.view).header.code);
+      await expectRecovery(room);
+    }, five));
+
+  test('a member who came shortly before the draw has a name afterwards', () =>
+    inRoom(async (room, [, ben]) => {
+      await split(room);
+      room.invite();
+      await room.pass(30_000);
+      void room.facilitatorActions.callBack();
+      await expectWithin(room, 20_000, () => namesOn(ben), [
+        'Ana',
+        'Ben',
+        'Cleo',
+        'Dan',
+        'Eva',
+        'Finn',
+      ]);
+    }, five));
+});
+
+describe('impatient people', () => {
+  test.each([true, false])(
+    'Back while the seat opens leaves the room, and Forward returns (secure: %s)',
+    (isSecure) =>
+      inRoom(
+        async (room, [ana, ben]) => {
+          const { id } = sessionOf(ben);
+          for (const address of [roomsAddress, ben.link, roomsAddress]) {
+            ben.tab.navigate(address);
+            await room.pass(2);
+          }
+          await room.pass(3_000);
+          expect([ben.place, namesOn(ana)]).toEqual([{ at: 'home' }, ['Ana', 'Cleo']]);
+          for (const address of [ben.link, roomsAddress, ben.link]) ben.tab.navigate(address);
+          await expectWithin(room, 3_000, () => ben.screen?.session.id, id);
+        },
+        { people: [{}, { isSecure }, {}] },
+      ),
+  );
+
+  test('a double press on Wipe makes one new member, whose write is answered at once', () =>
+    inRoom(async (room, [ana, ben]) => {
+      await writeKey(room, ana, 'before');
+      performAction(ben, { type: 'crash' });
+      performAction(ben, { type: 'restartWiped' });
+      performAction(ben, { type: 'restartWiped' });
+      await room.pass(2_000);
+      expect(namesOn(ana)).toEqual(['Ana', 'Ben', 'Cleo']);
+      await writeKey(room, ben, 'after', 8_000);
+    }));
+});
+
+test("steps by hand show the messages of a student's file, whatever it calls a command", () =>
+  inRoom(
+    async (room, [ana, ben]) => {
+      await writeKey(room, ana, 'first', 15_000);
+      void room.facilitatorActions.playByHand();
+      await room.pass(1_000);
+      sendCommand(ben, 'put second = x');
+      for (let round = 0; round < 4; round++) {
+        await room.pass(1_000);
+        for (const person of room.people) {
+          for (const { deliver } of person.view?.pendingSteps?.messages ?? [])
+            sessionOf(person).run?.step(present(deliver));
+        }
+      }
+      await expectRecovery(room);
+    },
+    { protocol: 'own' },
+  ));

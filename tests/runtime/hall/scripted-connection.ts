@@ -1,0 +1,51 @@
+/** A script's key and its connection to a real server, from which a `HallGuest` can be made. */
+import { bytesToHex } from '@noble/hashes/utils.js';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { signalPath } from '#signaling/rules/messages.ts';
+import { SignalingClient } from '#runtime/room/entry/signaling-client.ts';
+import { createIdentity, createSigner, type Identity } from '#runtime/room/seats/identity.ts';
+import { PlainClock } from '#runtime/tab/clock.ts';
+import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
+import { overNodeSocket } from '../../signaling/node-socket.ts';
+
+export interface ScriptedConnection {
+  readonly identity: Identity;
+  readonly connection: SignalingClient;
+  enter(): void;
+}
+
+export interface ScriptedRoomAddress {
+  /** Of the server, without a final slash. */
+  readonly url: string;
+  readonly code: string;
+  readonly founder: MemberId;
+  /** That of the room's pages. A script is not built, and has none of its own. */
+  readonly version: string;
+}
+
+export async function openScriptedConnection(
+  name: string,
+  place: ScriptedRoomAddress,
+): Promise<ScriptedConnection> {
+  const { url, code, founder, version } = place;
+  const identity = createIdentity(browserThreadPlatform);
+  const address = url.replace(/^http/, 'ws') + signalPath;
+  const open = overNodeSocket(address);
+  const withVersion = (text: string): string =>
+    text.replace(/"version":"[^"]*"/, `"version":"${version}"`);
+  const connection = new SignalingClient({
+    open: (entry, events) => {
+      const socket = open(entry, events);
+      return {
+        send: (message) =>
+          socket.send(typeof message === 'string' ? withVersion(message) : message),
+        close: () => socket.close(),
+      };
+    },
+    member: { id: identity.id, publicKey: bytesToHex(identity.publicKey), name },
+    signer: await createSigner(browserThreadPlatform, identity),
+    clock: new PlainClock(),
+    policy: () => null,
+  });
+  return { identity, connection, enter: () => connection.enter({ type: 'join', code, founder }) };
+}

@@ -1,0 +1,26 @@
+/** One suite for Node and for a browser: the same seed must give the same trace, byte for byte, in both. */
+import { expect, test } from 'vitest';
+import { runSeed } from '#runtime/simulator/run.ts';
+import { TraceDigest } from '#runtime/simulator/trace-text.ts';
+import { raftHarness } from './fixtures.ts';
+
+/** The digest of the whole trace of seed 7. It changes only with the protocol, the host and the swarm. */
+const pinned = 'ff5584403242173c7db9bae3655147f51e3fe33f38dc0bf32dc2e28b13c0e21b';
+
+export function traceDigestOfSeed(seed: number): string {
+  const digest = new TraceDigest();
+  const trace = digest.add.bind(digest);
+  runSeed({ harness: raftHarness, trace }, { seed, nodes: 5, mode: 'safety', eventsMax: 5_000 });
+  return digest.hex();
+}
+
+export function determinismSuite(): void {
+  test('the same seed gives the same trace, byte for byte, on every platform', () => {
+    expect(traceDigestOfSeed(7)).toBe(pinned);
+    expect(traceDigestOfSeed(7)).toBe(pinned);
+  });
+
+  test('another seed gives another trace', () => {
+    expect(traceDigestOfSeed(8)).not.toBe(pinned);
+  });
+}

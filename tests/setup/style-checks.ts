@@ -1,0 +1,43 @@
+/** Checks that screens use the shared styles in src/lib/ui/base/kit/styles instead of values of their own. */
+import type { ParsedSource } from './sources.ts';
+
+const mediaFile = 'src/lib/ui/base/kit/styles/media.ts';
+
+/** A window of at most this many pixels is a phone's, or nearly. Above it, a layout may change where its content needs it. */
+const phonePixelsMax = 800;
+const pixelsPerEm = 16;
+
+/** A weight in a style, a `style:` directive or an attribute of SVG, and the first word of the shorthand `font`. */
+const rawWeight =
+  /font-weight\s*[:=]\s*["'{]*(\d+|bold|normal|light)|\bfont:\s*(italic )?(\d00|\d50|bold)\s/g;
+
+/** A media query in a style or in a script. */
+const mediaQuery = /(@media|MediaQuery\(|matchMedia\()\s*[^{;]*/g;
+
+const lineOf = (text: string, index: number): number => text.slice(0, index).split('\n').length;
+
+function findings(
+  { path, text }: ParsedSource,
+  matches: readonly RegExpExecArray[],
+  advice: string,
+) {
+  return matches.map((match) => `${path}:${lineOf(text, match.index)} ${match[0]}: ${advice}`);
+}
+
+export function fontWeightFindings(source: ParsedSource): string[] {
+  if (!source.path.startsWith('src/')) return [];
+  const matches = [...source.text.matchAll(rawWeight)];
+  return findings(source, matches, 'use var(--regular), var(--semibold) or var(--bold)');
+}
+
+function hasPhoneSize(query: string): boolean {
+  return [...query.matchAll(/([\d.]+)(px|r?em)/g)].some(
+    ([, size, unit]) => Number(size) * (unit === 'px' ? 1 : pixelsPerEm) <= phonePixelsMax,
+  );
+}
+
+export function phoneSizeFindings(source: ParsedSource): string[] {
+  if (!source.path.startsWith('src/')) return [];
+  const matches = [...source.text.matchAll(mediaQuery)].filter(([query]) => hasPhoneSize(query));
+  return findings(source, matches, `use a name from ${mediaFile}`);
+}

@@ -1,0 +1,161 @@
+/** A server and a Chromium for one check. The profile is on disk, so that IndexedDB really writes. */
+import { chromium, type BrowserContext, type Page } from '@playwright/test';
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { chromiumLaunchOptions } from '../setup/chromium.ts';
+import { ServerProcess } from '../setup/server-process.ts';
+import { probeScript } from './probe/script.ts';
+import { StressTab } from './tab.ts';
+
+export const tabNames = [
+  'ana',
+  'ben',
+  'eva',
+  'leo',
+  'mia',
+  'tom',
+  'zoe',
+  'ida',
+  'max',
+  'noa',
+  'gus',
+  'pia',
+  'rob',
+  'sue',
+  'ugo',
+  'vic',
+  'abe',
+  'bea',
+  'cal',
+  'dot',
+  'eli',
+  'fay',
+  'gil',
+  'hal',
+  'ina',
+  'jon',
+  'kim',
+  'lou',
+  'moe',
+  'ned',
+  'oli',
+] as const;
+
+const hide = `
+  Object.defineProperty(document, 'hidden', { get: () => true });
+  Object.defineProperty(document, 'visibilityState', { get: () => 'hidden' });
+`;
+
+export class StressBrowser {
+  /** Console errors and uncaught exceptions of every tab. */
+  readonly errors: string[] = [];
+  /** In the order of {@link tabs}. */
+  readonly pages: Page[] = [];
+
+  private constructor(
+    private readonly server: ServerProcess,
+    private readonly context: BrowserContext,
+    private readonly folder: string,
+    /** Whether the server ends with this browser. */
+    private readonly ownsServer: boolean,
+  ) {}
+
+  /** @param launch without it, each tab has a process of its own */
+  static async open(launch = chromiumLaunchOptions): Promise<StressBrowser> {
+    return StressBrowser.#launch(await ServerProcess.start(), { launch, ownsServer: true });
+  }
+
+  /** A second browser at the same server, with its own processes and errors. Close it first. */
+  another(): Promise<StressBrowser> {
+    return StressBrowser.#launch(this.server, { launch: chromiumLaunchOptions, ownsServer: false });
+  }
+
+  static async #launch(
+    server: ServerProcess,
+    { launch, ownsServer }: { launch: typeof chromiumLaunchOptions; ownsServer: boolean },
+  ): Promise<StressBrowser> {
+    const folder = await mkdtemp(join(tmpdir(), 'synod-stress-'));
+    const context = await chromium.launchPersistentContext(folder, launch);
+    await context.addInitScript({ content: await probeScript() });
+    return new StressBrowser(server, context, folder, ownsServer);
+  }
+
+  /** Of its server, without a final slash. */
+  get url(): string {
+    return this.server.url;
+  }
+
+  /**
+   * Replaces the current tabs with `count` new ones. With Playwright, all pages believe that they are visible. `hidden`
+   * pages are told otherwise, like background tabs, and draw nothing.
+   */
+  async tabs(
+    count: number,
+    others: 'seen' | 'hidden' = 'seen',
+    called: readonly string[] = tabNames,
+  ): Promise<StressTab[]> {
+    for (const page of this.pages.splice(0)) await page.close();
+    const tabs: StressTab[] = [];
+    for (const name of called.slice(0, count)) {
+      const page = await this.context.newPage();
+      this.pages.push(page);
+      if (others === 'hidden' && tabs.length > 0) await page.addInitScript(hide);
+      page.on('pageerror', (error) => this.errors.push(`${name}: ${String(error)}`));
+      page.on('console', (message) => {
+        if (message.type() === 'error') this.errors.push(`${name}: ${message.text()}`);
+      });
+      await page.goto(`${this.server.url}/#/rooms`);
+      await page.waitForFunction(() => 'synod' in globalThis);
+      tabs.push(new StressTab(name, (expression) => page.evaluate(expression)));
+    }
+    return tabs;
+  }
+
+  /** Memory of the browser's processes in MiB, with shared memory divided among them; only on Linux. */
+  async memory(): Promise<{ all: number; largest: number } | null> {
+    const held = (await this.#processes()).map(({ kB }) => kB / 1_024);
+    const all = held.reduce((sum, one) => sum + one, 0);
+    return all > 0 ? { all, largest: Math.max(...held) } : null;
+  }
+
+  /** Memory in MB of each process that runs a tab and its workers, after both have collected their garbage. */
+  async tabMemory(): Promise<ReadonlyMap<number, number>> {
+    for (const page of this.pages) await collectGarbage(page);
+    const renderers = (await this.#processes()).filter(({ type }) => type === 'renderer');
+    return new Map(renderers.map(({ id, kB }) => [id, (kB * 1_024) / 1e6]));
+  }
+
+  async #processes(): Promise<{ id: number; type: string; kB: number }[]> {
+    const session = await this.context.browser()?.newBrowserCDPSession();
+    const { processInfo = [] } = (await session?.send('SystemInfo.getProcessInfo')) ?? {};
+    return Promise.all(
+      processInfo.map(async ({ id, type }) => {
+        const rollup = await readFile(`/proc/${id}/smaps_rollup`, 'utf8').catch(() => '');
+        return { id, type, kB: Number(/^Pss:\s+(\d+) kB$/m.exec(rollup)?.[1] ?? 0) };
+      }),
+    );
+  }
+
+  async close(): Promise<void> {
+    await this.context.close();
+    if (this.ownsServer) await this.server.kill();
+    await rm(this.folder, { recursive: true, force: true });
+  }
+}
+
+/** Playwright's `requestGC` leaves out the workers, so this sends each of them the same command. */
+async function collectGarbage(page: Page): Promise<void> {
+  await page.requestGC();
+  const session = await page.context().newCDPSession(page);
+  const workers: string[] = [];
+  session.on('Target.attachedToTarget', ({ sessionId }) => workers.push(sessionId));
+  await session.send('Target.setAutoAttach', { autoAttach: true, waitForDebuggerOnStart: false });
+  for (const sessionId of workers) {
+    const answered = new Promise((go) => session.once('Target.receivedMessageFromTarget', go));
+    const message = JSON.stringify({ id: 1, method: 'HeapProfiler.collectGarbage' });
+    await session.send('Target.sendMessageToTarget', { sessionId, message });
+    await answered;
+  }
+  await session.detach();
+}

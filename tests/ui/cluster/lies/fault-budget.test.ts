@@ -1,0 +1,93 @@
+import { describe, expect, it } from 'vitest';
+import { declaredFaultsText } from '#ui/cluster/lies/forensics.ts';
+import { countActiveLiars, faultBudgetUsageOf } from '#ui/cluster/lies/fault-budget.ts';
+import { testMemberId, seatFixture } from '../model/fixtures.ts';
+
+const seats = [0, 1, 2, 3].map((n) => seatFixture(n));
+type Declared = { name: string; id: number; what: string };
+const budgetOf = (f: number, ...declared: Declared[]) => ({
+  f,
+  crashes: f,
+  declared: declared.map(({ id, ...rest }) => ({ id: testMemberId(id), ...rest })),
+  text: '',
+  warning: '',
+});
+const dan = { name: 'Dan', id: 3, what: 'lies (PB1)' };
+
+it('counts declared liars and absent replicas, nobody twice', () => {
+  expect(faultBudgetUsageOf(budgetOf(1), seats, 'PBFT')).toMatchObject({
+    spent: [],
+    text: 'f = 1: no fault now',
+  });
+  const away = seats.with(3, seatFixture(3, { condition: 'crashed' }));
+  expect(faultBudgetUsageOf(budgetOf(1, dan), away, 'PBFT')).toMatchObject({
+    spent: ['declared'],
+    isPast: false,
+    text: 'f = 1: 1 fault (Dan lies (PB1), as declared)',
+  });
+});
+
+it('does not count replicas as away before they were ever heard', () => {
+  const unheard = { summary: null, condition: 'unknown', heardAgoMs: null } as const;
+  const starting = [seatFixture(0), ...[1, 2, 3].map((n) => seatFixture(n, unheard))];
+  expect(faultBudgetUsageOf(budgetOf(1), starting, 'PBFT')).toMatchObject({
+    spent: [],
+    isPast: false,
+  });
+});
+
+it('counts a replica as lying if it says so and is heard', () => {
+  const away = seats.with(3, seatFixture(3, { condition: 'crashed' }));
+  expect([
+    countActiveLiars(budgetOf(1, dan), seats),
+    countActiveLiars(budgetOf(1, dan), away),
+  ]).toEqual([1, 0]);
+  expect(countActiveLiars(null, seats)).toBe(0);
+});
+
+describe('past what is tolerated', () => {
+  const past = (of: Parameters<typeof faultBudgetUsageOf>[0], title: string, ...away: number[]) => {
+    const some = seats.map((seat, i) =>
+      away.includes(i) ? seatFixture(i, { stale: true }) : seat,
+    );
+    const { text, isPast } = faultBudgetUsageOf(of, some, title);
+    return [isPast, text.split(`More than ${title} tolerates: `)[1]];
+  };
+  const cleo = { name: 'Cleo', id: 2, what: 'lies (PB5)' };
+
+  it('liars may cause errors, and replicas that are only away cause none', () => {
+    expect(past(budgetOf(1, dan, cleo), 'PBFT')).toEqual([true, 'errors are now possible']);
+    expect(past(budgetOf(1), 'PBFT', 1, 2)).toEqual([
+      true,
+      'it stands still until somebody is back, and loses nothing',
+    ]);
+    expect(past(budgetOf(1, dan), 'PBFT', 2)).toEqual([
+      true,
+      'it may stand still until somebody is back, and loses nothing',
+    ]);
+  });
+
+  it('a protocol that tolerates only crashes has no budget for lies', () => {
+    const raft = { ...budgetOf(0), crashes: 1 };
+    const away = seats.with(2, seatFixture(2, { stale: true }));
+    expect(faultBudgetUsageOf(raft, away, 'Raft')).toEqual({
+      tolerated: 1,
+      spent: ['away'],
+      isPast: false,
+      text: '1 may crash, none may lie: 1 fault (Cleo is away)',
+    });
+    expect(past(raft, 'Raft', 1, 2)[1]).toMatch(/^it stands still/);
+    expect(past({ ...raft, declared: budgetOf(0, dan).declared }, 'Raft')).toEqual([
+      true,
+      'errors are now possible',
+    ]);
+  });
+});
+
+it('the summary of declared faults depends on what the protocol tolerates', () => {
+  expect(declaredFaultsText(0, { f: 0, title: 'Raft' })).toBe(
+    'none declared, and Raft tolerates none',
+  );
+  expect(declaredFaultsText(1, { f: 0, title: 'Raft' })).toBe('1 declared, f = 0');
+  expect(declaredFaultsText(1, { f: 1, title: 'PBFT' })).toBe('1 of f = 1 declared');
+});

@@ -1,0 +1,467 @@
+/** Names, keys and values on their way to a screen: tagged when they come, and filtered when they are shown. */
+import * as v from 'valibot';
+import { beforeEach, describe, expect, test } from 'vitest';
+import { type Command, commandOps, fieldsOf } from '#protocols/shared/contract/commands.ts';
+import { storeReportPartsMax, storeReportSchema } from '#runtime/room/messages.ts';
+import { buildStoreReport } from '#runtime/room/status-reports.ts';
+import { StorePublisher } from '#runtime/tab/replica/store-publisher.ts';
+import { Service } from '#protocols/shared/contract/service.ts';
+import {
+  entrySchema,
+  messageSummarySchema,
+  summarizeBatch,
+  summarySchema,
+} from '#protocols/shared/contract/summary.ts';
+import { batchText } from '#ui/cluster/model/batch-text.ts';
+import { commandSchema, resultSchema } from '#protocols/shared/contract/client.ts';
+import { shortCommand } from '#protocols/shared/contract/command-text.ts';
+import { checkLinearizability } from '#protocols/shared/checking/linearizability/index.ts';
+import { tellWitness } from '#protocols/shared/checking/linearizability/text.ts';
+import { storeEvents } from '#protocols/noconsensus/events.ts';
+import {
+  describeMessage,
+  describeReply,
+  describeRequests,
+  messageDescriptionSchema,
+  descriptionText,
+  type MessageDescription,
+} from '#runtime/tab/message-description.ts';
+import { type MemberId, clientId } from '#protocols/shared/contract/ids.ts';
+import {
+  hideTexts,
+  renameMember,
+  unhideTexts,
+} from '#runtime/room/moderation/moderation-config.ts';
+import { multipartValuesMax } from '#runtime/room/moderation/value-parts.ts';
+import { writerClaimsMax, textCharactersMax } from '#runtime/room/moderation/writer-index.ts';
+import { createTextFilter, type ForeignTextFilter } from '#ui/cluster/model/foreign/filter.ts';
+import { ForeignTextTagger } from '#ui/cluster/model/foreign/tagger.ts';
+import { nameTag, textTag } from '#ui/cluster/model/foreign/tags.ts';
+import { missingFingerprints, hideableTextsOf } from '#ui/cluster/model/foreign/hideable-texts.ts';
+import { seatFixture } from './fixtures.ts';
+import { put, r } from '../../../protocols/fixtures/ids.ts';
+import { ModerationFixture } from '../../../runtime/room/moderation-fixture.ts';
+import { present } from '../../../setup/present.ts';
+import { isFullSize } from '../../../setup/size.ts';
+
+const ana = r(0);
+const ben = r(1);
+const eve = r(2);
+let room: ModerationFixture;
+let tagger: ForeignTextTagger;
+let filter: () => ForeignTextFilter;
+
+beforeEach(() => {
+  room = new ModerationFixture({ [ana]: 'Ana', [ben]: 'Ben', [eve]: 'RUDE NAME' });
+  tagger = new ForeignTextTagger(room.moderation);
+  filter = createTextFilter(room.moderation);
+});
+
+/** Ana's session. It needs no epoch for events of the store. */
+const session = { id: ana, run: null };
+
+/** What a screen keeps of an entry in the log of `witness`. */
+function entryOf(writer: MemberId, command: Command, witness = ana) {
+  const entry = {
+    index: 1,
+    term: 1,
+    kind: 'command',
+    batch: summarizeBatch([{ command }]),
+    writer,
+  } as const;
+  return tagger.data(entrySchema, entry, witness);
+}
+
+/** The text of that entry. */
+const logged = (writer: MemberId, command: Command, witness = ana): string =>
+  batchText(entryOf(writer, command, witness).batch);
+
+/** The sentence for a note of Ana's replica. */
+function noted(writer: MemberId, command: Command): string {
+  const write = summarizeBatch([{ command }]);
+  const note = { note: 'stored', write, writer, time: 1, seq: 1 } as const;
+  const circumstances = { who: ana, nameOf: nameTag, waited: '' };
+  return present(storeEvents.tell(tagger.data(storeEvents.schema, note, ana), circumstances)).text;
+}
+
+/** What a screen keeps of a value that its client read. */
+const answerOf = (value: string): string | null =>
+  tagger.data(resultSchema, { ok: true, value }, ana).value;
+
+/** The store of Ana's replica. */
+function stored(entries: [string, string][], writers: (MemberId | null)[]) {
+  const event = tagger.event({ type: 'store', from: ana, entries, writers, total: 0 }, session);
+  return event.type === 'store' ? event.entries : [];
+}
+
+/** The row of the sheet that starts like this. */
+function rowOf(start: string) {
+  const rows = filter()(hideableTextsOf(room.moderation, ana));
+  const row = rows.find(({ text }) => text.startsWith(start));
+  if (!row) throw new Error(`no row for ${start}`);
+  return row;
+}
+
+describe('a removal', () => {
+  test('[T6] hides the name, the keys and the values in what the screen has kept', () => {
+    const line = `${nameTag(eve)} wrote ${logged(eve, put('RUDE KEY', 'RUDE VALUE'))}`;
+    const past = { moments: [{ line, honest: logged(ben, put('lunch', 'soup')) }] };
+    expect(filter()(past).moments[0]?.line).toBe('RUDE NAME wrote put RUDE KEY = RUDE VALUE');
+    room.remove(eve);
+    expect(filter()(past).moments).toEqual([
+      { line: 'Removed guest wrote put (hidden) = (hidden)', honest: 'put lunch = soup' },
+    ]);
+  });
+
+  test.each<Command>([
+    put('RUDE=RUDE', 'RUDE=RUDE'),
+    put('k', 'x, put RUDE and 2 more'),
+    put('k', `${textTag('x')}RUDE\ufdd1RUDE\nRUDE`),
+    put('RUDE'.repeat(30), 'RUDE'),
+    { op: 'cas', key: 'RUDE: RUDE', expected: 'RUDE → RUDE', value: 'RUDE' },
+    { op: 'get', key: 'RUDE' },
+    { op: 'stop', successor: 'RUDE' },
+  ])('[T6] leaves nothing of %j', (command) => {
+    const whole = tagger.data(commandSchema, command, ana, eve);
+    const tagged = [logged(eve, command), whole, noted(eve, command)];
+    expect(filter()(tagged[1])).toEqual(command);
+    room.remove(eve);
+    expect(JSON.stringify(filter()(tagged))).not.toContain('RUDE');
+  });
+
+  test.each(commandOps)('[T6] hides each key and value of a %s in a note, and no more', (op) => {
+    const fields = fieldsOf(op).map(({ name, fromText }, i) => [name, fromText(`1${i}`)]);
+    const command = { op, ...Object.fromEntries(fields) } as Command;
+    const tagged = noted(eve, command);
+    const text = shortCommand(command).replace('=', ' = ');
+    expect(filter()(tagged)).toBe(`Ana stored “${text}”`);
+    room.remove(eve);
+    expect(filter()(tagged)).toBe(`Ana stored “${text.replace(/1\d/g, '(hidden)')}”`);
+  });
+
+  test('[T6] does not hide what an honest person wrote too, before or after the guest', () => {
+    const lines = [eve, ben, eve].map((writer) => logged(writer, put('lunch', 'soup')));
+    room.remove(eve);
+    expect(filter()(lines[1])).toBe('put lunch = soup');
+  });
+
+  test('[T6] hides what the seat said in the name of others, and its own words', () => {
+    const message = { name: 'RUDE', term: 1, shape: 'request', heavy: false } as const;
+    const summary = { ...present(seatFixture(2).summary), assumptionBroken: 'RUDE' };
+    const tagged = [
+      logged(ben, put('RUDE', 'RUDE TOO'), eve),
+      tagger.data(messageSummarySchema, message, eve),
+      tagger.data(summarySchema(undefined), summary, eve),
+    ];
+    expect(rowOf('RUDE TOO').by).toBe('by Ben (says RUDE NAME)');
+    room.remove(eve);
+    expect(JSON.stringify(filter()(tagged))).not.toContain('RUDE');
+  });
+
+  test('[T6] hides entries of an earlier epoch unless their writer is known', () => {
+    logged(ben, put('lunch', 'soup'));
+    room.remove(eve);
+    const entries: [string, string][] = [
+      ['lunch', 'soup'],
+      ['RUDE', 'RUDE'],
+    ];
+    expect(filter()(stored(entries, [null, null])).flat()).toEqual([
+      'lunch',
+      'soup',
+      '(hidden)',
+      '(hidden)',
+    ]);
+    expect(entries.map((entry) => room.moderation.writerOf(entry))).toEqual([ben, null]);
+  });
+
+  // It must exceed the limit of claims, which takes a second.
+  if (isFullSize) {
+    test('[T6] of a seat that floods with false entries hides nothing that others said', () => {
+      const honest = logged(ben, put('lunch', 'soup'));
+      for (let i = 0; i < writerClaimsMax; i++) logged(r(i), put('lunch', `soup ${i}`), eve);
+      room.remove(eve);
+      expect(filter()(honest)).toBe('put lunch = soup');
+    });
+  }
+
+  if (isFullSize) {
+    test('[T6] holds after more writes than a tab remembers', () => {
+      const first = logged(eve, put('k', 'RUDE'));
+      for (let i = 0; i < writerClaimsMax; i++) logged(eve, put('k', `RUDE ${i}`));
+      room.remove(eve);
+      expect(filter()(first)).toBe('put (hidden) = (hidden)');
+      expect(room.moderation.writers.newest().length).toBeLessThanOrEqual(writerClaimsMax);
+    });
+  }
+});
+
+describe('a hidden value', () => {
+  test('[T6] garbles no other text, however short it is, and can be shown again', () => {
+    const tagged = [
+      `${nameTag(ana)} has a ${logged(eve, put('k', 'a'))}`,
+      logged(ben, put('banana', 'a b')),
+    ];
+    const { fingerprints } = hideableTextsOf(room.moderation, ana).at(-2) ?? { fingerprints: [] };
+    room.order(hideTexts(fingerprints));
+    expect(filter()(tagged)).toEqual(['Ana has a put k = (hidden)', 'put banana = a b']);
+    room.order(unhideTexts(fingerprints));
+    expect(filter()(tagged[0])).toBe('Ana has a put k = a');
+  });
+
+  test('[T6] is hidden where a log shortens it too, and is not in the room config', () => {
+    const value = 'RUDE '.repeat(100);
+    const tagged = [logged(eve, put('k', value)), stored([['k', value]], [eve])];
+    room.order(hideTexts(rowOf('RUDE').fingerprints));
+    expect(JSON.stringify([filter()(tagged), room.roomConfig])).not.toContain('RUDE');
+  });
+});
+
+test.each<Command>([
+  put('a=b', 'RUDE'),
+  put('k', 'RUDE, put x and 2 more'),
+  put('k', 'RUDE '.repeat(100)),
+  { op: 'cas', key: 'k', expected: 'a → b', value: 'RUDE' },
+])('[T6] a hidden value is hidden in a note, whatever %j looks like as text', (command) => {
+  tagger.data(commandSchema, command, ana, eve);
+  logged(eve, command);
+  room.order(hideTexts(rowOf('RUDE').fingerprints));
+  const shown = filter()(noted(eve, command));
+  expect(shown).toMatch(/ \(hidden\)”$/);
+  expect(shown).not.toContain('RUDE');
+});
+
+describe('a message that Ben’s replica passes on', () => {
+  const request = {
+    client: clientId(eve, '00000001'),
+    seq: 1,
+    ackedBelow: 1,
+    command: put('k', 'RUDE'),
+  };
+  const result = { ok: true, value: 'RUDE' } as const;
+  const cases: [string, MessageDescription][] = [
+    ['n 3, batch put k=RUDE and 1 more', describeMessage({ n: 3, batch: [request, request] })],
+    ['phase pre-commit, key RUDE', describeMessage({ phase: 'pre-commit', key: 'RUDE' })],
+    ['put k=RUDE, put k=RUDE', describeRequests([request, request])],
+    [
+      'its command 1: RUDE',
+      describeReply({ type: 'done', seq: 1, index: 1, result, leader: null }),
+    ],
+  ];
+
+  describe.each(cases)('%s', (text, description) => {
+    const described = (): string => {
+      logged(ben, put('k', 'soup'));
+      logged(eve, request.command);
+      return descriptionText(tagger.data(messageDescriptionSchema, description, ben));
+    };
+
+    test('[T6] loses a hidden value, and no more', () => {
+      const tagged = described();
+      expect(filter()(tagged)).toBe(text);
+      room.order(hideTexts(rowOf('RUDE').fingerprints));
+      expect(filter()(tagged)).toBe(text.replaceAll('RUDE', '(hidden)'));
+    });
+
+    test('[T6] loses the value of a removed guest, and no more', () => {
+      const tagged = described();
+      room.remove(eve);
+      expect(filter()(tagged)).toBe(text.replaceAll('RUDE', '(hidden)'));
+    });
+  });
+});
+
+test('[T6] a violation of linearizability loses the texts of a removed guest, and keeps its mark', () => {
+  const write = put('RUDE KEY', 'RUDE');
+  const read = { op: 'get', key: 'RUDE KEY' } as const;
+  const found = checkLinearizability([
+    {
+      client: 'a',
+      command: write,
+      calledAt: 1,
+      answeredAt: 2,
+      result: { ok: true, value: 'RUDE' },
+    },
+    {
+      client: 'b',
+      command: read,
+      calledAt: 3,
+      answeredAt: 4,
+      result: { ok: true, value: 'RUDE 2' },
+    },
+  ]);
+  const verdict = tagger.verdict(found, ana);
+  const tagged = verdict.verdict === 'violation' ? tellWitness(verdict) : '';
+  expect(filter()(tagged)).toMatch(/"RUDE KEY".*"RUDE 2" +← cannot be explained/s);
+  room.remove(eve);
+  expect(JSON.stringify(filter()([tagged, verdict]))).not.toContain('RUDE');
+});
+
+describe('a value to which several people appended', () => {
+  /** Ana's replica executes these commands. Returns what her screen keeps of the value of `chat`. */
+  function chatAfter(...sent: (readonly [MemberId, Command])[]): string {
+    const service = new Service();
+    const publisher = new StorePublisher(service);
+    const effects = sent.map(([writer, command], i) => {
+      const request = { client: clientId(writer, '00000001'), seq: i + 1, ackedBelow: 1, command };
+      const { result } = service.execute(request, i + 1);
+      return { type: 'apply', index: i + 1, command, result, writer } as const;
+    });
+    publisher.add({ effects } as never);
+    const report = publisher.nextReport(0);
+    const event = report && tagger.event({ ...report, from: ana }, session);
+    return event?.type === 'store' ? (event.entries[0]?.[1] ?? '') : '';
+  }
+  const append = (value: string): Command => ({ op: 'append', key: 'chat', value });
+  const chat = () =>
+    chatAfter([ben, put('chat', 'hi ')], [eve, append('RUDE')], [ben, append('!')]);
+
+  test('[T6] loses the part of a removed guest, although somebody else wrote last', () => {
+    const tagged = chat();
+    expect(filter()(tagged)).toBe('hi RUDE!');
+    room.remove(eve);
+    expect(filter()(tagged)).toBe('hi (hidden)!');
+  });
+
+  test('[T6] keeps one part hidden in an answer, and in the next epoch', () => {
+    chat();
+    room.order(hideTexts(rowOf('RUDE').fingerprints));
+    const answer = answerOf('hi RUDE!');
+    const carried = stored([['chat', 'hi RUDE!']], [null])[0]?.[1];
+    expect(filter()([answer, carried])).toEqual(['hi (hidden)!', 'hi (hidden)!']);
+  });
+
+  const spelled = (word: string) =>
+    chatAfter(...word.split('').map((one) => [eve, append(one)] as const));
+
+  /** A tab that has the facilitator's room config, and knows nothing of the store. */
+  function reload(): void {
+    const { hidden } = room.moderation.rules;
+    room = new ModerationFixture({ [ana]: 'Ana' });
+    room.order(hideTexts(hidden));
+    tagger = new ForeignTextTagger(room.moderation);
+    filter = createTextFilter(room.moderation);
+  }
+
+  test('[T6] keeps one part hidden after an empty report, and in an answer that is longer than any report', () => {
+    chat();
+    room.order(hideTexts(rowOf('RUDE').fingerprints));
+    stored([], []);
+    expect(filter()(answerOf('hi RUDE! more'))).toBe('hi (hidden)! more');
+  });
+
+  test('[T6] is hidden whole on a tab that does not know its parts', () => {
+    chat();
+    room.order(hideTexts(rowOf('RUDE').fingerprints));
+    reload();
+    const tagged = [
+      answerOf('hi RUDE!'),
+      stored([['chat', 'hi RUDE!']], [null])[0]?.[1],
+      answerOf('hi'),
+    ];
+    expect(filter()(tagged)).toEqual(['(hidden)', '(hidden)', 'hi']);
+  });
+
+  test('[T6] hides a part behind the start that a watcher knows', () => {
+    const start = [
+      [ben, append('x')],
+      [ben, append('y'.repeat(textCharactersMax - 1))],
+    ] as const;
+    chatAfter(...start, [eve, append('RUDE')], [ben, append('!')]);
+    room.order(hideTexts(rowOf('RUDE').fingerprints));
+    reload();
+    chatAfter(...start);
+    const known = `x${'y'.repeat(textCharactersMax - 1)}`;
+    expect(filter()(answerOf(`${known}RUDE!`))).toBe(`${known}(hidden)`);
+  });
+
+  test('[T6] is listed again for a new epoch, if it has grown since its part was hidden', () => {
+    chatAfter([eve, append('RUDE')]);
+    room.order(hideTexts(rowOf('RUDE').fingerprints));
+    chatAfter([eve, append('RUDE')], [ben, append(' hello')]);
+    room.order(hideTexts(missingFingerprints(room.moderation)));
+    expect(missingFingerprints(room.moderation)).toEqual([]);
+    reload();
+    expect(filter()(stored([['chat', 'RUDE hello']], [null]))).toEqual([['chat', '(hidden)']]);
+  });
+
+  test('[T6] loses what a removed guest spelled with parts that others wrote too', () => {
+    for (const letter of 'RUDE') logged(ben, put('k', letter));
+    const tagged = [spelled('RUDE'), answerOf('RUDE'), stored([['chat', 'RUDE']], [null])[0]?.[1]];
+    room.remove(eve);
+    expect(filter()(tagged)).toEqual(tagged.map(() => '(hidden)'.repeat(4)));
+  });
+
+  test('[T6] can be hidden as a whole, and stays so when it grows', () => {
+    const tagged = spelled('RUDE');
+    room.order(hideTexts(rowOf('RUDE').fingerprints));
+    expect(filter()([tagged, spelled('RUDE!')])).toEqual(['(hidden)', '(hidden)!']);
+  });
+
+  test('[T6] cannot build a tower of marks from its parts', () => {
+    expect(filter()(spelled(`e${'\u0301'.repeat(50)}`))).toBe('e\u0301');
+  });
+
+  test('[T6] is forgotten after too many others', () => {
+    const { valueParts } = room.moderation;
+    for (let i = 0; i <= multipartValuesMax; i++) valueParts.divide(`${i}`, `a${i}`, [[1, eve]]);
+    expect(valueParts.newest()).toHaveLength(multipartValuesMax);
+    expect(valueParts.of('a0')).toHaveLength(1);
+  });
+
+  test('[T6] shares the limit of parts with the other values of a report', () => {
+    const parts = Array.from({ length: storeReportPartsMax }, () => [1, null]);
+    expect(v.is(storeReportSchema.entries.parts, [parts])).toBe(true);
+    expect(v.is(storeReportSchema.entries.parts, [parts, parts])).toBe(false);
+  });
+
+  test('[T6] reaches a watcher with as many parts as a report may have', () => {
+    const parts = Array.from({ length: 200 }, (_, i) => [2, i === 1 ? eve : ben] as const);
+    const value = `hiXX${'ok'.repeat(198)}`;
+    const entries = ['a', 'b', 'c'].map((key) => [key, value] as const);
+    const store = { entries, writers: [ben, ben, ben], parts: [parts, parts, parts], total: 3 };
+    const run = { setting: { cluster: 'any' } } as never;
+    const report = buildStoreReport(run, { ...store, type: 'store', clients: [] }, room.moderation);
+    expect(v.is(storeReportSchema.entries.parts, report.parts)).toBe(true);
+    const event = tagger.event({ ...report, from: ana }, session);
+    room.remove(eve);
+    const shown = `hi(hidden)${'ok'.repeat(126)}`;
+    expect(filter()(event)).toMatchObject({
+      entries: [
+        ['a', shown],
+        ['b', shown],
+        ['c', '(hidden)'],
+      ],
+    });
+  });
+
+  test('[T6] shows nothing behind an honest start if its parts are unknown', () => {
+    const start = 'x'.repeat(textCharactersMax);
+    stored([['chat', start]], [ben]);
+    const tagged = stored([['chat', `${start}RUDE`]], [null])[0]?.[1];
+    room.remove(eve);
+    expect(filter()(tagged)).toBe(`${start}…`);
+  });
+});
+
+test('[T6] foreign text cannot reorder a sentence, nor cover the lines around it', () => {
+  room.order(renameMember(eve, 'علی'));
+  const tower = `e${'\u0301'.repeat(50)}`;
+  expect(filter()([nameTag(eve), `${nameTag(eve)}: 3 ${textTag(`\u202e${tower}`)}`])).toEqual([
+    'علی',
+    '\u2068علی\u2069: 3 e\u0301',
+  ]);
+});
+
+test('[T6] a value that passed the filter alone cannot reorder or end a sentence later', () => {
+  const entry = entryOf(eve, put('k', '”علی'));
+  expect(batchText(filter()(entry).batch)).toBe('put k = \u2068"علی\u2069');
+});
+
+test('the past is filtered again only if one of its names has changed', () => {
+  const picture = { name: nameTag(ben) };
+  const shown = filter()(picture);
+  room.arrive(r(3), 'Dan');
+  expect(filter()(picture)).toBe(shown);
+  room.order(renameMember(ben, 'Maple'));
+  expect(filter()(picture)).toEqual({ name: 'Maple' });
+});

@@ -1,0 +1,231 @@
+/**
+ * Every protocol runs in the simulator, and a watcher's screen gets its traces. Those of one seat are replaced by false
+ * ones that the schema accepts. A new protocol or panel is checked here without any change to this file.
+ */
+import { render } from 'svelte/server';
+import { describe, expect, test } from 'vitest';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
+import { logRows, findDuplicateCommand } from '#ui/cluster/stage/log/log-rows.ts';
+import { clusterSentence, seatSentence } from '#ui/cluster/stage/captions.ts';
+import { toWireTraceEvent, traceBatchSchema, type TraceBatch } from '#runtime/host/trace-wire.ts';
+import { epochSettingOf } from '#runtime/room/epoch/genesis.ts';
+import { Membership } from '#runtime/room/membership.ts';
+import { confirmationsNeededAmong } from '#runtime/room/corroboration.ts';
+import { SeededRandom } from '#runtime/simulator/random.ts';
+import type { EpochConfig } from '#runtime/tab/worker-messages.ts';
+import { clusterCommitIndex } from '#ui/cluster/model/confirmed-state.ts';
+import { LiveCluster } from '#ui/screens/room/live-cluster.ts';
+import { instanceRows } from '#ui/cluster/model/instances.ts';
+import type { ProtocolDetailProps } from '#ui/cluster/protocols/protocol-ui.ts';
+import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
+import { LeaderRequestStatus } from '#ui/cluster/model/events/leader-request-status.ts';
+import { EventLog } from '#ui/cluster/model/events/event-log.ts';
+import { EventLogger } from '#ui/cluster/model/events/event-logger.ts';
+import type { SeatView } from '#ui/cluster/model/seat.ts';
+import { clusterSetup } from '#ui/screens/alone/scenarios.ts';
+import { Timeline } from '#ui/screens/alone/timeline.ts';
+import { testMemberId, seatFixture } from './fixtures.ts';
+import { traceBatchOf } from './trace-fixtures.ts';
+import {
+  ExtremeValueGenerator,
+  forgedNumber,
+  forgedText,
+  unboundedSchemaPaths,
+} from './extreme-values.ts';
+import { sampleProtocols } from '../../../protocols/fixtures/harnesses.ts';
+import Explained from '../../base/kit/ExplainedStub.svelte';
+
+type Batch = TraceBatch<unknown>;
+const sliceMs = 250;
+const slices = 48;
+
+interface Honest {
+  readonly setting: EpochConfig;
+  /** For each slice of time, the batches of all seats. */
+  readonly batches: readonly (readonly Batch[])[];
+}
+
+async function honestRun(name: ProtocolName): Promise<Honest> {
+  const protocol = protocolNamed(name);
+  const timeline = new Timeline(clusterSetup(name).scenario.script, await protocol.harness());
+  const events = new Map<ReplicaId, Batch['events']>();
+  timeline.onEvent = (event) => {
+    events.set(event.replica, [
+      ...(events.get(event.replica) ?? []),
+      toWireTraceEvent(protocol, event),
+    ]);
+  };
+  const batches = Array.from({ length: slices }, (_, i) => {
+    events.clear();
+    const at = (i + 1) * sliceMs;
+    timeline.advance(at);
+    return timeline.last.replicas.map(({ id, summary }) =>
+      traceBatchOf({
+        at,
+        lamport: at * 1_000,
+        events: events.get(id) ?? [],
+        ...(summary && { summary }),
+      }),
+    );
+  });
+  return { setting: epochSettingOf(timeline.genesis), batches };
+}
+
+interface Watched {
+  /** How far each seat is trusted; absent: as a seat in another tab. */
+  readonly confirmationsNeeded?: number;
+  /** The place of the seat that is called Eve, and what it sends instead of an honest batch. */
+  readonly liar?: { readonly place: number; readonly says: (honest: Batch) => Batch | null };
+}
+
+/** What a watcher's screen holds at the end of the run. */
+function watch({ setting, batches }: Honest, { confirmationsNeeded, liar }: Watched = {}) {
+  const { voters } = setting;
+  const name = (id: ReplicaId) =>
+    voters.indexOf(id) === liar?.place ? 'Eve' : `S${voters.indexOf(id)}`;
+  const claimSource = {
+    confirmationsNeeded: confirmationsNeeded ?? confirmationsNeededAmong(voters.length, setting),
+  };
+  let now = 0;
+  const eventLog = new EventLog(
+    () => now,
+    () => 0,
+  );
+  const cluster = new LiveCluster(
+    { setting, membership: new Membership(voters) },
+    {
+      self: testMemberId(99),
+      eventLogger: new EventLogger(eventLog, name, () => claimSource),
+      requestStatus: new LeaderRequestStatus(() => false, name),
+    },
+  );
+  for (const slice of batches) {
+    now += sliceMs;
+    for (const [place, from] of voters.entries()) {
+      const honest = slice[place] as Batch;
+      const batch = place === liar?.place ? liar.says(honest) : honest;
+      if (batch) cluster.receive({ type: 'steps', from, batch }, now);
+    }
+    cluster.advance(now);
+  }
+  const seats = () =>
+    voters.map((id, i) =>
+      seatFixture(i, {
+        id,
+        name: name(id),
+        summary: cluster.tracker.seats.of(id).summary,
+        ...claimSource,
+      }),
+    );
+  return { cluster, eventLog, seats };
+}
+
+async function panelOf(name: ProtocolName, seats: readonly SeatView[]): Promise<string> {
+  const panel = await protocolUiOf(name).closeUp?.();
+  const time = {
+    run: { moments: [], events: [] },
+    clock: { rate: 0 },
+  } as unknown as ProtocolDetailProps['time'];
+  const props = { seats, time, switches: [], Explained };
+  return panel ? render(panel.default, { props }).body.replace(/<!--.*?-->/g, '') : '';
+}
+
+/** The headings and the sentences of a panel. */
+const sentencesIn = (html: string): string =>
+  [...html.matchAll(/<(h3|p|header)\b[^>]*>(.*?)<\/\1>/gs)]
+    .map(([, , inner = '']) => inner.replace(/<select.*?<\/select>|<[^>]*>/gs, ''))
+    .join(' ');
+
+/** The sentences of `text` that do not name the liar. */
+const withoutEve = (text: string): string[] =>
+  text.split(/(?<=\.) /).filter((sentence) => !sentence.includes('Eve'));
+
+const forged = new RegExp(`${forgedText}|${String(forgedNumber).slice(0, 12)}`);
+
+describe.each(protocolNames)('%s', (name) => {
+  const protocol = protocolNamed(name);
+  const screen = protocolUiOf(name);
+  const schema = traceBatchSchema(protocol);
+  let honestOnce: Promise<Honest> | undefined;
+  const honest = () => (honestOnce ??= honestRun(name));
+
+  test('[T3] every list, record and text of a trace has a bound', () => {
+    expect(unboundedSchemaPaths(schema)).toEqual([]);
+  });
+
+  if (!sampleProtocols(protocolNames).includes(name)) return;
+
+  test('[T4] an honest room reads as if the screen believed every seat', async () => {
+    const careful = watch(await honest());
+    const trusting = watch(await honest(), { confirmationsNeeded: 1 });
+    const textsOf = ({ eventLog }: typeof careful) => eventLog.lines.map(({ text }) => text).sort();
+    expect(textsOf(careful)).toEqual(textsOf(trusting));
+    expect(clusterSentence(careful.seats(), screen)).toBe(
+      clusterSentence(trusting.seats(), screen),
+    );
+    const keys = careful.seats().map(({ summary }) => summary?.keys ?? 0);
+    expect(Math.max(clusterCommitIndex(careful.seats()), ...keys)).toBeGreaterThan(0);
+    expect(await panelOf(name, careful.seats())).toBe(await panelOf(name, trusting.seats()));
+  });
+
+  test.each([
+    { place: 0, numbers: [forgedNumber] },
+    { place: 2, numbers: [forgedNumber, 0, 1, 2, 3] },
+  ])(
+    '[T4] false traces of seat $place spoil only its own circle and column',
+    async ({ place, numbers }) => {
+      const run = await honest();
+      const { voters } = run.setting;
+      const extremes = new ExtremeValueGenerator(
+        new SeededRandom(place, name),
+        [...voters, testMemberId(77)],
+        numbers,
+      );
+      const lies = Array.from({ length: 6 }, () => ({ ...extremes.of(schema), incarnation: 1 }));
+      let sent = 0;
+      const lied = watch(run, { liar: { place, says: () => lies[sent++ % lies.length] as Batch } });
+      const silent = watch(run, { liar: { place, says: () => null } });
+
+      const others = (seats: readonly SeatView[]) => seats.filter((seat) => seat.name !== 'Eve');
+      expect(others(lied.seats())).toEqual(others(silent.seats()));
+      const unnamed = ({ eventLog }: typeof lied) =>
+        eventLog.lines.filter(({ text }) => !text.includes('Eve')).map(({ text }) => text);
+      const commits = ({ eventLog }: typeof lied) =>
+        eventLog.lines
+          .filter(({ tone, reportedBy }) => tone === 'commit' && !reportedBy)
+          .map(({ text }) => text);
+      expect(unnamed(lied).filter((text) => forged.test(text) || text.includes('late)'))).toEqual(
+        [],
+      );
+      expect(commits(lied)).toEqual(commits(silent));
+      expect(lied.eventLog.lines.length).toBeLessThan(silent.eventLog.lines.length + 70);
+
+      for (const { summary } of lies) {
+        lied.cluster.receive(
+          { type: 'steps', from: voters[place] as ReplicaId, batch: traceBatchOf({ summary }) },
+          0,
+        );
+        lied.cluster.advance(Infinity, 0);
+        const seats = lied.seats();
+        for (const seat of seats) seatSentence(seat, 3, screen);
+        expect(withoutEve(clusterSentence(seats, screen)).join(' ')).not.toMatch(forged);
+        expect(clusterCommitIndex(seats)).toBe(clusterCommitIndex(silent.seats()));
+        expect(findDuplicateCommand(seats)).toBeNull();
+        const rowsOf = (of: readonly SeatView[]) =>
+          protocol.instances
+            ? instanceRows(of, 8).map(({ instance }) => instance)
+            : logRows(of, 24).map(({ index }) => index);
+        expect(rowsOf(seats)).toEqual(expect.arrayContaining(rowsOf(silent.seats())));
+        const panel = await panelOf(name, seats);
+        expect(panel.length).toBeLessThan(100_000);
+        const unattributed = panel.includes('as Eve sees it') ? [] : withoutEve(sentencesIn(panel));
+        expect(unattributed.join(' ')).not.toMatch(forged);
+      }
+
+      lied.cluster.remove(voters[place] as ReplicaId);
+      expect(JSON.stringify([lied.seats(), lied.eventLog.lines])).not.toMatch(forged);
+      expect(lied.cluster.tracker.steps.chart.of(voters[place] as ReplicaId)).toEqual([]);
+    },
+  );
+});

@@ -1,0 +1,138 @@
+import { describe, expect, it } from 'vitest';
+import {
+  validateCommand,
+  parseCommand,
+  sampleCommandsFor,
+} from '#ui/panels/controls/commands/parse-command.ts';
+import { radioGroupStep, clickerAction, keyAction, timeBarAction } from '#ui/base/kit/shortcuts.ts';
+import { readModes, type Served } from '#protocols/shared/contract/client.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { nonEmpty } from '../../../setup/present.ts';
+
+const every: readonly Served[] = ['log', ...readModes];
+
+const command = (line: string, ways = every) => {
+  const parsed = parseCommand(line, ways);
+  return parsed.ok ? parsed.command : parsed.error;
+};
+
+describe('the command line', () => {
+  it('reads the four operations', () => {
+    expect(command('put colour = teal')).toEqual({ op: 'put', key: 'colour', value: 'teal' });
+    expect(command('  GET colour ')).toEqual({ op: 'get', key: 'colour', read: 'log' });
+    expect(command('delete colour')).toEqual({ op: 'delete', key: 'colour' });
+    expect(command('cas colour = teal -> plum')).toEqual({
+      op: 'cas',
+      key: 'colour',
+      expected: 'teal',
+      value: 'plum',
+    });
+  });
+
+  it('reads in the requested mode', () => {
+    expect(command('get colour by Index')).toEqual({ op: 'get', key: 'colour', read: 'index' });
+    expect(command('get stand by me by local')).toMatchObject({ read: 'local' });
+    expect(command('get colour by heart')).toBe(
+      'This room can read by log, index, lease, local or quorum.',
+    );
+  });
+
+  it('reads only in modes that the room’s protocol supports', () => {
+    const bft = ['log'] as const;
+    expect(command('get colour', bft)).toMatchObject({ read: 'log' });
+    expect(command('get colour by index', bft)).toBe('This room can read by log.');
+    expect(command('get colour by lease', ['log', 'index'])).toBe(
+      'This room can read by log or index.',
+    );
+    expect(sampleCommandsFor(bft)).not.toContain('get colour by index');
+    expect(sampleCommandsFor(every)).toContain('get colour by index');
+    for (const line of nonEmpty(sampleCommandsFor(bft)))
+      expect(parseCommand(line, bft).ok).toBe(true);
+  });
+
+  it('keeps spaces and signs inside a value', () => {
+    expect(command('put sum=1 + 1 = 2')).toEqual({ op: 'put', key: 'sum', value: '1 + 1 = 2' });
+  });
+
+  it('takes an empty old value for an absent key', () => {
+    expect(command('cas colour = -> plum')).toMatchObject({ expected: null, value: 'plum' });
+  });
+
+  it('explains how to write a command that it cannot parse', () => {
+    expect(command('')).toMatch(/^Start with put, get, cas.* or \w+\.$/);
+    expect(command('stop now')).toMatch(/^Start with put, get, cas.* or \w+\.$/);
+    expect(command('put colour')).toBe('Write it as: put key = value');
+    expect(command('cas colour = teal')).toBe('Write it as: cas key = old -> new');
+    expect(command('put = teal')).toBe('Enter a key.');
+  });
+
+  it('refuses what the replicas would refuse', () => {
+    const long = 'x'.repeat(limits.keyCharactersMax + 1);
+    expect(validateCommand({ op: 'get', key: long, read: 'log' }).ok).toBe(false);
+    const big = 'x'.repeat(limits.valueCharactersMax + 1);
+    expect(validateCommand({ op: 'put', key: 'k', value: big }).ok).toBe(false);
+    expect(validateCommand({ op: 'put', key: 'k', value: '\ud800' }).ok).toBe(false);
+    expect(validateCommand({ op: 'put', key: 'k', value: '🙂' }).ok).toBe(true);
+  });
+});
+
+describe('keys', () => {
+  it('of a clicker work in a field too, but its arrows only on a wall and outside fields', () => {
+    const plain = { ctrlKey: false, metaKey: false, altKey: false, shiftKey: false, repeat: false };
+    const field = { tagName: 'INPUT' };
+    expect(clickerAction({ ...plain, key: 'PageDown' }, field, false)).toBe('next');
+    expect(clickerAction({ ...plain, key: 'PageDown', ctrlKey: true }, {}, true)).toBeNull();
+    expect(clickerAction({ ...plain, key: 'ArrowLeft' }, {}, true)).toBe('back');
+    expect(clickerAction({ ...plain, key: 'ArrowLeft' }, {}, false)).toBeNull();
+    expect(clickerAction({ ...plain, key: 'b' }, field, true)).toBeNull();
+    expect(clickerAction({ ...plain, key: 'F5' }, field, true)).toBe('ignore');
+  });
+
+  it('leave the arrow keys to a radio group that has the focus', () => {
+    const arrow = { key: 'ArrowUp', ctrlKey: false, metaKey: false, altKey: false, repeat: false };
+    const radio = { matches: (selectors: string) => selectors.includes('[role=radio]') };
+    expect(clickerAction({ ...arrow, shiftKey: false }, radio, true)).toBeNull();
+    expect(radioGroupStep(arrow)).toBe(-1);
+    expect(radioGroupStep({ ...arrow, altKey: true })).toBeNull();
+  });
+
+  const press = { key: 'f', ctrlKey: false, metaKey: false, altKey: false, repeat: false };
+
+  it('act on the page', () => {
+    expect(keyAction(press, { tagName: 'BODY' })).toBe('freeze');
+    expect(keyAction({ ...press, key: '?' }, { tagName: 'BUTTON' })).toBe('legend');
+    expect(keyAction({ ...press, key: 'x' }, null)).toBeNull();
+  });
+
+  it('do nothing while somebody types', () => {
+    for (const tagName of ['INPUT', 'TEXTAREA', 'SELECT']) {
+      expect(keyAction(press, { tagName })).toBeNull();
+    }
+    expect(keyAction(press, { tagName: 'DIV', isContentEditable: true })).toBeNull();
+  });
+
+  it('leave the browser its own shortcuts, and count a key held down once', () => {
+    expect(keyAction({ ...press, ctrlKey: true }, null)).toBeNull();
+    expect(keyAction({ ...press, metaKey: true }, null)).toBeNull();
+    expect(keyAction({ ...press, repeat: true }, null)).toBeNull();
+  });
+
+  it('play and step through the past, unless the focused element needs them', () => {
+    const matching = (selector: string) => ({
+      matches: (all: string) => all.split(', ').includes(selector),
+    });
+    const at = (key: string, target: object = {}) => timeBarAction({ ...press, key }, target);
+    expect([' ', 'ArrowLeft', 'End', 'x'].map((key) => at(key))).toEqual([
+      'play',
+      'earlier',
+      'live',
+      null,
+    ]);
+    expect([' ', 'ArrowLeft'].map((key) => at(key, matching('button')))).toEqual([null, 'earlier']);
+    expect(['End', 'Escape'].map((key) => at(key, matching('[role=log]')))).toEqual([null, 'live']);
+    expect(at('Escape', matching('dialog *'))).toBeNull();
+    expect(at(' ', { tagName: 'INPUT' })).toBeNull();
+    const slider = { tagName: 'INPUT', ...matching('[type=range]') };
+    expect([' ', 'ArrowLeft', 'Home'].map((key) => at(key, slider))).toEqual(['play', null, null]);
+  });
+});

@@ -63,6 +63,7 @@ export async function lint(options) {
   const slow = {
     Oxfmt: [packageProgram('oxfmt/bin/oxfmt'), '--check'],
     ESLint: [packageProgram('eslint/bin/eslint.js'), 'src', 'tests', ...cached],
+    Knip: [packageProgram('knip/bin/knip.js'), '--no-progress'],
   };
   /** @type {Result} */
   const result = { passed: 0, failures: [] };

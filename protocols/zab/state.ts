@@ -46,7 +46,7 @@ export interface Follower {
 interface Followers {
   /** The `acceptedEpoch` of each; the new epoch is chosen once these are a majority. */
   readonly accepted: Map<ReplicaId, number>;
-  /** The last zxid of each that has answered `NewEpochForm`, and those whose answer was a promise. */
+  /** The last zxid of each that has answered `NewEpoch`, and those whose answer was a promise. */
   readonly answered: Map<ReplicaId, LogPosition>;
   readonly promised: Set<ReplicaId>;
   /** Of each that holds the leader's history: up to which index, and the latest round that it has answered. */

@@ -1,7 +1,7 @@
 /** What this tab shows: a page outside any room, an entry under way, a room, or a sentence that says what to do. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { parseRoomCode, type SignalingError } from '#signaling/rules/messages.ts';
-import { saveBuildVersion, loadPeerServerConfig } from '#runtime/room/entry/room-record.ts';
+import { saveBuildVersion } from '#runtime/room/entry/room-record.ts';
 import type { RoomConnectionEvent } from '#runtime/room/entry/hall-entry.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { PeerServerConfig } from '#runtime/room/entry/rendezvous.ts';
@@ -19,17 +19,10 @@ import {
 import { nextDeviceName } from '#runtime/room/moderation/second-device.ts';
 import { requestHandover, onHandoverRequest } from '#runtime/room/seats/handover.ts';
 import type { SignalingState } from '#runtime/room/entry/signaling-client.ts';
-import { RoomConnection } from '#runtime/room/entry/room-connection.ts';
-import type { TabState } from '#runtime/tab/lifecycle.ts';
+import { RoomConnection, type RoomConnectionOptions } from '#runtime/room/entry/room-connection.ts';
 import { skipOfflineCopy } from '#runtime/version/offline-copy.ts';
 import { dropSeatOfTab, seatOfTab, setSeatOfTab } from '#runtime/tab/storage/seat-index.ts';
-import {
-  inviteUrl,
-  roomLinkOf,
-  rendezvousFor,
-  roomHash,
-  type RoomLink,
-} from '#ui/base/addresses/addresses.ts';
+import { inviteUrl, roomLinkOf, roomHash, type RoomLink } from '#ui/base/addresses/addresses.ts';
 import { isHallInvitation } from '#ui/base/addresses/invitation-params.ts';
 import { hallContentSchemas, type HallView } from '#features/workshop/lessons/public-view.ts';
 import {
@@ -76,7 +69,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
   memberCode = $state.raw<Code | null>(null);
   signaling = $state.raw<SignalingState>({ state: 'closed' });
   seatOffers = $state.raw<readonly SeatOfferView[]>([]);
-  /** Why a seat of this browser is not among {@link listSeatOffers}; empty if none has another version. */
+  /** Why a seat of this browser is not among {@link seatOffers}; empty if none has another version. */
   seatVersionProblem = $state('');
   problem = $state('');
   busy = $state(false);
@@ -322,8 +315,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
 
   /** Whether the chosen signaling server can be used. If not, the tab shows why, and is no longer busy. */
   async #checkRendezvous(): Promise<boolean> {
-    const isReachable = await this.rendezvous.isReachable();
-    this.problem = this.rendezvous.problem ?? (isReachable ? '' : needsNetworkText);
+    this.problem = await this.rendezvous.check();
     this.busy = this.problem === '';
     return this.busy;
   }
@@ -347,38 +339,28 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
     });
     const { seat } = outcome;
     this.#isUpgraded = await saveBuildVersion(seat);
-    const place = await loadPeerServerConfig(seat);
-    this.rendezvous.place ??= place;
-    const peers = rendezvousFor(this.platform, this.rendezvous.place);
+    const peers = await this.rendezvous.resolveFor(seat);
     if (!peers.ok) return this.#showNotice('problem', peers.error);
-    const { rendezvous } = peers;
-    const tab = (): TabState => this.lifecycle.tab;
-    const wantsSeat = how !== 'to watch';
-    const cameBackWiped = how === 'came back wiped';
-    const founder = this.#link?.code === seat.room ? this.#link.founder : null;
-    const options = {
+    const options: RoomConnectionOptions<HallView> = {
       platform: this.platform,
       seat,
-      founder,
-      rendezvous,
-      wantsSeat,
-      cameBackWiped,
+      founder: this.#link?.code === seat.room ? this.#link.founder : null,
+      rendezvous: peers.rendezvous,
+      wantsSeat: how !== 'to watch',
+      cameBackWiped: how === 'came back wiped',
       hallSchemas: hallContentSchemas,
-      tab,
-    };
-    const expectsHall = isHallInvitation(this.platform.href());
-    const draft = () => this.memberCode?.studentDraft() ?? null;
-    const loadMembers = async () => {
-      const code = await this.loadMembers();
-      if (!code && session === this.#session) this.#showNotice('problem', notLoaded);
-      return code;
-    };
-    const session: RoomConnection<HallView> = new RoomConnection(
-      { ...options, draft, expectsHall, loadMembers },
-      (event) => {
-        if (session === this.#session) this.#onEntryEvent(event);
+      expectsHall: isHallInvitation(this.platform.href()),
+      tab: () => this.lifecycle.tab,
+      draft: () => this.memberCode?.studentDraft() ?? null,
+      loadMembers: async () => {
+        const code = await this.loadMembers();
+        if (!code && session === this.#session) this.#showNotice('problem', notLoaded);
+        return code;
       },
-    );
+    };
+    const session: RoomConnection<HallView> = new RoomConnection(options, (event) => {
+      if (session === this.#session) this.#onEntryEvent(event);
+    });
     this.#session = session;
     await session.start();
   }
@@ -441,12 +423,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
     if (state.state === 'waiting' && seat) {
       this.#showNotice('waiting', `You are ${seat.name}, number ${applicantNumberOf(seat.id)}.`);
     }
-    if (state.state === 'reconnecting') {
-      const silence = this.platform.isOnline()
-        ? 'The server does not answer yet.'
-        : needsNetworkText;
-      this.problem = `${state.why || silence} Trying again.`;
-    }
+    if (state.state === 'reconnecting') this.problem = this.rendezvous.retryText(state.why);
     if (state.state === 'refused') void this.#onRefused(state.error, state.why);
   }
 

@@ -1,5 +1,7 @@
 /** Where the tabs of a room find each other. The person chooses before entering a room. */
 import type { PeerServerConfig } from '#runtime/room/entry/rendezvous.ts';
+import { loadPeerServerConfig } from '#runtime/room/entry/room-record.ts';
+import type { Seat } from '#runtime/room/seats/seats.ts';
 import { parseRoomCode } from '#signaling/rules/messages.ts';
 import {
   parseFounderId,
@@ -64,10 +66,31 @@ export class RendezvousChoice {
     if (this.hasOwnServer === false) this.place ??= publicPlace;
   }
 
-  /** Whether there is any server to try. A laptop without a network still reaches its own, so `onConnectionEvent` cannot tell. */
+  /** Whether there is any server to try. A laptop without a network still reaches its own, so `onLine` cannot tell. */
   async isReachable(): Promise<boolean> {
     await (this.#platform.isOnline() ? this.discover() : this.#discover());
     return this.hasOwnServer !== null || (this.place !== null && this.#platform.isOnline());
+  }
+
+  /** Why no room can be entered at the chosen place; empty if one can. */
+  async check(): Promise<string> {
+    const isReachable = await this.isReachable();
+    return this.problem ?? (isReachable ? '' : needsNetworkText);
+  }
+
+  /** The chosen place, or without a choice the one that `seat` used before. */
+  async resolveFor(seat: Seat): Promise<ReturnType<typeof rendezvousFor>> {
+    const used = await loadPeerServerConfig(seat);
+    this.place ??= used;
+    return rendezvousFor(this.#platform, this.place);
+  }
+
+  /** The sentences for a tab that tries the server again. `why` is empty if the server gave no reason. */
+  retryText(why: string): string {
+    const silence = this.#platform.isOnline()
+      ? 'The server does not answer yet.'
+      : needsNetworkText;
+    return `${why || silence} Trying again.`;
   }
 
   /** Goes back to the default. */

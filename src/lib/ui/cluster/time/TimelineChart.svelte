@@ -1,12 +1,21 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
   import { milestonesOf, type StageHistory } from './stage-history.ts';
-  import * as strip from './timeline-layout.ts';
+  import {
+    type TimelineWindow,
+    eventMarkPositions,
+    historyGapRanges,
+    leaderBandFill,
+    leaderBandLabel,
+    leaderBandsOf,
+    messageRatePath,
+    timelineLabelsOf,
+  } from './timeline-layout.ts';
 
   /** Part of a run: its events, the number of messages, and the leaders. */
   interface Props {
     readonly run: StageHistory;
-    readonly frame: strip.TimelineWindow;
+    readonly frame: TimelineWindow;
   }
   const { run, frame }: Props = $props();
   const hatch = $props.id();
@@ -19,23 +28,23 @@
   const lines = (xs: readonly number[], from: number) =>
     xs.map((x) => `M${x} ${from}V${middle}`).join('');
   const milestones = $derived(milestonesOf(run));
-  const bands = $derived(strip.leaderBandsOf(run, frame));
-  const labels = $derived(strip.timelineLabelsOf(milestones, frame, run));
+  const bands = $derived(leaderBandsOf(run, frame));
+  const labels = $derived(timelineLabelsOf(milestones, frame, run));
 </script>
 
 <svg width={frame.width} height={bottom} aria-hidden="true">
   <pattern id={hatch} width="6" height="6" patternUnits="userSpaceOnUse">
     <path d="M0 6 6 0" />
   </pattern>
-  {#each strip.historyGapRanges(run, frame) as [start, end] (start)}
+  {#each historyGapRanges(run, frame) as [start, end] (start)}
     <rect x={start} y={top} width={end - start} height={bottom - top} fill="url(#{hatch})" />
   {/each}
   <path
     class="messages"
-    d={strip.messageRatePath(run, frame, middle - top)}
+    d={messageRatePath(run, frame, middle - top)}
     transform="translate(0 {top})"
   />
-  <path class="commit" d={lines(strip.eventMarkPositions(run.events, frame, 'commit'), top)} />
+  <path class="commit" d={lines(eventMarkPositions(run.events, frame, 'commit'), top)} />
   {#each bands as band (band.from)}
     {@const eras = band.isMany ? band.eras.slice(0, 1) : band.eras.toReversed()}
     {@const height = (bottom - middle - gap) / eras.length}
@@ -46,12 +55,12 @@
         width={Math.max(1, band.to - band.from - 1)}
         height={height - i}
         rx="2"
-        fill={strip.leaderBandFill(band, era)}
+        fill={leaderBandFill(band, era)}
       />
     {/each}
   {/each}
   {#each ['room', 'warning', 'election', 'fault'] as const as tone (tone)}
-    {@const xs = strip.eventMarkPositions(milestones, frame, tone)}
+    {@const xs = eventMarkPositions(milestones, frame, tone)}
     <path class={tone} d={lines(xs, 6)} />
     <path class="head {tone}" d={xs.map((x) => `M${x} 6h0`).join('')} />
   {/each}
@@ -65,7 +74,7 @@
         style:translate="{band.from + 5}px {middle + gap}px"
         style:max-width="{band.to - band.from - 6}px"
       >
-        <Text value={strip.leaderBandLabel(band)} />
+        <Text value={leaderBandLabel(band)} />
       </p>
     {/if}
   {/each}

@@ -16,25 +16,25 @@ const wiped = {
   forGood: true,
 } as const;
 
-/** Of `viewContext.self`. */
+/** Of `context.self`. */
 export function simulatedControlsView(
   frame: TimelineFrame,
-  viewContext: SimulationViewContext,
+  context: SimulationViewContext,
 ): ControlsView {
-  const { protocol: name, switches, epoch } = viewContext.genesis;
+  const { protocol: name, switches, epoch } = context.genesis;
   const protocol = protocolNamed(name);
   const replica = (id: string | null) => frame.replicas.find((one) => one.id === id);
-  const own = replica(viewContext.self) as ReplicaFrame;
+  const own = replica(context.self) as ReplicaFrame;
   const { condition, summary, faults, lies } = own;
-  const seats = machineViewsOf(frame, viewContext);
-  const membership = membershipOf(frame, viewContext.genesis);
+  const seats = machineViewsOf(frame, context);
+  const membership = membershipOf(frame, context.genesis);
   const { voters, members } = membership;
   const present = seats
     .filter((seat) => voters.includes(seat.id) && takesPart(seat, seats))
     .map(({ id }) => id);
-  const self = viewContext.self as ReplicaId;
+  const self = context.self as ReplicaId;
   const forensics = forensicsOf({
-    ...viewContext,
+    ...context,
     voters,
     lies,
     convictions: frame.convictions,
@@ -55,7 +55,7 @@ export function simulatedControlsView(
     peers: seats.length - 1,
     isVoter: voters.includes(self),
     machine: condition === 'wiped' ? wiped : { condition },
-    waitMs: outageWaitMs({ self, summary, voters, present }, viewContext.genesis),
+    waitMs: outageWaitMs({ self, summary, voters, present }, context.genesis),
     settings: own,
     unstoredWrites: own.unstored?.writes ?? 0,
     liar: forensics.liar as LiarView,
@@ -72,7 +72,7 @@ export function simulatedControlsView(
       ways,
       voters: voters.length,
       unseatedBecause: '',
-      profile: viewContext.genesis.profile,
+      profile: context.genesis.profile,
       lies: true,
     },
     seats,

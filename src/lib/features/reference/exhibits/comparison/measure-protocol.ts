@@ -90,17 +90,7 @@ export function* measureProtocol(
   const { simulation, sent, executed } = run;
   const { clients, monitor, machines, queue } = simulation;
   const isAnswered = () => clients.unanswered() === 0;
-  const count = (
-    from: Ticks,
-    to: Ticks,
-    isCounted: (one: SentMessage) => boolean,
-    per = 1,
-  ): MessageCountsByName => {
-    const all = sent.filter((one) => one.at >= from && one.at < to && isCounted(one));
-    const sums = Object.entries(sumMessageTotals(all.map(({ name }) => ({ [name]: 1 }))));
-    const byName = Object.fromEntries(sums.map(([name, sum]) => [name, sum / per]));
-    return { at: all[0]?.at ?? from, byName };
-  };
+  const count = messageCounter(sent);
   const decides = ({ isForDecision }: SentMessage) => isForDecision;
 
   if (plan.fault.hasBuyers) run.ask(0, { op: 'put', key: 'car', value: 'for sale' });
@@ -160,6 +150,21 @@ export function* measureProtocol(
       answered: isAnswered(),
       equal: isEqual(),
     },
+  };
+}
+
+/** Returns a function that counts the messages from `from` up to `to` by name, and divides the sums by `per`. */
+function messageCounter(sent: readonly SentMessage[]) {
+  return (
+    from: Ticks,
+    to: Ticks,
+    isCounted: (one: SentMessage) => boolean,
+    per = 1,
+  ): MessageCountsByName => {
+    const all = sent.filter((one) => one.at >= from && one.at < to && isCounted(one));
+    const sums = Object.entries(sumMessageTotals(all.map(({ name }) => ({ [name]: 1 }))));
+    const byName = Object.fromEntries(sums.map(([name, sum]) => [name, sum / per]));
+    return { at: all[0]?.at ?? from, byName };
   };
 }
 

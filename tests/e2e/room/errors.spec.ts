@@ -102,6 +102,8 @@ test('“Forget me” deletes every key and log of this browser', async ({ page 
   const { hash } = new URL(page.url());
   const lock = `synod-seat-${await memberId(page)}`;
   await loadFresh(page, '/#/about');
+  // A change of the address is lost while the router starts.
+  await expect(page.getByRole('heading', { name: 'About Synod' })).toBeVisible();
   // A page looks only once for the seats that it offers.
   await page.evaluate((name) => navigator.locks.request(name, () => undefined), lock);
   await page.goto('/#/rooms');

@@ -44,7 +44,7 @@ import {
  * Offers a state instead of the deleted blocks above height `above`. The state is kept long enough to be fetched:
  * otherwise each new checkpoint would make the receiver start again.
  */
-export function offerStable(hotStuff: HotStuff, to: ReplicaId, above: number): void {
+function offerStable(hotStuff: HotStuff, to: ReplicaId, above: number): void {
   const { state } = hotStuff;
   const offer = [state.offered, state.stable].find((held) => held && held.height > above);
   if (!offer || !mayAnswer(hotStuff, to, `stable ${offer.height}`)) return;

@@ -273,7 +273,7 @@ type Statements = readonly Signed<HotStuffStatement>[];
  * The search for the liars after a fork: it compares the votes of two contradicting certificates, signer by signer,
  * with each other and with the timeouts at hand.
  */
-export function whoLiedIn(
+function whoLiedIn(
   chain: Chain,
   kinds: readonly EvidenceKind<HotStuffStatement>[],
 ): (

@@ -41,7 +41,7 @@ const snapshotsHeld = 2;
 const digestsHeld = 8;
 
 /** Takes a snapshot of the state after every K-th block. Called after `node` is executed. */
-export function takeCheckpoint({ state, context }: HotStuff, node: Node): void {
+function takeCheckpoint({ state, context }: HotStuff, node: Node): void {
   if (node.height % state.setting.checkpointEvery !== 0) return;
   const snapshot = snapshotOf(node, state.index, context.service);
   evictOldest(state.snapshots, snapshotsHeld - 1);

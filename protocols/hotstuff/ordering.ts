@@ -368,7 +368,7 @@ function isCounted({ phase, view }: Vote, { highQC, lock }: HotStuff['state']): 
 // replica that sees votes for another block than the one it received shows the others the proposal that it received.
 
 /** Shows the others its proposal if `voted`, a certificate or a vote, is for another block. At most once a view. */
-export function showProposalIfOther(
+function showProposalIfOther(
   hotStuff: HotStuff,
   voted: Readonly<Pick<Vote, 'view' | 'block'>>,
 ): void {

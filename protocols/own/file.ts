@@ -30,7 +30,7 @@ import {
 import { raftRuntime } from './runtime.ts';
 
 /** Limits on one file, so that it cannot fill the host's memory, its disk or its links. */
-export const fileLimits = {
+const fileLimits = {
   /** Each call may answer every replica of the largest cluster a few times. */
   sendsPerCallMax: 256,
   /** Further prints of a call are dropped. */

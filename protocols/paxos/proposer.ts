@@ -39,7 +39,7 @@ export function prepareIfWaiting(paxos: Paxos): void {
 }
 
 /** §2.2, phase 1a: chooses a new ballot, and asks all acceptors for their promises. */
-export function prepare(paxos: Paxos): void {
+function prepare(paxos: Paxos): void {
   const { state } = paxos;
   const slot = state.decidedUpTo + 1;
   const ballot = nextOwnBallot(paxos, slot);

@@ -71,7 +71,7 @@ const badViewChange: EvidenceKind<PbftStatement> = {
 };
 
 /** P17: V must be a quorum of valid view changes, and O must follow from them. */
-export const badNewView: EvidenceKind<PbftStatement> = {
+const badNewView: EvidenceKind<PbftStatement> = {
   id: 'E4',
   title: 'a new view that does not follow from its view changes',
   convicts(parts, verification) {
@@ -155,7 +155,7 @@ const digestsOf = (first: Slotted, second: Slotted): string =>
   `${short(first.digest)} and ${short(second.digest)}`;
 
 /** P4, PI7: the primary assigns a sequence number once, and stores its pre-prepare before sending it. */
-export const doubleProposal: Kind = {
+const doubleProposal: Kind = {
   id: 'E1',
   title: 'two proposals for one slot',
   convicts(parts, verification) {
@@ -206,7 +206,7 @@ const doubleNewView: Kind = {
  * P8, P15: a replica that signs COMMIT(v, n, d) has prepared it. Every later view change of it must show that, until a
  * checkpoint covers n or a certificate of a higher view, with any digest, replaces it.
  */
-export const omission: Kind = {
+const omission: Kind = {
   id: 'E7',
   title: 'a view change that hides what was prepared',
   convicts(parts) {
@@ -368,7 +368,7 @@ function conflictOf(
 type Statements = readonly Signed<PbftStatement>[];
 
 /** Names the liars behind two contradicting commit certificates. The README's "After a fork" lists the cases. */
-export function whoLied(
+function whoLied(
   certificates: readonly [DecisionCertificate<PbftStatement>, DecisionCertificate<PbftStatement>],
   atHand: Iterable<Signed<PbftStatement>>,
   verification: VerificationContext,

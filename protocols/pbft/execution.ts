@@ -82,7 +82,7 @@ export function executeTentatively(pbft: Pbft): void {
  * The batch with the digest `committed` is committed in the next slot. Returns its results if it was executed
  * tentatively; `null` if it must still be executed.
  */
-export function confirmTentative(pbft: Pbft, committed: string): readonly RequestOutcome[] | null {
+function confirmTentative(pbft: Pbft, committed: string): readonly RequestOutcome[] | null {
   return endTentative(pbft, committed);
 }
 

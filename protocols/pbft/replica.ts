@@ -353,7 +353,7 @@ function onWake(pbft: Pbft): void {
  * If nothing has moved since the timer was set, asks the others for what this replica lacks, or tells those that are
  * behind. Our addition: the paper leaves retransmission out.
  */
-export function onStatusTimeout(pbft: Pbft): void {
+function onStatusTimeout(pbft: Pbft): void {
   const { state, effects } = pbft;
   if (!endStatusPeriod(pbft)) return;
   if (!needsHelp(state)) {
@@ -368,7 +368,7 @@ export function onStatusTimeout(pbft: Pbft): void {
 }
 
 /** Sends STATUS to the others, since this replica may have missed messages. */
-export function askForNews({ state, effects }: Pbft): void {
+function askForNews({ state, effects }: Pbft): void {
   effects.push({ type: 'send', to: othersThan(state), message: statusOf(state, 'ask') });
 }
 
@@ -393,7 +393,7 @@ function statusOf(state: PbftState, purpose: 'ask' | 'reply'): Status {
  * Sends `from` what it lacks, with proofs. Its unsigned numbers have no other effect. Our addition: the paper leaves
  * retransmission out.
  */
-export function onStatus(pbft: Pbft, from: ReplicaId, status: Status): void {
+function onStatus(pbft: Pbft, from: ReplicaId, status: Status): void {
   const { state, effects } = pbft;
   if (!mayAnswer(pbft, from, 'status', limits.statusesAnsweredMax)) return;
   const send = (message: PbftMessage): void => {
@@ -456,7 +456,7 @@ function onFetchBatch(pbft: Pbft, from: ReplicaId, { n, digest }: FetchBatch): v
 }
 
 /** Notes how far another replica is, by its statements or its STATUS. */
-export function notePosition({ state }: Pbft, id: ReplicaId, view: number, n: number): void {
+function notePosition({ state }: Pbft, id: ReplicaId, view: number, n: number): void {
   if (id === state.self || !state.setting.voters.includes(id)) return;
   const held = state.positions.get(id);
   const isLater = !held || view > held.view || (view === held.view && n > held.n);

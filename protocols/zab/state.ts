@@ -111,7 +111,7 @@ export function initialState(context: ReplicaContext): ZabState {
   };
 }
 
-export const timers = [
+const timers = [
   // Its leader is silent, or its candidate does not win.
   'election',
   // Its candidate has a majority, and no better vote has come.

@@ -3,7 +3,7 @@ import type { Server } from 'node:http';
 import { createServer } from 'node:net';
 import { networkInterfaces } from 'node:os';
 
-export const defaultPort = 3000;
+const defaultPort = 3000;
 /** How many ports are tried, before the system chooses one. */
 const portsTried = 50;
 /** Connections that the system holds until we accept them. With Node's 511, a part of a hall would wait for seconds. */

@@ -36,7 +36,7 @@ import {
 const { membersPerRoomMax, hallGuestsMax, waitingPerRoomMax } = signalingLimits;
 
 /** What a newcomer to the hall costs of the room's budget. A member costs 1, since every tab makes a link with it. */
-export const hallEntryCost = 1 / 16;
+const hallEntryCost = 1 / 16;
 
 const errorOf = { removed: 'removed', locked: 'room-locked' } as const;
 

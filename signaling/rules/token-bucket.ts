@@ -56,7 +56,7 @@ export const signalingRates = {
 } as const satisfies Record<string, BucketRate>;
 
 /** A message costs one token, and one more for each of these: large messages use up the budget sooner. */
-export const bytesPerToken = 4_096;
+const bytesPerToken = 4_096;
 
 export const messageCost = (bytes: number): number => 1 + Math.floor(bytes / bytesPerToken);
 

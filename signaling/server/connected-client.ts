@@ -106,7 +106,7 @@ export function terminateClient(client: ConnectedClient, why: TerminationReason)
 }
 
 /** Ends a connection with a reason that its tab can read. */
-export function closeClient(client: ConnectedClient, why: keyof typeof socketCloseCodes): void {
+function closeClient(client: ConnectedClient, why: keyof typeof socketCloseCodes): void {
   incrementCount(client.counts.hangUps, why);
   client.socket.close(socketCloseCodes[why]);
 }

@@ -12,7 +12,7 @@ const a = 0;
 const b = 1;
 const c = 2;
 const liar = 3;
-export const honest = [a, b, c];
+const honest = [a, b, c];
 /** The first inputs of all four. */
 export const inputs: readonly Bit[] = [0, 0, 1, 0];
 export const plot = { what: 'CL5', to: [c], with: [], when: null };

@@ -19,7 +19,7 @@ const world: ScriptWorld = {
   names: ['Ana', 'Ben', 'Eva', 'Ida'],
 };
 /** The first coins of this seed. */
-export const coins: readonly Bit[] = [1, 0, 1, 0];
+const coins: readonly Bit[] = [1, 0, 1, 0];
 const ana = 0;
 const ben = 1;
 const eva = 2;

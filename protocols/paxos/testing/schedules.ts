@@ -19,7 +19,7 @@ export const ring = (machine: number, timer: string): ScriptAction => ({
   timer,
 });
 export const deliverAll: ScriptAction = { type: 'deliverAll' };
-export const dropAll: ScriptAction = { type: 'dropAll' };
+const dropAll: ScriptAction = { type: 'dropAll' };
 
 /** The oldest packet from `from` to each of `to` arrives. */
 export const deliver = (from: number, ...to: number[]): ScriptAction[] =>
@@ -28,7 +28,7 @@ export const deliver = (from: number, ...to: number[]): ScriptAction[] =>
 export const answer = (to: number, ...from: number[]): ScriptAction[] =>
   from.flatMap((one) => deliver(one, to));
 /** The machine crashes with its client, and all packets are lost. */
-export const die = (machine: number): ScriptAction[] => [
+const die = (machine: number): ScriptAction[] => [
   { type: 'crash', machine, write: 'lost' },
   { type: 'vanish', client: machine },
   dropAll,

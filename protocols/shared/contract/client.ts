@@ -151,7 +151,7 @@ const refusals = [
   'transferring',
 ] as const;
 export type Refusal = (typeof refusals)[number];
-export const refusalSchema = v.picklist(refusals);
+const refusalSchema = v.picklist(refusals);
 
 export const integerSchema = v.pipe(
   v.number(),

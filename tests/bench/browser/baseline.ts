@@ -30,7 +30,7 @@ export interface BaselineCommits {
 }
 
 /** Bytes of a frame with one AppendEntries, and of one acknowledgement. */
-export const frameBytes = 420;
+const frameBytes = 420;
 
 declare global {
   interface Window {

@@ -31,7 +31,7 @@ const everybody = {
 export const digestOf = (block: Block): string => digestAmong(block, everybody);
 
 /** Round robin, one view each. */
-export const leader = (view: number, n = 4): ReplicaId => r(view % n);
+const leader = (view: number, n = 4): ReplicaId => r(view % n);
 
 /** The first replicas that make a quorum of `n`, skipping those in `without`. */
 export function quorum(n = 4, without: readonly number[] = []): number[] {

@@ -20,7 +20,7 @@ import type {
 import type { Checkpoint } from '#protocols/shared/slots/messages.ts';
 import { roster } from '../fixtures/ids.ts';
 
-export const signingDomain: SigningDomain = {
+const signingDomain: SigningDomain = {
   protocol: 'pbft',
   version: 1,
   cluster: 'c1'.repeat(32),
@@ -33,7 +33,7 @@ function signatureOf(signer: MemberId, body: Statement, salt: string): string {
 }
 
 /** Only the first half of a signature depends on body and signer, so one body can have many signatures. */
-export function isSigned({ body, signer, signature }: Signed): boolean {
+function isSigned({ body, signer, signature }: Signed): boolean {
   return signature.startsWith(signatureOf(signer, body, '').slice(0, 64));
 }
 

@@ -7,7 +7,7 @@ import type { PbftTestBench } from './test-bench.ts';
 import { messageWith, checkpoint, viewChange } from './statements.ts';
 
 export const settingOfFour = settingOf(roster(4), {});
-export const checkpointDigest = 'e'.repeat(64);
+const checkpointDigest = 'e'.repeat(64);
 export const stableProof = (n: number, by = [0, 1, 2]) =>
   by.map((i) => checkpoint(r(i), n, checkpointDigest));
 /** Empty view changes to `view`, signed by `by`. */

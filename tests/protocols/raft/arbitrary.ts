@@ -1,6 +1,6 @@
 /** Random messages that the schema accepts, honest or not. */
 import fc from 'fast-check';
-import type { ClientQuery, ClientReply, ClientRequest } from '#protocols/shared/contract/client.ts';
+import type { ClientReply, ClientRequest } from '#protocols/shared/contract/client.ts';
 import type { Command } from '#protocols/shared/contract/commands.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { Service } from '#protocols/shared/contract/service.ts';
@@ -32,14 +32,6 @@ export const arbitraryRequest: fc.Arbitrary<ClientRequest> = fc.record({
   seq: hostileInteger,
   ackedBelow: hostileInteger,
   command: arbitraryCommand,
-});
-
-export const arbitraryQuery: fc.Arbitrary<ClientQuery> = fc.record({
-  client,
-  query: hostileInteger,
-  key,
-  read: fc.constantFrom(...logReads),
-  minIndex: hostileInteger,
 });
 
 const reply: fc.Arbitrary<ClientReply> = fc.oneof(

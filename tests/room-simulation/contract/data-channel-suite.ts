@@ -12,7 +12,7 @@ import { quietPeriodMs, range, waitUntil, type PlatformTestRig, type ContractTes
 const frameBytes = 16_000;
 
 /** One end of a channel, which keeps its events. Candidates are left out, because their number varies. */
-export class ChannelEnd {
+class ChannelEnd {
   readonly attempt: ChannelAttempt;
   readonly events: string[] = [];
   other: ChannelEnd | null = null;

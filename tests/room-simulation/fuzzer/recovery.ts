@@ -10,7 +10,7 @@ import type { FuzzOracle } from './oracle.ts';
 import { describeDifference, screenSnapshotOf } from './screen-snapshots.ts';
 
 /** What a room promises once the faults have ended, in ms. */
-export const recoveryDeadlines = {
+const recoveryDeadlines = {
   /** Everybody is in the room again, and all screens show the same people. */
   returnMs: 60_000,
   /** From then on, everybody's write is answered. */

@@ -7,7 +7,7 @@ import { raftHarness } from './fixtures.ts';
 /** The digest of the whole trace of seed 7. It changes only with the protocol, the host and the swarm. */
 const pinned = 'ff5584403242173c7db9bae3655147f51e3fe33f38dc0bf32dc2e28b13c0e21b';
 
-export function traceDigestOfSeed(seed: number): string {
+function traceDigestOfSeed(seed: number): string {
   const digest = new TraceDigest();
   const trace = digest.add.bind(digest);
   runSeed({ harness: raftHarness, trace }, { seed, nodes: 5, mode: 'safety', eventsMax: 5_000 });

@@ -150,7 +150,7 @@ const summary: ReplicaSummary = {
   assumptionBroken: null,
 };
 
-export const toyProtocol: Protocol<ToyMessage, object, never> = {
+const toyProtocol: Protocol<ToyMessage, object, never> = {
   name: 'toy',
   title: 'Toy',
   tagline: 'For tests',

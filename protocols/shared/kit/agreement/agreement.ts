@@ -82,7 +82,7 @@ export function newAgreement(instance: number): Agreement {
 }
 
 /** Whether it has an estimate: its own input, or a value that it passed on before it had one. */
-export const hasInput = ({ said }: Agreement): boolean => said.length > 0;
+const hasInput = ({ said }: Agreement): boolean => said.length > 0;
 
 /** Begins round 1 with `value` as the estimate (MMR, Figure 2; CC1). Only the first input counts. */
 export function giveInput(party: Party, agreement: Agreement, value: Bit): void {

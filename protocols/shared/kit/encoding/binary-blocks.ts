@@ -36,7 +36,7 @@ export const integerBlock: Codec<number> = {
   },
 };
 
-export const boolean: Codec<boolean> = {
+const boolean: Codec<boolean> = {
   write: (out, value) => out.byte(value ? 1 : 0),
   read: (from) => from.byte() !== 0,
 };

@@ -14,7 +14,7 @@ interface Shape {
 }
 
 /** What a lie can call, in every protocol. */
-export const lieApi = `/** A replica's place on the roster, from 1. */
+const lieApi = `/** A replica's place on the roster, from 1. */
 type Id = number;
 
 /** The replica that runs this file. */

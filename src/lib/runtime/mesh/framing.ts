@@ -45,8 +45,6 @@ const kinds = Object.keys(codeOf) as readonly FrameSectionKind[];
 const sectionHeaderBytes = 3;
 const firstChunkHeaderBytes = 7;
 const chunkHeaderBytes = 3;
-/** Largest section that fits into one frame. */
-export const wholeSectionBytesMax = meshLimits.frameBytesMax - 1 - sectionHeaderBytes;
 
 /** Packs `sections`, in order, into as few frames as possible. Copies each byte once. */
 export function packSections(sections: readonly FrameSection[]): Bytes[] {

@@ -45,7 +45,7 @@ const membersMax = signalingLimits.membersPerRoomMax + botsMax;
 const faultsSchema = v.pipe(v.array(linkFaultSchema), v.maxLength(membersMax), v.readonly());
 
 /** Ways in which one replica may lie at once. */
-export const behavioursMax = 8;
+const behavioursMax = 8;
 
 const behavioursSchema = v.pipe(
   v.array(v.omit(behaviourSchema, ['source'])),

@@ -1,7 +1,7 @@
 /** The sentences that explain why a call ended. */
 import { SandboxMemoryError, sandboxMemoryMiB, SandboxThrownError } from './engine.ts';
 
-export const endlessCodeText = 'This code does not end, or it does far too much work for one call.';
+const endlessCodeText = 'This code does not end, or it does far too much work for one call.';
 export const tooMuchOutputText = 'This call sends, stores or prints far too much.';
 const tooMuchMemory = `The file needs more than its ${sandboxMemoryMiB} MiB of memory.`;
 const tooDeep = 'Calls or data are nested too deeply. Does a function call itself without end?';

@@ -18,10 +18,10 @@ const lookBackMs = 3_000;
 /** A delay up to this is normal. */
 const onTimeMs = 50;
 /** A longer delay means that the tab was suspended, not slow. */
-export const sleptMsMin = 2_000;
+const sleptMsMin = 2_000;
 
 /** The longest recent delay. */
-export class RecentDelays {
+class RecentDelays {
   #late: { readonly at: number; readonly ms: number }[] = [];
 
   /** @param ms delay of the timer that fired at `at`. */

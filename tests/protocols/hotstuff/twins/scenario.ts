@@ -21,7 +21,7 @@ export interface TwinsScenario {
 export type Pacemaker = 'certified' | 'bare';
 
 /** All ways to split five in two: instance 0 is on side 0, and at least one is on side 1. */
-export const allSplits: readonly number[] = Array.from({ length: 15 }, (_, i) => 2 * (i + 1));
+const allSplits: readonly number[] = Array.from({ length: 15 }, (_, i) => 2 * (i + 1));
 
 /** Every sequence of `views` splits. */
 export function* everySplitSequence(views: number): Generator<readonly number[], void> {

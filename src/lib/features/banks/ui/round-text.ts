@@ -17,7 +17,7 @@ export interface BankRoundText {
   readonly right: number;
 }
 
-export const bankRoundTexts: readonly BankRoundText[] = [
+const bankRoundTexts: readonly BankRoundText[] = [
   {
     title: 'Where is the money?',
     question: 'Is the sum always right?',

@@ -7,7 +7,7 @@ export const printerLockKey = 'printer';
 export const sessionKeyPrefix = 'here/';
 
 /** Stands for a member in keys and texts. A name would not do: it can change, and a facilitator can hide it. */
-export const memberTagOf = (member: MemberId): string => member.slice(-8);
+const memberTagOf = (member: MemberId): string => member.slice(-8);
 export const sessionKey = (member: MemberId): string => sessionKeyPrefix + memberTagOf(member);
 
 /** T: 10 s, and never less than four retries of a client. */

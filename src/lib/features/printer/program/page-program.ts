@@ -13,7 +13,7 @@ import { LeaseLock, type KeyObservation, type LockConfig } from './lock.ts';
 import { linesPerPage, type PageLine } from './paper.ts';
 
 /** How long it takes to prepare a line: well within the fifth of T by which a lease ends early. */
-export const ticksPerLineOf = (ttl: Ticks): Ticks => Math.min(1_000, ttl / 10);
+const ticksPerLineOf = (ttl: Ticks): Ticks => Math.min(1_000, ttl / 10);
 
 export type PageProgramInput =
   /** Has no effect while a page is under way. */

@@ -43,7 +43,7 @@ export const printerGuardLabels: Readonly<Record<PrinterGuard, { title: string; 
 };
 
 /** A number for `personColour` that is the same on all screens. Up to nine seats all have different colours. */
-export function colourNumberOf({ seats }: PrinterUsers, id: MemberId): number {
+function colourNumberOf({ seats }: PrinterUsers, id: MemberId): number {
   return seats.includes(id) ? seats.indexOf(id) : parseInt(id.slice(-2), 16);
 }
 
@@ -66,7 +66,7 @@ function holderName({ all, nameOf }: PrinterUsers, holder: string): string {
 }
 
 /** What the print client's program knows of the lock. */
-export function describeLock({ lock }: PrintClientView, people: PrinterUsers): string {
+function describeLock({ lock }: PrintClientView, people: PrinterUsers): string {
   if (!lock) return '';
   const { state, unchangedMs } = lock;
   if (state.type === 'free') return 'The lock is free.';

@@ -7,7 +7,7 @@ const pagesMax = 80;
 
 export const pageHistorySchema = v.pipe(v.array(lessonPageSchema), v.maxLength(pagesMax));
 
-export const isSamePage = (a: LessonRun, b: LessonRun | null): boolean =>
+const isSamePage = (a: LessonRun, b: LessonRun | null): boolean =>
   a.lesson === b?.lesson && a.turn === b.turn && a.phase === b.phase;
 
 const withoutReplay = ({ replay: _replay, ...run }: LessonRun): LessonRun => run;

@@ -3,7 +3,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { ForensicsMessage } from '../messages.ts';
 
 /** All kept messages as JSON. Above this the member with the most loses its oldest, so a flood displaces only itself. */
-export const earlyMessageCharactersMax = 4_194_304;
+const earlyMessageCharactersMax = 4_194_304;
 /** What a short message counts, so that their number is bounded too. */
 const charactersMin = 4_096;
 

@@ -42,7 +42,7 @@ export const deviceReportSchema = v.strictObject({
 export type DeviceReport = v.InferOutput<typeof deviceReportSchema>;
 
 /** Round trips of which the slowest is reported. One is measured every four seconds. */
-export const roundTripSamplesMax = 8;
+const roundTripSamplesMax = 8;
 
 /** Pause between reports of a device, in ms. Longer with many members, since everybody reports to everybody. */
 export const deviceReportIntervalMs = (members: number): number =>

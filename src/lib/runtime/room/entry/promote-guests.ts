@@ -5,10 +5,10 @@ import { hasLinked } from './guest-list.ts';
 import type { RoomHandle } from './room-entry.ts';
 
 /** Time for a phone on a busy Wi-Fi to load the code of members and to make a link, in ms. */
-export const promotionWaitMsMax = 20_000;
+const promotionWaitMsMax = 20_000;
 
 /** Whether `id` is here as a member, and hears this tab. */
-export function isReachableMember(session: RoomSession, id: MemberId): boolean {
+function isReachableMember(session: RoomSession, id: MemberId): boolean {
   const { members, roomConfig, mesh } = session;
   if (id === session.id) return true;
   if (!members.get(id)?.present || !hasLinked(session, id)) return false;

@@ -29,7 +29,7 @@ const pageMsMax = 5_000;
 /** How long to wait for all pages of one history, in ms: a false one must not keep the question open with tiny pages. */
 const wholeMsMax = 30_000;
 /** Maximum of client names in one answer: each load of a tab is a client. */
-export const historyClientsMax = 512;
+const historyClientsMax = 512;
 
 /** Asks for the receiver's own history of an epoch, from operation `first` on. */
 export const historyWantedSchema = v.strictObject({

@@ -12,7 +12,7 @@ import type { Clock } from '#runtime/tab/clock.ts';
 /** Members in one report: the newest. */
 const reportedMax = 64;
 /** How long a member is still listed after its mute, in ms: the facilitator may be busy. */
-export const flooderListedMs = 300_000;
+const flooderListedMs = 300_000;
 /** Changes are collected for this long, in ms, so that a guest with many keys cannot make this tab flood the others. */
 const debounceMs = 500;
 

@@ -148,7 +148,7 @@ const signalRow = (everyMs: number): MessageRule => ({
   rate: [1_000 / everyMs, (signalKB * 1_000) / everyMs],
   travels: 'server',
 });
-export const signalMessageRules = {
+const signalMessageRules = {
   offer: signalRow(meshLimits.offerEveryMs),
   signal: signalRow(meshLimits.signalEveryMs),
 };

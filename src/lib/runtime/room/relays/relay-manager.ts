@@ -40,7 +40,7 @@ export interface Dialler {
 }
 
 /** How many replicas show their stores to watchers. One would do if it were never behind or cut off. */
-export const storeReportersMax = 3;
+const storeReportersMax = 3;
 /** A replica not heard running for this long, in ms, does not count among them. */
 const unheardMs = 3 * reportIntervalMsFor(limits.votersMax);
 

@@ -26,7 +26,7 @@ export type RelayedKind = (typeof kinds)[number];
 /** Hops from one end of the tree to the other: at most 18 with 256 members. */
 const hopsMax = 20;
 /** A part of somebody's history is the largest. */
-export const relayedBytesMax = limits.messageBytesMax;
+const relayedBytesMax = limits.messageBytesMax;
 
 const keyAt = 2;
 const numberAt = 34;

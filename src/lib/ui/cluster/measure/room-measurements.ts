@@ -195,7 +195,7 @@ const listed = (ids: readonly MemberId[], name: (id: MemberId) => string) =>
   [...new Set(ids.map(name))].join(', ');
 
 /** Why a violation might not be one; empty if no data is missing. */
-export function describeMissingHistories(
+function describeMissingHistories(
   { lost, silent, uneven }: Pick<LinearizabilityResult, 'lost' | 'silent' | 'uneven'>,
   name: (id: MemberId) => string,
 ): string[] {
@@ -227,7 +227,7 @@ export function describeTrustedHistories(
 }
 
 /** What was checked. */
-export function describeCheckScope(
+function describeCheckScope(
   { clients, operations, keys, full, errorMs }: Omit<LinearizabilityResult, 'verdict'>,
   local: boolean,
   name: (id: MemberId) => string,

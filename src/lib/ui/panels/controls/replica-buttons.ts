@@ -188,7 +188,7 @@ function memoryOf({ unstoredWrites: lost, terms }: ReplicaPanelState): string {
 
 // In a room
 
-export function wipeDisabledBecause(session: RoomSession): string | null {
+function wipeDisabledBecause(session: RoomSession): string | null {
   if (session.isFacilitator) return "The facilitator's key is on this disk too.";
   if (session.roomConfig?.bots.some(({ id }) => id === session.id)) {
     return 'Remove this bot and add another instead.';

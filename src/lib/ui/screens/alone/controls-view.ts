@@ -43,11 +43,7 @@ export function simulatedControlsView(
     isLoadingLies: false,
     mayLie: true,
     reports: frame.reports,
-    declarationOf: (id) => ({
-      behaviours: [...(replica(id)?.lying ?? [])],
-      lostDisk: replica(id)?.condition === 'wiped',
-      lostWrites: replica(id)?.hasLostWrites ?? false,
-    }),
+    declarationOf: (id) => declarationOf(replica(id)),
   });
   const buttons = replicaPanelViewOf({
     quorum: protocol.quorum(voters.length, switches),
@@ -89,6 +85,12 @@ export function simulatedControlsView(
     }),
   };
 }
+
+const declarationOf = (replica: ReplicaFrame | undefined) => ({
+  behaviours: [...(replica?.lying ?? [])],
+  lostDisk: replica?.condition === 'wiped',
+  lostWrites: replica?.hasLostWrites ?? false,
+});
 
 export const isCutOff = ({ faults }: SeatView, all: readonly SeatView[]): boolean =>
   all.length > 1 && faults.filter(({ cut }) => cut === 'both').length === all.length - 1;

@@ -107,7 +107,7 @@ export function reachableDecisionsOf(game: NetworkGameState, move?: GameMove): R
 }
 
 /** The choice of the splitter: everybody hears the other side, and nobody hears a proposal. */
-export function splittingMoveOf(choices: readonly GameMove[]): GameMove | undefined {
+function splittingMoveOf(choices: readonly GameMove[]): GameMove | undefined {
   return choices.find(({ action, value }) => action === 'take' || value === null) ?? choices[0];
 }
 

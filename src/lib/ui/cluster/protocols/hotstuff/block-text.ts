@@ -13,7 +13,7 @@ import {
 } from './merged-tree.ts';
 
 /** The name of a phase's votes, and of a block with a certificate of that phase. */
-export const phaseLabels: Readonly<
+const phaseLabels: Readonly<
   Record<VotesSummary['phase'], { readonly votes: string; readonly certified: string }>
 > = {
   generic: { votes: 'votes', certified: 'certified' },
@@ -63,10 +63,7 @@ function ballotFor(
 }
 
 /** `QC 3 of 4: Ana, Ben and Cleo`. */
-export function describeCertificate(
-  { certificate }: BlockSummary,
-  merged: MergedBlockTree,
-): string {
+function describeCertificate({ certificate }: BlockSummary, merged: MergedBlockTree): string {
   if (!certificate) return 'no QC';
   const { phase, signers } = certificate;
   const kind = phase === 'generic' ? 'QC' : `${phase} QC`;

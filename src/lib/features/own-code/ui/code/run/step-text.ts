@@ -15,7 +15,7 @@ const replicaNames = (replicas: readonly number[]): string =>
   all([...new Set(replicas)].map((replica) => `S${replica}`));
 
 /** `entry 3`, `entries 3–5`. */
-export const formatEntryRange = (first: number, last: number): string =>
+const formatEntryRange = (first: number, last: number): string =>
   first === last ? `entry ${first}` : `entries ${first}–${last}`;
 
 function contentOf(message: Message): string {

@@ -1,4 +1,4 @@
-# The page and the signaling server in one image. See signaling/hosting/README.md.
+# The page and the signaling server in one image. See src/docs/hosting.md.
 
 FROM node:22-slim AS build
 WORKDIR /synod

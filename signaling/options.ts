@@ -1,4 +1,4 @@
-/** What the operator asks for, by arguments and environment variables. hosting/README.md explains each. */
+/** What the operator asks for, by arguments and environment variables. src/docs/hosting.md explains each. */
 import { parseArgs } from 'node:util';
 import { parseFirstLetters } from './server/room-code.ts';
 import { roomCodeAlphabet } from './rules/messages.ts';
@@ -40,7 +40,7 @@ Builds the page if needed, and serves it with the signaling server in one proces
   --log json           one JSON object a line, instead of sentences
   --peerjs             also runs a PeerServer at /peerjs/
 
-signaling/hosting/README.md explains ORIGINS, ICE_SERVERS, TURN_SECRET, SIGNALING_BUS and ROOM_LETTERS.`;
+src/docs/hosting.md explains ORIGINS, ICE_SERVERS, TURN_SECRET, SIGNALING_BUS and ROOM_LETTERS.`;
 
 function argumentsOf(args: string[]) {
   const text = { type: 'string' } as const;

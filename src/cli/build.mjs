@@ -6,7 +6,7 @@ import { asksForHelp } from './setup/terminal.mjs';
 
 const help = `Usage: npm run build
 
-Writes the page into the folder "build", with the best compression. signaling/hosting/README.md says how to serve it.`;
+Writes the page into the folder "build", with the best compression. src/docs/hosting.md says how to serve it.`;
 
 if (asksForHelp(process.argv)) {
   console.log(help);

@@ -19,7 +19,7 @@ export const judgeCommand = () =>
   defineSubcommand('judge', {
     summary: "Judges students' Raft files",
     details:
-      'The verdict is that of the page "Write code". Each failure gets a link that plays its run. src/cli/judging/README.md is a guide for a course.',
+      'The verdict is that of the page "Write code". Each failure gets a link that plays its run. src/docs/judging-a-course.md is a guide for a course.',
     example: 'npm run synod -- judge ana.ts ben.ts --stage 2',
     exitStatus: { 0: 'nothing was found in any file', 1: 'a file failed, or could not be judged' },
   })

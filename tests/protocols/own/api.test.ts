@@ -20,7 +20,7 @@ if (isFullSize) {
   test('tsc accepts the sample, and finds a misspelt field', ({ onTestFinished }) => {
     const folder = mkdtempSync(join(tmpdir(), 'synod-api-'));
     onTestFinished(() => rmSync(folder, { recursive: true }));
-    const guide = readFileSync('src/cli/judging/README.md', 'utf8');
+    const guide = readFileSync('src/docs/judging-a-course.md', 'utf8');
     writeFileSync(
       join(folder, 'tsconfig.json'),
       present(/```json\n([^`]*compilerOptions[^`]*)```/.exec(guide)?.[1]),

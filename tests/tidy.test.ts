@@ -91,6 +91,7 @@ hold('imports point one way', importFindings, {
     ['src/lib/runtime/room/x.ts', `import { a } from '../../../../tests/setup/size.ts';`],
     ['src/lib/ui/base/kit/x.ts', `import type { A } from '#ui/cluster/model/seat.ts';`],
     ['src/lib/ui/screens/room/X.svelte', svelte(`await import('#features/printer/ui/A.svelte');`)],
+    ['src/lib/ui/screens/room/X.svelte', `${svelte('')}{#await import('#app/A.svelte')}{/await}`],
     ['src/lib/ui/cluster/protocols/pbft/x.ts', `import type { A } from '#protocols/raft/a.ts';`],
     ['src/lib/ui/cluster/stage/x.ts', `import { a } from '#ui/cluster/protocols/pbft/a.ts';`],
     ['src/lib/features/printer/x.ts', `import { a } from '#features/own-code/judge/judge.ts';`],

@@ -12,7 +12,7 @@ export interface ParsedSource {
   /** From the repository's root, with forward slashes. */
   readonly path: string;
   readonly text: string;
-  /** Of a `.svelte` file, only the scripts, with their original line numbers. */
+  /** Of a `.svelte` file, only the scripts and the imports in its markup, with their original line numbers. */
   readonly tree: ts.SourceFile;
 }
 
@@ -29,9 +29,12 @@ export function parseSource(path: string, text: string): ParsedSource {
   };
 }
 
-/** Replaces everything outside `<script>` with blanks, so that line numbers stay the same. */
+/** Markup becomes blanks, so that line numbers stay the same. Its imports stay, as in `{#await import('…')}`. */
+function blank(markup: string): string {
+  return markup.replace(/(import\(\s*'[^']+'\s*\))|[^\n]/g, (_, call?: string) => call ? `${call};` : ' ');
+}
+
 function scriptsOf(text: string): string {
-  const blank = (markup: string) => markup.replace(/[^\n]/g, ' ');
   let code = '';
   let end = 0;
   for (const match of text.matchAll(/(<script[^>]*>)([\s\S]*?)<\/script>/g)) {
@@ -39,7 +42,7 @@ function scriptsOf(text: string): string {
     code += blank(text.slice(end, start)) + (match[2] ?? '') + '\n';
     end = start + (match[2]?.length ?? 0) + 1;
   }
-  return code;
+  return code + blank(text.slice(end));
 }
 
 export function readSources(): ParsedSource[] {

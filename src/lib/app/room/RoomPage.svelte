@@ -38,6 +38,7 @@
   import ActivityScreen from '#ui/screens/room/ActivityScreen.svelte';
   import ActivityStartButtons from '#ui/screens/room/ActivityStartButtons.svelte';
   import FilePanelsLoader from './FilePanelsLoader.svelte';
+  import LieEditorLoader from './LieEditorLoader.svelte';
   import ScreenNav from './ScreenNav.svelte';
   import type { MemberScreen } from './select-screen.ts';
   import { saveRun, saveTranscript } from '#ui/screens/saved-run/export.ts';
@@ -193,6 +194,7 @@
     <RoomSlide {screen} {view} {selected} actions={room} onControls={() => showControls(true)} />
   {:else if selected.type === 'room'}
     <Room {view} actions={room} {files}>
+      {#snippet lieEditor(onClose)}<LieEditorLoader {view} actions={room} {onClose} />{/snippet}
       {#snippet menuItems()}
         {#if !lessons.isOn}
           {#if lessons.controller}<LessonPicker {lessons} members={view.members} />{/if}

@@ -9,7 +9,6 @@
   import PeopleButton from '#ui/panels/people/PeopleButton.svelte';
   import RoomBar from './RoomBar.svelte';
   import RoomControls from './RoomControls.svelte';
-  import LieEditorLoader from './LieEditorLoader.svelte';
   import { setLieEditorOpener } from '#ui/cluster/lies/lie-editor-context.ts';
   import RoomNotes from '#ui/cluster/status/RoomNotes.svelte';
   import RoomSheets, { type OpenSheet } from './RoomSheets.svelte';
@@ -30,8 +29,10 @@
     readonly menuItems: Snippet;
     /** The panels for students' files. */
     readonly files: Snippet;
+    /** The sheet in which a person writes a lie. */
+    readonly lieEditor: Snippet<[onClose: () => void]>;
   }
-  const { view, actions, children, menuItems, files }: Props = $props();
+  const { view, actions, children, menuItems, files, lieEditor }: Props = $props();
 
   const timeTravel = getTimeTravel();
   const past = $derived(timeTravel().picture);
@@ -123,7 +124,7 @@
 
 <NewLeaderOverlay seats={view.seats} quorum={view.header.quorum} />
 <RoomSheets {sheet} {view} seats={(past ?? view).seats} {actions} onClose={() => (sheet = null)} />
-{#if isWritingLie}<LieEditorLoader {view} {actions} onClose={() => (isWritingLie = false)} />{/if}
+{#if isWritingLie}{@render lieEditor(() => (isWritingLie = false))}{/if}
 
 <style>
   .orders {

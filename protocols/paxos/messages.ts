@@ -24,8 +24,8 @@ const listOf = <T>(item: v.GenericSchema<unknown, T>, countMax: number) =>
 
 const value = v.strictObject({
   /**
-   * The place in the roster of the requests' contact, which answers their clients once it has executed them. Disks and
-   * saved runs know the field by this name. Read it with `contactOf`.
+   * The place in the roster of the requests' contact, which answers their clients once it has executed them.
+   * Read it with `contactOf`.
    */
   taker: v.pipe(int, v.maxValue(limits.votersMax)),
   requests: listOf(clientRequestSchema, limits.requestsPerMessageMax),

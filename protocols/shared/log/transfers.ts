@@ -48,7 +48,7 @@ export interface TransferSource extends LogCore {
   readonly state: LogState & { readonly receivers: Receivers };
 }
 
-/** The timer that ends a period of the quota. Saved runs know it by this name. */
+/** The timer that ends a period of the quota. A script's step `ring` can name it. */
 export const transfersTimer = 'loans';
 
 /** An asker repeats its question in each period. After this many without one, it has finished or is gone. */

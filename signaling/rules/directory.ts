@@ -65,7 +65,7 @@ export type DirectoryEvent =
       readonly members: readonly string[];
       readonly guests: string;
     })
-  /** `disconnectFromRoom`: the socket is gone, for whatever reason. */
+  /** `disconnect`: the socket is gone, for whatever reason. */
   | (EventBase & { readonly type: 'leave' | 'disconnect' });
 
 export function createDirectory(

@@ -1,4 +1,4 @@
-/** Builds the page into the folder `buildPage`. */
+/** Builds the page into the folder `build`. */
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -8,7 +8,7 @@ export function myReplicaPanel(page: Page): Locator {
   return page.getByRole('region', { name: 'My replica' });
 }
 
-/** A button of the panel *My replica*, by its whole label: `ConsistentCut`, `Heal`, `Clock…`. */
+/** A button of the panel *My replica*, by its whole label: `Cut`, `Heal`, `Clock…`. */
 export function controlButton(page: Page, label: string): Locator {
   return myReplicaPanel(page).getByRole('button', { name: label, exact: true });
 }

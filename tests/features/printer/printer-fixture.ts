@@ -105,7 +105,7 @@ export class PrinterFixture {
   /**
    * Returns the ticks that it took.
    *
-   * @throws if `isThere` does not hold within 10 T
+   * @throws if `isReached` does not hold within 10 T
    */
   until(isReached: () => boolean): number {
     const start = this.now;

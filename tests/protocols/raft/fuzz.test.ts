@@ -5,7 +5,7 @@ import { fuzzRaft } from '../fixtures/raft-fuzz-run.ts';
 import { bySuiteSize } from '../../setup/size.ts';
 import { nonEmpty } from '../../setup/present.ts';
 
-/** `SEEDS=1000-2000 npx vitest run tests/protocols/raft/random` runs more seeds, or repeats one. */
+/** `SEEDS=1000-2000 npx vitest run tests/protocols/raft/fuzz` runs more seeds, or repeats one. */
 const [first = 0, last = bySuiteSize({ quick: 7, full: 71 })] = (process.env['SEEDS'] ?? '')
   .split('-')
   .flatMap((text) => {
@@ -20,7 +20,7 @@ describe(`fuzz runs of seeds ${first} to ${last}`, () => {
       try {
         check(seed);
       } catch (error) {
-        throw new Error(`SEEDS=${seed}-${seed} npx vitest run tests/protocols/raft/random`, {
+        throw new Error(`SEEDS=${seed}-${seed} npx vitest run tests/protocols/raft/fuzz`, {
           cause: error,
         });
       }

@@ -4,7 +4,7 @@ import { filesAt } from '#cli/setup/files.mjs';
 import { importsReachableFrom } from '../../setup/reachable-imports.ts';
 
 const heavy =
-  /^(@codemirror\/|@typescript\/|typescript$|sucrase$|acorn$|src\/lib\/features\/own-code\/judge\/workers)/;
+  /^(@codemirror\/|@typescript\/|typescript$|sucrase$|acorn$|src\/lib\/features\/own-code\/judge\/worker-client)/;
 
 const heavyImportsOf = (entry: string): string[] =>
   importsReachableFrom(entry, 'at once').filter((path) => heavy.test(path));

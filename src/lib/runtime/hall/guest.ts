@@ -135,7 +135,7 @@ export class HallGuest<View extends HallContent = HallContent> {
 
   /** It stays the same object until something changes. */
   get state(): HallGuestState<View> {
-    // The channel to the host has checked the view and its progress with the schemas of `FaultTargetView`.
+    // The channel to the host has checked the view and its progress with the schemas of `View`.
     return this.#state as HallGuestState<View>;
   }
 

@@ -6,7 +6,7 @@ import type { AnyNode } from 'acorn';
 import { FileError } from '#protocols/shared/contract/sandbox.ts';
 import { type ParsedFile, nestedTooDeeplyText } from './parse.ts';
 
-/** In the script, `lineMarksVariable[0]` is the current line, and `lineMarksVariable[n]` is 1 once line n has run. */
+/** In the script, item 0 of this array is the current line, and item n is 1 once line n has run. */
 export const lineMarksVariable = '$synodLines';
 /** Holds the result of a call for a moment. */
 export const callResultVariable = '$synodResult';

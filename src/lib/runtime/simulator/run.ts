@@ -31,7 +31,7 @@ import {
 } from './faults/swarm.ts';
 
 /**
- * `safety`: faults never stop. `liveness`: at some point a core is healed, and must converge. `busySwarm`: clients write a
+ * `safety`: faults never stop. `liveness`: at some point a core is healed, and must converge. `busy`: clients write a
  * lot, and continue after the healing; no replica may fall behind, and no client may stay without an answer.
  */
 export const simulationModes = ['safety', 'liveness', 'busy'] as const;

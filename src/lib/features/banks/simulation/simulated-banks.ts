@@ -110,7 +110,7 @@ export class SimulatedBanks {
     });
   }
 
-  /** Runs the earlier event of the two clusters, until `isThere` or for `ticksMax`. Returns whether it got there. */
+  /** Runs the earlier event of the two clusters, until `isReached` or for `ticksMax`. Returns whether it got there. */
   runUntil(isReached: () => boolean, ticksMax: Ticks): boolean {
     const end = this.now + ticksMax;
     while (!isReached()) {

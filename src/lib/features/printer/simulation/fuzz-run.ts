@@ -139,7 +139,7 @@ class PrinterFuzzRun implements PrintingWithChecker {
     }
   }
 
-  /** Returns whether `isThere` holds in the end. If it does not although the cluster answers, the lock is stuck. */
+  /** Returns whether `isReached` holds in the end. If it does not although the cluster answers, the lock is stuck. */
   #awaitLock(isReached: () => boolean): boolean {
     const { clients, queue, monitor } = this.simulation;
     const { ttl } = this.printing;

@@ -320,7 +320,7 @@ export class LessonParticipant {
       const before = this.#replica.state()?.lies ?? [];
       return [{ type: 'behave', behaviours: [...before, this.#behaviour(action)] }];
     }
-    // `#perform`, `#lead` and `#stalls` take care of these.
+    // `#perform`, `#sendLeaderRequest` and `#stalls` take care of these.
     action satisfies Extract<
       LessonAction,
       | { send: unknown }

@@ -18,8 +18,8 @@ const wholeJournal = (cluster: string): IDBKeyRange =>
   IDBKeyRange.bound([cluster, -Infinity], [cluster, Infinity]);
 
 /**
- * Runs `work` in one transaction, completely or not at all. Its requests are made before this function returns. `over`
- * is called once, later: with `null` when they are durable, else with the error.
+ * Runs `work` in one transaction, completely or not at all. Its requests are made before this function returns.
+ * `onDone` is called once, later: with `null` when they are durable, else with the error.
  */
 export function writeJournal(
   db: IDBDatabase,

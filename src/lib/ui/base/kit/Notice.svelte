@@ -13,7 +13,7 @@
     readonly kind: NoticeKind;
     /** Details for this case, shown below the usual text. */
     readonly detail?: string;
-    /** Seats to come back to, for `listSeatOffers`, `lostStorage` and `duplicatedTab`. */
+    /** Seats to come back to, for `seatOffers`, `lostStorage` and `duplicatedTab`. */
     readonly offers?: readonly SeatOfferView[];
     readonly onChoose: (choice: NoticeChoiceId) => void;
     readonly onResume?: ((offer: SeatOfferView['id']) => void) | undefined;

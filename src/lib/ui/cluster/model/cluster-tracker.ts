@@ -87,7 +87,7 @@ export class ClusterTracker {
     this.requestStatus.addCut(cut, protocolNamed(this.#setting.protocol));
   }
 
-  /** Compares the digests so far, and logs the first fork. See `ForkDetector.check` for `isEpochUnsafe`. */
+  /** Compares the digests so far, and logs the first fork. See `ForkDetector.check` for `isUnsafe`. */
   checkForFork(isUnsafe = false): void {
     const fork = this.forks.check(isUnsafe) && this.forks.found;
     if (fork) this.#eventLogger.reportedFork(fork);

@@ -78,7 +78,7 @@ export class ForkDetector {
   /**
    * Updates {@link found}, and returns whether there was none before.
    *
-   * @param isEpochUnsafe more replicas are faulty than the protocol tolerates, or all have a planted bug
+   * @param isUnsafe more replicas are faulty than the protocol tolerates, or all have a planted bug
    */
   check(isUnsafe: boolean): boolean {
     const before = this.found;

@@ -70,7 +70,7 @@ export const ratioFigure = (label: string, count: number, of: number): SceneFigu
   share: Math.min(1, count / Math.max(1, of)),
 });
 
-/** Bars on one scale. `inWords` gives an amount its unit. */
+/** Bars on one scale. `format` gives an amount its unit. */
 export function barFigures(
   format: (amount: number) => string,
   amounts: Readonly<Record<string, number | undefined>>,

@@ -36,7 +36,7 @@ export class EventLog {
   readonly #zeroAt: () => number | undefined;
   #nextId = 1;
 
-  /** @param simulatedZeroAt gives the wall clock at time 0; `undefined` for the times of `performance.now()` */
+  /** @param zeroAt gives the wall clock at time 0; `undefined` for the times of `performance.now()` */
   constructor(
     now: () => number = () => performance.now(),
     zeroAt: () => number | undefined = () => undefined,

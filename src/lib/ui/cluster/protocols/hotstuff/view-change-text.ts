@@ -25,7 +25,7 @@ function givingUpText(merged: MergedBlockTree): string {
   return `Gave up on view ${view}: ${formatVoterNames(places, merged)} (${text}).`;
 }
 
-/** `FaultTargetView 7 ended by timeouts of Ana, Ben and Dan (TC); …`; empty if a certificate of votes began the view. */
+/** `View 7 ended by timeouts of Ana, Ben and Dan (TC); …`; empty if a certificate of votes began the view. */
 function endingText(merged: MergedBlockTree): string {
   const { tcs, view } = merged.frontier.tree;
   const tc = tcs.find((ended) => ended.view === view - 1);

@@ -34,7 +34,7 @@ export function faultyLinksOf(seats: readonly SeatView[]): readonly FaultyLink[]
   return marks;
 }
 
-/** `ConsistentCut: Ana – Ben, Cleo → Dan`; `null` when no link is cut. */
+/** `Cut: Ana – Ben, Cleo → Dan`; `null` when no link is cut. */
 export function describeCutLinks(
   marks: readonly FaultyLink[],
   nameOf: (id: ReplicaId) => string,

@@ -1,7 +1,7 @@
 import { defineConfig, devices } from '@playwright/test';
 import { waitTimeoutMs } from './tests/e2e/helpers/timeout.ts';
 import { lightLaunchOptions } from './tests/setup/chromium.ts';
-import { bySuiteSize } from './tests/setup/size.ts';
+import { bySuiteSize } from './tests/setup/suite-size.ts';
 
 // Playwright and the browsers would ask a proxy for the servers on this machine, and these tests talk to no others.
 for (const name of Object.keys(process.env)) {

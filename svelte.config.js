@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import adapter from '@sveltejs/adapter-static';
 import { computeBuildVersion } from './src/cli/setup/build.mjs';
-import { filesAt } from './src/cli/setup/files.mjs';
+import { listFilesUnder } from './src/cli/setup/files.mjs';
 import { browserCheckHash, withBrowserCheck } from './src/lib/runtime/version/browsers.mjs';
 
 const page = 'build/index.html';
@@ -21,7 +21,7 @@ const notKept = /^(pictures\/|\w+\.html|service-worker\.js|_app\/(version|on-dem
 
 /** Lists the files that the service worker keeps beside the page. SvelteKit's own list lacks those of the workers. */
 function listFiles() {
-  const paths = filesAt('build').map((file) => file.slice('build/'.length));
+  const paths = listFilesUnder('build').map((file) => file.slice('build/'.length));
   /** @type {string[]} The service worker keeps these when they are used: src/lib/runtime/version/vite-plugin.ts. */
   const onDemand = JSON.parse(readFileSync('build/_app/on-demand.json', 'utf8'));
   const files = paths.filter((path) => !notKept.test(path) && !onDemand.includes(path));

@@ -2,12 +2,12 @@ import { sveltekit } from '@sveltejs/kit/vite';
 import { defaultClientConditions, defineConfig, type Plugin } from 'vite';
 import svelteConfig from './svelte.config.js';
 import { computeCodeVersion } from './src/lib/runtime/replay/code-version.ts';
-import { chunksPlugin } from './src/lib/app/shell/vite-plugin.ts';
+import { chunkSplittingPlugin } from './src/lib/app/shell/vite-plugin.ts';
 import { embedPlugin } from './src/lib/app/embed/vite-plugin.ts';
 import { expandMediaQueries } from './src/lib/ui/base/kit/styles/media.ts';
 import { raftApiPlugin } from './src/lib/runtime/sandbox/vite-plugin.ts';
 import { buildTarget } from './src/lib/runtime/version/browsers.mjs';
-import { onDemandPlugins } from './src/lib/runtime/version/vite-plugin.ts';
+import { onDemandChunkPlugins } from './src/lib/runtime/version/vite-plugin.ts';
 import { signalingPlugin } from './signaling/vite-plugin.ts';
 
 /** SvelteKit warns of a layout that does not render its children. */
@@ -25,7 +25,7 @@ const emptyServerPages: Plugin = {
   load: { filter: { id: /\/\+\w+\.svelte$/ }, handler: () => emptyPage },
 };
 
-const onDemand = onDemandPlugins();
+const onDemand = onDemandChunkPlugins();
 /** A slow machine is no reason for a warning. */
 const checks = { bundlerTimings: false };
 
@@ -35,7 +35,7 @@ export default defineConfig({
     sveltekit(),
     signalingPlugin(),
     embedPlugin(),
-    chunksPlugin(),
+    chunkSplittingPlugin(),
     raftApiPlugin(),
     onDemand.page,
   ],

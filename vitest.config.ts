@@ -2,7 +2,7 @@ import { playwright } from '@vitest/browser-playwright';
 import { defineConfig } from 'vitest/config';
 import { lightLaunchOptions } from './tests/setup/chromium.ts';
 import { defaultSeed } from './tests/setup/random/default-seed.mjs';
-import { bySuiteSize } from './tests/setup/size.ts';
+import { bySuiteSize } from './tests/setup/suite-size.ts';
 
 // With this variable, `fetch` would ask a proxy for the servers of the tests.
 delete process.env['NODE_USE_ENV_PROXY'];

@@ -1,8 +1,8 @@
 /** What the operator asks for, by arguments and environment variables. src/docs/hosting.md explains each. */
 import { parseArgs } from 'node:util';
-import { parseFirstLetters } from './server/room-code.ts';
+import { parseRoomCodeFirstLetters } from './server/room-code.ts';
 import { roomCodeAlphabet } from './rules/messages.ts';
-import { noProxy, parseProxies, type IsProxy } from './network/client-address.ts';
+import { trustNoProxy, parseProxies, type ProxyPredicate } from './network/client-address.ts';
 import { parseIceConfig, type IceConfig } from './network/ice.ts';
 import { parseOriginRule, type OriginRule } from './network/origin.ts';
 import { defaultStunPort } from './network/stun.ts';
@@ -19,7 +19,7 @@ export interface ServerOptions {
   readonly tls: TlsFiles | null;
   readonly json: boolean;
   readonly peerjs: boolean;
-  readonly isProxy: IsProxy;
+  readonly isProxy: ProxyPredicate;
   readonly origins: OriginRule;
   readonly ice: IceConfig;
   readonly firstLetters: string;
@@ -74,13 +74,13 @@ export function parseServerOptions(args: string[], env: NodeJS.ProcessEnv): Serv
   if (!isPort(port) || !isPort(stunPort)) return 'A port is a number from 0 to 65535.';
   if ((cert === undefined) !== (key === undefined)) return 'https needs both --cert and --key.';
   if (env['PROXIES'] && !given['behind-proxy']) return 'PROXIES needs --behind-proxy.';
-  const isProxy = given['behind-proxy'] ? parseProxies(env['PROXIES']) : noProxy;
+  const isProxy = given['behind-proxy'] ? parseProxies(env['PROXIES']) : trustNoProxy;
   if (typeof isProxy === 'string') return isProxy;
   const origins = parseOriginRule(env['ORIGINS']);
   if (typeof origins === 'string') return origins;
   const ice = parseIceConfig(env['ICE_SERVERS'], env['TURN_SECRET']);
   if (typeof ice === 'string') return ice;
-  const firstLetters = parseFirstLetters(env['ROOM_LETTERS']);
+  const firstLetters = parseRoomCodeFirstLetters(env['ROOM_LETTERS']);
   if (firstLetters === null) return `ROOM_LETTERS are some of ${roomCodeAlphabet}.`;
   const bus = env['SIGNALING_BUS'] ?? '';
   if (bus !== '' && !/^rediss?:\/\/./.test(bus)) {

@@ -2,7 +2,7 @@
 import { Server } from 'node:http';
 import type { Plugin, ViteDevServer } from 'vite';
 import { createSignalingServer } from './server/server.ts';
-import { addressesPath, respondWithJson } from './network/site.ts';
+import { serverAddressesPath, respondWithJson } from './network/site.ts';
 
 /** Only upgrades for `/signal` are taken: Vite's hot reload keeps its own. */
 function mount(vite: ViteDevServer): void {
@@ -10,7 +10,7 @@ function mount(vite: ViteDevServer): void {
   if (!(server instanceof Server)) return;
   const signaling = createSignalingServer({ server, otherUpgrades: 'leave' });
   server.once('close', () => void signaling.close());
-  vite.middlewares.use(addressesPath, (_request, response) =>
+  vite.middlewares.use(serverAddressesPath, (_request, response) =>
     respondWithJson(response, vite.resolvedUrls?.network ?? []),
   );
 }

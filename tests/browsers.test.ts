@@ -2,25 +2,25 @@
 import { readFileSync } from 'node:fs';
 import { parse } from 'acorn';
 import { describe, expect, test } from 'vitest';
-import { filesAt } from '#cli/setup/files.mjs';
+import { listFilesUnder } from '#cli/setup/files.mjs';
 import {
   browserCheck,
   browserNames,
   oldestBrowsers,
-  requiredFunctions,
-  requiredStyles,
+  requiredBrowserFunctions,
+  requiredCssFeatures,
 } from '#runtime/version/browsers.mjs';
 import {
   supportedBrowsers,
   builtInFeatures,
-  builtInsIn,
+  builtInUsesIn,
   firstSupportedVersion,
-  isAddedSince,
+  isFeatureAddedSince,
   cssFeaturesIn,
   type BrowserFeature,
 } from './setup/browser-compatibility.ts';
-import { isFullSize } from './setup/size.ts';
-import { readSources, parseSource } from './setup/sources.ts';
+import { isFullSize } from './setup/suite-size.ts';
+import { readSources, parseSource } from './setup/parsed-sources.ts';
 
 /** The code asks before it uses these classes and members, and works without them. */
 const optionalBuiltIns = [
@@ -79,9 +79,9 @@ test('a browser that knows only ES5 can parse the check', () => {
 });
 
 test.each(supportedBrowsers)('the oldest %s is the first that passes the check', (browser) => {
-  const functions = requiredFunctions.flatMap(builtInFeatures);
-  expect(functions.map(({ name }) => name)).toEqual(requiredFunctions);
-  const required = [...functions, ...requiredStyles.flatMap(cssFeaturesIn)];
+  const functions = requiredBrowserFunctions.flatMap(builtInFeatures);
+  expect(functions.map(({ name }) => name)).toEqual(requiredBrowserFunctions);
+  const required = [...functions, ...requiredCssFeatures.flatMap(cssFeaturesIn)];
   const versions = required.map((feature) => firstSupportedVersion(feature, browser));
   expect(Math.max(...versions)).toBe(oldestBrowsers[browser]);
 });
@@ -100,7 +100,7 @@ describe('styles', () => {
   });
 
   test('the oldest browsers have all that we need', () => {
-    const sheets = filesAt('src').flatMap((path) => {
+    const sheets = listFilesUnder('src').flatMap((path) => {
       if (path.endsWith('.css')) return [readFileSync(path, 'utf8')];
       if (!path.endsWith('.svelte')) return [];
       return readFileSync(path, 'utf8').match(/<style>.*<\/style>/s) ?? [];
@@ -118,7 +118,7 @@ if (isFullSize) {
         Object.groupBy([], String); AbortSignal.any([]); new Set().union(new Set());
         new Map().keys().toArray(); document.body.checkVisibility(); window.requestIdleCallback(f);
         ({ difference() {} }).difference(); [].map(String);`;
-      const uses = builtInsIn([parseSource('src/X.svelte', `<script>${code}</script>`)]);
+      const uses = builtInUsesIn([parseSource('src/X.svelte', `<script>${code}</script>`)]);
       expect(namesOf(uses.filter(isTooNew))).toEqual([
         'AbortSignal.any',
         'Element.prototype.checkVisibility',
@@ -135,12 +135,14 @@ if (isFullSize) {
           /^(src\/(?!cli\/)|protocols\/|signaling\/rules\/)/.test(path) &&
           !/(vite-plugin\.ts|-node\.ts|\.mjs)$/.test(path),
       );
-      const unchecked = builtInsIn(inBrowser)
+      const unchecked = builtInUsesIn(inBrowser)
         .filter((use) => !isIn(optionalBuiltIns, use))
         .filter(
           (use) =>
             isTooNew(use) ||
-            (use.isFunction && isAddedSince(use, 2020) && !isIn(requiredFunctions, use)),
+            (use.isFunction &&
+              isFeatureAddedSince(use, 2020) &&
+              !isIn(requiredBrowserFunctions, use)),
         );
       expect([...new Set(unchecked.map(({ name, path }) => `${name} in ${path}`))]).toEqual([]);
     });

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { filesAt, listFolder } from '#cli/setup/files.mjs';
+import { listFilesUnder, listFolder } from '#cli/setup/files.mjs';
 
 type TextFile = readonly [path: string, text: string];
 
@@ -91,7 +91,10 @@ describe('the check', () => {
 });
 
 describe('the repository', () => {
-  const files = [...listFolder('.'), ...['protocols', 'signaling', 'src', 'tests'].flatMap(filesAt)]
+  const files = [
+    ...listFolder('.'),
+    ...['protocols', 'signaling', 'src', 'tests'].flatMap(listFilesUnder),
+  ]
     .filter((path) => /\.(md|ts|mjs|js|svelte)$/.test(path) && !path.includes('node_modules'))
     .map((path): TextFile => [path, readFileSync(path, 'utf8')]);
 

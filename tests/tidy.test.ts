@@ -1,6 +1,6 @@
 /** The rules for layers and files, checked against every file. Each check first proves that it finds a violation. */
 import { describe, expect, test } from 'vitest';
-import { filesAt, listFolder } from '#cli/setup/files.mjs';
+import { listFilesUnder, listFolder } from '#cli/setup/files.mjs';
 import {
   anyErrorFindings,
   conditionalAssertionFindings,
@@ -10,27 +10,32 @@ import {
   missingValueFindings,
   unawaitedFindings,
 } from './setup/vacuous-assertions.ts';
-import { importCycles, importFindings, layerOf, importSpellingFindings } from './setup/imports.ts';
+import {
+  importCycles,
+  importFindings,
+  layerOf,
+  importSpellingFindings,
+} from './setup/import-rules.ts';
 import {
   fileNameFindings,
   filePathFindings,
   directoryListingFindings,
   loopbackFindings,
-  unseededFindings,
+  unseededRandomFindings,
 } from './setup/portability.ts';
 import {
   ambiguousNames,
   bareNumberFindings,
   handlerFindings,
-  squeezeFindings,
+  crowdedLineFindings,
 } from './setup/readability.ts';
-import { readSources, parseSource, type ParsedSource } from './setup/sources.ts';
+import { readSources, parseSource, type ParsedSource } from './setup/parsed-sources.ts';
 import { fontWeightFindings, phoneSizeFindings } from './setup/style-checks.ts';
 import {
   disabledTestFindings,
   evictionFindings,
   lengthFindings,
-  linesMax,
+  fileLinesMax,
   platformFindings,
   purityFindings,
   siteDataFindings,
@@ -86,10 +91,10 @@ hold('imports point one way', importFindings, {
     ['signaling/main.ts', `import { a } from '#protocols/registry.ts';`],
     ['src/lib/runtime/room/x.ts', `import { a } from '#protocols/raft/replica.ts';`],
     ['src/lib/runtime/room/x.ts', `import type { A } from '#features/own-code/judge/judge.ts';`],
-    ['src/lib/runtime/room/x.ts', `const a: import('#ui/cluster/model/seat.ts').A = 1;`],
+    ['src/lib/runtime/room/x.ts', `const a: import('#ui/cluster/model/seat-view.ts').A = 1;`],
     ['src/lib/runtime/room/x.ts', `new Worker(new URL('../../app/a.ts', import.meta.url));`],
-    ['src/lib/runtime/room/x.ts', `import { a } from '../../../../tests/setup/size.ts';`],
-    ['src/lib/ui/base/kit/x.ts', `import type { A } from '#ui/cluster/model/seat.ts';`],
+    ['src/lib/runtime/room/x.ts', `import { a } from '../../../../tests/setup/suite-size.ts';`],
+    ['src/lib/ui/base/kit/x.ts', `import type { A } from '#ui/cluster/model/seat-view.ts';`],
     ['src/lib/ui/screens/room/X.svelte', svelte(`await import('#features/printer/ui/A.svelte');`)],
     ['src/lib/ui/screens/room/X.svelte', `${svelte('')}{#await import('#app/A.svelte')}{/await}`],
     ['src/lib/ui/cluster/protocols/pbft/x.ts', `import type { A } from '#protocols/raft/a.ts';`],
@@ -216,13 +221,13 @@ hold('a worker that does not load is reported', workerFindings, {
 
 hold('files stay short', lengthFindings, {
   bad: [
-    ['src/lib/runtime/room/x.ts', '\n'.repeat(linesMax.other + 1)],
-    ['src/lib/ui/screens/room/X.svelte', '\n'.repeat(linesMax['.svelte'] + 1)],
-    ['tests/x.test.ts', '\n'.repeat(linesMax.whole + 1)],
+    ['src/lib/runtime/room/x.ts', '\n'.repeat(fileLinesMax.other + 1)],
+    ['src/lib/ui/screens/room/X.svelte', '\n'.repeat(fileLinesMax['.svelte'] + 1)],
+    ['tests/x.test.ts', '\n'.repeat(fileLinesMax.whole + 1)],
   ],
   good: [
-    ['src/lib/runtime/room/x.ts', '\n'.repeat(linesMax.other)],
-    ['tests/x.test.ts', '\n'.repeat(linesMax.whole)],
+    ['src/lib/runtime/room/x.ts', '\n'.repeat(fileLinesMax.other)],
+    ['tests/x.test.ts', '\n'.repeat(fileLinesMax.whole)],
   ],
 });
 
@@ -338,7 +343,7 @@ hold('an import has one spelling', importSpellingFindings, {
   ],
 });
 
-hold('nothing is squeezed into one line', squeezeFindings, {
+hold('nothing is squeezed into one line', crowdedLineFindings, {
   bad: ['f({ ...{ a, b }, c })', '[this.a, this.b] = [a, b]', 'const [a, b] = [1, 2]'].map(inCore),
   good: ['f({ ...a, c })', '[a, b] = [b, a]', 'const [a, b] = [...pair]'].map(inCore),
 });
@@ -443,7 +448,7 @@ hold('the URL of a file is not used as its path', filePathFindings, {
   good: [inTest('new URL(request.url).pathname')],
 });
 
-hold('every source of randomness has a seed in tests', unseededFindings, {
+hold('every source of randomness has a seed in tests', unseededRandomFindings, {
   bad: [inTest('crypto.randomUUID()'), ['signaling/x.ts', `generateKeyPairSync('ed25519')`]],
   good: [inTest('crypto.getRandomValues(bytes)')],
 });
@@ -459,7 +464,7 @@ describe('every system can hold the files', () => {
     expect(fileNameFindings(files)).toHaveLength(1);
   });
   test('every file', () => {
-    const inFolders = ['protocols', 'signaling', 'src', 'static', 'tests'].flatMap(filesAt);
+    const inFolders = ['protocols', 'signaling', 'src', 'static', 'tests'].flatMap(listFilesUnder);
     expect(fileNameFindings([...listFolder('.'), ...inFolders])).toEqual([]);
   });
 });

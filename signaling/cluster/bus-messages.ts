@@ -12,8 +12,8 @@ import {
   memberSchema,
   relayHeaderBytes,
   signalingLimits,
-  signalSchema,
-  versionSchema,
+  webRtcSignalSchema,
+  buildVersionSchema,
 } from '../rules/messages.ts';
 import { nameSchema } from '../rules/names.ts';
 import { knownNamesMaxFor } from '../rules/room-state.ts';
@@ -34,7 +34,7 @@ const directoryEventSchema: v.GenericSchema<unknown, DirectoryEvent> = v.variant
     ...eventBase,
     type: v.picklist(['create', 'join', 'resume']),
     member: memberSchema,
-    version: versionSchema,
+    version: buildVersionSchema,
     wiped: v.boolean(),
     policy: v.nullable(signedPolicySchema),
     followsPolicy: v.exactOptional(v.boolean()),
@@ -49,7 +49,7 @@ const directoryEventSchema: v.GenericSchema<unknown, DirectoryEvent> = v.variant
   v.strictObject({ ...eventBase, type: v.picklist(['leave', 'disconnect']) }),
 ]);
 
-const versionAt = { version: versionSchema, at: timeSchema };
+const versionAt = { version: buildVersionSchema, at: timeSchema };
 const present = { member: memberSchema, connection: connectionSchema, ...versionAt };
 const knownSchema = v.strictObject({ name: nameSchema, holdsName: v.boolean() });
 
@@ -111,7 +111,7 @@ function parse<T>(schema: v.GenericSchema<unknown, T>, text: string): T | null {
 
 /** `frame`: as relay.ts sends it out. */
 export type BusPayload =
-  | { readonly signal: v.InferOutput<typeof signalSchema> }
+  | { readonly signal: v.InferOutput<typeof webRtcSignalSchema> }
   | { readonly frame: Buffer };
 /** For one person or for `hallBroadcastId`, sent to the process that has the connection. */
 export type BusEnvelope = RoomIdentity & { readonly to: string } & BusPayload;
@@ -141,6 +141,6 @@ export function decodeBusEnvelope(bytes: Buffer): BusEnvelope | null {
   const body = bytes.subarray(envelopeHeaderBytes);
   const kind = bytes[envelopeHeaderBytes - 1];
   if (kind === kinds.frame) return { code, founder, to, frame: body };
-  const signal = kind === kinds.signal ? parse(signalSchema, body.toString('utf8')) : null;
+  const signal = kind === kinds.signal ? parse(webRtcSignalSchema, body.toString('utf8')) : null;
   return signal && { code, founder, to, signal };
 }

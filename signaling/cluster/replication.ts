@@ -10,13 +10,13 @@ import {
   addRoom,
   findRoom,
   roomsWithCode,
-  stepDirectory,
+  stepRoomDirectory,
   type DirectoryEvent,
   type RoomDirectory,
 } from '../rules/directory.ts';
 import {
   connectionsOf,
-  processOf,
+  serverProcessOf,
   type SignalingRoom,
   type RoomOutput,
 } from '../rules/room-state.ts';
@@ -195,9 +195,9 @@ export class RoomReplication {
     for (const room of directory.rooms.values()) {
       const { code, founder } = room;
       for (const connection of connectionsOf(room)) {
-        if (!isLost(processOf(connection))) continue;
+        if (!isLost(serverProcessOf(connection))) continue;
         const event = { type: 'disconnect', code, founder, connection, at: 0 } as const;
-        onOutput(stepDirectory(directory, event, now()));
+        onOutput(stepRoomDirectory(directory, event, now()));
       }
     }
   }

@@ -22,7 +22,7 @@ import {
   matchesRoomVersion,
   knownNamesMaxFor,
   roomPresenceOf,
-  processOf,
+  serverProcessOf,
   type RoomOutput,
   type RoomPresence,
   type SignalingRoom,
@@ -79,7 +79,7 @@ export function mergeRoomSnapshot(
   if (state.roomVersion && isNewer(state.roomVersion, room.roomVersion))
     outgoing.push(...setRoomVersion(room, state.roomVersion, now));
   const isAdmitted = (id: string): boolean => admissionOf(room.policy, id) === 'admitted';
-  const isTheirs = ({ connection }: RoomPresence): boolean => processOf(connection) === from;
+  const isTheirs = ({ connection }: RoomPresence): boolean => serverProcessOf(connection) === from;
   room.rebuilt &&= state.rebuilt;
   room.linked = new Set([...room.linked, ...state.linked].slice(-policyLimits.admittedMax));
   room.activeGuests = new Set(

@@ -1,17 +1,17 @@
 /** Whose limits a request counts against, and which proxies may say so. */
 import type { IncomingMessage } from 'node:http';
 import { BlockList, isIP } from 'node:net';
-import { addressKey } from '../rules/token-bucket.ts';
+import { rateLimitKeyOfAddress } from '../rules/token-bucket.ts';
 
 /** Whether the other end of a TCP connection is a proxy of the operator. */
-export type IsProxy = (remote: string | undefined) => boolean;
+export type ProxyPredicate = (remote: string | undefined) => boolean;
 
-export const noProxy: IsProxy = () => false;
+export const trustNoProxy: ProxyPredicate = () => false;
 
 const familyOf = (address: string) => (isIP(address) === 6 ? 'ipv6' : 'ipv4');
 
 /** Tests for the addresses and networks in `entries`, such as `10.0.0.0/8`; `null` if one is neither. */
-function networksOf(entries: readonly string[]): IsProxy | null {
+function networksOf(entries: readonly string[]): ProxyPredicate | null {
   const list = new BlockList();
   for (const entry of entries) {
     const [, address = '', prefix] = /^([^/]+)(?:\/(\d{1,3}))?$/.exec(entry) ?? [];
@@ -29,7 +29,7 @@ const loopback = ['127.0.0.0/8', '::1'];
  *
  * @returns the test, or a sentence about what is wrong
  */
-export function parseProxies(text: string | undefined): IsProxy | string {
+export function parseProxies(text: string | undefined): ProxyPredicate | string {
   const named = (text ?? '').split(/[\s,]+/).filter(Boolean);
   return (
     networksOf(named.length > 0 ? named : loopback) ??
@@ -41,14 +41,17 @@ export function parseProxies(text: string | undefined): IsProxy | string {
  * The address whose limits a request counts against. A proxy names it in the last entry of `X-Forwarded-For`. The
  * client may have written the entries before it, or the whole header if it does not come through a proxy.
  */
-export function clientAddressOf({ headers, socket }: IncomingMessage, isProxy: IsProxy): string {
+export function clientAddressOf(
+  { headers, socket }: IncomingMessage,
+  isProxy: ProxyPredicate,
+): string {
   const forwarded = isProxy(socket.remoteAddress) ? String(headers['x-forwarded-for']) : '';
   const last = forwarded.slice(forwarded.lastIndexOf(',') + 1).trim();
-  return addressKey(isIP(last) === 0 ? socket.remoteAddress : last);
+  return rateLimitKeyOfAddress(isIP(last) === 0 ? socket.remoteAddress : last);
 }
 
 const comesFrom = (entries: readonly string[]) => {
-  const includes = networksOf(entries) ?? noProxy;
+  const includes = networksOf(entries) ?? trustNoProxy;
   return ({ headers, socket }: IncomingMessage): boolean =>
     headers['x-forwarded-for'] === undefined && includes(socket.remoteAddress);
 };

@@ -3,13 +3,13 @@ import type { IncomingMessage, RequestListener, Server } from 'node:http';
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import {
-  addressKey,
+  rateLimitKeyOfAddress,
   createAddressBuckets,
   pruneAddressBuckets,
   signalingRates,
   takeAddressToken,
 } from '../rules/token-bucket.ts';
-import { clientAddressOf, type IsProxy } from './client-address.ts';
+import { clientAddressOf, type ProxyPredicate } from './client-address.ts';
 
 export const connectionLimits = {
   /** 1,000 browsers of one hall open six connections each for files at once, beside all WebSockets of their address. */
@@ -57,7 +57,7 @@ interface Connection {
  */
 export function limitConnections(
   server: Server,
-  isProxy: IsProxy,
+  isProxy: ProxyPredicate,
   perAddressMax: number = connectionLimits.perAddressMax,
 ): void {
   server.maxConnections = connectionLimits.allMax;
@@ -66,7 +66,7 @@ export function limitConnections(
   let all = 0;
   server.on('connection', (socket: Socket) => {
     if (isProxy(socket.remoteAddress)) return;
-    const address = addressKey(socket.remoteAddress);
+    const address = rateLimitKeyOfAddress(socket.remoteAddress);
     const name = nameOf(socket);
     const own = open.get(address) ?? new Map<string, Connection>();
     open.set(address, own.set(name, { socket, upgraded: null }));
@@ -86,7 +86,7 @@ export function limitConnections(
     }
   });
   server.on('upgrade', ({ socket }: IncomingMessage, stream: Duplex) => {
-    const connection = open.get(addressKey(socket.remoteAddress))?.get(nameOf(socket));
+    const connection = open.get(rateLimitKeyOfAddress(socket.remoteAddress))?.get(nameOf(socket));
     if (connection) connection.upgraded = stream;
   });
 }
@@ -99,7 +99,7 @@ const forgetEveryMs = 20_000;
  */
 export function serveWithRateLimit(
   server: Server,
-  isProxy: IsProxy,
+  isProxy: ProxyPredicate,
   answer: RequestListener,
 ): void {
   const rate = createAddressBuckets(signalingRates.requestsPerAddress);

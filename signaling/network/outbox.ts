@@ -25,7 +25,7 @@ export const outboxLimits = {
 const overheadBytes = 256;
 
 /** A frame is a part of a whole TCP read, and would keep all 64 KiB of that in memory while it waits. */
-export function detachFrame(frame: Buffer): Buffer {
+export function copyFrameIfShared(frame: Buffer): Buffer {
   if (frame.length === frame.buffer.byteLength) return frame;
   const copy = Buffer.allocUnsafeSlow(frame.length);
   frame.copy(copy);
@@ -99,7 +99,7 @@ export class SocketOutbox {
       process.nextTick(() => this.stream.uncork());
     }
     // If the socket fails during the write, its close event follows.
-    this.socket.send(typeof data === 'string' ? data : detachFrame(data), () => {
+    this.socket.send(typeof data === 'string' ? data : copyFrameIfShared(data), () => {
       this.#waitingBytes -= bytes;
       changed(-bytes);
     });
@@ -120,7 +120,7 @@ export function totalWaitingBytes(readers: Iterable<Reader>): number {
 }
 
 /** The readers with the fullest outboxes, without which all others together hold at most `bytesMax`. */
-export function fullestReaders<T extends Reader>(readers: Iterable<T>, bytesMax: number): T[] {
+export function readersToEvict<T extends Reader>(readers: Iterable<T>, bytesMax: number): T[] {
   const all = [...readers];
   let waiting = totalWaitingBytes(all);
   if (waiting <= bytesMax) return [];

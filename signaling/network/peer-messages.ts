@@ -3,7 +3,7 @@
  * payload into JSON again, however deep.
  */
 import * as v from 'valibot';
-import { parseSmallJson } from '../rules/inbound.ts';
+import { parseSmallJson } from '../rules/parse-inbound.ts';
 import { peerIdPattern } from '../rules/messages.ts';
 
 /** PeerJS has seven fields in an offer. */

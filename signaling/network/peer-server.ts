@@ -11,20 +11,20 @@ import type { Duplex } from 'node:stream';
 import type { WebSocket, WebSocketServer } from 'ws';
 import { ServerBudgets, type SocketMeter } from '../server/budgets.ts';
 import { connectedClientLimits } from '../server/connected-client.ts';
-import { signalPath } from '../rules/messages.ts';
+import { signalingSocketPath } from '../rules/messages.ts';
 import {
   createAddressBuckets,
-  createBucket,
+  createTokenBucket,
   pruneAddressBuckets,
   hasAddressToken,
-  messageCost,
+  messageTokenCost,
   signalingRates,
   spendTokens,
   takeAddressToken,
 } from '../rules/token-bucket.ts';
-import { clientAddressOf, noProxy, type IsProxy } from './client-address.ts';
+import { clientAddressOf, trustNoProxy, type ProxyPredicate } from './client-address.ts';
 import type { OriginRule } from './origin.ts';
-import { fullestReaders, SocketOutbox, outboxBytesMax } from './outbox.ts';
+import { readersToEvict, SocketOutbox, outboxBytesMax } from './outbox.ts';
 import {
   roomCodeOfPeerId,
   parsePeerIdClaim,
@@ -67,7 +67,7 @@ export interface PeerServerMountOptions {
   /** Which pages may use it; all, if absent. */
   readonly origins?: OriginRule;
   /** The proxies that may name their clients; none, if absent. */
-  readonly isProxy?: IsProxy;
+  readonly isProxy?: ProxyPredicate;
   /** Monotonic, in milliseconds. */
   readonly now?: () => number;
 }
@@ -150,12 +150,12 @@ class PeerGate implements MountedPeerServer {
   readonly #onUpgrade = (request: IncomingMessage, stream: Duplex, head: Buffer): void => {
     const { url = '', headers } = request;
     const path = url.split('?')[0];
-    if (path?.endsWith(signalPath)) return;
+    if (path?.endsWith(signalingSocketPath)) return;
     const isKnown = this.options.origins?.admits(headers.origin, headers.host) ?? true;
     const claim = path === upgradePath && isKnown ? parsePeerIdClaim(url) : null;
     if (!claim) return void stream.destroy();
     const upgrade = { request, stream, head };
-    const address = clientAddressOf(request, this.options.isProxy ?? noProxy);
+    const address = clientAddressOf(request, this.options.isProxy ?? trustNoProxy);
     if (!this.#mayTry(claim, address)) return this.#refuse(upgrade, 'guessing');
     if (!this.#quota.makeSpace(address)) return this.#refuse(upgrade, 'crowded');
     this.#sockets.accept(upgrade, (socket) =>
@@ -203,13 +203,13 @@ class PeerGate implements MountedPeerServer {
 
   #listen(peer: Peer, meter: SocketMeter): void {
     const { socket, claim } = peer;
-    const queued = createBucket(peerServerLimits.queuedBytes, this.#now());
+    const queued = createTokenBucket(peerServerLimits.queuedBytes, this.#now());
     let badMessages = 0;
     socket.on('message', (data: Buffer) => {
       peer.receivedAt = this.#now();
       // A newer socket with the same token has taken over.
       if (socket.readyState !== socket.OPEN || this.#holderOf(claim.id) !== peer) return;
-      if (!meter.takeMessages(messageCost(data.length))) return;
+      if (!meter.takeMessages(messageTokenCost(data.length))) return;
       const message = parsePeerMessage(data.toString('utf8'));
       const to = message && 'dst' in message ? message.dst : claim.id;
       if (!message || roomCodeOfPeerId(to) !== roomCodeOfPeerId(claim.id)) {
@@ -243,7 +243,7 @@ class PeerGate implements MountedPeerServer {
     const now = this.#now();
     pruneAddressBuckets(this.#guesses, now);
     this.#budgets.forgetUnused();
-    for (const { socket } of fullestReaders(this.#peers, outboxBytesMax)) socket.terminate();
+    for (const { socket } of readersToEvict(this.#peers, outboxBytesMax)) socket.terminate();
     for (const { socket, receivedAt } of this.#peers) {
       if (now - receivedAt > peerServerLimits.silenceMs) socket.terminate();
     }

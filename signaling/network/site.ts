@@ -24,7 +24,7 @@ export interface SiteOptions {
  * first. It is empty for pages on other machines, and for requests through a mapped port (Docker): our own network
  * addresses may not work there.
  */
-export const addressesPath = '/addresses';
+export const serverAddressesPath = '/addresses';
 
 /** Our longest path has some 60 characters, and a proxy may add its own. Patterns take long over thousands. */
 const pathCharactersMax = 512;
@@ -88,7 +88,7 @@ export function createSiteHandler({
       return void response.end(metrics());
     }
     const own = path.replace(proxyPath, '');
-    if (own === addressesPath) {
+    if (own === serverAddressesPath) {
       return respondWithJson(
         response,
         isLocalRequest(request) ? lanUrls(request.socket.localPort ?? 0) : [],
@@ -133,7 +133,7 @@ const pathOf = (request: IncomingMessage): string => request.url?.split('?')[0] 
 const workerPolicy = "default-src 'none'; script-src 'self'";
 /** The workers that can run a person's file also fetch and compile the sandbox. No policy allows `eval`. */
 const sandboxPolicy = `${workerPolicy} 'wasm-unsafe-eval'; connect-src 'self'`;
-export const sandboxWorkers = /\/(replica|replay|step|judge|trial)\.worker\b[^/]*$/;
+export const sandboxWorkerPattern = /\/(replica|replay|step|judge|trial)\.worker\b[^/]*$/;
 /** The service worker copies our files. */
 const serviceWorkerPolicy = "default-src 'none'; connect-src 'self'";
 /** The page has its policy in its `<head>`. This part works only as a header. */
@@ -148,7 +148,7 @@ function policyOf(path: string): string {
   if (path === embedPath) return embedPolicy;
   if (path === '/service-worker.js') return serviceWorkerPolicy;
   if (!path.endsWith('.js')) return pagePolicy;
-  return sandboxWorkers.test(path) ? sandboxPolicy : workerPolicy;
+  return sandboxWorkerPattern.test(path) ? sandboxPolicy : workerPolicy;
 }
 
 function setHeaders(response: ServerResponse, path: string): void {

@@ -4,7 +4,7 @@
  */
 import { randomInt } from 'node:crypto';
 import {
-  createBucket,
+  createTokenBucket,
   signalingRates,
   spendTokens,
   type TokenBucket,
@@ -66,7 +66,7 @@ export class SocketQuota<T extends { readonly address: string }> {
   add(holder: T): void {
     const own = this.#addresses.get(holder.address) ?? {
       holders: new Set(),
-      evictions: createBucket(signalingRates.evictionsPerAddress, this.options.now()),
+      evictions: createTokenBucket(signalingRates.evictionsPerAddress, this.options.now()),
       refusedLast: false,
     };
     this.#addresses.set(holder.address, own);

@@ -7,7 +7,7 @@
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { WebSocketServer, type WebSocket } from 'ws';
-import { workCosts, type SocketMeter } from '../server/budgets.ts';
+import { workCostsInBytes, type SocketMeter } from '../server/budgets.ts';
 
 /** The budgets are checked after each slice. It holds at most 85 frames. */
 const sliceBytes = 512;
@@ -49,10 +49,10 @@ export class SocketScheduler {
   accept(upgrade: UpgradeRequest, opened: (socket: WebSocket) => SocketMeter): void {
     this.#handshake(upgrade, (socket) => {
       const meter = opened(socket);
-      const chargeFrame = (): void => meter.charge(workCosts.frame);
+      const chargeFrame = (): void => meter.charge(workCostsInBytes.frame);
       socket.on('ping', chargeFrame).on('pong', chargeFrame);
       socket.on('message', (_data, isBinary) =>
-        meter.charge(isBinary ? workCosts.frame : workCosts.text),
+        meter.charge(isBinary ? workCostsInBytes.frame : workCostsInBytes.text),
       );
       socket.once('close', () => meter.close());
       this.#read(upgrade.stream, meter);

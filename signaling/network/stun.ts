@@ -11,7 +11,7 @@ import { once } from 'node:events';
 import { isIPv4 } from 'node:net';
 import {
   createAddressBuckets,
-  createBucket,
+  createTokenBucket,
   pruneAddressBuckets,
   signalingRates,
   spendTokens,
@@ -50,7 +50,7 @@ export async function openStunServer(port: number, host?: string): Promise<StunS
 /** Answers the requests that `socket`, which is bound, receives. */
 export function serveStunOn(socket: Socket): StunServer {
   const rate = createAddressBuckets(signalingRates.bindingsPerAddress);
-  const rateOfAll = createBucket(signalingRates.bindingsOfServer, performance.now());
+  const rateOfAll = createTokenBucket(signalingRates.bindingsOfServer, performance.now());
   socket.on('message', (request, from) => {
     const answer = stunResponseTo(request, from);
     const now = performance.now();

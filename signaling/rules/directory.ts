@@ -25,7 +25,7 @@ import {
 } from './room-state.ts';
 
 /** An empty room is kept this long, so that phones that all went to sleep find it when they wake. */
-export const emptyRoomMs = 30 * 60_000;
+export const emptyRoomKeptMs = 30 * 60_000;
 /**
  * So many unused rooms that tabs have rebuilt with one code are given up, and `resume` makes them again. Stops a script
  * with many keys from growing the message in which one process sends another all rooms of a code. Other rooms do not
@@ -68,17 +68,17 @@ export type DirectoryEvent =
   /** `disconnect`: the socket is gone, for whatever reason. */
   | (EventBase & { readonly type: 'leave' | 'disconnect' });
 
-export function createDirectory(
+export function createRoomDirectory(
   roomsMax: number = signalingLimits.roomsMax,
   { hasHalls } = { hasHalls: false },
 ): RoomDirectory {
   return { rooms: new Map(), byCode: new Map(), roomsMax, hasHalls };
 }
 
-export const directoryKey = ({ code, founder }: RoomIdentity): string => `${code} ${founder}`;
+export const roomDirectoryKey = ({ code, founder }: RoomIdentity): string => `${code} ${founder}`;
 
 export const findRoom = (directory: RoomDirectory, name: RoomIdentity): SignalingRoom | undefined =>
-  directory.rooms.get(directoryKey(name));
+  directory.rooms.get(roomDirectoryKey(name));
 
 export const roomsWithCode = (directory: RoomDirectory, code: string): readonly SignalingRoom[] =>
   directory.byCode.get(code) ?? [];
@@ -99,13 +99,13 @@ export function roomForTypedCode(
 }
 
 export function addRoom(directory: RoomDirectory, room: SignalingRoom): SignalingRoom {
-  directory.rooms.set(directoryKey(room), room);
+  directory.rooms.set(roomDirectoryKey(room), room);
   directory.byCode.set(room.code, [...roomsWithCode(directory, room.code), room]);
   return room;
 }
 
 export function dropRoom(directory: RoomDirectory, room: SignalingRoom): void {
-  directory.rooms.delete(directoryKey(room));
+  directory.rooms.delete(roomDirectoryKey(room));
   const others = roomsWithCode(directory, room.code).filter((other) => other !== room);
   if (others.length > 0) directory.byCode.set(room.code, others);
   else directory.byCode.delete(room.code);
@@ -117,7 +117,7 @@ export function mayCreateRoom({ type, member, founder, policy }: RoomEntryEvent)
 }
 
 /** Applies `event` to `directory`. Returns what to send because of it, in order. `now`: monotonic, in ms. */
-export function stepDirectory(
+export function stepRoomDirectory(
   directory: RoomDirectory,
   event: DirectoryEvent,
   now: number,
@@ -180,7 +180,7 @@ const isUnused = ({ present, hall, waiting }: SignalingRoom): boolean =>
 /** Forgets rooms that have been empty too long. Returns their codes. */
 export function expireRooms(directory: RoomDirectory, now: number): string[] {
   const expired = [...directory.rooms.values()].filter(
-    (room) => isUnused(room) && now - (room.emptySince ?? now) >= emptyRoomMs,
+    (room) => isUnused(room) && now - (room.emptySince ?? now) >= emptyRoomKeptMs,
   );
   for (const room of expired) dropRoom(directory, room);
   return expired.map(({ code }) => code);

@@ -12,10 +12,10 @@ import {
 import { keyProofText, type PresentMember } from './messages.ts';
 
 /** Whether an Ed25519 signature is valid. It may throw for a malformed key. */
-export type VerifyText = (signed: SignedText) => boolean;
+export type SignedTextVerifier = (signed: SignedText) => boolean;
 
 /** For a tab that hosts signaling. The server has a faster one. */
-export const verifyWithNoble: VerifyText = ({ publicKey, text, signature }) =>
+export const verifyWithNoble: SignedTextVerifier = ({ publicKey, text, signature }) =>
   ed25519.verify(hexToBytes(signature), utf8ToBytes(text), hexToBytes(publicKey));
 
 export interface KeyClaim {
@@ -27,7 +27,7 @@ export interface KeyClaim {
 }
 
 /** True when `claim` is signed, for this connection's `nonce`, by the key its id derives from. */
-export function isKeyProved(nonce: string, claim: KeyClaim, verify: VerifyText): boolean {
+export function isKeyProved(nonce: string, claim: KeyClaim, verify: SignedTextVerifier): boolean {
   const { member, code, proof: signature } = claim;
   const { id, publicKey } = member;
   if (memberIdOf(hexToBytes(publicKey)) !== id) return false;
@@ -38,7 +38,7 @@ export function isKeyProved(nonce: string, claim: KeyClaim, verify: VerifyText):
 export const isPolicySigned = (
   policy: SignedPolicy,
   room: RoomIdentity,
-  verify: VerifyText,
+  verify: SignedTextVerifier,
 ): boolean =>
   policyTermsProblem(policy, room) === null &&
   signedTextsOf(policy).every((one) => isValid(one, verify));
@@ -47,7 +47,7 @@ export const isPolicySigned = (
  * With a key of small order, one signature is valid for every text, and proves nothing. The links also refuse keys of
  * mixed order; that check costs ten signatures, and here such a key gains nothing. Never throws.
  */
-function isValid(signed: SignedText, verify: VerifyText): boolean {
+function isValid(signed: SignedText, verify: SignedTextVerifier): boolean {
   try {
     return verify(signed) && !ed25519.Point.fromHex(signed.publicKey).isSmallOrder();
   } catch {

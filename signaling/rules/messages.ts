@@ -105,7 +105,7 @@ const applicantSchema = v.strictObject({
   /** By its own word: it was a member, and has a new key because it wiped its disk. */
   wiped: v.boolean(),
 });
-export type Applicant = v.InferOutput<typeof applicantSchema>;
+export type DoorApplicant = v.InferOutput<typeof applicantSchema>;
 
 export const linkedMembersSchema = v.pipe(
   v.array(memberIdSchema),
@@ -113,16 +113,16 @@ export const linkedMembersSchema = v.pipe(
 );
 
 /** The build of a tab, such as `0.3.0+5f0c2a91d7e4`. The server only compares versions, and shows them to nobody. */
-export const versionSchema = v.pipe(v.string(), v.regex(/^[\w.+-]{0,64}$/));
+export const buildVersionSchema = v.pipe(v.string(), v.regex(/^[\w.+-]{0,64}$/));
 
 /** The fields of every entry. */
 const entryFields = {
   member: memberSchema,
   proof: signatureSchema,
-  version: versionSchema,
+  version: buildVersionSchema,
 };
 
-export const toServerSchema = v.variant('type', [
+export const messageToServerSchema = v.variant('type', [
   /** Opens a room. The sender is its founder. */
   v.strictObject({ type: v.literal('create'), ...entryFields }),
   /** Enters a room that exists. */
@@ -167,7 +167,7 @@ export const toServerSchema = v.variant('type', [
   /** Asks for a `pong`. A page cannot see the pings of its WebSocket, and a socket can die without an event. */
   v.strictObject({ type: v.literal('ping') }),
 ]);
-export type MessageToServer = v.InferOutput<typeof toServerSchema>;
+export type MessageToServer = v.InferOutput<typeof messageToServerSchema>;
 
 export const signalingErrors = {
   'no-such-room':
@@ -220,13 +220,13 @@ export const iceServersSchema = v.pipe(
 export type IceServers = v.InferOutput<typeof iceServersSchema>;
 
 /** An offer, answer or candidate as its receiver gets it. */
-export const signalSchema = v.strictObject({
+export const webRtcSignalSchema = v.strictObject({
   type: v.literal('signal'),
   from: memberIdSchema,
   data: v.pipe(v.string(), v.maxLength(signalingLimits.signalCharactersMax)),
 });
 
-export const toTabSchema = v.variant('type', [
+export const messageToTabSchema = v.variant('type', [
   /** First message of every connection. */
   v.strictObject({
     type: v.literal('welcome'),
@@ -281,7 +281,7 @@ export const toTabSchema = v.variant('type', [
     came: v.pipe(v.array(applicantSchema), v.maxLength(signalingLimits.presenceBatchMax)),
     left: v.pipe(v.array(memberIdSchema), v.maxLength(signalingLimits.presenceBatchMax)),
   }),
-  signalSchema,
+  webRtcSignalSchema,
   v.strictObject({ type: v.literal('pong') }),
   v.strictObject({
     type: v.literal('error'),
@@ -292,7 +292,7 @@ export const toTabSchema = v.variant('type', [
     policy: v.exactOptional(signedPolicySchema),
   }),
 ]);
-export type MessageToTab = v.InferOutput<typeof toTabSchema>;
+export type MessageToTab = v.InferOutput<typeof messageToTabSchema>;
 
 /** Why the server ends a WebSocket, as close codes. After any other code a tab comes back with `resume`. */
 export const socketCloseCodes = {
@@ -311,7 +311,7 @@ export const socketCloseCodes = {
 } as const;
 
 /** Where on the page's own server the WebSocket is. A proxy may put a path of its own before it. */
-export const signalPath = '/signal';
+export const signalingSocketPath = '/signal';
 
 /** What the tab signs to prove its key to the server. `code` is empty when it opens a room. */
 export function keyProofText(nonce: string, code: string, memberId: string): string {

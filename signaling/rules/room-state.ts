@@ -15,7 +15,8 @@ import { signalingRates, type TokenBucket } from './token-bucket.ts';
 /** Names one open socket: the process that has it, a dot, and a number never used twice there. */
 export type ConnectionId = string;
 
-export const processOf = (connection: ConnectionId): string => connection.split('.', 1)[0] ?? '';
+export const serverProcessOf = (connection: ConnectionId): string =>
+  connection.split('.', 1)[0] ?? '';
 
 /** Why the server ends a connection. */
 export type DisconnectReason = 'replaced' | 'putOut';
@@ -136,7 +137,7 @@ export const waitingEntrantAt = (
 ): RoomEntrant | undefined => [...waiting.values()].find((one) => one.connection === connection);
 
 /** Whom `from` may send something to: members each other, and the facilitators and the hall each other. */
-export function receiverOf(
+export function allowedReceiverOf(
   room: SignalingRoom,
   from: string,
   to: string,

@@ -7,7 +7,7 @@
 import { admissionOf, isInHall, policyOutranks, type SignedPolicy } from './signed-policy.ts';
 import {
   signalingLimits,
-  type Applicant,
+  type DoorApplicant,
   type PresentMember,
   type SignalingError,
   type MessageToTab,
@@ -258,7 +258,7 @@ function stopWaiting(room: SignalingRoom, { member }: RoomEntrant): RoomOutput[]
   return sendToFacilitators(room, { type: 'waiting', came: [], left: [member.id] });
 }
 
-const applicantOf = ({ member: { id, name }, wiped }: RoomEntrant): Applicant => ({
+const applicantOf = ({ member: { id, name }, wiped }: RoomEntrant): DoorApplicant => ({
   id,
   name,
   wiped,

@@ -89,7 +89,12 @@ export const doorSchema = v.strictObject({
 export type Door = v.InferOutput<typeof doorSchema>;
 
 /** The door of a new room. */
-export const openDoor: Door = { entry: 'open', admitted: [], removed: [], admittedGuests: '' };
+export const initialOpenDoor: Door = {
+  entry: 'open',
+  admitted: [],
+  removed: [],
+  admittedGuests: '',
+};
 
 export const signedPolicySchema = v.strictObject({
   delegation: delegationSchema,
@@ -114,7 +119,7 @@ export function founderOf(delegation: Delegation): MemberId {
   return founder;
 }
 
-export const signerOf = (policy: SignedPolicy): MemberId =>
+export const policySignerOf = (policy: SignedPolicy): MemberId =>
   memberIdOf(hexToBytes(policy.signerKey));
 
 /** The founder, then the deputies. */
@@ -192,7 +197,8 @@ export function policyTermsProblem(policy: SignedPolicy, room: RoomIdentity): st
   if (founderOf(delegation) !== room.founder) return 'an order of another founder';
   const facilitators = facilitatorsOf(policy);
   if (new Set(facilitators).size < facilitators.length) return 'a facilitator who is named twice';
-  if (!facilitators.includes(signerOf(policy))) return 'an order of somebody who is no facilitator';
+  if (!facilitators.includes(policySignerOf(policy)))
+    return 'an order of somebody who is no facilitator';
   if (facilitators.some((id) => door.removed.includes(id))) return 'the removal of a facilitator';
   return null;
 }

@@ -58,9 +58,9 @@ export const signalingRates = {
 /** A message costs one token, and one more for each of these: large messages use up the budget sooner. */
 const bytesPerToken = 4_096;
 
-export const messageCost = (bytes: number): number => 1 + Math.floor(bytes / bytesPerToken);
+export const messageTokenCost = (bytes: number): number => 1 + Math.floor(bytes / bytesPerToken);
 
-export function createBucket(shape: BucketRate, now: number): TokenBucket {
+export function createTokenBucket(shape: BucketRate, now: number): TokenBucket {
   return { tokens: shape.burst, at: now };
 }
 
@@ -153,7 +153,7 @@ export function refundAddressToken(all: AddressBuckets, address: string, now: nu
 function bucketFor(all: AddressBuckets, address: string, now: number): TokenBucket {
   const key =
     all.buckets.has(address) || all.buckets.size < addressBucketsMax ? address : everybodyElse;
-  const bucket = all.buckets.get(key) ?? createBucket(all.shape, now);
+  const bucket = all.buckets.get(key) ?? createTokenBucket(all.shape, now);
   all.buckets.set(key, bucket);
   return bucket;
 }
@@ -166,7 +166,7 @@ export function pruneAddressBuckets(all: AddressBuckets, now: number): void {
 }
 
 /** What counts as one address: an IPv4 address, or an IPv6 /64 network, which usually belongs to one household. */
-export function addressKey(remote: string | undefined): string {
+export function rateLimitKeyOfAddress(remote: string | undefined): string {
   const address = (remote ?? 'unknown').replace(/^::ffff:(?=\d+\.)/, '');
   if (!address.includes(':')) return address;
   const [head = '', tail = ''] = (address.split('%')[0] ?? '').split('::');

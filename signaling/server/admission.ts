@@ -4,12 +4,12 @@
  */
 import { createPublicKey, verify } from 'node:crypto';
 import type { SignedPolicy, RoomIdentity } from '../rules/signed-policy.ts';
-import { workCosts } from './budgets.ts';
+import { workCostsInBytes } from './budgets.ts';
 import { findRoom } from '../rules/directory.ts';
 import { sendErrorToClient, rejectTooFast, type ConnectedClient } from './connected-client.ts';
 import type { ServerContext } from './dispatch.ts';
 import type { MessageToServer } from '../rules/messages.ts';
-import { isKeyProved, isPolicySigned, type VerifyText } from '../rules/key-proof.ts';
+import { isKeyProved, isPolicySigned, type SignedTextVerifier } from '../rules/key-proof.ts';
 import {
   refundAddressToken,
   signalingRates,
@@ -18,7 +18,7 @@ import {
 } from '../rules/token-bucket.ts';
 import type { EntryRequest } from './room-service.ts';
 
-const verifyNatively: VerifyText = ({ publicKey, text, signature }) => {
+const verifyNatively: SignedTextVerifier = ({ publicKey, text, signature }) => {
   const x = Buffer.from(publicKey, 'hex').toString('base64url');
   const key = createPublicKey({ format: 'jwk', key: { kty: 'OKP', crv: 'Ed25519', x } });
   return verify(null, Buffer.from(text), key, Buffer.from(signature, 'hex'));
@@ -36,7 +36,7 @@ export function handleEntryMessage(
   if (client.entering || !spendTokens(client.entries, signalingRates.entriesPerSocket, now)) {
     return rejectTooFast(client, now);
   }
-  client.meter.charge(workCosts.signature);
+  client.meter.charge(workCostsInBytes.signature);
   const { type, member, proof, version } = message;
   const code = type === 'create' ? '' : message.code;
   if (!isKeyProved(client.nonce, { member, code, proof }, verifyNatively)) {
@@ -94,9 +94,9 @@ function isSignedAtCost(
   policy: SignedPolicy,
   room: RoomIdentity,
 ): boolean {
-  client.meter.charge(2 * workCosts.signature);
+  client.meter.charge(2 * workCostsInBytes.signature);
   if (!isPolicySigned(policy, room, verifyNatively)) return false;
   // The policy is applied to each guest in the hall, who may also be notified.
-  client.meter.charge((findRoom(directory, room)?.hall.size ?? 0) * workCosts.text);
+  client.meter.charge((findRoom(directory, room)?.hall.size ?? 0) * workCostsInBytes.text);
   return true;
 }

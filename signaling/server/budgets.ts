@@ -9,7 +9,7 @@
  */
 import { incrementCount, type LabelledCounts } from './metrics.ts';
 import {
-  createBucket,
+  createTokenBucket,
   spendWithCappedDebt,
   isBucketFull,
   signalingRates,
@@ -20,7 +20,7 @@ import {
 } from '../rules/token-bucket.ts';
 
 /** What work costs besides its bytes. 512 bytes stand for about 15 µs of processor time. */
-export const workCosts = {
+export const workCostsInBytes = {
   /** A relayed frame, a ping or a pong. Stops floods of tiny frames. */
   frame: 512,
   /** A text, which is parsed and checked. */
@@ -75,7 +75,7 @@ export interface SocketMeter {
   takeToHall(bytes: number, guests: number): boolean;
   /** How long the socket has to wait for what was charged since the last call, in ms. */
   takeWaitMs(): number;
-  /** Whether the member may send texts of this cost now; see `messageCost`. */
+  /** Whether the member may send texts of this cost now; see `messageTokenCost`. */
   takeMessages(cost: number): boolean;
   /** Whether a guest in the hall may send a frame now. */
   takeFrame(): boolean;
@@ -100,13 +100,13 @@ export class ServerBudgets {
     readonly now: () => number,
     readonly waits: LabelledCounts,
   ) {
-    this.server = createBucket(signalingRates.bytesOfServer, now());
+    this.server = createTokenBucket(signalingRates.bytesOfServer, now());
   }
 
   /** The meter of a new socket, which has paid for its connection. */
   open(address: string): SocketMeter {
     const meter = new BucketMeter(this, address);
-    meter.charge(workCosts.connection);
+    meter.charge(workCostsInBytes.connection);
     return meter;
   }
 
@@ -117,7 +117,7 @@ export class ServerBudgets {
   ofRoom(room: string): RoomBudget {
     return getOrCreate(this.#rooms, room, () => ({
       ...this.#fresh(signalingRates.bytesPerRoom),
-      toHall: createBucket(signalingRates.bytesToEachGuest, this.now()),
+      toHall: createTokenBucket(signalingRates.bytesToEachGuest, this.now()),
     }));
   }
 
@@ -126,8 +126,8 @@ export class ServerBudgets {
   }
 
   ofNewcomer(): MemberBudget {
-    const messages = createBucket(signalingRates.messagesPerMember, this.now());
-    const frames = createBucket(signalingRates.framesPerGuest, this.now());
+    const messages = createTokenBucket(signalingRates.messagesPerMember, this.now());
+    const frames = createTokenBucket(signalingRates.framesPerGuest, this.now());
     return { ...this.#fresh(signalingRates.bytesPerMember), messages, frames };
   }
 
@@ -151,7 +151,7 @@ export class ServerBudgets {
   }
 
   #fresh(shape: BucketRate): Budget {
-    return { shape, bytes: createBucket(shape, this.now()), sockets: 0 };
+    return { shape, bytes: createTokenBucket(shape, this.now()), sockets: 0 };
   }
 }
 
@@ -202,7 +202,7 @@ class BucketMeter implements SocketMeter {
       this.#ofMember.bytes,
       signalingRates.bytesPerMember,
       this.budgets.now(),
-      -(bytes + workCosts.frame),
+      -(bytes + workCostsInBytes.frame),
     );
   }
 
@@ -216,7 +216,7 @@ class BucketMeter implements SocketMeter {
     const toHall = this.#ofRoom?.toHall;
     if (!toHall || spendWithDebt(toHall, signalingRates.bytesToEachGuest, now, 0) > hallDebtMsMax)
       return false;
-    const cost = bytes + workCosts.frame;
+    const cost = bytes + workCostsInBytes.frame;
     const isPlenty = spendWithCappedDebt(server, signalingRates.bytesOfServer, now, cost * guests);
     const price = isPlenty ? cost : cost * scarcityFactor;
     this.charged += cost * guests;

@@ -12,7 +12,7 @@ import {
 } from '../rules/messages.ts';
 import { HallUpdateBatcher } from './hall-update-batcher.ts';
 import type { SocketOutbox } from '../network/outbox.ts';
-import { createBucket, signalingRates, type TokenBucket } from '../rules/token-bucket.ts';
+import { createTokenBucket, signalingRates, type TokenBucket } from '../rules/token-bucket.ts';
 import type { ConnectionId, SignalingRoom, RoomOutput } from '../rules/room-state.ts';
 import type { ServerPlatform } from './platform.ts';
 
@@ -75,7 +75,7 @@ export function createConnectedClient(
     nonce: randomBytes(16).toString('hex'),
     meter,
     outbox,
-    entries: createBucket(signalingRates.entriesPerSocket, now),
+    entries: createTokenBucket(signalingRates.entriesPerSocket, now),
     hallUpdates: new HallUpdateBatcher(platform, (message) =>
       sendOwn(client, JSON.stringify(message)),
     ),

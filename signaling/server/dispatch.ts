@@ -9,8 +9,8 @@ import {
   rejectTooFast,
   type ConnectedClient,
 } from './connected-client.ts';
-import { parseToServer } from '../rules/inbound.ts';
-import { messageCost, type AddressBuckets } from '../rules/token-bucket.ts';
+import { parseMessageToServer } from '../rules/parse-inbound.ts';
+import { messageTokenCost, type AddressBuckets } from '../rules/token-bucket.ts';
 import { relayFrame } from './relay.ts';
 import type { ConnectionId } from '../rules/room-state.ts';
 import type { RoomService } from './room-service.ts';
@@ -38,8 +38,8 @@ export function dispatchMessage(
   if (client.socket.readyState !== client.socket.OPEN || !Buffer.isBuffer(data)) return;
   client.counts.receivedBytes += data.length;
   if (isBinary) return relayFrame(context, client, data);
-  if (!client.meter.takeMessages(messageCost(data.length))) return rejectTooFast(client, now);
-  const message = parseToServer(data.toString('utf8'));
+  if (!client.meter.takeMessages(messageTokenCost(data.length))) return rejectTooFast(client, now);
+  const message = parseMessageToServer(data.toString('utf8'));
   if (!message) return rejectMalformed(client);
   incrementCount(client.counts.messages, message.type);
   switch (message.type) {

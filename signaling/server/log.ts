@@ -2,7 +2,7 @@
  * The server's log: sentences for people, or JSON lines for machines. Strangers can cause entries, and choose some of
  * their text. So no entry has a control character, each is short, and the same sentence is not repeated without end.
  */
-import { createBucket, spendTokens, type TokenBucket } from '../rules/token-bucket.ts';
+import { createTokenBucket, spendTokens, type TokenBucket } from '../rules/token-bucket.ts';
 
 type Fields = Readonly<Record<string, string | number | boolean>>;
 
@@ -35,7 +35,7 @@ const printable = (text: string, charactersMax: number): string =>
   text.slice(0, charactersMax).replace(unprintable, '?');
 
 /** @param now monotonic, in ms */
-export function createLog(write: LogWriter, now = () => performance.now()): ServerLog {
+export function createServerLog(write: LogWriter, now = () => performance.now()): ServerLog {
   const repeats = new Map<string, { readonly bucket: TokenBucket; skipped: number }>();
   const put = (
     level: keyof ServerLog,
@@ -45,7 +45,7 @@ export function createLog(write: LogWriter, now = () => performance.now()): Serv
   ): void => {
     if (repeats.size > logLimits.sentencesMax) repeats.clear();
     const own = repeats.get(sentence) ?? {
-      bucket: createBucket(logLimits.repeats, now()),
+      bucket: createTokenBucket(logLimits.repeats, now()),
       skipped: 0,
     };
     repeats.set(sentence, own);
@@ -68,7 +68,7 @@ export function createLog(write: LogWriter, now = () => performance.now()): Serv
   };
 }
 
-export const textLog: ServerLog = createLog((level, sentence, fields) => {
+export const textLog: ServerLog = createServerLog((level, sentence, fields) => {
   const details = Object.entries(fields).map(([name, value]) => ` ${name}=${value}`);
   if (level !== 'info') console.error('%s', sentence + details.join(''));
 });
@@ -77,5 +77,5 @@ export const textLog: ServerLog = createLog((level, sentence, fields) => {
 export async function openJsonLog(): Promise<ServerLog> {
   const { pino, stdTimeFunctions } = await import('pino');
   const logger = pino({ name: 'synod', timestamp: stdTimeFunctions.isoTime });
-  return createLog((level, sentence, fields) => logger[level](fields, sentence));
+  return createServerLog((level, sentence, fields) => logger[level](fields, sentence));
 }

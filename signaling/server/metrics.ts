@@ -25,7 +25,7 @@ export interface ServerCounts {
   busMessagesBad: number;
 }
 
-export function createCounts(): ServerCounts {
+export function createServerCounts(): ServerCounts {
   return {
     messages: new Map(),
     refusals: new Map(),

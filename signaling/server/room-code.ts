@@ -12,7 +12,7 @@ export function randomRoomCode(first: string, randomBelow: (n: number) => number
 /**
  * `23456789`: codes of rooms opened here begin with one of these, by which a proxy finds this server. All, if absent.
  */
-export function parseFirstLetters(text: string | undefined): string | null {
+export function parseRoomCodeFirstLetters(text: string | undefined): string | null {
   const letters = (text ?? '').toUpperCase();
   if (letters === '') return roomCodeAlphabet;
   return [...letters].every((letter) => roomCodeAlphabet.includes(letter)) ? letters : null;

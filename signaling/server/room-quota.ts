@@ -3,7 +3,7 @@
  * end. Instead it loses its own empty rooms, and never those of an address that has fewer.
  */
 import type { RoomIdentity } from '../rules/signed-policy.ts';
-import { directoryKey, roomToEvict, findRoom, type RoomDirectory } from '../rules/directory.ts';
+import { roomDirectoryKey, roomToEvict, findRoom, type RoomDirectory } from '../rules/directory.ts';
 import type { SignalingRoom } from '../rules/room-state.ts';
 
 /** Beyond these, an address loses an empty room for each new one. Rooms in use never keep it from opening another. */
@@ -22,7 +22,7 @@ export class RoomQuota {
 
   /** Counts a room for `address`, unless it counts for one already. The room may not be in the directory yet. */
   add(address: string, { code, founder }: RoomIdentity): void {
-    const key = directoryKey({ code, founder });
+    const key = roomDirectoryKey({ code, founder });
     if (this.#counted.has(key)) return;
     const share = this.#shares.get(address) ?? new Map<string, RoomIdentity>();
     if (share.size >= roomsPerAddressMax) this.#dropOneOf(share);
@@ -60,7 +60,7 @@ export class RoomQuota {
   }
 
   #forget(share: Map<string, RoomIdentity>, name: RoomIdentity): void {
-    share.delete(directoryKey(name));
-    this.#counted.delete(directoryKey(name));
+    share.delete(roomDirectoryKey(name));
+    this.#counted.delete(roomDirectoryKey(name));
   }
 }

@@ -17,7 +17,7 @@ import {
   findRoom,
   roomsWithCode,
   roomForTypedCode,
-  stepDirectory,
+  stepRoomDirectory,
   type DirectoryEvent,
   type RoomEntryEvent,
   type RoomDirectory,
@@ -29,7 +29,7 @@ import {
   type ConnectedClient,
 } from './connected-client.ts';
 import { randomRoomCode } from './room-code.ts';
-import { detachFrame } from '../network/outbox.ts';
+import { copyFrameIfShared } from '../network/outbox.ts';
 import { hallBroadcastId, type SignalingError } from '../rules/messages.ts';
 import { RoomQuota } from './room-quota.ts';
 import { errorOutput } from '../rules/room.ts';
@@ -37,8 +37,8 @@ import {
   connectionsOf,
   personIdAt,
   roomPresenceOf,
-  processOf,
-  receiverOf,
+  serverProcessOf,
+  allowedReceiverOf,
   waitingEntrantAt,
   type ConnectionId,
   type RoomOutput,
@@ -155,18 +155,18 @@ export class RoomService {
     const room = this.roomOf(client);
     const from = room && personIdAt(room, client.id);
     if (!room || !from) return notThere();
-    const target = receiverOf(room, from, to);
+    const target = allowedReceiverOf(room, from, to);
     // Signals make links, and the hall has none.
     const isAllowed = 'frame' in payload || (room.present.has(from) && room.present.has(to));
     if (!target || !isAllowed) return notThere();
     const envelope: BusEnvelope = { code: room.code, founder: room.founder, to, ...payload };
-    this.#replication.sendEnvelope(processOf(target.connection), envelope, notThere);
+    this.#replication.sendEnvelope(serverProcessOf(target.connection), envelope, notThere);
   }
 
   /** Forwards a frame to all guests in the hall. It travels once to each process that has some of them. */
   forwardToHall({ code, founder, guestsByConnection }: SignalingRoom, frame: Buffer): void {
     const envelope: BusEnvelope = { code, founder, to: hallBroadcastId, frame };
-    for (const process of new Set([...guestsByConnection.keys()].map(processOf))) {
+    for (const process of new Set([...guestsByConnection.keys()].map(serverProcessOf))) {
       this.#replication.sendEnvelope(process, envelope, () => undefined);
     }
   }
@@ -194,7 +194,7 @@ export class RoomService {
       return;
     }
     // All outboxes share one copy.
-    const frame = detachFrame(envelope.frame);
+    const frame = copyFrameIfShared(envelope.frame);
     for (const receiver of receivers) sendRelayedFrame(receiver, frame, room);
   }
 
@@ -239,8 +239,9 @@ export class RoomService {
 
   #step(event: DirectoryEvent): void {
     const { directory, bus, platform } = this.#options;
-    this.#deliver(stepDirectory(directory, event, platform.now()));
-    if ('member' in event && processOf(event.connection) === bus.process) this.#entered(event);
+    this.#deliver(stepRoomDirectory(directory, event, platform.now()));
+    if ('member' in event && serverProcessOf(event.connection) === bus.process)
+      this.#entered(event);
   }
 
   /** An entry of this process has been stepped: the client is in, or waits, or has got an error. */
@@ -268,7 +269,8 @@ export class RoomService {
     const { clients, bus } = this.#options;
     const { code, founder } = room;
     for (const connection of connections) {
-      if (processOf(connection) !== bus.process || isAt(clients.get(connection), room)) continue;
+      if (serverProcessOf(connection) !== bus.process || isAt(clients.get(connection), room))
+        continue;
       this.#replication.publish({
         type: 'disconnect',
         code,

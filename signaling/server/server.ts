@@ -6,10 +6,10 @@
 import type { IncomingMessage, Server } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { WebSocket } from 'ws';
-import { ServerBudgets, workCosts } from './budgets.ts';
+import { ServerBudgets, workCostsInBytes } from './budgets.ts';
 import { MemoryBusHub, type BusStatus, type RoomBus } from '../cluster/bus.ts';
-import { incrementCount, createCounts, metricsText, type ServerGauges } from './metrics.ts';
-import { createDirectory, directoryKey, findRoom } from '../rules/directory.ts';
+import { incrementCount, createServerCounts, metricsText, type ServerGauges } from './metrics.ts';
+import { createRoomDirectory, roomDirectoryKey, findRoom } from '../rules/directory.ts';
 import {
   createConnectedClient,
   terminateClient,
@@ -24,15 +24,15 @@ import {
   roomCodeAlphabet,
   socketCloseCodes,
   signalingLimits,
-  signalPath,
+  signalingSocketPath,
   type IceServers,
   type MessageToTab,
 } from '../rules/messages.ts';
-import { clientAddressOf, noProxy, type IsProxy } from '../network/client-address.ts';
+import { clientAddressOf, trustNoProxy, type ProxyPredicate } from '../network/client-address.ts';
 import { turnLimits } from '../network/ice.ts';
 import type { OriginRule } from '../network/origin.ts';
 import {
-  fullestReaders,
+  readersToEvict,
   SocketOutbox,
   totalWaitingBytes,
   outboxBytesMax,
@@ -67,7 +67,7 @@ export interface SignalingServerOptions {
   readonly bus?: RoomBus;
   readonly log?: ServerLog;
   /** The proxies that may name their clients; none, if absent. */
-  readonly isProxy?: IsProxy;
+  readonly isProxy?: ProxyPredicate;
   /** What the codes of rooms opened here begin with; any letter, if absent. */
   readonly firstLetters?: string;
   readonly roomsMax?: number;
@@ -96,7 +96,7 @@ export function createSignalingServer(options: SignalingServerOptions): Signalin
   const context = createContext(options);
   const { directory, clients, counts, platform } = context;
   const onUpgrade = (request: IncomingMessage, stream: Duplex, head: Buffer) => {
-    if (request.url?.split('?')[0]?.endsWith(signalPath)) {
+    if (request.url?.split('?')[0]?.endsWith(signalingSocketPath)) {
       receive(context, { request, stream, head });
     } else if (options.otherUpgrades !== 'leave') stream.destroy();
   };
@@ -105,7 +105,7 @@ export function createSignalingServer(options: SignalingServerOptions): Signalin
   const heartbeat = () => onHeartbeat(context, silenceMs);
   const shed = () => {
     const bytesMax = options.waitingBytesMax ?? outboxBytesMax;
-    for (const client of fullestReaders(clients.values(), bytesMax))
+    for (const client of readersToEvict(clients.values(), bytesMax))
       terminateClient(client, 'not-reading');
   };
   const stops = [
@@ -133,9 +133,9 @@ function createContext(options: SignalingServerOptions): SocketsContext {
   const { platform = nodePlatform } = options;
   const { now } = platform;
   const bus = options.bus ?? new MemoryBusHub().bus();
-  const directory = createDirectory(options.roomsMax, { hasHalls: true });
+  const directory = createRoomDirectory(options.roomsMax, { hasHalls: true });
   const clients = new Map<ConnectionId, ConnectedClient>();
-  const counts = createCounts();
+  const counts = createServerCounts();
   const firstLetters = options.firstLetters ?? roomCodeAlphabet;
   return {
     directory,
@@ -188,7 +188,7 @@ function gaugesOf({ directory, clients, bus }: SocketsContext): ServerGauges {
 function receive(context: SocketsContext, upgrade: UpgradeRequest): void {
   const { options, sockets, quota, log } = context;
   const { host, origin } = upgrade.request.headers;
-  const address = clientAddressOf(upgrade.request, options.isProxy ?? noProxy);
+  const address = clientAddressOf(upgrade.request, options.isProxy ?? trustNoProxy);
   if (options.origins?.admits(origin, host) === false) {
     log.warn('Refused a page that ORIGINS does not name.', { origin: String(origin) });
     return refuseUpgrade(context, upgrade, { error: 'wrong-origin', close: 'strangeOrigin' });
@@ -238,11 +238,13 @@ function onJoined(context: SocketsContext, client: ConnectedClient, joined: Join
   const room = findRoom(context.directory, joined);
   const id = room && personIdAt(room, client.id);
   if (!room || id === undefined) return;
-  if (joined.type === 'inHall') return client.meter.enterHall(directoryKey(room), id);
-  client.meter.enter(directoryKey(room), id);
+  if (joined.type === 'inHall') return client.meter.enterHall(roomDirectoryKey(room), id);
+  client.meter.enter(roomDirectoryKey(room), id);
   // Every member is notified of it, and a facilitator of every guest.
   const guests = isFacilitator(room, id) ? room.hall.size : 0;
-  client.meter.charge(joined.members.length * workCosts.text + guests * workCosts.frame);
+  client.meter.charge(
+    joined.members.length * workCostsInBytes.text + guests * workCostsInBytes.frame,
+  );
   sendTurnCredentials(context, client, id);
 }
 

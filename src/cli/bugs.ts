@@ -1,6 +1,6 @@
 /** `npm run synod -- bugs`: searches for each planted bug. */
-import { bugsToPlant, type BugsOptions } from './simulation/arguments.ts';
-import type { BugSearchMethod } from '#runtime/simulator/bug-lab.ts';
+import { bugsToPlant, type BugsCommandOptions } from './simulation/arguments.ts';
+import type { BugSearchMethod } from '#runtime/simulator/bug-search.ts';
 import type { BugWorkerResult } from './simulation/bug-search-worker.ts';
 import { printLines, showProgress } from './command-support.ts';
 import { runInProcessPool } from './simulation/process-pool.ts';
@@ -9,7 +9,7 @@ import { shortenSimulatedIds } from '#runtime/simulator/trace-text.ts';
 const worker = new URL('./simulation/bug-search-worker.ts', import.meta.url);
 
 /** Resolves to the exit status. */
-export async function runBugs(options: BugsOptions): Promise<number> {
+export async function runBugsCommand(options: BugsCommandOptions): Promise<number> {
   const { events, jobs, json } = options;
   const tasks = (await bugsToPlant(options)).map((_, place) => ({ place }));
   const results: BugWorkerResult[] = [];

@@ -7,7 +7,7 @@ import type { TimeSource } from '#runtime/budget/time-budget.ts';
 import { ProgressLine } from './progress.ts';
 
 /** The command line or its file is invalid; the message is a sentence that says why. */
-export class BadArguments extends Error {}
+export class BadArgumentsError extends Error {}
 
 /** Characters that could move a terminal's cursor, begin a false line, or turn the text around. */
 const unprintable = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu;
@@ -50,7 +50,7 @@ const chunkBytes = 1_048_576;
 /**
  * Reads in chunks, because a pipe or a device has no size.
  *
- * @throws BadArguments if `file` cannot be read, OverBudgetError if it has more than `bytesMax`
+ * @throws BadArgumentsError if `file` cannot be read, OverBudgetError if it has more than `bytesMax`
  */
 export function readFileBounded(file: string, bytesMax: number): Buffer<ArrayBuffer> {
   const chunks: Buffer[] = [];
@@ -64,7 +64,7 @@ export function readFileBounded(file: string, bytesMax: number): Buffer<ArrayBuf
     }
     closeSync(handle);
   } catch (error) {
-    throw new BadArguments(`${file} cannot be read: ${(error as Error).message}`);
+    throw new BadArgumentsError(`${file} cannot be read: ${(error as Error).message}`);
   }
   if (bytes > bytesMax)
     throw new OverBudgetError(`${file} is larger than ${formatMebibytes(bytesMax)}.`);

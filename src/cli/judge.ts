@@ -1,10 +1,10 @@
 /** `npm run synod -- judge`: judges students' Raft files. */
 import { printLine, showPercent, printWarning } from './command-support.ts';
 import { type JudgedFile, judgeFile, type JudgeFileOptions } from './judging/judge-file.ts';
-import { formatVerdictTable } from './judging/table.ts';
+import { formatVerdictTable } from './judging/verdict-table.ts';
 
 /** Resolves to the exit status. */
-export async function runJudge(
+export async function runJudgeCommand(
   files: readonly string[],
   options: JudgeFileOptions & { readonly json?: boolean },
 ): Promise<number> {

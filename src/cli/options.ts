@@ -1,11 +1,11 @@
 /** Checks the values on a command line, and defines the kinds of options that subcommands share. */
 import { Option } from '@commander-js/extra-typings';
-import { BadArguments } from './command-support.ts';
+import { BadArgumentsError } from './command-support.ts';
 
 /** Both ends belong to it. */
 export type SeedRange = readonly [first: number, last: number];
 
-/** @throws BadArguments, which names `option` */
+/** @throws BadArgumentsError, which names `option` */
 export function parseIntegerOption(
   option: string,
   value: string,
@@ -14,13 +14,13 @@ export function parseIntegerOption(
 ): number {
   const number = Number(value);
   if (/^\d+$/.test(value) && number >= min && number <= max) return number;
-  throw new BadArguments(`${option} takes integers from ${min} to ${max}, not "${value}".`);
+  throw new BadArgumentsError(`${option} takes integers from ${min} to ${max}, not "${value}".`);
 }
 
 /**
  * For names that are known only when the subcommand's code is loaded, such as those of the protocols.
  *
- * @throws BadArguments, which names `option` and all of `known`
+ * @throws BadArgumentsError, which names `option` and all of `known`
  */
 export function parseChoiceOption<T extends string>(
   option: string,
@@ -29,7 +29,7 @@ export function parseChoiceOption<T extends string>(
 ): T {
   const found = known.find((name) => name === value);
   if (found !== undefined) return found;
-  throw new BadArguments(`${option} takes ${known.join(' or ')}, not "${value}".`);
+  throw new BadArgumentsError(`${option} takes ${known.join(' or ')}, not "${value}".`);
 }
 
 type Bounds = readonly [min: number, max: number];
@@ -55,7 +55,7 @@ export const listOption = <Flags extends string>(flags: Flags, help: string) =>
 function seedRange(value: string): SeedRange {
   const [, first = '', last = first] = /^(\d{1,15})(?:\.\.(\d{1,15}))?$/.exec(value) ?? [];
   if (first === '' || Number(first) > Number(last)) {
-    throw new BadArguments(`--seeds takes a number or a range like 1..500, not "${value}".`);
+    throw new BadArgumentsError(`--seeds takes a number or a range like 1..500, not "${value}".`);
   }
   return [Number(first), Number(last)];
 }

@@ -1,5 +1,5 @@
 /** npm runs this after `npm ci` and `npm install`, so that `npm start` trusts an installation by hand. */
 import { projectRoot } from './setup/files.mjs';
-import { recordInstalledFiles } from './setup/packages.mjs';
+import { recordInstalledPackageFiles } from './setup/packages.mjs';
 
-recordInstalledFiles(projectRoot);
+recordInstalledPackageFiles(projectRoot);

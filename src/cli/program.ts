@@ -4,7 +4,7 @@
  */
 import { Command, CommanderError, type CommandUnknownOpts } from '@commander-js/extra-typings';
 import { OverBudgetError } from '#runtime/budget/limits.ts';
-import { BadArguments, endProgress, printWarning } from './command-support.ts';
+import { BadArgumentsError, endProgress, printWarning } from './command-support.ts';
 
 export interface SubcommandHelp {
   /** One short line for the list of subcommands. */
@@ -30,7 +30,7 @@ export function defineSubcommand(name: string, help: SubcommandHelp): Command {
 }
 
 /** The program of the npm script `script`. It parses one command line. */
-export function createProgram(
+export function createCliProgram(
   script: string,
   description: string,
   subcommands: readonly CommandUnknownOpts[],
@@ -51,7 +51,7 @@ function configure(command: CommandUnknownOpts, script: string): void {
     // An error may quote a stranger's file name, so `runCommandLine` prints it.
     .configureOutput({ outputError: () => undefined })
     .exitOverride((error) => {
-      throw error.exitCode === 0 ? error : new BadArguments(sentenceOf(error));
+      throw error.exitCode === 0 ? error : new BadArgumentsError(sentenceOf(error));
     })
     .hook('preSubcommand', (_, chosen) => warnOfFlagsThatNpmKept(chosen, script));
   refuseRepeatedAndEmptyOptions(command);
@@ -69,8 +69,8 @@ function refuseRepeatedAndEmptyOptions(command: CommandUnknownOpts): void {
   for (const option of command.options) {
     let count = 0;
     command.on(`option:${option.name()}`, (value: unknown) => {
-      if (++count > 1) throw new BadArguments(`${option.long} is given more than once.`);
-      if (value === '') throw new BadArguments(`${option.long} is given no value.`);
+      if (++count > 1) throw new BadArgumentsError(`${option.long} is given more than once.`);
+      if (value === '') throw new BadArgumentsError(`${option.long} is given no value.`);
     });
   }
 }
@@ -113,7 +113,7 @@ export async function runCommandLine(program: CommandUnknownOpts): Promise<void>
   } catch (error) {
     // Commander has printed the help.
     if (error instanceof CommanderError) return;
-    if (!(error instanceof BadArguments || error instanceof OverBudgetError)) throw error;
+    if (!(error instanceof BadArgumentsError || error instanceof OverBudgetError)) throw error;
     printWarning(error.message);
     process.exitCode = 2;
   } finally {

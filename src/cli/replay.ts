@@ -1,6 +1,6 @@
 /** `npm run synod -- replay`: plays a saved run again. */
 import {
-  BadArguments,
+  BadArgumentsError,
   printLine,
   readFileBounded,
   showPercent,
@@ -13,7 +13,7 @@ import { superviseReplay } from '#runtime/replay/supervised-replay.ts';
 import type { ReplayReport } from '#runtime/replay/report.ts';
 
 /** Resolves to the exit status. */
-export async function runReplay(name: string): Promise<number> {
+export async function runReplayCommand(name: string): Promise<number> {
   const file = readFileBounded(name, inputBudgets.run.bytesMax);
   const code = computeCodeVersion();
   const start = createThreadStarter(
@@ -23,7 +23,7 @@ export async function runReplay(name: string): Promise<number> {
   const onProgress = (share: number): void => showPercent('Playing', share);
   const play = (foreignCode: ForeignCodeMode): Promise<ReplayJobResult> =>
     superviseReplay(start, { file, code, foreignCode }, { onProgress }).catch((error: Error) =>
-      Promise.reject(new BadArguments(error.message)),
+      Promise.reject(new BadArgumentsError(error.message)),
     );
   // Only a run with foreign code gets the larger budgets for it.
   const plain = await play('skip');

@@ -12,12 +12,12 @@ import {
   campaignStatisticsOf,
   formatCampaignReport,
   type ElapsedTime,
-} from './simulation/report.ts';
+} from './simulation/campaign-report.ts';
 import { runScriptWithinBudget } from './simulation/script-file.ts';
 import type { RunSummary } from '#runtime/simulator/summary.ts';
 
 /** Resolves to the exit status. */
-export async function runSimulate(given: SimulateOptions): Promise<number> {
+export async function runSimulateCommand(given: SimulateOptions): Promise<number> {
   const args = await resolveSimulateArguments(given);
   const begun = timeSince({ cpu: 0, wall: 0 });
   const result = await simulate(args, given);

@@ -1,7 +1,7 @@
 /** `npm run synod -- verify`: checks a file of signed statements. */
 import { printLine, processorTimeMs, readFileBounded, showPercent } from './command-support.ts';
 import { inputBudgets, formatThousands, OverBudgetError } from '#runtime/budget/limits.ts';
-import { facilitatorOf } from '#runtime/replay/verify/genesis-line.ts';
+import { facilitatorOfGenesisLine } from '#runtime/replay/verify/genesis-line.ts';
 import {
   checkTranscript,
   rosterNameOf,
@@ -11,7 +11,7 @@ import {
 const { bytesMax, linesMax } = inputBudgets.transcript;
 
 /** Returns the exit status. `seconds` limits the processor time. */
-export function runVerify(file: string, seconds: number): number {
+export function runVerifyCommand(file: string, seconds: number): number {
   const text = readFileBounded(file, bytesMax).toString();
   const lines = text.split('\n', linesMax + 1);
   if (lines.length > linesMax) {
@@ -37,7 +37,7 @@ function* reportOf(findings: TranscriptFindings): Generator<string> {
   const { genesis } = opening;
   const named = (id: string): string => rosterNameOf(genesis, id);
   yield `room ${genesis.room}, epoch ${genesis.epoch}, ${genesis.protocol}, ${genesis.roster.length} seats`;
-  yield `opened by ${facilitatorOf(opening)}`;
+  yield `opened by ${facilitatorOfGenesisLine(opening)}`;
   yield `${statements} statements and ${certificates} certificates are valid`;
   for (const { what, lines, verdict } of forks) {
     yield `FORK: lines ${lines[0]} and ${lines[1]} decide ${what} differently`;

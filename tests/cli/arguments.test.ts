@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { bugsToPlant } from '#cli/simulation/arguments.ts';
-import { BadArguments } from '#cli/command-support.ts';
-import { parseSimulate } from './parse-command-line.ts';
+import { BadArgumentsError } from '#cli/command-support.ts';
+import { parseSimulateArgs } from './parse-command-line.ts';
 
 test('the defaults are sensible', async () => {
-  const { plan, harness, bug, checkers } = await parseSimulate([]);
+  const { plan, harness, bug, checkers } = await parseSimulateArgs([]);
   expect(harness.protocol.name).toBe('raft');
   expect(plan).toEqual({
     mode: null,
@@ -21,14 +21,14 @@ test('the defaults are sensible', async () => {
 
 test('switches are those of the protocol, by name', async () => {
   const on = 'tentative-execution,read-only';
-  const options = await parseSimulate(['--protocol', 'pbft', '--nodes', '4', '--switches', on]);
+  const options = await parseSimulateArgs(['--protocol', 'pbft', '--nodes', '4', '--switches', on]);
   expect(options.plan.switches).toEqual(on.split(','));
 });
 
 test('sizes are a list; seeds are a range or one number', async () => {
-  expect((await parseSimulate(['--nodes', '3,4,7'])).plan.nodes).toEqual([3, 4, 7]);
-  expect((await parseSimulate(['--seeds', '5..9'])).plan.seeds).toEqual([5, 9]);
-  expect((await parseSimulate(['--seeds', '24'])).plan.seeds).toEqual([24, 24]);
+  expect((await parseSimulateArgs(['--nodes', '3,4,7'])).plan.nodes).toEqual([3, 4, 7]);
+  expect((await parseSimulateArgs(['--seeds', '5..9'])).plan.seeds).toEqual([5, 9]);
+  expect((await parseSimulateArgs(['--seeds', '24'])).plan.seeds).toEqual([24, 24]);
 });
 
 test.each([
@@ -51,12 +51,12 @@ test.each([
   [['--seconds', '9'], '--seconds goes with --script'],
   [['--script', 'a.json', '--events', '9'], /--script.*cannot be used with.*--events/],
 ])('%j is refused with a sentence', async (args, named) => {
-  await expect(parseSimulate(args)).rejects.toThrow(BadArguments);
-  await expect(parseSimulate(args)).rejects.toThrow(named);
+  await expect(parseSimulateArgs(args)).rejects.toThrow(BadArgumentsError);
+  await expect(parseSimulateArgs(args)).rejects.toThrow(named);
 });
 
 test('the bug lab takes one bug or all', async () => {
   expect(await bugsToPlant({ only: ['log-not-compared'] })).toHaveLength(1);
   expect((await bugsToPlant({})).length).toBeGreaterThanOrEqual(196);
-  await expect(bugsToPlant({ only: ['x'] })).rejects.toThrow(BadArguments);
+  await expect(bugsToPlant({ only: ['x'] })).rejects.toThrow(BadArgumentsError);
 });

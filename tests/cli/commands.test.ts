@@ -11,7 +11,7 @@ import type { RecordedIncarnation } from '../protocols/fixtures/recordings.ts';
 import {
   savedRunFileOf,
   recordLikeTabs,
-  testRunLine,
+  testSavedRunHeader,
 } from '../runtime/replay/saved-run-fixtures.ts';
 import {
   endlessLoopEvent,
@@ -20,7 +20,7 @@ import {
   longPbftScript,
   scriptWithPast,
 } from '../runtime/budget/hostile-scripts.ts';
-import { isFullSize, bySuiteSize } from '../setup/size.ts';
+import { isFullSize, bySuiteSize } from '../setup/suite-size.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'budget-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -59,7 +59,7 @@ const hostileFiles: [keyof typeof entries, string, () => string | Uint8Array, st
   [
     'replay',
     'one huge line',
-    () => gzipSync(toJsonLine(testRunLine) + ' '.repeat(5e7)),
+    () => gzipSync(toJsonLine(testSavedRunHeader) + ' '.repeat(5e7)),
     'longer than 32 MiB',
   ],
   [

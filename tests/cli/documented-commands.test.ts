@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { expect, test } from 'vitest';
-import { filesAt, listFolder } from '#cli/setup/files.mjs';
+import { listFilesUnder, listFolder } from '#cli/setup/files.mjs';
 import { synodProgram } from '#cli/subcommands/index.ts';
 import { labProgram } from '../lab/subcommands.ts';
 
@@ -67,7 +67,7 @@ test.each([
 
 test('documents, sources and workflows name only scripts, subcommands and options that exist', () => {
   const folders = ['.ci', '.github', 'protocols', 'signaling', 'src', 'tests'];
-  const files = [...listFolder('.'), ...folders.flatMap(filesAt)]
+  const files = [...listFolder('.'), ...folders.flatMap(listFilesUnder)]
     .filter((path) =>
       /\.(md|ts|mjs|js|svelte|html|yml)$|(package\.json|Dockerfile|run)$/.test(path),
     )

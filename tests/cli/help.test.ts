@@ -7,7 +7,7 @@ import { synodProgram } from '#cli/subcommands/index.ts';
 import { labProgram } from '../lab/subcommands.ts';
 import { present } from '../setup/present.ts';
 import { importsReachableFrom } from '../setup/reachable-imports.ts';
-import { isFullSize, bySuiteSize } from '../setup/size.ts';
+import { isFullSize, bySuiteSize } from '../setup/suite-size.ts';
 
 const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as {
   scripts: Record<string, string>;

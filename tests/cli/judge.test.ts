@@ -7,12 +7,12 @@ import type { JudgedFile } from '#cli/judging/judge-file.ts';
 import { parseCodeLink } from '#features/own-code/judge/code-link.ts';
 import { sampleSource } from '#protocols/own/sample.ts';
 import { present } from '../setup/present.ts';
-import { isFullSize } from '../setup/size.ts';
-import { parseSynod } from './parse-command-line.ts';
+import { isFullSize } from '../setup/suite-size.ts';
+import { parseSynodArgs } from './parse-command-line.ts';
 
 test('files and options may come in any order', async () => {
   const args = ['a.ts', '--stage', '2', 'b.ts', '--site', 'https://example.org/synod/#/code'];
-  expect(await parseSynod('judge', args)).toMatchObject({
+  expect(await parseSynodArgs('judge', args)).toMatchObject({
     operands: ['a.ts', 'b.ts'],
     options: { stage: 2, site: 'https://example.org/synod/' },
   });
@@ -24,7 +24,7 @@ test.each([
   [['a.ts', '--site', 'example.org'], '--site takes an address'],
   [['a.ts', '--jason'], 'Did you mean --json?'],
 ])('%j is refused', async (args, sentence) => {
-  await expect(parseSynod('judge', args)).rejects.toThrow(sentence);
+  await expect(parseSynodArgs('judge', args)).rejects.toThrow(sentence);
 });
 
 if (isFullSize) {

@@ -3,8 +3,8 @@ import { resolveSimulateArguments, type SimulateOptions } from '#cli/simulation/
 import { synodProgram } from '#cli/subcommands/index.ts';
 import { present } from '../setup/present.ts';
 
-/** @throws BadArguments */
-export async function parseSynod(name: string, args: readonly string[]) {
+/** @throws BadArgumentsError */
+export async function parseSynodArgs(name: string, args: readonly string[]) {
   const program = synodProgram();
   const command = present(program.commands.find((one) => one.name() === name));
   command.action(() => undefined);
@@ -12,8 +12,8 @@ export async function parseSynod(name: string, args: readonly string[]) {
   return { operands: command.args, options: command.opts() as unknown };
 }
 
-/** @throws BadArguments */
-export async function parseSimulate(args: readonly string[]) {
-  const { options } = await parseSynod('simulate', args);
+/** @throws BadArgumentsError */
+export async function parseSimulateArgs(args: readonly string[]) {
+  const { options } = await parseSynodArgs('simulate', args);
   return resolveSimulateArguments(options as SimulateOptions);
 }

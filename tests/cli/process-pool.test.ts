@@ -4,7 +4,7 @@ import { resolveSimulateArguments, type SimulateOptions } from '#cli/simulation/
 import { runCampaign } from '#runtime/simulator/campaign.ts';
 import { runCampaignInProcesses, runInProcessPool } from '#cli/simulation/process-pool.ts';
 import { present } from '../setup/present.ts';
-import { isFullSize } from '../setup/size.ts';
+import { isFullSize } from '../setup/suite-size.ts';
 
 if (isFullSize) {
   test('two processes that share the seeds give the same sums and failures as one', async () => {

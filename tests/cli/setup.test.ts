@@ -7,9 +7,13 @@ import { brotliDecompressSync, gunzipSync } from 'node:zlib';
 import { satisfies, subset } from 'semver';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { compressFolder } from '#cli/setup/compress.mjs';
-import { filesAt } from '#cli/setup/files.mjs';
+import { listFilesUnder } from '#cli/setup/files.mjs';
 import { nodeVersionProblem } from '#cli/setup/node-version.mjs';
-import { installationFor, recordInstalledFiles, type Purpose } from '#cli/setup/packages.mjs';
+import {
+  npmInstallPlanFor,
+  recordInstalledPackageFiles,
+  type Purpose,
+} from '#cli/setup/packages.mjs';
 import { nonEmpty } from '../setup/present.ts';
 
 let project: string;
@@ -80,10 +84,10 @@ describe('node_modules', () => {
       write(`node_modules/${name}/package.json`, '{ "version": "1.0.0" }');
       write(`node_modules/${name}/dist/index.js`);
     }
-    recordInstalledFiles(project);
+    recordInstalledPackageFiles(project);
   }
   const commandFor = (purpose: Purpose, system = linux) =>
-    installationFor(project, purpose, system)?.args.join(' ') ?? 'nothing';
+    npmInstallPlanFor(project, purpose, system)?.args.join(' ') ?? 'nothing';
 
   beforeEach(() => write('package-lock.json', JSON.stringify({ packages })));
 
@@ -124,7 +128,9 @@ test('Git gives every system the same line ends', () => {
 
 test('a listing has forward slashes, a fixed order and no hidden files', () => {
   for (const path of ['b/z.ts', 'b/.DS_Store', 'b/Y.ts', 'a.ts']) write(path);
-  expect(filesAt(project)).toEqual(['a.ts', 'b/Y.ts', 'b/z.ts'].map((one) => `${project}/${one}`));
+  expect(listFilesUnder(project)).toEqual(
+    ['a.ts', 'b/Y.ts', 'b/z.ts'].map((one) => `${project}/${one}`),
+  );
 });
 
 test('both compressions keep the text and leave pictures alone, and a release is smaller', async () => {
@@ -137,5 +143,5 @@ test('both compressions keep the text and leave pictures alone, and a release is
   expect(read('app/a.js.br').length).toBeLessThan(quick.length);
   const unpacked = [quick, read('index.html.br')].map((bytes) => brotliDecompressSync(bytes));
   expect([...unpacked, gunzipSync(read('app/a.js.gz'))].map(String)).toEqual([text, text, text]);
-  expect(filesAt(project)).toHaveLength(7);
+  expect(listFilesUnder(project)).toHaveLength(7);
 });

@@ -4,7 +4,7 @@
  */
 import {
   controlButton,
-  crashedLabels,
+  crashedReplicaButtonLabels,
   expectControlsVisible,
   setClockRate,
 } from './helpers/controls.ts';
@@ -13,7 +13,7 @@ import { expect, test } from './helpers/fixtures.ts';
 import {
   expectFaultBudget,
   expectConvicted,
-  forensicsOf,
+  forensicsViewOf,
   startLying,
   sendPut,
   savedStatements,
@@ -23,20 +23,20 @@ import {
 import {
   tabAt,
   joinLate,
-  commandLine,
+  commandOutcomeLine,
   cutOff,
-  expectDone,
+  expectCommandDone,
   press,
   sendCommand,
-  storedValue,
+  storedValueCell,
   waitCommitted,
   waitForLeader,
   tabsExcept,
   writeKey,
   type NamedTab,
 } from './helpers/room.ts';
-import { expectNodeStatus, memberId, quorumLine } from './helpers/screen.ts';
-import { isFullSize } from '../setup/size.ts';
+import { expectNodeStatus, readMemberId, quorumLine } from './helpers/screen.ts';
+import { isFullSize } from '../setup/suite-size.ts';
 
 // Each worker opens one room, for half of the tests.
 test.describe.configure({ mode: 'parallel' });
@@ -66,8 +66,8 @@ for (const { protocol, profile, leaderOf } of [
       const during = `put during = ${protocol}`;
       await sendCommand(tabAt(rest, 0).page, during);
       for (const { page } of rest) await expectNodeStatus(page, crashed.name, /^crashed/);
-      if (isFullSize) await expectControlsVisible(crashed.page, crashedLabels);
-      await expectDone(tabAt(rest, 0).page, during);
+      if (isFullSize) await expectControlsVisible(crashed.page, crashedReplicaButtonLabels);
+      await expectCommandDone(tabAt(rest, 0).page, during);
       await waitCommitted(rest, 'during', protocol);
 
       await press(controlButton(crashed.page, 'Restart from its disk'));
@@ -91,12 +91,12 @@ for (const { protocol, profile, leaderOf } of [
       await writeKey(tabAt(majority, 0).page, 'majority', 'three');
       await waitCommitted(majority, 'majority', 'three');
       await expect(quorumLine(old.page)).toContainText(/cannot (commit|decide)/);
-      await expect(commandLine(old.page, lone)).toContainText('waiting');
-      for (const { page } of tabs) await expect(storedValue(page, 'minority')).toHaveCount(0);
-      await expect(storedValue(old.page, 'majority')).toHaveCount(0);
+      await expect(commandOutcomeLine(old.page, lone)).toContainText('waiting');
+      for (const { page } of tabs) await expect(storedValueCell(page, 'minority')).toHaveCount(0);
+      await expect(storedValueCell(old.page, 'majority')).toHaveCount(0);
 
       await press(controlButton(old.page, 'Heal'));
-      await expectDone(old.page, lone);
+      await expectCommandDone(old.page, lone);
       await waitCommitted(tabs, 'minority', protocol);
       await waitCommitted(tabs, 'majority', 'three');
       await expectConvicted(tabs, []);
@@ -118,7 +118,7 @@ test('[RB5] raft: a leader sends two different logs, and the stores differ', tag
   await sendCommand(other.page, 'put colour = plum');
   await waitCommitted([liar, other], 'colour', 'plum');
   await waitCommitted([victim], 'lie', 'lie');
-  await expect(storedValue(victim.page, 'colour')).toHaveCount(0);
+  await expect(storedValueCell(victim.page, 'colour')).toHaveCount(0);
   // Raft signs nothing, so nothing proves the lie.
   await expectConvicted(followers, []);
 });
@@ -134,7 +134,7 @@ test('[HB1, E1] hotstuff: a leader makes two proposals, which convict it', tags,
   let turns = 0;
   const writeAndLook = async () => {
     await sendPut(ana, 'turn', String(++turns));
-    return (await forensicsOf(ana.page)).convictions.filter(({ kind }) => kind === 'E1');
+    return (await forensicsViewOf(ana.page)).convictions.filter(({ kind }) => kind === 'E1');
   };
   await expect
     .poll(writeAndLook, { timeout: 90_000, intervals: [500] })
@@ -161,7 +161,7 @@ test(
     await expectFaultBudget(rest, '1 of f = 1 declared');
     await sendCommand(ben.page, 'put despite = the lie');
     await expectConvicted(rest, [ana.name]);
-    const [first] = (await forensicsOf(ben.page)).convictions;
+    const [first] = (await forensicsViewOf(ben.page)).convictions;
     expect(first).toMatchObject({ name: ana.name, kind: 'E1' });
     expect(first?.statements).toHaveLength(2);
     const caught = ben.page.getByRole('list', { name: 'Convictions' });
@@ -172,7 +172,7 @@ test(
     await setClockRate(rest, 1);
     const told = ana.page.getByRole('list', { name: 'Lies told' });
     await expect(told).toContainText('should have sent PRE-PREPARE: view 0');
-    await expectDone(ben.page, 'put despite = the lie');
+    await expectCommandDone(ben.page, 'put despite = the lie');
     await waitCommitted(rest, 'despite', 'the lie');
     await press(controlButton(ana.page, 'Stop lying'));
     await expectFaultBudget(rest, '0 of f = 1 declared');
@@ -187,7 +187,7 @@ test(
     // Nobody can send Ben a vote again, so those that he exports after the restart come from his disk.
     for (const label of ['Cut', 'Crash', 'Restart from its disk'])
       await press(controlButton(ben.page, label));
-    const own = await memberId(ben.page);
+    const own = await readMemberId(ben.page);
     const kindsOfOthers = async () =>
       (await savedStatements(ben.page)).flatMap(({ signer, body }) =>
         signer === own ? [] : body.kind,

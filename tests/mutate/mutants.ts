@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { Instrumenter } from '@stryker-mutator/instrumenter';
 import { readSource } from './subjects.ts';
-import { isWording, type SyntaxPath } from './wording.ts';
+import { isWordingNode, type SyntaxPath } from './ignored-wording.ts';
 
 interface Position {
   /** Both count from 0. */
@@ -34,7 +34,7 @@ function instrument(
 ) {
   const silent = { debug() {}, info() {}, warn() {}, isDebugEnabled: () => false };
   const wording = {
-    shouldIgnore: (path: unknown) => (isWording(path as SyntaxPath) ? 'wording' : undefined),
+    shouldIgnore: (path: unknown) => (isWordingNode(path as SyntaxPath) ? 'wording' : undefined),
   };
   return new Instrumenter(silent as never).instrument(
     files.map((name) => ({ name, content: read(name), mutate: rangesOf(name) })),

@@ -4,7 +4,7 @@ import { mutantsIn, sampleMutants } from './mutants.ts';
 import { allMutationSubjects, type MutationSubject } from './subjects.ts';
 import { BaselineFailure, testMutants } from './test-mutants.ts';
 import { present } from '../setup/present.ts';
-import { isFullSize } from '../setup/size.ts';
+import { isFullSize } from '../setup/suite-size.ts';
 
 const example: MutationSubject = {
   name: 'example',

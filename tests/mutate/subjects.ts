@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { filesAt } from '#cli/setup/files.mjs';
+import { listFilesUnder } from '#cli/setup/files.mjs';
 import { protocolNames } from '#protocols/registry.ts';
 
 export const repositoryRoot = fileURLToPath(new URL('../..', import.meta.url));
@@ -28,7 +28,7 @@ export const readSource = (file: string): string =>
   readFileSync(join(repositoryRoot, file), 'utf8');
 
 function filesIn(folder: string): string[] {
-  return filesAt(folder)
+  return listFilesUnder(folder)
     .filter((path) => path.endsWith('.ts'))
     .sort();
 }

@@ -29,13 +29,13 @@ export interface TestRunRequest {
 }
 
 /** How often the place of each mutant was reached. */
-export type HitCounts = Readonly<Record<string, number>>;
+export type MutantHitCounts = Readonly<Record<string, number>>;
 
 export interface PassedTest {
   readonly id: string;
   readonly name: string;
   readonly cpuMs: number;
-  readonly hits: HitCounts;
+  readonly hits: MutantHitCounts;
 }
 
 export interface TestRunReport {
@@ -56,7 +56,10 @@ const stryker: {
   currentTestId?: string;
   hitCount?: number;
   hitLimit?: number | undefined;
-  readonly mutantCoverage: { readonly static: HitCounts; perTest: Record<string, HitCounts> };
+  readonly mutantCoverage: {
+    readonly static: MutantHitCounts;
+    perTest: Record<string, MutantHitCounts>;
+  };
 } = { mutantCoverage: { static: {}, perTest: {} } };
 Object.assign(globalThis, { __stryker__: stryker });
 
@@ -150,7 +153,7 @@ const config = {
 } as unknown as VitestRunner['config'];
 
 async function runTests({ file, tests, except, mutant }: TestRunRequest): Promise<TestRunReport> {
-  const hits: Record<string, HitCounts> = {};
+  const hits: Record<string, MutantHitCounts> = {};
   stryker.mutantCoverage.perTest = hits;
   stryker.activeMutant = mutant?.id;
   stryker.hitLimit = mutant?.hitsMax;

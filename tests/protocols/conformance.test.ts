@@ -24,7 +24,7 @@ import {
 import { arbitraryInputsOf, type ArbitraryInputs } from './fixtures/arbitrary-inputs.ts';
 import { signAll } from './pbft/statements.ts';
 import { nonEmpty } from '../setup/present.ts';
-import { bySuiteSize } from '../setup/size.ts';
+import { bySuiteSize } from '../setup/suite-size.ts';
 
 function eventsOf({ message, request, timers }: ArbitraryInputs): fc.Arbitrary<Event<unknown>[]> {
   const event: fc.Arbitrary<Event<unknown>> = fc.oneof(

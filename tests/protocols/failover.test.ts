@@ -6,7 +6,7 @@ import { type ProfileName, profiles } from '#protocols/shared/contract/timing.ts
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import type { ClientCall } from '#runtime/simulator/clients.ts';
 import { Simulation } from '#runtime/simulator/simulation.ts';
-import { injectInto, assertNoViolation, runUntil } from './fixtures/simulation-driver.ts';
+import { injectStep, assertNoViolation, runUntil } from './fixtures/simulation-driver.ts';
 import { harnessOf, logProtocols } from './fixtures/harnesses.ts';
 import { put } from './fixtures/ids.ts';
 
@@ -102,7 +102,7 @@ describe.each(['raft', 'multipaxos', 'vr', 'zab'] as const)('%s', (name) => {
         runUntil(simulation, room.now + Math.round(Math.abs(at) * electionTicksMin));
       const early = at < 0 ? room.askAll(what) : null;
       if (early) wait();
-      injectInto(simulation, faults[fault](old));
+      injectStep(simulation, faults[fault](old));
       if (!early) wait();
       const asked = early ?? room.askAll(what);
       room.untilNewLeaderCommits(old);
@@ -122,7 +122,7 @@ test.each(logProtocols.filter((name) => protocolNamed(name).signed))(
     const [usual = 0, least = 0] = [false, true].map((asksAll) => {
       const room = new Room(name, 4, 'wifi');
       const { clients } = room.simulation;
-      injectInto(room.simulation, faults.crash(0));
+      injectStep(room.simulation, faults.crash(0));
       const crashedAt = room.now;
       clients.ask(2, put('x', 'tea'));
       if (asksAll) clients.retry(2);

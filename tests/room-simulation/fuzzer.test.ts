@@ -2,12 +2,12 @@
 import { execFileSync } from 'node:child_process';
 import { afterEach, expect, test, vi } from 'vitest';
 import { roomProtocolNames } from '#protocols/registry.ts';
-import { BadArguments } from '#cli/command-support.ts';
-import { TabControls } from '#runtime/room/controls.ts';
+import { BadArgumentsError } from '#cli/command-support.ts';
+import { MemberReplicaControls } from '#runtime/room/member-replica-controls.ts';
 import { present } from '../setup/present.ts';
-import { isFullSize, bySuiteSize } from '../setup/size.ts';
-import { parsePlan, protocolOfSeed, formatPlan } from './fuzzer/plan.ts';
-import { playPlan, playSeed } from './fuzzer/play.ts';
+import { isFullSize, bySuiteSize } from '../setup/suite-size.ts';
+import { parseFuzzPlan, protocolOfSeed, formatFuzzPlan } from './fuzzer/plan.ts';
+import { playFuzzPlan, playFuzzSeed } from './fuzzer/play-plan.ts';
 import { shrinkPlan } from './fuzzer/shrink.ts';
 
 afterEach(() => vi.restoreAllMocks());
@@ -15,7 +15,7 @@ afterEach(() => vi.restoreAllMocks());
 test.each(bySuiteSize({ quick: [7, 9, 11], full: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12] }))(
   'the room of seed %i comes back after 16 careless acts',
   async (seed) => {
-    const { failure, happened } = await playSeed(seed, { acts: 16 });
+    const { failure, happened } = await playFuzzSeed(seed, { acts: 16 });
     expect(failure).toBeNull();
     expect(happened).toHaveLength(16);
   },
@@ -28,20 +28,20 @@ test('half of the seeds run Raft, PBFT and HotStuff, and the others the rest of 
 });
 
 test('the printed plan of a seed plays the same run again, and another seed plays another', async () => {
-  const run = await playSeed(7, { acts: 6 });
-  const again = await playPlan(parsePlan(formatPlan(run.plan)));
-  const other = await playPlan({ ...run.plan, seed: 8 });
+  const run = await playFuzzSeed(7, { acts: 6 });
+  const again = await playFuzzPlan(parseFuzzPlan(formatFuzzPlan(run.plan)));
+  const other = await playFuzzPlan({ ...run.plan, seed: 8 });
   expect(again.digest).toBe(run.digest);
   expect(other.digest).not.toBe(run.digest);
 });
 
 test('a room with bots, a hall and a lesson uses no real clock, timer, port or chance', async () => {
-  const plan = parsePlan(
+  const plan = parseFuzzPlan(
     '1 pbft wifi; Ana, Ben insecure isolated, bot, bot; write 1 0 500, reload 1 0 1000, hall 0 0 500, ' +
       'latecomer 0 0 2000, write in the hall 0 0 500, start a lesson 0 0 4000',
   );
   // Code that loads on demand may read the clock while it loads.
-  await playPlan(plan);
+  await playFuzzPlan(plan);
   const spies = [
     vi.spyOn(Date, 'now'),
     vi.spyOn(performance, 'now'),
@@ -59,7 +59,7 @@ test('a room with bots, a hall and a lesson uses no real clock, timer, port or c
       return 0;
     }) as never);
   }
-  const run = await playPlan(plan);
+  const run = await playFuzzPlan(plan);
   vi.restoreAllMocks();
   expect([...callers]).toEqual([]);
   expect([run.failure, run.plan.steps.length]).toEqual([null, 6]);
@@ -71,8 +71,8 @@ test.each([
   ['1 raft wifi; Ana; dance 0 0 0', 'not "dance"'],
   ['1 raft wifi; Ana; crash', 'A step is like'],
 ])('the plan “%s” gets a sentence', (text, words) => {
-  expect(() => parsePlan(text)).toThrow(BadArguments);
-  expect(() => parsePlan(text)).toThrow(words);
+  expect(() => parseFuzzPlan(text)).toThrow(BadArgumentsError);
+  expect(() => parseFuzzPlan(text)).toThrow(words);
 });
 
 if (isFullSize) {
@@ -92,13 +92,13 @@ if (isFullSize) {
       '--verbose',
     ];
     const printed = execFileSync(process.execPath, args, { encoding: 'utf8' });
-    expect(printed).toContain(`run ${(await playSeed(7, { acts: 8 })).digest}:`);
+    expect(printed).toContain(`run ${(await playFuzzSeed(7, { acts: 8 })).digest}:`);
   });
 
   test('a failure is shrunk to the act that causes it', async () => {
-    vi.spyOn(TabControls.prototype, 'followHeals').mockImplementation(() => undefined);
-    const failed = await playPlan(
-      parsePlan(
+    vi.spyOn(MemberReplicaControls.prototype, 'followHeals').mockImplementation(() => undefined);
+    const failed = await playFuzzPlan(
+      parseFuzzPlan(
         '1 raft wifi; Ana, Ben; write 0 0 50, slow disk 1 0 300 twice, clock 1 0 50, write 1 0 50',
       ),
     );

@@ -3,9 +3,9 @@ import type { HallGuest } from '#runtime/hall/guest.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import { parseFounderId } from '#ui/base/addresses/addresses.ts';
 import type { HallView } from '#features/workshop/lessons/public-view.ts';
-import type { TabLocation } from '#app/shell/tab-location.ts';
+import type { TabNavigationState } from '#app/shell/tab-navigation-state.ts';
 import type { RoomScreen } from '#app/room/room-screen.svelte.ts';
-import type { RoomView } from '#ui/screens/room/view.ts';
+import type { RoomView } from '#ui/screens/room/room-view.ts';
 import type { SimulatedBrowser } from './world/browser.ts';
 import type { SimulatedDevice } from './world/device.ts';
 import { SimulatedTab } from './world/tab.ts';
@@ -50,7 +50,7 @@ export class Person {
     return this.tab.view;
   }
 
-  get place(): TabLocation | null {
+  get place(): TabNavigationState | null {
     return this.tab.app?.place ?? null;
   }
 

@@ -6,7 +6,7 @@ import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-acti
 import type { CommandHistoryEntry } from '#ui/cluster/model/events/command-history.ts';
 import { Person } from './person.ts';
 import type { DeviceTraits } from './world/device.ts';
-import { roomsAddress } from './world/tab.ts';
+import { roomsPageHash } from './world/tab.ts';
 import { SimulatedWorld } from './world/world.ts';
 
 export const personNames = ['Ana', 'Ben', 'Cleo', 'Dan', 'Eva', 'Finn', 'Gus'];
@@ -39,7 +39,7 @@ export class SimulatedRoom {
   readonly people: Person[] = [];
   /** Called each time that people have looked at their screens. */
   onPoll: () => void = () => undefined;
-  #link = roomsAddress;
+  #link = roomsPageHash;
 
   private constructor(seed: number) {
     this.world = new SimulatedWorld(seed);

@@ -3,14 +3,14 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { diff } from '@blazediff/core';
 import { PNG } from 'pngjs';
-import { BadArguments, printLine, showProgress } from '#cli/command-support.ts';
+import { BadArgumentsError, printLine, showProgress } from '#cli/command-support.ts';
 import { listFolder } from '#cli/setup/files.mjs';
 
 /** From 0 to 1. The library's default would overlook a change between two of our greys. */
 const colourThreshold = 0.02;
 
 function picturesIn(folder: string): string[] {
-  if (!existsSync(folder)) throw new BadArguments(`There is no folder ${folder}.`);
+  if (!existsSync(folder)) throw new BadArgumentsError(`There is no folder ${folder}.`);
   return listFolder(resolve(folder)).filter((name) => name.endsWith('.png'));
 }
 
@@ -42,7 +42,11 @@ function comparePictures(beforeBytes: Buffer, afterBytes: Buffer, file: string):
 }
 
 /** Prints a line for each picture that differs or is in only one folder, and returns their number. */
-export function compareFolders(before: string, after: string, differences: string): number {
+export function compareScreenshotFolders(
+  before: string,
+  after: string,
+  differences: string,
+): number {
   const names = [...new Set([...picturesIn(before), ...picturesIn(after)])].sort();
   mkdirSync(differences, { recursive: true });
   const differenceOf = (name: string): string | null => {

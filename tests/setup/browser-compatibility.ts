@@ -3,7 +3,7 @@ import { createRequire } from 'node:module';
 import type { CompatData, CompatStatement, Identifier } from '@mdn/browser-compat-data/types';
 import ts from 'typescript';
 import { projectRoot } from '#cli/setup/files.mjs';
-import { nodesOf, type ParsedSource } from './sources.ts';
+import { syntaxNodesOf, type ParsedSource } from './parsed-sources.ts';
 
 const data = createRequire(import.meta.url)('@mdn/browser-compat-data') as CompatData;
 
@@ -16,7 +16,7 @@ export interface BrowserFeature {
   readonly compat: CompatStatement;
 }
 
-export interface FeatureUse extends BrowserFeature {
+export interface BrowserFeatureUse extends BrowserFeature {
   readonly path: string;
   readonly isFunction: boolean;
 }
@@ -31,7 +31,7 @@ export function firstSupportedVersion({ compat }: BrowserFeature, browser: Brows
 }
 
 /** Whether one of the browsers got the feature in `year` or later. */
-export const isAddedSince = (feature: BrowserFeature, year: number): boolean =>
+export const isFeatureAddedSince = (feature: BrowserFeature, year: number): boolean =>
   supportedBrowsers.some((browser) => {
     const release = data.browsers[browser].releases[firstSupportedVersion(feature, browser)];
     return parseInt(release?.release_date ?? '') >= year;
@@ -92,10 +92,10 @@ const isInType = (node: ts.Node): boolean =>
   ts.findAncestor(node, ts.isPartOfTypeNode) !== undefined;
 
 /** Each use of a global, or of a member of a built-in class. */
-export function builtInsIn(sources: readonly ParsedSource[]): FeatureUse[] {
+export function builtInUsesIn(sources: readonly ParsedSource[]): BrowserFeatureUse[] {
   const program = programOf(sources);
   const checker = program.getTypeChecker();
-  const usesAt = (node: ts.Node, path: string): FeatureUse[] => {
+  const usesAt = (node: ts.Node, path: string): BrowserFeatureUse[] => {
     if (!ts.isIdentifier(node)) return [];
     const declaration = checker.getSymbolAtLocation(node)?.declarations?.[0];
     if (!declaration || !program.isSourceFileDefaultLibrary(declaration.getSourceFile())) return [];
@@ -108,7 +108,7 @@ export function builtInsIn(sources: readonly ParsedSource[]): FeatureUse[] {
   return sources.flatMap(({ path }) => {
     const tree = program.getSourceFile(programPath(path));
     if (!tree) throw new Error(`TypeScript has not read ${path}.`);
-    return nodesOf(tree).flatMap((node) => usesAt(node, path));
+    return syntaxNodesOf(tree).flatMap((node) => usesAt(node, path));
   });
 }
 

@@ -1,9 +1,9 @@
-/** Firefox, controlled by Puppeteer, with the same methods as `WebKit`. */
+/** Firefox, controlled by Puppeteer, with the same methods as `WebKitSession`. */
 import puppeteer from 'puppeteer-core';
 import { findProgram } from './programs.mjs';
 
 /** A page of any engine. */
-export interface EnginePage {
+export interface BrowserEnginePage {
   /** Runs a function in it. */
   evaluate<A extends string[], T>(run: (...args: A) => T, ...args: A): Promise<Awaited<T>>;
   /** Presses keys; `\n` is Enter. */
@@ -15,7 +15,7 @@ export interface EnginePage {
 export const callExpressionOf = (run: unknown, args: readonly string[]): string =>
   `(${String(run)})(...${JSON.stringify(args)})`;
 
-export async function openFirefox(url: string): Promise<EnginePage> {
+export async function openFirefox(url: string): Promise<BrowserEnginePage> {
   const executablePath = findProgram('firefox') ?? '';
   const browser = await puppeteer.launch({ browser: 'firefox', executablePath });
   const page = await browser.newPage();

@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findProgram, missingPackages } from './programs.mjs';
-import { writeCertificate } from './certificate.ts';
+import { writeTlsCertificate } from './tls-certificate.ts';
 import { readHostingConfig, startExternalServer } from './external-server.ts';
 import { freePort, ServerProcess, type ServerEnv } from './server-process.ts';
 
@@ -29,7 +29,7 @@ export async function startHosting(settings: ServerEnv): Promise<HostedSite> {
   const port = await freePort();
   let ca = Buffer.alloc(0);
   const argumentsIn = (folder: string): string[] => {
-    ca = readFileSync(writeCertificate(folder).cert);
+    ca = readFileSync(writeTlsCertificate(folder).cert);
     const site = readHostingConfig('nginx.conf', {
       '127.0.0.1:3000': `127.0.0.1:${server.port}`,
       'listen 80;': `listen 127.0.0.1:${plainPort};`,

@@ -69,7 +69,7 @@ function ownAddress(): string | undefined {
 let networks = 0;
 
 /** Creates a network of `count` machines and this one; returns a string with the reason if that is impossible. */
-export function createNetwork(count: number): NamespaceNetwork | string {
+export function createNamespaceNetwork(count: number): NamespaceNetwork | string {
   const hostAddress = ownAddress();
   if (hostAddress === undefined) return 'this machine has no address on any network';
   // Linux limits the names of interfaces to 15 characters.

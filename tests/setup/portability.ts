@@ -1,18 +1,18 @@
 /** Checks that the code and its tests do not depend on one system, or on luck. */
 import ts from 'typescript';
-import { findingAt, nodesOf, type ParsedSource } from './sources.ts';
+import { findingAt, syntaxNodesOf, type ParsedSource } from './parsed-sources.ts';
 
 /** They need Linux for other reasons too. */
 const onlyLinux = /^tests\/stress\/|\.system\.test\.ts$/;
 
 const identifiers = ({ tree }: ParsedSource, name: RegExp): ts.Node[] =>
-  nodesOf(tree).filter((node) => ts.isIdentifier(node) && name.test(node.text));
+  syntaxNodesOf(tree).filter((node) => ts.isIdentifier(node) && name.test(node.text));
 
 /** macOS has only 127.0.0.1, not all of 127.0.0.0/8. */
 export function loopbackFindings(source: ParsedSource): string[] {
   if (!source.path.startsWith('tests/') || onlyLinux.test(source.path)) return [];
   const otherLoopback = /(^|\/\/)127\.(?!0\.0\.1\b)\d/;
-  return nodesOf(source.tree)
+  return syntaxNodesOf(source.tree)
     .filter((node) => ts.isStringLiteral(node) || ts.isTemplateHead(node))
     .filter(({ text }) => otherLoopback.test(text))
     .map((node) => findingAt(source, node, 'use fromAddress of tests/signaling/live-server.ts'));
@@ -42,7 +42,7 @@ export function filePathFindings(source: ParsedSource): string[] {
 }
 
 /** The sources of randomness that tests/setup/random does not seed. */
-export function unseededFindings(source: ParsedSource): string[] {
+export function unseededRandomFindings(source: ParsedSource): string[] {
   return identifiers(source, /^(randomUUID|randomFill(Sync)?|generateKey(Pair)?(Sync)?)$/)
     .filter(() => !/^tests\/(bench|stress|e2e)\//.test(source.path))
     .map((node) => findingAt(source, node, 'has no seed in tests; use getRandomValues'));

@@ -1,6 +1,6 @@
 /** Follows the imports of a file. */
 import { readFileSync } from 'node:fs';
-import { resolveImport } from './imports.ts';
+import { resolveImport } from './import-rules.ts';
 
 /** Static and dynamic imports of code. A parser would take seconds for these hundreds of files. */
 const imports =

@@ -1,6 +1,6 @@
 /** Checks that keep the code easy to read: nothing is squeezed, a name has one meaning, and comments say something. */
 import ts from 'typescript';
-import { findingAt, nodesOf, type ParsedSource } from './sources.ts';
+import { findingAt, syntaxNodesOf, type ParsedSource } from './parsed-sources.ts';
 
 /** `[a, b] = [b, a]` swaps two values, which separate assignments cannot do. */
 function isSwap(left: ts.ArrayLiteralExpression, right: ts.ArrayLiteralExpression): boolean {
@@ -23,8 +23,8 @@ function isSqueezed(node: ts.Node): boolean {
 }
 
 /** Fields, declarations and assignments that share a line only to be short. */
-export function squeezeFindings(source: ParsedSource): string[] {
-  return nodesOf(source.tree)
+export function crowdedLineFindings(source: ParsedSource): string[] {
+  return syntaxNodesOf(source.tree)
     .filter(isSqueezed)
     .map((node) => findingAt(source, node, 'squeezed'));
 }
@@ -112,7 +112,7 @@ export function handlerFindings(source: ParsedSource): string[] {
   if (!isProtocol(source.path)) return [];
   const needsCitation = !/\/(testing|checking)[/.]/.test(source.path);
   const findings: string[] = [];
-  for (const node of nodesOf(source.tree)) {
+  for (const node of syntaxNodesOf(source.tree)) {
     const handler = handlerAt(node);
     if (!handler) continue;
     const comment = ts.getJSDocCommentsAndTags(handler).at(-1)?.getText() ?? '';

@@ -1,5 +1,5 @@
 /** Checks that screens use the shared styles in src/lib/ui/base/kit/styles instead of values of their own. */
-import type { ParsedSource } from './sources.ts';
+import type { ParsedSource } from './parsed-sources.ts';
 
 const mediaFile = 'src/lib/ui/base/kit/styles/media.ts';
 

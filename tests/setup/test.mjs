@@ -18,7 +18,7 @@ import {
   runVitest,
 } from './runner/checks.mjs';
 import { helpText, parseOptions } from './runner/options.mjs';
-import { formatCounts, summaryOf } from './runner/results.mjs';
+import { formatCounts, formatRunSummary } from './runner/results.mjs';
 
 /** @typedef {import('./runner/options.mjs').Options} Options */
 /** @typedef {import('./runner/results.mjs').Result} Result */
@@ -124,7 +124,7 @@ async function main() {
     printStatus('"npm run test:all" has the slow tests too. See tests/README.md.');
   const missing = options.installsAll ? missingPackages(allProgramNames) : '';
   if (missing !== '') printStatus(`Some tests need these packages, which are missing: ${missing}.`);
-  console.log(`\n${summaryOf(results)}`);
+  console.log(`\n${formatRunSummary(results)}`);
   process.exitCode = results.some(({ failures }) => failures.length > 0) ? 1 : 0;
 }
 

@@ -1,6 +1,6 @@
 /** Style checks for all files. Each check takes one file and returns its violations with file and line. */
 import ts from 'typescript';
-import { findingAt, nodesOf, type ParsedSource } from './sources.ts';
+import { findingAt, syntaxNodesOf, type ParsedSource } from './parsed-sources.ts';
 
 /** Forbidden in protocols, which get time, random numbers and all input through events. */
 const impureGlobals = new Set([
@@ -42,7 +42,7 @@ const pureCode = /^protocols\/(?!.*\/protocol\.ts$)|^src\/lib\/features\/[^/]+\/
 export function purityFindings(source: ParsedSource): string[] {
   if (!pureCode.test(source.path)) return [];
   const findings: string[] = [];
-  for (const node of nodesOf(source.tree)) {
+  for (const node of syntaxNodesOf(source.tree)) {
     if (ts.isIdentifier(node) && impureGlobals.has(node.text) && isReference(node)) {
       findings.push(findingAt(source, node, node.text));
     } else if (node.kind === ts.SyntaxKind.AsyncKeyword || ts.isAwaitExpression(node)) {
@@ -59,7 +59,7 @@ export function webRtcFindings(source: ParsedSource): string[] {
   const { path } = source;
   if (path.startsWith('src/lib/runtime/mesh/') || !/^(src|protocols|signaling)\//.test(path))
     return [];
-  return nodesOf(source.tree)
+  return syntaxNodesOf(source.tree)
     .filter(
       (node) =>
         (ts.isIdentifier(node) && /^RTC(?!IceServer$)[A-Z]/.test(node.text)) ||
@@ -87,7 +87,7 @@ export function siteDataFindings(source: ParsedSource): string[] {
   const isUse = (node: ts.Identifier): boolean =>
     ts.isPropertyAccessExpression(node.parent) ||
     (isReference(node) && !ts.isTypeReferenceNode(node.parent));
-  return nodesOf(tree)
+  return syntaxNodesOf(tree)
     .filter((node) => ts.isIdentifier(node) && siteData.test(node.text) && isUse(node))
     .map((node) => findingAt(source, node, node.getText(tree)));
 }
@@ -119,7 +119,7 @@ const platformCalls =
 export function platformFindings(source: ParsedSource): string[] {
   const { path, tree } = source;
   if (!roomCode.some((pattern) => pattern.test(path)) || mayUseGlobals.includes(path)) return [];
-  return nodesOf(tree)
+  return syntaxNodesOf(tree)
     .filter((node) => ts.isCallExpression(node) || ts.isNewExpression(node))
     .filter(({ expression }) => platformCalls.test(expression.getText(tree)))
     .map((node) =>
@@ -133,7 +133,7 @@ export function workerFindings(source: ParsedSource): string[] {
   if (!path.startsWith('src/lib/')) return [];
   const isWatched = ({ parent }: ts.Node): boolean =>
     ts.isCallExpression(parent) && parent.expression.getText(tree) === 'watchLoading';
-  return nodesOf(tree)
+  return syntaxNodesOf(tree)
     .filter((node) => ts.isNewExpression(node) && node.expression.getText(tree) === 'Worker')
     .filter((node) => !isWatched(node))
     .map((node) => findingAt(source, node, 'write watchLoading(new Worker(…))'));
@@ -173,7 +173,7 @@ export function evictionFindings({ path, text }: ParsedSource): string[] {
 }
 
 /** Maximum lines per file. Files of protocols and tests may be longer, because each covers one topic as a whole. */
-export const linesMax = { '.svelte': 300, whole: 650, other: 500 } as const;
+export const fileLinesMax = { '.svelte': 300, whole: 650, other: 500 } as const;
 
 export function lengthFindings({ path, text }: ParsedSource): string[] {
   const lines = text.split('\n').length - 1;
@@ -182,7 +182,7 @@ export function lengthFindings({ path, text }: ParsedSource): string[] {
     : /^(protocols|tests)\//.test(path)
       ? 'whole'
       : 'other';
-  const max = linesMax[kind];
+  const max = fileLinesMax[kind];
   return lines > max ? [`${path} has ${lines} lines, the limit is ${max}`] : [];
 }
 
@@ -190,7 +190,7 @@ const runners = new Set(['it', 'test', 'describe', 'suite']);
 
 /** Disabled tests. A test may only be skipped at run time, on a condition. */
 export function disabledTestFindings(source: ParsedSource): string[] {
-  return nodesOf(source.tree)
+  return syntaxNodesOf(source.tree)
     .filter(isPutAside)
     .map((node) => findingAt(source, node, 'put aside'));
 }

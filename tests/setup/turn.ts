@@ -18,7 +18,10 @@ export interface TurnServer {
 }
 
 /** @param allowedPeers private addresses that it may relay to all the same */
-export async function startTurn(address: string, allowedPeers: string[] = []): Promise<TurnServer> {
+export async function startTurnServer(
+  address: string,
+  allowedPeers: string[] = [],
+): Promise<TurnServer> {
   const port = await freePort();
   const argumentsIn = (folder: string): string[] => {
     const lines = [

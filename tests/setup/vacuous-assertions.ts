@@ -3,7 +3,7 @@
  * `strict-matchers.ts` and Vitest's `requireAssertions` find more of them while the tests run.
  */
 import ts from 'typescript';
-import { findingAt, nodesOf, type ParsedSource } from './sources.ts';
+import { findingAt, syntaxNodesOf, type ParsedSource } from './parsed-sources.ts';
 
 /** `expect(subject).not.matcher(expected)`, taken apart. */
 interface Assertion {
@@ -29,10 +29,10 @@ function assertionAt(call: ts.Node): Assertion | null {
 }
 
 const nodesOfTests = ({ path, tree }: ParsedSource): readonly ts.Node[] =>
-  path.startsWith('tests/') ? nodesOf(tree) : [];
+  path.startsWith('tests/') ? syntaxNodesOf(tree) : [];
 const assertionsAmong = (nodes: readonly ts.Node[]): Assertion[] =>
   nodes.flatMap((node) => assertionAt(node) ?? []);
-const asserts = (node: ts.Node): boolean => assertionsAmong(nodesOf(node)).length > 0;
+const asserts = (node: ts.Node): boolean => assertionsAmong(syntaxNodesOf(node)).length > 0;
 const isCallOf = (node: ts.Node, name: string): boolean =>
   ts.isCallExpression(node) && node.expression.getText() === name;
 
@@ -145,7 +145,7 @@ export function conditionalAssertionFindings(source: ParsedSource): string[] {
   if (hasRealTabs(source)) return [];
   return inBodiesOfTests(nodesOfTests(source).filter(ts.isIfStatement))
     .filter(({ thenStatement, elseStatement }) => !elseStatement && asserts(thenStatement))
-    .filter(({ thenStatement }) => !nodesOf(thenStatement).some(ts.isReturnStatement))
+    .filter(({ thenStatement }) => !syntaxNodesOf(thenStatement).some(ts.isReturnStatement))
     .map((node) =>
       findingAt(source, node, 'checks nothing if the condition never holds: check both cases'),
     );
@@ -162,7 +162,7 @@ export function idleRunFindings(source: ParsedSource): string[] {
   return nodesOfTests(source)
     .filter(isBodyOfTest)
     .filter((body) => {
-      const nodes = nodesOf(body);
+      const nodes = syntaxNodesOf(body);
       const assertions = assertionsAmong(nodes);
       return assertions.length > 0 && assertions.every(saysNoViolation) && !nodes.some(checksMore);
     })

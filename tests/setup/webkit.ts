@@ -4,7 +4,7 @@
  */
 import { spawn } from 'node:child_process';
 import { findProgram, missingPackages } from './programs.mjs';
-import { stopProcess, openDisplay } from './display.ts';
+import { stopProcess, openVirtualDisplay } from './virtual-display.ts';
 import { freePort } from './server-process.ts';
 
 /** The missing packages; empty if all are installed. */
@@ -35,15 +35,15 @@ async function ask<T>(address: string, method: string, body?: object): Promise<T
   return value;
 }
 
-export class WebKit {
+export class WebKitSession {
   private constructor(
     /** The session's address. */
     private readonly session: string,
     readonly close: () => Promise<void>,
   ) {}
 
-  static async open(url: string): Promise<WebKit> {
-    const display = await openDisplay();
+  static async open(url: string): Promise<WebKitSession> {
+    const display = await openVirtualDisplay();
     const port = await freePort();
     const options = { env: display.env, stdio: 'ignore' } as const;
     const driver = spawn(findProgram('webkit') ?? '', [`--port=${port}`], options);
@@ -53,7 +53,7 @@ export class WebKit {
       capabilities,
     });
     const session = `${address}/session/${sessionId}`;
-    const webKit = new WebKit(session, async () => {
+    const webKit = new WebKitSession(session, async () => {
       // After a crash, there is no session left.
       await ask(session, 'DELETE').catch(() => undefined);
       await stopProcess(driver);

@@ -1,6 +1,6 @@
 /** Who waits when a budget is empty, by a manual clock. */
 import { beforeEach, expect, test } from 'vitest';
-import { ServerBudgets, workCosts, type SocketMeter } from '#signaling/server/budgets.ts';
+import { ServerBudgets, workCostsInBytes, type SocketMeter } from '#signaling/server/budgets.ts';
 import { signalingLimits } from '#signaling/rules/messages.ts';
 import { signalingRates } from '#signaling/rules/token-bucket.ts';
 
@@ -36,7 +36,7 @@ function flood(meters: readonly SocketMeter[], seconds: number): number {
 }
 
 function waitAfterFrame(meter: SocketMeter): number {
-  meter.charge(workCosts.frame);
+  meter.charge(workCostsInBytes.frame);
   return meter.takeWaitMs();
 }
 
@@ -83,7 +83,7 @@ test('[T8] many addresses together are held to the budget of the server, and a q
 test('[T8] 64 people behind one address may each relay 150 small frames a second for ever', () => {
   const hall = many(64, (i) => member('hall', 'A', `person ${i}`));
   for (; now < 60_000; now += 100) {
-    for (const meter of hall) meter.charge(15 * (workCosts.frame + 300));
+    for (const meter of hall) meter.charge(15 * (workCostsInBytes.frame + 300));
   }
   expect(budgets.waits).toEqual(new Map());
 });
@@ -91,7 +91,7 @@ test('[T8] 64 people behind one address may each relay 150 small frames a second
 /** A guest who has paid for its connection and its signature. */
 function guest(address: string, name: string): SocketMeter {
   const meter = budgets.open(address);
-  meter.charge(workCosts.text + workCosts.signature);
+  meter.charge(workCostsInBytes.text + workCostsInBytes.signature);
   meter.enterHall('A', name);
   return meter;
 }
@@ -129,7 +129,7 @@ test('[T8] a facilitator may answer every guest of a full hall twice a second fo
   for (; now < 30_000; now += 500) {
     for (let i = 0; i < signalingLimits.hallGuestsMax; i += 1) {
       ana.refundAnswer(1_000);
-      ana.charge(1_000 + workCosts.frame);
+      ana.charge(1_000 + workCostsInBytes.frame);
     }
   }
   expect(budgets.waits).toEqual(new Map());

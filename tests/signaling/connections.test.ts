@@ -10,9 +10,9 @@ import { afterEach, describe, expect, test } from 'vitest';
 import {
   clientAddressOf,
   isPrivateRequest,
-  noProxy,
+  trustNoProxy,
   parseProxies,
-  type IsProxy,
+  type ProxyPredicate,
 } from '#signaling/network/client-address.ts';
 import {
   connectionLimits,
@@ -23,7 +23,7 @@ import { createSiteHandler } from '#signaling/network/site.ts';
 import { parseServerOptions } from '#signaling/options.ts';
 import { ServerProcess } from '../setup/server-process.ts';
 import { TestTab } from './live-server.ts';
-import { isFullSize } from '../setup/size.ts';
+import { isFullSize } from '../setup/suite-size.ts';
 
 const undo: (() => unknown)[] = [];
 afterEach(async () => {
@@ -32,7 +32,7 @@ afterEach(async () => {
 
 async function listening(answer: RequestListener): Promise<{ server: Server; port: number }> {
   const server = createServer(httpServerOptions);
-  serveWithRateLimit(server, noProxy, answer);
+  serveWithRateLimit(server, trustNoProxy, answer);
   await once(server.listen(0, '127.0.0.1'), 'listening');
   undo.push(() => server.close().closeAllConnections());
   return { server, port: (server.address() as AddressInfo).port };
@@ -122,12 +122,12 @@ describe('addresses', () => {
       socket: { remoteAddress },
       headers: { 'x-forwarded-for': forwarded },
     }) as unknown as IncomingMessage;
-  const proxies = (text: string) => parseProxies(text) as IsProxy;
+  const proxies = (text: string) => parseProxies(text) as ProxyPredicate;
 
   test('[T8] only a proxy can name a client, and only in the entry that it added', () => {
     const forwarded = '6.6.6.6, 192.0.2.7';
     expect(clientAddressOf(from('::ffff:127.0.0.1', forwarded), proxies(''))).toBe('192.0.2.7');
-    expect(clientAddressOf(from('127.0.0.1', forwarded), noProxy)).toBe('127.0.0.1');
+    expect(clientAddressOf(from('127.0.0.1', forwarded), trustNoProxy)).toBe('127.0.0.1');
     expect(clientAddressOf(from('198.51.100.1', forwarded), proxies(''))).toBe('198.51.100.1');
     expect(clientAddressOf(from('10.0.3.4', forwarded), proxies('10.0.0.0/16, ::1'))).toBe(
       '192.0.2.7',

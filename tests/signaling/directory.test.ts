@@ -1,21 +1,26 @@
 /** The rules of the rooms, with neither sockets nor a clock. */
 import { describe, expect, test } from 'vitest';
 import {
-  createDirectory,
-  emptyRoomMs,
+  createRoomDirectory,
+  emptyRoomKeptMs,
   expireRooms,
   roomToEvict,
   findRoom,
   roomsPerCodeMax,
   roomsWithCode,
-  stepDirectory,
+  stepRoomDirectory,
   type DirectoryEvent,
   type RoomDirectory,
 } from '#signaling/rules/directory.ts';
 import { signalingLimits, type PresentMember } from '#signaling/rules/messages.ts';
 import { signalingRates } from '#signaling/rules/token-bucket.ts';
 import { knownNamesMax } from '#signaling/rules/room-state.ts';
-import { testIdentity, signedPolicyOf, keylessMember, type PolicyTerms } from './test-identity.ts';
+import {
+  testIdentity,
+  signedPolicyOf,
+  keylessMember,
+  type TestPolicyOptions,
+} from './test-identity.ts';
 import { nonEmpty } from '../setup/present.ts';
 
 const code = '234567';
@@ -34,10 +39,10 @@ type Part<E> = E extends DirectoryEvent
 function act(directory: RoomDirectory, event: Part<DirectoryEvent>, now = 0) {
   const usual = { ...name, at: now, version: '1', wiped: false, policy: null };
   const whole = { ...usual, ...event, connection: String(event.connection) } as DirectoryEvent;
-  return stepDirectory(directory, whole, now).map((item) => ({ ...item, to: Number(item.to) }));
+  return stepRoomDirectory(directory, whole, now).map((item) => ({ ...item, to: Number(item.to) }));
 }
 
-function open(directory: RoomDirectory = createDirectory()): RoomDirectory {
+function open(directory: RoomDirectory = createRoomDirectory()): RoomDirectory {
   act(directory, { type: 'create', connection: 1, member: ana });
   return directory;
 }
@@ -48,7 +53,7 @@ const join = (directory: RoomDirectory, connection: number, member: PresentMembe
 const resume = (directory: RoomDirectory, connection: number, member: PresentMember) =>
   act(directory, { type: 'resume', connection, member, policy: signedPolicyOf(code, founder) });
 
-const policy = (directory: RoomDirectory, terms: PolicyTerms) =>
+const policy = (directory: RoomDirectory, terms: TestPolicyOptions) =>
   act(directory, { type: 'policy', connection: 1, policy: signedPolicyOf(code, founder, terms) });
 
 /** Ana's room, and 63 others on the connections 2 to 64. */
@@ -77,7 +82,7 @@ const joined = (members: PresentMember[]) => ({ type: 'joined', ...name, members
 
 describe('entering', () => {
   test('the member that opens a room is its founder', () => {
-    const directory = createDirectory();
+    const directory = createRoomDirectory();
     const outgoing = act(directory, { type: 'create', connection: 1, member: ana, code }, 0);
     expect(outgoing).toEqual([{ to: 1, message: joined([ana]) }]);
   });
@@ -90,7 +95,7 @@ describe('entering', () => {
   });
 
   test('a code that names no room is refused', () => {
-    expect(join(createDirectory(), 2, ben)).toEqual(refusal(2, 'no-such-room'));
+    expect(join(createRoomDirectory(), 2, ben)).toEqual(refusal(2, 'no-such-room'));
   });
 
   test('a name is taken whatever its case, its width or its spaces', () => {
@@ -165,7 +170,7 @@ describe('coming back', () => {
   });
 
   test('[T2] after a restart nobody is locked out by somebody who took their name first', () => {
-    const directory = createDirectory();
+    const directory = createRoomDirectory();
     resume(directory, 2, keylessMember('Ben'));
     resume(directory, 3, ben);
     expect(isPresent(directory, ben)).toBe(true);
@@ -174,15 +179,15 @@ describe('coming back', () => {
   test('an empty room is kept for thirty minutes', () => {
     const directory = open();
     act(directory, { type: 'disconnect', connection: 1 }, 1_000);
-    expireRooms(directory, 1_000 + emptyRoomMs - 1);
+    expireRooms(directory, 1_000 + emptyRoomKeptMs - 1);
     expect(directory.rooms.size).toBe(1);
-    expireRooms(directory, 1_000 + emptyRoomMs);
+    expireRooms(directory, 1_000 + emptyRoomKeptMs);
     expect(directory.rooms.size).toBe(0);
   });
 
   test('a room with somebody in it never expires', () => {
     const directory = open();
-    expireRooms(directory, 100 * emptyRoomMs);
+    expireRooms(directory, 100 * emptyRoomKeptMs);
     expect(directory.rooms.size).toBe(1);
   });
 });
@@ -295,7 +300,7 @@ describe('what nobody sees', () => {
       }
       return keys.map(({ id }) => findRoom(directory, { code, founder: id }) !== undefined);
     };
-    expect(survivingRooms(open())).toEqual(survivingRooms(createDirectory()));
+    expect(survivingRooms(open())).toEqual(survivingRooms(createRoomDirectory()));
   });
 });
 
@@ -359,7 +364,7 @@ describe('versions', () => {
   });
 
   test('a guest who is first at a restarted server does not set the version', () => {
-    const directory = createDirectory();
+    const directory = createRoomDirectory();
     enterWith(directory, 1, ben, 'false');
     enterWith(directory, 2, cy, '1');
     enterWith(directory, 3, ana, '1');

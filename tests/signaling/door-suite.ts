@@ -18,7 +18,7 @@ import {
   openRoomAcrossServers,
   openServerPair,
 } from './rooms-suite.ts';
-import { isFullSize } from '../setup/size.ts';
+import { isFullSize } from '../setup/suite-size.ts';
 
 const eve = testIdentity('Eve');
 const founder = ana.member.id;

@@ -1,6 +1,6 @@
 /** Floods against real sockets: of a stranger beside a room, and of a guest inside one. */
 import { expect, test } from 'vitest';
-import { signalingLimits, signalPath } from '#signaling/rules/messages.ts';
+import { signalingLimits, signalingSocketPath } from '#signaling/rules/messages.ts';
 import { outboxLimits } from '#signaling/network/outbox.ts';
 import { signalingRates } from '#signaling/rules/token-bucket.ts';
 import { nodePlatform } from '#signaling/server/platform.ts';
@@ -14,7 +14,7 @@ import {
   TestTab,
   type LiveServer,
 } from './live-server.ts';
-import { isFullSize } from '../setup/size.ts';
+import { isFullSize } from '../setup/suite-size.ts';
 
 export const ana = testIdentity('Ana');
 export const ben = testIdentity('Ben');
@@ -27,13 +27,13 @@ type Options = NonNullable<Parameters<typeof openLiveServer>[0]>;
 export type OpenServerPair = (options?: Options) => Promise<readonly [LiveServer, LiveServer]>;
 
 const servers: LiveServer[] = [];
-export const openTabs: TestTab[] = [];
-export const openFlooders: Flooder[] = [];
+export const trackedTabs: TestTab[] = [];
+export const trackedFlooders: Flooder[] = [];
 
 /** For `afterEach`. */
 export async function closeServersAndTabs(): Promise<void> {
-  for (const { socket } of openTabs.splice(0)) socket.terminate();
-  for (const { wire } of openFlooders.splice(0)) wire.resetAndDestroy();
+  for (const { socket } of trackedTabs.splice(0)) socket.terminate();
+  for (const { wire } of trackedFlooders.splice(0)) wire.resetAndDestroy();
   await Promise.all(servers.splice(0).map((server) => server.close()));
 }
 
@@ -44,11 +44,11 @@ export async function openTrackedServer(options: Options = {}): Promise<LiveServ
 }
 
 export const signalingUrlOf = ({ port }: LiveServer): string =>
-  `ws://127.0.0.1:${port}${signalPath}`;
+  `ws://127.0.0.1:${port}${signalingSocketPath}`;
 
 export async function connectTab(server: LiveServer): Promise<TestTab> {
   const tab = await TestTab.connect(signalingUrlOf(server));
-  openTabs.push(tab);
+  trackedTabs.push(tab);
   return tab;
 }
 
@@ -84,10 +84,10 @@ function floodsOfStrangers(openPair: OpenServerPair): void {
     const [one, two] = await openPair(behindProxy);
     const anas = await connectTab(one);
     const bens = await joinRoomAs(two, joinedRoomCode(await anas.create(ana)), ben);
-    while (openFlooders.length < 60)
-      openFlooders.push(await openFlooder(signalingUrlOf(one), strangerAddress));
+    while (trackedFlooders.length < 60)
+      trackedFlooders.push(await openFlooder(signalingUrlOf(one), strangerAddress));
     const framesEach = 16_000;
-    for (const { wire, frame } of openFlooders) wire.write(repeatFrame(frame, framesEach));
+    for (const { wire, frame } of trackedFlooders) wire.write(repeatFrame(frame, framesEach));
     const relayed = () => one.signaling.stats().relayedBytes / 17;
     for (let before = 0; before < 5_000; before = relayed()) {
       await nextTurn();
@@ -95,7 +95,7 @@ function floodsOfStrangers(openPair: OpenServerPair): void {
     }
     anas.socket.send(frameTo(ben));
     await bens.relayed(1);
-    expect(relayed()).toBeLessThan((openFlooders.length * framesEach) / 2);
+    expect(relayed()).toBeLessThan((trackedFlooders.length * framesEach) / 2);
   });
 }
 

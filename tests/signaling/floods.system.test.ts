@@ -1,7 +1,7 @@
 /** Floods against two processes that share their rooms over a real Redis. */
 import { afterAll, afterEach, beforeAll, describe, expect } from 'vitest';
 import { RedisBus } from '#signaling/cluster/redis-bus.ts';
-import { createLog } from '#signaling/server/log.ts';
+import { createServerLog } from '#signaling/server/log.ts';
 import { missingRedisPackages, RedisProcess } from '../setup/redis.ts';
 import {
   closeServersAndTabs,
@@ -21,7 +21,7 @@ describe.skipIf(missingRedisPackages !== '')(
       redis = await RedisProcess.start();
     });
     afterAll(() => redis.kill());
-    const log = createLog(() => undefined);
+    const log = createServerLog(() => undefined);
     const openPair: OpenServerPair = async (options) => {
       const openOne = () =>
         openTrackedServer({ ...options, bus: new RedisBus({ url: redis.url, log }) });

@@ -10,18 +10,18 @@ import {
   closeServersAndTabs,
   connectTab,
   joinRoomAs,
-  openFlooders,
+  trackedFlooders,
   floodSuite,
   readMetric,
   openTrackedServer,
   slowPollOptions,
   strangerAddress,
-  openTabs,
+  trackedTabs,
   signalingUrlOf,
   type OpenServerPair,
 } from './floods-suite.ts';
 import { behindProxy, joinedRoomCode } from './live-server.ts';
-import { isFullSize } from '../setup/size.ts';
+import { isFullSize } from '../setup/suite-size.ts';
 
 afterEach(closeServersAndTabs);
 
@@ -40,7 +40,7 @@ describe('sockets of one address', () => {
       platform: { ...nodePlatform, now: () => 0 },
     });
     const flooder = await openFlooder(signalingUrlOf(server), strangerAddress);
-    openFlooders.push(flooder);
+    trackedFlooders.push(flooder);
     flooder.wire.write(repeatFrame(Buffer.of(0x8a, 0x80, 0, 0, 0, 0), 30_000));
     await expect
       .poll(() => readMetric(server, 'waits_total{budget="member"}'), slowPollOptions)
@@ -61,7 +61,7 @@ describe('sockets of one address', () => {
       const flood =
         socketQuotaLimits.outsidePerAddressMax + signalingRates.evictionsPerAddress.burst;
       for (let i = 0; i < flood; i += 1) await connectTab(server);
-      await openTabs[1]?.ended();
+      await trackedTabs[1]?.ended();
       // In a flood, a newcomer may have to try twice.
       expect((await connectTab(server)).welcome).toEqual({ type: 'error', error: 'too-fast' });
       await joinRoomAs(server, code, ben);

@@ -4,7 +4,7 @@ import type { RoomBus } from '#signaling/cluster/bus.ts';
 import { signalingLimits, hallBroadcastId } from '#signaling/rules/messages.ts';
 import { signalingRates } from '#signaling/rules/token-bucket.ts';
 import { nodePlatform } from '#signaling/server/platform.ts';
-import { bySuiteSize } from '../setup/size.ts';
+import { bySuiteSize } from '../setup/suite-size.ts';
 import { testIdentity, signedPolicyOf } from './test-identity.ts';
 import type { TestTab } from './live-server.ts';
 import {

@@ -7,16 +7,21 @@ import {
 } from '#signaling/cluster/room-snapshots.ts';
 import { policyText, packShortIds } from '#signaling/rules/signed-policy.ts';
 import {
-  createDirectory,
+  createRoomDirectory,
   findRoom,
-  stepDirectory,
+  stepRoomDirectory,
   type DirectoryEvent,
 } from '#signaling/rules/directory.ts';
 import { signalingLimits, type PresentMember } from '#signaling/rules/messages.ts';
 import { isPolicySigned, verifyWithNoble } from '#signaling/rules/key-proof.ts';
 import type { RoomOutput } from '#signaling/rules/room-state.ts';
 import { present } from '../setup/present.ts';
-import { testIdentity, signedPolicyOf, keylessMember, type PolicyTerms } from './test-identity.ts';
+import {
+  testIdentity,
+  signedPolicyOf,
+  keylessMember,
+  type TestPolicyOptions,
+} from './test-identity.ts';
 
 const code = '234567';
 const founder = testIdentity('Ana');
@@ -32,15 +37,15 @@ const people = (...members: PresentMember[]) => members.map((member) => ({ membe
 
 /** Ana's room. A person's connection is `<process>.<name>`. */
 function open({ hasHalls = true, process = 'one' } = {}) {
-  const directory = createDirectory(1, { hasHalls });
+  const directory = createRoomDirectory(1, { hasHalls });
   let policies = 0;
   const act = (who: PresentMember, event: object): RoomOutput[] => {
     const usual = { ...name, at: 0, connection: `${process}.${who.name}` };
-    return stepDirectory(directory, { ...usual, ...event } as DirectoryEvent, 0);
+    return stepRoomDirectory(directory, { ...usual, ...event } as DirectoryEvent, 0);
   };
   const join = (member: PresentMember, more: object = {}) =>
     act(member, { type: 'join', member, version: '1', wiped: false, policy: null, ...more });
-  const policy = (terms: PolicyTerms) =>
+  const policy = (terms: TestPolicyOptions) =>
     act(ana, {
       type: 'policy',
       policy: signedPolicyOf(code, founder, { number: policies++, ...terms }),

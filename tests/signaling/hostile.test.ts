@@ -10,14 +10,14 @@ import {
   connectionLimits,
   httpServerOptions,
 } from '#signaling/network/connections.ts';
-import { noProxy } from '#signaling/network/client-address.ts';
+import { trustNoProxy } from '#signaling/network/client-address.ts';
 import { outboxLimits } from '#signaling/network/outbox.ts';
 import { parseOriginRule, type OriginRule } from '#signaling/network/origin.ts';
 import { nodePlatform } from '#signaling/server/platform.ts';
 import { testIdentity } from './test-identity.ts';
 import { joinedRoomCode, openLiveServer, TestTab, type LiveServer } from './live-server.ts';
 import { nonEmpty } from '../setup/present.ts';
-import { isFullSize } from '../setup/size.ts';
+import { isFullSize } from '../setup/suite-size.ts';
 
 const ana = testIdentity('Ana');
 const ben = testIdentity('Ben');
@@ -122,7 +122,7 @@ describe('slow clients', () => {
 
   test('[T8] one address has no more TCP connections than a hall needs, and idle ones keep nobody out', async () => {
     const server = createServer((_request, response) => response.end('ok'));
-    limitConnections(server, noProxy, 5);
+    limitConnections(server, trustNoProxy, 5);
     server.listen(0);
     await once(server, 'listening');
     const { port } = server.address() as AddressInfo;

@@ -14,11 +14,11 @@ import type { IceServers } from '#signaling/rules/messages.ts';
 import { turnServersFor, turnLimits } from '#signaling/network/ice.ts';
 import { socketQuotaLimits } from '#signaling/network/socket-quota.ts';
 import { createTlsServer } from '#signaling/network/tls.ts';
-import { missingOpenSslPackages, writeCertificate } from '../setup/certificate.ts';
+import { missingOpenSslPackages, writeTlsCertificate } from '../setup/tls-certificate.ts';
 import { missingHostingPackages, startHosting, type HostedSite } from '../setup/hosting.ts';
 import { readHostingConfig } from '../setup/external-server.ts';
 import { freePort, spawnServer } from '../setup/server-process.ts';
-import { startTurn, turnSecret, type TurnServer } from '../setup/turn.ts';
+import { startTurnServer, turnSecret, type TurnServer } from '../setup/turn.ts';
 import { testIdentity } from './test-identity.ts';
 import { joinedRoomCode, TestTab } from './live-server.ts';
 import { turnSuccessCode, TurnClient } from './turn-client.ts';
@@ -52,7 +52,7 @@ describe.skipIf(missingHostingPackages !== '')(
     let turn: TurnServer;
     let hosting: HostedSite;
     beforeAll(async () => {
-      turn = await startTurn('127.0.0.1');
+      turn = await startTurnServer('127.0.0.1');
       hosting = await startHosting(turn.settings);
     });
     afterAll(() => Promise.all([hosting.stop(), turn.stop()]));
@@ -163,7 +163,7 @@ describe.skipIf(missingOpenSslPackages !== '')(
     });
 
     test('serves https and wss, and is renewed on SIGHUP while its sockets stay open', async () => {
-      const { cert, key } = writeCertificate(folder);
+      const { cert, key } = writeTlsCertificate(folder);
       const port = await freePort();
       const { child, output } = spawnServer(['--port', `${port}`, '--cert', cert, '--key', key]);
       server = child;
@@ -183,7 +183,7 @@ describe.skipIf(missingOpenSslPackages !== '')(
       await waitForOutput('The old certificate stays in use.');
       expect((await ask(`${url}/health`, first)).status).toBe(200);
 
-      writeCertificate(folder);
+      writeTlsCertificate(folder);
       child.kill('SIGHUP');
       await waitForOutput('The certificate was read again.');
       joinedRoomCode(await (await connect(url, { ca: readFileSync(cert) })).join(code, ben));
@@ -191,9 +191,9 @@ describe.skipIf(missingOpenSslPackages !== '')(
     });
 
     test('that cannot be used is answered by a sentence that names the file', () => {
-      const { cert, key } = writeCertificate(folder);
+      const { cert, key } = writeTlsCertificate(folder);
       mkdirSync(join(folder, 'other'));
-      const other = writeCertificate(join(folder, 'other'));
+      const other = writeTlsCertificate(join(folder, 'other'));
       const problems = [
         [{ cert: 'missing.pem', key }, 'Cannot read the certificate missing.pem.'],
         [{ cert, key: folder }, `Cannot read the key ${folder}.`],

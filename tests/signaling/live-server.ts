@@ -7,8 +7,8 @@ import { WebSocket, type ClientOptions } from 'ws';
 import type { SignedPolicy } from '#signaling/rules/signed-policy.ts';
 import {
   relayHeaderBytes,
-  signalPath,
-  toTabSchema,
+  signalingSocketPath,
+  messageToTabSchema,
   type IceServers,
   type MessageToTab,
 } from '#signaling/rules/messages.ts';
@@ -37,7 +37,7 @@ export async function openLiveServer(
   await once(server, 'listening');
   const { port } = server.address() as AddressInfo;
   return {
-    url: `ws://localhost:${port}${signalPath}`,
+    url: `ws://localhost:${port}${signalingSocketPath}`,
     port,
     server,
     signaling,
@@ -81,7 +81,7 @@ export class TestTab {
   ) {
     socket.on('message', (data, isBinary) => {
       if (isBinary) this.#onFrame(data as Buffer);
-      else this.#onMessage(v.parse(toTabSchema, JSON.parse(String(data))));
+      else this.#onMessage(v.parse(messageToTabSchema, JSON.parse(String(data))));
       this.#wake?.();
     });
     socket.on('close', (code) => {

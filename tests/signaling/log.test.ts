@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { createLog, logLimits } from '#signaling/server/log.ts';
+import { createServerLog, logLimits } from '#signaling/server/log.ts';
 import { parseOriginRule, type OriginRule } from '#signaling/network/origin.ts';
 import { openLiveServer, TestTab } from './live-server.ts';
 import { nonEmpty } from '../setup/present.ts';
@@ -7,7 +7,7 @@ import { nonEmpty } from '../setup/present.ts';
 function openLog() {
   const clock = { now: 0 };
   const lines: string[] = [];
-  const log = createLog(
+  const log = createServerLog(
     (_level, sentence, fields) =>
       lines.push([sentence, ...Object.entries(fields).flat()].join(' ')),
     () => clock.now,

@@ -6,7 +6,7 @@ import { networkInterfaces } from 'node:os';
 import { afterEach, expect, test } from 'vitest';
 import { serverUrlsOf } from '#signaling/network/listen.ts';
 import { spawnServer, type ServerEnv } from '../setup/server-process.ts';
-import { isFullSize } from '../setup/size.ts';
+import { isFullSize } from '../setup/suite-size.ts';
 
 const running: ChildProcess[] = [];
 afterEach(() => {

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { connectedClientLimits } from '#signaling/server/connected-client.ts';
-import { parseToServer } from '#signaling/rules/inbound.ts';
+import { parseMessageToServer } from '#signaling/rules/parse-inbound.ts';
 import { socketCloseCodes, signalingErrors, signalingLimits } from '#signaling/rules/messages.ts';
 import { testIdentity } from './test-identity.ts';
 import { openLiveServer, TestTab, type LiveServer } from './live-server.ts';
@@ -15,9 +15,9 @@ const create = { type: 'create', member, proof, version: '1' };
 
 describe('parsing', () => {
   test('accepts what the schema allows, and normalizes the name', () => {
-    expect(parseToServer(JSON.stringify(linked))).toEqual(linked);
+    expect(parseMessageToServer(JSON.stringify(linked))).toEqual(linked);
     const wide = { ...create, member: { ...member, name: '  A\u202ena ' } };
-    expect(parseToServer(JSON.stringify(wide))).toEqual(create);
+    expect(parseMessageToServer(JSON.stringify(wide))).toEqual(create);
   });
 
   const strange: Record<string, string> = {
@@ -52,13 +52,13 @@ describe('parsing', () => {
     }),
   };
   test.each(Object.entries(strange))('refuses %s', (_name, text) => {
-    expect(parseToServer(text)).toBeNull();
+    expect(parseMessageToServer(text)).toBeNull();
   });
 
   test('never throws, whatever the text', () => {
     fc.assert(
       fc.property(fc.oneof(fc.string(), fc.json()), (text) => {
-        expect(() => parseToServer(text)).not.toThrow();
+        expect(() => parseMessageToServer(text)).not.toThrow();
       }),
       { numRuns: 500 },
     );
@@ -69,7 +69,9 @@ describe('parsing', () => {
     fc.assert(
       fc.property(fields, fc.jsonValue(), (field, value) => {
         const text = JSON.stringify(create).slice(0, -1);
-        const result = parseToServer(`${text},${JSON.stringify(field)}:${JSON.stringify(value)}}`);
+        const result = parseMessageToServer(
+          `${text},${JSON.stringify(field)}:${JSON.stringify(value)}}`,
+        );
         expect([null, create]).toContainEqual(result);
       }),
       { numRuns: 300 },

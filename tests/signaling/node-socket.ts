@@ -6,7 +6,7 @@ import {
 } from '#runtime/room/entry/signaling-connection.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
 
-export function overNodeSocket(
+export function nodeSocketOpener(
   url: string,
   made?: (socket: WebSocket) => void,
 ): OpenSignalingConnection {

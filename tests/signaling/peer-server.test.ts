@@ -17,7 +17,7 @@ import {
   TestTab,
   type LiveServer,
 } from './live-server.ts';
-import { isFullSize } from '../setup/size.ts';
+import { isFullSize } from '../setup/suite-size.ts';
 
 const patiently = { timeout: 15_000, interval: 10 };
 

@@ -1,7 +1,7 @@
 /** Which rooms a server gives up, over real sockets. */
 import { afterEach, expect, test } from 'vitest';
 import { MemoryBusHub } from '#signaling/cluster/bus.ts';
-import { signalPath } from '#signaling/rules/messages.ts';
+import { signalingSocketPath } from '#signaling/rules/messages.ts';
 import { roomsPerAddressMax } from '#signaling/server/room-quota.ts';
 import { nodePlatform } from '#signaling/server/platform.ts';
 import { testIdentity } from './test-identity.ts';
@@ -37,7 +37,7 @@ async function open(options: Parameters<typeof openLiveServer>[0]): Promise<Live
 }
 
 const connect = ({ port }: LiveServer, address: string): Promise<TestTab> =>
-  TestTab.connect(`ws://127.0.0.1:${port}${signalPath}`, fromAddress(address));
+  TestTab.connect(`ws://127.0.0.1:${port}${signalingSocketPath}`, fromAddress(address));
 
 async function emptyRoom(server: LiveServer): Promise<string> {
   const anas = await connect(server, hall);

@@ -8,9 +8,9 @@ import {
   type BusEnvelope,
 } from '#signaling/cluster/bus-messages.ts';
 import {
-  createDirectory,
+  createRoomDirectory,
   findRoom as roomIn,
-  stepDirectory,
+  stepRoomDirectory,
   type RoomDirectory,
   type DirectoryEvent,
 } from '#signaling/rules/directory.ts';
@@ -56,12 +56,12 @@ type Act =
 
 /** The room as `process` sees it after these events. */
 function roomAt(process: string, ...acts: Act[]): SignalingRoom {
-  const directory: RoomDirectory = createDirectory(1, { hasHalls: true });
+  const directory: RoomDirectory = createRoomDirectory(1, { hasHalls: true });
   const numbers = new Map<string, number>();
   let joins = 0;
   const act = (event: object, who: typeof ana, at = 0): void => {
     const connection = `${process}.${numbers.get(who.id) ?? 0}`;
-    stepDirectory(directory, { ...name, at, connection, ...event } as DirectoryEvent, 0);
+    stepRoomDirectory(directory, { ...name, at, connection, ...event } as DirectoryEvent, 0);
   };
   const entry = { version: '1', wiped: false, policy: null };
   act({ type: 'create', member: ana, ...entry }, ana);

@@ -5,7 +5,7 @@ import { socketCloseCodes, signalingLimits, type MessageToTab } from '#signaling
 import type { SignalingServerOptions } from '#signaling/server/server.ts';
 import { testIdentity, type TestIdentity } from './test-identity.ts';
 import { joinedRoomCode, openLiveServer, TestTab, type LiveServer } from './live-server.ts';
-import { isFullSize } from '../setup/size.ts';
+import { isFullSize } from '../setup/suite-size.ts';
 
 export const [ana, ben, cy, dee] = ['Ana', 'Ben', 'Cy', 'Dee'].map(testIdentity) as [
   TestIdentity,

@@ -1,6 +1,6 @@
 /** One signaling server of several processes over a real Redis, while Redis or a process dies. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { signalPath } from '#signaling/rules/messages.ts';
+import { signalingSocketPath } from '#signaling/rules/messages.ts';
 import { RedisBus } from '#signaling/cluster/redis-bus.ts';
 import { missingRedisPackages, RedisProcess } from '../setup/redis.ts';
 import { ServerProcess } from '../setup/server-process.ts';
@@ -84,7 +84,7 @@ describe.skipIf(missingRedisPackages !== '')(
       const one = await ServerProcess.start(settings);
       const two = await ServerProcess.start(settings);
       const connectTo = (server: ServerProcess) =>
-        TestTab.connect(`${server.url.replace('http', 'ws')}${signalPath}`);
+        TestTab.connect(`${server.url.replace('http', 'ws')}${signalingSocketPath}`);
       try {
         const others = async (): Promise<number> => {
           const health = (await (await fetch(`${two.url}/health`)).json()) as {

@@ -7,7 +7,7 @@ import { createConnection } from 'node:net';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { WebSocket } from 'ws';
 import { connectedClientLimits } from '#signaling/server/connected-client.ts';
-import { parseFirstLetters } from '#signaling/server/room-code.ts';
+import { parseRoomCodeFirstLetters } from '#signaling/server/room-code.ts';
 import {
   roomCodeAlphabet,
   socketCloseCodes,
@@ -19,7 +19,7 @@ import { signalingRates } from '#signaling/rules/token-bucket.ts';
 import { nodePlatform } from '#signaling/server/platform.ts';
 import { testIdentity } from './test-identity.ts';
 import { joinedRoomCode, openLiveServer, TestTab, type LiveServer } from './live-server.ts';
-import { isFullSize } from '../setup/size.ts';
+import { isFullSize } from '../setup/suite-size.ts';
 
 const ana = testIdentity('Ana');
 const ben = testIdentity('Ben');
@@ -65,13 +65,16 @@ describe('introductions', () => {
   });
 
   test('room codes begin with the letters of their server, so that a proxy finds it', async () => {
-    const other = await openLiveServer({ firstLetters: parseFirstLetters('k7') ?? '' });
+    const other = await openLiveServer({ firstLetters: parseRoomCodeFirstLetters('k7') ?? '' });
     for (let i = 0; i < 20; i += 1) {
       const tab = await TestTab.connect(`${other.url}?room=K`);
       expect(joinedRoomCode(await tab.create(testIdentity(`p${i}`)))).toMatch(/^[K7]/);
     }
     await other.close();
-    expect([parseFirstLetters(''), parseFirstLetters('0')]).toEqual([roomCodeAlphabet, null]);
+    expect([parseRoomCodeFirstLetters(''), parseRoomCodeFirstLetters('0')]).toEqual([
+      roomCodeAlphabet,
+      null,
+    ]);
   });
 
   test('the welcome carries the ICE servers and a nonce of its own for each connection', async () => {

@@ -37,7 +37,7 @@ export function testIdentity(name: string): TestIdentity {
 
 type Person = Pick<TestIdentity, 'member'>;
 
-export interface PolicyTerms {
+export interface TestPolicyOptions {
   readonly entry?: Door['entry'];
   readonly admitted?: readonly Person[];
   readonly removed?: readonly Person[];
@@ -58,7 +58,7 @@ const idsOf = (people: readonly Person[] = []): MemberId[] =>
 export function signedPolicyOf(
   code: string,
   founder: TestIdentity,
-  terms: PolicyTerms = {},
+  terms: TestPolicyOptions = {},
 ): SignedPolicy {
   const { entry = 'open', number = 0, edition = 0, by = founder } = terms;
   const founderKey = founder.member.publicKey;

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import {
-  addressKey,
+  rateLimitKeyOfAddress,
   addressBucketsMax,
   createAddressBuckets,
-  createBucket,
+  createTokenBucket,
   pruneAddressBuckets,
-  messageCost,
+  messageTokenCost,
   spendWithDebt,
   spendTokens,
   takeAddressToken,
@@ -14,13 +14,13 @@ import {
 const shape = { burst: 3, perSecond: 2 };
 
 test('a burst passes, one more does not, and tokens come back with time', () => {
-  const bucket = createBucket(shape, 0);
+  const bucket = createTokenBucket(shape, 0);
   const taken = [0, 0, 0, 0, 499, 500, 501].map((now) => spendTokens(bucket, shape, now));
   expect(taken).toEqual([true, true, true, false, false, true, false]);
 });
 
 test('a bucket never holds more than its burst', () => {
-  const bucket = createBucket(shape, 0);
+  const bucket = createTokenBucket(shape, 0);
   const hour = 3_600_000;
   expect([1, 2, 3, 4].map(() => spendTokens(bucket, shape, hour))).toEqual([
     true,
@@ -31,18 +31,18 @@ test('a bucket never holds more than its burst', () => {
 });
 
 test('a clock that is set back gives no tokens', () => {
-  const bucket = createBucket(shape, 1_000);
+  const bucket = createTokenBucket(shape, 1_000);
   for (let i = 0; i < 3; i += 1) spendTokens(bucket, shape, 1_000);
   expect(spendTokens(bucket, shape, 0)).toBe(false);
 });
 
 test('a large message costs more than a small one', () => {
-  expect(messageCost(10)).toBe(1);
-  expect(messageCost(65_536)).toBe(17);
+  expect(messageTokenCost(10)).toBe(1);
+  expect(messageTokenCost(65_536)).toBe(17);
 });
 
 test('tokens can be overspent, and the time to pay them back is returned', () => {
-  const bucket = createBucket(shape, 0);
+  const bucket = createTokenBucket(shape, 0);
   expect([3, 1, 1].map((cost) => spendWithDebt(bucket, shape, 0, cost))).toEqual([0, 500, 1_000]);
   expect(spendWithDebt(bucket, shape, 1_000, 0)).toBe(0);
 });
@@ -70,11 +70,11 @@ test('beyond a limit, new addresses share one bucket', () => {
 });
 
 test('an address is an IPv4 address, however written, or a /64 network of IPv6', () => {
-  expect(addressKey('::ffff:192.0.2.1')).toBe('192.0.2.1');
-  expect(addressKey('192.0.2.1')).toBe('192.0.2.1');
-  expect(addressKey('2001:db8:1:2:3:4:5:6')).toBe('2001:db8:1:2::/64');
-  expect(addressKey('2001:db8:1:2::9')).toBe('2001:db8:1:2::/64');
-  expect(addressKey('fe80::1%eth0')).toBe('fe80:0:0:0::/64');
-  expect(addressKey('::1')).toBe('0:0:0:0::/64');
-  expect(addressKey(undefined)).toBe('unknown');
+  expect(rateLimitKeyOfAddress('::ffff:192.0.2.1')).toBe('192.0.2.1');
+  expect(rateLimitKeyOfAddress('192.0.2.1')).toBe('192.0.2.1');
+  expect(rateLimitKeyOfAddress('2001:db8:1:2:3:4:5:6')).toBe('2001:db8:1:2::/64');
+  expect(rateLimitKeyOfAddress('2001:db8:1:2::9')).toBe('2001:db8:1:2::/64');
+  expect(rateLimitKeyOfAddress('fe80::1%eth0')).toBe('fe80:0:0:0::/64');
+  expect(rateLimitKeyOfAddress('::1')).toBe('0:0:0:0::/64');
+  expect(rateLimitKeyOfAddress(undefined)).toBe('unknown');
 });

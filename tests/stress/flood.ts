@@ -4,10 +4,10 @@
  */
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
-import { signalPath } from '#signaling/rules/messages.ts';
+import { signalingSocketPath } from '#signaling/rules/messages.ts';
 import { StressBrowser } from './browser.ts';
 import type { StressOptions } from './options.ts';
-import { percentile, formatPercentiles, type StressReport } from './report.ts';
+import { percentile, formatPercentiles, type StressReport } from './stress-report.ts';
 import { StressRoom } from './room.ts';
 import { sleep, pollUntil, type StressTab } from './tab.ts';
 
@@ -43,7 +43,7 @@ const relayedFrames = (url: string): Promise<number> =>
 
 /** Runs `work` during a flood, and waits until the server has seen the stranger go. */
 async function duringFlood<T>(url: string, work: () => Promise<T>): Promise<T> {
-  const target = `ws://127.0.0.1:${new URL(url).port}${signalPath}`;
+  const target = `ws://127.0.0.1:${new URL(url).port}${signalingSocketPath}`;
   const execArgv = ['--import', '@oxc-node/core/register'];
   const flooder = fork(new URL('flooder.ts', import.meta.url), [target], { execArgv });
   const exited = once(flooder, 'exit');

@@ -7,11 +7,16 @@ import { tabNames } from './browser.ts';
 import { describeElections, startStallDetector } from './stall-detector.ts';
 import type { StressOptions } from './options.ts';
 import type { TabStatus } from './probe/types.ts';
-import { formatPercentiles, type StressReport } from './report.ts';
+import { formatPercentiles, type StressReport } from './stress-report.ts';
 import { StressRoom } from './room.ts';
 import { sleep, pollUntil, type StressTab } from './tab.ts';
-import { verifyRaftSafety } from './verify.ts';
-import { inRealWindow, visibilityOf, type RealWindow, type WindowTab } from './window.ts';
+import { verifyRaftSafety } from './verify-raft-safety.ts';
+import {
+  inHeadedWindow,
+  visibilityOf,
+  type HeadedWindow,
+  type WindowTab,
+} from './headed-window.ts';
 
 type HiddenOptions = StressOptions<'minutes' | 'profile'>;
 
@@ -115,7 +120,12 @@ function judge(
   });
 }
 
-async function lead(window: RealWindow, url: string, options: HiddenOptions, report: StressReport) {
+async function lead(
+  window: HeadedWindow,
+  url: string,
+  options: HiddenOptions,
+  report: StressReport,
+) {
   const tabs: WindowTab[] = [];
   for (const name of tabNames.slice(0, replicas)) tabs.push(await window.tab(name, url));
   const room = await StressRoom.gather(
@@ -156,5 +166,5 @@ export async function checkHiddenLeader(
     'configuration',
     `${replicas} tabs, ${options.profile}, ${options.minutes} minutes`,
   );
-  await inRealWindow(report, (window, url) => lead(window, url, options, report));
+  await inHeadedWindow(report, (window, url) => lead(window, url, options, report));
 }

@@ -4,7 +4,7 @@
 import type { MessageCountsView } from '#ui/cluster/measure/message-meter.ts';
 import type { StressBrowser } from './browser.ts';
 import type { StressOptions } from './options.ts';
-import type { StressReport } from './report.ts';
+import type { StressReport } from './stress-report.ts';
 import { StressRoom } from './room.ts';
 import { sleep, type StressTab } from './tab.ts';
 

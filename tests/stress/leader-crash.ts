@@ -9,10 +9,10 @@ import { StressBrowser } from './browser.ts';
 import type { StressOptions } from './options.ts';
 import type { LeaderObservation } from './probe/types.ts';
 import { SeededRandom } from './random.ts';
-import { formatPercentiles, type StressReport } from './report.ts';
+import { formatPercentiles, type StressReport } from './stress-report.ts';
 import { StressRoom } from './room.ts';
 import { sleep, type StressTab } from './tab.ts';
-import { verifyRaftSafety } from './verify.ts';
+import { verifyRaftSafety } from './verify-raft-safety.ts';
 
 type CrashOptions = StressOptions<'protocol' | 'runs' | 'profile' | 'seed'>;
 

@@ -6,7 +6,7 @@ import {
   type LargeRoom,
   type LargeRoomOptions,
 } from './large-room.ts';
-import type { StressReport } from './report.ts';
+import type { StressReport } from './stress-report.ts';
 import type { StressTab } from './tab.ts';
 
 const enough = { decisions: 100, patienceMs: 300_000 };

@@ -3,14 +3,14 @@
  * processes, and one has a stopped tab while its browser keeps the links open. The others continue meanwhile. Each
  * device must take its seat again, and the same rules must hold as after kills.
  */
-import { NetworkDevices, type NetworkDevice } from './devices.ts';
-import { reportCoverage } from './coverage.ts';
+import { SimulatedWifiDevices, type SimulatedWifiDevice } from './simulated-wifi-devices.ts';
+import { reportEvidenceCoverage } from './evidence-coverage.ts';
 import type { StressOptions } from './options.ts';
 import { SeededRandom } from './random.ts';
-import { formatPercentiles, type StressReport } from './report.ts';
+import { formatPercentiles, type StressReport } from './stress-report.ts';
 import { StressRoom, type WriteLoad } from './room.ts';
 import { sleep } from './tab.ts';
-import { verifyRaftSafety } from './verify.ts';
+import { verifyRaftSafety } from './verify-raft-safety.ts';
 
 const devicesCount = 3;
 const load: WriteLoad = { inFlight: 2, thinkMs: 100 };
@@ -19,16 +19,16 @@ const goneMs = 60_000;
 const returnMsMax = 60_000;
 
 const outages = {
-  'network out': (device: NetworkDevice) => {
+  'network out': (device: SimulatedWifiDevice) => {
     device.machine.plug(false);
     return () => device.machine.plug(true);
   },
-  asleep: (device: NetworkDevice) => {
+  asleep: (device: SimulatedWifiDevice) => {
     device.machine.signal('SIGSTOP', 'everything');
     return () => device.machine.signal('SIGCONT', 'everything');
   },
   // The debugging protocol's lifecycle state `frozen` does not stop a tab with an open data channel.
-  frozen: (device: NetworkDevice) => {
+  frozen: (device: SimulatedWifiDevice) => {
     device.machine.signal('SIGSTOP', 'tabs');
     return () => device.machine.signal('SIGCONT', 'tabs');
   },
@@ -42,14 +42,14 @@ interface Absence {
   readonly own: number;
 }
 
-const answeredOf = async (devices: readonly NetworkDevice[]): Promise<number[]> =>
+const answeredOf = async (devices: readonly SimulatedWifiDevice[]): Promise<number[]> =>
   Promise.all(devices.map(async ({ tab }) => (await tab.status()).answered));
 
 /** Makes `device` go away in this way, and return. */
 async function absence(
   room: StressRoom,
-  devices: readonly NetworkDevice[],
-  device: NetworkDevice,
+  devices: readonly SimulatedWifiDevice[],
+  device: SimulatedWifiDevice,
   kind: OutageKind,
 ): Promise<Absence> {
   const others = devices.filter((other) => other !== device);
@@ -78,7 +78,7 @@ export async function checkOfflineDevices(
   { runs: rounds, profile, seed }: StressOptions<'runs' | 'profile' | 'seed'>,
   report: StressReport,
 ): Promise<void> {
-  const devices = await NetworkDevices.open(devicesCount);
+  const devices = await SimulatedWifiDevices.open(devicesCount);
   if (typeof devices === 'string') {
     return report.skip(`it needs root and the ip command for network namespaces: ${devices}`);
   }
@@ -94,7 +94,7 @@ export async function checkOfflineDevices(
     const kinds = Object.keys(outages) as OutageKind[];
     while (absences.length < rounds) {
       const kind = kinds[absences.length % kinds.length] as OutageKind;
-      const [device] = random.some(all, 1) as [NetworkDevice];
+      const [device] = random.some(all, 1) as [SimulatedWifiDevice];
       const seen = await absence(room, all, device, kind);
       absences.push({ ...seen, kind });
       const took = (seen.returnMs / 1_000).toFixed(1);
@@ -103,7 +103,7 @@ export async function checkOfflineDevices(
       );
     }
     const evidence = await room.settle();
-    reportCoverage([evidence], report);
+    reportEvidenceCoverage([evidence], report);
     for (const verdict of verifyRaftSafety(evidence)) report.verdict(verdict);
   } finally {
     await devices.close();

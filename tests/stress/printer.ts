@@ -6,10 +6,10 @@ import { linesPerPage, type PrinterPaper } from '#features/printer/program/paper
 import { StressBrowser, tabNames } from './browser.ts';
 import { openLargeRoom, type LargeRoomOptions } from './large-room.ts';
 import type { StressOptions } from './options.ts';
-import type { StressReport } from './report.ts';
+import type { StressReport } from './stress-report.ts';
 import { StressRoom } from './room.ts';
 import { sleep, pollUntil, type StressTab } from './tab.ts';
-import { inRealWindow, visibilityOf, type WindowTab } from './window.ts';
+import { inHeadedWindow, visibilityOf, type WindowTab } from './headed-window.ts';
 
 const lookMs = 2_000;
 
@@ -88,7 +88,7 @@ export async function checkPrinterInHiddenTabs(
   report: StressReport,
 ): Promise<void> {
   report.figure('configuration', `3 hidden tabs, ${profile}, ${minutes} minutes`);
-  await inRealWindow(report, async (window, url) => {
+  await inHeadedWindow(report, async (window, url) => {
     const tabs: WindowTab[] = [];
     for (const name of tabNames.slice(0, 3)) tabs.push(await window.tab(name, url));
     const room = await StressRoom.gather(

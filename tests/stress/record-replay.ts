@@ -15,7 +15,7 @@ import { harnessOf, logProtocols } from '../protocols/fixtures/harnesses.ts';
 import { StressBrowser } from './browser.ts';
 import type { StressOptions } from './options.ts';
 import { SeededRandom } from './random.ts';
-import type { StressReport } from './report.ts';
+import type { StressReport } from './stress-report.ts';
 import { StressRoom } from './room.ts';
 import { type StressTab } from './tab.ts';
 

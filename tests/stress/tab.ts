@@ -3,7 +3,7 @@ import type { ProfileName } from '#protocols/shared/contract/timing.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
 import type {
   TabEvidence,
-  Probe,
+  PageProbe,
   ProbedPage,
   LeaderObservation,
   TabStatus,
@@ -87,7 +87,7 @@ export class StressTab {
     return this.inPage(({ probe }) => probe.status());
   }
 
-  crash(): Promise<ReturnType<Probe['crash']>> {
+  crash(): Promise<ReturnType<PageProbe['crash']>> {
     return this.inPage(({ probe }) => probe.crash());
   }
 

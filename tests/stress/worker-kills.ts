@@ -4,14 +4,14 @@
  * killed at once, or one again during its start. Each room lasts for some hundred kills, so that its log stays short.
  */
 import { StressBrowser } from './browser.ts';
-import { reportCoverage } from './coverage.ts';
+import { reportEvidenceCoverage } from './evidence-coverage.ts';
 import type { StressOptions } from './options.ts';
 import type { TabEvidence } from './probe/types.ts';
 import { SeededRandom } from './random.ts';
-import type { StressReport } from './report.ts';
+import type { StressReport } from './stress-report.ts';
 import { StressRoom, type WriteLoad } from './room.ts';
 import { sleep, type StressTab } from './tab.ts';
-import { mergeCheckResults, verifyRaftSafety } from './verify.ts';
+import { mergeCheckResults, verifyRaftSafety } from './verify-raft-safety.ts';
 
 const replicas = 3;
 const load: WriteLoad = { inFlight: 8, thinkMs: 120 };
@@ -116,7 +116,7 @@ export async function checkWorkerKills(
   const { kills: done, starting, leaders, together } = counts;
   const kinds = `${leaders} of leaders, ${starting} during a start, ${together} pairs at once`;
   report.figure('kills', `${done} (${kinds}) in ${evidence.length} rooms`);
-  reportCoverage(evidence, report);
+  reportEvidenceCoverage(evidence, report);
   for (const verdict of mergeCheckResults(evidence.map(verifyRaftSafety))) report.verdict(verdict);
   report.verdict({ title: 'no page logged an error', checked: replicas, problems: browser.errors });
 }

@@ -12,7 +12,7 @@ import {
   type JudgeVerdict,
   describeJudgeVerdict,
 } from '#features/own-code/judge/verdict.ts';
-import { BadArguments, readFileBounded, createThreadStarter } from '../command-support.ts';
+import { BadArgumentsError, readFileBounded, createThreadStarter } from '../command-support.ts';
 
 export interface JudgeFileOptions {
   /** The last stage to judge, from 1 to 5. */
@@ -69,7 +69,7 @@ function judgedFileOf(
 }
 
 function whyNotJudged(error: Error, seconds: number): string {
-  if (error instanceof BadArguments || error instanceof OverBudgetError) return error.message;
+  if (error instanceof BadArgumentsError || error instanceof OverBudgetError) return error.message;
   if (error instanceof JobStalledError)
     return 'The file kept the judge busy without progress, or filled its memory.';
   if (error.name !== 'TimeoutError') return `The judge itself failed: ${error.message}`;

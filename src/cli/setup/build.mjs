@@ -3,8 +3,8 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { compressFolder } from './compress.mjs';
-import { filesAt, projectRoot } from './files.mjs';
-import { exitWithError, runQuietly, runStage } from './terminal.mjs';
+import { listFilesUnder, projectRoot } from './files.mjs';
+import { exitWithError, runQuietly, runSetupStage } from './terminal.mjs';
 
 export const buildFolder = join(projectRoot, 'build');
 /** Node's arguments for a build. */
@@ -34,14 +34,14 @@ const versionIn = (file) => JSON.parse(readFileSync(join(projectRoot, file), 'ut
  */
 export function computeBuildVersion() {
   const hash = createHash('sha256');
-  for (const file of sources.flatMap(filesAt)) {
+  for (const file of sources.flatMap(listFilesUnder)) {
     hash.update(`${file}\n`).update(readFileSync(join(projectRoot, file)));
   }
   return `${versionIn('package.json')}+${hash.digest('hex').slice(0, 12)}`;
 }
 
 /** Whether the page was built to its end, and from the present sources. The times of files do not count. */
-export function isBuilt() {
+export function isBuildCurrent() {
   const versionFile = 'build/_app/version.json';
   // The server's loader needs the tsconfig.json that a build generates.
   const results = ['build/index.html.br', versionFile, '.svelte-kit/tsconfig.json'];
@@ -51,13 +51,13 @@ export function isBuilt() {
 
 /** @param {import('./compress.mjs').Compression} compression */
 export async function buildPage(compression) {
-  await runStage('Building the page', () => {
+  await runSetupStage('Building the page', () => {
     if (runQuietly(process.execPath, viteBuildArguments)) return;
     exitWithError('The page could not be built. See the error above.');
   });
-  await runStage('Compressing its files', () => compressFolder(buildFolder, compression));
+  await runSetupStage('Compressing its files', () => compressFolder(buildFolder, compression));
 }
 
 export async function ensureBuild() {
-  if (!isBuilt()) await buildPage('quick');
+  if (!isBuildCurrent()) await buildPage('quick');
 }

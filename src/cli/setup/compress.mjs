@@ -2,7 +2,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { promisify } from 'node:util';
 import { brotliCompress, constants, gzip } from 'node:zlib';
-import { filesAt } from './files.mjs';
+import { listFilesUnder } from './files.mjs';
 
 /**
  * `release` makes the files about a tenth smaller than `quick`, and takes more than ten times as long.
@@ -45,7 +45,7 @@ async function compressFile(file, compression) {
  */
 export async function compressFolder(folder, compression) {
   const page = `${folder}/index.html`;
-  const waiting = filesAt(folder).filter((file) => compressible.test(file) && file !== page);
+  const waiting = listFilesUnder(folder).filter((file) => compressible.test(file) && file !== page);
   // As many files at once as Node has threads for zlib. A system may allow only 256 open files.
   const threads = Array.from({ length: 4 }, async () => {
     for (let file = waiting.pop(); file; file = waiting.pop())

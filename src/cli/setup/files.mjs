@@ -20,8 +20,8 @@ export const listFolder = (folder) =>
  * @param {string} path absolute, or from the project's folder
  * @returns {string[]}
  */
-export function filesAt(path) {
+export function listFilesUnder(path) {
   if (!existsSync(resolve(projectRoot, path))) return [];
   if (!statSync(resolve(projectRoot, path)).isDirectory()) return [path];
-  return listFolder(path).flatMap((name) => filesAt(`${path}/${name}`));
+  return listFolder(path).flatMap((name) => listFilesUnder(`${path}/${name}`));
 }

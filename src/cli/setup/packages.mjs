@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { projectRoot } from './files.mjs';
-import { exitWithError, runQuietly, runStage } from './terminal.mjs';
+import { exitWithError, runQuietly, runSetupStage } from './terminal.mjs';
 
 /**
  * `start` needs the `dependencies` of package.json, which build the page and serve it. `test` needs all packages.
@@ -59,7 +59,7 @@ function isNeededOn({ optional, os, cpu, libc }, system) {
  * Lists the installed files, so that a later command notices if one is gone.
  * @param {string} project its folder
  */
-export function recordInstalledFiles(project) {
+export function recordInstalledPackageFiles(project) {
   /** @type {(folder: string) => string[]} */
   const filesIn = (folder) =>
     readdirSync(join(project, folder), { withFileTypes: true })
@@ -79,7 +79,7 @@ export function recordInstalledFiles(project) {
  * @param {System} system
  * @returns {{ title: string, args: string[] } | null} `null` if nothing is missing
  */
-export function installationFor(project, purpose, system) {
+export function npmInstallPlanFor(project, purpose, system) {
   const lock = /** @type {{ packages: Record<string, Locked> } | null} */ (
     readJson(join(project, 'package-lock.json'))
   );
@@ -111,10 +111,10 @@ export function installationFor(project, purpose, system) {
 
 /** @param {Purpose} purpose */
 export async function ensurePackages(purpose) {
-  const installation = installationFor(projectRoot, purpose, thisSystem());
+  const installation = npmInstallPlanFor(projectRoot, purpose, thisSystem());
   if (!installation) return;
   const command = ['npm', ...installation.args, '--include=optional'].join(' ');
-  await runStage(installation.title, () => {
+  await runSetupStage(installation.title, () => {
     const record = join(projectRoot, fileRecord);
     const before = readJson(record);
     rmSync(record, { force: true });
@@ -125,9 +125,9 @@ export async function ensurePackages(purpose) {
       exitWithError(`"${command}" failed. See the error above.`);
     }
     // npm may be told to run no scripts, and then `postinstall` has not done this.
-    recordInstalledFiles(projectRoot);
+    recordInstalledPackageFiles(projectRoot);
     // npm succeeds even if it could not get an optional package.
-    if (installationFor(projectRoot, 'start', thisSystem())) {
+    if (npmInstallPlanFor(projectRoot, 'start', thisSystem())) {
       exitWithError(
         `npm left out a package for this system. "${command} --loglevel=verbose" says why.`,
       );

@@ -19,7 +19,7 @@ export const secondsSince = (start) => Math.round((performance.now() - start) / 
  * @param {string} title
  * @param {() => unknown} work
  */
-export async function runStage(title, work) {
+export async function runSetupStage(title, work) {
   const start = performance.now();
   process.stdout.write(`- ${title} ... `);
   await work();

@@ -7,7 +7,7 @@ import { switchesProblem, votersMinOf } from '#protocols/shared/contract/switche
 import { defaultProtocol, protocolNamed, protocolNames } from '#protocols/registry.ts';
 import { inputBudgets } from '#runtime/budget/limits.ts';
 import type { CampaignPlan } from '#runtime/simulator/campaign.ts';
-import { BadArguments } from '../command-support.ts';
+import { BadArgumentsError } from '../command-support.ts';
 import { parseIntegerOption, parseChoiceOption, type SeedRange } from '../options.ts';
 import { tacticNames } from '#runtime/simulator/faults/tactics/strategy.ts';
 import type { SimulationMode } from '#runtime/simulator/run.ts';
@@ -49,7 +49,7 @@ export interface SimulateArguments {
   readonly save: string | null;
 }
 
-/** @throws BadArguments */
+/** @throws BadArgumentsError */
 export async function resolveSimulateArguments(
   options: SimulateOptions,
 ): Promise<SimulateArguments> {
@@ -64,7 +64,7 @@ export async function resolveSimulateArguments(
     seconds = inputBudgets.simulation.commandMs / 1_000,
   } = options;
   if (save !== null && !existsSync(dirname(save))) {
-    throw new BadArguments(`--save ${save}: there is no folder ${dirname(save)}.`);
+    throw new BadArgumentsError(`--save ${save}: there is no folder ${dirname(save)}.`);
   }
   const bug = bugOf(harness, options, played?.script ?? null, plan);
   return { harness, bug, plan, checkers, played, seconds, save };
@@ -74,11 +74,11 @@ export async function resolveSimulateArguments(
 function scriptFileOf(options: SimulateOptions): SimulateArguments['played'] {
   const { script: file, protocol } = options;
   if (file === undefined && options.seconds)
-    throw new BadArguments('--seconds goes with --script.');
+    throw new BadArgumentsError('--seconds goes with --script.');
   if (file === undefined) return null;
   const script = readScriptFile(file);
   if (protocol !== undefined && protocol !== script.protocol) {
-    throw new BadArguments(`${file} is a script for ${script.protocol}, not for ${protocol}.`);
+    throw new BadArgumentsError(`${file} is a script for ${script.protocol}, not for ${protocol}.`);
   }
   return { file, script };
 }
@@ -91,23 +91,24 @@ function planOf(harness: AnyHarness, options: SimulateOptions): CampaignPlan {
   const nodes = (options.nodes ?? [Math.max(5, votersMin)]).map((size) =>
     parseIntegerOption('--nodes', `${size}`, votersMin, votersMax),
   );
-  if (new Set(nodes).size < nodes.length) throw new BadArguments('--nodes names a size twice.');
+  if (new Set(nodes).size < nodes.length)
+    throw new BadArgumentsError('--nodes names a size twice.');
   const smallest = Math.min(...nodes);
   const { liars = 'tolerated', mode = null } = options;
   if (liars !== 'tolerated' && liars >= smallest) {
-    throw new BadArguments(
+    throw new BadArgumentsError(
       `--liars ${liars}: at least one of ${smallest} machines must be honest.`,
     );
   }
   const tolerated = liarsTolerated(smallest, switches);
   const isBeyond = liars !== 'tolerated' && liars > tolerated;
   if (isBeyond && mode !== null && mode !== 'safety') {
-    throw new BadArguments(
+    throw new BadArgumentsError(
       `--mode ${mode} needs at most ${tolerated} liars of ${smallest}: beyond that ${protocol.title} promises nothing.`,
     );
   }
   if (options.outsiders !== undefined && mode !== 'liveness') {
-    throw new BadArguments('--outsiders goes with --mode liveness.');
+    throw new BadArgumentsError('--outsiders goes with --mode liveness.');
   }
   return {
     mode: isBeyond ? 'safety' : mode,
@@ -136,7 +137,7 @@ function bugOf(
 ): SimulateArguments['bug'] {
   const recorded = script?.bug ?? null;
   if (name !== undefined && recorded !== null && name !== recorded) {
-    throw new BadArguments(`The script is for the bug ${recorded}, not for ${name}.`);
+    throw new BadArgumentsError(`The script is for the bug ${recorded}, not for ${name}.`);
   }
   const planted = name ?? recorded;
   if (planted === null) return null;
@@ -146,11 +147,13 @@ function bugOf(
   const on = script?.world.switches ?? plan.switches;
   const missing = (bug.switches ?? []).filter((needed) => !on.includes(needed));
   if (missing.length === 0) return bug;
-  throw new BadArguments(`${planted} has an effect only with --switches ${missing.join(',')}.`);
+  throw new BadArgumentsError(
+    `${planted} has an effect only with --switches ${missing.join(',')}.`,
+  );
 }
 
 /** The options of `bugs`, as plain data. Its `--help` explains them. */
-export interface BugsOptions {
+export interface BugsCommandOptions {
   readonly protocol?: readonly string[];
   readonly only?: readonly string[];
   readonly events: number;
@@ -162,12 +165,12 @@ export interface BugsOptions {
 /**
  * The chosen bugs, each with the harness of its protocol.
  *
- * @throws BadArguments
+ * @throws BadArgumentsError
  */
 export async function bugsToPlant({
   protocol,
   only,
-}: Pick<BugsOptions, 'protocol' | 'only'>): Promise<{ harness: AnyHarness; bug: AnyBug }[]> {
+}: Pick<BugsCommandOptions, 'protocol' | 'only'>): Promise<{ harness: AnyHarness; bug: AnyBug }[]> {
   const chosen = protocol ?? (only === undefined ? protocolNames : [defaultProtocol]);
   const harnesses = await Promise.all(chosen.map(harnessNamed));
   const planted = harnesses.flatMap((harness) => {
@@ -175,7 +178,7 @@ export async function bugsToPlant({
     return bugs.map((bug) => ({ harness, bug }));
   });
   if (planted.length === 0) {
-    throw new BadArguments(`${harnesses[0]?.protocol.title} has no planted bugs.`);
+    throw new BadArgumentsError(`${harnesses[0]?.protocol.title} has no planted bugs.`);
   }
   return planted;
 }
@@ -188,14 +191,16 @@ function bugNamed({ bugs, protocol }: AnyHarness, name: string): AnyBug {
   const bug = bugs.find((candidate) => candidate.name === name);
   if (bug) return bug;
   const known = bugs.map((candidate) => candidate.name).join(', ') || 'none';
-  throw new BadArguments(`${protocol.title} has no planted bug "${name}". There are: ${known}.`);
+  throw new BadArgumentsError(
+    `${protocol.title} has no planted bug "${name}". There are: ${known}.`,
+  );
 }
 
 function switchesNamed({ protocol }: AnyHarness, names: readonly string[]): string[] {
   const known = protocol.switches.map(({ name }) => name);
-  if (known.length === 0) throw new BadArguments(`${protocol.title} has no switches.`);
+  if (known.length === 0) throw new BadArgumentsError(`${protocol.title} has no switches.`);
   const on = names.map((name) => parseChoiceOption('--switches', name, known));
   const problem = switchesProblem(on, protocol.switches);
-  if (problem) throw new BadArguments(problem);
+  if (problem) throw new BadArgumentsError(problem);
   return on;
 }

@@ -1,6 +1,6 @@
 /** One process of the bug lab: receives the index of a bug in the list, searches for it, and returns the result. */
-import { searchForBug, type BugSearchResult } from '#runtime/simulator/bug-lab.ts';
-import { bugsToPlant, type BugsOptions } from './arguments.ts';
+import { searchForBug, type BugSearchResult } from '#runtime/simulator/bug-search.ts';
+import { bugsToPlant, type BugsCommandOptions } from './arguments.ts';
 import { readWorkerConfig } from './process-pool.ts';
 
 export interface BugWorkerResult extends BugSearchResult {
@@ -8,7 +8,7 @@ export interface BugWorkerResult extends BugSearchResult {
   readonly protocol: string;
 }
 
-const options = readWorkerConfig<BugsOptions>();
+const options = readWorkerConfig<BugsCommandOptions>();
 const planted = await bugsToPlant(options);
 
 process.on('message', ({ place }: { readonly place: number }) => {

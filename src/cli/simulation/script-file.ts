@@ -1,7 +1,7 @@
 /** Reads a script from a file, and plays it within a budget of time. */
 import type { Script } from '#protocols/shared/checking/schedule.ts';
 import {
-  BadArguments,
+  BadArgumentsError,
   processorTimeMs,
   readFileBounded,
   showPercent,
@@ -10,17 +10,17 @@ import {
 import { inputBudgets, OverBudgetError } from '#runtime/budget/limits.ts';
 import { exceedsTimeBudget } from '#runtime/budget/time-budget.ts';
 import { summarizeScript } from '#runtime/simulator/campaign.ts';
-import type { RunOptions } from '#runtime/simulator/run.ts';
+import type { SimulationRunOptions } from '#runtime/simulator/run.ts';
 import { parseScript } from '#runtime/simulator/scripts/script-check.ts';
 import type { RunSummary } from '#runtime/simulator/summary.ts';
 import { checkContinuedScript } from '#runtime/simulator/scripts/dry-run.ts';
 
-/** @throws BadArguments if the file is no valid script */
+/** @throws BadArgumentsError if the file is no valid script */
 export function readScriptFile(file: string): Script {
   const read = parseScript(readFileBounded(file, inputBudgets.json.charactersMax).toString());
   if (read.ok) return read.script;
   const verdict = read.isScript ? 'cannot be played' : 'is no script';
-  throw new BadArguments(`${file} ${verdict}: ${read.error}`);
+  throw new BadArgumentsError(`${file} ${verdict}: ${read.error}`);
 }
 
 /** Events before the progress says anything about the rest: the first ones run in code that is not compiled yet. */
@@ -29,7 +29,7 @@ const eventsPerProgress = 100;
 
 /** @throws OverBudgetError if the script needs more than `seconds` of processor time, or if its beginning suggests so */
 export async function runScriptWithinBudget(
-  options: RunOptions,
+  options: SimulationRunOptions,
   script: Script,
   seconds: number,
 ): Promise<RunSummary> {

@@ -17,6 +17,6 @@ export const bugsCommand = () =>
     .addOption(jobsOption().default(1))
     .option('--json', 'one JSON list instead of a table')
     .action(async (options) => {
-      const { runBugs } = await import('../bugs.ts');
-      process.exitCode = await runBugs(options);
+      const { runBugsCommand } = await import('../bugs.ts');
+      process.exitCode = await runBugsCommand(options);
     });

@@ -1,5 +1,5 @@
 /** The subcommands of `npm run synod`. They need no development packages; those that do are in `tests/lab`. */
-import { createProgram } from '../program.ts';
+import { createCliProgram } from '../program.ts';
 import { bugsCommand } from './bugs.ts';
 import { judgeCommand } from './judge.ts';
 import { replayCommand } from './replay.ts';
@@ -7,10 +7,8 @@ import { simulateCommand } from './simulate.ts';
 import { verifyCommand } from './verify.ts';
 
 export const synodProgram = () =>
-  createProgram('synod', 'The simulator, the judge, and checks of the files that a room saves.', [
-    simulateCommand(),
-    bugsCommand(),
-    judgeCommand(),
-    verifyCommand(),
-    replayCommand(),
-  ]);
+  createCliProgram(
+    'synod',
+    'The simulator, the judge, and checks of the files that a room saves.',
+    [simulateCommand(), bugsCommand(), judgeCommand(), verifyCommand(), replayCommand()],
+  );

@@ -1,5 +1,5 @@
 import { availableParallelism } from 'node:os';
-import { BadArguments } from '../command-support.ts';
+import { BadArgumentsError } from '../command-support.ts';
 import { integerOption, jobsOption } from '../options.ts';
 import { defineSubcommand } from '../program.ts';
 
@@ -7,7 +7,7 @@ import { defineSubcommand } from '../program.ts';
 function siteOf(address: string): string {
   const url = URL.canParse(address) ? new URL(address) : null;
   if (url?.protocol !== 'http:' && url?.protocol !== 'https:') {
-    throw new BadArguments(
+    throw new BadArgumentsError(
       `--site takes an address like https://example.org/synod/, not "${address}".`,
     );
   }
@@ -37,6 +37,6 @@ export const judgeCommand = () =>
     )
     .option('--json', 'one JSON list instead of a table')
     .action(async (files, options) => {
-      const { runJudge } = await import('../judge.ts');
-      process.exitCode = await runJudge(files, options);
+      const { runJudgeCommand } = await import('../judge.ts');
+      process.exitCode = await runJudgeCommand(files, options);
     });

@@ -14,6 +14,6 @@ export const replayCommand = () =>
   })
     .argument('<file>', 'a saved run')
     .action(async (file) => {
-      const { runReplay } = await import('../replay.ts');
-      process.exitCode = await runReplay(file);
+      const { runReplayCommand } = await import('../replay.ts');
+      process.exitCode = await runReplayCommand(file);
     });

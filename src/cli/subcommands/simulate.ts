@@ -75,6 +75,6 @@ export const simulateCommand = () =>
     )
     .option('--json', 'one JSON object instead of text')
     .action(async (options) => {
-      const { runSimulate } = await import('../simulate.ts');
-      process.exitCode = await runSimulate(options);
+      const { runSimulateCommand } = await import('../simulate.ts');
+      process.exitCode = await runSimulateCommand(options);
     });

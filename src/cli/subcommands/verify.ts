@@ -21,6 +21,6 @@ export const verifyCommand = () =>
       ),
     )
     .action(async (file, { seconds }) => {
-      const { runVerify } = await import('../verify.ts');
-      process.exitCode = runVerify(file, seconds);
+      const { runVerifyCommand } = await import('../verify.ts');
+      process.exitCode = runVerifyCommand(file, seconds);
     });

@@ -1,18 +1,18 @@
 /** Which screen a tab shows. Each row changes the state of a guest with a seat, on a phone, in a running room. */
 import { describe, expect, test } from 'vitest';
-import type { TabLocation } from '#app/shell/tab-location.ts';
+import type { TabNavigationState } from '#app/shell/tab-navigation-state.ts';
 import {
   selectScreen,
-  type DisplayState,
+  type TabDisplayState,
   type LessonScreenState,
   type MemberScreenState,
   type SlideContent,
 } from '#app/room/select-screen.ts';
 
-type Overrides = Partial<MemberScreenState & DisplayState>;
+type Overrides = Partial<MemberScreenState & TabDisplayState>;
 type Row = readonly [title: string, facts: Overrides, expected: object];
 
-const guest: MemberScreenState & DisplayState = {
+const guest: MemberScreenState & TabDisplayState = {
   isFacilitator: false,
   isSeatless: false,
   isRemote: false,
@@ -27,7 +27,7 @@ const guest: MemberScreenState & DisplayState = {
   isWatching: false,
   isLarge: false,
 };
-const room: TabLocation = { at: 'room', code: 'K7PQ2X' };
+const room: TabNavigationState = { at: 'room', code: 'K7PQ2X' };
 
 const lobby: Overrides = { isRunning: false };
 const laptop: Overrides = { isFacilitator: true, isLarge: true };
@@ -211,9 +211,9 @@ describe.each(Object.entries(tables))('%s', (_title, rows) => {
 
 describe('without the view of a member', () => {
   const handle = { code: 'K7PQ2X' };
-  const hall = { at: 'hall', handle } as TabLocation;
+  const hall = { at: 'hall', handle } as TabNavigationState;
 
-  test.each<[TabLocation, Overrides, object]>([
+  test.each<[TabNavigationState, Overrides, object]>([
     [{ at: 'home' }, {}, { type: 'outside' }],
     [{ at: 'name', code: 'K7PQ2X' }, {}, { type: 'outside' }],
     [{ at: 'entering' }, {}, { type: 'outside' }],

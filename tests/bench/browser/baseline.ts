@@ -22,9 +22,9 @@ export interface BaselineProbe {
     ms: number;
     acks: number;
     through: 'pages' | 'workers';
-  }): Promise<BaselineCommits>;
+  }): Promise<BaselineCommitStats>;
 }
-export interface BaselineCommits {
+export interface BaselineCommitStats {
   readonly p50: number;
   readonly perSecond: number;
 }
@@ -250,7 +250,7 @@ function install(bytes: number): void {
     channel.onmessage = ({ data }: MessageEvent<ArrayBuffer>) => void receive(peer, data);
     return set(peer, channel);
   };
-  const rate = (all: number[], ms: number): BaselineCommits => ({
+  const rate = (all: number[], ms: number): BaselineCommitStats => ({
     perSecond: (all.length * 1_000) / ms,
     p50: median(all),
   });

@@ -2,7 +2,7 @@
 import { chromium, type Browser } from '@playwright/test';
 import { measurePageLoad } from '../../e2e/helpers/first-screen.ts';
 import { chromiumLaunchOptions } from '../../setup/chromium.ts';
-import { median, type RoundOptions, type ResultRow } from './rounds.ts';
+import { median, type BenchRoundOptions, type ResultRow } from './commit-benchmark.ts';
 
 const bytesPerSecond = 1_600_000 / 8;
 
@@ -26,7 +26,7 @@ async function scan(browser: Browser, url: string, knownName: string) {
 
 export async function benchFirstScreen(
   localUrl: string,
-  { repeat, done }: Pick<RoundOptions, 'repeat' | 'done'>,
+  { repeat, done }: Pick<BenchRoundOptions, 'repeat' | 'done'>,
 ): Promise<ResultRow> {
   // Not localhost: over plain http a phone gets gzip, not the smaller Brotli.
   const url = localUrl.replace('localhost', 'synod.test');

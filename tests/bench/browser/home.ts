@@ -1,13 +1,13 @@
 /** Measures the first page in a visible tab: processor time of all browser processes, in per cent of a core. */
 import { chromium } from '@playwright/test';
 import { chromiumLaunchOptions } from '../../setup/chromium.ts';
-import { cpuPercentPerPage } from './idle.ts';
-import { median, type RoundOptions, type ResultRow } from './rounds.ts';
+import { cpuPercentPerPage } from './idle-room.ts';
+import { median, type BenchRoundOptions, type ResultRow } from './commit-benchmark.ts';
 
 /** While its cluster runs, after a minute without input, and while the cluster is out of sight. */
 export async function benchHomePage(
   url: string,
-  { repeat, done }: Pick<RoundOptions, 'repeat' | 'done'>,
+  { repeat, done }: Pick<BenchRoundOptions, 'repeat' | 'done'>,
 ): Promise<ResultRow> {
   const browser = await chromium.launch(chromiumLaunchOptions);
   // The copy for use without a network is made once, and is no part of a tab's steady cost.

@@ -4,7 +4,7 @@ import { stepsAt } from '#protocols/shared/checking/schedule.ts';
 import { scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
 import { clusterSetup } from '#ui/screens/alone/scenarios.ts';
 import { chromiumLaunchOptions } from '../../setup/chromium.ts';
-import { median, type ResultRow } from './rounds.ts';
+import { median, type ResultRow } from './commit-benchmark.ts';
 
 /** Five replicas at Wi-Fi pace have a little more than one event in this many ticks. */
 const ticksPerEvent = 31;

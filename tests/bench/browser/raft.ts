@@ -1,6 +1,6 @@
 /** Commits of Raft between real tabs, compared with their parts and with the bare platform. */
-import { median, commitBenchmarkOf } from './rounds.ts';
-import { leaderOf, runLoad, type BenchTabs } from './tabs.ts';
+import { median, commitBenchmarkOf } from './commit-benchmark.ts';
+import { leaderOf, runLoad, type BenchTabs } from './bench-tabs.ts';
 
 const hops = 6;
 

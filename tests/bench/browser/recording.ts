@@ -1,7 +1,7 @@
 /** What recording costs: the same loads in a room that is recorded and in one that is not, in turn. */
 import type { Page } from '@playwright/test';
-import { median, type RoundOptions, type ResultRow } from './rounds.ts';
-import { leaderOf, runLoad, type BenchTabs } from './tabs.ts';
+import { median, type BenchRoundOptions, type ResultRow } from './commit-benchmark.ts';
+import { leaderOf, runLoad, type BenchTabs } from './bench-tabs.ts';
 
 /** Turns are short, in ms, so that other work on the machine affects both rooms equally. */
 const turnMs = 250;
@@ -30,7 +30,7 @@ async function measure(leaders: Pair<Page>, inFlight: number, ms: number): Promi
 
 export async function benchRecording(
   open: () => Promise<BenchTabs>,
-  { ms, repeat, done }: RoundOptions,
+  { ms, repeat, done }: BenchRoundOptions,
 ): Promise<ResultRow> {
   const loads = [1, 64].map((inFlight) => ({ inFlight, rounds: [] as Pair<number>[] }));
   for (let round = 1; round <= repeat; round++) {

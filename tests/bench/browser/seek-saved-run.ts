@@ -2,8 +2,8 @@
 import type { Page } from '@playwright/test';
 import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
 import { savedRunFileOf, recordLikeTabs } from '../../runtime/replay/saved-run-fixtures.ts';
-import { median, type ResultRow } from './rounds.ts';
-import { launchChromium } from './tabs.ts';
+import { median, type ResultRow } from './commit-benchmark.ts';
+import { launchChromium } from './bench-tabs.ts';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -4,7 +4,7 @@
  * uses the bare channels of baseline.ts. These functions run inside the pages, so each must be self-contained.
  */
 import type { Page } from '@playwright/test';
-import type { BaselineCommits } from './baseline.ts';
+import type { BaselineCommitStats } from './baseline.ts';
 
 export interface SigningTimes {
   /** Mean of one signature and of one verification in the worker, ms. */
@@ -16,7 +16,7 @@ export interface SignedBaselineProbe {
   readonly publicKey: readonly number[];
   signing(rounds: number): Promise<SigningTimes>;
   /** Decisions one after the other for `ms`, requested by this tab. */
-  decisions(ms: number): Promise<BaselineCommits>;
+  decisions(ms: number): Promise<BaselineCommitStats>;
 }
 
 declare global {

@@ -2,9 +2,14 @@
  * Commits between real tabs of a protocol with signatures, compared with their parts and with the bare pattern: the
  * same frames, strict writes and signatures, but no protocol.
  */
-import { median, commitBenchmarkOf, type ResultRow, type CommitBenchmark } from './rounds.ts';
+import {
+  median,
+  commitBenchmarkOf,
+  type ResultRow,
+  type CommitBenchmark,
+} from './commit-benchmark.ts';
 import { connectSignedBaseline } from './signed-baseline.ts';
-import { leaderOf, runLoad, type BenchTabs } from './tabs.ts';
+import { leaderOf, runLoad, type BenchTabs } from './bench-tabs.ts';
 
 /** The operations that a single request must wait for, one after the other. */
 export interface CriticalPath {

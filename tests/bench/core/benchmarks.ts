@@ -31,7 +31,7 @@ export const protocolBenchmarks = {
   },
   byzantine: {
     summary: 'PBFT, Tendermint and HotStuff under the same load',
-    load: async () => (await import('./decisions.ts')).measureByzantine,
+    load: async () => (await import('./decisions.ts')).measureByzantineProtocols,
   },
   honeybadger: {
     summary: 'slots a second, with and without real coins',
@@ -75,7 +75,7 @@ export const benchmarks = {
   },
   history: {
     summary: 'the past that a screen keeps after an hour',
-    load: async () => (await import('./history-memory.ts')).measureHistory,
+    load: async () => (await import('./history-memory.ts')).measureHistoryMemory,
   },
   judge: {
     summary: "the judge on all students' files",

@@ -29,7 +29,7 @@ export function benchRequestOf(seq: number, window: number): ClientRequest {
 }
 
 /** Counts the batches to submit in a closed loop: first all, then one for each answer. */
-export class ClosedLoop {
+export class ClosedLoopLoad {
   readonly #load: BenchLoad;
   #seq: number;
   #left: number;

@@ -9,7 +9,7 @@ import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import type { ClientRequest } from '#protocols/shared/contract/client.ts';
 import { Service } from '#protocols/shared/contract/service.ts';
-import { ClosedLoop, type BenchLoad, type BenchCluster } from './closed-loop.ts';
+import { ClosedLoopLoad, type BenchLoad, type BenchCluster } from './closed-loop.ts';
 
 const folder = fileURLToPath(new URL('./peer', import.meta.url));
 export const isCoatyInstalled = existsSync(`${folder}/node_modules/@coaty/consensus.raft`);
@@ -90,7 +90,7 @@ export class CoatyCluster implements BenchCluster {
   commit(count: number, load: BenchLoad): void {
     const { Message, Entry, MessageType } = this.#coaty;
     const { id, raw } = this.#leader;
-    const loop = new ClosedLoop(this.#committed + 1, count, load);
+    const loop = new ClosedLoopLoad(this.#committed + 1, count, load);
     this.#committed += count;
     while (!loop.isDone) {
       for (const requests of loop.due()) {

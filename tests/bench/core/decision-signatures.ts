@@ -16,7 +16,7 @@ import {
   type ResultRow,
 } from './measure.ts';
 import { Ed25519Cluster, type SignatureCounts } from './ed25519-cluster.ts';
-import { benchedHotStuff, benchedPbft, type BenchedProtocol } from './protocols.ts';
+import { benchedHotStuff, benchedPbft, type BenchedProtocol } from './benched-protocols.ts';
 
 /** Signatures made or checked in parallel when their cost is measured, so that all cores are busy. */
 const atOnce = 16;

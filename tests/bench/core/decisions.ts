@@ -22,7 +22,7 @@ import {
   benchedJolteon,
   benchedPbft,
   benchedTendermint,
-} from './protocols.ts';
+} from './benched-protocols.ts';
 import type { BenchLoad, BenchCluster } from './closed-loop.ts';
 import { SymbolicCluster } from './symbolic-cluster.ts';
 
@@ -103,7 +103,7 @@ export async function* measureHotStuff(options: BenchOptions): AsyncGenerator<Re
 }
 
 /** The protocols for liars side by side, under the same load. */
-export async function* measureByzantine(options: BenchOptions): AsyncGenerator<ResultRow> {
+export async function* measureByzantineProtocols(options: BenchOptions): AsyncGenerator<ResultRow> {
   for (const n of [4, 7, 10]) {
     for (const { protocol, core } of [pbft, tendermint, chained]) {
       if (!options.includes(protocol)) continue;

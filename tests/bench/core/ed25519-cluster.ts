@@ -21,7 +21,7 @@ import { ReplicaHost } from '#runtime/host/host.ts';
 import { InboundVerifier } from '#runtime/host/inbound-verifier.ts';
 import { createEpochSigner, EpochVerifier } from '#runtime/host/crypto/signatures.ts';
 import { runInTimeSlice } from '#runtime/host/time-slices.ts';
-import type { BenchedProtocol } from './protocols.ts';
+import type { BenchedProtocol } from './benched-protocols.ts';
 import { benchRequestOf } from './closed-loop.ts';
 
 const cluster = 'ab'.repeat(32);

@@ -17,7 +17,7 @@ function heapMB(): number {
   return process.memoryUsage().heapUsed / 1e6;
 }
 
-export function* measureHistory({ progress }: BenchOptions): Generator<ResultRow> {
+export function* measureHistoryMemory({ progress }: BenchOptions): Generator<ResultRow> {
   // Replicas of a large room report less often.
   for (const [seats, everyMs] of [
     [5, 250],

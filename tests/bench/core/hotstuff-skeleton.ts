@@ -6,7 +6,7 @@
 import type { ClientRequest } from '#protocols/shared/contract/client.ts';
 import { byzantineQuorum } from '#protocols/shared/contract/quorum.ts';
 import { Service } from '#protocols/shared/contract/service.ts';
-import { ClosedLoop, type BenchLoad, type BenchCluster } from './closed-loop.ts';
+import { ClosedLoopLoad, type BenchLoad, type BenchCluster } from './closed-loop.ts';
 
 type Message =
   | { readonly type: 'request'; readonly batch: readonly ClientRequest[] }
@@ -46,7 +46,7 @@ export class HotStuffSkeleton implements BenchCluster {
   }
 
   commit(count: number, load: BenchLoad): void {
-    const loop = new ClosedLoop(this.#committed + 1, count, load);
+    const loop = new ClosedLoopLoad(this.#committed + 1, count, load);
     this.#committed += count;
     const [first] = this.#nodes as [Node];
     const due: ClientRequest[][] = [];

@@ -5,7 +5,7 @@
 import type { ClientRequest } from '#protocols/shared/contract/client.ts';
 import { byzantineQuorum } from '#protocols/shared/contract/quorum.ts';
 import { Service } from '#protocols/shared/contract/service.ts';
-import { ClosedLoop, type BenchLoad, type BenchCluster } from './closed-loop.ts';
+import { ClosedLoopLoad, type BenchLoad, type BenchCluster } from './closed-loop.ts';
 
 type Message =
   | { readonly type: 'pre-prepare'; readonly n: number; readonly batch: readonly ClientRequest[] }
@@ -44,7 +44,7 @@ export class PbftSkeleton implements BenchCluster {
   }
 
   commit(count: number, load: BenchLoad): void {
-    const loop = new ClosedLoop(this.#committed + 1, count, load);
+    const loop = new ClosedLoopLoad(this.#committed + 1, count, load);
     this.#committed += count;
     const [primary] = this.#nodes as [Node];
     while (!loop.isDone) {

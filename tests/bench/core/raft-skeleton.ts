@@ -4,7 +4,7 @@
  */
 import type { ClientRequest } from '#protocols/shared/contract/client.ts';
 import { Service } from '#protocols/shared/contract/service.ts';
-import { ClosedLoop, type BenchLoad, type BenchCluster } from './closed-loop.ts';
+import { ClosedLoopLoad, type BenchLoad, type BenchCluster } from './closed-loop.ts';
 
 type Message =
   | {
@@ -35,7 +35,7 @@ export class RaftSkeleton implements BenchCluster {
 
   commit(count: number, load: BenchLoad): void {
     const leader = this.#nodes[0] as Node;
-    const loop = new ClosedLoop(this.#committed + 1, count, load);
+    const loop = new ClosedLoopLoad(this.#committed + 1, count, load);
     this.#committed += count;
     while (!loop.isDone) {
       for (const requests of loop.due()) this.#append(leader, requests);

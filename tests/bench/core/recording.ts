@@ -3,7 +3,7 @@ import { Service } from '#protocols/shared/contract/service.ts';
 import { ReplicaRecorder } from '#runtime/tab/replica/recorder.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
-import { recordIncarnations, stepsOf } from '../../protocols/fixtures/recordings.ts';
+import { recordIncarnations, recordedStepsOf } from '../../protocols/fixtures/recordings.ts';
 import {
   timeCostOf,
   measureInterleaved,
@@ -20,7 +20,7 @@ export async function* measureRecording(options: BenchOptions): AsyncGenerator<R
     const lives = [1, 2, 3, 4].flatMap((seed) => recordIncarnations(harness, seed));
     const all = lives.map(({ createArgs, text }) => ({
       createArgs,
-      steps: stepsOf({ createArgs, text }),
+      steps: recordedStepsOf({ createArgs, text }),
     }));
     const count = all.reduce((sum, { steps }) => sum + steps.length, 0);
     let bytes = 0;

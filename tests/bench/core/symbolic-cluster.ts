@@ -12,8 +12,13 @@ import { createKeyJobRunner } from '#runtime/host/crypto/key-jobs.ts';
 import { signatureClaimsIn, type SignatureClaims } from '#runtime/host/crypto/signature-claims.ts';
 import { MessageSigner } from '#runtime/host/crypto/message-signer.ts';
 import { SymbolicKeys } from '#runtime/simulator/signatures/symbolic.ts';
-import type { BenchedProtocol } from './protocols.ts';
-import { ClosedLoop, benchRequestOf, type BenchLoad, type BenchCluster } from './closed-loop.ts';
+import type { BenchedProtocol } from './benched-protocols.ts';
+import {
+  ClosedLoopLoad,
+  benchRequestOf,
+  type BenchLoad,
+  type BenchCluster,
+} from './closed-loop.ts';
 
 interface Node<M, S, N> {
   readonly self: ReplicaId;
@@ -64,7 +69,7 @@ export class SymbolicCluster<M, S, N> implements BenchCluster {
    * The first replica takes all requests. Each batch is submitted once the previous one was proposed, so none grows.
    */
   commit(count: number, load: BenchLoad): void {
-    const loop = new ClosedLoop(this.#committed + 1, count, load);
+    const loop = new ClosedLoopLoad(this.#committed + 1, count, load);
     this.#committed += count;
     const client = this.#keys.signerOf(this.#client);
     const [first] = this.#nodes as [Node<M, S, N>];

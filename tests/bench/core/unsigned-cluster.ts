@@ -4,7 +4,12 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { Service } from '#protocols/shared/contract/service.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import type { AnyProtocol } from '#protocols/registry.ts';
-import { ClosedLoop, benchRequestOf, type BenchLoad, type BenchCluster } from './closed-loop.ts';
+import {
+  ClosedLoopLoad,
+  benchRequestOf,
+  type BenchLoad,
+  type BenchCluster,
+} from './closed-loop.ts';
 
 interface Machine {
   readonly self: ReplicaId;
@@ -46,7 +51,7 @@ export class UnsignedCluster implements BenchCluster {
   }
 
   commit(count: number, load: BenchLoad): void {
-    const loop = new ClosedLoop(this.#committed + 1, count, load);
+    const loop = new ClosedLoopLoad(this.#committed + 1, count, load);
     this.#committed += count;
     while (!loop.isDone) {
       this.#answered = 0;

@@ -2,7 +2,13 @@
 import type { Page } from '@playwright/test';
 import { controlButton } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { expectDone, buttonNamed, press, sendCommand, storedValue } from '../helpers/room.ts';
+import {
+  expectCommandDone,
+  buttonNamed,
+  press,
+  sendCommand,
+  storedValueCell,
+} from '../helpers/room.ts';
 import { expectNodeStatus, leaderNode, ringNodes } from '../helpers/screen.ts';
 
 const fastest = (page: Page) => page.getByLabel(/^Speed/).press('End');
@@ -12,7 +18,7 @@ async function openAlone(page: Page): Promise<void> {
   await press(page.getByRole('link', { name: 'Try alone' }));
   await fastest(page);
   // The client writes this key fourth, after the page has opened.
-  await expect(storedValue(page, 'fruit')).toBeVisible();
+  await expect(storedValueCell(page, 'fruit')).toBeVisible();
 }
 
 const choose = (page: Page, name: string) => press(page.getByRole('radio', { name, exact: true }));
@@ -36,10 +42,10 @@ test('a lone visitor can crash, restart and cut off any of the five', async ({ p
   await choose(page, second);
   await expectNodeStatus(page, first, /^crashed/);
   await sendCommand(page, 'put four = enough');
-  await expectDone(page, 'put four = enough');
+  await expectCommandDone(page, 'put four = enough');
   await choose(page, first);
   await press(buttonNamed(page, 'Restart from its disk'));
-  await expect(storedValue(page, 'four')).toHaveText('enough');
+  await expect(storedValueCell(page, 'four')).toHaveText('enough');
 
   await choose(page, second);
   await press(controlButton(page, 'Cut'));
@@ -47,15 +53,15 @@ test('a lone visitor can crash, restart and cut off any of the five', async ({ p
   const third = await nextLeader(page, second);
   await choose(page, third);
   await sendCommand(page, 'put cut = off');
-  await expectDone(page, 'put cut = off');
+  await expectCommandDone(page, 'put cut = off');
   await choose(page, second);
-  await expect(storedValue(page, 'cut')).toHaveCount(0);
+  await expect(storedValueCell(page, 'cut')).toHaveCount(0);
   await expectNodeStatus(page, third, /^leader/);
   await choose(page, `As ${second} sees it`);
   await expectNodeStatus(page, third, /^stale/);
   await choose(page, 'As it is');
   await press(controlButton(page, 'Heal'));
-  await expect(storedValue(page, 'cut')).toHaveText('off');
+  await expect(storedValueCell(page, 'cut')).toHaveText('off');
   await expectNodeStatus(page, second, /^follower/);
   await press(buttonNamed(page, 'Cut the network in two…'));
   await press(buttonNamed(page, `${third}, on the right`));
@@ -79,20 +85,20 @@ test('[PB1, E1] a new epoch of PBFT keeps the data, and its lying primary is cau
   const client = page.getByRole('group', { name: 'The client that keeps writing' });
   await expect(client).toContainText(/Client 6 has stopped.*done/s);
   await sendCommand(page, 'put hello = world');
-  await expect(storedValue(page, 'hello')).toHaveText('world');
+  await expect(storedValueCell(page, 'hello')).toHaveText('world');
   await press(buttonNamed(page, 'New epoch'));
   await press(page.getByRole('radio', { name: /^PBFT/ }));
   await page.getByLabel(/^Replicas/).fill('4');
   await press(buttonNamed(page, 'Start epoch 2'));
   await expect.poll(() => ringNodes(page)).toHaveLength(4);
   await fastest(page);
-  await expect(storedValue(page, 'hello')).toHaveText('world');
+  await expect(storedValueCell(page, 'hello')).toHaveText('world');
   await press(controlButton(page, 'Lie…'));
   await press(page.getByRole('radio', { name: /^When you lead, tell two halves/ }));
   await press(buttonNamed(page, 'Start lying'));
   await choose(page, 'Ben');
   await sendCommand(page, 'put despite = the lie');
-  await expectDone(page, 'put despite = the lie');
+  await expectCommandDone(page, 'put despite = the lie');
   const caught = page.getByRole('list', { name: 'Convictions' });
   await expect(caught).toContainText('“despite = the lie”');
   await expect(caught.getByText(/^PRE-PREPARE: /)).toHaveCount(2);

@@ -3,7 +3,7 @@ import { protocolNames } from '#protocols/registry.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import {
   controlButton,
-  crashedLabels,
+  crashedReplicaButtonLabels,
   expectControlsVisible,
   openMenuItem,
   smallViewports,
@@ -62,7 +62,7 @@ test('each button becomes its opposite in its place', async ({ page }) => {
   await expect(controlButton(page, 'Lie…')).toBeFocused();
 
   await press(controlButton(page, 'Crash'));
-  await expectControlsVisible(page, crashedLabels);
+  await expectControlsVisible(page, crashedReplicaButtonLabels);
   await press(controlButton(page, 'Lie…'));
   await expect(page.getByText('Your replica is not running.')).toBeInViewport();
 

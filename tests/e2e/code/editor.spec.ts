@@ -4,7 +4,7 @@ import type { Page } from '@playwright/test';
 import { codeLink } from '#features/own-code/judge/code-link.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import {
-  editorOf,
+  codeEditorOf,
   electionOnlySource,
   pressInFileMenu,
   placeholderLine,
@@ -50,7 +50,7 @@ test('stage 1 is typed, fails, is mended and passes, and the pass belongs to tha
   await expect(stageButton(page, 1)).toContainText('fails');
   await expectAccessible(page);
 
-  await editorOf(page).press('ControlOrMeta+f');
+  await codeEditorOf(page).press('ControlOrMeta+f');
   await page.keyboard.type(placeholderLine);
   await page.keyboard.press('Enter');
   await page.keyboard.press('Escape');
@@ -69,7 +69,7 @@ test('stage 1 is typed, fails, is mended and passes, and the pass belongs to tha
   await expect(stageButton(page, 1)).toContainText(/runs passed/);
   await expect(stageButton(page, 2)).toHaveAttribute('aria-current', 'step');
   expect(await downloaded(page, 'Download the file')).toBe(electionOnlySource);
-  await editorOf(page).press('Enter');
+  await codeEditorOf(page).press('Enter');
   await expect(stageButton(page, 1)).toContainText('Passed before an edit');
 });
 
@@ -90,7 +90,7 @@ test('TypeScript completes, explains and finds a misspelt field', async ({ page 
   await expect(page.getByRole('option', { name: 'heartbeat', selected: true })).toBeVisible();
   await expect(page.getByText('(property) heartbeat: number')).toBeVisible();
   await press(page.getByRole('option', { name: 'heartbeat' }));
-  await expect(editorOf(page)).toContainText('timing.heartbeat');
+  await expect(codeEditorOf(page)).toContainText('timing.heartbeat');
   await page.keyboard.type('s;');
   await expect(page.getByRole('button', { name: /^Line 2: Property 'heartbeats'/ })).toBeVisible();
   await page.locator('.cm-line', { hasText: 'timing' }).hover({ position: { x: 25, y: 8 } });
@@ -102,11 +102,11 @@ test('TypeScript completes, explains and finds a misspelt field', async ({ page 
 test('the editor works before TypeScript is there, and Tab is no trap', async ({ page }) => {
   await page.route('**/types.worker*', () => undefined);
   await page.goto('/#/code');
-  await editorOf(page).press('Tab');
+  await codeEditorOf(page).press('Tab');
   await expect(buttonNamed(page, 'Check')).toBeFocused();
   await setEditorText(page, 'a;');
   await page.keyboard.press('Tab');
-  await expect(editorOf(page)).toHaveJSProperty('textContent', '  a;');
+  await expect(codeEditorOf(page)).toHaveJSProperty('textContent', '  a;');
   await page.keyboard.press('Escape');
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
@@ -125,9 +125,9 @@ test('a link loses no text, and runs only after a press, also after an edit and 
   await press(buttonNamed(page, 'Close'));
   await setEditorText(page, '// Mine');
   await loadFresh(page, shared);
-  await expect(editorOf(page)).toHaveText('// Shared');
+  await expect(codeEditorOf(page)).toHaveText('// Shared');
   await press(buttonNamed(page, 'Back to my text'));
-  await expect(editorOf(page)).toHaveText('// Mine');
+  await expect(codeEditorOf(page)).toHaveText('// Mine');
   await expect(page).toHaveURL(/#\/code$/);
 
   const runners = watchRunners(page);
@@ -137,7 +137,7 @@ test('a link loses no text, and runs only after a press, also after an edit and 
   await followLink(page, link);
   await expect(checkOutcomeOf(page)).toContainText('A run is ready');
   await expectAccessible(page);
-  await editorOf(page).press('Enter');
+  await codeEditorOf(page).press('Enter');
   await expect(page).toHaveURL(/#\/code$/);
   await page.clock.runFor(5_000);
   await expect(checkOutcomeOf(page)).toContainText('A run is ready');
@@ -170,8 +170,8 @@ test('a file loses no text, and does not run in the run that is open', async ({ 
   await open('a'.repeat(300_000));
   await expect(page.getByRole('alert')).toContainText('This file cannot be opened');
   await open('// Theirs');
-  await expect(editorOf(page)).toHaveText('// Theirs');
-  await editorOf(page).press('Enter');
+  await expect(codeEditorOf(page)).toHaveText('// Theirs');
+  await codeEditorOf(page).press('Enter');
   await page.clock.runFor(5_000);
   await pressInFileMenu(page, 'Earlier texts');
   await expectAccessible(page);
@@ -185,7 +185,7 @@ test('a second tab follows', { tag: '@tabs' }, async ({ context, page }) => {
   await page.goto('/#/code');
   await second.goto('/#/code');
   await setEditorText(second, '// From the second tab');
-  await expect(editorOf(page)).toHaveText('// From the second tab');
+  await expect(codeEditorOf(page)).toHaveText('// From the second tab');
 });
 
 test('full storage loses nothing, and “Forget me” deletes it all', async ({ page }) => {
@@ -206,7 +206,7 @@ test('full storage loses nothing, and “Forget me” deletes it all', async ({ 
   await expect(page.getByRole('alert')).toContainText('does not save your text');
   page.once('dialog', (dialog) => void dialog.accept());
   await page.reload();
-  await expect(editorOf(page)).toHaveText(long);
+  await expect(codeEditorOf(page)).toHaveText(long);
 
   await followLink(page, '#/about');
   await press(buttonNamed(page, 'Forget me'));

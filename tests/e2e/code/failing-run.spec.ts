@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test';
 import { codeLink } from '#features/own-code/judge/code-link.ts';
 import type { StageNumber } from '#features/own-code/judge/run-schema.ts';
-import { skeletonOf } from '#features/own-code/ui/code/course/skeleton.ts';
+import { codeSkeletonOf } from '#features/own-code/ui/code/course/skeleton.ts';
 import { buggyRaftFiles } from '../../features/own-code/judge/files/index.ts';
 import { present } from '../../setup/present.ts';
 import { expectAccessible } from '../helpers/axe.ts';
@@ -44,7 +44,7 @@ test('a failure opens at its last step, and the step before shows the line that 
 test('a file that passes gets a run to watch, and the steps of the next stage', async ({
   page,
 }) => {
-  await check(page, skeletonOf(2).replaceAll(/^ *\/\/.*\n/gm, ''), 1);
+  await check(page, codeSkeletonOf(2).replaceAll(/^ *\/\/.*\n/gm, ''), 1);
   await expect(checkOutcomeOf(page)).toContainText('Stage 1 passed');
   await expect(currentStep(page)).toContainText('All replicas start.');
   await press(runOf(page).getByRole('button', { name: 'Play' }));
@@ -58,7 +58,7 @@ test('a file that passes gets a run to watch, and the steps of the next stage', 
 
 test('Ctrl Enter brings the line of an error into sight', async ({ page }) => {
   await page.goto('/#/code');
-  await setEditorText(page, `missing();\n${skeletonOf(2)}`);
+  await setEditorText(page, `missing();\n${codeSkeletonOf(2)}`);
   await page.keyboard.press('ControlOrMeta+Enter');
   await expect(page.locator('.cm-line.cm-error')).toBeInViewport();
 });

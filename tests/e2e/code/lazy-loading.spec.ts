@@ -1,6 +1,6 @@
 /** The editor, TypeScript and the sandbox are large, so only somebody who opens them gets them. */
 import { readFileSync } from 'node:fs';
-import { filesAt } from '#cli/setup/files.mjs';
+import { listFilesUnder } from '#cli/setup/files.mjs';
 import {
   electionOnlySource,
   onDemandFiles,
@@ -23,7 +23,7 @@ const traits = {
 };
 
 test('no file of the browser’s first copy has one of the large libraries', () => {
-  const scripts = filesAt('build/_app/immutable').filter((file) => file.endsWith('.js'));
+  const scripts = listFilesUnder('build/_app/immutable').filter((file) => file.endsWith('.js'));
   const texts = scripts.map((file) => ({
     path: file.slice('build/'.length),
     text: readFileSync(file, 'utf8'),

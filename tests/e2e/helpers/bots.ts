@@ -38,7 +38,11 @@ export async function showScreenOf(page: Page, name: string): Promise<void> {
 }
 
 /** Acts on the replica or the client of the member of this tab that has the seat `place`, without its screen. */
-export function performAt(page: Page, place: number, action: ReplicaAction): Promise<void> {
+export function performActionAtSeat(
+  page: Page,
+  place: number,
+  action: ReplicaAction,
+): Promise<void> {
   return page.evaluate(
     ([index, act]) => {
       const id = synod.screen?.view?.seats[index]?.id;
@@ -51,11 +55,11 @@ export function performAt(page: Page, place: number, action: ReplicaAction): Pro
 }
 
 /** The client of the seat `place` sends `put key = value`. */
-export const putAt = (page: Page, place: number, key: string, value: string): Promise<void> =>
-  performAt(page, place, { type: 'send', command: { op: 'put', key, value } });
+export const putAtSeat = (page: Page, place: number, key: string, value: string): Promise<void> =>
+  performActionAtSeat(page, place, { type: 'send', command: { op: 'put', key, value } });
 
 /** A member of this tab whose screen is not shown writes, and waits for the answer. */
-export const writeElsewhere = (page: Page, key: string, value: string): Promise<void> =>
+export const writeAsBackgroundMember = (page: Page, key: string, value: string): Promise<void> =>
   page.evaluate(
     (pair) => {
       const { all, current } = globalThis.synod.screens;

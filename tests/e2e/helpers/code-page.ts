@@ -17,14 +17,15 @@ export const sourceWithoutHeartbeats = applyReplacements(electionOnlySource, [
   [heartbeatTimerLine, placeholderLine],
 ]);
 
-export const editorOf = (page: Page): Locator => page.getByRole('textbox', { name: 'Your Raft' });
+export const codeEditorOf = (page: Page): Locator =>
+  page.getByRole('textbox', { name: 'Your Raft' });
 
 export const checkOutcomeOf = (page: Page): Locator =>
   page.getByRole('region', { name: 'Result' }).getByRole('status').first();
 
 /** Selects all, and enters `text` in one piece. */
 export async function setEditorText(page: Page, text: string): Promise<void> {
-  await editorOf(page).press('ControlOrMeta+a');
+  await codeEditorOf(page).press('ControlOrMeta+a');
   await page.keyboard.insertText(text);
 }
 

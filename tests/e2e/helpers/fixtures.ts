@@ -19,7 +19,7 @@ export function collectErrors(page: Page): string[] {
 }
 
 /** What a tab says on its console when it mutes a member. No honest tab may cause this. */
-export const mutedWarning = /sent too much/;
+export const mutedMemberWarning = /sent too much/;
 
 /** Console errors, uncaught exceptions and muted members of every page of the contexts it watches, popups too. */
 export class ConsoleErrorCollector {
@@ -30,7 +30,7 @@ export class ConsoleErrorCollector {
   watch(context: BrowserContext): void {
     context.on('console', (message) => {
       const { url } = message.location();
-      const isComplaint = message.type() === 'error' || mutedWarning.test(message.text());
+      const isComplaint = message.type() === 'error' || mutedMemberWarning.test(message.text());
       if (isComplaint) this.#errors.push(`${message.text()} (${url})`);
     });
     context.on('weberror', (error) => this.#errors.push(String(error.error())));

@@ -7,7 +7,7 @@ import { expect } from './expect.ts';
 import type { TranscriptLine } from '#protocols/shared/kit/evidence/transcript.ts';
 import type { ForensicsView } from '#ui/cluster/lies/forensics.ts';
 import { press, type NamedTab } from './room.ts';
-import { drawIntervalMs, readView } from './screen.ts';
+import { drawIntervalMs, readRoomView } from './screen.ts';
 
 export interface PrimaryTab extends NamedTab {
   readonly view: number;
@@ -25,10 +25,10 @@ export async function waitForPrimary(
   const look = async (): Promise<string> => {
     const own = await Promise.all(
       tabs.map(
-        async ({ page }) => (await readView(page, 'seats')).find(({ mine }) => mine)?.summary,
+        async ({ page }) => (await readRoomView(page, 'seats')).find(({ mine }) => mine)?.summary,
       ),
     );
-    const seats = await readView((tabs[0] as NamedTab).page, 'seats');
+    const seats = await readRoomView((tabs[0] as NamedTab).page, 'seats');
     const staying = own.filter((it) => it?.role !== 'candidate');
     const [first] = staying;
     const name = seats.find(({ id }) => id === first?.leader)?.name;
@@ -84,27 +84,27 @@ export const sendPut = ({ page }: NamedTab, key: string, value: string): Promise
     { key, value },
   );
 
-export async function forensicsOf(page: Page): Promise<ForensicsView> {
-  const forensics = await readView(page, 'forensics');
+export async function forensicsViewOf(page: Page): Promise<ForensicsView> {
+  const forensics = await readRoomView(page, 'forensics');
   if (!forensics) throw new Error('no epoch runs');
   return forensics;
 }
 
 /** What `page` shows as declared: `Ben lies (G2)`. */
 export async function declaredFaults(page: Page): Promise<string[]> {
-  return (await forensicsOf(page)).budget.declared.map(({ name, what }) => `${name} ${what}`);
+  return (await forensicsViewOf(page)).budget.declared.map(({ name, what }) => `${name} ${what}`);
 }
 
 /** Waits until each screen of `tabs` counts the declared faults so: `1 of f = 1 declared`. */
 export async function expectFaultBudget(tabs: readonly NamedTab[], text: string): Promise<void> {
   for (const { page } of tabs) {
-    await expect.poll(async () => (await forensicsOf(page)).budget.text).toBe(text);
+    await expect.poll(async () => (await forensicsViewOf(page)).budget.text).toBe(text);
   }
 }
 
 /** Everybody whom the screen of `page` shows as convicted, each once, in alphabetical order. */
 export async function convictedNames(page: Page): Promise<string[]> {
-  const names = (await forensicsOf(page)).convictions.map(({ name }) => name);
+  const names = (await forensicsViewOf(page)).convictions.map(({ name }) => name);
   return [...new Set(names)].sort();
 }
 

@@ -5,12 +5,12 @@ import { expect } from './expect.ts';
 import { enterName, press, startRoom } from './room.ts';
 import { builtVersion } from './upgrade.ts';
 
-export const hallSwitch = (page: Page) => page.getByRole('checkbox', { name: /^Open a hall/ });
+export const hallCheckbox = (page: Page) => page.getByRole('checkbox', { name: /^Open a hall/ });
 
 /** Opens a room with a hall, whose facilitator is a screen. Resolves to the part of its invitation from `#` on. */
 export async function startHall(wall: Page, url = ''): Promise<string> {
   await startRoom(wall, 'Ana', url);
-  await press(hallSwitch(wall));
+  await press(hallCheckbox(wall));
   const link = wall.getByLabel('Invite link');
   await expect(link).toHaveValue(/&hall/);
   const { hash } = new URL(await link.inputValue());

@@ -12,7 +12,7 @@ export async function expectClusterHidden(page: Page): Promise<void> {
   await expect(page.locator('body')).not.toContainText(/Controls|declared|convict|caught|PB1/i);
 }
 
-export async function expectStep(page: Page, { steps }: Lesson, step: number): Promise<void> {
+export async function expectLessonStep(page: Page, { steps }: Lesson, step: number): Promise<void> {
   await expect(page.getByText(`step ${step + 1} of ${steps.length}`)).toBeVisible();
 }
 

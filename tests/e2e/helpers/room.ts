@@ -4,7 +4,7 @@ import { timingOf, type PaceChoice } from '#protocols/shared/contract/timing.ts'
 import { familyOf, type RoomProtocolName } from '#protocols/registry.ts';
 import { expect } from './expect.ts';
 import { waitTimeoutMs } from './timeout.ts';
-import { drawIntervalMs, leaderNode, memberId, readView } from './screen.ts';
+import { drawIntervalMs, leaderNode, readMemberId, readRoomView } from './screen.ts';
 
 /** The first opens the room. */
 const names = ['Ana', 'Ben', 'Cleo', 'Dan', 'Eva', 'Finn', 'Gus'] as const;
@@ -254,7 +254,7 @@ export async function sendCommand(page: Page, command: string): Promise<void> {
 const commandLines = 'ol[aria-label^="Commands"] > li';
 
 /** The line that shows the outcome of a command. */
-export const commandLine = (page: Page, command: string): Locator =>
+export const commandOutcomeLine = (page: Page, command: string): Locator =>
   page.locator(commandLines).filter({ hasText: command });
 
 /** Sends `put key = value` and waits for the answer. */
@@ -267,15 +267,15 @@ export async function writeKey(page: Page, key: string, value: string): Promise<
     { lines: commandLines, before: newest },
     promptly,
   );
-  await expectDone(page, `put ${key} = ${value}`);
+  await expectCommandDone(page, `put ${key} = ${value}`);
 }
 
-export async function expectDone(page: Page, command: string): Promise<void> {
-  await expect(commandLine(page, command).first()).toContainText('done');
+export async function expectCommandDone(page: Page, command: string): Promise<void> {
+  await expect(commandOutcomeLine(page, command).first()).toContainText('done');
 }
 
 /** The value of `key` in the replicated state on this screen. */
-export const storedValue = (page: Page, key: string): Locator =>
+export const storedValueCell = (page: Page, key: string): Locator =>
   page
     .locator(`table:has(caption:has-text("Keys and values")) tr:has(th:text-is("${key}")) td`)
     .filter({ visible: true });
@@ -287,7 +287,7 @@ export async function waitCommitted(
   value: string,
 ): Promise<void> {
   for (const { page } of tabs) {
-    await expect(storedValue(page, key)).toHaveText(value);
+    await expect(storedValueCell(page, key)).toHaveText(value);
   }
 }
 
@@ -317,15 +317,15 @@ export async function joinLate(room: TabRoom, page: Page, name: string): Promise
 
 /** Waits until the facilitator's `page` has the key of `guest`. Without it, the guest gets no seat in the next epoch. */
 export async function expectGuestKnown(page: Page, guest: Page): Promise<void> {
-  const id = await memberId(guest);
+  const id = await readMemberId(guest);
   const isKnown = async () =>
-    (await readView(page, 'members')).some((one) => one.id === id && one.hasLinked);
+    (await readRoomView(page, 'members')).some((one) => one.id === id && one.hasLinked);
   await expect.poll(isKnown, { intervals: [drawIntervalMs] }).toBe(true);
 }
 
 /** Closes a tab, and waits in `other` until its seat is free. A page looks only once for the seats that it offers. */
 export async function closeTab(page: Page, other: Page): Promise<void> {
-  const lock = `synod-seat-${await memberId(page)}`;
+  const lock = `synod-seat-${await readMemberId(page)}`;
   await page.close();
   await other.evaluate((name) => navigator.locks.request(name, () => undefined), lock);
 }

@@ -4,8 +4,8 @@ import { expect } from './expect.ts';
 import { waitTimeoutMs } from './timeout.ts';
 import { batchText } from '#ui/cluster/model/batch-text.ts';
 import type { App } from '#app/shell/app.svelte.ts';
-import type { RoomView } from '#ui/screens/room/view.ts';
-import type { SeatView } from '#ui/cluster/model/seat.ts';
+import type { RoomView } from '#ui/screens/room/room-view.ts';
+import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 
 declare global {
   var synod: App;
@@ -63,7 +63,7 @@ export async function expectNodeStatus(
 }
 
 /** One part of the published view, once there is one. It travels as JSON, because Playwright copies large objects slowly. */
-export async function readView<Part extends keyof RoomView>(page: Page, part: Part) {
+export async function readRoomView<Part extends keyof RoomView>(page: Page, part: Part) {
   const json = await page.evaluate(async (key) => {
     // A page that has just loaded has no view yet, and an error would end the `poll` that asks.
     while (!globalThis.synod?.screen?.view) await new Promise((resolve) => setTimeout(resolve, 50));
@@ -73,7 +73,7 @@ export async function readView<Part extends keyof RoomView>(page: Page, part: Pa
 }
 
 /** The id of the member whose screen it is. */
-export const memberId = (page: Page): Promise<string> =>
+export const readMemberId = (page: Page): Promise<string> =>
   page.evaluate(() => globalThis.synod.screen?.session.id ?? 'none');
 
 /** The number of the epoch that this tab runs, also if its screen does not show it. */
@@ -81,7 +81,7 @@ export const epochOf = (page: Page): Promise<number | undefined> =>
   page.evaluate(() => globalThis.synod.screen?.session.run?.genesis.epoch);
 
 export async function readSeat(page: Page, name: string): Promise<SeatView> {
-  const found = (await readView(page, 'seats')).find((one) => one.name === name);
+  const found = (await readRoomView(page, 'seats')).find((one) => one.name === name);
   if (!found) throw new Error(`${name} has no seat`);
   return found;
 }
@@ -91,7 +91,7 @@ export async function readSeat(page: Page, name: string): Promise<SeatView> {
  * newest snapshot, because a replica that was sent a snapshot never held the entries before it.
  */
 async function committedLogs(pages: readonly Page[]): Promise<string[][]> {
-  const seats = (await Promise.all(pages.map((page) => readView(page, 'seats')))).flat();
+  const seats = (await Promise.all(pages.map((page) => readRoomView(page, 'seats')))).flat();
   const compacted = Math.max(...seats.map(({ summary }) => summary?.snapshotIndex ?? 0));
   return seats.map(({ summary }) =>
     (summary?.log ?? [])

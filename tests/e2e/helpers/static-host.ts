@@ -24,7 +24,7 @@ export interface StaticHost {
 }
 
 /** Serves the built page under `base`, which begins and ends with a slash. Requests may omit the last one. */
-export async function hostBuild(base: string): Promise<StaticHost> {
+export async function startStaticHost(base: string): Promise<StaticHost> {
   const server = createServer((request, response) => {
     const path = new URL(request.url ?? '/', 'http://host').pathname;
     const name = path === base || `${path}/` === base ? 'index.html' : path.slice(base.length);

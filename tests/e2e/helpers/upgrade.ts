@@ -6,7 +6,7 @@ import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { filesAt } from '#cli/setup/files.mjs';
+import { listFilesUnder } from '#cli/setup/files.mjs';
 import { createSiteHandler } from '#signaling/network/site.ts';
 import { createSignalingServer } from '#signaling/server/server.ts';
 import { freePort } from '../../setup/server-process.ts';
@@ -27,7 +27,7 @@ const scriptHashes = (html: string): string[] =>
 
 /** Writes what a build of changed sources would be: another version, and another name for every file of code. */
 function writeNextBuild(folder: string): void {
-  const files = filesAt('build').filter((file) => !/\.(br|gz|png)$/.test(file));
+  const files = listFilesUnder('build').filter((file) => !/\.(br|gz|png)$/.test(file));
   const ends = new Set(
     files
       .filter((file) => file.includes('/immutable/'))
@@ -50,7 +50,7 @@ function writeNextBuild(folder: string): void {
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(path, text);
   }
-  for (const icon of filesAt('build').filter((file) => /^build\/[^/]+\.png$/.test(file))) {
+  for (const icon of listFilesUnder('build').filter((file) => /^build\/[^/]+\.png$/.test(file))) {
     writeFileSync(join(folder, icon), readFileSync(icon));
   }
 }
@@ -76,7 +76,7 @@ export interface UpgradableServer {
   close(): Promise<void>;
 }
 
-export async function upgradableServer(): Promise<UpgradableServer> {
+export async function startUpgradableServer(): Promise<UpgradableServer> {
   const port = await freePort();
   const folder = mkdtempSync(join(tmpdir(), 'synod-next-'));
   writeNextBuild(folder);

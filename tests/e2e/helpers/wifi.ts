@@ -1,7 +1,7 @@
 /** Two devices on one Wi-Fi, with a server in it: network namespaces, each with a browser of its own. */
 import type { Browser, BrowserContext } from '@playwright/test';
 import {
-  createNetwork,
+  createNamespaceNetwork,
   waitForNetworkSettle,
   type NamespaceNetwork,
 } from '../../setup/network-namespaces.ts';
@@ -16,7 +16,7 @@ export interface WiFiFixture {
 
 export const test = base.extend<{ readonly wifi: WiFiFixture }>({
   wifi: async ({ playwright, launchOptions, server, consoleErrors }, use) => {
-    const made = createNetwork(2);
+    const made = createNamespaceNetwork(2);
     const why = typeof made === 'string' ? made : '';
     base.skip(why !== '', `needs root and the ip command for network namespaces: ${why}`);
     if (typeof made === 'string') return;

@@ -10,10 +10,10 @@ import { codeLink } from '#features/own-code/judge/code-link.ts';
 import { sampleSource } from '#protocols/own/sample.ts';
 import { createSiteHandler } from '#signaling/network/site.ts';
 import { hostileFiles, leakPath, secretName } from '../../runtime/sandbox/hostile-files.ts';
-import { callExpressionOf, type EnginePage, openFirefox } from '../../setup/firefox.ts';
+import { callExpressionOf, type BrowserEnginePage, openFirefox } from '../../setup/firefox.ts';
 import { nonEmpty, present } from '../../setup/present.ts';
 import { missingPackages } from '../../setup/programs.mjs';
-import { missingWebKitPackages, WebKit } from '../../setup/webkit.ts';
+import { missingWebKitPackages, WebKitSession } from '../../setup/webkit.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 
 declare global {
@@ -29,7 +29,7 @@ const secret = 'f00dfeed'.repeat(8);
 const ownWord = 'myOwnWork';
 const linkTo = (source: string) => present(codeLink({ source, stage: 1 }));
 
-async function openChromium(url: string, page: Page): Promise<EnginePage> {
+async function openChromium(url: string, page: Page): Promise<BrowserEnginePage> {
   await page.goto(url);
   return {
     evaluate: (run, ...args) => page.evaluate(callExpressionOf(run, args)),
@@ -43,7 +43,7 @@ const engines = [
   { name: 'Firefox', open: openFirefox, lacks: missingPackages(['firefox']), tag: ['@tabs'] },
   {
     name: 'WebKit',
-    open: (url: string) => WebKit.open(url),
+    open: (url: string) => WebKitSession.open(url),
     lacks: missingWebKitPackages,
     tag: ['@tabs'],
   },
@@ -67,15 +67,15 @@ async function serveSite() {
 }
 
 /** A page that loads again cannot answer for a moment. */
-const textOf = (page: EnginePage, selector: string) =>
+const textOf = (page: BrowserEnginePage, selector: string) =>
   page.evaluate((at) => document.querySelector(at)?.textContent ?? '', selector).catch(() => '');
-const editorShows = (page: EnginePage, text: string) =>
+const editorShows = (page: BrowserEnginePage, text: string) =>
   expect.poll(() => textOf(page, '.cm-content')).toContain(text);
-const resultShows = (page: EnginePage, text: string) =>
+const resultShows = (page: BrowserEnginePage, text: string) =>
   expect.poll(() => textOf(page, '[aria-label="Result"]')).toContain(text);
 
 /** Loads the page anew at this address, as a link from elsewhere does. */
-async function go(page: EnginePage, hash: string): Promise<void> {
+async function go(page: BrowserEnginePage, hash: string): Promise<void> {
   await page.evaluate((to) => {
     window.isLeft = true;
     history.replaceState(null, '', to);
@@ -85,14 +85,14 @@ async function go(page: EnginePage, hash: string): Promise<void> {
   await expect.poll(isLeft).toBe(false);
 }
 
-const press = (page: EnginePage, name: string) =>
+const press = (page: BrowserEnginePage, name: string) =>
   page.evaluate((label) => {
     const buttons = [...document.querySelectorAll('button')];
     (buttons.find((button) => button.textContent.trim() === label) as HTMLElement).click();
   }, name);
 
 /** Leaves a text of the person's own, and a secret in each storage, also where a seat keeps its key. */
-async function settleIn(page: EnginePage): Promise<void> {
+async function settleIn(page: BrowserEnginePage): Promise<void> {
   await editorShows(page, 'disk(');
   await page.evaluate(
     (name, value) => {
@@ -118,7 +118,7 @@ async function settleIn(page: EnginePage): Promise<void> {
   await editorShows(page, ownWord);
 }
 
-const countJudges = (page: EnginePage) =>
+const countJudges = (page: BrowserEnginePage) =>
   page.evaluate(() => {
     window.judges = 0;
     window.Worker = new Proxy(Worker, {
@@ -138,7 +138,7 @@ for (const { name, open, lacks, tag } of engines) {
       test.slow();
       const site = await serveSite();
       atEnd(site.close);
-      const page: EnginePage = await open(`${site.url}#/code`, chromium);
+      const page: BrowserEnginePage = await open(`${site.url}#/code`, chromium);
       atEnd(() => page.close());
       await settleIn(page);
 

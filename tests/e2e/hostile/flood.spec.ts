@@ -2,9 +2,9 @@
 import { deflateRawSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import { expectDirectLinks } from '../helpers/direct-links.ts';
-import { expect, mutedWarning, test } from '../helpers/fixtures.ts';
+import { expect, mutedMemberWarning, test } from '../helpers/fixtures.ts';
 import { tabAt, joinLate, openRoom, press, writeKey } from '../helpers/room.ts';
-import { memberId } from '../helpers/screen.ts';
+import { readMemberId } from '../helpers/screen.ts';
 
 /** `text` in the packing of host/packing.ts. */
 function packed(text: string): number[] {
@@ -29,7 +29,7 @@ test(
   '[T5] a watcher that floods is no longer heard, and the facilitator sees who it is',
   { tag: '@tabs' },
   async ({ context, consoleErrors }) => {
-    consoleErrors.expect(mutedWarning);
+    consoleErrors.expect(mutedMemberWarning);
     const room = await openRoom(context, 1);
     const { page } = tabAt(room.tabs, 0);
     const eve = await joinLate(room, await context.newPage(), 'Eve');
@@ -38,7 +38,7 @@ test(
     // 8 MB of JSON in 8 kB.
     const head = [...Buffer.from('{"type":"evidence"')];
     const bomb = [...head, ...packed(`[${'{},'.repeat(2_700_000)}0]`)];
-    await flood(eve.page, { to: await memberId(page), bytes: bomb });
+    await flood(eve.page, { to: await readMemberId(page), bytes: bomb });
     await writeKey(page, 'during', 'the flood');
     await press(page.getByRole('button', { name: 'People, 1 sent too much' }));
     const row = page.getByRole('dialog').getByRole('listitem').first();

@@ -2,7 +2,7 @@
 import { oneListLesson } from '#features/workshop/lessons/content/basics/one-list.ts';
 import { whoTakesOverLesson } from '#features/workshop/lessons/content/crashes/who-takes-over.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { expectStep, jumpToResult } from '../helpers/lessons.ts';
+import { expectLessonStep, jumpToResult } from '../helpers/lessons.ts';
 import { actButtonLabel, answerTextOf } from '../../features/workshop/lessons/lesson-text.ts';
 import { buttonNamed, press } from '../helpers/room.ts';
 
@@ -18,13 +18,13 @@ test('a visitor comes back to where they stopped, and a lesson ends with the nex
   await press(buttonNamed(page, `Ana: ${actButtonLabel(whoTakesOverLesson, 0)}`));
   await jumpToResult(page);
   await press(buttonNamed(page, 'Next step'));
-  await expectStep(page, whoTakesOverLesson, 1);
+  await expectLessonStep(page, whoTakesOverLesson, 1);
 
   await page.getByRole('link', { name: 'All lessons' }).click();
   await expect(stop(whoTakesOverLesson.title)).toContainText('Continue');
   await page.reload();
   await stop(whoTakesOverLesson.title).click();
-  await expectStep(page, whoTakesOverLesson, 1);
+  await expectLessonStep(page, whoTakesOverLesson, 1);
   await press(buttonNamed(page, answerTextOf(whoTakesOverLesson, 1, 'right')));
   await press(buttonNamed(page, `Ana: ${actButtonLabel(whoTakesOverLesson, 1)}`));
   await press(buttonNamed(page, 'See the verdict'));

@@ -19,7 +19,7 @@ import {
 import { tabAt, buttonNamed, openLobby, press, type NamedTab } from '../helpers/room.ts';
 import { expectNodeStatus } from '../helpers/screen.ts';
 import { expectReadableWall } from '../helpers/wall.ts';
-import { isFullSize } from '../../setup/size.ts';
+import { isFullSize } from '../../setup/suite-size.ts';
 
 const phone = { width: 390, height: 720 };
 const now = (page: Page): Locator => page.getByRole('region', { name: 'Now' });

@@ -7,7 +7,7 @@ import { controlButton, pressInRoomMenu } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { declaredFaults, expectLying, startLying } from '../helpers/forensics.ts';
 import { blockRequests } from '../helpers/block-requests.ts';
-import { commandLine, buttonNamed, press, sendCommand, writeKey } from '../helpers/room.ts';
+import { commandOutcomeLine, buttonNamed, press, sendCommand, writeKey } from '../helpers/room.ts';
 import { expectNodeStatus } from '../helpers/screen.ts';
 
 test('[G13] a replica loads its lie and tells it, until the facilitator forbids lies', async ({
@@ -19,7 +19,7 @@ test('[G13] a replica loads its lie and tells it, until the facilitator forbids 
   const loading = expect(page.getByText('Your replica loads its lie')).toBeVisible();
   await Promise.all([startLying(page, 'G13'), loading.then(release)]);
   await sendCommand(page, 'get colour');
-  await expect(commandLine(page, 'get colour')).toContainText('= teal');
+  await expect(commandOutcomeLine(page, 'get colour')).toContainText('= teal');
   await expect(page.getByRole('list', { name: 'Lies told' })).toContainText('sent answer');
   await expectNodeStatus(page, 'Ana', /says it lies/);
 

@@ -2,22 +2,24 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import type { Locator, Page } from '@playwright/test';
-import { performAt, putAt, startWithBots } from '../helpers/bots.ts';
+import { performActionAtSeat, putAtSeat, startWithBots } from '../helpers/bots.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { startLying, verifyTranscript } from '../helpers/forensics.ts';
 import { steadyPace } from '../helpers/room.ts';
 import { replayInPage, saveRun, watchRoom } from '../helpers/saved-run.ts';
-import { eventList, expectNodeStatus, readView } from '../helpers/screen.ts';
+import { eventList, expectNodeStatus, readRoomView } from '../helpers/screen.ts';
 
 /** Ana is the primary. She and the bot of the second seat fork the other two. Resolves to the name of that bot. */
 async function fork(page: Page): Promise<string> {
-  const [, partner = '', , victim = ''] = (await readView(page, 'seats')).map(({ name }) => name);
+  const [, partner = '', , victim = ''] = (await readRoomView(page, 'seats')).map(
+    ({ name }) => name,
+  );
   const behaviours = [{ what: 'PB5', to: null, with: [0], when: null }];
-  await performAt(page, 1, { type: 'behave', behaviours });
+  await performActionAtSeat(page, 1, { type: 'behave', behaviours });
   await startLying(page, 'PB5', { along: [partner] });
   await startLying(page, 'PB1', { to: [victim], along: [partner] });
   await expect(page.getByRole('region', { name: 'Your lies' })).toContainText('More than PBFT');
-  await Promise.all([putAt(page, 2, 'two', 'stories'), putAt(page, 3, 'two', 'lists')]);
+  await Promise.all([putAtSeat(page, 2, 'two', 'stories'), putAtSeat(page, 3, 'two', 'lists')]);
   return partner;
 }
 

@@ -12,7 +12,7 @@ import { startWithBots } from '../helpers/bots.ts';
 import { controlButton, pressInRoomMenu } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { loadFresh } from '../helpers/navigation.ts';
-import { buttonNamed, press, storedValue, writeKey } from '../helpers/room.ts';
+import { buttonNamed, press, storedValueCell, writeKey } from '../helpers/room.ts';
 import { saveRun, watchRoom } from '../helpers/saved-run.ts';
 import { expectNodeStatus } from '../helpers/screen.ts';
 
@@ -85,7 +85,7 @@ test('an own lie that hangs in a real worker ends with its line, and its replica
   await writeKey(page, 'lunch', 'rice');
   await expect(myLies(page)).toContainText(/Your own lie has ended\. Line 3: .* does not end/);
   await writeKey(page, 'drink', 'milk');
-  await expect(storedValue(page, 'drink')).toHaveText('milk');
+  await expect(storedValueCell(page, 'drink')).toHaveText('milk');
 });
 
 test('a challenge is solved in the page, and a lie from a link runs only after a press', async ({

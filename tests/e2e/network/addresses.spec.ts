@@ -6,8 +6,8 @@ import { serverUrlsOf } from '#signaling/network/listen.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { loadFresh } from '../helpers/navigation.ts';
 import { expectLinked, startRoom } from '../helpers/room.ts';
-import { memberId } from '../helpers/screen.ts';
-import { hostBuild } from '../helpers/static-host.ts';
+import { readMemberId } from '../helpers/screen.ts';
+import { startStaticHost } from '../helpers/static-host.ts';
 
 /** Forwards another port of this machine to `port`, like Docker's `-p` and local proxies. */
 async function mapPort(
@@ -43,7 +43,7 @@ test('an invitation has the port that the page was opened with', async ({
   const url = `http://localhost:${mapped.port}`;
   const code = await startRoom(page, 'Ana', url);
   const link = await inviteLink(page);
-  expect(link).toBe(`${url}/#/r/${code}?f=${await memberId(page)}&by=Ana`);
+  expect(link).toBe(`${url}/#/r/${code}?f=${await readMemberId(page)}&by=Ana`);
   await expect(qr(page, link)).toBeVisible();
   await expect(page.getByText(onlyHere)).toBeVisible();
   await expectWayBack(page, link);
@@ -65,7 +65,7 @@ test('an invitation from localhost has the address that others can reach', async
   ]) {
     const code = await startRoom(page, 'Ana', `http://${opened}`);
     const link = await inviteLink(page);
-    expect(link).toBe(`http://${invited}/#/r/${code}?f=${await memberId(page)}&by=Ana`);
+    expect(link).toBe(`http://${invited}/#/r/${code}?f=${await readMemberId(page)}&by=Ana`);
     await expect(page.getByText(onlyHere)).toHaveCount(0);
   }
 });
@@ -77,7 +77,7 @@ test('the page runs under any path of our server, with or without the last slash
   atEnd,
 }) => {
   consoleErrors.expect(/404.*\/addresses/);
-  const host = await hostBuild('/some/synod/');
+  const host = await startStaticHost('/some/synod/');
   atEnd(host.close);
   await page.goto(`${host.url}?from=a#/about`);
   await expect(page.getByRole('heading', { name: 'About Synod' })).toBeVisible();

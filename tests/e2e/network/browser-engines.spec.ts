@@ -2,9 +2,9 @@
  * Firefox and WebKit in a room of Chromium: other timers, other verifiers, the same bytes. Firefox has its
  * own WebRTC. WebKit has none here, so the server relays for it.
  */
-import { type EnginePage, openFirefox } from '../../setup/firefox.ts';
+import { type BrowserEnginePage, openFirefox } from '../../setup/firefox.ts';
 import { missingPackages } from '../../setup/programs.mjs';
-import { missingWebKitPackages, WebKit } from '../../setup/webkit.ts';
+import { missingWebKitPackages, WebKitSession } from '../../setup/webkit.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import {
   tabAt,
@@ -16,7 +16,7 @@ import {
 } from '../helpers/room.ts';
 
 /** Includes panels that are hidden on a phone. */
-const shows = (page: EnginePage, text: string): Promise<void> =>
+const shows = (page: BrowserEnginePage, text: string): Promise<void> =>
   expect.poll(() => page.evaluate(() => document.body.textContent)).toContain(text);
 
 declare global {
@@ -27,7 +27,7 @@ declare global {
 }
 
 /** Gives a name, and notes the errors of the page from then on. */
-async function join(page: EnginePage, name: string): Promise<void> {
+async function join(page: BrowserEnginePage, name: string): Promise<void> {
   await shows(page, 'Your name');
   await page.evaluate(() => {
     const heard: string[] = (window.heard = []);
@@ -50,9 +50,9 @@ test(
     const link = `${server.url}/#/r/${room.code}`;
     const firefox = await openFirefox(link);
     atEnd(() => firefox.close());
-    const webKit = await WebKit.open(link);
+    const webKit = await WebKitSession.open(link);
     atEnd(() => webKit.close());
-    const others = Object.entries<EnginePage>({ Firefox: firefox, WebKit: webKit });
+    const others = Object.entries<BrowserEnginePage>({ Firefox: firefox, WebKit: webKit });
     for (const [name, page] of others) await join(page, name);
     for (const { page } of room.tabs) await expectLinked(page, 4);
     await startEpoch(room);

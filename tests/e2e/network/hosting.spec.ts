@@ -1,6 +1,6 @@
 /** Synod as signaling/hosting describes it: behind nginx with https, beside coturn. Real tabs meet through both. */
 import { missingHostingPackages, startHosting } from '../../setup/hosting.ts';
-import { startTurn } from '../../setup/turn.ts';
+import { startTurnServer } from '../../setup/turn.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { tabAt, openRoom, waitCommitted, writeKey } from '../helpers/room.ts';
 
@@ -11,7 +11,7 @@ test(
   { tag: '@tabs' },
   async ({ context, page, atEnd }) => {
     test.skip(missingHostingPackages !== '', `needs ${missingHostingPackages}`);
-    const turn = await startTurn('127.0.0.1');
+    const turn = await startTurnServer('127.0.0.1');
     atEnd(() => turn.stop());
     const hosting = await startHosting(turn.settings);
     atEnd(() => hosting.stop());

@@ -1,9 +1,9 @@
 /** Real tabs over `http://` and a LAN address. This is no secure context: no WebCrypto, no Web Locks, no clipboard. */
 import type { BrowserContext } from '@playwright/test';
 import { expect, test as base } from '../helpers/fixtures.ts';
-import { createNetwork, waitForNetworkSettle } from '../../setup/network-namespaces.ts';
+import { createNamespaceNetwork, waitForNetworkSettle } from '../../setup/network-namespaces.ts';
 import { tabAt, openRoom, waitCommitted, writeKey } from '../helpers/room.ts';
-import { eventList, memberId } from '../helpers/screen.ts';
+import { eventList, readMemberId } from '../helpers/screen.ts';
 
 interface Lan {
   readonly context: BrowserContext;
@@ -13,7 +13,7 @@ interface Lan {
 
 const test = base.extend<{ readonly lan: Lan }>({
   lan: async ({ playwright, launchOptions, server, consoleErrors }, use) => {
-    const made = createNetwork(1);
+    const made = createNamespaceNetwork(1);
     const why = typeof made === 'string' ? made : '';
     base.skip(why !== '', `needs root and the ip command for a network namespace: ${why}`);
     if (typeof made === 'string') return;
@@ -39,10 +39,10 @@ test(
     await writeKey(tab.page, 'over', 'http');
     await waitCommitted(tabs, 'over', 'http');
 
-    const id = await memberId(tab.page);
+    const id = await readMemberId(tab.page);
     await tab.page.reload();
     await expect(eventList(tab.page)).toContainText(`${tab.name} is back with term`);
-    expect(await memberId(tab.page)).toBe(id);
+    expect(await readMemberId(tab.page)).toBe(id);
     await waitCommitted(tabs, 'over', 'http');
 
     expect(await tab.page.evaluate(() => 'locks' in navigator)).toBe(false);

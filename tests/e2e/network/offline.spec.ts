@@ -1,10 +1,10 @@
 /** After one visit, all that a person does alone works without a network. */
-import { filesAt } from '#cli/setup/files.mjs';
+import { listFilesUnder } from '#cli/setup/files.mjs';
 import { onDemandFiles } from '../helpers/code-page.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { loadFresh } from '../helpers/navigation.ts';
 import { enterName } from '../helpers/room.ts';
-import { hostBuild } from '../helpers/static-host.ts';
+import { startStaticHost } from '../helpers/static-host.ts';
 import { builtVersion, expectCachedVersion } from '../helpers/upgrade.ts';
 
 test.use({ serviceWorkers: 'allow' });
@@ -16,7 +16,7 @@ test('after one visit under a path of a static host, a reload works offline, and
 }) => {
   consoleErrors.expect(/\/addresses/);
   for (const path of onDemandFiles()) consoleErrors.expect(new RegExp(path));
-  const host = await hostBuild('/teach/synod/');
+  const host = await startStaticHost('/teach/synod/');
   try {
     await page.goto(`${host.url}/#/about`);
     await expectCachedVersion(page, builtVersion());
@@ -39,7 +39,7 @@ test('after one visit under a path of a static host, a reload works offline, and
   await expect(page.getByRole('button', { name: 'Skip', exact: true })).toBeVisible();
 
   // The code of every other protocol, lie, lesson and worker is there too, and no answer of a server.
-  const code = filesAt('build/_app/immutable').filter((file) => !/\.(br|gz)$/.test(file));
+  const code = listFilesUnder('build/_app/immutable').filter((file) => !/\.(br|gz)$/.test(file));
   const paths = [...code.map((file) => file.slice('build/'.length)), 'icon-512.png', 'addresses'];
   const missing = await page.evaluate(async (paths) => {
     const answers = await Promise.all(paths.map((path) => fetch(path).catch(() => null)));

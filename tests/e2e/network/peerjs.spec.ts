@@ -15,8 +15,8 @@ import {
   waitForLeader,
   writeKey,
 } from '../helpers/room.ts';
-import { memberId } from '../helpers/screen.ts';
-import { hostBuild } from '../helpers/static-host.ts';
+import { readMemberId } from '../helpers/screen.ts';
+import { startStaticHost } from '../helpers/static-host.ts';
 
 test(
   'a room of Raft meets through a PeerServer, and outlives the tab that hosted signaling',
@@ -24,7 +24,7 @@ test(
   async ({ context, consoleErrors, atEnd }) => {
     // A static host cannot tell its address on the network.
     consoleErrors.expect(/404.*\/addresses/);
-    const host = await hostBuild('/some/sub/path/');
+    const host = await startStaticHost('/some/sub/path/');
     atEnd(host.close);
     const peers = await ServerProcess.start({ PEERJS: '1', ORIGINS: host.origin });
     atEnd(() => peers.kill());
@@ -52,14 +52,14 @@ test(
     await waitCommitted(tabs, 'by', 'PeerJS');
 
     // The first tab opened the room, so it hosts signaling. It gets its place back when it returns.
-    const id = await memberId(ana.page);
+    const id = await readMemberId(ana.page);
     const places: string[] = [];
     ana.page.on('websocket', (socket) => {
       places.push(new URL(socket.url()).searchParams.get('id') ?? '');
     });
     await ana.page.reload();
     await expectEpoch(ana.page, 1);
-    expect(await memberId(ana.page)).toBe(id);
+    expect(await readMemberId(ana.page)).toBe(id);
     await expect(ana.page.getByText('server connected')).toBeVisible();
     await waitForLeader(tabs);
     await writeKey(ana.page, 'after', 'the reload');

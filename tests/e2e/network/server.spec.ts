@@ -1,7 +1,7 @@
 /** What a page shows of its server. The stories of `room-simulation` have a room that goes on without it. */
 import { expect, test } from '../helpers/fixtures.ts';
 import { loadFresh } from '../helpers/navigation.ts';
-import { enterCode, startEpoch, startRoom, storedValue, writeKey } from '../helpers/room.ts';
+import { enterCode, startEpoch, startRoom, storedValueCell, writeKey } from '../helpers/room.ts';
 
 test('a room shows that its server is gone and that it is back, and then its code works again', async ({
   server,
@@ -37,5 +37,5 @@ test('the first epoch begins although the server has gone while the room was in 
   await server.kill();
   await startEpoch({ tabs: [{ name: 'Ana', page }] });
   await writeKey(page, 'lunch', 'soup');
-  await expect(storedValue(page, 'lunch')).toHaveText('soup');
+  await expect(storedValueCell(page, 'lunch')).toHaveText('soup');
 });

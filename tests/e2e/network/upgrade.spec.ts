@@ -23,7 +23,7 @@ import {
   cachedVersionsOf,
   expectCachedVersion,
   nextVersion,
-  upgradableServer,
+  startUpgradableServer,
   type UpgradableServer,
 } from '../helpers/upgrade.ts';
 
@@ -31,7 +31,7 @@ const test = base.extend<{ site: UpgradableServer }>({
   site: async ({ consoleErrors, atEnd }, use) => {
     // Nothing answers while the server restarts.
     consoleErrors.expect(/WebSocket connection to .* failed|net::ERR_CONNECTION_/);
-    const site = await upgradableServer();
+    const site = await startUpgradableServer();
     atEnd(() => site.close());
     await use(site);
   },

@@ -1,6 +1,6 @@
 /** The paths that real WebRTC finds on a conference Wi-Fi that blocks multicast between two devices, or all traffic. */
 import { expect, ServerProcess } from '../helpers/fixtures.ts';
-import { missingTurnPackages, startTurn } from '../../setup/turn.ts';
+import { missingTurnPackages, startTurnServer } from '../../setup/turn.ts';
 import {
   expectLinked,
   joinRoom,
@@ -66,7 +66,7 @@ test(
     test.skip(missingTurnPackages !== '', `needs ${missingTurnPackages}`);
     wifi.network.isolate(true);
     // The recipe denies all private addresses. Here the TURN server itself has one.
-    const turn = await startTurn(wifi.network.hostAddress, [wifi.network.hostAddress]);
+    const turn = await startTurnServer(wifi.network.hostAddress, [wifi.network.hostAddress]);
     atEnd(() => turn.stop());
     const server = await ServerProcess.start(turn.settings);
     atEnd(() => server.kill());

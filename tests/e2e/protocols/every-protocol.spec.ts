@@ -10,7 +10,7 @@ import { expectControlsVisible, pressInRoomMenu } from '../helpers/controls.ts';
 import { startEmptyEpoch } from '../helpers/epochs.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { waitTimeoutMs } from '../helpers/timeout.ts';
-import { expectEpoch, buttonNamed, press, storedValue, writeKey } from '../helpers/room.ts';
+import { expectEpoch, buttonNamed, press, storedValueCell, writeKey } from '../helpers/room.ts';
 import { quorumLine } from '../helpers/screen.ts';
 import { expectReadableWall } from '../helpers/wall.ts';
 
@@ -24,7 +24,7 @@ async function expectAgreement(page: Page, protocol: ProtocolName): Promise<void
   const { instances } = protocolNamed(protocol);
   if (!instances) {
     await writeKey(page, 'protocol', protocol);
-    return expect(storedValue(page, 'protocol')).toHaveText(protocol);
+    return expect(storedValueCell(page, 'protocol')).toHaveText(protocol);
   }
   const inputs = page.getByRole('group', { name: 'My input' });
   await press(inputs.getByRole('button', { name: instances.values[1] }));

@@ -2,14 +2,14 @@
 import { expect, test } from '../helpers/fixtures.ts';
 import {
   tabAt,
-  expectDone,
+  expectCommandDone,
   fillUpWithBots,
   buttonNamed,
   openLobby,
   press,
   sendCommand,
   startEpoch,
-  storedValue,
+  storedValueCell,
   turnOnOption,
   writeKey,
 } from '../helpers/room.ts';
@@ -29,7 +29,7 @@ test('[C5] [C6] the blocks of the tree are reached by keyboard, and fit a phone'
   await expect(tree).toContainText('Ben will lead view 1');
   await page.getByLabel(/^Speed/).press('End');
   await sendCommand(page, 'put colour = teal');
-  await expectDone(page, 'put colour = teal');
+  await expectCommandDone(page, 'put colour = teal');
   await expect(tree).toContainText('Nothing to order: the chain rests.');
 
   await blocks.getByRole('button').last().focus();
@@ -86,7 +86,7 @@ test('alone: four replicas of HotStuff in one tab; one crashes, the others commi
 }) => {
   await page.goto('/#/alone/hotstuff');
   await page.getByLabel(/^Speed/).press('End');
-  await expect(storedValue(page, 'lunch')).toBeVisible();
+  await expect(storedValueCell(page, 'lunch')).toBeVisible();
   expect(await ringNodes(page)).toHaveLength(4);
   const choose = (name: string) => press(page.getByRole('radio', { name, exact: true }));
   await choose('Ben');
@@ -94,8 +94,8 @@ test('alone: four replicas of HotStuff in one tab; one crashes, the others commi
   await expectNodeStatus(page, 'Ben', /^crashed/);
   await choose('Ana');
   await sendCommand(page, 'put three = enough');
-  await expectDone(page, 'put three = enough');
+  await expectCommandDone(page, 'put three = enough');
   await choose('Ben');
   await press(buttonNamed(page, 'Restart from its disk'));
-  await expect(storedValue(page, 'three')).toHaveText('enough');
+  await expect(storedValueCell(page, 'three')).toHaveText('enough');
 });

@@ -1,15 +1,15 @@
 /** The screen of the store without consensus, in a tab with bots: lost writes, the check of the answers, and the wall. */
 import { expectAccessible } from '../helpers/axe.ts';
-import { performAt, startWithBots } from '../helpers/bots.ts';
+import { performActionAtSeat, startWithBots } from '../helpers/bots.ts';
 import { healMyLinks, pressInRoomMenu } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import {
-  commandLine,
+  commandOutcomeLine,
   buttonNamed,
   openMyLinks,
   press,
   sendCommand,
-  storedValue,
+  storedValueCell,
   writeKey,
 } from '../helpers/room.ts';
 import { expectReadableWall } from '../helpers/wall.ts';
@@ -24,17 +24,17 @@ test('[NCS1] [NCS2] both sides sell the car: the screen shows the lost write and
   await openMyLinks(page);
   await press(buttonNamed(page, 'Cut off Bot 1'));
   await sendCommand(page, 'cas car = free -> mine');
-  await expect(commandLine(page, 'cas car')).toContainText('written');
+  await expect(commandOutcomeLine(page, 'cas car')).toContainText('written');
   const command = { op: 'cas', key: 'car', expected: 'free', value: 'sold' } as const;
-  await performAt(page, 1, { type: 'send', command });
+  await performActionAtSeat(page, 1, { type: 'send', command });
   // Ana is cut off, so only the screen of a bot shows the other side.
   await page.evaluate(() => synod.screens.choose(1));
-  await expect(storedValue(page, 'car')).toHaveText('sold');
+  await expect(storedValueCell(page, 'car')).toHaveText('sold');
   await page.evaluate(() => synod.screens.choose(0));
-  await expect(storedValue(page, 'car')).toHaveText('mine');
+  await expect(storedValueCell(page, 'car')).toHaveText('mine');
 
   await healMyLinks(page);
-  await expect(storedValue(page, 'car')).toHaveText('sold');
+  await expect(storedValueCell(page, 'car')).toHaveText('sold');
   await expect(copies).toContainText('copies are equal.');
   await expect(copies).toContainText(/car: Your “mine” lost to Bot \d’s “sold”\./);
   await expect(page.getByRole('status', { name: 'My lost writes' })).toContainText(

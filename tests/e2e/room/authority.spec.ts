@@ -2,7 +2,7 @@
  * The sheets and buttons by which a room gets other facilitators. Each needs a second person, so only real tabs can draw
  * them. The rules are in room-simulation/stories/authority.test.ts.
  */
-import { abandonedAfterMs } from '#runtime/room/config/facilitator-presence.ts';
+import { roomAbandonedAfterMs } from '#runtime/room/config/facilitator-presence.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { waitTimeoutMs } from '../helpers/timeout.ts';
 import {
@@ -41,7 +41,7 @@ test(
 
     await ana.goto('about:blank');
     const move = buttonNamed(ben, 'Move to a new room');
-    await expect(move).toBeVisible({ timeout: abandonedAfterMs + waitTimeoutMs });
+    await expect(move).toBeVisible({ timeout: roomAbandonedAfterMs + waitTimeoutMs });
     await expect(ben.getByText(/^Ana, who runs this room, has been gone for/)).toBeVisible();
     await press(move);
     await press(buttonNamed(ben, 'Open a new room'));

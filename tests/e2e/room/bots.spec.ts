@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test';
 import { pressInRoomMenu } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { freezeRoom, pendingMessage } from '../helpers/frozen-room.ts';
+import { freezeRoom, pendingMessageButton } from '../helpers/frozen-room.ts';
 import { startLying } from '../helpers/forensics.ts';
 import {
   chooseProtocol,
@@ -13,14 +13,14 @@ import {
   sendCommand,
   startEpoch,
   startRoom,
-  storedValue,
+  storedValueCell,
   writeKey,
 } from '../helpers/room.ts';
 import { showScreenOf } from '../helpers/bots.ts';
-import { eventList, expectNodeStatus, readView } from '../helpers/screen.ts';
+import { eventList, expectNodeStatus, readRoomView } from '../helpers/screen.ts';
 
 async function seatIds(page: Page): Promise<readonly string[]> {
-  return (await readView(page, 'seats')).map(({ id }) => id);
+  return (await readRoomView(page, 'seats')).map(({ id }) => id);
 }
 
 test('a lone person runs PBFT with three bots, sees their screens, steps them by hand, and still has them and their partition after a reload', async ({
@@ -36,19 +36,19 @@ test('a lone person runs PBFT with three bots, sees their screens, steps them by
   await freezeRoom(page);
   await pressInRoomMenu(page, 'Hand time to the people');
   await sendCommand(page, 'put one = person');
-  await press(pendingMessage(page, 'A command of Leo'));
+  await press(pendingMessageButton(page, 'A command of Leo'));
   await showScreenOf(page, 'Bot 1');
-  await press(pendingMessage(page, 'Leo proposes a batch'));
+  await press(pendingMessageButton(page, 'Leo proposes a batch'));
   await showScreenOf(page, 'Leo');
-  await expect(pendingMessage(page, 'Bot 1 accepts the proposal')).toBeVisible();
-  await expect(pendingMessage(page, 'Bot 2 accepts the proposal')).toBeHidden();
+  await expect(pendingMessageButton(page, 'Bot 1 accepts the proposal')).toBeVisible();
+  await expect(pendingMessageButton(page, 'Bot 2 accepts the proposal')).toBeHidden();
   await press(buttonNamed(page, 'Unfreeze'));
-  await expect(storedValue(page, 'one')).toHaveText('person');
+  await expect(storedValueCell(page, 'one')).toHaveText('person');
   await showScreenOf(page, 'Bot 2');
   await press(buttonNamed(page, 'Crash'));
   await expectNodeStatus(page, 'Bot 2', /^crashed/);
   await press(buttonNamed(page, 'Restart from its disk'));
-  await expect(storedValue(page, 'one')).toHaveText('person');
+  await expect(storedValueCell(page, 'one')).toHaveText('person');
   await startLying(page, 'G1');
   await showScreenOf(page, 'Leo');
   await writeKey(page, 'despite', 'a silent bot');
@@ -63,7 +63,7 @@ test('a lone person runs PBFT with three bots, sees their screens, steps them by
   await expectEpoch(page, 1);
   await showScreenOf(page, 'Bot 3');
   await expect(page.getByText('4 seats, 2 heard, 3 needed')).toBeVisible();
-  await expect.poll(async () => await readView(page, 'faults')).toHaveLength(2);
+  await expect.poll(async () => await readRoomView(page, 'faults')).toHaveLength(2);
   await showScreenOf(page, 'Leo');
   await pressInRoomMenu(page, 'Heal all links');
   await expect(page.getByText('4 seats, 4 heard, 3 needed')).toBeVisible();

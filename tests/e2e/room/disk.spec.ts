@@ -2,7 +2,13 @@
 import { present } from '../../setup/present.ts';
 import { controlButton, myReplicaPanel } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { commandLine, press, sendCommand, storedValue, writeKey } from '../helpers/room.ts';
+import {
+  commandOutcomeLine,
+  press,
+  sendCommand,
+  storedValueCell,
+  writeKey,
+} from '../helpers/room.ts';
 import { showScreenOf, startWithBots } from '../helpers/bots.ts';
 import { replayFile, saveRun } from '../helpers/saved-run.ts';
 import { expectSameLogs, expectNodeStatus } from '../helpers/screen.ts';
@@ -22,7 +28,7 @@ test('[DKS5] the screen shows what a lying disk keeps and loses, and the saved r
   await expect(myReplicaPanel(page)).toContainText('a decided value may be lost');
   await press(controlButton(page, 'Make my disk lie'));
   await writeKey(page, 'lunch', 'pizza');
-  await expect(storedValue(page, 'lunch')).toHaveText('pizza');
+  await expect(storedValueCell(page, 'lunch')).toHaveText('pizza');
   const diskPanel = page.getByRole('group', { name: 'Lying disk' });
   await expect(diskPanel).toContainText(/\d+ writes? exists? only in memory/);
   const laptop = present(page.viewportSize());
@@ -36,7 +42,7 @@ test('[DKS5] the screen shows what a lying disk keeps and loses, and the saved r
   await expect(diskPanel).toContainText(/The crash lost \d+ write/);
   for (const name of ['Bot 2', 'Ana']) await pressAs(name, 'Restart from its disk');
   await sendCommand(page, 'get lunch');
-  await expect(commandLine(page, 'get lunch')).toContainText('= tea');
+  await expect(commandOutcomeLine(page, 'get lunch')).toContainText('= tea');
   await expect(page.getByRole('group', { name: 'Replicas disagree' })).toBeVisible();
   await expectNodeStatus(page, 'Ana', /lying disk.*lost writes/);
 

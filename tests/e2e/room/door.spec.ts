@@ -3,7 +3,7 @@
  * rules are in room-simulation/stories/door.test.ts.
  */
 import type { Page } from '@playwright/test';
-import { signalPath } from '#signaling/rules/messages.ts';
+import { signalingSocketPath } from '#signaling/rules/messages.ts';
 import { testIdentity } from '../../signaling/test-identity.ts';
 import { TestTab as Socket } from '../../signaling/live-server.ts';
 import { expectAccessible } from '../helpers/axe.ts';
@@ -90,7 +90,7 @@ test('[T7] silent sockets do not block Start, and two presses remove them', asyn
   const eve = testIdentity('Eve');
   const sockets: Socket[] = [];
   for (const guest of [eve, testIdentity('Max'), testIdentity('Zed')]) {
-    const url = `${(baseURL ?? '').replace('http', 'ws')}${signalPath}`;
+    const url = `${(baseURL ?? '').replace('http', 'ws')}${signalingSocketPath}`;
     const socket = await Socket.connect(url, { version: builtVersion() });
     await socket.join(code, guest);
     sockets.push(socket);

@@ -20,7 +20,7 @@ import {
   writeKey,
 } from '../helpers/room.ts';
 import { startWithBots } from '../helpers/bots.ts';
-import { memberId } from '../helpers/screen.ts';
+import { readMemberId } from '../helpers/screen.ts';
 import { builtVersion } from '../helpers/upgrade.ts';
 
 const heading = (page: Page) => page.getByRole('heading', { level: 1 });
@@ -100,7 +100,7 @@ test(
 test('“Forget me” deletes every key and log of this browser', async ({ page }) => {
   await startWithBots(page, 3);
   const { hash } = new URL(page.url());
-  const lock = `synod-seat-${await memberId(page)}`;
+  const lock = `synod-seat-${await readMemberId(page)}`;
   await loadFresh(page, '/#/about');
   // A change of the address is lost while the router starts.
   await expect(page.getByRole('heading', { name: 'About Synod' })).toBeVisible();

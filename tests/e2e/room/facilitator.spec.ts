@@ -10,17 +10,17 @@ import {
   pressInRoomMenu,
 } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { freezeRoom, pendingMessage } from '../helpers/frozen-room.ts';
+import { freezeRoom, pendingMessageButton } from '../helpers/frozen-room.ts';
 import {
   chooseProtocol,
-  expectDone,
+  expectCommandDone,
   expectEpoch,
   buttonNamed,
   press,
   sendCommand,
   startEpoch,
   startRoom,
-  storedValue,
+  storedValueCell,
   writeKey,
 } from '../helpers/room.ts';
 import { showScreenOf, startWithBots } from '../helpers/bots.ts';
@@ -57,7 +57,7 @@ test('a new epoch waits for a quorum and keeps the state; the next is an empty l
   await press(controlButton(page, 'Restart from its disk'));
   await expectEpoch(page, 2);
   await expect(note).toHaveCount(0);
-  await expect(storedValue(page, 'kept')).toHaveText('state');
+  await expect(storedValueCell(page, 'kept')).toHaveText('state');
 
   const sheet = await planEpoch(page, 3);
   await sheet.getByRole('checkbox', { name: /^Ana/ }).uncheck();
@@ -71,7 +71,7 @@ test('a new epoch waits for a quorum and keeps the state; the next is an empty l
   await expectEpoch(page, 3);
   for (const words of ['Lab: no-entry-of-its-own', 'You watch.', 'fast pace'])
     await expect(page.getByText(words)).toBeVisible();
-  await expect(storedValue(page, 'kept')).toHaveCount(0);
+  await expect(storedValueCell(page, 'kept')).toHaveCount(0);
 
   await press((await planEpoch(page, 4)).getByRole('radio', { name: /Started empty/ }));
   await press(buttonNamed(page, 'Start epoch 4'));
@@ -104,14 +104,14 @@ test('a person takes steps by hand, and the saved run plays the same', async ({ 
   await press(buttonNamed(page, 'Let it expire: Stand for election'));
   await expectNodeStatus(page, 'Bot 2', /\d+ waiting/);
   await showScreenOf(page, 'Bot 2');
-  const request = pendingMessage(page, `${candidate} asks if you would vote`);
+  const request = pendingMessageButton(page, `${candidate} asks if you would vote`);
   await expect(request).toBeVisible();
   await expectAccessible(page);
   await press(request);
   await expect(request).toBeHidden();
   await showScreenOf(page, 'Ana');
   await press(buttonNamed(page, 'Unfreeze'));
-  await expectDone(page, 'put by = hand');
+  await expectCommandDone(page, 'put by = hand');
 
   const run = await replayFile(await saveRun(page));
   expect(replayReportOf(run, '')).toMatchObject({ state: 'equal', gaps: [] });

@@ -2,7 +2,7 @@
  * The sheet of the draw, and both ways back to the big room. A draw needs four guests with links, so only real tabs can
  * show them. What the groups do meanwhile is in room-simulation/stories/groups.test.ts.
  */
-import { abandonedAfterMs } from '#runtime/room/config/facilitator-presence.ts';
+import { roomAbandonedAfterMs } from '#runtime/room/config/facilitator-presence.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { waitTimeoutMs } from '../helpers/timeout.ts';
@@ -14,7 +14,7 @@ import {
   openLobby,
   press,
 } from '../helpers/room.ts';
-import { readView } from '../helpers/screen.ts';
+import { readRoomView } from '../helpers/screen.ts';
 
 test(
   "one draw makes two groups, one press calls them back, and somebody who came by a group's link follows",
@@ -43,14 +43,14 @@ test(
       await expect(page).toHaveURL(new RegExp(`#/r/${room.code}`));
     }
 
-    await late.goto(`/${(await readView(tabAt(guests, 0).page, 'header')).tabUrl}`);
+    await late.goto(`/${(await readRoomView(tabAt(guests, 0).page, 'header')).tabUrl}`);
     await joinAsNewMember(late, 'Zoe');
     await expectLinked(late, 3);
     await press(buttonNamed(host, 'Back to the big room'));
     await press(buttonNamed(host, 'Call everybody back?'));
     for (const { page } of guests) await expectLinked(page, 5);
     const wayBack = buttonNamed(late, 'Back to the big room');
-    await expect(wayBack).toBeVisible({ timeout: abandonedAfterMs + waitTimeoutMs });
+    await expect(wayBack).toBeVisible({ timeout: roomAbandonedAfterMs + waitTimeoutMs });
     await expect(late.getByText(/who runs this room, has been gone for/)).toBeVisible();
     await expectAccessible(late);
     await press(wayBack);

@@ -3,7 +3,7 @@
  * stays in the document of another guest. The rules are in room-simulation/stories/moderation.test.ts.
  */
 import type { Locator, Page } from '@playwright/test';
-import { signalPath } from '#signaling/rules/messages.ts';
+import { signalingSocketPath } from '#signaling/rules/messages.ts';
 import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import { testIdentity } from '../../signaling/test-identity.ts';
 import { TestTab as Socket } from '../../signaling/live-server.ts';
@@ -11,7 +11,7 @@ import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { lessonQuestionOf } from '../../features/workshop/lessons/lesson-text.ts';
 import {
-  expectDone,
+  expectCommandDone,
   expectLinked,
   namesWithJoiners,
   joinRoom,
@@ -23,7 +23,7 @@ import {
   waitCommitted,
   writeKey,
 } from '../helpers/room.ts';
-import { expectNodeStatus, readView } from '../helpers/screen.ts';
+import { expectNodeStatus, readRoomView } from '../helpers/screen.ts';
 import { builtVersion } from '../helpers/upgrade.ts';
 
 const sheetOf = (page: Page): Locator => page.getByRole('dialog', { name: 'People' });
@@ -50,7 +50,7 @@ async function expectNoTraceAnywhere(page: Page, word: string): Promise<void> {
     await expectNoTrace(page, word);
     await page.keyboard.press('Escape');
   }
-  const events = (await readView(page, 'events')) ?? [];
+  const events = (await readRoomView(page, 'events')) ?? [];
   const moment = events.findLast(({ tone }) => tone === 'commit')?.moment ?? 0;
   await page.evaluate((to) => synod.screen?.timeTravel.show(to), moment);
   await expectNoTrace(page, word);
@@ -72,7 +72,7 @@ test(
     await startEpoch({ tabs: [ana, zoe, eve] });
     for (const { name } of [zoe, eve]) await expectNodeStatus(zoe.page, name, /./);
     await sendCommand(eve.page, 'append chat = RUDE');
-    await expectDone(eve.page, 'append chat = RUDE');
+    await expectCommandDone(eve.page, 'append chat = RUDE');
     await press(buttonNamed(zoe.page, 'Use fields'));
     await zoe.page.getByLabel('Operation').selectOption('append');
     await zoe.page.getByLabel('Key', { exact: true }).fill('chat');
@@ -107,7 +107,7 @@ test('[T6] in the middle of a lesson, two presses rename, blank the wall and dra
   const question = wall.getByText(lessonQuestionOf(twoAreLeftLesson, 0).text).first();
   await expect(question).toBeVisible();
   for (const name of ['Ben', 'RUDE NAME']) {
-    const url = `${(baseURL ?? '').replace('http', 'ws')}${signalPath}`;
+    const url = `${(baseURL ?? '').replace('http', 'ws')}${signalingSocketPath}`;
     const guest = await Socket.connect(url, { version: builtVersion() });
     atEnd(() => guest.socket.terminate());
     await guest.join(code, testIdentity(name));

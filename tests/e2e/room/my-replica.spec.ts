@@ -4,7 +4,7 @@ import { controlButton, healMyLinks, myReplicaPanel } from '../helpers/controls.
 import { expect, test } from '../helpers/fixtures.ts';
 import { cutOff, electionTimeoutMs, openMyLinks, press, writeKey } from '../helpers/room.ts';
 import { startWithBots } from '../helpers/bots.ts';
-import { eventList, expectNodeStatus, memberId, quorumLine } from '../helpers/screen.ts';
+import { eventList, expectNodeStatus, readMemberId, quorumLine } from '../helpers/screen.ts';
 
 /** The longest timer in the replica's worker, in true ms. A worker tells its timers only while it is frozen. */
 async function longestTimerMs(page: Page): Promise<number> {
@@ -60,10 +60,10 @@ test('[CK3] a reload keeps the seat, its log and the slow clock of its worker', 
   await press(controlButton(page, 'Run my clock at 1/100×'));
   await expectNodeStatus(page, 'Ana', /slow clock 1\/100×/);
 
-  const id = await memberId(page);
+  const id = await readMemberId(page);
   await page.reload();
   await expect(eventList(page)).toContainText(/Ana is back with term [1-9]\d* and [1-9]\d* entr/);
-  expect(await memberId(page)).toBe(id);
+  expect(await readMemberId(page)).toBe(id);
   expect(await longestTimerMs(page)).toBeGreaterThanOrEqual(25 * electionTimeoutMs('wifi'));
   await press(controlButton(page, 'Reset clock'));
   await expectNodeStatus(page, 'Ana', /^(?!.*clock)./);

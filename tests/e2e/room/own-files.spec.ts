@@ -26,7 +26,7 @@ import {
   press,
   startEpoch,
   startRoom,
-  storedValue,
+  storedValueCell,
   waitCommitted,
   writeKey,
 } from '../helpers/room.ts';
@@ -153,8 +153,8 @@ function status() { return { role: 'follower', term: 0, leader: null }; }`;
   await page.keyboard.type('// ');
   await press(buttonNamed(page, 'Restart with this text'));
   await expect(myFile(page)).toContainText('Your replica runs your draft');
-  await expect(storedValue(page, 'lunch')).toHaveText('soup');
-  await expect(storedValue(page, 'drink')).toHaveText('tea');
+  await expect(storedValueCell(page, 'lunch')).toHaveText('soup');
+  await expect(storedValueCell(page, 'drink')).toHaveText('tea');
 });
 
 /** The secret keys of all seats of this browser, in hex. */

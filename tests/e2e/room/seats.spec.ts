@@ -20,11 +20,11 @@ import {
   press,
   startEpoch,
   startRoom,
-  storedValue,
+  storedValueCell,
   waitForLeader,
   writeKey,
 } from '../helpers/room.ts';
-import { expectSameLogs, expectNodeStatus, memberId } from '../helpers/screen.ts';
+import { expectSameLogs, expectNodeStatus, readMemberId } from '../helpers/screen.ts';
 
 const heading = (page: Page) => page.getByRole('heading', { level: 1 });
 
@@ -60,7 +60,7 @@ test(
   { tag: '@tabs' },
   async ({ context, page }) => {
     const code = await startRoom(page, 'Ana');
-    const id = await memberId(page);
+    const id = await readMemberId(page);
     const other = await context.newPage();
     await openLink(other, { code, url: '' });
     await expect(buttonNamed(other, 'Join')).toBeVisible();
@@ -70,7 +70,7 @@ test(
     await expect(other.getByRole('button', { name: /^Come back as/ })).toHaveCount(1);
     await press(buttonNamed(other, 'Come back as Ana'));
     await expectLinked(other, 1);
-    expect(await memberId(other)).toBe(id);
+    expect(await readMemberId(other)).toBe(id);
   },
 );
 
@@ -79,7 +79,7 @@ test(
   { tag: '@tabs' },
   async ({ context, page }) => {
     await startRoom(page, 'Ana');
-    const id = await memberId(page);
+    const id = await readMemberId(page);
     const copy = await duplicate(context, page);
     await press(buttonNamed(copy, 'Take a new seat'));
     await enterName(copy, 'Zoe');
@@ -87,7 +87,7 @@ test(
     await holdAfterRelease(copy, id);
     await page.reload();
     await expectLinked(page, 2);
-    expect(await memberId(page)).toBe(id);
+    expect(await readMemberId(page)).toBe(id);
   },
 );
 
@@ -98,13 +98,13 @@ test(
     await startRoom(page, 'Ana');
     await startEpoch({ tabs: [{ name: 'Ana', page }] });
     await writeKey(page, 'moved', 'with its log');
-    const id = await memberId(page);
+    const id = await readMemberId(page);
     const copy = await duplicate(context, page);
     await press(buttonNamed(copy, 'Move the replica here'));
     await expect(heading(page)).toHaveText('Your replica is in another tab now');
     await expect(page.getByText(/did not work|Try again/)).toHaveCount(0);
-    await expect(storedValue(copy, 'moved')).toHaveText('with its log');
-    expect(await memberId(copy)).toBe(id);
+    await expect(storedValueCell(copy, 'moved')).toHaveText('with its log');
+    expect(await readMemberId(copy)).toBe(id);
   },
 );
 
@@ -116,7 +116,7 @@ test(
     const room = await openLobby(context, 2);
     await startEpoch(room);
     const { page } = tabAt(room.tabs, 1);
-    const oldId = await memberId(page);
+    const oldId = await readMemberId(page);
     await press(buttonNamed(page, 'Disk…'));
     await press(page.getByRole('radio', { name: 'Wiped' }));
     await press(buttonNamed(page, 'Wipe the disk and come back'));
@@ -124,7 +124,7 @@ test(
     await expect(page.getByText('You watch. Your disk was wiped')).toBeVisible();
     await expectNodeStatus(tabAt(room.tabs, 0).page, 'Ben', /^disk wiped/);
     const databases = (await page.evaluate(() => indexedDB.databases())).map(({ name }) => name);
-    expect(databases).toContain(`synod-seat-${await memberId(page)}`);
+    expect(databases).toContain(`synod-seat-${await readMemberId(page)}`);
     expect(databases).not.toContain(`synod-seat-${oldId}`);
   },
 );
@@ -136,7 +136,7 @@ test('a page notices a disk that is lost under its running replica, and so does 
   await startRoom(page, 'Ana');
   await startEpoch({ tabs: [{ name: 'Ana', page }] });
   await writeKey(page, 'on', 'the disk');
-  await loseDisk(page, await memberId(page));
+  await loseDisk(page, await readMemberId(page));
   await gone();
   await page.reload();
   await gone();
@@ -188,7 +188,7 @@ test(
     const first = tabAt(room.tabs, 0).page;
     await writeKey(first, 'outlives', 'the browser');
     const log = await expectSameLogs([first]);
-    const id = await memberId(first);
+    const id = await readMemberId(first);
     await before.close();
 
     const after = await open();
@@ -196,9 +196,9 @@ test(
     await openLink(page, room);
     await press(buttonNamed(page, 'Come back as Ana'));
     await expectEpoch(page, 1);
-    expect(await memberId(page)).toBe(id);
+    expect(await readMemberId(page)).toBe(id);
     expect((await waitForLeader([{ name: 'Ana', page }])).term).toBeGreaterThan(1);
-    await expect(storedValue(page, 'outlives')).toHaveText('the browser');
+    await expect(storedValueCell(page, 'outlives')).toHaveText('the browser');
     expect((await expectSameLogs([page])).slice(0, log.length)).toEqual(log);
     await after.close();
     rmSync(folder, { recursive: true, force: true });

@@ -14,7 +14,7 @@ import {
   waitCommitted,
   writeKey,
 } from '../helpers/room.ts';
-import { eventList, memberId } from '../helpers/screen.ts';
+import { eventList, readMemberId } from '../helpers/screen.ts';
 
 // The light Chromium has no settings and no page with its disks.
 base.use({ launchOptions: chromiumLaunchOptions });
@@ -85,7 +85,7 @@ test(
     const { tabs } = await openRoom(context, 1);
     const { page } = tabAt(tabs, 0);
     await writeKey(page, 'before', 'the sleep');
-    const id = await memberId(page);
+    const id = await readMemberId(page);
     const internals = await context.newPage();
     await internals.goto('chrome://indexeddb-internals');
     await press(internals.getByText('Force close'));
@@ -93,6 +93,6 @@ test(
     await expect(eventList(page)).toContainText('is back with');
     await writeKey(page, 'after', 'the sleep');
     for (const key of ['before', 'after']) await waitCommitted(tabs, key, 'the sleep');
-    expect(await memberId(page)).toBe(id);
+    expect(await readMemberId(page)).toBe(id);
   },
 );

@@ -6,8 +6,8 @@ import { expect, test } from '../helpers/fixtures.ts';
 import { loadFresh } from '../helpers/navigation.ts';
 import {
   tabAt,
-  commandLine,
-  expectDone,
+  commandOutcomeLine,
+  expectCommandDone,
   expectLinked,
   enterName,
   buttonNamed,
@@ -92,7 +92,7 @@ test(
     await expect(page.getByLabel(/^Command,/)).toHaveValue('put colour = teal');
     await press(controlButton(ana.page, 'Cut'));
     await press(buttonNamed(page, 'Send'));
-    const line = commandLine(page, 'put colour');
+    const line = commandOutcomeLine(page, 'put colour');
     await expect(line).toBeInViewport({ ratio: 1 });
     await expectAccessible(page);
     const why = line.getByRole('button', { name: 'Why?' });
@@ -101,7 +101,7 @@ test(
     await expect(eventList(ana.page)).toContainText('no longer leads');
     await expectAccessible(ana.page);
     await press(controlButton(ana.page, 'Heal'));
-    await expectDone(page, 'put colour');
+    await expectCommandDone(page, 'put colour');
     await checkSheet(buttonNamed(page, 'Find out'), /Check what clients saw/);
     // A press on a reason does not go back to the moment of its line.
     await press(eventList(ana.page).getByRole('button', { name: 'Why?' }).last());

@@ -7,7 +7,7 @@ import { present } from '../../setup/present.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { buttonNamed, press } from '../helpers/room.ts';
-import { hostBuild } from '../helpers/static-host.ts';
+import { startStaticHost } from '../helpers/static-host.ts';
 
 // Playwright's script against service workers throws in a sandbox.
 test.use({ serviceWorkers: 'allow' });
@@ -78,7 +78,7 @@ test('on a static host, a lesson plays in a frame without taking the focus, and 
   consoleErrors,
 }) => {
   consoleErrors.expect(/404.*\/addresses|frame-ancestors/);
-  const host = await hostBuild('/synod/');
+  const host = await startStaticHost('/synod/');
   atEnd(host.close);
   const html = await sharedIframe(page, `${host.url}/#/lessons/who-takes-over`);
   const mainPages = `<iframe src="${host.url}/#/rooms"></iframe><iframe src="${baseURL}/"></iframe>`;

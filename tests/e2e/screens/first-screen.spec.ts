@@ -4,7 +4,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { brotliOf } from '#cli/setup/compress.mjs';
-import { filesAt } from '#cli/setup/files.mjs';
+import { listFilesUnder } from '#cli/setup/files.mjs';
 import { nonEmpty } from '../../setup/present.ts';
 import { measurePageLoad } from '../helpers/first-screen.ts';
 import { expect, test } from '../helpers/fixtures.ts';
@@ -26,7 +26,9 @@ for (const [screen, url, allBytesMax] of [
     page,
   }) => {
     const { firstBytes, paths } = await measurePageLoad(page, url);
-    const loaded = filesAt('build').filter((file) => paths.includes(file.slice('build'.length)));
+    const loaded = listFilesUnder('build').filter((file) =>
+      paths.includes(file.slice('build'.length)),
+    );
     const allBytes = await releaseBytesOf(loaded);
     console.log(
       `${screen}: ${firstBytes} bytes as served; all its files: ${allBytes} in a release`,
@@ -39,7 +41,7 @@ for (const [screen, url, allBytesMax] of [
 }
 
 test('the workers of replica and client stay within their budget, because only one has the protocols', async () => {
-  const programs = filesAt('build/_app/immutable/workers').filter((file) =>
+  const programs = listFilesUnder('build/_app/immutable/workers').filter((file) =>
     /\/(replica|client)\.[^/]*\.js$/.test(file),
   );
   const bytes = await releaseBytesOf(programs);

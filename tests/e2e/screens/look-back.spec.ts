@@ -1,16 +1,16 @@
 /** The time bar of a running room, in one tab with bots. The stories say what each screen knows of the past. */
 import type { Locator, Page } from '@playwright/test';
 import { present } from '../../setup/present.ts';
-import { showScreenOf, startWithBots, writeElsewhere } from '../helpers/bots.ts';
+import { showScreenOf, startWithBots, writeAsBackgroundMember } from '../helpers/bots.ts';
 import { controlButton, myReplicaPanel } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import {
-  commandLine,
-  expectDone,
+  commandOutcomeLine,
+  expectCommandDone,
   buttonNamed,
   press,
   steadyPace,
-  storedValue,
+  storedValueCell,
   writeKey,
 } from '../helpers/room.ts';
 import { eventList, expectNodeStatus, leaderNode } from '../helpers/screen.ts';
@@ -42,12 +42,12 @@ test('a leader that was cut off sees its dropped entry again, and cannot be cras
       command: { op: 'put', key: 'fate', value: 'dropped' },
     });
   });
-  await writeElsewhere(page, 'other', 'kept');
+  await writeAsBackgroundMember(page, 'other', 'kept');
   await press(controlButton(page, 'Heal'));
-  await expectDone(page, 'put fate = dropped');
+  await expectCommandDone(page, 'put fate = dropped');
 
   const dropped = page.getByTitle(new RegExp(`^${name}, .*dropped`));
-  await press(commandLine(page, 'put fate = dropped').getByRole('button'));
+  await press(commandOutcomeLine(page, 'put fate = dropped').getByRole('button'));
   await expect(bar(page)).toContainText('the room goes on');
   // The screen may have drawn the command before the trace of its entry came.
   while (!(await dropped.isVisible())) await nextPicture(page);
@@ -56,7 +56,7 @@ test('a leader that was cut off sees its dropped entry again, and cannot be cras
   await press(controlButton(page, 'Crash'));
   await expect(myReplicaPanel(page)).toContainText('You are looking back.');
   await page.keyboard.press('Escape');
-  await expect(storedValue(page, 'fate')).toHaveText('dropped');
+  await expect(storedValueCell(page, 'fate')).toHaveText('dropped');
   await expect(controlButton(page, 'Crash')).toBeVisible();
 });
 

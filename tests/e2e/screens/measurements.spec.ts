@@ -1,9 +1,15 @@
 /** The sheet *Measured in this room*, in one tab with bots. The stories have the exact counts of each screen. */
 import type { Locator, Page } from '@playwright/test';
-import { startWithBots, writeElsewhere } from '../helpers/bots.ts';
+import { startWithBots, writeAsBackgroundMember } from '../helpers/bots.ts';
 import { controlButton } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { commandLine, press, sendCommand, storedValue, writeKey } from '../helpers/room.ts';
+import {
+  commandOutcomeLine,
+  press,
+  sendCommand,
+  storedValueCell,
+  writeKey,
+} from '../helpers/room.ts';
 
 async function openMeasured(page: Page): Promise<Locator> {
   await page.keyboard.press('m');
@@ -38,11 +44,11 @@ test('the sheet has the measured messages by kind, beside theory and other proto
 test('a stale local read is shown as a violation, with a way to its moment', async ({ page }) => {
   await startWithBots(page, 3);
   await writeKey(page, 'colour', 'teal');
-  await expect(storedValue(page, 'colour')).toHaveText('teal');
+  await expect(storedValueCell(page, 'colour')).toHaveText('teal');
   await press(controlButton(page, 'Cut'));
-  await writeElsewhere(page, 'colour', 'plum');
+  await writeAsBackgroundMember(page, 'colour', 'plum');
   await sendCommand(page, 'get colour by local');
-  await expect(commandLine(page, 'get colour by local')).toContainText('= teal');
+  await expect(commandOutcomeLine(page, 'get colour by local')).toContainText('= teal');
 
   const sheet = await openMeasured(page);
   const ask = () => press(sheet.getByRole('button', { name: 'Check what clients saw' }));

@@ -15,7 +15,7 @@ import {
   clusterWithoutFaults,
   type SimulatedBanksOptions,
 } from '#features/banks/simulation/simulated-banks.ts';
-import { BanksWithChecker } from '#features/banks/simulation/with-checker.ts';
+import { BanksWithChecker } from '#features/banks/simulation/banks-with-checker.ts';
 import { Simulation } from '#runtime/simulator/simulation.ts';
 import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
 import { present } from '../../setup/present.ts';

@@ -5,7 +5,7 @@ import { honestClockSkew } from '#features/banks/device/game.ts';
 import { runBanksFuzz } from '#features/banks/simulation/fuzz-run.ts';
 import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
 import { present } from '../../setup/present.ts';
-import { isFullSize, bySuiteSize } from '../../setup/size.ts';
+import { isFullSize, bySuiteSize } from '../../setup/suite-size.ts';
 import { ana, ben, dan, cleo, BanksFixture } from './banks-fixture.ts';
 
 function audit(fixture: BanksFixture, account: number): void {

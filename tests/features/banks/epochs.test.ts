@@ -8,7 +8,7 @@ import { bankOf, type BankIndex } from '#features/banks/program/account-encoding
 import { paymentAmount } from '#features/banks/device/game.ts';
 import { BankChecker, type BankCheckInput } from '#features/banks/simulation/checker.ts';
 import { present } from '../../setup/present.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 import {
   StoreClientDevice,
   RandomScheduler,

@@ -8,7 +8,7 @@ import {
 } from '#features/banks/program/account-encoding.ts';
 import { honestClockSkew } from '#features/banks/device/game.ts';
 import { present } from '../../setup/present.ts';
-import { isFullSize, bySuiteSize } from '../../setup/size.ts';
+import { isFullSize, bySuiteSize } from '../../setup/suite-size.ts';
 import { ana, ben, cleo, dan, BanksFixture } from './banks-fixture.ts';
 
 const forgeries: readonly (readonly [string, Partial<Account>, string])[] = [

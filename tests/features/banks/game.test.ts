@@ -3,9 +3,9 @@ import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import { initialBanksBoard } from '#features/banks/device/status-board.ts';
 import {
-  gameAtScene,
+  bankGameAtScene,
   initialBankGame,
-  withNextParticipants,
+  withNextBankPlayers,
   bankScenes,
   type BankSceneName,
 } from '#features/banks/device/game.ts';
@@ -36,7 +36,7 @@ function play(name: BankSceneName, ticks: number) {
   const { banks } = new BanksFixture({ delaysOf });
   const scene = bankScenes.findIndex((one) => one.name === name);
   const game = {
-    ...gameAtScene(initialBankGame, scene, [true, true, true, true]),
+    ...bankGameAtScene(initialBankGame, scene, [true, true, true, true]),
     isAutomatic: true,
   };
   banks.update(game);
@@ -79,18 +79,18 @@ test('round 3: timestamps cross without the wait, which takes twice ε', () => {
 });
 
 test('both scripted payers are here, if two people are', () => {
-  expect(gameAtScene(initialBankGame, 4, [false, true, false, true]).participants).toEqual([
+  expect(bankGameAtScene(initialBankGame, 4, [false, true, false, true]).participants).toEqual([
     1, 0, 3, 2,
   ]);
-  expect(gameAtScene(initialBankGame, 4, [false, true, true, true, true]).participants).toEqual([
-    1, 2, 3, 4,
-  ]);
+  expect(bankGameAtScene(initialBankGame, 4, [false, true, true, true, true]).participants).toEqual(
+    [1, 2, 3, 4],
+  );
 });
 
 test('other people can take a step, and they keep the next one', () => {
   const here = [true, true, true, true, true];
-  const again = withNextParticipants(gameAtScene(initialBankGame, 4, here), here);
-  expect([again.participants, gameAtScene(again, 5, here).participants]).toEqual([
+  const again = withNextBankPlayers(bankGameAtScene(initialBankGame, 4, here), here);
+  expect([again.participants, bankGameAtScene(again, 5, here).participants]).toEqual([
     [1, 2, 3, 4],
     [1, 2, 3, 4],
   ]);

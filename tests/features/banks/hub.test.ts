@@ -3,13 +3,13 @@ import { expect, test } from 'vitest';
 import { bankRules } from '#features/banks/program/rules.ts';
 import { accountKey } from '#features/banks/program/account-encoding.ts';
 import {
-  gameAtScene,
+  bankGameAtScene,
   initialBankGame,
   bankScenes,
   type BankSceneName,
 } from '#features/banks/device/game.ts';
 import { BanksHub } from '#features/banks/device/hub.ts';
-import type { PhoneReport, ReportedTransfer } from '#features/banks/device/messages.ts';
+import type { BankPhoneReport, ReportedTransfer } from '#features/banks/device/messages.ts';
 import { describeBanksProblem } from '#features/banks/ui/view.ts';
 
 const names = ['Ana', 'Ben', 'Cleo', 'Dan', 'Eva', 'Finn'];
@@ -25,7 +25,7 @@ const running: ReportedTransfer = {
 /** Everybody but `absent` has reported. The hub's own programs do not run. */
 function openHub(name: BankSceneName, absent?: number) {
   const scene = bankScenes.findIndex((one) => one.name === name);
-  const game = gameAtScene(
+  const game = bankGameAtScene(
     initialBankGame,
     scene,
     names.map(() => true),
@@ -45,7 +45,7 @@ function openHub(name: BankSceneName, absent?: number) {
     },
     game,
   );
-  const report = (from: number, change: Partial<PhoneReport> = {}): void => {
+  const report = (from: number, change: Partial<BankPhoneReport> = {}): void => {
     const epoch = { number: 1, isCarried: false };
     const whole = { cluster, epoch, votes: [null, null, null], transfers: [], ...change };
     hub.onMessage(from, { type: 'bankReport', ledger, sentAt: 0, report: whole });

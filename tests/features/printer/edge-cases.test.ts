@@ -2,7 +2,10 @@
 import { expect, test } from 'vitest';
 import type { Result } from '#protocols/shared/contract/client.ts';
 import { slowDisk } from '#protocols/shared/contract/disk-fault.ts';
-import { PrintPageProgram, type PageProgramInput } from '#features/printer/program/page-program.ts';
+import {
+  PrintPageProgram,
+  type PrintPageProgramInput,
+} from '#features/printer/program/page-program.ts';
 import { lockRules } from '#features/printer/program/rules.ts';
 import { SessionSweeperProgram } from '#features/printer/program/sessions.ts';
 import { printerLockKey } from '#features/printer/program/lock-encoding.ts';
@@ -18,7 +21,7 @@ const holder = '00000000.a';
 /** A program whose take of `free 7` is in flight since 0. */
 function taking() {
   const program = new PrintPageProgram({ key: 'k', holder, ttl: 10_000, rules: lockRules });
-  const at = (now: number, event: ProgramEvent<PageProgramInput>) =>
+  const at = (now: number, event: ProgramEvent<PrintPageProgramInput>) =>
     program.step(event, { now, timeOfDay: 0, random: 0 });
   at(0, observed('free 7'));
   at(0, { type: 'input', input: { type: 'print', isLocked: true, waitsAtRandom: false } });

@@ -6,7 +6,7 @@ import { PrintClient } from '#features/printer/device/print-client.ts';
 import { printerTickMs, type PrintingDevice } from '#features/printer/device/device.ts';
 import { PrintServer, type PrintServerState } from '#features/printer/device/print-server.ts';
 import { r } from '../../protocols/fixtures/ids.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 import {
   StoreClientDevice,
   RandomScheduler,

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { printingBugs } from '#features/printer/simulation/bugs.ts';
 import { runPrinterFuzz } from '#features/printer/simulation/fuzz-run.ts';
 import { harnessOf, logProtocols } from '../../protocols/fixtures/harnesses.ts';
-import { isFullSize, bySuiteSize } from '../../setup/size.ts';
+import { isFullSize, bySuiteSize } from '../../setup/suite-size.ts';
 
 test.each(bySuiteSize({ quick: ['raft'] as const, full: logProtocols }))(
   '[LKI1 to LKI6] hold under %s with all faults',

@@ -1,6 +1,9 @@
 /** The lock's program across epochs, which the simulator does not have. */
 import { expect, test } from 'vitest';
-import { PrintPageProgram, type PageProgramInput } from '#features/printer/program/page-program.ts';
+import {
+  PrintPageProgram,
+  type PrintPageProgramInput,
+} from '#features/printer/program/page-program.ts';
 import { lockRules } from '#features/printer/program/rules.ts';
 import type { ProgramEvent } from '#protocols/shared/programs/program.ts';
 
@@ -10,7 +13,7 @@ const mine = `${holder} 8 0`;
 /** A program whose take of `free 7` is in flight since 0. */
 function taking() {
   const program = new PrintPageProgram({ key: 'k', holder, ttl: 10_000, rules: lockRules });
-  const sent = (now: number, event: ProgramEvent<PageProgramInput>) =>
+  const sent = (now: number, event: ProgramEvent<PrintPageProgramInput>) =>
     program
       .step(event, { now, timeOfDay: 0, random: 0 })
       .flatMap((effect) => (effect.type === 'send' ? effect.command : []));

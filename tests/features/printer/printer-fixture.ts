@@ -13,7 +13,7 @@ import type { ProtocolName } from '#protocols/registry.ts';
 import type { PrintClient } from '#features/printer/device/print-client.ts';
 import type { PrinterSwitches } from '#features/printer/device/messages.ts';
 import type { PrintingBug } from '#features/printer/simulation/bugs.ts';
-import { createPrintingWithChecker } from '#features/printer/simulation/with-checker.ts';
+import { createPrintingWithChecker } from '#features/printer/simulation/printing-with-checker.ts';
 import type { SimulatedPrinting } from '#features/printer/simulation/simulated-printing.ts';
 import { Simulation } from '#runtime/simulator/simulation.ts';
 import { harnessOf } from '../../protocols/fixtures/harnesses.ts';

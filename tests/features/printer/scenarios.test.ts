@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { printerLockKey } from '#features/printer/program/lock-encoding.ts';
 import { logProtocols } from '../../protocols/fixtures/harnesses.ts';
 import { r } from '../../protocols/fixtures/ids.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 import { PrinterFixture } from './printer-fixture.ts';
 
 const slow = { rate: 0.01, offsetMs: 0 } as const;

@@ -15,9 +15,9 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import { r } from '../fixtures/ids.ts';
 import {
   BenOrTestBench,
-  notesIn,
+  noteEffectsIn,
   signedMessage,
-  sentIn,
+  sentLinesIn,
   timersIn,
   type Effects,
 } from './test-bench.ts';
@@ -92,12 +92,15 @@ describe('a vote', () => {
   test('[BO1] [BO7] is written, then sent to all, and starts the short timer', () => {
     const bench = new BenOrTestBench();
     expect(timersIn(bench.startEffects)).toEqual(['status 600']);
-    expect(sentIn(bench.startEffects)).toEqual([]);
+    expect(sentLinesIn(bench.startEffects)).toEqual([]);
     const effects = bench.input(1);
-    expect([sentIn(effects), timersIn(effects)]).toEqual([['REPORT 1.1=1 to 012'], ['status 150']]);
+    expect([sentLinesIn(effects), timersIn(effects)]).toEqual([
+      ['REPORT 1.1=1 to 012'],
+      ['status 150'],
+    ]);
     const types = effects.map(({ type }) => type);
     expect(types.lastIndexOf('persist')).toBeLessThan(types.indexOf('send'));
-    expect(sentIn(bench.input(0))).toEqual([]);
+    expect(sentLinesIn(bench.input(0))).toEqual([]);
   });
 
   test('[K4] of all others is not enough before the own one has come back', () => {
@@ -105,8 +108,8 @@ describe('a vote', () => {
     bench.input(1);
     expect([...bench.receive(1, report), ...bench.receive(2, report)]).toEqual([]);
     const effects = bench.receive(0, report);
-    expect(sentIn(effects)).toEqual(['PROPOSAL 1.1=1 to 012']);
-    expect(notesIn(effects)).toEqual([{ note: 'proposed', instance: 1, phase: 1, value: 1 }]);
+    expect(sentLinesIn(effects)).toEqual(['PROPOSAL 1.1=1 to 012']);
+    expect(noteEffectsIn(effects)).toEqual([{ note: 'proposed', instance: 1, phase: 1, value: 1 }]);
   });
 
   test.each([
@@ -130,7 +133,7 @@ describe('a vote', () => {
     bench.receive(1, { ...report, value: 0 });
     bench.receive(1, report);
     bench.input(1);
-    expect(sentIn(bench.receive(0, report))).toEqual(['PROPOSAL 1.1=null to 012']);
+    expect(sentLinesIn(bench.receive(0, report))).toEqual(['PROPOSAL 1.1=null to 012']);
     expect(bench.receive(2, report)).toEqual([]);
   });
 
@@ -139,7 +142,7 @@ describe('a vote', () => {
     bench.receive(1, { ...report, instance: 2 });
     bench.announce(1, 1, 1);
     bench.input(1);
-    expect(sentIn(bench.votes('REPORT', 1, 1))).toEqual(['PROPOSAL 2.1=1 to 012']);
+    expect(sentLinesIn(bench.votes('REPORT', 1, 1))).toEqual(['PROPOSAL 2.1=1 to 012']);
   });
 
   test('[BO5] [K11] is dropped when its phase or its instance is over', () => {
@@ -174,8 +177,8 @@ describe('a vote', () => {
 describe('the coin', () => {
   test('[BO3] is not needed after a proposal', () => {
     const effects = split().votes('PROPOSAL', 1, null, 1);
-    expect(notesIn(effects)).toEqual([{ note: 'adopted', instance: 1, phase: 1, value: 1 }]);
-    expect([sentIn(effects), asksForFlip(effects)]).toEqual([['REPORT 1.2=1 to 012'], []]);
+    expect(noteEffectsIn(effects)).toEqual([{ note: 'adopted', instance: 1, phase: 1, value: 1 }]);
+    expect([sentLinesIn(effects), asksForFlip(effects)]).toEqual([['REPORT 1.2=1 to 012'], []]);
   });
 
   test('[BO4] is asked for once, and its answer counts once', () => {
@@ -186,8 +189,8 @@ describe('the coin', () => {
     ]);
     expect(bench.step({ type: 'answer', answer: { type: 'falseShares' } as never })).toEqual([]);
     const effects = bench.flipped(1);
-    expect(notesIn(effects)).toEqual([{ note: 'flipped', instance: 1, phase: 1, value: 1 }]);
-    expect(sentIn(effects)).toEqual(['REPORT 1.2=1 to 012']);
+    expect(noteEffectsIn(effects)).toEqual([{ note: 'flipped', instance: 1, phase: 1, value: 1 }]);
+    expect(sentLinesIn(effects)).toEqual(['REPORT 1.2=1 to 012']);
     expect(bench.flipped(0)).toEqual([]);
   });
 
@@ -214,7 +217,7 @@ describe('the coin', () => {
       expect(bench.step(event)).toEqual([]);
       expect(timersIn(bench.step(wake))).toEqual(['status 150']);
       const waiting = bench.votes('PROPOSAL', 1, null, null);
-      expect(notesIn(waiting)).toEqual([{ note: 'tossAwaited', instance: 1, phase: 1 }]);
+      expect(noteEffectsIn(waiting)).toEqual([{ note: 'tossAwaited', instance: 1, phase: 1 }]);
       expect(timersIn(waiting)).toEqual(['toss 1800', 'status 600']);
       expect(timersIn(bench.step(wake))).toEqual(['toss 1800', 'status 600']);
       expect(asksForFlip([...waiting, ...bench.timeout('status'), ...bench.input(1)])).toEqual([]);
@@ -230,7 +233,10 @@ describe('the end of an instance', () => {
     const bench = inPhase(2);
     bench.votes('REPORT', 2, 1, 1);
     const effects = bench.votes('PROPOSAL', 2, 1, 1);
-    expect([sentIn(effects), timersIn(effects)]).toEqual([['DECIDED 1=1 to 12'], ['status 600']]);
+    expect([sentLinesIn(effects), timersIn(effects)]).toEqual([
+      ['DECIDED 1=1 to 12'],
+      ['status 600'],
+    ]);
     expect(bench.open).toMatchObject({ instance: 2, phase: 0, wantsInput: true });
     expect(detailOf(bench.restarted().summary)).toMatchObject({ phases: 2, results: [[1, 1, 2]] });
   });
@@ -239,10 +245,12 @@ describe('the end of an instance', () => {
     '[BO6] against liars, it votes in one more phase (restart: %s)',
     (restarts) => {
       const { bench: first, effects } = decided();
-      expect(sentIn(effects)).toEqual(['DECIDED 1=1 to 12345', 'REPORT 1.2=1 to 012345']);
-      expect([notesIn(effects).length, timersIn(effects)]).toEqual([1, []]);
+      expect(sentLinesIn(effects)).toEqual(['DECIDED 1=1 to 12345', 'REPORT 1.2=1 to 012345']);
+      expect([noteEffectsIn(effects).length, timersIn(effects)]).toEqual([1, []]);
       const bench = restarts ? first.restarted() : first;
-      expect(sentIn(bench.votes('REPORT', 2, ...five(1)))).toEqual(['PROPOSAL 1.2=1 to 012345']);
+      expect(sentLinesIn(bench.votes('REPORT', 2, ...five(1)))).toEqual([
+        'PROPOSAL 1.2=1 to 012345',
+      ]);
       expect(bench.votes('PROPOSAL', 2, ...five(1))).toEqual([]);
       expect(bench.announce(1, 1, 1, 2, 3)).toEqual([]);
       expect(bench.open).toMatchObject({ instance: 1, waitsFor: [r(4), r(5)] });
@@ -266,7 +274,7 @@ describe('the end of an instance', () => {
     const bench = withLiars();
     expect([...bench.announce(1, 1, 1, 1), ...bench.announce(1, 0, 2)]).toEqual([]);
     const effects = bench.announce(1, 1, 3);
-    expect(sentIn(effects)).toEqual(['DECIDED 1=1 to 12345', 'REPORT 1.1=1 to 012345']);
+    expect(sentLinesIn(effects)).toEqual(['DECIDED 1=1 to 12345', 'REPORT 1.1=1 to 012345']);
     expect(timersIn(effects)).toEqual(['status 150']);
     expect(bench.announce(1, 1, 4)).toEqual([]);
   });
@@ -274,20 +282,24 @@ describe('the end of an instance', () => {
   test('[BO6] one that believed goes on until its own proposals decide, and for one more phase', () => {
     const bench = withLiars();
     bench.input(0);
-    expect(sentIn(bench.announce(1, 1, 1, 2))).toEqual(['DECIDED 1=1 to 12345']);
+    expect(sentLinesIn(bench.announce(1, 1, 1, 2))).toEqual(['DECIDED 1=1 to 12345']);
     const after = [[1, 1, null, null, null] as const, five(1), five(1)].map((proposals, i) => {
       bench.votes('REPORT', i + 1, ...five(1));
       return bench.votes('PROPOSAL', i + 1, ...proposals);
     });
-    expect(after.map(sentIn)).toEqual([['REPORT 1.2=1 to 012345'], ['REPORT 1.3=1 to 012345'], []]);
-    expect(after.flatMap(notesIn)).toEqual([]);
+    expect(after.map(sentLinesIn)).toEqual([
+      ['REPORT 1.2=1 to 012345'],
+      ['REPORT 1.3=1 to 012345'],
+      [],
+    ]);
+    expect(after.flatMap(noteEffectsIn)).toEqual([]);
   });
 
   test('[BO9] it skips at 2f + 1 announcements, and ignores those of earlier instances', () => {
     const bench = withLiars();
     bench.input(0);
     expect(bench.announce(5, 1, 1, 2)).toEqual([]);
-    expect(notesIn(bench.announce(5, 1, 3))).toEqual([
+    expect(noteEffectsIn(bench.announce(5, 1, 3))).toEqual([
       { note: 'skipped', instance: 5 },
       { note: 'instanceDecided', instance: 5, value: 1, phase: 0 },
     ]);
@@ -313,27 +325,32 @@ describe('the end of an instance', () => {
 describe('a restart', () => {
   test('[BO7] after a report repeats it, and waits for reports', () => {
     const bench = inPhase(3).restarted();
-    expect(notesIn(bench.startEffects)).toEqual([{ note: 'recovered', instance: 1, phase: 3 }]);
-    expect(sentIn(bench.startEffects)).toEqual(['REPORT 1.3=1 to 012', 'STATUS 1.3 to 12']);
-    expect(sentIn(bench.votes('REPORT', 3, 1, 1))).toEqual(['PROPOSAL 1.3=1 to 012']);
+    expect(noteEffectsIn(bench.startEffects)).toEqual([
+      { note: 'recovered', instance: 1, phase: 3 },
+    ]);
+    expect(sentLinesIn(bench.startEffects)).toEqual(['REPORT 1.3=1 to 012', 'STATUS 1.3 to 12']);
+    expect(sentLinesIn(bench.votes('REPORT', 3, 1, 1))).toEqual(['PROPOSAL 1.3=1 to 012']);
   });
 
   test('[BO7] after a proposal repeats both votes, and makes no other proposal', () => {
     const bench = split().restarted();
-    expect(sentIn(bench.startEffects)).toEqual([
+    expect(sentLinesIn(bench.startEffects)).toEqual([
       'REPORT 1.1=0 to 012',
       'PROPOSAL 1.1=null to 012',
       'STATUS 1.1 to 12',
     ]);
     expect(bench.votes('REPORT', 1, 0, 0)).toEqual([]);
-    expect(sentIn(bench.votes('PROPOSAL', 1, null, 1))).toEqual(['REPORT 1.2=1 to 012']);
+    expect(sentLinesIn(bench.votes('PROPOSAL', 1, null, 1))).toEqual(['REPORT 1.2=1 to 012']);
   });
 
   test('[BO8] between two instances only asks what it has missed', () => {
     const bench = new BenOrTestBench();
     bench.announce(1, 1, 1);
     const { startEffects } = bench.restarted();
-    expect([sentIn(startEffects), notesIn(startEffects)]).toEqual([['STATUS 2.0 to 12'], []]);
+    expect([sentLinesIn(startEffects), noteEffectsIn(startEffects)]).toEqual([
+      ['STATUS 2.0 to 12'],
+      [],
+    ]);
   });
 });
 
@@ -341,14 +358,19 @@ describe('lost messages', () => {
   test('[BO8] [K13] a replica asks for them at its timer, and after a sleep', () => {
     const bench = inPhase(2);
     for (const effects of [bench.timeout('status'), bench.step(wake)]) {
-      expect([sentIn(effects), timersIn(effects)]).toEqual([['STATUS 1.2 to 12'], ['status 150']]);
+      expect([sentLinesIn(effects), timersIn(effects)]).toEqual([
+        ['STATUS 1.2 to 12'],
+        ['status 150'],
+      ]);
     }
     expect(bench.timeout('answers')).toEqual([]);
   });
 
   test('[BO8] the answer has the votes of four phases, as far as there are any', () => {
     const phasesFor = (phase: number) =>
-      sentIn(inPhase(7).status(1, 1, phase)).map((one) => one.replace(/\w* 1\.(\d)=1 to 1$/, '$1'));
+      sentLinesIn(inPhase(7).status(1, 1, phase)).map((one) =>
+        one.replace(/\w* 1\.(\d)=1 to 1$/, '$1'),
+      );
     expect([0, 2, 6, 8].map((phase) => phasesFor(phase).join(''))).toEqual([
       '',
       '22334455',
@@ -362,8 +384,8 @@ describe('lost messages', () => {
     bench.announce(1, 1, 1);
     bench.announce(2, 0, 1);
     bench.input(1);
-    expect(sentIn(bench.status(2, 1, 1))).toEqual(['DECIDED 1=1 to 2', 'DECIDED 2=0 to 2']);
-    expect(sentIn(bench.status(2, 1, 1))).toHaveLength(2);
+    expect(sentLinesIn(bench.status(2, 1, 1))).toEqual(['DECIDED 1=1 to 2', 'DECIDED 2=0 to 2']);
+    expect(sentLinesIn(bench.status(2, 1, 1))).toHaveLength(2);
     expect(bench.status(2, 4, 1)).toEqual([]);
     expect(bench.status(9, 1, 1)).toEqual([]);
   });
@@ -372,7 +394,7 @@ describe('lost messages', () => {
     '[K11] each replica gets each answer twice, until %j',
     (event) => {
       const { bench } = decided();
-      const answers = (from: number, phase = 1) => sentIn(bench.status(from, 1, phase)).length;
+      const answers = (from: number, phase = 1) => sentLinesIn(bench.status(from, 1, phase)).length;
       expect([answers(1, 2), answers(1, 2), answers(1, 2), answers(1), answers(2)]).toEqual([
         2, 2, 0, 2, 4,
       ]);

@@ -22,14 +22,14 @@ export const distributionCases: readonly DistributionCase[] = [
 ];
 
 /** The chance of every phase from 1; what comes later is below 10^-12. */
-export const exactDistribution = ({ n, f, ones }: DistributionCase): number[] =>
+export const exactPhaseDistribution = ({ n, f, ones }: DistributionCase): number[] =>
   lastPhaseChances(honest.thresholdsOf(n, f, 'crash'), [n - ones, ones], 200);
 
 export const meanPhaseOf = (shares: readonly number[]): number =>
   shares.reduce((mean, share, i) => mean + share * (i + 1), 0);
 
 /** For every phase from 1: the share of `runs` in which the last replica decided in it. */
-export function sampledDistribution(
+export function samplePhaseDistribution(
   { n, f, ones }: DistributionCase,
   network: 'fair' | 'splitter' | 'past',
   runs: number,

@@ -7,12 +7,12 @@ import { harnessOf } from '../fixtures/harnesses.ts';
 import {
   distributionCases,
   chiSquare,
-  exactDistribution,
+  exactPhaseDistribution,
   meanPhaseOf,
-  sampledDistribution,
+  samplePhaseDistribution,
   type DistributionCase,
 } from './phase-distribution.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 
 const runs = bySuiteSize({ quick: 500, full: 2_000 });
 
@@ -28,20 +28,20 @@ const table = [
 test.each(distributionCases)(
   'n = $n, f = $f: a fair network gives the exact distribution',
   (one) => {
-    const chances = exactDistribution(one);
+    const chances = exactPhaseDistribution(one);
     const rounded = [
       ...chances.slice(0, 5).map((p) => p.toFixed(4)),
       meanPhaseOf(chances).toFixed(3),
     ];
     expect(rounded.map(Number)).toEqual(table[distributionCases.indexOf(one)]);
-    const { value, limit } = chiSquare(chances, sampledDistribution(one, 'fair', runs), runs);
+    const { value, limit } = chiSquare(chances, samplePhaseDistribution(one, 'fair', runs), runs);
     expect(value).toBeLessThan(limit);
   },
 );
 
 test('the lesson names the exact means', () => {
   const means = [4, 5, 6, 7].map((n) =>
-    meanPhaseOf(exactDistribution({ n, f: (n - 1) >> 1, ones: n >> 1 })),
+    meanPhaseOf(exactPhaseDistribution({ n, f: (n - 1) >> 1, ones: n >> 1 })),
   );
   expect(Object.values(benOrExpectedPhases)).toEqual(means.map((mean) => Number(mean.toFixed(1))));
 });
@@ -49,8 +49,8 @@ test('the lesson names the exact means', () => {
 test('the test notices a coin that shows 1 in two of three flips', () => {
   const one = distributionCases[1] as DistributionCase;
   const { value, limit } = chiSquare(
-    exactDistribution(one),
-    sampledDistribution(one, 'fair', runs, 667),
+    exactPhaseDistribution(one),
+    samplePhaseDistribution(one, 'fair', runs, 667),
     runs,
   );
   expect(value).toBeGreaterThan(limit);
@@ -62,14 +62,14 @@ test.each(bySuiteSize({ quick: [3], full: [3, 5] }))(
     const p = splitterSurvives(n);
     const chances = Array.from({ length: 600 }, (_, i) => (i === 0 ? 0 : (1 - p) * p ** (i - 1)));
     expect(meanPhaseOf(chances)).toBeCloseTo(splitterMean(n), 6);
-    const shares = sampledDistribution({ n, f: (n - 1) / 2, ones: 1 }, 'splitter', 500);
+    const shares = samplePhaseDistribution({ n, f: (n - 1) / 2, ones: 1 }, 'splitter', 500);
     const { value, limit } = chiSquare(chances, shares, 500);
     expect(value).toBeLessThan(limit);
   },
 );
 
 test('a network that keeps one of three in the past lasts longer than the splitter', () => {
-  const mean = meanPhaseOf(sampledDistribution({ n: 3, f: 1, ones: 1 }, 'past', 1_000));
+  const mean = meanPhaseOf(samplePhaseDistribution({ n: 3, f: 1, ones: 1 }, 'past', 1_000));
   // About five standard errors.
   expect(Math.abs(mean - pastMean)).toBeLessThan(2);
 });

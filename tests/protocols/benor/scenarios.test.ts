@@ -27,7 +27,7 @@ import { runSeed } from '#runtime/simulator/run.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';
 import { r, roster } from '../fixtures/ids.ts';
 import { expectSafeRuns, seedsUpTo } from '../../runtime/simulator/checked-runs.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 
 const harness = harnessOf('benor');
 const byzantine = ['byzantine'];

@@ -22,7 +22,7 @@ export const signedMessage = (by: number, body: BenOrStatement): BenOrMessage =>
 });
 
 /** Each message as `REPORT 1.2=0 to 012`: instance, phase, value and receivers. */
-export const sentIn = (effects: Effects): string[] =>
+export const sentLinesIn = (effects: Effects): string[] =>
   effects.flatMap((effect) => {
     if (effect.type !== 'send') return [];
     const { message } = effect;
@@ -33,7 +33,7 @@ export const sentIn = (effects: Effects): string[] =>
     return `${message.type} ${body.instance}${phase}${value} to ${to}`;
   });
 
-export const notesIn = (effects: Effects): BenOrNote[] =>
+export const noteEffectsIn = (effects: Effects): BenOrNote[] =>
   effects.flatMap((effect) => (effect.type === 'note' ? effect.note : []));
 
 /** Each timer that is set as `status 150`, and each that is cancelled as `no toss`. */

@@ -15,7 +15,7 @@ import type { TraceEvent } from '#runtime/host/trace.ts';
 import { runScript } from '#runtime/simulator/run.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';
 import { present } from '../../setup/present.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 
 const harness = harnessOf('commoncoin');
 const proposing = (values: readonly Bit[]): ScriptAction[] =>

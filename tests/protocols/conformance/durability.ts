@@ -7,15 +7,15 @@ import { canonical } from '#protocols/shared/kit/encoding/canonical.ts';
 import { applyWrites } from '#runtime/host/storage.ts';
 import {
   RecordingCluster,
-  withRecording,
+  withIncarnationRecording,
   clusterSizeOf,
   standardRunOf,
-  withWrapper,
+  withReplicaWrapper,
   type AnyEffect,
   type ConformanceCheck,
   type Incarnation,
   type ProtocolUnderTest,
-} from './cluster.ts';
+} from './recording-cluster.ts';
 import { isVote, messageNameOf, statementsBy } from './replay.ts';
 
 const isWrite = ({ type }: AnyEffect): boolean => type === 'persist';
@@ -106,7 +106,7 @@ export const crashesLoseNothing: ConformanceCheck = (subject) => {
 /** From `stall()` on, the next write of that replica never ends. So its host releases and steps nothing further. */
 function withStallingDisk(subject: ProtocolUnderTest) {
   let stalls: ReplicaId | null = null;
-  const stalling = withWrapper(subject, (replica, { self }) => {
+  const stalling = withReplicaWrapper(subject, (replica, { self }) => {
     let isStalled = false;
     return (event) => {
       if (isStalled) return [];
@@ -190,7 +190,7 @@ export function stepsAreAtomic(
   host = (honest: ProtocolUnderTest) => honest,
 ): string[] {
   const incarnations: Incarnation[] = [];
-  const cluster = new RecordingCluster(host(withRecording(subject, incarnations)), {
+  const cluster = new RecordingCluster(host(withIncarnationRecording(subject, incarnations)), {
     disk: { delayMin: 5, delayMean: 0, lieTicks: 0 },
   });
   const { machines } = cluster.simulation;

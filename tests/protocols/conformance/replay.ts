@@ -4,7 +4,13 @@ import { Service } from '#protocols/shared/contract/service.ts';
 import { isSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { signatureClaimsIn } from '#runtime/host/crypto/signature-claims.ts';
 import { signAll } from '../pbft/statements.ts';
-import type { AnyEffect, AnyEvent, AnyReplica, Incarnation, ProtocolUnderTest } from './cluster.ts';
+import type {
+  AnyEffect,
+  AnyEvent,
+  AnyReplica,
+  Incarnation,
+  ProtocolUnderTest,
+} from './recording-cluster.ts';
 
 export type ReceiveEvent = Extract<AnyEvent, { type: 'receive' }>;
 

@@ -3,7 +3,7 @@ import { withSwitch } from '#protocols/shared/contract/switches.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';
 import { everyFieldIsBounded, floodsUseBoundedMemory } from './bounds.ts';
-import type { ConformanceCheck, ProtocolUnderTest } from './cluster.ts';
+import type { ConformanceCheck, ProtocolUnderTest } from './recording-cluster.ts';
 import * as counting from './vote-counting.ts';
 import * as durability from './durability.ts';
 import { resumesAfterSleep, timersAreSetAgain } from './sleep.ts';

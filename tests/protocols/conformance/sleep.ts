@@ -4,7 +4,7 @@ import {
   standardRunOf,
   type AnyEffect,
   type ConformanceCheck,
-} from './cluster.ts';
+} from './recording-cluster.ts';
 import { quorumActionsOf, inputEventsOf, CoreReplay } from './replay.ts';
 
 const sleepTicks = 600_000;

@@ -16,7 +16,7 @@ import {
   type ConformanceCheck,
   type Incarnation,
   type ProtocolUnderTest,
-} from './cluster.ts';
+} from './recording-cluster.ts';
 import {
   quorumActionsOf,
   hasCommands,

@@ -4,12 +4,12 @@ import { attack, choice, instancesKept, majority, retreat } from '#protocols/gen
 import { r } from '../fixtures/ids.ts';
 import {
   GeneralsTestBench,
-  notesIn,
+  noteEffectsIn,
   oralOrder,
-  sentIn,
+  sentLinesIn,
   signedOrder,
   timersIn,
-  reasonsIn,
+  noteReasonsIn,
 } from './test-bench.ts';
 
 const ofSeven = () => new GeneralsTestBench(7, ['two-liars']);
@@ -35,16 +35,16 @@ describe('the commander', () => {
     (switches, timer, rounds) => {
       const bench = commander(...switches);
       const effects = bench.command(1);
-      expect(notesIn(effects)).toEqual([{ note: 'inputTaken', instance: 1, value: attack }]);
-      expect([sentIn(effects), timersIn(effects)]).toEqual([['0=1 to 123'], [timer]]);
-      expect(notesIn(bench.command(2))).toEqual([
+      expect(noteEffectsIn(effects)).toEqual([{ note: 'inputTaken', instance: 1, value: attack }]);
+      expect([sentLinesIn(effects), timersIn(effects)]).toEqual([['0=1 to 123'], [timer]]);
+      expect(noteEffectsIn(bench.command(2))).toEqual([
         { note: 'inputRefused', instance: 2, reason: 'not-open' },
       ]);
       const ends = upTo(rounds).flatMap(() => bench.endRound());
-      expect(notesIn(ends)).toMatchObject([
+      expect(noteEffectsIn(ends)).toMatchObject([
         { note: 'instanceDecided', instance: 1, value: attack },
       ]);
-      expect([1, 3, 2].flatMap((number) => reasonsIn(bench.command(number)))).toEqual([
+      expect([1, 3, 2].flatMap((number) => noteReasonsIn(bench.command(number)))).toEqual([
         'not-open',
         'not-open',
         'inputTaken',
@@ -53,7 +53,7 @@ describe('the commander', () => {
   );
 
   test('alone gives orders, and does nothing else on request', () => {
-    expect(reasonsIn(new GeneralsTestBench().command(1))).toEqual(['not-asked']);
+    expect(noteReasonsIn(new GeneralsTestBench().command(1))).toEqual(['not-asked']);
     expect(commander().step({ type: 'operate', operation: { type: 'toss' } })).toEqual([]);
   });
 
@@ -77,13 +77,13 @@ describe('who may speak', () => {
     [2, '0342'],
     [0, ''],
   ])('[BG1] [BG8] from %i, the path “%s” is refused', (from, path) => {
-    expect(notesIn(ofSeven().receive(oralOrder(path), from))).toEqual([
+    expect(noteEffectsIn(ofSeven().receive(oralOrder(path), from))).toEqual([
       { note: 'orderRefused', from: r(from) },
     ]);
   });
 
   test('[BG8] a third general on the path is refused if there are two rounds', () => {
-    expect(reasonsIn(new GeneralsTestBench().receiveOrder('032'))).toEqual(['orderRefused']);
+    expect(noteReasonsIn(new GeneralsTestBench().receiveOrder('032'))).toEqual(['orderRefused']);
   });
 
   test('[K9] a stranger is not heard, and a general without a seat does nothing', () => {
@@ -104,17 +104,19 @@ describe('who may speak', () => {
       [first, signedOrder('02', attack, 2).chain[1]],
     ];
     const told = chains.map((chain) =>
-      reasonsIn(signing().receive({ ...oralOrder('02'), chain: chain as never })),
+      noteReasonsIn(signing().receive({ ...oralOrder('02'), chain: chain as never })),
     );
     expect(told.flat()).toEqual(['heard', ...Array(6).fill('orderRefused')]);
-    expect(reasonsIn(new GeneralsTestBench().receive(signedOrder('0')))).toEqual(['orderRefused']);
+    expect(noteReasonsIn(new GeneralsTestBench().receive(signedOrder('0')))).toEqual([
+      'orderRefused',
+    ]);
   });
 });
 
 describe('oral orders', () => {
   test('[BG2] [K2] the commander’s order is written, and then passed on', () => {
     const effects = new GeneralsTestBench().receiveOrder('0');
-    expect(notesIn(effects)).toEqual([
+    expect(noteEffectsIn(effects)).toEqual([
       { note: 'heard', instance: 1, order: attack, from: r(0), about: null },
     ]);
     expect(effects.map(({ type }) => type)).toEqual(['note', 'persist', 'send']);
@@ -127,15 +129,15 @@ describe('oral orders', () => {
     const three = new GeneralsTestBench(3, ['two-liars']);
     for (const bench of [four, seven, three]) bench.receiveOrder('0');
     expect(
-      sentIn([
+      sentLinesIn([
         ...four.receiveOrder('02'),
         ...three.receiveOrder('02'),
         ...seven.receiveOrder('032'),
       ]),
     ).toEqual([]);
     const effects = seven.receiveOrder('03', retreat);
-    expect(sentIn(effects)).toEqual(['031=0 to 2456']);
-    expect(notesIn(effects)).toEqual([
+    expect(sentLinesIn(effects)).toEqual(['031=0 to 2456']);
+    expect(noteEffectsIn(effects)).toEqual([
       { note: 'heard', instance: 1, order: retreat, from: r(3), about: r(0) },
     ]);
   });
@@ -144,7 +146,10 @@ describe('oral orders', () => {
     const bench = new GeneralsTestBench();
     expect([...bench.receiveOrder('02', retreat), ...bench.receiveOrder('02')]).toEqual([]);
     expect(bench.general.state.waiting[2]?.get(1)).toHaveLength(1);
-    expect(notesIn(bench.receiveOrder('0'))).toMatchObject([{ order: attack }, { order: retreat }]);
+    expect(noteEffectsIn(bench.receiveOrder('0'))).toMatchObject([
+      { order: attack },
+      { order: retreat },
+    ]);
     expect([...bench.receiveOrder('0', retreat), ...bench.receiveOrder('02')]).toEqual([]);
     expect(bench.general.state.waiting.map(({ size }) => size)).toEqual([0, 0, 0, 0]);
   });
@@ -159,9 +164,9 @@ describe('oral orders', () => {
     ];
     expect(early.flat()).toEqual([]);
     const effects = bench.receiveOrder('04');
-    expect([reasonsIn(effects).length, timersIn(effects)]).toEqual([4, ['round 100']]);
+    expect([noteReasonsIn(effects).length, timersIn(effects)]).toEqual([4, ['round 100']]);
     const ordered = bench.receiveOrder('0');
-    expect([sentIn(ordered), timersIn(ordered)]).toEqual([
+    expect([sentLinesIn(ordered), timersIn(ordered)]).toEqual([
       ['01=1 to 23456'],
       ['no round', 'round 400'],
     ]);
@@ -170,7 +175,7 @@ describe('oral orders', () => {
   test('[BG7] the commander begins an instance, also if one report came first', () => {
     const bench = ofSeven();
     bench.receiveOrder('02');
-    expect(sentIn(bench.receiveOrder('0'))).toEqual(['01=1 to 23456', '021=1 to 3456']);
+    expect(sentLinesIn(bench.receiveOrder('0'))).toEqual(['01=1 to 23456', '021=1 to 3456']);
   });
 
   test('[BG7] among three, the other lieutenant is enough', () => {
@@ -191,8 +196,10 @@ describe('oral orders', () => {
     bench.receiveOrder('02');
     bench.receiveOrder('03');
     const effects = bench.endRound();
-    expect(notesIn(effects)).toEqual([{ note: 'silence', instance: 1, round: 1, from: [r(0)] }]);
-    expect([sentIn(effects), timersIn(effects)]).toEqual([['01=0 to 234'], ['no round']]);
+    expect(noteEffectsIn(effects)).toEqual([
+      { note: 'silence', instance: 1, round: 1, from: [r(0)] },
+    ]);
+    expect([sentLinesIn(effects), timersIn(effects)]).toEqual([['01=0 to 234'], ['no round']]);
     expect(bench.receiveOrder('0')).toEqual([
       { type: 'note', note: { note: 'late', instance: 1, order: attack, from: r(0), about: null } },
     ]);
@@ -205,11 +212,11 @@ describe('oral orders', () => {
     bench.receiveOrder('02');
     expect(bench.step({ type: 'timeout', timer: 'round-2' })).toEqual([]);
     const effects = bench.endRound();
-    expect(notesIn(effects)).toEqual([
+    expect(noteEffectsIn(effects)).toEqual([
       { note: 'silence', instance: 1, round: 2, from: [r(3)] },
       { note: 'instanceDecided', instance: 1, value: attack, phase: 2 },
     ]);
-    expect([timersIn(effects), reasonsIn(bench.receiveOrder('03'))]).toEqual([
+    expect([timersIn(effects), noteReasonsIn(bench.receiveOrder('03'))]).toEqual([
       ['no round'],
       ['late'],
     ]);
@@ -228,29 +235,31 @@ describe('signed orders', () => {
   test('[BG5] [BG7] a new order starts the clock, and is passed on with one more signature', () => {
     const bench = signing('two-liars');
     const effects = bench.receiveOrder('02');
-    expect([sentIn(effects), timersIn(effects)]).toEqual([['021=1 to 3'], ['round 200']]);
+    expect([sentLinesIn(effects), timersIn(effects)]).toEqual([['021=1 to 3'], ['round 200']]);
     const chain = signedOrder('021').chain.map(({ signer, body }) => ({ signer, body }));
     expect(effects.at(-1)).toMatchObject({ message: { chain } });
     expect(bench.receiveOrder('0')).toEqual([]);
-    expect(reasonsIn(bench.receiveOrder('023', retreat))).toEqual(['heard']);
+    expect(noteReasonsIn(bench.receiveOrder('023', retreat))).toEqual(['heard']);
   });
 
   test('[BG5] an order with k signatures counts until round k ends', () => {
     const bench = signing();
     bench.receiveOrder('0');
-    expect(notesIn(bench.endRound())).toEqual([]);
+    expect(noteEffectsIn(bench.endRound())).toEqual([]);
     expect(
-      reasonsIn([...bench.receiveOrder('0', retreat), ...bench.receiveOrder('02', retreat)]),
+      noteReasonsIn([...bench.receiveOrder('0', retreat), ...bench.receiveOrder('02', retreat)]),
     ).toEqual(['late', 'heard']);
-    expect(notesIn(bench.endRound())).toMatchObject([{ note: 'instanceDecided', value: retreat }]);
+    expect(noteEffectsIn(bench.endRound())).toMatchObject([
+      { note: 'instanceDecided', value: retreat },
+    ]);
   });
 
   test('[BG6] nothing counts after the decision', () => {
     const bench = signing();
     bench.receiveOrder('0');
     bench.endRound();
-    expect(notesIn(bench.endRound())).toMatchObject([{ value: attack }]);
-    expect(reasonsIn(bench.receiveOrder('02', retreat))).toEqual(['late']);
+    expect(noteEffectsIn(bench.endRound())).toMatchObject([{ value: attack }]);
+    expect(noteReasonsIn(bench.receiveOrder('02', retreat))).toEqual(['late']);
     expect(choice([])).toBe(retreat);
   });
 });
@@ -261,21 +270,21 @@ describe('many orders', () => {
     (n) => {
       const bench = new GeneralsTestBench(n);
       for (const number of upTo(4)) bench.receiveOrder('0', attack, number);
-      expect(notesIn(bench.receiveOrder('0', attack, 5))).toEqual([
+      expect(noteEffectsIn(bench.receiveOrder('0', attack, 5))).toEqual([
         { note: 'notBegun', instance: 5, reason: 'many' },
       ]);
       expect(bench.numbers).toEqual(upTo(4));
-      expect(sentIn(bench.receiveOrder('02', attack, 5))).toHaveLength(1);
+      expect(sentLinesIn(bench.receiveOrder('02', attack, 5))).toHaveLength(1);
     },
   );
 
   test('[BG9] orders without speakers stop counting when a higher one is decided, or at a restart', () => {
     const bench = new GeneralsTestBench();
     for (const number of [1, 2, 7, 8]) bench.receiveOrder('0', attack, number);
-    expect(reasonsIn(bench.restarted().receiveOrder('0', attack, 9))).toEqual(['heard']);
+    expect(noteReasonsIn(bench.restarted().receiveOrder('0', attack, 9))).toEqual(['heard']);
     decide(bench, 2);
     const told = [9, 10, 11].flatMap((number) =>
-      reasonsIn(bench.receiveOrder('0', attack, number)),
+      noteReasonsIn(bench.receiveOrder('0', attack, number)),
     );
     expect(told).toEqual(['heard', 'heard', 'many']);
   });
@@ -285,23 +294,25 @@ describe('many orders', () => {
     for (const number of upTo(4)) bench.receiveOrder('0', attack, number);
     bench.endRound(4);
     bench.endRound(4);
-    expect([5, 6].flatMap((number) => reasonsIn(bench.receiveOrder('0', attack, number)))).toEqual([
-      'heard',
-      'many',
-    ]);
+    expect(
+      [5, 6].flatMap((number) => noteReasonsIn(bench.receiveOrder('0', attack, number))),
+    ).toEqual(['heard', 'many']);
   });
 
   test('[BG9] the commander’s word counts for nothing below an order whose clock has run', () => {
     const bench = new GeneralsTestBench();
     bench.receiveOrder('0', attack, 5);
-    expect(reasonsIn(bench.receiveOrder('0', attack, 4))).toEqual(['heard']);
+    expect(noteReasonsIn(bench.receiveOrder('0', attack, 4))).toEqual(['heard']);
     bench.receiveOrder('02', attack, 5);
-    expect(notesIn(bench.receiveOrder('0', attack, 3))).toEqual([
+    expect(noteEffectsIn(bench.receiveOrder('0', attack, 3))).toEqual([
       { note: 'notBegun', instance: 3, reason: 'old' },
     ]);
     bench.endRound(5);
     expect(
-      reasonsIn([...bench.receiveOrder('0', attack, 2), ...bench.receiveOrder('02', attack, 2)]),
+      noteReasonsIn([
+        ...bench.receiveOrder('0', attack, 2),
+        ...bench.receiveOrder('02', attack, 2),
+      ]),
     ).toEqual(['old']);
     bench.receiveOrder('03', attack, 2);
     expect(bench.numbers).toEqual([2, 4, 5]);
@@ -321,11 +332,17 @@ describe('many orders', () => {
     const bench = signing('two-liars');
     bench.receiveOrder('0', attack, 9);
     expect(
-      reasonsIn([...bench.receiveOrder('0', attack, 1), ...bench.receiveOrder('02', attack, 2)]),
+      noteReasonsIn([
+        ...bench.receiveOrder('0', attack, 1),
+        ...bench.receiveOrder('02', attack, 2),
+      ]),
     ).toEqual(['old', 'heard']);
     for (let round = 1; round <= 3; round++) bench.endRound(9);
     expect(
-      reasonsIn([...bench.receiveOrder('02', attack, 3), ...bench.receiveOrder('023', attack, 4)]),
+      noteReasonsIn([
+        ...bench.receiveOrder('02', attack, 3),
+        ...bench.receiveOrder('023', attack, 4),
+      ]),
     ).toEqual(['old', 'heard']);
   });
 
@@ -378,11 +395,11 @@ describe('a general that was away', () => {
 
   test('[K2] repeats its words in the open instances after a restart, and begins their rounds again', () => {
     const bench = busy().restarted();
-    expect([sentIn(bench.startEffects), timersIn(bench.startEffects)]).toEqual([
+    expect([sentLinesIn(bench.startEffects), timersIn(bench.startEffects)]).toEqual([
       ['01=1 to 23', '01=0 to 23'],
       ['round 400'],
     ]);
-    expect(notesIn(bench.endRound(2)).at(-1)).toMatchObject({ instance: 2, value: attack });
+    expect(noteEffectsIn(bench.endRound(2)).at(-1)).toMatchObject({ instance: 2, value: attack });
   });
 
   test('[K13] only begins its rounds again after a sleep', () => {

@@ -12,7 +12,7 @@ import {
   generalsCasesOf,
 } from '#features/reference/exhibits/generals/simulations.ts';
 import { nonEmpty } from '../../setup/present.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 
 const words: Order[][] = [[retreat], [attack]];
 const orSilence = [...words, []];

@@ -5,7 +5,7 @@ import type { GeneralsState } from '#protocols/generals/state.ts';
 import * as schedules from '#protocols/generals/testing/schedules.ts';
 import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
-import type { SeedOptions } from '#runtime/simulator/run.ts';
+import type { SeedRunOptions } from '#runtime/simulator/run.ts';
 import { messageCountsAt } from '#ui/screens/alone/measurements.ts';
 import { playTimeline } from '../../ui/screens/alone/timeline-helpers.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';
@@ -14,7 +14,7 @@ import {
   seedsUpTo,
   sumOverOutcomes,
 } from '../../runtime/simulator/checked-runs.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 
 const { ana, ben, eva, ida, attackWith, lie, slow } = schedules;
 const harness = harnessOf('generals');
@@ -140,7 +140,7 @@ test.each([
 
 test('[V1] signed orders keep their invariants against two liars in random runs', () => {
   const switches = ['signed', 'two-liars'];
-  const plans = seedsUpTo(12).map((seed): SeedOptions => {
+  const plans = seedsUpTo(12).map((seed): SeedRunOptions => {
     const mode = seed % 2 ? 'safety' : 'liveness';
     return { seed, nodes: 4, switches, mode, eventsMax: 200, liars: 'tolerated' };
   });

@@ -30,19 +30,19 @@ export function signedOrder(path: Path, order: Order = attack, instance = 1): Or
 }
 
 /** Each message as `01=1 to 23`: path, order and receivers. */
-export const sentIn = (effects: Effects): string[] =>
+export const sentLinesIn = (effects: Effects): string[] =>
   effects.flatMap((effect) => {
     if (effect.type !== 'send') return [];
     const to = effect.to.map((id) => parseInt(id, 16)).join('');
     return `${effect.message.path.join('')}=${effect.message.order} to ${to}`;
   });
 
-export const notesIn = (effects: Effects): GeneralsNote[] =>
+export const noteEffectsIn = (effects: Effects): GeneralsNote[] =>
   effects.flatMap((effect) => (effect.type === 'note' ? effect.note : []));
 
 /** The reason of each note, or else its name. */
-export const reasonsIn = (effects: Effects): string[] =>
-  notesIn(effects).map((note) => ('reason' in note ? note.reason : note.note));
+export const noteReasonsIn = (effects: Effects): string[] =>
+  noteEffectsIn(effects).map((note) => ('reason' in note ? note.reason : note.note));
 
 /** Each timer that is set as `round 400`, and each that is cancelled as `no round`. */
 export const timersIn = (effects: Effects): string[] =>

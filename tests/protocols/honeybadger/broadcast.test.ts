@@ -9,7 +9,7 @@ import {
   BadgerTestBench,
   agreementMessage,
   messagesIn,
-  notesIn,
+  noteEffectsIn,
   sentLines,
   sharesMessage,
   statusMessage,
@@ -42,7 +42,7 @@ describe('[HBR2] VAL', () => {
   ])('it is refused: %s', (reason, by, message) => {
     const bench = new BadgerTestBench();
     const effects = bench.receive(by, message);
-    expect(notesIn(effects)).toEqual([{ note: 'batchRefused', from: r(by), n: 1, reason }]);
+    expect(noteEffectsIn(effects)).toEqual([{ note: 'batchRefused', from: r(by), n: 1, reason }]);
     expect([sentLines(effects), bench.proposal(one)?.echoed]).toEqual([[], null]);
   });
 
@@ -51,7 +51,7 @@ describe('[HBR2] VAL', () => {
     bench.receive(1, valMessage(one, soup));
     expect(bench.receive(1, valMessage(one, soup))).toEqual([]);
     const effects = bench.receive(1, valMessage(one, tea));
-    expect(notesIn(effects)).toMatchObject([{ reason: 'second-batch' }]);
+    expect(noteEffectsIn(effects)).toMatchObject([{ reason: 'second-batch' }]);
     expect(sentLines(effects)).toEqual([]);
     expect(bench.proposal(one)).toMatchObject({ echoed: { payload: soup }, delivered: null });
   });
@@ -107,7 +107,7 @@ describe('[HBR2] ECHO and READY', () => {
     const bench = new BadgerTestBench();
     bench.receiveEach([1, 2], (by) => vote('READY', by, one, []));
     expect(bench.proposal(one)?.delivered).toBeNull();
-    expect(notesIn(bench.receive(1, valMessage(one, [])))).toEqual([]);
+    expect(noteEffectsIn(bench.receive(1, valMessage(one, [])))).toEqual([]);
     expect(bench.proposal(one)?.delivered?.payload).toEqual([]);
   });
 });
@@ -121,7 +121,7 @@ describe('[HBR3] a missing batch', () => {
     expect(sentLines(effects)).toEqual(['READY 0123', 'FETCH-BATCH 1']);
     expect(messagesIn(effects, 'FETCH-BATCH')).toEqual([fetch(soup)]);
     expect(sentLines(bench.receive(2, vote('ECHO', 2, one, soup)))).toEqual(['FETCH-BATCH 2']);
-    const fetched = notesIn(bench.receive(2, valMessage(one, soup)));
+    const fetched = noteEffectsIn(bench.receive(2, valMessage(one, soup)));
     expect(fetched).toContainEqual({ note: 'batchFetched', n: 1, of: r(1) });
   });
 

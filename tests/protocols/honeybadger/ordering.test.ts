@@ -11,7 +11,7 @@ import {
   jobsIn,
   decryptLabelOf,
   messagesIn,
-  notesIn,
+  noteEffectsIn,
   sentLines,
   sharesMessage,
   statusMessage,
@@ -34,7 +34,9 @@ describe('[HBR1] the own batch', () => {
     expect(jobsIn(effects)).toEqual([
       { type: 'encrypt', body: decryptLabelOf(at(1, 0)), batch: batch(1) },
     ]);
-    expect(notesIn(effects)).toEqual([{ note: 'proposed', n: 1, batch: putSummary('x', '1') }]);
+    expect(noteEffectsIn(effects)).toEqual([
+      { note: 'proposed', n: 1, batch: putSummary('x', '1') },
+    ]);
     expect([sentLines(effects), jobsIn(bench.request(2))]).toEqual([[], []]);
     expect(sentLines(bench.answer(encrypted(1, 'aa')))).toEqual(['VAL 123', 'ECHO 0123']);
     expect(sentLines(bench.answer(encrypted(1, 'bb')))).toEqual([]);
@@ -87,7 +89,7 @@ describe('[HBR10] a replica without requests', () => {
   ])('proposes an empty batch for %s', (_, message) => {
     const effects = new BadgerTestBench().receive(1, message);
     expect(proposed(effects)).toEqual([[]]);
-    expect(notesIn(effects)).toEqual([{ note: 'proposed', n: 1, batch: {} }]);
+    expect(noteEffectsIn(effects)).toEqual([{ note: 'proposed', n: 1, batch: {} }]);
   });
 
   test.each([
@@ -152,7 +154,9 @@ describe('the common subset', () => {
     ];
     expect(bench.state.slots.get(1)?.subset).toBeNull();
     const agreed = bench.decide(at(1, 0), 0);
-    expect(notesIn(agreed)).toEqual([{ note: 'subsetAgreed', n: 1, batches: 3, without: [r(0)] }]);
+    expect(noteEffectsIn(agreed)).toEqual([
+      { note: 'subsetAgreed', n: 1, batches: 3, without: [r(0)] },
+    ]);
     const asked = bench.receive(3, statusMessage());
     expect(messagesIn([...before, ...agreed, ...asked], 'SHARES')).toEqual([]);
     const effects = bench.deliver(at(1, 3), 'bb');
@@ -160,7 +164,7 @@ describe('the common subset', () => {
     expect(messagesIn(effects, 'SHARES')).toMatchObject([
       { shares: [{ body: decryptLabelOf(one) }, { body: decryptLabelOf(at(1, 3)) }] },
     ]);
-    expect(notesIn(effects)).toEqual([]);
+    expect(noteEffectsIn(effects)).toEqual([]);
   });
 });
 
@@ -179,7 +183,7 @@ describe('[HBR7] opening a batch', () => {
       [],
       0,
     ]);
-    expect(notesIn(bench.answer({ type: 'decrypted', body, batch: batch(1) }))).toEqual([]);
+    expect(noteEffectsIn(bench.answer({ type: 'decrypted', body, batch: batch(1) }))).toEqual([]);
     expect(bench.state.slots.get(1)?.executed).toEqual(batch(1));
   });
 
@@ -194,7 +198,7 @@ describe('[HBR7] opening a batch', () => {
     const bench = new BadgerTestBench();
     bench.runSlot('aa');
     bench.receive(2, sharesMessage(2, one));
-    expect(notesIn(bench.answer({ type: 'falseShares', body, signers: [r(2)] }))).toEqual([
+    expect(noteEffectsIn(bench.answer({ type: 'falseShares', body, signers: [r(2)] }))).toEqual([
       { note: 'sharesRefused', n: 1, of: [r(2)], secret: 'batch' },
     ]);
     expect(jobsIn(bench.receive(2, sharesMessage(2, one, 'b'.repeat(96))))).toEqual([]);
@@ -205,7 +209,7 @@ describe('[HBR7] opening a batch', () => {
     const bench = new BadgerTestBench();
     bench.runSlot('aa');
     bench.receive(2, sharesMessage(2, one));
-    const notes = notesIn(bench.answer({ type: 'decrypted', body, batch: [] }));
+    const notes = noteEffectsIn(bench.answer({ type: 'decrypted', body, batch: [] }));
     expect(notes).toEqual([{ note: 'garbageIgnored', n: 1, of: r(1) }]);
     expect(bench.state.executed).toBe(1);
   });
@@ -231,11 +235,11 @@ test('[CC7] of all that its agreements report, screens hear only of false shares
     { kind: 'CONF', ...round, values: [1] } as const,
     coin,
   ].flatMap((body) => bench.receiveEach([1, 2], (by) => agreementMessage(by, body)));
-  expect([notesIn(effects), jobsIn(effects).length]).toEqual([[], 1]);
-  expect(notesIn(bench.answer({ type: 'falseShares', body: coin, signers: [r(1)] }))).toEqual([
-    { note: 'sharesRefused', n: 1, of: [r(1)], secret: 'coin' },
-  ]);
-  expect(notesIn(bench.answer({ type: 'coin', body: coin, coin: 1 }))).toEqual([]);
+  expect([noteEffectsIn(effects), jobsIn(effects).length]).toEqual([[], 1]);
+  expect(noteEffectsIn(bench.answer({ type: 'falseShares', body: coin, signers: [r(1)] }))).toEqual(
+    [{ note: 'sharesRefused', n: 1, of: [r(1)], secret: 'coin' }],
+  );
+  expect(noteEffectsIn(bench.answer({ type: 'coin', body: coin, coin: 1 }))).toEqual([]);
   expect(bench.proposal(one)?.agreement.decided?.value).toBe(1);
 });
 

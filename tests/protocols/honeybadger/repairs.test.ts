@@ -14,7 +14,7 @@ import {
   BadgerTestBench,
   agreementMessage,
   messagesIn,
-  notesIn,
+  noteEffectsIn,
   sentLines,
   statusMessage,
   timersIn,
@@ -61,7 +61,7 @@ describe('[HBR12] the timer', () => {
     expect(sentLines(bench.timeout('repeat'))).toEqual([]);
     const effects = bench.timeout('repeat');
     expect(sentLines(effects)).toEqual(['STATUS 123']);
-    expect(notesIn(effects)).toEqual([{ note: 'repeatAsked', n: 1 }]);
+    expect(noteEffectsIn(effects)).toEqual([{ note: 'repeatAsked', n: 1 }]);
   });
 
   test('asks for just what it lacks, and says whether requests wait', () => {
@@ -81,7 +81,7 @@ describe('[HBR12] the timer', () => {
     expect(waitInVain(bench)).toEqual([]);
     for (const place of [0, 1, 2, 3]) bench.decide(at(2, place), 0);
     const effects = waitInVain(bench);
-    expect([sentLines(effects), notesIn(effects)]).toEqual([['STATUS 3'], []]);
+    expect([sentLines(effects), noteEffectsIn(effects)]).toEqual([['STATUS 3'], []]);
     expect(messagesIn(effects, 'STATUS')).toMatchObject([{ asksBack: true }]);
     bench.receive(3, statusMessage({ executed: 2 }));
     bench.receive(3, vote('ECHO', 3, one, []));
@@ -96,7 +96,7 @@ describe('[HBR12] the timer', () => {
     const bench = new BadgerTestBench();
     expect(timersIn(cause(bench), 'repeat')).toEqual([150]);
     const effects = bench.timeout('repeat');
-    expect([sentLines(effects)[0], notesIn(effects)]).toEqual(['STATUS 123', []]);
+    expect([sentLines(effects)[0], noteEffectsIn(effects)]).toEqual(['STATUS 123', []]);
   });
 
   test('[HBR11] turns to the next replica for a state', () => {
@@ -376,7 +376,7 @@ describe('[HBR13] a restart', () => {
 
   test('executes its slots again, counts its own votes again, and asks the others', () => {
     const bench = new BadgerTestBench({ disk: diskInSlot2() });
-    expect(notesIn(bench.startEffects)).toEqual([{ note: 'recovered', stable: 0, slots: 1 }]);
+    expect(noteEffectsIn(bench.startEffects)).toEqual([{ note: 'recovered', stable: 0, slots: 1 }]);
     expect(sentLines(bench.startEffects)).toEqual([
       'ECHO 0',
       'ECHO 0',
@@ -446,7 +446,7 @@ describe('[HBR13] a restart', () => {
       [],
       [],
     ]);
-    expect(notesIn(bench.request(1))).toMatchObject([{ reason: 'stopped-voting' }]);
+    expect(noteEffectsIn(bench.request(1))).toMatchObject([{ reason: 'stopped-voting' }]);
   });
 
   test('a replica that had stopped stays silent, and executes nothing', () => {
@@ -467,5 +467,5 @@ test('start comes first, and once', () => {
 
 test('it refuses every operation', () => {
   const effects = new BadgerTestBench().step({ type: 'operate', operation: { type: 'toss' } });
-  expect(notesIn(effects)).toEqual([{ note: 'operationRefused', operation: 'toss' }]);
+  expect(noteEffectsIn(effects)).toEqual([{ note: 'operationRefused', operation: 'toss' }]);
 });

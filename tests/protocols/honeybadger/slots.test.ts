@@ -14,7 +14,7 @@ import { countByKind, sumCounts } from '../fixtures/message-counts.ts';
 import { c, put, roster } from '../fixtures/ids.ts';
 import { BadgerTestCluster } from './test-cluster.ts';
 import { nonEmpty } from '../../setup/present.ts';
-import { isFullSize } from '../../setup/size.ts';
+import { isFullSize } from '../../setup/suite-size.ts';
 
 const sum = (numbers: readonly number[]) => numbers.reduce((all, one) => all + one, 0);
 const uneven = { ...quietWorld.network, delayMean: 8 };

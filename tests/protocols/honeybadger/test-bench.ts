@@ -143,7 +143,7 @@ export const sentLines = (effects: Effects): string[] =>
     effect.type === 'send' ? `${effect.message.type} ${effect.to.map(Number).join('')}` : [],
   );
 
-export const notesIn = (effects: Effects): BadgerNote[] =>
+export const noteEffectsIn = (effects: Effects): BadgerNote[] =>
   effects.flatMap((effect) => (effect.type === 'note' ? effect.note : []));
 
 export const jobsIn = (effects: Effects) =>

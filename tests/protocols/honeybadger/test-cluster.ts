@@ -5,7 +5,7 @@ import type { BadgerMessage } from '#protocols/honeybadger/messages.ts';
 import type { BadgerState } from '#protocols/honeybadger/state.ts';
 import { badgerHarness } from '#protocols/honeybadger/testing/index.ts';
 import { TestCluster, type TestClusterOptions } from '../fixtures/test-cluster.ts';
-import { injectInto } from '../fixtures/simulation-driver.ts';
+import { injectStep } from '../fixtures/simulation-driver.ts';
 import { put } from '../fixtures/ids.ts';
 
 export type BadgerClusterOptions = TestClusterOptions<BadgerMessage, BadgerState, BadgerNote>;
@@ -26,7 +26,7 @@ export class BadgerTestCluster extends TestCluster<BadgerMessage, BadgerState, B
   }
 
   inject(...steps: readonly ScriptStep[]): void {
-    for (const step of steps) injectInto(this.simulation, step);
+    for (const step of steps) injectStep(this.simulation, step);
   }
 
   ask(client: number, ...values: readonly string[]): void {

@@ -14,7 +14,7 @@ import { type HotStuffEffect } from '#protocols/hotstuff/state.ts';
 import { settingOf } from '#protocols/hotstuff/setting.ts';
 import { r, roster } from '../fixtures/ids.ts';
 import { verificationContextOf } from '../pbft/forensic-statements.ts';
-import { HotStuffTestBench, notesOf, sentOf } from './test-bench.ts';
+import { HotStuffTestBench, noteEffectsOf, sentOfType } from './test-bench.ts';
 import { certificate, chain, vote, votesIn } from './statements.ts';
 import { timeout, timeouts, vote as voteFor } from './forensic-statements.ts';
 
@@ -52,7 +52,9 @@ describe('a quorum of votes with shares', () => {
     expect(bench.state.highQC.view).toBe(0);
     const answer = { type: 'aggregate', aggregate: aggregate(0, 1, 3) } as const;
     const after = bench.step({ type: 'answer', answer });
-    expect(notesOf(after)).toContainEqual(expect.objectContaining({ note: 'certified', view: 1 }));
+    expect(noteEffectsOf(after)).toContainEqual(
+      expect.objectContaining({ note: 'certified', view: 1 }),
+    );
     expect(bench.state.highQC).toEqual(whole(0, 1, 3));
     expect(bench.state.view).toBe(2);
     expect(isCertificate(bench.state.highQC, setting)).toBe(true);
@@ -64,7 +66,7 @@ describe('a quorum of votes with shares', () => {
     const { body } = shared(1);
     const answer = { type: 'falseShares', body, signers: [r(1)] } as const;
     const after = bench.step({ type: 'answer', answer });
-    expect(notesOf(after)).toEqual([{ note: 'shareRefused', from: r(1), view: 1 }]);
+    expect(noteEffectsOf(after)).toEqual([{ note: 'shareRefused', from: r(1), view: 1 }]);
     expect(bench.state.highQC.view).toBe(0);
     expect(asked(carry(bench, shared(1)))).toEqual([]);
     expect(asked(carry(bench, shared(2)))).toEqual([[r(0), r(2), r(3)]]);
@@ -88,7 +90,7 @@ describe('a quorum of votes with shares', () => {
   });
 
   test('a vote leaves with a share for the host to make', () => {
-    const [sent] = sentOf(new HotStuffTestBench({ options }).propose(block), 'VOTE');
+    const [sent] = sentOfType(new HotStuffTestBench({ options }).propose(block), 'VOTE');
     expect(sent?.statement).toMatchObject({ signature: '', share: '' });
   });
 });

@@ -7,10 +7,10 @@ import {
   hotStuffHarness,
   jolteonHarness,
 } from '#protocols/hotstuff/testing/index.ts';
-import { injectInto } from '../fixtures/simulation-driver.ts';
+import { injectStep } from '../fixtures/simulation-driver.ts';
 import { put } from '../fixtures/ids.ts';
 import { HotStuffTestCluster, type HotStuffClusterOptions } from './test-cluster.ts';
-import { isFullSize, bySuiteSize } from '../../setup/size.ts';
+import { isFullSize, bySuiteSize } from '../../setup/suite-size.ts';
 
 const times = (count: number, command: (i: number) => Command): Command[] =>
   Array.from({ length: count }, (_, i) => command(i));
@@ -39,7 +39,7 @@ describe.each(bySuiteSize({ quick: variants.slice(0, 1), full: [...variants] }))
     function left(n: number, commands: readonly Command[], drawn: HotStuffClusterOptions = {}) {
       const cluster = new HotStuffTestCluster(n, { harness, ...drawn });
       const [away, ...others] = [n - 1, ...Array.from({ length: n - 1 }, (_, i) => i), n];
-      injectInto(cluster.simulation, { type: 'cut', from: [away], to: others, bothWays: true });
+      injectStep(cluster.simulation, { type: 'cut', from: [away], to: others, bothWays: true });
       cluster.simulation.clients.ask(0, ...commands);
       cluster.run(10_000);
       expect(cluster.settled.size).toBe(commands.length);
@@ -47,7 +47,7 @@ describe.each(bySuiteSize({ quick: variants.slice(0, 1), full: [...variants] }))
       cluster.sent.length = 0;
       return {
         world: cluster,
-        mend: () => injectInto(cluster.simulation, { type: 'mend', from: [away], to: others }),
+        mend: () => injectStep(cluster.simulation, { type: 'mend', from: [away], to: others }),
       };
     }
 

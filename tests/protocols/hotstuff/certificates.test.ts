@@ -12,14 +12,14 @@ import { settingOf } from '#protocols/hotstuff/setting.ts';
 import { noteLines, timerLines } from '../fixtures/format-effects.ts';
 import { r, roster } from '../fixtures/ids.ts';
 import { batch } from '../pbft/statements.ts';
-import { HotStuffTestBench, sentOf, votesOf } from './test-bench.ts';
+import { HotStuffTestBench, sentOfType, sentVotesOf } from './test-bench.ts';
 import {
   basicBench,
   phaseCertificate,
   block5,
   block4,
-  benchWith,
-  benchMissing,
+  benchWithBlocks,
+  benchMissingBlock,
   block1,
   syncMessage,
   block3,
@@ -60,19 +60,19 @@ test.each<[number, Phase, boolean]>([
 );
 
 test('[C4] another certificate of the same view does not replace the highest', () => {
-  const bench = benchMissing(block1);
-  expect(benchMissing({ ...block1, batch: batch(1) }, bench).state.highQC.block).toBe(
+  const bench = benchMissingBlock(block1);
+  expect(benchMissingBlock({ ...block1, batch: batch(1) }, bench).state.highQC.block).toBe(
     digestOf(block1),
   );
 });
 
 test('[C3] voting is open only in the current view', () => {
-  const { state } = benchMissing(block2);
+  const { state } = benchMissingBlock(block2);
   expect([2, 3, 4].map((view) => rules.isVotingOpen(view, state))).toEqual([false, true, false]);
 });
 
 test('[H3] [C1] a block stands only on the block of its certificate, of an earlier view', () => {
-  const parent = benchWith(block1).state.nodes.get(digestOf(block1));
+  const parent = benchWithBlocks(block1).state.nodes.get(digestOf(block1));
   const onRival = { ...block2, justify: certificate({ ...block1, batch: batch(1) }) };
   const stands = [block2, onRival, blockOf(1, block1)].map(
     (block) => parent && rules.mayStandOn(parent, block, setting),
@@ -96,13 +96,13 @@ test('[HI2] certificates of one view conflict only in one phase and for two bloc
 
 test('[C6] fetched blocks commit by the certificates inside them, also below a gap', () => {
   const blocks = chain(1, 2, 3, 6);
-  const bench = benchMissing(blocks[3] as Block);
+  const bench = benchMissingBlock(blocks[3] as Block);
   bench.receive({ type: 'BLOCKS', blocks, lastQC: null });
   expect(bench.state.committed.view).toBe(1);
 });
 
 test('executed blocks are reported above a height, oldest first', () => {
-  const { state } = benchWith(block1, block2, block3, block4, block5);
+  const { state } = benchWithBlocks(block1, block2, block3, block4, block5);
   const slots = [block1, block2].map((block) => ({
     n: block.height,
     digest: digestOf(block),
@@ -118,11 +118,11 @@ test('executed blocks are reported above a height, oldest first', () => {
 test('[C19] the timer runs until the head proves that the last commands are committed, although no request waits', () => {
   const blocks = [{ ...block1, batch: batch(1) }];
   for (const view of [2, 3]) blocks.push(blockOf(view, blocks.at(-1) as Block));
-  const bench = benchMissing(blocks[2] as Block, benchWith(...blocks));
+  const bench = benchMissingBlock(blocks[2] as Block, benchWithBlocks(...blocks));
   expect([bench.state.requests.size, bench.state.timedView]).toEqual([0, null]);
   // A later certificate leaves out the block that committed them.
   const branch = blockOf(6, blocks[1] as Block);
-  benchMissing(branch, bench).propose(branch);
+  benchMissingBlock(branch, bench).propose(branch);
   expect([bench.state.requests.size, bench.state.timedView]).toEqual([0, 7]);
 });
 
@@ -143,9 +143,9 @@ test('[C28] by reputation, the leader after a certificate is one that signed and
   });
   bench.propose(block1, block2, block3, block4);
   // Replicas 0, 1 and 2 signed, and replica 1 proposed the last committed block. View 5 takes the second of the rest.
-  expect(leaderNow(benchMissing(block4, bench).state)).toBe(r(2));
-  expect(votesOf(bench.propose(block5))).toEqual([]);
-  expect(votesOf(bench.propose({ ...block5, proposer: r(2) }))).toHaveLength(1);
+  expect(leaderNow(benchMissingBlock(block4, bench).state)).toBe(r(2));
+  expect(sentVotesOf(bench.propose(block5))).toEqual([]);
+  expect(sentVotesOf(bench.propose({ ...block5, proposer: r(2) }))).toHaveLength(1);
 });
 
 describe('with phases', () => {
@@ -185,7 +185,7 @@ test('the host combines the shares of a later view, although it has not answered
 });
 
 test('[E1] a HEARD changes nothing', () => {
-  const [statement] = sentOf(new HotStuffTestBench({ self: r(1) }).request(1), 'PROPOSAL').map(
+  const [statement] = sentOfType(new HotStuffTestBench({ self: r(1) }).request(1), 'PROPOSAL').map(
     (sent) => sent.statement,
   );
   expect(statement && new HotStuffTestBench().receive({ type: 'HEARD', statement })).toEqual([]);

@@ -5,9 +5,15 @@ import type { Block, Certificate, HotStuffMessage } from '#protocols/hotstuff/me
 import type { HotStuffEffect } from '#protocols/hotstuff/state.ts';
 import { put, r } from '../fixtures/ids.ts';
 import { signedRequest } from '../pbft/statements.ts';
-import { HotStuffTestBench, notesOf, reasonsOf, sentOf, votesOf } from './test-bench.ts';
+import {
+  HotStuffTestBench,
+  noteEffectsOf,
+  noteReasonsOf,
+  sentOfType,
+  sentVotesOf,
+} from './test-bench.ts';
 import { blockOf, certificate } from './statements.ts';
-import { isFullSize } from '../../setup/size.ts';
+import { isFullSize } from '../../setup/suite-size.ts';
 
 const every = 4;
 const newBench = (self = r(3), disk: ReadonlyMap<string, Json> = new Map()): HotStuffTestBench =>
@@ -37,8 +43,8 @@ describe('[C15] a checkpoint', () => {
     const named = { height: 4, digest: 'e'.repeat(64) };
     const liar = blockOf(8, blocks.at(-1) as Block, { checkpoint: named });
     const effects = giver.propose(liar);
-    expect(reasonsOf(effects)).toContain('other-state');
-    expect(votesOf(effects)).toEqual([]);
+    expect(noteReasonsOf(effects)).toContain('other-state');
+    expect(sentVotesOf(effects)).toEqual([]);
   });
 
   test.each<[string, (digest: string) => Block['checkpoint']]>([
@@ -48,7 +54,7 @@ describe('[C15] a checkpoint', () => {
     const { giver, blocks } = grown(7);
     const digest = giver.state.checkpoints.get(4) ?? '';
     const block = blockOf(8, blocks.at(-1) as Block, { checkpoint: named(digest) });
-    expect(votesOf(giver.propose(block))).toEqual([]);
+    expect(sentVotesOf(giver.propose(block))).toEqual([]);
   });
 
   test('is named by a leader that has it, and is stable once that block is certified', () => {
@@ -56,7 +62,7 @@ describe('[C15] a checkpoint', () => {
     giver.step({ type: 'request', requests: [signedRequest(99, put('x', 'y'))] });
     const seven = certificate(blocks.at(-1) as Block);
     const sync = { highQC: seven, decided: null, highTC: null };
-    const [proposal] = sentOf(giver.receive({ type: 'SYNC', sync, asks: false }), 'PROPOSAL');
+    const [proposal] = sentOfType(giver.receive({ type: 'SYNC', sync, asks: false }), 'PROPOSAL');
     expect(proposal?.block.checkpoint).toEqual({
       height: 4,
       digest: giver.state.checkpoints.get(4),
@@ -103,7 +109,7 @@ describe('[C14] pruning', () => {
     expect(again.service.digest()).toBe(giver.service.digest());
     const last = blocks.at(-1) as Block;
     const checkpoint = { height: 24, digest: giver.state.checkpoints.get(24) ?? '' };
-    expect(votesOf(again.propose(blockOf(31, last, { checkpoint })))).toEqual([[31, r(0)]]);
+    expect(sentVotesOf(again.propose(blockOf(31, last, { checkpoint })))).toEqual([[31, r(0)]]);
   });
 
   test('deletes branches that stand on no kept block', () => {
@@ -226,7 +232,9 @@ describe('[C15] a state for a replica that is far behind', () => {
       { type: 'STABLE', block, certificate: shown },
       bench.state.helper,
     );
-    expect(notesOf(effects)).toContainEqual(expect.objectContaining({ note: 'stateRefused' }));
+    expect(noteEffectsOf(effects)).toContainEqual(
+      expect.objectContaining({ note: 'stateRefused' }),
+    );
     expect(bench.state.incoming).toBeNull();
   });
 
@@ -246,9 +254,11 @@ describe('[C15] a state for a replica that is far behind', () => {
   test('with a false list is refused, and another replica is asked after a timeout', () => {
     const bench = promised(false);
     const effects = bench.receive({ type: 'STATE', height: stable.height, pieces: [] });
-    expect(notesOf(effects)).toContainEqual(expect.objectContaining({ note: 'stateRefused' }));
-    expect(sentOf(effects, 'FETCH-STATE')).toEqual([]);
-    const [asked] = sentOf(bench.timeout('fetch'), 'FETCH-STATE');
+    expect(noteEffectsOf(effects)).toContainEqual(
+      expect.objectContaining({ note: 'stateRefused' }),
+    );
+    expect(sentOfType(effects, 'FETCH-STATE')).toEqual([]);
+    const [asked] = sentOfType(bench.timeout('fetch'), 'FETCH-STATE');
     expect(asked?.to).toEqual([r(1)]);
     expect(bench.state.incoming?.download).toBeNull();
   });
@@ -258,9 +268,11 @@ describe('[C15] a state for a replica that is far behind', () => {
     const { height, snapshot } = stable;
     bench.receive({ type: 'DATA', height, piece: 0, data: snapshot.pieces[0] ?? '' });
     const effects = bench.receive({ type: 'DATA', height, piece: 1, data: 'nothing' });
-    expect(notesOf(effects)).toContainEqual(expect.objectContaining({ note: 'stateRefused' }));
-    expect(sentOf(effects, 'FETCH-STATE')).toEqual([]);
-    const [asked] = sentOf(bench.timeout('fetch'), 'FETCH-STATE');
+    expect(noteEffectsOf(effects)).toContainEqual(
+      expect.objectContaining({ note: 'stateRefused' }),
+    );
+    expect(sentOfType(effects, 'FETCH-STATE')).toEqual([]);
+    const [asked] = sentOfType(bench.timeout('fetch'), 'FETCH-STATE');
     expect(asked?.to).toEqual([r(1)]);
     expect(asked?.pieces).toEqual([1, 2, 3, 4, 5, 6, 7, 8]);
     expect(bench.state.index).toBe(0);
@@ -268,14 +280,14 @@ describe('[C15] a state for a replica that is far behind', () => {
 
   test('is requested from another replica if nothing comes', () => {
     const bench = promised(true);
-    const asked = [1, 2, 3].flatMap(() => sentOf(bench.timeout('fetch'), 'FETCH-STATE'));
+    const asked = [1, 2, 3].flatMap(() => sentOfType(bench.timeout('fetch'), 'FETCH-STATE'));
     expect(new Set(asked.flatMap(({ to }) => to)).size).toBe(3);
   });
 
   test('is replaced by a later one that another replica has', () => {
     const bench = promised(true);
     const later = grown(60).giver;
-    const [shown] = sentOf(
+    const [shown] = sentOfType(
       later.receive({ type: 'FETCH-STATE', height: 36, pieces: [3] }, r(3)),
       'STABLE',
     );

@@ -7,7 +7,7 @@ import { hotStuff } from '#protocols/hotstuff/protocol.ts';
 import { r } from '../fixtures/ids.ts';
 import { batch } from '../pbft/statements.ts';
 import { signedBy, verificationContextOf } from '../pbft/forensic-statements.ts';
-import { HotStuffTestBench, votesOf } from './test-bench.ts';
+import { HotStuffTestBench, sentVotesOf } from './test-bench.ts';
 import { basicBench, phaseCertificate, block1 } from './fixtures.ts';
 import { blockOf, certificate, digestOf, vote } from './statements.ts';
 import * as said from './forensic-statements.ts';
@@ -67,7 +67,7 @@ test('[HI4] the prepare certificate of an earlier view does not let a replica lo
     Object.assign(bench.state, { view: 2, highQC });
     const votes = [0, 1, 2].map((i) => vote(i, block1, { phase: 'pre-commit', view: 2 }));
     const shown = { ...phaseCertificate('pre-commit', block1), view: 2, votes };
-    return votesOf(bench.receive({ type: 'COMMIT', certificate: shown }, r(2))).length;
+    return sentVotesOf(bench.receive({ type: 'COMMIT', certificate: shown }, r(2))).length;
   };
   expect([commitsAfter(2), commitsAfter(1)]).toEqual([1, 0]);
 });

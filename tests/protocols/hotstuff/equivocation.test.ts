@@ -7,7 +7,7 @@ import type { Block, Certificate } from '#protocols/hotstuff/messages.ts';
 import { r } from '../fixtures/ids.ts';
 import { batch } from '../pbft/statements.ts';
 import { verificationContextOf } from '../pbft/forensic-statements.ts';
-import { HotStuffTestBench, sentOf } from './test-bench.ts';
+import { HotStuffTestBench, sentOfType } from './test-bench.ts';
 import {
   blockOf,
   digestOf,
@@ -26,10 +26,10 @@ test('[HB1] [E1] after a certificate for another block, it shows the others the 
   const bench = new HotStuffTestBench();
   bench.propose(one);
   const effects = bench.propose(blockOf(2, other));
-  expect(sentOf(effects, 'HEARD')).toEqual([
+  expect(sentOfType(effects, 'HEARD')).toEqual([
     { type: 'HEARD', to: [r(0), r(1), r(2)], statement: proposalOf(one).statement },
   ]);
-  expect(sentOf(bench.propose(blockOf(3, other)), 'HEARD')).toEqual([]);
+  expect(sentOfType(bench.propose(blockOf(3, other)), 'HEARD')).toEqual([]);
 });
 
 test('[HB1] [E1] a vote for another block is enough, if it is of the view of the received proposal', () => {
@@ -37,10 +37,10 @@ test('[HB1] [E1] a vote for another block is enough, if it is of the view of the
   bench.propose(one);
   const carried = (by: number, block: Block) =>
     bench.receive({ type: 'VOTE', statement: vote(by, block) });
-  expect(sentOf(carried(0, one), 'HEARD')).toEqual([]);
-  expect(sentOf(carried(3, other), 'HEARD')).toHaveLength(1);
-  expect(sentOf(carried(1, other), 'HEARD')).toEqual([]);
-  expect(sentOf(new HotStuffTestBench().propose(blockOf(2, other)), 'HEARD')).toEqual([]);
+  expect(sentOfType(carried(0, one), 'HEARD')).toEqual([]);
+  expect(sentOfType(carried(3, other), 'HEARD')).toHaveLength(1);
+  expect(sentOfType(carried(1, other), 'HEARD')).toEqual([]);
+  expect(sentOfType(new HotStuffTestBench().propose(blockOf(2, other)), 'HEARD')).toEqual([]);
 });
 
 test('[HB1] [E1] a proposal that comes after the certificate of another block is shown when that certificate comes again', () => {
@@ -52,9 +52,9 @@ test('[HB1] [E1] a proposal that comes after the certificate of another block is
     votes: quorum().map((i) => vote(i, other, { phase: 'prepare' })),
   };
   bench.receive({ type: 'PRE-COMMIT', certificate: qc });
-  expect(sentOf(bench.propose(one), 'HEARD')).toEqual([]);
+  expect(sentOfType(bench.propose(one), 'HEARD')).toEqual([]);
   const effects = bench.receive(timeoutMessage(0, 1, { sync: syncInfoOf(qc) }));
-  expect(sentOf(effects, 'HEARD')).toHaveLength(1);
+  expect(sentOfType(effects, 'HEARD')).toHaveLength(1);
 });
 
 test('[HB1] [E1] one of four proposes two blocks: every honest replica sees both', () => {

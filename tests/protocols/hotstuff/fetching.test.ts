@@ -6,15 +6,15 @@ import type { StableCheckpoint } from '#protocols/hotstuff/state.ts';
 import { diskKeysOf, noteLines, sendLines, timerLines } from '../fixtures/format-effects.ts';
 import { put, r } from '../fixtures/ids.ts';
 import { batch, signedRequest } from '../pbft/statements.ts';
-import { HotStuffTestBench, sentOf, votesOf } from './test-bench.ts';
+import { HotStuffTestBench, sentOfType, sentVotesOf } from './test-bench.ts';
 import {
   basicBench,
   phaseCertificate,
   block5,
   block4,
   growChain,
-  benchWith,
-  benchMissing,
+  benchWithBlocks,
+  benchMissingBlock,
   frequentCheckpoints,
   block1,
   syncMessage,
@@ -22,7 +22,7 @@ import {
   block2,
 } from './fixtures.ts';
 import { blockOf, certificate, chain, digestOf } from './statements.ts';
-import { isFullSize } from '../../setup/size.ts';
+import { isFullSize } from '../../setup/suite-size.ts';
 
 const answering = (blocks: Block[], lastQC = null as Block | null): HotStuffMessage => ({
   type: 'BLOCKS',
@@ -34,7 +34,7 @@ describe('[C13] a replica that lacks a certified block', () => {
   test('asks one signer, once, and cancels its timer when the block is here', () => {
     const bench = new HotStuffTestBench();
     const effects = bench.receive(syncMessage({ highQC: certificate(block1, [1, 2, 3]) }));
-    expect(sentOf(effects, 'FETCH')).toEqual([
+    expect(sentOfType(effects, 'FETCH')).toEqual([
       { type: 'FETCH', to: [r(1)], block: digestOf(block1), above: 0 },
     ]);
     expect(noteLines(effects)).toContain('blocksFetched from=1 height=0');
@@ -49,10 +49,10 @@ describe('[C13] a replica that lacks a certified block', () => {
 
   test('asks the signers in turn, from ever lower heights, and waits longer after f + 1 of them', () => {
     const blocks = chain(1, 3, 5, 7, 9, 11, 13);
-    const bench = benchMissing(blocks[6] as Block);
+    const bench = benchMissingBlock(blocks[6] as Block);
     bench.receive(answering(blocks.slice(0, 5), blocks[4]));
     const effects = [1, 2, 3, 4, 5].flatMap(() => bench.timeout('fetch'));
-    expect(sentOf(effects, 'FETCH').map(({ to, above }) => [to[0], above])).toEqual([
+    expect(sentOfType(effects, 'FETCH').map(({ to, above }) => [to[0], above])).toEqual([
       [r(1), 5],
       [r(2), 4],
       [r(0), 2],
@@ -63,14 +63,14 @@ describe('[C13] a replica that lacks a certified block', () => {
   });
 
   test('asks the same replica for the rest after a part, but not after a late copy of it', () => {
-    const bench = benchMissing(block4);
+    const bench = benchMissingBlock(block4);
     const part = answering([block1, block2], block2);
-    expect(sentOf(bench.receive(part), 'FETCH')).toMatchObject([{ to: [r(0)], above: 2 }]);
+    expect(sentOfType(bench.receive(part), 'FETCH')).toMatchObject([{ to: [r(0)], above: 2 }]);
     expect(bench.receive(part)).toEqual([]);
   });
 
   test('[K13] asks the next signer after a sleep', () => {
-    expect(sendLines(benchMissing(block1).step({ type: 'wake', elapsedTicks: 1 }))).toContain(
+    expect(sendLines(benchMissingBlock(block1).step({ type: 'wake', elapsedTicks: 1 }))).toContain(
       'FETCH to 1',
     );
   });
@@ -87,7 +87,7 @@ describe('[C13] a replica that lacks a certified block', () => {
     ['no certificate for a block that was not asked for', block3, answering([block2])],
     ['the certificate of another block', block3, answering([block2], block1)],
   ])('refuses an answer with %s', (_what, wanted, message) => {
-    const bench = benchMissing(wanted, benchWith(block1));
+    const bench = benchMissingBlock(wanted, benchWithBlocks(block1));
     expect(noteLines(bench.receive(message))).toEqual(['blocksRefused from=2']);
     expect(bench.state.nodes.size).toBe(2);
   });
@@ -96,7 +96,7 @@ describe('[C13] a replica that lacks a certified block', () => {
     const bench = new HotStuffTestBench({ self: r(0) });
     const rival = { ...block2, batch: batch(1) };
     bench.propose({ ...block2, proposer: r(1) }, block2, rival);
-    const [given] = sentOf(bench.receive(answering([block1])), 'VOTE');
+    const [given] = sentOfType(bench.receive(answering([block1])), 'VOTE');
     expect([given?.statement.body.block, bench.state.suspended]).toEqual([digestOf(block2), null]);
   });
 
@@ -109,10 +109,10 @@ describe('[C13] a replica that lacks a certified block', () => {
   });
 
   test('[C12] keeps no proposal of a view that has ended', () => {
-    const bench = benchWith(block2);
-    expect(benchMissing(block2, bench).state.suspended).toBeNull();
+    const bench = benchWithBlocks(block2);
+    expect(benchMissingBlock(block2, bench).state.suspended).toBeNull();
     bench.propose(block2);
-    expect([bench.state.suspended, votesOf(bench.propose(block1))]).toEqual([null, []]);
+    expect([bench.state.suspended, sentVotesOf(bench.propose(block1))]).toEqual([null, []]);
   });
 
   test('[H4] does not propose before the block of a decision is here', () => {
@@ -126,16 +126,16 @@ describe('[C13] a replica that lacks a certified block', () => {
     const effects = [0, 1].flatMap((i) =>
       bench.receive({ type: 'NEW-VIEW', view: 2, sync: info }, r(i)),
     );
-    expect(sentOf(effects, 'PROPOSAL')).toEqual([]);
+    expect(sentOfType(effects, 'PROPOSAL')).toEqual([]);
   });
 });
 
 describe('[C13] a question for blocks', () => {
   const asked = (bench: HotStuffTestBench, block: Block, above: number) =>
-    sentOf(bench.receive({ type: 'FETCH', block: digestOf(block), above }, r(0)), 'BLOCKS');
+    sentOfType(bench.receive({ type: 'FETCH', block: digestOf(block), above }, r(0)), 'BLOCKS');
 
   test('brings those above the height, lowest first; [K11] each once in a period', () => {
-    const bench = benchWith(block1, block2, block3, block4);
+    const bench = benchWithBlocks(block1, block2, block3, block4);
     expect(asked(bench, block4, 2)).toEqual([{ to: [r(0)], ...answering([block3, block4]) }]);
     expect(asked(bench, block4, 2)).toEqual([]);
     expect(asked(bench, block4, 0)).toMatchObject([answering([block1, block2], block2)]);
@@ -146,7 +146,7 @@ describe('[C13] a question for blocks', () => {
   });
 
   test('brings nothing for an unknown block, or above its height', () => {
-    const bench = benchWith(block1, block2);
+    const bench = benchWithBlocks(block1, block2);
     expect([...asked(bench, block5, 0), ...asked(bench, block2, 2)]).toEqual([]);
   });
 
@@ -154,7 +154,7 @@ describe('[C13] a question for blocks', () => {
     const blocks = chain(
       ...Array.from({ length: limits.blocksPerMessageMax + 1 }, (_, i) => i + 1),
     );
-    const [answer] = asked(benchWith(...blocks), blocks.at(-1) as Block, 0);
+    const [answer] = asked(benchWithBlocks(...blocks), blocks.at(-1) as Block, 0);
     expect([answer?.blocks.length, answer?.lastQC?.view]).toEqual([64, 64]);
   });
 
@@ -187,7 +187,7 @@ describe('[C15] a state', () => {
   const piece = (i: number) =>
     ({ type: 'DATA', height, piece: i, data: snapshot.pieces[i] ?? '' }) as const;
   const behind = (): HotStuffTestBench =>
-    benchMissing(blocks.at(-1) as Block, new HotStuffTestBench(frequentCheckpoints));
+    benchMissingBlock(blocks.at(-1) as Block, new HotStuffTestBench(frequentCheckpoints));
 
   function after(...messages: HotStuffMessage[]): HotStuffTestBench {
     const bench = behind();
@@ -204,7 +204,7 @@ describe('[C15] a state', () => {
       bench.receive(message, r(1)),
     );
     const rest = [...snapshot.pieces.keys()].slice(8).map((i) => [i]);
-    expect(sentOf(effects, 'FETCH-STATE').map(({ pieces }) => pieces)).toEqual([
+    expect(sentOfType(effects, 'FETCH-STATE').map(({ pieces }) => pieces)).toEqual([
       [0, 1, 2, 3, 4, 5, 6, 7],
       ...rest,
     ]);
@@ -266,7 +266,7 @@ describe('[C15] a state', () => {
 
   test('is not replaced by a second offer of the same helper: the next replica is asked', () => {
     const effects = after(offerOf(stable)).receive(offerOf(later), r(0));
-    expect(sentOf(effects, 'FETCH-STATE')).toMatchObject([{ to: [r(1)], height }]);
+    expect(sentOfType(effects, 'FETCH-STATE')).toMatchObject([{ to: [r(1)], height }]);
   });
 
   test('is waited for longer after f + 1 replicas were asked in vain, so that a slow link gets it too', () => {
@@ -282,7 +282,7 @@ describe('[C15] a state', () => {
   test('is dropped once no block is missing', () => {
     const bench = after(offerOf(stable));
     const rival = blockOf(30, null);
-    benchMissing(rival, bench).propose(rival);
+    benchMissingBlock(rival, bench).propose(rival);
     expect(bench.state.incoming).toBeNull();
   });
 

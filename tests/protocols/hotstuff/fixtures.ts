@@ -47,14 +47,17 @@ export function syncMessage(info: Partial<SyncInfo> = {}, asks = false): HotStuf
 }
 
 /** It has accepted these blocks. */
-export function benchWith(...blocks: Block[]): HotStuffTestBench {
+export function benchWithBlocks(...blocks: Block[]): HotStuffTestBench {
   const bench = new HotStuffTestBench();
   bench.propose(...blocks);
   return bench;
 }
 
 /** It knows the certificate of `block`, and has asked replica 0 for it. */
-export function benchMissing(block: Block, bench = new HotStuffTestBench()): HotStuffTestBench {
+export function benchMissingBlock(
+  block: Block,
+  bench = new HotStuffTestBench(),
+): HotStuffTestBench {
   bench.receive(syncMessage({ highQC: certificate(block) }));
   return bench;
 }

@@ -20,18 +20,18 @@ import {
   replyLines,
   sendLines,
   timerLines,
-  writtenBefore,
+  keysWrittenBefore,
 } from '../fixtures/format-effects.ts';
 import { c, put, r, request } from '../fixtures/ids.ts';
 import { batch, signedRequest } from '../pbft/statements.ts';
-import { HotStuffTestBench, sentOf, votesOf } from './test-bench.ts';
+import { HotStuffTestBench, sentOfType, sentVotesOf } from './test-bench.ts';
 import {
   basicBench,
   phaseCertificate,
   block4,
   growChain,
-  benchWith,
-  benchMissing,
+  benchWithBlocks,
+  benchMissingBlock,
   block1,
   syncMessage,
   block3,
@@ -94,7 +94,9 @@ describe('[H8] a request', () => {
       [`overloaded ${share + 1}`],
       ['requestsRefused count=1 reason=overloaded'],
     ]);
-    expect(sentOf(effects, 'REQUEST').flatMap(({ requests }) => requests)).toHaveLength(share + 1);
+    expect(sentOfType(effects, 'REQUEST').flatMap(({ requests }) => requests)).toHaveLength(
+      share + 1,
+    );
     bench.receive({ type: 'REQUEST', requests: batch(9_000) });
     expect(bench.state.requests.size).toBe(share + 1);
   });
@@ -115,7 +117,7 @@ describe('[H8] a request', () => {
       type: 'request',
       requests: [...many(1, 3), signedRequest(77, put('y', ''), c(1))],
     });
-    expect(sentOf(effects, 'PROPOSAL')[0]?.block.batch.map(({ seq }) => seq)).toEqual([
+    expect(sentOfType(effects, 'PROPOSAL')[0]?.block.batch.map(({ seq }) => seq)).toEqual([
       1, 77, 2, 3,
     ]);
   });
@@ -128,7 +130,7 @@ describe('[H8] a request', () => {
     const joining = new HotStuffTestBench();
     joining.request(1);
     const effects = [0, 1].flatMap((i) => joining.receive(timeoutMessage(i, 1), r(i)));
-    expect([sentOf(effects, 'REQUEST'), noteLines(effects)]).toEqual([
+    expect([sentOfType(effects, 'REQUEST'), noteLines(effects)]).toEqual([
       [],
       ['timedOut leader=1 reason=others view=1', 'viewEntered by=timeouts leader=2 view=2'],
     ]);
@@ -173,10 +175,14 @@ describe('[C7] a commit', () => {
   });
 
   test('[H7] of a higher block on another branch stops the replica', () => {
-    const bench = benchWith(block1, block2, block3, block4);
+    const bench = benchWithBlocks(block1, block2, block3, block4);
     const rival = [blockOf(10, null)];
     for (const view of [12, 13, 14]) rival.push(blockOf(view, rival.at(-1) as Block));
-    benchMissing(rival[3] as Block, bench).receive({ type: 'BLOCKS', blocks: rival, lastQC: null });
+    benchMissingBlock(rival[3] as Block, bench).receive({
+      type: 'BLOCKS',
+      blocks: rival,
+      lastQC: null,
+    });
     expect(bench.state.stopped).toContain('conflicts');
   });
 });
@@ -185,15 +191,15 @@ describe('a proposal', () => {
   test('[H1] [K2] is stored with its block before it is sent, and is made once in a view', () => {
     const bench = new HotStuffTestBench({ self: r(1) });
     const effects = bench.request(1);
-    expect(writtenBefore('PROPOSAL', effects)).toEqual(['block/1', 'proposal']);
+    expect(keysWrittenBefore('PROPOSAL', effects)).toEqual(['block/1', 'proposal']);
     expect(noteLines(effects)).toEqual(['proposed commands=1 view=1']);
-    expect(sentOf(bench.request(2), 'PROPOSAL')).toEqual([]);
+    expect(sentOfType(bench.request(2), 'PROPOSAL')).toEqual([]);
   });
 
   test('[C9] is not made in a view that its leader has given up', () => {
     const bench = new HotStuffTestBench({ n: 7, self: r(1) });
     for (const i of [0, 2, 3]) bench.receive(timeoutMessage(i, 1), r(i));
-    expect(sentOf(bench.request(1), 'PROPOSAL')).toEqual([]);
+    expect(sentOfType(bench.request(1), 'PROPOSAL')).toEqual([]);
   });
 
   const signing = (message: ReturnType<typeof proposalOf>, change: object) => {
@@ -241,19 +247,19 @@ describe('a proposal', () => {
       'not-leader',
     ],
   ])('[C8] with %s is refused', (_what, message, reason) => {
-    const effects = benchWith(block1).receive(message);
+    const effects = benchWithBlocks(block1).receive(message);
     expect(noteLines(effects).at(-1)).toMatch(new RegExp(`^proposalRefused .*reason=${reason}`));
-    expect(votesOf(effects)).toEqual([]);
+    expect(sentVotesOf(effects)).toEqual([]);
   });
 
   test('[K10] that comes again changes nothing, and one of an earlier view is not kept', () => {
-    const bench = benchWith(block1, block2);
+    const bench = benchWithBlocks(block1, block2);
     expect(bench.propose(block2, { ...block1, batch: batch(1) })).toEqual([]);
   });
 
   test('that comes after its certificate is kept without a vote, and leaves room for the proposal of this view', () => {
-    const bench = benchMissing(block1, new HotStuffTestBench({ self: r(0) }));
-    expect([noteLines(bench.propose(block1)), votesOf(bench.propose(block2))]).toEqual([
+    const bench = benchMissingBlock(block1, new HotStuffTestBench({ self: r(0) }));
+    expect([noteLines(bench.propose(block1)), sentVotesOf(bench.propose(block2))]).toEqual([
       [],
       [[2, r(3)]],
     ]);
@@ -268,7 +274,7 @@ describe('a proposal', () => {
 
   test('[C10] of Jolteon locks its parent, and its vote says so', () => {
     const bench = new HotStuffTestBench({ self: r(0), rules: jolteonRules });
-    const [, second] = sentOf(bench.propose(block1, block2), 'VOTE');
+    const [, second] = sentOfType(bench.propose(block1, block2), 'VOTE');
     expect([bench.state.lock, second?.statement.body.lockView]).toEqual([
       { view: 1, block: digestOf(block1) },
       1,
@@ -289,8 +295,8 @@ describe('a proposal', () => {
       bench.propose(block1, block2, block3);
       bench.request(1);
       expect(
-        sentOf(bench.receive(syncMessage({ highQC: certificate(block3) })), 'PROPOSAL')[0]?.block
-          .checkpoint?.height,
+        sentOfType(bench.receive(syncMessage({ highQC: certificate(block3) })), 'PROPOSAL')[0]
+          ?.block.checkpoint?.height,
       ).toBe(height);
     },
   );
@@ -319,12 +325,12 @@ describe('votes', () => {
   });
 
   test('[C27] go with a timeout only while they have no certificate, and only without phases', () => {
-    const certain = benchMissing(block1, benchWith(block1));
+    const certain = benchMissingBlock(block1, benchWithBlocks(block1));
     const phased = basicBench();
     phased.propose(block1);
     for (const bench of [certain, phased]) {
       bench.request(1);
-      expect(sentOf(bench.timeout('view'), 'TIMEOUT')[0]?.vote).toBeNull();
+      expect(sentOfType(bench.timeout('view'), 'TIMEOUT')[0]?.vote).toBeNull();
     }
   });
 });
@@ -332,7 +338,7 @@ describe('votes', () => {
 describe('with phases', () => {
   function leading() {
     const bench = basicBench({ self: r(1) });
-    const block = sentOf(bench.request(1), 'PROPOSAL')[0]?.block as Block;
+    const block = sentOfType(bench.request(1), 'PROPOSAL')[0]?.block as Block;
     return { bench, block };
   }
   const counted = (
@@ -385,7 +391,7 @@ describe('with phases', () => {
       syncMessage({ highQC: phaseCertificate('prepare', block1), highTC: timeouts(1) }),
     );
     expect([
-      votesOf(bench.receive(stage('COMMIT', phaseCertificate('pre-commit', block1)))),
+      sentVotesOf(bench.receive(stage('COMMIT', phaseCertificate('pre-commit', block1)))),
       bench.state.lock.view,
     ]).toEqual([[], 0]);
   });
@@ -415,7 +421,7 @@ describe('with phases', () => {
       const bench = basicBench();
       bench.propose(block1);
       const effects = bench.receive({ ...proposalOf(second), decided });
-      return [votesOf(effects).length, bench.state.committed.height];
+      return [sentVotesOf(effects).length, bench.state.committed.height];
     };
     expect(
       [

@@ -8,7 +8,7 @@ import type { Block, Certificate, HotStuffMessage, Phase } from '#protocols/hots
 import type { Rules } from '#protocols/hotstuff/rules.ts';
 import { r } from '../fixtures/ids.ts';
 import { batch } from '../pbft/statements.ts';
-import { HotStuffTestBench, notesOf, reasonsOf, sentOf } from './test-bench.ts';
+import { HotStuffTestBench, noteEffectsOf, noteReasonsOf, sentOfType } from './test-bench.ts';
 import {
   blockOf,
   digestOf,
@@ -56,7 +56,10 @@ describe('[BH2] a leader stops when only one replica has the prepare certificate
     const told = [0, 3].flatMap((i) =>
       bench.receive({ type: 'NEW-VIEW', view: 2, sync: key }, r(i)),
     );
-    expect(sentOf(told, 'PROPOSAL')[0]?.block.justify).toMatchObject({ phase: 'prepare', view: 1 });
+    expect(sentOfType(told, 'PROPOSAL')[0]?.block.justify).toMatchObject({
+      phase: 'prepare',
+      view: 1,
+    });
   });
 });
 
@@ -77,7 +80,7 @@ describe('[BH4] a lock that only its holder knows of', () => {
       r(0),
     );
     expect(bench.state.view).toBe(2);
-    return reasonsOf(bench.receive(rival, r(2)));
+    return noteReasonsOf(bench.receive(rival, r(2)));
   }
 
   test('three phases: a replica that alone has a prepare certificate is not locked, and votes for another block', () => {
@@ -132,7 +135,7 @@ describe('[BH14] a leader under a flood of old NEW-VIEWs', () => {
     for (let i = 0; i < 50; i++) bench.receive(old(1 + (i % 3)), r(0));
     expect(bench.state.newViews.size).toBeLessThanOrEqual(2);
     expect(bench.state.proposed).toBe(0);
-    const [proposal] = sentOf(bench.receive(old(3), r(1)), 'PROPOSAL');
+    const [proposal] = sentOfType(bench.receive(old(3), r(1)), 'PROPOSAL');
     expect(proposal?.block).toMatchObject({ view: 3, justify: { view: 1 } });
   });
 
@@ -140,7 +143,7 @@ describe('[BH14] a leader under a flood of old NEW-VIEWs', () => {
     const bench = leading();
     const few = { ...certified('prepare', two), votes: [] };
     const effects = bench.receive({ type: 'NEW-VIEW', view: 3, sync: syncInfoOf(few) }, r(0));
-    expect(notesOf(effects)).toContainEqual({ note: 'certificateRefused', from: r(0) });
+    expect(noteEffectsOf(effects)).toContainEqual({ note: 'certificateRefused', from: r(0) });
     expect(bench.state.newViews.has(r(0))).toBe(false);
   });
 });

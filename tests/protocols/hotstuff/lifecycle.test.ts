@@ -4,13 +4,13 @@ import type { Json } from '#protocols/shared/contract/replica.ts';
 import { type Block, type HotStuffMessage, type Phase } from '#protocols/hotstuff/messages.ts';
 import { noteLines, replyLines, sendLines, timerLines } from '../fixtures/format-effects.ts';
 import { r } from '../fixtures/ids.ts';
-import { HotStuffTestBench, sentOf } from './test-bench.ts';
+import { HotStuffTestBench, sentOfType } from './test-bench.ts';
 import {
   basicBench,
   phaseCertificate,
   growChain,
-  benchWith,
-  benchMissing,
+  benchWithBlocks,
+  benchMissingBlock,
   frequentCheckpoints,
   block1,
   stoppedBench,
@@ -40,9 +40,9 @@ describe('[C23] sync info', () => {
     ['it has a lower certificate', syncMessage({ highTC: timeouts(2) }), true],
     ['it is level', syncMessage({ highQC: certificate(block1), highTC: timeouts(2) }), false],
   ])('goes to a replica if %s, once in a period: %s', (_what, message, isSent) => {
-    const bench = benchWith(block1);
+    const bench = benchWithBlocks(block1);
     bench.receive(syncMessage({ highQC: certificate(block1), highTC: timeouts(2) }), r(0));
-    const answers = [1, 2].flatMap(() => sentOf(bench.receive(message), 'SYNC'));
+    const answers = [1, 2].flatMap(() => sentOfType(bench.receive(message), 'SYNC'));
     expect(answers).toMatchObject(isSent ? [{ to: [r(2)], asks: false }] : []);
   });
 
@@ -110,7 +110,7 @@ describe('[C23] sync info', () => {
         bench.step({ type: 'unverified', from: r(1), message: voting(1, block) });
       bench.receive(voting(9, block2));
       const again = bench.timeout('laggards');
-      expect([sentOf(again, 'SYNC'), timerLines('laggards', again)]).toMatchObject([
+      expect([sentOfType(again, 'SYNC'), timerLines('laggards', again)]).toMatchObject([
         [{ to: [r(2)], asks: true }],
         ['300 to 600'],
       ]);
@@ -178,7 +178,7 @@ describe('[CS19] after a crash a replica', () => {
   });
 
   test('has the certificates inside its blocks, although it never voted', () => {
-    const bench = benchMissing(block2);
+    const bench = benchMissingBlock(block2);
     bench.receive({ type: 'BLOCKS', blocks: [block1, block2], lastQC: null });
     expect(again(bench).state).toMatchObject({ view: 2, highQC: { view: 1 }, lastVoted: 0 });
   });

@@ -6,14 +6,20 @@ import { basicHotStuff } from '#protocols/hotstuff/protocol.ts';
 import * as rules from '#protocols/hotstuff/rules.ts';
 import { r } from '../fixtures/ids.ts';
 import { batch } from '../pbft/statements.ts';
-import { HotStuffTestBench, notesOf, reasonsOf, sentOf, votesOf } from './test-bench.ts';
+import {
+  HotStuffTestBench,
+  noteEffectsOf,
+  noteReasonsOf,
+  sentOfType,
+  sentVotesOf,
+} from './test-bench.ts';
 import {
   basicBench,
   phaseCertificate,
   block5,
   block4,
   growChain,
-  benchWith,
+  benchWithBlocks,
   block1,
   stoppedBench,
   syncMessage,
@@ -46,7 +52,7 @@ test('[C20] a certificate of timeouts has a quorum of them, however many have co
 });
 
 test('with phases, a proposal proves everything that its leader has committed', () => {
-  const { state } = benchWith(block1, block2, block3, block4, block5);
+  const { state } = benchWithBlocks(block1, block2, block3, block4, block5);
   expect(basicRules.provenCommittedHeight(state.committed, state)).toBe(2);
 });
 
@@ -55,7 +61,11 @@ test('[A1] a replica that has stopped signing joins no timeout, and enters no vi
   const { view } = bench.state;
   for (const by of [0, 1, 3]) bench.state.timeouts.set(r(by), timeout(by, view));
   const effects = bench.receive(timeoutMessage(0, view), r(0));
-  expect([sentOf(effects, 'TIMEOUT'), notesOf(effects), bench.state.view]).toEqual([[], [], view]);
+  expect([sentOfType(effects, 'TIMEOUT'), noteEffectsOf(effects), bench.state.view]).toEqual([
+    [],
+    [],
+    view,
+  ]);
 });
 
 test('[K11] a replica reports only its newest 1,024 executed blocks', () => {
@@ -80,9 +90,9 @@ test('[K11] with phases, a vote of a view that is over is not verified', () => {
 });
 
 test('[K11] a replica shows the proposal that it heard once, however many rival certificates come', () => {
-  const bench = benchWith(block1);
+  const bench = benchWithBlocks(block1);
   const rival = syncMessage({ highQC: certificate(blockOf(1, null, { batch: batch(1) })) });
-  const told = [1, 2, 3].map(() => sentOf(bench.receive(rival), 'HEARD').length);
+  const told = [1, 2, 3].map(() => sentOfType(bench.receive(rival), 'HEARD').length);
   expect(told).toEqual([1, 0, 0]);
 });
 
@@ -90,13 +100,13 @@ test.each([
   ['repeats its vote of the view before', 2, [1]],
   ['does not repeat an older vote', 4, []],
 ])('[CS19] after a restart, a replica %s', (_what, view, repeated) => {
-  const before = benchWith(block1);
+  const before = benchWithBlocks(block1);
   before.receive(syncMessage({ highTC: timeouts(view - 1) }));
   before.request(1);
   before.timeout('view');
   const again = new HotStuffTestBench({ disk: before.disk });
   expect(again.state.view).toBe(view);
-  expect(votesOf(again.startEffects).map(([voted]) => voted)).toEqual(repeated);
+  expect(sentVotesOf(again.startEffects).map(([voted]) => voted)).toEqual(repeated);
 });
 
 test.each([
@@ -108,6 +118,6 @@ test.each([
     const bench = basicBench();
     const block = blockOf(2, block1, { justify: phaseCertificate('prepare', block1) });
     const proposal = { ...proposalOf(block), decided: phaseCertificate('commit', block1, by) };
-    expect(reasonsOf(bench.receive(proposal, block.proposer))).toEqual(reasons);
+    expect(noteReasonsOf(bench.receive(proposal, block.proposer))).toEqual(reasons);
   },
 );

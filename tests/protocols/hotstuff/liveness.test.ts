@@ -4,7 +4,7 @@ import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 import { hotStuffHarness, jolteonHarness } from '#protocols/hotstuff/testing/index.ts';
 import type { Rotation } from '#protocols/hotstuff/rules.ts';
 import { HotStuffTestCluster, harnessWithRotation } from './test-cluster.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 import { nonEmpty } from '../../setup/present.ts';
 
 /** All sets of `count` replicas out of `n`. */

@@ -8,7 +8,7 @@ import {
 } from '#protocols/hotstuff/testing/index.ts';
 import { countByKind, sumCounts, type MessageCounts } from '../fixtures/message-counts.ts';
 import { HotStuffTestCluster } from './test-cluster.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 import { nonEmpty } from '../../setup/present.ts';
 
 const sizes = bySuiteSize({ quick: [4, 7], full: [4, 7, 10, 13, 16] });

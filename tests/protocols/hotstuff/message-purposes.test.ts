@@ -6,9 +6,9 @@ import {
   hotStuffHarness,
   jolteonHarness,
 } from '#protocols/hotstuff/testing/index.ts';
-import { injectInto } from '../fixtures/simulation-driver.ts';
+import { injectStep } from '../fixtures/simulation-driver.ts';
 import { HotStuffTestCluster } from './test-cluster.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 
 /** All that was sent, by the kinds that a screen counts. */
 function sorted(cluster: HotStuffTestCluster, counts = chainCounts): Record<string, number> {
@@ -59,7 +59,7 @@ test.each([
   (_name, harness) => {
     const cluster = new HotStuffTestCluster(4, { harness });
     // Replica 1 proposes the first block. The link loses nothing, and is free again long before a timeout.
-    injectInto(cluster.simulation, { type: 'clog', from: 1, to: 0, ticks: 20 });
+    injectStep(cluster.simulation, { type: 'clog', from: 1, to: 0, ticks: 20 });
     cluster.write();
     cluster.run(2_000);
     const { PROPOSAL = 0, VOTE, help, timeout } = sorted(cluster);

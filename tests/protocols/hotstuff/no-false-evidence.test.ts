@@ -9,7 +9,7 @@ import { harnessOf } from '../fixtures/harnesses.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
 import { runSeed } from '#runtime/simulator/run.ts';
 import { verificationContextOf } from '../pbft/forensic-statements.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 
 /** What a watch finds in all messages of a run, in their order and in reverse. */
 function overheard(name: ProtocolName, seed: number, nodes: number) {

@@ -5,7 +5,7 @@ import { basicHotStuffHarness } from '#protocols/hotstuff/testing/index.ts';
 import type { Block, Certificate, HotStuffMessage, Phase } from '#protocols/hotstuff/messages.ts';
 import { r } from '../fixtures/ids.ts';
 import { batch } from '../pbft/statements.ts';
-import { HotStuffTestBench, notesOf, sentOf } from './test-bench.ts';
+import { HotStuffTestBench, noteEffectsOf, sentOfType } from './test-bench.ts';
 import { phaseCertificate } from './fixtures.ts';
 import {
   blockOf,
@@ -22,7 +22,11 @@ import { HotStuffTestCluster } from './test-cluster.ts';
 const stage = (type: 'PRE-COMMIT' | 'COMMIT' | 'DECIDE', certificate: Certificate) =>
   ({ type, certificate }) satisfies HotStuffMessage;
 const votesOf = (effects: ReturnType<HotStuffTestBench['step']>) =>
-  sentOf(effects, 'VOTE').map(({ to, statement: { body } }) => [body.phase, body.lockView, to[0]]);
+  sentOfType(effects, 'VOTE').map(({ to, statement: { body } }) => [
+    body.phase,
+    body.lockView,
+    to[0],
+  ]);
 
 const one = blockOf(1, null, { batch: batch(1) });
 const newBench = (): HotStuffTestBench => new HotStuffTestBench({ rules: basicRules });
@@ -58,20 +62,20 @@ describe('[BH1] a view', () => {
     expect(bench.state.index).toBe(0);
     const effects = bench.receive(stage('DECIDE', phaseCertificate('commit', one)));
     expect(bench.state.index).toBe(1);
-    expect(sentOf(effects, 'NEW-VIEW')).toMatchObject([{ to: [r(2)], view: 2 }]);
+    expect(sentOfType(effects, 'NEW-VIEW')).toMatchObject([{ to: [r(2)], view: 2 }]);
   });
 
   test('[BH8] its leader counts one vote of each member in each phase', () => {
     const bench = new HotStuffTestBench({ self: r(1), rules: basicRules });
     const asked = bench.step({ type: 'request', requests: batch(1) });
-    const own = sentOf(asked, 'PROPOSAL')[0]?.block as Block;
+    const own = sentOfType(asked, 'PROPOSAL')[0]?.block as Block;
     const count = (phase: Phase, by: number) =>
       bench.receive({ type: 'VOTE', statement: vote(by, own, { phase, lockView: 0 }) });
     expect(
       [...count('prepare', 0), ...count('prepare', 0)].some(({ type }) => type === 'send'),
     ).toBe(false);
-    expect(sentOf(count('prepare', 2), 'PRE-COMMIT')).toHaveLength(1);
-    expect(sentOf(count('prepare', 3), 'PRE-COMMIT')).toEqual([]);
+    expect(sentOfType(count('prepare', 2), 'PRE-COMMIT')).toHaveLength(1);
+    expect(sentOfType(count('prepare', 3), 'PRE-COMMIT')).toEqual([]);
   });
 });
 
@@ -86,7 +90,7 @@ describe('[BH7] [H2] a certificate of another phase is refused', () => {
     const bench = newBench();
     through(bench, one, 'prepare');
     const effects = bench.receive(stage(type, phaseCertificate(phase, one)));
-    expect(notesOf(effects)).toContainEqual({ note: 'certificateRefused', from: r(2) });
+    expect(noteEffectsOf(effects)).toContainEqual({ note: 'certificateRefused', from: r(2) });
     expect(votesOf(effects)).toEqual([]);
     expect(bench.state.index).toBe(0);
   });
@@ -117,7 +121,7 @@ test('[HI4] a replica that missed the prepare certificate does not lock on what 
 test('[H4] [BH11] the missing block of a decision is fetched, and then executed', () => {
   const bench = newBench();
   const effects = bench.receive(stage('DECIDE', phaseCertificate('commit', one)));
-  expect(sentOf(effects, 'FETCH')).toMatchObject([{ block: digestOf(one) }]);
+  expect(sentOfType(effects, 'FETCH')).toMatchObject([{ block: digestOf(one) }]);
   bench.receive({ type: 'BLOCKS', blocks: [one], lastQC: null });
   expect(bench.state.index).toBe(1);
 });
@@ -132,7 +136,7 @@ test('[C23] [H6] a replica that gave up the view of a decision learns of it in t
     highTC: timeouts(1, quorum(), 1),
   };
   const effects = bench.receive(timeoutMessage(0, 2, { sync }), r(0));
-  expect(sentOf(effects, 'SYNC')).toMatchObject([{ to: [r(0)], sync: { decided } }]);
+  expect(sentOfType(effects, 'SYNC')).toMatchObject([{ to: [r(0)], sync: { decided } }]);
 });
 
 test('[BH3] [BH5] [H5] a replica keeps to its lock until a higher prepare certificate comes', () => {
@@ -140,7 +144,7 @@ test('[BH3] [BH5] [H5] a replica keeps to its lock until a higher prepare certif
   through(bench, one, 'COMMIT');
   const rival = blockOf(3, null);
   const refused = bench.receive(proposalOf(rival, { tc: timeouts(2) }), rival.proposer);
-  expect(notesOf(refused)).toContainEqual(expect.objectContaining({ reason: 'locked' }));
+  expect(noteEffectsOf(refused)).toContainEqual(expect.objectContaining({ reason: 'locked' }));
   const prepared = { ...blockOf(5, rival), justify: phaseCertificate('prepare', rival) };
   const higher = bench.receive(proposalOf(prepared, { tc: timeouts(4, quorum(), 3) }), r(1));
   expect(votesOf(higher)).toEqual([['prepare', 0, r(1)]]);
@@ -152,12 +156,12 @@ test('[H5] a leader proposes on the highest certificate, once n - f replicas hav
   through(bench, one, 'PRE-COMMIT');
   bench.timeout('view');
   bench.receive(timeoutMessage(0, 1));
-  expect(sentOf(bench.receive(timeoutMessage(3, 1)), 'PROPOSAL')).toEqual([]);
+  expect(sentOfType(bench.receive(timeoutMessage(3, 1)), 'PROPOSAL')).toEqual([]);
   expect(bench.state.view).toBe(2);
   const hello: HotStuffMessage = { type: 'NEW-VIEW', view: 2, sync: genesisSyncInfo };
-  expect(sentOf(bench.receive(hello, r(0)), 'PROPOSAL')).toEqual([]);
-  expect(sentOf(bench.receive(hello, r(0)), 'PROPOSAL')).toEqual([]);
-  const [proposal] = sentOf(bench.receive(hello, r(3)), 'PROPOSAL');
+  expect(sentOfType(bench.receive(hello, r(0)), 'PROPOSAL')).toEqual([]);
+  expect(sentOfType(bench.receive(hello, r(0)), 'PROPOSAL')).toEqual([]);
+  const [proposal] = sentOfType(bench.receive(hello, r(3)), 'PROPOSAL');
   expect(proposal?.block.justify).toMatchObject({ phase: 'prepare', view: 1 });
 });
 
@@ -175,7 +179,7 @@ test('[E12] a leader does not propose if its timeouts name a higher certificate 
   expect([bench.state.view, bench.state.highQC.view]).toEqual([4, 0]);
   const hello: HotStuffMessage = { type: 'NEW-VIEW', view: 4, sync: genesisSyncInfo };
   const effects = [1, 2, 3].flatMap((i) => bench.receive(hello, r(i)));
-  expect(sentOf(effects, 'PROPOSAL')).toEqual([]);
+  expect(sentOfType(effects, 'PROPOSAL')).toEqual([]);
   // Once somebody sends the certificate that they name, it proposes.
   const prepared = { ...genesisSyncInfo, highQC: phaseCertificate('prepare', blockOf(2, null)) };
   bench.receive({ type: 'NEW-VIEW', view: 4, sync: prepared }, r(2));

@@ -5,7 +5,7 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Block, HotStuffMessage } from '#protocols/hotstuff/messages.ts';
 import { r } from '../fixtures/ids.ts';
 import { batch } from '../pbft/statements.ts';
-import { HotStuffTestBench, notesOf, sentOf, votesOf } from './test-bench.ts';
+import { HotStuffTestBench, noteEffectsOf, sentOfType, sentVotesOf } from './test-bench.ts';
 import { blockOf, certificate, chain, digestOf, proposalOf, timeoutMessage } from './statements.ts';
 import { present } from '../../setup/present.ts';
 
@@ -15,9 +15,9 @@ describe('[C13] [CS21] missing blocks', () => {
   const blocks = chain(1, 2, 3, 4, 5);
   const last = blocks.at(-1) as Block;
 
-  function behind(): { bench: HotStuffTestBench; asked: ReturnType<typeof sentOf<'FETCH'>> } {
+  function behind(): { bench: HotStuffTestBench; asked: ReturnType<typeof sentOfType<'FETCH'>> } {
     const bench = new HotStuffTestBench();
-    return { bench, asked: sentOf(bench.propose(last), 'FETCH') };
+    return { bench, asked: sentOfType(bench.propose(last), 'FETCH') };
   }
 
   test('[C12] are requested from a signer, and the proposal waits for them', () => {
@@ -25,7 +25,7 @@ describe('[C13] [CS21] missing blocks', () => {
     expect(asked).toMatchObject([{ block: digestOf(blocks[3] as Block), above: 0 }]);
     expect(bench.state.suspended?.block.view).toBe(5);
     const effects = bench.receive({ type: 'BLOCKS', blocks: blocks.slice(0, 4), lastQC: null });
-    expect(votesOf(effects)).toEqual([[5, r(2)]]);
+    expect(sentVotesOf(effects)).toEqual([[5, r(2)]]);
     expect(bench.state.committed.height).toBe(2);
     expect(bench.state.fetching).toBeNull();
   });
@@ -48,9 +48,9 @@ describe('[C13] [CS21] missing blocks', () => {
     (_name, given) => {
       const { bench, asked } = behind();
       const effects = bench.receive({ type: 'BLOCKS', blocks: given, lastQC: null });
-      expect(notesOf(effects)).toContainEqual({ note: 'blocksRefused', from: r(2) });
-      expect(sentOf(effects, 'FETCH')).toEqual([]);
-      const [again] = sentOf(bench.timeout('fetch'), 'FETCH');
+      expect(noteEffectsOf(effects)).toContainEqual({ note: 'blocksRefused', from: r(2) });
+      expect(sentOfType(effects, 'FETCH')).toEqual([]);
+      const [again] = sentOfType(bench.timeout('fetch'), 'FETCH');
       expect(present(again).to).not.toEqual(present(asked[0]).to);
       expect(bench.state.nodes.size).toBe(1);
     },
@@ -58,7 +58,7 @@ describe('[C13] [CS21] missing blocks', () => {
 
   test('are requested from another replica if nothing comes', () => {
     const { bench, asked } = behind();
-    const seen = [asked, ...[1, 2].map(() => sentOf(bench.timeout('fetch'), 'FETCH'))];
+    const seen = [asked, ...[1, 2].map(() => sentOfType(bench.timeout('fetch'), 'FETCH'))];
     expect(new Set(seen.flatMap((sent) => sent.flatMap(({ to }) => to))).size).toBe(3);
   });
 
@@ -67,11 +67,11 @@ describe('[C13] [CS21] missing blocks', () => {
     const giver = new HotStuffTestBench({ self: r(2) });
     giver.propose(...long);
     const bench = new HotStuffTestBench();
-    let due = sentOf(bench.propose(long.at(-1) as Block), 'FETCH');
+    let due = sentOfType(bench.propose(long.at(-1) as Block), 'FETCH');
     for (let rounds = 0; due.length > 0 && rounds < 5; rounds++) {
       const { block, above } = due[0] as (typeof due)[number];
-      const [given] = sentOf(giver.receive({ type: 'FETCH', block, above }, r(3)), 'BLOCKS');
-      due = sentOf(bench.receive(given as HotStuffMessage), 'FETCH');
+      const [given] = sentOfType(giver.receive({ type: 'FETCH', block, above }, r(3)), 'BLOCKS');
+      due = sentOfType(bench.receive(given as HotStuffMessage), 'FETCH');
     }
     expect(bench.state.committed.digest).toBe(giver.state.committed.digest);
   });
@@ -88,7 +88,7 @@ describe('[C13] [CS21] missing blocks', () => {
     expect(bench.state.nodes.size).toBe(1);
     const four = new HotStuffTestBench();
     four.propose(...blocks.slice(0, 3), last);
-    expect(votesOf(four.propose(blocks[3] as Block)).map(([view]) => view)).toEqual([5]);
+    expect(sentVotesOf(four.propose(blocks[3] as Block)).map(([view]) => view)).toEqual([5]);
   });
 });
 
@@ -99,13 +99,13 @@ describe('[CS19] a restart', () => {
     const bench = new HotStuffTestBench();
     bench.propose(...blocks);
     const again = new HotStuffTestBench({ disk: bench.disk });
-    const [said] = sentOf(again.startEffects, 'VOTE');
+    const [said] = sentOfType(again.startEffects, 'VOTE');
     expect(said).toMatchObject({ to: [r(1)], statement: { body: { view: 4 } } });
     expect(again.state).toMatchObject({ view: 4, lastVoted: 4, lock: bench.state.lock });
     expect(again.state.committed.digest).toBe(bench.state.committed.digest);
     expect(again.service.digest()).toBe(bench.service.digest());
     const rival = { ...blockOf(4, blocks[2] as Block), batch: batch(7) };
-    expect(votesOf(again.receive(proposalOf(rival), rival.proposer))).toEqual([]);
+    expect(sentVotesOf(again.receive(proposalOf(rival), rival.proposer))).toEqual([]);
   });
 
   test('[C9] gives no vote in the view that it gave up, and repeats its timeout', () => {
@@ -113,20 +113,20 @@ describe('[CS19] a restart', () => {
     bench.step({ type: 'request', requests: batch(1) });
     bench.timeout('view');
     const again = new HotStuffTestBench({ disk: bench.disk });
-    expect(sentOf(again.startEffects, 'TIMEOUT')).toHaveLength(1);
-    expect(votesOf(again.propose(blocks[0] as Block))).toEqual([]);
+    expect(sentOfType(again.startEffects, 'TIMEOUT')).toHaveLength(1);
+    expect(sentVotesOf(again.propose(blocks[0] as Block))).toEqual([]);
   });
 
   test('[E1] a leader repeats its block, and makes no other', () => {
     const bench = new HotStuffTestBench({ self: r(1) });
-    const [said] = sentOf(bench.step({ type: 'request', requests: batch(1) }), 'PROPOSAL');
+    const [said] = sentOfType(bench.step({ type: 'request', requests: batch(1) }), 'PROPOSAL');
     const disk = new Map(bench.disk);
     disk.delete('safety');
     const again = new HotStuffTestBench({ self: r(1), disk });
-    const [repeated, ...others] = sentOf(again.startEffects, 'PROPOSAL');
+    const [repeated, ...others] = sentOfType(again.startEffects, 'PROPOSAL');
     expect(repeated?.statement.body).toEqual(present(said).statement.body);
     expect(others).toEqual([]);
-    expect(sentOf(again.step({ type: 'request', requests: batch(2) }), 'PROPOSAL')).toEqual([]);
+    expect(sentOfType(again.step({ type: 'request', requests: batch(2) }), 'PROPOSAL')).toEqual([]);
   });
 
   test('stays in a view that timeouts began', () => {
@@ -143,7 +143,9 @@ describe('[CS19] a restart', () => {
     const bench = new HotStuffTestBench();
     bench.propose(...blocks);
     const again = new HotStuffTestBench({ disk: bench.disk });
-    expect(sentOf(again.startEffects, 'SYNC').map(({ to }) => to)).toEqual([[r(0), r(1), r(2)]]);
+    expect(sentOfType(again.startEffects, 'SYNC').map(({ to }) => to)).toEqual([
+      [r(0), r(1), r(2)],
+    ]);
   });
 
   test.each<[string, string, Json]>([

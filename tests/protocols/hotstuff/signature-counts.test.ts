@@ -17,7 +17,7 @@ import { InboundVerifier } from '#runtime/host/inbound-verifier.ts';
 import { createEpochSigner, EpochVerifier } from '#runtime/host/crypto/signatures.ts';
 import { runInTimeSlice } from '#runtime/host/time-slices.ts';
 import { nonEmpty } from '../../setup/present.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 
 const cluster = 'ab'.repeat(32);
 const domain = { protocol: 'hotstuff', version: hotStuff.version, cluster, epoch: 1 };

@@ -25,8 +25,8 @@ import {
   basicBench,
   phaseCertificate,
   growChain,
-  benchWith,
-  benchMissing,
+  benchWithBlocks,
+  benchMissingBlock,
   frequentCheckpoints,
   stoppedBench,
   syncMessage,
@@ -240,7 +240,7 @@ describe('the summary of', () => {
 
   test('a chain that rests shows the last proposer; with a request or a proposal, the leader of the view', () => {
     const [first, second] = chain(1, 2) as [Block, Block];
-    const resting = (): HotStuffTestBench => benchMissing(first, benchWith(first));
+    const resting = (): HotStuffTestBench => benchMissingBlock(first, benchWithBlocks(first));
     const asked = resting();
     const proposed = resting();
     asked.request(1);
@@ -262,7 +262,7 @@ describe('the summary of', () => {
         blockOf(view, blocks.at(-1) ?? null, { batch: view % 2 === 1 ? batch(view) : [] }),
       );
     }
-    expect(summary(benchWith(...blocks))).toMatchObject({
+    expect(summary(benchWithBlocks(...blocks))).toMatchObject({
       commitIndex: 1,
       lastIndex: 3,
       log: [
@@ -329,7 +329,7 @@ describe('the summary of', () => {
 
   test('a block says whether it came with its proposal, and so does the list of proposals for evidence', () => {
     const [first, second] = chain(1, 2) as [Block, Block];
-    const bench = benchMissing(first);
+    const bench = benchMissingBlock(first);
     bench.receive({ type: 'BLOCKS', blocks: [first], lastQC: null });
     bench.propose(second);
     expect(hotStuff.accountability?.proposalsIn(summary(bench))).toEqual([

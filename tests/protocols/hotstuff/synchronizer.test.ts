@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { Block, HotStuffMessage } from '#protocols/hotstuff/messages.ts';
 import { r } from '../fixtures/ids.ts';
 import { batch } from '../pbft/statements.ts';
-import { HotStuffTestBench, notesOf, sentOf, votesOf } from './test-bench.ts';
+import { HotStuffTestBench, noteEffectsOf, sentOfType, sentVotesOf } from './test-bench.ts';
 import {
   blockOf,
   certificate,
@@ -46,21 +46,21 @@ describe('[C21] a view', () => {
 
   test('that lasts too long is given up, first on the disk, and the timeout is repeated unchanged', () => {
     const bench = busy(chain(1));
-    const [first] = sentOf(bench.timeout('view'), 'TIMEOUT');
+    const [first] = sentOfType(bench.timeout('view'), 'TIMEOUT');
     expect(first?.to).toHaveLength(4);
     expect(first?.statement.body).toEqual({ kind: 'TIMEOUT', view: 1, highView: 0 });
     expect(bench.disk.get('safety')).toMatchObject({ lastVoted: 1, timeout: { view: 1 } });
-    const [again] = sentOf(bench.timeout('view'), 'TIMEOUT');
+    const [again] = sentOfType(bench.timeout('view'), 'TIMEOUT');
     expect(again?.statement.body).toEqual(present(first).statement.body);
     expect(bench.state.fruitlessViews).toBe(1);
   });
 
   test('[C27] [CS18] its timeout carries the last vote, as long as nobody has the certificate', () => {
     const bench = busy(chain(1));
-    expect(sentOf(bench.timeout('view'), 'TIMEOUT')[0]?.vote?.body).toMatchObject({ view: 1 });
+    expect(sentOfType(bench.timeout('view'), 'TIMEOUT')[0]?.vote?.body).toMatchObject({ view: 1 });
     bench.receive(timeoutMessage(0, 1, { sync: syncInfoOf(certificate(chain(1)[0] as Block)) }));
     expect(bench.state.view).toBe(2);
-    expect(sentOf(bench.timeout('view'), 'TIMEOUT')[0]?.vote).toBeNull();
+    expect(sentOfType(bench.timeout('view'), 'TIMEOUT')[0]?.vote).toBeNull();
   });
 });
 
@@ -98,9 +98,9 @@ describe('[C20] timeouts', () => {
 
   test('[C22] [CS25] a replica joins f + 1 of them, but not f', () => {
     const bench = busy(chain(1));
-    expect(sentOf(bench.receive(timeoutMessage(0, 1)), 'TIMEOUT')).toEqual([]);
+    expect(sentOfType(bench.receive(timeoutMessage(0, 1)), 'TIMEOUT')).toEqual([]);
     const effects = bench.receive(timeoutMessage(1, 1));
-    expect(notesOf(effects)).toContainEqual({
+    expect(noteEffectsOf(effects)).toContainEqual({
       note: 'timedOut',
       view: 1,
       leader: r(1),
@@ -117,7 +117,7 @@ describe('[C20] timeouts', () => {
       sync: genesisSyncInfo,
       vote: null,
     };
-    expect(notesOf(bench.receive(message))).toContainEqual({
+    expect(noteEffectsOf(bench.receive(message))).toContainEqual({
       note: 'certificateRefused',
       from: r(2),
     });
@@ -146,13 +146,15 @@ describe('[C23] [C24] sync info', () => {
       asks: false,
     });
     const late = bench.receive(timeoutMessage(2, 2), r(2));
-    expect(sentOf(late, 'SYNC')).toMatchObject([{ to: [r(2)], sync: { highQC: { view: 3 } } }]);
+    expect(sentOfType(late, 'SYNC')).toMatchObject([{ to: [r(2)], sync: { highQC: { view: 3 } } }]);
     const older = syncInfoOf(certificate(chain(1)[0] as Block));
     expect(
-      sentOf(bench.receive({ type: 'SYNC', sync: older, asks: false }, r(1)), 'SYNC'),
+      sentOfType(bench.receive({ type: 'SYNC', sync: older, asks: false }, r(1)), 'SYNC'),
     ).toHaveLength(1);
     const equal = syncInfoOf(highQC, timeouts(4, quorum(), 3));
-    expect(sentOf(bench.receive({ type: 'SYNC', sync: equal, asks: false }), 'SYNC')).toEqual([]);
+    expect(sentOfType(bench.receive({ type: 'SYNC', sync: equal, asks: false }), 'SYNC')).toEqual(
+      [],
+    );
   });
 
   test.each([
@@ -162,7 +164,7 @@ describe('[C23] [C24] sync info', () => {
   ])('is refused with %s', (_name, sync) => {
     const bench = busy();
     const effects = bench.receive({ type: 'SYNC', sync, asks: false });
-    expect(notesOf(effects)).toContainEqual({ note: 'certificateRefused', from: r(2) });
+    expect(noteEffectsOf(effects)).toContainEqual({ note: 'certificateRefused', from: r(2) });
     expect(bench.state.view).toBeLessThanOrEqual(4);
   });
 
@@ -198,12 +200,12 @@ test('[C26] a proposal of a later view comes with the proof for that view, and g
   const [one] = chain(1) as [Block];
   bench.propose(one);
   const nine = blockOf(9, one);
-  expect(votesOf(bench.receive(proposalOf(nine), nine.proposer))).toEqual([[9, r(2)]]);
+  expect(sentVotesOf(bench.receive(proposalOf(nine), nine.proposer))).toEqual([[9, r(2)]]);
 });
 
 test('[K13] a replica that wakes up asks the others, and sets its timer again', () => {
   const bench = busy(chain(1));
   const effects = bench.step({ type: 'wake', elapsedTicks: 90_000 });
-  expect(sentOf(effects, 'SYNC').map(({ to }) => to)).toEqual([[r(0), r(1), r(2)]]);
+  expect(sentOfType(effects, 'SYNC').map(({ to }) => to)).toEqual([[r(0), r(1), r(2)]]);
   expect(timersOf(effects)).toMatchObject([{ type: 'setTimer', timer: 'view' }]);
 });

@@ -63,7 +63,7 @@ export class HotStuffTestBench extends ReplicaTestBench<
   }
 }
 
-export function sentOf<T extends HotStuffMessage['type']>(
+export function sentOfType<T extends HotStuffMessage['type']>(
   effects: readonly HotStuffEffect[],
   type: T,
 ) {
@@ -74,15 +74,15 @@ export function sentOf<T extends HotStuffMessage['type']>(
   );
 }
 
-export function notesOf(effects: readonly HotStuffEffect[]): HotStuffNote[] {
+export function noteEffectsOf(effects: readonly HotStuffEffect[]): HotStuffNote[] {
   return effects.flatMap((e) => (e.type === 'note' ? [e.note] : []));
 }
 
-export function reasonsOf(effects: readonly HotStuffEffect[]): string[] {
-  return notesOf(effects).flatMap((note) => ('reason' in note ? [note.reason] : []));
+export function noteReasonsOf(effects: readonly HotStuffEffect[]): string[] {
+  return noteEffectsOf(effects).flatMap((note) => ('reason' in note ? [note.reason] : []));
 }
 
 /** The views of the votes that are sent, with their receivers. */
-export function votesOf(effects: readonly HotStuffEffect[]): [number, ReplicaId | undefined][] {
-  return sentOf(effects, 'VOTE').map(({ to, statement }) => [statement.body.view, to[0]]);
+export function sentVotesOf(effects: readonly HotStuffEffect[]): [number, ReplicaId | undefined][] {
+  return sentOfType(effects, 'VOTE').map(({ to, statement }) => [statement.body.view, to[0]]);
 }

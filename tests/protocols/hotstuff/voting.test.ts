@@ -4,7 +4,13 @@ import type { Block, Proposal } from '#protocols/hotstuff/messages.ts';
 import { c, r } from '../fixtures/ids.ts';
 import { signersOf } from '#protocols/hotstuff/certificates.ts';
 import { batch, signedRequest } from '../pbft/statements.ts';
-import { HotStuffTestBench, notesOf, reasonsOf, sentOf, votesOf } from './test-bench.ts';
+import {
+  HotStuffTestBench,
+  noteEffectsOf,
+  noteReasonsOf,
+  sentOfType,
+  sentVotesOf,
+} from './test-bench.ts';
 import {
   blockOf,
   certificate,
@@ -23,7 +29,7 @@ describe('[C3] a vote', () => {
   test('goes to the leader of the next view, after lock, vote and certificate are stored in one record', () => {
     const bench = new HotStuffTestBench();
     const blocks = chain(1, 2, 3);
-    expect(votesOf(bench.propose(...blocks.slice(0, 2)))).toEqual([
+    expect(sentVotesOf(bench.propose(...blocks.slice(0, 2)))).toEqual([
       [1, r(2)],
       [2, r(3)],
     ]);
@@ -39,7 +45,10 @@ describe('[C3] a vote', () => {
   });
 
   test('[H9] names the views of the certificate and of the lock', () => {
-    const [, , , statement] = sentOf(new HotStuffTestBench().propose(...chain(1, 2, 4, 5)), 'VOTE');
+    const [, , , statement] = sentOfType(
+      new HotStuffTestBench().propose(...chain(1, 2, 4, 5)),
+      'VOTE',
+    );
     expect(statement?.statement.body).toMatchObject({ view: 5, justifyView: 4, lockView: 2 });
   });
 
@@ -49,15 +58,15 @@ describe('[C3] a vote', () => {
     bench.propose(one as Block);
     expect(bench.propose(one as Block)).toEqual([]);
     bench.propose(blockOf(2, one as Block));
-    expect(votesOf(bench.propose(one as Block))).toEqual([]);
+    expect(sentVotesOf(bench.propose(one as Block))).toEqual([]);
   });
 
   test('[HB1] is not given to a second block of a view', () => {
     const bench = new HotStuffTestBench();
     bench.propose(...chain(1));
     const effects = bench.propose(blockOf(1, null, { batch: batch(1) }));
-    expect(reasonsOf(effects)).toEqual(['second-block']);
-    expect(votesOf(effects)).toEqual([]);
+    expect(noteReasonsOf(effects)).toEqual(['second-block']);
+    expect(sentVotesOf(effects)).toEqual([]);
     expect(bench.state.nodes.size).toBe(2);
   });
 
@@ -66,8 +75,8 @@ describe('[C3] a vote', () => {
     bench.step({ type: 'request', requests: batch(1) });
     bench.timeout('view');
     const effects = bench.propose(...chain(1));
-    expect(votesOf(effects)).toEqual([]);
-    expect(reasonsOf(effects)).toEqual(['voted']);
+    expect(sentVotesOf(effects)).toEqual([]);
+    expect(noteReasonsOf(effects)).toEqual(['voted']);
   });
 
   test('[BH5] [C3] is not given against the lock until a certificate is higher', () => {
@@ -78,12 +87,12 @@ describe('[C3] a vote', () => {
     const stale = blockOf(5, one);
     const tc = timeouts(4, quorum(), 1);
     const refused = bench.receive(proposalOf(stale, { tc }));
-    expect(votesOf(refused)).toEqual([[5, r(2)]]);
+    expect(sentVotesOf(refused)).toEqual([[5, r(2)]]);
     bench.propose(blockOf(6, three));
     expect(bench.state.lock.view).toBe(2);
     const late = bench.receive(proposalOf(blockOf(8, one), { tc: timeouts(7, quorum(), 1) }));
-    expect(reasonsOf(late)).toContain('locked');
-    expect(votesOf(late)).toEqual([]);
+    expect(noteReasonsOf(late)).toContain('locked');
+    expect(sentVotesOf(late)).toEqual([]);
   });
 });
 
@@ -157,14 +166,14 @@ describe('[C8] a proposal is refused', () => {
     const bench = new HotStuffTestBench();
     bench.propose(one);
     const effects = bench.receive(message, message.block.proposer);
-    expect(reasonsOf(effects).at(-1)).toBe(reason);
-    expect(votesOf(effects)).toEqual([]);
+    expect(noteReasonsOf(effects).at(-1)).toBe(reason);
+    expect(sentVotesOf(effects)).toEqual([]);
     expect(bench.state.nodes.size).toBe(2);
   });
 
   test('[CS17] but accepted with timeouts of the previous view', () => {
     const bench = new HotStuffTestBench();
-    expect(votesOf(bench.propose(blockOf(5, null)))).toEqual([[5, r(2)]]);
+    expect(sentVotesOf(bench.propose(blockOf(5, null)))).toEqual([[5, r(2)]]);
     expect(bench.state.view).toBe(5);
   });
 });
@@ -178,7 +187,7 @@ describe('[C20] votes of a quorum', () => {
     bench.propose(one);
     expect(bench.state.view).toBe(1);
     bench.receive(carried(one, 0));
-    const [proposal] = sentOf(bench.receive(carried(one, 1)), 'PROPOSAL');
+    const [proposal] = sentOfType(bench.receive(carried(one, 1)), 'PROPOSAL');
     expect(proposal?.block).toMatchObject({ view: 2, height: 2, justify: { view: 1 } });
     expect(proposal && signersOf(proposal.block.justify, bench.state.setting)).toEqual([
       r(0),
@@ -210,8 +219,8 @@ describe('[C20] votes of a quorum', () => {
     const bench = new HotStuffTestBench();
     const effects = [0, 1, 2].flatMap((by) => bench.receive(carried(two, by)));
     expect(bench.state.view).toBe(3);
-    expect(sentOf(effects, 'FETCH')).toMatchObject([{ block: digestOf(two), above: 0 }]);
-    expect(sentOf(effects, 'VOTE')).toEqual([]);
+    expect(sentOfType(effects, 'FETCH')).toMatchObject([{ block: digestOf(two), above: 0 }]);
+    expect(sentOfType(effects, 'VOTE')).toEqual([]);
   });
 });
 
@@ -252,8 +261,8 @@ describe('[C7] [C17] executing', () => {
     const six = blockOf(6, other);
     const seven = blockOf(7, blockOf(6, other));
     const effects = bench.propose(other, six, seven, blockOf(8, seven));
-    expect(notesOf(effects).at(-1)?.note).toBe('assumptionBroken');
-    expect(votesOf(effects).at(-1)?.[0]).toBeLessThan(8);
+    expect(noteEffectsOf(effects).at(-1)?.note).toBe('assumptionBroken');
+    expect(sentVotesOf(effects).at(-1)?.[0]).toBeLessThan(8);
     const again = new HotStuffTestBench({ disk: bench.disk });
     expect(again.state.stopped).toBe(bench.state.stopped);
     expect(again.propose(blockOf(9, blockOf(8, seven)))).toEqual([]);
@@ -265,21 +274,21 @@ describe('[C7] [C17] executing', () => {
     const one = blockOf(1, null, { batch: pool.slice(0, 1) });
     bench.propose(one);
     bench.receive(carried(one, 0));
-    const [upon] = sentOf(bench.receive(carried(one, 1)), 'PROPOSAL');
+    const [upon] = sentOfType(bench.receive(carried(one, 1)), 'PROPOSAL');
     expect(upon?.block.batch.map(({ seq }) => seq)).toEqual([2]);
     // Views 2 to 5 fail, and that block is abandoned.
     const five = blockOf(5, one);
     bench.receive(proposalOf(five), five.proposer);
     bench.receive(carried(five, 0));
-    const [later] = sentOf(bench.receive(carried(five, 1)), 'PROPOSAL');
+    const [later] = sentOfType(bench.receive(carried(five, 1)), 'PROPOSAL');
     expect(later?.block.batch.map(({ seq }) => seq)).toEqual([2]);
   });
 
   test('[H8] a request is sent to everybody once, and an executed one is answered again', () => {
     const bench = new HotStuffTestBench();
     const asked = bench.step({ type: 'request', requests: batch(1) });
-    expect(sentOf(asked, 'REQUEST').map(({ to }) => to)).toEqual([[r(0), r(1), r(2)]]);
-    expect(sentOf(bench.step({ type: 'request', requests: batch(1) }), 'REQUEST')).toEqual([]);
+    expect(sentOfType(asked, 'REQUEST').map(({ to }) => to)).toEqual([[r(0), r(1), r(2)]]);
+    expect(sentOfType(bench.step({ type: 'request', requests: batch(1) }), 'REQUEST')).toEqual([]);
     const one = blockOf(1, null, { batch: batch(1) });
     const three = blockOf(3, blockOf(2, one));
     bench.propose(one, blockOf(2, one), three, blockOf(4, three));

@@ -12,9 +12,9 @@ import { noConsensus } from '#protocols/noconsensus/protocol.ts';
 import { compareStamps, mergedBytesMax } from '#protocols/noconsensus/rules.ts';
 import { heartbeatTimer, type StoreEffect } from '#protocols/noconsensus/state.ts';
 import { applyWrites } from '#runtime/host/storage.ts';
-import { clientOptionsFor } from '../shared/client/options.ts';
+import { clientOptionsFor } from '../shared/client/client-options.ts';
 import { c, put, r, roster, putSummary } from '../fixtures/ids.ts';
-import { isFullSize } from '../../setup/size.ts';
+import { isFullSize } from '../../setup/suite-size.ts';
 
 class Seat {
   readonly service;

@@ -10,7 +10,7 @@ import { runSeed } from '#runtime/simulator/run.ts';
 import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';
 import { put } from '../fixtures/ids.ts';
-import { isFullSize } from '../../setup/size.ts';
+import { isFullSize } from '../../setup/suite-size.ts';
 
 const harness = harnessOf('noconsensus');
 

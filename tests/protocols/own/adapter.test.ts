@@ -11,7 +11,7 @@ import { type OwnNote, ownOutline } from '#protocols/own/protocol.ts';
 import { sampleSource } from '#protocols/own/sample.ts';
 import type { OwnState } from '#protocols/own/state.ts';
 import { sandbox } from '../../runtime/sandbox/sandbox-fixtures.ts';
-import { isFullSize, bySuiteSize } from '../../setup/size.ts';
+import { isFullSize, bySuiteSize } from '../../setup/suite-size.ts';
 
 function run(open: OpenFile, seed: number, isTraced = false) {
   const unused = () => Promise.reject(new Error('not used'));

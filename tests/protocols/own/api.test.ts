@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { raftRuntime } from '#protocols/own/runtime.ts';
 import { sampleSource } from '#protocols/own/sample.ts';
 import { present } from '../../setup/present.ts';
-import { isFullSize } from '../../setup/size.ts';
+import { isFullSize } from '../../setup/suite-size.ts';
 
 const api = 'protocols/own/api.d.ts';
 

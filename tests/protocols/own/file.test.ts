@@ -5,7 +5,7 @@ import { compileRaft } from '#protocols/own/file.ts';
 import type { OwnMessage } from '#protocols/own/messages.ts';
 import { logIn, logWrites } from '#protocols/own/records.ts';
 import { sampleSource } from '#protocols/own/sample.ts';
-import { isFullSize } from '../../setup/size.ts';
+import { isFullSize } from '../../setup/suite-size.ts';
 import {
   startupFailureOf,
   sandbox,

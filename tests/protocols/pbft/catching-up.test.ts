@@ -1,10 +1,10 @@
 /** P12: a replica that was away catches up during 25 writes a second, with a state of 480,000 characters. */
 import { expect, test } from 'vitest';
-import { injectInto } from '../fixtures/simulation-driver.ts';
+import { injectStep } from '../fixtures/simulation-driver.ts';
 import { put, r } from '../fixtures/ids.ts';
 import { liarThatRewrites, falseDigestsLiar, falseStateLiar } from './liars.ts';
 import { PbftTestCluster, type PbftClusterOptions } from './test-cluster.ts';
-import { isFullSize } from '../../setup/size.ts';
+import { isFullSize } from '../../setup/suite-size.ts';
 
 const network = { delayMin: 20, delayMean: 0, lossPerMille: 0, repeatPerMille: 0, pathCapacity: 0 };
 
@@ -100,7 +100,7 @@ test.each([
   const faults = { delay, jitter: 0, loss: 0, duplicate: 0, reorder: 0 };
   for (const machine of [0, 1, 2, 3]) {
     const peers = machine === 3 ? [0, 1, 2] : [3];
-    injectInto(simulation, { type: 'link', machine, peers, cut: null, faults });
+    injectStep(simulation, { type: 'link', machine, peers, cut: null, faults });
   }
   writeOn(200);
   // The decisions that are on their way to it.

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { historyOf } from '#protocols/shared/slots/execution.ts';
 import { r } from '../fixtures/ids.ts';
-import { PbftTestBench, appliedIndices, notesOf, sentOf } from './test-bench.ts';
+import { PbftTestBench, appliedIndices, noteEffectsOf, sentOfType } from './test-bench.ts';
 import { falseDigestsLiar, falseStateLiar } from './liars.ts';
 import {
   batch,
@@ -12,10 +12,10 @@ import {
   signedRequest,
   viewChange,
 } from './statements.ts';
-import { stableProof } from './view-change-fixtures.ts';
+import { stableCheckpointProof } from './view-change-fixtures.ts';
 import { PbftTestCluster } from './test-cluster.ts';
 import { present } from '../../setup/present.ts';
-import { isFullSize, bySuiteSize } from '../../setup/size.ts';
+import { isFullSize, bySuiteSize } from '../../setup/suite-size.ts';
 
 /** A replica with `slots` slots executed, one request in each. */
 function executed(slots: number, checkpointEvery = 2): PbftTestBench {
@@ -32,7 +32,7 @@ describe('a checkpoint', () => {
     bench.receive(messageWith(checkpoint(r(2), 2, digest)));
     expect(bench.state.stable.n).toBe(0);
     const effects = bench.receive(messageWith(checkpoint(r(3), 2, digest)));
-    expect(notesOf(effects)).toEqual([{ note: 'checkpointStable', n: 2 }]);
+    expect(noteEffectsOf(effects)).toEqual([{ note: 'checkpointStable', n: 2 }]);
     expect(bench.state.stable.n).toBe(2);
     expect(bench.state.slots.size).toBe(0);
     const left = [...bench.disk.keys()].filter((key) =>
@@ -65,7 +65,7 @@ describe('a checkpoint', () => {
     ]) {
       const checkpoints = by.map((i) => checkpoint(r(i), 48, digest));
       const effects = bench.receive({ type: 'STABLE', checkpoints });
-      expect(notesOf(effects)).toEqual([{ note: 'proofRefused', from: r(3) }]);
+      expect(noteEffectsOf(effects)).toEqual([{ note: 'proofRefused', from: r(3) }]);
     }
     expect(bench.state.proven).toBeNull();
   });
@@ -107,7 +107,7 @@ describe('a checkpoint', () => {
     const bench = executed(2);
     for (const i of [0, 2, 3]) bench.receive(messageWith(checkpoint(r(i), 2, 'f'.repeat(64))));
     expect(bench.state.stopped).not.toBeNull();
-    expect(sentOf(bench.decide(3, batch(3)), 'PREPARE')).toEqual([]);
+    expect(sentOfType(bench.decide(3, batch(3)), 'PREPARE')).toEqual([]);
   });
 });
 
@@ -184,36 +184,36 @@ describe('after a crash', () => {
       disk: bench.disk,
       options: { checkpointEvery: 2 },
     });
-    expect(sentOf(startEffects, 'PREPARE').map(({ statement }) => statement.body.n)).toEqual([
+    expect(sentOfType(startEffects, 'PREPARE').map(({ statement }) => statement.body.n)).toEqual([
       1, 2, 3, 4,
     ]);
-    expect(sentOf(startEffects, 'COMMIT').map(({ statement }) => statement.body.n)).toEqual([
+    expect(sentOfType(startEffects, 'COMMIT').map(({ statement }) => statement.body.n)).toEqual([
       1, 2, 3,
     ]);
-    expect(sentOf(startEffects, 'CHECKPOINT').map(({ statement }) => statement.body.n)).toEqual([
-      2,
-    ]);
+    expect(sentOfType(startEffects, 'CHECKPOINT').map(({ statement }) => statement.body.n)).toEqual(
+      [2],
+    );
   });
 
   test('[P22] a primary sends its pre-prepares again, and uses no number twice', () => {
     const bench = new PbftTestBench({ self: r(0) });
     bench.step({ type: 'request', requests: batch(1) });
     const again = new PbftTestBench({ self: r(0), disk: bench.disk });
-    expect(sentOf(again.startEffects, 'PRE-PREPARE')).toMatchObject([
+    expect(sentOfType(again.startEffects, 'PRE-PREPARE')).toMatchObject([
       { statement: { body: { n: 1 } } },
     ]);
     const effects = again.step({ type: 'request', requests: batch(2) });
-    expect(sentOf(effects, 'PRE-PREPARE')).toMatchObject([{ statement: { body: { n: 2 } } }]);
+    expect(sentOfType(effects, 'PRE-PREPARE')).toMatchObject([{ statement: { body: { n: 2 } } }]);
   });
 
   test('[P22] [P13] during a view change the same VIEW-CHANGE is sent again, and no vote of the earlier view', () => {
     const bench = executed(1);
     bench.step({ type: 'request', requests: batch(9) });
-    const [said] = sentOf(bench.timeout('request'), 'VIEW-CHANGE');
+    const [said] = sentOfType(bench.timeout('request'), 'VIEW-CHANGE');
     const again = new PbftTestBench({ disk: bench.disk });
     const messages = again.startEffects.flatMap((e) => (e.type === 'send' ? [e.message.type] : []));
     expect(new Set(messages)).toEqual(new Set(['VIEW-CHANGE', 'STATUS']));
-    expect(sentOf(again.startEffects, 'VIEW-CHANGE')[0]?.statement.body).toEqual(
+    expect(sentOfType(again.startEffects, 'VIEW-CHANGE')[0]?.statement.body).toEqual(
       present(said).statement.body,
     );
     expect(again.state.active).toBe(false);
@@ -224,9 +224,9 @@ describe('after a crash', () => {
     bench.step({ type: 'request', requests: batch(9) });
     bench.timeout('request');
     bench.receive(messageWith(viewChange(r(2), 1)), r(2));
-    const [said] = sentOf(bench.receive(messageWith(viewChange(r(3), 1)), r(3)), 'NEW-VIEW');
+    const [said] = sentOfType(bench.receive(messageWith(viewChange(r(3), 1)), r(3)), 'NEW-VIEW');
     const again = new PbftTestBench({ disk: bench.disk });
-    const [repeated] = sentOf(again.startEffects, 'NEW-VIEW');
+    const [repeated] = sentOfType(again.startEffects, 'NEW-VIEW');
     const bodies = (message: typeof said) =>
       message?.statement.body.prePrepares.map(({ body }) => body);
     expect(bodies(repeated)).toEqual(bodies(said));
@@ -237,7 +237,7 @@ describe('after a crash', () => {
     const bench = new PbftTestBench();
     const ahead = {
       stable: 16,
-      checkpoints: stableProof(16),
+      checkpoints: stableCheckpointProof(16),
       prepared: [certificate(0, 33, batch(3))],
     };
     bench.step({ type: 'request', requests: batch(9) });

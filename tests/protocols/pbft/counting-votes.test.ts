@@ -8,11 +8,11 @@ import { counts, messagesPer } from '#protocols/pbft/summary.ts';
 import { digestOf } from '#protocols/shared/slots/messages.ts';
 import { noteLines, replyLines, sendLines } from '../fixtures/format-effects.ts';
 import { c, r, roster } from '../fixtures/ids.ts';
-import { appliedIndices, PbftTestBench, sentOf } from './test-bench.ts';
+import { appliedIndices, PbftTestBench, sentOfType } from './test-bench.ts';
 import {
   benchInView,
   benchInViewChange,
-  narrowWindow,
+  narrowWindowOptions,
   checkpointProof,
   benchStableAtTwo,
   statusMessage,
@@ -34,7 +34,7 @@ test.each([
   const accepted = new PbftTestBench();
   const prepared = new PbftTestBench();
   for (const bench of [accepted, prepared]) bench.prePrepare(0, 1, batch(1));
-  expect(sentOf(accepted.prepare([2, 3], view, 1, batch(seq)), 'COMMIT')).toEqual([]);
+  expect(sentOfType(accepted.prepare([2, 3], view, 1, batch(seq)), 'COMMIT')).toEqual([]);
   prepared.prepare([2], 0, 1, batch(1));
   prepared.commit([0], 0, 1, batch(1));
   expect(appliedIndices(prepared.commit([2, 3], view, 1, batch(seq)))).toEqual([]);
@@ -76,7 +76,7 @@ describe('[P13] a replica that changes the view', () => {
 });
 
 test('[P5] an early pre-prepare is dropped without a note once its slot is below h', () => {
-  const bench = new PbftTestBench(narrowWindow);
+  const bench = new PbftTestBench(narrowWindowOptions);
   bench.prePrepare(2, 1, batch(7));
   for (const n of [1, 2]) bench.decide(n, batch(n));
   const digest = bench.state.snapshots.get(2)?.digest ?? '';
@@ -148,7 +148,9 @@ test('[P22] a primary that crashed before its NEW-VIEW came back makes no second
     JSON.parse(JSON.stringify({ view: 1, viewChanges: V })),
   );
   const again = new PbftTestBench({ disk });
-  expect([again.state.newViewSaid, sentOf(again.startEffects, 'NEW-VIEW').length]).toEqual([1, 1]);
+  expect([again.state.newViewSaid, sentOfType(again.startEffects, 'NEW-VIEW').length]).toEqual([
+    1, 1,
+  ]);
 });
 
 test('[P22] [K4] after a restart the own pre-prepare counts only with its signature, and an old view change not at all', () => {
@@ -166,7 +168,7 @@ test('[P3] a backup queues nothing', () => {
 test('a STATUS that asks all wants a STATUS back, and only a CHECKPOINT tells a checkpoint', () => {
   const bench = new PbftTestBench();
   bench.request(1);
-  expect(sentOf(bench.timeout('status'), 'STATUS')).toEqual([statusMessage({ reply: false })]);
+  expect(sentOfType(bench.timeout('status'), 'STATUS')).toEqual([statusMessage({ reply: false })]);
   bench.step({ type: 'unverified', from: r(3), message: messageWith(commit(r(3), 0, 16, [])) });
   expect(bench.state.reached.size).toBe(0);
 });

@@ -3,12 +3,14 @@ import { expect, test } from 'vitest';
 import { provenDecision } from '#protocols/pbft/rules.ts';
 import { r } from '../fixtures/ids.ts';
 import { batch, commit } from './statements.ts';
-import { settingOfFour } from './view-change-fixtures.ts';
+import { fourReplicaSetting } from './view-change-fixtures.ts';
 
 const by = (...signers: readonly number[]) => signers.map((i) => commit(r(i), 2, 5, batch(1)));
 
 test('[P9] a quorum of matching commits of one view proves a decision', () => {
-  expect(provenDecision(by(0, 2, 3), batch(1), { setting: settingOfFour })).toEqual(by(0)[0]?.body);
+  expect(provenDecision(by(0, 2, 3), batch(1), { setting: fourReplicaSetting })).toEqual(
+    by(0)[0]?.body,
+  );
 });
 
 test.each([
@@ -21,5 +23,5 @@ test.each([
   ['two for this number and one for another', [...by(0, 2), commit(r(3), 2, 6, batch(1))], 1],
   ['a quorum for another batch', by(0, 2, 3), 2],
 ])('[P9] %s proves nothing', (_, commits, beside) => {
-  expect(provenDecision(commits, batch(beside), { setting: settingOfFour })).toBeNull();
+  expect(provenDecision(commits, batch(beside), { setting: fourReplicaSetting })).toBeNull();
 });

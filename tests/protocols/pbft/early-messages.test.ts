@@ -1,10 +1,16 @@
 /** P9: early messages are kept. Others may have a stable checkpoint or a NEW-VIEW a moment before this replica. */
 import { describe, expect, test } from 'vitest';
 import { r } from '../fixtures/ids.ts';
-import { appliedIndices, PbftTestBench, notesOf, sentMessages, sentOf } from './test-bench.ts';
+import {
+  appliedIndices,
+  PbftTestBench,
+  noteEffectsOf,
+  sentMessages,
+  sentOfType,
+} from './test-bench.ts';
 import { batch, messageWith, checkpoint, newView, viewChange } from './statements.ts';
 import { PbftTestCluster } from './test-cluster.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 import { nonEmpty } from '../../setup/present.ts';
 
 /** Its window is 1 to 4. Two slots are executed, and the checkpoints of the others have not arrived yet. */
@@ -23,8 +29,10 @@ describe('a proposal', () => {
   test('[P5] beyond H is kept, and prepared as soon as the window reaches it', () => {
     const bench = behind();
     const early = bench.prePrepare(0, 5, batch(5));
-    expect([...sentMessages(early), ...notesOf(early)]).toEqual([]);
-    expect(sentOf(makeStable(bench), 'PREPARE')).toMatchObject([{ statement: { body: { n: 5 } } }]);
+    expect([...sentMessages(early), ...noteEffectsOf(early)]).toEqual([]);
+    expect(sentOfType(makeStable(bench), 'PREPARE')).toMatchObject([
+      { statement: { body: { n: 5 } } },
+    ]);
     expect(bench.state.early.size).toBe(0);
   });
 
@@ -45,7 +53,7 @@ describe('a proposal', () => {
       2,
       [0, 1, 2].map((i) => viewChange(r(i), 2)),
     );
-    const said = sentOf(bench.receive(messageWith(begun)), 'PREPARE');
+    const said = sentOfType(bench.receive(messageWith(begun)), 'PREPARE');
     expect(said).toMatchObject([{ statement: { body: { view: 2, n: 1 } } }]);
   });
 

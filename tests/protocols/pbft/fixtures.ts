@@ -5,7 +5,7 @@ import { PbftTestBench, type PbftBenchOptions } from './test-bench.ts';
 import { batch, messageWith, checkpoint, newView, viewChange } from './statements.ts';
 
 /** K = 2 and L = 4. */
-export const narrowWindow = { options: { checkpointEvery: 2 } } as const;
+export const narrowWindowOptions = { options: { checkpointEvery: 2 } } as const;
 
 /** The digest of a state that nobody has. */
 export const unknownDigest = 'f'.repeat(64);
@@ -16,7 +16,7 @@ export const checkpointProof = (n: number) =>
 
 /** It has executed the slots up to `last`, and checkpoint 2 is stable. */
 export function benchStableAtTwo(last = 2, setup: PbftBenchOptions = {}): PbftTestBench {
-  const bench = new PbftTestBench({ ...narrowWindow, ...setup });
+  const bench = new PbftTestBench({ ...narrowWindowOptions, ...setup });
   for (let n = 1; n <= last; n++) bench.decide(n, batch(n));
   const digest = bench.state.snapshots.get(2)?.digest ?? '';
   for (const i of [0, 2]) bench.receive(messageWith(checkpoint(r(i), 2, digest)));
@@ -50,7 +50,7 @@ export function benchInView(
 }
 
 /** It has stopped signing. */
-export function stoppedBench(bench = new PbftTestBench(narrowWindow)): PbftTestBench {
+export function stoppedBench(bench = new PbftTestBench(narrowWindowOptions)): PbftTestBench {
   for (const n of [1, 2]) bench.decide(n, batch(n));
   bench.receive({ type: 'STABLE', checkpoints: checkpointProof(2) });
   return bench;

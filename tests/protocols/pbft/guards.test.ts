@@ -14,15 +14,15 @@ import {
   replyLines,
   sendLines,
   timerLines,
-  writtenBefore,
+  keysWrittenBefore,
 } from '../fixtures/format-effects.ts';
 import { c, put, r, roster } from '../fixtures/ids.ts';
-import { appliedIndices, PbftTestBench, sentOf } from './test-bench.ts';
+import { appliedIndices, PbftTestBench, sentOfType } from './test-bench.ts';
 import {
   newViewMessage,
   benchInView,
   benchInViewChange,
-  narrowWindow,
+  narrowWindowOptions,
   unknownDigest,
   checkpointProof,
   benchStableAtTwo,
@@ -51,12 +51,12 @@ const decided = (n: number, view = 0): PbftMessage => ({
   commits: [0, 2, 3].map((i) => commit(r(i), view, n, batch(n))),
 });
 const proposed = (effects: ReturnType<PbftTestBench['step']>): number[][] =>
-  sentOf(effects, 'PRE-PREPARE').map((message) => message.batch.map(({ seq }) => seq));
+  sentOfType(effects, 'PRE-PREPARE').map((message) => message.batch.map(({ seq }) => seq));
 
 describe('the primary', () => {
   test('[P4] [K2] stores pre-prepare and batch before it sends them, and neither prepares nor waits', () => {
     const effects = new PbftTestBench({ self: r(0) }).request(1);
-    expect(writtenBefore('PRE-PREPARE', effects)).toEqual(['batch/1', 'pre/1']);
+    expect(keysWrittenBefore('PRE-PREPARE', effects)).toEqual(['batch/1', 'pre/1']);
     expect(noteLines(effects)).toEqual(['proposed batch=put x=1 content=commands n=1 view=0']);
     expect([sendLines(effects), timerLines('request', effects)]).toEqual([
       [toAll('PRE-PREPARE')],
@@ -93,12 +93,12 @@ describe('the primary', () => {
 describe('a backup', () => {
   test('[K2] stores pre-prepare and batch before its PREPARE, and the certificate before its COMMIT', () => {
     const bench = new PbftTestBench();
-    expect(writtenBefore('PREPARE', bench.prePrepare(0, 1, batch(1)))).toEqual([
+    expect(keysWrittenBefore('PREPARE', bench.prePrepare(0, 1, batch(1)))).toEqual([
       'batch/1',
       'pre/1',
     ]);
     const effects = bench.prepare([2], 0, 1, batch(1));
-    expect(writtenBefore('COMMIT', effects)).toEqual(['prepared/1']);
+    expect(keysWrittenBefore('COMMIT', effects)).toEqual(['prepared/1']);
     expect(noteLines(effects)).toEqual(['prepared agreeing=3 n=1 view=0']);
     expect(bench.prepare([3], 0, 1, batch(1))).toEqual([]);
   });
@@ -215,7 +215,10 @@ describe('[P18] a missing batch', () => {
   ])('that comes with %s is stored, prepared and waited for, once', (_what, message) => {
     const bench = lacking();
     const effects = bench.receive(message);
-    expect([writtenBefore('PREPARE', effects), bench.state.awaited?.seq]).toEqual([['batch/1'], 1]);
+    expect([keysWrittenBefore('PREPARE', effects), bench.state.awaited?.seq]).toEqual([
+      ['batch/1'],
+      1,
+    ]);
     expect(bench.receive(message)).toEqual([]);
   });
 
@@ -232,7 +235,7 @@ describe('[P18] a missing batch', () => {
     const bench = lacking();
     bench.prepare([0, 3], 2, 1, batch(1));
     bench.commit([0, 2, 3], 2, 1, batch(1));
-    const asked = [1, 2].flatMap(() => sentOf(bench.timeout('status'), 'FETCH-BATCH'));
+    const asked = [1, 2].flatMap(() => sentOfType(bench.timeout('status'), 'FETCH-BATCH'));
     expect(asked).toEqual([{ type: 'FETCH-BATCH', n: 1, digest: digestOf(batch(1)) }]);
     expect(appliedIndices(bench.receive(giving(1)))).toEqual([1]);
   });
@@ -248,7 +251,7 @@ describe('[P18] a missing batch', () => {
     const bench = new PbftTestBench();
     bench.prePrepare(0, 1, batch(1));
     const asked = (n: number, seq: number) =>
-      sentOf(bench.receive({ type: 'FETCH-BATCH', n, digest: digestOf(batch(seq)) }), 'BATCH');
+      sentOfType(bench.receive({ type: 'FETCH-BATCH', n, digest: digestOf(batch(seq)) }), 'BATCH');
     expect([asked(2, 1), asked(1, 2), asked(1, 1)]).toEqual([[], [], [giving(1)]]);
   });
 
@@ -293,7 +296,7 @@ describe('[P9] a decision with its proof', () => {
   });
 
   test('executes nothing more once a checkpoint shows that the replica has another state', () => {
-    const bench = new PbftTestBench(narrowWindow);
+    const bench = new PbftTestBench(narrowWindowOptions);
     bench.receive({ type: 'STABLE', checkpoints: checkpointProof(2) });
     expect(appliedIndices([3, 2, 1].flatMap((n) => bench.receive(decided(n))))).toEqual([1, 2]);
   });
@@ -334,7 +337,7 @@ describe('a view change', () => {
     const bench = benchStableAtTwo(3);
     bench.request(9);
     const effects = bench.timeout('request');
-    expect(writtenBefore('VIEW-CHANGE', effects)).toEqual(['view', 'viewChange']);
+    expect(keysWrittenBefore('VIEW-CHANGE', effects)).toEqual(['view', 'viewChange']);
     expect(noteLines(effects)).toEqual([
       'viewChangeStarted late=0 primary=1 reason=request-late view=1',
     ]);
@@ -430,7 +433,7 @@ describe('a NEW-VIEW', () => {
     const bench = benchInViewChange();
     bench.receive(messageWith(viewChange(r(2), 1, shown)));
     const effects = bench.receive(messageWith(viewChange(r(3), 1)));
-    expect(writtenBefore('NEW-VIEW', effects)).toEqual(['newViewSaid']);
+    expect(keysWrittenBefore('NEW-VIEW', effects)).toEqual(['newViewSaid']);
     expect(noteLines(effects)).toEqual([
       'newViewSaid slots=2 view=1',
       'viewEntered leads=true primary=1 view=1',
@@ -455,9 +458,9 @@ describe('a NEW-VIEW', () => {
     bench.prePrepare(0, 2, batch(2));
     bench.request(5);
     const effects = bench.receive(newViewMessage(2, shown));
-    expect(writtenBefore('PREPARE', effects)).toEqual(['newView', 'pre/1', 'pre/2', 'view']);
+    expect(keysWrittenBefore('PREPARE', effects)).toEqual(['newView', 'pre/1', 'pre/2', 'view']);
     expect(noteLines(effects)).toEqual(['viewEntered leads=false primary=2 view=2']);
-    expect(sentOf(effects, 'REQUEST')).toEqual([{ type: 'REQUEST', requests: batch(5) }]);
+    expect(sentOfType(effects, 'REQUEST')).toEqual([{ type: 'REQUEST', requests: batch(5) }]);
     expect(timerLines('request', effects)).toEqual(['cancelled', '300 to 600']);
   });
 
@@ -530,7 +533,7 @@ describe('a read', () => {
 
   test('gets no answer from a replica that has stopped', () => {
     expect(
-      stoppedBench(new PbftTestBench({ ...narrowWindow, ...setup })).step({
+      stoppedBench(new PbftTestBench({ ...narrowWindowOptions, ...setup })).step({
         type: 'request',
         requests: [query(1)],
       }),

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { ClientReply } from '#protocols/shared/contract/client.ts';
 import { put } from '../fixtures/ids.ts';
 import type { PbftEffect } from '#protocols/pbft/state.ts';
-import { appliedIndices, PbftTestBench, sentOf } from './test-bench.ts';
+import { appliedIndices, PbftTestBench, sentOfType } from './test-bench.ts';
 import { signedRequest } from './statements.ts';
 
 const [heads, tails] = ['heads', 'tails'].map((side) => [signedRequest(1, put('coin', side))]);
@@ -34,7 +34,7 @@ test('[PB19] [P14] a replica stops waiting for the other command, so such a clie
   bench.step({ type: 'request', requests: heads });
   bench.decide(1, tails);
   expect(bench.state.requests.size).toBe(0);
-  expect(sentOf(bench.timeout('request'), 'VIEW-CHANGE')).toEqual([]);
+  expect(sentOfType(bench.timeout('request'), 'VIEW-CHANGE')).toEqual([]);
 });
 
 test('[PB19] with tentative execution on, both get the same tentative answer', () => {

@@ -6,7 +6,7 @@ import { countByKind, sumCounts, type MessageCounts } from '../fixtures/message-
 import { settingOf } from '#protocols/pbft/setting.ts';
 import { roster } from '../fixtures/ids.ts';
 import { PbftTestCluster } from './test-cluster.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 import { nonEmpty } from '../../setup/present.ts';
 
 const sizes = bySuiteSize({ quick: [4, 7], full: [4, 7, 10, 13] });

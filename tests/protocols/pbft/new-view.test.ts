@@ -8,7 +8,13 @@ import {
   reasonToRefuseNewView,
 } from '#protocols/pbft/rules.ts';
 import { r } from '../fixtures/ids.ts';
-import { appliedIndices, PbftTestBench, notesOf, reasonsOf, sentOf } from './test-bench.ts';
+import {
+  appliedIndices,
+  PbftTestBench,
+  noteEffectsOf,
+  noteReasonsOf,
+  sentOfType,
+} from './test-bench.ts';
 import {
   batch,
   messageWith,
@@ -20,9 +26,9 @@ import {
 } from './statements.ts';
 import {
   emptyViewChanges,
-  stableProof,
-  receiveAll,
-  settingOfFour,
+  stableCheckpointProof,
+  receiveViewChanges,
+  fourReplicaSetting,
 } from './view-change-fixtures.ts';
 import { present } from '../../setup/present.ts';
 
@@ -45,7 +51,7 @@ describe('[P17] the new primary', () => {
       viewChange(r(1), 1, {
         prepared: [certificate(0, 16, batch(1)), certificate(0, 17, batch(2))],
       }),
-      viewChange(r(2), 1, { stable: 16, checkpoints: stableProof(16) }),
+      viewChange(r(2), 1, { stable: 16, checkpoints: stableCheckpointProof(16) }),
       viewChange(r(3), 1),
     ];
     const { minStable, slots } = newViewPrePrepares(list);
@@ -57,9 +63,9 @@ describe('[P17] the new primary', () => {
     const bench = new PbftTestBench();
     bench.step({ type: 'request', requests: batch(1) });
     bench.timeout('request');
-    const effects = receiveAll(bench, emptyViewChanges(1, [2, 2, 2]));
-    expect(sentOf(effects, 'NEW-VIEW')).toEqual([]);
-    const [said] = sentOf(receiveAll(bench, emptyViewChanges(1, [3])), 'NEW-VIEW');
+    const effects = receiveViewChanges(bench, emptyViewChanges(1, [2, 2, 2]));
+    expect(sentOfType(effects, 'NEW-VIEW')).toEqual([]);
+    const [said] = sentOfType(receiveViewChanges(bench, emptyViewChanges(1, [3])), 'NEW-VIEW');
     expect(said?.statement.body.viewChanges.map(({ signer }) => signer)).toEqual([
       r(1),
       r(2),
@@ -72,11 +78,11 @@ describe('[P17] the new primary', () => {
     const bench = new PbftTestBench();
     bench.step({ type: 'request', requests: batch(1) });
     bench.timeout('request');
-    const [said] = sentOf(receiveAll(bench, emptyViewChanges(1, [2, 3])), 'NEW-VIEW');
+    const [said] = sentOfType(receiveViewChanges(bench, emptyViewChanges(1, [2, 3])), 'NEW-VIEW');
     const late = bench.receive(messageWith(viewChange(r(0), 1)), r(0));
     const sends = late.filter(({ type }) => type === 'send');
     expect(sends).toMatchObject([{ to: [r(0)], message: { type: 'NEW-VIEW' } }]);
-    expect(sentOf(late, 'NEW-VIEW')[0]?.statement.body.viewChanges).toEqual(
+    expect(sentOfType(late, 'NEW-VIEW')[0]?.statement.body.viewChanges).toEqual(
       present(said).statement.body.viewChanges,
     );
   });
@@ -85,12 +91,12 @@ describe('[P17] the new primary', () => {
     const bench = new PbftTestBench();
     bench.step({ type: 'request', requests: [signedRequest(1), signedRequest(9)] });
     bench.timeout('request');
-    const effects = receiveAll(bench, [
+    const effects = receiveViewChanges(bench, [
       viewChange(r(2), 1, { prepared: [certificate(0, 2, batch(9))] }),
       viewChange(r(3), 1),
     ]);
     bench.receive({ type: 'BATCH', n: 2, batch: batch(9) });
-    const proposed = sentOf(effects, 'PRE-PREPARE');
+    const proposed = sentOfType(effects, 'PRE-PREPARE');
     expect(proposed.map(({ statement }) => statement.body.n)).toEqual([3]);
   });
 });
@@ -104,10 +110,10 @@ describe('[P18] [PS11] a new view', () => {
   const good = newView(1, list);
   const { prePrepares } = good.body;
   const reason = (rest: Parameters<typeof newView>[2], by = r(1), of = list) =>
-    reasonToRefuseNewView(newView(1, of, rest, by), settingOfFour);
+    reasonToRefuseNewView(newView(1, of, rest, by), fourReplicaSetting);
 
   test('whose O follows from V is valid', () => {
-    expect(isValidNewView(good, settingOfFour)).toBe(true);
+    expect(isValidNewView(good, fourReplicaSetting)).toBe(true);
     expect(prePrepares.map(({ body }) => body.digest === nullDigest)).toEqual([false, true, false]);
   });
 
@@ -176,14 +182,14 @@ describe('[P18] [PS11] a new view', () => {
   test('is not entered if it is refused', () => {
     const bench = new PbftTestBench({ self: r(3) });
     const bad = newView(1, list, { prePrepares: [] });
-    expect(reasonsOf(bench.receive(messageWith(bad)))).toEqual(['wrong-pre-prepares']);
+    expect(noteReasonsOf(bench.receive(messageWith(bad)))).toEqual(['wrong-pre-prepares']);
     expect(bench.state.view).toBe(0);
   });
 
   test('is entered even by a replica that did not ask for it, however far ahead: a quorum proves it', () => {
     const bench = new PbftTestBench({ self: r(3) });
     const effects = bench.receive(messageWith(newView(9, emptyViewChanges(9, [0, 1, 2]))), r(2));
-    expect(notesOf(effects)).toMatchObject([{ note: 'viewEntered', view: 9, primary: r(1) }]);
+    expect(noteEffectsOf(effects)).toMatchObject([{ note: 'viewEntered', view: 9, primary: r(1) }]);
   });
 
   test('prepares and commits its slots again, fetches missing batches by digest, and executes nothing twice', () => {
@@ -192,16 +198,18 @@ describe('[P18] [PS11] a new view', () => {
     bench.prepare([1, 2], 0, 1, batch(1));
     expect(appliedIndices(bench.commit([0, 1], 0, 1, batch(1)))).toEqual([1]);
     const effects = bench.receive(messageWith(good));
-    expect(sentOf(effects, 'PREPARE').map(({ statement }) => statement.body.n)).toEqual([1, 2]);
-    expect(sentOf(effects, 'FETCH-BATCH')).toMatchObject([{ n: 3, digest: digestOf(batch(3)) }]);
+    expect(sentOfType(effects, 'PREPARE').map(({ statement }) => statement.body.n)).toEqual([1, 2]);
+    expect(sentOfType(effects, 'FETCH-BATCH')).toMatchObject([
+      { n: 3, digest: digestOf(batch(3)) },
+    ]);
     expect(bench.receive({ type: 'BATCH', n: 3, batch: batch(4) })).toEqual([]);
     const fetched = bench.receive({ type: 'BATCH', n: 3, batch: batch(3) });
-    expect(sentOf(fetched, 'PREPARE').map(({ statement }) => statement.body.n)).toEqual([3]);
+    expect(sentOfType(fetched, 'PREPARE').map(({ statement }) => statement.body.n)).toEqual([3]);
     const rest = [1, 2, 3].flatMap((n) => {
       const of = n === 2 ? [] : batch(n);
       return [...bench.prepare([0, 2], 1, n, of), ...bench.commit([0, 1], 1, n, of)];
     });
-    expect(sentOf(rest, 'COMMIT')).toHaveLength(3);
+    expect(sentOfType(rest, 'COMMIT')).toHaveLength(3);
     expect(appliedIndices(rest)).toEqual([2]);
     expect(bench.state.executed).toBe(3);
   });
@@ -229,7 +237,7 @@ describe('[P18] [PS11] a new view', () => {
     // V need not contain its own view change.
     bench.receive(messageWith(newView(1, emptyViewChanges(1, [0, 1, 2]))));
     bench.step({ type: 'request', requests: batch(5) });
-    const [said] = sentOf(bench.timeout('request'), 'VIEW-CHANGE');
+    const [said] = sentOfType(bench.timeout('request'), 'VIEW-CHANGE');
     expect(said?.statement.body.prepared).toMatchObject([
       { prePrepare: { body: { n: 2, view: 0 } } },
     ]);
@@ -242,7 +250,7 @@ describe('[P18] [PS11] a new view', () => {
     bench.commit([0, 1], 0, 1, batch(1));
     const other = viewChange(r(2), 1, { prepared: [certificate(0, 1, batch(2))] });
     const effects = bench.receive(messageWith(newView(1, [other, ...emptyViewChanges(1, [0, 1])])));
-    expect(notesOf(effects).at(-1)?.note).toBe('assumptionBroken');
+    expect(noteEffectsOf(effects).at(-1)?.note).toBe('assumptionBroken');
     expect(bench.receive(messageWith(viewChange(r(2), 5)))).toEqual([]);
   });
 });
@@ -251,7 +259,7 @@ describe('[P17] at or below the checkpoint of a new view', () => {
   const began = (view: number) =>
     newView(view, [
       viewChange(r(1), view),
-      viewChange(r(2), view, { stable: 16, checkpoints: stableProof(16) }),
+      viewChange(r(2), view, { stable: 16, checkpoints: stableCheckpointProof(16) }),
       viewChange(r(3), view),
     ]);
 
@@ -259,10 +267,10 @@ describe('[P17] at or below the checkpoint of a new view', () => {
     const bench = new PbftTestBench();
     bench.receive(messageWith(began(2)));
     expect(bench.state).toMatchObject({ view: 2, active: true, stable: { n: 0 }, minStable: 16 });
-    expect(reasonsOf(bench.prePrepare(2, 16, batch(1)))).toEqual(['outside-window']);
+    expect(noteReasonsOf(bench.prePrepare(2, 16, batch(1)))).toEqual(['outside-window']);
     const again = new PbftTestBench({ disk: bench.disk });
-    expect(reasonsOf(again.prePrepare(2, 1, batch(1)))).toEqual(['outside-window']);
-    expect(sentOf(again.prePrepare(2, 17, batch(1)), 'PREPARE')).toHaveLength(1);
+    expect(noteReasonsOf(again.prePrepare(2, 1, batch(1)))).toEqual(['outside-window']);
+    expect(sentOfType(again.prePrepare(2, 17, batch(1)), 'PREPARE')).toHaveLength(1);
   });
 
   test('its primary proposes nothing, even after a restart', () => {
@@ -271,7 +279,7 @@ describe('[P17] at or below the checkpoint of a new view', () => {
     for (const bench of [first, new PbftTestBench({ disk: first.disk })]) {
       const effects = bench.step({ type: 'request', requests: batch(1) });
       expect(bench.state.queue.size).toBe(1);
-      expect(sentOf(effects, 'PRE-PREPARE')).toEqual([]);
+      expect(sentOfType(effects, 'PRE-PREPARE')).toEqual([]);
     }
   });
 });

@@ -19,7 +19,7 @@ import {
   stableCheckpoints,
   viewChange,
 } from './forensic-statements.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 
 const nodes = 4;
 const honest = 3;

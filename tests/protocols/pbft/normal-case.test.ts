@@ -5,10 +5,10 @@ import { r } from '../fixtures/ids.ts';
 import {
   appliedIndices,
   PbftTestBench,
-  notesOf,
-  reasonsOf,
+  noteEffectsOf,
+  noteReasonsOf,
   sentMessages,
-  sentOf,
+  sentOfType,
 } from './test-bench.ts';
 import {
   batch,
@@ -41,7 +41,7 @@ describe('a pre-prepare', () => {
     const bench = new PbftTestBench();
     const statement = prePrepare(0, 1, batch(1));
     const effects = bench.receive({ type: 'PRE-PREPARE', statement, batch: batch(2) });
-    expect(reasonsOf(effects)).toEqual(['wrong-digest']);
+    expect(noteReasonsOf(effects)).toEqual(['wrong-digest']);
     expect(sentMessages(effects)).toEqual([]);
   });
 
@@ -49,7 +49,7 @@ describe('a pre-prepare', () => {
     const bench = new PbftTestBench();
     const statement = prePrepare(0, 1, batch(1), r(2));
     const message = { type: 'PRE-PREPARE', statement, batch: batch(1) } as const;
-    expect(reasonsOf(bench.receive(message, r(0)))).toEqual(['not-primary']);
+    expect(noteReasonsOf(bench.receive(message, r(0)))).toEqual(['not-primary']);
     const passedOn = { ...message, statement: prePrepare(0, 1, batch(1)) };
     expect(types(sentMessages(bench.receive(passedOn, r(2))))).toEqual(['PREPARE']);
   });
@@ -57,7 +57,7 @@ describe('a pre-prepare', () => {
   test('[PS4] [P5] is refused if it is a second one for the slot with another digest; a repeated one changes nothing', () => {
     const bench = new PbftTestBench();
     bench.prePrepare(0, 1, batch(1));
-    expect(reasonsOf(bench.prePrepare(0, 1, batch(2)))).toEqual(['second-digest']);
+    expect(noteReasonsOf(bench.prePrepare(0, 1, batch(2)))).toEqual(['second-digest']);
     expect(sentMessages(bench.prePrepare(0, 1, batch(1)))).toEqual([]);
     expect(bench.state.slots.get(1)?.batches.size).toBe(1);
   });
@@ -68,8 +68,8 @@ describe('a pre-prepare', () => {
     const digest = bench.state.snapshots.get(1)?.digest ?? '';
     for (const i of [2, 3]) bench.receive(messageWith(checkpoint(r(i), 1, digest)));
     expect(bench.state.stable.n).toBe(1);
-    expect(reasonsOf(bench.prePrepare(0, 1, batch(1)))).toEqual(['outside-window']);
-    expect(reasonsOf(bench.prePrepare(0, 36, batch(2)))).toEqual(['outside-window']);
+    expect(noteReasonsOf(bench.prePrepare(0, 1, batch(1)))).toEqual(['outside-window']);
+    expect(noteReasonsOf(bench.prePrepare(0, 36, batch(2)))).toEqual(['outside-window']);
     expect(types(sentMessages(bench.prePrepare(0, 3, batch(2))))).toEqual(['PREPARE']);
   });
 
@@ -84,7 +84,7 @@ describe('a pre-prepare', () => {
       ),
       r(1),
     );
-    expect(reasonsOf(bench.prePrepare(0, 1, batch(1)))).toEqual(['other-view']);
+    expect(noteReasonsOf(bench.prePrepare(0, 1, batch(1)))).toEqual(['other-view']);
   });
 });
 
@@ -103,7 +103,7 @@ describe('prepared', () => {
     const bench = new PbftTestBench();
     bench.prePrepare(0, 1, batch(1));
     const effects = bench.receive(messageWith(prepare(r(0), 0, 1, batch(1))));
-    expect(reasonsOf(effects)).toEqual(['of-primary']);
+    expect(noteReasonsOf(effects)).toEqual(['of-primary']);
     expect(bench.state.slots.get(1)?.prepared).toBeNull();
   });
 
@@ -111,7 +111,7 @@ describe('prepared', () => {
     const bench = new PbftTestBench({ n: 7 });
     bench.prePrepare(0, 1, batch(1));
     for (let i = 0; i < 5; i++) bench.prepare([2], 0, 1, batch(1));
-    expect(reasonsOf(bench.prepare([2], 0, 1, batch(2)))).toEqual(['second-digest']);
+    expect(noteReasonsOf(bench.prepare([2], 0, 1, batch(2)))).toEqual(['second-digest']);
     bench.prepare([3], 0, 1, batch(2));
     bench.prepare([4], 0, 1, batch(1));
     expect(bench.state.slots.get(1)?.prepared).toBeNull();
@@ -122,8 +122,8 @@ describe('prepared', () => {
   test('[K9] a vote of a stranger is ignored', () => {
     const bench = new PbftTestBench();
     bench.prePrepare(0, 1, batch(1));
-    expect(reasonsOf(bench.prepare([9], 0, 1, batch(1)))).toEqual(['stranger']);
-    expect(reasonsOf(bench.commit([9], 0, 1, batch(1)))).toEqual(['stranger']);
+    expect(noteReasonsOf(bench.prepare([9], 0, 1, batch(1)))).toEqual(['stranger']);
+    expect(noteReasonsOf(bench.commit([9], 0, 1, batch(1)))).toEqual(['stranger']);
   });
 });
 
@@ -181,7 +181,7 @@ describe('the primary', () => {
     const bench = new PbftTestBench({ self: r(0) });
     const requests = [signedRequest(1), signedRequest(2)];
     const effects = bench.step({ type: 'request', requests });
-    expect(sentOf(effects, 'PRE-PREPARE')).toMatchObject([
+    expect(sentOfType(effects, 'PRE-PREPARE')).toMatchObject([
       { statement: { body: { n: 1 } }, batch: [{ seq: 1 }, { seq: 2 }] },
     ]);
     expect(effects[0]?.type).toBe('persist');
@@ -278,7 +278,7 @@ test('[PS32] [K11] after invalid messages of a faulty replica, its valid ones st
 
 test('operations of Raft are refused with a note', () => {
   const operation = { type: 'transferLeadership', to: r(2) } as const;
-  expect(notesOf(new PbftTestBench().step({ type: 'operate', operation }))).toEqual([
+  expect(noteEffectsOf(new PbftTestBench().step({ type: 'operate', operation }))).toEqual([
     { note: 'operationRefused', operation: 'transferLeadership' },
   ]);
 });

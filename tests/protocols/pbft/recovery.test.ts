@@ -6,7 +6,7 @@ import { PbftTestBench } from './test-bench.ts';
 import {
   benchInView,
   benchInViewChange,
-  narrowWindow,
+  narrowWindowOptions,
   benchStableAtTwo,
   stoppedBench,
 } from './fixtures.ts';
@@ -16,7 +16,7 @@ const toAll = (type: string): string => `${type} to 0 1 2 3`;
 
 describe('[P22] after a crash a replica', () => {
   const again = ({ disk, state: { self } }: PbftTestBench): PbftTestBench =>
-    new PbftTestBench({ ...narrowWindow, self, disk });
+    new PbftTestBench({ ...narrowWindowOptions, self, disk });
   const asking = 'STATUS to 0 2 3';
 
   test('reports what it has, repeats its votes of the current view, and asks around', () => {
@@ -39,7 +39,7 @@ describe('[P22] after a crash a replica', () => {
   });
 
   test('repeats no vote of an earlier view and none for a missing batch, and keeps its certificates', () => {
-    const bench = new PbftTestBench(narrowWindow);
+    const bench = new PbftTestBench(narrowWindowOptions);
     bench.decide(2, batch(2));
     const restarted = again(benchInView(2, { prepared: [certificate(0, 1, batch(1))] }, bench));
     expect(sendLines(restarted.startEffects)).toEqual([asking]);
@@ -51,7 +51,7 @@ describe('[P22] after a crash a replica', () => {
   });
 
   test('repeats as primary its NEW-VIEW and the pre-prepares of that view only', () => {
-    const bench = benchInView(1, {}, new PbftTestBench(narrowWindow));
+    const bench = benchInView(1, {}, new PbftTestBench(narrowWindowOptions));
     for (const seq of [1, 2]) bench.request(seq);
     benchInView(5, {}, bench);
     expect(sendLines(again(bench).startEffects)).toEqual([
@@ -62,7 +62,9 @@ describe('[P22] after a crash a replica', () => {
   });
 
   test('is not active if it had left a later view than 0', () => {
-    const { state } = again(benchInViewChange(benchInView(2, {}, new PbftTestBench(narrowWindow))));
+    const { state } = again(
+      benchInViewChange(benchInView(2, {}, new PbftTestBench(narrowWindowOptions))),
+    );
     expect(state).toMatchObject({ view: 3, active: false, viewChange: { view: 3 } });
   });
 
@@ -90,7 +92,7 @@ describe('[P22] after a crash a replica', () => {
     ].map((key): [string, string, Json] => [`a damaged ${key}`, key, 'damaged']),
   ])('signs nothing if its disk has %s', (_what, key, value) => {
     const { startEffects, state } = new PbftTestBench({
-      ...narrowWindow,
+      ...narrowWindowOptions,
       disk: new Map(benchStableAtTwo().disk).set(key, value),
     });
     expect([sendLines(startEffects), state.stopped]).toEqual([

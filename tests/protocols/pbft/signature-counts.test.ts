@@ -1,8 +1,8 @@
 /** Signatures of a decision, as whole hosts make and check them. */
 import { expect, test } from 'vitest';
 import { Ed25519Cluster } from '../../bench/core/ed25519-cluster.ts';
-import { benchedPbft } from '../../bench/core/protocols.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { benchedPbft } from '../../bench/core/benched-protocols.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 
 const decisions = bySuiteSize({ quick: 16, full: 32 });
 

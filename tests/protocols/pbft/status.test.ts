@@ -3,11 +3,11 @@ import { describe, expect, test } from 'vitest';
 import type { Status } from '#protocols/pbft/messages.ts';
 import { sendLines, timerLines } from '../fixtures/format-effects.ts';
 import { put, r } from '../fixtures/ids.ts';
-import { PbftTestBench, sentOf } from './test-bench.ts';
+import { PbftTestBench, sentOfType } from './test-bench.ts';
 import {
   benchInView,
   benchInViewChange,
-  narrowWindow,
+  narrowWindowOptions,
   unknownDigest,
   checkpointProof,
   benchStableAtTwo,
@@ -129,7 +129,7 @@ describe('without progress a replica', () => {
     bench.receive(statusMessage({ view: 3 }), r(2));
     const effects = [...bench.timeout('status'), ...bench.timeout('status')];
     expect(sendLines(effects)[0]).toBe('STATUS to 3');
-    expect(sentOf(effects, 'STATUS')[0]?.reply).toBe(false);
+    expect(sentOfType(effects, 'STATUS')[0]?.reply).toBe(false);
   });
 });
 
@@ -176,7 +176,7 @@ describe('a STATUS', () => {
 
   test('names the slots that its sender has accepted and prepared, and gets a STATUS back only once', () => {
     const effects = busy().receive(statusMessage({ executed: 9, reply: false }));
-    expect(sentOf(effects, 'STATUS')).toEqual([
+    expect(sentOfType(effects, 'STATUS')).toEqual([
       statusMessage({ executed: 1, prePrepared: [2, 3], prepared: [2] }),
     ]);
   });
@@ -187,7 +187,7 @@ describe('a STATUS', () => {
       { prepared: [1, 2].map((n) => certificate(0, n, batch(n))) },
       busy(),
     );
-    const [own] = sentOf(bench.receive(statusMessage({ reply: false })), 'STATUS');
+    const [own] = sentOfType(bench.receive(statusMessage({ reply: false })), 'STATUS');
     expect(own).toMatchObject({ view: 2, prePrepared: [2], prepared: [] });
   });
 
@@ -252,7 +252,7 @@ describe('[K13] after a sleep a replica', () => {
       ['150'],
       [],
     ]);
-    expect(sentOf(effects, 'STATUS')[0]?.reply).toBe(false);
+    expect(sentOfType(effects, 'STATUS')[0]?.reply).toBe(false);
   });
 
   test('waits for the NEW-VIEW again', () => {
@@ -263,7 +263,7 @@ describe('[K13] after a sleep a replica', () => {
 });
 
 test('a replica that stopped signing cancels its timers, and no event brings a message or a timer', () => {
-  const bench = new PbftTestBench(narrowWindow);
+  const bench = new PbftTestBench(narrowWindowOptions);
   bench.request(9);
   for (const n of [1, 2]) bench.decide(n, batch(n));
   expect(

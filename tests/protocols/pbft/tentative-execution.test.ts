@@ -8,8 +8,8 @@ import { r } from '../fixtures/ids.ts';
 import {
   appliedIndices,
   PbftTestBench,
-  notesOf,
-  sentOf,
+  noteEffectsOf,
+  sentOfType,
   type PbftBenchOptions,
 } from './test-bench.ts';
 import {
@@ -71,7 +71,7 @@ describe('a slot is executed before it is committed', () => {
       '1 1 tentative in 0',
     ]);
     expect(on.state.requests.size).toBe(1);
-    expect(sentOf(on.timeout('request'), 'VIEW-CHANGE')).toHaveLength(1);
+    expect(sentOfType(on.timeout('request'), 'VIEW-CHANGE')).toHaveLength(1);
   });
 
   test('only one slot ahead: the next waits until this one is committed', () => {
@@ -116,12 +116,12 @@ describe('[PS34] a view change rolls it back', () => {
     const shown = [1, 2, 3, 4, 6].map((n) => certificate(0, n, batch(n)));
     const V = [0, 1, 2].map((i) => viewChange(r(i), 1, { prepared: shown }));
     const asked = V.slice(0, 2).flatMap((each) => on.receive(messageWith(each), each.signer));
-    expect(notesOf(asked)).toContainEqual({ note: 'rolledBack', n: 5, count: 1 });
+    expect(noteEffectsOf(asked)).toContainEqual({ note: 'rolledBack', n: 5, count: 1 });
     expect(asked).toContainEqual({ type: 'restore', index: 4 });
     expect(on.service.digest()).toBe(committed);
     expect(on.service.outcomeOf(signedRequest(5))).toBeNull();
     // This replica still shows its certificate (P15), but the new primary has a quorum without it.
-    const [said] = sentOf(asked, 'VIEW-CHANGE');
+    const [said] = sentOfType(asked, 'VIEW-CHANGE');
     expect(said?.statement.body.prepared.at(-1)?.prePrepare.body.n).toBe(5);
     on.receive(messageWith(newView(1, V)), r(1));
     expect(on.state.slots.get(5)?.prePrepare?.body.digest).toBe(nullDigest);

@@ -86,18 +86,18 @@ export function sentMessages(effects: readonly PbftEffect[]): PbftMessage[] {
   );
 }
 
-export function sentOf<T extends PbftMessage['type']>(effects: readonly PbftEffect[], type: T) {
+export function sentOfType<T extends PbftMessage['type']>(effects: readonly PbftEffect[], type: T) {
   return sentMessages(effects).filter(
     (m): m is Extract<PbftMessage, { type: T }> => m.type === type,
   );
 }
 
-export function notesOf(effects: readonly PbftEffect[]): PbftNote[] {
+export function noteEffectsOf(effects: readonly PbftEffect[]): PbftNote[] {
   return effects.flatMap((e) => (e.type === 'note' ? [e.note] : []));
 }
 
-export function reasonsOf(effects: readonly PbftEffect[]): string[] {
-  return notesOf(effects).flatMap((note) => ('reason' in note ? [note.reason] : []));
+export function noteReasonsOf(effects: readonly PbftEffect[]): string[] {
+  return noteEffectsOf(effects).flatMap((note) => ('reason' in note ? [note.reason] : []));
 }
 
 export function appliedIndices(effects: readonly PbftEffect[]): number[] {

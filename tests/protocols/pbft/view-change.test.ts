@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { ViewChange } from '#protocols/pbft/messages.ts';
 import { isValidViewChange, reasonToRefuseViewChange } from '#protocols/pbft/rules.ts';
 import { r } from '../fixtures/ids.ts';
-import { PbftTestBench, reasonsOf, sentMessages, sentOf } from './test-bench.ts';
+import { PbftTestBench, noteReasonsOf, sentMessages, sentOfType } from './test-bench.ts';
 import {
   batch,
   messageWith,
@@ -15,9 +15,9 @@ import {
 } from './statements.ts';
 import {
   emptyViewChanges,
-  stableProof,
-  receiveAll,
-  settingOfFour,
+  stableCheckpointProof,
+  receiveViewChanges,
+  fourReplicaSetting,
 } from './view-change-fixtures.ts';
 
 describe('leaving a view', () => {
@@ -27,7 +27,7 @@ describe('leaving a view', () => {
     bench.prePrepare(0, 1, batch(2));
     bench.prepare([2], 0, 1, batch(2));
     const effects = bench.timeout('request');
-    const [said] = sentOf(effects, 'VIEW-CHANGE');
+    const [said] = sentOfType(effects, 'VIEW-CHANGE');
     expect(said?.statement.body).toMatchObject({ view: 1, stable: 0, checkpoints: [] });
     expect(said?.statement.body.prepared).toMatchObject([{ prePrepare: { body: { n: 1 } } }]);
     expect(bench.disk.get('viewChange')).toEqual(said?.statement.body);
@@ -53,21 +53,21 @@ describe('leaving a view', () => {
     expect(sentMessages(bench.prePrepare(0, 2, batch(2)))).toEqual([]);
     bench.prepare([2, 3], 0, 1, batch(1));
     expect(bench.state.slots.get(1)?.prepared).toBeNull();
-    for (const each of stableProof(1, [0, 2, 3])) bench.receive(messageWith(each));
+    for (const each of stableCheckpointProof(1, [0, 2, 3])) bench.receive(messageWith(each));
     expect(bench.state.proven?.n).toBe(1);
   });
 
   test('[PS14] [P20] after f + 1 view changes to later views, it joins the lowest at once', () => {
     const bench = new PbftTestBench();
-    receiveAll(bench, [viewChange(r(2), 7)]);
-    const effects = receiveAll(bench, [viewChange(r(3), 4)]);
-    expect(sentOf(effects, 'VIEW-CHANGE')[0]?.statement.body.view).toBe(4);
-    expect(reasonsOf(effects)).toEqual(['others-move']);
+    receiveViewChanges(bench, [viewChange(r(2), 7)]);
+    const effects = receiveViewChanges(bench, [viewChange(r(3), 4)]);
+    expect(sentOfType(effects, 'VIEW-CHANGE')[0]?.statement.body.view).toBe(4);
+    expect(noteReasonsOf(effects)).toEqual(['others-move']);
   });
 
   test('[PS15] [P21] f of them move no replica, however often and however far', () => {
     const bench = new PbftTestBench();
-    for (const view of [1, 2, 9, 1_000_000]) receiveAll(bench, [viewChange(r(3), view)]);
+    for (const view of [1, 2, 9, 1_000_000]) receiveViewChanges(bench, [viewChange(r(3), view)]);
     expect(bench.state.view).toBe(0);
     expect(bench.state.viewChanges.size).toBe(1);
   });
@@ -75,7 +75,7 @@ describe('leaving a view', () => {
   test('[PS16] [P19] with a quorum of view changes the timer runs, and doubles with every f + 1 silent primaries', () => {
     const bench = new PbftTestBench();
     const ticks = (view: number) => {
-      const effects = receiveAll(bench, emptyViewChanges(view, [0, 2, 3]));
+      const effects = receiveViewChanges(bench, emptyViewChanges(view, [0, 2, 3]));
       const timer = effects.find((e) => e.type === 'setTimer' && e.timer === 'new view');
       return timer?.type === 'setTimer' ? [timer.ticksMin, timer.ticksMax] : [];
     };
@@ -96,21 +96,23 @@ describe('leaving a view', () => {
     const bench = new PbftTestBench();
     bench.step({ type: 'request', requests: batch(1) });
     bench.timeout('request');
-    receiveAll(bench, [viewChange(r(2), 1)]);
+    receiveViewChanges(bench, [viewChange(r(2), 1)]);
     expect(bench.state.awaitsNewView).toBe(false);
-    receiveAll(bench, [viewChange(r(3), 2)]);
+    receiveViewChanges(bench, [viewChange(r(3), 2)]);
     expect(bench.state.awaitsNewView).toBe(true);
   });
 });
 
 describe('[P16] [PS12] a view change', () => {
   const one = (rest: Partial<ViewChange>, by = r(3)) =>
-    reasonToRefuseViewChange(viewChange(by, 2, rest), settingOfFour);
+    reasonToRefuseViewChange(viewChange(by, 2, rest), fourReplicaSetting);
   const good = certificate(1, 18, batch(1));
 
   test('with proofs is valid', () => {
-    expect(one({ stable: 16, checkpoints: stableProof(16), prepared: [good] })).toBeNull();
-    expect(isValidViewChange(viewChange(r(3), 1), settingOfFour)).toBe(true);
+    expect(
+      one({ stable: 16, checkpoints: stableCheckpointProof(16), prepared: [good] }),
+    ).toBeNull();
+    expect(isValidViewChange(viewChange(r(3), 1), fourReplicaSetting)).toBe(true);
   });
 
   test('of a stranger is not', () => {
@@ -120,13 +122,15 @@ describe('[P16] [PS12] a view change', () => {
   test('[PS28] with a checkpoint that 2f signed, or one twice, or two different, is not', () => {
     const refused = 'unproven-checkpoint';
     expect(one({ stable: 16 })).toBe(refused);
-    expect(one({ stable: 16, checkpoints: stableProof(16, [0, 1]) })).toBe(refused);
-    expect(one({ stable: 16, checkpoints: stableProof(16, [0, 1, 1]) })).toBe(refused);
-    expect(one({ stable: 16, checkpoints: stableProof(16, [0, 1, 9]) })).toBe(refused);
-    expect(one({ stable: 32, checkpoints: stableProof(16) })).toBe(refused);
-    expect(one({ stable: 0, checkpoints: stableProof(16) })).toBe(refused);
+    expect(one({ stable: 16, checkpoints: stableCheckpointProof(16, [0, 1]) })).toBe(refused);
+    expect(one({ stable: 16, checkpoints: stableCheckpointProof(16, [0, 1, 1]) })).toBe(refused);
+    expect(one({ stable: 16, checkpoints: stableCheckpointProof(16, [0, 1, 9]) })).toBe(refused);
+    expect(one({ stable: 32, checkpoints: stableCheckpointProof(16) })).toBe(refused);
+    expect(one({ stable: 0, checkpoints: stableCheckpointProof(16) })).toBe(refused);
     const other = checkpoint(r(2), 16, 'f'.repeat(64));
-    expect(one({ stable: 16, checkpoints: [...stableProof(16, [0, 1]), other] })).toBe(refused);
+    expect(one({ stable: 16, checkpoints: [...stableCheckpointProof(16, [0, 1]), other] })).toBe(
+      refused,
+    );
   });
 
   test.each<[string, ReturnType<typeof certificate>]>([
@@ -142,7 +146,7 @@ describe('[P16] [PS12] a view change', () => {
     ],
     ['a certificate of the new view itself', certificate(2, 18, batch(1))],
   ])('with %s is not', (_, prepared) => {
-    expect(one({ stable: 16, checkpoints: stableProof(16), prepared: [prepared] })).toBe(
+    expect(one({ stable: 16, checkpoints: stableCheckpointProof(16), prepared: [prepared] })).toBe(
       'unproven-prepared',
     );
   });
@@ -151,7 +155,7 @@ describe('[P16] [PS12] a view change', () => {
     const at = (...slots: number[]) =>
       one({
         stable: 16,
-        checkpoints: stableProof(16),
+        checkpoints: stableCheckpointProof(16),
         prepared: slots.map((n) => certificate(1, n, batch(1))),
       });
     expect(at(17, 20, 48)).toBeNull();
@@ -161,8 +165,8 @@ describe('[P16] [PS12] a view change', () => {
   test('does not count if it is refused', () => {
     const bench = new PbftTestBench();
     const bad = viewChange(r(2), 1, { prepared: [certificate(0, 1, batch(1), [r(2), r(2)])] });
-    const effects = receiveAll(bench, [bad, viewChange(r(3), 1)]);
-    expect(reasonsOf(effects)).toEqual(['unproven-prepared']);
+    const effects = receiveViewChanges(bench, [bad, viewChange(r(3), 1)]);
+    expect(noteReasonsOf(effects)).toEqual(['unproven-prepared']);
     expect(bench.state.view).toBe(0);
   });
 });

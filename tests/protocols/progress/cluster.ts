@@ -10,7 +10,7 @@ import type { ProtocolName } from '#protocols/registry.ts';
 import type { ClientCall } from '#runtime/simulator/clients.ts';
 import type { PacketInTransit } from '#runtime/simulator/packets.ts';
 import { Simulation, type SimulationOptions } from '#runtime/simulator/simulation.ts';
-import { injectInto, assertNoViolation } from '../fixtures/simulation-driver.ts';
+import { injectStep, assertNoViolation } from '../fixtures/simulation-driver.ts';
 import { harnessOf, logProtocols } from '../fixtures/harnesses.ts';
 import { put } from '../fixtures/ids.ts';
 
@@ -21,7 +21,7 @@ export const crashFaultProtocols = logProtocols.filter(
   (name) => !harnessOf(name).protocol.signed && name !== ('small' as string),
 );
 
-export type Liar = (liar: LiarContext<unknown, unknown, unknown>) => Lie<unknown, unknown>;
+export type LieFactory = (liar: LiarContext<unknown, unknown, unknown>) => Lie<unknown, unknown>;
 
 type Watching = Pick<SimulationOptions, 'checkers' | 'trace'>;
 
@@ -34,7 +34,7 @@ export class ProgressCluster {
   readonly roundTrip: Ticks;
   /** Sees the messages that reach one replica from another. */
   onEnvelope: ((transit: PacketInTransit, messages: readonly unknown[]) => void) | undefined;
-  private liar: Liar | undefined;
+  private liar: LieFactory | undefined;
 
   /** Starts the room, and lets it elect a leader. */
   constructor(
@@ -56,7 +56,7 @@ export class ProgressCluster {
       title: 'The lie of a test',
       forecast: () => '',
       convictedBy: [],
-      begin: (_, liar) => (this.liar as Liar)(liar),
+      begin: (_, liar) => (this.liar as LieFactory)(liar),
     };
     const harness = { ...honest, behaviours: [...honest.behaviours, custom] };
     const arrived = (transit: PacketInTransit): void => {
@@ -108,7 +108,7 @@ export class ProgressCluster {
   }
 
   act(action: ScriptAction): void {
-    injectInto(this.simulation, action);
+    injectStep(this.simulation, action);
   }
 
   crash(machine: number): void {
@@ -116,7 +116,7 @@ export class ProgressCluster {
   }
 
   /** Makes a seat tell a lie of the menu, or one of the test. */
-  turn(machine: number, lie: string | Liar): void {
+  turn(machine: number, lie: string | LieFactory): void {
     if (typeof lie !== 'string') this.liar = lie;
     const what = typeof lie === 'string' ? lie : 'X1';
     this.act({ type: 'turn', machine, behaviour: { what, to: null, with: [], when: null } });

@@ -6,7 +6,7 @@ import { seatsEnough } from '#protocols/registry.ts';
 import type { ClientCall } from '#runtime/simulator/clients.ts';
 import { harnessOf, sampleProtocols, logProtocols } from '../fixtures/harnesses.ts';
 import { crashFaultProtocols, ProgressCluster, range } from './cluster.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 
 const withLeader = crashFaultProtocols.filter((name) => harnessOf(name).convergence !== 'none');
 const paces = bySuiteSize<PaceChoice[]>({

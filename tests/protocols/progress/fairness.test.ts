@@ -4,8 +4,8 @@ import { type ProtocolName, protocolNames, seatsEnough } from '#protocols/regist
 import { harnessOf, logProtocols, sampleProtocols } from '../fixtures/harnesses.ts';
 import { put } from '../fixtures/ids.ts';
 import { repeatingLiars, withholdingLiar } from './liars.ts';
-import { type Liar, ProgressCluster, range } from './cluster.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { type LieFactory, ProgressCluster, range } from './cluster.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 
 const text = 'x'.repeat(16_000);
 
@@ -16,7 +16,7 @@ describe.each(bySuiteSize<readonly ProtocolName[]>({ quick: ['raft'], full: logP
     const stateBytes = texts * text.length;
 
     /** How many times the whole state a replica that was away draws within a second after its first large answer. */
-    function statesDrawn(liar: Liar, snapshotEvery: number): number {
+    function statesDrawn(liar: LieFactory, snapshotEvery: number): number {
       const snapshots = { every: snapshotEvery, kept: 0 };
       const cluster = new ProgressCluster(name, { nodes: 4, snapshots }, { checkers: 'off' });
       const writer = cluster.afterLeader(0);

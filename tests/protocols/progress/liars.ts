@@ -3,13 +3,13 @@ import * as v from 'valibot';
 import type { Effect } from '#protocols/shared/contract/replica.ts';
 import type { AnyProtocol } from '#protocols/registry.ts';
 import { signAll } from '../pbft/statements.ts';
-import { type Liar, range } from './cluster.ts';
+import { type LieFactory, range } from './cluster.ts';
 
 type Send = Extract<Effect<unknown, unknown>, { type: 'send' }>;
 type Path = readonly string[];
 
 /** Neither sends nor takes the messages of one name. */
-export function withholdingLiar({ summarizeMessage }: AnyProtocol, name: string): Liar {
+export function withholdingLiar({ summarizeMessage }: AnyProtocol, name: string): LieFactory {
   const isIt = (one: object) => 'message' in one && summarizeMessage(one.message).name === name;
   return () => (event, step) => (isIt(event) ? [] : step(event).filter((one) => !isIt(one)));
 }
@@ -57,7 +57,7 @@ const copiesAtOnce = 50;
 const timer = { type: 'setTimer', timer: 'repeat', ticksMin: 250, ticksMax: 250 } as const;
 
 /** Keeps the first small message of each kind. Sends copies of all of them whenever one is added, and four times a second. */
-function repeating(vary: Variation): (protocol: AnyProtocol) => Liar {
+function repeating(vary: Variation): (protocol: AnyProtocol) => LieFactory {
   return ({ summarizeMessage, message: schema }) =>
     ({ self }) => {
       const kept = new Map<string, Send>();

@@ -6,7 +6,7 @@ import { type ProtocolName, seatsEnough } from '#protocols/registry.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import { logProtocols, sampleProtocols } from '../fixtures/harnesses.ts';
 import { crashFaultProtocols, ProgressCluster, range } from './cluster.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 
 /** Two seats, counted from the leader's. */
 type Link = readonly [from: number, to: number];

@@ -5,8 +5,8 @@ import {
   append,
   requestVote,
   RaftTestBench,
-  notesOf,
-  sentTo,
+  noteEffectsOf,
+  messagesSentTo,
   effectTypes,
 } from '../fixtures/raft-test-bench.ts';
 import { r } from '../fixtures/ids.ts';
@@ -21,10 +21,13 @@ describe('follower', () => {
   ])('[R12] refuses when %s', (_why, terms, message, hint) => {
     const bench = new RaftTestBench({ term: 2, terms });
     const effects = bench.receive(ben, message);
-    expect(sentTo(effects, ben)).toMatchObject([
+    expect(messagesSentTo(effects, ben)).toMatchObject([
       { success: false, prevLogIndex: message.prevLogIndex, hint },
     ]);
-    expect(notesOf(effects).at(-1)).toMatchObject({ note: 'appendRefused', reason: 'no-match' });
+    expect(noteEffectsOf(effects).at(-1)).toMatchObject({
+      note: 'appendRefused',
+      reason: 'no-match',
+    });
     expect(bench.terms).toEqual(terms);
   });
 
@@ -48,7 +51,7 @@ describe('follower', () => {
     const effects = bench.receive(ben, message);
     expect(bench.terms).toEqual(expected);
     const matchIndex = message.prevLogIndex + message.entries.length;
-    expect(sentTo(effects, ben)).toMatchObject([{ success: true, matchIndex }]);
+    expect(messagesSentTo(effects, ben)).toMatchObject([{ success: true, matchIndex }]);
   });
 
   test('[R13] a truncation is one range delete, before the new entries, before the answer', () => {
@@ -63,7 +66,12 @@ describe('follower', () => {
     expect(effectTypes(effects).lastIndexOf('persist')).toBeLessThan(
       effectTypes(effects).indexOf('send'),
     );
-    expect(notesOf(effects)).toContainEqual({ note: 'truncated', from: 3, to: 4, leader: ben });
+    expect(noteEffectsOf(effects)).toContainEqual({
+      note: 'truncated',
+      from: 3,
+      to: 4,
+      leader: ben,
+    });
   });
 
   test.each([
@@ -74,12 +82,12 @@ describe('follower', () => {
     bench.receive(ben, append(2, [2, 1], [], 2));
     expect(bench.state.commitIndex).toBe(2);
     const effects = bench.receive(eva, message);
-    expect(notesOf(effects).at(-1)?.note).toBe('assumptionBroken');
+    expect(noteEffectsOf(effects).at(-1)?.note).toBe('assumptionBroken');
     expect(effects).toContainEqual({
       type: 'persist',
       writes: [{ type: 'put', key: 'stopped', value: expect.stringContaining('committed') }],
     });
-    expect(sentTo(effects, eva)).toEqual([]);
+    expect(messagesSentTo(effects, eva)).toEqual([]);
     expect(bench.terms).toEqual([1, 1]);
     expect(bench.state.role.name).toBe('stopped');
     // It tells clients so, and answers no vote request.
@@ -109,9 +117,9 @@ describe('follower', () => {
     const bench = new RaftTestBench({ term: 1 });
     const first = append(1, [0, 0], [1, 1]);
     const second = append(1, [2, 1], [1]);
-    expect(sentTo(bench.receive(ben, second), ben)).toMatchObject([{ success: false }]);
+    expect(messagesSentTo(bench.receive(ben, second), ben)).toMatchObject([{ success: false }]);
     for (const message of [first, second, first, second, first]) {
-      expect(sentTo(bench.receive(ben, message), ben)).toMatchObject([{ success: true }]);
+      expect(messagesSentTo(bench.receive(ben, message), ben)).toMatchObject([{ success: true }]);
     }
     expect(bench.terms).toEqual([1, 1, 1]);
   });
@@ -131,7 +139,9 @@ describe('follower', () => {
   ])('no leader can have sent %s, and nobody takes it', (_what, message) => {
     const bench = new RaftTestBench({ term: 1, terms: [1] });
     const effects = bench.receive(ben, message);
-    expect(notesOf(effects)).toMatchObject([{ note: 'appendRuledOut', reason: 'impossible' }]);
+    expect(noteEffectsOf(effects)).toMatchObject([
+      { note: 'appendRuledOut', reason: 'impossible' },
+    ]);
     expect(bench.state).toMatchObject({ currentTerm: 1, leaderId: null });
     expect(bench.terms).toEqual([1]);
   });
@@ -139,7 +149,7 @@ describe('follower', () => {
   test('a second leader of one term is refused by followers and by the first', () => {
     const bench = new RaftTestBench({ term: 1 });
     bench.receive(ben, append(2, [0, 0], [2]));
-    expect(notesOf(bench.receive(eva, append(2, [0, 0], [1, 1])))).toMatchObject([
+    expect(noteEffectsOf(bench.receive(eva, append(2, [0, 0], [1, 1])))).toMatchObject([
       { note: 'appendRuledOut', reason: 'second-leader' },
     ]);
     expect(bench.terms).toEqual([2]);

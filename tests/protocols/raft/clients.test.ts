@@ -4,8 +4,8 @@ import {
   appendAck,
   append,
   RaftTestBench,
-  notesOf,
-  sentTo,
+  noteEffectsOf,
+  messagesSentTo,
   effectTypes,
 } from '../fixtures/raft-test-bench.ts';
 import { c, r, request } from '../fixtures/ids.ts';
@@ -44,13 +44,15 @@ test('[R13] a write that was removed from the log and sent again is noted as suc
   const taken = append(2, [1, 1], [2]);
   bench.receive(ben, { ...taken, entries: [...taken.entries, again] });
   const effects = bench.receive(ben, append(2, [3, 2], [], 3));
-  expect(notesOf(effects)).toEqual([{ note: 'askedAgain', index: 3, before: 2 }]);
+  expect(noteEffectsOf(effects)).toEqual([{ note: 'askedAgain', index: 3, before: 2 }]);
   expect(bench.state.removed.size).toBe(0);
 });
 
 test('without a leader it refuses and says so', () => {
   const effects = new RaftTestBench().request(3);
-  expect(notesOf(effects)).toEqual([{ note: 'requestsRefused', reason: 'no-leader', count: 3 }]);
+  expect(noteEffectsOf(effects)).toEqual([
+    { note: 'requestsRefused', reason: 'no-leader', count: 3 },
+  ]);
   expect(effects.filter(({ type }) => type === 'reply')).toHaveLength(3);
 });
 
@@ -59,7 +61,7 @@ test('a candidate knows no leader, and sends no request to the last one', () => 
   bench.receive(ben, append(1, [0, 0]));
   bench.stand();
   const effects = bench.request();
-  expect(sentTo(effects, ben)).toEqual([]);
+  expect(messagesSentTo(effects, ben)).toEqual([]);
   expect(effects).toMatchObject([
     { note: { reason: 'no-leader' } },
     { reply: { type: 'refused', leader: null } },
@@ -70,8 +72,8 @@ test('forwarded requests are not forwarded again: outdated hints cannot cause a 
   const bench = new RaftTestBench();
   bench.receive(ben, append(1, [0, 0]));
   const effects = bench.receive(eva, { type: 'ForwardRequests', requests: [request(1)] });
-  expect(sentTo(effects, ben)).toEqual([]);
-  expect(sentTo(effects, eva)).toEqual([
+  expect(messagesSentTo(effects, ben)).toEqual([]);
+  expect(messagesSentTo(effects, eva)).toEqual([
     {
       type: 'ForwardReplies',
       replies: [
@@ -89,7 +91,7 @@ test('the leader answers each contact’s requests in one message', () => {
   bench.loopback([...own, ...taken]);
   const effects = bench.receive(ben, appendAck(1, 4));
   expect(effects.filter(({ type }) => type === 'reply')).toMatchObject([{ to: c(0) }]);
-  const replies = sentTo(effects, eva).filter(({ type }) => type === 'ForwardReplies');
+  const replies = messagesSentTo(effects, eva).filter(({ type }) => type === 'ForwardReplies');
   // Answered requests are forgotten.
   expect(bench.state.open).toMatchObject({ passed: { size: 0 }, bytesPassed: 0 });
   expect(replies).toMatchObject([
@@ -133,7 +135,7 @@ test('a stop ends the epoch: noted with the digest, and nothing after it execute
   bench.loopback(bench.step({ type: 'request', requests: [stop, request(2)] }));
   const effects = bench.receive(ben, appendAck(1, 3));
   const digest = bench.service.digest();
-  expect(notesOf(effects)).toEqual([{ note: 'epochEnded', index: 2, digest }]);
+  expect(noteEffectsOf(effects)).toEqual([{ note: 'epochEnded', index: 2, digest }]);
   expect(effects.filter(({ type }) => type === 'reply')).toMatchObject([
     { reply: { type: 'done', result: { ok: true } } },
     { reply: { type: 'done', result: { ok: false, error: 'epoch-ended' } } },

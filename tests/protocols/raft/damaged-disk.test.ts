@@ -7,7 +7,7 @@ import {
   requestVote,
   RaftTestBench,
   logEntry,
-  sentTo,
+  messagesSentTo,
 } from '../fixtures/raft-test-bench.ts';
 import { r } from '../fixtures/ids.ts';
 
@@ -40,7 +40,7 @@ describe('a damaged log', () => {
       requestVote(2, [9, 9], { preVote: true }),
       append(2, [2, 1], [2]),
     ]) {
-      expect(sentTo(bench.receive(ben, message), ben)).toEqual([]);
+      expect(messagesSentTo(bench.receive(ben, message), ben)).toEqual([]);
     }
     expect(bench.timeout('election')).toEqual([]);
   });

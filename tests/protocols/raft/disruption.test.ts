@@ -4,7 +4,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import * as honest from '#protocols/raft/rules.ts';
 import { networkDelays, RaftTestCluster } from '../fixtures/raft-test-cluster.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 
 const blind: honest.Rules = { ...honest, mustKeepLeader: () => false };
 const deaf: honest.Rules = { ...honest, hearsQuorum: () => true };

@@ -1,7 +1,7 @@
 /** Every test that the protocol's documents name exists under that title, and every planted mistake is listed. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { filesAt, listFolder } from '#cli/setup/files.mjs';
+import { listFilesUnder, listFolder } from '#cli/setup/files.mjs';
 import { bugs } from '#protocols/raft/testing/bugs.ts';
 
 const folder = new URL('../../../', import.meta.url);
@@ -11,7 +11,7 @@ const paper = read('protocols/raft/PAPER.md');
 
 /** The text of all tests, and of the schedules whose titles become test titles. */
 const titles = ['tests', 'protocols/raft/testing']
-  .flatMap(filesAt)
+  .flatMap(listFilesUnder)
   .filter((path) => path.endsWith('.ts') && path !== 'tests/protocols/raft/documents.test.ts')
   .map(read)
   .join('\n');

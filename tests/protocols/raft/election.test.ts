@@ -5,15 +5,15 @@ import {
   append,
   requestVote,
   RaftTestBench,
-  notesOf,
-  sentTo,
+  noteEffectsOf,
+  messagesSentTo,
   staleTerm,
   effectTypes,
   voteResponse,
 } from '../fixtures/raft-test-bench.ts';
 import { r } from '../fixtures/ids.ts';
 import { networkDelays, RaftTestCluster } from '../fixtures/raft-test-cluster.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 
 const ana = r(0);
 const ben = r(1);
@@ -50,7 +50,7 @@ describe('terms', () => {
   test('[R2, RS1] a stale AppendEntries is refused with the current term and changes nothing', () => {
     const bench = new RaftTestBench({ term: 3, terms: [1, 2] });
     const effects = bench.receive(ben, append(2, [2, 2], [2], 2));
-    expect(sentTo(effects, ben)).toEqual([staleTerm(3)]);
+    expect(messagesSentTo(effects, ben)).toEqual([staleTerm(3)]);
     expect(effectTypes(effects).sort()).toEqual(['note', 'send']);
     expect(bench.terms).toEqual([1, 2]);
     expect(bench.state).toMatchObject({ currentTerm: 3, leaderId: null, commitIndex: 0 });
@@ -58,8 +58,8 @@ describe('terms', () => {
 
   test('[R2] a stale RequestVote is refused with the current term', () => {
     const effects = new RaftTestBench({ term: 3 }).receive(ben, requestVote(2, [9, 2]));
-    expect(sentTo(effects, ben)).toEqual([staleTerm(3)]);
-    expect(notesOf(effects)).toMatchObject([{ note: 'voteRefused', reason: 'stale-term' }]);
+    expect(messagesSentTo(effects, ben)).toEqual([staleTerm(3)]);
+    expect(noteEffectsOf(effects)).toMatchObject([{ note: 'voteRefused', reason: 'stale-term' }]);
   });
 
   test.each([
@@ -72,7 +72,7 @@ describe('terms', () => {
       begin(candidate);
       for (const self of [ben, eva]) {
         const voter = new RaftTestBench({ self, term: 3, terms: [1] });
-        const refusals = sentTo(voter.receive(ana, old), ana);
+        const refusals = messagesSentTo(voter.receive(ana, old), ana);
         expect(refusals).toHaveLength(1);
         for (const refusal of refusals) candidate.receive(self, refusal);
       }
@@ -85,30 +85,34 @@ describe('terms', () => {
     bench.stand();
     const effects = bench.receive(ben, append(2, [0, 0]));
     expect(bench.state).toMatchObject({ role: { name: 'follower' }, votedFor: ana, leaderId: ben });
-    expect(notesOf(effects)).toMatchObject([
+    expect(noteEffectsOf(effects)).toMatchObject([
       { note: 'steppedDown', from: 'candidate', reason: 'leader-heard' },
       { note: 'leaderLearned', leader: ben },
     ]);
-    expect(sentTo(bench.receive(eva, requestVote(2, [9, 2])), eva)).toEqual([voteResponse(2, no)]);
+    expect(messagesSentTo(bench.receive(eva, requestVote(2, [9, 2])), eva)).toEqual([
+      voteResponse(2, no),
+    ]);
   });
 });
 
 describe('voting', () => {
   test('[R4, RS3] the first candidate gets the vote, also if it asks again; the second is refused', () => {
     const bench = new RaftTestBench({ term: 1 });
-    expect(sentTo(bench.receive(ben, requestVote(2)), ben)).toEqual([voteResponse(2)]);
+    expect(messagesSentTo(bench.receive(ben, requestVote(2)), ben)).toEqual([voteResponse(2)]);
     const effects = bench.receive(eva, requestVote(2));
-    expect(sentTo(effects, eva)).toEqual([voteResponse(2, no)]);
-    expect(notesOf(effects)).toMatchObject([
+    expect(messagesSentTo(effects, eva)).toEqual([voteResponse(2, no)]);
+    expect(noteEffectsOf(effects)).toMatchObject([
       { note: 'voteRefused', to: eva, reason: 'already-voted', votedFor: ben },
     ]);
-    expect(sentTo(bench.receive(ben, requestVote(2)), ben)).toEqual([voteResponse(2)]);
+    expect(messagesSentTo(bench.receive(ben, requestVote(2)), ben)).toEqual([voteResponse(2)]);
   });
 
   test('[R4] nobody gets a vote in a term whose leader is known', () => {
     const bench = new RaftTestBench({ term: 1 });
     bench.receive(ben, append(2, [0, 0]));
-    expect(sentTo(bench.receive(eva, requestVote(2, [9, 2])), eva)).toEqual([voteResponse(2, no)]);
+    expect(messagesSentTo(bench.receive(eva, requestVote(2, [9, 2])), eva)).toEqual([
+      voteResponse(2, no),
+    ]);
   });
 
   test.each([
@@ -122,7 +126,7 @@ describe('voting', () => {
     [[1, 1], 0, 0, false],
   ])('[R4, RS10] a voter with log %j asked by (%i, %i): %s', (terms, index, term, granted) => {
     const bench = new RaftTestBench({ term: 2, terms });
-    expect(sentTo(bench.receive(ben, requestVote(3, [index, term])), ben)).toEqual([
+    expect(messagesSentTo(bench.receive(ben, requestVote(3, [index, term])), ben)).toEqual([
       voteResponse(3, { voteGranted: granted }),
     ]);
     expect(isUpToDate({ index, term }, { index: terms.length, term: terms.at(-1) ?? 0 })).toBe(
@@ -244,7 +248,7 @@ describe('winning', () => {
     bench.stand();
     const effects = bench.stand();
     expect(bench.state.currentTerm).toBe(2);
-    expect(sentTo(effects, ben)).toEqual([
+    expect(messagesSentTo(effects, ben)).toEqual([
       requestVote(2, [0, 0], { preVote: true }),
       requestVote(2),
     ]);

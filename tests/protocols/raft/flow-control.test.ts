@@ -8,7 +8,7 @@ import {
   RaftTestBench,
   progressOf,
   appendRefusal,
-  sentTo,
+  messagesSentTo,
 } from '../fixtures/raft-test-bench.ts';
 import { r } from '../fixtures/ids.ts';
 import { nonEmpty } from '../../setup/present.ts';
@@ -21,10 +21,10 @@ describe('leader', () => {
     bench.lead();
     bench.receive(ben, appendAck(1, 1));
     let sent = 0;
-    for (let i = 0; i < 50; i++) sent += sentTo(bench.request(), ben).length;
+    for (let i = 0; i < 50; i++) sent += messagesSentTo(bench.request(), ben).length;
     expect(sent).toBe(limits.appendsInFlightMax);
     // One answer acknowledges the two appends before it; the rest follows in one append.
-    const next = sentTo(bench.receive(ben, appendAck(1, 3)), ben);
+    const next = messagesSentTo(bench.receive(ben, appendAck(1, 3)), ben);
     expect(next).toHaveLength(1);
     expect(next[0]).toMatchObject({ prevLogIndex: 17, entries: { length: 34 } });
   });
@@ -40,7 +40,7 @@ describe('leader', () => {
     expect(lastAppendTo(effects, ben)).toMatchObject({ prevLogIndex: 1, entries: { length: 20 } });
     // One at a time, until the leader knows where the logs agree.
     expect(progressOf(bench, ben)).toMatchObject({ mode: 'probe', nextIndex: 2, inFlight: [21] });
-    expect(sentTo(bench.request(), ben)).toEqual([]);
+    expect(messagesSentTo(bench.request(), ben)).toEqual([]);
     expect(lastAppendTo(bench.receive(ben, appendAck(1, 21)), ben).entries).toHaveLength(1);
     expect(progressOf(bench, ben)).toMatchObject({ mode: 'replicate', inFlight: [22] });
   });
@@ -93,7 +93,7 @@ describe('leader', () => {
       ackedBelow: 1,
       command: { op: 'put', key: 'k', value } as const,
     }));
-    const messages = sentTo(bench.step({ type: 'request', requests }), ben);
+    const messages = messagesSentTo(bench.step({ type: 'request', requests }), ben);
     expect(messages.length).toBeGreaterThan(1);
     for (const message of nonEmpty(messages)) {
       expect(JSON.stringify(message).length).toBeLessThan(limits.messageBytesMax);

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { lastIndexOf, lastPositionOf } from '#protocols/shared/log/log.ts';
 import { fuzzRaft } from '../fixtures/raft-fuzz-run.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 import { nonEmpty } from '../../setup/present.ts';
 
 /** `SEEDS=1000-2000 npx vitest run tests/protocols/raft/fuzz` runs more seeds, or repeats one. */

@@ -15,10 +15,10 @@ import {
   append,
   requestVote,
   RaftTestBench,
-  notesOf,
+  noteEffectsOf,
   progressOf,
   appendRefusal,
-  sentTo,
+  messagesSentTo,
   effectTypes,
   voteResponse,
 } from '../fixtures/raft-test-bench.ts';
@@ -58,9 +58,11 @@ const timersIn = (effects: readonly RaftEffect[], type: 'setTimer' | 'cancelTime
 
 describe('any replica', () => {
   test('starts once, and reports what it found only if its disk was not empty', () => {
-    expect(notesOf(new RaftTestBench().startEffects)).toEqual([]);
+    expect(noteEffectsOf(new RaftTestBench().startEffects)).toEqual([]);
     const bench = new RaftTestBench({ term: 2, terms: [1] });
-    expect(notesOf(bench.startEffects)).toEqual([{ note: 'recovered', term: 2, lastIndex: 1 }]);
+    expect(noteEffectsOf(bench.startEffects)).toEqual([
+      { note: 'recovered', term: 2, lastIndex: 1 },
+    ]);
     expect(() => bench.step({ type: 'start', durable: new Map(), incarnation: 2 })).toThrow('once');
   });
 
@@ -70,7 +72,9 @@ describe('any replica', () => {
       if (effect.type === 'persist') applyWrites(disk, effect.writes);
     }
     const restored = { note: 'snapshotRestored', lastIncludedIndex: 9, from: null };
-    expect(notesOf(new RaftTestBench({ disk: [...disk] }).startEffects)).toContainEqual(restored);
+    expect(noteEffectsOf(new RaftTestBench({ disk: [...disk] }).startEffects)).toContainEqual(
+      restored,
+    );
   });
 
   test.each([voteResponse(5, no), voteResponse(5), voteResponse(5, { ...no, preVote: true })])(
@@ -118,7 +122,10 @@ describe('any replica', () => {
     expect(bench.step({ type: 'wake', elapsedTicks: 1 })).toEqual([]);
     expect(bench.timeout('election')).toEqual([]);
     const context = { incarnation: 1, number: 1 };
-    const answer = sentTo(bench.receive(ben, { type: 'ReadIndex', context, read: 'index' }), ben);
+    const answer = messagesSentTo(
+      bench.receive(ben, { type: 'ReadIndex', context, read: 'index' }),
+      ben,
+    );
     expect(answer).toMatchObject([{ success: false }]);
   });
 
@@ -150,7 +157,7 @@ describe('an election', () => {
   ] as const)('[R4] a refusal gives its reason: %s', (reason, setup, before) => {
     const bench = new RaftTestBench(setup);
     if (before) bench.receive(eva, before);
-    expect(notesOf(bench.receive(ben, requestVote(1)))).toMatchObject([
+    expect(noteEffectsOf(bench.receive(ben, requestVote(1)))).toMatchObject([
       { note: 'voteRefused', reason },
     ]);
     expect(rules.reasonToRefuseVote(ben, requestVote(1), bench.state)).toBe(reason);
@@ -159,21 +166,21 @@ describe('an election', () => {
   test('a vote is reported, and a repeated one is not written again', () => {
     const bench = new RaftTestBench({ term: 1 });
     const granted = { note: 'voteGranted', to: ben, term: 1, preVote: false };
-    expect(notesOf(bench.receive(ben, requestVote(1)))).toEqual([granted]);
+    expect(noteEffectsOf(bench.receive(ben, requestVote(1)))).toEqual([granted]);
     expect(effectTypes(bench.receive(ben, requestVote(1)))).not.toContain('persist');
   });
 
   test('[R8] the winner reports its voters, and changes its timers', () => {
     const bench = new RaftTestBench();
-    expect(notesOf(bench.stand())).toEqual([
+    expect(noteEffectsOf(bench.stand())).toEqual([
       { note: 'preVoteStarted', term: 1 },
       { note: 'electionStarted', term: 1 },
     ]);
-    expect(notesOf(bench.receive(leo, voteResponse(1)))).toEqual([
+    expect(noteEffectsOf(bench.receive(leo, voteResponse(1)))).toEqual([
       { note: 'strangerIgnored', from: leo },
     ]);
     const won = bench.receive(eva, voteResponse(1));
-    expect(notesOf(won)).toEqual([{ note: 'becameLeader', term: 1, votes: [ana, eva] }]);
+    expect(noteEffectsOf(won)).toEqual([{ note: 'becameLeader', term: 1, votes: [ana, eva] }]);
     expect(timersIn(won, 'setTimer')).toEqual(['check quorum', 'heartbeat']);
     expect(bench.timeout('election')).toEqual([]);
   });
@@ -189,7 +196,7 @@ describe('an election', () => {
     const bench = new RaftTestBench();
     begin(bench);
     const effects = [ben, eva].flatMap((voter) => bench.receive(voter, refusal));
-    expect(notesOf(effects)).toEqual([{ note, term: 1, refusedBy: [ben, eva] }]);
+    expect(noteEffectsOf(effects)).toEqual([{ note, term: 1, refusedBy: [ben, eva] }]);
   });
 
   test('a single voter asks nobody', () => {
@@ -200,7 +207,7 @@ describe('an election', () => {
   test('a follower reports its leader once; a learner that hears nothing forgets it, and waits on', () => {
     const bench = new RaftTestBench({ self: leo });
     const heard = [1, 2].flatMap(() => bench.receive(ben, append(1, [0, 0])));
-    expect(notesOf(heard)).toEqual([{ note: 'leaderLearned', leader: ben, term: 1 }]);
+    expect(noteEffectsOf(heard)).toEqual([{ note: 'leaderLearned', leader: ben, term: 1 }]);
     expect(timersIn(bench.timeout('election'), 'setTimer')).toEqual(['election']);
     expect(bench.state.leaderId).toBeNull();
   });
@@ -245,7 +252,7 @@ describe('a leader', () => {
   ])('reports only false acknowledgements, and hears only its own term', (answer, notes, round) => {
     const bench = leaderBench();
     bench.timeout('heartbeat');
-    expect(notesOf(bench.receive(ben, answer))).toEqual(notes);
+    expect(noteEffectsOf(bench.receive(ben, answer))).toEqual(notes);
     expect(progressOf(bench, ben).heardRound).toBe(round);
   });
 
@@ -258,7 +265,7 @@ describe('a leader', () => {
       for (const id of [ben, eva]) bench.receive(id, appendAck(1, last));
     }
     const news = bench.timeout('commit news');
-    expect([ben, leo, r(4)].map((id) => sentTo(news, id).length)).toEqual([1, 0, 0]);
+    expect([ben, leo, r(4)].map((id) => messagesSentTo(news, id).length)).toEqual([1, 0, 0]);
   });
 
   test('[R20] sets the timer for the news only if a follower lacks it', () => {
@@ -340,7 +347,7 @@ describe('a leader', () => {
 
 describe('a change of members', () => {
   const change = (bench: RaftTestBench, voters: readonly ReplicaId[], learners: ReplicaId[] = []) =>
-    notesOf(bench.operate({ type: 'changeMembership', voters, learners }));
+    noteEffectsOf(bench.operate({ type: 'changeMembership', voters, learners }));
 
   test('[R29] is refused while a newcomer catches up', () => {
     const bench = leaderBench();
@@ -371,9 +378,9 @@ describe('a change of members', () => {
     bench.timeout('heartbeat');
     expect(change(bench, roster(4))).toContainEqual({ note: 'learnersAdded', learners: [leo] });
     const beats = Array.from({ length: (4 * electionTicksMax) / heartbeatTicks });
-    expect(notesOf(beats.flatMap(() => bench.timeout('heartbeat')))).toEqual([]);
+    expect(noteEffectsOf(beats.flatMap(() => bench.timeout('heartbeat')))).toEqual([]);
     const abandoned = { note: 'changeAbandoned', newcomer: leo, reason: 'no-answer' };
-    expect(notesOf(bench.timeout('heartbeat'))).toEqual([abandoned]);
+    expect(noteEffectsOf(bench.timeout('heartbeat'))).toEqual([abandoned]);
   });
 
   test('that replaces a voter by a learner which is level needs no entry for learning', () => {
@@ -384,7 +391,7 @@ describe('a change of members', () => {
     const joint = { voters: [ana, ben, leo], votersOld: roster(3), learners: [] };
     expect(configurationOf(bench.state)).toEqual(joint);
     const notes = [4, 5].flatMap((last) =>
-      notesOf([ana, ben].flatMap((id) => bench.receive(id, appendAck(1, last)))),
+      noteEffectsOf([ana, ben].flatMap((id) => bench.receive(id, appendAck(1, last)))),
     );
     expect(notes.filter(({ note }) => note === 'membershipChanged')).toEqual([
       { note: 'membershipChanged', index: 5, promoted: [leo], removed: [eva], learners: [] },
@@ -401,8 +408,8 @@ describe('a follower that is sent a snapshot', () => {
     const bench = new RaftTestBench();
     bench.receive(ben, append(2, [0, 0]));
     const effects = bench.receive(from, message);
-    expect(notesOf(effects)).toEqual([{ note: 'snapshotRefused', from, term: 2, reason }]);
-    expect(sentTo(effects, from)).toHaveLength(answers);
+    expect(noteEffectsOf(effects)).toEqual([{ note: 'snapshotRefused', from, term: 2, reason }]);
+    expect(messagesSentTo(effects, from)).toHaveLength(answers);
     expect(bench.state).toMatchObject({ incoming: null, leaderId: ben });
   });
 
@@ -415,7 +422,7 @@ describe('a follower that is sent a snapshot', () => {
   ])('joins only pieces that belong together: one of %s', (_what, other, offset) => {
     const bench = new RaftTestBench();
     bench.receive(ben, piece());
-    const answers = sentTo(bench.receive(ben, piece({ offset: 3, ...other })), ben);
+    const answers = messagesSentTo(bench.receive(ben, piece({ offset: 3, ...other })), ben);
     expect(answers).toMatchObject([{ offset, installed: false }]);
   });
 
@@ -444,6 +451,6 @@ describe('a follower that is sent a snapshot', () => {
       'send',
     ]);
     const restored = { note: 'snapshotRestored', lastIncludedIndex: 9, from: ben };
-    expect(notesOf(effects)).toContainEqual(restored);
+    expect(noteEffectsOf(effects)).toContainEqual(restored);
   });
 });

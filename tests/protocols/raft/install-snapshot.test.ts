@@ -10,10 +10,10 @@ import {
   appendAck,
   append,
   RaftTestBench,
-  notesOf,
+  noteEffectsOf,
   progressOf,
   appendRefusal,
-  sentTo,
+  messagesSentTo,
   staleTerm,
   effectTypes,
 } from '../fixtures/raft-test-bench.ts';
@@ -58,7 +58,7 @@ const answers = (
   message: InstallSnapshot,
   from = ben,
 ): InstallSnapshotResponse => {
-  const [answer] = sentTo(bench.receive(from, message), from);
+  const [answer] = messagesSentTo(bench.receive(from, message), from);
   if (answer?.type !== 'InstallSnapshotResponse') throw new Error('no answer');
   return answer;
 };
@@ -89,8 +89,11 @@ describe('follower', () => {
       'send',
       'note',
     ]);
-    expect(sentTo(effects, ben).at(-1)).toMatchObject({ lastIncludedIndex: 10, installed: true });
-    expect(sentTo(bench.receive(ben, append(3, [10, 1], [3])), ben)).toMatchObject([
+    expect(messagesSentTo(effects, ben).at(-1)).toMatchObject({
+      lastIncludedIndex: 10,
+      installed: true,
+    });
+    expect(messagesSentTo(bench.receive(ben, append(3, [10, 1], [3])), ben)).toMatchObject([
       { success: true, matchIndex: 11 },
     ]);
   });
@@ -157,7 +160,7 @@ describe('follower', () => {
 
   test('[R1, R2] a snapshot brings its leader’s term, and never lowers it', () => {
     const bench = new RaftTestBench({ term: 5 });
-    expect(sentTo(bench.receive(ben, first), ben)).toEqual([staleTerm(5)]);
+    expect(messagesSentTo(bench.receive(ben, first), ben)).toEqual([staleTerm(5)]);
     expect(bench.state).toMatchObject({ currentTerm: 5, incoming: null, leaderId: null });
     for (const piece of pieces(6, 10)) bench.receive(ben, piece);
     expect(bench.state).toMatchObject({ currentTerm: 6, leaderId: ben, log: { baseTerm: 1 } });
@@ -169,7 +172,7 @@ describe('follower', () => {
     ['with a text that is none', { ...first, data: '{', done: true }],
   ])('[K11] a snapshot %s is refused', (_what, message) => {
     const bench = new RaftTestBench({ term: 2 });
-    expect(notesOf(bench.receive(ben, message)).at(-1)).toMatchObject({
+    expect(noteEffectsOf(bench.receive(ben, message)).at(-1)).toMatchObject({
       note: 'snapshotRefused',
       reason: 'impossible',
     });
@@ -193,7 +196,7 @@ describe('follower', () => {
     const [piece] = pieces(3, 9, JSON.stringify(before.checkpoint()));
     const effects = bench.receive(ben, piece as InstallSnapshot);
     expect(bench.service.stoppedAt).toBe(7);
-    expect(notesOf(effects)).toContainEqual({
+    expect(noteEffectsOf(effects)).toContainEqual({
       note: 'epochEnded',
       index: 7,
       digest: before.digest(),
@@ -248,12 +251,12 @@ describe('leader', () => {
     bench.timeout('heartbeat');
     const { role } = bench.state;
     const round = role.name === 'leader' ? role.round : 0;
-    return sentTo(bench.receive(ben, appendRefusal(2, 6, [3, 1], round)), ben);
+    return messagesSentTo(bench.receive(ben, appendRefusal(2, 6, [3, 1], round)), ben);
   }
 
   test('[R16] a follower behind the log’s beginning gets the snapshot, the rest with its answers', () => {
     const bench = leader();
-    const sent = sentTo(bench.receive(ben, appendRefusal(2, 7, [3, 1])), ben);
+    const sent = messagesSentTo(bench.receive(ben, appendRefusal(2, 7, [3, 1])), ben);
     expect(sent.length).toBeGreaterThan(3);
     expect(nonEmpty(sent).every(({ type }) => type === 'InstallSnapshot')).toBe(true);
     expect(sent[0]).toMatchObject({ lastIncludedIndex: 6, lastIncludedTerm: 1, offset: 0 });
@@ -263,16 +266,18 @@ describe('leader', () => {
 
     const effects = bench.receive(ben, held(0, true));
     expect(progressOf(bench, ben)).toMatchObject({ mode: 'probe', matchIndex: 6, nextIndex: 7 });
-    expect(sentTo(effects, ben)).toMatchObject([{ type: 'AppendEntries', prevLogIndex: 6 }]);
+    expect(messagesSentTo(effects, ben)).toMatchObject([
+      { type: 'AppendEntries', prevLogIndex: 6 },
+    ]);
     bench.receive(ben, appendAck(2, 8));
     expect(bench.state.commitIndex).toBe(8);
   });
 
   test('one within the tail needs no snapshot', () => {
     const bench = leader();
-    const sent = sentTo(bench.receive(ben, appendRefusal(2, 7, [5, 1])), ben);
+    const sent = messagesSentTo(bench.receive(ben, appendRefusal(2, 7, [5, 1])), ben);
     expect(sent).toMatchObject([{ type: 'AppendEntries', prevLogIndex: 5 }]);
-    expect(sentTo(bench.receive(ben, appendRefusal(2, 5, [5, 1])), ben)[0]).toMatchObject({
+    expect(messagesSentTo(bench.receive(ben, appendRefusal(2, 5, [5, 1])), ben)[0]).toMatchObject({
       offset: 0,
     });
   });
@@ -297,7 +302,10 @@ describe('leader', () => {
     const bench = leader();
     for (let i = 0; i < 100; i++) bench.timeout('heartbeat');
     const sent = Array.from({ length: 100 }, (_, round) => {
-      return sentTo(bench.receive(ben, appendRefusal(2, round === 0 ? 7 : 6, [3, 1], round)), ben);
+      return messagesSentTo(
+        bench.receive(ben, appendRefusal(2, round === 0 ? 7 : 6, [3, 1], round)),
+        ben,
+      );
     }).flat();
     expect(sent.length).toBeGreaterThan(3);
     expect(new Set(sent.map((message) => JSON.stringify(message))).size).toBe(sent.length);
@@ -306,7 +314,7 @@ describe('leader', () => {
   test('a heartbeat asks about the snapshot, and a silent replica is sent no pieces', () => {
     const bench = leader();
     bench.receive(ben, appendRefusal(2, 7, [3, 1]));
-    const sent = sentTo(bench.timeout('heartbeat'), ben);
+    const sent = messagesSentTo(bench.timeout('heartbeat'), ben);
     expect(sent).toMatchObject([{ type: 'AppendEntries', prevLogIndex: 6, prevLogTerm: 1 }]);
   });
 

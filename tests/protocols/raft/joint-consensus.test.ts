@@ -8,8 +8,8 @@ import * as rules from '#protocols/raft/rules.ts';
 import {
   appendAck,
   RaftTestBench,
-  notesOf,
-  sentTo,
+  noteEffectsOf,
+  messagesSentTo,
   voteResponse,
 } from '../fixtures/raft-test-bench.ts';
 import { r, roster } from '../fixtures/ids.ts';
@@ -77,10 +77,10 @@ describe('the joint phase', () => {
     expect(bench.state.commitIndex).toBe(2);
     expect(configurationOf(bench.state)).toMatchObject({ voters: [ana, leo, mia], votersOld: [] });
     // Removed replicas get the last configuration too.
-    expect(sentTo(effects, ben).at(-1)).toMatchObject({ entries: [{ kind: 'config' }] });
+    expect(messagesSentTo(effects, ben).at(-1)).toMatchObject({ entries: [{ kind: 'config' }] });
     bench.loopback(effects);
     const done = bench.receive(leo, appendAck(2, 3));
-    expect(notesOf(done)).toContainEqual({
+    expect(noteEffectsOf(done)).toContainEqual({
       note: 'membershipChanged',
       index: 3,
       promoted: [leo, mia],
@@ -94,7 +94,7 @@ describe('the joint phase', () => {
     bench.receive(ana, appendAck(2, 2));
     for (const id of [ben, leo]) bench.receive(id, appendAck(2, 2));
     const operation = { type: 'changeMembership', voters: [ana], learners: [] } as const;
-    const notes = notesOf(bench.step({ type: 'operate', operation }));
+    const notes = noteEffectsOf(bench.step({ type: 'operate', operation }));
     expect(notes).toMatchObject([{ note: 'operationRefused', reason: 'change-under-way' }]);
   });
 });

@@ -7,14 +7,14 @@ import {
   append,
   requestVote,
   RaftTestBench,
-  notesOf,
-  sentTo,
+  noteEffectsOf,
+  messagesSentTo,
   effectTypes,
   voteResponse,
 } from '../fixtures/raft-test-bench.ts';
 import { r, request } from '../fixtures/ids.ts';
 import { networkDelays, RaftTestCluster } from '../fixtures/raft-test-cluster.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 
 const ana = r(0);
 const ben = r(1);
@@ -34,17 +34,17 @@ describe('the leader', () => {
   test('[RS19] tells an up-to-date target to stand at once, and only once', () => {
     const bench = leading();
     const effects = bench.operate(to(ben));
-    expect(sentTo(effects, ben)).toEqual([timeoutNow]);
-    expect(notesOf(effects)).toEqual([{ note: 'transferStarted', to: ben, term: 1 }]);
-    expect(sentTo(bench.receive(ben, appendAck(1, 1)), ben)).toEqual([]);
+    expect(messagesSentTo(effects, ben)).toEqual([timeoutNow]);
+    expect(noteEffectsOf(effects)).toEqual([{ note: 'transferStarted', to: ben, term: 1 }]);
+    expect(messagesSentTo(bench.receive(ben, appendAck(1, 1)), ben)).toEqual([]);
   });
 
   test('[RS19] first brings the log of a slow target up to date', () => {
     const bench = leading();
     bench.loopback(bench.request());
     bench.receive(eva, appendAck(1, 2));
-    expect(sentTo(bench.operate(to(ben)), ben)).toEqual([]);
-    expect(sentTo(bench.receive(ben, appendAck(1, 2)), ben)).toContainEqual(timeoutNow);
+    expect(messagesSentTo(bench.operate(to(ben)), ben)).toEqual([]);
+    expect(messagesSentTo(bench.receive(ben, appendAck(1, 2)), ben)).toContainEqual(timeoutNow);
   });
 
   test.each([
@@ -52,7 +52,7 @@ describe('the leader', () => {
     ['a stranger', r(9), 'not-a-voter'],
   ])('[RS19] does not hand over to %s', (_who, target, reason) => {
     const bench = leading();
-    expect(notesOf(bench.operate(to(target)))).toEqual([
+    expect(noteEffectsOf(bench.operate(to(target)))).toEqual([
       { note: 'operationRefused', operation: 'transferLeadership', reason },
     ]);
     expect(effectTypes(bench.request())).toContain('persist');
@@ -63,13 +63,15 @@ describe('the leader', () => {
     bench.operate(to(ben));
     for (const id of [ben, eva]) {
       const effects = bench.operate(to(id));
-      expect(notesOf(effects)).toMatchObject([{ reason: 'already-transferring' }]);
-      expect(sentTo(effects, id)).toEqual([]);
+      expect(noteEffectsOf(effects)).toMatchObject([{ reason: 'already-transferring' }]);
+      expect(messagesSentTo(effects, id)).toEqual([]);
     }
   });
 
   test('[RS19] only a leader can transfer leadership', () => {
-    expect(notesOf(new RaftTestBench().operate(to(ben)))).toMatchObject([{ reason: 'not-leader' }]);
+    expect(noteEffectsOf(new RaftTestBench().operate(to(ben)))).toMatchObject([
+      { reason: 'not-leader' },
+    ]);
   });
 
   test('[RS19] takes no requests meanwhile, its own or forwarded ones', () => {
@@ -83,7 +85,7 @@ describe('the leader', () => {
     expect(effects).toContainEqual(
       expect.objectContaining({ reply: expect.objectContaining({ reason: 'transferring' }) }),
     );
-    expect(sentTo(effects, eva)).toMatchObject([{ type: 'ForwardReplies' }]);
+    expect(messagesSentTo(effects, eva)).toMatchObject([{ type: 'ForwardReplies' }]);
     expect(bench.terms).toEqual([1]);
   });
 
@@ -97,18 +99,20 @@ describe('the leader', () => {
       ticksMax: ticks,
     });
     const effects = bench.timeout('transfer');
-    expect(notesOf(effects)).toEqual([
+    expect(noteEffectsOf(effects)).toEqual([
       { note: 'transferAborted', to: ben, term: 1, reason: 'timed-out' },
     ]);
     expect(effectTypes(bench.request())).toContain('persist');
-    expect(notesOf(bench.operate(to(eva)))).toMatchObject([{ note: 'transferStarted', to: eva }]);
+    expect(noteEffectsOf(bench.operate(to(eva)))).toMatchObject([
+      { note: 'transferStarted', to: eva },
+    ]);
   });
 
   test('[RS19, K13] a leader that slept a little gives up the transfer', () => {
     const bench = leading();
     bench.operate(to(ben));
     const effects = bench.step({ type: 'wake', elapsedTicks: 1 });
-    expect(notesOf(effects)).toMatchObject([{ note: 'transferAborted', reason: 'slept' }]);
+    expect(noteEffectsOf(effects)).toMatchObject([{ note: 'transferAborted', reason: 'slept' }]);
   });
 
   test.each<[string, (bench: RaftTestBench) => ReturnType<RaftTestBench['step']>]>([
@@ -122,9 +126,9 @@ describe('the leader', () => {
     const bench = leading();
     // The target lacks an entry, so it is not told to stand.
     bench.request();
-    expect(sentTo(bench.operate(to(ben)), ben)).toEqual([]);
+    expect(messagesSentTo(bench.operate(to(ben)), ben)).toEqual([]);
     const aborted = { note: 'transferAborted', to: ben, reason: 'stepped-down' };
-    expect(notesOf(end(bench))).toContainEqual(expect.objectContaining(aborted));
+    expect(noteEffectsOf(end(bench))).toContainEqual(expect.objectContaining(aborted));
     expect(bench.state.role.name).toBe('follower');
   });
 
@@ -132,8 +136,8 @@ describe('the leader', () => {
     const bench = leading();
     bench.operate(to(ben));
     const effects = bench.receive(ben, requestVote(2, [1, 1], { transfer: true }));
-    expect(notesOf(effects).map(({ note }) => note)).not.toContain('transferAborted');
-    expect(sentTo(effects, ben)).toEqual([voteResponse(2)]);
+    expect(noteEffectsOf(effects).map(({ note }) => note)).not.toContain('transferAborted');
+    expect(messagesSentTo(effects, ben)).toEqual([voteResponse(2)]);
     expect(bench.state).toMatchObject({ role: { name: 'follower' }, votedFor: ben });
     expect(bench.timeout('transfer')).toEqual([]);
   });
@@ -144,8 +148,8 @@ describe('the target', () => {
     const bench = new RaftTestBench({ terms: [1], term: 1 });
     bench.receive(ben, append(1, [1, 1]));
     const effects = bench.receive(ben, timeoutNow);
-    expect(sentTo(effects, eva)).toEqual([requestVote(2, [1, 1], { transfer: true })]);
-    expect(notesOf(effects)).toEqual([
+    expect(messagesSentTo(effects, eva)).toEqual([requestVote(2, [1, 1], { transfer: true })]);
+    expect(noteEffectsOf(effects)).toEqual([
       { note: 'toldToStand', from: ben, term: 1 },
       { note: 'electionStarted', term: 2 },
     ]);

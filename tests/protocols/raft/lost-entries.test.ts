@@ -6,11 +6,11 @@ import { Simulation } from '#runtime/simulator/simulation.ts';
 import {
   appendAck,
   lastAppendTo,
-  notesOf,
+  noteEffectsOf,
   progressOf,
   appendRefusal,
 } from '../fixtures/raft-test-bench.ts';
-import { injectInto, runUntil } from '../fixtures/simulation-driver.ts';
+import { injectStep, runUntil } from '../fixtures/simulation-driver.ts';
 import { put, r } from '../fixtures/ids.ts';
 import { leaderBench } from '../fixtures/raft-reads.ts';
 
@@ -20,7 +20,7 @@ test('[R42] the refusal of a later round proves the loss: the leader begins agai
   const bench = leaderBench();
   bench.timeout('heartbeat');
   const effects = bench.receive(ben, appendRefusal(1, 2, [0, 0], 1));
-  expect(notesOf(effects)).toEqual([{ note: 'entriesLost', from: ben, matchIndex: 2 }]);
+  expect(noteEffectsOf(effects)).toEqual([{ note: 'entriesLost', from: ben, matchIndex: 2 }]);
   expect(lastAppendTo(effects, ben)).toMatchObject({ prevLogIndex: 0, entries: { length: 2 } });
   expect(progressOf(bench, ben)).toMatchObject({ matchIndex: 0, mode: 'probe' });
   expect(bench.state.commitIndex).toBe(2);
@@ -38,7 +38,7 @@ test.each([
   bench.timeout('heartbeat');
   bench.receive(ben, appendAck(1, 3));
   bench.timeout('heartbeat');
-  expect(notesOf(bench.receive(ben, refusal))).toEqual([]);
+  expect(noteEffectsOf(bench.receive(ben, refusal))).toEqual([]);
   expect(progressOf(bench, ben).matchIndex).toBe(3);
 });
 
@@ -46,7 +46,7 @@ test('[R42] an acknowledgement that is repeated late does not hide the loss', ()
   const bench = leaderBench();
   bench.timeout('heartbeat');
   bench.receive(ben, appendAck(1, 2));
-  expect(notesOf(bench.receive(ben, appendRefusal(1, 2, [1, 1], 1)))).toHaveLength(1);
+  expect(noteEffectsOf(bench.receive(ben, appendRefusal(1, 2, [1, 1], 1)))).toHaveLength(1);
   expect(progressOf(bench, ben).nextIndex).toBe(2);
 });
 
@@ -67,11 +67,11 @@ test.each([
     runUntil(simulation, queue.now + 200);
   };
   const behaviour = { what: 'RB3', to: null, with: [], when: null };
-  injectInto(simulation, { type: 'turn', machine: liar, behaviour });
+  injectStep(simulation, { type: 'turn', machine: liar, behaviour });
   write();
-  injectInto(simulation, { type: 'crash', machine: liar, write: 'kept' });
-  injectInto(simulation, { type: 'restart', machine: liar });
-  injectInto(simulation, { type: 'crash', machine: other, write: 'kept' });
+  injectStep(simulation, { type: 'crash', machine: liar, write: 'kept' });
+  injectStep(simulation, { type: 'restart', machine: liar });
+  injectStep(simulation, { type: 'crash', machine: other, write: 'kept' });
   write();
   expect(clients.unanswered()).toBe(0);
   expect(simulation.summary(liar)).toMatchObject({ term: 1, commitIndex: 7 });

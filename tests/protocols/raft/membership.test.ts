@@ -12,8 +12,8 @@ import {
   append,
   requestVote,
   RaftTestBench,
-  notesOf,
-  sentTo,
+  noteEffectsOf,
+  messagesSentTo,
   effectTypes,
   voteResponse,
 } from '../fixtures/raft-test-bench.ts';
@@ -62,7 +62,7 @@ function appendOf(
 }
 
 const refusalOf = (effects: ReturnType<RaftTestBench['step']>) =>
-  notesOf(effects).flatMap((note) => (note.note === 'operationRefused' ? [note.reason] : []));
+  noteEffectsOf(effects).flatMap((note) => (note.note === 'operationRefused' ? [note.reason] : []));
 
 describe('configurations are entries', () => {
   test('[R27] the latest one in the log counts, committed or not', () => {
@@ -70,7 +70,7 @@ describe('configurations are entries', () => {
     const effects = bench.receive(ben, appendOf(1, [1, 1], [config(1, roster(5))]));
     expect(bench.state.commitIndex).toBe(0);
     expect(configurationOf(bench.state).voters).toEqual(roster(5));
-    expect(notesOf(effects)).toContainEqual({
+    expect(noteEffectsOf(effects)).toContainEqual({
       note: 'configurationInForce',
       index: 2,
       voters: roster(5),
@@ -101,12 +101,12 @@ describe('configurations are entries', () => {
 
   test('[R28] leaders and candidates outside the configuration are accepted too', () => {
     const bench = new RaftTestBench();
-    expect(sentTo(bench.receive(mia, append(1, [0, 0], [1])), mia)).toMatchObject([
+    expect(messagesSentTo(bench.receive(mia, append(1, [0, 0], [1])), mia)).toMatchObject([
       { success: true },
     ]);
     bench.timeout('leader heard');
     const asked = bench.receive(leo, requestVote(2, [1, 1]));
-    expect(sentTo(asked, leo)).toMatchObject([{ voteGranted: true }]);
+    expect(messagesSentTo(asked, leo)).toMatchObject([{ voteGranted: true }]);
   });
 
   test('[R28, RS24] a learner votes if asked, even if it does not know of its promotion', () => {
@@ -117,7 +117,7 @@ describe('configurations are entries', () => {
     });
     bench.timeout('leader heard');
     const asked = bench.receive(eva, requestVote(2, [2, 1]));
-    expect(sentTo(asked, eva)).toMatchObject([{ voteGranted: true }]);
+    expect(messagesSentTo(asked, eva)).toMatchObject([{ voteGranted: true }]);
   });
 
   test.each<[string, RaftTestBench]>([
@@ -204,21 +204,27 @@ describe('a change', () => {
   test('[R32] a new server learns first, and votes when it has caught up', () => {
     const bench = settled();
     const effects = change(bench, roster(4));
-    expect(notesOf(effects)).toContainEqual({ note: 'learnersAdded', learners: [leo] });
+    expect(noteEffectsOf(effects)).toContainEqual({ note: 'learnersAdded', learners: [leo] });
     expect(configurationOf(bench.state)).toMatchObject({ voters: roster(3), learners: [leo] });
-    expect(sentTo(effects, leo)).toMatchObject([{ type: 'AppendEntries', prevLogIndex: 1 }]);
+    expect(messagesSentTo(effects, leo)).toMatchObject([
+      { type: 'AppendEntries', prevLogIndex: 1 },
+    ]);
     bench.loopback(effects);
     bench.receive(ben, appendAck(1, 2));
     expect(configurationOf(bench.state).voters).toEqual(roster(3));
     const promoted = bench.receive(leo, appendAck(1, 2));
-    expect(notesOf(promoted)).toContainEqual({ note: 'learnerCaughtUp', learner: leo, rounds: 1 });
+    expect(noteEffectsOf(promoted)).toContainEqual({
+      note: 'learnerCaughtUp',
+      learner: leo,
+      rounds: 1,
+    });
     expect(configurationOf(bench.state)).toMatchObject({ voters: roster(4), learners: [] });
     // A majority is now three of four.
     bench.loopback(promoted);
     bench.receive(ben, appendAck(1, 3));
     expect(bench.state.commitIndex).toBe(2);
     const done = bench.receive(leo, appendAck(1, 3));
-    expect(notesOf(done)).toContainEqual({
+    expect(noteEffectsOf(done)).toContainEqual({
       note: 'membershipChanged',
       index: 3,
       promoted: [leo],
@@ -245,7 +251,7 @@ describe('a change', () => {
     for (let round = 0; round < 10; round++) {
       for (let i = 0; i * heartbeatTicks < electionTicksMin; i++) bench.timeout('heartbeat');
       bench.loopback(bench.request());
-      notes.push(...notesOf(bench.receive(leo, appendAck(1, 2 + round))));
+      notes.push(...noteEffectsOf(bench.receive(leo, appendAck(1, 2 + round))));
     }
     expect(notes.filter(({ note }) => note === 'learnerCaughtUp')).toEqual([]);
     expect(notes.at(-1)).toMatchObject({ learners: [] });
@@ -258,7 +264,7 @@ describe('a change', () => {
     const bench = settled();
     bench.loopback(change(bench, roster(4)));
     const notes = [];
-    for (let i = 0; i < 60; i++) notes.push(...notesOf(bench.timeout('heartbeat')));
+    for (let i = 0; i < 60; i++) notes.push(...noteEffectsOf(bench.timeout('heartbeat')));
     expect(notes).toContainEqual({ note: 'changeAbandoned', newcomer: leo, reason: 'no-answer' });
     bench.receive(ben, appendAck(1, 2));
     expect(configurationOf(bench.state)).toMatchObject({ voters: roster(3), learners: [] });
@@ -271,7 +277,7 @@ describe('a change', () => {
     expect(bench.state).toMatchObject({ role: { name: 'leader' }, commitIndex: 1 });
     const effects = bench.receive(eva, appendAck(1, 2));
     expect(bench.state).toMatchObject({ role: { name: 'follower' }, commitIndex: 2 });
-    expect(notesOf(effects)).toContainEqual({
+    expect(noteEffectsOf(effects)).toContainEqual({
       note: 'steppedDown',
       from: 'leader',
       term: 1,
@@ -279,19 +285,21 @@ describe('a change', () => {
     });
     // Both learn of the commit before their leader steps down.
     for (const id of [ben, eva]) {
-      expect(sentTo(effects, id)).toContainEqual(expect.objectContaining({ leaderCommit: 2 }));
+      expect(messagesSentTo(effects, id)).toContainEqual(
+        expect.objectContaining({ leaderCommit: 2 }),
+      );
     }
   });
 
   test('[R33] a removed replica gets entries until its removal is committed, and is told of that', () => {
     const bench = settled();
     const effects = change(bench, [ana, ben]);
-    expect(sentTo(effects, eva)).toMatchObject([{ type: 'AppendEntries' }]);
+    expect(messagesSentTo(effects, eva)).toMatchObject([{ type: 'AppendEntries' }]);
     bench.receive(eva, appendAck(1, 2));
     bench.loopback(effects);
     const done = bench.receive(ben, appendAck(1, 2));
-    expect(sentTo(done, eva)).toMatchObject([{ prevLogIndex: 2, leaderCommit: 2 }]);
-    expect(sentTo(bench.request(), eva)).toEqual([]);
+    expect(messagesSentTo(done, eva)).toMatchObject([{ prevLogIndex: 2, leaderCommit: 2 }]);
+    expect(messagesSentTo(bench.request(), eva)).toEqual([]);
   });
 });
 
@@ -306,7 +314,7 @@ describe('a change whose leader no longer leads', () => {
     const bench = settled();
     change(bench, voters);
     const effects = bench.receive(eva, appendOf(2, [1, 1], [noop]));
-    expect(notesOf(effects)).toContainEqual({ note: 'changeOverwritten', index: 2 });
+    expect(noteEffectsOf(effects)).toContainEqual({ note: 'changeOverwritten', index: 2 });
     expect(configurationOf(bench.state)).toMatchObject({ voters: roster(3), learners: [] });
   });
 
@@ -316,9 +324,9 @@ describe('a change whose leader no longer leads', () => {
     bench.receive(ben, appendAck(1, 2));
     bench.receive(leo, appendAck(1, 2));
     expect(configurationOf(bench.state).voters).toEqual(roster(4));
-    const overwritten = notesOf(bench.receive(eva, appendOf(2, [2, 1], [noop])));
+    const overwritten = noteEffectsOf(bench.receive(eva, appendOf(2, [2, 1], [noop])));
     expect(configurationOf(bench.state).voters).toEqual(roster(3));
     expect(overwritten.map(({ note }) => note)).not.toContain('changeOverwritten');
-    expect(notesOf(bench.lead())).toContainEqual({ note: 'learnersAdded', learners: [leo] });
+    expect(noteEffectsOf(bench.lead())).toContainEqual({ note: 'learnersAdded', learners: [leo] });
   });
 });

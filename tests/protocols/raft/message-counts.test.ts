@@ -15,7 +15,7 @@ import {
   diskDelays,
   type RaftEvent,
 } from '../fixtures/raft-test-cluster.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 import { nonEmpty } from '../../setup/present.ts';
 
 const sizes = [3, 4, 5, 7];

@@ -8,7 +8,7 @@ import {
   requestVote,
   RaftTestBench,
   logEntry,
-  sentTo,
+  messagesSentTo,
   effectTypes,
 } from '../fixtures/raft-test-bench.ts';
 import { c, r, request } from '../fixtures/ids.ts';
@@ -18,7 +18,7 @@ const ana = r(0);
 const ben = r(1);
 const eva = r(2);
 const appendsTo = (effects: readonly RaftEffect[], to = ben): AppendEntries[] =>
-  sentTo(effects, to).filter((message) => message.type === 'AppendEntries');
+  messagesSentTo(effects, to).filter((message) => message.type === 'AppendEntries');
 const applied = (effects: readonly RaftEffect[]): number[] =>
   effects.flatMap((effect) => (effect.type === 'apply' ? [effect.index] : []));
 
@@ -140,7 +140,7 @@ describe('§5.3 replication', () => {
 describe('§5.4 safety', () => {
   test('[§5.4.1] a request for a vote says where the candidate’s log ends', () => {
     const effects = new RaftTestBench({ term: 5, terms: [1, 4, 4] }).stand();
-    for (const message of nonEmpty(sentTo(effects, ben))) {
+    for (const message of nonEmpty(messagesSentTo(effects, ben))) {
       expect(message).toMatchObject({ lastLogIndex: 3, lastLogTerm: 4 });
     }
   });
@@ -152,7 +152,7 @@ describe('§5.4 safety', () => {
     );
     const answers = voters
       .slice(1)
-      .map((voter) => sentTo(voter.receive(ana, requestVote(2, [1, 1])), ana));
+      .map((voter) => messagesSentTo(voter.receive(ana, requestVote(2, [1, 1])), ana));
     const granted = answers.flat().filter((m) => 'voteGranted' in m && m.voteGranted);
     expect(granted).toHaveLength(1);
   });
@@ -174,17 +174,21 @@ describe('§5.5 crashes', () => {
   test('[§5.5] an append that was stored before a crash is answered the same after it, and not stored again', () => {
     const sent = append(1, [0, 0], [1, 1]);
     const before = new RaftTestBench({ term: 1 });
-    const [answer] = sentTo(before.receive(ben, sent), ben);
+    const [answer] = messagesSentTo(before.receive(ben, sent), ben);
     const after = new RaftTestBench({ term: 1, entries: [logEntry(1, 1), logEntry(1, 2)] });
     const effects = after.receive(ben, sent);
-    expect(sentTo(effects, ben)).toEqual([answer]);
+    expect(messagesSentTo(effects, ben)).toEqual([answer]);
     expect(effectTypes(effects)).not.toContain('persist');
   });
 
   test('[§5.5] a vote given before a crash is given again after it, to the same candidate alone', () => {
     const bench = new RaftTestBench({ term: 2, vote: ben });
-    expect(sentTo(bench.receive(ben, requestVote(2)), ben)).toMatchObject([{ voteGranted: true }]);
-    expect(sentTo(bench.receive(eva, requestVote(2)), eva)).toMatchObject([{ voteGranted: false }]);
+    expect(messagesSentTo(bench.receive(ben, requestVote(2)), ben)).toMatchObject([
+      { voteGranted: true },
+    ]);
+    expect(messagesSentTo(bench.receive(eva, requestVote(2)), eva)).toMatchObject([
+      { voteGranted: false },
+    ]);
   });
 });
 
@@ -193,7 +197,7 @@ describe('§8 clients', () => {
     const bench = new RaftTestBench();
     bench.receive(ben, append(1, [0, 0]));
     const effects = bench.receive(eva, { type: 'ForwardRequests', requests: [request(1)] });
-    expect(sentTo(effects, eva)).toMatchObject([{ replies: [{ reply: { leader: ben } }] }]);
+    expect(messagesSentTo(effects, eva)).toMatchObject([{ replies: [{ reply: { leader: ben } }] }]);
   });
 
   test('[§8] a serial number that was executed is answered from memory', () => {

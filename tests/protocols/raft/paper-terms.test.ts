@@ -7,8 +7,8 @@ import {
   append,
   requestVote,
   RaftTestBench,
-  notesOf,
-  sentTo,
+  noteEffectsOf,
+  messagesSentTo,
   effectTypes,
   voteResponse,
 } from '../fixtures/raft-test-bench.ts';
@@ -124,7 +124,7 @@ describe('§5.2 elections', () => {
     bench.loopback(bench.lead());
     for (const id of [1, 2, 3, 4]) bench.receive(r(id), appendAck(1, 1));
     const effects = bench.timeout('heartbeat');
-    const told = [1, 2, 3, 4].map((id) => sentTo(effects, r(id)));
+    const told = [1, 2, 3, 4].map((id) => messagesSentTo(effects, r(id)));
     for (const messages of told) {
       expect(messages).toMatchObject([{ type: 'AppendEntries', term: 1, entries: [] }]);
     }
@@ -156,7 +156,7 @@ describe('§5.2 elections', () => {
     expect(bench.stand()).toContainEqual(timer);
     const again = bench.stand();
     expect(again).toContainEqual(timer);
-    expect(notesOf(again)).toContainEqual({ note: 'electionStarted', term: 3 });
+    expect(noteEffectsOf(again)).toContainEqual({ note: 'electionStarted', term: 3 });
   });
 
   test('[§5.2] a candidate rejects the leader of an older term, tells it so, and stays a candidate', () => {
@@ -169,7 +169,7 @@ describe('§5.2 elections', () => {
       leaderId: null,
     });
     expect(bench.terms).toEqual([]);
-    expect(sentTo(effects, ben)).toEqual([{ type: 'StaleTerm', term: 5 }]);
+    expect(messagesSentTo(effects, ben)).toEqual([{ type: 'StaleTerm', term: 5 }]);
   });
 
   test('[§5.2] two candidates split the votes of four: neither wins, and the next term decides', () => {
@@ -193,7 +193,7 @@ describe('§5.2 elections', () => {
     const bench = new RaftTestBench({ n: 5 });
     const effects = bench.lead();
     for (const id of [1, 2, 3, 4]) {
-      expect(sentTo(effects, r(id))).toContainEqual(
+      expect(messagesSentTo(effects, r(id))).toContainEqual(
         expect.objectContaining({ type: 'AppendEntries', term: 1 }) as unknown,
       );
     }
@@ -203,8 +203,12 @@ describe('§5.2 elections', () => {
     const follower = new RaftTestBench({ term: 1 });
     follower.receive(ben, append(1, [0, 0]));
     const again = requestVote(2, [0, 0], { preVote: true });
-    expect(sentTo(follower.receive(ben, again), ben)).toMatchObject([{ voteGranted: false }]);
+    expect(messagesSentTo(follower.receive(ben, again), ben)).toMatchObject([
+      { voteGranted: false },
+    ]);
     follower.timeout('leader heard');
-    expect(sentTo(follower.receive(ben, again), ben)).toMatchObject([{ voteGranted: true }]);
+    expect(messagesSentTo(follower.receive(ben, again), ben)).toMatchObject([
+      { voteGranted: true },
+    ]);
   });
 });

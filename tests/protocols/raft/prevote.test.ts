@@ -6,8 +6,8 @@ import {
   append,
   requestVote,
   RaftTestBench,
-  notesOf,
-  sentTo,
+  noteEffectsOf,
+  messagesSentTo,
   staleTerm,
   effectTypes,
   voteResponse,
@@ -24,25 +24,25 @@ describe('pre-votes', () => {
   test('[R23] asking for pre-votes changes neither term nor vote nor disk', () => {
     const bench = new RaftTestBench({ term: 4, vote: ben, terms: [1, 3] });
     const effects = bench.timeout('election');
-    expect(sentTo(effects, ben)).toEqual([requestVote(5, [2, 3], preVote)]);
+    expect(messagesSentTo(effects, ben)).toEqual([requestVote(5, [2, 3], preVote)]);
     expect(effectTypes(effects)).not.toContain('persist');
     expect(bench.state).toMatchObject({
       role: { name: 'preCandidate' },
       currentTerm: 4,
       votedFor: ben,
     });
-    expect(notesOf(effects)).toEqual([{ note: 'preVoteStarted', term: 5 }]);
+    expect(noteEffectsOf(effects)).toEqual([{ note: 'preVoteStarted', term: 5 }]);
   });
 
   test('[R23, R6] granting a pre-vote changes nothing either, and does not re-arm the timer', () => {
     const bench = new RaftTestBench({ term: 4, vote: eva });
     const before = JSON.stringify(bench.state);
     const effects = bench.receive(ben, requestVote(5, [0, 0], preVote));
-    expect(sentTo(effects, ben)).toEqual([voteResponse(5, preVote)]);
+    expect(messagesSentTo(effects, ben)).toEqual([voteResponse(5, preVote)]);
     expect(effectTypes(effects).sort()).toEqual(['note', 'send']);
     expect(JSON.stringify(bench.state)).toBe(before);
     // It may grant many pre-votes.
-    expect(sentTo(bench.receive(eva, requestVote(5, [0, 0], preVote)), eva)).toEqual([
+    expect(messagesSentTo(bench.receive(eva, requestVote(5, [0, 0], preVote)), eva)).toEqual([
       voteResponse(5, preVote),
     ]);
   });
@@ -54,7 +54,9 @@ describe('pre-votes', () => {
     [[2, 2], 1, staleTerm(2)],
   ] as const)('[R23] it says what its vote would be: log %j, term %i: %j', (last, term, answer) => {
     const bench = new RaftTestBench({ term: 2, vote: eva, terms: [1, 2] });
-    expect(sentTo(bench.receive(ben, requestVote(term, last, preVote)), ben)).toEqual([answer]);
+    expect(messagesSentTo(bench.receive(ben, requestVote(term, last, preVote)), ben)).toEqual([
+      answer,
+    ]);
   });
 
   test.each([
@@ -83,14 +85,14 @@ describe('pre-votes', () => {
 
   test('[R2] a refused pre-vote tells the candidate the newer term', () => {
     const voter = new RaftTestBench({ term: 7 });
-    expect(sentTo(voter.receive(ben, requestVote(3, [0, 0], preVote)), ben)).toEqual([
+    expect(messagesSentTo(voter.receive(ben, requestVote(3, [0, 0], preVote)), ben)).toEqual([
       staleTerm(7),
     ]);
     const bench = new RaftTestBench({ term: 2 });
     bench.timeout('election');
     const effects = bench.receive(ben, staleTerm(7));
     expect(bench.state).toMatchObject({ role: { name: 'follower' }, currentTerm: 7 });
-    expect(notesOf(effects)).toMatchObject([{ note: 'steppedDown', from: 'preCandidate' }]);
+    expect(noteEffectsOf(effects)).toMatchObject([{ note: 'steppedDown', from: 'preCandidate' }]);
   });
 
   test('[R9] answers of one kind do not count for the other', () => {
@@ -126,9 +128,9 @@ describe('stickiness', () => {
     const bench = following();
     const effects = bench.receive(eva, requestVote(9));
     expect(effectTypes(effects)).toEqual(['note']);
-    expect(notesOf(effects)).toMatchObject([{ note: 'voteRefused', reason: 'leader-heard' }]);
+    expect(noteEffectsOf(effects)).toMatchObject([{ note: 'voteRefused', reason: 'leader-heard' }]);
     expect(bench.state).toMatchObject({ currentTerm: 1, leaderId: ben });
-    expect(sentTo(bench.receive(eva, requestVote(2, [0, 0], preVote)), eva)).toEqual([
+    expect(messagesSentTo(bench.receive(eva, requestVote(2, [0, 0], preVote)), eva)).toEqual([
       voteResponse(1, preNo),
     ]);
   });
@@ -143,21 +145,21 @@ describe('stickiness', () => {
       ticksMax: ticks,
     });
     bench.timeout('leader heard');
-    expect(sentTo(bench.receive(eva, requestVote(2)), eva)).toEqual([voteResponse(2)]);
+    expect(messagesSentTo(bench.receive(eva, requestVote(2)), eva)).toEqual([voteResponse(2)]);
   });
 
   test('[R24] with the leader’s permission it votes at once', () => {
     const bench = following();
-    expect(sentTo(bench.receive(eva, requestVote(2, [0, 0], { transfer: true })), eva)).toEqual([
-      voteResponse(2),
-    ]);
+    expect(
+      messagesSentTo(bench.receive(eva, requestVote(2, [0, 0], { transfer: true })), eva),
+    ).toEqual([voteResponse(2)]);
   });
 
   test('[R24] a leader ignores candidates', () => {
     const bench = new RaftTestBench();
     bench.lead();
     expect(effectTypes(bench.receive(ben, requestVote(5, [9, 4])))).toEqual(['note']);
-    expect(sentTo(bench.receive(ben, requestVote(2, [9, 4], preVote)), ben)).toEqual([
+    expect(messagesSentTo(bench.receive(ben, requestVote(2, [9, 4], preVote)), ben)).toEqual([
       voteResponse(1, preNo),
     ]);
     expect(bench.state.role.name).toBe('leader');
@@ -167,7 +169,7 @@ describe('stickiness', () => {
     const bench = new RaftTestBench({ term: 1, isFresh: true });
     expect(effectTypes(bench.receive(eva, requestVote(2)))).toEqual(['note']);
     bench.timeout('leader heard');
-    expect(sentTo(bench.receive(eva, requestVote(2)), eva)).toEqual([voteResponse(2)]);
+    expect(messagesSentTo(bench.receive(eva, requestVote(2)), eva)).toEqual([voteResponse(2)]);
   });
 
   test('[R24, K13] after sleeping for an election timeout a replica is no longer sticky', () => {
@@ -189,7 +191,7 @@ describe('CheckQuorum', () => {
     bench.lead();
     bench.request();
     const effects = bench.timeout('check quorum');
-    expect(notesOf(effects)).toEqual([
+    expect(noteEffectsOf(effects)).toEqual([
       { note: 'steppedDown', from: 'leader', term: 1, reason: 'quorum-lost' },
     ]);
     expect(effectTypes(effects)).not.toContain('reply');

@@ -6,9 +6,9 @@ import {
   appendAck,
   append,
   RaftTestBench,
-  notesOf,
+  noteEffectsOf,
   appendRefusal,
-  sentTo,
+  messagesSentTo,
   effectTypes,
 } from '../fixtures/raft-test-bench.ts';
 import { c, r } from '../fixtures/ids.ts';
@@ -16,8 +16,8 @@ import {
   sendQueries,
   leaderBench,
   readQuery,
-  readReplies,
-  readRefusals,
+  readReplyLines,
+  readRefusalLines,
   heartbeatRounds,
 } from '../fixtures/raft-reads.ts';
 
@@ -31,19 +31,19 @@ describe('index', () => {
     expect(heartbeatRounds(effects)).toEqual([1]);
     expect(effectTypes(effects)).not.toContain('persist');
     // An answer from before the round proves nothing.
-    expect(readReplies(bench.receive(ben, appendAck(1, 2, 0)))).toEqual([]);
-    expect(readReplies(bench.receive(ben, appendAck(1, 2, 1)))).toEqual(['1 index 2']);
-    expect(readReplies(bench.receive(eva, appendAck(1, 2, 1)))).toEqual([]);
+    expect(readReplyLines(bench.receive(ben, appendAck(1, 2, 0)))).toEqual([]);
+    expect(readReplyLines(bench.receive(ben, appendAck(1, 2, 1)))).toEqual(['1 index 2']);
+    expect(readReplyLines(bench.receive(eva, appendAck(1, 2, 1)))).toEqual([]);
   });
 
   test('[R36] a round begun before the read is not enough; the next heartbeat is', () => {
     const bench = leaderBench();
     bench.timeout('heartbeat');
     expect(heartbeatRounds(sendQueries(bench, readQuery(1, 'index')))).toEqual([2]);
-    expect(readReplies(bench.receive(ben, appendAck(1, 2, 1)))).toEqual([]);
+    expect(readReplyLines(bench.receive(ben, appendAck(1, 2, 1)))).toEqual([]);
     // Its own round is lost, but a later one confirms it.
     bench.timeout('heartbeat');
-    expect(readReplies(bench.receive(eva, appendAck(1, 2, 3)))).toEqual(['1 index 2']);
+    expect(readReplyLines(bench.receive(eva, appendAck(1, 2, 3)))).toEqual(['1 index 2']);
   });
 
   test('[R36] reads that arrive during a round share the next one', () => {
@@ -54,16 +54,19 @@ describe('index', () => {
     for (const number of [3, 4])
       expect(heartbeatRounds(sendQueries(bench, readQuery(number, 'index')))).toEqual([]);
     const effects = bench.receive(ben, appendAck(1, 2, 1));
-    expect(readReplies(effects)).toEqual(['1 index 2', '2 index 2']);
+    expect(readReplyLines(effects)).toEqual(['1 index 2', '2 index 2']);
     expect(heartbeatRounds(effects)).toEqual([2]);
-    expect(readReplies(bench.receive(eva, appendAck(1, 2, 2)))).toEqual(['3 index 2', '4 index 2']);
+    expect(readReplyLines(bench.receive(eva, appendAck(1, 2, 2)))).toEqual([
+      '3 index 2',
+      '4 index 2',
+    ]);
   });
 
   test('[R36] a refusal in the same term also confirms: its sender still follows', () => {
     const bench = leaderBench();
     sendQueries(bench, readQuery(1, 'index'));
     const effects = bench.receive(ben, appendRefusal(1, 2, [0, 0], 1));
-    expect(readReplies(effects)).toEqual(['1 index 2']);
+    expect(readReplyLines(effects)).toEqual(['1 index 2']);
   });
 
   test.each(['index', 'lease'] as const)(
@@ -74,10 +77,10 @@ describe('index', () => {
       bench.receive(ben, appendAck(2, 1));
       expect(heartbeatRounds(sendQueries(bench, readQuery(1, read)))).toEqual([1]);
       const follower = new RaftTestBench({ self: ben, term: 2 });
-      const late = sentTo(follower.receive(r(0), { ...append(1, [0, 0]), round: 1 }), r(0));
+      const late = messagesSentTo(follower.receive(r(0), { ...append(1, [0, 0]), round: 1 }), r(0));
       expect(late).toHaveLength(1);
-      expect(readReplies(late.flatMap((refusal) => bench.receive(ben, refusal)))).toEqual([]);
-      expect(readReplies(sendQueries(bench, readQuery(2, read)))).toEqual([]);
+      expect(readReplyLines(late.flatMap((refusal) => bench.receive(ben, refusal)))).toEqual([]);
+      expect(readReplyLines(sendQueries(bench, readQuery(2, read)))).toEqual([]);
     },
   );
 
@@ -85,8 +88,8 @@ describe('index', () => {
     const bench = leaderBench(5);
     sendQueries(bench, readQuery(1, 'index'));
     for (const from of [ben, ben, r(99)]) bench.receive(from, appendAck(1, 2, 1));
-    expect(readReplies(bench.receive(eva, appendAck(1, 2, 99)))).toEqual([]);
-    expect(readReplies(bench.receive(r(3), appendAck(1, 2, 1)))).toEqual(['1 index 2']);
+    expect(readReplyLines(bench.receive(eva, appendAck(1, 2, 99)))).toEqual([]);
+    expect(readReplyLines(bench.receive(r(3), appendAck(1, 2, 1)))).toEqual(['1 index 2']);
   });
 
   test('[RS28, R36] a fresh leader waits for an entry of its own term', () => {
@@ -95,24 +98,24 @@ describe('index', () => {
     expect(heartbeatRounds(sendQueries(bench, readQuery(1, 'index')))).toEqual([]);
     const effects = bench.receive(ben, appendAck(2, 3));
     expect(heartbeatRounds(effects).at(-1)).toBe(1);
-    expect(readReplies(bench.receive(ben, appendAck(2, 3, 1)))).toEqual(['1 index 3']);
+    expect(readReplyLines(bench.receive(ben, appendAck(2, 3, 1)))).toEqual(['1 index 3']);
   });
 
   test('a single voter answers at once', () => {
     const bench = new RaftTestBench({ n: 1 });
     bench.loopback(bench.timeout('election'));
-    expect(readReplies(sendQueries(bench, readQuery(1, 'index')))).toEqual(['1 index 1']);
+    expect(readReplyLines(sendQueries(bench, readQuery(1, 'index')))).toEqual(['1 index 1']);
   });
 
   test('[R25] a leader that steps down refuses: nothing executed, so nothing is unknown', () => {
     const bench = leaderBench();
     sendQueries(bench, readQuery(1, 'index'));
     // There were answers in the first period.
-    expect(readRefusals(bench.timeout('check quorum'))).toEqual([]);
-    expect(readRefusals(bench.timeout('check quorum'))).toEqual(['1 no-leader']);
-    expect(readRefusals(sendQueries(bench, readQuery(2, 'index')))).toEqual(['2 no-leader']);
+    expect(readRefusalLines(bench.timeout('check quorum'))).toEqual([]);
+    expect(readRefusalLines(bench.timeout('check quorum'))).toEqual(['1 no-leader']);
+    expect(readRefusalLines(sendQueries(bench, readQuery(2, 'index')))).toEqual(['2 no-leader']);
     // Their clients may try elsewhere, but the next leader is asked all the same.
-    expect(sentTo(bench.receive(ben, append(2, [2, 1])), ben)).toContainEqual(
+    expect(messagesSentTo(bench.receive(ben, append(2, [2, 1])), ben)).toContainEqual(
       expect.objectContaining({ type: 'ReadIndex' }),
     );
   });
@@ -121,8 +124,8 @@ describe('index', () => {
     const bench = leaderBench();
     sendQueries(bench, readQuery(1, 'index'));
     const woken = bench.step({ type: 'wake', elapsedTicks: 180_000 });
-    expect(readRefusals(woken)).toEqual(['1 no-leader']);
-    expect(readReplies(bench.receive(ben, appendAck(1, 2, 1)))).toEqual([]);
+    expect(readRefusalLines(woken)).toEqual(['1 no-leader']);
+    expect(readReplyLines(bench.receive(ben, appendAck(1, 2, 1)))).toEqual([]);
   });
 
   test('after a stop no value is read: the next epoch may have a newer one', () => {
@@ -143,9 +146,9 @@ describe('index', () => {
 
   test('notes tell what was refused', () => {
     const bench = new RaftTestBench();
-    expect(notesOf(sendQueries(bench, readQuery(1, 'index'), readQuery(2, 'index')))).toEqual([
-      { note: 'queriesRefused', reason: 'no-leader', count: 2 },
-    ]);
+    expect(noteEffectsOf(sendQueries(bench, readQuery(1, 'index'), readQuery(2, 'index')))).toEqual(
+      [{ note: 'queriesRefused', reason: 'no-leader', count: 2 }],
+    );
   });
 });
 
@@ -169,9 +172,9 @@ describe('at a follower', () => {
   test('[R38] it asks the leader once per turn, and answers when it has applied the index', () => {
     const bench = following();
     const effects = sendQueries(bench, readQuery(1, 'index'), readQuery(2, 'index'));
-    expect(sentTo(effects, ben)).toEqual([{ type: 'ReadIndex', context, read: 'index' }]);
-    expect(readReplies(bench.receive(ben, given(2)))).toEqual([]);
-    expect(readReplies(bench.receive(ben, append(1, [1, 1], [1], 2)))).toEqual([
+    expect(messagesSentTo(effects, ben)).toEqual([{ type: 'ReadIndex', context, read: 'index' }]);
+    expect(readReplyLines(bench.receive(ben, given(2)))).toEqual([]);
+    expect(readReplyLines(bench.receive(ben, append(1, [1, 1], [1], 2)))).toEqual([
       '1 index 2',
       '2 index 2',
     ]);
@@ -181,16 +184,16 @@ describe('at a follower', () => {
     const bench = leaderBench();
     const effects = bench.receive(eva, { type: 'ReadIndex', context, read: 'index' });
     expect(heartbeatRounds(effects)).toEqual([1]);
-    expect(sentTo(bench.receive(ben, appendAck(1, 2, 1)), eva)).toContainEqual(given(2));
+    expect(messagesSentTo(bench.receive(ben, appendAck(1, 2, 1)), eva)).toContainEqual(given(2));
   });
 
   test('[R38] a replica that does not lead says so, and the query is refused', () => {
     const effects = new RaftTestBench().receive(eva, { type: 'ReadIndex', context, read: 'index' });
     const none = { type: 'ReadIndexResponse', success: false, context } as const;
-    expect(sentTo(effects, eva)).toEqual([none]);
+    expect(messagesSentTo(effects, eva)).toEqual([none]);
     const bench = following();
     sendQueries(bench, readQuery(1, 'index'));
-    expect(readRefusals(bench.receive(ben, none))).toEqual(['1 not-leader']);
+    expect(readRefusalLines(bench.receive(ben, none))).toEqual(['1 not-leader']);
   });
 
   test('an index for an earlier incarnation or another question, or from another replica, is ignored', () => {
@@ -199,13 +202,13 @@ describe('at a follower', () => {
     expect(bench.receive(ben, given(1, 1, 0))).toEqual([]);
     expect(bench.receive(ben, given(1, 2))).toEqual([]);
     expect(bench.receive(eva, given(1))).toEqual([]);
-    expect(readReplies(bench.receive(ben, given(1)))).toEqual(['1 index 1']);
+    expect(readReplyLines(bench.receive(ben, given(1)))).toEqual(['1 index 1']);
   });
 
   test('without a leader, the query is refused at once', () => {
     const bench = following();
     sendQueries(bench, readQuery(1, 'index'));
-    expect(readRefusals(bench.timeout('election'))).toEqual(['1 no-leader']);
+    expect(readRefusalLines(bench.timeout('election'))).toEqual(['1 no-leader']);
   });
 
   test.each([ben, eva])(
@@ -214,11 +217,11 @@ describe('at a follower', () => {
       const bench = following();
       sendQueries(bench, readQuery(1, 'index'));
       const effects = bench.receive(next, append(2, [1, 1]));
-      expect(readRefusals(effects)).toEqual([]);
+      expect(readRefusalLines(effects)).toEqual([]);
       const again = { type: 'ReadIndex', context: { ...context, number: 2 }, read: 'index' };
-      expect(sentTo(effects, next)).toContainEqual(again);
+      expect(messagesSentTo(effects, next)).toContainEqual(again);
       expect(bench.receive(ben, given(1))).toEqual([]);
-      expect(readReplies(bench.receive(next, given(1, 2)))).toEqual(['1 index 1']);
+      expect(readReplyLines(bench.receive(next, given(1, 2)))).toEqual(['1 index 1']);
     },
   );
 
@@ -231,24 +234,26 @@ describe('at a follower', () => {
     expect(sendQueries(bench, ...many)).toEqual([]);
     expect(sendQueries(bench, readQuery(1, 'local', never))).toEqual([]);
     const effects = sendQueries(bench, readQuery(9_999, 'local', never));
-    expect(readRefusals(effects)).toEqual(['2 overloaded']);
+    expect(readRefusalLines(effects)).toEqual(['2 overloaded']);
     expect(bench.state.queries.size).toBe(limits.queriesWaitingMax);
   });
 });
 
 describe('local', () => {
   test('a local read shows what this replica has executed, leader or not', () => {
-    expect(readReplies(sendQueries(new RaftTestBench(), readQuery(1, 'local')))).toEqual([
+    expect(readReplyLines(sendQueries(new RaftTestBench(), readQuery(1, 'local')))).toEqual([
       '1 local 0',
     ]);
-    expect(readReplies(sendQueries(leaderBench(), readQuery(1, 'local')))).toEqual(['1 local 2']);
+    expect(readReplyLines(sendQueries(leaderBench(), readQuery(1, 'local')))).toEqual([
+      '1 local 2',
+    ]);
   });
 
   test('[R40] it waits until it has executed what the client has seen', () => {
     const bench = new RaftTestBench({ term: 1 });
     bench.receive(ben, append(1, [0, 0], [1, 1], 1));
-    expect(readReplies(sendQueries(bench, readQuery(1, 'local', 2)))).toEqual([]);
-    expect(readReplies(bench.receive(ben, append(1, [2, 1], [], 2)))).toEqual(['1 local 2']);
+    expect(readReplyLines(sendQueries(bench, readQuery(1, 'local', 2)))).toEqual([]);
+    expect(readReplyLines(bench.receive(ben, append(1, [2, 1], [], 2)))).toEqual(['1 local 2']);
   });
 
   test('a replica that stopped voting answers nothing', () => {
@@ -256,7 +261,9 @@ describe('local', () => {
     bench.step({ type: 'wake', elapsedTicks: 9_999 });
     bench.receive(ben, append(2, [1, 2]));
     expect(bench.state.role.name).toBe('stopped');
-    expect(readRefusals(sendQueries(bench, readQuery(1, 'local')))).toEqual(['1 stopped-voting']);
+    expect(readRefusalLines(sendQueries(bench, readQuery(1, 'local')))).toEqual([
+      '1 stopped-voting',
+    ]);
   });
 });
 
@@ -273,7 +280,7 @@ describe('lease', () => {
       ticksMin: ticks,
       ticksMax: ticks,
     });
-    expect(readReplies(bench.receive(ben, appendAck(1, 2, 1)))).toEqual(['1 index 2']);
+    expect(readReplyLines(bench.receive(ben, appendAck(1, 2, 1)))).toEqual(['1 index 2']);
     return bench;
   }
 
@@ -281,7 +288,7 @@ describe('lease', () => {
     const bench = leasing();
     for (const number of [2, 3]) {
       const effects = sendQueries(bench, readQuery(number, 'lease'));
-      expect(readReplies(effects)).toEqual([`${number} lease 2`]);
+      expect(readReplyLines(effects)).toEqual([`${number} lease 2`]);
       expect(effectTypes(effects)).not.toContain('send');
     }
     bench.timeout('lease');
@@ -291,25 +298,25 @@ describe('lease', () => {
   test('[R39] an unconfirmed round gives no lease, and an index read does not use one', () => {
     const bench = leaderBench();
     sendQueries(bench, readQuery(1, 'lease'));
-    expect(readReplies(sendQueries(bench, readQuery(2, 'lease')))).toEqual([]);
-    expect(readReplies(sendQueries(leasing(), readQuery(2, 'index')))).toEqual([]);
+    expect(readReplyLines(sendQueries(bench, readQuery(2, 'lease')))).toEqual([]);
+    expect(readReplyLines(sendQueries(leasing(), readQuery(2, 'index')))).toEqual([]);
   });
 
   test('[R39] it is given up before a transfer, and not taken again after a TimeoutNow was sent', () => {
     const bench = leasing();
     bench.operate({ type: 'transferLeadership', to: ben });
-    expect(readReplies(sendQueries(bench, readQuery(2, 'lease')))).toEqual([]);
+    expect(readReplyLines(sendQueries(bench, readQuery(2, 'lease')))).toEqual([]);
     bench.receive(eva, appendAck(1, 2, 2));
     bench.timeout('transfer');
     // The TimeoutNow may still reach Ben, and even voters that just heard this leader may elect him.
     sendQueries(bench, readQuery(3, 'lease'));
-    expect(readReplies(bench.receive(eva, appendAck(1, 2, 3)))).toEqual(['3 index 2']);
-    expect(readReplies(sendQueries(bench, readQuery(4, 'lease')))).toEqual([]);
+    expect(readReplyLines(bench.receive(eva, appendAck(1, 2, 3)))).toEqual(['3 index 2']);
+    expect(readReplyLines(sendQueries(bench, readQuery(4, 'lease')))).toEqual([]);
   });
 
   test('[R39, K13] it does not outlast sleep', () => {
     const bench = leasing();
     bench.step({ type: 'wake', elapsedTicks: 1 });
-    expect(readReplies(sendQueries(bench, readQuery(2, 'lease')))).toEqual([]);
+    expect(readReplyLines(sendQueries(bench, readQuery(2, 'lease')))).toEqual([]);
   });
 });

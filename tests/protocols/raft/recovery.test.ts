@@ -10,15 +10,15 @@ import {
   append,
   requestVote,
   RaftTestBench,
-  notesOf,
-  sentTo,
+  noteEffectsOf,
+  messagesSentTo,
   effectTypes,
   voteResponse,
 } from '../fixtures/raft-test-bench.ts';
 import { r, request, roster } from '../fixtures/ids.ts';
 import { networkDelays, RaftTestCluster, diskDelays } from '../fixtures/raft-test-cluster.ts';
 import { nonEmpty } from '../../setup/present.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 
 const ana = r(0);
 const ben = r(1);
@@ -35,10 +35,12 @@ function start(records: readonly (readonly [string, Json])[]) {
 describe('restart', () => {
   test('[R5] term, vote and log come back; commitIndex is learnt again', () => {
     const bench = new RaftTestBench({ term: 4, vote: ben, terms: [1, 3] });
-    expect(notesOf(bench.startEffects)).toEqual([{ note: 'recovered', term: 4, lastIndex: 2 }]);
+    expect(noteEffectsOf(bench.startEffects)).toEqual([
+      { note: 'recovered', term: 4, lastIndex: 2 },
+    ]);
     expect(bench.state).toMatchObject({ currentTerm: 4, votedFor: ben, commitIndex: 0 });
     expect(bench.terms).toEqual([1, 3]);
-    expect(sentTo(bench.receive(eva, requestVote(4, [9, 3])), eva)).toMatchObject([
+    expect(messagesSentTo(bench.receive(eva, requestVote(4, [9, 3])), eva)).toMatchObject([
       { voteGranted: false },
     ]);
   });
@@ -64,7 +66,7 @@ describe('restart', () => {
   ])('with %s on its disk a replica does not vote', (_what, records) => {
     const { replica, effects } = start(records);
     expect(replica.state.role.name).toBe('stopped');
-    expect(notesOf(effects)).toMatchObject([{ note: 'assumptionBroken' }]);
+    expect(noteEffectsOf(effects)).toMatchObject([{ note: 'assumptionBroken' }]);
     expect(effectTypes(effects)).not.toContain('setTimer');
   });
 
@@ -77,7 +79,7 @@ describe('restart', () => {
   test('at the highest possible term a candidate stops, and says so', () => {
     const bench = new RaftTestBench();
     bench.receive(ben, voteResponse(limits.integerMax, { voteGranted: false }));
-    expect(notesOf(bench.timeout('election'))).toMatchObject([{ note: 'assumptionBroken' }]);
+    expect(noteEffectsOf(bench.timeout('election'))).toMatchObject([{ note: 'assumptionBroken' }]);
   });
 });
 
@@ -185,7 +187,7 @@ describe('sleep', () => {
     const bench = new RaftTestBench();
     bench.lead();
     const effects = bench.step({ type: 'wake', elapsedTicks: electionTicksMin });
-    expect(notesOf(effects)).toMatchObject([
+    expect(noteEffectsOf(effects)).toMatchObject([
       { note: 'steppedDown', from: 'leader', reason: 'slept' },
     ]);
     expect(new Set(effectTypes(effects))).toEqual(new Set(['note', 'cancelTimer', 'setTimer']));

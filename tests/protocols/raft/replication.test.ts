@@ -6,10 +6,10 @@ import {
   appendAck,
   lastAppendTo,
   RaftTestBench,
-  notesOf,
+  noteEffectsOf,
   progressOf,
   appendRefusal,
-  sentTo,
+  messagesSentTo,
   effectTypes,
 } from '../fixtures/raft-test-bench.ts';
 import { r } from '../fixtures/ids.ts';
@@ -48,7 +48,7 @@ describe('leader', () => {
     bench.lead();
     for (const id of [ben, eva]) bench.receive(id, appendAck(1, 1));
     const effects = bench.request(10);
-    expect(sentTo(effects, ben)).toHaveLength(1);
+    expect(messagesSentTo(effects, ben)).toHaveLength(1);
     expect(lastAppendTo(effects, ben).entries).toHaveLength(10);
   });
 
@@ -76,7 +76,7 @@ describe('leader', () => {
   test('[K3] nor one for entries this leader never had', () => {
     const bench = new RaftTestBench();
     bench.lead();
-    expect(notesOf(bench.receive(ben, appendAck(1, 7)))).toMatchObject([
+    expect(noteEffectsOf(bench.receive(ben, appendAck(1, 7)))).toMatchObject([
       { note: 'acknowledgementIgnored', matchIndex: 7 },
     ]);
     expect(progressOf(bench, ben).matchIndex).toBe(0);
@@ -128,9 +128,12 @@ describe('leader', () => {
     for (let round = 0; round < 10 && pending.length > 0; round++) {
       const answers = benches.flatMap((bench) => {
         const { self } = bench.state;
-        return sentTo(pending, self).flatMap((message) => {
+        return messagesSentTo(pending, self).flatMap((message) => {
           messages++;
-          return sentTo(bench.receive(ana, message), ana).map((answer) => ({ self, answer }));
+          return messagesSentTo(bench.receive(ana, message), ana).map((answer) => ({
+            self,
+            answer,
+          }));
         });
       });
       pending = answers.flatMap(({ self, answer }) => leader.receive(self, answer));
@@ -184,7 +187,7 @@ describe('leader', () => {
     expect(lastAppendTo(bench.timeout('commit news'), eva).leaderCommit).toBe(1);
     bench.loopback(bench.request());
     const committed = bench.receive(ben, appendAck(1, 2));
-    expect(sentTo(committed, ben)).toEqual([]);
+    expect(messagesSentTo(committed, ben)).toEqual([]);
     expect(committed).toContainEqual(expect.objectContaining({ timer: 'commit news' }));
     const news = bench.timeout('commit news');
     expect(lastAppendTo(news, ben)).toMatchObject({ entries: [], leaderCommit: 2 });
@@ -198,7 +201,7 @@ describe('leader', () => {
     bench.lead();
     bench.receive(ben, appendAck(1, 1));
     expect(lastAppendTo(bench.request(), ben).leaderCommit).toBe(1);
-    expect(sentTo(bench.timeout('commit news'), ben)).toEqual([]);
+    expect(messagesSentTo(bench.timeout('commit news'), ben)).toEqual([]);
   });
 
   test('[R22] applies in order, once each, and answers after it', () => {

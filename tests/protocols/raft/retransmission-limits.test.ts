@@ -4,7 +4,12 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import { compacting } from '#protocols/shared/log/testing.ts';
 import * as rules from '#protocols/raft/rules.ts';
 import type { RaftEffect } from '#protocols/raft/state.ts';
-import { appendAck, RaftTestBench, appendRefusal, sentTo } from '../fixtures/raft-test-bench.ts';
+import {
+  appendAck,
+  RaftTestBench,
+  appendRefusal,
+  messagesSentTo,
+} from '../fixtures/raft-test-bench.ts';
 import { put, r, request } from '../fixtures/ids.ts';
 
 const ben = r(1);
@@ -14,7 +19,7 @@ const text = 'x'.repeat(16_000);
 const quota = limits.repeatedBytesAnsweredMax / 6;
 
 function charactersTo(effects: readonly RaftEffect[]): number {
-  const sizes = sentTo(effects, ben).map((message) => {
+  const sizes = messagesSentTo(effects, ben).map((message) => {
     if (message.type === 'InstallSnapshot') return message.data.length;
     return message.type === 'AppendEntries' ? message.entries.length * text.length : 0;
   });

@@ -8,7 +8,7 @@ import { lastIndexOf } from '#protocols/shared/log/log.ts';
 import { compacting } from '#protocols/shared/log/testing.ts';
 import type { RaftState } from '#protocols/raft/state.ts';
 import * as rules from '#protocols/raft/rules.ts';
-import { append, RaftTestBench, notesOf } from '../fixtures/raft-test-bench.ts';
+import { append, RaftTestBench, noteEffectsOf } from '../fixtures/raft-test-bench.ts';
 import { r, request } from '../fixtures/ids.ts';
 import { networkDelays, RaftTestCluster, diskDelays } from '../fixtures/raft-test-cluster.ts';
 import { arbitraryCommand } from './arbitrary.ts';
@@ -26,7 +26,7 @@ describe('own snapshots', () => {
       lastApplied: 5,
     });
     expect(lastIndexOf(bench.state.log)).toBe(6);
-    expect(notesOf(effects)).toContainEqual({
+    expect(noteEffectsOf(effects)).toContainEqual({
       note: 'compacted',
       lastIncludedIndex: 5,
       baseIndex: 4,

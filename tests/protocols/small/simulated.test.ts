@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import { runSeed, type SimulationMode } from '#runtime/simulator/run.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 
 const harness = await protocolNamed('small' as ProtocolName).harness();
 

@@ -16,13 +16,13 @@ import {
   TendermintTestBench,
   decision,
   messagesIn,
-  notesIn,
+  noteEffectsIn,
   precommit,
   prevote,
   proofOf,
   proposal,
   sentLines,
-  emptyStatus,
+  emptyStatusMessage,
 } from './test-bench.ts';
 
 const others = [0, 1, 2];
@@ -52,7 +52,7 @@ describe('positions', () => {
       1,
     ],
     ['a prevote in the first height', { type: 'PREVOTE', statement: prevote(1, 0, A) }, null],
-    ['a STATUS', { ...emptyStatus, height: 5 }, 4],
+    ['a STATUS', { ...emptyStatusMessage, height: 5 }, 4],
   ])('%s shows how far its sender is', (_, message, position) => {
     const bench = new TendermintTestBench();
     bench.receive(1, message);
@@ -76,7 +76,7 @@ describe('positions', () => {
     const messages = [
       precommitted(2, 1),
       { type: 'CHECKPOINT', statement: signedBy(2, checkpoint(16, 's')) } as const,
-      emptyStatus,
+      emptyStatusMessage,
     ];
     for (const message of messages) bench.step({ type: 'unverified', from: r(1), message });
     const { positions, reached, current } = bench.state;
@@ -92,7 +92,7 @@ describe('a replica asks', () => {
   test('the signer of a statement beyond the next height at once, and again when it has got that far', () => {
     const bench = new TendermintTestBench();
     expect(addressedMessages(bench.receive(0, precommitted(1, 3)))).toEqual([
-      { ...emptyStatus, reply: false, to: [1] },
+      { ...emptyStatusMessage, reply: false, to: [1] },
     ]);
     expect(sentLines(bench.decideUpTo(1).receive(1, precommitted(1, 6)))).toEqual([]);
     expect(sentLines(bench.decideUpTo(2).receive(1, precommitted(1, 7)))).toEqual(['STATUS']);
@@ -104,20 +104,22 @@ describe('a replica asks', () => {
 
   test('all others if f + 1 are ahead, but not if f are', () => {
     const bench = new TendermintTestBench();
-    const ahead = { ...emptyStatus, height: 2 };
+    const ahead = { ...emptyStatusMessage, height: 2 };
     expect(statusTicks(bench.receive(0, ahead))).toEqual([]);
     expect(statusTicks(bench.receive(1, ahead))).toEqual([150]);
     expect(addressedMessages(bench.expire('status'))).toEqual([
-      { ...emptyStatus, reply: false, to: others },
+      { ...emptyStatusMessage, reply: false, to: others },
     ]);
   });
 
   test('with its round, its proposal and its valid value', () => {
     const bench = new TendermintTestBench().lock(1, A);
     expect(messagesIn(bench.restarted().startEffects).slice(-1)).toEqual([
-      { ...emptyStatus, round: 1, lacksFrom: 2, reply: false },
+      { ...emptyStatusMessage, round: 1, lacksFrom: 2, reply: false },
     ]);
-    expect(messagesIn(bench.receive(1, { ...emptyStatus, reply: false })).at(-1)).toMatchObject({
+    expect(
+      messagesIn(bench.receive(1, { ...emptyStatusMessage, reply: false })).at(-1),
+    ).toMatchObject({
       hasProposal: true,
     });
   });
@@ -148,11 +150,11 @@ describe('a replica asks', () => {
   test('on an idle chain only those that may have missed the last decision, until they answer', () => {
     const bench = new TendermintTestBench().decideUpTo(1);
     bench.receive(0, precommitted(0, 1));
-    bench.receive(1, { ...emptyStatus, height: 2 });
+    bench.receive(1, { ...emptyStatusMessage, height: 2 });
     expect(addressedMessages(bench.expire('status'))).toMatchObject([
       { type: 'STATUS', height: 2, to: [2] },
     ]);
-    bench.receive(2, { ...emptyStatus, height: 2 });
+    bench.receive(2, { ...emptyStatusMessage, height: 2 });
     expect(bench.expire('status')).toEqual([]);
   });
 
@@ -200,8 +202,10 @@ describe('a replica asks', () => {
 describe('a replica that is asked', () => {
   test('answers a question with its own STATUS, four times in a period and height [K11]', () => {
     const bench = new TendermintTestBench();
-    const question = { ...emptyStatus, reply: false };
-    expect(addressedMessages(bench.receive(1, question))).toEqual([{ ...emptyStatus, to: [1] }]);
+    const question = { ...emptyStatusMessage, reply: false };
+    expect(addressedMessages(bench.receive(1, question))).toEqual([
+      { ...emptyStatusMessage, to: [1] },
+    ]);
     expect(sentLines([1, 1, 1, 1, 7, 3].flatMap((i) => bench.receive(i, question)))).toHaveLength(
       3,
     );
@@ -221,7 +225,7 @@ describe('a replica that is asked', () => {
     ['is in a later height', { height: 2 }, []],
   ])('passes on what an asker lacks that %s', (_, theirs, expected) => {
     const answers = addressedMessages(
-      new TendermintTestBench().lock(2, A).receive(1, { ...emptyStatus, ...theirs }),
+      new TendermintTestBench().lock(2, A).receive(1, { ...emptyStatusMessage, ...theirs }),
     );
     expect(
       answers.map((one) => (one.type === 'RELAY' ? `RELAY ${one.statements.length}` : one.type)),
@@ -232,7 +236,7 @@ describe('a replica that is asked', () => {
   test('gives one in an earlier height the decisions from there on, and its proposal once [K11]', () => {
     const bench = new TendermintTestBench().decideUpTo(2);
     bench.proposed(proposal(0, batch(3), [], { by: 2, height: 3 }), batch(3));
-    const question = { ...emptyStatus, height: 2, round: 5, hasProposal: true };
+    const question = { ...emptyStatusMessage, height: 2, round: 5, hasProposal: true };
     const first = addressedMessages(bench.receive(1, question));
     expect(first).toMatchObject([
       { ...decision(2), to: [1] },
@@ -247,17 +251,16 @@ describe('a replica that is asked', () => {
     const large = (n: number) =>
       [1, 2, 3, 4, 5, 6].map((i) => signedRequest(6 * n + i, put('k', text)));
     expect(
-      sentLines(new TendermintTestBench().decideUpTo(4, large).receive(1, emptyStatus)),
+      sentLines(new TendermintTestBench().decideUpTo(4, large).receive(1, emptyStatusMessage)),
     ).toEqual(['DECISION', 'DECISION']);
   });
 
   test('gives its stable checkpoint, and only the decisions above it', () => {
     const bench = new TendermintTestBench().decideUpTo(17);
     bench.confirm(16);
-    expect([bench.state.decisions.keys(), sentLines(bench.receive(1, emptyStatus))]).toEqual([
-      [17],
-      ['STABLE', 'DECISION'],
-    ]);
+    expect([bench.state.decisions.keys(), sentLines(bench.receive(1, emptyStatusMessage))]).toEqual(
+      [[17], ['STABLE', 'DECISION']],
+    );
     expect(sentLines(bench.receive(2, { type: 'FETCH-DECIDED', stable: 0, executed: 15 }))).toEqual(
       ['DECISION', 'STABLE', 'DECISION'],
     );
@@ -285,7 +288,7 @@ describe('a replica that is asked', () => {
 describe('[TM19] decisions', () => {
   test('one without precommits is refused; a known or a distant one is dropped without a word', () => {
     const bench = new TendermintTestBench().decideUpTo(1);
-    expect(notesIn(bench.receive(0, decision(2, B, [])))).toEqual([
+    expect(noteEffectsIn(bench.receive(0, decision(2, B, [])))).toEqual([
       { note: 'proofRefused', from: r(0) },
     ]);
     for (const height of [1, 2 * limits.slotsInWindowMax + 1])
@@ -331,7 +334,7 @@ describe('[TM18] the disk', () => {
   });
 
   test('a restart tells its round and its lock, and a first start nothing', () => {
-    const told = (bench: TendermintTestBench) => notesIn(bench.restarted().startEffects);
+    const told = (bench: TendermintTestBench) => noteEffectsIn(bench.restarted().startEffects);
     expect(told(new TendermintTestBench().lock(1, A))).toEqual([
       { note: 'recovered', height: 1, round: 1, lockedRound: 1 },
     ]);
@@ -387,7 +390,7 @@ describe('[TM18] the disk', () => {
     const again = bench.restarted();
     expect(again.startEffects.map(({ type }) => type)).toEqual(['note']);
     for (const one of [bench, again]) {
-      expect([...one.receive(1, emptyStatus), ...one.expire('status')]).toEqual([]);
+      expect([...one.receive(1, emptyStatusMessage), ...one.expire('status')]).toEqual([]);
       expect(one.request(batch(18))).toMatchObject([
         { type: 'note' },
         { reply: { reason: 'stopped-voting' } },
@@ -421,7 +424,7 @@ describe('[TM18] the disk', () => {
       type: 'operate',
       operation: { type: 'transferLeadership', to: r(0) },
     });
-    expect(notesIn(effects)).toEqual([
+    expect(noteEffectsIn(effects)).toEqual([
       { note: 'operationRefused', operation: 'transferLeadership' },
     ]);
   });

@@ -13,7 +13,7 @@ import { countByKind, sumCounts } from '../fixtures/message-counts.ts';
 import { put } from '../fixtures/ids.ts';
 import { runScriptExpectingLies } from '../../runtime/simulator/checked-runs.ts';
 import { present } from '../../setup/present.ts';
-import { isFullSize } from '../../setup/size.ts';
+import { isFullSize } from '../../setup/suite-size.ts';
 
 const harness = tendermintHarness as AnyHarness;
 const delay = 10;

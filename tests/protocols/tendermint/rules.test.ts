@@ -11,14 +11,14 @@ import {
   TendermintTestBench,
   decision,
   messagesIn,
-  notesIn,
+  noteEffectsIn,
   precommit,
   prevote,
   proofOf,
   proposal,
-  reasonsIn,
+  noteReasonsIn,
   sentLines,
-  emptyStatus,
+  emptyStatusMessage,
   timersIn,
 } from './test-bench.ts';
 
@@ -41,10 +41,12 @@ describe('proposing and prevoting', () => {
 
   test('[TM2] only the first proposal of the proposer counts', () => {
     const bench = new TendermintTestBench();
-    expect(reasonsIn(bench.proposed(proposal(0, B, [], { by: 1 }), B))).toEqual(['not-proposer']);
+    expect(noteReasonsIn(bench.proposed(proposal(0, B, [], { by: 1 }), B))).toEqual([
+      'not-proposer',
+    ]);
     expect(sentLines(bench.offer(0, A))).toEqual(['PREVOTE 0 A']);
     const second = bench.offer(0, B);
-    expect([reasonsIn(second), sentLines(second)]).toEqual([['second-digest'], []]);
+    expect([noteReasonsIn(second), sentLines(second)]).toEqual([['second-digest'], []]);
   });
 
   test('[TM2] [TM6] a wrong batch from the proposer gets nil; from another replica it changes nothing', () => {
@@ -60,7 +62,7 @@ describe('proposing and prevoting', () => {
     expect(sentLines(bench.prevotes([0, 1], 1, null))).toEqual(['PRECOMMIT 1 nil']);
     bench.drawInto(2);
     const effects = bench.offer(2, B);
-    expect([sentLines(effects), reasonsIn(effects)]).toEqual([['PREVOTE 2 nil'], ['locked']]);
+    expect([sentLines(effects), noteReasonsIn(effects)]).toEqual([['PREVOTE 2 nil'], ['locked']]);
   });
 
   test.each([
@@ -88,7 +90,9 @@ describe('proposing and prevoting', () => {
     expect(messagesIn(effects)).toMatchObject([
       { statement: { body: { digest: digestOf(B), validRound: 1 } } },
     ]);
-    expect(notesIn(effects)).toMatchObject([{ note: 'lockOpened', lockedRound: 0, validRound: 1 }]);
+    expect(noteEffectsIn(effects)).toMatchObject([
+      { note: 'lockOpened', lockedRound: 0, validRound: 1 },
+    ]);
     expect(bench.lockedOn).toEqual([0, A]);
   });
 
@@ -97,7 +101,7 @@ describe('proposing and prevoting', () => {
     bench.offer(1, A);
     bench.prevotes([0, 1, 2], 1, A);
     bench.drawInto(4);
-    expect(reasonsIn(bench.offer(4, A, proofOf(1, A)))).toEqual(['older-proof']);
+    expect(noteReasonsIn(bench.offer(4, A, proofOf(1, A)))).toEqual(['older-proof']);
     expect([bench.lockedOn, bench.state.current.valid?.round]).toEqual([[2, B], 2]);
   });
 
@@ -184,7 +188,7 @@ describe('locking and precommitting', () => {
     bench.drawInto(1);
     bench.offer(1, A);
     bench.prevotes([0], 1, B);
-    expect(notesIn(bench.prevotes([0, 1], 1, A))).toMatchObject([{ note: 'voteIgnored' }]);
+    expect(noteEffectsIn(bench.prevotes([0, 1], 1, A))).toMatchObject([{ note: 'voteIgnored' }]);
     expect(bench.lockedOn).toBeNull();
     bench.precommits([2], 1, A, proofOf(1, A));
     expect(bench.lockedOn).toEqual([1, A]);
@@ -296,7 +300,7 @@ describe('deciding, and later rounds', () => {
       { ...decision(1), precommits: [0, 1, 2].map((i) => precommit(i, 0, null)) },
     ],
   ])('[TM13] a decision with %s is refused', (_what, message) => {
-    expect(notesIn(new TendermintTestBench().receive(0, message))).toEqual([
+    expect(noteEffectsIn(new TendermintTestBench().receive(0, message))).toEqual([
       { note: 'proofRefused', from: r(0) },
     ]);
   });
@@ -336,7 +340,7 @@ describe('[TM14] a replica that is stuck', () => {
     ahead.precommits([0, 1, 3], 0, null);
     ahead.expire('precommit');
     const behind = new TendermintTestBench();
-    for (const message of messagesIn(ahead.restarted().receive(3, emptyStatus)))
+    for (const message of messagesIn(ahead.restarted().receive(3, emptyStatusMessage)))
       behind.receive(2, message);
     behind.expire('precommit');
     expect(behind.state.current.round).toBe(1);
@@ -345,15 +349,16 @@ describe('[TM14] a replica that is stuck', () => {
   test('gets the proposal, the proof and the votes of a round far ahead', () => {
     const ahead = new TendermintTestBench().lock(20, A);
     const behind = new TendermintTestBench(1);
-    for (const message of messagesIn(ahead.receive(1, emptyStatus))) behind.receive(3, message);
+    for (const message of messagesIn(ahead.receive(1, emptyStatusMessage)))
+      behind.receive(3, message);
     expect(behind.lockedOn).toEqual([20, A]);
   });
 
   test('gets the decisions that it lacks, each once in a period [K11]', () => {
     const ahead = new TendermintTestBench();
     for (const height of [1, 2]) ahead.receive(0, decision(height));
-    expect(sentLines([...ahead.receive(1, emptyStatus), ...ahead.receive(1, emptyStatus)])).toEqual(
-      ['DECISION', 'DECISION'],
-    );
+    expect(
+      sentLines([...ahead.receive(1, emptyStatusMessage), ...ahead.receive(1, emptyStatusMessage)]),
+    ).toEqual(['DECISION', 'DECISION']);
   });
 });

@@ -27,7 +27,7 @@ import {
   prevote,
   proofOf,
   proposal,
-  emptyStatus,
+  emptyStatusMessage,
 } from './test-bench.ts';
 import { present } from '../../setup/present.ts';
 
@@ -123,7 +123,7 @@ describe('the summary of a replica', () => {
     const bench = new TendermintTestBench(1);
     bench.receive(0, decision(1, []));
     bench.receive(0, decision(3));
-    bench.receive(2, { ...emptyStatus, height: 2 });
+    bench.receive(2, { ...emptyStatusMessage, height: 2 });
     const summary = summarize(bench.state);
     expect(summary).toMatchObject({
       role: 'leader',
@@ -175,7 +175,7 @@ describe('messages', () => {
     [{ type: 'PROPOSAL', statement: proposal(0, A), batch: A }, '1 request heavy PROPOSAL'],
     [voted, '1 granted heavy PREVOTE'],
     [{ type: 'PRECOMMIT', statement: precommit(0, 0, null, 2), proof: [] }, '2 refused heavy nil'],
-    [emptyStatus, '1 request light help'],
+    [emptyStatusMessage, '1 request light help'],
     [{ type: 'FETCH-BATCH', height: 3, digest: digestOf(A) }, '3 request light help'],
     [{ type: 'RELAY', statements: [] }, 'null request heavy help'],
     [decision(1), 'null request heavy help'],
@@ -196,7 +196,7 @@ describe('messages', () => {
 
   test('a vote counts for its decision once for each receiver, and not as the answer to a STATUS', () => {
     const sorter = counts.sorter();
-    sorter.begin({ from: r(1), message: emptyStatus });
+    sorter.begin({ from: r(1), message: emptyStatusMessage });
     expect(sorter.sort(r(1), voted)).toBe('help');
     sorter.begin(null);
     expect([1, 2, 1].map((to) => sorter.sort(r(to), voted))).toEqual([

@@ -71,7 +71,7 @@ export function sentLines(effects: readonly TendermintEffect[]): string[] {
 export const messagesIn = (effects: readonly TendermintEffect[]): TendermintMessage[] =>
   effects.flatMap((effect) => (effect.type === 'send' ? effect.message : []));
 
-export const notesIn = (effects: readonly TendermintEffect[]): TendermintNote[] =>
+export const noteEffectsIn = (effects: readonly TendermintEffect[]): TendermintNote[] =>
   effects.flatMap((effect) => (effect.type === 'note' ? effect.note : []));
 
 export const timersIn = (effects: readonly TendermintEffect[]): string[] =>
@@ -81,8 +81,8 @@ export const timersIn = (effects: readonly TendermintEffect[]): string[] =>
       : [],
   );
 
-export const reasonsIn = (effects: readonly TendermintEffect[]): string[] =>
-  notesIn(effects).flatMap((note) => ('reason' in note ? note.reason : []));
+export const noteReasonsIn = (effects: readonly TendermintEffect[]): string[] =>
+  noteEffectsIn(effects).flatMap((note) => ('reason' in note ? note.reason : []));
 
 /** The messages with the places of their receivers. */
 export const addressedMessages = (effects: readonly TendermintEffect[]) =>
@@ -91,7 +91,7 @@ export const addressedMessages = (effects: readonly TendermintEffect[]) =>
   );
 
 /** Of a replica that has nothing, and wants no STATUS back. */
-export const emptyStatus: Status = {
+export const emptyStatusMessage: Status = {
   type: 'STATUS',
   height: 1,
   round: 0,
@@ -123,7 +123,7 @@ export class TendermintTestBench extends ReplicaTestBench<
   /** Whatever a test does, the replica's notes must pass their schemas. */
   override step(event: Event<TendermintMessage>): readonly TendermintEffect[] {
     const effects = super.step(event);
-    for (const note of notesIn(effects)) v.assert(tendermintEvents.schema, note);
+    for (const note of noteEffectsIn(effects)) v.assert(tendermintEvents.schema, note);
     return effects;
   }
 

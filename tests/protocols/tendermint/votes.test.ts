@@ -24,14 +24,14 @@ import {
   TendermintTestBench,
   decision,
   messagesIn,
-  notesIn,
+  noteEffectsIn,
   precommit,
   prevote,
   proofOf,
   proposal,
-  reasonsIn,
+  noteReasonsIn,
   sentLines,
-  emptyStatus,
+  emptyStatusMessage,
   timersIn,
 } from './test-bench.ts';
 import { nonEmpty } from '../../setup/present.ts';
@@ -114,7 +114,7 @@ describe('[TM2] proposals', () => {
       statement: proposal(2, A, [], { by: 1 }),
       batch: A,
     } as const;
-    expect(notesIn(bench.receive(0, message))).toEqual([
+    expect(noteEffectsIn(bench.receive(0, message))).toEqual([
       { note: 'proposalRefused', from: r(1), height: 1, round: 2, reason: 'not-proposer' },
     ]);
     bench.offer(0, A);
@@ -145,7 +145,7 @@ describe('[TM2] proposals', () => {
 
   test('[TM6] a prevote for nil says why', () => {
     const bench = new TendermintTestBench();
-    expect(notesIn(bench.proposed(proposal(0, A), B))).toEqual([
+    expect(noteEffectsIn(bench.proposed(proposal(0, A), B))).toEqual([
       {
         note: 'prevotedNil',
         height: 1,
@@ -158,13 +158,13 @@ describe('[TM2] proposals', () => {
     const locked = new TendermintTestBench().lock(1, A);
     locked.drawInto(2);
     const effects = locked.proposed(proposal(2, A, [], { validRound: 1 }), A);
-    expect(notesIn(effects)).toMatchObject([{ reason: 'unproven', lockedRound: 1 }]);
+    expect(noteEffectsIn(effects)).toMatchObject([{ reason: 'unproven', lockedRound: 1 }]);
   });
 
   test('[TM4] a proof for the locked value opens no lock, and neither does one without a lock', () => {
     for (const bench of [new TendermintTestBench().lock(0, A), new TendermintTestBench()]) {
       bench.drawInto(2);
-      expect(notesIn(bench.offer(2, A, proofOf(1, A)))).toEqual([]);
+      expect(noteEffectsIn(bench.offer(2, A, proofOf(1, A)))).toEqual([]);
       expect(bench.state.current.valid?.round).toBe(1);
     }
   });
@@ -172,7 +172,7 @@ describe('[TM2] proposals', () => {
   test('[TM1] the proposer stores its batch before it sends it, and proposes once in a round', () => {
     const bench = new TendermintTestBench(0);
     const effects = bench.request();
-    expect(notesIn(effects)).toEqual([
+    expect(noteEffectsIn(effects)).toEqual([
       { note: 'proposed', height: 1, round: 0, validRound: null, batch: putSummary('x', '1') },
     ]);
     expect([timersIn(effects), sentLines(bench.request(B))]).toEqual([[], ['REQUEST']]);
@@ -191,7 +191,7 @@ describe('[TM2] proposals', () => {
       batch: A,
       statement: { body: { validRound: 0, proof: proofOf(0, A, [0, 2, 3]) } },
     });
-    expect(notesIn(effects).at(-1)).toMatchObject({ note: 'proposed', validRound: 0 });
+    expect(noteEffectsIn(effects).at(-1)).toMatchObject({ note: 'proposed', validRound: 0 });
   });
 
   test('[TM17] without a request it proposes an empty batch once f + 1 have begun', () => {
@@ -226,7 +226,7 @@ describe('[TM16] votes', () => {
     const bench = new TendermintTestBench();
     bench.offer(0, A);
     expect(bench.prevotes([7, 0, 0], 0, A)).toEqual([]);
-    expect(notesIn(bench.prevotes([0], 0, null))).toEqual([
+    expect(noteEffectsIn(bench.prevotes([0], 0, null))).toEqual([
       { note: 'voteIgnored', from: r(0), kind: 'PREVOTE', height: 1, round: 0 },
     ]);
   });
@@ -235,7 +235,7 @@ describe('[TM16] votes', () => {
     const bench = new TendermintTestBench();
     bench.offer(0, A);
     const effects = bench.prevotes([0, 1], 0, A);
-    expect(notesIn(effects)).toEqual([
+    expect(noteEffectsIn(effects)).toEqual([
       { note: 'locked', height: 1, round: 0, batch: putSummary('x', '1') },
     ]);
     expect(addressedMessages(effects)).toMatchObject([
@@ -245,7 +245,7 @@ describe('[TM16] votes', () => {
     later.drawInto(2);
     later.expire('propose');
     const nil = later.prevotes([0, 1], 2, null);
-    expect([messagesIn(nil), reasonsIn(nil)]).toMatchObject([[{ proof: [] }], ['quorum-nil']]);
+    expect([messagesIn(nil), noteReasonsIn(nil)]).toMatchObject([[{ proof: [] }], ['quorum-nil']]);
   });
 
   test('[TM7] in step propose a proof neither locks nor becomes the valid value; nor does one of a later round', () => {
@@ -335,12 +335,12 @@ describe('[TM12] later rounds', () => {
 
   test('a proof of a later round moves it there; the round is on the disk, and never begins again', () => {
     const bench = new TendermintTestBench();
-    expect(notesIn(bench.precommits([0], 2, A, proofOf(2, A)))).toEqual([
+    expect(noteEffectsIn(bench.precommits([0], 2, A, proofOf(2, A)))).toEqual([
       { note: 'roundBegan', height: 1, round: 2, proposer: r(2), reason: 'others-ahead' },
     ]);
     expect(bench.restarted().state.current.round).toBe(2);
     for (const round of [1, 2])
-      expect(notesIn(bench.receive(0, relay(...proofOf(round, A))))).toEqual([]);
+      expect(noteEffectsIn(bench.receive(0, relay(...proofOf(round, A))))).toEqual([]);
   });
 });
 
@@ -362,7 +362,7 @@ describe('timers', () => {
       'propose 300',
     ]);
     expect(timersIn(bench.expire('propose'))).toEqual(['prevote 150']);
-    expect(notesIn(bench.expire('prevote'))).toEqual([
+    expect(noteEffectsIn(bench.expire('prevote'))).toEqual([
       { note: 'precommittedNil', height: 1, round: 0, reason: 'no-quorum' },
     ]);
   });
@@ -382,7 +382,7 @@ describe('timers', () => {
     const bench = new TendermintTestBench();
     bench.offer(0, A);
     bench.precommits([0, 1, 2], 0, null);
-    bench.receive(1, emptyStatus);
+    bench.receive(1, emptyStatusMessage);
     const effects = bench.step({ type: 'wake', elapsedTicks: 9_000 });
     expect([sentLines(effects), timersIn(effects)]).toEqual([
       ['PREVOTE 0 A', 'STATUS'],
@@ -390,7 +390,7 @@ describe('timers', () => {
     ]);
     expect(effects.filter(({ type }) => type === 'persist')).toEqual([]);
     expect(addressedMessages(effects).at(-1)).toMatchObject({ reply: false, to: [0, 1, 2] });
-    expect(sentLines(bench.receive(1, emptyStatus))).toContain('PROPOSAL 0 A');
+    expect(sentLines(bench.receive(1, emptyStatusMessage))).toContain('PROPOSAL 0 A');
   });
 });
 
@@ -474,7 +474,7 @@ describe('[K7] the schema', () => {
     { type: 'PRECOMMIT', statement: precommit(0, 1, null), proof: proofOf(0, A) },
     relay(proposal(0, A), prevote(0, 0, A), precommit(0, 0, A)),
     decision(1),
-    emptyStatus,
+    emptyStatusMessage,
     { type: 'FETCH-BATCH', height: 1, digest },
     { type: 'BATCH', batch: A },
     { type: 'REQUEST', requests: A },

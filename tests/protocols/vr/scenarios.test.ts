@@ -7,7 +7,7 @@ import { Service } from '#protocols/shared/contract/service.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import { TestCluster, type TestClusterOptions } from '../fixtures/test-cluster.ts';
 import { countByKind } from '../fixtures/message-counts.ts';
-import { injectInto } from '../fixtures/simulation-driver.ts';
+import { injectStep } from '../fixtures/simulation-driver.ts';
 import { put, r } from '../fixtures/ids.ts';
 import { lastIndexOf } from '#protocols/shared/log/log.ts';
 import type { VrNote } from '#protocols/vr/events.ts';
@@ -38,7 +38,7 @@ class World extends TestCluster<VrMessage, VrState, VrNote> {
 
   /** Takes the actions, and lets ten ticks pass. */
   act(...actions: readonly ScriptAction[]): void {
-    for (const action of actions) injectInto(this.simulation, action);
+    for (const action of actions) injectStep(this.simulation, action);
     this.run(10);
   }
 
@@ -67,7 +67,7 @@ function played({ world, steps, until }: Script): World {
   const cluster = new World(world.nodes, world);
   for (const step of steps) {
     cluster.run(step.at - cluster.now);
-    injectInto(cluster.simulation, step);
+    injectStep(cluster.simulation, step);
   }
   cluster.run(until - cluster.now);
   return cluster;

@@ -6,7 +6,7 @@ import { zab } from '#protocols/zab/protocol.ts';
 import type { ZabState } from '#protocols/zab/state.ts';
 import { r } from '../fixtures/ids.ts';
 import {
-  wantedAfter,
+  catchUpWantedAfter,
   entriesAfter,
   LogTestBench,
   logOnDisk,
@@ -99,7 +99,7 @@ export const ackEpoch = (epoch: number, its = history(), isPromise = true) =>
 export const newLeader = (epoch: number, afterEpoch: number, some: CatchUpPart) =>
   ({ type: 'NewLeader', epoch, afterEpoch, part: some }) as const;
 export const getHistory = (epoch: number, index: number) =>
-  ({ type: 'GetHistory', epoch, wanted: wantedAfter(index) }) as const;
+  ({ type: 'GetHistory', epoch, wanted: catchUpWantedAfter(index) }) as const;
 export const ackNewLeader = (epoch: number, index: number) =>
   ({ type: 'AckNewLeader', epoch, index }) as const;
 export const upToDate = (epoch: number, commit: number) =>

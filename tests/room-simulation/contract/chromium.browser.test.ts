@@ -3,7 +3,7 @@ import { browserMemberPlatform } from '#runtime/platform/browser-member.ts';
 import { openIframePage } from '../../runtime/room/iframe-pages.ts';
 import type * as memberPage from './member-page.ts';
 import { platformSuite } from './platform-suite.ts';
-import type { PlatformTestRig } from './rig.ts';
+import type { PlatformTestRig } from './platform-test-rig.ts';
 
 const pageUrl = new URL('./member-page.ts', import.meta.url).href;
 

@@ -4,7 +4,7 @@ import { expect } from 'vitest';
 import { sharedSecretOf } from '#runtime/host/crypto/key-agreement.ts';
 import { createIdentity } from '#runtime/room/seats/identity.ts';
 import { present } from '../../setup/present.ts';
-import { range, type ContractTest } from './rig.ts';
+import { range, type ContractTest } from './platform-test-rig.ts';
 
 const message = Uint8Array.of(1, 2, 3);
 /** No point of the curve has y = 2. */

@@ -7,7 +7,13 @@ import type {
 import type { MemberPlatform } from '#runtime/platform/platform.ts';
 import { r } from '../../protocols/fixtures/ids.ts';
 import { present } from '../../setup/present.ts';
-import { quietPeriodMs, range, waitUntil, type PlatformTestRig, type ContractTest } from './rig.ts';
+import {
+  quietPeriodMs,
+  range,
+  waitUntil,
+  type PlatformTestRig,
+  type ContractTest,
+} from './platform-test-rig.ts';
 
 const frameBytes = 16_000;
 
@@ -61,7 +67,7 @@ class ChannelEnd {
 /** The dialling end and the answering end. */
 type Ends = readonly [ChannelEnd, ChannelEnd];
 
-export function dial(near: MemberPlatform, far: MemberPlatform): Ends {
+export function dialDataChannel(near: MemberPlatform, far: MemberPlatform): Ends {
   const dialling = new ChannelEnd(near, 'dialling');
   const answering = new ChannelEnd(far, 'answering');
   dialling.other = answering;
@@ -70,8 +76,8 @@ export function dial(near: MemberPlatform, far: MemberPlatform): Ends {
 }
 
 /** Resolves when both ends are open. */
-export async function connect(rig: PlatformTestRig, far = rig.platform): Promise<Ends> {
-  const ends = dial(rig.platform, far);
+export async function connectDataChannel(rig: PlatformTestRig, far = rig.platform): Promise<Ends> {
+  const ends = dialDataChannel(rig.platform, far);
   await waitUntil(rig, () => ends.every(({ events }) => events.includes('opened')));
   return ends;
 }
@@ -80,7 +86,7 @@ export async function connect(rig: PlatformTestRig, far = rig.platform): Promise
 function withChannel(test: ContractTest) {
   return (title: string, body: (rig: PlatformTestRig, ends: Ends) => Promise<void>): void =>
     test(title, async (rig) => {
-      const ends = await connect(rig);
+      const ends = await connectDataChannel(rig);
       await body(rig, ends);
       for (const { attempt } of ends) attempt.close();
     });
@@ -103,7 +109,7 @@ function openChannelTests(test: ReturnType<typeof withChannel>): void {
     near,
     far,
   ]) => {
-    const others = await connect(rig);
+    const others = await connectDataChannel(rig);
     expect(near.attempt.binding).toBe(far.attempt.binding);
     expect(near.attempt.binding).not.toBe(others[0].attempt.binding);
     for (const { attempt } of others) attempt.close();
@@ -149,7 +155,7 @@ function openChannelTests(test: ReturnType<typeof withChannel>): void {
 
 function endTests(test: ContractTest): void {
   test('`close` sends what is buffered, and calls `onClose` only at the other end', async (rig) => {
-    const [near, far] = await connect(rig);
+    const [near, far] = await connectDataChannel(rig);
     const atNear = near.listen();
     const atFar = far.listen();
     near.sendNumbered(3);
@@ -174,7 +180,7 @@ function endTests(test: ContractTest): void {
 
   test('the channel closes when the page at its other end has ended', async (rig) => {
     const other = await rig.openPage();
-    const [near] = await connect(rig, other.platform);
+    const [near] = await connectDataChannel(rig, other.platform);
     other.end();
     await waitUntil(rig, () => near.events.includes('closed'));
     expect(near.eventsSinceOpen).toEqual(['over', 'closed']);

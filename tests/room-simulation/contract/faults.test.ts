@@ -2,11 +2,11 @@
 import { describe, expect } from 'vitest';
 import { delay } from '#runtime/tab/clock.ts';
 import { present } from '../../setup/present.ts';
-import { connect, dial } from './data-channel-suite.ts';
+import { connectDataChannel, dialDataChannel } from './data-channel-suite.ts';
 import { createSeat } from './indexed-db-suite.ts';
-import { inboxOf, range, waitUntil } from './rig.ts';
+import { collectMessages, range, waitUntil } from './platform-test-rig.ts';
 import { TestSocket } from './server-suite.ts';
-import { simulatedTest as test, type SimulatedRig } from './simulated-rig.ts';
+import { simulatedContractTest as test, type SimulatedRig } from './simulated-rig.ts';
 
 const minuteMs = 60_000;
 
@@ -52,7 +52,7 @@ describe('a socket', () => {
 
 describe('a data channel', () => {
   test('can die without an event: only its pulse stops', async (rig) => {
-    const [near, far] = await connect(rig, rig.openDevice('Ben').platform);
+    const [near, far] = await connectDataChannel(rig, rig.openDevice('Ben').platform);
     const inbox = far.listen();
     present(rig.page.channels[0]).dieSilently();
     const iceResponses = present(await near.iceResponses());
@@ -64,7 +64,7 @@ describe('a data channel', () => {
 
   test('outlasts a short sleep of the other device, but no long one', async (rig) => {
     const { platform, thread } = rig.openDevice('Ben');
-    const [near] = await connect(rig, platform);
+    const [near] = await connectDataChannel(rig, platform);
     thread.device.sleep();
     await rig.wait(10_000);
     expect(near.eventsSinceOpen).toEqual([]);
@@ -74,7 +74,7 @@ describe('a data channel', () => {
 
   test('to a frozen page keeps its pulse, and its messages wait', async (rig) => {
     const { platform, thread } = rig.openDevice('Ben');
-    const [near, far] = await connect(rig, platform);
+    const [near, far] = await connectDataChannel(rig, platform);
     const inbox = far.listen();
     thread.freeze();
     const iceResponses = present(await near.iceResponses());
@@ -89,14 +89,17 @@ describe('a data channel', () => {
 
   test('closes sooner than ICE would notice, when the other page ends', async (rig) => {
     const { platform, thread } = rig.openDevice('Ben');
-    const [near] = await connect(rig, platform);
+    const [near] = await connectDataChannel(rig, platform);
     thread.end();
     await rig.wait(1_000);
     expect(near.eventsSinceOpen).toEqual(['over', 'closed']);
   });
 
   test('does not open to an isolated device', async (rig) => {
-    const [near] = dial(rig.platform, rig.openDevice('Ben', { isIsolated: true }).platform);
+    const [near] = dialDataChannel(
+      rig.platform,
+      rig.openDevice('Ben', { isIsolated: true }).platform,
+    );
     await rig.wait(minuteMs);
     expect(near.events).toEqual(['made', 'offer', 'failed']);
   });
@@ -122,7 +125,7 @@ describe('a timer', () => {
     const { thread } = rig.page;
     thread.timerStepMs = 1_000;
     const worker = rig.platform.startWorker('clock');
-    const inbox = inboxOf(worker);
+    const inbox = collectMessages(worker);
     worker.postMessage(10);
     await delay(thread, 10);
     expect([thread.now(), inbox]).toEqual([1_000, [null]]);

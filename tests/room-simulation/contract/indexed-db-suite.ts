@@ -7,7 +7,7 @@ import { SeatConnection } from '#runtime/tab/storage/seat-connection.ts';
 import { deleteSeatDb, openSeatDb, listSeatDatabases } from '#runtime/tab/storage/seat-db.ts';
 import { storedFormats } from '#runtime/version/formats.ts';
 import { dumpDisk, restoreDisk } from '../../formats/seat-disk.ts';
-import { waitUntil, type ContractTest } from './rig.ts';
+import { waitUntil, type ContractTest } from './platform-test-rig.ts';
 
 export interface TestSeat {
   readonly id: MemberId;

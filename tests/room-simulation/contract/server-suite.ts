@@ -6,14 +6,20 @@ import {
   socketCloseCodes,
   keyProofText,
   signalingLimits,
-  signalPath,
+  signalingSocketPath,
   type MessageToServer,
   type MessageToTab,
 } from '#signaling/rules/messages.ts';
 import type { MemberPlatform, Socket } from '#runtime/platform/platform.ts';
 import { createIdentity, type Identity } from '#runtime/room/seats/identity.ts';
 import { present } from '../../setup/present.ts';
-import { quietPeriodMs, range, waitUntil, type PlatformTestRig, type ContractTest } from './rig.ts';
+import {
+  quietPeriodMs,
+  range,
+  waitUntil,
+  type PlatformTestRig,
+  type ContractTest,
+} from './platform-test-rig.ts';
 
 /** RFC 6455 §7.4.1. */
 const abnormalClosure = 1006;
@@ -29,7 +35,7 @@ export class TestSocket {
 
   constructor(rig: PlatformTestRig, platform: MemberPlatform = rig.platform, origin = rig.origin) {
     this.#rig = rig;
-    this.socket = platform.openSocket(origin.replace('http', 'ws') + signalPath, {
+    this.socket = platform.openSocket(origin.replace('http', 'ws') + signalingSocketPath, {
       message: (data) => {
         if (typeof data === 'string') this.texts.push(JSON.parse(data) as MessageToTab);
         else this.binaries.push(data);

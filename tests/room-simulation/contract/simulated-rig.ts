@@ -4,7 +4,7 @@ import type { MemberPlatform } from '#runtime/platform/platform.ts';
 import type { DeviceTraits } from '../world/device.ts';
 import { SimulatedPage, type PageHost } from '../world/page.ts';
 import { SimulatedWorld } from '../world/world.ts';
-import type { OtherPage, PlatformTestRig, ContractTest } from './rig.ts';
+import type { OtherPage, PlatformTestRig, ContractTest } from './platform-test-rig.ts';
 
 /** Virtual time for one test, in ms. */
 const testMsMax = 600_000;
@@ -48,7 +48,7 @@ export class SimulatedRig implements PlatformTestRig {
   }
 }
 
-export const simulatedTest: ContractTest<SimulatedRig> = (title, body) =>
+export const simulatedContractTest: ContractTest<SimulatedRig> = (title, body) =>
   test(title, async () => {
     const rig = new SimulatedRig();
     const { scheduler } = rig.world;

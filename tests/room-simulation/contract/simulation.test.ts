@@ -1,4 +1,4 @@
 import { platformSuite } from './platform-suite.ts';
-import { simulatedTest } from './simulated-rig.ts';
+import { simulatedContractTest } from './simulated-rig.ts';
 
-platformSuite(simulatedTest);
+platformSuite(simulatedContractTest);

@@ -2,7 +2,13 @@
 import { expect } from 'vitest';
 import type { MemberPlatform } from '#runtime/platform/platform.ts';
 import { present } from '../../setup/present.ts';
-import { inboxOf, quietPeriodMs, range, waitUntil, type ContractTest } from './rig.ts';
+import {
+  collectMessages,
+  quietPeriodMs,
+  range,
+  waitUntil,
+  type ContractTest,
+} from './platform-test-rig.ts';
 
 interface LockRequest {
   /** `refused` stands with the name of the error. */
@@ -99,7 +105,7 @@ export function broadcastSuite(test: ContractTest): void {
   test('all other channels of that name get copies, in order', async (rig) => {
     const sender = open(rig.platform, 'news');
     const channels = [sender, open(rig.platform, 'news'), open(rig.platform, 'other')];
-    const inboxes = channels.map((channel) => inboxOf(channel));
+    const inboxes = channels.map((channel) => collectMessages(channel));
     const message = { count: 0 };
     while (message.count++ < 2) sender.postMessage(message);
     await waitUntil(rig, () => inboxes.flat().length >= 2);
@@ -110,7 +116,7 @@ export function broadcastSuite(test: ContractTest): void {
 
   test('a message reaches another page, even if its channel closes at once', async (rig) => {
     const other = await rig.openPage();
-    const inbox = inboxOf(open(other.platform, 'pages'));
+    const inbox = collectMessages(open(other.platform, 'pages'));
     // A channel of another page listens only when the browser has heard of it.
     const sender = open(rig.platform, 'pages');
     await waitUntil(rig, () => (sender.postMessage('hello'), inbox.length > 0));
@@ -123,7 +129,7 @@ export function broadcastSuite(test: ContractTest): void {
   test('a closed channel gets nothing, and throws if it is used', async (rig) => {
     const sender = open(rig.platform, 'closed');
     const closed = open(rig.platform, 'closed');
-    const inbox = inboxOf(closed);
+    const inbox = collectMessages(closed);
     sender.postMessage('in flight');
     closed.close();
     await rig.wait(quietPeriodMs);
@@ -133,7 +139,7 @@ export function broadcastSuite(test: ContractTest): void {
   });
 }
 
-export function notesSuite(test: ContractTest): void {
+export function keyValueStorageSuite(test: ContractTest): void {
   for (const [kind, otherKind] of [
     ['browserStorage', 'tabStorage'],
     ['tabStorage', 'browserStorage'],

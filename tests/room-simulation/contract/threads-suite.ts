@@ -10,7 +10,13 @@ import {
 import { delay, WorkerClock } from '#runtime/tab/clock.ts';
 import type { EpochConfig, ToClientWorker } from '#runtime/tab/worker-messages.ts';
 import { r } from '../../protocols/fixtures/ids.ts';
-import { inboxOf, quietPeriodMs, range, waitUntil, type ContractTest } from './rig.ts';
+import {
+  collectMessages,
+  quietPeriodMs,
+  range,
+  waitUntil,
+  type ContractTest,
+} from './platform-test-rig.ts';
 
 /** Browsers blur their clocks by less than this, in ms. */
 const blurMs = 1;
@@ -80,8 +86,8 @@ export function clockSuite(test: ContractTest): void {
 export function portSuite(test: ContractTest): void {
   test('messages arrive later, in order, and only at the other end', async (rig) => {
     const [near, far] = rig.platform.createPorts();
-    const atNear = inboxOf(near);
-    const atFar = inboxOf(far);
+    const atNear = collectMessages(near);
+    const atFar = collectMessages(far);
     for (const i of range(50)) near.postMessage(i);
     await Promise.resolve();
     expect(atFar).toEqual([]);
@@ -91,7 +97,7 @@ export function portSuite(test: ContractTest): void {
 
   test('a message is copied when it is posted, and cannot hold a function', async (rig) => {
     const [near, far] = rig.platform.createPorts();
-    const inbox = inboxOf(far);
+    const inbox = collectMessages(far);
     const message = { bytes: Uint8Array.of(1), map: new Map([['k', 'v']]) };
     near.postMessage(message);
     message.bytes.fill(0);
@@ -103,7 +109,7 @@ export function portSuite(test: ContractTest): void {
 
   test('a transferred buffer leaves its sender', async (rig) => {
     const [near, far] = rig.platform.createPorts();
-    const inbox = inboxOf(far);
+    const inbox = collectMessages(far);
     const bytes = Uint8Array.of(1, 2);
     near.postMessage(bytes, [bytes.buffer]);
     expect(bytes).toHaveLength(0);
@@ -117,7 +123,7 @@ export function portSuite(test: ContractTest): void {
     near.postMessage('early');
     await rig.wait(20);
     const listening = new Promise<unknown[]>((resolve) => {
-      triggered.onmessage = () => resolve(inboxOf(far));
+      triggered.onmessage = () => resolve(collectMessages(far));
     });
     trigger.postMessage(null);
     near.postMessage('late');
@@ -128,8 +134,8 @@ export function portSuite(test: ContractTest): void {
 
   test('a closed port sends and receives nothing, but its earlier messages arrive', async (rig) => {
     const [near, far] = rig.platform.createPorts();
-    const atNear = inboxOf(near);
-    const atFar = inboxOf(far);
+    const atNear = collectMessages(near);
+    const atFar = collectMessages(far);
     near.postMessage('before');
     near.close();
     near.postMessage('after');
@@ -202,8 +208,8 @@ export function workerSuite(test: ContractTest): void {
   test('a port that is transferred to a worker carries messages both ways', async (rig) => {
     const worker = rig.platform.startWorker('client');
     const [near, port] = rig.platform.createPorts();
-    const fromWorker = inboxOf(worker);
-    const fromPort = inboxOf(near);
+    const fromWorker = collectMessages(worker);
+    const fromPort = collectMessages(near);
     const command = { op: 'get', key: 'k' } as const;
     worker.postMessage(clientBoot);
     worker.postMessage({ type: 'replica', port } satisfies ToClientWorker, [port]);

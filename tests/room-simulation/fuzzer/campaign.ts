@@ -1,36 +1,36 @@
 /** Many seeds: what each has shown, and the report over all of them. */
-import { fuzzActNames, type FuzzActName } from './acts/index.ts';
-import { formatPlan } from './plan.ts';
-import { playSeed, type RoomRun, type SeedOptions } from './play.ts';
+import { fuzzActionNames, type FuzzActionName } from './acts/index.ts';
+import { formatFuzzPlan } from './plan.ts';
+import { playFuzzSeed, type FuzzRunResult, type FuzzSeedOptions } from './play-plan.ts';
 import { rareStateNames, type RareState } from './rare-states.ts';
 import { shrinkPlan } from './shrink.ts';
 
 /** A smaller campaign may miss a rare state by chance. */
 const seedsForCoverage = 300;
 
-export interface SeedOutcome extends Pick<RoomRun, 'recovered' | 'digest'> {
+export interface SeedOutcome extends Pick<FuzzRunResult, 'recovered' | 'digest'> {
   readonly seed: number;
   readonly protocol: string;
-  readonly acts: readonly FuzzActName[];
+  readonly acts: readonly FuzzActionName[];
   readonly reached: readonly RareState[];
   /** The lines that explain a failure; `null` if the room has kept its promises. */
   readonly failure: readonly string[] | null;
 }
 
-export interface CampaignOptions extends SeedOptions {
+export interface CampaignOptions extends FuzzSeedOptions {
   readonly shrinks: boolean;
 }
 
 export async function seedOutcomeOf(seed: number, options: CampaignOptions): Promise<SeedOutcome> {
-  const { happened, ...run } = await playSeed(seed, options);
+  const { happened, ...run } = await playFuzzSeed(seed, options);
   const { recovered, digest, reached, plan } = run;
   const failure = run.failure && failureLines(options.shrinks ? await shrinkPlan(run) : run);
   const acts = happened.map(({ act }) => act);
   return { seed, protocol: plan.setup.protocol, acts, reached, recovered, digest, failure };
 }
 
-export function failureLines({ failure, plan }: RoomRun): readonly string[] {
-  const command = `npm run lab -- fuzz-rooms --verbose --plan "${formatPlan(plan)}"`;
+export function failureLines({ failure, plan }: FuzzRunResult): readonly string[] {
+  const command = `npm run lab -- fuzz-rooms --verbose --plan "${formatFuzzPlan(plan)}"`;
   return [...(failure?.message.split('\n') ?? []), command];
 }
 
@@ -49,7 +49,7 @@ export function campaignReportOf(outcomes: readonly SeedOutcome[]) {
   ) =>
     names.map((name) => [name, outcomes.filter((one) => of(one).includes(name)).length] as const);
   const protocols = [...new Set(outcomes.map(({ protocol }) => protocol))].sort();
-  const acts = counts(fuzzActNames, (one) => one.acts);
+  const acts = counts(fuzzActionNames, (one) => one.acts);
   const states = [
     ...counts(rareStateNames, (one) => one.reached),
     [

@@ -7,12 +7,12 @@ import {
 } from '#protocols/registry.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
-import { BadArguments } from '#cli/command-support.ts';
+import { BadArgumentsError } from '#cli/command-support.ts';
 import { parseIntegerOption, parseChoiceOption } from '#cli/options.ts';
 import { personNames, type RoomSetup } from '../simulated-room.ts';
-import { plainDevice, type DeviceTraits } from '../world/device.ts';
+import { defaultDeviceTraits, type DeviceTraits } from '../world/device.ts';
 import { randomDeviceTraits } from './acts/devices.ts';
-import { fuzzActNames, fuzzActs, type FuzzActName } from './acts/index.ts';
+import { fuzzActionNames, fuzzActions, type FuzzActionName } from './acts/index.ts';
 
 const mainProtocols: readonly RoomProtocolName[] = ['raft', 'pbft', 'hotstuff'];
 const otherProtocols = roomProtocolNames.filter((name) => !mainProtocols.includes(name));
@@ -25,9 +25,9 @@ const pauses = [
 
 /** Some acts need others before them. So a seed has a theme, whose acts come more often. */
 interface Theme {
-  readonly acts: readonly FuzzActName[];
+  readonly acts: readonly FuzzActionName[];
   /** The first acts. */
-  readonly opening?: readonly FuzzActName[];
+  readonly opening?: readonly FuzzActionName[];
   /** The least number of people. */
   readonly people?: number;
 }
@@ -81,7 +81,7 @@ const themeWeight = 14;
 const themeOf = (seed: number): Theme => new SeededRandom(seed, 'theme').pick(themes);
 
 export interface FuzzStep {
-  readonly act: FuzzActName;
+  readonly act: FuzzActionName;
   /** The person, modulo the number of those who can do it. */
   readonly who: number;
   /** The seed of its details. */
@@ -108,7 +108,7 @@ export function protocolOfSeed(seed: number): RoomProtocolName {
 const keepsPromises = (protocol: RoomProtocolName, name: string): boolean =>
   !/^memory-only$|^without-|-by-hand$/.test(name) && seatsEnough(protocol, [name]) <= 5;
 
-export function setupOfSeed(seed: number, protocol = protocolOfSeed(seed)): RoomSetup {
+export function roomSetupOfSeed(seed: number, protocol = protocolOfSeed(seed)): RoomSetup {
   const random = new SeededRandom(seed, 'setup');
   const offered = protocolNamed(protocol)
     .switches.map(({ name }) => name)
@@ -137,11 +137,11 @@ export function setupOfSeed(seed: number, protocol = protocolOfSeed(seed)): Room
 }
 
 /** Draws steps without end. Each seed leaves out half of the acts, so that the others meet more often (swarm testing). */
-export function* stepsOfSeed(seed: number): Generator<FuzzStep, never> {
+export function* fuzzStepsOfSeed(seed: number): Generator<FuzzStep, never> {
   const random = new SeededRandom(seed, 'steps');
-  const chosen = fuzzActNames.filter((name) => name === 'write' || random.chance(500));
-  const bag = chosen.flatMap((name) => Array<FuzzActName>(fuzzActs[name].weight).fill(name));
-  bag.push(...themeOf(seed).acts.flatMap((name) => Array<FuzzActName>(themeWeight).fill(name)));
+  const chosen = fuzzActionNames.filter((name) => name === 'write' || random.chance(500));
+  const bag = chosen.flatMap((name) => Array<FuzzActionName>(fuzzActions[name].weight).fill(name));
+  bag.push(...themeOf(seed).acts.flatMap((name) => Array<FuzzActionName>(themeWeight).fill(name)));
   for (const act of themeOf(seed).opening ?? []) {
     yield { act, who: 0, choice: random.between(0, 999), isDouble: false, pauseMs: 3_000 };
   }
@@ -166,7 +166,7 @@ const traitWords = {
 } as const;
 
 function textOfPerson(traits: Partial<DeviceTraits>, index: number): string {
-  const full = { ...plainDevice, ...traits };
+  const full = { ...defaultDeviceTraits, ...traits };
   const words = Object.entries(traitWords).filter(([, trait]) =>
     isSame({ ...full, ...trait }, full),
   );
@@ -177,7 +177,7 @@ function textOfPerson(traits: Partial<DeviceTraits>, index: number): string {
   ].join(' ');
 }
 
-export function formatPlan({ seed, setup, steps }: FuzzPlan): string {
+export function formatFuzzPlan({ seed, setup, steps }: FuzzPlan): string {
   const head = [seed, setup.protocol, setup.pace, ...setup.switches].join(' ');
   const seats = [...setup.people.map(textOfPerson), ...Array<string>(setup.bots).fill('bot')];
   const acts = steps.map(({ act, who, choice, pauseMs, isDouble }) =>
@@ -200,24 +200,24 @@ function stepOfText(text: string): FuzzStep {
   const [, act, who, choice, pauseMs, twice] =
     /^(\D+) (\d+) (\d+) (\d+)( twice)?$/.exec(text) ?? [];
   if (act === undefined)
-    throw new BadArguments(`A step is like "crash 0 412 1000", not "${text}".`);
+    throw new BadArgumentsError(`A step is like "crash 0 412 1000", not "${text}".`);
   const numbers = { who: Number(who), choice: Number(choice), pauseMs: Number(pauseMs) };
   return {
-    act: parseChoiceOption('A step', act, fuzzActNames),
+    act: parseChoiceOption('A step', act, fuzzActionNames),
     ...numbers,
     isDouble: twice !== undefined,
   };
 }
 
-/** @throws BadArguments if `text` is not what {@link formatPlan} writes */
-export function parsePlan(text: string): FuzzPlan {
+/** @throws BadArgumentsError if `text` is not what {@link formatFuzzPlan} writes */
+export function parseFuzzPlan(text: string): FuzzPlan {
   const listOf = (part = ''): string[] => part.split(',').flatMap((item) => item.trim() || []);
   const [head = '', seatList, stepList] = text.split(';');
   const [seed = '', protocol = '', pace = '', ...switches] = head.trim().split(' ');
   const seats = listOf(seatList);
   const people = seats.filter((seat) => seat !== 'bot').map(traitsOfText);
   if (people.length < 1 || people.length > personNames.length) {
-    throw new BadArguments(`A plan has 1 to ${personNames.length} people.`);
+    throw new BadArgumentsError(`A plan has 1 to ${personNames.length} people.`);
   }
   return {
     seed: parseIntegerOption("A plan's seed", seed, 0, Number.MAX_SAFE_INTEGER),

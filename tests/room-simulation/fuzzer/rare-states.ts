@@ -1,9 +1,9 @@
 /** States that only some runs reach. A campaign counts them, so that the fuzzer cannot grow shallow unnoticed. */
-import type { PageProblem } from '#app/shell/tab-location.ts';
+import type { ProblemNoticeKind } from '#app/shell/tab-navigation-state.ts';
 import type { Person } from '../person.ts';
 
 const sees =
-  (notice: PageProblem) =>
+  (notice: ProblemNoticeKind) =>
   ({ place }: Person): boolean =>
     place?.at === 'notice' && place.notice === notice;
 

@@ -1,7 +1,7 @@
 /** The faults end, people undo what they have pressed, and the room must come back by itself. */
 import { protocolNamed } from '#protocols/registry.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
-import { hiddenText } from '#ui/cluster/model/foreign/filter.ts';
+import { hiddenTextPlaceholder } from '#ui/cluster/model/foreign/text-filter.ts';
 import { commandLineOf, sendPut, RoomFailure, type SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
 import { proposeIfWaiting } from './acts/controls.ts';
@@ -258,7 +258,7 @@ export class RecoveryCheck {
     if (!genesis || protocolNamed(genesis.protocol).instances) return null;
     const stored = this.#room.founder.view?.store.entries.map(({ key }) => key) ?? [];
     // Screens hide what a removed person has written.
-    const hidden = stored.filter((key) => key.includes(hiddenText));
+    const hidden = stored.filter((key) => key.includes(hiddenTextPlaceholder));
     const lost = this.#oracle.owedBy(genesis).filter((key) => !stored.includes(key));
     return lost.length > hidden.length ? lost.join(', ') : null;
   }

@@ -1,6 +1,6 @@
 /** Snapshots of screens: what all screens of a room must agree on, as texts. */
-import { hiddenText } from '#ui/cluster/model/foreign/filter.ts';
-import type { RoomView } from '#ui/screens/room/view.ts';
+import { hiddenTextPlaceholder } from '#ui/cluster/model/foreign/text-filter.ts';
+import type { RoomView } from '#ui/screens/room/room-view.ts';
 
 export interface ScreenSnapshot {
   readonly epoch: string;
@@ -57,7 +57,7 @@ export function describeDifference(
   for (const part of parts) {
     // After a removal, a screen hides each text whose writer it does not know. A late screen knows fewer writers.
     const [first, ...others] = screens.filter(
-      ([, picture]) => !picture?.[part].includes(hiddenText),
+      ([, picture]) => !picture?.[part].includes(hiddenTextPlaceholder),
     );
     const other = others.find(([, picture]) => picture?.[part] !== first?.[1]?.[part]);
     if (!other || !first) continue;

@@ -1,6 +1,6 @@
 /** Makes the plan of a failed run as short and plain as it can be while it fails in the same way. */
 import type { FuzzPlan, FuzzStep } from './plan.ts';
-import { playPlan, type RoomRun } from './play.ts';
+import { playFuzzPlan, type FuzzRunResult } from './play-plan.ts';
 
 /** Plans with one thing less than `plan`, the boldest first. */
 function* smallerThan(plan: FuzzPlan): Generator<(plan: FuzzPlan) => FuzzPlan | null> {
@@ -27,11 +27,11 @@ function* smallerThan(plan: FuzzPlan): Generator<(plan: FuzzPlan) => FuzzPlan | 
 }
 
 /** @param failed a run with a failure */
-export async function shrinkPlan(failed: RoomRun): Promise<RoomRun> {
+export async function shrinkPlan(failed: FuzzRunResult): Promise<FuzzRunResult> {
   let best = failed;
   for (const change of smallerThan(failed.plan)) {
     const plan = change(best.plan);
-    const run = plan && (await playPlan(plan));
+    const run = plan && (await playFuzzPlan(plan));
     if (run && run.failure?.kind === failed.failure?.kind) best = run;
   }
   return best;

@@ -3,13 +3,13 @@ import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { expect, test } from 'vitest';
 import { policyText, type SignedPolicy } from '#signaling/rules/signed-policy.ts';
 import type { MessageToTab } from '#signaling/rules/messages.ts';
-import { abandonedAfterMs } from '#runtime/room/config/facilitator-presence.ts';
+import { roomAbandonedAfterMs } from '#runtime/room/config/facilitator-presence.ts';
 import { describeFacilitatorAbsence, describeFreeze } from '#ui/cluster/status/status-text.ts';
 import { present } from '../../setup/present.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
 import { writeKey } from './helpers/actions.ts';
-import { epochOn, namesOn, sessionOf, viewOf } from './helpers/screen.ts';
+import { epochOn, memberNamesOn, sessionOf, viewOf } from './helpers/screen.ts';
 import { expectOnScreens, inLobby, inRoom, waitFor } from './helpers/story.ts';
 
 const facilitatorsOn = ({ view }: Person) =>
@@ -39,7 +39,7 @@ test('[T1] a guest cannot throw the founder out, by an order or by a goodbye', (
     await expectOnScreens(room, [ana, ben], refusedOn, 2);
     session.leave('a facilitator removed this member');
     cleo.tab.close();
-    await expectOnScreens(room, [ana, ben], namesOn, ['Ana', 'Ben']);
+    await expectOnScreens(room, [ana, ben], memberNamesOn, ['Ana', 'Ben']);
     await expectOnScreens(room, [ana, ben], facilitatorsOn, ['Ana']);
   }));
 
@@ -118,7 +118,7 @@ test('[T1] without facilitators the cluster runs on, nobody leads it, and people
     await expectOnScreens(room, [ben, cleo], isFrozenOn, true);
     expect(describeFreeze(viewOf(cleo).header)).toMatch(/^The room is frozen: .* Ana unfreezes it/);
     ana.tab.close();
-    await room.pass(abandonedAfterMs);
+    await room.pass(roomAbandonedAfterMs);
     const mayMove = ({ view }: Person) => view?.header.facilitation.mayMove;
     await expectOnScreens(room, [ben, cleo], mayMove, true);
     for (const { header } of [viewOf(ben), viewOf(cleo)]) {
@@ -137,6 +137,6 @@ test('[T1] without facilitators the cluster runs on, nobody leads it, and people
     expect(invitation.code).not.toBe(code);
     void cleo.tab.app?.acceptInvitation(invitation);
     await expectOnScreens(room, [ben, cleo], ({ tab }) => tab.address, `#/r/${invitation.code}`);
-    await expectOnScreens(room, [ben, cleo], namesOn, ['Ben', 'Cleo']);
+    await expectOnScreens(room, [ben, cleo], memberNamesOn, ['Ben', 'Cleo']);
     await expectOnScreens(room, [ben, cleo], facilitatorsOn, ['Ben']);
   }));

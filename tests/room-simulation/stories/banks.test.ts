@@ -3,10 +3,10 @@ import { render } from 'svelte/server';
 import { describe, expect, test } from 'vitest';
 import { sumBalances } from '#features/banks/device/status-board.ts';
 import {
-  gameAtScene,
+  bankGameAtScene,
   initialBankGame,
-  withNextParticipants,
-  currentSceneOf,
+  withNextBankPlayers,
+  currentBankSceneOf,
   bankScenes,
   type BankSceneName,
 } from '#features/banks/device/game.ts';
@@ -20,10 +20,10 @@ import {
   type BankProtocolName,
 } from '#features/banks/ui/view.ts';
 import { present } from '../../setup/present.ts';
-import { isFullSize } from '../../setup/size.ts';
+import { isFullSize } from '../../setup/suite-size.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
-import { roomsAddress } from '../world/tab.ts';
+import { roomsPageHash } from '../world/tab.ts';
 import { requestEpoch } from './helpers/actions.ts';
 import { pairRemote } from './helpers/lessons.ts';
 import { sessionOf, viewOf, screenOn } from './helpers/screen.ts';
@@ -42,7 +42,7 @@ const fourPhones = { people: plainDevices(5) };
 
 const tableOf = ({ screen }: Person) => present(screen?.activities.banks.instance);
 const banksOn = ({ screen }: Person) => screen?.activities.banks.instance?.view;
-const sceneOn = (person: Person) => currentSceneOf(tableOf(person).view.game).name;
+const sceneOn = (person: Person) => currentBankSceneOf(tableOf(person).view.game).name;
 const balancesOn = (one: Person) => banksOn(one)?.board.accounts.map(({ balance }) => balance);
 const protocolsOn = (one: Person) => banksOn(one)?.board.clusters.map((bank) => bank?.protocol);
 
@@ -86,7 +86,7 @@ async function startBanks(
     room.people.findIndex((one) => sessionOf(one).id === id);
   const drawable = viewOf(room.founder).split.drawable.toSorted((a, b) => placeOf(a) - placeOf(b));
   const place = bankScenes.findIndex(({ name }) => name === scene);
-  const game = gameAtScene(initialBankGame, place, Array<boolean>(drawable.length).fill(true));
+  const game = bankGameAtScene(initialBankGame, place, Array<boolean>(drawable.length).fill(true));
   void openBanks(present(room.founder.screen).activities.banks, drawable, {
     protocols: ['raft', protocol],
     game,
@@ -106,7 +106,7 @@ const pressForEverybody = (lecturer: Person): void =>
 
 function replaceParticipants(lecturer: Person): void {
   const { view, updateGame } = tableOf(lecturer);
-  updateGame((game) => withNextParticipants(game, presenceByAccount(view.board)));
+  updateGame((game) => withNextBankPlayers(game, presenceByAccount(view.board)));
 }
 
 /** Waits until `payer` may pay, and resolves to the function that presses a button of that phone. */
@@ -196,7 +196,7 @@ describe('people who come and go', () => {
     inLobby(async (room, [, , cleo, dan]) => {
       await startBanks(room, 'withRecord', 'pbft');
       const { address } = cleo.tab;
-      cleo.tab.navigate(roomsAddress);
+      cleo.tab.navigate(roomsPageHash);
       await expectCaption(room, dan, 'Hill Bank does not answer. Cleo must come back');
       cleo.tab.navigate(address);
       await expectCaption(room, dan, 'No account is held');

@@ -4,7 +4,7 @@ import { describeAttendance } from '#ui/screens/lobby/lobby-text.ts';
 import { present } from '../../setup/present.ts';
 import type { Person } from '../person.ts';
 import { press, writeKey } from './helpers/actions.ts';
-import { epochOn, keysOn, nodeStatusOn, viewOf, quorumLineOn } from './helpers/screen.ts';
+import { epochOn, storeKeysOn, nodeStatusOn, viewOf, quorumLineOn } from './helpers/screen.ts';
 import { expectOnScreens, inLobby, inRoom, plainDevices, waitFor } from './helpers/story.ts';
 
 const twoWithBots = { protocol: 'hotstuff', people: plainDevices(2), bots: 2 } as const;
@@ -24,7 +24,7 @@ test('bots vote over the link to their tab, also while the replica of its person
     await expectOnScreens(room, [ben], (viewer) => nodeStatusOn(viewer, ana), 'crashed');
     await writeKey(room, ben, 'without', 30_000);
     await press(room, ana, 'Restart from its disk');
-    await expectOnScreens(room, room.people, keysOn, ['without']);
+    await expectOnScreens(room, room.people, storeKeysOn, ['without']);
   }, twoWithBots));
 
 test('a latecomer gets the seat of a bot in the next epoch', () =>
@@ -36,7 +36,7 @@ test('a latecomer gets the seat of a bot in the next epoch', () =>
     void room.facilitatorActions.giveSeat(present(viewOf(ana).seatTransfers[0]));
     await expectOnScreens(room, room.people, epochOn, 2);
     await writeKey(room, cleo, 'after', 15_000);
-    await expectOnScreens(room, room.people, keysOn, ['after', 'before']);
+    await expectOnScreens(room, room.people, storeKeysOn, ['after', 'before']);
     const seats = viewOf(cleo).seats.map(({ name, bot }) => (bot ? 'a bot' : name));
     expect(seats).toEqual(['Ana', 'Ben', 'a bot', 'Cleo']);
     await expectOnScreens(room, [ana], ({ sessions }) => sessions.length, 2);

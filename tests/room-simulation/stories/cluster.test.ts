@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { timingOf } from '#protocols/shared/contract/timing.ts';
 import { describeLinkFault } from '#ui/cluster/model/link-text.ts';
-import type { SeatView } from '#ui/cluster/model/seat.ts';
+import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import { present } from '../../setup/present.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
@@ -18,7 +18,7 @@ import {
   deviceFaultsOn,
   eventsOn,
   expectSameLogs,
-  keysOn,
+  storeKeysOn,
   commandLineOn,
   toleranceTextOn,
   seatOn,
@@ -65,7 +65,7 @@ test('five tabs elect a leader and commit what any of them writes', () =>
     const names = room.people.map(({ name }) => name);
     await waitForLeader(room, room.people);
     for (const person of room.people) await writeKey(room, person, person.name);
-    await expectOnScreens(room, room.people, keysOn, names);
+    await expectOnScreens(room, room.people, storeKeysOn, names);
     const log = await expectSameLogs(room, room.people);
     expect(log.flatMap((entry) => /put (\w+) = x/.exec(entry)?.[1] ?? [])).toEqual(names);
     await expectOnScreens(room, room.people, quorumLineOn, '5 seats, 5 heard, 3 needed');
@@ -84,7 +84,7 @@ test('the room survives a crash of its leader, which comes back with its disk', 
     await expectOnScreens(room, room.people, quorumLineOn, '3 seats, 2 heard, 2 needed');
     await writeKey(room, otherThan(room, old, next), 'after');
     await press(room, old, 'Restart from its disk');
-    await expectOnScreens(room, room.people, keysOn, ['after', 'before']);
+    await expectOnScreens(room, room.people, storeKeysOn, ['after', 'before']);
     await expectSameLogs(room, room.people);
     await expectBackWith(room, old, before);
   }));
@@ -93,7 +93,7 @@ test('a 3–2 partition commits on the side of three only, and heals without a l
   inRoom(async (room) => {
     const old = await waitForLeader(room, room.people);
     await writeKey(room, old, 'before');
-    await expectOnScreens(room, room.people, keysOn, ['before']);
+    await expectOnScreens(room, room.people, storeKeysOn, ['before']);
     const term = termOf(old);
     const few = [old, otherThan(room, old)];
     const many = peopleExcept(room.people, ...few);
@@ -102,14 +102,14 @@ test('a 3–2 partition commits on the side of three only, and heals without a l
     const next = await waitForLeader(room, many);
     expect(termOf(next)).toBeGreaterThan(term);
     await writeKey(room, otherThan(room, ...few, next), 'many');
-    await expectOnScreens(room, many, keysOn, ['before', 'many']);
+    await expectOnScreens(room, many, storeKeysOn, ['before', 'many']);
     await expectOnScreens(room, few, toleranceTextOn, 'cannot commit: 1 more must be heard');
     // No screen claims to know the other side.
     for (const other of many) await expectStanding(room, few, other, 'stale');
     await expectStanding(room, many, old, 'stale');
     await waitFor(room, screenWaitMsMax, () => nodeStatusOn(old, old) !== 'leader');
     expect(commandLineOn(old, 'put few = x')).toMatchObject({ state: 'waiting' });
-    expect(few.map(keysOn)).toEqual([['before'], ['before']]);
+    expect(few.map(storeKeysOn)).toEqual([['before'], ['before']]);
 
     for (const person of few) performAction(person, { type: 'healLinks' });
     await expectOnScreens(
@@ -118,7 +118,7 @@ test('a 3–2 partition commits on the side of three only, and heals without a l
       (viewer) => commandLineOn(viewer, 'put few = x')?.state,
       'done',
     );
-    await expectOnScreens(room, room.people, keysOn, ['before', 'few', 'many']);
+    await expectOnScreens(room, room.people, storeKeysOn, ['before', 'few', 'many']);
     await expectSameLogs(room, room.people);
   }, five));
 
@@ -136,7 +136,7 @@ test('a leader and a follower that slept past their timeouts disturb nobody when
 
     for (const sleeper of sleepers) await press(room, sleeper, 'Wake');
     await room.pass(electionMs);
-    await expectOnScreens(room, room.people, keysOn, ['asleep']);
+    await expectOnScreens(room, room.people, storeKeysOn, ['asleep']);
     await expectSameLogs(room, room.people);
     const news = sleepers.flatMap((sleeper, i) =>
       viewOf(sleeper).events.flatMap(({ id, text }) => (id > present(newest[i]) ? text : [])),
@@ -157,7 +157,7 @@ test('closing the tab of the leader for good leaves a working room', () =>
     await expectStanding(room, rest, gone, 'stale');
     await expectOnScreens(room, rest, quorumLineOn, '3 seats, 2 heard, 2 needed');
     await writeKey(room, otherThan(room, gone, next), 'enough');
-    await expectOnScreens(room, rest, keysOn, ['enough']);
+    await expectOnScreens(room, rest, storeKeysOn, ['enough']);
   }));
 
 /** The longest timer in the replica's worker, in true ms. A worker tells its timers only while it is frozen. */
@@ -217,6 +217,6 @@ test('writes survive links that delay, lose, duplicate and reorder messages', ()
     await expectOnScreens(room, [leader], statesOn, Array(5).fill('done'));
     performAction(leader, { type: 'healLinks' });
     await press(room, down, 'Restart from its disk');
-    await expectOnScreens(room, room.people, keysOn, keys);
+    await expectOnScreens(room, room.people, storeKeysOn, keys);
     await expectSameLogs(room, room.people);
   }));

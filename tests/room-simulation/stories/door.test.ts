@@ -6,7 +6,14 @@ import type { SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
 import { performAction, writeKey } from './helpers/actions.ts';
 import { enterName, tryToJoin, entryPageOn, SilentSocket } from './helpers/guests.ts';
-import { epochOn, keysOn, namesOn, sessionOf, viewOf, waitForLeader } from './helpers/screen.ts';
+import {
+  epochOn,
+  storeKeysOn,
+  memberNamesOn,
+  sessionOf,
+  viewOf,
+  waitForLeader,
+} from './helpers/screen.ts';
 import { expectOnScreens, inLobby, inRoom, plainDevices, waitFor } from './helpers/story.ts';
 
 const alone = { people: plainDevices(1) };
@@ -31,7 +38,7 @@ async function letIn(room: SimulatedRoom, guest: Person) {
     detail,
   });
   void room.facilitatorActions.admit([row.id]);
-  await expectOnScreens(room, [guest], namesOn, ['Ana', 'Ben']);
+  await expectOnScreens(room, [guest], memberNamesOn, ['Ana', 'Ben']);
   return row;
 }
 
@@ -41,10 +48,10 @@ test('a name that is taken is refused, and a guest whom the facilitator removes 
     await expectOnScreens(room, [ben], entryPageOn, 'nameTaken');
     ben.tab.app?.askName(viewOf(ana).header.code);
     await enterName(room, ben);
-    await expectOnScreens(room, [ana, ben], namesOn, ['Ana', 'Ben']);
+    await expectOnScreens(room, [ana, ben], memberNamesOn, ['Ana', 'Ben']);
     void room.facilitatorActions.remove(sessionOf(ben).id);
     await expectOnScreens(room, [ben], entryPageOn, 'removed');
-    await expectOnScreens(room, [ana], namesOn, ['Ana']);
+    await expectOnScreens(room, [ana], memberNamesOn, ['Ana']);
   }, alone));
 
 test('a guest who is removed from a running room is told so, and stays out', () =>
@@ -53,10 +60,10 @@ test('a guest who is removed from a running room is told so, and stays out', () 
     await expectOnScreens(room, [cleo], entryPageOn, 'removed');
     await waitForLeader(room, [ana, ben]);
     await writeKey(room, ana, 'without');
-    await expectOnScreens(room, [ana, ben], keysOn, ['without']);
+    await expectOnScreens(room, [ana, ben], storeKeysOn, ['without']);
     cleo.tab.reload();
     await room.pass(3_000);
-    expect([entryPageOn(cleo), namesOn(ana)]).toEqual(['removed', ['Ana', 'Ben']]);
+    expect([entryPageOn(cleo), memberNamesOn(ana)]).toEqual(['removed', ['Ana', 'Ben']]);
   }));
 
 test('[T7] a lock admits the absent and no spare key, also after a reload and a restart of the server', () =>
@@ -67,7 +74,7 @@ test('[T7] a lock admits the absent and no spare key, also after a reload and a 
     expect(await socket.answer(room)).toMatchObject({ type: 'joined' });
     socket.link.close();
     for (const { tab } of [ben, cleo]) tab.close();
-    await expectOnScreens(room, [ana], namesOn, ['Ana']);
+    await expectOnScreens(room, [ana], memberNamesOn, ['Ana']);
     await room.pass(2_000);
     ana.tab.reload();
     await expectOnScreens(room, [ana], statesOn, ['absent', 'absent', 'here']);
@@ -79,7 +86,7 @@ test('[T7] a lock admits the absent and no spare key, also after a reload and a 
     await room.pass(500);
     room.world.server.start();
     ben.comeBack();
-    await expectOnScreens(room, [ana, ben], namesOn, ['Ana', 'Ben']);
+    await expectOnScreens(room, [ana, ben], memberNamesOn, ['Ana', 'Ben']);
     cleo.tab = cleo.tab.duplicate();
     await expectOnScreens(room, [cleo], entryPageOn, 'removed');
     const again = new SilentSocket(room, lookedIn);
@@ -89,7 +96,7 @@ test('[T7] a lock admits the absent and no spare key, also after a reload and a 
     await expectOnScreens(room, [ana], statesOn, ['absent', 'here', 'here']);
     await room.pass(1_000);
     cleo.tab.navigate(cleo.link);
-    await expectOnScreens(room, room.people, namesOn, ['Ana', 'Ben', 'Cleo']);
+    await expectOnScreens(room, room.people, memberNamesOn, ['Ana', 'Ben', 'Cleo']);
   }));
 
 test('[T7] a guest waits for approval', () =>
@@ -97,7 +104,7 @@ test('[T7] a guest waits for approval', () =>
     await setEntry(room, 'approval');
     const ben = room.invite();
     await room.pass(3_000);
-    expect(namesOn(ana)).toEqual(['Ana']);
+    expect(memberNamesOn(ana)).toEqual(['Ana']);
     expect(await letIn(room, ben)).toMatchObject({ name: 'Ben', wiped: false });
   }, alone));
 
@@ -130,7 +137,7 @@ test('[T7] silent sockets do not block Start, and one order removes them', () =>
       const sockets = ['Eve', 'Max', 'Zed'].map(
         (name) => new SilentSocket(room, testIdentity(name)),
       );
-      await expectOnScreens(room, [ana], namesOn, ['Ana', 'Ben', 'Eve', 'Max', 'Zed']);
+      await expectOnScreens(room, [ana], memberNamesOn, ['Ana', 'Ben', 'Eve', 'Max', 'Zed']);
       expect(viewOf(ana).startDisabledBecause).toBeNull();
       void room.facilitatorActions.start();
       const rosterOn = ({ view }: Person) => view?.seats.map(({ name }) => name);

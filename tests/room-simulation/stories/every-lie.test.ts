@@ -6,11 +6,11 @@
 import { expect, test } from 'vitest';
 import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
 import { present } from '../../setup/present.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
 import { startLying, runLoad, performAction, press } from './helpers/actions.ts';
-import { convictedOn, sessionOf, viewOf, peopleExcept } from './helpers/screen.ts';
+import { convictedNamesOn, sessionOf, viewOf, peopleExcept } from './helpers/screen.ts';
 import { expectOnScreens, inRoom, plainDevices } from './helpers/story.ts';
 
 /** Some lies need several requests in one turn of the liar, or a proposal that comes after its view. */
@@ -52,7 +52,7 @@ test('hotstuff: the room goes on, mutes nobody, and convicts only the liar', () 
         if (!(await endure(room, ben, what))) untold.push(what);
       }
       expect(untold).toEqual([]);
-      await expectOnScreens(room, peopleExcept(room.people, ben), convictedOn, ['Ben']);
+      await expectOnScreens(room, peopleExcept(room.people, ben), convictedNamesOn, ['Ben']);
     },
     { protocol: 'hotstuff', pace: 'fast', people: plainDevices(4) },
   ));

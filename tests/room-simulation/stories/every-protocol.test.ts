@@ -1,14 +1,14 @@
 /** What a room of four must do under every protocol of the registry. A new protocol needs no change here. */
 import { describe, expect, test } from 'vitest';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
-import { isLeading } from '#ui/cluster/model/seat.ts';
-import { startedInstancesOf } from '#ui/cluster/model/instances.ts';
+import { isLeading } from '#ui/cluster/model/seat-view.ts';
+import { startedInstancesOf } from '#ui/cluster/model/consensus-instances.ts';
 import { present } from '../../setup/present.ts';
 import { proposeIfWaiting } from '../fuzzer/acts/controls.ts';
 import type { Person } from '../person.ts';
 import { runLoad, press, sendCommand, writeKey } from './helpers/actions.ts';
 import {
-  convictedOn,
+  convictedNamesOn,
   expectSameScreens,
   expectStored,
   seatOn,
@@ -60,7 +60,7 @@ describe.each(withCommands)('%s', (protocol) => {
         await runLoad(room, left);
         await writeKey(room, present(left[0]), 'last', screenWaitMsMax);
         await expectStored(room, left, { last: 'x' });
-        expect(left.map(convictedOn)).toEqual([[], [], []]);
+        expect(left.map(convictedNamesOn)).toEqual([[], [], []]);
       },
       { protocol, people: plainDevices(4) },
     ));

@@ -1,7 +1,7 @@
 /** What the facilitator controls: epochs, time and healing. */
 import { describe, expect, test } from 'vitest';
 import { timingOf } from '#protocols/shared/contract/timing.ts';
-import { stepByHand } from '#ui/panels/controls/by-hand/room-steps.ts';
+import { takeManualStep } from '#ui/panels/controls/by-hand/room-steps.ts';
 import { nextEpochSentence } from '#ui/cluster/status/status-text.ts';
 import { present } from '../../setup/present.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
@@ -17,7 +17,7 @@ import {
 import {
   epochOn,
   expectSameLogs,
-  keysOn,
+  storeKeysOn,
   commandLineOn,
   toleranceTextOn,
   seatOn,
@@ -54,7 +54,7 @@ describe('epochs', () => {
         ['Ana', 'Cleo', 'Dan'],
       );
       await writeKey(room, dan, 'votes');
-      await expectOnScreens(room, voters, keysOn, ['carried', 'guest', 'votes']);
+      await expectOnScreens(room, voters, storeKeysOn, ['carried', 'guest', 'votes']);
       expect(await runCommand(room, ben, 'get carried')).toMatchObject({
         state: 'done',
         outcome: '= x',
@@ -72,7 +72,7 @@ describe('epochs', () => {
       requestEpoch(ana, { state: 'empty', bug: 'no-entry-of-its-own' });
       await expectOnScreens(room, room.people, labOn, [2, 'no-entry-of-its-own']);
       await writeKey(room, cleo, 'first', screenWaitMsMax);
-      await expectOnScreens(room, room.people, keysOn, ['first']);
+      await expectOnScreens(room, room.people, storeKeysOn, ['first']);
       // The bug: a new leader appends no entry of its own term (R11), so the first one is a command.
       const [first] = await expectSameLogs(room, room.people);
       expect(first).toMatch(/^1\/\d+ .*first/);
@@ -80,7 +80,7 @@ describe('epochs', () => {
       requestEpoch(ana);
       await expectOnScreens(room, room.people, labOn, [3, null]);
       await writeKey(room, cleo, 'second', screenWaitMsMax);
-      await expectOnScreens(room, room.people, keysOn, ['first', 'second']);
+      await expectOnScreens(room, room.people, storeKeysOn, ['first', 'second']);
     }));
 
   test('all screens say what a new epoch waits for, also after a reload, until it begins', () =>
@@ -103,7 +103,7 @@ describe('epochs', () => {
       await press(room, ben, 'Restart from its disk');
       await expectOnScreens(room, room.people, epochOn, 2);
       await expectOnScreens(room, room.people, ({ view }) => view?.header.nextEpoch, null);
-      await expectOnScreens(room, room.people, keysOn, ['kept']);
+      await expectOnScreens(room, room.people, storeKeysOn, ['kept']);
     }));
 });
 
@@ -125,13 +125,13 @@ describe('time', () => {
   /** Delivers the oldest message whose title begins so, and waits until the screen no longer offers it. */
   async function deliver(room: SimulatedRoom, person: Person, title: string): Promise<void> {
     const message = await waitFor(room, 3_000, () => waitingOn(person, title));
-    stepByHand(sessionOf(person), present(message.deliver));
+    takeManualStep(sessionOf(person), present(message.deliver));
     await waitFor(room, 3_000, () => waitingOn(person, title)?.id !== message.id);
   }
 
   async function expire(room: SimulatedRoom, person: Person, does: string): Promise<void> {
     const offered = () => person.view?.pendingSteps?.timers.find((timer) => timer.does === does);
-    stepByHand(sessionOf(person), (await waitFor(room, 3_000, offered)).expire);
+    takeManualStep(sessionOf(person), (await waitFor(room, 3_000, offered)).expire);
   }
 
   test('freezing stops every clock, and a replica that is cut off meanwhile thaws with the room on all screens', () =>
@@ -153,7 +153,7 @@ describe('time', () => {
       await expectOnScreens(room, room.people, (one) => seatOn(one, away)?.condition, 'running');
       await expectLine(room, guest, 'put frozen = x', 'done');
       await press(room, away, 'Heal');
-      await expectOnScreens(room, room.people, keysOn, ['frozen']);
+      await expectOnScreens(room, room.people, storeKeysOn, ['frozen']);
     }));
 
   test('in a frozen room, each person delivers by hand until something is committed', () =>
@@ -185,9 +185,9 @@ describe('time', () => {
         await deliver(room, next, `${old.name} confirms your log`);
       }
       await expectLine(room, next, 'put hand = x', 'done');
-      expect(keysOn(voter)).toEqual([]);
+      expect(storeKeysOn(voter)).toEqual([]);
       void room.facilitatorActions.freeze(false);
-      await expectOnScreens(room, room.people, keysOn, ['hand']);
+      await expectOnScreens(room, room.people, storeKeysOn, ['hand']);
     }));
 });
 
@@ -201,7 +201,7 @@ test('healing all links ends every fault that anybody set', () =>
     expect(room.people.map(faultsOn)).toEqual([0, 2, 1]);
     void room.facilitatorActions.healAll();
     await writeKey(room, cleo, 'healed', screenWaitMsMax);
-    await expectOnScreens(room, room.people, keysOn, ['healed']);
+    await expectOnScreens(room, room.people, storeKeysOn, ['healed']);
     await expectSameLogs(room, room.people);
     await expectOnScreens(room, room.people, faultsOn, 0);
   }));

@@ -2,10 +2,10 @@
 import { expect, test } from 'vitest';
 import { countActiveLiars, faultBudgetUsageOf } from '#ui/cluster/lies/fault-budget.ts';
 import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
-import type { RoomView } from '#ui/screens/room/view.ts';
+import type { RoomView } from '#ui/screens/room/room-view.ts';
 import { describeFaultMargin } from '#ui/cluster/status/status-text.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
-import { nextEpoch, press } from './helpers/actions.ts';
+import { startNextEpoch, press } from './helpers/actions.ts';
 import { viewOf, waitForLeader } from './helpers/screen.ts';
 import { expectOnScreens, inLobby, plainDevices } from './helpers/story.ts';
 
@@ -51,7 +51,7 @@ test('a start, a reload or a new epoch causes no false alarm, and a crash causes
       await waitForLeader(room, both);
       ben.tab.reload();
       await waitForLeader(room, both);
-      await nextEpoch(room);
+      await startNextEpoch(room);
       await expectOnScreens(room, both, ({ view }) => view?.header.epoch, 2);
       await waitForLeader(room, both);
       expect([...falseAlarms]).toEqual([]);

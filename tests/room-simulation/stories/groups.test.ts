@@ -5,7 +5,7 @@ import { present } from '../../setup/present.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
 import { writeKey } from './helpers/actions.ts';
-import { epochOn, keysOn, namesOn, sessionOf, viewOf } from './helpers/screen.ts';
+import { epochOn, storeKeysOn, memberNamesOn, sessionOf, viewOf } from './helpers/screen.ts';
 import { expectOnScreens, inLobby, plainDevices, screenWaitMsMax } from './helpers/story.ts';
 
 const five = { people: plainDevices(5) };
@@ -44,9 +44,9 @@ test('one draw makes two clusters, and one press calls everybody back', () =>
     for (const [runner] of groups) void present(runner.screen).facilitatorActions.start();
     await expectOnScreens(room, groups.flat(), epochOn, 1);
     for (const [runner, guest] of groups) await writeKey(room, guest, runner.name, screenWaitMsMax);
-    for (const group of groups) await expectOnScreens(room, group, keysOn, [group[0].name]);
+    for (const group of groups) await expectOnScreens(room, group, storeKeysOn, [group[0].name]);
     cleo.tab.reload();
-    await expectOnScreens(room, [cleo], keysOn, ['Ben']);
+    await expectOnScreens(room, [cleo], storeKeysOn, ['Ben']);
 
     void room.facilitatorActions.callBack();
     await expectTogether(room, room.people);
@@ -64,7 +64,7 @@ test("a member who is away during the draw finds its group by the big room's lin
       [dan, eva],
     ]);
     eva.tab.close();
-    await expectOnScreens(room, [ana], namesOn, ['Ana', 'Ben', 'Cleo', 'Dan']);
+    await expectOnScreens(room, [ana], memberNamesOn, ['Ana', 'Ben', 'Cleo', 'Dan']);
     void room.facilitatorActions.split(draw);
     const awayOn = ({ view }: Person) =>
       view?.split.groups?.map(({ members }) =>

@@ -6,12 +6,12 @@ import { ownAnswer } from '#features/workshop/lessons/public-view.ts';
 import { connectionProblemText, describeHallWrite } from '#features/workshop/ui/hall/hall-text.ts';
 import { presentGuestNames } from '#ui/screens/lobby/lobby-text.ts';
 import { present } from '../../setup/present.ts';
-import { isFullSize } from '../../setup/size.ts';
+import { isFullSize } from '../../setup/suite-size.ts';
 import { testIdentity } from '../../signaling/test-identity.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
 import { inviteAs, entryPageOn, SilentSocket } from './helpers/guests.ts';
-import { epochOn, guestOf, namesOn, sessionOf, storeOn, viewOf } from './helpers/screen.ts';
+import { epochOn, guestOf, memberNamesOn, sessionOf, storeOn, viewOf } from './helpers/screen.ts';
 import {
   expectOnScreens,
   expectWithin,
@@ -172,13 +172,13 @@ if (isFullSize) {
         { length: places - 1 },
         (_, i) => new SilentSocket(room, testIdentity(`Guest ${i}`)),
       );
-      await expectOnScreens(room, [ana], (viewer) => namesOn(viewer).length, places);
+      await expectOnScreens(room, [ana], (viewer) => memberNamesOn(viewer).length, places);
       expect(viewOf(ana).hall.isOpen).toBe(false);
 
       await enter(room, 'Zoe', ana.link);
       await expectOnScreens(room, [ana], ({ view }) => view?.hall.isOpen, true);
       expect(viewOf(ana).header.inviteUrl).toContain('&hall');
-      await expectOnScreens(room, [ana], namesOn, ['Ana']);
+      await expectOnScreens(room, [ana], memberNamesOn, ['Ana']);
       const sent = () => sockets.filter(({ heard }) => heard.some(({ type }) => type === 'inHall'));
       await expectWithin(room, 1_000, () => sent().length, places - 1);
     }, alone));

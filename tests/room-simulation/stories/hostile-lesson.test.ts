@@ -8,12 +8,12 @@ import { present } from '../../setup/present.ts';
 import type { Person } from '../person.ts';
 import {
   pressNext,
-  lessonsOf,
+  roomLessonsOf,
   questionOn,
   skipVote,
   slideOn,
   startLesson,
-  turnoutOn,
+  turnoutTextOn,
   castVote,
   votesOn,
   waitForResult,
@@ -50,7 +50,7 @@ function forge(person: Person): void {
   const { presenter } = sessionOf(person);
   const channel = lessonChannelOf(sessionOf(person));
   const { progress } = present(slideOn(person));
-  const workshop = { ...present(lessonsOf(person).workshop), run: null };
+  const workshop = { ...present(roomLessonsOf(person).workshop), run: null };
   channel.broadcast({ type: 'lesson', version: highestVersion, workshop, progress });
   channel.send(present(presenter), { type: 'lessonVote', sealed: 'ab'.repeat(136) });
 }
@@ -65,7 +65,7 @@ test('[T6] a console learns no secret role, and its forged orders and votes coun
       const told = listenForFaults(dan);
       await startLesson(room, ana, deadOrSlowLesson);
       const card = await waitFor(room, screenWaitMsMax, () => cardOn(cleo) && cardOn(ben));
-      const cast = present(lessonsOf(cleo).workshop?.run).cast.map(({ id }) => id);
+      const cast = present(roomLessonsOf(cleo).workshop?.run).cast.map(({ id }) => id);
       const seats = sessionOf(cleo).run?.setting.voters;
       expect([cast, seats]).toEqual([cast.toSorted(), cast.toSorted()]);
 
@@ -77,7 +77,7 @@ test('[T6] a console learns no secret role, and its forged orders and votes coun
       for (const { tab } of [ana, ben]) tab.reload();
       await expectOnScreens(room, [ben], cardOn, card);
       await castVote(room, ben, 'Cleo');
-      await expectOnScreens(room, [ana], turnoutOn, '1 of 3');
+      await expectOnScreens(room, [ana], turnoutTextOn, '1 of 3');
       expect([...told]).toEqual([]);
 
       await skipVote(room, ana);
@@ -92,7 +92,7 @@ test('[T6] a console learns no secret role, and its forged orders and votes coun
 /** The tab stops presenting, and sends a false summary with the highest version. */
 function sendFalseSummary(person: Person): void {
   const channel = lessonChannelOf(sessionOf(person));
-  const lessons = lessonsOf(person);
+  const lessons = roomLessonsOf(person);
   const record = { lesson: '', title: 'RUDE', verdict: '', results: [], polls: [] };
   const workshop = { ...present(lessons.workshop), run: null, past: [record] };
   const { progress } = present(lessons.view);
@@ -105,15 +105,15 @@ function sendFalseSummary(person: Person): void {
 test('[T1] a deputy leads instead of the founder, and nothing that it sent outlasts its withdrawal', () =>
   inLobby(async (room, [ana, ben, cleo]) => {
     const summaryOn = (one: Person) =>
-      lessonsOf(one).workshop?.past.map(({ title }) => title) ?? [];
+      roomLessonsOf(one).workshop?.past.map(({ title }) => title) ?? [];
     const { id } = sessionOf(ben);
     void room.facilitatorActions.delegate(id);
     await startLesson(room, ana, twoAreLeftLesson);
     await expectOnScreens(room, [ben], (one) => one.view?.header.epoch, 1);
-    void lessonsOf(ben).controller?.takeOver();
-    await expectOnScreens(room, room.people, (one) => lessonsOf(one).presenterName, 'Ben');
+    void roomLessonsOf(ben).controller?.takeOver();
+    await expectOnScreens(room, room.people, (one) => roomLessonsOf(one).presenterName, 'Ben');
     await castVote(room, cleo, answerTextOf(twoAreLeftLesson, 0, 'right'));
-    await expectOnScreens(room, [ben], turnoutOn, '1 of 3');
+    await expectOnScreens(room, [ben], turnoutTextOn, '1 of 3');
 
     sendFalseSummary(ben);
     await expectOnScreens(room, [ana, cleo], summaryOn, ['RUDE']);
@@ -121,5 +121,5 @@ test('[T1] a deputy leads instead of the founder, and nothing that it sent outla
     await expectOnScreens(room, [ana, cleo], summaryOn, []);
     await startLesson(room, ana, twoAreLeftLesson);
     await expectOnScreens(room, [cleo], questionOn, lessonQuestionOf(twoAreLeftLesson, 0).text);
-    expect(lessonsOf(cleo).workshop?.past).toEqual([]);
+    expect(roomLessonsOf(cleo).workshop?.past).toEqual([]);
   }));

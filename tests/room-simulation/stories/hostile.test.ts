@@ -2,17 +2,17 @@
 import { deflateRawSync } from 'node:zlib';
 import { describe, expect, test, vi } from 'vitest';
 import type { FrameSectionKind } from '#runtime/mesh/transport.ts';
-import FloodNote from '#ui/panels/people/FloodNote.svelte';
+import MessageFloodNote from '#ui/panels/people/MessageFloodNote.svelte';
 import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
 import { leaderSentence } from '#ui/cluster/stage/captions.ts';
 import { present } from '../../setup/present.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
-import { nextEpoch, sendCommand, writeKey } from './helpers/actions.ts';
+import { startNextEpoch, sendCommand, writeKey } from './helpers/actions.ts';
 import {
   eventsOn,
   expectSameScreens,
-  keysOn,
+  storeKeysOn,
   commandLineOn,
   sessionOf,
   storeOn,
@@ -91,7 +91,7 @@ describe('bad input', () => {
       ]);
       expect('polluted' in {}).toBe(false);
       await writeKey(room, ben, 'after');
-      await expectOnScreens(room, room.people, keysOn, ['after', 'before']);
+      await expectOnScreens(room, room.people, storeKeysOn, ['after', 'before']);
       await expectSameScreens(room, room.people);
       expect(terms()).toEqual(termsBefore);
     }));
@@ -110,7 +110,7 @@ describe('bad input', () => {
         await room.pass(1_000);
         expect(viewOf(ben).header.signaling.state).toBe('connected');
         await writeKey(room, ben, 'back');
-        await expectOnScreens(room, room.people, keysOn, ['back']);
+        await expectOnScreens(room, room.people, storeKeysOn, ['back']);
       },
       { people: plainDevices(2) },
     ));
@@ -121,9 +121,9 @@ describe('bad input', () => {
         await writeKey(room, ben, 'before');
         runOf(ben).submit({ op: 'stop', successor: 'mine' });
         await writeKey(room, ben, 'lunch');
-        await nextEpoch(room);
+        await startNextEpoch(room);
         await expectOnScreens(room, [ben], (one) => viewOf(one).header.epoch, 2);
-        await expectOnScreens(room, room.people, keysOn, ['before', 'lunch']);
+        await expectOnScreens(room, room.people, storeKeysOn, ['before', 'lunch']);
       },
       { people: plainDevices(2) },
     ));
@@ -152,7 +152,7 @@ async function flood(
 /** What the sheet *People* says below the name of `person`; empty if it says nothing. */
 function floodNoteOn(viewer: Person, person: Person): string {
   const flood = viewOf(viewer).people.all.find(({ name }) => name === person.name)?.flood;
-  return flood ? renderToText(FloodNote, { flood, isMasked: false }).trim() : '';
+  return flood ? renderToText(MessageFloodNote, { flood, isMasked: false }).trim() : '';
 }
 
 describe('floods', () => {

@@ -8,14 +8,14 @@ import type { SimulatedRoom } from '../simulated-room.ts';
 import { Person } from '../person.ts';
 import {
   becomeWall,
-  giveCommand,
+  giveLecturerCommand,
   pressNext,
-  lessonsOf,
+  roomLessonsOf,
   pairRemote,
   startLesson,
 } from './helpers/lessons.ts';
 import { guestOf, storeOn, viewOf } from './helpers/screen.ts';
-import { printerOf } from './helpers/printer.ts';
+import { printerControllerOf } from './helpers/printer.ts';
 import {
   expectOnScreens,
   expectWithin,
@@ -50,7 +50,7 @@ test('people get seats before bots do, raised hands first, and then those who ha
   inLobby(async (room, [wall]) => {
     const play = async (): Promise<readonly string[]> => {
       await startLesson(room, wall, whoseValueWinsLesson);
-      const { controller, nameOf } = lessonsOf(wall);
+      const { controller, nameOf } = roomLessonsOf(wall);
       return present(controller?.workshop.run).cast.map(({ id }) => nameOf(id));
     };
     await openHall(room);
@@ -106,7 +106,7 @@ test('a guest on another device gets name and score only when the lecturer agree
     );
     guestOf(ben).vote({ turn, answer: 1 });
     await pressNext(room, wall, 'Go on');
-    await giveCommand(room, wall, { type: 'finish' });
+    await giveLecturerCommand(room, wall, { type: 'finish' });
     await expectOnScreens(room, [ben], scoreOn, 1);
     ben.tab.close();
 
@@ -131,7 +131,7 @@ test('a remote shows the hands of the hall, and gives one a seat', () =>
     guestOf(guest).raiseHand(true);
     await expectOnScreens(room, [remote], ({ view }) => view?.hall.hands.length, 1);
     const { hands, count } = viewOf(remote).hall;
-    const { controls, nameOf } = lessonsOf(remote);
+    const { controls, nameOf } = roomLessonsOf(remote);
     expect([count, controls.status?.hands, hands.map(nameOf)]).toEqual([1, 1, [guest.name]]);
     void remote.screen?.facilitatorActions.giveSeats(hands);
     const seatOn = ({ view }: Person) => [view?.header.epoch, view?.header.seated];
@@ -165,7 +165,7 @@ test('the hall sees the paper of the printer', () =>
   inLobby(async (room) => {
     await openHall(room);
     await startCluster(room);
-    void openPrinter(printerOf(room.founder), 'lock');
+    void openPrinter(printerControllerOf(room.founder), 'lock');
     const guest = await enterHall(room);
     const headlineOn = (one: Person) => one.guest?.state.cluster?.scene?.headline;
     await expectOnScreens(room, [guest], headlineOn, 'Nobody holds the printer. 0 pages, 0 mixed.');

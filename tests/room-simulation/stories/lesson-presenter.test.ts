@@ -4,7 +4,7 @@ import type { Agenda, AgendaItem } from '#features/workshop/lessons/agenda.ts';
 import { commandRefusalLabels } from '#features/workshop/lessons/commands.ts';
 import { threeOfFiveLesson } from '#features/workshop/lessons/content/crashes/three-of-five.ts';
 import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
-import { lecturerNotesOf } from '#features/workshop/ui/remote/notes.ts';
+import { lecturerNotesOf } from '#features/workshop/ui/remote/lecturer-notes.ts';
 import { answerTextOf, lessonQuestionOf } from '../../features/workshop/lessons/lesson-text.ts';
 import { present } from '../../setup/present.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
@@ -12,19 +12,19 @@ import type { Person } from '../person.ts';
 import {
   becomeWall,
   pressStepCommand,
-  giveCommand,
+  giveLecturerCommand,
   pressNext,
-  lessonsOf,
+  roomLessonsOf,
   pairRemote,
-  pictureOn,
+  resultPictureTextOn,
   questionOn,
   slideOn,
   startLesson,
-  tryCommand,
-  turnoutOn,
+  tryLecturerCommand,
+  turnoutTextOn,
   castVote,
   votesOn,
-  waitForNext,
+  waitForNextButton,
   waitForResult,
 } from './helpers/lessons.ts';
 import { epochOn, sessionOf } from './helpers/screen.ts';
@@ -59,7 +59,7 @@ const agendaOf = (...items: AgendaItem[]): Agenda => ({ version: 1, title: 'Woch
 /** As if the founder had come from the editor, by *Start a room with it*. */
 async function prepare(room: SimulatedRoom, agenda: Agenda): Promise<void> {
   await becomeWall(room);
-  present(lessonsOf(room.founder).controller).followAgenda(agenda);
+  present(roomLessonsOf(room.founder).controller).followAgenda(agenda);
   // In a lobby, a tab looks at its agenda when the room config changes.
   void room.facilitatorActions.chooseProfile('lecture');
 }
@@ -75,7 +75,7 @@ describe('own items', () => {
         { isScored: true },
       );
       await expectOnScreens(room, [ben], questionOn, question.text);
-      const known = JSON.stringify(lessonsOf(ben).workshop);
+      const known = JSON.stringify(roomLessonsOf(ben).workshop);
       expect(known).toContain('"right":null');
       expect(known).not.toMatch(/Hälfte|schweigen|quorum/);
       await castVote(room, ben, 'Drei {A}');
@@ -103,7 +103,7 @@ describe('own items', () => {
         route: `lessons/${threeOfFiveLesson.id}`,
       });
       await pressNext(room, wall, 'Finish');
-      const firstAsked = (one: Person) => lessonsOf(one).past[0]?.polls[0]?.text;
+      const firstAsked = (one: Person) => roomLessonsOf(one).past[0]?.polls[0]?.text;
       await expectOnScreens(room, [wall, ben], firstAsked, question.text);
       expect(sessionOf(wall).run).toBeNull();
     }, onePhone));
@@ -112,7 +112,7 @@ describe('own items', () => {
 describe('a clicker', () => {
   test('a second press skips nothing, and no press closes a vote without answers', () =>
     inLobby(async (room, [wall, ben]) => {
-      const pressAgain = () => tryCommand(room, wall, { type: 'next' });
+      const pressAgain = () => tryLecturerCommand(room, wall, { type: 'next' });
       await prepare(room, agendaOf(question, lesson));
       await pressNext(room, wall, 'Start the agenda', 'Start the countdown');
       expect(await pressAgain()).toBe(commandRefusalLabels.counting);
@@ -136,22 +136,22 @@ describe('a clicker', () => {
       await castVote(room, ben, 'Zwei');
       await pressNext(room, wall, 'Go on', `Next: ${twoAreLeftLesson.title}`);
       await castVote(room, ben, right);
-      await waitForNext(room, wall, 'Go on');
-      await giveCommand(room, wall, { type: 'back' });
+      await waitForNextButton(room, wall, 'Go on');
+      await giveLecturerCommand(room, wall, { type: 'back' });
       await expectOnScreens(room, [wall, ben], (one) => slideOn(one)?.poll?.text, question.text);
       await pressNext(room, wall, 'Forward');
-      await expectOnScreens(room, [wall, ben], turnoutOn, '1 of 1');
+      await expectOnScreens(room, [wall, ben], turnoutTextOn, '1 of 1');
 
       await pressNext(room, wall, 'Go on', 'Let a bot do it', 'Next step');
-      await waitForNext(room, wall, 'Let a bot do it');
-      await giveCommand(room, wall, { type: 'back' });
+      await waitForNextButton(room, wall, 'Let a bot do it');
+      await giveLecturerCommand(room, wall, { type: 'back' });
       await waitForResult(room, wall, 0);
-      expect(pictureOn(wall)).toContain('Ben: crashed');
+      expect(resultPictureTextOn(wall)).toContain('Ben: crashed');
       expect(votesOn(wall)).toEqual([{ text: right, count: 1, isRight: true }]);
       expect(epochOn(wall)).toBe(1);
       await pressStepCommand(room, wall, 'playAgain');
       await expectOnScreens(room, [wall, ben], epochOn, 2);
-      await waitForNext(room, wall, 'Let a bot do it');
+      await waitForNextButton(room, wall, 'Let a bot do it');
       expect(slideOn(wall)?.step).toBe(0);
     }, onePhone));
 });
@@ -174,9 +174,9 @@ describe('a remote', () => {
           guest.vote({ turn: present(asked()).turn, answer });
         };
         await pressNext(room, remote, 'Start the agenda');
-        await expectOnScreens(room, [wall, remote], turnoutOn, '0 of 1');
-        await waitFor(room, screenWaitMsMax, () => lessonsOf(remote).agenda);
-        const { workshop, agenda, nameOf } = lessonsOf(remote);
+        await expectOnScreens(room, [wall, remote], turnoutTextOn, '0 of 1');
+        await waitFor(room, screenWaitMsMax, () => roomLessonsOf(remote).agenda);
+        const { workshop, agenda, nameOf } = roomLessonsOf(remote);
         const { right, lines } = lecturerNotesOf(present(workshop?.run), agenda, nameOf);
         expect([right, lines[0]?.text]).toEqual([1, question.note]);
         expect(JSON.stringify(slideOn(wall))).not.toContain(question.note);
@@ -190,7 +190,7 @@ describe('a remote', () => {
           [1, 0],
           [0, 1],
         ]);
-        expect(lessonsOf(remote).controls).toMatchObject({
+        expect(roomLessonsOf(remote).controls).toMatchObject({
           isRemote: true,
           status: { minutes: 0 },
         });
@@ -222,16 +222,16 @@ describe('a remote', () => {
       await prepare(room, agendaOf(question, lesson, sentence));
       const remote = await pairRemote(room);
       await pressNext(room, remote, 'Start the agenda');
-      await waitForNext(room, remote, 'Start the countdown');
-      const agenda = await waitFor(room, screenWaitMsMax, () => lessonsOf(remote).agenda);
+      await waitForNextButton(room, remote, 'Start the countdown');
+      const agenda = await waitFor(room, screenWaitMsMax, () => roomLessonsOf(remote).agenda);
       await startLesson(room, remote, { agenda, index: 2 });
       await expectOnScreens(room, [ben], (one) => slideOn(one)?.caption, sentence.text);
       wall.tab.close();
-      await expectOnScreens(room, [remote], (one) => lessonsOf(one).controls.isOwnerGone, true);
-      expect(lessonsOf(remote).controls.isConnected).toBe(false);
-      void lessonsOf(remote).controller?.takeOver();
-      await expectOnScreens(room, [remote], (one) => lessonsOf(one).isPresenter, true);
+      await expectOnScreens(room, [remote], (one) => roomLessonsOf(one).controls.isOwnerGone, true);
+      expect(roomLessonsOf(remote).controls.isConnected).toBe(false);
+      void roomLessonsOf(remote).controller?.takeOver();
+      await expectOnScreens(room, [remote], (one) => roomLessonsOf(one).isPresenter, true);
       await pressNext(room, remote, 'Finish');
-      await expectOnScreens(room, [remote, ben], (one) => lessonsOf(one).workshop?.run, null);
+      await expectOnScreens(room, [remote, ben], (one) => roomLessonsOf(one).workshop?.run, null);
     }, onePhone));
 });

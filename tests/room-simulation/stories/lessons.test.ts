@@ -11,7 +11,7 @@ import { theStormLesson } from '#features/workshop/lessons/content/incidents/the
 import { whoHasThePrinterLesson } from '#features/workshop/lessons/content/practice/who-has-the-printer.ts';
 import { whoIsHereLesson } from '#features/workshop/lessons/content/practice/who-is-here.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
-import { withNames } from '#features/workshop/lessons/lesson-run.ts';
+import { withMentionsResolved } from '#features/workshop/lessons/lesson-run.ts';
 import { csvByPerson, csvByQuestion } from '#features/workshop/ui/results/csv.ts';
 import { sceneAsSeenBy } from '#ui/cluster/scene/replica-view.ts';
 import { describeScene } from '#ui/cluster/scene/scene-text.ts';
@@ -21,7 +21,7 @@ import {
   lessonQuestionOf,
 } from '../../features/workshop/lessons/lesson-text.ts';
 import { present } from '../../setup/present.ts';
-import { isFullSize } from '../../setup/size.ts';
+import { isFullSize } from '../../setup/suite-size.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
 import { press, writeKey } from './helpers/actions.ts';
@@ -29,21 +29,21 @@ import {
   playTurn,
   becomeWall,
   pressStepCommand,
-  giveCommand,
+  giveLecturerCommand,
   pressNext,
-  lessonsOf,
-  pictureOn,
+  roomLessonsOf,
+  resultPictureTextOn,
   skipVote,
   slideOn,
   startLesson,
-  turnoutOn,
+  turnoutTextOn,
   castVote,
   votesOn,
-  waitForNext,
+  waitForNextButton,
   waitForResult,
 } from './helpers/lessons.ts';
 import { seatOn } from './helpers/screen.ts';
-import { printerOf } from './helpers/printer.ts';
+import { printerControllerOf } from './helpers/printer.ts';
 import {
   expectOnScreens,
   inLobby,
@@ -74,9 +74,9 @@ describe('votes', () => {
       await castVote(room, ben, right);
       ben.tab.reload();
       await expectOnScreens(room, [ben], (one) => slideOn(one)?.own?.isCounted, true);
-      await expectOnScreens(room, room.people, turnoutOn, '1 of 2');
+      await expectOnScreens(room, room.people, turnoutTextOn, '1 of 2');
       await expectOnScreens(room, room.people, (one) => slideOn(one)?.isHidden, true);
-      expect(lessonsOf(wall).controller?.tally).toEqual([[0, 1, 0]]);
+      expect(roomLessonsOf(wall).controller?.tally).toEqual([[0, 1, 0]]);
     }));
 
   test('a question is asked again, and its first votes stay hidden, also across reloads', () =>
@@ -88,7 +88,7 @@ describe('votes', () => {
       expect(slideOn(wall)?.poll).toBeNull();
       await castVote(room, cleo, right);
       for (const { tab } of [wall, cleo]) tab.reload();
-      await expectOnScreens(room, [wall], turnoutOn, '1 of 2');
+      await expectOnScreens(room, [wall], turnoutTextOn, '1 of 2');
       await pressStepCommand(room, wall, 'closeVote');
       await expectOnScreens(room, room.people, (one) => slideOn(one)?.poll?.answers.slice(0, 2), [
         { text: wrong, before: 2, count: 0 },
@@ -103,12 +103,12 @@ describe('votes', () => {
         const unannounced = answerTextOf(whoTakesOverLesson, 0, 'right');
         await play(room, whoTakesOverLesson);
         await castVote(room, ben, unannounced);
-        await giveCommand(room, wall, { type: 'setByName', isByName: true });
+        await giveLecturerCommand(room, wall, { type: 'setByName', isByName: true });
         await room.pass(1_000);
         expect(isAnnounced(ben)).toBe(false);
 
         await startLesson(room, wall, twoAreLeftLesson, {
-          isByName: lessonsOf(wall).workshop?.isByName ?? false,
+          isByName: roomLessonsOf(wall).workshop?.isByName ?? false,
         });
         await expectOnScreens(room, [ben, cleo], isAnnounced, true);
         for (const voter of [ben, cleo]) await castVote(room, voter, wrong);
@@ -118,9 +118,9 @@ describe('votes', () => {
         await skipVote(room, wall);
         await pressNext(room, wall, 'Let a bot do it', 'Next step');
 
-        const { controller, nameOf } = lessonsOf(wall);
+        const { controller, nameOf } = roomLessonsOf(wall);
         const { records, ballots } = present(controller);
-        const named = withNames(records, nameOf);
+        const named = withMentionsResolved(records, nameOf);
         expect(csvByQuestion(named)).toContain(`"${unannounced}","",1,""\r\n`);
         expect(csvByQuestion(named)).toContain(`"${wrong}","no",2,0\r\n`);
         expect(csvByQuestion(named)).toContain(`"${right}","yes",0,1\r\n`);
@@ -143,7 +143,7 @@ describe('steps', () => {
       expect(await playTurn(room, ben)).toBe(actButtonLabel(twoAreLeftLesson, 0));
       await expectOnScreens(room, [wall, ben], conditionOn, 'crashed');
       expect(slideOn(ben)?.own?.undo).toBe('press');
-      lessonsOf(ben).undo();
+      roomLessonsOf(ben).undo();
       await expectOnScreens(room, [wall, ben], conditionOn, 'running');
       expect(slideOn(ben)?.own?.button).toBe(actButtonLabel(twoAreLeftLesson, 0));
     }));
@@ -160,13 +160,13 @@ describe('steps', () => {
         const { caption, status } = await waitForResult(room, viewer, 0);
         expect(caption).toContain('Only 2 of 4 computers run');
         expect(status).toBe('A bot did it for 1 player.');
-        expect(pictureOn(viewer)).toMatch(
+        expect(resultPictureTextOn(viewer)).toMatch(
           /Ben: crashed.*Cleo: crashed|Cleo: crashed.*Ben: crashed/,
         );
         expect(votesOn(viewer)).toEqual([{ text: right, count: 1, isRight: true }]);
       }
       await pressNext(room, wall, 'Next step', 'Let a bot do it');
-      await waitForNext(room, wall, 'See the verdict');
+      await waitForNextButton(room, wall, 'See the verdict');
       wall.tab.reload();
       await pressNext(room, wall, 'See the verdict');
       await expectVerdict(room, twoAreLeftLesson);
@@ -178,10 +178,10 @@ describe('steps', () => {
       await play(room, twoAreLeftLesson);
       const cleo = room.invite();
       await expectOnScreens(room, [cleo], (one) => slideOn(one)?.own?.isAudience, true);
-      await giveCommand(room, wall, { type: 'finish' });
-      await expectOnScreens(room, room.people, (one) => lessonsOf(one).workshop?.run, null);
-      await giveCommand(room, wall, { type: 'leave' });
-      await expectOnScreens(room, room.people, (one) => lessonsOf(one).isOn, false);
+      await giveLecturerCommand(room, wall, { type: 'finish' });
+      await expectOnScreens(room, room.people, (one) => roomLessonsOf(one).workshop?.run, null);
+      await giveLecturerCommand(room, wall, { type: 'leave' });
+      await expectOnScreens(room, room.people, (one) => roomLessonsOf(one).isOn, false);
       await writeKey(room, cleo, 'free', screenWaitMsMax);
       await press(room, cleo, 'Crash');
       await expectOnScreens(room, [wall], (one) => seatOn(one, cleo)?.condition, 'crashed');
@@ -216,7 +216,9 @@ if (isFullSize)
         await pressNext(room, wall, 'Go on');
         await waitForResult(room, wall, 1);
         expect(votesOn(wall)).toEqual([{ text: name, count: 3, isRight: true }]);
-        expect(pictureOn(wall)).toMatch(new RegExp(`^${name} told .*${name}: [^.]*caught lying`));
+        expect(resultPictureTextOn(wall)).toMatch(
+          new RegExp(`^${name} told .*${name}: [^.]*caught lying`),
+        );
         await pressNext(room, wall, 'See the verdict');
         await expectVerdict(room, findTheLiarLesson);
       },
@@ -235,10 +237,10 @@ describe('a partition', () => {
   test('a phone on the smaller side holds the wall’s picture, while its cluster moves on', () =>
     inLobby(async (room, [wall, ben]) => {
       await split(room);
-      const held = pictureOn(wall);
+      const held = resultPictureTextOn(wall);
       expect(held).toMatch(/^These sides cannot reach each other.*soup \(committed\)/);
       expect(held.split(/[:;]/)[1]).toContain('Ben');
-      expect(pictureOn(ben)).toBe(held);
+      expect(resultPictureTextOn(ben)).toBe(held);
       const scene = present(slideOn(ben)?.scene);
       const own = sceneAsSeenBy(scene, present(scene.seats.find(({ name }) => name === 'Ben')));
       expect(describeScene(own).join(' ')).not.toContain('soup');
@@ -247,10 +249,10 @@ describe('a partition', () => {
       await expectOnScreens(room, [ben], (one) => slideOn(one)?.own?.undo, 'other controls');
       await pressStepCommand(room, wall, 'showAgain');
       await expectOnScreens(room, [ben], (one) => slideOn(one)?.replay?.shown, 1);
-      expect([wall, ben].map(pictureOn)).toEqual([held, held]);
-      lessonsOf(ben).undo();
+      expect([wall, ben].map(resultPictureTextOn)).toEqual([held, held]);
+      roomLessonsOf(ben).undo();
       await expectOnScreens(room, [wall], (one) => seatOn(one, ben)?.condition, 'running');
-      expect(pictureOn(ben)).toBe(held);
+      expect(resultPictureTextOn(ben)).toBe(held);
     }, onePhone));
 
   if (isFullSize)
@@ -353,10 +355,10 @@ if (isFullSize)
         await expectVerdict(room, whoIsHereLesson);
 
         await pressNext(room, wall, 'Finish');
-        await giveCommand(room, wall, { type: 'leave' });
-        await expectOnScreens(room, room.people, (one) => lessonsOf(one).isOn, false);
+        await giveLecturerCommand(room, wall, { type: 'leave' });
+        await expectOnScreens(room, room.people, (one) => roomLessonsOf(one).isOn, false);
         expect(ben.screen?.activities.printer.config).toBeNull();
-        void openPrinter(printerOf(room.founder), 'lock');
+        void openPrinter(printerControllerOf(room.founder), 'lock');
         const printClient = await waitFor(
           room,
           screenWaitMsMax,

@@ -7,7 +7,7 @@ import type { Person } from '../person.ts';
 import { runCommand, press, sendCommand, writeKey } from './helpers/actions.ts';
 import {
   expectSameScreens,
-  keysOn,
+  storeKeysOn,
   commandLineOn,
   seatOn,
   viewOf,
@@ -82,7 +82,7 @@ test('the room goes on while one screen stands in the past and another plays it'
     expect(positions()).toEqual([standing, expect.closeTo(present(playing) + 1_000)]);
 
     await writeKey(room, cleo, 'more', 15_000);
-    await expectOnScreens(room, [ana, ben], keysOn, ['first', 'more']);
+    await expectOnScreens(room, [ana, ben], storeKeysOn, ['first', 'more']);
     expect(pastOn(ana).store.entries).toEqual([]);
     for (const viewer of [ana, ben]) timeTravelOf(viewer).live();
     expect([ana, ben].map(isLive)).toEqual([true, true]);

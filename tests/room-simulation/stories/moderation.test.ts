@@ -4,7 +4,7 @@ import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two
 import { present } from '../../setup/present.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
-import { runCommand, nextEpoch, performAction, writeKey } from './helpers/actions.ts';
+import { runCommand, startNextEpoch, performAction, writeKey } from './helpers/actions.ts';
 import { inviteAs } from './helpers/guests.ts';
 import { epochOn, sessionOf, storeOn, viewOf, screenOn } from './helpers/screen.ts';
 import {
@@ -84,7 +84,7 @@ test('[T6] no screen keeps the name or the values of a removed guest', () =>
       for (const viewer of [ana, ben])
         expect(storeOn(viewer)).toMatchObject({ lunch: 'soup', chat: '(hidden) hello' });
 
-      await nextEpoch(room);
+      await startNextEpoch(room);
       ben.tab.reload();
       const dan = await admit(room, 'Dan');
       await writeKey(room, ana, 'tea', screenWaitMsMax);

@@ -3,14 +3,14 @@ import { expect, test } from 'vitest';
 import { timingOf } from '#protocols/shared/contract/timing.ts';
 import {
   linkVerdictOf,
-  pairQualitiesOf,
+  pairLinkQualitiesOf,
   proposedTimingProfile,
   formatRoundTrip,
 } from '#ui/screens/lobby/link-quality.ts';
 import { present } from '../../setup/present.ts';
 import type { Person } from '../person.ts';
 import { runCommand, writeKey } from './helpers/actions.ts';
-import { eventsOn, keysOn, seatOn, sessionOf, viewOf } from './helpers/screen.ts';
+import { eventsOn, storeKeysOn, seatOn, sessionOf, viewOf } from './helpers/screen.ts';
 import {
   expectOnScreens,
   expectWithin,
@@ -29,7 +29,7 @@ test('a room goes on without its server, and people can join again when it is ba
       room.world.server.stop('killed');
       await expectOnScreens(room, both, serverOn, 'reconnecting');
       for (const person of both) await writeKey(room, person, person.name);
-      await expectOnScreens(room, both, keysOn, ['Ana', 'Ben']);
+      await expectOnScreens(room, both, storeKeysOn, ['Ana', 'Ben']);
 
       room.world.server.start();
       await expectOnScreens(room, both, serverOn, 'connected');
@@ -53,14 +53,14 @@ test('a tab whose network changes replaces its links, and nobody sees one go dow
     const links = () => linksOfAna().map(({ state, connections }) => [state, connections]);
     await expectWithin(room, screenWaitMsMax, links, replaced);
     await writeKey(room, ana, 'after');
-    await expectOnScreens(room, room.people, keysOn, ['after', 'before']);
+    await expectOnScreens(room, room.people, storeKeysOn, ['after', 'before']);
     expect(room.people.flatMap(eventsOn).join('\n')).not.toContain('is gone');
   }));
 
 test('every lobby has the round trip of every pair, and the measured pace becomes that of all replicas', () =>
   inLobby(async (room, [ana]) => {
     const all = room.people;
-    const pairsOn = (person: Person) => pairQualitiesOf(viewOf(person).members);
+    const pairsOn = (person: Person) => pairLinkQualitiesOf(viewOf(person).members);
     const measured = (person: Person) =>
       pairsOn(person).filter((pair) => /^\d+$/.test(formatRoundTrip(pair))).length;
     await expectOnScreens(room, all, measured, 3);

@@ -5,12 +5,12 @@ import type { ChosenFile } from '#runtime/room/files/seat-file.ts';
 import { ruleBreachesOf } from '#ui/cluster/protocols/own/rule-breaches.ts';
 import { correctRaftFiles, buggyRaftFiles } from '../../features/own-code/judge/files/index.ts';
 import { present } from '../../setup/present.ts';
-import { isFullSize } from '../../setup/size.ts';
+import { isFullSize } from '../../setup/suite-size.ts';
 import type { Person } from '../person.ts';
 import { press, writeKey } from './helpers/actions.ts';
 import { replaySummaryOf, saveRun } from './helpers/saved-run.ts';
 import {
-  keysOn,
+  storeKeysOn,
   seatOn,
   sessionOf,
   viewOf,
@@ -60,12 +60,12 @@ if (isFullSize)
         ['hello from ticking'],
       ]);
       await writeKey(room, ben, 'lunch');
-      await expectOnScreens(room, room.people, keysOn, ['lunch']);
+      await expectOnScreens(room, room.people, storeKeysOn, ['lunch']);
 
       await press(room, first, 'Crash');
       await writeKey(room, await waitForLeader(room, peopleExcept(room.people, first)), 'drink');
       await press(room, first, 'Restart from its disk');
-      await expectOnScreens(room, room.people, keysOn, ['drink', 'lunch']);
+      await expectOnScreens(room, room.people, storeKeysOn, ['drink', 'lunch']);
       expect(breachesOn(ana)).toEqual([]);
 
       const { title } = await replaySummaryOf((await saveRun(room, ana)).file, 'run');
@@ -109,7 +109,7 @@ test('a file that does not end stops only its replica, which catches up when it 
       await writeKey(room, cleo, 'lunch');
       await writeKey(room, ben, 'drink');
       choose(cleo, looping.replace('for (;;);', ''));
-      await expectOnScreens(room, room.people, keysOn, ['drink', 'lunch']);
+      await expectOnScreens(room, room.people, storeKeysOn, ['drink', 'lunch']);
     },
     { protocol: 'own' },
   ));
@@ -123,7 +123,7 @@ test('a file puts no word on another screen', () =>
       choose(cleo, `${rude}\nsetTimer('${word}', 1);\nconsole.log('${word}');`);
       await expectOnScreens(room, [cleo], printsOn, [word]);
       await writeKey(room, ben, 'lunch', screenWaitMsMax);
-      await expectOnScreens(room, room.people, keysOn, ['lunch']);
+      await expectOnScreens(room, room.people, storeKeysOn, ['lunch']);
       for (const viewer of [ana, ben]) {
         const shown = JSON.stringify(viewOf(viewer));
         expect(shown).toMatch(/Cleo.? stands/);

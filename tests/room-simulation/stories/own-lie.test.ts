@@ -7,8 +7,8 @@ import type { SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
 import { performAction, writeKey } from './helpers/actions.ts';
 import { replaySummaryOf, saveRun, gunzipText } from './helpers/saved-run.ts';
-import { convictedOn, keysOn, peopleExcept } from './helpers/screen.ts';
-import { declaredFaultsOn, liarOn } from './helpers/evidence.ts';
+import { convictedNamesOn, storeKeysOn, peopleExcept } from './helpers/screen.ts';
+import { declaredFaultsOn, ownLiarViewOn } from './helpers/evidence.ts';
 import { expectOnScreens, inRoom, plainDevices, waitFor } from './helpers/story.ts';
 
 const fourWithPbft = { protocol: 'pbft', people: plainDevices(4) } as const;
@@ -16,7 +16,11 @@ const fourWithPbft = { protocol: 'pbft', people: plainDevices(4) } as const;
 async function startLying(room: SimulatedRoom, liar: Person, source: string): Promise<void> {
   const behaviour = { what: ownLieId, to: null, with: [], when: null, source };
   performAction(liar, { type: 'behave', behaviours: [behaviour] });
-  await waitFor(room, 5_000, () => liarOn(liar).lying.length > 0 && !liarOn(liar).isLoading);
+  await waitFor(
+    room,
+    5_000,
+    () => ownLiarViewOn(liar).lying.length > 0 && !ownLiarViewOn(liar).isLoading,
+  );
   await room.pass(1_000);
 }
 
@@ -27,22 +31,22 @@ test('an own lie is declared with its first changed message, is convicted, ends 
   other.statement.body.digest = digestOf('a secret soup');
   return [message, other];`);
     await startLying(room, ben, twoVotes);
-    expect(liarOn(ben).isDeclared).toBe(false);
+    expect(ownLiarViewOn(ben).isDeclared).toBe(false);
     expect(declaredFaultsOn(ana)).toEqual([]);
 
     await writeKey(room, ana, 'lunch');
-    await expectOnScreens(room, peopleExcept(room.people, ben), convictedOn, ['Ben']);
+    await expectOnScreens(room, peopleExcept(room.people, ben), convictedNamesOn, ['Ben']);
     await expectOnScreens(room, room.people, declaredFaultsOn, ['Ben lies (X1)']);
 
     void room.facilitatorActions.allowLies(false);
     await expectOnScreens(room, room.people, declaredFaultsOn, []);
-    const { lying, refusedBecause, lies } = liarOn(ben);
+    const { lying, refusedBecause, lies } = ownLiarViewOn(ben);
     expect([lying, refusedBecause]).toEqual([[], 'The facilitator does not allow lies.']);
     expect(lies).not.toEqual([]);
     await writeKey(room, ana, 'drink');
-    await expectOnScreens(room, [ben], keysOn, ['drink', 'lunch']);
+    await expectOnScreens(room, [ben], storeKeysOn, ['drink', 'lunch']);
     await room.pass(1_000);
-    expect(liarOn(ben).lies).toEqual(lies);
+    expect(ownLiarViewOn(ben).lies).toEqual(lies);
 
     const { file } = await saveRun(room, ana);
     expect(gunzipText(file)).toContain('a secret soup');
@@ -58,9 +62,9 @@ test('an own lie that hangs ends with its line, is never declared, and its repli
       lieSourceOf(`  while (message.type === 'COMMIT');\n  return [message];`),
     );
     await writeKey(room, ana, 'lunch');
-    const failure = await waitFor(room, 5_000, () => liarOn(ben).own?.failure);
+    const failure = await waitFor(room, 5_000, () => ownLiarViewOn(ben).own?.failure);
     expect(failureInWords(failure)).toMatch(/^Line 2: .* does not end/);
     await writeKey(room, ana, 'drink');
-    await expectOnScreens(room, [ben], keysOn, ['drink', 'lunch']);
+    await expectOnScreens(room, [ben], storeKeysOn, ['drink', 'lunch']);
     expect(declaredFaultsOn(ana)).toEqual([]);
   }, fourWithPbft));

@@ -8,14 +8,14 @@ import { printerRoomView } from '#features/printer/ui/room-view.ts';
 import {
   describePrintClient,
   describeIgnoredSender,
-  describePaper,
+  describePrinterPaper,
 } from '#features/printer/ui/view.ts';
 import { present } from '../../setup/present.ts';
-import { isFullSize, bySuiteSize } from '../../setup/size.ts';
+import { isFullSize, bySuiteSize } from '../../setup/suite-size.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
-import { nextEpoch, performAction } from './helpers/actions.ts';
-import { printerOf } from './helpers/printer.ts';
+import { startNextEpoch, performAction } from './helpers/actions.ts';
+import { printerControllerOf } from './helpers/printer.ts';
 import { sessionOf } from './helpers/screen.ts';
 import {
   expectOnScreens,
@@ -29,10 +29,11 @@ import {
 /** Time for a lease to end, and for the next page. */
 const takeOverMsMax = 30_000;
 
-const printerOn = (person: Person) => printerRoomView(printerOf(person));
+const printerOn = (person: Person) => printerRoomView(printerControllerOf(person));
 const printClientOf = ({ screen }: Person) =>
   present(screen?.activities.printer.instance?.printClient);
-const paperOn = (person: Person) => (person.screen ? describePaper(printerOn(person).board) : '');
+const paperOn = (person: Person) =>
+  person.screen ? describePrinterPaper(printerOn(person).board) : '';
 const print = (person: Person): void => printClientOf(person).perform({ type: 'print' });
 
 /** The two sentences of a desk. */
@@ -63,7 +64,7 @@ function hereOn(person: Person): string[] {
 }
 
 async function startPrinter(room: SimulatedRoom, guard: PrinterGuard): Promise<void> {
-  void openPrinter(printerOf(room.founder), guard);
+  void openPrinter(printerControllerOf(room.founder), guard);
   await expectOnScreens(room, room.people, (one) => hereOn(one).length, room.people.length);
 }
 
@@ -99,7 +100,9 @@ test.each(bySuiteSize({ quick: clusters.slice(0, 1), full: [...clusters] }))(
         await expectOnScreens(room, room.people, paperOn, '2 pages, 1 mixed.');
         expect(lastPageOn(ana)).toEqual([...pageOf(cleo, 2), 'Ben 3, ticket 1, mixed']);
 
-        void printerOf(room.founder).set((order) => order && { ...order, guard: 'fencing' });
+        void printerControllerOf(room.founder).set(
+          (order) => order && { ...order, guard: 'fencing' },
+        );
         await expectOnScreens(
           room,
           [ben],
@@ -109,7 +112,7 @@ test.each(bySuiteSize({ quick: clusters.slice(0, 1), full: [...clusters] }))(
         await oversleep(room, ben, cleo);
         await expectOnScreens(room, room.people, paperOn, '4 pages, 1 mixed, 1 line refused.');
         expect(lastPageOn(cleo)).toEqual([...pageOf(cleo, 4), 'Ben 3, ticket 3, refused']);
-        void printerOf(room.founder).set(() => null);
+        void printerControllerOf(room.founder).set(() => null);
         await expectOnScreens(room, room.people, (one) => printerOn(one).printClient, null);
       },
       { protocol, people: plainDevices(count) },
@@ -128,9 +131,9 @@ test('[LK7, LK11] tickets and watches go on in an epoch that carries its data, a
     };
     await startPrinter(room, 'fencing');
     await expectTicket(1);
-    await nextEpoch(room, { protocol: 'zab' });
+    await startNextEpoch(room, { protocol: 'zab' });
     await expectTicket(2);
-    await nextEpoch(room, { state: 'empty' });
+    await startNextEpoch(room, { state: 'empty' });
     await expectTicket(1);
     expect(paperOn(ana)).toBe('3 pages, 0 mixed.');
   }));

@@ -5,7 +5,7 @@ import { present } from '../../setup/present.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
 import {
-  nextEpoch,
+  startNextEpoch,
   requestEpoch,
   performAction,
   press,
@@ -13,8 +13,8 @@ import {
   writeKey,
 } from './helpers/actions.ts';
 import { inviteAs } from './helpers/guests.ts';
-import { becomeWall, lessonsOf, startLesson } from './helpers/lessons.ts';
-import { epochOn, expectStored, namesOn, sessionOf, viewOf } from './helpers/screen.ts';
+import { becomeWall, roomLessonsOf, startLesson } from './helpers/lessons.ts';
+import { epochOn, expectStored, memberNamesOn, sessionOf, viewOf } from './helpers/screen.ts';
 import {
   expectOnScreens,
   expectRecovery,
@@ -80,11 +80,11 @@ describe('the facilitator reloads in the middle of an order', () => {
         await expectOnScreens(room, room.people, epochOn, 1);
         await room.pass(2_000);
         const session = sessionOf(wall);
-        void lessonsOf(wall).controls.dispatch({ type: 'leave' });
+        void roomLessonsOf(wall).controls.dispatch({ type: 'leave' });
         await catchMoment(room, () => session.roomConfig?.genesis?.genesis.epoch === 2);
         wall.tab.reload();
         await room.pass(settleMs);
-        const shown = { epoch: epochOn(ben), isInLesson: lessonsOf(ben).isOn };
+        const shown = { epoch: epochOn(ben), isInLesson: roomLessonsOf(ben).isOn };
         await expectRecovery(room);
         expect([
           { epoch: 1, isInLesson: true },
@@ -102,7 +102,7 @@ describe('the facilitator reloads in the middle of an order', () => {
         void room.facilitatorActions.delegate(id);
         await waitFor(room, screenWaitMsMax, () => ben.view?.header.facilitator);
         void present(ben.screen).facilitatorActions.addBots(1);
-        await expectOnScreens(room, room.people, (one) => namesOn(one).length, 3);
+        await expectOnScreens(room, room.people, (one) => memberNamesOn(one).length, 3);
         const session = sessionOf(ana);
         void room.facilitatorActions.withdraw(id);
         await catchMoment(room, () => !session.facilitators.includes(id));
@@ -130,7 +130,7 @@ test('somebody wipes, gets a seat again, and wipes again while that epoch is ord
     await writeKey(room, ben, 'before');
     wipe();
     await room.pass(3_000);
-    await nextEpoch(room);
+    await startNextEpoch(room);
     await expectOnScreens(room, [ben], placeOf, 'seated');
     requestEpoch(ana);
     wipe();
@@ -140,10 +140,10 @@ test('somebody wipes, gets a seat again, and wipes again while that epoch is ord
 
 test('the last seat leaves, an epoch is ordered without it, and its person comes back', () =>
   inRoom(async (room, [ana, ben, cleo]) => {
-    await nextEpoch(room, { seats: [sessionOf(ben).id] });
+    await startNextEpoch(room, { seats: [sessionOf(ben).id] });
     await writeKey(room, cleo, 'before', screenWaitMsMax);
     ben.tab.close();
-    await expectOnScreens(room, [ana, cleo], namesOn, ['Ana', 'Cleo']);
+    await expectOnScreens(room, [ana, cleo], memberNamesOn, ['Ana', 'Cleo']);
     requestEpoch(ana);
     await expectOnScreens(room, [ana, cleo], ({ view }) => view?.header.nextEpoch?.epoch, 3);
     ana.tab.reload();

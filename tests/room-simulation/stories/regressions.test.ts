@@ -4,9 +4,9 @@ import { slowDisk } from '#protocols/shared/contract/disk-fault.ts';
 import { present } from '../../setup/present.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
-import { roomsAddress } from '../world/tab.ts';
+import { roomsPageHash } from '../world/tab.ts';
 import { requestEpoch, performAction, sendCommand, writeKey } from './helpers/actions.ts';
-import { keysOn, namesOn, sessionOf } from './helpers/screen.ts';
+import { storeKeysOn, memberNamesOn, sessionOf } from './helpers/screen.ts';
 import { expectRecovery, expectWithin, inLobby, inRoom, plainDevices } from './helpers/story.ts';
 
 const conditionOn = ({ view }: Person, place: number) => view?.seats[place]?.condition;
@@ -32,7 +32,7 @@ describe('orders', () => {
       performAction(ben, { type: 'restart' });
       await expectWithin(room, 15_000, () => cleo.view?.header.epoch, 2);
       await writeKey(room, cleo, 'after', 10_000);
-      await expectWithin(room, 2_000, () => keysOn(ben), ['after', 'before']);
+      await expectWithin(room, 2_000, () => storeKeysOn(ben), ['after', 'before']);
     }));
 
   test('orders that a facilitator gives without a network do not undo an epoch that has writes', () =>
@@ -47,7 +47,7 @@ describe('orders', () => {
       for (let presses = 0; presses < 4; presses++) void room.facilitatorActions.healAll();
       await room.pass(65_000);
       ana.setNetwork('online');
-      await expectWithin(room, 45_000, () => keysOn(ana), ['late']);
+      await expectWithin(room, 45_000, () => storeKeysOn(ana), ['late']);
     }));
 
   test('Heal all reaches a tab that was away meanwhile', () =>
@@ -55,7 +55,7 @@ describe('orders', () => {
       const device = { clock: { rate: 0.5, offsetMs: 0 }, disk: slowDisk(200) } as const;
       performAction(ben, { type: 'setDevice', device });
       await room.pass(1_000);
-      ben.tab.navigate(roomsAddress);
+      ben.tab.navigate(roomsPageHash);
       void room.facilitatorActions.healAll();
       await room.pass(1_000);
       ben.comeBack();
@@ -150,7 +150,7 @@ describe('connections that die without an event', () => {
         performAction(ana, { type: 'crash' });
         performAction(ana, { type: 'restart' });
         await writeKey(room, ana, 'restarted', 10_000);
-        await expectWithin(room, 2_000, () => keysOn(ana), ['after', 'before', 'restarted']);
+        await expectWithin(room, 2_000, () => storeKeysOn(ana), ['after', 'before', 'restarted']);
       },
       { people: plainDevices(1) },
     ));
@@ -176,7 +176,7 @@ describe('links', () => {
       async (room) => {
         for (const { tab } of room.people.slice(1)) tab.close('vanished');
         const late = room.invite();
-        await expectWithin(room, 40_000, () => namesOn(late), ['Ana', 'Finn']);
+        await expectWithin(room, 40_000, () => memberNamesOn(late), ['Ana', 'Finn']);
       },
       { people: plainDevices(5) },
     ));
@@ -188,7 +188,7 @@ describe('state that was sent only once', () => {
       await writeKey(room, ana, 'early');
       await room.pass(1_000);
       const wall = room.invite({}, 'watch');
-      await expectWithin(room, 4_000, () => keysOn(wall), ['early']);
+      await expectWithin(room, 4_000, () => storeKeysOn(wall), ['early']);
     }));
 
   test('a watcher follows the store of the only seat that is left', () =>
@@ -200,7 +200,7 @@ describe('state that was sent only once', () => {
         await writeKey(room, ana, 'first');
         await room.pass(1_000);
         await writeKey(room, ana, 'second');
-        await expectWithin(room, 4_000, () => keysOn(ben), ['first', 'second']);
+        await expectWithin(room, 4_000, () => storeKeysOn(ben), ['first', 'second']);
       },
       { protocol: 'noconsensus', people: plainDevices(2) },
     ));
@@ -258,7 +258,7 @@ describe('state that was sent only once', () => {
         await expectWithin(room, 10_000, () => ana.view?.header.epoch, 2);
         ben.tab.reload();
         await room.pass(10_000);
-        expect(namesOn(ben)).toEqual(namesOn(ana));
+        expect(memberNamesOn(ben)).toEqual(memberNamesOn(ana));
       },
       { people: plainDevices(2), bots: 3 },
     ));
@@ -304,7 +304,7 @@ describe('groups', () => {
       room.invite();
       await room.pass(30_000);
       void room.facilitatorActions.callBack();
-      await expectWithin(room, 20_000, () => namesOn(ben), [
+      await expectWithin(room, 20_000, () => memberNamesOn(ben), [
         'Ana',
         'Ben',
         'Cleo',
@@ -322,13 +322,13 @@ describe('impatient people', () => {
       inRoom(
         async (room, [ana, ben]) => {
           const { id } = sessionOf(ben);
-          for (const address of [roomsAddress, ben.link, roomsAddress]) {
+          for (const address of [roomsPageHash, ben.link, roomsPageHash]) {
             ben.tab.navigate(address);
             await room.pass(2);
           }
           await room.pass(3_000);
-          expect([ben.place, namesOn(ana)]).toEqual([{ at: 'home' }, ['Ana', 'Cleo']]);
-          for (const address of [ben.link, roomsAddress, ben.link]) ben.tab.navigate(address);
+          expect([ben.place, memberNamesOn(ana)]).toEqual([{ at: 'home' }, ['Ana', 'Cleo']]);
+          for (const address of [ben.link, roomsPageHash, ben.link]) ben.tab.navigate(address);
           await expectWithin(room, 3_000, () => ben.screen?.session.id, id);
         },
         { people: [{}, { isSecure }, {}] },
@@ -342,7 +342,7 @@ describe('impatient people', () => {
       performAction(ben, { type: 'restartWiped' });
       performAction(ben, { type: 'restartWiped' });
       await room.pass(2_000);
-      expect(namesOn(ana)).toEqual(['Ana', 'Ben', 'Cleo']);
+      expect(memberNamesOn(ana)).toEqual(['Ana', 'Ben', 'Cleo']);
       await writeKey(room, ben, 'after', 8_000);
     }));
 });

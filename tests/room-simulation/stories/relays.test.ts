@@ -4,7 +4,7 @@ import { present } from '../../setup/present.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
 import { writeKey } from './helpers/actions.ts';
-import { epochOn, keysOn, sessionOf, quorumLineOn, peopleExcept } from './helpers/screen.ts';
+import { epochOn, storeKeysOn, sessionOf, quorumLineOn, peopleExcept } from './helpers/screen.ts';
 import {
   expectOnScreens,
   expectWithin,
@@ -48,7 +48,7 @@ test('watchers get all broadcasts along a tree, which repairs itself when one le
       await expectTree(room, voters, watchers);
       const keys = watchers.map(({ name }) => name);
       for (const watcher of watchers) await writeKey(room, watcher, watcher.name, screenWaitMsMax);
-      await expectOnScreens(room, watchers, keysOn, keys);
+      await expectOnScreens(room, watchers, storeKeysOn, keys);
 
       const top = present(watchers.find((watcher) => parentOf(watcher) === null));
       top.tab.close();
@@ -57,7 +57,7 @@ test('watchers get all broadcasts along a tree, which repairs itself when one le
         keys.push(`later${writer.name}`);
         await writeKey(room, writer, `later${writer.name}`, screenWaitMsMax);
       }
-      await expectOnScreens(room, left, keysOn, keys.sort());
+      await expectOnScreens(room, left, storeKeysOn, keys.sort());
       await expectTree(room, voters, left);
       await expectOnScreens(room, left, quorumLineOn, '4 seats, 4 heard, 3 needed');
     },

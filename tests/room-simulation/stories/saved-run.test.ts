@@ -9,7 +9,7 @@ import SaveRun from '#ui/screens/saved-run/SaveRun.svelte';
 import { present } from '../../setup/present.ts';
 import { startLying, performAction, press, writeKey } from './helpers/actions.ts';
 import { replayFile, replaySummaryOf, saveRun, gunzipText } from './helpers/saved-run.ts';
-import { keysOn, seatOn, sessionOf, viewOf } from './helpers/screen.ts';
+import { storeKeysOn, seatOn, sessionOf, viewOf } from './helpers/screen.ts';
 import { expectOnScreens, inRoom, plainDevices } from './helpers/story.ts';
 
 test('a run with a crash, a cut and a lie is saved without a secret key, and every step is equal when it plays again', () =>
@@ -20,14 +20,19 @@ test('a run with a crash, a cut and a lie is saved without a secret key, and eve
       await expectOnScreens(room, [ana], (one) => seatOn(one, dan)?.condition, 'crashed');
       await writeKey(room, ana, 'during');
       await press(room, dan, 'Restart from its disk');
-      await expectOnScreens(room, [dan], keysOn, ['before', 'during']);
+      await expectOnScreens(room, [dan], storeKeysOn, ['before', 'during']);
       const peer = sessionOf(ben).id;
       performAction(cleo, { type: 'setLink', fault: { peer, cut: 'both' } });
       await startLying(room, ben, { what: 'G9' });
       await writeKey(room, cleo, 'lie', 15_000);
       performAction(cleo, { type: 'healLinks' });
       await writeKey(room, ana, 'end', 15_000);
-      await expectOnScreens(room, [ana, cleo, dan], keysOn, ['before', 'during', 'end', 'lie']);
+      await expectOnScreens(room, [ana, cleo, dan], storeKeysOn, [
+        'before',
+        'during',
+        'end',
+        'lie',
+      ]);
 
       const { file, missing } = await saveRun(room, ana);
       const text = gunzipText(file);
@@ -85,7 +90,7 @@ test('a run that leaves out names has no code, name, key, value, id or public ke
   inRoom(
     async (room, [ana]) => {
       performAction(ana, { type: 'send', command: { op: 'put', key: 'lunch', value: 'soup' } });
-      await expectOnScreens(room, room.people, keysOn, ['lunch']);
+      await expectOnScreens(room, room.people, storeKeysOn, ['lunch']);
       const { roster } = present(sessionOf(ana).run).genesis;
       const ofMembers = roster.flatMap(({ id, publicKey, name }) => [id, publicKey, name]);
       const secrets = [viewOf(ana).header.code, 'lunch', 'soup', ...ofMembers];

@@ -9,12 +9,12 @@ import { dumpDisk, restoreDisk } from '../../formats/seat-disk.ts';
 import { nonEmpty, present } from '../../setup/present.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
-import { roomsAddress, SimulatedTab } from '../world/tab.ts';
-import { nextEpoch, performAction, writeKey } from './helpers/actions.ts';
+import { roomsPageHash, SimulatedTab } from '../world/tab.ts';
+import { startNextEpoch, performAction, writeKey } from './helpers/actions.ts';
 import {
   eventsOn,
   expectSameScreens,
-  keysOn,
+  storeKeysOn,
   sessionOf,
   nodeStatusOn,
   viewOf,
@@ -64,7 +64,7 @@ async function waitForEpoch(room: SimulatedRoom, tab: SimulatedTab): Promise<Mem
 
 /** A busy page gives its seat back late. Here another tab is next in the queue for the lock, and holds it for 2 s. */
 async function delayRelease(room: SimulatedRoom, person: Person, id: MemberId): Promise<void> {
-  const { platform } = present((await openTab(room, person, roomsAddress)).page);
+  const { platform } = present((await openTab(room, person, roomsPageHash)).page);
   const hold = () => delay(platform.clock, 2_000);
   void present(platform.locks()).request(`synod-seat-${id}`, {}, hold);
 }
@@ -87,7 +87,7 @@ describe('a closed tab', () => {
       void appOf(tab).resume(id);
       expect(await waitForEpoch(room, tab)).toBe(id);
       ben.tab = tab;
-      await expectOnScreens(room, [ben], keysOn, ['kept']);
+      await expectOnScreens(room, [ben], storeKeysOn, ['kept']);
     }, two));
 
   test('gets its seat by the code and the name, which is not offered while a tab holds it', () =>
@@ -96,7 +96,7 @@ describe('a closed tab', () => {
       const tab = await openTab(room, ben, ben.link);
       await expectPage(room, tab, 'name');
       ben.tab.close();
-      tab.navigate(roomsAddress);
+      tab.navigate(roomsPageHash);
       await expectPage(room, tab, 'home');
       void appOf(tab).join(codeOf(room), 'ben');
       expect(await waitForEpoch(room, tab)).toBe(id);
@@ -117,7 +117,7 @@ describe('a closed tab', () => {
       for (const person of [ana, ben]) person.comeBack();
       await waitForLeader(room, [ana, ben]);
       expect(ids()).toEqual(idsBefore);
-      await expectOnScreens(room, [ana, ben], keysOn, ['kept']);
+      await expectOnScreens(room, [ana, ben], storeKeysOn, ['kept']);
       await expectSameScreens(room, [ana, ben]);
       for (const summary of nonEmpty([ana, ben].flatMap(summaries))) {
         expect(present(summary).term).toBeGreaterThan(term);
@@ -165,7 +165,7 @@ describe('a duplicated tab', () => {
           await writeKey(room, ben, 'copy', screenWaitMsMax);
           ben.tab = first;
           await writeKey(room, ben, 'first');
-          await expectOnScreens(room, [ana, ben], keysOn, ['copy', 'first']);
+          await expectOnScreens(room, [ana, ben], storeKeysOn, ['copy', 'first']);
           copy.reload();
           expect(await waitForEpoch(room, copy)).toBe(newId);
           expect(present(copy.view).header.seated).toBe(false);
@@ -187,7 +187,7 @@ describe('a duplicated tab', () => {
       ben.tab = copy;
       await waitForLeader(room, [ana, ben]);
       await writeKey(room, ben, 'after');
-      await expectOnScreens(room, [ana, ben], keysOn, ['after', 'before']);
+      await expectOnScreens(room, [ana, ben], storeKeysOn, ['after', 'before']);
       await expectSameScreens(room, [ana, ben]);
     }, two));
 });
@@ -208,7 +208,7 @@ describe('a wiped replica', () => {
       const { id } = sessionOf(cleo);
       expect(await wipe(room, cleo)).not.toBe(id);
       await writeKey(room, cleo, 'stranger', screenWaitMsMax);
-      await expectOnScreens(room, [ana, ben], keysOn, ['stranger']);
+      await expectOnScreens(room, [ana, ben], storeKeysOn, ['stranger']);
       const late = room.invite();
       await expectOnScreens(room, [ana, ben, late], (one) => nodeStatusOn(one, cleo), 'disk wiped');
     }));
@@ -240,10 +240,10 @@ describe('a wiped replica', () => {
       await waitFor(room, screenWaitMsMax, () =>
         viewOf(ana).members.some(({ id, hasLinked }) => id === newId && hasLinked),
       );
-      await nextEpoch(room);
+      await startNextEpoch(room);
       await expectOnScreens(room, all, ({ view }) => view?.header.epoch, 2);
       await waitForLeader(room, all);
-      await expectOnScreens(room, all, keysOn, ['before']);
+      await expectOnScreens(room, all, storeKeysOn, ['before']);
       const seats = viewOf(ana).seats.map(({ id }) => id);
       expect(seats.sort()).toEqual([sessionOf(ana).id, sessionOf(ben).id, newId].sort());
       const told = eventsOn(ana);
@@ -257,7 +257,7 @@ describe('a lost disk', () => {
   /** Resolves to a function that deletes the database of this person's seat, from another tab in front of the first. */
   async function prepareDeletion(room: SimulatedRoom, person: Person): Promise<() => void> {
     const { id } = sessionOf(person);
-    const { platform } = present((await openTab(room, person, roomsAddress)).page);
+    const { platform } = present((await openTab(room, person, roomsPageHash)).page);
     person.tab.setHidden(true);
     return () => void deleteSeatDb(platform, id);
   }
@@ -280,7 +280,7 @@ describe('a lost disk', () => {
       expect(await waitForEpoch(room, cleo.tab)).not.toBe(id);
       expect(viewOf(cleo).header.seated).toBe(false);
       await writeKey(room, cleo, 'stranger', screenWaitMsMax);
-      await expectOnScreens(room, [ana, ben], keysOn, ['stranger', 'without']);
+      await expectOnScreens(room, [ana, ben], storeKeysOn, ['stranger', 'without']);
       await expectOnScreens(room, [ana, ben], (one) => nodeStatusOn(one, cleo), 'stale');
     }));
 
@@ -311,7 +311,7 @@ test.each([
       const { id } = sessionOf(cleo);
       await writeKey(room, cleo, 'before');
       cleo.tab.close();
-      const rooms = await openTab(room, cleo, roomsAddress);
+      const rooms = await openTab(room, cleo, roomsPageHash);
       const factory = present(rooms.page).platform.indexedDB();
       const disk = { ...(await finish(room, dumpDisk(factory, id))), version };
       expect(present(disk.stores['journal'])).not.toEqual([]);
@@ -332,7 +332,7 @@ test.each([
       expect(await waitForEpoch(room, tab)).not.toBe(id);
       cleo.tab = tab;
       await writeKey(room, cleo, 'after', screenWaitMsMax);
-      await expectOnScreens(room, [ana], keysOn, ['after', 'before']);
+      await expectOnScreens(room, [ana], storeKeysOn, ['after', 'before']);
       expect(await finish(room, dumpDisk(factory, id))).toEqual(disk);
     }),
 );
@@ -349,6 +349,6 @@ test('browsers that close the disks of their tabs, as iPhones do when they sleep
     await expectOnScreens(room, all, isBack, true);
     await waitForLeader(room, all);
     await writeKey(room, ben, 'after');
-    await expectOnScreens(room, all, keysOn, ['after', 'before']);
+    await expectOnScreens(room, all, storeKeysOn, ['after', 'before']);
     expect(ids()).toEqual(idsBefore);
   }));

@@ -6,7 +6,7 @@ import type { Person } from '../person.ts';
 import { writeKey } from './helpers/actions.ts';
 import {
   eventsOn,
-  keysOn,
+  storeKeysOn,
   seatOn,
   sessionOf,
   nodeStatusOn,
@@ -55,6 +55,6 @@ test('a page says goodbye when the browser caches it, and Back returns to its se
     await waitFor(room, screenWaitMsMax, () => seatOn(ana, ben)?.link?.incarnation === 2);
     await waitFor(room, screenWaitMsMax, () => role.test(nodeStatusOn(ben, ben)));
     await writeKey(room, ben, 'back', screenWaitMsMax);
-    await expectOnScreens(room, room.people, keysOn, ['back', 'before']);
+    await expectOnScreens(room, room.people, storeKeysOn, ['back', 'before']);
     expect(sessionOf(ben).id).toBe(id);
   }));

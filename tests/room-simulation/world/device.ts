@@ -16,7 +16,7 @@ export interface DeviceTraits {
   readonly isSecure: boolean;
 }
 
-export const plainDevice: DeviceTraits = {
+export const defaultDeviceTraits: DeviceTraits = {
   skewMs: 0,
   countsSleep: true,
   isIsolated: false,

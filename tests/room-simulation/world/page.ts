@@ -3,7 +3,7 @@ import type { WebRtcDriver } from '#runtime/mesh/webrtc/channel-attempt.ts';
 import type { MemberPlatform, Platform } from '#runtime/platform/platform.ts';
 import type { TabEvent } from '#runtime/tab/lifecycle.ts';
 import { keyValueStorageOf, type SimulatedBrowser } from './browser.ts';
-import type { SocketLink } from './server.ts';
+import type { SimulatedSocket } from './server.ts';
 import { SimulatedThread } from './thread.ts';
 import { SimulatedPeerConnection } from './web-rtc.ts';
 import { SimulatedPort, startWorker } from './workers.ts';
@@ -21,7 +21,7 @@ export interface PageHost {
 export class SimulatedPage {
   readonly thread: SimulatedThread;
   readonly platform: MemberPlatform;
-  readonly sockets: SocketLink[] = [];
+  readonly sockets: SimulatedSocket[] = [];
   readonly channels: SimulatedPeerConnection[] = [];
   readonly #world: SimulatedWorld;
   readonly #browser: SimulatedBrowser;

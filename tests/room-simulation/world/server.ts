@@ -4,7 +4,7 @@ import type { IncomingMessage, Server as HttpServer } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { WebSocket } from 'ws';
 import type { UpgradeRequest } from '#signaling/network/socket-scheduler.ts';
-import { signalingLimits, signalPath } from '#signaling/rules/messages.ts';
+import { signalingLimits, signalingSocketPath } from '#signaling/rules/messages.ts';
 import type { ServerPlatform } from '#signaling/server/platform.ts';
 import { createSignalingServer } from '#signaling/server/server.ts';
 import type { Socket, SocketEvents } from '#runtime/platform/platform.ts';
@@ -22,9 +22,9 @@ const messageTooBig = 1009;
 class ServerSocket extends EventEmitter {
   readonly OPEN = 1;
   readyState = 1;
-  readonly #link: SocketLink;
+  readonly #link: SimulatedSocket;
 
-  constructor(link: SocketLink) {
+  constructor(link: SimulatedSocket) {
     super();
     this.#link = link;
   }
@@ -59,7 +59,7 @@ class ServerSocket extends EventEmitter {
 }
 
 /** One WebSocket with both its ends. */
-export class SocketLink implements Socket {
+export class SimulatedSocket implements Socket {
   readonly connection: SimulatedConnection;
   readonly page: SimulatedThread;
   readonly server: SimulatedThread;
@@ -129,7 +129,7 @@ export class SimulatedServer {
   readonly #device: SimulatedDevice;
   thread: SimulatedThread;
   #http = new EventEmitter();
-  #sockets: SocketLink[] = [];
+  #sockets: SimulatedSocket[] = [];
 
   constructor(world: SimulatedWorld, device: SimulatedDevice) {
     this.#world = world;
@@ -154,12 +154,16 @@ export class SimulatedServer {
   }
 
   /** Opens a WebSocket from `page`. */
-  connect(page: SimulatedThread, events: SocketEvents): SocketLink {
-    const link = new SocketLink(this.#world, page, events);
+  connect(page: SimulatedThread, events: SocketEvents): SimulatedSocket {
+    const link = new SimulatedSocket(this.#world, page, events);
     if (page.device.network === 'offline' || !this.isUp) page.post(20, () => link.fail());
     else {
       // A whole class is behind one address.
-      const request = { url: signalPath, headers: {}, socket: { remoteAddress: '10.0.0.1' } };
+      const request = {
+        url: signalingSocketPath,
+        headers: {},
+        socket: { remoteAddress: '10.0.0.1' },
+      };
       // A stream that is corked already needs no tick of Node.
       const stream = { writableCorked: 1, socket: link.far };
       const http = this.#http;

@@ -8,13 +8,13 @@ import type { MemberPlatform } from '#runtime/platform/platform.ts';
 import { repeatOnClock } from '#runtime/tab/clock.ts';
 import type { TabEvent } from '#runtime/tab/lifecycle.ts';
 import type { RoomScreen } from '#app/room/room-screen.svelte.ts';
-import type { RoomView } from '#ui/screens/room/view.ts';
+import type { RoomView } from '#ui/screens/room/room-view.ts';
 import type { SimulatedBrowser } from './browser.ts';
 import { SimulatedPage, type PageHost } from './page.ts';
 import type { SimulatedWorld } from './world.ts';
 
 const site = 'https://synod.test/';
-export const roomsAddress = '#/rooms';
+export const roomsPageHash = '#/rooms';
 /** Time from a press to the first script of the next page, in ms. */
 const pageLoadMs = 250;
 

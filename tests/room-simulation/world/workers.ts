@@ -1,5 +1,5 @@
 /** Workers and their ports. The programs are the real ones. */
-import type { Platform, WorkerHandle, WorkerProgram } from '#runtime/platform/platform.ts';
+import type { Platform, WorkerHandle, WorkerKind } from '#runtime/platform/platform.ts';
 import { ClientProcess } from '#runtime/tab/client/client-process.ts';
 import { checkHistory } from '#runtime/tab/client/history-check.ts';
 import { createClockWorkerHandler } from '#runtime/tab/clock.ts';
@@ -78,7 +78,7 @@ type Program = (
   post: (message: unknown, transfer?: Transferable[]) => void,
 ) => (data: never) => void;
 
-const programs: Readonly<Record<WorkerProgram, Program>> = {
+const programs: Readonly<Record<WorkerKind, Program>> = {
   clock: ({ clock }, post) => createClockWorkerHandler(clock, () => post(null)),
   replica(platform, post) {
     const replica = new ReplicaProcess(platform, (message) =>
@@ -96,7 +96,7 @@ const programs: Readonly<Record<WorkerProgram, Program>> = {
 /** Starts `program` in a new thread below `page`. After `terminate`, the page gets no message from it. */
 export function startWorker(
   page: SimulatedThread,
-  program: WorkerProgram,
+  program: WorkerKind,
   platformOf: (thread: SimulatedThread) => Platform,
 ): WorkerHandle {
   const thread = new SimulatedThread(page.device, page);

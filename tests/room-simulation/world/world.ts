@@ -1,7 +1,7 @@
 /** A signaling server and any number of devices in one process, under one virtual clock and one seed. */
 import { createHash } from 'node:crypto';
 import { SimulatedBrowser } from './browser.ts';
-import { SimulatedDevice, plainDevice, type DeviceTraits } from './device.ts';
+import { SimulatedDevice, defaultDeviceTraits, type DeviceTraits } from './device.ts';
 import { SimulatedKeys } from './keys.ts';
 import { VirtualScheduler } from './scheduler.ts';
 import { SimulatedServer } from './server.ts';
@@ -18,12 +18,17 @@ export class SimulatedWorld {
 
   constructor(seed: number) {
     this.seed = seed;
-    this.server = new SimulatedServer(this, new SimulatedDevice('server', this, plainDevice));
+    this.server = new SimulatedServer(
+      this,
+      new SimulatedDevice('server', this, defaultDeviceTraits),
+    );
   }
 
   /** A browser on a new device. `name` must be new too. */
   addBrowser(name: string, traits: Partial<DeviceTraits> = {}): SimulatedBrowser {
-    return new SimulatedBrowser(new SimulatedDevice(name, this, { ...plainDevice, ...traits }));
+    return new SimulatedBrowser(
+      new SimulatedDevice(name, this, { ...defaultDeviceTraits, ...traits }),
+    );
   }
 
   /** A message of this size enters the network now. */

@@ -2,17 +2,17 @@
 import { describe, expect, test } from 'vitest';
 import type { Script, ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import { protocolNames } from '#protocols/registry.ts';
-import { parseBoundedJson } from '#runtime/budget/json.ts';
+import { parseBoundedJson } from '#runtime/budget/bounded-json.ts';
 import { exceedsTimeBudget, Stopwatch } from '#runtime/budget/time-budget.ts';
 import { runScript, runSeed } from '#runtime/simulator/run.ts';
 import { scriptProblem, stepsValidIn } from '#runtime/simulator/scripts/script-check.ts';
 import { parseScriptLink } from '#runtime/simulator/scripts/script-link.ts';
-import { Timeline } from '#ui/screens/alone/timeline.ts';
+import { SimulationTimeline } from '#ui/screens/alone/simulation-timeline.ts';
 import { storedFormats } from '#runtime/version/formats.ts';
 import { harnessOf, sampleProtocols } from '../../protocols/fixtures/harnesses.ts';
 import { playTimeline } from '../../ui/screens/alone/timeline-helpers.ts';
 import { linkPayloadOf, scriptWith, repeatedStep, putStep } from './hostile-scripts.ts';
-import { isFullSize, bySuiteSize } from '../../setup/size.ts';
+import { isFullSize, bySuiteSize } from '../../setup/suite-size.ts';
 
 const lie = (what: string): ScriptStep => {
   return { type: 'turn', at: 0, machine: 0, behaviour: { what, to: null, with: [], when: null } };
@@ -105,7 +105,7 @@ describe('while it plays', () => {
   );
 
   test('[T9] a page can do other things between the events of one tick', () => {
-    const timeline = new Timeline(
+    const timeline = new SimulationTimeline(
       scriptWith({ steps: repeatedStep(50, { ...putStep, at: 0 }) }),
       harnessOf('raft'),
     );

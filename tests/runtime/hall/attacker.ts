@@ -11,7 +11,7 @@ import {
   hallFrameKinds,
   hallKeyId,
   broadcastHeaderOf,
-  hostKeyIn,
+  hostKeyInWelcome,
   newGuestHello,
   openWelcome,
   sealBroadcast,
@@ -34,7 +34,7 @@ export type HallMessageType = keyof typeof hallMessageRules;
 export const hallMessageTypes = Object.keys(hallMessageRules) as HallMessageType[];
 
 /** Its free texts begin with this. */
-export const attackerTextMark = '§h';
+export const attackerTextPrefix = '§h';
 
 const schemas = new Map<string, v.GenericSchema>(
   [
@@ -110,7 +110,7 @@ export class HallAttacker {
     const bytesMax = Math.min(1_000 * hallMessageRules[row].kB, 1_900);
     for (let tries = 0; schema && tries < triesMax; tries++) {
       const bytes = bytesMax * 0.8 ** tries;
-      const message = this.#drawer.draw(row, schema, { bytes, mark: attackerTextMark });
+      const message = this.#drawer.draw(row, schema, { bytes, mark: attackerTextPrefix });
       if (message === undefined) continue;
       const json = bytesOfJson(message);
       if (json.length <= bytesMax) return json;
@@ -132,7 +132,7 @@ export class HallAttacker {
     )
       this.readable++;
     if (frame[0] !== hallFrameKinds.welcome) return;
-    const secret = sharedSecretOf(this.#identity.secretKey, hostKeyIn(frame));
+    const secret = sharedSecretOf(this.#identity.secretKey, hostKeyInWelcome(frame));
     const opened =
       secret && openWelcome({ hello: this.#hello, secret, room: this.#room.code }, frame);
     if (!opened) return;

@@ -1,7 +1,7 @@
 /** A hall in one process, with a manual clock. Its server enforces no door, and can drop, repeat and forge frames. */
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { openDoor, signDelegation, signPolicy } from '#signaling/rules/signed-policy.ts';
+import { initialOpenDoor, signDelegation, signPolicy } from '#signaling/rules/signed-policy.ts';
 import type { Door, SignedPolicy } from '#signaling/rules/signed-policy.ts';
 import { hallBroadcastId } from '#signaling/rules/messages.ts';
 import { HallGuest } from '#runtime/hall/guest.ts';
@@ -9,7 +9,11 @@ import { HallHost, type HallHostEvent } from '#runtime/hall/host.ts';
 import type { HallConnection, HallConnectionEvent, HallStore } from '#runtime/hall/connection.ts';
 import type { HallPut } from '#runtime/hall/messages.ts';
 import { textSignerOf } from '#runtime/room/config/room-config.ts';
-import { createIdentity, createSigner, type Identity } from '#runtime/room/seats/identity.ts';
+import {
+  createIdentity,
+  createIdentitySigner,
+  type Identity,
+} from '#runtime/room/seats/identity.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 import { hallContentSchemas, type HallView } from '#features/workshop/lessons/public-view.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
@@ -53,7 +57,7 @@ export class HallHarness {
     deputies: readonly MemberId[] = [],
     door: Partial<Door> = {},
   ): Promise<SignedPolicy> {
-    const signer = textSignerOf(await createSigner(browserThreadPlatform, this.founder));
+    const signer = textSignerOf(await createIdentitySigner(browserThreadPlatform, this.founder));
     const edition = (this.policy?.delegation.edition ?? -1) + 1;
     const delegation = await signDelegation(
       { room: harnessRoomCode, edition, deputies: [...deputies] },
@@ -62,7 +66,7 @@ export class HallHarness {
     const terms = {
       delegation,
       number: 0,
-      door: { ...openDoor, ...door },
+      door: { ...initialOpenDoor, ...door },
       roomConfig: '0'.repeat(64),
     };
     return (this.policy = await signPolicy(terms, signer));
@@ -71,7 +75,7 @@ export class HallHarness {
   /** A facilitator's page. Another one with the same identity is its reload. */
   async host(identity = this.founder, policy = () => this.policy): Promise<HarnessHost> {
     const { id } = identity;
-    const signer = await createSigner(browserThreadPlatform, identity);
+    const signer = await createIdentitySigner(browserThreadPlatform, identity);
     const hall = new HallHost({
       connection: this.#connection(id),
       identity,

@@ -1,12 +1,16 @@
 /** A script's key and its connection to a real server, from which a `HallGuest` can be made. */
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { signalPath } from '#signaling/rules/messages.ts';
+import { signalingSocketPath } from '#signaling/rules/messages.ts';
 import { SignalingClient } from '#runtime/room/entry/signaling-client.ts';
-import { createIdentity, createSigner, type Identity } from '#runtime/room/seats/identity.ts';
+import {
+  createIdentity,
+  createIdentitySigner,
+  type Identity,
+} from '#runtime/room/seats/identity.ts';
 import { PlainClock } from '#runtime/tab/clock.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
-import { overNodeSocket } from '../../signaling/node-socket.ts';
+import { nodeSocketOpener } from '../../signaling/node-socket.ts';
 
 export interface ScriptedConnection {
   readonly identity: Identity;
@@ -29,8 +33,8 @@ export async function openScriptedConnection(
 ): Promise<ScriptedConnection> {
   const { url, code, founder, version } = place;
   const identity = createIdentity(browserThreadPlatform);
-  const address = url.replace(/^http/, 'ws') + signalPath;
-  const open = overNodeSocket(address);
+  const address = url.replace(/^http/, 'ws') + signalingSocketPath;
+  const open = nodeSocketOpener(address);
   const withVersion = (text: string): string =>
     text.replace(/"version":"[^"]*"/, `"version":"${version}"`);
   const connection = new SignalingClient({
@@ -43,7 +47,7 @@ export async function openScriptedConnection(
       };
     },
     member: { id: identity.id, publicKey: bytesToHex(identity.publicKey), name },
-    signer: await createSigner(browserThreadPlatform, identity),
+    signer: await createIdentitySigner(browserThreadPlatform, identity),
     clock: new PlainClock(),
     policy: () => null,
   });

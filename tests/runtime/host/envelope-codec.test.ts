@@ -9,7 +9,7 @@ import type { Envelope } from '#runtime/host/environment.ts';
 import { binaryEnvelopeMarker, EnvelopeCodec } from '#runtime/host/envelope-codec.ts';
 import { unpackMessages } from '#runtime/host/packing.ts';
 import { hostileInteger, arbitraryRaftMessage } from '../../protocols/raft/arbitrary.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 
 const id = (n: number): ReplicaId => n.toString(16).padStart(32, '0') as ReplicaId;
 const cluster = '0123456789abcdef';

@@ -4,8 +4,8 @@ import { describe, expect, test, vi } from 'vitest';
 import { lyingDisk, slowDisk, type DiskFault } from '#protocols/shared/contract/disk-fault.ts';
 import type { Json, Write } from '#protocols/shared/contract/replica.ts';
 import { FaultyStorage } from '#runtime/host/faulty-storage.ts';
-import { applyWrites, inKeyOrder, type PersistOutcome } from '#runtime/host/storage.ts';
-import { startOnDisk, writeArbitrary, type TestDisk } from './storage-contract.ts';
+import { applyWrites, recordsInKeyOrder, type PersistOutcome } from '#runtime/host/storage.ts';
+import { startOnDisk, arbitraryWrite, type TestDisk } from './storage-contract.ts';
 import { putWrite } from './storage-entries.ts';
 
 type Disk = Pick<TestDisk, 'open'>;
@@ -35,7 +35,7 @@ async function started(disk: Disk, fault: DiskFault) {
 function stateAfter(calls: readonly (readonly Write[])[]): unknown {
   const state = new Map<string, Json>();
   applyWrites(state, calls.flat());
-  return JSON.parse(JSON.stringify([...inKeyOrder(state)]));
+  return JSON.parse(JSON.stringify([...recordsInKeyOrder(state)]));
 }
 
 export function faultyStorageContract(name: string, newDisk: () => Promise<Disk>, runs: number) {
@@ -52,7 +52,7 @@ export function faultyStorageContract(name: string, newDisk: () => Promise<Disk>
     test('[DK2] whenever lies begin and end, a crash leaves all writes up to the last lie', async () => {
       const call = fc.record({
         lies: fc.boolean(),
-        writes: fc.array(writeArbitrary, { maxLength: 4 }),
+        writes: fc.array(arbitraryWrite, { maxLength: 4 }),
       });
       const holds = fc.asyncProperty(
         fc.array(call, { minLength: 6, maxLength: 12 }),

@@ -1,6 +1,6 @@
 /** A slow or lying disk over a storage in memory, and what it keeps. tests/runtime/tab/disk.browser.test.ts has IndexedDB. */
 import { expect, test } from 'vitest';
-import { DiskCache, storedIndexOf, type LogSummary } from '#runtime/host/disk-cache.ts';
+import { DiskCache, storedLogIndexOf, type LogSummary } from '#runtime/host/disk-cache.ts';
 import { MemoryStorage, type MemoryDisk } from '#runtime/host/storage.ts';
 import { faultyStorageContract } from './faulty-storage-contract.ts';
 import { deleteRangeWrite, logEntryKey, putWrite } from './storage-entries.ts';
@@ -40,5 +40,5 @@ test.each([
   ['has a replaced entry', log(1, 1, 1, 1), log(1, 1, 2, 2), 1],
   ['has grown out of sight', log(1, 1, 1), log(30, 1, 1), 2],
 ])('[DK6] the really stored part of a log that %s', (_, stored, now, index) => {
-  expect(storedIndexOf(stored, now)).toBe(index);
+  expect(storedLogIndexOf(stored, now)).toBe(index);
 });

@@ -3,7 +3,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Effect, Write } from '#protocols/shared/contract/replica.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { ReplicaInput } from '#runtime/host/environment.ts';
-import { InputGate } from '#runtime/host/input-gate.ts';
+import { FreezeInputGate } from '#runtime/host/freeze-input-gate.ts';
 import {
   peerId,
   selfId,
@@ -33,8 +33,8 @@ const from = (message: string, incarnation = 1, cluster = 'c'): ReplicaInput<str
 });
 
 /** Freezes as a replica's worker does. */
-function freeze({ host }: TestHostEnvironment): InputGate<string> {
-  const gate = new InputGate<string>((_, arrival) => host.receive(arrival));
+function freeze({ host }: TestHostEnvironment): FreezeInputGate<string> {
+  const gate = new FreezeInputGate<string>((_, arrival) => host.receive(arrival));
   gate.close();
   host.freeze();
   return gate;

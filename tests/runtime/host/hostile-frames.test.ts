@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { protocolNames } from '#protocols/registry.ts';
 import { attackHosts } from './hostile-frames.ts';
 import { sampleProtocols } from '../../protocols/fixtures/harnesses.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 
 const frames = bySuiteSize({ quick: 800, full: 2_000 });
 

@@ -27,7 +27,7 @@ import type { FrameSection } from '#runtime/mesh/transport.ts';
 import { TerminationCheck } from '#runtime/simulator/checks/termination.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import { simulatedClusterId, Simulation } from '#runtime/simulator/simulation.ts';
-import { replicaNumbered } from '#runtime/simulator/machine.ts';
+import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
 import type { PacketInTransit } from '#runtime/simulator/packets.ts';
 
 export interface HostileFramesOptions {
@@ -193,7 +193,7 @@ class Attack {
 
   #send(): undefined {
     const random = this.#random;
-    const from = random.chance(500) ? replicaNumbered(this.#nodes - 1) : random.pick(strangers);
+    const from = random.chance(500) ? replicaIdOfNumber(this.#nodes - 1) : random.pick(strangers);
     const { machines } = this.#unchecked ?? this.#simulation;
     const to = machines[random.between(0, this.#nodes - 2)];
     const frame = random.chance(100) ? this.#noise() : this.#mutatedFrame();

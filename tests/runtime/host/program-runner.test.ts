@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { quietWorld, type ScriptAction } from '#protocols/shared/checking/schedule.ts';
 import type { Program, ProgramEffect } from '#protocols/shared/programs/program.ts';
-import { simulateProgram } from '#runtime/simulator/programs.ts';
+import { simulateClientProgram } from '#runtime/simulator/client-programs.ts';
 import { Simulation } from '#runtime/simulator/simulation.ts';
 import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
 
@@ -24,7 +24,7 @@ function started() {
   const simulation = new Simulation({ harness, world: quietWorld });
   simulation.start();
   const outputs: string[] = [];
-  const runner = simulateProgram(simulation, 0, puppet, {
+  const runner = simulateClientProgram(simulation, 0, puppet, {
     output: (output) => outputs.push(output),
     routeTo: (store) => (_, answer) => answer({ ok: true, value: store }),
   });

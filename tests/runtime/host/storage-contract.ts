@@ -25,12 +25,12 @@ export async function startOnDisk(
 }
 
 const key = fc.constantFrom('term', 'vote', ...[1, 2, 3, 4, 9, 10, 11, 100].map(logEntryKey));
-export const writeArbitrary: fc.Arbitrary<Write> = fc.oneof(
+export const arbitraryWrite: fc.Arbitrary<Write> = fc.oneof(
   { weight: 4, arbitrary: fc.tuple(key, fc.jsonValue()).map(([k, v]) => putWrite(k, v as Json)) },
   { weight: 1, arbitrary: fc.tuple(key, key).map(([from, to]) => deleteRangeWrite(from, to)) },
 );
 /** Calls made at once, between two restarts. */
-const incarnation = fc.array(fc.array(writeArbitrary, { maxLength: 6 }), { maxLength: 6 });
+const incarnation = fc.array(fc.array(arbitraryWrite, { maxLength: 6 }), { maxLength: 6 });
 
 export function storageContract(
   name: string,

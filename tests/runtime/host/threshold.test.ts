@@ -22,7 +22,7 @@ import { verificationContextOf } from '#runtime/room/accountability/verification
 import { epochSettingOf, type Genesis } from '#runtime/room/epoch/genesis.ts';
 import { identityOf } from '#runtime/room/seats/identity.ts';
 import { SymbolicKeys } from '#runtime/simulator/signatures/symbolic.ts';
-import { signingDomainOf, signerFor, verifierFor } from '#runtime/tab/epoch-keys.ts';
+import { signingDomainOf, signerForEpoch, verifierForEpoch } from '#runtime/tab/epoch-keys.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 
 const people = [1, 2, 3, 4].map((seed) => identityOf(new Uint8Array(32).fill(seed)));
@@ -51,7 +51,7 @@ const epoch = epochSettingOf(genesis);
 const signersOf = (of = epoch): Promise<Signer[]> =>
   Promise.all(
     people.map(({ id, secretKey }) =>
-      signerFor({ self: id, secretKey, epoch: of }, browserThreadPlatform),
+      signerForEpoch({ self: id, secretKey, epoch: of }, browserThreadPlatform),
     ),
   );
 const real = await signersOf();
@@ -61,7 +61,7 @@ const coin = (round: number): CoinName => ({ kind: 'COIN', instance: 1, round })
 const label = (proposer: number): CiphertextLabel => ({ kind: 'DECRYPT', instance: 1, proposer });
 
 describe.each<[string, Verifier, Signer[]]>([
-  ['BLS', verifierFor(epoch, browserThreadPlatform), real],
+  ['BLS', verifierForEpoch(epoch, browserThreadPlatform), real],
   ['symbolic', symbolic, voters.map((id) => symbolic.signerOf(id))],
 ])('%s', (_, verifier, signers) => {
   const refused: Signed[] = [];

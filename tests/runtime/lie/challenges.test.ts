@@ -7,7 +7,7 @@ import { lieFindings } from '#features/own-code/ui/own-lie/findings.ts';
 import { lieAddress, lieLink, parseLieAddress } from '#features/own-code/ui/own-lie/lie-link.ts';
 import { runLieTrial } from '#features/own-code/ui/own-lie/run-trial.ts';
 import { present } from '../../setup/present.ts';
-import { isFullSize, bySuiteSize } from '../../setup/size.ts';
+import { isFullSize, bySuiteSize } from '../../setup/suite-size.ts';
 import {
   lieThatForksPbft,
   lieSourceOf,

@@ -13,16 +13,16 @@ import { digestOf } from '#protocols/shared/slots/messages.ts';
 import { compareLieCalls, type LieCall } from '#runtime/lie/comparison.ts';
 import { ownLieKind } from '#runtime/lie/own-lie.ts';
 import { loadSandbox } from '#runtime/sandbox/sandbox.ts';
-import { replicaNumbered } from '#runtime/simulator/machine.ts';
-import { defaultLieCluster } from '#features/own-code/ui/own-lie/trial-cluster.ts';
+import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
+import { defaultLieTrialCluster } from '#features/own-code/ui/own-lie/trial-cluster.ts';
 import { runLieTrial } from '#features/own-code/ui/own-lie/run-trial.ts';
-import { isFullSize } from '../../setup/size.ts';
+import { isFullSize } from '../../setup/suite-size.ts';
 import { lieSourceOf } from './solutions.ts';
 
 const sandbox = await loadSandbox();
 const pbft = protocolNamed('pbft');
 const harness = await pbft.harness();
-const voters = [0, 1, 2, 3].map(replicaNumbered);
+const voters = [0, 1, 2, 3].map(replicaIdOfNumber);
 const [self, second, third, fourth] = voters as [ReplicaId, ReplicaId, ReplicaId, ReplicaId];
 const behaviour = { what: ownLieId, to: null, with: [], when: null };
 
@@ -228,7 +228,7 @@ if (digestOf(message.block) !== message.statement.body.block) throw new Error('a
 message.block.batch = [];
 message.statement.body.block = digestOf(message.block);
 return [message];`);
-  const trial = { ...defaultLieCluster('hotstuff', [1, 2]), ticks: 5_000, source };
+  const trial = { ...defaultLieTrialCluster('hotstuff', [1, 2]), ticks: 5_000, source };
   const { outcome } = await runLieTrial(trial, sandbox);
   expect(outcome).toMatchObject({ failure: null, refused: 0 });
   expect(outcome.convictions).toMatchObject([{ text: expect.stringContaining('two proposals') }]);

@@ -4,10 +4,10 @@ import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/regi
 import { lieDeclarations } from '#runtime/lie/declarations.ts';
 import { honestLie, lieExamples } from '#runtime/lie/examples.ts';
 import { loadSandbox } from '#runtime/sandbox/sandbox.ts';
-import { defaultLieCluster } from '#features/own-code/ui/own-lie/trial-cluster.ts';
+import { defaultLieTrialCluster } from '#features/own-code/ui/own-lie/trial-cluster.ts';
 import { runLieTrial } from '#features/own-code/ui/own-lie/run-trial.ts';
 import { sampleProtocols } from '../../protocols/fixtures/harnesses.ts';
-import { isFullSize, bySuiteSize } from '../../setup/size.ts';
+import { isFullSize, bySuiteSize } from '../../setup/suite-size.ts';
 import { lieSourceOf } from './solutions.ts';
 
 const sandbox = await loadSandbox();
@@ -15,7 +15,7 @@ const ticks = bySuiteSize({ quick: 2_500, full: 12_000 });
 
 /** Every replica but the second lies, so a leader is among them. */
 function tried(protocol: ProtocolName, source: string) {
-  const cluster = defaultLieCluster(protocol, []);
+  const cluster = defaultLieTrialCluster(protocol, []);
   const liars = cluster.names.map((_, i) => i + 1).filter((id) => id !== 2);
   return runLieTrial({ ...cluster, liars, ticks, source }, sandbox);
 }

@@ -16,8 +16,8 @@ import {
   type TestKeys,
 } from './test-member.ts';
 import { waitUntil } from './wait-until.ts';
-import { isFullSize } from '../../setup/size.ts';
-import { createPorts } from './ports.ts';
+import { isFullSize } from '../../setup/suite-size.ts';
+import { createMessagePorts } from './message-ports.ts';
 
 type Peer = Parameters<ChannelSource['dial']>[0];
 
@@ -83,8 +83,8 @@ interface Ends {
 }
 
 meshContract('the links over the best of two paths', () => {
-  const near = new LoopbackHub(createPorts());
-  const far = new LoopbackHub(createPorts());
+  const near = new LoopbackHub(createMessagePorts());
+  const far = new LoopbackHub(createMessagePorts());
   const sources: FakePathSource[] = [];
   return {
     source({ id }) {
@@ -112,8 +112,8 @@ describe('of two paths', () => {
   beforeEach(() => {
     clock = new ManualClock();
     keys = newSortedTestKeys(2) as [TestKeys, TestKeys];
-    const near = new LoopbackHub(createPorts());
-    const far = new LoopbackHub(createPorts());
+    const near = new LoopbackHub(createMessagePorts());
+    const far = new LoopbackHub(createMessagePorts());
     ends = new Map(
       keys.map((own) => [
         own,

@@ -4,7 +4,7 @@ import { PlainClock } from '#runtime/tab/clock.ts';
 import { simplePeerWebRtc } from '#runtime/mesh/webrtc/simple-peer-channel.ts';
 import type { GuestWindow } from './guest-page.ts';
 import { newTestKeys, TestMember } from './test-member.ts';
-import { shortestOfThreeRuns, waitUntil, untilLinked } from './wait-until.ts';
+import { shortestOfThreeRuns, waitUntil, waitUntilLinked } from './wait-until.ts';
 import { InMemorySignaling } from './in-memory-signaling.ts';
 
 const guestModule = new URL('./guest-page.ts', import.meta.url).href;
@@ -26,7 +26,7 @@ async function openGuest(
   const guest = guests[0] as TestMember;
   host.mesh.announce(guest.id);
   guest.mesh.announce(host.id);
-  await untilLinked(host, guest);
+  await waitUntilLinked(host, guest);
   return [frame, guest];
 }
 

@@ -10,9 +10,9 @@ import {
   TestMember,
   type TestKeys,
 } from './test-member.ts';
-import { flushPendingTasks, waitUntil, untilLinked, untilLinkedAfter } from './wait-until.ts';
+import { flushPendingTasks, waitUntil, waitUntilLinked, waitUntilRelinked } from './wait-until.ts';
 import { nonEmpty } from '../../setup/present.ts';
-import { isFullSize } from '../../setup/size.ts';
+import { isFullSize } from '../../setup/suite-size.ts';
 
 /** Where members meet in a test. */
 export interface MeshTestNetwork {
@@ -58,7 +58,7 @@ export function meshContract(
 
     async function pair(): Promise<[TestMember, TestMember]> {
       const [a, b] = newSortedTestKeys(2).map((keys) => join(keys)) as [TestMember, TestMember];
-      await untilLinked(a, b);
+      await waitUntilLinked(a, b);
       return [a, b];
     }
 
@@ -72,7 +72,7 @@ export function meshContract(
 
     test('every member is linked to every other, and each knows who the others are', async () => {
       const three = newSortedTestKeys(3).map((keys, i) => join(keys, { incarnation: 10 + i }));
-      await untilLinked(...three);
+      await waitUntilLinked(...three);
       const [a, , c] = three as [TestMember, TestMember, TestMember];
       expect(a.mesh.member(c.id)).toMatchObject({ id: c.id, incarnation: 12 });
       expect(a.mesh.member(c.id)?.publicKey).toEqual(c.keys.publicKey);
@@ -205,7 +205,7 @@ export function meshContract(
     if (isFullSize) {
       test('a link that fails is made again by itself', async () => {
         const [a, b] = await pair();
-        await untilLinkedAfter(() => world.sever(), a, b);
+        await waitUntilRelinked(() => world.sever(), a, b);
         a.mesh.send(b.id, [sectionOfKind('consensus', patternBytes(10, 1))]);
         b.mesh.send(a.id, [sectionOfKind('consensus', patternBytes(10, 2))]);
         await waitUntil('both hear again', () => a.received.length + b.received.length === 2);
@@ -220,11 +220,11 @@ export function meshContract(
       ] as const) {
         const a = join(stays);
         const old = join(reloads, { incarnation: 1 });
-        await untilLinked(a, old);
+        await waitUntilLinked(a, old);
         members = [a];
         const next = join(reloads, { incarnation: 2 });
         await waitUntil('the new page is linked', () => a.link(next)?.incarnation === 2);
-        await untilLinked(a, next);
+        await waitUntilLinked(a, next);
         const before = a.received.length;
         old.mesh.send(a.id, [sectionOfKind('consensus', patternBytes(10, 1))]);
         next.mesh.send(a.id, [sectionOfKind('consensus', patternBytes(10, 2))]);

@@ -10,11 +10,11 @@ import {
   TestMember,
   type TestKeys,
 } from './test-member.ts';
-import { waitUntil, untilLinked, untilLinkedAfter } from './wait-until.ts';
+import { waitUntil, waitUntilLinked, waitUntilRelinked } from './wait-until.ts';
 import { meshLimits } from '#runtime/mesh/limits.ts';
 import { simplePeerWebRtc } from '#runtime/mesh/webrtc/simple-peer-channel.ts';
 import { InMemorySignaling } from './in-memory-signaling.ts';
-import { createPorts } from './ports.ts';
+import { createMessagePorts } from './message-ports.ts';
 
 /** Every connection the page makes, so that a test can break them as a network would. */
 const connections: RTCPeerConnection[] = [];
@@ -36,7 +36,7 @@ afterAll(() => {
 });
 
 meshContract('the links within one page, in a browser', () => {
-  const hub = new LoopbackHub(createPorts());
+  const hub = new LoopbackHub(createMessagePorts());
   const sources: LoopbackSource[] = [];
   return {
     source: ({ id }) => {
@@ -73,7 +73,7 @@ function pairOverDataChannels(): [TestMember, TestMember] {
 
 test('each peer gets one connection, and another announcement makes no second one', async () => {
   const [a, b] = pairOverDataChannels();
-  await untilLinked(a, b);
+  await waitUntilLinked(a, b);
   const made = connections.length;
   a.mesh.announce(b.id);
   b.mesh.announce(a.id);
@@ -86,8 +86,8 @@ test('each peer gets one connection, and another announcement makes no second on
 
 test('a connection that the browser closes at once is made again', async () => {
   const [a, b] = pairOverDataChannels();
-  await untilLinked(a, b);
-  await untilLinkedAfter(() => connections.forEach((connection) => connection.close()), a, b);
+  await waitUntilLinked(a, b);
+  await waitUntilRelinked(() => connections.forEach((connection) => connection.close()), a, b);
   a.mesh.leave('it left the room');
   b.mesh.leave('it left the room');
 });
@@ -177,7 +177,7 @@ test('a round trip over a link costs little more than over a bare data channel',
   const bare = (): Promise<number> => roundTrip(() => near.send(bytes), next);
 
   const [a, b] = pairOverDataChannels();
-  await untilLinked(a, b);
+  await waitUntilLinked(a, b);
   b.mesh.onSections((from, sections) => void b.mesh.send(from, sections));
   a.mesh.onSections(() => answered());
   const linked = (): Promise<number> =>

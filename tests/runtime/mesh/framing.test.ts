@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { encodeBye, decodeByeReason } from '#runtime/mesh/control-frames.ts';
+import { encodeByeFrame, decodeByeReason } from '#runtime/mesh/control-frames.ts';
 import {
   ChunkAssemblerPool,
   frameType,
@@ -156,13 +156,13 @@ describe('frames', () => {
 
 describe('the reason of a goodbye', () => {
   test('comes back as it was', () => {
-    expect(linkCloseReasons.map((reason) => decodeByeReason(encodeBye(reason)))).toEqual(
+    expect(linkCloseReasons.map((reason) => decodeByeReason(encodeByeFrame(reason)))).toEqual(
       linkCloseReasons,
     );
   });
 
   test('[T6] is never a text of the peer', () => {
-    const [type = 0] = encodeBye('it left the room');
+    const [type = 0] = encodeByeFrame('it left the room');
     expect(decodeByeReason(Uint8Array.of(type, ...new TextEncoder().encode('RUDE')))).toBe(null);
     expect(decodeByeReason(Uint8Array.of(type, linkCloseReasons.length))).toBe(null);
   });

@@ -8,8 +8,8 @@ import { Handshake, type HandshakeOptions, type HandshakeResult } from '#runtime
 import {
   decodeHello,
   encodeHello,
-  encodeProof,
-  newHello,
+  encodeHandshakeProof,
+  newHandshakeHello,
   handshakeProofMessage,
   type HandshakeHello,
 } from '#runtime/mesh/hello.ts';
@@ -19,7 +19,7 @@ import { PlainClock, type Clock } from '#runtime/tab/clock.ts';
 import { ManualClock } from './manual-clock.ts';
 import { newSortedTestKeys, verifyEd25519, type TestKeys } from './test-member.ts';
 import { flushPendingTasks, waitUntil } from './wait-until.ts';
-import { createPorts } from './ports.ts';
+import { createMessagePorts } from './message-ports.ts';
 
 let a: TestKeys;
 let b: TestKeys;
@@ -31,7 +31,7 @@ beforeEach(() => {
 
 /** Both ends of one channel that `from` dials to `to`. */
 async function channelPair(from: MemberId, to: MemberId): Promise<[Channel, Channel]> {
-  const hub = new LoopbackHub(createPorts());
+  const hub = new LoopbackHub(createMessagePorts());
   const sources = [hub.source(from), hub.source(to)] as const;
   const ends: (Channel | undefined)[] = [];
   sources.forEach((source, i) => source.onChannel((channel) => (ends[i] = channel)));
@@ -129,7 +129,7 @@ describe('the hello', () => {
   });
 
   test("one's own signature sent back under another's hello proves nothing", async () => {
-    const hello = newHello(b.publicKey, { incarnation: 1 });
+    const hello = newHandshakeHello(b.publicKey, { incarnation: 1 });
     const result = await meetByHand((frame, channel) => {
       if (frame[0] === frameType.hello) channel.send(encodeHello(hello));
       if (frame[0] === frameType.proof) channel.send(frame.slice());
@@ -138,7 +138,7 @@ describe('the hello', () => {
   });
 
   test('a proof of an earlier handshake is refused', async () => {
-    const hello = newHello(b.publicKey, { incarnation: 1 });
+    const hello = newHandshakeHello(b.publicKey, { incarnation: 1 });
     const sign = async (peer: HandshakeHello): Promise<Uint8Array> =>
       b.sign(handshakeProofMessage({ room: 'ABCDEF', binding: '', self: hello, peer }, b.id));
     let recorded: Uint8Array | undefined;
@@ -148,7 +148,7 @@ describe('the hello', () => {
       const peer = decodeHello(frame) as HandshakeHello;
       void (async () => {
         recorded ??= await sign(peer);
-        channel.send(encodeProof(recorded));
+        channel.send(encodeHandshakeProof(recorded));
         channel.send(new Uint8Array([frameType.ready]));
       })();
     };
@@ -157,7 +157,7 @@ describe('the hello', () => {
   });
 
   test('a valid proof is not enough before the other side has accepted ours', async () => {
-    const hello = newHello(b.publicKey, { incarnation: 1 });
+    const hello = newHandshakeHello(b.publicKey, { incarnation: 1 });
     const clock = new ManualClock();
     const [mine, other] = await channelPair(a.id, b.id);
     let taken = false;
@@ -169,7 +169,7 @@ describe('the hello', () => {
       const introduction = { room: 'ABCDEF', binding: '', self: hello, peer };
       void b
         .sign(handshakeProofMessage(introduction, b.id))
-        .then((proof) => other.send(encodeProof(proof)));
+        .then((proof) => other.send(encodeHandshakeProof(proof)));
     });
     const result = shake(mine, options(a, { clock }));
     await waitUntil('the proof was taken', () => taken);
@@ -185,7 +185,7 @@ describe('the hello', () => {
     other.onMessage((frame) => (taken ||= frame[0] === frameType.proof));
     const result = shake(mine, options(a, { clock })).finally(() => (over = true));
     clock.advance(meshLimits.stepTimeoutMs - 1);
-    other.send(encodeHello(newHello(b.publicKey, { incarnation: 1 })));
+    other.send(encodeHello(newHandshakeHello(b.publicKey, { incarnation: 1 })));
     await waitUntil('its hello was taken', () => taken);
     clock.advance(meshLimits.stepTimeoutMs - 1);
     await flushPendingTasks();
@@ -210,10 +210,10 @@ describe('the hello', () => {
     ],
     ['a hello that is cut', (hello: Uint8Array) => hello.slice(0, 40)],
     ['a hello of another version', (hello: Uint8Array) => hello.with(1, 9)],
-    ['a proof before the hello', () => encodeProof(new Uint8Array(64))],
+    ['a proof before the hello', () => encodeHandshakeProof(new Uint8Array(64))],
     ['an empty frame', () => new Uint8Array(0)],
   ])('%s ends the handshake', async (_what, make) => {
-    const hello = encodeHello(newHello(b.publicKey, { incarnation: 1 }));
+    const hello = encodeHello(newHandshakeHello(b.publicKey, { incarnation: 1 }));
     const result = await meetByHand((frame, channel) => {
       if (frame[0] === frameType.hello) channel.send(make(hello) as Uint8Array<ArrayBuffer>);
     });
@@ -237,7 +237,7 @@ describe('keys', () => {
     const key = Uint8Array.from(hex.match(/../g) ?? [], (byte) => parseInt(byte, 16));
     expect(bytesToHex(key)).toBe(hex);
     expect(isAcceptableKey(key)).toBe(false);
-    const hello = newHello(key, { incarnation: 1 });
+    const hello = newHandshakeHello(key, { incarnation: 1 });
     expect(decodeHello(encodeHello(hello))).toBe(null);
   });
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { encodeBye } from '#runtime/mesh/control-frames.ts';
+import { encodeByeFrame } from '#runtime/mesh/control-frames.ts';
 import { ChunkAssemblerPool, packSections } from '#runtime/mesh/framing.ts';
 import { meshLimits } from '#runtime/mesh/limits.ts';
 import { PeerLink, unlimitedLinkMeter } from '#runtime/mesh/link.ts';
@@ -159,7 +159,7 @@ describe('heartbeats', () => {
 
 describe('what comes in', () => {
   test('after a goodbye nothing more is received', () => {
-    channel.inbox.receive(encodeBye('it left the room'));
+    channel.inbox.receive(encodeByeFrame('it left the room'));
     channel.inbox.receive(
       packSections([sectionOfKind('consensus', patternBytes(1, 0))])[0] as Uint8Array,
     );

@@ -1,9 +1,9 @@
 import { LoopbackHub, type LoopbackSource } from '#runtime/mesh/loopback.ts';
 import { meshContract } from './contract.ts';
-import { createPorts } from './ports.ts';
+import { createMessagePorts } from './message-ports.ts';
 
 meshContract('the links within one page', () => {
-  const hub = new LoopbackHub(createPorts());
+  const hub = new LoopbackHub(createMessagePorts());
   const sources: LoopbackSource[] = [];
   return {
     source: ({ id }) => {

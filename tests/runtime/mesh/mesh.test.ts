@@ -12,10 +12,10 @@ import {
   verifyEd25519,
   type TestKeys,
 } from './test-member.ts';
-import { flushPendingTasks, waitUntil, untilLinked } from './wait-until.ts';
+import { flushPendingTasks, waitUntil, waitUntilLinked } from './wait-until.ts';
 import { SpyChannelSource } from './spy-channel-source.ts';
 import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
-import { createPorts } from './ports.ts';
+import { createMessagePorts } from './message-ports.ts';
 
 let hub: LoopbackHub;
 let clock: ManualClock;
@@ -26,7 +26,7 @@ let a: TestMember;
 let others: TestMember[];
 
 beforeEach(() => {
-  hub = new LoopbackHub(createPorts());
+  hub = new LoopbackHub(createMessagePorts());
   clock = new ManualClock();
   [lower, higher] = newSortedTestKeys(2) as [TestKeys, TestKeys];
   source = new SpyChannelSource(hub.source(lower.id), clock);
@@ -63,13 +63,13 @@ describe('dialling', () => {
     source.reach = 'everybody';
     const b = comeIn();
     a.mesh.announce(higher.id);
-    await untilLinked(a, b);
+    await waitUntilLinked(a, b);
   });
 
   test('a peer that said goodbye is not dialled until it is announced again', async () => {
     const b = comeIn();
     a.mesh.announce(higher.id);
-    await untilLinked(a, b);
+    await waitUntilLinked(a, b);
     b.mesh.leave('it left the room');
     await waitUntil('it knows', () => a.link(higher.id)?.state === 'down');
     clock.advance(60_000);
@@ -94,7 +94,7 @@ describe('dialling', () => {
     );
     admits = true;
     a.mesh.announce(higher.id);
-    await untilLinked(a, b);
+    await waitUntilLinked(a, b);
   });
 
   test('a peer that is not admitted is not dialled until it is announced again', async () => {
@@ -115,7 +115,7 @@ describe('dialling', () => {
   test('the member with the higher id never dials, but asks to be dialled', async () => {
     const b = comeIn();
     b.mesh.announce(lower.id);
-    await untilLinked(a, b);
+    await waitUntilLinked(a, b);
     expect(source.dialled).toHaveLength(1);
   });
 
@@ -131,7 +131,7 @@ describe('dialling', () => {
   test('a dial request from an unknown page is answered by a dial', async () => {
     const b = comeIn();
     b.mesh.announce(lower.id);
-    await untilLinked(a, b);
+    await waitUntilLinked(a, b);
     source.reach = 'late';
     hub.source(higher.id).requestDial(lower.id);
     await waitUntil('it is dialled', () => source.dialled.length === 2);
@@ -140,7 +140,7 @@ describe('dialling', () => {
   test('announcing a linked peer changes nothing', async () => {
     const b = comeIn();
     a.mesh.announce(higher.id);
-    await untilLinked(a, b);
+    await waitUntilLinked(a, b);
     a.mesh.announce(higher.id);
     clock.advance(2_000);
     expect(source.dialled).toHaveLength(1);
@@ -152,7 +152,7 @@ describe('pages of one member', () => {
   test('an older page cannot take the place of a newer one', async () => {
     const b = comeIn(higher, 5);
     a.mesh.announce(higher.id);
-    await untilLinked(a, b);
+    await waitUntilLinked(a, b);
     const old = comeIn(higher, 4);
     old.mesh.announce(lower.id);
     await waitUntil('it was told', () => old.link(lower.id)?.state === 'down');
@@ -165,7 +165,7 @@ describe('silence', () => {
   test('a peer that is silent is suspected, then given up and dialled again', async () => {
     const b = comeIn();
     a.mesh.announce(higher.id);
-    await untilLinked(a, b);
+    await waitUntilLinked(a, b);
     // This side's clock runs, while no answer has a chance to arrive.
     clock.advance(meshLimits.suspectAfterMs + meshLimits.tickMs);
     expect(a.link(b)).toMatchObject({ state: 'suspect', why: 'silent for a while' });
@@ -178,7 +178,7 @@ describe('silence', () => {
   test('after a change of network every link is replaced at once, while the old one still works', async () => {
     const b = comeIn();
     a.mesh.announce(higher.id);
-    await untilLinked(a, b);
+    await waitUntilLinked(a, b);
     const before = a.statuses.length;
     clock.advance(meshLimits.redialFreshMs + 1);
     a.mesh.restart('at once');
@@ -192,7 +192,7 @@ describe('silence', () => {
   test('after a change of network the side that does not dial asks to be dialled', async () => {
     const b = comeIn();
     a.mesh.announce(higher.id);
-    await untilLinked(a, b);
+    await waitUntilLinked(a, b);
     clock.advance(meshLimits.redialFreshMs + 1);
     b.mesh.restart('at once');
     await waitUntil('the other end dials', () => source.dialled.length === 2);
@@ -201,7 +201,7 @@ describe('silence', () => {
   test('after sleep a link that answers is kept, and one that does not is replaced', async () => {
     const b = comeIn();
     a.mesh.announce(higher.id);
-    await untilLinked(a, b);
+    await waitUntilLinked(a, b);
     clock.oversleep(60_000);
     a.mesh.restart('unless it lives');
     await flushPendingTasks();
@@ -229,7 +229,7 @@ describe('silence', () => {
   test('a page that slept for a minute keeps its links', async () => {
     const b = comeIn();
     a.mesh.announce(higher.id);
-    await untilLinked(a, b);
+    await waitUntilLinked(a, b);
     clock.oversleep(60_000);
     expect(a.link(b)?.state).toBe('up');
   });
@@ -254,7 +254,7 @@ describe('a mesh', () => {
   test('that has left stays silent, keeps no timer, and admits nobody', async () => {
     const b = comeIn();
     a.mesh.announce(higher.id);
-    await untilLinked(a, b);
+    await waitUntilLinked(a, b);
     a.mesh.leave('it left the room');
     expect(a.link(b)).toMatchObject({ state: 'down', why: 'it left the room' });
     clock.advance(60_000);

@@ -12,7 +12,7 @@ import { PlainClock } from '#runtime/tab/clock.ts';
 import { openLiveServer, type LiveServer } from '../../signaling/live-server.ts';
 import { present } from '../../setup/present.ts';
 import { meshLimits } from '#runtime/mesh/limits.ts';
-import { overNodeSocket } from '../../signaling/node-socket.ts';
+import { nodeSocketOpener } from '../../signaling/node-socket.ts';
 import { meshContract } from './contract.ts';
 import { ManualClock } from './manual-clock.ts';
 import {
@@ -58,7 +58,7 @@ function newRoom(): (keys: TestKeys) => SignalingClient {
       clock: new PlainClock(),
       policy: () => null,
       random: () => 0,
-      open: overNodeSocket(signaling.url, (socket) => sockets.set(keys.id, socket)),
+      open: nodeSocketOpener(signaling.url, (socket) => sockets.set(keys.id, socket)),
     });
     client.enter({ type: 'resume', code, founder });
     clients.push(client);

@@ -14,7 +14,7 @@ export async function waitUntil(what: string, holds: () => boolean, ms = 15_000)
   expect(isSo, `waited ${ms} ms in vain until ${what}`).toBe(true);
 }
 
-export async function untilLinked(...members: readonly TestMember[]): Promise<void> {
+export async function waitUntilLinked(...members: readonly TestMember[]): Promise<void> {
   await waitUntil('all are linked', () =>
     members.every((one) =>
       members.every((other) => one === other || one.link(other)?.state === 'up'),
@@ -23,7 +23,7 @@ export async function untilLinked(...members: readonly TestMember[]): Promise<vo
 }
 
 /** Waits until each has noticed that `sever` broke its link, and all are linked again. They need not notice together. */
-export async function untilLinkedAfter(
+export async function waitUntilRelinked(
   sever: () => void,
   ...members: readonly TestMember[]
 ): Promise<void> {
@@ -32,7 +32,7 @@ export async function untilLinkedAfter(
   await waitUntil('all have noticed', () =>
     members.every(({ statuses }) => statuses.some(({ state }) => state !== 'up')),
   );
-  await untilLinked(...members);
+  await waitUntilLinked(...members);
 }
 
 /** Lets what is under way in this page arrive. It counts turns, because one long timer could pass in a stall. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { inCausalOrder, type IncarnationSteps } from '#runtime/replay/causal-order.ts';
-import { replicaNumbered } from '#runtime/simulator/machine.ts';
+import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
 
 const hour = 3_600_000;
 
@@ -10,12 +10,12 @@ const hour = 3_600_000;
  * ahead.
  */
 function incarnation(self: 0 | 1, epoch: number, at: number, isLater = false): IncarnationSteps {
-  const received = { from: replicaNumbered(1 - self), steps: 1 };
+  const received = { from: replicaIdOfNumber(1 - self), steps: 1 };
   const marks = [
     { at: at + self * hour, received: null },
     { at: at + self * hour + 10, received },
   ];
-  return { member: replicaNumbered(self), epoch, isLater, marks };
+  return { member: replicaIdOfNumber(self), epoch, isLater, marks };
 }
 
 const startOf = (incarnations: readonly IncarnationSteps[]) =>

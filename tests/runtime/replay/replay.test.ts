@@ -18,7 +18,7 @@ import { makeLiar } from '#runtime/tab/replica/make-liar.ts';
 import { SwitchableReplica, type AnyReplica } from '#runtime/tab/replica/switchable-replica.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 import { harnessOf, protocolsWithLies } from '../../protocols/fixtures/harnesses.ts';
-import { stepsOf, type RecordedIncarnation } from '../../protocols/fixtures/recordings.ts';
+import { recordedStepsOf, type RecordedIncarnation } from '../../protocols/fixtures/recordings.ts';
 import {
   testCodeVersion,
   savedRunFileOf,
@@ -26,7 +26,7 @@ import {
   recordLikeTabs,
 } from './saved-run-fixtures.ts';
 import { nonEmpty, present } from '../../setup/present.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 
 async function play(file: Bytes): Promise<ReplayReport | string> {
   const outcome = await replaySavedRun(file, () => undefined);
@@ -104,7 +104,7 @@ describe.each(bySuiteSize<readonly ProtocolName[]>({ quick: ['pbft'], full: prot
         ...incarnation.createArgs[0],
         service: new Service(),
       });
-      for (const { event } of stepsOf(incarnation)) recorder.over(core).step(event);
+      for (const { event } of recordedStepsOf(incarnation)) recorder.over(core).step(event);
       const text = recorder.flushLine();
       expect(await played(name, [{ ...incarnation, text }])).toMatchObject({ state: 'equal' });
       const step = changedRequest(incarnation.text)?.step ?? 0;
@@ -120,12 +120,12 @@ describe.each(bySuiteSize<readonly ProtocolName[]>({ quick: ['pbft'], full: prot
     /** For each incarnation, the first step that `bug` changes, from 1; 0 if it changes none. */
     function firstStepsChangedBy(
       bug: AnyHarness['bugs'][number],
-      steps: ReturnType<typeof stepsOf>[],
+      steps: ReturnType<typeof recordedStepsOf>[],
     ): number[] {
       return incarnations.map((incarnation, i) => {
         const [context] = incarnation.createArgs;
         const core = bug.create({ ...context, service: new Service() }, { every: 0, kept: 0 });
-        const differs = ({ event, effects }: ReturnType<typeof stepsOf>[number]): boolean =>
+        const differs = ({ event, effects }: ReturnType<typeof recordedStepsOf>[number]): boolean =>
           JSON.stringify(core.step(event)) !== JSON.stringify(effects);
         return present(steps[i]).findIndex(differs) + 1;
       });
@@ -133,7 +133,7 @@ describe.each(bySuiteSize<readonly ProtocolName[]>({ quick: ['pbft'], full: prot
 
     test('a planted bug is reported at the first step that it changes', async () => {
       const { bugs } = harnessOf(name);
-      const steps = incarnations.map(stepsOf);
+      const steps = incarnations.map(recordedStepsOf);
       const bug = bugs.find((one) => firstStepsChangedBy(one, steps).some((step) => step > 0));
       if (!bug) return expect(bugs).toEqual([]);
       const report = await played(name, incarnations, { genesis: { bug: bug.name } });
@@ -148,7 +148,7 @@ describe.each(bySuiteSize<readonly ProtocolName[]>({ quick: ['pbft'], full: prot
         const longest = incarnations.toSorted(
           (a, b) => b.text.length - a.text.length,
         )[0] as RecordedIncarnation;
-        const events = stepsOf(longest)
+        const events = recordedStepsOf(longest)
           .map(({ event }) => event)
           .filter((event) => event.type !== 'receive' || event.from !== longest.createArgs[0].self)
           .slice(0, bySuiteSize({ quick: 30, full: 120 }));

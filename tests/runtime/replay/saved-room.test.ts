@@ -12,7 +12,7 @@ import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 import type { RecordedIncarnation } from '../../protocols/fixtures/recordings.ts';
 import { savedRunFileOf, recordLikeTabs } from './saved-run-fixtures.ts';
 import { nonEmpty, present } from '../../setup/present.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 
 async function shown(
   ...given: Parameters<typeof savedRunFileOf>

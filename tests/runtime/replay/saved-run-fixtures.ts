@@ -13,11 +13,11 @@ import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
 import {
   recordIncarnations,
   type RecordedIncarnation,
-  type RunSize,
+  type RecordedRunOptions,
 } from '../../protocols/fixtures/recordings.ts';
 
 export const testCodeVersion = '0123456789abcdef';
-export const testRunLine: SavedRunHeader = {
+export const testSavedRunHeader: SavedRunHeader = {
   type: 'run',
   version: storedFormats.savedRun.version,
   room: 'K7PQ2X',
@@ -40,7 +40,7 @@ export function genesisOf(
 ): Genesis {
   return {
     version: 1,
-    room: testRunLine.room,
+    room: testSavedRunHeader.room,
     epoch: 1,
     protocol,
     protocolVersion: protocols[protocol].version,
@@ -61,7 +61,7 @@ export function genesisOf(
 /** The incarnation as a tab records it: with the protocol's own rule for snapshots. */
 export function recordLikeTabs(
   protocol: ProtocolName,
-  size: RunSize = { eventsMax: 1_500 },
+  size: RecordedRunOptions = { eventsMax: 1_500 },
   harness = harnessOf(protocol),
 ): readonly RecordedIncarnation[] {
   const create = (context: Parameters<typeof harness.create>[0]) =>
@@ -80,7 +80,7 @@ export async function savedRunFileOf(
   incarnations: readonly RecordedIncarnation[],
   changes: Changes = {},
 ): Promise<Bytes> {
-  const parts = [await gzip([encodeJsonLine({ ...testRunLine, ...changes.run })])];
+  const parts = [await gzip([encodeJsonLine({ ...testSavedRunHeader, ...changes.run })])];
   for (const [i, incarnation] of incarnations.entries()) {
     const head: IncarnationHeader = {
       type: 'life',

@@ -9,7 +9,7 @@ import { playSavedRun } from '#ui/screens/saved-run/play-saved-run.ts';
 import { r } from '../../protocols/fixtures/ids.ts';
 import { gzipText, SaveRunFixture } from './save-run-fixture.ts';
 import { sampleProtocols } from '../../protocols/fixtures/harnesses.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 
 const names = ['Marked Ana', 'Marked Ben', 'Marked Eve', 'Marked Ida'];
 

@@ -17,7 +17,7 @@ import {
   admissionOf,
   policyLimits,
   type SignedPolicy,
-  openDoor,
+  initialOpenDoor,
   signDelegation,
 } from '#signaling/rules/signed-policy.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
@@ -128,7 +128,7 @@ describe('a guest', () => {
 
   test('[T2] cannot change the door, the number or the room config of a real order', async () => {
     const { roomConfig, policy } = await signedBy(ana);
-    const door = { ...openDoor, removed: [cleo.id] };
+    const door = { ...initialOpenDoor, removed: [cleo.id] };
     await expectRefused({ roomConfig, policy: { ...policy, door } }, 'false signature');
     await expectRefused({ roomConfig, policy: { ...policy, number: 99 } }, 'false signature');
     await expectRefused({ roomConfig: { ...roomConfig, lies: false }, policy }, 'did not write');
@@ -138,7 +138,7 @@ describe('a guest', () => {
     await founder.updateDoor((door) => ({ ...door, removed: [cleo.id] }));
     const old = newestOf(founder);
     expect(await guest.isCurrentPolicy(old.policy)).toBe(true);
-    await founder.updateDoor(() => openDoor);
+    await founder.updateDoor(() => initialOpenDoor);
     await spread();
     await guest.offer(old);
     expect(guest.newest).toBe(founder.newest);
@@ -149,7 +149,7 @@ describe('a guest', () => {
 
 describe('a latecomer', () => {
   test('[T1] follows no withdrawn deputy, though that one is the first to reach it', async () => {
-    const ofDeputy = await signedBy(ben, { door: { ...openDoor, removed: [eve.id] } });
+    const ofDeputy = await signedBy(ben, { door: { ...initialOpenDoor, removed: [eve.id] } });
     await founder.delegate(() => []);
     const late = configStoreOf(eve);
     await late.acceptDelegation(newestOf(founder).policy.delegation);
@@ -193,11 +193,11 @@ describe('a deputy', () => {
   });
 
   test('[T1] cannot remove the founder, lock it out or call it a bot', async () => {
-    const door = { ...openDoor, removed: [ana.id] };
+    const door = { ...initialOpenDoor, removed: [ana.id] };
     await expectRefused(await signedBy(ben, { door }), 'removal of a facilitator');
     const bots = [{ id: ana.id, tab: ben.id, name: 'Bot 1' }];
     await expectRefused(await signedBy(ben, {}, { bots }), 'a facilitator a bot');
-    await deputy.updateDoor(() => ({ ...openDoor, entry: 'locked', removed: [ana.id] }));
+    await deputy.updateDoor(() => ({ ...initialOpenDoor, entry: 'locked', removed: [ana.id] }));
     await spread();
     expect(admissionOf(newestOf(guest).policy, ana.id)).toBe('admitted');
   });

@@ -6,7 +6,7 @@ import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { emptyHistory } from '#protocols/shared/slots/execution.ts';
 import {
   DivergenceDetector,
-  ownSlotsMax,
+  rememberedOwnSlotsMax,
   type DigestQuestion,
 } from '#runtime/room/accountability/divergence-detector.ts';
 import { testMemberId } from '../../ui/cluster/model/fixtures.ts';
@@ -141,6 +141,6 @@ test('a liar that goes on claiming another history costs one question in 32 clai
 });
 
 test('memory is bounded: the oldest slots go first', () => {
-  const page = pageOf(ledger(ownSlotsMax + 100));
+  const page = pageOf(ledger(rememberedOwnSlotsMax + 100));
   expect(page.from(1).length + page.from(64).length).toBe(27);
 });

@@ -1,7 +1,11 @@
 import { expect, test } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { withAdmitted, withEntryMode, withRemoved } from '#runtime/room/config/door-changes.ts';
-import { policyLimits, openDoor } from '#signaling/rules/signed-policy.ts';
+import {
+  withMembersAdmitted,
+  withEntryMode,
+  withMembersRemoved,
+} from '#runtime/room/config/door-changes.ts';
+import { policyLimits, initialOpenDoor } from '#signaling/rules/signed-policy.ts';
 
 const idOf = (n: number): MemberId => n.toString(16).padStart(32, '0') as MemberId;
 const ben = idOf(1);
@@ -10,27 +14,38 @@ const eve = idOf(3);
 const many = (length: number): MemberId[] => Array.from({ length }, (_, i) => idOf(100 + i));
 
 test('[T7] a door that closes admits the list without the removed, and nobody more while it stays closed', () => {
-  const closed = withEntryMode(withRemoved(openDoor, [eve], []), 'approval', [ben, eve]);
-  expect(closed).toEqual({ ...openDoor, entry: 'approval', admitted: [ben], removed: [eve] });
+  const closed = withEntryMode(withMembersRemoved(initialOpenDoor, [eve], []), 'approval', [
+    ben,
+    eve,
+  ]);
+  expect(closed).toEqual({
+    ...initialOpenDoor,
+    entry: 'approval',
+    admitted: [ben],
+    removed: [eve],
+  });
   expect(withEntryMode(closed, 'locked', [ben, cy]).admitted).toEqual([ben]);
 });
 
 test('[T7] a removal can be undone in a locked room', () => {
-  const locked = withEntryMode(openDoor, 'locked', [ben, cy]);
-  expect(withAdmitted(withRemoved(locked, [cy], []), [cy], [])).toEqual(locked);
+  const locked = withEntryMode(initialOpenDoor, 'locked', [ben, cy]);
+  expect(withMembersAdmitted(withMembersRemoved(locked, [cy], []), [cy], [])).toEqual(locked);
 });
 
 test('[T7] a key that falls off the full list of removed keys finds the door closed', () => {
-  const full = withRemoved(openDoor, [eve, ...many(policyLimits.removedMax - 1)], []);
+  const full = withMembersRemoved(initialOpenDoor, [eve, ...many(policyLimits.removedMax - 1)], []);
   expect(full.entry).toBe('open');
-  const door = withRemoved(full, [cy], [ben, cy, eve]);
+  const door = withMembersRemoved(full, [cy], [ben, cy, eve]);
   expect(door).toMatchObject({ entry: 'approval', admitted: [ben] });
   expect(door.removed).toHaveLength(policyLimits.removedMax);
 });
 
 test('[T7] a full list of admitted people loses somebody absent, and nobody who is here', () => {
-  const full = withEntryMode(openDoor, 'approval', [ben, ...many(policyLimits.admittedMax - 1)]);
-  const { admitted } = withAdmitted(full, [cy], [ben]);
+  const full = withEntryMode(initialOpenDoor, 'approval', [
+    ben,
+    ...many(policyLimits.admittedMax - 1),
+  ]);
+  const { admitted } = withMembersAdmitted(full, [cy], [ben]);
   expect(admitted).toEqual(expect.arrayContaining([ben, cy]));
   expect(admitted).toHaveLength(policyLimits.admittedMax);
 });

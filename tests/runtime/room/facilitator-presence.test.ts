@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { LinkStatus } from '#runtime/mesh/transport.ts';
 import {
-  abandonedAfterMs,
+  roomAbandonedAfterMs,
   FacilitatorPresence,
 } from '#runtime/room/config/facilitator-presence.ts';
 import { type Invitation, Invitations, invitationsShownMax } from '#runtime/room/invitations.ts';
@@ -47,10 +47,10 @@ beforeEach(() => {
 describe('a room is abandoned', () => {
   test('[T1] only while the founder and all deputies are gone', () => {
     linked = [deputy];
-    pass(abandonedAfterMs);
+    pass(roomAbandonedAfterMs);
     expect(facilitatorPresence.goneMs).toBeNull();
     linked = [];
-    pass(abandonedAfterMs);
+    pass(roomAbandonedAfterMs);
     expect(facilitatorPresence.isAbandoned).toBe(true);
     linked = [founder];
     pass(0);
@@ -59,15 +59,15 @@ describe('a room is abandoned', () => {
 
   test('[T1] in a relay tree, unless a facilitator itself writes', () => {
     isRelayed = true;
-    pass(abandonedAfterMs, () => facilitatorPresence.onMessageFrom(deputy));
+    pass(roomAbandonedAfterMs, () => facilitatorPresence.onMessageFrom(deputy));
     expect(facilitatorPresence.goneMs).toBeNull();
-    pass(2 * abandonedAfterMs, () => facilitatorPresence.onMessageFrom(eve));
+    pass(2 * roomAbandonedAfterMs, () => facilitatorPresence.onMessageFrom(eve));
     expect(facilitatorPresence.isAbandoned).toBe(true);
   });
 
   test('not because this tab has slept', () => {
     pass(0);
-    clock.advance(abandonedAfterMs);
+    clock.advance(roomAbandonedAfterMs);
     pass(0);
     expect(facilitatorPresence.isAbandoned).toBe(false);
   });
@@ -85,17 +85,17 @@ describe('an invitation', () => {
     pass(0);
     invitations.onInvitation(idOf(4), to('ABCDEF'));
     expect(shown()).toEqual([]);
-    pass(abandonedAfterMs);
+    pass(roomAbandonedAfterMs);
     expect(shown()).toEqual([idOf(4)]);
     linked = [founder];
     pass(0);
     linked = [];
-    pass(abandonedAfterMs);
+    pass(roomAbandonedAfterMs);
     expect(shown()).toEqual([]);
   });
 
   test('[T1] comes once from each member, and not again after a no', () => {
-    pass(abandonedAfterMs);
+    pass(roomAbandonedAfterMs);
     invitations.onInvitation(eve, to('ABCDEF'));
     invitations.onInvitation(eve, to('GHJKMN'));
     expect(invitations.shown).toMatchObject([{ code: 'ABCDEF' }]);
@@ -105,7 +105,7 @@ describe('an invitation', () => {
   });
 
   test('[T1] keeps its place, however many come after it', () => {
-    pass(abandonedAfterMs);
+    pass(roomAbandonedAfterMs);
     for (let n = 10; n < 1_000; n++) invitations.onInvitation(idOf(n), to('ABCDEF'));
     expect(shown()).toHaveLength(invitationsShownMax);
     expect(shown()[0]).toBe(idOf(10));

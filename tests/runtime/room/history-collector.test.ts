@@ -4,13 +4,13 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { clientId, type MemberId } from '#protocols/shared/contract/ids.ts';
 import {
   buildHistoryReport,
-  historySchema,
+  historyMessageSchema,
   HistoryCollector,
   type HistoryReport,
 } from '#runtime/room/epoch/history-collector.ts';
 import { ClientHistory } from '#runtime/tab/client/client-history.ts';
 import { PlainClock } from '#runtime/tab/clock.ts';
-import { isFullSize } from '../../setup/size.ts';
+import { isFullSize } from '../../setup/suite-size.ts';
 
 const member = (n: number) => n.toString(16).padStart(32, '0') as MemberId;
 const client = (n: number) => clientId(member(n), '0000abcd');
@@ -99,10 +99,13 @@ describe('a report from outside', () => {
   const [operation] = honest.operations;
   const done = { ok: true, value: null } as const;
   const accepts = (fields: object) =>
-    v.is(historySchema, { ...honest, operations: [{ ...operation, calledAt: 9, ...fields }] });
+    v.is(historyMessageSchema, {
+      ...honest,
+      operations: [{ ...operation, calledAt: 9, ...fields }],
+    });
 
   test('is taken as it was sent', () => {
-    expect(v.is(historySchema, honest)).toBe(true);
+    expect(v.is(historyMessageSchema, honest)).toBe(true);
     expect(accepts({ answeredAt: 9, result: done })).toBe(true);
   });
 
@@ -117,7 +120,7 @@ describe('a report from outside', () => {
 
   test('that is too long for one part is refused', () => {
     const operations = Array(257).fill(operation);
-    expect(v.is(historySchema, { ...honest, operations })).toBe(false);
+    expect(v.is(historyMessageSchema, { ...honest, operations })).toBe(false);
   });
 });
 

@@ -5,7 +5,7 @@ import { concatBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import { describe, expect, test } from 'vitest';
 import { isMemberId } from '#protocols/shared/contract/ids.ts';
 import { createEd25519Verify } from '#runtime/host/crypto/ed25519.ts';
-import { createIdentity, createSigner, identityOf } from '#runtime/room/seats/identity.ts';
+import { createIdentity, createIdentitySigner, identityOf } from '#runtime/room/seats/identity.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 import { cryptographyOf } from '#runtime/host/crypto/cryptography.ts';
 import {
@@ -89,7 +89,7 @@ export function identityContractSuite(subtle: SubtleCrypto): void {
     for (const { secretKey, publicKey, message: text, signature } of nonEmpty(rfc8032Vectors)) {
       const identity = identityOf(secretKey);
       expect(identity.publicKey).toEqual(publicKey);
-      const signer = await createSigner({ crypto: cryptographyOf(maybe) }, identity);
+      const signer = await createIdentitySigner({ crypto: cryptographyOf(maybe) }, identity);
       expect(await signer.sign(text)).toEqual(signature);
       expect(signer.publicKey).toEqual(publicKey);
     }
@@ -100,7 +100,7 @@ export function identityContractSuite(subtle: SubtleCrypto): void {
     const ben = createIdentity(browserThreadPlatform);
     expect(ana.id).not.toBe(ben.id);
     expect(isMemberId(ana.id) && isAcceptableKey(ana.publicKey)).toBe(true);
-    const signature = await (await createSigner(browserThreadPlatform, ana)).sign(message);
+    const signature = await (await createIdentitySigner(browserThreadPlatform, ana)).sign(message);
     expect(await browserThreadPlatform.crypto.verify(ana.publicKey, message, signature)).toBe(true);
     expect(await browserThreadPlatform.crypto.verify(ben.publicKey, message, signature)).toBe(
       false,

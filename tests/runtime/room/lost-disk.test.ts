@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { createIdentity, createSigner } from '#runtime/room/seats/identity.ts';
+import { createIdentity, createIdentitySigner } from '#runtime/room/seats/identity.ts';
 import { signDiskLost, verifiedDiskOwner } from '#runtime/room/seats/lost-disk.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 
@@ -9,9 +9,12 @@ const { verify } = browserThreadPlatform.crypto;
 test('others can pass on a lost disk, but not claim it for somebody else or another epoch', async () => {
   const dan = createIdentity(browserThreadPlatform);
   const eva = createIdentity(browserThreadPlatform);
-  const lost = await signDiskLost(cluster, await createSigner(browserThreadPlatform, dan));
+  const lost = await signDiskLost(cluster, await createIdentitySigner(browserThreadPlatform, dan));
   expect(await verifiedDiskOwner(lost, verify)).toBe(dan.id);
-  const { publicKey } = await signDiskLost(cluster, await createSigner(browserThreadPlatform, eva));
+  const { publicKey } = await signDiskLost(
+    cluster,
+    await createIdentitySigner(browserThreadPlatform, eva),
+  );
   expect(await verifiedDiskOwner({ ...lost, publicKey }, verify)).toBeNull();
   expect(
     await verifiedDiskOwner({ ...lost, cluster: cluster.replace('0', 'f') }, verify),

@@ -2,13 +2,13 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { LinkStatus, MeshTransport, FrameSection } from '#runtime/mesh/transport.ts';
 import { guardQueueMs, type MessageGuard } from '#runtime/room/guard/guard.ts';
-import { Messenger } from '#runtime/room/relays/messenger.ts';
+import { RoomMessenger } from '#runtime/room/relays/messenger.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
 import { newTestKeys, verifyEd25519, type TestKeys } from '../mesh/test-member.ts';
 import { flushPendingTasks, waitUntil } from '../mesh/wait-until.ts';
 import { createPermissiveGuard, textSection, textOfSection } from './text-sections.ts';
 import { nonEmpty } from '../../setup/present.ts';
-import { isFullSize } from '../../setup/size.ts';
+import { isFullSize } from '../../setup/suite-size.ts';
 
 /** Tabs with links between some of them. Links deliver at once. */
 class Network {
@@ -34,7 +34,7 @@ class Network {
 class Tab {
   readonly received: string[] = [];
   readonly guard: MessageGuard;
-  readonly messenger: Messenger;
+  readonly messenger: RoomMessenger;
   messages = 0;
 
   constructor(
@@ -43,7 +43,7 @@ class Tab {
   ) {
     network.tabs.set(this.id, this);
     this.guard = createPermissiveGuard(this.id, network.clock);
-    this.messenger = new Messenger({
+    this.messenger = new RoomMessenger({
       self: this.id,
       room: 'ABCDEF',
       mesh: this.#mesh(),

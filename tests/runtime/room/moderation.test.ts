@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { nameSkeletonsOf } from '#signaling/rules/names.ts';
-import { removedName } from '#runtime/room/moderation/name-table.ts';
+import { removedGuestName } from '#runtime/room/moderation/name-table.ts';
 import { assignRandomNames, renameMember } from '#runtime/room/moderation/moderation-config.ts';
 import { r, roster } from '../../protocols/fixtures/ids.ts';
 import { ModerationFixture } from './moderation-fixture.ts';
@@ -19,7 +19,7 @@ describe('a name is bound to its key', () => {
     expect(room.moderation.nameOf(eve)).toBe('Eve');
   });
 
-  test.each(['Ben', 'Веn', 'Bot 2', 'B0t 1', 'Bot l', removedName, 'You', 'Otter'])(
+  test.each(['Ben', 'Веn', 'Bot 2', 'B0t 1', 'Bot l', removedGuestName, 'You', 'Otter'])(
     '[T6] a guest who gets in as %s has a drawn name, and takes nobody’s',
     (name) => {
       const room = new ModerationFixture({ [ana]: 'Ana', [ben]: 'Ben' });
@@ -65,7 +65,7 @@ describe('the facilitator', () => {
     const [room] = screens as [ModerationFixture];
     room.remove(ana);
     room.arrive(r(999), 'RUDE late');
-    expect(room.namesOf(...people)).toEqual([removedName, ...first.slice(1)]);
+    expect(room.namesOf(...people)).toEqual([removedGuestName, ...first.slice(1)]);
     expect([...room.moderation.names.values()].join()).not.toContain('RUDE');
   });
 
@@ -77,6 +77,6 @@ describe('the facilitator', () => {
     group.order(renameMember(ben, 'RUDE too'));
     home.order(renameMember(ben, 'Maple'));
     home.remove(eve);
-    expect(group.namesOf(ben, eve)).toEqual(['Maple', removedName]);
+    expect(group.namesOf(ben, eve)).toEqual(['Maple', removedGuestName]);
   });
 });

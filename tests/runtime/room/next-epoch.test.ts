@@ -2,7 +2,7 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
-import { openDoor } from '#signaling/rules/signed-policy.ts';
+import { initialOpenDoor } from '#signaling/rules/signed-policy.ts';
 import {
   type RoomConfig,
   roomConfigProblem,
@@ -83,7 +83,7 @@ test('removed people and bots lose their seats, as long as the protocol has enou
 test('voters go to the hall with the epoch that begins, unless it has a seat for them after all', async () => {
   const first = waiting({ ...nextOf([ana, cleo]), toHall: [ben.id] });
   const roomConfig = withNextEpoch(first, { ...nextOf([ana]), toHall: [cleo.id] });
-  const door = { ...openDoor, hall: { members: [ben.id, cleo.id, dan.id] } };
+  const door = { ...initialOpenDoor, hall: { members: [ben.id, cleo.id, dan.id] } };
   const signed = await signGenesis(nextOf([ana, cleo]).draft, ana);
   const after = withEpochStarted({ roomConfig, door }, signed, ana.id, []);
   expect(after.roomConfig).toMatchObject({ genesis: signed, next: null });

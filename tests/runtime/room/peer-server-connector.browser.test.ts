@@ -13,7 +13,7 @@ import { SignalingClient, type SignalingEvent } from '#runtime/room/entry/signal
 import { PlainClock } from '#runtime/tab/clock.ts';
 import { textSignerOf } from '#runtime/room/config/room-config.ts';
 import {
-  openDoor,
+  initialOpenDoor,
   signDelegation,
   signPolicy,
   type Door,
@@ -124,7 +124,7 @@ async function openRoom(): Promise<{ ana: Tab; ben: Tab; code: string }> {
   const code = ana.joined?.code ?? '';
   ben.client.enter({ type: 'join', code, founder: ana.seat.id });
   await ben.inside();
-  ben.policy = await orderBy(ana, code, openDoor, 0);
+  ben.policy = await orderBy(ana, code, initialOpenDoor, 0);
   return { ana, ben, code };
 }
 
@@ -147,10 +147,10 @@ describe('by a PeerServer', () => {
     const late = await newTab('Zoe');
     other.client.enter({ type: 'join', code });
     expect(await other.refused()).toBe('name-taken');
-    ben.client.sendPolicy(await orderBy(ben, code, { ...openDoor, removed: [ana.seat.id] }));
+    ben.client.sendPolicy(await orderBy(ben, code, { ...initialOpenDoor, removed: [ana.seat.id] }));
     await waitUntil('it is refused', () => ben.events.some(({ type }) => type === 'failed'));
     const policy = await orderBy(ana, code, {
-      ...openDoor,
+      ...initialOpenDoor,
       entry: 'locked',
       admitted: [],
       removed: [ben.seat.id],
@@ -165,7 +165,7 @@ describe('by a PeerServer', () => {
   test('[T7] a guest waits at the signaling host until a policy admits it', async () => {
     const { ana, ben, code } = await openRoom();
     const zoe = await newTab('Zoe');
-    const door: Door = { ...openDoor, entry: 'approval' };
+    const door: Door = { ...initialOpenDoor, entry: 'approval' };
     ana.client.sendPolicy(await orderBy(ana, code, door));
     await waitUntil('Ben waits', () => ben.client.state.state === 'waiting');
     zoe.client.enter({ type: 'join', code });

@@ -6,8 +6,8 @@ import { waitUntil } from '../mesh/wait-until.ts';
 import { RelayTestMember, type RelayTestRoom } from './relay-fixture.ts';
 import { textSection } from './text-sections.ts';
 import { nonEmpty } from '../../setup/present.ts';
-import { isFullSize } from '../../setup/size.ts';
-import { createPorts } from '../mesh/ports.ts';
+import { isFullSize } from '../../setup/suite-size.ts';
+import { createMessagePorts } from '../mesh/message-ports.ts';
 
 describe('the links of a room with more people than seats', () => {
   let room: RelayTestRoom;
@@ -24,7 +24,7 @@ describe('the links of a room with more people than seats', () => {
 
   beforeEach(() => {
     room = {
-      hub: new LoopbackHub(createPorts()),
+      hub: new LoopbackHub(createMessagePorts()),
       clock: new ManualClock(),
       members: [],
       relayed: true,

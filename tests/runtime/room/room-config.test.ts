@@ -11,7 +11,7 @@ import {
   protocolVersionProblem,
   type Genesis,
 } from '#runtime/room/epoch/genesis.ts';
-import { createIdentity, createSigner } from '#runtime/room/seats/identity.ts';
+import { createIdentity, createIdentitySigner } from '#runtime/room/seats/identity.ts';
 import { signInitialConfig } from './sign-initial-config.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
@@ -40,7 +40,7 @@ const genesis: Genesis = {
 };
 
 async function signed(change: Partial<Genesis> = {}, by = ana) {
-  const signer = await createSigner(browserThreadPlatform, by);
+  const signer = await createIdentitySigner(browserThreadPlatform, by);
   const founding = await signGenesis({ ...genesis, ...change }, signer);
   return signInitialConfig(room, { genesis: founding }, signer);
 }
@@ -72,12 +72,15 @@ describe('a room config', () => {
   });
 
   test('whose genesis has a false signature is not', async () => {
-    const founding = await signGenesis(genesis, await createSigner(browserThreadPlatform, ben));
+    const founding = await signGenesis(
+      genesis,
+      await createIdentitySigner(browserThreadPlatform, ben),
+    );
     const claimed = { ...founding, publicKey: bytesToHex(ana.publicKey) };
     const mixed = await signInitialConfig(
       room,
       { genesis: claimed },
-      await createSigner(browserThreadPlatform, ana),
+      await createIdentitySigner(browserThreadPlatform, ana),
     );
     expect(await roomConfigProblem(mixed, named)).toContain('genesis with a false signature');
   });

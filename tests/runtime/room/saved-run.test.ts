@@ -17,10 +17,10 @@ import { toJsonLine } from '#runtime/room/recording/gzip-lines.ts';
 import { playSavedRun } from '#ui/screens/saved-run/play-saved-run.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
 import { r } from '../../protocols/fixtures/ids.ts';
-import { testRunLine } from '../replay/saved-run-fixtures.ts';
+import { testSavedRunHeader } from '../replay/saved-run-fixtures.ts';
 import { gzipText, SaveRunFixture } from './save-run-fixture.ts';
 import { present } from '../../setup/present.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 
 const ben = 1;
 const eve = 2;
@@ -66,7 +66,7 @@ test.each<[string, Answer]>([
   ['a proof without a head', () => toJsonLine({ type: 'proof', message: null })],
   ['the head of another member', (room) => room.text(ben)],
   ['a second head of another member', (room) => room.text(eve) + room.text(ben)],
-  ['a line about the room', (room) => room.text(eve) + toJsonLine(testRunLine)],
+  ['a line about the room', (room) => room.text(eve) + toJsonLine(testSavedRunHeader)],
   ['a later epoch', (room) => withGenesis(room, { epoch: 2 })],
   ['an epoch 0', (room) => withGenesis(room, { epoch: 0 })],
   ['another roster', (room) => withGenesis(room, { roster: room.genesis.roster.slice(1) })],
@@ -114,7 +114,9 @@ describe('[T4] Watch this room shows the others', () => {
 test('[T4] a replay refuses a recording whose genesis differs from that of the others', async () => {
   const room = new SaveRunFixture('raft');
   const forged = withGenesis(room, { createdAt: 7 }) + room.incarnations[eve]?.text;
-  const file = await gzipText(toJsonLine(testRunLine) + forged + room.text(0) + room.text(ben));
+  const file = await gzipText(
+    toJsonLine(testSavedRunHeader) + forged + room.text(0) + room.text(ben),
+  );
   const { incarnations } = await replayed(file);
   expect(incarnations.map(({ isRefused }) => isRefused)).toEqual([true, false, false]);
 });
@@ -176,7 +178,11 @@ test.each([
 });
 
 test.each<[string, () => Uint8Array, string]>([
-  ['repeated lines', () => gzipSync(toJsonLine(testRunLine) + '\n'.repeat(1e7)), 'far more lines'],
+  [
+    'repeated lines',
+    () => gzipSync(toJsonLine(testSavedRunHeader) + '\n'.repeat(1e7)),
+    'far more lines',
+  ],
   [
     'an endless gzip header',
     () => Buffer.concat([Buffer.from('1f8b0808000000000003', 'hex'), Buffer.alloc(1e7, 'a')]),
@@ -190,7 +196,7 @@ test.each<[string, () => Uint8Array, string]>([
 test('[T9] a recording whose steps are slow is skipped, and the others still play', async () => {
   const room = new SaveRunFixture('raft');
   const file = await gzipText(
-    toJsonLine(testRunLine) + room.text(0) + room.text(eve) + room.text(ben),
+    toJsonLine(testSavedRunHeader) + room.text(0) + room.text(eve) + room.text(ben),
   );
   let ms = 0;
   const done = (_: number, member: MemberId | null) => void (member === r(eve) && (ms += 400));

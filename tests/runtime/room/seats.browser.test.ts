@@ -13,7 +13,7 @@ import {
 } from '#runtime/room/seats/seats.ts';
 import { SeatDisk } from '#runtime/tab/storage/disk.ts';
 import { deleteSeatDb } from '#runtime/tab/storage/seat-db.ts';
-import { browserSubtle } from '#runtime/host/crypto/ed25519.ts';
+import { browserSubtleCrypto } from '#runtime/host/crypto/ed25519.ts';
 import { browserPagePlatform } from '#runtime/platform/browser.ts';
 import { cryptographyOf } from '#runtime/host/crypto/cryptography.ts';
 import { persistAsync } from '../host/storage-contract.ts';
@@ -282,7 +282,7 @@ describe('a browser that keeps little', () => {
   test('and has no secure context gives and guards a seat all the same', async () => {
     vi.stubGlobal('crypto', { getRandomValues: crypto.getRandomValues.bind(crypto) });
     vi.stubGlobal('navigator', {});
-    const insecure = { ...browserPagePlatform, crypto: cryptographyOf(browserSubtle()) };
+    const insecure = { ...browserPagePlatform, crypto: cryptographyOf(browserSubtleCrypto()) };
     const seat = await take(createSeat(insecure, ana));
     expect(await listResumableSeats(insecure, ana.room)).toEqual([]);
     expect(await openSeat(insecure, seat.id)).toMatchObject({ ok: false, why: 'held' });

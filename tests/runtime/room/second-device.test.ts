@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { parseName } from '#signaling/rules/names.ts';
 import { nextDeviceName, findReturningMembers } from '#runtime/room/moderation/second-device.ts';
-import { replicaNumbered } from '#runtime/simulator/machine.ts';
+import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
 
 /** Pairs of places in `people`: who may be whom. A name after `-` is absent. */
 function pairsIn(...people: string[]): number[][] {
-  const ids = people.map((_, i) => replicaNumbered(i));
+  const ids = people.map((_, i) => replicaIdOfNumber(i));
   const named = people.map((name, i) => ({
-    id: replicaNumbered(i),
+    id: replicaIdOfNumber(i),
     name: name.replace(/^-/, ''),
     present: !name.startsWith('-'),
   }));

@@ -6,7 +6,7 @@ import {
   type SignedRoomConfig,
 } from '#runtime/room/config/room-config.ts';
 import type { HelloSigner } from '#runtime/mesh/hello.ts';
-import { openDoor, signDelegation } from '#signaling/rules/signed-policy.ts';
+import { initialOpenDoor, signDelegation } from '#signaling/rules/signed-policy.ts';
 
 /** The first room config of the room with this code, with `change`, as its founder signs it. */
 export async function signInitialConfig(
@@ -17,5 +17,5 @@ export async function signInitialConfig(
   const terms = { room, edition: 0, deputies: [] };
   const delegation = await signDelegation(terms, textSignerOf(founder));
   const roomConfig = { ...initialRoomConfig(room), ...change };
-  return signRoomConfig(roomConfig, { delegation, number: 0, door: openDoor }, founder);
+  return signRoomConfig(roomConfig, { delegation, number: 0, door: initialOpenDoor }, founder);
 }

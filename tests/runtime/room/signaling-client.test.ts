@@ -26,7 +26,7 @@ import { ManualClock } from '../mesh/manual-clock.ts';
 import { newTestKeys } from '../mesh/test-member.ts';
 import { waitUntil } from '../mesh/wait-until.ts';
 import { testIdentity, signedPolicyOf } from '../../signaling/test-identity.ts';
-import { isFullSize } from '../../setup/size.ts';
+import { isFullSize } from '../../setup/suite-size.ts';
 
 const nonce = '0123456789abcdef0123456789abcdef';
 const keys = newTestKeys();

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { PeerCall } from '#runtime/mesh/webrtc/peerjs-call.ts';
 import type { PeerServerConnection } from '#runtime/mesh/webrtc/peer-server-connection.ts';
 import {
-  callRatePerSlot,
+  callRatePerPeerSlot,
   SignalingHost,
   slotOfPeerId,
 } from '#runtime/room/entry/signaling-host.ts';
@@ -83,7 +83,7 @@ function host(): (slot: number) => Call | null {
 
 test('[T8] a place that calls again and again gets only a few connections', () => {
   const call = host();
-  for (let i = 0; i < callRatePerSlot.burst; i += 1) call(1)?.close();
+  for (let i = 0; i < callRatePerPeerSlot.burst; i += 1) call(1)?.close();
   expect(call(1)).toBeNull();
   expect(call(2)).not.toBeNull();
 });

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { noReplicaSettings } from '#runtime/controls/actions.ts';
 import type { MachineReport, TabLagReport } from '#runtime/room/messages.ts';
-import { ReportFilter, reportIntervalMs } from '#runtime/room/status-reports.ts';
+import { RedundantReportFilter, reportIntervalMs } from '#runtime/room/status-reports.ts';
 
 const calm: TabLagReport = { presence: 'visible', lagMs: 2, pageLagMs: 3, sleeps: 0, sleptMs: 0 };
 const reportOf = (over: Partial<MachineReport>): MachineReport => ({
@@ -17,7 +17,7 @@ const reportOf = (over: Partial<MachineReport>): MachineReport => ({
 
 /** The seconds in which a report is sent, if it changes in second 1. */
 function sent(change: Partial<MachineReport>, trace: 'traced' | 'silent' = 'traced'): number[] {
-  const filter = new ReportFilter();
+  const filter = new RedundantReportFilter();
   return [0, 1, 2, 3, 4].filter((second) => {
     if (trace === 'traced') filter.traced(second * reportIntervalMs - 500);
     return filter.passes(reportOf(second < 1 ? {} : change), second * reportIntervalMs);

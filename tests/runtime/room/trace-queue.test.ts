@@ -1,7 +1,11 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { FrameSection } from '#runtime/mesh/transport.ts';
-import { queuedBatchesMax, TraceQueue, traceWaitMsMax } from '#runtime/room/relays/trace-queue.ts';
+import {
+  queuedTraceBatchesMax,
+  TraceQueue,
+  traceWaitMsMax,
+} from '#runtime/room/relays/trace-queue.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
 
 const [ana, ben, cleo] = ['a', 'b', 'c'].map((digit) => digit.repeat(32)) as [
@@ -50,19 +54,19 @@ describe('traces for the screens of others', () => {
 
   test('a link that stays busy gets only the newest', () => {
     busy.add(ana);
-    for (let n = 1; n <= queuedBatchesMax + 1; n++) queue.add([ana], batch(n), cleo);
+    for (let n = 1; n <= queuedTraceBatchesMax + 1; n++) queue.add([ana], batch(n), cleo);
     busy.clear();
     clock.advance(100);
-    expect(sent).toEqual([[ana, [queuedBatchesMax + 1]]]);
+    expect(sent).toEqual([[ana, [queuedTraceBatchesMax + 1]]]);
   });
 
   test('an author with many traces takes no room from others', () => {
     busy.add(ana);
     queue.add([ana], batch(100), ben);
-    for (let n = 1; n <= queuedBatchesMax + 1; n++) queue.add([ana], batch(n), cleo);
+    for (let n = 1; n <= queuedTraceBatchesMax + 1; n++) queue.add([ana], batch(n), cleo);
     busy.clear();
     clock.advance(100);
-    expect(sent).toEqual([[ana, [100, queuedBatchesMax + 1]]]);
+    expect(sent).toEqual([[ana, [100, queuedTraceBatchesMax + 1]]]);
   });
 
   test('a link that is never idle still gets the newest of each, and nothing is left waiting', () => {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { failureCharactersMax } from '#protocols/shared/contract/sandbox.ts';
 import { sampleSource } from '#protocols/own/sample.ts';
 import { present } from '../../setup/present.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 import { startupFailureOf } from './sandbox-fixtures.ts';
 import { hostileFiles } from './hostile-files.ts';
 

@@ -6,7 +6,7 @@ import {
   type FileRuntime,
   sourceCharactersMax,
 } from '#protocols/shared/contract/sandbox.ts';
-import { isFullSize } from '../../setup/size.ts';
+import { isFullSize } from '../../setup/suite-size.ts';
 import { startupFailureOf, sandbox } from './sandbox-fixtures.ts';
 
 /** Calls the file's `main` with the text, and lets it `ask` the host. */

@@ -9,9 +9,9 @@ import type { Script, ScriptStep } from '#protocols/shared/checking/schedule.ts'
 import {
   runScript,
   runSeed,
-  type RunOptions,
+  type SimulationRunOptions,
   type RunOutcome,
-  type SeedOptions,
+  type SeedRunOptions,
 } from '#runtime/simulator/run.ts';
 
 /** From tick `at` on, `machine` tells the lie `what`. */
@@ -30,7 +30,7 @@ export function startLieStep(
 }
 
 /** Plays a script, and fails unless each of its lies changed, added or withheld a message. */
-export function runScriptExpectingLies(options: RunOptions, script: Script): RunOutcome {
+export function runScriptExpectingLies(options: SimulationRunOptions, script: Script): RunOutcome {
   const outcome = runScript(options, script);
   const lies = script.steps.flatMap((step) =>
     step.type === 'turn' ? (step.behaviour?.what ?? []) : [],
@@ -54,7 +54,10 @@ const sumOf = (counts: Readonly<Record<string, number>>): number =>
  * Runs seeds with random faults. Fails if one violates an invariant. Also fails unless, in all of them together, faults
  * happened, something was decided, and lies were told if any plan asks for liars.
  */
-export function expectSafeRuns(harness: AnyHarness, plans: readonly SeedOptions[]): RunOutcome[] {
+export function expectSafeRuns(
+  harness: AnyHarness,
+  plans: readonly SeedRunOptions[],
+): RunOutcome[] {
   const outcomes = plans.map((plan) => {
     const outcome = runSeed({ harness }, plan);
     expect(outcome.violation, JSON.stringify(plan)).toBeNull();

@@ -9,13 +9,13 @@ import { runScript } from '#runtime/simulator/run.ts';
 import { parseScript } from '#runtime/simulator/scripts/script-check.ts';
 import { parseScriptLink, scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
 import { healAllActions, unfreezeActions } from '#ui/screens/alone/script-actions.ts';
-import { frameDigest } from '#ui/screens/alone/timeline-frame.ts';
+import { timelineFrameDigest } from '#ui/screens/alone/timeline-frame.ts';
 import { clusterSetup } from '#ui/screens/alone/scenarios.ts';
-import type { Timeline } from '#ui/screens/alone/timeline.ts';
+import type { SimulationTimeline } from '#ui/screens/alone/simulation-timeline.ts';
 import { clockForecast } from '#ui/panels/controls/device/clock-forecast.ts';
 import { harnessOf, sampleProtocols } from '../../protocols/fixtures/harnesses.ts';
 import { present } from '../../setup/present.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 import { applyActions, playTimeline, putAction } from '../../ui/screens/alone/timeline-helpers.ts';
 
 const seeds = Array.from({ length: bySuiteSize({ quick: 1, full: 10 }) }, (_, i) => i + 1);
@@ -45,13 +45,13 @@ function idle(name: ProtocolName, seed: number, profile: ProfileName, nodes?: nu
   return { ...script, world: { ...script.world, seed }, steps: [] };
 }
 
-function pass(timeline: Timeline, ticks: number): void {
+function pass(timeline: SimulationTimeline, ticks: number): void {
   timeline.advance(timeline.now + ticks);
 }
 
-const leaderOf = ({ last }: Timeline): number =>
+const leaderOf = ({ last }: SimulationTimeline): number =>
   last.replicas.findIndex(({ summary }) => summary?.role === 'leader');
-const termsOf = ({ last }: Timeline) => last.replicas.map(({ summary }) => summary?.term);
+const termsOf = ({ last }: SimulationTimeline) => last.replicas.map(({ summary }) => summary?.term);
 
 /** Three replicas with the timing profile *Wi-Fi*, which have committed x = old. */
 async function three(name: ProtocolName, seed = 1) {
@@ -63,7 +63,7 @@ async function three(name: ProtocolName, seed = 1) {
 }
 
 /** The value that a read at `client` gets within 500 ticks; `null` if it gets none. */
-function read(timeline: Timeline, client: number, way: 'lease' | 'index'): string | null {
+function read(timeline: SimulationTimeline, client: number, way: 'lease' | 'index'): string | null {
   applyActions(timeline, { type: 'query', client, key: 'x', read: way });
   const call = present(timeline.simulation.clients.history.at(-1));
   timeline.advance(timeline.now + 500, () => call.answeredAt !== null);
@@ -233,7 +233,7 @@ describe.each(withWrongClocks)('%s with wrong clocks', (name) => {
 
 describe('a clock that a person has set', () => {
   const slow = { rate: 0.01, offsetMs: -10_000 } as const;
-  const electionTicksOf = ({ last }: Timeline, machine: number): number =>
+  const electionTicksOf = ({ last }: SimulationTimeline, machine: number): number =>
     present(last.replicas[machine]?.timers.find(({ name }) => name === 'election')).ticks;
 
   test('[CK3, CK5] survives a crash and a freeze, and ends with the other faults', async () => {
@@ -268,7 +268,7 @@ describe('a clock that a person has set', () => {
       const { timeline, leader } = await three('raft');
       applyActions(timeline, clock(leader, 1, offsetMs), putAction(leader, 'new'));
       pass(timeline, 3_000);
-      digests.push(frameDigest(timeline.last));
+      digests.push(timelineFrameDigest(timeline.last));
     }
     expect(digests[1]).toBe(digests[0]);
   });
@@ -305,7 +305,7 @@ describe('a clock that a person has set', () => {
     pass(timeline, 5_000);
     const [version = '', code = ''] = present(scriptLinkOf(timeline.script)).split('/').slice(2);
     const again = await playTimeline(parseScriptLink(version, code).script);
-    expect(frameDigest(again.last)).toBe(frameDigest(timeline.last));
+    expect(timelineFrameDigest(again.last)).toBe(timelineFrameDigest(timeline.last));
     expect(again.last.replicas[leader]?.clock).toEqual(slow);
   });
 

@@ -1,7 +1,7 @@
 /** Plays a script and collects the notes of every replica. */
 import type { TraceEvent } from '#runtime/host/trace.ts';
 import { runScript, type RunOutcome } from '#runtime/simulator/run.ts';
-import { replicaNumbered } from '#runtime/simulator/machine.ts';
+import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
 import type { ScriptStep, ScriptWorld } from '#protocols/shared/checking/schedule.ts';
 import type { RaftNote } from '#protocols/raft/events.ts';
 import { raftHarness, raftScriptOf } from './fixtures.ts';
@@ -32,4 +32,4 @@ export function runAndCollectNotes(
   };
 }
 
-const numbered = Array.from({ length: 16 }, (_, i) => replicaNumbered(i));
+const numbered = Array.from({ length: 16 }, (_, i) => replicaIdOfNumber(i));

@@ -13,8 +13,8 @@ import { runScript } from '#runtime/simulator/run.ts';
 import { parseScriptLink, scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
 import { healAllActions } from '#ui/screens/alone/script-actions.ts';
 import { simulatedControlsView } from '#ui/screens/alone/controls-view.ts';
-import { frameDigest } from '#ui/screens/alone/timeline-frame.ts';
-import type { Timeline } from '#ui/screens/alone/timeline.ts';
+import { timelineFrameDigest } from '#ui/screens/alone/timeline-frame.ts';
+import type { SimulationTimeline } from '#ui/screens/alone/simulation-timeline.ts';
 import { diskForecast } from '#ui/panels/controls/device/disk-forecast.ts';
 import { notStoredReasonAt } from '#ui/cluster/stage/log/log-rows.ts';
 import { harnessOf, sampleProtocols, logProtocols } from '../../protocols/fixtures/harnesses.ts';
@@ -111,7 +111,7 @@ describe('slow disks under Raft', () => {
   );
 });
 
-function pass(timeline: Timeline, ticks = 1_500): void {
+function pass(timeline: SimulationTimeline, ticks = 1_500): void {
   timeline.advance(timeline.now + ticks);
 }
 
@@ -133,7 +133,7 @@ async function atWork(protocol: ProtocolName, switches: string[] = []) {
   return { timeline, L, A, B };
 }
 
-function decide(timeline: Timeline, client: number, value: string): void {
+function decide(timeline: SimulationTimeline, client: number, value: string): void {
   const { instances } = timeline.harness.protocol;
   const machines = instances?.inputs === 'first' ? [0] : [...timeline.last.replicas.keys()];
   const inputs = machines.map((machine): ScriptAction => ({ type: 'propose', machine, value: 1 }));
@@ -142,7 +142,7 @@ function decide(timeline: Timeline, client: number, value: string): void {
 }
 
 /** The controls of `machine`, and its seat. */
-function screenOf({ last, genesis, observer }: Timeline, machine: number) {
+function screenOf({ last, genesis, observer }: SimulationTimeline, machine: number) {
   const view = simulatedControlsView(last, {
     genesis,
     name: observer.name,
@@ -151,13 +151,14 @@ function screenOf({ last, genesis, observer }: Timeline, machine: number) {
   return { view, seat: present(view.seats[machine]) };
 }
 
-function forecastOf(timeline: Timeline, machine: number, fault: NonNullable<DiskFault>) {
+function forecastOf(timeline: SimulationTimeline, machine: number, fault: NonNullable<DiskFault>) {
   const { view, seat } = screenOf(timeline, machine);
   return diskForecast(fault, view, seat);
 }
 
-const valuesOf = ({ last }: Timeline) => last.replicas.map(({ store }) => store.entries[0]?.value);
-const waitOf = ({ simulation }: Timeline): number => {
+const valuesOf = ({ last }: SimulationTimeline) =>
+  last.replicas.map(({ store }) => store.entries[0]?.value);
+const waitOf = ({ simulation }: SimulationTimeline): number => {
   const { calledAt, answeredAt } = present(simulation.clients.history.at(-1));
   return (answeredAt ?? Infinity) - calledAt;
 };
@@ -315,6 +316,6 @@ test('a link carries the faults of disks, and plays the same run', async () => {
     string,
   ];
   const again = await playTimeline(parseScriptLink(version, code).script);
-  expect(frameDigest(again.last)).toBe(frameDigest(timeline.last));
+  expect(timelineFrameDigest(again.last)).toBe(timelineFrameDigest(timeline.last));
   expect(again.last.replicas[A]?.hasLostWrites).toBe(true);
 });

@@ -1,7 +1,7 @@
 /** The report names the faults and delays under which a protocol keeps its promises. */
 import { expect, test } from 'vitest';
-import { parseSimulate } from '../../cli/parse-command-line.ts';
-import { formatCampaignReport } from '#cli/simulation/report.ts';
+import { parseSimulateArgs } from '../../cli/parse-command-line.ts';
+import { formatCampaignReport } from '#cli/simulation/campaign-report.ts';
 import { emptyRunSummary } from '#runtime/simulator/summary.ts';
 
 test.each([
@@ -11,7 +11,7 @@ test.each([
   ['benor', 6, /2 of 6 may crash, none may lie.*; asynchronous.*probability 1/],
   ['benor --switches byzantine', 6, /1 of 6 may crash or lie/],
 ])('--protocol %s', async (rest, n, model) => {
-  const args = await parseSimulate(`--nodes ${n} --protocol ${rest}`.split(' '));
+  const args = await parseSimulateArgs(`--nodes ${n} --protocol ${rest}`.split(' '));
   expect(formatCampaignReport(args, [emptyRunSummary(n)], { cpu: 1, wall: 1 }).join('\n')).toMatch(
     model,
   );
@@ -19,5 +19,5 @@ test.each([
 
 test('a switch can ask for more machines', async () => {
   const args = '--protocol benor --switches byzantine --nodes 5'.split(' ');
-  await expect(parseSimulate(args)).rejects.toThrow('--nodes');
+  await expect(parseSimulateArgs(args)).rejects.toThrow('--nodes');
 });

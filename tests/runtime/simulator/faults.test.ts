@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { TraceEvent } from '#runtime/host/trace.ts';
 import type { FaultId } from '#runtime/simulator/faults/counts.ts';
 import { runScript } from '#runtime/simulator/run.ts';
-import { replicaNumbered } from '#runtime/simulator/machine.ts';
+import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
 import {
   quietWorld,
   type ScriptStep,
@@ -71,8 +71,8 @@ describe('the network', () => {
     };
     const plan = raftScriptOf([deaf, ...putRequestSteps(10)], until);
     const { faults, leaders, violation } = runScript({ harness: raftHarness, trace }, plan);
-    const r0 = replicaNumbered(0);
-    const r1 = replicaNumbered(1);
+    const r0 = replicaIdOfNumber(0);
+    const r1 = replicaIdOfNumber(1);
     expect(faults.F8).toBe(1);
     expect(heard).toContain(`${r0} ${r1}`);
     expect(heard).not.toContain(`${r1} ${r0}`);

@@ -13,7 +13,7 @@ import { harnessOf, sampleProtocols } from '../../protocols/fixtures/harnesses.t
 import { runHonestRaft, raftHarness } from './fixtures.ts';
 import { expectSafeRuns } from './checked-runs.ts';
 import { nonEmpty } from '../../setup/present.ts';
-import { isFullSize, bySuiteSize } from '../../setup/size.ts';
+import { isFullSize, bySuiteSize } from '../../setup/suite-size.ts';
 
 const seeds = Array.from({ length: bySuiteSize({ quick: 1, full: 6 }) }, (_, i) => 5_000 + i);
 

@@ -11,7 +11,7 @@ import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
 import { runSeed, type RunOutcome } from '#runtime/simulator/run.ts';
 import { putRequestSteps } from './fixtures.ts';
 import { runScriptExpectingLies, expectSafeRuns, startLieStep } from './checked-runs.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 
 interface Played extends Partial<ScriptWorld> {
   readonly protocol?: ProtocolName;

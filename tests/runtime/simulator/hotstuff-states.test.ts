@@ -11,7 +11,7 @@ import {
 import { r } from '../../protocols/fixtures/ids.ts';
 import { HotStuffTestCluster } from '../../protocols/hotstuff/test-cluster.ts';
 import { present } from '../../setup/present.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 
 const every = 5;
 

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { runSeed } from '#runtime/simulator/run.ts';
 import { harnessOf, sampleProtocols } from '../../protocols/fixtures/harnesses.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 import { expectSafeRuns, sumOverOutcomes } from './checked-runs.ts';
 
 describe.each(sampleProtocols(['hotstuff', 'jolteon', 'basichotstuff']))('%s', (name) => {

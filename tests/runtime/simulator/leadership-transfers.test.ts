@@ -1,12 +1,12 @@
 /** Leadership transfers during a joint configuration change or a snapshot. */
 import { describe, expect, test } from 'vitest';
-import { replicaNumbered } from '#runtime/simulator/machine.ts';
+import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
 import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import { first, hurries } from '#protocols/raft/testing/schedules.ts';
 import { putRequestSteps } from './fixtures.ts';
 import { runAndCollectNotes, type CollectedNote } from './collect-notes.ts';
 
-const r = replicaNumbered;
+const r = replicaIdOfNumber;
 
 describe('in the joint phase', () => {
   const world = { nodes: 5, newcomers: 2 };

@@ -16,7 +16,7 @@ import {
   seedsUpTo,
   startLieStep,
 } from './checked-runs.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 
 /** Who lies, and who is cut off for a while, so that leaders change and a replica must catch up. */
 interface Situation {

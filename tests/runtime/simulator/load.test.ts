@@ -6,11 +6,11 @@ import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { RequestLoopCheck } from '#runtime/simulator/checks/request-loops.ts';
 import { runScript, runSeed } from '#runtime/simulator/run.ts';
-import { replicaNumbered } from '#runtime/simulator/machine.ts';
+import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
 import { busySwarm, drawSwarm } from '#runtime/simulator/faults/swarm.ts';
 import { raftHarness, raftScriptOf } from './fixtures.ts';
 import { nonEmpty } from '../../setup/present.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 
 type AnyReplica = Replica<unknown, unknown, unknown>;
 type AnyEffect = Effect<unknown, unknown>;
@@ -91,15 +91,15 @@ describe('after the healing, while clients write', () => {
 });
 
 describe('[K11] questions', () => {
-  const self = replicaNumbered(0);
+  const self = replicaIdOfNumber(0);
   const answer = {
     type: 'receive',
-    from: replicaNumbered(1),
+    from: replicaIdOfNumber(1),
     message: { type: 'BLOCKS' },
   } as const;
   const question = (block: string): AnyEffect => ({
     type: 'send',
-    to: [replicaNumbered(1)],
+    to: [replicaIdOfNumber(1)],
     message: { type: 'FETCH', block },
   });
   /** Number of answers in a row that cause `next` until the check finds it. */

@@ -3,9 +3,9 @@ import { describe, expect, test } from 'vitest';
 import { RandomFaultSource } from '#runtime/simulator/faults/random-faults.ts';
 import { HealingStepSource } from '#runtime/simulator/faults/healing.ts';
 import { runCampaign } from '#runtime/simulator/campaign.ts';
-import { campaignStatisticsOf, formatCampaignReport } from '#cli/simulation/report.ts';
-import { parseSimulate } from '../../cli/parse-command-line.ts';
-import { replicaNumbered } from '#runtime/simulator/machine.ts';
+import { campaignStatisticsOf, formatCampaignReport } from '#cli/simulation/campaign-report.ts';
+import { parseSimulateArgs } from '../../cli/parse-command-line.ts';
+import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
 import type { SimulationMode } from '#runtime/simulator/run.ts';
 import { drawSwarm, recoverableSwarm } from '#runtime/simulator/faults/swarm.ts';
 import { first } from '#protocols/raft/testing/schedules.ts';
@@ -14,7 +14,7 @@ import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import { runHonestRaft, raftHarness, putRequestSteps } from './fixtures.ts';
 import { runAndCollectNotes } from './collect-notes.ts';
 import { nonEmpty } from '../../setup/present.ts';
-import { isFullSize } from '../../setup/size.ts';
+import { isFullSize } from '../../setup/suite-size.ts';
 
 test('[R32] newcomers neither vote nor become candidates, and are added', () => {
   const world = { nodes: 5, newcomers: 2 };
@@ -119,7 +119,7 @@ if (isFullSize) {
 
 if (isFullSize) {
   test('snapshots and membership changes are counted in text and in JSON', async () => {
-    const args = await parseSimulate(['--nodes', '5', '--seeds', '1..8', '--events', '5000']);
+    const args = await parseSimulateArgs(['--nodes', '5', '--seeds', '1..8', '--events', '5000']);
     const summaries = runCampaign({ harness: raftHarness }, args.plan, () => {});
     const [summary] = summaries;
     const { memberships, snapshotsTaken, snapshotsInstalled } = summary ?? {};
@@ -156,6 +156,6 @@ describe('a membership change without its leader', () => {
     const promoted = notes.flatMap(({ note }) =>
       note.note === 'membershipChanged' ? note.promoted : [],
     );
-    expect(promoted).toContain(replicaNumbered(3));
+    expect(promoted).toContain(replicaIdOfNumber(3));
   });
 });

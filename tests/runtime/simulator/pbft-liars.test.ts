@@ -9,7 +9,7 @@ import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
 import { runSeed, type RunOutcome } from '#runtime/simulator/run.ts';
 import { putRequestSteps } from './fixtures.ts';
 import { runScriptExpectingLies, startLieStep } from './checked-runs.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 
 const harness = harnessOf('pbft');
 

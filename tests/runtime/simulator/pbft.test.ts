@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { SimulationMode } from '#runtime/simulator/run.ts';
 import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 import { expectSafeRuns, sumOverOutcomes } from './checked-runs.ts';
 
 const harness = harnessOf('pbft');

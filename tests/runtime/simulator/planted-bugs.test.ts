@@ -1,12 +1,12 @@
 /** Every planted bug of every protocol is found, by the check that is meant to find it. */
 import { describe, expect, test } from 'vitest';
 import { protocolNames } from '#protocols/registry.ts';
-import { searchForBug } from '#runtime/simulator/bug-lab.ts';
+import { searchForBug } from '#runtime/simulator/bug-search.ts';
 import { runScript } from '#runtime/simulator/run.ts';
 import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
 import { expectedBugDetectors } from './bug-detectors.ts';
 import { present } from '../../setup/present.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 
 describe.each(protocolNames)('%s', (protocol) => {
   const harness = harnessOf(protocol);

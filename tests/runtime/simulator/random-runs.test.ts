@@ -2,9 +2,13 @@
 import { describe, expect, test } from 'vitest';
 import { votersMinOf } from '#protocols/shared/contract/switches.ts';
 import { protocolNames, seatsEnough } from '#protocols/registry.ts';
-import { simulationModes, type SimulationMode, type SeedOptions } from '#runtime/simulator/run.ts';
+import {
+  simulationModes,
+  type SimulationMode,
+  type SeedRunOptions,
+} from '#runtime/simulator/run.ts';
 import { harnessOf, sampleProtocols } from '../../protocols/fixtures/harnesses.ts';
-import { isFullSize, bySuiteSize } from '../../setup/size.ts';
+import { isFullSize, bySuiteSize } from '../../setup/suite-size.ts';
 import { expectSafeRuns, seedsUpTo, sumOverOutcomes } from './checked-runs.ts';
 
 // The protocol `small` needs milder faults, and has a test of its own.
@@ -13,7 +17,11 @@ describe.each(protocolNames.filter((name: string) => name !== 'small'))('%s', (n
   const { protocol } = harness;
 
   /** Clusters of three sizes. Unless they are busy, two runs of three have as many liars as they tolerate. */
-  function plans(mode: SimulationMode, switches: readonly string[], seeds: number): SeedOptions[] {
+  function plans(
+    mode: SimulationMode,
+    switches: readonly string[],
+    seeds: number,
+  ): SeedRunOptions[] {
     const smallest = Math.max(seatsEnough(name, switches), votersMinOf(protocol, switches));
     const sizes = [Math.max(smallest, 7), smallest, smallest + 1];
     const eventsMax = protocol.instances ? 700 : bySuiteSize({ quick: 1_000, full: 3_000 });

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { quietWorld, type ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import { runRaftScript, putRequestSteps } from './fixtures.ts';
-import { bySuiteSize } from '../../setup/size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 
 const heal: ScriptStep = { type: 'heal', at: 8_000, core: [0, 1, 2] };
 

@@ -3,11 +3,11 @@ import { readFileSync } from 'node:fs';
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import { scriptSchema } from '#protocols/shared/checking/schedule.ts';
-import { filesAt } from '#cli/setup/files.mjs';
+import { listFilesUnder } from '#cli/setup/files.mjs';
 import { harnessNamed } from '#cli/simulation/arguments.ts';
 import { runScript } from '#runtime/simulator/run.ts';
 
-const scripts = filesAt('tests/runtime/simulator/scripts').map((file) =>
+const scripts = listFilesUnder('tests/runtime/simulator/scripts').map((file) =>
   v.parse(scriptSchema, JSON.parse(readFileSync(file, 'utf8'))),
 );
 

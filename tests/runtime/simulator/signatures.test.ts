@@ -9,7 +9,7 @@ import { Simulation } from '#runtime/simulator/simulation.ts';
 import { SymbolicKeys } from '#runtime/simulator/signatures/symbolic.ts';
 import { TraceDigest } from '#runtime/simulator/trace-text.ts';
 import { putRequestSteps } from './fixtures.ts';
-import { toyHarness, type ToyMessage } from './signed-protocol.ts';
+import { toyHarness, type ToyMessage } from './toy-signed-protocol.ts';
 
 const harness = toyHarness as unknown as AnyHarness;
 const world = { ...quietWorld, nodes: 4, clients: 2 };

@@ -3,13 +3,18 @@ import { describe, expect, test } from 'vitest';
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import type { Script, ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import { protocolNames } from '#protocols/registry.ts';
-import { searchForBug } from '#runtime/simulator/bug-lab.ts';
+import { searchForBug } from '#runtime/simulator/bug-search.ts';
 import { runCampaign } from '#runtime/simulator/campaign.ts';
-import { parseSimulate } from '../../cli/parse-command-line.ts';
-import { campaignStatisticsOf, formatCampaignReport } from '#cli/simulation/report.ts';
+import { parseSimulateArgs } from '../../cli/parse-command-line.ts';
+import { campaignStatisticsOf, formatCampaignReport } from '#cli/simulation/campaign-report.ts';
 import { tacticNames, type TacticName } from '#runtime/simulator/faults/tactics/strategy.ts';
 import type { PacketInTransit } from '#runtime/simulator/packets.ts';
-import { runScript, runSeed, type RunOutcome, type SeedOptions } from '#runtime/simulator/run.ts';
+import {
+  runScript,
+  runSeed,
+  type RunOutcome,
+  type SeedRunOptions,
+} from '#runtime/simulator/run.ts';
 import { shrinkScript } from '#runtime/simulator/shrink.ts';
 import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
 import {
@@ -20,7 +25,7 @@ import {
   raftScriptOf,
 } from './fixtures.ts';
 import { nonEmpty } from '../../setup/present.ts';
-import { isFullSize, bySuiteSize } from '../../setup/size.ts';
+import { isFullSize, bySuiteSize } from '../../setup/suite-size.ts';
 
 const scriptOf = (protocol: string, { world, steps, ticks }: RunOutcome): Script => ({
   title: 'a run from a seed',
@@ -87,7 +92,7 @@ test.each(bySuiteSize<readonly TacticName[]>({ quick: forCrashes, full: tacticNa
     const options = { harness: harnessOf(protocol) };
     const liars = protocol === 'pbft' ? 1 : 0;
     const eventsMax = bySuiteSize({ quick: 600, full: 1_500 });
-    const settings: SeedOptions = { seed: 2, nodes: 4, mode: 'liveness', eventsMax, liars };
+    const settings: SeedRunOptions = { seed: 2, nodes: 4, mode: 'liveness', eventsMax, liars };
     const withTactic = runSeed(options, { ...settings, tactics: [tactic] });
     expect(withTactic.violation).toBeNull();
     expect(scriptOf(protocol, withTactic)).not.toEqual(
@@ -103,7 +108,7 @@ describe('the stale read of a leader that was elected twice', () => {
   test.each(bySuiteSize({ quick: [1], full: [1, 1_001, 2_001] }))(
     'default options find its cause, from seed %i on',
     async (first) => {
-      const { plan } = await parseSimulate(['--seeds', `${first}..${first + 3}`]);
+      const { plan } = await parseSimulateArgs(['--seeds', `${first}..${first + 3}`]);
       const [summary] = runCampaign({ harness: raftHarness, bug }, plan, () => undefined);
       expect(summary?.failures.map(({ violation }) => violation.id)).toContain('K3');
     },
@@ -130,7 +135,7 @@ describe('the stale read of a leader that was elected twice', () => {
 describe('deep states', () => {
   const took = { cpu: 1, wall: 1 };
   async function campaignOf(...args: string[]) {
-    const settings = await parseSimulate([...args, '--mode', 'safety', '--nodes', '3']);
+    const settings = await parseSimulateArgs([...args, '--mode', 'safety', '--nodes', '3']);
     const summaries = runCampaign({ harness: settings.harness }, settings.plan, () => undefined);
     return {
       ...campaignStatisticsOf(settings, summaries, took),

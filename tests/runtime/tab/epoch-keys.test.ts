@@ -2,7 +2,7 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { expect, test } from 'vitest';
 import { clientId } from '#protocols/shared/contract/ids.ts';
-import { signingDomainOf, signerFor, verifierFor } from '#runtime/tab/epoch-keys.ts';
+import { signingDomainOf, signerForEpoch, verifierForEpoch } from '#runtime/tab/epoch-keys.ts';
 import { genesisDigest, epochSettingOf, type Genesis } from '#runtime/room/epoch/genesis.ts';
 import { identityOf, type Identity } from '#runtime/room/seats/identity.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
@@ -43,26 +43,26 @@ test('[K8] the domain has the full genesis digest, the epoch, the protocol and i
 
 test('members of one epoch accept each other’s statements, but none of other epochs', async () => {
   const epoch = epochSettingOf(genesis);
-  const verifier = verifierFor(epoch, browserThreadPlatform);
-  const signer = await signerFor(
+  const verifier = verifierForEpoch(epoch, browserThreadPlatform);
+  const signer = await signerForEpoch(
     { self: ana.id, secretKey: ana.secretKey, epoch },
     browserThreadPlatform,
   );
   expect(await verifier.verify(await signer.sign(vote))).toBe(true);
   const next = epochSettingOf({ ...genesis, epoch: 4 });
-  const elsewhere = await signerFor(
+  const elsewhere = await signerForEpoch(
     { self: ana.id, secretKey: ana.secretKey, epoch: next },
     browserThreadPlatform,
   );
   expect(await verifier.verify(await elsewhere.sign(vote))).toBe(false);
-  expect(await verifierFor(next, browserThreadPlatform).verify(await signer.sign(vote))).toBe(
+  expect(await verifierForEpoch(next, browserThreadPlatform).verify(await signer.sign(vote))).toBe(
     false,
   );
 });
 
 test('somebody outside the roster can send requests, but no statements', async () => {
   const epoch = epochSettingOf(genesis);
-  const guest = await signerFor(
+  const guest = await signerForEpoch(
     { self: zoe.id, secretKey: zoe.secretKey, epoch },
     browserThreadPlatform,
   );
@@ -73,9 +73,11 @@ test('somebody outside the roster can send requests, but no statements', async (
     command: { op: 'get', key: 'k' },
   } as const;
   expect(
-    await verifierFor(epoch, browserThreadPlatform).verifyRequest(await guest.signRequest(request)),
+    await verifierForEpoch(epoch, browserThreadPlatform).verifyRequest(
+      await guest.signRequest(request),
+    ),
   ).toBe(true);
-  expect(await verifierFor(epoch, browserThreadPlatform).verify(await guest.sign(vote))).toBe(
+  expect(await verifierForEpoch(epoch, browserThreadPlatform).verify(await guest.sign(vote))).toBe(
     false,
   );
 });

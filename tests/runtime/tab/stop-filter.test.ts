@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import type { Command } from '#protocols/shared/contract/commands.ts';
 import { clientId, type MemberId } from '#protocols/shared/contract/ids.ts';
-import { replicaNumbered } from '#runtime/simulator/machine.ts';
+import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
 import { hasUnauthorizedStop } from '#runtime/tab/replica/stop-filter.ts';
 
-const founder = replicaNumbered(0);
-const guest = replicaNumbered(1);
+const founder = replicaIdOfNumber(0);
+const guest = replicaIdOfNumber(1);
 const stop = { op: 'stop', successor: 'epoch 2' } as const;
 
 const proposal = (member: MemberId, command: Command) => {

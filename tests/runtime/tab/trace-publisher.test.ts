@@ -10,7 +10,7 @@ import type { RaftMessage } from '#protocols/raft/messages.ts';
 import { unpackMessages } from '#runtime/host/packing.ts';
 import { traceBatchSchema } from '#runtime/host/trace-wire.ts';
 import type { TracedEffect, TraceEvent } from '#runtime/host/trace.ts';
-import { TracePublisher, routineEventsMax } from '#runtime/tab/replica/trace-publisher.ts';
+import { TracePublisher, routineTraceEventsMax } from '#runtime/tab/replica/trace-publisher.ts';
 
 const self = 'a'.repeat(32) as ReplicaId;
 const other = 'b'.repeat(32) as ReplicaId;
@@ -72,9 +72,9 @@ describe('the trace of a replica', () => {
 
   test('has every step if there are few', () => {
     const { made, numbers } = publisher();
-    for (const number of range(1, routineEventsMax)) made.add(applying(number, 1));
+    for (const number of range(1, routineTraceEventsMax)) made.add(applying(number, 1));
     expect(made.dueAfterMs).toBe(0);
-    expect(numbers()).toEqual(range(1, routineEventsMax));
+    expect(numbers()).toEqual(range(1, routineTraceEventsMax));
     expect(made.dueAfterMs).toBe(1_000);
     made.add(applying(99, 1));
     expect(made.dueAfterMs).toBeLessThan(250);
@@ -90,13 +90,13 @@ describe('the trace of a replica', () => {
   test('has only the newest routine steps if there are many', () => {
     const { made, numbers } = publisher();
     for (const number of range(1, 500)) made.add(step(number));
-    expect(numbers()).toEqual(range(501 - routineEventsMax, 500));
+    expect(numbers()).toEqual(range(501 - routineTraceEventsMax, 500));
   });
 
   test('gives screens time to read a large batch, but never delays notes', () => {
     const { made, numbers } = publisher();
-    for (const number of range(1, routineEventsMax)) made.add(applying(number, 600));
-    expect(numbers()).toHaveLength(routineEventsMax);
+    for (const number of range(1, routineTraceEventsMax)) made.add(applying(number, 600));
+    expect(numbers()).toHaveLength(routineTraceEventsMax);
     made.add(step(100));
     expect(made.dueAfterMs).toBeGreaterThan(250);
     made.add(noted(101));
@@ -120,14 +120,14 @@ describe('the trace of a replica', () => {
     const shown = numbers();
     expect(shown).toEqual([...shown].sort((a, b) => a - b));
     expect(shown).toEqual(expect.arrayContaining([100, 200, 300]));
-    expect(shown).toHaveLength(routineEventsMax + 3);
+    expect(shown).toHaveLength(routineTraceEventsMax + 3);
   });
 
   test('shows a sample of what its protocol notes with every decision', () => {
     const isRoutine = ({ note }: RaftNote): boolean => note === 'electionStarted';
     const { made, numbers } = publisher({ ...raft, events: { ...raft.events, isRoutine } });
     for (const number of range(1, 500)) made.add(noted(number));
-    expect(numbers()).toEqual(range(501 - routineEventsMax, 500));
+    expect(numbers()).toEqual(range(501 - routineTraceEventsMax, 500));
   });
 
   test('[G6] shows malformed messages, but does not count them', () => {
@@ -152,7 +152,7 @@ describe('the trace of a replica', () => {
 
   test('fits one frame however large its steps are, the newest first', () => {
     const { made, numbers } = publisher();
-    for (const number of range(1, routineEventsMax)) made.add(applying(number, 4_000));
+    for (const number of range(1, routineTraceEventsMax)) made.add(applying(number, 4_000));
     expect(numbers()).toEqual([14, 15, 16]);
   });
 

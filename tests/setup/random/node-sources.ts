@@ -2,13 +2,13 @@
 import crypto from 'node:crypto';
 import { syncBuiltinESMExports } from 'node:module';
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
-import { fillRandom, generatorOf } from './sources.ts';
+import { fillRandom, randomGeneratorOf } from './sources.ts';
 
 const randomBytes = (size: number): Buffer => fillRandom('randomBytes', Buffer.alloc(size));
 
 function randomInt(first: number, second?: number): number {
   const [min, end] = second === undefined ? [0, first] : [first, second];
-  return uniformInt(generatorOf('randomInt'), min, end - 1);
+  return uniformInt(randomGeneratorOf('randomInt'), min, end - 1);
 }
 
 Object.assign(crypto, { randomBytes, randomInt });

@@ -12,7 +12,7 @@ let current = '';
 const generators = new Map<string, Generator>();
 
 /** Each source has a generator of its own. So a timer that draws a pause does not change the next key. */
-export function generatorOf(source: string): Generator {
+export function randomGeneratorOf(source: string): Generator {
   const known = generators.get(source);
   if (known) return known;
   const digest = sha256(utf8ToBytes(`${current} ${source}`));
@@ -22,7 +22,7 @@ export function generatorOf(source: string): Generator {
 }
 
 export function fillRandom<View extends ArrayBufferView>(source: string, view: View): View {
-  const generator = generatorOf(source);
+  const generator = randomGeneratorOf(source);
   const bytes = new Uint8Array(view.buffer, view.byteOffset, view.byteLength);
   for (let i = 0; i < bytes.length; i += 1) bytes[i] = uniformInt(generator, 0, 255);
   return view;
@@ -35,7 +35,7 @@ export function reseed(seed: number, testName: string): void {
   fc.configureGlobal({ seed });
 }
 
-Math.random = () => uniformFloat64(generatorOf('Math.random'));
+Math.random = () => uniformFloat64(randomGeneratorOf('Math.random'));
 Object.assign(globalThis.crypto, {
   getRandomValues: (view: ArrayBufferView) => fillRandom('getRandomValues', view),
 });

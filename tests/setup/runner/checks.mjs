@@ -4,11 +4,11 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { buildFolder, isBuilt, viteBuildArguments } from '#cli/setup/build.mjs';
+import { buildFolder, isBuildCurrent, viteBuildArguments } from '#cli/setup/build.mjs';
 import { compressFolder } from '#cli/setup/compress.mjs';
 import { projectRoot } from '#cli/setup/files.mjs';
 import { packageProgram } from '../programs.mjs';
-import { repeatCommand, stagesAt } from './options.mjs';
+import { rerunCommandFor, testStagesIn } from './options.mjs';
 import { playwrightResult, vitestResult } from './results.mjs';
 
 /** @typedef {import('./options.mjs').Options} Options */
@@ -69,7 +69,7 @@ export async function runLint(options) {
   const result = { passed: 0, failures: [] };
   for (const [name, args] of Object.entries(options.isFull ? { ...quick, ...slow } : quick)) {
     if (await run(args, 'after a failure')) result.passed += 1;
-    else result.failures.push({ name, command: repeatCommand(options, ['--only', 'lint']) });
+    else result.failures.push({ name, command: rerunCommandFor(options, ['--only', 'lint']) });
   }
   return result;
 }
@@ -96,7 +96,7 @@ const notBuilt = { name: 'the build of the page', command: 'npm run build' };
 
 /** Builds the page, unless it was built from these sources. */
 export async function buildPage() {
-  if (isBuilt()) return asOneTest(true, notBuilt);
+  if (isBuildCurrent()) return asOneTest(true, notBuilt);
   const succeeded = await run(viteBuildArguments, 'after a failure');
   if (succeeded) await compressFolder(buildFolder, 'quick');
   return asOneTest(succeeded, notBuilt);
@@ -112,7 +112,7 @@ export async function buildPage() {
  * @returns {Promise<Result>}
  */
 async function runStage(stage, options, runTests, resultOf) {
-  const paths = options.paths.filter((path) => stagesAt(path).includes(stage));
+  const paths = options.paths.filter((path) => testStagesIn(path).includes(stage));
   const folder = mkdtempSync(join(tmpdir(), 'synod-test-'));
   const file = join(folder, 'report.json');
   const succeeded = await runTests(file, paths);
@@ -121,7 +121,7 @@ async function runStage(stage, options, runTests, resultOf) {
   if (result.failures.length > 0 || (succeeded && result.passed > 0)) return result;
   const ranNothing = options.isFull ? 'no test ran' : 'no test ran; --full has more';
   const name = `${stage}: ${result.passed > 0 ? 'an error outside of all tests' : ranNothing}`;
-  const command = repeatCommand(options, ['--only', stage, ...paths]);
+  const command = rerunCommandFor(options, ['--only', stage, ...paths]);
   return { ...result, failures: [{ name, command }] };
 }
 
@@ -166,7 +166,8 @@ function freePort() {
  * @param {Options} options
  */
 export async function runPlaywright(options) {
-  if (!isBuilt()) return asOneTest(false, { ...notBuilt, name: 'e2e: the page is not built' });
+  if (!isBuildCurrent())
+    return asOneTest(false, { ...notBuilt, name: 'e2e: the page is not built' });
   process.env['SYNOD_E2E_PORT'] = String(await freePort());
   process.env['SYNOD_E2E_DEV_PORT'] = String(await freePort());
   const args = [

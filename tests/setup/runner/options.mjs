@@ -1,7 +1,7 @@
 /** The options of `npm test`, and the command that repeats one test of a run. */
 import { randomInt } from 'node:crypto';
 import { parseArgs } from 'node:util';
-import { filesAt } from '#cli/setup/files.mjs';
+import { listFilesUnder } from '#cli/setup/files.mjs';
 import { defaultSeed } from '../random/default-seed.mjs';
 
 const stages = /** @type {const} */ (['lint', 'types', 'unit', 'browser', 'e2e']);
@@ -41,8 +41,8 @@ tests/README.md says what each suite has.`;
  * @param {string} path
  * @returns {Stage[]}
  */
-export const stagesAt = (path) =>
-  filesAt(path).flatMap((file) => {
+export const testStagesIn = (path) =>
+  listFilesUnder(path).flatMap((file) => {
     if (file.endsWith('.spec.ts')) return 'e2e';
     if (file.endsWith('.browser.test.ts')) return 'browser';
     return file.endsWith('.test.ts') ? 'unit' : [];
@@ -58,7 +58,7 @@ function stageNamed(name) {
 /** @param {string} typed */
 function pathFrom(typed) {
   const path = typed.replaceAll('\\', '/').replace(/^\.\//, '');
-  if (stagesAt(path).length === 0) throw new Error(`There are no tests at "${typed}".`);
+  if (testStagesIn(path).length === 0) throw new Error(`There are no tests at "${typed}".`);
   return path;
 }
 
@@ -93,7 +93,7 @@ export function parseOptions(args) {
     throw new Error('--name needs a path or --only.');
   }
   const ofSuite = isFull ? stages : quickStages;
-  const ofPaths = stages.filter((stage) => paths.flatMap(stagesAt).includes(stage));
+  const ofPaths = stages.filter((stage) => paths.flatMap(testStagesIn).includes(stage));
   const seedOfSuite = values.all ? randomInt(1e9) : defaultSeed;
   return {
     asksForHelp: values.help,
@@ -111,7 +111,7 @@ export function parseOptions(args) {
  * An option that chooses the test `title`. Shells differ in their quoting, so a dot stands for each special character.
  * @param {string} title
  */
-export function nameOption(title) {
+export function testNameOptionFor(title) {
   const [firstLine = ''] = title.split(/[\r\n\u2028\u2029]/);
   return `--name="${firstLine.replace(/[^\w ,:-]/g, '.')}"`;
 }
@@ -121,7 +121,7 @@ export function nameOption(title) {
  * @param {Pick<Options, 'isFull' | 'seed'>} options
  * @param {readonly string[]} choice
  */
-export function repeatCommand({ isFull, seed }, choice) {
+export function rerunCommandFor({ isFull, seed }, choice) {
   const size = isFull ? ['--full'] : [];
   const seeded = seed === defaultSeed ? [] : ['--seed', seed];
   return ['npm test --', ...size, ...seeded, ...choice].join(' ');

@@ -1,7 +1,7 @@
 /** Reads the reports of Vitest and Playwright, and writes the end of a run. */
 import { relative } from 'node:path';
 import { projectRoot } from '#cli/setup/files.mjs';
-import { nameOption, repeatCommand } from './options.mjs';
+import { testNameOptionFor, rerunCommandFor } from './options.mjs';
 
 /** @typedef {import('./options.mjs').Options} Options */
 /** @typedef {{ name: string, command: string }} Failure the command repeats it, or installs what it lacks */
@@ -27,7 +27,7 @@ export function vitestResult({ testResults = [] }, options) {
     result.passed += tests.filter((test) => test.status === 'passed').length;
     // It could not be loaded, or one of its hooks failed.
     if (status === 'failed' && !tests.some((test) => test.status === 'failed')) {
-      result.failures.push({ name: file, command: repeatCommand(options, [file]) });
+      result.failures.push({ name: file, command: rerunCommandFor(options, [file]) });
       continue;
     }
     for (const test of tests.filter((one) => one.status !== 'passed')) {
@@ -36,7 +36,7 @@ export function vitestResult({ testResults = [] }, options) {
       if (isSkipped && options.name !== undefined) continue;
       result.failures.push({
         name: `${file}: ${test.fullName}${isSkipped ? ' (skipped)' : ''}`,
-        command: repeatCommand(options, [file, nameOption(test.fullName)]),
+        command: rerunCommandFor(options, [file, testNameOptionFor(test.fullName)]),
       });
     }
   }
@@ -64,7 +64,7 @@ export function playwrightResult({ suites = [] }, options) {
     .filter(({ status }) => status !== 'expected')
     .map(({ file, title, projectName, status }) => ({
       name: `${file}: ${title}${status === 'skipped' ? ' (skipped)' : ''}`,
-      command: repeatCommand(options, [file, '--project', projectName, nameOption(title)]),
+      command: rerunCommandFor(options, [file, '--project', projectName, testNameOptionFor(title)]),
     }));
   return { passed: tests.length - failures.length, failures };
 }
@@ -76,7 +76,7 @@ export const formatCounts = ({ passed, failures }) => `${passed} passed, ${failu
  * The last lines of a run: each failure with its command, and the count.
  * @param {readonly Result[]} results
  */
-export function summaryOf(results) {
+export function formatRunSummary(results) {
   const passed = results.reduce((sum, result) => sum + result.passed, 0);
   const failures = results.flatMap((result) => result.failures);
   const lines = failures.flatMap(({ name, command }) => [`Failed: ${name}`, `    ${command}`, '']);

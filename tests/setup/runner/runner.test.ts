@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { projectRoot } from '#cli/setup/files.mjs';
 import { packageProgram } from '../programs.mjs';
-import { isFullSize } from '../size.ts';
-import { nameOption, parseOptions } from './options.mjs';
-import { playwrightResult, summaryOf, vitestResult } from './results.mjs';
+import { isFullSize } from '../suite-size.ts';
+import { testNameOptionFor, parseOptions } from './options.mjs';
+import { playwrightResult, formatRunSummary, vitestResult } from './results.mjs';
 
 describe('the options', () => {
   test('npm test always has the same seed, and test:all draws one', () => {
@@ -31,7 +31,7 @@ describe('the options', () => {
   test.each(['[R17] a “vote” (n = 3) costs $1 `x` "y" 50%! 🎉', 'a\nb'])(
     'the pattern for %j matches it, and has nothing that a shell would change',
     (title) => {
-      const [, pattern = '$^'] = /^--name="([\w ,:.-]+)"$/.exec(nameOption(title)) ?? [];
+      const [, pattern = '$^'] = /^--name="([\w ,:.-]+)"$/.exec(testNameOptionFor(title)) ?? [];
       expect(title).toMatch(new RegExp(pattern));
     },
   );
@@ -57,7 +57,7 @@ describe('the end of a run', () => {
   test('names each failed or skipped test and its command, and then the count', () => {
     const options = parseOptions(['--all', '--seed', '7']);
     const results = [vitestResult({ testResults }, options), playwrightResult({ suites }, options)];
-    expect(summaryOf(results).split('\n').filter(Boolean)).toEqual([
+    expect(formatRunSummary(results).split('\n').filter(Boolean)).toEqual([
       'Failed: tests/a.test.ts: [R1] bad',
       '    npm test -- --full --seed 7 tests/a.test.ts --name=".R1. bad"',
       'Failed: tests/a.test.ts: aside (skipped)',

@@ -11,14 +11,14 @@ import {
   type MessageTable,
   type MessageType,
 } from '#runtime/room/guard/message-table.ts';
-import { encodeRelayed, type RelayedKind } from '#runtime/room/relays/relayed-message.ts';
-import { createSigner, identityOf } from '#runtime/room/seats/identity.ts';
+import { encodeRelayedMessage, type RelayedKind } from '#runtime/room/relays/relayed-message.ts';
+import { createIdentitySigner, identityOf } from '#runtime/room/seats/identity.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import { signingDomainOf } from '#runtime/tab/epoch-keys.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 import { SeededRandom } from '../random.ts';
 import { HostileMessages, type FuzzedMessage } from './messages.ts';
-import { fingerprintOf, onAccepted } from './tab-monitor.ts';
+import { fingerprintOf, onAcceptedMessage } from './tab-monitor.ts';
 
 export type AttackerRole = 'watcher' | 'seat' | 'removed';
 
@@ -56,7 +56,7 @@ export class Attacker {
   readonly #plan: AttackPlan;
   readonly #random: SeededRandom;
   readonly #messages: HostileMessages;
-  readonly #signer: ReturnType<typeof createSigner>;
+  readonly #signer: ReturnType<typeof createIdentitySigner>;
   /** In turn. */
   readonly #table: MessageTable;
   readonly #types: MessageType[];
@@ -79,7 +79,7 @@ export class Attacker {
     this.#table = session.guard.table;
     this.#plan = plan;
     this.#random = new SeededRandom(seed);
-    this.#signer = createSigner(browserThreadPlatform, identity);
+    this.#signer = createIdentitySigner(browserThreadPlatform, identity);
     const domain = signingDomainOf(run.setting);
     this.#messages = new HostileMessages(
       { identity, mark, protocol, domain, table: this.#table },
@@ -96,7 +96,7 @@ export class Attacker {
     fuzzer.remember('roomConfig', { type: 'roomConfig', signed: configStore.newest });
     for (const { id } of members.all()) fuzzer.remember('id', id);
     const received = new Set<string>();
-    onAccepted(session, (from, message) => {
+    onAcceptedMessage(session, (from, message) => {
       const isWanted = !received.has(message.type) || this.#random.chance(sampleShare);
       if (!isWanted || !plan.targets.includes(from)) return;
       received.add(message.type);
@@ -179,7 +179,7 @@ export class Attacker {
   async #relayed(to: MemberId, { kind, bytes }: FrameSection): Promise<FrameSection> {
     const header = { kind: kind as RelayedKind, number: ++this.#relayedNumber, to };
     const context = { room: this.#session.options.code, signer: await this.#signer };
-    const relayed = await encodeRelayed(header, bytes, context);
+    const relayed = await encodeRelayedMessage(header, bytes, context);
     return { kind: kind === 'trace' ? 'relayedTrace' : 'relayed', bytes: relayed };
   }
 

@@ -12,7 +12,7 @@ import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 import { hallContentSchemas } from '#features/workshop/lessons/public-view.ts';
 import {
   HallAttacker,
-  attackerTextMark,
+  attackerTextPrefix,
   hallMessageTypes,
   type HallMessageType,
 } from '../../runtime/hall/attacker.ts';
@@ -21,7 +21,7 @@ import {
   type ScriptedConnection,
 } from '../../runtime/hall/scripted-connection.ts';
 import type { SeededRandom } from '../random.ts';
-import type { StressReport } from '../report.ts';
+import type { StressReport } from '../stress-report.ts';
 import { sleep, pollUntil } from '../tab.ts';
 import type { HostileRoom, MemberTab } from './room.ts';
 
@@ -190,7 +190,7 @@ export class HallAttack {
     if (!isHostReachable || hostName !== this.#hostName) this.#problems.add('it lost its host');
     // A hostile guest may write any value.
     const shown = JSON.stringify([name, view, cluster?.protocol, cluster?.scene]);
-    if (shown.includes(attackerTextMark)) this.#problems.add(`it shows ${shown.slice(0, 200)}`);
+    if (shown.includes(attackerTextPrefix)) this.#problems.add(`it shows ${shown.slice(0, 200)}`);
     for (const { id, outcome } of writes) this.#outcomes.set(id, outcome.type);
     if (performance.now() > writeAt + hallWriteLimits.batchEveryMs)
       guest.write({ key: 'hall', value: `${turn}` });

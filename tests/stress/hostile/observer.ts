@@ -1,7 +1,7 @@
 /** Looks at the honest tabs again and again during an attack, and says at the end what went wrong. */
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
-import { formatPercentiles, type StressReport } from '../report.ts';
+import { formatPercentiles, type StressReport } from '../stress-report.ts';
 import {
   inHostilePage,
   attackerMarkerOf,

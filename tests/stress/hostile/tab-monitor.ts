@@ -2,7 +2,7 @@
 import { ownerOf, type MemberId } from '#protocols/shared/contract/ids.ts';
 import { decodeReplies } from '#runtime/host/wire.ts';
 import { batchText } from '#ui/cluster/model/batch-text.ts';
-import type { OnAdmitted } from '#runtime/room/guard/guard.ts';
+import type { OnMessageAdmitted } from '#runtime/room/guard/guard.ts';
 import type { MessageRule } from '#runtime/room/guard/message-rule.ts';
 import type { ClassifiedSection } from '#runtime/room/guard/sections.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
@@ -12,7 +12,7 @@ import { clusterCommitIndex } from '#ui/cluster/model/confirmed-state.ts';
 import type { RoomScreen } from '#app/room/room-screen.svelte.ts';
 
 /** Calls `taken` with each message that the table lets through to its handler. */
-export function onAccepted(
+export function onAcceptedMessage(
   session: RoomSession,
   taken: (from: MemberId, message: ClassifiedSection) => void,
 ) {
@@ -20,7 +20,7 @@ export function onAccepted(
   const fromLink = guard.fromLink.bind(guard);
   const fromRelay = guard.fromRelay.bind(guard);
   const noting =
-    (from: MemberId, pass: OnAdmitted): OnAdmitted =>
+    (from: MemberId, pass: OnMessageAdmitted): OnMessageAdmitted =>
     (message) => {
       taken(from, message);
       pass(message);
@@ -63,7 +63,7 @@ export class TabMonitor {
     const { session } = screen;
     this.#screen = screen;
     for (const id of attackers) this.#taken.set(id, new Map());
-    onAccepted(session, (from, message) => {
+    onAcceptedMessage(session, (from, message) => {
       const counts = this.#taken.get(from);
       if (!counts) return;
       if (message.type === 'reply') this.#noteClaims(message.body);

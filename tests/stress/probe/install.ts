@@ -1,13 +1,13 @@
 /** Installs the probe in a page before the page's own scripts. `script.ts` bundles it into one file. */
 import { readJournals } from './journal.ts';
-import type { Probe, ProbedPage } from './types.ts';
+import type { PageProbe, ProbedPage } from './types.ts';
 import { watchSession } from './watch-session.ts';
 import { observeWorkerMessages } from './worker-messages.ts';
 import { installWriter } from './writer.ts';
 
 function installProbe(): void {
   const page = globalThis as unknown as ProbedPage;
-  const probe: Probe = {
+  const probe: PageProbe = {
     attach() {
       page.watch.attach();
       page.writer.attach();

@@ -1,12 +1,12 @@
 /** Reads the new records of the replica's journal from the disk at each call, with its own connection. */
 import type { Write } from '#protocols/shared/contract/replica.ts';
 import type { LogEntry } from '#protocols/shared/log/log.ts';
-import type { ProbedPage, AckedEntry, LogRow, Vote } from './types.ts';
+import type { ProbedPage, AckedEntry, ProbedLogEntry, Vote } from './types.ts';
 
 /** Runs in the page. */
 export function readJournals(): void {
   const page = globalThis as unknown as ProbedPage;
-  const log: LogRow[] = [];
+  const log: ProbedLogEntry[] = [];
   const votesOnDisk: Vote[] = [];
   const promises: { checked: number; broken: string[] } = { checked: 0, broken: [] };
   const recordsPerRead = 500;
@@ -23,7 +23,7 @@ export function readJournals(): void {
 
   const indexOf = (key: string): number => Number(key.slice(logPrefix.length));
 
-  function rowOf(entry: LogEntry): LogRow {
+  function rowOf(entry: LogEntry): ProbedLogEntry {
     if (entry.kind !== 'command') {
       return { term: entry.term, client: null, seq: 0, key: '', value: '' };
     }

@@ -6,7 +6,7 @@ import type { App } from '#app/shell/app.svelte.ts';
 import type { ReplicaMachineState } from '#runtime/tab/replica/replica-machine.ts';
 
 /** One log entry on the disk. `client` is `null` for a no-op. */
-export interface LogRow {
+export interface ProbedLogEntry {
   readonly term: number;
   readonly client: string | null;
   readonly seq: number;
@@ -18,7 +18,7 @@ export interface LogRow {
 export type Vote = readonly [term: number, candidate: string];
 
 /** An answered write. */
-export interface Ack {
+export interface AckedWrite {
   readonly key: string;
   readonly value: string;
   readonly index: number;
@@ -28,7 +28,7 @@ export interface Ack {
 export interface TabEvidence {
   readonly replica: string;
   readonly submitted: number;
-  readonly acks: readonly Ack[];
+  readonly acks: readonly AckedWrite[];
   /** Errors of executed but refused writes. */
   readonly refusals: readonly string[];
   /** Applied value at each index, from the traces of all incarnations; `null` for a no-op. */
@@ -46,7 +46,7 @@ export interface TabEvidence {
   /** How often the disk was checked for acknowledged entries, and which were missing. */
   readonly promises: { readonly checked: number; readonly broken: readonly string[] };
   /** Its log on the disk, from index 1. */
-  readonly log: readonly LogRow[];
+  readonly log: readonly ProbedLogEntry[];
   readonly commitIndex: number;
   /** The store as its screen last showed it, and the total number of entries. */
   readonly store: readonly (readonly [key: string, value: string])[];
@@ -89,7 +89,7 @@ export interface WriterOptions {
   readonly keys: number;
 }
 
-export interface Probe {
+export interface PageProbe {
   /** Starts to observe this tab's room. */
   attach(): void;
   status(): TabStatus;
@@ -135,7 +135,7 @@ export interface ProbedPage {
   readonly gathered: SharedProbeState;
   readonly journal: {
     read(): Promise<void>;
-    readonly log: readonly LogRow[];
+    readonly log: readonly ProbedLogEntry[];
     readonly votesOnDisk: readonly Vote[];
     readonly promises: TabEvidence['promises'];
   };
@@ -146,9 +146,9 @@ export interface ProbedPage {
       'applied' | 'positions' | 'commitIndex' | 'store' | 'storeTotal' | 'events'
     >;
     status(): Omit<TabStatus, 'submitted' | 'answered'>;
-    leaderAbove: Probe['leaderAbove'];
-    sightings: Probe['sightings'];
-    heartbeats: Probe['heartbeats'];
+    leaderAbove: PageProbe['leaderAbove'];
+    sightings: PageProbe['sightings'];
+    heartbeats: PageProbe['heartbeats'];
   };
   readonly writer: {
     attach(): void;
@@ -157,8 +157,8 @@ export interface ProbedPage {
     once(): Promise<number>;
     stop(): void;
     readonly submitted: number;
-    readonly acks: readonly Ack[];
+    readonly acks: readonly AckedWrite[];
     readonly refusals: readonly string[];
   };
-  readonly probe: Probe;
+  readonly probe: PageProbe;
 }

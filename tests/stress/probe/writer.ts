@@ -2,12 +2,12 @@
  * Keeps unique writes of this tab's client in flight. It uses the session's clock, which also works on a hidden page.
  */
 import type { SessionEvent } from '#runtime/room/session-events.ts';
-import type { Ack, ProbedPage, WriterOptions } from './types.ts';
+import type { AckedWrite, ProbedPage, WriterOptions } from './types.ts';
 
 /** Runs in the page. */
 export function installWriter(): void {
   const page = globalThis as unknown as ProbedPage;
-  const acks: Ack[] = [];
+  const acks: AckedWrite[] = [];
   const refusals: string[] = [];
   const asked = new Map<number, { readonly key: string; readonly value: string }>();
   /** Writes outside the load, and who waits for their answers. */

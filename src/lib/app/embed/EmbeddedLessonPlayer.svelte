@@ -2,7 +2,7 @@
   import { untrack } from 'svelte';
   import { AloneLessonPlayer } from '#features/workshop/ui/lessons/alone/alone-lesson-player.svelte.ts';
   import LessonSlide from '#features/workshop/ui/lessons/slide/LessonSlide.svelte';
-  import AlonePicture from '#features/workshop/ui/lessons/alone/AlonePicture.svelte';
+  import SimulatedLessonView from '#features/workshop/ui/lessons/alone/SimulatedLessonView.svelte';
   import type { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated-lesson.ts';
   import StepButtons from '#features/workshop/ui/lessons/slide/StepButtons.svelte';
   import { setRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
@@ -24,7 +24,7 @@
 <DocumentTitle title={played.lesson.title} />
 
 {#snippet live()}
-  {#if alone.picture}<AlonePicture {alone} />{/if}
+  {#if alone.picture}<SimulatedLessonView {alone} />{/if}
 {/snippet}
 
 <LessonSlide {view} actions={alone} room={null} live={alone.picture && live}>

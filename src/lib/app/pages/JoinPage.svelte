@@ -8,7 +8,7 @@
   import {
     parseFacilitatorName,
     isRemoteInvitation,
-    roomName,
+    roomDisplayName,
   } from '#ui/base/addresses/invitation-params.ts';
   import { addVerbatimName } from '#ui/base/translation/verbatim.ts';
   import Text from '#ui/base/translation/Text.svelte';
@@ -49,7 +49,7 @@
 {#if app && EnterRoom}<EnterRoom />{/if}
 {#if asksEarly || place?.at === 'name'}
   <JoinScreen
-    room={roomName(page.params.code ?? '', facilitator)}
+    room={roomDisplayName(page.params.code ?? '', facilitator)}
     {problem}
     busy={submittedName !== '' || (app?.busy ?? false)}
     onJoin={(name) => (submittedName = name)}

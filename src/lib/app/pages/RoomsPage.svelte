@@ -2,7 +2,7 @@
   import { onMount } from 'svelte';
   import { goto } from '$app/navigation';
   import { page } from '$app/state';
-  import type { RoomsActions } from '#ui/screens/entry/actions.ts';
+  import type { RoomsScreenActions } from '#ui/screens/entry/entry-actions.ts';
   import RoomsScreen from '#ui/screens/entry/RoomsScreen.svelte';
   import { openOtherTabs } from '#ui/screens/entry/three-tabs.ts';
   import NoticePage from '#ui/base/site/NoticePage.svelte';
@@ -36,7 +36,7 @@
     });
   }
 
-  const actions: RoomsActions = {
+  const actions: RoomsScreenActions = {
     start: (name) => whenReady((app) => start(app, name)),
     follow: (typed) => goToRoom(appContext, typed),
     openThreeTabs: () => void goto(openOtherTabs(app?.rendezvous.query ?? '')),

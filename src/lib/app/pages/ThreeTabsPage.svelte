@@ -11,10 +11,10 @@
   import ThreeTabs from '#ui/screens/entry/ThreeTabs.svelte';
   import {
     hostTabName,
-    tabAddress,
-    TabGroup,
-    tabNames,
-    type TabName,
+    threeTabsAddress,
+    ThreeTabsChannel,
+    threeTabsNames,
+    type ThreeTabsName,
   } from '#ui/screens/entry/three-tabs.ts';
   import { firstEpochSeats } from '#ui/panels/epoch/epoch-choice.ts';
   import type { RoomScreen } from '#app/room/room-screen.svelte.ts';
@@ -23,11 +23,11 @@
   import { getAppContext } from '#app/shell/app-context.ts';
 
   /** One of the tabs of *Open three tabs*. It enters the room without a question. */
-  const { group, own }: { readonly group: string; readonly own: TabName } = $props();
+  const { group, own }: { readonly group: string; readonly own: ThreeTabsName } = $props();
   const appContext = getAppContext();
   const app = $derived(appContext.app);
   const place = parsePeerServerParams(location.hash);
-  let others = $state.raw<readonly TabName[]>([]);
+  let others = $state.raw<readonly ThreeTabsName[]>([]);
 
   /** How often the host checks whether the others have linked, in ms. A hidden screen has no view to watch. */
   const pollMs = 200;
@@ -36,11 +36,11 @@
     const { session, facilitatorActions } = screen;
     const hasLeft = !app.screens.all.includes(screen);
     if (hasLeft || session.run) return;
-    if (firstEpochSeats(session).length >= tabNames.length) void facilitatorActions.start();
+    if (firstEpochSeats(session).length >= threeTabsNames.length) void facilitatorActions.start();
     else setTimeout(() => startWhenLinked(app, screen), pollMs);
   }
 
-  async function host(tabs: TabGroup): Promise<void> {
+  async function host(tabs: ThreeTabsChannel): Promise<void> {
     const app = await appContext.ready;
     if (place) app.rendezvous.actions.choose(place);
     await app.startRoom(hostTabName, (screen, address) => {
@@ -58,10 +58,10 @@
 
   onMount(() => {
     let isHosting = false;
-    const tabs: TabGroup = new TabGroup(group, own, {
+    const tabs: ThreeTabsChannel = new ThreeTabsChannel(group, own, {
       onPresent(present) {
         others = present;
-        if (own !== hostTabName || present.length < tabNames.length || isHosting) return;
+        if (own !== hostTabName || present.length < threeTabsNames.length || isHosting) return;
         isHosting = true;
         void host(tabs);
       },
@@ -87,7 +87,7 @@
   <ThreeTabs
     {own}
     present={[own, ...others]}
-    addressOf={(name) => tabAddress(group, name, peerServerQuery(place))}
+    addressOf={(name) => threeTabsAddress(group, name, peerServerQuery(place))}
     problem={app?.problem ?? ''}
   />
 {/if}

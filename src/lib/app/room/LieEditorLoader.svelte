@@ -1,7 +1,7 @@
 <script lang="ts">
   import { isBuiltIn } from '#protocols/registry.ts';
   import Sheet from '#ui/base/kit/Sheet.svelte';
-  import type { RoomActions, RoomView } from '#ui/screens/room/view.ts';
+  import type { RoomActions, RoomView } from '#ui/screens/room/room-view.ts';
 
   /** Loads the editor for a lie of this tab's replica. */
   interface Props {

@@ -1,7 +1,7 @@
 <script lang="ts">
   import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { nameTag } from '#ui/cluster/model/foreign/tags.ts';
+  import { memberNameTag } from '#ui/cluster/model/foreign/text-tags.ts';
   import type { TabScreens } from './tab-screens.svelte.ts';
 
   /** Chooses among the members that this tab holds, if there is a choice. */
@@ -17,7 +17,7 @@
     <SegmentedControl
       label="Whose screen"
       options={screens.all.map(
-        ({ session }) => screens.current?.filterText(nameTag(session.id)) ?? '',
+        ({ session }) => screens.current?.filterText(memberNameTag(session.id)) ?? '',
       )}
       chosen={screens.chosen}
       onChoose={(index) => screens.choose(index)}

@@ -2,16 +2,16 @@
   import { onMount, untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { defaultProtocol } from '#protocols/registry.ts';
-  import type { RoomActions, RoomView } from '#ui/screens/room/view.ts';
-  import type { LobbyActions } from '#ui/screens/lobby/view.ts';
+  import type { RoomActions, RoomView } from '#ui/screens/room/room-view.ts';
+  import type { LobbyActions } from '#ui/screens/lobby/lobby-view.ts';
   import type { RoomMoveActions } from '#ui/cluster/status/facilitation.ts';
-  import { setTextFilter } from '#ui/cluster/model/foreign/filter-context.ts';
+  import { setTextFilter } from '#ui/cluster/model/foreign/text-filter-context.ts';
   import { setPeopleDirectory } from '#ui/cluster/model/people-context.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import { keyAction } from '#ui/base/kit/shortcuts.ts';
   import { media } from '#ui/base/kit/styles/media.ts';
   import BlankWall from '#ui/panels/people/BlankWall.svelte';
-  import { setPeopleSheetOpener } from '#ui/panels/people/context.ts';
+  import { setPeopleSheetOpener } from '#ui/panels/people/people-sheet-context.ts';
   import PeopleSheet from '#ui/panels/people/PeopleSheet.svelte';
   import PairingSheet from '#ui/panels/people/PairingSheet.svelte';
   import GuestLobby from '#ui/screens/lobby/GuestLobby.svelte';
@@ -24,7 +24,7 @@
   import { setRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import LessonPicker from '#features/workshop/ui/lessons/picker/LessonPicker.svelte';
   import ResultsButton from '#features/workshop/ui/lessons/room/ResultsButton.svelte';
-  import Clicker from '#features/workshop/ui/remote/Clicker.svelte';
+  import ClickerKeys from '#features/workshop/ui/remote/ClickerKeys.svelte';
   import RemoteButton from '#features/workshop/ui/remote/RemoteButton.svelte';
   import RemoteScreen from '#features/workshop/ui/remote/RemoteScreen.svelte';
   import RoomSlide from './RoomSlide.svelte';
@@ -37,12 +37,12 @@
   import { getApp } from '#app/shell/app-context.ts';
   import ActivityScreen from '#ui/screens/room/ActivityScreen.svelte';
   import ActivityStartButtons from '#ui/screens/room/ActivityStartButtons.svelte';
-  import FilePanelsLoader from './FilePanelsLoader.svelte';
+  import StudentFilePanelsLoader from './StudentFilePanelsLoader.svelte';
   import LieEditorLoader from './LieEditorLoader.svelte';
   import ScreenNav from './ScreenNav.svelte';
   import type { MemberScreen } from './select-screen.ts';
-  import { saveRun, saveTranscript } from '#ui/screens/saved-run/export.ts';
-  import { stepByHand } from '#ui/panels/controls/by-hand/room-steps.ts';
+  import { saveRun, saveTranscript } from '#ui/screens/saved-run/save-files.ts';
+  import { takeManualStep } from '#ui/panels/controls/by-hand/room-steps.ts';
   import { createStepFinder } from '#ui/cluster/diagram/recorded-steps.ts';
   import type { RoomScreen } from './room-screen.svelte.ts';
 
@@ -125,7 +125,7 @@
     ...screen.facilitatorActions,
     ...move,
     perform: (action) => screen.session.controls.perform(action),
-    stepByHand: (step) => stepByHand(screen.session, step),
+    stepByHand: (step) => takeManualStep(screen.session, step),
     startLinearizabilityCheck: (local) => screen.startLinearizabilityCheck(local),
     saveTranscript: () => void saveTranscript(screen.session),
     findStep: createStepFinder(screen.session),
@@ -161,7 +161,7 @@
 {/snippet}
 
 {#snippet files()}
-  {#if view?.header.protocol === 'own'}<FilePanelsLoader {screen} {view} />{/if}
+  {#if view?.header.protocol === 'own'}<StudentFilePanelsLoader {screen} {view} />{/if}
 {/snippet}
 
 {#if view && selected}
@@ -257,7 +257,7 @@
     </Lobby>
   {/if}
   {#if isFacilitator}
-    <Clicker
+    <ClickerKeys
       {controls}
       isOn={shownGame !== null || lessons.isOn || controls.status?.nextRefusal === null}
       isWall={selected.isProjected || (shownGame !== null && large.current)}

@@ -1,13 +1,13 @@
 <script lang="ts">
   import type { RoomScreen } from './room-screen.svelte.ts';
   import type { SlideScreen } from './select-screen.ts';
-  import type { RoomView, RoomActions } from '#ui/screens/room/view.ts';
+  import type { RoomView, RoomActions } from '#ui/screens/room/room-view.ts';
   import { keyAction } from '#ui/base/kit/shortcuts.ts';
   import PresenterButtons from '#features/workshop/ui/lessons/room/PresenterButtons.svelte';
   import LessonPicker from '#features/workshop/ui/lessons/picker/LessonPicker.svelte';
   import ResultsButton from '#features/workshop/ui/lessons/room/ResultsButton.svelte';
   import LessonSlide from '#features/workshop/ui/lessons/slide/LessonSlide.svelte';
-  import LivePicture from '#features/workshop/ui/lessons/slide/LivePicture.svelte';
+  import LiveClusterView from '#features/workshop/ui/lessons/slide/LiveClusterView.svelte';
   import WorkshopSummary from '#features/workshop/ui/lessons/room/WorkshopSummary.svelte';
   import FreezeButton from '#ui/panels/facilitator/FreezeButton.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
@@ -98,7 +98,7 @@
       introducedTerms={lesson ? (lesson.introducedTerms ?? []) : null}
       isFacilitator={header.facilitator}
     />
-  {:else}<LivePicture {header} {picture} look={lesson?.look} />{/if}
+  {:else}<LiveClusterView {header} {picture} look={lesson?.look} />{/if}
 {/snippet}
 
 {#snippet scenario(route: string)}

@@ -1,13 +1,13 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { BackTarget } from './select-screen.ts';
+  import type { BackButtonTarget } from './select-screen.ts';
   import type { TabScreens } from './tab-screens.svelte.ts';
   import MemberSwitcher from './MemberSwitcher.svelte';
 
   /** Above the controls: buttons that lead back to a lesson, an activity or the wall, and to this tab's bots. */
   interface Props {
-    readonly back: BackTarget | null;
+    readonly back: BackButtonTarget | null;
     /** What happens in the lesson now. */
     readonly caption?: string | undefined;
     /** `null` if this page offers no choice. */

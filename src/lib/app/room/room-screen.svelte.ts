@@ -37,27 +37,27 @@ import { leaderActionsInRoom } from '#ui/panels/controls/leader-actions.ts';
 import { liveSeatViewsOf } from '#ui/screens/room/seat-views.ts';
 import { startDisabledReason } from '#ui/panels/epoch/epoch-choice.ts';
 import { tabHealthOf } from '#ui/cluster/measure/tab-health.ts';
-import { hallStatusOf } from '#ui/cluster/status/hall.ts';
+import { hallStatusOf } from '#ui/cluster/status/hall-status.ts';
 import { roomHeaderOf, nextEpochOf } from '#ui/cluster/status/room-header.ts';
 import { lobbyMembersOf } from '#ui/cluster/model/members.ts';
-import { partitionHoldsText } from '#ui/panels/controls/fault-forecast.ts';
+import { partitionCannotEndText } from '#ui/panels/controls/fault-forecast.ts';
 import type { PeopleDirectory } from '#ui/cluster/model/people-context.ts';
 import { withFacilitatorName, hallInvitationUrl } from '#ui/base/addresses/invitation-params.ts';
 import { RedrawScheduler } from '#ui/base/kit/redraw-scheduler.ts';
 import { SeatTrackers } from '#ui/cluster/model/seat-tracker.ts';
-import { splitViewOf } from '#ui/screens/lobby/split-view.ts';
+import { roomSplitViewOf } from '#ui/screens/lobby/room-split-view.ts';
 import { storeViewOf } from '#ui/cluster/model/store-view.ts';
 import { PictureHistory } from '#ui/screens/room/picture-history.ts';
 import { TimeTravel } from '#ui/cluster/time/time-travel.svelte.ts';
 import { EventLogger } from '#ui/cluster/model/events/event-logger.ts';
-import type { RoomView } from '#ui/screens/room/view.ts';
-import type { SignalingView } from '#ui/cluster/status/signaling.ts';
-import { nameTag } from '#ui/cluster/model/foreign/tags.ts';
-import { createTextFilter, type ForeignTextFilter } from '#ui/cluster/model/foreign/filter.ts';
+import type { RoomView } from '#ui/screens/room/room-view.ts';
+import type { SignalingView } from '#ui/cluster/status/signaling-view.ts';
+import { memberNameTag } from '#ui/cluster/model/foreign/text-tags.ts';
+import { createTextFilter, type ForeignTextFilter } from '#ui/cluster/model/foreign/text-filter.ts';
 import type { HistoryVerdict } from '#protocols/shared/checking/linearizability/index.ts';
 import { commandSchema } from '#protocols/shared/contract/client.ts';
-import { ForeignTextTagger } from '#ui/cluster/model/foreign/tagger.ts';
-import { missingFingerprints } from '#ui/cluster/model/foreign/hideable-texts.ts';
+import { ForeignTextTagger } from '#ui/cluster/model/foreign/text-tagger.ts';
+import { missingHiddenFingerprints } from '#ui/cluster/model/foreign/hideable-texts.ts';
 import { isolated } from '#protocols/shared/contract/words.ts';
 import type { MemberPlatform } from '#runtime/platform/platform.ts';
 
@@ -75,7 +75,7 @@ export class RoomScreen {
   isWallChosen = $state(false);
   /** Every member by name, with or without a seat. */
   readonly peopleDirectory: PeopleDirectory = {
-    nameOf: (id) => this.filterText(nameTag(id)),
+    nameOf: (id) => this.filterText(memberNameTag(id)),
     isSelf: (id) => id === this.session.id,
   };
   readonly #filter: () => ForeignTextFilter;
@@ -123,7 +123,7 @@ export class RoomScreen {
     this.facilitatorActions = facilitatorActionsOf(handle, (problem) => this.setProblem(problem));
     this.#eventLogger = new EventLogger(
       this.#eventLog,
-      nameTag,
+      memberNameTag,
       (id) => this.session.run?.claimSource(id) ?? trustedClaimSource,
     );
     this.#stop.push(
@@ -207,7 +207,7 @@ export class RoomScreen {
     void this.#measurements.startLinearizabilityCheck(this.session.linearizability, {
       local,
       onProgress,
-      name: nameTag,
+      name: memberNameTag,
       tagged,
     });
   }
@@ -221,7 +221,7 @@ export class RoomScreen {
   }
 
   #onLinkSet({ peer, cut }: LinkFault): void {
-    if (!cut && this.session.mesh.faultOf(peer).cut) this.#problem = partitionHoldsText;
+    if (!cut && this.session.mesh.faultOf(peer).cut) this.#problem = partitionCannotEndText;
     this.#redraw.now();
   }
 
@@ -287,7 +287,7 @@ export class RoomScreen {
   /** The store of a new epoch has no parts, so a tab that comes later would show the hidden ones. */
   #keepPartsHidden(): void {
     if (!this.session.isFacilitator) return;
-    const missing = missingFingerprints(this.session.moderation);
+    const missing = missingHiddenFingerprints(this.session.moderation);
     if (missing.length > 0) void this.facilitatorActions.hide(missing, true);
   }
 
@@ -295,7 +295,7 @@ export class RoomScreen {
     const { setting, genesis } = run;
     const isOurs = (id: MemberId): boolean =>
       [this.session, ...this.#handle.bots.sessions].some((session) => session.id === id);
-    const requestStatus = new LeaderRequestStatus(isOurs, nameTag);
+    const requestStatus = new LeaderRequestStatus(isOurs, memberNameTag);
     this.#liveCluster = new LiveCluster(run, {
       self: this.session.id,
       eventLogger: this.#eventLogger,
@@ -394,7 +394,7 @@ export class RoomScreen {
       vitals: tabHealthOf(session, seatTrackers, this.#storage),
       startDisabledBecause: startDisabledReason(session, hall),
       door: doorViewOf(this.#handle),
-      split: splitViewOf(session, this.#signaling),
+      split: roomSplitViewOf(session, this.#signaling),
       ...botSeatsOf(session, seats, mayOrder ? bots : null),
     };
     this.#history.keep(view, now, seatTrackers.sent);

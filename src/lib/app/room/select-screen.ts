@@ -1,7 +1,7 @@
 /** Decides which screen a tab shows. Components only draw the result, and simulated rooms read it. */
 import type { HallHandle } from '#runtime/room/entry/hall-entry.ts';
 import type { HallView } from '#features/workshop/lessons/public-view.ts';
-import type { TabLocation } from '#app/shell/tab-location.ts';
+import type { TabNavigationState } from '#app/shell/tab-navigation-state.ts';
 
 /** An activity that is open in the room. */
 export interface OpenActivity {
@@ -46,7 +46,7 @@ export interface MemberScreenState {
   readonly activities: readonly OpenActivity[];
 }
 
-export interface DisplayState {
+export interface TabDisplayState {
   /** The tab was opened by a link to watch. */
   readonly isWatching: boolean;
   /** The window is larger than a phone's. */
@@ -71,7 +71,7 @@ type MemberContent =
   | { readonly type: 'lobby'; readonly offersWall: boolean };
 
 /** Where the button above the controls leads. */
-export type BackTarget =
+export type BackButtonTarget =
   | { readonly type: 'lesson' | 'wall' }
   | { readonly type: 'activity'; readonly noun: string };
 
@@ -80,7 +80,7 @@ export type MemberScreen = MemberContent & {
   readonly isWall: boolean;
   /** The room may see it: a wall, or a facilitator's own lesson at the projector. */
   readonly isProjected: boolean;
-  readonly back: BackTarget | null;
+  readonly back: BackButtonTarget | null;
 };
 
 export type SlideScreen = Extract<MemberScreen, { readonly type: 'slide' }>;
@@ -96,9 +96,9 @@ export type TabScreen =
 
 /** @param member `null` unless the tab has the view of a member */
 export function selectScreen(
-  place: TabLocation,
+  place: TabNavigationState,
   member: MemberScreenState | null,
-  display: DisplayState,
+  display: TabDisplayState,
 ): TabScreen {
   switch (place.at) {
     case 'room':
@@ -116,13 +116,13 @@ export function selectScreen(
 }
 
 /** A member's state, and what follows from it for a projector. */
-interface Viewer extends MemberScreenState, DisplayState {
+interface Viewer extends MemberScreenState, TabDisplayState {
   /** The device only shows the room, and no person plays on it. */
   readonly isDisplayOnly: boolean;
   readonly isWall: boolean;
 }
 
-function memberScreenOf(member: MemberScreenState, display: DisplayState): MemberScreen {
+function memberScreenOf(member: MemberScreenState, display: TabDisplayState): MemberScreen {
   const { isFacilitator, isSeatless, isRemote, isWallChosen, lessons } = member;
   const isDisplayOnly =
     isSeatless && !isRemote && (display.isWatching || isFacilitator || lessons !== null);
@@ -183,7 +183,7 @@ function lobbyOf(viewer: Viewer): MemberContent {
   return isFacilitator ? { type: 'lobby', offersWall } : { type: 'guestLobby' };
 }
 
-function backOf(viewer: Viewer, { type }: MemberContent): BackTarget | null {
+function backOf(viewer: Viewer, { type }: MemberContent): BackButtonTarget | null {
   const page = activityOf(viewer, 'groups');
   const toPage = page ? ({ type: 'activity', noun: page.noun } as const) : null;
   if (type !== 'room') return viewer.wantsControls && !viewer.isRunning ? toPage : null;

@@ -1,11 +1,11 @@
 /** The screens of all members in this tab: its owner and its bots. */
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { RoomScreen } from './room-screen.svelte.ts';
-import type { SignalingView } from '#ui/cluster/status/signaling.ts';
-import type { TabLocation } from '#app/shell/tab-location.ts';
+import type { SignalingView } from '#ui/cluster/status/signaling-view.ts';
+import type { TabNavigationState } from '#app/shell/tab-navigation-state.ts';
 import {
   selectScreen,
-  type DisplayState,
+  type TabDisplayState,
   type MemberScreenState,
   type OpenActivity,
   type TabScreen,
@@ -26,7 +26,7 @@ export class TabScreens {
   }
 
   /** What the tab shows at `place`. */
-  select(place: TabLocation, display: DisplayState): TabScreen {
+  select(place: TabNavigationState, display: TabDisplayState): TabScreen {
     return selectScreen(
       place,
       this.current && screenStateOf(this.current, this.wantsControls),

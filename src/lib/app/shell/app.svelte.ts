@@ -39,13 +39,13 @@ import {
   noticeForRefusal,
   noticeForSeatFailure,
   storageProblemText,
-  type TabLocation,
-  type PageProblem,
-} from './tab-location.ts';
+  type TabNavigationState,
+  type ProblemNoticeKind,
+} from './tab-navigation-state.ts';
 import type { RoomScreen } from '#app/room/room-screen.svelte.ts';
 import { TabLifecycle } from './tab-lifecycle.svelte.ts';
 import { TabScreens } from '#app/room/tab-screens.svelte.ts';
-import { signalingView, applicantNumberOf } from '#ui/cluster/status/signaling.ts';
+import { signalingView, applicantNumberOf } from '#ui/cluster/status/signaling-view.ts';
 import type { SeatOfferView } from '#ui/base/kit/text/notices.ts';
 import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
 import type { MemberPlatform, PagePlatform } from '#runtime/platform/platform.ts';
@@ -63,7 +63,7 @@ type MemberCode = typeof import('#app/room/member-modules.ts') & {
 
 export class App<Code extends MemberCode = typeof import('#app/room/member-bundle.ts')> {
   readonly platform: PagePlatform;
-  place = $state.raw<TabLocation>({ at: 'home' });
+  place = $state.raw<TabNavigationState>({ at: 'home' });
   readonly screens = new TabScreens();
   /** `null` until {@link loadMembers} has loaded it. */
   memberCode = $state.raw<Code | null>(null);
@@ -487,7 +487,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
     await this.arrive(currentRoom, this.rendezvous.place);
   }
 
-  #showNotice(notice: PageProblem, detail = ''): void {
+  #showNotice(notice: ProblemNoticeKind, detail = ''): void {
     this.busy = false;
     this.place = { at: 'notice', notice, detail };
   }

@@ -52,7 +52,7 @@ function reachedFrom(roots: readonly string[], next: (id: string) => string[]): 
   return reached;
 }
 
-export function chunksPlugin(): Plugin {
+export function chunkSplittingPlugin(): Plugin {
   const modulesOf = new Map<string, Set<string>>();
   let embedded = new Set<string>();
   // A module goes to the first group that wants it.

@@ -11,7 +11,7 @@ import { type BankingMessage, type BanksConfig, type BanksStatusBoard } from './
 import { BankPhone, type BankPhoneDevice } from './device/phone.ts';
 import type { TimerHandle } from '#runtime/tab/clock.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
-import { runProgram } from '#runtime/room/run-program.ts';
+import { runClientProgram } from '#runtime/room/run-client-program.ts';
 import type { ActivityChannel } from '#runtime/room/router.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import type { SessionEvent } from '#runtime/room/session-events.ts';
@@ -137,7 +137,7 @@ export class RoomBanksDriver {
       rules: bankRules,
       now: () => session.options.clock.now(),
       random: session.options.platform.random,
-      run: (program, owner) => runProgram(session, program, owner),
+      run: (program, owner) => runClientProgram(session, program, owner),
     };
   }
 

@@ -7,7 +7,7 @@ import { lockRules } from './program/rules.ts';
 import { timeToLiveOf } from './program/lock-encoding.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { PrintClient } from './device/print-client.ts';
-import { printerTickMs, watchedKeyPrefixes, type PrintingDevice } from './device/device.ts';
+import { printerTickMs, lockWatchKeyPrefixes, type PrintingDevice } from './device/device.ts';
 import type {
   PrinterStatusBoard,
   PrinterConfig,
@@ -24,7 +24,7 @@ import { activityConfigOf } from '#runtime/room/activity.ts';
 import type { ActivityChannel } from '#runtime/room/router.ts';
 import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
 import { continuesEpoch } from '#runtime/room/epoch/genesis.ts';
-import { runProgram } from '#runtime/room/run-program.ts';
+import { runClientProgram } from '#runtime/room/run-client-program.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import type { SessionEvent } from '#runtime/room/session-events.ts';
 
@@ -143,7 +143,7 @@ export class RoomPrinterDriver {
         run,
       };
     }
-    run.watch(watchedKeyPrefixes);
+    run.watch(lockWatchKeyPrefixes);
   }
 
   #send(request: PrintRequest): void {
@@ -197,7 +197,7 @@ export class RoomPrinterDriver {
       epoch: () => session.run?.genesis.epoch ?? 0,
       seats: () => session.run?.membership.voters ?? [],
       switches: () => activityConfigOf(session.roomConfig, printerActivity) ?? this.#config,
-      run: (program, output) => runProgram(session, program, { output }),
+      run: (program, output) => runClientProgram(session, program, { output }),
     };
   }
 

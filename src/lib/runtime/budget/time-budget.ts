@@ -62,7 +62,7 @@ const busyMsMax = 40;
  * Creates a function for long loops: it lets the page do its other work when that is due, and resolves to whether it
  * did. It rejects once `signal` is aborted.
  */
-export function createYielder(signal?: AbortSignal): () => Promise<boolean> {
+export function createEventLoopYielder(signal?: AbortSignal): () => Promise<boolean> {
   let pausedAt = performance.now();
   return async () => {
     const isDue = performance.now() - pausedAt >= busyMsMax;

@@ -5,7 +5,7 @@
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { relayHeaderBytes, signalingLimits } from '#signaling/rules/messages.ts';
 import {
-  createBucket,
+  createTokenBucket,
   signalingRates,
   spendWithDebt,
   spendTokens,
@@ -77,8 +77,8 @@ export class HallBroadcaster {
 
   constructor(options: HallBroadcasterOptions) {
     this.#options = options;
-    this.#states = createBucket(hostMessageRules.state.rate, options.clock.now());
-    this.#bytes = createBucket(byteRate, options.clock.now());
+    this.#states = createTokenBucket(hostMessageRules.state.rate, options.clock.now());
+    this.#bytes = createTokenBucket(byteRate, options.clock.now());
   }
 
   get ticket(): HallKeyTicket {

@@ -5,12 +5,12 @@
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/client.ts';
 import type { Frozen } from '#protocols/shared/contract/summary.ts';
-import { sceneLimits, type Scene } from './scene.ts';
+import { sceneLimits, type ClusterScene } from './cluster-scene.ts';
 
 interface LessonContent {
   /** Guests vote in `ask`. In `setup`, `act` and `watch`, the `scene` is live, and goes out at most once a second. */
   readonly phase: 'ask' | 'voted' | 'setup' | 'act' | 'watch' | 'result' | 'verdict';
-  readonly scene: Scene | null;
+  readonly scene: ClusterScene | null;
   /** A guest sends only a vote for this `turn`. */
   readonly question: { readonly turn: number } | null;
   /** What changes every second. It travels in a small message of its own. */
@@ -40,18 +40,18 @@ export const latestWritesMax = 32;
 /** The answers to one question. An accusation has one for each seat. */
 export const voteAnswersMax = sceneLimits.seatsMax;
 
-export const voteSchema = v.strictObject({
+export const audienceVoteSchema = v.strictObject({
   turn: integerSchema,
   answer: v.pipe(integerSchema, v.maxValue(voteAnswersMax - 1)),
 });
 /** `turn`: that of the round. */
-export type Vote = Frozen<v.InferOutput<typeof voteSchema>>;
+export type AudienceVote = Frozen<v.InferOutput<typeof audienceVoteSchema>>;
 
-export const ownVotesSchema = v.strictObject({
+export const ownAudienceVotesSchema = v.strictObject({
   /** The newest one that the presenter has counted and stored. This confirms it. */
-  vote: v.nullable(voteSchema),
+  vote: v.nullable(audienceVoteSchema),
   /** `null` unless the room keeps a score. */
   score: v.nullable(integerSchema),
 });
 /** What the presenter sends to one person alone. */
-export type OwnVotes = Frozen<v.InferOutput<typeof ownVotesSchema>>;
+export type OwnAudienceVotes = Frozen<v.InferOutput<typeof ownAudienceVotesSchema>>;

@@ -6,9 +6,9 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { memberIdOf } from '#protocols/shared/contract/keys.ts';
 import { policyLimits } from '#signaling/rules/signed-policy.ts';
 import { signalingLimits, type PresentMember } from '#signaling/rules/messages.ts';
-import { createBucket, spendTokens, type TokenBucket } from '#signaling/rules/token-bucket.ts';
+import { createTokenBucket, spendTokens, type TokenBucket } from '#signaling/rules/token-bucket.ts';
 import type { Clock } from '#runtime/tab/clock.ts';
-import type { OwnVotes } from './content.ts';
+import type { OwnAudienceVotes } from './content.ts';
 import type { HallStore } from './connection.ts';
 import type { GuestCipher } from './sealed-frames.ts';
 import { guestMessageRules, guestMutedMs, guestRefusalRate } from './message-table.ts';
@@ -52,7 +52,7 @@ export class GuestSession {
   seal: GuestCipher | null = null;
   /** Whether it has sent something under `seal`. */
   isWelcomed = false;
-  votes: OwnVotes | null = null;
+  votes: OwnAudienceVotes | null = null;
   /** The `hand` of its last status, and the last one that this tab has lowered. */
   hand: number | null = null;
   loweredHand: number | null = null;
@@ -73,13 +73,13 @@ export class GuestSession {
     const { kB, rate } = guestMessageRules[type];
     return (
       bytes <= kB * 1_000 &&
-      spendTokens((this.#buckets[type] ??= createBucket(rate, now)), rate, now)
+      spendTokens((this.#buckets[type] ??= createTokenBucket(rate, now)), rate, now)
     );
   }
 
   /** Counts a frame that was dropped, and mutes the guest after too many. */
   refuse(now: number): void {
-    const refusals = (this.#buckets.refusals ??= createBucket(guestRefusalRate, now));
+    const refusals = (this.#buckets.refusals ??= createTokenBucket(guestRefusalRate, now));
     if (!spendTokens(refusals, guestRefusalRate, now)) this.mutedUntil = now + guestMutedMs;
   }
 }

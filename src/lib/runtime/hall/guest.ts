@@ -9,11 +9,11 @@ import { delegationSchema, type RoomIdentity } from '#signaling/rules/signed-pol
 import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
 import {
   emptyHallContent,
-  voteSchema,
+  audienceVoteSchema,
   type HallContent,
   type HallContentSchemas,
-  type OwnVotes,
-  type Vote,
+  type OwnAudienceVotes,
+  type AudienceVote,
 } from './content.ts';
 import { HostChannel } from './host-channel.ts';
 import type { HallIdentity, HallConnection, HallConnectionEvent, HallStore } from './connection.ts';
@@ -63,9 +63,9 @@ export interface HallGuestState<View extends HallContent = HallContent> {
   /** `null` if none runs, or while a lesson has its own picture. */
   readonly cluster: HallCluster | null;
   /** The vote that the presenter has counted, and the score. */
-  readonly own: OwnVotes;
+  readonly own: OwnAudienceVotes;
   /** The last vote of this guest. It is counted once `own.vote` is the same. */
-  readonly sent: Vote | null;
+  readonly sent: AudienceVote | null;
   readonly isHandRaised: boolean;
   readonly writing: HallWriteAvailability;
   /** When the quota allows the next write, by the clock of the options. */
@@ -91,7 +91,7 @@ const firstState: HallGuestState = {
 };
 
 const storedSchema = v.strictObject({
-  sent: v.nullable(voteSchema),
+  sent: v.nullable(audienceVoteSchema),
   hand: v.nullable(integerSchema),
   delegation: v.nullable(delegationSchema),
 });
@@ -146,7 +146,7 @@ export class HallGuest<View extends HallContent = HallContent> {
   }
 
   /** Repeats the vote until it is counted, or until its question is over. `turn`: that of the question. */
-  vote(vote: Vote): void {
+  vote(vote: AudienceVote): void {
     this.#change({ sent: vote });
     this.#sendStatus();
   }
@@ -196,7 +196,7 @@ export class HallGuest<View extends HallContent = HallContent> {
   }
 
   /** A vote for a question that is over is not sent: it could count for the wrong one. */
-  get #openVote(): Vote | null {
+  get #openVote(): AudienceVote | null {
     const { sent, view } = this.#state;
     return sent && view.lesson?.phase === 'ask' && sent.turn === view.lesson.question?.turn
       ? sent

@@ -27,7 +27,7 @@ import {
   hallFrameKinds,
   hallKeyId,
   broadcastHeaderOf,
-  hostKeyIn,
+  hostKeyInWelcome,
   newGuestHello,
   openBroadcast,
   openWelcome,
@@ -192,7 +192,7 @@ export class HostChannel {
   async #onWelcome(from: MemberId, frame: Uint8Array): Promise<void> {
     const { clock, room, wantsStatus } = this.#options;
     const hello = this.#hello;
-    const hostKey = hostKeyIn(frame);
+    const hostKey = hostKeyInWelcome(frame);
     const isOfSize = frame.length <= hostMessageRules.welcome.kB * 1_000;
     if (hello?.to !== from || !isOfSize || memberIdOf(hostKey) !== from) return;
     const secret = this.#secrets.get(from) ?? (await this.#agree(hostKey));

@@ -12,7 +12,12 @@ import type { KeyAgreement } from '#runtime/host/crypto/key-agreement.ts';
 import { bytesOfJson, validateWithSchema, parseJsonBytes } from '#runtime/host/wire.ts';
 import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
 import { HallBroadcaster } from './broadcaster.ts';
-import { emptyHallContent, type HallContent, type OwnVotes, type Vote } from './content.ts';
+import {
+  emptyHallContent,
+  type HallContent,
+  type OwnAudienceVotes,
+  type AudienceVote,
+} from './content.ts';
 import type { HallIdentity, HallConnection, HallConnectionEvent, HallStore } from './connection.ts';
 import {
   hallGuestMessageSchema,
@@ -67,7 +72,7 @@ export type HallHostEvent =
   /** A guest has opened its channel to this host, or has opened it again. */
   | { readonly type: 'welcomed'; readonly from: MemberId }
   /** It comes again until {@link HallHost.sendVotes} confirms it. Nobody has checked its turn. */
-  | { readonly type: 'vote'; readonly from: MemberId; readonly vote: Vote }
+  | { readonly type: 'vote'; readonly from: MemberId; readonly vote: AudienceVote }
   /** A device has sent this code, to become a deputy. */
   | { readonly type: 'pair'; readonly from: MemberId; readonly code: string };
 
@@ -161,7 +166,7 @@ export class HallHost {
   }
 
   /** Sends a guest its counted vote and its score: now, and again whenever it asks. */
-  sendVotes(id: MemberId, votes: OwnVotes): void {
+  sendVotes(id: MemberId, votes: OwnAudienceVotes): void {
     const guest = this.#registry.get(id);
     if (!guest || isSame(guest.votes, votes)) return;
     guest.votes = votes;

@@ -5,8 +5,8 @@ import { wellFormed } from '#protocols/shared/contract/commands.ts';
 import { textSchema, type Frozen } from '#protocols/shared/contract/summary.ts';
 import { delegationSchema } from '#signaling/rules/signed-policy.ts';
 import { roomCodeSchema } from '#signaling/rules/messages.ts';
-import { ownVotesSchema, voteSchema, type HallContentSchemas } from './content.ts';
-import { sceneSchema } from './scene.ts';
+import { ownAudienceVotesSchema, audienceVoteSchema, type HallContentSchemas } from './content.ts';
+import { clusterSceneSchema } from './cluster-scene.ts';
 
 export const hallLimits = {
   /** Of what a guest writes, in UTF-16 code units. */
@@ -40,7 +40,7 @@ export const hallGuestMessageSchema = v.variant('type', [
     type: v.literal('status'),
     /** The number of the newest state that it has from this host; 0: none. */
     state: integerSchema,
-    vote: v.nullable(voteSchema),
+    vote: v.nullable(audienceVoteSchema),
     /** A number that is new each time the guest raises its hand; `null`: the hand is down. */
     hand: v.nullable(integerSchema),
     /** A screen that only watches is no person, and has no vote. */
@@ -78,7 +78,7 @@ export const hallGuestUpdateSchema = v.strictObject({
   /** As all screens show it. */
   name: displayNameSchema,
   /** `null`: this host has not got them yet. */
-  votes: v.nullable(ownVotesSchema),
+  votes: v.nullable(ownAudienceVotesSchema),
   /** The last `hand` that the host has lowered. */
   loweredHand: v.nullable(integerSchema),
   /** The guest's last write. */
@@ -105,7 +105,7 @@ const clusterSchema = v.strictObject({
   /** As people call it. */
   protocol: textSchema(64),
   /** With names. `null` while the host has no picture. */
-  scene: v.nullable(sceneSchema),
+  scene: v.nullable(clusterSceneSchema),
   /** The newest first, as the facilitators allow them. */
   entries: v.pipe(
     v.array(v.strictTuple([displayTextSchema, displayTextSchema])),

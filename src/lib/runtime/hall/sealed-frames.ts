@@ -126,7 +126,7 @@ export function sealWelcome(
 }
 
 /** The public key that a `welcome` names. Nothing has proved it yet. */
-export const hostKeyIn = (welcome: Uint8Array): Uint8Array => welcome.slice(1, 1 + keyBytes);
+export const hostKeyInWelcome = (welcome: Uint8Array): Uint8Array => welcome.slice(1, 1 + keyBytes);
 
 /** The guest's end of the new channel; `null` unless `welcome` answers this very `hello`. */
 export function openWelcome(

@@ -53,7 +53,7 @@ export class DiskCache {
 export type LogSummary = Pick<ReplicaSummary, 'log' | 'lastIndex'>;
 
 /** The index up to which the log `now` is still the log that was `stored`. A leader may have replaced entries since. */
-export function storedIndexOf(stored: LogSummary, now: LogSummary): number {
+export function storedLogIndexOf(stored: LogSummary, now: LogSummary): number {
   const oldest = stored.log[0]?.index ?? Infinity;
   const firstNew = now.log.find(
     ({ index, term }) =>

@@ -20,10 +20,10 @@ import type { Envelope } from './environment.ts';
 import { packMessages, unpackMessages } from './packing.ts';
 import {
   bytesOfJson,
-  clusterSchema,
+  clusterIdSchema,
   validateWithSchema,
   parseJsonBytes,
-  type Decoded,
+  type DecodeResult,
 } from './wire.ts';
 
 export const binaryEnvelopeMarker = 1;
@@ -33,7 +33,7 @@ export function envelopeSchema<M>(
   message: v.GenericSchema<unknown, M>,
 ): v.GenericSchema<unknown, Envelope<M>> {
   return v.strictObject({
-    cluster: clusterSchema,
+    cluster: clusterIdSchema,
     incarnation: integerSchema,
     lamport: integerSchema,
     clock: v.pipe(v.array(integerSchema), v.maxLength(limits.votersMax)),
@@ -65,11 +65,11 @@ export class EnvelopeCodec<M> {
   }
 
   /** `value`, if it is an envelope of this protocol. */
-  validate(value: unknown): Decoded<Envelope<M>> {
+  validate(value: unknown): DecodeResult<Envelope<M>> {
     return validateWithSchema(this.#schema, value);
   }
 
-  decode(bytes: Uint8Array): Decoded<Envelope<M>> {
+  decode(bytes: Uint8Array): DecodeResult<Envelope<M>> {
     const unpacked = unpackMessages(bytes, limits.messageBytesMax);
     if (!unpacked.ok) return unpacked;
     const { plain } = unpacked;
@@ -98,7 +98,7 @@ function write<M>(codec: Codec<M>, envelope: Envelope<M>): Uint8Array<ArrayBuffe
 }
 
 /** Decodes the bytes without a check by the schema. */
-function read(codec: Codec<unknown>, bytes: Uint8Array): Decoded<unknown> {
+function read(codec: Codec<unknown>, bytes: Uint8Array): DecodeResult<unknown> {
   const from = new Reader(bytes.subarray(1));
   let cluster = '';
   for (let i = 0; i < clusterBytes; i++) cluster += from.byte().toString(16).padStart(2, '0');

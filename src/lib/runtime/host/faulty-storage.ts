@@ -7,7 +7,7 @@
  */
 import type { DiskFault } from '#protocols/shared/contract/disk-fault.ts';
 import type { DurableState, Write } from '#protocols/shared/contract/replica.ts';
-import { DiskCache, storedIndexOf, type LogSummary, type UnstoredWrites } from './disk-cache.ts';
+import { DiskCache, storedLogIndexOf, type LogSummary, type UnstoredWrites } from './disk-cache.ts';
 import { applyWrites, type PersistOutcome, type Storage } from './storage.ts';
 
 /** A disk that has been loaded. */
@@ -63,7 +63,7 @@ export class FaultyStorage implements LoadedStorage {
   get unstored(): UnstoredWrites | null {
     const writes = this.#cache.count;
     if (writes === 0) return null;
-    return { writes, storedIndex: storedIndexOf(this.#stored, this.#options.log()) };
+    return { writes, storedIndex: storedLogIndexOf(this.#stored, this.#options.log()) };
   }
 
   /** The state that was acknowledged to the replica, if the real disk has `real`. */

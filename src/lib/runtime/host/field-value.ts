@@ -26,7 +26,7 @@ export const fieldValueSchema = v.variant('type', [
 ]);
 export type FieldValue = Frozen<v.InferOutput<typeof fieldValueSchema>>;
 
-export function describeScalar(value: string | number | boolean): FieldValue {
+export function fieldValueOfScalar(value: string | number | boolean): FieldValue {
   if (typeof value === 'number') return { type: 'number', value };
   if (typeof value === 'boolean') return { type: 'boolean', value };
   return /^[0-9a-f]{32,}$/.test(value)

@@ -173,7 +173,7 @@ export class ReplicaHost<M, S, N> {
     this.#run();
   }
 
-  /** Stops the clock. Input is still processed: in a frozen room, a gate holds it back (`input-gate.ts`). */
+  /** Stops the clock. Input is still processed: in a frozen room, a gate holds it back (`freeze-input-gate.ts`). */
   freeze(): void {
     this.#time.freeze();
     this.#setAlarm();

@@ -4,17 +4,17 @@
  * refused as a whole. Nobody is accused, because anybody can have made it.
  *
  * Of the votes for one decision, only as many are verified as the replica needs; they may overtake other messages of
- * their sender (`crypto/vote-queue.ts`). A vote that comes after the decision is delivered unverified, and marked so.
+ * their sender (`crypto/vote-verification-queue.ts`). A vote that comes after the decision is delivered unverified, and marked so.
  */
 import { statementsOf, type Aggregate } from '#protocols/shared/kit/signatures/aggregate.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Relevance } from '#protocols/shared/contract/protocol.ts';
 import type { Signed, SignatureStatus } from '#protocols/shared/kit/signatures/signed.ts';
-import { VoteQueue } from './crypto/vote-queue.ts';
+import { VoteVerificationQueue } from './crypto/vote-verification-queue.ts';
 import {
   signatureClaimsIn,
-  soleStatementIn,
+  soleSignedStatementIn,
   type SignatureClaims,
 } from './crypto/signature-claims.ts';
 import type { ReplicaInput, Envelope } from './environment.ts';
@@ -58,13 +58,13 @@ const badSignature = 'an invalid signature';
 export class InboundVerifier<M> {
   readonly #options: InboundVerifierOptions<M>;
   readonly #lanes = new Map<MemberId, SenderQueue<M>>();
-  readonly #voteQueue: VoteQueue<QueuedVote<M>>;
+  readonly #voteQueue: VoteVerificationQueue<QueuedVote<M>>;
   /** By sender: votes that are being verified. */
   readonly #voting = new Map<MemberId, number>();
 
   constructor(options: InboundVerifierOptions<M>) {
     this.#options = options;
-    this.#voteQueue = new VoteQueue({
+    this.#voteQueue = new VoteVerificationQueue({
       relevanceOf: ({ message }) => options.relevanceOf(message),
       decided: (from, queued, relevance) => {
         if (relevance === 'settled')
@@ -96,7 +96,7 @@ export class InboundVerifier<M> {
     for (const message of envelope.messages) {
       const relevance = this.#options.relevanceOf(message);
       // The link proves the sender, so nobody can block or fake another replica's vote.
-      const statement = relevance === 'needed' ? null : soleStatementIn(message, from);
+      const statement = relevance === 'needed' ? null : soleSignedStatementIn(message, from);
       if (relevance === 'needed' || statement === null) rest.push(message);
       else if (relevance === 'settled')
         settled.push({ message, statement, countsFor: '', envelope });

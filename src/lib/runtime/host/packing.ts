@@ -52,7 +52,7 @@ export function unpackMessages(
   | { readonly ok: false; readonly error: 'too large' | 'damaged' } {
   const size = unpackedSizeOf(bytes);
   if (size > bytesMax) return { ok: false, error: 'too large' };
-  if (!isPacked(bytes)) return { ok: true, plain: bytes };
+  if (!isPackedPayload(bytes)) return { ok: true, plain: bytes };
   try {
     return { ok: true, plain: inflate(bytes.subarray(headBytes), size) };
   } catch {
@@ -60,11 +60,11 @@ export function unpackMessages(
   }
 }
 
-export const isPacked = (bytes: Uint8Array): boolean => bytes[0] === mark;
+export const isPackedPayload = (bytes: Uint8Array): boolean => bytes[0] === mark;
 
 /** The length of the message after unpacking, as it announces it; 0 if the header is incomplete. */
 export function unpackedSizeOf(bytes: Uint8Array): number {
-  if (!isPacked(bytes)) return bytes.byteLength;
+  if (!isPackedPayload(bytes)) return bytes.byteLength;
   if (bytes.byteLength < headBytes) return 0;
   return new DataView(bytes.buffer, bytes.byteOffset).getUint32(1, true);
 }

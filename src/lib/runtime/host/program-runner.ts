@@ -9,13 +9,16 @@ import type {
 } from '#protocols/shared/programs/program.ts';
 
 /** Calls `answer` at most once. */
-export type SendCommand = (command: ProgramCommand, answer: (result: Result) => void) => void;
+export type ProgramCommandSender = (
+  command: ProgramCommand,
+  answer: (result: Result) => void,
+) => void;
 
 /** What the owner of a program gives to either driver. */
 export interface ProgramOwner<Output> {
   readonly output: (output: Output) => void;
   /** The route to a store that a `send` names. Without a route, the command gets no answer. */
-  readonly routeTo?: (store: string) => SendCommand;
+  readonly routeTo?: (store: string) => ProgramCommandSender;
   /** The true time of day, in ms; by default, the driver's true clock. */
   readonly timeOfDay?: () => number;
 }
@@ -28,7 +31,7 @@ export interface ProgramDevice {
   /** Uniform in [0, 1). */
   readonly random: () => number;
   /** Sends to the device's own cluster. */
-  readonly send: SendCommand;
+  readonly send: ProgramCommandSender;
   /** Called once, when the program has ended. */
   readonly ended: () => void;
 }

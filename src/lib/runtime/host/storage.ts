@@ -44,7 +44,7 @@ export function applyWrites(state: Map<string, Json>, writes: readonly Write[]):
 }
 
 /** The same records, sorted by key in code unit order. */
-export function inKeyOrder(state: ReadonlyMap<string, Json>): Map<string, Json> {
+export function recordsInKeyOrder(state: ReadonlyMap<string, Json>): Map<string, Json> {
   return new Map([...state].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
@@ -66,7 +66,7 @@ export class MemoryStorage implements Storage {
   load(): Promise<LoadOutcome> {
     if (this.#state !== 'new') return Promise.resolve(loadRefusalOf(this.#state));
     this.#state = 'loaded';
-    return Promise.resolve({ ok: true, durable: inKeyOrder(this.#disk) });
+    return Promise.resolve({ ok: true, durable: recordsInKeyOrder(this.#disk) });
   }
 
   persist(writes: readonly Write[], done: (outcome: PersistOutcome) => void): void {

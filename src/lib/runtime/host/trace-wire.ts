@@ -38,7 +38,7 @@ import {
 import type { LogicalMoment } from './logical-clock.ts';
 import { safeMessageSummary } from './message-summary.ts';
 import type { MessageTotals } from './message-tally.ts';
-import { clusterSchema } from './wire.ts';
+import { clusterIdSchema } from './wire.ts';
 import type { TracedEffect, TraceEvent } from './trace.ts';
 
 /** Effects of one kind that a step shows; the rest is only counted. */
@@ -132,7 +132,7 @@ export function traceBatchSchema<N>(protocol: Outline<N>): v.GenericSchema<unkno
   const counted = countedIds(protocol.counts);
   return v.strictObject({
     type: v.literal('steps'),
-    cluster: clusterSchema,
+    cluster: clusterIdSchema,
     incarnation: integerSchema,
     at: integerSchema,
     lamport: integerSchema,

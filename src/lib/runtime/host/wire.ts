@@ -14,11 +14,11 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import type { AddressedReply } from './environment.ts';
 import { packMessages, unpackMessages } from './packing.ts';
 
-export type Decoded<T> =
+export type DecodeResult<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly error: string };
 
-export const clusterSchema = v.pipe(v.string(), v.regex(/^[0-9a-f]{16}$/));
+export const clusterIdSchema = v.pipe(v.string(), v.regex(/^[0-9a-f]{16}$/));
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder('utf-8', { fatal: true });
@@ -36,7 +36,7 @@ export function decodeJson<T>(
   schema: v.GenericSchema<unknown, T>,
   bytes: Uint8Array,
   bytesMax: number,
-): Decoded<T> {
+): DecodeResult<T> {
   const unpacked = unpackMessages(bytes, bytesMax);
   const parsed = unpacked.ok ? parseJsonBytes(unpacked.plain) : unpacked;
   return parsed.ok ? validateWithSchema(schema, parsed.value) : parsed;
@@ -79,19 +79,19 @@ export const isHostileDecodeError = (error: string): boolean =>
  * The same for a message of one epoch. One that names another cluster is `null`, and no error: it may be an honest
  * message of another protocol.
  */
-export function decodeOfCluster<T>(
+export function decodeForCluster<T>(
   schema: v.GenericSchema<unknown, T>,
   bytes: Uint8Array,
   cluster: string,
-): Decoded<T | null> {
+): DecodeResult<T | null> {
   const decoded = decodeJson(v.unknown(), bytes, limits.messageBytesMax);
   if (!decoded.ok) return decoded;
   const named = (decoded.value as { readonly cluster?: unknown } | null)?.cluster;
-  const isOfAnother = named !== cluster && v.is(clusterSchema, named);
+  const isOfAnother = named !== cluster && v.is(clusterIdSchema, named);
   return isOfAnother ? { ok: true, value: null } : validateWithSchema(schema, decoded.value);
 }
 
-export function parseJsonBytes(json: Uint8Array): Decoded<unknown> {
+export function parseJsonBytes(json: Uint8Array): DecodeResult<unknown> {
   if (!isCheapToParse(json)) return { ok: false, error: 'too deep or too dense' };
   try {
     return { ok: true, value: JSON.parse(decoder.decode(json)) };
@@ -106,7 +106,7 @@ export const schemaMismatchError = 'not the agreed format';
 export function validateWithSchema<T>(
   schema: v.GenericSchema<unknown, T>,
   value: unknown,
-): Decoded<T> {
+): DecodeResult<T> {
   const checked = v.safeParse(schema, value, { abortEarly: true });
   if (checked.success) return { ok: true, value: checked.output };
   return { ok: false, error: schemaMismatchError };
@@ -123,7 +123,7 @@ export function requestEnvelopeSchema(
   clientMessage: v.GenericSchema<unknown, ClientMessage>,
 ): v.GenericSchema<unknown, RequestEnvelope> {
   return v.strictObject({
-    cluster: clusterSchema,
+    cluster: clusterIdSchema,
     requests: v.pipe(v.array(clientMessage), v.maxLength(limits.requestsPerMessageMax)),
   });
 }
@@ -133,8 +133,8 @@ export function decodeRequests(
   schema: v.GenericSchema<unknown, RequestEnvelope>,
   bytes: Uint8Array,
   { from, cluster }: { readonly from: MemberId; readonly cluster: string },
-): Decoded<RequestEnvelope | null> {
-  const decoded = decodeOfCluster(schema, bytes, cluster);
+): DecodeResult<RequestEnvelope | null> {
+  const decoded = decodeForCluster(schema, bytes, cluster);
   if (!decoded.ok || decoded.value === null) return decoded;
   const foreign = decoded.value.requests.some(({ client }) => ownerOf(client) !== from);
   return foreign ? { ok: false, error: "a request in another member's name" } : decoded;
@@ -146,13 +146,13 @@ export interface ReplyEnvelope {
   readonly replies: readonly AddressedReply[];
 }
 export const replyEnvelopeSchema: v.GenericSchema<unknown, ReplyEnvelope> = v.strictObject({
-  cluster: clusterSchema,
+  cluster: clusterIdSchema,
   replies: v.pipe(
     v.array(v.strictObject({ client: clientIdSchema, reply: clientReplySchema })),
     v.maxLength(limits.requestsPerMessageMax),
   ),
 });
 
-export function decodeReplies(bytes: Uint8Array): Decoded<ReplyEnvelope> {
+export function decodeReplies(bytes: Uint8Array): DecodeResult<ReplyEnvelope> {
   return decodeJson(replyEnvelopeSchema, bytes, limits.messageBytesMax);
 }

@@ -7,7 +7,7 @@ import { type Frozen, summarizeBatch } from '#protocols/shared/contract/summary.
 import { shorten } from '#protocols/shared/contract/words.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import {
-  describeScalar,
+  fieldValueOfScalar,
   type FieldValue,
   fieldValueSchema,
   fieldValueText,
@@ -54,8 +54,11 @@ const rowSchema = v.strictObject({
 type ComparedRow = Frozen<v.InferOutput<typeof rowSchema>>;
 
 /** The messages of one type in one step of the liar. The schema tells a room's screen where the foreign text is. */
-export const comparedStepSchema = v.strictObject({ type: lieTextSchema, rows: v.array(rowSchema) });
-export type ComparedStep = Frozen<v.InferOutput<typeof comparedStepSchema>>;
+export const lieComparisonSchema = v.strictObject({
+  type: lieTextSchema,
+  rows: v.array(rowSchema),
+});
+export type LieComparison = Frozen<v.InferOutput<typeof lieComparisonSchema>>;
 
 /** Fields of one card. Changed ones come before others, if there are more. */
 const fieldsMax = 7;
@@ -73,7 +76,7 @@ export const isUnchangedByLie = ({ honest, sent }: Pick<LieCall, 'honest' | 'sen
 export function compareLieCalls(
   calls: readonly LieCall[],
   voters: readonly ReplicaId[],
-): ComparedStep[] {
+): LieComparison[] {
   const types = new Set(calls.map(({ honest }) => messageTypeOf(honest)));
   return [...types].map((type) =>
     comparisonOf(
@@ -83,9 +86,10 @@ export function compareLieCalls(
   );
 }
 
-export const hasChanges = ({ rows }: ComparedStep): boolean => rows.some((row) => row.isChanged);
+export const hasLieChanges = ({ rows }: LieComparison): boolean =>
+  rows.some((row) => row.isChanged);
 
-function comparisonOf(calls: readonly LieCall[], voters: readonly ReplicaId[]): ComparedStep {
+function comparisonOf(calls: readonly LieCall[], voters: readonly ReplicaId[]): LieComparison {
   const rows = new Map<string, ComparedRow>();
   for (const call of calls) {
     const { to, honest, sent, lines, prints } = call;
@@ -169,7 +173,7 @@ function describeValue(value: unknown, voters: readonly ReplicaId[]): FieldValue
   const place = voters.indexOf(value as ReplicaId);
   if (place >= 0) return { type: 'label', text: `replica ${place + 1}` };
   if (typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean') {
-    return describeScalar(value);
+    return fieldValueOfScalar(value);
   }
   if (!isObject(value)) return { type: 'label', text: String(value) };
   const requests = commandsIn({ command: value }).map((command) => ({ command }));

@@ -52,7 +52,7 @@ interface Signed<Body> {
 }`;
 
 /** TypeScript that declares `Message`: all values that the schema `message` may accept. */
-export function messageTypes(message: GenericSchema): string {
+export function messageTypeDeclarations(message: GenericSchema): string {
   const types = new NamedTypes();
   const union = optionsOf(message as unknown as Shape).map((one) => types.textOf(one, 'Message'));
   return (
@@ -62,7 +62,7 @@ export function messageTypes(message: GenericSchema): string {
 
 /** The whole `.d.ts` for a lie about these messages. */
 export const lieDeclarations = (message: GenericSchema): string =>
-  `${lieApi}\n${messageTypes(message)}`;
+  `${lieApi}\n${messageTypeDeclarations(message)}`;
 
 /** In a pipe, the last schema says most: a list's first one only checks its length. */
 const lastOf = (shape: Shape): Shape => {

@@ -1,6 +1,6 @@
 /** Lies to start from. Each fits every protocol that offers it. */
 import type { ProtocolOutline } from '#protocols/shared/contract/protocol.ts';
-import { messageTypes } from './declarations.ts';
+import { messageTypeDeclarations } from './declarations.ts';
 
 export interface LieExample {
   readonly title: string;
@@ -56,7 +56,7 @@ export function lieExamples({
   message,
   isUnordered,
 }: ProtocolOutline<unknown, unknown, unknown>): readonly LieExample[] {
-  const types = messageTypes(message);
+  const types = messageTypeDeclarations(message);
   const isSigned = types.includes('statement: Signed<');
   // A vote names its proposal in one of these fields.
   const field = ['block', 'digest'].find((name) => types.includes(`  ${name}: string`));

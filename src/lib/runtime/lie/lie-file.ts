@@ -4,11 +4,11 @@ import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import { FileError, type FileLife, type Sandbox } from '#protocols/shared/contract/sandbox.ts';
 import { shorten } from '#protocols/shared/contract/words.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
-import { parseBoundedJson } from '#runtime/budget/json.ts';
+import { parseBoundedJson } from '#runtime/budget/bounded-json.ts';
 import type { LieCall } from './comparison.ts';
 import { lieHelpers, type AnyLiarContext } from './helpers.ts';
-import { validateLieMessage, prepareForSigning } from './messages.ts';
-import { lieRuntime } from './runtime.ts';
+import { validateLieMessage, prepareLieForSigning } from './messages.ts';
+import { lieSandboxRuntime } from './sandbox-runtime.ts';
 
 /** Limits on one call of `lie`. The sandbox limits its work and its memory. */
 const callLimits = {
@@ -38,7 +38,7 @@ export class LieFile {
     const me = voters.indexOf(self) + 1;
     this.#harness = harness;
     this.#liar = liar;
-    this.#instance = sandbox.compile(source, lieRuntime).open(me);
+    this.#instance = sandbox.compile(source, lieSandboxRuntime).open(me);
     this.#guarded(() => {
       if (this.#call(JSON.stringify({ me, voters })) === 'true') return;
       throw new FileError('The file declares no function lie(to, message).', 1);
@@ -76,7 +76,7 @@ export class LieFile {
     return values.map((value: unknown, i) => {
       const what = values.length === 1 ? 'What lie returns' : `Item ${i + 1} of the list`;
       const checked = validateLieMessage(value, this.#harness.protocol, what);
-      const message = prepareForSigning(checked, honest, this.#liar.self);
+      const message = prepareLieForSigning(checked, honest, this.#liar.self);
       return isSame(message, honest) ? honest : message;
     });
   }

@@ -55,7 +55,7 @@ function problemOf(issue: v.BaseIssue<unknown>): string {
  * - A statement of another replica keeps its signature, which no longer fits if it was changed. If it has none, it gets
  *   a false one.
  */
-export function prepareForSigning(message: unknown, honest: unknown, self: ReplicaId): unknown {
+export function prepareLieForSigning(message: unknown, honest: unknown, self: ReplicaId): unknown {
   const genuine = signatureClaimsIn(honest).statements;
   const prepare = (statement: Signed): unknown => {
     const same = genuine.find((one) => isSame(one, statement));

@@ -8,9 +8,9 @@ import { FileError, type FileFailure, type Sandbox } from '#protocols/shared/con
 import { isSame } from '#protocols/shared/kit/same.ts';
 import {
   compareLieCalls,
-  hasChanges,
+  hasLieChanges,
   isUnchangedByLie,
-  type ComparedStep,
+  type LieComparison,
   type LieCall,
 } from './comparison.ts';
 import type { AnyLiarContext } from './helpers.ts';
@@ -20,7 +20,7 @@ export interface LieObserver {
   /** Gets all calls of `lie` in one step of the replica `self`, if there were any. */
   stepped?(self: ReplicaId, calls: readonly LieCall[]): void;
   /** Gets the types of messages of one step in which the lie has changed something. */
-  changed?(comparisons: readonly ComparedStep[]): void;
+  changed?(comparisons: readonly LieComparison[]): void;
   /** The lie has ended. From now on the replica sends what an honest one would. */
   failed?(self: ReplicaId, failure: FileFailure): void;
 }
@@ -72,7 +72,7 @@ class WrittenLie {
     const { self, voters } = this.#liar;
     if (calls.length > 0) this.#observer?.stepped?.(self, calls);
     if (!calls.every(isUnchangedByLie)) {
-      this.#observer?.changed?.(compareLieCalls(calls, voters).filter(hasChanges));
+      this.#observer?.changed?.(compareLieCalls(calls, voters).filter(hasLieChanges));
     }
     return effects;
   };

@@ -18,7 +18,7 @@ export function decodePingId(frame: Uint8Array): number | null {
   return new DataView(frame.buffer, frame.byteOffset).getUint32(1, true);
 }
 
-export function encodeBye(reason: CloseReason): Bytes {
+export function encodeByeFrame(reason: CloseReason): Bytes {
   return Uint8Array.of(frameType.bye, linkCloseReasons.indexOf(reason));
 }
 

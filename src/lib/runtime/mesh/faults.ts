@@ -14,7 +14,7 @@ import {
   type LinkFault,
 } from '#runtime/controls/link-fault.ts';
 import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
-import { DelayedSections } from './delayed-sections.ts';
+import { DelayedFrameSections } from './delayed-frame-sections.ts';
 import { meshLimits } from './limits.ts';
 import type {
   LinkStatus,
@@ -46,7 +46,7 @@ interface FaultyLink {
   /** Those in force: this tab's faults, and the cut of a partition. */
   faults: LinkFault;
   readonly counters: { -readonly [Name in keyof FaultCounters]: number };
-  readonly delayed: DelayedSections;
+  readonly delayed: DelayedFrameSections;
   timer: TimerHandle | null;
 }
 
@@ -267,7 +267,7 @@ export class FaultyMesh implements MeshTransport {
       own: noLinkFault(peer),
       faults: noLinkFault(peer),
       counters,
-      delayed: new DelayedSections(),
+      delayed: new DelayedFrameSections(),
       timer: null,
     };
     this.#links.set(peer, link);

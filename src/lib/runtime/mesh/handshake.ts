@@ -4,10 +4,10 @@
  */
 import {
   decodeHello,
-  decodeProof,
+  decodeHandshakeProof,
   encodeHello,
-  encodeProof,
-  newHello,
+  encodeHandshakeProof,
+  newHandshakeHello,
   handshakeProofMessage,
   type AdmissionCheck,
   type HandshakeHello,
@@ -18,7 +18,7 @@ import {
 } from './hello.ts';
 import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
 import type { Channel } from './channel.ts';
-import { encodeBye, decodeByeReason } from './control-frames.ts';
+import { encodeByeFrame, decodeByeReason } from './control-frames.ts';
 import type { CloseReason } from './close-reasons.ts';
 import { frameType } from './framing.ts';
 import { meshLimits } from './limits.ts';
@@ -53,7 +53,7 @@ export class Handshake {
     private readonly options: HandshakeOptions,
     private readonly done: (result: HandshakeResult) => void,
   ) {
-    this.#self = newHello(options.signer.publicKey, options);
+    this.#self = newHandshakeHello(options.signer.publicKey, options);
     this.#timer = this.#limit();
   }
 
@@ -135,12 +135,12 @@ export class Handshake {
     const signature = await this.options.signer.sign(
       handshakeProofMessage(transcript, this.#self.id),
     );
-    if (!this.#ended) this.channel.send(encodeProof(signature));
+    if (!this.#ended) this.channel.send(encodeHandshakeProof(signature));
   }
 
   async #onProof(frame: Uint8Array): Promise<void> {
     const transcript = this.#transcript;
-    const signature = decodeProof(frame);
+    const signature = decodeHandshakeProof(frame);
     if (transcript === null || signature === null || this.#hasReceivedProof) {
       return this.#refuse('malformed proof');
     }
@@ -164,7 +164,7 @@ export class Handshake {
 
   #refuse(why: CloseReason, retry: 'later' | 'never' = 'later'): void {
     if (this.#ended) return;
-    this.channel.send(encodeBye(why));
+    this.channel.send(encodeByeFrame(why));
     this.channel.close();
     this.#end({ type: 'refused', why, retry });
   }

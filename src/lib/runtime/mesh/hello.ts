@@ -54,7 +54,7 @@ const incarnationAt = nonceAt + meshLimits.nonceBytes;
 const helloBytes = incarnationAt + 8;
 const proofBytes = 65;
 
-export function newHello(
+export function newHandshakeHello(
   publicKey: Uint8Array,
   { incarnation }: Pick<MeshMember, 'incarnation'>,
 ): HandshakeHello {
@@ -94,7 +94,7 @@ export function decodeHello(frame: Uint8Array): HandshakeHello | null {
   };
 }
 
-export function encodeProof(signature: Uint8Array): Bytes {
+export function encodeHandshakeProof(signature: Uint8Array): Bytes {
   const frame = new Uint8Array(proofBytes);
   frame[0] = frameType.proof;
   frame.set(signature, 1);
@@ -102,7 +102,7 @@ export function encodeProof(signature: Uint8Array): Bytes {
 }
 
 /** The signature; `null` when malformed. */
-export function decodeProof(frame: Uint8Array): Uint8Array | null {
+export function decodeHandshakeProof(frame: Uint8Array): Uint8Array | null {
   return frame[0] === frameType.proof && frame.byteLength === proofBytes ? frame.slice(1) : null;
 }
 

@@ -4,7 +4,7 @@
  */
 import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
 import type { Channel } from './channel.ts';
-import { encodePingPong, decodePingId, encodeBye, decodeByeReason } from './control-frames.ts';
+import { encodePingPong, decodePingId, encodeByeFrame, decodeByeReason } from './control-frames.ts';
 import {
   frameType,
   packSections,
@@ -218,7 +218,7 @@ export class PeerLink {
   leave(reason: CloseReason): void {
     if (this.#state === 'ended') return;
     this.#close();
-    this.channel.send(encodeBye(reason));
+    this.channel.send(encodeByeFrame(reason));
     this.channel.close();
   }
 

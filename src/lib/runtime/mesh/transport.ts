@@ -15,7 +15,7 @@ import type { CloseReason } from './close-reasons.ts';
  * | `request` | the replica, from a client | all |
  * | `reply` | the client, from a replica | all |
  * | `trace` | the page | cuts only |
- * | `carried` | another member in the same tab, see tab-multiplexer.ts | none: the links carried in it have their own |
+ * | `carried` | another member in the same tab, see member-multiplexer.ts | none: the links carried in it have their own |
  * | `relayed` | the page, which may forward it: from a member without a link to this one | none |
  * | `relayedTrace` | the same, with a trace in it | none |
  */

@@ -1,5 +1,5 @@
 /** The platform of a browser's thread. It also works in Node, but for its storage. */
-import { browserSubtle } from '#runtime/host/crypto/ed25519.ts';
+import { browserSubtleCrypto } from '#runtime/host/crypto/ed25519.ts';
 import { cryptographyOf } from '#runtime/host/crypto/cryptography.ts';
 import { PlainClock } from '#runtime/tab/clock.ts';
 import type { Platform } from './platform.ts';
@@ -9,7 +9,7 @@ export const browserThreadPlatform: Platform = {
   random: () => Math.random(),
   // Unlike the rest of WebCrypto, this needs no secure context.
   randomBytes: (length) => crypto.getRandomValues(new Uint8Array(length)),
-  crypto: cryptographyOf(browserSubtle()),
+  crypto: cryptographyOf(browserSubtleCrypto()),
   indexedDB: () => indexedDB,
   load: (importing) => importing(),
   warn: (text) => console.warn(text),

@@ -1,9 +1,9 @@
 /** Starts the workers of a tab in a browser. */
 import { watchLoading } from '#runtime/version/missing-chunks.ts';
-import type { WorkerProgram } from './platform.ts';
+import type { WorkerKind } from './platform.ts';
 
 /** The bundler needs each `new Worker(new URL(…))` spelt out. */
-const programs: Readonly<Record<WorkerProgram, () => Worker>> = {
+const programs: Readonly<Record<WorkerKind, () => Worker>> = {
   clock: () =>
     watchLoading(
       new Worker(new URL('../tab/clock.worker.ts', import.meta.url), { type: 'module' }),
@@ -22,4 +22,4 @@ const programs: Readonly<Record<WorkerProgram, () => Worker>> = {
     ),
 };
 
-export const startWorker = (program: WorkerProgram): Worker => programs[program]();
+export const startWorker = (program: WorkerKind): Worker => programs[program]();

@@ -81,7 +81,7 @@ export interface PagePlatform extends Platform {
   persistStorage(): Promise<boolean>;
 }
 
-export type WorkerProgram = 'clock' | 'replica' | 'client' | 'history';
+export type WorkerKind = 'clock' | 'replica' | 'client' | 'history';
 export type WorkerHandle = Pick<Worker, 'postMessage' | 'terminate' | 'onmessage' | 'onerror'>;
 
 /** What a device can do, as the lobby shows it. */
@@ -96,7 +96,7 @@ export interface DeviceCapabilities {
 
 /** What the page of a member has besides: workers and links. It loads with the code of members. */
 export interface MemberPlatform extends PagePlatform {
-  startWorker(program: WorkerProgram): WorkerHandle;
+  startWorker(program: WorkerKind): WorkerHandle;
   /** Two connected ports, which can be given to workers. */
   createPorts(): readonly [MessagePort, MessagePort];
   readonly webRtc: WebRtcDriver;

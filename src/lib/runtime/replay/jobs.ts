@@ -4,7 +4,7 @@ import type { Sandbox } from '#protocols/shared/contract/sandbox.ts';
 import { inputBudgets, OverBudgetError } from '#runtime/budget/limits.ts';
 import {
   timeBudgetMsFor,
-  createYielder,
+  createEventLoopYielder,
   Stopwatch,
   type TimeSource,
 } from '#runtime/budget/time-budget.ts';
@@ -69,7 +69,7 @@ export async function replayJob(
   onProgress: (progress: ReplayProgress) => void,
   now: TimeSource = () => performance.now(),
 ): Promise<ReplayJobResult> {
-  const pause = createYielder();
+  const pause = createEventLoopYielder();
   let last: MemberId | null = null;
   const done = (share: number, member: MemberId | null): Promise<unknown> => {
     if (member === null || member !== last) onProgress({ share, member });
@@ -101,7 +101,7 @@ export function recordedStepJob(wanted: {
   readonly stepId: RecordedStepId;
   readonly foreignCode: 'skip' | 'run';
 }): Promise<RecordedStep | null> {
-  const pause = createYielder();
+  const pause = createEventLoopYielder();
   const spent = new Stopwatch();
   const msMax = timeBudgetMsFor(wanted.recording.byteLength, inputBudgets.run.work);
   const between = async (): Promise<void> => {

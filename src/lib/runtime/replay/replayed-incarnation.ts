@@ -19,7 +19,7 @@ import { loadCoreFactory, type CoreFactory } from '#runtime/tab/replica/core-fac
 import { makeLiar } from '#runtime/tab/replica/make-liar.ts';
 import {
   eventFromRecording,
-  isRecordedAs,
+  matchesRecordedEffect,
   durableStateFromRecords,
 } from '#runtime/tab/replica/recorder.ts';
 import type { AnyReplica } from '#runtime/tab/replica/switchable-replica.ts';
@@ -225,7 +225,8 @@ export class ReplayedIncarnation implements IncarnationSteps {
     try {
       const now = this.#current.step(given);
       const isEqual =
-        now.length === effects.length && now.every((one, i) => isRecordedAs(one, effects[i]));
+        now.length === effects.length &&
+        now.every((one, i) => matchesRecordedEffect(one, effects[i]));
       if (isEqual) this.effects = now;
       else this.difference = { step, recorded, now: { effects: now } };
     } catch (error) {

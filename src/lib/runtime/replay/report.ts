@@ -11,7 +11,7 @@ import {
   descriptionText,
   formatMessage,
 } from '#runtime/tab/message-description.ts';
-import { isRecordedAs } from '#runtime/tab/replica/recorder.ts';
+import { matchesRecordedEffect } from '#runtime/tab/replica/recorder.ts';
 import type { ReplayedIncarnation } from './replayed-incarnation.ts';
 import type { ReplayedRun } from './replay.ts';
 
@@ -158,7 +158,7 @@ function differenceReportOf(
 }
 
 function firstDifferent(a: readonly unknown[], b: readonly unknown[]): number {
-  const index = a.findIndex((one, i) => !isRecordedAs(b[i], one));
+  const index = a.findIndex((one, i) => !matchesRecordedEffect(b[i], one));
   return index < 0 ? a.length : index;
 }
 

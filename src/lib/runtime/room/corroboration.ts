@@ -37,7 +37,7 @@ export const isCorroborated = (supporters: readonly ClaimSource[]): boolean =>
 type NumberOf<W> = (seat: W) => number | undefined;
 
 /** The greatest number that enough seats have reached; `null` if too few are heard. */
-export function highestCorroborated<W extends ClaimSource>(
+export function highestCorroboratedNumber<W extends ClaimSource>(
   seats: readonly W[],
   numberOf: NumberOf<W>,
 ): number | null {
@@ -60,14 +60,15 @@ export function highestCorroborated<W extends ClaimSource>(
  * The greatest number that a picture of all seats may show. Honest seats are often ahead of the others, by `lead` at
  * most. If too few seats are heard, it counts from the one that is furthest behind.
  */
-export function highestPlausible<W extends ClaimSource>(
+export function highestPlausibleNumber<W extends ClaimSource>(
   seats: readonly W[],
   numberOf: NumberOf<W>,
   lead: number,
 ): number {
   return (
     lead +
-    (highestCorroborated(seats, numberOf) ?? Math.min(...seats.flatMap((s) => numberOf(s) ?? [])))
+    (highestCorroboratedNumber(seats, numberOf) ??
+      Math.min(...seats.flatMap((s) => numberOf(s) ?? [])))
   );
 }
 

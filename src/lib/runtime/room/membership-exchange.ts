@@ -8,10 +8,10 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import { protocolNamed } from '#protocols/registry.ts';
-import { clusterSchema } from '#runtime/host/wire.ts';
+import { clusterIdSchema } from '#runtime/host/wire.ts';
 import type { EpochConfig } from '#runtime/tab/worker-messages.ts';
 import {
-  compareLogs,
+  compareLogFreshness,
   configurationKeyOf,
   configurationAtLogEndSchema,
   type Membership,
@@ -22,7 +22,7 @@ import type { KeyValueStorage } from '#runtime/platform/platform.ts';
 /** The configuration that the sender's tab believes. Facilitators and present or former seats send it. */
 export const membershipClaimSchema = v.strictObject({
   type: v.literal('seats'),
-  cluster: clusterSchema,
+  cluster: clusterIdSchema,
   latest: configurationAtLogEndSchema,
 });
 export type MembershipClaim = v.InferOutput<typeof membershipClaimSchema>;
@@ -130,7 +130,7 @@ export class MembershipExchange {
       confirmed(claimsOf(voters), majority(voters.length)),
     );
     return [...ofFacilitators, ...ofMajorities].find(
-      (latest) => compareLogs(latest, membership.latest) > 0,
+      (latest) => compareLogFreshness(latest, membership.latest) > 0,
     );
   }
 
@@ -151,7 +151,7 @@ function confirmed(
   needed: number,
 ): readonly ConfigurationAtLogEnd[] {
   const counts = new Map<string, number>();
-  const newestFirst = claims.toSorted((one, other) => compareLogs(other, one));
+  const newestFirst = claims.toSorted((one, other) => compareLogFreshness(other, one));
   return newestFirst.filter((latest) => {
     const count = (counts.get(configurationKeyOf(latest)) ?? 0) + 1;
     counts.set(configurationKeyOf(latest), count);

@@ -21,8 +21,10 @@ export const configurationAtLogEndSchema: v.GenericSchema<unknown, Configuration
   });
 
 /** Positive if the log of `one` is more up to date than that of `other` (Raft §5.4.1). */
-export const compareLogs = (one: ConfigurationAtLogEnd, other: ConfigurationAtLogEnd): number =>
-  one.term - other.term || one.index - other.index;
+export const compareLogFreshness = (
+  one: ConfigurationAtLogEnd,
+  other: ConfigurationAtLogEnd,
+): number => one.term - other.term || one.index - other.index;
 
 /** Equal for equal configurations. */
 export const configurationKeyOf = ({
@@ -48,7 +50,7 @@ export class Membership {
 
   /** Takes a confirmed configuration, unless the known one comes from a newer log. */
   adopt(latest: ConfigurationAtLogEnd): void {
-    if (compareLogs(latest, this.#latest) >= 0) this.#latest = latest;
+    if (compareLogFreshness(latest, this.#latest) >= 0) this.#latest = latest;
   }
 
   get latest(): ConfigurationAtLogEnd {

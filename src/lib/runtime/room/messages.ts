@@ -8,26 +8,26 @@ import { signalingLimits } from '#signaling/rules/messages.ts';
 import { replicaSettingsSchema } from '#runtime/controls/actions.ts';
 import { linkFaultSchema } from '#runtime/controls/link-fault.ts';
 import { unstoredWritesSchema } from '#runtime/host/disk-cache.ts';
-import { clusterSchema } from '#runtime/host/wire.ts';
+import { clusterIdSchema } from '#runtime/host/wire.ts';
 import type { Activity } from './activity.ts';
 import { floodReportSchema } from './guard/flood-reports.ts';
 import { botsMax, signedRoomConfigSchemaOf } from './config/room-config.ts';
 import { deviceReportSchema } from './entry/device-report.ts';
-import { shareKeySchema } from './accountability/share-keys.ts';
+import { shareKeySchema } from './accountability/bls-share-keys.ts';
 import { slotsPerAnswerMax } from './accountability/divergence-detector.ts';
 import { diskLostSchema } from './seats/lost-disk.ts';
 import { membershipClaimSchema } from './membership-exchange.ts';
 import { fileClaimSchema, fileOfferSchema } from './files/messages.ts';
 import { invitationSchema } from './invitations.ts';
 import { pairAnswerSchema, pairRequestSchema } from './config/device-pairing.ts';
-import { historySchema, historyWantedSchema } from './epoch/history-collector.ts';
+import { historyMessageSchema, historyWantedSchema } from './epoch/history-collector.ts';
 import { recordingSchema, recordingWantedSchema } from './recording/recording-exchange.ts';
 
 /**
  * The facilitator shows everybody a moment of the past. This is no part of the room config: it orders nothing of the
  * replicas, and latecomers have no past to look at.
  */
-export const lookBackSchema = v.strictObject({
+export const lookBackMessageSchema = v.strictObject({
   type: v.literal('lookBack'),
   /** Names one time that a facilitator shows the past. Tours have no order. A screen can leave one for good. */
   tour: integerSchema,
@@ -37,7 +37,7 @@ export const lookBackSchema = v.strictObject({
   percent: v.pipe(integerSchema, v.maxValue(1_000)),
 });
 
-export type LookBackMessage = v.InferOutput<typeof lookBackSchema>;
+export type LookBackMessage = v.InferOutput<typeof lookBackMessageSchema>;
 
 const membersMax = signalingLimits.membersPerRoomMax + botsMax;
 
@@ -88,15 +88,15 @@ export const roomMessageSchema = v.variant('type', [
   /** The sender's replica executed the `stop` of this epoch. */
   v.strictObject({
     type: v.literal('ended'),
-    cluster: clusterSchema,
+    cluster: clusterIdSchema,
     index: integerSchema,
     state: digestSchema,
   }),
   /** Faults of the sender's own links. Even members that are cut off get this: faults are declared, not detected. */
-  v.strictObject({ type: v.literal('faults'), cluster: clusterSchema, faults: faultsSchema }),
+  v.strictObject({ type: v.literal('faults'), cluster: clusterIdSchema, faults: faultsSchema }),
   v.strictObject({
     type: v.literal('declared'),
-    cluster: clusterSchema,
+    cluster: clusterIdSchema,
     behaviours: behavioursSchema,
     /** It cannot be taken back within the epoch. */
     lostWrites: v.boolean(),
@@ -107,25 +107,29 @@ export const roomMessageSchema = v.variant('type', [
   /** The sender's person took a step by hand. Even members that are cut off get this, and stay frozen. */
   v.strictObject({ type: v.literal('stepped') }),
   /** Evidence against a replica. The protocol defines its form and checks it. */
-  v.strictObject({ type: v.literal('evidence'), cluster: clusterSchema, evidence: v.unknown() }),
+  v.strictObject({ type: v.literal('evidence'), cluster: clusterIdSchema, evidence: v.unknown() }),
   /** Asks for the votes by which the receiver's replica decided a slot. */
   v.strictObject({
     type: v.literal('certificateWanted'),
-    cluster: clusterSchema,
+    cluster: clusterIdSchema,
     slot: integerSchema,
   }),
   /** The votes by which the sender's replica considers `slot` decided. The protocol defines their form. */
   v.strictObject({
     type: v.literal('certificate'),
-    cluster: clusterSchema,
+    cluster: clusterIdSchema,
     slot: integerSchema,
     votes: v.unknown(),
   }),
   /** Asks what the receiver's replica executed from this slot on. */
-  v.strictObject({ type: v.literal('slotsWanted'), cluster: clusterSchema, first: integerSchema }),
+  v.strictObject({
+    type: v.literal('slotsWanted'),
+    cluster: clusterIdSchema,
+    first: integerSchema,
+  }),
   v.strictObject({
     type: v.literal('slots'),
-    cluster: clusterSchema,
+    cluster: clusterIdSchema,
     slots: v.pipe(
       v.array(
         v.strictObject({
@@ -142,7 +146,7 @@ export const roomMessageSchema = v.variant('type', [
    */
   v.strictObject({
     type: v.literal('fork'),
-    cluster: clusterSchema,
+    cluster: clusterIdSchema,
     sides: v.strictTuple([sideSchema, sideSchema]),
     grounds: v.unknown(),
   }),
@@ -155,11 +159,11 @@ export const roomMessageSchema = v.variant('type', [
     snapshot: serviceSnapshotSchema,
   }),
   historyWantedSchema,
-  historySchema,
+  historyMessageSchema,
   recordingWantedSchema,
   recordingSchema,
   deviceReportSchema,
-  lookBackSchema,
+  lookBackMessageSchema,
   pairRequestSchema,
   pairAnswerSchema,
   invitationSchema,
@@ -201,7 +205,7 @@ export type TabLagReport = v.InferOutput<typeof lagReportSchema>;
 /** A page's report about its replica's machine. It is sent with the trace, and the same faults cut it. */
 export const machineReportSchema = v.strictObject({
   type: v.literal('machine'),
-  cluster: clusterSchema,
+  cluster: clusterIdSchema,
   condition: v.picklist(['running', 'crashed', 'paused', 'starting', 'halted']),
   incarnation: integerSchema,
   ...replicaSettingsSchema.entries,
@@ -223,7 +227,7 @@ export const storeReportPartsMax = 256;
 /** The store of a voter's replica, for members without a copy. It is sent with the trace. */
 export const storeReportSchema = v.strictObject({
   type: v.literal('store'),
-  cluster: clusterSchema,
+  cluster: clusterIdSchema,
   entries: v.pipe(
     v.array(
       v.strictTuple([v.pipe(v.string(), v.maxLength(256)), v.pipe(v.string(), v.maxLength(256))]),

@@ -7,7 +7,7 @@ import type { DeviceReport } from './entry/device-report.ts';
 import { saveWantsSeat } from './entry/room-record.ts';
 import type { MemberDirectory } from './member-directory.ts';
 import type { RoomMessage } from './messages.ts';
-import type { Messenger } from './relays/messenger.ts';
+import type { RoomMessenger } from './relays/messenger.ts';
 import type { RoomRouter } from './router.ts';
 import type { Seat } from './seats/seats.ts';
 
@@ -28,7 +28,7 @@ export interface PresenceTrackerOptions {
   readonly members: MemberDirectory;
   readonly facilitatorPresence: Pick<FacilitatorPresence, 'onMessageFrom'>;
   readonly router: Pick<RoomRouter, 'send' | 'broadcast'>;
-  readonly messenger: Pick<Messenger, 'linked' | 'clusterMembers'>;
+  readonly messenger: Pick<RoomMessenger, 'linked' | 'clusterMembers'>;
   readonly facilitators: () => readonly MemberId[];
   /** What a new link is sent after this member's introduction. */
   readonly catchUpMessages: () => readonly RoomMessage[];

@@ -10,7 +10,7 @@ import { refusalForDecodeError, type GuardRefusal } from './guard/member-budgets
 import { encodeSection, type ClassifiedSection } from './guard/sections.ts';
 import type { MessageTable, MessageType } from './guard/message-table.ts';
 import type { RoomMessage } from './messages.ts';
-import type { Messenger } from './relays/messenger.ts';
+import type { RoomMessenger } from './relays/messenger.ts';
 
 /** A handler that returns a text refuses the message, at the cost of its sender. The text says what is wrong. */
 type Handler<M> = (from: MemberId, message: M) => MaybePromise<string | null> | MaybePromise<void>;
@@ -20,7 +20,7 @@ export type MessageRoutes = {
   readonly [Type in RoomMessage['type']]: Handler<Extract<RoomMessage, { type: Type }>>;
 };
 
-type Transport = Pick<Messenger, 'send' | 'broadcast'>;
+type Transport = Pick<RoomMessenger, 'send' | 'broadcast'>;
 
 export interface RouterOptions {
   readonly messenger: Transport;

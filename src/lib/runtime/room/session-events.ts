@@ -8,7 +8,7 @@ import type { SettledCommand } from '#runtime/tab/client/client-machine.ts';
 import type { ValuePart } from '#runtime/tab/worker-messages.ts';
 import type { ProvedFork } from './accountability/evidence-archive.ts';
 import type { RoomConfigUpdate } from './config/config-store.ts';
-import type { ControlsEvent } from './controls.ts';
+import type { ReplicaControlsEvent } from './member-replica-controls.ts';
 import type { EpochEvent, EpochRun } from './epoch/epoch-run.ts';
 import type { FaultDeclaration, LookBackMessage, MachineReport } from './messages.ts';
 
@@ -34,7 +34,7 @@ export type SessionEvent =
       readonly parts?: readonly (readonly ValuePart[])[];
       readonly total: number;
     }
-  | ControlsEvent
+  | ReplicaControlsEvent
   | SettledCommand
   | Extract<EpochEvent, { type: 'watched' }>
   | { readonly type: 'epoch'; readonly run: EpochRun }

@@ -5,7 +5,7 @@ import type { Clock } from '#runtime/tab/clock.ts';
 import type { Activity } from './activity.ts';
 import type { SeatFileOptions } from './files/seat-file.ts';
 import type { TabLagReport } from './messages.ts';
-import type { Dialler } from './relays/relay-manager.ts';
+import type { LinkDialer } from './relays/relay-manager.ts';
 import type { Seat } from './seats/seats.ts';
 import type { DeviceCapabilities, MemberPlatform } from '#runtime/platform/platform.ts';
 
@@ -28,7 +28,7 @@ export interface SessionOptions extends Pick<SeatFileOptions, 'draft'> {
   /** What this device can do; `null` if it is not reported. */
   readonly facts: (() => Promise<DeviceCapabilities>) | null;
   /** Makes and ends links in a room too large for links between all. */
-  readonly dialler: Dialler;
+  readonly dialler: LinkDialer;
   /** The key that a member proved over a link; `null` before its first link. */
   readonly keyOf: (member: MemberId) => Uint8Array | null;
 }

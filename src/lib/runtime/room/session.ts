@@ -7,18 +7,18 @@ import { timingOf } from '#protocols/shared/contract/timing.ts';
 import {
   type Door,
   isInHall,
-  openDoor,
+  initialOpenDoor,
   type SignedPolicy,
 } from '#signaling/rules/signed-policy.ts';
 import type { FaultyMesh } from '#runtime/mesh/faults.ts';
 import type { LinkStatus } from '#runtime/mesh/transport.ts';
 import type { ReplicaMachineState } from '#runtime/tab/replica/replica-machine.ts';
-import { checkSlackMs } from '#runtime/tab/clock.ts';
+import { periodicCheckSlackMs } from '#runtime/tab/clock.ts';
 import { otherPartitionSide, type RoomConfig } from './config/room-config.ts';
 import { FacilitatorPresence } from './config/facilitator-presence.ts';
 import { RoomConfigStore, type RoomConfigUpdate } from './config/config-store.ts';
 import { DevicePairing } from './config/device-pairing.ts';
-import { TabControls } from './controls.ts';
+import { MemberReplicaControls } from './member-replica-controls.ts';
 import { RoomForensics } from './accountability/forensics.ts';
 import { ShareKeyCollector } from './accountability/share-key-collector.ts';
 import { DeviceReporter, type DeviceReport } from './entry/device-report.ts';
@@ -88,7 +88,7 @@ export class RoomSession {
   /** Who lies, by declaration and by evidence. */
   readonly forensics: RoomForensics;
   /** What this member's person can do to its replica. */
-  readonly controls: TabControls;
+  readonly controls: MemberReplicaControls;
   readonly files: RoomFiles;
   readonly freeze: RoomFreeze;
   readonly reporter: StatusReporter = new StatusReporter(this, (event) => this.#emit(event));
@@ -108,7 +108,7 @@ export class RoomSession {
     this.mesh = mesh;
     const parts = this.#sharedOptions();
     const { emit, send, broadcast } = parts;
-    this.controls = new TabControls(this, {
+    this.controls = new MemberReplicaControls(this, {
       emit,
       declare: () => {
         this.#declare();
@@ -238,7 +238,7 @@ export class RoomSession {
   }
 
   get door(): Door {
-    return this.policy?.door ?? openDoor;
+    return this.policy?.door ?? initialOpenDoor;
   }
 
   get roomConfig(): RoomConfig | null {
@@ -475,7 +475,7 @@ export class RoomSession {
     this.options.clock.setTimeout(
       () => this.#reportLater(),
       reportIntervalMsFor(members),
-      checkSlackMs,
+      periodicCheckSlackMs,
     );
   }
 

@@ -10,7 +10,7 @@ import type { RoomMessage } from './messages.ts';
 import {
   declaredFaults,
   buildMachineReport,
-  ReportFilter,
+  RedundantReportFilter,
   buildStoreReport,
 } from './status-reports.ts';
 import type { RoomSession } from './session.ts';
@@ -24,7 +24,7 @@ const storeRepeatMs = 10_000;
 export class StatusReporter {
   readonly #session: RoomSession;
   readonly #emit: (update: SessionEvent) => void;
-  readonly #filter = new ReportFilter();
+  readonly #filter = new RedundantReportFilter();
   #store: { readonly run: EpochRun; readonly update: Store } | null = null;
   #storeDueAt = 0;
   #faults: RoomMessage | null = null;

@@ -15,7 +15,7 @@ import {
   storeReportPartsMax,
 } from './messages.ts';
 import type { Moderation } from './moderation/moderation.ts';
-import { truncateText, textCharactersMax } from './moderation/writer-index.ts';
+import { truncateText, indexedTextCharactersMax } from './moderation/writer-index.ts';
 
 /** Pause between a tab's reports about its machine, in ms. After three missing reports its seat counts as stale. */
 export const reportIntervalMs = 1_000;
@@ -36,7 +36,7 @@ const lagStepMs = 250;
  * Finds regular reports that need not be sent. In an idle room they would be a quarter of all frames, although the trace
  * of a running replica already shows that it lives.
  */
-export class ReportFilter {
+export class RedundantReportFilter {
   #sent = { text: '', at: -Infinity };
   #tracedAt = -Infinity;
 
@@ -113,10 +113,10 @@ function reportedParts(all: readonly (readonly ValuePart[])[]): [number, MemberI
     const kept: [number, MemberId | null][] = [];
     let start = 0;
     for (const [characters, writer] of parts) {
-      if (start < textCharactersMax) kept.push([characters, writer]);
+      if (start < indexedTextCharactersMax) kept.push([characters, writer]);
       start += characters;
     }
-    if (kept.length > room) return [[textCharactersMax, null]];
+    if (kept.length > room) return [[indexedTextCharactersMax, null]];
     room -= kept.length;
     return kept;
   });

@@ -46,7 +46,7 @@ export class SandboxMemoryError extends Error {}
 export class SandboxThrownError extends Error {}
 
 /** The state of an engine between two calls. */
-export interface EngineImage {
+export interface QuickJsEngineImage {
   readonly context: WasmPointer;
   readonly data: Uint8Array;
   readonly heap: Uint8Array;
@@ -112,7 +112,7 @@ export class QuickJsEngine {
     this.#context = this.#c.QTS_NewContext(runtime, 0);
   }
 
-  save(): EngineImage {
+  save(): QuickJsEngineImage {
     const heapEnd = this.#c.malloc(probeBytes);
     this.#c.free(heapEnd);
     return {
@@ -123,7 +123,7 @@ export class QuickJsEngine {
   }
 
   /** Also mends an engine that was stopped in the middle of a call. */
-  restore({ context, data, heap }: EngineImage): void {
+  restore({ context, data, heap }: QuickJsEngineImage): void {
     this.#context = context;
     this.#bytes.set(data);
     this.#bytes.set(heap, this.#heapStart);

@@ -4,7 +4,7 @@
  */
 import type { AnyNode } from 'acorn';
 import { FileError } from '#protocols/shared/contract/sandbox.ts';
-import { type ParsedFile, nestedTooDeeplyText } from './parse.ts';
+import { type ParsedSourceFile, nestedTooDeeplyText } from './parse.ts';
 
 /** In the script, item 0 of this array is the current line, and item n is 1 once line n has run. */
 export const lineMarksVariable = '$synodLines';
@@ -154,7 +154,7 @@ function isInChain(node: AnyNode): boolean {
 }
 
 /** @throws FileError for `import`, `async`, and code that is nested too deeply */
-export function instrumentFile({ script, tree }: ParsedFile): InstrumentedFile {
+export function instrumentFile({ script, tree }: ParsedSourceFile): InstrumentedFile {
   const writer = new Writer(script);
   writer.visit(tree, 0, 1);
   return {

@@ -3,7 +3,7 @@ import { parse, type Program } from 'acorn';
 import { transform } from 'sucrase';
 import { FileError, sourceCharactersMax } from '#protocols/shared/contract/sandbox.ts';
 
-export interface ParsedFile {
+export interface ParsedSourceFile {
   /** JavaScript, with every statement on the line that it has in the source. */
   readonly script: string;
   readonly tree: Program;
@@ -44,7 +44,7 @@ class CountedSource extends String {
   }
 }
 
-function read(source: CountedSource): ParsedFile {
+function read(source: CountedSource): ParsedSourceFile {
   const { code: script } = transform(source as unknown as string, {
     transforms: ['typescript'],
     disableESTransforms: true,
@@ -59,7 +59,7 @@ const isOverflow = (error: unknown): boolean =>
   error instanceof RangeError || /too much recursion|stack space/.test(String(error));
 
 /** @throws FileError */
-export function parseFile(source: string): ParsedFile {
+export function parseSourceFile(source: string): ParsedSourceFile {
   const lines = source.split(/\r\n?|\n/);
   if (source.length > sourceCharactersMax) {
     const line = source.slice(0, sourceCharactersMax).split('\n').length;

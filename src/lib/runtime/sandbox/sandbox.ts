@@ -8,11 +8,11 @@ import {
   type Sandbox,
 } from '#protocols/shared/contract/sandbox.ts';
 import quickJsBytes from '#quickjs';
-import { QuickJsEngine, type EngineImage, type WasmPointer } from './engine.ts';
+import { QuickJsEngine, type QuickJsEngineImage, type WasmPointer } from './engine.ts';
 import { describeSandboxError, tooMuchOutputText } from './failures.ts';
 import { addFuelMetering } from './fuel.ts';
 import { instrumentFile } from './instrument.ts';
-import { parseFile } from './parse.ts';
+import { parseSourceFile } from './parse.ts';
 import { sandboxPrelude, wrapSandboxScript } from './prelude.ts';
 
 /**
@@ -27,7 +27,7 @@ const idleMax = 16;
 
 /** A file that is compiled and has not run. */
 interface Template {
-  readonly image: EngineImage;
+  readonly image: QuickJsEngineImage;
   /** The function that serves calls. */
   readonly serve: WasmPointer;
   /** The buffer that `sandboxPrelude` describes. */
@@ -103,7 +103,7 @@ class FileInstance implements FileLife {
 
 class QuickJsSandbox implements Sandbox {
   readonly #module: WebAssembly.Module;
-  readonly #empty: EngineImage;
+  readonly #empty: QuickJsEngineImage;
   /** An instance that nobody closes is collected with its engine, so it leaks nothing. */
   readonly #idle: QuickJsEngine[] = [];
 
@@ -117,7 +117,7 @@ class QuickJsSandbox implements Sandbox {
   }
 
   compile(source: string, runtime: FileRuntime): CompiledFile {
-    const { script, lineCount, writers } = instrumentFile(parseFile(source));
+    const { script, lineCount, writers } = instrumentFile(parseSourceFile(source));
     const template = this.#templateOf(wrapSandboxScript(script, runtime), runtime, lineCount);
     return {
       open: (seed) => new FileInstance(this.#engine(), template, seed, this.#release),

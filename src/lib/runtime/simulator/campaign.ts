@@ -2,14 +2,14 @@
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import type { Script } from '#protocols/shared/checking/schedule.ts';
 import { notLinearizableTitle } from './checks/history.ts';
-import type { OutsiderMode } from './faults/healing.ts';
+import type { UnhealedMachineMode } from './faults/healing.ts';
 import type { TacticName } from './faults/tactics/strategy.ts';
 import {
   simulationModes,
   runScript,
   runSeed,
   type SimulationMode,
-  type RunOptions,
+  type SimulationRunOptions,
 } from './run.ts';
 import { shrinkScript } from './shrink.ts';
 import { formatTraceEvent, shortenSimulatedIds } from './trace-text.ts';
@@ -18,7 +18,7 @@ import { addRunOutcome, emptyRunSummary, type SeedFailure, type RunSummary } fro
 export interface CampaignPlan {
   /** `null`: the seeds alternate between all modes. */
   readonly mode: SimulationMode | null;
-  readonly outsiders: OutsiderMode;
+  readonly outsiders: UnhealedMachineMode;
   readonly nodes: readonly number[];
   readonly seeds: readonly [first: number, last: number];
   readonly eventsMax: number;
@@ -36,7 +36,7 @@ const traceLinesMax = 80;
 
 /** Returns one summary for each cluster size. `onRun` is called after every run. */
 export function runCampaign(
-  options: RunOptions,
+  options: SimulationRunOptions,
   plan: CampaignPlan,
   onRun: (summary: RunSummary) => void,
 ): RunSummary[] {
@@ -69,7 +69,7 @@ export function countDeepStates(
 }
 
 /** Plays one script, and sums it up like a campaign. */
-export function summarizeScript(options: RunOptions, script: Script): RunSummary {
+export function summarizeScript(options: SimulationRunOptions, script: Script): RunSummary {
   const { nodes, seed } = script.world;
   const summary = emptyRunSummary(nodes);
   const outcome = runScript(options, script);
@@ -82,7 +82,7 @@ export function summarizeScript(options: RunOptions, script: Script): RunSummary
 }
 
 /** The last events of a run of `script`, one line each. */
-export function traceLinesOf(options: RunOptions, script: Script): string[] {
+export function traceLinesOf(options: SimulationRunOptions, script: Script): string[] {
   const lines: string[] = [];
   runScript({ ...options, trace: (event) => void lines.push(formatTraceEvent(event)) }, script);
   return lines.slice(-traceLinesMax);
@@ -90,7 +90,7 @@ export function traceLinesOf(options: RunOptions, script: Script): string[] {
 
 /** Repeats the first failure of a summary, and shrinks its script. */
 export function shrinkFirstFailure(
-  options: RunOptions,
+  options: SimulationRunOptions,
   plan: CampaignPlan,
   { failures }: RunSummary,
 ): void {
@@ -99,7 +99,7 @@ export function shrinkFirstFailure(
 }
 
 function shrinkFailure(
-  options: RunOptions,
+  options: SimulationRunOptions,
   plan: CampaignPlan,
   { nodes, seed, violation }: SeedFailure,
 ): SeedFailure {

@@ -15,7 +15,7 @@ import { FaultyStorage } from '#runtime/host/faulty-storage.ts';
 import { ReplicaHost } from '#runtime/host/host.ts';
 import { InboundVerifier } from '#runtime/host/inbound-verifier.ts';
 import type { Signer, Verifier } from '#runtime/host/crypto/signer.ts';
-import { inKeyOrder } from '#runtime/host/storage.ts';
+import { recordsInKeyOrder } from '#runtime/host/storage.ts';
 import type { RunningTimer } from '#runtime/host/timers.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
 import type { SimulatedDisk, PendingWriteOutcome } from './disk.ts';
@@ -151,7 +151,7 @@ export class SimulatedMachine {
     host.setClockRate(this.#deviceClock.rate);
     storage.setFault(this.#diskFault);
     this.onStart?.();
-    host.start(inKeyOrder(disk.records));
+    host.start(recordsInKeyOrder(disk.records));
     storage.started();
   }
 
@@ -281,6 +281,6 @@ export class SimulatedMachine {
   }
 }
 
-export function replicaNumbered(i: number): ReplicaId {
+export function replicaIdOfNumber(i: number): ReplicaId {
   return i.toString(16).padStart(32, '0') as MemberId;
 }

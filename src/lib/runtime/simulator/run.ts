@@ -7,7 +7,7 @@ import { RandomFaultSource } from './faults/random-faults.ts';
 import { drawLiarPlan } from './faults/liar-plan.ts';
 import type { FaultCounts } from './faults/counts.ts';
 import { forensicRecordOf, type ForensicRecord } from './checks/forensics.ts';
-import { HealingStepSource, type OutsiderMode } from './faults/healing.ts';
+import { HealingStepSource, type UnhealedMachineMode } from './faults/healing.ts';
 import {
   drawTactics,
   usableTactics,
@@ -15,7 +15,7 @@ import {
   withTactics,
   type TacticName,
 } from './faults/tactics/strategy.ts';
-import { startTactics } from './faults/tactics/start.ts';
+import { startTactics } from './faults/tactics/start-tactics.ts';
 import { checkClientAnswers, notLinearizableTitle, countStaleReads } from './checks/history.ts';
 import { ScriptPlayback, stepSourceOf, type ScriptPlaybackOptions } from './scripts/playback.ts';
 import type { Simulation, SimulationOptions } from './simulation.ts';
@@ -25,8 +25,8 @@ import {
   recoverableSwarm,
   synchronousSwarm,
   withoutFaultKind,
-  withoutNewcomers,
-  withSwitches,
+  swarmWithoutNewcomers,
+  swarmWithSwitches,
   type SwarmConfig,
 } from './faults/swarm.ts';
 
@@ -37,14 +37,14 @@ import {
 export const simulationModes = ['safety', 'liveness', 'busy'] as const;
 export type SimulationMode = (typeof simulationModes)[number];
 
-export interface SeedOptions {
+export interface SeedRunOptions {
   readonly seed: number;
   readonly nodes: number;
   readonly mode: SimulationMode;
   readonly eventsMax: number;
   /** By default, the seed draws their number. */
   readonly clients?: number;
-  readonly outsiders?: OutsiderMode;
+  readonly outsiders?: UnhealedMachineMode;
   /** Number of liars; `tolerated`: a random number that the protocol tolerates. */
   readonly liars?: number | 'tolerated';
   /** The names of the protocol's switches that are on. */
@@ -53,7 +53,7 @@ export interface SeedOptions {
   readonly tactics?: readonly TacticName[] | 'drawn';
 }
 
-export interface RunOptions extends Omit<SimulationOptions, 'world'> {
+export interface SimulationRunOptions extends Omit<SimulationOptions, 'world'> {
   /** Gets the cluster of a seed before it starts, to add programs of clients. */
   readonly onCreated?: (simulation: Simulation) => void;
 }
@@ -95,7 +95,7 @@ export interface RunOutcome {
 }
 
 /** Runs `seed`, which determines the world and its faults, for the requested number of events. */
-export function runSeed(options: RunOptions, seedOptions: SeedOptions): RunOutcome {
+export function runSeed(options: SimulationRunOptions, seedOptions: SeedRunOptions): RunOutcome {
   return play(playbackOfSeed(options, seedOptions), {
     eventsMax: seedOptions.eventsMax,
     until: Infinity,
@@ -103,7 +103,10 @@ export function runSeed(options: RunOptions, seedOptions: SeedOptions): RunOutco
 }
 
 /** The cluster of a seed with its faults, not yet started. */
-export function playbackOfSeed(options: RunOptions, seedOptions: SeedOptions): ScriptPlayback {
+export function playbackOfSeed(
+  options: SimulationRunOptions,
+  seedOptions: SeedRunOptions,
+): ScriptPlayback {
   const { seed, nodes, mode, outsiders = 'meddling', liars: count = 0 } = seedOptions;
   const { harness } = options;
   const tactics = tacticsFor(harness, seedOptions);
@@ -175,7 +178,7 @@ function withoutMemory(simulation: Simulation, machine: number): number {
  * Without a log there are no certificates that show a fork, so the checkers stay on.
  */
 function optionsFor(
-  options: RunOptions,
+  options: SimulationRunOptions,
   world: ScriptWorld,
   steps: readonly ScriptStep[],
 ): ScriptPlaybackOptions {
@@ -204,7 +207,7 @@ function liarsIn(steps: readonly ScriptStep[]): ReadonlySet<number> {
   return liars;
 }
 
-function tacticsFor(harness: AnyHarness, seedOptions: SeedOptions): readonly TacticName[] {
+function tacticsFor(harness: AnyHarness, seedOptions: SeedRunOptions): readonly TacticName[] {
   const { seed, mode, tactics = [], switches = [] } = seedOptions;
   const run = { harness, switches, isHealed: mode !== 'safety' };
   if (tactics !== 'drawn') return usableTactics(tactics, run);
@@ -214,15 +217,15 @@ function tacticsFor(harness: AnyHarness, seedOptions: SeedOptions): readonly Tac
 /** Removes faults and operations that the protocol does not support. */
 function swarmFor(
   { protocol: { operations, instances }, timing }: AnyHarness,
-  { seed, nodes, mode, clients, outsiders, switches = [] }: SeedOptions,
+  { seed, nodes, mode, clients, outsiders, switches = [] }: SeedRunOptions,
   tactics: readonly TacticName[],
 ): SwarmConfig {
   const drawn = withTactics(drawSwarm(seed, nodes), tactics);
-  let swarm = withSwitches(mode === 'busy' ? busySwarm(drawn) : drawn, switches);
+  let swarm = swarmWithSwitches(mode === 'busy' ? busySwarm(drawn) : drawn, switches);
   if (clients) swarm = { ...swarm, world: { ...swarm.world, clients } };
   if (!operations.includes('transferLeadership')) swarm = withoutFaultKind(swarm, 'transfer');
   if (!operations.includes('changeMembership')) {
-    swarm = withoutNewcomers(withoutFaultKind(swarm, 'membership'));
+    swarm = swarmWithoutNewcomers(withoutFaultKind(swarm, 'membership'));
   }
   if (instances) swarm = withoutFaultKind(withoutFaultKind(swarm, 'vanish'), 'flood');
   if (timing === 'synchronous') swarm = synchronousSwarm(swarm);
@@ -232,7 +235,7 @@ function swarmFor(
 }
 
 /** Plays a script, with the protocol or the bug of `options`. */
-export function runScript(options: RunOptions, script: Script): RunOutcome {
+export function runScript(options: SimulationRunOptions, script: Script): RunOutcome {
   const { world, steps, until } = script;
   const all = optionsFor(options, world, steps);
   return play(new ScriptPlayback(all, () => stepSourceOf(steps)), { eventsMax: Infinity, until });

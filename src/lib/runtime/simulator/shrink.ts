@@ -7,7 +7,7 @@
  */
 import type { Script, ScriptStep, ScriptWorld } from '#protocols/shared/checking/schedule.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
-import { runScript, type RunOutcome, type RunOptions } from './run.ts';
+import { runScript, type RunOutcome, type SimulationRunOptions } from './run.ts';
 import { stepsValidIn } from './scripts/script-check.ts';
 
 export interface ShrinkResult {
@@ -41,7 +41,7 @@ const simplifications: readonly ((world: ScriptWorld) => ScriptWorld)[] = [
 
 /** @param script a script whose run violates an invariant */
 export function shrinkScript(
-  options: RunOptions,
+  options: SimulationRunOptions,
   script: Script,
   limits: ShrinkOptions,
 ): ShrinkResult {
@@ -59,7 +59,7 @@ export function shrinkScript(
 }
 
 class Search {
-  readonly #options: RunOptions;
+  readonly #options: SimulationRunOptions;
   readonly #limits: ShrinkOptions;
   readonly #id: string;
   #script: Script;
@@ -67,7 +67,7 @@ class Search {
   #runs = 1;
   #events: number;
 
-  constructor(options: RunOptions, script: Script, limits: ShrinkOptions) {
+  constructor(options: SimulationRunOptions, script: Script, limits: ShrinkOptions) {
     this.#options = options;
     this.#limits = limits;
     this.#outcome = runScript(options, script);

@@ -16,15 +16,15 @@ import { OverBudgetError } from '#runtime/budget/limits.ts';
 import { falseSharesAmong } from '#runtime/host/crypto/aggregation.ts';
 import type { OutgoingMessages } from '#runtime/host/environment.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
-import { inKeyOrder } from '#runtime/host/storage.ts';
+import { recordsInKeyOrder } from '#runtime/host/storage.ts';
 import { SimulatedClients } from './clients.ts';
 import { SkewedClock } from './clock.ts';
 import { emptyFaultCounts } from './faults/counts.ts';
-import { WireCheck } from './checks/wire-check.ts';
+import { WireEncodingCheck } from './checks/wire-encoding.ts';
 import { SimulatedDisk } from './disk.ts';
-import { injectStep } from './faults/inject.ts';
+import { injectScriptStep } from './faults/inject.ts';
 import { SimulatedLiars, type LieListener } from './faults/liars.ts';
-import { SimulatedMachine, replicaNumbered } from './machine.ts';
+import { SimulatedMachine, replicaIdOfNumber } from './machine.ts';
 import { WorkMeter, type WorkBudgetCheck } from './scripts/work-meter.ts';
 import { SimulatedNetwork } from './network.ts';
 import type { PacketInTransit } from './packets.ts';
@@ -81,7 +81,7 @@ export class Simulation {
   /** `null` in a protocol without signatures. */
   readonly #keys: SymbolicKeys | null;
   readonly #domain: SigningDomain;
-  readonly #wire: WireCheck;
+  readonly #wire: WireEncodingCheck;
   readonly #meter: WorkMeter | null;
   readonly #stepListeners = new Set<(step: ScriptStep) => void>();
 
@@ -94,13 +94,13 @@ export class Simulation {
     const { protocol } = harness;
     const { queue, counts } = this;
     this.#meter = options.spend ? new WorkMeter(queue, options.spend) : null;
-    this.#wire = new WireCheck(protocol, (text) => {
+    this.#wire = new WireEncodingCheck(protocol, (text) => {
       // More than f liars can drive an honest replica's numbers beyond the limits of a message.
       if (this.isChecked) this.monitor.found([{ id: 'wire', text }]);
     });
     const replicas = Array.from(
       { length: nodes },
-      (_, i) => past?.lives[i]?.id ?? replicaNumbered(i),
+      (_, i) => past?.lives[i]?.id ?? replicaIdOfNumber(i),
     );
     this.#replicas = replicas;
     this.#domain = {
@@ -184,7 +184,7 @@ export class Simulation {
     this.queue.now = Math.max(this.queue.now, step.at);
     this.events++;
     return this.#guarded(() => {
-      injectStep(this, step);
+      injectScriptStep(this, step);
       // A listener may add another, which must not get this step.
       for (const listener of Array.from(this.#stepListeners)) listener(step);
     });
@@ -236,7 +236,7 @@ export class Simulation {
   }
 
   /** The id of machine `i`: the same string object each time, because a new one would be hashed again. */
-  readonly idOf = (i: number): ReplicaId => this.#replicas[i] ?? replicaNumbered(i);
+  readonly idOf = (i: number): ReplicaId => this.#replicas[i] ?? replicaIdOfNumber(i);
 
   /** Client `i` reads the clock of machine `i`. */
   #timeOfDayAt(i: number): number {
@@ -283,7 +283,7 @@ export class Simulation {
         if (past?.base) service.restore(past.base);
         const honest = create({ ...setting, service }, snapshots);
         const another = () => create({ ...setting, service: new Service() }, snapshots);
-        const durable = () => inKeyOrder(disk.records);
+        const durable = () => recordsInKeyOrder(disk.records);
         const tools = { self, voters, timing, another, durable };
         const replica = this.monitor.over(self, this.liars.over(honest, tools));
         if (!recorded) return replica;

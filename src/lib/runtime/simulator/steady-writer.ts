@@ -6,7 +6,7 @@
 import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import type { Command } from '#protocols/shared/contract/commands.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
-import { injectStep } from './faults/inject.ts';
+import { injectScriptStep } from './faults/inject.ts';
 import { SeededRandom } from './random.ts';
 import type { Simulation } from './simulation.ts';
 
@@ -93,7 +93,7 @@ export class SteadyWriter {
 
   #proposeInput(machine: number): void {
     const value = this.#random.chance(500) ? 1 : 0;
-    injectStep(this.#simulation, {
+    injectScriptStep(this.#simulation, {
       type: 'propose',
       at: this.#simulation.queue.now,
       machine,

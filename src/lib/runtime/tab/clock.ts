@@ -8,7 +8,7 @@ import type { MemberPlatform, WorkerHandle } from '#runtime/platform/platform.ts
 export type TimerHandle = number;
 
 /** The slack of a regular check, in ms. A tab wakes this often anyway, to measure its lag. */
-export const checkSlackMs = 250;
+export const periodicCheckSlackMs = 250;
 
 export interface Clock {
   /** Milliseconds, monotone, from an arbitrary start. */

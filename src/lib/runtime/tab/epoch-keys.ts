@@ -24,7 +24,7 @@ export function signingDomainOf({ protocol, genesis, number }: EpochConfig): Sig
   return { protocol, version, cluster: genesis, epoch: number };
 }
 
-export interface SignerOptions {
+export interface EpochSignerOptions {
   readonly self: MemberId;
   readonly secretKey: Uint8Array;
   readonly epoch: EpochConfig;
@@ -33,7 +33,10 @@ export interface SignerOptions {
 }
 
 /** Signs as `self`. */
-export async function signerFor(options: SignerOptions, { crypto }: Platform): Promise<Signer> {
+export async function signerForEpoch(
+  options: EpochSignerOptions,
+  { crypto }: Platform,
+): Promise<Signer> {
   const { self, secretKey, epoch, verifier = null } = options;
   const { deal, voters, shareKeys } = epoch;
   const holder = await createSigningKey(self, secretKey, crypto);
@@ -47,7 +50,10 @@ export async function signerFor(options: SignerOptions, { crypto }: Platform): P
 }
 
 /** The keys need no check here: the roster's ids were checked against them when the genesis came. */
-export function verifierFor(epoch: EpochConfig, { crypto, randomBytes }: Platform): EpochVerifier {
+export function verifierForEpoch(
+  epoch: EpochConfig,
+  { crypto, randomBytes }: Platform,
+): EpochVerifier {
   const keys = new Map(epoch.voters.map((voter, i) => [voter, epoch.keys[i] as string]));
   const { voters, shareKeys, deal } = epoch;
   const domain = signingDomainOf(epoch);

@@ -24,10 +24,10 @@ export type TabEvent =
   /** The tab's clock shows that it did not run for `ms`, without an event: a closed lid, or a sleeping phone. */
   | { readonly type: 'slept'; readonly ms: number };
 
-export type Presence = 'visible' | 'hidden' | 'frozen' | 'away';
+export type TabPresence = 'visible' | 'hidden' | 'frozen' | 'away';
 
 export interface TabState {
-  readonly presence: Presence;
+  readonly presence: TabPresence;
   readonly network: 'online' | 'offline';
 }
 

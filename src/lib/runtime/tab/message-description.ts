@@ -21,7 +21,7 @@ import {
 } from '#protocols/shared/contract/summary.ts';
 import { shorten } from '#protocols/shared/contract/words.ts';
 import {
-  describeScalar,
+  fieldValueOfScalar,
   type FieldValue,
   fieldValueSchema,
   fieldValueText,
@@ -132,7 +132,7 @@ function* fieldsOf(
     else if (Array.isArray(value)) yield { name, value: describeList(value) };
     else if (typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean') {
       const word = name === 'value' || name === 'order' ? instances?.values[Number(value)] : null;
-      yield { name, value: word ? { type: 'label', text: word } : describeScalar(value) };
+      yield { name, value: word ? { type: 'label', text: word } : fieldValueOfScalar(value) };
     }
   }
 }

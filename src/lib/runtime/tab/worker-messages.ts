@@ -26,14 +26,14 @@ import type { ServiceSnapshot } from '#protocols/shared/contract/service.ts';
 import type { Timing } from '#protocols/shared/contract/timing.ts';
 import { batchSummarySchema, type Frozen } from '#protocols/shared/contract/summary.ts';
 import type { FileFailure } from '#protocols/shared/contract/sandbox.ts';
-import type { ComparedStep } from '#runtime/lie/comparison.ts';
+import type { LieComparison } from '#runtime/lie/comparison.ts';
 import type { WatchUpdate } from '#protocols/shared/programs/watch.ts';
 import { messageDescriptionSchema } from './message-description.ts';
 import type { ReadReceipt } from './flow-control.ts';
 import type { FrameSection } from '#runtime/mesh/transport.ts';
 import type { HistoryPage } from './client/client-history.ts';
 import type { ThresholdKeyDeal } from '#runtime/host/crypto/threshold-bls.ts';
-import type { LoadOptions } from './client/load.ts';
+import type { ClientLoadOptions } from './client/load.ts';
 import type { ManualStep, WaitingInput } from './replica/waiting-input.ts';
 import type { RoomProtocolName } from '#protocols/registry.ts';
 import type { AllowedStopSenders } from './replica/stop-filter.ts';
@@ -97,7 +97,7 @@ export type ToReplicaWorker =
   | { readonly type: 'operate'; readonly operation: OperatorRequest }
   /** Sets its lies from now on. An empty list makes it honest; earlier lies are not taken back. */
   | { readonly type: 'behave'; readonly behaviours: readonly Behaviour[] }
-  /** Asks for a {@link Testimony}: about one slot, or `null`: everything. */
+  /** Asks for a {@link WitnessedStatements}: about one slot, or `null`: everything. */
   | { readonly type: 'testify'; readonly slot: SlotDigest | null }
   /** Asks for a batch of trace now, because screens that were cut off may reach this replica again. */
   | { readonly type: 'traceWanted' }
@@ -111,7 +111,7 @@ export interface OutgoingSections {
 }
 
 /** Signed statements that a replica has seen, so that others can check them. */
-export interface Testimony {
+export interface WitnessedStatements {
   /** The slot that it was asked about. */
   readonly slot: SlotDigest | null;
   /** All stored statements that it signed or verified; empty if it was asked about one slot. */
@@ -148,7 +148,7 @@ export type LieReport = Frozen<v.InferOutput<typeof lieReportSchema>>;
 export interface OwnLieReport {
   readonly source: string;
   /** The newest steps in which it has changed a message, at most {@link lieReportsMax}, oldest first. */
-  readonly sent: readonly ComparedStep[];
+  readonly sent: readonly LieComparison[];
   /** Why it has ended by itself. */
   readonly failure: FileFailure | null;
 }
@@ -158,7 +158,7 @@ export type FromReplicaWorker =
   | ({ readonly type: 'ownLie' } & OwnLieReport)
   /** The statements that this replica holds prove that somebody lied. */
   | { readonly type: 'evidence'; readonly evidence: Evidence }
-  | ({ readonly type: 'testimony' } & Testimony)
+  | ({ readonly type: 'testimony' } & WitnessedStatements)
   /** The newest lies since the last message, at most {@link lieReportsMax}; `total`: all lies of this incarnation. */
   | { readonly type: 'lies'; readonly lies: readonly LieReport[]; readonly total: number }
   /** In a frozen room, at each change; `null` when the freeze has ended. */
@@ -261,7 +261,7 @@ export type ToClientWorker =
       readonly read: ReadMode;
     }
   /** Runs a load, as in a benchmark. Its commands are not reported one by one. */
-  | ({ readonly type: 'load' } & LoadOptions)
+  | ({ readonly type: 'load' } & ClientLoadOptions)
   | { readonly type: 'reply'; readonly from: ReplicaId; readonly bytes: Uint8Array }
   /** Requests the recorded history, from operation `first` on. */
   | { readonly type: 'history'; readonly id: number; readonly first: number };
@@ -281,12 +281,12 @@ export type FromClientWorker =
       /** Milliseconds in the worker from the command to its result. */
       readonly latencyMs: number;
     }
-  | { readonly type: 'loaded'; readonly report: LoadReport }
+  | { readonly type: 'loaded'; readonly report: ClientLoadReport }
   | ReadReceipt
   | MessageRefusal;
 
 /** The measurements of a load. Latencies in ms, in the client worker from the command to its result. */
-export interface LoadReport {
+export interface ClientLoadReport {
   readonly commands: number;
   readonly elapsedMs: number;
   readonly p50: number;

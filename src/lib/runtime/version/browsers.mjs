@@ -23,7 +23,7 @@ export const browserNames = `Chrome ${chrome}, Edge ${chrome}, Firefox ${firefox
  * The functions that we or our packages call without a fallback, and that one of the browsers got in 2020 or later.
  * A method counts only if its class exists, because a new browser may have switched off a class, such as IndexedDB's.
  */
-export const requiredFunctions = [
+export const requiredBrowserFunctions = [
   'AbortSignal.prototype.throwIfAborted',
   'AbortSignal.timeout',
   'Animation.prototype.cancel',
@@ -62,7 +62,7 @@ export const requiredFunctions = [
 ];
 
 /** Conditions for `CSS.supports`. Without these, layouts or colours break. */
-export const requiredStyles = [
+export const requiredCssFeatures = [
   'selector(:has(a))',
   '(grid-template-columns: subgrid)',
   '(container-type: inline-size)',
@@ -80,7 +80,7 @@ export const browserCheck = `(function () {
     return !owner || typeof owner[name] === 'function';
   }
   function supports(condition) { return CSS.supports(condition); }
-  if (${JSON.stringify(requiredFunctions)}.every(has) && ${JSON.stringify(requiredStyles)}.every(supports)) return;
+  if (${JSON.stringify(requiredBrowserFunctions)}.every(has) && ${JSON.stringify(requiredCssFeatures)}.every(supports)) return;
   var sheets = document.querySelectorAll('link[rel=stylesheet]');
   for (var i = 0; i < sheets.length; i++) document.head.removeChild(sheets[i]);
   var body = document.createElement('body');

@@ -26,7 +26,7 @@ const outlineOf = (chunk: Rolldown.OutputChunk) => ({
 type Chunk = ReturnType<typeof outlineOf>;
 
 /** @returns a plugin for the page's build, and one for the builds of its workers */
-export function onDemandPlugins(): { page: Plugin; worker: Plugin } {
+export function onDemandChunkPlugins(): { page: Plugin; worker: Plugin } {
   /** The chunks of the page and of all workers, by their paths. */
   const chunks = new Map<string, Chunk>();
 

@@ -3,8 +3,8 @@ import { setTimeout as pause } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import type { Agenda } from '#features/workshop/lessons/agenda.ts';
-import { median, type ResultRow } from '../rounds.ts';
-import { setupTimeoutMs, type LectureTabs } from './lecture.ts';
+import { median, type ResultRow } from '../commit-benchmark.ts';
+import { setupTimeoutMs, type LectureTabs } from './lecture-tabs.ts';
 import type { ScriptedGuest } from './scripted-guest.ts';
 
 declare global {

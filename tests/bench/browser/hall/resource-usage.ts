@@ -1,7 +1,7 @@
 /** Processor time and bytes of the server, of the wall, and of this process with its scripted guests. */
-import { browserCpuSeconds } from '../idle.ts';
-import type { ResultRow } from '../rounds.ts';
-import type { LectureTabs } from './lecture.ts';
+import { browserCpuSeconds } from '../idle-room.ts';
+import type { ResultRow } from '../commit-benchmark.ts';
+import type { LectureTabs } from './lecture-tabs.ts';
 
 declare global {
   var socketBytes: { in: number; out: number };

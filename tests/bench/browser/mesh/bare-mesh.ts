@@ -5,13 +5,18 @@
 import SimplePeer from 'simple-peer';
 import type { SignalingClient } from '#runtime/room/entry/signaling-client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { connectPage, AwaitableCounter, type EnterOptions, type PageMesh } from './page-mesh.ts';
+import {
+  connectPage,
+  AwaitableCounter,
+  type EnterMeshOptions,
+  type PageMesh,
+} from './page-mesh.ts';
 
 export class BareMesh implements PageMesh {
   readonly #peers = new Map<string, SimplePeer.Instance>();
   readonly #open = new AwaitableCounter();
 
-  async enter(options: EnterOptions): Promise<string> {
+  async enter(options: EnterMeshOptions): Promise<string> {
     const { signaling, identity } = await connectPage(options);
     const { id } = identity;
     signaling.onSignal((from, data) =>

@@ -1,13 +1,17 @@
 /** Shared code of the benchmark's meshes in a page: a key, the connection to the signaling server, and a counter. */
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { signalingOverWebSocket } from '#runtime/room/entry/signaling-connection.ts';
-import { createIdentity, createSigner, type Identity } from '#runtime/room/seats/identity.ts';
+import {
+  createIdentity,
+  createIdentitySigner,
+  type Identity,
+} from '#runtime/room/seats/identity.ts';
 import { SignalingClient } from '#runtime/room/entry/signaling-client.ts';
 import { PlainClock, type Clock } from '#runtime/tab/clock.ts';
 import type { HelloSigner } from '#runtime/mesh/hello.ts';
 import { browserPagePlatform } from '#runtime/platform/browser.ts';
 
-export interface EnterOptions {
+export interface EnterMeshOptions {
   /** Address of the signaling server. */
   readonly url: string;
   readonly name: string;
@@ -18,7 +22,7 @@ export interface EnterOptions {
 /** One tab of a mesh. */
 export interface PageMesh {
   /** Resolves to the room's code. */
-  enter(options: EnterOptions): Promise<string>;
+  enter(options: EnterMeshOptions): Promise<string>;
   /** Resolves once there are `others` links. */
   linked(others: number): Promise<void>;
 }
@@ -31,9 +35,9 @@ export interface ConnectedPage {
 }
 
 /** Sends a new member's request to enter to the signaling server; does not wait for the answer. */
-export async function connectPage({ url, name, code }: EnterOptions): Promise<ConnectedPage> {
+export async function connectPage({ url, name, code }: EnterMeshOptions): Promise<ConnectedPage> {
   const identity = createIdentity(browserPagePlatform);
-  const signer = await createSigner(browserPagePlatform, identity);
+  const signer = await createIdentitySigner(browserPagePlatform, identity);
   const clock = new PlainClock();
   const open = signalingOverWebSocket(browserPagePlatform, url);
   const member = { id: identity.id, name, publicKey: bytesToHex(identity.publicKey) };

@@ -11,14 +11,14 @@ import {
   connectPage,
   AwaitableCounter,
   type ConnectedPage,
-  type EnterOptions,
+  type EnterMeshOptions,
   type PageMesh,
 } from './page-mesh.ts';
 
 export class SynodMesh implements PageMesh {
   readonly #up = new AwaitableCounter();
 
-  async enter(options: EnterOptions): Promise<string> {
+  async enter(options: EnterMeshOptions): Promise<string> {
     const entered = await connectPage(options);
     return new Promise((resolve) => {
       entered.signaling.on((event) => {

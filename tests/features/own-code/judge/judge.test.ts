@@ -1,6 +1,6 @@
 /** The judge against students' files. `npm run lab -- bench judge` plays all runs for every file. */
 import { describe, expect, test } from 'vitest';
-import { judgeFiles, traceFile } from '#features/own-code/judge/judge.ts';
+import { judgeFiles, traceFileRun } from '#features/own-code/judge/judge.ts';
 import type { StageNumber } from '#features/own-code/judge/run-schema.ts';
 import { preparedSchedules } from '#features/own-code/judge/search/stage-schedules.ts';
 import { runsPerStage } from '#features/own-code/judge/runs-per-stage.ts';
@@ -8,7 +8,7 @@ import { describeJudgeVerdict, type JudgeProgress } from '#features/own-code/jud
 import { sampleSource } from '#protocols/own/sample.ts';
 import { sandbox } from '../../../runtime/sandbox/sandbox-fixtures.ts';
 import { present } from '../../../setup/present.ts';
-import { isFullSize, bySuiteSize } from '../../../setup/size.ts';
+import { isFullSize, bySuiteSize } from '../../../setup/suite-size.ts';
 import { partialRaftFiles, correctRaftFiles, buggyRaftFiles } from './files/index.ts';
 
 const runsBy = (count: (stage: StageNumber) => number) => ({
@@ -81,7 +81,7 @@ test('the verdict is the same each time, and its run shows it again', () => {
   const verdict = judgeFiles(sandbox, [source]);
   const { trace } = present(verdict.failure);
   expect(judgeFiles(sandbox, [source])).toEqual(verdict);
-  expect(traceFile(sandbox, source, trace.run)).toEqual(trace);
+  expect(traceFileRun(sandbox, source, trace.run)).toEqual(trace);
 });
 
 test('progress counts the runs, and names a failure before it is shortened', () => {

@@ -1,24 +1,24 @@
 /** A run becomes a trace, also with another file than the one that it was found for. */
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
-import { traceFile } from '#features/own-code/judge/judge.ts';
+import { traceFileRun } from '#features/own-code/judge/judge.ts';
 import {
   judgedRunSchema,
   type JudgedRun,
-  type RunStep,
+  type JudgedRunStep,
 } from '#features/own-code/judge/run-schema.ts';
 import { sandbox } from '../../../runtime/sandbox/sandbox-fixtures.ts';
 import { present } from '../../../setup/present.ts';
-import { isFullSize } from '../../../setup/size.ts';
+import { isFullSize } from '../../../setup/suite-size.ts';
 import { applyReplacements, readSampleFile } from './files/replacements.ts';
 
 const right = readSampleFile('right/textbook');
 const lineOf = (text: string): number =>
   right.split('\n').findIndex((line) => line.includes(text)) + 1;
-const runOf = (...steps: RunStep[]): JudgedRun =>
+const runOf = (...steps: JudgedRunStep[]): JudgedRun =>
   v.parse(judgedRunSchema, { stage: 5, replicas: 3, seed: 0, steps });
 
-const election: RunStep[] = [
+const election: JudgedRunStep[] = [
   { type: 'wait', replica: 1 },
   { type: 'deliver', from: 1, to: 2, kind: 'RequestVote', sentBy: 0 },
   { type: 'deliver', from: 2, to: 1, kind: 'Vote', sentBy: 1 },
@@ -28,7 +28,7 @@ test('a step has its lines, its changes of the disk, its prints and its messages
   const source = applyReplacements(right, [
     ['state.votedFor = from;', "state.votedFor = from; console.log('for', from);"],
   ]);
-  const { start, steps, failure } = traceFile(sandbox, source, runOf(...election));
+  const { start, steps, failure } = traceFileRun(sandbox, source, runOf(...election));
   const vote = present(steps[1]);
   expect(failure).toBeNull();
   expect(start.map(({ replica }) => replica)).toEqual([1, 2, 3]);
@@ -69,15 +69,15 @@ test('after an edit the same run plays, without the steps that no longer apply',
   const wrong = applyReplacements(right, [
     ['let lastApplied = 0;', 'let lastApplied = 0; state.votedFor = null;'],
   ]);
-  expect(traceFile(sandbox, wrong, run).failure).toMatchObject({
+  expect(traceFileRun(sandbox, wrong, run).failure).toMatchObject({
     rule: 'durable-vote',
     replica: 2,
   });
-  expect(traceFile(sandbox, right, run)).toMatchObject({ failure: null, skipped: 1 });
+  expect(traceFileRun(sandbox, right, run)).toMatchObject({ failure: null, skipped: 1 });
 });
 
 test('an Append that the judge has shortened says so', () => {
-  const { steps } = traceFile(
+  const { steps } = traceFileRun(
     sandbox,
     right,
     runOf(
@@ -92,7 +92,7 @@ test('an Append that the judge has shortened says so', () => {
 });
 
 test('a healing folds its calls into a few steps, and loses none', () => {
-  const { steps, failure } = traceFile(
+  const { steps, failure } = traceFileRun(
     sandbox,
     right,
     runOf({ type: 'heal', among: [1, 2], lasts: true }),
@@ -112,14 +112,14 @@ test('a link cannot blame a right file with steps that make no sense', () => {
     { type: 'wait', replica: 5 },
     { type: 'deliver', from: 1, to: 1, kind: 'Vote', sentBy: 900 },
   );
-  expect(traceFile(sandbox, right, run)).toMatchObject({ failure: null, skipped: 3, steps: [] });
+  expect(traceFileRun(sandbox, right, run)).toMatchObject({ failure: null, skipped: 3, steps: [] });
 });
 
 test('an error ends the trace with its line, after the prints before it', () => {
   const source = applyReplacements(right, [
     ['state.currentTerm += 1;', "console.log('here'); null.x;"],
   ]);
-  const { failure, steps } = traceFile(sandbox, source, runOf(...election));
+  const { failure, steps } = traceFileRun(sandbox, source, runOf(...election));
   expect(failure).toMatchObject({
     rule: 'error',
     replica: 1,
@@ -134,7 +134,9 @@ if (isFullSize) {
     const status = () => ({ role: 'follower', term: 0, leader: null });
     const onTimer = () => { saved.count++; setTimer('tick', 1); };
     onTimer();`;
-    expect(traceFile(sandbox, source, runOf({ type: 'wait', replica: 1 })).failure).toMatchObject({
+    expect(
+      traceFileRun(sandbox, source, runOf({ type: 'wait', replica: 1 })).failure,
+    ).toMatchObject({
       rule: 'storm',
     });
   });

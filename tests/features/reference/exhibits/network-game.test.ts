@@ -6,16 +6,16 @@ import { Lockstep } from '#protocols/benor/testing/lockstep.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import {
-  possibleMoves,
+  possibleGameMoves,
   decidingMoveOf,
   reachableDecisionsOf,
   findGameLoop,
   newNetworkGame,
-  currentPhaseOf,
-  playMove,
+  currentGamePhaseOf,
+  playGameMove,
   playSplittingStrategy,
   type NetworkGameState,
-  type GameMove,
+  type NetworkGameMove,
 } from '#features/reference/exhibits/network-game/game.ts';
 import { describeGameStatus } from '#features/reference/exhibits/network-game/game-text.ts';
 import { nonEmpty } from '../../../setup/present.ts';
@@ -24,7 +24,11 @@ const noFlip = (): Bit => expect.unreachable('the coin is off');
 const choose = (game: NetworkGameState, ...senders: number[]): NetworkGameState =>
   senders.reduce(
     (now, sender) =>
-      playMove(now, possibleMoves(now).find(({ from }) => from === sender) as GameMove, noFlip),
+      playGameMove(
+        now,
+        possibleGameMoves(now).find(({ from }) => from === sender) as NetworkGameMove,
+        noFlip,
+      ),
     game,
   );
 
@@ -32,22 +36,23 @@ test('without a coin, some choice always keeps both lamps on', () => {
   const seen = new Set<string>();
   const open = [newNetworkGame('off')];
   for (let game = open.pop(); game; game = open.pop()) {
-    const key = JSON.stringify(currentPhaseOf(game));
+    const key = JSON.stringify(currentGamePhaseOf(game));
     if (seen.has(key)) continue;
     seen.add(key);
-    const good = possibleMoves(game).filter((move) => reachableDecisionsOf(game, move).size === 2);
+    const good = possibleGameMoves(game).filter(
+      (move) => reachableDecisionsOf(game, move).size === 2,
+    );
     expect(good).not.toEqual([]);
-    open.push(...good.map((move) => playMove(game, move, noFlip)));
+    open.push(...good.map((move) => playGameMove(game, move, noFlip)));
   }
   expect(seen.size).toBeGreaterThan(20);
 });
 
 test('two proposals for tea turn the other lamp off', () => {
   const game = choose(newNetworkGame('off'), 1);
-  expect(possibleMoves(game).map((move) => [...reachableDecisionsOf(game, move)].sort())).toEqual([
-    [0],
-    [0, 1],
-  ]);
+  expect(
+    possibleGameMoves(game).map((move) => [...reachableDecisionsOf(game, move)].sort()),
+  ).toEqual([[0], [0, 1]]);
   expect(describeGameStatus(choose(game, 0)).text).toContain('only end in tea');
 });
 
@@ -69,7 +74,11 @@ test.each(['on', 'off'] as const)('coin %s: real replicas do what the game shows
   for (let i = 0; i < 100; i++) {
     let game = newNetworkGame(coin);
     while (!decidingMoveOf(game)) {
-      game = playMove(game, random.pick(possibleMoves(game)), () => random.between(0, 1) as Bit);
+      game = playGameMove(
+        game,
+        random.pick(possibleGameMoves(game)),
+        () => random.between(0, 1) as Bit,
+      );
     }
     const flips = game.phases
       .flatMap(({ moves }) => moves)
@@ -81,7 +90,7 @@ test.each(['on', 'off'] as const)('coin %s: real replicas do what the game shows
       expect(run.votes).toEqual(values);
       for (const first of [0, 3]) run.exchange((to) => [moves[first + to]?.from ?? (to + 1) % 3]);
     }
-    const { to, value } = decidingMoveOf(game) as GameMove;
+    const { to, value } = decidingMoveOf(game) as NetworkGameMove;
     expect(run.decisions.get(to)).toMatchObject({ value, phase: game.phases.length });
   }
 });

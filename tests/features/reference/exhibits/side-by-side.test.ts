@@ -19,7 +19,7 @@ import {
   comparisonRowTitles,
 } from '#features/reference/exhibits/comparison/side-by-side.ts';
 import { singleDecisionColumn } from '#features/reference/exhibits/comparison/single-decisions.ts';
-import { isFullSize, bySuiteSize } from '../../../setup/size.ts';
+import { isFullSize, bySuiteSize } from '../../../setup/suite-size.ts';
 
 async function measureAnew(name: ProtocolName, path: string, bug: string | null) {
   const harness = await protocolNamed(name).harness();

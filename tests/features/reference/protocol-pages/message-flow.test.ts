@@ -13,7 +13,7 @@ import {
   messageMeaningsIn,
 } from '#features/reference/protocol-pages/message-flow-text.ts';
 import { nonEmpty } from '../../../setup/present.ts';
-import { bySuiteSize } from '../../../setup/size.ts';
+import { bySuiteSize } from '../../../setup/suite-size.ts';
 
 async function flowOf(name: ProtocolName, fault: FlowFault) {
   const protocol = protocolNamed(name);

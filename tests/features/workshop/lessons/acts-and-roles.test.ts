@@ -14,7 +14,7 @@ import type { LessonParticipant } from '#features/workshop/lessons/participant.t
 import { isQuestionPhase, lessonRecordOf } from '#features/workshop/lessons/lesson-run.ts';
 import { publicLessonRun } from '#features/workshop/lessons/roles/secret-roles.ts';
 import { lessonMessages } from '#features/workshop/lessons/messages.ts';
-import { replicaNumbered } from '#runtime/simulator/machine.ts';
+import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
 import { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated-lesson.ts';
 import {
   publicLessonView,
@@ -22,16 +22,16 @@ import {
   viewWithNames,
 } from '#features/workshop/ui/lessons/view.ts';
 import { advanceLesson, playLessonUntil } from './play-lesson.ts';
-import { bySuiteSize } from '../../../setup/size.ts';
+import { bySuiteSize } from '../../../setup/suite-size.ts';
 
 const persons = (length: number, isBot = false) =>
   Array.from({ length }, (_, i) => ({
-    id: replicaNumbered(isBot ? 100 + i : i),
+    id: replicaIdOfNumber(isBot ? 100 + i : i),
     isBot,
   }));
 const draw = {
   bots: persons(9, true),
-  facilitator: replicaNumbered(0),
+  facilitator: replicaIdOfNumber(0),
   holder: null,
   random: Math.random,
 };
@@ -185,7 +185,7 @@ describe('roles', () => {
     const cast = names(findTheLiarLesson, {
       ...draw,
       people: persons(20),
-      holder: replicaNumbered(15),
+      holder: replicaIdOfNumber(15),
     });
     expect([cast[0], new Set(cast).size]).toEqual(['P15', 7]);
   });

@@ -27,7 +27,7 @@ import {
 import { lessonRecordSchema, type LessonRun } from '#features/workshop/lessons/messages.ts';
 import { initialLessonRun } from '#features/workshop/lessons/run-transitions.ts';
 import { lessonRecordOf, pollsOf } from '#features/workshop/lessons/lesson-run.ts';
-import { replicaNumbered as id } from '#runtime/simulator/machine.ts';
+import { replicaIdOfNumber as id } from '#runtime/simulator/machine.ts';
 import {
   lessonCatalog,
   searchCatalog,
@@ -47,7 +47,7 @@ import {
 } from '#features/workshop/ui/lessons/agendas/agenda-link.ts';
 import { publicLessonView, viewWithNames } from '#features/workshop/ui/lessons/view.ts';
 import { nonEmpty, present } from '../../../setup/present.ts';
-import { isFullSize } from '../../../setup/size.ts';
+import { isFullSize } from '../../../setup/suite-size.ts';
 
 const braces = `{L} {${id(0)}} {} {{A}} علی 👩‍🚀`;
 const question: CustomQuestion = {

@@ -14,18 +14,22 @@ import {
   countdownMsMin,
   commandRefusalOf,
   pageDisplayMsMin,
-  type CommandContext,
+  type LecturerCommandContext,
 } from '#features/workshop/lessons/command-rules.ts';
-import { adjacentPages, appendPage } from '#features/workshop/lessons/page-history.ts';
+import { adjacentLessonPages, appendLessonPage } from '#features/workshop/lessons/page-history.ts';
 import { StepDurations } from '#features/workshop/lessons/step-durations.ts';
-import { replicaNumbered } from '#runtime/simulator/machine.ts';
+import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
 import { formatAgendaClock } from '#features/workshop/ui/remote/agenda-clock.ts';
 
 const asking = initialLessonRun(twoAreLeftLesson, [], 0);
 const version = { commands: 7, page: 'a page' };
 const inPhase = (phase: LessonRun['phase'], turn = 1): LessonRun => ({ ...asking, phase, turn });
 
-function press(type: StepCommand, change: Partial<CommandContext>, senderVersion = version) {
+function press(
+  type: StepCommand,
+  change: Partial<LecturerCommandContext>,
+  senderVersion = version,
+) {
   const usual = {
     isOn: true,
     isBusy: false,
@@ -66,7 +70,7 @@ describe('a press', () => {
       twoAreLeftLesson,
       asking,
       () => ({
-        voters: new Set([replicaNumbered(0), replicaNumbered(1)]),
+        voters: new Set([replicaIdOfNumber(0), replicaIdOfNumber(1)]),
         areVotersKnown: true,
         present: [],
         convicted: [],
@@ -78,7 +82,7 @@ describe('a press', () => {
     );
     runner.startCountdown();
     expect(press('next', { progress: runner.progress })).toBe('unanswered');
-    runner.onVote(replicaNumbered(0), { turn: asking.turn, answer: 0 });
+    runner.onVote(replicaIdOfNumber(0), { turn: asking.turn, answer: 0 });
     const { progress } = runner;
     expect(press('next', { progress, pageAgeMs: countdownMsMin - 1 })).toBe('counting');
     expect(press('next', { progress, pageAgeMs: countdownMsMin })).toBeNull();
@@ -98,17 +102,17 @@ describe('Back', () => {
   const result = page(inPhase('result'));
   const other = page({ ...inPhase('verdict', 9), lesson: 'another-lesson' });
   const pages = [page(asking), voted, voted, page(inPhase('watch')), result, other].reduce(
-    appendPage,
+    appendLessonPage,
     [],
   );
 
   test('goes through closed votes, results and verdicts, across lessons', () => {
     expect(pages).toEqual([voted, result, other]);
-    expect(adjacentPages(pages, other.run, undefined).before).toEqual(result);
-    expect(adjacentPages(pages, null, undefined).before).toEqual(other);
-    expect(adjacentPages(pages, null, result)).toEqual({ before: voted, after: other });
-    expect(adjacentPages(pages, other.run, result).after).toBeUndefined();
-    expect(adjacentPages(pages, other.run, voted).before).toBeUndefined();
+    expect(adjacentLessonPages(pages, other.run, undefined).before).toEqual(result);
+    expect(adjacentLessonPages(pages, null, undefined).before).toEqual(other);
+    expect(adjacentLessonPages(pages, null, result)).toEqual({ before: voted, after: other });
+    expect(adjacentLessonPages(pages, other.run, result).after).toBeUndefined();
+    expect(adjacentLessonPages(pages, other.run, voted).before).toBeUndefined();
   });
 
   test('says how long a replay takes, from what the steps took last', () => {

@@ -10,13 +10,13 @@ import { theDiskThatLiedLesson } from '#features/workshop/lessons/content/incide
 import { theStormLesson } from '#features/workshop/lessons/content/incidents/the-storm.ts';
 import { lessons } from '#features/workshop/lessons/content/index.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
-import { realCaseSchema } from '#features/workshop/lessons/real-case.ts';
+import { realWorldCaseSchema } from '#features/workshop/lessons/real-world-case.ts';
 import { RetryTimer } from '#features/workshop/lessons/retry-timer.ts';
 import { lessonRolesOf } from '#features/workshop/lessons/lesson-run.ts';
 import { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated-lesson.ts';
 import { publicLessonView } from '#features/workshop/ui/lessons/view.ts';
 import { nonEmpty, present } from '../../../setup/present.ts';
-import { isFullSize } from '../../../setup/size.ts';
+import { isFullSize } from '../../../setup/suite-size.ts';
 import { sceneMismatches, resultWithSceneOf, type ResultWithScene } from './scene-mismatches.ts';
 import { advanceLesson, playLesson, playLessonUntil } from './play-lesson.ts';
 
@@ -33,7 +33,7 @@ function inRoomOf(lesson: Lesson, people: number): Lesson {
 
 describe.each(incidents)('$title', (lesson) => {
   test('its real case fits the limits of the hall', () => {
-    expect(v.safeParse(realCaseSchema, lesson.realCase).issues).toBeUndefined();
+    expect(v.safeParse(realWorldCaseSchema, lesson.realCase).issues).toBeUndefined();
   });
 
   if (isFullSize) {
@@ -71,7 +71,7 @@ test.each(['javascript:alert(1)', 'http://example.org', 'https://'])(
   'the hall refuses %s as a source',
   (href) => {
     const realCase = { text: '', model: '', sources: [{ title: '', href }] };
-    expect(v.is(realCaseSchema, realCase)).toBe(false);
+    expect(v.is(realWorldCaseSchema, realCase)).toBe(false);
   },
 );
 

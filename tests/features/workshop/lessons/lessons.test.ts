@@ -1,7 +1,7 @@
 /** Bots play every lesson to its verdict, so that none can stop working unnoticed. */
 import { basename } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { filesAt } from '#cli/setup/files.mjs';
+import { listFilesUnder } from '#cli/setup/files.mjs';
 import { chapterTitles } from '#features/workshop/lessons/chapters.ts';
 import { builtInAgendas, lessons } from '#features/workshop/lessons/content/index.ts';
 import { agendaMinutes } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
@@ -12,7 +12,7 @@ import { r } from '../../../protocols/fixtures/ids.ts';
 import { sceneMismatches, resultWithSceneOf, type ResultWithScene } from './scene-mismatches.ts';
 import { playLesson } from './play-lesson.ts';
 import { nonEmpty } from '../../../setup/present.ts';
-import { bySuiteSize } from '../../../setup/size.ts';
+import { bySuiteSize } from '../../../setup/suite-size.ts';
 
 const isFault = (action: LessonAction): boolean => !('send' in action || 'input' in action);
 
@@ -82,7 +82,7 @@ test.each([1, 5, 9])('in a room of %i, every role of every lesson gets a player'
 });
 
 test('each lesson is one file', () => {
-  const files = filesAt('src/lib/features/workshop/lessons/content')
+  const files = listFilesUnder('src/lib/features/workshop/lessons/content')
     .map((path) => basename(path))
     .filter((name) => name.endsWith('.ts') && name !== 'index.ts');
   expect(lessons.map(({ id }) => `${id}.ts`).sort()).toEqual(files.sort());

@@ -1,7 +1,7 @@
 /** Plays lessons in a simulated cluster. */
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import type { LessonRecord, LessonRun } from '#features/workshop/lessons/messages.ts';
-import { lessonRecordOf, withNames } from '#features/workshop/lessons/lesson-run.ts';
+import { lessonRecordOf, withMentionsResolved } from '#features/workshop/lessons/lesson-run.ts';
 import { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated-lesson.ts';
 
 export function advanceLesson(simulation: SimulatedLesson, ms: number): void {
@@ -51,5 +51,5 @@ export async function playLesson(
     simulation.next();
     playLessonUntil(simulation, isThere, hesitationMs);
   }
-  return withNames(lessonRecordOf(lesson, simulation.run), simulation.nameOf);
+  return withMentionsResolved(lessonRecordOf(lesson, simulation.run), simulation.nameOf);
 }

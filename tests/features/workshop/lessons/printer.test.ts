@@ -5,7 +5,7 @@ import { whoHasThePrinterLesson } from '#features/workshop/lessons/content/pract
 import { whoIsHereLesson } from '#features/workshop/lessons/content/practice/who-is-here.ts';
 import { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated-lesson.ts';
 import { r } from '../../../protocols/fixtures/ids.ts';
-import { isFullSize } from '../../../setup/size.ts';
+import { isFullSize } from '../../../setup/suite-size.ts';
 import { advanceLesson } from './play-lesson.ts';
 
 if (isFullSize) {

@@ -7,7 +7,7 @@ import { emptyLessonProgress } from '#features/workshop/lessons/lesson-runner.ts
 import { lessons } from '#features/workshop/lessons/content/index.ts';
 import { publicLessonViewSchema } from '#features/workshop/lessons/public-view.ts';
 import { lessonActionsOf } from '#features/workshop/lessons/lesson-run.ts';
-import type { Scene, SceneReplay, SceneSeat } from '#runtime/hall/scene.ts';
+import type { ClusterScene, SceneReplay, SceneSeat } from '#runtime/hall/cluster-scene.ts';
 import { publicLessonRun } from '#features/workshop/lessons/roles/secret-roles.ts';
 import type { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated-lesson.ts';
 import { publicLessonView, viewWithNames } from '#features/workshop/ui/lessons/view.ts';
@@ -16,7 +16,7 @@ import { present } from '../../../setup/present.ts';
 
 export interface ResultWithScene {
   readonly sentence: string;
-  readonly scene: Scene;
+  readonly scene: ClusterScene;
   readonly replay: SceneReplay | null;
   /** Of all players. */
   readonly names: readonly string[];
@@ -72,7 +72,7 @@ const counts = ['two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine',
 const jargon = /\b(no-op|term|view|epoch|ballot|slot|prevote|precommit|nil)/gi;
 
 /** A number in words may also be seen by counting: seats, sides, named seats, entries, or seats with a fact. */
-function countable({ seats }: Scene): readonly number[] {
+function countable({ seats }: ClusterScene): readonly number[] {
   const count = (holds: (seat: SceneSeat) => unknown): number => seats.filter(holds).length;
   return [
     seats.length,
@@ -121,13 +121,13 @@ const entryOf = ({ log }: SceneSeat, value: string) =>
 const hasFinal = (seat: SceneSeat, value: string): boolean =>
   entryOf(seat, value)?.isCommitted ??
   (hasFact(seat, `decided ${value}`) || hasFact(seat, `stores ${value}`));
-const isApart = (seat: SceneSeat, { seats }: Scene): boolean =>
+const isApart = (seat: SceneSeat, { seats }: ClusterScene): boolean =>
   seats.every((other) => other === seat || other.side !== seat.side);
 
 /** What follows one or several names in a sentence, and what must then be true of each of their seats. */
 const claimsOnSeats: readonly (readonly [
   string,
-  (seat: SceneSeat, word: string, scene: Scene) => boolean,
+  (seat: SceneSeat, word: string, scene: ClusterScene) => boolean,
 ])[] = [
   ['(?:now |still )?leads|took over|is the primary', ({ lead }) => lead === 'leads'],
   ['(?:now )?leads (?:term|with ballot) (\\d+)', ({ era }, word) => era === Number(word)],
@@ -154,41 +154,42 @@ const claimsOnSeats: readonly (readonly [
 ];
 
 /** Claims about the whole cluster. */
-const claimsOnAll: readonly (readonly [RegExp, (scene: Scene, word: string) => boolean])[] = [
+const claimsOnAll: readonly (readonly [RegExp, (scene: ClusterScene, word: string) => boolean])[] =
   [
-    /(\w+) (?:is|was) committed/gi,
-    ({ seats }, word) => !isValue(word) || seats.some((seat) => hasFinal(seat, word)),
-  ],
-  [
-    /(\w+)”? (?:waits|has waited)/gi,
-    ({ seats }, word) =>
-      !isValue(word) ||
-      (seats.some((seat) => hasFact(seat, word.toLowerCase())) &&
-        !seats.some((seat) => hasFinal(seat, word))),
-  ],
-  [
-    /all \d+ (?:computers )?(?:have|decided) (\w+)/gi,
-    ({ seats }, word) => seats.every((seat) => hasFinal(seat, word)),
-  ],
-  [
-    /convict (.+)\./g,
-    ({ seats }, names) =>
-      seats.every(({ name, liar }) => has(names, name) === (liar === 'convicted')),
-  ],
-  [
-    /voters are now (.+?)(?:\.|, and)/g,
-    ({ seats }, names) =>
-      seats.every((seat) => has(names, seat.name) === hasFact(seat, 'is a voter')),
-  ],
-  [
-    /votes of (.+) were enough/g,
-    ({ seats, arrows }, names) =>
-      seats.every(
-        ({ name, lead }, i) =>
-          has(names, name) === (lead === 'leads' || arrows.some(({ from }) => from === i)),
-      ),
-  ],
-];
+    [
+      /(\w+) (?:is|was) committed/gi,
+      ({ seats }, word) => !isValue(word) || seats.some((seat) => hasFinal(seat, word)),
+    ],
+    [
+      /(\w+)”? (?:waits|has waited)/gi,
+      ({ seats }, word) =>
+        !isValue(word) ||
+        (seats.some((seat) => hasFact(seat, word.toLowerCase())) &&
+          !seats.some((seat) => hasFinal(seat, word))),
+    ],
+    [
+      /all \d+ (?:computers )?(?:have|decided) (\w+)/gi,
+      ({ seats }, word) => seats.every((seat) => hasFinal(seat, word)),
+    ],
+    [
+      /convict (.+)\./g,
+      ({ seats }, names) =>
+        seats.every(({ name, liar }) => has(names, name) === (liar === 'convicted')),
+    ],
+    [
+      /voters are now (.+?)(?:\.|, and)/g,
+      ({ seats }, names) =>
+        seats.every((seat) => has(names, seat.name) === hasFact(seat, 'is a voter')),
+    ],
+    [
+      /votes of (.+) were enough/g,
+      ({ seats, arrows }, names) =>
+        seats.every(
+          ({ name, lead }, i) =>
+            has(names, name) === (lead === 'leads' || arrows.some(({ from }) => from === i)),
+        ),
+    ],
+  ];
 const isValue = (word: string): boolean => found(word, values).length > 0;
 
 function falseClaims({ sentence, scene, names }: ResultWithScene): readonly string[] {

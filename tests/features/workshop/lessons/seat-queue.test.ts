@@ -6,10 +6,10 @@ import {
   withSeatOffers,
   type SeatHistory,
 } from '#features/workshop/lessons/roles/seat-queue.ts';
-import { replicaNumbered } from '#runtime/simulator/machine.ts';
+import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
 
 const people = (count: number): MemberId[] =>
-  Array.from({ length: count }, (_, i) => replicaNumbered(i));
+  Array.from({ length: count }, (_, i) => replicaIdOfNumber(i));
 
 /** The players of so many lessons in a room without a hall. */
 function play(members: readonly MemberId[], seats: number, lessons: number): SeatHistory {
@@ -33,7 +33,7 @@ test('if all have seats, the role that acts first goes round', () => {
 test('a latecomer is next', () => {
   const history = play(people(4), 4, 2);
   const [first] = seatQueueOf({ members: people(5), guests: [], history, random: () => 0.5 });
-  expect(first).toBe(replicaNumbered(4));
+  expect(first).toBe(replicaIdOfNumber(4));
 });
 
 test('raised hands come first, and nobody has a second turn before others like them had one', () => {
@@ -41,8 +41,8 @@ test('raised hands come first, and nobody has a second turn before others like t
   const hands = [null, null, 30, 10, 20, null, null];
   const queue = seatQueueOf({
     members: ids.slice(7),
-    guests: hands.map((handSince, i) => ({ id: replicaNumbered(i), handSince })),
-    history: [[3, 5, 7].map((i) => replicaNumbered(i))],
+    guests: hands.map((handSince, i) => ({ id: replicaIdOfNumber(i), handSince })),
+    history: [[3, 5, 7].map((i) => replicaIdOfNumber(i))],
     random: () => 0.5,
   });
   expect(queue.map((id) => ids.indexOf(id))).toEqual([4, 2, 3, 8, 0, 1, 6, 7, 5]);

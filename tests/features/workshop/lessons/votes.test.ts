@@ -16,13 +16,13 @@ import {
 } from '#features/workshop/lessons/messages.ts';
 import {
   initialLessonRun,
-  restartStep,
-  rewindStep,
+  restartLessonStep,
+  rewindLessonStep,
 } from '#features/workshop/lessons/run-transitions.ts';
 import { publicLessonViewSchema } from '#features/workshop/lessons/public-view.ts';
 import { lessonRolesOf, voteRoundOf, voteStateOf } from '#features/workshop/lessons/lesson-run.ts';
 import { unfinishedLessonRecord } from '#features/workshop/lessons/votes/vote-state.ts';
-import { replicaNumbered as id } from '#runtime/simulator/machine.ts';
+import { replicaIdOfNumber as id } from '#runtime/simulator/machine.ts';
 import { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated-lesson.ts';
 import { publicLessonView } from '#features/workshop/ui/lessons/view.ts';
 import { VoteCounter, ballotWriteIntervalMs } from '#features/workshop/in-room/vote-counter.ts';
@@ -112,10 +112,10 @@ describe('counting', () => {
     const { ballots, runner, vote } = hallOf(5);
     vote(ids(2), 1);
     runner.next();
-    const after = (move: (...of: Parameters<typeof restartStep>) => LessonRun) =>
+    const after = (move: (...of: Parameters<typeof restartLessonStep>) => LessonRun) =>
       hallOf(5, new Ballots(ballots.stored), move(twoAreLeftLesson, runner.run, cast)).view();
-    expect(after(restartStep)).toMatchObject({ phase: 'voted', progress: { answered: 2 } });
-    expect(after(rewindStep)).toMatchObject({ phase: 'ask', progress: { answered: 0 } });
+    expect(after(restartLessonStep)).toMatchObject({ phase: 'voted', progress: { answered: 2 } });
+    expect(after(rewindLessonStep)).toMatchObject({ phase: 'ask', progress: { answered: 0 } });
   });
 });
 

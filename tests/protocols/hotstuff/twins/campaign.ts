@@ -6,7 +6,7 @@ import * as jolteon from '#protocols/hotstuff/jolteon.ts';
 import type { Rules } from '#protocols/hotstuff/rules.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import { TwinsRun } from './lockstep.ts';
-import { drawScenario, type Pacemaker } from './scenario.ts';
+import { randomTwinsScenario, type Pacemaker } from './scenario.ts';
 
 /** A rule set, and the pacemaker that it is played with. */
 export interface TwinsVariant {
@@ -37,17 +37,17 @@ export interface TwinsTally {
   readonly divergences: number[];
 }
 
-export const emptyTally = (): TwinsTally => ({ scenarios: 0, commits: 0, divergences: [] });
+export const emptyTwinsTally = (): TwinsTally => ({ scenarios: 0, commits: 0, divergences: [] });
 
 /** Plays seeds `first` to `last`. */
 export function playTwins(
   among: readonly TwinsVariant[],
   [first, last]: readonly [first: number, last: number],
 ): TwinsTally {
-  const tally = emptyTally();
+  const tally = emptyTwinsTally();
   for (let seed = first; seed <= last; seed++) {
     const { rules, pacemaker } = among[seed % among.length] as TwinsVariant;
-    const scenario = drawScenario(new SeededRandom(seed, 'twins'), pacemaker);
+    const scenario = randomTwinsScenario(new SeededRandom(seed, 'twins'), pacemaker);
     const { conflict, committed } = new TwinsRun(rules, scenario).run();
     tally.scenarios++;
     if (committed > 0) tally.commits++;

@@ -2,7 +2,7 @@
 import type { SeedRange } from '#cli/options.ts';
 import { readWorkerConfig } from '#cli/simulation/process-pool.ts';
 import { twinsVariants, playTwins } from './campaign.ts';
-import type { TwinsOptions } from './run.ts';
+import type { TwinsOptions } from './run-twins.ts';
 
 const among = twinsVariants[readWorkerConfig<TwinsOptions>().protocol];
 

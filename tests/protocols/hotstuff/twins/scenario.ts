@@ -35,7 +35,7 @@ export function* everySplitSequence(views: number): Generator<readonly number[],
  * A scenario of 8 to 12 views with any order of leaders and any replica twinned. At most four splits repeat, so that
  * each side can continue where it was.
  */
-export function drawScenario(random: SeededRandom, pacemaker: Pacemaker): TwinsScenario {
+export function randomTwinsScenario(random: SeededRandom, pacemaker: Pacemaker): TwinsScenario {
   const drawn = Array.from({ length: random.between(2, 4) }, () => random.pick(allSplits));
   const order = random.shuffle([0, 1, 2, 3]);
   const keeps = random.chance(250) ? 2 : 1;

@@ -7,7 +7,7 @@ import type { Rules } from '#protocols/hotstuff/rules.ts';
 import { withBarePacemaker, twinsVariants, playTwins } from './campaign.ts';
 import { TwinsRun } from './lockstep.ts';
 import { everySplitSequence } from './scenario.ts';
-import { bySuiteSize } from '../../../setup/size.ts';
+import { bySuiteSize } from '../../../setup/suite-size.ts';
 import { nonEmpty } from '../../../setup/present.ts';
 
 const minutes = 60_000;

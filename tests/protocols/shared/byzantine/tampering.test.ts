@@ -8,11 +8,11 @@ import type { PbftMessage } from '#protocols/pbft/messages.ts';
 import { createReplica } from '#protocols/pbft/replica.ts';
 import * as pbftRules from '#protocols/pbft/rules.ts';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
-import { runSeed, type SeedOptions } from '#runtime/simulator/run.ts';
+import { runSeed, type SeedRunOptions } from '#runtime/simulator/run.ts';
 import { harnessOf, sampleProtocols } from '../../fixtures/harnesses.ts';
 import { r, roster } from '../../fixtures/ids.ts';
 import { batch, signed } from '../../pbft/statements.ts';
-import { bySuiteSize } from '../../../setup/size.ts';
+import { bySuiteSize } from '../../../setup/suite-size.ts';
 import { nonEmpty, present } from '../../../setup/present.ts';
 import {
   harnessWithOnlyLie,
@@ -116,7 +116,7 @@ describe.each(protocolNames)('%s', (name) => {
       const toldMin = bySuiteSize({ quick: 10, full: 100 });
       let told = 0;
       for (let seed = 1; seed <= 20 && told < toldMin; seed++) {
-        const options: SeedOptions = {
+        const options: SeedRunOptions = {
           seed,
           nodes,
           switches,
@@ -144,7 +144,13 @@ describe('these lies find', () => {
   function isFound(what: string, create: AnyHarness['create']): boolean {
     const harness = { ...harnessWithOnlyLie(what, harnessOf('pbft')), create };
     for (let seed = 1; seed <= 60; seed++) {
-      const options: SeedOptions = { seed, nodes: 4, mode: 'safety', eventsMax: 1_500, liars: 1 };
+      const options: SeedRunOptions = {
+        seed,
+        nodes: 4,
+        mode: 'safety',
+        eventsMax: 1_500,
+        liars: 1,
+      };
       if (runSeed({ harness }, options).violation) return true;
     }
     return false;

@@ -10,7 +10,7 @@ import {
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { c, put, r, roster } from '../../fixtures/ids.ts';
-import { clientOptionsFor } from './options.ts';
+import { clientOptionsFor } from './client-options.ts';
 
 const { retryTicks } = clientOptionsFor(3);
 const ok = (value: string): Result => ({ ok: true, value });

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { Client, timersPerRetry } from '#protocols/shared/client/core.ts';
 import { isQuery, type ClientEffect, type ClientReply } from '#protocols/shared/contract/client.ts';
-import { clientOptionsFor } from './options.ts';
+import { clientOptionsFor } from './client-options.ts';
 import { r, roster } from '../../fixtures/ids.ts';
 
 function client(): Client {

@@ -30,7 +30,7 @@ import type { Snapshot } from '#protocols/shared/log/state.ts';
 import { compacting } from '#protocols/shared/log/testing.ts';
 import { c, put, r, request } from '../../fixtures/ids.ts';
 import {
-  wantedAfter,
+  catchUpWantedAfter,
   emptySnapshot,
   entriesAfter,
   logEntry,
@@ -75,7 +75,7 @@ describe('pieces', () => {
   });
 
   test('[K7] questions and parts are checked in every field', () => {
-    expectStrictSchema(wantedSchema, wantedAfter(1));
+    expectStrictSchema(wantedSchema, catchUpWantedAfter(1));
     expectStrictSchema(partSchema, { ...snapshotPart(1, 1, 'text'), entries: [logEntry(1, 1)] });
     const texts = ['x'.repeat(size), 'x'.repeat(size + 1), '\ud800'];
     expect(texts.map((text) => v.is(partSchema, snapshotPart(1, 1, text)))).toEqual([
@@ -169,9 +169,11 @@ describe('serving a state transfer', () => {
 
   test('the answer has entries as long as the log has them, and else the snapshot', () => {
     const source = new TestFollower([1, 2, 3, 3]).snapshot(2, 1).commit(3);
-    expect(partFor(source, r(1), wantedAfter(1))).toEqual(catchUpPart(1, [2, 3, 3], { commit: 3 }));
+    expect(partFor(source, r(1), catchUpWantedAfter(1))).toEqual(
+      catchUpPart(1, [2, 3, 3], { commit: 3 }),
+    );
     const whole = snapshotPart(2, 2, source.state.snapshot?.data);
-    expect(partFor(source, r(1), wantedAfter(0))).toEqual({ ...whole, last: 4, commit: 3 });
+    expect(partFor(source, r(1), catchUpWantedAfter(0))).toEqual({ ...whole, last: 4, commit: 3 });
   });
 
   test('[K11] it is refused by its size, also if that is a snapshot', () => {
@@ -182,7 +184,7 @@ describe('serving a state transfer', () => {
     });
     const source = new TestFollower().append(Array.from({ length: 10 }, (_, i) => long(i + 1)));
     const answered = (asker: number) =>
-      [0, 1, 0, 1].map((index) => partFor(source, r(asker), wantedAfter(index)) !== null);
+      [0, 1, 0, 1].map((index) => partFor(source, r(asker), catchUpWantedAfter(index)) !== null);
     expect(answered(1)).toEqual([true, true, true, false]);
     source.snapshot(10);
     expect(answered(2)).toEqual([true, true, true, false]);
@@ -196,7 +198,7 @@ describe('serving a state transfer', () => {
       return source.state.log.baseIndex;
     };
     expect([baseAt(1), baseAt(2)]).toEqual([0, 2]);
-    partFor(source, r(1), wantedAfter(3));
+    partFor(source, r(1), catchUpWantedAfter(3));
     expect(baseAt(4)).toBe(3);
     entries(source, 1, 2);
     expect(baseAt(6)).toBe(3);
@@ -221,7 +223,11 @@ describe('a copy', () => {
       addPart(copy, one),
     );
     expect(added).toEqual([true, false, false, true]);
-    expect([wantedBy(copy), isComplete(copy), copy.commit]).toEqual([wantedAfter(3), false, 2]);
+    expect([wantedBy(copy), isComplete(copy), copy.commit]).toEqual([
+      catchUpWantedAfter(3),
+      false,
+      2,
+    ]);
     addPart(copy, catchUpPart(3, [1], { last: 9 }));
     expect([isComplete(copy), copy.entries]).toEqual([true, entriesAfter(1, [1, 1, 1])]);
   });
@@ -247,7 +253,7 @@ describe('a copy', () => {
     expect(added).toEqual([false, false, true, false, false, false, false]);
     expect(wantedBy(copy)).toEqual({ after: 0, snapshot: 5, offset: 2 });
     addPart(copy, half(5, 2, true));
-    expect(wantedBy(copy)).toEqual(wantedAfter(5));
+    expect(wantedBy(copy)).toEqual(catchUpWantedAfter(5));
     expect(copy).toMatchObject({ entries: [], snapshot: { term: 2, data: 'abab' } });
   });
 
@@ -256,7 +262,7 @@ describe('a copy', () => {
     keepAhead(copy, 2, entriesAfter(2, [1, 1]));
     keepAhead(copy, 5, entriesAfter(5, [1]));
     addPart(copy, catchUpPart(0, [1], { last: 3 }));
-    expect(wantedBy(copy)).toEqual(wantedAfter(1));
+    expect(wantedBy(copy)).toEqual(catchUpWantedAfter(1));
     addPart(copy, catchUpPart(1, [1], { last: 3 }));
     expect([isComplete(copy), copy.entries]).toEqual([true, entriesAfter(0, [1, 1, 1, 1])]);
   });

@@ -3,14 +3,19 @@ import { expect, test } from 'vitest';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { leadingOf } from '#protocols/shared/log/state.ts';
-import { appendAck, append, RaftTestBench, sentTo } from '../../fixtures/raft-test-bench.ts';
+import {
+  appendAck,
+  append,
+  RaftTestBench,
+  messagesSentTo,
+} from '../../fixtures/raft-test-bench.ts';
 import { c, r } from '../../fixtures/ids.ts';
 import {
   sendQueries,
   leaderBench,
   readQuery,
-  readReplies,
-  readRefusals,
+  readReplyLines,
+  readRefusalLines,
 } from '../../fixtures/raft-reads.ts';
 
 const ben = r(1);
@@ -36,16 +41,16 @@ test('[R38] each read mode has its own question, and an answer says how the read
     readQuery(2, 'index'),
     readQuery(3, 'local'),
   );
-  expect(sentTo(effects, ben)).toEqual([question(1), question(2, 'lease')]);
-  expect(readReplies(effects)).toEqual(['3 local 1']);
-  expect(readReplies(bench.receive(ben, given(2, 'index')))).toEqual(['1 index 1']);
+  expect(messagesSentTo(effects, ben)).toEqual([question(1), question(2, 'lease')]);
+  expect(readReplyLines(effects)).toEqual(['3 local 1']);
+  expect(readReplyLines(bench.receive(ben, given(2, 'index')))).toEqual(['1 index 1']);
 });
 
 test('[R40] the leader’s index does not lower what the client has seen', () => {
   const bench = following();
   sendQueries(bench, readQuery(1, 'index', 2));
-  expect(readReplies(bench.receive(ben, given(1, 'index')))).toEqual([]);
-  expect(readReplies(bench.receive(ben, append(1, [1, 1], [1], 2)))).toEqual(['1 index 2']);
+  expect(readReplyLines(bench.receive(ben, given(1, 'index')))).toEqual([]);
+  expect(readReplyLines(bench.receive(ben, append(1, [1, 1], [1], 2)))).toEqual(['1 index 2']);
 });
 
 test('[R41] a query that has its index is not asked again, and a repeated answer changes nothing', () => {
@@ -54,8 +59,8 @@ test('[R41] a query that has its index is not asked again, and a repeated answer
   bench.receive(ben, given(1, 'index', 2));
   bench.receive(ben, given(1, 'index', 9));
   const effects = bench.receive(eva, append(2, [1, 1], [2], 2));
-  expect(readReplies(effects)).toEqual(['1 index 2']);
-  expect(sentTo(effects, eva)).toHaveLength(1);
+  expect(readReplyLines(effects)).toEqual(['1 index 2']);
+  expect(messagesSentTo(effects, eva)).toHaveLength(1);
 });
 
 test('[R41] a query that the leader refused gets no answer from the old state, and waits for the next leader', () => {
@@ -63,8 +68,8 @@ test('[R41] a query that the leader refused gets no answer from the old state, a
   sendQueries(bench, readQuery(1, 'index'));
   const { context } = question(1);
   const refused = bench.receive(ben, { type: 'ReadIndexResponse', success: false, context });
-  expect([readRefusals(refused), readReplies(refused)]).toEqual([['1 not-leader'], []]);
-  expect(sentTo(bench.receive(eva, append(2, [1, 1])), eva)).toContainEqual(question(2));
+  expect([readRefusalLines(refused), readReplyLines(refused)]).toEqual([['1 not-leader'], []]);
+  expect(messagesSentTo(bench.receive(eva, append(2, [1, 1])), eva)).toContainEqual(question(2));
 });
 
 test('[K11] if too many queries wait, the member with the most loses its oldest', () => {
@@ -74,7 +79,7 @@ test('[K11] if too many queries wait, the member with the most loses its oldest'
   const many = Array.from({ length: limits.queriesWaitingMax + 1 }, (_, i) =>
     readQuery(i + 1, 'local', never),
   );
-  expect(readRefusals(sendQueries(bench, ...many))).toEqual(['1 overloaded', '2 overloaded']);
+  expect(readRefusalLines(sendQueries(bench, ...many))).toEqual(['1 overloaded', '2 overloaded']);
 });
 
 /** A leader that owes `to` one read index less than half of all that it may owe. */
@@ -91,14 +96,14 @@ function owing(to: ReplicaId): RaftTestBench {
 test('[K11] one replica is owed at most half of the read indices', () => {
   const bench = owing(eva);
   const isRefused = (from: ReplicaId): boolean =>
-    sentTo(bench.receive(from, question(1)), from).some((message) => 'success' in message);
+    messagesSentTo(bench.receive(from, question(1)), from).some((message) => 'success' in message);
   expect([eva, eva, ben].map(isRefused)).toEqual([false, true, false]);
 });
 
 test('[K11] the leader’s own clients have a share like any replica', () => {
   const bench = owing(r(0));
-  expect(readRefusals(sendQueries(bench, readQuery(1, 'index')))).toEqual([]);
-  expect(readRefusals(sendQueries(bench, readQuery(2, 'index')))).toEqual(['2 overloaded']);
+  expect(readRefusalLines(sendQueries(bench, readQuery(1, 'index')))).toEqual([]);
+  expect(readRefusalLines(sendQueries(bench, readQuery(2, 'index')))).toEqual(['2 overloaded']);
 });
 
 test('[R36] the read index is the commit index when the read came, not a later one', () => {
@@ -106,5 +111,7 @@ test('[R36] the read index is the commit index when the read came, not a later o
   bench.receive(eva, question(1));
   bench.loopback(bench.request());
   bench.receive(ben, appendAck(1, 3, 0));
-  expect(sentTo(bench.receive(ben, appendAck(1, 3, 1)), eva)).toEqual([given(1, 'index', 2)]);
+  expect(messagesSentTo(bench.receive(ben, appendAck(1, 3, 1)), eva)).toEqual([
+    given(1, 'index', 2),
+  ]);
 });

@@ -9,8 +9,8 @@ import {
   appendAck,
   append,
   RaftTestBench,
-  notesOf,
-  sentTo,
+  noteEffectsOf,
+  messagesSentTo,
 } from '../../fixtures/raft-test-bench.ts';
 import { c, put, r, request } from '../../fixtures/ids.ts';
 import { leaderBench } from '../../fixtures/raft-reads.ts';
@@ -39,14 +39,16 @@ const done = (seq: number): ClientReply => {
 };
 
 const forwarded = (effects: readonly RaftEffect[], to: ReplicaId): number[] =>
-  sentTo(effects, to).flatMap((message) =>
+  messagesSentTo(effects, to).flatMap((message) =>
     message.type === 'ForwardRequests' ? message.requests.map(({ seq }) => seq) : [],
   );
 
 /** `seq` and outcome of the answers to the replica's own clients, or of those sent to `contact`. */
 function answers(effects: readonly RaftEffect[], contact?: ReplicaId): string[] {
   const replies = contact
-    ? sentTo(effects, contact).flatMap((one) => (one.type === 'ForwardReplies' ? one.replies : []))
+    ? messagesSentTo(effects, contact).flatMap((one) =>
+        one.type === 'ForwardReplies' ? one.replies : [],
+      )
     : effects.filter((effect) => effect.type === 'reply');
   return replies.map(({ reply }) => {
     return `${'seq' in reply && reply.seq} ${'reason' in reply ? reply.reason : reply.type}`;
@@ -132,7 +134,7 @@ describe('a follower', () => {
   test('[K11] refuses a member that has filled its share, and no other', () => {
     const bench = new RaftTestBench();
     const share = limits.requestsWaitingMax * limits.requestsShareMax;
-    expect(notesOf(bench.request(share + 2))).toMatchObject([
+    expect(noteEffectsOf(bench.request(share + 2))).toMatchObject([
       { reason: 'overloaded', count: 2 },
       { reason: 'no-leader', count: share },
     ]);

@@ -10,7 +10,7 @@ import {
   ProgramRunner,
   healthyDeviceCondition,
   type ProgramOwner,
-  type SendCommand,
+  type ProgramCommandSender,
 } from '#runtime/host/program-runner.ts';
 import { EventQueue } from '#runtime/simulator/event-queue.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
@@ -58,7 +58,7 @@ export class AdversarialStore {
   constructor(readonly world: RandomScheduler) {}
 
   /** Sends from a device that is in `epoch`. */
-  send(epoch: number, ...[command, answer]: Parameters<SendCommand>): void {
+  send(epoch: number, ...[command, answer]: Parameters<ProgramCommandSender>): void {
     const { world } = this;
     const isRefused = world.random.chance(30);
     if (isRefused)
@@ -102,7 +102,7 @@ export class StoreClientDevice {
 
   run<Input, Output>(program: Program<Input, Output>, owner: ProgramOwner<Output>) {
     const { after, queue, random } = this.#store.world;
-    const send: SendCommand = (command, answer) => {
+    const send: ProgramCommandSender = (command, answer) => {
       const { epoch } = this;
       this.#store.send(epoch, command, (result) => {
         if (epoch === this.epoch) answer(result);

@@ -4,7 +4,7 @@ import { clientId } from '#protocols/shared/contract/ids.ts';
 import { Service } from '#protocols/shared/contract/service.ts';
 import { ChangeFeed, KeyWatch } from '#protocols/shared/programs/watch.ts';
 import { r } from '../../fixtures/ids.ts';
-import { bySuiteSize } from '../../../setup/size.ts';
+import { bySuiteSize } from '../../../setup/suite-size.ts';
 import { PrinterFixture } from '../../../features/printer/printer-fixture.ts';
 
 const put = (key: string, value: string): Command => ({ op: 'put', key, value });

@@ -14,7 +14,12 @@ import { historyOf, snapshotFrom } from '#protocols/shared/slots/execution.ts';
 import { loadStable, resumeSigning } from '#protocols/shared/slots/replica.ts';
 import * as rules from '#protocols/shared/slots/rules.ts';
 import { applyWrites } from '#runtime/host/storage.ts';
-import { diskKeysOf, noteLines, sendLines, writtenBefore } from '../../fixtures/format-effects.ts';
+import {
+  diskKeysOf,
+  noteLines,
+  sendLines,
+  keysWrittenBefore,
+} from '../../fixtures/format-effects.ts';
 import { r } from '../../fixtures/ids.ts';
 import { batch, checkpoint, signedRequest } from '../../pbft/statements.ts';
 import { SlotTestBench, unknownDigest, stableMessage } from './test-bench.ts';
@@ -49,7 +54,7 @@ describe('[P11] a checkpoint', () => {
     expect(sendLines(layer.decide())).toEqual([]);
     const effects = layer.decide();
     expect(sendLines(effects)).toEqual(['CHECKPOINT to 0 1 2 3']);
-    expect(writtenBefore('CHECKPOINT', effects)).toContain('checkpoint/2');
+    expect(keysWrittenBefore('CHECKPOINT', effects)).toContain('checkpoint/2');
   });
 
   test('is stable with a quorum; everything up to it is deleted, and nothing above', () => {

@@ -3,12 +3,12 @@ import { printerGuards } from '#features/printer/device/messages.ts';
 import { openPrinter } from '#features/printer/ui/controller.ts';
 import { lessons } from '#features/workshop/lessons/content/index.ts';
 import {
-  screenAct,
-  facilitatorAct,
+  screenFuzzAction,
+  facilitatorFuzzAction,
   withRandomItem,
-  type FuzzAct,
-  type FuzzActContext,
-} from './act.ts';
+  type FuzzAction,
+  type FuzzActionContext,
+} from './fuzz-action.ts';
 
 const goingThroughMs = 12_000;
 const lessonCommands = ['next', 'next', 'next', 'skip', 'back', 'playAgain', 'leave'] as const;
@@ -16,8 +16,8 @@ const lessonCommands = ['next', 'next', 'next', 'skip', 'back', 'playAgain', 'le
 /** Somebody in the hall who looks at the screen. */
 function inHall(
   weight: number,
-  press: (guest: Guest, context: FuzzActContext) => unknown,
-): FuzzAct {
+  press: (guest: Guest, context: FuzzActionContext) => unknown,
+): FuzzAction {
   return {
     weight,
     by: 'whoever',
@@ -30,15 +30,15 @@ function inHall(
   };
 }
 
-type Guest = NonNullable<FuzzActContext['person']['guest']>;
+type Guest = NonNullable<FuzzActionContext['person']['guest']>;
 
-export const activityActs = {
-  printer: facilitatorAct(1, ({ screen, view, random }) => {
+export const activityFuzzActions = {
+  printer: facilitatorFuzzAction(1, ({ screen, view, random }) => {
     const { printer } = screen.activities;
     if (printer.config) return printer.set(() => null);
     return view.header.phase === 'running' && openPrinter(printer, random.pick(printerGuards));
   }),
-  'start a lesson': facilitatorAct(2, ({ screen, random, oracle }) => {
+  'start a lesson': facilitatorFuzzAction(2, ({ screen, random, oracle }) => {
     const choice = { lesson: random.pick(lessons).id };
     oracle.noteLesson();
     const isScored = random.chance(500);
@@ -50,14 +50,14 @@ export const activityActs = {
       holder: null,
     });
   }),
-  'lead the lesson': facilitatorAct(
+  'lead the lesson': facilitatorFuzzAction(
     8,
     ({ screen: { lessons }, random }) =>
       lessons.isOn && lessons.controls.dispatch({ type: random.pick(lessonCommands) }),
   ),
   /** Presses *Next* again and again, and closes each vote. */
   'go through the lesson': {
-    ...facilitatorAct(3, ({ screen: { lessons }, person, room }) => {
+    ...facilitatorFuzzAction(3, ({ screen: { lessons }, person, room }) => {
       if (!lessons.isOn) return false;
       const press = (): void => {
         const type = lessons.controls.status?.available.includes('closeVote')
@@ -71,11 +71,11 @@ export const activityActs = {
     }),
     lastsMs: goingThroughMs,
   },
-  'take part in the lesson': screenAct(4, ({ screen: { lessons }, random }) => {
+  'take part in the lesson': screenFuzzAction(4, ({ screen: { lessons }, random }) => {
     if (!lessons.view) return false;
     return lessons.view.phase === 'ask' ? lessons.answer(random.between(0, 1)) : lessons.press();
   }),
-  print: screenAct(2, ({ screen }) => {
+  print: screenFuzzAction(2, ({ screen }) => {
     const printClient = screen.activities.printer.instance?.printClient;
     return printClient ? printClient.perform({ type: 'print' }) : false;
   }),
@@ -87,4 +87,4 @@ export const activityActs = {
     const question = guest.state.view.lesson?.question;
     return question ? guest.vote({ turn: question.turn, answer: random.between(0, 1) }) : false;
   }),
-} satisfies Record<string, FuzzAct>;
+} satisfies Record<string, FuzzAction>;

@@ -1,11 +1,11 @@
 /** What a facilitator does in two banks. */
 import { initialBankGame } from '#features/banks/device/game.ts';
 import { openBanks } from '#features/banks/ui/controller.ts';
-import { facilitatorAct, type FuzzAct } from './act.ts';
+import { facilitatorFuzzAction, type FuzzAction } from './fuzz-action.ts';
 import { shuffledGroupCandidates } from './facilitator.ts';
 
-export const bankActs = {
-  banks: facilitatorAct(1, (context) => {
+export const bankFuzzActions = {
+  banks: facilitatorFuzzAction(1, (context) => {
     const { banks } = context.screen.activities;
     if (banks.instance) return banks.instance.turn('next');
     const people = shuffledGroupCandidates(context);
@@ -14,4 +14,4 @@ export const bankActs = {
       openBanks(banks, people, { protocols: ['raft', 'raft'], game: initialBankGame })
     );
   }),
-} satisfies Record<string, FuzzAct>;
+} satisfies Record<string, FuzzAction>;

@@ -3,11 +3,16 @@ import { lyingDisk, slowDisk } from '#protocols/shared/contract/disk-fault.ts';
 import { protocolNamed, roomProtocolNames } from '#protocols/registry.ts';
 import type { ReplicaAction } from '#runtime/controls/actions.ts';
 import type { ReplicaButtonView } from '#ui/panels/controls/replica-buttons.ts';
-import { stepByHand } from '#ui/panels/controls/by-hand/room-steps.ts';
+import { takeManualStep } from '#ui/panels/controls/by-hand/room-steps.ts';
 import { loadLieMenu } from '#ui/cluster/lies/lie-and-bug-menus.ts';
-import { isLeading } from '#ui/cluster/model/seat.ts';
+import { isLeading } from '#ui/cluster/model/seat-view.ts';
 import type { Person } from '../../person.ts';
-import { screenAct, withRandomItem, type FuzzAct, type ScreenContext } from './act.ts';
+import {
+  screenFuzzAction,
+  withRandomItem,
+  type FuzzAction,
+  type ScreenFuzzContext,
+} from './fuzz-action.ts';
 
 /** By protocol: its menu of lies. */
 const menus = new Map(
@@ -16,12 +21,12 @@ const menus = new Map(
   ),
 );
 
-const perform = ({ screen }: ScreenContext, action: ReplicaAction): void =>
+const perform = ({ screen }: ScreenFuzzContext, action: ReplicaAction): void =>
   screen.session.controls.perform(action);
 
 /** Presses one of the six buttons. If that opens a choice, `choose` gives the action, or `null` to close it. */
 function press(
-  context: ScreenContext,
+  context: ScreenFuzzContext,
   control: ReplicaButtonView['control'],
   choose: () => ReplicaAction | null = () => null,
 ): boolean {
@@ -33,13 +38,13 @@ function press(
 }
 
 /** Most people stay within what the protocol tolerates. */
-function mayLie({ oracle, screen, random }: ScreenContext): boolean {
+function mayLie({ oracle, screen, random }: ScreenFuzzContext): boolean {
   if (!oracle.toleratesLie(screen.session) && !random.chance(150)) return false;
   oracle.noteLiar(screen.session);
   return true;
 }
 
-function lie(context: ScreenContext): ReplicaAction | null {
+function lie(context: ScreenFuzzContext): ReplicaAction | null {
   const { header, seats } = context.view;
   const isLeader = seats.some((seat) => seat.mine && isLeading(seat));
   // The sizes only change the forecasts.
@@ -52,7 +57,7 @@ function lie(context: ScreenContext): ReplicaAction | null {
   return { type: 'behave', behaviours: [behaviour] };
 }
 
-function write(context: ScreenContext): boolean {
+function write(context: ScreenFuzzContext): boolean {
   const { view, random, oracle, screen } = context;
   if (view.header.phase !== 'running') return false;
   if (protocolNamed(view.header.protocol).instances)
@@ -63,8 +68,8 @@ function write(context: ScreenContext): boolean {
 
 /** Gives the replica the input or the toss that it waits for. Returns whether it waited for one. */
 export function proposeIfWaiting(
-  { controls }: ScreenContext['screen']['session'],
-  { seats }: ScreenContext['view'],
+  { controls }: ScreenFuzzContext['screen']['session'],
+  { seats }: ScreenFuzzContext['view'],
   value: 0 | 1,
 ): boolean {
   const open = seats.find(({ mine }) => mine)?.summary?.instances?.open;
@@ -85,21 +90,21 @@ const linkFaults = [
   { loss: 300, duplicate: 200, reorder: 200 },
 ] as const;
 
-const lieAct = screenAct(3, (context) => press(context, 'Lie', () => lie(context)));
+const lieAct = screenFuzzAction(3, (context) => press(context, 'Lie', () => lie(context)));
 
-export const controlActs = {
-  write: screenAct(12, write),
-  read: screenAct(1, (context) => {
+export const controlFuzzActions = {
+  write: screenFuzzAction(12, write),
+  read: screenFuzzAction(1, (context) => {
     const { header } = context.view;
     if (header.phase !== 'running' || protocolNamed(header.protocol).instances) return false;
     const read = context.random.pick(header.ways);
     perform(context, { type: 'send', command: { op: 'get', key: 'k1', read } });
     return true;
   }),
-  crash: screenAct(6, (context) => press(context, 'Crash')),
-  pause: screenAct(2, (context) => press(context, 'Pause')),
-  cut: screenAct(3, (context) => press(context, 'Cut')),
-  'link fault': screenAct(2, (context) => {
+  crash: screenFuzzAction(6, (context) => press(context, 'Crash')),
+  pause: screenFuzzAction(2, (context) => press(context, 'Pause')),
+  cut: screenFuzzAction(3, (context) => press(context, 'Cut')),
+  'link fault': screenFuzzAction(2, (context) => {
     const { view, random } = context;
     const others = view.seats.filter(({ mine }) => !mine && view.header.seated);
     return withRandomItem(random, others, ({ id: peer }) =>
@@ -117,26 +122,26 @@ export const controlActs = {
       return person !== undefined && lieAct.run({ ...context, person });
     },
   },
-  clock: screenAct(2, (context) =>
+  clock: screenFuzzAction(2, (context) =>
     press(context, 'Clock', () => {
       const rate = context.random.pick([0.01, 0.5, 10] as const);
       return { type: 'setDevice', device: { clock: { rate, offsetMs: 0 } } };
     }),
   ),
-  'slow disk': screenAct(2, (context) =>
+  'slow disk': screenFuzzAction(2, (context) =>
     press(context, 'Disk', () => {
       const disk = slowDisk(context.random.pick([200, 1_000, 5_000]));
       return { type: 'setDevice', device: { disk } };
     }),
   ),
-  'lying disk': screenAct(1, (context) =>
+  'lying disk': screenFuzzAction(1, (context) =>
     press(context, 'Disk', () =>
       context.view.header.lies && mayLie(context)
         ? { type: 'setDevice', device: { disk: lyingDisk } }
         : null,
     ),
   ),
-  wipe: screenAct(2, (context) => {
+  wipe: screenFuzzAction(2, (context) => {
     if (context.view.replica?.wipeDisabledBecause !== null) return false;
     perform(context, { type: 'crash' });
     perform(context, { type: 'restartWiped' });
@@ -155,13 +160,13 @@ export const controlActs = {
       );
     },
   },
-  'step by hand': screenAct(3, ({ screen, view: { pendingSteps }, random }) => {
+  'step by hand': screenFuzzAction(3, ({ screen, view: { pendingSteps }, random }) => {
     const delivers = pendingSteps?.messages.map(({ deliver }) => deliver) ?? [];
     const steps = [...delivers, ...(pendingSteps?.timers.map(({ expire }) => expire) ?? [])];
-    return withRandomItem(random, steps, (step) => step && stepByHand(screen.session, step));
+    return withRandomItem(random, steps, (step) => step && takeManualStep(screen.session, step));
   }),
-  'check the history': screenAct(1, ({ screen }) => screen.startLinearizabilityCheck(false)),
-  'change the wish for a seat': screenAct(1, ({ screen: { session } }) =>
+  'check the history': screenFuzzAction(1, ({ screen }) => screen.startLinearizabilityCheck(false)),
+  'change the wish for a seat': screenFuzzAction(1, ({ screen: { session } }) =>
     session.setWantsSeat(!session.presence.wantsSeat),
   ),
-} satisfies Record<string, FuzzAct>;
+} satisfies Record<string, FuzzAction>;

@@ -1,13 +1,13 @@
 /** What happens to tabs, devices, the network and the server. */
 import type { SeededRandom } from '#runtime/simulator/random.ts';
-import { abandonedAfterMs } from '#runtime/room/config/facilitator-presence.ts';
+import { roomAbandonedAfterMs } from '#runtime/room/config/facilitator-presence.ts';
 import type { Person } from '../../person.ts';
 import type { DeviceTraits } from '../../world/device.ts';
-import { roomsAddress, type UnloadMode } from '../../world/tab.ts';
-import { withRandomItem, type FuzzAct, type FuzzActContext } from './act.ts';
+import { roomsPageHash, type UnloadMode } from '../../world/tab.ts';
+import { withRandomItem, type FuzzAction, type FuzzActionContext } from './fuzz-action.ts';
 
 /** An act that needs a loaded page. It is possible unless `happen` returns `false`. */
-const onPage = (weight: number, happen: (context: FuzzActContext) => unknown): FuzzAct => ({
+const onPage = (weight: number, happen: (context: FuzzActionContext) => unknown): FuzzAction => ({
   weight,
   run: (context) => context.person.tab.state === 'open' && happen(context) !== false,
 });
@@ -22,7 +22,7 @@ export const randomDeviceTraits = (random: SeededRandom): DeviceTraits => ({
 const drawEnding = (random: SeededRandom): UnloadMode =>
   random.pick<UnloadMode>(['goodbye', 'goodbye', 'killed', 'vanished', { lateMs: 1_000 }]);
 
-function invite({ room, random, person }: FuzzActContext, route: 'r' | 'watch'): boolean {
+function invite({ room, random, person }: FuzzActionContext, route: 'r' | 'watch'): boolean {
   if (room.isFull) return false;
   const newcomer = room.invite(randomDeviceTraits(random), route);
   // Some scan the code on a neighbour's screen, which may be that of a group.
@@ -32,7 +32,7 @@ function invite({ room, random, person }: FuzzActContext, route: 'r' | 'watch'):
 }
 
 /** An act of somebody whose screen offers to move to another room. */
-const whenAbandoned = (move: (person: Person) => unknown): FuzzAct => ({
+const whenAbandoned = (move: (person: Person) => unknown): FuzzAction => ({
   weight: 3,
   by: 'whoever',
   run: ({ room, random }) => {
@@ -47,7 +47,7 @@ const whenAbandoned = (move: (person: Person) => unknown): FuzzAct => ({
   },
 });
 
-function duplicate({ room, person, random, oracle }: FuzzActContext): boolean {
+function duplicate({ room, person, random, oracle }: FuzzActionContext): boolean {
   const first = person.tab;
   const [session] = person.sessions;
   const isTwin = session !== undefined && oracle.toleratesLie(session) && random.chance(300);
@@ -66,7 +66,7 @@ function duplicate({ room, person, random, oracle }: FuzzActContext): boolean {
   return true;
 }
 
-export const deviceActs = {
+export const deviceFuzzActions = {
   reload: onPage(4, ({ person, random }) => person.tab.reload(drawEnding(random))),
   'reload with a late goodbye': onPage(2, ({ person, random }) =>
     person.tab.reload({ lateMs: random.between(500, 8_000) }),
@@ -79,7 +79,7 @@ export const deviceActs = {
   'abandon the room': {
     weight: 1,
     by: 'whoever',
-    lastsMs: abandonedAfterMs + 3_000,
+    lastsMs: roomAbandonedAfterMs + 3_000,
     run({ room }) {
       const leaders = room.people.filter(({ view }) => view?.header.facilitator);
       for (const { tab } of leaders) tab.close();
@@ -91,10 +91,10 @@ export const deviceActs = {
     const [invitation] = view?.header.facilitation.invitations ?? [];
     return invitation ? tab.app?.acceptInvitation(invitation) : false;
   }),
-  back: onPage(2, ({ person }) => person.tab.navigate(roomsAddress)),
+  back: onPage(2, ({ person }) => person.tab.navigate(roomsPageHash)),
   'back and forward': onPage(2, ({ person: { tab }, room, random }) => {
     const { address } = tab;
-    tab.navigate(roomsAddress);
+    tab.navigate(roomsPageHash);
     room.world.scheduler.after(random.pick([5, 50, 400]), () => tab.navigate(address));
   }),
   'leave the site': onPage(1, ({ person }) => person.tab.leaveSite()),
@@ -144,4 +144,4 @@ export const deviceActs = {
       return true;
     },
   },
-} satisfies Record<string, FuzzAct>;
+} satisfies Record<string, FuzzAction>;

@@ -4,8 +4,13 @@ import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import { rosterProblem } from '#runtime/room/epoch/genesis.ts';
 import { seatOrder } from '#ui/panels/bots/bot-seats.ts';
 import type { EpochChoice } from '#ui/panels/epoch/epoch-choice.ts';
-import type { RoomView } from '#ui/screens/room/view.ts';
-import { facilitatorAct, withRandomItem, type FuzzAct, type ScreenContext } from './act.ts';
+import type { RoomView } from '#ui/screens/room/room-view.ts';
+import {
+  facilitatorFuzzAction,
+  withRandomItem,
+  type FuzzAction,
+  type ScreenFuzzContext,
+} from './fuzz-action.ts';
 
 /** More bots make a run slower, and show nothing new. */
 const botsMax = 4;
@@ -24,7 +29,7 @@ export function epochChoiceOf(
 }
 
 function newEpoch(
-  { person, screen, view, random, oracle }: ScreenContext,
+  { person, screen, view, random, oracle }: ScreenFuzzContext,
   state: EpochChoice['state'],
 ) {
   const running = view.header.protocol;
@@ -40,89 +45,89 @@ const guestsOn = ({ members }: RoomView): readonly MemberId[] =>
   members.filter(({ facilitator, bot }) => !facilitator && bot === '').map(({ id }) => id);
 
 /** The drawable people, in a random order; `null` if the room cannot be split. */
-export const shuffledGroupCandidates = ({ view: { split, header }, random }: ScreenContext) =>
+export const shuffledGroupCandidates = ({ view: { split, header }, random }: ScreenFuzzContext) =>
   split.disabledBecause === null && !header.group ? random.shuffle(split.drawable) : null;
 
-export const facilitatorActs = {
-  'new epoch': facilitatorAct(5, (context) => newEpoch(context, 'carried')),
-  'empty epoch': facilitatorAct(1, (context) => newEpoch(context, 'empty')),
-  freeze: facilitatorAct(2, ({ screen, view }) =>
+export const facilitatorFuzzActions = {
+  'new epoch': facilitatorFuzzAction(5, (context) => newEpoch(context, 'carried')),
+  'empty epoch': facilitatorFuzzAction(1, (context) => newEpoch(context, 'empty')),
+  freeze: facilitatorFuzzAction(2, ({ screen, view }) =>
     screen.facilitatorActions.freeze(!view.header.frozen),
   ),
-  'play by hand': facilitatorAct(1, ({ screen }) => screen.facilitatorActions.playByHand()),
-  'heal all': facilitatorAct(2, ({ screen }) => screen.facilitatorActions.healAll()),
-  partition: facilitatorAct(2, ({ screen, view, random }) => {
+  'play by hand': facilitatorFuzzAction(1, ({ screen }) => screen.facilitatorActions.playByHand()),
+  'heal all': facilitatorFuzzAction(2, ({ screen }) => screen.facilitatorActions.healAll()),
+  partition: facilitatorFuzzAction(2, ({ screen, view, random }) => {
     const ids = random.shuffle(view.seats.map(({ id }) => id));
     if (ids.length < 2) return false;
     const left = random.between(1, ids.length - 1);
     return screen.facilitatorActions.partition([ids.slice(0, left), ids.slice(left)]);
   }),
-  door: facilitatorAct(2, ({ screen, random }) =>
+  door: facilitatorFuzzAction(2, ({ screen, random }) =>
     screen.facilitatorActions.setEntry(random.pick(['open', 'approval', 'locked'])),
   ),
-  admit: facilitatorAct(2, ({ screen, view, random }) => {
+  admit: facilitatorFuzzAction(2, ({ screen, view, random }) => {
     const waiting = view.door?.waiting.map(({ id }) => id) ?? [];
     return withRandomItem(random, [...waiting, ...screen.session.door.removed], (id) =>
       screen.facilitatorActions.admit([id]),
     );
   }),
-  remove: facilitatorAct(1, ({ screen, view, random }) => {
+  remove: facilitatorFuzzAction(1, ({ screen, view, random }) => {
     const ids = [...guestsOn(view), ...view.bots.bots.map(({ id }) => id)];
     return withRandomItem(random, ids, (id) => screen.facilitatorActions.remove(id));
   }),
-  'allow lies': facilitatorAct(1, ({ screen, view }) =>
+  'allow lies': facilitatorFuzzAction(1, ({ screen, view }) =>
     screen.facilitatorActions.allowLies(!view.header.lies),
   ),
-  record: facilitatorAct(1, ({ screen, view }) =>
+  record: facilitatorFuzzAction(1, ({ screen, view }) =>
     screen.facilitatorActions.record(!view.header.recorded),
   ),
-  moderate: facilitatorAct(1, ({ screen: { facilitatorActions }, view, random }) =>
+  moderate: facilitatorFuzzAction(1, ({ screen: { facilitatorActions }, view, random }) =>
     random.pick([
       () => facilitatorActions.drawName(random.pick(view.members).id),
       () => facilitatorActions.drawNames(random.chance(700)),
       () => facilitatorActions.blankWall(!view.people.isBlank),
     ])(),
   ),
-  'add a bot': facilitatorAct(
+  'add a bot': facilitatorFuzzAction(
     1,
     ({ screen, view }) => view.bots.bots.length < botsMax && screen.facilitatorActions.addBots(1),
   ),
-  'show another screen': facilitatorAct(2, ({ person, random }) => {
+  'show another screen': facilitatorFuzzAction(2, ({ person, random }) => {
     const screens = person.tab.app?.screens;
     if (!screens || screens.all.length < 2) return false;
     return screens.choose(random.between(0, screens.all.length - 1));
   }),
-  "give a bot's seat": facilitatorAct(3, ({ screen, view, random }) =>
+  "give a bot's seat": facilitatorFuzzAction(3, ({ screen, view, random }) =>
     withRandomItem(random, view.seatTransfers, (gift) => screen.facilitatorActions.giveSeat(gift)),
   ),
-  delegate: facilitatorAct(3, ({ screen, view, random }) =>
+  delegate: facilitatorFuzzAction(3, ({ screen, view, random }) =>
     withRandomItem(random, guestsOn(view), (id) => screen.facilitatorActions.delegate(id)),
   ),
-  withdraw: facilitatorAct(1, ({ screen: { session, facilitatorActions }, random }) =>
+  withdraw: facilitatorFuzzAction(1, ({ screen: { session, facilitatorActions }, random }) =>
     withRandomItem(random, session.facilitators.slice(1), (id) => facilitatorActions.withdraw(id)),
   ),
   /** The next step of pairing a second device. */
-  pair: facilitatorAct(2, ({ screen: { facilitatorActions }, view, room, random }) => {
+  pair: facilitatorFuzzAction(2, ({ screen: { facilitatorActions }, view, room, random }) => {
     const { pairing } = view.header.facilitation;
     if (pairing.step === 'confirming') return facilitatorActions.confirmPairing();
     if (pairing.step !== 'offering') return facilitatorActions.offerPairing();
     const { screen, guest } = random.pick(room.people.filter(({ isLooking }) => isLooking));
     return (screen?.facilitatorActions ?? guest)?.askPairing(pairing.code);
   }),
-  hall: facilitatorAct(
+  hall: facilitatorFuzzAction(
     3,
     ({ screen, view: { hall } }) =>
       hall.fixedBecause === null && screen.facilitatorActions.setHall(!hall.isOpen),
   ),
-  'send to the hall': facilitatorAct(3, ({ screen, view, random }) =>
+  'send to the hall': facilitatorFuzzAction(3, ({ screen, view, random }) =>
     withRandomItem(random, view.hall.isOpen ? guestsOn(view) : [], (id) =>
       screen.facilitatorActions.sendToHall(id),
     ),
   ),
-  'seat a guest': facilitatorAct(3, ({ screen, view, random }) =>
+  'seat a guest': facilitatorFuzzAction(3, ({ screen, view, random }) =>
     withRandomItem(random, view.hall.guests, ({ id }) => screen.facilitatorActions.giveSeats([id])),
   ),
-  groups: facilitatorAct(2, (context) => {
+  groups: facilitatorFuzzAction(2, (context) => {
     if (context.view.split.groups) return context.screen.facilitatorActions.callBack();
     const people = shuffledGroupCandidates(context);
     return (
@@ -130,4 +135,4 @@ export const facilitatorActs = {
       context.screen.facilitatorActions.split([people.slice(0, 2), people.slice(2)])
     );
   }),
-} satisfies Record<string, FuzzAct>;
+} satisfies Record<string, FuzzAction>;

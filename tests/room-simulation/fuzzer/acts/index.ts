@@ -1,19 +1,19 @@
 /** Every act of the fuzzer, by name. */
-import type { FuzzAct } from './act.ts';
-import { activityActs } from './activities.ts';
-import { bankActs } from './banks.ts';
-import { controlActs } from './controls.ts';
-import { deviceActs } from './devices.ts';
-import { facilitatorActs } from './facilitator.ts';
+import type { FuzzAction } from './fuzz-action.ts';
+import { activityFuzzActions } from './activities.ts';
+import { bankFuzzActions } from './banks.ts';
+import { controlFuzzActions } from './controls.ts';
+import { deviceFuzzActions } from './devices.ts';
+import { facilitatorFuzzActions } from './facilitator.ts';
 
 const all = {
-  ...controlActs,
-  ...facilitatorActs,
-  ...bankActs,
-  ...activityActs,
-  ...deviceActs,
+  ...controlFuzzActions,
+  ...facilitatorFuzzActions,
+  ...bankFuzzActions,
+  ...activityFuzzActions,
+  ...deviceFuzzActions,
 };
 
-export type FuzzActName = keyof typeof all;
-export const fuzzActs: Readonly<Record<FuzzActName, FuzzAct>> = all;
-export const fuzzActNames = Object.keys(fuzzActs) as FuzzActName[];
+export type FuzzActionName = keyof typeof all;
+export const fuzzActions: Readonly<Record<FuzzActionName, FuzzAction>> = all;
+export const fuzzActionNames = Object.keys(fuzzActions) as FuzzActionName[];

@@ -117,7 +117,7 @@ export function requestEpoch(facilitator: Person, choice: Partial<EpochChoice> =
 }
 
 /** The founder orders a new epoch, and waits until her screen shows it. */
-export async function nextEpoch(
+export async function startNextEpoch(
   room: SimulatedRoom,
   choice: Partial<EpochChoice> = {},
 ): Promise<void> {

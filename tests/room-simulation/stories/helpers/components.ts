@@ -21,7 +21,10 @@ export function renderToText<Props extends object>(
 }
 
 /** The text of a protocol's own picture on the screen of `viewer`. */
-export function closeUpTextOn(viewer: Person, picture: Component<ProtocolDetailProps>): string {
+export function protocolDetailTextOn(
+  viewer: Person,
+  picture: Component<ProtocolDetailProps>,
+): string {
   const { seats, header } = viewOf(viewer);
   const time = present(viewer.screen).timeTravel;
   return renderToText(picture, {

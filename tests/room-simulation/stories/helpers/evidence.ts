@@ -4,13 +4,13 @@ import { checkTranscript, rosterNameOf } from '#runtime/replay/verify/transcript
 import { present } from '../../../setup/present.ts';
 import type { SimulatedRoom } from '../../simulated-room.ts';
 import type { Person } from '../../person.ts';
-import { convictedOn, sessionOf, viewOf } from './screen.ts';
+import { convictedNamesOn, sessionOf, viewOf } from './screen.ts';
 import { expectOnScreens, screenWaitMsMax, waitFor } from './story.ts';
 
 export const forensicsOn = (viewer: Person) => present(viewOf(viewer).forensics);
 
 /** The lies of this person's own replica. */
-export const liarOn = (viewer: Person) => present(forensicsOn(viewer).liar);
+export const ownLiarViewOn = (viewer: Person) => present(forensicsOn(viewer).liar);
 
 /** The declared faults: `Ben lies (G2)`. */
 export const declaredFaultsOn = (viewer: Person): string[] =>
@@ -55,7 +55,7 @@ export async function expectFork(
   const look = (viewer: Person) => {
     const { fork } = forensicsOn(viewer);
     const holders = new Set(fork?.ledgers.map(({ holder }) => holder)).size;
-    return { holders, named: fork?.liars.toSorted(), convicted: convictedOn(viewer) };
+    return { holders, named: fork?.liars.toSorted(), convicted: convictedNamesOn(viewer) };
   };
   await expectOnScreens(room, viewers, look, { holders: 2, named: names, convicted: names });
   const [fork] = (await verifyTranscript(room, present(viewers[0]))).forks;

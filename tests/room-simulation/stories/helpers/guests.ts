@@ -1,10 +1,10 @@
 /** Guests beyond the usual people: with any name, with patience, or with only a socket. */
 import * as v from 'valibot';
-import { toTabSchema, type MessageToTab } from '#signaling/rules/messages.ts';
+import { messageToTabSchema, type MessageToTab } from '#signaling/rules/messages.ts';
 import type { TestIdentity } from '../../../signaling/test-identity.ts';
 import type { SimulatedRoom } from '../../simulated-room.ts';
 import { Person } from '../../person.ts';
-import type { SocketLink } from '../../world/server.ts';
+import type { SimulatedSocket } from '../../world/server.ts';
 import { SimulatedThread } from '../../world/thread.ts';
 import { sessionOf } from './screen.ts';
 import { waitFor } from './story.ts';
@@ -42,7 +42,7 @@ export const entryPageOn = ({ place }: Person) =>
 /** A script that asks the server for a place in the founder's room, and never makes a link. */
 export class SilentSocket {
   readonly heard: MessageToTab[] = [];
-  readonly link: SocketLink;
+  readonly link: SimulatedSocket;
 
   constructor(room: SimulatedRoom, { member, prove }: TestIdentity) {
     const { founder, options } = sessionOf(room.founder);
@@ -51,7 +51,7 @@ export class SilentSocket {
     this.link = room.world.server.connect(new SimulatedThread(device), {
       message: (data) => {
         if (typeof data !== 'string') return;
-        const message = v.parse(toTabSchema, JSON.parse(data));
+        const message = v.parse(messageToTabSchema, JSON.parse(data));
         if (message.type !== 'welcome') return void this.heard.push(message);
         const proof = prove(message.nonce, code);
         this.link.send(JSON.stringify({ type: 'join', code, founder, member, proof, version: '' }));

@@ -16,23 +16,23 @@ import { expectWithin, screenWaitMsMax, waitFor } from './story.ts';
 /** Time for the longest step of a lesson. */
 const stepMsMax = 60_000;
 
-export const lessonsOf = ({ screen }: Person) => present(screen).lessons;
+export const roomLessonsOf = ({ screen }: Person) => present(screen).lessons;
 
 /** The lesson's slide on the screen of a member; `null` on any other screen, such as the summary or a remote. */
 export const slideOn = (person: Person): LessonView | null =>
-  screenOn(person) === 'lesson' ? lessonsOf(person).view : null;
+  screenOn(person) === 'lesson' ? roomLessonsOf(person).view : null;
 
 export const questionOn = (person: Person) => slideOn(person)?.question?.text;
 
 /** The held picture of a result, in the words that a screen reader gets. Empty without one. */
-export function pictureOn(person: Person): string {
+export function resultPictureTextOn(person: Person): string {
   const scene = slideOn(person)?.scene;
   return scene ? describeScene(scene).join(' ') : '';
 }
 
 /** `1 of 2`: how many have answered. A slide says it, and so does a remote. */
-export function turnoutOn(person: Person): string {
-  const progress = (screenOn(person) === 'remote' ? lessonsOf(person).view : slideOn(person))
+export function turnoutTextOn(person: Person): string {
+  const progress = (screenOn(person) === 'remote' ? roomLessonsOf(person).view : slideOn(person))
     ?.progress;
   return progress ? `${progress.answered} of ${progress.voters}` : '';
 }
@@ -52,16 +52,24 @@ export async function becomeWall(room: SimulatedRoom): Promise<void> {
 }
 
 /** Gives a command, and resolves to why it did nothing; empty if it was obeyed. */
-export async function tryCommand(room: SimulatedRoom, lecturer: Person, command: LecturerCommand) {
-  const { controls } = lessonsOf(lecturer);
+export async function tryLecturerCommand(
+  room: SimulatedRoom,
+  lecturer: Person,
+  command: LecturerCommand,
+) {
+  const { controls } = roomLessonsOf(lecturer);
   let outcome: { readonly why: string } | undefined;
   void controls.dispatch(command).then(() => (outcome = controls.ignored ?? { why: '' }));
   return (await waitFor(room, screenWaitMsMax, () => outcome)).why;
 }
 
 /** Gives a command, which must be obeyed. */
-export async function giveCommand(room: SimulatedRoom, lecturer: Person, command: LecturerCommand) {
-  expect(await tryCommand(room, lecturer, command)).toBe('');
+export async function giveLecturerCommand(
+  room: SimulatedRoom,
+  lecturer: Person,
+  command: LecturerCommand,
+) {
+  expect(await tryLecturerCommand(room, lecturer, command)).toBe('');
 }
 
 /** Starts a lesson, or an item of an agenda. */
@@ -73,11 +81,15 @@ export function startLesson(
 ): Promise<void> {
   const choice = 'steps' in what ? { lesson: what.id } : what;
   const plain = { isScored: false, isByName: false, holder: null };
-  return giveCommand(room, lecturer, { type: 'start', choice, ...plain, ...plan });
+  return giveLecturerCommand(room, lecturer, { type: 'start', choice, ...plain, ...plan });
 }
 
 /** Waits until the lecturer's main button has `label`, and can be pressed. */
-export function waitForNext(room: SimulatedRoom, lecturer: Person, label: string): Promise<void> {
+export function waitForNextButton(
+  room: SimulatedRoom,
+  lecturer: Person,
+  label: string,
+): Promise<void> {
   const button = () => {
     const status = lecturer.screen?.lessons.controls.status;
     return [status?.next, status?.nextRefusal];
@@ -92,8 +104,8 @@ export async function pressNext(
   ...labels: readonly string[]
 ) {
   for (const label of labels) {
-    await waitForNext(room, lecturer, label);
-    await giveCommand(room, lecturer, { type: 'next' });
+    await waitForNextButton(room, lecturer, label);
+    await giveLecturerCommand(room, lecturer, { type: 'next' });
   }
 }
 
@@ -107,7 +119,7 @@ export async function pressStepCommand(
     const status = lecturer.screen?.lessons.controls.status;
     return status?.isSettled && status.available.includes(type);
   });
-  await giveCommand(room, lecturer, { type });
+  await giveLecturerCommand(room, lecturer, { type });
 }
 
 /** Closes the open vote without waiting for anybody, and goes on. */
@@ -122,7 +134,7 @@ export async function castVote(room: SimulatedRoom, voter: Person, text: string)
     const slide = slideOn(voter);
     return slide?.phase === 'ask' && slide.question?.answers.find((one) => one.text === text);
   });
-  lessonsOf(voter).answer(answer);
+  roomLessonsOf(voter).answer(answer);
   await waitFor(room, screenWaitMsMax, () => {
     const own = slideOn(voter)?.own;
     return own?.chosen === answer && own.isCounted;
@@ -132,7 +144,7 @@ export async function castVote(room: SimulatedRoom, voter: Person, text: string)
 /** Waits until it is the turn of `player`, and presses the button. Resolves to its label. */
 export async function playTurn(room: SimulatedRoom, player: Person): Promise<string> {
   const label = await waitFor(room, stepMsMax, () => slideOn(player)?.own?.button);
-  lessonsOf(player).press();
+  roomLessonsOf(player).press();
   return label;
 }
 

@@ -3,7 +3,7 @@ import { expect } from 'vitest';
 import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { batchText } from '#ui/cluster/model/batch-text.ts';
-import { isAlive, isLeading, type SeatView } from '#ui/cluster/model/seat.ts';
+import { isSeatAlive, isLeading, type SeatView } from '#ui/cluster/model/seat-view.ts';
 import { deviceFaultTexts, seatStatusText } from '#ui/cluster/model/seat-text.ts';
 import type { CommandHistoryEntry } from '#ui/cluster/model/events/command-history.ts';
 import { describeFaultMargin, describeQuorumCounts } from '#ui/cluster/status/status-text.ts';
@@ -29,7 +29,7 @@ export function screenOn({ tab: { selected } }: Person): string | undefined {
 }
 
 /** The keys in the store, sorted. */
-export const keysOn = ({ view }: Person): string[] =>
+export const storeKeysOn = ({ view }: Person): string[] =>
   view?.store.entries.map(({ key }) => key).sort() ?? [];
 
 /** The keys in the store, with their values. */
@@ -37,7 +37,7 @@ export const storeOn = ({ view }: Person): Record<string, string> =>
   Object.fromEntries(view?.store.entries.map(({ key, value }) => [key, value]) ?? []);
 
 /** The names of the members, sorted. */
-export const namesOn = ({ view }: Person): string[] =>
+export const memberNamesOn = ({ view }: Person): string[] =>
   view?.members.map(({ name }) => name).sort() ?? [];
 
 /** The seat of `owner` on the screen of `viewer`. */
@@ -45,7 +45,7 @@ export const seatOn = ({ view }: Person, owner: { readonly name: string }): Seat
   view?.seats.find(({ name }) => name === owner.name);
 
 /** What the replica of `person` says about itself, on that person's screen. */
-export const summaryOf = (person: Person): ReplicaSummary =>
+export const replicaSummaryOf = (person: Person): ReplicaSummary =>
   present(seatOn(person, person)?.summary);
 
 /** The newest line for a command that this person has typed. */
@@ -56,7 +56,7 @@ export const commandLineOn = ({ view }: Person, typed: string): CommandHistoryEn
 export const eventsOn = ({ view }: Person): string[] => view?.events.map(({ text }) => text) ?? [];
 
 /** Everybody whom evidence convicts, each once, sorted. */
-export const convictedOn = ({ view }: Person): string[] =>
+export const convictedNamesOn = ({ view }: Person): string[] =>
   [...new Set(view?.forensics?.convictions.map(({ name }) => name))].sort();
 
 const termsOn = (viewer: Person) => protocolNamed(viewOf(viewer).header.protocol).terms;
@@ -123,7 +123,7 @@ export const expectEvent = (room: SimulatedRoom, viewer: Person, line: string | 
  */
 export async function expectSameLogs(room: SimulatedRoom, viewers: readonly Person[]) {
   const counts = (seat: SeatView) =>
-    isAlive(seat) || viewers.some(({ name }) => name === seat.name);
+    isSeatAlive(seat) || viewers.some(({ name }) => name === seat.name);
   const logs = () => {
     const summaries = viewers.flatMap((viewer) =>
       viewOf(viewer)

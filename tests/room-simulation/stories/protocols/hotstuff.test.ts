@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { TreeSummary } from '#protocols/hotstuff/summary.ts';
 import ChainedTree from '#ui/cluster/protocols/hotstuff/ChainedTree.svelte';
 import { present } from '../../../setup/present.ts';
-import { isFullSize } from '../../../setup/size.ts';
+import { isFullSize } from '../../../setup/suite-size.ts';
 import type { SimulatedRoom } from '../../simulated-room.ts';
 import type { Person } from '../../person.ts';
 import {
@@ -16,13 +16,13 @@ import {
   storeValue,
 } from '../helpers/actions.ts';
 import { evidenceOn, expectFork, forensicsOn, verifyTranscript } from '../helpers/evidence.ts';
-import { closeUpTextOn } from '../helpers/components.ts';
+import { protocolDetailTextOn } from '../helpers/components.ts';
 import {
-  convictedOn,
+  convictedNamesOn,
   expectEvent,
   expectSameLogs,
   expectStored,
-  summaryOf,
+  replicaSummaryOf,
   viewOf,
   peopleExcept,
 } from '../helpers/screen.ts';
@@ -36,7 +36,7 @@ import {
 
 const hotstuff = { protocol: 'hotstuff' } as const;
 const fast = { ...hotstuff, pace: 'fast' } as const;
-const treeOn = (viewer: Person): string => closeUpTextOn(viewer, ChainedTree);
+const treeOn = (viewer: Person): string => protocolDetailTextOn(viewer, ChainedTree);
 const rests = 'Nothing to order: the chain rests.';
 
 /** Views turn only while commands wait. So `writers` go on writing until `isDone`. */
@@ -111,8 +111,8 @@ test('[C6] [C28] of two rotations only the later choice is on; two people and tw
       await storeValue(room, ben, 'after', 'the load');
       await expectStored(room, [ana, ben], { after: 'the load' });
       await expectSameLogs(room, [ana, ben]);
-      expect([ana, ben].map(convictedOn)).toEqual([[], []]);
-      const { blocks } = summaryOf(ben).detail as TreeSummary;
+      expect([ana, ben].map(convictedNamesOn)).toEqual([[], []]);
+      const { blocks } = replicaSummaryOf(ben).detail as TreeSummary;
       expect(blocks.length).toBeGreaterThan(4);
       const inTurn = blocks.map(({ view }) => Math.floor(view / 4) % 4);
       expect(blocks.map(({ proposer }) => proposer)).toEqual(inTurn);
@@ -140,7 +140,7 @@ describe('liars', () => {
       expect(unsent.map(({ message }) => message).join()).toContain('PROPOSAL: view');
       await storeValue(room, cleo, 'despite', 'the lie');
       await expectStored(room, rest, { despite: 'the lie' });
-      await expectOnScreens(room, rest, convictedOn, ['Ben']);
+      await expectOnScreens(room, rest, convictedNamesOn, ['Ben']);
       expect((await verifyTranscript(room, cleo)).convictions).toContain('E1: Ben');
     }));
 
@@ -154,7 +154,7 @@ describe('liars', () => {
       await storeValue(room, ben, 'despite', 'both lies');
       await expectStored(room, rest, { despite: 'both lies' });
       await expectOnScreens(room, rest, isNamedOn, true);
-      await expectOnScreens(room, rest, convictedOn, ['Cleo']);
+      await expectOnScreens(room, rest, convictedNamesOn, ['Cleo']);
     }));
 
   test('[BH13, HB15] two liars fork HotStuff: two ledgers are shown, and the evidence names exactly those two', () =>
@@ -178,10 +178,10 @@ describe('liars', () => {
           const rest = peopleExcept(room.people, ben);
           await storeValue(room, ben, 'first', 'signed together');
           await expectStored(room, room.people, { first: 'signed together' });
-          expect(room.people.flatMap(convictedOn)).toEqual([]);
+          expect(room.people.flatMap(convictedNamesOn)).toEqual([]);
           await startLying(room, ben, { what: 'HB19' });
           // A leader checks a share only if it is among the first three.
-          await writeUntil(room, [ana], () => convictedOn(ana).length > 0);
+          await writeUntil(room, [ana], () => convictedNamesOn(ana).length > 0);
           await expectOnScreens(room, rest, evidenceOn, ['E17: Ben']);
           await storeValue(room, ana, 'despite', 'the false share');
           expect(present(forensicsOn(ana).convictions[0]).claim).toMatch(

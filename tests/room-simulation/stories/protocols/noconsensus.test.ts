@@ -5,7 +5,7 @@ import { describeHallWrite } from '#features/workshop/ui/hall/hall-text.ts';
 import HallCluster from '#features/workshop/ui/hall/HallCluster.svelte';
 import {
   describeConvergence,
-  keyRows,
+  storeKeyRows,
   lostWrites,
 } from '#ui/cluster/protocols/noconsensus/store-copies.ts';
 import { present } from '../../../setup/present.ts';
@@ -15,7 +15,7 @@ import {
   cutOff,
   healLinks,
   startLying,
-  nextEpoch,
+  startNextEpoch,
   press,
   sendCommand,
   storeValue,
@@ -83,7 +83,7 @@ test('[NC2] a stamp that is ahead beats a later write, and a guest without a sea
     await expectText(room, () => cleo.view?.header.unseatedBecause ?? '', 'its roster is fixed');
     await storeValue(room, cleo, 'cake', 'plum');
     const cells = () =>
-      keyRows(viewOf(ana).seats, 1, present(ana.screen).peopleDirectory)[0]?.cells ?? [];
+      storeKeyRows(viewOf(ana).seats, 1, present(ana.screen).peopleDirectory)[0]?.cells ?? [];
     const writers = () => cells().map((cell) => typeof cell !== 'string' && cell.by);
     await expectWithin(room, screenWaitMsMax, writers, ['Cleo', 'Cleo']);
 
@@ -115,7 +115,7 @@ test('[NCS3] [NC10] with majorities a lone seat waits; a disk outlasts a crash; 
       await expectWithin(room, screenWaitMsMax, state, 'done');
       await expectStored(room, room.people, { side: 'small', other: 'large' });
 
-      await nextEpoch(room, { protocol: 'raft', state: 'carried' });
+      await startNextEpoch(room, { protocol: 'raft', state: 'carried' });
       await expectOnScreens(room, room.people, (viewer) => viewOf(viewer).header.epoch, 2);
       await storeValue(room, ben, 'under', 'Raft');
       await expectOnScreens(room, room.people, storeOn, { under: 'Raft' });

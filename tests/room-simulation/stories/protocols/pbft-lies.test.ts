@@ -18,14 +18,14 @@ import {
   evidenceOn,
   expectFork,
   forensicsOn,
-  liarOn,
+  ownLiarViewOn,
 } from '../helpers/evidence.ts';
 import {
-  convictedOn,
+  convictedNamesOn,
   expectStored,
   seatOn,
   storeOn,
-  summaryOf,
+  replicaSummaryOf,
   viewOf,
 } from '../helpers/screen.ts';
 import {
@@ -43,12 +43,16 @@ test('[G13] no client believes the wrong answer of a liar; when the facilitator 
     await storeValue(room, cleo, 'colour', 'teal');
     await startLying(room, ben, { what: 'G13' });
     expect((await runCommand(room, ben, 'get colour')).outcome).toBe('= teal');
-    const told = () => liarOn(ben).lies.flatMap(({ sent }) => sent.map(({ message }) => message));
+    const told = () =>
+      ownLiarViewOn(ben).lies.flatMap(({ sent }) => sent.map(({ message }) => message));
     await expectText(room, () => told().join(), /^answer/);
     await expectOnScreens(room, room.people, declaredFaultsOn, ['Ben lies (G13)']);
     expect(seatOn(cleo, ben)).toMatchObject({ liar: 'declared' });
 
-    const rule = (viewer: Person) => [viewOf(viewer).header.lies, liarOn(viewer).refusedBecause];
+    const rule = (viewer: Person) => [
+      viewOf(viewer).header.lies,
+      ownLiarViewOn(viewer).refusedBecause,
+    ];
     void room.facilitatorActions.allowLies(false);
     await expectOnScreens(room, room.people, declaredFaultsOn, []);
     await expectOnScreens(room, room.people, rule, [false, 'The facilitator does not allow lies.']);
@@ -89,9 +93,9 @@ test('[V2, E7] two liars fork the two honest ones across views, in slots that no
     setClockRate(room.people, 1);
     await expectStored(room, [dan], { second: 'story' });
     // A checkpoint deletes old votes.
-    while (summaryOf(dan).snapshotIndex === 0) await runLoad(room, [dan], { inFlight: 1 });
-    expect(summaryOf(dan).term).toBe(1);
-    expect(present(detailOf(summaryOf(dan))).slots.filter(({ n }) => n === 1)).toEqual([]);
+    while (replicaSummaryOf(dan).snapshotIndex === 0) await runLoad(room, [dan], { inFlight: 1 });
+    expect(replicaSummaryOf(dan).term).toBe(1);
+    expect(present(detailOf(replicaSummaryOf(dan))).slots.filter(({ n }) => n === 1)).toEqual([]);
 
     await press(room, cleo, 'Heal');
     expect(await expectFork(room, [cleo, dan, ana, ben], [ana, ben])).toBe('slot 1');
@@ -116,7 +120,7 @@ test('[G9] a cloned tab is a twin: declared as Byzantine, and convicted when bot
     await waitFor(room, screenWaitMsMax, () => !present(forensicsOn(ana).liar).isLoading);
     // Each twin hears a part of the backups, so they propose different commands for slot 1.
     for (const writer of rest) sendCommand(writer, `put ${writer.name} = was here`);
-    await expectOnScreens(room, rest, convictedOn, ['Ana']);
+    await expectOnScreens(room, rest, convictedNamesOn, ['Ana']);
     await storeValue(room, ben, 'despite', 'the twins');
     await expectStored(room, rest, { despite: 'the twins' });
     expect(present(copy.app).place).toMatchObject({ notice: 'twin' });

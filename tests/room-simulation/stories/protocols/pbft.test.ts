@@ -7,19 +7,19 @@ import type { Person } from '../../person.ts';
 import {
   runCommand,
   runLoad,
-  nextEpoch,
+  startNextEpoch,
   performAction,
   press,
   sendCommand,
   storeValue,
 } from '../helpers/actions.ts';
 import { declaredFaultsOn, forensicsOn, verifyTranscript } from '../helpers/evidence.ts';
-import { closeUpTextOn } from '../helpers/components.ts';
+import { protocolDetailTextOn } from '../helpers/components.ts';
 import {
-  convictedOn,
+  convictedNamesOn,
   expectStored,
   sessionOf,
-  summaryOf,
+  replicaSummaryOf,
   viewOf,
   peopleExcept,
 } from '../helpers/screen.ts';
@@ -68,13 +68,13 @@ test('[PS34] tentative execution and read-only requests are shown with each answ
     await press(room, ana, 'Crash');
     await storeValue(room, ben, 'after', 'the view change');
     await expectStored(room, [ben], { after: 'the view change', colour: 'teal' });
-    await nextEpoch(room, { switches: ['read-only'] });
+    await startNextEpoch(room, { switches: ['read-only'] });
     await expectOnScreens(room, room.people, switchesOn, ['read-only']);
   }));
 
 test('[P7] [P9] the matrix of a slot fills with the votes that were counted, and says what is missing', () =>
   inOrderedRoom({ ...pbft, pace: 'lecture' }, async (room, [ana, , cleo, dan]) => {
-    const matrix = () => closeUpTextOn(ana, SlotMatrix);
+    const matrix = () => protocolDetailTextOn(ana, SlotMatrix);
     for (const away of [cleo, dan]) await press(room, away, 'Cut');
     sendCommand(ana, 'put colour = teal');
     await expectText(room, matrix, '2 of 3, one more');
@@ -102,8 +102,8 @@ test('[P13] the tab of the primary is closed: the view changes, and the others c
     await storeValue(room, ben, 'after', 'the view change');
     await expectStored(room, rest, { before: 'view 0', after: 'the view change' });
     for (const one of nonEmpty(rest)) {
-      expect(summaryOf(one)).toMatchObject({ term: 1, leader: sessionOf(ben).id });
-      expect(convictedOn(one)).toEqual([]);
+      expect(replicaSummaryOf(one)).toMatchObject({ term: 1, leader: sessionOf(ben).id });
+      expect(convictedNamesOn(one)).toEqual([]);
     }
   }));
 
@@ -132,7 +132,7 @@ test('[P1] four replicas commit under load, and everything they signed can be ve
     await storeValue(room, ben, 'after', 'the load');
     await expectStored(room, room.people, { after: 'the load' });
     const histories = () => viewOf(ben).seats.map(({ summary }) => summary?.executed?.history);
-    const own = present(summaryOf(ben).executed).history;
+    const own = present(replicaSummaryOf(ben).executed).history;
     await expectWithin(room, screenWaitMsMax, histories, Array(4).fill(own));
     const { lines, convictions, forks } = await verifyTranscript(room, ben);
     expect(lines).toBeGreaterThan(50);

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { present } from '../../../setup/present.ts';
-import { isFullSize } from '../../../setup/size.ts';
+import { isFullSize } from '../../../setup/suite-size.ts';
 import type { SimulatedRoom } from '../../simulated-room.ts';
 import type { Person } from '../../person.ts';
 import {
@@ -15,13 +15,13 @@ import {
 } from '../helpers/actions.ts';
 import { forensicsOn } from '../helpers/evidence.ts';
 import {
-  convictedOn,
+  convictedNamesOn,
   expectEvent,
   expectSameLogs,
   expectStored,
   seatOn,
   storeOn,
-  summaryOf,
+  replicaSummaryOf,
   viewOf,
   quorumLineOn,
   waitForLeader,
@@ -51,7 +51,7 @@ test('[RS19] the leader transfers its leadership, and nothing is lost', () =>
     const all = room.people;
     const old = await waitForLeader(room, all);
     const heir = present(peopleExcept(all, old)[0]);
-    const term = summaryOf(old).term + 1;
+    const term = replicaSummaryOf(old).term + 1;
     await storeValue(room, old, 'kept', 'by the heir');
     await lead(room, old, 'Hand over', heir);
     await expectText(room, () => viewOf(old).requestStatus, `${heir.name} leads term ${term}`);
@@ -59,7 +59,7 @@ test('[RS19] the leader transfers its leadership, and nothing is lost', () =>
     await storeValue(room, old, 'after', 'the change');
     await expectStored(room, all, { kept: 'by the heir', after: 'the change' });
     await expectSameLogs(room, all);
-    expect(summaryOf(heir).term).toBe(term);
+    expect(replicaSummaryOf(heir).term).toBe(term);
   }));
 
 test('[R36] [R37] [R38] [R39] each kind of read returns the value and shows its cost', () =>
@@ -113,7 +113,7 @@ if (isFullSize) {
     inRoom(
       async (room, [ana]) => {
         await waitForLeader(room, [ana]);
-        while (summaryOf(ana).commitIndex <= limits.entriesPerSnapshot)
+        while (replicaSummaryOf(ana).commitIndex <= limits.entriesPerSnapshot)
           await runLoad(room, [ana], { inFlight: 128 });
         await expectEvent(room, ana, 'takes a snapshot up to entry');
         await storeValue(room, ana, 'before', 'Ben came');
@@ -149,5 +149,5 @@ test('[RB5] a lying leader sends two different logs, both are executed, and nobo
     await expectStored(room, [leader, other], { colour: 'plum' });
     await expectOnScreens(room, [victim], storeOn, { lie: 'lie' });
     await room.pass(1_000);
-    expect([victim, other].map(convictedOn)).toEqual([[], []]);
+    expect([victim, other].map(convictedNamesOn)).toEqual([[], []]);
   }));

@@ -11,13 +11,13 @@ import {
   storeValue,
 } from '../helpers/actions.ts';
 import { evidenceOn, expectFork } from '../helpers/evidence.ts';
-import { closeUpTextOn } from '../helpers/components.ts';
+import { protocolDetailTextOn } from '../helpers/components.ts';
 import {
-  convictedOn,
+  convictedNamesOn,
   expectEvent,
   expectStored,
   seatOn,
-  summaryOf,
+  replicaSummaryOf,
   peopleExcept,
 } from '../helpers/screen.ts';
 import {
@@ -37,8 +37,8 @@ test('[TMS12] four replicas commit under load with one liar, who is named', () =
     await runLoad(room, room.people);
     await storeValue(room, ana, 'lunch', 'pizza');
     await expectStored(room, honest, { lunch: 'pizza' });
-    await expectOnScreens(room, honest, convictedOn, ['Ben']);
-    await expectText(room, () => closeUpTextOn(ana, Rounds), 'decided pizza');
+    await expectOnScreens(room, honest, convictedNamesOn, ['Ben']);
+    await expectText(room, () => protocolDetailTextOn(ana, Rounds), 'decided pizza');
   }));
 
 test('[TMS15] two liars forget their locks; the fork names both, and anybody can verify that', () =>
@@ -49,7 +49,11 @@ test('[TMS15] two liars forget their locks; the fork names both, and anybody can
     // Ben never gets this command, so he proposes an empty batch in round 1.
     sendCommand(ana, 'put lunch = pizza');
     await expectStored(room, [ana], { lunch: 'pizza' });
-    await expectText(room, () => closeUpTextOn(ben, Rounds), /of height 1\].*Ben decided empty/);
+    await expectText(
+      room,
+      () => protocolDetailTextOn(ben, Rounds),
+      /of height 1\].*Ben decided empty/,
+    );
     healLinks(ana);
     expect(await expectFork(room, [ana, ben], [cleo, dan])).toBe('height 1');
     await expectOnScreens(room, [ana, ben], evidenceOn, ['E14: Cleo', 'E14: Dan']);
@@ -60,12 +64,12 @@ test('[TMS17] three replicas commit under load, also when it is the turn of a cl
     const rest = [ana, ben, cleo];
     dan.tab.close();
     // The fourth height is Dan's.
-    while (summaryOf(ana).commitIndex < 3) await runLoad(room, rest);
+    while (replicaSummaryOf(ana).commitIndex < 3) await runLoad(room, rest);
     await storeValue(room, ana, 'after', 'the load');
     await expectStored(room, rest, { after: 'the load' });
     const histories = () => rest.map((owner) => seatOn(ana, owner)?.summary?.executed?.history);
-    const own = present(summaryOf(ana).executed).history;
+    const own = present(replicaSummaryOf(ana).executed).history;
     await expectWithin(room, screenWaitMsMax, histories, [own, own, own]);
     await expectEvent(room, ana, 'no proposal came from Dan');
-    expect(rest.flatMap(convictedOn)).toEqual([]);
+    expect(rest.flatMap(convictedNamesOn)).toEqual([]);
   }));

@@ -12,14 +12,14 @@ import {
   press,
   storeValue,
 } from '../helpers/actions.ts';
-import { closeUpTextOn } from '../helpers/components.ts';
+import { protocolDetailTextOn } from '../helpers/components.ts';
 import { expectText, inOrderedRoom } from '../helpers/story.ts';
 import {
   expectEvent,
   expectSameLogs,
   expectStored,
   seatOn,
-  summaryOf,
+  replicaSummaryOf,
   waitForLeader,
 } from '../helpers/screen.ts';
 
@@ -29,7 +29,11 @@ test('[VRS2] the primary crashes under load, the next one chooses a log, and the
     room.world.scheduler.after(50, () => performAction(ana, { type: 'crash' }));
     await runLoad(room, [ben, cleo]);
     expect((await waitForLeader(room, [ben, cleo])).name).toBe('Ben');
-    await expectText(room, () => closeUpTextOn(ben, ViewChangeLogs), /a log for view 1.*Ben chose/);
+    await expectText(
+      room,
+      () => protocolDetailTextOn(ben, ViewChangeLogs),
+      /a log for view 1.*Ben chose/,
+    );
     await press(room, ana, 'Restart from its disk');
     await storeValue(room, ana, 'after', 'the view change');
     await expectStored(room, room.people, { after: 'the view change' });
@@ -45,13 +49,17 @@ test('[VR14] a backup that lost the StartView keeps its label until it has fetch
     await expectEvent(room, ana, 'Ben starts view 1');
     await room.pass(500);
     for (const backup of [ana, cleo])
-      expect(summaryOf(backup).detail).toMatchObject({ lastNormal: 1 });
-    expect(summaryOf(dan)).toMatchObject({ term: 1, lastIndex: 1, detail: { lastNormal: 0 } });
+      expect(replicaSummaryOf(backup).detail).toMatchObject({ lastNormal: 1 });
+    expect(replicaSummaryOf(dan)).toMatchObject({
+      term: 1,
+      lastIndex: 1,
+      detail: { lastNormal: 0 },
+    });
     healLinks(dan);
     const asks = 'Dan asks Ben for the log of view 1: it has missed the start of this view';
     await expectEvent(room, dan, asks);
     await room.pass(500);
-    expect(summaryOf(dan)).toMatchObject({ role: 'follower', detail: { lastNormal: 1 } });
+    expect(replicaSummaryOf(dan)).toMatchObject({ role: 'follower', detail: { lastNormal: 1 } });
   }));
 
 test('[VR16] in memory only, a crashed replica gets its log back from the others', () =>

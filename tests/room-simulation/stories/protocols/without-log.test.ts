@@ -4,28 +4,34 @@ import { describe, expect, test } from 'vitest';
 import { tossSwitch } from '#protocols/benor/setting.ts';
 import { sharesByHand } from '#protocols/commoncoin/setting.ts';
 import { protocolNamed } from '#protocols/registry.ts';
-import { startedInstancesOf } from '#ui/cluster/model/instances.ts';
+import { startedInstancesOf } from '#ui/cluster/model/consensus-instances.ts';
 import MyCoin from '#ui/cluster/protocols/benor/MyCoin.svelte';
 import Votes from '#ui/cluster/protocols/benor/Votes.svelte';
-import MyShare from '#ui/cluster/protocols/commoncoin/MyShare.svelte';
+import MyCoinShare from '#ui/cluster/protocols/commoncoin/MyCoinShare.svelte';
 import Rounds from '#ui/cluster/protocols/commoncoin/Rounds.svelte';
 import MyOrders from '#ui/cluster/protocols/generals/MyOrders.svelte';
 import OrderMatrix from '#ui/cluster/protocols/generals/OrderMatrix.svelte';
 import type { OwnReplicaProps } from '#ui/cluster/protocols/protocol-ui.ts';
 import { present } from '../../../setup/present.ts';
-import { isFullSize } from '../../../setup/size.ts';
+import { isFullSize } from '../../../setup/suite-size.ts';
 import type { SimulatedRoom } from '../../simulated-room.ts';
 import type { Person } from '../../person.ts';
-import { startLying, nextEpoch, performAction, press, storeValue } from '../helpers/actions.ts';
-import { verifyTranscript } from '../helpers/evidence.ts';
-import { closeUpTextOn, renderToText } from '../helpers/components.ts';
 import {
-  convictedOn,
+  startLying,
+  startNextEpoch,
+  performAction,
+  press,
+  storeValue,
+} from '../helpers/actions.ts';
+import { verifyTranscript } from '../helpers/evidence.ts';
+import { protocolDetailTextOn, renderToText } from '../helpers/components.ts';
+import {
+  convictedNamesOn,
   expectEvent,
   expectStored,
   seatOn,
   sessionOf,
-  summaryOf,
+  replicaSummaryOf,
   viewOf,
 } from '../helpers/screen.ts';
 import { replayFile, saveRun } from '../helpers/saved-run.ts';
@@ -48,7 +54,7 @@ const openOn = (person: Person) => seatOn(person, person)?.summary?.instances?.o
 
 /** What this person's replica has decided, oldest first. */
 const decisionsOn = (person: Person): string[] =>
-  startedInstancesOf(summaryOf(person)).flatMap(({ decision }) =>
+  startedInstancesOf(replicaSummaryOf(person)).flatMap(({ decision }) =>
     decision === null ? [] : valuesOn(person)[decision],
   );
 
@@ -106,7 +112,11 @@ test('Ben-Or: three people flip their coins, agree, and go on after a crash', ()
       await expectOnScreens(room, [ana, cleo], decisionsOn, [first, 'soup']);
       await press(room, ben, 'Restart from its disk');
       await expectOnScreens(room, [ben], decisionsOn, [first, 'soup']);
-      await expectText(room, () => closeUpTextOn(ben, Votes), '2 instances ended on average');
+      await expectText(
+        room,
+        () => protocolDetailTextOn(ben, Votes),
+        '2 instances ended on average',
+      );
     },
   ));
 
@@ -119,10 +129,12 @@ if (isFullSize) {
         for (const person of room.people) await choose(room, person, 'soup');
         await toss(room, ana);
         await toss(room, dan);
-        await expectOnScreens(room, [ana, cleo], convictedOn, ['Dan']);
-        await expectText(room, () => ownPictureOn(cleo, MyShare), /Dan ?: false share/);
-        expect(ownPictureOn(cleo, MyShare)).toContain('Round 1: One more share opens the coin.');
-        expect(closeUpTextOn(cleo, Rounds)).toContain(
+        await expectOnScreens(room, [ana, cleo], convictedNamesOn, ['Dan']);
+        await expectText(room, () => ownPictureOn(cleo, MyCoinShare), /Dan ?: false share/);
+        expect(ownPictureOn(cleo, MyCoinShare)).toContain(
+          'Round 1: One more share opens the coin.',
+        );
+        expect(protocolDetailTextOn(cleo, Rounds)).toContain(
           'The votes are final: only soup can still be decided',
         );
 
@@ -143,7 +155,7 @@ describe('the generals', () => {
   test('four outvote an oral lie, and the store waits for them', () =>
     inOrderedRoom({ protocol: 'raft' }, async (room, [ana, ben, cleo, dan]) => {
       await storeValue(room, ana, 'lunch', 'soup');
-      await nextEpoch(room, { protocol: 'generals' });
+      await startNextEpoch(room, { protocol: 'generals' });
       // The generals never repeat a message, so all must run before the order.
       const heard = (viewer: Person) => [viewOf(viewer).header.epoch, viewOf(viewer).header.alive];
       await expectOnScreens(room, room.people, heard, [2, 4]);
@@ -155,12 +167,12 @@ describe('the generals', () => {
         '“Ana said: retreat.”',
         '“Ana said: attack.”',
       ]);
-      expect(closeUpTextOn(cleo, OrderMatrix)).toContain(
+      expect(protocolDetailTextOn(cleo, OrderMatrix)).toContain(
         'Assumption: every honest message arrives within',
       );
-      expect(convictedOn(cleo)).toEqual([]);
+      expect(convictedNamesOn(cleo)).toEqual([]);
 
-      await nextEpoch(room, { protocol: 'raft' });
+      await startNextEpoch(room, { protocol: 'raft' });
       await expectOnScreens(room, room.people, heard, [3, 4]);
       await expectStored(room, room.people, { lunch: 'soup' });
     }));

@@ -27,7 +27,7 @@ import {
   memberIdOfSeat,
   buildTranscript,
 } from './transcript-fixtures.ts';
-import { isFullSize } from '../../../setup/size.ts';
+import { isFullSize } from '../../../setup/suite-size.ts';
 
 const votes = (signers: readonly number[], name: string) =>
   signers.map((i) => signedBySeat(i, commit(0, 1, name)));

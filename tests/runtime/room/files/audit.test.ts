@@ -9,9 +9,9 @@ import { sampleSource } from '#protocols/own/sample.ts';
 import type { SeededRandom } from '#runtime/simulator/random.ts';
 import { correctRaftFiles, buggyRaftFiles } from '../../../features/own-code/judge/files/index.ts';
 import { sandbox } from '../../sandbox/sandbox-fixtures.ts';
-import { isFullSize, bySuiteSize } from '../../../setup/size.ts';
+import { isFullSize, bySuiteSize } from '../../../setup/suite-size.ts';
 import { numberedMemberId } from '../guard/guard-fixture.ts';
-import { FileCluster } from './file-cluster.ts';
+import { StudentFileCluster } from './student-file-cluster.ts';
 
 const right = [sampleSource, ...correctRaftFiles.map(({ source }) => source)];
 const seeds = Array.from({ length: bySuiteSize({ quick: 1, full: 21 }) }, (_, i) => i + 1);
@@ -22,7 +22,7 @@ const mixOf = (seed: number): string[] =>
 
 test.each(seeds)('right files on a bad network break no rule, seed %i', (seed) => {
   const sources = mixOf(seed);
-  const cluster = new FileCluster({ sources, seed }).run(runMs);
+  const cluster = new StudentFileCluster({ sources, seed }).run(runMs);
   expect(cluster.commitIndex).toBeGreaterThan(0);
   expect(cluster.breachesAt(...sources.keys())).toEqual([]);
 });
@@ -39,7 +39,7 @@ function lie(message: OwnMessage, random: SeededRandom): OwnMessage {
 
 test.each(seeds)('[T4] a seat that lies cannot make a right file look wrong, seed %i', (seed) => {
   const sources = mixOf(seed);
-  const cluster = new FileCluster({ sources, seed, lie }).run(runMs);
+  const cluster = new StudentFileCluster({ sources, seed, lie }).run(runMs);
   expect(cluster.breachesAt(...[...sources.keys()].slice(0, -1))).toEqual([]);
 });
 
@@ -61,7 +61,7 @@ test.each(isFullSize ? found : found.slice(0, 1))('%s is reported as “%s”', 
   const source = buggyRaftFiles.find((file) => file.name === name)?.source ?? '';
   const sources = [source, source, source, source, sampleSource];
   const isFoundBy = (seed: number): boolean => {
-    const cluster = new FileCluster({ sources, seed }).run(
+    const cluster = new StudentFileCluster({ sources, seed }).run(
       bySuiteSize({ quick: 2_000, full: 8_000 }),
     );
     expect(cluster.breachesAt(4)).toEqual([]);

@@ -12,20 +12,20 @@ import { ruleBreachesOf } from '#ui/cluster/protocols/own/rule-breaches.ts';
 import { setupFromSavedRun } from '#ui/screens/saved-run/continue-run.ts';
 import { playSavedRun } from '#ui/screens/saved-run/play-saved-run.ts';
 import { correctRaftFiles } from '../../../features/own-code/judge/files/index.ts';
-import { testCodeVersion, testRunLine } from '../../replay/saved-run-fixtures.ts';
+import { testCodeVersion, testSavedRunHeader } from '../../replay/saved-run-fixtures.ts';
 import { numberedMemberId } from '../guard/guard-fixture.ts';
-import { FileCluster } from './file-cluster.ts';
+import { StudentFileCluster } from './student-file-cluster.ts';
 
 /** It leads from its start. */
 const wrong = sampleSource.replace(/^waitForLeader\(\);/m, "role = 'leader';");
 const throwing = sampleSource.replace(/function onMessage.*/, '$&\n  send(99, m);');
 const sources = [wrong, sampleSource, correctRaftFiles[1]?.source ?? '', throwing];
-const cluster = new FileCluster({ sources, seed: 1 }).run(1_200);
+const cluster = new StudentFileCluster({ sources, seed: 1 }).run(1_200);
 const texts = cluster.lives.map(({ recorder }) => recorder.flushLine());
 
 const genesis: Genesis = {
   version: 1,
-  room: testRunLine.room,
+  room: testSavedRunHeader.room,
   epoch: 1,
   protocol: 'own',
   protocolVersion: 1,
@@ -48,7 +48,7 @@ async function fileWith(change = (head: IncarnationHeader) => head) {
     new TextEncoder().encode(texts[i]),
   ]);
   return concatChunks(
-    await Promise.all([[encodeJsonLine(testRunLine)], ...lives].map((parts) => gzip(parts))),
+    await Promise.all([[encodeJsonLine(testSavedRunHeader)], ...lives].map((parts) => gzip(parts))),
   );
 }
 

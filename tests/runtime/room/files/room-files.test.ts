@@ -7,7 +7,7 @@ import { isBuiltIn, protocolNames, roomProtocolNames } from '#protocols/registry
 import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
 import type { FileMessage } from '#runtime/room/files/messages.ts';
 import { RoomFiles } from '#runtime/room/files/room-files.ts';
-import { sampleFile, type StudentDraft } from '#runtime/room/files/seat-file.ts';
+import { sampleFileChoice, type StudentDraft } from '#runtime/room/files/seat-file.ts';
 import { roomMessageRules } from '#runtime/room/guard/message-table.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 import { numberedMemberId } from '../guard/guard-fixture.ts';
@@ -90,7 +90,7 @@ test('an edit reaches the replica with the next epoch, not with a restart or a r
 
 test('a choice restarts the replica, and holds after a reload and in later epochs', async () => {
   await files.sourceIn('first');
-  files.choose(sampleFile);
+  files.choose(sampleFileChoice);
   expect(done).toEqual(['crash', 'restart']);
   expect(await (await loaded()).sourceIn('second')).toBe(sampleSource);
 });

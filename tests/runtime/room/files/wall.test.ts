@@ -2,8 +2,8 @@
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import { ownInRoom, type Breach } from '#protocols/own/room-outline.ts';
-import type { SeatView } from '#ui/cluster/model/seat.ts';
-import { wallWarning } from '#ui/cluster/protocols/own/wall.ts';
+import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import { buildWallWarning } from '#ui/cluster/protocols/own/wall.ts';
 import { numberedMemberId } from '../guard/guard-fixture.ts';
 
 const twoVotes: Breach = { rule: 'two votes', term: 3, index: 0, candidates: [0, 2] };
@@ -17,11 +17,11 @@ const seatsWith = (summaries: readonly object[], fork: SeatView['fork'] = null):
   });
 
 test('it is silent while one seat leads and nobody reports anything', () => {
-  expect(wallWarning(seatsWith([leads]))).toBe('');
+  expect(buildWallWarning(seatsWith([leads]))).toBe('');
 });
 
 test('it names the replica that voted twice, and both leaders', () => {
-  expect(wallWarning(seatsWith([leads, { detail: twoVotes }, leads]))).toBe(
+  expect(buildWallWarning(seatsWith([leads, { detail: twoVotes }, leads]))).toBe(
     'Ben’s replica voted twice in term 3: for Ana and for Cleo. Ana and Cleo each say that they lead term 3.',
   );
 });
@@ -33,7 +33,7 @@ test('[T4] a false claim to lead, or a false digest, blames nobody', () => {
   ];
   const forked = seatsWith([], { of: 'command', index: 4, sides });
   for (const seats of [seatsWith([leads, {}, leads]), forked]) {
-    expect(wallWarning(seats)).toMatch(/The messages do not show who is wrong\.$/);
+    expect(buildWallWarning(seats)).toMatch(/The messages do not show who is wrong\.$/);
   }
 });
 
@@ -43,7 +43,7 @@ test('[T4] a report can name no culprit and carry no text, and cannot hide anoth
   expect(v.is(detail, { ...twoVotes, replica: numberedMemberId(1) })).toBe(false);
   expect(v.is(detail, { ...twoVotes, rule: 'Ben cheats' })).toBe(false);
   const invented = { detail: { ...twoVotes, candidates: [0, 99] } };
-  expect(wallWarning(seatsWith([invented, { detail: twoVotes }]))).toBe(
+  expect(buildWallWarning(seatsWith([invented, { detail: twoVotes }]))).toBe(
     'Ana’s replica voted twice in term 3: for itself and for somebody. Ben’s replica broke a rule too.',
   );
 });

@@ -1,10 +1,10 @@
 /** Races, budgets and memory: what the guard does besides reading a row. */
 import { beforeEach, describe, expect, test } from 'vitest';
 import { decodeJson } from '#runtime/host/wire.ts';
-import { EarlyMessages } from '#runtime/room/accountability/early-messages.ts';
+import { FutureEpochMessages } from '#runtime/room/accountability/future-epoch-messages.ts';
 import { withEpochEndReport, type EpochEndReport } from '#runtime/room/epoch/base-state.ts';
-import { muteMs } from '#runtime/room/guard/member-budgets.ts';
-import { roleWaitMs, guardQueueBytesMax } from '#runtime/room/guard/guard.ts';
+import { firstMuteMs } from '#runtime/room/guard/member-budgets.ts';
+import { senderRoleWaitMs, guardQueueBytesMax } from '#runtime/room/guard/guard.ts';
 import { encodeSection, classifySection } from '#runtime/room/guard/sections.ts';
 import { present } from '../../../setup/present.ts';
 import { appMessageTable } from './app-message-table.ts';
@@ -50,7 +50,7 @@ describe('races', () => {
       fixture.roles.set(id, ['watcher']);
       fixture.send(id, sectionOfSize('consensus'), 5_000);
     }
-    fixture.clock.advance(roleWaitMs + 100);
+    fixture.clock.advance(senderRoleWaitMs + 100);
     expect([fixture.passed.length, fixture.refusalsOf(ben)]).toEqual([1, 0]);
     expect(fixture.muted).toEqual([eve]);
   });
@@ -77,7 +77,7 @@ describe('a budget', () => {
   });
 
   test('[T5] mutes for a minute, and for twice as long the next time', () => {
-    for (const ms of [muteMs, 2 * muteMs]) {
+    for (const ms of [firstMuteMs, 2 * firstMuteMs]) {
       fixture.send(eve, junk, 20);
       fixture.clock.advance(ms - 1);
       expect(fixture.guard.count(eve, 'frame', 10)).toBe(false);
@@ -116,7 +116,7 @@ describe('memory', () => {
   });
 
   test('[T5] evidence for unknown epochs is bounded, and displaces only its sender’s', () => {
-    const early = new EarlyMessages();
+    const early = new FutureEpochMessages();
     early.add(ben, { type: 'evidence', cluster, evidence: 'true' });
     const evidence = 'x'.repeat(1_000_000);
     for (let i = 0; i < 20; i++) early.add(eve, { type: 'evidence', cluster, evidence });

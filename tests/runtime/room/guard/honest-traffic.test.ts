@@ -17,7 +17,7 @@ import { runScript } from '#runtime/simulator/run.ts';
 import { harnessOf } from '../../../protocols/fixtures/harnesses.ts';
 import { GuardFixture, numberedMemberId, sectionOfSize } from './guard-fixture.ts';
 import { nonEmpty } from '../../../setup/present.ts';
-import { bySuiteSize } from '../../../setup/size.ts';
+import { bySuiteSize } from '../../../setup/suite-size.ts';
 
 /** What a busy seat sends: the type, the pause between two messages in ms, and their unpacked bytes. */
 const traffic: readonly (readonly [MessageType, number, number])[] = [

@@ -1,7 +1,7 @@
 /** Every row of the table, against every way to break it. */
 import { beforeEach, describe, expect, test } from 'vitest';
 import { protocolNamed, roomProtocolNames } from '#protocols/registry.ts';
-import { guardBurstMs, guardQueueMs, roleWaitMs } from '#runtime/room/guard/guard.ts';
+import { guardBurstMs, guardQueueMs, senderRoleWaitMs } from '#runtime/room/guard/guard.ts';
 import { memberBudgetMs } from '#runtime/room/guard/member-budgets.ts';
 import { messageCostMsOf } from '#runtime/room/guard/message-table.ts';
 import { present } from '../../../setup/present.ts';
@@ -30,7 +30,7 @@ describe.each(types)('%s', (type) => {
       fixture = new GuardFixture();
       fixture.roles.set(eve, roles);
       send();
-      fixture.clock.advance(roleWaitMs + 100);
+      fixture.clock.advance(senderRoleWaitMs + 100);
       const mayPass = roles.some((role) => row.from.includes(role));
       expect(fixture.passed, roles.join()).toHaveLength(Number(mayPass));
       expect(fixture.guard.waitingBytes).toBe(0);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { nonEmpty } from '../../../setup/present.ts';
-import { readSources } from '../../../setup/sources.ts';
+import { readSources } from '../../../setup/parsed-sources.ts';
 import { translationRemedies, translationViolations } from '../../../setup/translation-rules.ts';
 
 /** It writes its children itself. */

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { describeCommand, shortCommand } from '#protocols/shared/contract/command-text.ts';
 import { fieldsOf, storeOps, type Command } from '#protocols/shared/contract/commands.ts';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
-import { simulatedNames } from '#ui/screens/alone/scenarios.ts';
+import { simulatedMemberNames } from '#ui/screens/alone/scenarios.ts';
 import { splitAtGlossaryWords } from '#ui/base/kit/glossary/glossary.ts';
 import { markCommandVerbatim } from '#ui/cluster/model/foreign/mark-verbatim.ts';
 import {
@@ -12,7 +12,7 @@ import {
   splitVerbatimAndNumbers,
 } from '#ui/base/translation/verbatim.ts';
 import { nonEmpty } from '../../../setup/present.ts';
-import { readSources } from '../../../setup/sources.ts';
+import { readSources } from '../../../setup/parsed-sources.ts';
 
 /** `text` with brackets around what stays as it is. */
 const marked = (text: string, split = splitVerbatim): string =>
@@ -50,7 +50,13 @@ test('the names and values of our own texts stay', () => {
       ...text.matchAll(/(?:writeLunchAct\('\w+'|putAction\('lunch'), '(\w+)'/g),
     ])
     .map(([, food = '']) => food);
-  const words = [...simulatedNames, ...nonEmpty(values), ...nonEmpty(foods), 'Raft', 'PRE-PREPARE'];
+  const words = [
+    ...simulatedMemberNames,
+    ...nonEmpty(values),
+    ...nonEmpty(foods),
+    'Raft',
+    'PRE-PREPARE',
+  ];
   expect(words.filter((word) => marked(`so ${word} wins`) !== `so [${word}] wins`)).toEqual([]);
 });
 

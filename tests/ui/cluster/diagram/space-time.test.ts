@@ -5,15 +5,19 @@ import { CausalOrderBuffer } from '#ui/cluster/model/events/causal-order.ts';
 import {
   SpaceTimeChart,
   couldCause,
-  type ChartPoint,
+  type SpaceTimePoint,
 } from '#ui/cluster/model/events/space-time-chart.ts';
-import { rowsBetween, layoutDiagramColumns, firstIndexAtRow } from '#ui/cluster/diagram/layout.ts';
+import {
+  itemsInRowRange,
+  layoutDiagramColumns,
+  firstIndexAtRow,
+} from '#ui/cluster/diagram/layout.ts';
 import {
   TracedRaftCluster,
   tracedReplicaIds,
   type TraceLinkFaults,
 } from '../model/traced-cluster.ts';
-import { bySuiteSize } from '../../../setup/size.ts';
+import { bySuiteSize } from '../../../setup/suite-size.ts';
 import { nonEmpty } from '../../../setup/present.ts';
 
 const good: TraceLinkFaults = { lost: 0, late: 0 };
@@ -43,12 +47,12 @@ class DiagramScreen {
   }
 
   /** When a point really happened, in ms. */
-  timeOf({ seat, event }: ChartPoint): number {
+  timeOf({ seat, event }: SpaceTimePoint): number {
     return event ? this.room.timeOf({ from: seat, event }) : NaN;
   }
 
   /** Received messages whose sending step is drawn. */
-  get arrows(): readonly (readonly [ChartPoint, ChartPoint])[] {
+  get arrows(): readonly (readonly [SpaceTimePoint, SpaceTimePoint])[] {
     return this.chart.points.flatMap((point) =>
       point.cause ? [[point.cause, point] as const] : [],
     );
@@ -159,7 +163,7 @@ test('rows in sight are found by halving', () => {
   expect([-1, 0, 1, 2, 3, 8, 9].map((row) => firstIndexAtRow(rows, row))).toEqual([
     0, 0, 2, 3, 3, 6, 7,
   ]);
-  expect(rowsBetween(rows, 1, 3)).toHaveLength(4);
+  expect(itemsInRowRange(rows, 1, 3)).toHaveLength(4);
 });
 
 test('with many replicas the columns are wider than the page', () => {

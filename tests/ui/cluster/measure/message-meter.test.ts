@@ -13,7 +13,7 @@ import { counts, messagesPer } from '#protocols/raft/summary.ts';
 import type { RaftMessage } from '#protocols/raft/messages.ts';
 import { r, request } from '../../../protocols/fixtures/ids.ts';
 import { RaftTestCluster } from '../../../protocols/fixtures/raft-test-cluster.ts';
-import { isFullSize } from '../../../setup/size.ts';
+import { isFullSize } from '../../../setup/suite-size.ts';
 
 const leader = r(0);
 /** The run is long enough for heartbeats, but not for elections. */

@@ -11,7 +11,7 @@ import {
   type TracedStep,
 } from '#ui/cluster/model/events/causal-order.ts';
 import { TracedRaftCluster, tracedReplicaIds, type TraceLinkFaults } from './traced-cluster.ts';
-import { bySuiteSize } from '../../../setup/size.ts';
+import { bySuiteSize } from '../../../setup/suite-size.ts';
 
 const patienceMs = 1_000;
 const quorum = majority(tracedReplicaIds.length);

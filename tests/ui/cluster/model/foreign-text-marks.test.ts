@@ -15,14 +15,14 @@ import { event, eventTable, number } from '#protocols/shared/contract/events.ts'
 import { foreignText, markOf } from '#protocols/shared/contract/foreign-text.ts';
 import { textSchema } from '#protocols/shared/contract/summary.ts';
 import { traceBatchSchema } from '#runtime/host/trace-wire.ts';
-import { comparedStepSchema } from '#runtime/lie/comparison.ts';
+import { lieComparisonSchema } from '#runtime/lie/comparison.ts';
 import { machineReportSchema } from '#runtime/room/messages.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import { messageDescriptionSchema } from '#runtime/tab/message-description.ts';
 import { lieReportSchema } from '#runtime/tab/worker-messages.ts';
-import { createTextFilter } from '#ui/cluster/model/foreign/filter.ts';
+import { createTextFilter } from '#ui/cluster/model/foreign/text-filter.ts';
 import { mapForeignText, type SchemaNode } from '#ui/cluster/model/foreign/schema-walk.ts';
-import { ForeignTextTagger } from '#ui/cluster/model/foreign/tagger.ts';
+import { ForeignTextTagger } from '#ui/cluster/model/foreign/text-tagger.ts';
 import { put, r } from '../../../protocols/fixtures/ids.ts';
 import { ModerationFixture } from '../../../runtime/room/moderation-fixture.ts';
 import { nonEmpty } from '../../../setup/present.ts';
@@ -116,7 +116,7 @@ test.each(
     machineReportSchema,
     descriptionSchema: messageDescriptionSchema,
     lieShownSchema: lieReportSchema,
-    comparedStepSchema,
+    comparedStepSchema: lieComparisonSchema,
   }),
 )('[T6] %s has no free string without a mark', (_, schema) => {
   expect(freeStringsIn(schema)).toEqual([]);

@@ -33,16 +33,22 @@ import {
   unhideTexts,
 } from '#runtime/room/moderation/moderation-config.ts';
 import { multipartValuesMax } from '#runtime/room/moderation/value-parts.ts';
-import { writerClaimsMax, textCharactersMax } from '#runtime/room/moderation/writer-index.ts';
-import { createTextFilter, type ForeignTextFilter } from '#ui/cluster/model/foreign/filter.ts';
-import { ForeignTextTagger } from '#ui/cluster/model/foreign/tagger.ts';
-import { nameTag, textTag } from '#ui/cluster/model/foreign/tags.ts';
-import { missingFingerprints, hideableTextsOf } from '#ui/cluster/model/foreign/hideable-texts.ts';
+import {
+  writerClaimsMax,
+  indexedTextCharactersMax,
+} from '#runtime/room/moderation/writer-index.ts';
+import { createTextFilter, type ForeignTextFilter } from '#ui/cluster/model/foreign/text-filter.ts';
+import { ForeignTextTagger } from '#ui/cluster/model/foreign/text-tagger.ts';
+import { memberNameTag, freeTextTag } from '#ui/cluster/model/foreign/text-tags.ts';
+import {
+  missingHiddenFingerprints,
+  hideableTextsOf,
+} from '#ui/cluster/model/foreign/hideable-texts.ts';
 import { seatFixture } from './fixtures.ts';
 import { put, r } from '../../../protocols/fixtures/ids.ts';
 import { ModerationFixture } from '../../../runtime/room/moderation-fixture.ts';
 import { present } from '../../../setup/present.ts';
-import { isFullSize } from '../../../setup/size.ts';
+import { isFullSize } from '../../../setup/suite-size.ts';
 
 const ana = r(0);
 const ben = r(1);
@@ -80,7 +86,7 @@ const logged = (writer: MemberId, command: Command, witness = ana): string =>
 function noted(writer: MemberId, command: Command): string {
   const write = summarizeBatch([{ command }]);
   const note = { note: 'stored', write, writer, time: 1, seq: 1 } as const;
-  const circumstances = { who: ana, nameOf: nameTag, waited: '' };
+  const circumstances = { who: ana, nameOf: memberNameTag, waited: '' };
   return present(storeEvents.tell(tagger.data(storeEvents.schema, note, ana), circumstances)).text;
 }
 
@@ -104,7 +110,7 @@ function rowOf(start: string) {
 
 describe('a removal', () => {
   test('[T6] hides the name, the keys and the values in what the screen has kept', () => {
-    const line = `${nameTag(eve)} wrote ${logged(eve, put('RUDE KEY', 'RUDE VALUE'))}`;
+    const line = `${memberNameTag(eve)} wrote ${logged(eve, put('RUDE KEY', 'RUDE VALUE'))}`;
     const past = { moments: [{ line, honest: logged(ben, put('lunch', 'soup')) }] };
     expect(filter()(past).moments[0]?.line).toBe('RUDE NAME wrote put RUDE KEY = RUDE VALUE');
     room.remove(eve);
@@ -116,7 +122,7 @@ describe('a removal', () => {
   test.each<Command>([
     put('RUDE=RUDE', 'RUDE=RUDE'),
     put('k', 'x, put RUDE and 2 more'),
-    put('k', `${textTag('x')}RUDE\ufdd1RUDE\nRUDE`),
+    put('k', `${freeTextTag('x')}RUDE\ufdd1RUDE\nRUDE`),
     put('RUDE'.repeat(30), 'RUDE'),
     { op: 'cas', key: 'RUDE: RUDE', expected: 'RUDE → RUDE', value: 'RUDE' },
     { op: 'get', key: 'RUDE' },
@@ -198,7 +204,7 @@ describe('a removal', () => {
 describe('a hidden value', () => {
   test('[T6] garbles no other text, however short it is, and can be shown again', () => {
     const tagged = [
-      `${nameTag(ana)} has a ${logged(eve, put('k', 'a'))}`,
+      `${memberNameTag(ana)} has a ${logged(eve, put('k', 'a'))}`,
       logged(ben, put('banana', 'a b')),
     ];
     const { fingerprints } = hideableTextsOf(room.moderation, ana).at(-2) ?? { fingerprints: [] };
@@ -364,13 +370,13 @@ describe('a value to which several people appended', () => {
   test('[T6] hides a part behind the start that a watcher knows', () => {
     const start = [
       [ben, append('x')],
-      [ben, append('y'.repeat(textCharactersMax - 1))],
+      [ben, append('y'.repeat(indexedTextCharactersMax - 1))],
     ] as const;
     chatAfter(...start, [eve, append('RUDE')], [ben, append('!')]);
     room.order(hideTexts(rowOf('RUDE').fingerprints));
     reload();
     chatAfter(...start);
-    const known = `x${'y'.repeat(textCharactersMax - 1)}`;
+    const known = `x${'y'.repeat(indexedTextCharactersMax - 1)}`;
     expect(filter()(answerOf(`${known}RUDE!`))).toBe(`${known}(hidden)`);
   });
 
@@ -378,8 +384,8 @@ describe('a value to which several people appended', () => {
     chatAfter([eve, append('RUDE')]);
     room.order(hideTexts(rowOf('RUDE').fingerprints));
     chatAfter([eve, append('RUDE')], [ben, append(' hello')]);
-    room.order(hideTexts(missingFingerprints(room.moderation)));
-    expect(missingFingerprints(room.moderation)).toEqual([]);
+    room.order(hideTexts(missingHiddenFingerprints(room.moderation)));
+    expect(missingHiddenFingerprints(room.moderation)).toEqual([]);
     reload();
     expect(filter()(stored([['chat', 'RUDE hello']], [null]))).toEqual([['chat', '(hidden)']]);
   });
@@ -435,7 +441,7 @@ describe('a value to which several people appended', () => {
   });
 
   test('[T6] shows nothing behind an honest start if its parts are unknown', () => {
-    const start = 'x'.repeat(textCharactersMax);
+    const start = 'x'.repeat(indexedTextCharactersMax);
     stored([['chat', start]], [ben]);
     const tagged = stored([['chat', `${start}RUDE`]], [null])[0]?.[1];
     room.remove(eve);
@@ -446,10 +452,9 @@ describe('a value to which several people appended', () => {
 test('[T6] foreign text cannot reorder a sentence, nor cover the lines around it', () => {
   room.order(renameMember(eve, 'علی'));
   const tower = `e${'\u0301'.repeat(50)}`;
-  expect(filter()([nameTag(eve), `${nameTag(eve)}: 3 ${textTag(`\u202e${tower}`)}`])).toEqual([
-    'علی',
-    '\u2068علی\u2069: 3 e\u0301',
-  ]);
+  expect(
+    filter()([memberNameTag(eve), `${memberNameTag(eve)}: 3 ${freeTextTag(`\u202e${tower}`)}`]),
+  ).toEqual(['علی', '\u2068علی\u2069: 3 e\u0301']);
 });
 
 test('[T6] a value that passed the filter alone cannot reorder or end a sentence later', () => {
@@ -458,7 +463,7 @@ test('[T6] a value that passed the filter alone cannot reorder or end a sentence
 });
 
 test('the past is filtered again only if one of its names has changed', () => {
-  const picture = { name: nameTag(ben) };
+  const picture = { name: memberNameTag(ben) };
   const shown = filter()(picture);
   room.arrive(r(3), 'Dan');
   expect(filter()(picture)).toBe(shown);

@@ -16,15 +16,15 @@ import { SeededRandom } from '#runtime/simulator/random.ts';
 import type { EpochConfig } from '#runtime/tab/worker-messages.ts';
 import { clusterCommitIndex } from '#ui/cluster/model/confirmed-state.ts';
 import { LiveCluster } from '#ui/screens/room/live-cluster.ts';
-import { instanceRows } from '#ui/cluster/model/instances.ts';
+import { instanceRows } from '#ui/cluster/model/consensus-instances.ts';
 import type { ProtocolDetailProps } from '#ui/cluster/protocols/protocol-ui.ts';
 import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
 import { LeaderRequestStatus } from '#ui/cluster/model/events/leader-request-status.ts';
 import { EventLog } from '#ui/cluster/model/events/event-log.ts';
 import { EventLogger } from '#ui/cluster/model/events/event-logger.ts';
-import type { SeatView } from '#ui/cluster/model/seat.ts';
+import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import { clusterSetup } from '#ui/screens/alone/scenarios.ts';
-import { Timeline } from '#ui/screens/alone/timeline.ts';
+import { SimulationTimeline } from '#ui/screens/alone/simulation-timeline.ts';
 import { testMemberId, seatFixture } from './fixtures.ts';
 import { traceBatchOf } from './trace-fixtures.ts';
 import {
@@ -48,7 +48,10 @@ interface Honest {
 
 async function honestRun(name: ProtocolName): Promise<Honest> {
   const protocol = protocolNamed(name);
-  const timeline = new Timeline(clusterSetup(name).scenario.script, await protocol.harness());
+  const timeline = new SimulationTimeline(
+    clusterSetup(name).scenario.script,
+    await protocol.harness(),
+  );
   const events = new Map<ReplicaId, Batch['events']>();
   timeline.onEvent = (event) => {
     events.set(event.replica, [

@@ -21,7 +21,7 @@ import { EventLog } from '#ui/cluster/model/events/event-log.ts';
 import { EventLogger } from '#ui/cluster/model/events/event-logger.ts';
 import { testMemberId, seatFixture, summaryFixture } from './fixtures.ts';
 import { traceBatchOf } from './trace-fixtures.ts';
-import { bySuiteSize } from '../../../setup/size.ts';
+import { bySuiteSize } from '../../../setup/suite-size.ts';
 
 const ana = testMemberId(0);
 const ben = testMemberId(1);

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { LinkStatus } from '#runtime/mesh/transport.ts';
 import type { TabLagReport } from '#runtime/room/messages.ts';
-import { slowTabLagMsMin, describeLagChange, slownessOf } from '#ui/cluster/model/slowness.ts';
+import { slowTabLagMsMin, describeLagChange, seatSlownessOf } from '#ui/cluster/model/slowness.ts';
 
 const onTime: TabLagReport = {
   lagMs: 4,
@@ -16,34 +16,34 @@ const heard = { lag: onTime, stale: false, heardAgoMs: 300, link: link(false) };
 
 describe('a seat', () => {
   test('that is connected and on time is not slow', () => {
-    expect(slownessOf(heard)).toBeNull();
+    expect(seatSlownessOf(heard)).toBeNull();
   });
 
   test('that reports late messages is slow', () => {
     const lag = { ...onTime, lagMs: slowTabLagMsMin };
-    expect(slownessOf({ ...heard, lag })).toEqual({ why: 'late', ms: slowTabLagMsMin });
+    expect(seatSlownessOf({ ...heard, lag })).toEqual({ why: 'late', ms: slowTabLagMsMin });
   });
 
   test('is not slow if only its page is: its replica runs in a worker', () => {
-    expect(slownessOf({ ...heard, lag: { ...onTime, pageLagMs: 60_000 } })).toBeNull();
+    expect(seatSlownessOf({ ...heard, lag: { ...onTime, pageLagMs: 60_000 } })).toBeNull();
   });
 
   test('that is silent is slow only if its device answers', () => {
     const silent = { ...heard, stale: true, heardAgoMs: 5_000 };
-    expect(slownessOf(silent)).toBeNull();
-    expect(slownessOf({ ...silent, link: null })).toBeNull();
-    expect(slownessOf({ ...silent, link: link(true) })).toEqual({ why: 'silent', ms: 5_000 });
+    expect(seatSlownessOf(silent)).toBeNull();
+    expect(seatSlownessOf({ ...silent, link: null })).toBeNull();
+    expect(seatSlownessOf({ ...silent, link: link(true) })).toEqual({ why: 'silent', ms: 5_000 });
   });
 
   test('that is silent is not called late because of an old report', () => {
     const lag = { ...onTime, lagMs: 5_000 };
-    expect(slownessOf({ ...heard, lag, stale: true, heardAgoMs: 9_000 })).toBeNull();
+    expect(seatSlownessOf({ ...heard, lag, stale: true, heardAgoMs: 9_000 })).toBeNull();
   });
 
   test('is asleep if its browser announced that, silent or not', () => {
     const lag = { ...onTime, presence: 'frozen' } as const;
-    expect(slownessOf({ ...heard, lag })).toEqual({ why: 'asleep', ms: 300 });
-    expect(slownessOf({ ...heard, lag, stale: true, heardAgoMs: 40_000 })).toEqual({
+    expect(seatSlownessOf({ ...heard, lag })).toEqual({ why: 'asleep', ms: 300 });
+    expect(seatSlownessOf({ ...heard, lag, stale: true, heardAgoMs: 40_000 })).toEqual({
       why: 'asleep',
       ms: 40_000,
     });

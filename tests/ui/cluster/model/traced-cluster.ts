@@ -12,13 +12,16 @@ import { raft } from '#protocols/raft/protocol.ts';
 import type { HostEnvironment } from '#runtime/host/environment.ts';
 import { ReplicaHost } from '#runtime/host/host.ts';
 import { unpackMessages } from '#runtime/host/packing.ts';
-import { applyWrites, inKeyOrder } from '#runtime/host/storage.ts';
+import { applyWrites, recordsInKeyOrder } from '#runtime/host/storage.ts';
 import type { TraceBatch } from '#runtime/host/trace-wire.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
 import { parseJsonBytes } from '#runtime/host/wire.ts';
 import { EventQueue } from '#runtime/simulator/event-queue.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
-import { ScreenFeed, type ScreenFeedOptions } from '#runtime/tab/replica/screen-feed.ts';
+import {
+  ScreenUpdateScheduler,
+  type ScreenUpdateSchedulerOptions,
+} from '#runtime/tab/replica/screen-update-scheduler.ts';
 import type { TracedStep } from '#ui/cluster/model/events/causal-order.ts';
 
 export const tracedReplicaIds = ['1', '2', '3', '4', '5'].map((n) => n.repeat(32) as ReplicaId);
@@ -112,15 +115,17 @@ export class TracedRaftCluster {
       intervalEnds: () => feed.follow(),
     });
     const about = { protocol: raft, epoch: setting, incarnation, state: core.state, service };
-    const post: ScreenFeedOptions<RaftMessage, unknown, RaftNote>['post'] = (message) => {
+    const post: ScreenUpdateSchedulerOptions<RaftMessage, unknown, RaftNote>['post'] = (
+      message,
+    ) => {
       if (message.type !== 'trace') return;
       if (this.#incarnations.get(self)?.host === host) this.#sendTrace(self, message.bytes);
       this.#later(this.#random.between(1, 5), () => feed.taken());
     };
-    const feed = new ScreenFeed({ ...about, host, environment, post });
+    const feed = new ScreenUpdateScheduler({ ...about, host, environment, post });
     const leads = (): boolean => raft.summarize(core.state).role === 'leader';
     this.#incarnations.set(self, { host, leads, environment });
-    host.start(inKeyOrder(disk));
+    host.start(recordsInKeyOrder(disk));
     this.#later(this.#random.between(1, pollMs), () =>
       this.#every(pollMs, () => feed.publishDue()),
     );

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { summarizeBatch } from '#protocols/shared/contract/summary.ts';
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import { valueColour } from '#ui/base/kit/colours.ts';
-import type { SeatView } from '#ui/cluster/model/seat.ts';
+import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import {
   filteredValueColour,
   valueLabelsOf,
@@ -18,7 +18,7 @@ import {
 import { logRows, versionLabelsOf } from '#ui/cluster/stage/log/log-rows.ts';
 import { playTimeline } from '../../screens/alone/timeline-helpers.ts';
 import { nonEmpty } from '../../../setup/present.ts';
-import { bySuiteSize } from '../../../setup/size.ts';
+import { bySuiteSize } from '../../../setup/suite-size.ts';
 
 const naming = { charactersMax: 8, empty: 'no-op' };
 const put = (value: string, key = 'lunch') => ({ command: { op: 'put', key, value } }) as const;

@@ -10,10 +10,10 @@ import { seatColour } from '#ui/base/kit/colours.ts';
 import { emptyPeopleDirectory } from '#ui/cluster/model/people-context.ts';
 import {
   describeConvergence,
-  keyRows,
+  storeKeyRows,
   lostWrites,
 } from '#ui/cluster/protocols/noconsensus/store-copies.ts';
-import { wallTable } from '#ui/cluster/protocols/noconsensus/wall.ts';
+import { buildWallTable } from '#ui/cluster/protocols/noconsensus/wall.ts';
 import { leaderSentence } from '#ui/cluster/stage/captions.ts';
 import { playTimeline } from '../../screens/alone/timeline-helpers.ts';
 
@@ -32,7 +32,7 @@ function seatsAt(at: number, run = timeline) {
 test('[NCS1] a partition shows as two colours, and the healing as one', () => {
   const coloursAt = (at: number) =>
     new Set(
-      keyRows(seatsAt(at), 8, emptyPeopleDirectory)[0]?.cells.map(
+      storeKeyRows(seatsAt(at), 8, emptyPeopleDirectory)[0]?.cells.map(
         (one) => typeof one === 'object' && one.colour,
       ),
     );
@@ -44,7 +44,7 @@ test('[NCS1] a partition shows as two colours, and the healing as one', () => {
 
 test('[NCS1] a wall gives each cell the colour of its writer, and calls no value final', () => {
   const facts = { people: emptyPeopleDirectory, switches: [], knows: () => true, isFocused: false };
-  expect(wallTable({ ...facts, seats: seatsAt(90) })?.facts[0]?.cells[2]).toEqual({
+  expect(buildWallTable({ ...facts, seats: seatsAt(90) })?.facts[0]?.cells[2]).toEqual({
     text: 'soup',
     state: 'plain',
     colour: seatColour(2),
@@ -82,7 +82,7 @@ test('[NC9] a writer without a seat has the name that the events use, and reads 
   const script: Script = { ...twoLunches, world: { ...twoLunches.world, clients: 6 }, steps };
   const run = await playTimeline(script);
   const people = { nameOf: run.observer.name, isSelf: () => false };
-  expect(keyRows(seatsAt(520, run), 8, people)[0]?.cells[0]).toMatchObject({ by: 'Client 6' });
+  expect(storeKeyRows(seatsAt(520, run), 8, people)[0]?.cells[0]).toMatchObject({ by: 'Client 6' });
   const asGuest = { ...people, isSelf: (id: string) => id === memberOfClient(5) };
   const seats = seatsAt(520, run).map((seat) => ({ ...seat, mine: false }));
   expect(lostWrites(seats, asGuest)[0]?.text).toBe('lunch: S3’s “soup” lost to your “pizza”.');

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { scenarios } from '#protocols/paxos/testing/scenarios.ts';
 import {
-  currentSlot,
+  currentSlotOf,
   ballotGridOf,
   chosenAndKnownTimes,
 } from '#ui/cluster/protocols/paxos/ballot-grid.ts';
@@ -14,7 +14,7 @@ async function shown(name: string, bug: string | null = null) {
   const { moments } = (await playTimeline({ ...script, bug })).run;
   const tableAt = (now: number) => {
     const { seats } = moments.findLast(({ at }) => at <= now)?.picture ?? expect.fail();
-    return ballotGridOf(seats, currentSlot(seats) ?? 0);
+    return ballotGridOf(seats, currentSlotOf(seats) ?? 0);
   };
   return { moments, tableAt };
 }

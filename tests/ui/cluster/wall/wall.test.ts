@@ -3,11 +3,11 @@ import { describe, expect, test } from 'vitest';
 import { quietWorld, stepsAt, type Script } from '#protocols/shared/checking/schedule.ts';
 import { logTailMax, type ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
-import { jargonIn } from '#ui/cluster/wall/jargon.ts';
+import { jargonWordsIn } from '#ui/cluster/wall/jargon.ts';
 import { simulatedPicture } from '#ui/screens/alone/simulated-picture.ts';
 import { representativeSeatOf } from '#ui/cluster/model/confirmed-state.ts';
 import { emptyPeopleDirectory } from '#ui/cluster/model/people-context.ts';
-import type { SeatView } from '#ui/cluster/model/seat.ts';
+import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import { voteMatrixOf } from '#ui/cluster/protocols/pbft/vote-matrix.ts';
 import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
 import { partitionSidesOf, wallLayoutOf } from '#ui/cluster/wall/layout.ts';
@@ -60,7 +60,10 @@ async function momentsOf(protocol: ProtocolName, lie?: string) {
 async function tablesOf(protocol: ProtocolName, seats: readonly SeatView[]) {
   const screen = protocolUiOf(protocol);
   const facts = { seats, people: emptyPeopleDirectory, switches: [], knows, isFocused: true };
-  return [wallLogsTable(facts, screen), (await screen.wall?.())?.wallTable(facts) ?? []].flat();
+  return [
+    wallLogsTable(facts, screen),
+    (await screen.wall?.())?.buildWallTable(facts) ?? [],
+  ].flat();
 }
 
 describe('sides', () => {
@@ -114,7 +117,7 @@ describe('words', () => {
         }
       }
       expect([...texts].join()).toContain('pizza');
-      expect([...texts].filter((text) => jargonIn(text).length > 0)).toEqual([]);
+      expect([...texts].filter((text) => jargonWordsIn(text).length > 0)).toEqual([]);
     },
   );
 

@@ -5,10 +5,10 @@ import {
   botToReplace,
   seatTransferRequest,
   seatOrder,
-  unseatedByDefault,
+  defaultNonVoters,
 } from '#ui/panels/bots/bot-seats.ts';
 import type { LobbyMember } from '#ui/cluster/model/members.ts';
-import { devicesOf } from '#ui/screens/lobby/link-quality.ts';
+import { membersWithOwnDevice } from '#ui/screens/lobby/link-quality.ts';
 import { testMemberId, seatFixture, summaryFixture } from '../../cluster/model/fixtures.ts';
 
 const bot = 'a bot in Ana’s tab';
@@ -77,18 +77,18 @@ describe('the next epoch', () => {
     const members = [0, 1, 2, 3, 4].map((n) =>
       member(n, { bot: n === 1 || n === 2 ? bot : '', wantsSeat: n !== 4 }),
     );
-    expect(unseatedByDefault(members, votes)).toEqual([testMemberId(4), testMemberId(2)]);
+    expect(defaultNonVoters(members, votes)).toEqual([testMemberId(4), testMemberId(2)]);
   });
 
   test('keeps all bots if nobody came, and adds new bots', () => {
     const members = [0, 1, 2, 3].map((n) => member(n, { bot: n > 0 ? bot : '' }));
-    expect(unseatedByDefault(members, votes)).toEqual([]);
+    expect(defaultNonVoters(members, votes)).toEqual([]);
   });
 });
 
 test('the network table lists devices: a screen whose bots vote counts as a voter', () => {
   const members = [member(0, { wantsSeat: false }), member(1), member(2, { bot })];
-  expect(devicesOf(members).map(({ id, wantsSeat }) => [id, wantsSeat])).toEqual([
+  expect(membersWithOwnDevice(members).map(({ id, wantsSeat }) => [id, wantsSeat])).toEqual([
     [testMemberId(0), true],
     [testMemberId(1), true],
   ]);

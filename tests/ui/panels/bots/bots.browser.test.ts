@@ -7,7 +7,7 @@ import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import { DoorController } from '#runtime/room/entry/door-controller.ts';
 import { createHallHost } from '#runtime/room/entry/hall-hosting.ts';
 import { Facilitator } from '#runtime/room/config/facilitator.ts';
-import { openMember, type ConnectedMember } from '#runtime/room/open-member.ts';
+import { openConnectedMember, type ConnectedMember } from '#runtime/room/connected-member.ts';
 import {
   createSeat,
   forgetAllSeats,
@@ -22,7 +22,7 @@ import {
 } from '#ui/panels/facilitator/facilitator-actions.ts';
 import { browserMemberPlatform } from '#runtime/platform/browser-member.ts';
 import { present } from '../../../setup/present.ts';
-import { createPorts } from '../../../runtime/mesh/ports.ts';
+import { createMessagePorts } from '../../../runtime/mesh/message-ports.ts';
 
 const code = 'K7PQ2X';
 const lag = { lagMs: 0, pageLagMs: 0, presence: 'visible', sleeps: 0, sleptMs: 0 } as const;
@@ -60,7 +60,7 @@ async function open(seat: Seat, hub: LoopbackHub, founder = seat.id): Promise<Ta
     lag: () => lag,
     isLinkAllowed: () => true,
   });
-  const member = openMember({
+  const member = openConnectedMember({
     platform: browserMemberPlatform,
     source: bots.source(hub.source(seat.id)),
     seat,
@@ -141,7 +141,7 @@ function leaderOf({ session }: Tab): Promise<MemberId> {
 
 /** Leo, who runs Raft with two bots, and Ben, who came late. */
 async function gather(): Promise<[leo: Tab, ben: Tab]> {
-  const hub = new LoopbackHub(createPorts());
+  const hub = new LoopbackHub(createMessagePorts());
   const leo = await open(await take('Leo', 'facilitator'), hub);
   await leo.facilitatorActions.addBots(2);
   await vi.waitUntil(() => leo.session.relays.messenger.linked().length === 2, soon);
@@ -172,7 +172,7 @@ test('Ben gets the seat of a bot of Raft while the cluster runs, and the bot is 
 test('a start that follows the choices of the lobby at once has them all', async () => {
   const { facilitatorActions, session } = await open(
     await take('Leo', 'facilitator'),
-    new LoopbackHub(createPorts()),
+    new LoopbackHub(createMessagePorts()),
   );
   await facilitatorActions.addBots(2);
   await vi.waitUntil(() => session.relays.messenger.linked().length === 2, soon);
@@ -186,7 +186,7 @@ test('a start that follows the choices of the lobby at once has them all', async
 });
 
 test('bots leave and return with their tab, and their seats are offered to nobody else', async () => {
-  const hub = new LoopbackHub(createPorts());
+  const hub = new LoopbackHub(createMessagePorts());
   const leo = await open(await take('Leo', 'facilitator'), hub);
   await leo.facilitatorActions.addBots(2);
   const ids = leo.bots.sessions.map(({ id }) => id);

@@ -6,7 +6,7 @@ import { profiles } from '#protocols/shared/contract/timing.ts';
 import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
 import { Simulation } from '#runtime/simulator/simulation.ts';
 import { outageWaitMs } from '#ui/panels/controls/fault-forecast.ts';
-import { injectInto, runUntil } from '../../../protocols/fixtures/simulation-driver.ts';
+import { injectStep, runUntil } from '../../../protocols/fixtures/simulation-driver.ts';
 import { harnessOf } from '../../../protocols/fixtures/harnesses.ts';
 import { put, r, roster } from '../../../protocols/fixtures/ids.ts';
 
@@ -28,7 +28,7 @@ function crash(protocol: ProtocolName, gone: readonly number[], switches: string
     present: roster(nodes).filter((_, i) => i === last || !gone.includes(i)),
   };
   const forecast = outageWaitMs(outage, { protocol, profile: 'wifi', switches });
-  for (const machine of gone) injectInto(simulation, { type: 'crash', machine, write: 'lost' });
+  for (const machine of gone) injectStep(simulation, { type: 'crash', machine, write: 'lost' });
   const waits = Array.from({ length: nodes }, () => {
     const askedAt = queue.now;
     clients.ask(nodes - 1, put('x', String(askedAt)));

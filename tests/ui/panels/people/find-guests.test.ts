@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { findHallGuests } from '#ui/panels/people/people-view.ts';
-import type { HallGuestView, HallStatus } from '#ui/cluster/status/hall.ts';
+import type { HallGuestView, HallStatus } from '#ui/cluster/status/hall-status.ts';
 
 const idOf = (place: number): MemberId => String(place).padStart(32, '0') as MemberId;
 

@@ -3,27 +3,27 @@ import { describe, expect, test } from 'vitest';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 import { parseScriptLink, scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
 import { autoWriterAction } from '#ui/screens/alone/script-actions.ts';
-import { frameDigest } from '#ui/screens/alone/timeline-frame.ts';
+import { timelineFrameDigest } from '#ui/screens/alone/timeline-frame.ts';
 import { machineViewsOf } from '#ui/screens/alone/simulated-picture.ts';
 import { runningClusterSetup } from '#ui/screens/alone/scenarios.ts';
-import { simulatedTime } from '#ui/screens/alone/simulated-time.ts';
-import type { Timeline } from '#ui/screens/alone/timeline.ts';
+import { createSimulatedTimeControl } from '#ui/screens/alone/simulated-time.ts';
+import type { SimulationTimeline } from '#ui/screens/alone/simulation-timeline.ts';
 import { findDuplicateCommand } from '#ui/cluster/stage/log/log-rows.ts';
 import { applyActions, playTimeline, putAction } from './timeline-helpers.ts';
 import { sampleProtocols } from '../../../protocols/fixtures/harnesses.ts';
 import { present } from '../../../setup/present.ts';
-import { isFullSize } from '../../../setup/size.ts';
+import { isFullSize } from '../../../setup/suite-size.ts';
 
 const crashes = [0, 1, 2, 3, 4].map(
   (machine) => ({ type: 'crash', machine, write: 'lost' }) as const,
 );
 const startCluster = () => playTimeline(runningClusterSetup('raft').scenario.script);
-const decided = ({ last, simulation }: Timeline): number =>
+const decided = ({ last, simulation }: SimulationTimeline): number =>
   Math.max(
     simulation.monitor.taken,
     ...last.replicas.map(({ summary }) => summary?.commitIndex ?? 0),
   );
-const writes = ({ simulation }: Timeline): number => simulation.clients.history.length;
+const writes = ({ simulation }: SimulationTimeline): number => simulation.clients.history.length;
 
 describe.each(sampleProtocols(protocolNames))('%s', (protocol) => {
   test('opens with a decision, and makes more without a person, a few seconds apart', async () => {
@@ -55,8 +55,8 @@ test('the client stops and starts, and a link with these three steps gives the s
   const [, , version = '', code = ''] = present(scriptLinkOf(timeline.script)).split('/');
   const { script } = parseScriptLink(version, code);
   expect(script.steps).toHaveLength(3);
-  expect((await playTimeline(script)).frames.map(frameDigest)).toEqual(
-    timeline.frames.map(frameDigest),
+  expect((await playTimeline(script)).frames.map(timelineFrameDigest)).toEqual(
+    timeline.frames.map(timelineFrameDigest),
   );
 });
 
@@ -82,7 +82,7 @@ test('a page that is left open stops after ten minutes, until somebody presses p
   const timeline = await startCluster();
   // A cluster that is down makes few frames.
   applyActions(timeline, ...crashes);
-  const time = simulatedTime({ timeline, stops: [], progress: 0 }, () => undefined);
+  const time = createSimulatedTimeControl({ timeline, stops: [], progress: 0 }, () => undefined);
   const goesOnAfter = (ticks: number): boolean => {
     timeline.advance(timeline.now + ticks);
     return time.goOn(timeline.now);

@@ -6,7 +6,7 @@ import { batchText } from '#ui/cluster/model/batch-text.ts';
 import { ProposalIndex, recentProposalsMax } from '#ui/cluster/model/events/proposal-index.ts';
 import { convictionViewOf } from '#ui/cluster/model/events/evidence-views.ts';
 import { simulatedPicture } from '#ui/screens/alone/simulated-picture.ts';
-import type { Timeline } from '#ui/screens/alone/timeline.ts';
+import type { SimulationTimeline } from '#ui/screens/alone/simulation-timeline.ts';
 import { browserPagePlatform } from '#runtime/platform/browser.ts';
 
 const behaviour = { to: null, with: [], when: null };
@@ -48,12 +48,12 @@ test.each([
   },
 );
 
-const viewContextOf = ({ genesis, observer }: Timeline) => ({
+const viewContextOf = ({ genesis, observer }: SimulationTimeline) => ({
   genesis,
   name: observer.name,
   self: null,
 });
-const stageAt = (timeline: Timeline, at = Infinity) =>
+const stageAt = (timeline: SimulationTimeline, at = Infinity) =>
   simulatedPicture(timeline.frameAt(at), viewContextOf(timeline));
 
 test.each([

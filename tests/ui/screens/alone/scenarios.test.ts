@@ -17,7 +17,7 @@ import {
 import { formatLogs, playTimeline } from './timeline-helpers.ts';
 import { sampleProtocols } from '../../../protocols/fixtures/harnesses.ts';
 import { nonEmpty } from '../../../setup/present.ts';
-import { bySuiteSize } from '../../../setup/size.ts';
+import { bySuiteSize } from '../../../setup/suite-size.ts';
 
 /** The logs at a stop, and lines that the list of events has until then. A violation must be among them. */
 type Claim = readonly [logs: string, ...lines: RegExp[]];

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { ReplicaAction } from '#runtime/controls/actions.ts';
 import { noLinkFault, type LinkFault } from '#runtime/controls/link-fault.ts';
-import { replicaNumbered } from '#runtime/simulator/machine.ts';
+import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
 import { scriptActionsOf } from '#ui/screens/alone/script-actions.ts';
 import { clusterSetup } from '#ui/screens/alone/scenarios.ts';
 import { applyActions, playTimeline } from './timeline-helpers.ts';
@@ -33,17 +33,17 @@ test.each([
 
 test('a link fault becomes a step of the script, and is read back unchanged', async () => {
   const shares = { loss: 250, duplicate: 50, reorder: 1_000 };
-  const peer = replicaNumbered(2);
+  const peer = replicaIdOfNumber(2);
   const fault: LinkFault = { peer, cut: 'in', delayMs: 200, jitterMs: 25, ...shares };
   const { steps, replicas } = await perform({ type: 'setLink', fault });
   const faults = { delay: 200, jitter: 25, ...shares };
   expect(steps).toEqual([{ type: 'link', machine: 0, peers: [2], cut: 'in', faults }]);
   expect(replicas[0]?.faults).toEqual([fault]);
-  expect(replicas[2]?.faults).toEqual([{ ...noLinkFault(replicaNumbered(0)), cut: 'out' }]);
+  expect(replicas[2]?.faults).toEqual([{ ...noLinkFault(replicaIdOfNumber(0)), cut: 'out' }]);
 });
 
 test('a change of one fault of a link keeps the others, and its step has them all', async () => {
-  const peer = replicaNumbered(2);
+  const peer = replicaIdOfNumber(2);
   const { steps } = await perform(
     { type: 'setLink', fault: { peer, cut: 'out', delayMs: 200 } },
     { type: 'setLink', fault: { peer, loss: 250 } },
@@ -60,10 +60,10 @@ test('all links are cut, and healed again', async () => {
 });
 
 test('cutting all links keeps their delay and loss, as in a room', async () => {
-  const fault = { ...noLinkFault(replicaNumbered(2)), delayMs: 200, loss: 250 };
+  const fault = { ...noLinkFault(replicaIdOfNumber(2)), delayMs: 200, loss: 250 };
   const { replicas } = await perform({ type: 'setLink', fault }, { type: 'cutAll' });
   expect(replicas[0]?.faults).toEqual([
-    { ...noLinkFault(replicaNumbered(1)), cut: 'both' },
+    { ...noLinkFault(replicaIdOfNumber(1)), cut: 'both' },
     { ...fault, cut: 'both' },
   ]);
 });

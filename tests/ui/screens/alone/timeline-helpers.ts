@@ -2,7 +2,7 @@
 import type { ScriptAction, Script } from '#protocols/shared/checking/schedule.ts';
 import { putValueOf } from '#ui/cluster/model/batch-text.ts';
 import type { TimelineFrame } from '#ui/screens/alone/timeline-frame.ts';
-import { Timeline } from '#ui/screens/alone/timeline.ts';
+import { SimulationTimeline } from '#ui/screens/alone/simulation-timeline.ts';
 import { protocolOfScript } from '#ui/screens/alone/script-text.ts';
 
 export function runToCompletion<T>(work: Generator<number, T>): T {
@@ -14,16 +14,16 @@ export function runToCompletion<T>(work: Generator<number, T>): T {
 
 export async function playTimeline(
   script: Script,
-  same?: { of: Timeline; until: number },
-): Promise<Timeline> {
-  const timeline = new Timeline(script, await protocolOfScript(script).harness(), same);
+  same?: { of: SimulationTimeline; until: number },
+): Promise<SimulationTimeline> {
+  const timeline = new SimulationTimeline(script, await protocolOfScript(script).harness(), same);
   runToCompletion(timeline.play());
   return timeline;
 }
 
 /** Takes one step after the other. */
 export function applyActions(
-  timeline: Timeline,
+  timeline: SimulationTimeline,
   ...actions: readonly ScriptAction[]
 ): TimelineFrame {
   for (const action of actions) timeline.act(timeline.now + 1, [action]);

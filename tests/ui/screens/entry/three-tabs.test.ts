@@ -1,10 +1,14 @@
 /** How the tabs of *Open three tabs* find each other. */
 import { expect, onTestFinished, test } from 'vitest';
-import { TabGroup, tabNames, type TabName } from '#ui/screens/entry/three-tabs.ts';
+import {
+  ThreeTabsChannel,
+  threeTabsNames,
+  type ThreeTabsName,
+} from '#ui/screens/entry/three-tabs.ts';
 
-function open(group: string, name: TabName) {
-  let present: readonly TabName[] = [name];
-  const tab = new TabGroup(group, name, {
+function open(group: string, name: ThreeTabsName) {
+  let present: readonly ThreeTabsName[] = [name];
+  const tab = new ThreeTabsChannel(group, name, {
     onPresent: (all) => (present = all),
     onInvited: () => undefined,
   });
@@ -16,10 +20,10 @@ test('a tab that is closed is missed, and finds the others again after a reload'
   const ana = open('reload', 'Ana');
   const ben = open('reload', 'Ben');
   const eva = open('reload', 'Eva');
-  for (const { sees } of [ana, ben, eva]) await expect.poll(sees).toEqual(tabNames);
+  for (const { sees } of [ana, ben, eva]) await expect.poll(sees).toEqual(threeTabsNames);
   eva.tab.close();
   for (const { sees } of [ana, ben]) await expect.poll(sees).toEqual(['Ana', 'Ben']);
-  await expect.poll(open('reload', 'Eva').sees).toEqual(tabNames);
+  await expect.poll(open('reload', 'Eva').sees).toEqual(threeTabsNames);
 });
 
 test('a room may open after its person has left the page', () => {

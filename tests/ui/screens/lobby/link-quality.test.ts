@@ -7,8 +7,8 @@ import {
   formatRoundTrip,
   deviceTableCells,
   deviceWarnings,
-  pairQualitiesOf,
-  describePairQuality,
+  pairLinkQualitiesOf,
+  describePairLinkQuality,
   proposedTimingProfile,
   linkVerdictOf,
   worstPairsFirst,
@@ -66,19 +66,19 @@ const two = (
 
 describe('a pair', () => {
   test('has the longer round trip of its two ends', () => {
-    expect(pairQualitiesOf(two({ tripMs: 12 }, { tripMs: 48 }))).toMatchObject([
+    expect(pairLinkQualitiesOf(two({ tripMs: 12 }, { tripMs: 48 }))).toMatchObject([
       { tripMs: 48, path: 'direct', linked: true, tone: 'ok' },
     ]);
   });
 
   test('is a warning if the server relays, and bad without a link', () => {
-    const [relayed] = pairQualitiesOf(
+    const [relayed] = pairLinkQualitiesOf(
       two({ tripMs: 20, path: 'relayed' }, { tripMs: 20, path: 'relayed' }),
     );
-    const [none] = pairQualitiesOf([member(0, []), member(1, [])]);
+    const [none] = pairLinkQualitiesOf([member(0, []), member(1, [])]);
     expect([relayed?.tone, none?.tone]).toEqual(['unknown', 'fail']);
     expect([relayed, none].map((pair) => pair && formatRoundTrip(pair))).toEqual(['20 R', '–']);
-    expect([relayed, none].map((pair) => pair && describePairQuality(pair))).toEqual([
+    expect([relayed, none].map((pair) => pair && describePairLinkQuality(pair))).toEqual([
       '20 ms, through the server, because no direct link works',
       'not connected',
     ]);
@@ -95,17 +95,17 @@ describe('the room', () => {
       member(1, [{ to: 0, tripMs: 400 }]),
       member(2, [{ to: 0, tripMs: 9, path: 'relayed' }]),
     ];
-    const order = worstPairsFirst(pairQualitiesOf(members)).map(
+    const order = worstPairsFirst(pairLinkQualitiesOf(members)).map(
       ({ a, b }) => `${a.name} ${b.name}`,
     );
     expect(order).toEqual(['Ben Cleo', 'Ana Cleo', 'Ana Ben']);
-    const { tone, text, remedy } = linkVerdictOf(pairQualitiesOf(members));
+    const { tone, text, remedy } = linkVerdictOf(pairLinkQualitiesOf(members));
     expect([tone, text]).toEqual(['fail', 'Ben – Cleo: not connected yet.']);
     expect(remedy).toMatch(/hotspot.*TURN.*relays/);
   });
 
   test('that works names its slowest pair', () => {
-    expect(linkVerdictOf(pairQualitiesOf(two({ tripMs: 12 }, { tripMs: 14 })))).toEqual({
+    expect(linkVerdictOf(pairLinkQualitiesOf(two({ tripMs: 12 }, { tripMs: 14 })))).toEqual({
       tone: 'ok',
       text: 'All pairs are connected directly, and fast: at worst Ana – Ben (14 ms).',
       remedy: '',
@@ -114,24 +114,28 @@ describe('the room', () => {
 
   test('that is slow is told to move closer or to use longer timeouts', () => {
     const { tone, text, remedy } = linkVerdictOf(
-      pairQualitiesOf(two({ tripMs: 212 }, { tripMs: 190 })),
+      pairLinkQualitiesOf(two({ tripMs: 212 }, { tripMs: 190 })),
     );
     expect([tone, text]).toEqual(['unknown', 'Ana – Ben is the slowest pair (212 ms).']);
     expect(remedy).toMatch(/access point.*hotspot.*timeouts/);
-    expect(linkVerdictOf(pairQualitiesOf(two({ tripMs: 900 }, { tripMs: 1 }))).tone).toBe('fail');
+    expect(linkVerdictOf(pairLinkQualitiesOf(two({ tripMs: 900 }, { tripMs: 1 }))).tone).toBe(
+      'fail',
+    );
   });
 
   test('with a browser without WebRTC is told so, and not to change the network', () => {
     const relayed = { tripMs: 20, path: 'relayed' } as const;
     const { text, remedy } = linkVerdictOf(
-      pairQualitiesOf(two(relayed, relayed, { webRtc: false })),
+      pairLinkQualitiesOf(two(relayed, relayed, { webRtc: false })),
     );
     expect(text).toContain('one has no WebRTC');
     expect(remedy).toBe('Ben’s browser does not support WebRTC, or blocks it. Try another.');
   });
 
   test('with one member says that nobody else is here', () => {
-    expect(linkVerdictOf(pairQualitiesOf([member(0, [])])).text).toBe('Nobody else is here yet.');
+    expect(linkVerdictOf(pairLinkQualitiesOf([member(0, [])])).text).toBe(
+      'Nobody else is here yet.',
+    );
   });
 });
 
@@ -161,14 +165,18 @@ describe('devices', () => {
 describe('the proposed timing profile', () => {
   test('follows from the slowest recent round trip between seated members, rounded up', () => {
     const members = two({ tripMs: 12, worstMs: 41 }, { tripMs: 13 });
-    expect(proposedTimingProfile(pairQualitiesOf(members))).toEqual({ tripMs: 45 });
+    expect(proposedTimingProfile(pairLinkQualitiesOf(members))).toEqual({ tripMs: 45 });
     const screen = { ...(members[1] as LobbyMember), wantsSeat: false };
-    expect(proposedTimingProfile(pairQualitiesOf([members[0] as LobbyMember, screen]))).toBeNull();
+    expect(
+      proposedTimingProfile(pairLinkQualitiesOf([members[0] as LobbyMember, screen])),
+    ).toBeNull();
   });
 
   test('needs a measurement, and has an upper limit', () => {
-    expect(proposedTimingProfile(pairQualitiesOf([member(0, []), member(1, [])]))).toBeNull();
-    expect(proposedTimingProfile(pairQualitiesOf(two({ tripMs: 9_000 }, { tripMs: 1 })))).toEqual({
+    expect(proposedTimingProfile(pairLinkQualitiesOf([member(0, []), member(1, [])]))).toBeNull();
+    expect(
+      proposedTimingProfile(pairLinkQualitiesOf(two({ tripMs: 9_000 }, { tripMs: 1 }))),
+    ).toEqual({
       tripMs: 5_000,
     });
   });

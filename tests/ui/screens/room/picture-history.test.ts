@@ -15,7 +15,7 @@ import {
   commitEventLines,
 } from '../../cluster/time/busy-room-fixture.ts';
 import { present } from '../../../setup/present.ts';
-import { isFullSize } from '../../../setup/size.ts';
+import { isFullSize } from '../../../setup/suite-size.ts';
 
 /** What is left after so many minutes. */
 function runOf(minutes: number, seats = 5): StageHistory {

@@ -5,7 +5,7 @@
   import { demoProtocol, type DemoCluster } from './demo-cluster.ts';
   import ClusterLog from './ClusterLog.svelte';
   import ClusterRing from './ClusterRing.svelte';
-  import { DemoClusterPlayer } from './player.svelte.ts';
+  import { DemoClusterPlayer } from './demo-cluster-player.svelte.ts';
 
   /** The three rows of `ClusterCard`: how the cluster stands, its ring, and its log. */
   const { cluster }: { readonly cluster: DemoCluster } = $props();

@@ -14,7 +14,7 @@ import { messagesInPacket } from '#ui/screens/alone/simulated-picture.ts';
 import { runningClusterSetup } from '#ui/screens/alone/scenarios.ts';
 import { endpointNameIn } from '#ui/screens/alone/script-text.ts';
 import type { InFlightMessage } from '#ui/cluster/model/in-flight-messages.ts';
-import { isAlive, isLeading, seatView, type SeatView } from '#ui/cluster/model/seat.ts';
+import { isSeatAlive, isLeading, seatView, type SeatView } from '#ui/cluster/model/seat-view.ts';
 import { leaderSentence } from '#ui/cluster/stage/captions.ts';
 
 export const demoProtocol = 'raft';
@@ -159,7 +159,7 @@ function newerFirst(one: readonly EntrySummary[], other: readonly EntrySummary[]
 }
 
 function stateOf(seats: readonly SeatView[], quorum: number): DemoClusterView['state'] {
-  const alive = seats.filter(isAlive).length;
+  const alive = seats.filter(isSeatAlive).length;
   if (alive < quorum) {
     return { text: `${alive} left, ${quorum} needed: no decisions.`, tone: 'fail' };
   }

@@ -3,7 +3,11 @@ import * as v from 'valibot';
 import type { Result } from '#protocols/shared/contract/client.ts';
 import type { Program } from '#protocols/shared/programs/program.ts';
 import type { ProgramRunner } from '#runtime/host/program-runner.ts';
-import { forwardedValueSchema, type BankingMessageOf, type ForwardedResult } from './messages.ts';
+import {
+  forwardedBankValueSchema,
+  type BankingMessageOf,
+  type ForwardedBankResult,
+} from './messages.ts';
 import type { BankPhoneDevice } from './phone.ts';
 
 type ForwardedCommand = BankingMessageOf<'bankRouted'>;
@@ -22,8 +26,8 @@ const forwarding: Program<ForwardedCommand, Answer> = {
 };
 
 /** `null` if the command has not executed. A value that cannot be forwarded is damaged, and becomes the empty text. */
-function toForwardedResult(result: Result): ForwardedResult | null {
-  const value = v.is(forwardedValueSchema, result.value ?? '') ? result.value : '';
+function toForwardedResult(result: Result): ForwardedBankResult | null {
+  const value = v.is(forwardedBankValueSchema, result.value ?? '') ? result.value : '';
   if (result.ok) return { ok: true, value };
   const { error } = result;
   return error === 'cas-mismatch' || error === 'state-full' ? { ok: false, error, value } : null;

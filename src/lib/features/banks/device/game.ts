@@ -77,8 +77,9 @@ export const bankScenes = [
 
 export type BankSceneName = (typeof bankScenes)[number]['name'];
 
-export const currentSceneOf = ({ scene }: BankGame): BankScene & { readonly name: BankSceneName } =>
-  bankScenes[scene] ?? bankScenes[0];
+export const currentBankSceneOf = ({
+  scene,
+}: BankGame): BankScene & { readonly name: BankSceneName } => bankScenes[scene] ?? bankScenes[0];
 
 export const initialBankGame: BankGame = {
   scene: 0,
@@ -109,7 +110,11 @@ function participantsFrom(from: number, isHere: readonly boolean[]): BankGame['p
  *
  * @param isHere by account
  */
-export function gameAtScene(game: BankGame, scene: number, isHere: readonly boolean[]): BankGame {
+export function bankGameAtScene(
+  game: BankGame,
+  scene: number,
+  isHere: readonly boolean[],
+): BankGame {
   const switches = bankScenes[scene]?.switches;
   if (!switches) return { ...game, scene, isAutomatic: false };
   const participants = participantsFrom(game.participants[0], isHere);
@@ -117,7 +122,7 @@ export function gameAtScene(game: BankGame, scene: number, isHere: readonly bool
 }
 
 /** The same scene with fresh accounts and the next people. So a payer who is gone, or does not press, stops nobody. */
-export const withNextParticipants = (game: BankGame, isHere: readonly boolean[]): BankGame => ({
+export const withNextBankPlayers = (game: BankGame, isHere: readonly boolean[]): BankGame => ({
   ...game,
   ledger: game.ledger + 1,
   participants: participantsFrom(game.participants[0] + 1, isHere),

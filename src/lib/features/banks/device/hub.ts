@@ -29,14 +29,14 @@ import {
   type BankingMessageOf,
   type BanksStatusBoard,
   type BankGame,
-  type PhoneReport,
+  type BankPhoneReport,
   type BoardTransfer,
 } from './messages.ts';
 import {
   mostReportedCluster,
   isPayer,
   mergeReportedTransfers,
-  mergeReportedVotes,
+  mergeReportedBankVotes,
 } from './reports.ts';
 import { ShardRouter, type EpochsByAccount } from './shard-router.ts';
 
@@ -57,7 +57,7 @@ export interface BanksHubStorage {
 interface ReceivedReport {
   readonly at: number;
   readonly ledger: number;
-  readonly report: PhoneReport;
+  readonly report: BankPhoneReport;
 }
 
 /** The pause between two audits, and the least time between two answers to one phone's reports, in ms. */
@@ -192,7 +192,7 @@ export class BanksHub {
     const before = this.#reports.get(from);
     const known = before?.ledger === ledger ? before.report.transfers : [];
     const transfers = mergeReportedTransfers(known, report.transfers);
-    const votes = mergeReportedVotes(before?.report.votes ?? [], report.votes);
+    const votes = mergeReportedBankVotes(before?.report.votes ?? [], report.votes);
     this.#reports.set(from, { at, ledger, report: { ...report, transfers, votes } });
     if (report.epoch && ledger === this.#game.ledger) this.#router.onEpoch(from, report.epoch);
     if (at - (this.#timeSentAt.get(from) ?? -Infinity) < timePauseMs) return;
@@ -243,7 +243,7 @@ export class BanksHub {
     return this.#membersOf(bank).some((i) => this.#reports.get(i)?.ledger === this.#game.ledger);
   }
 
-  #clusterOf(bank: BankIndex): PhoneReport['cluster'] {
+  #clusterOf(bank: BankIndex): BankPhoneReport['cluster'] {
     const clusters = this.#membersOf(bank).flatMap(
       (i) => this.#reports.get(i)?.report.cluster ?? [],
     );

@@ -89,7 +89,7 @@ const reportSchema = v.strictObject({
   votes: list(v.nullable(upTo(2)), 3),
   transfers: list(v.strictObject(transferEntries), bankingLimits.reportedMax),
 });
-export type PhoneReport = Of<typeof reportSchema>;
+export type BankPhoneReport = Of<typeof reportSchema>;
 
 /** `silent`: the bank has answered no command for some seconds. `emptied`: it has started empty (SH5). */
 const conditionSchema = v.picklist(['sound', 'silent', 'emptied']);
@@ -121,14 +121,14 @@ const boardSchema = v.strictObject({
   conditions: v.strictTuple([conditionSchema, conditionSchema]),
 });
 export type BanksStatusBoard = Of<typeof boardSchema>;
-export type ReportedTransfer = PhoneReport['transfers'][number];
+export type ReportedTransfer = BankPhoneReport['transfers'][number];
 export type BoardTransfer = BanksStatusBoard['transfers'][number];
 
 /** Only ASCII, so that a message that the hub passes on cannot grow beyond its row. */
 const ascii = (lengthMax: number) => v.pipe(text(lengthMax), v.regex(/^[ -~]*$/));
 const key = ascii(64);
-export const forwardedValueSchema = ascii(bankingLimits.textCharactersMax);
-const value = forwardedValueSchema;
+export const forwardedBankValueSchema = ascii(bankingLimits.textCharactersMax);
+const value = forwardedBankValueSchema;
 const commandSchema = v.variant('op', [
   v.strictObject({ op: v.literal('get'), key }),
   v.strictObject({ op: v.literal('cas'), key, expected: v.nullable(value), value }),
@@ -143,7 +143,7 @@ const resultSchema = v.variant('ok', [
     value: v.nullable(value),
   }),
 ]);
-export type ForwardedResult = Of<typeof resultSchema>;
+export type ForwardedBankResult = Of<typeof resultSchema>;
 
 const message = <T extends string, E extends v.ObjectEntries>(type: T, entries: E) =>
   v.strictObject({ type: v.literal(type), ledger: integerSchema, ...entries });

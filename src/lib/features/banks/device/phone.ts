@@ -21,7 +21,7 @@ import {
   paymentAmount,
   honestClockSkew,
   bankRoundCount,
-  currentSceneOf,
+  currentBankSceneOf,
   type ScriptedPayment,
 } from './game.ts';
 import {
@@ -104,7 +104,7 @@ export class BankPhone {
   get scriptedPayment(): ScriptedPayment | null {
     const { participants } = this.#game;
     return (
-      currentSceneOf(this.#game).scriptedPayments.find(
+      currentBankSceneOf(this.#game).scriptedPayments.find(
         ({ payer }) => participants[payer] === this.#device.self,
       ) ?? null
     );
@@ -270,7 +270,7 @@ export class BankPhone {
   }
 
   #play(): void {
-    const { kind, round, scriptedPayments } = currentSceneOf(this.#game);
+    const { kind, round, scriptedPayments } = currentBankSceneOf(this.#game);
     const { isAutomatic, participants } = this.#game;
     const { scriptedPayment } = this;
     if (kind !== 'play') return;

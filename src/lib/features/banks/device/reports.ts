@@ -4,15 +4,15 @@ import {
   bankingLimits,
   type BankCluster,
   type BankGame,
-  type PhoneReport,
+  type BankPhoneReport,
   type ReportedTransfer,
 } from './messages.ts';
 
 /** A phone that has reloaded knows no vote. */
-export const mergeReportedVotes = (
-  before: PhoneReport['votes'],
-  now: PhoneReport['votes'],
-): PhoneReport['votes'] => now.map((vote, round) => vote ?? before[round] ?? null);
+export const mergeReportedBankVotes = (
+  before: BankPhoneReport['votes'],
+  now: BankPhoneReport['votes'],
+): BankPhoneReport['votes'] => now.map((vote, round) => vote ?? before[round] ?? null);
 
 /** A phone that has reloaded knows no transfer, and its teller is gone. The newest comes last. */
 export function mergeReportedTransfers(

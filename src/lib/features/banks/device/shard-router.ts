@@ -15,7 +15,12 @@ import {
 import type { ProgramCommand } from '#protocols/shared/programs/program.ts';
 import { banksReportTimeoutMs } from './device.ts';
 import { paymentAmount } from './game.ts';
-import type { BankCondition, BankEpoch, BankingMessageOf, ForwardedResult } from './messages.ts';
+import type {
+  BankCondition,
+  BankEpoch,
+  BankingMessageOf,
+  ForwardedBankResult,
+} from './messages.ts';
 
 export const shardRouterLimits = {
   /** In a second. A transfer needs about four. The rest is dropped, so one sender cannot use up the proxies. */
@@ -87,7 +92,7 @@ export interface ShardRouterOptions {
   readonly save: (epochs: EpochsByAccount) => void;
 }
 
-type Answer = (result: ForwardedResult, epoch: BankEpoch) => void;
+type Answer = (result: ForwardedBankResult, epoch: BankEpoch) => void;
 
 interface PendingCommand {
   readonly proxy: number;

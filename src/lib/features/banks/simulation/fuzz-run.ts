@@ -11,11 +11,11 @@ import type { BankBug } from '#features/banks/program/testing/bugs.ts';
 import { bankIndices, type BankIndex } from '#features/banks/program/account-encoding.ts';
 import { initialBankGame, honestClockSkew } from '#features/banks/device/game.ts';
 import type { BankPhone } from '#features/banks/device/phone.ts';
-import { faultsForPrograms } from '#runtime/simulator/faults/programs.ts';
+import { faultsForClientPrograms } from '#runtime/simulator/faults/client-program-faults.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import { playbackOfSeed } from '#runtime/simulator/run.ts';
 import { clusterWithoutFaults } from './simulated-banks.ts';
-import { BanksWithChecker } from './with-checker.ts';
+import { BanksWithChecker } from './banks-with-checker.ts';
 import type { BankChecker } from './checker.ts';
 
 export interface BanksFuzzOptions {
@@ -73,7 +73,7 @@ class BanksFuzzRun {
     this.#trustsClocks = bug ? true : random.chance(800);
     const clusterOf = (bank: BankIndex) => {
       const harness = harnesses[bank];
-      const faults = faultsForPrograms(harness, 2 * seed + bank);
+      const faults = faultsForClientPrograms(harness, 2 * seed + bank);
       // An offset of 10 s breaks the promise.
       const tactics = faults.tactics.filter((one) => one !== 'clocks' || !this.#trustsClocks);
       const seedOptions = { ...faults, tactics, nodes, eventsMax, clients: accounts / 2 };

@@ -8,7 +8,7 @@ import { banksTickMs, type BankingDevice } from '#features/banks/device/device.t
 import { BanksHub } from '#features/banks/device/hub.ts';
 import type { BankingMessage, BankGame } from '#features/banks/device/messages.ts';
 import { BankPhone } from '#features/banks/device/phone.ts';
-import { simulateProgram } from '#runtime/simulator/programs.ts';
+import { simulateClientProgram } from '#runtime/simulator/client-programs.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import type { Simulation } from '#runtime/simulator/simulation.ts';
 
@@ -146,7 +146,8 @@ export class SimulatedBanks {
       rules,
       now: () => this.now,
       random: () => this.#random.next() / 2 ** 32,
-      run: (program, owner) => simulateProgram(this.simulationOf(bank), client, program, owner),
+      run: (program, owner) =>
+        simulateClientProgram(this.simulationOf(bank), client, program, owner),
     };
   }
 

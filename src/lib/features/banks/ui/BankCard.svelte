@@ -4,7 +4,7 @@
   import { paymentAmount } from '#features/banks/device/game.ts';
   import { pluralize } from '#ui/base/kit/text/amounts.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import { bankNames, formatSigned, type BanksView } from './view.ts';
+  import { bankNames, formatSignedNumber, type BanksView } from './view.ts';
 
   /** One bank: its replicas, and each account as a stack of coins. Held coins hover above their stack. */
   interface Props {
@@ -46,7 +46,9 @@
           {#each { length: coinsOf(balance) }}<i></i>{/each}
           {#if hold}
             <b class="hold number">
-              <span class:unseen={!isNamed}><Text value="{formatSigned(hold.amount)} held" /></span>
+              <span class:unseen={!isNamed}>
+                <Text value="{formatSignedNumber(hold.amount)} held" />
+              </span>
             </b>
           {/if}
         </span>

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { bankIndices, type BankIndex } from '#features/banks/program/account-encoding.ts';
-  import { currentSceneOf } from '#features/banks/device/game.ts';
+  import { currentBankSceneOf } from '#features/banks/device/game.ts';
   import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { SimulatedBanksModel } from './alone.svelte.ts';
+  import type { SimulatedBanksModel } from './simulated-model.svelte.ts';
   import { bankNames } from './view.ts';
 
   /** One of the two simulated clusters at a time. In free play, its leader can crash. */
@@ -14,7 +14,7 @@
 
   let bank = $state<BankIndex>(0);
   const { replicas, lines } = $derived(model.detailsOf(bank));
-  const isFree = $derived(currentSceneOf(model.view.game).round === null);
+  const isFree = $derived(currentBankSceneOf(model.view.game).round === null);
 </script>
 
 <section class="surface" aria-label="Inside a bank">

@@ -2,7 +2,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import type { BanksConfig } from '#features/banks/device/messages.ts';
   import type { StartButtonProps } from '#ui/screens/room/activity-controller.svelte.ts';
-  import type { RoomBanksModel } from './in-room.svelte.ts';
+  import type { RoomBanksModel } from './room-model.svelte.ts';
 
   /** In the lobby of a big room, beside the lessons. */
   const { controller, view, place, onStart }: StartButtonProps<BanksConfig, RoomBanksModel> =

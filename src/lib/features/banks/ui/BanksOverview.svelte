@@ -1,7 +1,7 @@
 <script lang="ts">
   import { openingBalance } from '#features/banks/program/account-encoding.ts';
   import { sumBalances } from '#features/banks/device/status-board.ts';
-  import { currentSceneOf } from '#features/banks/device/game.ts';
+  import { currentBankSceneOf } from '#features/banks/device/game.ts';
   import { formatDuration } from '#ui/base/kit/text/durations.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import BankCard from './BankCard.svelte';
@@ -16,7 +16,7 @@
   const { view, isWall = false }: Props = $props();
 
   const { board, names } = $derived(view);
-  const { round, kind } = $derived(currentSceneOf(view.game));
+  const { round, kind } = $derived(currentBankSceneOf(view.game));
   const { sum, runningMs } = $derived(board.audits);
   const { epsilonMs } = $derived(view.game.switches);
   const namedMax = $derived(isWall ? 4 : 3);

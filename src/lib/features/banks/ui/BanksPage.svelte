@@ -2,7 +2,7 @@
   import { protocolNamed } from '#protocols/registry.ts';
   import GamePage from '#ui/base/site/GamePage.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { SimulatedBanksModel } from './alone.svelte.ts';
+  import { SimulatedBanksModel } from './simulated-model.svelte.ts';
   import SimulatedBanksView from './SimulatedBanksView.svelte';
   import ProtocolChoices from './ProtocolChoices.svelte';
   import type { BankProtocolName } from './view.ts';

@@ -1,13 +1,13 @@
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
-  import { currentSceneOf } from '#features/banks/device/game.ts';
+  import { currentBankSceneOf } from '#features/banks/device/game.ts';
   import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
   import { media } from '#ui/base/kit/styles/media.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import PeopleButton from '#ui/panels/people/PeopleButton.svelte';
   import SlideLayout from '#ui/cluster/stage/SlideLayout.svelte';
   import BanksOverview from './BanksOverview.svelte';
-  import type { RoomBanksModel } from './in-room.svelte.ts';
+  import type { RoomBanksModel } from './room-model.svelte.ts';
   import GameControls from './GameControls.svelte';
   import PhonePanel from './PhonePanel.svelte';
   import { describeBankScene } from './round-text.ts';
@@ -39,7 +39,7 @@
     <div class="both">
       <div class="stack">
         <section aria-label="Now">{@render captionText()}</section>
-        {#if view.phone && currentSceneOf(view.game).kind === 'play'}
+        {#if view.phone && currentBankSceneOf(view.game).kind === 'play'}
           <PhonePanel {model} phone={view.phone} />
         {:else if !view.phone && !view.controlsGame}
           <p class="soft">

@@ -3,7 +3,7 @@
   import type { BanksConfig } from '#features/banks/device/messages.ts';
   import type { ActivityScreenProps } from '#ui/screens/room/activity-controller.svelte.ts';
   import BanksRoom from './BanksRoom.svelte';
-  import type { RoomBanksModel } from './in-room.svelte.ts';
+  import type { RoomBanksModel } from './room-model.svelte.ts';
 
   /** The screen of a room that plays two banks, once the game has loaded. */
   const { controller, onControls }: ActivityScreenProps<BanksConfig, RoomBanksModel> = $props();

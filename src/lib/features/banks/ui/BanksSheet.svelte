@@ -3,7 +3,7 @@
   import { bankingLimits } from '#features/banks/device/messages.ts';
   import Sheet from '#ui/base/kit/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { SplitView } from '#ui/screens/lobby/split-view.ts';
+  import type { RoomSplitView } from '#ui/screens/lobby/room-split-view.ts';
   import { openBanks, type BanksController } from './controller.ts';
   import ProtocolChoices from './ProtocolChoices.svelte';
   import type { BankProtocolName } from './view.ts';
@@ -11,7 +11,7 @@
   /** Splits a lobby into two banks. */
   interface Props {
     readonly controller: BanksController;
-    readonly split: SplitView;
+    readonly split: RoomSplitView;
     readonly onStart: (() => void) | undefined;
     readonly onClose: () => void;
   }

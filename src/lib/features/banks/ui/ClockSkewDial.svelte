@@ -1,11 +1,11 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
   import { honestClockSkew } from '#features/banks/device/game.ts';
-  import { describePhoneClock, type PhoneView } from './view.ts';
+  import { describePhoneClock, type BankPhoneView } from './view.ts';
 
   /** The interval of a phone's clock, as a band. The line in the middle is the room's time. */
   interface Props {
-    readonly phone: PhoneView;
+    readonly phone: BankPhoneView;
     /** `null` if the scene sets the clock. */
     readonly onSkew: ((skew: number) => void) | null;
   }

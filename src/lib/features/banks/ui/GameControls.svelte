@@ -1,7 +1,7 @@
 <script lang="ts">
   import {
-    withNextParticipants,
-    currentSceneOf,
+    withNextBankPlayers,
+    currentBankSceneOf,
     bankScenes,
     withBankSwitches,
   } from '#features/banks/device/game.ts';
@@ -10,7 +10,7 @@
   import { formatDuration } from '#ui/base/kit/text/durations.ts';
   import Sheet from '#ui/base/kit/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { changeScene, presenceByAccount, type BanksModel } from './view.ts';
+  import { changeBankScene, presenceByAccount, type BanksModel } from './view.ts';
 
   /** Moves the game on. After the rounds, it has the switches. */
   interface Props {
@@ -19,7 +19,7 @@
   const { model }: Props = $props();
 
   const { game, board, isAlone } = $derived(model.view);
-  const { kind, round, scriptedPayments } = $derived(currentSceneOf(game));
+  const { kind, round, scriptedPayments } = $derived(currentBankSceneOf(game));
   const { epsilonMs, hasRecord, hasCommitWait } = $derived(game.switches);
   const next = $derived(bankScenes[game.scene + 1]);
   const nextLabel = $derived.by(() => {
@@ -31,7 +31,7 @@
   let isSetting = $state(false);
 
   const replaceParticipants = () =>
-    model.updateGame((before) => withNextParticipants(before, presenceByAccount(board)));
+    model.updateGame((before) => withNextBankPlayers(before, presenceByAccount(board)));
   const setSwitches = (change: Partial<BankSwitches>) =>
     model.updateGame((before) => withBankSwitches(before, change));
   function toggleAutomatic() {
@@ -41,7 +41,7 @@
 </script>
 
 {#if game.scene > 0}
-  <button class="quiet" type="button" onclick={() => changeScene(model, 'back')}>Back</button>
+  <button class="quiet" type="button" onclick={() => changeBankScene(model, 'back')}>Back</button>
 {/if}
 {#if scriptedPayments.length > 0 && !isAlone}
   <button class="quiet" type="button" onclick={replaceParticipants}>Again with other people</button>
@@ -56,7 +56,7 @@
 {#if round === null}
   <button type="button" aria-haspopup="dialog" onclick={() => (isSetting = true)}>Rules</button>
 {:else}
-  <button class="primary" type="button" onclick={() => changeScene(model, 'next')}>
+  <button class="primary" type="button" onclick={() => changeBankScene(model, 'next')}>
     <Text value={nextLabel} />
   </button>
 {/if}

@@ -1,25 +1,25 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
   import { bankOf } from '#features/banks/program/account-encoding.ts';
-  import { paymentAmount, currentSceneOf } from '#features/banks/device/game.ts';
+  import { paymentAmount, currentBankSceneOf } from '#features/banks/device/game.ts';
   import ClockSkewDial from './ClockSkewDial.svelte';
   import {
     bankNames,
     transferStepIndicatorsOf,
     describeTransfer,
     type BanksModel,
-    type PhoneView,
+    type BankPhoneView,
   } from './view.ts';
 
   /** A person's account, and the teller on their phone. */
   interface Props {
     readonly model: BanksModel;
-    readonly phone: PhoneView;
+    readonly phone: BankPhoneView;
   }
   const { model, phone }: Props = $props();
 
   const { game, board, names } = $derived(model.view);
-  const { scriptedPayments, round } = $derived(currentSceneOf(game));
+  const { scriptedPayments, round } = $derived(currentBankSceneOf(game));
   const { self, scriptedPayment, transfer, mayPay } = $derived(phone);
   const isFree = $derived(round === null);
   const others = $derived([...names.keys()].filter((account) => account !== self));

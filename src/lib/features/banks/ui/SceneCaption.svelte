@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { currentSceneOf } from '#features/banks/device/game.ts';
+  import { currentBankSceneOf } from '#features/banks/device/game.ts';
   import { pluralize } from '#ui/base/kit/text/amounts.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import { setGlossarySubject } from '#ui/base/kit/glossary/subject-context.ts';
@@ -16,7 +16,7 @@
   setGlossarySubject(() => bankDictionary);
 
   const { view } = $derived(model);
-  const { kind, round: place } = $derived(currentSceneOf(view.game));
+  const { kind, round: place } = $derived(currentBankSceneOf(view.game));
   const { round, text, result } = $derived(describeBankScene(view));
   const status = $derived(describeBanksProblem(view) || result);
   const own = $derived(view.phone?.votes[place ?? 0] ?? null);

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { currentSceneOf } from '#features/banks/device/game.ts';
+  import { currentBankSceneOf } from '#features/banks/device/game.ts';
   import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { SimulatedBanksModel } from './alone.svelte.ts';
+  import type { SimulatedBanksModel } from './simulated-model.svelte.ts';
   import BankClusterDetails from './BankClusterDetails.svelte';
   import BanksOverview from './BanksOverview.svelte';
   import GameControls from './GameControls.svelte';
@@ -22,7 +22,7 @@
   });
 
   const { view } = $derived(model);
-  const { kind, round } = $derived(currentSceneOf(view.game));
+  const { kind, round } = $derived(currentBankSceneOf(view.game));
 </script>
 
 <section class="stack" aria-label="Now">

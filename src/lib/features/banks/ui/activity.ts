@@ -3,7 +3,7 @@ import { banksActivity } from '#features/banks/activity.ts';
 import type { BanksConfig } from '#features/banks/device/messages.ts';
 import type { ActivityUi } from '#ui/screens/room/activity-controller.svelte.ts';
 import BanksButton from './BanksButton.svelte';
-import type { RoomBanksModel } from './in-room.svelte.ts';
+import type { RoomBanksModel } from './room-model.svelte.ts';
 
 export const banksUi: ActivityUi<BanksConfig, RoomBanksModel> = {
   activity: banksActivity,
@@ -11,7 +11,7 @@ export const banksUi: ActivityUi<BanksConfig, RoomBanksModel> = {
   keyOf: ({ tab, startedAt }) => `${tab}/${startedAt}`,
   StartButton: BanksButton,
   async load() {
-    const { RoomBanksModel } = await import('./in-room.svelte.ts');
+    const { RoomBanksModel } = await import('./room-model.svelte.ts');
     return (controller, config) => new RoomBanksModel(controller, config);
   },
   loadScreen: () => import('./BanksScreen.svelte'),

@@ -9,7 +9,7 @@ import {
 } from '#features/banks/program/account-encoding.ts';
 import type { ClientCall } from '#runtime/simulator/clients.ts';
 import type { Simulation } from '#runtime/simulator/simulation.ts';
-import { formatSigned } from './view.ts';
+import { formatSignedNumber } from './view.ts';
 
 const linesMax = 6;
 
@@ -26,7 +26,8 @@ function describeWrite(command: Command, ledger: number, names: readonly string[
   }
   const account = decodeAccount(command.value);
   if (!account) return '';
-  if (account.hold) return `Account of ${name}: a hold of ${formatSigned(account.hold.amount)}`;
+  if (account.hold)
+    return `Account of ${name}: a hold of ${formatSignedNumber(account.hold.amount)}`;
   return `Account of ${name}: no hold, and a balance of ${newestVersionOf(account)[1]}`;
 }
 

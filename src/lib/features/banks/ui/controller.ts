@@ -2,7 +2,7 @@
 import type { BanksConfig } from '#features/banks/device/messages.ts';
 import type { GroupMember } from '#runtime/room/epoch/group-split.ts';
 import type { ActivityController } from '#ui/screens/room/activity-controller.svelte.ts';
-import type { RoomBanksModel } from './in-room.svelte.ts';
+import type { RoomBanksModel } from './room-model.svelte.ts';
 
 export type BanksController = ActivityController<BanksConfig, RoomBanksModel>;
 

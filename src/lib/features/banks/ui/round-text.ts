@@ -1,5 +1,5 @@
 /** The texts of the three rounds. `features/banks/device/game.ts` says what happens in each scene. */
-import { currentSceneOf, type BankSceneName } from '#features/banks/device/game.ts';
+import { currentBankSceneOf, type BankSceneName } from '#features/banks/device/game.ts';
 import {
   describeHoldResolution,
   describeAccountHolds,
@@ -77,7 +77,7 @@ const texts: Readonly<Record<BankSceneName, (participants: ParticipantNames) => 
 };
 
 export function describeBankScene({ game, board, names }: BanksView) {
-  const { name, round: place, kind } = currentSceneOf(game);
+  const { name, round: place, kind } = currentBankSceneOf(game);
   const round = place === null ? null : (bankRoundTexts[place] as BankRoundText);
   const results = [
     describeBalanceSums(board),

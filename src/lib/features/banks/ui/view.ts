@@ -3,7 +3,7 @@ import { seconds } from '#protocols/shared/contract/words.ts';
 import type { TransferOutcome, TellerStep } from '#features/banks/program/teller.ts';
 import { bankIndices, type BankIndex } from '#features/banks/program/account-encoding.ts';
 import { timestampInversionsOf, paidTransfersOf } from '#features/banks/device/status-board.ts';
-import { gameAtScene, currentSceneOf, bankScenes } from '#features/banks/device/game.ts';
+import { bankGameAtScene, currentBankSceneOf, bankScenes } from '#features/banks/device/game.ts';
 import type { BanksStatusBoard, BankGame, BoardTransfer } from '#features/banks/device/messages.ts';
 import type { OwnTransfer, BankPhone } from '#features/banks/device/phone.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
@@ -21,7 +21,7 @@ export interface BanksView {
   /** By account. */
   readonly names: readonly string[];
   /** `null` without an account. */
-  readonly phone: PhoneView | null;
+  readonly phone: BankPhoneView | null;
   /** Whether this person moves the game on. */
   readonly controlsGame: boolean;
   readonly isAlone: boolean;
@@ -40,17 +40,20 @@ export const presenceByAccount = ({ accounts }: BanksStatusBoard): boolean[] =>
   accounts.map(({ isHere }) => isHere);
 
 /** Goes to the next or the last scene. A second press on a screen that is late does nothing. */
-export function changeScene({ view, updateGame }: BanksModel, direction: 'next' | 'back'): void {
+export function changeBankScene(
+  { view, updateGame }: BanksModel,
+  direction: 'next' | 'back',
+): void {
   const from = view.game.scene;
   const to = direction === 'next' ? from + 1 : from - 1;
   if (!bankScenes[to]) return;
   updateGame((game) =>
-    game.scene === from ? gameAtScene(game, to, presenceByAccount(view.board)) : game,
+    game.scene === from ? bankGameAtScene(game, to, presenceByAccount(view.board)) : game,
   );
 }
 
 /** @param deviceOffsetMs what the person has set in the controls of the device (CK1) */
-export function phoneViewOf(phone: BankPhone, self: number, deviceOffsetMs: number) {
+export function bankPhoneViewOf(phone: BankPhone, self: number, deviceOffsetMs: number) {
   const { transfer, clock, scriptedPayment, mayPay, skew } = phone;
   return {
     self,
@@ -62,7 +65,7 @@ export function phoneViewOf(phone: BankPhone, self: number, deviceOffsetMs: numb
     transfer: transfer && transferViewOf(transfer),
   };
 }
-export type PhoneView = ReturnType<typeof phoneViewOf>;
+export type BankPhoneView = ReturnType<typeof bankPhoneViewOf>;
 
 function transferViewOf({ to, runner, progress, stoppedAt, beganAt, answeredAt }: OwnTransfer) {
   return {
@@ -77,7 +80,8 @@ function transferViewOf({ to, runner, progress, stoppedAt, beganAt, answeredAt }
 }
 export type TransferView = ReturnType<typeof transferViewOf>;
 
-export const formatSigned = (number: number): string => (number < 0 ? `−${-number}` : `+${number}`);
+export const formatSignedNumber = (number: number): string =>
+  number < 0 ? `−${-number}` : `+${number}`;
 
 const steps: readonly TellerStep[] = [
   'record',
@@ -128,7 +132,11 @@ export function describeTransfer(transfer: TransferView, names: readonly string[
   return `Your teller ${stepLabels[step]}.`;
 }
 
-export function describePhoneClock({ offsetMs, epsilonMs, errorMs }: PhoneView['clock']): string {
+export function describePhoneClock({
+  offsetMs,
+  epsilonMs,
+  errorMs,
+}: BankPhoneView['clock']): string {
   const offset = Math.abs(offsetMs);
   const how = offset === 0 ? 'right' : `${seconds(offset)} ${offsetMs < 0 ? 'behind' : 'ahead'}`;
   const isKept = offset + errorMs <= epsilonMs;
@@ -161,7 +169,7 @@ function bankProblem({ board, names, isAlone }: BanksView, bank: BankIndex): str
 
 /** A payer who has not yet paid, and is not here. */
 function missingPayerProblem({ game, board, names }: BanksView): string {
-  const missing = currentSceneOf(game)
+  const missing = currentBankSceneOf(game)
     .scriptedPayments.map(({ payer }) => game.participants[payer] ?? 0)
     .filter((payer) => !board.transfers.some(({ from }) => from === payer))
     .find((payer) => !board.accounts[payer]?.isHere);

@@ -1,6 +1,6 @@
 /** A file in the address of the page *Write code*, with its stage, and perhaps with a run to play. */
 import * as v from 'valibot';
-import { parseBoundedJson } from '#runtime/budget/json.ts';
+import { parseBoundedJson } from '#runtime/budget/bounded-json.ts';
 import { inputBudgets, OverBudgetError } from '#runtime/budget/limits.ts';
 import { encodeLinkPayload, decodeLinkPayload } from '#runtime/budget/link-payload.ts';
 import { judgedRunSchema, judgeStageSchema } from './run-schema.ts';

@@ -1,7 +1,7 @@
 /** The judge as jobs for a thread that can be ended (`budget/supervisor.ts`). */
 import { loadSandbox } from '#runtime/sandbox/sandbox.ts';
 import type { RunTrace } from './run-trace.ts';
-import { judgeFiles, traceFile } from './judge.ts';
+import { judgeFiles, traceFileRun } from './judge.ts';
 import type { JudgedRun, StageNumber } from './run-schema.ts';
 import type { JudgeProgress, JudgeVerdict } from './verdict.ts';
 
@@ -27,5 +27,5 @@ export async function traceJob(
   { source, run }: TraceJobInput,
   onProgress: (progress: null) => void,
 ): Promise<RunTrace> {
-  return traceFile(await loadSandbox(), source, run, () => onProgress(null));
+  return traceFileRun(await loadSandbox(), source, run, () => onProgress(null));
 }

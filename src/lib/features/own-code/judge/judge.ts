@@ -11,7 +11,7 @@ import { judgeStageSchema, type JudgedRun, type StageNumber } from './run-schema
 import { playStageSeed } from './search/stage-schedules.ts';
 import { shrinkRun } from './search/shrink-run.ts';
 import { runsPerStage } from './runs-per-stage.ts';
-import type { JudgeProgress, StageResult, JudgeVerdict } from './verdict.ts';
+import type { JudgeProgress, JudgeStageResult, JudgeVerdict } from './verdict.ts';
 
 /** Calls of the file for shortening one run, and for all attempts to find a shorter one. */
 const shorteningCalls = { oneRun: 12_000, all: 16_000 } as const;
@@ -50,7 +50,7 @@ export function judgeFiles(
     return { stages, failure: { ...judged.error, stage: 1, trace }, calls: 0 };
   }
 
-  const stages: StageResult[] = [];
+  const stages: JudgeStageResult[] = [];
   for (const stage of judgeStageSchema.options.slice(0, upTo)) {
     const runs = runsOf[stage];
     for (let seed = 0; seed < runs; seed++) {
@@ -77,7 +77,7 @@ export function judgeFiles(
  *
  * @param onProgress called while the file answers
  */
-export function traceFile(
+export function traceFileRun(
   sandbox: Sandbox,
   source: string,
   run: JudgedRun,

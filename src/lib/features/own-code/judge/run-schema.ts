@@ -68,7 +68,7 @@ const stepSchema = v.variant('type', [
   }),
 ]);
 
-export type RunStep = v.InferOutput<typeof stepSchema>;
+export type JudgedRunStep = v.InferOutput<typeof stepSchema>;
 
 export const judgedRunSchema = v.strictObject({
   /** The rules of this stage and of all earlier ones are checked. */
@@ -83,4 +83,4 @@ export const judgedRunSchema = v.strictObject({
 
 export type JudgedRun = v.InferOutput<typeof judgedRunSchema>;
 
-export type RunStepOf<Type> = Extract<RunStep, { type: Type }>;
+export type JudgedRunStepOf<Type> = Extract<JudgedRunStep, { type: Type }>;

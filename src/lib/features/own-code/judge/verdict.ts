@@ -12,7 +12,7 @@ export interface JudgeProgress {
   readonly failure: BrokenRule | null;
 }
 
-export interface StageResult {
+export interface JudgeStageResult {
   readonly stage: StageNumber;
   /** Runs in which nothing was found. If it is less than `runs`, the next one failed. */
   readonly passed: number;
@@ -21,7 +21,7 @@ export interface StageResult {
 
 export interface JudgeVerdict {
   /** The stages that were played, from 1 on. Only the last one can have failed. */
-  readonly stages: readonly StageResult[];
+  readonly stages: readonly JudgeStageResult[];
   /** `null`: nothing was found. That does not prove the file correct. */
   readonly failure: (BrokenRule & { readonly stage: StageNumber; readonly trace: RunTrace }) | null;
   /** Calls of the file, also for shortening. */

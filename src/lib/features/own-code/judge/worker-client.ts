@@ -32,7 +32,7 @@ export function judgeInWorker(
   return inWorker({ source, upTo }, supervision);
 }
 
-export function traceInWorker(
+export function traceRunInWorker(
   source: string,
   run: JudgedRun,
   supervision: SuperviseOptions<null> = {},

@@ -11,7 +11,7 @@ import type { PrinterSwitches } from './messages.ts';
 export const printerTickMs = 250;
 
 /** A driver watches these in the device's replica, and passes the updates to each `lockView`. */
-export const watchedKeyPrefixes: readonly string[] = [printerLockKey, sessionKeyPrefix];
+export const lockWatchKeyPrefixes: readonly string[] = [printerLockKey, sessionKeyPrefix];
 
 export interface PrintingDevice {
   readonly self: MemberId;

@@ -3,8 +3,8 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { KeyObservation, LockConfig } from '#features/printer/program/lock.ts';
 import {
   PrintPageProgram,
-  type PageProgramInput,
-  type PageProgramOutput,
+  type PrintPageProgramInput,
+  type PrintPageProgramOutput,
   type PrintJobPhase,
 } from '#features/printer/program/page-program.ts';
 import { linesPerPage, type PageLine } from '#features/printer/program/paper.ts';
@@ -58,7 +58,7 @@ export class PrintClient {
   readonly #device: PrintingDevice;
   readonly #send: (request: PrintRequest) => void;
   readonly #page: PrintPageProgram;
-  readonly #runner: ProgramRunner<PageProgramInput, PageProgramOutput>;
+  readonly #runner: ProgramRunner<PrintPageProgramInput, PrintPageProgramOutput>;
   #session: ProgramRunner<KeyObservation, never> | null = null;
   #wantsSession = false;
   #sleepState: 'off' | 'set' | 'wakes on next page' = 'off';
@@ -215,7 +215,7 @@ export class PrintClient {
     }
   }
 
-  #onOutput(output: PageProgramOutput): void {
+  #onOutput(output: PrintPageProgramOutput): void {
     if (output.type === 'line') {
       const { number, token } = output;
       const serial = Math.max(

@@ -15,7 +15,7 @@ import { LockBeliefTracker } from './belief-tracker.ts';
 import type { PrintingDevice } from './device.ts';
 import { printerPaperSchema, type PrinterStatusBoard, type PrintRequest } from './messages.ts';
 import { LockView } from './lock-view.ts';
-import { readLock, FencingTokenCheck, type SuspectToken } from './token-check.ts';
+import { readLock, FencingTokenCheck, type SuspectFencingToken } from './token-check.ts';
 import { LockWaiterTracker } from './waiter-tracker.ts';
 
 /** More than a room has members. */
@@ -140,7 +140,7 @@ export class PrintServer {
   }
 
   /** LK13. */
-  #onFalseToken({ token, from }: SuspectToken): void {
+  #onFalseToken({ token, from }: SuspectFencingToken): void {
     const until = this.#device.now() + falseTokenBanMs;
     if (from !== null) this.#ignored = [...this.#ignored, { member: from, token, until }];
     this.#saveHighest(null);

@@ -8,7 +8,7 @@ import { PollProgram, type Polled } from '#protocols/shared/programs/poll.ts';
 import type { ProgramRunner } from '#runtime/host/program-runner.ts';
 import type { PrintingDevice } from './device.ts';
 
-export interface SuspectToken {
+export interface SuspectFencingToken {
   readonly token: number;
   /** Who has just sent it; `null` if the printer has known it for longer. */
   readonly from: MemberId | null;
@@ -29,19 +29,19 @@ export function readLock(
 
 export class FencingTokenCheck {
   readonly #device: PrintingDevice;
-  readonly #onFalse: (suspect: SuspectToken) => void;
+  readonly #onFalse: (suspect: SuspectFencingToken) => void;
   #reader: ReturnType<typeof readLock> | null = null;
   /** It came after the read had begun, so that read says nothing about it. */
-  #next: SuspectToken | null = null;
+  #next: SuspectFencingToken | null = null;
 
   /** @param onFalse called if the lock has a lower token. All other suspect tokens are dropped then. */
-  constructor(device: PrintingDevice, onFalse: (suspect: SuspectToken) => void) {
+  constructor(device: PrintingDevice, onFalse: (suspect: SuspectFencingToken) => void) {
     this.#device = device;
     this.#onFalse = onFalse;
   }
 
   /** At most one read is in flight, however many lines come. */
-  verify(suspect: SuspectToken): void {
+  verify(suspect: SuspectFencingToken): void {
     if (this.#reader) {
       if (!this.#next || suspect.token > this.#next.token) this.#next = suspect;
       return;

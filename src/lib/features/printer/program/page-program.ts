@@ -15,7 +15,7 @@ import { linesPerPage, type PageLine } from './paper.ts';
 /** How long it takes to prepare a line: well within the fifth of T by which a lease ends early. */
 const ticksPerLineOf = (ttl: Ticks): Ticks => Math.min(1_000, ttl / 10);
 
-export type PageProgramInput =
+export type PrintPageProgramInput =
   /** Has no effect while a page is under way. */
   | { readonly type: 'print'; readonly isLocked: boolean; readonly waitsAtRandom: boolean }
   /** Stops waiting for the lock. */
@@ -25,15 +25,15 @@ export type PageProgramInput =
 /** `lost`: a check has found the lease over, and the page stays unfinished. With line 0, it never began (LK14). */
 export type PrintJobPhase = 'idle' | 'waiting' | 'printing' | 'done' | 'lost';
 
-export type PageProgramOutput =
+export type PrintPageProgramOutput =
   | ({ readonly type: 'line' } & PageLine)
   | { readonly type: 'phase'; readonly phase: PrintJobPhase };
 
-type Effects = readonly ProgramEffect<PageProgramOutput>[];
+type Effects = readonly ProgramEffect<PrintPageProgramOutput>[];
 
 const noLine: PageLine = { number: 0, token: 0 };
 
-export class PrintPageProgram implements Program<PageProgramInput, PageProgramOutput> {
+export class PrintPageProgram implements Program<PrintPageProgramInput, PrintPageProgramOutput> {
   readonly lock: LeaseLock;
   phase: PrintJobPhase = 'idle';
   /** The line that it prepares, or the last one that it did. */
@@ -45,13 +45,13 @@ export class PrintPageProgram implements Program<PageProgramInput, PageProgramOu
     this.#lineTicks = ticksPerLineOf(config.ttl);
   }
 
-  step(event: ProgramEvent<PageProgramInput>, moment: Moment): Effects {
+  step(event: ProgramEvent<PrintPageProgramInput>, moment: Moment): Effects {
     this.lock.onEvent(event, moment.now);
     const effects = [...this.#handleEvent(event, moment.now), ...this.#begin(moment.now)];
     return [...effects, ...this.lock.step(moment)];
   }
 
-  #handleEvent(event: ProgramEvent<PageProgramInput>, now: Ticks): Effects {
+  #handleEvent(event: ProgramEvent<PrintPageProgramInput>, now: Ticks): Effects {
     if (event.type === 'timer' && event.timer === 'line') return this.#print();
     if (event.type === 'timer' && event.timer === 'check') return this.#check(now);
     if (event.type !== 'input') return [];

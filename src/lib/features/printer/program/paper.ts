@@ -1,6 +1,6 @@
 /** Lines, pages and the paper as data. Messages need these without the programs. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { sceneLimits } from '#runtime/hall/scene.ts';
+import { sceneLimits } from '#runtime/hall/cluster-scene.ts';
 
 export const linesPerPage = 5;
 

@@ -5,7 +5,7 @@ import { isSame } from '#protocols/shared/kit/same.ts';
 import { lockStateOf, printerLockKey } from '#features/printer/program/lock-encoding.ts';
 import type { WatchEvent } from '#protocols/shared/programs/watch.ts';
 import type { PrintClient } from '#features/printer/device/print-client.ts';
-import { watchedKeyPrefixes } from '#features/printer/device/device.ts';
+import { lockWatchKeyPrefixes } from '#features/printer/device/device.ts';
 import type { PrintServerState } from '#features/printer/device/print-server.ts';
 import type { Simulation } from '#runtime/simulator/simulation.ts';
 
@@ -107,7 +107,7 @@ export class PrintingChecker {
       const index = ++this.#replayed;
       const { command, result } = applied[index - 1] ?? {};
       if (!command || command.op === 'stop' || !result?.ok) continue;
-      if (!watchedKeyPrefixes.some((prefix) => command.key.startsWith(prefix))) continue;
+      if (!lockWatchKeyPrefixes.some((prefix) => command.key.startsWith(prefix))) continue;
       const before = this.#store.read(printerLockKey);
       this.#store.apply(command, (write) =>
         this.#changes.push({ type: 'change', index, ...write }),

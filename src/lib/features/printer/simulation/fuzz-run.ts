@@ -10,12 +10,12 @@ import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { linesPerPage } from '#features/printer/program/paper.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
 import type { PrintRequest } from '#features/printer/device/messages.ts';
-import { faultsForPrograms } from '#runtime/simulator/faults/programs.ts';
+import { faultsForClientPrograms } from '#runtime/simulator/faults/client-program-faults.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import { runSeed } from '#runtime/simulator/run.ts';
 import type { Simulation } from '#runtime/simulator/simulation.ts';
 import type { PrintingBug } from './bugs.ts';
-import { createPrintingWithChecker, type PrintingWithChecker } from './with-checker.ts';
+import { createPrintingWithChecker, type PrintingWithChecker } from './printing-with-checker.ts';
 import { leaseClockDriftMax, type PrintingChecker } from './checker.ts';
 import type { SimulatedPrinting } from './simulated-printing.ts';
 
@@ -43,7 +43,12 @@ export function runPrinterFuzz(options: PrinterFuzzOptions): PrinterFuzzOutcome 
     void (fuzzRun = new PrinterFuzzRun(simulation, options));
   const trace = (event: TraceEvent<unknown, unknown>): void => fuzzRun.printing.onEvent(event);
   // One person has no replica, and the last client is the printer's.
-  const seedOptions = { ...faultsForPrograms(harness, seed), nodes, eventsMax, clients: nodes + 2 };
+  const seedOptions = {
+    ...faultsForClientPrograms(harness, seed),
+    nodes,
+    eventsMax,
+    clients: nodes + 2,
+  };
   const { violation, events, liars } = runSeed({ harness, onCreated, trace }, seedOptions);
   const counts = { ...fuzzRun.checker.counts, liars };
   const takeoverTtls = violation ? null : fuzzRun.healAndMeasureTakeover();

@@ -8,12 +8,12 @@ import type { TraceEvent } from '#runtime/host/trace.ts';
 import { PrintClient } from '#features/printer/device/print-client.ts';
 import {
   printerTickMs,
-  watchedKeyPrefixes,
+  lockWatchKeyPrefixes,
   type PrintingDevice,
 } from '#features/printer/device/device.ts';
 import type { PrinterSwitches, PrintRequest } from '#features/printer/device/messages.ts';
 import { PrintServer, type PrintServerState } from '#features/printer/device/print-server.ts';
-import { simulateProgram } from '#runtime/simulator/programs.ts';
+import { simulateClientProgram } from '#runtime/simulator/client-programs.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import type { Simulation } from '#runtime/simulator/simulation.ts';
 
@@ -128,7 +128,7 @@ export class SimulatedPrinting {
   #feed(person: number): void {
     const machine = this.#simulation.machines[person];
     if (!machine?.service) return;
-    const start = { prefixes: watchedKeyPrefixes, committed: this.committedAt(person) };
+    const start = { prefixes: lockWatchKeyPrefixes, committed: this.committedAt(person) };
     const feed = new ChangeFeed(machine.service, start, (update) => this.onWatch(person, update));
     this.#feeds.set(machine.self, feed);
   }
@@ -173,7 +173,7 @@ export class SimulatedPrinting {
           if (event.type === 'answer') onAnswer?.();
           return effects;
         };
-        return simulateProgram(simulation, client, { step }, { output });
+        return simulateClientProgram(simulation, client, { step }, { output });
       },
     };
   }

@@ -4,7 +4,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import type { StartButtonProps } from '#ui/screens/room/activity-controller.svelte.ts';
   import { openPrinter } from './controller.ts';
-  import type { RoomPrinterModel } from './in-room.svelte.ts';
+  import type { RoomPrinterModel } from './room-model.svelte.ts';
 
   /** Opens a printer in a running room that has none. */
   const { controller, place, onStart }: StartButtonProps<PrinterConfig, RoomPrinterModel> =

@@ -6,7 +6,7 @@
   import { printerDictionary } from './glossary.ts';
   import GamePage from '#ui/base/site/GamePage.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { SimulatedPrinterModel } from './alone.svelte.ts';
+  import { SimulatedPrinterModel } from './simulated-model.svelte.ts';
   import SimulatedPrinterView from './SimulatedPrinterView.svelte';
 
   /** The printer alone. The programs are the same under every protocol with a log. */

@@ -15,12 +15,12 @@
   import PrinterSwitches from './PrinterSwitches.svelte';
   import { printerRoomView } from './room-view.ts';
   import { openPrinter } from './controller.ts';
-  import type { RoomPrinterModel } from './in-room.svelte.ts';
+  import type { RoomPrinterModel } from './room-model.svelte.ts';
   import {
     printerGuardLabels,
     describeLockHolders,
     describeLateLine,
-    describePaper,
+    describePrinterPaper,
     type PrintClientActions,
   } from './view.ts';
 
@@ -82,7 +82,7 @@
   {#snippet caption()}
     <p class="now" role="status"><Text value={problem || headline} /></p>
     <p>
-      <Text value="{describePaper(board)} {late}" />
+      <Text value="{describePrinterPaper(board)} {late}" />
       <span class="soft"><Explained text={printerGuardLabels[switches.guard].text} /></span>
     </p>
   {/snippet}

@@ -2,11 +2,11 @@
   import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { SimulatedPrinterModel } from './alone.svelte.ts';
+  import type { SimulatedPrinterModel } from './simulated-model.svelte.ts';
   import PrintClientPanel from './PrintClientPanel.svelte';
   import PrinterStatusView from './PrinterStatusView.svelte';
   import PrinterSwitches from './PrinterSwitches.svelte';
-  import { describeLockHolders, describeLateLine, describePaper } from './view.ts';
+  import { describeLockHolders, describeLateLine, describePrinterPaper } from './view.ts';
 
   /** One simulated person's phone, beside the wall. Time passes while the page is in sight. */
   const { model }: { readonly model: SimulatedPrinterModel } = $props();
@@ -52,7 +52,7 @@
     <div class="row spread">
       <p role="status">
         <strong><Text value={describeLockHolders(board, people)} /></strong>
-        <Text value="{describePaper(board)} {describeLateLine(board, people)}" />
+        <Text value="{describePrinterPaper(board)} {describeLateLine(board, people)}" />
       </p>
       <button class="all" type="button" onclick={() => model.printAll()}>Everybody prints</button>
     </div>

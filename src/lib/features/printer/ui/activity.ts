@@ -2,7 +2,7 @@
 import { printerActivity } from '#features/printer/activity.ts';
 import type { PrinterConfig } from '#features/printer/device/messages.ts';
 import type { ActivityUi } from '#ui/screens/room/activity-controller.svelte.ts';
-import type { RoomPrinterModel } from './in-room.svelte.ts';
+import type { RoomPrinterModel } from './room-model.svelte.ts';
 import PrinterButton from './PrinterButton.svelte';
 
 export const printerUi: ActivityUi<PrinterConfig, RoomPrinterModel> = {
@@ -11,7 +11,7 @@ export const printerUi: ActivityUi<PrinterConfig, RoomPrinterModel> = {
   keyOf: ({ tab, id }) => `${tab}/${id}`,
   StartButton: PrinterButton,
   async load() {
-    const { RoomPrinterModel } = await import('./in-room.svelte.ts');
+    const { RoomPrinterModel } = await import('./room-model.svelte.ts');
     return (controller, config) => new RoomPrinterModel(controller, config);
   },
   loadScreen: () => import('./PrinterRoom.svelte'),

@@ -1,7 +1,7 @@
 /** How screens and lessons open a printer. */
 import type { PrinterGuard, PrinterConfig } from '#features/printer/device/messages.ts';
 import type { ActivityController } from '#ui/screens/room/activity-controller.svelte.ts';
-import type { RoomPrinterModel } from './in-room.svelte.ts';
+import type { RoomPrinterModel } from './room-model.svelte.ts';
 
 export type PrinterController = ActivityController<PrinterConfig, RoomPrinterModel>;
 

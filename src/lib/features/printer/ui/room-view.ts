@@ -2,10 +2,15 @@
 import { hasLog } from '#protocols/shared/contract/protocol.ts';
 import { isolated } from '#protocols/shared/contract/words.ts';
 import { protocolNamed } from '#protocols/registry.ts';
-import type { Scene } from '#runtime/hall/scene.ts';
+import type { ClusterScene } from '#runtime/hall/cluster-scene.ts';
 import { emptyPrinterBoard } from '#features/printer/device/messages.ts';
 import type { PrinterController } from './controller.ts';
-import { describeLockHolders, describePaper, scenePaperOf, type PrinterUsers } from './view.ts';
+import {
+  describeLockHolders,
+  describePrinterPaper,
+  scenePaperOf,
+  type PrinterUsers,
+} from './view.ts';
 
 /** A `$derived` that calls this follows the printer. */
 export function printerRoomView(controller: PrinterController) {
@@ -28,7 +33,7 @@ export function printerRoomView(controller: PrinterController) {
 }
 
 /** What the hall sees of the printer. */
-export function printerHallSceneOf(controller: PrinterController): Scene {
+export function printerHallSceneOf(controller: PrinterController): ClusterScene {
   const { board, people, problem } = printerRoomView(controller);
   return {
     seats: [],
@@ -36,7 +41,7 @@ export function printerHallSceneOf(controller: PrinterController): Scene {
     arrows: [],
     eraLabel: '',
     logLabels: null,
-    headline: problem || `${describeLockHolders(board, people)} ${describePaper(board)}`,
+    headline: problem || `${describeLockHolders(board, people)} ${describePrinterPaper(board)}`,
     figures: [],
     paper: scenePaperOf(board, people),
   };

@@ -10,7 +10,7 @@ import {
   sessionKey,
 } from '#features/printer/program/lock-encoding.ts';
 import type { WatchEvent } from '#protocols/shared/programs/watch.ts';
-import type { ScenePaper } from '#runtime/hall/scene.ts';
+import type { ScenePrintout } from '#runtime/hall/cluster-scene.ts';
 import type { PrintClientView } from '#features/printer/device/print-client.ts';
 import type {
   PrintClientCommand,
@@ -50,7 +50,10 @@ function colourNumberOf({ seats }: PrinterUsers, id: MemberId): number {
 export const userColourOf = (people: PrinterUsers, id: MemberId): string =>
   personColour(colourNumberOf(people, id));
 
-export const scenePaperOf = ({ paper }: PrinterStatusBoard, people: PrinterUsers): ScenePaper => ({
+export const scenePaperOf = (
+  { paper }: PrinterStatusBoard,
+  people: PrinterUsers,
+): ScenePrintout => ({
   pages: paper.pages,
   lines: paper.lines.map(({ from, ...line }) => ({
     ...line,
@@ -141,7 +144,7 @@ export function describeLockHolders(
     : `${list(names)} each believe that they hold the printer.`;
 }
 
-export function describePaper({ paper }: PrinterStatusBoard): string {
+export function describePrinterPaper({ paper }: PrinterStatusBoard): string {
   const { pages, mixedPages, refusedLines } = paper;
   const refused = refusedLines > 0 ? `, ${pluralize(refusedLines, 'line')} refused` : '';
   return `${pluralize(pages, 'page')}, ${mixedPages} mixed${refused}.`;

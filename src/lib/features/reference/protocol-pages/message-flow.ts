@@ -14,7 +14,7 @@ import { seatsEnough, type AnyProtocol, type ProtocolName } from '#protocols/reg
 import type { TraceEvent } from '#runtime/host/trace.ts';
 import type { PacketInTransit } from '#runtime/simulator/packets.ts';
 import { playbackOf, type ScriptPlayback } from '#runtime/simulator/scripts/playback.ts';
-import { simulatedNames } from '#ui/screens/alone/scenarios.ts';
+import { simulatedMemberNames } from '#ui/screens/alone/scenarios.ts';
 
 /** Every message takes this long, and disks take no time. So messages travel in steps, as papers draw them. */
 const delayTicks = 100;
@@ -156,7 +156,7 @@ class FlowRecorder {
     const { name, title } = harness.protocol;
     const nodes = seatsEnough(name as ProtocolName);
     this.#protocol = harness.protocol;
-    this.names = simulatedNames.slice(0, nodes);
+    this.names = simulatedMemberNames.slice(0, nodes);
     const world = {
       ...quietWorld,
       nodes,

@@ -24,7 +24,7 @@ import {
   type LessonReport,
   type LessonRole,
 } from '#features/workshop/lessons/messages.ts';
-import type { OwnVotes, Vote } from '#runtime/hall/content.ts';
+import type { OwnAudienceVotes, AudienceVote } from '#runtime/hall/content.ts';
 import type { Identity } from '#runtime/room/seats/identity.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 
@@ -89,7 +89,7 @@ export class LessonCipher {
   }
 
   /** All sealed votes and confirmations have one length. */
-  sealVote(to: MemberId, vote: Vote | OwnVotes): string | null {
+  sealVote(to: MemberId, vote: AudienceVote | OwnAudienceVotes): string | null {
     return this.#seal(to, utf8ToBytes(JSON.stringify(vote).padEnd(lessonLimits.sealedVoteBytes)));
   }
 

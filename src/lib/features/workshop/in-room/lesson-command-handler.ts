@@ -13,17 +13,17 @@ import {
 import { lessonOf } from '#features/workshop/lessons/content/index.ts';
 import type { LessonPage, LessonRun } from '#features/workshop/lessons/messages.ts';
 import {
-  availableCommands,
+  availableStepCommands,
   commandRefusalOf,
-  advancesByItself,
+  stepAdvancesByItself,
   pageDisplayMsMin,
-  nextRefusalOf,
-  type CommandContext,
+  nextCommandRefusalOf,
+  type LecturerCommandContext,
 } from '#features/workshop/lessons/command-rules.ts';
 import {
-  adjacentPages,
-  pageHistorySchema,
-  appendPage,
+  adjacentLessonPages,
+  lessonPageHistorySchema,
+  appendLessonPage,
 } from '#features/workshop/lessons/page-history.ts';
 import { StepDurations } from '#features/workshop/lessons/step-durations.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
@@ -36,7 +36,7 @@ const minuteMs = 60_000;
 /** What outlasts a reload. `began`: the start of the lessons, in ms since 1970. */
 const shownHistorySchema = v.strictObject({
   began: v.nullable(integerSchema),
-  pages: pageHistorySchema,
+  pages: lessonPageHistorySchema,
 });
 interface ShownHistory {
   readonly began: number | null;
@@ -75,8 +75,8 @@ export class LessonCommandHandler {
     return {
       version: context.version,
       next: this.#nextLabel(context),
-      nextRefusal: nextRefusalOf(context),
-      available: availableCommands(context),
+      nextRefusal: nextCommandRefusalOf(context),
+      available: availableStepCommands(context),
       isSettled: context.pageAgeMs >= pageDisplayMsMin && !context.isBusy,
       again: this.#again(context),
       replaying: this.#replaying(context),
@@ -97,7 +97,7 @@ export class LessonCommandHandler {
   /** In every facilitator's tab, since any of them may take over: the screens have shown `page` for `ms`. */
   recordPage(page: LessonPage, ms: number): void {
     this.#durations.tick(page.run, ms);
-    const pages = appendPage(this.#history.pages, page);
+    const pages = appendLessonPage(this.#history.pages, page);
     if (pages !== this.#history.pages) this.#save({ ...this.#history, pages });
   }
 
@@ -124,7 +124,7 @@ export class LessonCommandHandler {
     return null;
   }
 
-  #apply(command: LecturerCommand, context: CommandContext): void {
+  #apply(command: LecturerCommand, context: LecturerCommandContext): void {
     const controller = this.#controller;
     switch (command.type) {
       case 'next':
@@ -153,7 +153,7 @@ export class LessonCommandHandler {
     }
   }
 
-  #next(context: CommandContext): void {
+  #next(context: LecturerCommandContext): void {
     const controller = this.#controller;
     const { agenda, isScored, isByName } = controller.workshop;
     if (context.earlier) controller.showEarlier(this.#adjacentPages.after);
@@ -172,7 +172,7 @@ export class LessonCommandHandler {
       isByName,
       holder,
     }: Omit<Extract<LecturerCommand, { type: 'start' }>, 'type'>,
-    { isOn }: CommandContext,
+    { isOn }: LecturerCommandContext,
   ): void {
     const isOther = 'agenda' in choice && !isSame(choice.agenda, this.#controller.workshop.agenda);
     if ('agenda' in choice) setPendingAgenda(null);
@@ -181,7 +181,7 @@ export class LessonCommandHandler {
     void this.#controller.start(choice, { isScored, isByName, holder });
   }
 
-  #playAgain(context: CommandContext): void {
+  #playAgain(context: LecturerCommandContext): void {
     const controller = this.#controller;
     const { agenda, isScored, isByName } = controller.workshop;
     const shown = context.earlier ?? context.run;
@@ -195,7 +195,7 @@ export class LessonCommandHandler {
   }
 
   /** A lesson that has reached its verdict keeps its record, so it can only begin anew. */
-  #again({ run, earlier }: CommandContext): PresenterStatus['again'] {
+  #again({ run, earlier }: LecturerCommandContext): PresenterStatus['again'] {
     const shown = earlier ?? run;
     const lesson = lessonOf(shown);
     if (!shown || !lesson) return { what: 'lesson', seconds: 0 };
@@ -205,7 +205,7 @@ export class LessonCommandHandler {
       : { what: 'lesson', seconds: this.#durations.secondsTo(lesson, 0) };
   }
 
-  #replaying({ run, isBusy }: CommandContext): PresenterStatus['replaying'] {
+  #replaying({ run, isBusy }: LecturerCommandContext): PresenterStatus['replaying'] {
     const isUnderWay = isBusy || (run && (run.step < run.replayTo || run.phase === 'setup'));
     if (!isUnderWay) this.#replay = null;
     if (!this.#replay) return null;
@@ -214,10 +214,10 @@ export class LessonCommandHandler {
     return { seconds, left: Math.max(0, seconds - passed) };
   }
 
-  #nextLabel({ run, earlier, progress }: CommandContext): string {
+  #nextLabel({ run, earlier, progress }: LecturerCommandContext): string {
     if (earlier) return 'Forward';
     if (!run) return 'Start the agenda';
-    if (advancesByItself(run)) return progress.isSlow ? 'Skip' : 'Wait for the result';
+    if (stepAdvancesByItself(run)) return progress.isSlow ? 'Skip' : 'Wait for the result';
     switch (run.phase) {
       case 'ask':
         return progress.isCounting ? 'Close the vote' : 'Start the countdown';
@@ -238,7 +238,7 @@ export class LessonCommandHandler {
     return run.step + 1 === lessonOf(run)?.steps.length;
   }
 
-  #context(): CommandContext {
+  #context(): LecturerCommandContext {
     const { session } = this.#handle;
     const { progress, isBusy, workshop, run: currentRun } = this.#controller;
     const isOn = session.presenter !== null;
@@ -264,7 +264,7 @@ export class LessonCommandHandler {
 
   get #adjacentPages() {
     const { run, workshop } = this.#controller;
-    return adjacentPages(this.#history.pages, run, workshop.earlier);
+    return adjacentLessonPages(this.#history.pages, run, workshop.earlier);
   }
 
   #save(history: ShownHistory): void {

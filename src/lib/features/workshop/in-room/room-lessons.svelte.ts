@@ -13,7 +13,7 @@ import type { Json } from '#protocols/shared/contract/replica.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { emptyLessonProgress } from '#features/workshop/lessons/lesson-runner.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
-import type { LessonReplica } from '#features/workshop/lessons/replica.ts';
+import type { LessonReplica } from '#features/workshop/lessons/lesson-replica.ts';
 import {
   savedParticipantSchema,
   workshopSchema,
@@ -27,7 +27,7 @@ import {
 import { LessonParticipant } from '#features/workshop/lessons/participant.ts';
 import { withKnownScenes } from '#features/workshop/lessons/scenes/past-scenes.ts';
 import { verdictSummaryOf, type PublicLessonView } from '#features/workshop/lessons/public-view.ts';
-import { withNames } from '#features/workshop/lessons/lesson-run.ts';
+import { withMentionsResolved } from '#features/workshop/lessons/lesson-run.ts';
 import { areRolesSecret, withOwnRole } from '#features/workshop/lessons/roles/secret-roles.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { TimerHandle } from '#runtime/tab/clock.ts';
@@ -48,7 +48,7 @@ import {
   viewWithNames,
   type LessonActions,
   type LessonView,
-  type NameLookup,
+  type MemberNameLookup,
 } from '#features/workshop/ui/lessons/view.ts';
 
 /** In ms: how often a tab ticks, and how often it repeats a message that has not changed. */
@@ -96,7 +96,7 @@ export class RoomLessons implements LessonActions {
   presenterName = $state('');
   /** All that a facilitator does to the lessons goes through this. */
   readonly controls: LessonControls;
-  readonly nameOf: NameLookup;
+  readonly nameOf: MemberNameLookup;
   readonly #handle: RoomHandle;
   readonly #screen: FacilitatorScreen;
   readonly #replica: LessonReplica;
@@ -115,7 +115,7 @@ export class RoomLessons implements LessonActions {
   /** By member: when it last got the whole workshop as an answer. */
   readonly #answeredAt = new MemberMap<number>();
 
-  constructor(handle: RoomHandle, screen: FacilitatorScreen, nameOf: NameLookup) {
+  constructor(handle: RoomHandle, screen: FacilitatorScreen, nameOf: MemberNameLookup) {
     const { session } = handle;
     const { seat } = session.options;
     this.#handle = handle;
@@ -158,7 +158,7 @@ export class RoomLessons implements LessonActions {
 
   /** The finished lessons, with names, and with the scenes that this tab has seen. */
   get pastWithScenes(): readonly LessonRecord[] {
-    return withNames(this.#stored?.workshop.past ?? [], this.nameOf);
+    return withMentionsResolved(this.#stored?.workshop.past ?? [], this.nameOf);
   }
 
   answer(answer: number): void {
@@ -368,7 +368,7 @@ export class RoomLessons implements LessonActions {
     const { hall, session } = this.#handle;
     const isLive = hall.isHost && !session.isSecret && !this.workshop?.earlier;
     const live = isLive && view && !view.scene && this.controller?.liveScene;
-    const lesson = live ? { ...view, scene: withNames(live, this.nameOf) } : view;
+    const lesson = live ? { ...view, scene: withMentionsResolved(live, this.nameOf) } : view;
     const isOver = this.workshop?.run === null && !lesson;
     const verdicts = this.past.map(verdictSummaryOf);
     hall.show({ lesson, summary: isOver ? { verdicts, topScores } : null });
@@ -407,7 +407,7 @@ export class RoomLessons implements LessonActions {
   #show(presenter: MemberId, view: LessonView | null): void {
     this.presenterName = this.nameOf(presenter);
     if (this.workshop && !view) {
-      const past = withNames(this.workshop.past, this.nameOf);
+      const past = withMentionsResolved(this.workshop.past, this.nameOf);
       if (!isSame(past, this.past)) this.past = past;
     }
     if (isSame(view, this.view)) return;

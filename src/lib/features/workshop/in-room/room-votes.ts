@@ -11,7 +11,12 @@ import type { HallHostEvent } from '#runtime/hall/host.ts';
 import { lessonChannelOf } from '#features/workshop/activity.ts';
 import { ballotsSchema } from '#features/workshop/lessons/votes/ballots.ts';
 import type { LessonMessage } from '#features/workshop/lessons/messages.ts';
-import { ownVotesSchema, voteSchema, type OwnVotes, type Vote } from '#runtime/hall/content.ts';
+import {
+  ownAudienceVotesSchema,
+  audienceVoteSchema,
+  type OwnAudienceVotes,
+  type AudienceVote,
+} from '#runtime/hall/content.ts';
 import {
   ownAnswer,
   type OwnAnswer,
@@ -28,7 +33,7 @@ const sharePauseMs = 1_000;
 /** The ballots are sent again after so many ms, since nobody confirms them. */
 const shareAgainMs = 10_000;
 
-const noVotes: OwnVotes = { vote: null, score: null };
+const noVotes: OwnAudienceVotes = { vote: null, score: null };
 
 export class RoomVotes {
   readonly counter: VoteCounter;
@@ -36,11 +41,11 @@ export class RoomVotes {
   readonly #handle: RoomHandle;
   readonly #cipher: LessonCipher;
   readonly #key: string;
-  readonly #onVote: (from: MemberId, vote: Vote) => void;
+  readonly #onVote: (from: MemberId, vote: AudienceVote) => void;
   /** This person's last vote, and what a presenter has last confirmed. */
-  #vote: Vote | null;
+  #vote: AudienceVote | null;
   #own = { by: '', votes: noVotes };
-  #sent: { readonly vote: Vote | null; readonly at: number } = { vote: null, at: 0 };
+  #sent: { readonly vote: AudienceVote | null; readonly at: number } = { vote: null, at: 0 };
   /** While this tab presents: the members who must learn their own votes, and the ballots that facilitators have. */
   readonly #unconfirmed = new Set<MemberId>();
   readonly #shared = new Map<MemberId, number>();
@@ -50,7 +55,7 @@ export class RoomVotes {
   constructor(
     handle: RoomHandle,
     cipher: LessonCipher,
-    onVote: (from: MemberId, vote: Vote) => void,
+    onVote: (from: MemberId, vote: AudienceVote) => void,
   ) {
     const { session, code } = handle;
     this.#handle = handle;
@@ -58,7 +63,7 @@ export class RoomVotes {
     this.#onVote = onVote;
     this.#key = `synod-votes/${code}/${session.id}`;
     const savedVote = v.safeParse(
-      v.pipe(v.string(), v.parseJson(), voteSchema),
+      v.pipe(v.string(), v.parseJson(), audienceVoteSchema),
       session.options.platform.tabStorage.get(this.#key),
     );
     this.#vote = savedVote.success ? savedVote.output : null;
@@ -91,12 +96,12 @@ export class RoomVotes {
   receive(from: MemberId, { type, sealed }: Extract<LessonMessage, { sealed: string }>): void {
     const { presenter, id, isFacilitator } = this.#handle.session;
     if (type === 'lessonVote' && presenter === id) {
-      const vote = this.#cipher.openVote(from, sealed, voteSchema);
+      const vote = this.#cipher.openVote(from, sealed, audienceVoteSchema);
       if (vote) this.#onMemberVote(from, vote);
     }
     if (from !== presenter) return;
     if (type === 'lessonVoteAck') {
-      const votes = this.#cipher.openVote(from, sealed, ownVotesSchema);
+      const votes = this.#cipher.openVote(from, sealed, ownAudienceVotesSchema);
       if (votes) this.#own = { by: from, votes };
     }
     if (type === 'lessonBallots' && isFacilitator) {
@@ -125,7 +130,7 @@ export class RoomVotes {
     if (now - this.#sharedAt >= sharePauseMs) this.#share(now);
   }
 
-  #send(presenter: MemberId, vote: Vote, now: number): void {
+  #send(presenter: MemberId, vote: AudienceVote, now: number): void {
     const { id } = this.#handle.session;
     if (presenter === id) return this.#onVote(id, vote);
     const isNew = vote !== this.#sent.vote;
@@ -138,7 +143,7 @@ export class RoomVotes {
       lessonChannelOf(this.#handle.session).send(presenter, { type: 'lessonVote', sealed });
   }
 
-  #onMemberVote(from: MemberId, vote: Vote): void {
+  #onMemberVote(from: MemberId, vote: AudienceVote): void {
     this.#onVote(from, vote);
     // The confirmation of this vote was lost.
     if (isSame(this.counter.ownOf(from).vote, vote)) this.#unconfirmed.add(from);

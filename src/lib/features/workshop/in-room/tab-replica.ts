@@ -6,7 +6,7 @@ import type {
   LessonReplica,
   AnswerCallback,
   ProtocolEvent,
-} from '#features/workshop/lessons/replica.ts';
+} from '#features/workshop/lessons/lesson-replica.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 
 interface Hooks {

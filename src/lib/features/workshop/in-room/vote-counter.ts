@@ -11,7 +11,7 @@ import {
   type TopScores,
   type Workshop,
 } from '#features/workshop/lessons/messages.ts';
-import type { OwnVotes, Vote } from '#runtime/hall/content.ts';
+import type { OwnAudienceVotes, AudienceVote } from '#runtime/hall/content.ts';
 import { pollsOf } from '#features/workshop/lessons/lesson-run.ts';
 
 /** Between two writes, in ms. */
@@ -28,12 +28,12 @@ export interface VoteCounterOptions {
 
 /** What follows from the ballots on the disk. */
 interface ConfirmedVotes {
-  readonly votes: ReadonlyMap<MemberId, Vote>;
+  readonly votes: ReadonlyMap<MemberId, AudienceVote>;
   /** `null` unless the room keeps a score. */
   readonly scores: ReadonlyMap<MemberId, number> | null;
 }
 
-const ownIn = ({ votes, scores }: ConfirmedVotes, id: MemberId): OwnVotes => ({
+const ownIn = ({ votes, scores }: ConfirmedVotes, id: MemberId): OwnAudienceVotes => ({
   vote: votes.get(id) ?? null,
   score: scores && votes.has(id) ? (scores.get(id) ?? 0) : null,
 });
@@ -53,7 +53,7 @@ export class VoteCounter {
     this.#options = options;
   }
 
-  ownOf(id: MemberId): OwnVotes {
+  ownOf(id: MemberId): OwnAudienceVotes {
     return ownIn(this.#confirmed, id);
   }
 

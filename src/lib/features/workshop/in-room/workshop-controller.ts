@@ -22,7 +22,7 @@ import {
   emptyLessonProgress,
   type LessonRunnerInput,
 } from '#features/workshop/lessons/lesson-runner.ts';
-import { initialLessonRun, restartStep } from '#features/workshop/lessons/run-transitions.ts';
+import { initialLessonRun, restartLessonStep } from '#features/workshop/lessons/run-transitions.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import {
   lessonLimits,
@@ -34,7 +34,7 @@ import {
   type VoteState,
   type Workshop,
 } from '#features/workshop/lessons/messages.ts';
-import type { Vote } from '#runtime/hall/content.ts';
+import type { AudienceVote } from '#runtime/hall/content.ts';
 import {
   hasSecretCards,
   isQuestionPhase,
@@ -46,7 +46,7 @@ import {
   type RoleCandidate,
 } from '#features/workshop/lessons/lesson-run.ts';
 import { withoutPastScenes } from '#features/workshop/lessons/scenes/past-scenes.ts';
-import type { Scene } from '#runtime/hall/scene.ts';
+import type { ClusterScene } from '#runtime/hall/cluster-scene.ts';
 import { areRolesSecret, publicLessonRun } from '#features/workshop/lessons/roles/secret-roles.ts';
 import {
   voteCountsOf,
@@ -207,7 +207,7 @@ export class WorkshopController {
       const { run, agenda } = this.workshop;
       this.#returningMs = silentMs;
       this.#setRun(run && { ...withRightAnswer(run, agenda), turn: this.#now });
-      if (run?.phase !== 'verdict') await this.#restart(restartStep);
+      if (run?.phase !== 'verdict') await this.#restart(restartLessonStep);
       await this.#handle.facilitator.setPresenter(this.#handle.session.id);
     });
   }
@@ -261,7 +261,7 @@ export class WorkshopController {
   }
 
   /** For the hall, which has no traces: see `LessonRunner.liveScene`. */
-  get liveScene(): Scene | null {
+  get liveScene(): ClusterScene | null {
     return this.#runner?.liveScene ?? null;
   }
 
@@ -284,13 +284,13 @@ export class WorkshopController {
   playAgain(step: number): void {
     void this.#enqueue(() =>
       this.#restart((lesson, run, cast) =>
-        restartStep(lesson, { ...run, step, replayTo: step }, cast),
+        restartLessonStep(lesson, { ...run, step, replayTo: step }, cast),
       ),
     );
   }
 
   /** People keep their roles, unless somebody is gone or the roles are secret. */
-  async #restart(transition: typeof restartStep): Promise<void> {
+  async #restart(transition: typeof restartLessonStep): Promise<void> {
     if (!this.#runner) return;
     const { lesson, run } = this.#runner;
     const { present } = this.#runnerInput();
@@ -322,7 +322,7 @@ export class WorkshopController {
   }
 
   /** Bots and screens have no vote. */
-  onVote(from: MemberId, vote: Vote): void {
+  onVote(from: MemberId, vote: AudienceVote): void {
     if (this.#voters.has(from) || this.#hallVoters.includes(from)) this.#runner?.onVote(from, vote);
   }
 
@@ -341,7 +341,7 @@ export class WorkshopController {
     if (this.#working > 0 || run.item) return;
     const isBlocked = isStepRunning(run) && !isWaiting && this.progress.gone.length > 0;
     this.#goneMs = isBlocked ? this.#goneMs + ms : 0;
-    if (this.#goneMs >= goneMsMax) void this.#enqueue(() => this.#restart(restartStep));
+    if (this.#goneMs >= goneMsMax) void this.#enqueue(() => this.#restart(restartLessonStep));
     else if (run.epoch === 0) {
       // The order of the seats can tell a secret role, so such a cluster starts only with the cards.
       const isEarly = hasSecretCards(lesson) && isQuestionPhase(run);

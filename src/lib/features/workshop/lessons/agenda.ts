@@ -73,7 +73,7 @@ export const agendaVersionProblem = (data: unknown): string | null =>
 export const agendaPositionSchema = v.strictObject({ index: integerSchema, count: integerSchema });
 
 /** The address of a lesson or a scenario within Synod, without `#/`. */
-export const itemRouteSchema = v.pipe(
+export const agendaItemRouteSchema = v.pipe(
   v.string(),
   v.regex(/^(lessons|scenarios)(\/[\w-]{1,64}){1,2}$/),
 );
@@ -85,11 +85,11 @@ export const slideItemSchema = v.variant('type', [
   v.strictObject({
     type: v.literal('scenario'),
     title,
-    route: itemRouteSchema,
+    route: agendaItemRouteSchema,
     stops: v.pipe(v.array(v.strictObject({ title, text })), v.minLength(1), v.maxLength(16)),
   }),
   // A lesson or a scenario that only runs for one person.
-  v.strictObject({ type: v.literal('alone'), title, route: itemRouteSchema }),
+  v.strictObject({ type: v.literal('alone'), title, route: agendaItemRouteSchema }),
 ]);
 export type SlideItem = Frozen<v.InferOutput<typeof slideItemSchema>>;
 

@@ -1,7 +1,12 @@
 /** Which commands are possible when. These rules keep a second press from skipping a vote or a result. */
-import type { CommandRefusal, StatusVersion, LecturerCommand, StepCommand } from './commands.ts';
+import type {
+  CommandRefusal,
+  PresenterStatusVersion,
+  LecturerCommand,
+  StepCommand,
+} from './commands.ts';
 import type { LessonProgress, LessonRun } from './messages.ts';
-import { isQuestionPhase, mayAskAgain } from './lesson-run.ts';
+import { isQuestionPhase, mayRepeatQuestion } from './lesson-run.ts';
 
 /** A page is shown at least this long before a press can end it, in ms. */
 export const pageDisplayMsMin = 1_500;
@@ -9,8 +14,8 @@ export const pageDisplayMsMin = 1_500;
 export const countdownMsMin = 5_000;
 
 /** The state of the presenter's tab when a command arrives. */
-export interface CommandContext {
-  readonly version: StatusVersion;
+export interface LecturerCommandContext {
+  readonly version: PresenterStatusVersion;
   /** For how many ms `version.page` has not changed. */
   readonly pageAgeMs: number;
   /** `null` before the lessons, and after them. */
@@ -28,7 +33,7 @@ export interface CommandContext {
 }
 
 /** Why `next` would be ignored now; `null` if it would not. */
-export function nextRefusalOf(context: CommandContext): CommandRefusal | null {
+export function nextCommandRefusalOf(context: LecturerCommandContext): CommandRefusal | null {
   const { run, progress, pageAgeMs } = context;
   if (context.isBusy) return 'busy';
   if (context.earlier) return null;
@@ -37,27 +42,27 @@ export function nextRefusalOf(context: CommandContext): CommandRefusal | null {
     if (pageAgeMs < countdownMsMin) return 'counting';
     if (progress.answered === 0 && progress.voters > 0) return 'unanswered';
   }
-  if (advancesByItself(run) && !progress.isSlow) return 'running';
+  if (stepAdvancesByItself(run) && !progress.isSlow) return 'running';
   return pageAgeMs < pageDisplayMsMin ? 'early' : null;
 }
 
 /** Whether the step waits for the cluster or for bots, and not for people. */
-export const advancesByItself = ({ phase, isLate }: LessonRun): boolean =>
+export const stepAdvancesByItself = ({ phase, isLate }: LessonRun): boolean =>
   phase === 'setup' || phase === 'watch' || (phase === 'act' && isLate);
 
 /** The steps besides `next` and `back` that are possible now. */
-export function availableCommands({
+export function availableStepCommands({
   run,
   progress,
   earlier,
-}: CommandContext): readonly StepCommand[] {
+}: LecturerCommandContext): readonly StepCommand[] {
   if (earlier) return isQuestionPhase(earlier) ? ['present'] : ['playAgain', 'present'];
   if (!run) return [];
   switch (run.phase) {
     case 'ask':
       return progress.isCounting ? [] : ['closeVote'];
     case 'voted':
-      return mayAskAgain(run) ? ['askAgain'] : [];
+      return mayRepeatQuestion(run) ? ['askAgain'] : [];
     case 'setup':
     case 'watch':
       return progress.isSlow ? ['playAgain'] : ['skip'];
@@ -71,14 +76,14 @@ export function availableCommands({
 }
 
 /** These lose nothing, so they need not wait. */
-export const isHarmlessCommand = (type: StepCommand): boolean =>
+export const isHarmlessStepCommand = (type: StepCommand): boolean =>
   type === 'back' || type === 'present' || type === 'showAgain';
 
 /** Why the command is refused if its sender saw `senderVersion`; `null` if it is accepted. */
 export function commandRefusalOf(
   { type }: LecturerCommand,
-  senderVersion: StatusVersion,
-  context: CommandContext,
+  senderVersion: PresenterStatusVersion,
+  context: LecturerCommandContext,
 ): CommandRefusal | null {
   if (type === 'setByName') return null;
   if (senderVersion.commands !== context.version.commands) return 'stale';
@@ -86,8 +91,8 @@ export function commandRefusalOf(
   // A lecturer who jumps does not mind that the lesson went on meanwhile.
   if (type === 'start' || type === 'finish' || type === 'leave') return null;
   if (senderVersion.page !== context.version.page) return 'stale';
-  if (type === 'next') return nextRefusalOf(context);
+  if (type === 'next') return nextCommandRefusalOf(context);
   if (type === 'back') return context.hasPageBefore ? null : 'first';
-  if (!availableCommands(context).includes(type)) return 'stale';
-  return isHarmlessCommand(type) || context.pageAgeMs >= pageDisplayMsMin ? null : 'early';
+  if (!availableStepCommands(context).includes(type)) return 'stale';
+  return isHarmlessStepCommand(type) || context.pageAgeMs >= pageDisplayMsMin ? null : 'early';
 }

@@ -49,7 +49,7 @@ const statusVersionSchema = v.strictObject({
   /** Changes with the page, also when the lesson goes on by itself. */
   page: textSchema(100),
 });
-export type StatusVersion = Frozen<v.InferOutput<typeof statusVersionSchema>>;
+export type PresenterStatusVersion = Frozen<v.InferOutput<typeof statusVersionSchema>>;
 
 /** It travels sealed, because an agenda has right answers. */
 export const versionedCommandSchema = v.strictObject({

@@ -39,9 +39,9 @@ export const isSecretStep = (step: LessonStep | undefined): boolean =>
   step?.acts?.some(({ card }) => card) ?? false;
 export const hasSecretCards = ({ steps }: Lesson): boolean => steps.some(isSecretStep);
 /** A lesson that plays a scenario chooses the fate of single messages, which only the simulator can. */
-export const isForRooms = ({ steps }: Lesson): boolean => !steps[0].cluster.scenario;
+export const isPlayableInRoom = ({ steps }: Lesson): boolean => !steps[0].cluster.scenario;
 /** A custom question, a custom sentence and a scenario have none. */
-export const hasCluster = ({ steps }: Lesson): boolean => steps[0].cluster.seats > 0;
+export const lessonHasCluster = ({ steps }: Lesson): boolean => steps[0].cluster.seats > 0;
 export const isCustomText = ({ item }: LessonRun): boolean => item !== undefined && 'text' in item;
 export const isQuestionPhase = ({ phase }: LessonRun): boolean =>
   phase === 'ask' || phase === 'voted';
@@ -68,7 +68,7 @@ export function lessonRolesOf({ steps }: Lesson, people: number): readonly Lesso
 }
 
 /** In the order of the ring. */
-export function playersOf(
+export function lessonPlayersOf(
   lesson: Lesson,
   run: LessonRun,
   who: RoleSelector,
@@ -87,23 +87,23 @@ export const playerActOf = (
   id: MemberId,
   step = lessonStepOf(lesson, run),
 ): RoleAct | undefined =>
-  step.acts?.find(({ who }) => playersOf(lesson, run, who).some((one) => one.id === id));
+  step.acts?.find(({ who }) => lessonPlayersOf(lesson, run, who).some((one) => one.id === id));
 
 /** Stands in a text for the name of `id`. */
-export const mentionOf = (id: MemberId): string => `{${id}}`;
+export const memberMentionOf = (id: MemberId): string => `{${id}}`;
 
-/** `text` such that nothing in it counts as a role or a mention. {@link withNames} turns it back. */
+/** `text` such that nothing in it counts as a role or a mention. {@link withMentionsResolved} turns it back. */
 export const escapeMentions = (text: string): string => text.replaceAll('{', '{}');
 
 /** `text` with players instead of roles. */
 export const substituteRoles = ({ cast }: LessonRun, text: string): string =>
   text.replace(/\{([A-Z])\}/g, (all, role) => {
     const player = cast.find((one) => one.role === role);
-    return player ? mentionOf(player.id) : all;
+    return player ? memberMentionOf(player.id) : all;
   });
 
 /** Plain data with names instead of the mentions in all its texts. Call it once for each text. */
-export const withNames = <T>(data: T, nameOf: (id: MemberId) => string): T =>
+export const withMentionsResolved = <T>(data: T, nameOf: (id: MemberId) => string): T =>
   JSON.parse(JSON.stringify(data), (_key, value: unknown) =>
     typeof value === 'string'
       ? value.replace(/\{([\da-f]{32})?\}/g, (_all, id?: MemberId) => (id ? nameOf(id) : '{'))
@@ -122,9 +122,9 @@ export function answerChoicesOf(
 ): { answers: readonly string[]; right: number | null } {
   if ('answers' in ask)
     return { answers: ask.answers.map((text) => substituteRoles(run, text)), right: ask.right };
-  const suspects = sortedById(playersOf(lesson, run, ask.suspects));
+  const suspects = sortedById(lessonPlayersOf(lesson, run, ask.suspects));
   return {
-    answers: suspects.map(({ id }) => mentionOf(id)),
+    answers: suspects.map(({ id }) => memberMentionOf(id)),
     right: suspects.findIndex(({ role }) => role === ask.right),
   };
 }
@@ -137,16 +137,16 @@ export const voteStateOf = ({ votes, step }: LessonRun): VoteState | undefined =
 export const voteRoundOf = ({ turns }: VoteState): number => turns.at(-1) ?? 0;
 
 /** A question has at most two rounds, and the second comes before its answer is shown. */
-export const mayAskAgain = (run: LessonRun): boolean =>
+export const mayRepeatQuestion = (run: LessonRun): boolean =>
   run.phase === 'voted' && voteStateOf(run)?.turns.length === 1;
 
 /** The results from the question of `step` up to the one that answers it; `null` before that one. */
-export function settlingResults(
+export function resultsSettlingQuestion(
   lesson: Lesson,
   run: LessonRun,
   step: number,
 ): LessonRun['results'] | null {
-  if (!hasCluster(lesson)) return run.phase === 'verdict' ? [] : null;
+  if (!lessonHasCluster(lesson)) return run.phase === 'verdict' ? [] : null;
   const settling = lesson.steps.findIndex(({ settles }, i) => settles && i >= step);
   const results = run.results.filter((one) => one.step >= step && one.step <= settling);
   return results.at(-1)?.step === settling ? results : null;
@@ -163,7 +163,9 @@ export function pollsOf(lesson: Lesson, run: LessonRun): readonly Poll[] {
       count: counts.at(-1)?.[answer] ?? 0,
       before: counts.at(-2)?.[answer] ?? null,
     }));
-    const isShown = settlingResults(lesson, run, step)?.every(({ isExpected }) => isExpected);
+    const isShown = resultsSettlingQuestion(lesson, run, step)?.every(
+      ({ isExpected }) => isExpected,
+    );
     const answer = isShown
       ? { right: choices.right, why: substituteRoles(run, ask.why) }
       : { right: null, why: '' };

@@ -8,16 +8,16 @@ import { isSame } from '#protocols/shared/kit/same.ts';
 import type { PrinterStatusBoard } from '#features/printer/device/messages.ts';
 import type { Ballots } from './votes/ballots.ts';
 import {
-  isUp,
+  isReplicaUp,
   unexpectedOutcome,
   type Lesson,
   type LessonOutcome,
   type ObservedCluster,
 } from './lesson.ts';
 import type { LessonProgress, LessonReport, LessonRun } from './messages.ts';
-import type { Vote } from '#runtime/hall/content.ts';
-import { enterStep, phaseAfterQuestion } from './run-transitions.ts';
-import { LessonStringTable } from './report.ts';
+import type { AudienceVote } from '#runtime/hall/content.ts';
+import { enterLessonStep, phaseAfterQuestion } from './run-transitions.ts';
+import { LessonStringTable } from './replica-report.ts';
 import {
   playerActOf,
   answerChoicesOf,
@@ -27,22 +27,22 @@ import {
   isQuestionPhase,
   electsFirstLeader,
   isStepRunning,
-  mayAskAgain,
-  mentionOf,
+  mayRepeatQuestion,
+  memberMentionOf,
   voteRoundOf,
   sortedById,
   lessonStepOf,
   voteStateOf,
   type RoleCandidate,
 } from './lesson-run.ts';
-import type { Scene } from '#runtime/hall/scene.ts';
-import { buildScene } from './scenes/build-scene.ts';
+import type { ClusterScene } from '#runtime/hall/cluster-scene.ts';
+import { buildLessonScene } from './scenes/build-scene.ts';
 import { areRolesSecret } from './roles/secret-roles.ts';
 import {
   observeCluster,
   withoutReportOf,
-  type LastReport,
-  type CollectedReports,
+  type LastReplicaReport,
+  type CollectedLessonReports,
 } from './observed-cluster.ts';
 import { StepScenes } from './scenes/step-scenes.ts';
 import { withVoteChange, withVoteCounts, withOpenedVote } from './votes/vote-state.ts';
@@ -148,7 +148,7 @@ export class LessonRunner {
   }
 
   /** How the cluster looks while a step runs. It changes at most once a second; `null` while screens hide the cluster. */
-  get liveScene(): Scene | null {
+  get liveScene(): ClusterScene | null {
     return isStepRunning(this.run) ? this.#scenes.live : null;
   }
 
@@ -175,7 +175,7 @@ export class LessonRunner {
   }
 
   /** Counts a vote if it answers the open round. The driver has checked that `from` may vote. */
-  onVote(from: MemberId, vote: Vote): void {
+  onVote(from: MemberId, vote: AudienceVote): void {
     const { lesson, run } = this;
     const voteState = voteStateOf(run);
     const { ask } = lessonStepOf(lesson, run);
@@ -189,10 +189,10 @@ export class LessonRunner {
     if (this.run.phase === 'ask') this.#closesAt ??= this.#elapsed + lessonTimeoutsMs.vote;
   }
 
-  /** Opens the second round of the vote that has just closed. Does nothing unless `mayAskAgain`. */
+  /** Opens the second round of the vote that has just closed. Does nothing unless `mayRepeatQuestion`. */
   askAgain(): void {
     const voteState = voteStateOf(this.run);
-    if (!voteState || !mayAskAgain(this.run)) return;
+    if (!voteState || !mayRepeatQuestion(this.run)) return;
     const turn = this.run.turn + 1;
     const run = withVoteChange(this.run, { phase: 'ask', turns: [...voteState.turns, turn] });
     this.#transition({ ...run, turn, phase: 'ask' });
@@ -224,7 +224,7 @@ export class LessonRunner {
       case 'watch':
         return this.#endStep();
       case 'result':
-        return this.#transition(enterStep(lesson, run, run.step + 1));
+        return this.#transition(enterLessonStep(lesson, run, run.step + 1));
     }
   }
 
@@ -249,12 +249,12 @@ export class LessonRunner {
   }
 
   /** `null` if nothing has changed, or if there is nothing to show yet. */
-  #newScene(): Scene | null {
+  #newScene(): ClusterScene | null {
     const { lesson, run } = this;
     const isShown = (run.phase === 'act' || run.phase === 'watch') && !areRolesSecret(lesson, run);
     if (!isShown || !this.#hasChanged || !this.#haveReported(null)) return null;
     this.#hasChanged = false;
-    return buildScene(this.#collected());
+    return buildLessonScene(this.#collected());
   }
 
   /** Without a report, a replica would seem to be down. */
@@ -305,7 +305,7 @@ export class LessonRunner {
 
   #isReady({ all, leader, L, Z }: ObservedCluster): boolean {
     const cluster = lessonClusterOf(this.lesson, this.run);
-    if (!all.every(isUp) || (cluster.hasNewcomer && !isUp(Z))) return false;
+    if (!all.every(isReplicaUp) || (cluster.hasNewcomer && !isReplicaUp(Z))) return false;
     if (cluster.printer && !all.every(({ printClient }) => printClient)) return false;
     if (!electsFirstLeader(cluster)) return true;
     if (!leader || (leader !== L && !hasSecretCards(this.lesson))) return false;
@@ -347,11 +347,11 @@ export class LessonRunner {
     const outcome = effect
       ? this.#outcome(observeCluster(this.#collected(), leftOut))
       : unexpectedOutcome(missed);
-    if (!outcome) return this.#transition(enterStep(lesson, run, run.step + 1));
+    if (!outcome) return this.#transition(enterLessonStep(lesson, run, run.step + 1));
     const resolved = { ...outcome, text: substituteRoles(run, outcome.text) };
     const last = {
       ...resolved,
-      scene: buildScene(this.#collected(), {
+      scene: buildLessonScene(this.#collected(), {
         outcome: resolved,
         hasEffect: effect !== null,
         leftOut,
@@ -380,20 +380,22 @@ export class LessonRunner {
       (id) =>
         !isSame(outcome, this.#outcome(observeCluster(withoutReportOf(collected, id), leftOut))),
     );
-    const who = needed.length === players.length ? 'every replica' : list(needed.map(mentionOf));
+    const who =
+      needed.length === players.length ? 'every replica' : list(needed.map(memberMentionOf));
     return [
       needed.length > 0 && `Reported by ${who}.`,
-      leftOut && `The report of ${mentionOf(leftOut)} did not fit the others, and was left out.`,
+      leftOut &&
+        `The report of ${memberMentionOf(leftOut)} did not fit the others, and was left out.`,
     ]
       .filter(Boolean)
       .join(' ');
   }
 
-  #collected(): CollectedReports {
+  #collected(): CollectedLessonReports {
     const { run, lesson } = this;
     const { convicted, wiped, isForked, board } = this.#getInput();
     const elapsedMs = this.#elapsed;
-    const reports = new Map<MemberId, LastReport>();
+    const reports = new Map<MemberId, LastReplicaReport>();
     for (const { id } of run.cast) {
       const replica = this.#reports.get(id)?.replica ?? null;
       reports.set(id, { replica, stillMs: elapsedMs - (this.#changedAt.get(id) ?? 0) });

@@ -17,8 +17,13 @@ import type {
   PrinterGuard,
 } from '#features/printer/device/messages.ts';
 import type { StageFocus } from '#ui/cluster/model/stage-focus.ts';
-import type { ReportedEventName, ReportedNote, ReplicaReport, LessonRole } from './messages.ts';
-import type { RealCase } from './real-case.ts';
+import type {
+  LessonProtocolEventName,
+  ReportedProtocolEvent,
+  ReplicaReport,
+  LessonRole,
+} from './messages.ts';
+import type { RealWorldCase } from './real-world-case.ts';
 import type { SceneExtras } from './scenes/scene-extras.ts';
 
 export interface Lesson {
@@ -42,7 +47,7 @@ export interface Lesson {
   /** A page that shows more. The lesson alone offers it after the verdict. */
   readonly more?: { readonly title: string; readonly href: string };
   /** Every screen shows it beside the results, at the verdict. */
-  readonly realCase?: RealCase;
+  readonly realCase?: RealWorldCase;
   /** What the run has shown, if the result of every step is as expected. */
   readonly verdict: string;
 }
@@ -170,7 +175,7 @@ export interface CommandAnswer {
   readonly ms: number;
 }
 
-/** One replica and its client, by its own report. A text that the lesson did not write is `unknownString`. */
+/** One replica and its client, by its own report. A text that the lesson did not write is `unknownStringPlaceholder`. */
 export interface ReportedReplica extends Omit<
   ReplicaReport,
   'log' | 'firstEntry' | 'store' | 'decisions' | 'commands' | 'answers'
@@ -211,7 +216,7 @@ export interface ObservedCluster extends Readonly<Record<LessonRole, ReportedRep
   /** The figures of the earlier steps, oldest first. */
   readonly figures: readonly number[];
   /** The events of this step with this name. */
-  readonly events: (name: ReportedEventName) => readonly ReportedNote[];
+  readonly events: (name: LessonProtocolEventName) => readonly ReportedProtocolEvent[];
   /** The names of a list of ids in an event, as text. */
   readonly names: (ids: readonly MemberId[] | undefined) => string;
 }
@@ -225,7 +230,7 @@ export const roleAct = (
   label,
   actions,
 });
-export const asSimultaneous = (one: RoleAct): RoleAct => ({ ...one, isSimultaneous: true });
+export const asSimultaneousAct = (one: RoleAct): RoleAct => ({ ...one, isSimultaneous: true });
 /** All cards have the same button, so that a neighbour learns nothing from it. */
 export const secretCardAct = (
   who: RoleSelector,
@@ -248,18 +253,20 @@ export const getAction = (key: string, read: Served = 'log'): LessonAction => ({
 });
 export const inputAction = (value: Bit): LessonAction => ({ input: value });
 /** Writes `count = 1` and so on, one after the other. */
-export const counterWrites = (length: number): readonly LessonAction[] =>
+export const counterWriteActions = (length: number): readonly LessonAction[] =>
   Array.from({ length }, (_, i) => putAction('count', String(i + 1)));
 export const writeLunchAct = (who: RoleSelector, food: string): RoleAct =>
   roleAct(who, `Write lunch = ${food}`, putAction('lunch', food));
 
 export const unexpectedOutcome = (text: string): LessonOutcome => ({ text, isExpected: false });
-export const isUp = ({ condition }: ReportedReplica): boolean => condition === 'running';
+export const isReplicaUp = ({ condition }: ReportedReplica): boolean => condition === 'running';
 /** Whether it has reported this event in this step. */
-export const hasReported = ({ notes }: ReportedReplica, name: ReportedEventName): boolean =>
-  notes.some(({ note }) => note === name);
+export const hasReportedEvent = (
+  { notes }: ReportedReplica,
+  name: LessonProtocolEventName,
+): boolean => notes.some(({ note }) => note === name);
 /** How often `word` occurs in its log, committed or not. */
-export const countInLog = ({ log }: ReportedReplica, word: string): number =>
+export const countWordInLog = ({ log }: ReportedReplica, word: string): number =>
   log.filter((text) => text.includes(word)).length;
 /** Whether all have executed `lunch = food` last. */
 export const allHaveLunch = (

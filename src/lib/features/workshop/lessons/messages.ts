@@ -12,7 +12,7 @@ import { allowedSenders } from '#runtime/room/guard/message-rule.ts';
 import { agendaSchema, agendaPositionSchema, slideItemSchema } from './agenda.ts';
 import { lessonCommandMessages } from './commands.ts';
 import { voteAnswersMax } from '#runtime/hall/content.ts';
-import { sceneReplaySchema, sceneSchema } from '#runtime/hall/scene.ts';
+import { sceneReplaySchema, clusterSceneSchema } from '#runtime/hall/cluster-scene.ts';
 
 /** The seats in the order of the ring, and the newcomer. */
 export const lessonRoles = ['L', 'A', 'B', 'C', 'D', 'E', 'F', 'G', 'H', 'Z'] as const;
@@ -68,7 +68,7 @@ const resultSchema = v.strictObject({
   /** In a room: ms since 1970, by the presenter's clock. */
   at: integerSchema,
   /** The picture of its moment. It is not sent after the next step has begun: see past-scenes.ts. */
-  scene: v.exactOptional(sceneSchema),
+  scene: v.exactOptional(clusterSceneSchema),
 });
 
 /** People vote; the vote is closed; the cluster starts; they act; the step waits; it is over; all steps are. */
@@ -206,11 +206,11 @@ export type LessonProgress = Of<typeof lessonProgressSchema>;
 // From a participant.
 
 const count = v.pipe(integerSchema, v.maxValue(lessonLimits.countMax));
-/** An index into the lesson's string table: see report.ts. */
+/** An index into the lesson's string table: see replica-report.ts. */
 const stringIndex = count;
 
 /** The events of protocols that lessons ask for. A report has no others. */
-export const reportedEventNames = [
+export const lessonProtocolEventNames = [
   'ballotLost',
   'becameLeader',
   'certified',
@@ -234,20 +234,20 @@ export const reportedEventNames = [
   'viewStarted',
   'voteRefused',
 ] as const;
-export type ReportedEventName = (typeof reportedEventNames)[number];
+export type LessonProtocolEventName = (typeof lessonProtocolEventNames)[number];
 /** The reasons of events that lessons ask for. */
-export const reportedEventReasons = ['locked', 'log-behind'] as const;
+export const lessonProtocolEventReasons = ['locked', 'log-behind'] as const;
 
 const noteSchema = v.strictObject({
-  note: v.picklist(reportedEventNames),
+  note: v.picklist(lessonProtocolEventNames),
   /** Its coin, view, phase or last index; 0 if it has none. */
   number: count,
   /** The replicas that it names. */
   ids: players,
-  reason: v.nullable(v.picklist(reportedEventReasons)),
+  reason: v.nullable(v.picklist(lessonProtocolEventReasons)),
 });
 /** An event of the protocol, as a report has it. */
-export type ReportedNote = Of<typeof noteSchema>;
+export type ReportedProtocolEvent = Of<typeof noteSchema>;
 
 const replicaSchema = v.strictObject({
   condition: v.picklist(['running', 'crashed', 'paused', 'starting', 'halted', 'wiped']),

@@ -6,10 +6,16 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
 import { list } from '#protocols/shared/contract/words.ts';
 import { emptyPrinterBoard, type PrinterStatusBoard } from '#features/printer/device/messages.ts';
-import { isUp, type Lesson, type ReportedReplica, type ObservedCluster } from './lesson.ts';
+import { isReplicaUp, type Lesson, type ReportedReplica, type ObservedCluster } from './lesson.ts';
 import { lessonRoles, type ReplicaReport, type LessonRole, type LessonRun } from './messages.ts';
-import { decodeReplicaReport, type LessonStringTable } from './report.ts';
-import { playerActOf, clusterStartStep, mentionOf, playersOf, sortedById } from './lesson-run.ts';
+import { decodeReplicaReport, type LessonStringTable } from './replica-report.ts';
+import {
+  playerActOf,
+  clusterStartStep,
+  memberMentionOf,
+  lessonPlayersOf,
+  sortedById,
+} from './lesson-run.ts';
 
 /** A replica may send this many times the messages of all others together. A higher count is not believed. */
 const messagesRatioMax = 4;
@@ -43,17 +49,17 @@ const emptyReport: ReplicaReport = {
 };
 
 /** The last report of one player on its replica. */
-export interface LastReport {
+export interface LastReplicaReport {
   readonly replica: ReplicaReport | null;
   /** Since it last changed, or since the phase began. */
   readonly stillMs: number;
 }
 
-export interface CollectedReports {
+export interface CollectedLessonReports {
   readonly lesson: Lesson;
   readonly strings: LessonStringTable;
   readonly run: LessonRun;
-  readonly reports: ReadonlyMap<MemberId, LastReport>;
+  readonly reports: ReadonlyMap<MemberId, LastReplicaReport>;
   /** Since the phase began. */
   readonly elapsedMs: number;
   readonly convicted: readonly MemberId[];
@@ -64,7 +70,7 @@ export interface CollectedReports {
 
 /** @param leftOut its report still tells about its own role, but counts for nothing about the whole cluster */
 export function observeCluster(
-  collected: CollectedReports,
+  collected: CollectedLessonReports,
   leftOut: MemberId | null,
 ): ObservedCluster {
   const { lesson, strings, run, reports, elapsedMs, convicted, wiped, isForked } = collected;
@@ -73,7 +79,7 @@ export function observeCluster(
     if (!id) return decodeReplicaReport(emptyReport, '', strings);
     const replica = decodeReplicaReport(
       reports.get(id)?.replica ?? emptyReport,
-      mentionOf(id),
+      memberMentionOf(id),
       strings,
     );
     return wiped.includes(id) ? { ...replica, condition: 'wiped' } : replica;
@@ -82,7 +88,7 @@ export function observeCluster(
     LessonRole,
     ReportedReplica
   >;
-  const seats = playersOf(lesson, run, 'all');
+  const seats = lessonPlayersOf(lesson, run, 'all');
   const all = seats.filter(({ id }) => id !== leftOut).map(({ role }) => by[role]);
   const among = (ids: readonly MemberId[]) =>
     sortedById(run.cast).filter(({ id }) => ids.includes(id));
@@ -103,12 +109,15 @@ export function observeCluster(
     board: collected.board ?? emptyPrinterBoard,
     figures: run.results.flatMap(({ figure }) => figure ?? []),
     events: (name) => all.flatMap(({ notes }) => notes.filter(({ note }) => note === name)),
-    names: (ids = []) => list(among(ids).map(({ id }) => mentionOf(id))),
+    names: (ids = []) => list(among(ids).map(({ id }) => memberMentionOf(id))),
   };
 }
 
 /** The same knowledge, as if `id` had never reported. */
-export function withoutReportOf(collected: CollectedReports, id: MemberId): CollectedReports {
+export function withoutReportOf(
+  collected: CollectedLessonReports,
+  id: MemberId,
+): CollectedLessonReports {
   return { ...collected, reports: new Map([...collected.reports].filter(([from]) => from !== id)) };
 }
 
@@ -120,9 +129,12 @@ function isFollowed(
 ): boolean {
   const followers = all.filter(
     ({ follows, term, leads }) =>
-      !leads && follows !== null && mentionOf(follows) === leader.name && term === leader.term,
+      !leads &&
+      follows !== null &&
+      memberMentionOf(follows) === leader.name &&
+      term === leader.term,
   );
-  return leader.leads && isUp(leader) && 1 + followers.filter(isUp).length >= needed;
+  return leader.leads && isReplicaUp(leader) && 1 + followers.filter(isReplicaUp).length >= needed;
 }
 
 /** Whether the lesson has asked `id` for a command in this cluster. */

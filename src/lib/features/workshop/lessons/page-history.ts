@@ -5,7 +5,7 @@ import { lessonPageSchema, type LessonPage, type LessonRun } from './messages.ts
 /** Enough for the longest built-in agenda. Older pages are forgotten. */
 const pagesMax = 80;
 
-export const pageHistorySchema = v.pipe(v.array(lessonPageSchema), v.maxLength(pagesMax));
+export const lessonPageHistorySchema = v.pipe(v.array(lessonPageSchema), v.maxLength(pagesMax));
 
 const isSamePage = (a: LessonRun, b: LessonRun | null): boolean =>
   a.lesson === b?.lesson && a.turn === b.turn && a.phase === b.phase;
@@ -13,7 +13,10 @@ const isSamePage = (a: LessonRun, b: LessonRun | null): boolean =>
 const withoutReplay = ({ replay: _replay, ...run }: LessonRun): LessonRun => run;
 
 /** `pages` with `page` at their end; the same array if it is there, or if it is no page to come back to. */
-export function appendPage(pages: readonly LessonPage[], page: LessonPage): readonly LessonPage[] {
+export function appendLessonPage(
+  pages: readonly LessonPage[],
+  page: LessonPage,
+): readonly LessonPage[] {
   const { run } = page;
   const isStill = ['voted', 'result', 'verdict'].includes(run.phase);
   if (!isStill || pages.some((one) => isSamePage(one.run, run))) return pages;
@@ -26,7 +29,7 @@ export function appendPage(pages: readonly LessonPage[], page: LessonPage): read
  * @param present the running lesson
  * @param shown the earlier page on the screens, if any
  */
-export function adjacentPages(
+export function adjacentLessonPages(
   pages: readonly LessonPage[],
   present: LessonRun | null,
   shown: LessonPage | undefined,

@@ -10,22 +10,22 @@ import { protocolNamed } from '#protocols/registry.ts';
 import { settingActionsAfter, type ReplicaAction } from '#runtime/controls/actions.ts';
 import { noLinkFault } from '#runtime/controls/link-fault.ts';
 import type { RoleAct, LessonAction, Lesson, SendAction, RoleSelector } from './lesson.ts';
-import type { LessonReplicaState, ProtocolEvent, LessonReplica } from './replica.ts';
+import type { LessonReplicaState, ProtocolEvent, LessonReplica } from './lesson-replica.ts';
 import {
   lessonLimits,
-  type ReportedNote,
+  type ReportedProtocolEvent,
   type ReplicaReport,
   type LessonReport,
   type LessonRun,
   type SavedParticipant,
 } from './messages.ts';
 import {
-  clampCount,
-  reportedNoteOf,
+  clampReportedCount,
+  reportedProtocolEventOf,
   encodeReplicaReport,
   printClientReportOf,
   LessonStringTable,
-} from './report.ts';
+} from './replica-report.ts';
 import { RetryTimer } from './retry-timer.ts';
 import {
   playerActOf,
@@ -34,7 +34,7 @@ import {
   hasSecretCards,
   isQuestionPhase,
   electsFirstLeader,
-  playersOf,
+  lessonPlayersOf,
   lessonStepOf,
 } from './lesson-run.ts';
 import { StallInjector } from './stall-injector.ts';
@@ -76,7 +76,7 @@ export class LessonParticipant {
   /** The command of each answer, as an index into `#strings`. */
   #commands: number[] = [];
   #lockedSince: number | null = null;
-  #notes: ReportedNote[] = [];
+  #notes: ReportedProtocolEvent[] = [];
   /** How many messages its replica had sent before this step; `null` until people may act. */
   #sentBefore: number | null = null;
   #isPerformed = false;
@@ -193,10 +193,10 @@ export class LessonParticipant {
 
   /** Its replica has reported an event. */
   note(event: ProtocolEvent): void {
-    const note = reportedNoteOf(event);
+    const note = reportedProtocolEventOf(event);
     if (note) this.#notes = [...this.#notes, note].slice(-lessonLimits.notesMax);
     const lock = event.note === 'locked' ? event['round'] : event['lockedRound'];
-    if (typeof lock === 'number') this.#lockedSince = clampCount(lock);
+    if (typeof lock === 'number') this.#lockedSince = clampReportedCount(lock);
     const awaited = this.#awaited;
     if (!awaited || awaited.on !== event.note) return;
     this.#awaited = null;
@@ -236,7 +236,7 @@ export class LessonParticipant {
   }
 
   #ids(who: RoleSelector): MemberId[] {
-    return playersOf(this.#lesson, this.#run, who).map(({ id }) => id);
+    return lessonPlayersOf(this.#lesson, this.#run, who).map(({ id }) => id);
   }
 
   /** If its replica leads, repeats the request that this step has for the leader. */
@@ -294,7 +294,7 @@ export class LessonParticipant {
     this.#replica.perform({ type: 'send', command });
     this.#replica.awaitAnswer(({ ok, value }, ms) => {
       const word = value === null ? null : this.#strings.numberOf(value);
-      answers[place] = { ok, value: word, ms: clampCount(ms) };
+      answers[place] = { ok, value: word, ms: clampReportedCount(ms) };
       onAnswer?.();
       const isSameEpoch = answers === this.#answers;
       if (isSameEpoch && !awaitsEvent) this.#perform(rest);
@@ -393,7 +393,7 @@ export class LessonParticipant {
       lockedSince: this.#lockedSince,
       notes: this.#notes,
       stalls: this.#stalls.count,
-      messages: clampCount(this.#sent(state) - (this.#sentBefore ?? Infinity)),
+      messages: clampReportedCount(this.#sent(state) - (this.#sentBefore ?? Infinity)),
     };
   }
 }

@@ -1,7 +1,7 @@
 /** Helpers for the lessons about the printer: actions of print clients, and queries of the printer's board. */
 import type { PrintClientCommand } from '#features/printer/device/messages.ts';
 import type { LessonAction, ReportedReplica, ObservedCluster } from './lesson.ts';
-import { mentionOf } from './lesson-run.ts';
+import { memberMentionOf } from './lesson-run.ts';
 
 export const printClientAction = (printClient: PrintClientCommand): LessonAction => ({
   printClient,
@@ -13,8 +13,8 @@ export const hasPrinted = ({ printClient }: ReportedReplica): boolean =>
 
 /** Its lines on the paper. */
 export const linesPrintedBy = ({ board }: ObservedCluster, { name }: ReportedReplica) =>
-  board.paper.lines.filter(({ from }) => mentionOf(from) === name);
+  board.paper.lines.filter(({ from }) => memberMentionOf(from) === name);
 
 /** Whether the printer's tab sees its session live. */
 export const hasLiveSession = ({ board }: ObservedCluster, { name }: ReportedReplica): boolean =>
-  board.here.some((id) => mentionOf(id) === name);
+  board.here.some((id) => memberMentionOf(id) === name);

@@ -6,8 +6,8 @@ import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/client.ts';
 import { textSchema, type Frozen } from '#protocols/shared/contract/summary.ts';
 import { stageFocuses } from '#ui/cluster/model/stage-focus.ts';
-import { jargon } from '#ui/cluster/wall/jargon.ts';
-import { agendaPositionSchema, itemRouteSchema } from './agenda.ts';
+import { jargonWords } from '#ui/cluster/wall/jargon.ts';
+import { agendaPositionSchema, agendaItemRouteSchema } from './agenda.ts';
 import {
   topScoresSchema,
   lessonLimits,
@@ -17,9 +17,9 @@ import {
   lessonRecordSchema,
   type LessonRecord,
 } from './messages.ts';
-import { realCaseSchema } from './real-case.ts';
-import type { HallContentSchemas, OwnVotes } from '#runtime/hall/content.ts';
-import { sceneReplaySchema, sceneSchema } from '#runtime/hall/scene.ts';
+import { realWorldCaseSchema } from './real-world-case.ts';
+import type { HallContentSchemas, OwnAudienceVotes } from '#runtime/hall/content.ts';
+import { sceneReplaySchema, clusterSceneSchema } from '#runtime/hall/cluster-scene.ts';
 
 const list = <S extends v.GenericSchema>(item: S, lengthMax: number) =>
   v.pipe(v.array(item), v.maxLength(lengthMax));
@@ -49,7 +49,7 @@ export const publicLessonViewSchema = v.strictObject({
   item: v.optional(
     v.strictObject({
       type: v.picklist(['question', 'sentence', 'scenario', 'alone']),
-      route: v.nullable(itemRouteSchema),
+      route: v.nullable(agendaItemRouteSchema),
     }),
   ),
   /** Whether a lecturer has written its texts: they are in any language, and have no words of the glossary. */
@@ -63,11 +63,11 @@ export const publicLessonViewSchema = v.strictObject({
   isHidden: v.boolean(),
   look: v.optional(v.picklist(stageFocuses)),
   /** At a result: its picture, also if `isHidden`. While a step runs: `null`, but the live picture for the hall. */
-  scene: v.nullable(sceneSchema),
+  scene: v.nullable(clusterSceneSchema),
   /** `null` except at a result. */
   replay: v.nullable(sceneReplaySchema),
   /** The field's terms that the lesson has said so far. A wall shows no number of any other. */
-  introducedTerms: v.optional(list(v.picklist(jargon), jargon.length)),
+  introducedTerms: v.optional(list(v.picklist(jargonWords), jargonWords.length)),
   /** What happens now, or what has happened. */
   caption: text,
   /** Whose reports the result in `caption` comes from. */
@@ -83,7 +83,7 @@ export const publicLessonViewSchema = v.strictObject({
   /** `null` before the verdict. */
   record: v.nullable(lessonRecordSchema),
   /** Only at the verdict. */
-  realCase: v.optional(realCaseSchema),
+  realCase: v.optional(realWorldCaseSchema),
   /** `null` unless the room keeps a score. */
   topScores: v.nullable(topScoresSchema),
 });
@@ -143,8 +143,8 @@ export interface OwnAnswer {
  */
 export function ownAnswer(
   { phase, question, poll }: PublicLessonView,
-  { vote, score }: OwnVotes,
-  sent: OwnVotes['vote'],
+  { vote, score }: OwnAudienceVotes,
+  sent: OwnAudienceVotes['vote'],
 ): OwnAnswer {
   const turns = poll?.turns ?? (question ? [question.turn] : []);
   const counted = vote && turns.includes(vote.turn) ? vote.answer : null;

@@ -1,54 +1,70 @@
 /** How a run gets to the start of a step. */
 import type { Lesson } from './lesson.ts';
 import type { LessonRun } from './messages.ts';
-import { clusterStartStep, hasSecretCards, hasCluster, lessonStepOf } from './lesson-run.ts';
+import { clusterStartStep, hasSecretCards, lessonHasCluster, lessonStepOf } from './lesson-run.ts';
 
 /** The start of a lesson. `turn` must differ from all before it in this room. */
 export function initialLessonRun(lesson: Lesson, cast: LessonRun['cast'], turn: number): LessonRun {
   const empty = { epoch: 0, replayTo: 0, isLate: false, votes: [], results: [] };
-  return enterStep(lesson, { lesson: lesson.id, turn, step: 0, phase: 'setup', cast, ...empty }, 0);
+  return enterLessonStep(
+    lesson,
+    { lesson: lesson.id, turn, step: 0, phase: 'setup', cast, ...empty },
+    0,
+  );
 }
 
 /** A new run that goes on at `step`: bots play the earlier steps. A lesson with secret cards begins anew. */
-export function runFromStep(lesson: Lesson, cast: LessonRun['cast'], step: number): LessonRun {
+export function lessonRunFromStep(
+  lesson: Lesson,
+  cast: LessonRun['cast'],
+  step: number,
+): LessonRun {
   const run = initialLessonRun(lesson, cast, 0);
   return step === 0 || hasSecretCards(lesson)
     ? run
-    : enterStep(lesson, { ...run, replayTo: step }, 0);
+    : enterLessonStep(lesson, { ...run, replayTo: step }, 0);
 }
 
 /** The run one step earlier; once people have acted, before the same step; after the verdict, at the start. */
-export function rewindStep(lesson: Lesson, run: LessonRun, cast: LessonRun['cast']): LessonRun {
-  if (!hasCluster(lesson))
-    return enterStep(lesson, { ...run, votes: [] }, Math.max(0, run.step - 1));
+export function rewindLessonStep(
+  lesson: Lesson,
+  run: LessonRun,
+  cast: LessonRun['cast'],
+): LessonRun {
+  if (!lessonHasCluster(lesson))
+    return enterLessonStep(lesson, { ...run, votes: [] }, Math.max(0, run.step - 1));
   const hasActed = run.phase === 'watch' || run.phase === 'result';
   const reached = Math.max(run.step, run.replayTo);
   const before = hasActed ? reached : Math.max(0, reached - 1);
   const step = run.phase === 'verdict' ? 0 : before;
   const votes = run.votes.filter((vote) => vote.step < step);
-  return restartStep(lesson, { ...run, step, replayTo: step, votes }, cast);
+  return restartLessonStep(lesson, { ...run, step, replayTo: step, votes }, cast);
 }
 
 /**
  * The same step again, with its votes. Nobody can take back an election or a commit. So the cluster starts again, and
  * bots play the earlier steps. A lesson with secret cards begins anew.
  */
-export function restartStep(lesson: Lesson, run: LessonRun, cast: LessonRun['cast']): LessonRun {
-  if (!hasCluster(lesson)) return enterStep(lesson, run, run.step);
+export function restartLessonStep(
+  lesson: Lesson,
+  run: LessonRun,
+  cast: LessonRun['cast'],
+): LessonRun {
+  if (!lessonHasCluster(lesson)) return enterLessonStep(lesson, run, run.step);
   const replayTo = hasSecretCards(lesson) ? 0 : Math.max(run.step, run.replayTo);
   const first = clusterStartStep(lesson, replayTo);
   const votes = run.votes.filter(({ step }) => step <= replayTo);
   const results = run.results.filter(({ step }) => step < first);
-  return enterStep(lesson, { ...run, cast, replayTo, votes, results }, first);
+  return enterLessonStep(lesson, { ...run, cast, replayTo, votes, results }, first);
 }
 
 /** What follows the question of `step`. Without a cluster, nothing has to happen, and the last step is the verdict. */
 export function phaseAfterQuestion(lesson: Lesson, step: number): LessonRun['phase'] {
-  if (!hasCluster(lesson)) return step + 1 < lesson.steps.length ? 'result' : 'verdict';
+  if (!lessonHasCluster(lesson)) return step + 1 < lesson.steps.length ? 'result' : 'verdict';
   return lessonStepOf(lesson, { step }).cluster ? 'setup' : 'act';
 }
 
-export function enterStep(lesson: Lesson, run: LessonRun, step: number): LessonRun {
+export function enterLessonStep(lesson: Lesson, run: LessonRun, step: number): LessonRun {
   if (step >= lesson.steps.length) return { ...run, phase: 'verdict' };
   const { ask, cluster } = lessonStepOf(lesson, { step });
   const isLate = step < run.replayTo;

@@ -1,5 +1,5 @@
 /** The action `stallMs`: a machine that the work of a leader overloads. It uses the controls *Pause* and *Wake*. */
-import type { LessonReplica } from './replica.ts';
+import type { LessonReplica } from './lesson-replica.ts';
 
 /** A replica leads for this long before it stalls, so that people see who leads, and a step can end. In ms. */
 const leadMs = 3_000;

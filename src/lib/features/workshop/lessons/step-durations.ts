@@ -1,7 +1,7 @@
 /** Measures how long the steps of a lesson wait for their cluster. So screens can say how long a replay takes. */
 import type { Lesson } from './lesson.ts';
 import type { LessonRun } from './messages.ts';
-import { clusterStartStep, hasSecretCards, hasCluster } from './lesson-run.ts';
+import { clusterStartStep, hasSecretCards, lessonHasCluster } from './lesson-run.ts';
 
 /** In ms: a guess for a phase that this tab has not seen, and what bots need to act and report in each step. */
 const unmeasuredMs = 4_000;
@@ -23,7 +23,7 @@ export class StepDurations {
 
   /** About how many whole seconds pass until people can act in `step` again: a new cluster, and the steps before. */
   secondsTo(lesson: Lesson, step: number): number {
-    if (!hasCluster(lesson)) return 0;
+    if (!lessonHasCluster(lesson)) return 0;
     const target = hasSecretCards(lesson) ? 0 : step;
     const first = clusterStartStep(lesson, target);
     const took = (at: number, phase: string): number =>

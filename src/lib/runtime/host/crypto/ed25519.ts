@@ -27,7 +27,7 @@ const signatureBytes = 64;
 const importedKeysMax = 256;
 
 /** WebCrypto; `null` without a secure context. */
-export function browserSubtle(): SubtleCrypto | null {
+export function browserSubtleCrypto(): SubtleCrypto | null {
   return ((globalThis.crypto as Crypto | undefined)?.subtle as SubtleCrypto | undefined) ?? null;
 }
 

@@ -23,7 +23,7 @@ export function signatureClaimsIn(value: unknown): SignatureClaims {
 }
 
 /** The statement in `message`, if it is signed by `signer` and nothing else in it needs to be verified. */
-export function soleStatementIn(message: unknown, signer: MemberId): Signed | null {
+export function soleSignedStatementIn(message: unknown, signer: MemberId): Signed | null {
   const { statements, requests, aggregates } = signatureClaimsIn(message);
   const [statement] = statements;
   const isSole = statements.length === 1 && requests.length === 0 && aggregates.length === 0;

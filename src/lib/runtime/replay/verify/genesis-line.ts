@@ -7,7 +7,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isAcceptableKey, memberIdOf } from '#protocols/shared/contract/keys.ts';
 import { genesisSchema, genesisText, publicKeySchema } from '#runtime/room/epoch/genesis.ts';
 import { isValidEd25519Signature } from '#runtime/room/accountability/verification-context.ts';
-import { shareKeyProblemSync } from '#runtime/room/accountability/share-keys.ts';
+import { shareKeyProblemSync } from '#runtime/room/accountability/bls-share-keys.ts';
 import { storedFormats } from '#runtime/version/formats.ts';
 
 export const genesisLineSchema = v.strictObject({
@@ -39,5 +39,5 @@ export function genesisProblem({ genesis, publicKey, signature }: GenesisLine): 
   return null;
 }
 
-export const facilitatorOf = ({ publicKey }: GenesisLine): MemberId =>
+export const facilitatorOfGenesisLine = ({ publicKey }: GenesisLine): MemberId =>
   memberIdOf(hexToBytes(publicKey));

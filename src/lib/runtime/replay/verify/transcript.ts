@@ -17,7 +17,7 @@ import {
   type TranscriptLine,
 } from '#protocols/shared/kit/evidence/transcript.ts';
 import { protocolNamed } from '#protocols/registry.ts';
-import { parseBoundedJson } from '#runtime/budget/json.ts';
+import { parseBoundedJson } from '#runtime/budget/bounded-json.ts';
 import { inputBudgets } from '#runtime/budget/limits.ts';
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';
 import { verificationContextOf } from '#runtime/room/accountability/verification-context.ts';

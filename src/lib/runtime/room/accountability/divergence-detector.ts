@@ -8,7 +8,7 @@ import type { ExecutedSlot } from '#protocols/shared/contract/protocol.ts';
 import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 
 /** Slots of this tab's replica that are remembered: a quarter of an hour in a room, seconds in a benchmark; 1 MB. */
-export const ownSlotsMax = 4_096;
+export const rememberedOwnSlotsMax = 4_096;
 
 /** Slots in one answer: 10 KB. */
 export const slotsPerAnswerMax = 64;
@@ -55,7 +55,7 @@ const newSlotSearch = (pause: number): SlotSearch => ({
 
 export class DivergenceDetector {
   /** Slots of this tab's replica, in order. */
-  readonly #own = new BoundedMap<number, ExecutedSlot>(ownSlotsMax);
+  readonly #own = new BoundedMap<number, ExecutedSlot>(rememberedOwnSlotsMax);
   /** The newest of them. */
   #last = 0;
   /** By other replica: its first claim about slots that this tab's replica has not executed yet. */

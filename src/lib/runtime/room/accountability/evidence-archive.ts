@@ -16,7 +16,7 @@ import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
-import type { Testimony } from '#runtime/tab/worker-messages.ts';
+import type { WitnessedStatements } from '#runtime/tab/worker-messages.ts';
 import type { Genesis } from '../epoch/genesis.ts';
 import { verificationContextOf } from './verification-context.ts';
 import type { RoomMessage } from '../messages.ts';
@@ -62,7 +62,7 @@ export interface EvidenceArchiveOptions {
   readonly rules: Accountability;
   readonly broadcast: (message: RoomMessage) => void;
   /** The signed statements that this tab's replica has seen; `null` if none runs. */
-  readonly testify: () => Promise<Testimony | null>;
+  readonly testify: () => Promise<WitnessedStatements | null>;
   readonly convicted: (evidence: Evidence) => void;
   readonly forked: (fork: ProvedFork) => void;
 }

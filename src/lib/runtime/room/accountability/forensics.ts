@@ -12,7 +12,7 @@ import { protocolNamed } from '#protocols/registry.ts';
 import type { MaybePromise } from '#runtime/host/crypto/signer.ts';
 import type { HelloSigner } from '#runtime/mesh/hello.ts';
 import { lieReportsMax, type LieReport, type OwnLieReport } from '#runtime/tab/worker-messages.ts';
-import { EarlyMessages } from './early-messages.ts';
+import { FutureEpochMessages } from './future-epoch-messages.ts';
 import { EvidenceArchive, certificatesPerReplicaMax } from './evidence-archive.ts';
 import type { SignedRoomConfig } from '../config/room-config.ts';
 import type { EpochEvent, EpochRun } from '../epoch/epoch-run.ts';
@@ -74,7 +74,7 @@ export class RoomForensics {
   #lostDisks: readonly DiskLostMessage[] = [];
   #divergence = new DivergenceDetector();
   #run: EpochRun | null = null;
-  readonly #early = new EarlyMessages();
+  readonly #early = new FutureEpochMessages();
 
   constructor(options: ForensicsOptions) {
     this.#options = options;

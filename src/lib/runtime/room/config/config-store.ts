@@ -11,17 +11,17 @@ import {
   type Delegation,
   type Door,
   facilitatorsOf,
-  openDoor,
+  initialOpenDoor,
   type SignedPolicy,
   policyOutranks,
   signDelegation,
-  signerOf,
+  policySignerOf,
 } from '#signaling/rules/signed-policy.ts';
 import type { Clock } from '#runtime/tab/clock.ts';
 import {
   type RoomConfig,
   roomConfigProblem,
-  nextCounterValue,
+  nextConfigCounterValue,
   initialRoomConfig,
   isDelegationOf,
   signRoomConfig,
@@ -206,7 +206,7 @@ export class RoomConfigStore {
     const newest = this.#newest;
     const before: Terms = {
       roomConfig: newest?.roomConfig ?? initialRoomConfig(code),
-      door: newest?.policy.door ?? openDoor,
+      door: newest?.policy.door ?? initialOpenDoor,
       deputies: newest?.policy.delegation.deputies ?? [],
     };
     const terms = consistent({ ...before, ...own.change(before) }, this.#options);
@@ -215,7 +215,7 @@ export class RoomConfigStore {
     const step = beginsEpoch ? epochStep : 1;
     const rank = await this.#rankAfter(newest?.policy ?? null, terms.deputies, step);
     if (!rank) return;
-    const count = nextCounterValue(countOf(terms.roomConfig, seat.id));
+    const count = nextConfigCounterValue(countOf(terms.roomConfig, seat.id));
     const changes = [founder, ...terms.deputies].map((by) => ({
       by,
       count: by === seat.id ? count : countOf(terms.roomConfig, by),
@@ -249,7 +249,7 @@ export class RoomConfigStore {
   #isWithdrawn(policy: SignedPolicy): boolean {
     const announced = this.#announced;
     if (!announced || policy.delegation.edition >= announced.edition) return false;
-    return ![this.#options.founder, ...announced.deputies].includes(signerOf(policy));
+    return ![this.#options.founder, ...announced.deputies].includes(policySignerOf(policy));
   }
 
   #isNewer(policy: SignedPolicy): boolean {

@@ -25,7 +25,7 @@ export function withEntryMode(door: Door, entry: Door['entry'], listed: readonly
 }
 
 /** Approves `ids`, or undoes their removal. If the list gets too long, it loses people who are not `present` first. */
-export function withAdmitted(
+export function withMembersAdmitted(
   door: Door,
   ids: readonly MemberId[],
   present: readonly MemberId[],
@@ -59,7 +59,7 @@ export function withHall(door: Door, members: readonly MemberId[] | null): Door 
  * Removes `ids`. If the list of removed keys gets too long, it loses its oldest. An open door then changes to
  * approval, so that these keys do not come back unseen.
  */
-export function withRemoved(
+export function withMembersRemoved(
   door: Door,
   ids: readonly MemberId[],
   listed: readonly MemberId[],

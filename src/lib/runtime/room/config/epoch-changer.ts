@@ -22,7 +22,12 @@ import {
 } from '../epoch/genesis.ts';
 import type { RoomSession } from '../session.ts';
 import type { RoomConfigUpdate } from './config-store.ts';
-import { type RoomConfig, nextCounterValue, type NextEpoch, signGenesis } from './room-config.ts';
+import {
+  type RoomConfig,
+  nextConfigCounterValue,
+  type NextEpoch,
+  signGenesis,
+} from './room-config.ts';
 import { thresholdKeysFor, hasGenesis, withEpochStarted, withNextEpoch } from './next-epoch.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 
@@ -217,7 +222,7 @@ function draftOf(
   return {
     version: 1,
     room: roomConfig.room,
-    epoch: nextCounterValue(roomConfig.genesis?.genesis.epoch ?? 0),
+    epoch: nextConfigCounterValue(roomConfig.genesis?.genesis.epoch ?? 0),
     protocol: plan.protocol,
     protocolVersion: protocolNamed(plan.protocol).version,
     profile: plan.profile,

@@ -7,7 +7,7 @@ import type { MeshTransport } from '#runtime/mesh/transport.ts';
 import type { Clock } from '#runtime/tab/clock.ts';
 
 /** A room counts as abandoned after this long without a facilitator, in ms. A reload takes a slow phone ten seconds. */
-export const abandonedAfterMs = 20_000;
+export const roomAbandonedAfterMs = 20_000;
 /** In a room with a relay tree, each facilitator writes to all every five seconds. This allows for one loss, in ms. */
 const relayedSilenceMs = 12_000;
 /** A longer pause between two ticks, in ms, means that this tab was frozen: it must hear everybody again. */
@@ -39,9 +39,9 @@ export class FacilitatorPresence {
     return this.#goneSince === null ? null : this.#tickedAt - this.#goneSince;
   }
 
-  /** Whether all facilitators have been gone for {@link abandonedAfterMs}. */
+  /** Whether all facilitators have been gone for {@link roomAbandonedAfterMs}. */
   get isAbandoned(): boolean {
-    return (this.goneMs ?? 0) >= abandonedAfterMs;
+    return (this.goneMs ?? 0) >= roomAbandonedAfterMs;
   }
 
   /** Whether this tab hears the facilitator with this id. */

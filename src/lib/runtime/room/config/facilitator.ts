@@ -10,7 +10,7 @@ import {
   type Activity,
   type ActivityConfigChange,
 } from '../activity.ts';
-import { nextCounterValue, type RoomConfig, type PartitionSides } from './room-config.ts';
+import { nextConfigCounterValue, type RoomConfig, type PartitionSides } from './room-config.ts';
 import { EpochChanger } from './epoch-changer.ts';
 import {
   assignRandomNames,
@@ -145,7 +145,7 @@ export class Facilitator {
 
   /** Ends the faults of all links. Crashed replicas stay crashed: only their own people restart them. */
   healAll(): Promise<void> {
-    return this.#update(({ heals }) => ({ heals: nextCounterValue(heals), partition: null }));
+    return this.#update(({ heals }) => ({ heals: nextConfigCounterValue(heals), partition: null }));
   }
 
   /** Gives or takes back names, hides values, or blanks the wall. */

@@ -30,17 +30,17 @@ import {
 } from '#signaling/rules/signed-policy.ts';
 import { utf8ToBytes, hexToBytes, bytesToHex } from '@noble/hashes/utils.js';
 import {
-  roomFieldSchema,
+  roomCodeFieldSchema,
   type Genesis,
   genesisSchema,
   genesisText,
-  protocolSchema,
+  protocolNameSchema,
   publicKeySchema,
   type RosterSeat,
-  switchesSchema,
+  switchNamesSchema,
 } from '../epoch/genesis.ts';
 import { activityConfigsSchemaOf, type Activity } from '../activity.ts';
-import { shareKeyProblem } from '../accountability/share-keys.ts';
+import { shareKeyProblem } from '../accountability/bls-share-keys.ts';
 import { moderationConfigSchema, noModeration } from '../moderation/moderation-config.ts';
 import { groupSplitSchema } from '../epoch/group-split.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
@@ -79,11 +79,11 @@ export const botNameSchema = v.pipe(v.string(), v.regex(/^Bot \d{1,3}$/));
 /** All fields but `activities`, whose schema depends on the room's list. */
 const roomConfigEntries = {
   version: v.literal(8),
-  room: roomFieldSchema,
+  room: roomCodeFieldSchema,
   /** Settings of the next epoch, shown in the lobby. */
   profile: paceSchema,
-  protocol: protocolSchema,
-  switches: switchesSchema,
+  protocol: protocolNameSchema,
+  switches: switchNamesSchema,
   /** The running epoch; `null` in the lobby. */
   genesis: v.nullable(signedGenesisSchema),
   /** `null` unless an epoch waits for the end of the running one. */
@@ -126,7 +126,7 @@ const roomConfigEntries = {
 export type RoomConfig = SignedRoomConfig['roomConfig'];
 
 /** The value after `count`, for the counters of a room config. It wraps, so that no deputy can use the numbers up. */
-export const nextCounterValue = (count: number): number => (count < 2 ** 32 ? count + 1 : 1);
+export const nextConfigCounterValue = (count: number): number => (count < 2 ** 32 ? count + 1 : 1);
 
 export type PartitionSides = NonNullable<RoomConfig['partition']>;
 
@@ -275,7 +275,11 @@ async function nextEpochProblem(
 ): Promise<string | null> {
   if (!next) return null;
   const { draft } = next;
-  if (!genesis || draft.room !== room || draft.epoch !== nextCounterValue(genesis.genesis.epoch)) {
+  if (
+    !genesis ||
+    draft.room !== room ||
+    draft.epoch !== nextConfigCounterValue(genesis.genesis.epoch)
+  ) {
     return 'a next epoch that does not follow the running one';
   }
   return rosterKeysProblem(draft.roster, known, checker);

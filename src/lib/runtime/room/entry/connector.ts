@@ -35,7 +35,7 @@ export interface RoomConnectorOptions {
   readonly timeoutClock: Clock;
 }
 
-export function connectorFor(
+export function roomConnectorFor(
   rendezvous: Rendezvous,
   { platform, seat, clock, timeoutClock }: RoomConnectorOptions,
 ): RoomConnector {

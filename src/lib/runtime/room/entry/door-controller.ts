@@ -9,20 +9,20 @@ import {
   type Door,
   type SignedPolicy,
 } from '#signaling/rules/signed-policy.ts';
-import { signalingLimits, type Applicant } from '#signaling/rules/messages.ts';
+import { signalingLimits, type DoorApplicant } from '#signaling/rules/messages.ts';
 import {
-  createBucket,
+  createTokenBucket,
   signalingRates,
   spendTokens,
   type TokenBucket,
 } from '#signaling/rules/token-bucket.ts';
 import type { HallHost } from '#runtime/hall/host.ts';
 import {
-  withAdmitted,
+  withMembersAdmitted,
   withEntryMode,
   withGuestsAdmitted,
   withHall,
-  withRemoved,
+  withMembersRemoved,
 } from '../config/door-changes.ts';
 import type { Facilitator } from '../config/facilitator.ts';
 import type { RoomSession } from '../session.ts';
@@ -52,7 +52,7 @@ export class DoorController {
   readonly #signaling: DoorSignaling;
   readonly #hall: Pick<HallHost, 'guests'>;
   readonly #list: GuestList;
-  readonly #waiting = new Map<string, Applicant>();
+  readonly #waiting = new Map<string, DoorApplicant>();
   readonly #policyBucket: TokenBucket;
   /** What was last sent to the server over this connection. */
   #lastSent = { terms: '', linked: '' };
@@ -70,7 +70,7 @@ export class DoorController {
     this.#facilitator = facilitator;
     this.#signaling = signaling;
     this.#list = new GuestList(session);
-    this.#policyBucket = createBucket(policyRate, session.options.clock.now());
+    this.#policyBucket = createTokenBucket(policyRate, session.options.clock.now());
   }
 
   /** Before the session begins. Runs until the session's clock is closed. */
@@ -98,7 +98,7 @@ export class DoorController {
   }
 
   /** As the server says, earliest first. */
-  get waiting(): readonly Applicant[] {
+  get waiting(): readonly DoorApplicant[] {
     return [...this.#waiting.values()];
   }
 
@@ -115,14 +115,14 @@ export class DoorController {
   admit(ids: readonly MemberId[]): Promise<void> {
     const present = this.#session.members.present().map(({ id }) => id);
     return this.#change((door) => {
-      if (!door.hall) return withAdmitted(door, ids, present);
+      if (!door.hall) return withMembersAdmitted(door, ids, present);
       const removed = door.removed.filter((id) => !ids.includes(id));
       return withGuestsAdmitted({ ...door, removed }, ids);
     });
   }
 
   remove(id: MemberId): Promise<void> {
-    return this.#change((door, listed) => withRemoved(door, [id], listed), [id]);
+    return this.#change((door, listed) => withMembersRemoved(door, [id], listed), [id]);
   }
 
   /** Removes many at once. An open door changes to approval, or their script would be back within seconds. */
@@ -130,7 +130,7 @@ export class DoorController {
     this.#lastRemoved = ids;
     return this.#change((door, listed) => {
       const closed = door.entry === 'open' ? withEntryMode(door, 'approval', listed) : door;
-      return withRemoved(closed, ids, listed);
+      return withMembersRemoved(closed, ids, listed);
     }, ids);
   }
 

@@ -21,7 +21,7 @@ const guestSchema = v.strictObject({
 export type ListedGuest = v.InferOutput<typeof guestSchema>;
 
 /** Whether `id` has proved its key to this page, over a link or by relay. A bare socket at the server has not. */
-export const hasLinked = (session: RoomSession, id: MemberId): boolean =>
+export const hasProvedKeyOverLink = (session: RoomSession, id: MemberId): boolean =>
   id === session.id || session.relays.keyOf(id) !== null;
 
 export class GuestList {
@@ -80,7 +80,7 @@ export class GuestList {
         id,
         name: name || (before?.name ?? ''),
         since: before?.since ?? session.options.clock.wallClock(),
-        hasLinked: (before?.hasLinked ?? false) || hasLinked(session, id),
+        hasLinked: (before?.hasLinked ?? false) || hasProvedKeyOverLink(session, id),
       });
     }
     return [...guests.values()].filter(({ id }) => id !== session.id && !bots.has(id));

@@ -1,7 +1,7 @@
 /** Promotes guests of the hall to members, so that they can get a seat. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { RoomSession } from '../session.ts';
-import { hasLinked } from './guest-list.ts';
+import { hasProvedKeyOverLink } from './guest-list.ts';
 import type { RoomHandle } from './room-entry.ts';
 
 /** Time for a phone on a busy Wi-Fi to load the code of members and to make a link, in ms. */
@@ -11,7 +11,7 @@ const promotionWaitMsMax = 20_000;
 function isReachableMember(session: RoomSession, id: MemberId): boolean {
   const { members, roomConfig, mesh } = session;
   if (id === session.id) return true;
-  if (!members.get(id)?.present || !hasLinked(session, id)) return false;
+  if (!members.get(id)?.present || !hasProvedKeyOverLink(session, id)) return false;
   const isLinked = mesh.links().some(({ peer, state }) => peer === id && state === 'up');
   return isLinked || (roomConfig?.relayed ?? false);
 }

@@ -21,14 +21,14 @@ import { loadRoomRecord, saveRoomRecord, type RoomRecord } from './room-record.t
 import type { RoomConfigUpdate } from '../config/config-store.ts';
 import { Facilitator } from '../config/facilitator.ts';
 import type { Rendezvous } from './rendezvous.ts';
-import { openMember } from '../open-member.ts';
+import { openConnectedMember } from '../connected-member.ts';
 import type { TabLagReport } from '../messages.ts';
 import type { Seat } from '../seats/seats.ts';
 import type { RoomSession } from '../session.ts';
 import type { SessionOptions } from '../session-options.ts';
 import { SignalingClient, type SignalingState } from './signaling-client.ts';
 import { groupFounderOf, type GroupPlacement } from '../epoch/group-split.ts';
-import { connectorFor, type RoomConnector } from './connector.ts';
+import { roomConnectorFor, type RoomConnector } from './connector.ts';
 import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
 import { SerialQueue } from '#runtime/tab/serial-queue.ts';
 
@@ -128,7 +128,7 @@ export class RoomEntry {
       emit({ type: 'slept', ms });
     });
     const timeoutClock = (this.#timeoutClock = new UptimeClock(clock, () => this.#meter.uptimeMs));
-    this.#connector = connectorFor(rendezvous, { platform, seat, clock, timeoutClock });
+    this.#connector = roomConnectorFor(rendezvous, { platform, seat, clock, timeoutClock });
     const { open } = this.#connector;
     const member = { id, name, publicKey: bytesToHex(signer.publicKey) };
     const isLinkAllowed = (other: MemberId): boolean => this.#isWanted(other);
@@ -374,7 +374,7 @@ export class RoomEntry {
       ...peers,
     });
     if (this.#handle || this.#hasLeft) return;
-    const member = openMember({
+    const member = openConnectedMember({
       platform,
       source: this.#bots.source(this.#connector.source(this.#signaling)),
       seat,

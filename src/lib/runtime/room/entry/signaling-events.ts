@@ -2,10 +2,10 @@
 import * as v from 'valibot';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { SignedPolicy } from '#signaling/rules/signed-policy.ts';
-import { parseSmallJson } from '#signaling/rules/inbound.ts';
+import { parseSmallJson } from '#signaling/rules/parse-inbound.ts';
 import {
   signalingLimits,
-  toTabSchema,
+  messageToTabSchema,
   type SignalingError,
   type MessageToTab,
 } from '#signaling/rules/messages.ts';
@@ -49,7 +49,7 @@ export type SignalingEntryRequest =
 /** `null` when it is not a message of the signaling server. */
 export function parseServerMessage(data: unknown): MessageToTab | null {
   if (typeof data !== 'string' || data.length > signalingLimits.messageBytesMax) return null;
-  const result = v.safeParse(toTabSchema, parseSmallJson(data), { abortEarly: true });
+  const result = v.safeParse(messageToTabSchema, parseSmallJson(data), { abortEarly: true });
   return result.success ? result.output : null;
 }
 

@@ -11,12 +11,12 @@ import {
   type RoomIdentity,
 } from '#signaling/rules/signed-policy.ts';
 import {
-  createDirectory,
+  createRoomDirectory,
   findRoom,
-  stepDirectory,
+  stepRoomDirectory,
   type DirectoryEvent,
 } from '#signaling/rules/directory.ts';
-import { parseToServer } from '#signaling/rules/inbound.ts';
+import { parseMessageToServer } from '#signaling/rules/parse-inbound.ts';
 import {
   socketCloseCodes,
   type SignalingError,
@@ -29,8 +29,8 @@ import {
 } from '#signaling/rules/messages.ts';
 import { isKeyProved, isPolicySigned, verifyWithNoble } from '#signaling/rules/key-proof.ts';
 import {
-  createBucket,
-  messageCost,
+  createTokenBucket,
+  messageTokenCost,
   signalingRates,
   spendTokens,
   type TokenBucket,
@@ -57,7 +57,7 @@ const callsPerSlotMax = 3;
  * Calls from one slot: a tab that reloads and retries. Each costs an RTCPeerConnection, of which Chromium refuses the
  * 500th of a page.
  */
-export const callRatePerSlot = { burst: 6, perSecond: 0.2 } as const;
+export const callRatePerPeerSlot = { burst: 6, perSecond: 0.2 } as const;
 /** Signals are dropped while more bytes than this wait for their receiver, so that no flood gets it cut off. */
 const signalBytesMax = 262_144;
 /** If more bytes than this wait for a tab, it has stopped reading. */
@@ -89,7 +89,7 @@ type PartialEvent = DistributiveOmit<DirectoryEvent, keyof RoomIdentity | 'at' |
 
 export class SignalingHost {
   readonly #options: SignalingHostOptions;
-  readonly #signaling = createDirectory(1);
+  readonly #signaling = createRoomDirectory(1);
   readonly #clients = new Map<ConnectionId, Client>();
   readonly #slots = new Map<number, Slot>();
   #opened = 0;
@@ -139,9 +139,9 @@ export class SignalingHost {
     const now = this.#options.clock.now();
     const slot = this.#slots.get(number) ?? {
       calls: new Set(),
-      newCalls: createBucket(callRatePerSlot, now),
-      messages: createBucket(signalingRates.messagesPerMember, now),
-      entries: createBucket(signalingRates.entriesPerSocket, now),
+      newCalls: createTokenBucket(callRatePerPeerSlot, now),
+      messages: createTokenBucket(signalingRates.messagesPerMember, now),
+      entries: createTokenBucket(signalingRates.entriesPerSocket, now),
     };
     this.#slots.set(number, slot);
     return slot;
@@ -150,7 +150,7 @@ export class SignalingHost {
   #acceptsCall({ calls, newCalls }: Slot): boolean {
     return (
       calls.size < callsPerSlotMax &&
-      spendTokens(newCalls, callRatePerSlot, this.#options.clock.now())
+      spendTokens(newCalls, callRatePerPeerSlot, this.#options.clock.now())
     );
   }
 
@@ -197,9 +197,12 @@ export class SignalingHost {
     if (!client) return;
     const now = this.#options.clock.now();
     const { messages } = this.#slot(client.slot);
-    if (!spendTokens(messages, signalingRates.messagesPerMember, now, messageCost(text.length)))
+    if (
+      !spendTokens(messages, signalingRates.messagesPerMember, now, messageTokenCost(text.length))
+    )
       return;
-    const message = text.length > signalingLimits.messageBytesMax ? null : parseToServer(text);
+    const message =
+      text.length > signalingLimits.messageBytesMax ? null : parseMessageToServer(text);
     if (message === null) return this.#refuse(id, 'bad-message');
     if (message.type === 'create' || message.type === 'join' || message.type === 'resume') {
       this.#admit(id, client, message);
@@ -274,7 +277,7 @@ export class SignalingHost {
   #step(connection: ConnectionId, partial: PartialEvent): void {
     const at = this.#options.clock.now();
     const event = { ...partial, ...this.#options.room, connection, at };
-    for (const item of stepDirectory(this.#signaling, event, at)) {
+    for (const item of stepRoomDirectory(this.#signaling, event, at)) {
       if (!('close' in item)) this.#sendTo(item.to, item.message);
       else {
         // A call ends without a reason, so send the reason first.

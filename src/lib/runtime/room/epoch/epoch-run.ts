@@ -14,10 +14,10 @@ import {
   type ReplicaMachineState,
   ReplicaMachine,
 } from '#runtime/tab/replica/replica-machine.ts';
-import type { LoadOptions } from '#runtime/tab/client/load.ts';
+import type { ClientLoadOptions } from '#runtime/tab/client/load.ts';
 import type { AllowedStopSenders } from '#runtime/tab/replica/stop-filter.ts';
 import type { ManualStep, WaitingInput } from '#runtime/tab/replica/waiting-input.ts';
-import type { EpochConfig, LoadReport } from '#runtime/tab/worker-messages.ts';
+import type { EpochConfig, ClientLoadReport } from '#runtime/tab/worker-messages.ts';
 import { epochSettingOf, protocolVersionProblem, type Genesis } from './genesis.ts';
 import type { RoomFiles } from '../files/room-files.ts';
 import { LostWriteTracker } from '../seats/lost-writes.ts';
@@ -166,7 +166,7 @@ export class EpochRun {
   }
 
   /** Runs a load test with this tab's client, and reports the result. */
-  load(options: LoadOptions): Promise<LoadReport> {
+  load(options: ClientLoadOptions): Promise<ClientLoadReport> {
     return this.#client.load(options);
   }
 

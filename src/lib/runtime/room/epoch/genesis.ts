@@ -11,16 +11,16 @@ import { paceSchema, timingOf } from '#protocols/shared/contract/timing.ts';
 import { protocolNamed, roomProtocolNames, type RoomProtocolName } from '#protocols/registry.ts';
 import { nameSchema } from '#signaling/rules/names.ts';
 import type { EpochConfig } from '#runtime/tab/worker-messages.ts';
-import { shareKeySchema } from '../accountability/share-keys.ts';
+import { shareKeySchema } from '../accountability/bls-share-keys.ts';
 
 export const publicKeySchema = v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/));
-export const roomFieldSchema = v.pipe(v.string(), v.maxLength(16));
-export const protocolSchema = v.picklist(roomProtocolNames);
+export const roomCodeFieldSchema = v.pipe(v.string(), v.maxLength(16));
+export const protocolNameSchema = v.picklist(roomProtocolNames);
 
 const planNameSchema = v.pipe(v.string(), v.regex(/^[a-z][a-z-]{0,63}$/));
 
 /** Names of switches, each once. Unknown names have no effect. */
-export const switchesSchema = v.pipe(
+export const switchNamesSchema = v.pipe(
   v.array(planNameSchema),
   v.maxLength(16),
   v.check((names) => new Set(names).size === names.length, 'a switch twice'),
@@ -48,10 +48,10 @@ const dealSchema = v.strictObject({
 export const genesisSchema = v.pipe(
   v.strictObject({
     version: v.literal(1),
-    room: roomFieldSchema,
+    room: roomCodeFieldSchema,
     /** From 1. */
     epoch: integerSchema,
-    protocol: protocolSchema,
+    protocol: protocolNameSchema,
     protocolVersion: integerSchema,
     profile: paceSchema,
     /** The voters. Their order sets the places on the ring and the columns of vector clocks. */
@@ -81,7 +81,7 @@ export const genesisSchema = v.pipe(
     /** A classic bug that every replica of this epoch has, by its name in the harness; `null`: none. */
     bug: v.nullable(planNameSchema),
     /** The protocol's switches that are on, by name. */
-    switches: switchesSchema,
+    switches: switchNamesSchema,
     /**
      * Milliseconds since 1970 on the facilitator's machine. An epoch that waits for a `stop` keeps the time of the one
      * before, so that two facilitators who order the same one name the same cluster.

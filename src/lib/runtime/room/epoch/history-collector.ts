@@ -12,7 +12,7 @@ import {
 } from '#protocols/shared/contract/client.ts';
 import { ownerOf, type ClientId, type MemberId } from '#protocols/shared/contract/ids.ts';
 import { cutIntoBatches } from '#protocols/shared/kit/requests/batches.ts';
-import { clusterSchema } from '#runtime/host/wire.ts';
+import { clusterIdSchema } from '#runtime/host/wire.ts';
 import {
   historyOperationsMax,
   historyPageMax,
@@ -34,7 +34,7 @@ const historyClientsMax = 512;
 /** Asks for the receiver's own history of an epoch, from operation `first` on. */
 export const historyWantedSchema = v.strictObject({
   type: v.literal('historyWanted'),
-  cluster: clusterSchema,
+  cluster: clusterIdSchema,
   first: integerSchema,
 });
 
@@ -53,9 +53,9 @@ const operationSchema = v.pipe(
 );
 
 /** A page of the sender's own history, and the clients whose commands its replica has executed. */
-export const historySchema = v.strictObject({
+export const historyMessageSchema = v.strictObject({
   type: v.literal('history'),
-  cluster: clusterSchema,
+  cluster: clusterIdSchema,
   client: clientIdSchema,
   clients: v.pipe(v.array(clientIdSchema), v.maxLength(historyClientsMax)),
   now: integerSchema,
@@ -65,7 +65,7 @@ export const historySchema = v.strictObject({
   endedAt: v.nullable(integerSchema),
   operations: v.pipe(v.array(operationSchema), v.maxLength(historyPageMax)),
 });
-export type HistoryReport = v.InferOutput<typeof historySchema>;
+export type HistoryReport = v.InferOutput<typeof historyMessageSchema>;
 
 /** All histories that could be collected. */
 export interface RoomHistory {

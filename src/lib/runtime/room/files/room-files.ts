@@ -26,7 +26,7 @@ export interface OfferedFile {
 }
 
 /** All that a screen shows of the files. */
-export interface FilesState {
+export interface RoomFilesState {
   /** What this seat runs, or will run. */
   readonly file: ChosenFile;
   readonly draft: StudentDraft | null;
@@ -54,7 +54,7 @@ export class RoomFiles {
     return this.#own.load();
   }
 
-  get state(): FilesState {
+  get state(): RoomFilesState {
     const facilitators = this.#options.facilitators();
     return {
       file: this.#own.in(this.#cluster),

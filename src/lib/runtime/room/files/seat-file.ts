@@ -15,7 +15,7 @@ const chosenFileSchema = v.strictObject({
 });
 export type ChosenFile = Readonly<v.InferOutput<typeof chosenFileSchema>>;
 
-export const sampleFile: ChosenFile = { origin: 'sample', source: null, passed: [] };
+export const sampleFileChoice: ChosenFile = { origin: 'sample', source: null, passed: [] };
 
 /** The text of the page *Write code*. */
 export interface StudentDraft {
@@ -75,7 +75,7 @@ export class SeatFile {
     const { draft } = this;
     return draft && !draft.isForeign && v.is(fileSourceSchema, draft.source)
       ? fileOfDraft(draft)
-      : sampleFile;
+      : sampleFileChoice;
   }
 
   /** A replica starts in `cluster`. Returns its file, which stays until the person chooses another. */

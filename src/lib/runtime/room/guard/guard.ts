@@ -34,7 +34,7 @@ export const guardQueueBytesMax = 8_388_608;
 /** The memory of a waiting message besides its bytes. */
 const overheadBytes = 256;
 /** How long a message waits for its sender's role, in ms. A slow phone takes seconds to check a roster's BLS keys. */
-export const roleWaitMs = 15_000;
+export const senderRoleWaitMs = 15_000;
 /** How long a question may be answered, in ms. */
 const answerMs = 60_000;
 /** How often queues are polled, in ms. */
@@ -61,11 +61,11 @@ export interface ForwardedSection {
 }
 
 /** Called once the message may pass. */
-export type OnAdmitted = (message: ClassifiedSection) => void;
+export type OnMessageAdmitted = (message: ClassifiedSection) => void;
 
 interface Arrival {
   readonly message: ClassifiedSection;
-  readonly pass: OnAdmitted;
+  readonly pass: OnMessageAdmitted;
   /**
    * Whether its sender chose the moment. A forwarder can hold back and replay what others signed, so an author answers
    * for the content of a forwarded message, but not for its timing.
@@ -145,13 +145,13 @@ export class MessageGuard {
   }
 
   /** Takes a section from the link of `from`. */
-  fromLink(from: MemberId, section: FrameSection, pass: OnAdmitted): void {
+  fromLink(from: MemberId, section: FrameSection, pass: OnMessageAdmitted): void {
     const message = this.#read(from, section);
     if (message) this.#admit(from, 'link', { message, pass, isFirstHand: true, isForUs: true });
   }
 
   /** Takes the section inside a relayed message, for this tab or to be forwarded. */
-  fromRelay({ author, forwarder, to, section }: ForwardedSection, pass: OnAdmitted): void {
+  fromRelay({ author, forwarder, to, section }: ForwardedSection, pass: OnMessageAdmitted): void {
     const message = this.#read(author, section);
     if (!message) return;
     if (!isRelayable(message.rule, to)) return this.budgets.refuse(author, 'invalid');
@@ -260,7 +260,7 @@ export class MessageGuard {
       if (!this.#takeTurn(lane, oldest)) return false;
       this.#dequeue(lane).pass(oldest.message);
     } else {
-      if (this.#clock.now() - oldest.at < roleWaitMs) return false;
+      if (this.#clock.now() - oldest.at < senderRoleWaitMs) return false;
       this.#dequeue(lane);
       if (oldest.isFirstHand && !lane.hadRole) this.budgets.refuse(lane.from, 'role');
     }

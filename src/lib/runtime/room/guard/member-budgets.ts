@@ -36,8 +36,8 @@ export const refusalForDecodeError = (error: string): GuardRefusal =>
   error === schemaMismatchError ? 'misfit' : 'invalid';
 
 /** The first time; each further time doubles it. */
-export const muteMs = 60_000;
-const muteMsMax = 16 * muteMs;
+export const firstMuteMs = 60_000;
+const muteMsMax = 16 * firstMuteMs;
 
 /** Why the link is closed, for the screens of both sides. */
 export const mutedCloseReason =
@@ -119,7 +119,7 @@ export class MemberBudgets {
   #charge(member: MemberId, account: Account, costMs: number): void {
     const now = this.#options.clock.now();
     if (account.mutedUntil > now || account.budget.trySpend(costMs, now)) return;
-    const ms = Math.min(muteMs * 2 ** account.mutes, muteMsMax);
+    const ms = Math.min(firstMuteMs * 2 ** account.mutes, muteMsMax);
     account.mutes++;
     account.mutedUntil = now + ms;
     this.#options.muted(member, ms);

@@ -8,7 +8,7 @@
  * The kind of any other section is its type.
  */
 import { concatBytes } from '@noble/hashes/utils.js';
-import { isPacked } from '#runtime/host/packing.ts';
+import { isPackedPayload } from '#runtime/host/packing.ts';
 import { encodeJson } from '#runtime/host/wire.ts';
 import type { FrameSection } from '#runtime/mesh/transport.ts';
 import type { TaggedMessage } from '../activity.ts';
@@ -38,7 +38,7 @@ export function encodeSection<M extends TaggedMessage>({ type, ...rest }: M): Fr
 /** @param body JSON that begins with its type, perhaps packed. */
 export function sectionOfBody(type: MessageType, body: Uint8Array): FrameSection {
   const kind = hasRuleIn(traceMessageRules, type) ? 'trace' : 'room';
-  if (!isPacked(body)) return { kind, bytes: body };
+  if (!isPackedPayload(body)) return { kind, bytes: body };
   return { kind, bytes: concatBytes(new TextEncoder().encode(`{"type":"${type}"`), body) };
 }
 
@@ -59,5 +59,5 @@ export function classifySection(
   const hasRow = kind === 'room' ? table.roomSchemas.has(type) : hasRuleIn(traceMessageRules, type);
   if (!hasRow) return null;
   const rest = bytes.subarray(head.length);
-  return typedAs(type, isPacked(rest) ? rest : bytes);
+  return typedAs(type, isPackedPayload(rest) ? rest : bytes);
 }

@@ -8,7 +8,7 @@ import { nameSkeletonsOf } from '#signaling/rules/names.ts';
 import { randomNameFor } from './random-names.ts';
 import type { ModerationConfig } from './moderation-config.ts';
 
-export const removedName = 'Removed guest';
+export const removedGuestName = 'Removed guest';
 /** For a member whose name this tab has not heard. */
 export const unknownName = 'somebody';
 
@@ -44,7 +44,7 @@ export class TakenNames {
 
   /** Starts with `names`, and with the words that screens use for people. */
   constructor(names: Iterable<string> = []) {
-    for (const name of [removedName, unknownName, 'you', 'nobody', ...names]) this.add(name);
+    for (const name of [removedGuestName, unknownName, 'you', 'nobody', ...names]) this.add(name);
   }
 
   add(name: string): void {
@@ -59,7 +59,7 @@ export class TakenNames {
 
 export function buildNameTable(sources: NameSources): ReadonlyMap<MemberId, string> {
   const { removed, bots, given, drawn, typed } = sources;
-  const table = new Map([...removed].map((id) => [id, removedName]));
+  const table = new Map([...removed].map((id) => [id, removedGuestName]));
   const taken = new TakenNames();
   const assign = (id: MemberId, name: string): void => {
     table.set(id, name);

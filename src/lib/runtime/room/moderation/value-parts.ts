@@ -5,14 +5,14 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 
-export interface WrittenPart {
+export interface WrittenValuePart {
   readonly text: string;
   /** `null`: unknown. Then the text may itself consist of parts. */
   readonly writer: MemberId | null;
 }
 
 /** A part of a value in a copy of the store. */
-interface FoundPart extends WrittenPart {
+interface FoundPart extends WrittenValuePart {
   /** Whether the copy names the writer. If not, the writer comes from this tab's memory. */
   readonly isClaimed: boolean;
 }
@@ -25,18 +25,18 @@ const partsMax = 256;
 /** Twice the entries that a screen shows of the store. */
 export const multipartValuesMax = 400;
 
-export const joinValueParts = (parts: readonly WrittenPart[]): string =>
+export const joinValueParts = (parts: readonly WrittenValuePart[]): string =>
   parts.map(({ text }) => text).join('');
 
 /** The value as it was after each of its parts. */
-export function valuePrefixesOf(parts: readonly WrittenPart[]): string[] {
+export function valuePrefixesOf(parts: readonly WrittenValuePart[]): string[] {
   let prefix = '';
   return parts.map(({ text }) => (prefix += text));
 }
 
 export class ValuePartIndex {
   /** The last value with several parts of each key, in the order of their last mention. */
-  readonly #byKey = new BoundedMap<string, { value: string; parts: readonly WrittenPart[] }>(
+  readonly #byKey = new BoundedMap<string, { value: string; parts: readonly WrittenValuePart[] }>(
     multipartValuesMax,
     'write',
   );
@@ -58,7 +58,7 @@ export class ValuePartIndex {
   }
 
   /** The parts of a value that a client read. It may be longer than in any copy of the store. */
-  of(value: string): readonly WrittenPart[] {
+  of(value: string): readonly WrittenValuePart[] {
     const [longest] = [...this.#byKey.values()]
       .filter((known) => value.startsWith(known.value))
       .sort((a, b) => b.value.length - a.value.length);
@@ -66,17 +66,17 @@ export class ValuePartIndex {
   }
 
   /** The values with several parts, the newest first. */
-  newest(): readonly (readonly WrittenPart[])[] {
+  newest(): readonly (readonly WrittenValuePart[])[] {
     return [...this.#byKey.values()].map(({ parts }) => parts).reverse();
   }
 
-  #remember(key: string, parts: readonly WrittenPart[]): void {
+  #remember(key: string, parts: readonly WrittenValuePart[]): void {
     this.#byKey.set(key, { value: joinValueParts(parts), parts });
   }
 }
 
 /** Divides a text of unknown writers, as far as it begins with the `known` parts. */
-function asBefore(text: string, known: readonly WrittenPart[]): FoundPart[] {
+function asBefore(text: string, known: readonly WrittenValuePart[]): FoundPart[] {
   const parts: FoundPart[] = [];
   let rest = text;
   for (const part of known) {

@@ -20,13 +20,13 @@ const shareMin = 600;
 /** Keys and values that survive a reload: twice the entries that a screen shows of the store. */
 const storedMax = 400;
 /** A text is known by its start, because watchers get no more of a long value. */
-export const textCharactersMax = 256;
+export const indexedTextCharactersMax = 256;
 
 export const truncateText = (text: string): string =>
-  text.slice(0, textCharactersMax).toWellFormed();
+  text.slice(0, indexedTextCharactersMax).toWellFormed();
 
 /** `words`: any other text of a replica, such as the name of a message. */
-export type TextKind = 'key' | 'value' | 'words';
+export type ModeratedTextKind = 'key' | 'value' | 'words';
 
 export interface WriterClaim {
   /** `null`: the reporter does not say who it was. */
@@ -44,7 +44,7 @@ export interface ProxiedWrite {
 
 /** What one reporter said of one text. */
 interface TextClaims {
-  readonly kind: TextKind;
+  readonly kind: ModeratedTextKind;
   readonly writers: Set<MemberId | null>;
   /** Grows with each new claim. */
   number: number;
@@ -59,7 +59,7 @@ interface ReporterClaims {
 /** What all reporters said of one text. */
 export interface TextAuthorship {
   readonly text: string;
-  readonly kind: TextKind;
+  readonly kind: ModeratedTextKind;
   /** The reporters, by writer. */
   readonly claims: Map<MemberId | null, MemberId[]>;
 }
@@ -130,7 +130,7 @@ export class WriterIndex {
     );
   }
 
-  note(whole: string, kind: TextKind, { writer: named, reporter: id }: WriterClaim): void {
+  note(whole: string, kind: ModeratedTextKind, { writer: named, reporter: id }: WriterClaim): void {
     const text = truncateText(whole);
     const writer = named === this.#proxied.get(text) ? null : named;
     const reporter: ReporterClaims = this.#reporters.get(id) ?? { texts: new Map(), claims: 0 };

@@ -1,6 +1,6 @@
 /** The text of recordings: lines of JSON, compressed with gzip. Several gzip files after each other are one, too. */
 import { Gunzip } from 'fflate';
-import { jsonTooLongError } from '#runtime/budget/json.ts';
+import { jsonTooLongError } from '#runtime/budget/bounded-json.ts';
 import { inputBudgets, OverBudgetError } from '#runtime/budget/limits.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 

@@ -5,7 +5,7 @@
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { inputBudgets } from '#runtime/budget/limits.ts';
-import { timeBudgetMsFor, createYielder, Stopwatch } from '#runtime/budget/time-budget.ts';
+import { timeBudgetMsFor, createEventLoopYielder, Stopwatch } from '#runtime/budget/time-budget.ts';
 import { genesisDigest, type Genesis } from '../epoch/genesis.ts';
 import type { Anonymizer } from './anonymizer.ts';
 import {
@@ -59,7 +59,7 @@ export class RecordingSanitizer {
   /** Rejects only if the signal is aborted. */
   async file(sender: RecordingSender, answer: Bytes): Promise<SanitizedRecording> {
     const { anonymizer, signal } = this.#options;
-    const pause = createYielder(signal);
+    const pause = createEventLoopYielder(signal);
     const writer = new Writer();
     this.#spent.resume();
     const begunMs = this.#spent.read();

@@ -8,7 +8,7 @@ import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/clien
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { serviceSnapshotSchema } from '#protocols/shared/contract/service.ts';
 import { nameSchema } from '#signaling/rules/names.ts';
-import { parseBoundedJson } from '#runtime/budget/json.ts';
+import { parseBoundedJson } from '#runtime/budget/bounded-json.ts';
 import { inputBudgets } from '#runtime/budget/limits.ts';
 import { deviceSettingsSchema } from '#runtime/controls/actions.ts';
 import {
@@ -16,7 +16,7 @@ import {
   storedFormats,
   FormatVersionError,
 } from '#runtime/version/formats.ts';
-import { roomFieldSchema, genesisSchema } from '../epoch/genesis.ts';
+import { roomCodeFieldSchema, genesisSchema } from '../epoch/genesis.ts';
 import { fileSourceSchema } from '../files/messages.ts';
 
 /** Set by the build (`vite.config.ts`). */
@@ -57,7 +57,7 @@ const runSchema = v.strictObject({
   type: v.literal('run'),
   version: v.literal(storedFormats.savedRun.version),
   /** Empty if the file is anonymous. */
-  room: roomFieldSchema,
+  room: roomCodeFieldSchema,
   /** Milliseconds since 1970 on the machine that saved the run. */
   savedAt: integerSchema,
   /** Whether names and values were left out. Then cores compute other digests, so the run cannot be replayed. */

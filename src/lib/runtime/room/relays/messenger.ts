@@ -19,14 +19,14 @@ import { guardBurstMs, fitsSizeLimit, isRelayable, type MessageGuard } from '../
 import { classifySection, type ClassifiedSection } from '../guard/sections.ts';
 import { builtInMessageRules, messageCostMsOf } from '../guard/message-table.ts';
 import { RelayRateLimiter } from './relay-rate-limiter.ts';
-import { RelayedLog } from './relayed-log.ts';
+import { RelayedMessageLog } from './relayed-message-log.ts';
 import {
   type RelayedMessage,
   type RelayedKind,
   bytesForNextHop,
-  decodeRelayed,
+  decodeRelayedMessage,
   relayedBytesToSign,
-  encodeRelayed,
+  encodeRelayedMessage,
 } from './relayed-message.ts';
 import { TraceQueue } from './trace-queue.ts';
 
@@ -56,14 +56,14 @@ export interface MessengerOptions {
   readonly receive: (from: MemberId, message: ClassifiedSection) => void;
 }
 
-export class Messenger {
+export class RoomMessenger {
   /** Members of the running cluster, who are linked with each other; `null`: everybody is linked with everybody. */
   clusterMembers: ReadonlySet<MemberId> | null = null;
   /** Members whose pages are hidden. */
   readonly unseen = new Set<MemberId>();
   readonly #options: MessengerOptions;
   readonly #traces: TraceQueue;
-  readonly #log = new RelayedLog();
+  readonly #log = new RelayedMessageLog();
   readonly #ownLimiter = new RelayRateLimiter();
   readonly #keys = new MemberMap<Uint8Array>();
   /** By author: the peer that delivered its last message. */
@@ -182,7 +182,7 @@ export class Messenger {
 
   #check(from: MemberId, bytes: Uint8Array): void {
     const { self, room, verify, knows, guard } = this.#options;
-    const message = decodeRelayed(bytes);
+    const message = decodeRelayedMessage(bytes);
     if (!message) return guard.budgets.refuse(from, 'invalid');
     const { author, publicKey, signature } = message;
     if (author === self || !knows(author) || guard.budgets.isMuted(author)) return;
@@ -231,7 +231,9 @@ export class Messenger {
     if (!isRelayable(content.rule, to)) return;
     const { room, signer } = this.#options;
     const header = { to, kind: section.kind as RelayedKind, number: ++this.#written };
-    const message = decodeRelayed(await encodeRelayed(header, section.bytes, { room, signer }));
+    const message = decodeRelayedMessage(
+      await encodeRelayedMessage(header, section.bytes, { room, signer }),
+    );
     if (!message) return;
     if (to) return this.#passTo(to, message, null);
     this.#retain(message, content);

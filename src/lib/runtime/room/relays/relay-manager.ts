@@ -8,9 +8,9 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import type { LinkStatus, MeshTransport, FrameSection } from '#runtime/mesh/transport.ts';
 import type { MachineReport } from '../messages.ts';
-import { Messenger, type MessengerOptions } from './messenger.ts';
+import { RoomMessenger, type MessengerOptions } from './messenger.ts';
 import { relayTreeOf } from './relay-tree.ts';
-import { checkSlackMs } from '#runtime/tab/clock.ts';
+import { periodicCheckSlackMs } from '#runtime/tab/clock.ts';
 import { reportIntervalMsFor } from '../status-reports.ts';
 import type { Seat } from '../seats/seats.ts';
 import type { RoomSession } from '../session.ts';
@@ -33,7 +33,7 @@ const avoidMs = 30_000;
 const graceMs = 10_000;
 
 /** Makes and ends links. */
-export interface Dialler {
+export interface LinkDialer {
   /** @param tab the member in whose tab `peer` runs: `peer` itself unless it is a bot. */
   dial(peer: MemberId, tab: MemberId): void;
   drop(peer: MemberId, why: CloseReason): void;
@@ -84,7 +84,7 @@ export function roomTopologyOf({
 }
 
 export class RelayManager {
-  readonly messenger: Messenger;
+  readonly messenger: RoomMessenger;
   readonly #self: MemberId;
   readonly #options: RelayManagerOptions;
   readonly #dialledAt = new MemberMap<number>();
@@ -103,7 +103,7 @@ export class RelayManager {
     const { seat, code, mesh, clock, knows, receive, guard } = options;
     this.#options = options;
     this.#self = seat.id;
-    this.messenger = new Messenger({
+    this.messenger = new RoomMessenger({
       self: seat.id,
       room: code,
       mesh,
@@ -126,7 +126,7 @@ export class RelayManager {
   begin(): void {
     if (this.#isOver) return;
     this.tick();
-    this.#options.clock.setTimeout(() => this.begin(), pollMs, checkSlackMs);
+    this.#options.clock.setTimeout(() => this.begin(), pollMs, periodicCheckSlackMs);
   }
 
   end(): void {

@@ -51,7 +51,7 @@ export interface RelayedMessage extends RelayedHeader {
   readonly bytes: Uint8Array;
 }
 
-export async function encodeRelayed(
+export async function encodeRelayedMessage(
   { kind, number, to }: RelayedHeader,
   body: Uint8Array,
   { room, signer }: { readonly room: string; readonly signer: HelloSigner },
@@ -67,7 +67,7 @@ export async function encodeRelayed(
 }
 
 /** `null` when malformed. Does not verify the signature. */
-export function decodeRelayed(bytes: Uint8Array): RelayedMessage | null {
+export function decodeRelayedMessage(bytes: Uint8Array): RelayedMessage | null {
   if (bytes.byteLength < bodyAt || bytes.byteLength > relayedBytesMax) return null;
   const kind = kinds[bytes[1] as number];
   const number = new DataView(bytes.buffer, bytes.byteOffset).getBigUint64(numberAt, true);

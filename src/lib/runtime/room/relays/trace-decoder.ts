@@ -2,7 +2,7 @@
 import type * as v from 'valibot';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { TraceBatch } from '#runtime/host/trace-wire.ts';
-import { decodeOfCluster, type Decoded } from '#runtime/host/wire.ts';
+import { decodeForCluster, type DecodeResult } from '#runtime/host/wire.ts';
 import type { EpochConfig } from '#runtime/tab/worker-messages.ts';
 import { epochMessageSchemasOf, type TraceMessageType } from '../guard/message-table.ts';
 import type { MachineReport, StoreReport } from '../messages.ts';
@@ -20,8 +20,8 @@ export class TraceDecoder {
   }
 
   /** `null` for a trace of another epoch. */
-  decode(type: TraceMessageType, body: Uint8Array): Decoded<TraceMessage | null> {
+  decode(type: TraceMessageType, body: Uint8Array): DecodeResult<TraceMessage | null> {
     const schema = this.#schemas[type] as v.GenericSchema<unknown, TraceMessage>;
-    return decodeOfCluster(schema, body, this.#cluster);
+    return decodeForCluster(schema, body, this.#cluster);
   }
 }

@@ -8,7 +8,7 @@ import type { MeshTransport, FrameSection } from '#runtime/mesh/transport.ts';
 import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
 
 /** At most this many batches of one author wait for one link. When one more comes, only that one is kept. */
-export const queuedBatchesMax = 4;
+export const queuedTraceBatchesMax = 4;
 /** After this long, in ms, even a busy link gets the newest batch of each author. */
 export const traceWaitMsMax = 1_000;
 /** How often to check whether a link is idle, in ms. */
@@ -37,7 +37,7 @@ export class TraceQueue {
     const batch = { section, of, at: this.#clock.now() };
     for (const peer of to) {
       const waiting = this.#waiting.get(peer) ?? [];
-      const isFull = waiting.filter((one) => one.of === of).length >= queuedBatchesMax;
+      const isFull = waiting.filter((one) => one.of === of).length >= queuedTraceBatchesMax;
       const kept = isFull ? waiting.filter((one) => one.of !== of) : waiting;
       this.#waiting.set(peer, [...kept, batch]);
     }

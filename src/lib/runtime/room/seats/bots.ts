@@ -1,6 +1,6 @@
 /**
  * Bots: replicas for free seats, in a facilitator's tab. Each has its own key, disk and workers, and is a member like
- * any other. Its links go over those of the tab's person (mesh/tab-multiplexer.ts). The room config says which members are
+ * any other. Its links go over those of the tab's person (mesh/member-multiplexer.ts). The room config says which members are
  * bots and in whose tab they run, so that everybody can reach them.
  *
  * A bot's key never leaves its tab. A person who takes over its seat uses a new key: the old key with another disk
@@ -9,10 +9,10 @@
 import { type MemberId, isMemberId } from '#protocols/shared/contract/ids.ts';
 import type { Clock } from '#runtime/tab/clock.ts';
 import type { ChannelSource } from '#runtime/mesh/channel.ts';
-import { TabMultiplexer } from '#runtime/mesh/tab-multiplexer.ts';
+import { MemberMultiplexer } from '#runtime/mesh/member-multiplexer.ts';
 import { botsMax, type RoomConfig } from '../config/room-config.ts';
 import type { RoomHandle } from '../entry/room-entry.ts';
-import { openMember, type ConnectedMember } from '../open-member.ts';
+import { openConnectedMember, type ConnectedMember } from '../connected-member.ts';
 import type { TabLagReport } from '../messages.ts';
 import { createSeat, forgetSeat, openSeat, type Seat } from './seats.ts';
 import type { RoomSession } from '../session.ts';
@@ -44,7 +44,7 @@ interface Bot extends ConnectedMember {
 
 export class Bots {
   readonly #options: BotsOptions;
-  readonly #lines: TabMultiplexer;
+  readonly #lines: MemberMultiplexer;
   #person: (ConnectedMember & { readonly handle: RoomHandle }) | null = null;
   #bots: readonly Bot[] = [];
   #changed: () => void = () => undefined;
@@ -60,7 +60,7 @@ export class Bots {
     this.#options = options;
     const { platform, seat, clock } = options;
     const ports = platform.createPorts();
-    this.#lines = new TabMultiplexer({
+    this.#lines = new MemberMultiplexer({
       self: seat.id,
       tabOf: (id) => this.#tabOf(id),
       clock,
@@ -169,7 +169,7 @@ export class Bots {
     if (!person || this.#left) return seat.close();
     const { platform, clock, lag } = this.#options;
     const { code, founder, activities } = person.session.options;
-    const member = openMember({
+    const member = openConnectedMember({
       platform,
       source: this.#lines.botSource(seat.id),
       seat,

@@ -24,7 +24,7 @@ export function identityOf(secretKey: Uint8Array): Identity {
   return { id: memberIdOf(publicKey), publicKey, secretKey };
 }
 
-export async function createSigner(
+export async function createIdentitySigner(
   { crypto }: Pick<Platform, 'crypto'>,
   { publicKey, secretKey }: Identity,
 ): Promise<HelloSigner> {

@@ -7,7 +7,7 @@ import * as v from 'valibot';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { memberIdOf } from '#protocols/shared/contract/keys.ts';
 import { signatureSchema } from '#protocols/shared/kit/signatures/signed.ts';
-import { clusterSchema } from '#runtime/host/wire.ts';
+import { clusterIdSchema } from '#runtime/host/wire.ts';
 import type { HelloSigner } from '#runtime/mesh/hello.ts';
 import { publicKeySchema } from '../epoch/genesis.ts';
 import type { Ed25519Verify } from '#runtime/host/crypto/ed25519.ts';
@@ -15,7 +15,7 @@ import type { KeyValueStorage } from '#runtime/platform/platform.ts';
 
 export const diskLostSchema = v.strictObject({
   type: v.literal('diskLost'),
-  cluster: clusterSchema,
+  cluster: clusterIdSchema,
   publicKey: publicKeySchema,
   signature: signatureSchema,
 });

@@ -12,7 +12,7 @@ import type {
 } from '#runtime/tab/storage/seat-records.ts';
 import { dropSeatOfTab, setSeatOfTab } from '#runtime/tab/storage/seat-index.ts';
 import type { SeatLock } from '../entry/seat-claim.ts';
-import { createSigner, type Identity } from './identity.ts';
+import { createIdentitySigner, type Identity } from './identity.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
 
 export type IncarnationOutcome =
@@ -59,7 +59,7 @@ export class Seat {
   ): Promise<Seat> {
     const { id } = facts;
     const secretKey = hexToBytes(facts.secretKey);
-    const signer = await createSigner(platform, {
+    const signer = await createIdentitySigner(platform, {
       id,
       publicKey: hexToBytes(facts.publicKey),
       secretKey,

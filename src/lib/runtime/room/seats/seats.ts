@@ -7,9 +7,9 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { PersistOutcome } from '#runtime/host/storage.ts';
 import { deleteSeatDb, type OpenDbFailure } from '#runtime/tab/storage/seat-db.ts';
 import {
-  addToIndex,
-  allSeats,
-  dropFromIndex,
+  addToSeatIndex,
+  listAllSeatIds,
+  removeFromSeatIndex,
   dropSeatOfTab,
   seatOfTab,
   setSeatOfTab,
@@ -132,7 +132,9 @@ export async function listResumableSeats(
   platform: PagePlatform,
   room?: string,
 ): Promise<ResumableSeat[]> {
-  const facts = await Promise.all((await allSeats(platform)).map((id) => readFacts(platform, id)));
+  const facts = await Promise.all(
+    (await listAllSeatIds(platform)).map((id) => readFacts(platform, id)),
+  );
   const here = facts
     .filter((seat) => seat !== null)
     .filter(({ role }) => role === 'member' || role === 'facilitator')
@@ -146,7 +148,7 @@ export async function listResumableSeats(
 
 /** {@link listResumableSeats} omits seats of another version. Resolves to the sentence for one; empty if this browser has none. */
 export async function seatVersionProblem(platform: PagePlatform): Promise<string> {
-  for (const id of await allSeats(platform)) {
+  for (const id of await listAllSeatIds(platform)) {
     const opened = await SeatRecords.open(platform, id);
     if (opened.ok) opened.records.close();
     else if (opened.why === 'otherVersion') return opened.error;
@@ -158,7 +160,7 @@ export async function seatVersionProblem(platform: PagePlatform): Promise<string
 export async function forgetSeat(platform: PagePlatform, id: MemberId): Promise<PersistOutcome> {
   const outcome = await deleteSeatDb(platform, id);
   if (!outcome.ok) return outcome;
-  dropFromIndex(platform, id);
+  removeFromSeatIndex(platform, id);
   dropSeatOfTab(platform, id);
   return outcome;
 }
@@ -167,7 +169,7 @@ export async function forgetSeat(platform: PagePlatform, id: MemberId): Promise<
 export async function forgetAllSeats(
   platform: PagePlatform,
 ): Promise<{ deleted: number; left: MemberId[] }> {
-  const ids = await allSeats(platform);
+  const ids = await listAllSeatIds(platform);
   const outcomes = await Promise.all(ids.map((id) => forgetSeat(platform, id)));
   const left = ids.filter((_, position) => !outcomes[position]?.ok);
   return { deleted: ids.length - left.length, left };
@@ -188,7 +190,7 @@ export async function wipeSeat(platform: PagePlatform, seat: Seat): Promise<Seat
 async function readFacts(platform: PagePlatform, id: MemberId): Promise<SeatMetadata | null> {
   const opened = await SeatRecords.open(platform, id);
   if (!opened.ok) {
-    if (opened.why === 'lost') dropFromIndex(platform, id);
+    if (opened.why === 'lost') removeFromSeatIndex(platform, id);
     return null;
   }
   opened.records.close();
@@ -209,7 +211,7 @@ async function registerSeat(
   const seat = await Seat.from(platform, claim, opened.records, opened.facts);
   gone.subscribe((why) => seat.lose(why));
   if (seat.room !== '' && seat.role !== 'bot') setSeatOfTab(platform, seat.room, seat.id);
-  addToIndex(platform, seat.id);
+  addToSeatIndex(platform, seat.id);
   return { ok: true, seat };
 }
 

@@ -7,7 +7,7 @@ import type { AnyHarness, DeepState, Milestone } from '#protocols/shared/checkin
 import type { Effect, Event, Replica } from '#protocols/shared/contract/replica.ts';
 import type { OutgoingMessages } from '#runtime/host/environment.ts';
 import { RequestLoopCheck } from './request-loops.ts';
-import { EchoedNumbersCheck } from './echoed-numbers.ts';
+import { ReplyMatchesRequestCheck } from './reply-matches-request.ts';
 
 export interface AppliedEntry {
   readonly command: Command | null;
@@ -33,7 +33,7 @@ export class InvariantMonitor {
   readonly #checker: Checker<unknown, unknown, unknown> | null;
   readonly #milestoneOf: (note: unknown) => Milestone | null;
   readonly #questions: RequestLoopCheck;
-  readonly #repeats: EchoedNumbersCheck;
+  readonly #repeats: ReplyMatchesRequestCheck;
   #unreached: readonly DeepState<unknown, unknown>[];
   /** Log indices of committed membership changes. */
   readonly #memberships = new Set<number>();
@@ -45,7 +45,7 @@ export class InvariantMonitor {
     this.#checker = checker;
     this.#milestoneOf = milestoneOf;
     this.#questions = new RequestLoopCheck(questions);
-    this.#repeats = new EchoedNumbersCheck(repeats);
+    this.#repeats = new ReplyMatchesRequestCheck(repeats);
     this.#unreached = deepStates;
   }
 

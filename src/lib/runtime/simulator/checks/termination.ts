@@ -6,7 +6,7 @@ import type { Violation } from '#protocols/shared/checking/checker.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { InstancesSummary } from '#protocols/shared/contract/summary.ts';
-import { injectStep } from '../faults/inject.ts';
+import { injectScriptStep } from '../faults/inject.ts';
 import { SeededRandom } from '../random.ts';
 import type { Simulation } from '../simulation.ts';
 
@@ -69,10 +69,10 @@ export class TerminationCheck {
     simulation.machines.forEach(({ paused }, machine) => {
       const open = simulation.summary(machine)?.instances?.open;
       if (open?.wantsToss)
-        injectStep(simulation, { type: 'toss', at: simulation.queue.now, machine });
+        injectScriptStep(simulation, { type: 'toss', at: simulation.queue.now, machine });
       if (paused || !open?.wantsInput || open.instance > this.#target) return;
       const value = this.#random.between(0, 1) as Bit;
-      injectStep(simulation, { type: 'propose', at: simulation.queue.now, machine, value });
+      injectScriptStep(simulation, { type: 'propose', at: simulation.queue.now, machine, value });
     });
   }
 

@@ -9,7 +9,7 @@ import type { TacticName } from './tactics/strategy.ts';
 import { SeededRandom } from '../random.ts';
 
 /** Produces the steps of a run. */
-export interface StepSource {
+export interface ScriptStepSource {
   /** Time of the next step; `Infinity` for none. */
   readonly next: Ticks;
   /** `null`: the step would have no effect. */
@@ -27,17 +27,17 @@ export interface StepSource {
  * - `crashed`: as many as tolerated are down, and all others are the core. Consecutive seeds try every combination
  *   (CI10).
  */
-export type OutsiderMode = 'away' | 'meddling' | 'crashed';
+export type UnhealedMachineMode = 'away' | 'meddling' | 'crashed';
 
 /** Number of possible states: down, cut off, can only send, can only receive. */
-const kindsOfExclusion: Readonly<Record<OutsiderMode, number>> = {
+const kindsOfExclusion: Readonly<Record<UnhealedMachineMode, number>> = {
   crashed: 1,
   away: 2,
   meddling: 4,
 };
 
 export interface HealingOptions {
-  readonly outsiders: OutsiderMode;
+  readonly outsiders: UnhealedMachineMode;
   /** Number of machines that may stay outside the core. */
   readonly faultsMax: number;
   /** Whether all replicas or only a quorum must follow one leader. */
@@ -62,7 +62,7 @@ const tangledWritesAfter = [1, 1_000, 2_000, 3_000, 4_000, 5_000, 6_000];
 const writeEvery = 40;
 
 /** First the faults of a seed, then a healed core. The other machines stay down or cut off, and requests soon end. */
-export class HealingStepSource implements StepSource {
+export class HealingStepSource implements ScriptStepSource {
   readonly #faults: RandomFaultSource;
   readonly #random: SeededRandom;
   readonly #nodes: number;

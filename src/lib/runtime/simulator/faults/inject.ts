@@ -5,7 +5,7 @@ import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import type { Simulation } from '../simulation.ts';
 
 /** A step for a missing machine or client has no effect. */
-export function injectStep(simulation: Simulation, step: ScriptStep): void {
+export function injectScriptStep(simulation: Simulation, step: ScriptStep): void {
   const { network, clients, texts, counts, idOf } = simulation;
   network.isFlowing = false;
   switch (step.type) {

@@ -2,7 +2,7 @@
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import { SeededRandom } from '../random.ts';
-import { StepPlanner } from './step-planner.ts';
+import { FaultStepPlanner } from './step-planner.ts';
 import { faultKinds, type SwarmConfig, type FaultKind } from './swarm.ts';
 import { Workload } from '../workload.ts';
 
@@ -32,7 +32,7 @@ const textsAtOnceMax = 64;
 
 export class RandomFaultSource {
   /** Tactics add their own steps here. */
-  readonly planner = new StepPlanner();
+  readonly planner = new FaultStepPlanner();
   readonly #swarm: SwarmConfig;
   readonly #view: FaultTargetView;
   readonly #options: ProtocolFaultOptions;

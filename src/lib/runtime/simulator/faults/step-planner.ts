@@ -8,7 +8,7 @@ interface PlannedStep {
   draw(at: Ticks): ScriptStep | null;
 }
 
-export class StepPlanner {
+export class FaultStepPlanner {
   readonly #planned: PlannedStep[] = [];
 
   /** Time of the next step. */

@@ -76,12 +76,12 @@ export function withoutFaultKind({ rates, ...swarm }: SwarmConfig, kind: FaultKi
 }
 
 /** The same swarm, but every machine votes from the start. */
-export function withoutNewcomers({ world, ...swarm }: SwarmConfig): SwarmConfig {
+export function swarmWithoutNewcomers({ world, ...swarm }: SwarmConfig): SwarmConfig {
   return { ...swarm, world: { ...world, newcomers: 0 } };
 }
 
 /** The same swarm with these switches on. */
-export function withSwitches(
+export function swarmWithSwitches(
   { world, ...swarm }: SwarmConfig,
   switches: readonly string[],
 ): SwarmConfig {

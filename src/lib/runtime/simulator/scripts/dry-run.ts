@@ -11,7 +11,7 @@ import {
   type StartJobThread,
   type SuperviseOptions,
 } from '#runtime/budget/supervisor.ts';
-import { createYielder } from '#runtime/budget/time-budget.ts';
+import { createEventLoopYielder } from '#runtime/budget/time-budget.ts';
 import { playbackOf } from './playback.ts';
 
 /** The dry run goes on after the script's end, in longest election timeouts, so that every timer expires. */
@@ -27,7 +27,7 @@ export async function scriptDryRunJob(
   const { simulation } = playback;
   const last = Math.max(script.until, script.steps.at(-1)?.at ?? 0);
   const end = last + timeoutsAfter * simulation.timing.electionTicksMax;
-  const pause = createYielder();
+  const pause = createEventLoopYielder();
   simulation.start();
   while (playback.next <= end) {
     playback.runNext();

@@ -7,7 +7,7 @@ import { ConvergenceCheck } from '../checks/convergence.ts';
 import { EqualStoresCheck } from '../checks/equal-stores.ts';
 import { SimulatedForensics } from '../checks/forensics.ts';
 import { TerminationCheck } from '../checks/termination.ts';
-import type { StepSource } from '../faults/healing.ts';
+import type { ScriptStepSource } from '../faults/healing.ts';
 import { Simulation, type SimulationOptions } from '../simulation.ts';
 
 export interface ScriptPlaybackOptions extends SimulationOptions {
@@ -16,7 +16,7 @@ export interface ScriptPlaybackOptions extends SimulationOptions {
 }
 
 /** Gives `steps` one by one, including those that are appended later. */
-export function stepSourceOf(steps: readonly ScriptStep[]): StepSource {
+export function stepSourceOf(steps: readonly ScriptStep[]): ScriptStepSource {
   let index = 0;
   return {
     get next() {
@@ -46,13 +46,16 @@ export function playbackOf(
 export class ScriptPlayback {
   readonly simulation: Simulation;
   readonly forensics: SimulatedForensics | null = null;
-  readonly source: StepSource;
+  readonly source: ScriptStepSource;
   /** Set from a `heal` until the core has come to rest, or has failed to. */
   convergence: ConvergenceCheck | EqualStoresCheck | TerminationCheck | null = null;
   /** Set from a `heal` on, if the waits of clients are judged. */
   answers: AnswerLatencyCheck | null = null;
 
-  constructor(options: ScriptPlaybackOptions, sourceFor: (simulation: Simulation) => StepSource) {
+  constructor(
+    options: ScriptPlaybackOptions,
+    sourceFor: (simulation: Simulation) => ScriptStepSource,
+  ) {
     const rules = options.hasForensics ? options.harness.protocol.accountability : null;
     const onStatement: SimulationOptions['onStatement'] = (self, statement, status) => {
       if (status === 'verified') this.forensics?.addVerified(self, statement);

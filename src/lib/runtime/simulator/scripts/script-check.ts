@@ -9,7 +9,7 @@ import {
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { switchesProblem, votersMinOf } from '#protocols/shared/contract/switches.ts';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
-import { parseBoundedJson } from '#runtime/budget/json.ts';
+import { parseBoundedJson } from '#runtime/budget/bounded-json.ts';
 import { inputBudgets, formatThousands, formatMebibytes } from '#runtime/budget/limits.ts';
 import { formatVersionProblem, storedFormats } from '#runtime/version/formats.ts';
 

@@ -11,7 +11,7 @@ const { workPerTickMax, effectsMax, queuedMax } = inputBudgets.simulation;
 export type WorkBudgetCheck = (now: Ticks) => void;
 
 /** Says that the run needs too much of something at tick `at`. */
-export const tooBusyError = (at: Ticks, what: string): OverBudgetError =>
+export const runTooBusyError = (at: Ticks, what: string): OverBudgetError =>
   new OverBudgetError(`The run is too busy: at ${(at / 1_000).toFixed(3)} s, ${what}.`);
 
 export class WorkMeter {
@@ -34,13 +34,13 @@ export class WorkMeter {
     this.#work = now === this.#tick ? this.#work + 1 : 1;
     this.#tick = now;
     if (this.#work > workPerTickMax) {
-      throw tooBusyError(
+      throw runTooBusyError(
         now,
         `more than ${formatThousands(workPerTickMax)} events happen in one millisecond`,
       );
     }
     if (size > queuedMax)
-      throw tooBusyError(now, `more than ${formatThousands(queuedMax)} events wait`);
+      throw runTooBusyError(now, `more than ${formatThousands(queuedMax)} events wait`);
     this.#spend(now);
   }
 
@@ -63,7 +63,7 @@ export class WorkMeter {
         const effects = liar.step(event);
         if (effects.length <= effectsMax) return effects;
         const what = `one step of a liar has more than ${formatThousands(effectsMax)} effects`;
-        throw tooBusyError(this.#queue.now, what);
+        throw runTooBusyError(this.#queue.now, what);
       },
     };
   }

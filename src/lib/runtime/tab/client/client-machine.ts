@@ -12,12 +12,12 @@ import type { DeviceSettings } from '#runtime/controls/actions.ts';
 import type { HistoryPage } from './client-history.ts';
 import { signingDomainOf } from '../epoch-keys.ts';
 import type { ReplicaMachine } from '../replica/replica-machine.ts';
-import type { LoadOptions } from './load.ts';
+import type { ClientLoadOptions } from './load.ts';
 import { FlowWindows } from '../flow-control.ts';
 import type {
   EpochConfig,
   FromClientWorker,
-  LoadReport,
+  ClientLoadReport,
   ToClientWorker,
 } from '../worker-messages.ts';
 import type { MemberPlatform, WorkerHandle } from '#runtime/platform/platform.ts';
@@ -42,7 +42,7 @@ export class ClientMachine {
   #nextId = 1;
   readonly id: ClientId;
   readonly #pages = new Map<number, (page: HistoryPage) => void>();
-  #loaded: (report: LoadReport) => void = () => undefined;
+  #loaded: (report: ClientLoadReport) => void = () => undefined;
 
   /** Starts a new session in a new worker. */
   constructor(
@@ -89,7 +89,7 @@ export class ClientMachine {
   }
 
   /** Runs a load and resolves to its measurements. One load at a time. */
-  load(options: LoadOptions): Promise<LoadReport> {
+  load(options: ClientLoadOptions): Promise<ClientLoadReport> {
     this.#post({ type: 'load', ...options });
     return new Promise((resolve) => (this.#loaded = resolve));
   }

@@ -1,9 +1,9 @@
 /** A steady load from one client: a fixed number of commands in flight, for a fixed time. The worker measures it. */
 import type { Command } from '#protocols/shared/contract/commands.ts';
-import type { LoadReport } from '../worker-messages.ts';
+import type { ClientLoadReport } from '../worker-messages.ts';
 import type { Clock } from '../clock.ts';
 
-export interface LoadOptions {
+export interface ClientLoadOptions {
   /** Commands in flight at any time, at least 1. */
   readonly inFlight: number;
   readonly durationMs: number;
@@ -12,9 +12,9 @@ export interface LoadOptions {
 }
 
 export class ClientLoad {
-  readonly #options: LoadOptions;
+  readonly #options: ClientLoadOptions;
   readonly #submit: (commands: readonly Command[]) => void;
-  readonly #done: (report: LoadReport) => void;
+  readonly #done: (report: ClientLoadReport) => void;
   readonly #latencies: number[] = [];
   readonly #clock: Clock;
   readonly #startedAt: number;
@@ -23,9 +23,9 @@ export class ClientLoad {
 
   constructor(
     clock: Clock,
-    options: LoadOptions,
+    options: ClientLoadOptions,
     submit: (commands: readonly Command[]) => void,
-    done: (report: LoadReport) => void,
+    done: (report: ClientLoadReport) => void,
   ) {
     this.#clock = clock;
     this.#startedAt = clock.now();

@@ -10,7 +10,7 @@ import type { EpochConfig } from '../worker-messages.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 
 /** What a core is made from, besides its disk. */
-export interface CoreSpec {
+export interface ReplicaCoreSpec {
   readonly self: ReplicaId;
   readonly epoch: Pick<EpochConfig, 'protocol' | 'voters' | 'timing' | 'switches' | 'bug'>;
   /** The state the epoch starts from; `null` for an empty one. */
@@ -20,7 +20,7 @@ export interface CoreSpec {
 }
 
 /** Where a student's file runs. This module also runs in pages, so it loads no sandbox itself. */
-export interface FileEnvironment extends FileWatcher {
+export interface StudentFileEnvironment extends FileWatcher {
   readonly sandbox: () => Promise<Sandbox>;
   /** Loads other code; a plain `import()` if absent. */
   readonly load?: Platform['load'];
@@ -34,8 +34,8 @@ const asUsual = { every: 0, kept: 0 } as const;
 
 /** The honest core, in a lab the core with the planted bug, or that of a file; `null` if this version has no such bug. */
 export async function loadCoreFactory(
-  spec: CoreSpec,
-  environment: FileEnvironment,
+  spec: ReplicaCoreSpec,
+  environment: StudentFileEnvironment,
 ): Promise<CoreFactory | null> {
   const { self, epoch, base } = spec;
   const { voters, timing, switches } = epoch;
@@ -48,8 +48,8 @@ export async function loadCoreFactory(
 }
 
 async function creatorOf(
-  { epoch: { protocol: name, bug }, source }: CoreSpec,
-  environment: FileEnvironment,
+  { epoch: { protocol: name, bug }, source }: ReplicaCoreSpec,
+  environment: StudentFileEnvironment,
 ): Promise<((context: ReplicaContext) => AnyReplica) | null> {
   const { load = (importing) => importing() } = environment;
   if (!isBuiltIn(name)) {

@@ -18,7 +18,7 @@ import { StatementArchive } from '#protocols/shared/kit/evidence/statement-archi
 import { protocolNamed } from '#protocols/registry.ts';
 import type { Verifier } from '#runtime/host/crypto/signer.ts';
 import { signingDomainOf } from '../epoch-keys.ts';
-import type { EpochConfig, Testimony } from '../worker-messages.ts';
+import type { EpochConfig, WitnessedStatements } from '../worker-messages.ts';
 
 interface EvidencePoolOptions {
   readonly self: ReplicaId;
@@ -81,13 +81,13 @@ export class EvidencePool {
   }
 
   /** @param slot `null`: all statements */
-  testify(slot: SlotDigest | null): Promise<Testimony> {
+  testify(slot: SlotDigest | null): Promise<WitnessedStatements> {
     const testimony = this.#testified.then(() => this.#testify(slot));
     this.#testified = testimony;
     return testimony;
   }
 
-  async #testify(slot: SlotDigest | null): Promise<Testimony> {
+  async #testify(slot: SlotDigest | null): Promise<WitnessedStatements> {
     const held = this.#archive.takeUnverified();
     while (held.length > 0) {
       const some = held.splice(0, limits.verifyingAtOnceMax);

@@ -145,7 +145,7 @@ export class ReplicaRecorder {
 }
 
 /** Whether `effect` is the one that was recorded, whole or by its checksum. */
-export const isRecordedAs = (effect: unknown, recorded: unknown): boolean =>
+export const matchesRecordedEffect = (effect: unknown, recorded: unknown): boolean =>
   typeof recorded === 'number'
     ? checksumOfValue(effect) === recorded
     : JSON.stringify(effect) === JSON.stringify(recorded);

@@ -13,7 +13,7 @@ import { FlowWindows } from '../flow-control.ts';
 import type {
   EpochConfig,
   FromReplicaWorker,
-  Testimony,
+  WitnessedStatements,
   ToReplicaWorker,
 } from '../worker-messages.ts';
 import type { MemberPlatform, WorkerHandle } from '#runtime/platform/platform.ts';
@@ -66,7 +66,7 @@ export class ReplicaMachine {
   /** How many `behave` the worker has yet to answer. */
   #pendingLieChanges = 0;
   /** Callbacks that wait for a testimony, in the order of the requests. */
-  #testimonyCallbacks: ((testimony: Testimony | null) => void)[] = [];
+  #testimonyCallbacks: ((testimony: WitnessedStatements | null) => void)[] = [];
 
   constructor(
     platform: MemberPlatform,
@@ -166,7 +166,7 @@ export class ReplicaMachine {
   }
 
   /** The statements that it has seen, about one slot, or all with `null`. Resolves to `null` if it does not run. */
-  testify(slot: SlotDigest | null): Promise<Testimony | null> {
+  testify(slot: SlotDigest | null): Promise<WitnessedStatements | null> {
     if (this.#state.condition !== 'running') return Promise.resolve(null);
     return new Promise((resolve) => {
       this.#testimonyCallbacks.push(resolve);

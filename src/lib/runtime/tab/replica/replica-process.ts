@@ -16,7 +16,7 @@ import type { GenericSchema } from 'valibot';
 import { createKeyJobRunner } from '#runtime/host/crypto/key-jobs.ts';
 import { EnvelopeCodec } from '#runtime/host/envelope-codec.ts';
 import { FaultyStorage, type FaultyStorageOptions } from '#runtime/host/faulty-storage.ts';
-import { InputGate } from '#runtime/host/input-gate.ts';
+import { FreezeInputGate } from '#runtime/host/freeze-input-gate.ts';
 import { ReplicaHost } from '#runtime/host/host.ts';
 import { InboundVerifier } from '#runtime/host/inbound-verifier.ts';
 import type { Signer, Verifier } from '#runtime/host/crypto/signer.ts';
@@ -34,11 +34,11 @@ import type { FrameSection } from '#runtime/mesh/transport.ts';
 import { isChunkLoadFailure } from '#runtime/version/missing-chunks.ts';
 import { loadCoreFactory, type CoreFactory } from './core-factory.ts';
 import { readDurableState, SeatDisk } from '../storage/disk.ts';
-import { signerFor, verifierFor } from '../epoch-keys.ts';
+import { signerForEpoch, verifierForEpoch } from '../epoch-keys.ts';
 import { persistStatements } from './evidence-store.ts';
 import { ReplicaRecorder } from './recorder.ts';
 import { Poller } from './poller.ts';
-import { ScreenFeed } from './screen-feed.ts';
+import { ScreenUpdateScheduler } from './screen-update-scheduler.ts';
 import { hasUnauthorizedStop, isUnauthorizedStop, type AllowedStopSenders } from './stop-filter.ts';
 import { TabEnvironment } from './tab-environment.ts';
 import { SwitchableReplica, type AnyReplica } from './switchable-replica.ts';
@@ -69,12 +69,12 @@ type Live = Exclude<
 /** A running replica that has read its disk. */
 interface Running {
   readonly host: ReplicaHost<unknown, unknown, unknown>;
-  readonly gate: InputGate<unknown>;
+  readonly gate: FreezeInputGate<unknown>;
   readonly envelopes: EnvelopeCodec<unknown>;
   readonly requests: GenericSchema<unknown, RequestEnvelope>;
   readonly environment: TabEnvironment<unknown, unknown>;
   readonly storage: FaultyStorage;
-  readonly feed: ScreenFeed<unknown, unknown, unknown>;
+  readonly feed: ScreenUpdateScheduler<unknown, unknown, unknown>;
   /** `null` in a protocol without signatures. */
   readonly pool: EvidencePool | null;
   readonly core: SwitchableReplica;
@@ -156,8 +156,8 @@ export class ReplicaProcess {
       failed: (failure) => this.#stopFor(failure),
     });
     const { signed } = protocolNamed(boot.epoch.protocol);
-    const verifier = signed ? verifierFor(boot.epoch, platform) : null;
-    const signer = verifier && (await signerFor({ ...boot, verifier }, platform));
+    const verifier = signed ? verifierForEpoch(boot.epoch, platform) : null;
+    const signer = verifier && (await signerForEpoch({ ...boot, verifier }, platform));
     await this.#storeWatcher.loaded;
     if (create) return this.#run(storage, loaded.durable, { create, signer, verifier });
     const why = `This version does not know the bug “${boot.epoch.bug}”.`;
@@ -211,7 +211,7 @@ export class ReplicaProcess {
     this.#storeWatcher.begin(service);
     environment.onAlarm = () => host.alarm();
     const about = { protocol, epoch, incarnation, state: core.state, service };
-    const feed = new ScreenFeed({ ...about, host, environment, post: this.#post });
+    const feed = new ScreenUpdateScheduler({ ...about, host, environment, post: this.#post });
     const inbound = new InboundVerifier<unknown>({
       verifier,
       deliver: (arrival) => host.receive(arrival),
@@ -221,7 +221,7 @@ export class ReplicaProcess {
     });
     const requests = requestEnvelopeSchema(protocol.clientMessage);
     const another = (): AnyReplica => create(new Service());
-    const gate = new InputGate<unknown>((from, arrival) => inbound.receive(from, arrival));
+    const gate = new FreezeInputGate<unknown>((from, arrival) => inbound.receive(from, arrival));
     const parts = { host, gate, envelopes, requests, environment, storage, feed };
     this.#begin({ ...parts, pool, core, recorder, another }, durable);
   }

@@ -35,7 +35,7 @@ const followMs = 20;
 /** Notable events kept for the next batch: about as many as one batch can hold. */
 const notableMax = 128;
 /** Routine events in one batch. An idle room has fewer: 100 a second for five replicas in `fast`. */
-export const routineEventsMax = 16;
+export const routineTraceEventsMax = 16;
 
 export class TracePublisher<M, S, N> {
   readonly #protocol: ProtocolOutline<M, S, N>;
@@ -93,7 +93,7 @@ export class TracePublisher<M, S, N> {
     this.#hasWork ||= event.effects.some(({ type }) => type === 'persist' || type === 'apply');
     const events = routine ? this.#routine : this.#notable;
     events.push(event);
-    if (events.length > (routine ? routineEventsMax : notableMax)) events.shift();
+    if (events.length > (routine ? routineTraceEventsMax : notableMax)) events.shift();
   }
 
   /** The bytes of one batch: as many waiting events as fit, and the replica's current state, which ends a page. */

@@ -17,7 +17,7 @@ import { compactJournalIfLong, readJournal, writeJournal } from './journal-store
 import { journalBodiesOf, createJournalRecord } from './journal.ts';
 import { openSeatDb, describeStorageError } from './seat-db.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
-import { isClosedError, SeatConnection } from './seat-connection.ts';
+import { isConnectionClosedError, SeatConnection } from './seat-connection.ts';
 
 interface PendingWrite {
   readonly writes: readonly Write[];
@@ -126,7 +126,8 @@ export class SeatDisk implements Storage {
         state.next = number;
         return this.#settle(batch, { ok: true });
       }
-      if (attempt === 'second' || !isClosedError(problem.error)) return fail(problem.error);
+      if (attempt === 'second' || !isConnectionClosedError(problem.error))
+        return fail(problem.error);
       // Nothing was written, so the same records go through a new connection.
       void state.connection
         .reopen()

@@ -13,7 +13,7 @@
  * a write that never happened; there, we rely on the database's own transactions.
  */
 import type { DurableState, Json, Write } from '#protocols/shared/contract/replica.ts';
-import { applyWrites, inKeyOrder } from '#runtime/host/storage.ts';
+import { applyWrites, recordsInKeyOrder } from '#runtime/host/storage.ts';
 import { crc32OfText } from './checksum.ts';
 
 export interface JournalRecord {
@@ -23,7 +23,7 @@ export interface JournalRecord {
 }
 
 /** The position of a record. */
-export interface RecordPosition {
+export interface JournalRecordPosition {
   readonly cluster: string;
   readonly base: number;
   readonly number: number;
@@ -39,10 +39,10 @@ export const journalBodyCharactersMax = 30_000;
 /** A longer journal is compacted when it is next read, because each record delays a start by about 10 µs. */
 export const recordsBeforeCompaction = 1_000;
 
-const checksumOf = ({ cluster, base, number }: RecordPosition, body: string): number =>
+const checksumOf = ({ cluster, base, number }: JournalRecordPosition, body: string): number =>
   crc32OfText(`${cluster} ${base} ${number} ${body}`);
 
-export function createJournalRecord(position: RecordPosition, body: string): JournalRecord {
+export function createJournalRecord(position: JournalRecordPosition, body: string): JournalRecord {
   return { base: position.base, checksum: checksumOf(position, body), body };
 }
 
@@ -99,7 +99,7 @@ export function parseJournal(
     if (record.base !== base) return damage(`the records before ${base} are missing`);
     applyWrites(state, JSON.parse(record.body) as Write[]);
   }
-  return { ok: true, durable: inKeyOrder(state), base, next: base + numbers.length };
+  return { ok: true, durable: recordsInKeyOrder(state), base, next: base + numbers.length };
 }
 
 function isRecord(value: unknown): value is JournalRecord {

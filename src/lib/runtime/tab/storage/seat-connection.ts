@@ -11,7 +11,7 @@ export type SeatConnectionOutcome =
   | OpenDbFailure;
 
 /** Whether `error` says that a transaction could not begin, because its connection is closed. */
-export const isClosedError = (error: unknown): boolean =>
+export const isConnectionClosedError = (error: unknown): boolean =>
   error instanceof Error && error.name === 'InvalidStateError';
 
 export class SeatConnection {
@@ -56,7 +56,7 @@ export class SeatConnection {
     try {
       return await work(this.#db);
     } catch (error) {
-      if (!isClosedError(error) || !(await this.reopen())) throw error;
+      if (!isConnectionClosedError(error) || !(await this.reopen())) throw error;
       return work(this.#db);
     }
   }

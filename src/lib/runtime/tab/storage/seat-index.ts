@@ -28,16 +28,16 @@ export function dropSeatOfTab({ tabStorage }: PagePlatform, member: MemberId): v
 }
 
 /** Every seat of this browser, by its databases (if the browser lists them) and by this index. */
-export async function allSeats(platform: PagePlatform): Promise<MemberId[]> {
+export async function listAllSeatIds(platform: PagePlatform): Promise<MemberId[]> {
   const reported = await listSeatDatabases(platform);
   return reported ?? indexedSeats(platform);
 }
 
-export function addToIndex(platform: PagePlatform, member: MemberId): void {
+export function addToSeatIndex(platform: PagePlatform, member: MemberId): void {
   writeIndex(platform, [...new Set([...indexedSeats(platform), member])]);
 }
 
-export function dropFromIndex(platform: PagePlatform, member: MemberId): void {
+export function removeFromSeatIndex(platform: PagePlatform, member: MemberId): void {
   writeIndex(
     platform,
     indexedSeats(platform).filter((other) => other !== member),

@@ -1,7 +1,7 @@
 /** A room is named after its facilitator. The invitation carries that name, so the first screen need not ask a server. */
 import { parseName } from '#signaling/rules/names.ts';
 
-export const roomName = (code: string, facilitator: string): string =>
+export const roomDisplayName = (code: string, facilitator: string): string =>
   facilitator === '' ? `Room ${code}` : `${facilitator}’s room`;
 
 export const withFacilitatorName = (url: string, by: string): string =>

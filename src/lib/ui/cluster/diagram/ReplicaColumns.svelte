@@ -3,11 +3,11 @@
   import { eraColour } from '#ui/base/kit/colours.ts';
   import {
     couldCause,
-    type ChartPoint,
+    type SpaceTimePoint,
     type SpaceTimeView,
   } from '#ui/cluster/model/events/space-time-chart.ts';
   import {
-    rowsBetween,
+    itemsInRowRange,
     firstIndexAtRow,
     diagramRowHeight,
     rowCentreY,
@@ -24,21 +24,21 @@
     /** The rows to draw, both included. */
     readonly first: number;
     readonly last: number;
-    readonly chosen: ChartPoint | null;
-    readonly onChoose: (point: ChartPoint) => void;
+    readonly chosen: SpaceTimePoint | null;
+    readonly onChoose: (point: SpaceTimePoint) => void;
   }
   const { steps, seats, columns, first, last, chosen, onChoose }: Props = $props();
   const room = getRoomProtocol();
 
-  const points = $derived(rowsBetween(steps.chart.points, first, last));
+  const points = $derived(itemsInRowRange(steps.chart.points, first, last));
   const top = $derived(first * diagramRowHeight);
   const x = (seat: ReplicaId) => columns.x.get(seat) ?? 0;
   const y = (row: number) => rowCentreY(row) - top;
 
-  let pointed = $state.raw<ChartPoint | null>(null);
+  let pointed = $state.raw<SpaceTimePoint | null>(null);
 
   /** How a point relates to the one under the pointer, or else to the chosen one. */
-  function relation(point: ChartPoint): string {
+  function relation(point: SpaceTimePoint): string {
     const other = pointed ?? chosen;
     if (!other) return '';
     if (point === other) return 'chosen';
@@ -47,7 +47,7 @@
   }
 
   /** A message that caused the chosen step, or that it caused, joins two steps of the same kind. */
-  function relationOfArrow(from: ChartPoint, to: ChartPoint): string {
+  function relationOfArrow(from: SpaceTimePoint, to: SpaceTimePoint): string {
     const start = relation(from);
     const end = relation(to);
     if (start === 'chosen') return end;
@@ -77,7 +77,7 @@
       return [...arriving, ...below];
     }),
   );
-  const answers = (point: ChartPoint) =>
+  const answers = (point: SpaceTimePoint) =>
     point.event?.cause.type === 'receive' && point.event.cause.message.shape !== 'request';
   /** Messages that never arrived, as far as this screen knows. */
   const lost = $derived(

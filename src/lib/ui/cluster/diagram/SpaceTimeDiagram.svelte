@@ -1,14 +1,14 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-  import type { ChartPoint, SpaceTimeView } from '#ui/cluster/model/events/space-time-chart.ts';
+  import type { SpaceTimePoint, SpaceTimeView } from '#ui/cluster/model/events/space-time-chart.ts';
   import { layoutDiagramColumns, diagramRowHeight, rowCentreY } from './layout.ts';
   import type { RecordedStepFinder } from './recorded-steps.ts';
   import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
-  import { getTextFilter } from '#ui/cluster/model/foreign/filter-context.ts';
+  import { getTextFilter } from '#ui/cluster/model/foreign/text-filter-context.ts';
   import { getPeopleDirectory } from '#ui/cluster/model/people-context.ts';
   import ReplicaColumns from './ReplicaColumns.svelte';
-  import { pointAfterKey } from './keyboard-navigation.ts';
+  import { pointAfterKeyPress } from './keyboard-navigation.ts';
   import StepDetails from './StepDetails.svelte';
   import StepList from './StepList.svelte';
 
@@ -31,7 +31,7 @@
   let height = $state(600);
   let scrolled = $state(0);
   let follows = $state(true);
-  let chosen = $state.raw<ChartPoint | null>(null);
+  let chosen = $state.raw<SpaceTimePoint | null>(null);
 
   const ids = $derived(seats.map(({ id }) => id));
   const people = getPeopleDirectory();
@@ -67,7 +67,7 @@
     follows = box.scrollHeight - box.scrollTop - box.clientHeight < 2 * diagramRowHeight;
   }
 
-  function choose(point: ChartPoint) {
+  function choose(point: SpaceTimePoint) {
     chosen = point;
     follows = false;
   }
@@ -85,7 +85,7 @@
   });
 
   function onkeydown(event: KeyboardEvent) {
-    const next = pointAfterKey(steps.chart, chosen, event.key, ids);
+    const next = pointAfterKeyPress(steps.chart, chosen, event.key, ids);
     if (!next) return;
     event.preventDefault();
     choose(next);

@@ -2,14 +2,14 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { RecordingAccessError, type RecordedStepFinder } from './recorded-steps.ts';
   import { descriptionText } from '#runtime/tab/message-description.ts';
-  import type { ChartPoint } from '#ui/cluster/model/events/space-time-chart.ts';
+  import type { SpaceTimePoint } from '#ui/cluster/model/events/space-time-chart.ts';
   import { summaryFieldsOf } from '#ui/cluster/protocols/summary-fields.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import type { StepTextContext } from './step-text.ts';
 
   /** The state of a replica before and after a step, from its recording, which is fetched only on request. */
   interface Props {
-    readonly point: ChartPoint;
+    readonly point: SpaceTimePoint;
     readonly context: StepTextContext;
     readonly findStep: RecordedStepFinder;
   }

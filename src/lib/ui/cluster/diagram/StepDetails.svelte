@@ -1,29 +1,29 @@
 <script lang="ts">
   import type { MessageSummary } from '#protocols/shared/contract/summary.ts';
-  import type { ChartPoint } from '#ui/cluster/model/events/space-time-chart.ts';
+  import type { SpaceTimePoint } from '#ui/cluster/model/events/space-time-chart.ts';
   import type { RecordedStepFinder } from './recorded-steps.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import { formatLatency } from '#ui/base/kit/text/durations.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import StateDiff from './StateDiff.svelte';
-  import { firstEffectOf } from './keyboard-navigation.ts';
+  import { firstReceivingPointOf } from './keyboard-navigation.ts';
   import { loadRuleText } from './rule-text.ts';
   import { describeStep, type StepTextContext } from './step-text.ts';
 
   /** The chosen step: what happened, the message that caused it, and the messages that it sent. */
   interface Props {
-    readonly point: ChartPoint;
+    readonly point: SpaceTimePoint;
     readonly context: StepTextContext;
     readonly findStep: RecordedStepFinder;
-    readonly onChoose: (point: ChartPoint) => void;
+    readonly onChoose: (point: SpaceTimePoint) => void;
     readonly onClose: () => void;
   }
   const { point, context, findStep, onChoose, onClose }: Props = $props();
   const timeTravel = getTimeTravel();
   const room = getRoomProtocol();
   const received = $derived(point.event?.cause.type === 'receive' ? point.event.cause : null);
-  const effect = $derived(firstEffectOf(point));
+  const effect = $derived(firstReceivingPointOf(point));
   const sentences = $derived(describeStep(point, context));
   const rules = $derived(new Set(sentences.flatMap(({ rule }) => rule ?? [])));
 
@@ -35,7 +35,7 @@
     '';
   const about = ({ name, term }: MessageSummary) =>
     context.filterText(term === null ? name : `${name}, ${room.screen.terms.era} ${term}`);
-  const outcome = (sentMessage: ChartPoint['sent'][number]) => {
+  const outcome = (sentMessage: SpaceTimePoint['sent'][number]) => {
     if (!sentMessage.arrived) return 'no receipt is known here';
     return `arrived after ${formatLatency(sentMessage.arrived.at - point.at)}`;
   };

@@ -1,20 +1,20 @@
 <script lang="ts">
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-  import type { ChartPoint } from '#ui/cluster/model/events/space-time-chart.ts';
+  import type { SpaceTimePoint } from '#ui/cluster/model/events/space-time-chart.ts';
   import { diagramRowHeight, timeColumnWidth } from './layout.ts';
-  import { getTextFilter } from '#ui/cluster/model/foreign/filter-context.ts';
+  import { getTextFilter } from '#ui/cluster/model/foreign/text-filter-context.ts';
 
   /** The steps on the columns, with the names of the messages that they send. */
   interface Props {
-    readonly points: readonly ChartPoint[];
-    readonly chosen: ChartPoint | null;
+    readonly points: readonly SpaceTimePoint[];
+    readonly chosen: SpaceTimePoint | null;
     /** The one under the pointer. */
-    pointed: ChartPoint | null;
+    pointed: SpaceTimePoint | null;
     readonly width: number;
     readonly x: (seat: ReplicaId) => number;
     readonly y: (row: number) => number;
-    readonly relation: (point: ChartPoint) => string;
-    readonly onChoose: (point: ChartPoint) => void;
+    readonly relation: (point: SpaceTimePoint) => string;
+    readonly onChoose: (point: SpaceTimePoint) => void;
   }
   let { points, chosen, pointed = $bindable(), width, x, y, relation, onChoose }: Props = $props();
   const filterText = getTextFilter();

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { ChartPoint, SpaceTimeView } from '#ui/cluster/model/events/space-time-chart.ts';
-  import { rowsBetween, diagramRowHeight, timeColumnWidth } from './layout.ts';
+  import type { SpaceTimePoint, SpaceTimeView } from '#ui/cluster/model/events/space-time-chart.ts';
+  import { itemsInRowRange, diagramRowHeight, timeColumnWidth } from './layout.ts';
   import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import { formatClockTime, wallClockOf } from '#ui/base/kit/text/durations.ts';
   import Text from '#ui/base/translation/Text.svelte';
@@ -12,20 +12,20 @@
     readonly context: StepTextContext;
     readonly first: number;
     readonly last: number;
-    readonly chosen: ChartPoint | null;
+    readonly chosen: SpaceTimePoint | null;
     /** Where the words begin, in pixels; `null`: there is no room to show them, but screen readers read them. */
     readonly left: number | null;
-    readonly onChoose: (point: ChartPoint) => void;
+    readonly onChoose: (point: SpaceTimePoint) => void;
   }
   const { steps, context, first, last, chosen, left, onChoose }: Props = $props();
 
-  const points = $derived(rowsBetween(steps.chart.points, first, last));
-  const folds = $derived(rowsBetween(steps.chart.folds, first, last));
+  const points = $derived(itemsInRowRange(steps.chart.points, first, last));
+  const folds = $derived(itemsInRowRange(steps.chart.folds, first, last));
   /** Points of the same row share its line. */
   const rows = $derived(
     points
       .filter(({ row }, i) => row !== points[i - 1]?.row)
-      .map(({ row, at }) => ({ row, time: timeText(at), all: rowsBetween(points, row, row) })),
+      .map(({ row, at }) => ({ row, time: timeText(at), all: itemsInRowRange(points, row, row) })),
   );
   const timeTravel = getTimeTravel();
   const timeText = (at: number) => formatClockTime(wallClockOf(timeTravel().run, at));

@@ -1,24 +1,24 @@
 /** Keys that move from step to step in the diagram. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { SpaceTimeChart, ChartPoint } from '#ui/cluster/model/events/space-time-chart.ts';
+import type { SpaceTimeChart, SpaceTimePoint } from '#ui/cluster/model/events/space-time-chart.ts';
 
 /** The first point that received a message of `point`. */
-export const firstEffectOf = (point: ChartPoint): ChartPoint | null =>
+export const firstReceivingPointOf = (point: SpaceTimePoint): SpaceTimePoint | null =>
   point.sent.find(({ arrived }) => arrived)?.arrived ?? null;
 
 /**
  * The point to choose after `key`: ↑ and ↓ stay with a replica, ← and → go to its neighbours, B to the cause, E to the
  * first effect. `null` if the key does nothing here.
  */
-export function pointAfterKey(
+export function pointAfterKeyPress(
   chart: SpaceTimeChart,
-  from: ChartPoint | null,
+  from: SpaceTimePoint | null,
   key: string,
   seats: readonly ReplicaId[],
-): ChartPoint | null {
+): SpaceTimePoint | null {
   if (!from) return key.startsWith('Arrow') ? (chart.points.at(-1) ?? null) : null;
   const own = chart.of(from.seat);
-  const neighbour = (by: number): ChartPoint | null => {
+  const neighbour = (by: number): SpaceTimePoint | null => {
     const seat = seats[seats.indexOf(from.seat) + by];
     const theirs = seat ? chart.of(seat) : [];
     return theirs.findLast(({ row }) => row <= from.row) ?? theirs[0] ?? null;
@@ -35,7 +35,7 @@ export function pointAfterKey(
     case 'b':
       return from.cause;
     case 'e':
-      return firstEffectOf(from);
+      return firstReceivingPointOf(from);
     default:
       return null;
   }

@@ -25,7 +25,7 @@ export function layoutDiagramColumns(seats: readonly ReplicaId[], width: number)
 export const rowCentreY = (row: number): number => (row + 0.5) * diagramRowHeight;
 
 /** The part of `sorted` whose rows are in [first, last]. */
-export function rowsBetween<T extends { readonly row: number }>(
+export function itemsInRowRange<T extends { readonly row: number }>(
   sorted: readonly T[],
   first: number,
   last: number,

@@ -6,13 +6,13 @@ import type { RecordedStep } from '#runtime/replay/recorded-step.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import { messageDescriptionSchema } from '#runtime/tab/message-description.ts';
-import type { ChartPoint } from '#ui/cluster/model/events/space-time-chart.ts';
-import { ForeignTextTagger } from '#ui/cluster/model/foreign/tagger.ts';
+import type { SpaceTimePoint } from '#ui/cluster/model/events/space-time-chart.ts';
+import { ForeignTextTagger } from '#ui/cluster/model/foreign/text-tagger.ts';
 
 /** This tab may not ask for the recording. */
 export class RecordingAccessError extends Error {}
 
-export type RecordedStepFinder = (point: ChartPoint) => Promise<RecordedStep | null>;
+export type RecordedStepFinder = (point: SpaceTimePoint) => Promise<RecordedStep | null>;
 
 /** @returns a function that resolves to `null` if nobody has a recording of the step */
 export function createStepFinder(session: RoomSession): RecordedStepFinder {

@@ -3,12 +3,12 @@ import type { Tone } from '#protocols/shared/contract/events.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { seconds } from '#protocols/shared/contract/words.ts';
 import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
-import type { RoutineStepsRow, ChartPoint } from '#ui/cluster/model/events/space-time-chart.ts';
+import type { RoutineStepsRow, SpaceTimePoint } from '#ui/cluster/model/events/space-time-chart.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
-import { conditionLabels } from '#ui/cluster/model/seat-text.ts';
+import { replicaConditionLabels } from '#ui/cluster/model/seat-text.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 import { formatDuration } from '#ui/base/kit/text/durations.ts';
-import type { ForeignTextFilter } from '#ui/cluster/model/foreign/filter.ts';
+import type { ForeignTextFilter } from '#ui/cluster/model/foreign/text-filter.ts';
 
 export interface StepSentence {
   readonly text: string;
@@ -27,11 +27,14 @@ export interface StepTextContext {
 }
 
 /** What happened at `point`: its events, or else its message. Never empty. */
-export function describeStep(point: ChartPoint, context: StepTextContext): readonly StepSentence[] {
+export function describeStep(
+  point: SpaceTimePoint,
+  context: StepTextContext,
+): readonly StepSentence[] {
   const { event, seat: who, condition } = point;
   const name = context.nameOf(who);
   if (!event) {
-    const text = `${name} is ${conditionLabels[condition]}`;
+    const text = `${name} is ${replicaConditionLabels[condition]}`;
     return [{ text, tone: condition === 'running' ? 'plain' : 'fault' }];
   }
   const { events, terms } = protocolNamed(context.protocol);
@@ -55,7 +58,7 @@ export function describeStep(point: ChartPoint, context: StepTextContext): reado
 }
 
 /** `Ben receives RequestVote from Eva`, `Ana sends AppendEntries to Ben and Eva`. */
-function messagesOf({ seat, event, sent }: ChartPoint, { nameOf }: StepTextContext): string {
+function messagesOf({ seat, event, sent }: SpaceTimePoint, { nameOf }: StepTextContext): string {
   const name = nameOf(seat);
   const [first] = sent;
   if (event?.cause.type === 'receive') {

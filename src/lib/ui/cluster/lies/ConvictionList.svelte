@@ -1,9 +1,9 @@
 <script lang="ts">
   import { list } from '#protocols/shared/contract/words.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { SeatView } from '#ui/cluster/model/seat.ts';
+  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
   import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts';
-  import MomentLink from '#ui/cluster/time/MomentLink.svelte';
+  import JumpToMomentLink from '#ui/cluster/time/JumpToMomentLink.svelte';
   import SignedValue from './SignedValue.svelte';
 
   /** The replicas that evidence convicts, with the statements that prove it. It grows with the font of its parent. */
@@ -75,7 +75,7 @@
           them.
         </p>
       </details>
-      <MomentLink has={(picture) => picture.convictions.some((one) => one.id === id)} />
+      <JumpToMomentLink has={(picture) => picture.convictions.some((one) => one.id === id)} />
     </li>
   {/each}
 </ul>

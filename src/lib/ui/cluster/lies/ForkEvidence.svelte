@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ForkView } from '#ui/cluster/model/events/evidence-views.ts';
-  import MomentLink from '#ui/cluster/time/MomentLink.svelte';
+  import JumpToMomentLink from '#ui/cluster/time/JumpToMomentLink.svelte';
   import { formatShortList } from '#ui/base/kit/text/names.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import SignedValue from './SignedValue.svelte';
@@ -49,7 +49,7 @@
       <Text value="{holder}: {decided.text}" />
     </p>{/each}
 </details>
-<MomentLink has={({ isForked }) => isForked} />
+<JumpToMomentLink has={({ isForked }) => isForked} />
 
 <style>
   .ledgers {

@@ -1,6 +1,6 @@
 /** How many tolerated faults are left, given the declared faults and the replicas that are not heard. */
 import type { FaultBudgetView } from './forensics.ts';
-import { type SeatView, isAlive, isUnheard } from '#ui/cluster/model/seat.ts';
+import { type SeatView, isSeatAlive, isAwaitingFirstReport } from '#ui/cluster/model/seat-view.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 
@@ -24,8 +24,8 @@ export function faultBudgetUsageOf(
   const away = seats.filter(
     (seat) =>
       seat.membership === 'voter' &&
-      !isAlive(seat) &&
-      !isUnheard(seat) &&
+      !isSeatAlive(seat) &&
+      !isAwaitingFirstReport(seat) &&
       !declaredIds.includes(seat.id),
   );
   const who = [
@@ -65,6 +65,6 @@ export function countActiveLiars(
   budget: FaultBudgetView | null,
   seats: readonly SeatView[],
 ): number {
-  const heard = seats.filter((seat) => isAlive(seat)).map(({ id }) => id);
+  const heard = seats.filter((seat) => isSeatAlive(seat)).map(({ id }) => id);
   return (budget?.declared ?? []).filter(({ id }) => heard.includes(id)).length;
 }

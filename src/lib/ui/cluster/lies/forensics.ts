@@ -5,7 +5,7 @@
 import type { Evidence } from '#protocols/shared/kit/evidence/evidence.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isBuiltIn, protocolNamed } from '#protocols/registry.ts';
-import { comparedStepSchema } from '#runtime/lie/comparison.ts';
+import { lieComparisonSchema } from '#runtime/lie/comparison.ts';
 import { descriptionText } from '#runtime/tab/message-description.ts';
 import {
   type LieReport,
@@ -17,7 +17,7 @@ import type { ProvedFork } from '#runtime/room/accountability/evidence-archive.t
 import type { FaultDeclaration } from '#runtime/room/messages.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import { list } from '#protocols/shared/contract/words.ts';
-import { ForeignTextTagger } from '#ui/cluster/model/foreign/tagger.ts';
+import { ForeignTextTagger } from '#ui/cluster/model/foreign/text-tagger.ts';
 import type { ProposalIndex, ProposalReports } from '#ui/cluster/model/events/proposal-index.ts';
 import {
   convictionViewOf,
@@ -25,9 +25,9 @@ import {
   type EvidenceContext,
   type ConvictionView,
   type ForkView,
-  describeDeclaration,
+  describeFaultDeclaration,
 } from '#ui/cluster/model/events/evidence-views.ts';
-import { nameTag } from '#ui/cluster/model/foreign/tags.ts';
+import { memberNameTag } from '#ui/cluster/model/foreign/text-tags.ts';
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import { type LieReceiverGroup, groupLieReceivers } from './lie-receivers.ts';
 
@@ -137,12 +137,12 @@ export function sessionForensicsOf(
   const lies = forensics.lies.map((lie) => tagger.data(lieReportSchema, lie, session.id));
   const own = ownLie && {
     ...ownLie,
-    sent: ownLie.sent.map((step) => tagger.data(comparedStepSchema, step, session.id)),
+    sent: ownLie.sent.map((step) => tagger.data(lieComparisonSchema, step, session.id)),
   };
   return forensicsOf({
     genesis: run.genesis,
     self: session.id,
-    name: nameTag,
+    name: memberNameTag,
     voters: run.membership.voters,
     declarationOf: (id) => forensics.declarationOf(id),
     convictions,
@@ -194,7 +194,9 @@ function budgetOf(input: ForensicsInput): FaultBudgetView {
   const { title, quorum } = protocolNamed(genesis.protocol);
   const declared = voters.flatMap((id) => {
     const declaration = declarationOf(id);
-    const what = describeDeclaration(f > 0 ? declaration : { ...declaration, lostDisk: false });
+    const what = describeFaultDeclaration(
+      f > 0 ? declaration : { ...declaration, lostDisk: false },
+    );
     return what === '' ? [] : [{ id, name: name(id), what }];
   });
   const warning =

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { TabHealth } from './tab-health.ts';
-  import type { SignalingView } from '#ui/cluster/status/signaling.ts';
-  import type { SeatView } from '#ui/cluster/model/seat.ts';
+  import type { SignalingView } from '#ui/cluster/status/signaling-view.ts';
+  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
   import Sheet from '#ui/base/kit/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { linkTones, describeLink } from '#ui/cluster/model/link-text.ts';

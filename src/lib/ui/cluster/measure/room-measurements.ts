@@ -17,7 +17,7 @@ import type {
   LinearizabilityCheck,
   LinearizabilityProgress,
 } from '#runtime/room/epoch/linearizability-check.ts';
-import { highestCorroborated } from '#runtime/room/corroboration.ts';
+import { highestCorroboratedNumber } from '#runtime/room/corroboration.ts';
 import type { EpochConfig } from '#runtime/tab/worker-messages.ts';
 import { MessageMeter, type MessageCountsView } from './message-meter.ts';
 import type { SeatTrackers } from '#ui/cluster/model/seat-tracker.ts';
@@ -90,7 +90,7 @@ export class RoomMeasurements {
     now: number,
   ): MessageCountsView | null {
     if (!this.#meter) return null;
-    const decided = highestCorroborated(seats.claimSources, ({ summary }) =>
+    const decided = highestCorroboratedNumber(seats.claimSources, ({ summary }) =>
       summary ? this.#decided(summary) : undefined,
     );
     this.#meter.addSample(now, decided ?? 0, seats.sent);

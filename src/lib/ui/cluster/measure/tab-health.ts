@@ -1,7 +1,7 @@
 /** The numbers of the sheet *Health*. */
 import type { RoomSession } from '#runtime/room/session.ts';
 import type { SeatTrackers } from '#ui/cluster/model/seat-tracker.ts';
-import { nameTag } from '#ui/cluster/model/foreign/tags.ts';
+import { memberNameTag } from '#ui/cluster/model/foreign/text-tags.ts';
 
 /** Numbers for when something is slow or odd. */
 export interface TabHealth {
@@ -23,7 +23,7 @@ export function tabHealthOf(
   const links = session.mesh.links();
   return {
     refusedByPeer: [...session.guard.budgets.refused].map(([peer, count]) => ({
-      peer: session.moderation.names.has(peer) ? nameTag(peer) : peer.slice(0, 8),
+      peer: session.moderation.names.has(peer) ? memberNameTag(peer) : peer.slice(0, 8),
       count,
     })),
     traceGaps: trackers.all().reduce((sum, { gaps }) => sum + gaps, 0),

@@ -1,10 +1,10 @@
 /** Answers to "Why?" for what a screen shows of any protocol. The answers for events are in each protocol's folder. */
 import type { Why } from '#protocols/shared/contract/events.ts';
-import { type SeatView, isAlive, isLeading } from './seat.ts';
+import { type SeatView, isSeatAlive, isLeading } from './seat-view.ts';
 
 /** Why a command has no answer, as far as this screen can tell. */
 export function explainPendingCommand(seats: readonly SeatView[], quorum: number): Why {
-  const heard = seats.filter((seat) => seat.membership !== 'learner' && isAlive(seat));
+  const heard = seats.filter((seat) => seat.membership !== 'learner' && isSeatAlive(seat));
   if (heard.some(({ condition }) => condition === 'frozen')) {
     const text = 'Time stands still, so the messages about this command wait too.';
     return { lesson: 'keep-them-from-deciding', text };

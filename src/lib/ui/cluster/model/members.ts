@@ -2,9 +2,9 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { LinkStatus } from '#runtime/mesh/transport.ts';
 import type { DeviceReport } from '#runtime/room/entry/device-report.ts';
-import { hasLinked } from '#runtime/room/entry/guest-list.ts';
+import { hasProvedKeyOverLink } from '#runtime/room/entry/guest-list.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
-import { nameTag } from './foreign/tags.ts';
+import { memberNameTag } from './foreign/text-tags.ts';
 
 export interface LobbyMember {
   readonly id: MemberId;
@@ -28,7 +28,7 @@ export interface LobbyMember {
 export function describeBotHost({ roomConfig, id: own }: RoomSession, id: MemberId): string {
   const tab = roomConfig?.bots.find((bot) => bot.id === id)?.tab;
   if (tab === undefined) return '';
-  return tab === own ? 'a bot in your tab' : `a bot in ${nameTag(tab)}’s tab`;
+  return tab === own ? 'a bot in your tab' : `a bot in ${memberNameTag(tab)}’s tab`;
 }
 
 /** By peer. */
@@ -41,7 +41,7 @@ export function lobbyMembersOf(session: RoomSession): readonly LobbyMember[] {
   const links = linksByPeer(session);
   return session.members.present().map(({ id, wantsSeat, linkedWith, device }) => ({
     id,
-    name: nameTag(id),
+    name: memberNameTag(id),
     mine: id === session.id,
     facilitator: session.facilitators.includes(id),
     bot: describeBotHost(session, id),
@@ -49,6 +49,6 @@ export function lobbyMembersOf(session: RoomSession): readonly LobbyMember[] {
     linkedWith,
     device,
     link: links.get(id) ?? null,
-    hasLinked: hasLinked(session, id),
+    hasLinked: hasProvedKeyOverLink(session, id),
   }));
 }

@@ -9,9 +9,9 @@ import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import type { Terms } from '#protocols/shared/contract/terms.ts';
 import { formatDuration } from '#ui/base/kit/text/durations.ts';
 import { slownessLabels } from './slowness.ts';
-import type { ReplicaCondition, SeatView } from './seat.ts';
+import type { ReplicaCondition, SeatView } from './seat-view.ts';
 
-export const conditionLabels: Readonly<Record<ReplicaCondition, string>> = {
+export const replicaConditionLabels: Readonly<Record<ReplicaCondition, string>> = {
   running: 'running',
   crashed: 'crashed',
   paused: 'paused',
@@ -28,7 +28,7 @@ export const liarLabels = { declared: 'says it lies', convicted: 'caught lying' 
 /** The text below a node: its problem, or else its role. */
 export function seatStatusText(seat: SeatView, { roles }: Terms): string {
   if (seat.condition !== 'running' && seat.condition !== 'frozen') {
-    return conditionLabels[seat.condition];
+    return replicaConditionLabels[seat.condition];
   }
   if (seat.summary?.assumptionBroken) return 'stopped voting';
   const { slow } = seat;
@@ -42,7 +42,7 @@ export function seatStatusText(seat: SeatView, { roles }: Terms): string {
   if (seat.heardLaterMs > 0 && !seat.summary?.instances)
     return `${role}, log heard ${formatDuration(seat.heardLaterMs)} later`;
   const late = slow ? `, ${slownessLabels.late} ${formatDuration(slow.ms)}` : '';
-  return `${role ?? conditionLabels.unknown}${late}`;
+  return `${role ?? replicaConditionLabels.unknown}${late}`;
 }
 
 type Device = Pick<SeatView, 'clock' | 'disk' | 'hasLostWrites'>;

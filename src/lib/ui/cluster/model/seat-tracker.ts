@@ -15,7 +15,7 @@ import type { TraceBatch } from '#runtime/host/trace-wire.ts';
 import type { MachineReport, TabLagReport } from '#runtime/room/messages.ts';
 import { reportIntervalMs } from '#runtime/room/status-reports.ts';
 import { trustedClaimSource, type ClaimSource } from '#runtime/room/corroboration.ts';
-import type { ReplicaCondition, SeatView } from './seat.ts';
+import type { ReplicaCondition, SeatView } from './seat-view.ts';
 
 /** After this long without an update, in ms, the picture of a seat is out of date. */
 export const seatStaleMs = 3 * reportIntervalMs + 500;

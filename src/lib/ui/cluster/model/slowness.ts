@@ -7,7 +7,7 @@ import type { LinkStatus } from '#runtime/mesh/transport.ts';
 import type { TabLagReport } from '#runtime/room/messages.ts';
 import { formatDuration, formatLatency } from '#ui/base/kit/text/durations.ts';
 
-export interface Slowness {
+export interface SeatSlowness {
   /**
    * - `late`: messages reach it late, by its own measurement
    * - `asleep`: its browser announced that it stops the tab
@@ -21,12 +21,12 @@ export interface Slowness {
 /** A tab with at least this lag is late: two thirds of the shortest election timeout of phones on Wi-Fi. */
 export const slowTabLagMsMin = 1_000;
 
-export function slownessOf(heard: {
+export function seatSlownessOf(heard: {
   readonly lag: TabLagReport | null;
   readonly stale: boolean;
   readonly heardAgoMs: number | null;
   readonly link: LinkStatus | null;
-}): Slowness | null {
+}): SeatSlowness | null {
   const { lag, stale, heardAgoMs, link } = heard;
   const silentMs = heardAgoMs ?? 0;
   if (lag?.presence === 'frozen') return { why: 'asleep', ms: silentMs };
@@ -56,14 +56,14 @@ export function describeLagChange(
   return null;
 }
 
-export const slownessLabels: Readonly<Record<Slowness['why'], string>> = {
+export const slownessLabels: Readonly<Record<SeatSlowness['why'], string>> = {
   late: 'slow',
   asleep: 'asleep, not dead:',
   silent: 'slow, not dead:',
 };
 
 /** Says why a replica counts as slow and not dead. */
-export function describeSlowness({ why, ms }: Slowness): string {
+export function describeSlowness({ why, ms }: SeatSlowness): string {
   switch (why) {
     case 'late':
       return `Its page reports that messages arrive ${formatDuration(ms)} late: slow, not dead.`;

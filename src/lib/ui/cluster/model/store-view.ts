@@ -1,7 +1,7 @@
 /** The copy of the replicated state that a screen shows. */
 import type { RoomSession } from '#runtime/room/session.ts';
 import type { SeatUpdate } from './events/causal-order.ts';
-import { nameTag } from './foreign/tags.ts';
+import { memberNameTag } from './foreign/text-tags.ts';
 
 export interface StoreView {
   /** The latest entries, newest first. */
@@ -21,6 +21,6 @@ export function storeViewOf(
   return {
     entries: entries.map(([key, value]) => ({ key, value })),
     total,
-    holder: from === session.id ? 'your replica' : nameTag(from),
+    holder: from === session.id ? 'your replica' : memberNameTag(from),
   };
 }

@@ -6,7 +6,7 @@ import { fieldIn, fieldsOf } from '#protocols/shared/contract/commands.ts';
 import type { BatchSummary } from '#protocols/shared/contract/summary.ts';
 import { valueColour } from '#ui/base/kit/colours.ts';
 import { batchText } from './batch-text.ts';
-import { hiddenText } from './foreign/filter.ts';
+import { hiddenTextPlaceholder } from './foreign/text-filter.ts';
 import { inSentence } from '#protocols/shared/contract/words.ts';
 
 export interface ValueLabel {
@@ -28,7 +28,7 @@ export interface ValueLabelOptions {
 
 /** The colour of a value that has passed the filter of foreign text. Hidden ones are grey. */
 export const filteredValueColour = (value: string | null): string =>
-  valueColour(value?.includes(hiddenText) ? null : value);
+  valueColour(value?.includes(hiddenTextPlaceholder) ? null : value);
 
 const alphabet = Array.from({ length: 26 }, (_, i) => String.fromCharCode(65 + i));
 

@@ -1,7 +1,7 @@
 /** What screens draw for each protocol. All have their own terms; some also have a picture. */
 import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import { hotStuffProgressOf as progress } from './hotstuff/progress.ts';
-import { instanceProgress } from '#ui/cluster/model/instances.ts';
+import { instanceProgressOf } from '#ui/cluster/model/consensus-instances.ts';
 import { pbftProgressOf } from './pbft/vote-matrix.ts';
 import { tendermintProgressOf } from './tendermint/progress.ts';
 import type { ProtocolUiParts, ProtocolUi } from './protocol-ui.ts';
@@ -67,14 +67,14 @@ const pictures: Readonly<Record<string, Partial<ProtocolUiParts>>> = {
   commoncoin: {
     closeUp: () => import('./commoncoin/Rounds.svelte'),
     wall: () => import('./commoncoin/wall.ts'),
-    mine: () => import('./commoncoin/MyShare.svelte'),
+    mine: () => import('./commoncoin/MyCoinShare.svelte'),
   },
 };
 
 export function protocolUiOf(name: RoomProtocolName): ProtocolUi {
   const { terms, instances = null, isUnordered = false } = protocolNamed(name);
   const progress: ProtocolUiParts['progress'] = (summary) =>
-    instances && instanceProgress(summary, instances);
+    instances && instanceProgressOf(summary, instances);
   const none = { closeUp: null, copies: null, losses: null, wall: null, mine: null };
   return { terms, instances, isUnordered, ...none, progress, ...pictures[name] };
 }

@@ -2,7 +2,7 @@
 import type { BatchSummary } from '#protocols/shared/contract/summary.ts';
 import { batchText, putValueOf } from '#ui/cluster/model/batch-text.ts';
 import type { PeopleDirectory } from '#ui/cluster/model/people-context.ts';
-import type { SeatView } from '#ui/cluster/model/seat.ts';
+import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import { filteredValueColour, type ValueLabel } from '#ui/cluster/model/value-labels.ts';
 
 export interface WallCell {
@@ -20,7 +20,7 @@ export interface WallRow {
   readonly cells: readonly (WallCell | null)[];
 }
 
-export interface ReceivedValue {
+export interface WallReceivedValue {
   readonly name: string;
   readonly text: string;
 }
@@ -32,7 +32,10 @@ export interface WallTable {
   /** Sentences below the table. They are left out first. */
   readonly note: string;
   /** What liars have told honest seats, if neither evidence nor logs would show it. */
-  readonly lies?: readonly { readonly liar: SeatView; readonly heard: readonly ReceivedValue[] }[];
+  readonly lies?: readonly {
+    readonly liar: SeatView;
+    readonly heard: readonly WallReceivedValue[];
+  }[];
 }
 
 export interface WallTableInput {
@@ -54,11 +57,11 @@ export type WallWarningBuilder = (seats: readonly SeatView[]) => string;
 
 /** What the file `wall.ts` of a protocol exports. */
 export interface ProtocolWallModule {
-  readonly wallTable: WallTableBuilder;
-  readonly wallWarning?: WallWarningBuilder;
+  readonly buildWallTable: WallTableBuilder;
+  readonly buildWallWarning?: WallWarningBuilder;
 }
 
-export const textCell = (text: string, state: WallCell['state'] = 'plain'): WallCell => ({
+export const wallTextCell = (text: string, state: WallCell['state'] = 'plain'): WallCell => ({
   text,
   state,
 });
@@ -67,7 +70,7 @@ export const textCell = (text: string, state: WallCell['state'] = 'plain'): Wall
 export const batchLabel = (batch: BatchSummary): string =>
   putValueOf(batch) ?? (batch.command ? batchText(batch) : 'nothing new');
 
-export const batchCell = (batch: BatchSummary, state: WallCell['state']): WallCell => ({
+export const wallBatchCell = (batch: BatchSummary, state: WallCell['state']): WallCell => ({
   text: batchLabel(batch),
   state,
   colour: filteredValueColour(
@@ -76,7 +79,7 @@ export const batchCell = (batch: BatchSummary, state: WallCell['state']): WallCe
 });
 
 /** A wall has no key for letters, so it spells the value. */
-export const valueCell = (
+export const wallValueCell = (
   { name, letter, text, colour }: ValueLabel,
   state: WallCell['state'],
 ): WallCell => ({ text: name === letter ? text : name, state, colour });

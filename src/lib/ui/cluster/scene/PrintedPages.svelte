@@ -1,15 +1,15 @@
 <script lang="ts">
-  import type { ScenePaper } from '#runtime/hall/scene.ts';
+  import type { ScenePrintout } from '#runtime/hall/cluster-scene.ts';
   import { personColour } from '#ui/base/kit/colours.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import { sheetLinesMax, printedSheetsOf } from './printed-pages.ts';
+  import { printedSheetLinesMax, printedSheetsOf } from './printed-pages.ts';
 
   /** The newest pages of the printer. Each line has its sender's colour and its ticket. It needs no script. */
-  const { paper }: { readonly paper: ScenePaper } = $props();
+  const { paper }: { readonly paper: ScenePrintout } = $props();
   const sheets = $derived(printedSheetsOf(paper).slice(-4));
 </script>
 
-<div class="roll" role="group" aria-label="The paper" style:--lines={sheetLinesMax}>
+<div class="roll" role="group" aria-label="The paper" style:--lines={printedSheetLinesMax}>
   {#each sheets as { page, isMixed, isContinued, lines } (lines[0]?.place)}
     <div class="sheet" class:mixed={isMixed}>
       <p class="head">

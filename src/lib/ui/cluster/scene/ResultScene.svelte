@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Scene as SceneData, SceneReplay } from '#runtime/hall/scene.ts';
+  import type { ClusterScene as SceneData, SceneReplay } from '#runtime/hall/cluster-scene.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { sceneAsSeenBy } from './replica-view.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Scene } from '#runtime/hall/scene.ts';
+  import type { ClusterScene } from '#runtime/hall/cluster-scene.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import PartitionLine from './PartitionLine.svelte';
   import { hasSparseLogs, ringColumnCount, layoutPartitionSides } from './layout.ts';
@@ -11,7 +11,7 @@
   /** Draws a scene. It needs no script, and its size follows the size of the text around it. */
   interface Props {
     /** With names. */
-    readonly scene: Scene;
+    readonly scene: ClusterScene;
     /** For a wall: no text is smaller than the wall’s smallest type. */
     readonly large?: boolean;
   }

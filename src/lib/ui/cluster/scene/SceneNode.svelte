@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { SceneSeat } from '#runtime/hall/scene.ts';
+  import type { SceneSeat } from '#runtime/hall/cluster-scene.ts';
   import { eraColour } from '#ui/base/kit/colours.ts';
 
   /** One replica as a circle, with the signs of the live ring. It is as wide as `--disc`. */

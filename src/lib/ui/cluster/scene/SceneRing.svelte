@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Scene } from '#runtime/hall/scene.ts';
+  import type { ClusterScene } from '#runtime/hall/cluster-scene.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { ringColumnCount, roundRingSeatsMax, type PlacedSeat } from './layout.ts';
   import SceneNode from './SceneNode.svelte';
@@ -7,7 +7,8 @@
   import { sceneSeatStatusText } from './scene-text.ts';
 
   /** The seats of one side, with their links, and what went from one to another. */
-  const { scene, side }: { readonly scene: Scene; readonly side: readonly PlacedSeat[] } = $props();
+  const { scene, side }: { readonly scene: ClusterScene; readonly side: readonly PlacedSeat[] } =
+    $props();
   const head = $props.id();
 
   const isCut = (a: PlacedSeat, b: PlacedSeat): boolean =>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { SceneSeat } from '#runtime/hall/scene.ts';
+  import type { SceneSeat } from '#runtime/hall/cluster-scene.ts';
 
   /** The name of a seat. If the sentence names it, it stands on a dark plate. */
   const { seat }: { readonly seat: SceneSeat } = $props();

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Scene } from '#runtime/hall/scene.ts';
+  import type { ClusterScene } from '#runtime/hall/cluster-scene.ts';
   import { valueColour } from '#ui/base/kit/colours.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
@@ -9,7 +9,7 @@
   import { isLogKnown, sceneSeatStatusText } from './scene-text.ts';
 
   /** What each seat has and has done: a column for each. Where that is too narrow, a row, which replaces the ring. */
-  const { scene }: { readonly scene: Scene } = $props();
+  const { scene }: { readonly scene: ClusterScene } = $props();
   const { logLabels } = $derived(scene);
   const entries = $derived(scene.seats.flatMap(({ log }) => log.flatMap((entry) => entry ?? [])));
   const icons = {

@@ -1,5 +1,5 @@
 /** Where the seats of a scene stand. All positions are relative, so a scene needs no script: it also goes into a saved file. */
-import type { Scene, SceneSeat } from '#runtime/hall/scene.ts';
+import type { ClusterScene, SceneSeat } from '#runtime/hall/cluster-scene.ts';
 
 /** `x` and `y` are in percent of the ring's box. */
 export interface PlacedSeat {
@@ -44,7 +44,7 @@ export function unitRingPositions(count: number): readonly (readonly [number, nu
 }
 
 /** The seats that can reach each other, each side as a ring of its own. */
-export function layoutPartitionSides({ seats }: Scene): readonly (readonly PlacedSeat[])[] {
+export function layoutPartitionSides({ seats }: ClusterScene): readonly (readonly PlacedSeat[])[] {
   const all = seats.map((seat, place) => ({ seat, place }));
   return [...new Set(seats.map(({ side }) => side))].map((side) => {
     const members = all.filter(({ seat }) => seat.side === side);
@@ -62,7 +62,7 @@ const sparseEntryMax = 6;
 const sparseFactMax = 16;
 
 /** Whether its logs are so few and so short that a wall has room for larger type. */
-export function hasSparseLogs({ seats, logLabels, headline }: Scene): boolean {
+export function hasSparseLogs({ seats, logLabels, headline }: ClusterScene): boolean {
   const isShort = ({ log, facts }: SceneSeat): boolean =>
     log.every((entry) => (entry?.text.length ?? 0) <= sparseEntryMax) &&
     facts.map(({ text }) => text).join('').length <= sparseFactMax;

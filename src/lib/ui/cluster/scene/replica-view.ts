@@ -1,8 +1,11 @@
 /** What one replica knew at the moment of a scene. */
-import type { Scene, SceneSeat } from '#runtime/hall/scene.ts';
+import type { ClusterScene, SceneSeat } from '#runtime/hall/cluster-scene.ts';
 
 /** A replica knows its own state, and whom it takes for the leader. It cannot see who has crashed, is cut off, or lies. */
-export function sceneAsSeenBy({ paper: _paper, ...scene }: Scene, own: SceneSeat): Scene {
+export function sceneAsSeenBy(
+  { paper: _paper, ...scene }: ClusterScene,
+  own: SceneSeat,
+): ClusterScene {
   const leader = own.lead ? own : scene.seats[own.follows ?? -1];
   const seats = scene.seats.map((seat): SceneSeat => {
     const lead = seat === leader ? 'leads' : null;

@@ -1,5 +1,5 @@
 /** A scene in words: under each seat, and for screen readers. */
-import type { Scene, SceneEntry, SceneSeat } from '#runtime/hall/scene.ts';
+import type { ClusterScene, SceneLogEntry, SceneSeat } from '#runtime/hall/cluster-scene.ts';
 import { layoutPartitionSides } from './layout.ts';
 import { describePrintedPages } from './printed-pages.ts';
 
@@ -30,12 +30,15 @@ export const sceneSeatStatusText = ({ condition, lead, liar, remarks }: SceneSea
 export const isLogKnown = ({ condition, liar }: SceneSeat): boolean =>
   condition !== 'unknown' && liar === null;
 
-function entryText({ index, text, isCommitted }: SceneEntry, { logLabels }: Scene): string {
+function entryText(
+  { index, text, isCommitted }: SceneLogEntry,
+  { logLabels }: ClusterScene,
+): string {
   const place = logLabels?.place ? ` in ${logLabels.place} ${index}` : '';
   return `${text}${place} (${isCommitted ? '' : 'not '}${logLabels?.final})`;
 }
 
-function seatSentence(seat: SceneSeat, scene: Scene): string {
+function seatSentence(seat: SceneSeat, scene: ClusterScene): string {
   const entries = seat.log.flatMap((entry) => (entry ? entryText(entry, scene) : []));
   const hasLog = scene.logLabels && isLogKnown(seat);
   const parts = [
@@ -48,7 +51,7 @@ function seatSentence(seat: SceneSeat, scene: Scene): string {
 }
 
 /** All that the picture shows. The seats that the result names come first. */
-export function describeScene(scene: Scene): readonly string[] {
+export function describeScene(scene: ClusterScene): readonly string[] {
   const { seats, cuts, arrows, headline, figures } = scene;
   const name = (place: number): string => seats[place]?.name ?? '';
   const sides = layoutPartitionSides(scene).map((side) =>

@@ -2,7 +2,7 @@
   import { formatShortList } from '#ui/base/kit/text/names.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { describeForkPosition } from '#ui/cluster/model/fork-detector.ts';
-  import type { SeatView } from '#ui/cluster/model/seat.ts';
+  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 
   /** A fork without culprits: which replicas report which digest for one index (DK5). */
   const { seats }: { readonly seats: readonly SeatView[] } = $props();

@@ -1,13 +1,13 @@
 <script lang="ts">
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-  import type { SeatView } from '#ui/cluster/model/seat.ts';
+  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
   import { eraColour } from '#ui/base/kit/colours.ts';
   import { summaryFieldsOf } from '#ui/cluster/protocols/summary-fields.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import Sheet from '#ui/base/kit/Sheet.svelte';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import { describeLinkFault, linkTones, describeLink } from '#ui/cluster/model/link-text.ts';
-  import { conditionLabels, deviceFaultTexts } from '#ui/cluster/model/seat-text.ts';
+  import { replicaConditionLabels, deviceFaultTexts } from '#ui/cluster/model/seat-text.ts';
   import { describeTabLag, describeSlowness } from '#ui/cluster/model/slowness.ts';
   import { formatDuration } from '#ui/base/kit/text/durations.ts';
   import Text from '#ui/base/translation/Text.svelte';
@@ -58,7 +58,9 @@
   <dl class="facts number">
     <dt>Machine</dt>
     <dd>
-      <Text value={[conditionLabels[seat.condition], ...deviceFaultTexts(seat)].join(', ')} />
+      <Text
+        value={[replicaConditionLabels[seat.condition], ...deviceFaultTexts(seat)].join(', ')}
+      />
     </dd>
     {#if seat.lag !== null}
       <dt>Tab</dt>

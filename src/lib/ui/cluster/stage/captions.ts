@@ -3,14 +3,14 @@ import type { Terms } from '#protocols/shared/contract/terms.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
 import { formatDuration } from '#ui/base/kit/text/durations.ts';
 import type { ProtocolUi } from '#ui/cluster/protocols/protocol-ui.ts';
-import { highestPlausible } from '#runtime/room/corroboration.ts';
+import { highestPlausibleNumber } from '#runtime/room/corroboration.ts';
 import {
   isConfirmedLeader,
   hasOutdatedTerm,
   clusterCommitIndex,
 } from '#ui/cluster/model/confirmed-state.ts';
-import { eraOf, instanceSentence } from '#ui/cluster/model/instances.ts';
-import { type SeatView, isUnheard, isLeading } from '#ui/cluster/model/seat.ts';
+import { eraOf, instanceSentence } from '#ui/cluster/model/consensus-instances.ts';
+import { type SeatView, isAwaitingFirstReport, isLeading } from '#ui/cluster/model/seat-view.ts';
 import type { StoreView } from '#ui/cluster/model/store-view.ts';
 import {
   deviceFaultTexts,
@@ -29,7 +29,7 @@ export function leaderSentence(seats: readonly SeatView[], terms: Terms): string
     .filter(isLeading)
     .sort((a, b) => (b.summary?.term ?? 0) - (a.summary?.term ?? 0));
   if (leading.length === 0) {
-    const mayHaveLeader = terms.legend.leader !== null && seats.some(isUnheard);
+    const mayHaveLeader = terms.legend.leader !== null && seats.some(isAwaitingFirstReport);
     return mayHaveLeader ? 'Nobody has said yet who leads.' : terms.nobodyLeads;
   }
   const leader = leading.find((seat) => isConfirmedLeader(seats, seat));
@@ -52,7 +52,7 @@ export function leaderSentence(seats: readonly SeatView[], terms: Terms): string
 /** `committed to entry 5`. If too few seats are heard to confirm anything, it names the one that says the least. */
 export function committedSentence(seats: readonly SeatView[], { done, entry }: Terms): string {
   const indexOf = ({ summary }: SeatView): number | undefined => summary?.commitIndex;
-  const index = highestPlausible(seats, indexOf, 0);
+  const index = highestPlausibleNumber(seats, indexOf, 0);
   const speaker = seats.find((seat) => indexOf(seat) === index);
   if (!speaker) return `${done} to ${entry} 0`;
   const says = index > clusterCommitIndex(seats) ? `, says ${speaker.name}` : '';

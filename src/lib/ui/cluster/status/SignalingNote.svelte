@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { SignalingView } from './signaling.ts';
+  import type { SignalingView } from './signaling-view.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 

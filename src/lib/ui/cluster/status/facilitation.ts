@@ -5,7 +5,7 @@ import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { Invitation } from '#runtime/room/invitations.ts';
 import { pairingNumber, type PairingState } from '#runtime/room/config/device-pairing.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
-import { nameTag } from '#ui/cluster/model/foreign/tags.ts';
+import { memberNameTag } from '#ui/cluster/model/foreign/text-tags.ts';
 
 /** All facilitators of a room are gone. */
 export interface FacilitatorAbsenceView {
@@ -88,7 +88,7 @@ export function facilitationOf({
   return {
     facilitators: session.facilitators.map((id) => ({
       id,
-      name: nameTag(id),
+      name: memberNameTag(id),
       role: id === session.founder ? 'founder' : 'deputy',
       mine: id === session.id,
       isHere: facilitatorPresence.isHere(id),
@@ -99,7 +99,7 @@ export function facilitationOf({
     mayMove: own?.isAbandoned === true && (!home || away?.isAbandoned === true),
     invitations: invitations.shown.map((one) => ({
       ...one,
-      name: nameTag(one.from),
+      name: memberNameTag(one.from),
     })),
     wayBack:
       !home && session.roomConfig?.home ? { type: 'invitation', ...session.roomConfig.home } : null,
@@ -115,7 +115,7 @@ function pairingOf(session: RoomSession): PairingView {
   switch (state.step) {
     case 'confirming': {
       const number = pairingNumber(state.nonce, state.device);
-      return { step: state.step, name: nameTag(state.device), number };
+      return { step: state.step, name: memberNameTag(state.device), number };
     }
     case 'comparing':
       return { step: state.step, number: pairingNumber(state.nonce, session.id) };
@@ -128,7 +128,7 @@ function absenceOf(session: RoomSession, home: string): FacilitatorAbsenceView |
   const { facilitatorPresence, moderation, facilitators, roomConfig } = session;
   const { goneMs, isAbandoned } = facilitatorPresence;
   if (goneMs === null || goneMs < shownAfterMs) return null;
-  const names = facilitators.flatMap((id) => (moderation.names.has(id) ? nameTag(id) : []));
+  const names = facilitators.flatMap((id) => (moderation.names.has(id) ? memberNameTag(id) : []));
   const hadBots = roomConfig?.bots.some(({ tab }) => facilitators.includes(tab)) ?? false;
   return { home, names, goneMs, isAbandoned, hadBots, hadFrozen: Boolean(roomConfig?.frozen) };
 }

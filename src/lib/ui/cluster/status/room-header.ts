@@ -9,13 +9,13 @@ import type { GroupPlacement } from '#runtime/room/epoch/group-split.ts';
 import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
-import { type SeatView, isAlive, isUnheard } from '#ui/cluster/model/seat.ts';
-import { nameTag } from '#ui/cluster/model/foreign/tags.ts';
+import { type SeatView, isSeatAlive, isAwaitingFirstReport } from '#ui/cluster/model/seat-view.ts';
+import { memberNameTag } from '#ui/cluster/model/foreign/text-tags.ts';
 import { type FacilitationView, displayedFacilitatorOf } from './facilitation.ts';
-import type { SignalingView } from './signaling.ts';
+import type { SignalingView } from './signaling-view.ts';
 
 /** What the room of a group shows about itself. */
-export interface GroupView {
+export interface GroupRoomView {
   /** From 1. */
   readonly number: number;
   readonly groups: number;
@@ -80,7 +80,7 @@ export interface RoomHeader {
   /** Why it has none, in words: it came late, lost its disk, or is only a screen. */
   readonly unseatedBecause: string;
   /** The group that uses this room; `null` if this room was not made by a split into groups. */
-  readonly group: GroupView | null;
+  readonly group: GroupRoomView | null;
 }
 
 /** What the header needs besides the session. */
@@ -106,7 +106,7 @@ export function roomHeaderOf(
   const removed = session.door.removed.includes(session.id);
   const voters = seats.filter(({ membership }) => membership === 'voter');
   const leading = displayedFacilitatorOf(session);
-  const facilitator = session.moderation.names.has(leading) ? nameTag(leading) : '';
+  const facilitator = session.moderation.names.has(leading) ? memberNameTag(leading) : '';
   return {
     code: options.code,
     phase: removed ? 'removed' : !roomConfig ? 'joining' : run ? 'running' : 'lobby',
@@ -129,9 +129,9 @@ export function roomHeaderOf(
     relayed: roomConfig?.relayed ?? false,
     voters: voters.length,
     learners: seats.filter(({ membership }) => membership === 'learner').length,
-    alive: voters.filter((seat) => isAlive(seat) && !seat.summary?.isRecovering).length,
+    alive: voters.filter((seat) => isSeatAlive(seat) && !seat.summary?.isRecovering).length,
     quorum: protocol.quorum(voters.length, switches),
-    unheard: voters.filter(isUnheard).length,
+    unheard: voters.filter(isAwaitingFirstReport).length,
     signaling,
     seated: run?.seated ?? false,
     unseatedBecause: unseatedBecause(session),
@@ -182,6 +182,6 @@ function wipedBecause(run: EpochRun): string {
   return `${stranger} a replica that forgot its votes could contradict them, which ${title} counts as Byzantine. Your old seat stays empty and counts against f until the next epoch.`;
 }
 
-function groupView(place: GroupPlacement | null): GroupView | null {
+function groupView(place: GroupPlacement | null): GroupRoomView | null {
   return place && { number: place.number, groups: place.groups, home: place.home };
 }

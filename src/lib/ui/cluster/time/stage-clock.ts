@@ -9,7 +9,7 @@ export interface StageClock {
   readonly rate: number;
 }
 
-export const liveClock: StageClock = { at: 0, since: 0, rate: 1 };
+export const liveStageClock: StageClock = { at: 0, since: 0, rate: 1 };
 
 /** What `clock` shows when the page's clock shows `now`. */
 export const readStageClock = ({ at, since, rate }: StageClock, now = performance.now()): number =>

@@ -14,7 +14,7 @@ import type { InFlightMessage } from '#ui/cluster/model/in-flight-messages.ts';
 import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
 import type { EventLogLine } from '#ui/cluster/model/events/event-log.ts';
 import type { CommandHistoryEntry } from '#ui/cluster/model/events/command-history.ts';
-import type { SeatView } from '#ui/cluster/model/seat.ts';
+import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import type { StoreView } from '#ui/cluster/model/store-view.ts';
 
 /** What a stage draws of one moment. */
@@ -29,11 +29,11 @@ export interface StagePicture {
 }
 
 /** Entries that a replica removed later, and after how many ms: by seat, then by index. */
-export type RemovedEntries = ReadonlyMap<ReplicaId, ReadonlyMap<number, number>>;
+export type RemovedLogEntries = ReadonlyMap<ReplicaId, ReadonlyMap<number, number>>;
 
 /** A picture, with facts that became known later. */
 export interface PastStagePicture extends StagePicture {
-  readonly removed: RemovedEntries;
+  readonly removed: RemovedLogEntries;
 }
 
 export interface HistoryMoment {
@@ -136,7 +136,7 @@ function removedLater(
   { moments }: StageHistory,
   seats: readonly SeatView[],
   time: number,
-): RemovedEntries {
+): RemovedLogEntries {
   const later = moments.filter(({ at }) => at > time);
   return new Map(
     seats.map(({ id, summary }) => {

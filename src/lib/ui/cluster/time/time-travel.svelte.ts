@@ -4,7 +4,7 @@
  */
 import type { LookBackMessage } from '#runtime/room/messages.ts';
 import { PlainClock, repeatOnClock, type Clock, type TimerHandle } from '#runtime/tab/clock.ts';
-import { liveClock, readStageClock, type StageClock } from './stage-clock.ts';
+import { liveStageClock, readStageClock, type StageClock } from './stage-clock.ts';
 import {
   momentIndexAt,
   stagePictureAt,
@@ -23,7 +23,7 @@ const stepMs = 100;
 const broadcastMs = 250;
 
 /** The time of a simulated cluster, which goes on only as far as somebody looks. */
-export interface SimulatedTime {
+export interface SimulatedTimeControl {
   /** Moments at which it stops playing, in the order of time. */
   stops(): readonly number[];
   /** Simulates towards `to`. Returns `false` if its time cannot go on by itself. */
@@ -41,7 +41,7 @@ export interface TimeTravelOptions {
   readonly run: () => StageHistory;
   /** Sends this screen's position to all screens of the room; `null` for a saved run, which has an end. */
   readonly broadcast: ((order: LookBackMessage) => void) | null;
-  readonly simulated?: SimulatedTime;
+  readonly simulated?: SimulatedTimeControl;
   /** A room gives that of its platform. By default, the ordinary timers. */
   readonly pageClock?: Clock;
 }
@@ -55,7 +55,7 @@ export class TimeTravel {
   position = $state(0);
   rate = $state<PlaybackRate>(1);
   isPlaying = $state(false);
-  clock = $state.raw<StageClock>(liveClock);
+  clock = $state.raw<StageClock>(liveStageClock);
   /** Whether all screens follow this one. */
   isShared = $state(false);
   /** Whether this screen follows the facilitator's. */
@@ -205,7 +205,7 @@ export class TimeTravel {
   #returnToLive(): void {
     this.#stopPlaying?.();
     this.picture = null;
-    this.clock = liveClock;
+    this.clock = liveStageClock;
     this.#moment = undefined;
     this.isPlaying = false;
     this.isFollowing = false;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { isReplicaDown, isLeading, type SeatView } from '#ui/cluster/model/seat.ts';
+  import { isReplicaDown, isLeading, type SeatView } from '#ui/cluster/model/seat-view.ts';
   import { animateTimerArc } from '#ui/cluster/stage/ring/animations.ts';
   import type { StageClock } from '#ui/cluster/time/stage-clock.ts';
 

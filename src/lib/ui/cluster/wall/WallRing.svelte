@@ -3,8 +3,8 @@
   import { initialsOf } from '#ui/base/kit/text/names.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import type { InFlightMessage } from '#ui/cluster/model/in-flight-messages.ts';
-  import { eraOf } from '#ui/cluster/model/instances.ts';
-  import type { SeatView } from '#ui/cluster/model/seat.ts';
+  import { eraOf } from '#ui/cluster/model/consensus-instances.ts';
+  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import PartitionLine from '#ui/cluster/scene/PartitionLine.svelte';
   import MessageDot from '#ui/cluster/stage/ring/MessageDot.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Jargon } from './jargon.ts';
+  import type { JargonWord } from './jargon.ts';
   import type { StageFocus } from '#ui/cluster/model/stage-focus.ts';
   import ErrorBoundary from '#ui/base/kit/ErrorBoundary.svelte';
   import Text from '#ui/base/translation/Text.svelte';
@@ -25,7 +25,7 @@
     readonly since?: number;
     readonly look?: StageFocus | undefined;
     /** What the running lesson has said; `null` between lessons. */
-    readonly introducedTerms: readonly Jargon[] | null;
+    readonly introducedTerms: readonly JargonWord[] | null;
     readonly isFacilitator: boolean;
     /** A scenario says so, in the place of the time line. */
     readonly isSimulated?: boolean;
@@ -73,7 +73,7 @@
       knows,
       isFocused: look === 'decision',
     };
-    const own = part?.wallTable(facts);
+    const own = part?.buildWallTable(facts);
     return own
       ? { ...own, note: dropJargonSentences(own.note, knows) }
       : wallLogsTable(facts, room.screen);
@@ -85,7 +85,7 @@
     const sentences = lies.map(({ liar, heard }) => describeEquivocation(liar, heard));
     return sentences.find(Boolean) ?? describeKnownLie(picture, earlier);
   });
-  const warning = $derived(part?.wallWarning?.(seats) ?? '');
+  const warning = $derived(part?.buildWallWarning?.(seats) ?? '');
   const isForked = $derived(seats.some(({ fork }) => fork));
 </script>
 

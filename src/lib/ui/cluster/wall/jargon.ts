@@ -1,6 +1,6 @@
 /** Words that a wall uses only after the running lesson has said them. */
 
-export const jargon = [
+export const jargonWords = [
   'term',
   'view',
   'ballot',
@@ -13,8 +13,8 @@ export const jargon = [
   'entry',
   'no-op',
 ] as const;
-export type Jargon = (typeof jargon)[number];
+export type JargonWord = (typeof jargonWords)[number];
 
-/** The words of {@link jargon} in `text`, also in the plural. */
-export const jargonIn = (text: string): Jargon[] =>
-  jargon.filter((word) => new RegExp(`\\b${word}s?\\b`, 'i').test(text));
+/** The words of {@link jargonWords} in `text`, also in the plural. */
+export const jargonWordsIn = (text: string): JargonWord[] =>
+  jargonWords.filter((word) => new RegExp(`\\b${word}s?\\b`, 'i').test(text));

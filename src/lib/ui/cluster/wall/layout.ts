@@ -1,5 +1,5 @@
 /** Where the seats stand on a wall. All lengths are in em, so that the picture grows with its text. */
-import { isReplicaDown, type SeatView } from '#ui/cluster/model/seat.ts';
+import { isReplicaDown, type SeatView } from '#ui/cluster/model/seat-view.ts';
 import { ringColumnCount, unitRingPositions } from '#ui/cluster/scene/layout.ts';
 import type { Point } from '#ui/cluster/stage/ring/geometry.ts';
 import { faultyLinksOf } from '#ui/cluster/stage/ring/link-faults.ts';

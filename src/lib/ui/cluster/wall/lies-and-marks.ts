@@ -1,17 +1,17 @@
 /** For a wall: what a liar has sent to whom, and the marks on its time line. */
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 import { isConfirmedLeader } from '#ui/cluster/model/confirmed-state.ts';
-import { isLeading, type SeatView } from '#ui/cluster/model/seat.ts';
+import { isLeading, type SeatView } from '#ui/cluster/model/seat-view.ts';
 import { proposalText } from '#ui/cluster/model/events/proposal-index.ts';
 import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
-import type { ReceivedValue } from '#ui/cluster/protocols/wall-table.ts';
+import type { WallReceivedValue } from '#ui/cluster/protocols/wall-table.ts';
 import { logRows } from '#ui/cluster/stage/log/log-rows.ts';
 import type { HistoryMoment, StagePicture } from '#ui/cluster/time/stage-history.ts';
 import { partitionSidesOf } from './layout.ts';
 import { wallSeatStatusOf } from './wall-text.ts';
 
 /** `Ana told Ben and Cleo “soup”, and told Dan “tea”.` Empty unless `heard` has two different texts. */
-export function describeEquivocation(liar: SeatView, heard: readonly ReceivedValue[]): string {
+export function describeEquivocation(liar: SeatView, heard: readonly WallReceivedValue[]): string {
   const texts = [...new Set(heard.map(({ text }) => text))].slice(0, 2);
   if (texts.length < 2) return '';
   const claims = texts.map((text) => {

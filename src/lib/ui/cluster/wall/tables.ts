@@ -1,12 +1,12 @@
 /** The tables that every protocol has on a wall, and how a table fits many seats. */
 import type { Instances } from '#protocols/shared/contract/instances.ts';
-import { instanceRows } from '#ui/cluster/model/instances.ts';
-import type { SeatView } from '#ui/cluster/model/seat.ts';
+import { instanceRows } from '#ui/cluster/model/consensus-instances.ts';
+import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import { filteredValueColour } from '#ui/cluster/model/value-labels.ts';
 import type { ProtocolUi } from '#ui/cluster/protocols/protocol-ui.ts';
 import {
-  batchCell,
-  textCell,
+  wallBatchCell,
+  wallTextCell,
   type WallCell,
   type WallTableInput,
   type WallTable,
@@ -45,13 +45,14 @@ export function wallLogsTable(given: WallTableInput, { terms, instances }: Proto
   function cellOf(cell: LogCell, seat: SeatView | undefined, index: number): WallCell | null {
     if (cell.kind === 'none' || !seat) return null;
     const state = cell.committed ? 'done' : 'open';
-    if (cell.kind === 'older') return textCell(isCompacted(seat, index) ? 'snapshot' : '…', state);
+    if (cell.kind === 'older')
+      return wallTextCell(isCompacted(seat, index) ? 'snapshot' : '…', state);
     const { kind, batch } = cell.entry;
-    if (kind === 'noop') return hasNoops ? textCell('no-op', state) : null;
+    if (kind === 'noop') return hasNoops ? wallTextCell('no-op', state) : null;
     const notStored = notStoredReasonAt(seat, index);
     if (notStored)
-      return textCell(notStored === 'only in memory' ? 'not on disk' : 'lost', 'fault');
-    return kind === 'config' ? textCell('new members', state) : batchCell(batch, state);
+      return wallTextCell(notStored === 'only in memory' ? 'not on disk' : 'lost', 'fault');
+    return kind === 'config' ? wallTextCell('new members', state) : wallBatchCell(batch, state);
   }
   const rows = logRows(seats, logTailMax);
   const known = rows.filter(({ versions }) =>

@@ -1,9 +1,9 @@
 /** The words of a wall: one plain state for each seat, and no word that the audience does not know. */
-import { jargonIn, type Jargon } from './jargon.ts';
+import { jargonWordsIn, type JargonWord } from './jargon.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 import { isConfirmedLeader } from '#ui/cluster/model/confirmed-state.ts';
-import { instanceProgress } from '#ui/cluster/model/instances.ts';
-import { isLeading, type ReplicaCondition, type SeatView } from '#ui/cluster/model/seat.ts';
+import { instanceProgressOf } from '#ui/cluster/model/consensus-instances.ts';
+import { isLeading, type ReplicaCondition, type SeatView } from '#ui/cluster/model/seat-view.ts';
 import { deviceFaults } from '#ui/cluster/model/seat-text.ts';
 import type { ProtocolUi } from '#ui/cluster/protocols/protocol-ui.ts';
 
@@ -11,7 +11,7 @@ export type IsKnownWord = (word: string) => boolean;
 
 /** @param introduced what the running lesson has said; `null` between lessons, where the wall explains its numbers itself */
 export const createKnownWordCheck =
-  (introduced: readonly Jargon[] | null): IsKnownWord =>
+  (introduced: readonly JargonWord[] | null): IsKnownWord =>
   (word) =>
     introduced ? introduced.some((one) => one === word) : word !== 'no-op';
 
@@ -19,7 +19,7 @@ export const createKnownWordCheck =
 export const dropJargonSentences = (text: string, knows: IsKnownWord): string =>
   text
     .split(/(?<=[.?]) /)
-    .filter((sentence) => jargonIn(sentence).every(knows))
+    .filter((sentence) => jargonWordsIn(sentence).every(knows))
     .join(' ');
 
 /** The sentence of an event without the numbers of lies and evidence in the catalogue: `(PB1, PB5)`. */
@@ -54,7 +54,7 @@ function roleOf(seat: SeatView, seats: readonly SeatView[], screen: ProtocolUi):
   if (!summary) return '';
   if (instances) {
     if (isLeading(seat)) return terms.roles.leader;
-    return instanceProgress(summary, instances)?.brief ?? '';
+    return instanceProgressOf(summary, instances)?.brief ?? '';
   }
   if (isLeading(seat)) {
     const isReplaced = seats.some(

@@ -13,8 +13,8 @@ import { botsMax } from '#runtime/room/config/room-config.ts';
 import type { Membership } from '#runtime/room/membership.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import type { LobbyMember } from '#ui/cluster/model/members.ts';
-import type { SeatView } from '#ui/cluster/model/seat.ts';
-import { nameTag } from '#ui/cluster/model/foreign/tags.ts';
+import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import { memberNameTag } from '#ui/cluster/model/foreign/text-tags.ts';
 
 export interface NamedMember {
   readonly id: MemberId;
@@ -61,7 +61,7 @@ function botsView({ roomConfig, members }: RoomSession): BotsView {
   const taken = members.present().filter(({ wantsSeat }) => wantsSeat).length;
   const enough = seatsEnough(roomConfig?.protocol ?? defaultProtocol, roomConfig?.switches);
   return {
-    bots: configured.map(({ id }) => ({ id, name: nameTag(id) })),
+    bots: configured.map(({ id }) => ({ id, name: memberNameTag(id) })),
     enough,
     missing: Math.max(0, enough - taken),
     fullBecause:
@@ -85,7 +85,7 @@ function seatTransfersOf(
   const waiting = members
     .present()
     .filter(({ id, wantsSeat }) => wantsSeat && !placed.has(id))
-    .map(({ id }) => ({ id, name: nameTag(id) }));
+    .map(({ id }) => ({ id, name: memberNameTag(id) }));
   const mayAdmit = protocolNamed(run.setting.protocol).operations.includes('changeMembership');
   const leader = seats.find((seat) => mayAdmit && leads(seat) && here.has(seat.id));
   return waiting.map(({ id, name }) => ({
@@ -99,7 +99,7 @@ function seatTransfersOf(
 }
 
 /** The members that get no vote in the next epoch by default: screens, and one bot for each newcomer. */
-export function unseatedByDefault(
+export function defaultNonVoters(
   members: readonly LobbyMember[],
   votes: (id: MemberId) => boolean,
 ): readonly MemberId[] {

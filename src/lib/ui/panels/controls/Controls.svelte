@@ -17,7 +17,7 @@
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import MyLies from '#ui/cluster/lies/MyLies.svelte';
   import LinkFaults from './LinkFaults.svelte';
-  import type { ControlsView } from './view.ts';
+  import type { ControlsView } from './controls-view.ts';
   import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import { pluralize } from '#ui/base/kit/text/amounts.ts';

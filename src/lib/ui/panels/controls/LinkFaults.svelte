@@ -6,7 +6,7 @@
     type LinkFaultChange,
     type LinkFault,
   } from '#runtime/controls/link-fault.ts';
-  import type { SeatView } from '#ui/cluster/model/seat.ts';
+  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import LinkFaultEditor from './LinkFaultEditor.svelte';

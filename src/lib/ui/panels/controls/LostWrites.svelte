@@ -1,7 +1,7 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
   import { getPeopleDirectory } from '#ui/cluster/model/people-context.ts';
-  import type { SeatView } from '#ui/cluster/model/seat.ts';
+  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
 
   /** The own writes that were answered, and then lost. No client learns this: it comes from the replicas' reports. */

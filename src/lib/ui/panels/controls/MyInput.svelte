@@ -1,12 +1,12 @@
 <script lang="ts">
   import type { Instances } from '#protocols/shared/contract/instances.ts';
   import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
-  import { startedInstancesOf, botsOnlySentence } from '#ui/cluster/model/instances.ts';
+  import { startedInstancesOf, botsOnlyInputHint } from '#ui/cluster/model/consensus-instances.ts';
   import MyReplicaDetail from './MyReplicaDetail.svelte';
-  import type { ControlsView } from './view.ts';
+  import type { ControlsView } from './controls-view.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
-  import { isReplicaDown } from '#ui/cluster/model/seat.ts';
+  import { isReplicaDown } from '#ui/cluster/model/seat-view.ts';
   import { formatShortList } from '#ui/base/kit/text/names.ts';
   import Text from '#ui/base/translation/Text.svelte';
 
@@ -29,7 +29,7 @@
   );
 
   const status = $derived.by(() => {
-    const hint = botsOnlySentence(seats, instances);
+    const hint = botsOnlyInputHint(seats, instances);
     if (!seat) return `You have no seat, so you give no input. ${hint}`;
     if (!open || isReplicaDown(seat)) return 'Your replica does not run.';
     if (!isAsked)

@@ -5,23 +5,23 @@
   import ErrorBoundary from '#ui/base/kit/ErrorBoundary.svelte';
   import LiePicker from '#ui/cluster/lies/LiePicker.svelte';
   import { getLieEditorOpener } from '#ui/cluster/lies/lie-editor-context.ts';
-  import { eraOf } from '#ui/cluster/model/instances.ts';
-  import { isLeading, type SeatView } from '#ui/cluster/model/seat.ts';
+  import { eraOf } from '#ui/cluster/model/consensus-instances.ts';
+  import { isLeading, type SeatView } from '#ui/cluster/model/seat-view.ts';
   import { seatStatusText } from '#ui/cluster/model/seat-text.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import {
-    withRefusal,
+    withPressRefused,
     type ReplicaButtonView,
-    type ReplicaChoiceName,
+    type FaultPickerName,
     type ReplicaPanelView,
   } from './replica-buttons.ts';
-  import ClockChoice from './device/ClockChoice.svelte';
-  import DiskChoice from './device/DiskChoice.svelte';
+  import ClockFaultPicker from './device/ClockFaultPicker.svelte';
+  import DiskFaultPicker from './device/DiskFaultPicker.svelte';
   import { media } from '#ui/base/kit/styles/media.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import UnstoredWrites, { showsUnstoredWrites } from './device/UnstoredWrites.svelte';
   import ReplicaButton from './ReplicaButton.svelte';
-  import type { ControlsView } from './view.ts';
+  import type { ControlsView } from './controls-view.ts';
 
   /** The six buttons of this tab's replica, their forecast, and the choice that one of them has opened. */
   interface Props {
@@ -37,14 +37,16 @@
   const room = getRoomProtocol();
   const openWriter = getLieEditorOpener();
   const terms = $derived(room.screen.terms);
-  const buttons = $derived(replica.buttons.map((button) => withRefusal(button, closedBecause)));
+  const buttons = $derived(
+    replica.buttons.map((button) => withPressRefused(button, closedBecause)),
+  );
   const { count, outcome } = $derived(replica.forecast);
 
   /** A phone has no room below the buttons, so the unstored writes of a lying disk replace the forecast. */
   const phone = new MediaQuery(media.phone);
 
   let panel: HTMLElement;
-  let opened = $state<ReplicaChoiceName | null>(null);
+  let opened = $state<FaultPickerName | null>(null);
   let refused = $state<ReplicaButtonView['control'] | null>(null);
   const choice = $derived(closedBecause === null ? opened : null);
   /** It goes away with its reason. */
@@ -59,7 +61,7 @@
     if (press.type === 'perform') controls.perform(press.action);
   }
 
-  export function open(next: ReplicaChoiceName) {
+  export function open(next: FaultPickerName) {
     opened = next;
   }
 
@@ -126,9 +128,9 @@
       </div>
       <ErrorBoundary>
         {#if choice === 'Clock'}
-          <ClockChoice {view} {seat} {perform} />
+          <ClockFaultPicker {view} {seat} {perform} />
         {:else if choice === 'Disk'}
-          <DiskChoice {view} {seat} {perform} />
+          <DiskFaultPicker {view} {seat} {perform} />
         {:else if view.forensics?.liar}
           <LiePicker
             protocol={view.header.protocol}

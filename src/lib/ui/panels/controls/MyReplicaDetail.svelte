@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
-  import type { ControlsView } from './view.ts';
+  import type { ControlsView } from './controls-view.ts';
 
   /** What a protocol without clients shows a person of the own replica. */
   interface Props {

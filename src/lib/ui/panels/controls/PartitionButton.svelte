@@ -2,7 +2,7 @@
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
   import type { PartitionSides } from '#runtime/room/config/room-config.ts';
   import { partitionForecast } from './fault-forecast.ts';
-  import type { SeatView } from '#ui/cluster/model/seat.ts';
+  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Sheet from '#ui/base/kit/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';

@@ -6,7 +6,7 @@ import { timingOf } from '#protocols/shared/contract/timing.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';
 import { list } from '#protocols/shared/contract/words.ts';
-import type { SeatView } from '#ui/cluster/model/seat.ts';
+import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 
 /** A replica that may go away; the voters in the order of the roster; and those of them that take part now. */
 export interface OutageContext {
@@ -35,7 +35,7 @@ export function outageWaitMs(
   );
 }
 
-export const partitionHoldsText =
+export const partitionCannotEndText =
   'Only the facilitator can end a partition, with “Heal all links”.';
 
 /** Whether each side can go on. A seat that this screen does not hear may well be running, so it counts. */

@@ -6,8 +6,8 @@ import { seatTransferRequest, botToReplace } from '#ui/panels/bots/bot-seats.ts'
 import { describeBotHost } from '#ui/cluster/model/members.ts';
 import type { Membership } from '#runtime/room/membership.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
-import type { SeatView, SeatMembership } from '#ui/cluster/model/seat.ts';
-import { nameTag } from '#ui/cluster/model/foreign/tags.ts';
+import type { SeatView, SeatMembership } from '#ui/cluster/model/seat-view.ts';
+import { memberNameTag } from '#ui/cluster/model/foreign/text-tags.ts';
 
 /** A button for the person of the leading replica. If it is disabled, it stays visible and says why. */
 export interface LeaderAction {
@@ -50,7 +50,7 @@ export function leaderActionsInRoom(
     .filter(
       ({ id, wantsSeat }) => wantsSeat && id !== session.id && !membership.members.includes(id),
     )
-    .map(({ id }) => ({ id, name: nameTag(id), bot: describeBotHost(session, id) }));
+    .map(({ id }) => ({ id, name: memberNameTag(id), bot: describeBotHost(session, id) }));
   return leaderActionsOf({
     seats,
     newcomers,

@@ -11,28 +11,28 @@ import type { ReplicaMachineState } from '#runtime/tab/replica/replica-machine.t
 import type { LiarView } from '#ui/cluster/lies/forensics.ts';
 import type { SeatTracker } from '#ui/cluster/model/seat-tracker.ts';
 import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
-import { type SeatView, isAlive, isUnheard } from '#ui/cluster/model/seat.ts';
+import { type SeatView, isSeatAlive, isAwaitingFirstReport } from '#ui/cluster/model/seat-view.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
 import type { IconName } from '#ui/base/kit/icons.ts';
 import { outageWaitMs } from './fault-forecast.ts';
 
 /** The controls that open a choice, by the title of that choice. */
-export type ReplicaChoiceName = 'Lie' | 'Clock' | 'Disk';
+export type FaultPickerName = 'Lie' | 'Clock' | 'Disk';
 
-export type ButtonAction =
+export type ReplicaButtonAction =
   | { readonly type: 'perform'; readonly action: ReplicaAction }
-  | { readonly type: 'open'; readonly choice: ReplicaChoiceName }
+  | { readonly type: 'open'; readonly choice: FaultPickerName }
   /** `why` is a sentence. */
   | { readonly type: 'refuse'; readonly why: string };
 
 export interface ReplicaButtonView {
   /** The place of the button, which it keeps when it becomes its opposite. */
-  readonly control: 'Crash' | 'Pause' | 'Cut' | ReplicaChoiceName;
+  readonly control: 'Crash' | 'Pause' | 'Cut' | FaultPickerName;
   readonly label: string;
   readonly icon: IconName;
   /** Its fault lasts, and a press ends it. */
   readonly isOpposite: boolean;
-  readonly press: ButtonAction;
+  readonly press: ReplicaButtonAction;
 }
 
 /** One line for Crash, Pause and Cut, or for their opposites. */
@@ -102,7 +102,7 @@ function button(
   return { control, label: control, icon, isOpposite: false, press: { type: 'perform', action } };
 }
 
-function opener(choice: ReplicaChoiceName, icon: IconName): ReplicaButtonView {
+function opener(choice: FaultPickerName, icon: IconName): ReplicaButtonView {
   const press = { type: 'open', choice } as const;
   return { control: choice, label: `${choice}…`, icon, isOpposite: false, press };
 }
@@ -113,7 +113,7 @@ function undo(first: ReplicaButtonView, label: string, action: ReplicaAction): R
 }
 
 /** `why`: `null` if nothing speaks against the press. */
-export function withRefusal(view: ReplicaButtonView, why: string | null): ReplicaButtonView {
+export function withPressRefused(view: ReplicaButtonView, why: string | null): ReplicaButtonView {
   return why === null ? view : { ...view, press: { type: 'refuse', why } };
 }
 
@@ -122,7 +122,7 @@ const crashButton = button('Crash', 'crash', { type: 'crash' });
 function restartButton({ machine }: ReplicaPanelState): ReplicaButtonView {
   const restart = undo(crashButton, 'Restart from its disk', { type: 'restart' });
   const why = machine.condition === 'halted' && machine.forGood ? machine.why : null;
-  return withRefusal({ ...restart, icon: 'restart' }, why);
+  return withPressRefused({ ...restart, icon: 'restart' }, why);
 }
 
 function pauseButton({ machine, frozen }: ReplicaPanelState): ReplicaButtonView {
@@ -131,14 +131,17 @@ function pauseButton({ machine, frozen }: ReplicaPanelState): ReplicaButtonView 
     return { ...undo(pause, 'Wake', { type: 'wake' }), icon: 'play' };
   }
   if (machine.condition === 'starting')
-    return withRefusal(pause, 'Your replica is still starting.');
-  return withRefusal(pause, frozen ? 'The room is frozen: all clocks stand still already.' : null);
+    return withPressRefused(pause, 'Your replica is still starting.');
+  return withPressRefused(
+    pause,
+    frozen ? 'The room is frozen: all clocks stand still already.' : null,
+  );
 }
 
 function cutButton(state: ReplicaPanelState): ReplicaButtonView {
   const cut = button('Cut', 'cut', { type: 'cutAll' });
   if (isCutOff(state)) return { ...undo(cut, 'Heal', { type: 'healLinks' }), icon: 'heal' };
-  return withRefusal(
+  return withPressRefused(
     cut,
     state.peers === 0 ? 'Your replica is alone: it has no link to cut.' : null,
   );
@@ -148,7 +151,7 @@ function lieButton({ liar, machine }: ReplicaPanelState): ReplicaButtonView {
   const lie = opener('Lie', 'mask');
   if (liar.lying.length > 0) return undo(lie, 'Stop lying', { type: 'behave', behaviours: [] });
   // It will run before anybody has read the menu.
-  return withRefusal(lie, machine.condition === 'starting' ? null : liar.refusedBecause);
+  return withPressRefused(lie, machine.condition === 'starting' ? null : liar.refusedBecause);
 }
 
 function clockButton({ settings }: ReplicaPanelState): ReplicaButtonView {
@@ -212,7 +215,7 @@ export function replicaPanelViewInRoom(
   if (!run?.seated || !liar) return null;
   const voting = seats.filter(({ membership }) => membership === 'voter');
   const present = voting.filter(
-    (seat) => isUnheard(seat) || (isAlive(seat) && !seat.summary?.isRecovering),
+    (seat) => isAwaitingFirstReport(seat) || (isSeatAlive(seat) && !seat.summary?.isRecovering),
   );
   const outage = {
     self: session.id,

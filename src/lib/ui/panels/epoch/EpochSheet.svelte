@@ -6,8 +6,8 @@
   import type { EpochChoice } from './epoch-choice.ts';
   import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
   import type { LobbyMember } from '#ui/cluster/model/members.ts';
-  import type { SeatView } from '#ui/cluster/model/seat.ts';
-  import { seatOrder, unseatedByDefault } from '#ui/panels/bots/bot-seats.ts';
+  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+  import { seatOrder, defaultNonVoters } from '#ui/panels/bots/bot-seats.ts';
   import RulesPicker from './RulesPicker.svelte';
   import Sheet from '#ui/base/kit/Sheet.svelte';
   import { pluralize } from '#ui/base/kit/text/amounts.ts';
@@ -34,7 +34,7 @@
     switches: header.switches,
   });
   let plan = $state(first());
-  const initiallyUnseated = () => unseatedByDefault(members, voting);
+  const initiallyUnseated = () => defaultNonVoters(members, voting);
   let unseated = $state(initiallyUnseated());
 
   const chosen = $derived(

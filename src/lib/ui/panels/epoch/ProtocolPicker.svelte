@@ -5,7 +5,7 @@
   import Disclosure from '#ui/base/kit/Disclosure.svelte';
   import RadioCards from '#ui/base/kit/RadioCards.svelte';
   import FaultTolerance from './FaultTolerance.svelte';
-  import SwitchPicker from './SwitchPicker.svelte';
+  import ProtocolSwitchPicker from './ProtocolSwitchPicker.svelte';
   import { formatShortList } from '#ui/base/kit/text/names.ts';
   import Text from '#ui/base/translation/Text.svelte';
 
@@ -57,7 +57,7 @@
     {#if form}
       <RadioCards legend="Which {title}" choices={forms} {chosen} {onChoose} {fixed} />
     {/if}
-    <SwitchPicker protocol={chosen} chosen={switches} {onToggle} {fixed} />
+    <ProtocolSwitchPicker protocol={chosen} chosen={switches} {onToggle} {fixed} />
   </Disclosure>
 {/if}
 {#if seats > 0}<FaultTolerance size={protocolUiOf(chosen).terms.size(seats, switches)} />{/if}

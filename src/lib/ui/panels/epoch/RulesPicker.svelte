@@ -15,7 +15,7 @@
     type RoomProtocolName,
   } from '#protocols/registry.ts';
   import BugPicker from './BugPicker.svelte';
-  import ProfilePicker from './ProfilePicker.svelte';
+  import TimingProfilePicker from './TimingProfilePicker.svelte';
   import ProtocolPicker from './ProtocolPicker.svelte';
 
   /** Chooses the protocol, the timing profile and the planted bug of a next epoch with so many `seats`. */
@@ -41,7 +41,7 @@
   onToggle={(name, on) => (rules.switches = withSwitch(rules.switches, name, on, offered))}
 />
 
-<ProfilePicker
+<TimingProfilePicker
   protocol={rules.protocol}
   chosen={rules.profile}
   onChoose={(profile) => (rules.profile = profile)}

@@ -9,9 +9,9 @@ import {
 } from '#protocols/registry.ts';
 import { rosterProblem } from '#runtime/room/epoch/genesis.ts';
 import type { MemberInfo } from '#runtime/room/member-directory.ts';
-import { hasLinked } from '#runtime/room/entry/guest-list.ts';
+import { hasProvedKeyOverLink } from '#runtime/room/entry/guest-list.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
-import type { HallStatus } from '#ui/cluster/status/hall.ts';
+import type { HallStatus } from '#ui/cluster/status/hall-status.ts';
 
 /** The size of a first epoch for which a hall fills the seats. */
 const seatsBesideHall = 5;
@@ -39,7 +39,7 @@ export function firstEpochSeats(session: RoomSession): readonly MemberInfo[] {
   const bots = new Set(roomConfig?.bots.map(({ id }) => id));
   const willing = members
     .present()
-    .filter(({ id, wantsSeat }) => wantsSeat && hasLinked(session, id));
+    .filter(({ id, wantsSeat }) => wantsSeat && hasProvedKeyOverLink(session, id));
   const first = [
     ...willing.filter(({ id }) => !bots.has(id)),
     ...willing.filter(({ id }) => bots.has(id)),

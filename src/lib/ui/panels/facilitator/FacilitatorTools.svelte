@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { SeatTransfer } from '#ui/panels/bots/bot-seats.ts';
-  import type { HallStatus } from '#ui/cluster/status/hall.ts';
+  import type { HallStatus } from '#ui/cluster/status/hall-status.ts';
   import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
   import type { LobbyMember } from '#ui/cluster/model/members.ts';
-  import type { SeatView } from '#ui/cluster/model/seat.ts';
+  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
   import type { FacilitatorActions } from './facilitator-actions.ts';
   import EpochSheet from '#ui/panels/epoch/EpochSheet.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';

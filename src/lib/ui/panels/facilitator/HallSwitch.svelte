@@ -1,6 +1,6 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
-  import type { HallStatus } from '#ui/cluster/status/hall.ts';
+  import type { HallStatus } from '#ui/cluster/status/hall-status.ts';
 
   /** Opens and closes the hall, and says what that does. */
   interface Props {

@@ -11,7 +11,7 @@ import { promoteGuests } from '#runtime/room/entry/promote-guests.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { GroupMember } from '#runtime/room/epoch/group-split.ts';
 import { seatTransferRequest, type SeatTransfer } from '#ui/panels/bots/bot-seats.ts';
-import { hallStatusOf } from '#ui/cluster/status/hall.ts';
+import { hallStatusOf } from '#ui/cluster/status/hall-status.ts';
 import { type ModerationActions, moderationActionsOf } from './moderation-actions.ts';
 import {
   plannedVoters,

@@ -3,7 +3,7 @@
   import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
   import { pluralize } from '#ui/base/kit/text/amounts.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { HallGuestView, HallStatus } from '#ui/cluster/status/hall.ts';
+  import type { HallGuestView, HallStatus } from '#ui/cluster/status/hall-status.ts';
   import { personViewOfGuest, findHallGuests } from './people-view.ts';
   import PersonRow from './PersonRow.svelte';
 

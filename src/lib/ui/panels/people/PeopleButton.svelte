@@ -2,7 +2,7 @@
   import { pluralize } from '#ui/base/kit/text/amounts.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { getPeopleSheetOpener } from './context.ts';
+  import { getPeopleSheetOpener } from './people-sheet-context.ts';
 
   /** Opens the sheet *People*. Only facilitators see it. */
   interface Props {

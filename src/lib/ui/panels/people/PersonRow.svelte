@@ -2,7 +2,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
   import { type PersonView, maskText } from './people-view.ts';
-  import FloodNote from './FloodNote.svelte';
+  import MessageFloodNote from './MessageFloodNote.svelte';
 
   /** One person in the sheet *People*. Each button acts at once. */
   interface Props {
@@ -87,7 +87,7 @@
         Remove
       </button>
     {/if}
-    {#if person.flood}<FloodNote flood={person.flood} {isMasked} />{/if}
+    {#if person.flood}<MessageFloodNote flood={person.flood} {isMasked} />{/if}
     {#if isEditing}
       <form onsubmit={save}>
         <input

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { ModerationActions } from '#ui/panels/facilitator/moderation-actions.ts';
-  import { hiddenText } from '#ui/cluster/model/foreign/filter.ts';
-  import { getTextFilter } from '#ui/cluster/model/foreign/filter-context.ts';
+  import { hiddenTextPlaceholder } from '#ui/cluster/model/foreign/text-filter.ts';
+  import { getTextFilter } from '#ui/cluster/model/foreign/text-filter-context.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { maskText } from './people-view.ts';
@@ -37,19 +37,19 @@
   <ul>
     {#each rows as { text, kind, by, fingerprints } (fingerprints[0])}
       {@const isHidden = hidden.includes(fingerprints[0] ?? '')}
-      {@const label = isMasked && text !== hiddenText ? maskText(text) : text}
+      {@const label = isMasked && text !== hiddenTextPlaceholder ? maskText(text) : text}
       <li class="listed">
         <div>
           <bdi
-            translate={text === hiddenText ? undefined : 'no'}
+            translate={text === hiddenTextPlaceholder ? undefined : 'no'}
             class="mono"
-            class:soft={text === hiddenText}
+            class:soft={text === hiddenTextPlaceholder}
           >
             <Text value={label} />
           </bdi>
           <span class="small soft"><Text value="{kinds[kind]} {isMasked ? '' : by}" /></span>
         </div>
-        {#if isHidden || text !== hiddenText}
+        {#if isHidden || text !== hiddenTextPlaceholder}
           <button
             type="button"
             aria-label={isHidden ? `Show the ${kinds[kind]} again` : `Hide ${label}`}

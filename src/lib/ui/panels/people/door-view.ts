@@ -2,8 +2,8 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { policyLimits, type Door } from '#signaling/rules/signed-policy.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
-import { applicantNumberOf } from '#ui/cluster/status/signaling.ts';
-import { nameTag } from '#ui/cluster/model/foreign/tags.ts';
+import { applicantNumberOf } from '#ui/cluster/status/signaling-view.ts';
+import { memberNameTag } from '#ui/cluster/model/foreign/text-tags.ts';
 
 export interface WaitingGuest {
   readonly id: MemberId;
@@ -55,7 +55,7 @@ export function doorViewOf({
       number: applicantNumberOf(id),
       wiped,
     })),
-    guests: guests.map(({ id, since }) => ({ id, name: nameTag(id), since })),
+    guests: guests.map(({ id, since }) => ({ id, name: memberNameTag(id), since })),
     unlinked: guests
       .filter(({ hasLinked, since }) => !hasLinked && now - since >= linkedWithinMs)
       .filter(({ id }) => session.members.get(id)?.present)

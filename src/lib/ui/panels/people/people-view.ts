@@ -5,15 +5,15 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import { describeBotHost, type LobbyMember } from '#ui/cluster/model/members.ts';
-import { nameTag } from '#ui/cluster/model/foreign/tags.ts';
+import { memberNameTag } from '#ui/cluster/model/foreign/text-tags.ts';
 import { graphemesOf } from '#signaling/rules/names.ts';
 import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
-import type { HallGuestView, HallStatus } from '#ui/cluster/status/hall.ts';
+import type { HallGuestView, HallStatus } from '#ui/cluster/status/hall-status.ts';
 import type { BotsView } from '#ui/panels/bots/bot-seats.ts';
 import type { DoorView } from './door-view.ts';
 
 /** A member has sent more than its budget allows. */
-export interface FloodView {
+export interface MessageFloodView {
   /** Whether this tab has seen it, and whether it still does not listen. */
   readonly isSeenHere: boolean;
   readonly isMuted: boolean;
@@ -33,7 +33,7 @@ export interface PersonView {
   /** Whether a facilitator gave the name. */
   readonly isRenamed: boolean;
   /** `null` unless it has sent too much in the last minutes. */
-  readonly flood: FloodView | null;
+  readonly flood: MessageFloodView | null;
 }
 
 export interface PeopleView {
@@ -58,7 +58,7 @@ export interface PeopleSheetView {
   readonly hall: HallStatus;
 }
 
-function floodOf(session: RoomSession, member: MemberId): FloodView | null {
+function floodOf(session: RoomSession, member: MemberId): MessageFloodView | null {
   const { floodReports, guard, moderation } = session;
   const { removed } = moderation.rules;
   const all = floodReports.reportersOf(member).filter((id) => !removed.has(id));
@@ -79,7 +79,7 @@ export function peopleViewOf(session: RoomSession): PeopleView {
   return {
     all: members.map(({ id, present }) => ({
       id,
-      name: nameTag(id),
+      name: memberNameTag(id),
       state: removed.has(id) ? 'removed' : present ? 'here' : 'absent',
       mine: id === session.id,
       facilitator: session.facilitators.includes(id),

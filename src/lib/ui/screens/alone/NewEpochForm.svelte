@@ -3,7 +3,7 @@
   import { votersMinOf } from '#protocols/shared/contract/switches.ts';
   import { families, protocolNamed, type ProtocolName } from '#protocols/registry.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import { clusterSetup, simulatedNames, withAutoWriter } from './scenarios.ts';
+  import { clusterSetup, simulatedMemberNames, withAutoWriter } from './scenarios.ts';
   import type { SimulatedCluster } from './simulated-cluster.svelte.ts';
   import RulesPicker, { type EpochRules } from '#ui/panels/epoch/RulesPicker.svelte';
 
@@ -11,7 +11,7 @@
   const { cluster, onClose }: { cluster: SimulatedCluster; onClose: () => void } = $props();
   const { protocol, profile, switches, roster } = untrack(() => cluster.timeline.genesis);
   let rules = $state<EpochRules<ProtocolName>>({ protocol, profile, switches, bug: null });
-  let wanted = $state(Math.min(roster.length, simulatedNames.length));
+  let wanted = $state(Math.min(roster.length, simulatedMemberNames.length));
   let isCarried = $state(true);
   const next = $derived(protocolNamed(rules.protocol));
   const votersMin = $derived(votersMinOf(next, rules.switches));
@@ -35,7 +35,7 @@
 
 <label>
   <Text value="Replicas: {nodes}" />
-  <input type="range" min={votersMin} max={simulatedNames.length} bind:value={wanted} />
+  <input type="range" min={votersMin} max={simulatedMemberNames.length} bind:value={wanted} />
 </label>
 <RulesPicker bind:rules {families} seats={nodes} />
 {#if store}<div class="cards">

@@ -4,7 +4,7 @@
   import { downloadFile } from '#ui/base/kit/download.ts';
   import ShareFields from '#ui/base/share/ShareFields.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { frameDigest } from './timeline-frame.ts';
+  import { timelineFrameDigest } from './timeline-frame.ts';
   import type { SimulatedCluster } from './simulated-cluster.svelte.ts';
 
   /** Passes on a simulated run: as a link, as an iframe, or as a file. */
@@ -46,7 +46,7 @@
 {/if}
 <p class="small">
   <Text value="The state at event {cluster.event} has the digest" />
-  <code translate="no">{frameDigest(cluster.frame)}</code><Text
+  <code translate="no">{timelineFrameDigest(cluster.frame)}</code><Text
     value=". It is the same in every browser."
   />
 </p>

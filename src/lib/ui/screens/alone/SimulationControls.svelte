@@ -1,7 +1,7 @@
 <script lang="ts">
   import { variantNamed } from '#protocols/shared/checking/harness.ts';
   import type { ReplicaControls } from '#runtime/controls/actions.ts';
-  import { healAllActions, partitionActions, inputActions } from './script-actions.ts';
+  import { healAllActions, partitionActions, inputScriptActions } from './script-actions.ts';
   import { simulatedControlsView } from './controls-view.ts';
   import type { SimulatedCluster } from './simulated-cluster.svelte.ts';
   import EventList from '#ui/cluster/stage/EventList.svelte';
@@ -31,7 +31,7 @@
     perform(action) {
       if (action.type === 'operate' && action.operation.type === 'propose') {
         // Nobody else is here to give the other inputs.
-        void cluster.act(...inputActions(frame, machine, action.operation.value));
+        void cluster.act(...inputScriptActions(frame, machine, action.operation.value));
       } else {
         void cluster.perform(action, machine);
       }

@@ -6,13 +6,13 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { setPeopleDirectory } from '#ui/cluster/model/people-context.ts';
   import { setRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
-  import HealedNote from '#ui/cluster/measure/HealedNote.svelte';
+  import LinearizabilityCheckOffer from '#ui/cluster/measure/LinearizabilityCheckOffer.svelte';
   import RoomLayout from '#ui/panels/layout/RoomLayout.svelte';
   import RoomStage from '#ui/cluster/stage/RoomStage.svelte';
   import { setTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import TimeBarLayout from '#ui/cluster/time/TimeBarLayout.svelte';
   import ManualStepTable from './by-hand/ManualStepTable.svelte';
-  import Captions from './Captions.svelte';
+  import SimulationCaptions from './SimulationCaptions.svelte';
   import SimulationBar from './SimulationBar.svelte';
   import SimulationControls from './SimulationControls.svelte';
   import SimulationSheets, { type SimulationSheet } from './SimulationSheets.svelte';
@@ -56,7 +56,7 @@
     <SimulationBar {cluster} {onSheet} {onClose} />
   {/snippet}
   {#snippet notes()}
-    <HealedNote
+    <LinearizabilityCheckOffer
       seats={machineViewsOf(cluster.frame, cluster.viewContext)}
       onCheck={() => onSheet('answers')}
     />
@@ -72,7 +72,7 @@
         />
       </span>
     {/snippet}
-    <Captions {cluster} onWhy={() => onSheet('decided')} />
+    <SimulationCaptions {cluster} onWhy={() => onSheet('decided')} />
     {#if cluster.isByHand}
       <ManualStepTable {cluster} {onOpen} />
     {:else}

@@ -5,8 +5,8 @@ import { replicaPanelViewOf } from '#ui/panels/controls/replica-buttons.ts';
 import { forensicsOf, type LiarView } from '#ui/cluster/lies/forensics.ts';
 import { outageWaitMs } from '#ui/panels/controls/fault-forecast.ts';
 import { leaderActionsOf } from '#ui/panels/controls/leader-actions.ts';
-import type { ControlsView } from '#ui/panels/controls/view.ts';
-import type { SeatView } from '#ui/cluster/model/seat.ts';
+import type { ControlsView } from '#ui/panels/controls/controls-view.ts';
+import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import type { TimelineFrame, ReplicaFrame } from './timeline-frame.ts';
 import { machineViewsOf, membershipOf, type SimulationViewContext } from './simulated-picture.ts';
 
@@ -92,10 +92,10 @@ const declarationOf = (replica: ReplicaFrame | undefined) => ({
   lostWrites: replica?.hasLostWrites ?? false,
 });
 
-export const isCutOff = ({ faults }: SeatView, all: readonly SeatView[]): boolean =>
+export const isSeatIsolated = ({ faults }: SeatView, all: readonly SeatView[]): boolean =>
   all.length > 1 && faults.filter(({ cut }) => cut === 'both').length === all.length - 1;
 
 const takesPart = (seat: SeatView, all: readonly SeatView[]): boolean =>
   seat.condition === 'running' &&
   !seat.summary?.isRecovering &&
-  (seat.mine || !isCutOff(seat, all));
+  (seat.mine || !isSeatIsolated(seat, all));

@@ -6,7 +6,7 @@ import { familyOf, protocolNamed, type ProtocolName } from '#protocols/registry.
 import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
 import {
   clusterSetup,
-  simulatedNames,
+  simulatedMemberNames,
   scenarioOf,
   withAutoWriter,
   type ClusterSetupOptions,
@@ -50,12 +50,12 @@ export async function setupWithLie(
     steps: [{ type: 'turn', at: 0, machine, behaviour }, ...honest.steps],
   });
   const n = honest.world.nodes;
-  const liar = simulatedNames
+  const liar = simulatedMemberNames
     .slice(0, n)
     .findIndex((_, one) => lieTakesEffect(scriptWithLiar(one), harness));
   const machine = liar < 0 ? n - 1 : liar;
   const intro = [
-    `${simulatedNames[machine]} has the lie “${lie.title}”.`,
+    `${simulatedMemberNames[machine]} has the lie “${lie.title}”.`,
     lie.forecast({ n, f: harness.liarsTolerated(n, []), liars: 1 }),
     liar < 0 && 'It may need a fault to show: crash another replica, or cut it off.',
   ];

@@ -11,12 +11,12 @@ import type { MessageCountsView } from '#ui/cluster/measure/message-meter.ts';
 import type { TimelineFrame } from './timeline-frame.ts';
 import { membershipOf } from './simulated-picture.ts';
 import { trustedClaimSource } from '#runtime/room/corroboration.ts';
-import type { Timeline } from './timeline.ts';
+import type { SimulationTimeline } from './simulation-timeline.ts';
 import { startWorker } from '#runtime/platform/browser-workers.ts';
 
 /** Messages per decision from the start to `frame`. */
 export function messageCountsAt(
-  timeline: Timeline,
+  timeline: SimulationTimeline,
   frame: TimelineFrame,
 ): MessageCountsView | null {
   const { genesis, simulation } = timeline;
@@ -37,7 +37,7 @@ export function messageCountsAt(
 
 /** Checks whether one order explains all answers of the branch. `local`: includes reads by `local`. */
 export function checkTimelineLinearizability(
-  timeline: Timeline,
+  timeline: SimulationTimeline,
   local: boolean,
   onUpdate: (view: LinearizabilityView) => void,
 ): void {

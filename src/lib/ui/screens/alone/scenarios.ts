@@ -101,7 +101,7 @@ const trialWorker = (): Worker =>
     new Worker(new URL('./script-dry-run.worker.ts', import.meta.url), { type: 'module' }),
   );
 
-export const simulatedNames = [
+export const simulatedMemberNames = [
   'Ana',
   'Ben',
   'Eva',
@@ -118,7 +118,7 @@ export interface ClusterSetupOptions extends Pick<
   EpochChoice,
   'protocol' | 'profile' | 'bug' | 'switches'
 > {
-  /** At most as many as there are {@link simulatedNames}. */
+  /** At most as many as there are {@link simulatedMemberNames}. */
   readonly nodes: number;
   /** A client writes these first. Without a log, replicas get inputs instead, unless this is empty. */
   readonly entries: StoreView['entries'];
@@ -143,7 +143,7 @@ export function clusterSetup(
     clients: nodes,
     pace,
     switches: [...switches],
-    names: simulatedNames.slice(0, nodes),
+    names: simulatedMemberNames.slice(0, nodes),
     network: { ...quietWorld.network, ...delays },
   };
   const { instances } = protocolNamed(protocol);

@@ -199,7 +199,7 @@ export function partitionActions(
 }
 
 /** An input for `machine`, and random ones for all others that wait for one in the same instance. */
-export function inputActions(
+export function inputScriptActions(
   { replicas }: TimelineFrame,
   machine: number,
   value: Bit,

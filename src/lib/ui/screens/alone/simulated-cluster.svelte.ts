@@ -8,7 +8,11 @@ import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { ReplicaAction } from '#runtime/controls/actions.ts';
 import { inputBudgets } from '#runtime/budget/limits.ts';
 import type { SuperviseOptions } from '#runtime/budget/supervisor.ts';
-import { exceedsTimeBudget, createYielder, Stopwatch } from '#runtime/budget/time-budget.ts';
+import {
+  exceedsTimeBudget,
+  createEventLoopYielder,
+  Stopwatch,
+} from '#runtime/budget/time-budget.ts';
 import type { StoreView } from '#ui/cluster/model/store-view.ts';
 import { TimeTravel } from '#ui/cluster/time/time-travel.svelte.ts';
 import type { PastStagePicture } from '#ui/cluster/time/stage-history.ts';
@@ -16,14 +20,14 @@ import { scriptActionsOf } from './script-actions.ts';
 import { divergenceTickOf, type SimulationBranch } from './branches/branch-tree.ts';
 import type { TimelineFrame } from './timeline-frame.ts';
 import {
-  flightsAt,
+  inFlightMessagesAt,
   subjectiveMachineViews,
   machineViewsOf,
   simulatedPicture,
   type SimulationViewContext,
 } from './simulated-picture.ts';
-import { simulatedTime } from './simulated-time.ts';
-import { Timeline } from './timeline.ts';
+import { createSimulatedTimeControl } from './simulated-time.ts';
+import { SimulationTimeline } from './simulation-timeline.ts';
 import { protocolOfScript } from './script-text.ts';
 
 /** How a simulated cluster begins. */
@@ -48,7 +52,7 @@ export class SimulatedCluster {
   branches = $state.raw<readonly SimulationBranch[]>([]);
   /** The branch on the stage, and how far it is played. */
   branch = $state.raw() as SimulationBranch;
-  timeline = $state.raw() as Timeline;
+  timeline = $state.raw() as SimulationTimeline;
   timeTravel = $state.raw() as TimeTravel;
   /** The machine whose controls are shown. */
   machine = $state(0);
@@ -93,7 +97,7 @@ export class SimulatedCluster {
   );
   readonly picture: PastStagePicture = $derived.by(() => {
     const { timeline, timeTravel, frame, viewContext, isSubjective } = this;
-    const flights = flightsAt(timeline, timeTravel.position, timeTravel.clock.rate);
+    const flights = inFlightMessagesAt(timeline, timeTravel.position, timeTravel.clock.rate);
     return {
       ...simulatedPicture(frame, viewContext, this.machines),
       flights: isSubjective ? flights.filter(({ from }) => from === viewContext.self) : flights,
@@ -179,7 +183,7 @@ export class SimulatedCluster {
   }
 
   /** `branch`, played to its end. */
-  async timelineOf({ number, script }: SimulationBranch): Promise<Timeline> {
+  async timelineOf({ number, script }: SimulationBranch): Promise<SimulationTimeline> {
     return number === this.branch.number ? this.timeline : this.#simulate(script);
   }
 
@@ -189,7 +193,7 @@ export class SimulatedCluster {
    * @param budgetMs after so much work, it waits for {@link resumeWork}
    */
   async runWithProgress<T>(work: Generator<number, T>, budgetMs = Infinity): Promise<T> {
-    const pause = createYielder(this.#work.signal);
+    const pause = createEventLoopYielder(this.#work.signal);
     const spent = new Stopwatch();
     let mayAsk = budgetMs < Infinity;
     this.progress = 0;
@@ -266,14 +270,14 @@ export class SimulatedCluster {
     this.timeTravel.seek(timeline.frames.find((one) => one.at >= at && !one.isFlowing)?.at ?? at);
   }
 
-  async #simulate(script: Script, budgetMs = Infinity): Promise<Timeline> {
+  async #simulate(script: Script, budgetMs = Infinity): Promise<SimulationTimeline> {
     const harness = await protocolOfScript(script).harness();
     const shown = this.timeline?.script;
     const isAlike = shown?.world === script.world && shown.bug === script.bug;
     const until = isAlike
       ? Math.min(script.until, divergenceTickOf(shown.steps, script.steps) - 1)
       : 0;
-    const timeline = new Timeline(
+    const timeline = new SimulationTimeline(
       script,
       harness,
       until > 0 ? { of: this.timeline, until } : undefined,
@@ -289,7 +293,7 @@ export class SimulatedCluster {
   }
 
   /** Puts `branch` on the stage. The branch that leaves it keeps all that was played. */
-  #show({ number }: SimulationBranch, timeline: Timeline): void {
+  #show({ number }: SimulationBranch, timeline: SimulationTimeline): void {
     this.branches = this.branches.map((one) => {
       if (one.number === number) return { ...one, script: timeline.script };
       return one.number === this.branch?.number ? { ...one, script: this.timeline.script } : one;
@@ -299,7 +303,7 @@ export class SimulatedCluster {
     this.timeTravel ??= new TimeTravel({
       run: () => this.timeline.run,
       broadcast: null,
-      simulated: simulatedTime(this, () => this.#show(this.branch, this.timeline)),
+      simulated: createSimulatedTimeControl(this, () => this.#show(this.branch, this.timeline)),
     });
     this.timeTravel.publish();
   }

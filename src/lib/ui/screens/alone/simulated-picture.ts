@@ -21,9 +21,9 @@ import {
   liarStatusOf,
   seatView,
   type SeatViewInput,
-} from '#ui/cluster/model/seat.ts';
+} from '#ui/cluster/model/seat-view.ts';
 import type { TimelineFrame, ReplicaFrame } from './timeline-frame.ts';
-import type { Timeline } from './timeline.ts';
+import type { SimulationTimeline } from './simulation-timeline.ts';
 
 export interface SimulationViewContext extends EvidenceContext {
   readonly genesis: Genesis;
@@ -147,8 +147,8 @@ const waits = { startedAt: -8e9, durationMs: 1e10 } as const;
  * The packets at `position`, and recent ones that were too fast to be seen at this `rate`. At full speed,
  * heartbeats are shown only from time to time, as in a room.
  */
-export function flightsAt(
-  timeline: Timeline,
+export function inFlightMessagesAt(
+  timeline: SimulationTimeline,
   position: Ticks,
   rate: number,
 ): readonly InFlightMessage[] {

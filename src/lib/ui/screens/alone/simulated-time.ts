@@ -2,9 +2,9 @@
 import type { Stop } from '#protocols/shared/checking/scenario.ts';
 import { inputBudgets } from '#runtime/budget/limits.ts';
 import { Stopwatch } from '#runtime/budget/time-budget.ts';
-import type { SimulatedTime } from '#ui/cluster/time/time-travel.svelte.ts';
+import type { SimulatedTimeControl } from '#ui/cluster/time/time-travel.svelte.ts';
 import { unfreezeActions } from './script-actions.ts';
-import type { Timeline } from './timeline.ts';
+import type { SimulationTimeline } from './simulation-timeline.ts';
 
 /** The page simulates for this long at once, in ms. On a slow device, time then runs slower than asked for. */
 const busyMsMax = 50;
@@ -12,13 +12,16 @@ const busyMsMax = 50;
 const timeoutsMax = 4;
 
 interface TimelineSource {
-  readonly timeline: Timeline;
+  readonly timeline: SimulationTimeline;
   readonly stops: readonly Stop[];
   readonly progress: number | null;
 }
 
 /** @param onExtended called when a step was added to the script */
-export function simulatedTime(cluster: TimelineSource, onExtended: () => void): SimulatedTime {
+export function createSimulatedTimeControl(
+  cluster: TimelineSource,
+  onExtended: () => void,
+): SimulatedTimeControl {
   function resume(): void {
     const { timeline } = cluster;
     timeline.attend();
@@ -28,7 +31,7 @@ export function simulatedTime(cluster: TimelineSource, onExtended: () => void): 
   }
 
   /** Simulates until `probe` returns another value. */
-  function untilChanged(probe: (timeline: Timeline) => unknown): number {
+  function untilChanged(probe: (timeline: SimulationTimeline) => unknown): number {
     resume();
     const { timeline } = cluster;
     const before = probe(timeline);

@@ -24,7 +24,7 @@ import { machineConditionOf, type TimelineFrame } from './timeline-frame.ts';
 import { endpointNameIn, protocolOfScript, describeScriptStep } from './script-text.ts';
 
 /** A simulated run has no time of day: screens show the time since its start. */
-export const simulatedZeroAt = 0;
+export const simulatedWallClockZero = 0;
 /** Up to this many commands, the clients' history is checked after every answer. */
 const judgedMax = 200;
 
@@ -73,7 +73,7 @@ export class SimulationObserver {
     for (const name of script.world.names ?? []) addVerbatimName(name);
     this.eventLog = new EventLog(
       () => queue.now,
-      () => simulatedZeroAt,
+      () => simulatedWallClockZero,
     );
     this.#writer = new EventLogger(this.eventLog, this.name);
     const requestStatus = new LeaderRequestStatus(() => true, this.name);

@@ -78,7 +78,7 @@ export interface TimelineFrame {
 }
 
 /** 16 hex digits over the replicas, their timers and all packets. Equal runs have equal digests in every browser. */
-export function frameDigest({ replicas, transit }: TimelineFrame): string {
+export function timelineFrameDigest({ replicas, transit }: TimelineFrame): string {
   const states = replicas.map(({ at, condition, summary, timers, store }) => [
     at,
     condition,

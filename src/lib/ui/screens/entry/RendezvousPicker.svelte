@@ -1,6 +1,6 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
-  import type { RendezvousView } from './actions.ts';
+  import type { RendezvousView } from './entry-actions.ts';
 
   /** Chooses how the tabs of a room find each other. */
   const { rendezvous }: { readonly rendezvous: RendezvousView } = $props();

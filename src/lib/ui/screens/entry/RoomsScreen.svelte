@@ -6,7 +6,7 @@
   import LoadErrorPage from '#ui/base/site/LoadErrorPage.svelte';
   import Page from '#ui/base/site/Page.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { RendezvousView, RoomsActions } from './actions.ts';
+  import type { RendezvousView, RoomsScreenActions } from './entry-actions.ts';
   import ActionCard from './ActionCard.svelte';
   import RoomCodeForm from './RoomCodeForm.svelte';
   import RendezvousPicker from './RendezvousPicker.svelte';
@@ -15,7 +15,7 @@
 
   /** The page *Rooms*: every way into a room of real replicas. */
   interface Props {
-    readonly actions: RoomsActions;
+    readonly actions: RoomsScreenActions;
     readonly offers: readonly SeatOfferView[];
     /** The sentence for a seat of another version, which is not among `offers`; empty if there is none. */
     readonly seatVersionProblem: string;

@@ -2,24 +2,24 @@
   import Icon from '#ui/base/kit/Icon.svelte';
   import Page from '#ui/base/site/Page.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { tabNames, type TabName } from './three-tabs.ts';
+  import { threeTabsNames, type ThreeTabsName } from './three-tabs.ts';
 
   /** What each of the three tabs shows until their room is open. */
   interface Props {
-    readonly own: TabName;
-    readonly present: readonly TabName[];
-    readonly addressOf: (name: TabName) => string;
+    readonly own: ThreeTabsName;
+    readonly present: readonly ThreeTabsName[];
+    readonly addressOf: (name: ThreeTabsName) => string;
     /** Why the room does not open; empty if nothing is known. */
     readonly problem: string;
   }
   const { own, present, addressOf, problem }: Props = $props();
-  const next = $derived(tabNames.find((name) => !present.includes(name)));
+  const next = $derived(threeTabsNames.find((name) => !present.includes(name)));
 </script>
 
-<Page title="Tab {tabNames.indexOf(own) + 1} of 3" section="rooms">
+<Page title="Tab {threeTabsNames.indexOf(own) + 1} of 3" section="rooms">
   <div class="stack loose">
     <ol class="surface">
-      {#each tabNames as name (name)}
+      {#each threeTabsNames as name (name)}
         <li class="row">
           <strong translate="no">{name}</strong>
           {#if present.includes(name)}
@@ -36,7 +36,7 @@
       <p class="tone-fail" role="alert"><Text value={problem} /></p>
     {:else if next}
       <a class="button primary" href={addressOf(next)} target="_blank" rel="noopener">
-        <Icon name="open" /><Text value="Open tab {tabNames.indexOf(next) + 1}" />
+        <Icon name="open" /><Text value="Open tab {threeTabsNames.indexOf(next) + 1}" />
       </a>
       <p class="soft">
         Most browsers open only one tab for each press. The room starts when all three are open.

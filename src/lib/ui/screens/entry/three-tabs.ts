@@ -7,10 +7,10 @@ import * as v from 'valibot';
 import { openBroadcastChannel } from '#runtime/tab/storage/site-data.ts';
 
 /** One for each tab, in the order in which they open. */
-export const tabNames = ['Ana', 'Ben', 'Eva'] as const;
-export type TabName = (typeof tabNames)[number];
+export const threeTabsNames = ['Ana', 'Ben', 'Eva'] as const;
+export type ThreeTabsName = (typeof threeTabsNames)[number];
 
-export const hostTabName: TabName = 'Eva';
+export const hostTabName: ThreeTabsName = 'Eva';
 
 /**
  * The address of one of the tabs.
@@ -18,7 +18,7 @@ export const hostTabName: TabName = 'Eva';
  * @param group any word that the three tabs share, and no others
  * @param query names the PeerServer as an invitation does, with its `?`; or is empty
  */
-export const tabAddress = (group: string, name: TabName, query: string): string =>
+export const threeTabsAddress = (group: string, name: ThreeTabsName, query: string): string =>
   `#/tabs/${group}/${name}${query}`;
 
 /**
@@ -28,31 +28,32 @@ export const tabAddress = (group: string, name: TabName, query: string): string 
  */
 export function openOtherTabs(query: string): string {
   const group = Math.random().toString(36).slice(2);
-  const [own, ...others] = tabNames;
+  const [own, ...others] = threeTabsNames;
   // With an opener, a tab would share this one's process, and get a copy of the seat ids in its session storage.
-  for (const name of others) window.open(tabAddress(group, name, query), '_blank', 'noopener');
-  return tabAddress(group, own, query);
+  for (const name of others)
+    window.open(threeTabsAddress(group, name, query), '_blank', 'noopener');
+  return threeTabsAddress(group, own, query);
 }
 
 const messageSchema = v.variant('type', [
-  v.object({ type: v.picklist(['here', 'gone']), name: v.picklist(tabNames) }),
+  v.object({ type: v.picklist(['here', 'gone']), name: v.picklist(threeTabsNames) }),
   v.object({ type: v.literal('invitation'), address: v.string() }),
 ]);
 
-export interface TabGroupListener {
+export interface ThreeTabsListener {
   /** Another tab has opened or gone. `present` has all that are open, and this one. */
-  onPresent(present: readonly TabName[]): void;
+  onPresent(present: readonly ThreeTabsName[]): void;
   onInvited(address: string): void;
 }
 
 /** One tab's end of the channel. If the browser refuses channels, it receives nothing. */
-export class TabGroup {
-  readonly #own: TabName;
+export class ThreeTabsChannel {
+  readonly #own: ThreeTabsName;
   #channel: ReturnType<typeof openBroadcastChannel>;
   /** After the invitation, each tab leaves this page for the room, and does not announce that. */
   #isInvited = false;
 
-  constructor(group: string, own: TabName, listener: TabGroupListener) {
+  constructor(group: string, own: ThreeTabsName, listener: ThreeTabsListener) {
     const present = new Set([own]);
     this.#own = own;
     this.#channel = openBroadcastChannel(`synod-tabs/${group}`);

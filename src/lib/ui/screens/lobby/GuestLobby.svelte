@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { devicesOf, pairQualitiesOf, linkVerdictOf } from './link-quality.ts';
-  import { roomName } from '#ui/base/addresses/invitation-params.ts';
-  import type { LobbyActions, LobbyView } from './view.ts';
+  import { membersWithOwnDevice, pairLinkQualitiesOf, linkVerdictOf } from './link-quality.ts';
+  import { roomDisplayName } from '#ui/base/addresses/invitation-params.ts';
+  import type { LobbyActions, LobbyView } from './lobby-view.ts';
   import PairingCodeForm from '#ui/panels/people/PairingCodeForm.svelte';
   import Disclosure from '#ui/base/kit/Disclosure.svelte';
   import { protocolNamed } from '#protocols/registry.ts';
@@ -36,9 +36,9 @@
   );
   const numbers = 'the the two three four five six seven eight nine ten'.split(' ');
 
-  const devices = $derived(devicesOf(members));
+  const devices = $derived(membersWithOwnDevice(members));
   const connection = $derived.by(() => {
-    const own = pairQualitiesOf(devices).filter(
+    const own = pairLinkQualitiesOf(devices).filter(
       ({ a, b, linked }) => (a.mine || b.mine) && (linked || !header.relayed),
     );
     if (own.length === 0 || own.some(({ linked }) => !linked)) return 'not complete yet';
@@ -48,7 +48,7 @@
 
 <main>
   <header>
-    <p class="soft"><Text value={roomName(header.code, header.facilitatorName)} /></p>
+    <p class="soft"><Text value={roomDisplayName(header.code, header.facilitatorName)} /></p>
     <button class="quiet" type="button" onclick={actions.leave}>Leave</button>
     <ThemeToggle />
   </header>

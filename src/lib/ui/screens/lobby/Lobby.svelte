@@ -1,11 +1,11 @@
 <script lang="ts">
   import type { BotsView } from '#ui/panels/bots/bot-seats.ts';
-  import type { SplitView } from './split-view.ts';
-  import type { HallStatus } from '#ui/cluster/status/hall.ts';
+  import type { RoomSplitView } from './room-split-view.ts';
+  import type { HallStatus } from '#ui/cluster/status/hall-status.ts';
   import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
   import type { LobbyMember } from '#ui/cluster/model/members.ts';
-  import { devicesOf } from './link-quality.ts';
-  import type { LobbyActions } from './view.ts';
+  import { membersWithOwnDevice } from './link-quality.ts';
+  import type { LobbyActions } from './lobby-view.ts';
   import type { Snippet } from 'svelte';
   import HallSwitch from '#ui/panels/facilitator/HallSwitch.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
@@ -30,7 +30,7 @@
     readonly actions: LobbyActions;
     /** Why Start cannot be pressed; `null` when it can. */
     readonly startDisabledBecause: string | null;
-    readonly split: SplitView;
+    readonly split: RoomSplitView;
     readonly bots: BotsView;
     readonly hall: HallStatus;
     /** The button that starts lessons. */
@@ -51,7 +51,7 @@
   }: Props = $props();
 
   /** Only people have devices; a bot runs on one of them. */
-  const devices = $derived(devicesOf(members));
+  const devices = $derived(membersWithOwnDevice(members));
 </script>
 
 <main class:host={header.facilitator}>

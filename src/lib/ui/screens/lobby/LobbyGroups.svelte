@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { SplitGroupView } from './split-view.ts';
-  import type { LobbyActions } from './view.ts';
+  import type { SplitGroupView } from './room-split-view.ts';
+  import type { LobbyActions } from './lobby-view.ts';
   import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
   import { pluralize } from '#ui/base/kit/text/amounts.ts';

@@ -7,8 +7,8 @@
   import {
     deviceTableCells,
     deviceWarnings,
-    pairQualitiesOf,
-    describePairQuality,
+    pairLinkQualitiesOf,
+    describePairLinkQuality,
     proposedTimingProfile,
     linkVerdictOf,
     worstPairsFirst,
@@ -30,7 +30,7 @@
   let [pairsOpen, devicesOpen] = $state([false, false]);
 
   const pairs = $derived(
-    pairQualitiesOf(members).filter(({ linked }) => linked || !header.relayed),
+    pairLinkQualitiesOf(members).filter(({ linked }) => linked || !header.relayed),
   );
   const verdict = $derived(linkVerdictOf(pairs));
   const notes = $derived(deviceWarnings(members));
@@ -56,7 +56,7 @@
       {#each worst as pair (pair.a.id + pair.b.id)}
         <li>
           <strong><Text value="{pair.a.name} – {pair.b.name}" /></strong>
-          <span class="tone-{pair.tone}"><Text value={describePairQuality(pair)} /></span>
+          <span class="tone-{pair.tone}"><Text value={describePairLinkQuality(pair)} /></span>
         </li>
       {/each}
     </ol>

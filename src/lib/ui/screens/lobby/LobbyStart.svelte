@@ -2,18 +2,22 @@
   import { roomFamilies } from '#protocols/registry.ts';
   import { limits } from '#protocols/shared/contract/limits.ts';
   import type { BotsView } from '#ui/panels/bots/bot-seats.ts';
-  import type { SplitView } from './split-view.ts';
-  import type { HallStatus } from '#ui/cluster/status/hall.ts';
+  import type { RoomSplitView } from './room-split-view.ts';
+  import type { HallStatus } from '#ui/cluster/status/hall-status.ts';
   import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
   import type { LobbyMember } from '#ui/cluster/model/members.ts';
-  import { devicesOf, pairQualitiesOf, proposedTimingProfile } from './link-quality.ts';
-  import type { LobbyActions } from './view.ts';
+  import {
+    membersWithOwnDevice,
+    pairLinkQualitiesOf,
+    proposedTimingProfile,
+  } from './link-quality.ts';
+  import type { LobbyActions } from './lobby-view.ts';
   import BotSeats from '#ui/panels/bots/BotSeats.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import ProfilePicker from '#ui/panels/epoch/ProfilePicker.svelte';
+  import TimingProfilePicker from '#ui/panels/epoch/TimingProfilePicker.svelte';
   import ProtocolPicker from '#ui/panels/epoch/ProtocolPicker.svelte';
-  import SplitSheet from './SplitSheet.svelte';
+  import SplitRoomSheet from './SplitRoomSheet.svelte';
   import { formatMemberNames, describeOwnGroup } from './lobby-text.ts';
 
   /** The choice of a seat, the protocol and the timing profile, and the button that starts the first epoch. */
@@ -22,7 +26,7 @@
     readonly members: readonly LobbyMember[];
     readonly actions: LobbyActions;
     readonly startDisabledBecause: string | null;
-    readonly split: SplitView;
+    readonly split: RoomSplitView;
     readonly bots: BotsView;
     readonly hall: HallStatus;
   }
@@ -67,11 +71,11 @@
   onToggle={actions.turnSwitch}
   fixed={!header.facilitator}
 />
-<ProfilePicker
+<TimingProfilePicker
   protocol={header.protocol}
   chosen={header.profile}
   onChoose={actions.chooseProfile}
-  measured={proposedTimingProfile(pairQualitiesOf(devicesOf(members)))}
+  measured={proposedTimingProfile(pairLinkQualitiesOf(membersWithOwnDevice(members)))}
   fixed={!header.facilitator}
 />
 {#if header.facilitator}
@@ -147,7 +151,7 @@
 {/if}
 
 {#if splitting}
-  <SplitSheet
+  <SplitRoomSheet
     {split}
     onClose={() => (splitting = false)}
     onSplit={(groups) => {

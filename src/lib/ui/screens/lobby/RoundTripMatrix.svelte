@@ -1,6 +1,10 @@
 <script lang="ts">
   import type { LobbyMember } from '#ui/cluster/model/members.ts';
-  import { formatRoundTrip, describePairQuality, type PairQuality } from './link-quality.ts';
+  import {
+    formatRoundTrip,
+    describePairLinkQuality,
+    type PairLinkQuality,
+  } from './link-quality.ts';
   import { initialsOf } from '#ui/base/kit/text/names.ts';
   import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
   import Text from '#ui/base/translation/Text.svelte';
@@ -8,7 +12,7 @@
   /** A table of the round trips between all pairs, as colours and numbers in ms. */
   interface Props {
     readonly members: readonly LobbyMember[];
-    readonly pairs: readonly PairQuality[];
+    readonly pairs: readonly PairLinkQuality[];
   }
   const { members, pairs }: Props = $props();
   const pairOf = $derived(
@@ -44,7 +48,7 @@
             {#if pair}
               <td
                 class="number wash-{pair.tone}"
-                title="{row.name} – {column.name}: {describePairQuality(pair)}"
+                title="{row.name} – {column.name}: {describePairLinkQuality(pair)}"
               >
                 <Text value={formatRoundTrip(pair)} />
               </td>

@@ -8,7 +8,7 @@ import type { LobbyMember } from '#ui/cluster/model/members.ts';
 export type LinkTone = 'ok' | 'unknown' | 'fail';
 
 /** Two members; `a` stands before `b`. */
-export interface PairQuality {
+export interface PairLinkQuality {
   readonly a: LobbyMember;
   readonly b: LobbyMember;
   /** The slower of the two ends' last round trips, in ms; `null`: not linked, or not measured yet. */
@@ -40,7 +40,7 @@ function larger(...values: readonly (number | undefined)[]): number | null {
   return known.length === 0 ? null : Math.max(...known);
 }
 
-function pairOf(a: LobbyMember, b: LobbyMember): PairQuality {
+function pairOf(a: LobbyMember, b: LobbyMember): PairLinkQuality {
   const ofA = reportedLink(a, b);
   const ofB = reportedLink(b, a);
   const tripMs = larger(ofA?.tripMs, ofB?.tripMs);
@@ -53,7 +53,7 @@ function pairOf(a: LobbyMember, b: LobbyMember): PairQuality {
 }
 
 /** Members without bots, which share the facilitator's device. That device counts as seated if it has bots. */
-export function devicesOf(members: readonly LobbyMember[]): readonly LobbyMember[] {
+export function membersWithOwnDevice(members: readonly LobbyMember[]): readonly LobbyMember[] {
   const seated = members.some(({ bot }) => bot !== '');
   return members
     .filter(({ bot }) => bot === '')
@@ -61,14 +61,14 @@ export function devicesOf(members: readonly LobbyMember[]): readonly LobbyMember
 }
 
 /** Every pair once, in the order of the members. */
-export const pairQualitiesOf = (members: readonly LobbyMember[]): readonly PairQuality[] =>
+export const pairLinkQualitiesOf = (members: readonly LobbyMember[]): readonly PairLinkQuality[] =>
   members.flatMap((a, i) => members.slice(i + 1).map((b) => pairOf(a, b)));
 
 /** The worst first: without a link, then through the server, then the slowest. */
-export const worstPairsFirst = (pairs: readonly PairQuality[]): readonly PairQuality[] =>
+export const worstPairsFirst = (pairs: readonly PairLinkQuality[]): readonly PairLinkQuality[] =>
   [...pairs].sort((one, other) => badness(other) - badness(one));
 
-function badness({ linked, path, tripMs }: PairQuality): number {
+function badness({ linked, path, tripMs }: PairLinkQuality): number {
   if (!linked) return 2e6;
   return (path === 'relayed' ? 1e6 : 0) + (tripMs ?? 0);
 }
@@ -84,7 +84,7 @@ const hotspot =
   'For a better link, put everybody on one phone’s hotspot, or start the server with a TURN server (ICE_SERVERS)';
 
 /** The room in a sentence, by its worst pair. */
-export function linkVerdictOf(pairs: readonly PairQuality[]): LinkVerdict {
+export function linkVerdictOf(pairs: readonly PairLinkQuality[]): LinkVerdict {
   const [worst] = worstPairsFirst(pairs);
   if (!worst) return { tone: 'unknown', text: 'Nobody else is here yet.', remedy: '' };
   const names = `${worst.a.name} – ${worst.b.name}`;
@@ -137,7 +137,7 @@ export function deviceWarnings(members: readonly LobbyMember[]): readonly string
 }
 
 /** The timing profile for the slowest round trip between members who take a seat; `null` before it is measured. */
-export function proposedTimingProfile(pairs: readonly PairQuality[]): MeasuredPace | null {
+export function proposedTimingProfile(pairs: readonly PairLinkQuality[]): MeasuredPace | null {
   const seated = pairs.filter(({ a, b }) => a.wantsSeat && b.wantsSeat);
   const worst = larger(...seated.map(({ worstMs }) => worstMs ?? undefined));
   if (worst === null) return null;
@@ -154,14 +154,14 @@ const pathMarks: Readonly<Record<LinkPath, string>> = {
 };
 
 /** A cell of the table: `12`, `48 R`, `–`. R: relayed by the server; T: by a TURN server. */
-export function formatRoundTrip({ linked, tripMs, path }: PairQuality): string {
+export function formatRoundTrip({ linked, tripMs, path }: PairLinkQuality): string {
   if (!linked) return '–';
   const mark = path === null ? '' : pathMarks[path];
   return [tripMs === null ? '…' : String(tripMs), mark].filter((part) => part !== '').join(' ');
 }
 
 /** `48 ms, through the server, because no direct link works`: the cell in words. */
-export function describePairQuality({ linked, tripMs, path }: PairQuality): string {
+export function describePairLinkQuality({ linked, tripMs, path }: PairLinkQuality): string {
   if (!linked) return 'not connected';
   const trip = tripMs === null ? 'measuring' : `${tripMs} ms`;
   return path === null ? trip : `${trip}, ${linkPathLabels[path]}`;

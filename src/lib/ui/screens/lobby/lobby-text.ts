@@ -1,7 +1,7 @@
 /** Sentences that the lobbies of the facilitator and of the guests share. */
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { list } from '#protocols/shared/contract/words.ts';
-import type { HallStatus } from '#ui/cluster/status/hall.ts';
+import type { HallStatus } from '#ui/cluster/status/hall-status.ts';
 import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
 import type { LobbyMember } from '#ui/cluster/model/members.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { eraColour } from '#ui/base/kit/colours.ts';
-  import { type SeatView, isAlive, isLeading } from '#ui/cluster/model/seat.ts';
+  import { type SeatView, isSeatAlive, isLeading } from '#ui/cluster/model/seat-view.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
@@ -45,7 +45,7 @@
     const { summary } = seat;
     if (seat.mine) return 'you';
     if (summary?.term === era && (summary.leader ?? summary.votedFor) === self) return 'yes';
-    return isAlive(seat) ? 'not yet' : 'silent';
+    return isSeatAlive(seat) ? 'not yet' : 'silent';
   }
   const icons = { you: 'check', yes: 'check', 'not yet': 'clock', silent: 'close' } as const;
 </script>

@@ -4,7 +4,7 @@
   import { keyAction } from '#ui/base/kit/shortcuts.ts';
   import ReplicaRow from '#ui/panels/controls/by-hand/ReplicaRow.svelte';
   import ManualSteps from '#ui/panels/controls/by-hand/ManualSteps.svelte';
-  import HealedNote from '#ui/cluster/measure/HealedNote.svelte';
+  import LinearizabilityCheckOffer from '#ui/cluster/measure/LinearizabilityCheckOffer.svelte';
   import FacilitatorTools from '#ui/panels/facilitator/FacilitatorTools.svelte';
   import PeopleButton from '#ui/panels/people/PeopleButton.svelte';
   import RoomBar from './RoomBar.svelte';
@@ -15,7 +15,7 @@
   import RoomStage from '#ui/cluster/stage/RoomStage.svelte';
   import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import TimeBarLayout from '#ui/cluster/time/TimeBarLayout.svelte';
-  import type { RoomView, RoomActions } from './view.ts';
+  import type { RoomView, RoomActions } from './room-view.ts';
   import RoomLayout from '#ui/panels/layout/RoomLayout.svelte';
   import NewLeaderOverlay from './NewLeaderOverlay.svelte';
 
@@ -102,7 +102,7 @@
   {/snippet}
   {#snippet notes()}
     <RoomNotes header={view.header} {actions} />
-    {#key view.header.epoch}<HealedNote
+    {#key view.header.epoch}<LinearizabilityCheckOffer
         seats={view.seats}
         onCheck={() => (sheet = { kind: 'answers' })}
       />{/key}

@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte';
   import type { FaultBudgetView } from '#ui/cluster/lies/forensics.ts';
   import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
-  import type { SeatView } from '#ui/cluster/model/seat.ts';
+  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
   import FaultBudget from '#ui/cluster/stage/FaultBudget.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
   import RoomBadges from './RoomBadges.svelte';

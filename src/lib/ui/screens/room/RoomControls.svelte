@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { RoomView, RoomActions } from './view.ts';
+  import type { RoomView, RoomActions } from './room-view.ts';
   import PairingCodeForm from '#ui/panels/people/PairingCodeForm.svelte';
   import Panel from '#ui/base/kit/Panel.svelte';
   import SpaceTimeDiagram from '#ui/cluster/diagram/SpaceTimeDiagram.svelte';

@@ -12,8 +12,8 @@
   import Invite from '#ui/screens/lobby/Invite.svelte';
   import Legend from '#ui/cluster/stage/legend/Legend.svelte';
   import MessageCounts from '#ui/cluster/measure/MessageCounts.svelte';
-  import type { RoomView, RoomActions } from './view.ts';
-  import type { SeatView } from '#ui/cluster/model/seat.ts';
+  import type { RoomView, RoomActions } from './room-view.ts';
+  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import SeatSheet from '#ui/cluster/stage/SeatSheet.svelte';
   import SpaceTimeDiagram from '#ui/cluster/diagram/SpaceTimeDiagram.svelte';

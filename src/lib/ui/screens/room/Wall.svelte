@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { botsOnlySentence, instanceSentence } from '#ui/cluster/model/instances.ts';
+  import { botsOnlyInputHint, instanceSentence } from '#ui/cluster/model/consensus-instances.ts';
   import { latestHeadlineEvent } from '#ui/cluster/model/events/collapse-events.ts';
-  import type { RoomView } from './view.ts';
+  import type { RoomView } from './room-view.ts';
   import { countActiveLiars } from '#ui/cluster/lies/fault-budget.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import Text from '#ui/base/translation/Text.svelte';
@@ -64,7 +64,7 @@
           />
         </span>{/if}
       {#if instances}<span class="soft">
-          <Text value={botsOnlySentence(seats, instances)} />
+          <Text value={botsOnlyInputHint(seats, instances)} />
         </span>{/if}
     </p>
   {/snippet}

@@ -1,6 +1,6 @@
 /** The screens' half of an activity (runtime/room/activity.ts), and what runs it for one member. */
 import type { Component, Snippet } from 'svelte';
-import type { Scene } from '#runtime/hall/scene.ts';
+import type { ClusterScene } from '#runtime/hall/cluster-scene.ts';
 import {
   activityConfigOf,
   type Activity,
@@ -9,7 +9,7 @@ import {
 import type { GroupAssignment } from '#runtime/room/config/facilitator.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
-import type { RoomView } from './view.ts';
+import type { RoomView } from './room-view.ts';
 
 /** Every member loads this at once, so it must import the rest only in `load` and `loadScreen`. */
 export interface ActivityUi<Config, Instance extends ActivityInstance<Config>> {
@@ -33,7 +33,7 @@ export interface ActivityInstance<Config> {
   /** Takes a press of a clicker. Only an activity of groups gets these; otherwise they belong to the lessons. */
   turn?(direction: 'next' | 'back'): void;
   /** What the hall sees in the place of the seats. */
-  hallScene?(): Scene;
+  hallScene?(): ClusterScene;
 }
 
 export interface StartButtonProps<Config, Instance extends ActivityInstance<Config>> {

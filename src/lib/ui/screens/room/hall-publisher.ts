@@ -2,14 +2,14 @@
 import { shorten } from '#protocols/shared/contract/words.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { hallLimits, type HallCluster, type HallLostWrite } from '#runtime/hall/messages.ts';
-import { sceneLimits, type Scene, type SceneSeat } from '#runtime/hall/scene.ts';
+import { sceneLimits, type ClusterScene, type SceneSeat } from '#runtime/hall/cluster-scene.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { TimerHandle } from '#runtime/tab/clock.ts';
 import type { PeopleDirectory } from '#ui/cluster/model/people-context.ts';
-import { isAlive, type SeatView } from '#ui/cluster/model/seat.ts';
+import { isSeatAlive, type SeatView } from '#ui/cluster/model/seat-view.ts';
 import type { LostWrite, LostWritesFinder } from '#ui/cluster/protocols/protocol-ui.ts';
 import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
-import type { RoomView } from './view.ts';
+import type { RoomView } from './room-view.ts';
 
 const everyMs = 1_000;
 
@@ -17,7 +17,7 @@ const ignore = (): void => undefined;
 
 type HostView = Pick<RoomView, 'header' | 'seats' | 'store'> & {
   /** That of an activity. It takes the place of the seats. */
-  readonly activityScene: Scene | null;
+  readonly activityScene: ClusterScene | null;
   readonly people: PeopleDirectory;
 };
 
@@ -74,8 +74,8 @@ function hallLossOf({ isMine, key, value, id, winner }: LostWrite): HallLostWrit
 const shortened = (text: string): string => shorten(text, hallLimits.shownCharactersMax);
 
 /** A seat leads only if a quorum says so (T4). Of more seats than a scene can draw, it has only the sentence. */
-function sceneOf(seats: readonly SeatView[], quorum: number): Scene {
-  const alive = seats.filter(isAlive);
+function sceneOf(seats: readonly SeatView[], quorum: number): ClusterScene {
+  const alive = seats.filter(isSeatAlive);
   const followersOf = (id: string): number =>
     alive.filter(({ summary }) => summary?.leader === id).length;
   const leader = alive.find(({ id }) => followersOf(id) >= quorum);
@@ -99,7 +99,7 @@ const cuts = (seat: SeatView, other: SeatView): boolean =>
 const isCut = (one: SeatView, other: SeatView): boolean => cuts(one, other) || cuts(other, one);
 
 function sceneSeatOf(seat: SeatView, seats: readonly SeatView[], leader?: SeatView): SceneSeat {
-  const named = isAlive(seat) ? seat.summary?.leader : null;
+  const named = isSeatAlive(seat) ? seat.summary?.leader : null;
   const follows = seats.findIndex(({ id }) => id === named);
   return {
     id: seat.id,

@@ -8,7 +8,7 @@ import {
   visibleTimerOf,
 } from '#ui/cluster/model/seat-tracker.ts';
 import type { ReportedFork } from '#ui/cluster/model/fork-detector.ts';
-import { slownessOf } from '#ui/cluster/model/slowness.ts';
+import { seatSlownessOf } from '#ui/cluster/model/slowness.ts';
 import { describeBotHost, linksByPeer } from '#ui/cluster/model/members.ts';
 import {
   type ReplicaCondition,
@@ -16,8 +16,8 @@ import {
   liarStatusOf,
   seatView,
   type SeatViewInput,
-} from '#ui/cluster/model/seat.ts';
-import { nameTag } from '#ui/cluster/model/foreign/tags.ts';
+} from '#ui/cluster/model/seat-view.ts';
+import { memberNameTag } from '#ui/cluster/model/foreign/text-tags.ts';
 
 export function liveSeatViewsOf(
   session: RoomSession,
@@ -41,7 +41,7 @@ export function liveSeatViewsOf(
     const declared = condition === 'removed' ? [] : forensics.declarationOf(id).behaviours;
     const known: SeatViewInput = {
       id,
-      name: nameTag(id),
+      name: memberNameTag(id),
       index,
       mine,
       ...seatTrackers.claimSource(id),
@@ -54,7 +54,7 @@ export function liveSeatViewsOf(
       stale: isSilent && heardAgoMs !== null,
       heardAgoMs,
       silence: tracker.silence,
-      slow: slownessOf({ lag: tracker.lag, stale: isSilent, heardAgoMs, link }),
+      slow: seatSlownessOf({ lag: tracker.lag, stale: isSilent, heardAgoMs, link }),
       lag: tracker.lag,
       summary: tracker.summary,
       timer: running && !freeze.frozen ? visibleTimerOf(tracker, run.setting.timing) : null,

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { SavedRunHeader } from '#runtime/room/recording/saved-run-format.ts';
   import type { SaveRunOptions } from '#runtime/room/recording/saved-run.ts';
-  import { SaveTask } from './save-task.svelte.ts';
+  import { SaveRunTask } from './save-run-task.svelte.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
@@ -15,7 +15,7 @@
   const { recorded, isFacilitator, onSave }: Props = $props();
 
   let anonymous = $state(false);
-  const saveTask = new SaveTask('Saved. To play it again, drop the file on the page “Rooms”.');
+  const saveTask = new SaveRunTask('Saved. To play it again, drop the file on the page “Rooms”.');
 
   function press() {
     if (saveTask.isBusy) saveTask.cancel();

@@ -8,7 +8,7 @@ import {
 } from '#protocols/shared/checking/schedule.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { isBuiltIn } from '#protocols/registry.ts';
-import { createYielder } from '#runtime/budget/time-budget.ts';
+import { createEventLoopYielder } from '#runtime/budget/time-budget.ts';
 import type { ReplayedIncarnation } from '#runtime/replay/replayed-incarnation.ts';
 import { inCausalOrder } from '#runtime/replay/causal-order.ts';
 import type { ReplayedRun } from '#runtime/replay/replay.ts';
@@ -100,7 +100,7 @@ async function progressAt(
   incarnations: readonly ReplayedIncarnation[],
   moment: number,
 ): Promise<Progress[]> {
-  const pause = createYielder();
+  const pause = createEventLoopYielder();
   const all = incarnations.map((incarnation) => ({ incarnation, taken: 0, soon: 0 }));
   for (const { incarnation, at } of inCausalOrder(incarnations)) {
     const one = all[incarnation] as Progress;
@@ -119,7 +119,7 @@ async function pastsOf(
   ids: readonly ReplicaId[],
   newest: ReadonlyMap<ReplicaId, Progress>,
 ): Promise<PastLife[]> {
-  const pause = createYielder();
+  const pause = createEventLoopYielder();
   const pasts = ids.map((id): PastLife => {
     return {
       id,

@@ -20,7 +20,7 @@ import type { HistoryMoment, StageHistory } from '#ui/cluster/time/stage-history
 import { addVerbatimName } from '#ui/base/translation/verbatim.ts';
 import { PlaybackEvidence } from './playback-evidence.ts';
 import { ObjectInterner } from '#ui/cluster/time/object-interner.ts';
-import { PlaybackFlights } from './playback-flights.ts';
+import { PlaybackInFlightMessages } from './playback-in-flight-messages.ts';
 import { playbackPicture } from './playback-picture.ts';
 
 export interface RunPlayback extends StageHistory {
@@ -55,7 +55,7 @@ export class PlaybackBuilder {
   #genesis: Genesis | null = null;
   #cluster = '';
   #tracker: ClusterTracker | null = null;
-  #flights = new PlaybackFlights([]);
+  #flights = new PlaybackInFlightMessages([]);
   /** The newest incarnation of each replica of this epoch, and since when its state is not known any more. */
   #tracers = new Map<ReplicaId, { readonly tracer: ReplayTracer; endedAt: number | null }>();
   readonly #lying = new Map<ReplayTracer, readonly Behaviour[]>();
@@ -153,7 +153,7 @@ export class PlaybackBuilder {
       pointsMax,
     });
     this.#steps.set(genesis.epoch, this.#tracker);
-    this.#flights = new PlaybackFlights(setting.voters);
+    this.#flights = new PlaybackInFlightMessages(setting.voters);
     this.#tracers = new Map();
     this.#proofs.set(
       genesis.epoch,

@@ -9,7 +9,7 @@ import { Membership } from '#runtime/room/membership.ts';
 import type { ClusterTracker } from '#ui/cluster/model/cluster-tracker.ts';
 import { seatStaleMs, visibleTimerOf } from '#ui/cluster/model/seat-tracker.ts';
 import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
-import { liarStatusOf, seatView, type SeatViewInput } from '#ui/cluster/model/seat.ts';
+import { liarStatusOf, seatView, type SeatViewInput } from '#ui/cluster/model/seat-view.ts';
 
 interface PlaybackState {
   readonly tracker: ClusterTracker;

@@ -1,9 +1,9 @@
 /**
  * Plays a saved run again in a page; loaded only for that. play-saved-run.ts steps its replicas, playback-builder.ts keeps their
- * pictures, and SavedRunPlayer.svelte shows them. export.ts writes the files.
+ * pictures, and SavedRunPlayer.svelte shows them. save-files.ts writes the files.
  */
 import { inputBudgets, formatMebibytes, OverBudgetError } from '#runtime/budget/limits.ts';
-import { createYielder } from '#runtime/budget/time-budget.ts';
+import { createEventLoopYielder } from '#runtime/budget/time-budget.ts';
 import { replaySavedRun } from '#runtime/replay/replay.ts';
 import { replayingSandbox } from '#runtime/replay/sandbox-log.ts';
 import type { ReplayReport } from '#runtime/replay/report.ts';
@@ -56,7 +56,7 @@ export async function replayRunFile(
   }
   const bytes = await extractSavedRun(
     new Uint8Array(await file.arrayBuffer()),
-    createYielder(progress.signal),
+    createEventLoopYielder(progress.signal),
   );
   return replayBytes(bytes, 'skip', progress);
 }
@@ -76,7 +76,7 @@ async function replayBytes(
   // A step runs code only if the person has allowed that.
   const codeOfSteps = foreignCode === 'skip' ? 'skip' : 'run';
   async function show({ onProgress, signal }: LoadingProgress): Promise<SavedRoom> {
-    const pause = createYielder(signal);
+    const pause = createEventLoopYielder(signal);
     const part = (from: number, to: number) => async (share: number) => {
       if (await pause()) onProgress(from + share * (to - from));
     };

@@ -1,11 +1,11 @@
 <script lang="ts">
   import { page } from '$app/state';
   import ThreeTabsPage from '#app/pages/ThreeTabsPage.svelte';
-  import { tabNames } from '#ui/screens/entry/three-tabs.ts';
+  import { threeTabsNames } from '#ui/screens/entry/three-tabs.ts';
   import NotFound from '#ui/base/site/NotFound.svelte';
 
   const group = $derived(page.params.group ?? '');
-  const own = $derived(tabNames.find((name) => name === page.params.name));
+  const own = $derived(threeTabsNames.find((name) => name === page.params.name));
 </script>
 
 {#if own}

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { judgeFiles, traceFile } from '#features/own-code/judge/judge.ts';
+import { judgeFiles, traceFileRun } from '#features/own-code/judge/judge.ts';
 import { judgeStageSchema } from '#features/own-code/judge/run-schema.ts';
-import { exampleRun } from '#features/own-code/ui/code/course/example-runs.ts';
-import { skeletonOf } from '#features/own-code/ui/code/course/skeleton.ts';
+import { exampleRunOfStage } from '#features/own-code/ui/code/course/example-runs.ts';
+import { codeSkeletonOf } from '#features/own-code/ui/code/course/skeleton.ts';
 import {
   skeletonSteps,
   insertStepComments,
@@ -11,7 +11,7 @@ import { applyReplacements, readSampleFile } from '../../judge/files/replacement
 import { correctRaftFiles } from '../../judge/files/index.ts';
 import { sandbox } from '../../../../runtime/sandbox/sandbox-fixtures.ts';
 import { nonEmpty, present } from '../../../../setup/present.ts';
-import { isFullSize, bySuiteSize } from '../../../../setup/size.ts';
+import { isFullSize, bySuiteSize } from '../../../../setup/suite-size.ts';
 
 const stages = judgeStageSchema.options;
 
@@ -19,7 +19,7 @@ describe('a skeleton', () => {
   test.each(stages.slice(0, bySuiteSize({ quick: 2, full: 5 })))(
     'of stage %i passes the earlier stages, and breaks a rule of its own',
     (stage) => {
-      const failure = present(judgeFiles(sandbox, [skeletonOf(stage)]).failure);
+      const failure = present(judgeFiles(sandbox, [codeSkeletonOf(stage)]).failure);
       expect(failure.stage, failure.sentence).toBe(stage);
       expect(failure.rule).not.toBe('error');
     },
@@ -27,7 +27,7 @@ describe('a skeleton', () => {
 
   if (isFullSize) {
     test('of stage 5 passes after the change that the last hint names', () => {
-      const source = applyReplacements(skeletonOf(5), [
+      const source = applyReplacements(codeSkeletonOf(5), [
         ['let votedFor: Id | null = null;', ''],
         ['disk({ term: 0,', 'disk({ term: 0, votedFor: null as Id | null,'],
       ]).replaceAll(/votedFor(?= =)/g, 'saved.votedFor');
@@ -47,14 +47,14 @@ describe("the steps in a student's own file", () => {
   const code = (source: string) => source.split('\n').filter((line) => !/^ *\/\//.test(line));
 
   test('stand in the function of the same name', () => {
-    const lines = insertStepComments(skeletonOf(1), 2).split('\n');
+    const lines = insertStepComments(codeSkeletonOf(1), 2).split('\n');
     const start = lines.findIndex((line) => line.startsWith('function onVote('));
     expect(lines[start + 1]).toContain('// 2.5 A vote can arrive twice');
   });
 
   test('replace the earlier steps, and leave the comments of the student', () => {
     const mine = '// 1.1 took me an hour.\n';
-    const commented = insertStepComments(insertStepComments(mine + skeletonOf(1), 2), 3);
+    const commented = insertStepComments(insertStepComments(mine + codeSkeletonOf(1), 2), 3);
     expect(commented.startsWith(`${mine}// Your Raft.`)).toBe(true);
     expect(commented.slice(mine.length)).not.toMatch(/\/\/ [12]\.\d|matchIndex 0|Nothing to do/);
     expect(commented).toContain('let votes = 0;\n// 3.1 ');
@@ -73,7 +73,7 @@ test.each(correctRaftFiles.slice(0, bySuiteSize({ quick: 1, full: Infinity })))(
   'each run to watch plays whole with the file $name',
   ({ source }) => {
     for (const stage of nonEmpty(stages)) {
-      const { failure, skipped, steps } = traceFile(sandbox, source, exampleRun(stage));
+      const { failure, skipped, steps } = traceFileRun(sandbox, source, exampleRunOfStage(stage));
       expect({ failure, skipped }).toEqual({ failure: null, skipped: 0 });
       expect(steps.length).toBeGreaterThan(4);
     }

@@ -1,6 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { traceFile } from '#features/own-code/judge/judge.ts';
-import type { RunStep, StageNumber, RunStepOf } from '#features/own-code/judge/run-schema.ts';
+import { traceFileRun } from '#features/own-code/judge/judge.ts';
+import type {
+  JudgedRunStep,
+  StageNumber,
+  JudgedRunStepOf,
+} from '#features/own-code/judge/run-schema.ts';
 import { messageArrowsOf } from '#features/own-code/ui/code/run/message-arrows.ts';
 import { runFramesOf, termSpansOf, type RunFrame } from '#features/own-code/ui/code/run/frames.ts';
 import { lineMarksOf } from '#features/own-code/ui/code/run/line-marks.ts';
@@ -15,14 +19,18 @@ import { sandbox } from '../../../../runtime/sandbox/sandbox-fixtures.ts';
 import { present } from '../../../../setup/present.ts';
 
 const wrong = (name: string) => present(buggyRaftFiles.find((file) => file.name === name)).source;
-const play = (source: string, stage: StageNumber, steps: RunStep[]) =>
-  runFramesOf(traceFile(sandbox, source, { stage, replicas: 3, seed: 0, steps }));
+const play = (source: string, stage: StageNumber, steps: JudgedRunStep[]) =>
+  runFramesOf(traceFileRun(sandbox, source, { stage, replicas: 3, seed: 0, steps }));
 const sentencesOf = (frames: readonly RunFrame[]) =>
   frames.map(describeRunStep).map(({ cause, effect }) => `${cause} ${effect}`.trim());
 
-const wait = (replica: number): RunStep => ({ type: 'wait', replica });
+const wait = (replica: number): JudgedRunStep => ({ type: 'wait', replica });
 /** The newest such message arrives. */
-const deliver = (from: number, to: number, kind: RunStepOf<'deliver'>['kind']): RunStep => ({
+const deliver = (
+  from: number,
+  to: number,
+  kind: JudgedRunStepOf<'deliver'>['kind'],
+): JudgedRunStep => ({
   type: 'deliver',
   from,
   to,

@@ -18,7 +18,7 @@ import {
 import { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated-lesson.ts';
 import { playLessonUntil } from '../../lessons/play-lesson.ts';
 import { present } from '../../../../setup/present.ts';
-import { bySuiteSize } from '../../../../setup/size.ts';
+import { bySuiteSize } from '../../../../setup/suite-size.ts';
 
 const storageKey = 'synod-progress';
 afterEach(() => browserStorage.drop(storageKey));

@@ -1,6 +1,6 @@
 /** A presenter sends the step of a lesson in which a disk is wiped, and says that bots act for everybody. */
 import { expect, test } from 'vitest';
-import { TabControls } from '#runtime/room/controls.ts';
+import { MemberReplicaControls } from '#runtime/room/member-replica-controls.ts';
 import type { LessonMessage } from '#features/workshop/lessons/messages.ts';
 import { ActivityChannel } from '#runtime/room/router.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
@@ -64,7 +64,7 @@ async function isWiped(who: 'guest' | 'deputy' | 'bot', group: object | null): P
     listen: (listener: (event: unknown) => void) => listeners.push(listener),
   };
   const quiet = { emit: () => undefined, declare: () => undefined };
-  const controls = new TabControls(session as unknown as RoomSession, quiet);
+  const controls = new MemberReplicaControls(session as unknown as RoomSession, quiet);
   Object.assign(session, { controls });
   const screen = { session } as unknown as RoomScreen;
   const hall = { listen: () => undefined, show: () => undefined };

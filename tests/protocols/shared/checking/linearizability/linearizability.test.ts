@@ -20,7 +20,7 @@ import {
   put,
   pendingOp,
 } from '../../../fixtures/histories.ts';
-import { bySuiteSize } from '../../../../setup/size.ts';
+import { bySuiteSize } from '../../../../setup/suite-size.ts';
 
 const check = (...history: HistoryOperation[]) => checkLinearizability(history);
 

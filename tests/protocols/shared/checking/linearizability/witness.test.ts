@@ -17,7 +17,7 @@ import {
   put,
   pendingOp,
 } from '../../../fixtures/histories.ts';
-import { bySuiteSize } from '../../../../setup/size.ts';
+import { bySuiteSize } from '../../../../setup/suite-size.ts';
 
 const colours = ['red', 'blue', 'teal'];
 

@@ -6,7 +6,7 @@ import {
   certificateFormRows,
 } from '#ui/cluster/protocols/hotstuff/certificate-text.ts';
 import { certificateCosts } from '../../../../bench/core/certificate-costs.ts';
-import { isFullSize } from '../../../../setup/size.ts';
+import { isFullSize } from '../../../../setup/suite-size.ts';
 
 test('both forms are shown, and the one in use is marked', () => {
   expect(certificateFormRows(4, 3, true)).toEqual([

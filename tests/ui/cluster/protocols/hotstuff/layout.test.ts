@@ -1,6 +1,10 @@
 /** Positions of blocks and certificates. */
 import { expect, test } from 'vitest';
-import { treeRowHeight, laneX, layoutBlockTree } from '#ui/cluster/protocols/hotstuff/layout.ts';
+import {
+  treeRowHeight,
+  treeLaneX,
+  layoutBlockTree,
+} from '#ui/cluster/protocols/hotstuff/layout.ts';
 import { treeRowsOf, type TreeTableRow } from '#ui/cluster/protocols/hotstuff/tree-rows.ts';
 import {
   mergeBlockTrees,
@@ -58,13 +62,13 @@ test('each block is connected to its parent', () => {
   for (const [name, parent, lane] of parents) {
     const line = layout.lines.find(({ key }) => key === name);
     const { from, to } = ends(line?.path ?? '');
-    expect(from[0]).toBe(laneX(0));
+    expect(from[0]).toBe(treeLaneX(0));
     expect(inside(from[1] ?? NaN, parent === null ? 0 : rowOf(parent)), name).toBe(true);
-    expect(to[0]).toBe(laneX(lane));
+    expect(to[0]).toBe(treeLaneX(lane));
     expect(inside(to[1] ?? NaN, rowOf(name)), name).toBe(true);
     expect(line?.faded).toBe(name === 'b4');
   }
-  expect(layout.width).toBeGreaterThan(laneX(1));
+  expect(layout.width).toBeGreaterThan(treeLaneX(1));
 });
 
 test('[H2] a certificate shows its number of signers, and more signers make a thicker line', () => {

@@ -1,12 +1,12 @@
 /** The stages of blocks, the leaders, and why the chain does not grow, in words. */
 import { describe, expect, test } from 'vitest';
 import type { TreeSummary } from '#protocols/hotstuff/summary.ts';
-import type { SeatView } from '#ui/cluster/model/seat.ts';
+import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import {
-  fourPhases,
-  pipelineOf,
-  threeChain,
-  twoChain,
+  fourPhaseVariant,
+  blockPipelineOf,
+  threeChainVariant,
+  twoChainVariant,
 } from '#ui/cluster/protocols/hotstuff/pipeline.ts';
 import { hotStuffProgressOf } from '#ui/cluster/protocols/hotstuff/progress.ts';
 import {
@@ -35,7 +35,7 @@ const tree = (blocks: string[], committed: string[] = [], over: Partial<TreeSumm
 
 describe('[C6] the pipeline of a three-chain', () => {
   const describePipeline = (one: TreeSummary) => {
-    const { text, waits } = pipelineOf(merged(seatsWithSameTree(one)), threeChain);
+    const { text, waits } = blockPipelineOf(merged(seatsWithSameTree(one)), threeChainVariant);
     return [text, waits];
   };
 
@@ -72,7 +72,7 @@ describe('[C6] the pipeline of a three-chain', () => {
 
 test('[C10] Jolteon commits a stage earlier, and waits for two consecutive views', () => {
   const describePipeline = (one: TreeSummary) =>
-    pipelineOf(merged(seatsWithSameTree(one)), twoChain);
+    blockPipelineOf(merged(seatsWithSameTree(one)), twoChainVariant);
   expect(describePipeline(tree(['b4', 'b5', 'b6', 'b7'], ['b5'])).text).toBe(
     'view 7: propose b7, lock b6, commit b5',
   );
@@ -83,7 +83,10 @@ test('[C10] Jolteon commits a stage earlier, and waits for two consecutive views
 
 describe('basic: the one block of a view goes through all stages', () => {
   const describePipeline = (...trees: TreeSummary[]) => {
-    const { text, stages, waits } = pipelineOf(merged(seatsWithTrees(trees)), fourPhases);
+    const { text, stages, waits } = blockPipelineOf(
+      merged(seatsWithTrees(trees)),
+      fourPhaseVariant,
+    );
     expect(waits).toBe('');
     return `${text} ${stages.map(({ done }) => Number(done)).join('')}`;
   };

@@ -5,14 +5,14 @@ import type { OwnEntry, OwnMessage } from '#protocols/own/messages.ts';
 import type { JudgeRuleId } from '../rules.ts';
 
 /** The `timing` of every judged file, in ms. */
-export const judgedTiming = {
+export const judgedFileTiming = {
   heartbeat: profiles.fast.heartbeatTicks,
   electionMin: profiles.fast.electionTicksMin,
   electionMax: profiles.fast.electionTicksMax,
 } as const;
 
 /** A timer of at least this length counts as an election timer. A shorter one is a heartbeat or a tick. */
-export const electionTimerMsMin = judgedTiming.electionMin / 2;
+export const electionTimerMsMin = judgedFileTiming.electionMin / 2;
 
 export type RaftMessageOf<Type> = Extract<OwnMessage, { type: Type }>;
 

@@ -5,7 +5,7 @@ import type { CheckedFileCall, ReportViolation } from './checked-call.ts';
 import { CommitChecks } from './commits.ts';
 import { ElectionChecks } from './elections.ts';
 import { LogChecks } from './log.ts';
-import { checkTerms } from './terms.ts';
+import { checkTermRules } from './terms.ts';
 import { TimerChecks } from './timers.ts';
 
 /** Ends a run. */
@@ -50,7 +50,7 @@ export class RuleMonitor {
     const report: ReportViolation = (rule, sentence) => {
       if (judgeRules[rule].stage <= this.#stage) throw brokenRuleError(rule, call.id, sentence);
     };
-    checkTerms(call, report);
+    checkTermRules(call, report);
     this.#log.check(call, report);
     this.#elections.check(call, report);
     this.#commits.check(call, report);

@@ -19,7 +19,7 @@ export function hasIgnoredVoteRequest(call: CheckedFileCall): boolean {
   return request !== null && request.term > before.term && knowsLeader && isUnmoved;
 }
 
-export function checkTerms(call: CheckedFileCall, report: ReportViolation): void {
+export function checkTermRules(call: CheckedFileCall, report: ReportViolation): void {
   const { input, before, after } = call;
   if (input.type === 'message') checkArrival(call, input.message, report);
   else if (after.term < before.term && input.type === 'restart') {

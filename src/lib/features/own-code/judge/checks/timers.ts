@@ -7,7 +7,7 @@ import {
   hasBecomeLeader,
   hasGrantedVote,
   hasStartedElection,
-  judgedTiming,
+  judgedFileTiming,
   messageTypeWithArticle,
   lazyPerReplica,
   receivedMessageOf,
@@ -17,7 +17,7 @@ import {
 } from './checked-call.ts';
 import { hasIgnoredVoteRequest } from './terms.ts';
 
-const { heartbeat, electionMin, electionMax } = judgedTiming;
+const { heartbeat, electionMin, electionMax } = judgedFileTiming;
 /** A timer may have the paper's shortest timeout of 150 ms. A count of ticks may be short by one heartbeat. */
 const waitMsMin = { timer: 0.4 * electionMin, ticks: electionMin - heartbeat } as const;
 /** A file that checks a flag whenever its timer expires needs up to two timeouts. */

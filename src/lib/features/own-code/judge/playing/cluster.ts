@@ -10,7 +10,7 @@ import { logIn } from '#protocols/own/records.ts';
 import { applyWrites } from '#runtime/host/storage.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import {
-  judgedTiming,
+  judgedFileTiming,
   electionTimerMsMin,
   type FileCallInput,
   type ReplicaObservation,
@@ -138,7 +138,7 @@ export class JudgedCluster {
     replica.runningFile = open({
       me: id,
       others: this.ids.filter((other) => other !== id),
-      timing: judgedTiming,
+      timing: judgedFileTiming,
       seed: replica.random.next(),
       records: replica.records,
       // A trace shows only lines of the student's file.

@@ -10,7 +10,7 @@ import type {
   TracedReplica,
   RunTraceStep,
 } from '../run-trace.ts';
-import type { JudgedRun, RunStep } from '../run-schema.ts';
+import type { JudgedRun, JudgedRunStep } from '../run-schema.ts';
 import type {
   JudgedCluster,
   JudgedFiles,
@@ -18,7 +18,7 @@ import type {
   ExecutedFileCall,
   PostedMessage,
 } from './cluster.ts';
-import { playRunSteps, type RunObserver } from './run-player.ts';
+import { playRunSteps, type JudgedRunObserver } from './run-player.ts';
 
 /** A healing shows so many of its first calls that change something. */
 const changesShownMax = 8;
@@ -76,7 +76,7 @@ export function recordRunTrace(judged: JudgedFiles, run: JudgedRun): RunTrace {
   };
 }
 
-class RunRecorder implements RunObserver {
+class RunRecorder implements JudgedRunObserver {
   readonly start: CallGroup[] = [];
   readonly groups: CallGroup[] = [];
   /** After the last step. */
@@ -99,7 +99,7 @@ class RunRecorder implements RunObserver {
     this.#calledAt[call.id] = replica.clock;
   }
 
-  onStep(step: RunStep | null, cluster: JudgedCluster): void {
+  onStep(step: JudgedRunStep | null, cluster: JudgedCluster): void {
     const recordedCalls = this.#recordedCalls;
     const before = this.snapshot;
     this.#recordedCalls = [];

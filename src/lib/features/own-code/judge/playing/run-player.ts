@@ -1,19 +1,19 @@
 /** Plays the steps of a run on a cluster. */
 import { majority } from '#protocols/shared/contract/quorum.ts';
-import { judgedTiming } from '../checks/checked-call.ts';
+import { judgedFileTiming } from '../checks/checked-call.ts';
 import { BrokenRuleError } from '../checks/rule-monitor.ts';
 import type { BrokenRule } from '../rules.ts';
-import type { JudgedRun, RunStep, RunStepOf } from '../run-schema.ts';
+import type { JudgedRun, JudgedRunStep, JudgedRunStepOf } from '../run-schema.ts';
 import {
   JudgedCluster,
   type JudgedFiles,
   type ExecutedFileCall,
   type PostedMessage,
 } from './cluster.ts';
-import { playHealStep } from './healing.ts';
+import { playHealStep } from './heal-step.ts';
 
 /** How long a file that counts ticks waits when it is to wait almost a timeout. */
-const almostMs = 0.8 * judgedTiming.electionMin;
+const almostMs = 0.8 * judgedFileTiming.electionMin;
 
 export interface JudgedRunOutcome {
   /** Its steps up to the failure. */
@@ -24,23 +24,23 @@ export interface JudgedRunOutcome {
 }
 
 /** Sees a run while it plays. */
-export interface RunObserver {
+export interface JudgedRunObserver {
   onCall(call: ExecutedFileCall, cluster: JudgedCluster): void;
   /** After each step that applied, also if it failed. `null` is the start. */
-  onStep(step: RunStep | null, cluster: JudgedCluster): void;
+  onStep(step: JudgedRunStep | null, cluster: JudgedCluster): void;
 }
 
-export class RunPlayer {
+export class JudgedRunPlayer {
   readonly cluster: JudgedCluster;
   readonly setting: Omit<JudgedRun, 'steps'>;
-  readonly #observer: RunObserver | null;
-  readonly #steps: RunStep[] = [];
+  readonly #observer: JudgedRunObserver | null;
+  readonly #steps: JudgedRunStep[] = [];
   readonly #skipped: number[] = [];
 
   constructor(
     judged: JudgedFiles,
     setting: Omit<JudgedRun, 'steps'>,
-    observer: RunObserver | null = null,
+    observer: JudgedRunObserver | null = null,
   ) {
     this.setting = setting;
     this.#observer = observer;
@@ -70,7 +70,7 @@ export class RunPlayer {
     return { run: { ...this.setting, steps: this.#steps }, skipped: this.#skipped, failure };
   }
 
-  apply(step: RunStep): void {
+  apply(step: JudgedRunStep): void {
     this.cluster.step = this.#steps.push(step) - 1;
     const action = this.#actionOf(step);
     if (action) this.#watched(step, action);
@@ -78,14 +78,14 @@ export class RunPlayer {
   }
 
   /** The step that delivers `posted`. */
-  stepFor(posted: PostedMessage): RunStepOf<'deliver'> {
+  stepFor(posted: PostedMessage): JudgedRunStepOf<'deliver'> {
     const { from, to, message, step: sentBy } = posted;
     const step = { type: 'deliver', from, to, kind: message.type, sentBy } as const;
     const earlier = this.#candidatesFor(step).reverse().indexOf(posted);
     return earlier > 0 ? { ...step, earlier } : step;
   }
 
-  #watched(step: RunStep | null, action: () => void): void {
+  #watched(step: JudgedRunStep | null, action: () => void): void {
     try {
       action();
     } finally {
@@ -94,7 +94,7 @@ export class RunPlayer {
   }
 
   /** `null` if the step does not apply. */
-  #actionOf(step: RunStep): (() => void) | null {
+  #actionOf(step: JudgedRunStep): (() => void) | null {
     const { cluster } = this;
     if ('replica' in step && !cluster.ids.includes(step.replica)) return null;
     switch (step.type) {
@@ -124,7 +124,7 @@ export class RunPlayer {
     }
   }
 
-  #candidatesFor({ from, to, kind, sentBy }: RunStepOf<'deliver'>): PostedMessage[] {
+  #candidatesFor({ from, to, kind, sentBy }: JudgedRunStepOf<'deliver'>): PostedMessage[] {
     return this.cluster.posted.filter(
       (one) =>
         one.from === from && one.to === to && one.message.type === kind && one.step <= sentBy,
@@ -175,8 +175,8 @@ function withNeighbours(
 export function playRunSteps(
   judged: JudgedFiles,
   { steps, ...setting }: JudgedRun,
-  observer: RunObserver | null = null,
+  observer: JudgedRunObserver | null = null,
 ): JudgedRunOutcome {
-  const player = new RunPlayer(judged, setting, observer);
+  const player = new JudgedRunPlayer(judged, setting, observer);
   return player.play(() => steps.forEach((step) => player.apply(step)));
 }

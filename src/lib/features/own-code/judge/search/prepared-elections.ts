@@ -1,7 +1,7 @@
 /** Prepared runs for stages 1 and 2. Each reaches a state in which a rule about terms, votes or timers matters. */
-import { judgedTiming } from '../checks/checked-call.ts';
+import { judgedFileTiming } from '../checks/checked-call.ts';
 import {
-  forClusterSizes,
+  templatesForClusterSizes,
   type ScheduleBuilder,
   type ScheduleTemplate,
 } from './schedule-builder.ts';
@@ -41,12 +41,12 @@ function leaderAlone(run: ScheduleBuilder): void {
 }
 
 export const faultFreeElectionSchedules: readonly ScheduleTemplate[] = [
-  ...forClusterSizes([3], lateHeartbeat),
-  ...forClusterSizes([3], leaderAlone),
-  ...forClusterSizes([3], buildFirstElection),
-  ...forClusterSizes([5], allStand),
-  ...forClusterSizes([5, 5, 5], lateRequest),
-  ...forClusterSizes([5, 4], buildFirstElection),
+  ...templatesForClusterSizes([3], lateHeartbeat),
+  ...templatesForClusterSizes([3], leaderAlone),
+  ...templatesForClusterSizes([3], buildFirstElection),
+  ...templatesForClusterSizes([5], allStand),
+  ...templatesForClusterSizes([5, 5, 5], lateRequest),
+  ...templatesForClusterSizes([5, 4], buildFirstElection),
 ];
 
 /** Two candidates of one term ask everybody, and each other. */
@@ -116,7 +116,7 @@ const deposedLate = (depose: (run: ScheduleBuilder) => void) => (run: ScheduleBu
 
 /** Time passes at a leader for the longest election timeout. */
 export function waitOutElectionTimeout(run: ScheduleBuilder, leader: number): void {
-  const end = run.clockOf(leader) + judgedTiming.electionMax;
+  const end = run.clockOf(leader) + judgedFileTiming.electionMax;
   while (run.leads(leader) && run.clockOf(leader) <= end) run.wait(leader);
 }
 
@@ -215,21 +215,21 @@ const waysToDepose: readonly ((run: ScheduleBuilder) => void)[] = [
 ];
 
 export const faultyElectionSchedules: readonly ScheduleTemplate[] = [
-  ...forClusterSizes([3, 4, 5], rivals),
-  ...forClusterSizes([4, 5], oneVoter),
-  ...forClusterSizes([3, 5], lateRival),
-  ...forClusterSizes([3], lateVotes),
-  ...forClusterSizes([3], outbid),
-  ...forClusterSizes([3], oldLeader),
-  ...forClusterSizes([3], disturbed),
-  ...waysToDepose.flatMap((way) => forClusterSizes([3], deposed(way))),
-  ...waysToDepose.flatMap((way) => forClusterSizes([3], deposedLate(way))),
-  ...forClusterSizes([3], lateAnswer('follower')),
-  ...forClusterSizes([3], lateAnswer('candidate')),
-  ...forClusterSizes([3], unheard),
-  ...forClusterSizes([3], pestered('RequestVote')),
-  ...forClusterSizes([3], pestered('Append')),
-  ...forClusterSizes([3, 4, 5], leaderLeaves),
-  ...forClusterSizes([3], leadsAgain),
-  ...forClusterSizes([3], resigned),
+  ...templatesForClusterSizes([3, 4, 5], rivals),
+  ...templatesForClusterSizes([4, 5], oneVoter),
+  ...templatesForClusterSizes([3, 5], lateRival),
+  ...templatesForClusterSizes([3], lateVotes),
+  ...templatesForClusterSizes([3], outbid),
+  ...templatesForClusterSizes([3], oldLeader),
+  ...templatesForClusterSizes([3], disturbed),
+  ...waysToDepose.flatMap((way) => templatesForClusterSizes([3], deposed(way))),
+  ...waysToDepose.flatMap((way) => templatesForClusterSizes([3], deposedLate(way))),
+  ...templatesForClusterSizes([3], lateAnswer('follower')),
+  ...templatesForClusterSizes([3], lateAnswer('candidate')),
+  ...templatesForClusterSizes([3], unheard),
+  ...templatesForClusterSizes([3], pestered('RequestVote')),
+  ...templatesForClusterSizes([3], pestered('Append')),
+  ...templatesForClusterSizes([3, 4, 5], leaderLeaves),
+  ...templatesForClusterSizes([3], leadsAgain),
+  ...templatesForClusterSizes([3], resigned),
 ];

@@ -1,7 +1,7 @@
 /** Prepared runs for stages 3 to 5. Each reaches a state in which a rule about logs, commits or the disk matters. */
 import type { PostedMessage } from '../playing/cluster.ts';
 import {
-  forClusterSizes,
+  templatesForClusterSizes,
   type ScheduleBuilder,
   type ScheduleTemplate,
 } from './schedule-builder.ts';
@@ -62,9 +62,9 @@ function slowMinority(run: ScheduleBuilder): void {
 }
 
 export const faultFreeLogSchedules: readonly ScheduleTemplate[] = [
-  ...forClusterSizes([3, 4, 5], oneByOne),
-  ...forClusterSizes([3, 4, 5], slowMinority),
-  ...forClusterSizes([3], burst),
+  ...templatesForClusterSizes([3, 4, 5], oneByOne),
+  ...templatesForClusterSizes([3, 4, 5], slowMinority),
+  ...templatesForClusterSizes([3], burst),
 ];
 
 /** S1 has two entries of term 1, and S2 one of term 2. One asks the other for its vote. */
@@ -230,30 +230,30 @@ function secondLeadership(run: ScheduleBuilder): void {
 }
 
 export const faultyLogSchedules: readonly ScheduleTemplate[] = [
-  ...forClusterSizes([3], longerOrNewer(1, 2)),
-  ...forClusterSizes([3], longerOrNewer(2, 1)),
-  ...forClusterSizes([3], shorterOfOneTerm(1)),
-  ...forClusterSizes([3], lost('Append')),
-  ...forClusterSizes([3], lost('answer')),
-  ...forClusterSizes([3], reordered),
-  ...forClusterSizes([3], retried),
-  ...forClusterSizes([3], oldLeaderWrites),
-  ...forClusterSizes([3], onlyMisfits),
-  ...forClusterSizes([3], repairInPieces(0)),
-  ...forClusterSizes([3], repairInPieces(1)),
-  ...forClusterSizes([3], backsUp(3)),
-  ...forClusterSizes([3], backsUp(1)),
-  ...forClusterSizes([3, 5], figureEight),
-  ...forClusterSizes([3], oldBeforeNew),
-  ...forClusterSizes([5], secondLeadership),
-  ...forClusterSizes([3], farBehind),
-  ...forClusterSizes([3], backsUp(manyEntries)),
+  ...templatesForClusterSizes([3], longerOrNewer(1, 2)),
+  ...templatesForClusterSizes([3], longerOrNewer(2, 1)),
+  ...templatesForClusterSizes([3], shorterOfOneTerm(1)),
+  ...templatesForClusterSizes([3], lost('Append')),
+  ...templatesForClusterSizes([3], lost('answer')),
+  ...templatesForClusterSizes([3], reordered),
+  ...templatesForClusterSizes([3], retried),
+  ...templatesForClusterSizes([3], oldLeaderWrites),
+  ...templatesForClusterSizes([3], onlyMisfits),
+  ...templatesForClusterSizes([3], repairInPieces(0)),
+  ...templatesForClusterSizes([3], repairInPieces(1)),
+  ...templatesForClusterSizes([3], backsUp(3)),
+  ...templatesForClusterSizes([3], backsUp(1)),
+  ...templatesForClusterSizes([3, 5], figureEight),
+  ...templatesForClusterSizes([3], oldBeforeNew),
+  ...templatesForClusterSizes([5], secondLeadership),
+  ...templatesForClusterSizes([3], farBehind),
+  ...templatesForClusterSizes([3], backsUp(manyEntries)),
   { replicas: 3, neighbours: [1], build: backsUp(3) },
   { replicas: 3, neighbours: [2, 3], build: backsUp(3) },
   { replicas: 3, neighbours: [1], build: farBehind },
   // As texts, 9 comes after 10.
-  ...forClusterSizes([3], shorterOfOneTerm(9)),
-  ...forClusterSizes([4], figureEight),
+  ...templatesForClusterSizes([3], shorterOfOneTerm(9)),
+  ...templatesForClusterSizes([4], figureEight),
 ];
 
 /** A voter, and then a candidate, crashes between two requests of one term. A start can spoil the disk for the next. */
@@ -296,10 +296,10 @@ function leaderCrashes(run: ScheduleBuilder): void {
 }
 
 export const crashSchedules: readonly ScheduleTemplate[] = [
-  ...forClusterSizes([3], crashAfterVote(1)),
-  ...forClusterSizes([3], crashAfterLateVote),
-  ...forClusterSizes([3], leaderCrashes),
-  ...forClusterSizes([3, 5], blackout(1)),
-  ...forClusterSizes([3], crashAfterVote(2)),
-  ...forClusterSizes([3], blackout(2)),
+  ...templatesForClusterSizes([3], crashAfterVote(1)),
+  ...templatesForClusterSizes([3], crashAfterLateVote),
+  ...templatesForClusterSizes([3], leaderCrashes),
+  ...templatesForClusterSizes([3, 5], blackout(1)),
+  ...templatesForClusterSizes([3], crashAfterVote(2)),
+  ...templatesForClusterSizes([3], blackout(2)),
 ];

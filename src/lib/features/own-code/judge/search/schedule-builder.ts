@@ -8,8 +8,8 @@ import type { OwnMessage } from '#protocols/own/messages.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import { commonLogPrefixLength, type ReplicaObservation } from '../checks/checked-call.ts';
 import type { JudgedCluster, PostedMessage } from '../playing/cluster.ts';
-import type { RunPlayer } from '../playing/run-player.ts';
-import type { StageNumber, RunStepOf } from '../run-schema.ts';
+import type { JudgedRunPlayer } from '../playing/run-player.ts';
+import type { StageNumber, JudgedRunStepOf } from '../run-schema.ts';
 
 /** A candidate may send its requests again several times before it stands again. */
 const waitsMax = 40;
@@ -24,10 +24,10 @@ export class ScheduleBuilder {
   readonly random: SeededRandom;
   /** Called with the receiver after each delivery. */
   afterDelivery: (id: number) => void = () => {};
-  readonly #player: RunPlayer;
+  readonly #player: JudgedRunPlayer;
   readonly #cluster: JudgedCluster;
 
-  constructor(player: RunPlayer) {
+  constructor(player: JudgedRunPlayer) {
     this.#player = player;
     this.#cluster = player.cluster;
     this.ids = player.cluster.ids;
@@ -94,7 +94,7 @@ export class ScheduleBuilder {
     this.#player.apply({ type: 'restart', replica });
   }
 
-  heal(options: Partial<Omit<RunStepOf<'heal'>, 'type'>> = {}): void {
+  heal(options: Partial<Omit<JudgedRunStepOf<'heal'>, 'type'>> = {}): void {
     this.#player.apply({ type: 'heal', among: [...this.ids], ...options });
   }
 
@@ -227,7 +227,7 @@ export interface ScheduleTemplate {
 }
 
 /** The same template for clusters of each of these sizes. */
-export const forClusterSizes = (
+export const templatesForClusterSizes = (
   sizes: readonly number[],
   build: ScheduleTemplate['build'],
 ): ScheduleTemplate[] => sizes.map((replicas) => ({ replicas, build }));

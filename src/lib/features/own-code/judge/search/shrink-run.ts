@@ -4,7 +4,7 @@
  */
 import type { JudgedFiles } from '../playing/cluster.ts';
 import { playRunSteps, type JudgedRunOutcome } from '../playing/run-player.ts';
-import type { JudgedRun, RunStep } from '../run-schema.ts';
+import type { JudgedRun, JudgedRunStep } from '../run-schema.ts';
 
 /** @param mayContinue asked before each attempt */
 export function shrinkRun(
@@ -44,7 +44,7 @@ export function shrinkRun(
     // A question with its answer has two steps, and a whole election three.
     for (const size of [1, 2, 3]) removeParts(size, 1);
     for (let i = 0; i < best.steps.length; i++) {
-      for (const step of simplerThan(best.steps[i] as RunStep, i)) {
+      for (const step of simplerThan(best.steps[i] as JudgedRunStep, i)) {
         if (attempt({ ...best, steps: best.steps.with(i, step) })) break;
       }
     }
@@ -66,7 +66,7 @@ function withoutSteps(run: JudgedRun, removed: readonly number[]): JudgedRun {
 
 function withoutReplica(run: JudgedRun, gone: number): JudgedRun {
   const renamed = (id: number): number => (id > gone ? id - 1 : id);
-  const involves = (step: RunStep): boolean =>
+  const involves = (step: JudgedRunStep): boolean =>
     step.type === 'deliver'
       ? step.from === gone || step.to === gone
       : step.type !== 'heal' && step.replica === gone;
@@ -74,7 +74,7 @@ function withoutReplica(run: JudgedRun, gone: number): JudgedRun {
     run,
     run.steps.flatMap((step, i) => (involves(step) ? i : [])),
   );
-  const steps = kept.steps.map((step): RunStep => {
+  const steps = kept.steps.map((step): JudgedRunStep => {
     if (step.type === 'deliver') return { ...step, from: renamed(step.from), to: renamed(step.to) };
     if (step.type !== 'heal') return { ...step, replica: renamed(step.replica) };
     return { ...step, among: step.among.filter((id) => id !== gone).map(renamed) };
@@ -84,7 +84,7 @@ function withoutReplica(run: JudgedRun, gone: number): JudgedRun {
 }
 
 /** Steps that are easier to understand than `step`, which has the index `i`. The simplest comes first. */
-function simplerThan(step: RunStep, i: number): RunStep[] {
+function simplerThan(step: JudgedRunStep, i: number): JudgedRunStep[] {
   if (step.type === 'request') {
     const counts = new Set([1, 2, step.count >> 1, step.count - 1]);
     return [...counts]

@@ -1,6 +1,6 @@
 /** The runs of each stage, in the order in which they play. */
 import type { JudgedFiles } from '../playing/cluster.ts';
-import { RunPlayer, type JudgedRunOutcome } from '../playing/run-player.ts';
+import { JudgedRunPlayer, type JudgedRunOutcome } from '../playing/run-player.ts';
 import type { StageNumber } from '../run-schema.ts';
 import { ScheduleBuilder, type ScheduleTemplate } from './schedule-builder.ts';
 import { faultFreeElectionSchedules, faultyElectionSchedules } from './prepared-elections.ts';
@@ -43,6 +43,6 @@ export function playStageSeed(
     build: buildRandomSchedule,
   };
   const { build, ...cluster } = preparedSchedules[stage][seed] ?? random;
-  const player = new RunPlayer(judged, { stage, seed, ...cluster });
+  const player = new JudgedRunPlayer(judged, { stage, seed, ...cluster });
   return player.play(() => build(new ScheduleBuilder(player)));
 }

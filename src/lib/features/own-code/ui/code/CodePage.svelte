@@ -9,7 +9,7 @@
   import Header from '#ui/base/site/Header.svelte';
   import DocumentTitle from '#ui/base/site/DocumentTitle.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { skeletonOf } from './course/skeleton.ts';
+  import { codeSkeletonOf } from './course/skeleton.ts';
   import StageTask from './course/StageTask.svelte';
   import FilePane from './FilePane.svelte';
   import ShareLinkSheet from './ShareLinkSheet.svelte';
@@ -29,7 +29,7 @@
   }
   const { payload, onLeaveLink }: Props = $props();
 
-  const draft = new CodeDraft('raft', skeletonOf(1));
+  const draft = new CodeDraft('raft', codeSkeletonOf(1));
   const judge = new JudgeController(draft);
   const firstOpen = judgeStageSchema.options.find(
     (each) => draft.passStatus(String(each)) === 'open',

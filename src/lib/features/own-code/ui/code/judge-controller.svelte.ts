@@ -4,9 +4,9 @@ import type { RunTrace } from '#features/own-code/judge/run-trace.ts';
 import type { BrokenRule } from '#features/own-code/judge/rules.ts';
 import type { JudgedRun, StageNumber } from '#features/own-code/judge/run-schema.ts';
 import type { JudgeProgress, JudgeVerdict } from '#features/own-code/judge/verdict.ts';
-import { judgeInWorker, traceInWorker } from '#features/own-code/judge/worker-client.ts';
+import { judgeInWorker, traceRunInWorker } from '#features/own-code/judge/worker-client.ts';
 import type { CodeDraft } from '#features/own-code/ui/editor/draft.svelte.ts';
-import { exampleRun } from './course/example-runs.ts';
+import { exampleRunOfStage } from './course/example-runs.ts';
 
 export type JudgeState =
   | { readonly type: 'none' }
@@ -61,7 +61,8 @@ export class JudgeController {
       const verdict = await judgeInWorker(source, { upTo }, { onProgress, signal });
       const { stages, failure } = verdict;
       for (const { stage } of stages) if (stage !== failure?.stage) this.#pass(stage, source);
-      const trace = failure?.trace ?? (await traceInWorker(source, exampleRun(upTo), { signal }));
+      const trace =
+        failure?.trace ?? (await traceRunInWorker(source, exampleRunOfStage(upTo), { signal }));
       this.run = failure && hasStarted(trace) ? trace.run : null;
       this.displayed = hasStarted(trace) ? { trace, source } : null;
       this.outcome = { type: 'checked', verdict };
@@ -100,7 +101,7 @@ export class JudgeController {
     const { run } = this;
     if (!run) return;
     await this.#attempt({ type: 'playing' }, async (source, signal) => {
-      const trace = await traceInWorker(source, run, { signal });
+      const trace = await traceRunInWorker(source, run, { signal });
       // A half-written line must not take away the run that its writer looks at.
       if (hasStarted(trace)) this.displayed = { trace, source };
       this.outcome = { type: 'played', trace };

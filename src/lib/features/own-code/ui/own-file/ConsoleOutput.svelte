@@ -1,7 +1,7 @@
 <script lang="ts">
   import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { SeatView } from '#ui/cluster/model/seat.ts';
+  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 
   /** What the file has printed, the newest line last. It follows new lines unless somebody reads older ones. */
   interface Props {

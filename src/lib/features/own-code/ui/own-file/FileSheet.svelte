@@ -65,7 +65,7 @@
 <Sheet title="My file" {onClose} full>
   <div class="sheet">
     {#if other === null}
-      <DraftNotices {draft} fileName="replica.ts" />
+      <DraftNotices {draft} fileName="lesson-replica.ts" />
     {:else}
       <div class="row wrap spread small">
         <p>

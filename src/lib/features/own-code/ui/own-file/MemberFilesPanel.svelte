@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { FilesState, RoomFiles } from '#runtime/room/files/room-files.ts';
+  import type { RoomFilesState, RoomFiles } from '#runtime/room/files/room-files.ts';
   import { sourceCharactersMax } from '#protocols/shared/contract/sandbox.ts';
   import Panel from '#ui/base/kit/Panel.svelte';
   import Text from '#ui/base/translation/Text.svelte';
@@ -15,7 +15,7 @@
   /** For a facilitator: who has passed which stage, who runs what, and the offer of a file to all. */
   interface Props {
     readonly files: RoomFiles;
-    readonly filesState: FilesState;
+    readonly filesState: RoomFilesState;
     readonly members: readonly LobbyMember[];
     /** Whether the panel is open at first. */
     readonly open: boolean;

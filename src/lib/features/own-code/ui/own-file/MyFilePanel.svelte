@@ -1,11 +1,15 @@
 <script lang="ts">
   import { sourceCharactersMax } from '#protocols/shared/contract/sandbox.ts';
-  import type { FilesState, RoomFiles } from '#runtime/room/files/room-files.ts';
-  import { fileOfDraft, sampleFile, type StudentDraft } from '#runtime/room/files/seat-file.ts';
+  import type { RoomFilesState, RoomFiles } from '#runtime/room/files/room-files.ts';
+  import {
+    fileOfDraft,
+    sampleFileChoice,
+    type StudentDraft,
+  } from '#runtime/room/files/seat-file.ts';
   import { CodeDraft } from '#features/own-code/ui/editor/draft.svelte.ts';
   import Panel from '#ui/base/kit/Panel.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { SeatView } from '#ui/cluster/model/seat.ts';
+  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
   import { raftDraftName } from './student-draft.ts';
   import FileOffer from './FileOffer.svelte';
   import OpenFileButton from './OpenFileButton.svelte';
@@ -15,7 +19,7 @@
   /** Which file this seat runs, how to change it, and what it prints. */
   interface Props {
     readonly files: RoomFiles;
-    readonly filesState: FilesState;
+    readonly filesState: RoomFilesState;
     /** Why the replica has stopped; `null` if it has not. */
     readonly halt: { readonly why: string; readonly line?: number } | null;
     readonly seats: readonly SeatView[];
@@ -80,7 +84,7 @@
         onOpen={(source) => files.choose({ origin: 'opened', source, passed: [] })}
       />
       {#if file.origin !== 'sample'}
-        <button class="compact" type="button" onclick={() => files.choose(sampleFile)}>
+        <button class="compact" type="button" onclick={() => files.choose(sampleFileChoice)}>
           Use the sample
         </button>
       {/if}

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import type { FilesState } from '#runtime/room/files/room-files.ts';
+  import type { RoomFilesState } from '#runtime/room/files/room-files.ts';
   import type { RoomSession } from '#runtime/room/session.ts';
-  import type { LobbyView } from '#ui/screens/lobby/view.ts';
-  import type { SeatView } from '#ui/cluster/model/seat.ts';
+  import type { LobbyView } from '#ui/screens/lobby/lobby-view.ts';
+  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
   import MemberFilesPanel from './MemberFilesPanel.svelte';
   import MyFilePanel from './MyFilePanel.svelte';
 
@@ -11,7 +11,7 @@
   interface Props {
     readonly session: Pick<RoomSession, 'files' | 'machine'>;
     readonly view: Pick<LobbyView, 'header' | 'members'> & {
-      readonly files: FilesState;
+      readonly files: RoomFilesState;
       readonly seats: readonly SeatView[];
     };
   }

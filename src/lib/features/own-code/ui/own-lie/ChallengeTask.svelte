@@ -2,7 +2,7 @@
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import {
-    isCompleteTrial,
+    isCompleteLieTrial,
     isChallengeSolved,
     type LieChallenge,
     type LieGoal,
@@ -17,7 +17,7 @@
   }
   const { challenge, outcome }: Props = $props();
   const { task, goals, extra, hints, lesson } = $derived(challenge);
-  const judged = $derived(outcome && isCompleteTrial(outcome) ? outcome : null);
+  const judged = $derived(outcome && isCompleteLieTrial(outcome) ? outcome : null);
   const solved = $derived(judged !== null && isChallengeSolved(challenge, judged));
   let hintsShown = $state(0);
 </script>

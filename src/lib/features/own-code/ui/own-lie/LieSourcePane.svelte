@@ -12,12 +12,12 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { lieExamples } from '#runtime/lie/examples.ts';
   import LieFileMenu from './LieFileMenu.svelte';
-  import type { LieCluster } from './trial-types.ts';
+  import type { LieTrialCluster } from './trial-types.ts';
 
   /** The editor with its tools: examples, the types, and the file. */
   interface Props {
     readonly draft: CodeDraft;
-    readonly cluster: LieCluster;
+    readonly cluster: LieTrialCluster;
     /** For a link: a protocol's name, or a challenge's id. */
     readonly subject: string;
     readonly marks: readonly LineMark[];

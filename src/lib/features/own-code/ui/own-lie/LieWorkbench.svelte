@@ -10,17 +10,17 @@
   import ErrorBoundary from '#ui/base/kit/ErrorBoundary.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import LieRun from './LieRun.svelte';
+  import LieTrialView from './LieTrialView.svelte';
   import LieSourcePane from './LieSourcePane.svelte';
   import { lieLineMarks } from './line-marks.ts';
   import MessageComparison from './MessageComparison.svelte';
-  import type { LieCluster, LieMessageSample, MessageTypeSamples } from './trial-types.ts';
+  import type { LieTrialCluster, LieMessageSample, MessageTypeSamples } from './trial-types.ts';
   import { LieTrialRunner, type LieTrialResult } from './trial-runner.svelte.ts';
 
   /** The editor, the honest and the sent messages, and the run. The page and the room share it. */
   interface Props {
     readonly draft: CodeDraft;
-    readonly cluster: LieCluster;
+    readonly cluster: LieTrialCluster;
     readonly subject: string;
     /** The newest lie of a live replica: what it has really sent, and why it has ended. */
     readonly live?: {
@@ -59,7 +59,7 @@
     JSON.stringify(lieLineMarks(failure, isCurrent ? sample : null, cluster.names)),
   );
   const marks = $derived(JSON.parse(marksText) as LineMark[]);
-  let run = $state<LieRun>();
+  let run = $state<LieTrialView>();
 
   /** Call it only for a press, or for a text that is not foreign. Resolves to `null` if no trial has ended. */
   export async function runTrial(): Promise<LieTrialResult | null> {
@@ -135,7 +135,7 @@
     {:else if trace && trialRunner.last}
       {#key trace}
         <ErrorBoundary>
-          <LieRun bind:this={run} {trace} cluster={trialRunner.last.trial} />
+          <LieTrialView bind:this={run} {trace} cluster={trialRunner.last.trial} />
         </ErrorBoundary>
       {/key}
     {:else}

@@ -1,6 +1,6 @@
 /** Three tasks for a lie. Their goals read only the outcome of a trial, so every device gives the same verdict. */
-import { defaultLieCluster } from './trial-cluster.ts';
-import type { LieCluster, LieOutcome } from './trial-types.ts';
+import { defaultLieTrialCluster } from './trial-cluster.ts';
+import type { LieTrialCluster, LieOutcome } from './trial-types.ts';
 
 export interface LieGoal {
   readonly text: string;
@@ -12,7 +12,7 @@ export interface LieChallenge {
   readonly id: string;
   readonly title: string;
   readonly task: string;
-  readonly cluster: LieCluster;
+  readonly cluster: LieTrialCluster;
   /** A solution meets all of them. */
   readonly goals: readonly LieGoal[];
   /** For people who have solved it. */
@@ -30,7 +30,7 @@ export const lieChallenges: readonly LieChallenge[] = [
     id: 'stop-pbft',
     title: 'Stop PBFT',
     task: 'S1 and S2 both run your file. PBFT with four replicas tolerates one liar. Keep S3 and S4 from executing anything, for two minutes.',
-    cluster: { ...defaultLieCluster('pbft', [1, 2]), ticks: 120_000 },
+    cluster: { ...defaultLieTrialCluster('pbft', [1, 2]), ticks: 120_000 },
     goals: [{ text: 'S3 and S4 execute no command.', isMet: ({ decided }) => decided === 0 }],
     extra: {
       text: 'Leave no message out, and let nobody be convicted.',
@@ -48,7 +48,7 @@ export const lieChallenges: readonly LieChallenge[] = [
     id: 'fork-pbft',
     title: 'Fork PBFT',
     task: 'S1 is the primary. S1 and S2 both run your file. Make S3 and S4 commit different batches in one slot.',
-    cluster: defaultLieCluster('pbft', [1, 2]),
+    cluster: defaultLieTrialCluster('pbft', [1, 2]),
     goals: [{ text: 'S3 and S4 decide one slot differently.', isMet: ({ fork }) => fork !== null }],
     extra: {
       text: 'Change at most five messages.',
@@ -67,7 +67,7 @@ export const lieChallenges: readonly LieChallenge[] = [
     id: 'slow-hotstuff',
     title: 'Slow HotStuff down',
     task: 'S2 runs your file, and leads in its turn. One liar cannot stop HotStuff. Make it slow, and leave no proof.',
-    cluster: { ...defaultLieCluster('hotstuff', [2]), ticks: 120_000 },
+    cluster: { ...defaultLieTrialCluster('hotstuff', [2]), ticks: 120_000 },
     goals: [
       {
         text: 'The others execute at most half as many commands as without the lie.',
@@ -90,8 +90,8 @@ export const lieChallenges: readonly LieChallenge[] = [
 ];
 
 /** A lie that fails, or a run that ends early, solves nothing. */
-export const isCompleteTrial = ({ failure, problem }: LieOutcome): boolean =>
+export const isCompleteLieTrial = ({ failure, problem }: LieOutcome): boolean =>
   failure === null && problem === '';
 
 export const isChallengeSolved = ({ goals }: LieChallenge, outcome: LieOutcome): boolean =>
-  isCompleteTrial(outcome) && goals.every((goal) => goal.isMet(outcome));
+  isCompleteLieTrial(outcome) && goals.every((goal) => goal.isMet(outcome));

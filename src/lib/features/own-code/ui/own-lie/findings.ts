@@ -1,7 +1,7 @@
 /** What a trial has shown, in sentences. */
 import { protocolNamed } from '#protocols/registry.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
-import type { LieCluster, LieOutcome } from './trial-types.ts';
+import type { LieTrialCluster, LieOutcome } from './trial-types.ts';
 
 export interface LieFinding {
   readonly tone: 'ok' | 'unknown' | 'fail';
@@ -12,7 +12,7 @@ export interface LieFinding {
 }
 
 /** The gravest first. */
-export function lieFindings(outcome: LieOutcome, cluster: LieCluster): LieFinding[] {
+export function lieFindings(outcome: LieOutcome, cluster: LieTrialCluster): LieFinding[] {
   const { protocol, names, liars } = cluster;
   const { problem, changed, seen, fork, violation, refused, leader } = outcome;
   const { instances, accountability } = protocolNamed(protocol);

@@ -2,11 +2,11 @@
 import * as v from 'valibot';
 import { lieCharactersMax } from '#protocols/shared/checking/behaviour.ts';
 import { familyOf, protocolNames } from '#protocols/registry.ts';
-import { parseBoundedJson } from '#runtime/budget/json.ts';
+import { parseBoundedJson } from '#runtime/budget/bounded-json.ts';
 import { encodeLinkPayload, decodeLinkPayload } from '#runtime/budget/link-payload.ts';
 import { lieChallenges, type LieChallenge } from './challenges.ts';
-import { defaultLieCluster } from './trial-cluster.ts';
-import type { LieCluster } from './trial-types.ts';
+import { defaultLieTrialCluster } from './trial-cluster.ts';
+import type { LieTrialCluster } from './trial-types.ts';
 
 const linkSchema = v.strictObject({
   /** A protocol's name, or a challenge's id. */
@@ -20,7 +20,7 @@ export type LieLinkPayload = v.InferOutput<typeof linkSchema>;
 /** What the page opens with. */
 export interface LiePageParams {
   readonly subject: string;
-  readonly cluster: LieCluster;
+  readonly cluster: LieTrialCluster;
   readonly challenge: LieChallenge | null;
   /** A stranger's text; `null`: the browser's own. */
   readonly source: string | null;
@@ -63,7 +63,7 @@ function paramsOf(subject: string, wanted: readonly number[]): LiePageParams | n
   const doFit = liars.length > 0 && liars.length < all.length;
   return {
     subject,
-    cluster: defaultLieCluster(protocol, doFit ? liars : [1]),
+    cluster: defaultLieTrialCluster(protocol, doFit ? liars : [1]),
     challenge: null,
     source: null,
   };

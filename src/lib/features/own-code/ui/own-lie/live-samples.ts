@@ -1,10 +1,10 @@
 /** What a live replica's lie has sent, in the form that a trial's trace has. */
-import type { ComparedStep } from '#runtime/lie/comparison.ts';
+import type { LieComparison } from '#runtime/lie/comparison.ts';
 import type { MessageTypeSamples } from './trial-types.ts';
 
 /** @param sent oldest first @param from the liar, from 1 */
 export function liveMessageSamples(
-  sent: readonly ComparedStep[],
+  sent: readonly LieComparison[],
   from: number,
 ): MessageTypeSamples[] {
   return [...new Set(sent.map(({ type }) => type))].map((type) => {

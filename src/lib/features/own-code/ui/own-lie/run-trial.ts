@@ -8,15 +8,15 @@ import type { FileFailure, Sandbox } from '#protocols/shared/contract/sandbox.ts
 import { protocolNamed } from '#protocols/registry.ts';
 import {
   compareLieCalls,
-  hasChanges,
+  hasLieChanges,
   isUnchangedByLie,
   messageTypeOf,
   type LieCall,
 } from '#runtime/lie/comparison.ts';
 import { ownLieKind } from '#runtime/lie/own-lie.ts';
 import type { TimelineFrame } from '#ui/screens/alone/timeline-frame.ts';
-import { flightsAt, simulatedPicture } from '#ui/screens/alone/simulated-picture.ts';
-import { Timeline } from '#ui/screens/alone/timeline.ts';
+import { inFlightMessagesAt, simulatedPicture } from '#ui/screens/alone/simulated-picture.ts';
+import { SimulationTimeline } from '#ui/screens/alone/simulation-timeline.ts';
 import type { HistoryMoment } from '#ui/cluster/time/stage-history.ts';
 import type {
   LieEvent,
@@ -92,8 +92,8 @@ export async function runLieTrial(
 }
 
 /** No clock may decide the outcome. The watchdog ends a worker that hangs. */
-function timelineOf(script: Script, harness: AnyHarness): Timeline {
-  const timeline = new Timeline(script, harness);
+function timelineOf(script: Script, harness: AnyHarness): SimulationTimeline {
+  const timeline = new SimulationTimeline(script, harness);
   timeline.stallMsMax = Infinity;
   return timeline;
 }
@@ -126,7 +126,7 @@ function scriptOf({ protocol, switches, names }: LieTrialInput, harness: AnyHarn
  * @param isEnough called after each tick
  */
 function play(
-  timeline: Timeline,
+  timeline: SimulationTimeline,
   { liars, ticks }: LieTrialInput,
   isEnough: (now: Ticks) => boolean,
 ): number {
@@ -147,12 +147,12 @@ function play(
   return Math.max(0, ...[...decisions.values()].map(({ size }) => size));
 }
 
-function momentsOf(timeline: Timeline): HistoryMoment[] {
+function momentsOf(timeline: SimulationTimeline): HistoryMoment[] {
   const { genesis, observer, frames } = timeline;
   const cast = { genesis, name: observer.name, self: null };
   return frames.map((frame) => {
     const picture = simulatedPicture(withActiveLiars(frame), cast);
-    const flights = flightsAt(timeline, frame.at, 1);
+    const flights = inFlightMessagesAt(timeline, frame.at, 1);
     return { at: frame.at, picture: { ...picture, flights }, sent: 0 };
   });
 }
@@ -163,7 +163,7 @@ function withActiveLiars(frame: TimelineFrame): TimelineFrame {
   return { ...frame, replicas };
 }
 
-function eventsOf(timeline: Timeline, moments: readonly HistoryMoment[]) {
+function eventsOf(timeline: SimulationTimeline, moments: readonly HistoryMoment[]) {
   const { frames, observer, harness, simulation } = timeline;
   const convictions = new Map<ReplicaId, LieEvent>();
   for (const { at, picture } of moments) {
@@ -200,7 +200,7 @@ class SampleLog {
     return [...this.#types].map(([type, entry]) => ({ type, ...entry }));
   }
 
-  add({ simulation }: Timeline, self: ReplicaId, calls: readonly LieCall[]): void {
+  add({ simulation }: SimulationTimeline, self: ReplicaId, calls: readonly LieCall[]): void {
     const voters = simulation.machines.map((machine) => machine.self);
     const changed = calls.filter((call) => !isUnchangedByLie(call));
     this.seen += calls.length;
@@ -211,7 +211,7 @@ class SampleLog {
       const { type } = comparison;
       const entry = this.#types.get(type) ?? { changed: 0, samples: [] };
       this.#types.set(type, entry);
-      const isChanged = hasChanges(comparison);
+      const isChanged = hasLieChanges(comparison);
       if (isChanged && entry.changed === 0) entry.samples = [];
       entry.changed += changed.filter(({ honest }) => messageTypeOf(honest) === type).length;
       const room = isChanged ? samplesMax.changed : entry.changed === 0 ? samplesMax.unchanged : 0;

@@ -1,14 +1,17 @@
 /** The clusters in which lies are tried. */
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { familyOf, type ProtocolName } from '#protocols/registry.ts';
-import type { LieCluster } from './trial-types.ts';
+import type { LieTrialCluster } from './trial-types.ts';
 
 /** A minute has time for some ten decisions. A large cluster has many more messages, so it plays only the first few. */
 export const lieTrialTicks = (replicas: number): number =>
   replicas <= limits.smallRoomMax ? 60_000 : 8_000;
 
 /** The usual cluster of `protocol`. Its replicas are called by their numbers, as a lie calls them. */
-export function defaultLieCluster(protocol: ProtocolName, liars: readonly number[]): LieCluster {
+export function defaultLieTrialCluster(
+  protocol: ProtocolName,
+  liars: readonly number[],
+): LieTrialCluster {
   const names = Array.from({ length: familyOf(protocol).alone }, (_, i) => `S${i + 1}`);
   return { protocol, switches: [], names, liars, ticks: lieTrialTicks(names.length) };
 }

@@ -2,11 +2,11 @@
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { FileFailure } from '#protocols/shared/contract/sandbox.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
-import type { ComparedStep } from '#runtime/lie/comparison.ts';
+import type { LieComparison } from '#runtime/lie/comparison.ts';
 import type { StageHistory } from '#ui/cluster/time/stage-history.ts';
 
 /** The cluster in which a lie is tried. */
-export interface LieCluster {
+export interface LieTrialCluster {
   readonly protocol: ProtocolName;
   readonly switches: readonly string[];
   /** One for each replica, in the order of the roster. In most protocols, the first one leads at first. */
@@ -17,12 +17,12 @@ export interface LieCluster {
   readonly ticks: Ticks;
 }
 
-export interface LieTrialInput extends LieCluster {
+export interface LieTrialInput extends LieTrialCluster {
   readonly source: string;
 }
 
 /** What the lie made of the messages of one type in one step. */
-export interface LieMessageSample extends ComparedStep {
+export interface LieMessageSample extends LieComparison {
   /** The liar, from 1. */
   readonly from: number;
   /** The time in the trace; `null` in a room. */

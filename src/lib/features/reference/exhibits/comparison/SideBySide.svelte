@@ -1,7 +1,7 @@
 <script lang="ts">
   import { list } from '#protocols/shared/contract/words.ts';
   import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
-  import { createYielder } from '#runtime/budget/time-budget.ts';
+  import { createEventLoopYielder } from '#runtime/budget/time-budget.ts';
   import { measureProtocol, type ProtocolMeasurements } from './measure-protocol.ts';
   import { comparisonFaults } from './faults.ts';
   import {
@@ -10,7 +10,7 @@
     comparisonPresets,
     comparisonRowTitles,
     comparisonSeeds,
-    comparableSizes,
+    comparableClusterSizes,
     type ComparisonCell,
     type ComparisonConfig,
   } from './side-by-side.ts';
@@ -19,7 +19,7 @@
   import Page from '#ui/base/site/Page.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import SideBySideTable from './SideBySideTable.svelte';
-  import SingleDecisions from './SingleDecisions.svelte';
+  import SingleDecisionTable from './SingleDecisionTable.svelte';
 
   /** Plays one script under several protocols, and lets people change all three: script, size and protocols. */
   interface Props {
@@ -32,7 +32,7 @@
   const leaderless = $derived(
     protocols.map(protocolNamed).filter(({ terms }) => !terms.legend.leader),
   );
-  const sizes = $derived(comparableSizes(protocols));
+  const sizes = $derived(comparableClusterSizes(protocols));
   const change = (part: Partial<ComparisonConfig>) => onChange({ ...comparison, ...part });
 
   let columns = $state.raw<readonly (readonly ComparisonCell[])[]>([]);
@@ -46,7 +46,7 @@
 
   /** Ends early if something else is chosen meanwhile. */
   async function play(played: ComparisonConfig) {
-    const pause = createYielder();
+    const pause = createEventLoopYielder();
     for (const name of played.protocols) {
       const harness = await protocolNamed(name).harness();
       const runs: ProtocolMeasurements[] = [];
@@ -123,7 +123,7 @@
       />{/if}
   </p>
   <Disclosure title="Protocols without clients" chosen="single decisions.">
-    <SingleDecisions {nodes} />
+    <SingleDecisionTable {nodes} />
   </Disclosure>
 </Page>
 

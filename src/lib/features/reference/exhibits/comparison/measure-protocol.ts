@@ -19,7 +19,7 @@ import { checkClientAnswers } from '#runtime/simulator/checks/history.ts';
 import { playbackOf, type ScriptPlayback } from '#runtime/simulator/scripts/playback.ts';
 import type { Simulation } from '#runtime/simulator/simulation.ts';
 import type { ComparisonFault } from './faults.ts';
-import { simulatedNames } from '#ui/screens/alone/scenarios.ts';
+import { simulatedMemberNames } from '#ui/screens/alone/scenarios.ts';
 
 /** Every message takes this long, and during the fault the client writes once in this time. */
 export const messageDelayTicks = 100;
@@ -216,7 +216,7 @@ class ComparisonRun {
       seed,
       nodes,
       clients: nodes,
-      names: simulatedNames.slice(0, nodes),
+      names: simulatedMemberNames.slice(0, nodes),
       pace: 'wifi' as const,
       network: { ...quietWorld.network, delayMin: messageDelayTicks },
       disk: { ...quietWorld.disk, delayMin: 0 },
@@ -283,7 +283,7 @@ class ComparisonRun {
       sides.from.map((machine) => ({ type: 'link', machine, peers: sides.to, cut, faults: null }));
     this.#act(links('both'));
     for (const buyer of [sides.from[0] as number, client]) {
-      const value = `sold to ${simulatedNames[buyer]}`;
+      const value = `sold to ${simulatedMemberNames[buyer]}`;
       this.ask(buyer, { op: 'cas', key: 'car', expected: 'for sale', value });
     }
     yield* this.stream(client, ticks);

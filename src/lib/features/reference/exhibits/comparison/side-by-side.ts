@@ -44,7 +44,7 @@ export const comparisonPresets = [
 ] as const;
 
 /** The numbers of replicas with which all of `protocols` work. */
-export const comparableSizes = (protocols: readonly ProtocolName[]): number[] =>
+export const comparableClusterSizes = (protocols: readonly ProtocolName[]): number[] =>
   [3, 4, 5, 7].filter((n) => protocols.every((name) => n >= protocolNamed(name).votersMin));
 
 export const comparisonAddress = ({ fault, nodes, protocols }: ComparisonConfig): string =>
@@ -55,7 +55,7 @@ export function parseComparisonPath(path: string): ComparisonConfig {
   const [name, size, names = ''] = path.split('/');
   const known = comparableProtocols.filter((one) => names.split(',').includes(one));
   const protocols = known.length > 0 ? known : compared;
-  const nodes = comparableSizes(protocols).find((n) => n >= Number(size)) ?? 5;
+  const nodes = comparableClusterSizes(protocols).find((n) => n >= Number(size)) ?? 5;
   return {
     fault: comparisonFaults.find((one) => one.name === name) ?? comparisonFaults[0],
     nodes,
@@ -63,19 +63,19 @@ export function parseComparisonPath(path: string): ComparisonConfig {
   };
 }
 
-export interface LinkedFigure {
+export interface LinkedMeasurement {
   readonly text: string;
   /** Opens the run at the moment that shows the figure. */
   readonly href: string | null;
 }
 
-export interface ComparisonCell extends LinkedFigure {
+export interface ComparisonCell extends LinkedMeasurement {
   /** For its bar. */
   readonly amount?: number;
   /** What the figure consists of. */
   readonly parts?: readonly string[];
   /** The same figure in each of the runs. */
-  readonly all?: readonly LinkedFigure[];
+  readonly all?: readonly LinkedMeasurement[];
   readonly tone?: 'ok' | 'fail';
 }
 
@@ -86,7 +86,7 @@ interface Row {
   cell(median: ProtocolMeasurements, runs: readonly ProtocolMeasurements[]): ComparisonCell;
 }
 
-const figure = ({ script }: ProtocolMeasurements, text: string, at: Ticks): LinkedFigure => ({
+const figure = ({ script }: ProtocolMeasurements, text: string, at: Ticks): LinkedMeasurement => ({
   text,
   href: scriptLinkOf({ ...script, until: at }),
 });

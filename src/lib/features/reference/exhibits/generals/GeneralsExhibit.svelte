@@ -11,7 +11,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import MessageCosts from './MessageCosts.svelte';
   import LieutenantRules from './LieutenantRules.svelte';
-  import TwoWorlds from './TwoWorlds.svelte';
+  import IndistinguishableWorlds from './IndistinguishableWorlds.svelte';
 
   /** Why three generals fail, and the two ways out. The visitor answers before anything is shown. */
   const answers: readonly (readonly [AttackOrRetreat, string, string])[] = [
@@ -75,7 +75,7 @@
           {chosen}
           onChoose={(index) => (chosen = index)}
         />
-        <TwoWorlds {worlds} isSigned={setup === 'signed'} />
+        <IndistinguishableWorlds {worlds} isSigned={setup === 'signed'} />
         <p class="moral" role="status"><Text value={moral} /></p>
         {#if chosen < setups.length - 1}
           <p>

@@ -2,11 +2,11 @@
   import Text from '#ui/base/translation/Text.svelte';
   import ValueIcon from '#ui/cluster/protocols/benor/ValueIcon.svelte';
   import {
-    possibleMoves,
+    possibleGameMoves,
     reachableDecisionsOf,
-    playerNames,
+    networkGameReplicaNames,
     type NetworkGameState,
-    type GameMove,
+    type NetworkGameMove,
   } from './game.ts';
   import { describeMoveAction, describeMoveReason } from './game-text.ts';
   import { bitLabel } from '#ui/cluster/protocols/benor/phases.ts';
@@ -15,21 +15,23 @@
   /** The two votes that can arrive first, each with what would follow. */
   interface Props {
     readonly game: NetworkGameState;
-    readonly onChoose: (move: GameMove) => void;
+    readonly onChoose: (move: NetworkGameMove) => void;
   }
   const { game, onChoose }: Props = $props();
 </script>
 
 <div class="choices">
   <!-- By position, so that the keyboard's focus stays. -->
-  {#each possibleMoves(game) as move, i (i)}
+  {#each possibleGameMoves(game) as move, i (i)}
     <button type="button" onclick={() => onChoose(move)}>
       <span class="who row">
         <ValueIcon value={move.received} /><Text
-          value="{playerNames[move.from]}: {bitLabel(move.received)}"
+          value="{networkGameReplicaNames[move.from]}: {bitLabel(move.received)}"
         />
       </span>
-      <strong><Text value="{playerNames[move.to]} {describeMoveAction(move)}." /></strong>
+      <strong>
+        <Text value="{networkGameReplicaNames[move.to]} {describeMoveAction(move)}." />
+      </strong>
       <span class="why small soft"><Text value={describeMoveReason(move)} /></span>
       <PossibleOutcomes endings={reachableDecisionsOf(game, move)} size={28} />
     </button>

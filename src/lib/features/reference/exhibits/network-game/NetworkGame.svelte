@@ -1,18 +1,18 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import {
-    possibleMoves,
+    possibleGameMoves,
     decidingMoveOf,
     reachableDecisionsOf,
     findGameLoop,
-    playerNames,
+    networkGameReplicaNames,
     newNetworkGame,
-    playMove,
+    playGameMove,
     playSplittingStrategy,
     type CoinMode,
     type NetworkGameState,
   } from './game.ts';
-  import { describeMove, describeGameStatus } from './game-text.ts';
+  import { describeGameMove, describeGameStatus } from './game-text.ts';
   import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
   import Page from '#ui/base/site/Page.svelte';
   import Text from '#ui/base/translation/Text.svelte';
@@ -30,11 +30,11 @@
   let sentences = $state.raw<readonly string[]>([]);
   let scores = $state.raw<readonly number[]>([]);
   let again: HTMLElement;
-  const [next] = $derived(possibleMoves(game));
+  const [next] = $derived(possibleGameMoves(game));
   const verdict = $derived(describeGameStatus(game));
 
   async function advance(to: NetworkGameState) {
-    sentences = movesOf(to).slice(movesOf(game).length).map(describeMove);
+    sentences = movesOf(to).slice(movesOf(game).length).map(describeGameMove);
     game = to;
     if (!decidingMoveOf(to)) return;
     if (to.coin === 'on') scores = [...scores, to.phases.length];
@@ -89,11 +89,13 @@
       {#if next}
         <h2>
           <Text
-            value="Phase {game.phases.length}: whose {next.step} reaches {playerNames[next.to]}
+            value="Phase {game.phases.length}: whose {next.step} reaches {networkGameReplicaNames[
+              next.to
+            ]}
             first?"
           />
         </h2>
-        <MoveChoices {game} onChoose={(move) => advance(playMove(game, move, flip))} />
+        <MoveChoices {game} onChoose={(move) => advance(playGameMove(game, move, flip))} />
       {/if}
       <div class="more row wrap">
         {#if next}

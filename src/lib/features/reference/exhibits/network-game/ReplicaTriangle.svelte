@@ -1,10 +1,10 @@
 <script lang="ts">
   import ValueIcon from '#ui/cluster/protocols/benor/ValueIcon.svelte';
   import {
-    possibleMoves,
-    playerCount,
-    playerNames,
-    currentPhaseOf,
+    possibleGameMoves,
+    networkGameReplicaCount,
+    networkGameReplicaNames,
+    currentGamePhaseOf,
     type NetworkGameState,
   } from './game.ts';
   import { describeMoveAction } from './game-text.ts';
@@ -14,8 +14,8 @@
 
   /** The three replicas, and the two votes that race to one of them. The choices say the same in words. */
   const { game }: { readonly game: NetworkGameState } = $props();
-  const { values, moves } = $derived(currentPhaseOf(game));
-  const choices = $derived(possibleMoves(game));
+  const { values, moves } = $derived(currentGamePhaseOf(game));
+  const choices = $derived(possibleGameMoves(game));
 
   const radius = 36;
   const centres = [
@@ -57,7 +57,7 @@
   {/each}
   {#each centres as { x, y }, i (i)}
     {@const value = values[i] ?? null}
-    {@const last = moves[playerCount + i] ?? moves[i]}
+    {@const last = moves[networkGameReplicaCount + i] ?? moves[i]}
     {@const top = i === 0 ? radius + 20 : -radius - 24}
     <g transform="translate({x} {y})">
       {#if choices[0]?.to === i}<circle class="turn" r={radius + 4} />{/if}
@@ -66,7 +66,7 @@
         <ValueIcon {value} size={32} x={-16} y={-26} />
         <text y="22" translate="no">{bitLabel(value)}</text>
       </g>
-      <text y={top} translate="no">{playerNames[i]}</text>
+      <text y={top} translate="no">{networkGameReplicaNames[i]}</text>
       <foreignObject x="-62" y={top + 2} width="124" height="18">
         <p class="deed ellipsis"><Text value={last ? describeMoveAction(last) : ''} /></p>
       </foreignObject>

@@ -5,21 +5,21 @@ import {
   decidingMoveOf,
   reachableDecisionsOf,
   findGameLoop,
-  playerCount,
-  playerNames,
+  networkGameReplicaCount,
+  networkGameReplicaNames,
   type NetworkGameState,
-  type GameMove,
+  type NetworkGameMove,
 } from './game.ts';
 
 /** What the receiver does: `proposes tea`. */
-export function describeMoveAction({ action, value }: GameMove): string {
+export function describeMoveAction({ action, value }: NetworkGameMove): string {
   if (action === 'flip')
     return value === null ? 'flips a coin' : `flips a coin: ${bitLabel(value)}`;
   return `${action}s ${bitLabel(value)}`;
 }
 
-export function describeMoveReason({ action, value, to }: GameMove): string {
-  const who = playerNames[to];
+export function describeMoveReason({ action, value, to }: NetworkGameMove): string {
+  const who = networkGameReplicaNames[to];
   const none = `${who} hears no proposal.`;
   return {
     propose:
@@ -33,10 +33,10 @@ export function describeMoveReason({ action, value, to }: GameMove): string {
   }[action];
 }
 
-export function describeMove(move: GameMove): string {
+export function describeGameMove(move: NetworkGameMove): string {
   const { step, from, to, received } = move;
   const verb = step === 'report' ? 'wants' : 'proposes';
-  return `${playerNames[to]} hears that ${playerNames[from]} ${verb} ${bitLabel(received)}, and ${describeMoveAction(move)}.`;
+  return `${networkGameReplicaNames[to]} hears that ${networkGameReplicaNames[from]} ${verb} ${bitLabel(received)}, and ${describeMoveAction(move)}.`;
 }
 
 /** How the game stands, in a headline and a sentence. */
@@ -47,14 +47,14 @@ export function describeGameStatus(game: NetworkGameState): {
   const decision = decidingMoveOf(game);
   const { coin, phases } = game;
   if (decision) {
-    const last = phases.at(-2)?.moves.slice(playerCount) ?? [];
+    const last = phases.at(-2)?.moves.slice(networkGameReplicaCount) ?? [];
     const isByChance = last.length > 0 && last.every(({ action }) => action === 'flip');
     const text = isByChance
       ? 'All three coins showed the same side. No order of messages can stop that.'
       : coin === 'off'
         ? 'There was a way to keep both lamps on. Try again.'
         : 'A replica heard a proposal. If everybody hears the other side, only the coins can end it.';
-    const what = `${playerNames[decision.to]} decides ${bitLabel(decision.value)}`;
+    const what = `${networkGameReplicaNames[decision.to]} decides ${bitLabel(decision.value)}`;
     return { title: `${what} in phase ${phases.length}.`, text };
   }
   const [ending = null, other] = reachableDecisionsOf(game);
@@ -74,5 +74,5 @@ export function describeGameStatus(game: NetworkGameState): {
 
 /** Against the splitter: the chance that nobody has decided after `phase`, and the mean phase of the decision. */
 export const chanceUndecidedAfter = (phase: number): number =>
-  splitterSurvives(playerCount) ** (phase - 1);
-export const meanDecisionPhase = splitterMean(playerCount);
+  splitterSurvives(networkGameReplicaCount) ** (phase - 1);
+export const meanDecisionPhase = splitterMean(networkGameReplicaCount);

@@ -7,14 +7,18 @@ import { findLasso, type Lasso } from '#protocols/shared/checking/lasso.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
 import { honest, nextValueWithoutCoin, type Outcome } from '#protocols/benor/rules.ts';
 
-export const playerNames = ['Ana', 'Ben', 'Eva'] as const;
-export const playerCount = playerNames.length;
-const thresholds = honest.thresholdsOf(playerCount, honest.faultsOf(playerCount, 'crash'), 'crash');
+export const networkGameReplicaNames = ['Ana', 'Ben', 'Eva'] as const;
+export const networkGameReplicaCount = networkGameReplicaNames.length;
+const thresholds = honest.thresholdsOf(
+  networkGameReplicaCount,
+  honest.faultsOf(networkGameReplicaCount, 'crash'),
+  'crash',
+);
 
 export type CoinMode = 'on' | 'off';
 
 /** One replica receives one vote. */
-export interface GameMove {
+export interface NetworkGameMove {
   readonly step: 'report' | 'proposal';
   readonly to: number;
   readonly from: number;
@@ -26,17 +30,17 @@ export interface GameMove {
   readonly value: Bit | null;
 }
 
-export interface GamePhase {
+export interface NetworkGamePhase {
   /** What the replicas want at its start. */
   readonly values: readonly Bit[];
   /** First the reports reach Ana, Ben and Eva, then the proposals. */
-  readonly moves: readonly GameMove[];
+  readonly moves: readonly NetworkGameMove[];
 }
 
 export interface NetworkGameState {
   readonly coin: CoinMode;
   /** The last one is being played. */
-  readonly phases: readonly GamePhase[];
+  readonly phases: readonly NetworkGamePhase[];
 }
 
 export const newNetworkGame = (coin: CoinMode): NetworkGameState => ({
@@ -44,22 +48,23 @@ export const newNetworkGame = (coin: CoinMode): NetworkGameState => ({
   phases: [{ values: [0, 0, 1], moves: [] }],
 });
 
-export const currentPhaseOf = ({ phases }: NetworkGameState): GamePhase =>
-  phases.at(-1) as GamePhase;
+export const currentGamePhaseOf = ({ phases }: NetworkGameState): NetworkGamePhase =>
+  phases.at(-1) as NetworkGamePhase;
 
 /** The first decision, if there is one. */
-export const decidingMoveOf = (game: NetworkGameState): GameMove | undefined =>
-  currentPhaseOf(game).moves.find(({ action }) => action === 'decide');
+export const decidingMoveOf = (game: NetworkGameState): NetworkGameMove | undefined =>
+  currentGamePhaseOf(game).moves.find(({ action }) => action === 'decide');
 
 /** The two votes that can reach the next replica first; none after a decision. */
-export function possibleMoves(game: NetworkGameState): GameMove[] {
+export function possibleGameMoves(game: NetworkGameState): NetworkGameMove[] {
   if (decidingMoveOf(game)) return [];
-  const { values, moves } = currentPhaseOf(game);
-  const to = moves.length % playerCount;
-  const step = moves.length < playerCount ? 'report' : 'proposal';
-  const votes = step === 'report' ? values : moves.slice(0, playerCount).map(({ value }) => value);
+  const { values, moves } = currentGamePhaseOf(game);
+  const to = moves.length % networkGameReplicaCount;
+  const step = moves.length < networkGameReplicaCount ? 'report' : 'proposal';
+  const votes =
+    step === 'report' ? values : moves.slice(0, networkGameReplicaCount).map(({ value }) => value);
   const own = votes[to] ?? null;
-  return votes.flatMap((received, from): GameMove | [] => {
+  return votes.flatMap((received, from): NetworkGameMove | [] => {
     if (from === to) return [];
     const move = { step, to, from, own, received } as const;
     if (step === 'report') {
@@ -75,31 +80,41 @@ export function possibleMoves(game: NetworkGameState): GameMove[] {
   });
 }
 
-function applyMove(game: NetworkGameState, move: GameMove, flip: () => Bit): NetworkGameState {
-  const { values, moves: before } = currentPhaseOf(game);
+function applyMove(
+  game: NetworkGameState,
+  move: NetworkGameMove,
+  flip: () => Bit,
+): NetworkGameState {
+  const { values, moves: before } = currentGamePhaseOf(game);
   const moves = [...before, move.action === 'flip' ? { ...move, value: flip() } : move];
   const phases = game.phases.with(-1, { values, moves });
-  if (moves.length === 2 * playerCount && move.action !== 'decide') {
-    phases.push({ values: moves.slice(playerCount).map(({ value }) => value as Bit), moves: [] });
+  if (moves.length === 2 * networkGameReplicaCount && move.action !== 'decide') {
+    phases.push({
+      values: moves.slice(networkGameReplicaCount).map(({ value }) => value as Bit),
+      moves: [],
+    });
   }
   return { ...game, phases };
 }
 
 /** The values that some order of messages, and some flips, can still decide: after `move`, if one is given. */
-export function reachableDecisionsOf(game: NetworkGameState, move?: GameMove): ReadonlySet<Bit> {
+export function reachableDecisionsOf(
+  game: NetworkGameState,
+  move?: NetworkGameMove,
+): ReadonlySet<Bit> {
   const endings = new Set<Bit>();
   const seen = new Set<string>();
-  const follow = (from: NetworkGameState, next: GameMove): void => {
+  const follow = (from: NetworkGameState, next: NetworkGameMove): void => {
     for (const side of [0, 1] as const) visit(applyMove(from, next, () => side));
   };
   function visit(reached: NetworkGameState): void {
-    const now = currentPhaseOf(reached);
+    const now = currentGamePhaseOf(reached);
     const key = `${now.values} ${now.moves.map(({ received, value }) => `${received}${value}`)}`;
     if (seen.has(key)) return;
     seen.add(key);
     const decision = decidingMoveOf(reached);
     if (decision) endings.add(decision.value as Bit);
-    for (const next of possibleMoves(reached)) follow({ ...reached, phases: [now] }, next);
+    for (const next of possibleGameMoves(reached)) follow({ ...reached, phases: [now] }, next);
   }
   if (move) follow(game, move);
   else visit(game);
@@ -107,19 +122,19 @@ export function reachableDecisionsOf(game: NetworkGameState, move?: GameMove): R
 }
 
 /** The choice of the splitter: everybody hears the other side, and nobody hears a proposal. */
-function splittingMoveOf(choices: readonly GameMove[]): GameMove | undefined {
+function splittingMoveOf(choices: readonly NetworkGameMove[]): NetworkGameMove | undefined {
   return choices.find(({ action, value }) => action === 'take' || value === null) ?? choices[0];
 }
 
 /** Plays `move`, and then every move in which both votes are the same. */
-export function playMove(
+export function playGameMove(
   game: NetworkGameState,
-  move: GameMove,
+  move: NetworkGameMove,
   flip: () => Bit,
 ): NetworkGameState {
   const next = applyMove(game, move, flip);
-  const [first, second] = possibleMoves(next);
-  return first && first.received === second?.received ? playMove(next, first, flip) : next;
+  const [first, second] = possibleGameMoves(next);
+  return first && first.received === second?.received ? playGameMove(next, first, flip) : next;
 }
 
 /** The splitter plays until the decision, or until phase `last` has ended. */
@@ -128,8 +143,8 @@ export function playSplittingStrategy(
   flip: () => Bit,
   last = Infinity,
 ): NetworkGameState {
-  const move = game.phases.length > last ? undefined : splittingMoveOf(possibleMoves(game));
-  return move ? playSplittingStrategy(playMove(game, move, flip), flip, last) : game;
+  const move = game.phases.length > last ? undefined : splittingMoveOf(possibleGameMoves(game));
+  return move ? playSplittingStrategy(playGameMove(game, move, flip), flip, last) : game;
 }
 
 /** Without a coin, the values at the start of a phase determine what can follow. If they return, the game can loop. */

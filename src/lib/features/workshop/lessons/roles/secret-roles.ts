@@ -10,7 +10,7 @@ import {
   hasSecretCards,
   electsFirstLeader,
   isSecretStep,
-  playersOf,
+  lessonPlayersOf,
   currentSecretStep,
   sortedById,
   lessonStepOf,
@@ -25,7 +25,7 @@ export const areRolesSecret = (lesson: Lesson, run: LessonRun): boolean =>
 export function publicLessonRun(lesson: Lesson, run: LessonRun): LessonRun {
   if (!areRolesSecret(lesson, run)) return run;
   const { ask } = lessonStepOf(lesson, run);
-  const suspects = ask && 'suspects' in ask ? playersOf(lesson, run, ask.suspects) : [];
+  const suspects = ask && 'suspects' in ask ? lessonPlayersOf(lesson, run, ask.suspects) : [];
   const others = run.cast.filter((one) => !suspects.includes(one));
   const shown = [suspects, others].flatMap((group) =>
     sortedById(group).map((player, i) => ({ ...player, role: (group[i] as LessonPlayer).role })),
@@ -54,8 +54,10 @@ export function withOwnRole(run: LessonRun, holder: MemberId, role: LessonRole):
  * leader has the first seat, L must sit there.
  */
 export function publicSeatOrderOf(lesson: Lesson, run: LessonRun): readonly MemberId[] {
-  const players = playersOf(lesson, run, 'all');
+  const players = lessonPlayersOf(lesson, run, 'all');
   if (!hasSecretCards(lesson)) return players.map(({ id }) => id);
-  const first = electsFirstLeader(lessonClusterOf(lesson, run)) ? [] : playersOf(lesson, run, 'L');
+  const first = electsFirstLeader(lessonClusterOf(lesson, run))
+    ? []
+    : lessonPlayersOf(lesson, run, 'L');
   return [...new Set([...first, ...sortedById(players)])].map(({ id }) => id);
 }

@@ -3,7 +3,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import {
   majorityValue,
-  isUp,
+  isReplicaUp,
   type LessonOutcome,
   type ReportedReplica,
   type ObservedCluster,
@@ -11,19 +11,19 @@ import {
 import {
   substituteRoles,
   lessonClusterOf,
-  mentionOf,
-  playersOf,
+  memberMentionOf,
+  lessonPlayersOf,
   lessonStepOf,
 } from '../lesson-run.ts';
 import {
   sceneLimits,
-  type Scene,
+  type ClusterScene,
   type SceneFact,
-  type ScenePaper,
+  type ScenePrintout,
   type SceneSeat,
-} from '#runtime/hall/scene.ts';
+} from '#runtime/hall/cluster-scene.ts';
 import { areRolesSecret, publicSeatOrderOf } from '../roles/secret-roles.ts';
-import { observeCluster, type CollectedReports } from '../observed-cluster.ts';
+import { observeCluster, type CollectedLessonReports } from '../observed-cluster.ts';
 import { formatLogEntry, type SceneExtras } from './scene-extras.ts';
 
 interface SeatedReplica {
@@ -40,7 +40,10 @@ export interface SceneResult {
 }
 
 /** Without `result`, it is a moment of a running step. While roles are secret, it has no seats. */
-export function buildScene(collected: CollectedReports, result?: SceneResult): Scene {
+export function buildLessonScene(
+  collected: CollectedLessonReports,
+  result?: SceneResult,
+): ClusterScene {
   const { lesson, run } = collected;
   const observed = observeCluster(collected, result?.leftOut ?? null);
   const { show, look } = lessonStepOf(lesson, run);
@@ -69,7 +72,10 @@ export function buildScene(collected: CollectedReports, result?: SceneResult): S
   };
 }
 
-function paperOf({ board: { paper } }: ObservedCluster, seats: readonly SceneSeat[]): ScenePaper {
+function paperOf(
+  { board: { paper } }: ObservedCluster,
+  seats: readonly SceneSeat[],
+): ScenePrintout {
   const lines = paper.lines.flatMap(({ from, ...line }) => {
     const colour = seats.findIndex(({ id }) => id === from);
     const seat = seats[colour];
@@ -80,17 +86,19 @@ function paperOf({ board: { paper } }: ObservedCluster, seats: readonly SceneSea
 
 /** In the order of the ring. */
 function seatedIn(
-  { lesson, run }: CollectedReports,
+  { lesson, run }: CollectedLessonReports,
   observed: ObservedCluster,
 ): readonly SeatedReplica[] {
-  const newcomers = lessonClusterOf(lesson, run).hasNewcomer ? playersOf(lesson, run, 'Z') : [];
+  const newcomers = lessonClusterOf(lesson, run).hasNewcomer
+    ? lessonPlayersOf(lesson, run, 'Z')
+    : [];
   return [...publicSeatOrderOf(lesson, run), ...newcomers.map(({ id }) => id)].flatMap((id) =>
     run.cast.filter((one) => one.id === id).map(({ role }) => ({ id, replica: observed[role] })),
   );
 }
 
 interface Sources {
-  readonly collected: CollectedReports;
+  readonly collected: CollectedLessonReports;
   readonly observed: ObservedCluster;
   readonly extras: SceneExtras;
   readonly result: SceneResult | undefined;
@@ -113,15 +121,15 @@ function seatsIn(seated: readonly SeatedReplica[], sources: Sources): readonly S
     const facts = [...(extras.facts ?? []).filter(({ of }) => of === replica), ...waitsOf(replica)];
     return {
       id,
-      name: mentionOf(id),
+      name: memberMentionOf(id),
       condition: hasReport ? replica.condition : 'unknown',
-      lead: hasLeader && replica.leads && isUp(replica) ? lead : null,
+      lead: hasLeader && replica.leads && isReplicaUp(replica) ? lead : null,
       follows: hasLeader && follows >= 0 ? follows : null,
       era: extras.era ? replica.term : null,
       liar: observed.convicted.includes(replica) ? 'convicted' : lies,
       remarks: remarksOn(one, seated, sources),
       side: sides[place] ?? 0,
-      isMarked: sentence.includes(mentionOf(id)),
+      isMarked: sentence.includes(memberMentionOf(id)),
       log: logs[place] ?? [],
       facts: facts
         .slice(0, sceneLimits.factsMax)
@@ -133,7 +141,7 @@ function seatsIn(seated: readonly SeatedReplica[], sources: Sources): readonly S
 /** The command of its client that has no answer yet. */
 function waitsOf(replica: ReportedReplica): readonly SceneFact[] {
   const command = replica.commands[replica.answers.indexOf(null)];
-  if (!command || !isUp(replica)) return [];
+  if (!command || !isReplicaUp(replica)) return [];
   const what = command.startsWith('put') ? formatLogEntry(command) : 'an answer';
   // Beside the committed entry, this would only confuse.
   if (writesOf(replica).some(({ text, isCommitted }) => text === what && isCommitted)) return [];
@@ -150,7 +158,7 @@ function remarksOn(
   const remarks = [
     voters.length > 0 && !voters.includes(id) && 'no seat',
     id === result?.leftOut && 'report left out',
-    ...(isUp(replica)
+    ...(isReplicaUp(replica)
       ? [
           replica.isRecovering && 'recovering',
           oneWayFault(one, seated),
@@ -191,7 +199,7 @@ function sideNumbers(seated: readonly SeatedReplica[]): readonly number[] {
 function cutsIn(seated: readonly SeatedReplica[]): readonly (readonly [number, number])[] {
   const isCut = (a: SeatedReplica, b: SeatedReplica): boolean =>
     (isBlocked(a, b) || isBlocked(b, a)) &&
-    [a, b].every((end) => isUp(end.replica) && !oneWayFault(end, seated));
+    [a, b].every((end) => isReplicaUp(end.replica) && !oneWayFault(end, seated));
   return seated.flatMap((a, i) =>
     seated.flatMap((b, k) => (i < k && isCut(a, b) ? [[i, k] as const] : [])),
   );

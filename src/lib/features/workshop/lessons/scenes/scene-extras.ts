@@ -1,8 +1,8 @@
 /** What a step adds to its picture. Seats, faults, the leader and the commands that wait are there without it. */
 import { seconds } from '#protocols/shared/contract/words.ts';
 import { allHaveLunch, type ReportedReplica } from '../lesson.ts';
-import { mentionOf } from '../lesson-run.ts';
-import type { SceneFact, SceneFigure } from '#runtime/hall/scene.ts';
+import { memberMentionOf } from '../lesson-run.ts';
+import type { SceneFact, SceneStatistic } from '#runtime/hall/cluster-scene.ts';
 
 export interface SeatFact extends SceneFact {
   readonly of: ReportedReplica;
@@ -19,7 +19,7 @@ export interface SceneExtras {
   /** They must be true at every moment of the step: the hall and *Show again* draw them before the result too. */
   readonly facts?: readonly SeatFact[];
   /** Only at the result. They must also be true if the result is unexpected. */
-  readonly figures?: readonly SceneFigure[];
+  readonly figures?: readonly SceneStatistic[];
   /** Only at an expected result, like `headline`. */
   readonly arrows?: readonly (readonly [from: ReportedReplica, to: ReportedReplica, string])[];
   readonly headline?: string;
@@ -31,7 +31,7 @@ export const formatLogEntry = (entry: string): string =>
 
 /** By its own list of voters. */
 export const isVoter = ({ voters, name }: ReportedReplica): boolean =>
-  voters.some((id) => mentionOf(id) === name);
+  voters.some((id) => memberMentionOf(id) === name);
 
 /** The same fact about each of `replicas` for which `holds` is true. */
 export const seatFacts = (
@@ -57,14 +57,14 @@ export const decisionFacts = (replicas: readonly ReportedReplica[]): readonly Se
     of.decisions.slice(0, 1).map((value) => ({ of, sign: 'yes', text: `decided ${value}` })),
   );
 
-export const textFigure = (label: string, value: string | number): SceneFigure => ({
+export const textFigure = (label: string, value: string | number): SceneStatistic => ({
   label,
   value: String(value),
   share: null,
 });
 
 /** `3 of 5`, with a bar. */
-export const ratioFigure = (label: string, count: number, of: number): SceneFigure => ({
+export const ratioFigure = (label: string, count: number, of: number): SceneStatistic => ({
   label,
   value: `${count} of ${of}`,
   share: Math.min(1, count / Math.max(1, of)),
@@ -74,7 +74,7 @@ export const ratioFigure = (label: string, count: number, of: number): SceneFigu
 export function barFigures(
   format: (amount: number) => string,
   amounts: Readonly<Record<string, number | undefined>>,
-): readonly SceneFigure[] {
+): readonly SceneStatistic[] {
   const most = Math.max(1, ...Object.values(amounts).map((amount = 0) => amount));
   return Object.entries(amounts).flatMap(([label, amount]) =>
     amount === undefined ? [] : { label, value: format(amount), share: amount / most },
@@ -86,13 +86,16 @@ export const stepBarFigures = (
   format: (amount: number) => string,
   labels: readonly string[],
   amounts: readonly number[],
-): readonly SceneFigure[] =>
+): readonly SceneStatistic[] =>
   barFigures(format, Object.fromEntries(labels.map((label, i) => [label, amounts[i]])));
 
 export const formatMessageCount = (count: number): string => `${count} messages`;
 
 /** How many have executed `lunch = food` last. */
-export const lunchCopiesFigure = (all: readonly ReportedReplica[], food = 'nothing'): SceneFigure =>
+export const lunchCopiesFigure = (
+  all: readonly ReportedReplica[],
+  food = 'nothing',
+): SceneStatistic =>
   ratioFigure(
     `Copies with lunch = ${food}`,
     all.filter((one) => allHaveLunch([one], food)).length,
@@ -100,9 +103,9 @@ export const lunchCopiesFigure = (all: readonly ReportedReplica[], food = 'nothi
   );
 
 /** How long its last command has waited, if it has no answer yet. */
-export const waitTimeFigure = (of: ReportedReplica, waited: number): readonly SceneFigure[] =>
+export const waitTimeFigure = (of: ReportedReplica, waited: number): readonly SceneStatistic[] =>
   of.answer ? [] : [textFigure(`${of.name} has waited for`, `${waited} s`)];
 
 /** How long its last command took, if it has an answer. */
-export const answerTimeFigure = ({ name, answer }: ReportedReplica): readonly SceneFigure[] =>
+export const answerTimeFigure = ({ name, answer }: ReportedReplica): readonly SceneStatistic[] =>
   answer ? [textFigure(`${name} got the answer after`, seconds(answer.ms))] : [];

@@ -1,6 +1,6 @@
 /** The scenes of the running step: a live one for the hall, and a few to show the step again. */
 import { isSame } from '#protocols/shared/kit/same.ts';
-import { sceneLimits, type Scene, type SceneReplay } from '#runtime/hall/scene.ts';
+import { sceneLimits, type ClusterScene, type SceneReplay } from '#runtime/hall/cluster-scene.ts';
 
 /** The live scene changes at most this often, in ms. Each change goes to the whole hall. */
 const livePauseMs = 1_000;
@@ -9,14 +9,14 @@ const recordedMax = 64;
 
 export class StepScenes {
   /** `null` until the step has a scene. */
-  live: Scene | null = null;
-  #recorded: { readonly at: number; readonly scene: Scene }[] = [];
+  live: ClusterScene | null = null;
+  #recorded: { readonly at: number; readonly scene: ClusterScene }[] = [];
   /** In ms since the step began. */
   #now = 0;
   #liveAt = -Infinity;
 
   /** `ms` have passed. `scene`: how the cluster looks now; `null` if nothing has changed. */
-  tick(ms: number, scene: Scene | null): void {
+  tick(ms: number, scene: ClusterScene | null): void {
     this.#now += ms;
     if (this.#recorded.length >= recordedMax)
       this.#recorded = this.#recorded.filter((_, i) => i % 2 === 0);

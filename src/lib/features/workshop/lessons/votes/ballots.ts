@@ -4,7 +4,7 @@ import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/clien
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { textSchema, type Frozen } from '#protocols/shared/contract/summary.ts';
 import { lessonLimits, type Poll } from '../messages.ts';
-import type { Vote } from '#runtime/hall/content.ts';
+import type { AudienceVote } from '#runtime/hall/content.ts';
 
 const { votersMax, pastMax, questionsMax, nameMax } = lessonLimits;
 /** Two for each question of the finished lessons and of the running one. */
@@ -60,7 +60,7 @@ export class Ballots {
    * Counts a vote in the place of this voter's earlier one in that round. If `votersMax` people have voted, the newest
    * of them who is gone is forgotten: so a script that comes with new keys pushes out only its own votes.
    */
-  cast(id: MemberId, { turn, answer }: Vote, isHere: (id: MemberId) => boolean): void {
+  cast(id: MemberId, { turn, answer }: AudienceVote, isHere: (id: MemberId) => boolean): void {
     if (this.answersIn(turn).get(id) === answer) return;
     if (!this.#names.has(id)) {
       if (this.#names.size >= votersMax) {
@@ -120,8 +120,8 @@ export class Ballots {
   }
 
   /** The newest vote of each voter. */
-  newest(): ReadonlyMap<MemberId, Vote> {
-    const votes = new Map<MemberId, Vote>();
+  newest(): ReadonlyMap<MemberId, AudienceVote> {
+    const votes = new Map<MemberId, AudienceVote>();
     for (const [turn, round] of [...this.#rounds].reverse())
       for (const [id, answer] of round) if (!votes.has(id)) votes.set(id, { turn, answer });
     return votes;

@@ -5,7 +5,7 @@ import type { LessonRecord, LessonRun, VoteState } from '../messages.ts';
 import {
   answerChoicesOf,
   lessonRecordOf,
-  settlingResults,
+  resultsSettlingQuestion,
   lessonStepOf,
   voteStateOf,
 } from '../lesson-run.ts';
@@ -46,7 +46,7 @@ export function withVoteCounts(lesson: Lesson, run: LessonRun, ballots: Ballots)
   const isDue = ({ step, turns, phase, counts }: VoteState): boolean =>
     counts.length === 0 &&
     phase !== 'ask' &&
-    (turns.length > 1 || settlingResults(lesson, run, step) !== null);
+    (turns.length > 1 || resultsSettlingQuestion(lesson, run, step) !== null);
   if (!run.votes.some(isDue)) return run;
   const votes = run.votes.map((one) =>
     isDue(one) ? { ...one, counts: voteCountsOf(lesson, run, one, ballots) } : one,

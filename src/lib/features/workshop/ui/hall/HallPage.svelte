@@ -2,7 +2,7 @@
   import { ownAnswer, type HallView } from '#features/workshop/lessons/public-view.ts';
   import type { HallHandle } from '#runtime/room/entry/hall-entry.ts';
   import type { SignalingState } from '#runtime/room/entry/signaling-client.ts';
-  import { roomName } from '#ui/base/addresses/invitation-params.ts';
+  import { roomDisplayName } from '#ui/base/addresses/invitation-params.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Sheet from '#ui/base/kit/Sheet.svelte';
   import LessonSlide from '#features/workshop/ui/lessons/slide/LessonSlide.svelte';
@@ -153,7 +153,7 @@
   <SlideLayout {isWall} {notes} {foot}>
     {#snippet head()}
       <div>
-        <h1><Text value={roomName(code, hostName)} /></h1>
+        <h1><Text value={roomDisplayName(code, hostName)} /></h1>
         {#if cluster}<p class="soft small number">
             <Text value={hallCountText(guestState.people)} />
           </p>{/if}

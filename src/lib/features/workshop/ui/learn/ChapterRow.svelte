@@ -1,7 +1,7 @@
 <script lang="ts">
   import { protocolNamed } from '#protocols/registry.ts';
   import type { Lesson } from '#features/workshop/lessons/lesson.ts';
-  import { hasSecretCards, isForRooms } from '#features/workshop/lessons/lesson-run.ts';
+  import { hasSecretCards, isPlayableInRoom } from '#features/workshop/lessons/lesson-run.ts';
   import ClusterSketch from '#ui/base/kit/ClusterSketch.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import ChapterScenarios from './ChapterScenarios.svelte';
@@ -25,7 +25,7 @@
       `${lesson.minutes} min`,
       completion !== 'new' && completion,
       hasSecretCards(lesson) && 'best in a room',
-      !isForRooms(lesson) && 'only alone',
+      !isPlayableInRoom(lesson) && 'only alone',
     ];
     return remarks.filter(Boolean).join(' · ');
   }

@@ -1,11 +1,11 @@
 /** What the progress in this browser means for the lessons. */
-import { lessonAfter } from './course.ts';
+import { nextUnfinishedLesson } from './course.ts';
 import { lessonNamed } from '#features/workshop/lessons/content/index.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import {
   markLessonDone,
   readCourseProgress,
-  setBookmark,
+  setCourseBookmark,
   type CourseProgress,
 } from './progress.ts';
 
@@ -21,7 +21,7 @@ export function lessonCompletionOf(
 
 /** Where the person stopped, or else the first lesson that is left; `null` if all are done. */
 export const lessonToContinue = ({ done, bookmark }: CourseProgress): Lesson | null =>
-  lessonNamed(bookmark?.id) ?? lessonAfter(null, done);
+  lessonNamed(bookmark?.id) ?? nextUnfinishedLesson(null, done);
 
 /** The step at which `lesson` opens: where the person stopped, or at the question that this step answers. */
 export function stepToContinue({ id, steps }: Lesson, { bookmark }: CourseProgress): number {
@@ -33,14 +33,14 @@ export function stepToContinue({ id, steps }: Lesson, { bookmark }: CourseProgre
 }
 
 export function bookmarkStep({ id, title }: Lesson, step: number): void {
-  setBookmark({ id, title, step });
+  setCourseBookmark({ id, title, step });
 }
 
 /** Ticks `lesson`, whatever the guesses were, and moves the bookmark to the next one. */
 export function completeLesson(lesson: Lesson): void {
   markLessonDone(lesson.id);
-  const next = lessonAfter(lesson, readCourseProgress().done);
-  setBookmark(next && { id: next.id, title: next.title, step: null });
+  const next = nextUnfinishedLesson(lesson, readCourseProgress().done);
+  setCourseBookmark(next && { id: next.id, title: next.title, step: null });
 }
 
 export const lessonAddress = ({ id }: Lesson): string => `#/lessons/${id}`;

@@ -27,7 +27,10 @@ const course: readonly Lesson[] = [...new Set([...shortPathLessons, ...lessons])
  * @param lesson `null`: from the start
  * @returns `null` if no other lesson is left
  */
-export function lessonAfter(lesson: Lesson | null, done: readonly string[]): Lesson | null {
+export function nextUnfinishedLesson(
+  lesson: Lesson | null,
+  done: readonly string[],
+): Lesson | null {
   const place = lesson ? course.indexOf(lesson) : -1;
   const inOrder = [...course.slice(place + 1), ...course.slice(0, Math.max(0, place))];
   return inOrder.find(({ id }) => !done.includes(id)) ?? null;

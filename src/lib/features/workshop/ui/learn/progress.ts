@@ -15,7 +15,7 @@ const bookmarkSchema = v.object({
   /** From 0; `null` if the lesson is only the next one, and has not been opened. */
   step: v.nullable(v.pipe(v.number(), v.safeInteger(), v.minValue(0))),
 });
-export type Bookmark = v.InferOutput<typeof bookmarkSchema>;
+export type CourseBookmark = v.InferOutput<typeof bookmarkSchema>;
 
 /** A damaged part is dropped, and the other parts stay. */
 const progressSchema = v.pipe(
@@ -43,7 +43,7 @@ function write(progress: CourseProgress): void {
   browserStorage.set(storageKey, JSON.stringify(progress));
 }
 
-export function setBookmark(bookmark: Bookmark | null): void {
+export function setCourseBookmark(bookmark: CourseBookmark | null): void {
   write({ ...readCourseProgress(), bookmark });
 }
 

@@ -6,7 +6,7 @@
 
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { list } from '#protocols/shared/contract/words.ts';
-import { jargonIn, type Jargon } from '#ui/cluster/wall/jargon.ts';
+import { jargonWordsIn, type JargonWord } from '#ui/cluster/wall/jargon.ts';
 import { emptyLessonProgress } from '#features/workshop/lessons/lesson-runner.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import type {
@@ -27,16 +27,16 @@ import {
   isQuestionPhase,
   isCustomText,
   isSecretStep,
-  mayAskAgain,
-  mentionOf,
-  playersOf,
+  mayRepeatQuestion,
+  memberMentionOf,
+  lessonPlayersOf,
   pollsOf,
   lessonRecordOf,
   voteRoundOf,
   currentSecretStep,
   lessonStepOf,
   voteStateOf,
-  withNames,
+  withMentionsResolved,
 } from '#features/workshop/lessons/lesson-run.ts';
 
 export interface LessonView extends PublicLessonView {
@@ -66,13 +66,16 @@ export interface LessonActions {
   undo(): void;
 }
 
-export type NameLookup = (id: MemberId) => string;
+export type MemberNameLookup = (id: MemberId) => string;
 
 const alphabetically = (a: string, b: string): number => a.localeCompare(b, 'en');
 
 /** Suspects and what they say are sorted by name, so that the order tells nothing about the roles. */
-export function viewWithNames(unnamed: PublicLessonView, nameOf: NameLookup): PublicLessonView {
-  const view = withNames(unnamed, nameOf);
+export function viewWithNames(
+  unnamed: PublicLessonView,
+  nameOf: MemberNameLookup,
+): PublicLessonView {
+  const view = withMentionsResolved(unnamed, nameOf);
   const { question } = view;
   if (!question?.isAccusation) return view;
   const answers = question.answers.toSorted((a, b) => alphabetically(a.text, b.text));
@@ -83,9 +86,9 @@ export function viewWithNames(unnamed: PublicLessonView, nameOf: NameLookup): Pu
 export function personalViewOf(
   role: RoleView,
   answer: OwnAnswer,
-  nameOf: NameLookup,
+  nameOf: MemberNameLookup,
 ): PersonalLessonView {
-  const named = withNames(role, nameOf);
+  const named = withMentionsResolved(role, nameOf);
   return { ...named, ...answer, testimonies: named.testimonies.toSorted(alphabetically) };
 }
 
@@ -146,7 +149,7 @@ export function publicLessonView(
     source: result?.source ?? '',
     status: statusOf(lesson, run, progress),
     question: question || null,
-    mayAskAgain: mayAskAgain(run),
+    mayAskAgain: mayRepeatQuestion(run),
     poll: pollOf(lesson, run),
   };
 }
@@ -185,7 +188,7 @@ export function ownRoleView(
 }
 
 /** Alone, one person plays all roles: these are the ones that the next press is for. */
-export function nextToAct(
+export function nextRolesToAct(
   lesson: Lesson,
   run: LessonRun,
   all: readonly LessonParticipant[],
@@ -201,11 +204,11 @@ export function aloneRoleView(
   run: LessonRun,
   all: readonly LessonParticipant[],
 ): RoleView {
-  const act = nextToAct(lesson, run, all)[0]?.act;
+  const act = nextRolesToAct(lesson, run, all)[0]?.act;
   const who =
     !act || act.who === 'all'
       ? 'All'
-      : list(playersOf(lesson, run, act.who).map(({ id }) => mentionOf(id)));
+      : list(lessonPlayersOf(lesson, run, act.who).map(({ id }) => memberMentionOf(id)));
 
   return {
     isAudience: false,
@@ -231,7 +234,7 @@ function testimonies(
   if (!clue || !ask || !('suspects' in ask)) return [];
   return run.cast.map(({ id, role }) => {
     const source = all.find((one) => (one.id === id) !== (role === ask.right));
-    return `${mentionOf(id)}: ${clue(source?.firstEntry ?? '')}`;
+    return `${memberMentionOf(id)}: ${clue(source?.firstEntry ?? '')}`;
   });
 }
 
@@ -243,13 +246,13 @@ function pollOf(lesson: Lesson, run: LessonRun): Poll | null {
   return pollsOf(lesson, run).find((poll) => poll.step === step) ?? null;
 }
 
-const names = (ids: readonly MemberId[]): string => list(ids.map(mentionOf));
+const names = (ids: readonly MemberId[]): string => list(ids.map(memberMentionOf));
 
-function introducedJargon({ steps }: Lesson, run: LessonRun): readonly Jargon[] {
+function introducedJargon({ steps }: Lesson, run: LessonRun): readonly JargonWord[] {
   const texts = steps
     .slice(0, run.step + 1)
     .flatMap(({ caption, ask }) => [caption, ask?.given, ask?.text]);
-  return jargonIn([...texts, ...run.results.map(({ text }) => text)].join(' '));
+  return jargonWordsIn([...texts, ...run.results.map(({ text }) => text)].join(' '));
 }
 
 /** Names all whose turn it is, never those who are still missing: nobody is shown as slow. */

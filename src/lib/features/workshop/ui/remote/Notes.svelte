@@ -1,7 +1,7 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
   import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
-  import { lecturerNotesOf } from './notes.ts';
+  import { lecturerNotesOf } from './lecturer-notes.ts';
 
   /** The notes on the page that the screens show. They give the answer away. */
   const { lessons }: { lessons: RoomLessons } = $props();

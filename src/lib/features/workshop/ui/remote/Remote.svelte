@@ -12,9 +12,9 @@
   import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
   import type { LobbyMember } from '#ui/cluster/model/members.ts';
   import PeopleButton from '#ui/panels/people/PeopleButton.svelte';
-  import type { HallStatus } from '#ui/cluster/status/hall.ts';
+  import type { HallStatus } from '#ui/cluster/status/hall-status.ts';
   import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
-  import AgendaJumps from './AgendaJumps.svelte';
+  import AgendaJumpList from './AgendaJumpList.svelte';
   import { formatAgendaClock } from './agenda-clock.ts';
   import Notes from './Notes.svelte';
   import WallPreview from './WallPreview.svelte';
@@ -124,7 +124,7 @@
       {/if}
       <section class="surface stack tight" aria-label="Agenda">
         <h2 dir="auto"><Text value={agenda ? agendaTitle(agenda) : 'Agenda'} /></h2>
-        {#if agenda}<AgendaJumps {lessons} {agenda} />{/if}
+        {#if agenda}<AgendaJumpList {lessons} {agenda} />{/if}
         <div class="row wrap">
           <LessonPicker {lessons} {members} quiet={agenda !== null} />
           <ResultsButton {session} {lessons} />

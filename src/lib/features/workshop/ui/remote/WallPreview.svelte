@@ -3,7 +3,7 @@
   import type { PublicLessonView } from '#features/workshop/lessons/public-view.ts';
   import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
   import Predictions from '#features/workshop/ui/lessons/slide/Predictions.svelte';
-  import { lecturerNotesOf } from './notes.ts';
+  import { lecturerNotesOf } from './lecturer-notes.ts';
   import LiveVoteCounts from './LiveVoteCounts.svelte';
 
   /** What the wall says now, so that the lecturer need not turn round. With a question, also the votes so far. */

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { withNames } from '#features/workshop/lessons/lesson-run.ts';
+  import { withMentionsResolved } from '#features/workshop/lessons/lesson-run.ts';
   import type { RoomSession } from '#runtime/room/session.ts';
   import Sheet from '#ui/base/kit/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { SaveTask } from '#ui/screens/saved-run/save-task.svelte.ts';
+  import { SaveRunTask } from '#ui/screens/saved-run/save-run-task.svelte.ts';
   import { numberedQuestions } from './csv.ts';
   import { voterNameLookup, saveResultsCsv, saveWorkshop, type WorkshopResults } from './save.ts';
 
@@ -22,10 +22,10 @@
   const questions = $derived(numberedQuestions(records));
   const announced = $derived(questions.filter((one) => one.isByName).length);
   const counted = (count: number): string => (count === 1 ? '1 question' : `${count} questions`);
-  const saving = new SaveTask('Saved.');
+  const saving = new SaveRunTask('Saved.');
 
   function saveFile() {
-    const named = withNames(results.records, voterNameLookup(session, results.ballots));
+    const named = withMentionsResolved(results.records, voterNameLookup(session, results.ballots));
     if (saving.isBusy) saving.cancel();
     else void saving.run((progress) => saveWorkshop(session, named, progress));
   }

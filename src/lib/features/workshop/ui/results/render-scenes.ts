@@ -1,6 +1,6 @@
 /** Scenes as HTML that needs no script and no other file: what the screens draw, with the rules that style it. */
 import { flushSync, mount, unmount } from 'svelte';
-import type { Scene } from '#runtime/hall/scene.ts';
+import type { ClusterScene } from '#runtime/hall/cluster-scene.ts';
 import SceneDrawing from '#ui/cluster/scene/Scene.svelte';
 import type { RenderedScenes } from './workshop-page.ts';
 
@@ -27,7 +27,7 @@ function stylesOf(rules: CSSRuleList, drawn: Element): string {
 }
 
 /** @param scenes with names */
-export function renderScenes(scenes: readonly Scene[]): RenderedScenes {
+export function renderScenes(scenes: readonly ClusterScene[]): RenderedScenes {
   const drawn = document.createElement('div');
   const mounted = scenes.map((scene) => {
     const target = drawn.appendChild(document.createElement('figure'));

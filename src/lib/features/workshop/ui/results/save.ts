@@ -2,7 +2,7 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Ballots } from '#features/workshop/lessons/votes/ballots.ts';
 import type { LessonRecord } from '#features/workshop/lessons/messages.ts';
-import { withNames } from '#features/workshop/lessons/lesson-run.ts';
+import { withMentionsResolved } from '#features/workshop/lessons/lesson-run.ts';
 import type { SavedRunHeader } from '#runtime/room/recording/saved-run-format.ts';
 import { buildSavedRun, type SaveRunOptions } from '#runtime/room/recording/saved-run.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
@@ -31,7 +31,7 @@ export function saveResultsCsv(
   by: 'question' | 'person',
 ): void {
   const nameOf = voterNameLookup(session, ballots);
-  const named = withNames(records, nameOf);
+  const named = withMentionsResolved(records, nameOf);
   const table = by === 'question' ? csvByQuestion(named) : csvByPerson(named, ballots, nameOf);
   const file = new Blob([table], { type: 'text/csv;charset=utf-8' });
   downloadFile(file, `synod-${session.options.code}-by-${by}.csv`);

@@ -4,13 +4,13 @@
  */
 import { lessonNamed } from '#features/workshop/lessons/content/index.ts';
 import type { LessonRecord, Poll } from '#features/workshop/lessons/messages.ts';
-import type { RealCase } from '#features/workshop/lessons/real-case.ts';
-import type { Scene } from '#runtime/hall/scene.ts';
+import type { RealWorldCase } from '#features/workshop/lessons/real-world-case.ts';
+import type { ClusterScene } from '#runtime/hall/cluster-scene.ts';
 import { embeddedRunHtml } from '#ui/screens/saved-run/workshop-file.ts';
 
 /** The scenes of the records, each as one `figure`, and their styles. */
 export interface RenderedScenes {
-  readonly html: ReadonlyMap<Scene, string>;
+  readonly html: ReadonlyMap<ClusterScene, string>;
   readonly styles: string;
 }
 
@@ -49,7 +49,7 @@ function barsOf({ answers, right, turns }: Poll): string {
   return `<table class="votes"><tr>${head}${rows.join('')}</table>`;
 }
 
-function realCaseOf({ text, model, sources }: RealCase): string {
+function realCaseOf({ text, model, sources }: RealWorldCase): string {
   const links = sources.map(
     ({ title, href }) => `<li><a href="${escaped(href)}">${escaped(title)}</a>`,
   );

@@ -1,6 +1,6 @@
 /** Tactics that send new clients to the replicas at the worst moments. */
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
-import type { TacticContext } from './context.ts';
+import type { TacticContext } from './tactic-context.ts';
 
 /** While two replicas claim to lead, new clients read at each. A client that has seen the newer state is safe (R40). */
 export const createRivalReadsTactic = (leasePerMille: number) => (context: TacticContext) => {

@@ -2,7 +2,7 @@
 import type { ScriptAction } from '#protocols/shared/checking/schedule.ts';
 import { clockOffsetsMs, clockRates, trueClock } from '#protocols/shared/contract/device-clock.ts';
 import { lyingDisk, slowDisk } from '#protocols/shared/contract/disk-fault.ts';
-import type { TacticContext } from './context.ts';
+import type { TacticContext } from './tactic-context.ts';
 
 /** Again and again, one machine gets a setting, and loses it some timeouts later. */
 function setAndReset(

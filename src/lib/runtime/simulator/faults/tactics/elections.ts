@@ -2,7 +2,7 @@
 import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { Simulation } from '../../simulation.ts';
-import type { TacticContext } from './context.ts';
+import type { TacticContext } from './tactic-context.ts';
 
 /** Each leader is cut off soon, for about as long as it takes to replace it. So a replica often leads twice. */
 export function isolateLeaderTactic(context: TacticContext): void {

@@ -1,5 +1,5 @@
 /** Tactics that direct the liars. */
-import type { TacticContext } from './context.ts';
+import type { TacticContext } from './tactic-context.ts';
 
 /** The liars change their lies again and again, so that each lie of a long menu meets the state in which it matters. */
 export function changingLiesTactic(context: TacticContext): void {

@@ -1,7 +1,7 @@
 /** Tactics that decide which messages pass between which replicas. */
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { delayBoundOf } from '#protocols/shared/contract/timing.ts';
-import type { TacticContext } from './context.ts';
+import type { TacticContext } from './tactic-context.ts';
 
 /**
  * For a short time, some kinds of messages do not reach some replicas; then other kinds, and other replicas. So a phase

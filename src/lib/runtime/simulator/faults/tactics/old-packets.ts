@@ -1,6 +1,6 @@
 /** Tactics that bring old packets back. */
 import type { SentPacket } from '../../packets.ts';
-import type { TacticContext } from './context.ts';
+import type { TacticContext } from './tactic-context.ts';
 
 /** A random stretch of the past of a path arrives again, between machines or between a machine and a client. */
 export function resendOldPacketsTactic(context: TacticContext): void {

@@ -7,7 +7,7 @@ import { SeededRandom } from '../../random.ts';
 import { faultKinds, withoutFaultKind, type SwarmConfig } from '../swarm.ts';
 
 /**
- * How many of 1,000 runs with freely drawn tactics use each. `start.ts` lists those that act during the run. The
+ * How many of 1,000 runs with freely drawn tactics use each. `start-tactics.ts` lists those that act during the run. The
  * others change the swarm or the healing:
  *
  * - `quiet`: the network is fast and loses nothing, and three of four blind faults are off

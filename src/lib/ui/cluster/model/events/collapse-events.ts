@@ -1,7 +1,7 @@
 /** Collapses many events into few lines. The log has them all, so each past moment is collapsed as it was then. */
 import { list } from '#protocols/shared/contract/words.ts';
 import type { EventLogLine } from './event-log.ts';
-import type { SeatView } from '../seat.ts';
+import type { SeatView } from '../seat-view.ts';
 
 /** More replicas than this are counted, not named. */
 const namedMax = 4;

@@ -5,7 +5,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Terms } from '#protocols/shared/contract/terms.ts';
 import {
   isCorroborated,
-  highestCorroborated,
+  highestCorroboratedNumber,
   type ClaimSource,
 } from '#runtime/room/corroboration.ts';
 import { markCommandVerbatim } from '../foreign/mark-verbatim.ts';
@@ -69,7 +69,7 @@ export class CommitLogger {
       if (update.type === 'steps') this.#reach(update.from, update.batch.summary.commitIndex);
     }
     const seats = [...this.#seats.values()];
-    const upTo = highestCorroborated(seats, (seat) => seat.upTo) ?? 0;
+    const upTo = highestCorroboratedNumber(seats, (seat) => seat.upTo) ?? 0;
     if (upTo <= this.loggedUpTo || !this.#logCommits(upTo, terms)) return;
     this.loggedUpTo = upTo;
     this.#waitsSince = null;

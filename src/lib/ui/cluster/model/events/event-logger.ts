@@ -8,19 +8,19 @@ import { isSame } from '#protocols/shared/kit/same.ts';
 import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import type { LinkFault } from '#runtime/controls/link-fault.ts';
 import type { LinkStatus } from '#runtime/mesh/transport.ts';
-import { type Door, type SignedPolicy, signerOf } from '#signaling/rules/signed-policy.ts';
+import { type Door, type SignedPolicy, policySignerOf } from '#signaling/rules/signed-policy.ts';
 import { otherPartitionSide, type PartitionSides } from '#runtime/room/config/room-config.ts';
 import type { RoomConfigUpdate } from '#runtime/room/config/config-store.ts';
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';
 import type { SessionEvent } from '#runtime/room/session-events.ts';
 import type { ConsistentCut } from './causal-order.ts';
-import { describeDeclaration } from './evidence-views.ts';
+import { describeFaultDeclaration } from './evidence-views.ts';
 import { describeForkPosition, type ReportedFork } from '../fork-detector.ts';
-import type { ReplicaCondition } from '../seat.ts';
+import type { ReplicaCondition } from '../seat-view.ts';
 import type { SeatTracker } from '../seat-tracker.ts';
 import { CommitLogger } from './commit-logger.ts';
 import type { EventLog } from './event-log.ts';
-import { NoteLogger } from './note-logger.ts';
+import { ReplicaNoteLogger } from './replica-note-logger.ts';
 import { EventSources } from './event-sources.ts';
 import { isCorroborated, trustedClaimSource } from '#runtime/room/corroboration.ts';
 import { linkPathLabels } from '../link-text.ts';
@@ -55,7 +55,7 @@ export class EventLogger {
   readonly #eventLog: EventLog;
   readonly #name: (id: ReplicaId) => string;
   /** For this epoch. */
-  #notes: NoteLogger;
+  #notes: ReplicaNoteLogger;
   #commits: CommitLogger;
   /** One line reports the facilitator's partition, so its single cuts get none. */
   #partition: PartitionSides | null = null;
@@ -68,7 +68,7 @@ export class EventLogger {
     claimSource: EventSources['claimSource'] = () => trustedClaimSource,
   ) {
     this.sources = new EventSources(name, claimSource, eventLog.now);
-    this.#notes = new NoteLogger(eventLog, this.sources);
+    this.#notes = new ReplicaNoteLogger(eventLog, this.sources);
     this.#commits = new CommitLogger(eventLog, claimSource);
     this.#eventLog = eventLog;
     this.#name = name;
@@ -80,7 +80,7 @@ export class EventLogger {
   }
 
   newEpoch(genesis: Genesis): void {
-    this.#notes = new NoteLogger(this.#eventLog, this.sources);
+    this.#notes = new ReplicaNoteLogger(this.#eventLog, this.sources);
     this.#commits = new CommitLogger(this.#eventLog, this.sources.claimSource);
     const names = list(genesis.roster.map(({ id }) => this.#name(id)));
     const state = genesis.carried
@@ -133,7 +133,7 @@ export class EventLogger {
     switch (event.type) {
       case 'declared': {
         const { from, declaration } = event;
-        const declared = describeDeclaration(declaration);
+        const declared = describeFaultDeclaration(declaration);
         const text = declared === '' ? 'says it is honest again' : `declares: it ${declared}`;
         return this.#report(`${this.#name(from)}'s replica ${text}`, 'fault', [from]);
       }
@@ -260,7 +260,7 @@ export class EventLogger {
 
   roomConfig({ before, roomConfig: after, policy, policyBefore }: RoomConfigUpdate): void {
     const log = (text: string): void => {
-      this.#eventLog.add(`${this.#name(signerOf(policy))} ${text}`, 'room', []);
+      this.#eventLog.add(`${this.#name(policySignerOf(policy))} ${text}`, 'room', []);
     };
     if (after.frozen && !before?.frozen) log('froze the room: all clocks stand still');
     if (after.byHand && !before?.byHand) log('handed time to the people: they take each step');

@@ -151,7 +151,7 @@ export function forkViewOf(
 }
 
 /** `lies (PB1, PB5)` or `lost its disk`; empty for an honest replica. */
-export function describeDeclaration({
+export function describeFaultDeclaration({
   behaviours,
   lostDisk,
   lostWrites,

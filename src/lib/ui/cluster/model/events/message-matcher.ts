@@ -5,7 +5,7 @@
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { MessageSummary } from '#protocols/shared/contract/summary.ts';
 import type { WireTraceEvent } from '#runtime/host/trace-wire.ts';
-import type { StepVectorClock, ChartPoint } from './space-time-chart.ts';
+import type { StepVectorClock, SpaceTimePoint } from './space-time-chart.ts';
 
 /** Messages of one sender that are still expected somewhere. Older ones were lost, or their receipts are not shown. */
 const expectedMax = 512;
@@ -21,9 +21,9 @@ export interface SentMessage {
   readonly lamport: number;
   readonly knows: StepVectorClock;
   /** Where it left; absent if that step is not drawn. */
-  point?: ChartPoint;
+  point?: SpaceTimePoint;
   /** Where it arrived; absent if it did not, or if this screen does not know. */
-  arrived?: ChartPoint;
+  arrived?: SpaceTimePoint;
   /** Set when a later message has arrived over the same link: this one is lost, or is held back. */
   isOvertaken?: true;
 }

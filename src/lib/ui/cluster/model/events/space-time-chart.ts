@@ -8,7 +8,7 @@
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { MessageSummary } from '#protocols/shared/contract/summary.ts';
 import type { WireTraceEvent } from '#runtime/host/trace-wire.ts';
-import type { ReplicaCondition } from '../seat.ts';
+import type { ReplicaCondition } from '../seat-view.ts';
 import type { ConsistentCut, TracedStep } from './causal-order.ts';
 import { messagesSentBy, MessageMatcher, type SentMessage } from './message-matcher.ts';
 
@@ -24,7 +24,7 @@ const pointCharactersMin = 500;
 const quietMs = 700;
 
 /** A drawn step of a replica, or a change of its machine. */
-export interface ChartPoint {
+export interface SpaceTimePoint {
   /** Its place in the order of all steps, drawn or not. */
   readonly id: number;
   readonly seat: ReplicaId;
@@ -40,7 +40,7 @@ export interface ChartPoint {
   /** The condition of its machine from here on. */
   readonly condition: ReplicaCondition;
   /** The point that sent the message which caused this one; `null` if there was none, or if it is not drawn any more. */
-  cause: ChartPoint | null;
+  cause: SpaceTimePoint | null;
   /** The messages that it sent, and where they arrived as far as this screen knows. */
   readonly sent: readonly SentMessage[];
   /** The last step of each replica that could have influenced this one, by {@link Point.id}. */
@@ -63,7 +63,7 @@ export interface RoutineStepsRow {
 export type IsNotableStep = (event: WireTraceEvent<unknown>) => boolean;
 
 interface Column {
-  points: ChartPoint[];
+  points: SpaceTimePoint[];
   /** The size of its first `weighed` points. */
   characters: number;
   weighed: number;
@@ -78,7 +78,7 @@ export class SpaceTimeChart {
   readonly #matcher: MessageMatcher;
   readonly #columns = new Map<ReplicaId, Column>();
   /** In the order of rows. */
-  #points: ChartPoint[] = [];
+  #points: SpaceTimePoint[] = [];
   #folds: RoutineStepsRow[] = [];
   #nextId = 0;
   #routine = { messages: 0, from: 0, to: 0 };
@@ -94,7 +94,7 @@ export class SpaceTimeChart {
   }
 
   /** In the order of rows; the array is replaced when it grows. */
-  get points(): readonly ChartPoint[] {
+  get points(): readonly SpaceTimePoint[] {
     return this.#points;
   }
 
@@ -103,7 +103,7 @@ export class SpaceTimeChart {
   }
 
   /** The points of one replica, in the order of rows. */
-  of(seat: ReplicaId): readonly ChartPoint[] {
+  of(seat: ReplicaId): readonly SpaceTimePoint[] {
     return this.#columns.get(seat)?.points ?? [];
   }
 
@@ -169,8 +169,8 @@ export class SpaceTimeChart {
 
   #draw(
     seat: ReplicaId,
-    about: Pick<ChartPoint, 'id' | 'at' | 'incarnation' | 'event' | 'cause' | 'sent'>,
-  ): ChartPoint {
+    about: Pick<SpaceTimePoint, 'id' | 'at' | 'incarnation' | 'event' | 'cause' | 'sent'>,
+  ): SpaceTimePoint {
     this.#fold(about.at);
     const column = this.#column(seat);
     const { knows, era, condition } = column;
@@ -226,7 +226,7 @@ export class SpaceTimeChart {
     this.#folds = this.#folds.filter(({ row }) => row >= first);
   }
 
-  #keep(isKept: (point: ChartPoint) => boolean): void {
+  #keep(isKept: (point: SpaceTimePoint) => boolean): void {
     for (const point of this.#points) {
       // Otherwise each point would keep its causes, and theirs, for ever.
       if (point.cause && !isKept(point.cause)) point.cause = null;
@@ -261,7 +261,7 @@ export class SpaceTimeChart {
 }
 
 /** Whether `one` could have influenced `other`. */
-export const couldCause = (one: ChartPoint, other: ChartPoint): boolean =>
+export const couldCause = (one: SpaceTimePoint, other: SpaceTimePoint): boolean =>
   one !== other && (other.knows.get(one.seat) ?? -1) >= one.id;
 
 function joined(

@@ -10,14 +10,14 @@ import {
   joinValueParts,
   valuePrefixesOf,
   type ValuePartIndex,
-  type WrittenPart,
+  type WrittenValuePart,
 } from '#runtime/room/moderation/value-parts.ts';
 import {
   truncateText,
-  type TextKind,
+  type ModeratedTextKind,
   type TextAuthorship,
 } from '#runtime/room/moderation/writer-index.ts';
-import { nameTag, textTag, valueTag } from './tags.ts';
+import { memberNameTag, freeTextTag, storeValueTag } from './text-tags.ts';
 
 /** As many keys and values as a screen shows of the store. */
 const rowsMax = 400;
@@ -29,7 +29,7 @@ const undividedMax = 16;
 /** It contains tags. */
 export interface HideableText {
   readonly text: string;
-  readonly kind: TextKind;
+  readonly kind: ModeratedTextKind;
   /** `by Eve`; empty if nobody knows. */
   readonly by: string;
   /** Those of the text, of its shortened forms in logs, and of values with it as a part. The text's own is first. */
@@ -62,7 +62,7 @@ export function hideableTextsOf(
   const rows = texts
     .filter((one) => !forms.has(one))
     .map((one) => ({
-      text: textTag(one.text),
+      text: freeTextTag(one.text),
       kind: one.kind,
       by: writersText(one, self),
       fingerprints: [
@@ -94,20 +94,20 @@ function joinedRows(valueParts: ValuePartIndex, others: readonly HideableText[])
     const fingerprint = textFingerprintOf(joinValueParts(parts));
     if (listed.has(fingerprint)) continue;
     listed.add(fingerprint);
-    rows.push({ text: valueTag(parts), kind: 'value', by: '', fingerprints: [fingerprint] });
+    rows.push({ text: storeValueTag(parts), kind: 'value', by: '', fingerprints: [fingerprint] });
   }
   return rows;
 }
 
 /** The fingerprints that the room config lacks, for values that have grown since a part of them was hidden. */
-export function missingFingerprints({
+export function missingHiddenFingerprints({
   valueParts,
   rules,
 }: Pick<Moderation, 'valueParts' | 'rules'>): string[] {
   const hidden = new Set(rules.hidden);
   if (hidden.size === 0) return [];
   const isHidden = (text: string): boolean => hidden.has(textFingerprintOf(text));
-  const isHiddenPart = ({ text, writer }: WrittenPart): boolean =>
+  const isHiddenPart = ({ text, writer }: WrittenValuePart): boolean =>
     isHidden(text) || (writer === null && hidden.has(wholeValueFingerprintOf(text)));
   return valueParts
     .newest()
@@ -122,7 +122,9 @@ function writersText({ claims }: TextAuthorship, self: MemberId): string {
   const named = [...claims].flatMap(([writer, [witness, second]]) => {
     if (writer === null || witness === undefined) return [];
     const isSure = second !== undefined || witness === self || witness === writer;
-    return isSure ? nameTag(writer) : `${nameTag(writer)} (says ${nameTag(witness)})`;
+    return isSure
+      ? memberNameTag(writer)
+      : `${memberNameTag(writer)} (says ${memberNameTag(witness)})`;
   });
   const shown = named.length > namedMax ? [...named.slice(0, namedMax), 'others'] : named;
   return named.length === 0 ? '' : `by ${list(shown)}`;

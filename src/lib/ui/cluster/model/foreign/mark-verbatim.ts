@@ -2,11 +2,11 @@
 import { textsIn, type Command } from '#protocols/shared/contract/commands.ts';
 import { inSentence } from '#protocols/shared/contract/words.ts';
 import { addVerbatimValue } from '#ui/base/translation/verbatim.ts';
-import { hasTags } from './tags.ts';
+import { hasForeignTextTags } from './text-tags.ts';
 
 /** A tag is skipped: its text was marked when the tag was made. */
 export function markVerbatim(text: string): void {
-  if (hasTags(text)) return;
+  if (hasForeignTextTags(text)) return;
   addVerbatimValue(text);
   addVerbatimValue(inSentence(text));
 }

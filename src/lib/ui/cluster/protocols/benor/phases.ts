@@ -5,7 +5,7 @@ import { modelOf, instances } from '#protocols/benor/setting.ts';
 import { detailOf, type BenOrDetail } from '#protocols/benor/summary.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
-import { startedInstancesOf } from '#ui/cluster/model/instances.ts';
+import { startedInstancesOf } from '#ui/cluster/model/consensus-instances.ts';
 
 export const bitLabel = (value: Bit | null): string =>
   value === null ? 'nothing' : instances.values[value];

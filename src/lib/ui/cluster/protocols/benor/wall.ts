@@ -1,11 +1,11 @@
 /** For a wall: what each replica wants, and what it waits for. */
 import { detailOf } from '#protocols/benor/summary.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
-import { startedInstancesOf, instanceRows } from '#ui/cluster/model/instances.ts';
-import { isAlive } from '#ui/cluster/model/seat.ts';
+import { startedInstancesOf, instanceRows } from '#ui/cluster/model/consensus-instances.ts';
+import { isSeatAlive } from '#ui/cluster/model/seat-view.ts';
 import { filteredValueColour } from '#ui/cluster/model/value-labels.ts';
 import {
-  textCell,
+  wallTextCell,
   type WallCell,
   type WallTableBuilder,
 } from '#ui/cluster/protocols/wall-table.ts';
@@ -16,11 +16,11 @@ const bitCell = (bit: Bit | null | undefined, state: WallCell['state']): WallCel
     ? null
     : { text: bitLabel(bit), state, colour: filteredValueColour(bitLabel(bit)) };
 
-export const wallTable: WallTableBuilder = ({ seats }) => {
+export const buildWallTable: WallTableBuilder = ({ seats }) => {
   const [row] = instanceRows(seats, 1);
   if (!row) return null;
   const undecided = seats.map((seat, i) =>
-    isAlive(seat) && (row.cells[i]?.decision ?? null) === null ? seat.summary : null,
+    isSeatAlive(seat) && (row.cells[i]?.decision ?? null) === null ? seat.summary : null,
   );
   const preferences = undecided.map((summary) => {
     const isOpen = startedInstancesOf(summary).at(-1) === summary?.instances?.open;
@@ -30,7 +30,7 @@ export const wallTable: WallTableBuilder = ({ seats }) => {
     summary && detailOf(summary)?.hasFlipped ? bitCell(preferences[i], 'open') : null,
   );
   const steps = undecided.map(
-    (summary) => summary && textCell(describeReplicaStep(summary, row.instance)),
+    (summary) => summary && wallTextCell(describeReplicaStep(summary, row.instance)),
   );
   return {
     title: 'The newest decision',

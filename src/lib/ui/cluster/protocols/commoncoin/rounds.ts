@@ -5,9 +5,9 @@ import type { Bit } from '#protocols/shared/contract/instances.ts';
 import { list } from '#protocols/shared/contract/words.ts';
 import { decides, nextEstimate } from '#protocols/shared/kit/agreement/rules.ts';
 import { sharesNeeded } from '#protocols/shared/kit/signatures/threshold.ts';
-import { highestPlausible, isCorroborated } from '#runtime/room/corroboration.ts';
-import { lastShownInstance } from '#ui/cluster/model/instances.ts';
-import type { SeatView } from '#ui/cluster/model/seat.ts';
+import { highestPlausibleNumber, isCorroborated } from '#runtime/room/corroboration.ts';
+import { lastShownInstance } from '#ui/cluster/model/consensus-instances.ts';
+import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 
 type Seat = Pick<SeatView, 'id' | 'name' | 'mine' | 'liar' | 'summary' | 'confirmationsNeeded'>;
 
@@ -64,14 +64,14 @@ export function coinOutcomeOf(left: readonly Bit[], coin: Bit) {
   return { verb, word: bitLabel(nextEstimate(left, coin)) } as const;
 }
 
-export interface RoundBinding {
+export interface CoinRoundBinding {
   /** `unbound`: shares are out, but no CONF phase came before them. */
   readonly stage: 'voting' | 'bound' | 'unbound';
   readonly text: string;
 }
 
 /** CCI5: a value can stand alone only if it does so in one of the n − f CONF messages that any honest replica has. */
-function bindingOf(honest: readonly RoundSummary[], { isFixed }: CoinView): RoundBinding {
+function bindingOf(honest: readonly RoundSummary[], { isFixed }: CoinView): CoinRoundBinding {
   if (!honest.some(({ left }) => left.length > 0)) {
     return { stage: 'voting', text: 'The replicas still vote, so no honest one gives its share.' };
   }
@@ -119,7 +119,7 @@ export function coinRoundsOf(seats: readonly Seat[]) {
   const instance = Math.max(0, ...claimed.filter((number) => number <= newest));
   const own = details.map((one) => (one?.instance === instance ? one.rounds : []));
   const roundOf = (seat: Seat) => own[seats.indexOf(seat)]?.at(-1)?.round ?? 0;
-  const last = highestPlausible(seats, roundOf, roundsAheadMax);
+  const last = highestPlausibleNumber(seats, roundOf, roundsAheadMax);
   const numbers = [...new Set(own.flat().map(({ round }) => round))]
     .filter((round) => round <= last)
     .sort((a, b) => b - a);

@@ -1,14 +1,14 @@
 /** For a wall: the shares of one coin, and what each replica made of it. */
-import { textCell, type WallTableBuilder } from '#ui/cluster/protocols/wall-table.ts';
+import { wallTextCell, type WallTableBuilder } from '#ui/cluster/protocols/wall-table.ts';
 import { describeCoin, coinOutcomeOf, coinRoundsOf, bitLabel } from './rounds.ts';
 
 const shareCells = {
-  given: textCell('given', 'done'),
-  false: textCell('false', 'fault'),
+  given: wallTextCell('given', 'done'),
+  false: wallTextCell('false', 'fault'),
   missing: null,
 } as const;
 
-export const wallTable: WallTableBuilder = ({ seats, knows }) => {
+export const buildWallTable: WallTableBuilder = ({ seats, knows }) => {
   const shown = coinRoundsOf(seats)?.shown;
   if (!shown) return null;
   const { round, envelope, binding } = shown;
@@ -17,12 +17,12 @@ export const wallTable: WallTableBuilder = ({ seats, knows }) => {
     const [one, other] = cell?.left ?? [];
     return one === undefined
       ? null
-      : textCell(other === undefined ? bitLabel(one) : 'both', 'open');
+      : wallTextCell(other === undefined ? bitLabel(one) : 'both', 'open');
   });
   const outcomes = honest.map((cell) => {
     if (!cell || cell.coin === null) return null;
     const { verb, word } = coinOutcomeOf(cell.left, cell.coin);
-    return textCell(`${verb} ${word}`, verb === 'decides' ? 'done' : 'open');
+    return wallTextCell(`${verb} ${word}`, verb === 'decides' ? 'done' : 'open');
   });
   const coin = describeCoin(envelope);
   return {

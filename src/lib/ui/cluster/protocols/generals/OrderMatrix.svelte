@@ -5,8 +5,8 @@
   import { eraColour } from '#ui/base/kit/colours.ts';
   import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { highestCorroborated } from '#runtime/room/corroboration.ts';
-  import { startedInstancesOf, lastShownInstance } from '#ui/cluster/model/instances.ts';
+  import { highestCorroboratedNumber } from '#runtime/room/corroboration.ts';
+  import { startedInstancesOf, lastShownInstance } from '#ui/cluster/model/consensus-instances.ts';
   import type { ProtocolDetailProps } from '#ui/cluster/protocols/protocol-ui.ts';
   import RelayPaths from './RelayPaths.svelte';
   import { describeSynchronyAssumption, orderLabel } from './order-text.ts';
@@ -21,7 +21,7 @@
     Math.max(0, ...details.map((one) => one.instance).filter((number) => number <= last)),
   );
   const delayTicks = $derived(
-    highestCorroborated(seats, ({ summary }) => detailOf(summary).delayTicks) ?? 0,
+    highestCorroboratedNumber(seats, ({ summary }) => detailOf(summary).delayTicks) ?? 0,
   );
   const rows = $derived(
     seats.slice(1).map((seat) => ({

@@ -1,16 +1,16 @@
 /** For a wall: what each honest lieutenant has heard, and from whom. */
 import { settingOf } from '#protocols/generals/setting.ts';
 import { detailOf } from '#protocols/generals/summary.ts';
-import { lastShownInstance } from '#ui/cluster/model/instances.ts';
+import { lastShownInstance } from '#ui/cluster/model/consensus-instances.ts';
 import { filteredValueColour } from '#ui/cluster/model/value-labels.ts';
 import {
-  textCell,
+  wallTextCell,
   type WallCell,
   type WallTableBuilder,
 } from '#ui/cluster/protocols/wall-table.ts';
 import { orderLabel } from './order-text.ts';
 
-export const wallTable: WallTableBuilder = ({ seats, switches }) => {
+export const buildWallTable: WallTableBuilder = ({ seats, switches }) => {
   const { isSigned } = settingOf(switches);
   const last = lastShownInstance(seats);
   const details = seats.map(({ summary, liar }) => (liar ? null : detailOf(summary)));
@@ -24,7 +24,7 @@ export const wallTable: WallTableBuilder = ({ seats, switches }) => {
         isSigned ? path.endsWith(`${from}`) : path === (from === 0 ? '0' : `0${from}`),
       );
       const [word, other] = new Set(heard.map(orderLabel));
-      if (other) return textCell('both', 'open');
+      if (other) return wallTextCell('both', 'open');
       return word ? { text: word, state: 'open', colour: filteredValueColour(word) } : null;
     }),
   }));

@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { ProtocolDetailProps } from '#ui/cluster/protocols/protocol-ui.ts';
   import BlockTree from './BlockTree.svelte';
-  import { fourPhases } from './pipeline.ts';
+  import { fourPhaseVariant } from './pipeline.ts';
 
   const props: ProtocolDetailProps = $props();
 </script>
 
-<BlockTree {...props} variant={fourPhases} />
+<BlockTree {...props} variant={fourPhaseVariant} />

@@ -5,7 +5,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import Certificates from './Certificates.svelte';
   import { layoutBlockTree } from './layout.ts';
-  import { pipelineOf, type ChainVariant } from './pipeline.ts';
+  import { blockPipelineOf, type ChainVariant } from './pipeline.ts';
   import PipelineStages from './PipelineStages.svelte';
   import { treeRowsOf, type TreeTableRow } from './tree-rows.ts';
   import { describeLeaders, describeChainStall } from './view-change-text.ts';
@@ -25,7 +25,7 @@
   const merged = $derived(mergeBlockTrees(seats));
   const rows = $derived(merged ? treeRowsOf(merged) : []);
   const layout = $derived(merged ? layoutBlockTree(rows, merged) : null);
-  const pipeline = $derived(merged ? pipelineOf(merged, variant) : null);
+  const pipeline = $derived(merged ? blockPipelineOf(merged, variant) : null);
   const trouble = $derived(merged ? describeChainStall(merged, pipeline?.waits ?? '') : '');
   const rest = $derived(merged?.frontier.tree.resting ? 'Nothing to order: the chain rests.' : '');
   const pipelineText = $derived(`${pipeline?.text ?? ''}.`);

@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { ProtocolDetailProps } from '#ui/cluster/protocols/protocol-ui.ts';
   import BlockTree from './BlockTree.svelte';
-  import { threeChain } from './pipeline.ts';
+  import { threeChainVariant } from './pipeline.ts';
 
   const props: ProtocolDetailProps = $props();
 </script>
 
-<BlockTree {...props} variant={threeChain} />
+<BlockTree {...props} variant={threeChainVariant} />

@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { ProtocolDetailProps } from '#ui/cluster/protocols/protocol-ui.ts';
   import BlockTree from './BlockTree.svelte';
-  import { twoChain } from './pipeline.ts';
+  import { twoChainVariant } from './pipeline.ts';
 
   const props: ProtocolDetailProps = $props();
 </script>
 
-<BlockTree {...props} variant={twoChain} />
+<BlockTree {...props} variant={twoChainVariant} />

@@ -1,11 +1,11 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
   import BlockBox from './BlockBox.svelte';
-  import type { Pipeline } from './pipeline.ts';
+  import type { BlockPipeline } from './pipeline.ts';
 
   /** The stages from left to right, each with its block. */
   interface Props {
-    readonly pipeline: Pipeline;
+    readonly pipeline: BlockPipeline;
   }
   const { pipeline }: Props = $props();
 </script>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { dotRadius, treeRowHeight, laneX, type BlockTreeLayout } from './layout.ts';
+  import { treeDotRadius, treeRowHeight, treeLaneX, type BlockTreeLayout } from './layout.ts';
   import type { TreeTableRow } from './tree-rows.ts';
 
   /** The certificates between blocks, and dots in place of missing blocks. The rows have the words. */
@@ -21,7 +21,7 @@
   {/each}
   {#each rows as row, i (i)}
     {#if row.kind === 'root' || row.kind === 'open'}
-      <circle class={row.kind} cx={laneX(0)} cy={middleOf(row, i)} r={dotRadius} />
+      <circle class={row.kind} cx={treeLaneX(0)} cy={middleOf(row, i)} r={treeDotRadius} />
     {/if}
   {/each}
 </svg>

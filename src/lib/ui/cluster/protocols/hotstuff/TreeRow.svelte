@@ -2,8 +2,8 @@
   import Text from '#ui/base/translation/Text.svelte';
   import BlockBox from './BlockBox.svelte';
   import { batchText } from '#ui/cluster/model/batch-text.ts';
-  import { blockBoxWidth, treeRowHeight, laneX } from './layout.ts';
-  import MarkChip from './MarkChip.svelte';
+  import { blockBoxWidth, treeRowHeight, treeLaneX } from './layout.ts';
+  import BlockMarkChip from './BlockMarkChip.svelte';
   import type { TreeTableRow } from './tree-rows.ts';
 
   /** One row of the picture. Pressing a block shows everything known about it. */
@@ -31,7 +31,7 @@
         <span><Text value="view {block.view}" /></span>
         <span class="who"><Text value={row.proposer} /></span>
       </span>
-      <span class="lanes" style:padding-left="{laneX(block.lane) - blockBoxWidth / 2}px">
+      <span class="lanes" style:padding-left="{treeLaneX(block.lane) - blockBoxWidth / 2}px">
         <BlockBox {block} />
       </span>
       <span class="content {block.standing}">
@@ -40,7 +40,7 @@
         </span>
         <span class="second row loose">
           <span class="says"><Text value={row.statusText} /></span>
-          {#each row.marks as mark (mark.kind)}<MarkChip {mark} />{/each}
+          {#each row.marks as mark (mark.kind)}<BlockMarkChip {mark} />{/each}
         </span>
       </span>
     </button>
@@ -50,7 +50,7 @@
     <span class="content">
       <span class="text"><Text value={row.text} /></span>
       {#if row.kind === 'root'}
-        {#each row.marks as mark (mark.kind)}<MarkChip {mark} />{/each}
+        {#each row.marks as mark (mark.kind)}<BlockMarkChip {mark} />{/each}
       {/if}
     </span>
   {/if}

@@ -34,9 +34,9 @@ const rise = (blockHeight - boxHeight) / 2;
 const lanePitch = 48;
 const margin = 4;
 /** Of the dot for genesis, or for the next block. */
-export const dotRadius = 4;
+export const treeDotRadius = 4;
 
-export const laneX = (lane: number): number => margin + blockBoxWidth / 2 + lane * lanePitch;
+export const treeLaneX = (lane: number): number => margin + blockBoxWidth / 2 + lane * lanePitch;
 export const treeRowHeight = ({ kind }: TreeTableRow): number =>
   kind === 'block' || kind === 'open' ? blockHeight : otherHeight;
 
@@ -51,7 +51,7 @@ export function layoutBlockTree(
     height += treeRowHeight(row);
   }
   const lanes = Math.max(0, ...rows.map((row) => (row.kind === 'block' ? row.block.lane : 0)));
-  const width = laneX(lanes) + blockBoxWidth / 2 + margin;
+  const width = treeLaneX(lanes) + blockBoxWidth / 2 + margin;
   return { width, height, tops, lines: linesOf(rows, tops, merged) };
 }
 
@@ -64,14 +64,14 @@ function linesOf(
   const shown = rows.flatMap((row) => (row.kind === 'block' ? [row.block] : []));
   const topOf = ({ digest }: TreeBlock): number =>
     tops[rows.findIndex((row) => row.kind === 'block' && row.block.digest === digest)] ?? 0;
-  const root = { x: laneX(0), y: otherHeight / 2 + dotRadius };
+  const root = { x: treeLaneX(0), y: otherHeight / 2 + treeDotRadius };
   const foot = (block: TreeBlock): Point => {
-    return { x: laneX(block.lane), y: topOf(block) + blockHeight - rise };
+    return { x: treeLaneX(block.lane), y: topOf(block) + blockHeight - rise };
   };
   const lines = shown.map((block) => {
     const of = merged.blocks.find(({ digest }) => digest === block.parent) ?? null;
     const from = of && shown.includes(of) ? foot(of) : root;
-    const to = { x: laneX(block.lane), y: topOf(block) + rise };
+    const to = { x: treeLaneX(block.lane), y: topOf(block) + rise };
     const faded = block.standing === 'abandoned';
     return lineOf(block.digest, [from, to], { of, n, faded });
   });
@@ -79,7 +79,7 @@ function linesOf(
   if (!tip || rows.at(-1)?.kind !== 'open' || shown.some(({ parent }) => parent === tip.digest)) {
     return lines;
   }
-  const end = { x: laneX(0), y: (tops.at(-1) ?? 0) + blockHeight / 2 - dotRadius };
+  const end = { x: treeLaneX(0), y: (tops.at(-1) ?? 0) + blockHeight / 2 - treeDotRadius };
   return [...lines, lineOf('to the next block', [foot(tip), end], { of: tip, n, faded: false })];
 }
 

@@ -7,11 +7,11 @@ import { list } from '#protocols/shared/contract/words.ts';
 import { batchText } from '#ui/cluster/model/batch-text.ts';
 import {
   mostCommonText,
-  highestPlausible,
+  highestPlausibleNumber,
   isCorroborated,
-  highestCorroborated,
+  highestCorroboratedNumber,
 } from '#runtime/room/corroboration.ts';
-import type { SeatView } from '#ui/cluster/model/seat.ts';
+import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 
 /** A seat whose tree is known. */
 export interface ReplicaTree {
@@ -55,7 +55,7 @@ const viewsAheadMax = 2;
 /** `null` while no tree is known. */
 export function mergeBlockTrees(seats: readonly SeatView[]): MergedBlockTree | null {
   const treeIn = ({ summary }: SeatView) => summary && treeOf(summary);
-  const lastView = highestPlausible(seats, (seat) => treeIn(seat)?.view, viewsAheadMax);
+  const lastView = highestPlausibleNumber(seats, (seat) => treeIn(seat)?.view, viewsAheadMax);
   const sources = seats.flatMap((seat) => {
     const tree = treeIn(seat);
     if (!tree || tree.view > lastView) return [];
@@ -123,7 +123,7 @@ function usualOf(
   sources: readonly ReplicaTree[],
 ): ReplicaTree | null {
   const views = sources.map(({ seat, tree }) => ({ ...seat, view: tree.view }));
-  const last = highestCorroborated(views, ({ view }) => view) ?? Infinity;
+  const last = highestCorroboratedNumber(views, ({ view }) => view) ?? Infinity;
   const inStep = candidates.filter(({ tree }) => tree.view <= last);
   const near = inStep.length > 0 ? inStep : candidates;
   const highest = Math.max(...near.map(({ tree }) => tree.view));

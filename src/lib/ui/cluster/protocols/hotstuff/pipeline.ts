@@ -14,14 +14,17 @@ export interface ChainVariant {
 }
 
 /** HotStuff §5: three certified blocks. */
-export const threeChain: ChainVariant = {
+export const threeChainVariant: ChainVariant = {
   stages: ['prepare', 'pre-commit', 'commit', 'decide'],
   form: 'chain',
 };
 /** Jolteon: two. */
-export const twoChain: ChainVariant = { stages: ['propose', 'lock', 'commit'], form: 'chain' };
+export const twoChainVariant: ChainVariant = {
+  stages: ['propose', 'lock', 'commit'],
+  form: 'chain',
+};
 /** HotStuff §4. */
-export const fourPhases: ChainVariant = { ...threeChain, form: 'phases' };
+export const fourPhaseVariant: ChainVariant = { ...threeChainVariant, form: 'phases' };
 
 export interface PipelineStage {
   readonly name: string;
@@ -31,7 +34,7 @@ export interface PipelineStage {
   readonly done: boolean;
 }
 
-export interface Pipeline {
+export interface BlockPipeline {
   readonly view: number;
   readonly stages: readonly PipelineStage[];
   /** `view 7: prepare b7, pre-commit b6, commit b5, decide b4`. */
@@ -40,7 +43,7 @@ export interface Pipeline {
   readonly waits: string;
 }
 
-export function pipelineOf(merged: MergedBlockTree, variant: ChainVariant): Pipeline {
+export function blockPipelineOf(merged: MergedBlockTree, variant: ChainVariant): BlockPipeline {
   const { view } = merged.frontier.tree;
   const stages =
     variant.form === 'chain' ? chainStages(merged, variant) : phaseStages(merged, variant);

@@ -1,6 +1,10 @@
 /** The newest blocks for a wall, and how far each replica is with them. */
-import { batchLabel, textCell, type WallTableBuilder } from '#ui/cluster/protocols/wall-table.ts';
-import type { SeatView } from '#ui/cluster/model/seat.ts';
+import {
+  batchLabel,
+  wallTextCell,
+  type WallTableBuilder,
+} from '#ui/cluster/protocols/wall-table.ts';
+import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import { hasCommitted } from './block-text.ts';
 import { mergeBlockTrees, type MergedBlockTree, type TreeBlock } from './merged-tree.ts';
 
@@ -11,16 +15,16 @@ function cellOf(seat: SeatView, block: TreeBlock, merged: MergedBlockTree) {
   const source = merged.sources.find((one) => one.seat === seat);
   if (!source) return null;
   if (block.standing === 'committed' && hasCommitted(source, block, merged)) {
-    return textCell('final', 'done');
+    return wallTextCell('final', 'done');
   }
   if (!source.tree.blocks.some(({ digest }) => digest === block.digest)) return null;
-  if (block.standing === 'abandoned') return textCell('dropped');
-  if (source.tree.lock.block === block.digest) return textCell('locked', 'open');
+  if (block.standing === 'abandoned') return wallTextCell('dropped');
+  if (source.tree.lock.block === block.digest) return wallTextCell('locked', 'open');
   const hasVoted = block.certificate?.signers.includes(merged.voters.indexOf(seat));
-  return textCell(hasVoted ? 'voted' : 'has it', 'open');
+  return wallTextCell(hasVoted ? 'voted' : 'has it', 'open');
 }
 
-export const wallTable: WallTableBuilder = ({ seats, knows }) => {
+export const buildWallTable: WallTableBuilder = ({ seats, knows }) => {
   const merged = mergeBlockTrees(seats);
   const blocks = merged?.blocks.filter(({ view }) => view > 0) ?? [];
   if (!merged || blocks.length === 0) return null;

@@ -4,12 +4,12 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { getPeopleDirectory } from '#ui/cluster/model/people-context.ts';
   import type { StoreCopiesProps } from '#ui/cluster/protocols/protocol-ui.ts';
-  import { describeConvergence, keyRows, lostWrites } from './store-copies.ts';
+  import { describeConvergence, storeKeyRows, lostWrites } from './store-copies.ts';
 
   /** Each seat's value of the newest keys, in the colour of its writer. Below them: the writes that were lost. */
   const { seats, rowsMax, label }: StoreCopiesProps = $props();
   const people = getPeopleDirectory();
-  const rows = $derived(keyRows(seats, rowsMax, people));
+  const rows = $derived(storeKeyRows(seats, rowsMax, people));
   const lost = $derived(lostWrites(seats, people));
 </script>
 

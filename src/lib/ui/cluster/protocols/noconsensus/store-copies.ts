@@ -7,10 +7,10 @@ import { formatDuration } from '#ui/base/kit/text/durations.ts';
 import { markCommandVerbatim } from '#ui/cluster/model/foreign/mark-verbatim.ts';
 import { inSentence } from '#protocols/shared/contract/words.ts';
 import type { PeopleDirectory } from '#ui/cluster/model/people-context.ts';
-import type { SeatView } from '#ui/cluster/model/seat.ts';
+import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import type { LostWrite } from '#ui/cluster/protocols/protocol-ui.ts';
 
-export interface WriteView {
+export interface StoreWriteView {
   readonly key: string;
   /** `null`: the key is deleted. */
   readonly value: string | null;
@@ -21,10 +21,10 @@ export interface WriteView {
   readonly colour: string;
 }
 
-export interface KeyRow {
+export interface StoreKeyRow {
   readonly key: string;
   /** By seat. `absent`: it lacks the key. `unknown`: it has not said, or reports only newer keys. */
-  readonly cells: readonly (WriteView | 'absent' | 'unknown')[];
+  readonly cells: readonly (StoreWriteView | 'absent' | 'unknown')[];
 }
 
 function seatOf(writer: MemberId, seats: readonly SeatView[]): SeatView | undefined {
@@ -38,7 +38,7 @@ function writeViewOf(
   version: ShownVersion,
   seats: readonly SeatView[],
   people: PeopleDirectory,
-): WriteView {
+): StoreWriteView {
   const { command, writer } = version;
   const seat = writer === null ? undefined : seatOf(writer, seats);
   markCommandVerbatim(command);
@@ -52,11 +52,11 @@ function writeViewOf(
 }
 
 /** The `rowsMax` keys that were written last. They stand in alphabetical order, so that a write moves no row. */
-export function keyRows(
+export function storeKeyRows(
   seats: readonly SeatView[],
   rowsMax: number,
   people: PeopleDirectory,
-): KeyRow[] {
+): StoreKeyRow[] {
   const all = seats.flatMap(({ summary }) => detailOf(summary)?.newest ?? []);
   const keys = new Set(all.toSorted((a, b) => b.time - a.time).map(keyOf));
   const shown = [...keys].slice(0, rowsMax).sort();
@@ -82,12 +82,13 @@ export function describeConvergence(seats: readonly SeatView[]): string {
     : `All ${heard.length} copies are equal.`;
 }
 
-const wordOf = ({ value }: WriteView): string => (value === null ? 'delete' : inSentence(value));
+const wordOf = ({ value }: StoreWriteView): string =>
+  value === null ? 'delete' : inSentence(value);
 
 /** No clock that a person sets is so far ahead, and a console can write any stamp. */
 const aheadMsMax = 86_400_000;
 
-const byName = (write: WriteView): string => `${write.by}’s “${wordOf(write)}”`;
+const byName = (write: StoreWriteView): string => `${write.by}’s “${wordOf(write)}”`;
 
 /** Why a write lost to an earlier one: one of the two clocks is wrong (NC2). */
 function clockSkewText(aheadMs: number): string {

@@ -1,17 +1,17 @@
 /** For a wall: each seat's value of the newest keys, in the colour of its writer, and the lost writes. */
-import { textCell, type WallTableBuilder } from '#ui/cluster/protocols/wall-table.ts';
-import { describeConvergence, keyRows, lostWrites } from './store-copies.ts';
+import { wallTextCell, type WallTableBuilder } from '#ui/cluster/protocols/wall-table.ts';
+import { describeConvergence, storeKeyRows, lostWrites } from './store-copies.ts';
 
 const rowsMax = 4;
 const lossesMax = 2;
 /** A longer key would cover the values. */
 const headCharactersMax = 10;
 
-export const wallTable: WallTableBuilder = ({ seats, people }) => {
-  const facts = keyRows(seats, rowsMax, people).map(({ key, cells }) => ({
+export const buildWallTable: WallTableBuilder = ({ seats, people }) => {
+  const facts = storeKeyRows(seats, rowsMax, people).map(({ key, cells }) => ({
     head: key.length > headCharactersMax ? `${key.slice(0, headCharactersMax - 1)}…` : key,
     cells: cells.map((cell) => {
-      if (typeof cell === 'string') return cell === 'absent' ? textCell('–') : null;
+      if (typeof cell === 'string') return cell === 'absent' ? wallTextCell('–') : null;
       return { text: cell.value ?? 'deleted', state: 'plain', colour: cell.colour } as const;
     }),
   }));

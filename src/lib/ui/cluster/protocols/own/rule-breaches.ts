@@ -5,7 +5,7 @@
 import type { Breach } from '#protocols/own/room-outline.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 import { describeForkPosition } from '#ui/cluster/model/fork-detector.ts';
-import { isLeading, type SeatView } from '#ui/cluster/model/seat.ts';
+import { isLeading, type SeatView } from '#ui/cluster/model/seat-view.ts';
 
 interface BreachFacts extends Pick<Breach, 'term' | 'index'> {
   /** The names of the candidates. */

@@ -3,10 +3,10 @@ import { formatShortList } from '#ui/base/kit/text/names.ts';
 import type { WallTableBuilder, WallWarningBuilder } from '#ui/cluster/protocols/wall-table.ts';
 import { ruleBreachesOf, describeConflictingReports } from './rule-breaches.ts';
 
-export const wallTable: WallTableBuilder = () => null;
+export const buildWallTable: WallTableBuilder = () => null;
 
 /** It also names the further culprits, so that a false report about oneself cannot hide a true one. */
-export const wallWarning: WallWarningBuilder = (seats) => {
+export const buildWallWarning: WallWarningBuilder = (seats) => {
   const [first, ...others] = ruleBreachesOf(seats);
   const conflict = describeConflictingReports(seats);
   if (!first) return conflict && `${conflict} The messages do not show who is wrong.`;

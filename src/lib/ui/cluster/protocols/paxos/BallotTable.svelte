@@ -1,7 +1,7 @@
 <script lang="ts">
   import { eraColour } from '#ui/base/kit/colours.ts';
   import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
-  import type { SeatView } from '#ui/cluster/model/seat.ts';
+  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
   import ValueLegend from '#ui/cluster/protocols/ValueLegend.svelte';
   import type { BallotRow } from './ballot-grid.ts';
 

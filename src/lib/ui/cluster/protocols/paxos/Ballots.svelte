@@ -3,7 +3,7 @@
   import type { ProtocolDetailProps } from '#ui/cluster/protocols/protocol-ui.ts';
   import BallotTable from './BallotTable.svelte';
   import ChosenValueTimer from './ChosenValueTimer.svelte';
-  import { currentSlot, reportedSlotsOf, ballotGridOf } from './ballot-grid.ts';
+  import { currentSlotOf, reportedSlotsOf, ballotGridOf } from './ballot-grid.ts';
 
   /** One slot from above: what each acceptor has promised and accepted, and whether anybody knows the result. */
   const { seats, time, Explained }: ProtocolDetailProps = $props();
@@ -11,7 +11,7 @@
   /** `null`: the slot with the most to see. */
   let pinned = $state<number | null>(null);
   const slots = $derived(reportedSlotsOf(seats));
-  const current = $derived(currentSlot(seats));
+  const current = $derived(currentSlotOf(seats));
   const slot = $derived(pinned !== null && slots.includes(pinned) ? pinned : current);
   const table = $derived(slot === undefined ? null : ballotGridOf(seats, slot));
   const neighbour = (by: number) => slots[slots.indexOf(slot ?? 0) + by];

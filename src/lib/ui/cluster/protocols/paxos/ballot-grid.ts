@@ -4,13 +4,13 @@ import { batchText } from '#ui/cluster/model/batch-text.ts';
 import { classicQuorum, fastQuorum } from '#protocols/paxos/rules.ts';
 import { detailOf, type BallotSummary } from '#protocols/paxos/summary.ts';
 import {
-  highestPlausible,
+  highestPlausibleNumber,
   isCorroborated,
-  highestCorroborated,
+  highestCorroboratedNumber,
 } from '#runtime/room/corroboration.ts';
 import { clusterCommitIndex } from '#ui/cluster/model/confirmed-state.ts';
 import type { HistoryMoment } from '#ui/cluster/time/stage-history.ts';
-import type { SeatView } from '#ui/cluster/model/seat.ts';
+import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import { valueLabelsOf, type ValueLabel } from '#ui/cluster/model/value-labels.ts';
 
 type Seat = Pick<SeatView, 'name' | 'summary' | 'stale' | 'confirmationsNeeded'>;
@@ -78,12 +78,12 @@ export function reportedSlotsOf(seats: readonly Seat[]): number[] {
   };
   const newestOf = (seat: Seat) =>
     seat.summary ? Math.max(seat.summary.commitIndex, ...slotsIn(seat)) : undefined;
-  const last = highestPlausible(seats, newestOf, slotsAheadMax);
+  const last = highestPlausibleNumber(seats, newestOf, slotsAheadMax);
   return [...new Set(seats.flatMap(slotsIn))].filter((slot) => slot <= last).sort((a, b) => a - b);
 }
 
 /** The first slot that nobody knows. Else the newest, unless it has only taken up the loser of the slot before it. */
-export function currentSlot(seats: readonly Seat[]): number | undefined {
+export function currentSlotOf(seats: readonly Seat[]): number | undefined {
   const slots = reportedSlotsOf(seats);
   const known = clusterCommitIndex(seats);
   const keysIn = (slot = 0) =>
@@ -128,10 +128,10 @@ function cardsOf(deeds: readonly BallotAction[]): ReadonlyMap<string, AcceptedVa
 }
 
 function rowsOf(seats: readonly Seat[], slot: number): BallotRow[] {
-  const steps = highestCorroborated(seats, (seat) => detailIn(seat)?.steps) ?? 0;
+  const steps = highestCorroboratedNumber(seats, (seat) => detailIn(seat)?.steps) ?? 0;
   const highestOf = (seat: Seat) =>
     seat.summary ? Math.max(0, ...actionsIn(seat, slot).map(({ ballot }) => ballot)) : undefined;
-  const highest = highestPlausible(seats, highestOf, turnsAheadMax * seats.length);
+  const highest = highestPlausibleNumber(seats, highestOf, turnsAheadMax * seats.length);
   const columns = seats.map((seat) =>
     actionsIn(seat, slot).filter(({ ballot }) => ballot <= highest),
   );

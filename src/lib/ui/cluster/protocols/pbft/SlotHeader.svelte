@@ -2,7 +2,7 @@
   import type { SlotSummary } from '#protocols/pbft/summary.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { batchText } from '#ui/cluster/model/batch-text.ts';
-  import type { SeatView } from '#ui/cluster/model/seat.ts';
+  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 
   /** The chosen slot, and the replica whose view of it is shown. */
   interface Props {

@@ -1,12 +1,16 @@
 /** One slot for a wall. An honest replica speaks for itself. Of a liar, it shows what an honest one has received. */
 import { detailOf, type SlotSummary } from '#protocols/pbft/summary.ts';
 import { representativeSeatOf } from '#ui/cluster/model/confirmed-state.ts';
-import type { SeatView } from '#ui/cluster/model/seat.ts';
-import { batchCell, textCell, type WallTableBuilder } from '#ui/cluster/protocols/wall-table.ts';
+import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import {
+  wallBatchCell,
+  wallTextCell,
+  type WallTableBuilder,
+} from '#ui/cluster/protocols/wall-table.ts';
 
 const slotsOf = ({ summary }: SeatView) => (summary && detailOf(summary)?.slots) ?? [];
 
-export const wallTable: WallTableBuilder = ({ seats, knows }) => {
+export const buildWallTable: WallTableBuilder = ({ seats, knows }) => {
   const observer = representativeSeatOf(
     seats.filter((seat) => slotsOf(seat).length > 0 && !seat.liar),
   );
@@ -21,20 +25,20 @@ export const wallTable: WallTableBuilder = ({ seats, knows }) => {
     const place = voters.indexOf(seat.id);
     const slot = own(seat) ?? seen;
     const { counted, late, conflicting } = slot[phase];
-    if (seat.liar && conflicting.includes(place)) return textCell('another value', 'fault');
+    if (seat.liar && conflicting.includes(place)) return wallTextCell('another value', 'fault');
     // The proposal of the primary counts as its prepare.
     const isImplied =
       phase === 'prepares' && slot.prePrepared && slot.view % voters.length === place;
     const hasVoted = isImplied || counted.includes(place) || late.includes(place);
-    return hasVoted && !slot.missing ? batchCell(slot.batch, 'open') : null;
+    return hasVoted && !slot.missing ? wallBatchCell(slot.batch, 'open') : null;
   };
   const prePrepareCell = (seat: SeatView) => {
     const slot = own(seat);
-    return slot?.prePrepared && !slot.missing ? batchCell(slot.batch, 'open') : null;
+    return slot?.prePrepared && !slot.missing ? wallBatchCell(slot.batch, 'open') : null;
   };
   const executed = (seat: SeatView) => {
     const slot = own(seat);
-    return slot?.executed ? batchCell(slot.batch, 'done') : null;
+    return slot?.executed ? wallBatchCell(slot.batch, 'done') : null;
   };
   const what = knows('slot') ? `Slot ${seen.n}` : 'The newest decision';
   return {

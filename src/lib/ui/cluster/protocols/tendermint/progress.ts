@@ -1,7 +1,7 @@
 /** What a replica of Tendermint waits for, for its node on the ring. */
 import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import { detailOf, marks } from '#protocols/tendermint/summary.ts';
-import type { SeatProgress } from '#ui/cluster/model/seat.ts';
+import type { SeatProgress } from '#ui/cluster/model/seat-view.ts';
 
 /** The votes that it has for the proposal of its round; `null` while there is none. */
 export function tendermintProgressOf(summary: ReplicaSummary): SeatProgress | null {

@@ -14,11 +14,11 @@ import {
 } from '#protocols/tendermint/summary.ts';
 import {
   mostCommonText,
-  highestPlausible,
+  highestPlausibleNumber,
   isCorroborated,
-  highestCorroborated,
+  highestCorroboratedNumber,
 } from '#runtime/room/corroboration.ts';
-import type { SeatView } from '#ui/cluster/model/seat.ts';
+import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import { valueLabelsOf, type ValueLabel } from '#ui/cluster/model/value-labels.ts';
 
 /** A value with the round of a lock, a proof or a decision. */
@@ -102,7 +102,7 @@ export function roundGridOf(seats: readonly Seat[]): RoundGrid | null {
     return seats.find((seat) => seat.id === id) ?? unknown;
   });
   const at = (seat: Seat) => heightsOf(seat).find(({ n }) => n === height);
-  const lastRound = highestPlausible(seated, (seat) => at(seat)?.round, 1);
+  const lastRound = highestPlausibleNumber(seated, (seat) => at(seat)?.round, 1);
   const own = seated.map((seat) => {
     const one = at(seat);
     return one && { ...one, rounds: one.rounds.filter(({ round }) => round <= lastRound) };
@@ -143,7 +143,7 @@ function heightOf(
 ): number {
   const all = seats.flatMap(heightsOf);
   const last =
-    highestCorroborated(seats, (seat) => heightsOf(seat).at(-1)?.n) ??
+    highestCorroboratedNumber(seats, (seat) => heightsOf(seat).at(-1)?.n) ??
     Math.min(...all.map(({ n }) => n));
   const near = all.filter(({ n }) => n <= last);
   const used = near.filter(isUsed);

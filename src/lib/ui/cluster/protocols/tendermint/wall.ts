@@ -1,11 +1,15 @@
 /** The votes and locks of one height for a wall. */
-import { valueCell, textCell, type WallTableBuilder } from '#ui/cluster/protocols/wall-table.ts';
+import {
+  wallValueCell,
+  wallTextCell,
+  type WallTableBuilder,
+} from '#ui/cluster/protocols/wall-table.ts';
 import { roundGridOf, type VoteLabel, type ValidatorColumn } from './rounds.ts';
 
 const voteCell = (vote: VoteLabel | undefined) =>
-  vote === 'nil' ? textCell('nothing', 'open') : vote ? valueCell(vote, 'open') : null;
+  vote === 'nil' ? wallTextCell('nothing', 'open') : vote ? wallValueCell(vote, 'open') : null;
 
-export const wallTable: WallTableBuilder = ({ seats, knows }) => {
+export const buildWallTable: WallTableBuilder = ({ seats, knows }) => {
   const grid = roundGridOf(seats);
   const row = grid?.rows.at(-1);
   if (!grid || !row) return null;
@@ -13,9 +17,9 @@ export const wallTable: WallTableBuilder = ({ seats, knows }) => {
   const held = (key: keyof Omit<ValidatorColumn, 'seat'>, state: 'open' | 'done') =>
     places.map((place) => {
       const value = grid.columns[place]?.[key]?.value;
-      return value ? valueCell(value, state) : null;
+      return value ? wallValueCell(value, state) : null;
     });
-  const value = row.proposal && valueCell(row.proposal.value, 'open').text;
+  const value = row.proposal && wallValueCell(row.proposal.value, 'open').text;
   const turn = value ? `${row.proposer} proposes ${value}` : `It is the turn of ${row.proposer}`;
   return {
     title: knows('round') ? `Round ${row.round}: ${turn}` : turn,

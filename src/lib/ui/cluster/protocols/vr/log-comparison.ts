@@ -2,8 +2,8 @@
 import { batchText } from '#ui/cluster/model/batch-text.ts';
 import { list } from '#protocols/shared/contract/words.ts';
 import { type Detail, tailMax } from '#protocols/vr/summary.ts';
-import { highestCorroborated } from '#runtime/room/corroboration.ts';
-import type { SeatView } from '#ui/cluster/model/seat.ts';
+import { highestCorroboratedNumber } from '#runtime/room/corroboration.ts';
+import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import { valueLabelsOf, type ValueLabel } from '#ui/cluster/model/value-labels.ts';
 
 type Seat = Pick<SeatView, 'id' | 'name' | 'summary' | 'condition' | 'confirmationsNeeded'>;
@@ -48,7 +48,8 @@ export function logComparisonOf(seats: readonly Seat[]): LogComparison | null {
   const voters = summaries[0]?.configuration.voters ?? [];
   if (voters.length === 0) return null;
   const views = summaries.map(({ term }) => term);
-  const view = highestCorroborated(seats, ({ summary }) => summary?.term) ?? Math.min(...views);
+  const view =
+    highestCorroboratedNumber(seats, ({ summary }) => summary?.term) ?? Math.min(...views);
   const inTurn = voters.flatMap((id) => seats.find((seat) => seat.id === id) ?? []);
   const primary = inTurn.find(({ id }) => id === voters[view % voters.length]);
   const compared = (primary?.summary?.term === view && detailOf(primary)?.compared) || [];

@@ -1,14 +1,14 @@
 /** For a wall: the logs among which a new primary chooses. */
 import { eraColour } from '#ui/base/kit/colours.ts';
 import {
-  batchCell,
-  textCell,
+  wallBatchCell,
+  wallTextCell,
   type WallCell,
   type WallTableBuilder,
 } from '#ui/cluster/protocols/wall-table.ts';
 import { logComparisonOf, type CandidateLog } from './log-comparison.ts';
 
-export const wallTable: WallTableBuilder = ({ seats, knows, isFocused }) => {
+export const buildWallTable: WallTableBuilder = ({ seats, knows, isFocused }) => {
   const comparison = logComparisonOf(seats);
   if (!comparison || !(isFocused || comparison.stage === 'changing')) return null;
   const fact = (head: string, cellOf: (offered: CandidateLog) => WallCell | null) => ({
@@ -27,11 +27,11 @@ export const wallTable: WallTableBuilder = ({ seats, knows, isFocused }) => {
   const facts = [
     fact('Ends with', ({ log }) => {
       const last = log?.tail.at(-1);
-      return last ? batchCell(last.batch, 'open') : null;
+      return last ? wallBatchCell(last.batch, 'open') : null;
     }),
-    fact('Length', ({ log }) => log && textCell(`${log.op}`)),
-    fact('Label', ({ log, absence }) => (log ? labelOf(log.lastNormal) : textCell(absence))),
-    fact('Chosen', ({ wins }) => (wins ? textCell('this log', 'done') : null)),
+    fact('Length', ({ log }) => log && wallTextCell(`${log.op}`)),
+    fact('Label', ({ log, absence }) => (log ? labelOf(log.lastNormal) : wallTextCell(absence))),
+    fact('Chosen', ({ wins }) => (wins ? wallTextCell('this log', 'done') : null)),
   ];
   return { title: 'Whose log goes on?', facts, note: comparison.text };
 };

@@ -1,9 +1,9 @@
 /** For a wall: the way of each replica to a new leader. */
 import type { ZabDetail } from '#protocols/zab/summary.ts';
 import { eraColour } from '#ui/base/kit/colours.ts';
-import { isAlive } from '#ui/cluster/model/seat.ts';
+import { isSeatAlive } from '#ui/cluster/model/seat-view.ts';
 import {
-  textCell,
+  wallTextCell,
   type WallCell,
   type WallTableBuilder,
 } from '#ui/cluster/protocols/wall-table.ts';
@@ -20,16 +20,16 @@ const epochCell = (epoch: number | undefined): WallCell | null =>
     ? null
     : { text: `epoch ${epoch}`, state: 'done', colour: eraColour(epoch, 1) };
 
-export const wallTable: WallTableBuilder = ({ seats, knows, isFocused }) => {
+export const buildWallTable: WallTableBuilder = ({ seats, knows, isFocused }) => {
   const details = seats.map((seat) =>
-    isAlive(seat) ? (seat.summary?.detail as ZabDetail | undefined) : undefined,
+    isSeatAlive(seat) ? (seat.summary?.detail as ZabDetail | undefined) : undefined,
   );
   if (!isFocused && details.every((one) => !one || one.phase === 'broadcast')) return null;
   const epochs = [
     { head: 'Promised', cells: seats.map(({ summary }) => epochCell(summary?.term)) },
     { head: 'Label of its log', cells: details.map((one) => epochCell(one?.label)) },
   ];
-  const now = details.map((one) => (one ? textCell(phaseLabels[one.phase]) : null));
+  const now = details.map((one) => (one ? wallTextCell(phaseLabels[one.phase]) : null));
   return {
     title: 'The way to a new leader',
     facts: [{ head: 'Now', cells: now }, ...(knows('epoch') ? epochs : [])],

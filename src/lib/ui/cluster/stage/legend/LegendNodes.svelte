@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-  import { type SeatView, seatView, type SeatViewInput } from '#ui/cluster/model/seat.ts';
+  import { type SeatView, seatView, type SeatViewInput } from '#ui/cluster/model/seat-view.ts';
   import { eraColour } from '#ui/base/kit/colours.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import NodeMarks from '../ring/NodeMarks.svelte';

@@ -3,7 +3,7 @@
   import { eraColour } from '#ui/base/kit/colours.ts';
   import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { instanceRows } from '#ui/cluster/model/instances.ts';
+  import { instanceRows } from '#ui/cluster/model/consensus-instances.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import LogTable from './LogTable.svelte';
 

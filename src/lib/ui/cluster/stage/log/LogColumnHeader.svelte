@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { type SeatView, isLeading } from '#ui/cluster/model/seat.ts';
+  import { type SeatView, isLeading } from '#ui/cluster/model/seat-view.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
-  import { conditionLabels } from '#ui/cluster/model/seat-text.ts';
+  import { replicaConditionLabels } from '#ui/cluster/model/seat-text.ts';
   import { formatDuration } from '#ui/base/kit/text/durations.ts';
   import Text from '#ui/base/translation/Text.svelte';
 
@@ -31,7 +31,7 @@
       <Text value="{formatDuration(heardLaterMs)} later" />
     </span>
   {:else if isOut}
-    <b class="note tone-unknown"><Text value={conditionLabels[condition]} /></b>
+    <b class="note tone-unknown"><Text value={replicaConditionLabels[condition]} /></b>
   {:else if stale}
     <span class="note"><Text value={slow ? 'slow' : 'stale'} /></span>
   {:else if summary && summary.lastIndex < first - 1}

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Attachment } from 'svelte/attachments';
   import { on } from 'svelte/events';
-  import type { RemovedEntries } from '#ui/cluster/time/stage-history.ts';
-  import type { SeatView } from '#ui/cluster/model/seat.ts';
+  import type { RemovedLogEntries } from '#ui/cluster/time/stage-history.ts';
+  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
   import { logColumns } from './columns.ts';
   import LogCommand from './LogCommand.svelte';
   import LogEntry from './LogEntry.svelte';
@@ -24,7 +24,7 @@
   interface Props {
     readonly seats: readonly SeatView[];
     /** In the past: the entries that were removed later. */
-    readonly removed?: RemovedEntries | undefined;
+    readonly removed?: RemovedLogEntries | undefined;
     readonly rowsMax?: number;
     /** For a screen with several such tables. */
     readonly label?: string;

@@ -6,8 +6,8 @@ import {
   type ValueLabel,
   type ValueLabelOptions,
 } from '#ui/cluster/model/value-labels.ts';
-import { highestPlausible, isCorroborated } from '#runtime/room/corroboration.ts';
-import { isReplicaDown, type SeatView } from '#ui/cluster/model/seat.ts';
+import { highestPlausibleNumber, isCorroborated } from '#runtime/room/corroboration.ts';
+import { isReplicaDown, type SeatView } from '#ui/cluster/model/seat-view.ts';
 
 export type LogCell =
   | {
@@ -37,7 +37,7 @@ const rowsAheadMax = 5;
 /** At most `rowsMax` rows, oldest first: the end of the longest log. */
 export function logRows(seats: readonly SeatView[], rowsMax: number): readonly LogRow[] {
   const lastOf = ({ summary }: SeatView): number | undefined => summary?.lastIndex;
-  const limit = highestPlausible(seats, lastOf, Math.min(rowsAheadMax, rowsMax >> 1));
+  const limit = highestPlausibleNumber(seats, lastOf, Math.min(rowsAheadMax, rowsMax >> 1));
   const ends = seats.flatMap(({ summary }) => {
     return summary ? [summary.lastIndex, ...summary.log.map(({ index }) => index)] : [];
   });

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { SeatView } from '#ui/cluster/model/seat.ts';
+  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 
   /** A ring and a “≠” at a liar's node: dashed and empty if it only says so, solid and filled if that is proved. */
   interface Props {

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { eraOf } from '#ui/cluster/model/instances.ts';
-  import { type SeatView, isReplicaDown, isLeading } from '#ui/cluster/model/seat.ts';
+  import { eraOf } from '#ui/cluster/model/consensus-instances.ts';
+  import { type SeatView, isReplicaDown, isLeading } from '#ui/cluster/model/seat-view.ts';
   import type { RingLabelPlacement } from './geometry.ts';
   import LiarMark from './LiarMark.svelte';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';

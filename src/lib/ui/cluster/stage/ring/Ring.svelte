@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
   import type { InFlightMessage } from '#ui/cluster/model/in-flight-messages.ts';
-  import type { SeatView } from '#ui/cluster/model/seat.ts';
+  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
   import MessageDot from './MessageDot.svelte';
   import { ringLayout } from './geometry.ts';
   import { describeCutLinks, faultyLinksOf } from './link-faults.ts';

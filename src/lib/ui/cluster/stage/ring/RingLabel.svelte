@@ -1,6 +1,6 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
-  import { type SeatView, isUnheard, isLeading } from '#ui/cluster/model/seat.ts';
+  import { type SeatView, isAwaitingFirstReport, isLeading } from '#ui/cluster/model/seat-view.ts';
   import type { RingLabelPlacement, RingPosition } from './geometry.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import { deviceFaults, liarLabels, seatStatusText } from '#ui/cluster/model/seat-text.ts';
@@ -49,7 +49,7 @@
     fault !== undefined ||
       seat.stale ||
       seat.slow !== null ||
-      (seat.condition !== 'running' && seat.condition !== 'frozen' && !isUnheard(seat)),
+      (seat.condition !== 'running' && seat.condition !== 'frozen' && !isAwaitingFirstReport(seat)),
   );
   const leads = $derived(isLeading(seat));
   const beside = $derived(labels === 'beside');

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { eraOf } from '#ui/cluster/model/instances.ts';
+  import { eraOf } from '#ui/cluster/model/consensus-instances.ts';
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-  import { type SeatView, isReplicaDown } from '#ui/cluster/model/seat.ts';
+  import { type SeatView, isReplicaDown } from '#ui/cluster/model/seat-view.ts';
   import type { StageClock } from '#ui/cluster/time/stage-clock.ts';
   import { eraColour } from '#ui/base/kit/colours.ts';
   import type { RingLabelPlacement, RingPosition } from './geometry.ts';

@@ -4,7 +4,7 @@
  */
 import type { Attachment } from 'svelte/attachments';
 import { msUntilNextRedraw } from '#ui/base/kit/redraw-scheduler.ts';
-import { liveClock, readStageClock, type StageClock } from '#ui/cluster/time/stage-clock.ts';
+import { liveStageClock, readStageClock, type StageClock } from '#ui/cluster/time/stage-clock.ts';
 import { interpolatePoint, type Point } from './geometry.ts';
 
 const preference =
@@ -46,7 +46,7 @@ export function animateMessage(
           { transform: translate(end), opacity: 1 },
         ];
     const goneMs = readStageClock(clock) - startedAt;
-    const isLive = clock === liveClock;
+    const isLive = clock === liveStageClock;
     const duration = isLive ? Math.max(flightMsMin, durationMs - goneMs) : durationMs;
     const flight = node.animate(keyframes, { duration });
     if (!isLive) {

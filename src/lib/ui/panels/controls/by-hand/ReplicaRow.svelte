@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import { liveClock } from '#ui/cluster/time/stage-clock.ts';
-  import type { SeatView } from '#ui/cluster/model/seat.ts';
+  import { liveStageClock } from '#ui/cluster/time/stage-clock.ts';
+  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import RingNode from '#ui/cluster/stage/ring/RingNode.svelte';
   import { seatStatusText } from '#ui/cluster/model/seat-text.ts';
@@ -22,7 +22,7 @@
   {#each seats as seat (seat.id)}
     <li class="small">
       <svg viewBox="-32 -41 64 66" width="64" height="66">
-        <RingNode {...node} {seat} {quorum} {onOpen} voters={seats.length} clock={liveClock} />
+        <RingNode {...node} {seat} {quorum} {onOpen} voters={seats.length} clock={liveStageClock} />
       </svg>
       <strong translate="no" class:mine={seat.mine}>{seat.name}</strong>
       <span class="soft"><Text value={seatStatusText(seat, room.screen.terms)} /></span>

@@ -5,8 +5,8 @@ import type { CommandHistoryEntry } from '#ui/cluster/model/events/command-histo
 import type { RoomSession } from '#runtime/room/session.ts';
 import { messageDescriptionSchema, descriptionText } from '#runtime/tab/message-description.ts';
 import type { ManualStep, WaitingMessage } from '#runtime/tab/replica/waiting-input.ts';
-import { ForeignTextTagger } from '#ui/cluster/model/foreign/tagger.ts';
-import { nameTag } from '#ui/cluster/model/foreign/tags.ts';
+import { ForeignTextTagger } from '#ui/cluster/model/foreign/text-tagger.ts';
+import { memberNameTag } from '#ui/cluster/model/foreign/text-tags.ts';
 import {
   clientTimerView,
   describePendingMessages,
@@ -58,15 +58,15 @@ function describeWaitingMessage(
   const text = descriptionText(
     tagging.data(messageDescriptionSchema, message.description, from, writer),
   );
-  if (what === 'requests') return { title: `A command of ${nameTag(from)}`, text, era: null };
+  if (what === 'requests') return { title: `A command of ${memberNameTag(from)}`, text, era: null };
   if (what === 'operation') {
     return { title: terms.decision ? 'Your choice' : 'Your order as the leader', text, era: null };
   }
-  return describePendingMessages(terms, nameTag(from), [{ summary: what, fields: text }]);
+  return describePendingMessages(terms, memberNameTag(from), [{ summary: what, fields: text }]);
 }
 
 /** Takes a step, and broadcasts that, so that the freeze does not lapse. */
-export function stepByHand({ run, freeze, router }: RoomSession, step: ManualStep): void {
+export function takeManualStep({ run, freeze, router }: RoomSession, step: ManualStep): void {
   if (!freeze.isByHand) return;
   run?.step(step);
   freeze.prolong();

@@ -7,7 +7,7 @@
 <script lang="ts">
   import { pluralize } from '#ui/base/kit/text/amounts.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import { isReplicaDown, type SeatView } from '#ui/cluster/model/seat.ts';
+  import { isReplicaDown, type SeatView } from '#ui/cluster/model/seat-view.ts';
 
   /** The writes that a lying disk keeps in memory, drawn as a tray that fills. A crash tips it over. */
   const { seat }: { readonly seat: SeatView } = $props();

@@ -3,9 +3,14 @@ import type { DiskFault } from '#protocols/shared/contract/disk-fault.ts';
 import { delayBoundOf, timingOf } from '#protocols/shared/contract/timing.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
-import { isAlive, isLeading, isUnheard, type SeatView } from '#ui/cluster/model/seat.ts';
+import {
+  isSeatAlive,
+  isLeading,
+  isAwaitingFirstReport,
+  type SeatView,
+} from '#ui/cluster/model/seat-view.ts';
 import { formatDiskWriteTime } from '#ui/cluster/model/seat-text.ts';
-import type { ControlsView } from '../view.ts';
+import type { ControlsView } from '../controls-view.ts';
 
 export interface DiskForecast {
   /** What the replica will do, in a sentence or two. */
@@ -67,7 +72,9 @@ function slowForecast(writeMs: number, { header, seats }: Room, seat: SeatView):
 }
 
 const votesAtOnce = (seat: SeatView): boolean =>
-  seat.membership === 'voter' && (isAlive(seat) || isUnheard(seat)) && seat.disk?.type !== 'slow';
+  seat.membership === 'voter' &&
+  (isSeatAlive(seat) || isAwaitingFirstReport(seat)) &&
+  seat.disk?.type !== 'slow';
 
 function lyingForecast({ header, forensics }: Room, seat: SeatView): DiskForecast {
   const { signed, isUnordered } = protocolNamed(header.protocol);

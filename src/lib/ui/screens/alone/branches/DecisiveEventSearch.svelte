@@ -2,16 +2,16 @@
   import { onMount } from 'svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { findDecisiveEvent, type DecisiveEvent } from './decisive-event.ts';
-  import type { Timeline } from '../timeline.ts';
+  import type { SimulationTimeline } from '../simulation-timeline.ts';
   import type { SimulatedCluster } from '../simulated-cluster.svelte.ts';
 
   /** Searches for the event that decided how a branch ends, and leads to it. */
   interface Props {
     readonly cluster: SimulatedCluster;
     readonly branch: number;
-    readonly timeline: Timeline;
+    readonly timeline: SimulationTimeline;
     /** The branch that ends differently; `null`: the violation is meant. */
-    readonly other: Timeline | null;
+    readonly other: SimulationTimeline | null;
     readonly onClose: () => void;
   }
   const { cluster, branch, timeline, other, onClose }: Props = $props();

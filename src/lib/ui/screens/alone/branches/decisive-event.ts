@@ -11,10 +11,10 @@ import { stoppedClockDrift } from '#runtime/simulator/clock.ts';
 import { wrongAnswerIn } from '#runtime/simulator/checks/history.ts';
 import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
 import type { Simulation } from '#runtime/simulator/simulation.ts';
-import { startedInstancesOf } from '#ui/cluster/model/instances.ts';
+import { startedInstancesOf } from '#ui/cluster/model/consensus-instances.ts';
 import { healAllActions, timerExpiryActions, autoWriterAction } from '../script-actions.ts';
 import type { TimelineFrame } from '../timeline-frame.ts';
-import type { Timeline } from '../timeline.ts';
+import type { SimulationTimeline } from '../simulation-timeline.ts';
 import { endpointNameIn } from '../script-text.ts';
 
 export interface DecisiveEvent {
@@ -46,8 +46,8 @@ const probe = { op: 'get', key: 'what decided it' } as const;
 
 /** The violation in `timeline`, or if `other` is given, the first thing in which the two end differently. */
 export function* findDecisiveEvent(
-  timeline: Timeline,
-  other: Timeline | null,
+  timeline: SimulationTimeline,
+  other: SimulationTimeline | null,
 ): Work<DecisiveEvent> {
   const { violation } = timeline.observer;
   const end =
@@ -101,7 +101,7 @@ export function* findDecisiveEvent(
 }
 
 /** The step after which the run failed to converge, if it did. Its only future is to heal it earlier. */
-const healOf = ({ observer, script }: Timeline) =>
+const healOf = ({ observer, script }: SimulationTimeline) =>
   observer.violation?.id === 'I17' ? script.steps.find(({ type }) => type === 'heal') : undefined;
 
 const violated: End = {
@@ -126,7 +126,7 @@ function decisionsOf(simulation: Simulation): ReadonlyMap<number, Bit> {
   );
 }
 
-function* differenceOf(timeline: Timeline, other: Timeline): Work<End | null> {
+function* differenceOf(timeline: SimulationTimeline, other: SimulationTimeline): Work<End | null> {
   const ours = yield* playFuture(timeline, timeline.now, calm, 0);
   const theirs = yield* playFuture(other, other.now, calm, 0);
   const { instances, terms } = timeline.harness.protocol;
@@ -159,7 +159,7 @@ function* differenceOf(timeline: Timeline, other: Timeline): Work<End | null> {
 }
 
 function* playFuture(
-  timeline: Timeline,
+  timeline: SimulationTimeline,
   from: Ticks,
   future: Future,
   share: number,
@@ -174,7 +174,7 @@ function* playFuture(
   return playback.simulation;
 }
 
-function scriptOf(timeline: Timeline, from: Ticks, { first, isHarsh }: Future): Script {
+function scriptOf(timeline: SimulationTimeline, from: Ticks, { first, isHarsh }: Future): Script {
   const { script, simulation, harness } = timeline;
   const heal = healOf(timeline);
   const kept = script.steps.filter(({ at, type }) => at <= from && (!heal || type !== 'heal'));

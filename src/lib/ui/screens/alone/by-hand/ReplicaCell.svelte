@@ -1,11 +1,11 @@
 <script lang="ts">
   import type { ReplicaAction } from '#runtime/controls/actions.ts';
-  import { eraOf } from '#ui/cluster/model/instances.ts';
+  import { eraOf } from '#ui/cluster/model/consensus-instances.ts';
   import type { ScriptAction } from '#protocols/shared/checking/schedule.ts';
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
   import { eraColour } from '#ui/base/kit/colours.ts';
-  import { type SeatView, isReplicaDown, isLeading } from '#ui/cluster/model/seat.ts';
-  import { isCutOff } from '../controls-view.ts';
+  import { type SeatView, isReplicaDown, isLeading } from '#ui/cluster/model/seat-view.ts';
+  import { isSeatIsolated } from '../controls-view.ts';
   import type { SimulatedCluster } from '../simulated-cluster.svelte.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
@@ -31,7 +31,7 @@
     seatStatusText(seat, terms),
     summary && !isReplicaDown(seat) && progress(summary)?.brief,
     lying.length > 0 && 'lies',
-    isCutOff(seat, cluster.machines) ? 'cut off' : faults.length > 0 && 'faulty links',
+    isSeatIsolated(seat, cluster.machines) ? 'cut off' : faults.length > 0 && 'faulty links',
   ]);
 
   const open = $derived(summary?.instances?.open);

@@ -5,7 +5,7 @@
   import HintPager from './HintPager.svelte';
   import { ruleHints } from './rule-hints.ts';
   import { raftPaperUrl, stageTexts } from './stage-texts.ts';
-  import StepsSheet from './StepsSheet.svelte';
+  import StageStepsSheet from './StageStepsSheet.svelte';
   import TextWithCode from './TextWithCode.svelte';
 
   /** The task of a stage, with its steps and its hints on request. */
@@ -60,7 +60,7 @@
 </section>
 
 {#if hasSteps}
-  <StepsSheet {stage} {source} {onEdit} {onReplace} onClose={() => (hasSteps = false)} />
+  <StageStepsSheet {stage} {source} {onEdit} {onReplace} onClose={() => (hasSteps = false)} />
 {/if}
 
 <style>

@@ -1,16 +1,16 @@
 /** For each stage, a run to watch once a file has passed it. */
-import type { JudgedRun, RunStep, StageNumber } from '#features/own-code/judge/run-schema.ts';
+import type { JudgedRun, JudgedRunStep, StageNumber } from '#features/own-code/judge/run-schema.ts';
 
-const allWork: RunStep = { type: 'heal', among: [1, 2, 3], keepsMessages: true };
+const allWork: JudgedRunStep = { type: 'heal', among: [1, 2, 3], keepsMessages: true };
 
 /** S2 elects S1. */
-const election: RunStep[] = [
+const election: JudgedRunStep[] = [
   { type: 'wait', replica: 1 },
   { type: 'deliver', from: 1, to: 2, kind: 'RequestVote', sentBy: 0 },
   { type: 'deliver', from: 2, to: 1, kind: 'Vote', sentBy: 1 },
 ];
 
-const steps: Readonly<Record<StageNumber, RunStep[]>> = {
+const steps: Readonly<Record<StageNumber, JudgedRunStep[]>> = {
   1: [allWork],
   // Two candidates stand in one term.
   2: [{ type: 'wait', replica: 1 }, { type: 'wait', replica: 3 }, allWork],
@@ -26,7 +26,7 @@ const steps: Readonly<Record<StageNumber, RunStep[]>> = {
   5: [...election, allWork, { type: 'restart', replica: 1 }, allWork],
 };
 
-export const exampleRun = (stage: StageNumber): JudgedRun => ({
+export const exampleRunOfStage = (stage: StageNumber): JudgedRun => ({
   stage,
   replicas: 3,
   seed: 0,

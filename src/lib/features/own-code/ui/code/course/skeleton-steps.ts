@@ -1,6 +1,6 @@
 /** The numbered steps of a skeleton, for a student who keeps their own file. */
 import { judgeStageSchema, type StageNumber } from '#features/own-code/judge/run-schema.ts';
-import { skeletonOf } from './skeleton.ts';
+import { codeSkeletonOf } from './skeleton.ts';
 
 export interface SkeletonStep {
   /** Such as `2.4`. */
@@ -20,7 +20,7 @@ const stepRest = /^ *\/\/ {5}/;
 export function skeletonSteps(stage: StageNumber): readonly SkeletonStep[] {
   const found: { number: string; place: string | null; lines: string[] }[] = [];
   let place: string | null = null;
-  for (const line of skeletonOf(stage).split('\n')) {
+  for (const line of codeSkeletonOf(stage).split('\n')) {
     place = functionStart.exec(line)?.[1] ?? place;
     const number = stepStart.exec(line)?.[1];
     if (number) found.push({ number, place, lines: [line] });
@@ -35,7 +35,7 @@ export function skeletonSteps(stage: StageNumber): readonly SkeletonStep[] {
 /** The comments that only the skeletons of earlier stages have, without their indentation. */
 function outdatedComments(stage: StageNumber): ReadonlySet<string> {
   const commentsOf = (each: StageNumber): string[] =>
-    skeletonOf(each)
+    codeSkeletonOf(each)
       .split('\n')
       .map((line) => line.trim())
       .filter((line) => line.startsWith('//'));

@@ -245,7 +245,7 @@ function includes(stages: string, stage: StageNumber): boolean {
   return first <= stage && stage <= last;
 }
 
-export function skeletonOf(stage: StageNumber): string {
+export function codeSkeletonOf(stage: StageNumber): string {
   const lines = template.split('\n').slice(1, -1);
   const shown = lines.filter((line) => includes(line.slice(0, 3).trim(), stage));
   return shown.map((line) => `${line.slice(4)}\n`).join('');

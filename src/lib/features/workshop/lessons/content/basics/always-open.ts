@@ -6,7 +6,7 @@ import {
   healAction,
   writeLunchAct,
   putAction,
-  asSimultaneous,
+  asSimultaneousAct,
   unexpectedOutcome,
   type Lesson,
   type LessonAction,
@@ -111,7 +111,7 @@ export const alwaysOpenLesson: Lesson = {
     {
       title: 'Heal',
       caption: 'The network heals. The replicas compare their copies.',
-      acts: [asSimultaneous(roleAct(['L', 'A'], 'Heal the links', healAction))],
+      acts: [asSimultaneousAct(roleAct(['L', 'A'], 'Heal the links', healAction))],
       look: 'decision',
       waits: 'equal copies',
       until: (observed) => {

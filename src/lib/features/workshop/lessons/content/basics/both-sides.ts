@@ -8,7 +8,7 @@ import {
   healAction,
   writeLunchAct,
   putAction,
-  asSimultaneous,
+  asSimultaneousAct,
   unexpectedOutcome,
   type Lesson,
   type LessonAction,
@@ -43,7 +43,7 @@ export const bothSidesLesson: Lesson = {
       caption: '{L} and {A} cut their links to the other three. {L} still leads, and writes pizza.',
       acts: [
         roleAct('A', 'Cut off the three', split),
-        asSimultaneous(
+        asSimultaneousAct(
           roleAct('L', 'Cut off the three, write pizza', split, putAction('lunch', 'pizza')),
         ),
       ],
@@ -79,7 +79,7 @@ export const bothSidesLesson: Lesson = {
     {
       title: 'Heal',
       caption: 'The network heals. Watch the log of {L}.',
-      acts: [asSimultaneous(roleAct(['L', 'A'], 'Heal the links', healAction))],
+      acts: [asSimultaneousAct(roleAct(['L', 'A'], 'Heal the links', healAction))],
       look: 'logs',
       waits: 'all copies',
       until: (observed) =>

@@ -4,9 +4,9 @@ import {
   crashAction,
   cutOffAction,
   healAction,
-  isUp,
+  isReplicaUp,
   restartAction,
-  asSimultaneous,
+  asSimultaneousAct,
   type Lesson,
 } from '../../lesson.ts';
 import { seatFacts } from '../../scenes/scene-extras.ts';
@@ -33,9 +33,9 @@ export const deadOrSlowLesson: Lesson = {
         secretCardAct('B', 'Your replica goes to sleep. Tell nobody.', { control: 'pause' }),
         secretCardAct('C', 'Your replica is cut off. Tell nobody.', cutOffAction),
         secretCardAct('all', 'Your replica keeps running.'),
-      ].map(asSimultaneous),
+      ].map(asSimultaneousAct),
       waits: 'three replicas to fall silent',
-      until: ({ leader, A, B }) => !leader && !isUp(A) && !isUp(B),
+      until: ({ leader, A, B }) => !leader && !isReplicaUp(A) && !isReplicaUp(B),
     },
     {
       title: 'Guess',
@@ -48,7 +48,8 @@ export const deadOrSlowLesson: Lesson = {
       },
       caption: 'The cards are opened.',
       waits: 'the cards',
-      until: ({ A, B, C }) => A.condition === 'crashed' && B.condition === 'paused' && isUp(C),
+      until: ({ A, B, C }) =>
+        A.condition === 'crashed' && B.condition === 'paused' && isReplicaUp(C),
       settles: true,
       result: () => '{A} has crashed. {B} sleeps. {C} runs, but is cut off.',
     },
@@ -61,10 +62,10 @@ export const deadOrSlowLesson: Lesson = {
         roleAct('C', 'Heal the links', healAction),
       ],
       waits: 'a leader',
-      until: ({ all, leader }) => all.every((one) => isUp(one) && one.term === leader?.term),
+      until: ({ all, leader }) => all.every((one) => isReplicaUp(one) && one.term === leader?.term),
       show: ({ A, B, C }) => ({
         era: 'term',
-        facts: seatFacts([A, B, C], isUp, 'yes', 'was silent, and runs'),
+        facts: seatFacts([A, B, C], isReplicaUp, 'yes', 'was silent, and runs'),
       }),
       result: ({ leader }) =>
         `${leader?.name} leads term ${leader?.term}. Raft never needed to know why the three were silent.`,

@@ -4,10 +4,10 @@ import {
   majorityLunch,
   allHaveLunch,
   isQuiescent,
-  countInLog,
+  countWordInLog,
   writeLunchAct,
   putAction,
-  asSimultaneous,
+  asSimultaneousAct,
   unexpectedOutcome,
   type Lesson,
   type ReportedReplica,
@@ -51,7 +51,7 @@ export const oneListLesson: Lesson = {
         writeLunchAct('A', 'pizza'),
         writeLunchAct('B', 'soup'),
         writeLunchAct('C', 'rice'),
-      ].map(asSimultaneous),
+      ].map(asSimultaneousAct),
       look: 'logs',
       waits: 'all copies',
       until: (observed) =>
@@ -95,7 +95,7 @@ export const oneListLesson: Lesson = {
       waits: '{D} to catch up',
       until: ({ D }) => allHaveLunch([D], 'curry'),
       result: ({ D }) =>
-        countInLog(D, 'salad') > 0
+        countWordInLog(D, 'salad') > 0
           ? '{D} got salad and then curry: both commands, not only their result.'
           : unexpectedOutcome('{D} got only the result.'),
     },

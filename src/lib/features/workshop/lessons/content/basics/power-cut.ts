@@ -1,13 +1,13 @@
 import {
   roleAct,
   allHaveLunch,
-  countInLog,
+  countWordInLog,
   crashAction,
   getAction,
-  isUp,
+  isReplicaUp,
   writeLunchAct,
   restartAction,
-  asSimultaneous,
+  asSimultaneousAct,
   unexpectedOutcome,
   type Lesson,
   type LessonStep,
@@ -24,9 +24,9 @@ const write: Omit<LessonStep, 'caption'> = {
 const outage: LessonStep = {
   title: 'Crash',
   caption: 'All three have committed pizza. Now the power fails.',
-  acts: [asSimultaneous(roleAct('all', 'Crash', crashAction))],
+  acts: [asSimultaneousAct(roleAct('all', 'Crash', crashAction))],
   waits: 'three crashes',
-  until: ({ all }) => !all.some(isUp),
+  until: ({ all }) => !all.some(isReplicaUp),
 };
 const read: LessonStep = {
   title: 'Read',
@@ -34,7 +34,7 @@ const read: LessonStep = {
   acts: [
     roleAct('A', 'Restart, and read', restartAction, getAction('lunch')),
     roleAct(['L', 'B'], 'Restart', restartAction),
-  ].map(asSimultaneous),
+  ].map(asSimultaneousAct),
   look: 'logs',
   waits: 'an answer',
   until: ({ A }) => A.answer !== null,
@@ -43,7 +43,7 @@ const read: LessonStep = {
     figures: [
       ratioFigure(
         'Logs with pizza',
-        all.filter((one) => countInLog(one, 'pizza') > 0).length,
+        all.filter((one) => countWordInLog(one, 'pizza') > 0).length,
         all.length,
       ),
     ],

@@ -1,15 +1,15 @@
 import { seconds } from '#protocols/shared/contract/words.ts';
 import {
   roleAct,
-  counterWrites,
+  counterWriteActions,
   crashAction,
-  asSimultaneous,
+  asSimultaneousAct,
   type Lesson,
   type ObservedCluster,
 } from '../../lesson.ts';
 import { stepBarFigures } from '../../scenes/scene-extras.ts';
 
-const writes = asSimultaneous(roleAct('A', 'Write three times', ...counterWrites(3)));
+const writes = asSimultaneousAct(roleAct('A', 'Write three times', ...counterWriteActions(3)));
 const ms = ({ A }: ObservedCluster): number => A.answer?.ms ?? 0;
 const cases = ['A write with all four', 'With one crashed', 'With one crashed, and the rule'];
 const timed = {

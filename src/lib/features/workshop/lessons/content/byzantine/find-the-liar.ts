@@ -5,7 +5,7 @@ import {
   isQuiescent,
   secretCardAct,
   putAction,
-  asSimultaneous,
+  asSimultaneousAct,
   type Lesson,
   type ReportedReplica,
 } from '../../lesson.ts';
@@ -61,14 +61,14 @@ export const findTheLiarLesson: Lesson = {
           'You are the liar. You tell some “pizza first”, and others “soup first”. Deny it.',
           { lie: 'PB1' },
         ),
-        asSimultaneous(
+        asSimultaneousAct(
           secretCardAct(
             'A',
             'You are honest. You order pizza. Later, tell the others what you were told.',
             putAction('lunch', 'pizza'),
           ),
         ),
-        asSimultaneous(
+        asSimultaneousAct(
           secretCardAct(
             'B',
             'You are honest. You order soup. Later, tell the others what you were told.',

@@ -2,14 +2,14 @@ import {
   roleAct,
   getAction,
   putAction,
-  asSimultaneous,
+  asSimultaneousAct,
   unexpectedOutcome,
   type Lesson,
   type ReportedReplica,
 } from '../../lesson.ts';
 import { answerFact } from '../../scenes/scene-extras.ts';
 
-const write = asSimultaneous(roleAct('A', 'Write price = 10', putAction('price', '10')));
+const write = asSimultaneousAct(roleAct('A', 'Write price = 10', putAction('price', '10')));
 const hasPrice = ({ store }: ReportedReplica): boolean => store['price'] === '10';
 const isFooled = ({ store }: ReportedReplica): boolean => 'lie' in store;
 

@@ -2,11 +2,11 @@ import {
   roleAct,
   allHaveLunch,
   crashAction,
-  hasReported,
+  hasReportedEvent,
   healAction,
-  isUp,
+  isReplicaUp,
   putAction,
-  asSimultaneous,
+  asSimultaneousAct,
   unexpectedOutcome,
   type Lesson,
 } from '../../lesson.ts';
@@ -31,7 +31,7 @@ export const onlyOneSawItLesson: Lesson = {
         '{C} can no longer send, and the primary {L} can no longer receive. {L} proposes pizza. A replica that has prepared it sends a commit: a second vote. Who collects three of these?',
       acts: [
         roleAct('C', 'Stop sending', { links: 'all', cut: 'out' }),
-        asSimultaneous(
+        asSimultaneousAct(
           roleAct(
             'L',
             'Stop receiving, write pizza',
@@ -48,7 +48,7 @@ export const onlyOneSawItLesson: Lesson = {
         facts: [
           ...seatFacts(
             [A, B],
-            (one) => hasReported(one, 'prepared') && one.committed === 0,
+            (one) => hasReportedEvent(one, 'prepared') && one.committed === 0,
             'waits',
             'prepared, with 2 of 3 commits',
           ),
@@ -73,7 +73,7 @@ export const onlyOneSawItLesson: Lesson = {
       caption: '{C} crashes. {A} and {B} stop waiting for {L}.',
       acts: [roleAct('C', 'Crash', crashAction)],
       waits: 'a view change',
-      until: ({ A, B, C }) => !isUp(C) && A.term > 0 && B.term > 0,
+      until: ({ A, B, C }) => !isReplicaUp(C) && A.term > 0 && B.term > 0,
     },
     {
       title: 'New view',

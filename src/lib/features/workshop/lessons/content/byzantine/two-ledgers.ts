@@ -4,7 +4,7 @@ import {
   healAction,
   writeLunchAct,
   putAction,
-  asSimultaneous,
+  asSimultaneousAct,
   unexpectedOutcome,
   type Lesson,
   type ReportedReplica,
@@ -45,7 +45,7 @@ export const twoLedgersLesson: Lesson = {
       acts: [
         roleAct('L', 'Lie together with {A}', { lie: 'PB1', with: 'A' }, { lie: 'PB5', with: 'A' }),
         roleAct('A', 'Lie together with {L}', { lie: 'PB5', with: 'L' }),
-        asSimultaneous(
+        asSimultaneousAct(
           roleAct(
             'B',
             'Cut off {C}, write pizza',
@@ -53,7 +53,7 @@ export const twoLedgersLesson: Lesson = {
             putAction('lunch', 'pizza'),
           ),
         ),
-        asSimultaneous(writeLunchAct('C', 'soup')),
+        asSimultaneousAct(writeLunchAct('C', 'soup')),
       ],
       look: 'logs',
       waits: 'both to execute slot 1',

@@ -1,7 +1,7 @@
 import {
   roleAct,
   inputAction,
-  asSimultaneous,
+  asSimultaneousAct,
   unexpectedOutcome,
   type Lesson,
   type ObservedCluster,
@@ -12,7 +12,7 @@ const cluster = { protocol: 'generals', profile: 'lecture' } as const;
 const attack = inputAction(1);
 const acts = [
   roleAct('A', 'Get ready to lie', { lie: 'GL2' }),
-  asSimultaneous(roleAct('L', 'Order the attack', attack)),
+  asSimultaneousAct(roleAct('L', 'Order the attack', attack)),
 ];
 const haveDecided = ({ all }: ObservedCluster): boolean =>
   all.every(({ decisions }) => decisions.length > 0);

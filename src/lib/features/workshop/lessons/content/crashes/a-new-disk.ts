@@ -5,7 +5,7 @@ import {
   crashAction,
   writeLunchAct,
   restartAction,
-  asSimultaneous,
+  asSimultaneousAct,
   type Lesson,
 } from '../../lesson.ts';
 import { seatFacts, isVoter } from '../../scenes/scene-extras.ts';
@@ -26,7 +26,7 @@ export const aNewDiskLesson: Lesson = {
       title: 'Write',
       cluster: { protocol: 'raft', seats: 3, hasNewcomer: true },
       caption: '{B} crashes, and {L} writes pizza. So the commit depends on {A}.',
-      acts: [roleAct('B', 'Crash', crashAction), asSimultaneous(writeLunchAct('L', 'pizza'))],
+      acts: [roleAct('B', 'Crash', crashAction), asSimultaneousAct(writeLunchAct('L', 'pizza'))],
       look: 'logs',
       waits: 'pizza to be committed',
       until: ({ L, A }) => allHaveLunch([L, A], 'pizza'),
@@ -47,7 +47,7 @@ export const aNewDiskLesson: Lesson = {
       caption: '{A} loses its disk and its key. {B} starts again.',
       acts: [
         roleAct('B', 'Restart', restartAction),
-        asSimultaneous(roleAct('A', 'Wipe the disk', crashAction, { control: 'restartWiped' })),
+        asSimultaneousAct(roleAct('A', 'Wipe the disk', crashAction, { control: 'restartWiped' })),
       ],
       waits: 'the disk to be gone',
       until: ({ A, B }) => A.condition === 'wiped' && allHaveLunch([B], 'pizza'),

@@ -2,16 +2,16 @@ import {
   roleAct,
   allHaveLunch,
   isAnsweredOrStuck,
-  countInLog,
+  countWordInLog,
   crashAction,
   cutOffAction,
-  hasReported,
+  hasReportedEvent,
   healAction,
-  isUp,
+  isReplicaUp,
   writeLunchAct,
   putAction,
   restartAction,
-  asSimultaneous,
+  asSimultaneousAct,
   unexpectedOutcome,
   type Lesson,
 } from '../../lesson.ts';
@@ -36,13 +36,13 @@ export const emptyDiskLesson: Lesson = {
         'These three run Viewstamped Replication, and keep their logs only in memory. {B} is cut off, and the primary {L} writes pizza.',
       acts: [
         roleAct('B', 'Cut all links', cutOffAction),
-        asSimultaneous(writeLunchAct('L', 'pizza')),
+        asSimultaneousAct(writeLunchAct('L', 'pizza')),
       ],
       look: 'logs',
       waits: 'pizza to be committed',
       until: ({ L, A }) => allHaveLunch([L, A], 'pizza'),
       result: ({ B }) =>
-        countInLog(B, 'pizza') === 0
+        countWordInLog(B, 'pizza') === 0
           ? 'Pizza is committed. {L} and {A} have it, and {B} does not.'
           : unexpectedOutcome('{B} has got pizza too.'),
     },
@@ -53,7 +53,7 @@ export const emptyDiskLesson: Lesson = {
       acts: [roleAct('A', 'Crash', crashAction), roleAct('L', 'Cut all links', cutOffAction)],
       look: 'logs',
       waits: 'the crash',
-      until: ({ A }) => !isUp(A),
+      until: ({ A }) => !isReplicaUp(A),
     },
     {
       title: 'Ask',
@@ -73,7 +73,7 @@ export const emptyDiskLesson: Lesson = {
         '{A} starts again, and asks the others what it has forgotten. {B} is connected again, and writes soup.',
       acts: [
         roleAct('A', 'Restart', restartAction),
-        asSimultaneous(
+        asSimultaneousAct(
           roleAct('B', 'Heal the links, write soup', healAction, putAction('lunch', 'soup')),
         ),
       ],
@@ -86,7 +86,7 @@ export const emptyDiskLesson: Lesson = {
         figures: waitTimeFigure(B, seconds),
       }),
       result: ({ A, B, seconds }) =>
-        B.answer || !isUp(A) || A.log.length > 0
+        B.answer || !isReplicaUp(A) || A.log.length > 0
           ? unexpectedOutcome('{A} did not have to wait for {L}.')
           : `Soup has waited for ${seconds} s, and {A} is still recovering. It needs answers from two others, and one of them must be the primary.`,
     },
@@ -97,9 +97,14 @@ export const emptyDiskLesson: Lesson = {
       look: 'logs',
       waits: '{A} to recover',
       until: ({ A, all, leader }) =>
-        hasReported(A, 'memoryRecovered') && leader !== undefined && allHaveLunch(all, 'soup'),
+        hasReportedEvent(A, 'memoryRecovered') && leader !== undefined && allHaveLunch(all, 'soup'),
       show: ({ A }) => ({
-        facts: seatFacts([A], (one) => hasReported(one, 'memoryRecovered'), 'yes', 'votes again'),
+        facts: seatFacts(
+          [A],
+          (one) => hasReportedEvent(one, 'memoryRecovered'),
+          'yes',
+          'votes again',
+        ),
       }),
       result: ({ A, leader }) =>
         A.log[0]?.includes('pizza')

@@ -1,4 +1,4 @@
-import { roleAct, countInLog, unexpectedOutcome, type Lesson } from '../../lesson.ts';
+import { roleAct, countWordInLog, unexpectedOutcome, type Lesson } from '../../lesson.ts';
 import { ratioFigure } from '../../scenes/scene-extras.ts';
 
 const figure8 = { protocol: 'raft', seats: 5, scenario: 'figure-8' } as const;
@@ -24,7 +24,7 @@ export const threeOfFiveLesson: Lesson = {
       acts: [roleAct('L', 'Write, and crash', { play: [0, 950] })],
       look: 'logs',
       waits: 'both entries',
-      until: ({ D }) => countInLog(D, 'soup') > 0,
+      until: ({ D }) => countWordInLog(D, 'soup') > 0,
     },
     {
       title: 'Copy',
@@ -33,12 +33,12 @@ export const threeOfFiveLesson: Lesson = {
       acts: [roleAct('L', 'Come back', { play: [950, 1_950] })],
       look: 'logs',
       waits: 'a third copy',
-      until: ({ B }) => countInLog(B, 'pizza') > 0,
+      until: ({ B }) => countWordInLog(B, 'pizza') > 0,
       show: ({ all }) => ({
         figures: [
           ratioFigure(
             'Logs with pizza',
-            all.filter((one) => countInLog(one, 'pizza') > 0).length,
+            all.filter((one) => countWordInLog(one, 'pizza') > 0).length,
             all.length,
           ),
         ],
@@ -62,7 +62,7 @@ export const threeOfFiveLesson: Lesson = {
       acts: [roleAct('D', 'Come back', { play: [1_950, 2_750] })],
       look: 'logs',
       waits: '“soup” to spread',
-      until: ({ B }) => countInLog(B, 'soup') > 0,
+      until: ({ B }) => countWordInLog(B, 'soup') > 0,
       settles: true,
       show: () => ({ era: 'term' }),
       result: ({ D }) =>
@@ -76,7 +76,7 @@ export const threeOfFiveLesson: Lesson = {
       acts: [roleAct('L', 'Play it again', { play: [0, 2_750] })],
       look: 'logs',
       waits: '“soup” to spread',
-      until: ({ B }) => countInLog(B, 'soup') > 0,
+      until: ({ B }) => countWordInLog(B, 'soup') > 0,
       result: ({ L }) =>
         L.committed === 0
           ? '“Pizza” is overwritten again. But {L} never committed it, so no client was told “written”.'

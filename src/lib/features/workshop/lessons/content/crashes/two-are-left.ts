@@ -3,10 +3,10 @@ import {
   allHaveLunch,
   isAnsweredOrStuck,
   crashAction,
-  isUp,
+  isReplicaUp,
   writeLunchAct,
   restartAction,
-  asSimultaneous,
+  asSimultaneousAct,
   unexpectedOutcome,
   type Lesson,
 } from '../../lesson.ts';
@@ -42,7 +42,7 @@ export const twoAreLeftLesson: Lesson = {
       caption: '{B} and {C} crash, and {L} writes pizza.',
       acts: [
         roleAct(['B', 'C'], 'Crash', crashAction),
-        asSimultaneous(writeLunchAct('L', 'pizza')),
+        asSimultaneousAct(writeLunchAct('L', 'pizza')),
       ],
       look: 'logs',
       waits: 'an answer',
@@ -50,15 +50,17 @@ export const twoAreLeftLesson: Lesson = {
       settles: true,
       show: ({ L, all, seconds }) => ({
         figures: [
-          ratioFigure('Computers that run', all.filter(isUp).length, 4),
+          ratioFigure('Computers that run', all.filter(isReplicaUp).length, 4),
           ratioFigure('A majority', 3, 4),
           ...waitTimeFigure(L, seconds),
         ],
       }),
       result: ({ L, all, seconds }) =>
         L.answer
-          ? unexpectedOutcome(`Pizza is committed: ${all.filter(isUp).length} of 4 computers run.`)
-          : `Pizza has waited for ${seconds} s. Only ${all.filter(isUp).length} of 4 computers run, and a majority is 3.`,
+          ? unexpectedOutcome(
+              `Pizza is committed: ${all.filter(isReplicaUp).length} of 4 computers run.`,
+            )
+          : `Pizza has waited for ${seconds} s. Only ${all.filter(isReplicaUp).length} of 4 computers run, and a majority is 3.`,
     },
     {
       title: 'Come back',
@@ -71,7 +73,7 @@ export const twoAreLeftLesson: Lesson = {
         figures: [lunchCopiesFigure(all, 'pizza'), ratioFigure('A majority', 3, 4)],
       }),
       result: ({ all }) =>
-        `${all.filter(isUp).length} of 4 have pizza. Now it is committed: nobody can take it back.`,
+        `${all.filter(isReplicaUp).length} of 4 have pizza. Now it is committed: nobody can take it back.`,
     },
   ],
   verdict:

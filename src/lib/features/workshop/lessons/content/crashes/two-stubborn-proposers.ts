@@ -1,7 +1,7 @@
 import {
   majorityValue,
   writeLunchAct,
-  asSimultaneous,
+  asSimultaneousAct,
   unexpectedOutcome,
   type Lesson,
   type ReportedReplica,
@@ -10,8 +10,8 @@ import {
 import { seatFacts, textFigure, type SeatFact } from '../../scenes/scene-extras.ts';
 
 const both = [
-  asSimultaneous(writeLunchAct('L', 'pizza')),
-  asSimultaneous(writeLunchAct('A', 'soup')),
+  asSimultaneousAct(writeLunchAct('L', 'pizza')),
+  asSimultaneousAct(writeLunchAct('A', 'soup')),
 ];
 const isChosen = (all: readonly ReportedReplica[]): boolean =>
   majorityValue(all, ({ committed }) => committed > 0) ?? false;

@@ -1,13 +1,13 @@
 import {
   roleAct,
   isQuiescent,
-  counterWrites,
+  counterWriteActions,
   crashAction,
-  hasReported,
-  isUp,
+  hasReportedEvent,
+  isReplicaUp,
   putAction,
   restartAction,
-  asSimultaneous,
+  asSimultaneousAct,
   unexpectedOutcome,
   type Lesson,
   type ObservedCluster,
@@ -20,7 +20,7 @@ import {
 } from '../../scenes/scene-extras.ts';
 
 const tenWrites = {
-  acts: [roleAct('L', 'Write ten times', ...counterWrites(10))],
+  acts: [roleAct('L', 'Write ten times', ...counterWriteActions(10))],
   look: 'logs',
   waits: 'ten decisions',
   until: (observed: ObservedCluster) => isQuiescent(observed) && observed.L.store['count'] === '10',
@@ -99,9 +99,9 @@ export const whatALeaderSavesLesson: Lesson = {
     {
       title: 'Crash',
       caption: 'The power fails, and the leader is gone with all others.',
-      acts: [asSimultaneous(roleAct('all', 'Crash', crashAction))],
+      acts: [asSimultaneousAct(roleAct('all', 'Crash', crashAction))],
       waits: 'five crashes',
-      until: ({ all }) => !all.some(isUp),
+      until: ({ all }) => !all.some(isReplicaUp),
     },
     {
       title: 'Again',
@@ -109,14 +109,14 @@ export const whatALeaderSavesLesson: Lesson = {
       acts: [
         roleAct('L', 'Restart, and write', restartAction, putAction('count', '11')),
         roleAct('all', 'Restart', restartAction),
-      ].map(asSimultaneous),
+      ].map(asSimultaneousAct),
       waits: 'a decision',
       until: ({ L, leader }) => L.answer !== null && leader !== undefined,
       show: ({ all }) => ({
         era: 'ballot',
         facts: seatFacts(
           all,
-          (one) => hasReported(one, 'electionStarted'),
+          (one) => hasReportedEvent(one, 'electionStarted'),
           'yes',
           'began a new first phase',
         ),

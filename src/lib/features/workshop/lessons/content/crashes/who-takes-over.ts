@@ -1,13 +1,13 @@
 import {
   roleAct,
   crashAction,
-  isUp,
+  isReplicaUp,
   restartAction,
   unexpectedOutcome,
   type Lesson,
   type ReportedReplica,
 } from '../../lesson.ts';
-import { mentionOf } from '../../lesson-run.ts';
+import { memberMentionOf } from '../../lesson-run.ts';
 import { ratioFigure, textFigure } from '../../scenes/scene-extras.ts';
 
 const votesFor = (leader: ReportedReplica | undefined) =>
@@ -44,11 +44,11 @@ export const whoTakesOverLesson: Lesson = {
         '{L} crashes. Each of the others has a timer: the arc around it. Whose runs out first?',
       acts: [roleAct('L', 'Crash', crashAction)],
       waits: 'a new leader',
-      until: ({ L, leader }) => !isUp(L) && leader !== undefined,
+      until: ({ L, leader }) => !isReplicaUp(L) && leader !== undefined,
       settles: true,
       show: ({ all, leader, seconds, seats }) => {
         const voters = all.filter(({ name }) =>
-          votesFor(leader).some((id) => mentionOf(id) === name),
+          votesFor(leader).some((id) => memberMentionOf(id) === name),
         );
         return {
           era: 'term',
@@ -79,7 +79,7 @@ export const whoTakesOverLesson: Lesson = {
       caption: '{L} starts again. The number in each circle is its term.',
       acts: [roleAct('L', 'Restart', restartAction)],
       waits: '{L} to hear from the others',
-      until: ({ L, leader }) => isUp(L) && L.follows !== null && L.term === leader?.term,
+      until: ({ L, leader }) => isReplicaUp(L) && L.follows !== null && L.term === leader?.term,
       settles: true,
       show: ({ L, leader }) => ({ era: 'term', arrows: leader ? [[L, leader, 'follows']] : [] }),
       result: ({ L, leader }) =>

@@ -3,10 +3,10 @@ import {
   allHaveLunch,
   crashAction,
   healAction,
-  isUp,
+  isReplicaUp,
   writeLunchAct,
   putAction,
-  asSimultaneous,
+  asSimultaneousAct,
   unexpectedOutcome,
   type Lesson,
   type LessonAction,
@@ -32,10 +32,10 @@ export const whoseLogLesson: Lesson = {
       caption:
         'The primary {L} and {D} cut their links to the other three. Each of the two writes a command.',
       acts: [
-        asSimultaneous(
+        asSimultaneousAct(
           roleAct('L', 'Cut off the three, write pizza', split, putAction('lunch', 'pizza')),
         ),
-        asSimultaneous(
+        asSimultaneousAct(
           roleAct('D', 'Cut off the three, write cake', split, putAction('lunch', 'cake')),
         ),
       ],
@@ -61,7 +61,7 @@ export const whoseLogLesson: Lesson = {
       acts: [roleAct('A', 'Crash', crashAction)],
       look: 'logs',
       waits: 'the others to miss {A}',
-      until: ({ A, B, C }) => !isUp(A) && B.follows === null && C.follows === null,
+      until: ({ A, B, C }) => !isReplicaUp(A) && B.follows === null && C.follows === null,
     },
     {
       title: 'Compare',
@@ -78,7 +78,7 @@ export const whoseLogLesson: Lesson = {
         why: 'A long log from an old view can lack what a later view has committed. And the new primary itself may have missed operations.',
       },
       caption: 'The network heals. The next primary collects the logs of a majority.',
-      acts: [asSimultaneous(roleAct(['L', 'D'], 'Heal the links', healAction))],
+      acts: [asSimultaneousAct(roleAct(['L', 'D'], 'Heal the links', healAction))],
       look: 'decision',
       waits: 'a new view',
       until: ({ leader, L, D }) => leader !== undefined && L.committed > 0 && D.committed > 0,

@@ -1,11 +1,11 @@
 import {
   roleAct,
-  countInLog,
+  countWordInLog,
   crashAction,
   cutOffAction,
   healAction,
   putAction,
-  asSimultaneous,
+  asSimultaneousAct,
   unexpectedOutcome,
   type Lesson,
   type LessonAction,
@@ -32,7 +32,7 @@ export const whoseValueWinsLesson: Lesson = {
       caption:
         '{A} is cut off. {L} proposes tea, and {B} accepts it. But the answer of {B} gets lost.',
       acts: [
-        asSimultaneous(
+        asSimultaneousAct(
           roleAct(
             'L',
             'Write tea, then stop receiving',
@@ -47,13 +47,13 @@ export const whoseValueWinsLesson: Lesson = {
       look: 'decision',
       waits: '{B} to accept tea',
       until: ({ L, B, seconds }) =>
-        [L, B].every((one) => countInLog(one, 'tea') > 0) && seconds >= 4,
+        [L, B].every((one) => countWordInLog(one, 'tea') > 0) && seconds >= 4,
       show: ({ L, B, all }) => ({
         logs: 'known to be chosen',
         figures: [
           ratioFigure(
             'Have accepted tea',
-            [L, B].filter((one) => countInLog(one, 'tea') > 0).length,
+            [L, B].filter((one) => countWordInLog(one, 'tea') > 0).length,
             all.length,
           ),
         ],
@@ -76,7 +76,7 @@ export const whoseValueWinsLesson: Lesson = {
       caption: '{L} crashes. {A} and {B} can talk again, and {A} writes coffee.',
       acts: [
         roleAct('L', 'Crash', crashAction),
-        asSimultaneous(
+        asSimultaneousAct(
           roleAct(
             'A',
             'Talk to the other, write coffee',
@@ -84,7 +84,7 @@ export const whoseValueWinsLesson: Lesson = {
             putAction('lunch', 'coffee'),
           ),
         ),
-        asSimultaneous(roleAct('B', 'Talk to the other', ...withoutL)),
+        asSimultaneousAct(roleAct('B', 'Talk to the other', ...withoutL)),
       ],
       look: 'decision',
       waits: 'coffee to get a slot',
@@ -92,7 +92,7 @@ export const whoseValueWinsLesson: Lesson = {
       settles: true,
       show: () => ({ logs: 'known to be chosen', place: 'slot' }),
       result: ({ A }) =>
-        A.log[0]?.includes('tea') && countInLog(A, 'coffee') > 0
+        A.log[0]?.includes('tea') && countWordInLog(A, 'coffee') > 0
           ? 'Slot 1 has tea, although {L} is gone and {A} wanted coffee. Coffee has a later slot.'
           : unexpectedOutcome('The slots do not have tea, and then coffee.'),
     },

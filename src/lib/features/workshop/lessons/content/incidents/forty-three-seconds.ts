@@ -1,7 +1,7 @@
 import {
   roleAct,
   allHaveLunch,
-  countInLog,
+  countWordInLog,
   cutOffAction,
   getAction,
   healAction,
@@ -89,13 +89,13 @@ export const fortyThreeSecondsLesson: Lesson = {
       acts: [roleAct('L', 'Heal the links', healAction)],
       look: 'logs',
       waits: '{L} to hear the new leader',
-      until: ({ L }) => L.hasStoppedVoting || countInLog(L, 'soup') > 0,
+      until: ({ L }) => L.hasStoppedVoting || countWordInLog(L, 'soup') > 0,
       settles: true,
       show: ({ L }) => ({
         facts: seatFacts([L], (one) => one.hasStoppedVoting, 'no', 'has stopped voting'),
       }),
       result: ({ L, A }) =>
-        L.hasStoppedVoting && countInLog(A, 'pizza') === 0
+        L.hasStoppedVoting && countWordInLog(A, 'pizza') === 0
           ? '{L} has committed pizza, and the others soup. No rule can join these logs, so {L} has stopped voting.'
           : unexpectedOutcome('The logs do not contradict each other.'),
     },

@@ -3,7 +3,7 @@ import { seconds } from '#protocols/shared/contract/words.ts';
 import {
   roleAct,
   crashAction,
-  isUp,
+  isReplicaUp,
   unexpectedOutcome,
   type Lesson,
   type LessonStep,
@@ -28,7 +28,7 @@ const stalling: Pick<LessonStep, 'acts' | 'waits' | 'until' | 'show'> = {
   waits: `${stallsWanted} pauses`,
   until: (observed) =>
     stallsIn(observed) >= stallsWanted &&
-    observed.all.every(isUp) &&
+    observed.all.every(isReplicaUp) &&
     observed.leader !== undefined &&
     observed.stillSeconds >= 1,
   show: (observed) => ({
@@ -96,7 +96,7 @@ export const musicalChairsLesson: Lesson = {
       caption: 'Now {L} really crashes. Count the seconds.',
       acts: [roleAct('L', 'Crash', crashAction)],
       waits: 'a new leader',
-      until: ({ L, leader }) => !isUp(L) && leader !== undefined,
+      until: ({ L, leader }) => !isReplicaUp(L) && leader !== undefined,
       show: ({ seconds: waited }) => ({
         figures: barFigures(seconds, {
           'One pause': stallMs,

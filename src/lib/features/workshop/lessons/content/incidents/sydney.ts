@@ -4,7 +4,7 @@ import {
   crashAction,
   writeLunchAct,
   putAction,
-  asSimultaneous,
+  asSimultaneousAct,
   type Lesson,
   type LessonAction,
   type LessonOutcome,
@@ -67,7 +67,7 @@ export const sydneyLesson: Lesson = {
       caption: '{C} and {D} move to Sydney, and {L} writes.',
       acts: [
         roleAct(['C', 'D'], 'Move to Sydney', farFrom(['L', 'A', 'B'])),
-        asSimultaneous(writeLunchAct('L', 'pizza')),
+        asSimultaneousAct(writeLunchAct('L', 'pizza')),
       ],
       ...timed,
       settles: true,
@@ -84,7 +84,7 @@ export const sydneyLesson: Lesson = {
         why: 'The cluster goes on, but every majority now includes a replica in Sydney.',
       },
       caption: '{B} crashes, and {L} writes again.',
-      acts: [roleAct('B', 'Crash', crashAction), asSimultaneous(writeLunchAct('L', 'soup'))],
+      acts: [roleAct('B', 'Crash', crashAction), asSimultaneousAct(writeLunchAct('L', 'soup'))],
       ...timed,
       settles: true,
       result: (observed) =>

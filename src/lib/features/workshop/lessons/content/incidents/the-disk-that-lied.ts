@@ -2,13 +2,13 @@ import { lyingDisk } from '#protocols/shared/contract/disk-fault.ts';
 import {
   roleAct,
   allHaveLunch,
-  countInLog,
+  countWordInLog,
   crashAction,
   getAction,
-  isUp,
+  isReplicaUp,
   writeLunchAct,
   restartAction,
-  asSimultaneous,
+  asSimultaneousAct,
   unexpectedOutcome,
   type Lesson,
 } from '../../lesson.ts';
@@ -47,7 +47,7 @@ export const theDiskThatLiedLesson: Lesson = {
       acts: [
         roleAct('A', 'Make my disk lie', { device: { disk: lyingDisk } }),
         roleAct('B', 'Crash', crashAction),
-        asSimultaneous(writeLunchAct('L', 'pizza')),
+        asSimultaneousAct(writeLunchAct('L', 'pizza')),
       ],
       look: 'logs',
       waits: 'pizza to be committed',
@@ -57,14 +57,14 @@ export const theDiskThatLiedLesson: Lesson = {
           ...answerFact(L),
           ...seatFacts(
             [A],
-            (one) => one.disk && countInLog(one, 'pizza'),
+            (one) => one.disk && countWordInLog(one, 'pizza'),
             'no',
             'has it only in memory',
           ),
         ],
       }),
       result: ({ A, B }) =>
-        A.disk === 'lying' && countInLog(B, 'pizza') === 0
+        A.disk === 'lying' && countWordInLog(B, 'pizza') === 0
           ? 'Pizza is committed, and {L} was told “written”. But the copy of {A} is only in memory.'
           : unexpectedOutcome('Pizza is on two good disks.'),
     },
@@ -74,7 +74,7 @@ export const theDiskThatLiedLesson: Lesson = {
       acts: [roleAct(['L', 'A'], 'Crash', crashAction)],
       look: 'logs',
       waits: 'two crashes',
-      until: ({ all }) => !all.some(isUp),
+      until: ({ all }) => !all.some(isReplicaUp),
     },
     {
       title: 'Read',
@@ -99,20 +99,25 @@ export const theDiskThatLiedLesson: Lesson = {
       look: 'logs',
       waits: '{L} to catch up',
       until: ({ L, leader }) =>
-        isUp(L) && L.term === leader?.term && L.committed === leader.committed,
+        isReplicaUp(L) && L.term === leader?.term && L.committed === leader.committed,
       settles: true,
       show: ({ L, all }) => ({
-        facts: seatFacts([L], (one) => countInLog(one, 'pizza') === 0, 'no', 'has removed pizza'),
+        facts: seatFacts(
+          [L],
+          (one) => countWordInLog(one, 'pizza') === 0,
+          'no',
+          'has removed pizza',
+        ),
         figures: [
           ratioFigure(
             'Logs with pizza',
-            all.filter((one) => countInLog(one, 'pizza')).length,
+            all.filter((one) => countWordInLog(one, 'pizza')).length,
             all.length,
           ),
         ],
       }),
       result: ({ L }) =>
-        countInLog(L, 'pizza') === 0
+        countWordInLog(L, 'pizza') === 0
           ? '{L} obeyed the newer leader, and removed pizza from its own log. The committed write is gone.'
           : unexpectedOutcome('{L} still has pizza.'),
     },

@@ -3,10 +3,10 @@ import { seconds } from '#protocols/shared/contract/words.ts';
 import {
   roleAct,
   isQuiescent,
-  countInLog,
+  countWordInLog,
   writeLunchAct,
   putAction,
-  asSimultaneous,
+  asSimultaneousAct,
   unexpectedOutcome,
   type Lesson,
   type LessonAction,
@@ -49,7 +49,7 @@ function writing(
   const timeoutsMs = Array.from({ length: attemptsMax - 1 }, (_, i) => timeoutMs * growth ** i);
   const send = { op: 'put', key: 'lunch', value: food } as const;
   return {
-    acts: [asSimultaneous(roleAct('all', `Write ${food}, and retry`, { send, timeoutsMs }))],
+    acts: [asSimultaneousAct(roleAct('all', `Write ${food}, and retry`, { send, timeoutsMs }))],
     look: 'logs',
     waits: 'all answers',
     until: isQuiescent,
@@ -84,7 +84,10 @@ export const theStormLesson: Lesson = {
       title: 'One disk',
       cluster: { protocol: 'raft', seats: writers },
       caption: `The disk of the follower {B} now takes ${seconds(slowMs)} for each write. {L} writes pizza.`,
-      acts: [roleAct('B', 'Slow my disk', slowDown), asSimultaneous(writeLunchAct('L', 'pizza'))],
+      acts: [
+        roleAct('B', 'Slow my disk', slowDown),
+        asSimultaneousAct(writeLunchAct('L', 'pizza')),
+      ],
       look: 'logs',
       waits: 'a commit',
       until: ({ L }) => L.answer !== null,
@@ -102,7 +105,7 @@ export const theStormLesson: Lesson = {
       caption: `Now all three disks are as slow, and {L} writes soup. After ${seconds(silenceMs)} without an answer, its client repeats the request, with the same number.`,
       acts: [
         roleAct('A', 'Slow my disk', slowDown),
-        asSimultaneous(
+        asSimultaneousAct(
           roleAct('L', 'Slow my disk, write soup', slowDown, putAction('lunch', 'soup')),
         ),
       ],
@@ -112,15 +115,15 @@ export const theStormLesson: Lesson = {
       show: ({ L }) => ({
         figures: [
           ...barFigures(seconds, { 'Retry after': silenceMs, 'Answer after': L.answer?.ms }),
-          textFigure('Entries with soup', countInLog(L, 'soup')),
+          textFigure('Entries with soup', countWordInLog(L, 'soup')),
         ],
       }),
       result: ({ L }) => {
         const ms = L.answer?.ms ?? 0;
-        const isExpected = ms >= slowMs && countInLog(L, 'soup') === 1;
+        const isExpected = ms >= slowMs && countWordInLog(L, 'soup') === 1;
         const text = isExpected
           ? `Soup took ${seconds(ms)}, so its client has retried. That did no harm: {L} recognised the number, and stored the request only once.`
-          : `Soup took ${seconds(ms)}, and is ${countInLog(L, 'soup')} times in the log.`;
+          : `Soup took ${seconds(ms)}, and is ${countWordInLog(L, 'soup')} times in the log.`;
         return { text, isExpected, figure: L.committed };
       },
     },

@@ -5,7 +5,7 @@ import {
   healAction,
   writeLunchAct,
   restartAction,
-  asSimultaneous,
+  asSimultaneousAct,
   type Lesson,
 } from '../../lesson.ts';
 import { barFigures } from '../../scenes/scene-extras.ts';
@@ -26,7 +26,7 @@ export const findItInThePaperLesson: Lesson = {
       title: 'Write',
       cluster: { protocol: 'raft', seats: 3 },
       caption: '{B} crashes, and misses pizza.',
-      acts: [roleAct('B', 'Crash', crashAction), asSimultaneous(writeLunchAct('L', 'pizza'))],
+      acts: [roleAct('B', 'Crash', crashAction), asSimultaneousAct(writeLunchAct('L', 'pizza'))],
       look: 'logs',
       waits: 'a commit',
       until: ({ L, A }) => allHaveLunch([L, A], 'pizza'),
@@ -50,7 +50,7 @@ export const findItInThePaperLesson: Lesson = {
       acts: [
         roleAct('L', 'Crash', crashAction),
         roleAct('A', 'Stop sending', { links: 'B', cut: 'out' }),
-        asSimultaneous(roleAct('B', 'Restart', restartAction)),
+        asSimultaneousAct(roleAct('B', 'Restart', restartAction)),
       ],
       waits: 'a refusal',
       until: ({ A }) =>

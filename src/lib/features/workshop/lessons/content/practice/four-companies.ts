@@ -2,7 +2,7 @@ import { seconds } from '#protocols/shared/contract/words.ts';
 import {
   roleAct,
   putAction,
-  asSimultaneous,
+  asSimultaneousAct,
   unexpectedOutcome,
   type Lesson,
   type LessonStep,
@@ -10,7 +10,7 @@ import {
 import { answerTimeFigure, seatFacts } from '../../scenes/scene-extras.ts';
 
 const buy = (who: 'A' | 'B', value: string) =>
-  asSimultaneous(
+  asSimultaneousAct(
     roleAct(who, 'Buy the car', { send: { op: 'cas', key: 'car', expected: 'for sale', value } }),
   );
 

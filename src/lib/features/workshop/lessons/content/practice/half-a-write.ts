@@ -2,15 +2,15 @@ import {
   roleAct,
   allHaveLunch,
   isQuiescent,
-  countInLog,
+  countWordInLog,
   crashAction,
   cutOffAction,
   healAction,
-  isUp,
+  isReplicaUp,
   writeLunchAct,
   putAction,
   restartAction,
-  asSimultaneous,
+  asSimultaneousAct,
   unexpectedOutcome,
   type Lesson,
 } from '../../lesson.ts';
@@ -34,7 +34,7 @@ export const halfAWriteLesson: Lesson = {
       title: 'Write',
       cluster: { protocol: 'zab', seats: 3 },
       caption: 'These three run Zab, the protocol of ZooKeeper. {B} crashes, and misses tea.',
-      acts: [roleAct('B', 'Crash', crashAction), asSimultaneous(writeLunchAct('L', 'tea'))],
+      acts: [roleAct('B', 'Crash', crashAction), asSimultaneousAct(writeLunchAct('L', 'tea'))],
       look: 'logs',
       waits: 'tea to be committed',
       until: ({ L, A }) => allHaveLunch([L, A], 'tea'),
@@ -45,7 +45,7 @@ export const halfAWriteLesson: Lesson = {
       acts: [roleAct(['L', 'A'], 'Crash', crashAction)],
       look: 'logs',
       waits: 'two crashes',
-      until: ({ all }) => !all.some(isUp),
+      until: ({ all }) => !all.some(isReplicaUp),
     },
     {
       title: 'Elect',
@@ -61,7 +61,7 @@ export const halfAWriteLesson: Lesson = {
         why: 'In this election the replicas compare their logs, and each votes for the newest one that it hears of.',
       },
       caption: '{A} and {B} start again. Watch their phases.',
-      acts: [asSimultaneous(roleAct(['A', 'B'], 'Restart', restartAction))],
+      acts: [asSimultaneousAct(roleAct(['A', 'B'], 'Restart', restartAction))],
       look: 'decision',
       waits: 'a leader',
       until: ({ B, leader }) => leader !== undefined && allHaveLunch([B], 'tea'),
@@ -81,7 +81,7 @@ export const halfAWriteLesson: Lesson = {
       until: ({ A }) => !A.leads,
       show: ({ A }) => ({ facts: seatFacts([A], ({ leads }) => !leads, 'no', 'no longer leads') }),
       result: ({ A, B }) =>
-        countInLog(A, 'pizza') > 0 && countInLog(B, 'pizza') === 0
+        countWordInLog(A, 'pizza') > 0 && countWordInLog(B, 'pizza') === 0
           ? {
               text: 'Pizza is only in the log of {A}, and is not committed. {A} hears no majority, and no longer leads.',
               figure: A.log.length,

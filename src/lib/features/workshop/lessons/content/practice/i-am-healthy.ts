@@ -2,7 +2,7 @@ import { seconds } from '#protocols/shared/contract/words.ts';
 import {
   roleAct,
   writeLunchAct,
-  asSimultaneous,
+  asSimultaneousAct,
   unexpectedOutcome,
   type Lesson,
 } from '../../lesson.ts';
@@ -10,7 +10,7 @@ import { answerTimeFigure, seatFacts, waitTimeFigure } from '../../scenes/scene-
 
 const acts = [
   roleAct('L', 'Stop receiving', { links: 'all', cut: 'in' }),
-  asSimultaneous(writeLunchAct('A', 'pizza')),
+  asSimultaneousAct(writeLunchAct('A', 'pizza')),
 ];
 
 export const iAmHealthyLesson: Lesson = {

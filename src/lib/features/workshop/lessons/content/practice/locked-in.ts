@@ -2,12 +2,12 @@ import {
   roleAct,
   crashAction,
   cutOffAction,
-  hasReported,
+  hasReportedEvent,
   healAction,
-  isUp,
+  isReplicaUp,
   putAction,
   restartAction,
-  asSimultaneous,
+  asSimultaneousAct,
   unexpectedOutcome,
   type Lesson,
   type ReportedReplica,
@@ -24,7 +24,7 @@ import {
 const locks = ({ all }: ObservedCluster): readonly SeatFact[] =>
   all.flatMap((one) => {
     const text = `is locked on ${formatLogEntry(one.log[0] ?? 'a value')}, since round ${one.lockedSince}`;
-    const isLocked = one.lockedSince !== null && !hasReported(one, 'lockOpened');
+    const isLocked = one.lockedSince !== null && !hasReportedEvent(one, 'lockOpened');
     return seatFacts([one], () => isLocked && one.committed === 0, 'lock', text);
   });
 const refusesSoup = ({ notes }: ReportedReplica): boolean =>
@@ -51,7 +51,7 @@ export const lockedInLesson: Lesson = {
       acts: [
         roleAct('A', 'Cut yourself off, write soup', cutOffAction, putAction('lunch', 'soup')),
         roleAct('B', 'Cut off {C}', { links: 'C', cut: 'both' }),
-        asSimultaneous(
+        asSimultaneousAct(
           roleAct(
             'L',
             'Write pizza',
@@ -63,7 +63,7 @@ export const lockedInLesson: Lesson = {
       ],
       look: 'decision',
       waits: 'a lock',
-      until: ({ L, stillSeconds }) => hasReported(L, 'locked') && stillSeconds >= 1,
+      until: ({ L, stillSeconds }) => hasReportedEvent(L, 'locked') && stillSeconds >= 1,
       show: (observed) => ({
         facts: locks(observed),
         figures: [ratioFigure('Precommits for pizza', observed.events('locked').length, 3)],
@@ -80,7 +80,7 @@ export const lockedInLesson: Lesson = {
       acts: [roleAct(['B', 'C'], 'Crash', crashAction, healAction)],
       look: 'decision',
       waits: 'two crashes',
-      until: ({ B, C }) => !isUp(B) && !isUp(C),
+      until: ({ B, C }) => !isReplicaUp(B) && !isReplicaUp(C),
     },
     {
       title: 'A new value',
@@ -96,8 +96,8 @@ export const lockedInLesson: Lesson = {
         '{A}, {B} and {C} come back, and end round 0. Then {C} stops receiving, so that round 1 stands still.',
       acts: [
         roleAct('A', 'Heal the links', healAction),
-        asSimultaneous(roleAct('B', 'Restart', restartAction)),
-        asSimultaneous(
+        asSimultaneousAct(roleAct('B', 'Restart', restartAction)),
+        asSimultaneousAct(
           roleAct(
             'C',
             'Restart',
@@ -109,7 +109,7 @@ export const lockedInLesson: Lesson = {
       ],
       look: 'decision',
       waits: 'the votes of {L} in round 1',
-      until: ({ L }) => hasReported(L, 'precommittedNil'),
+      until: ({ L }) => hasReportedEvent(L, 'precommittedNil'),
       settles: true,
       show: (observed) => ({
         headline: '{A} proposes soup, without a proof.',
@@ -131,11 +131,11 @@ export const lockedInLesson: Lesson = {
       acts: [
         roleAct('L', 'Cut yourself off', cutOffAction),
         roleAct('A', 'Crash', crashAction),
-        asSimultaneous(roleAct('C', 'Heal the links', healAction)),
+        asSimultaneousAct(roleAct('C', 'Heal the links', healAction)),
       ],
       look: 'decision',
       waits: 'three prevotes for soup',
-      until: ({ B, C }) => [B, C].every((one) => hasReported(one, 'locked')),
+      until: ({ B, C }) => [B, C].every((one) => hasReportedEvent(one, 'locked')),
       show: (observed) => ({
         headline: 'The proof: 3 prevotes for soup in round 1.',
         facts: locks(observed),
@@ -162,11 +162,11 @@ export const lockedInLesson: Lesson = {
         '{L} is connected again, and round 1 ends. {C} then cuts itself off, so that round 2 stands still.',
       acts: [
         roleAct('C', 'Cut yourself off in round 2', { on: 'roundBegan' }, cutOffAction),
-        asSimultaneous(roleAct('L', 'Heal the links', healAction)),
+        asSimultaneousAct(roleAct('L', 'Heal the links', healAction)),
       ],
       look: 'decision',
       waits: 'the prevote of {L} in round 2',
-      until: ({ L }) => hasReported(L, 'lockOpened') || L.committed > 0,
+      until: ({ L }) => hasReportedEvent(L, 'lockOpened') || L.committed > 0,
       settles: true,
       show: (observed) => ({
         headline: '{B} shows the proof from round 1.',
@@ -174,7 +174,7 @@ export const lockedInLesson: Lesson = {
           ...locks(observed),
           ...seatFacts(
             [observed.L],
-            (one) => hasReported(one, 'lockOpened'),
+            (one) => hasReportedEvent(one, 'lockOpened'),
             'yes',
             'opened its lock of round 0, and prevoted soup',
           ),
@@ -182,7 +182,7 @@ export const lockedInLesson: Lesson = {
         arrows: [[observed.B, observed.L, 'proof']],
       }),
       result: ({ L }) =>
-        hasReported(L, 'lockOpened')
+        hasReportedEvent(L, 'lockOpened')
           ? '{L} has prevoted soup: the proof from round 1 opened its lock of round 0.'
           : unexpectedOutcome('{L} did not vote against its lock.'),
     },

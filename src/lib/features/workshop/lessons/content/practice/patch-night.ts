@@ -3,9 +3,9 @@ import {
   roleAct,
   isAnsweredOrStuck,
   crashAction,
-  isUp,
+  isReplicaUp,
   writeLunchAct,
-  asSimultaneous,
+  asSimultaneousAct,
   unexpectedOutcome,
   type Lesson,
 } from '../../lesson.ts';
@@ -34,20 +34,23 @@ export const patchNightLesson: Lesson = {
         why: 'The protocol does not care why a replica is away. A planned absence counts as a failure.',
       },
       caption: '{A} is switched off for an update, and {L} writes.',
-      acts: [roleAct('A', 'Switch off', crashAction), asSimultaneous(writeLunchAct('L', 'pizza'))],
+      acts: [
+        roleAct('A', 'Switch off', crashAction),
+        asSimultaneousAct(writeLunchAct('L', 'pizza')),
+      ],
       waits: 'a commit',
       until: ({ L }) => L.answer !== null,
     },
     {
       title: 'Failure',
       caption: 'That worked. But now {B} loses its power, and {L} writes again.',
-      acts: [roleAct('B', 'Crash', crashAction), asSimultaneous(writeLunchAct('L', 'soup'))],
+      acts: [roleAct('B', 'Crash', crashAction), asSimultaneousAct(writeLunchAct('L', 'soup'))],
       waits: 'an answer',
       until: isAnsweredOrStuck,
       settles: true,
       show: ({ L, all, seconds }) => ({
         figures: [
-          ratioFigure('Replicas that run', all.filter(isUp).length, all.length),
+          ratioFigure('Replicas that run', all.filter(isReplicaUp).length, all.length),
           ...waitTimeFigure(L, seconds),
         ],
       }),
@@ -60,13 +63,16 @@ export const patchNightLesson: Lesson = {
       title: 'Five',
       cluster: { protocol: 'raft', seats: 5 },
       caption: 'The same night with five replicas: {A} is off, and {B} fails.',
-      acts: [roleAct(['A', 'B'], 'Crash', crashAction), asSimultaneous(writeLunchAct('L', 'soup'))],
+      acts: [
+        roleAct(['A', 'B'], 'Crash', crashAction),
+        asSimultaneousAct(writeLunchAct('L', 'soup')),
+      ],
       waits: 'a commit',
       until: ({ L }) => L.answer !== null,
       show: ({ L, all }) => ({
         logs: 'committed',
         figures: [
-          ratioFigure('Replicas that run', all.filter(isUp).length, all.length),
+          ratioFigure('Replicas that run', all.filter(isReplicaUp).length, all.length),
           ...answerTimeFigure(L),
         ],
       }),

@@ -6,9 +6,9 @@ import {
   cutOffAction,
   getAction,
   healAction,
-  isUp,
+  isReplicaUp,
   putAction,
-  asSimultaneous,
+  asSimultaneousAct,
   unexpectedOutcome,
   type Lesson,
   type ReportedReplica,
@@ -53,10 +53,10 @@ export const threeCustomersLesson: Lesson = {
       caption: 'We try Raft with three replicas. {B} crashes, and {A} writes.',
       acts: [
         roleAct('B', 'Crash', crashAction),
-        asSimultaneous(roleAct('A', 'Write open = yes', putAction('open', 'yes'))),
+        asSimultaneousAct(roleAct('A', 'Write open = yes', putAction('open', 'yes'))),
       ],
       waits: 'a commit',
-      until: (observed) => isQuiescent(observed) && !isUp(observed.B),
+      until: (observed) => isQuiescent(observed) && !isReplicaUp(observed.B),
       settles: true,
       show: ({ A, messages }) => ({
         facts: answerFact(A),
@@ -81,7 +81,7 @@ export const threeCustomersLesson: Lesson = {
       caption: 'We try PBFT with four replicas. {B} lies to clients, and {A} writes and reads.',
       acts: [
         roleAct('B', 'Lie', { lie: 'G13' }),
-        asSimultaneous(
+        asSimultaneousAct(
           roleAct('A', 'Write and read', putAction('balance', '10'), getAction('balance')),
         ),
       ],

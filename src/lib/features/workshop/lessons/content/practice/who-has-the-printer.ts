@@ -1,6 +1,6 @@
 import {
   roleAct,
-  asSimultaneous,
+  asSimultaneousAct,
   unexpectedOutcome,
   type Lesson,
   type LessonStep,
@@ -19,7 +19,7 @@ function strayLines({ board }: ObservedCluster): SceneExtras {
 }
 
 const allPrint: Omit<LessonStep, 'title' | 'caption'> = {
-  acts: [asSimultaneous(roleAct('all', 'Print my page', print))],
+  acts: [asSimultaneousAct(roleAct('all', 'Print my page', print))],
   look: 'paper',
   waits: 'all pages',
   until: ({ all, stillSeconds }) => all.every(hasPrinted) && stillSeconds >= 1,
@@ -39,8 +39,8 @@ const wakeUp: Omit<LessonStep, 'title'> = {
   caption:
     '{B} wants to print. When the lock has not changed for 12 s, {B} takes it over. Then {A} wakes up.',
   acts: [
-    asSimultaneous(roleAct('B', 'Print my page', print)),
-    asSimultaneous(
+    asSimultaneousAct(roleAct('B', 'Print my page', print)),
+    asSimultaneousAct(
       roleAct('A', 'Wake up while {B} prints', printClientAction({ type: 'wakeOnNextPage' })),
     ),
   ],

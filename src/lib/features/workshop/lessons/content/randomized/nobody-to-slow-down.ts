@@ -4,7 +4,7 @@ import {
   allHaveLunch,
   healAction,
   writeLunchAct,
-  asSimultaneous,
+  asSimultaneousAct,
   unexpectedOutcome,
   type Lesson,
   type ObservedCluster,
@@ -14,7 +14,7 @@ import { answerTimeFigure, seatFacts, type SceneExtras } from '../../scenes/scen
 
 const delayMs = 10_000;
 const slow = (who: RoleSelector) =>
-  asSimultaneous(roleAct(who, 'Slow down my links', { links: 'all', delayMs }));
+  asSimultaneousAct(roleAct(who, 'Slow down my links', { links: 'all', delayMs }));
 const until = ({ B }: ObservedCluster): boolean => B.answer !== null;
 const took = ({ B }: ObservedCluster): string => seconds(B.answer?.ms ?? 0);
 
@@ -53,7 +53,7 @@ export const nobodyToSlowDownLesson: Lesson = {
       cluster: { protocol: 'pbft', seats: 4 },
       caption:
         'Under PBFT, {L} leads. An attacker delays all its messages by ten seconds, and {B} writes.',
-      acts: [slow('L'), asSimultaneous(writeLunchAct('B', 'pizza'))],
+      acts: [slow('L'), asSimultaneousAct(writeLunchAct('B', 'pizza'))],
       waits: 'the write',
       until,
       show: ({ L, B, events }) => ({
@@ -86,7 +86,7 @@ export const nobodyToSlowDownLesson: Lesson = {
         why: 'They count batches, not seconds. If they disagree whether a batch came in time, they vote again, and a common coin ends the tie.',
       },
       caption: 'The same attack on {L}, and {B} writes again.',
-      acts: [slow('L'), asSimultaneous(writeLunchAct('B', 'soup'))],
+      acts: [slow('L'), asSimultaneousAct(writeLunchAct('B', 'soup'))],
       look: 'decision',
       waits: 'the write',
       until,
@@ -117,7 +117,7 @@ export const nobodyToSlowDownLesson: Lesson = {
     {
       title: 'Next victim',
       caption: 'Now the attacker slows down {A}, and {B} writes once more.',
-      acts: [slow('A'), asSimultaneous(writeLunchAct('B', 'tea'))],
+      acts: [slow('A'), asSimultaneousAct(writeLunchAct('B', 'tea'))],
       look: 'decision',
       waits: 'the write',
       until: (observed) => until(observed) && observed.B.store['lunch'] === 'tea',

@@ -1,8 +1,8 @@
 import {
   roleAct,
-  hasReported,
+  hasReportedEvent,
   inputAction,
-  asSimultaneous,
+  asSimultaneousAct,
   unexpectedOutcome,
   type Lesson,
   type ReportedReplica,
@@ -45,14 +45,14 @@ export const oneCoinForAllLesson: Lesson = {
       },
       caption:
         'All four want soup. A round ends with a coin, and they decide soup only if the coin shows soup too.',
-      acts: [asSimultaneous(roleAct('all', 'I want soup', soup))],
+      acts: [asSimultaneousAct(roleAct('all', 'I want soup', soup))],
       look: 'decision',
       waits: 'the votes of round 1',
       until: ({ events }) => events('valuesFixed').length >= 4,
       show: ({ all }) => ({
         facts: seatFacts(
           all,
-          (one) => hasReported(one, 'valuesFixed'),
+          (one) => hasReportedEvent(one, 'valuesFixed'),
           'yes',
           'has voted, and may give its share',
         ),
@@ -120,9 +120,9 @@ export const oneCoinForAllLesson: Lesson = {
       },
       caption: '{C} starts to lie. Everybody chooses.',
       acts: [
-        asSimultaneous(roleAct('C', 'Lie', { lie: 'CL1' }, { lie: 'CL3' }, tea)),
-        asSimultaneous(roleAct('L', 'I want tea', tea)),
-        asSimultaneous(roleAct(['A', 'B'], 'I want soup', soup)),
+        asSimultaneousAct(roleAct('C', 'Lie', { lie: 'CL1' }, { lie: 'CL3' }, tea)),
+        asSimultaneousAct(roleAct('L', 'I want tea', tea)),
+        asSimultaneousAct(roleAct(['A', 'B'], 'I want soup', soup)),
       ],
       look: 'decision',
       waits: 'a decision',

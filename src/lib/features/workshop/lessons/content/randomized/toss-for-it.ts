@@ -1,7 +1,7 @@
 import {
   roleAct,
   inputAction,
-  asSimultaneous,
+  asSimultaneousAct,
   unexpectedOutcome,
   type Lesson,
   type LessonAction,
@@ -56,8 +56,8 @@ export const tossForItLesson: Lesson = {
       caption:
         'Tea or soup? Nobody leads here. Each replica tells the others what it wants, and looks for a majority.',
       acts: [
-        asSimultaneous(roleAct(tea, 'I want tea', inputAction(0))),
-        asSimultaneous(roleAct(soup, 'I want soup', inputAction(1))),
+        asSimultaneousAct(roleAct(tea, 'I want tea', inputAction(0))),
+        asSimultaneousAct(roleAct(soup, 'I want soup', inputAction(1))),
       ],
       look: 'decision',
       waits: 'the first answers',
@@ -104,8 +104,8 @@ export const tossForItLesson: Lesson = {
       },
       caption: 'The same again, but every coin shows what its owner wanted at first.',
       acts: [
-        asSimultaneous(roleAct(tea, 'Load my coin for tea', loadCoin, inputAction(0))),
-        asSimultaneous(roleAct(soup, 'Load my coin for soup', loadCoin, inputAction(1))),
+        asSimultaneousAct(roleAct(tea, 'Load my coin for tea', loadCoin, inputAction(0))),
+        asSimultaneousAct(roleAct(soup, 'Load my coin for soup', loadCoin, inputAction(1))),
       ],
       look: 'decision',
       waits: `a decision, or ${stubbornPhases} phases without one`,

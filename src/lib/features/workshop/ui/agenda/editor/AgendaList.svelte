@@ -14,7 +14,7 @@
     storedAgendaProblems,
     storedAgendas,
   } from '#features/workshop/ui/lessons/agendas/stored-agendas.ts';
-  import OpenAgenda from '#features/workshop/ui/lessons/picker/OpenAgenda.svelte';
+  import OpenAgendaForm from '#features/workshop/ui/lessons/picker/OpenAgendaForm.svelte';
   import { editAgendaCopy } from '../actions.ts';
 
   /** The agendas of this browser, and the ways to begin one. */
@@ -63,7 +63,7 @@
   </section>
   <section class="surface stack">
     <h2>Open one</h2>
-    <OpenAgenda onOpen={(agenda) => editAgendaCopy({ agenda, isForeign: true })} />
+    <OpenAgendaForm onOpen={(agenda) => editAgendaCopy({ agenda, isForeign: true })} />
   </section>
   <section class="kept surface stack">
     <h2>In this browser</h2>

@@ -13,7 +13,7 @@
   } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
   import type { AgendaDraft, AgendaDraftRow } from './draft.svelte.ts';
   import ItemDetails from '../ItemDetails.svelte';
-  import { agendaItemInfo, itemTypeLabels, prerequisiteWarning } from '../item-info.ts';
+  import { agendaItemInfo, agendaItemTypeLabels, prerequisiteWarning } from '../item-info.ts';
   import ItemProblem from '../ItemProblem.svelte';
   import QuestionFields from './QuestionFields.svelte';
   import TextField from '../TextField.svelte';
@@ -62,7 +62,7 @@
     <div>
       <p class="small soft">
         <Text
-          value="{number}. {itemTypeLabels[item.type]} · {itemMinutesOf(item)} min{item.note
+          value="{number}. {agendaItemTypeLabels[item.type]} · {itemMinutesOf(item)} min{item.note
             ? ' · with a note'
             : ''}"
         />

@@ -12,7 +12,7 @@
   import DocumentTitle from '#ui/base/site/DocumentTitle.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import ItemDetails from '../ItemDetails.svelte';
-  import { agendaItemInfo, itemTypeLabels } from '../item-info.ts';
+  import { agendaItemInfo, agendaItemTypeLabels } from '../item-info.ts';
   import { handoutQuestions, withRoleLetters } from './handout.ts';
   import PrintLayout from '../PrintLayout.svelte';
 
@@ -61,7 +61,7 @@
     <section>
       <p class="small soft">
         <Text
-          value={`${index + 1}. ${itemTypeLabels[item.type]} · ${itemMinutesOf(item)} min${hasAnswers ? `, from minute ${startOf(index)}` : ''}`}
+          value={`${index + 1}. ${agendaItemTypeLabels[item.type]} · ${itemMinutesOf(item)} min${hasAnswers ? `, from minute ${startOf(index)}` : ''}`}
         />
       </p>
       <h2 dir="auto"><Text value={itemTitleOf(item)} /></h2>

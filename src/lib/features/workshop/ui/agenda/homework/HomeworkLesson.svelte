@@ -3,7 +3,7 @@
   import { markLessonDone } from '#features/workshop/ui/learn/progress.ts';
   import { AloneLessonPlayer } from '#features/workshop/ui/lessons/alone/alone-lesson-player.svelte.ts';
   import LessonSlide from '#features/workshop/ui/lessons/slide/LessonSlide.svelte';
-  import LivePicture from '#features/workshop/ui/lessons/slide/LivePicture.svelte';
+  import LiveClusterView from '#features/workshop/ui/lessons/slide/LiveClusterView.svelte';
   import type { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated-lesson.ts';
   import StepButtons from '#features/workshop/ui/lessons/slide/StepButtons.svelte';
   import type { LessonActions } from '#features/workshop/ui/lessons/view.ts';
@@ -70,7 +70,11 @@
   const onNext = () => (view.record ? homework.go(1) : alone.next());
 </script>
 
-{#snippet live()}<LivePicture header={null} picture={alone.picture} look={view.look} />{/snippet}
+{#snippet live()}<LiveClusterView
+    header={null}
+    picture={alone.picture}
+    look={view.look}
+  />{/snippet}
 
 <LessonSlide {view} {actions} room={null} {live}>
   {#snippet foot()}

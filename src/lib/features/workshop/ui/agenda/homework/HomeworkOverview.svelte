@@ -12,7 +12,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { editAgendaCopy, startRoomWithAgenda } from '../actions.ts';
   import ItemDetails from '../ItemDetails.svelte';
-  import { agendaItemInfo, itemTypeLabels } from '../item-info.ts';
+  import { agendaItemInfo, agendaItemTypeLabels } from '../item-info.ts';
   import type { Homework } from './homework.svelte.ts';
   import ItemProblem from '../ItemProblem.svelte';
 
@@ -59,7 +59,7 @@
         <li>
           <p class="small soft">
             <Text
-              value="{index + 1}. {itemTypeLabels[item.type]} · {itemMinutesOf(
+              value="{index + 1}. {agendaItemTypeLabels[item.type]} · {itemMinutesOf(
                 item,
               )} min{progress.done.includes(index) ? ' · ✓ done' : ''}"
             />

@@ -3,7 +3,7 @@
   import { agendaLimits } from '#features/workshop/lessons/agenda.ts';
   import { agendaTitle, itemTitleOf } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
   import { downloadWithTitle } from '../actions.ts';
-  import { itemTypeLabels } from '../item-info.ts';
+  import { agendaItemTypeLabels } from '../item-info.ts';
   import type { Homework } from './homework.svelte.ts';
   import PrintLayout from '../PrintLayout.svelte';
   import TextField from '../TextField.svelte';
@@ -58,7 +58,7 @@
       <section>
         <p class="small soft">
           <Text
-            value="{index + 1}. {itemTypeLabels[item.type]} · {done.includes(index)
+            value="{index + 1}. {agendaItemTypeLabels[item.type]} · {done.includes(index)
               ? 'done'
               : 'not done'}"
           />

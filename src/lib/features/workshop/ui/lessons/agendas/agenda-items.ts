@@ -8,7 +8,7 @@ import {
 import { lessonNamed } from '#features/workshop/lessons/content/index.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import type { LessonRun } from '#features/workshop/lessons/messages.ts';
-import { isForRooms } from '#features/workshop/lessons/lesson-run.ts';
+import { isPlayableInRoom } from '#features/workshop/lessons/lesson-run.ts';
 
 const usualMinutes = { lesson: 0, scenario: 4, question: 2, sentence: 1 } as const;
 
@@ -87,7 +87,7 @@ async function resolveItem(item: AgendaItem, title: string): Promise<Lesson | Sl
     case 'lesson': {
       const lesson = lessonOfItem(item) as Lesson;
       const route = `lessons/${lesson.id}`;
-      return isForRooms(lesson) ? lesson : { type: 'alone', title: lesson.title, route };
+      return isPlayableInRoom(lesson) ? lesson : { type: 'alone', title: lesson.title, route };
     }
     case 'scenario':
       return (await import('../scenario/scenario-stops.ts')).scenarioSlideItem(

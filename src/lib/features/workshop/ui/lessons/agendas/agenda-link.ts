@@ -1,7 +1,7 @@
 /** An agenda as a link and as a file. Every error is one sentence for people, and repeats no foreign text. */
 import * as v from 'valibot';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
-import { parseBoundedJson } from '#runtime/budget/json.ts';
+import { parseBoundedJson } from '#runtime/budget/bounded-json.ts';
 import { inputBudgets, formatMebibytes } from '#runtime/budget/limits.ts';
 import { encodeLinkPayload, decodeLinkPayload } from '#runtime/budget/link-payload.ts';
 import {

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { lessonAfter } from '#features/workshop/ui/learn/course.ts';
+  import { nextUnfinishedLesson } from '#features/workshop/ui/learn/course.ts';
   import { readCourseProgress } from '#features/workshop/ui/learn/progress.ts';
   import {
     lessonAddress,
@@ -13,7 +13,7 @@
   import { setTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import LessonEnding from './LessonEnding.svelte';
   import LessonSlide from '../slide/LessonSlide.svelte';
-  import AlonePicture from './AlonePicture.svelte';
+  import SimulatedLessonView from './SimulatedLessonView.svelte';
   import ShareLesson from './ShareLesson.svelte';
   import StepButtons from '../slide/StepButtons.svelte';
 
@@ -32,12 +32,12 @@
   $effect(() => (isFinished ? completeLesson(lesson) : bookmarkStep(lesson, step)));
 
   const done = $derived(isFinished ? [...readCourseProgress().done, lesson.id] : []);
-  const next = $derived(lessonAfter(lesson, done));
+  const next = $derived(nextUnfinishedLesson(lesson, done));
   const onNext = () => (isFinished ? onGo(next ? lessonAddress(next) : '#/learn') : alone.next());
 </script>
 
 {#snippet live()}
-  {#if alone.picture}<AlonePicture {alone} />{/if}
+  {#if alone.picture}<SimulatedLessonView {alone} />{/if}
 {/snippet}
 
 <LessonSlide {view} actions={alone} room={null} live={alone.picture && live}>

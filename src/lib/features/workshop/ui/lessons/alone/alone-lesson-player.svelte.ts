@@ -4,11 +4,11 @@ import { isStepRunning } from '#features/workshop/lessons/lesson-run.ts';
 import { scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
 import { TimeTravel } from '#ui/cluster/time/time-travel.svelte.ts';
 import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
-import { flightsAt, simulatedPicture } from '#ui/screens/alone/simulated-picture.ts';
+import { inFlightMessagesAt, simulatedPicture } from '#ui/screens/alone/simulated-picture.ts';
 import type { SimulatedLesson } from './simulated-lesson.ts';
 import {
   publicLessonView,
-  nextToAct,
+  nextRolesToAct,
   aloneRoleView,
   personalViewOf,
   viewWithNames,
@@ -31,7 +31,7 @@ export class AloneLessonPlayer implements LessonActions {
     const cast = { genesis, name: timeline.observer.name, self: null };
     return {
       ...simulatedPicture(timeline.frameAt(position), cast),
-      flights: flightsAt(timeline, position, clock.rate),
+      flights: inFlightMessagesAt(timeline, position, clock.rate),
     };
   });
 
@@ -78,7 +78,7 @@ export class AloneLessonPlayer implements LessonActions {
 
   press(): void {
     const { lesson, run, participants } = this.#simulation;
-    for (const one of nextToAct(lesson, run, participants)) one.press('person');
+    for (const one of nextRolesToAct(lesson, run, participants)) one.press('person');
     this.#resume();
   }
 

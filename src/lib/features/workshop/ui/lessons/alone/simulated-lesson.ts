@@ -17,39 +17,39 @@ import {
 import { Ballots } from '#features/workshop/lessons/votes/ballots.ts';
 import { isLinkCut } from '#runtime/controls/link-fault.ts';
 import { LessonRunner, type LessonRunnerInput } from '#features/workshop/lessons/lesson-runner.ts';
-import { rewindStep, runFromStep } from '#features/workshop/lessons/run-transitions.ts';
+import { rewindLessonStep, lessonRunFromStep } from '#features/workshop/lessons/run-transitions.ts';
 import type { Lesson, LessonCluster } from '#features/workshop/lessons/lesson.ts';
 import type { LessonRun } from '#features/workshop/lessons/messages.ts';
-import type { Vote } from '#runtime/hall/content.ts';
+import type { AudienceVote } from '#runtime/hall/content.ts';
 import type {
   ProtocolEvent,
   LessonReplicaState,
   LessonReplica,
   AnswerCallback,
-} from '#features/workshop/lessons/replica.ts';
+} from '#features/workshop/lessons/lesson-replica.ts';
 import { LessonParticipant } from '#features/workshop/lessons/participant.ts';
 import {
   lessonClusterOf,
   hasSecretCards,
   electsFirstLeader,
-  playersOf,
+  lessonPlayersOf,
   lessonRolesOf,
   voteRoundOf,
   voteStateOf,
 } from '#features/workshop/lessons/lesson-run.ts';
 import type { SimulatedPrinting } from '#features/printer/simulation/simulated-printing.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
-import { replicaNumbered } from '#runtime/simulator/machine.ts';
+import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
 import { timerExpiryActions, scriptActionsOf } from '#ui/screens/alone/script-actions.ts';
-import { clusterSetup, simulatedNames } from '#ui/screens/alone/scenarios.ts';
-import { Timeline } from '#ui/screens/alone/timeline.ts';
+import { clusterSetup, simulatedMemberNames } from '#ui/screens/alone/scenarios.ts';
+import { SimulationTimeline } from '#ui/screens/alone/simulation-timeline.ts';
 
 /** The runner checks the reports this often, in ticks. */
 const tickMs = 100;
 /** A scenario is played this many times slower, so that people can follow it. */
 const slowdown = 6;
 /** The one person who answers the questions. */
-const voter = replicaNumbered(0);
+const voter = replicaIdOfNumber(0);
 
 /** What a lesson loads before it begins. */
 interface LessonCode {
@@ -65,7 +65,7 @@ export class SimulatedLesson {
   /** By machine. */
   readonly participants: readonly LessonParticipant[];
   /** Replaced whenever a cluster starts. */
-  timeline!: Timeline;
+  timeline!: SimulationTimeline;
   /** The same; `null` in a cluster without a printer. */
   printing: SimulatedPrinting | null = null;
   readonly #code: LessonCode;
@@ -104,7 +104,7 @@ export class SimulatedLesson {
     this.lesson = lesson;
     this.#code = code;
     this.#seed = seed;
-    const run = runFromStep(lesson, this.#cast(), step);
+    const run = lessonRunFromStep(lesson, this.#cast(), step);
     this.runner = new LessonRunner(lesson, run, () => this.#runnerInput(), this.#box);
     this.participants = run.cast.map(
       ({ id }, i) => new LessonParticipant(id, this.#replica(i), lesson, run),
@@ -120,7 +120,7 @@ export class SimulatedLesson {
     this.#names[this.run.cast.findIndex((one) => one.id === id)] ?? '';
 
   /** The person's newest vote. */
-  get vote(): Vote | null {
+  get vote(): AudienceVote | null {
     return this.#box.ballots.newest().get(voter) ?? null;
   }
 
@@ -154,7 +154,7 @@ export class SimulatedLesson {
   }
 
   back(): void {
-    const run = rewindStep(this.lesson, this.run, this.#cast());
+    const run = rewindLessonStep(this.lesson, this.run, this.#cast());
     this.runner = new LessonRunner(this.lesson, run, () => this.#runnerInput(), this.#box);
     this.#exchange(0);
   }
@@ -170,11 +170,11 @@ export class SimulatedLesson {
   #cast(): LessonRun['cast'] {
     const roles = lessonRolesOf(this.lesson, 0);
     const random = new SeededRandom(this.#seed + this.#epoch, 'cards');
-    const inOrder = simulatedNames.slice(0, roles.length);
+    const inOrder = simulatedMemberNames.slice(0, roles.length);
     this.#names = hasSecretCards(this.lesson) ? random.shuffle(inOrder) : inOrder;
     return roles.map((role, i) => ({
       role,
-      id: replicaNumbered(i),
+      id: replicaIdOfNumber(i),
       isBot: false,
     }));
   }
@@ -186,7 +186,7 @@ export class SimulatedLesson {
       (one) => one.protocol.name === protocol,
     ) as AnyHarness;
     const newcomers = cluster.hasNewcomer ? 1 : 0;
-    const nodes = playersOf(this.lesson, this.run, 'all').length + newcomers;
+    const nodes = lessonPlayersOf(this.lesson, this.run, 'all').length + newcomers;
     this.#scenario = harness.scenarios.find(({ name }) => name === cluster.scenario)?.script;
     const script =
       this.#scenario ??
@@ -201,7 +201,7 @@ export class SimulatedLesson {
       ? timerExpiryActions(protocolNamed(protocol), nodes, { machine: 0, timer })
       : [];
     const steps = [...script.steps.filter(({ at }) => at === 0), ...stepsAt(10, ...stands)];
-    this.timeline = new Timeline(
+    this.timeline = new SimulationTimeline(
       { ...script, title: this.lesson.title, bug, world, steps },
       harness,
     );

@@ -15,10 +15,10 @@
     agendaMinutes,
     type LessonChoice,
   } from '../agendas/agenda-items.ts';
-  import AgendaStart from './AgendaStart.svelte';
+  import AgendaStartList from './AgendaStartList.svelte';
   import { storedAgendas, type OpenedAgenda } from '../agendas/stored-agendas.ts';
   import LessonList from './LessonList.svelte';
-  import OpenAgenda from './OpenAgenda.svelte';
+  import OpenAgendaForm from './OpenAgendaForm.svelte';
   import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
 
   /** The inside of the sheet *Lessons*: agendas, and then single lessons. */
@@ -96,7 +96,7 @@
   </div>
   {#if shown}
     {@const { agenda } = shown}
-    <AgendaStart
+    <AgendaStartList
       opened={shown}
       running={isStarted(shown) ? (lessons.view?.place?.index ?? -1) : -1}
       onStart={(index) => start({ agenda, index })}
@@ -138,7 +138,7 @@
       </p>
       <details>
         <summary>Open a link or a file</summary>
-        <OpenAgenda onOpen={(agenda) => (shown = { agenda, isForeign: true })} />
+        <OpenAgendaForm onOpen={(agenda) => (shown = { agenda, isForeign: true })} />
       </details>
     {/if}
     <h3>One lesson</h3>

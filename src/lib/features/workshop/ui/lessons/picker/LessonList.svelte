@@ -3,11 +3,11 @@
   import { chapterTitles } from '#features/workshop/lessons/chapters.ts';
   import { lessons } from '#features/workshop/lessons/content/index.ts';
   import type { Lesson } from '#features/workshop/lessons/lesson.ts';
-  import { isForRooms } from '#features/workshop/lessons/lesson-run.ts';
+  import { isPlayableInRoom } from '#features/workshop/lessons/lesson-run.ts';
 
   /** The lessons by chapter, as buttons that start them in a room. */
   const { onChoose }: { onChoose: (lesson: Lesson) => void } = $props();
-  const offered = lessons.filter(isForRooms);
+  const offered = lessons.filter(isPlayableInRoom);
 </script>
 
 <ol>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { PresenterStatus, StepCommand } from '#features/workshop/lessons/commands.ts';
-  import { isHarmlessCommand } from '#features/workshop/lessons/command-rules.ts';
+  import { isHarmlessStepCommand } from '#features/workshop/lessons/command-rules.ts';
   import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import type { LessonControls } from '#features/workshop/in-room/lesson-controls.svelte.ts';
@@ -49,7 +49,8 @@
       {:else}
         <button
           type="button"
-          aria-disabled={!controls.isConnected || (!status.isSettled && !isHarmlessCommand(type))}
+          aria-disabled={!controls.isConnected ||
+            (!status.isSettled && !isHarmlessStepCommand(type))}
           onclick={() => dispatch(type)}
         >
           <Text value={labels[type]} />

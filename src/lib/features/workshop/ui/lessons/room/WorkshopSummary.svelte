@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte';
   import type { Workshop } from '#features/workshop/lessons/messages.ts';
   import { verdictSummaryOf } from '#features/workshop/lessons/public-view.ts';
-  import { SaveTask } from '#ui/screens/saved-run/save-task.svelte.ts';
+  import { SaveRunTask } from '#ui/screens/saved-run/save-run-task.svelte.ts';
   import type { RoomSession } from '#runtime/room/session.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
@@ -17,7 +17,7 @@
   }
   const { screen, workshop, isWall, notes, foot }: Props = $props();
   const { controller, controls, past } = $derived(screen.lessons);
-  const saving = new SaveTask('Saved.');
+  const saving = new SaveRunTask('Saved.');
   const recordings = $derived(
     screen.session.isFacilitator ? 'the recording' : 'your own recording',
   );

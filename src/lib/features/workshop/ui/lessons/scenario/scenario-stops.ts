@@ -1,11 +1,11 @@
 /** A scenario as one row of stops, through which a lecturer goes with *Next*. */
 import type { Scenario, Stop, Version } from '#protocols/shared/checking/scenario.ts';
 import type { Script } from '#protocols/shared/checking/schedule.ts';
-import { createYielder } from '#runtime/budget/time-budget.ts';
+import { createEventLoopYielder } from '#runtime/budget/time-budget.ts';
 import { agendaLimits, type SlideItem } from '#features/workshop/lessons/agenda.ts';
 import { lessonLimits } from '#features/workshop/lessons/messages.ts';
 import { loadScenario, UnknownScenarioError } from '#ui/screens/alone/scenarios.ts';
-import { Timeline } from '#ui/screens/alone/timeline.ts';
+import { SimulationTimeline } from '#ui/screens/alone/simulation-timeline.ts';
 import { protocolOfScript } from '#ui/screens/alone/script-text.ts';
 
 export interface ScenarioStop extends Stop {
@@ -14,9 +14,9 @@ export interface ScenarioStop extends Stop {
 
 /** A script without captions, such as that of a classic mistake, stops at the first violation, or at its end. */
 async function endOf(script: Script): Promise<Stop> {
-  const timeline = new Timeline(script, await protocolOfScript(script).harness());
+  const timeline = new SimulationTimeline(script, await protocolOfScript(script).harness());
   const { observer } = timeline;
-  const pause = createYielder(new AbortController().signal);
+  const pause = createEventLoopYielder(new AbortController().signal);
   const work = timeline.play();
   while (!observer.violation && !work.next().done) await pause();
   const title = script.bug === null ? 'Without it' : 'With it';

@@ -9,11 +9,11 @@
   import Text from '#ui/base/translation/Text.svelte';
   import ResultScene from '#ui/cluster/scene/ResultScene.svelte';
   import SlideLayout from '#ui/cluster/stage/SlideLayout.svelte';
-  import ItemBody from './ItemBody.svelte';
-  import ItemCaption from './ItemCaption.svelte';
+  import AgendaItemBody from './AgendaItemBody.svelte';
+  import AgendaItemCaption from './AgendaItemCaption.svelte';
   import LessonCaption from './LessonCaption.svelte';
   import LessonSteps from './LessonSteps.svelte';
-  import RealCaseNote from './RealCaseNote.svelte';
+  import RealWorldCaseNote from './RealWorldCaseNote.svelte';
   import Scores from './Scores.svelte';
 
   /** A lesson on a phone, a laptop or a wall: above what there is to see, below the one thing to do. */
@@ -64,7 +64,7 @@
 <SlideLayout {isWall} {notes} {foot} isCaptionFirst={record !== null && !view.item}>
   {#snippet head()}<LessonSteps {view} />{@render corner?.()}{/snippet}
   {#if view.item && !question}
-    <ItemBody {view} {isWall} {scenario} />
+    <AgendaItemBody {view} {isWall} {scenario} />
   {:else if view.scene && view.phase === 'result'}
     {#key view.turn}
       <ResultScene
@@ -126,7 +126,7 @@
                 </li>{/each}
             </ol>
           </div>
-          {#if view.realCase}<RealCaseNote realCase={view.realCase} {isWall} />{/if}
+          {#if view.realCase}<RealWorldCaseNote realCase={view.realCase} {isWall} />{/if}
         </div>
         {#if view.topScores}<Scores topScores={view.topScores} own={own?.score ?? null} />{/if}
         {@render ending?.()}
@@ -137,7 +137,7 @@
     </div>
   {/if}
   {#snippet caption()}
-    {#if view.item && !question}<ItemCaption {view} />{:else}<LessonCaption
+    {#if view.item && !question}<AgendaItemCaption {view} />{:else}<LessonCaption
         {view}
         own={own && isCardDue ? { ...own, button: 'Show my card' } : own}
         actions={isCardDue ? toCard : actions}

@@ -1,0 +1,46 @@
+/** Parses the WebSocket texts that tabs send, at a cost that fits their size. */
+import * as v from 'valibot';
+import { messageToServerSchema, type MessageToServer } from './messages.ts';
+
+/** Keys that the schema's check for unknown keys overlooks, since every object inherits them. */
+const prototypeKeys = ['__proto__', 'constructor', 'prototype'];
+/** Messages nest four deep. The schema refuses anything deeper. */
+const nestingMax = 4;
+
+function hasPrototypeKey(value: unknown, depth = 0): boolean {
+  if (typeof value !== 'object' || value === null || depth > nestingMax) return false;
+  if (prototypeKeys.some((key) => Object.hasOwn(value, key))) return true;
+  return Object.values(value).some((inner) => hasPrototypeKey(inner, depth + 1));
+}
+
+/** The longest policy has some 600 values, and a batch of 128 guests some 640. */
+const valuesOfMessageMax = 1_024;
+
+/**
+ * Parses JSON with at most `valuesMax` values; `undefined` for any other text. Budgets count bytes, and 64 KiB of tiny
+ * values take hundreds of times as long to parse and check as one string of that size.
+ */
+export function parseSmallJson(text: string, valuesMax = valuesOfMessageMax): unknown {
+  let values = 0;
+  let isInString = false;
+  for (let at = 0; at < text.length; at++) {
+    const sign = text[at];
+    if (sign === '\\') at++;
+    else if (sign === '"') isInString = !isInString;
+    else if (!isInString && (sign === ',' || sign === '[' || sign === '{')) values++;
+    if (values > valuesMax) return undefined;
+  }
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}
+
+/** The message in `text`, or `null` when it is none. Never throws; `text` is bounded by the socket. */
+export function parseMessageToServer(text: string): MessageToServer | null {
+  const value = parseSmallJson(text);
+  if (hasPrototypeKey(value)) return null;
+  const result = v.safeParse(messageToServerSchema, value, { abortEarly: true });
+  return result.success ? result.output : null;
+}

@@ -1,0 +1,198 @@
+/** The step `heal`: time runs at a majority, nothing is lost between them, and they must get their work done. */
+import { isSameEntry, judgedFileTiming, termAt } from '../checks/checked-call.ts';
+import { brokenRuleError, type BrokenRuleError } from '../checks/rule-monitor.ts';
+import type { StageNumber, JudgedRunStepOf } from '../run-schema.ts';
+import type { JudgedCluster, JudgedReplica, PostedMessage } from './cluster.ts';
+
+const { heartbeat, electionMax } = judgedFileTiming;
+const flightMs = 5;
+/** Split votes are bad luck, so the limit is generous. Only a wrong file uses it up. */
+const goalMsMax = 50 * electionMax;
+const lastingMs = 2 * electionMax + 2 * heartbeat;
+
+/** A goal that the cluster has not met, for a sentence that names how long the judge has waited. */
+type UnmetGoal = (waited: string) => BrokenRuleError;
+
+export function playHealStep(
+  cluster: JudgedCluster,
+  step: JudgedRunStepOf<'heal'>,
+  stage: StageNumber,
+): void {
+  const healed = new HealedCluster(cluster, step, stage);
+  let leader = healed.reachGoal();
+  if (stage >= 3) {
+    // Only now, because a new command would hide that the leader never sends a lost one again.
+    cluster.request(leader.id);
+    leader = healed.reachGoal();
+  }
+  if (step.lasts) healed.keep(leader);
+}
+
+class HealedCluster {
+  readonly #cluster: JudgedCluster;
+  readonly #ids: readonly number[];
+  readonly #replicas: readonly JudgedReplica[];
+  readonly #stage: StageNumber;
+  readonly #flights: { readonly at: number; readonly posted: PostedMessage }[] = [];
+  /** The number of the cluster's messages that have left, or are lost. */
+  #launched: number;
+  /** By replica: the term of the last Append that it got since the healing. */
+  readonly #lastAppendTerm: number[] = [];
+  /** When a status, a log or a commit index last changed, and the messages since then. */
+  #changedAt: number;
+  #idleMessages = 0;
+
+  constructor(
+    cluster: JudgedCluster,
+    { among, keepsMessages }: JudgedRunStepOf<'heal'>,
+    stage: StageNumber,
+  ) {
+    this.#cluster = cluster;
+    this.#ids = among;
+    this.#replicas = among.map((id) => cluster.replica(id));
+    this.#stage = stage;
+    this.#launched = keepsMessages ? 0 : cluster.posted.length;
+    this.#changedAt = cluster.now;
+  }
+
+  /** Plays until all follow one leader, and have committed all that it can commit. @returns that leader */
+  reachGoal(): JudgedReplica {
+    const began = (this.#changedAt = this.#cluster.now);
+    for (;;) {
+      const leader = this.#agreedLeader();
+      const unmetGoal = leader ? this.#unmetGoalOf(leader) : noLeader;
+      if (!unmetGoal) return leader as JudgedReplica;
+      const { now } = this.#cluster;
+      // A leader may back up by one entry in each heartbeat, and nothing shows that from outside.
+      const isStuck = leader && now - this.#changedAt > 2 * heartbeat * (20 + this.#longestLog());
+      if (isStuck || now - began > goalMsMax)
+        throw unmetGoal(`${((now - began) / 1_000).toFixed(1)} s`);
+      if (this.#isFlooding())
+        throw unmetGoal(`${this.#idleMessages} messages that changed nothing`);
+      this.#playNext();
+    }
+  }
+
+  keep({ id: leader, observed: { term } }: JudgedReplica): void {
+    const end = this.#cluster.now + lastingMs;
+    while (this.#cluster.now < end) {
+      const { id, observed } = this.#playNext();
+      if (id === leader && observed.role !== 'leader') {
+        throw brokenRuleError(
+          'leader-stays',
+          id,
+          `led term ${term} on a working network, but is now a ${observed.role}.`,
+        );
+      }
+      if (observed.term !== term) {
+        throw brokenRuleError(
+          'leader-stays',
+          id,
+          `stood for election, although S${leader} leads and the network works.`,
+        );
+      }
+      if (this.#isFlooding()) {
+        const count = `${this.#idleMessages} messages in ${this.#cluster.now - this.#changedAt} ms`;
+        throw brokenRuleError('storm', null, `The replicas had nothing to do, but sent ${count}.`);
+      }
+    }
+  }
+
+  #isFlooding(): boolean {
+    return this.#idleMessages > (this.#ids.length - 1) * (400 + 20 * this.#longestLog());
+  }
+
+  #longestLog(): number {
+    return Math.max(...this.#replicas.map(({ observed }) => observed.log.length));
+  }
+
+  #agreedLeader(): JudgedReplica | null {
+    const leader = this.#replicas.find(({ observed }) => observed.role === 'leader');
+    if (!leader) return null;
+    const { term } = leader.observed;
+    const follows = ({ id, observed }: JudgedReplica) =>
+      observed.term === term && this.#lastAppendTerm[id] === term;
+    return this.#replicas.every((one) => one === leader || follows(one)) ? leader : null;
+  }
+
+  #unmetGoalOf({
+    id: leader,
+    observed: { log, term, committed },
+  }: JudgedReplica): UnmetGoal | null {
+    if (this.#stage < 3) return null;
+    // Without an entry of its own term, a leader can commit nothing new.
+    const index = termAt(log, log.length) === term ? log.length : committed;
+    const after = (waited: string) => `after ${waited} on a working network`;
+    const lacking = this.#replicas.find(
+      ({ observed }) => !isSameEntry(observed.log[index - 1], log[index - 1]),
+    );
+    if (lacking) {
+      return (waited) =>
+        brokenRuleError(
+          'copies',
+          leader,
+          `leads and has entry ${index}, but S${lacking.id} still lacks it ${after(waited)}.`,
+        );
+    }
+    if (committed < index) {
+      return (waited) =>
+        brokenRuleError(
+          'leader-commits',
+          leader,
+          `leads, and a majority has entry ${index}, but it is not committed ${after(waited)}.`,
+        );
+    }
+    const behind = this.#replicas.find(({ observed }) => observed.committed < index);
+    if (!behind) return null;
+    return (waited) =>
+      brokenRuleError(
+        'follower-commits',
+        behind.id,
+        `has entry ${index}, which S${leader} has committed, but has not committed it ${after(waited)}.`,
+      );
+  }
+
+  /** Plays the next timer or message. @returns the replica that it called */
+  #playNext(): JudgedReplica {
+    const cluster = this.#cluster;
+    this.#launch();
+    const idle = this.#ids.map((id) => cluster.idleMs(id));
+    const timerMs = Math.min(...idle);
+    const flight = this.#flights[0];
+    const isMessage = flight !== undefined && flight.at - cluster.now <= timerMs;
+    const replica = cluster.replica(
+      isMessage ? flight.posted.to : (this.#ids[idle.indexOf(timerMs)] as number),
+    );
+    const before = replica.observed;
+    cluster.pass(this.#ids, isMessage ? flight.at - cluster.now : timerMs);
+    if (isMessage) {
+      this.#flights.shift();
+      this.#idleMessages++;
+      cluster.deliver(flight.posted);
+      const { type, term } = flight.posted.message;
+      if (type === 'Append' && term === replica.observed.term)
+        this.#lastAppendTerm[replica.id] = term;
+    } else cluster.expire(replica.id);
+    if (replica.observed !== before) {
+      this.#changedAt = cluster.now;
+      this.#idleMessages = 0;
+    }
+    return replica;
+  }
+
+  #launch(): void {
+    const { posted: all, now } = this.#cluster;
+    for (const posted of all.slice(this.#launched)) {
+      const isInside = this.#ids.includes(posted.from) && this.#ids.includes(posted.to);
+      if (isInside && posted.arrivals === 0) this.#flights.push({ at: now + flightMs, posted });
+    }
+    this.#launched = all.length;
+  }
+}
+
+const noLeader: UnmetGoal = (waited) =>
+  brokenRuleError(
+    'elects',
+    null,
+    `After ${waited} on a working network, the replicas still follow no common leader.`,
+  );

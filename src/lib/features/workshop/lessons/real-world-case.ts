@@ -1,0 +1,18 @@
+/** What a lesson stands for in the world. The hall gets it from the presenter, so it has a schema. */
+import * as v from 'valibot';
+import { textSchema, type Frozen } from '#protocols/shared/contract/summary.ts';
+
+const sourceSchema = v.strictObject({
+  title: textSchema(100),
+  /** Screens show its host beside the title. */
+  href: v.pipe(textSchema(200), v.startsWith('https://'), v.url()),
+});
+
+export const realWorldCaseSchema = v.strictObject({
+  /** What happened, to whom and when: in our own words, and only what the sources say. */
+  text: textSchema(400),
+  /** Where the lesson differs from that. */
+  model: textSchema(400),
+  sources: v.pipe(v.array(sourceSchema), v.minLength(1), v.maxLength(2)),
+});
+export type RealWorldCase = Frozen<v.InferOutput<typeof realWorldCaseSchema>>;

@@ -1,0 +1,43 @@
+<script lang="ts">
+  import Explained from '#ui/base/kit/glossary/Explained.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
+  import type { LessonView } from '../view.ts';
+
+  /** Below {@link AgendaItemBody}. */
+  const { view }: { view: LessonView } = $props();
+  const { item, poll, caption } = $derived(view);
+  const right = $derived(poll?.answers[poll.right ?? -1]?.text);
+</script>
+
+<div class="stack tight" role="status">
+  {#if poll}
+    <p class="say">
+      {#if right}<Text value="The right answer:" />
+        <bdi dir="auto"><Text value={right} /></bdi>{:else}<Text value={caption} />{/if}
+    </p>
+    {#if poll.why !== ''}<p dir="auto"><Text value={poll.why} /></p>{/if}
+  {:else if item?.type === 'sentence'}
+    <p class="unseen" dir="auto"><Text value={caption} /></p>
+  {:else}
+    <p class="say"><Explained text={caption} /></p>
+  {/if}
+</div>
+
+<style>
+  div {
+    line-height: 1.3;
+    overflow-wrap: anywhere;
+  }
+
+  .say {
+    font-size: 1.2em;
+    font-weight: var(--bold);
+    line-height: 1.2;
+  }
+
+  @media (--phone) {
+    .say {
+      font-size: 1.1em;
+    }
+  }
+</style>

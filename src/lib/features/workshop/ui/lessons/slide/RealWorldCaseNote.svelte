@@ -1,0 +1,50 @@
+<script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
+  import type { RealWorldCase } from '#features/workshop/lessons/real-world-case.ts';
+
+  /** What happened in the world, where the lesson differs, and the sources. Nobody can follow a link on a wall. */
+  const { realCase, isWall }: { readonly realCase: RealWorldCase; readonly isWall: boolean } =
+    $props();
+</script>
+
+<div class="surface" role="group" aria-label="The real case">
+  <h3>The real case</h3>
+  <p><Text value={realCase.text} /></p>
+  <h3>Where our model differs</h3>
+  <p><Text value={realCase.model} /></p>
+  <ul class="soft" aria-label="Sources">
+    {#each realCase.sources as { title, href }, i (i)}
+      <li>
+        {#if isWall}<Text value={title} />{:else}<a {href} target="_blank" rel="noreferrer">
+            <Text value={title} />
+          </a>{/if}
+        <span translate="no">({new URL(href).hostname})</span>
+      </li>
+    {/each}
+  </ul>
+</div>
+
+<style>
+  div {
+    flex: 1.4 1 22em;
+    padding: 0.6em 0.9em 0;
+    font-size: max(var(--t-s), 0.9em);
+    overflow-wrap: anywhere;
+  }
+
+  h3 {
+    font-size: 1em;
+    font-weight: var(--bold);
+  }
+
+  p {
+    margin-bottom: 0.7em;
+  }
+
+  ul {
+    display: grid;
+    gap: 0.3em;
+    margin-bottom: 0.8em;
+    font-size: max(var(--t-s), 0.85em);
+  }
+</style>

@@ -1,0 +1,48 @@
+/** What only the lecturer reads about the page on the screens. */
+import { withRightAnswer } from '#features/workshop/lessons/agenda-lesson.ts';
+import type { Agenda } from '#features/workshop/lessons/agenda.ts';
+import { lessonOf } from '#features/workshop/lessons/content/index.ts';
+import type { LessonRun } from '#features/workshop/lessons/messages.ts';
+import {
+  answerChoicesOf,
+  substituteRoles,
+  hasSecretCards,
+  withMentionsResolved,
+} from '#features/workshop/lessons/lesson-run.ts';
+import type { MemberNameLookup } from '#features/workshop/ui/lessons/view.ts';
+
+export interface LecturerNotes {
+  /** The place of the right answer to the newest question; `null` if it has none, or if it is a secret role. */
+  readonly right: number | null;
+  readonly lines: readonly { readonly label: string; readonly text: string }[];
+}
+
+/** @param shown as every member knows it */
+export function lecturerNotesOf(
+  shown: LessonRun,
+  agenda: Agenda | null,
+  nameOf: MemberNameLookup,
+): LecturerNotes {
+  const run = withRightAnswer(shown, agenda);
+  const lesson = lessonOf(run);
+  if (!lesson) return { right: null, lines: [] };
+  const ask = lesson.steps.slice(0, run.step + 1).findLast((step) => step.ask)?.ask;
+  const choices = ask && 'answers' in ask ? answerChoicesOf(lesson, run, ask) : null;
+  const right = choices?.right ?? null;
+  // While roles are secret, this run has them in another order.
+  const cast = hasSecretCards(lesson) && run.phase !== 'verdict' ? [] : run.cast;
+  const format = (text = ''): string =>
+    withMentionsResolved(
+      substituteRoles({ ...run, cast }, text).replace(/\{[A-Z]\}/g, 'somebody'),
+      nameOf,
+    );
+  const lines = [
+    { label: 'Your note', text: (run.place && agenda?.items[run.place.index]?.note) ?? '' },
+    { label: 'Right answer', text: right === null ? '' : format(choices?.answers[right]) },
+    { label: 'Why', text: format(ask?.why) },
+    { label: 'Many people believe', text: format(lesson.notes.belief) },
+    { label: 'Ask afterwards', text: format(lesson.notes.talk) },
+    { label: 'The lesson shows', text: run.item ? '' : format(lesson.verdict) },
+  ];
+  return { right, lines: lines.filter(({ text }) => text.trim() !== '') };
+}

@@ -1,0 +1,75 @@
+/**
+ * Holds the input of a replica while its room is frozen. Its owner may let single messages pass, in any order. The gate
+ * comes before the `InboundVerifier`, which would hold back the votes that a quorum does not need.
+ */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { ReplicaInput } from './environment.ts';
+
+export interface HeldInput<M> {
+  /** Grows with the time of arrival. */
+  readonly id: number;
+  readonly from: MemberId;
+  /** An envelope has exactly one message here. */
+  readonly arrival: ReplicaInput<M>;
+}
+
+export class FreezeInputGate<M> {
+  readonly #deliver: (from: MemberId, arrival: ReplicaInput<M>) => void;
+  /** `null`: the gate is open. */
+  #held: HeldInput<M>[] | null = null;
+  #lastId = 0;
+
+  constructor(deliver: (from: MemberId, arrival: ReplicaInput<M>) => void) {
+    this.#deliver = deliver;
+  }
+
+  /** Oldest first; `null` while the gate is open. */
+  get held(): readonly HeldInput<M>[] | null {
+    return this.#held;
+  }
+
+  receive(from: MemberId, whole: ReplicaInput<M>): void {
+    const held = this.#held;
+    if (!held) return this.#deliver(from, whole);
+    for (const arrival of splitByMessage(whole)) held.push({ id: ++this.#lastId, from, arrival });
+    if (held.length > limits.inboxEnvelopesMax) this.#held = trimmed(held);
+  }
+
+  close(): void {
+    this.#held ??= [];
+  }
+
+  /** Delivers those of `ids` that still wait, oldest first. */
+  pass(ids: readonly number[]): void {
+    const held = this.#held;
+    if (!held) return;
+    this.#held = held.filter(({ id }) => !ids.includes(id));
+    for (const { id, from, arrival } of held) if (ids.includes(id)) this.#deliver(from, arrival);
+  }
+
+  open(): void {
+    const held = this.#held ?? [];
+    this.#held = null;
+    for (const { from, arrival } of held) this.#deliver(from, arrival);
+  }
+}
+
+/** As many as an inbox holds. The sender with the most loses its oldest, so a flood displaces only itself. */
+function trimmed<M>(held: readonly HeldInput<M>[]): HeldInput<M>[] {
+  const counts = new Map<MemberId, number>();
+  for (const { from } of held) counts.set(from, (counts.get(from) ?? 0) + 1);
+  const [most] = [...counts].reduce((a, b) => (a[1] >= b[1] ? a : b));
+  let excess = held.length - limits.inboxEnvelopesMax;
+  const kept = held.filter(({ from }) => from !== most || excess-- <= 0);
+  return kept.length > limits.inboxEnvelopesMax ? trimmed(kept) : kept;
+}
+
+function splitByMessage<M>(arrival: ReplicaInput<M>): readonly ReplicaInput<M>[] {
+  if (!('envelope' in arrival)) return [arrival];
+  const { envelope } = arrival;
+  return envelope.messages.map((one) => ({
+    ...arrival,
+    envelope: { ...envelope, messages: [one] },
+  }));
+}

@@ -1,0 +1,51 @@
+/** Messages about an epoch that this tab has not entered: they may have overtaken its room config. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { ForensicsMessage } from '../messages.ts';
+
+/** All kept messages as JSON. Above this the member with the most loses its oldest, so a flood displaces only itself. */
+const earlyMessageCharactersMax = 4_194_304;
+/** What a short message counts, so that their number is bounded too. */
+const charactersMin = 4_096;
+
+interface SenderQueue {
+  /** As text: a parsed value may take ten times the memory. */
+  readonly texts: string[];
+  characters: number;
+}
+
+const weightOf = (text: string): number => Math.max(charactersMin, text.length);
+
+export class FutureEpochMessages {
+  #queues = new Map<MemberId, SenderQueue>();
+  #characters = 0;
+
+  add(from: MemberId, message: ForensicsMessage): void {
+    const text = JSON.stringify(message);
+    const queued = this.#queues.get(from) ?? { texts: [], characters: 0 };
+    this.#queues.set(from, queued);
+    queued.texts.push(text);
+    queued.characters += weightOf(text);
+    this.#characters += weightOf(text);
+    while (this.#characters > earlyMessageCharactersMax) this.#dropOne();
+  }
+
+  /** Removes and returns all messages, each member's in order. */
+  drain(): readonly { readonly from: MemberId; readonly message: ForensicsMessage }[] {
+    const queued = this.#queues;
+    this.#queues = new Map();
+    this.#characters = 0;
+    return [...queued].flatMap(([from, { texts }]) =>
+      texts.map((text) => ({ from, message: JSON.parse(text) as ForensicsMessage })),
+    );
+  }
+
+  #dropOne(): void {
+    const [from, queued] = [...this.#queues].reduce((a, b) =>
+      a[1].characters >= b[1].characters ? a : b,
+    );
+    const weight = weightOf(queued.texts.shift() as string);
+    queued.characters -= weight;
+    this.#characters -= weight;
+    if (queued.texts.length === 0) this.#queues.delete(from);
+  }
+}

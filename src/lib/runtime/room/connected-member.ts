@@ -1,0 +1,103 @@
+/** A member of a room with its links, over any kind of channel. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { admissionOf, type Admission } from '#signaling/rules/signed-policy.ts';
+import type { ChannelSource } from '#runtime/mesh/channel.ts';
+import { FaultyMesh } from '#runtime/mesh/faults.ts';
+import type { AdmissionCheck } from '#runtime/mesh/hello.ts';
+import { Mesh } from '#runtime/mesh/mesh.ts';
+import type { Clock } from '#runtime/tab/clock.ts';
+import { mutedCloseReason } from './guard/member-budgets.ts';
+import { RoomSession } from './session.ts';
+import type { SessionOptions } from './session-options.ts';
+import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
+
+/** A link that the door forbids stays for this long, in ms, so that the policy itself can pass over it first. */
+export const disconnectGraceMs = 1_000;
+
+const refusals: Readonly<Record<Exclude<Admission, 'admitted'>, CloseReason>> = {
+  removed: 'a facilitator removed this member',
+  locked: 'the room is locked',
+  waiting: 'no facilitator has approved this member yet',
+};
+
+export interface ConnectedMemberOptions extends Omit<SessionOptions, 'mesh' | 'keyOf' | 'dialler'> {
+  readonly source: ChannelSource;
+  /** Clock for timeouts of others. */
+  readonly timeoutClock: Clock;
+  /** Whether `member` runs in this tab. A new bot needs its first link before a room config names it. */
+  readonly isInTab?: (member: MemberId) => boolean;
+  /** Decides about members that the door lets in; admits all if absent. */
+  readonly admits?: AdmissionCheck;
+  /** Whether a link may be made now to `member`, who runs in the tab of `tab`; always if absent. */
+  readonly mayDial?: (member: MemberId, tab: MemberId) => boolean;
+}
+
+export interface ConnectedMember {
+  /** The links themselves, below the faults that the session adds. */
+  readonly mesh: Mesh;
+  readonly session: RoomSession;
+}
+
+export function openConnectedMember(given: ConnectedMemberOptions): ConnectedMember {
+  const { source, isInTab, admits, mayDial, timeoutClock, ...options } = given;
+  const { seat, code, clock } = options;
+  const { crypto, random } = options.platform;
+  const refusal = (id: MemberId): CloseReason | null =>
+    isInTab?.(id) ? null : refusalOf(session, id);
+  const mesh: Mesh = new Mesh({
+    source,
+    room: code,
+    signer: seat.signer,
+    verify: crypto.verify,
+    incarnation: seat.pageIncarnation,
+    admits: (member): true | CloseReason => {
+      if (session.guard.budgets.isMuted(member.id)) return mutedCloseReason;
+      return refusal(member.id) ?? admits?.(member) ?? true;
+    },
+    meter: {
+      count: (from, type, bytes) => session.guard.count(from, type, bytes),
+      refuse: (from) => session.guard.budgets.refuse(from, 'invalid'),
+    },
+    clock,
+    timeoutClock,
+    random,
+  });
+  const session: RoomSession = new RoomSession({
+    ...options,
+    mesh: new FaultyMesh(mesh, { clock, random }),
+    dialler: {
+      dial: (member, tab) => {
+        if (session.guard.budgets.isMuted(member)) return;
+        if (mayDial?.(member, tab) ?? true) mesh.announce(member);
+      },
+      drop: (member, why) => mesh.drop(member, why),
+    },
+    keyOf: (member) => mesh.member(member)?.publicKey ?? null,
+  });
+  const dropLater = (id: MemberId): void => {
+    if (refusal(id) === null) return;
+    clock.setTimeout(() => {
+      const why = refusal(id);
+      if (why !== null) mesh.drop(id, why);
+    }, disconnectGraceMs);
+  };
+  // A policy may come during a handshake.
+  mesh.onLink(({ peer, state }) => {
+    if (state === 'up') dropLater(peer);
+  });
+  session.listen((event) => {
+    if (event.type !== 'roomConfig') return;
+    for (const { peer, state } of mesh.links()) if (state !== 'down') dropLater(peer);
+  });
+  return { mesh, session };
+}
+
+/** Why the door keeps `member` out, in words; `null` if it lets it in. A bot enters with the person of its tab. */
+function refusalOf(session: RoomSession, member: MemberId): CloseReason | null {
+  const { policy, roomConfig } = session;
+  const own = admissionOf(policy, member);
+  const tab = roomConfig?.bots.find(({ id }) => id === member)?.tab;
+  const admission = own === 'removed' || !tab ? own : admissionOf(policy, tab);
+  if (admission !== 'admitted') return refusals[admission];
+  return session.isInHall(member) ? 'it went to the hall' : null;
+}

@@ -1,0 +1,172 @@
+/** Performs a person's actions on the replica and the client of one member of a room. */
+import * as v from 'valibot';
+import { ownLieId, type Behaviour } from '#protocols/shared/checking/behaviour.ts';
+import {
+  deviceSettingsSchema,
+  faultlessDevice,
+  toLogCommand,
+  type ClientCommand,
+  type DeviceSettings,
+  type ReplicaAction,
+  type ReplicaControls,
+  type ReplicaSettings,
+} from '#runtime/controls/actions.ts';
+import { linkFaultAfter, type LinkFault } from '#runtime/controls/link-fault.ts';
+import type { RoomSession } from './session.ts';
+import { integerSchema } from '#protocols/shared/contract/client.ts';
+
+export type ReplicaControlsEvent =
+  /** The client has sent a command. Its answer will have this `id`; `null`: there is no epoch, and nothing was sent. */
+  | { readonly type: 'sent'; readonly id: number | null; readonly command: ClientCommand }
+  /** `fault` is as the person asked for it. A partition may still cut the link. */
+  | { readonly type: 'linkSet'; readonly fault: LinkFault };
+
+interface TabControlsOptions {
+  readonly emit: (event: ReplicaControlsEvent) => void;
+  /** Broadcasts the settings of this replica. */
+  readonly declare: () => void;
+}
+
+const storedDeviceSchema = v.pipe(
+  v.string(),
+  v.parseJson(),
+  v.strictObject({ device: deviceSettingsSchema, heals: v.nullable(integerSchema) }),
+);
+
+export class MemberReplicaControls implements ReplicaControls {
+  /** Wipes the disk. The page sets it, because it must enter the room again with a new key; `null` if it cannot. */
+  onWipe: (() => void) | null = null;
+  readonly #session: RoomSession;
+  readonly #options: TabControlsOptions;
+  /** The storage key under which {@link device} survives a reload. */
+  readonly #storageKey: string;
+  #device: DeviceSettings;
+  /** The count of *Heal all* that this tab has obeyed last; `null` before its first room config. */
+  #heals: number | null;
+  #isDeclarationDue = false;
+
+  constructor(session: RoomSession, options: TabControlsOptions) {
+    this.#session = session;
+    this.#options = options;
+    this.#storageKey = `synod-device/${session.options.code}/${session.id}`;
+    const stored = v.safeParse(
+      storedDeviceSchema,
+      session.options.platform.tabStorage.get(this.#storageKey),
+    );
+    this.#device = stored.success ? stored.output.device : faultlessDevice;
+    this.#heals = stored.success ? stored.output.heals : null;
+  }
+
+  get device(): DeviceSettings {
+    return this.#device;
+  }
+
+  /** What this tab's person has set. A partition is the facilitator's order, and is not part of it. */
+  get settings(): ReplicaSettings {
+    return { faults: this.#session.mesh.ownFaults, ...this.#device };
+  }
+
+  perform(action: ReplicaAction): void {
+    const { run, forensics } = this.#session;
+    switch (action.type) {
+      case 'crash':
+        return run?.machine?.crash();
+      case 'restart':
+        return void run?.restart();
+      case 'restartWiped':
+        return this.onWipe?.();
+      case 'pause':
+        return run?.machine?.pause();
+      case 'wake':
+        return run?.machine?.wake();
+      case 'cutAll':
+        return this.#cutAll();
+      case 'healLinks':
+        return this.#healLinks();
+      case 'healMine':
+        return this.#heal();
+      case 'setLink':
+        return this.#setLink(linkFaultAfter(this.settings.faults, action.fault));
+      case 'setDevice':
+        return this.#setDevice({ ...this.#device, ...action.device });
+      case 'behave':
+        return forensics.behave(this.#allowedOf(action.behaviours));
+      case 'operate':
+        return run?.machine?.operate(action.operation);
+      case 'send':
+        return this.#send(action.command);
+      default:
+        return action satisfies never;
+    }
+  }
+
+  /** Follows the room config's count of *Heal all*, also for one that came while this tab was away. */
+  followHeals(heals: number): void {
+    const isMissed = this.#heals !== null && this.#heals !== heals;
+    this.#heals = heals;
+    if (isMissed) this.#heal();
+  }
+
+  /** The facilitator forbids lies. A disk that says "written" too early is one; a slow disk is not. */
+  stopLyingDisk(): void {
+    if (this.#device.disk?.type === 'lying') this.#setDevice({ ...this.#device, disk: null });
+  }
+
+  /** A written lie starts after its trial, not at the press. The facilitator may have forbidden lies meanwhile. */
+  #allowedOf(behaviours: readonly Behaviour[]): readonly Behaviour[] {
+    return behaviours.filter(({ what }) => what !== ownLieId || this.#session.roomConfig?.lies);
+  }
+
+  /** The other faults of the links stay. */
+  #cutAll(): void {
+    const { run, mesh, id } = this.#session;
+    const { faults } = this.settings;
+    const others = run?.membership.members.filter((member) => member !== id) ?? [];
+    for (const peer of others) mesh.setFault(linkFaultAfter(faults, { peer, cut: 'both' }));
+    this.#options.declare();
+  }
+
+  #healLinks(): void {
+    this.#session.mesh.heal();
+    this.#options.declare();
+  }
+
+  #heal(): void {
+    this.#session.mesh.heal();
+    this.#setDevice(faultlessDevice);
+  }
+
+  #setDevice(device: DeviceSettings): void {
+    this.#device = device;
+    const { tabStorage } = this.#session.options.platform;
+    if (device === faultlessDevice) tabStorage.drop(this.#storageKey);
+    else tabStorage.set(this.#storageKey, JSON.stringify({ device, heals: this.#heals }));
+    this.#session.run?.setDevice(device);
+    this.#options.declare();
+  }
+
+  #setLink(fault: LinkFault): void {
+    this.#session.mesh.setFault(fault);
+    this.#declareSoon();
+    this.#options.emit({ type: 'linkSet', fault });
+  }
+
+  /** One press may change thirty links: the others hear of it once. */
+  #declareSoon(): void {
+    if (this.#isDeclarationDue) return;
+    this.#isDeclarationDue = true;
+    queueMicrotask(() => {
+      this.#isDeclarationDue = false;
+      this.#options.declare();
+    });
+  }
+
+  #send(command: ClientCommand): void {
+    const { run } = this.#session;
+    const id =
+      command.op === 'get' && command.read !== 'log'
+        ? run?.query(command.key, command.read)
+        : run?.submit(toLogCommand(command));
+    this.#options.emit({ type: 'sent', id: id ?? null, command });
+  }
+}

@@ -1,0 +1,63 @@
+/** What a tab remembers of relayed messages: which it has read, and the newest of each author and type. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
+import type { MessageType } from '../guard/message-table.ts';
+import type { RelayedMessage } from './relayed-message.ts';
+
+/** Message numbers remembered per author. Older ones count as read. */
+const numbersMax = 256;
+/** Authors remembered: a full room, and as many that came back with another key. */
+const authorsMax = 256;
+
+interface Author {
+  readonly numbers: Set<number>;
+  /** Every number up to it counts as read. */
+  floor: number;
+}
+
+export class RelayedMessageLog {
+  readonly #authors = new Map<MemberId, Author>();
+  readonly #last = new Map<string, RelayedMessage>();
+
+  isRead({ author, number }: RelayedMessage): boolean {
+    const known = this.#authors.get(author);
+    return known !== undefined && (number <= known.floor || known.numbers.has(number));
+  }
+
+  /** Records a verified message, so that its copies are ignored. */
+  read(message: RelayedMessage): void {
+    const author = this.#authorOf(message.author);
+    author.numbers.add(message.number);
+    for (const [number] of evictOldest(author.numbers, numbersMax)) {
+      author.floor = Math.max(author.floor, number);
+    }
+  }
+
+  /** Keeps `message` for latecomers, and returns `true`, unless a newer one of its author and `type` came first. */
+  retain(message: RelayedMessage, type: MessageType): boolean {
+    const key = `${message.author} ${type}`;
+    if ((this.#last.get(key)?.number ?? -1) > message.number) return false;
+    // The newest stands last, so latecomers get it last.
+    this.#last.delete(key);
+    this.#last.set(key, message);
+    return true;
+  }
+
+  /** For latecomers, the newest last. */
+  newest(): readonly RelayedMessage[] {
+    return [...this.#last.values()];
+  }
+
+  #authorOf(id: MemberId): Author {
+    const known = this.#authors.get(id);
+    if (known) return known;
+    const author = { numbers: new Set<number>(), floor: -1 };
+    this.#authors.set(id, author);
+    for (const [evicted] of evictOldest(this.#authors, authorsMax)) this.#forgetMessagesOf(evicted);
+    return author;
+  }
+
+  #forgetMessagesOf(id: MemberId): void {
+    for (const [key, { author }] of this.#last) if (author === id) this.#last.delete(key);
+  }
+}

@@ -1,0 +1,58 @@
+/** Runs a program of a client in a member's tab. `simulator/client-programs.ts` does the same in the simulator. */
+import type { Result } from '#protocols/shared/contract/client.ts';
+import type { Program } from '#protocols/shared/programs/program.ts';
+import {
+  ProgramRunner,
+  type ProgramDevice,
+  type ProgramOwner,
+} from '#runtime/host/program-runner.ts';
+import { continuesEpoch } from './epoch/genesis.ts';
+import type { RoomSession } from './session.ts';
+
+/**
+ * Starts `program` now, with the client of `session`. It follows the device's clock, *Pause* and *Freeze*, and survives
+ * a crash of the replica and a new epoch. The caller must end it before the member leaves the room.
+ */
+export function runClientProgram<Input, Output>(
+  session: RoomSession,
+  program: Program<Input, Output>,
+  owner: ProgramOwner<Output>,
+): ProgramRunner<Input, Output> {
+  const { clock, platform } = session.options;
+  /** By the ids of this epoch's client. */
+  const unanswered = new Map<number, (result: Result) => void>();
+  let genesis = session.run?.genesis;
+  const device: ProgramDevice = {
+    now: () => clock.now(),
+    after(ms, run) {
+      const timer = clock.setTimeout(run, ms);
+      return () => clock.clear(timer);
+    },
+    random: platform.random,
+    send(command, answer) {
+      if (session.run) unanswered.set(session.run.submit(command), answer);
+    },
+    ended: () => stopListening(),
+  };
+  const runner = new ProgramRunner(program, device, owner);
+  const follow = (): void =>
+    runner.setCondition({
+      ...session.controls.device.clock,
+      isPaused: session.machine?.condition === 'paused',
+      isFrozen: session.freeze.frozen,
+    });
+  const stopListening = session.listen((event) => {
+    if (event.type === 'changed') follow();
+    else if (event.type === 'settled') {
+      unanswered.get(event.id)?.(event.result);
+      unanswered.delete(event.id);
+    } else if (event.type === 'epoch' && event.run.genesis !== genesis) {
+      unanswered.clear();
+      const isEmpty = !genesis || !continuesEpoch(event.run.genesis, genesis);
+      genesis = event.run.genesis;
+      runner.onEpoch({ isEmpty });
+    }
+  });
+  follow();
+  return runner;
+}

@@ -1,0 +1,49 @@
+/** Checks that an answer repeats the numbers of a question that its sender has really received. */
+import type { Violation } from '#protocols/shared/checking/checker.ts';
+import type { Repeat } from '#protocols/shared/checking/repeats.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Effect, Event } from '#protocols/shared/contract/replica.ts';
+
+export class ReplyMatchesRequestCheck {
+  readonly #repeats: readonly Repeat<unknown>[];
+  /** By replica and by asker: the numbers of all questions that the replica has received. */
+  readonly #asked = new Map<ReplicaId, Map<ReplicaId, Set<string>>>();
+
+  constructor(repeats: readonly Repeat<unknown>[]) {
+    this.#repeats = repeats;
+  }
+
+  check(
+    self: ReplicaId,
+    event: Event<unknown>,
+    effects: readonly Effect<unknown, unknown>[],
+  ): Violation | null {
+    for (const repeat of this.#repeats) {
+      if (event.type === 'receive') {
+        for (const numbers of repeat.askedIn(event.message)) {
+          this.#askedBy(self, event.from).add(numbers);
+        }
+      }
+      for (const effect of effects) {
+        if (effect.type !== 'send') continue;
+        const numbers = repeat.answeredIn(effect.message);
+        if (numbers === null) continue;
+        const asker = effect.to.find((to) => to !== self && !this.#askedBy(self, to).has(numbers));
+        if (asker === undefined) continue;
+        return {
+          id: 'K3',
+          text: `${self} answers ${numbers}, but ${asker} sent it no such message`,
+        };
+      }
+    }
+    return null;
+  }
+
+  #askedBy(self: ReplicaId, asker: ReplicaId): Set<string> {
+    let byAsker = this.#asked.get(self);
+    if (!byAsker) this.#asked.set(self, (byAsker = new Map()));
+    let asked = byAsker.get(asker);
+    if (!asked) byAsker.set(asker, (asked = new Set()));
+    return asked;
+  }
+}

@@ -1,0 +1,70 @@
+/**
+ * Tactics: faults that look at the cluster. Blind faults rarely reach the states in which a leader is elected twice, or
+ * only one replica holds a lock. A tactic knows no protocol: it reads the summaries of replicas and messages. It acts
+ * through ordinary steps, so that a failing run can be played again and shrunk.
+ */
+import type { Simulation } from '../../simulation.ts';
+import type { FaultStepPlanner } from '../step-planner.ts';
+import {
+  collidingWritesTactic,
+  createRivalReadsTactic,
+  requestAfterElectionTactic,
+} from './clients.ts';
+import { wrongClocksTactic, faultyDisksTactic } from './devices.ts';
+import {
+  failAfterSendTactic,
+  powerLossTactic,
+  electionChurnTactic,
+  isolateLeaderTactic,
+  earlyTimeoutsTactic,
+} from './elections.ts';
+import { TacticContext } from './tactic-context.ts';
+import { changingLiesTactic } from './lies.ts';
+import {
+  longIsolationTactic,
+  slowLinksTactic,
+  blockMessageKindsTactic,
+  partialCutsTactic,
+  minorityLockTactic,
+} from './links.ts';
+import {
+  resendOldTermTactic,
+  resendOldPacketsTactic,
+  resendOldRepliesTactic,
+} from './old-packets.ts';
+import type { TacticName } from './strategy.ts';
+
+const tacticFunctions: Partial<Record<TacticName, (context: TacticContext) => void>> = {
+  coup: isolateLeaderTactic,
+  sentry: createRivalReadsTactic(0),
+  // Half of these reads rely on a lease. All clocks then keep time.
+  lease: createRivalReadsTactic(500),
+  echo: resendOldPacketsTactic,
+  aim: resendOldTermTactic,
+  mimic: resendOldRepliesTactic,
+  visit: requestAfterElectionTactic,
+  versatile: changingLiesTactic,
+  churn: electionChurnTactic,
+  blackout: powerLossTactic,
+  ambush: failAfterSendTactic,
+  sieve: blockMessageKindsTactic,
+  haste: earlyTimeoutsTactic,
+  lag: slowLinksTactic,
+  witness: minorityLockTactic,
+  exile: longIsolationTactic,
+  tangle: partialCutsTactic,
+  clocks: wrongClocksTactic,
+  disks: faultyDisksTactic,
+  collide: collidingWritesTactic,
+};
+
+/** Starts `tactics`. They put their steps on `planner`. */
+export function startTactics(
+  simulation: Simulation,
+  planner: FaultStepPlanner,
+  tactics: readonly TacticName[],
+): void {
+  if (simulation.machines.length < 2) return;
+  for (const tactic of tactics)
+    tacticFunctions[tactic]?.(new TacticContext(simulation, planner, tactic));
+}

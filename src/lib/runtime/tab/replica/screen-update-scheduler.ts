@@ -1,0 +1,106 @@
+/**
+ * Decides when a replica's worker sends its page updates for the screens: the trace, and the replica's copy of the store.
+ */
+import type { ProtocolOutline } from '#protocols/shared/contract/protocol.ts';
+import type { Service } from '#protocols/shared/contract/service.ts';
+import type { HostEnvironment } from '#runtime/host/environment.ts';
+import { ExecutedDigests } from '#runtime/host/executed-digests.ts';
+import type { ReplicaHost } from '#runtime/host/host.ts';
+import { unpackedSizeOf } from '#runtime/host/packing.ts';
+import type { TraceEvent } from '#runtime/host/trace.ts';
+import { StorePublisher } from './store-publisher.ts';
+import { TracePublisher } from './trace-publisher.ts';
+import type { EpochConfig, FromReplicaWorker } from '../worker-messages.ts';
+
+/**
+ * Unpacked bytes of trace in a ms, after a burst of {@link burstMs}. That is below the rate of the row `steps`. Without
+ * it, long values and a liar's clock could make an honest replica publish so much that the other tabs mute it (T5).
+ */
+const bytesPerMs = 400;
+const burstMs = 1_000;
+
+export interface ScreenUpdateSchedulerOptions<M, S, N> {
+  readonly protocol: ProtocolOutline<M, S, N>;
+  readonly epoch: Pick<EpochConfig, 'cluster' | 'voters'>;
+  readonly incarnation: number;
+  readonly state: S;
+  readonly service: Service;
+  readonly host: Pick<ReplicaHost<M, S, N>, 'endInterval'>;
+  readonly environment: Pick<HostEnvironment<M, N>, 'now' | 'wallClock'>;
+  readonly post: (message: Extract<FromReplicaWorker, { type: 'trace' | 'store' }>) => void;
+}
+
+export class ScreenUpdateScheduler<M, S, N> {
+  readonly #options: ScreenUpdateSchedulerOptions<M, S, N>;
+  readonly #trace: TracePublisher<M, S, N>;
+  readonly #store: StorePublisher;
+  readonly #digests: ExecutedDigests;
+  /** Whether the page has not sent the last batch yet. */
+  #isPending = false;
+  #lastAt = 0;
+  /** When the batches so far would be sent at {@link bytesPerMs}. */
+  #sentAt = 0;
+
+  constructor(options: ScreenUpdateSchedulerOptions<M, S, N>) {
+    const { protocol, epoch, incarnation, service } = options;
+    this.#options = options;
+    this.#trace = new TracePublisher(protocol, epoch, incarnation);
+    this.#store = new StorePublisher(service);
+    this.#digests = new ExecutedDigests(protocol, service);
+  }
+
+  add(event: TraceEvent<M, N>): void {
+    this.#trace.add(event);
+    this.#store.add(event);
+    this.#digests.add(event.effects);
+  }
+
+  /** The page has sent the last batch of trace. */
+  taken(): void {
+    this.#isPending = false;
+  }
+
+  /** Whether screens lack nothing but heartbeats. Then {@link publishDue} has nothing to do for {@link dueInMs}. */
+  get isUpToDate(): boolean {
+    return this.#trace.isUpToDate && this.#store.isUpToDate;
+  }
+
+  /** Time until the next batch is due; negative if it is late. */
+  get dueInMs(): number {
+    return this.#lastAt + this.#trace.dueAfterMs - this.#options.environment.now();
+  }
+
+  /** Posts whatever is due. */
+  publishDue(): void {
+    this.#publishTrace(this.#trace.dueAfterMs);
+    // Screens must not see a write in the store before they see it in the log.
+    const store = this.#trace.isUpToDate && this.#store.nextReport(this.#options.environment.now());
+    if (store) this.#options.post(store);
+  }
+
+  /** Another replica has shown its state. This one shows its own before it processes a message from after that. */
+  follow(): void {
+    this.#publishTrace(this.#trace.followsAfterMs);
+  }
+
+  /** Posts a batch although none is due, unless the page still has one to send. */
+  showNow(): void {
+    this.#publishTrace(0);
+  }
+
+  #publishTrace(afterMs: number): void {
+    const { protocol, state, host, environment, post } = this.#options;
+    const now = environment.now();
+    if (this.#isPending || now - this.#lastAt < afterMs || this.#sentAt - now > burstMs) return;
+    this.#isPending = true;
+    this.#lastAt = now;
+    const moment = { at: environment.wallClock(), ...host.endInterval() };
+    const bytes = this.#trace.nextBatch(
+      protocol.summarize(state),
+      moment,
+      this.#digests.nextReport(),
+    );
+    this.#sentAt = Math.max(this.#sentAt, now) + unpackedSizeOf(bytes) / bytesPerMs;
+    post({ type: 'trace', bytes });
+  }
+}

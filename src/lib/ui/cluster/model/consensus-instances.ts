@@ -1,0 +1,94 @@
+/** What screens say about the replicas of a protocol without a log. */
+import type { Instances } from '#protocols/shared/contract/instances.ts';
+import type { InstanceSummary, ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import { list } from '#protocols/shared/contract/words.ts';
+import { highestPlausibleNumber } from '#runtime/room/corroboration.ts';
+import type { SeatView, SeatProgress } from './seat-view.ts';
+
+type Seat = Pick<SeatView, 'name' | 'summary' | 'liar' | 'confirmationsNeeded'>;
+
+/** Instances that an honest replica may have begun before the others know of them. */
+const instancesAheadMax = 3;
+
+/** The instances in which a replica has done something, oldest first. */
+export function startedInstancesOf(summary: ReplicaSummary | null): readonly InstanceSummary[] {
+  const all = summary?.instances ? [...summary.instances.past, summary.instances.open] : [];
+  return all.filter(({ input, decision, phase }) => (input ?? decision) !== null || phase > 0);
+}
+
+/** The era that screens show. Between two instances, it is the phase in which the last one ended. */
+export const eraOf = (summary: ReplicaSummary): number =>
+  summary.term || (startedInstancesOf(summary).at(-1)?.phase ?? 0);
+
+/** Bots begin no instance. Says what to do if only bots can give an input; empty otherwise. */
+export function botsOnlyInputHint(seats: readonly SeatView[], { inputs }: Instances): string {
+  const asked = inputs === 'first' ? seats.slice(0, 1) : seats;
+  const [first] = asked;
+  if (!first || asked.some(({ bot }) => bot === '')) return '';
+  return `Bots do not begin by themselves: the facilitator gives an input on the screen of ${first.name}.`;
+}
+
+/** The newest instance that a picture of all seats may show. */
+export const lastShownInstance = (seats: readonly Omit<Seat, 'name' | 'liar'>[]): number =>
+  highestPlausibleNumber(
+    seats,
+    ({ summary }) => (summary ? (startedInstancesOf(summary).at(-1)?.instance ?? 0) : undefined),
+    instancesAheadMax,
+  );
+
+export interface InstanceRow {
+  readonly instance: number;
+  /** By seat. */
+  readonly cells: readonly (InstanceSummary | undefined)[];
+  /** Whether replicas that are not known to lie have decided differently. */
+  readonly isSplit: boolean;
+}
+
+/** The newest first. */
+export function instanceRows(seats: readonly Seat[], rowsMax: number): readonly InstanceRow[] {
+  const last = lastShownInstance(seats);
+  const begun = seats.map(({ summary }) =>
+    startedInstancesOf(summary).filter(({ instance }) => instance <= last),
+  );
+  const numbers = [...new Set(begun.flat().map(({ instance }) => instance))].sort((a, b) => b - a);
+  return numbers.slice(0, rowsMax).map((instance) => {
+    const cells = begun.map((own) => own.find((one) => one.instance === instance));
+    const honest = cells.flatMap((cell, i) => (seats[i]?.liar ? [] : (cell?.decision ?? [])));
+    return { instance, cells, isSplit: new Set(honest).size > 1 };
+  });
+}
+
+/** `Instance 3: Ana and Ben decided tea.` It leaves out liars. */
+export function instanceSentence(seats: readonly Seat[], { values }: Instances, entry: string) {
+  const [row] = instanceRows(seats, 1);
+  if (!row) return `No ${entry} has begun yet.`;
+  const honest = seats.filter(({ liar }) => !liar);
+  const decisionOf = (seat: Seat) => row.cells[seats.indexOf(seat)]?.decision;
+  const sides = values.flatMap((word, value) => {
+    const names = honest.flatMap((seat) => (decisionOf(seat) === value ? seat.name : []));
+    const { length } = names;
+    const all = honest.length < seats.length ? 'all honest ones' : 'all';
+    const who = length === honest.length ? all : length > 3 ? `${length}` : list(names);
+    return length === 0 ? [] : `${who} decided ${word}`;
+  });
+  const title = `${entry.charAt(0).toUpperCase()}${entry.slice(1)} ${row.instance}`;
+  return `${title}: ${sides.join(', but ') || 'not decided yet'}.`;
+}
+
+/** What the replica prefers or has decided in its newest instance. */
+export function instanceProgressOf(
+  summary: ReplicaSummary,
+  { values }: Instances,
+): SeatProgress | null {
+  const newest = startedInstancesOf(summary).at(-1);
+  if (!newest) return null;
+  const { open } = summary.instances ?? {};
+  const value = (newest === open ? open.value : null) ?? newest.input;
+  const brief =
+    newest.decision !== null
+      ? `decided ${values[newest.decision]}`
+      : value === null
+        ? 'undecided'
+        : `wants ${values[value]}`;
+  return { brief, text: brief };
+}

@@ -1,0 +1,143 @@
+/**
+ * The one way by which names, keys and values reach the screen of a room: it replaces their tags (text-tags.ts) by what the
+ * facilitator allows now. A text is hidden if the facilitator hid it. Once somebody has been removed, a text is also
+ * hidden unless this tab knows that somebody else wrote it: the removed guest may have written whatever is unknown.
+ */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { inSentence } from '#protocols/shared/contract/words.ts';
+import { truncateText, indexedTextCharactersMax } from '#runtime/room/moderation/writer-index.ts';
+import { withoutStackedMarks } from '#signaling/rules/names.ts';
+import type { Moderation, ModerationRules } from '#runtime/room/moderation/moderation.ts';
+import {
+  textFingerprintOf,
+  wholeValueFingerprintOf,
+} from '#runtime/room/moderation/moderation-config.ts';
+import { valuePrefixesOf, type WrittenValuePart } from '#runtime/room/moderation/value-parts.ts';
+import { addVerbatimName } from '#ui/base/translation/verbatim.ts';
+import { hasForeignTextTags, replaceForeignTextTags, type ForeignTextTag } from './text-tags.ts';
+
+export const hiddenTextPlaceholder = '(hidden)';
+
+/** Strings whose results are cached: the store is drawn with every frame. */
+const stringsMax = 4_096;
+
+/** A copy of plain data without tags. Parts without tags stay the same objects, and so do instances of classes. */
+export type ForeignTextFilter = <T>(data: T) => T;
+
+type Source = Pick<Moderation, 'rules' | 'names' | 'nameOf' | 'writers'>;
+
+/** Returns the filter for the current rules and names. It stays the same function while its results are valid. */
+export function createTextFilter(moderation: Source): () => ForeignTextFilter {
+  let filter = new Filter(moderation);
+  return () => {
+    if (!filter.isCurrent()) filter = new Filter(moderation);
+    return filter.apply;
+  };
+}
+
+class Filter {
+  readonly #moderation: Source;
+  readonly #rules: ModerationRules;
+  readonly #hidden: ReadonlySet<string>;
+  /** The table of names that `#used` was last compared with. */
+  #names: Moderation['names'];
+  /** The names in the results so far. */
+  readonly #used = new Map<MemberId, string>();
+  /** Pictures share most of their parts, and nobody changes them. */
+  readonly #objects = new WeakMap<object, unknown>();
+  readonly #strings = new Map<string, string>();
+
+  constructor(moderation: Source) {
+    this.#moderation = moderation;
+    this.#rules = moderation.rules;
+    this.#names = moderation.names;
+    this.#hidden = new Set(this.#rules.hidden);
+  }
+
+  /** Whether all results so far are still right. People come and go often, and the whole past costs much to filter. */
+  isCurrent(): boolean {
+    const moderation = this.#moderation;
+    if (moderation.rules !== this.#rules) return false;
+    if (moderation.names === this.#names) return true;
+    this.#names = moderation.names;
+    return [...this.#used].every(([id, name]) => moderation.nameOf(id) === name);
+  }
+
+  readonly apply: ForeignTextFilter = (data) => this.#any(data) as typeof data;
+
+  #any(value: unknown): unknown {
+    if (typeof value === 'string') return this.#string(value);
+    if (typeof value !== 'object' || value === null) return value;
+    const isList = Array.isArray(value);
+    if (!isList && Object.getPrototypeOf(value) !== Object.prototype) return value;
+    const known = this.#objects.get(value);
+    if (known) return known;
+    let copy: Record<string, unknown> | null = null;
+    for (const [name, part] of Object.entries(value)) {
+      const filtered = this.#any(part);
+      if (Object.is(filtered, part)) continue;
+      copy ??= (isList ? [...(value as unknown[])] : { ...value }) as Record<string, unknown>;
+      copy[name] = filtered;
+    }
+    this.#objects.set(value, copy ?? value);
+    return copy ?? value;
+  }
+
+  #string(text: string): string {
+    if (!hasForeignTextTags(text)) return text;
+    const known = this.#strings.get(text);
+    if (known !== undefined) return known;
+    const filtered = replaceForeignTextTags(text, (tag) => {
+      const plain = this.#plain(tag);
+      return tag.isAlone ? plain : inSentence(plain);
+    });
+    if (this.#strings.size >= stringsMax) this.#strings.clear();
+    // The writer of a hidden text may still become known.
+    if (!filtered.includes(hiddenTextPlaceholder)) this.#strings.set(text, filtered);
+    return filtered;
+  }
+
+  #plain(tag: ForeignTextTag): string {
+    if (tag.type === 'name') {
+      const name = this.#moderation.nameOf(tag.id);
+      this.#used.set(tag.id, name);
+      if (this.#names.has(tag.id)) addVerbatimName(name);
+      return name;
+    }
+    const text = tag.type === 'text' ? this.#text(tag.text) : this.#value(tag.parts);
+    return withoutStackedMarks(text.replace(/\p{Bidi_Control}/gu, ''));
+  }
+
+  #text(text: string): string {
+    if (this.#isHidden(text)) return hiddenTextPlaceholder;
+    // Writers are known only for the start of a text. A removed guest may have written the rest.
+    const isCut = this.#rules.removed.size > 0 && text.length > indexedTextCharactersMax;
+    return isCut ? `${truncateText(text)}…` : text;
+  }
+
+  #value(parts: readonly WrittenValuePart[]): string {
+    const prefixes = valuePrefixesOf(parts);
+    const filtered = parts.map(({ text, writer }, i) => {
+      // Harmless parts can spell a word. So it does not help that somebody else wrote the same part.
+      const isOfRemoved = parts.length > 1 && writer !== null && this.#rules.removed.has(writer);
+      const hasHiddenPart =
+        writer === null && this.#isListed(prefixes[i] ?? '', wholeValueFingerprintOf);
+      return isOfRemoved || hasHiddenPart ? hiddenTextPlaceholder : this.#text(text);
+    });
+    // A value that was hidden as a whole stays hidden when somebody appends to it.
+    const lastHidden = prefixes.findLastIndex((prefix) =>
+      this.#isListed(prefix, textFingerprintOf),
+    );
+    return (lastHidden < 0 ? '' : hiddenTextPlaceholder) + filtered.slice(lastHidden + 1).join('');
+  }
+
+  #isHidden(text: string): boolean {
+    const { removed } = this.#rules;
+    if (removed.size > 0 && this.#moderation.writers.of(text, removed).length === 0) return true;
+    return this.#isListed(text, textFingerprintOf);
+  }
+
+  #isListed(text: string, fingerprint: (text: string) => string): boolean {
+    return this.#hidden.size > 0 && this.#hidden.has(fingerprint(text));
+  }
+}

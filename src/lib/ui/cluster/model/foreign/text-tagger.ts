@@ -1,0 +1,152 @@
+/**
+ * Puts tags in place of the foreign text in what replicas report, and notes who wrote it. The schema of the data says
+ * where that text is (`contract/foreign-text.ts`).
+ */
+import type * as v from 'valibot';
+import { protocolNamed, type RoomProtocolName, roomProtocolNames } from '#protocols/registry.ts';
+import type {
+  HistoryOperation,
+  HistoryVerdict,
+} from '#protocols/shared/checking/linearizability/index.ts';
+import { commandSchema, resultSchema } from '#protocols/shared/contract/client.ts';
+import type { ForeignKind } from '#protocols/shared/contract/foreign-text.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { Frozen } from '#protocols/shared/contract/summary.ts';
+import { type TraceBatch, traceBatchSchema } from '#runtime/host/trace-wire.ts';
+import type { Moderation } from '#runtime/room/moderation/moderation.ts';
+import type { ValuePartIndex } from '#runtime/room/moderation/value-parts.ts';
+import type {
+  WriterClaim,
+  ModeratedTextKind,
+  WriterIndex,
+} from '#runtime/room/moderation/writer-index.ts';
+import type { SessionEvent } from '#runtime/room/session-events.ts';
+import { markVerbatim } from './mark-verbatim.ts';
+import { schemaLiteralsOf, mapForeignText } from './schema-walk.ts';
+import { freeTextTag, storeValueTag } from './text-tags.ts';
+
+type StoreEvent = Extract<SessionEvent, { type: 'store' }>;
+
+/** The session that emits the events. */
+interface EventSession {
+  readonly id: MemberId;
+  readonly run: { readonly setting: { readonly protocol: RoomProtocolName } } | null;
+}
+
+const traceSchemas = new Map<RoomProtocolName, v.GenericSchema<unknown, TraceBatch<unknown>>>();
+
+function traceSchemaOf(protocol: RoomProtocolName) {
+  const schema = traceSchemas.get(protocol) ?? traceBatchSchema(protocolNamed(protocol));
+  traceSchemas.set(protocol, schema);
+  return schema;
+}
+
+let protocolWords: ReadonlySet<unknown> | undefined;
+
+/** Whether the messages of a protocol declare `text`, such as `pre-commit`. */
+function isProtocolWord(text: string): boolean {
+  protocolWords ??= schemaLiteralsOf(roomProtocolNames.map((name) => protocolNamed(name).message));
+  return protocolWords.has(text);
+}
+
+export class ForeignTextTagger {
+  readonly #writers: WriterIndex;
+  readonly #parts: ValuePartIndex;
+
+  constructor({ writers, valueParts }: Pick<Moderation, 'writers' | 'valueParts'>) {
+    this.#writers = writers;
+    this.#parts = valueParts;
+  }
+
+  /**
+   * `event` with tags.
+   *
+   * @throws if it is a trace and the session has no epoch
+   */
+  event(event: SessionEvent, { id, run }: EventSession): SessionEvent {
+    if (event.type === 'store') return this.#store(event);
+    if (event.type === 'settled')
+      return { ...event, result: this.data(resultSchema, event.result, id) };
+    if (event.type !== 'steps') return event;
+    if (!run) throw new Error('a trace came without an epoch');
+    const schema = traceSchemaOf(run.setting.protocol);
+    return { ...event, batch: this.data(schema, event.batch, event.from) };
+  }
+
+  /**
+   * A copy of `data` with a tag for each string that `schema` marks.
+   *
+   * @param data must fit `schema`: this method does not check it
+   * @param reporter the member who reports the data
+   * @param writer of the commands for which the data names no writer
+   */
+  data<T, Data extends T | Frozen<T>>(
+    schema: v.GenericSchema<unknown, T>,
+    data: Data,
+    reporter: MemberId,
+    writer: MemberId | null = null,
+  ): Data {
+    return mapForeignText(schema, data, (text, kind, named) =>
+      this.#tagMarked(text, kind, { writer: named ?? writer, reporter }),
+    );
+  }
+
+  /** The verdict of the check that `reporter` ran, with tags. It repeats what others wrote. */
+  verdict(verdict: HistoryVerdict, reporter: MemberId): HistoryVerdict {
+    if (verdict.verdict === 'ok') return verdict;
+    const key = freeTextTag(verdict.key);
+    if (verdict.verdict === 'unknown') return { ...verdict, key };
+    const tagged = (operation: HistoryOperation): HistoryOperation => ({
+      ...operation,
+      command: this.data(commandSchema, operation.command, reporter),
+      result: operation.result && this.data(resultSchema, operation.result, reporter),
+    });
+    // A violation names one of its operations by identity.
+    const unexplained = tagged(verdict.unexplained);
+    const operations = verdict.witness.map((operation) =>
+      operation === verdict.unexplained ? unexplained : tagged(operation),
+    );
+    return { ...verdict, key, witness: operations, unexplained };
+  }
+
+  #tagMarked(text: string, kind: ForeignKind, claim: WriterClaim): string {
+    const { reporter } = claim;
+    switch (kind) {
+      case 'key':
+      case 'value':
+        return this.#tag(text, kind, claim);
+      case 'words':
+        return this.#tag(text, kind, { writer: reporter, reporter });
+      case 'result':
+        return storeValueTag(this.#parts.of(text));
+      case 'unknown':
+        if (text === '' || isProtocolWord(text)) return text;
+        // The witness must not count as its writer: it may only have passed on the value of a guest.
+        this.#writers.note(text, 'value', { writer: null, reporter });
+        return storeValueTag(this.#parts.of(text));
+    }
+  }
+
+  #store(event: StoreEvent): StoreEvent {
+    const reporter = event.from;
+    // The oldest entry comes last.
+    const entries = [...event.entries.entries()].reverse().map(([i, [key, value]]) => {
+      const lastWriter = event.writers[i] ?? null;
+      const keyTag = this.#tag(key, 'key', { writer: lastWriter, reporter });
+      const claims = event.parts?.[i]?.length
+        ? event.parts[i]
+        : [[value.length, lastWriter] as const];
+      const parts = this.#parts.divide(key, value, claims);
+      for (const { text, writer, isClaimed } of parts)
+        this.#writers.note(text, 'value', { writer: isClaimed ? writer : null, reporter });
+      return [keyTag, storeValueTag(parts)] as const;
+    });
+    return { ...event, entries: entries.reverse() };
+  }
+
+  #tag(text: string, kind: ModeratedTextKind, claim: WriterClaim): string {
+    if (text !== '') this.#writers.note(text, kind, claim);
+    if (kind !== 'words') markVerbatim(text);
+    return freeTextTag(text);
+  }
+}

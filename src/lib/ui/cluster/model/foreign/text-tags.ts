@@ -1,0 +1,62 @@
+/**
+ * Names, keys and values are foreign text: the facilitator may take them back at any time, also in the past. So nothing
+ * that a screen keeps contains them as they are. It contains tags, which are strings that may be joined into sentences
+ * but not cut. The filter (text-filter.ts) replaces the tags on the way to the components.
+ */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { WrittenValuePart } from '#runtime/room/moderation/value-parts.ts';
+
+/** Unicode reserves these characters for a program's own use. */
+const open = '\ufdd0';
+const close = '\ufdd1';
+const tagPattern = /\ufdd0([ntv])([^\ufdd0\ufdd1]*)\ufdd1/g;
+
+/** Stands for the name of `id`. */
+export const memberNameTag = (id: MemberId): string => `${open}n${id}${close}`;
+
+/** Stands for a key, a value, or other words of somebody else. It is encoded, so no text can end its own tag. */
+export const freeTextTag = (text: string): string =>
+  text === '' ? '' : `${open}t${encoded(text)}${close}`;
+
+/** Stands for a value of the store, with the writer of each part. */
+export function storeValueTag(parts: readonly WrittenValuePart[]): string {
+  const body = parts.map(({ text, writer }) => `${encoded(text)}:${writer ?? ''}`).join(',');
+  return body === '' ? '' : `${open}v${body}${close}`;
+}
+
+export const hasForeignTextTags = (text: string): boolean => text.includes(open);
+
+/** `isAlone`: the tag is the whole string, not a part of a sentence. */
+export type ForeignTextTag = { readonly isAlone: boolean } & (
+  | { readonly type: 'name'; readonly id: MemberId }
+  | { readonly type: 'text'; readonly text: string }
+  | { readonly type: 'value'; readonly parts: readonly WrittenValuePart[] }
+);
+
+export function replaceForeignTextTags(
+  sentence: string,
+  by: (tag: ForeignTextTag) => string,
+): string {
+  return sentence.replace(tagPattern, (whole, type: string, body: string) => {
+    const isAlone = whole.length === sentence.length;
+    if (type === 'n') return by({ type: 'name', id: body as MemberId, isAlone });
+    if (type === 't') return by({ type: 'text', text: decoded(body), isAlone });
+    return by({ type: 'value', parts: body.split(',').map(decodedPart), isAlone });
+  });
+}
+
+const encoded = (text: string): string => encodeURIComponent(text.toWellFormed());
+
+function decodedPart(body: string): WrittenValuePart {
+  const [text = '', writer] = body.split(':');
+  return { text: decoded(text), writer: writer ? (writer as MemberId) : null };
+}
+
+function decoded(body: string): string {
+  try {
+    return decodeURIComponent(body);
+  } catch {
+    // Not one of our tags.
+    return '';
+  }
+}

@@ -1,0 +1,144 @@
+/**
+ * The model: what every screen knows of a cluster, whether it is live, simulated or saved. Traces become seats (this
+ * file), messages (in-flight-messages.ts) and events (events/). cluster-tracker.ts joins the three. Components take these as
+ * props and call back; they never hold a replica, a link or a socket. All times are milliseconds of
+ * `performance.now()` on this page unless a comment says otherwise.
+ */
+import type { ReplicaId, MemberId } from '#protocols/shared/contract/ids.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import { type ReplicaSettings, noReplicaSettings } from '#runtime/controls/actions.ts';
+import type { UnstoredWrites } from '#runtime/host/disk-cache.ts';
+import type { LinkStatus } from '#runtime/mesh/transport.ts';
+import type { TabLagReport } from '#runtime/room/messages.ts';
+import { type ClaimSource, trustedClaimSource } from '#runtime/room/corroboration.ts';
+import type { Membership } from '#runtime/room/membership.ts';
+import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
+import type { ReportedFork } from './fork-detector.ts';
+import type { SilentPeriod } from './seat-tracker.ts';
+import type { SeatSlowness } from './slowness.ts';
+
+/** What the machine of a replica is doing, as far as this screen knows. */
+export type ReplicaCondition =
+  | 'running'
+  /** Its worker was terminated; only its disk is left. */
+  | 'crashed'
+  /** Its owner stopped its clock and inbox, like a closed laptop. */
+  | 'paused'
+  /** The facilitator stopped time for the whole room. */
+  | 'frozen'
+  /** Its worker starts and reads its disk. */
+  | 'starting'
+  /** Its disk was wiped: the seat stays empty until the next epoch. */
+  | 'wiped'
+  /** It cannot continue, usually because its disk cannot be read or written. */
+  | 'halted'
+  /** The facilitator removed its person from the room. */
+  | 'removed'
+  /** This screen has no update from it yet. */
+  | 'unknown';
+
+/** A learner gets the log and has no vote. A replica that is leaving counts until the change is done. */
+export type SeatMembership = 'voter' | 'learner' | 'leaving';
+
+/** One member of the cluster, as this screen knows it. Facts about other members come from their traces. */
+export interface SeatView extends ClaimSource, ReplicaSettings {
+  readonly id: ReplicaId;
+  readonly name: string;
+  /** Position among the members, from 0: place on the ring, column in the log table. */
+  readonly index: number;
+  readonly membership: SeatMembership;
+  readonly mine: boolean;
+  /** `a bot in Leo’s tab`; empty for a person's. */
+  readonly bot: string;
+  readonly condition: ReplicaCondition;
+  /** `declared`: its owner says that it lies. `convicted`: evidence proves that it has lied in this epoch. */
+  readonly liar: 'declared' | 'convicted' | null;
+  /** What its lying disk keeps only in memory; while it is down, what its crash has lost. */
+  readonly unstored: UnstoredWrites | null;
+  /** Its owner says that its disk has lost acknowledged writes in this epoch. */
+  readonly hasLostWrites: boolean;
+  /** The fork of its cluster that digests show, the same in all seats; `null`: there is none. */
+  readonly fork: ReportedFork | null;
+  /** It has been silent for too long, so its picture is out of date. */
+  readonly stale: boolean;
+  /** How long ago the last trace came, in ms; `null` before the first. Own seat: 0. */
+  readonly heardAgoMs: number | null;
+  /** Its last silence; `null`: none yet. */
+  readonly silence: SilentPeriod | null;
+  /** In a picture of the past: how late this seat's data reached this screen, in ms; 0 if it was not late. */
+  readonly heardLaterMs: number;
+  /** Why it is slow and not dead, if that was measured; `null`: on time, or unknown. */
+  readonly slow: SeatSlowness | null;
+  /** How well its tab runs, by its last report; `null` before the first, and if several replicas share a tab. */
+  readonly lag: TabLagReport | null;
+  readonly summary: ReplicaSummary | null;
+  /** The running election timer: when it was set here, and how long it runs. `null` for leaders and stopped clocks. */
+  readonly timer: { readonly setAt: number; readonly ticks: number } | null;
+  /** The tab-to-tab link from this tab; `null` for this tab's seat and outside a room. */
+  readonly link: LinkStatus | null;
+  /** Messages that wait for it; only while a room is played by hand. */
+  readonly waiting?: number;
+}
+
+/** What a live room, a simulated cluster or a saved run knows of a seat. */
+export type SeatViewInput = Pick<SeatView, 'id' | 'name' | 'index' | 'condition' | 'summary'> &
+  Partial<Omit<SeatView, 'membership'>>;
+
+/** The one builder of a seat. Unless `known` says more, it is another person's, honest, on time and without faults. */
+export function seatView(known: SeatViewInput, membership: Membership): SeatView {
+  return {
+    ...trustedClaimSource,
+    ...noReplicaSettings,
+    mine: false,
+    bot: '',
+    liar: null,
+    unstored: null,
+    hasLostWrites: false,
+    fork: null,
+    stale: false,
+    heardAgoMs: 0,
+    heardLaterMs: 0,
+    silence: null,
+    slow: null,
+    lag: null,
+    timer: null,
+    link: null,
+    ...known,
+    membership: membership.standingOf(known.id),
+  };
+}
+
+export interface SeatProgress {
+  /** Under a node: `P 2 of 3`. */
+  readonly brief: string;
+  /** `slot 5: prepares 2 of 3, one more`. */
+  readonly text: string;
+}
+
+/** A conviction stays when its replica stops lying. */
+export function liarStatusOf(
+  id: ReplicaId,
+  declared: readonly Behaviour[] = [],
+  convictions: readonly { readonly accused: MemberId }[] = [],
+): SeatView['liar'] {
+  if (convictions.some(({ accused }) => accused === id)) return 'convicted';
+  return declared.length > 0 ? 'declared' : null;
+}
+
+/** Whether the seat takes part, as far as this screen knows. */
+export const isSeatAlive = (seat: SeatView): boolean =>
+  !seat.stale && (seat.condition === 'running' || seat.condition === 'frozen');
+
+/** Whether this screen knows nothing of the seat yet. This is normal at every start. */
+export const isAwaitingFirstReport = ({ summary, condition }: SeatView): boolean =>
+  summary === null && (condition === 'unknown' || condition === 'starting');
+
+/** Whether this seat leads or believes that it leads: it is up, and its role is leader. */
+export function isLeading(seat: SeatView): boolean {
+  const up = seat.condition === 'running' || seat.condition === 'frozen';
+  return up && seat.summary?.role === 'leader';
+}
+
+/** Whether only the disk of a replica is left, or not even that. */
+export const isReplicaDown = ({ condition }: SeatView): boolean =>
+  ['crashed', 'halted', 'wiped', 'removed'].includes(condition);

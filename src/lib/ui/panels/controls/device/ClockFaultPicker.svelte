@@ -1,0 +1,84 @@
+<script lang="ts">
+  import {
+    clockOffsetsMs,
+    clockRates,
+    type ClockSetting,
+  } from '#protocols/shared/contract/device-clock.ts';
+  import { protocolNamed } from '#protocols/registry.ts';
+  import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
+  import { formatClockTime as timeOfDay } from '#ui/base/kit/text/durations.ts';
+  import Explained from '#ui/base/kit/glossary/Explained.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
+  import { formatClockOffset, formatClockRate } from '#ui/cluster/model/seat-text.ts';
+  import { clockForecast } from './clock-forecast.ts';
+  import type { DeviceFaultPickerProps } from '../controls-view.ts';
+
+  /** The rate and the time of day of a device's clock, with the forecast for the chosen ones (CK1). */
+  const { view, perform }: DeviceFaultPickerProps = $props();
+  const openedAt = Date.now();
+
+  /** The first choice is one that matters: without consensus, the time of day decides, and no timer does. */
+  const first = (): ClockSetting =>
+    protocolNamed(view.header.protocol).isUnordered
+      ? { rate: 1, offsetMs: 10_000 }
+      : { rate: clockRates[0], offsetMs: 0 };
+  let clock = $state.raw(first());
+  const { rate, offsetMs } = $derived(clock);
+  const { effect, outcome, isSafe } = $derived(
+    clockForecast(rate, protocolNamed(view.header.protocol), view.header.switches),
+  );
+  const shown = $derived.by(() => {
+    if (offsetMs === 0) return '';
+    const example = `At ${timeOfDay(openedAt)} your clock says ${timeOfDay(openedAt + offsetMs)}`;
+    return rate === 1 ? `${example}.` : `${example}; no timer reads that.`;
+  });
+  const label = $derived.by(() => {
+    if (rate !== 1) return `Run my clock at ${formatClockRate(rate)}`;
+    return offsetMs === 0 ? 'Keep my clock correct' : `Set my clock ${formatClockOffset(offsetMs)}`;
+  });
+</script>
+
+<div class="dials small">
+  <span class="soft" aria-hidden="true">Speed</span>
+  <SegmentedControl
+    label="Speed"
+    options={clockRates.map(formatClockRate)}
+    chosen={clockRates.indexOf(rate)}
+    onChoose={(i) => (clock = { offsetMs, rate: clockRates[i] ?? rate })}
+  />
+  <span class="soft" aria-hidden="true">Time of day</span>
+  <SegmentedControl
+    label="Time of day"
+    options={clockOffsetsMs.map((ms) =>
+      ms === 0 ? 'Correct' : `${ms < 0 ? '−' : '+'}${Math.abs(ms) / 1_000} s`,
+    )}
+    chosen={clockOffsetsMs.indexOf(offsetMs)}
+    onChoose={(i) => (clock = { rate, offsetMs: clockOffsetsMs[i] ?? offsetMs })}
+  />
+</div>
+<p class="small" role="status">
+  <Explained text={`${shown} ${effect}`.trim()} />
+  <strong class:tone-unknown={!isSafe}><Explained text={outcome} /></strong>
+</p>
+<button
+  class="primary"
+  type="button"
+  onclick={() => perform({ type: 'setDevice', device: { clock } })}
+>
+  <Text value={label} />
+</button>
+
+<style>
+  .dials {
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr);
+    gap: var(--s1) var(--s2);
+    align-items: center;
+  }
+
+  /* Room for four lines, so that another speed does not move the buttons under the thumb. */
+  p {
+    min-height: 4lh;
+    line-height: 1.3;
+  }
+</style>

@@ -1,0 +1,90 @@
+<script lang="ts">
+  import { lyingDisk, slowDisk } from '#protocols/shared/contract/disk-fault.ts';
+  import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
+  import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
+  import Explained from '#ui/base/kit/glossary/Explained.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
+  import { formatDiskWriteTime } from '#ui/cluster/model/seat-text.ts';
+  import { diskForecast } from './disk-forecast.ts';
+  import type { DeviceFaultPickerProps } from '../controls-view.ts';
+
+  /** A slow, a lying or a wiped disk, with the forecast for the chosen one (DK1). */
+  const { view, seat, perform }: DeviceFaultPickerProps = $props();
+  const kinds = ['Lying', 'Slow', 'Wiped'] as const;
+  const times = [200, 1_000, 5_000];
+
+  let kind = $state<(typeof kinds)[number]>('Lying');
+  let writeMs = $state(1_000);
+  const disk = $derived(kind === 'Slow' ? slowDisk(writeMs) : lyingDisk);
+  const refusal = $derived.by(() => {
+    if (kind === 'Wiped') return view.replica?.wipeDisabledBecause ?? null;
+    if (kind === 'Slow' || view.header.lies) return null;
+    return 'The facilitator does not allow lies, and a lying disk is one.';
+  });
+
+  function wipe() {
+    perform({ type: 'crash' });
+    perform({ type: 'restartWiped' });
+  }
+</script>
+
+<SegmentedControl
+  label="My disk is"
+  options={kinds}
+  chosen={kinds.indexOf(kind)}
+  onChoose={(i) => (kind = kinds[i] ?? kind)}
+/>
+<div class="chosen stack">
+  {#if kind === 'Slow'}
+    <SegmentedControl
+      label="Time for a write"
+      options={times.map(formatDiskWriteTime)}
+      chosen={times.indexOf(writeMs)}
+      onChoose={(i) => (writeMs = times[i] ?? writeMs)}
+    />
+  {/if}
+  <p class="small" role="status">
+    {#if refusal !== null}
+      <Text value={kind === 'Wiped' ? `This disk cannot be wiped. ${refusal}` : refusal} />
+    {:else if kind === 'Wiped'}
+      <Text
+        value="Your replica stops, and loses its log and its key. With the old key, it could vote
+        twice."
+      />
+      <strong>You come back as a newcomer, and watch until the next epoch.</strong>
+    {:else}
+      {@const { effect, outcome, isSafe } = diskForecast(disk, view, seat)}
+      <Explained text={effect} />
+      <strong class:tone-unknown={!isSafe}><Explained text={outcome} /></strong>
+    {/if}
+  </p>
+  {#if refusal === null && kind === 'Wiped'}
+    <ConfirmButton
+      label="Wipe the disk and come back"
+      confirm="Really wipe the disk?"
+      onConfirm={wipe}
+    />
+  {:else if refusal === null}
+    <button
+      class="primary"
+      type="button"
+      onclick={() => perform({ type: 'setDevice', device: { disk } })}
+    >
+      <Text value={kind === 'Slow' ? 'Make my disk slow' : 'Make my disk lie'} />
+    </button>
+  {/if}
+</div>
+
+<style>
+  p {
+    line-height: 1.3;
+  }
+
+  /* The choice stands on the lower edge of a phone. With one height for all kinds, it does not move under the thumb. */
+  @media (--phone) {
+    .chosen {
+      min-height: 11.5rem;
+      align-content: space-between;
+    }
+  }
+</style>

@@ -1,0 +1,390 @@
+/**
+ * One script, played as far as somebody wants. It keeps a frame of every tick at which something happened, so going
+ * back needs no simulation. During a freeze, one step of a person and all its effects are one frame;
+ * “Deliver all” has one for each round of messages.
+ */
+import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
+import { stepsAt, type ScriptAction, type Script } from '#protocols/shared/checking/schedule.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { ProtocolName } from '#protocols/registry.ts';
+import { inputBudgets, formatThousands, OverBudgetError } from '#runtime/budget/limits.ts';
+import { createEventLoopYielder, Stopwatch } from '#runtime/budget/time-budget.ts';
+import { sumMessageTotals } from '#runtime/host/message-tally.ts';
+import type { TraceEvent } from '#runtime/host/trace.ts';
+import { describeStepInput, type RecordedStep } from '#runtime/replay/recorded-step.ts';
+import type { Genesis } from '#runtime/room/epoch/genesis.ts';
+import { runTooBusyError } from '#runtime/simulator/scripts/work-meter.ts';
+import type { PacketInTransit } from '#runtime/simulator/packets.ts';
+import { playbackOf, type ScriptPlayback } from '#runtime/simulator/scripts/playback.ts';
+import type { Simulation } from '#runtime/simulator/simulation.ts';
+import { describeLie } from '#runtime/tab/replica/make-liar.ts';
+import type { RecordedStepFinder } from '#ui/cluster/diagram/recorded-steps.ts';
+import {
+  momentIndexAt,
+  type HistoryMoment,
+  type StageHistory,
+} from '#ui/cluster/time/stage-history.ts';
+import { ReplicaFrameBuilder, type TimelineFrame } from './timeline-frame.ts';
+import { simulatedPicture } from './simulated-picture.ts';
+import { SimulationObserver, simulatedWallClockZero } from './simulation-observer.ts';
+import { endpointNameIn } from './script-text.ts';
+
+/** A run ends after this many frames, to bound its memory, or after a simulated day. */
+const framesMax = 150_000;
+const ticksMax = 86_400_000;
+const unattendedTicksMax = 600_000;
+/** A frozen cluster gets this long to settle after a step. Some lies never let it. */
+const settleTicksMax = 500;
+const { packetsMax } = inputBudgets.simulation;
+
+export class SimulationTimeline {
+  readonly harness: AnyHarness;
+  readonly simulation: Simulation;
+  readonly genesis: BuiltInGenesis;
+  readonly observer: SimulationObserver;
+  /** Oldest first; never empty. */
+  readonly frames: TimelineFrame[];
+  /** Everything up to this tick has happened. */
+  now: Ticks = 0;
+  /** Called with every step of a replica from now on. */
+  onEvent?: (event: TraceEvent<unknown, unknown>) => void;
+  /** Why the run has ended before its time, in a sentence; empty if it has not. */
+  problem = '';
+  /** One piece of work may take so long, in ms, because the page waits for it. A worker may allow more. */
+  stallMsMax: number = inputBudgets.stallMsMax;
+  /** Times the work since the page could last do something else. */
+  readonly #stall = new Stopwatch();
+  readonly #script: Script;
+  readonly #playback: ScriptPlayback;
+  readonly #replicas: ReadonlyMap<ReplicaId, ReplicaFrameBuilder>;
+  /** Fewer pictures than there are frames, for the time bar. */
+  readonly #moments: HistoryMoment[];
+  #arrived: PacketInTransit[] = [];
+  #change: 'a step' | 'events' | null = 'a step';
+  #steppedAt: Ticks = 0;
+  #attendedAt: Ticks = 0;
+  /** The last arrival of this tick, as a sentence. */
+  #reached = '';
+  #lastLine = 0;
+
+  /**
+   * Starts the machines. The steps of tick 0 are played like all later ones.
+   *
+   * @param same another timeline with the same past up to `until`. Its frames need not be made again
+   * @throws if this version does not have the script's bug
+   */
+  constructor(
+    script: Script,
+    harness: AnyHarness,
+    same?: { of: SimulationTimeline; until: Ticks },
+  ) {
+    this.harness = harness;
+    this.#script = { ...script, steps: [...script.steps] };
+    this.frames = same?.of.frames.filter(({ at }) => at <= same.until) ?? [];
+    this.#moments = same ? same.of.#moments.filter(({ at }) => at <= same.until) : [];
+    const { protocol } = harness;
+    this.#playback = playbackOf(this.#script, harness, {
+      hasForensics: true,
+      spend: (now) => {
+        if (this.#stall.read() <= this.stallMsMax) return;
+        throw runTooBusyError(now, 'one moment takes too long to simulate');
+      },
+      trace: (event) => {
+        this.#replicas.get(event.replica)?.add(event);
+        this.observer.addEvent(event);
+        this.onEvent?.(event);
+      },
+      lied: (self, what, lie) => this.#replicas.get(self)?.lied(describeLie(protocol, what, lie)),
+      arrived: (one) => {
+        const { isUp, paused } = simulation.machines[one.to] ?? {};
+        if (one.packet.type === 'envelope' && isUp && !paused) this.#arrived.push(one);
+        this.#reached = `A message from ${endpointNameIn(script, one.from)} reaches ${endpointNameIn(script, one.to)}`;
+        this.#change ??= 'events';
+      },
+    });
+    const { simulation } = this.#playback;
+    this.simulation = simulation;
+    this.#replicas = new Map(
+      simulation.machines.map(({ self }, i) => [
+        self,
+        new ReplicaFrameBuilder(simulation, protocol, i),
+      ]),
+    );
+    this.genesis = genesisOf(script, simulation, harness);
+    this.observer = new SimulationObserver(this.#playback, script, this.genesis);
+    this.frames.forEach(({ replicas, ...report }, i) =>
+      this.#reports(replicas, this.frames[i - 1], report),
+    );
+    simulation.start();
+    // A replica that the script crashes at once still shows its state, and its start is logged before the first step.
+    this.#capture();
+  }
+
+  /** With all steps so far; it ends now. */
+  get script(): Script {
+    return { ...this.#script, steps: [...this.#script.steps], until: this.now };
+  }
+
+  get run(): StageHistory {
+    const events = this.observer.eventLog.lines;
+    return {
+      moments: this.#moments,
+      events,
+      isExact: true,
+      zeroAt: simulatedWallClockZero,
+      end: this.now,
+    };
+  }
+
+  get last(): TimelineFrame {
+    return this.frames.at(-1) as TimelineFrame;
+  }
+
+  /** Whether it has played for so long without a person that it waits for one. Each minute costs megabytes. */
+  get isUnattended(): boolean {
+    return this.now - Math.max(this.#steppedAt, this.#attendedAt) >= unattendedTicksMax;
+  }
+
+  /** A person wants it to go on. */
+  attend(): void {
+    this.#attendedAt = this.now;
+  }
+
+  get isFull(): boolean {
+    return this.problem !== '' || this.frames.length >= framesMax || this.now >= ticksMax;
+  }
+
+  /** The index of the frame that shows `time`. */
+  indexAt(time: number): number {
+    return momentIndexAt({ moments: this.frames, isExact: true }, time);
+  }
+
+  frameAt(time: number): TimelineFrame {
+    return this.frames[this.indexAt(time)] as TimelineFrame;
+  }
+
+  /** Plays up to tick `to`, or until `isEnough` holds after a tick. Returns whether it reached `to`. */
+  advance(to: Ticks, isEnough: () => boolean = () => false): boolean {
+    while (this.#playback.next <= to) {
+      if (this.isFull) return false;
+      this.#tick();
+      if (isEnough()) return false;
+    }
+    this.now = Math.max(this.now, to);
+    return true;
+  }
+
+  /**
+   * Plays the whole script. After each event, it yields the share that is done, so that a page can draw.
+   *
+   * @throws OverBudgetError
+   */
+  *play(): Generator<number> {
+    const { until, steps } = this.#script;
+    const end = Math.max(until, steps.at(-1)?.at ?? 0);
+    const isGoingOn = () =>
+      this.#playback.next <= end || this.#playback.convergence !== null || this.#isSettling;
+    while (!this.isFull && isGoingOn()) {
+      const events = this.#events();
+      while (true) {
+        this.#stall.reset();
+        if (events.next().done) break;
+        yield Math.min(1, this.now / Math.max(1, end));
+      }
+    }
+    if (!this.isFull) this.now = Math.max(this.now, end);
+    this.observer.judge();
+  }
+
+  /** Adds steps at tick `at`, which must come after {@link now}, and plays them. */
+  act(at: Ticks, actions: readonly ScriptAction[]): void {
+    this.#script.steps.push(...stepsAt(at, ...actions));
+    this.advance(at);
+    this.#settle();
+  }
+
+  /** Plays the script again up to one step of one replica. */
+  readonly findStep: RecordedStepFinder = async ({ seat, incarnation, event }) => {
+    const machine = this.simulation.machines.findIndex(({ self }) => self === seat);
+    let before: ReplicaSummary | null = null;
+    let found: RecordedStep | null = null;
+    if (!event) return null;
+    const again = playbackOf(this.#script, this.harness, {
+      checkers: 'off',
+      spend: () => undefined,
+      trace: ({ replica, number, cause, ...traced }) => {
+        if (replica !== seat || traced.incarnation !== incarnation) return;
+        const after = number >= event.number - 1 ? again.simulation.summary(machine) : null;
+        if (number === event.number && before && after)
+          found = {
+            protocol: this.genesis.protocol,
+            input: describeStepInput(cause),
+            before,
+            after,
+          };
+        before = after;
+      },
+    });
+    again.simulation.start();
+    const pause = createEventLoopYielder();
+    while (!found && again.next <= event.at) {
+      again.runNext();
+      await pause();
+    }
+    return found;
+  };
+
+  /** Whether a frozen cluster still works on the last step. */
+  get #isSettling(): boolean {
+    const { network, machines } = this.simulation;
+    if (network.frozenAt === null) return false;
+    const { next, source } = this.#playback;
+    if (next > this.#steppedAt + settleTicksMax || next === source.next) return false;
+    return network.isBusy || machines.some(({ isBusy }) => isBusy);
+  }
+
+  get #isFlowing(): boolean {
+    const { network } = this.simulation;
+    return (
+      network.frozenAt !== null && network.isFlowing && network.transit.some((one) => !one.isHeld)
+    );
+  }
+
+  #settle(): void {
+    while (!this.isFull && this.#isSettling) this.#tick();
+  }
+
+  /** Plays the next tick at once. */
+  #tick(): void {
+    this.#stall.reset();
+    try {
+      const events = this.#events();
+      while (!events.next().done) continue;
+    } catch (error) {
+      if (!(error instanceof OverBudgetError)) throw error;
+      this.problem = error.message;
+    }
+  }
+
+  /** Plays the next tick, and yields after each of its events. */
+  *#events(): Generator<void> {
+    const { simulation } = this;
+    const { machines, counts } = simulation;
+    const events = simulation.events;
+    const lost = counts.cut;
+    const writing = machines.filter(({ isBusy }) => isBusy);
+    this.now = this.#playback.next;
+    while (this.#playback.next === this.now) {
+      const step = this.#playback.runNext();
+      if (step) {
+        this.observer.addStep(step);
+        this.#change = 'a step';
+        this.#steppedAt = this.now;
+      }
+      yield;
+    }
+    const written = writing.find(({ isBusy }) => !isBusy);
+    if (written)
+      this.observer.addCause(`${this.observer.name(written.self)} has written to its disk`);
+    if (counts.cut > lost) this.observer.addCause('A cut link loses a message');
+    if (this.#reached !== '') this.observer.addCause(this.#reached);
+    this.#reached = '';
+    if (simulation.events > events || counts.cut > lost) this.#change ??= 'events';
+    if (this.#change && (this.now === 0 || this.#isFlowing || !this.#isSettling)) this.#capture();
+  }
+
+  /** Reads the summaries that have changed since the frame `before`. */
+  #reports(
+    replicas: TimelineFrame['replicas'],
+    before: TimelineFrame | undefined,
+    { convictions, fork }: Pick<TimelineFrame, 'convictions' | 'fork'>,
+  ): TimelineFrame['reports'] {
+    const { proposals } = this.observer.tracker;
+    for (const [i, { id, summary }] of replicas.entries()) {
+      if (summary && summary !== before?.replicas[i]?.summary) proposals.addSummary(id, summary);
+    }
+    return proposals.about(convictions, fork);
+  }
+
+  #capture(): void {
+    const { network, timing } = this.simulation;
+    const at = this.now;
+    const report = this.observer.nextReport();
+    const arrived = this.#arrived;
+    const change = this.#change;
+    this.#arrived = [];
+    this.#change = null;
+    const before = this.frames.at(-1);
+    if (before && before.at > at) return;
+    // The last frame that was taken over is made again, so that each replica continues from there.
+    const isKnown = before?.at === at && at > 0;
+    const replicas = [...this.#replicas.values()].map((one, i) =>
+      one.next(before?.replicas[i], change ?? 'events'),
+    );
+    if (isKnown) return;
+    const { transit } = network;
+    if (transit.length > packetsMax) {
+      throw runTooBusyError(
+        at,
+        `more than ${formatThousands(packetsMax)} messages are on their way`,
+      );
+    }
+    if (at === 0) {
+      this.frames.length = 0;
+      this.#moments.length = 0;
+    }
+    const isFrozen = network.frozenAt !== null;
+    const isFlowing = this.#isFlowing;
+    const reports = this.#reports(replicas, before, report);
+    const frame = {
+      at,
+      replicas,
+      transit,
+      arrived,
+      isFrozen,
+      isFlowing,
+      reports,
+      ...report,
+    };
+    this.frames.push(frame);
+    const line = this.observer.eventLog.lines.at(-1)?.id ?? 0;
+    const isDue = at - (this.#moments.at(-1)?.at ?? -Infinity) >= 4 * timing.heartbeatTicks;
+    if (isFlowing || (line === this.#lastLine && !isDue && !isFrozen)) return;
+    this.#lastLine = line;
+    const counts = Object.values(sumMessageTotals(replicas.map(({ sent }) => sent)));
+    const picture = simulatedPicture(frame, {
+      genesis: this.genesis,
+      name: this.observer.name,
+      self: null,
+    });
+    this.#moments.push({ at, picture, sent: counts.reduce((sum, count) => sum + count, 0) });
+  }
+}
+
+type BuiltInGenesis = Genesis & { readonly protocol: ProtocolName };
+
+function genesisOf(
+  script: Script,
+  { machines }: Simulation,
+  { protocol }: AnyHarness,
+): BuiltInGenesis {
+  const { nodes, newcomers, pace = 'fast', switches } = script.world;
+  const roster = machines
+    .slice(0, nodes - newcomers)
+    .map(({ self: id }, i) => ({ id, publicKey: '', name: endpointNameIn(script, i) }));
+  const rules = { protocol: protocol.name as ProtocolName, protocolVersion: protocol.version };
+  return {
+    version: 1,
+    room: '',
+    epoch: 1,
+    ...rules,
+    profile: pace,
+    roster,
+    carried: null,
+    bug: script.bug,
+    switches,
+    createdAt: 0,
+  };
+}

@@ -1,0 +1,27 @@
+/** The lobby: where people wait for the first epoch, or for their groups. What it shows, and what they can do in it. */
+import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
+import type { RoomLink } from '#ui/base/addresses/addresses.ts';
+import type { RoomMoveActions } from '#ui/cluster/status/facilitation.ts';
+import type { HallStatus } from '#ui/cluster/status/hall-status.ts';
+import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
+import type { LobbyMember } from '#ui/cluster/model/members.ts';
+import type { BotsView } from '#ui/panels/bots/bot-seats.ts';
+import type { RoomSplitView } from './room-split-view.ts';
+
+export interface LobbyView {
+  readonly header: RoomHeader;
+  readonly members: readonly LobbyMember[];
+  /** Why the first epoch cannot start now; `null` if it can. */
+  readonly startDisabledBecause: string | null;
+  readonly split: RoomSplitView;
+  readonly bots: BotsView;
+  readonly hall: HallStatus;
+}
+
+export interface LobbyActions extends FacilitatorActions, RoomMoveActions {
+  takeSeat(): void;
+  beScreen(): void;
+  /** The link to join (`r`) or to watch the room of a group. */
+  hrefOf(link: RoomLink, route: 'r' | 'watch'): string;
+  leave(): void;
+}

@@ -1,0 +1,61 @@
+/** Finds the messages of a saved run: when each left, and when it arrived, if it did. */
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { WireTraceEvent } from '#runtime/host/trace-wire.ts';
+import { flightVisibleMsMin, type InFlightMessage } from '#ui/cluster/model/in-flight-messages.ts';
+import {
+  messagesSentBy,
+  MessageMatcher,
+  type SentMessage,
+} from '#ui/cluster/model/events/message-matcher.ts';
+
+/** Slow messages have arrived after this many times the shortest time that one is shown. */
+const settled = 6;
+
+type Flight = { -readonly [Field in keyof InFlightMessage]: InFlightMessage[Field] };
+
+export class PlaybackInFlightMessages {
+  readonly #sendings: MessageMatcher;
+  readonly #all: Flight[] = [];
+  readonly #open = new Map<SentMessage, Flight>();
+  /** When each replica took its last step. */
+  readonly #lastAt = new Map<ReplicaId, number>();
+
+  /** @param voters in the order of the vector clocks */
+  constructor(voters: readonly ReplicaId[]) {
+    this.#sendings = new MessageMatcher(voters);
+  }
+
+  /** Takes the next step of `seat`. */
+  add(seat: ReplicaId, event: WireTraceEvent<unknown>): void {
+    const { at, cause } = event;
+    this.#lastAt.set(seat, at);
+    if (cause.type === 'start') this.#sendings.restart(seat);
+    const received = cause.type === 'receive' ? this.#sendings.receive(seat, cause, event) : null;
+    const arrived = received && this.#open.get(received);
+    if (arrived) {
+      arrived.durationMs = Math.max(flightVisibleMsMin, at - arrived.startedAt);
+      this.#open.delete(received);
+    }
+    const sent = messagesSentBy(seat, event);
+    for (const sending of this.#sendings.add(seat, sent, { event, knows: new Map() })) {
+      const { to, message } = sending;
+      const id = this.#all.length + 1;
+      const flight = { id, from: seat, to, message, startedAt: at, durationMs: flightVisibleMsMin };
+      this.#all.push(flight);
+      this.#open.set(sending, flight);
+    }
+  }
+
+  /** All messages in the order in which they left. Those that never arrived are marked as lost. */
+  end(): readonly InFlightMessage[] {
+    for (const flight of this.#open.values()) {
+      // The last messages that a replica received may be missing in its recording.
+      const isKnown =
+        (this.#lastAt.get(flight.to) ?? -Infinity) >
+        flight.startedAt + settled * flightVisibleMsMin;
+      if (isKnown) flight.lost = true;
+    }
+    this.#open.clear();
+    return this.#all;
+  }
+}

@@ -1,0 +1,104 @@
+/** The benchmarks in real tabs. Each is a subcommand of `bench-browser`, with only the options that it reads. */
+import { integerOption, integersOption, listOption } from '#cli/options.ts';
+import { defineSubcommand, type SubcommandHelp } from '#cli/program.ts';
+import type * as Run from './run-benchmark.ts';
+
+const measured = { 0: 'all figures are printed' };
+
+const benchmark = (name: string, summary: string, help?: Partial<SubcommandHelp>) =>
+  defineSubcommand(name, {
+    summary,
+    example: `npm run lab -- bench-browser ${name}`,
+    exitStatus: measured,
+    ...help,
+  }).option('--json', 'one JSON list at the end instead of the tables');
+
+/** The action that runs the benchmark which `choose` takes from `run-benchmark.ts`. */
+const running =
+  <Options extends object>(choose: (run: typeof Run) => Run.Benchmark<Options>) =>
+  async (options: Options): Promise<void> => {
+    const { ensureBuildAndChromium } = await import('../../lab/browser-setup.ts');
+    await ensureBuildAndChromium();
+    const run = await import('./run-benchmark.ts');
+    process.exitCode = await run.runBenchmark(choose(run), options);
+  };
+
+const repeat = () =>
+  integerOption('--repeat <count>', 'repetitions; the median counts', [1, 1_000]).default(5);
+
+const ms = () =>
+  integerOption('--ms <count>', 'how long each measurement runs', [1, 1e7]).default(2_000);
+
+const screensHelp =
+  'also draws the room on every tab; by default only the replicas work, as in hidden tabs';
+const sizesHelp =
+  'room sizes, if the protocol allows them (default: 3,5 for Raft, and 4 for the others)';
+
+const ofRooms = (name: string, summary: string, help?: Partial<SubcommandHelp>) =>
+  benchmark(name, summary, help)
+    .addOption(listOption('--protocol <names>', 'some of raft,pbft,hotstuff (default: all)'))
+    .addOption(integersOption('--tabs <counts>', sizesHelp, [1, 31]))
+    .addOption(ms())
+    .addOption(repeat());
+
+const benchmarks = () => [
+  ofRooms('commits', 'Commits between real tabs', {
+    details:
+      'It compares them with their parts, and with the bare platform in the same tabs and the same run.',
+  })
+    .option('--screens', screensHelp)
+    .action(running((run) => run.measureCommits)),
+
+  ofRooms('recording', 'Commands a second, with recording on and off in turn').action(
+    running((run) => run.measureRecording),
+  ),
+
+  benchmark('mesh', 'Forming a full mesh, compared with bare simple-peer')
+    .addOption(integersOption('--tabs <counts>', 'sizes of the mesh', [2, 31]).default([31], '31'))
+    .addOption(repeat())
+    .option('--screens', screensHelp)
+    .action(running((run) => run.measureMesh)),
+
+  benchmark('hall', 'A lecture with scripted guests in the hall', {
+    exitStatus: { ...measured, 1: 'a lecture of up to 300 people has missed an aim' },
+  })
+    .addOption(integerOption('--people <count>', 'people in all', [1, 1e5]).default(300))
+    .addOption(ms())
+    .addOption(repeat())
+    .option('--screens', screensHelp)
+    .action(running((run) => run.measureHall)),
+
+  benchmark('idle', 'Processor time of visible tabs in an idle room')
+    .addOption(integerOption('--tabs <count>', 'visible tabs', [1, 31]).default(5))
+    .addOption(repeat())
+    .action(running((run) => run.measureIdle)),
+
+  benchmark('past', 'Jumping and scrolling in a saved run')
+    .addOption(integerOption('--replicas <count>', 'replicas of the run', [1, 31]).default(31))
+    .addOption(repeat())
+    .action(running((run) => run.measurePast)),
+
+  benchmark('alone', 'Going back in a long simulated run')
+    .addOption(integerOption('--events <count>', 'length of the run', [1, 1e7]).default(100_000))
+    .action(running((run) => run.measureAlone)),
+
+  benchmark('home', 'The first page, while its cluster runs and while it rests')
+    .addOption(repeat())
+    .action(running((run) => run.measureHome)),
+
+  benchmark('first-screen', 'A scanned link on a slow phone, until the name can be typed')
+    .addOption(repeat())
+    .action(running((run) => run.measureFirstScreen)),
+];
+
+export function benchBrowserCommand() {
+  const group = defineSubcommand('bench-browser', {
+    summary: 'Measures rooms and screens in real tabs',
+    details:
+      'Latencies are medians in ms over interleaved repetitions. Each benchmark has its own --help.',
+    example: 'npm run lab -- bench-browser commits --protocol raft --tabs 3',
+    exitStatus: { ...measured, 1: 'the hall has missed an aim' },
+  });
+  for (const command of benchmarks()) group.addCommand(command);
+  return group;
+}

@@ -1,0 +1,182 @@
+/** `npm run lab -- bench-browser`: the benchmarks in real tabs. */
+import { BadArgumentsError, printLine, showProgress, printWarning } from '#cli/command-support.ts';
+import { parseIntegerOption, parseChoiceOption } from '#cli/options.ts';
+import { protocols, type ProtocolName } from '#protocols/registry.ts';
+import { ServerProcess } from '../../setup/server-process.ts';
+import { benchFirstScreen } from './first-screen.ts';
+import { connectBaseline } from './baseline.ts';
+import { benchHall, hallPeopleMin, missedTargets } from './hall/bench-hall.ts';
+import { benchHomePage } from './home.ts';
+import { hotStuffBenchmark } from './hotstuff.ts';
+import { benchLongSimulation } from './long-simulation.ts';
+import { benchIdleRoom } from './idle-room.ts';
+import { benchMesh } from './mesh/bench-mesh.ts';
+import { benchSeekSavedRun } from './seek-saved-run.ts';
+import { pbftBenchmark } from './pbft.ts';
+import { raftBenchmark } from './raft.ts';
+import { benchRecording } from './recording.ts';
+import type { BenchRoundOptions, ResultRow, CommitBenchmark } from './commit-benchmark.ts';
+import { leaderOf, runLoad, openBenchTabs } from './bench-tabs.ts';
+
+interface Result {
+  /** The protocol, or the name of the benchmark. */
+  readonly of: string;
+  readonly n: number;
+  readonly row: ResultRow;
+}
+
+/** Yields each result as soon as it has it. `url` is the address of a running Synod. */
+export type Benchmark<Options> = (url: string, options: Options) => AsyncGenerator<Result>;
+
+interface Repeated {
+  readonly repeat: number;
+}
+
+/** Shows that the first repetition runs, and returns the function to call after each. */
+function showRepetitions(of: string, n: number, repeat: number): BenchRoundOptions['done'] {
+  const show = (done: number) => showProgress(`${of}, n = ${n}: ${done} of ${repeat} repetitions`);
+  show(0);
+  return show;
+}
+
+const sections = {
+  raft: raftBenchmark,
+  pbft: pbftBenchmark,
+  hotstuff: hotStuffBenchmark,
+} as const satisfies Partial<Record<ProtocolName, CommitBenchmark>>;
+type Benched = keyof typeof sections;
+const benched = Object.keys(sections) as Benched[];
+
+interface RoomOptions extends Repeated {
+  readonly protocol?: readonly string[];
+  readonly tabs?: readonly number[];
+  readonly ms: number;
+}
+
+/** @throws BadArgumentsError if the options leave no room to measure */
+function roomsOf(options: RoomOptions): { protocol: Benched; n: number }[] {
+  const chosen =
+    options.protocol?.map((name) => parseChoiceOption('--protocol', name, benched)) ?? benched;
+  const rooms = chosen.flatMap((protocol) =>
+    (options.tabs ?? sections[protocol].n)
+      .filter((n) => n >= protocols[protocol].votersMin)
+      .map((n) => ({ protocol, n })),
+  );
+  if (rooms.length === 0)
+    throw new BadArgumentsError(`--tabs is too small for ${chosen.join(', ')}.`);
+  return rooms;
+}
+
+export async function* measureCommits(url: string, options: RoomOptions & { screens?: boolean }) {
+  const { ms, repeat, screens = false } = options;
+  for (const { protocol, n } of roomsOf(options)) {
+    const done = showRepetitions(protocol, n, repeat);
+    const benchmark = sections[protocol];
+    const tabs = await openBenchTabs(url, n, protocol);
+    await connectBaseline(tabs.pages);
+    await benchmark.prepare(tabs);
+    // A hidden screen does not say who leads.
+    const leader = await leaderOf(tabs);
+    for (const page of tabs.pages) {
+      await page.evaluate((isShown) => synod.screen?.show(isShown), screens);
+    }
+    await runLoad(leader, { inFlight: 16, durationMs: 1_000, prefix: 'warm' });
+    yield { of: protocol, n, row: await benchmark.run(tabs, { ms, repeat, done }) };
+    await tabs.close();
+  }
+}
+
+export async function* measureRecording(url: string, options: RoomOptions) {
+  const { ms, repeat } = options;
+  for (const { protocol, n } of roomsOf(options)) {
+    const done = showRepetitions(protocol, n, repeat);
+    const row = await benchRecording(() => openBenchTabs(url, n, protocol), { ms, repeat, done });
+    yield { of: protocol, n, row };
+  }
+}
+
+export async function* measureMesh(
+  url: string,
+  { tabs, repeat, screens = false }: Repeated & { tabs: readonly number[]; screens?: boolean },
+) {
+  for (const n of tabs) {
+    showProgress(`forming meshes of ${n} tabs`);
+    yield {
+      of: 'mesh',
+      n,
+      row: await benchMesh(url, n, { repeat, screens, onProgress: printWarning }),
+    };
+  }
+}
+
+export async function* measureHall(
+  url: string,
+  options: Repeated & { people: number; ms: number; screens?: boolean },
+) {
+  const { ms, repeat, screens = false } = options;
+  const n = parseIntegerOption('--people', `${options.people}`, hallPeopleMin, 1e5);
+  showProgress(`a lecture of ${n} people`);
+  yield {
+    of: 'hall',
+    n,
+    row: await benchHall(url, n, { ms, repeat, screens, onProgress: printWarning }),
+  };
+}
+
+export async function* measureIdle(url: string, { tabs: n, repeat }: Repeated & { tabs: number }) {
+  const done = showRepetitions('idle', n, repeat);
+  yield { of: 'idle', n, row: await benchIdleRoom(url, n, { repeat, done }) };
+}
+
+export async function* measurePast(
+  url: string,
+  { replicas: n, repeat }: Repeated & { replicas: number },
+) {
+  const done = showRepetitions('past', n, repeat);
+  yield { of: 'past', n, row: await benchSeekSavedRun(url, n, { repeat, done }) };
+}
+
+export async function* measureAlone(url: string, { events }: { events: number }) {
+  showProgress(`a simulated run of ${events} events`);
+  yield { of: 'alone', n: events, row: await benchLongSimulation(url, events) };
+}
+
+export async function* measureHome(url: string, { repeat }: Repeated) {
+  const done = showRepetitions('first page', 1, repeat);
+  yield { of: 'first page', n: 1, row: await benchHomePage(url, { repeat, done }) };
+}
+
+export async function* measureFirstScreen(url: string, { repeat }: Repeated) {
+  const done = showRepetitions('first screen', 1, repeat);
+  yield { of: 'first screen', n: 1, row: await benchFirstScreen(url, { repeat, done }) };
+}
+
+function printResult({ of, n, row }: Result): void {
+  printLine('');
+  printLine(`  ${of}, n = ${n}`);
+  for (const [key, value] of Object.entries(row)) {
+    printLine(`  ${key.padEnd(36)} ${Number(value.toFixed(3))}`);
+  }
+}
+
+/** Resolves to the exit status. */
+export async function runBenchmark<Options extends object>(
+  benchmark: Benchmark<Options>,
+  options: Options,
+): Promise<number> {
+  const isJson = 'json' in options;
+  const results: Result[] = [];
+  const server = await ServerProcess.start();
+  try {
+    for await (const result of benchmark(server.url, options)) {
+      results.push(result);
+      if (!isJson) printResult(result);
+    }
+  } finally {
+    await server.stop();
+  }
+  if (isJson) printLine(JSON.stringify(results.map(({ row, ...what }) => ({ ...what, ...row }))));
+  const missed = results.flatMap(({ of, n, row }) => (of === 'hall' ? missedTargets(n, row) : []));
+  for (const aim of missed) printWarning(`Missed: ${aim}`);
+  return missed.length > 0 ? 1 : 0;
+}

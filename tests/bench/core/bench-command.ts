@@ -1,0 +1,26 @@
+import { integerOption, listOption, parseChoiceOption } from '#cli/options.ts';
+import { defineSubcommand } from '#cli/program.ts';
+import { benchmarkNames, benchmarks } from './benchmarks.ts';
+
+const list = benchmarkNames.map((name) => `  ${name.padEnd(21)}${benchmarks[name].summary}`);
+
+const commandsHelp =
+  'commands per measurement; with Ed25519, one decision for each 100, or each 400 in batches';
+
+export const benchCommand = () =>
+  defineSubcommand('bench', {
+    summary: 'Measures the cores, the simulator and the judge in Node',
+    details: `Figures are medians of interleaved repetitions on one processor core. Ratios are computed within each repetition.\n\n${list.join('\n')}`,
+    example: 'npm run lab -- bench commits --protocol raft,vr --repeat 3',
+    exitStatus: { 0: 'all figures are printed' },
+  })
+    .argument('[benchmarks...]', 'some of those above (default: all)')
+    .addOption(listOption('--protocol <names>', 'measures only these protocols'))
+    .addOption(integerOption('--repeat <count>', 'repetitions', [1, 1_000]).default(5))
+    .addOption(integerOption('--commands <count>', commandsHelp, [1, 1e9]).default(40_000))
+    .option('--json', 'one JSON object at the end instead of the tables')
+    .action(async (names, options) => {
+      const chosen = names.map((name) => parseChoiceOption('bench', name, benchmarkNames));
+      const { runBenchmarks } = await import('./run-benchmarks.ts');
+      await runBenchmarks(chosen.length > 0 ? chosen : benchmarkNames, options);
+    });

@@ -1,0 +1,146 @@
+/** Plays one room: opens it, lets its people act, ends the faults, and checks its promises. */
+import { SeededRandom } from '#runtime/simulator/random.ts';
+import { SimulatedRoom, RoomFailure } from '../simulated-room.ts';
+import type { Person } from '../person.ts';
+import { fuzzActions } from './acts/index.ts';
+import { FuzzOracle } from './oracle.ts';
+import { describeScreen } from './screen-snapshots.ts';
+import { roomSetupOfSeed, fuzzStepsOfSeed, type FuzzPlan, type FuzzStep } from './plan.ts';
+import { rareStateNames, rareStates, type RareState } from './rare-states.ts';
+import { RecoveryCheck, type RecoveryResult } from './recovery.ts';
+
+/** Somebody who is away comes back for their step, and waits this long for the screen, in ms. */
+const returnMs = 3_000;
+const doublePressMs = 80;
+/** A seed gives up after so many steps that were not possible. */
+const drawsMax = 1_000;
+
+export interface FuzzRunResult {
+  /** With the steps that were possible. It plays the same run again. */
+  readonly plan: FuzzPlan;
+  readonly failure: { readonly kind: string; readonly message: string } | null;
+  readonly recovered: RecoveryResult | null;
+  readonly reached: readonly RareState[];
+  /** Equal in equal runs. */
+  readonly digest: string;
+}
+
+/** Gets a line for each step, and the screens at the end. */
+export type StepLogger = (line: string) => void;
+
+class Player {
+  readonly taken: FuzzStep[] = [];
+  readonly reached = new Set<RareState>();
+  readonly #room: SimulatedRoom;
+  readonly #oracle: FuzzOracle;
+  readonly #narrate: StepLogger | undefined;
+
+  constructor(room: SimulatedRoom, narrate?: StepLogger) {
+    this.#room = room;
+    this.#oracle = new FuzzOracle(room);
+    this.#narrate = narrate;
+    room.onPoll = () => {
+      this.#oracle.look();
+      for (const name of rareStateNames)
+        if (room.people.some(rareStates[name])) this.reached.add(name);
+    };
+  }
+
+  /** Takes `step` if it is possible, or if its person had to come back for it. Otherwise nothing happens. */
+  async take(step: FuzzStep): Promise<boolean> {
+    const room = this.#room;
+    const person = this.#personFor(step);
+    const wasAway = !person.isLooking && fuzzActions[step.act].by !== 'whoever';
+    if (wasAway) {
+      this.taken.push(step);
+      this.#tell(`${person.name} comes back`);
+      person.comeBack();
+      await room.until(returnMs, () => person.view ?? person.guest);
+    }
+    const context = { room, oracle: this.#oracle, person };
+    const act = (): boolean =>
+      fuzzActions[step.act].run({ ...context, random: new SeededRandom(step.choice, '') });
+    if (!act()) return false;
+    if (!wasAway) this.taken.push(step);
+    this.#tell(
+      `${fuzzActions[step.act].by === 'whoever' ? 'somebody' : person.name}: ${step.act}${step.isDouble ? ', twice' : ''}`,
+    );
+    if (step.isDouble) await room.pass(doublePressMs);
+    if (step.isDouble && person.isLooking) act();
+    await room.pass(Math.max(step.pauseMs, fuzzActions[step.act].lastsMs ?? 0));
+    return true;
+  }
+
+  recover(): Promise<RecoveryResult> {
+    this.#tell('the faults end');
+    return new RecoveryCheck(this.#room, this.#oracle).run();
+  }
+
+  tellScreens(): void {
+    for (const { name, view, place } of this.#room.people) {
+      this.#tell(`${name} sees ${view ? '' : `the page “${place?.at}”`}`);
+      if (view) for (const line of describeScreen(view)) this.#narrate?.(`             ${line}`);
+    }
+  }
+
+  #personFor({ act, who }: FuzzStep): Person {
+    const { people, founder } = this.#room;
+    const leads = (person: Person) => person === founder || person.view?.header.facilitator;
+    const able = fuzzActions[act].by === 'facilitator' ? people.filter(leads) : people;
+    return able[who % able.length] as Person;
+  }
+
+  #tell(line: string): void {
+    this.#narrate?.(`${(this.#room.now / 1_000).toFixed(2).padStart(7)} s  ${line}`);
+  }
+}
+
+type Script = Omit<FuzzPlan, 'steps'> & { act(player: Player): Promise<void> };
+
+function play({ seed, setup, act }: Script, narrate?: StepLogger): Promise<FuzzRunResult> {
+  return SimulatedRoom.play(seed, async (room) => {
+    const player = new Player(room, narrate);
+    let recovered: RecoveryResult | null = null;
+    let failure: FuzzRunResult['failure'] = null;
+    try {
+      await room.start(setup);
+      await act(player);
+      recovered = await player.recover();
+    } catch (error) {
+      const kind = error instanceof RoomFailure ? error.kind : 'exception';
+      const message = error instanceof RoomFailure ? error.message : String((error as Error).stack);
+      failure = { kind, message };
+    }
+    if (narrate) player.tellScreens();
+    const plan = { seed, setup, steps: player.taken };
+    return { plan, failure, recovered, reached: [...player.reached], digest: room.world.digest };
+  });
+}
+
+export function playFuzzPlan(plan: FuzzPlan, narrate?: StepLogger): Promise<FuzzRunResult> {
+  const act = async (player: Player): Promise<void> => {
+    for (const step of plan.steps) await player.take(step);
+  };
+  return play({ ...plan, act }, narrate);
+}
+
+export interface FuzzSeedOptions {
+  /** How many acts must really happen. */
+  readonly acts: number;
+  readonly protocol?: FuzzPlan['setup']['protocol'] | undefined;
+}
+
+/** Also resolves to the acts that happened. */
+export async function playFuzzSeed(seed: number, options: FuzzSeedOptions, narrate?: StepLogger) {
+  const happened: FuzzStep[] = [];
+  const act = async (player: Player): Promise<void> => {
+    const steps = fuzzStepsOfSeed(seed);
+    for (let draws = 0; happened.length < options.acts; draws++) {
+      if (draws === drawsMax) throw new RoomFailure('stuck', 'nobody can do anything');
+      const step = steps.next().value;
+      if (await player.take(step)) happened.push(step);
+    }
+  };
+  const run = await play({ seed, setup: roomSetupOfSeed(seed, options.protocol), act }, narrate);
+  return { ...run, happened };
+}

@@ -1,6 +1,6 @@
 /** Finds the markup that a browser's translator would break. The rules: src/lib/ui/base/translation/README.md. */
 import { parse, type AST } from 'svelte/compiler';
-import { splitVerbatim } from '#ui/base/translation/verbatim.ts';
+import { hasOwnVerbatimWord } from '#ui/base/translation/verbatim.ts';
 
 type Node = AST.Fragment['nodes'][number];
 type Element = AST.RegularElement | AST.SvelteElement;
@@ -115,7 +115,7 @@ function brokenRule(
   if (!hasWords(node, scope)) return node.type === 'ExpressionTag' ? 'expression' : null;
   if (!parent || !isElement(parent)) return 'loose';
   if (!parent.fragment.nodes.every((one) => isStable(one, scope))) return 'mixed';
-  const hasName = node.type === 'Text' && splitVerbatim(node.data).some((one) => one.isVerbatim);
+  const hasName = node.type === 'Text' && hasOwnVerbatimWord(node.data);
   return hasName ? 'verbatim' : null;
 }
 

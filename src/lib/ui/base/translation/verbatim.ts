@@ -76,6 +76,9 @@ function* valueRanges(value: string, text: string): Generator<Range> {
 const matches = (pattern: RegExp, text: string): Range[] =>
   [...text.matchAll(pattern)].map((match) => [match.index, match.index + match[0].length]);
 
+/** Whether `text` has a verbatim word of our own texts. The names and values that the page has met do not count. */
+export const hasOwnVerbatimWord = (text: string): boolean => matches(ownPattern, text).length > 0;
+
 function verbatimRanges(text: string): Range[] {
   const ranges = matches(ownPattern, text);
   for (const name of names) if (text.includes(name)) ranges.push(...occurrences(name, text));

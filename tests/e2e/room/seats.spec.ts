@@ -148,6 +148,8 @@ test('a seat and an agenda of another version each get a sentence on their pages
   page,
 }) => {
   await page.goto('/#/about');
+  // A change of the address is lost while the router starts.
+  await expect(heading(page)).toHaveText('About Synod');
   await page.evaluate(async (id) => {
     sessionStorage.setItem('synod-seat-in/K7PQ2X', id);
     localStorage.setItem('synod-agenda/next', '{"agenda":{"version":99,"items":[]}}');

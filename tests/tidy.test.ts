@@ -25,7 +25,7 @@ import {
 } from './setup/portability.ts';
 import {
   ambiguousNames,
-  bareNumberFindings,
+  ruleIdOnlyCommentFindings,
   handlerFindings,
   crowdedLineFindings,
 } from './setup/readability.ts';
@@ -375,7 +375,7 @@ hold('a handler says what it does, and cites its source', handlerFindings, {
   ],
 });
 
-hold('no comment consists only of numbers of rules', bareNumberFindings, {
+hold('no comment consists only of numbers of rules', ruleIdOnlyCommentFindings, {
   bad: ['/** BO6, BO9. */', '// HBR12', 'f(); // K2', '/**\n * TM3 to TM6.\n */'].map(inPbft),
   good: [
     '/** BO6: leaves the instance. */',

@@ -131,7 +131,7 @@ export function handlerFindings(source: ParsedSource): string[] {
 }
 
 /** Comments in protocols that consist only of numbers of rules, which the reader would have to look up. */
-export function bareNumberFindings(source: ParsedSource): string[] {
+export function ruleIdOnlyCommentFindings(source: ParsedSource): string[] {
   if (!isProtocol(source.path)) return [];
   const findings: string[] = [];
   // A line comment that follows another one only ends its sentence.

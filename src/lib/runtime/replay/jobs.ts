@@ -11,7 +11,7 @@ import {
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import { findRecordedStep, type RecordedStep, type RecordedStepId } from './recorded-step.ts';
 import { replaySavedRun } from './replay.ts';
-import { recordingSandbox, type SandboxLog } from './sandbox-log.ts';
+import { recordingSandbox, type SandboxLog } from './recorded-sandbox.ts';
 import { replayReportOf, type ReplayReport } from './report.ts';
 
 /** What to do with students' files and lies in a recording. `record`: run them, and log their answers for a page. */

@@ -5,7 +5,7 @@
 import { inputBudgets, formatMebibytes, OverBudgetError } from '#runtime/budget/limits.ts';
 import { createEventLoopYielder } from '#runtime/budget/time-budget.ts';
 import { replaySavedRun } from '#runtime/replay/replay.ts';
-import { replayingSandbox } from '#runtime/replay/sandbox-log.ts';
+import { replayingSandbox } from '#runtime/replay/recorded-sandbox.ts';
 import type { ReplayReport } from '#runtime/replay/report.ts';
 import { findStepInWorker, replayInWorker } from '#runtime/replay/workers.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';

@@ -71,7 +71,7 @@ export const ratioFigure = (label: string, count: number, of: number): SceneStat
 });
 
 /** Bars on one scale. `format` gives an amount its unit. */
-export function barFigures(
+export function barChartStatistics(
   format: (amount: number) => string,
   amounts: Readonly<Record<string, number | undefined>>,
 ): readonly SceneStatistic[] {
@@ -87,7 +87,7 @@ export const stepBarFigures = (
   labels: readonly string[],
   amounts: readonly number[],
 ): readonly SceneStatistic[] =>
-  barFigures(format, Object.fromEntries(labels.map((label, i) => [label, amounts[i]])));
+  barChartStatistics(format, Object.fromEntries(labels.map((label, i) => [label, amounts[i]])));
 
 export const formatMessageCount = (count: number): string => `${count} messages`;
 

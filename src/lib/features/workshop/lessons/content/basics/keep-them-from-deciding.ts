@@ -11,7 +11,7 @@ import {
   type LessonAction,
 } from '../../lesson.ts';
 import {
-  barFigures,
+  barChartStatistics,
   textFigure,
   waitTimeFigure,
   lunchCopiesFigure,
@@ -105,7 +105,7 @@ export const keepThemFromDecidingLesson: Lesson = {
       settles: true,
       show: ({ seconds }) => ({
         logs: 'committed',
-        figures: barFigures((amount) => `${amount} s`, {
+        figures: barChartStatistics((amount) => `${amount} s`, {
           'Each message takes': 3,
           'The commit took': seconds,
         }),

@@ -13,7 +13,7 @@ import {
   type ObservedCluster,
 } from '../../lesson.ts';
 import {
-  barFigures,
+  barChartStatistics,
   seatFacts,
   formatMessageCount,
   textFigure,
@@ -84,7 +84,7 @@ export const whatALeaderSavesLesson: Lesson = {
       show: ({ events, messages, figures: [before] }) => ({
         logs: '',
         figures: [
-          ...barFigures(formatMessageCount, {
+          ...barChartStatistics(formatMessageCount, {
             '10 writes without a leader': before,
             '10 writes with a leader': messages,
           }),

@@ -9,7 +9,12 @@ import {
   type LessonStep,
   type ObservedCluster,
 } from '../../lesson.ts';
-import { barFigures, stepBarFigures, seatFacts, textFigure } from '../../scenes/scene-extras.ts';
+import {
+  barChartStatistics,
+  stepBarFigures,
+  seatFacts,
+  textFigure,
+} from '../../scenes/scene-extras.ts';
 
 /** With the time to the next heartbeat, it is above most timeouts of Wi-Fi, and below all of Lecture. */
 const stallMs = 2_500;
@@ -98,7 +103,7 @@ export const musicalChairsLesson: Lesson = {
       waits: 'a new leader',
       until: ({ L, leader }) => !isReplicaUp(L) && leader !== undefined,
       show: ({ seconds: waited }) => ({
-        figures: barFigures(seconds, {
+        figures: barChartStatistics(seconds, {
           'One pause': stallMs,
           'Shortest timeout': profiles.lecture.electionTicksMin,
           'Without a leader for': 1_000 * waited,

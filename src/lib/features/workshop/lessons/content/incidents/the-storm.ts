@@ -13,7 +13,12 @@ import {
   type LessonStep,
   type ObservedCluster,
 } from '../../lesson.ts';
-import { barFigures, stepBarFigures, seatFacts, textFigure } from '../../scenes/scene-extras.ts';
+import {
+  barChartStatistics,
+  stepBarFigures,
+  seatFacts,
+  textFigure,
+} from '../../scenes/scene-extras.ts';
 
 const slowMs = 1_000;
 /** `ticksOfSilence` in this timing profile: then the client at a silent leader sends its write to a second replica. */
@@ -93,7 +98,10 @@ export const theStormLesson: Lesson = {
       until: ({ L }) => L.answer !== null,
       show: ({ L }) => ({
         logs: '',
-        figures: barFigures(seconds, { 'The slow disk': slowMs, 'Commit of pizza': L.answer?.ms }),
+        figures: barChartStatistics(seconds, {
+          'The slow disk': slowMs,
+          'Commit of pizza': L.answer?.ms,
+        }),
       }),
       result: ({ L, B }) =>
         B.disk && L.answer && L.answer.ms < slowMs
@@ -114,7 +122,10 @@ export const theStormLesson: Lesson = {
       until: isQuiescent,
       show: ({ L }) => ({
         figures: [
-          ...barFigures(seconds, { 'Retry after': silenceMs, 'Answer after': L.answer?.ms }),
+          ...barChartStatistics(seconds, {
+            'Retry after': silenceMs,
+            'Answer after': L.answer?.ms,
+          }),
           textFigure('Entries with soup', countWordInLog(L, 'soup')),
         ],
       }),

@@ -8,7 +8,7 @@ import {
   asSimultaneousAct,
   type Lesson,
 } from '../../lesson.ts';
-import { barFigures } from '../../scenes/scene-extras.ts';
+import { barChartStatistics } from '../../scenes/scene-extras.ts';
 
 export const findItInThePaperLesson: Lesson = {
   id: 'find-it-in-the-paper',
@@ -59,7 +59,7 @@ export const findItInThePaperLesson: Lesson = {
       show: ({ A, B }) => ({
         headline: '{A} refuses to vote for {B}.',
         logs: 'committed',
-        figures: barFigures((index) => `entry ${index}`, {
+        figures: barChartStatistics((index) => `entry ${index}`, {
           'The log of {A} ends at': A.log.length,
           'The log of {B} ends at': B.log.length,
         }),

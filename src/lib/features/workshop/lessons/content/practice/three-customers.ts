@@ -15,7 +15,7 @@ import {
 } from '../../lesson.ts';
 import {
   answerFact,
-  barFigures,
+  barChartStatistics,
   ratioFigure,
   formatMessageCount,
   textFigure,
@@ -90,7 +90,7 @@ export const threeCustomersLesson: Lesson = {
       settles: true,
       show: ({ A, messages, figures: [raft] }) => ({
         facts: [...answerFact(A, 0), ...answerFact(A, 1)],
-        figures: barFigures(formatMessageCount, {
+        figures: barChartStatistics(formatMessageCount, {
           'A command with Raft': raft,
           'A command with PBFT': Math.round(messages / 2),
         }),

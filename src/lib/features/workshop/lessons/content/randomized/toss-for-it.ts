@@ -7,7 +7,12 @@ import {
   type LessonAction,
   type ObservedCluster,
 } from '../../lesson.ts';
-import { barFigures, decisionFacts, seatFacts, textFigure } from '../../scenes/scene-extras.ts';
+import {
+  barChartStatistics,
+  decisionFacts,
+  seatFacts,
+  textFigure,
+} from '../../scenes/scene-extras.ts';
 
 const cluster = { protocol: 'benor', seats: 4, seatsMax: 7, profile: 'lecture' } as const;
 const tea = ['L', 'B', 'D', 'F'] as const;
@@ -75,7 +80,7 @@ export const tossForItLesson: Lesson = {
       until: (observed) => decisionIn(observed) !== undefined,
       show: (observed) => ({
         facts: decisionFacts(observed.all),
-        figures: barFigures((amount) => `${amount} phases`, {
+        figures: barChartStatistics((amount) => `${amount} phases`, {
           'This run': lastPhase(observed),
           'On average': benOrExpectedPhases[observed.seats],
         }),

@@ -96,6 +96,11 @@ export class Facilitator {
     return this.#update(() => ({ lies }));
   }
 
+  /** Whether the replicas' clients write by themselves. */
+  keepWriting(keepWriting: boolean): Promise<void> {
+    return this.#update(() => ({ keepWriting }));
+  }
+
   /** Whether the room is recorded. If not, all tabs delete what they have. */
   record(recorded: boolean): Promise<void> {
     return this.#update(() => ({ recorded }));

@@ -98,6 +98,8 @@ const roomConfigEntries = {
   partition: v.nullable(v.strictTuple([idsSchema, idsSchema])),
   /** Whether people may make their own replicas lie. */
   lies: v.boolean(),
+  /** Whether the replicas' clients write by themselves, outside lessons. */
+  keepWriting: v.boolean(),
   /** Whether the tabs record what their replicas do. */
   recorded: v.boolean(),
   /**
@@ -165,6 +167,7 @@ export function initialRoomConfig(room: string): RoomConfig {
     heals: 0,
     partition: null,
     lies: true,
+    keepWriting: true,
     recorded: true,
     presenter: null,
     activities: {},

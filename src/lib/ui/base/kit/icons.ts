@@ -39,6 +39,11 @@ export const iconPaths = {
   pulse: 'M3 12h4l2.5-6 4 13L16.5 12H21',
   steps: 'M6 3v18M18 3v18M6 6l12 5M18 14 6 19',
   theme: 'M12 3a9 9 0 1 0 0 18zM12 3a9 9 0 0 1 0 18',
+  partition:
+    'M12 3v3M12 10.5v3M12 18v3M8.5 12H3M5.5 9.5 3 12l2.5 2.5M15.5 12H21M18.5 9.5 21 12l-2.5 2.5',
+  details: 'M3 5h18v14H3zM14 5v14',
+  more: 'M5.5 12v.01M12 12v.01M18.5 12v.01',
+  up: 'M6 15l6-6 6 6',
   down: 'M6 9l6 6 6-6',
   right: 'M5 12h14M13 6l6 6-6 6',
   out: 'M14 4h5v16h-5M4 12h10M10 8l4 4-4 4',

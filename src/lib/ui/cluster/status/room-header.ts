@@ -5,6 +5,7 @@
 import type { Served } from '#protocols/shared/contract/client.ts';
 import type { PaceChoice } from '#protocols/shared/contract/timing.ts';
 import { type RoomProtocolName, defaultProtocol, protocolNamed } from '#protocols/registry.ts';
+import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import type { GroupPlacement } from '#runtime/room/epoch/group-split.ts';
 import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
@@ -63,6 +64,10 @@ export interface RoomHeader {
   readonly locked: boolean;
   /** Whether people may make their replicas lie. */
   readonly lies: boolean;
+  /** Whether the room writes by itself. `resting`: it is switched on, but nobody has done anything for a while. */
+  readonly writing: 'on' | 'resting' | 'off';
+  /** The facilitator's partition; `null`: there is none. People may have cut links besides. */
+  readonly partition: PartitionSides | null;
   readonly recorded: boolean;
   /** Whether there are too many members to link each pair. */
   readonly relayed: boolean;
@@ -125,6 +130,8 @@ export function roomHeaderOf(
     frozen: session.freeze.frozen,
     locked: session.door.entry === 'locked',
     lies: roomConfig?.lies ?? true,
+    writing: roomConfig?.keepWriting ? 'on' : 'off',
+    partition: roomConfig?.partition ?? null,
     recorded: roomConfig?.recorded ?? true,
     relayed: roomConfig?.relayed ?? false,
     voters: voters.length,

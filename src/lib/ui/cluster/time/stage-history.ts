@@ -9,6 +9,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Terms } from '#protocols/shared/contract/terms.ts';
 import { defaultProtocol, protocolNamed } from '#protocols/registry.ts';
 import { isConfirmedLeader } from '#ui/cluster/model/confirmed-state.ts';
+import type { DrawnLie } from '#ui/cluster/lies/drawn-lie.ts';
 import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts';
 import type { InFlightMessage } from '#ui/cluster/model/in-flight-messages.ts';
 import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
@@ -25,6 +26,8 @@ export interface StagePicture {
   readonly commands: readonly CommandHistoryEntry[];
   readonly store: StoreView;
   readonly convictions: readonly ConvictionView[];
+  /** The newest lie that this screen knows of, while it is drawn; else `null`. */
+  readonly lie: DrawnLie | null;
   readonly isForked: boolean;
 }
 

@@ -52,6 +52,8 @@ export interface FacilitatorActions extends ModerationActions, SeatingActions {
   removeAll(guests: readonly MemberId[]): Promise<void>;
   /** Whether people may have their own replicas lie. */
   allowLies(allowed: boolean): Promise<void>;
+  /** Whether the room writes by itself. */
+  keepWriting(isOn: boolean): Promise<void>;
   /** Whether the room is recorded. */
   record(recorded: boolean): Promise<void>;
   remove(member: MemberId): Promise<void>;
@@ -110,6 +112,7 @@ export function facilitatorActionsOf(
     admit: (guests) => door.admit(guests),
     removeAll: (guests) => door.removeAll(guests),
     allowLies: (allowed) => facilitator.allowLies(allowed),
+    keepWriting: (isOn) => beforeStart(facilitator.keepWriting(isOn)),
     record: (recorded) => facilitator.record(recorded),
     delegate: (member) => facilitator.delegate(member),
     withdraw: (deputy) => facilitator.withdraw(deputy),

@@ -88,6 +88,7 @@ export function simulatedPicture(
     convictions: frame.convictions.map((evidence) =>
       convictionViewOf(evidence, viewContext, frame.reports),
     ),
+    lie: null,
     isForked: frame.fork !== null,
   };
 }

@@ -2,7 +2,6 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { MessageTotals } from '#runtime/host/message-tally.ts';
 import type { StoreView } from '#ui/cluster/model/store-view.ts';
-import type { ForensicsView } from '#ui/cluster/lies/forensics.ts';
 import type { HistoryMoment, StageHistory, StagePicture } from '#ui/cluster/time/stage-history.ts';
 import { ObjectInterner } from '#ui/cluster/time/object-interner.ts';
 
@@ -16,9 +15,8 @@ const steps = [
 export const seatPicturesMax = 10_000;
 
 /** The parts of a view that the history keeps. */
-export interface PictureHistoryInput extends Omit<StagePicture, 'convictions' | 'isForked'> {
+export interface PictureHistoryInput extends StagePicture {
   readonly events: StageHistory['events'];
-  readonly forensics: Pick<ForensicsView, 'convictions' | 'fork'> | null;
 }
 
 export class PictureHistory {
@@ -31,8 +29,7 @@ export class PictureHistory {
 
   keep(view: PictureHistoryInput, at: number, totals: MessageTotals): void {
     const sent = Object.values(totals).reduce((sum, count) => sum + count, 0);
-    const { header, seats, flights, commands, store, forensics } = view;
-    const convictions = forensics?.convictions ?? [];
+    const { header, seats, flights, commands, store, convictions, lie, isForked } = view;
     const picture = this.#sharing.share({
       header,
       seats,
@@ -40,7 +37,8 @@ export class PictureHistory {
       commands,
       store,
       convictions,
-      isForked: Boolean(forensics?.fork),
+      lie,
+      isForked,
     });
     const moments = thinned([...this.#run.moments, { at, picture, sent }], at);
     const most = Math.ceil(seatPicturesMax / Math.max(5, seats.length));

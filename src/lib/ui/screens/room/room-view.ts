@@ -7,12 +7,11 @@ import type { SeatTransfer } from '#ui/panels/bots/bot-seats.ts';
 import type { LinearizabilityView } from '#ui/cluster/measure/room-measurements.ts';
 import type { MessageCountsView } from '#ui/cluster/measure/message-meter.ts';
 import type { TabHealth } from '#ui/cluster/measure/tab-health.ts';
-import type { InFlightMessage } from '#ui/cluster/model/in-flight-messages.ts';
 import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
 import type { RoomMoveActions } from '#ui/cluster/status/facilitation.ts';
 import type { SpaceTimeView } from '#ui/cluster/model/events/space-time-chart.ts';
 import type { EventLogLine } from '#ui/cluster/model/events/event-log.ts';
-import type { StoreView } from '#ui/cluster/model/store-view.ts';
+import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
 import type { RoomFilesState } from '#runtime/room/files/room-files.ts';
 import type { SavedRunHeader } from '#runtime/room/recording/saved-run-format.ts';
 import type { SaveRunOptions } from '#runtime/room/recording/saved-run.ts';
@@ -22,13 +21,11 @@ import type { LobbyView } from '#ui/screens/lobby/lobby-view.ts';
 import type { PeopleSheetView } from '#ui/panels/people/people-view.ts';
 
 /** All data of a room's screen, published as a whole. */
-export interface RoomView extends ControlsView, LobbyView, PeopleSheetView {
+export interface RoomView extends StagePicture, ControlsView, LobbyView, PeopleSheetView {
   readonly header: RoomHeader;
-  readonly flights: readonly InFlightMessage[];
   readonly events: readonly EventLogLine[];
   /** The space–time diagram; `null` before the first epoch. */
   readonly steps: SpaceTimeView | null;
-  readonly store: StoreView;
   /** `null` unless the room is played by hand. */
   readonly pendingSteps: PendingStepsView<ManualStep> | null;
   readonly files: RoomFilesState;

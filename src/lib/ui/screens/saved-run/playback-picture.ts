@@ -49,6 +49,7 @@ export function playbackPicture(genesis: Genesis, state: PlaybackState): StagePi
       holder: from === null ? '' : nameOf(from),
     },
     convictions,
+    lie: null,
     isForked,
   };
 }

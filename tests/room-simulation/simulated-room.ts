@@ -22,6 +22,8 @@ export interface RoomSetup {
   /** The devices of the people. The first person is the founder. */
   readonly people: readonly Partial<DeviceTraits>[];
   readonly bots: number;
+  /** Whether the room writes by itself, as a real one does. Absent: it does not, so that a story can count entries. */
+  readonly keepWriting?: boolean;
 }
 
 /** A promise of the room was broken. `kind` names the promise. */
@@ -83,13 +85,15 @@ export class SimulatedRoom {
   async open({
     people: [first, ...guests],
     bots,
-  }: Pick<RoomSetup, 'people' | 'bots'>): Promise<void> {
+    keepWriting = false,
+  }: Pick<RoomSetup, 'people' | 'bots' | 'keepWriting'>): Promise<void> {
     const founder = this.invite(first);
     await this.#expect('the first page', () => founder.tab.app);
     void founder.tab.app?.startRoom(founder.name);
     const { header } = await this.#expect('the lobby', () => founder.view);
     this.#link = roomHash({ code: header.code, founder: founder.screen?.session.id ?? null }, null);
     founder.link = this.#link;
+    void this.facilitatorActions.keepWriting(keepWriting);
     for (const traits of guests) this.invite(traits);
     if (bots > 0) void this.facilitatorActions.addBots(bots);
     const linked = () => founder.view?.members.filter(({ hasLinked }) => hasLinked).length;

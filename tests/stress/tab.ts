@@ -28,10 +28,12 @@ export class StressTab {
     return (await this.evaluate(`(${String(body)})(globalThis${list})`)) as Awaited<R>;
   }
 
-  /** Opens a room and waits for its code. */
+  /** Opens a room that does not write by itself, and waits for its code. */
   async createRoom(): Promise<string> {
     await this.inPage(({ synod }, name) => synod.startRoom(name), this.name);
-    return this.#inside();
+    const code = await this.#inside();
+    await this.inPage(({ synod }) => synod.screen?.facilitatorActions.keepWriting(false));
+    return code;
   }
 
   async joinRoom(code: string): Promise<void> {

@@ -87,6 +87,7 @@ async function enter(
     name,
   ] as const);
   await page.waitForFunction(() => synod.screen !== null, undefined, { timeout: 30_000 });
+  if (!code) await page.evaluate(() => synod.screen?.facilitatorActions.keepWriting(false));
   return page;
 }
 

@@ -1,7 +1,7 @@
 /** Makes an agenda in the editor, as a lecturer does, and starts a room with it. */
 import type { Locator, Page } from '@playwright/test';
 import { expect } from './expect.ts';
-import { buttonNamed, press } from './room.ts';
+import { buttonNamed, press, setKeepWriting } from './room.ts';
 
 /** A lesson or a scenario by its title, an own question, or an own sentence. `right` counts from 0. */
 export type AgendaItemSpec = { readonly note?: string } & (
@@ -71,6 +71,7 @@ export async function startRoomWithAgenda(page: Page): Promise<string> {
   await form.getByLabel('Your name').fill('Ana');
   await press(form.getByRole('button'));
   await expect(page).toHaveURL(/#\/r\/[0-9A-Z]{6}$/);
+  await setKeepWriting(page, false);
   return page.url().slice(-6);
 }
 

@@ -16,9 +16,9 @@ import { quorumLine } from './screen.ts';
 export async function startWithBots(
   page: Page,
   seats: number,
-  { protocol = 'raft', profile = 'wifi' }: Pick<RoomOptions, 'protocol' | 'profile'> = {},
+  { protocol = 'raft', profile = 'wifi', keepWriting = false }: Omit<RoomOptions, 'url'> = {},
 ): Promise<string> {
-  const code = await startRoom(page, 'Ana');
+  const code = await startRoom(page, 'Ana', '', { keepWriting });
   await expect(page.getByRole('heading', { name: '1 here' })).toBeVisible();
   await page.evaluate(
     (pace) => globalThis.synod.screen?.facilitatorActions.chooseProfile(pace),

@@ -51,6 +51,8 @@ export interface RoomOptions {
   readonly protocol?: RoomProtocolName;
   readonly profile?: PaceChoice;
   readonly url?: string;
+  /** Whether the room writes by itself, as it does for people. By default it does not, so that a test can count entries. */
+  readonly keepWriting?: boolean;
 }
 
 /** Of the radio buttons in the lobby and for the next epoch. */
@@ -59,13 +61,25 @@ const paceTitles = { lecture: /Lecture/, wifi: /Wi-Fi/, fast: /Fast/ } as const;
 const form = (page: Page, button: string): Locator =>
   page.locator('form', { has: page.getByRole('button', { name: button, exact: true }) });
 
+/** Sets the switch *Keep writing* as the facilitator, also in a lobby. */
+export async function setKeepWriting(page: Page, isOn: boolean): Promise<void> {
+  await page.waitForFunction(() => globalThis.synod.screen?.session.isFacilitator, null, promptly);
+  await page.evaluate((on) => globalThis.synod.screen?.facilitatorActions.keepWriting(on), isOn);
+}
+
 /** Opens a room from the page *Rooms*; resolves to its code. */
-export async function startRoom(page: Page, name: string, url = ''): Promise<string> {
+export async function startRoom(
+  page: Page,
+  name: string,
+  url = '',
+  { keepWriting = false }: Pick<RoomOptions, 'keepWriting'> = {},
+): Promise<string> {
   await page.goto(`${url}/#/rooms`);
   const start = form(page, 'Start a room');
   await start.getByLabel('Your name').fill(name);
   await press(start.getByRole('button'));
   await expect(page).toHaveURL(/#\/r\/[0-9A-Z]{6}$/);
+  await setKeepWriting(page, keepWriting);
   return page.url().slice(-6);
 }
 
@@ -116,13 +130,13 @@ async function expectArrived(page: Page, n: number): Promise<void> {
 export async function openLobby(
   context: BrowserContext,
   n: number,
-  { protocol = 'raft', profile = 'wifi', url = '' }: RoomOptions = {},
+  { protocol = 'raft', profile = 'wifi', url = '', keepWriting = false }: RoomOptions = {},
 ): Promise<TabRoom> {
   const tabs: NamedTab[] = [];
   for (const name of names.slice(0, n)) tabs.push({ name, page: await context.newPage() });
   const [first, ...others] = tabs;
   if (!first) throw new Error('a room needs a tab');
-  const code = await startRoom(first.page, first.name, url);
+  const code = await startRoom(first.page, first.name, url, { keepWriting });
   const room = { code, url, tabs };
   await Promise.all(others.map(({ page }) => openLink(page, room)));
   for (const [i, { page, name }] of others.entries()) {

@@ -40,7 +40,7 @@ export function inRoom(story: Story, setup: Partial<RoomSetup> = {}, seed = 1): 
 /** Plays `story` in a lobby in which all are linked: by default, Ana, Ben and Cleo. */
 export function inLobby(
   story: Story,
-  setup: Partial<Pick<RoomSetup, 'people' | 'bots'>> = {},
+  setup: Partial<Pick<RoomSetup, 'people' | 'bots' | 'keepWriting'>> = {},
   seed = 1,
 ): Promise<void> {
   return SimulatedRoom.play(seed, async (room) => {
@@ -49,7 +49,7 @@ export function inLobby(
   });
 }
 
-interface Rules extends Partial<Pick<RoomSetup, 'pace' | 'switches'>> {
+interface Rules extends Partial<Pick<RoomSetup, 'pace' | 'switches' | 'keepWriting'>> {
   readonly protocol: RoomProtocolName;
   /** By default, four. */
   readonly seats?: number;
@@ -60,7 +60,7 @@ interface Rules extends Partial<Pick<RoomSetup, 'pace' | 'switches'>> {
  * to lead. All have heard each other.
  */
 export function inOrderedRoom(rules: Rules, story: Story, seed = 1): Promise<void> {
-  const { protocol, pace = 'wifi', switches = [], seats = 4 } = rules;
+  const { protocol, pace = 'wifi', switches = [], seats = 4, keepWriting = false } = rules;
   const start: Story = async (room) => {
     const { founder, facilitatorActions } = room;
     const linked = () => founder.view?.members.filter(({ hasLinked }) => hasLinked).length;
@@ -79,7 +79,7 @@ export function inOrderedRoom(rules: Rules, story: Story, seed = 1): Promise<voi
     );
     await story(room, participantsOf(room));
   };
-  return inLobby(start, { people: plainDevices(1) }, seed);
+  return inLobby(start, { people: plainDevices(1), keepWriting }, seed);
 }
 
 /** Waits for at most `msMax` until `read` gives `expected`. */

@@ -70,7 +70,7 @@
     position: absolute;
     top: calc(100% + var(--s1));
     right: 0;
-    z-index: 7;
+    z-index: 9;
     width: min(20.5rem, 100vw - 2 * var(--s2));
     max-height: calc(100dvh - 60px);
     padding: var(--s2);
@@ -86,7 +86,7 @@
     visibility: hidden;
   }
 
-  .list > :global(button) {
+  .list :global(:is(button, .button):not(dialog *, li *, [role='radio'])) {
     flex-direction: row;
     gap: var(--s3);
     justify-content: flex-start;
@@ -99,14 +99,19 @@
     border-color: transparent;
   }
 
-  .list > :global(button:hover) {
+  .list :global(:is(button, .button):hover:not(dialog *, li *, [role='radio'])) {
     background: var(--sunken);
+  }
+
+  .list :global(button:disabled:not(dialog *, li *, [role='radio'])) {
+    color: var(--ink-faint);
   }
 
   @media (--phone) {
     .list {
       position: fixed;
-      top: 52px;
+      top: 44px;
+      max-height: calc(100dvh - 48px);
       right: max(var(--s2), env(safe-area-inset-right));
     }
   }

@@ -1,0 +1,34 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import Text from '#ui/base/translation/Text.svelte';
+
+  /** Some buttons of a `Menu`, under a title. It is hidden while it has none. */
+  const { title, children }: { readonly title: string; readonly children: Snippet } = $props();
+</script>
+
+<div class="group">
+  <p class="soft"><Text value={title} /></p>
+  {@render children()}
+</div>
+
+<style>
+  .group {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+  }
+
+  .group:not(:last-child) {
+    padding-bottom: var(--s1);
+    border-bottom: 1px solid var(--line);
+  }
+
+  .group:not(:has(:global(:is(button, input)))) {
+    display: none;
+  }
+
+  p {
+    padding: var(--s1) var(--s2) 0;
+    font-size: var(--t-xs);
+    font-weight: var(--semibold);
+  }
+</style>

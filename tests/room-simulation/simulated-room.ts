@@ -24,6 +24,8 @@ export interface RoomSetup {
   readonly bots: number;
   /** Whether the room writes by itself, as a real one does. Absent: it does not, so that a story can count entries. */
   readonly keepWriting?: boolean;
+  /** Whether *Start* adds bots until a replica may fail. By default it adds only those that the protocol needs. */
+  readonly fillsSeats?: boolean;
 }
 
 /** A promise of the room was broken. `kind` names the promise. */
@@ -86,7 +88,8 @@ export class SimulatedRoom {
     people: [first, ...guests],
     bots,
     keepWriting = false,
-  }: Pick<RoomSetup, 'people' | 'bots' | 'keepWriting'>): Promise<void> {
+    fillsSeats = false,
+  }: Pick<RoomSetup, 'people' | 'bots' | 'keepWriting' | 'fillsSeats'>): Promise<void> {
     const founder = this.invite(first);
     await this.#expect('the first page', () => founder.tab.app);
     void founder.tab.app?.startRoom(founder.name);
@@ -94,6 +97,7 @@ export class SimulatedRoom {
     this.#link = roomHash({ code: header.code, founder: founder.screen?.session.id ?? null }, null);
     founder.link = this.#link;
     void this.facilitatorActions.keepWriting(keepWriting);
+    if (!fillsSeats) void this.facilitatorActions.chooseSeats(1);
     for (const traits of guests) this.invite(traits);
     if (bots > 0) void this.facilitatorActions.addBots(bots);
     const linked = () => founder.view?.members.filter(({ hasLinked }) => hasLinked).length;

@@ -38,10 +38,7 @@ export async function openBenchTabs(
   await first.waitForFunction(
     (seats) => {
       const view = synod.screen?.view;
-      return (
-        view?.members.filter(({ hasLinked }) => hasLinked).length === seats &&
-        view.startDisabledBecause === null
-      );
+      return view?.members.filter(({ hasLinked }) => hasLinked).length === seats;
     },
     n,
     { timeout: 60_000 },

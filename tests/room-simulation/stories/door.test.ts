@@ -138,7 +138,7 @@ test('[T7] silent sockets do not block Start, and one order removes them', () =>
         (name) => new SilentSocket(room, testIdentity(name)),
       );
       await expectOnScreens(room, [ana], memberNamesOn, ['Ana', 'Ben', 'Eve', 'Max', 'Zed']);
-      expect(viewOf(ana).startDisabledBecause).toBeNull();
+      expect(viewOf(ana).seatPlan.people).toHaveLength(2);
       void room.facilitatorActions.start();
       const rosterOn = ({ view }: Person) => view?.seats.map(({ name }) => name);
       await expectOnScreens(room, [ana, ben], rosterOn, ['Ana', 'Ben']);

@@ -228,8 +228,6 @@
           <button
             class="quiet"
             type="button"
-            disabled={view.startDisabledBecause !== null}
-            title={view.startDisabledBecause}
             onclick={lobby.start}
           >
             <Text value="Start {view.header.protocolTitle}" />
@@ -244,7 +242,7 @@
       header={view.header}
       members={view.members}
       actions={lobby}
-      startDisabledBecause={view.startDisabledBecause}
+      startDisabledBecause={null}
       split={view.split}
       bots={view.bots}
       hall={view.hall}

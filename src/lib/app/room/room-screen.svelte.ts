@@ -35,7 +35,7 @@ import type { ActivityController } from '#ui/screens/room/activity-controller.sv
 import { openActivityControllers, type ActivityControllers } from './activities.ts';
 import { leaderActionsInRoom } from '#ui/panels/controls/leader-actions.ts';
 import { liveSeatViewsOf } from '#ui/screens/room/seat-views.ts';
-import { startDisabledReason } from '#ui/panels/epoch/epoch-choice.ts';
+import { seatPlanOf } from '#ui/panels/epoch/epoch-choice.ts';
 import { tabHealthOf } from '#ui/cluster/measure/tab-health.ts';
 import { hallStatusOf } from '#ui/cluster/status/hall-status.ts';
 import { roomHeaderOf, nextEpochOf } from '#ui/cluster/status/room-header.ts';
@@ -395,7 +395,7 @@ export class RoomScreen {
       isForked: Boolean(forensics?.fork),
       files: session.files.state,
       vitals: tabHealthOf(session, seatTrackers, this.#storage),
-      startDisabledBecause: startDisabledReason(session, hall),
+      seatPlan: seatPlanOf(session, hall),
       door: doorViewOf(this.#handle),
       split: roomSplitViewOf(session, this.#signaling),
       ...botSeatsOf(session, seats, mayOrder ? bots : null),

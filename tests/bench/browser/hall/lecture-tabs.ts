@@ -82,7 +82,7 @@ async function startCluster(wall: Page): Promise<void> {
   await wall.waitForFunction((people) => {
     const view = synod.screen?.view;
     const linked = view?.members.filter(({ hasLinked }) => hasLinked).length;
-    return linked === people && view?.startDisabledBecause === null;
+    return linked === people;
   }, seatNames.length + 1);
   await wall.evaluate(async () => {
     await synod.screen?.facilitatorActions.chooseProtocol('raft');

@@ -40,7 +40,7 @@ export function inRoom(story: Story, setup: Partial<RoomSetup> = {}, seed = 1): 
 /** Plays `story` in a lobby in which all are linked: by default, Ana, Ben and Cleo. */
 export function inLobby(
   story: Story,
-  setup: Partial<Pick<RoomSetup, 'people' | 'bots' | 'keepWriting'>> = {},
+  setup: Partial<Pick<RoomSetup, 'people' | 'bots' | 'keepWriting' | 'fillsSeats'>> = {},
   seed = 1,
 ): Promise<void> {
   return SimulatedRoom.play(seed, async (room) => {

@@ -37,7 +37,7 @@ const pbft = { protocol: 'pbft' } as const;
 const options = ['tentative-execution', 'read-only'];
 const switchesOn = (viewer: Person) => viewOf(viewer).header.switches.toSorted();
 
-test('a guest in the lobby sees the chosen options, and a guest who gives up a seat can make the room too small', () =>
+test('a guest in the lobby sees the chosen options, and a guest who gives up a seat leaves it to a bot', () =>
   inLobby(
     async (room, [ana, ben]) => {
       void room.facilitatorActions.chooseProtocol('pbft');
@@ -46,10 +46,10 @@ test('a guest in the lobby sees the chosen options, and a guest who gives up a s
       const seats = (viewer: Person) =>
         viewOf(viewer).members.filter(({ wantsSeat, hasLinked }) => wantsSeat && hasLinked).length;
       await expectOnScreens(room, [ana, ben], seats, 4);
-      expect(viewOf(ana).startDisabledBecause).toBeNull();
+      expect(viewOf(ana).seatPlan.missingBots).toBe(0);
       sessionOf(ben).setWantsSeat(false);
       await expectOnScreens(room, [ana, ben], seats, 3);
-      expect(viewOf(ana).startDisabledBecause).toBe('PBFT needs at least 4 seats; there are 3.');
+      expect(viewOf(ana).seatPlan).toMatchObject({ size: 4, missingBots: 1 });
     },
     { people: plainDevices(2), bots: 2 },
   ));

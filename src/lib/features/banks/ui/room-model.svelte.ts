@@ -1,7 +1,6 @@
 /** Two banks on one member's screen. In the tab that runs a group, it also starts that group's cluster (SH1). */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isolated } from '#protocols/shared/contract/words.ts';
-import { seatsEnough } from '#protocols/registry.ts';
 import type { BanksConfig, BankGame } from '#features/banks/device/messages.ts';
 import { RoomBanksDriver } from '#features/banks/in-room.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
@@ -121,11 +120,7 @@ export class RoomBanksModel implements BanksModel, ActivityInstance<BanksConfig>
     await this.#facilitatorActions.chooseProfile(
       this.#home.session.roomConfig?.profile ?? roomConfig.profile,
     );
-    const missing = seatsEnough(protocol) - people - roomConfig.bots.length;
-    if (missing > 0) await this.#facilitatorActions.addBots(missing);
-    // A new bot needs a moment for its links. The next call finds it, or tries again.
-    if (firstEpochChoice(session).seats.length >= seatsEnough(protocol))
-      await this.#facilitatorActions.start();
-    this.#waitsSince = missing > 0 ? -Infinity : options.clock.now();
+    await this.#facilitatorActions.start();
+    this.#waitsSince = options.clock.now();
   }
 }

@@ -85,6 +85,11 @@ export class Facilitator {
     return this.#update(() => ({ protocol, switches: [] }));
   }
 
+  /** Bots fill the first epoch up to this many seats. */
+  setSeats(seats: number): Promise<void> {
+    return this.#update(() => ({ seats }));
+  }
+
   turnSwitch(name: string, on: boolean): Promise<void> {
     return this.#update(({ protocol, switches }) => ({
       switches: withSwitch(switches, name, on, protocolNamed(protocol).switches),

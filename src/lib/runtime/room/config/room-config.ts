@@ -6,6 +6,7 @@
 import { isAcceptableKey, memberIdOf } from '#protocols/shared/contract/keys.ts';
 import type { HelloSigner } from '#runtime/mesh/hello.ts';
 import * as v from 'valibot';
+import { limits } from '#protocols/shared/contract/limits.ts';
 import { paceSchema } from '#protocols/shared/contract/timing.ts';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
@@ -84,6 +85,8 @@ const roomConfigEntries = {
   profile: paceSchema,
   protocol: protocolNameSchema,
   switches: switchNamesSchema,
+  /** Bots fill the first epoch up to this many seats; `null`: up to the fewest that tolerate a fault. */
+  seats: v.nullable(v.pipe(integerSchema, v.minValue(1), v.maxValue(limits.votersMax))),
   /** The running epoch; `null` in the lobby. */
   genesis: v.nullable(signedGenesisSchema),
   /** `null` unless an epoch waits for the end of the running one. */
@@ -160,6 +163,7 @@ export function initialRoomConfig(room: string): RoomConfig {
     profile: 'wifi',
     protocol: defaultProtocol,
     switches: [],
+    seats: null,
     genesis: null,
     next: null,
     frozen: null,

@@ -1,4 +1,4 @@
-/** Promotes guests of the hall to members, so that they can get a seat. */
+/** Promotes guests of the hall to members, and waits for new members, so that they can get a seat. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { RoomSession } from '../session.ts';
 import { hasProvedKeyOverLink } from './guest-list.ts';
@@ -25,9 +25,19 @@ export async function promoteGuests(
   ids: readonly MemberId[],
 ): Promise<readonly MemberId[]> {
   await door.bringIn(ids);
+  return waitForMembers(session, ids);
+}
+
+/** Resolves to those of `ids` who hear this tab: when all do, when `isObsolete`, or after {@link promotionWaitMsMax}. */
+export async function waitForMembers(
+  session: RoomSession,
+  ids: readonly MemberId[],
+  isObsolete: () => boolean = () => false,
+): Promise<readonly MemberId[]> {
   const { clock } = session.options;
   const arrived = (): MemberId[] => ids.filter((id) => isReachableMember(session, id));
-  if (arrived().length === ids.length) return ids;
+  const isOver = (): boolean => arrived().length === ids.length || isObsolete();
+  if (isOver()) return arrived();
   return new Promise((resolve) => {
     const done = (): void => {
       stopListening();
@@ -35,7 +45,7 @@ export async function promoteGuests(
       resolve(arrived());
     };
     const stopListening = session.listen(({ type }) => {
-      if (type === 'changed' && arrived().length === ids.length) done();
+      if (type === 'changed' && isOver()) done();
     });
     const deadline = clock.setTimeout(done, promotionWaitMsMax);
   });

@@ -1,20 +1,12 @@
 /** What an epoch begins with: protocol, timing profile, switches and seats. The pickers in this folder choose them. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { PaceChoice } from '#protocols/shared/contract/timing.ts';
-import {
-  type RoomProtocolName,
-  defaultProtocol,
-  protocolNamed,
-  seatsEnough,
-} from '#protocols/registry.ts';
-import { rosterProblem } from '#runtime/room/epoch/genesis.ts';
+import { type RoomProtocolName, defaultProtocol, protocolNamed } from '#protocols/registry.ts';
 import type { MemberInfo } from '#runtime/room/member-directory.ts';
 import { hasProvedKeyOverLink } from '#runtime/room/entry/guest-list.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import type { HallStatus } from '#ui/cluster/status/hall-status.ts';
-
-/** The size of a first epoch for which a hall fills the seats. */
-const seatsBesideHall = 5;
+import { planSeats, type SeatPlan } from './seat-plan.ts';
 
 /** The facilitator's choices for the next epoch. */
 export interface EpochChoice {
@@ -47,15 +39,21 @@ export function firstEpochSeats(session: RoomSession): readonly MemberInfo[] {
   return first.slice(0, votersMax);
 }
 
-/** The guests of an open hall who get the free seats of the first epoch: raised hands, then the earliest. */
-export function firstEpochGuests(session: RoomSession, hall: HallStatus): readonly MemberId[] {
-  if (!hall.isOpen || session.run) return [];
-  const { protocol = defaultProtocol, switches } = session.roomConfig ?? {};
-  const wanted = Math.max(seatsBesideHall, seatsEnough(protocol, switches));
-  const free =
-    Math.min(wanted, protocolNamed(protocol).votersMax) - firstEpochSeats(session).length;
-  const people = hall.guests.filter(({ isPresent, isWatching }) => isPresent && !isWatching);
-  return [...new Set([...hall.hands, ...people.map(({ id }) => id)])].slice(0, Math.max(0, free));
+/** The seats of the first epoch, as the lobby shows them and *Start* fills them. */
+export function seatPlanOf(session: RoomSession, hall: HallStatus): SeatPlan {
+  const { protocol = defaultProtocol, switches = [], seats = null } = session.roomConfig ?? {};
+  const seated = firstEpochSeats(session).map(({ id }) => id);
+  const isBot = (id: MemberId) => session.roomConfig?.bots.some((bot) => bot.id === id);
+  const waiting = hall.guests.filter(({ isPresent, isWatching }) => isPresent && !isWatching);
+  const inHall = hall.isOpen && !session.run ? [...hall.hands, ...waiting.map(({ id }) => id)] : [];
+  return planSeats({
+    protocol,
+    switches,
+    wanted: seats,
+    people: seated.filter((id) => !isBot(id)),
+    bots: seated.filter(isBot),
+    inHall: [...new Set(inHall)],
+  });
 }
 
 /** The first epoch, as chosen in the lobby. */
@@ -69,11 +67,4 @@ export function firstEpochChoice(session: RoomSession): EpochChoice {
     bug: null,
     switches: roomConfig?.switches ?? [],
   };
-}
-
-/** Why the first epoch cannot start now; `null` if it can. */
-export function startDisabledReason(session: RoomSession, hall: HallStatus): string | null {
-  const { roomConfig } = session;
-  const seats = [...firstEpochSeats(session), ...firstEpochGuests(session, hall)];
-  return rosterProblem(roomConfig?.protocol ?? defaultProtocol, seats.length, roomConfig?.switches);
 }

@@ -7,7 +7,6 @@ import type { PaceChoice } from '#protocols/shared/contract/timing.ts';
 import type { RoomProtocolName } from '#protocols/registry.ts';
 import type { Door } from '#signaling/rules/signed-policy.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
-import { promoteGuests } from '#runtime/room/entry/promote-guests.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { GroupMember } from '#runtime/room/epoch/group-split.ts';
 import { seatTransferRequest, type SeatTransfer } from '#ui/panels/bots/bot-seats.ts';
@@ -19,11 +18,8 @@ import {
   type SeatingActions,
   seatingActionsOf,
 } from './seating-actions.ts';
-import {
-  type EpochChoice,
-  firstEpochChoice,
-  firstEpochGuests,
-} from '#ui/panels/epoch/epoch-choice.ts';
+import { type EpochChoice, seatPlanOf } from '#ui/panels/epoch/epoch-choice.ts';
+import { type ClusterChange, ClusterStarter } from './cluster-starter.ts';
 
 /** Each action resolves when its change is written. A failure is shown on the screen. */
 export interface FacilitatorActions extends ModerationActions, SeatingActions {
@@ -31,9 +27,13 @@ export interface FacilitatorActions extends ModerationActions, SeatingActions {
   /** One of the protocol's switches, by its name. */
   turnSwitch(name: string, on: boolean): Promise<void>;
   chooseProfile(profile: PaceChoice): Promise<void>;
-  /** Starts the first epoch with everybody who wants a seat, up to the protocol's maximum. A hall fills it up. */
+  /** How many seats the first epoch has, from 1. Everybody who wants one still gets one. */
+  chooseSeats(size: number): Promise<void>;
+  /** Starts the first epoch with everybody who wants a seat, up to the protocol's maximum. A hall and bots fill it up. */
   start(): Promise<void>;
-  /** An epoch that carries the state may still wait when this resolves: see `RoomHeader.nextEpoch`. */
+  /** Orders the next epoch, and adds the bots that it needs. Resolves as {@link newEpoch} does. */
+  changeCluster(change: ClusterChange): Promise<void>;
+  /** Orders exactly this epoch. One that carries the state may still wait when this resolves: see `RoomHeader.nextEpoch`. */
   newEpoch(plan: EpochChoice): Promise<void>;
   /** Sends everybody drawn to the room of its group. */
   split(groups: readonly (readonly GroupMember[])[]): Promise<void>;
@@ -89,16 +89,26 @@ export function facilitatorActionsOf(
     return choice;
   };
 
-  const newEpoch = async (choice: EpochChoice): Promise<void> => {
-    onProblem('');
-    const outcome = await facilitator.epochs.order(choice);
-    if (!outcome.ok) onProblem(outcome.error);
-  };
+  const starter = new ClusterStarter(handle, onProblem);
+
+  async function remove(member: MemberId): Promise<void> {
+    if (!(await handle.bots.remove(member))) await door.remove(member);
+  }
+
+  async function chooseSeats(size: number): Promise<void> {
+    const { people, bots } = seatPlanOf(session, hallStatusOf(handle));
+    await facilitator.setSeats(size);
+    for (const bot of bots.slice(Math.max(0, size - people.length))) await remove(bot);
+  }
 
   return {
     ...moderationActionsOf(handle),
     ...seatingActionsOf(handle),
-    newEpoch,
+    remove,
+    start: () => starter.start(choices),
+    changeCluster: (change) => starter.change(change),
+    newEpoch: (choice) => starter.order(choice),
+    chooseSeats: (size) => beforeStart(chooseSeats(size)),
     chooseProtocol: (protocol) => beforeStart(facilitator.setProtocol(protocol)),
     turnSwitch: (name, on) => beforeStart(facilitator.turnSwitch(name, on)),
     chooseProfile: (profile) => beforeStart(facilitator.setProfile(profile)),
@@ -120,15 +130,6 @@ export function facilitatorActionsOf(
     confirmPairing: () => pairing.confirm(),
     askPairing: (code) => pairing.ask(code),
     endPairing: () => pairing.end(),
-    async start() {
-      await choices;
-      const guests = firstEpochGuests(session, hallStatusOf(handle));
-      if (guests.length > 0) await promoteGuests(handle, guests);
-      await newEpoch(firstEpochChoice(session));
-    },
-    async remove(member) {
-      if (!(await handle.bots.remove(member))) await door.remove(member);
-    },
     async addBots(more) {
       onProblem((await beforeStart(handle.bots.add(more))) ?? '');
     },

@@ -22,7 +22,9 @@ export interface SeatingActions {
 export const plannedVoters = ({ roomConfig, run }: RoomSession): readonly MemberId[] =>
   roomConfig?.next?.draft.roster.map(({ id }) => id) ?? run?.membership.voters ?? [];
 
-const plannedRules = ({ roomConfig, run }: RoomSession) => roomConfig?.next?.draft ?? run?.genesis;
+/** The same for the protocol, the timeouts, the switches and the bug. */
+export const plannedRules = ({ roomConfig, run }: RoomSession) =>
+  roomConfig?.next?.draft ?? run?.genesis;
 
 /** Requests an epoch with these voters, and the same rules and state. Resolves to the error; empty if there is none. */
 export async function changeVoters(

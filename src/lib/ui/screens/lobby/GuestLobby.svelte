@@ -26,7 +26,7 @@
     readonly files: Snippet;
   }
   const { view, actions, files }: Props = $props();
-  const { header, members, split, bots, hall, startDisabledBecause } = $derived(view);
+  const { header, members, split, bots, hall } = $derived(view);
 
   const name = $derived(members.find(({ mine }) => mine)?.name);
   const seated = $derived(seatedMembersOf(members));
@@ -88,7 +88,7 @@
       <LobbyLinkQuality {header} members={devices} onAdopt={actions.chooseProfile} />
     </Disclosure>
     <Disclosure title="More" chosen="your seat, {header.protocolTitle}, the invitation">
-      <LobbyStart {header} {members} {actions} {startDisabledBecause} {split} {bots} {hall} />
+      <LobbyStart {header} {members} {actions} startDisabledBecause={null} {split} {bots} {hall} />
       <Invite code={header.code} url={header.inviteUrl} tabUrl={header.tabUrl} />
       <PairingCodeForm onCode={actions.askPairing} />
     </Disclosure>

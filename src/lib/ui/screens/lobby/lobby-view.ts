@@ -6,13 +6,14 @@ import type { HallStatus } from '#ui/cluster/status/hall-status.ts';
 import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
 import type { LobbyMember } from '#ui/cluster/model/members.ts';
 import type { BotsView } from '#ui/panels/bots/bot-seats.ts';
+import type { SeatPlan } from '#ui/panels/epoch/seat-plan.ts';
 import type { RoomSplitView } from './room-split-view.ts';
 
 export interface LobbyView {
   readonly header: RoomHeader;
   readonly members: readonly LobbyMember[];
-  /** Why the first epoch cannot start now; `null` if it can. */
-  readonly startDisabledBecause: string | null;
+  /** The seats of the first epoch. */
+  readonly seatPlan: SeatPlan;
   readonly split: RoomSplitView;
   readonly bots: BotsView;
   readonly hall: HallStatus;

@@ -1,0 +1,50 @@
+/** How many seats a cluster gets, and who takes them: people first, then guests of the hall, then bots. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { votersMinOf } from '#protocols/shared/contract/switches.ts';
+import { protocolNamed, seatsEnough, type RoomProtocolName } from '#protocols/registry.ts';
+import { botsMax } from '#runtime/room/config/room-config.ts';
+
+/** Unless the facilitator says otherwise, a hall fills this many seats. */
+const seatsBesideHall = 5;
+
+export interface SeatRequest {
+  readonly protocol: RoomProtocolName;
+  readonly switches: readonly string[];
+  /** The number of seats that the facilitator has asked for; `null`: the fewest that tolerate a fault. */
+  readonly wanted: number | null;
+  /** These get a seat, as long as the protocol has one. */
+  readonly people: readonly MemberId[];
+  /** The same for bots that run already. */
+  readonly bots: readonly MemberId[];
+  /** These get only free seats, in this order. */
+  readonly inHall: readonly MemberId[];
+}
+
+export interface SeatPlan {
+  /** All seats: those of `people`, `bots` and `fromHall`, and `missingBots`. */
+  readonly size: number;
+  /** The range in which the facilitator can choose. */
+  readonly sizeMin: number;
+  readonly sizeMax: number;
+  readonly people: readonly MemberId[];
+  readonly bots: readonly MemberId[];
+  readonly fromHall: readonly MemberId[];
+  /** The seats that are still free. The start adds a bot for each. */
+  readonly missingBots: number;
+}
+
+export function planSeats(request: SeatRequest): SeatPlan {
+  const { protocol, switches, wanted, inHall } = request;
+  const { votersMax } = protocolNamed(protocol);
+  const people = request.people.slice(0, votersMax);
+  const bots = request.bots.slice(0, votersMax - people.length);
+  const taken = people.length + bots.length;
+  const sizeMin = Math.max(votersMinOf(protocolNamed(protocol), switches), people.length);
+  const sizeMax = Math.min(votersMax, people.length + inHall.length + botsMax);
+  const withHall = Math.min(seatsBesideHall, taken + inHall.length);
+  const usual = Math.max(seatsEnough(protocol, switches), withHall);
+  const size = Math.min(sizeMax, Math.max(sizeMin, taken, wanted ?? usual));
+  const fromHall = inHall.slice(0, size - taken);
+  const missingBots = size - taken - fromHall.length;
+  return { size, sizeMin, sizeMax, people, bots, fromHall, missingBots };
+}

@@ -1,0 +1,120 @@
+/** Starts the first cluster of a room, or changes the running one. Both add the bots that are missing. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { protocolNamed, seatsEnough } from '#protocols/registry.ts';
+import { promoteGuests, waitForMembers } from '#runtime/room/entry/promote-guests.ts';
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
+import { hallStatusOf } from '#ui/cluster/status/hall-status.ts';
+import { seatOrder } from '#ui/panels/bots/bot-seats.ts';
+import {
+  type EpochChoice,
+  firstEpochChoice,
+  firstEpochSeats,
+  seatPlanOf,
+} from '#ui/panels/epoch/epoch-choice.ts';
+import { plannedRules, plannedVoters } from './seating-actions.ts';
+
+/**
+ * What differs in the next cluster. By default it keeps the state, the timeouts and the protocol, whose switches and bug
+ * go with it. Its replicas stay if they still want a seat, and members who wait take the free ones.
+ */
+export interface ClusterChange extends Partial<EpochChoice> {
+  /** Bots fill it up to this many seats. By default it does not shrink, and tolerates a fault. */
+  readonly size?: number;
+}
+
+export class ClusterStarter {
+  readonly #handle: RoomHandle;
+  readonly #onProblem: (problem: string) => void;
+  /** The start or change that is under way. A second press joins it, and so adds no more bots. */
+  #work: Promise<void> | null = null;
+
+  /** @param onProblem shows a sentence to the person; an empty one clears it. */
+  constructor(handle: RoomHandle, onProblem: (problem: string) => void) {
+    this.#handle = handle;
+    this.#onProblem = onProblem;
+  }
+
+  /** Starts an empty cluster as the room config describes it, once `choices` are written there. */
+  start(choices: Promise<unknown>): Promise<void> {
+    return this.#once(async () => {
+      const { session } = this.#handle;
+      const epoch = this.#epoch;
+      await choices;
+      const { size, bots, fromHall } = seatPlanOf(session, hallStatusOf(this.#handle));
+      if (fromHall.length > 0) await promoteGuests(this.#handle, fromHall);
+      const people = () => seatPlanOf(session, hallStatusOf(this.#handle)).people;
+      await this.#orderWithBots(epoch, size - people().length - bots.length, (added) => ({
+        ...firstEpochChoice(session),
+        // A guest who has come meanwhile takes the seat of a bot.
+        seats: [...people(), ...bots, ...added].slice(0, Math.max(size, people().length)),
+      }));
+    });
+  }
+
+  change(change: ClusterChange): Promise<void> {
+    return this.#once(async () => {
+      const { session } = this.#handle;
+      const rules = plannedRules(session);
+      if (!rules) return;
+      const { protocol = rules.protocol, profile = rules.profile, state = 'carried' } = change;
+      const kept = protocol === rules.protocol ? rules : { switches: [], bug: null };
+      const { switches = kept.switches, bug = kept.bug } = change;
+      const usual = Math.max(plannedVoters(session).length, seatsEnough(protocol, switches));
+      const size = Math.min(change.size ?? usual, protocolNamed(protocol).votersMax);
+      const seats = change.seats ?? this.#candidates().slice(0, size);
+      await this.#orderWithBots(this.#epoch, size - seats.length, (added) => ({
+        protocol,
+        profile,
+        state,
+        switches,
+        bug,
+        seats: seatOrder(protocol, [...seats, ...added], session.roomConfig?.bots ?? []),
+      }));
+    });
+  }
+
+  /** Orders exactly this epoch. */
+  async order(choice: EpochChoice): Promise<void> {
+    this.#onProblem('');
+    const outcome = await this.#handle.facilitator.epochs.order(choice);
+    if (!outcome.ok) this.#onProblem(outcome.error);
+  }
+
+  /** Orders nothing if another facilitator has started a cluster since `epoch`. */
+  async #orderWithBots(
+    epoch: number,
+    missing: number,
+    choose: (added: readonly MemberId[]) => EpochChoice,
+  ): Promise<void> {
+    const { bots, session } = this.#handle;
+    const isObsolete = (): boolean => this.#epoch !== epoch;
+    const before = bots.handles;
+    const problem = missing > 0 ? await bots.add(missing) : '';
+    if (problem !== '') return this.#onProblem(problem);
+    const added = bots.handles.filter((bot) => !before.includes(bot)).map((bot) => bot.session.id);
+    // The tab's person signs the roster, also if a bot's screen is shown.
+    const linked = await waitForMembers(bots.sessions[0] ?? session, added, isObsolete);
+    if (!isObsolete()) return this.order(choose(linked));
+    const seated = plannedVoters(session);
+    for (const id of added) if (!seated.includes(id)) await bots.remove(id);
+  }
+
+  /** Who wants a seat: those who have one, in their order, and then the others. */
+  #candidates(): readonly MemberId[] {
+    const { session } = this.#handle;
+    const staying = plannedVoters(session).filter((id) => {
+      const member = session.members.get(id);
+      return member?.present && member.wantsSeat;
+    });
+    return [...new Set([...staying, ...firstEpochSeats(session).map(({ id }) => id)])];
+  }
+
+  /** 0 in the lobby. */
+  get #epoch(): number {
+    return this.#handle.session.roomConfig?.genesis?.genesis.epoch ?? 0;
+  }
+
+  #once(work: () => Promise<void>): Promise<void> {
+    return (this.#work ??= work().finally(() => (this.#work = null)));
+  }
+}

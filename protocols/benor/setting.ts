@@ -15,7 +15,7 @@ export const switches: readonly Switch[] = [
     title: 'Thresholds for liars',
     gives:
       'One replica of six may lie. The thresholds for crashes are too low for that: one liar breaks them.',
-    costs: 'It needs n = 5f + 1 seats, so it tolerates fewer crashes.',
+    costs: 'It needs n = 5f + 1 replicas, so it tolerates fewer crashes.',
     votersMin: 6,
   },
   {

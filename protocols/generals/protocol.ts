@@ -26,7 +26,7 @@ function size(n: number, on?: readonly string[]): SizeView {
     text:
       f === 0
         ? `With oral orders, ${liars} can defeat ${n} generals. It takes ${3 * m + 1} generals, or signatures.`
-        : `With ${isSigned ? 'signed' : 'oral'} orders, ${n} generals tolerate ${liars}. The first seat is the commander.`,
+        : `With ${isSigned ? 'signed' : 'oral'} orders, ${n} generals tolerate ${liars}. The first replica is the commander.`,
   };
 }
 

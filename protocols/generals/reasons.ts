@@ -27,6 +27,6 @@ export const reasons: Reasons<GeneralsNote> = {
   },
   'inputRefused not-asked': {
     lesson,
-    text: 'The first seat is the commander. The lieutenants have no input: they only find out what the commander said.',
+    text: 'The first replica is the commander. The lieutenants have no input: they only find out what the commander said.',
   },
 };

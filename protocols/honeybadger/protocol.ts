@@ -50,12 +50,11 @@ const terms: Terms = {
   entry: 'slot',
   anEntry: 'a slot',
   entries: 'slots',
-  done: 'executed',
   noop: 'no command',
   stillLeads: null,
   patience: [],
   nobodyLeads: 'Nobody leads: every replica proposes a batch for every slot.',
-  emptyLog: 'No slot is executed yet.',
+  emptyLog: 'No slot is committed yet.',
   position: (index) => `command ${index}`,
   executed: (index, command) => `Agreed and executed: ${command} (command ${index})`,
   executedMany: (count, upTo) =>

@@ -25,6 +25,6 @@ export const reasons: Reasons<BadgerNote> = {
   },
   operationRefused: {
     lesson,
-    text: 'This protocol has no leader, and its seats change only with a new epoch.',
+    text: 'This protocol has no leader, and only a facilitator can change its replicas.',
   },
 };

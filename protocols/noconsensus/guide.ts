@@ -2,7 +2,7 @@
 import type { Guide } from '#protocols/shared/contract/guide.ts';
 
 export const noConsensusGuide: Guide = {
-  idea: 'There is no leader and no log. A client stamps each write with its own clock, and gives it to any replica. That replica stores it, answers at once, and sends it to the others. For each key, the highest stamp wins. Replicas keep comparing their copies, so these become equal after a partition. Until then both sides answer: reads can be old, two buyers can get the same car, and a write can vanish after its client was told “written”.',
+  idea: 'There is no leader and no log. A client stamps each write with its own clock, and gives it to any replica. That replica stores it, answers at once, and sends it to the others. For each key, the highest stamp wins. Replicas keep comparing their copies, so these become equal after a partition. Until then both sides answer: reads can be old, two buyers can get the same car, and a write can vanish after it was acknowledged.',
   paper: {
     title: 'Dynamo: Amazon’s Highly Available Key-value Store',
     authors: 'DeCandia and others',

@@ -29,7 +29,7 @@ export const ownOutline: Omit<
 > = {
   name: 'own',
   title: 'Your own Raft',
-  tagline: 'Each seat runs its own file',
+  tagline: 'Each replica runs its own file',
   promise: 'For people who have written Raft. It does what they wrote.',
   terms: crashTerms,
   version: 1,

@@ -56,7 +56,6 @@ const ledTerms: Terms = {
   eras: 'ballots',
   logs: 'Slots',
   log: 'slots',
-  done: 'decided',
   entry: 'slot',
   anEntry: 'a slot',
   entries: 'slots',
@@ -158,7 +157,7 @@ function protocolOf(
 ): PaxosProtocol {
   const protocol: PaxosProtocol = {
     tagline: 'The higher ballot wins',
-    promise: 'For machines that crash: the original, in which any replica may propose at any time.',
+    promise: 'For replicas that crash: the original, in which any replica may propose at any time.',
     form: { of: 'Paxos', title, why },
     version: 2,
     message: messageSchema,

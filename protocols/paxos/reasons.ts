@@ -41,6 +41,6 @@ export const reasons: Readonly<Record<string, Why>> = {
   },
   operationRefused: {
     lesson: 'who-counts',
-    text: 'In this protocol, only a ballot makes a leader, and the seats change only with a new epoch.',
+    text: 'In this protocol, only a ballot makes a leader, and only a facilitator can change the replicas.',
   },
 };

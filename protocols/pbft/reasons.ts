@@ -12,7 +12,7 @@ export const reasons: Reasons<PbftNote> = {
   'prePrepareRefused second-digest': twoStories,
   voteIgnored: {
     lesson: 'who-counts',
-    text: 'Each seat has one vote, and nobody else has any. Otherwise a few replicas could look like a quorum.',
+    text: 'Each replica has one vote, and nobody else has any. Otherwise a few replicas could look like a quorum.',
   },
   'voteIgnored second-digest': twoStories,
   proofRefused: unproven,

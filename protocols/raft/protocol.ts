@@ -16,7 +16,7 @@ export const raft: Protocol<RaftMessage, RaftState, RaftNote> = {
   name: 'raft',
   title: 'Raft',
   tagline: 'One leader, elected by a majority',
-  promise: 'For machines that crash, sleep or are cut off. All are trusted: one liar can break it.',
+  promise: 'For replicas that crash, sleep or are cut off. All are trusted: one liar can break it.',
   terms: {
     ...crashTerms,
     says: ({ name, shape, heavy }) =>
@@ -26,7 +26,8 @@ export const raft: Protocol<RaftMessage, RaftState, RaftNote> = {
         RequestVote: 'asks for your vote',
         RequestVoteResponse: shape === 'granted' ? 'votes for you' : 'refuses the vote',
         AppendEntries: heavy ? 'sends entries' : 'sends a heartbeat',
-        AppendEntriesResponse: shape === 'granted' ? 'confirms your log' : 'refuses your entries',
+        AppendEntriesResponse:
+          shape === 'granted' ? 'accepts your entries' : 'refuses your entries',
         StaleTerm: 'refuses: your term is over',
         ForwardRequests: 'forwards a command',
         ForwardReplies: 'answers a command',

@@ -10,7 +10,7 @@ const oldTerm: Why = {
 
 const noMajority: Why = {
   lesson: 'two-are-left',
-  text: 'A leader needs the votes of more than half of all seats. With fewer, two groups could each elect their own leader in the same term.',
+  text: 'A leader needs the votes of more than half of all replicas. With fewer, two groups could each elect their own leader in the same term.',
 };
 
 const ruledOut: Why = {

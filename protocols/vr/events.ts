@@ -111,7 +111,7 @@ const events = {
       reason: oneOfField({
         'not-leader': 'it is not the primary',
         'not-a-backup': 'only a backup can take over',
-        'fixed-seats': 'the seats change only with a new epoch',
+        'fixed-seats': 'only a facilitator can change the replicas',
       }),
     },
     '{who} cannot {operation}: {reason}',

@@ -61,7 +61,7 @@ const terms: Terms = {
   says: ({ name }) =>
     ({
       Prepare: 'sends operations',
-      PrepareOk: 'confirms your log',
+      PrepareOk: 'accepts your entries',
       Commit: 'sends its commit number',
       StartViewChange: 'asks for a new view',
       DoViewChange: 'offers its log',
@@ -96,7 +96,7 @@ export const vr: Protocol<VrMessage, VrState, VrNote> = {
   title: 'Viewstamped Replication',
   tagline: 'The replicas lead in turn',
   promise:
-    'For machines that crash. Nobody is elected: they lead in turn, and can even do without disks.',
+    'For replicas that crash. Nobody is elected: they lead in turn, and can even do without disks.',
   terms,
   version: 2,
   message: messageSchema,

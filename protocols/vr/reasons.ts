@@ -41,6 +41,6 @@ export const reasons: Reasons<VrNote> = {
   },
   operationRefused: {
     lesson: 'who-counts',
-    text: 'The replicas are the primary in turn. Only the primary can hand over, and the seats change only with a new epoch.',
+    text: 'The replicas are the primary in turn. Only the primary can hand over, and only a facilitator can change the replicas.',
   },
 };

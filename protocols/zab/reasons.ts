@@ -14,6 +14,6 @@ export const reasons = {
   },
   truncated: {
     lesson: 'half-a-write',
-    text: 'The new leader has every committed transaction. So a transaction that it lacks was never committed, and no client was told that it is done.',
+    text: 'The new leader has every committed transaction. So a transaction that it lacks was never committed, and it was acknowledged to no client.',
   },
 };

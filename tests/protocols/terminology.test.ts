@@ -22,22 +22,22 @@ describe('the size of a room, in words', () => {
   test('seats beyond 3f + 1 add nothing until the next f', () => {
     expect(figures(5)).toEqual([5, 1, 4]);
     expect(text(5)).toBe(
-      'n = 5 tolerates f = 1, like n = 4: the fifth seat adds no fault tolerance. 4 must agree; f = 2 needs 7 seats.',
+      'n = 5 tolerates f = 1, like n = 4: the fifth replica adds no fault tolerance. 4 must agree; f = 2 needs 7 replicas.',
     );
-    expect(text(6)).toContain('the last two seats add no fault tolerance');
+    expect(text(6)).toContain('the last two replicas add no fault tolerance');
     expect(text(8)).toContain('like n = 7: the eighth seat adds no fault tolerance');
   });
 
   test('fewer than four seats tolerate nothing', () => {
-    expect(text(3)).toContain('n = 3 tolerates no fault. One more seat is needed');
-    expect(text(1)).toContain('3 more seats are needed');
+    expect(text(3)).toContain('n = 3 tolerates no fault. One more replica is needed');
+    expect(text(1)).toContain('3 more replicas are needed');
   });
 
   test('Raft counts crashes, and says that it tolerates no lies', () => {
     expect(raft.terms.size(5).text).toBe(
       'n = 5 tolerates 2 crashes: a majority of 3 goes on. Lies tolerated: none.',
     );
-    expect(raft.terms.size(4).text).toContain('The last seat adds no fault tolerance.');
+    expect(raft.terms.size(4).text).toContain('The last replica adds no fault tolerance.');
     expect(raft.terms.size(1).text).toContain('no crash is tolerated');
   });
 });

@@ -38,7 +38,7 @@ export const scenarios: readonly Scenario[] = [
     {
       at: 850,
       title: 'Open',
-      text: 'Two shares open a batch. All execute the batches in the order of the seats: first “soup”, then “tea”.',
+      text: 'Two shares open a batch. All execute the batches in the order of the replicas: first “soup”, then “tea”.',
     },
   ),
   scenario(

@@ -118,7 +118,7 @@ export const bugs: readonly StoreBug[] = [
   },
   {
     name: 'confirms-before-the-disk',
-    title: 'A replica confirms a write before its disk has it',
+    title: 'A replica acknowledges a write before its disk has it',
     seenIn: 'leaves out K2',
     breaks: 'safety',
     switches: [majorities.name],
@@ -128,7 +128,7 @@ export const bugs: readonly StoreBug[] = [
   {
     name: 'repair-in-one-direction',
     title:
-      'A repair brings versions only to later seats, so the earlier side of a cut stays behind',
+      'A repair brings versions only to later replicas, so the earlier side of a cut stays behind',
     seenIn: 'leaves out half of NC7',
     breaks: 'liveness',
     create: repairsOneWay,

@@ -52,7 +52,7 @@ export const behaviours: readonly Kind[] = [
     id: 'NB2',
     title: 'Stamp your writes an hour ahead',
     forecast: () =>
-      'For an hour, only a write through your replica can change a key that you wrote. Everybody is still told “written”.',
+      'For an hour, only a write through your replica can change a key that you wrote. Every write is still acknowledged.',
     convictedBy: [],
     begin: editing(victimsOf, (version) => ({
       ...version,

@@ -13,7 +13,7 @@ export const scenarios: readonly Scenario[] = [
       {
         at: 90,
         title: 'Two lunches',
-        text: 'The network is split into two and three. The three wrote soup, and then the two wrote pizza. Both clients were told “written” at once.',
+        text: 'The network is split into two and three. The three wrote soup, and then the two wrote pizza. Both writes were acknowledged at once.',
       },
       {
         at: 520,
@@ -52,7 +52,7 @@ export const scenarios: readonly Scenario[] = [
       {
         at: 220,
         title: 'Still soup',
-        text: 'Later, the client of S3 wrote pizza, was told “written”, and read soup. Its stamp was lower. No true clock can change this key for 10 s.',
+        text: 'Later, the client of S3 wrote pizza, got its acknowledgement, and read soup. Its stamp was lower. No true clock can change this key for 10 s.',
       },
     ),
   },
@@ -64,7 +64,7 @@ export const scenarios: readonly Scenario[] = [
       {
         at: 990,
         title: 'One answer',
-        text: 'The three have confirmed soup, and its client has its answer. Pizza is on only two disks, so its client waits, as it would under Raft.',
+        text: 'The three have stored soup, and its client has its answer. Pizza is on only two disks, so its client waits, as it would under Raft.',
       },
       {
         at: 2_020,

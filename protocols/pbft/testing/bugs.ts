@@ -480,7 +480,7 @@ const put = (at: number, client: number, value: string): ScriptStep => {
 
 /** PS34: slot 1 prepares only at machine 2. This machine then misses the next view, which puts another batch there. */
 const executedAlone: Script = {
-  title: 'one machine executes a slot tentatively, and the next view puts another batch there',
+  title: 'one replica executes a slot tentatively, and the next view puts another batch there',
   protocol: 'pbft',
   bug: 'forgets-to-roll-back',
   world: { ...quietWorld, nodes: 4, clients: 4, switches: ['tentative-execution'] },
@@ -499,7 +499,7 @@ const executedAlone: Script = {
 
 /** PS33: the primary leaves out one of three honest machines, and answers no client. Clients need three answers. */
 const readOnlyTrap: Script = {
-  title: 'a primary serves only f + 1 honest machines and no client, with read-only requests on',
+  title: 'a primary serves only f + 1 honest replicas and no client, with read-only requests on',
   protocol: 'pbft',
   bug: 'left-out-stay-behind',
   world: { ...quietWorld, nodes: 4, clients: 2, switches: ['read-only'] },

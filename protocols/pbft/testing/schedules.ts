@@ -109,7 +109,7 @@ export const manyGoodViews: Script = {
 
 /** While honest machines still move to view 1, a liar asks for view 2, 3, 4 and so on. */
 export const leap: Script = {
-  title: 'the primary is cut off, and one machine asks for ever later views',
+  title: 'the primary is cut off, and one replica asks for ever later views',
   protocol: 'pbft',
   bug: 'joins-largest-view',
   world: four,

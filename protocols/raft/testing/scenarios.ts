@@ -441,7 +441,7 @@ export const scenarios: readonly Scenario[] = [
   {
     name: 'lying-disk',
     title: 'The disk that lied',
-    intro: 'One of three disks says “written” too early. Is a majority still safe?',
+    intro: 'One of three disks says “stored” too early. Is a majority still safe?',
     script: diskThatLied,
     versions: [
       {

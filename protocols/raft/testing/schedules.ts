@@ -234,7 +234,7 @@ const babbling = (at: number): ScriptStep[] => [
 ];
 
 export const asksWithoutEnd: Script = {
-  title: 'a machine that hears no answers keeps asking for votes that it would get',
+  title: 'a replica that hears no answers keeps asking for votes that it would get',
   protocol: 'raft',
   bug: 'pre-vote-restarts-timer',
   world: quietWorld,
@@ -243,7 +243,7 @@ export const asksWithoutEnd: Script = {
 };
 
 export const asksBehindWithoutEnd: Script = {
-  title: 'a machine whose log is behind keeps asking for votes that it cannot get',
+  title: 'a replica whose log is behind keeps asking for votes that it cannot get',
   protocol: 'raft',
   bug: 'refusal-restarts-timer',
   world: quietWorld,
@@ -258,7 +258,7 @@ export const asksBehindWithoutEnd: Script = {
 
 /** Machine 3 reaches 1 and 2, but not their leader 0. */
 export const deafToItsLeader: Script = {
-  title: 'a machine that hears everyone except the leader keeps standing for election',
+  title: 'a replica that hears everyone except the leader keeps standing for election',
   protocol: 'raft',
   bug: 'no-stickiness',
   world: { ...quietWorld, nodes: 5 },

@@ -16,7 +16,7 @@ const prefix = 'twin ';
 export const twins: readonly BehaviourKind<unknown, unknown, unknown>[] = [
   {
     id: 'G9',
-    title: 'Be two computers with one name',
+    title: 'Be two replicas with one name',
     forecast: ({ f, liars }) => {
       if (f === 0)
         return 'It votes twice and leads two halves: one such replica can undo decisions.';

@@ -32,6 +32,6 @@ export const byzantineReasons = {
   stateRefused: unproven,
   operationRefused: {
     lesson: 'who-counts',
-    text: 'In this protocol, a fixed rule chooses the leader, and the seats change only with a new epoch.',
+    text: 'In this protocol, a fixed rule chooses the leader, and only a facilitator can change the replicas.',
   },
 };

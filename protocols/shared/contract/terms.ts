@@ -181,14 +181,14 @@ export const crashTerms: Terms = {
 function crashSize(n: number): SizeView {
   const crashes = crashesTolerated(n);
   const needed = majority(n);
-  const idle = n > 2 && n % 2 === 0 ? ' The last seat adds no fault tolerance.' : '';
+  const idle = n > 2 && n % 2 === 0 ? ' The last replica adds no fault tolerance.' : '';
   const bears =
     crashes === 0
-      ? `${many(n, 'seat')}: no crash is tolerated, all are needed.`
+      ? `${many(n, 'replica')}: no crash is tolerated, all are needed.`
       : `n = ${n} tolerates ${many(crashes, 'crash', 'crashes')}: a majority of ${needed} goes on.`;
   return {
     figures: [
-      { symbol: 'n', value: n, meaning: n === 1 ? 'seat' : 'seats' },
+      { symbol: 'n', value: n, meaning: n === 1 ? 'replica' : 'replicas' },
       { symbol: 'crashes', value: crashes, meaning: 'may be down or cut off' },
       { symbol: 'majority', value: needed, meaning: 'must have an entry' },
     ],
@@ -215,7 +215,7 @@ function byzantineSize(n: number): SizeView {
   const quorum = byzantineQuorum(n);
   return {
     figures: [
-      { symbol: 'n', value: n, meaning: n === 1 ? 'seat' : 'seats' },
+      { symbol: 'n', value: n, meaning: n === 1 ? 'replica' : 'replicas' },
       { symbol: 'f', value: f, meaning: 'may fail or lie' },
       { symbol: 'quorum', value: quorum, meaning: 'must agree' },
     ],
@@ -228,7 +228,7 @@ const ordinals: Readonly<Record<number, string>> = { 5: 'fifth', 8: 'eighth', 11
 function sizeText(n: number, f: number, quorum: number): string {
   if (f === 0) {
     const missing = seatsMin - n;
-    const more = missing === 1 ? 'One more seat is' : `${missing} more seats are`;
+    const more = missing === 1 ? 'One more replica is' : `${missing} more replicas are`;
     return `n = ${n} tolerates no fault. ${more} needed: n = 3f + 1 = ${seatsMin} tolerate f = 1.`;
   }
   const full = 3 * f + 1;
@@ -249,9 +249,9 @@ function sparePlaces(
 ): string {
   const spare =
     n === full + 1
-      ? `the ${ordinals[n] ?? 'last'} seat adds no fault tolerance`
-      : 'the last two seats add no fault tolerance';
-  return `n = ${n} tolerates f = ${f}, like n = ${full}: ${spare}. ${quorum} must agree; f = ${f + 1} needs ${full + 3} seats.`;
+      ? `the ${ordinals[n] ?? 'last'} replica adds no fault tolerance`
+      : 'the last two replicas add no fault tolerance';
+  return `n = ${n} tolerates f = ${f}, like n = ${full}: ${spare}. ${quorum} must agree; f = ${f + 1} needs ${full + 3} replicas.`;
 }
 
 /** Terms for protocols that tolerate f liars among 3f + 1 replicas. */

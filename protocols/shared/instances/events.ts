@@ -29,7 +29,7 @@ export function instanceEvents(instances: Instances, era: string) {
       {
         instance: number,
         reason: oneOfField({
-          'not-asked': 'only the first seat gives an input',
+          'not-asked': 'only the first replica gives an input',
           'not-open': 'it is in another instance',
           given: 'it has an input already',
           decided: 'it has decided already',

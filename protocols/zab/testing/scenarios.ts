@@ -38,7 +38,7 @@ const acts: readonly (readonly [title: string, text: string, ...moves: Move[]])[
   ],
   [
     'Election',
-    'Phase 0: each replica repeats the best history that it has heard of. S1 and S2 have the best, and the later seat wins. S2 may not serve yet.',
+    'Phase 0: each replica repeats the best history that it has heard of. S1 and S2 have the best, and the later one wins. S2 may not serve yet.',
     ring('election', S1, S2, S3, S4),
     deliverAll,
     ring('quiet', S1, S2, S3, S4),

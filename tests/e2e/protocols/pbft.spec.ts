@@ -49,7 +49,9 @@ test('the screen never mentions terms, leaders or logs, and counts faults agains
   await sendCommand(page, 'put colour = plum');
   await expect(eventList(page)).toContainText('Ana proposes “put colour = plum” for slot 1');
   await expect(eventList(page)).toContainText('replicas agree on slot 1: it is prepared');
-  await expect(eventList(page)).toContainText('Agreed and executed: put colour = plum (command 1)');
+  await expect(eventList(page)).toContainText(
+    'Committed and executed: put colour = plum (command 1)',
+  );
   await expect(page.getByRole('button', { name: /^Ana.*, primary, view 0/ })).toBeVisible();
   await expect(page.getByText('Ana is the primary of view 0.')).toBeVisible();
   await press(buttonNamed(page, 'Legend'));

@@ -30,7 +30,7 @@ test('a lesson is played to its verdict in another language', async ({ page }) =
   const stops = [
     [/^No\. Pizza has to wait\.$/, /^\w+ and \w+ crash, and Ana writes pizza\.$/],
     [/: Crash$/, /^\w+ and \w+ crash, and Ana writes pizza\.$/],
-    [/^Ana: Write lunch = pizza$/, /^Pizza has waited for [\d.]+ s\. Only 2 of 4 computers run/],
+    [/^Ana: Write lunch = pizza$/, /^Pizza has waited for [\d.]+ s\. Only 2 of 4 replicas run/],
     [/^Next step$/, /^\w+ starts again\. Watch pizza\.$/],
     [/: Restart$/, /^3 of 4 have pizza\. Now it is committed/],
     [/^See the verdict$/, twoAreLeftLesson.verdict],

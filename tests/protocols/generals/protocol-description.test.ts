@@ -45,7 +45,7 @@ test('a lobby with one seat has one general', () => {
   expect(generals.terms.size(1).figures[0]?.meaning).toBe('general');
 });
 
-test('only the first seat gives an input, and nobody reads', () => {
+test('only the first replica gives an input, and nobody reads', () => {
   expect(generals.switches.map(({ name }) => name)).toEqual(['signed', 'two-liars']);
   expect([generals.operations, generals.reads([])]).toEqual([['propose'], []]);
   expect(generals).toMatchObject({

@@ -95,7 +95,7 @@ test('[NCS5] a chat whose lines have their own keys loses nothing', () => {
   expect(losses).toEqual([]);
 });
 
-test('[NC2] a client whose clock is behind is told “written”, and its later write loses', () => {
+test('[NC2] a client whose clock is behind gets its acknowledgement, and its later write loses', () => {
   const steps: ScriptStep[] = [
     { type: 'clock', at: 1, machine: 1, clock: { rate: 1, offsetMs: -10_000 } },
     { type: 'request', at: 10, client: 0, command: put('lunch', 'soup') },

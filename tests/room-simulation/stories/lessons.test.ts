@@ -158,7 +158,7 @@ describe('steps', () => {
       const dan = room.invite();
       for (const viewer of [wall, dan]) {
         const { caption, status } = await waitForResult(room, viewer, 0);
-        expect(caption).toContain('Only 2 of 4 computers run');
+        expect(caption).toContain('Only 2 of 4 replicas run');
         expect(status).toBe('A bot did it for 1 player.');
         expect(resultPictureTextOn(viewer)).toMatch(
           /Ben: crashed.*Cleo: crashed|Cleo: crashed.*Ben: crashed/,

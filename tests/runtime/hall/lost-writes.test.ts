@@ -36,8 +36,8 @@ async function hallWithoutConsensus() {
   };
 }
 
-const written = expect.stringMatching(/^Written\. /);
-const lost = 'Written, and then lost to Ben’s “pizza”.';
+const written = expect.stringMatching(/^Acknowledged\. /);
+const lost = 'Acknowledged, and then lost to Ben’s “pizza”.';
 
 test('[NC9] only the lost write is called lost, and not the same put when it is sent again', async () => {
   const { show, write, texts } = await hallWithoutConsensus();
@@ -56,5 +56,5 @@ test('[NC9] a long value is found by its start, and a guest keeps no words that 
   await show(lossOf({ key: 'lunch', value: 'soup soup so…' }, 1));
   expect(texts()).toEqual([lost]);
   await show();
-  expect(texts()).toEqual(['Written, and then lost to another write.']);
+  expect(texts()).toEqual(['Acknowledged, and then lost to another write.']);
 });

@@ -93,7 +93,7 @@ const workshop: ReadmeScene = async (context) => {
   );
   await expect(async () => {
     for (const act of acts) if (await act.isVisible()) await press(act);
-    await expect(now).toContainText('2 of 4 computers run', { timeout: 500 });
+    await expect(now).toContainText('2 of 4 replicas run', { timeout: 500 });
   }).toPass({ timeout: 3 * waitTimeoutMs });
   return inOneRow(context, [await shoot(wall, 1280, 720), await shoot(tabAt(guests, 0), 360, 640)]);
 };

@@ -33,7 +33,7 @@
         ],
         [
           'Keys without a dealer',
-          'For the common coin and HoneyBadger, the tab that starts the epoch deals the keys. It could foresee the coins, and read the batches.',
+          'For the common coin and HoneyBadger, the tab that starts the cluster deals the keys. It could foresee the coins, and read the batches.',
         ],
         [
           'Some networks',

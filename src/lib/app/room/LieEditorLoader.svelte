@@ -28,7 +28,7 @@
       />
     {:else}
       <Sheet title="Write your own lie" {onClose}>
-        <p>In this epoch, you have no replica that can lie. Your text is saved.</p>
+        <p>In this cluster, you have no replica that can lie. Your text is saved.</p>
       </Sheet>
     {/if}
   {/key}

@@ -214,7 +214,7 @@ export class RoomScreen {
 
   #onSent(id: number | null, command: ClientCommand): void {
     const self = this.session.id;
-    this.#problem = id === null ? 'There is no epoch yet: nothing can be written.' : '';
+    this.#problem = id === null ? 'No cluster runs yet, so nothing can be written.' : '';
     if (id === null) return;
     const tagged = this.#tagging.data(commandSchema, command, self, self);
     this.#commands.sent(id, tagged, this.#platform.clock.now());

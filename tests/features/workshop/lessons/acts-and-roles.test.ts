@@ -62,7 +62,7 @@ describe('acts', () => {
       simulation.runner.progress,
       null,
     );
-    expect(viewWithNames(view, simulation.nameOf).status).toContain('A bot did it for 2 players.');
+    expect(viewWithNames(view, simulation.nameOf).status).toContain('A bot did it for 2 people.');
   });
 
   test('a press can be undone, and so can a crash that the lesson did not ask for', async () => {
@@ -90,7 +90,7 @@ describe('acts', () => {
       { type: 'crash', machine: 1, write: 'lost' },
     ]);
     playLessonUntil(simulation, ({ phase }) => phase === 'result');
-    expect(simulation.run.results[0]?.text).toContain('2 of 4 computers run');
+    expect(simulation.run.results[0]?.text).toContain('2 of 4 replicas run');
   });
 
   test('while bots play earlier steps again, the caption asks nothing of people', async () => {

@@ -140,7 +140,7 @@ describe('reports', () => {
   test('[T4] one false store neither decides a step nor stops it', async () => {
     const simulation = await withLiar(oneListLesson, 0, claiming({ store: [] }));
     expect(firstResult(simulation)).toMatchObject({
-      text: expect.stringMatching(/^All 4 computers have (pizza|soup|rice)/),
+      text: expect.stringMatching(/^All 4 replicas have (pizza|soup|rice)/),
       source: expect.stringContaining('The report of Ana did not fit the others'),
     });
   });

@@ -168,7 +168,7 @@ const claimsOnAll: readonly (readonly [RegExp, (scene: ClusterScene, word: strin
           !seats.some((seat) => hasFinal(seat, word))),
     ],
     [
-      /all \d+ (?:computers )?(?:have|decided) (\w+)/gi,
+      /all \d+ (?:replicas )?(?:have|decided) (\w+)/gi,
       ({ seats }, word) => seats.every((seat) => hasFinal(seat, word)),
     ],
     [

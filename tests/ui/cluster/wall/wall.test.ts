@@ -154,7 +154,7 @@ describe('words', () => {
       i === 4 ? null : ({ text: 'soup', state: 'done' } as const),
     );
     const { lines } = wallGridOf({ title: '', note: '', facts: [{ head: '1', cells }] }, names);
-    expect(lines.map(({ head }) => head)).toEqual(['30 computers', 'S4']);
+    expect(lines.map(({ head }) => head)).toEqual(['30 replicas', 'S4']);
   });
 });
 

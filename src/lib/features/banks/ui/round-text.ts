@@ -62,7 +62,7 @@ const texts: Readonly<Record<BankSceneName, (participants: ParticipantNames) => 
   withRecord: ([first, payee, second]) =>
     `Now the decision is a record in the bank’s log, and after 10 s a helper may abort it. ${first} walks away again, and ${second} tries to pay ${payee}.`,
   walkVerdict: () =>
-    'Two-phase commit blocks when its decision lives on one machine: nobody else knows whether the teller has said “paid”. With the decision in a replicated log, anybody can finish the transfer.',
+    'Two-phase commit blocks when its decision lives in one place: nobody else knows whether the teller has said “paid”. With the decision in a replicated log, anybody can finish the transfer.',
   orderQuestion: ([first, , second]) =>
     `Each teller takes a timestamp from its own clock. ${first} pays, and says so. Only then ${second} pays.`,
   noWait: ([first, payee, second, other]) =>

@@ -264,4 +264,4 @@ function shareKeysProblem(
 }
 
 const notStarted =
-  'The epoch did not start: another facilitator was faster, or you no longer lead this room.';
+  'The cluster did not start: another facilitator was faster, or you no longer lead this room.';

@@ -43,7 +43,7 @@ export type EpochEvent = ReplicaMachineEvent | ClientMachineEvent | { readonly t
 
 /** After this long, in ms, the person learns why the replica does not start. It still starts if the state comes. */
 const stateMsMax = 30_000;
-const noState = 'Nobody has sent the store that this epoch starts with. This tab keeps asking.';
+const noState = 'Nobody has sent the store that this cluster starts with. This tab keeps asking.';
 const noSample = 'A part of Synod did not load. Check your network, and reload the page.';
 
 interface EpochParts {

@@ -152,7 +152,7 @@ export function protocolVersionProblem({ protocol, protocolVersion }: Genesis): 
   const { title, version } = protocolNamed(protocol);
   if (protocolVersion === version) return null;
   const which = protocolVersion < version ? 'an older' : 'a newer';
-  return `This epoch runs ${which} ${title} than this page has. Reload every tab, then start a new epoch.`;
+  return `This cluster runs ${which} ${title} than this page has. Reload every tab, then change the cluster.`;
 }
 
 /** Why an epoch with this roster cannot start, in words, or `null`. */
@@ -164,7 +164,7 @@ export function rosterProblem(
   const { title, votersMax } = protocolNamed(protocol);
   const votersMin = votersMinOf(protocolNamed(protocol), on);
   if (seats < votersMin)
-    return `${title} needs at least ${votersMin === 1 ? 'one seat' : `${votersMin} seats`}; there are ${seats}.`;
-  if (seats > votersMax) return `${title} takes at most ${votersMax} seats; there are ${seats}.`;
+    return `${title} needs at least ${votersMin === 1 ? 'one replica' : `${votersMin} replicas`}; there are ${seats}.`;
+  if (seats > votersMax) return `${title} takes at most ${votersMax} replicas; there are ${seats}.`;
   return null;
 }

@@ -73,9 +73,9 @@ function worldProblem({ protocol: name, bug, world }: Script): string | null {
   const votersMin = votersMinOf(protocolNamed(known), world.switches);
   const { nodes, newcomers, past } = world;
   if (nodes < votersMin || nodes > votersMax) {
-    return `a cluster of ${title} has ${votersMin} to ${votersMax} machines, not ${nodes}.`;
+    return `a cluster of ${title} has ${votersMin} to ${votersMax} replicas, not ${nodes}.`;
   }
-  if (newcomers >= nodes) return 'all machines are newcomers, so nobody can vote.';
+  if (newcomers >= nodes) return 'all replicas are newcomers, so nobody can vote.';
   if (newcomers > 0 && !operations.includes('changeMembership')) {
     return `${title} does not support newcomers.`;
   }
@@ -84,7 +84,7 @@ function worldProblem({ protocol: name, bug, world }: Script): string | null {
   if (new Set(world.switches).size < world.switches.length) return 'it names a switch twice.';
   const ids = past?.lives.map(({ id }) => id);
   if (ids && (ids.length !== nodes || new Set(ids).size !== nodes)) {
-    return 'it continues a room, but does not have one past for each machine.';
+    return 'it continues a room, but does not have one past for each replica.';
   }
   return switchesProblem(world.switches, switches);
 }
@@ -107,7 +107,7 @@ function stepsProblem({ world, steps }: Script): string | null {
     }
     if (step.type !== 'turn') continue;
     const count = step.behaviour ? (lies.get(step.machine) ?? 0) + 1 : 0;
-    if (count > budget.liesMax) return `a machine tells more than ${budget.liesMax} lies at once.`;
+    if (count > budget.liesMax) return `a replica tells more than ${budget.liesMax} lies at once.`;
     lies.set(step.machine, count);
   }
   return null;

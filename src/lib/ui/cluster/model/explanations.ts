@@ -10,15 +10,15 @@ export function explainPendingCommand(seats: readonly SeatView[], quorum: number
     return { lesson: 'keep-them-from-deciding', text };
   }
   if (heard.length < quorum) {
-    const text = `A decision needs ${quorum} replicas, and this screen hears ${heard.length}. Fewer must not decide: the others could be deciding something else.`;
+    const text = `A decision needs ${quorum} replicas, and this screen reaches ${heard.length}. Fewer must not decide: the others could be deciding something else.`;
     return { lesson: 'two-are-left', text };
   }
   if (!heard.some((seat) => isLeading(seat) || seat.summary?.keys !== undefined)) {
     const text =
-      'A leader must propose the command, and this screen hears no leader now. The client asks again until there is one.';
+      'A leader must propose the command, and this screen reaches no leader now. The client asks again until there is one.';
     return { lesson: 'who-takes-over', text };
   }
-  const text = `A decision needs ${quorum} replicas, and messages can be slow or lost. The command may even be done already. The client cannot know, so it asks again until it gets an answer.`;
+  const text = `A decision needs ${quorum} replicas, and messages can be slow or lost. The command may even be committed already. The client cannot know, so it asks again until it gets an answer.`;
   return { lesson: 'no-answer-yet', text };
 }
 
@@ -31,7 +31,7 @@ export const duplicateCommandExplanation: Why = {
 export function explainFaultTolerance(f: number): Why {
   const text =
     f === 0
-      ? 'These replicas and their clients believe what they are told, so one liar can cause wrong answers. To tolerate a liar, you need at least four seats and a protocol that checks every claim.'
+      ? 'These replicas and their clients believe what they are told, so one liar can cause wrong answers. To tolerate a liar, you need at least four replicas and a protocol that checks every claim.'
       : `The letter f stands for the number of replicas that may fail or lie. Any two quorums share at least ${f + 1} replicas. If at most f lie, one of these is honest, and it never votes for both sides.`;
   return { lesson: f === 0 ? 'one-liar' : 'two-ledgers', text };
 }

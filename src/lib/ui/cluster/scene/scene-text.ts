@@ -13,7 +13,7 @@ const sceneConditionLabels = {
   unknown: 'not known',
 } as const;
 const leadLabels = { leads: 'leads', claims: 'thinks it leads' } as const;
-const sceneLiarLabels = { lies: 'lies', convicted: 'caught lying' } as const;
+const sceneLiarLabels = { lies: 'lying', convicted: 'convicted' } as const;
 
 /** `leads, cannot send`. Empty for a seat that simply runs. */
 export const sceneSeatStatusText = ({ condition, lead, liar, remarks }: SceneSeat): string =>

@@ -45,7 +45,7 @@
                   >
                     <Text value={cell.text} />
                   </span>
-                  {#if cell.state === 'done'}<i class="unseen">(final)</i>{/if}
+                  {#if cell.state === 'done'}<i class="unseen">(committed)</i>{/if}
                 {/if}
               </td>
             {/each}

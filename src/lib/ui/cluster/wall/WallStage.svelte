@@ -95,7 +95,7 @@
       <p class="lie wash-fail" role="status"><Text value={warning} /></p>
     {:else if lie || isForked}
       <p class="lie wash-fail" role="status">
-        <Text value="{lie} {isForked ? 'The computers now disagree on what is final.' : ''}" />
+        <Text value="{lie} {isForked ? 'The replicas now disagree on what is committed.' : ''}" />
       </p>
     {/if}
     <div class="parts">

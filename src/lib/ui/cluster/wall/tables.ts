@@ -65,7 +65,7 @@ export function wallLogsTable(given: WallTableInput, { terms, instances }: Proto
     head: knows(terms.entry) ? `${index}` : '',
     cells: cells.map((cell, i) => cellOf(cell, seats[i], index)),
   }));
-  return { title: 'The log of each computer', facts, note: noteOn(shown, rows, seats) };
+  return { title: 'The log of each replica', facts, note: noteOn(shown, rows, seats) };
 }
 
 const isCompacted = ({ summary }: SeatView, index: number): boolean =>
@@ -78,7 +78,7 @@ function noteOn(shown: readonly LogRow[], rows: readonly LogRow[], seats: readon
   const hasSnapshot = seats.some(
     (seat, i) => oldest.cells[i]?.kind === 'older' && isCompacted(seat, oldest.index),
   );
-  const key = 'Solid: final. Dashed: not final yet.';
+  const key = 'Solid: committed. Dashed: it waits.';
   return hasSnapshot ? `${key} A snapshot keeps only the result of old commands.` : key;
 }
 
@@ -111,7 +111,7 @@ export function wallGridOf({ facts }: WallTable, names: readonly string[]): Wall
   const lines = [...groups.values()]
     .sort((a, b) => b.length - a.length)
     .map((group) => ({
-      head: group.length > 1 ? `${group.length} computers` : (group[0]?.head ?? ''),
+      head: group.length > 1 ? `${group.length} replicas` : (group[0]?.head ?? ''),
       cells: group[0]?.cells ?? [],
     }));
   return { heads: shown.map(({ head }) => head), lines, isBySeat: true };

@@ -45,7 +45,7 @@ export async function setupFromSavedRun(
   const { genesis, base } = current[0]?.incarnation.head ?? {};
   if (!genesis) throw new Error('No replica has started at this moment.');
   if (!isBuiltIn(genesis.protocol)) {
-    throw new Error('This epoch ran students’ files. A simulated cluster cannot carry them on.');
+    throw new Error('This cluster ran students’ files. A simulated cluster cannot carry them on.');
   }
   for (const { incarnation, taken } of newest.values()) {
     if (incarnation.problem !== null) throw new Error(incarnation.problem);

@@ -55,7 +55,7 @@
         {#each rows as { id, name, claim, reached } (id)}
           <tr>
             <th scope="row" translate="no">{name}</th>
-            <td class="number"><Text value={claim ? stagesOf(reached) : 'not heard'} /></td>
+            <td class="number"><Text value={claim ? stagesOf(reached) : 'no news'} /></td>
             <td><Text value={claim ? fileOriginLabels[claim.runs].theirs : ''} /></td>
           </tr>
         {/each}

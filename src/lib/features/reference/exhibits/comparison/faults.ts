@@ -40,7 +40,7 @@ export const comparisonFaults: readonly [ComparisonFault, ...ComparisonFault[]] 
   {
     name: 'two-crash',
     title: 'Two crash',
-    text: 'The leader and the replica in the next seat crash, and restart 10 s later.',
+    text: 'The leader and the replica after it crash, and restart 10 s later.',
     kind: 'crash',
     ticks: 10_000,
     hits: (all) => all.slice(0, 2),
@@ -48,7 +48,7 @@ export const comparisonFaults: readonly [ComparisonFault, ...ComparisonFault[]] 
   {
     name: 'follower-crashes',
     title: 'A follower crashes',
-    text: 'The replica in the seat after the leader crashes, and restarts 10 s later.',
+    text: 'The replica after the leader crashes, and restarts 10 s later.',
     kind: 'crash',
     ticks: 10_000,
     hits: (all) => all.slice(1, 2),

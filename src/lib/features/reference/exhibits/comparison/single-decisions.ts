@@ -20,7 +20,7 @@ export const singleDecisionProtocols = (nodes: number): ProtocolName[] =>
 export const singleDecisionRows = [
   { title: 'Messages for a decision', about: 'the median, then each run' },
   { title: 'Delays for a decision', about: 'until all have decided' },
-  { title: 'Delays if the last seat has crashed', about: 'until all others have decided' },
+  { title: 'Delays if the last replica has crashed', about: 'until all others have decided' },
 ];
 
 function decide(harness: AnyHarness, nodes: number, seed: number, crashed: readonly number[]) {

@@ -10,7 +10,7 @@ export interface SeatFact extends SceneFact {
 
 /** Its texts may name roles, such as `{L}`. */
 export interface SceneExtras {
-  /** Shows the logs, with this word for an entry that is final. With `look: 'logs'`, it is `committed` by default; empty: no logs. */
+  /** Shows the logs, with this word for an entry that cannot be undone. With `look: 'logs'`, it is `committed` by default; empty: no logs. */
   readonly logs?: string;
   /** Numbers the entries of the logs: `slot`. */
   readonly place?: string;
@@ -48,7 +48,7 @@ export function answerFact(of: ReportedReplica, place = -1): readonly SeatFact[]
   if (!answer || !command || of.commands.length !== of.answers.length) return [];
   const key = /^get (\w+)/.exec(command)?.[1];
   const read = answer.value === null ? `read: no ${key}` : `read “${answer.value}”`;
-  return [{ of, sign: 'told', text: key ? read : `got “written” for ${formatLogEntry(command)}` }];
+  return [{ of, sign: 'told', text: key ? read : `acknowledged: ${formatLogEntry(command)}` }];
 }
 
 /** What each has decided first, in a protocol without a log. */

@@ -31,7 +31,7 @@ export function hallCountText(people: number): string {
 
 export const raiseHandLabels = {
   lowered:
-    'Raise your hand if you want a seat. Your device is then one of the computers that work together, and you can make it fail. The device itself is safe.',
+    'Raise your hand if you want a seat. Your device then runs a replica, and you can make that fail. The device itself is safe.',
   raised: 'Your hand is up for a seat. Keep this page open, so that you can get one.',
 } as const;
 
@@ -55,7 +55,7 @@ export function describeHallWrite(
 ): string {
   if (lossId === undefined) return describeOutcome(outcome);
   const loss = cluster?.losses.find(({ id }) => id === lossId);
-  return `Written, and then lost to ${loss?.winner ?? 'another write'}.`;
+  return `Acknowledged, and then lost to ${loss?.winner ?? 'another write'}.`;
 }
 
 function describeOutcome(outcome: HallWriteOutcome): string {
@@ -66,8 +66,8 @@ function describeOutcome(outcome: HallWriteOutcome): string {
       if (!outcome.result.ok)
         return `The cluster answered: ${describeCommandError(outcome.result)}.`;
       return outcome.index === 0
-        ? 'Written. This cluster has no log, so another write may overwrite it unseen.'
-        : `Done. The cluster has agreed on it, at place ${outcome.index} of its log.`;
+        ? 'Acknowledged. This cluster has no log, so another write may overwrite it unseen.'
+        : `Acknowledged. The cluster has committed it, at place ${outcome.index} of its log.`;
     case 'refused':
       return `Not sent. ${refusalLabels[outcome.why]}`;
     case 'unknown':

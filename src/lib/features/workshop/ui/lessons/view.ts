@@ -263,7 +263,9 @@ function turnOf(lesson: Lesson, run: LessonRun, missing: number): string {
     : run.cast.filter(({ id }) => playerActOf(lesson, run, id, step));
   if (players.length === 1) return `It is the turn of ${names(players.map(({ id }) => id))}.`;
   const who =
-    players.length >= run.cast.length ? 'all players' : names(players.map(({ id }) => id));
+    players.length >= run.cast.length
+      ? 'everybody with a replica'
+      : names(players.map(({ id }) => id));
   return `It is the turn of ${who}. ${Math.max(0, players.length - missing)} of ${players.length} have pressed.`;
 }
 
@@ -277,8 +279,9 @@ function statusOf(
     return `We do not hear from ${names(gone)}. If a step has to wait for them, somebody else gets the role.`;
   if (run.step < run.replayTo) return '';
   return [
-    run.phase === 'setup' && 'The computers are starting.',
-    helped.length > 0 && `A bot did it for ${pluralize(helped.length, 'player')}.`,
+    run.phase === 'setup' && 'The replicas are starting.',
+    helped.length > 0 &&
+      `A bot did it for ${helped.length === 1 ? 'one person' : `${helped.length} people`}.`,
     run.phase === 'act' && waiting.length > 0 && turnOf(lesson, run, waiting.length),
     run.phase === 'watch' &&
       `Waiting for ${substituteRoles(run, lessonStepOf(lesson, run).waits)}.`,

@@ -27,7 +27,7 @@ export const glossary: readonly GlossaryEntry[] = [
   glossaryEntry(
     'replica',
     'one-list',
-    'A replica is one of the computers that keep a copy of the same data.',
+    'A replica is one of several running programs that each keep a copy of the same data.',
   ),
   glossaryEntry(
     'log',
@@ -48,17 +48,22 @@ export const glossary: readonly GlossaryEntry[] = [
   glossaryEntry(
     'committed',
     'three-of-five',
-    'A committed command is final: it keeps its place in the log, whoever leads later.',
+    'A committed command keeps its place in the log for ever, whoever leads later.',
+  ),
+  glossaryEntry(
+    'acknowledged',
+    'no-answer-yet',
+    'A command is acknowledged when its client has the answer; it can be committed long before that.',
   ),
   glossaryEntry(
     'commit',
     'only-one-saw-it',
-    'To commit a command is to make it final; in PBFT, a commit is also the name of the second vote, and only a quorum of these makes a command final.',
+    'To commit a command is to fix its place in the log for ever; in PBFT, a commit is also the name of the second vote, and it takes a quorum of these.',
   ),
   glossaryEntry(
     'consensus',
     'one-list',
-    'Consensus means that several computers decide the same value, although some of them fail.',
+    'Consensus means that several replicas decide the same value, although some of them fail.',
   ),
   glossaryEntry(
     'safety',
@@ -78,7 +83,7 @@ export const glossary: readonly GlossaryEntry[] = [
   glossaryEntry(
     'majority, majorities',
     'two-are-left',
-    'A majority is more than half of all seats, so any two majorities share a replica.',
+    'A majority is more than half of all replicas, so any two majorities share a replica.',
   ),
   glossaryEntry(
     'quorum',
@@ -90,7 +95,7 @@ export const glossary: readonly GlossaryEntry[] = [
   glossaryEntry(
     'epoch',
     'half-a-write',
-    'An epoch of a room is one run of one protocol with its seats; within Zab, an epoch is the time of one leader.',
+    'In Zab, an epoch is the time of one leader; in a room’s details, it is the time from one change of the cluster to the next.',
   ),
   glossaryEntry(
     'leader',
@@ -136,7 +141,7 @@ export const glossary: readonly GlossaryEntry[] = [
   glossaryEntry(
     'linearizable',
     'fresh-reads',
-    'Answers are linearizable if one single computer could have given them all at those times.',
+    'Answers are linearizable if one single replica could have given them all at those times.',
   ),
   glossaryEntry(
     'view',
@@ -151,7 +156,7 @@ export const glossary: readonly GlossaryEntry[] = [
   glossaryEntry(
     'backup',
     'only-one-saw-it',
-    'A backup gets the proposals of the primary and confirms them.',
+    'A backup gets the proposals of the primary and votes on them.',
   ),
   glossaryEntry('operation', 'whose-log', 'An operation is a command with its number in the log.'),
   glossaryEntry(
@@ -193,6 +198,11 @@ export const glossary: readonly GlossaryEntry[] = [
     'signature, signed',
     'find-the-liar',
     'A signature proves who wrote a message: only the owner of the key can make it.',
+  ),
+  glossaryEntry(
+    'convicted',
+    'find-the-liar',
+    'A replica is convicted when its own signatures prove that it has lied; everybody can check that proof.',
   ),
   glossaryEntry(
     'digest',

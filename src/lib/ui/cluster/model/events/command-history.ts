@@ -116,7 +116,7 @@ export class CommandHistory {
     this.#waiting.clear();
     this.#lines = this.#lines.map((line) =>
       line.state === 'waiting'
-        ? { ...line, state: 'unknown', outcome: 'no answer before the epoch changed' }
+        ? { ...line, state: 'unknown', outcome: 'no answer before the cluster was changed' }
         : line,
     );
   }

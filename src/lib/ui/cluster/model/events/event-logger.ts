@@ -253,7 +253,7 @@ export class EventLogger {
     if (!ended || isSame(ended.genesis, goesOn?.genesis)) return '';
     if (isSame({ ...ended.genesis, carried: null }, roomConfig.next?.draft)) return '';
     if (goesOn && goesOn.genesis.epoch > ended.genesis.epoch) return '';
-    const loss = `Two facilitators gave orders at the same time, and epoch ${ended.genesis.epoch} was undone. What was written in it may be lost.`;
+    const loss = `Two facilitators gave orders at the same time, and a change of the cluster was undone. What was written since then may be lost.`;
     this.#eventLog.add(loss, 'warning', []);
     return loss;
   }
@@ -274,7 +274,7 @@ export class EventLogger {
     }
     const { heartbeatTicks } = timingOf(after.profile);
     if (before && timingOf(before.profile).heartbeatTicks !== heartbeatTicks) {
-      log(`set the pace: heartbeat ${heartbeatTicks} ms`);
+      log(`set the timeouts: heartbeat ${heartbeatTicks} ms`);
     }
     if (policyBefore) for (const text of this.#rightsChanged(policyBefore, policy)) log(text);
   }

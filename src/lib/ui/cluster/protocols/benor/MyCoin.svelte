@@ -58,7 +58,7 @@
           {#if vote}<ValueIcon value={vote.value} />{/if}
         </span>
         <strong><Text value={id === seat.id ? 'you' : name} /></strong>
-        <span class="soft"><Text value={vote ? bitLabel(vote.value) : 'not heard'} /></span>
+        <span class="soft"><Text value={vote ? bitLabel(vote.value) : 'no news'} /></span>
       </li>
     {/each}
   </ul>

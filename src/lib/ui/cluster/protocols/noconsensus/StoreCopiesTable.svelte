@@ -52,7 +52,7 @@
     </ScrollRegion>
   {/if}
   {#if lost.length > 0}
-    <h3 class="small tone-fail">Told “written”, and overwritten unseen</h3>
+    <h3 class="small tone-fail">Acknowledged, and overwritten unseen</h3>
     <ul class="small" aria-label="Lost writes">
       {#each lost.slice(0, lossesMax) as { text }, i (i)}<li><Text value={text} /></li>{/each}
     </ul>

@@ -78,7 +78,7 @@ export function describeConvergence(seats: readonly SeatView[]): string {
   const { size } = new Set(heard.map(({ summary }) => detailOf(summary)?.digest));
   if (size > 1) return `There are ${size} different copies.`;
   return heard.length < seats.length
-    ? `The ${heard.length} copies that are heard are equal.`
+    ? `The ${heard.length} copies that are reachable are equal.`
     : `All ${heard.length} copies are equal.`;
 }
 

@@ -23,8 +23,8 @@ export const buildWallTable: WallTableBuilder = ({ seats, people }) => {
   const texts = lost.slice(0, lossesMax).map(({ text }) => text);
   const note =
     texts.length > 0
-      ? `Told “written”, and overwritten unseen. ${texts.join(' ')}`
+      ? `Acknowledged, and overwritten unseen. ${texts.join(' ')}`
       : `${describeConvergence(seats)} Each writer has a colour.`;
-  const title = 'The copy of each computer';
+  const title = 'The copy of each replica';
   return { title, facts, note: facts.length > 0 ? note : 'Nothing is written yet.' };
 };

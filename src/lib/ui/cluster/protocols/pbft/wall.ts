@@ -47,7 +47,7 @@ export const buildWallTable: WallTableBuilder = ({ seats, knows }) => {
       { head: 'Was told', cells: seats.map(prePrepareCell) },
       { head: 'Prepare vote', cells: seats.map((seat) => vote(seat, 'prepares')) },
       { head: 'Commit vote', cells: seats.map((seat) => vote(seat, 'commits')) },
-      { head: 'Executed', cells: seats.map(executed) },
+      { head: 'Committed', cells: seats.map(executed) },
     ],
     note: `Each step needs ${detailOf(observer.summary)?.quorum} equal votes.`,
   };

@@ -27,7 +27,7 @@ export const buildWallTable: WallTableBuilder = ({ seats, knows }) => {
       { head: 'Prevote', cells: places.map((place) => voteCell(row.cells[place]?.prevote)) },
       { head: 'Precommit', cells: places.map((place) => voteCell(row.cells[place]?.precommit)) },
       { head: 'Locked on', cells: held('locked', 'open') },
-      { head: 'Decided', cells: held('decided', 'done') },
+      { head: 'Committed', cells: held('decided', 'done') },
     ],
     note: grid.text.replaceAll('prevote nil', 'prevote for nothing'),
   };

@@ -47,7 +47,7 @@ export const apiGuide: readonly ApiGuideSection[] = [
       ],
       [
         'commit(index, command)',
-        'Says that this entry is final. Every replica calls it for every entry, in order, from 1 at each start. The page executes the command and answers the client.',
+        'Says that this entry is committed. Every replica calls it for every entry, in order, from 1 at each start. The page executes the command and answers the client.',
       ],
       [
         'console.log(…)',

@@ -106,7 +106,7 @@ export const alwaysOpenLesson: Lesson = {
         facts: lunches(all),
         figures: [lunchCopiesFigure(all, 'soup'), lunchCopiesFigure(all, 'pizza')],
       }),
-      result: () => 'Both writers were told “written”. Three have soup, and two have pizza.',
+      result: () => 'Both writes were acknowledged. Three have soup, and two have pizza.',
     },
     {
       title: 'Heal',

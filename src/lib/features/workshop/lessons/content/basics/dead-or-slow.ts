@@ -19,7 +19,7 @@ export const deadOrSlowLesson: Lesson = {
   goal: 'Try to tell a crash from a pause and from a cut link.',
   assumes: [],
   notes: {
-    belief: 'One can tell that a machine is dead.',
+    belief: 'One can tell that a replica is dead.',
     talk: 'How long should a replica wait before it replaces a silent leader?',
   },
   steps: [
@@ -27,7 +27,7 @@ export const deadOrSlowLesson: Lesson = {
       title: 'Cards',
       cluster: { protocol: 'raft', seats: 5 },
       caption:
-        'Everybody with a seat gets a secret card. One replica will crash, one will sleep, and one will be cut off.',
+        'Everybody with a replica gets a secret card. One replica will crash, one will sleep, and one will be cut off.',
       acts: [
         secretCardAct('A', 'Your replica crashes. Tell nobody.', crashAction),
         secretCardAct('B', 'Your replica goes to sleep. Tell nobody.', { control: 'pause' }),

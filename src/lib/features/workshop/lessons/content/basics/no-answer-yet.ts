@@ -29,7 +29,7 @@ export const noAnswerYetLesson: Lesson = {
       cluster: { protocol: 'raft', seats: 5 },
       ask: {
         given: '{A} writes lunch = pizza, and gets no answer.',
-        text: 'Was pizza written?',
+        text: 'Was pizza committed?',
         answers: [
           'No. There would be an answer.',
           'Yes. A write always arrives.',
@@ -87,7 +87,7 @@ export const noAnswerYetLesson: Lesson = {
       }),
       result: ({ A, all }) =>
         allHaveLunch(all, 'soup')
-          ? `{A} got “written” after ${seconds(A.answer?.ms ?? 0)}, and the lunch is still soup. Pizza took effect only once.`
+          ? `Pizza was acknowledged to {A} after ${seconds(A.answer?.ms ?? 0)}, and the lunch is still soup. Pizza took effect only once.`
           : unexpectedOutcome('The lunch is not soup.'),
     },
   ],

@@ -24,7 +24,7 @@ export const oneListLesson: Lesson = {
   title: 'One list, many copies',
   chapter: 1,
   minutes: 5,
-  goal: 'See what several computers do with writes that arrive at the same time.',
+  goal: 'See what several replicas do with writes that arrive at the same time.',
   assumes: [],
   notes: {
     belief: 'Replicas copy the result.',
@@ -36,15 +36,15 @@ export const oneListLesson: Lesson = {
       cluster: { protocol: 'raft', seats: 5, seatsMax: 9 },
       ask: {
         given:
-          'Each computer keeps a copy of one list of commands: the log. {A}, {B} and {C} will write three different lunches at the same moment.',
-        text: 'Which lunch will the computers have?',
+          'Each circle is a replica: it keeps a copy of one list of commands, the log. {A}, {B} and {C} will write three different lunches at the same moment.',
+        text: 'Which lunch will the replicas have?',
         answers: [
           'The one that was pressed first.',
           'Each keeps its own.',
           'The last one in the log.',
         ],
         right: 2,
-        why: 'No computer knows who pressed first. The leader chooses one order, and all follow it.',
+        why: 'No replica knows who pressed first. The leader chooses one order, and all follow it.',
       },
       caption: '{A}, {B} and {C} each write a lunch. The three commands start together.',
       acts: [
@@ -61,7 +61,7 @@ export const oneListLesson: Lesson = {
       result: (observed) => {
         const lunches = majorityValue(observed.all, lunchesIn) ?? [];
         return lunches.length === 3 && lunches.at(-1) === majorityLunch(observed)
-          ? `All ${observed.all.length} computers have ${majorityLunch(observed)}. The order in the log is: ${lunches.join(', ')}.`
+          ? `All ${observed.all.length} replicas have ${majorityLunch(observed)}. The order in the log is: ${lunches.join(', ')}.`
           : unexpectedOutcome('The lunch is not the last of the three in the log.');
       },
     },
@@ -101,5 +101,5 @@ export const oneListLesson: Lesson = {
     },
   ],
   verdict:
-    'Computers that execute the same commands in the same order have the same state. Consensus is about that order.',
+    'Replicas that execute the same commands in the same order have the same state. Consensus is about that order.',
 };

@@ -67,11 +67,11 @@ export const powerCutLesson: Lesson = {
       cluster: { protocol: 'raft', seats: 3, bug: 'entries-not-persisted' },
       ask: {
         given:
-          'To be faster, these three replicas say “stored” while an entry is only in their memory. All three will confirm pizza. Then the power fails.',
+          'To be faster, these three replicas say “stored” while an entry is only in their memory. All three will say so of pizza. Then the power fails.',
         text: 'Where is pizza afterwards?',
         answers: ['Nowhere.', 'On all three. It was committed.', 'At least on the leader.'],
         right: 0,
-        why: 'A majority helps only if its members remember what they have confirmed.',
+        why: 'A majority helps only if its members remember what they have called stored.',
       },
       caption: '{A} writes pizza.',
     },
@@ -81,7 +81,7 @@ export const powerCutLesson: Lesson = {
       settles: true,
       result: ({ A }) =>
         A.answer?.value === null
-          ? '{A} was told “written”, and now reads that there is no lunch. A committed entry is lost.'
+          ? 'The write of {A} was acknowledged, and now {A} reads that there is no lunch. A committed entry is lost.'
           : unexpectedOutcome(`{A} read ${A.answer?.value}.`),
     },
     {

@@ -15,11 +15,11 @@ export const whoCountsLesson: Lesson = {
   title: 'Who counts?',
   chapter: 0,
   minutes: 6,
-  goal: 'Find out whose votes count when a new computer arrives.',
+  goal: 'Find out whose votes count when a new replica arrives.',
   assumes: ['two-are-left'],
   notes: {
     belief: 'Whoever is here has a vote.',
-    talk: 'What would go wrong if any computer could join and vote?',
+    talk: 'What would go wrong if any replica could join and vote?',
   },
   steps: [
     {

@@ -20,10 +20,10 @@ function certifiedInARow({ events }: ObservedCluster): readonly number[] {
 
 export const isItFinalLesson: Lesson = {
   id: 'is-it-final',
-  title: 'Is it final yet?',
+  title: 'Is it committed yet?',
   chapter: 9,
   minutes: 6,
-  goal: 'Follow one block of HotStuff until it is final.',
+  goal: 'Follow one block of HotStuff until it is committed.',
   assumes: ['one-liar'],
   notes: {
     belief: 'A certificate is a decision.',
@@ -36,7 +36,7 @@ export const isItFinalLesson: Lesson = {
       ask: {
         given:
           '{A} orders pizza. A leader puts the order into a block, and three of four replicas vote for it. Their votes are a certificate.',
-        text: 'Does one certificate make the order final?',
+        text: 'Does one certificate commit the block?',
         answers: ['Yes. A quorum has voted.', 'No. It takes more.', 'Only for the leader.'],
         right: 1,
         why: 'At first only one replica knows the certificate. Another block could still win, until a quorum holds a lock on this one.',

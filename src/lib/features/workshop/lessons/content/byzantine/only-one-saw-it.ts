@@ -17,7 +17,7 @@ export const onlyOneSawItLesson: Lesson = {
   title: 'Only one saw it happen',
   chapter: 8,
   minutes: 10,
-  goal: 'Follow a view change of PBFT after only one replica has executed a command.',
+  goal: 'Follow a view change of PBFT after only one replica has committed a command.',
   assumes: ['one-liar'],
   notes: {
     belief: 'Once a command is prepared, a replica could execute it.',
@@ -44,7 +44,7 @@ export const onlyOneSawItLesson: Lesson = {
       waits: 'somebody to execute pizza',
       until: ({ C, stillSeconds }) => allHaveLunch([C], 'pizza') && stillSeconds >= 1,
       show: ({ A, B, C }) => ({
-        logs: 'executed',
+        logs: 'committed',
         facts: [
           ...seatFacts(
             [A, B],
@@ -57,18 +57,18 @@ export const onlyOneSawItLesson: Lesson = {
       }),
       result: ({ L, A, B }) =>
         [L, A, B].some(({ committed }) => committed > 0)
-          ? unexpectedOutcome('Others have executed pizza too.')
-          : 'Only {C} has executed pizza. {A} and {B} have prepared it, but have only two of the three commits that they need.',
+          ? unexpectedOutcome('Others have committed pizza too.')
+          : 'Only {C} has committed pizza. {A} and {B} have prepared it, but have only two of the three commits that they need.',
     },
     {
       title: 'Crash',
       ask: {
         given:
-          '{C} will crash. Nobody else knows that it has executed pizza. The others will choose a new primary.',
+          '{C} will crash. Nobody else knows that it has committed pizza. The others will choose a new primary.',
         text: 'What will the new primary put into slot 1?',
         answers: ['Pizza again.', 'A command of its own choice.', 'Nothing: the slot stays empty.'],
         right: 0,
-        why: '{C} executed pizza only after a quorum had prepared it. So every new primary hears of pizza from one of them.',
+        why: '{C} committed pizza only after a quorum had prepared it. So every new primary hears of pizza from one of them.',
       },
       caption: '{C} crashes. {A} and {B} stop waiting for {L}.',
       acts: [roleAct('C', 'Crash', crashAction)],
@@ -81,18 +81,18 @@ export const onlyOneSawItLesson: Lesson = {
         '{A} and {B} ask for a new view, and need a third replica. {L} receives messages again.',
       acts: [roleAct('L', 'Heal the links', healAction)],
       look: 'decision',
-      waits: 'slot 1 to be executed',
+      waits: 'slot 1 to be committed',
       until: ({ A, B }) => A.committed > 0 && B.committed > 0,
       settles: true,
       show: ({ C }) => ({
-        logs: 'executed',
+        logs: 'committed',
         place: 'slot',
         era: 'view',
-        facts: seatFacts([C], ({ committed }) => committed > 0, 'yes', 'executed it in view 0'),
+        facts: seatFacts([C], ({ committed }) => committed > 0, 'yes', 'committed it in view 0'),
       }),
       result: ({ A }) =>
         A.log[0]?.includes('pizza')
-          ? `In view ${A.term}, the others have executed pizza in slot 1, as {C} did in view 0.`
+          ? `In view ${A.term}, the others have committed pizza in slot 1, as {C} did in view 0.`
           : unexpectedOutcome('Slot 1 has another command.'),
     },
   ],

@@ -22,7 +22,7 @@ export const twoLedgersLesson: Lesson = {
   assumes: ['one-liar'],
   notes: {
     belief: 'A Byzantine protocol is safe against anything.',
-    talk: 'What is a proof of guilt worth among four banks? And among four anonymous computers? Here every vote is signed. The PBFT paper uses cheaper codes (MACs) for its votes, and those prove nothing to a third party.',
+    talk: 'What is a proof of guilt worth among four banks? And among four anonymous replicas? Here every vote is signed. The PBFT paper uses cheaper codes (MACs) for its votes, and those prove nothing to a third party.',
   },
   steps: [
     {
@@ -60,7 +60,7 @@ export const twoLedgersLesson: Lesson = {
       until: ({ B, C }) => B.committed > 0 && C.committed > 0,
       settles: true,
       show: ({ L, B, C }) => ({
-        logs: 'executed',
+        logs: 'committed',
         place: 'slot',
         headline: `A fork: {L} told {B} “${first(B)}”, and {C} “${first(C)}”.`,
         arrows: [B, C].map((one) => [L, one, first(one)]),
@@ -68,7 +68,7 @@ export const twoLedgersLesson: Lesson = {
       result: ({ B, C }) =>
         B.log[0] === C.log[0]
           ? unexpectedOutcome('{B} and {C} have the same in slot 1.')
-          : `In slot 1, {B} has executed “${first(B)}”, and {C} “${first(C)}”. Two honest replicas disagree: this is a fork.`,
+          : `In slot 1, {B} has committed “${first(B)}”, and {C} “${first(C)}”. Two honest replicas disagree: this is a fork.`,
     },
     {
       title: 'Compare',
@@ -79,7 +79,7 @@ export const twoLedgersLesson: Lesson = {
       waits: 'evidence',
       until: ({ isForked, convicted }) => isForked && convicted.length >= 2,
       show: ({ convicted }) => ({
-        logs: 'executed',
+        logs: 'committed',
         place: 'slot',
         headline: `${list(convicted.map(({ name }) => name))} signed both pizza and soup.`,
       }),

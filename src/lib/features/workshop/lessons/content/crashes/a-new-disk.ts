@@ -18,7 +18,7 @@ export const aNewDiskLesson: Lesson = {
   goal: 'Find out what a Raft replica may do after it has lost its disk.',
   assumes: ['who-takes-over'],
   notes: {
-    belief: 'A machine that lost its disk is only behind.',
+    belief: 'A replica that lost its disk is only behind.',
     talk: 'Raft trusts its disks, and has no way to recover a lost one. Viewstamped Replication has one: see “Back without its memory”. What would the replica have to ask the others?',
   },
   steps: [

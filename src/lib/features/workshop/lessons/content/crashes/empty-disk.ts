@@ -67,7 +67,7 @@ export const emptyDiskLesson: Lesson = {
           'Soup waits. {A} does not vote.',
         ],
         right: 2,
-        why: '{A} has forgotten that it confirmed pizza. If it voted now, the two would put soup in the place of pizza.',
+        why: '{A} has forgotten that it accepted pizza. If it voted now, the two would put soup in the place of pizza.',
       },
       caption:
         '{A} starts again, and asks the others what it has forgotten. {B} is connected again, and writes soup.',

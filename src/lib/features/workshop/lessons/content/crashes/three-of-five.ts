@@ -79,7 +79,7 @@ export const threeOfFiveLesson: Lesson = {
       until: ({ B }) => countWordInLog(B, 'soup') > 0,
       result: ({ L }) =>
         L.committed === 0
-          ? '“Pizza” is overwritten again. But {L} never committed it, so no client was told “written”.'
+          ? '“Pizza” is overwritten again. But {L} never committed it, so it was acknowledged to no client.'
           : unexpectedOutcome('{L} has committed “pizza”.'),
     },
   ],

@@ -17,7 +17,7 @@ export const twoAreLeftLesson: Lesson = {
   title: 'Two are left',
   chapter: 5,
   minutes: 5,
-  goal: 'Find out how many computers must run for a write to become final.',
+  goal: 'Find out how many replicas must run to commit a write.',
   assumes: ['one-list'],
   notes: {
     belief: 'A majority of those who are left is enough.',
@@ -29,15 +29,15 @@ export const twoAreLeftLesson: Lesson = {
       cluster: { protocol: 'raft', seats: 4 },
       ask: {
         given:
-          'Four computers keep one list. {B} and {C} will crash. Then {L} writes lunch = pizza, and {A} agrees.',
-        text: 'Can these two make pizza final?',
+          'Four replicas keep one list. {B} and {C} will crash. Then {L} writes lunch = pizza, and {A} agrees.',
+        text: 'Can these two commit pizza?',
         answers: [
           'Yes. All who are left agree.',
           'No. Pizza has to wait.',
           'Yes, if the leader says so.',
         ],
         right: 1,
-        why: 'The other two might only be cut off. If half were enough, they could make soup final at the same time.',
+        why: 'The other two might only be cut off. If half were enough, they could commit soup at the same time.',
       },
       caption: '{B} and {C} crash, and {L} writes pizza.',
       acts: [
@@ -50,7 +50,7 @@ export const twoAreLeftLesson: Lesson = {
       settles: true,
       show: ({ L, all, seconds }) => ({
         figures: [
-          ratioFigure('Computers that run', all.filter(isReplicaUp).length, 4),
+          ratioFigure('Replicas that run', all.filter(isReplicaUp).length, 4),
           ratioFigure('A majority', 3, 4),
           ...waitTimeFigure(L, seconds),
         ],
@@ -58,9 +58,9 @@ export const twoAreLeftLesson: Lesson = {
       result: ({ L, all, seconds }) =>
         L.answer
           ? unexpectedOutcome(
-              `Pizza is committed: ${all.filter(isReplicaUp).length} of 4 computers run.`,
+              `Pizza is committed: ${all.filter(isReplicaUp).length} of 4 replicas run.`,
             )
-          : `Pizza has waited for ${seconds} s. Only ${all.filter(isReplicaUp).length} of 4 computers run, and a majority is 3.`,
+          : `Pizza has waited for ${seconds} s. Only ${all.filter(isReplicaUp).length} of 4 replicas run, and a majority is 3.`,
     },
     {
       title: 'Come back',
@@ -77,5 +77,5 @@ export const twoAreLeftLesson: Lesson = {
     },
   ],
   verdict:
-    'A majority is more than half of all computers, also counting the silent ones. Any two majorities share a computer, so they cannot decide different things.',
+    'A majority is more than half of all replicas, also counting the silent ones. Any two majorities share a replica, so they cannot decide different things.',
 };

@@ -78,14 +78,14 @@ export const twoStubbornProposersLesson: Lesson = {
       until: ({ L, A }) => L.answer !== null && A.answer !== null,
       settles: true,
       show: ({ events, seconds }) => ({
-        logs: 'decided',
+        logs: 'committed',
         figures: [
           textFigure('Ballots lost', events('ballotLost').length),
-          textFigure('Both are decided after', `${seconds} s`),
+          textFigure('Both are committed after', `${seconds} s`),
         ],
       }),
       result: ({ events, seconds }) =>
-        `Both writes are decided after ${seconds} s. Ballots lost: ${events('ballotLost').length}.`,
+        `Both writes are committed after ${seconds} s. Ballots lost: ${events('ballotLost').length}.`,
     },
   ],
   verdict:

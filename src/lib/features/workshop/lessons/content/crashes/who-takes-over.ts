@@ -30,7 +30,7 @@ export const whoTakesOverLesson: Lesson = {
       cluster: { protocol: 'raft', seats: 5, seatsMax: 9, profile: 'lecture' },
       ask: {
         given:
-          'Several computers must agree on one list. One of them is the leader, and tells the others what to write. The leader is {L}, and it will crash.',
+          'Several replicas must agree on one list. One of them is the leader, and tells the others what to write. The leader is {L}, and it will crash.',
         text: 'Who takes over?',
         answers: [
           'A deputy that {L} has chosen.',
@@ -38,7 +38,7 @@ export const whoTakesOverLesson: Lesson = {
           'Whoever first wins a majority of votes.',
         ],
         right: 2,
-        why: 'There is no deputy. When a computer’s timer runs out, it asks the others for their votes.',
+        why: 'There is no deputy. When a replica’s timer runs out, it asks the others for their votes.',
       },
       caption:
         '{L} crashes. Each of the others has a timer: the arc around it. Whose runs out first?',
@@ -89,5 +89,5 @@ export const whoTakesOverLesson: Lesson = {
     },
   ],
   verdict:
-    'Each computer has one vote in each term, and a leader needs a majority. So a term has at most one leader.',
+    'Each replica has one vote in each term, and a leader needs a majority. So a term has at most one leader.',
 };

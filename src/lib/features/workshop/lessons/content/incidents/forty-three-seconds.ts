@@ -37,8 +37,8 @@ export const fortyThreeSecondsLesson: Lesson = {
   goal: 'Repeat the short network failure that cost GitHub a day.',
   assumes: ['both-sides'],
   notes: {
-    belief: 'If a majority elects the leader, no confirmed write can be lost.',
-    talk: 'When does your database say “written”? Who would decide between pizza and soup, and how long would that take?',
+    belief: 'If a majority elects the leader, no acknowledged write can be lost.',
+    talk: 'When does your database acknowledge a write? Who would decide between pizza and soup, and how long would that take?',
   },
   steps: [
     {
@@ -51,7 +51,7 @@ export const fortyThreeSecondsLesson: Lesson = {
         text: 'What happens when the network is back?',
         answers: [
           '{L} copies pizza to the others.',
-          'Nothing. A leader that is cut off confirms no write.',
+          'Nothing. A leader that is cut off acknowledges no write.',
           'The logs contradict each other.',
         ],
         right: 2,
@@ -65,7 +65,7 @@ export const fortyThreeSecondsLesson: Lesson = {
       show: ({ L }) => ({ facts: answerFact(L) }),
       result: ({ L, leader }) =>
         L.answer?.ok
-          ? `{L} was told “written”, but no other log has pizza. ${leader?.name} now leads.`
+          ? `Pizza was acknowledged to {L}, but no other log has it. ${leader?.name} now leads.`
           : unexpectedOutcome('{L} has got no answer.'),
     },
     {
@@ -80,7 +80,7 @@ export const fortyThreeSecondsLesson: Lesson = {
       }),
       result: ({ A }) =>
         A.answers[0]?.value === null
-          ? '{A} read that there is no lunch, and wrote soup. Now each side has a confirmed write that the other lacks.'
+          ? '{A} read that there is no lunch, and wrote soup. Now each side has an acknowledged write that the other lacks.'
           : unexpectedOutcome('{A} has found a lunch.'),
     },
     {
@@ -128,5 +128,5 @@ export const fortyThreeSecondsLesson: Lesson = {
     ],
   },
   verdict:
-    'A correct election protects only the writes that a majority has. A leader that answers before copying can lose confirmed writes at every failover.',
+    'A correct election protects only the writes that a majority has. A leader that answers before copying can lose acknowledged writes at every failover.',
 };

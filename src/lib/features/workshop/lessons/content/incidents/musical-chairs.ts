@@ -56,7 +56,7 @@ export const musicalChairsLesson: Lesson = {
   title: 'Musical chairs',
   chapter: 13,
   minutes: 8,
-  goal: 'Choose the election timeout for machines that are overloaded.',
+  goal: 'Choose the election timeout for replicas that are overloaded.',
   assumes: ['who-takes-over'],
   notes: {
     belief: 'A shorter timeout always makes a cluster more available.',
@@ -67,7 +67,7 @@ export const musicalChairsLesson: Lesson = {
       title: 'Short timeout',
       cluster: { protocol: 'raft', seats: 5, seatsMax: 7 },
       ask: {
-        given: `Whoever leads soon stalls for ${seconds(stallMs)}, because the work of a leader overloads these machines. A follower starts an election after ${short} to ${seconds(profiles.wifi.electionTicksMax)} of silence.`,
+        given: `Whoever leads soon stalls for ${seconds(stallMs)}, because the work of a leader overloads these replicas. A follower starts an election after ${short} to ${seconds(profiles.wifi.electionTicksMax)} of silence.`,
         text: 'What does the cluster do?',
         answers: [
           'It keeps its leader, which never crashes.',
@@ -81,7 +81,7 @@ export const musicalChairsLesson: Lesson = {
       ...stalling,
       settles: true,
       result: (observed) => ({
-        text: `No computer has crashed. Leaders stalled ${stallsIn(observed)} times, and the cluster elected a leader ${times(electionsIn(observed))}.`,
+        text: `No replica has crashed. Leaders stalled ${stallsIn(observed)} times, and the cluster elected a leader ${times(electionsIn(observed))}.`,
         figure: electionsIn(observed),
         isExpected: electionsIn(observed) > 1,
       }),
@@ -89,7 +89,7 @@ export const musicalChairsLesson: Lesson = {
     {
       title: 'Long timeout',
       cluster: { protocol: 'raft', seats: 5, seatsMax: 7, profile: 'lecture' },
-      caption: `The same machines, but now the followers wait for at least ${long}.`,
+      caption: `The same replicas, but now the followers wait for at least ${long}.`,
       ...stalling,
       result: (observed) =>
         electionsIn(observed) === 0
@@ -118,7 +118,7 @@ export const musicalChairsLesson: Lesson = {
   realCase: {
     text: 'On small cloud servers, Consul’s leaders can be short of processor time, and then lose their place without a crash. In version 0.7, Consul made its default timeouts five times as long, and accepted a slower failover. The manual of etcd warns that a slow disk has the same effect.',
     model:
-      'Our leaders pause on purpose, and always equally long. For the long timeout we use the pace Lecture, which also delays each message by 0.6 s.',
+      'Our leaders pause on purpose, and always equally long. For the long timeout we use the timeouts “Lecture”, which also delay each message by 0.6 s.',
     sources: [
       {
         title: 'Consul: Server resource requirements',

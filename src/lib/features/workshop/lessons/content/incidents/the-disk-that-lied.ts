@@ -19,7 +19,7 @@ export const theDiskThatLiedLesson: Lesson = {
   title: 'The disk that lied',
   chapter: 13,
   minutes: 7,
-  goal: 'Find out what a majority is worth if one disk confirms writes too early.',
+  goal: 'Find out what a majority is worth if one disk says “stored” too early.',
   assumes: ['power-cut'],
   notes: {
     belief: 'With three copies, one bad disk cannot lose data.',
@@ -65,7 +65,7 @@ export const theDiskThatLiedLesson: Lesson = {
       }),
       result: ({ A, B }) =>
         A.disk === 'lying' && countWordInLog(B, 'pizza') === 0
-          ? 'Pizza is committed, and {L} was told “written”. But the copy of {A} is only in memory.'
+          ? 'Pizza is committed, and acknowledged to {L}. But the copy of {A} is only in memory.'
           : unexpectedOutcome('Pizza is on two good disks.'),
     },
     {
@@ -123,7 +123,7 @@ export const theDiskThatLiedLesson: Lesson = {
     },
   ],
   realCase: {
-    text: 'In 2025, Jepsen tested NATS JetStream, which uses Raft. By default it confirmed writes at once, and flushed them to disk every two minutes. One crash of an operating system, together with delays or pauses, lost committed writes. Redpanda has shown the same for Kafka without fsync.',
+    text: 'In 2025, Jepsen tested NATS JetStream, which uses Raft. By default it acknowledged writes at once, and flushed them to disk every two minutes. One crash of an operating system, together with delays or pauses, lost committed writes. Redpanda has shown the same for Kafka without fsync.',
     model:
       'There the software put off the flush; here the disk does, and it never flushes by itself. We also choose the worst order of crashes.',
     sources: [
@@ -135,5 +135,5 @@ export const theDiskThatLiedLesson: Lesson = {
     ],
   },
   verdict:
-    'Raft tolerates replicas that stop, but not one that forgets what it has confirmed. One lying disk can lose a committed write.',
+    'Raft tolerates replicas that stop, but not one that forgets what it has called stored. One lying disk can lose a committed write.',
 };

@@ -70,7 +70,7 @@ export const fourCompaniesLesson: Lesson = {
         answers: [
           'Yes, without a blockchain it can.',
           'Yes, until more blocks confirm one sale.',
-          'No. One sale is final at once.',
+          'No. One sale is committed at once.',
         ],
         right: 2,
         why: 'Mining is for networks that anybody can join. These four know each other, so they can simply vote.',
@@ -106,5 +106,5 @@ export const fourCompaniesLesson: Lesson = {
     ],
   },
   verdict:
-    'Known members need no mining: their votes give one order, which is final at once. They need PBFT only if one of them may lie. Among members that trust each other, Raft is enough.',
+    'Known members need no mining: their votes give one order, which is committed at once. They need PBFT only if one of them may lie. Among members that trust each other, Raft is enough.',
 };

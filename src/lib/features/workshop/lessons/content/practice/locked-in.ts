@@ -40,7 +40,7 @@ export const lockedInLesson: Lesson = {
   notes: {
     belief:
       'A lock is a promise for ever. Or the opposite: a replica may drop it when its round has failed.',
-    talk: 'Suppose that pizza had been decided in round 0. How many prevotes could soup have got in round 1, even with a liar?',
+    talk: 'Suppose that pizza had been committed in round 0. How many prevotes could soup have got in round 1, even with a liar?',
   },
   steps: [
     {
@@ -90,7 +90,7 @@ export const lockedInLesson: Lesson = {
         text: 'What will {L} prevote in round 1?',
         answers: ['Soup. Round 0 is over.', 'Pizza again.', 'Nil: a vote for nothing.'],
         right: 2,
-        why: 'A prevote is for the proposal or for nothing. And a replica cannot be sure that a round has failed: somebody may have decided with its precommit.',
+        why: 'A prevote is for the proposal or for nothing. And a replica cannot be sure that a round has failed: somebody may have committed with its precommit.',
       },
       caption:
         '{A}, {B} and {C} come back, and end round 0. Then {C} stops receiving, so that round 1 stands still.',
@@ -156,7 +156,7 @@ export const lockedInLesson: Lesson = {
           'Only if {B} is honest.',
         ],
         right: 1,
-        why: 'If pizza had been decided, three replicas would be locked on it. Even if one of them lied, soup could have got only two prevotes. So the proof shows that pizza was not decided.',
+        why: 'If pizza had been committed, three replicas would be locked on it. Even if one of them lied, soup could have got only two prevotes. So the proof shows that pizza was not committed.',
       },
       caption:
         '{L} is connected again, and round 1 ends. {C} then cuts itself off, so that round 2 stands still.',
@@ -193,13 +193,13 @@ export const lockedInLesson: Lesson = {
       look: 'decision',
       waits: 'a decision',
       until: ({ L, B, C }) => [L, B, C].every(({ committed }) => committed > 0),
-      show: () => ({ logs: 'decided' }),
+      show: () => ({ logs: 'committed' }),
       result: ({ L }) =>
         L.log[0]?.includes('soup')
-          ? '{L}, {B} and {C} have decided soup.'
+          ? '{L}, {B} and {C} have committed soup.'
           : unexpectedOutcome('Height 1 has another command.'),
     },
   ],
   verdict:
-    'A lock protects a value that may be decided. Only a newer proof opens it, because that proof shows that the value was not decided.',
+    'A lock protects a value that may be committed. Only a newer proof opens it, because that proof shows that the value was not committed.',
 };

@@ -57,7 +57,7 @@ export const patchNightLesson: Lesson = {
       result: ({ L, seconds }) =>
         L.answer
           ? unexpectedOutcome('Soup was committed.')
-          : `With three seats, the cluster has stopped. Soup has waited for ${seconds} s.`,
+          : `With three replicas, the cluster has stopped. Soup has waited for ${seconds} s.`,
     },
     {
       title: 'Five',
@@ -76,7 +76,7 @@ export const patchNightLesson: Lesson = {
           ...answerTimeFigure(L),
         ],
       }),
-      result: ({ L }) => `With five seats, soup was committed in ${seconds(L.answer?.ms ?? 0)}.`,
+      result: ({ L }) => `With five replicas, soup was committed in ${seconds(L.answer?.ms ?? 0)}.`,
     },
   ],
   verdict: 'To go on after one failure during maintenance, a cluster needs five replicas.',

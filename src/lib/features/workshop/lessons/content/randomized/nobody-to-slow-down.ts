@@ -109,7 +109,7 @@ export const nobodyToSlowDownLesson: Lesson = {
         observed.seconds * 1_000 >= delayMs && allHaveLunch(observed.all, 'soup'),
       show: () => ({
         headline: 'Slot 1 is closed, without the batch of {L}.',
-        logs: 'decided',
+        logs: 'committed',
         place: 'slot',
       }),
       result: () => 'The batch of {L} has arrived at last. It changes nothing: slot 1 is closed.',

@@ -28,7 +28,7 @@ export const oneCoinForAllLesson: Lesson = {
   assumes: ['toss-for-it', 'one-liar'],
   notes: {
     belief: 'If all must see the same coin, somebody must flip it, and could cheat.',
-    talk: 'Rabin proposed the common coin in 1983, with a dealer who hands out shares of a list of coins. Here, the tab that starts the epoch deals one key, so it could know all coins. Whom would you trust as the dealer?',
+    talk: 'Rabin proposed the common coin in 1983, with a dealer who hands out shares of a list of coins. Here, the tab that starts the cluster deals one key, so it could know all coins. Whom would you trust as the dealer?',
   },
   more: { title: 'The attack on the coin', href: '#/scenarios/commoncoin/attack' },
   steps: [

@@ -51,7 +51,7 @@
         ? 'For the lecturer: with answers and private notes.'
         : 'Guess first, and mark your answer.'}
       {agenda.items.some(lessonOfItem)
-        ? 'In a lesson, L, A, B and so on are computers. L leads at first.'
+        ? 'In a lesson, L, A, B and so on are replicas. L leads at first.'
         : ''}"
     />
   </p>

@@ -132,7 +132,7 @@
         {@render ending?.()}
       {:else if view.isHidden && !secrets.length}
         <h2>The cards are secret</h2>
-        <p class="soft">The screens show the computers again after you have guessed.</p>
+        <p class="soft">The screens show the replicas again after you have guessed.</p>
       {/if}
     </div>
   {/if}

@@ -116,7 +116,7 @@ async function crash(wall: Page, ben: Page): Promise<void> {
   await expectNodeStatus(wall, 'Ben', /follower|candidate|leader/);
   await tap(ben, actButtonLabel(twoAreLeftLesson, 0));
   await tap(wall, 'Let a bot do it');
-  await says(wall, /2 of 4.*A bot did it for 1 player\./s);
+  await says(wall, /2 of 4.*A bot did it for one person\./s);
   await expect(prediction(wall, right)).toContainText(/1 ×.*✓ right/s);
   for (const page of [ben, wall]) await expectHeld(page, /Cleo: crashed/);
   await expectReadableWall(wall);

@@ -159,7 +159,7 @@ describe('steps', () => {
       for (const viewer of [wall, dan]) {
         const { caption, status } = await waitForResult(room, viewer, 0);
         expect(caption).toContain('Only 2 of 4 replicas run');
-        expect(status).toBe('A bot did it for 1 player.');
+        expect(status).toBe('A bot did it for one person.');
         expect(resultPictureTextOn(viewer)).toMatch(
           /Ben: crashed.*Cleo: crashed|Cleo: crashed.*Ben: crashed/,
         );

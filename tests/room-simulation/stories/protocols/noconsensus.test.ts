@@ -150,7 +150,7 @@ test('[NC9] the hall is told that it sees one copy, and a guest that its write i
     await expectText(
       room,
       writes,
-      /tea = black: Acknowledged, and then lost to .?Ben.?’s “green”, an older write.*\nlunch = soup: Written\./,
+      /tea = black: Acknowledged, and then lost to .?Ben.?’s “green”, an older write.*\nlunch = soup: Acknowledged\./,
     );
     expect(copy()).toContain('tea = green');
     expect(copy() + writes()).not.toMatch(/agree|leads/);

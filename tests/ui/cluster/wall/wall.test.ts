@@ -10,7 +10,8 @@ import { emptyPeopleDirectory } from '#ui/cluster/model/people-context.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import { voteMatrixOf } from '#ui/cluster/protocols/pbft/vote-matrix.ts';
 import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
-import { partitionSidesOf, wallLayoutOf } from '#ui/cluster/wall/layout.ts';
+import { partitionSidesOf } from '#ui/cluster/model/partition.ts';
+import { wallLayoutOf } from '#ui/cluster/wall/layout.ts';
 import { describeKnownLie, wallTimelineMarksOf } from '#ui/cluster/wall/lies-and-marks.ts';
 import { wallLogsTable, wallGridOf } from '#ui/cluster/wall/tables.ts';
 import {

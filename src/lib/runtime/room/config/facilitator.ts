@@ -148,8 +148,8 @@ export class Facilitator {
     return this.#update(() => ({ frozen: this.#session.options.clock.wallClock(), byHand: true }));
   }
 
-  /** Cuts all links between two sides, until the next partition, healing or epoch. */
-  partition(partition: PartitionSides): Promise<void> {
+  /** Cuts all links between two sides, until the next partition, healing or epoch. `null` ends only this cut. */
+  partition(partition: PartitionSides | null): Promise<void> {
     return this.#update(() => ({ partition }));
   }
 

@@ -8,7 +8,7 @@
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import PartitionLine from '#ui/cluster/scene/PartitionLine.svelte';
   import MessageDot from '#ui/cluster/stage/ring/MessageDot.svelte';
-  import { faultyLinksOf } from '#ui/cluster/stage/ring/link-faults.ts';
+  import { faultyLinksOf } from '#ui/cluster/model/link-faults.ts';
   import RingLinks from '#ui/cluster/stage/ring/RingLinks.svelte';
   import { seatSentence } from '#ui/cluster/stage/captions.ts';
   import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';

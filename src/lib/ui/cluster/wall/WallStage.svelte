@@ -8,7 +8,8 @@
   import type { ProtocolWallModule, WallTable } from '#ui/cluster/protocols/wall-table.ts';
   import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
-  import { wallColumnCount, partitionSidesOf } from './layout.ts';
+  import { partitionSidesOf } from '#ui/cluster/model/partition.ts';
+  import { wallColumnCount } from './layout.ts';
   import { describeKnownLie, describeEquivocation } from './lies-and-marks.ts';
   import { wallLogsTable } from './tables.ts';
   import WallGrid from './WallGrid.svelte';

@@ -1,24 +1,7 @@
 /** Where the seats stand on a wall. All lengths are in em, so that the picture grows with its text. */
-import { isReplicaDown, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import { ringColumnCount, unitRingPositions } from '#ui/cluster/scene/layout.ts';
 import type { Point } from '#ui/cluster/stage/ring/geometry.ts';
-import { faultyLinksOf } from '#ui/cluster/stage/ring/link-faults.ts';
-
-/** The groups of seats that can reach each other, whoever has cut the links. A seat that is down connects nobody. */
-export function partitionSidesOf(seats: readonly SeatView[]): readonly (readonly SeatView[])[] {
-  const cut = faultyLinksOf(seats).filter(({ cutAtoB, cutBtoA }) => cutAtoB && cutBtoA);
-  const pairs = new Set(cut.flatMap(({ a, b }) => [`${a} ${b}`, `${b} ${a}`]));
-  let sides: SeatView[][] = [];
-  for (const seat of seats.toSorted(
-    (a, b) => Number(isReplicaDown(a)) - Number(isReplicaDown(b)),
-  )) {
-    const reached = sides.filter((side) => side.some(({ id }) => !pairs.has(`${id} ${seat.id}`)));
-    const joined = isReplicaDown(seat) ? reached.slice(0, 1) : reached;
-    sides = [...sides.filter((side) => !joined.includes(side)), [...joined.flat(), seat]];
-  }
-  const inOrder = sides.map((side) => side.toSorted((a, b) => a.index - b.index));
-  return inOrder.sort(([a], [b]) => (a?.index ?? 0) - (b?.index ?? 0));
-}
 
 export interface WallSide {
   readonly left: number;

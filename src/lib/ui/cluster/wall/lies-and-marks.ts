@@ -7,7 +7,7 @@ import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
 import type { WallReceivedValue } from '#ui/cluster/protocols/wall-table.ts';
 import { logRows } from '#ui/cluster/stage/log/log-rows.ts';
 import type { HistoryMoment, StagePicture } from '#ui/cluster/time/stage-history.ts';
-import { partitionSidesOf } from './layout.ts';
+import { partitionSidesOf } from '#ui/cluster/model/partition.ts';
 import { wallSeatStatusOf } from './wall-text.ts';
 
 /** `Ana told Ben and Cleo “soup”, and told Dan “tea”.` Empty unless `heard` has two different texts. */

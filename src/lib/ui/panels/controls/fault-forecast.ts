@@ -1,12 +1,10 @@
-/** What a fault will do to the room: how long commands wait, and which side of a partition goes on. */
+/** What a fault will do to the room: how long commands wait. */
 import { ticksOfSilence } from '#protocols/shared/client/core.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import { timingOf } from '#protocols/shared/contract/timing.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';
-import { list } from '#protocols/shared/contract/words.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 
 /** A replica that may go away; the voters in the order of the roster; and those of them that take part now. */
 export interface OutageContext {
@@ -35,18 +33,4 @@ export function outageWaitMs(
   );
 }
 
-export const partitionCannotEndText =
-  'Only the facilitator can end a partition, with “Heal all links”.';
-
-/** Whether each side can go on. A seat that this screen does not hear may well be running, so it counts. */
-export function partitionForecast(sides: readonly (readonly SeatView[])[], quorum: number): string {
-  const away = ['crashed', 'paused', 'wiped', 'halted'];
-  const votes = ({ membership, condition }: SeatView): boolean =>
-    membership === 'voter' && !away.includes(condition);
-  const sentences = sides.map((side) => {
-    const { length } = side.filter(votes);
-    const end = length >= quorum ? 'can go on' : 'must wait';
-    return `${list(side.map(({ name }) => name))} ${end}: ${length} can take part, ${quorum} needed.`;
-  });
-  return sentences.join(' ');
-}
+export const partitionCannotEndText = 'Only the facilitator can end a partition.';

@@ -50,7 +50,12 @@
   <button type="button" aria-haspopup="dialog" onclick={() => (planning = true)}>
     <Icon name="epoch" />New epoch
   </button>
-  <PartitionButton {seats} quorum={header.quorum} onCut={actions.partition} />
+  <PartitionButton
+    {seats}
+    quorum={header.quorum}
+    partition={header.partition}
+    onPartition={actions.partition}
+  />
   <button type="button" onclick={actions.healAll}>
     <Icon name="heal" />Heal all links, clocks and disks
   </button>

@@ -42,8 +42,8 @@ export interface FacilitatorActions extends ModerationActions, SeatingActions {
   freeze(frozen: boolean): Promise<void>;
   /** Everybody takes the steps of their own replica, until the next `freeze`. */
   playByHand(): Promise<void>;
-  /** Cuts all links between the two sides. */
-  partition(sides: PartitionSides): Promise<void>;
+  /** Cuts all links between the two sides. `null` joins them again; the faults that people have set stay. */
+  partition(sides: PartitionSides | null): Promise<void>;
   healAll(): Promise<void>;
   setEntry(entry: Door['entry']): Promise<void>;
   /** Approves guests who wait, or undoes their removal. */

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { variantNamed } from '#protocols/shared/checking/harness.ts';
   import type { ReplicaControls } from '#runtime/controls/actions.ts';
-  import { healAllActions, partitionActions, inputScriptActions } from './script-actions.ts';
+  import { healAllActions, inputScriptActions } from './script-actions.ts';
   import { simulatedControlsView } from './controls-view.ts';
   import type { SimulatedCluster } from './simulated-cluster.svelte.ts';
   import EventList from '#ui/cluster/stage/EventList.svelte';
@@ -92,7 +92,8 @@
         <PartitionButton
           seats={cluster.picture.seats}
           quorum={protocol.quorum(view.header.voters, switches)}
-          onCut={(sides) => cluster.act(...partitionActions(frame, sides))}
+          partition={cluster.partition}
+          onPartition={(sides) => cluster.setPartition(sides)}
         />
         <button type="button" disabled={heals.length === 0} onclick={() => cluster.act(...heals)}>
           <Icon name="heal" />Heal all links, clocks and disks

@@ -6,7 +6,7 @@ import type { Bit } from '#protocols/shared/contract/instances.ts';
 import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import type { AnyOutline } from '#protocols/registry.ts';
-import type { PartitionSides } from '#runtime/room/config/room-config.ts';
+import { otherPartitionSide, type PartitionSides } from '#runtime/room/config/room-config.ts';
 import {
   faultlessDevice,
   toLogCommand,
@@ -40,7 +40,12 @@ export function scriptActionsOf(
     case 'restartWiped':
       return [{ type: 'lose', machine }];
     case 'cutAll':
-      return cutAll(frame, machine);
+      return changeCuts(
+        frame,
+        machine,
+        frame.replicas.flatMap(({ id }, i) => (i === machine ? [] : id)),
+        'both',
+      );
     case 'healLinks':
       return healLinks(frame, machine);
     case 'healMine':
@@ -67,16 +72,23 @@ function setCut(machine: number, peers: number[], cut: 'both' | null): readonly 
   return peers.length > 0 ? [{ type: 'link', machine, peers, cut, faults: null }] : [];
 }
 
-/** The other faults of the links stay, as in a room. */
-function cutAll(frame: TimelineFrame, machine: number): readonly ScriptAction[] {
-  const disturbed = frame.replicas[machine]?.faults.filter(isLinkDegraded) ?? [];
-  const places = disturbed.map(({ peer }) => machineIndexOf(frame, peer));
-  const rest = [...frame.replicas.keys()].filter(
-    (other) => other !== machine && !places.includes(other),
-  );
+/** Cuts or restores the links to `peers`. Their other faults stay, as in a room. */
+function changeCuts(
+  frame: TimelineFrame,
+  machine: number,
+  peers: readonly ReplicaId[],
+  cut: 'both' | null,
+): readonly ScriptAction[] {
+  const faults = frame.replicas[machine]?.faults.filter(isLinkDegraded) ?? [];
+  const disturbed = faults.map(({ peer }) => peer).filter((peer) => peers.includes(peer));
+  const rest = peers.filter((peer) => !disturbed.includes(peer));
   return [
-    ...setCut(machine, rest, 'both'),
-    ...disturbed.map(({ peer }) => setLink(frame, machine, { peer, cut: 'both' })),
+    ...setCut(
+      machine,
+      rest.map((peer) => machineIndexOf(frame, peer)),
+      cut,
+    ),
+    ...disturbed.map((peer) => setLink(frame, machine, { peer, cut })),
   ];
 }
 
@@ -178,24 +190,20 @@ export function healAllActions(frame: TimelineFrame, { steps }: Script): readonl
   return last?.type === 'filter' ? [...heals, { type: 'unfilter' }] : heals;
 }
 
-/** Cuts all links between the sides. Cuts within a side end, so that it replaces an earlier partition. */
+/** Replaces the partition `before` by `after`; `null` is none. Links that neither of them cuts stay as they are. */
 export function partitionActions(
   frame: TimelineFrame,
-  sides: PartitionSides,
+  before: PartitionSides | null,
+  after: PartitionSides | null,
 ): readonly ScriptAction[] {
-  const place = (id: ReplicaId): number => machineIndexOf(frame, id);
-  const isCut = (id: ReplicaId, other: ReplicaId) =>
-    frame.replicas[place(id)]?.faults.some(({ peer, cut }) => peer === other && cut);
-  const actions: ScriptAction[] = [];
-  for (const side of sides) {
-    for (const [i, id] of side.entries()) {
-      const cutOff = side.slice(i + 1).filter((other) => isCut(id, other));
-      actions.push(...setCut(place(id), cutOff.map(place), null));
-    }
-  }
-  const [left, right] = sides;
-  for (const id of left) actions.push(...setCut(place(id), right.map(place), 'both'));
-  return actions;
+  const [wasFirst = [], wasSecond = []] = before ?? [];
+  const [first = [], second = []] = after ?? [];
+  const restored = wasFirst.flatMap((id) => {
+    const peers = wasSecond.filter((peer) => !otherPartitionSide(after, id).includes(peer));
+    return changeCuts(frame, machineIndexOf(frame, id), peers, null);
+  });
+  const cut = first.flatMap((id) => changeCuts(frame, machineIndexOf(frame, id), second, 'both'));
+  return [...restored, ...cut];
 }
 
 /** An input for `machine`, and random ones for all others that wait for one in the same instance. */

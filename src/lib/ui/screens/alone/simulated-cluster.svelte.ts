@@ -13,16 +13,18 @@ import {
   createEventLoopYielder,
   Stopwatch,
 } from '#runtime/budget/time-budget.ts';
+import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import type { StoreView } from '#ui/cluster/model/store-view.ts';
 import { TimeTravel } from '#ui/cluster/time/time-travel.svelte.ts';
 import type { PastStagePicture } from '#ui/cluster/time/stage-history.ts';
-import { scriptActionsOf } from './script-actions.ts';
+import { partitionActions, scriptActionsOf } from './script-actions.ts';
 import { divergenceTickOf, type SimulationBranch } from './branches/branch-tree.ts';
 import type { TimelineFrame } from './timeline-frame.ts';
 import {
   inFlightMessagesAt,
   subjectiveMachineViews,
   machineViewsOf,
+  simulatedPartition,
   simulatedPicture,
   type SimulationViewContext,
 } from './simulated-picture.ts';
@@ -66,6 +68,8 @@ export class SimulatedCluster {
   problem = $state('');
   /** Set while a stranger's script has used up its time, and waits: this function lets it go on. */
   resumeWork = $state.raw<(() => void) | null>(null);
+  /** Those that the person has made, oldest first. */
+  #partitions = $state.raw<readonly PartitionSides[]>([]);
   /** Changes take place in the order in which they were asked for. */
   #changes: Promise<void> = Promise.resolve();
   /** Aborted to end the long work that is going on. */
@@ -90,6 +94,8 @@ export class SimulatedCluster {
       ? subjectiveMachineViews(this.timeline.frames, this.event, this.viewContext)
       : machineViewsOf(this.frame, this.viewContext),
   );
+  /** The partition at the moment on the stage; `null`: there is none. */
+  readonly partition = $derived(simulatedPartition(this.frame, this.viewContext, this.#partitions));
   readonly events = $derived(
     this.isSubjective
       ? this.timeTravel.run.events.filter(({ about }) => about[0] === this.viewContext.self)
@@ -146,6 +152,15 @@ export class SimulatedCluster {
   /** The same for a person's `action`. Its steps build on those of the action before, which may still be played. */
   perform(action: ReplicaAction, machine: number): Promise<void> {
     return this.#change(() => this.#act(this.stepsFor(action, machine)));
+  }
+
+  /** Makes or changes the partition. `null` heals it. */
+  setPartition(sides: PartitionSides | null): Promise<void> {
+    return this.#change(() => {
+      const actions = partitionActions(this.frame, this.partition, sides);
+      if (sides) this.#partitions = [...this.#partitions, sides];
+      return this.#act(actions);
+    });
   }
 
   /** Shows the branch with this number at tick `at`, by default at its end. */

@@ -1,10 +1,12 @@
 /** Frames of a simulated cluster as a stage draws them: as they are, or as far as one replica can know them. */
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { timingOf } from '#protocols/shared/contract/timing.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { noReplicaSettings, replicaSettingsOf } from '#runtime/controls/actions.ts';
 import { isLinkCut } from '#runtime/controls/link-fault.ts';
 import { safeMessageSummary } from '#runtime/host/message-summary.ts';
+import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';
 import { Membership } from '#runtime/room/membership.ts';
 import type { PacketInTransit } from '#runtime/simulator/packets.ts';
@@ -15,6 +17,7 @@ import {
   flightVisibleMsMin,
   type InFlightMessage,
 } from '#ui/cluster/model/in-flight-messages.ts';
+import { partitionSidesOf } from '#ui/cluster/model/partition.ts';
 import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
 import {
   type SeatView,
@@ -62,6 +65,28 @@ export function machineViewsOf(
     };
     return seatView(known, membership);
   });
+}
+
+/**
+ * The partition at `frame`. A script has only cuts of links, which do not tell a side of one replica from a replica
+ * that is cut off. So this is the newest of `asked` that still holds, or else two sides of several replicas each.
+ */
+export function simulatedPartition(
+  frame: TimelineFrame,
+  viewContext: SimulationViewContext,
+  asked: readonly PartitionSides[],
+): PartitionSides | null {
+  const isCut = (a: ReplicaId, b: ReplicaId): boolean =>
+    frame.replicas.some(
+      ({ id, faults }) => id === a && faults.some(({ peer, cut }) => peer === b && cut === 'both'),
+    );
+  const held = asked.findLast(([first, second]) =>
+    first.every((a) => second.every((b) => isCut(a, b))),
+  );
+  if (held) return held;
+  const groups = partitionSidesOf(machineViewsOf(frame, viewContext));
+  const [first = [], second = []] = groups.map((group) => group.map(({ id }) => id));
+  return groups.length === 2 && first.length > 1 && second.length > 1 ? [first, second] : null;
 }
 
 /** Without flights. The store is that of `viewContext.self`, or of the first machine. */

@@ -9,7 +9,7 @@
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import { describeFaultMargin, describeQuorumCounts } from '#ui/cluster/status/status-text.ts';
-  import { partitionSidesOf } from '#ui/cluster/wall/layout.ts';
+  import { partitionSidesOf } from '#ui/cluster/model/partition.ts';
   import { stripCatalogueIds } from '#ui/cluster/wall/wall-text.ts';
   import SlideLayout from '#ui/cluster/stage/SlideLayout.svelte';
 

@@ -267,6 +267,12 @@ export class EventLogger {
     if (after.frozen && !after.byHand && before?.byHand) log('took time back');
     if (!after.frozen && before?.frozen) log('let time go on');
     if (before && after.heals !== before.heals) log('healed all links, clocks and disks');
+    else if (
+      before?.partition &&
+      !after.partition &&
+      before.genesis?.genesis.epoch === after.genesis?.genesis.epoch
+    )
+      log('healed the partition');
     this.#partition = after.partition;
     if (before && after.partition && after.partition.join('|') !== before.partition?.join('|')) {
       const sides = after.partition.map((side) => list(side.map(this.#name)));

@@ -1,10 +1,14 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { LinkFaultChange } from '#runtime/controls/link-fault.ts';
+  import type { PartitionSides } from '#runtime/room/config/room-config.ts';
+  import type { DrawnLie } from '#ui/cluster/lies/drawn-lie.ts';
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
   import type { InFlightMessage } from '#ui/cluster/model/in-flight-messages.ts';
   import type { SeatView } from '#ui/cluster/model/seat-view.ts';
   import MessageDot from './MessageDot.svelte';
   import { ringLayout } from './geometry.ts';
-  import { describeCutLinks, faultyLinksOf } from './link-faults.ts';
+  import { describeCutLinks, faultyLinksOf } from '#ui/cluster/model/link-faults.ts';
   import RingLabel from './RingLabel.svelte';
   import RingLinks from './RingLinks.svelte';
   import RingNode from './RingNode.svelte';
@@ -19,8 +23,17 @@
     readonly seats: readonly SeatView[];
     readonly flights: readonly InFlightMessage[];
     readonly quorum: number;
-    /** Missing if nodes cannot be opened, as in a lesson. */
+    readonly lie?: DrawnLie | null | undefined;
+    /** The facilitator's partition at the moment that is drawn. Links that people have cut make sides too. */
+    readonly partition?: PartitionSides | null | undefined;
+    /** Offers *Details* at a pressed replica. */
     readonly onOpen?: ((seat: ReplicaId) => void) | undefined;
+    /** Lets the person move replicas across `partition`. `null` heals it. */
+    readonly onPartition?: ((sides: PartitionSides | null) => void) | undefined;
+    /** Lets the person cut and restore the links of their own replica: perform `{ type: 'setLink', fault }`. */
+    readonly onLink?: ((fault: LinkFaultChange) => void) | undefined;
+    /** More buttons at a pressed replica. A press on one closes the popover, and removes the snippet. */
+    readonly seatActions?: Snippet<[SeatView]> | undefined;
   }
   const { seats, flights, quorum, onOpen }: Props = $props();
 

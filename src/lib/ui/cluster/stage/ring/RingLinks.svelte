@@ -7,7 +7,7 @@
     type Point,
     type RingLayout,
   } from './geometry.ts';
-  import type { FaultyLink } from './link-faults.ts';
+  import type { FaultyLink } from '#ui/cluster/model/link-faults.ts';
 
   /** The links: a thin line for each while they are few, and marks for declared faults. */
   interface Props {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { describeCutLinks, faultyLinksOf } from '#ui/cluster/stage/ring/link-faults.ts';
-import { linkFaultFixture, seatFixture } from '../model/fixtures.ts';
+import { describeCutLinks, faultyLinksOf } from '#ui/cluster/model/link-faults.ts';
+import { linkFaultFixture, seatFixture } from './fixtures.ts';
 
 const nameOf = (id: string) => ['Ana', 'Ben', 'Cleo'][parseInt(id, 16)] ?? '?';
 

@@ -1,0 +1,51 @@
+/** The sides of a cluster whose links are cut, and how a facilitator chooses them. */
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { PartitionSides } from '#runtime/room/config/room-config.ts';
+import { faultyLinksOf } from './link-faults.ts';
+import { isLeading, isReplicaDown, isSeatAlive, type SeatView } from './seat-view.ts';
+
+/** The groups of seats that can reach each other, whoever has cut the links. A seat that is down connects nobody. */
+export function partitionSidesOf(seats: readonly SeatView[]): readonly (readonly SeatView[])[] {
+  const cut = faultyLinksOf(seats).filter(({ cutAtoB, cutBtoA }) => cutAtoB && cutBtoA);
+  const pairs = new Set(cut.flatMap(({ a, b }) => [`${a} ${b}`, `${b} ${a}`]));
+  let sides: SeatView[][] = [];
+  for (const seat of seats.toSorted(
+    (a, b) => Number(isReplicaDown(a)) - Number(isReplicaDown(b)),
+  )) {
+    const reached = sides.filter((side) => side.some(({ id }) => !pairs.has(`${id} ${seat.id}`)));
+    const joined = isReplicaDown(seat) ? reached.slice(0, 1) : reached;
+    sides = [...sides.filter((side) => !joined.includes(side)), [...joined.flat(), seat]];
+  }
+  const inOrder = sides.map((side) => side.toSorted((a, b) => a.index - b.index));
+  return inOrder.sort(([a], [b]) => (a?.index ?? 0) - (b?.index ?? 0));
+}
+
+/**
+ * The cut that teaches most: the leader is on the first side, which is as large as it can be while the second keeps
+ * a quorum. `null` with fewer than two seats.
+ */
+export function suggestedPartition(
+  seats: readonly SeatView[],
+  quorum: number,
+): PartitionSides | null {
+  if (seats.length < 2) return null;
+  const termOf = ({ summary }: SeatView): number => summary?.term ?? 0;
+  const [leader] = seats.filter(isLeading).sort((a, b) => termOf(b) - termOf(a));
+  const voters = seats.filter(({ membership }) => membership === 'voter');
+  // Replicas that take no part are of no use to the side that should go on.
+  const rankOf = (seat: SeatView): number => (seat === leader ? 0 : isSeatAlive(seat) ? 2 : 1);
+  const size = Math.max(1, Math.min(voters.length - quorum, Math.floor(voters.length / 2)));
+  const few = voters.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, size);
+  return [
+    seats.flatMap((seat) => (few.includes(seat) ? seat.id : [])),
+    seats.flatMap((seat) => (few.includes(seat) ? [] : seat.id)),
+  ];
+}
+
+/** The partition after `id` has changed sides; `null` if it was the last on its side, so that the network heals. */
+export function movedAcross([first, second]: PartitionSides, id: ReplicaId): PartitionSides | null {
+  const toggled = (side: ReplicaId[]): ReplicaId[] =>
+    side.includes(id) ? side.filter((one) => one !== id) : [...side, id];
+  const sides: PartitionSides = [toggled(first), toggled(second)];
+  return sides.some(({ length }) => length === 0) ? null : sides;
+}

@@ -14,9 +14,8 @@ type Row = readonly [title: string, facts: Overrides, expected: object];
 
 const guest: MemberScreenState & TabDisplayState = {
   isFacilitator: false,
-  isSeatless: false,
+  wantsSeat: true,
   isRemote: false,
-  isWallChosen: false,
   wantsControls: false,
   epoch: 3,
   isRunning: true,
@@ -31,9 +30,9 @@ const room: TabNavigationState = { at: 'room', code: 'K7PQ2X' };
 
 const lobby: Overrides = { isRunning: false };
 const laptop: Overrides = { isFacilitator: true, isLarge: true };
-const projector: Overrides = { ...laptop, isSeatless: true };
-const watcher: Overrides = { isSeatless: true, isWatching: true };
-const remote: Overrides = { isFacilitator: true, isSeatless: true, isRemote: true };
+const projector: Overrides = { ...laptop, wantsSeat: false };
+const watcher: Overrides = { wantsSeat: false, isWatching: true };
+const remote: Overrides = { isFacilitator: true, wantsSeat: false, isRemote: true };
 const controls: Overrides = { wantsControls: true };
 const blank: Overrides = { isWallBlank: true };
 const game = { name: 'game', noun: 'the game', scope: 'groups' } as const;
@@ -52,7 +51,7 @@ const backTo = (name: string) => ({ back: { type: 'activity', noun: `the ${name}
 
 const tables: Record<string, readonly Row[]> = {
   'before the first epoch': [
-    ['a guest waits', lobby, { type: 'guestLobby' }],
+    ['a guest waits', lobby, { type: 'lobby' }],
     [
       'a facilitator has the settings',
       { ...lobby, ...laptop },
@@ -64,25 +63,25 @@ const tables: Record<string, readonly Row[]> = {
       { ...lobby, ...projector, ...controls },
       { type: 'lobby', offersWall: true },
     ],
-    ['a phone is too small for that', { ...lobby, ...watcher }, { type: 'guestLobby' }],
+    ['a phone is too small for that', { ...lobby, ...watcher }, { type: 'lobby' }],
     ['a guest chooses a group', { ...lobby, hasGroups: true }, { type: 'lobby' }],
     [
       'a projector shows the groups',
       { ...lobby, ...projector, hasGroups: true },
-      { type: 'lobby' },
+      { type: 'lobby', offersWall: false },
     ],
   ],
   'a running room': [
     [
       'a guest has the controls',
       {},
-      { type: 'room', isWall: false, isProjected: false, back: null },
+      { type: 'room', isWall: false, back: null },
     ],
-    ['so has one without a seat', { isSeatless: true }, { type: 'room', back: null }],
-    ['a link to watch is a wall', watcher, { ...slide('wall'), isWall: true, isProjected: true }],
-    ['unless it has a seat', { isWatching: true }, { type: 'room' }],
+    ['one who wants no seat is a wall', { wantsSeat: false }, slide('wall')],
+    ['a link to watch is a wall', watcher, { ...slide('wall'), isWall: true }],
+    ['unless it wants a seat', { isWatching: true }, { type: 'room' }],
     ['a facilitator without a seat is a wall', projector, slide('wall')],
-    ['one with a seat can choose it', { ...laptop, isWallChosen: true }, slide('wall')],
+    ['one who takes a seat has the controls', laptop, { type: 'room', isWall: false }],
     [
       'a watcher gets back to it',
       { ...watcher, ...controls },
@@ -98,11 +97,16 @@ const tables: Record<string, readonly Row[]> = {
   lessons: [
     ['a guest plays', lesson, { ...slide('lesson'), offersControls: true, isWall: false }],
     ['also without a cluster', { ...lesson, ...lobby }, slide('lesson')],
-    ['whoever has no seat is a wall', { ...lesson, isSeatless: true }, { isWall: true }],
+    ['whoever has no seat is a wall', { ...lesson, wantsSeat: false }, { isWall: true }],
     [
-      'a chosen wall shows its own part',
-      { ...lesson, isWallChosen: true },
-      { isWall: false, isProjected: true },
+      'a facilitator who takes a seat plays',
+      { ...lesson, ...laptop },
+      { ...slide('lesson'), isWall: false },
+    ],
+    [
+      'a wall stays one behind its controls',
+      { ...lesson, ...projector, ...controls },
+      { type: 'room', isWall: true },
     ],
     ['a remote stays', { ...lesson, ...remote }, { type: 'remote' }],
     [
@@ -148,7 +152,7 @@ const tables: Record<string, readonly Row[]> = {
       { activities: [demo], ...projector },
       { ...slide('activitySlide'), isWall: true },
     ],
-    ['it needs a cluster', { activities: [demo], ...lobby }, { type: 'guestLobby' }],
+    ['it needs a cluster', { activities: [demo], ...lobby }, { type: 'lobby' }],
     ['a lesson comes first', { activities: [demo], ...lesson }, slide('lesson')],
     ['a remote stays', { activities: [demo], ...remote }, { type: 'remote' }],
     [
@@ -184,7 +188,7 @@ const tables: Record<string, readonly Row[]> = {
     [
       'so does the lobby',
       { activities: [game], ...lobby, ...controls },
-      { type: 'guestLobby', ...backTo('game') },
+      { type: 'lobby', ...backTo('game') },
     ],
   ],
   'a blank wall': [
@@ -192,7 +196,7 @@ const tables: Record<string, readonly Row[]> = {
     ['so is a laptop of a facilitator', { ...blank, ...laptop }, { type: 'blank' }],
     [
       'and a laptop without a seat',
-      { ...blank, isSeatless: true, isLarge: true },
+      { ...blank, wantsSeat: false, isLarge: true },
       { type: 'blank' },
     ],
     ['also in an activity', { ...blank, ...projector, activities: [game] }, { type: 'blank' }],

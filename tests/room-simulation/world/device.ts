@@ -14,9 +14,12 @@ export interface DeviceTraits {
   readonly isIsolated: boolean;
   /** Whether its page came over https. Without that, a browser has no Web Locks. */
   readonly isSecure: boolean;
+  /** Whether its window is larger than a phone's. */
+  readonly isLarge: boolean;
 }
 
 export const defaultDeviceTraits: DeviceTraits = {
+  isLarge: true,
   skewMs: 0,
   countsSleep: true,
   isIsolated: false,

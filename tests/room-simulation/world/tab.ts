@@ -72,10 +72,11 @@ export class SimulatedTab implements PageHost {
     return this.screen?.view ?? null;
   }
 
-  /** Which screen the components would draw, in a window as large as a laptop's; `null` while no page is loaded. */
+  /** Which screen the components would draw; `null` while no page is loaded. */
   get selected(): TabScreen | null {
     const isWatching = roomIn(this.address)?.[1] === 'watch';
-    return this.app?.screens.select(this.app.place, { isWatching, isLarge: true }) ?? null;
+    const { isLarge } = this.browser.device.traits;
+    return this.app?.screens.select(this.app.place, { isWatching, isLarge }) ?? null;
   }
 
   /** Follows a link within the page. */
@@ -159,6 +160,7 @@ export class SimulatedTab implements PageHost {
       void app.rendezvous.discover();
       repeatOnClock(page.thread, 250, () => {
         if (this.screen) this.screen.session.controls.onWipe = () => void app.wipe();
+        this.screen?.seatChoice.setLarge(this.browser.device.traits.isLarge);
       });
       this.#route();
     });

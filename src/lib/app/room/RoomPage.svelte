@@ -82,13 +82,13 @@
     untrack(() => (screens.choose(0), screen.timeTravel.live()));
   });
 
-  function showControls(isShown: boolean) {
-    screens.wantsControls = isShown;
-    screen.setWallChosen(!isShown && !lessons.isOn && isRunning);
-  }
-
   const isFacilitator = $derived(view?.header.facilitator ?? false);
   const large = new MediaQuery(media['not-phone']);
+  $effect(() => {
+    const { seatChoice } = screen;
+    const isLarge = large.current;
+    untrack(() => seatChoice.setLarge(isLarge));
+  });
   const isBlank = $derived(selected?.type === 'blank');
   const shownGame = $derived(screens.wantsControls ? null : (groupActivity?.instance ?? null));
   const isRunning = $derived(view?.header.phase === 'running');
@@ -136,8 +136,8 @@
   const lobby: LobbyActions = $derived({
     ...screen.facilitatorActions,
     ...move,
-    takeSeat: () => screen.session.setWantsSeat(true),
-    beScreen: () => screen.becomeSeatless(),
+    takeSeat: () => screens.chooseSeat(true),
+    beScreen: () => screens.chooseSeat(false),
     hrefOf: (link, route) => roomHash(link, app.rendezvous.place, route),
     leave: () => onLeave(),
   });
@@ -146,7 +146,7 @@
 <svelte:window {onkeydown} />
 
 {#snippet toWall()}
-  <button type="button" onclick={() => showControls(false)}>
+  <button type="button" onclick={() => screens.chooseSeat(false)}>
     <Icon name="screen" />Wall screen
   </button>
 {/snippet}
@@ -191,7 +191,7 @@
   {:else if selected.type === 'activityPage' && groupActivity}
     <ActivityScreen controller={groupActivity} onControls={() => (screens.wantsControls = true)} />
   {:else if selected.type === 'slide'}
-    <RoomSlide {screen} {view} {selected} actions={room} onControls={() => showControls(true)} />
+    <RoomSlide {screen} {view} {selected} actions={room} onControls={() => (screens.wantsControls = true)} onSeat={watching ? null : (wantsSeat) => screens.chooseSeat(wantsSeat)} />
   {:else if selected.type === 'room'}
     <Room {view} actions={room} {files}>
       {#snippet lieEditor(onClose)}<LieEditorLoader {view} actions={room} {onClose} />{/snippet}
@@ -211,7 +211,7 @@
         caption={lessons.view?.caption}
         screens={watching ? null : screens}
         {toWall}
-        onBack={() => (lessons.isOn ? showControls(false) : (screens.wantsControls = false))}
+        onBack={() => (screens.wantsControls = false)}
       />
     </Room>
   {:else if selected.type === 'wallLobby'}
@@ -235,7 +235,7 @@
         {/if}
       {/snippet}
     </WallLobby>
-  {:else if selected.type === 'guestLobby'}
+  {:else if selected.type === 'lobby' && !isFacilitator && !view.split.groups}
     <GuestLobby {view} actions={lobby} {files} />
   {:else if selected.type === 'lobby'}
     <Lobby
@@ -258,7 +258,7 @@
     <ClickerKeys
       {controls}
       isOn={shownGame !== null || lessons.isOn || controls.status?.nextRefusal === null}
-      isWall={selected.isProjected || (shownGame !== null && large.current)}
+      isWall={selected.isWall || (shownGame !== null && large.current)}
       {isBlank}
       onTurn={(type) => (shownGame ? shownGame.turn?.(type) : void controls.dispatch({ type }))}
       onBlank={room.blankWall}

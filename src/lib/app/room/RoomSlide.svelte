@@ -1,4 +1,6 @@
 <script lang="ts">
+  import { MediaQuery } from 'svelte/reactivity';
+  import { media } from '#ui/base/kit/styles/media.ts';
   import type { RoomScreen } from './room-screen.svelte.ts';
   import type { SlideScreen } from './select-screen.ts';
   import type { RoomView, RoomActions } from '#ui/screens/room/room-view.ts';
@@ -30,9 +32,11 @@
     readonly actions: RoomActions;
     readonly selected: SlideScreen;
     readonly onControls: () => void;
+    /** Takes a seat, or makes this tab a wall; `null` if this page only watches. */
+    readonly onSeat: ((wantsSeat: boolean) => void) | null;
   }
-  const { screen, view, actions, selected, onControls }: Props = $props();
-  const { content, isWall, isProjected, offersControls } = $derived(selected);
+  const { screen, view, actions, selected, onControls, onSeat }: Props = $props();
+  const { content, isWall, offersControls } = $derived(selected);
   const { lessons, timeTravel, activities } = $derived(screen);
   const activity = $derived(screen.runningActivity('room'));
   const { header } = $derived(view);
@@ -51,6 +55,7 @@
   const onShowAll = $derived(
     isPresenter ? () => controls.dispatch({ type: 'showAgain' }) : undefined,
   );
+  const large = new MediaQuery(media['not-phone']);
   let sheet = $state<OpenSheet | null>(null);
 
   /** When the last lesson ended, in ms of `performance.now()`. */
@@ -115,6 +120,11 @@
   {#if offersControls}<button class="quiet" type="button" onclick={onControls}>
       Controls
     </button>{/if}
+  {#if onSeat && (isWall || (header.facilitator && large.current))}
+    <button class="quiet" type="button" onclick={() => onSeat(isWall)}>
+      <Text value={isWall ? 'Take a seat' : 'Wall screen'} />
+    </button>
+  {/if}
   {#if lesson?.record && view.forensics?.exports && header.seated}
     <button class="quiet" type="button" onclick={actions.saveTranscript}>
       Save what was signed
@@ -127,7 +137,7 @@
       <ActivityStartButtons controllers={activities.all} {view} place="wall" />
     {/if}
     <ResultsButton session={screen.session} {lessons} />
-    {#if lesson && !isProjected}<NotesButton {lessons} />{/if}
+    {#if lesson && !isWall}<NotesButton {lessons} />{/if}
     {#if lessons.isOn}<RemoteButton {header} {actions} {controls} />{/if}
     {#if controls.status && isPresenter}
       <PresenterButtons {controls} status={controls.status} />

@@ -33,6 +33,7 @@ import { peopleViewOf } from '#ui/panels/people/people-view.ts';
 import type { Activity } from '#runtime/room/activity.ts';
 import type { ActivityController } from '#ui/screens/room/activity-controller.svelte.ts';
 import { openActivityControllers, type ActivityControllers } from './activities.ts';
+import { SeatChoice } from './seat-choice.svelte.ts';
 import { leaderActionsInRoom } from '#ui/panels/controls/leader-actions.ts';
 import { liveSeatViewsOf } from '#ui/screens/room/seat-views.ts';
 import { seatPlanOf } from '#ui/panels/epoch/epoch-choice.ts';
@@ -69,10 +70,7 @@ export class RoomScreen {
   view = $state.raw<RoomView | null>(null);
   /** Replaces the tags of foreign text. `view` and `timeTravel` have passed it; other data must pass it in a component. */
   filterText = $state.raw<ForeignTextFilter>((data) => data);
-  /** Whether this member has no seat, and wants none. */
-  isSeatless = $state(false);
-  /** Whether this member has pressed *Wall screen*. It survives a reload. */
-  isWallChosen = $state(false);
+  readonly seatChoice: SeatChoice;
   /** Every member by name, with or without a seat. */
   readonly peopleDirectory: PeopleDirectory = {
     nameOf: (id) => this.filterText(memberNameTag(id)),
@@ -110,7 +108,7 @@ export class RoomScreen {
     this.session = handle.session;
     this.#platform = handle.session.options.platform;
     this.#inviteUrl = inviteUrl;
-    this.isWallChosen = this.#platform.tabStorage.get(this.#wallKey) !== null;
+    this.seatChoice = new SeatChoice(handle);
     this.timeTravel = new TimeTravel({
       run: () => this.filterText(this.#history.run),
       broadcast: (order) => this.session.router.broadcast(order),
@@ -169,19 +167,6 @@ export class RoomScreen {
 
   show(isShown: boolean): void {
     this.#redraw.show(isShown);
-  }
-
-  /** The member gives up its wish for a seat. */
-  becomeSeatless(): void {
-    this.session.setWantsSeat(false);
-    // The view follows only with the next drawing, which would close a sheet that was opened meanwhile.
-    this.isSeatless = true;
-  }
-
-  setWallChosen(isChosen: boolean): void {
-    this.isWallChosen = isChosen;
-    if (isChosen) this.#platform.tabStorage.set(this.#wallKey, '');
-    else this.#platform.tabStorage.drop(this.#wallKey);
   }
 
   setSignaling(signaling: SignalingView): void {
@@ -339,8 +324,7 @@ export class RoomScreen {
   #publish(): void {
     this.filterText = this.#filter();
     this.view = this.filterText(this.#picture());
-    const { members, header } = this.view;
-    this.isSeatless = !header.seated && members.some(({ mine, wantsSeat }) => mine && !wantsSeat);
+    this.seatChoice.refresh();
     this.timeTravel.publish();
     // So that the cost of a drawing includes the page's work.
     flushSync();
@@ -410,10 +394,6 @@ export class RoomScreen {
 
   get #seatTrackers(): SeatTrackers {
     return this.#cluster?.seats ?? new SeatTrackers();
-  }
-
-  get #wallKey(): string {
-    return `synod-wall/${this.session.id}`;
   }
 
   get #writersKey(): string {

@@ -25,13 +25,11 @@ export interface LessonScreenState {
 /** The member whose screen is visible, and its room. */
 export interface MemberScreenState {
   readonly isFacilitator: boolean;
-  /** It has no seat in the cluster, and wants none. */
-  readonly isSeatless: boolean;
+  /** Without this wish, a member is a wall or a remote. Its replica may still run until the next epoch. */
+  readonly wantsSeat: boolean;
   /** It is a lecturer's remote. */
   readonly isRemote: boolean;
-  /** Its person has pressed *Wall screen*. */
-  readonly isWallChosen: boolean;
-  /** Its person has pressed *Controls* or *Settings*. */
+  /** Its person has pressed *Controls* or *Settings*, and looks behind the slide for a while. */
   readonly wantsControls: boolean;
   readonly epoch: number;
   /** Whether a cluster runs. */
@@ -66,8 +64,8 @@ type MemberContent =
   | { readonly type: 'slide'; readonly content: SlideContent; readonly offersControls: boolean }
   /** The running room with all its controls. */
   | { readonly type: 'room' }
-  | { readonly type: 'wallLobby' | 'guestLobby' }
-  /** The lobby with all settings. `offersWall`: it has a button to the wall's lobby. */
+  | { readonly type: 'wallLobby' }
+  /** `offersWall`: it has a button back to the wall's lobby. */
   | { readonly type: 'lobby'; readonly offersWall: boolean };
 
 /** Where the button above the controls leads. */
@@ -78,8 +76,6 @@ export type BackButtonTarget =
 export type MemberScreen = MemberContent & {
   /** It is drawn for the last row, without a part of its own. */
   readonly isWall: boolean;
-  /** The room may see it: a wall, or a facilitator's own lesson at the projector. */
-  readonly isProjected: boolean;
   readonly back: BackButtonTarget | null;
 };
 
@@ -115,22 +111,15 @@ export function selectScreen(
   }
 }
 
-/** A member's state, and what follows from it for a projector. */
 interface Viewer extends MemberScreenState, TabDisplayState {
-  /** The device only shows the room, and no person plays on it. */
-  readonly isDisplayOnly: boolean;
   readonly isWall: boolean;
 }
 
 function memberScreenOf(member: MemberScreenState, display: TabDisplayState): MemberScreen {
-  const { isFacilitator, isSeatless, isRemote, isWallChosen, lessons } = member;
-  const isDisplayOnly =
-    isSeatless && !isRemote && (display.isWatching || isFacilitator || lessons !== null);
-  // A person who has chosen the wall still plays their own part in a lesson.
-  const isWall = isDisplayOnly || (isWallChosen && lessons === null);
-  const viewer = { ...member, ...display, isDisplayOnly, isWall };
+  const isWall = !member.wantsSeat && !member.isRemote;
+  const viewer = { ...member, ...display, isWall };
   const content = contentOf(viewer);
-  return { ...content, isWall, isProjected: isWall || isWallChosen, back: backOf(viewer, content) };
+  return { ...content, isWall, back: backOf(viewer, content) };
 }
 
 /** The first rule that applies decides. */
@@ -148,9 +137,8 @@ function contentOf(viewer: Viewer): MemberContent {
 }
 
 /** A facilitator's laptop may be at the projector, whatever it shows. */
-function isBlanked(viewer: Viewer): boolean {
-  const { isWallBlank, isRemote, isWall, isSeatless, isFacilitator, isLarge } = viewer;
-  return isWallBlank && !isRemote && (isWall || ((isSeatless || isFacilitator) && isLarge));
+function isBlanked({ isWallBlank, isRemote, isWall, isFacilitator, isLarge }: Viewer): boolean {
+  return isWallBlank && !isRemote && (isWall || (isFacilitator && isLarge));
 }
 
 function slideOf(viewer: Viewer): SlideContent | null {
@@ -175,12 +163,9 @@ function hasSecrets({ lessons, epoch }: Viewer): boolean {
   return step !== null && (step.isHidden || step.epoch !== epoch);
 }
 
-function lobbyOf(viewer: Viewer): MemberContent {
-  const { isDisplayOnly, isLarge, hasGroups, wantsControls, isFacilitator } = viewer;
-  const offersWall = isDisplayOnly && isLarge;
-  if (hasGroups) return { type: 'lobby', offersWall };
-  if (offersWall && !wantsControls) return { type: 'wallLobby' };
-  return isFacilitator ? { type: 'lobby', offersWall } : { type: 'guestLobby' };
+function lobbyOf({ isWall, isLarge, hasGroups, wantsControls }: Viewer): MemberContent {
+  const offersWall = isWall && isLarge && !hasGroups;
+  return offersWall && !wantsControls ? { type: 'wallLobby' } : { type: 'lobby', offersWall };
 }
 
 function backOf(viewer: Viewer, { type }: MemberContent): BackButtonTarget | null {
@@ -192,7 +177,7 @@ function backOf(viewer: Viewer, { type }: MemberContent): BackButtonTarget | nul
   const activity = activityOf(viewer, 'room');
   if (activity) return { type: 'activity', noun: activity.noun };
   // A facilitator has this button in the menu *Room*.
-  return viewer.isDisplayOnly && !viewer.isFacilitator ? { type: 'wall' } : null;
+  return viewer.isWall && !viewer.isFacilitator ? { type: 'wall' } : null;
 }
 
 function activityOf(

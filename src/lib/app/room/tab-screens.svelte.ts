@@ -63,6 +63,13 @@ export class TabScreens {
     for (const [i, screen] of this.all.entries()) screen.show(i === index);
   }
 
+  /** The tab's person takes a seat, or makes the tab a wall. */
+  chooseSeat(wantsSeat: boolean): void {
+    this.choose(0);
+    this.current?.seatChoice.choose(wantsSeat);
+    this.wantsControls = false;
+  }
+
   setSignaling(signaling: SignalingView): void {
     this.#signaling = signaling;
     for (const screen of this.all) screen.setSignaling(signaling);
@@ -91,9 +98,8 @@ function screenStateOf(screen: RoomScreen, wantsControls: boolean): MemberScreen
   };
   return {
     isFacilitator: view.header.facilitator,
-    isSeatless: screen.isSeatless,
+    wantsSeat: screen.seatChoice.wantsSeat,
     isRemote: lessons.controls.isRemote,
-    isWallChosen: screen.isWallChosen,
     wantsControls,
     epoch: view.header.epoch,
     isRunning: view.header.phase === 'running',

@@ -283,6 +283,7 @@ export class RoomSession {
 
   setWantsSeat(wantsSeat: boolean): void {
     this.presence.setWantsSeat(wantsSeat);
+    void this.run?.startReplicaIfWanted();
     this.#changed();
   }
 

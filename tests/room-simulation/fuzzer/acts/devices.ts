@@ -17,6 +17,7 @@ export const randomDeviceTraits = (random: SeededRandom): DeviceTraits => ({
   countsSleep: random.chance(500),
   isIsolated: random.chance(150),
   isSecure: random.chance(500),
+  isLarge: true,
 });
 
 const drawEnding = (random: SeededRandom): UnloadMode =>

@@ -45,9 +45,9 @@ export function votesOn(person: Person) {
     .filter(({ count }) => count > 0);
 }
 
-/** The founder chooses *Be a screen*. */
+/** The founder chooses *Wall screen*. */
 export async function becomeWall(room: SimulatedRoom): Promise<void> {
-  present(room.founder.screen).becomeSeatless();
+  present(room.founder.screen).seatChoice.choose(false);
   await room.pass(500);
 }
 

@@ -46,6 +46,7 @@ export class LessonControls {
   } | null = null;
   #receivedAt = -Infinity;
   #sentAt = -Infinity;
+  #announcedAt = -Infinity;
   #lastId: number;
 
   /** @param changed shows a change of the workshop at once */
@@ -110,6 +111,7 @@ export class LessonControls {
     const isOwner = this.owner === id;
     this.isConnected = isOwner || now - this.#receivedAt < lostMs;
     this.isOwnerGone = !this.isConnected && !facilitatorPresence.isHere(this.owner);
+    if (this.isRemote) this.#announceRemote(now);
     if (!isOwner) return;
     const { status } = this.#own.commandHandler;
     const isNew = !isSame(status, this.status);
@@ -142,6 +144,14 @@ export class LessonControls {
       id: message.id,
       refusal,
     });
+  }
+
+  /** The founder's laptop then becomes a wall. It is repeated, because that tab may be reloading. */
+  #announceRemote(now: number): void {
+    const { session } = this.#handle;
+    if (session.id === session.founder || now - this.#announcedAt < lostMs) return;
+    this.#announcedAt = now;
+    lessonChannelOf(session).send(session.founder, { type: 'lessonRemote' });
   }
 
   /** Guests of the hall talk only with its host. With the host's status, *People* works on a remote as it does there. */

@@ -203,6 +203,7 @@ export class RoomLessons implements LessonActions {
       const agenda = this.controller && this.#cipher.openAgenda(from, message.sealed);
       if (agenda) this.controller?.followAgenda(agenda);
     }
+    if (message.type === 'lessonRemote') this.#screen.seatChoice.noteLecture();
     if ('sealed' in message) this.#votes.receive(from, message);
     this.controls.receive(from, message);
   }
@@ -287,7 +288,10 @@ export class RoomLessons implements LessonActions {
     this.#forget();
     // The room was started with an agenda. A clicker or a remote can begin it.
     const ready = id === founder && !this.agenda && !this.isGroup ? pendingAgenda() : null;
-    if (ready) this.controller?.followAgenda(ready.agenda);
+    if (ready) {
+      this.controller?.followAgenda(ready.agenda);
+      this.#screen.seatChoice.noteLecture();
+    }
     this.agenda = this.controller?.workshop.agenda ?? null;
     this.controls.tick(this.controller);
     if (!this.controller || facilitators.length === 1) return;

@@ -89,6 +89,8 @@ const withoutEarlier = ({ earlier: _earlier, ...workshop }: Workshop): Workshop 
 /** What lessons need of the facilitator's screen. */
 export interface FacilitatorScreen extends LessonClusterControls {
   setProblem(problem: string): void;
+  /** It is told when the room has an agenda or a remote, and may then make this tab a wall. */
+  readonly seatChoice: { noteLecture(): void };
 }
 
 export class WorkshopController {
@@ -216,6 +218,8 @@ export class WorkshopController {
   start(choice: LessonChoice, { holder, ...plan }: LessonStartOptions): Promise<void> {
     return this.#enqueue(async () => {
       const { session, facilitator } = this.#handle;
+      // Before the roles are assigned, because a wall gets none.
+      if ('agenda' in choice) this.#screen.seatChoice.noteLecture();
       const run = await this.#firstRun(choice, holder);
       const { agenda } = 'agenda' in choice ? choice : this.workshop;
       this.workshop = { ...this.workshop, ...plan, agenda, past: this.records };

@@ -135,6 +135,11 @@ export const lessonCommandMessages = [
     rule: { from: facilitators, kB: 0.1, rate: [20, 2], travels: 'to one' },
   },
   {
+    // To the founder: the sender is a remote.
+    schema: v.strictObject({ type: v.literal('lessonRemote') }),
+    rule: { from: facilitators, kB: 0.1, rate: [4, 2], travels: 'to one' },
+  },
+  {
     schema: v.strictObject({ type: v.literal('lessonStatus'), status: presenterStatusSchema }),
     rule: { from: facilitators, kB: 32, rate: [40, 100], travels: 'to one' },
   },

@@ -54,6 +54,8 @@ interface EpochParts {
   readonly files: Pick<RoomFiles, 'sourceIn'>;
 }
 
+type BaseLoader = (stopped: AbortSignal) => Promise<ServiceSnapshot | null>;
+
 export class EpochRun {
   readonly genesis: Genesis;
   readonly setting: EpochConfig;
@@ -72,7 +74,9 @@ export class EpochRun {
   readonly #files: EpochParts['files'];
   readonly #emit: (event: EpochEvent) => void;
   readonly #client: ClientMachine;
-  readonly #wantsSeat: boolean;
+  readonly #presence: EpochParts['presence'];
+  /** Supplies the initial state; `null` before {@link begin}, and once the replica has asked for it. */
+  #loadBase: BaseLoader | null = null;
   #base: ServiceSnapshot | null = null;
   #frozen = false;
   #device = faultlessDevice;
@@ -82,7 +86,7 @@ export class EpochRun {
   constructor(
     genesis: Genesis,
     seat: Seat,
-    { presence: { wantsSeat }, recordings, files, options: { platform } }: EpochParts,
+    { presence, recordings, files, options: { platform } }: EpochParts,
     emit: (event: EpochEvent) => void,
   ) {
     this.genesis = genesis;
@@ -93,7 +97,7 @@ export class EpochRun {
     this.#seat = seat;
     this.#incarnations = recordings.incarnations;
     this.#files = files;
-    this.#wantsSeat = wantsSeat;
+    this.#presence = presence;
     this.#emit = emit;
     this.lostWrites = new LostWriteTracker(seat, this.setting.cluster, () => {
       if (!this.#over.signal.aborted) emit({ type: 'lostWrites' });
@@ -116,11 +120,19 @@ export class EpochRun {
   }
 
   /** Starts the replica, if this tab has one, once `base` has supplied the initial state. */
-  async begin(base: (stopped: AbortSignal) => Promise<ServiceSnapshot | null>): Promise<void> {
+  begin(base: BaseLoader): Promise<void> {
+    this.#loadBase = base;
+    return this.startReplicaIfWanted();
+  }
+
+  /** A member that wants a seat keeps a replica ready, so that the leader can admit it. Starts at most one. */
+  async startReplicaIfWanted(): Promise<void> {
+    const base = this.#loadBase;
     const isOnRoster = this.setting.voters.includes(this.#seat.id);
     // Nobody can join a running cluster of files, so a latecomer needs no sandbox.
-    const isReady = this.#wantsSeat && this.setting.protocol !== 'own';
-    if (!isReady && !isOnRoster && !this.seated) return;
+    const isReady = this.#presence.wantsSeat && this.setting.protocol !== 'own';
+    if (!base || (!isReady && !isOnRoster && !this.seated)) return;
+    this.#loadBase = null;
     const why = protocolVersionProblem(this.genesis);
     if (why !== null) return this.#halt(why, true);
     const { clock } = this.#platform;

@@ -133,7 +133,7 @@ export function roomSetupOfSeed(seed: number, protocol = protocolOfSeed(seed)): 
     'lecture',
     'fast',
   ] as const);
-  return { protocol, pace, switches, people, bots };
+  return { protocol, pace, switches, people, bots, keepWriting: random.chance(500) };
 }
 
 /** Draws steps without end. Each seed leaves out half of the acts, so that the others meet more often (swarm testing). */
@@ -157,7 +157,10 @@ export function* fuzzStepsOfSeed(seed: number): Generator<FuzzStep, never> {
 }
 
 // A plan as text, for a command line or a test:
-// `7 raft wifi; Ana, Ben isolated, bot; crash 0 412 1000, new epoch 0 3 12000 twice`
+// `7 raft wifi writing; Ana, Ben isolated, bot; crash 0 412 1000, new epoch 0 3 12000 twice`
+
+/** Among the switches of a plan: the room writes by itself. */
+const writingWord = 'writing';
 
 const traitWords = {
   isolated: { isIsolated: true },
@@ -178,7 +181,8 @@ function textOfPerson(traits: Partial<DeviceTraits>, index: number): string {
 }
 
 export function formatFuzzPlan({ seed, setup, steps }: FuzzPlan): string {
-  const head = [seed, setup.protocol, setup.pace, ...setup.switches].join(' ');
+  const writing = setup.keepWriting ? [writingWord] : [];
+  const head = [seed, setup.protocol, setup.pace, ...writing, ...setup.switches].join(' ');
   const seats = [...setup.people.map(textOfPerson), ...Array<string>(setup.bots).fill('bot')];
   const acts = steps.map(({ act, who, choice, pauseMs, isDouble }) =>
     [act, who, choice, pauseMs, ...(isDouble ? ['twice'] : [])].join(' '),
@@ -224,7 +228,8 @@ export function parseFuzzPlan(text: string): FuzzPlan {
     setup: {
       protocol: parseChoiceOption("A plan's protocol", protocol, roomProtocolNames),
       pace: parseChoiceOption("A plan's pace", pace, ['wifi', 'lecture', 'fast']),
-      switches,
+      switches: switches.filter((word) => word !== writingWord),
+      keepWriting: switches.includes(writingWord),
       people,
       bots: seats.length - people.length,
     },

@@ -1,5 +1,6 @@
 /** The faults end, people undo what they have pressed, and the room must come back by itself. */
 import { protocolNamed } from '#protocols/registry.ts';
+import { isSampleText } from '#runtime/controls/sample-commands.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import { hiddenTextPlaceholder } from '#ui/cluster/model/foreign/text-filter.ts';
 import { commandLineOf, sendPut, RoomFailure, type SimulatedRoom } from '../simulated-room.ts';
@@ -69,6 +70,7 @@ export class RecoveryCheck {
     );
     const hadNoQuorum = await this.#serve();
     const tookMs = room.now - begun;
+    await this.#expectOwnWrites();
     await this.#expect(
       'screens differ',
       recoveryDeadlines.agreeMs,
@@ -111,6 +113,26 @@ export class RecoveryCheck {
     await this.#startEmpty();
     await this.#expect('no answer', recoveryDeadlines.answerMs, this.#answerCheck());
     return hadNoQuorum;
+  }
+
+  /** A room that writes by itself must do so again. Then it is switched off, so that all screens can become equal. */
+  async #expectOwnWrites(): Promise<void> {
+    const { founder, facilitatorActions } = this.#room;
+    const session = this.#session;
+    if (!session?.run || !session.roomConfig?.keepWriting) return;
+    const samples = () =>
+      founder.view?.store.entries
+        .flatMap(({ key, value }) => (isSampleText(key) ? `${key}=${value}` : []))
+        .join();
+    const before = samples();
+    // Under a protocol without a log, people have just given inputs, so the room gives none.
+    if (!protocolNamed(session.run.genesis.protocol).instances) {
+      await this.#expect('no writes of the room', recoveryDeadlines.answerMs, () => {
+        session.writer.idle.note();
+        return samples() === before ? `the store stays at “${before}”` : null;
+      });
+    }
+    void facilitatorActions.keepWriting(false);
   }
 
   async #startEmpty(): Promise<void> {

@@ -4,6 +4,7 @@ import type { RoomView } from '#ui/screens/room/room-view.ts';
 
 export interface ScreenSnapshot {
   readonly epoch: string;
+  readonly writing: string;
   readonly people: string;
   readonly faults: string;
   readonly log: string;
@@ -34,6 +35,7 @@ export function screenSnapshotOf({ header, members, seats, store }: RoomView): S
   const sorted = (texts: readonly string[]): string => texts.toSorted().join(', ');
   return {
     epoch: JSON.stringify({ epoch, protocol, phase, next, frozen, locked, lies }),
+    writing: header.writing,
     people: sorted(members.map(({ name, facilitator }) => (facilitator ? `${name}*` : name))),
     faults: seats.map(faultsOf).join(', '),
     log: running.map(({ name, summary }) => `${name} ${summary?.commitIndex}`).join(', '),
@@ -47,6 +49,7 @@ export function describeDifference(
   screens: readonly (readonly [name: string, picture: ScreenSnapshot | null])[],
   parts: readonly (keyof ScreenSnapshot)[] = [
     'epoch',
+    'writing',
     'people',
     'faults',
     'log',

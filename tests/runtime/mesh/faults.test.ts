@@ -54,13 +54,13 @@ function sendMany(count: number, everyMs: number): void {
 }
 
 test('a partition and this tab’s faults do not end each other', () => {
-  mesh.setOtherSide([ana]);
+  mesh.setOtherSide([ana], []);
   expect(mesh.ownFaults).toEqual([]);
   mesh.heal();
   changeFault({ cut: null, delayMs: 5 });
   sendMany(1, 0);
   expect(numbers()).toEqual([]);
-  mesh.setOtherSide([ben]);
+  mesh.setOtherSide([ben], []);
   expect(mesh.faultOf(ana)).toMatchObject({ cut: null, delayMs: 5 });
   expect(mesh.faultOf(ben)).toMatchObject({ cut: 'both' });
 });

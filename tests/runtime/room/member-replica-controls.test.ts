@@ -35,6 +35,7 @@ function tab() {
     session as unknown as RoomSession,
     {
       emit: () => undefined,
+      onAction: () => undefined,
       declare: () => declared.push(controls.settings.faults.length),
     },
   );
@@ -72,7 +73,7 @@ test('cutting all links keeps their other faults', () => {
 
 test('a person heals their own faults, but not a partition', () => {
   const { mesh, controls, declared } = tab();
-  mesh.setOtherSide([ben]);
+  mesh.setOtherSide([ben], []);
   controls.perform({ type: 'cutAll' });
   controls.perform({ type: 'healMine' });
   expect(declared).toEqual([2, 0]);

@@ -103,6 +103,9 @@
   const open = () => (isPeopleOpen = true);
   setPeopleSheetOpener(() => (isFacilitator ? { open, waiting, flooding, hands } : null));
 
+  /** Any press wakes a room whose writing rests. */
+  const noteAction = () => screen.session.writer.idle.note();
+
   function onkeydown(event: KeyboardEvent) {
     if (isFacilitator && keyAction(event, event.target) === 'people') isPeopleOpen = true;
   }
@@ -143,7 +146,7 @@
   });
 </script>
 
-<svelte:window {onkeydown} />
+<svelte:window {onkeydown} onkeydowncapture={noteAction} onpointerdowncapture={noteAction} />
 
 {#snippet toWall()}
   <button type="button" onclick={() => screens.chooseSeat(false)}>

@@ -285,6 +285,7 @@ export class RoomScreen {
       self: this.session.id,
       eventLogger: this.#eventLogger,
       requestStatus,
+      seesAcross: (id) => this.session.isFacilitator && this.session.mesh.isOnOtherSide(id),
     });
     this.#liveCluster.tracker.proposals.persistIn(
       this.#platform.tabStorage,

@@ -57,6 +57,7 @@ export class FaultyMesh implements MeshTransport {
   #known = new MemberMap<LinkStatus>();
   #baseDelayMs = 0;
   #otherSide: readonly MemberId[] = [];
+  #observers: readonly MemberId[] = [];
   readonly #clock: Clock;
   readonly #random: () => number;
 
@@ -108,12 +109,22 @@ export class FaultyMesh implements MeshTransport {
     this.#scheduleDelivery(peer, link);
   }
 
-  /** A partition cuts the links to `peers` both ways, whatever their own faults are. Returns whether this is a change. */
-  setOtherSide(peers: readonly MemberId[]): boolean {
+  /**
+   * A partition cuts the links to `peers` both ways, whatever their own faults are. Returns whether `peers` have changed.
+   *
+   * @param observers the members whose screens see both sides: the partition lets traces pass to them, and nothing else
+   */
+  setOtherSide(peers: readonly MemberId[], observers: readonly MemberId[]): boolean {
+    this.#observers = observers;
     if (peers.join() === this.#otherSide.join()) return false;
     this.#otherSide = peers;
     this.#combine();
     return true;
+  }
+
+  /** Whether a partition lies between this member and `peer`. */
+  isOnOtherSide(peer: MemberId): boolean {
+    return this.#otherSide.includes(peer);
   }
 
   /** Ends this tab's faults. Sections that a fault has delayed arrive now, in order. The base delay stays. */
@@ -138,7 +149,7 @@ export class FaultyMesh implements MeshTransport {
 
   idle(to: MemberId): boolean {
     const link = this.#links.get(to);
-    const isCut = link !== undefined && isLinkCut(link.faults, 'out');
+    const isCut = link !== undefined && this.#cuts(link, 'trace', 'out');
     return !isCut && this.inner.idle(to);
   }
 
@@ -150,7 +161,7 @@ export class FaultyMesh implements MeshTransport {
     this.inner.onSections((from, sections) => {
       const link = this.#links.get(from);
       if (!link || !isLinkCut(link.faults, 'in')) return receive(from, sections);
-      const passed = sections.filter(({ kind }) => passes(kind));
+      const passed = sections.filter(({ kind }) => passes(kind) || !this.#cuts(link, kind, 'in'));
       link.counters.dropped += sections.length - passed.length;
       if (passed.length > 0) receive(from, passed);
     });
@@ -163,6 +174,13 @@ export class FaultyMesh implements MeshTransport {
   leave(reason: CloseReason): void {
     for (const link of this.#links.values()) this.#dropInFlight(link);
     this.inner.leave(reason);
+  }
+
+  /** Whether a cut drops a section of a kind that faults can hit. */
+  #cuts({ own, faults }: FaultyLink, kind: FrameSectionKind, direction: 'in' | 'out'): boolean {
+    const receiver = direction === 'in' ? this.self : faults.peer;
+    const passesPartition = kind === 'trace' && this.#observers.includes(receiver);
+    return isLinkCut(passesPartition ? own : faults, direction);
   }
 
   #chance(perMille: number): boolean {
@@ -182,7 +200,7 @@ export class FaultyMesh implements MeshTransport {
     const now: FrameSection[] = [];
     for (const section of sections) {
       if (passes(section.kind)) now.push(section);
-      else if (isLinkCut(link.faults, 'out')) link.counters.dropped++;
+      else if (this.#cuts(link, section.kind, 'out')) link.counters.dropped++;
       else if (section.kind === 'trace') now.push(section);
       else if (this.#chance(link.faults.loss)) link.counters.dropped++;
       else this.#sendWithCopy(link, section, now);

@@ -14,7 +14,7 @@ import type { CloseReason } from './close-reasons.ts';
  * | `consensus` | the replica | all |
  * | `request` | the replica, from a client | all |
  * | `reply` | the client, from a replica | all |
- * | `trace` | the page | cuts only |
+ * | `trace` | the page | cuts only; a partition lets it pass to a facilitator |
  * | `carried` | another member in the same tab, see member-multiplexer.ts | none: the links carried in it have their own |
  * | `relayed` | the page, which may forward it: from a member without a link to this one | none |
  * | `relayedTrace` | the same, with a trace in it | none |

@@ -23,6 +23,8 @@ export type ReplicaControlsEvent =
 
 interface TabControlsOptions {
   readonly emit: (event: ReplicaControlsEvent) => void;
+  /** Called before each action. */
+  readonly onAction: (action: ReplicaAction) => void;
   /** Broadcasts the settings of this replica. */
   readonly declare: () => void;
 }
@@ -68,6 +70,7 @@ export class MemberReplicaControls implements ReplicaControls {
 
   perform(action: ReplicaAction): void {
     const { run, forensics } = this.#session;
+    this.#options.onAction(action);
     switch (action.type) {
       case 'crash':
         return run?.machine?.crash();

@@ -29,6 +29,7 @@ export function messageRoutesOf(
     },
     stepped: () => session.freeze.prolong(),
     lookBack: (from, order) => emit({ ...order, from }),
+    active: (_from, message) => session.writer.idle.onMessage(message),
     fileClaim: (from, message) => session.files.onMessage(from, message),
     fileOffer: (from, message) => session.files.onMessage(from, message),
 
@@ -70,5 +71,6 @@ export function catchUpMessagesOf(session: RoomSession): readonly RoomMessage[] 
     ...session.files.catchUpMessages(),
     ...(session.isSecret ? [] : session.forensics.catchUpMessages()),
     ...session.ends.catchUpMessages(),
+    ...session.writer.idle.catchUpMessages(),
   ];
 }

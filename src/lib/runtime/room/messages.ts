@@ -22,6 +22,7 @@ import { invitationSchema } from './invitations.ts';
 import { pairAnswerSchema, pairRequestSchema } from './config/device-pairing.ts';
 import { historyMessageSchema, historyWantedSchema } from './epoch/history-collector.ts';
 import { recordingSchema, recordingWantedSchema } from './recording/recording-exchange.ts';
+import { activeSchema } from './writing/idle-tracker.ts';
 
 /**
  * The facilitator shows everybody a moment of the past. This is no part of the room config: it orders nothing of the
@@ -164,6 +165,7 @@ export const roomMessageSchema = v.variant('type', [
   recordingSchema,
   deviceReportSchema,
   lookBackMessageSchema,
+  activeSchema,
   pairRequestSchema,
   pairAnswerSchema,
   invitationSchema,

@@ -61,6 +61,7 @@ import type { SessionOptions } from './session-options.ts';
 import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
 import { silentFailure } from '#protocols/shared/contract/sandbox.ts';
 import { StatusReporter } from './status-reporter.ts';
+import { RoomWriter } from './writing/room-writer.ts';
 
 export class RoomSession {
   readonly id: MemberId;
@@ -91,6 +92,7 @@ export class RoomSession {
   readonly controls: MemberReplicaControls;
   readonly files: RoomFiles;
   readonly freeze: RoomFreeze;
+  readonly writer: RoomWriter;
   readonly reporter: StatusReporter = new StatusReporter(this, (event) => this.#emit(event));
   run: EpochRun | null = null;
   machine: ReplicaMachineState | null = null;
@@ -110,6 +112,7 @@ export class RoomSession {
     const { emit, send, broadcast } = parts;
     this.controls = new MemberReplicaControls(this, {
       emit,
+      onAction: (action) => this.writer.idle.noteAction(action),
       declare: () => {
         this.#declare();
         this.#changed();
@@ -160,6 +163,7 @@ export class RoomSession {
       this.run?.setFrozen(frozen);
       this.#changed();
     });
+    this.writer = new RoomWriter(this, this.#changed);
     mesh.onSections((from, sections) => {
       for (const section of sections) messenger.onSection(from, section);
     });
@@ -299,6 +303,7 @@ export class RoomSession {
     if (this.#left) return;
     this.#left = true;
     this.relays.end();
+    this.writer.close();
     this.run?.close();
     this.mesh.leave(reason);
   }
@@ -334,7 +339,8 @@ export class RoomSession {
     if (message.type === 'machine') this.relays.reported(from, message);
     if (message.type === 'steps') {
       if (from === this.id) this.seatClaims.learn(message.summary);
-      this.forensics.compare(from, message.summary);
+      // A facilitator's screen sees the other side of a partition. Her replica must not learn from that.
+      if (!this.mesh.isOnOtherSide(from)) this.forensics.compare(from, message.summary);
       this.#emit({ type: 'steps', from, batch: message });
     } else if (message.type === 'machine') this.#emit({ type: 'machine', from, report: message });
     else if (!run.seated) this.#emit({ ...message, from });
@@ -381,7 +387,8 @@ export class RoomSession {
     if (!roomConfig.lies) this.controls.stopLyingDisk();
     this.freeze.apply(roomConfig);
     this.#emit({ type: 'roomConfig', ...event });
-    if (this.mesh.setOtherSide(otherPartitionSide(roomConfig.partition, this.id))) this.#declare();
+    const otherSide = otherPartitionSide(roomConfig.partition, this.id);
+    if (this.mesh.setOtherSide(otherSide, this.facilitators)) this.#declare();
     this.#changed();
   }
 
@@ -470,6 +477,7 @@ export class RoomSession {
     this.facilitatorPresence.tick();
     this.invitations.tick();
     this.pairing.tick();
+    this.writer.tick();
     this.presence.remind();
     if (this.facilitatorPresence.isAbandoned) this.freeze.suspend();
     else this.freeze.resume();

@@ -6,20 +6,10 @@
 import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import type { Command } from '#protocols/shared/contract/commands.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import { sampleMenu, type SampleItem } from '#runtime/controls/sample-commands.ts';
 import { injectScriptStep } from './faults/inject.ts';
 import { SeededRandom } from './random.ts';
 import type { Simulation } from './simulation.ts';
-
-/** Few keys keep the state small. With eight values each, a log on a screen shows no command twice. */
-const menu = [
-  { key: 'lunch', values: ['pizza', 'soup', 'rice', 'salad', 'pasta', 'curry', 'sushi', 'tacos'] },
-  { key: 'drink', values: ['tea', 'juice', 'water', 'milk', 'coffee', 'cocoa', 'soda', 'lassi'] },
-  {
-    key: 'cake',
-    values: ['plum', 'lemon', 'honey', 'cheese', 'carrot', 'nut', 'cherry', 'ginger'],
-  },
-  { key: 'fruit', values: ['pear', 'mango', 'apple', 'melon', 'fig', 'kiwi', 'peach', 'lime'] },
-] as const;
 
 /** How often the writer checks whether its pause is over. */
 const pollTicks = 250;
@@ -103,8 +93,8 @@ export class SteadyWriter {
 
   #nextCommand(): Command {
     const number = this.#writes++;
-    const { key, values } = menu[number % menu.length] as (typeof menu)[number];
-    const value = values[Math.floor(number / menu.length) % values.length] as string;
+    const { key, values } = sampleMenu[number % sampleMenu.length] as SampleItem;
+    const value = values[Math.floor(number / sampleMenu.length) % values.length] as string;
     return { op: 'put', key, value };
   }
 }

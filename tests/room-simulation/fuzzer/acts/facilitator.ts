@@ -78,6 +78,9 @@ export const facilitatorFuzzActions = {
   'allow lies': facilitatorFuzzAction(1, ({ screen, view }) =>
     screen.facilitatorActions.allowLies(!view.header.lies),
   ),
+  'keep writing': facilitatorFuzzAction(2, ({ screen: { session, facilitatorActions } }) =>
+    facilitatorActions.keepWriting(!session.roomConfig?.keepWriting),
+  ),
   record: facilitatorFuzzAction(1, ({ screen, view }) =>
     screen.facilitatorActions.record(!view.header.recorded),
   ),

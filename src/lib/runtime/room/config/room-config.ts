@@ -77,9 +77,11 @@ export type NextEpoch = v.InferOutput<typeof nextEpochSchema>;
 /** A guest may run a group, and must not get a text on its screens this way. */
 export const botNameSchema = v.pipe(v.string(), v.regex(/^Bot \d{1,3}$/));
 
-/** All fields but `activities`, whose schema depends on the room's list. */
+/**
+ * All fields but `activities`, whose schema depends on the room's list. Seats store the room config, so a change here
+ * needs a new version of `storedFormats.seatDisk`.
+ */
 const roomConfigEntries = {
-  version: v.literal(8),
   room: roomCodeFieldSchema,
   /** Settings of the next epoch, shown in the lobby. */
   profile: paceSchema,
@@ -101,7 +103,7 @@ const roomConfigEntries = {
   partition: v.nullable(v.strictTuple([idsSchema, idsSchema])),
   /** Whether people may make their own replicas lie. */
   lies: v.boolean(),
-  /** Whether the replicas' clients write by themselves, outside lessons. */
+  /** Whether the replicas' clients write by themselves, outside lessons and activities. */
   keepWriting: v.boolean(),
   /** Whether the tabs record what their replicas do. */
   recorded: v.boolean(),
@@ -119,8 +121,10 @@ const roomConfigEntries = {
   relayed: v.boolean(),
   /** The groups that the room is split into; `null`: it is not split. */
   split: v.nullable(groupSplitSchema),
-  /** Only in the room of a group: the big room, for those who came here without it. */
-  home: v.exactOptional(v.strictObject({ code: roomCodeSchema, founder: replicaIdSchema })),
+  /** Only in the room of a group: the big room, for those who came here without it, and whether it runs an activity. */
+  home: v.exactOptional(
+    v.strictObject({ code: roomCodeSchema, founder: replicaIdSchema, hasActivity: v.boolean() }),
+  ),
   moderation: moderationConfigSchema,
   /** How many changes of each facilitator this room config contains. So each can see that one of its own is missing. */
   changes: v.pipe(
@@ -158,7 +162,6 @@ export type SignedRoomConfig = v.InferOutput<ReturnType<typeof signedRoomConfigS
 /** The room config of a room that has just been opened. */
 export function initialRoomConfig(room: string): RoomConfig {
   return {
-    version: 8,
     room,
     profile: 'wifi',
     protocol: defaultProtocol,

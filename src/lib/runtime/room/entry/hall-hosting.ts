@@ -41,6 +41,11 @@ export function createHallHost(
     },
   });
   moderation.hall = hall;
+  let guests = 0;
+  hall.listen(() => {
+    if (hall.guests.length > guests) session.writer.idle.note();
+    guests = hall.guests.length;
+  });
   session.listen((event) => {
     if (event.type === 'settled') hall.settle(event.id, event);
     if (event.type === 'epoch') hall.endEpoch();
@@ -62,8 +67,10 @@ function rankOf({ id, presenter, facilitators, facilitatorPresence }: RoomSessio
   return ranks[rank] === id ? rank : null;
 }
 
-function submit({ id, run, moderation }: RoomSession, put: HallPut, writer: MemberId): number {
+function submit(session: RoomSession, put: HallPut, writer: MemberId): number {
+  const { id, run, moderation } = session;
   if (!run) throw new Error('The hall writes only while an epoch runs.');
+  session.writer.idle.noteKey(put.key);
   moderation.writers.recordProxied(put.key, 'key', { writer, reporter: id });
   moderation.writers.recordProxied(put.value, 'value', { writer, reporter: id });
   return run.submit({ op: 'put', ...put });

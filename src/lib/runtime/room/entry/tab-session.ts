@@ -10,6 +10,7 @@ import {
   type RoomEntryOptions,
   type RoomHandle,
 } from './room-entry.ts';
+import { activityConfigOf } from '../activity.ts';
 import type { Seat } from '../seats/seats.ts';
 import type { SignalingState } from './signaling-client.ts';
 import { groupPlacementOf, type GroupPlacement } from '../epoch/group-split.ts';
@@ -104,7 +105,7 @@ export class TabSession {
           if (sessionEvent.type !== 'roomConfig') return;
           this.#follow();
           if (this.#group && this.#shown?.code === this.#group.code)
-            this.#mirrorModeration(this.#shown);
+            this.#mirrorHome(this.#shown);
         });
         return this.#follow();
       case 'signaling':
@@ -163,16 +164,25 @@ export class TabSession {
       if (id !== session.id) session.noteMember(id, { name, present: false });
     }
     this.#show({ ...handle, home: this.#handle });
-    this.#mirrorModeration(handle);
+    this.#mirrorHome(handle);
   }
 
-  /** A screen that watches a group is not in the big room. So the group's first member repeats its moderation. */
-  #mirrorModeration(group: RoomHandle): void {
+  /**
+   * A screen that watches a group is not in the big room. So the group's first member repeats its moderation, and
+   * whether it runs an activity. *Keep writing* starts as it is there.
+   */
+  #mirrorHome(group: RoomHandle): void {
     const home = this.#handle?.session;
     if (!home?.roomConfig || !group.session.isFacilitator) return;
-    if (!group.session.roomConfig?.home)
-      void group.facilitator.setHome({ code: home.options.code, founder: home.founder });
-    const { moderation } = home.roomConfig;
+    const { moderation, keepWriting } = home.roomConfig;
+    const { activities, code, founder } = home.options;
+    const hasActivity = activities.some(
+      (one) => one.scope === 'groups' && activityConfigOf(home.roomConfig, one) !== null,
+    );
+    const known = group.session.roomConfig?.home;
+    if (!known) void group.facilitator.keepWriting(keepWriting);
+    if (known?.hasActivity !== hasActivity)
+      void group.facilitator.setHome({ code, founder, hasActivity });
     const text = JSON.stringify([group.code, moderation]);
     if (text !== this.#mirrored) void group.facilitator.moderate(() => moderation);
     this.#mirrored = text;

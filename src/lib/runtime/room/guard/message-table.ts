@@ -48,6 +48,8 @@ export const roomMessageRules: Readonly<Record<RoomMessage['type'], MessageRule>
   declared: { from: seats, kB: 32, rate: [8, 50], travels: 'newest' },
   stepped: { from: all, kB: 0.1, rate: [30, 3], travels: 'to all' },
   lookBack: { from: facilitators, kB: 0.2, rate: [10, 2], travels: 'to all' },
+  // At most six in five seconds, and six over each new link.
+  active: { from: all, kB: 0.1, rate: [8, 1], travels: 'newest' },
 
   // Students' files. A claim changes with a press or a verdict. In JSON, a character may need six bytes.
   fileClaim: { from: all, kB: 0.4, rate: [8, 3], travels: 'newest' },

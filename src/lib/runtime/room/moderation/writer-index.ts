@@ -1,12 +1,13 @@
 /**
  * Who wrote each key and value, as far as replicas have reported to this tab. A text may have several writers, so a
  * guest who copies a value cannot get it hidden. Each claim names its reporters, so the claims of a removed seat count
- * no more.
+ * no more. The words that a room writes by itself are ours, and are not listed.
  */
 import * as v from 'valibot';
 import { replicaIdSchema } from '#protocols/shared/contract/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
+import { isSampleText } from '#runtime/controls/sample-commands.ts';
 import { latestWritesMax } from '#runtime/hall/content.ts';
 import type { KeyValueStorage } from '#runtime/platform/platform.ts';
 
@@ -131,6 +132,7 @@ export class WriterIndex {
   }
 
   note(whole: string, kind: ModeratedTextKind, { writer: named, reporter: id }: WriterClaim): void {
+    if (isSampleText(whole)) return;
     const text = truncateText(whole);
     const writer = named === this.#proxied.get(text) ? null : named;
     const reporter: ReporterClaims = this.#reporters.get(id) ?? { texts: new Map(), claims: 0 };

@@ -264,7 +264,7 @@ export class Bots {
     bot.wants = instances?.open.wantsInput ? instances.open.instance : null;
     this.#proposeInputs();
     if (instances?.open.wantsToss && !bot.session.presenter) {
-      bot.session.controls.perform({ type: 'operate', operation: { type: 'toss' } });
+      bot.session.run?.machine?.operate({ type: 'toss' });
     }
     const { voters, votersOld, learners } = configuration;
     if ([...voters, ...votersOld, ...learners].includes(event.from)) bot.seated = true;
@@ -280,8 +280,7 @@ export class Bots {
       if (bot.wants === null || bot.wants > this.#begun || bot.lastInput === lastInput) continue;
       bot.lastInput = lastInput;
       const value = this.#options.platform.random() < 0.5 ? 0 : 1;
-      const operation = { type: 'propose', instance: bot.wants, value } as const;
-      bot.session.controls.perform({ type: 'operate', operation });
+      machine?.operate({ type: 'propose', instance: bot.wants, value });
     }
   }
 

@@ -85,6 +85,7 @@ export function facilitationOf({
   const away = home && absenceOf(home.session, home.code);
   const own = absenceOf(session, '');
   const isFounder = session.id === session.founder;
+  const bigRoom = session.roomConfig?.home;
   return {
     facilitators: session.facilitators.map((id) => ({
       id,
@@ -101,8 +102,7 @@ export function facilitationOf({
       ...one,
       name: memberNameTag(one.from),
     })),
-    wayBack:
-      !home && session.roomConfig?.home ? { type: 'invitation', ...session.roomConfig.home } : null,
+    wayBack: !home && bigRoom ? { type: 'invitation', code: bigRoom.code, founder: bigRoom.founder } : null,
     absences: [...(own ? [own] : []), ...(away ? [away] : [])],
     isBetweenEpochs: end !== null && options.clock.now() - end.receivedAt >= shownAfterMs,
     frozenUntil: freeze.until,

@@ -10,6 +10,7 @@ import type { GroupPlacement } from '#runtime/room/epoch/group-split.ts';
 import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
+import type { WritingState } from '#runtime/room/writing/room-writer.ts';
 import { type SeatView, isSeatAlive, isAwaitingFirstReport } from '#ui/cluster/model/seat-view.ts';
 import { memberNameTag } from '#ui/cluster/model/foreign/text-tags.ts';
 import { type FacilitationView, displayedFacilitatorOf } from './facilitation.ts';
@@ -64,8 +65,8 @@ export interface RoomHeader {
   readonly locked: boolean;
   /** Whether people may make their replicas lie. */
   readonly lies: boolean;
-  /** Whether the room writes by itself. `resting`: it is switched on, but nobody has done anything for a while. */
-  readonly writing: 'on' | 'resting' | 'off';
+  /** Whether the room writes by itself. */
+  readonly writing: WritingState;
   /** The facilitator's partition; `null`: there is none. People may have cut links besides. */
   readonly partition: PartitionSides | null;
   readonly recorded: boolean;
@@ -130,7 +131,7 @@ export function roomHeaderOf(
     frozen: session.freeze.frozen,
     locked: session.door.entry === 'locked',
     lies: roomConfig?.lies ?? true,
-    writing: roomConfig?.keepWriting ? 'on' : 'off',
+    writing: session.writer.state,
     partition: roomConfig?.partition ?? null,
     recorded: roomConfig?.recorded ?? true,
     relayed: roomConfig?.relayed ?? false,

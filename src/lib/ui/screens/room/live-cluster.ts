@@ -18,6 +18,8 @@ interface Screen {
   readonly self: MemberId;
   readonly eventLogger: EventLogger;
   readonly requestStatus: LeaderRequestStatus;
+  /** Whether `id` is on the other side of a partition, and this screen sees it all the same. */
+  readonly seesAcross?: (id: MemberId) => boolean;
 }
 
 export class LiveCluster {
@@ -27,10 +29,11 @@ export class LiveCluster {
   readonly #order: CausalOrderBuffer;
   readonly #removed = new Set<MemberId>();
 
-  constructor(epoch: Epoch, { self, eventLogger, requestStatus }: Screen) {
+  constructor(epoch: Epoch, { self, eventLogger, requestStatus, seesAcross }: Screen) {
     this.#epoch = epoch;
     this.#self = self;
-    this.#order = new CausalOrderBuffer(self, causalWaitMsOf(epoch.setting.voters.length));
+    const patienceMs = causalWaitMsOf(epoch.setting.voters.length);
+    this.#order = new CausalOrderBuffer(self, patienceMs, seesAcross);
     this.tracker = new ClusterTracker(epoch.setting, { eventLogger, requestStatus });
   }
 

@@ -1,5 +1,7 @@
 /** The seats of a live room, from their traces and reports. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { linkFaultAfter, type LinkFault } from '#runtime/controls/link-fault.ts';
+import { otherPartitionSide } from '#runtime/room/config/room-config.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import {
   type SeatTracker,
@@ -35,6 +37,7 @@ export function liveSeatViewsOf(
     const heardAgoMs = mine ? 0 : tracker.heardAt === null ? null : now - tracker.heardAt;
     const isSilent = heardAgoMs === null || heardAgoMs > seatStaleMs;
     const link = links.get(id) ?? null;
+    const isAway = link?.state === 'suspect' || !session.members.get(id)?.present;
     const running = tracker.condition === 'running' || tracker.condition === 'paused';
     const condition = conditionOf(session, id, tracker);
     // A screen that came after the removal cannot know what the seat had declared.
@@ -60,10 +63,30 @@ export function liveSeatViewsOf(
       timer: running && !freeze.frozen ? visibleTimerOf(tracker, run.setting.timing) : null,
       link,
       ...tracker.settings,
+      faults: faultsOf(session, id, isSilent && isAway ? [] : tracker.faults),
       ...(freeze.isByHand && { waiting: tracker.waiting }),
     };
     return seatView(known, membership);
   });
+}
+
+/**
+ * The faults that a seat has declared, and the cuts of the partition. The room config tells those also of a tab that is
+ * away, and whose last declaration may be of an earlier partition.
+ */
+function faultsOf(
+  { roomConfig, run }: RoomSession,
+  id: ReplicaId,
+  declared: readonly LinkFault[],
+): readonly LinkFault[] {
+  const otherSide = otherPartitionSide(roomConfig?.partition ?? null, id).filter((peer) =>
+    run?.membership.members.includes(peer),
+  );
+  if (otherSide.length === 0) return declared;
+  return [
+    ...declared.filter(({ peer }) => !otherSide.includes(peer)),
+    ...otherSide.map((peer) => linkFaultAfter(declared, { peer, cut: 'both' })),
+  ];
 }
 
 /** The state of its machine. Every screen knows by itself whether the room is frozen, even if it is cut off. */

@@ -81,6 +81,7 @@ type Ready = ReadonlyMap<ReplicaId, readonly Waiting[]>;
 export class CausalOrderBuffer {
   readonly #self: ReplicaId;
   readonly patienceMs: number;
+  readonly #hearsDespiteCut: (id: ReplicaId) => boolean;
   readonly #seats = new Map<ReplicaId, Seat>();
   /** The time of the last step that was shown. */
   #lastAt = 0;
@@ -88,8 +89,14 @@ export class CausalOrderBuffer {
   /**
    * @param self the member whose screen it is.
    * @param patienceMs how long updates wait for their causes.
+   * @param hearsDespiteCut whether the traces of a replica arrive although its link to `self` is cut.
    */
-  constructor(self: ReplicaId, patienceMs: number) {
+  constructor(
+    self: ReplicaId,
+    patienceMs: number,
+    hearsDespiteCut: (id: ReplicaId) => boolean = () => false,
+  ) {
+    this.#hearsDespiteCut = hearsDespiteCut;
     this.#self = self;
     this.patienceMs = patienceMs;
   }
@@ -184,7 +191,8 @@ export class CausalOrderBuffer {
     const isCut =
       seat.faults.some((fault) => fault.peer === this.#self && isLinkCut(fault, 'out')) ||
       own.faults.some((fault) => fault.peer === id && isLinkCut(fault, 'in'));
-    return seat.isDown || isCut || reached[0] > moment[0] || isLaterMoment(seat.owes, reached);
+    if (isCut && !this.#hearsDespiteCut(id)) return true;
+    return seat.isDown || reached[0] > moment[0] || isLaterMoment(seat.owes, reached);
   }
 
   /** Converts all times to the clock of this screen, and sorts the steps. */

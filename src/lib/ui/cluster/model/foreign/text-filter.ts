@@ -2,9 +2,11 @@
  * The one way by which names, keys and values reach the screen of a room: it replaces their tags (text-tags.ts) by what the
  * facilitator allows now. A text is hidden if the facilitator hid it. Once somebody has been removed, a text is also
  * hidden unless this tab knows that somebody else wrote it: the removed guest may have written whatever is unknown.
+ * The words that a room writes by itself need no writer.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { inSentence } from '#protocols/shared/contract/words.ts';
+import { isSampleText } from '#runtime/controls/sample-commands.ts';
 import { truncateText, indexedTextCharactersMax } from '#runtime/room/moderation/writer-index.ts';
 import { withoutStackedMarks } from '#signaling/rules/names.ts';
 import type { Moderation, ModerationRules } from '#runtime/room/moderation/moderation.ts';
@@ -133,7 +135,8 @@ class Filter {
 
   #isHidden(text: string): boolean {
     const { removed } = this.#rules;
-    if (removed.size > 0 && this.#moderation.writers.of(text, removed).length === 0) return true;
+    const needsWriter = removed.size > 0 && !isSampleText(text);
+    if (needsWriter && this.#moderation.writers.of(text, removed).length === 0) return true;
     return this.#isListed(text, textFingerprintOf);
   }
 

@@ -1,0 +1,93 @@
+/**
+ * When a person in the room last did something, and which of the room's own keys people use. Each tab announces its own
+ * person's actions. A message names an age and no time, because the clocks of devices differ.
+ *
+ * Any member may send it. A false one keeps the room writing, or makes it write fewer keys or give no inputs.
+ */
+import * as v from 'valibot';
+import { integerSchema } from '#protocols/shared/contract/client.ts';
+import type { ReplicaAction } from '#runtime/controls/actions.ts';
+import { sampleKeys } from '#runtime/controls/sample-commands.ts';
+import type { Clock } from '#runtime/tab/clock.ts';
+
+/** The room rests once nobody has done anything for this long, in ms. */
+export const restAfterMs = 120_000;
+/** An action is not announced if the room knows of a like one that is younger than this, in ms. */
+export const announceEveryMs = 5_000;
+
+/** A person did `anything`, used a key of the menu, or gave a replica an `input` under a protocol without a log. */
+const subjectSchema = v.picklist(['anything', 'input', ...sampleKeys]);
+type Subject = v.InferOutput<typeof subjectSchema>;
+
+export const activeSchema = v.strictObject({
+  type: v.literal('active'),
+  subject: subjectSchema,
+  agoMs: integerSchema,
+});
+type ActiveMessage = v.InferOutput<typeof activeSchema>;
+
+export interface IdleTrackerOptions {
+  readonly clock: Pick<Clock, 'now'>;
+  readonly broadcast: (message: ActiveMessage) => void;
+  /** Called after each action that this tab learns of. */
+  readonly changed: () => void;
+}
+
+export class IdleTracker {
+  readonly #options: IdleTrackerOptions;
+  /** The last action on each subject, by this tab's clock. */
+  readonly #lastAt = new Map<Subject, number>();
+
+  /** Entering the room counts as an action. {@link catchUpMessages} tells the others. */
+  constructor(options: IdleTrackerOptions) {
+    this.#options = options;
+    this.#lastAt.set('anything', options.clock.now());
+  }
+
+  /** Whether a person has acted on `subject` within {@link restAfterMs}, counting actions that were not announced. */
+  isRecent(subject: Subject): boolean {
+    return this.#ageMs(subject) < restAfterMs + announceEveryMs;
+  }
+
+  /** A person has done something in this tab. It is cheap enough for every press of a key. */
+  note(subject: Subject = 'anything'): void {
+    if (this.#ageMs(subject) >= announceEveryMs) this.announce(subject);
+  }
+
+  /** A person has sent a command with this key. */
+  noteKey(key: string): void {
+    this.note(sampleKeys.find((sample) => sample === key));
+  }
+
+  noteAction(action: ReplicaAction): void {
+    if (action.type === 'send' && 'key' in action.command) this.noteKey(action.command.key);
+    else if (action.type === 'operate' && action.operation.type === 'propose') this.note('input');
+    else this.note();
+  }
+
+  /** Like {@link note}, whatever the room knows already. */
+  announce(subject: Subject): void {
+    const message = { type: 'active', subject, agoMs: 0 } as const;
+    this.#options.broadcast(message);
+    this.onMessage(message);
+  }
+
+  onMessage({ subject, agoMs }: ActiveMessage): void {
+    const at = this.#options.clock.now() - agoMs;
+    for (const one of [subject, 'anything'] as const) {
+      if (agoMs < this.#ageMs(one)) this.#lastAt.set(one, at);
+    }
+    this.#options.changed();
+  }
+
+  /** The messages that a latecomer needs. */
+  catchUpMessages(): readonly ActiveMessage[] {
+    return [...this.#lastAt.keys()]
+      .filter((subject) => this.isRecent(subject))
+      .map((subject) => ({ type: 'active', subject, agoMs: Math.ceil(this.#ageMs(subject)) }));
+  }
+
+  #ageMs(subject: Subject): number {
+    return this.#options.clock.now() - (this.#lastAt.get(subject) ?? -Infinity);
+  }
+}

@@ -1,0 +1,241 @@
+/**
+ * This member's part in a room that writes by itself. The clients of the replicas write in turn.
+ *
+ * No message passes a turn on, so nobody can keep or steal one. Each tab counts turns on its own clock, from the last
+ * event that all tabs see at about the same time: the start of the cluster, the end of a rest, a partition or a lie. A
+ * tab that counts differently, as after a reload, makes the writes less even but not more frequent.
+ */
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import { protocolNamed } from '#protocols/registry.ts';
+import { policySignerOf } from '#signaling/rules/signed-policy.ts';
+import { isSampleText } from '#runtime/controls/sample-commands.ts';
+import { RateLimiter } from '#runtime/mesh/rate-limiter.ts';
+import type { TimerHandle } from '#runtime/tab/clock.ts';
+import type { RoomConfigUpdate } from '../config/config-store.ts';
+import type { EpochRun } from '../epoch/epoch-run.ts';
+import type { RoomSession } from '../session.ts';
+import type { SessionEvent } from '../session-events.ts';
+import { reportIntervalMs } from '../status-reports.ts';
+import { IdleTracker } from './idle-tracker.ts';
+import { commandOfTurn, turnMsOf, writersOfTurn } from './turns.ts';
+
+/** `resting`: it is switched on, but nobody has done anything for a while. `off`: also in a lesson or an activity. */
+export type WritingState = 'on' | 'resting' | 'off';
+
+/** The first turn comes this long after its cause, in ms. By then the other tabs have cut their links, or begun to lie. */
+const firstTurnMs = 250;
+/** A replica that has not reported for this long, in ms, gets no turn. */
+const silentMs = 7 * reportIntervalMs;
+/** A tab that enters a running cluster lets so many turns pass, so that its replica knows the store. */
+const catchUpTurns = 2;
+
+/** What the writer knows of the running epoch. */
+interface WriterEpoch {
+  readonly run: EpochRun;
+  readonly turnMs: number;
+  /** Before this time, this tab does not write. */
+  readonly readyAt: number;
+  /** A seat that declares lies without pause restarts the turns each time. This keeps the writes slow. */
+  readonly limiter: RateLimiter;
+  /** When each replica last reported that it runs. One that has not reported yet counts from `begunAt`. */
+  readonly ranAt: Map<ReplicaId, number>;
+  readonly begunAt: number;
+  /** The last known values of the menu's keys. They outlast a restart, after which a store is empty at first. */
+  readonly values: Map<string, string>;
+  /** Whether this tab's replica has run. */
+  hasStarted: boolean;
+  /** The id of this writer's command that has no answer yet. */
+  outstanding: number | null;
+  /** Without a log: the instance for which the replica wants an input, now and in the turn before. */
+  wanted: number | null;
+  wantedBefore: number | null;
+}
+
+export class RoomWriter {
+  readonly idle: IdleTracker;
+  readonly #session: RoomSession;
+  readonly #changed: () => void;
+  #epoch: WriterEpoch | null = null;
+  /** The time of turn 0, and the timer of the next turn; `null` while this tab takes no turns. */
+  #turns: { readonly firstAt: number; readonly timer: TimerHandle } | null = null;
+  #notifiedState: WritingState = 'off';
+  #knowsRoom = false;
+  #isClosed = false;
+
+  /** @param changed called when {@link state} has changed */
+  constructor(session: RoomSession, changed: () => void) {
+    this.#session = session;
+    this.#changed = changed;
+    this.idle = new IdleTracker({
+      clock: session.options.clock,
+      broadcast: (message) => session.router.broadcast(message),
+      changed: () => this.tick(),
+    });
+    session.listen((event) => this.#onEvent(event));
+  }
+
+  /** It stays `on` during a freeze and while an epoch ends, although nothing is written then. */
+  get state(): WritingState {
+    const { roomConfig, presenter } = this.#session;
+    if (!roomConfig?.keepWriting) return 'off';
+    const { activities, split, home } = roomConfig;
+    const hasActivity = Object.keys(activities).length > 0 || home?.hasActivity;
+    if (presenter || hasActivity || split) return 'off';
+    return this.idle.isRecent('anything') ? 'on' : 'resting';
+  }
+
+  /** Starts or stops the turns. To be called every second or two: a resting writer has no timer of its own. */
+  tick(): void {
+    if (!this.#takesTurns) this.#stopTurns();
+    else if (!this.#turns) this.#restartTurns();
+    const { state } = this;
+    if (state === this.#notifiedState) return;
+    this.#notifiedState = state;
+    this.#changed();
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#stopTurns();
+  }
+
+  get #takesTurns(): boolean {
+    const { roomConfig, freeze } = this.#session;
+    if (this.#isClosed || !this.#epoch?.hasStarted || !this.#epoch.run.seated) return false;
+    return this.state === 'on' && !freeze.frozen && !roomConfig?.next;
+  }
+
+  get #now(): number {
+    return this.#session.options.clock.now();
+  }
+
+  #onEvent(event: SessionEvent): void {
+    switch (event.type) {
+      case 'changed':
+        return this.tick();
+      case 'roomConfig':
+        return this.#onRoomConfig(event);
+      case 'epoch':
+        return this.#onEpoch(event.run);
+      case 'declared': {
+        const { behaviours } = event.declaration;
+        const isNewLie = behaviours.length > 0 && !isSame(behaviours, event.before.behaviours);
+        if (isNewLie) this.#restartTurns();
+        return;
+      }
+      default:
+        if (this.#epoch) this.#observe(this.#epoch, event);
+    }
+  }
+
+  #onRoomConfig({ roomConfig, before, policy }: RoomConfigUpdate): void {
+    const { id, options } = this.#session;
+    this.#knowsRoom = true;
+    if (policySignerOf(policy) === id) this.idle.note();
+    // The side that has lost its quorum must get a command before its leader steps down.
+    if (before && !isSame(before.partition, roomConfig.partition)) this.#restartTurns();
+    // With relays, a newcomer greets only a few members. It can reach the others once it knows of the relay tree.
+    if (!before && roomConfig.relayed)
+      options.clock.setTimeout(() => this.idle.announce('anything'), reportIntervalMs);
+  }
+
+  #onEpoch(run: EpochRun): void {
+    const turnMs = turnMsOf(run.setting.timing);
+    this.#stopTurns();
+    this.#epoch = {
+      run,
+      turnMs,
+      readyAt: this.#now + (this.#knowsRoom ? 0 : catchUpTurns * turnMs),
+      limiter: new RateLimiter(2 * turnMs),
+      ranAt: new Map(),
+      begunAt: this.#now,
+      values: new Map(),
+      hasStarted: false,
+      outstanding: null,
+      wanted: null,
+      wantedBefore: null,
+    };
+  }
+
+  #observe(epoch: WriterEpoch, event: SessionEvent): void {
+    const { id } = this.#session;
+    if (event.type === 'settled' && event.id === epoch.outstanding) epoch.outstanding = null;
+    if (event.type === 'machine' && event.report.condition !== 'starting') {
+      const isRunning = event.report.condition === 'running';
+      epoch.ranAt.set(event.from, isRunning ? this.#now : -Infinity);
+      epoch.hasStarted ||= isRunning && event.from === id;
+    }
+    if (event.type === 'store' && event.from === id) {
+      for (const [key, value] of event.entries) if (isSampleText(key)) epoch.values.set(key, value);
+    }
+    if (event.type === 'steps' && event.from === id) {
+      const open = event.batch.summary.instances?.open;
+      epoch.wanted = open?.wantsInput ? open.instance : null;
+    }
+  }
+
+  /** Counts from turn 0 again, unless that turn is about to come. */
+  #restartTurns(): void {
+    const isAboutToStart = this.#turns !== null && this.#turns.firstAt > this.#now;
+    if (!this.#epoch || !this.#takesTurns || isAboutToStart) return;
+    this.#stopTurns();
+    this.#scheduleTurn(this.#epoch, this.#now + firstTurnMs, 0);
+  }
+
+  #stopTurns(): void {
+    if (this.#turns) this.#session.options.clock.clear(this.#turns.timer);
+    this.#turns = null;
+  }
+
+  #scheduleTurn(epoch: WriterEpoch, firstAt: number, turn: number): void {
+    const onTimer = (): void => {
+      // After a sleep, the turns in between are over.
+      const current = Math.max(turn, Math.floor((this.#now - firstAt) / epoch.turnMs));
+      this.#scheduleTurn(epoch, firstAt, current + 1);
+      this.#takeTurn(epoch, current);
+    };
+    const waitMs = firstAt + turn * epoch.turnMs - this.#now;
+    this.#turns = { firstAt, timer: this.#session.options.clock.setTimeout(onTimer, waitMs) };
+  }
+
+  #takeTurn(epoch: WriterEpoch, turn: number): void {
+    const isRunning = this.#session.machine?.condition === 'running';
+    if (!this.#takesTurns || !isRunning || this.#now < epoch.readyAt) return;
+    if (protocolNamed(epoch.run.setting.protocol).instances) this.#giveInput(epoch);
+    else this.#write(epoch, turn);
+  }
+
+  #write(epoch: WriterEpoch, turn: number): void {
+    const { id, forensics } = this.#session;
+    const replicas = this.#reachableReplicas(epoch);
+    // A leader cannot invent commands, so it needs two to tell two halves two things.
+    const hasLiar = replicas.some((one) => forensics.declarationOf(one).behaviours.length > 0);
+    const place = writersOfTurn(replicas, turn, hasLiar ? 2 : 1).indexOf(id);
+    if (place < 0 || epoch.outstanding !== null) return;
+    if (!epoch.limiter.trySpend(epoch.turnMs, this.#now)) return;
+    const command = commandOfTurn(turn, place, {
+      valueOf: (key) => epoch.values.get(key),
+      isUsed: (key) => this.idle.isRecent(key),
+    });
+    epoch.outstanding = epoch.run.submit(command);
+  }
+
+  /** The replicas that share their turns with this one. So each side of a partition has turns of its own. */
+  #reachableReplicas({ run, ranAt, begunAt }: WriterEpoch): readonly ReplicaId[] {
+    const { id, mesh } = this.#session;
+    const isReachable = (other: ReplicaId): boolean =>
+      !mesh.faultOf(other).cut && this.#now - (ranAt.get(other) ?? begunAt) < silentMs;
+    return run.membership.inRosterOrder.filter((one) => one === id || isReachable(one));
+  }
+
+  /** Inputs are people's part. So a replica gets one only after it has waited a turn, and only while no person gives any. */
+  #giveInput(epoch: WriterEpoch): void {
+    const { run, wanted: instance, wantedBefore } = epoch;
+    epoch.wantedBefore = instance;
+    if (instance === null || instance !== wantedBefore || this.idle.isRecent('input')) return;
+    if (!epoch.limiter.trySpend(epoch.turnMs, this.#now)) return;
+    const value = this.#session.options.platform.random() < 0.5 ? 0 : 1;
+    run.machine?.operate({ type: 'propose', instance, value });
+  }
+}

@@ -19,3 +19,23 @@ export function initialsOf(name: string): string {
     '',
   );
 }
+
+/** Initials for each of `names`, no two alike: `Anna` and `Anton` get `An` and `At`. */
+export function distinctInitialsOf(names: readonly string[]): readonly string[] {
+  const usual = names.map(initialsOf);
+  const taken = new Set(usual);
+  return names.map((name, i) => {
+    const own = usual[i] as string;
+    if (usual.indexOf(own) === i) return own;
+    const [first = '', ...rest] = graphemesOf(name.replaceAll(/\s/g, ''));
+    const words = name.trim().split(/\s+/);
+    const choices = [
+      ...(words.length > 2 ? [initialsOf(`${first} ${words.at(-1)}`)] : []),
+      ...rest.map((letter) => first + letter),
+      ...names.map((_, number) => `${first}${number + 2}`),
+    ];
+    const free = choices.find((choice) => !taken.has(choice)) as string;
+    taken.add(free);
+    return free;
+  });
+}

@@ -1,0 +1,22 @@
+/** Estimates the width of text, so that layouts are pure functions and need no browser. */
+import { graphemesOf } from '#signaling/rules/names.ts';
+
+/** In em. The first pattern that matches counts. */
+const letterWidths: readonly (readonly [RegExp, number])[] = [
+  [/^[ijlI .,:·'’]/, 0.37],
+  [/^[frt-]/, 0.49],
+  [/^[mwMW…@%]/, 1.06],
+  [/^[a-z\d]/, 0.7],
+  // The rest of Latin; then Greek, Cyrillic, Hebrew and Arabic.
+  [/^[ -\u024f]/, 0.8],
+  [/^[\u0370-\u06ff]/, 0.85],
+];
+/** Chinese, emoji and all others. */
+const otherWidth = 1.25;
+
+/** In em, for bold text in DejaVu Sans. That is the widest of the usual system fonts, so real text is rarely wider. */
+export const textWidthOf = (text: string): number =>
+  graphemesOf(text).reduce(
+    (sum, letter) => sum + (letterWidths.find(([kind]) => kind.test(letter))?.[1] ?? otherWidth),
+    0,
+  );

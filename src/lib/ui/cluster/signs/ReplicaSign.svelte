@@ -1,0 +1,226 @@
+<script lang="ts" module>
+  import type { SignSymbol } from './symbols.ts';
+
+  /** What the circle of a replica shows. */
+  export interface ReplicaLook {
+    /** The colour of its era. */
+    readonly fill: string;
+    /** A leader has a crown and a thick edge, a candidate a dashed one. */
+    readonly role?: 'leader' | 'candidate' | undefined;
+    /** Both are grey. `down` is known; `unknown` has no recent news. */
+    readonly state?: 'down' | 'unknown' | undefined;
+    /** A dashed halo if it says that it lies, a solid one if that is proven. */
+    readonly liar?: 'declared' | 'convicted' | null | undefined;
+    /** A small word above `text`: `term`. */
+    readonly caption?: string | undefined;
+    /** Its era, or its initials. Never translated. */
+    readonly text?: string | undefined;
+    /** Puts `text` into the dark pill of one's own replica. */
+    readonly isMine?: boolean | undefined;
+    /** Stands in place of `text`. */
+    readonly symbol?: SignSymbol | undefined;
+    /** At the lower right. */
+    readonly badge?: SignSymbol | undefined;
+    /** At the lower left, in the colour of a failure. */
+    readonly alarm?: SignSymbol | undefined;
+  }
+</script>
+
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { textWidthOf } from '#ui/base/kit/text/text-width.ts';
+  import Text from '#ui/base/translation/Text.svelte';
+  import Badge from './Badge.svelte';
+  import Crown from './Crown.svelte';
+  import { crownProportions, haloRadii } from './proportions.ts';
+  import { symbolPaths } from './symbols.ts';
+
+  /**
+   * A replica, in every picture. Its box is its circle; crown, halo and badges stand outside (proportions.ts). No text
+   * in it is smaller than `--text-min`. It says nothing to screen readers.
+   */
+  interface Props extends ReplicaLook {
+    /** A CSS length. Children can read it as `--r`. */
+    readonly radius: string;
+    /** The middle of the crown, in px from the centre, if there is no room for it on top. */
+    readonly crownAt?: { readonly x: number; readonly y: number } | undefined;
+    /** Stands in the circle, below `text`. */
+    readonly children?: Snippet | undefined;
+  }
+  const { radius, crownAt, children, ...look }: Props = $props();
+  const {
+    fill,
+    role,
+    state,
+    liar,
+    caption,
+    text = '',
+    isMine,
+    symbol,
+    badge,
+    alarm,
+  } = $derived(look);
+  const { radii, emMin, aspect } = crownProportions;
+  const textRadii = $derived(Math.min(caption ? 0.7 : 0.92, 1.55 / textWidthOf(text)));
+</script>
+
+<span
+  class={['sign', role, state, liar]}
+  aria-hidden="true"
+  style:--r={radius}
+  style:--fill={fill}
+  style:--halo="calc({haloRadii} * var(--r))"
+  style:--crown="max({radii} * var(--r), {emMin}em)"
+>
+  {#if liar}<span class="halo"></span>{/if}
+  <span class="body" class:mine={isMine}>
+    {#if symbol}
+      <svg class="symbol" viewBox="-14 -14 28 28"><path d={symbolPaths[symbol]} /></svg>
+    {:else}
+      {#if caption}<span class="word"><Text value={caption} /></span>{/if}
+      {#if text}
+        <b translate="no" style:--size="calc({textRadii} * var(--r))">{text}</b>
+      {/if}
+    {/if}
+    {@render children?.()}
+  </span>
+  {#if role === 'leader'}
+    <span
+      class="on"
+      style:--x={crownAt && `${crownAt.x}px`}
+      style:--y={crownAt
+        ? `${crownAt.y}px`
+        : `calc(-1 * var(--halo) - ${aspect / 2} * var(--crown))`}
+    >
+      <Crown />
+    </span>
+  {/if}
+  {#if liar}
+    <span class="on upper left">
+      <Badge symbol="unequal" tone={liar === 'convicted' ? 'fail' : 'suspected'} />
+    </span>
+  {/if}
+  {#if alarm}<span class="on lower left"><Badge symbol={alarm} tone="fail" /></span>{/if}
+  {#if badge}
+    <span class="on lower right">
+      <Badge symbol={badge} tone={badge === 'warning' ? 'unknown' : 'ink'} />
+    </span>
+  {/if}
+</span>
+
+<style>
+  .sign {
+    --badge: max(0.9em, 0.68 * var(--r));
+    --edge: max(1px, 0.036 * var(--r));
+    --corner: calc(0.84 * var(--r));
+    position: relative;
+    display: block;
+    flex: none;
+    width: calc(2 * var(--r));
+    height: calc(2 * var(--r));
+    color: var(--ink);
+  }
+
+  .body,
+  .halo {
+    position: absolute;
+    inset: 0;
+    border-radius: 50%;
+  }
+
+  .body {
+    display: flex;
+    flex-direction: column;
+    align-items: center;
+    justify-content: center;
+    color: var(--on-term);
+    line-height: 1;
+    white-space: nowrap;
+    background: var(--fill);
+    border: var(--edge) solid var(--ink);
+  }
+
+  .leader .body {
+    border-width: calc(2.4 * var(--edge));
+  }
+
+  .candidate .body {
+    border-style: dashed;
+    border-width: calc(1.8 * var(--edge));
+  }
+
+  .down,
+  .unknown {
+    color: var(--line-strong);
+
+    .body {
+      color: var(--ink-soft);
+      background: var(--sunken);
+      border-color: var(--line-strong);
+    }
+  }
+
+  .down .body {
+    border-style: dashed;
+  }
+
+  .word {
+    margin-bottom: 0.25em;
+    font-size: max(var(--text-min, 11px), 0.3 * var(--r));
+  }
+
+  b {
+    font-size: max(var(--text-min, 0px), var(--size));
+    font-variant-numeric: tabular-nums;
+  }
+
+  .mine b {
+    padding: 0.15em 0.2em;
+    color: var(--surface);
+    background: var(--ink);
+    border-radius: 1em;
+  }
+
+  .symbol {
+    width: 100%;
+    fill: none;
+    stroke: currentColor;
+    stroke-width: 1.8;
+    stroke-linecap: round;
+    stroke-linejoin: round;
+  }
+
+  .halo {
+    inset: calc(var(--r) - var(--halo));
+    background: var(--fail-wash);
+    border: max(1.5px, 0.06 * var(--r)) dashed var(--fail);
+  }
+
+  .convicted .halo {
+    border-style: solid;
+    border-width: max(2px, 0.09 * var(--r));
+  }
+
+  .on {
+    position: absolute;
+    top: calc(50% + var(--y));
+    left: calc(50% + var(--x, 0px));
+    translate: -50% -50%;
+  }
+
+  .upper {
+    --y: calc(-1 * var(--corner));
+  }
+
+  .lower {
+    --y: var(--corner);
+  }
+
+  .left {
+    --x: calc(-1 * var(--corner));
+  }
+
+  .right {
+    --x: var(--corner);
+  }
+</style>

@@ -45,10 +45,10 @@ const pages: ScreenshotTour = async (context, screenshotter) => {
   const page = await context.newPage();
   await open(page, '', 'Real Raft, simulated');
   await screenshotter.screen(page, 'live-home');
-  await open(page, '#/rooms', 'Through this server');
+  await open(page, '#/rooms', 'How the tabs find each other');
   await screenshotter.screen(page, 'rooms');
-  await open(page, '#/tabs/group/Ben', 'Open tab 1');
-  await screenshotter.screen(page, 'three-tabs');
+  await open(page, '#/tabs/group/Ben', 'This tab has no room');
+  await screenshotter.screen(page, 'tab-without-room');
   await open(page, '#/run/1/damaged', 'This run cannot be played');
   await screenshotter.screen(page, 'notice');
   await open(page, '#/about', 'Synod');

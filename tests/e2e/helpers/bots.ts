@@ -34,7 +34,7 @@ export async function startWithBots(
 /** Shows the screen of a member of this tab. */
 export async function showScreenOf(page: Page, name: string): Promise<void> {
   await press(page.getByRole('radio', { name, exact: true }));
-  await expect(page).toHaveTitle(new RegExp(`^${name} in room`));
+  await expect(page).toHaveTitle(new RegExp(`^(👑 )?${name} (·|in room)`));
 }
 
 /** Acts on the replica or the client of the member of this tab that has the seat `place`, without its screen. */

@@ -67,13 +67,13 @@ export const pagesByRoute: Readonly<Record<string, readonly SitePage[]>> = {
     missing('protocol', '/protocols/unknown'),
   ],
   'r/[code]': [{ address: '/r/K7PQ2X?by=Mia', title: /^Join Mia’s room/ }],
-  rooms: [{ address: '/rooms', title: /^Rooms/, text: 'Through this server' }],
+  rooms: [{ address: '/rooms', title: /^Rooms/, text: 'How the tabs find each other' }],
   'run/[version]/[...code]': [{ address: '/run/1/damaged', title: /^This run cannot be played/ }],
   scenarios: [{ address: '/scenarios', title: /^Scenarios/, text: /^Figure 8/ }],
   'scenarios/[protocol]/[name]': [
     { address: '/scenarios/raft/figure-8', title: /^Figure 8/, isTool: true },
     missing('scenario', '/scenarios/raft/unknown'),
   ],
-  'tabs/[group]/[name]': [{ address: '/tabs/group/Ben', title: /^Tab 2 of 3/ }],
+  'tabs/[...ticket]': [{ address: '/tabs/group/Ben', title: /^This tab has no room/ }],
   'watch/[code]': [{ address: '/watch/ZZZZZZ', title: /^There is no room with this code/ }],
 };

@@ -65,7 +65,7 @@ test('typing replaces the last name, and nothing else changes its field', async 
   await page.keyboard.press('Backspace');
   const release = await held;
   await release();
-  await expect(page.getByLabel('Through this server')).toBeVisible();
+  await expect(buttonNamed(page, 'How the tabs find each other')).toBeVisible();
   await page.keyboard.type('Zoe');
   await expect(field).toHaveValue('Zoe');
 });

@@ -4,6 +4,7 @@ import { isRemoteInvitation } from '#ui/base/addresses/invitation-params.ts';
 import { App } from '#app/shell/app.svelte.ts';
 import * as memberCode from '#app/room/member-modules.ts';
 import type { TabScreen } from '#app/room/select-screen.ts';
+import { InvitedTab } from '#app/tabs/invited-tab.svelte.ts';
 import type { MemberPlatform } from '#runtime/platform/platform.ts';
 import { repeatOnClock } from '#runtime/tab/clock.ts';
 import type { TabEvent } from '#runtime/tab/lifecycle.ts';
@@ -31,6 +32,8 @@ export class SimulatedTab implements PageHost {
   /** The part of the address from `#` on. */
   address: string;
   isHidden = false;
+  /** `null` unless the tab was opened with a ticket. */
+  invited: InvitedTab | null = null;
   /** `cached`: the person is on another site, and the browser keeps this page for Back. */
   state: 'loading' | 'open' | 'frozen' | 'cached' | 'closed' = 'loading';
   #loaded: { readonly page: SimulatedPage; readonly app: SimulatedApp } | null = null;
@@ -168,6 +171,9 @@ export class SimulatedTab implements PageHost {
 
   #route(): void {
     const [, route, code] = roomIn(this.address) ?? [];
+    const [, ticket] = /^#\/tabs\/(.+)/.exec(this.address) ?? [];
+    if (ticket && this.app) this.invited = new InvitedTab(this.app, ticket);
+    if (ticket) return;
     if (!code) return void this.app?.goHome();
     const link = { code, founder: parseFounderId(this.address) };
     if (isRemoteInvitation(this.address)) return void this.app?.watch(link, null, true);

@@ -1,15 +1,21 @@
 <script lang="ts">
   import ActionCard from '#ui/screens/entry/ActionCard.svelte';
+  import type { DemoActions } from '#ui/screens/entry/demos.ts';
   import RoomCodeForm from '#ui/screens/entry/RoomCodeForm.svelte';
   import Page from '#ui/base/site/Page.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { afterFirstPaint } from './after-first-paint.ts';
   import ClusterCard from './cluster/ClusterCard.svelte';
+  import DemoButtons from './DemoButtons.svelte';
   import FeaturedScenarios from './FeaturedScenarios.svelte';
   import LearnCard from './LearnCard.svelte';
 
   /** The first page. What needs the protocols' code is loaded after its text shows, into places of a fixed size. */
-  const { onFollow }: { readonly onFollow: (typed: string) => Promise<boolean> } = $props();
+  interface Props {
+    readonly demoActions: DemoActions;
+    readonly onFollow: (typed: string) => Promise<boolean>;
+  }
+  const { demoActions, onFollow }: Props = $props();
 
   const cards = afterFirstPaint(
     () => import('#features/reference/protocol-pages/ProtocolCards.svelte'),
@@ -30,6 +36,7 @@
           the others do."
         />
       </p>
+      <div class="demos"><DemoButtons actions={demoActions} /></div>
       <div class="cluster"><ClusterCard /></div>
     </div>
   {/snippet}
@@ -39,7 +46,7 @@
     <ActionCard
       icon="groups"
       title="Run a room"
-      text="Guests scan a code, and every phone is a replica. Or use three tabs on one laptop."
+      text="Guests scan a code, and every phone is a replica. Bots fill the free seats."
     >
       <a class="button" href="#/rooms#starter">Start a room</a>
     </ActionCard>
@@ -48,7 +55,7 @@
       title="Join"
       text="The code is on the facilitator’s screen. You give your name in the next step."
     >
-      <RoomCodeForm {onFollow} isOneLine />
+      <RoomCodeForm {onFollow} />
     </ActionCard>
   </div>
 
@@ -102,8 +109,8 @@
 <style>
   .hero {
     display: grid;
-    grid-template: 'title cluster' 1fr 'claim cluster' 0.8fr / minmax(0, 1fr) minmax(0, 1.15fr);
-    gap: var(--s5) var(--s6);
+    grid-template: 'title cluster' 1fr 'claim cluster' 'demos cluster' / minmax(0, 1fr) minmax(0, 1.15fr);
+    gap: var(--s4) var(--s6);
     margin-bottom: var(--s4);
   }
 
@@ -127,9 +134,11 @@
 
   .claim {
     grid-area: claim;
-    max-width: 27em;
-    font-size: var(--t-l);
     text-wrap: pretty;
+  }
+
+  .demos {
+    grid-area: demos;
   }
 
   .cluster {
@@ -167,7 +176,7 @@
   /* On a phone, the cluster comes before the long sentences, so that the first screen shows it. */
   @media (--narrow) {
     .hero {
-      grid-template: 'title' 'cluster' 'claim' / minmax(0, 1fr);
+      grid-template: 'title' 'cluster' 'claim' 'demos' / minmax(0, 1fr);
       gap: var(--s4);
     }
 
@@ -177,11 +186,6 @@
 
     h1 span + span {
       display: inline;
-    }
-
-    .claim {
-      max-width: none;
-      font-size: inherit;
     }
 
     section {

@@ -24,7 +24,9 @@
     const ready = new App(browserPagePlatform, () => import('#app/room/member-bundle.ts'));
     ready.onStanding = (standing) => upgradeMonitor.setRoomStatus(standing);
     ready.onEntered = (code, hash) => {
-      if (page.params.code !== code) void goto(hash);
+      // The address of a demo's tab works only once, so Back skips it.
+      const replaceState = page.route.id === '/tabs/[...ticket]';
+      if (page.params.code !== code) void goto(hash, { replaceState });
     };
     const discovery = ready.rendezvous.discover();
     // A page opened as localhost must ask the server for an address that others can open.

@@ -4,7 +4,7 @@
   import JoinScreen from '#ui/screens/entry/JoinScreen.svelte';
   import DocumentTitle from '#ui/base/site/DocumentTitle.svelte';
   import { getAppContext } from '#app/shell/app-context.ts';
-  import { lastUsedName } from '#ui/screens/entry/last-used-name.ts';
+  import { hasEnteredRoom } from '#ui/screens/entry/last-used-name.ts';
   import {
     parseFacilitatorName,
     isRemoteInvitation,
@@ -32,8 +32,8 @@
   const place = $derived(EnterRoom ? app?.place : undefined);
   const isEntering = $derived(!place || place.at === 'home' || place.at === 'entering');
   const problem = $derived(failure || (app?.problem ?? ''));
-  /** A browser that knows a name may have a seat here. It has loaded the room before, so it can wait. */
-  let asksEarly = $state(lastUsedName() === '' && !isRemoteInvitation(page.url.hash));
+  /** A browser that was in a room may have a seat here. It has loaded the code before, so it can wait. */
+  let asksEarly = $state(!hasEnteredRoom() && !isRemoteInvitation(page.url.hash));
   /** The name after a press on Join, until the room's code can take it. */
   let submittedName = $state('');
 

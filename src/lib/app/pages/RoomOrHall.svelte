@@ -23,6 +23,13 @@
   const selected = $derived(
     app.screens.select(app.place, { isWatching: watching, isLarge: large.current }),
   );
+  /** A demo starts its cluster by itself. */
+  const isStarting = $derived.by(() => {
+    const [person] = app.screens.all;
+    const phase = person?.view?.header.phase ?? 'joining';
+    const skipsLobby = person?.session.options.code === app.tabs.skipsLobbyOf;
+    return skipsLobby && (phase === 'joining' || phase === 'lobby');
+  });
   const onLeave = () => void goto('#/rooms');
 
   /** The address keeps the code until this device is a member, and can pair. */
@@ -52,9 +59,10 @@
   </p>
 {:else if selected.type !== 'outside' && screen && memberCode}
   {@const mayWipe = !watching && app.screens.chosen === 0}
+  {#if isStarting}<p class="entering" role="status">Starting the replicas…</p>{/if}
   <memberCode.RoomPage
     {screen}
-    selected={selected.type === 'loading' ? null : selected}
+    selected={selected.type === 'loading' || isStarting ? null : selected}
     {watching}
     {onLeave}
     onWipe={mayWipe ? () => void app.wipe() : null}

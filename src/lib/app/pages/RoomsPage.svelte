@@ -1,13 +1,12 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { goto } from '$app/navigation';
   import { page } from '$app/state';
   import type { RoomsScreenActions } from '#ui/screens/entry/entry-actions.ts';
   import RoomsScreen from '#ui/screens/entry/RoomsScreen.svelte';
-  import { openOtherTabs } from '#ui/screens/entry/three-tabs.ts';
   import NoticePage from '#ui/base/site/NoticePage.svelte';
   import type { App } from '#app/shell/app.svelte.ts';
   import { getAppContext } from '#app/shell/app-context.ts';
+  import { demoActionsOf } from './demo-actions.ts';
   import { goToRoom } from './go-to-room.ts';
 
   /** The page *Rooms*. Its buttons work before the app is loaded: they wait for it. */
@@ -25,7 +24,8 @@
   const wanted = $derived(/[?&]protocol=(\w+)/.exec(page.url.hash)?.[1]);
   const brings = $derived.by(() => {
     if (/[?&]agenda\b/.test(page.url.hash)) return 'agenda';
-    return wanted === 'own' ? 'file' : 'nothing';
+    if (wanted === undefined) return 'nothing';
+    return wanted === 'own' ? 'file' : 'protocol';
   });
 
   async function start(app: App, name: string): Promise<void> {
@@ -39,7 +39,7 @@
   const actions: RoomsScreenActions = {
     start: (name) => whenReady((app) => start(app, name)),
     follow: (typed) => goToRoom(appContext, typed),
-    openThreeTabs: () => void goto(openOtherTabs(app?.rendezvous.query ?? '')),
+    demos: demoActionsOf(appContext),
     resume: (offer) => whenReady((app) => app.resume(offer)),
     refresh: () => void appContext.ready.then((app) => app.goHome()),
   };
@@ -58,5 +58,6 @@
     problem={app?.problem ?? ''}
     busy={app?.busy ?? waiting}
     {brings}
+    anchor={page.url.hash.split('#')[2] ?? ''}
   />
 {/if}

@@ -30,7 +30,7 @@
   import RoomSlide from './RoomSlide.svelte';
   import { prefetchWorkers } from '#runtime/tab/prefetch-workers.ts';
   import { setTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
-  import DocumentTitle from '#ui/base/site/DocumentTitle.svelte';
+  import TabTitle from './TabTitle.svelte';
   import Room from '#ui/screens/room/Room.svelte';
   import { roomHash } from '#ui/base/addresses/addresses.ts';
   import Text from '#ui/base/translation/Text.svelte';
@@ -167,11 +167,8 @@
   {#if view?.header.protocol === 'own'}<StudentFilePanelsLoader {screen} {view} />{/if}
 {/snippet}
 
+<TabTitle status={screen.tabStatus} />
 {#if view && selected}
-  <!-- With the name, people can tell several tabs of one room apart. -->
-  <DocumentTitle
-    title="{view.members.find(({ mine }) => mine)?.name ?? 'You'} in room {view.header.code}"
-  />
   {#if selected.back && selected.type !== 'room'}
     <ScreenNav
       back={selected.back}

@@ -34,6 +34,7 @@ import type { Activity } from '#runtime/room/activity.ts';
 import type { ActivityController } from '#ui/screens/room/activity-controller.svelte.ts';
 import { openActivityControllers, type ActivityControllers } from './activities.ts';
 import { SeatChoice } from './seat-choice.svelte.ts';
+import { TabStatusTracker, type TabStatus } from './tab-status.ts';
 import { leaderActionsInRoom } from '#ui/panels/controls/leader-actions.ts';
 import { liveSeatViewsOf } from '#ui/screens/room/seat-views.ts';
 import { seatPlanOf } from '#ui/panels/epoch/epoch-choice.ts';
@@ -71,6 +72,8 @@ export class RoomScreen {
   /** Replaces the tags of foreign text. `view` and `timeTravel` have passed it; other data must pass it in a component. */
   filterText = $state.raw<ForeignTextFilter>((data) => data);
   readonly seatChoice: SeatChoice;
+  /** Unlike `view`, it is also current in a hidden tab. */
+  tabStatus = $state.raw<TabStatus>({ title: '', icon: null });
   /** Every member by name, with or without a seat. */
   readonly peopleDirectory: PeopleDirectory = {
     nameOf: (id) => this.filterText(memberNameTag(id)),
@@ -129,6 +132,8 @@ export class RoomScreen {
         this.#onSessionEvent(this.#tagging.event(event, this.session)),
       ),
     );
+    const tab = new TabStatusTracker(this.session, (status) => (this.tabStatus = status));
+    this.#stop.push(() => tab.close());
     this.#stop.push(handle.door.onChange(() => this.#redraw.soon()));
     this.#stop.push(handle.hall.listen(({ type }) => type === 'changed' && this.#redraw.soon()));
     this.#redraw = new RedrawScheduler(

@@ -22,7 +22,7 @@ import type { SignalingState } from '#runtime/room/entry/signaling-client.ts';
 import { RoomConnection, type RoomConnectionOptions } from '#runtime/room/entry/room-connection.ts';
 import { skipOfflineCopy } from '#runtime/version/offline-copy.ts';
 import { dropSeatOfTab, seatOfTab, setSeatOfTab } from '#runtime/tab/storage/seat-index.ts';
-import { inviteUrl, roomLinkOf, roomHash, type RoomLink } from '#ui/base/addresses/addresses.ts';
+import { inviteUrl, parseFounderId, roomLinkOf, roomHash, type RoomLink } from '#ui/base/addresses/addresses.ts';
 import { isHallInvitation } from '#ui/base/addresses/invitation-params.ts';
 import { hallContentSchemas, type HallView } from '#features/workshop/lessons/public-view.ts';
 import {
@@ -33,7 +33,7 @@ import {
   openWatcherSeat,
 } from './browser-seats.ts';
 import { AbandonedRoom } from './abandoned-room.ts';
-import { saveLastUsedName } from '#ui/screens/entry/last-used-name.ts';
+import { noteRoomEntered } from '#ui/screens/entry/last-used-name.ts';
 import { needsNetworkText, RendezvousChoice } from './rendezvous-choice.svelte.ts';
 import {
   noticeForRefusal,
@@ -44,6 +44,7 @@ import {
 } from './tab-navigation-state.ts';
 import type { RoomScreen } from '#app/room/room-screen.svelte.ts';
 import { TabLifecycle } from './tab-lifecycle.svelte.ts';
+import { OwnTabs } from '#app/tabs/own-tabs.svelte.ts';
 import { TabScreens } from '#app/room/tab-screens.svelte.ts';
 import { signalingView, applicantNumberOf } from '#ui/cluster/status/signaling-view.ts';
 import type { SeatOfferView } from '#ui/base/kit/text/notices.ts';
@@ -54,8 +55,7 @@ import { SerialQueue } from '#runtime/tab/serial-queue.ts';
 
 const notLoaded = 'The room did not load. Check your network, and reload this page.';
 
-/** `invitation` is the part of the room's link from `#` on. */
-type OnOpen = (screen: RoomScreen, invitation: string) => void;
+type OnOpen = (screen: RoomScreen) => void;
 
 type MemberCode = typeof import('#app/room/member-modules.ts') & {
   readonly platform: MemberPlatform;
@@ -74,6 +74,8 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
   problem = $state('');
   busy = $state(false);
   readonly rendezvous: RendezvousChoice;
+  readonly lifecycle: TabLifecycle;
+  readonly tabs: OwnTabs;
   /** Called after entering a room, with its code and its address within the page. */
   onEntered: (code: string, hash: string) => void = () => undefined;
   /** Called with what the note about upgrades depends on; `null` outside a room. */
@@ -97,13 +99,11 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
   #isUpgraded = false;
   #stopListening: () => void = () => undefined;
 
-  /** The lifecycle of this tab. */
-  readonly lifecycle: TabLifecycle;
-
   constructor(platform: PagePlatform, importMembers: () => Promise<Code>) {
     this.platform = platform;
     this.#importMembers = importMembers;
     this.rendezvous = new RendezvousChoice(platform);
+    this.tabs = new OwnTabs(this);
     this.lifecycle = new TabLifecycle(platform, {
       session: () => this.#session?.side ?? null,
       enterAgain: () => void this.#enterAgain(),
@@ -136,11 +136,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
     this.seatVersionProblem = await seatVersionProblem(this.platform);
   }
 
-  /**
-   * Opens a room. Its code comes from the server, or from the facilitator's key.
-   *
-   * @param onOpen called once this tab is in the room
-   */
+  /** Opens a room, and calls `onOpen` inside it. Its code comes from the server, or from the facilitator's key. */
   startRoom(name: string, onOpen: OnOpen | null = null): Promise<void> {
     return this.#enterFromOutside(async () => {
       if (!(await this.#checkRendezvous())) return;
@@ -151,7 +147,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
     });
   }
 
-  /** Enters the room of a code. Returns to this browser's seat of that name, if it is free. */
+  /** Enters the room of a code or a link. Returns to this browser's seat of that name, if it is free. */
   async join(typed: string, name: string): Promise<void> {
     const code = parseRoomCode(typed);
     if (!code) {
@@ -159,6 +155,8 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
       return;
     }
     await this.#enterFromOutside(async () => {
+      const founder = parseFounderId(typed);
+      if (founder) this.#link = { code, founder };
       if (await this.#checkRendezvous())
         await this.#enterWithSeat(await openSeatByName(this.platform, code, name));
     });
@@ -329,7 +327,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
     if (!outcome.ok)
       return this.#showNotice(...(await noticeForSeatFailure(this.platform, outcome)));
     this.#seat = outcome.seat;
-    if (how !== 'to watch') saveLastUsedName(this.platform.browserStorage, outcome.seat.name);
+    if (how !== 'to watch') noteRoomEntered(this.platform.browserStorage);
     outcome.seat.onGone(() => void this.#enterAgain());
     this.#stopListening = onHandoverRequest(this.platform, outcome.seat.id, (request) => {
       if (request === 'twin') return this.screen?.session.forensics.beTwins();
@@ -371,8 +369,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
         this.#show(event.handle);
         this.#abandoned?.inviteTo(event.handle);
         this.#abandoned = null;
-        if (this.screen)
-          this.#onOpen?.(this.screen, roomHash(roomLinkOf(event.handle), this.rendezvous.place));
+        if (this.screen) this.#onOpen?.(this.screen);
         this.#onOpen = null;
         // The address stays that of the big room: a group's room ends, and knows nothing of a lost seat.
         return this.#finishEntry((event.handle.home ?? event.handle).code);

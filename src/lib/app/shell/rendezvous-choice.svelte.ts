@@ -8,7 +8,6 @@ import {
   findOtherSiteInvitation,
   fetchLanAddress,
   parsePeerServerParams,
-  peerServerQuery,
   roomHash,
   rendezvousFor,
   hasOwnPeerServer,
@@ -53,11 +52,6 @@ export class RendezvousChoice {
       { code, founder: parseFounderId(typed) },
       parsePeerServerParams(typed) ?? this.place,
     );
-  }
-
-  /** The chosen place as the end of an address. */
-  get query(): string {
-    return peerServerQuery(this.place);
   }
 
   async #discover(): Promise<void> {

@@ -61,10 +61,7 @@ export function roomHash(
 }
 
 /** The query that names `place` after the parameters `first`, with its `?`; empty if there is nothing to say. */
-export function peerServerQuery(
-  place: PeerServerConfig | null,
-  first: Record<string, string> = {},
-): string {
+function peerServerQuery(place: PeerServerConfig | null, first: Record<string, string>): string {
   const query = new URLSearchParams(first);
   if (place !== null) query.set(serverParameter, place.server);
   if (place !== null && place.ice !== '') query.set(iceParameter, place.ice);

@@ -60,7 +60,9 @@ export interface FacilitatorActions extends ModerationActions, SeatingActions {
   /** So many more bots live in this tab. */
   addBots(more: number): Promise<void>;
   /** A person gets the seat of a bot, which leaves. */
-  giveSeat(transfer: SeatTransfer): Promise<void>;
+  giveSeat(
+    transfer: Pick<SeatTransfer, 'by'> & Record<'person' | 'bot', { readonly id: MemberId }>,
+  ): Promise<void>;
   /** Founder only: makes a member a deputy. */
   delegate(member: MemberId): Promise<void>;
   /** Founder only: makes a deputy a guest again. */

@@ -17,7 +17,7 @@
   {#snippet heading()}
     <div class="stack loose">
       <h1><Text value={room} /></h1>
-      <NameForm id="guest" button={busy ? 'Joining…' : 'Join'} {busy} autofocus onName={onJoin} />
+      <NameForm id="guest" button={busy ? 'Joining…' : 'Join'} {busy} isPage onName={onJoin} />
       {#if problem !== ''}<p class="tone-fail" role="alert"><Text value={problem} /></p>{/if}
     </div>
   {/snippet}

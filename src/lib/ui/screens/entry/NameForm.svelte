@@ -1,7 +1,7 @@
 <script lang="ts">
   import { nameRuleText, parseName } from '#signaling/rules/names.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import { lastUsedName } from './last-used-name.ts';
+  import { lastUsedName, saveLastUsedName } from './last-used-name.ts';
 
   /** The one form that asks for a person's name. */
   interface Props {
@@ -9,11 +9,11 @@
     readonly id: string;
     readonly button: string;
     readonly busy: boolean;
-    /** Only if it is the one field of its page. */
-    readonly autofocus?: boolean;
+    /** The form is all of its page, and takes the focus. Otherwise it is one line of a card. */
+    readonly isPage?: boolean;
     readonly onName: (name: string) => void;
   }
-  const { id, button, busy, autofocus = false, onName }: Props = $props();
+  const { id, button, busy, isPage = false, onName }: Props = $props();
 
   /** Read once, before the field is drawn. From then on, only the person changes it. */
   let typed = $state(lastUsedName());
@@ -21,12 +21,14 @@
 
   function onsubmit(event: SubmitEvent) {
     event.preventDefault();
-    if (name !== null) onName(name);
+    if (name === null) return;
+    saveLastUsedName(name);
+    onName(name);
   }
 </script>
 
-<form class="stack" {onsubmit}>
-  <label for={id}>Your name</label>
+<form class={isPage ? 'stack' : 'with-button'} {onsubmit}>
+  <label class:unseen={!isPage} for={id}>Your name</label>
   <!-- The focus selects the last name, so that typing replaces it. -->
   <!-- svelte-ignore a11y_autofocus (see the prop) -->
   <input
@@ -37,14 +39,15 @@
     autocomplete="nickname"
     enterkeyhint="go"
     translate="no"
-    {autofocus}
+    placeholder={isPage ? undefined : 'Your name'}
+    autofocus={isPage}
     required
   />
-  <button class="primary" disabled={busy}><Text value={button} /></button>
+  <button class:primary={isPage} disabled={busy}><Text value={button} /></button>
 </form>
 
 <style>
-  form {
+  .stack {
     grid-template-columns: minmax(0, 1fr);
   }
 

@@ -3,10 +3,8 @@
   interface Props {
     /** Resolves to whether the text named a room. */
     readonly onFollow: (typed: string) => Promise<boolean>;
-    /** Puts the button beside the field, and hides the label. */
-    readonly isOneLine?: boolean;
   }
-  const { onFollow, isOneLine = false }: Props = $props();
+  const { onFollow }: Props = $props();
 
   let typed = $state('');
   let isWrong = $state(false);
@@ -17,8 +15,8 @@
   }
 </script>
 
-<form class={isOneLine ? 'with-button' : 'stack'} {onsubmit}>
-  <label class:unseen={isOneLine} for="code">Room code</label>
+<form class="with-button" {onsubmit}>
+  <label class="unseen" for="code">Room code</label>
   <input
     id="code"
     class="mono"
@@ -43,10 +41,6 @@
 </form>
 
 <style>
-  .stack {
-    grid-template-columns: minmax(0, 1fr);
-  }
-
   input {
     letter-spacing: 0.06em;
     text-transform: uppercase;

@@ -1,16 +1,16 @@
 <script lang="ts">
   import Icon from '#ui/base/kit/Icon.svelte';
   import type { SeatOfferView } from '#ui/base/kit/text/notices.ts';
-  import RunFileLoader from '#ui/screens/saved-run/RunFileLoader.svelte';
   import type { SavedRoom } from '#ui/screens/saved-run/replay-file.ts';
   import LoadErrorPage from '#ui/base/site/LoadErrorPage.svelte';
   import Page from '#ui/base/site/Page.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import type { RendezvousView, RoomsScreenActions } from './entry-actions.ts';
   import ActionCard from './ActionCard.svelte';
+  import DemoCards from './DemoCards.svelte';
   import RoomCodeForm from './RoomCodeForm.svelte';
-  import RendezvousPicker from './RendezvousPicker.svelte';
   import NameForm from './NameForm.svelte';
+  import RoomsExtras from './RoomsExtras.svelte';
   import SeatOffers from './SeatOffers.svelte';
 
   /** The page *Rooms*: every way into a room of real replicas. */
@@ -26,7 +26,9 @@
     /** Whether a try is under way. */
     readonly busy: boolean;
     /** What the person brings from another page, for the new room. */
-    readonly brings?: 'nothing' | 'agenda' | 'file';
+    readonly brings: 'nothing' | 'protocol' | 'agenda' | 'file';
+    /** The part of this page that the address names; empty if none. */
+    readonly anchor: string;
   }
   const {
     actions,
@@ -35,15 +37,16 @@
     rendezvous,
     problem,
     busy,
-    brings = 'nothing',
+    brings,
+    anchor,
   }: Props = $props();
 
   const startLabels = {
-    nothing:
-      'You choose the protocol and the pace. Guests scan a code, and bots fill the free seats.',
+    nothing: 'Guests scan a code, and bots fill the free seats.',
+    protocol: 'Your protocol will be chosen. Guests scan a code, and bots fill the free seats.',
     agenda:
       'Your agenda will be ready in the room. Guests scan a code, and then you press “Your agenda”.',
-    file: 'Your seat will run your file, beside bots or guests with theirs. It also comes along if you join such a room.',
+    file: 'Your replica will run your file, beside bots or guests with theirs. It also comes along if you join such a room.',
   } as const;
 
   /** The saved run that is shown instead. */
@@ -60,9 +63,14 @@
   <Page
     title="Rooms"
     section="rooms"
-    lead="In a room, every tab and every phone is a real replica, with its own key, disk and clock."
     onForgotten={actions.refresh}
   >
+    {#snippet heading()}
+      <hgroup class="wrap">
+        <h1>Rooms</h1>
+        <p class="soft">Every tab and every phone is a real replica, with its own key, disk and clock.</p>
+      </hgroup>
+    {/snippet}
     <div class="stack">
       {#if problem !== ''}
         <p class="problem row wash-fail" role="alert">
@@ -70,27 +78,19 @@
         </p>
       {/if}
 
+      <!-- Somebody who brings something wants a room for it. -->
+      {#if brings === 'nothing'}<DemoCards actions={actions.demos} {busy} />{/if}
       <div class="across">
-        <ActionCard icon="groups" title="Start a room" text={startLabels[brings]}>
+        <ActionCard icon="groups" title="With other people" text={startLabels[brings]}>
           <NameForm id="starter" button="Start a room" {busy} onName={actions.start} />
         </ActionCard>
-        <ActionCard
-          icon="qr"
-          title="Join a room"
-          text="The code is on the facilitator’s screen. You give your name in the next step."
-        >
+        <ActionCard icon="qr" title="Join" text="The code is on the facilitator’s screen.">
           <RoomCodeForm onFollow={actions.follow} />
         </ActionCard>
-        <ActionCard
-          icon="screen"
-          title="Only one laptop?"
-          text="Three tabs of this browser become three real replicas of Raft. They get their names and start by themselves. Close one tab, and watch the other two go on."
-        >
-          <button type="button" disabled={busy} onclick={actions.openThreeTabs}>
-            Open three tabs
-          </button>
-        </ActionCard>
       </div>
+      {#if brings !== 'nothing'}<DemoCards actions={actions.demos} {busy} />{/if}
+
+      <RoomsExtras {anchor} {rendezvous} onShowRun={(room) => (saved = room)} />
 
       {#if offers.length > 0 || seatVersionProblem !== ''}
         <ActionCard icon="person" title="Your seats in this browser">
@@ -106,35 +106,22 @@
           {/if}
         </ActionCard>
       {/if}
-
-      <div class="across">
-        <ActionCard id="workshops" icon="book" title="Run a workshop">
-          <ol class="stack soft">
-            <li><a href="#/preflight">Check this device</a> in the network of the hall.</li>
-            <li><Text value="Start a room, and show its QR code on the projector." /></li>
-            <li>
-              Press <strong>Lessons</strong> in the room. Choose a whole workshop,
-              <a href="#/agendas">your own agenda</a>, or
-              <a href="#/learn">one of the lessons</a>. Everybody guesses on their phone, and then
-              tries it.
-            </li>
-          </ol>
-        </ActionCard>
-        <ActionCard id="saved-run" icon="record" title="Saved runs">
-          <RunFileLoader onShow={(room) => (saved = room)} />
-        </ActionCard>
-      </div>
-
-      {#if rendezvous && rendezvous.hasOwnServer !== null}
-        <ActionCard icon="link" title="How the tabs find each other">
-          <RendezvousPicker {rendezvous} />
-        </ActionCard>
-      {/if}
     </div>
   </Page>
 {/if}
 
 <style>
+  hgroup {
+    gap: var(--s1) var(--s4);
+    align-items: baseline;
+    margin-bottom: var(--s4);
+  }
+
+  h1 {
+    font-size: clamp(1.75rem, 1.4rem + 1.5vw, var(--t-2xl));
+    letter-spacing: -0.025em;
+  }
+
   div.stack {
     grid-template-columns: minmax(0, 1fr);
     gap: var(--s4);
@@ -151,11 +138,6 @@
     padding: var(--s3) var(--s4);
     border-radius: var(--radius);
     font-weight: var(--semibold);
-  }
-
-  ol {
-    padding-left: 1.3em;
-    list-style: decimal;
   }
 
   @media (--narrow) {

@@ -1,13 +1,13 @@
 /** What a person can do on the page *Rooms*. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { PeerServerConfig } from '#runtime/room/entry/rendezvous.ts';
+import type { DemoActions } from './demos.ts';
 
 export interface RoomsScreenActions {
   start(name: string): void;
   /** Goes to the room of a code or a link, as typed. Resolves to whether it was one. */
   follow(typed: string): Promise<boolean>;
-  /** Must open its tabs at once: browsers allow that only during a press. */
-  openThreeTabs(): void;
+  readonly demos: DemoActions;
   /** `offer` is the id of a `SeatOfferView`. */
   resume(offer: MemberId): void;
   /** Looks again for the seats of this browser. */

@@ -8,6 +8,14 @@ const nameKey = 'synod-name';
 export const lastUsedName = (storage: KeyValueStorage = browserStorage): string =>
   storage.get(nameKey) ?? '';
 
-export function saveLastUsedName(storage: KeyValueStorage, name: string): void {
-  storage.set(nameKey, name);
+/** Only for a name that the person has typed: the tabs of a demo have names that are nobody's. */
+export function saveLastUsedName(name: string): void {
+  browserStorage.set(nameKey, name);
+}
+
+/** Whether this browser may have a seat, also if its person has never typed a name. */
+export const hasEnteredRoom = (): boolean => browserStorage.get(nameKey) !== null;
+
+export function noteRoomEntered(storage: KeyValueStorage): void {
+  if (storage.get(nameKey) === null) storage.set(nameKey, '');
 }

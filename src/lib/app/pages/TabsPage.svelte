@@ -1,0 +1,58 @@
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { goto } from '$app/navigation';
+  import DemoCards from '#ui/screens/entry/DemoCards.svelte';
+  import DocumentTitle from '#ui/base/site/DocumentTitle.svelte';
+  import NoticePage from '#ui/base/site/NoticePage.svelte';
+  import Page from '#ui/base/site/Page.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
+  import { getAppContext } from '#app/shell/app-context.ts';
+  import { InvitedTab } from '#app/tabs/invited-tab.svelte.ts';
+  import { demoActionsOf, prefetchRoom } from './demo-actions.ts';
+
+  /** What a tab of a demo shows until it is in its room. `ticket` is empty in the tab that was pressed. */
+  const { ticket }: { readonly ticket: string } = $props();
+  const appContext = getAppContext();
+  const app = $derived(appContext.app);
+  let invited = $state.raw<InvitedTab | null>(null);
+
+  onMount(prefetchRoom);
+  $effect(() => {
+    if (!app || ticket === '') return;
+    const tab = new InvitedTab(app, ticket);
+    invited = tab;
+    return () => tab.close();
+  });
+
+  const isOnItsWay = $derived.by(() => {
+    if (!app || app.busy || app.place.at !== 'home') return true;
+    return ticket !== '' && invited?.state !== 'unknown';
+  });
+  const problem = $derived(app?.problem || invited?.problem || '');
+</script>
+
+{#if app?.place.at === 'notice'}
+  <NoticePage
+    kind={app.place.notice}
+    detail={app.place.detail}
+    onChoose={() => void goto('#/rooms')}
+  />
+{:else if problem !== ''}
+  <Page title="The room does not open" section="rooms">
+    <div class="stack loose">
+      <p class="tone-fail" role="alert"><Text value={problem} /></p>
+      <p><a class="button" href="#/rooms">Back to the rooms</a></p>
+    </div>
+  </Page>
+{:else if isOnItsWay}
+  <DocumentTitle title="Starting the replicas" />
+  <p class="entering" role="status">Starting the replicas…</p>
+{:else}
+  <Page
+    title="This tab has no room"
+    section="rooms"
+    lead="Its address worked only once, and only in the browser that made it. You can start a new cluster here."
+  >
+    <DemoCards actions={demoActionsOf(appContext)} busy={false} />
+  </Page>
+{/if}

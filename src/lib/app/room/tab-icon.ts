@@ -1,0 +1,38 @@
+/** A replica as the icon of a browser's tab, with the signs of the ring. It must be clear at 16 pixels. */
+import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+
+export interface ReplicaSigns {
+  readonly leads: boolean;
+  readonly liar: SeatView['liar'];
+  /** It takes the place of the crown. `faulty`: the clock or the disk. */
+  readonly mark: keyof typeof markPaths | null;
+}
+
+/** An icon cannot read the page's tokens. These colours show on light and on dark bars. */
+const colours = { ink: '#131e27', running: '#66c2a5', down: '#c3ccd2', lie: '#e0459b' };
+
+/** Strokes on a grid of 32 by 32. */
+const markPaths = {
+  crashed: 'M11 11l10 10M21 11 11 21',
+  paused: 'M12.5 11v10M19.5 11v10',
+  cut: 'M19 6l-6 7 6 6-6 7',
+  faulty: 'M16 9v8M16 22.5v.01',
+};
+const crownPath = 'M9.5 21 8 12l5 3 3-6 3 6 5-3-1.5 9z';
+
+/** A `data:` address of an SVG picture. */
+export function tabIconOf({ leads, liar, mark }: ReplicaSigns): string {
+  const fill = mark === 'crashed' || mark === 'paused' ? colours.down : colours.running;
+  const dashes = liar === 'declared' ? 'stroke-dasharray="7 4"' : '';
+  const parts = [
+    `<circle cx="16" cy="16" r="${liar ? 11 : 14}" fill="${fill}" stroke="${colours.ink}"/>`,
+    liar &&
+      `<circle cx="16" cy="16" r="14" fill="none" stroke="${colours.lie}" stroke-width="4" ${dashes}/>`,
+    mark &&
+      `<path d="${markPaths[mark]}" fill="none" stroke="${colours.ink}" stroke-width="3.5" stroke-linecap="round"/>`,
+    leads && !mark && `<path d="${crownPath}" fill="${colours.ink}"/>`,
+  ];
+  const content = parts.filter(Boolean).join('');
+  const svg = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 32 32">${content}</svg>`;
+  return `data:image/svg+xml,${encodeURIComponent(svg)}`;
+}

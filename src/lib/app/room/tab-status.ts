@@ -1,0 +1,114 @@
+/** What the browser's tab says about its replica: a title and an icon. People read both while the tab is hidden. */
+import { protocolNamed } from '#protocols/registry.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { RoomSession } from '#runtime/room/session.ts';
+import type { SessionEvent } from '#runtime/room/session-events.ts';
+import type { TimerHandle } from '#runtime/tab/clock.ts';
+import { deviceFaults, replicaConditionLabels } from '#ui/cluster/model/seat-text.ts';
+import { liarStatusOf } from '#ui/cluster/model/seat-view.ts';
+import { tabIconOf, type ReplicaSigns } from './tab-icon.ts';
+
+export interface TabStatus {
+  /** `👑 Ana · leader`, `Ben · crashed`; without a replica and in lessons `Ana in room K7PQ2X`. */
+  readonly title: string;
+  /** A `data:` address; `null`: the site's own icon. */
+  readonly icon: string | null;
+}
+
+/** A leader gets its crown after this long, in ms. So a title does not flicker where leaders take turns. */
+const crownAfterMs = 1_000;
+
+type Role = ReplicaSummary['role'];
+
+/** Follows a session's own replica. It draws no view and has no timer at rest, so a hidden tab can afford it. */
+export class TabStatusTracker {
+  readonly #session: RoomSession;
+  readonly #onChange: (status: TabStatus) => void;
+  readonly #stopListening: () => void;
+  #title = '';
+  /** The role to show; `null` until the replica has reported one since its start. */
+  #role: Role | null = null;
+  #crownTimer: TimerHandle | null = null;
+
+  /** Calls `onChange` at once, and then with each new status. */
+  constructor(session: RoomSession, onChange: (status: TabStatus) => void) {
+    this.#session = session;
+    this.#onChange = onChange;
+    this.#stopListening = session.listen((event) => this.#onEvent(event));
+    this.#update();
+  }
+
+  close(): void {
+    this.#stopListening();
+    this.#cancelCrown();
+  }
+
+  #onEvent(event: SessionEvent): void {
+    const { id, machine } = this.#session;
+    if (event.type === 'steps' && event.from !== id) return;
+    if (event.type === 'steps') this.#onRole(event.batch.summary.role);
+    else if (!machine || machine.condition === 'crashed') this.#onRole(null);
+    this.#update();
+  }
+
+  #onRole(role: Role | null): void {
+    if (role !== 'leader') {
+      this.#cancelCrown();
+      this.#role = role;
+    } else if (this.#role !== 'leader') {
+      this.#crownTimer ??= this.#session.options.clock.setTimeout(() => {
+        this.#role = 'leader';
+        this.#update();
+      }, crownAfterMs);
+    }
+  }
+
+  #cancelCrown(): void {
+    if (this.#crownTimer !== null) this.#session.options.clock.clear(this.#crownTimer);
+    this.#crownTimer = null;
+  }
+
+  #update(): void {
+    const { id, moderation, options } = this.#session;
+    const name = moderation.nameOf(id);
+    const replica = describeOwnReplica(this.#session, this.#role);
+    const title = replica
+      ? [replica.signs.leads ? `👑 ${name}` : name, ...replica.words].join(' · ')
+      : `${name} in room ${options.code}`;
+    // The words say all that the icon shows.
+    if (title === this.#title) return;
+    this.#title = title;
+    this.#onChange({ title, icon: replica && tabIconOf(replica.signs) });
+  }
+}
+
+/** Faults come before the role. `null` without a seat, and in lessons: their roles and their answers may be secret. */
+function describeOwnReplica(
+  session: RoomSession,
+  role: Role | null,
+): { readonly words: readonly string[]; readonly signs: ReplicaSigns } | null {
+  const { id, run, machine, forensics, controls } = session;
+  if (!run?.seated || session.presenter || session.isSecret) return null;
+  const { behaviours, lostWrites } = forensics.declarationOf(id);
+  const liar = liarStatusOf(id, behaviours, forensics.archive?.convictions);
+  const lie = liar ? [liar === 'declared' ? 'lying' : 'convicted'] : [];
+  const condition = machine?.condition ?? 'starting';
+  if (condition !== 'running') {
+    const mark = condition === 'starting' ? null : condition === 'paused' ? 'paused' : 'crashed';
+    const words = [replicaConditionLabels[condition], ...lie];
+    return { words, signs: { leads: false, liar, mark } };
+  }
+  const others = run.membership.members.filter((member) => member !== id);
+  const cut = others.filter((peer) => session.mesh.faultOf(peer).cut !== null).length;
+  const links = cut === 0 ? [] : [cut === others.length ? 'cut off' : 'partly cut off'];
+  const device = deviceFaults({ ...controls.device, hasLostWrites: lostWrites });
+  const { roles } = protocolNamed(run.setting.protocol).terms;
+  const standing = run.membership.standingOf(id);
+  const roleWord = standing === 'voter' ? (role && roles[role]) || 'replica' : standing;
+  const leads = role === 'leader' && roles.leader !== roles.follower;
+  const mark = cut > 0 ? 'cut' : device.length > 0 ? 'faulty' : null;
+  return {
+    words: [...lie, ...links, ...device.map(({ name }) => name), roleWord],
+    signs: { leads, liar, mark },
+  };
+}

@@ -1,0 +1,79 @@
+/** A tab that another tab of this browser has opened. It asks for its invitation, and enters the room without a question. */
+import { parseRoomCode } from '#signaling/rules/messages.ts';
+import type { PagePlatform } from '#runtime/platform/platform.ts';
+import type { PeerServerConfig } from '#runtime/room/entry/rendezvous.ts';
+import { repeatOnClock } from '#runtime/tab/clock.ts';
+import { dropSeatOfTab, seatOfTab } from '#runtime/tab/storage/seat-index.ts';
+import { parsePeerServerParams } from '#ui/base/addresses/addresses.ts';
+import type { OwnTabs } from './own-tabs.svelte.ts';
+import { openOwnTabChannel, type OwnTabChannel, type OwnTabMessage } from './tab-channel.ts';
+
+/** What this class needs of the app. */
+interface InvitedApp {
+  readonly platform: PagePlatform;
+  readonly tabs: Pick<OwnTabs, 'skipLobby'>;
+  readonly rendezvous: { place: PeerServerConfig | null };
+  join(address: string, name: string): Promise<void>;
+}
+
+/** The opener sends the invitation as soon as it can. Asking again only shows whether it is still there, and why it waits. */
+const askEveryMs = 1_000;
+const unansweredMax = 4;
+
+export class InvitedTab {
+  /** `unknown`: no tab of this browser answers to the ticket. */
+  state = $state<'waiting' | 'unknown' | 'invited'>('waiting');
+  /** Why the opener has no room yet; empty if nothing is known. */
+  problem = $state('');
+  readonly #app: InvitedApp;
+  readonly #ticket: string;
+  readonly #channel: OwnTabChannel;
+  readonly #stopAsking: () => void;
+  #unanswered = 0;
+
+  constructor(app: InvitedApp, ticket: string) {
+    this.#app = app;
+    this.#ticket = ticket;
+    this.#channel = openOwnTabChannel(app.platform, (message) => this.#onMessage(message));
+    this.#stopAsking = repeatOnClock(app.platform.clock, askEveryMs, () => this.#ask());
+    this.#ask();
+  }
+
+  /** An entry that is under way goes on. */
+  close(): void {
+    this.#stopAsking();
+    if (this.state !== 'invited') this.#channel.close();
+  }
+
+  #ask(): void {
+    if (this.#unanswered++ < unansweredMax)
+      return this.#channel.send({ type: 'ask', ticket: this.#ticket });
+    this.#stopAsking();
+    this.state = 'unknown';
+  }
+
+  #onMessage(message: OwnTabMessage): void {
+    if (message.ticket !== this.#ticket || this.state === 'invited') return;
+    if (message.type === 'invitation') void this.#enter(message.address, message.name);
+    if (message.type !== 'wait') return;
+    this.#unanswered = 0;
+    this.problem = message.problem;
+  }
+
+  async #enter(address: string, name: string): Promise<void> {
+    const { platform, tabs, rendezvous } = this.#app;
+    const code = parseRoomCode(address) ?? '';
+    this.#stopAsking();
+    this.state = 'invited';
+    this.problem = '';
+    // The browser has given this tab a copy of its opener's storage.
+    const openersSeat = seatOfTab(platform, code);
+    if (openersSeat) dropSeatOfTab(platform, openersSeat);
+    tabs.skipLobby(code);
+    rendezvous.place = parsePeerServerParams(address);
+    await this.#app.join(address, name);
+    const member = seatOfTab(platform, code);
+    if (member) this.#channel.send({ type: 'entering', ticket: this.#ticket, code, member });
+    this.#channel.close();
+  }
+}

@@ -1,0 +1,48 @@
+/**
+ * The messages between a tab that opens others and those tabs. Only pages of this site in this browser can send or read
+ * them. A new tab has a *ticket* in its address: a random word that only its opener knows. So neither a room's code nor a
+ * link from outside leads to an invitation.
+ */
+import * as v from 'valibot';
+import { replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import type { PagePlatform } from '#runtime/platform/platform.ts';
+
+const ticket = v.string();
+
+const messageSchema = v.variant('type', [
+  /** From a new tab, until it is invited. */
+  v.object({ type: v.literal('ask'), ticket }),
+  /** From its opener, whose room is not open yet. `problem` is a sentence, or empty. */
+  v.object({ type: v.literal('wait'), ticket, problem: v.string() }),
+  /** From its opener. `address` is the part of the room's link from `#` on. */
+  v.object({ type: v.literal('invitation'), ticket, address: v.string(), name: v.string() }),
+  /** From the invited tab, to its opener and to the founder's tab: it enters the room `code` as `member`. */
+  v.object({ type: v.literal('entering'), ticket, code: v.string(), member: replicaIdSchema }),
+]);
+export type OwnTabMessage = v.InferOutput<typeof messageSchema>;
+
+export interface OwnTabChannel {
+  send(message: OwnTabMessage): void;
+  close(): void;
+}
+
+/** If the browser refuses channels, nothing is sent or received. */
+export function openOwnTabChannel(
+  platform: PagePlatform,
+  receive: (message: OwnTabMessage) => void,
+): OwnTabChannel {
+  let channel = platform.openChannel('synod-tabs');
+  if (channel) {
+    channel.onmessage = ({ data }: MessageEvent<unknown>) => {
+      if (v.is(messageSchema, data)) receive(data);
+    };
+  }
+  return {
+    send: (message) => channel?.postMessage(message),
+    close() {
+      channel?.close();
+      // A closed channel throws at every message.
+      channel = null;
+    },
+  };
+}

@@ -1,0 +1,102 @@
+<script lang="ts">
+  import { tick } from 'svelte';
+  import Text from '#ui/base/translation/Text.svelte';
+  import RunFileLoader from '#ui/screens/saved-run/RunFileLoader.svelte';
+  import type { SavedRoom } from '#ui/screens/saved-run/replay-file.ts';
+  import ActionCard from './ActionCard.svelte';
+  import type { RendezvousView } from './entry-actions.ts';
+  import RendezvousPicker from './RendezvousPicker.svelte';
+
+  /** What fewer people need on the page *Rooms*: three links, each of which opens a card. */
+  interface Props {
+    /** The id of the card that the address names. */
+    readonly anchor: string;
+    /** `null` until the code of rooms is loaded. */
+    readonly rendezvous: RendezvousView | null;
+    readonly onShowRun: (room: SavedRoom) => void;
+  }
+  const { anchor, rendezvous, onShowRun }: Props = $props();
+
+  const titles = {
+    workshops: 'Prepare a workshop',
+    'saved-run': 'Play a saved run',
+    rendezvous: 'How the tabs find each other',
+  };
+  const hasOwnServer = $derived(rendezvous?.hasOwnServer ?? null);
+  const links = $derived(
+    Object.entries(titles).filter(([id]) => id !== 'rendezvous' || hasOwnServer !== null),
+  );
+  /** Without a server of ours, a room uses somebody else's. People see that before they open one. */
+  let shown = $derived(anchor in titles ? anchor : hasOwnServer === false ? 'rendezvous' : '');
+
+  async function show(id: string) {
+    shown = id;
+    await tick();
+    document.getElementById(id)?.scrollIntoView({ block: 'nearest' });
+  }
+</script>
+
+<svelte:window ondrop={() => show('saved-run')} />
+
+<div class="links wrap">
+  {#each links as [id, title] (id)}
+    <button
+      class="quiet small"
+      type="button"
+      aria-expanded={shown === id}
+      onclick={() => show(shown === id ? '' : id)}
+    >
+      <Text value={title} />
+    </button>
+  {/each}
+</div>
+
+{#if shown === 'workshops'}
+  <ActionCard id="workshops" icon="book" title={titles.workshops}>
+    <ol class="stack soft">
+      <li><a href="#/preflight">Check this device</a> in the network of the hall.</li>
+      <li><Text value="Start a room, and show its QR code on the projector." /></li>
+      <li>
+        Press <strong>Lessons</strong> in the room. Choose a whole workshop,
+        <a href="#/agendas">your own agenda</a>, or
+        <a href="#/learn">one of the lessons</a>. Everybody guesses on their phone, and then tries
+        it.
+      </li>
+    </ol>
+  </ActionCard>
+{:else if shown === 'rendezvous' && rendezvous}
+  <ActionCard id="rendezvous" icon="link" title={titles.rendezvous}>
+    <RendezvousPicker {rendezvous} />
+  </ActionCard>
+{/if}
+<!-- It is always there, because a file may be dropped anywhere on the page. -->
+<div hidden={shown !== 'saved-run'} onchangecapture={() => show('saved-run')}>
+  <ActionCard id="saved-run" icon="record" title="Saved runs">
+    <RunFileLoader onShow={onShowRun} />
+  </ActionCard>
+</div>
+
+<style>
+  .links {
+    gap: 0 var(--s2);
+    margin-block: calc(-1 * var(--s2));
+    padding-inline: var(--s2);
+  }
+
+  button {
+    padding-inline: var(--s3);
+    color: var(--ink-soft);
+    font-weight: var(--regular);
+    text-decoration: underline;
+    text-underline-offset: 0.2em;
+  }
+
+  button[aria-expanded='true'] {
+    color: var(--ink);
+  }
+
+  ol {
+    padding-left: 1.3em;
+    list-style: decimal;
+  }
+</style>

@@ -1,0 +1,53 @@
+/** The clusters that one press runs in the tabs of one browser. The first page loads this file, so it imports no protocol. */
+import { MediaQuery } from 'svelte/reactivity';
+import type { RoomProtocolName } from '#protocols/registry.ts';
+import type { ClusterSketchData } from '#ui/base/kit/cluster-sketch.ts';
+
+export interface Demo {
+  readonly protocol: RoomProtocolName;
+  readonly title: string;
+  /** How it works, and what to try. */
+  readonly sentences: readonly [string, string];
+  /** Its `seats` are the smallest cluster that tolerates a fault. */
+  readonly sketch: ClusterSketchData;
+  /** Whether the replicas talk only with the leader. */
+  readonly isStar: boolean;
+}
+
+export const demos: readonly Demo[] = [
+  {
+    protocol: 'raft',
+    title: 'Raft',
+    sentences: ['One leader, elected by a majority.', 'Crash one, and the other two go on.'],
+    sketch: { seats: 3, leaders: [0], crashed: [1] },
+    isStar: true,
+  },
+  {
+    protocol: 'pbft',
+    title: 'PBFT',
+    sentences: ['Everybody checks with everybody.', 'Lie, and the others convict you.'],
+    sketch: { seats: 4, leaders: [0], liars: [0] },
+    isStar: false,
+  },
+  {
+    protocol: 'hotstuff',
+    title: 'HotStuff',
+    sentences: ['All votes go through the leader.', 'Let one lie, and the others still agree.'],
+    sketch: { seats: 4, leaders: [0], liars: [1] },
+    isStar: true,
+  },
+];
+
+export interface DemoActions {
+  /** Must open its tabs at once: browsers allow that only during a press. */
+  run(demo: Demo): void;
+  /** A press is likely: loads the code of rooms. */
+  prefetch(): void;
+}
+
+/** A phone or a tablet stops the tabs that it does not show, so bots take the other seats there. */
+export const hiddenTabsSleep = new MediaQuery('(hover: none) and (pointer: coarse)');
+
+/** What follows `Run Raft` on a button: `in 3 tabs`, `with 2 bots`. */
+export const demoSizeText = ({ sketch: { seats } }: Demo): string =>
+  hiddenTabsSleep.current ? `with ${seats - 1} bots` : `in ${seats} tabs`;

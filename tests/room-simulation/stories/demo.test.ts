@@ -1,0 +1,166 @@
+/** One press runs a cluster in the tabs of one browser. Bots take the seats of tabs that do not come. */
+import { expect, test } from 'vitest';
+import { protocolNames, seatsEnough, type RoomProtocolName } from '#protocols/registry.ts';
+import { present } from '../../setup/present.ts';
+import { Person } from '../person.ts';
+import { SimulatedRoom } from '../simulated-room.ts';
+import { performAction, writeKey } from './helpers/actions.ts';
+import { epochOn, sessionOf, storeKeysOn, viewOf } from './helpers/screen.ts';
+import {
+  expectOnScreens,
+  expectWithin,
+  inRoom,
+  plainDevices,
+  screenWaitMsMax,
+  waitFor,
+} from './helpers/story.ts';
+
+/** The browser of `opener` loads a tab with this ticket. */
+function loadTab(room: SimulatedRoom, opener: Person, ticket: string): Person {
+  const tab = new Person(room.world, opener.browser, `#/tabs/${ticket}`);
+  room.people.push(tab);
+  return tab;
+}
+
+/** Presses the button of a demo. A `slow` tab has opened, and does not load yet. The tickets are `t0`, `t1` and so on. */
+async function pressRun(
+  room: SimulatedRoom,
+  protocol: RoomProtocolName,
+  fates: readonly ('opens' | 'blocked' | 'slow')[],
+): Promise<Person> {
+  const ana = room.people[0] ?? room.invite();
+  const app = await waitFor(room, 1_000, () => ana.tab.app);
+  const tabs = fates.map((fate, i) => ({ ticket: `t${i}`, isBlocked: fate === 'blocked' }));
+  void app.tabs.runDemo({ protocol, seats: fates.length + 1, tabs });
+  for (const [i, fate] of fates.entries()) if (fate === 'opens') loadTab(room, ana, `t${i}`);
+  return ana;
+}
+
+const play = (story: (room: SimulatedRoom) => Promise<void>) => SimulatedRoom.play(1, story);
+const tabAt = (room: SimulatedRoom, index: number): Person => present(room.people[index]);
+const seatsOn = ({ view }: Person) => view?.seats.map(({ name }) => name);
+const mayOrder = ({ screen }: Person) => screen?.session.isFacilitator;
+const titleOf = ({ screen }: Person) => screen?.tabStatus.title;
+const hasCommitted = ({ view }: Person) => (view?.store.total ?? 0) > 0;
+
+test.each([
+  ['raft', ['Ana', 'Ben', 'Eva']],
+  ['pbft', ['Ana', 'Ben', 'Eva', 'Leo']],
+  ['hotstuff', ['Ana', 'Ben', 'Eva', 'Leo']],
+] as const)('%s commits by itself while the pressed tab is hidden, and all may order', (protocol, names) =>
+  play(async (room) => {
+    const ana = await pressRun(room, protocol, names.slice(1).map(() => 'opens'));
+    ana.tab.setHidden(true);
+    await expectOnScreens(room, room.people.slice(1), hasCommitted, true);
+    await expectOnScreens(room, room.people.slice(1), seatsOn, [...names]);
+    await expectOnScreens(room, room.people, mayOrder, true);
+  }),
+);
+
+test('bots take the seats of blocked tabs without a wait, and a deputy opens one of them in a tab', () =>
+  play(async (room) => {
+    const ana = await pressRun(room, 'pbft', ['opens', 'blocked', 'blocked']);
+    const ben = tabAt(room, 1);
+    await expectWithin(room, 3_000, () => seatsOn(ben), ['Ana', 'Ben', 'Bot 1', 'Bot 2']);
+    await writeKey(room, ben, 'before');
+    const { tabs } = present(ben.tab.app);
+    const standIns = () => viewOf(ben).seats.filter(({ id }) => tabs.isStandIn(id));
+    expect(standIns()).toHaveLength(2);
+
+    tabs.expectTab('later', present(standIns()[1]).id);
+    const eva = loadTab(room, ben, 'later');
+    await expectOnScreens(room, room.people, seatsOn, ['Ana', 'Ben', 'Bot 1', 'Eva']);
+    await expectOnScreens(room, [eva], (tab) => storeKeysOn(tab).includes('before'), true);
+    expect(mayOrder(eva)).toBe(true);
+    await expectOnScreens(room, [ana], ({ sessions }) => sessions.length, 2);
+  }));
+
+test('tabs that come after bots got their seats take them back, also at the same moment', () =>
+  play(async (room) => {
+    const ana = await pressRun(room, 'raft', ['slow', 'slow']);
+    await expectOnScreens(room, [ana], seatsOn, ['Ana', 'Bot 1', 'Bot 2']);
+    loadTab(room, ana, 't0');
+    loadTab(room, ana, 't1');
+    await expectWithin(room, 30_000, () => seatsOn(ana)?.toSorted(), ['Ana', 'Ben', 'Eva']);
+    await expectOnScreens(room, room.people, mayOrder, true);
+  }));
+
+test('a stranger with the code gets no seat and no right, and a guessed or used ticket gets nothing', () =>
+  play(async (room) => {
+    const ana = await pressRun(room, 'raft', ['opens', 'slow']);
+    const { options } = await waitFor(room, 5_000, () => ana.screen?.session);
+    const stranger = new Person(room.world, room.world.addBrowser('Zoe', {}), `#/r/${options.code}`);
+    room.people.push(stranger);
+    const elsewhere = loadTab(room, stranger, 't1');
+    await expectOnScreens(room, [ana, stranger], seatsOn, ['Ana', 'Ben', 'Bot 1']);
+    expect(mayOrder(stranger)).toBe(false);
+
+    const refused = [elsewhere, loadTab(room, ana, 'guess'), loadTab(room, ana, 't0')];
+    await expectOnScreens(room, refused, ({ tab }) => tab.invited?.state, 'unknown');
+    expect(refused.map(({ place }) => place?.at)).toEqual(['home', 'home', 'home']);
+    expect(sessionOf(ana).facilitators).toHaveLength(2);
+  }));
+
+test('a reload keeps seat and rights, and without the founder a deputy changes to PBFT with its own bots', () =>
+  play(async (room) => {
+    const ana = await pressRun(room, 'raft', ['opens', 'opens']);
+    await expectOnScreens(room, room.people, hasCommitted, true);
+    const [ben, eva] = [tabAt(room, 1), tabAt(room, 2)];
+    const { id } = sessionOf(ben);
+    ben.tab.reload();
+    await expectOnScreens(room, [ben], hasCommitted, true);
+    expect(sessionOf(ben).id).toBe(id);
+    await writeKey(room, ben, 'before', screenWaitMsMax);
+
+    ana.tab.close();
+    await room.pass(5_000);
+    void present(ben.screen).facilitatorActions.changeCluster({ protocol: 'pbft' });
+    await expectOnScreens(room, [ben, eva], epochOn, 2);
+    expect(seatsOn(eva)).toEqual(['Ben', 'Eva', 'Bot 1', 'Bot 2']);
+    await writeKey(room, eva, 'after', screenWaitMsMax);
+    expect(storeKeysOn(eva)).toEqual(expect.arrayContaining(['before', 'after']));
+  }));
+
+test('without a server, the tab in front says why no room opens', () =>
+  play(async (room) => {
+    room.invite().setNetwork('offline');
+    await pressRun(room, 'raft', ['opens', 'blocked']);
+    const problem = () => tabAt(room, 1).tab.invited?.problem ?? '';
+    expect(await waitFor(room, 5_000, problem)).toMatch(/^A room needs a network/);
+  }));
+
+test('the title and the icon of a hidden tab follow its role and its fault', () =>
+  play(async (room) => {
+    const ana = await pressRun(room, 'pbft', ['opens', 'opens', 'opens']);
+    const ben = tabAt(room, 1);
+    for (const { tab } of room.people) tab.setHidden(true);
+    await expectOnScreens(room, [ana], titleOf, '👑 Ana · primary');
+    await expectOnScreens(room, [ben], titleOf, 'Ben · backup');
+    const iconOf = ({ screen }: Person) => present(screen?.tabStatus.icon);
+    const icons = [iconOf(ana), iconOf(ben)];
+
+    performAction(ben, { type: 'crash' });
+    await expectOnScreens(room, [ben], titleOf, 'Ben · crashed');
+    icons.push(iconOf(ben));
+    performAction(ben, { type: 'restart' });
+    await expectOnScreens(room, [ben], titleOf, 'Ben · backup');
+    const { id, run, controls } = sessionOf(ben);
+    for (const peer of present(run).membership.members.filter((other) => other !== id))
+      controls.perform({ type: 'setLink', fault: { peer, cut: 'both' } });
+    await expectOnScreens(room, [ben], titleOf, 'Ben · cut off · backup');
+    expect(new Set([...icons, iconOf(ben)]).size).toBe(4);
+
+    void present(ana.screen).session.configStore.update(() => ({ presenter: sessionOf(ana).id }));
+    const plain = { title: `Ben in room ${sessionOf(ben).options.code}`, icon: null };
+    await expectOnScreens(room, [ben], ({ screen }) => screen?.tabStatus, plain);
+  }));
+
+test.each(protocolNames)('under %s, a title has a name and a role', (protocol) =>
+  inRoom(
+    async (room, [ana]) => {
+      await room.pass(1_500);
+      expect(titleOf(ana)).toMatch(/^(👑 )?Ana · (?!starting)[a-z]/);
+    },
+    { protocol, people: plainDevices(1), bots: seatsEnough(protocol) - 1 },
+  ),
+);

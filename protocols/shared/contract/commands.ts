@@ -128,7 +128,7 @@ interface StoreDefinition<C> extends Definition<C> {
   readonly onlyReads?: true;
   /** Must be deterministic and change nothing itself. The limits of values and of the store are checked afterwards. */
   readonly execute: (command: C, read: ReadKey) => Execution;
-  /** What the sender reads after it succeeded, for the `value` of its result. */
+  /** What the sender reads after it succeeded, for the `value` of its result; empty if there is nothing to add. */
   readonly answer: (value: string | null) => string;
 }
 
@@ -154,7 +154,7 @@ const definitions: Definitions = {
     short: 'put {key}={value}',
     long: 'put {key} = {value}',
     execute: ({ key, value }) => written(key, value),
-    answer: () => 'written',
+    answer: () => '',
   },
   get: {
     fields: { key: keyField },
@@ -180,7 +180,7 @@ const definitions: Definitions = {
       const found = read(key);
       return found === expected ? written(key, value) : refused('cas-mismatch', found);
     },
-    answer: () => 'written',
+    answer: () => 'swapped',
   },
   delete: {
     fields: { key: keyField },

@@ -21,10 +21,8 @@ const backToLive = (page: Page): Locator => page.getByRole('button', { name: /^B
 const nextPicture = (page: Page): Promise<void> =>
   page.evaluate(() => {
     const timeTravel = globalThis.synod.screens.current?.timeTravel;
-    timeTravel?.stepMilestone(
-      1,
-      timeTravel.run.moments.map(({ at }) => at),
-    );
+    const next = timeTravel?.run.moments.find(({ at }) => at > timeTravel.position);
+    if (next) timeTravel?.show(next.at);
   });
 
 test('a leader that was cut off sees its dropped entry again, and cannot be crashed in the past', async ({
@@ -47,13 +45,14 @@ test('a leader that was cut off sees its dropped entry again, and cannot be cras
   await expectCommandDone(page, 'put fate = dropped');
 
   const dropped = page.getByTitle(new RegExp(`^${name}, .*dropped`));
+  await press(page.getByRole('textbox', { name: 'Command' }));
   await press(commandOutcomeLine(page, 'put fate = dropped').getByRole('button'));
   await expect(bar(page)).toContainText('the room goes on');
   // The screen may have drawn the command before the trace of its entry came.
   while (!(await dropped.isVisible())) await nextPicture(page);
   await expect(dropped).toContainText(/removed .* later/);
   await expectNodeStatus(page, name, /^leader/);
-  await press(controlButton(page, 'Crash'));
+  await expect(controlButton(page, 'Crash')).toBeDisabled();
   await expect(myReplicaPanel(page)).toContainText('You are looking back.');
   await page.keyboard.press('Escape');
   await expect(storedValueCell(page, 'fate')).toHaveText('dropped');

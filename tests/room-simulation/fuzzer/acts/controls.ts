@@ -2,7 +2,7 @@
 import { lyingDisk, slowDisk } from '#protocols/shared/contract/disk-fault.ts';
 import { protocolNamed, roomProtocolNames } from '#protocols/registry.ts';
 import type { ReplicaAction } from '#runtime/controls/actions.ts';
-import type { ReplicaButtonView } from '#ui/panels/controls/replica-buttons.ts';
+import type { ReplicaControl } from '#ui/panels/controls/replica-buttons.ts';
 import { takeManualStep } from '#ui/panels/controls/by-hand/room-steps.ts';
 import { loadLieMenu } from '#ui/cluster/lies/lie-and-bug-menus.ts';
 import { isLeading } from '#ui/cluster/model/seat-view.ts';
@@ -24,13 +24,14 @@ const menus = new Map(
 const perform = ({ screen }: ScreenFuzzContext, action: ReplicaAction): void =>
   screen.session.controls.perform(action);
 
-/** Presses one of the six buttons. If that opens a choice, `choose` gives the action, or `null` to close it. */
+/** Presses a button of the replica. If that opens a choice, `choose` gives the action, or `null` to close it. */
 function press(
   context: ScreenFuzzContext,
-  control: ReplicaButtonView['control'],
+  control: ReplicaControl,
   choose: () => ReplicaAction | null = () => null,
 ): boolean {
-  const pressed = context.view.replica?.buttons.find((one) => one.control === control)?.press;
+  const { buttons = [], moreButtons = [] } = context.view.replica ?? {};
+  const pressed = [...buttons, ...moreButtons].find((one) => one.control === control)?.press;
   if (!pressed || pressed.type === 'refuse') return false;
   const action = pressed.type === 'perform' ? pressed.action : choose();
   if (action) perform(context, action);

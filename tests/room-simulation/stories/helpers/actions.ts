@@ -16,10 +16,11 @@ import { expectWithin, screenWaitMsMax, waitFor } from './story.ts';
 export const performAction = (person: Person, action: ReplicaAction): void =>
   sessionOf(person).controls.perform(action);
 
-/** Waits for a button of *My replica* that acts at once, such as `Crash` or `Heal`, and presses it. */
+/** Waits for a button of *My replica* that acts at once, such as `Crash` or `Wake`, and presses it. */
 export async function press(room: SimulatedRoom, person: Person, label: string): Promise<void> {
   const action = await waitFor(room, screenWaitMsMax, () => {
-    const pressed = person.view?.replica?.buttons.find((one) => one.label === label)?.press;
+    const { buttons = [], moreButtons = [] } = person.view?.replica ?? {};
+    const pressed = [...buttons, ...moreButtons].find((one) => one.label === label)?.press;
     return pressed?.type === 'perform' && pressed.action;
   });
   performAction(person, action);

@@ -55,7 +55,7 @@ const commands = new Map<number, CommandHistoryEntry>();
 
 /** A screen keeps the lines of answered commands. */
 function commandOf(id: number): CommandHistoryEntry {
-  const answered = { state: 'done', outcome: 'written', served: '', latencyMs: 3.5 } as const;
+  const answered = { state: 'done', outcome: '', served: '', latencyMs: 3.5 } as const;
   const line = commands.get(id) ?? {
     id,
     moment: id * 60,

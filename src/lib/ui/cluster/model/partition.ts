@@ -1,5 +1,6 @@
 /** The sides of a cluster whose links are cut, and how a facilitator chooses them. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Terms } from '#protocols/shared/contract/terms.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import { faultyLinksOf } from './link-faults.ts';
 import { isLeading, isReplicaDown, isSeatAlive, type SeatView } from './seat-view.ts';
@@ -18,6 +19,11 @@ export function partitionSidesOf(seats: readonly SeatView[]): readonly (readonly
   }
   const inOrder = sides.map((side) => side.toSorted((a, b) => a.index - b.index));
   return inOrder.sort(([a], [b]) => (a?.index ?? 0) - (b?.index ?? 0));
+}
+
+/** A side is named after its leader. If leaders take turns, or it has none, after its first replica. */
+export function sideNameOf(side: readonly SeatView[], { stillLeads }: Terms): string {
+  return ((stillLeads ? side.find(isLeading) : undefined) ?? side[0])?.name ?? '';
 }
 
 /**

@@ -17,6 +17,10 @@ export interface ProtocolUiParts {
   readonly copies: () => Promise<{ readonly default: Component<StoreCopiesProps> }>;
   /** With clients and no log: loads what finds the lost writes, so that their writers can be notified. */
   readonly losses: () => Promise<{ readonly lostWrites: LostWritesFinder }>;
+  /** With clients and no log: the writes with the highest stamps that a replica holds. `null` is a delete. */
+  readonly newestWrites: (
+    summary: ReplicaSummary,
+  ) => readonly { readonly key: string; readonly value: string | null; readonly time: number }[];
   /** Loads the picture for a wall: fewer facts, in whole words. */
   readonly wall: () => Promise<ProtocolWallModule>;
   /** Without clients: loads what a person sees of the own replica, and does with it, below the input. */
@@ -34,6 +38,7 @@ export interface ProtocolUi extends Pick<ProtocolUiParts, 'progress'> {
   readonly closeUp: ProtocolUiParts['closeUp'] | null;
   readonly copies: ProtocolUiParts['copies'] | null;
   readonly losses: ProtocolUiParts['losses'] | null;
+  readonly newestWrites: ProtocolUiParts['newestWrites'] | null;
   readonly wall: ProtocolUiParts['wall'] | null;
   readonly mine: ProtocolUiParts['mine'] | null;
 }

@@ -2,6 +2,7 @@
 import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import { hotStuffProgressOf as progress } from './hotstuff/progress.ts';
 import { instanceProgressOf } from '#ui/cluster/model/consensus-instances.ts';
+import { newestWritesOf } from './noconsensus/newest-writes.ts';
 import { pbftProgressOf } from './pbft/vote-matrix.ts';
 import { tendermintProgressOf } from './tendermint/progress.ts';
 import type { ProtocolUiParts, ProtocolUi } from './protocol-ui.ts';
@@ -52,6 +53,7 @@ const pictures: Readonly<Record<string, Partial<ProtocolUiParts>>> = {
     copies: () => import('./noconsensus/StoreCopiesTable.svelte'),
     wall: () => import('./noconsensus/wall.ts'),
     losses: () => import('./noconsensus/store-copies.ts'),
+    newestWrites: newestWritesOf,
   },
   own: { closeUp: () => import('./own/RuleBreaches.svelte'), wall: () => import('./own/wall.ts') },
   generals: {
@@ -75,6 +77,6 @@ export function protocolUiOf(name: RoomProtocolName): ProtocolUi {
   const { terms, instances = null, isUnordered = false } = protocolNamed(name);
   const progress: ProtocolUiParts['progress'] = (summary) =>
     instances && instanceProgressOf(summary, instances);
-  const none = { closeUp: null, copies: null, losses: null, wall: null, mine: null };
+  const none = { closeUp: null, copies: null, losses: null, newestWrites: null, wall: null, mine: null };
   return { terms, instances, isUnordered, ...none, progress, ...pictures[name] };
 }

@@ -170,10 +170,6 @@
 
   @media (--phone) {
     /* A phone has no room for the time bar, unless it shows the past of a room. */
-    .picture :global(.time-bar) {
-      position: static;
-    }
-
     .picture :global(.time-bar:not(.away)) {
       display: none;
     }

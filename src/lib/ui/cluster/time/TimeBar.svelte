@@ -50,11 +50,7 @@
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions (after a click, Space plays, as in every player) -->
 <section
-  class="time-bar row wrap surface"
-  class:past
-  class:simulated={status}
-  class:away={past && header}
-  class:dark={past && header}
+  class="row wrap"
   aria-label="Time bar"
   onmousedown={(event) => event.target instanceof HTMLInputElement || event.preventDefault()}
 >
@@ -80,28 +76,15 @@
       <b>Live</b> <span>drag to look back</span>
     {/if}
   </p>
-  {#if past && now - first > spanMs}
-    <div class="whole"><TimelineOverview {timeTravel} from={to - spanMs} {to} /></div>
-  {/if}
   {#if past && header?.facilitator}
     <button type="button" aria-pressed={timeTravel.isShared} onclick={() => timeTravel.share()}>
-      <Icon name="screen" /><Text
+      <Icon name="screen" size={16} /><Text
         value={timeTravel.isShared ? 'Everybody sees this' : 'Show this to everybody'}
       />
     </button>
   {/if}
-  {#if past && header}
-    <button
-      class="live primary"
-      type="button"
-      aria-keyshortcuts="Escape"
-      title="Esc"
-      onclick={() => timeTravel.live()}
-    >
-      Back to live
-    </button>
-  {/if}
-  <div class="strip">
+  <div class="sliders">
+    {#if past && now - first > spanMs}<TimelineOverview {timeTravel} from={to - spanMs} {to} />{/if}
     <TimeSlider {timeTravel} from={to - spanMs} {to} {now} />
   </div>
 </section>
@@ -109,16 +92,18 @@
 <style>
   section {
     gap: 0 var(--s3);
-    padding: var(--s1) var(--s3);
-  }
-
-  .away {
-    background: transparent;
-    border-color: transparent;
+    padding-block: 2px;
   }
 
   p {
+    flex: 1 1 7.5em;
+    min-width: 0;
+    font-size: var(--t-s);
     line-height: 1.2;
+  }
+
+  p > :global(*) {
+    display: block;
   }
 
   p span {
@@ -129,67 +114,58 @@
     font-weight: var(--bold);
   }
 
-  .whole {
-    flex: 1;
-    min-width: 80px;
+  button {
+    --touch: 32px;
+
+    gap: 6px;
+    padding-inline: var(--s2);
+    font-size: var(--t-s);
   }
 
-  .live {
-    margin-left: auto;
-  }
-
-  .strip {
-    flex: 1 0 100%;
+  .sliders {
+    flex: 100 1 20rem;
     min-width: 0;
   }
 
-  /* On a phone, everything to touch is in the lower half. Live, only a thin bar is there. */
-  @media (--phone) {
+  /* Three rows: the moment, the slider, and the buttons next to the thumb. */
+  @media (--phone-upright) {
+    section > :global(.controls) {
+      flex: 1 0 100%;
+      order: 1;
+    }
+
+    p > :global(*) {
+      display: inline;
+    }
+  }
+
+  /* One row. The keys and the slider reach every moment. */
+  @media (--phone-sideways) {
     section {
-      position: fixed;
-      inset: auto calc(var(--tabs-beside, 0px) + env(safe-area-inset-right))
-        calc(var(--tabs-below, 0px) + env(safe-area-inset-bottom)) 0;
-      z-index: 4;
-      height: var(--time-bar);
-      padding: 0 var(--s2);
-      border-width: 1px 0 0;
-      border-radius: 0;
-    }
+      --touch: 34px;
 
-    .past {
-      align-content: space-evenly;
-    }
-
-    .away {
-      background: var(--frame);
+      flex-wrap: nowrap;
       column-gap: var(--s1);
-
-      p,
-      button {
-        flex: 1 1 0;
-        padding-inline: var(--s1);
-        font-size: var(--t-s);
-        line-height: 1.1;
-      }
+      padding-block: 0;
     }
 
-    .strip {
-      flex: 1 1 160px;
+    section > :global(.controls) {
+      flex: none;
     }
 
-    .past:not(.simulated) .strip {
-      flex-basis: 100%;
+    p,
+    .sliders :global(:is(.scale, .whole)) {
+      display: none;
     }
 
-    p span {
-      display: block;
-      font-size: var(--t-s);
+    button {
+      flex: 0 0 6.5em;
+      padding: 0;
+      font-size: 11px;
+      line-height: 1.1;
     }
 
-    .whole,
-    section:not(.past) p span,
-    .simulated p,
-    .simulated :global(.scale) {
+    button :global(svg) {
       display: none;
     }
   }

@@ -1,9 +1,11 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { getTimeTravel } from './time-travel-context.ts';
+  import LookBackButton from './LookBackButton.svelte';
   import TimeBar, { type TimeBarHeader } from './TimeBar.svelte';
+  import TimeShortcuts from './TimeShortcuts.svelte';
 
-  /** The time bar, and everything that depends on its position. In the past, a dark frame surrounds them. */
+  /** For a slide: a picture with a time bar that is always open. In the past of a room, a dark frame surrounds them. */
   interface Props {
     readonly header: TimeBarHeader | null;
     readonly status?: Snippet | undefined;
@@ -11,11 +13,17 @@
   }
   const { header, status, children }: Props = $props();
   const timeTravel = getTimeTravel();
+  const isAway = $derived(timeTravel().picture !== null && timeTravel().isOpen);
 </script>
 
-<div class="frame" class:past={timeTravel().picture !== null && timeTravel().isOpen}>
+<TimeShortcuts timeTravel={timeTravel()} />
+
+<div class="frame" class:past={isAway}>
   {@render children()}
-  <TimeBar {header} {status} />
+  <div class="time-bar row surface" class:away={isAway} class:dark={isAway}>
+    <TimeBar {header} {status} />
+    {#if isAway}<LookBackButton />{/if}
+  </div>
 </div>
 
 <style>
@@ -37,7 +45,28 @@
     box-shadow: 0 0 0 4px var(--frame);
   }
 
+  .time-bar {
+    padding-inline: var(--s2);
+  }
+
+  .time-bar > :global(section) {
+    flex: 1;
+    min-width: 0;
+  }
+
+  .away {
+    background: var(--frame);
+    border-color: transparent;
+  }
+
   @media (--phone) {
+    .time-bar {
+      display: grid;
+      grid-template-columns: minmax(0, 1fr);
+      gap: 0;
+      border-radius: 0;
+    }
+
     .frame {
       display: block;
       margin: 0;

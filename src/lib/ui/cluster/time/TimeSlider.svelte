@@ -36,8 +36,14 @@
     pointed = x;
     if (event.buttons === 0) return;
     const moment = nearestEventAt(run, frame, x, reach)?.moment ?? xToTime(frame, x);
-    if (!timeTravel.isOpen || moment < now - freshMs) timeTravel.seek(moment);
-    else if (past) timeTravel.live();
+    if (past || !isLive(moment)) timeTravel.seek(moment);
+  }
+
+  const isLive = (moment: number) => timeTravel.isOpen && moment >= now - freshMs;
+
+  /** Not earlier: the time bar closes when the screen is live, and must not vanish under the finger. */
+  function release() {
+    if (past && isLive(timeTravel.position)) timeTravel.live();
   }
 </script>
 
@@ -60,10 +66,11 @@
     drag(event);
   }}
   onpointermove={drag}
+  onpointerup={release}
   onpointerleave={() => (pointed = null)}
 >
   {#if width > 0}<TimelineChart {run} {frame} />{/if}
-  <p class="scale number" class:past>
+  <p class="scale number">
     {#if timeTravel.isOpen}
       <span><Text value={formatAgo(now - from)} /></span>
       <span><Text value={to > now ? '' : now - to < 1_000 ? 'now' : formatAgo(now - to)} /></span>
@@ -100,12 +107,6 @@
     color: var(--ink-soft);
     font-size: 11px;
     line-height: 15px;
-  }
-
-  @media (--phone) {
-    .scale:not(.past) {
-      display: none;
-    }
   }
 
   .playhead {

@@ -67,7 +67,8 @@
     display: grid;
     align-items: center;
     min-width: 0;
-    height: var(--touch);
+    height: 24px;
+    margin-inline: var(--s2);
     cursor: pointer;
     touch-action: pan-y;
   }

@@ -6,6 +6,7 @@ import type { LookBackMessage } from '#runtime/room/messages.ts';
 import { PlainClock, repeatOnClock, type Clock, type TimerHandle } from '#runtime/tab/clock.ts';
 import { liveStageClock, readStageClock, type StageClock } from './stage-clock.ts';
 import {
+  milestonesOf,
   momentIndexAt,
   stagePictureAt,
   type HistoryMoment,
@@ -60,6 +61,8 @@ export class TimeTravel {
   isShared = $state(false);
   /** Whether this screen follows the facilitator's. */
   isFollowing = $state(false);
+  /** Only for a simulated cluster, which has no live picture to tell by. */
+  #isBarWanted = $state(false);
   readonly #options: TimeTravelOptions;
   readonly #pageClock: Clock;
   /** The moment on the stage. */
@@ -82,6 +85,27 @@ export class TimeTravel {
     return this.#options.broadcast !== null;
   }
 
+  /** Whether it plays a saved run. */
+  get isSaved(): boolean {
+    return !this.isOpen && !this.#options.simulated;
+  }
+
+  /** Whether the screen shows the time bar: in the past of a room, always in a saved run, and alone on request. */
+  get isBarOpen(): boolean {
+    return this.isOpen ? this.picture !== null : this.isSaved || this.#isBarWanted;
+  }
+
+  /** In a room, the view stands still from now on. A simulated cluster goes on as before. */
+  openBar(): void {
+    if (this.isOpen) this.show(this.#end);
+    else this.#isBarWanted = true;
+  }
+
+  closeBar(): void {
+    if (this.isOpen) this.live();
+    else this.#isBarWanted = false;
+  }
+
   /** Updates {@link run}. Called whenever the room is drawn. */
   publish(): void {
     this.run = this.#options.run();
@@ -102,6 +126,7 @@ export class TimeTravel {
 
   /** Shows the moment `to`; the newest one is live. */
   seek(to: number): void {
+    if (!this.isOpen && to < this.position) this.#isBarWanted = true;
     this.#stopFollowing();
     this.#jumpTo(to);
   }
@@ -123,8 +148,9 @@ export class TimeTravel {
       );
   }
 
-  /** The same for `milestones`. Where captions are left, they are the milestones. */
-  stepMilestone(by: 1 | -1, milestones: readonly number[]): void {
+  /** The same for milestones. Where captions are left, they are the milestones. */
+  stepMilestone(by: 1 | -1): void {
+    const milestones = milestonesOf(this.run).map(({ moment }) => moment);
     const stops = this.#options.simulated?.stops() ?? [];
     const hasCaption = stops.length > 1 && this.position + by <= Math.max(...stops);
     this.#step(by, hasCaption ? stops : milestones);

@@ -3,7 +3,8 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import type { HistoryMoment } from '#ui/cluster/time/stage-history.ts';
-  import PlaybackControls from '#ui/cluster/time/PlaybackControls.svelte';
+  import PlayButton from '#ui/cluster/time/PlayButton.svelte';
+  import TimeShortcuts from '#ui/cluster/time/TimeShortcuts.svelte';
   import { wallTimelineMarksOf } from './lies-and-marks.ts';
 
   /** The time bar of a wall: one line with a few marks. It reaches back no further than `moments`. */
@@ -47,8 +48,10 @@
   }
 </script>
 
+<TimeShortcuts {timeTravel} />
+
 <section class="row" aria-label="Time bar">
-  <PlaybackControls {timeTravel} isBrief />
+  <PlayButton {timeTravel} isBrief />
   <div class="line" bind:clientWidth={width} bind:clientHeight={height}>
     <input
       type="range"

@@ -1,28 +1,18 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
-  import { protocolNamed } from '#protocols/registry.ts';
   import type { ReplicaControls } from '#runtime/controls/actions.ts';
   import ConvictionList from '#ui/cluster/lies/ConvictionList.svelte';
-  import CommandBar from './commands/CommandBar.svelte';
-  import CommandList from './commands/CommandList.svelte';
   import UnstoredWrites, { showsUnstoredWrites } from './device/UnstoredWrites.svelte';
   import ForkEvidence from '#ui/cluster/lies/ForkEvidence.svelte';
   import LeaderActions from './LeaderActions.svelte';
-  import MyInput from './MyInput.svelte';
-  import LostWrites from './LostWrites.svelte';
-  import MyReplica from './MyReplica.svelte';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Dock from './Dock.svelte';
   import Panel from '#ui/base/kit/Panel.svelte';
-  import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import MyLies from '#ui/cluster/lies/MyLies.svelte';
-  import LinkFaults from './LinkFaults.svelte';
   import type { ControlsView } from './controls-view.ts';
   import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
-  import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import { pluralize } from '#ui/base/kit/text/amounts.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import { explainPendingCommand } from '#ui/cluster/model/explanations.ts';
 
   /** The controls of one replica and its client, with the evidence against liars. */
   interface Props {
@@ -40,53 +30,16 @@
     readonly last: Snippet;
   }
   const { view, controls, past, first, files, client, last }: Props = $props();
-  const room = getRoomProtocol();
   const mine = $derived(view.seats.find((seat) => seat.mine) ?? null);
-  const peers = $derived(view.seats.filter((seat) => !seat.mine));
-  const waiting = $derived(view.commands.filter((command) => command.state === 'waiting').length);
-  const quorum = $derived(
-    protocolNamed(view.header.protocol).quorum(view.header.voters, view.header.switches),
-  );
   const liar = $derived(view.forensics?.liar);
-  const linksSummary = $derived(
-    view.faults.length === 0
-      ? 'cut one, delay or lose messages'
-      : `${view.faults.length} of ${peers.length} with a fault`,
-  );
-  let myReplica: MyReplica | undefined = $state();
-  let results: CommandList | undefined = $state();
+  let dock: Dock | undefined = $state();
   const operate = (operation: OperatorRequest) => controls.perform({ type: 'operate', operation });
 </script>
 
 <aside aria-label="Controls">
   {@render first?.()}
-  <div data-panel="mine">
-    {#if mine && view.replica}
-      {#key `${view.header.epoch} ${mine.id}`}
-        <MyReplica
-          bind:this={myReplica}
-          {view}
-          seat={mine}
-          replica={view.replica}
-          {controls}
-          closedBecause={past && 'You are looking back. Press “Back to live” first.'}
-        />
-      {/key}
-    {:else}
-      <p class="watching">
-        <strong>You watch.</strong>
-        <Explained text={view.header.unseatedBecause} />
-        <Text value={room.screen.instances ? '' : 'Your commands count like everybody’s.'} />
-      </p>
-    {/if}
-  </div>
+  <Dock bind:this={dock} {view} {controls} {past} />
   <div class="rest">
-    {#if past}
-      <p class="closed small" data-panel="mine write">
-        <Icon name="lock" size={18} />Closed while you look back: these act on the room as it is
-        now.
-      </p>
-    {/if}
     {@render files?.()}
     {#if mine?.summary?.assumptionBroken}
       <p class="broken wash-fail small" role="alert" data-panel="mine">
@@ -103,7 +56,7 @@
             protocol={view.header.protocol}
             {liar}
             budget={view.forensics.budget}
-            onAdd={() => myReplica?.open('Lie')}
+            onAdd={() => dock?.openLies()}
           />
         </fieldset>
       </div>
@@ -122,47 +75,7 @@
         </Panel>
       </div>
     {/if}
-    {#if mine && peers.length > 0}
-      <div data-panel="mine">
-        <Panel title="My links" summary={linksSummary} open={false}>
-          <fieldset disabled={past !== null}>
-            <LinkFaults {peers} faults={view.faults} {controls} />
-          </fieldset>
-        </Panel>
-      </div>
-    {/if}
-    {#if room.screen.instances}
-      <div data-panel="write">
-        <Panel title="My part">
-          <fieldset disabled={past !== null}>
-            <MyInput {view} instances={room.screen.instances} {operate} />
-          </fieldset>
-          {@render client?.()}
-        </Panel>
-      </div>
-    {:else}
-      <div data-panel="write">
-        <Panel title="Commands" summary={waiting === 0 ? '' : `${waiting} waiting`}>
-          <fieldset disabled={past !== null}>
-            <CommandBar
-              ways={view.header.ways}
-              onSend={(command) => {
-                controls.perform({ type: 'send', command });
-                results?.showNewest();
-              }}
-            />
-          </fieldset>
-          <LostWrites seats={(past ?? view).seats} />
-          <CommandList
-            bind:this={results}
-            whyWaiting={explainPendingCommand((past ?? view).seats, past?.header.quorum ?? quorum)}
-            commands={(past ?? view).commands}
-            now={view.commands}
-          />
-          {@render client?.()}
-        </Panel>
-      </div>
-    {/if}
+    {@render client?.()}
     {#if view.requestStatus !== ''}
       <div data-panel="mine">
         <Panel title="You asked">

@@ -3,15 +3,15 @@
   import Text from '#ui/base/translation/Text.svelte';
   import type { ReplicaButtonView } from './replica-buttons.ts';
 
-  /** One of the six buttons of a replica. */
+  /** A button of a replica. All in a row have the same width, whatever they say. */
   interface Props {
     readonly button: ReplicaButtonView;
     /** Whether its choice is open. */
     readonly isOpen: boolean;
-    readonly describedBy: string;
+    readonly disabled?: boolean;
     readonly onPress: () => void;
   }
-  const { button, isOpen, describedBy, onPress }: Props = $props();
+  const { button, isOpen, disabled = false, onPress }: Props = $props();
   // Plain values, so that the button is updated only when one of them changes.
   const { control, label, icon, isOpposite } = $derived(button);
   const opens = $derived(button.press.type === 'open');
@@ -22,23 +22,35 @@
   type="button"
   data-control={control}
   class:primary={isOpen}
-  class:opposite={isOpposite}
+  class:opposite={isOpposite && !disabled}
+  {disabled}
   aria-expanded={opens ? isOpen : undefined}
-  aria-describedby={opens ? undefined : describedBy}
   onclick={({ detail }) => detail < 2 && onPress()}
 >
-  <Icon name={icon} /><Text value={label} />
+  <Icon name={icon} size={18} /><Text value={label} />
 </button>
 
 <style>
   button {
+    flex: 1 1 0;
     flex-direction: column;
-    gap: 2px;
+    gap: 0;
     min-width: 0;
-    min-height: 56px;
-    padding: 2px;
-    font-size: 0.875rem;
-    line-height: 1.1;
+    padding: 0;
+    overflow: hidden;
+    font-size: var(--t-xs);
+    line-height: 1.15;
+    letter-spacing: -0.02em;
+    white-space: nowrap;
+  }
+
+  @media (--wide) {
+    button {
+      flex-direction: row;
+      gap: 6px;
+      font-size: clamp(var(--t-s), 1.1vw, var(--t-m));
+      letter-spacing: 0;
+    }
   }
 
   .opposite {
@@ -47,18 +59,8 @@
     border-color: currentColor;
   }
 
-  .opposite[data-control='Crash'] {
-    grid-column: span 2;
-  }
-
   .opposite[data-control='Lie'] {
     color: var(--fail);
     background: var(--fail-wash);
-  }
-
-  @media (--short) {
-    button {
-      min-height: 48px;
-    }
   }
 </style>

@@ -5,6 +5,45 @@ import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import { timingOf } from '#protocols/shared/contract/timing.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';
+import { isAwaitingFirstReport, isSeatAlive, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import { partitionSidesOf, sideNameOf } from '#ui/cluster/model/partition.ts';
+
+/** What is left of the cluster if one replica goes away. */
+export interface Outage {
+  readonly isVoter: boolean;
+  /** The other voters that take part, on its side of a partition. */
+  readonly others: number;
+  /** The other side with the most voters that take part; `null` without a partition. */
+  readonly farSide: { readonly name: string; readonly present: number } | null;
+  /** How long commands wait, in ms; 0 if they do not. */
+  readonly waitMs: number;
+}
+
+/** Whether it votes, and this screen has no reason to believe it away. */
+export const takesPart = (seat: SeatView): boolean =>
+  seat.membership === 'voter' &&
+  (isAwaitingFirstReport(seat) || (isSeatAlive(seat) && !seat.summary?.isRecovering));
+
+export function outageOf(
+  seats: readonly SeatView[],
+  { self, summary }: Pick<OutageContext, 'self' | 'summary'>,
+  genesis: Pick<Genesis, 'protocol' | 'profile' | 'switches'>,
+): Outage {
+  const sides = partitionSidesOf(seats);
+  const own = sides.find((side) => side.some(({ id }) => id === self)) ?? [];
+  const [far] = sides
+    .filter((side) => side !== own)
+    .sort((a, b) => b.filter(takesPart).length - a.filter(takesPart).length);
+  const voters = seats.filter(({ membership }) => membership === 'voter').map(({ id }) => id);
+  const present = own.filter(takesPart).map(({ id }) => id);
+  const { terms } = protocolNamed(genesis.protocol);
+  return {
+    isVoter: voters.includes(self),
+    others: present.filter((id) => id !== self).length,
+    farSide: far ? { name: sideNameOf(far, terms), present: far.filter(takesPart).length } : null,
+    waitMs: outageWaitMs({ self, summary, voters, present }, genesis),
+  };
+}
 
 /** A replica that may go away; the voters in the order of the roster; and those of them that take part now. */
 export interface OutageContext {

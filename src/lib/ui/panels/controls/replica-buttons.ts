@@ -1,6 +1,6 @@
 /**
- * The six buttons of a replica: Crash, Pause, Cut, Lie, Clock and Disk. Each keeps its place, and becomes its opposite
- * while its fault lasts. None is disabled: one that cannot act now says why when it is pressed.
+ * The buttons of a replica: Crash, Cut off, Lie and More faults, and behind the last Pause, Clock, Disk and My links.
+ * Each keeps its place, and becomes its opposite while its fault lasts. One that cannot act says why when it is pressed.
  */
 import { isTrueClock, trueClock } from '#protocols/shared/contract/device-clock.ts';
 import type { Terms } from '#protocols/shared/contract/terms.ts';
@@ -11,23 +11,24 @@ import type { ReplicaMachineState } from '#runtime/tab/replica/replica-machine.t
 import type { LiarView } from '#ui/cluster/lies/forensics.ts';
 import type { SeatTracker } from '#ui/cluster/model/seat-tracker.ts';
 import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
-import { type SeatView, isSeatAlive, isAwaitingFirstReport } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
 import type { IconName } from '#ui/base/kit/icons.ts';
-import { outageWaitMs } from './fault-forecast.ts';
+import type { DockLine } from './dock-line.ts';
+import { outageOf, type Outage } from './fault-forecast.ts';
 
-/** The controls that open a choice, by the title of that choice. */
-export type FaultPickerName = 'Lie' | 'Clock' | 'Disk';
+/** The place of a button, which it keeps when it becomes its opposite. */
+export type ReplicaControl = 'Crash' | 'Cut' | 'Lie' | 'More' | 'Pause' | 'Clock' | 'Disk' | 'Links';
 
 export type ReplicaButtonAction =
   | { readonly type: 'perform'; readonly action: ReplicaAction }
-  | { readonly type: 'open'; readonly choice: FaultPickerName }
+  /** Opens the choice of its control. */
+  | { readonly type: 'open' }
   /** `why` is a sentence. */
   | { readonly type: 'refuse'; readonly why: string };
 
 export interface ReplicaButtonView {
-  /** The place of the button, which it keeps when it becomes its opposite. */
-  readonly control: 'Crash' | 'Pause' | 'Cut' | FaultPickerName;
+  readonly control: ReplicaControl;
   readonly label: string;
   readonly icon: IconName;
   /** Its fault lasts, and a press ends it. */
@@ -35,53 +36,44 @@ export interface ReplicaButtonView {
   readonly press: ReplicaButtonAction;
 }
 
-/** One line for Crash, Pause and Cut, or for their opposites. */
-export interface OutageForecast {
-  /** `Without you, 4 left, 3 needed:`; may be empty. */
-  readonly count: string;
-  /** `the room goes on.` */
-  readonly outcome: string;
-}
-
 export interface ReplicaPanelView {
-  /** In the order on the screen. While the replica is down, Restart has the places of Crash and Pause. */
+  /** The four of the dock, in their order. */
   readonly buttons: readonly ReplicaButtonView[];
-  readonly forecast: OutageForecast;
+  /** The four behind *More faults*. */
+  readonly moreButtons: readonly ReplicaButtonView[];
+  /** Ends the first of their faults that lasts; `null` if none does. */
+  readonly undo: { readonly label: string; readonly action: ReplicaAction } | null;
+  /** What is wrong with the replica; else what the cluster does without it. */
+  readonly line: DockLine;
   /** Why this replica's disk cannot be wiped; `null` if it can. */
   readonly wipeDisabledBecause: string | null;
 }
 
-export interface ReplicaPanelState {
+export interface ReplicaPanelState extends Outage {
   /** How many voters must be alive and connected for the epoch to go on. */
   readonly quorum: number;
-  /** The other voters that this screen has no reason to believe away. */
-  readonly others: number;
   /** The other members of the cluster, with or without a vote. */
   readonly peers: number;
-  readonly isVoter: boolean;
   readonly machine: ReplicaMachineState;
-  /** How long commands wait if this replica goes away, in ms; 0 if they do not. */
-  readonly waitMs: number;
+  /** Why it has stopped voting; `null` if it has not. */
+  readonly assumptionBroken: string | null;
   readonly settings: ReplicaSettings;
   /** How many writes its lying disk keeps in memory; while it is down, how many the crash has lost. */
   readonly unstoredWrites: number;
-  readonly liar: Pick<LiarView, 'lying' | 'refusedBecause'>;
+  readonly liar: Pick<LiarView, 'lying' | 'refusedBecause' | 'isDeclared'>;
   readonly frozen: boolean;
   readonly wipeDisabledBecause: string | null;
   readonly terms: Terms;
 }
 
 export function replicaPanelViewOf(state: ReplicaPanelState): ReplicaPanelView {
-  const machine = isDown(state) ? [restartButton(state)] : [crashButton, pauseButton(state)];
+  const more = opener('More', 'More faults', 'more');
+  const moreButtons = [pauseButton, clockButton, diskButton, linksButton].map((of) => of(state));
   return {
-    buttons: [
-      ...machine,
-      cutButton(state),
-      lieButton(state),
-      clockButton(state),
-      diskButton(state),
-    ],
-    forecast: forecastOf(state),
+    buttons: [crashButton(state), cutButton(state), lieButton(state), more],
+    moreButtons,
+    undo: undoOf(moreButtons, state),
+    line: stateLineOf(state) ?? forecastOf(state),
     wipeDisabledBecause: state.wipeDisabledBecause,
   };
 }
@@ -95,98 +87,135 @@ const isCutOff = ({ settings, peers }: ReplicaPanelState): boolean =>
 // The buttons
 
 function button(
-  control: ReplicaButtonView['control'],
+  control: ReplicaControl,
+  label: string,
   icon: IconName,
   action: ReplicaAction,
 ): ReplicaButtonView {
-  return { control, label: control, icon, isOpposite: false, press: { type: 'perform', action } };
+  return { control, label, icon, isOpposite: false, press: { type: 'perform', action } };
 }
 
-function opener(choice: FaultPickerName, icon: IconName): ReplicaButtonView {
-  const press = { type: 'open', choice } as const;
-  return { control: choice, label: `${choice}…`, icon, isOpposite: false, press };
+function opener(control: ReplicaControl, label: string, icon: IconName): ReplicaButtonView {
+  return { control, label, icon, isOpposite: false, press: { type: 'open' } };
 }
 
-/** The opposite of `first`, in its place. */
-function undo(first: ReplicaButtonView, label: string, action: ReplicaAction): ReplicaButtonView {
-  return { ...first, label, isOpposite: true, press: { type: 'perform', action } };
+/** A button that ends a fault. */
+function opposite(...parts: Parameters<typeof button>): ReplicaButtonView {
+  return { ...button(...parts), isOpposite: true };
 }
 
 /** `why`: `null` if nothing speaks against the press. */
-export function withPressRefused(view: ReplicaButtonView, why: string | null): ReplicaButtonView {
+function unless(why: string | null, view: ReplicaButtonView): ReplicaButtonView {
   return why === null ? view : { ...view, press: { type: 'refuse', why } };
 }
 
-const crashButton = button('Crash', 'crash', { type: 'crash' });
+const whyNoLinks = ({ peers }: ReplicaPanelState): string | null =>
+  peers === 0 ? 'Your replica is alone: it has no link to cut.' : null;
 
-function restartButton({ machine }: ReplicaPanelState): ReplicaButtonView {
-  const restart = undo(crashButton, 'Restart from its disk', { type: 'restart' });
+function crashButton(state: ReplicaPanelState): ReplicaButtonView {
+  if (!isDown(state)) return button('Crash', 'Crash', 'crash', { type: 'crash' });
+  const { machine } = state;
   const why = machine.condition === 'halted' && machine.forGood ? machine.why : null;
-  return withPressRefused({ ...restart, icon: 'restart' }, why);
-}
-
-function pauseButton({ machine, frozen }: ReplicaPanelState): ReplicaButtonView {
-  const pause = button('Pause', 'pause', { type: 'pause' });
-  if (machine.condition === 'paused') {
-    return { ...undo(pause, 'Wake', { type: 'wake' }), icon: 'play' };
-  }
-  if (machine.condition === 'starting')
-    return withPressRefused(pause, 'Your replica is still starting.');
-  return withPressRefused(
-    pause,
-    frozen ? 'The room is frozen: all clocks stand still already.' : null,
-  );
+  return unless(why, opposite('Crash', 'Restart', 'restart', { type: 'restart' }));
 }
 
 function cutButton(state: ReplicaPanelState): ReplicaButtonView {
-  const cut = button('Cut', 'cut', { type: 'cutAll' });
-  if (isCutOff(state)) return { ...undo(cut, 'Heal', { type: 'healLinks' }), icon: 'heal' };
-  return withPressRefused(
-    cut,
-    state.peers === 0 ? 'Your replica is alone: it has no link to cut.' : null,
-  );
+  if (isCutOff(state)) return opposite('Cut', 'Reconnect', 'heal', { type: 'healLinks' });
+  return unless(whyNoLinks(state), button('Cut', 'Cut off', 'cut', { type: 'cutAll' }));
 }
 
 function lieButton({ liar, machine }: ReplicaPanelState): ReplicaButtonView {
-  const lie = opener('Lie', 'mask');
-  if (liar.lying.length > 0) return undo(lie, 'Stop lying', { type: 'behave', behaviours: [] });
+  if (liar.lying.length > 0) {
+    return opposite('Lie', 'Stop lying', 'mask', { type: 'behave', behaviours: [] });
+  }
   // It will run before anybody has read the menu.
-  return withPressRefused(lie, machine.condition === 'starting' ? null : liar.refusedBecause);
+  const why = machine.condition === 'starting' ? null : liar.refusedBecause;
+  return unless(why, opener('Lie', 'Lie…', 'mask'));
+}
+
+function pauseButton(state: ReplicaPanelState): ReplicaButtonView {
+  const { condition } = state.machine;
+  if (condition === 'paused') return opposite('Pause', 'Wake', 'play', { type: 'wake' });
+  const pause = button('Pause', 'Pause', 'pause', { type: 'pause' });
+  if (isDown(state)) return unless('Your replica is not running.', pause);
+  if (condition === 'starting') return unless('Your replica is still starting.', pause);
+  return unless(state.frozen ? 'The room is frozen: all clocks stand still already.' : null, pause);
 }
 
 function clockButton({ settings }: ReplicaPanelState): ReplicaButtonView {
-  const clock = opener('Clock', 'clock');
-  if (isTrueClock(settings.clock)) return clock;
-  return undo(clock, 'Reset clock', { type: 'setDevice', device: { clock: trueClock } });
+  if (isTrueClock(settings.clock)) return opener('Clock', 'Clock…', 'clock');
+  const reset = { type: 'setDevice', device: { clock: trueClock } } as const;
+  return opposite('Clock', 'Reset clock', 'clock', reset);
 }
 
 function diskButton({ settings }: ReplicaPanelState): ReplicaButtonView {
-  const disk = opener('Disk', 'disk');
-  const repair = { type: 'setDevice', device: { disk: null } } as const;
-  return settings.disk ? undo(disk, 'Repair disk', repair) : disk;
+  if (!settings.disk) return opener('Disk', 'Disk…', 'disk');
+  return opposite('Disk', 'Repair disk', 'disk', { type: 'setDevice', device: { disk: null } });
 }
 
-// The forecast
+const linksButton = (state: ReplicaPanelState): ReplicaButtonView =>
+  unless(whyNoLinks(state), opener('Links', 'My links', 'link'));
 
-function forecastOf(state: ReplicaPanelState): OutageForecast {
-  const { machine, others, quorum, waitMs, terms } = state;
-  if (machine.condition === 'halted') return { count: '', outcome: machine.why };
-  if (isDown(state)) return { count: '', outcome: memoryOf(state) };
-  if (machine.condition === 'paused' || isCutOff(state)) {
-    const voting = state.isVoter ? others + 1 : others;
-    const outcome = voting >= quorum ? 'enough.' : 'too few.';
-    return { count: `With you back, ${voting} can take part, ${quorum} needed:`, outcome };
+function undoOf(
+  buttons: readonly ReplicaButtonView[],
+  state: ReplicaPanelState,
+): ReplicaPanelView['undo'] {
+  for (const { isOpposite, label, press } of buttons) {
+    if (isOpposite && press.type === 'perform') return { label, action: press.action };
   }
-  const left = `${others} left, ${quorum} needed`;
-  if (others < quorum) return { count: `Without you, ${left}:`, outcome: 'the room stops.' };
-  const wait = waitMs > 0 ? terms.withoutLeader(waitMs) : '';
-  if (wait !== '') return { count: 'Without you:', outcome: wait };
-  return { count: `Without you, ${left}:`, outcome: 'the room goes on.' };
+  // *Reconnect* does the same.
+  if (state.settings.faults.length === 0 || isCutOff(state)) return null;
+  return { label: 'Heal my links', action: { type: 'healLinks' } };
+}
+
+// The line
+
+/** `null` if the replica runs, is connected, and is honest. */
+function stateLineOf(state: ReplicaPanelState): DockLine | null {
+  const { machine, assumptionBroken, liar } = state;
+  if (machine.condition === 'halted') return { main: machine.why, tone: 'fail' };
+  if (assumptionBroken !== null) {
+    return { main: 'It stopped voting.', after: assumptionBroken, tone: 'fail' };
+  }
+  if (isDown(state)) return { main: 'Crashed.', after: memoryOf(state), tone: 'unknown' };
+  if (machine.condition === 'paused') return awayLine('Paused.', state);
+  if (isCutOff(state)) return awayLine('Cut off.', state);
+  if (liar.lying.length === 0) return null;
+  const main = liar.isDeclared ? 'Everybody sees that you lie.' : 'Your lie has changed nothing yet.';
+  return { main, tone: 'fail' };
 }
 
 function memoryOf({ unstoredWrites: lost, terms }: ReplicaPanelState): string {
   if (lost === 0) return `It comes back with ${terms.onDisk}.`;
   return `It comes back without ${pluralize(lost, 'write')}, and counts as faulty.`;
+}
+
+function awayLine(main: string, state: ReplicaPanelState): DockLine {
+  const { others, farSide, isVoter, quorum } = state;
+  if (isCutOff(state) && !farSide?.present) {
+    return { main, after: 'You get no news of the others.', tone: 'unknown' };
+  }
+  const voting = Number(isVoter) + (isCutOff(state) ? (farSide?.present ?? 0) : others);
+  const after = `With you back: ${voting} reachable, ${quorum} needed.`;
+  return { main, after, tone: 'unknown' };
+}
+
+function forecastOf(state: ReplicaPanelState): DockLine {
+  const { others, isVoter, quorum, waitMs, farSide, terms } = state;
+  const without = (main: string, after = ''): DockLine => {
+    return { before: 'Without you,', main, after, tone: 'plain' };
+  };
+  const who = farSide ? 'your side' : 'the cluster';
+  if (others >= quorum) {
+    const wait = waitMs > 0 ? terms.withoutLeader(waitMs) : '';
+    if (wait === '') return without(`${who} goes on.`);
+    return { before: 'Without you:', main: wait, tone: 'plain' };
+  }
+  if (farSide && farSide.present >= quorum) return without(`${farSide.name}’s side goes on.`);
+  const voting = others + Number(isVoter);
+  if (voting >= quorum) return without(`${who} stops:`, `${others} left, ${quorum} needed.`);
+  const after = `${voting} reachable, ${quorum} needed.`;
+  return { before: 'Even with you,', main: `${who} waits:`, after, tone: 'plain' };
 }
 
 // In a room
@@ -213,23 +242,12 @@ export function replicaPanelViewInRoom(
 ): ReplicaPanelView | null {
   const { run, machine, freeze } = session;
   if (!run?.seated || !liar) return null;
-  const voting = seats.filter(({ membership }) => membership === 'voter');
-  const present = voting.filter(
-    (seat) => isAwaitingFirstReport(seat) || (isSeatAlive(seat) && !seat.summary?.isRecovering),
-  );
-  const outage = {
-    self: session.id,
-    summary: own.summary,
-    voters: voting.map(({ id }) => id),
-    present: present.map(({ id }) => id),
-  };
   return replicaPanelViewOf({
+    ...outageOf(seats, { self: session.id, summary: own.summary }, run.genesis),
     quorum: header.quorum,
-    others: present.filter(({ mine }) => !mine).length,
     peers: seats.filter(({ mine }) => !mine).length,
-    isVoter: voting.some(({ mine }) => mine),
     machine: machine ?? { condition: 'starting' },
-    waitMs: outageWaitMs(outage, run.genesis),
+    assumptionBroken: seats.find(({ mine }) => mine)?.summary?.assumptionBroken ?? null,
     settings: session.controls.settings,
     unstoredWrites: run.lostWrites.unstored?.writes ?? 0,
     liar,

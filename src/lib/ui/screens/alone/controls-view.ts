@@ -3,7 +3,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { replicaPanelViewOf } from '#ui/panels/controls/replica-buttons.ts';
 import { forensicsOf, type LiarView } from '#ui/cluster/lies/forensics.ts';
-import { outageWaitMs } from '#ui/panels/controls/fault-forecast.ts';
+import { outageOf } from '#ui/panels/controls/fault-forecast.ts';
 import { leaderActionsOf } from '#ui/panels/controls/leader-actions.ts';
 import type { ControlsView } from '#ui/panels/controls/controls-view.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';
@@ -12,7 +12,7 @@ import { machineViewsOf, membershipOf, type SimulationViewContext } from './simu
 
 const wiped = {
   condition: 'halted',
-  why: 'Its disk is wiped, so its seat stays empty until the next epoch.',
+  why: 'Its disk is wiped, so its seat stays empty until the cluster is changed.',
   forGood: true,
 } as const;
 
@@ -29,9 +29,6 @@ export function simulatedControlsView(
   const seats = machineViewsOf(frame, context);
   const membership = membershipOf(frame, context.genesis);
   const { voters, members } = membership;
-  const present = seats
-    .filter((seat) => voters.includes(seat.id) && takesPart(seat, seats))
-    .map(({ id }) => id);
   const self = context.self as ReplicaId;
   const forensics = forensicsOf({
     ...context,
@@ -46,12 +43,11 @@ export function simulatedControlsView(
     declarationOf: (id) => declarationOf(replica(id)),
   });
   const buttons = replicaPanelViewOf({
+    ...outageOf(seats, { self, summary }, context.genesis),
     quorum: protocol.quorum(voters.length, switches),
-    others: present.filter((id) => id !== self).length,
     peers: seats.length - 1,
-    isVoter: voters.includes(self),
     machine: condition === 'wiped' ? wiped : { condition },
-    waitMs: outageWaitMs({ self, summary, voters, present }, context.genesis),
+    assumptionBroken: summary?.assumptionBroken ?? null,
     settings: own,
     unstoredWrites: own.unstored?.writes ?? 0,
     liar: forensics.liar as LiarView,
@@ -70,6 +66,7 @@ export function simulatedControlsView(
       unseatedBecause: '',
       profile: context.genesis.profile,
       lies: true,
+      writing: frame.writer?.isOn ? 'on' : 'off',
     },
     seats,
     faults,
@@ -94,8 +91,3 @@ const declarationOf = (replica: ReplicaFrame | undefined) => ({
 
 export const isSeatIsolated = ({ faults }: SeatView, all: readonly SeatView[]): boolean =>
   all.length > 1 && faults.filter(({ cut }) => cut === 'both').length === all.length - 1;
-
-const takesPart = (seat: SeatView, all: readonly SeatView[]): boolean =>
-  seat.condition === 'running' &&
-  !seat.summary?.isRecovering &&
-  (seat.mine || !isSeatIsolated(seat, all));

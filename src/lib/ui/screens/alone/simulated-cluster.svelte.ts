@@ -132,6 +132,7 @@ export class SimulatedCluster {
       const isJudgedLater = script.steps.some(({ type }) => type === 'heal');
       const end = isJudgedLater ? (timeline.observer.violation?.at ?? script.until) : script.until;
       this.timeTravel.show(at === 'start' ? 0 : end);
+      this.timeTravel.closeBar();
       this.timeTravel.rate = script.world.pace ? 1 : 0.1;
       this.isByHand = this.frame.isFrozen && !scenario.showsPicture;
       this.problem = warning;

@@ -3,7 +3,7 @@ import type { Result } from '#protocols/shared/contract/client.ts';
 import { isStoreError, storeErrors } from '#protocols/shared/contract/commands.ts';
 
 const errors = {
-  'epoch-ended': 'not executed: the cluster was changed',
+  'epoch-ended': 'refused: the cluster was changed',
   'too-many-clients': 'refused: the cluster cannot take more clients',
   'too-many-in-flight': 'refused: this tab has too many unanswered commands. Try again',
   forgotten: 'unknown: the cluster has dropped the answer. Read the key to see its value',

@@ -15,7 +15,7 @@ export interface CommandHistoryEntry {
   /** As typed: `put colour = teal`. */
   readonly text: string;
   readonly state: 'waiting' | 'done' | 'refused' | 'unknown';
-  /** In words, empty while waiting. */
+  /** In words; empty while waiting, and if the answer says no more than that it is one. */
   readonly outcome: string;
   /** How a read was served and its cost, in words; empty for writes and while waiting. */
   readonly served: string;

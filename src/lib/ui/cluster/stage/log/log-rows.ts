@@ -75,7 +75,7 @@ export function notStoredReasonAt(seat: SeatView, index: number): NotStoredReaso
 }
 
 /** With the writer: two commands may read alike because they are hidden or shortened. The term has its own mark. */
-const contentOf = ({ batch, writer }: EntrySummary): string =>
+export const contentOf = ({ batch, writer }: EntrySummary): string =>
   `${batchText(batch)} ${writer ?? ''}`;
 
 /** Sorted by their content, so that screens that know the same logs give the same letters. */

@@ -42,7 +42,7 @@
 <form onsubmit={submit}>
   <div>
     <label for="{id}-op">Operation</label>
-    <select id="{id}-op" bind:value={op} {disabled} data-command>
+    <select id="{id}-op" bind:value={op} {disabled}>
       {#each storeOps as name (name)}
         <option value={name} translate="no">{definitionOf(name).title ?? name}</option>
       {/each}
@@ -70,7 +70,7 @@
       </select>
     </div>
   {/if}
-  <button class="primary" {disabled}>Send</button>
+  <button class="primary" {disabled}><Text value="Send {op}" /></button>
 </form>
 
 <style>

@@ -24,11 +24,11 @@
     if (state !== 'waiting' || !later || later.state === 'waiting') return outcome;
     const after =
       later.latencyMs === null ? '' : `, ${formatLatency(later.latencyMs)} after it was sent`;
-    return `later ${later.state}${after}`;
+    return `later ${stateLabels[later.state]}${after}`;
   }
   const stateLabels = {
-    waiting: 'waiting',
-    done: 'done',
+    waiting: 'waits',
+    done: 'acknowledged',
     refused: 'refused',
     unknown: 'unknown',
   } as const;
@@ -38,22 +38,12 @@
     refused: 'tone-fail',
     unknown: 'tone-unknown',
   } as const;
-
-  let place: HTMLElement;
-  let list: HTMLElement | undefined = $state();
-
-  /** Scrolls just enough to show the place of the next result. */
-  export function showNewest() {
-    list?.scrollTo(0, 0);
-    place.scrollIntoView({ block: 'nearest' });
-  }
 </script>
 
-<div bind:this={place}>
   {#if shown.length > 0}
-    <ol bind:this={list} aria-label="Commands, newest first">
+    <ol aria-label="Commands, newest first">
       {#each shown as command (command.id)}
-        <li class={command.state}>
+        <li>
           <button
             type="button"
             title="Show when it was sent"
@@ -85,17 +75,11 @@
         </li>
       {/each}
     </ol>
-  {:else}<p class="small soft">The answer will appear here.</p>{/if}
-</div>
+  {/if}
 
 <style>
-  div {
-    min-height: 52px;
-    scroll-margin-bottom: var(--covered);
-  }
-
   ol {
-    max-height: 168px;
+    max-height: min(168px, 16dvh);
     overflow: auto;
     border-top: 1px solid var(--line);
   }
@@ -110,7 +94,7 @@
 
   button {
     justify-content: flex-start;
-    min-height: 0;
+    min-height: 24px;
     padding: 0;
     text-align: left;
     background: none;
@@ -136,10 +120,6 @@
     font-size: var(--t-xs);
   }
 
-  .waiting .state {
-    animation: breathe 1.4s ease-in-out infinite alternate;
-  }
-
   .where {
     display: flex;
     gap: var(--s2);
@@ -150,11 +130,5 @@
   b {
     font-weight: var(--semibold);
     color: var(--ink);
-  }
-
-  @keyframes breathe {
-    from {
-      color: var(--ink);
-    }
   }
 </style>

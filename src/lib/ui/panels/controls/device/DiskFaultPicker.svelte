@@ -51,7 +51,7 @@
         value="Your replica stops, and loses its log and its key. With the old key, it could vote
         twice."
       />
-      <strong>You come back as a newcomer, and watch until the next epoch.</strong>
+      <strong>You come back as a newcomer, and watch until the cluster is changed.</strong>
     {:else}
       {@const { effect, outcome, isSafe } = diskForecast(disk, view, seat)}
       <Explained text={effect} />

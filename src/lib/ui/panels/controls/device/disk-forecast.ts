@@ -32,7 +32,7 @@ export function diskForecast(
   const { protocol, switches: on } = room.header;
   const { switches } = protocolNamed(protocol);
   if (switches.some(({ name, isDiskless }) => isDiskless && on.includes(name))) {
-    const effect = 'In this epoch, replicas keep their logs in memory only.';
+    const effect = 'In this cluster, replicas keep their logs in memory only.';
     return { effect, outcome: 'No command waits for a disk, or relies on one.', isSafe: true };
   }
   return fault.type === 'slow'
@@ -77,17 +77,17 @@ const votesAtOnce = (seat: SeatView): boolean =>
   seat.disk?.type !== 'slow';
 
 function lyingForecast({ header, forensics }: Room, seat: SeatView): DiskForecast {
-  const { signed, isUnordered } = protocolNamed(header.protocol);
+  const { signed, isUnordered, instances } = protocolNamed(header.protocol);
   const { f = 0, declared = [] } = forensics?.budget ?? {};
   const faulty = declared.filter(({ id }) => id !== seat.id).length + 1;
   const loss = 'It says “written”, and keeps the write in memory. A crash loses it';
   const effect = signed ? `${loss}, and you may contradict what you signed.` : `${loss}.`;
   if (faulty <= f) {
-    const outcome = `You then count as a liar: ${faulty} of f = ${f}. The others stay safe.`;
+    const outcome = `You then count as a liar, and the cluster tolerates ${f}. The others stay safe.`;
     return { effect, outcome, isSafe: true };
   }
   const why =
-    f === 0 ? 'This cluster trusts every disk' : `That makes ${faulty} liars, and f = ${f}`;
-  const lost = isUnordered ? 'an answered write' : 'a decided value';
+    f === 0 ? 'This cluster trusts every disk' : `That makes ${faulty} liars, and the cluster tolerates ${f}`;
+  const lost = isUnordered ? 'an acknowledged write' : instances ? 'a decided value' : 'a committed entry';
   return { effect, outcome: `${why}: ${lost} may be lost.`, isSafe: false };
 }

@@ -1,0 +1,131 @@
+<script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
+  import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
+  import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
+  import { stripLogsOf } from './log-strip.ts';
+  import StripCard from './StripCard.svelte';
+
+  /** The newest entries, as many as fit. It takes the width that it gets, and its height never changes. */
+  const { picture }: { readonly picture: Pick<StagePicture, 'header' | 'seats'> } = $props();
+
+  /** In px, each with its gap. Below `besideMin`, titles do not stand beside their cards. */
+  const cardWidth = 164;
+  const titleWidth = 116;
+  const besideMin = 720;
+
+  let width = $state(0);
+  const isNarrow = $derived(width < besideMin);
+  const ui = $derived(protocolUiOf(picture.header.protocol));
+  const logs = $derived(
+    stripLogsOf(picture.seats, ui, (count) => {
+      const free = width / count - (isNarrow ? -8 : titleWidth);
+      return Math.max(1, Math.floor(free / cardWidth));
+    }),
+  );
+  const emptyText = $derived(ui.instances ? ui.terms.emptyLog : 'No command yet.');
+</script>
+
+<section
+  class:narrow={isNarrow}
+  class:divided={logs.length > 1}
+  aria-label="Log strip"
+  bind:clientWidth={width}
+>
+  {#each logs as { title, cards }, i (i)}
+    <div class="log">
+      <div class="title">
+        <h2 class="ellipsis"><Text value={title} /></h2>
+        {#if i === 0 && !isNarrow && picture.seats.length <= 7}
+          <p class="soft"><Text value={ui.instances ? 'A dot has decided.' : 'A dot is a copy.'} /></p>
+        {/if}
+      </div>
+      {#if cards.length > 0}
+        <ol>
+          {#each cards as card (card.place)}<StripCard {card} seats={picture.seats} />{/each}
+        </ol>
+      {:else}
+        <p class="empty small soft"><Text value={emptyText} /></p>
+      {/if}
+    </div>
+  {/each}
+</section>
+
+<style>
+  section {
+    --card-height: 44px;
+
+    display: flex;
+    flex: 1 1 0;
+    gap: var(--s4);
+    min-width: 0;
+    height: 64px;
+  }
+
+  .log {
+    position: relative;
+    display: flex;
+    flex: 1 1 0;
+    gap: 0 var(--s2);
+    align-items: center;
+    min-width: 0;
+  }
+
+  .title {
+    flex: none;
+    width: 108px;
+    font-size: var(--t-xs);
+    white-space: nowrap;
+  }
+
+  h2 {
+    font-size: var(--t-s);
+  }
+
+  ol {
+    display: flex;
+    flex: 1;
+    gap: 6px;
+    min-width: 0;
+  }
+
+  .narrow {
+    gap: var(--s2);
+  }
+
+  .narrow:not(.divided) .title {
+    position: absolute;
+    width: 1px;
+    overflow: hidden;
+    clip-path: inset(50%);
+  }
+
+  .narrow.divided .log {
+    display: grid;
+    grid-template: auto var(--card-height) / minmax(0, 1fr);
+    align-content: center;
+
+    .title {
+      width: auto;
+    }
+
+    h2 {
+      font-size: 11px;
+    }
+  }
+
+  @media (--phone) {
+    section {
+      --card-height: 38px;
+
+      height: 56px;
+    }
+  }
+
+  @media (--phone-sideways) {
+    section {
+      --card-height: 32px;
+
+      height: 46px;
+    }
+  }
+</style>

@@ -1,0 +1,272 @@
+/**
+ * The log strip: the newest few entries as cards, with a dot for each replica's copy. Without a log, the cards are
+ * instances or keys. In a partition, each side has its own cards.
+ */
+import type { Instances } from '#protocols/shared/contract/instances.ts';
+import { logTailMax, moreText, type EntrySummary } from '#protocols/shared/contract/summary.ts';
+import type { Terms } from '#protocols/shared/contract/terms.ts';
+import { inSentence, list } from '#protocols/shared/contract/words.ts';
+import { isCorroborated } from '#runtime/room/corroboration.ts';
+import { eraColour } from '#ui/base/kit/colours.ts';
+import { batchText } from '#ui/cluster/model/batch-text.ts';
+import { instanceRows, startedInstancesOf } from '#ui/cluster/model/consensus-instances.ts';
+import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import { filteredValueColour, valueLabelsOf } from '#ui/cluster/model/value-labels.ts';
+import type { ProtocolUi } from '#ui/cluster/protocols/protocol-ui.ts';
+import { partitionSidesOf, sideNameOf } from '#ui/cluster/model/partition.ts';
+import { contentOf, logRows, type LogRow } from './log-rows.ts';
+
+/** A command or a value that some replicas hold. */
+export interface StripVersion {
+  /** `drink = tea`; beside another version only `tea`. */
+  readonly text: string;
+  readonly colour: string;
+}
+
+/** What one replica holds: the version with this number, from 0; no copy; or this screen does not know. */
+export type StripCopy = number | 'none' | 'unknown';
+
+export type StripState =
+  | 'committed'
+  | 'decided'
+  | 'waits'
+  /** Replicas have committed or decided different versions. */
+  | 'fork'
+  /** All that hold it are silent. */
+  | 'no news'
+  /** Without consensus, nothing is ever committed: the copies of a key are equal, or not. */
+  | 'equal'
+  | 'differs';
+
+export interface StripCard {
+  /** Its index, its instance, or its key. No other card of its log has the same. */
+  readonly place: string;
+  /** More than one where replicas differ. */
+  readonly versions: readonly StripVersion[];
+  /** One for each replica of the cluster, in the order of the roster. */
+  readonly copies: readonly StripCopy[];
+  readonly state: StripState;
+}
+
+export interface StripLog {
+  /** `The log`, `Ben’s log`. */
+  readonly title: string;
+  /** Oldest first. */
+  readonly cards: readonly StripCard[];
+}
+
+/** The replicas whose cards are wanted, among all of the cluster. */
+interface Scope {
+  readonly side: readonly SeatView[];
+  readonly seats: readonly SeatView[];
+  readonly cardsMax: number;
+}
+
+/**
+ * One log, or two in a partition. Of more sides, it has the largest two.
+ *
+ * @param cardsMaxOf how many cards fit into each of so many logs; at least 1
+ */
+export function stripLogsOf(
+  seats: readonly SeatView[],
+  ui: ProtocolUi,
+  cardsMaxOf: (logs: number) => number,
+): readonly StripLog[] {
+  const all = partitionSidesOf(seats);
+  const largest = all.toSorted((a, b) => b.length - a.length).slice(0, 2);
+  const sides = all.length > 1 ? all.filter((side) => largest.includes(side)) : [seats];
+  const noun = ui.instances ? 'decisions' : ui.newestWrites ? 'keys' : 'log';
+  return sides.map((side) => ({
+    title: `${sides.length > 1 ? `${sideNameOf(side, ui.terms)}’s` : 'The'} ${noun}`,
+    cards: cardsOf({ side, seats, cardsMax: cardsMaxOf(sides.length) }, ui),
+  }));
+}
+
+function cardsOf(scope: Scope, { instances, newestWrites, terms }: ProtocolUi): StripCard[] {
+  if (instances) return instanceCards(scope, instances);
+  return newestWrites ? keyCards(scope, newestWrites) : entryCards(scope, terms);
+}
+
+/** `Entry 7: pasta at Ana and Ben, rice at Eva; waits.` */
+export function describeStripCard(card: StripCard, seats: readonly SeatView[]): string {
+  const namesWith = (copy: StripCopy) =>
+    seats.filter((_, i) => card.copies[i] === copy).map(({ name }) => name);
+  const held = card.versions.map(({ text }, i) => `${text} at ${list(namesWith(i))}`);
+  const unknown = namesWith('unknown');
+  const rest = unknown.length === 0 ? '' : ` Not known of ${list(unknown)}.`;
+  return `${card.place}: ${held.join('; ')}. State: ${card.state}.${rest}`;
+}
+
+/** `12 of 16`, and `9 + 3 of 16` for two versions. */
+export function copyCountText({ versions, copies }: StripCard): string {
+  const counts = versions.map((_, i) => copies.filter((copy) => copy === i).length);
+  return `${counts.join(' + ')} of ${copies.length}`;
+}
+
+// What all cards share
+
+const isSilent = ({ stale, summary }: SeatView): boolean => stale || summary === null;
+
+/** For a replica whose last report lacks a copy. It may have got one since. */
+const missingAt = (seat: SeatView): StripCopy =>
+  isSilent(seat) && seat.condition !== 'wiped' ? 'unknown' : 'none';
+
+/** Even the tab of a liar does not take the word of its own replica alone. */
+const isBelieved = (supporters: readonly SeatView[]): boolean =>
+  isCorroborated(supporters) && supporters.some(({ liar }) => !liar);
+
+/** @param supporters by version, the replicas that say that it is `done` */
+function stateOf(
+  supporters: readonly (readonly SeatView[])[],
+  done: 'committed' | 'decided',
+  side: readonly SeatView[],
+): StripState {
+  const { length } = supporters.filter(isBelieved);
+  if (length > 0) return length > 1 ? 'fork' : done;
+  return side.every(isSilent) ? 'no news' : 'waits';
+}
+
+// With a log
+
+function entryCards(scope: Scope, terms: Terms): StripCard[] {
+  const rows = logRows(scope.side, logTailMax);
+  const spelled = rows.filter(({ versions }) => versions.some(isProposed));
+  const commands = spelled.filter(({ versions }) => versions.some(({ kind }) => kind !== 'noop'));
+  // A no-op is shown only as the newest entry, and never in the place of the only command that fits.
+  const newest = spelled.at(-1);
+  const hasRoom = commands.length === 0 || scope.cardsMax > 1;
+  const shown = newest && hasRoom && newest !== commands.at(-1) ? [...commands, newest] : commands;
+  const cards = shown.slice(-scope.cardsMax).map((row) => entryCard(row, scope, terms));
+  const compacted = rows.findLast(({ versions }) => versions.length === 0);
+  const isFirst = compacted && compacted.index < (shown[0]?.index ?? Infinity);
+  if (!isFirst || cards.length >= scope.cardsMax) return cards;
+  return [...snapshotCard(compacted, scope), ...cards];
+}
+
+/** PBFT's summary has a slot as soon as a vote for it arrives. */
+const isProposed = ({ kind, batch }: EntrySummary): boolean =>
+  kind !== 'command' || batch.command !== undefined || batch.label !== undefined;
+
+const hasCommitted = ({ summary, condition }: SeatView, index: number): boolean =>
+  condition !== 'wiped' && index <= (summary?.commitIndex ?? 0);
+
+function entryAt({ summary, condition }: SeatView, index: number): EntrySummary | undefined {
+  if (condition === 'wiped' || !summary || index > summary.lastIndex) return undefined;
+  return summary.log.find((entry) => entry.index === index && isProposed(entry));
+}
+
+function entryCard(row: LogRow, { side, seats }: Scope, terms: Terms): StripCard {
+  const { index } = row;
+  const versions = row.versions.filter(isProposed);
+  const contents = versions.map(contentOf);
+  const held = seats.map((seat): StripCopy | 'older' => {
+    const entry = entryAt(seat, index);
+    if (!entry) return hasCommitted(seat, index) ? 'older' : missingAt(seat);
+    const version = contents.indexOf(contentOf(entry));
+    if (version >= 0) return version;
+    // On this side, it knows only a digest.
+    return side.includes(seat) ? 'unknown' : missingAt(seat);
+  });
+  const supporters = versions.map((_, version) => {
+    const own = seats.filter((seat, i) => held[i] === version && hasCommitted(seat, index));
+    // The others may be so far ahead that their summaries no longer have it.
+    const ahead = seats.filter((seat, i) => held[i] === 'older' && !side.includes(seat));
+    return own.length > 0 ? [...own, ...ahead] : [];
+  });
+  const state = stateOf(supporters, 'committed', side);
+  const older = state === 'committed' ? supporters.findIndex(isBelieved) : 'unknown';
+  return {
+    place: `${index}`,
+    versions: entryVersions(versions, terms),
+    copies: held.map((copy) => (copy === 'older' ? older : copy)),
+    state,
+  };
+}
+
+function entryVersions(entries: readonly EntrySummary[], terms: Terms): StripVersion[] {
+  if (entries.length === 1) {
+    return entries.map((entry) => ({
+      text: entryText(entry) || terms.noop,
+      colour: eraColour(entry.term, terms.firstEra),
+    }));
+  }
+  const naming = { charactersMax: Infinity, empty: terms.noop };
+  const batches = entries.map(({ batch }) => batch);
+  return valueLabelsOf(batches, naming).map(({ name, letter, text, colour }) => ({
+    text: name === letter ? text : name,
+    colour,
+  }));
+}
+
+function entryText({ batch }: EntrySummary): string {
+  const { command } = batch;
+  if (command?.op !== 'put') return batchText(batch);
+  return `${inSentence(command.key)} = ${inSentence(command.value)}${moreText(batch)}`;
+}
+
+/** For the entries up to `row`, which no summary spells any more; none unless they are committed. */
+function snapshotCard({ index }: LogRow, { seats }: Scope): StripCard[] {
+  if (!isBelieved(seats.filter((seat) => hasCommitted(seat, index)))) return [];
+  const versions = [{ text: 'in a snapshot', colour: filteredValueColour(null) }];
+  const copies = seats.map((seat) => (hasCommitted(seat, index) ? 0 : missingAt(seat)));
+  return [{ place: index === 1 ? '1' : `1–${index}`, versions, copies, state: 'committed' }];
+}
+
+// Without a log
+
+function instanceCards({ side, seats, cardsMax }: Scope, { values }: Instances): StripCard[] {
+  return instanceRows(side, cardsMax)
+    .toReversed()
+    .map(({ instance, cells }) => {
+      const decisions = seats.map(
+        ({ summary }) =>
+          startedInstancesOf(summary).find((one) => one.instance === instance)?.decision ?? null,
+      );
+      const decided = ([0, 1] as const).filter((value) =>
+        cells.some((cell) => cell?.decision === value),
+      );
+      const words = decided.length > 0 ? decided.map((value) => values[value]) : null;
+      const supporters = decided.map((value) => seats.filter((_, i) => decisions[i] === value));
+      return {
+        place: `${instance}`,
+        versions: words?.map(valueVersion) ?? [
+          { text: `${values.join(' or ')}?`, colour: filteredValueColour(null) },
+        ],
+        copies: seats.map((seat, i) => {
+          const version = decided.findIndex((value) => value === decisions[i]);
+          return version >= 0 ? version : missingAt(seat);
+        }),
+        state: stateOf(supporters, 'decided', side),
+      };
+    });
+}
+
+const valueVersion = (value: string): StripVersion => ({
+  text: inSentence(value),
+  colour: filteredValueColour(value),
+});
+
+function keyCards(
+  { side, seats, cardsMax }: Scope,
+  newestWrites: NonNullable<ProtocolUi['newestWrites']>,
+): StripCard[] {
+  const writesOf = ({ summary }: SeatView) => (summary ? newestWrites(summary) : []);
+  const newest = side.flatMap(writesOf).toSorted((a, b) => b.time - a.time);
+  const keys = [...new Set(newest.map(({ key }) => key))].slice(0, cardsMax).reverse();
+  return keys.map((key) => {
+    const valueAt = (seat: SeatView) => {
+      const write = writesOf(seat).find((one) => one.key === key);
+      return write && (write.value ?? '(deleted)');
+    };
+    const values = [...new Set(side.flatMap((seat) => valueAt(seat) ?? []))].sort();
+    const copies = seats.map((seat): StripCopy => {
+      const value = valueAt(seat);
+      if (value !== undefined && values.includes(value)) return values.indexOf(value);
+      const showsAllKeys = writesOf(seat).length === seat.summary?.keys;
+      return value !== undefined || showsAllKeys ? missingAt(seat) : 'unknown';
+    });
+    const isEqual = values.length === 1 && !copies.includes('none');
+    const state = !isEqual ? 'differs' : copies.includes('unknown') ? 'no news' : 'equal';
+    return { place: inSentence(key), versions: values.map(valueVersion), copies, state };
+  });
+}

@@ -1,0 +1,84 @@
+<script lang="ts">
+  import type { ComponentProps } from 'svelte';
+  import ErrorBoundary from '#ui/base/kit/ErrorBoundary.svelte';
+  import LogStrip from '#ui/cluster/stage/log/LogStrip.svelte';
+  import LookBackButton from './LookBackButton.svelte';
+  import PlayButton from './PlayButton.svelte';
+  import TimeBar from './TimeBar.svelte';
+  import TimeShortcuts from './TimeShortcuts.svelte';
+  import { getTimeTravel } from './time-travel-context.ts';
+
+  /**
+   * The row below the ring: the log strip and *Look back*, or the time bar in the strip's place. The bar may be higher
+   * than the strip. A saved run has both. On a phone that is held upright, the screen puts {@link LookBackButton} into
+   * its last row, so this row has none.
+   */
+  type Props = ComponentProps<typeof LogStrip> & ComponentProps<typeof TimeBar>;
+  const { picture, header, status }: Props = $props();
+  const current = getTimeTravel();
+  const timeTravel = $derived(current());
+  const { isBarOpen, isSaved } = $derived(timeTravel);
+  const isAway = $derived(isBarOpen && timeTravel.isOpen);
+</script>
+
+<TimeShortcuts {timeTravel} />
+
+<div class="time-row row" class:saved={isSaved} class:away={isAway} class:dark={isAway}>
+  {#if !isBarOpen || isSaved}
+    <div class="strip row"><ErrorBoundary><LogStrip {picture} /></ErrorBoundary></div>
+  {/if}
+  {#if isBarOpen}
+    <div class="bar"><TimeBar {header} {status} /></div>
+  {:else if !timeTravel.isOpen}
+    <PlayButton {timeTravel} />
+  {/if}
+  {#if !isSaved}<div class="way"><LookBackButton /></div>{/if}
+</div>
+
+<style>
+  .time-row {
+    flex: none;
+    padding-inline: var(--s4) var(--s2);
+    border-top: 1px solid var(--line);
+    border-end-start-radius: inherit;
+    border-end-end-radius: inherit;
+  }
+
+  /* Nobody may take the past of a room for its present. */
+  .away {
+    background: var(--surface);
+  }
+
+  .strip,
+  .bar {
+    flex: 1 1 0;
+    min-width: 0;
+  }
+
+  .saved {
+    display: block;
+  }
+
+  @media (--phone) {
+    .time-row {
+      padding-inline: var(--s2);
+    }
+  }
+
+  @media (--phone-upright) {
+    .way {
+      display: none;
+    }
+  }
+
+  @media (--phone-sideways) {
+    .way {
+      font-size: var(--t-s);
+    }
+
+    /* There is no height for both. The inspector has the log. */
+    .saved .strip {
+      display: none;
+    }
+  }
+</style>

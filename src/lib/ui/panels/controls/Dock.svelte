@@ -1,0 +1,174 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { ReplicaControls } from '#runtime/controls/actions.ts';
+  import Explained from '#ui/base/kit/glossary/Explained.svelte';
+  import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
+  import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
+  import Write from './commands/Write.svelte';
+  import type { ControlsView } from './controls-view.ts';
+  import KeepWritingSwitch from './KeepWritingSwitch.svelte';
+  import MyPart from './MyPart.svelte';
+  import MyReplica from './MyReplica.svelte';
+
+  /**
+   * The controls that never move: *My replica*, and *Write* or *My part*. The size of the window alone decides its
+   * height. Its popovers stand above it, so no ancestor may clip it.
+   */
+  interface Props {
+    readonly view: ControlsView;
+    readonly controls: ReplicaControls;
+    /** The moment at which somebody looks back in a room; the controls are closed meanwhile. */
+    readonly past: StagePicture | null;
+    /** The name in the title, where one person has several replicas. A bot's name stands there anyway. */
+    readonly owner?: string | undefined;
+    /** Beside the title: one small button or `select` that leads to another replica. */
+    readonly switcher?: Snippet | undefined;
+    /** Shows the switch *Keep writing*, except on phones. `view.header.writing` is its state. */
+    readonly onKeepWriting?: ((isOn: boolean) => void) | undefined;
+    /** Without a log: a sentence that follows “Choose your input”. */
+    readonly inputHint?: string | undefined;
+  }
+  const { view, controls, past, owner, switcher, onKeepWriting, inputHint = '' }: Props = $props();
+  const room = getRoomProtocol();
+  const { instances } = $derived(room.screen);
+  const mine = $derived(view.seats.find((seat) => seat.mine));
+  let myReplica: MyReplica | undefined = $state();
+  let write: Write | undefined = $state();
+
+  export function focusCommand() {
+    write?.focus();
+  }
+
+  /** Opens the popover of *Lie…*, also while the replica lies already. */
+  export function openLies() {
+    myReplica?.openLies();
+  }
+</script>
+
+{#snippet keepWriting()}
+  {#if onKeepWriting}
+    <fieldset class="keep-writing" disabled={past !== null}>
+      <KeepWritingSwitch isOn={view.header.writing !== 'off'} onChange={onKeepWriting} />
+    </fieldset>
+  {/if}
+{/snippet}
+
+<div class="dock">
+  <section class="mine surface" aria-label="My replica">
+    {#if mine && view.replica}
+      <MyReplica
+        bind:this={myReplica}
+        {view}
+        seat={mine}
+        replica={view.replica}
+        {controls}
+        isClosed={past !== null}
+        owner={owner ?? (mine.bot === '' ? null : mine.name)}
+        {switcher}
+      />
+    {:else}
+      <div class="watching row small">
+        <ScrollRegion label="Why you watch" role="group">
+          <p>
+            <strong>You watch.</strong>
+            <Explained text={view.header.unseatedBecause} />
+            <Text value={instances ? '' : 'You can still write.'} />
+          </p>
+        </ScrollRegion>
+        {@render switcher?.()}
+      </div>
+    {/if}
+  </section>
+  <section class="write surface" aria-label={instances ? 'My part' : 'Write'}>
+    {#if instances}
+      <MyPart {view} {instances} {controls} isClosed={past !== null} {inputHint} {keepWriting} />
+    {:else}
+      <Write bind:this={write} {view} {controls} {past} {keepWriting} />
+    {/if}
+  </section>
+</div>
+
+<style>
+  .dock {
+    --dock-head: 32px;
+    --dock-controls: 40px;
+    /* What a popover leaves free: the dock, what is below it, and the bar at the top. */
+    --popover-floor: 168px;
+
+    position: relative;
+    display: grid;
+    flex: none;
+    grid-template-columns: repeat(2, minmax(0, 1fr));
+    gap: var(--s3);
+  }
+
+  section {
+    display: flex;
+    flex-direction: column;
+    min-width: 0;
+    padding: var(--s1) var(--s4) 10px;
+  }
+
+  .watching {
+    height: calc(var(--dock-head) + var(--dock-controls));
+    line-height: 1.25;
+  }
+
+  .watching > :global(:first-child) {
+    flex: 1;
+    max-height: 100%;
+  }
+
+  .keep-writing {
+    display: flex;
+    flex: none;
+  }
+
+  @media (--phone) {
+    .dock {
+      --dock-head: 30px;
+      --dock-controls: 44px;
+      --popover-floor: 256px;
+
+      grid-template-columns: minmax(0, 1fr);
+      gap: 0;
+      padding: 0 var(--s2);
+    }
+
+    section {
+      padding: 0;
+      background: none;
+      border: 0;
+    }
+
+    .keep-writing {
+      display: none;
+    }
+  }
+
+  /* All controls stand together, and the line about a command below them. */
+  @media (--phone-upright) {
+    .write {
+      flex-direction: column-reverse;
+      padding-top: 6px;
+    }
+  }
+
+  @media (--phone-sideways) {
+    .dock {
+      --dock-head: 26px;
+      --dock-controls: 36px;
+      --popover-floor: 84px;
+
+      grid-template-columns: repeat(2, minmax(0, 1fr));
+      gap: var(--s3);
+      padding-bottom: var(--s1);
+    }
+
+    section :global(:is(.controls > *, .controls > form > *)) {
+      min-height: 0;
+    }
+  }
+</style>

@@ -1,0 +1,134 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import Text from '#ui/base/translation/Text.svelte';
+  import DockLineText from './DockLineText.svelte';
+  import type { DockLine } from './dock-line.ts';
+
+  /** One half of the dock: a title and a line above a row of controls. The dock sets the heights of both. */
+  interface Props {
+    readonly title: string;
+    /** Whether a phone shows the title too. */
+    readonly isTitleNeeded?: boolean;
+    readonly line: DockLine;
+    /** Whether a screen reader reads the line when it changes. */
+    readonly isAnnounced: boolean;
+    readonly afterTitle?: Snippet | undefined;
+    readonly afterLine?: Snippet | undefined;
+    readonly children: Snippet;
+  }
+  const {
+    title,
+    isTitleNeeded = false,
+    line,
+    isAnnounced,
+    afterTitle,
+    afterLine,
+    children,
+  }: Props = $props();
+</script>
+
+<div class="head" class:titled={isTitleNeeded} class:crowded={afterTitle}>
+  <h2 class="ellipsis"><Text value={title} /></h2>
+  {#if afterTitle}<div class="after-title row tight">{@render afterTitle()}</div>{/if}
+  <div class="line">
+    <div role="status">{#if isAnnounced}<DockLineText {line} />{/if}</div>
+    {#if !isAnnounced}<DockLineText {line} />{/if}
+  </div>
+  {#if afterLine}<div class="after-line row">{@render afterLine()}</div>{/if}
+</div>
+<div class="controls">{@render children()}</div>
+
+<style>
+  .head {
+    --lines: 2;
+    /* For the buttons of this row. */
+    --touch: 28px;
+
+    position: relative;
+    display: flex;
+    gap: 0 var(--s2);
+    align-items: center;
+    height: var(--dock-head);
+  }
+
+  h2 {
+    flex: none;
+    max-width: 40%;
+    font-size: var(--t-m);
+  }
+
+  .after-title,
+  .after-line {
+    flex: none;
+  }
+
+  .head :global(:is(button, select)) {
+    padding: 0 var(--s2);
+    font-size: var(--t-s);
+    white-space: nowrap;
+  }
+
+  .line {
+    flex: 1 1 0;
+    min-width: 0;
+    text-align: right;
+  }
+
+  .controls {
+    display: flex;
+    gap: var(--s2);
+    height: var(--dock-controls);
+  }
+
+  @media (--phone) {
+    .head {
+      --line-size: var(--t-xs);
+    }
+
+    .head:not(.titled) h2 {
+      position: absolute;
+      width: 1px;
+      clip-path: inset(50%);
+    }
+
+    .head:not(.titled) .line {
+      text-align: left;
+    }
+
+    .controls {
+      gap: 6px;
+    }
+  }
+
+  /* The title and what follows it leave no room for the line, so they get a row of their own. */
+  @media (--phone-upright) {
+    .crowded {
+      display: grid;
+      grid-template: var(--dock-head) var(--dock-head) / minmax(0, 1fr) auto;
+      height: auto;
+
+      h2 {
+        max-width: none;
+      }
+
+      .line {
+        text-align: left;
+      }
+
+      .line:last-child {
+        grid-column: 1 / -1;
+      }
+    }
+  }
+
+  @media (--phone-sideways) {
+    .head {
+      --touch: 24px;
+      --line-size: 11px;
+    }
+
+    h2 {
+      font-size: var(--t-xs);
+    }
+  }
+</style>

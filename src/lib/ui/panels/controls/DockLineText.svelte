@@ -1,0 +1,30 @@
+<script lang="ts">
+  import Text from '#ui/base/translation/Text.svelte';
+  import { dockLineText, type DockLine } from './dock-line.ts';
+
+  /** A line of the dock. Its parent may limit it to `--lines` lines; the tooltip has all of it. */
+  const { line }: { readonly line: DockLine } = $props();
+</script>
+
+<p class="soft number" title={dockLineText(line)}>
+  <Text value={line.before} />
+  {#if line.command}<code translate="no">{line.command}</code>{/if}
+  <strong class="tone-{line.tone}"><Text value={line.main} /></strong>
+  <Text value={line.after} />
+</p>
+
+<style>
+  p {
+    display: -webkit-box;
+    overflow: hidden;
+    font-size: var(--line-size, var(--t-s));
+    line-height: 1.15;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: var(--lines, none);
+    line-clamp: var(--lines, none);
+  }
+
+  strong {
+    font-weight: var(--semibold);
+  }
+</style>

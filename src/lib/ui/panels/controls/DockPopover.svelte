@@ -1,0 +1,109 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import ErrorBoundary from '#ui/base/kit/ErrorBoundary.svelte';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
+
+  /**
+   * Stands above the dock, and covers none of it. It belongs to its parent element: a press or the focus outside that
+   * closes it, and so do Esc and its cross. The oldest browsers that we support have no `popover`.
+   */
+  interface Props {
+    readonly title: string;
+    /** While it is closed, its content keeps its state. */
+    readonly isOpen: boolean;
+    /** The edge of the dock at which it stands. */
+    readonly side: 'left' | 'right';
+    /** Whether the keyboard goes on in it when it opens. */
+    readonly takesFocus?: boolean;
+    /** `inside`: the focus is in the parent, and must not get lost. */
+    readonly onClose: (focus: 'inside' | 'elsewhere') => void;
+    readonly children: Snippet;
+  }
+  const { title, isOpen, side, takesFocus = false, onClose, children }: Props = $props();
+  let popover: HTMLElement;
+
+  $effect(() => {
+    if (isOpen && takesFocus) popover.focus({ preventScroll: true });
+  });
+
+  /** The answer to *Why?* is a dialog, after which people read on here. */
+  const isInDialog = ({ target }: Event) => target instanceof Element && target.closest('dialog');
+
+  function closeIfOutside(event: Event) {
+    if (!isOpen || isInDialog(event)) return;
+    if (!popover.parentElement?.contains(event.target as Node)) onClose('elsewhere');
+  }
+
+  function onkeydown(event: KeyboardEvent) {
+    if (!isOpen || event.key !== 'Escape' || isInDialog(event)) return;
+    event.preventDefault();
+    onClose('inside');
+  }
+</script>
+
+<svelte:document onpointerdown={closeIfOutside} onfocusin={closeIfOutside} {onkeydown} />
+
+<div
+  bind:this={popover}
+  class="popover {side}"
+  hidden={!isOpen}
+  role="group"
+  aria-label={title}
+  tabindex="-1"
+>
+  <div class="title row spread">
+    <h3><Text value={title} /></h3>
+    <button class="icon quiet" type="button" aria-label="Close" onclick={() => onClose('inside')}>
+      <Icon name="close" />
+    </button>
+  </div>
+  <div class="body stack"><ErrorBoundary>{@render children()}</ErrorBoundary></div>
+</div>
+
+<style>
+  .popover {
+    position: absolute;
+    bottom: calc(100% + var(--s1));
+    z-index: 6;
+    width: min(30rem, 100%);
+    max-height: min(var(--popover-max, 40rem), 100dvh - var(--popover-floor));
+    padding: 0 var(--s3) var(--s3);
+    overflow: auto;
+    overscroll-behavior: contain;
+    background: var(--surface);
+    border: 1px solid var(--line-strong);
+    border-radius: var(--radius-l);
+    outline: none;
+    box-shadow: var(--lift);
+    scrollbar-width: thin;
+  }
+
+  .left {
+    left: 0;
+  }
+
+  .right {
+    right: 0;
+  }
+
+  /* Above the field, which begins in the middle. */
+  @media (--wide) {
+    .right {
+      right: auto;
+      left: calc(50% + var(--s3) / 2);
+    }
+  }
+
+  .title {
+    margin-right: calc(-1 * var(--s3));
+  }
+
+  h3 {
+    font-size: var(--t-m);
+  }
+
+  .body {
+    grid-template-columns: minmax(0, 1fr);
+  }
+</style>

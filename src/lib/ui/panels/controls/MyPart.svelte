@@ -1,0 +1,117 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { Instances } from '#protocols/shared/contract/instances.ts';
+  import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
+  import type { ReplicaControls } from '#runtime/controls/actions.ts';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
+  import { isReplicaDown } from '#ui/cluster/model/seat-view.ts';
+  import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import type { ControlsView } from './controls-view.ts';
+  import DockCard from './DockCard.svelte';
+  import { closedLine } from './dock-line.ts';
+  import DockLineText from './DockLineText.svelte';
+  import DockPopover from './DockPopover.svelte';
+  import { givesInputs, inputLineOf } from './input-line.ts';
+  import MyReplicaDetail from './MyReplicaDetail.svelte';
+
+  /** A person's part in a protocol without a log: the own input, and what the own replica makes of it. */
+  interface Props {
+    readonly view: ControlsView;
+    readonly instances: Instances;
+    readonly controls: ReplicaControls;
+    /** Its person looks back. */
+    readonly isClosed: boolean;
+    readonly inputHint: string;
+    readonly keepWriting: Snippet;
+  }
+  const { view, instances, controls, isClosed, inputHint, keepWriting }: Props = $props();
+  const room = getRoomProtocol();
+  const seat = $derived(view.seats.find(({ mine }) => mine));
+  const open = $derived(seat?.summary?.instances?.open);
+  const mayGive = $derived(
+    seat !== undefined && givesInputs(seat, instances) && !isReplicaDown(seat) && open?.wantsInput,
+  );
+  const line = $derived.by(() => {
+    if (isClosed) return closedLine;
+    const own = inputLineOf(view.seats, instances, room.screen.terms);
+    return mayGive ? { ...own, after: `${own.after} ${inputHint}` } : own;
+  });
+  const detailTitle = $derived(open?.wantsToss ? 'My coin' : 'What I know');
+  const operate = (operation: OperatorRequest) => controls.perform({ type: 'operate', operation });
+
+  let opener: HTMLElement | undefined = $state();
+  let isDetailOpen = $state(false);
+
+  function close(focus: 'inside' | 'elsewhere') {
+    if (focus === 'inside') opener?.focus();
+    isDetailOpen = false;
+  }
+</script>
+
+<DockCard title="My part" {line} isAnnounced>
+  {#if seat && givesInputs(seat, instances)}
+    <div class="values" class:idle={!mayGive} role="group" aria-label="My input">
+      {#each [0, 1] as const as value (value)}
+        <button
+          type="button"
+          class:primary={mayGive}
+          disabled={isClosed}
+          aria-disabled={!mayGive}
+          onclick={() =>
+            mayGive && open && operate({ type: 'propose', instance: open.instance, value })}
+        >
+          <Text value={instances.values[value]} />
+        </button>
+      {/each}
+    </div>
+  {/if}
+  {#if seat && room.screen.mine}
+    <button
+      bind:this={opener}
+      class="detail"
+      class:idle={mayGive}
+      class:primary={open?.wantsToss}
+      type="button"
+      disabled={isClosed}
+      aria-expanded={isDetailOpen}
+      onclick={() => (isDetailOpen = !isDetailOpen)}
+    >
+      <Icon name="up" size={18} /><Text value={detailTitle} />
+    </button>
+  {/if}
+  {@render keepWriting()}
+</DockCard>
+{#if isDetailOpen && !isClosed}
+  <DockPopover title={detailTitle} isOpen side="right" takesFocus onClose={close}>
+    <div><MyReplicaDetail {view} {operate} /></div>
+    <DockLineText {line} />
+  </DockPopover>
+{/if}
+
+<style>
+  .values {
+    display: flex;
+    flex: 2 1 0;
+    gap: inherit;
+  }
+
+  button {
+    flex: 1 1 0;
+    min-height: 0;
+    padding-inline: var(--s2);
+    white-space: nowrap;
+  }
+
+  .values button {
+    text-transform: capitalize;
+  }
+
+  /* A small window shows what a person can do now: give an input, or see what becomes of it. */
+  @media (--phone) {
+    .values.idle:has(+ .detail),
+    .detail.idle {
+      display: none;
+    }
+  }
+</style>

@@ -1,0 +1,192 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { protocolNamed } from '#protocols/registry.ts';
+  import type { ClientCommand, ReplicaControls } from '#runtime/controls/actions.ts';
+  import Text from '#ui/base/translation/Text.svelte';
+  import { explainPendingCommand } from '#ui/cluster/model/explanations.ts';
+  import { getPeopleDirectory } from '#ui/cluster/model/people-context.ts';
+  import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import type { LostWritesFinder } from '#ui/cluster/protocols/protocol-ui.ts';
+  import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
+  import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
+  import type { ControlsView } from '../controls-view.ts';
+  import DockCard from '../DockCard.svelte';
+  import { closedLine, type DockLine } from '../dock-line.ts';
+  import DockPopover from '../DockPopover.svelte';
+  import CommandFields from './CommandFields.svelte';
+  import CommandList from './CommandList.svelte';
+  import { commandHelpFor, parseCommand, sampleCommandsFor } from './parse-command.ts';
+  import { ownLostWrites, writeLineOf } from './write-line.ts';
+
+  /** The client of this tab: a field for commands, and a line about the newest. The rest stands above the field. */
+  interface Props {
+    readonly view: ControlsView;
+    readonly controls: ReplicaControls;
+    readonly past: StagePicture | null;
+    readonly keepWriting: Snippet;
+  }
+  const { view, controls, past, keepWriting }: Props = $props();
+  const room = getRoomProtocol();
+  const timeTravel = getTimeTravel();
+  const people = getPeopleDirectory();
+  const { header } = $derived(view);
+  const shown = $derived(past ?? view);
+  const quorum = $derived(protocolNamed(header.protocol).quorum(header.voters, header.switches));
+
+  let field: HTMLElement;
+  let sendButton: HTMLElement;
+  let typed = $state('');
+  let problem = $state('');
+  let isOpen = $state(false);
+  let usesFields = $state(false);
+
+  let findLostWrites = $state<LostWritesFinder | null>(null);
+  const loadLosses = $derived(room.screen.losses);
+  $effect(() => {
+    findLostWrites = null;
+    // Without this code, the answers are still shown. The inspector says that it could not be loaded.
+    loadLosses?.().then(
+      ({ lostWrites }) => (findLostWrites = loadLosses && lostWrites),
+      () => undefined,
+    );
+  });
+  const lostWrites = $derived(ownLostWrites(findLostWrites?.(shown.seats, people) ?? [], view));
+
+  const line = $derived.by((): DockLine => {
+    if (past) return closedLine;
+    if (problem !== '') return { main: problem, tone: 'fail' };
+    const help = commandHelpFor(typed);
+    if (help) return { main: '', after: help, tone: 'plain' };
+    return writeLineOf(view, { run: timeTravel().run, people, findLostWrites });
+  });
+
+  export function focus() {
+    field.focus();
+  }
+
+  function close(focus: 'inside' | 'elsewhere') {
+    // Not the field: that would open it again, and with it the keyboard of a phone.
+    if (focus === 'inside' && document.activeElement !== field) sendButton.focus();
+    isOpen = false;
+  }
+
+  function fill(sample: string) {
+    typed = sample;
+    problem = '';
+    sendButton.focus();
+  }
+
+  /** The popover closes, so that people see what their command does. */
+  function send(command: ClientCommand) {
+    controls.perform({ type: 'send', command });
+    close('inside');
+  }
+
+  function onsubmit(event: SubmitEvent) {
+    event.preventDefault();
+    if (past) return;
+    const parsed = parseCommand(typed, header.ways);
+    problem = parsed.ok ? '' : parsed.error;
+    if (!parsed.ok) return void (isOpen = true);
+    typed = '';
+    send(parsed.command);
+  }
+</script>
+
+<DockCard title="Write" {line} isAnnounced>
+  <form {onsubmit}>
+    <input
+      bind:this={field}
+      bind:value={typed}
+      class="mono"
+      data-command
+      translate="no"
+      placeholder={sampleCommandsFor(header.ways)[0]}
+      autocomplete="off"
+      autocapitalize="none"
+      spellcheck="false"
+      enterkeyhint="send"
+      readonly={past !== null}
+      aria-label="Command"
+      aria-keyshortcuts="c"
+      aria-invalid={problem !== ''}
+      onfocus={() => (isOpen = true)}
+      onclick={() => (isOpen = true)}
+      onkeydown={({ key }) => (isOpen ||= key === 'ArrowUp')}
+      oninput={() => (problem = '')}
+    />
+    <button bind:this={sendButton} class:primary={typed !== ''} disabled={past !== null}>
+      Send
+    </button>
+  </form>
+  {@render keepWriting()}
+</DockCard>
+<DockPopover title="Commands" {isOpen} side="right" onClose={close}>
+  <div role="status" aria-label="My lost writes">
+    {#each lostWrites.slice(0, 2) as { id, text } (id)}
+      <p class="small tone-fail"><Text value={text} /></p>
+    {/each}
+  </div>
+  {#if usesFields}
+    <CommandFields
+      ways={header.ways}
+      onSend={send}
+      onProblem={(message) => (problem = message)}
+      disabled={past !== null}
+    />
+  {/if}
+  <fieldset class="samples wrap tight" disabled={past !== null} aria-label="Examples">
+    {#each usesFields ? [] : sampleCommandsFor(header.ways) as sample (sample)}
+      <button type="button" class="mono" translate="no" onclick={() => fill(sample)}>
+        {sample}
+      </button>
+    {/each}
+    <button type="button" class="quiet way" onclick={() => (usesFields = !usesFields)}>
+      <Text value={usesFields ? 'Show examples' : 'Use fields'} />
+    </button>
+  </fieldset>
+  <CommandList
+    whyWaiting={explainPendingCommand(shown.seats, past?.header.quorum ?? quorum)}
+    commands={shown.commands}
+    now={view.commands}
+  />
+</DockPopover>
+
+<style>
+  form {
+    display: flex;
+    flex: 1;
+    gap: inherit;
+    min-width: 0;
+  }
+
+  input[aria-invalid='true'] {
+    border-color: var(--fail);
+  }
+
+  /* The popover grows upwards. At its lower end, a new answer moves no example under the finger. */
+  .samples,
+  [role='status'] ~ :global(form) {
+    order: 1;
+  }
+
+  .samples .mono {
+    padding-inline: var(--s2);
+    font-size: var(--t-xs);
+    font-weight: var(--regular);
+    border-color: var(--line);
+  }
+
+  [role='status']:not(:has(p)) {
+    position: absolute;
+  }
+
+  .way {
+    margin-left: auto;
+    padding-inline: var(--s2);
+    font-size: var(--t-s);
+    text-decoration: underline;
+    text-decoration-color: var(--line-strong);
+    text-underline-offset: 0.2em;
+  }
+</style>

@@ -1,0 +1,137 @@
+/**
+ * The line of *Write*: what has become of this tab's newest command, or else whether the room writes by itself. A
+ * command is *committed* when the replicas say so, and *acknowledged* when its client has the answer.
+ */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { shorten } from '#protocols/shared/contract/words.ts';
+import { protocolNamed } from '#protocols/registry.ts';
+import { isCorroborated } from '#runtime/room/corroboration.ts';
+import { clientOfMember } from '#runtime/simulator/client-members.ts';
+import { typedCommandText } from '#ui/cluster/model/batch-text.ts';
+import type { CommandHistoryEntry } from '#ui/cluster/model/events/command-history.ts';
+import type { PeopleDirectory } from '#ui/cluster/model/people-context.ts';
+import { isLeading, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { LostWrite, LostWritesFinder } from '#ui/cluster/protocols/protocol-ui.ts';
+import type { StageHistory } from '#ui/cluster/time/stage-history.ts';
+import { partitionSidesOf } from '#ui/cluster/model/partition.ts';
+import type { ControlsView } from '../controls-view.ts';
+import type { DockLine } from '../dock-line.ts';
+import { takesPart } from '../fault-forecast.ts';
+
+type WriteView = Pick<ControlsView, 'header' | 'seats' | 'commands'>;
+
+export interface WriteLineContext {
+  /** It tells what the logs held before a command was sent. */
+  readonly run: Pick<StageHistory, 'moments'>;
+  readonly people: PeopleDirectory;
+  /** `null` if the protocol loses no writes. */
+  readonly findLostWrites: LostWritesFinder | null;
+}
+
+/** A longer command would push its outcome out of the line. */
+const commandCharactersMax = 28;
+
+const writingLines: Readonly<Record<WriteView['header']['writing'], DockLine>> = {
+  on: { main: '', after: 'The cluster gets commands by itself. Add your own.', tone: 'plain' },
+  resting: { main: 'The room rests.', after: 'It writes again when somebody acts.', tone: 'plain' },
+  off: { main: '', after: 'Send a command, and see how it spreads.', tone: 'plain' },
+};
+
+export function writeLineOf(view: WriteView, context: WriteLineContext): DockLine {
+  const newest = view.commands.at(-1);
+  if (!newest) return writingLines[view.header.writing];
+  const before = context.run.moments.findLast(({ at }) => at <= newest.moment)?.picture.seats;
+  const lost = before && lostSince(before, view, context);
+  if (lost) return { main: lost.text, tone: 'fail' };
+  const command = shorten(newest.text.replace(/^put /, ''), commandCharactersMax);
+  const isEarly = newest.state === 'waiting' && before !== undefined;
+  if (isEarly && isCommitted(newest, { ...view, before }, context.people)) {
+    const after = 'It is not acknowledged yet.';
+    return { before: 'Your', command, main: 'is committed.', after, tone: 'ok' };
+  }
+  return { before: 'Your', command, ...outcomeOf(newest, view) };
+}
+
+function outcomeOf({ state, outcome }: CommandHistoryEntry, view: WriteView): DockLine {
+  if (state === 'refused') {
+    return { main: 'failed:', after: `${outcome.replace(/^refused: /, '')}.`, tone: 'fail' };
+  }
+  if (state === 'unknown') return { main: 'got no answer.', after: mayCount, tone: 'unknown' };
+  if (state === 'waiting') {
+    const why = whyWaiting(view);
+    return { main: why === '' ? 'waits.' : 'waits:', after: why, tone: 'unknown' };
+  }
+  if (outcome !== '') {
+    return { main: 'is acknowledged:', after: outcome.replace(/^= /, ''), tone: 'ok' };
+  }
+  const after = view.header.writing === 'resting' ? writingLines.resting.main : '';
+  return { main: 'is acknowledged.', after, tone: 'ok' };
+}
+
+const mayCount = 'It may be committed, or not.';
+
+/** Empty if this screen sees no reason. */
+function whyWaiting({ header, seats }: WriteView): string {
+  if (seats.some(({ condition }) => condition === 'frozen')) return 'the room is frozen.';
+  const { quorum, terms } = protocolNamed(header.protocol);
+  const side = partitionSidesOf(seats).find((one) => one.some(({ mine }) => mine)) ?? seats;
+  const isApart = side.length < seats.length;
+  const present = side.filter(takesPart);
+  if (present.length < quorum(header.voters, header.switches)) {
+    if (!isApart) return 'too few replicas are reachable.';
+    return side.length === 1 ? 'you are cut off.' : 'your side has too few replicas.';
+  }
+  if (terms.legend.leader === null || present.some(isLeading)) return '';
+  return `${isApart ? 'your side has' : 'there is'} no ${terms.roles.leader}.`;
+}
+
+/** Summaries have no serial numbers. So an entry counts only if no other command of this client can be the one in it. */
+function isCommitted(
+  { id, text }: CommandHistoryEntry,
+  { seats, commands, before }: WriteView & { readonly before: readonly SeatView[] },
+  people: PeopleDirectory,
+): boolean {
+  const isTwin = (one: CommandHistoryEntry) => one.id !== id && one.text === text;
+  if (commands.some((one) => isTwin(one) && one.state === 'waiting')) return false;
+  const firstNew =
+    1 +
+    Math.max(
+      0,
+      ...before.map(({ summary }) => summary?.lastIndex ?? 0),
+      ...commands.filter(isTwin).map(({ index }) => index ?? 0),
+    );
+  const own = seats.find(({ mine }) => mine);
+  const isMine = (writer: MemberId): boolean =>
+    people.isSelf(writer) || writer === own?.id || clientOfMember(writer) === own?.index;
+  const supporters = seats.filter(({ summary, liar }) => {
+    if (!summary || liar) return false;
+    return summary.log.some(({ index, batch: { command }, writer }) => {
+      if (index < firstNew || index > summary.commitIndex || !command || !writer) return false;
+      return isMine(writer) && typedCommandText(command) === text;
+    });
+  });
+  return isCorroborated(supporters);
+}
+
+/** Of all `losses`, those of commands that the person sent. The room also writes through this tab's client. */
+export function ownLostWrites(
+  losses: readonly LostWrite[],
+  { commands }: Pick<WriteView, 'commands'>,
+): readonly LostWrite[] {
+  const isIn = (text: string, part: string | null) => text.includes(part?.replace(/…$/, '') ?? '');
+  return losses.filter(
+    ({ isMine, key, value }) =>
+      isMine && commands.some(({ text }) => isIn(text, key) && isIn(text, value)),
+  );
+}
+
+/** The newest own write that was lost after the moment of the seats `before`. */
+function lostSince(
+  before: readonly SeatView[],
+  view: WriteView,
+  { findLostWrites, people }: WriteLineContext,
+): LostWrite | undefined {
+  if (!findLostWrites) return undefined;
+  const known = new Set(findLostWrites(before, people).map(({ id }) => id));
+  return ownLostWrites(findLostWrites(view.seats, people), view).find(({ id }) => !known.has(id));
+}

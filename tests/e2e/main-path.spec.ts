@@ -70,7 +70,7 @@ for (const { protocol, profile, leaderOf } of [
       await expectCommandDone(tabAt(rest, 0).page, during);
       await waitCommitted(rest, 'during', protocol);
 
-      await press(controlButton(crashed.page, 'Restart from its disk'));
+      await press(controlButton(crashed.page, 'Restart'));
       await waitCommitted([crashed], 'during', protocol);
       await waitCommitted(tabs, 'before', 'the crash');
       await expectConvicted(tabs, []);
@@ -84,8 +84,8 @@ for (const { protocol, profile, leaderOf } of [
       const { tabs } = await begin({ protocol, profile });
       const old = await leaderOf(tabs);
       const majority = tabsExcept(tabs, old);
-      await press(controlButton(old.page, 'Cut'));
-      await expect(controlButton(old.page, 'Heal')).toBeVisible();
+      await press(controlButton(old.page, 'Cut off'));
+      await expect(controlButton(old.page, 'Reconnect')).toBeVisible();
       const lone = `put minority = ${protocol}`;
       await sendCommand(old.page, lone);
       await writeKey(tabAt(majority, 0).page, 'majority', 'three');
@@ -95,7 +95,7 @@ for (const { protocol, profile, leaderOf } of [
       for (const { page } of tabs) await expect(storedValueCell(page, 'minority')).toHaveCount(0);
       await expect(storedValueCell(old.page, 'majority')).toHaveCount(0);
 
-      await press(controlButton(old.page, 'Heal'));
+      await press(controlButton(old.page, 'Reconnect'));
       await expectCommandDone(old.page, lone);
       await waitCommitted(tabs, 'minority', protocol);
       await waitCommitted(tabs, 'majority', 'three');
@@ -185,7 +185,7 @@ test(
     await waitCommitted(rest, 'honest', 'again');
 
     // Nobody can send Ben a vote again, so those that he exports after the restart come from his disk.
-    for (const label of ['Cut', 'Crash', 'Restart from its disk'])
+    for (const label of ['Cut off', 'Crash', 'Restart'])
       await press(controlButton(ben.page, label));
     const own = await readMemberId(ben.page);
     const kindsOfOthers = async () =>

@@ -44,11 +44,11 @@ test('a lone visitor can crash, restart and cut off any of the five', async ({ p
   await sendCommand(page, 'put four = enough');
   await expectCommandDone(page, 'put four = enough');
   await choose(page, first);
-  await press(buttonNamed(page, 'Restart from its disk'));
+  await press(buttonNamed(page, 'Restart'));
   await expect(storedValueCell(page, 'four')).toHaveText('enough');
 
   await choose(page, second);
-  await press(controlButton(page, 'Cut'));
+  await press(controlButton(page, 'Cut off'));
   await choose(page, first);
   const third = await nextLeader(page, second);
   await choose(page, third);
@@ -60,7 +60,7 @@ test('a lone visitor can crash, restart and cut off any of the five', async ({ p
   await choose(page, `As ${second} sees it`);
   await expectNodeStatus(page, third, /^stale/);
   await choose(page, 'As it is');
-  await press(controlButton(page, 'Heal'));
+  await press(controlButton(page, 'Reconnect'));
   await expect(storedValueCell(page, 'cut')).toHaveText('off');
   await expectNodeStatus(page, second, /^follower/);
   await press(buttonNamed(page, 'Cut the network in two…'));

@@ -75,7 +75,7 @@ function visibleLabels(buttons: Element[]): string[] {
 }
 
 const usualLabels = ['Crash', 'Pause', 'Cut', 'Lie…', 'Clock…', 'Disk…'];
-export const crashedReplicaButtonLabels = ['Restart from its disk', ...usualLabels.slice(2)];
+export const crashedReplicaButtonLabels = ['Restart', ...usualLabels.slice(2)];
 
 /** On both small screens, the buttons with `labels` are in sight without scrolling, and none is disabled. */
 export async function expectControlsVisible(page: Page, labels = usualLabels): Promise<void> {

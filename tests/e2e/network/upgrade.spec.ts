@@ -79,7 +79,7 @@ test.describe('with a service worker', () => {
       await ben.waitForFunction(() => globalThis.synod.screen?.session.forensics.lies.length);
       await press(buttonNamed(ben, 'Crash'));
       const started = ben.waitForResponse(/replica\.worker/);
-      await press(buttonNamed(ben, 'Restart from its disk'));
+      await press(buttonNamed(ben, 'Restart'));
       expect((await started).headers()['content-security-policy']).toContain("default-src 'none'");
       await expect.poll(() => conditionOf(ben)).toBe('running');
       await expect(note(ben)).toBeHidden();

@@ -96,6 +96,6 @@ test('alone: four replicas of HotStuff in one tab; one crashes, the others commi
   await sendCommand(page, 'put three = enough');
   await expectCommandDone(page, 'put three = enough');
   await choose('Ben');
-  await press(buttonNamed(page, 'Restart from its disk'));
+  await press(buttonNamed(page, 'Restart'));
   await expect(storedValueCell(page, 'three')).toHaveText('enough');
 });

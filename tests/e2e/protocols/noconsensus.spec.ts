@@ -24,7 +24,7 @@ test('[NCS1] [NCS2] both sides sell the car: the screen shows the lost write and
   await openMyLinks(page);
   await press(buttonNamed(page, 'Cut off Bot 1'));
   await sendCommand(page, 'cas car = free -> mine');
-  await expect(commandOutcomeLine(page, 'cas car')).toContainText('written');
+  await expect(commandOutcomeLine(page, 'cas car')).toContainText('swapped');
   const command = { op: 'cas', key: 'car', expected: 'free', value: 'sold' } as const;
   await performActionAtSeat(page, 1, { type: 'send', command });
   // Ana is cut off, so only the screen of a bot shows the other side.

@@ -47,7 +47,7 @@ test('a lone person runs PBFT with three bots, sees their screens, steps them by
   await showScreenOf(page, 'Bot 2');
   await press(buttonNamed(page, 'Crash'));
   await expectNodeStatus(page, 'Bot 2', /^crashed/);
-  await press(buttonNamed(page, 'Restart from its disk'));
+  await press(buttonNamed(page, 'Restart'));
   await expect(storedValueCell(page, 'one')).toHaveText('person');
   await startLying(page, 'G1');
   await showScreenOf(page, 'Leo');

@@ -40,7 +40,7 @@ test('[DKS5] the screen shows what a lying disk keeps and loses, and the saved r
 
   for (const name of ['Bot 1', 'Ana']) await pressAs(name, 'Crash');
   await expect(diskPanel).toContainText(/The crash lost \d+ write/);
-  for (const name of ['Bot 2', 'Ana']) await pressAs(name, 'Restart from its disk');
+  for (const name of ['Bot 2', 'Ana']) await pressAs(name, 'Restart');
   await sendCommand(page, 'get lunch');
   await expect(commandOutcomeLine(page, 'get lunch')).toContainText('= tea');
   await expect(page.getByRole('group', { name: 'Replicas disagree' })).toBeVisible();

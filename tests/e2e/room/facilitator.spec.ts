@@ -54,7 +54,7 @@ test('a new epoch waits for a quorum and keeps the state; the next is an empty l
   await press(buttonNamed(page, 'Start epoch 2'));
   const note = page.getByText('Epoch 2 waits until a quorum');
   await expect(note).toContainText('starts empty begins at once');
-  await press(controlButton(page, 'Restart from its disk'));
+  await press(controlButton(page, 'Restart'));
   await expectEpoch(page, 2);
   await expect(note).toHaveCount(0);
   await expect(storedValueCell(page, 'kept')).toHaveText('state');

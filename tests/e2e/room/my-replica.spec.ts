@@ -25,10 +25,10 @@ test('a person pauses the replica, cuts it off, and gives a link faults', async 
   await press(controlButton(page, 'Pause'));
   await expectNodeStatus(page, 'Ana', /^paused/);
   await press(controlButton(page, 'Wake'));
-  await press(controlButton(page, 'Cut'));
+  await press(controlButton(page, 'Cut off'));
   await expect(quorumLine(page)).toContainText('cannot commit');
   await expectNodeStatus(page, 'Bot 1', /^stale/);
-  await press(controlButton(page, 'Heal'));
+  await press(controlButton(page, 'Reconnect'));
   await expect(quorumLine(page)).toContainText('3 seats, 3 heard, 2 needed');
 
   await cutOff(page, [{ name: 'Bot 1', page }]);

@@ -115,12 +115,12 @@ test('an offered file is accepted by a press, and the wall names the replica tha
   await giveFile(page, 'Offer a file to all', sourceOf('leads-at-once'));
   await expect(myFile(page)).toContainText('offers a file');
   await expect(myFile(page)).toContainText('Your replica runs the file that you opened');
-  await press(buttonNamed(page, 'Cut'));
+  await press(buttonNamed(page, 'Cut off'));
   await press(buttonNamed(page, 'Use the offered file'));
   await expect(page.getByRole('row', { name: /^Ana .* offered file/ })).toBeVisible();
   const sentence = /Ana.?’s replica led term \d+ without the votes of a majority/;
   await expect(page.getByRole('region', { name: 'Broken rules' })).toContainText(sentence);
-  await press(buttonNamed(page, 'Heal'));
+  await press(buttonNamed(page, 'Reconnect'));
 
   await pressInRoomMenu(page, 'Wall screen');
   await expect(page.locator('.slide.wall').getByText(sentence)).toBeVisible();

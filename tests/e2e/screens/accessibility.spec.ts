@@ -90,7 +90,7 @@ test(
     await panel(page, 'Write');
     await press(buttonNamed(page, 'put colour = teal'));
     await expect(page.getByLabel(/^Command,/)).toHaveValue('put colour = teal');
-    await press(controlButton(ana.page, 'Cut'));
+    await press(controlButton(ana.page, 'Cut off'));
     await press(buttonNamed(page, 'Send'));
     const line = commandOutcomeLine(page, 'put colour');
     await expect(line).toBeInViewport({ ratio: 1 });
@@ -100,7 +100,7 @@ test(
     await expect(why).toBeFocused();
     await expect(eventList(ana.page)).toContainText('no longer leads');
     await expectAccessible(ana.page);
-    await press(controlButton(ana.page, 'Heal'));
+    await press(controlButton(ana.page, 'Reconnect'));
     await expectCommandDone(page, 'put colour');
     await checkSheet(buttonNamed(page, 'Find out'), /Check what clients saw/);
     // A press on a reason does not go back to the moment of its line.

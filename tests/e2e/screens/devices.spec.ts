@@ -81,7 +81,7 @@ test('the keyboard is enough to start a room and write a value', async ({ page }
   await page.keyboard.press('Enter');
   await waitCommitted([{ name: 'Ana', page }], 'by', 'keyboard');
   await reach('Crash');
-  await expect(buttonNamed(page, 'Restart from its disk')).toBeEnabled();
+  await expect(buttonNamed(page, 'Restart')).toBeEnabled();
   // The opposite has taken the place of the button, and kept the focus.
   await page.keyboard.press('Enter');
   await expect(buttonNamed(page, 'Crash')).toBeFocused();

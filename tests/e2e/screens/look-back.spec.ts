@@ -33,7 +33,7 @@ test('a leader that was cut off sees its dropped entry again, and cannot be cras
   const { name } = present(await leaderNode(page));
   await showScreenOf(page, name);
   // Both at once: a leader without links steps down after one election timeout, and then appends nothing.
-  await controlButton(page, 'Cut').evaluate((button: HTMLElement) => {
+  await controlButton(page, 'Cut off').evaluate((button: HTMLElement) => {
     button.click();
     globalThis.synod.screens.current?.session.controls.perform({
       type: 'send',
@@ -41,7 +41,7 @@ test('a leader that was cut off sees its dropped entry again, and cannot be cras
     });
   });
   await writeAsBackgroundMember(page, 'other', 'kept');
-  await press(controlButton(page, 'Heal'));
+  await press(controlButton(page, 'Reconnect'));
   await expectCommandDone(page, 'put fate = dropped');
 
   const dropped = page.getByTitle(new RegExp(`^${name}, .*dropped`));

@@ -45,7 +45,7 @@ test('a stale local read is shown as a violation, with a way to its moment', asy
   await startWithBots(page, 3);
   await writeKey(page, 'colour', 'teal');
   await expect(storedValueCell(page, 'colour')).toHaveText('teal');
-  await press(controlButton(page, 'Cut'));
+  await press(controlButton(page, 'Cut off'));
   await writeAsBackgroundMember(page, 'colour', 'plum');
   await sendCommand(page, 'get colour by local');
   await expect(commandOutcomeLine(page, 'get colour by local')).toContainText('= teal');

@@ -39,7 +39,7 @@ async function runWithCrash(context: BrowserContext): Promise<string> {
   await press(buttonNamed(ben.page, 'Crash'));
   await expectNodeStatus(ana.page, 'Ben', /crashed/);
   await writeKey(ana.page, 'with three', 'during the crash');
-  await press(buttonNamed(ben.page, 'Restart from its disk'));
+  await press(buttonNamed(ben.page, 'Restart'));
   await writeKey(ana.page, 'at', 'the end');
   await waitCommitted(tabs, 'at', 'the end');
   const file = await saveRun(ana.page);

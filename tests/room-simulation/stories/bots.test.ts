@@ -23,7 +23,7 @@ test('bots vote over the link to their tab, also while the replica of its person
     await press(room, ana, 'Crash');
     await expectOnScreens(room, [ben], (viewer) => nodeStatusOn(viewer, ana), 'crashed');
     await writeKey(room, ben, 'without', 30_000);
-    await press(room, ana, 'Restart from its disk');
+    await press(room, ana, 'Restart');
     await expectOnScreens(room, room.people, storeKeysOn, ['without']);
   }, twoWithBots));
 

@@ -83,7 +83,7 @@ test('the room survives a crash of its leader, which comes back with its disk', 
     await expectStanding(room, room.people, old, 'crashed');
     await expectOnScreens(room, room.people, quorumLineOn, '3 seats, 2 heard, 2 needed');
     await writeKey(room, otherThan(room, old, next), 'after');
-    await press(room, old, 'Restart from its disk');
+    await press(room, old, 'Restart');
     await expectOnScreens(room, room.people, storeKeysOn, ['after', 'before']);
     await expectSameLogs(room, room.people);
     await expectBackWith(room, old, before);
@@ -182,7 +182,7 @@ test('[LKS6, CK3] a slow clock makes a read by lease stale; a reload keeps it, w
       performAction(person, { type: 'setDevice', device: { clock: { rate: 0.01, offsetMs: 0 } } });
     await expectOnScreens(room, room.people, clockOn, ['slow clock 1/100×']);
     expect(await runCommand(room, old, 'get dinner by lease')).toMatchObject({ state: 'done' });
-    await press(room, old, 'Cut');
+    await press(room, old, 'Cut off');
     for (const person of rest) await press(room, person, 'Reset clock');
     const next = await waitForLeader(room, rest);
     expect(await runCommand(room, next, 'put lunch = soup')).toMatchObject({ state: 'done' });
@@ -216,7 +216,7 @@ test('writes survive links that delay, lose, duplicate and reorder messages', ()
     const statesOn = (viewer: Person) => viewOf(viewer).commands.map(({ state }) => state);
     await expectOnScreens(room, [leader], statesOn, Array(5).fill('done'));
     performAction(leader, { type: 'healLinks' });
-    await press(room, down, 'Restart from its disk');
+    await press(room, down, 'Restart');
     await expectOnScreens(room, room.people, storeKeysOn, keys);
     await expectSameLogs(room, room.people);
   }));

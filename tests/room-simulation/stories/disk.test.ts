@@ -33,7 +33,7 @@ test('[DKS5] one lying disk of three loses a committed write, and every screen s
 
     for (const person of [ana, ben]) await press(room, person, 'Crash');
     await expectOnScreens(room, room.people, (viewer) => pizzaOn(viewer, ben), 'lost in the crash');
-    for (const person of [ben, cleo]) await press(room, person, 'Restart from its disk');
+    for (const person of [ben, cleo]) await press(room, person, 'Restart');
     expect(await runCommand(room, cleo, 'get lunch')).toMatchObject({
       state: 'done',
       outcome: '= tea',

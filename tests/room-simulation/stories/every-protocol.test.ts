@@ -49,7 +49,7 @@ describe.each(withCommands)('%s', (protocol) => {
         await runLoad(room, rest);
         await expectOnScreens(room, all, (one) => seatOn(one, crashed)?.condition, 'crashed');
 
-        await press(room, crashed, 'Restart from its disk');
+        await press(room, crashed, 'Restart');
         await writeKey(room, crashed, 'back', screenWaitMsMax);
         await expectStored(room, [crashed], { during: 'x' });
         await expectSameScreens(room, all);

@@ -100,7 +100,7 @@ describe('epochs', () => {
         noteOn,
         `${waits} An epoch that starts empty begins at once.`,
       );
-      await press(room, ben, 'Restart from its disk');
+      await press(room, ben, 'Restart');
       await expectOnScreens(room, room.people, epochOn, 2);
       await expectOnScreens(room, room.people, ({ view }) => view?.header.nextEpoch, null);
       await expectOnScreens(room, room.people, storeKeysOn, ['kept']);
@@ -148,11 +148,11 @@ describe('time', () => {
       expect(commandLineOn(guest, 'put frozen = x')).toMatchObject({ state: 'waiting' });
       expect(states()).toEqual(before);
 
-      await press(room, away, 'Cut');
+      await press(room, away, 'Cut off');
       void room.facilitatorActions.freeze(false);
       await expectOnScreens(room, room.people, (one) => seatOn(one, away)?.condition, 'running');
       await expectLine(room, guest, 'put frozen = x', 'done');
-      await press(room, away, 'Heal');
+      await press(room, away, 'Reconnect');
       await expectOnScreens(room, room.people, storeKeysOn, ['frozen']);
     }));
 
@@ -195,7 +195,7 @@ test('healing all links ends every fault that anybody set', () =>
   inRoom(async (room, [ana, ben, cleo]) => {
     const faultsOn = ({ view }: Person) => view?.faults.length;
     await waitForLeader(room, room.people);
-    await press(room, ben, 'Cut');
+    await press(room, ben, 'Cut off');
     performAction(cleo, { type: 'setLink', fault: { peer: sessionOf(ana).id, cut: 'both' } });
     await expectOnScreens(room, room.people, toleranceTextOn, cannotCommit);
     expect(room.people.map(faultsOn)).toEqual([0, 2, 1]);

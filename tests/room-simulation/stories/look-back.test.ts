@@ -45,14 +45,14 @@ async function crash(room: SimulatedRoom, owner: Person): Promise<void> {
 test('an old leader and its dropped entry are seen again, also on a screen that heard of them later', () =>
   inRoom(async (room) => {
     const old = await waitForLeader(room, room.people);
-    await press(room, old, 'Cut');
+    await press(room, old, 'Cut off');
     sendCommand(old, 'put fate = dropped');
     const next = await waitForLeader(room, peopleExcept(room.people, old));
     const third = present(peopleExcept(room.people, old, next)[0]);
     const { term } = present(seatOn(next, next)?.summary);
     expect((await runCommand(room, next, 'put fate = kept')).state).toBe('done');
     await waitFor(room, 5_000, () => seatOn(next, old)?.stale);
-    await press(room, old, 'Heal');
+    await press(room, old, 'Reconnect');
     // Its client sends the write again, and the new leader takes it.
     await expectWithin(room, 15_000, () => commandLineOn(old, 'put fate = dropped')?.state, 'done');
     await expectSameScreens(room, room.people);

@@ -179,7 +179,7 @@ describe('what clients saw', () => {
       const cutOff = present(peopleExcept(room.people, leader)[0]);
       await runCommand(room, leader, 'put colour = teal');
       await expectOnScreens(room, room.people, storeOn, { colour: 'teal' });
-      await press(room, cutOff, 'Cut');
+      await press(room, cutOff, 'Cut off');
       await runCommand(room, leader, 'put colour = plum');
       await room.pass(500);
       expect((await runCommand(room, cutOff, 'get colour by local')).outcome).toContain('= teal');

@@ -64,7 +64,7 @@ if (isFullSize)
 
       await press(room, first, 'Crash');
       await writeKey(room, await waitForLeader(room, peopleExcept(room.people, first)), 'drink');
-      await press(room, first, 'Restart from its disk');
+      await press(room, first, 'Restart');
       await expectOnScreens(room, room.people, storeKeysOn, ['drink', 'lunch']);
       expect(breachesOn(ana)).toEqual([]);
 
@@ -86,13 +86,13 @@ test('an offered file runs only when a guest accepts it, and all screens name th
       await expectOnScreens(room, [ben], (one) => viewOf(one).files.offer, offer);
       expect(viewOf(ben).files.file).toMatchObject({ origin: 'opened', source: textbook });
 
-      await press(room, ben, 'Cut');
+      await press(room, ben, 'Cut off');
       choose(ben, source, 'offered');
       await expectOnScreens(room, [ana], (one) => originOn(one, ben), 'offered');
       const sentence = /^Ben.?’s replica led term \d+ without the votes of a majority/;
       const namesBen = (viewer: Person) => breachesOn(viewer).map((one) => sentence.test(one));
       await expectOnScreens(room, [ben], namesBen, [true]);
-      await press(room, ben, 'Heal');
+      await press(room, ben, 'Reconnect');
       await expectOnScreens(room, [ana], namesBen, [true]);
     },
     { protocol: 'own', people: plainDevices(2), bots: 1 },

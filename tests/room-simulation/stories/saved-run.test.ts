@@ -19,7 +19,7 @@ test('a run with a crash, a cut and a lie is saved without a secret key, and eve
       await press(room, dan, 'Crash');
       await expectOnScreens(room, [ana], (one) => seatOn(one, dan)?.condition, 'crashed');
       await writeKey(room, ana, 'during');
-      await press(room, dan, 'Restart from its disk');
+      await press(room, dan, 'Restart');
       await expectOnScreens(room, [dan], storeKeysOn, ['before', 'during']);
       const peer = sessionOf(ben).id;
       performAction(cleo, { type: 'setLink', fault: { peer, cut: 'both' } });

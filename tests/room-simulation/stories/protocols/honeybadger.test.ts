@@ -15,7 +15,7 @@ test('[HBS3] four replicas commit under load with one liar, convict it, and take
       await runLoad(room, honest, { inFlight: 8, durationMs: 0 });
     await expectOnScreens(room, honest, convictedNamesOn, ['Dan']);
     await press(room, ben, 'Crash');
-    await press(room, ben, 'Restart from its disk');
+    await press(room, ben, 'Restart');
     await storeValue(room, ben, 'after', 'the restart');
     await expectStored(room, honest, { after: 'the restart' });
     await expectSameLogs(room, honest);

@@ -55,7 +55,7 @@ test('[NCS1] [NCS2] both sides answer and sell the car, become equal, and fail t
     for (const buyer of [ben, cleo]) {
       sendCommand(buyer, `cas car = free -> ${buyer.name}`);
       const answer = () => commandLineOn(buyer, `cas car: free → ${buyer.name}`)?.outcome;
-      await expectWithin(room, screenWaitMsMax, answer, 'written');
+      await expectWithin(room, screenWaitMsMax, answer, 'swapped');
     }
     await storeValue(room, ben, 'lunch', 'soup');
     await storeValue(room, dan, 'lunch', 'pizza');
@@ -102,14 +102,14 @@ test('[NCS3] [NC10] with majorities a lone seat waits; a disk outlasts a crash; 
     { ...noconsensus, switches: ['majorities'], seats: 3 },
     async (room, [, ben, cleo]) => {
       const state = () => commandLineOn(cleo, 'put side = small')?.state;
-      await press(room, cleo, 'Cut');
+      await press(room, cleo, 'Cut off');
       sendCommand(cleo, 'put side = small');
       await expectStored(room, [cleo], { side: 'small' });
       await storeValue(room, ben, 'other', 'large');
       await room.pass(2_000);
       expect(state()).toBe('waiting');
       await press(room, cleo, 'Crash');
-      await press(room, cleo, 'Restart from its disk');
+      await press(room, cleo, 'Restart');
       await expectStored(room, [cleo], { side: 'small' });
       healLinks(cleo);
       await expectWithin(room, screenWaitMsMax, state, 'done');

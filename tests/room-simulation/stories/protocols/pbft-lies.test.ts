@@ -86,7 +86,7 @@ test('[V2, E7] two liars fork the two honest ones across views, in slots that no
     setClockRate(room.people, 0.01);
     sendCommand(cleo, 'put first = story');
     await expectStored(room, [cleo], { first: 'story' });
-    await press(room, cleo, 'Cut');
+    await press(room, cleo, 'Cut off');
     expect(storeOn(dan)).toEqual({});
     // View 1: the liars hide their votes, and the slot gets another value.
     sendCommand(dan, 'put second = story');
@@ -97,7 +97,7 @@ test('[V2, E7] two liars fork the two honest ones across views, in slots that no
     expect(replicaSummaryOf(dan).term).toBe(1);
     expect(present(detailOf(replicaSummaryOf(dan))).slots.filter(({ n }) => n === 1)).toEqual([]);
 
-    await press(room, cleo, 'Heal');
+    await press(room, cleo, 'Reconnect');
     expect(await expectFork(room, [cleo, dan, ana, ben], [ana, ben])).toBe('slot 1');
     expect(evidenceOn(cleo).join()).toContain('E7');
     for (const viewer of [ana, ben, cleo, dan]) {

@@ -75,7 +75,7 @@ test('[PS34] tentative execution and read-only requests are shown with each answ
 test('[P7] [P9] the matrix of a slot fills with the votes that were counted, and says what is missing', () =>
   inOrderedRoom({ ...pbft, pace: 'lecture' }, async (room, [ana, , cleo, dan]) => {
     const matrix = () => protocolDetailTextOn(ana, SlotMatrix);
-    for (const away of [cleo, dan]) await press(room, away, 'Cut');
+    for (const away of [cleo, dan]) await press(room, away, 'Cut off');
     sendCommand(ana, 'put colour = teal');
     await expectText(room, matrix, '2 of 3, one more');
     expect(matrix()).toContain('[Slot 1, as Ana sees it]');

@@ -34,7 +34,7 @@ test('[VRS2] the primary crashes under load, the next one chooses a log, and the
       () => protocolDetailTextOn(ben, ViewChangeLogs),
       /a log for view 1.*Ben chose/,
     );
-    await press(room, ana, 'Restart from its disk');
+    await press(room, ana, 'Restart');
     await storeValue(room, ana, 'after', 'the view change');
     await expectStored(room, room.people, { after: 'the view change' });
     await expectSameLogs(room, room.people);
@@ -45,7 +45,7 @@ test('[VR14] a backup that lost the StartView keeps its label until it has fetch
     await storeValue(room, ana, 'before', 'view 1');
     cutOff(dan, [ben]);
     await press(room, ana, 'Crash');
-    await press(room, ana, 'Restart from its disk');
+    await press(room, ana, 'Restart');
     await expectEvent(room, ana, 'Ben starts view 1');
     await room.pass(500);
     for (const backup of [ana, cleo])
@@ -70,7 +70,7 @@ test('[VR16] in memory only, a crashed replica gets its log back from the others
       await expectStored(room, [cleo], { kept: 'in memory' });
       cutOff(cleo, [ana]);
       await press(room, cleo, 'Crash');
-      await press(room, cleo, 'Restart from its disk');
+      await press(room, cleo, 'Restart');
       await room.pass(2_000);
       expect(seatStatusText(present(seatOn(cleo, cleo)), protocolUiOf('vr').terms)).toBe(
         'recovering',

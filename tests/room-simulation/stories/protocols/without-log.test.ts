@@ -110,7 +110,7 @@ test('Ben-Or: three people flip their coins, agree, and go on after a crash', ()
       await press(room, ben, 'Crash');
       for (const person of [ana, cleo]) await choose(room, person, 'soup');
       await expectOnScreens(room, [ana, cleo], decisionsOn, [first, 'soup']);
-      await press(room, ben, 'Restart from its disk');
+      await press(room, ben, 'Restart');
       await expectOnScreens(room, [ben], decisionsOn, [first, 'soup']);
       await expectText(
         room,

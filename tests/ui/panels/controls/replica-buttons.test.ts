@@ -39,14 +39,14 @@ describe('the buttons of a replica', () => {
     const others = ['Cut', 'Lie…', 'Clock…', 'Disk…'];
     expect(labels({})).toEqual(['Crash', 'Pause', ...others]);
     expect(labels({ machine: { condition: 'crashed' } })).toEqual([
-      'Restart from its disk',
+      'Restart',
       ...others,
     ]);
   });
 
   const lying = [{ what: 'G1', to: null, with: [], when: null }];
   test.each<[string, string, Partial<ReplicaPanelState>, object]>([
-    ['Crash', 'Restart from its disk', { machine: { condition: 'crashed' } }, { type: 'restart' }],
+    ['Crash', 'Restart', { machine: { condition: 'crashed' } }, { type: 'restart' }],
     ['Pause', 'Wake', { machine: { condition: 'paused' } }, { type: 'wake' }],
     ['Cut', 'Heal', cutFrom(4), { type: 'healLinks' }],
     [

@@ -4,10 +4,10 @@ import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two
 import { ScriptedGuest } from '../bench/browser/hall/scripted-guest.ts';
 import { makeAgenda, startRoomWithAgenda } from '../e2e/helpers/agenda.ts';
 import { expect } from '../e2e/helpers/expect.ts';
-import { enterHall, hallCheckbox, scriptedGuestTarget } from '../e2e/helpers/hall.ts';
+import { enterHall, toggleHall, scriptedGuestTarget } from '../e2e/helpers/hall.ts';
 import { answerTextOf } from '../features/workshop/lessons/lesson-text.ts';
 import { pairRemote } from '../e2e/helpers/remote.ts';
-import { buttonNamed, press } from '../e2e/helpers/room.ts';
+import { beScreen, buttonNamed, press } from '../e2e/helpers/room.ts';
 import type { Screenshotter, ScreenshotTour } from './screenshotter.ts';
 
 const tap = (page: Page, name: string) => press(buttonNamed(page, name));
@@ -105,8 +105,8 @@ const hall: ScreenshotTour = async (context, screenshotter) => {
   const wall = await context.newPage();
   await makeAgenda(wall, title, items);
   const code = await startRoomWithAgenda(wall);
-  await press(hallCheckbox(wall));
-  await press(wall.getByRole('radio', { name: /Be a screen/ }));
+  await toggleHall(wall);
+  await beScreen(wall);
   const remote = await pairRemote(wall, code);
   const guest = await context.newPage();
   await enterHall(guest, `/#/r/${code}`, 'Ben');

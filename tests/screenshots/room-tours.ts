@@ -2,13 +2,13 @@
 import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import { openMenuItem, menuButton, pressInRoomMenu } from '../e2e/helpers/controls.ts';
 import { startLying, waitForPrimary } from '../e2e/helpers/forensics.ts';
-import {
+import { beScreen,
   tabAt,
   buttonNamed,
   openLobby,
   press,
   startEpoch,
-  unfoldSection,
+  openLobbyDetails,
   waitCommitted,
   waitForLeader,
   writeKey,
@@ -22,8 +22,7 @@ const raftRoom: ScreenshotTour = async (context, screenshotter) => {
   const ben = tabAt(room.tabs, 1).page;
   await screenshotter.screen(ana, 'live-lobby');
   await screenshotter.sheet(buttonNamed(ana, 'Lessons'), 'live-lesson-list', /Keep a score/);
-  await unfoldSection(ben, 'Connection');
-  await unfoldSection(ben, 'More');
+  await openLobbyDetails(ben);
   await screenshotter.screen(ben, 'live-guest-lobby');
 
   await startEpoch(room);
@@ -80,7 +79,7 @@ const lessonRoom: ScreenshotTour = async (context, screenshotter) => {
   const room = await openLobby(context, 2);
   const wall = tabAt(room.tabs, 0).page;
   const ben = tabAt(room.tabs, 1).page;
-  await press(wall.getByRole('radio', { name: /Be a screen/ }));
+  await beScreen(wall);
   await press(buttonNamed(wall, 'Lessons'));
   await press(wall.getByRole('button', { name: twoAreLeftLesson.title }));
   await buttonNamed(ben, 'No. Pizza has to wait.').waitFor();

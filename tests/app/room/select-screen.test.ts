@@ -55,20 +55,20 @@ const tables: Record<string, readonly Row[]> = {
     [
       'a facilitator has the settings',
       { ...lobby, ...laptop },
-      { type: 'lobby', offersWall: false },
+      { type: 'lobby' },
     ],
     ['a projector invites', { ...lobby, ...projector }, { type: 'wallLobby' }],
     [
-      'its settings lead back',
+      'its settings are the same lobby',
       { ...lobby, ...projector, ...controls },
-      { type: 'lobby', offersWall: true },
+      { type: 'lobby' },
     ],
     ['a phone is too small for that', { ...lobby, ...watcher }, { type: 'lobby' }],
     ['a guest chooses a group', { ...lobby, hasGroups: true }, { type: 'lobby' }],
     [
       'a projector shows the groups',
       { ...lobby, ...projector, hasGroups: true },
-      { type: 'lobby', offersWall: false },
+      { type: 'lobby' },
     ],
   ],
   'a running room': [

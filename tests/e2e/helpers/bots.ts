@@ -19,7 +19,7 @@ export async function startWithBots(
   { protocol = 'raft', profile = 'wifi', keepWriting = false }: Omit<RoomOptions, 'url'> = {},
 ): Promise<string> {
   const code = await startRoom(page, 'Ana', '', { keepWriting });
-  await expect(page.getByRole('heading', { name: '1 here' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Ana is here.' })).toBeVisible();
   await page.evaluate(
     (pace) => globalThis.synod.screen?.facilitatorActions.chooseProfile(pace),
     profile,

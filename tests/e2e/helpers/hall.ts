@@ -2,15 +2,22 @@
 import type { Page } from '@playwright/test';
 import type { ScriptedRoomAddress } from '../../runtime/hall/scripted-connection.ts';
 import { expect } from './expect.ts';
-import { enterName, press, startRoom } from './room.ts';
+import { buttonNamed, enterName, press, startRoom } from './room.ts';
 import { builtVersion } from './upgrade.ts';
 
-export const hallCheckbox = (page: Page) => page.getByRole('checkbox', { name: /^Open a hall/ });
+const hallCheckbox = (page: Page) => page.getByRole('checkbox', { name: /^Open a hall/ });
+
+/** Opens or closes the hall in the menu *Room*, and closes the menu. */
+export async function toggleHall(page: Page): Promise<void> {
+  await press(buttonNamed(page, 'Room'));
+  await press(hallCheckbox(page));
+  await page.keyboard.press('Escape');
+}
 
 /** Opens a room with a hall, whose facilitator is a screen. Resolves to the part of its invitation from `#` on. */
 export async function startHall(wall: Page, url = ''): Promise<string> {
   await startRoom(wall, 'Ana', url);
-  await press(hallCheckbox(wall));
+  await toggleHall(wall);
   const link = wall.getByLabel('Invite link');
   await expect(link).toHaveValue(/&hall/);
   const { hash } = new URL(await link.inputValue());

@@ -5,7 +5,10 @@ import { buttonNamed, press } from './room.ts';
 
 /** The phone opens the address in the QR code, and the lecturer compares two numbers. */
 export async function pairRemote(wall: Page, code: string): Promise<Page> {
-  await press(buttonNamed(wall, 'Lead from your phone'));
+  const lead = buttonNamed(wall, 'Lead from your phone');
+  await expect(lead.or(buttonNamed(wall, 'Room')).first()).toBeVisible();
+  if (!(await lead.isVisible())) await press(buttonNamed(wall, 'Room'));
+  await press(lead);
   const device = await wall.locator('[data-device-code]').innerText();
   const remote = await wall.context().newPage();
   await remote.setViewportSize({ width: 360, height: 720 });

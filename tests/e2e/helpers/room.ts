@@ -126,7 +126,7 @@ async function expectArrived(page: Page, n: number): Promise<void> {
   );
 }
 
-/** `n` tabs in the lobby of a new room, all linked. */
+/** `n` tabs in the lobby of a new room, all linked. *Start* adds only the bots that the protocol cannot run without. */
 export async function openLobby(
   context: BrowserContext,
   n: number,
@@ -143,35 +143,79 @@ export async function openLobby(
     await enterName(page, name);
     await expectArrived(first.page, i + 2);
   }
+  await first.page.evaluate(() => globalThis.synod.screen?.facilitatorActions.chooseSeats(1));
   if (profile !== 'wifi') await choosePace(first.page, profile);
   if (protocol !== 'raft') await chooseProtocol(first.page, protocol);
   for (const { page } of tabs) await expectLinked(page, n);
   return room;
 }
 
-/** The lobby has a button only for the pace that it has measured itself. */
-function choosePace(page: Page, pace: PaceChoice): Promise<void> {
-  if (typeof pace === 'string') return press(page.getByRole('radio', { name: paceTitles[pace] }));
-  return page.evaluate(
-    (chosen) => globalThis.synod.screen?.facilitatorActions.chooseProfile(chosen),
-    pace,
-  );
+/** Opens a folded row of the lobby, or of *Change the cluster*. In a phone's lobby, it opens *Settings* first. */
+export async function unfoldRow(
+  page: Page,
+  title: 'Seat or screen' | 'Timeouts' | 'Options' | 'Seats' | 'Keys and values',
+): Promise<void> {
+  await openSettings(page);
+  const row = page.getByRole('button', { name: new RegExp(`^${title} `) });
+  if ((await row.getAttribute('aria-expanded')) === 'false') await press(row);
+}
+
+async function openSettings(page: Page): Promise<void> {
+  const settings = page.getByRole('button', { name: /^Settings / });
+  const rows = page.getByRole('button', { name: /^Timeouts / });
+  await expect(rows.or(settings).first()).toBeVisible();
+  if (!(await rows.isVisible())) await press(settings);
+}
+
+/** Closes the sheet *Settings* of a phone's lobby, if it is open. */
+async function closeSettings(page: Page): Promise<void> {
+  const close = page.getByRole('dialog', { name: 'Settings' }).getByLabel('Close');
+  if (await close.isVisible()) await press(close);
+}
+
+/** The lobby has a button only for the timeouts that it has measured itself. */
+async function choosePace(page: Page, pace: PaceChoice): Promise<void> {
+  if (typeof pace !== 'string') {
+    return page.evaluate(
+      (chosen) => globalThis.synod.screen?.facilitatorActions.chooseProfile(chosen),
+      pace,
+    );
+  }
+  await unfoldRow(page, 'Timeouts');
+  await press(page.getByRole('radio', { name: paceTitles[pace] }));
+  await closeSettings(page);
 }
 
 /** Chooses a protocol as the facilitator, in the lobby or for the next epoch. */
 export async function chooseProtocol(page: Page, protocol: RoomProtocolName): Promise<void> {
   const { title, forms } = familyOf(protocol);
-  await press(page.getByRole('radio', { name: new RegExp(`^${title}`) }));
-  const form = forms.find(({ name }) => name === protocol);
-  if (!form || form === forms[0]) return;
-  await unfoldDetails(page);
-  await press(page.getByRole('radio', { name: new RegExp(`^${form.title}`) }));
+  const name = new RegExp(`^${title} `);
+  await openSettings(page);
+  const card = page.getByRole('group', { name: 'Protocol', exact: true }).getByRole('radio', { name });
+  if (await card.isVisible()) await press(card);
+  else {
+    await press(page.getByRole('button', { name: /^\d+ more/ }));
+    await press(page.getByRole('dialog', { name: 'More protocols' }).getByRole('button', { name }));
+  }
+  await expect(card).toBeChecked();
+  const form = forms.find((one) => one.name === protocol);
+  if (form && form !== forms[0]) {
+    await unfoldDetails(page);
+    const group = page.getByRole('group', { name: `Which ${title}` });
+    await press(group.getByRole('radio', { name: new RegExp(`^${form.title}`) }));
+  }
+  await closeSettings(page);
 }
 
-/** Opens the forms and options of the protocol, which are hidden behind a summary line. */
-export async function unfoldDetails(page: Page): Promise<void> {
-  const line = page.getByRole('button', { name: /^Details:/ });
-  if ((await line.getAttribute('aria-expanded')) === 'false') await press(line);
+/** Opens the forms and options of the protocol. */
+export const unfoldDetails = (page: Page): Promise<void> => unfoldRow(page, 'Options');
+
+/** Makes a laptop in the lobby a wall. One with an agenda or a remote is one already. */
+export async function beScreen(page: Page): Promise<void> {
+  await page.waitForFunction(() => globalThis.synod.screen?.view, null, promptly);
+  if (!(await page.evaluate(() => globalThis.synod.screen?.seatChoice.wantsSeat))) return;
+  await unfoldRow(page, 'Seat or screen');
+  await press(page.getByRole('radio', { name: /Be a screen/ }));
 }
 
 /** Turns on the option of the protocol whose title begins so. Its box is checked once the room has the choice. */
@@ -180,35 +224,47 @@ export async function turnOnOption(page: Page, title: string): Promise<void> {
   const box = page.getByRole('checkbox', { name: new RegExp(`^${title}`) });
   await press(box);
   await expect(box).toBeChecked();
+  await closeSettings(page);
 }
 
-/** Gives the free ones of so many `seats` to bots, as the facilitator in the lobby. */
+/** Chooses so many `seats`, as the facilitator in the lobby. *Start* gives the free ones to bots. */
 export async function fillUpWithBots(page: Page, seats: number): Promise<void> {
-  await press(buttonNamed(page, `Fill up to ${seats} seats`));
-  await expect(page.getByText(new RegExp(`bots?, ${seats} seats`))).toBeVisible();
+  const shown = page.getByRole('status').filter({ hasText: /^\d+ seats?$/ });
+  for (let size = Number.parseInt(await shown.innerText(), 10); size !== seats;) {
+    await press(buttonNamed(page, size < seats ? 'One seat more' : 'One seat fewer'));
+    size += Math.sign(seats - size);
+    await expect(shown).toHaveText(new RegExp(`^${size} `));
+  }
 }
 
-/** Opens a folded line of a guest's lobby. */
-export const unfoldSection = (page: Page, title: 'Connection' | 'More'): Promise<void> =>
-  press(page.getByRole('button', { name: `${title}:` }));
+/** Opens *Details* of a lobby, which has the links between the devices. */
+export const openLobbyDetails = (page: Page): Promise<void> => press(buttonNamed(page, 'Details'));
 
-/** The lobby shows `n` members, all connected with each other. */
+/** The lobby shows `n` people, with or without a seat, and all are connected with each other. */
 export async function expectLinked(page: Page, n: number): Promise<void> {
-  await expect(page.getByRole('heading', { name: `${n} here` })).toBeVisible();
-  if (n === 1) return;
-  const words = page.getByText('Everybody is connected with everybody');
-  await expect(words).toBeVisible();
+  await expect(page.getByRole('img', { name: /^Room code/ })).toBeVisible();
+  const linkedPeople = async () => {
+    const members = await readRoomView(page, 'members');
+    const isLinked = ({ id, linkedWith }: (typeof members)[number]) =>
+      members.every((other) => other.id === id || linkedWith.includes(other.id));
+    return members.every(isLinked) ? members.filter(({ bot }) => bot === '').length : 'not linked';
+  };
+  await expect.poll(linkedPeople, { intervals: [drawIntervalMs] }).toBe(n);
 }
 
 /** Presses Start and waits until every tab has left the lobby. */
 export async function startEpoch({ tabs }: Pick<TabRoom, 'tabs'>): Promise<void> {
-  await press(tabAt(tabs, 0).page.getByRole('button', { name: /^Start (?!without)/ }));
+  await press(tabAt(tabs, 0).page.getByRole('button', { name: /^Start / }));
   for (const { page } of tabs) await expectEpoch(page, 1);
 }
 
-/** Waits until the screen shows that epoch `epoch` runs. */
+/** Waits until the screen has drawn epoch `epoch`. Only the inspector says its number. */
 export async function expectEpoch(page: Page, epoch: number): Promise<void> {
-  await expect(page.getByText(new RegExp(`Epoch ${epoch}, `))).toBeVisible();
+  await page.waitForFunction(
+    (number) => globalThis.synod?.screen?.view?.header.epoch === number,
+    epoch,
+    promptly,
+  );
 }
 
 /** A running room of `n` replicas with a leader that everybody follows. */

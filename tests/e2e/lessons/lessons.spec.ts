@@ -16,7 +16,7 @@ import {
   answerTextOf,
   lessonQuestionOf,
 } from '../../features/workshop/lessons/lesson-text.ts';
-import { tabAt, buttonNamed, openLobby, press, type NamedTab } from '../helpers/room.ts';
+import { beScreen, tabAt, buttonNamed, openLobby, press, type NamedTab } from '../helpers/room.ts';
 import { expectNodeStatus } from '../helpers/screen.ts';
 import { expectReadableWall } from '../helpers/wall.ts';
 import { isFullSize } from '../../setup/suite-size.ts';
@@ -210,7 +210,7 @@ test(
     const cleo = tabAt(tabs, 2).page;
     const path = `${outputDir}/workshop.html`;
     for (const page of [ben, cleo]) await page.setViewportSize(phone);
-    await press(wall.getByRole('radio', { name: /Be a screen/ }));
+    await beScreen(wall);
     await beginByName(wall, ben);
     await voteTwice(wall, ben, cleo);
     await crash(wall, ben);

@@ -8,7 +8,7 @@ import { makeAgenda, startRoomWithAgenda } from '../helpers/agenda.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { pairRemote } from '../helpers/remote.ts';
-import { joinRoom, buttonNamed, press } from '../helpers/room.ts';
+import { beScreen, joinRoom, buttonNamed, press } from '../helpers/room.ts';
 import { epochOf } from '../helpers/screen.ts';
 
 const question = 'Wie viele von fünf bilden ein Quorum?';
@@ -65,7 +65,7 @@ test(
     await makeAgenda(wall, 'Quoren', [ownQuestion, lesson, { scenario }, { sentence }]);
     const code = await startRoomWithAgenda(wall);
     await wall.getByLabel('Open a hall for hundreds').check();
-    await press(wall.getByRole('radio', { name: /Be a screen/ }));
+    await beScreen(wall);
     await shows(wall, 'Nobody has come yet');
     const ben = await context.newPage();
     await ben.setViewportSize({ width: 360, height: 720 });
@@ -113,7 +113,7 @@ async function holdKey(wall: Page, label: string): Promise<void> {
 test('the keys of a clicker lead a wall, and a held key skips nothing', async ({ page: wall }) => {
   await makeAgenda(wall, 'Quoren', [lesson]);
   await startRoomWithAgenda(wall);
-  await press(wall.getByRole('radio', { name: /Be a screen/ }));
+  await beScreen(wall);
   await shows(wall, 'Nobody has come yet');
   await wall.keyboard.press('PageDown');
   await holdKey(wall, 'Start the countdown');

@@ -11,7 +11,7 @@ import { present } from '../../setup/present.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { expectClusterHidden } from '../helpers/lessons.ts';
 import { actButtonLabel } from '../../features/workshop/lessons/lesson-text.ts';
-import { buttonNamed, press, startRoom } from '../helpers/room.ts';
+import { beScreen, buttonNamed, press, startRoom } from '../helpers/room.ts';
 import { expectReadableWall } from '../helpers/wall.ts';
 
 const tap = (page: Page, name: string) => press(buttonNamed(page, name));
@@ -24,7 +24,7 @@ async function choose(page: Page, { title }: Lesson): Promise<void> {
 
 async function openWall(wall: Page, lesson: Lesson): Promise<void> {
   await startRoom(wall, 'Ana');
-  await press(wall.getByRole('radio', { name: /Be a screen/ }));
+  await beScreen(wall);
   await choose(wall, lesson);
 }
 

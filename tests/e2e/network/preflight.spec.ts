@@ -1,5 +1,5 @@
 /** The preflight of one device, and what two real tabs measure of their WebRTC link. */
-import { press, openLobby, tabAt, startEpoch, unfoldSection } from '../helpers/room.ts';
+import { press, openLobby, tabAt, startEpoch, openLobbyDetails } from '../helpers/room.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 
@@ -42,7 +42,7 @@ test(
     await expect(row.first().getByRole('cell').filter({ hasText: /^\d+$/ })).toHaveCount(1);
     await press(strip.getByText('What each device can do'));
     await expect(row.last()).toContainText(/yes\s*own/);
-    await unfoldSection(tabAt(tabs, 1).page, 'Connection');
+    await openLobbyDetails(tabAt(tabs, 1).page);
     const guest = tabAt(tabs, 1).page.getByRole('region', {
       name: 'Network between these devices',
     });

@@ -7,7 +7,7 @@ import {
   press,
   startEpoch,
   startRoom,
-  unfoldSection,
+  openLobbyDetails,
   waitCommitted,
   waitForLeader,
   writeKey,
@@ -24,7 +24,7 @@ async function meet({ contexts, url }: WiFiFixture, words: RegExp): Promise<read
   const [ana, ben] = tabs as [NamedTab, NamedTab];
   const room: TabRoom = { code: await startRoom(ana.page, 'Ana', url), url, tabs };
   await joinRoom(ben.page, room, 'Ben');
-  await unfoldSection(ben.page, 'Connection');
+  await openLobbyDetails(ben.page);
   for (const { page } of tabs) {
     await expectLinked(page, 2);
     const link = page.getByRole('listitem').filter({ hasText: words });

@@ -15,7 +15,7 @@ import {
   openLobby,
   press,
   startEpoch,
-  unfoldSection,
+  openLobbyDetails,
   waitCommitted,
   writeKey,
 } from '../helpers/room.ts';
@@ -84,7 +84,7 @@ test(
     const ana = tabAt(room.tabs, 0);
     const ben = { name: 'Ben', page: await bare.newPage() };
     await joinRoom(ben.page, room, 'Ben');
-    await unfoldSection(ben.page, 'Connection');
+    await openLobbyDetails(ben.page);
     const tabs = [ana, ben];
     for (const { page } of tabs) {
       await expectLinked(page, 2);

@@ -10,7 +10,7 @@ import { TestTab as Socket } from '../../signaling/live-server.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { lessonQuestionOf } from '../../features/workshop/lessons/lesson-text.ts';
-import {
+import { beScreen,
   expectCommandDone,
   expectLinked,
   namesWithJoiners,
@@ -101,7 +101,7 @@ test('[T6] in the middle of a lesson, two presses rename, blank the wall and dra
   atEnd,
 }) => {
   const code = await startRoom(wall, 'Ana');
-  await press(wall.getByRole('radio', { name: /Be a screen/ }));
+  await beScreen(wall);
   await press(buttonNamed(wall, 'Lessons'));
   await press(wall.getByRole('button', { name: twoAreLeftLesson.title }));
   const question = wall.getByText(lessonQuestionOf(twoAreLeftLesson, 0).text).first();

@@ -5,7 +5,7 @@ import { pressInRoomMenu } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { pressByKeyboard } from '../helpers/keyboard.ts';
 import { yourPageRegion, lastPrintedPage, statusRegion, tapButton } from '../helpers/printer.ts';
-import { expectEpoch, buttonNamed, press, startRoom } from '../helpers/room.ts';
+import { beScreen, expectEpoch, buttonNamed, press, startRoom } from '../helpers/room.ts';
 import { expectReadableWall } from '../helpers/wall.ts';
 
 async function addBotsAndStart(page: Page): Promise<void> {
@@ -53,7 +53,7 @@ test('by keyboard, the facilitator turns fencing on, prints, and puts the printe
 
 test('a wall shows the printer', async ({ page: wall }) => {
   await startRoom(wall, 'Ana');
-  await press(wall.getByRole('radio', { name: /Be a screen/ }));
+  await beScreen(wall);
   await addBotsAndStart(wall);
   await tapButton(wall, 'Printer');
   await expect(wall.getByRole('region', { name: 'Who is here' })).toContainText('3 of 3');

@@ -14,7 +14,7 @@ import {
   openLobby,
   press,
   startEpoch,
-  unfoldSection,
+  openLobbyDetails,
   waitForLeader,
   tabsExcept,
   type NamedTab,
@@ -77,7 +77,7 @@ test(
     await expectLinked(page, 2);
     await expect(page.locator('h1')).toHaveText(/^Ben, .* one of two computers that must agree/);
     await expect(page.getByRole('table')).toHaveCount(0);
-    for (const title of ['Connection', 'More'] as const) await unfoldSection(page, title);
+    await openLobbyDetails(page);
     for (const one of [page, ana.page]) await expectAccessible(one);
 
     await checkSheet(buttonNamed(page, 'Show the QR code on the whole screen'));

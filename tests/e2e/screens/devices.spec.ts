@@ -3,7 +3,7 @@ import type { Locator, Page } from '@playwright/test';
 import { myReplicaPanel } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { pressByKeyboard } from '../helpers/keyboard.ts';
-import {
+import { beScreen,
   tabAt,
   expectEpoch,
   expectLinked,
@@ -27,7 +27,7 @@ test(
     const room = await openLobby(context, 4);
     const wall = tabAt(room.tabs, 0);
     const voter = tabAt(room.tabs, 1);
-    await press(wall.page.getByRole('radio', { name: /Be a screen/ }));
+    await beScreen(wall.page);
     await expect(wall.page.getByRole('heading', { name: '3 people have come' })).toBeVisible();
     await expect(wall.page.getByText(`/#/r/${room.code}`)).toBeVisible();
     await expect(wall.page.locator('input, table')).toHaveCount(0);

@@ -1,6 +1,6 @@
 /** Bots in the facilitator's tab hold free seats until people take them over. */
 import { expect, test } from 'vitest';
-import { describeAttendance } from '#ui/screens/lobby/lobby-text.ts';
+import { lobbyPlacesOf } from '#ui/screens/lobby/lobby-places.ts';
 import { present } from '../../setup/present.ts';
 import type { Person } from '../person.ts';
 import { press, writeKey } from './helpers/actions.ts';
@@ -11,8 +11,8 @@ const twoWithBots = { protocol: 'hotstuff', people: plainDevices(2), bots: 2 } a
 
 test('the lobby of a guest counts the bots, and says in whose tab they are', () =>
   inLobby(async (room, [, ben]) => {
-    const hereOn = ({ view }: Person) => view && describeAttendance(view.members, view.hall);
-    await expectOnScreens(room, room.people, hereOn, '2 here and 2 bots, 4 seats');
+    const placesOn = ({ view }: Person) => view && lobbyPlacesOf(view).map(({ kind }) => kind);
+    await expectOnScreens(room, room.people, placesOn, ['person', 'person', 'bot', 'bot']);
     const bots = viewOf(ben).members.flatMap(({ bot }) => bot || []);
     expect(bots).toEqual(['a bot in Ana’s tab', 'a bot in Ana’s tab']);
   }, twoWithBots));

@@ -5,7 +5,7 @@ import { controlButton } from '../../e2e/helpers/controls.ts';
 import { expect } from '../../e2e/helpers/expect.ts';
 import { expectConvicted, startLying, waitForPrimary } from '../../e2e/helpers/forensics.ts';
 import { waitTimeoutMs } from '../../e2e/helpers/timeout.ts';
-import {
+import { beScreen,
   tabAt,
   expectEpoch,
   buttonNamed,
@@ -79,7 +79,7 @@ const preview: ReadmeScene = async (context) => {
 const workshop: ReadmeScene = async (context) => {
   const [wall, ...guests] = (await openLobby(context, 5)).tabs.map(({ page }) => page);
   if (!wall) throw new Error('a workshop needs a wall');
-  await press(wall.getByRole('radio', { name: /Be a screen/ }));
+  await beScreen(wall);
   await press(buttonNamed(wall, 'Lessons'));
   await press(wall.getByRole('button', { name: twoAreLeftLesson.title }));
   for (const [i, guest] of guests.entries())

@@ -14,9 +14,9 @@
   import { setPeopleSheetOpener } from '#ui/panels/people/people-sheet-context.ts';
   import PeopleSheet from '#ui/panels/people/PeopleSheet.svelte';
   import PairingSheet from '#ui/panels/people/PairingSheet.svelte';
-  import GuestLobby from '#ui/screens/lobby/GuestLobby.svelte';
   import Lobby from '#ui/screens/lobby/Lobby.svelte';
   import { presentGuestNames } from '#ui/screens/lobby/lobby-text.ts';
+  import StartButton from '#ui/screens/lobby/StartButton.svelte';
   import WallLobby from '#ui/screens/lobby/WallLobby.svelte';
   import PeopleButton from '#ui/panels/people/PeopleButton.svelte';
   import RoomNotes from '#ui/cluster/status/RoomNotes.svelte';
@@ -33,7 +33,6 @@
   import TabTitle from './TabTitle.svelte';
   import Room from '#ui/screens/room/Room.svelte';
   import { roomHash } from '#ui/base/addresses/addresses.ts';
-  import Text from '#ui/base/translation/Text.svelte';
   import { getApp } from '#app/shell/app-context.ts';
   import ActivityScreen from '#ui/screens/room/ActivityScreen.svelte';
   import ActivityStartButtons from '#ui/screens/room/ActivityStartButtons.svelte';
@@ -139,8 +138,7 @@
   const lobby: LobbyActions = $derived({
     ...screen.facilitatorActions,
     ...move,
-    takeSeat: () => screens.chooseSeat(true),
-    beScreen: () => screens.chooseSeat(false),
+    chooseSeat: (wantsSeat) => screens.chooseSeat(wantsSeat),
     hrefOf: (link, route) => roomHash(link, app.rendezvous.place, route),
     leave: () => onLeave(),
   });
@@ -169,7 +167,7 @@
 
 <TabTitle status={screen.tabStatus} />
 {#if view && selected}
-  {#if selected.back && selected.type !== 'room'}
+  {#if selected.back && selected.type !== 'room' && selected.type !== 'lobby'}
     <ScreenNav
       back={selected.back}
       screens={null}
@@ -225,33 +223,23 @@
         {#if isFacilitator}
           <LessonPicker {lessons} members={view.members} quiet />
           <RemoteButton header={view.header} actions={room} {controls} />
-          <button
-            class="quiet"
-            type="button"
-            onclick={lobby.start}
-          >
-            <Text value="Start {view.header.protocolTitle}" />
-          </button>
+          <StartButton {view} onStart={lobby.start} quiet />
         {/if}
       {/snippet}
     </WallLobby>
-  {:else if selected.type === 'lobby' && !isFacilitator && !view.split.groups}
-    <GuestLobby {view} actions={lobby} {files} />
   {:else if selected.type === 'lobby'}
-    <Lobby
-      header={view.header}
-      members={view.members}
-      actions={lobby}
-      startDisabledBecause={null}
-      split={view.split}
-      bots={view.bots}
-      hall={view.hall}
-      {files}
-    >
-      <LessonPicker {lessons} members={view.members} />
-      {@render startButtons(view, 'lobby')}
-      <RemoteButton header={view.header} actions={room} {controls} quiet={false} />
-      {#if selected.offersWall}{@render toWall()}{/if}
+    <Lobby {view} actions={lobby} {files}>
+      {#snippet lessonButtons()}<LessonPicker {lessons} members={view.members} />{/snippet}
+      {#snippet menuItems()}
+        <RemoteButton header={view.header} actions={room} {controls} quiet={false} />
+        {@render startButtons(view, 'lobby')}
+      {/snippet}
+      <ScreenNav
+        back={selected.back}
+        screens={null}
+        {toWall}
+        onBack={() => (screens.wantsControls = false)}
+      />
     </Lobby>
   {/if}
   {#if isFacilitator}

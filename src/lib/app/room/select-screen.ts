@@ -64,9 +64,7 @@ type MemberContent =
   | { readonly type: 'slide'; readonly content: SlideContent; readonly offersControls: boolean }
   /** The running room with all its controls. */
   | { readonly type: 'room' }
-  | { readonly type: 'wallLobby' }
-  /** `offersWall`: it has a button back to the wall's lobby. */
-  | { readonly type: 'lobby'; readonly offersWall: boolean };
+  | { readonly type: 'wallLobby' | 'lobby' };
 
 /** Where the button above the controls leads. */
 export type BackButtonTarget =
@@ -164,8 +162,7 @@ function hasSecrets({ lessons, epoch }: Viewer): boolean {
 }
 
 function lobbyOf({ isWall, isLarge, hasGroups, wantsControls }: Viewer): MemberContent {
-  const offersWall = isWall && isLarge && !hasGroups;
-  return offersWall && !wantsControls ? { type: 'wallLobby' } : { type: 'lobby', offersWall };
+  return { type: isWall && isLarge && !hasGroups && !wantsControls ? 'wallLobby' : 'lobby' };
 }
 
 function backOf(viewer: Viewer, { type }: MemberContent): BackButtonTarget | null {

@@ -169,9 +169,9 @@ function unseatedBecause({ run, presence, options, id }: RoomSession): string {
     return 'You were removed from the cluster. Your replica keeps its log; the leader can admit it again.';
   }
   if (!isRosterFixed(run)) {
-    return 'This epoch began without you. Your replica is ready: the leader can admit it now, or the facilitator in the next epoch.';
+    return 'The cluster began without you. Your replica is ready: the leader can admit it now, or the facilitator can change the cluster.';
   }
-  return 'This epoch began without you, and its roster is fixed: the facilitator can give you a seat in the next epoch.';
+  return 'The cluster began without you, and cannot admit anybody while it runs. The facilitator can change the cluster, and give you a seat.';
 }
 
 const isRosterFixed = ({ setting: { protocol } }: EpochRun): boolean =>
@@ -182,12 +182,12 @@ function wipedBecause(run: EpochRun): string {
   const stranger = 'Your disk was wiped, so you are a newcomer here:';
   if (!signed) {
     const who = isRosterFixed(run)
-      ? 'The facilitator can admit you'
-      : 'The leader can admit you now, or the facilitator';
+      ? 'The facilitator can give you a seat'
+      : 'The leader can admit you now, or the facilitator can give you a seat';
     const why = isUnordered ? 'stays empty' : 'must not vote with an empty log';
-    return `${stranger} your old seat ${why}. ${who} in the next epoch.`;
+    return `${stranger} your old seat ${why}. ${who} in the next cluster.`;
   }
-  return `${stranger} a replica that forgot its votes could contradict them, which ${title} counts as Byzantine. Your old seat stays empty and counts against f until the next epoch.`;
+  return `${stranger} a replica that forgot its votes could contradict them, which ${title} counts as Byzantine. Your old seat stays empty and counts as a fault until the cluster is changed.`;
 }
 
 function groupView(place: GroupPlacement | null): GroupRoomView | null {

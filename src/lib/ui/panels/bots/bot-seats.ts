@@ -1,12 +1,7 @@
 /** What a screen says about bots, and what the facilitator can do with them, with a forecast. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
-import {
-  defaultProtocol,
-  protocolNamed,
-  seatsEnough,
-  type RoomProtocolName,
-} from '#protocols/registry.ts';
+import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Bots } from '#runtime/room/seats/bots.ts';
 import { botsMax } from '#runtime/room/config/room-config.ts';
@@ -25,10 +20,6 @@ export interface NamedMember {
 export interface BotsView {
   /** In the order in which they came. */
   readonly bots: readonly NamedMember[];
-  /** Seats of the smallest room that tolerates a fault. */
-  readonly enough: number;
-  /** How many bots are missing for that. */
-  readonly missing: number;
   /** Why no bot can be added; `null` if one can. */
   readonly fullBecause: string | null;
 }
@@ -59,14 +50,11 @@ export function botSeatsOf(
 function botsView({ roomConfig, members }: RoomSession): BotsView {
   const configured = roomConfig?.bots ?? [];
   const taken = members.present().filter(({ wantsSeat }) => wantsSeat).length;
-  const enough = seatsEnough(roomConfig?.protocol ?? defaultProtocol, roomConfig?.switches);
   return {
     bots: configured.map(({ id }) => ({ id, name: memberNameTag(id) })),
-    enough,
-    missing: Math.max(0, enough - taken),
     fullBecause:
       taken >= limits.votersMax
-        ? `At most ${limits.votersMax} can vote.`
+        ? `A cluster has at most ${limits.votersMax} replicas.`
         : configured.length >= botsMax
           ? `A tab can run at most ${botsMax} bots.`
           : null,
@@ -93,12 +81,12 @@ function seatTransfersOf(
     bot,
     forecast: leader
       ? `${leader.name} leads and admits ${name} while the cluster runs; then ${bot.name} leaves.`
-      : `The next epoch keeps the state, and ${name} replaces ${bot.name}.`,
+      : `A new cluster begins with the same keys and values, and ${name} replaces ${bot.name}.`,
     by: leader?.id ?? null,
   }));
 }
 
-/** The members that get no vote in the next epoch by default: screens, and one bot for each newcomer. */
+/** The members that get no vote in the next epoch by default: screens, and one bot for each newcomer whom no screen leaves a seat. */
 export function defaultNonVoters(
   members: readonly LobbyMember[],
   votes: (id: MemberId) => boolean,
@@ -107,8 +95,9 @@ export function defaultNonVoters(
     ({ id, wantsSeat, bot }) => wantsSeat && bot === '' && !votes(id),
   );
   const bots = members.filter(({ id, bot }) => bot !== '' && votes(id));
-  const replaced = newcomers.length === 0 ? [] : bots.slice(-newcomers.length);
-  const screens = members.filter(({ id, wantsSeat }) => !wantsSeat && !votes(id));
+  const screens = members.filter(({ wantsSeat }) => !wantsSeat);
+  const missing = newcomers.length - screens.filter(({ id }) => votes(id)).length;
+  const replaced = missing > 0 ? bots.slice(-missing) : [];
   return [...screens, ...replaced].map(({ id }) => id);
 }
 

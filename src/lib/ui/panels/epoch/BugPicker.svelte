@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { onMount } from 'svelte';
   import type { ProtocolName } from '#protocols/registry.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { loadBugChoices, type BugChoice } from '#ui/cluster/lies/lie-and-bug-menus.ts';
@@ -21,6 +22,9 @@
     const needs = choices?.find((choice) => choice.name === name)?.switches ?? [];
     onChoose(name || null, needs);
   }
+
+  // The row of options was folded since a bug was chosen.
+  onMount(() => void (chosen !== null && open()));
 
   async function open() {
     try {

@@ -1,24 +1,30 @@
 <script lang="ts">
   import type { MemberId } from '#protocols/shared/contract/ids.ts';
   import { hasLog } from '#protocols/shared/contract/protocol.ts';
-  import { votersMinOf } from '#protocols/shared/contract/switches.ts';
   import { protocolNamed, roomFamilies } from '#protocols/registry.ts';
   import type { EpochChoice } from './epoch-choice.ts';
   import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
   import type { LobbyMember } from '#ui/cluster/model/members.ts';
   import type { SeatView } from '#ui/cluster/model/seat-view.ts';
-  import { seatOrder, defaultNonVoters } from '#ui/panels/bots/bot-seats.ts';
+  import { defaultNonVoters } from '#ui/panels/bots/bot-seats.ts';
+  import type { ClusterChange } from '#ui/panels/facilitator/cluster-starter.ts';
+  import { startLabel } from './epoch-text.ts';
+  import { planSeats } from './seat-plan.ts';
+  import SeatStepper from './SeatStepper.svelte';
+  import SettingRow from './SettingRow.svelte';
   import RulesPicker from './RulesPicker.svelte';
   import Sheet from '#ui/base/kit/Sheet.svelte';
-  import { pluralize } from '#ui/base/kit/text/amounts.ts';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import RadioCards from '#ui/base/kit/RadioCards.svelte';
+  import { formatShortList } from '#ui/base/kit/text/names.ts';
   import Text from '#ui/base/translation/Text.svelte';
 
-  /** Plans the next epoch: its voters, protocol, timing profile and initial state. */
+  /** *Change the cluster* plans the next epoch: its voters, protocol, timing profile and initial state. */
   interface Props {
     readonly header: RoomHeader;
     readonly members: readonly LobbyMember[];
     readonly seats: readonly SeatView[];
-    readonly onPlan: (plan: EpochChoice) => void;
+    readonly onPlan: (change: ClusterChange) => void;
     readonly onClose: () => void;
   }
   const { header, members, seats, onPlan, onClose }: Props = $props();
@@ -41,18 +47,41 @@
     members.map((member) => member.id).filter((id) => !unseated.includes(id)),
   );
   const bots = $derived(members.filter(({ bot }) => bot !== ''));
+  const isBot = (id: MemberId) => bots.some((bot) => bot.id === id);
+  let wanted = $state<number | null>(null);
+  const seatPlan = $derived(
+    planSeats({
+      protocol: plan.protocol,
+      switches: plan.switches,
+      wanted,
+      people: chosen.filter((id) => !isBot(id)),
+      bots: chosen.filter(isBot),
+      inHall: [],
+    }),
+  );
+  const seated = $derived(
+    chosen.filter((id) => seatPlan.people.includes(id) || seatPlan.bots.includes(id)),
+  );
+  const seatNames = $derived([
+    ...members.filter(({ id }) => seated.includes(id)).map(({ name }) => name),
+    ...Array.from({ length: seatPlan.missingBots }, () => 'a new bot'),
+  ]);
   const next = $derived(protocolNamed(plan.protocol));
-  const { title } = $derived(next);
-  const votersMin = $derived(votersMinOf(next, plan.switches));
   const running = $derived(protocolNamed(header.protocol));
+  const isCarried = $derived(plan.state === 'carried' && !running.isUnordered);
   const stuck = $derived(hasLog(running) && header.alive + header.unheard < header.quorum);
 
   function toggle(id: MemberId) {
     unseated = unseated.includes(id) ? unseated.filter((other) => other !== id) : [...unseated, id];
   }
+
+  function remarkOn({ id, bot, wantsSeat }: LobbyMember): string {
+    if (!wantsSeat) return 'wants no seat';
+    return bot || (voting(id) ? 'has a seat' : 'newcomer');
+  }
 </script>
 
-<Sheet title="Epoch {header.epoch + 1}" {onClose}>
+<Sheet title="Change the cluster" {onClose}>
   <p class="soft small">
     <Text
       value="{hasLog(running)
@@ -62,83 +91,81 @@
     />
   </p>
 
-  <fieldset class="stack tight">
-    <legend>Who gets a seat</legend>
-    <ul>
-      {#each members as member (member.id)}
-        <li>
-          <label class="row loose">
-            <input
-              type="checkbox"
-              checked={!unseated.includes(member.id)}
-              onchange={() => toggle(member.id)}
-            />
-            <span><Text value="{member.name}{member.mine ? ' (you)' : ''}" /></span>
-            <span class="soft small">
-              <Text value={member.bot || (voting(member.id) ? 'has a seat' : 'newcomer')} />
-            </span>
-          </label>
-        </li>
-      {/each}
-    </ul>
-    <p class="number small" role="status">
+  <RulesPicker bind:rules={plan} families={roomFamilies} seats={seatPlan.size}>
+    <SettingRow title="Seats" chosen={formatShortList(seatNames)}>
+      <fieldset>
+        <legend>Who gets a seat</legend>
+        <ul>
+          {#each members as member (member.id)}
+            <li>
+              <label class="row loose">
+                <input
+                  type="checkbox"
+                  checked={!unseated.includes(member.id)}
+                  onchange={() => toggle(member.id)}
+                />
+                <span><Text value="{member.name}{member.mine ? ' (you)' : ''}" /></span>
+                <span class="soft small"><Text value={remarkOn(member)} /></span>
+              </label>
+            </li>
+          {/each}
+        </ul>
+      </fieldset>
+      <div class="row wrap spread">
+        <SeatStepper
+          plan={{ ...seatPlan, sizeMin: Math.max(seatPlan.sizeMin, seated.length) }}
+          onChoose={(size) => (wanted = size)}
+        />
+        <p class="small soft">New bots take the free seats.</p>
+      </div>
+    </SettingRow>
+    <SettingRow title="Keys and values" chosen={isCarried ? 'carried over' : 'started empty'}>
+      {#if running.isUnordered}
+        <p class="small">The copies may differ, so the next cluster starts empty.</p>
+      {:else}
+        <RadioCards
+          legend="What the next cluster begins with"
+          choices={[
+            {
+              name: 'carried',
+              title: 'Carried over',
+              why: next.instances
+                ? 'All keys and values wait for a later cluster that uses them.'
+                : 'It begins with every key and value.',
+            },
+            { name: 'empty', title: 'Started empty', why: 'It needs nothing from this cluster.' },
+          ]}
+          chosen={plan.state}
+          onChoose={(state) => (plan.state = state)}
+          fixed={false}
+        />
+      {/if}
+    </SettingRow>
+  </RulesPicker>
+
+  {#if seated.length < chosen.length}
+    <p class="warning" role="status">
       <Text
-        value={chosen.length < votersMin
-          ? `Choose at least ${votersMin} seats for ${title}.`
-          : `${pluralize(chosen.length, 'seat')}.`}
+        value="{next.title} has at most {next.votersMax} replicas. The first {seated.length} get a
+        seat."
       />
     </p>
-  </fieldset>
-
-  <RulesPicker bind:rules={plan} families={roomFamilies} seats={chosen.length} />
-
-  {#if running.isUnordered}
-    <p class="small">The copies may differ, so the next epoch starts empty.</p>
-  {:else}<fieldset class="stack tight">
-      <legend>State</legend>
-      <label class="row loose">
-        <input
-          type="radio"
-          name="state"
-          checked={plan.state === 'carried'}
-          onchange={() => (plan.state = 'carried')}
-        />
-        <span>
-          <Text
-            value="Carried over:
-            {next.instances
-              ? 'all keys and values wait for a later epoch that uses them'
-              : 'the new cluster begins with every key and value'}"
-          />
-        </span>
-      </label>
-      <label class="row loose">
-        <input
-          type="radio"
-          name="state"
-          checked={plan.state === 'empty'}
-          onchange={() => (plan.state = 'empty')}
-        />
-        <span>Started empty</span>
-      </label>
-    </fieldset>{/if}
-
-  {#if stuck && plan.state === 'carried'}
-    <p class="force stuck">
+  {/if}
+  {#if stuck && isCarried}
+    <p class="warning">
       <Text
-        value="Only {header.alive} of {header.voters} are heard and {header.quorum} are needed, so
-        the running cluster cannot commit its end now. The next epoch will wait until it can,
-        unless it starts empty."
+        value="Only {header.alive} of {header.voters} replicas are reachable and {header.quorum} are
+        needed, so the running cluster cannot commit its end now. The next one will wait until it
+        can, unless it starts empty."
       />
     </p>
   {/if}
   <button
     class="primary"
     type="button"
-    disabled={chosen.length < votersMin}
-    onclick={() => onPlan({ ...plan, seats: seatOrder(plan.protocol, chosen, bots) })}
+    onclick={() => onPlan({ ...$state.snapshot(plan), seats: seated, size: seatPlan.size })}
   >
-    <Text value="Start epoch {header.epoch + 1}" />
+    <Icon name="play" /><Text value={startLabel(plan.protocol, seatPlan.missingBots)} />
   </button>
 </Sheet>
 
@@ -165,19 +192,17 @@
     margin-left: auto;
   }
 
-  .force {
+  .warning {
     padding: var(--s2) var(--s3);
-    border: 1px solid var(--line);
-    border-radius: var(--radius);
     font-size: var(--t-s);
-  }
-
-  .stuck {
     background: var(--unknown-wash);
-    border-color: var(--unknown);
+    border: 1px solid var(--unknown);
+    border-radius: var(--radius);
   }
 
   .primary {
+    position: sticky;
+    bottom: var(--s3);
     min-height: 52px;
   }
 </style>

@@ -1,30 +1,53 @@
 <script lang="ts">
-  import type { SizeView } from '#protocols/shared/contract/terms.ts';
+  import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
+  import Sheet from '#ui/base/kit/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
+  import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
+  import { describeTolerance } from './epoch-text.ts';
 
-  /** How many faults a cluster of this size tolerates, in numbers and in words. */
+  /** How many faults a cluster of this size tolerates, in one line. *Why?* shows the figures. */
   interface Props {
-    readonly size: SizeView;
+    readonly protocol: RoomProtocolName;
+    readonly size: number;
+    readonly switches: readonly string[];
   }
-  const { size }: Props = $props();
+  const { protocol, size, switches }: Props = $props();
+  let isOpen = $state(false);
 </script>
 
-<div class="size stack" role="status">
-  <dl class="number">
-    {#each size.figures as { symbol, value, meaning } (symbol)}
-      <div>
-        <dt class="small soft"><Explained text={symbol} /></dt>
-        <dd><b><Text {value} /></b> <span class="soft"><Text value={meaning} /></span></dd>
-      </div>
-    {/each}
-  </dl>
-  <p class="number"><Explained text={size.text} /></p>
-</div>
+<p class="line small number">
+  <span role="status"><Text value={describeTolerance(protocol, size, switches)} /></span>
+  <button type="button" aria-haspopup="dialog" onclick={() => (isOpen = true)}>Why?</button>
+</p>
+
+{#if isOpen}
+  {@const { figures, text } = protocolUiOf(protocol).terms.size(size, switches)}
+  <Sheet title="What {protocolNamed(protocol).title} tolerates" onClose={() => (isOpen = false)}>
+    <dl class="number">
+      {#each figures as { symbol, value, meaning } (symbol)}
+        <div>
+          <dt class="soft"><Explained text={symbol} /></dt>
+          <dd><b><Text {value} /></b> <span class="small soft"><Text value={meaning} /></span></dd>
+        </div>
+      {/each}
+    </dl>
+    <p class="number"><Explained {text} /></p>
+  </Sheet>
+{/if}
 
 <style>
-  .size {
-    padding: var(--s2) var(--s3) 0;
+  .line {
+    text-align: center;
+  }
+
+  button {
+    min-height: 24px;
+    padding: 0 2px;
+    text-decoration: underline;
+    text-underline-offset: 0.2em;
+    background: none;
+    border: 0;
   }
 
   dl {
@@ -39,18 +62,10 @@
 
   dd {
     display: grid;
-    font-size: var(--t-xs);
     line-height: 1.2;
   }
 
   b {
-    font-size: var(--t-xl);
-    line-height: 1.15;
-  }
-
-  p {
-    font-size: var(--t-s);
-    line-height: 1.4;
-    text-wrap: pretty;
+    font-size: var(--t-2xl);
   }
 </style>

@@ -1,63 +1,101 @@
 <script lang="ts" generics="Name extends RoomProtocolName">
-  import { type Family, type RoomProtocolName, protocolNamed } from '#protocols/registry.ts';
-  import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
-  import ProtocolFamilyPicker from '#ui/base/kit/ProtocolFamilyPicker.svelte';
-  import Disclosure from '#ui/base/kit/Disclosure.svelte';
-  import RadioCards from '#ui/base/kit/RadioCards.svelte';
-  import FaultTolerance from './FaultTolerance.svelte';
-  import ProtocolSwitchPicker from './ProtocolSwitchPicker.svelte';
-  import { formatShortList } from '#ui/base/kit/text/names.ts';
+  import type { Family, RoomProtocolName } from '#protocols/registry.ts';
+  import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
+  import { taglines } from './epoch-text.ts';
+  import MoreProtocolsSheet from './MoreProtocolsSheet.svelte';
 
-  /** Chooses the protocol, and its form and options behind one line. Shows how many faults these seats tolerate. */
+  /** Chooses the protocol. Three are in sight, and so is the chosen one; a sheet has the others. */
   interface Props {
     /** What can be chosen here. */
     readonly families: readonly Family<Name>[];
     readonly chosen: Name;
-    /** How many seats the cluster will have. */
-    readonly seats: number;
+    /** Gets the first form of a family. */
     readonly onChoose: (protocol: Name) => void;
-    /** The names of the options that are on. */
-    readonly switches: readonly string[];
-    readonly onToggle: (name: string, on: boolean) => void;
-    /** For guests: shows only what was chosen. */
-    readonly fixed?: boolean;
   }
-  const { families, chosen, seats, onChoose, switches, onToggle, fixed = false }: Props = $props();
+  const { families, chosen, onChoose }: Props = $props();
+  const group = $props.id();
+  let isOpen = $state(false);
 
-  const { title, promise, forms } = $derived(
-    families.find(({ forms }) => forms.some(({ name }) => name === chosen)) as Family<Name>,
-  );
-  const { switches: offered, isDealt } = $derived(protocolNamed(chosen));
-  const form = $derived(forms.length > 1 ? forms.find(({ name }) => name === chosen) : undefined);
-  const on = $derived(offered.filter(({ name }) => switches.includes(name)));
-  const details = $derived(
-    on.length === 0
-      ? 'no options'
-      : formatShortList(
-          on.map(({ title }) => title),
-          9,
-        ),
-  );
+  const isChosen = ({ forms }: Family<Name>) => forms.some(({ name }) => name === chosen);
+  const first = $derived(families.filter(({ forms }) => forms[0].name in taglines));
+  const shown = $derived([...new Set([...first, ...families.filter(isChosen)])]);
+  const others = $derived(families.filter((family) => !shown.includes(family)));
+  const examples = $derived(others.slice(0, 2).map(({ title }) => title));
 </script>
 
 <fieldset class="cards">
   <legend>Protocol</legend>
-  {#if !fixed}<ProtocolFamilyPicker {families} chosen={forms[0].name} {onChoose} />{/if}
-  <p class="small"><strong><Text value="{title}:" /></strong> <Text value={promise} /></p>
-  {#if isDealt}
-    <p class="small soft">
-      The tab that starts the epoch deals the keys, encrypted to each seat, and forgets them. If it
-      kept them, it could know all coins and read whatever is encrypted with these keys.
-    </p>
-  {/if}
+  {#each shown as family (family.title)}
+    {@const { name } = family.forms[0]}
+    <label class:chosen={isChosen(family)}>
+      <input
+        type="radio"
+        name={group}
+        value={name}
+        checked={isChosen(family)}
+        onchange={() => onChoose(name)}
+      />
+      <span>
+        <strong><Text value={family.title} /></strong>
+        <span class="soft"><Text value={taglines[name] ?? family.promise} /></span>
+      </span>
+    </label>
+  {/each}
+  <button type="button" aria-haspopup="dialog" onclick={() => (isOpen = true)}>
+    <Icon name="down" />
+    <Text value="{others.length} more" />
+    <span class="small soft ellipsis"><Text value="{examples.join(', ')}…" /></span>
+  </button>
 </fieldset>
-{#if form || (fixed ? on : offered).length > 0}
-  <Disclosure title="Details" chosen="{form ? `${form.title}, ` : ''}{details}.">
-    {#if form}
-      <RadioCards legend="Which {title}" choices={forms} {chosen} {onChoose} {fixed} />
-    {/if}
-    <ProtocolSwitchPicker protocol={chosen} chosen={switches} {onToggle} {fixed} />
-  </Disclosure>
+
+{#if isOpen}
+  <MoreProtocolsSheet
+    families={others}
+    onClose={() => (isOpen = false)}
+    onChoose={(protocol) => {
+      isOpen = false;
+      onChoose(protocol);
+    }}
+  />
 {/if}
-{#if seats > 0}<FaultTolerance size={protocolUiOf(chosen).terms.size(seats, switches)} />{/if}
+
+<style>
+  fieldset {
+    grid-template-columns: minmax(0, 1fr);
+    gap: 6px;
+  }
+
+  legend {
+    font-size: var(--t-l);
+    font-weight: var(--bold);
+  }
+
+  label {
+    padding-block: 6px;
+    line-height: 1.35;
+    background: var(--raised);
+    cursor: pointer;
+  }
+
+  .chosen {
+    box-shadow: inset 0 0 0 1px var(--ink);
+  }
+
+  strong {
+    display: block;
+    font-size: var(--t-m);
+  }
+
+  button {
+    gap: var(--s3);
+    justify-content: start;
+    padding-inline: var(--s3);
+    white-space: nowrap;
+    border-color: var(--line);
+  }
+
+  button .soft {
+    font-weight: var(--regular);
+  }
+</style>

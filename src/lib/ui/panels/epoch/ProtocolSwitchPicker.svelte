@@ -13,7 +13,7 @@
   }
   const { protocol, chosen, onToggle, fixed = false }: Props = $props();
 
-  const { switches } = $derived(protocolNamed(protocol));
+  const { title, switches } = $derived(protocolNamed(protocol));
   const notWith = (excluded: readonly string[]) => {
     const titles = switches.filter(({ name }) => excluded.includes(name)).map(({ title }) => title);
     return `Cannot be combined with: ${titles.join(', ')}.`;
@@ -29,7 +29,7 @@
 
 {#if shown.length > 0}
   <fieldset class="cards">
-    <legend>Options</legend>
+    <legend><Text value="Options of {title}" /></legend>
     {#each shown as { name, title, gives, costs, excludes = [] } (name)}
       <label class:chosen={chosen.includes(name)}>
         {#if !fixed}<input

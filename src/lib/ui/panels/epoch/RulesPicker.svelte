@@ -7,6 +7,7 @@
 </script>
 
 <script lang="ts" generics="Name extends RoomProtocolName">
+  import type { Snippet } from 'svelte';
   import { withSwitch } from '#protocols/shared/contract/switches.ts';
   import {
     isBuiltIn,
@@ -15,7 +16,9 @@
     type RoomProtocolName,
   } from '#protocols/registry.ts';
   import BugPicker from './BugPicker.svelte';
-  import TimingProfilePicker from './TimingProfilePicker.svelte';
+  import FaultTolerance from './FaultTolerance.svelte';
+  import OptionsRow from './OptionsRow.svelte';
+  import TimeoutsRow from './TimeoutsRow.svelte';
   import ProtocolPicker from './ProtocolPicker.svelte';
 
   /** Chooses the protocol, the timing profile and the planted bug of a next epoch with so many `seats`. */
@@ -23,39 +26,49 @@
     rules: EpochRules<Name>;
     readonly families: readonly Family<Name>[];
     readonly seats: number;
+    /** More `SettingRow`s. */
+    readonly children?: Snippet;
   }
-  let { rules = $bindable(), families, seats }: Props = $props();
+  let { rules = $bindable(), families, seats, children }: Props = $props();
   const offered = $derived(protocolNamed(rules.protocol).switches);
-</script>
 
-<ProtocolPicker
-  {families}
-  chosen={rules.protocol}
-  {seats}
-  onChoose={(protocol) => {
+  function choose(protocol: Name) {
     rules.protocol = protocol;
     rules.bug = null;
     rules.switches = [];
-  }}
-  switches={rules.switches}
-  onToggle={(name, on) => (rules.switches = withSwitch(rules.switches, name, on, offered))}
-/>
+  }
+</script>
 
-<TimingProfilePicker
-  protocol={rules.protocol}
-  chosen={rules.profile}
-  onChoose={(profile) => (rules.profile = profile)}
-/>
+<ProtocolPicker {families} chosen={rules.protocol} onChoose={choose} />
 
-{#key rules.protocol}
-  {#if isBuiltIn(rules.protocol)}
-    <BugPicker
-      protocol={rules.protocol}
-      chosen={rules.bug}
-      onChoose={(bug, needs) => {
-        rules.bug = bug;
-        rules.switches = [...new Set([...rules.switches, ...needs])];
-      }}
-    />
-  {/if}
-{/key}
+<div>
+  {@render children?.()}
+  <TimeoutsRow
+    protocol={rules.protocol}
+    chosen={rules.profile}
+    onChoose={(profile) => (rules.profile = profile)}
+  />
+  <OptionsRow
+    {families}
+    chosen={rules.protocol}
+    onChoose={choose}
+    switches={rules.switches}
+    onToggle={(name, on) => (rules.switches = withSwitch(rules.switches, name, on, offered))}
+    alsoOn={rules.bug === null ? [] : ['a planted bug']}
+  >
+    {#key rules.protocol}
+      {#if isBuiltIn(rules.protocol)}
+        <BugPicker
+          protocol={rules.protocol}
+          chosen={rules.bug}
+          onChoose={(bug, needs) => {
+            rules.bug = bug;
+            rules.switches = [...new Set([...rules.switches, ...needs])];
+          }}
+        />
+      {/if}
+    {/key}
+  </OptionsRow>
+</div>
+
+<FaultTolerance protocol={rules.protocol} size={seats} switches={rules.switches} />

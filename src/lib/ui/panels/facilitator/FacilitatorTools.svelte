@@ -82,7 +82,7 @@
     onClose={() => (planning = false)}
     onPlan={(plan) => {
       planning = false;
-      actions.newEpoch(plan);
+      actions.changeCluster(plan);
     }}
   />
 {/if}

@@ -28,8 +28,7 @@
     {/each}
   </ol>
   <p class="small soft row tight">
-    <Icon name="crown" size={14} />facilitates the group and can add bots. The group needs no
-    outside help.
+    <Icon name="crown" size={14} />facilitates the group. Bots take its free seats.
   </p>
 </section>
 

@@ -5,6 +5,7 @@
   import Icon from '#ui/base/kit/Icon.svelte';
   import QrCode from '#ui/base/kit/QrCode.svelte';
   import Text from '#ui/base/translation/Text.svelte';
+  import RoomCode from './RoomCode.svelte';
 
   /** The room code and its QR code, readable from the back of a room. A tap enlarges the QR code to the full screen. */
   interface Props {
@@ -12,12 +13,11 @@
     readonly url: string;
     /** The link for another tab of this browser. Default: the invite link. */
     readonly tabUrl?: string;
-    /** For a projector: hides the link to copy. */
-    readonly bare?: boolean;
+    /** It takes the height that a card of the lobby has, instead of the height that it needs. */
+    readonly fillsCard?: boolean;
   }
-  const { code, url, tabUrl = url, bare = false }: Props = $props();
+  const { code, url, tabUrl = url, fillsCard = false }: Props = $props();
   let full = $state(false);
-  const spoken = $derived([...code].join(' '));
 
   const modal: Attachment<HTMLDialogElement> = (dialog) => {
     dialog.showModal();
@@ -25,45 +25,37 @@
   };
 </script>
 
-{#snippet giant()}
-  <span translate="no" class="code" role="img" aria-label="Room code {spoken}">
-    {code.slice(0, 3)}<i></i>{code.slice(3)}
-  </span>
-{/snippet}
-
-<div class="invite stack loose">
-  {@render giant()}
-  <button
-    class="qr"
-    type="button"
-    aria-label="Show the QR code on the whole screen"
-    onclick={() => (full = true)}
-  >
-    <QrCode text={url} label="QR code of {url}" />
-  </button>
+<div class="invite" class:card={fillsCard}>
+  <p class="code"><RoomCode {code} /></p>
+  <div class="frame">
+    <button
+      class="qr"
+      type="button"
+      aria-label="Show the QR code on the whole screen"
+      onclick={() => (full = true)}
+    >
+      <QrCode text={url} label="QR code of {url}" />
+    </button>
+  </div>
   {#if isLocalhostUrl(url)}
-    <p class="small">
-      <Text value="Other devices cannot open this link, because you opened this page as" />
-      <span translate="no">
-        {new URL(url).hostname}
-      </span><Text
-        value=". Open it at this machine’s network address instead, and start the room there."
+    <p class="warning small tone-unknown">
+      <Text
+        value="Other devices cannot open this link. Open Synod at this device’s network address,
+        and start the room there."
       />
     </p>
   {/if}
-  {#if !bare}
-    <CopyField text={url} label="Invite link" />
-    <a class="button quiet" href={tabUrl} target="_blank" rel="noopener">
-      <Icon name="open" />Open another replica in a new tab
+    <div class="link"><CopyField text={url} label="Invite link" /></div>
+    <a class="tab button quiet" href={tabUrl} target="_blank" rel="noopener">
+      <Icon name="open" />Open a replica in a new tab
     </a>
-  {/if}
 </div>
 
 {#if full}
   <dialog {@attach modal} aria-label="Invitation" onclose={() => (full = false)}>
     <button type="button" aria-label="Close" onclick={() => (full = false)}>
       <span class="big"><QrCode text={url} label="QR code of {url}" /></span>
-      {@render giant()}
+      <span class="code"><RoomCode {code} /></span>
       <span translate="no" class="mono url">{url}</span>
     </button>
   </dialog>
@@ -71,29 +63,95 @@
 
 <style>
   .invite {
+    display: flex;
+    flex-direction: column;
+    gap: var(--s3);
     container-type: inline-size;
   }
 
   .code {
-    font: var(--bold) clamp(2.5rem, 17cqi, min(7rem, 16dvh)) / 1 var(--mono);
+    font-size: clamp(2.5rem, 19cqi, min(7rem, 16dvh));
+    line-height: 1;
     letter-spacing: 0.04em;
     text-align: center;
-    white-space: nowrap;
   }
 
-  .code i {
-    display: inline-block;
-    width: 0.28em;
+  /* The code is the largest square that fits into it. */
+  .frame {
+    display: grid;
+    place-items: center;
+    height: min(100cqi, 46dvh, 420px);
+    container-type: size;
   }
 
   .qr {
     display: block;
-    width: min(100%, 46dvh, 420px);
-    margin: 0 auto;
+    width: 100cqmin;
     padding: 0;
     border: 1px solid var(--line);
     background: #fff;
     cursor: zoom-in;
+  }
+
+  .card {
+    flex: 1;
+    justify-content: center;
+    min-height: 0;
+  }
+
+  .card .frame {
+    flex: 0 1 100cqi;
+    height: auto;
+    min-height: 0;
+  }
+
+  .card .link {
+    margin-top: auto;
+  }
+
+  .card .code {
+    margin-top: auto;
+  }
+
+  /* A low card has the QR code beside the rest. */
+  @media (max-width: 1099px), (max-height: 500px) {
+    .card {
+      display: grid;
+      flex: none;
+      grid-template-columns: auto minmax(0, 1fr);
+      gap: 0 var(--s2);
+      align-items: center;
+    }
+
+    .card .frame {
+      grid-area: 1 / 1 / span 3;
+      width: clamp(88px, 17dvh, 30cqi);
+      aspect-ratio: 1;
+    }
+
+    .card .code {
+      font-size: min(11cqi, 3rem);
+    }
+
+    .card .warning {
+      grid-area: 4 / 1 / auto / span 2;
+      font-size: var(--t-xs);
+    }
+
+    .card .link :global(label) {
+      position: absolute;
+      clip-path: inset(50%);
+    }
+
+    .card .link :global(button) {
+      padding-inline: var(--s2);
+    }
+
+    .card .tab {
+      min-height: 28px;
+      padding: 0;
+      font-size: var(--t-xs);
+    }
   }
 
   dialog {

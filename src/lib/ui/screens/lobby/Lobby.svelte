@@ -1,205 +1,176 @@
 <script lang="ts">
-  import type { BotsView } from '#ui/panels/bots/bot-seats.ts';
-  import type { RoomSplitView } from './room-split-view.ts';
-  import type { HallStatus } from '#ui/cluster/status/hall-status.ts';
-  import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
-  import type { LobbyMember } from '#ui/cluster/model/members.ts';
-  import { membersWithOwnDevice } from './link-quality.ts';
-  import type { LobbyActions } from './lobby-view.ts';
   import type { Snippet } from 'svelte';
-  import HallSwitch from '#ui/panels/facilitator/HallSwitch.svelte';
-  import Icon from '#ui/base/kit/Icon.svelte';
-  import Invite from './Invite.svelte';
-  import LobbyGroups from './LobbyGroups.svelte';
-  import LobbyLinks from './LobbyLinks.svelte';
-  import LobbyMembers from './LobbyMembers.svelte';
-  import LobbyStart from './LobbyStart.svelte';
-  import LobbyLinkQuality from './LobbyLinkQuality.svelte';
-  import PeopleButton from '#ui/panels/people/PeopleButton.svelte';
   import RoomNotes from '#ui/cluster/status/RoomNotes.svelte';
   import SignalingNote from '#ui/cluster/status/SignalingNote.svelte';
-  import ThemeToggle from '#ui/base/kit/ThemeToggle.svelte';
-  import { describeAttendance } from './lobby-text.ts';
-  import Wordmark from '#ui/base/kit/Wordmark.svelte';
-  import Text from '#ui/base/translation/Text.svelte';
+  import Invite from './Invite.svelte';
+  import LobbyBar from './LobbyBar.svelte';
+  import LobbyGroups from './LobbyGroups.svelte';
+  import LobbyPeople from './LobbyPeople.svelte';
+  import LobbyStart from './LobbyStart.svelte';
+  import type { LobbyActions, LobbyView } from './lobby-view.ts';
 
-  /** The facilitator's lobby before the first epoch, and everybody's while the room is split into groups. */
+  /** Where facilitators and guests wait for the first epoch, or for the groups to come back. It fills the window. */
   interface Props {
-    readonly header: RoomHeader;
-    readonly members: readonly LobbyMember[];
+    readonly view: LobbyView;
     readonly actions: LobbyActions;
-    /** Why Start cannot be pressed; `null` when it can. */
-    readonly startDisabledBecause: string | null;
-    readonly split: RoomSplitView;
-    readonly bots: BotsView;
-    readonly hall: HallStatus;
-    /** The button that starts lessons. */
-    readonly children: Snippet;
+    /** For facilitators: the button *Lessons*, and more buttons for the menu *Room*. */
+    readonly lessonButtons: Snippet;
+    readonly menuItems: Snippet;
     /** The panels for students' files. */
     readonly files: Snippet;
+    /** Shown below the bar: the way back to another screen. */
+    readonly children: Snippet;
   }
-  const {
-    header,
-    members,
-    actions,
-    startDisabledBecause,
-    split,
-    bots,
-    hall,
-    children,
-    files,
-  }: Props = $props();
-
-  /** Only people have devices; a bot runs on one of them. */
-  const devices = $derived(membersWithOwnDevice(members));
+  const { view, actions, lessonButtons, menuItems, files, children }: Props = $props();
+  const { header, split } = $derived(view);
 </script>
 
-<main class:host={header.facilitator}>
-  <header class="row loose">
-    <Wordmark />
-    <SignalingNote signaling={header.signaling} />
-    <button class="quiet" type="button" onclick={actions.leave}><Icon name="out" />Leave</button>
-    <ThemeToggle />
-  </header>
-
-  <section class="invite surface" aria-label="Invitation">
-    <Invite code={header.code} url={header.inviteUrl} tabUrl={header.tabUrl} />
-  </section>
-
-  <section class="people surface" aria-label="People">
-    <div class="row spread">
-      <h1><Text value={describeAttendance(members, hall)} /></h1>
-      <PeopleButton />
-    </div>
-    <LobbyMembers {members} />
-    {#if !split.groups}{@render files()}{/if}
-    {#if members.length > 1 && !split.groups}
-      <LobbyLinks {members} relayed={header.relayed} />
-      {#if devices.length > 1}
-        <LobbyLinkQuality {header} members={devices} onAdopt={actions.chooseProfile} />
-      {/if}
-    {/if}
-    {#if header.facilitator && !header.group}<HallSwitch {hall} onSet={actions.setHall} />{/if}
-  </section>
-
-  <section class="start surface" aria-label="Start">
+<div class="lobby">
+  <LobbyBar {view} {actions} {lessonButtons} {menuItems} />
+  <main>
+    {@render children()}
     <RoomNotes {header} {actions} />
-    {#if split.groups}
-      <LobbyGroups
-        groups={split.groups}
-        left={split.left}
-        facilitator={header.facilitator}
-        facilitatorName={header.facilitatorName}
-        {actions}
-      />
-    {:else}
-      {#if header.facilitator}
-        <div class="lessons row loose wrap">
-          {@render children()}<span>Guided experiments and whole workshops. Or play freely:</span>
-        </div>
-      {/if}
-      <LobbyStart {header} {members} {actions} {startDisabledBecause} {split} {bots} {hall} />
+    {#if header.signaling.text !== ''}
+      <p class="server"><SignalingNote signaling={header.signaling} /></p>
     {/if}
-  </section>
-</main>
+    <div class="columns" class:split={split.groups}>
+      <section class="invite surface" aria-label="Invitation">
+        <h2>Scan to join</h2>
+        <Invite code={header.code} url={header.inviteUrl} tabUrl={header.tabUrl} fillsCard />
+      </section>
+      {#if split.groups}
+        <section class="people groups surface" aria-label="Groups">
+          <LobbyGroups
+            groups={split.groups}
+            left={split.left}
+            facilitator={header.facilitator}
+            facilitatorName={header.facilitatorName}
+            {actions}
+          />
+        </section>
+      {:else}
+        <section class="people surface" aria-label="People">
+          <LobbyPeople {view} {actions} {files} />
+        </section>
+        <section class="start surface" aria-label="Start"><LobbyStart {view} {actions} /></section>
+      {/if}
+    </div>
+  </main>
+</div>
 
 <style>
-  .lessons {
-    margin-bottom: var(--s3);
-  }
-
-  main {
-    display: grid;
-    grid-template-areas:
-      'bar bar bar'
-      'invite people start';
-    grid-template-columns: minmax(320px, 1.1fr) minmax(0, 1fr) minmax(300px, 1fr);
-    grid-template-rows: auto 1fr;
-    gap: var(--s4);
-    min-height: 100dvh;
-    width: min(1440px, 100%);
-    margin: 0 auto;
-    padding: var(--s2) var(--s4) var(--s4);
-    align-items: start;
-  }
-
-  header {
-    grid-area: bar;
-    font-size: var(--t-l);
-  }
-
-  header button {
-    margin-left: auto;
-    font-size: var(--t-m);
-  }
-
+  .lobby,
+  main,
   section {
+    display: flex;
+    flex-direction: column;
+    min-width: 0;
+    min-height: 0;
+  }
+
+  .lobby {
+    --pad: 20px;
+
+    height: 100dvh;
+  }
+
+  /* It scrolls only in a window that is too low for the smallest cards. */
+  main {
+    flex: 1;
+    overflow: auto;
+  }
+
+  .server {
+    padding: var(--s2) var(--s4) 0;
+  }
+
+  .columns {
     display: grid;
-    gap: var(--s4);
-    padding: var(--s4);
-  }
-
-  h1 {
-    font-size: var(--t-xl);
-    font-variant-numeric: tabular-nums;
-  }
-
-  @media (max-width: 1020px) {
-    main {
-      grid-template-areas:
-        'bar bar'
-        'invite people'
-        'start start';
-      grid-template-columns: minmax(280px, 0.8fr) minmax(0, 1fr);
-      grid-template-rows: auto;
-    }
-
-    /* Guests only wait, so their invitation comes last. */
-    main:not(.host) {
-      grid-template-areas:
-        'bar bar'
-        'start people'
-        'invite people';
-      grid-template-rows: auto auto 1fr;
-    }
-  }
-
-  @media (--narrow) {
-    main,
-    main:not(.host) {
-      grid-template-areas: 'bar' 'start' 'people' 'invite';
-      grid-template-columns: minmax(0, 1fr);
-      grid-template-rows: auto;
-      padding: var(--s2) var(--s3) var(--s4);
-    }
-
-    header {
-      flex-wrap: wrap;
-    }
-
-    header :global(.note.bad) {
-      order: 1;
-      flex-basis: 100%;
-    }
-
-    /* A facilitator with a phone shows the code first. */
-    main.host {
-      grid-template-areas: 'bar' 'invite' 'people' 'start';
-    }
+    flex: 1 0 0;
+    grid-template: 'invite people start' minmax(0, 1fr) / minmax(0, 27fr) minmax(0, 41fr) minmax(
+        340px,
+        29fr
+      );
+    gap: var(--s3);
+    min-height: 420px;
+    padding: var(--s3);
   }
 
   .invite {
     grid-area: invite;
+    gap: var(--s3);
+    padding: var(--pad);
+  }
+
+  h2 {
+    font-size: var(--t-l);
   }
 
   .people {
     grid-area: people;
   }
 
-  /* Not a grid, in which the button Start could not leave its cell to stay in sight. */
   .start {
-    display: flex;
-    flex-direction: column;
     grid-area: start;
+  }
+
+  .groups {
+    grid-column-end: start;
+    gap: var(--s3);
+    padding: var(--pad);
+    overflow: auto;
+  }
+
+  @media (max-width: 1099px) {
+    .lobby {
+      --pad: var(--s4);
+    }
+
+    .columns {
+      grid-template: 'invite start' auto 'people start' minmax(0, 1fr) / minmax(0, 1fr) 340px;
+    }
+
+    .split .invite {
+      grid-column-end: start;
+    }
+
+    h2 {
+      display: none;
+    }
+  }
+
+  @media (--phone) {
+    .lobby {
+      --pad: var(--s2);
+    }
+
+    .columns {
+      grid-template: 'invite' auto 'people' minmax(0, 1fr) 'start' auto / minmax(0, 1fr);
+      gap: 6px;
+      min-height: 540px;
+      padding: 6px;
+    }
+
+    h2 {
+      display: none;
+    }
+  }
+
+  @media (--phone-sideways) {
+    .columns {
+      grid-template: 'invite people' auto 'start people' minmax(0, 1fr) / minmax(0, 1fr) minmax(
+          0,
+          1fr
+        );
+      min-height: 255px;
+    }
+
+    .split .invite {
+      grid-column-end: invite;
+    }
+
+    .groups {
+      grid-column-end: people;
+    }
   }
 </style>

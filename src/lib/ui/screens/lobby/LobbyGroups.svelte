@@ -20,7 +20,7 @@
   const away = (group: SplitGroupView) => group.members.filter(({ here }) => !here).length;
 </script>
 
-<h2><Text value="Split into {pluralize(groups.length, 'group')}" /></h2>
+<h1><Text value="Split into {pluralize(groups.length, 'group')}" /></h1>
 {#if facilitator}
   <ConfirmButton
     label="Back to the big room"
@@ -44,7 +44,7 @@
   {#each groups as group (group.code)}
     <li class="stack tight">
       <div class="head row wrap">
-        <h3><Text value="Group {group.number}" /></h3>
+        <h2><Text value="Group {group.number}" /></h2>
         <span class="mono soft" translate="no">{group.code}</span>
         <a class="button" href={actions.hrefOf(group, 'watch')} target="_blank" rel="noopener">
           <Icon name="screen" size={16} />Watch<span class="unseen">
@@ -89,12 +89,15 @@
 {/if}
 
 <style>
-  h2 {
-    font-size: var(--t-l);
+  h1 {
+    font-size: var(--t-xl);
   }
 
   ol {
     display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(min(100%, 17rem), 1fr));
+    gap: 0 var(--s5);
+    align-items: start;
   }
 
   li {
@@ -106,7 +109,7 @@
     flex: 1;
   }
 
-  h3 {
+  h2 {
     font-size: var(--t-m);
   }
 

@@ -94,11 +94,10 @@
     {/if}
   </details>
 
-  <p class="small"><a href="#/preflight" target="_blank">Check this device</a></p>
   {#if proposal !== null && header.facilitator}
     <div class="proposal row wrap spread">
       <p class="small number">
-        <strong>Measured pace.</strong>
+        <strong>Measured timeouts.</strong>
         <Text value={describeTiming(timingOf(proposal))} />
       </p>
       <button type="button" disabled={adopted} onclick={() => onAdopt(proposal)}>
@@ -109,11 +108,6 @@
 </section>
 
 <style>
-  section {
-    padding-top: var(--s3);
-    border-top: 1px solid var(--line);
-  }
-
   p span {
     font-weight: var(--semibold);
   }

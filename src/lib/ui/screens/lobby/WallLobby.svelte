@@ -5,6 +5,7 @@
   import QrCode from '#ui/base/kit/QrCode.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import SlideLayout from '#ui/cluster/stage/SlideLayout.svelte';
+  import RoomCode from './RoomCode.svelte';
 
   /** The wall before the start: how to get in, and who has come. */
   interface Props extends Record<'notes' | 'foot', Snippet> {
@@ -29,9 +30,7 @@
   <div class="lobby">
     <QrCode text={url} label="QR code of {url}" />
     <div class="words" {@attach fitToHeight}>
-      <h1 class="mono" translate="no" aria-label="Room code {[...code].join(' ')}">
-        {code.slice(0, 3)}<i></i>{code.slice(3)}
-      </h1>
+      <h1><RoomCode {code} /></h1>
       <h2 class="number">
         <Text value={people === 0 ? 'Nobody has come yet' : `${count} come`} />
       </h2>
@@ -48,7 +47,7 @@
       {#if isLocalhostUrl(url)}
         <p class="small tone-unknown">
           <Text
-            value="Other devices cannot open this address. Open Synod at this machine’s network
+            value="Other devices cannot open this address. Open Synod at this device’s network
             address."
           />
         </p>
@@ -76,13 +75,8 @@
   }
 
   h1 {
-    font-size: 7em;
-    line-height: 1.15;
-    white-space: nowrap;
-  }
-
-  i {
-    margin-left: 0.28em;
+    font-size: 6.6em;
+    line-height: 1.2;
   }
 
   h2 {

@@ -114,6 +114,20 @@ export function linkVerdictOf(pairs: readonly PairLinkQuality[]): LinkVerdict {
   return { tone: 'ok', text: `${quick}: at worst ${names}${trip}.`, remedy: '' };
 }
 
+/** The same in a few words; `null` if there is no pair. */
+export function linkSummaryOf(
+  pairs: readonly PairLinkQuality[],
+): Omit<LinkVerdict, 'remedy'> | null {
+  const [worst] = worstPairsFirst(pairs);
+  if (!worst) return null;
+  const { tone, linked, path, tripMs } = worst;
+  if (!linked) return { tone, text: 'A link is missing' };
+  if (path === 'relayed') return { tone, text: 'A link is indirect' };
+  if (tripMs === null) return { tone, text: 'Measuring…' };
+  if (tripMs > slowMs) return { tone, text: `A link is slow: ${tripMs} ms` };
+  return { tone, text: `${tripMs <= quickMs ? 'Fast' : 'Good'} links: ${tripMs} ms` };
+}
+
 const namesShown = 4;
 
 function shortened(names: readonly string[]): string {

@@ -1,33 +1,76 @@
-/** Sentences that the lobbies of the facilitator and of the guests share. */
-import { limits } from '#protocols/shared/contract/limits.ts';
-import { list } from '#protocols/shared/contract/words.ts';
+/** The sentences of the lobby. */
+import { votersMinOf } from '#protocols/shared/contract/switches.ts';
+import { protocolNamed } from '#protocols/registry.ts';
+import { pluralize } from '#ui/base/kit/text/amounts.ts';
+import { formatShortList } from '#ui/base/kit/text/names.ts';
 import type { HallStatus } from '#ui/cluster/status/hall-status.ts';
 import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
 import type { LobbyMember } from '#ui/cluster/model/members.ts';
-import { pluralize } from '#ui/base/kit/text/amounts.ts';
+import type { LobbyView } from './lobby-view.ts';
 
-/** The members that get a seat at the start. */
-export const seatedMembersOf = (members: readonly LobbyMember[]): readonly LobbyMember[] =>
-  members.filter(({ wantsSeat }) => wantsSeat).slice(0, limits.votersMax);
+/** More people are counted, not named. */
+const namedMax = 3;
 
-/** `Eve`, `Eve and Mia`, or `Eve and 62 others`. */
-export function formatMemberNames(members: readonly LobbyMember[]): string {
-  const names = members.map(({ name }) => name);
-  return names.length <= 2 ? list(names) : `${names[0]} and ${names.length - 1} others`;
+/** Without bots, walls and remotes. */
+const peopleOf = (members: readonly LobbyMember[]): readonly LobbyMember[] =>
+  members.filter(({ bot, wantsSeat }) => bot === '' && wantsSeat);
+
+const namesOf = (members: readonly LobbyMember[]): string =>
+  formatShortList(
+    members.map(({ name }) => name),
+    namedMax,
+  );
+
+/** `Ana and Ben are here.`, or `301 people are here.` */
+export function describeAttendance(members: readonly LobbyMember[], hall: HallStatus): string {
+  const people = peopleOf(members);
+  const count = people.length + hall.count;
+  if (count === 0) return 'Nobody has come yet.';
+  const verb = count === 1 ? 'is' : 'are';
+  if (hall.count === 0 && count <= namedMax) return `${namesOf(people)} ${verb} here.`;
+  return `${count} ${count === 1 ? 'person' : 'people'} ${verb} here.`;
 }
 
-/** `2 here and 2 bots, 4 seats`, `5 here, 4 seats, 1 watching`, or `301 here, 300 in the hall`. */
-export function describeAttendance(members: readonly LobbyMember[], hall: HallStatus): string {
-  const bots = members.filter(({ bot }) => bot !== '').length;
-  const among = bots === 0 ? '' : ` and ${pluralize(bots, 'bot')}`;
-  const here = `${members.length - bots + hall.count} here${among}`;
-  if (hall.count > 0) return `${here}, ${hall.count} in the hall`;
-  // Only facilitators know how many are in the hall.
-  const isFacilitator = members.some(({ mine, facilitator }) => mine && facilitator);
-  if (hall.isOpen && !isFacilitator) return `${here}, besides those in the hall`;
-  const seats = seatedMembersOf(members).length;
-  const others = members.length > seats ? `, ${members.length - seats} watching` : '';
-  return `${here}, ${pluralize(seats, 'seat')}${others}`;
+/** Who gets the seats, and who does not. */
+export function describeSeats(view: LobbyView): string {
+  const { members, hall, header } = view;
+  const unlinked = peopleOf(members).filter(({ hasLinked }) => !hasLinked);
+  const screens = members.filter(({ wantsSeat }) => !wantsSeat);
+  return [
+    // Only facilitators know how many are in the hall.
+    hall.isOpen && !header.facilitator && 'More people may be in the hall.',
+    hall.count > 0 && `${hall.count} in the hall.`,
+    describeFreeSeats(view),
+    header.facilitator &&
+      unlinked.length > 0 &&
+      `There is no link to ${namesOf(unlinked)} yet, and a seat needs one.`,
+    screens.length > 0 && `Without a seat: ${namesOf(screens)}.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+function describeFreeSeats({ members, header, seatPlan }: LobbyView): string {
+  const { size, people, fromHall, missingBots } = seatPlan;
+  const protocol = protocolNamed(header.protocol);
+  if (fromHall.length > 0) return 'They get the free seats, raised hands first.';
+  if (missingBots > 0) {
+    const isLeast = size > 1 && size === votersMinOf(protocol, header.switches);
+    const need = isLeast ? `${protocol.title} needs at least ${size} replicas. ` : '';
+    return `${need}Bots take the seats that stay free.`;
+  }
+  const willing = peopleOf(members).filter(({ hasLinked }) => hasLinked).length;
+  if (willing > people.length) return `The first ${size} get a seat. The others watch and write.`;
+  return size < protocol.votersMax ? 'Everybody who comes gets a seat.' : 'All seats are taken.';
+}
+
+/** What the start means for a guest. */
+export function describeOwnPart({ members, header, seatPlan }: LobbyView): string {
+  const isSeated = members.some(({ id, mine }) => mine && seatPlan.people.includes(id));
+  const task = protocolNamed(header.protocol).isUnordered ? 'each keep a copy' : 'must agree';
+  if (seatPlan.size === 1) return `Your device will ${isSeated ? 'run' : 'watch'} the only replica.`;
+  const replicas = `${pluralize(seatPlan.size, 'replica')} that ${task}`;
+  return `Your device will ${isSeated ? 'run one of' : 'watch'} ${replicas}.`;
 }
 
 export function describeOwnGroup({ group, facilitator, facilitatorName }: RoomHeader): string {

@@ -20,8 +20,8 @@ export interface LobbyView {
 }
 
 export interface LobbyActions extends FacilitatorActions, RoomMoveActions {
-  takeSeat(): void;
-  beScreen(): void;
+  /** Takes a seat, or makes this tab a wall. */
+  chooseSeat(wantsSeat: boolean): void;
   /** The link to join (`r`) or to watch the room of a group. */
   hrefOf(link: RoomLink, route: 'r' | 'watch'): string;
   leave(): void;

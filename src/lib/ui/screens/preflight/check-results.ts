@@ -109,7 +109,7 @@ function stunResult(
       'Start it without --no-stun, where it may open a UDP port.',
     );
   return fair(
-    'It found no other address. That is normal on the server’s own machine; elsewhere UDP is blocked.',
+    'It found no other address. That is normal on the server’s own device; elsewhere UDP is blocked.',
     'Open UDP port 3478 to the server, or use a phone’s hotspot. Until then the server relays.',
   );
 }
@@ -123,7 +123,7 @@ function turnResult({ answerMs, turn }: ServerCheckResult): CheckResult {
 function clockResult(workerMs: number, pageMs: number): CheckResult {
   const text = `The replica’s clock was at most ${workerMs} ms late, the page’s own ${pageMs} ms.`;
   if (workerMs <= lateMs) return good(text);
-  return fair(text, 'Close other tabs and programs, or choose the Wi-Fi pace.');
+  return fair(text, 'Close other tabs and programs, or choose the Wi-Fi timeouts.');
 }
 
 /** Every browser on an iPhone is Safari inside. */

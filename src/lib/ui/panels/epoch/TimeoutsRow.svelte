@@ -1,13 +1,11 @@
 <script lang="ts">
-  import {
-    timingOf,
-    type PaceChoice,
-    type ProfileName,
-  } from '#protocols/shared/contract/timing.ts';
+  import { timingOf, type PaceChoice } from '#protocols/shared/contract/timing.ts';
   import type { RoomProtocolName } from '#protocols/registry.ts';
   import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
   import RadioCards from '#ui/base/kit/RadioCards.svelte';
   import Text from '#ui/base/translation/Text.svelte';
+  import { timeoutProfiles, timeoutsTitle } from './epoch-text.ts';
+  import SettingRow from './SettingRow.svelte';
 
   /** Chooses the timing profile of a cluster. Each choice says what it is good for. */
   interface Props {
@@ -21,18 +19,13 @@
   }
   const { protocol, chosen, onChoose, measured = null, fixed = false }: Props = $props();
 
-  const profiles: readonly { name: ProfileName; title: string; why: string }[] = [
-    { name: 'lecture', title: 'Lecture', why: 'Slow enough to follow every message.' },
-    { name: 'wifi', title: 'Wi-Fi', why: 'For phones in a room; still easy to watch.' },
-    { name: 'fast', title: 'Fast', why: 'As fast as the links allow.' },
-  ];
   // A chosen measurement does not change afterwards, because the room agreed on it.
   const trip = $derived(typeof chosen === 'string' ? measured : chosen);
   const choices = $derived(
     trip === null || typeof trip === 'string'
-      ? profiles
+      ? timeoutProfiles
       : [
-          ...profiles,
+          ...timeoutProfiles,
           {
             name: 'measured' as const,
             title: 'Measured',
@@ -42,8 +35,9 @@
   );
 </script>
 
+<SettingRow title="Timeouts" chosen={timeoutsTitle(chosen)}>
 <RadioCards
-  legend="Pace"
+  legend="How long replicas wait for each other"
   {choices}
   chosen={typeof chosen === 'string' ? chosen : 'measured'}
   onChoose={(name) => onChoose(name === 'measured' ? (trip ?? chosen) : name)}
@@ -55,3 +49,4 @@
     </span>
   {/snippet}
 </RadioCards>
+</SettingRow>

@@ -1,0 +1,52 @@
+<script lang="ts" generics="Name extends RoomProtocolName">
+  import type { Snippet } from 'svelte';
+  import { type Family, type RoomProtocolName, protocolNamed } from '#protocols/registry.ts';
+  import RadioCards from '#ui/base/kit/RadioCards.svelte';
+  import { optionTitles } from './epoch-text.ts';
+  import ProtocolSwitchPicker from './ProtocolSwitchPicker.svelte';
+  import SettingRow from './SettingRow.svelte';
+
+  /** The forms and switches of the chosen protocol, after the screen's own options. */
+  interface Props {
+    readonly families: readonly Family<Name>[];
+    readonly chosen: Name;
+    readonly onChoose: (form: Name) => void;
+    /** The names of the switches that are on. */
+    readonly switches: readonly string[];
+    readonly onToggle: (name: string, on: boolean) => void;
+    /** The screen's own options, and the titles of those that are on. */
+    readonly children?: Snippet;
+    readonly alsoOn: readonly string[];
+    /** For guests: shows only what was chosen. */
+    readonly fixed?: boolean;
+  }
+  const {
+    families,
+    chosen,
+    onChoose,
+    switches,
+    onToggle,
+    children,
+    alsoOn,
+    fixed = false,
+  }: Props = $props();
+
+  const { title, forms } = $derived(
+    families.find(({ forms }) => forms.some(({ name }) => name === chosen)) as Family<Name>,
+  );
+  const summary = $derived([...optionTitles(chosen, switches), ...alsoOn].join(', '));
+</script>
+
+<SettingRow title="Options" chosen={summary || 'none'}>
+  {@render children?.()}
+  {#if forms.length > 1}
+    <RadioCards legend="Which {title}" choices={forms} {chosen} {onChoose} {fixed} />
+  {/if}
+  <ProtocolSwitchPicker protocol={chosen} chosen={switches} {onToggle} {fixed} />
+  {#if protocolNamed(chosen).isDealt}
+    <p class="small soft">
+      The tab that starts the cluster deals the keys, encrypted to each replica, and forgets them.
+      If it kept them, it could know all coins and read whatever is encrypted with these keys.
+    </p>
+  {/if}
+</SettingRow>

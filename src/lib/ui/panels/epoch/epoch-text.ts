@@ -1,0 +1,51 @@
+/** The words for the choices of a cluster, in the lobby and in *Change the cluster*. */
+import { hasLog } from '#protocols/shared/contract/protocol.ts';
+import type { PaceChoice, ProfileName } from '#protocols/shared/contract/timing.ts';
+import { familyOf, protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
+import { pluralize } from '#ui/base/kit/text/amounts.ts';
+import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
+
+/** The protocols that are offered first, each in a few words. */
+export const taglines: Partial<Record<RoomProtocolName, string>> = {
+  raft: 'Replicas may crash. A majority decides.',
+  pbft: 'Replicas may lie. All check with all.',
+  hotstuff: 'Replicas may lie. Votes go to the leader.',
+};
+
+export const timeoutProfiles: readonly { name: ProfileName; title: string; why: string }[] = [
+  { name: 'lecture', title: 'Lecture', why: 'Slow enough to follow every message.' },
+  { name: 'wifi', title: 'Wi-Fi', why: 'For phones in a room; still easy to watch.' },
+  { name: 'fast', title: 'Fast', why: 'As fast as the links allow.' },
+];
+
+export const timeoutsTitle = (profile: PaceChoice): string =>
+  timeoutProfiles.find(({ name }) => name === profile)?.title ?? 'Measured';
+
+/** The titles of the protocol's form, if it has several, and of the switches that are on. */
+export function optionTitles(protocol: RoomProtocolName, switches: readonly string[]): string[] {
+  const { forms } = familyOf(protocol);
+  const form = forms.length > 1 ? forms.filter(({ name }) => name === protocol) : [];
+  const on = protocolNamed(protocol).switches.filter(({ name }) => switches.includes(name));
+  return [...form, ...on].map(({ title }) => title);
+}
+
+/** `3 of 4 must agree: 1 may fail or lie.` */
+export function describeTolerance(
+  protocol: RoomProtocolName,
+  size: number,
+  switches: readonly string[],
+): string {
+  const outline = protocolNamed(protocol);
+  // The first figure is the size.
+  const [, faults] = protocolUiOf(protocol).terms.size(size, switches).figures;
+  if (!faults) return '';
+  if (!hasLog(outline)) return `${faults.value || 'None'} of ${size} ${faults.meaning}.`;
+  const quorum = outline.quorum(size, switches);
+  return `${quorum} of ${size} must agree: ${faults.value || 'none'} ${faults.meaning}.`;
+}
+
+/** `Start PBFT with 2 bots`. */
+export function startLabel(protocol: RoomProtocolName, missingBots: number): string {
+  const bots = missingBots === 0 ? '' : ` with ${pluralize(missingBots, 'bot')}`;
+  return `Start ${protocolNamed(protocol).title}${bots}`;
+}

@@ -1,0 +1,126 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
+  import { media } from '#ui/base/kit/styles/media.ts';
+  import { roomDisplayName } from '#ui/base/addresses/invitation-params.ts';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import MenuGroup from '#ui/base/kit/MenuGroup.svelte';
+  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
+  import HallSwitch from '#ui/panels/facilitator/HallSwitch.svelte';
+  import BarMenu from '#ui/panels/layout/BarMenu.svelte';
+  import TopBar from '#ui/panels/layout/TopBar.svelte';
+  import PairingCodeForm from '#ui/panels/people/PairingCodeForm.svelte';
+  import PeopleButton from '#ui/panels/people/PeopleButton.svelte';
+  import type { LobbyActions, LobbyView } from './lobby-view.ts';
+  import SplitRoomSheet from './SplitRoomSheet.svelte';
+
+  /** The bar above the lobby, with the menu *Room*. */
+  interface Props {
+    readonly view: LobbyView;
+    readonly actions: LobbyActions;
+    /** For facilitators: the button *Lessons*, and more buttons for the menu. */
+    readonly lessonButtons: Snippet;
+    readonly menuItems: Snippet;
+  }
+  const { view, actions, lessonButtons, menuItems }: Props = $props();
+  const { header, split, hall } = $derived(view);
+  const large = new MediaQuery(media['not-phone']);
+  const mayBeWall = $derived(large.current && !split.groups);
+  /** A wall shows this lobby only while its person looks at the settings. */
+  const isWall = $derived(view.members.some(({ mine, wantsSeat }) => mine && !wantsSeat));
+  const id = $props.id();
+  let sheet = $state<'split' | 'pairing' | null>(null);
+  const close = () => (sheet = null);
+</script>
+
+{#snippet toWall()}
+  <button class="quiet" type="button" onclick={() => actions.chooseSeat(false)}>
+    <Icon name="screen" />Wall screen
+  </button>
+{/snippet}
+
+{#snippet screenItems()}
+  {#if mayBeWall && !isWall}{@render toWall()}{/if}
+  {#if !header.facilitator}
+    <button type="button" aria-haspopup="dialog" onclick={() => (sheet = 'pairing')}>
+      <Icon name="link" />Pair as a second device
+    </button>
+  {/if}
+{/snippet}
+
+<TopBar>
+  <p class="small soft ellipsis" class:facilitator={header.facilitator}>
+    <Text
+      value={header.facilitator
+        ? 'You are the facilitator.'
+        : roomDisplayName(header.code, header.facilitatorName)}
+    />
+  </p>
+  {#snippet tools()}
+    {#if mayBeWall && isWall}{@render toWall()}{/if}
+    {#if header.facilitator && !split.groups}{@render lessonButtons()}{/if}
+    <PeopleButton />
+    <BarMenu label="Room" {screenItems} onLeave={actions.leave}>
+      {#if header.facilitator && !split.groups}
+        <MenuGroup title="A workshop">
+          {@render menuItems()}
+          {#if !header.group}
+            <button
+              type="button"
+              aria-haspopup="dialog"
+              aria-describedby={id}
+              disabled={split.disabledBecause !== null}
+              onclick={() => (sheet = 'split')}
+            >
+              <Icon name="groups" />Split into groups
+            </button>
+            <p {id} class="note small soft">
+              <Text
+                value={split.disabledBecause ??
+                  'Groups are drawn at random. Each gets its own room and cluster.'}
+              />
+            </p>
+            <div class="note"><HallSwitch {hall} onSet={actions.setHall} /></div>
+          {/if}
+        </MenuGroup>
+      {/if}
+    </BarMenu>
+  {/snippet}
+</TopBar>
+
+{#if sheet === 'split'}
+  <SplitRoomSheet
+    {split}
+    onClose={close}
+    onSplit={(groups) => {
+      close();
+      actions.split(groups);
+    }}
+  />
+{:else if sheet === 'pairing'}
+  <Sheet title="Pair as a second device" onClose={close}>
+    <PairingCodeForm
+      onCode={(code) => {
+        close();
+        actions.askPairing(code);
+      }}
+    />
+  </Sheet>
+{/if}
+
+<style>
+  .note {
+    padding: 0 var(--s2) var(--s1);
+  }
+
+  @media (--phone) {
+    .ellipsis {
+      padding-left: var(--s2);
+    }
+
+    .facilitator {
+      display: none;
+    }
+  }
+</style>

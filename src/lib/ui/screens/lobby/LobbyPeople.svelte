@@ -1,0 +1,145 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
+  import SignalingNote from '#ui/cluster/status/SignalingNote.svelte';
+  import SeatStepper from '#ui/panels/epoch/SeatStepper.svelte';
+  import { getPeopleSheetOpener } from '#ui/panels/people/people-sheet-context.ts';
+  import { linkSummaryOf, membersWithOwnDevice, pairLinkQualitiesOf } from './link-quality.ts';
+  import LobbyLinkQuality from './LobbyLinkQuality.svelte';
+  import LobbyMembers from './LobbyMembers.svelte';
+  import { lobbyPlacesOf } from './lobby-places.ts';
+  import LobbyRing from './LobbyRing.svelte';
+  import { describeAttendance, describeSeats } from './lobby-text.ts';
+  import type { LobbyActions, LobbyView } from './lobby-view.ts';
+  import { describeMemberPairs, describeReachability, memberPairs } from './member-pairs.ts';
+
+  /** Who is here and which seats are free, as a sentence and a ring. *Details* has the links between the devices. */
+  interface Props {
+    readonly view: LobbyView;
+    readonly actions: LobbyActions;
+    /** The panels for students' files. */
+    readonly files: Snippet;
+  }
+  const { view, actions, files }: Props = $props();
+  const { header, members, hall, seatPlan } = $derived(view);
+  let isDetailsOpen = $state(false);
+
+  const opener = getPeopleSheetOpener();
+  const door = $derived(opener());
+  /** Only people have devices; a bot runs on one of them. */
+  const devices = $derived(membersWithOwnDevice(members));
+  const links = $derived(
+    linkSummaryOf(pairLinkQualitiesOf(devices).filter(({ linked }) => linked || !header.relayed)),
+  );
+</script>
+
+<div class="sentence stack tight">
+  <div class="stack tight" role="status">
+    <h1 class="number"><Text value={describeAttendance(members, hall)} /></h1>
+    <p class="soft number"><Text value={describeSeats(view)} /></p>
+  </div>
+  {#if door && door.waiting > 0}
+    <button class="door wash-unknown" type="button" aria-haspopup="dialog" onclick={door.open}>
+      <Icon name="hand" size={18} />
+      <Text value="{door.waiting} {door.waiting === 1 ? 'waits' : 'wait'} at the door" />
+    </button>
+  {/if}
+</div>
+
+<div class="middle">
+  <div class="ring"><LobbyRing places={lobbyPlacesOf(view)} /></div>
+  {@render files()}
+</div>
+
+<div class="foot row">
+  {#if header.facilitator}<SeatStepper plan={seatPlan} onChoose={actions.chooseSeats} />{/if}
+  <p class="small number tone-{links?.tone}"><Text value={links?.text ?? ''} /></p>
+  <button type="button" aria-haspopup="dialog" onclick={() => (isDetailsOpen = true)}>
+    <Icon name="details" />Details
+  </button>
+</div>
+
+{#if isDetailsOpen}
+  <Sheet title="Details" onClose={() => (isDetailsOpen = false)}>
+    <LobbyMembers {members} />
+    <p role="status">
+      <Text
+        value={header.relayed
+          ? describeReachability(members)
+          : describeMemberPairs(memberPairs(members))}
+      />
+    </p>
+    {#if devices.length > 1}
+      <LobbyLinkQuality {header} members={devices} onAdopt={actions.chooseProfile} />
+    {/if}
+    <div class="row wrap spread">
+      <a class="button" href="#/preflight" target="_blank">Check this device</a>
+      <SignalingNote signaling={header.signaling} />
+    </div>
+  </Sheet>
+{/if}
+
+<style>
+  .sentence {
+    padding: var(--pad) var(--pad) 0;
+  }
+
+  h1 {
+    font-size: clamp(1.25rem, 2.1vw, 2.25rem);
+  }
+
+  .door {
+    justify-self: start;
+    border-color: var(--unknown);
+  }
+
+  .middle {
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    min-height: 0;
+    padding-inline: var(--s2);
+    overflow: auto;
+  }
+
+  .ring {
+    position: relative;
+    flex: 1 0 130px;
+  }
+
+  .foot {
+    padding: var(--s3) var(--pad);
+    border-top: 1px solid var(--line);
+  }
+
+  .foot p {
+    flex: 1;
+    line-height: 1.2;
+    text-align: right;
+  }
+
+  @media (--phone) {
+    .sentence p {
+      font-size: var(--t-s);
+    }
+
+    .foot {
+      gap: var(--s1);
+      padding: var(--s1) var(--s2);
+    }
+
+    .foot p {
+      font-size: var(--t-xs);
+    }
+
+    .foot > button {
+      padding-inline: var(--s2);
+    }
+
+    .foot > button :global(svg) {
+      display: none;
+    }
+  }
+</style>

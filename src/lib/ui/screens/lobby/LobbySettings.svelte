@@ -1,0 +1,88 @@
+<script lang="ts">
+  import { roomFamilies } from '#protocols/registry.ts';
+  import RadioCards from '#ui/base/kit/RadioCards.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
+  import OptionsRow from '#ui/panels/epoch/OptionsRow.svelte';
+  import ProtocolPicker from '#ui/panels/epoch/ProtocolPicker.svelte';
+  import SettingRow from '#ui/panels/epoch/SettingRow.svelte';
+  import TimeoutsRow from '#ui/panels/epoch/TimeoutsRow.svelte';
+  import {
+    membersWithOwnDevice,
+    pairLinkQualitiesOf,
+    proposedTimingProfile,
+  } from './link-quality.ts';
+  import type { LobbyActions, LobbyView } from './lobby-view.ts';
+
+  /** What will run, and whether this tab takes a seat. A guest chooses only that, and reads the rest. */
+  interface Props {
+    readonly view: LobbyView;
+    readonly actions: LobbyActions;
+  }
+  const { view, actions }: Props = $props();
+  const { header, members } = $derived(view);
+  const fixed = $derived(!header.facilitator);
+  const wantsSeat = $derived(members.find(({ mine }) => mine)?.wantsSeat ?? true);
+
+  const seatChoices = [
+    { name: 'seat', title: 'Take a seat.', why: 'This tab is a replica: it keeps a copy of the data.' },
+    { name: 'wall', title: 'Be a screen.', why: 'It shows the room in large type, for a projector.' },
+  ] as const;
+  const roomOptions = $derived([
+    {
+      title: 'Keep writing',
+      why: 'The room writes by itself, slowly enough to follow.',
+      isOn: header.writing !== 'off',
+      set: actions.keepWriting,
+    },
+    {
+      title: 'Record',
+      why: 'The tabs keep what all replicas do, to play the run again later.',
+      isOn: header.recorded,
+      set: actions.record,
+    },
+  ]);
+</script>
+
+{#if !fixed}
+  <ProtocolPicker
+    families={roomFamilies}
+    chosen={header.protocol}
+    onChoose={actions.chooseProtocol}
+  />
+{/if}
+<div>
+  <SettingRow title="Seat or screen" chosen={wantsSeat ? 'I take a seat' : 'I am a screen'}>
+    <RadioCards
+      legend="This tab"
+      choices={seatChoices}
+      chosen={wantsSeat ? 'seat' : 'wall'}
+      onChoose={(name) => actions.chooseSeat(name === 'seat')}
+      fixed={false}
+    />
+  </SettingRow>
+  <TimeoutsRow
+    protocol={header.protocol}
+    chosen={header.profile}
+    onChoose={actions.chooseProfile}
+    measured={proposedTimingProfile(pairLinkQualitiesOf(membersWithOwnDevice(members)))}
+    {fixed}
+  />
+  <OptionsRow
+    families={roomFamilies}
+    chosen={header.protocol}
+    onChoose={actions.chooseProtocol}
+    switches={header.switches}
+    onToggle={actions.turnSwitch}
+    alsoOn={roomOptions.filter(({ isOn }) => isOn).map(({ title }) => title)}
+    {fixed}
+  >
+    <div class="cards">
+      {#each roomOptions.filter(({ isOn }) => isOn || !fixed) as { title, why, isOn, set } (title)}
+        <label class:chosen={isOn}>
+          {#if !fixed}<input type="checkbox" checked={isOn} onchange={() => set(!isOn)} />{/if}
+          <span><strong><Text value="{title}." /></strong> <Text value={why} /></span>
+        </label>
+      {/each}
+    </div>
+  </OptionsRow>
+</div>

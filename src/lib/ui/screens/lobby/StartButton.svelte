@@ -1,0 +1,42 @@
+<script lang="ts">
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
+  import { startLabel } from '#ui/panels/epoch/epoch-text.ts';
+  import type { LobbyView } from './lobby-view.ts';
+
+  /** Starts the first cluster, and says how many bots that adds. */
+  interface Props {
+    readonly view: LobbyView;
+    readonly onStart: () => Promise<void>;
+    /** For the foot of a wall. */
+    readonly quiet?: boolean;
+  }
+  const { view, onStart, quiet = false }: Props = $props();
+  /** Guests from the hall may take seconds to connect. */
+  let isStarting = $state(false);
+
+  async function start() {
+    isStarting = true;
+    await onStart().finally(() => (isStarting = false));
+  }
+</script>
+
+<button class={quiet ? 'quiet' : 'primary'} type="button" aria-busy={isStarting} onclick={start}>
+  {#if !quiet}<Icon name="play" />{/if}
+  <Text
+    value={isStarting ? 'Starting…' : startLabel(view.header.protocol, view.seatPlan.missingBots)}
+  />
+</button>
+
+<style>
+  .primary {
+    min-height: 52px;
+    font-size: var(--t-l);
+  }
+
+  @media (--phone) {
+    .primary {
+      min-height: var(--touch);
+    }
+  }
+</style>

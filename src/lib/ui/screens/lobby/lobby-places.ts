@@ -1,0 +1,48 @@
+/** The places on the lobby's ring: one for each seat of the first cluster. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { LobbyMember } from '#ui/cluster/model/members.ts';
+import type { LobbyView } from './lobby-view.ts';
+
+export interface LobbyPlace {
+  /** Stays the same while its member is here. */
+  readonly key: string;
+  /** `null` for a free seat, and for one that goes to the hall. */
+  readonly member: LobbyMember | null;
+  /** `waiting`: a person whose link is not there yet. */
+  readonly kind: 'person' | 'bot' | 'waiting' | 'hall' | 'free';
+  readonly name: string;
+  /** A few words below the name. */
+  readonly remark: string;
+}
+
+export function lobbyPlacesOf({ members, seatPlan }: LobbyView): readonly LobbyPlace[] {
+  const among = (ids: readonly MemberId[]) =>
+    ids.flatMap((id) => members.find((member) => member.id === id) ?? []);
+  const waiting = members
+    .filter(({ wantsSeat, hasLinked }) => wantsSeat && !hasLinked)
+    .slice(0, seatPlan.missingBots);
+  return [
+    ...among(seatPlan.people).map((one) => taken(one, 'person', roleOf(one))),
+    ...among(seatPlan.bots).map((one) => taken(one, 'bot', '')),
+    ...waiting.map((one) => taken(one, 'waiting', 'connecting…')),
+    ...untaken(seatPlan.fromHall.length, 'hall', 'from the hall'),
+    ...untaken(seatPlan.missingBots - waiting.length, 'free', 'a guest, or a bot'),
+  ];
+}
+
+const roleOf = ({ facilitator }: LobbyMember): string => (facilitator ? 'facilitator' : '');
+
+function taken(member: LobbyMember, kind: LobbyPlace['kind'], remark: string): LobbyPlace {
+  return { key: member.id, member, kind, name: member.name, remark };
+}
+
+function untaken(count: number, kind: 'hall' | 'free', remark: string): LobbyPlace[] {
+  const name = kind === 'hall' ? 'A guest' : 'Free seat';
+  return Array.from({ length: count }, (_, i) => ({
+    key: `${kind} ${i}`,
+    member: null,
+    kind,
+    name,
+    remark,
+  }));
+}

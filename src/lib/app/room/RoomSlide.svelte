@@ -86,7 +86,7 @@
   {/if}
 {/snippet}
 
-{#snippet notes()}<RoomNotes {header} {actions} />{/snippet}
+{#snippet notes()}<RoomNotes {header} {actions} hasHeadline={content.type === 'wall'} />{/snippet}
 
 {#snippet live()}
   {#if lesson?.look === 'paper' || lesson?.look === 'sessions'}

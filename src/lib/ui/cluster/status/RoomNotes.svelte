@@ -5,9 +5,8 @@
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import {
+    describeClusterChange,
     describeFacilitatorAbsence,
-    describeEpochGap,
-    nextEpochSentence,
     describeFreeze,
   } from './status-text.ts';
 
@@ -15,9 +14,13 @@
   interface Props {
     readonly header: RoomHeader;
     readonly actions: RoomMoveActions;
+    /** The screen has a headline, which tells of a freeze and of a change of the cluster. */
+    readonly hasHeadline?: boolean;
   }
-  const { header, actions }: Props = $props();
-  const { absences, frozenUntil, isBetweenEpochs, isByHand } = $derived(header.facilitation);
+  const { header, actions, hasHeadline = false }: Props = $props();
+  const { absences, frozenUntil, isByHand } = $derived(header.facilitation);
+  const change = $derived(hasHeadline ? null : describeClusterChange(header));
+  const freeze = $derived(hasHeadline || frozenUntil === null ? null : describeFreeze(header));
 </script>
 
 {#if header.problem !== ''}<p class="note problem row wrap" role="alert">
@@ -36,21 +39,15 @@
       />{/if}
   </div>
 {/each}
-{#if header.nextEpoch?.isLate}
+{#if change}
   <p class="note gone row wrap" role="status">
-    <Icon name="epoch" size={18} /><span>
-      <Text value={nextEpochSentence(header.nextEpoch, header)} />
-    </span>
-  </p>
-{:else if isBetweenEpochs && !header.nextEpoch}
-  <p class="note gone row wrap" role="status">
-    <Icon name="epoch" size={18} /><span><Text value={describeEpochGap(header)} /></span>
+    <Icon name="epoch" size={18} /><span><Text value="{change.title} {change.reason}" /></span>
   </p>
 {/if}
-{#if frozenUntil !== null}
+{#if freeze}
   <p class="note row wrap" class:hand={isByHand} role="status">
     <Icon name="snow" size={18} /><span class="number">
-      <Text value={describeFreeze(header)} />
+      <Text value="{freeze.title} {freeze.reason}" />
     </span>
   </p>
 {/if}

@@ -102,7 +102,10 @@ export function facilitationOf({
       ...one,
       name: memberNameTag(one.from),
     })),
-    wayBack: !home && bigRoom ? { type: 'invitation', code: bigRoom.code, founder: bigRoom.founder } : null,
+    wayBack:
+      !home && bigRoom
+        ? { type: 'invitation', code: bigRoom.code, founder: bigRoom.founder }
+        : null,
     absences: [...(own ? [own] : []), ...(away ? [away] : [])],
     isBetweenEpochs: end !== null && options.clock.now() - end.receivedAt >= shownAfterMs,
     frozenUntil: freeze.until,

@@ -1,10 +1,11 @@
 /** The status of a room in words. */
 import type { Terms } from '#protocols/shared/contract/terms.ts';
+import { freezeMsMax } from '#runtime/room/epoch/freeze.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
-import { formatElapsed, formatClockTime } from '#ui/base/kit/text/durations.ts';
+import { formatClockTime, formatDuration, formatElapsed } from '#ui/base/kit/text/durations.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 import type { FacilitatorAbsenceView, FacilitationView } from './facilitation.ts';
-import type { NextEpochView, RoomHeader } from './room-header.ts';
+import type { RoomHeader } from './room-header.ts';
 
 /** `5 seats, 4 heard, 3 needed`. */
 export function describeQuorumCounts(header: RoomHeader): string {
@@ -42,32 +43,48 @@ export function facilitatorNames({ facilitators }: FacilitationView): string {
   return formatShortList(names, names.length);
 }
 
-/** Says what a requested epoch waits for. */
-export function nextEpochSentence(next: NextEpochView, { epoch, facilitator }: RoomHeader): string {
-  if (next.waitsFor === 'facilitator') {
-    return `Epoch ${epoch} has ended, so nobody can write. Epoch ${next.epoch} waits for a facilitator’s tab to start it.`;
-  }
-  const waits = `Epoch ${next.epoch} waits until a quorum of the running cluster commits the end of epoch ${epoch}.`;
-  return facilitator ? `${waits} An epoch that starts empty begins at once.` : waits;
+/** Something that holds up the whole room, and until when. */
+export interface RoomHoldup {
+  readonly title: string;
+  readonly reason: string;
 }
 
-/** For a room whose epoch has ended while no other is requested. */
-export function describeEpochGap({ epoch, facilitator }: RoomHeader): string {
-  const who = facilitator ? 'You' : 'A facilitator';
-  return `Epoch ${epoch} has ended and the next has not begun: nobody can write. ${who} can start it with “New epoch”, under “Room”.`;
+/** `null` unless a change of the cluster takes longer than usual. */
+export function describeClusterChange(header: RoomHeader): RoomHoldup | null {
+  const { nextEpoch, facilitation, facilitator } = header;
+  const title = 'The cluster has ended, so nobody can write.';
+  if (!nextEpoch) {
+    const who = facilitator ? 'You' : 'A facilitator';
+    const reason = `${who} can start the next with “Change the cluster…”, under “Room”.`;
+    return facilitation.isBetweenEpochs ? { title, reason } : null;
+  }
+  if (!nextEpoch.isLate) return null;
+  if (nextEpoch.waitsFor === 'facilitator') {
+    return { title, reason: 'The next one waits for a facilitator’s tab to start it.' };
+  }
+  const hint = facilitator ? ' One that starts empty begins at once.' : '';
+  return {
+    title: 'The next cluster waits.',
+    reason: `A quorum must first commit the end of this one.${hint}`,
+  };
 }
 
 /** Says how long a frozen room stays frozen. */
-export function describeFreeze({ facilitator, facilitatorName, facilitation }: RoomHeader): string {
+export function describeFreeze(header: RoomHeader): RoomHoldup {
+  const { facilitator, facilitatorName, facilitation } = header;
   const { absences, frozenUntil, isByHand } = facilitation;
+  // Each step moves the end, so a time of day would change all the time.
   if (isByHand) {
-    return `Time is in your hands. If nobody takes a step, it runs again at ${formatClockTime(frozenUntil ?? 0)}.`;
+    const reason = `It runs again if nobody takes a step for ${formatDuration(freezeMsMax)}.`;
+    return { title: 'Time is in your hands.', reason };
   }
+  const title = 'The room is frozen.';
   if (absences.some(({ home }) => home === '')) {
-    return 'The room is frozen. If no facilitator comes back, time runs again in a few seconds.';
+    return { title, reason: 'If no facilitator comes back, time runs again in a few seconds.' };
   }
   const who = facilitator ? 'you unfreeze it' : `${facilitatorName} unfreezes it`;
-  return `The room is frozen: clocks stop and messages wait until ${who}, or until ${formatClockTime(frozenUntil ?? 0)}.`;
+  const end = formatClockTime(frozenUntil ?? 0);
+  return { title, reason: `Clocks and messages wait until ${who}, or until ${end}.` };
 }
 
 /** What the numbers of `describeQuorumCounts` mean for the room. `lying`: how many heard replicas declare that they lie. */

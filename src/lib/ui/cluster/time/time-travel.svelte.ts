@@ -54,6 +54,8 @@ export class TimeTravel {
   picture = $state.raw<PastStagePicture | null>(null);
   /** The moment in the past, in ms. */
   position = $state(0);
+  /** Where the last {@link seek} went, in ms. Playing does not change it. */
+  soughtTo = $state(0);
   rate = $state<PlaybackRate>(1);
   isPlaying = $state(false);
   clock = $state.raw<StageClock>(liveStageClock);
@@ -126,6 +128,7 @@ export class TimeTravel {
 
   /** Shows the moment `to`; the newest one is live. */
   seek(to: number): void {
+    this.soughtTo = to;
     if (!this.isOpen && to < this.position) this.#isBarWanted = true;
     this.#stopFollowing();
     this.#jumpTo(to);

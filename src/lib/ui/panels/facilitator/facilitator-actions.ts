@@ -33,6 +33,8 @@ export interface FacilitatorActions extends ModerationActions, SeatingActions {
   start(): Promise<void>;
   /** Orders the next epoch, and adds the bots that it needs. Resolves as {@link newEpoch} does. */
   changeCluster(change: ClusterChange): Promise<void>;
+  /** The same people under PBFT, with the bots that it needs. It starts empty: logs that differ have no one state. */
+  switchToPbft(): Promise<void>;
   /** Orders exactly this epoch. One that carries the state may still wait when this resolves: see `RoomHeader.nextEpoch`. */
   newEpoch(plan: EpochChoice): Promise<void>;
   /** Sends everybody drawn to the room of its group. */
@@ -109,6 +111,7 @@ export function facilitatorActionsOf(
     remove,
     start: () => starter.start(choices),
     changeCluster: (change) => starter.change(change),
+    switchToPbft: () => starter.change({ protocol: 'pbft', state: 'empty' }),
     newEpoch: (choice) => starter.order(choice),
     chooseSeats: (size) => beforeStart(chooseSeats(size)),
     chooseProtocol: (protocol) => beforeStart(facilitator.setProtocol(protocol)),

@@ -1,0 +1,185 @@
+<script lang="ts">
+  import { onDestroy, untrack } from 'svelte';
+  import { PlainClock } from '#runtime/tab/clock.ts';
+  import { fitToHeight } from '#ui/base/kit/fit-to-height.ts';
+  import Explained from '#ui/base/kit/glossary/Explained.svelte';
+  import WhyButton from '#ui/base/kit/glossary/WhyButton.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
+  import type { LiarView } from '#ui/cluster/lies/forensics.ts';
+  import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
+  import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
+  import { headlineOf } from './headline.ts';
+  import { titleText } from './line.ts';
+  import { HeadlineHolder } from './reading-time.ts';
+  import type { HeadlinePicture } from './situation.ts';
+
+  /**
+   * What is happening, and why. It takes the width of its parent, and has a fixed height. What came before the picture
+   * it reads from the screen's time travel.
+   */
+  interface Props {
+    /** The moment on the stage, past or present. */
+    readonly picture: HeadlinePicture;
+    /** Of a live room, as it is now. */
+    readonly room?: RoomHeader | null | undefined;
+    /** This screen's replica, as it is now. */
+    readonly liar?: LiarView | null | undefined;
+    /** The picture is only what one simulated replica can know. */
+    readonly isSubjective?: boolean | undefined;
+    /** For the last row: larger, without "you", and without buttons. */
+    readonly isWall?: boolean | undefined;
+    /** *See the proof*. Without a callback, there is no offer. */
+    readonly onProof?: (() => void) | undefined;
+    /** *Try it under PBFT*. In a room, only a facilitator gets the offer. */
+    readonly onPbft?: (() => void) | undefined;
+  }
+  const {
+    picture,
+    room = null,
+    liar = null,
+    isSubjective = false,
+    isWall = false,
+    onProof,
+    onPbft,
+  }: Props = $props();
+  const timeTravel = getTimeTravel();
+
+  const isLookingBack = $derived(timeTravel().isOpen && timeTravel().picture !== null);
+  const now = $derived.by(() => {
+    const { picture: past, position, run } = timeTravel();
+    return past ? position : (run.moments.at(-1)?.at ?? 0);
+  });
+  const newest = $derived(
+    headlineOf(isSubjective ? { ...picture, lie: null, isForked: false } : picture, {
+      history: isSubjective ? null : { run: timeTravel().run, now },
+      room: isLookingBack ? null : room,
+      liar: isLookingBack ? null : liar,
+      isPublic: isWall,
+    }),
+  );
+  /** It changes with every jump in time. Somebody who steps through a run sets the pace alone. */
+  const scene = $derived.by(() => {
+    const { picture: past, isPlaying, soughtTo } = timeTravel();
+    const self = picture.seats.find(({ mine }) => mine)?.id;
+    return past && !isPlaying
+      ? null
+      : [picture.header.epoch, self, isSubjective, isLookingBack, soughtTo].join();
+  });
+
+  let shown = $state.raw(untrack(() => newest));
+  const holder = new HeadlineHolder(new PlainClock(), (headline) => (shown = headline));
+  $effect(() => holder.update(newest, scene));
+  onDestroy(() => holder.close());
+
+  const offer = $derived.by(() => {
+    if (shown.offer === 'proof' && onProof) return { label: 'See the proof', onclick: onProof };
+    if (shown.offer !== 'pbft' || !onPbft || isLookingBack) return null;
+    return { label: 'Try it under PBFT', onclick: onPbft };
+  });
+</script>
+
+<div class="headline" class:wall={isWall} {@attach !isWall && fitToHeight}>
+  <div role="status" data-headline={shown.topic}>
+    <p class="title">
+      <span class={shown.tone}><Text value={shown.title[0]} /></span>
+      <Text value={shown.title[1]} />
+    </p>
+    <p class="reason">
+      {#if isWall}<Text value={shown.reason} />{:else}<Explained text={shown.reason} />{/if}
+    </p>
+  </div>
+  {#if !isWall}
+    {#if offer}
+      <button class="quiet offer" type="button" onclick={() => offer.onclick()}>
+        <Text value={offer.label} />
+      </button>
+    {/if}
+    <span class="why"><WhyButton about={titleText(shown)} why={shown.why} /></span>
+  {/if}
+</div>
+
+<style>
+  /* The height is fixed, so that the ring does not jump. Long words get smaller type instead. */
+  .headline {
+    --title: 1.75rem;
+    --reason: var(--t-m);
+    flex: none;
+    width: 100%;
+    min-width: 0;
+    height: 4.75rem;
+    overflow: hidden;
+    font-size: max(0.6875rem, var(--fit, 1) * var(--reason));
+    line-height: 1.3;
+    overflow-wrap: anywhere;
+  }
+
+  /* The buttons follow the last word, but are not read aloud with it. */
+  [role='status'],
+  .reason {
+    display: inline;
+  }
+
+  .title {
+    margin-bottom: 2px;
+    font-size: calc(var(--fit, 1) * var(--title));
+    font-weight: var(--bold);
+    line-height: 1.15;
+    letter-spacing: -0.01em;
+  }
+
+  .reason,
+  .grey {
+    color: var(--ink-soft);
+  }
+
+  .warning {
+    color: var(--unknown);
+  }
+
+  .fail {
+    color: var(--fail);
+  }
+
+  .headline :global(button) {
+    min-height: 0;
+    margin-block: -6px;
+    padding: 5px var(--s1);
+    color: var(--ink);
+    font-size: inherit;
+    text-decoration: underline;
+    text-underline-offset: 0.2em;
+    white-space: nowrap;
+  }
+
+  @media (--phone) {
+    .headline {
+      --title: 1.1875rem;
+      --reason: var(--t-s);
+      height: 5.25rem;
+    }
+
+    .offer + .why {
+      display: none;
+    }
+  }
+
+  @media (--phone-sideways) {
+    .headline {
+      --title: 1.0625rem;
+      --reason: var(--t-xs);
+      height: 3.375rem;
+    }
+  }
+
+  /* The wall fits its caption itself. */
+  .headline.wall {
+    height: auto;
+    min-height: 4.6em;
+    overflow: visible;
+    font-size: inherit;
+  }
+
+  .wall .title {
+    font-size: 1.5em;
+  }
+</style>

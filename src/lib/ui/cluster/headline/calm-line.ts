@@ -1,0 +1,66 @@
+/** The headline of a cluster without faults. */
+import { botsOnlyInputHint } from '#ui/cluster/model/consensus-instances.ts';
+import { followersOf, leadershipOf } from './claims.ts';
+import { quorumWhy } from './fault-lines.ts';
+import { disagreementIn } from './harm.ts';
+import type { HeadlineLine } from './line.ts';
+import {
+  clause,
+  leads,
+  marginSentence,
+  progressSentence,
+  seatsWithIds,
+  sentences,
+} from './phrases.ts';
+import type { Situation } from './situation.ts';
+
+const numberWords = ['three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten'];
+
+/** `both`, `all four`, `all 16`. */
+const allOf = (count: number): string =>
+  count === 2 ? 'both' : `all ${numberWords[count - 3] ?? count}`;
+
+export function calmLine(situation: Situation): HeadlineLine {
+  const { title, remark = '' } = calmWordsOf(situation);
+  const isResting = situation.room?.writing === 'resting';
+  return {
+    topic: 'calm',
+    title: [title],
+    reason: sentences(
+      remark || marginSentence(situation),
+      isResting && 'The room rests, and writes again when somebody does something.',
+    ),
+    tone: 'plain',
+    why: quorumWhy(situation),
+  };
+}
+
+function calmWordsOf(situation: Situation): { title: string; remark?: string } {
+  const { protocol, picture, leader, voters } = situation;
+  if (protocol.instances) {
+    const remark = botsOnlyInputHint(picture.seats, protocol.instances);
+    return { title: progressSentence(situation), remark };
+  }
+  if (protocol.isUnordered) {
+    const remark = 'The copies may differ for a while. The last write wins.';
+    return { title: 'Nobody leads, and every replica takes writes.', remark };
+  }
+  const leaderless = leadershipOf(protocol) === 'none' ? 'Nobody leads' : 'The leader rotates';
+  const who = leader ? leads(situation, leader) : leaderless;
+  if (voters.length === 1) {
+    return { title: `${who}, alone.`, remark: 'A single replica tolerates no fault.' };
+  }
+  const disagreement = disagreementIn(picture);
+  if (disagreement) {
+    const reporters = seatsWithIds(situation, disagreement.reporters);
+    const report = clause(situation, reporters, ['reports', 'report']);
+    return { title: `${who}.`, remark: `${report} different commands for ${disagreement.place}.` };
+  }
+  const followers = leader ? followersOf(leader, situation) : voters;
+  const rest = voters.filter((seat) => !followers.includes(seat));
+  if (rest.length === 0) return { title: `${who}, and ${allOf(voters.length)} agree.` };
+  return {
+    title: `${who}, and ${followers.length} of ${voters.length} agree.`,
+    remark: `${clause(situation, rest, ['does', 'do'])} not follow now. ${picture.header.quorum} are enough.`,
+  };
+}

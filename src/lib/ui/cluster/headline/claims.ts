@@ -1,0 +1,106 @@
+/**
+ * What the headline claims about a cluster. Its words are formed from these claims, and simulated rooms compare them
+ * with the true state of the replicas. What a screen cannot know is in none of the lists.
+ */
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { type AnyOutline, protocolNamed } from '#protocols/registry.ts';
+import { isConfirmedLeader } from '#ui/cluster/model/confirmed-state.ts';
+import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
+import { isVoter, mayTakePart, type Reach } from './reach.ts';
+
+export type ClusterPicture = Pick<StagePicture, 'header' | 'seats'>;
+
+/** They hold while time runs and the faults stay as they are. Without a log, "commit" means to decide or to store. */
+export interface ClusterClaims {
+  /** It leads, and a quorum follows it. Always `null` where leaders take turns, or nobody leads. */
+  readonly leader: ReplicaId | null;
+  /** Honest voters that commit a new command, if need be after they have chosen a leader. */
+  readonly canCommit: readonly ReplicaId[];
+  /** Voters that cannot reach a quorum. */
+  readonly cannotCommit: readonly ReplicaId[];
+  /** This screen has verified a proof against each. */
+  readonly convicted: readonly ReplicaId[];
+}
+
+/** A `stable` leader stays until it fails; a `rotating` one leads a single view or round. */
+export function leadershipOf({ terms, instances }: AnyOutline): 'stable' | 'rotating' | 'none' {
+  if (instances || terms.legend.leader === null) return 'none';
+  return terms.stillLeads ? 'stable' : 'rotating';
+}
+
+/** How many liars the cluster tolerates: one fewer than the equal answers that a client needs. */
+export function liarsToleratedIn({ header, seats }: ClusterPicture): number {
+  const { repliesNeeded, instances } = protocolNamed(header.protocol);
+  // With a log, a switch may ask for more answers, but it never changes f.
+  return repliesNeeded(seats.filter(isVoter).length, instances ? header.switches : []) - 1;
+}
+
+/** Whether it lies, has lied, or has forgotten what it had promised. */
+export const isUntrusted = ({ liar, hasLostWrites }: SeatView): boolean =>
+  liar !== null || hasLostWrites;
+
+/** The voters that take part and follow `leader` on its side of any cut, with `leader` itself. */
+export function followersOf(leader: SeatView, { up, sides }: Reach): readonly SeatView[] {
+  const side = sides.find((one) => one.includes(leader)) ?? [];
+  return up.filter((seat) => {
+    const { summary } = seat;
+    if (!isVoter(seat) || !side.includes(seat) || !summary) return false;
+    if (summary.term !== leader.summary?.term) return false;
+    return seat === leader || (summary.role === 'follower' && summary.leader === leader.id);
+  });
+}
+
+/** @param keepsRules `false` if the replicas may not do what their protocol says, or their cluster is being changed */
+export function claimsOf(
+  picture: ClusterPicture,
+  reach: Reach,
+  keepsRules: boolean,
+): ClusterClaims {
+  const { seats, header } = picture;
+  const idsOf = (some: readonly SeatView[]) => some.map(({ id }) => id);
+  const hasChance = (side: readonly SeatView[]): boolean =>
+    side.filter((seat) => isVoter(seat) && mayTakePart(reach.absences.get(seat.id))).length >=
+    header.quorum;
+  const sides = keepsRules && isQuorumDecisive(picture, reach) ? reach.sides : [];
+  return {
+    leader: leaderOf(picture, reach)?.id ?? null,
+    canCommit: idsOf(sides.flatMap((side) => committersOf(side, picture, reach))),
+    cannotCommit: idsOf(sides.flatMap((side) => (hasChance(side) ? [] : side.filter(isVoter)))),
+    convicted: idsOf(seats.filter(({ liar }) => liar === 'convicted')),
+  };
+}
+
+function leaderOf({ header }: ClusterPicture, reach: Reach): SeatView | undefined {
+  if (leadershipOf(protocolNamed(header.protocol)) !== 'stable') return undefined;
+  return reach.up.find(
+    (seat) => isConfirmedLeader(reach.up, seat) && followersOf(seat, reach).length >= header.quorum,
+  );
+}
+
+/** Whether one quorum of the voters is all that a commit needs, and nothing commits without one. */
+function isQuorumDecisive(picture: ClusterPicture, { absences, sides }: Reach): boolean {
+  const { seats, header } = picture;
+  if (seats.filter(isUntrusted).length > liarsToleratedIn(picture)) return false;
+  if (absences.size === 0 && sides.length === 1) return true;
+  // A joint configuration needs two majorities, and a synchronous round ends by the clock.
+  const isJoint = seats.some(({ membership }) => membership === 'leaving');
+  return !isJoint && protocolNamed(header.protocol).timing !== 'synchronous';
+}
+
+/** None if a faulty link, or a leader that lies or is slow, may keep the side from committing. */
+function committersOf(
+  side: readonly SeatView[],
+  { header }: ClusterPicture,
+  { up, faultyLinks }: Reach,
+): readonly SeatView[] {
+  const isSound = (seat: SeatView): boolean =>
+    !isUntrusted(seat) && !seat.slow && seat.clock.rate === 1 && seat.disk?.type !== 'slow';
+  const here = side.filter((seat) => up.includes(seat));
+  const isRotating = leadershipOf(protocolNamed(header.protocol)) === 'rotating';
+  const hasBadLeader =
+    !isRotating && here.some((seat) => seat.summary?.role === 'leader' && !isSound(seat));
+  const hasBadLink = faultyLinks.some(({ a }) => side.some(({ id }) => id === a));
+  const sound = here.filter((seat) => isVoter(seat) && isSound(seat));
+  return sound.length >= header.quorum && !hasBadLeader && !hasBadLink ? sound : [];
+}

@@ -1,0 +1,334 @@
+/** Headlines for faults without malice: crashes, cuts, elections, slow links, clocks and disks. `null`: not the case. */
+import type { Why } from '#protocols/shared/contract/events.ts';
+import { deviceFaults } from '#ui/cluster/model/seat-text.ts';
+import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import { leadershipOf } from './claims.ts';
+import type { HeadlineLine } from './line.ts';
+import {
+  absencePredicates,
+  absenceSentences,
+  clause,
+  electionSentence,
+  goalOf,
+  isCutOff,
+  isStalled,
+  leads,
+  marginSentence,
+  namesOf,
+  needsLeader,
+  needSentence,
+  possessive,
+  progressSentence,
+  reachesQuorum,
+  seatsWithIds,
+  sentences,
+  successionSentence,
+  whyAway,
+} from './phrases.ts';
+import { isVoter } from './reach.ts';
+import { laggardsOf, type Situation } from './situation.ts';
+import { whys } from './whys.ts';
+
+/** `usual`, unless the protocol does without quorums. */
+export function quorumWhy({ protocol }: Situation, usual: Why = whys.quorum): Why {
+  if (protocol.isUnordered) return whys.unordered;
+  return protocol.timing === 'synchronous' ? whys.synchronous : usual;
+}
+
+/** What the rest of the cluster does while the replicas `away` take no part, and why. */
+function othersOf(situation: Situation, away: readonly SeatView[]) {
+  const { protocol, picture, claims, leader, formerLeader } = situation;
+  const need = needSentence(situation);
+  if (protocol.instances?.inputs === 'first' && away.some(({ index }) => index === 0)) {
+    const reason = `Only the ${protocol.terms.roles.leader} can give the next order.`;
+    return { outcome: '', reason };
+  }
+  if (isStalled(situation))
+    return { outcome: `Nobody can ${goalOf(situation).verb}.`, reason: need };
+  if (!reachesQuorum(situation)) return { outcome: 'Too few are reachable.', reason: need };
+  if (needsLeader(situation)) {
+    const outcome = `The others need a new ${protocol.terms.roles.leader}.`;
+    return { outcome, reason: electionSentence(situation) };
+  }
+  if (leader && formerLeader) {
+    const outcome = `${leads(situation, leader)} now.`;
+    return { outcome, reason: successionSentence(situation, leader) };
+  }
+  const isTurnMissed = leadershipOf(protocol) === 'rotating' && away.some(isVoter);
+  const reason = sentences(
+    leader && `${leads(situation, leader)}.`,
+    protocol.instances && progressSentence(situation),
+    isTurnMissed && 'A missed turn to lead costs a timeout.',
+    picture.seats.length > 1 && marginSentence(situation),
+  );
+  return { outcome: claims.canCommit.length > 0 ? 'The others go on.' : '', reason };
+}
+
+/** This screen's replica is down, paused or cut off. */
+export function ownFaultLine(situation: Situation): HeadlineLine | null {
+  const { you, room, absences, picture, claims, protocol } = situation;
+  const absence = you && absences.get(you.id);
+  if (!you || absence === 'awaited' || absence === 'starting') return null;
+  const isAlone = isCutOff(situation, you) && !room?.partition;
+  if (!absence && !isAlone) return null;
+  const statement = absence
+    ? `Your replica ${absencePredicates[absence][0]}.`
+    : 'You are cut off from the others.';
+  const knowsOthers = picture.seats.some((seat) => seat !== you && !absences.has(seat.id));
+  const { verb } = goalOf(situation);
+  if (isAlone && !knowsOthers) {
+    const unknown = leadershipOf(protocol) === 'stable' ? 'who leads now' : 'what they do';
+    const reason = sentences(
+      `No news gets through, so this screen cannot know ${unknown}.`,
+      claims.cannotCommit.includes(you.id) && `Alone, you cannot ${verb}.`,
+      claims.canCommit.includes(you.id) && `You can still ${verb} alone.`,
+    );
+    return { topic: 'own fault', title: [statement], reason, tone: 'grey', why: whys.silence };
+  }
+  const { outcome, reason } = othersOf(situation, [you]);
+  return {
+    topic: 'own fault',
+    title: [absence ? statement : 'You are cut off.', outcome],
+    reason,
+    tone: isStalled(situation) ? 'fail' : 'warning',
+    why: quorumWhy(situation),
+  };
+}
+
+/** Single replicas that have cut themselves off from a larger rest are only absent. */
+export function partitionLine(situation: Situation): HeadlineLine | null {
+  const { sides, room, claims, voters } = situation;
+  const groups = sides.filter(({ length }) => length > 1);
+  if (sides.length < 2 || (groups.length < 2 && !room?.partition)) return null;
+  const cut = `The network is cut in ${sides.length === 2 ? 'two' : `${sides.length} parts`}.`;
+  const able = sides.filter((side) => side.some(({ id }) => claims.canCommit.includes(id)));
+  const isOpen = (side: readonly SeatView[]): boolean =>
+    side.some((seat) => voters.includes(seat) && !claims.cannotCommit.includes(seat.id));
+  const { consequence, reason } = partitionOutcomeOf(situation, able, sides.filter(isOpen));
+  return {
+    topic: 'partition',
+    title: [cut, consequence],
+    reason,
+    tone: isStalled(situation) ? 'fail' : 'warning',
+    why: quorumWhy(situation, whys.partition),
+  };
+}
+
+type Side = readonly SeatView[];
+
+/** `able`: the sides that can commit. `open`: those too of which the screen does not know it. */
+function partitionOutcomeOf(situation: Situation, able: readonly Side[], open: readonly Side[]) {
+  const { sides, you, leader, up, claims, protocol } = situation;
+  const { verb } = goalOf(situation);
+  const need = needSentence(situation);
+  const [side] = able;
+  if (isStalled(situation)) {
+    const reason = `${need} No side has so many that take part.`;
+    return { consequence: `${sides.length === 2 ? 'Neither' : 'No'} side can ${verb}.`, reason };
+  }
+  const unseen = sides.some((one) => !one.some((seat) => up.includes(seat)));
+  const blind = unseen && 'This screen gets no news from across the cut.';
+  const drift = protocol.isUnordered && 'Their copies drift apart until the cut is healed.';
+  if (able.length === sides.length) {
+    return { consequence: `Each side can ${verb}.`, reason: sentences(drift) };
+  }
+  if (!side) {
+    const mustWait = you && claims.cannotCommit.includes(you.id);
+    return { consequence: mustWait ? 'Your side must wait.' : '', reason: sentences(need, blind) };
+  }
+  const named = [you, leader, ...side].find((seat) => seat && side.includes(seat)) as SeatView;
+  const consequence =
+    open.length === 1
+      ? `Only ${possessive(situation, named)} side can ${verb}.`
+      : `${possessive(situation, named, 'Your')} side can ${verb}.`;
+  const deposed = up.filter((seat) => !side.includes(seat) && seat.summary?.role === 'leader');
+  const reason = sentences(
+    drift || need,
+    leader && `${leads(situation, leader)} it.`,
+    needsLeader(situation) && `That side needs a new ${protocol.terms.roles.leader} first.`,
+    leadershipOf(protocol) === 'stable' &&
+      deposed.length > 0 &&
+      `${clause(situation, deposed, ['still acts', 'still act'])} as ${protocol.terms.roles.leader}, in vain.`,
+  );
+  return { consequence, reason };
+}
+
+export function noQuorumLine(situation: Situation): HeadlineLine | null {
+  const { voters, absences, picture } = situation;
+  const away = voters.filter((seat) => whyAway(situation, seat));
+  const left = voters.length - away.length;
+  if (left >= picture.header.quorum && !isStalled(situation)) return null;
+  // Without quorums, replicas that are cut off go on by themselves.
+  if (situation.claims.canCommit.length > 0) return null;
+  const need = needSentence(situation);
+  const causes = absenceSentences(situation, away).slice(0, 2);
+  const line = { topic: 'no quorum', why: quorumWhy(situation) } as const;
+  if (isStalled(situation)) {
+    const title = [`Nobody can ${goalOf(situation).verb}:`, 'too few replicas take part.'] as const;
+    return { ...line, title, reason: sentences(...causes, need), tone: 'fail' };
+  }
+  const coming = away.filter(({ id }) => ['awaited', 'starting'].includes(absences.get(id) ?? ''));
+  if (left + coming.length >= picture.header.quorum) {
+    const title = ['Waiting for the replicas…'] as const;
+    return { ...line, topic: 'starting', title, reason: sentences(...causes), tone: 'grey' };
+  }
+  const count = `${left || 'None'} of ${voters.length} replicas ${left > 1 ? 'take' : 'takes'} part`;
+  if (!away.some(({ id }) => absences.get(id) === 'silent')) {
+    const title = [left > 0 ? `Only ${count}.` : `${count}.`] as const;
+    return { ...line, title, reason: sentences(...causes, need), tone: 'warning' };
+  }
+  const reason = sentences(...causes, need, 'This screen cannot know if they go on.');
+  const title = ['Too few replicas are reachable.'] as const;
+  return { ...line, title, reason, tone: 'grey', why: whys.silence };
+}
+
+/** A protocol with a stable leader has none that a quorum follows. */
+export function electionLine(situation: Situation): HeadlineLine | null {
+  if (!needsLeader(situation)) return null;
+  const { formerLeader: former, protocol, up, faultyLinks, you } = situation;
+  const role = protocol.terms.roles.leader;
+  const line = { topic: 'election', tone: 'warning', why: whys.election } as const;
+  const claimants = up.filter(
+    (seat) => seat.summary?.role === 'leader' && seat !== former && !isCutOff(situation, seat),
+  );
+  if (former && whyAway(situation, former) === 'silent') {
+    const loyal = up.filter((seat) => seat !== you && seat.summary?.leader === former.id);
+    const isCut = faultyLinks.some(({ a, b }) => a === former.id || b === former.id);
+    const reason = sentences(
+      isCut ? 'A link is faulty.' : 'It may be slow, gone or cut off.',
+      loyal.length > 0
+        ? `${clause(situation, loyal, ['still follows', 'still follow'])} it.`
+        : electionSentence(situation),
+    );
+    const title = [`No news from ${namesOf(situation, [former])}, the last ${role}.`] as const;
+    return { ...line, title, reason, tone: 'grey', why: whys.silence };
+  }
+  const reason =
+    claimants.length > 0
+      ? `${clause(situation, claimants, ['claims', 'claim'])} to lead, but too few follow so far.`
+      : electionSentence(situation);
+  const [cause] = former ? absenceSentences(situation, [former]) : [];
+  if (cause) return { ...line, title: [cause, `The others need a new ${role}.`], reason };
+  const hasHadLeader = former || up.some(({ summary }) => summary?.commitIndex);
+  if (hasHadLeader) return { ...line, title: [`The replicas need a new ${role}.`], reason };
+  return {
+    ...line,
+    topic: 'starting',
+    title: [`The replicas choose a ${role}.`],
+    reason,
+    tone: 'plain',
+  };
+}
+
+export function newLeaderLine(situation: Situation): HeadlineLine | null {
+  const { leader, formerLeader: former } = situation;
+  if (!leader || !former) return null;
+  const [cause = `${clause(situation, [former], ['led', 'led'])} before.`] = absenceSentences(
+    situation,
+    [former],
+  );
+  return {
+    topic: 'new leader',
+    title: [`${leads(situation, leader)} now.`],
+    reason: sentences(cause, successionSentence(situation, leader)),
+    tone: 'plain',
+    why: whys.election,
+  };
+}
+
+/** Some replicas take no part, and enough are left. */
+export function absenceLine(situation: Situation): HeadlineLine | null {
+  const away = situation.picture.seats.filter((seat) => whyAway(situation, seat));
+  const causes = absenceSentences(situation, away);
+  const [cause] = causes;
+  if (!cause) return null;
+  const isOnly = (...kinds: readonly string[]): boolean =>
+    away.every((seat) => kinds.includes(whyAway(situation, seat) ?? ''));
+  const isStarting = isOnly('awaited', 'starting');
+  const { outcome, reason } = othersOf(situation, away);
+  return {
+    topic: isStarting ? 'starting' : 'absence',
+    title: [causes.length === 1 ? cause : `${away.length} replicas take no part.`, outcome],
+    reason:
+      causes.length === 1 ? reason : sentences(...causes.slice(0, 2), marginSentence(situation)),
+    tone: isStarting || isOnly('silent') ? 'grey' : 'warning',
+    why: isOnly('silent') ? whys.silence : quorumWhy(situation),
+  };
+}
+
+/** Links are cut or disturbed, but they divide nobody from the rest. */
+export function linksLine(situation: Situation): HeadlineLine | null {
+  const { faultyLinks, picture, absences } = situation;
+  const cut = faultyLinks.filter(({ cutAtoB, cutBtoA }) => cutAtoB || cutBtoA);
+  const [link, ...more] = cut.length > 0 ? cut : faultyLinks;
+  if (!link) return null;
+  const ends = namesOf(situation, seatsWithIds(situation, [link.a, link.b]));
+  const links = more.length > 0 ? `${more.length + 1} links are` : `The link between ${ends} is`;
+  const isOneWay = more.length === 0 && link.cutAtoB !== link.cutBtoA;
+  const fault = cut.length === 0 ? 'slow or unreliable' : isOneWay ? 'cut one way' : 'cut';
+  const silent = picture.seats.filter(({ id }) => absences.get(id) === 'silent');
+  const reason = sentences(
+    silent.length > 0 && `This screen gets no news from ${namesOf(situation, silent)}.`,
+    progressSentence(situation),
+    needSentence(situation),
+  );
+  const why = quorumWhy(situation);
+  return { topic: 'links', title: [`${links} ${fault}.`], reason, tone: 'warning', why };
+}
+
+export function behindLine(situation: Situation): HeadlineLine | null {
+  const behind = laggardsOf(situation);
+  if (behind.length === 0) return null;
+  return {
+    topic: 'behind',
+    title: [`${clause(situation, behind, ['is behind', 'are behind'])}, and must catch up.`],
+    reason: sentences('Others have committed more.', progressSentence(situation)),
+    tone: 'plain',
+    why: whys.behind,
+  };
+}
+
+/** A wrong clock, a slow or lying disk, or a tab that runs late. That of this screen comes first. */
+export function deviceLine(situation: Situation): HeadlineLine | null {
+  const { up, you } = situation;
+  const faulty = up.filter((seat) => deviceFaults(seat).length > 0 || seat.slow);
+  const seat = faulty.find((one) => one === you) ?? faulty[0];
+  if (!seat) return null;
+  const { part, fault, effect, why } = deviceFaultOf(seat);
+  const others = faulty.filter((one) => one !== seat);
+  return {
+    topic: 'device',
+    title: [`${possessive(situation, seat, 'Your')} ${part} ${fault}.`],
+    reason: sentences(
+      effect,
+      others.length > 0
+        ? `${clause(situation, others, ['has', 'have'])} a fault too.`
+        : progressSentence(situation),
+    ),
+    tone: 'warning',
+    why,
+  };
+}
+
+function deviceFaultOf({ disk, clock: { rate, offsetMs }, hasLostWrites }: SeatView) {
+  const ofDisk = (fault: string, effect: string) => ({
+    part: 'disk',
+    fault,
+    effect,
+    why: whys.disk,
+  });
+  const ofClock = (fault: string, effect: string) => ({
+    part: 'clock',
+    fault,
+    effect,
+    why: whys.clock,
+  });
+  if (hasLostWrites) return ofDisk('has lost writes', 'The replica may break its promises.');
+  if (disk?.type === 'lying')
+    return ofDisk('lies', 'A crash will lose what it claims to have stored.');
+  if (disk) return ofDisk('is slow', 'The replica answers late.');
+  if (rate < 1) return ofClock('runs slow', 'Its timeouts end late.');
+  if (rate > 1) return ofClock('runs fast', 'Its timeouts end early.');
+  if (offsetMs !== 0) return ofClock('shows the wrong time', 'Its timeouts stay the same.');
+  return { part: 'tab', fault: 'is slow', effect: 'Messages reach it late.', why: whys.silence };
+}

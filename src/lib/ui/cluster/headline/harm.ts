@@ -1,0 +1,57 @@
+/** What has gone wrong in a cluster although its protocol rules it out. It always names the replicas that report it. */
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { EntrySummary } from '#protocols/shared/contract/summary.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import { protocolNamed } from '#protocols/registry.ts';
+import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import { type ClusterPicture, isUntrusted, liarsToleratedIn } from './claims.ts';
+
+export interface Disagreement {
+  readonly type: 'disagreement';
+  /** `entry 7`. */
+  readonly place: string;
+  /** One reporter of each of two versions. It is one replica twice if that has executed both, one after a restart. */
+  readonly reporters: readonly [ReplicaId, ReplicaId];
+}
+
+/** `stop`: a replica has seen the impossible, such as an order to remove a committed entry, and has stopped voting. */
+export type Harm = Disagreement | { readonly type: 'stop'; readonly reporter: ReplicaId };
+
+/** Any replica can report a false log (T4). So logs and stops count only if the cluster has too many liars anyway. */
+export function harmIn(picture: ClusterPicture): Harm | null {
+  const { seats, header } = picture;
+  const fork = seats.find((seat) => seat.fork)?.fork;
+  if (fork) {
+    const [[one] = [], others = []] = fork.sides.map((side) => side.seats);
+    const other = others.find((id) => id !== one) ?? others[0];
+    const position = protocolNamed(header.protocol).terms.position(fork.index);
+    const place = fork.of === 'command' ? position : `the state after ${position}`;
+    if (one && other) return { type: 'disagreement', place, reporters: [one, other] };
+  }
+  if (seats.filter(isUntrusted).length <= liarsToleratedIn(picture)) return null;
+  const stopped = seats.find(({ summary }) => summary?.assumptionBroken);
+  return disagreementIn(picture) ?? (stopped ? { type: 'stop', reporter: stopped.id } : null);
+}
+
+/** The first place for which two replicas report different committed entries. */
+export function disagreementIn({ seats, header }: ClusterPicture): Disagreement | null {
+  const seen = new Map<number, { readonly seat: SeatView; readonly entry: EntrySummary }>();
+  for (const seat of seats) {
+    const { log = [], commitIndex = 0, snapshotIndex = 0 } = seat.summary ?? {};
+    for (const entry of log) {
+      // A snapshot may have replaced what the replica had accepted.
+      if (entry.index > commitIndex || entry.index <= snapshotIndex) continue;
+      const first = seen.get(entry.index);
+      if (!first) seen.set(entry.index, { seat, entry });
+      else if (first.seat !== seat && differ(first.entry, entry)) {
+        const place = `${protocolNamed(header.protocol).terms.entry} ${entry.index}`;
+        return { type: 'disagreement', place, reporters: [first.seat.id, seat.id] };
+      }
+    }
+  }
+  return null;
+}
+
+/** Terms may differ where a new leader proposes an entry again. A label stands for a batch that is not known. */
+const differ = ({ batch: one }: EntrySummary, { batch: other }: EntrySummary): boolean =>
+  one.label === undefined && other.label === undefined && !isSame(one.command, other.command);

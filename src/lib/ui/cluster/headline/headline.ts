@@ -1,0 +1,121 @@
+/**
+ * The sentence above the ring: what is happening, and why. It is a function of what one screen knows.
+ *
+ * reach.ts finds who takes part, and claims.ts what follows from that. The files `*-lines.ts` have the words for each
+ * situation, and this file chooses the most important one. reading-time.ts keeps it long enough to be read.
+ */
+import { isCorroborated } from '#runtime/room/corroboration.ts';
+import { describeClusterChange, describeFreeze } from '#ui/cluster/status/status-text.ts';
+import { calmLine } from './calm-line.ts';
+import type { ClusterClaims, ClusterPicture } from './claims.ts';
+import {
+  absenceLine,
+  behindLine,
+  deviceLine,
+  electionLine,
+  linksLine,
+  newLeaderLine,
+  noQuorumLine,
+  ownFaultLine,
+  partitionLine,
+} from './fault-lines.ts';
+import {
+  breachLine,
+  convictedClause,
+  convictionLine,
+  declaredLieLine,
+  harmLine,
+  isHarmedByLiar,
+  newlyConvicted,
+  ownLieLine,
+} from './lie-lines.ts';
+import { type HeadlineLine, type HeadlineOffer, titleText } from './line.ts';
+import { sentences } from './phrases.ts';
+import {
+  type HeadlineContext,
+  type HeadlinePicture,
+  type Situation,
+  situationOf,
+} from './situation.ts';
+import { whys } from './whys.ts';
+
+export interface Headline extends HeadlineLine {
+  readonly offer: HeadlineOffer | null;
+  readonly claims: ClusterClaims;
+}
+
+/** The most important first. Harm and convictions come twice: as news, and below what has happened since. */
+const lines: readonly ((situation: Situation) => HeadlineLine | null)[] = [
+  (situation) => (situation.harm?.isNew ? harmLine(situation) : null),
+  ownFaultLine,
+  (situation) =>
+    newlyConvicted(situation).length > 0 && !situation.picture.isForked
+      ? convictionLine(situation)
+      : null,
+  partitionLine,
+  noQuorumLine,
+  harmLine,
+  breachLine,
+  ownLieLine,
+  electionLine,
+  newLeaderLine,
+  declaredLieLine,
+  linksLine,
+  absenceLine,
+  deviceLine,
+  convictionLine,
+  behindLine,
+];
+
+export function headlineOf(picture: HeadlinePicture, context: HeadlineContext = {}): Headline {
+  const situation = situationOf(picture, context);
+  const ofCluster = clusterLine(situation);
+  const line = roomLine(situation, ofCluster) ?? ofCluster;
+  const reason = sentences(line.reason, reminderOf(situation, ofCluster));
+  return { ...line, reason, offer: offerOf(situation), claims: situation.claims };
+}
+
+/** One line for a small picture, which addresses nobody. */
+export function captionOf(picture: ClusterPicture & Partial<HeadlinePicture>): string {
+  const whole = { convictions: [], lie: null, isForked: false, ...picture };
+  return titleText(clusterLine(situationOf(whole, { isPublic: true })));
+}
+
+function clusterLine(situation: Situation): HeadlineLine {
+  for (const lineOf of lines) {
+    const line = lineOf(situation);
+    if (line) return line;
+  }
+  return calmLine(situation);
+}
+
+/** The facilitator has stopped time, or changes the cluster. People still want to know how the cluster stands. */
+function roomLine({ room, picture }: Situation, ofCluster: HeadlineLine): HeadlineLine | null {
+  const standing = titleText(ofCluster);
+  const change = room && describeClusterChange(room);
+  if (change) {
+    const reason = sentences(ofCluster.topic !== 'calm' && standing, change.reason);
+    const why = whys.clusterChange;
+    return { topic: 'cluster change', title: [change.title], reason, tone: 'warning', why };
+  }
+  const frozen = picture.seats.filter(({ condition }) => condition === 'frozen');
+  if (!(room ? room.frozen : isCorroborated(frozen))) return null;
+  const note = room ? describeFreeze(room) : { title: 'The room is frozen.', reason: '' };
+  const reason = sentences(standing, note.reason);
+  return { topic: 'frozen', title: [note.title], reason, tone: 'plain', why: whys.frozen };
+}
+
+/** Harm and convictions last, so the line below a newer headline still names them. */
+function reminderOf(situation: Situation, { topic }: HeadlineLine): string {
+  const { harm, picture, claims } = situation;
+  return sentences(
+    topic !== 'harm' && (picture.isForked || harm?.type === 'disagreement') && 'The logs differ.',
+    topic !== 'conviction' && claims.convicted.length > 0 && `${convictedClause(situation)}.`,
+  );
+}
+
+function offerOf(situation: Situation): HeadlineOffer | null {
+  const { claims, picture, room } = situation;
+  if (claims.convicted.length > 0 || picture.isForked) return 'proof';
+  return isHarmedByLiar(situation) && (room?.facilitator ?? true) ? 'pbft' : null;
+}

@@ -1,0 +1,178 @@
+/** Headlines for lies: the harm that they do, convictions, and lies without a proof. `null`: not the case. */
+import { inSentence } from '#protocols/shared/contract/words.ts';
+import { isBuiltIn } from '#protocols/registry.ts';
+import { pluralize } from '#ui/base/kit/text/amounts.ts';
+import type { DrawnLie } from '#ui/cluster/lies/drawn-lie.ts';
+import { explainFaultTolerance } from '#ui/cluster/model/explanations.ts';
+import { ruleBreachesOf } from '#ui/cluster/protocols/own/rule-breaches.ts';
+import { isUntrusted, liarsToleratedIn } from './claims.ts';
+import type { Harm } from './harm.ts';
+import type { HeadlineLine } from './line.ts';
+import {
+  clause,
+  leads,
+  namesOf,
+  needsLeader,
+  possessive,
+  progressSentence,
+  seatsWithIds,
+  sentences,
+} from './phrases.ts';
+import { newsMs, pictureBefore, type Situation } from './situation.ts';
+import { whys } from './whys.ts';
+
+/** Whether a liar has harmed a cluster that tolerates none, so that PBFT would have done better. */
+export function isHarmedByLiar({ harm, protocol, room, picture }: Situation): boolean {
+  if (!harm || protocol.signed) return false;
+  // A screen that came late has not seen the liar. Without a bug, nothing else can have done it.
+  return harm.hadLiar || (room !== null && !room.bug && isBuiltIn(picture.header.protocol));
+}
+
+function harmTitleOf(situation: Situation, harm: Harm): HeadlineLine['title'] {
+  if (harm.type === 'stop') {
+    const stopped = seatsWithIds(situation, [harm.reporter]);
+    return [
+      `${clause(situation, stopped, ['saw', 'saw'])} what ${situation.protocol.title} rules out,`,
+      'and stopped voting.',
+    ];
+  }
+  const reporters = seatsWithIds(situation, harm.reporters);
+  const who = namesOf(situation, reporters);
+  return reporters.length > 1
+    ? ['The logs differ:', `${who} disagree on ${harm.place}.`]
+    : ['A committed write is lost:', `${who} replaced ${harm.place}.`];
+}
+
+export function harmLine(situation: Situation): HeadlineLine | null {
+  const { harm, picture, protocol, room, isPublic } = situation;
+  const line = { topic: 'harm', tone: 'fail' } as const;
+  if (picture.isForked) {
+    const title = ['The log has forked:', 'two commands are committed in one place.'] as const;
+    const reason = `More replicas have lied than ${protocol.title} tolerates.`;
+    return { ...line, title, reason, why: whys.fork };
+  }
+  if (!harm) return null;
+  const title = harmTitleOf(situation, harm);
+  const loss = harm.type === 'disagreement' && 'An acknowledged write can be lost.';
+  if (!isHarmedByLiar(situation)) {
+    const cause = harm.hadLiar
+      ? `More replicas are faulty than ${protocol.title} tolerates.`
+      : 'A replica has a bug, or it lies.';
+    return { ...line, title, reason: sentences(loss, cause), why: whys.fork };
+  }
+  const isGuest = room && !room.facilitator && !isPublic;
+  const facilitator = inSentence(room?.facilitatorName || 'The facilitator');
+  const reason = sentences(
+    loss,
+    'Nothing is signed, so nobody can prove who did it.',
+    isGuest && `${facilitator} can switch to PBFT.`,
+  );
+  return { ...line, title, reason, why: explainFaultTolerance(0) };
+}
+
+/** A student's replica reports that it has broken a rule. */
+export function breachLine(situation: Situation): HeadlineLine | null {
+  const { header, seats } = situation.picture;
+  const breaches = isBuiltIn(header.protocol) ? [] : ruleBreachesOf(seats);
+  const breach = breaches.find(({ seat }) => seat === situation.you) ?? breaches[0];
+  if (!breach) return null;
+  const title = `${possessive(situation, breach.seat, 'Your')} replica broke a rule of Raft.`;
+  return { topic: 'harm', title: [title], reason: breach.sentence, tone: 'fail', why: whys.breach };
+}
+
+/** The replicas whose first conviction is news. */
+export function newlyConvicted(situation: Situation) {
+  const known = pictureBefore(situation, newsMs)?.convictions.map(({ accused }) => accused) ?? [];
+  const fresh = situation.claims.convicted.filter((id) => !known.includes(id));
+  return situation.history ? seatsWithIds(situation, fresh) : [];
+}
+
+/** `Ana is convicted`. */
+export const convictedClause = (situation: Situation): string =>
+  clause(situation, seatsWithIds(situation, situation.claims.convicted), [
+    'is convicted',
+    'are convicted',
+  ]);
+
+export function convictionLine(situation: Situation): HeadlineLine | null {
+  const { claims, picture } = situation;
+  if (claims.convicted.length === 0) return null;
+  const proof = picture.convictions.find(({ accused }) => claims.convicted.includes(accused));
+  const charge =
+    claims.convicted.length === 1 && proof ? proof.title : 'their signatures prove lies';
+  return {
+    topic: 'conviction',
+    title: [`${convictedClause(situation)}:`, `${charge}.`],
+    reason: excessSentence(situation) || aftermathSentence(situation),
+    tone: 'fail',
+    why: whys.conviction,
+  };
+}
+
+/** No protocol here acts on a conviction: a leader that lies is replaced like one that is slow. */
+function aftermathSentence(situation: Situation): string {
+  const { leader, formerLeader, claims, protocol } = situation;
+  const role = protocol.terms.roles.leader;
+  if (leader && claims.convicted.includes(leader.id)) {
+    return `${clause(situation, [leader], ['is', 'are'])} still the ${role}. Only a timeout replaces a ${role}; a conviction does not.`;
+  }
+  if (needsLeader(situation))
+    return `The replicas need a new ${role}. A timeout starts the change.`;
+  if (leader && formerLeader && claims.convicted.includes(formerLeader.id)) {
+    return `${leads(situation, leader)} now. A timeout replaced ${namesOf(situation, [formerLeader])}, not the conviction.`;
+  }
+  return sentences('Signatures prove the lie.', progressSentence(situation));
+}
+
+/** Empty while the protocol tolerates the liars. */
+function excessSentence({ picture, protocol }: Situation): string {
+  const tolerated = liarsToleratedIn(picture);
+  if (picture.seats.filter(isUntrusted).length <= tolerated) return '';
+  const liars = tolerated === 0 ? 'no liar' : `only ${pluralize(tolerated, 'liar')}`;
+  return `${protocol.title} tolerates ${liars}${protocol.signed ? ' here' : ''}: errors are now possible.`;
+}
+
+/** `Ben gets “x = 1”, Cleo and Dan get “x = 2”.` */
+function versionsSentence(situation: Situation, { versions }: DrawnLie): string {
+  const told = versions.filter(({ to }) => to.length > 0).slice(0, 2);
+  const parts = told.map(({ text, isVerbatim, to }) => {
+    const what = isVerbatim ? `“${inSentence(text)}”` : text;
+    return `${clause(situation, seatsWithIds(situation, to), ['gets', 'get'])} ${what}.`;
+  });
+  return sentences(...parts);
+}
+
+/** The lie of this screen's replica, which only this screen knows in detail. */
+export function ownLieLine(situation: Situation): HeadlineLine | null {
+  const { you, liar, picture, protocol } = situation;
+  if (!you || you.liar === 'convicted') return null;
+  const told = picture.lie?.liar === you.id ? picture.lie : null;
+  if (!(liar ? liar.lying.length > 0 : you.liar)) return null;
+  const why = explainFaultTolerance(liarsToleratedIn(picture));
+  const line = { topic: 'own lie', tone: 'fail', why } as const;
+  const proof = protocol.signed ? 'Nobody has a proof yet.' : excessSentence(situation);
+  if (told) {
+    const title = told.about ? `You lie about ${told.about}.` : 'You lie.';
+    return { ...line, title: [title], reason: sentences(versionsSentence(situation, told), proof) };
+  }
+  return {
+    ...line,
+    title: ['You are lying.'],
+    reason: sentences(proof, progressSentence(situation)),
+  };
+}
+
+/** Others say that they lie. That convicts nobody. */
+export function declaredLieLine(situation: Situation): HeadlineLine | null {
+  const { picture, protocol, up } = situation;
+  const lying = up.filter(({ liar }) => liar === 'declared');
+  if (lying.length === 0) return null;
+  const source = `${clause(situation, lying, ['says', 'say'])} so${protocol.signed ? ', but nobody has a proof' : ''}.`;
+  return {
+    topic: 'lie',
+    title: [`${clause(situation, lying, ['is lying', 'are lying'])}.`],
+    reason: sentences(source, excessSentence(situation) || progressSentence(situation)),
+    tone: 'fail',
+    why: explainFaultTolerance(liarsToleratedIn(picture)),
+  };
+}

@@ -1,0 +1,38 @@
+/** The words for one situation. headline.ts chooses among them. */
+import type { Why } from '#protocols/shared/contract/events.ts';
+
+export type HeadlineTopic =
+  | 'frozen'
+  | 'cluster change'
+  | 'harm'
+  | 'conviction'
+  | 'own lie'
+  | 'lie'
+  | 'own fault'
+  | 'partition'
+  | 'no quorum'
+  | 'election'
+  | 'new leader'
+  | 'absence'
+  | 'links'
+  | 'behind'
+  | 'device'
+  | 'starting'
+  | 'calm';
+
+/** `proof`: open the evidence. `pbft`: start the same room under PBFT. */
+export type HeadlineOffer = 'proof' | 'pbft';
+
+export interface HeadlineLine {
+  readonly topic: HeadlineTopic;
+  /** What is happening: a statement, which has the colour of {@link tone}, and maybe its consequence. */
+  readonly title: readonly [statement: string, consequence?: string];
+  /** Why, in a sentence or two. */
+  readonly reason: string;
+  /** `grey`: this screen does not know. */
+  readonly tone: 'plain' | 'warning' | 'fail' | 'grey';
+  /** The answer to "Why?". */
+  readonly why: Why;
+}
+
+export const titleText = ({ title }: Pick<HeadlineLine, 'title'>): string => title.join(' ').trim();

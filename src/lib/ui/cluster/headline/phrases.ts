@@ -1,0 +1,152 @@
+/** The parts that headlines share. Each phrase that makes a claim is formed from {@link Situation.claims}. */
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { isolated } from '#protocols/shared/contract/words.ts';
+import { formatShortList } from '#ui/base/kit/text/names.ts';
+import { instanceSentence } from '#ui/cluster/model/consensus-instances.ts';
+import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import { isUntrusted, leadershipOf } from './claims.ts';
+import { type Absence, isVoter } from './reach.ts';
+import type { Situation } from './situation.ts';
+
+/** A predicate for one replica, and for several or for "you": `['leads', 'lead']`. */
+type Predicate = readonly [singular: string, plural: string];
+
+/** Joins the parts that are not empty. */
+export const sentences = (...parts: readonly (string | false | null | undefined)[]): string =>
+  parts.filter(Boolean).join(' ');
+
+export const seatsWithIds = ({ picture }: Situation, ids: readonly ReplicaId[]): SeatView[] =>
+  picture.seats.filter(({ id }) => ids.includes(id));
+
+function listOf({ you }: Situation, seats: readonly SeatView[], pronoun: string): string {
+  const others = seats.flatMap((seat) => (seat === you ? [] : isolated(seat.name)));
+  const names = others.length < seats.length ? [pronoun, ...others] : others;
+  return formatShortList(names, names.length > 3 ? 2 : 3);
+}
+
+/** Inside a sentence: `you and Ben`. */
+export const namesOf = (situation: Situation, seats: readonly SeatView[]): string =>
+  listOf(situation, seats, 'you');
+
+/** At the start of a sentence: `Ana leads`, `You lead`, `You, Ben and 3 more lead`. */
+export function clause(situation: Situation, seats: readonly SeatView[], [one, many]: Predicate) {
+  const isSingular = seats.length === 1 && seats[0] !== situation.you;
+  return `${listOf(situation, seats, 'You')} ${isSingular ? one : many}`;
+}
+
+/** `Ana’s`, or `pronoun` for this screen's replica. */
+export const possessive = ({ you }: Situation, seat: SeatView, pronoun = 'your'): string =>
+  seat === you ? pronoun : `${isolated(seat.name)}’s`;
+
+export const leads = (situation: Situation, leader: SeatView): string =>
+  clause(situation, [leader], ['leads', 'lead']);
+
+/** What the cluster is there for, as a verb and as a noun. */
+export function goalOf({ protocol }: Situation): { verb: string; noun: string } {
+  if (protocol.instances) return { verb: 'decide', noun: 'decision' };
+  return protocol.isUnordered
+    ? { verb: 'store writes', noun: 'write' }
+    : { verb: 'commit', noun: 'commit' };
+}
+
+export const isStalled = ({ claims, voters }: Situation): boolean =>
+  claims.cannotCommit.length === voters.length;
+
+/** Whether this screen has news from enough voters that take part, wherever they are. */
+export const reachesQuorum = ({ up, picture }: Situation): boolean =>
+  up.filter(isVoter).length >= picture.header.quorum;
+
+export const needsLeader = ({ protocol, leader }: Situation): boolean =>
+  leadershipOf(protocol) === 'stable' && !leader;
+
+export const absencePredicates: Readonly<Record<Absence | 'cut off', Predicate>> = {
+  crashed: ['has crashed', 'have crashed'],
+  paused: ['is paused', 'are paused'],
+  stopped: ['has stopped', 'have stopped'],
+  wiped: ['has lost its disk', 'have lost their disks'],
+  removed: ['was removed', 'were removed'],
+  recovering: ['is recovering', 'are recovering'],
+  starting: ['is starting', 'are starting'],
+  silent: ['is not reachable', 'are not reachable'],
+  awaited: ['has sent no news yet', 'have sent no news yet'],
+  'cut off': ['is cut off', 'are cut off'],
+};
+
+export const isCutOff = ({ sides }: Situation, seat: SeatView): boolean =>
+  sides.length > 1 && sides.some((side) => side.length === 1 && side[0] === seat);
+
+/** Why `seat` takes no part in the cluster; `undefined` if it does. */
+export function whyAway(situation: Situation, seat: SeatView): Absence | 'cut off' | undefined {
+  const absence = situation.absences.get(seat.id);
+  const isExplained = absence !== undefined && absence !== 'silent';
+  return !isExplained && isCutOff(situation, seat) ? 'cut off' : absence;
+}
+
+/** One sentence for each kind of absence among `seats`: `Ben and Cleo have crashed.` */
+export function absenceSentences(situation: Situation, seats: readonly SeatView[]): string[] {
+  const kinds = new Set(seats.flatMap((seat) => whyAway(situation, seat) ?? []));
+  return [...kinds].map((kind) => {
+    const group = seats.filter((seat) => whyAway(situation, seat) === kind);
+    return `${clause(situation, group, absencePredicates[kind])}.`;
+  });
+}
+
+/** `A commit needs 3 of 5 replicas.` */
+export function needSentence(situation: Situation): string {
+  const { protocol, picture, voters } = situation;
+  if (protocol.timing === 'synchronous') {
+    return 'Rounds end by the clock, so the replicas still decide, but they may disagree.';
+  }
+  const { quorum } = picture.header;
+  const needed =
+    voters.length === 1 ? 'the only replica' : `${quorum} of ${voters.length} replicas`;
+  return `A ${goalOf(situation).noun} needs ${needed}.`;
+}
+
+/** `3 of 4 are needed: 1 may fail or lie.` Liars count as failed. */
+export function marginSentence(situation: Situation): string {
+  const { protocol, picture, voters } = situation;
+  const { quorum, switches } = picture.header;
+  const sound = voters.filter((seat) => !whyAway(situation, seat) && !isUntrusted(seat)).length;
+  const spare = Math.max(0, protocol.terms.spare(sound, voters.length, switches));
+  const left = sound < voters.length ? `${spare || 'no'} more` : spare || 'none';
+  const needed = `${quorum} of ${voters.length} ${quorum === 1 ? 'is' : 'are'} needed`;
+  return `${needed}: ${left} may ${protocol.terms.may}.`;
+}
+
+/** How the cluster stands, in a few words; empty if the screen cannot tell. */
+export function progressSentence(situation: Situation): string {
+  const { protocol, picture, leader, claims } = situation;
+  const { instances, terms } = protocol;
+  if (instances) return instanceSentence(picture.seats, instances, terms.entry);
+  const canCommit = claims.canCommit.length > 0;
+  const goesOn = `can still ${goalOf(situation).verb}.`;
+  if (!leader) return canCommit ? `The cluster ${goesOn}` : '';
+  return leads(situation, leader) + (canCommit ? `, and the cluster ${goesOn}` : '.');
+}
+
+/** What must happen until there is a leader. */
+export function electionSentence(situation: Situation): string {
+  const { protocol, up, room, picture, voters } = situation;
+  const { votedFor, roles } = protocol.terms;
+  const needed = `${picture.header.quorum} of ${voters.length}`;
+  const candidates = up.filter(({ summary }) => summary?.role === 'candidate');
+  if (candidates.length > 0) {
+    const what = votedFor === null ? `for a new ${roles.leader}` : 'for votes';
+    return `${clause(situation, candidates, [`asks ${what}`, `ask ${what}`])}. ${needed} must agree.`;
+  }
+  if (!protocol.backupsWatchRequests) {
+    return `After a timeout, a replica starts the change. ${needed} must agree.`;
+  }
+  const hint = room?.writing === 'on' ? '' : 'Write something to see it.';
+  return sentences(`They change the ${roles.leader} once a command has waited too long.`, hint);
+}
+
+/** How a new leader came to lead. */
+export function successionSentence(situation: Situation, leader: SeatView): string {
+  const { votedFor, era } = situation.protocol.terms;
+  const term = `${era} ${leader.summary?.term}`;
+  return votedFor === null
+    ? `After a timeout, it was ${possessive(situation, leader)} turn in ${term}.`
+    : `A majority elected ${namesOf(situation, [leader])} for ${term}.`;
+}

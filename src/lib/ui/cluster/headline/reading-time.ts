@@ -1,0 +1,79 @@
+/**
+ * Keeps a headline long enough to be read. There is no queue: when its time is over, the newest headline follows, and
+ * those in between are never shown.
+ */
+import { isSame } from '#protocols/shared/kit/same.ts';
+import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
+import type { Headline } from './headline.ts';
+import { type HeadlineTopic, titleText } from './line.ts';
+
+/** About 250 words a minute. All times are ms. */
+const msPerCharacter = 40;
+export const readingMs = { min: 2_500, max: 5_000 } as const;
+/** Enough for the title. Even urgent news waits this long, or a flapping fault would make the headline flicker. */
+export const glanceMs = 1_200;
+
+/** A person at this screen may have caused these, and waits for the answer, also when undoing them. */
+const pressed: readonly HeadlineTopic[] = ['own fault', 'own lie', 'frozen', 'partition'];
+const urgent: readonly HeadlineTopic[] = [...pressed, 'harm', 'conviction', 'no quorum'];
+/** These have no news that anybody could miss. */
+const fleeting: readonly HeadlineTopic[] = ['starting', 'calm'];
+
+const wordsOf = (headline: Headline): string => `${titleText(headline)} ${headline.reason}`;
+
+/** How long `shown` stays in all before `next` replaces it, in ms. */
+export function holdMsOf(shown: Headline, next: Headline): number {
+  const isOtherTopic = shown.topic !== next.topic;
+  const isOtherCase = isOtherTopic || !isSame(shown.claims.canCommit, next.claims.canCommit);
+  if (isOtherCase && (urgent.includes(next.topic) || pressed.includes(shown.topic)))
+    return glanceMs;
+  if (isOtherTopic && fleeting.includes(shown.topic)) return glanceMs;
+  return Math.min(readingMs.max, Math.max(readingMs.min, msPerCharacter * wordsOf(shown).length));
+}
+
+/** It has a timer only while a newer headline waits. */
+export class HeadlineHolder {
+  readonly #clock: Clock;
+  readonly #show: (headline: Headline) => void;
+  #shown: { readonly headline: Headline; readonly scene: string; readonly since: number } | null =
+    null;
+  #timer: TimerHandle | null = null;
+
+  constructor(clock: Clock, show: (headline: Headline) => void) {
+    this.#clock = clock;
+    this.#show = show;
+  }
+
+  /**
+   * Shows `newest` now, or when the shown headline has been read.
+   *
+   * @param scene what the screen looks at. A headline of another scene is not held; `null`: none is held
+   */
+  update(newest: Headline, scene: string | null): void {
+    this.close();
+    const shown = this.#shown;
+    const now = this.#clock.now();
+    if (shown?.scene === scene) {
+      const isSameWords = wordsOf(shown.headline) === wordsOf(newest);
+      if (isSameWords && shown.headline.offer === newest.offer) return;
+      const leftMs = shown.since + holdMsOf(shown.headline, newest) - now;
+      if (leftMs > 0) {
+        this.#timer = this.#clock.setTimeout(() => this.#replace(newest, scene), leftMs);
+        return;
+      }
+    }
+    this.#replace(newest, scene);
+  }
+
+  /** Drops the headline that waits. */
+  close(): void {
+    if (this.#timer !== null) this.#clock.clear(this.#timer);
+    this.#timer = null;
+  }
+
+  #replace(headline: Headline, scene: string | null): void {
+    this.#timer = null;
+    this.#shown = scene === null ? null : { headline, scene, since: this.#clock.now() };
+    this.#show(headline);
+  }
+}

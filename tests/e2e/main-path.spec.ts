@@ -91,7 +91,7 @@ for (const { protocol, profile, leaderOf } of [
       await writeKey(tabAt(majority, 0).page, 'majority', 'three');
       await waitCommitted(majority, 'majority', 'three');
       await expect(quorumLine(old.page)).toContainText(/cannot (commit|decide)/);
-      await expect(commandOutcomeLine(old.page, lone)).toContainText('waiting');
+      await expect(commandOutcomeLine(old.page, lone)).toContainText('waits');
       for (const { page } of tabs) await expect(storedValueCell(page, 'minority')).toHaveCount(0);
       await expect(storedValueCell(old.page, 'majority')).toHaveCount(0);
 

@@ -9,7 +9,7 @@ import {
   sourceWithoutHeartbeats,
 } from '../e2e/helpers/code-page.ts';
 import { controlButton } from '../e2e/helpers/controls.ts';
-import { buttonNamed, openMyLinks, press } from '../e2e/helpers/room.ts';
+import { pressInMoreFaults, buttonNamed, openMyLinks, press } from '../e2e/helpers/room.ts';
 import type { ScreenshotTour } from './screenshotter.ts';
 
 /** Playing the scripts of a comparison takes a while. */
@@ -137,7 +137,7 @@ const sheets: ScreenshotTour = async (context, screenshotter) => {
 const clocks: ScreenshotTour = async (context, screenshotter) => {
   const page = await context.newPage();
   await openAlone(page, 'raft');
-  await press(buttonNamed(page, 'Clock…'));
+  await pressInMoreFaults(page, 'Clock…');
   await screenshotter.screen(page, 'clock-choice');
   await press(page.getByRole('radio', { name: '+10 s' }).first());
   await press(buttonNamed(page, 'Run my clock at 1/100×'));
@@ -148,7 +148,7 @@ const clocks: ScreenshotTour = async (context, screenshotter) => {
 const disks: ScreenshotTour = async (context, screenshotter) => {
   const page = await context.newPage();
   await openAlone(page, 'raft');
-  await press(buttonNamed(page, 'Disk…'));
+  await pressInMoreFaults(page, 'Disk…');
   await screenshotter.screen(page, 'disk-choice');
   await press(page.getByRole('radio', { name: 'Slow' }));
   await screenshotter.screen(page, 'disk-choice-slow');

@@ -1,6 +1,6 @@
 /** "Try alone": a simulated cluster with the controls of a room. */
 import type { Page } from '@playwright/test';
-import { controlButton } from '../helpers/controls.ts';
+import { stopWriting, controlButton } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import {
   expectCommandDone,
@@ -81,7 +81,7 @@ test('[PB1, E1] a new epoch of PBFT keeps the data, and its lying primary is cau
 }) => {
   await openAlone(page);
   // The liar must be caught with the command of this test.
-  await press(buttonNamed(page, 'Stop writing'));
+  await stopWriting(page);
   const client = page.getByRole('group', { name: 'The client that keeps writing' });
   await expect(client).toContainText(/Client 6 has stopped.*done/s);
   await sendCommand(page, 'put hello = world');

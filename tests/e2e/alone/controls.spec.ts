@@ -1,7 +1,7 @@
-/** The six buttons of a replica under every protocol, on the smallest screens. A new protocol needs no change here. */
+/** The buttons of a replica under every protocol, on the smallest screens. A new protocol needs no change here. */
 import { protocolNames } from '#protocols/registry.ts';
 import { expectAccessible } from '../helpers/axe.ts';
-import {
+import { playFastest,
   controlButton,
   crashedReplicaButtonLabels,
   expectControlsVisible,
@@ -23,7 +23,7 @@ for (const protocol of protocolNames) {
     await press(buttonNamed(page, 'Start lying'));
     await expect(controlButton(page, 'Stop lying')).toBeInViewport({ ratio: 1 });
     await page.setViewportSize(laptop);
-    await page.getByLabel(/^Speed/).press('End');
+    await playFastest(page);
     await expect(page.getByRole('list', { name: 'Lies told' })).toBeVisible();
   });
 }
@@ -42,8 +42,8 @@ test('each button becomes its opposite in its place', async ({ page }) => {
   await page.goto('/#/alone/raft');
   await expectControlsVisible(page);
   for (const [first, opposite] of [
-    ['Pause', 'Wake'],
-    ['Cut', 'Heal'],
+    ['Crash', 'Restart'],
+    ['Cut off', 'Reconnect'],
   ] as const) {
     const place = await controlButton(page, first).boundingBox();
     await press(controlButton(page, first));

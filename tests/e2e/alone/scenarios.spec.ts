@@ -1,6 +1,7 @@
 /** Scenarios stop where there is something to see. People play them by hand, go back, branch, and share links. */
 import { spawnSync } from 'node:child_process';
 import type { Page } from '@playwright/test';
+import { playFastest } from '../helpers/controls.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { buttonNamed, press } from '../helpers/room.ts';
@@ -44,7 +45,7 @@ const logCell = (page: Page, name: string, rest: RegExp) =>
 test('Figure 8 stops at its letters, and its two endings are compared', async ({ page }) => {
   await page.goto('/');
   await press(page.getByRole('link', { name: /Figure 8: on a majority/ }));
-  await page.getByLabel(/^Speed/).press('End');
+  await playFastest(page);
   for (const letter of ['(a)', '(b)', '(c)', '(d)']) {
     await press(buttonNamed(page, 'Play'));
     await expect(caption(page)).toContainText(letter);

@@ -8,7 +8,7 @@ export function myReplicaPanel(page: Page): Locator {
   return page.getByRole('region', { name: 'My replica' });
 }
 
-/** A button of the panel *My replica*, by its whole label: `Cut`, `Heal`, `Clock…`. */
+/** A button of the panel *My replica*, by its whole label: `Cut off`, `Lie…`, `Wake`. */
 export function controlButton(page: Page, label: string): Locator {
   return myReplicaPanel(page).getByRole('button', { name: label, exact: true });
 }
@@ -16,6 +16,20 @@ export function controlButton(page: Page, label: string): Locator {
 /** Ends the faults of all links of `page`, also if only some are cut. */
 export async function healMyLinks(page: Page): Promise<void> {
   await press((await openMyLinks(page)).getByRole('button', { name: 'Heal all my links' }));
+}
+
+/** Alone or in a saved run: sets the highest speed. The time bar stays open. */
+export async function playFastest(page: Page): Promise<void> {
+  const speed = page.getByLabel(/^Speed/);
+  const lookBack = page.getByRole('button', { name: 'Look back' });
+  await expect(speed.or(lookBack)).toBeVisible();
+  if (await lookBack.isVisible()) await press(lookBack);
+  await speed.press('End');
+}
+
+/** On a laptop: switches *Keep writing* off. */
+export async function stopWriting(page: Page): Promise<void> {
+  await press(page.getByRole('switch', { name: 'Keep writing', checked: true }));
 }
 
 /** Sets the clocks of `tabs`, without their buttons. Slow clocks keep timers from expiring while the machine stalls. */
@@ -61,7 +75,6 @@ export const smallViewports = [
 function visibleLabels(buttons: Element[]): string[] {
   // An earlier press may have scrolled, and so may a drawing after the window has changed.
   scrollTo(0, 0);
-  document.querySelector('[aria-label=Controls]')?.scrollTo(0, 0);
   const isInViewport = (button: Element): boolean => {
     const { left, right, top, bottom } = button.getBoundingClientRect();
     // The corners are round.
@@ -74,8 +87,8 @@ function visibleLabels(buttons: Element[]): string[] {
   return buttons.filter(isInViewport).map((button) => (button.textContent ?? '').trim());
 }
 
-const usualLabels = ['Crash', 'Pause', 'Cut', 'Lie…', 'Clock…', 'Disk…'];
-export const crashedReplicaButtonLabels = ['Restart', ...usualLabels.slice(2)];
+const usualLabels = ['Crash', 'Cut off', 'Lie…', 'More faults'];
+export const crashedReplicaButtonLabels = ['Restart', ...usualLabels.slice(1)];
 
 /** On both small screens, the buttons with `labels` are in sight without scrolling, and none is disabled. */
 export async function expectControlsVisible(page: Page, labels = usualLabels): Promise<void> {

@@ -323,7 +323,7 @@ export async function sendCommand(page: Page, command: string): Promise<void> {
 
 const commandLines = 'ol[aria-label^="Commands"] > li';
 
-/** The line that shows the outcome of a command. */
+/** The line with the outcome of a command. It is in sight only while the field's popover is open. */
 export const commandOutcomeLine = (page: Page, command: string): Locator =>
   page.locator(commandLines).filter({ hasText: command });
 
@@ -341,7 +341,7 @@ export async function writeKey(page: Page, key: string, value: string): Promise<
 }
 
 export async function expectCommandDone(page: Page, command: string): Promise<void> {
-  await expect(commandOutcomeLine(page, command).first()).toContainText('done');
+  await expect(commandOutcomeLine(page, command).first()).toContainText('acknowledged');
 }
 
 /** The value of `key` in the replicated state on this screen. */
@@ -364,11 +364,18 @@ export async function waitCommitted(
 export const buttonNamed = (page: Page, name: string): Locator =>
   page.getByRole('button', { name, exact: true });
 
-/** Unfolds *My links*, which stays open. */
+/** Opens the popover *More faults*, and presses the button with `label` in it. */
+export async function pressInMoreFaults(page: Page, label: string): Promise<void> {
+  const popover = page.getByRole('group', { name: 'More faults' });
+  if (!(await popover.isVisible())) await press(buttonNamed(page, 'More faults'));
+  await press(popover.getByRole('button', { name: label, exact: true }));
+}
+
+/** Opens *My links*. It stays open until a press outside *My replica*. */
 export async function openMyLinks(page: Page): Promise<Locator> {
-  const row = buttonNamed(page, 'My links');
-  if ((await row.getAttribute('aria-expanded')) === 'false') await press(row);
-  return page.getByRole('region', { name: 'My links' });
+  const links = page.getByRole('region', { name: 'My links' });
+  if (!(await links.isVisible())) await pressInMoreFaults(page, 'My links');
+  return links;
 }
 
 /** Cuts the links of `page` to `others`, on its own screen. */

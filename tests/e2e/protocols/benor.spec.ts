@@ -1,4 +1,5 @@
 /** Ben-Or's coin, and the game "You are the network". */
+import { playFastest } from '../helpers/controls.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { buttonNamed, press, turnOnOption } from '../helpers/room.ts';
@@ -9,7 +10,7 @@ test('a person flips the coin by hand', async ({ page }) => {
   await press(buttonNamed(page, 'New epoch'));
   await turnOnOption(page, 'Flip by hand');
   await press(buttonNamed(page, 'Start epoch 2'));
-  await page.getByLabel(/^Speed/).press('End');
+  await playFastest(page);
   await expect(page.getByText('so chance decides what you want')).toBeVisible();
   await expect(page.getByRole('table', { name: 'Votes' })).toContainText(/\d of \d: (tea|soup)/);
   await expectAccessible(page);

@@ -1,4 +1,5 @@
 /** The common coin: real threshold keys in real workers, and the attack on it. */
+import { playFastest } from '../helpers/controls.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { waitTimeoutMs } from '../helpers/timeout.ts';
@@ -33,7 +34,7 @@ test('a person gives a share by hand', async ({ page }) => {
   await press(buttonNamed(page, 'New epoch'));
   await turnOnOption(page, 'People give their shares by hand');
   await press(buttonNamed(page, 'Start epoch 2'));
-  await page.getByLabel(/^Speed/).press('End');
+  await playFastest(page);
   await expect(buttonNamed(page, 'Give my share')).toHaveAttribute('aria-disabled', 'false');
   await press(buttonNamed(page, 'Give my share'));
   await expect(myCoin).toContainText('Round 1: One more share opens the coin.');

@@ -1,4 +1,5 @@
 /** HotStuff in one page: its tree by keyboard and on a phone, its options, and BLS aggregates in real workers. */
+import { stopWriting, playFastest } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import {
   tabAt,
@@ -22,12 +23,12 @@ test('[C5] [C6] the blocks of the tree are reached by keyboard, and fit a phone'
   const tree = page.getByRole('region', { name: 'Block tree' });
   const blocks = tree.getByRole('list', { name: 'Blocks, oldest first' });
   await page.goto('/#/alone/hotstuff');
-  await press(buttonNamed(page, 'Stop writing'));
+  await stopWriting(page);
   await press(buttonNamed(page, 'New epoch'));
   await page.getByRole('checkbox', { name: /^Write the keys/ }).uncheck();
   await press(buttonNamed(page, 'Start epoch 2'));
   await expect(tree).toContainText('Ben will lead view 1');
-  await page.getByLabel(/^Speed/).press('End');
+  await playFastest(page);
   await sendCommand(page, 'put colour = teal');
   await expectCommandDone(page, 'put colour = teal');
   await expect(tree).toContainText('Nothing to order: the chain rests.');
@@ -85,7 +86,7 @@ test('alone: four replicas of HotStuff in one tab; one crashes, the others commi
   page,
 }) => {
   await page.goto('/#/alone/hotstuff');
-  await page.getByLabel(/^Speed/).press('End');
+  await playFastest(page);
   await expect(storedValueCell(page, 'lunch')).toBeVisible();
   expect(await ringNodes(page)).toHaveLength(4);
   const choose = (name: string) => press(page.getByRole('radio', { name, exact: true }));

@@ -1,12 +1,13 @@
 /** The buttons that only the person of Raft's leader has. */
+import { stopWriting, playFastest } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { buttonNamed, press } from '../helpers/room.ts';
 import { leaderRequestStatus, eventList, leaderNode } from '../helpers/screen.ts';
 
 test('the leader removes a member, admits it again, and hands over to it', async ({ page }) => {
   await page.goto('/#/alone/raft');
-  await press(buttonNamed(page, 'Stop writing'));
-  await page.getByLabel(/^Speed/).press('End');
+  await stopWriting(page);
+  await playFastest(page);
   await expect.poll(() => leaderNode(page)).not.toBeNull();
   const name = (await leaderNode(page))?.name ?? '';
   const other = name === 'Ben' ? 'Eva' : 'Ben';

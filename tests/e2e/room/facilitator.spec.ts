@@ -11,7 +11,7 @@ import {
 } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { freezeRoom, pendingMessageButton } from '../helpers/frozen-room.ts';
-import {
+import { pressInMoreFaults,
   chooseProtocol,
   expectCommandDone,
   expectEpoch,
@@ -87,7 +87,7 @@ test('a frozen room says so, and keeps the controls in sight', async ({ page }) 
   await expect(page.getByText(/^The room is frozen: clocks stop/)).toBeVisible();
   // That note stands above the ring.
   await expectControlsVisible(page);
-  await press(controlButton(page, 'Pause'));
+  await pressInMoreFaults(page, 'Pause');
   await expect(myReplicaPanel(page)).toContainText('all clocks stand still already');
 });
 

@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test';
 import { controlButton, healMyLinks, myReplicaPanel } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { cutOff, electionTimeoutMs, openMyLinks, press, writeKey } from '../helpers/room.ts';
+import { pressInMoreFaults, cutOff, electionTimeoutMs, openMyLinks, press, writeKey } from '../helpers/room.ts';
 import { startWithBots } from '../helpers/bots.ts';
 import { eventList, expectNodeStatus, readMemberId, quorumLine } from '../helpers/screen.ts';
 
@@ -22,7 +22,7 @@ async function longestTimerMs(page: Page): Promise<number> {
 
 test('a person pauses the replica, cuts it off, and gives a link faults', async ({ page }) => {
   await startWithBots(page, 3);
-  await press(controlButton(page, 'Pause'));
+  await pressInMoreFaults(page, 'Pause');
   await expectNodeStatus(page, 'Ana', /^paused/);
   await press(controlButton(page, 'Wake'));
   await press(controlButton(page, 'Cut off'));
@@ -54,7 +54,7 @@ test('[CK3] a reload keeps the seat, its log and the slow clock of its worker', 
   await startWithBots(page, 3);
   await writeKey(page, 'lunch', 'tea');
   await expect(page.getByRole('region', { name: 'Logs' })).toContainText('tea');
-  await press(controlButton(page, 'Clock…'));
+  await pressInMoreFaults(page, 'Clock…');
   await press(myReplicaPanel(page).getByRole('radio', { name: '1/100×' }));
   await expect(myReplicaPanel(page)).toContainText('a read by lease may be stale');
   await press(controlButton(page, 'Run my clock at 1/100×'));

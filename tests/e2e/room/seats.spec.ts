@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { BrowserContext, Page } from '@playwright/test';
 import { expect, test } from '../helpers/fixtures.ts';
-import {
+import { pressInMoreFaults,
   tabAt,
   closeTab,
   expectEpoch,
@@ -117,7 +117,7 @@ test(
     await startEpoch(room);
     const { page } = tabAt(room.tabs, 1);
     const oldId = await readMemberId(page);
-    await press(buttonNamed(page, 'Disk…'));
+    await pressInMoreFaults(page, 'Disk…');
     await press(page.getByRole('radio', { name: 'Wiped' }));
     await press(buttonNamed(page, 'Wipe the disk and come back'));
     await press(buttonNamed(page, 'Really wipe the disk?'));

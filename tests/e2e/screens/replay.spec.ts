@@ -6,6 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import type { BrowserContext } from '@playwright/test';
+import { playFastest } from '../helpers/controls.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import {
@@ -121,7 +122,7 @@ test(
     await press(
       page.getByRole('radio', { name: old === 'Bot 2' ? 'Bot 1' : 'Bot 2', exact: true }),
     );
-    await page.getByLabel(/^Speed/).press('End');
+    await playFastest(page);
     await press(buttonNamed(page, 'Play'));
     await writeKey(page, 'carried', 'on');
     expect(await primary()).not.toBe(old);

@@ -54,7 +54,8 @@ export function writeLineOf(view: WriteView, context: WriteLineContext): DockLin
 
 function outcomeOf({ state, outcome }: CommandHistoryEntry, view: WriteView): DockLine {
   if (state === 'refused') {
-    return { main: 'failed:', after: `${outcome.replace(/^refused: /, '')}.`, tone: 'fail' };
+    // The text of an error begins with its kind: `refused: the store is full`.
+    return { main: `is ${outcome}.`, tone: 'fail' };
   }
   if (state === 'unknown') return { main: 'got no answer.', after: mayCount, tone: 'unknown' };
   if (state === 'waiting') {

@@ -1,0 +1,114 @@
+import { describe, expect, test } from 'vitest';
+import type { EntrySummary } from '#protocols/shared/contract/summary.ts';
+import { protocolNamed, protocolNames, type RoomProtocolName } from '#protocols/registry.ts';
+import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
+import {
+  copyCountText,
+  describeStripCard,
+  stripLogsOf,
+  type StripCard,
+} from '#ui/cluster/stage/log/log-strip.ts';
+import { clusterSetup } from '#ui/screens/alone/scenarios.ts';
+import { machineViewsOf } from '#ui/screens/alone/simulated-picture.ts';
+import { present } from '../../../setup/present.ts';
+import { playTimeline } from '../../screens/alone/timeline-helpers.ts';
+import { linkFaultFixture, seatFixture, summaryFixture } from '../model/fixtures.ts';
+
+/** `7 x = tea ●●○? waits`. A second version is `◐`. */
+function drawn({ place, versions, copies, state }: StripCard): string {
+  const signs = { 0: '●', 1: '◐', none: '○', unknown: '?' };
+  const dots = copies.map((copy) => signs[copy as keyof typeof signs]).join('');
+  return `${place} ${versions.map(({ text }) => text).join(' ≠ ')} ${dots} ${state}`;
+}
+
+function strip(seats: readonly SeatView[], cardsMax = 3, protocol: RoomProtocolName = 'raft') {
+  const logs = stripLogsOf(seats, protocolUiOf(protocol), () => cardsMax);
+  return Object.fromEntries(logs.map(({ title, cards }) => [title, cards.map(drawn)]));
+}
+
+/** Another tab's replica, of which two must agree. `log`: `tea! - rice`, where `!` is the commit index and `-` a no-op. */
+function replica(n: number, log: string, over: Partial<SeatView> = {}): SeatView {
+  const words = log.split(' ').filter(Boolean);
+  const entries = words.map((word, i): EntrySummary => {
+    const value = word.replace('!', '');
+    const batch = value === '-' ? {} : { command: { op: 'put', key: 'x', value } as const };
+    return { index: i + 1, term: 1, kind: value === '-' ? 'noop' : 'command', batch };
+  });
+  const commitIndex = 1 + words.findIndex((word) => word.endsWith('!'));
+  const summary = summaryFixture({ log: entries, lastIndex: entries.length, commitIndex });
+  return seatFixture(n, { confirmationsNeeded: 2, summary, ...over });
+}
+
+describe('with a log', () => {
+  test('has the newest entries that fit, with a dot for each copy', () => {
+    const seats = [replica(0, 'a b! c'), replica(1, 'a b!'), replica(2, 'a!')];
+    expect(strip(seats, 2)).toEqual({ 'The log': ['2 x = b ●●○ committed', '3 x = c ●○○ waits'] });
+  });
+
+  test('shows both versions of an entry, and says in words who has which', () => {
+    const seats = [replica(0, 'rice'), replica(1, 'pasta'), replica(2, 'rice'), replica(3, '')];
+    const card = present(stripLogsOf(seats, protocolUiOf('pbft'), () => 1)[0]?.cards[0]);
+    expect(drawn(card)).toBe('1 pasta ≠ rice ◐●◐○ waits');
+    expect(describeStripCard(card, seats)).toContain('pasta at Ben; rice at Ana and Cleo');
+    expect(copyCountText(card)).toBe('1 + 2 of 4');
+  });
+
+  test('[T4] takes no single trace, and no liar alone, as a commit', () => {
+    const others = [replica(1, 'a'), replica(2, 'a')];
+    const waits = { 'The log': ['1 x = a ●●● waits'] };
+    expect(strip([replica(0, 'a!'), ...others])).toEqual(waits);
+    const own = { confirmationsNeeded: 1, mine: true };
+    expect(strip([replica(0, 'a!', { ...own, liar: 'declared' }), ...others])).toEqual(waits);
+    expect(strip([replica(0, 'a!', own), ...others])['The log']).toEqual(['1 x = a ●●● committed']);
+  });
+
+  test('calls two committed versions a fork', () => {
+    const seats = ['a!', 'a!', 'b!', 'b!'].map((log, n) => replica(n, log));
+    expect(strip(seats)['The log']).toEqual(['1 a ≠ b ●●◐◐ fork']);
+  });
+
+  test('does not claim that a silent replica lacks a copy', () => {
+    const seats = [replica(0, 'a b!'), replica(1, 'a b!'), replica(2, 'a!', { stale: true })];
+    expect(strip(seats)['The log']).toEqual(['1 x = a ●●● committed', '2 x = b ●●? committed']);
+  });
+
+  test('lets no entry without a command push a command out', () => {
+    const seats = [0, 1].map((n) => replica(n, 'a - - - b - - -!'));
+    const places = (cardsMax: number) => strip(seats, cardsMax)['The log']?.map(([first]) => first);
+    expect([places(1), places(4)]).toEqual([['5'], ['1', '5', '8']]);
+  });
+
+  test('is not empty after a snapshot', () => {
+    const summary = summaryFixture({ commitIndex: 16, lastIndex: 16, snapshotIndex: 16 });
+    const seats = [0, 1].map((n) => replica(n, '', { summary }));
+    expect(strip(seats)['The log']).toEqual(['1–16 in a snapshot ●● committed']);
+  });
+
+  test('has both logs of a partition, and a side without news is grey', () => {
+    const faults = [1, 2].map((peer) => linkFaultFixture(peer, { cut: 'both' }));
+    const majority = [replica(1, 'a b!'), replica(2, 'a b!')];
+    expect(strip([replica(0, 'a! tea', { faults }), ...majority])).toEqual({
+      'Ana’s log': ['1 x = a ●●● committed', '2 x = tea ●○○ waits'],
+      'Ben’s log': ['1 x = a ●●● committed', '2 x = b ○●● committed'],
+    });
+    const silent = replica(0, 'a! tea', { faults, stale: true });
+    expect(strip([silent, ...majority], 1)['Ana’s log']).toEqual(['2 x = tea ●○○ no news']);
+  });
+});
+
+test.each(protocolNames)('%s: a settled cluster has a full card of its first work', async (name) => {
+  const timeline = await playTimeline(clusterSetup(name).scenario.script);
+  const { instances, isUnordered } = protocolNamed(name);
+  const state = instances ? 'decided' : isUnordered ? 'equal' : 'committed';
+  const work = instances ? `1 (${instances.values.join('|')})` : '(\\d+ hello =|hello) world';
+  const settled = new RegExp(`^${work} ●{${timeline.last.replicas.length}} ${state}$`, 'm');
+  const shown = (): string => {
+    const context = { genesis: timeline.genesis, name: timeline.observer.name, self: null };
+    return Object.values(strip(machineViewsOf(timeline.last, context), 6, name))
+      .flat()
+      .join('\n');
+  };
+  timeline.advance(60_000, () => settled.test(shown()));
+  expect(shown()).toMatch(settled);
+});

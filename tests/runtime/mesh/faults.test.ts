@@ -65,6 +65,26 @@ test('a partition and this tab’s faults do not end each other', () => {
   expect(mesh.faultOf(ben)).toMatchObject({ cut: 'both' });
 });
 
+test('a partition lets only traces pass, and only to an observer whose link no person has cut', () => {
+  const received: FrameSectionKind[][] = [];
+  mesh.onSections((_from, sections) => received.push(sections.map(({ kind }) => kind)));
+  const exchange = (): void => {
+    const sections = all.map((kind, i) => one(i, kind));
+    mesh.send(ana, sections);
+    wire.emitSections(ana, sections);
+  };
+  mesh.setOtherSide([ana], [ana]);
+  exchange();
+  expect(mesh.idle(ana)).toBe(true);
+  mesh.setOtherSide([ana], [self]);
+  exchange();
+  mesh.setOtherSide([ana], [self, ana]);
+  changeFault({ cut: 'both' });
+  exchange();
+  expect(numbers().map((i) => all[i])).toEqual(['room', 'trace', 'room', 'room']);
+  expect(received).toEqual([['room'], ['room', 'trace'], ['room']]);
+});
+
 describe('without faults', () => {
   test('a send reaches the link before the call returns, as one call', () => {
     expect(

@@ -104,8 +104,7 @@ export class TabSession {
         event.handle.session.listen((sessionEvent) => {
           if (sessionEvent.type !== 'roomConfig') return;
           this.#follow();
-          if (this.#group && this.#shown?.code === this.#group.code)
-            this.#mirrorHome(this.#shown);
+          if (this.#group && this.#shown?.code === this.#group.code) this.#mirrorHome(this.#shown);
         });
         return this.#follow();
       case 'signaling':

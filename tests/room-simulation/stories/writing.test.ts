@@ -1,0 +1,421 @@
+/** A room that writes by itself: its turns, its rest, and what it leaves to people. */
+import { afterEach, describe, expect, test, vi } from 'vitest';
+import type { Command } from '#protocols/shared/contract/commands.ts';
+import { ownerOf } from '#protocols/shared/contract/ids.ts';
+import { hasLog } from '#protocols/shared/contract/protocol.ts';
+import { protocolNamed, protocolNames } from '#protocols/registry.ts';
+import { initialBankGame } from '#features/banks/device/game.ts';
+import { openBanks } from '#features/banks/ui/controller.ts';
+import { openPrinter } from '#features/printer/ui/controller.ts';
+import { bothSidesLesson } from '#features/workshop/lessons/content/basics/both-sides.ts';
+import { isSampleText, sampleKeys } from '#runtime/controls/sample-commands.ts';
+import { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
+import { announceEveryMs, restAfterMs } from '#runtime/room/writing/idle-tracker.ts';
+import { startedInstancesOf } from '#ui/cluster/model/consensus-instances.ts';
+import { hideableTextsOf } from '#ui/cluster/model/foreign/hideable-texts.ts';
+import { present } from '../../setup/present.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
+import { proposeIfWaiting } from '../fuzzer/acts/controls.ts';
+import type { Person } from '../person.ts';
+import type { SimulatedRoom } from '../simulated-room.ts';
+import {
+  cutOff,
+  healLinks,
+  performAction,
+  requestEpoch,
+  runCommand,
+  storeValue,
+} from './helpers/actions.ts';
+import { inviteAs } from './helpers/guests.ts';
+import { giveLecturerCommand, startLesson } from './helpers/lessons.ts';
+import { printerControllerOf } from './helpers/printer.ts';
+import {
+  convictedNamesOn,
+  epochOn,
+  guestOf,
+  peopleExcept,
+  replicaSummaryOf,
+  sessionOf,
+  storeKeysOn,
+  storeOn,
+  viewOf,
+  waitForLeader,
+} from './helpers/screen.ts';
+import {
+  expectOnScreens,
+  expectWithin,
+  inLobby,
+  inOrderedRoom,
+  inRoom,
+  plainDevices,
+  screenWaitMsMax,
+  waitFor,
+} from './helpers/story.ts';
+
+const turnMs = 2_500;
+const writing = { keepWriting: true };
+const four = { ...writing, people: plainDevices(4) };
+/** By then the room rests on all screens. */
+const restedMs = restAfterMs + announceEveryMs + 3_000;
+
+const writingOn = ({ view }: Person) => view?.header.writing;
+const idsOf = (some: readonly Person[]) => some.map((person) => sessionOf(person).id);
+const isSample = (command: Command): boolean =>
+  command.op === 'put' && isSampleText(command.key) && isSampleText(command.value);
+
+afterEach(() => vi.restoreAllMocks());
+
+/** Lets `ms` pass, and resolves to the commands of the menu that clients have got meanwhile. */
+async function writesDuring(room: SimulatedRoom, ms: number) {
+  const submit = vi.spyOn(EpochRun.prototype, 'submit');
+  await room.pass(ms);
+  const writes = submit.mock.calls.map(([command], i) => ({
+    command,
+    by: ownerOf((submit.mock.contexts[i] as EpochRun).client),
+  }));
+  submit.mockRestore();
+  return writes.filter(({ command }) => isSample(command));
+}
+
+/** The room writes once in each of so many turns, and each of `writers` takes part. */
+async function expectTurns(room: SimulatedRoom, turns: number, writers: readonly Person[]) {
+  const writes = await writesDuring(room, turns * turnMs);
+  expect(writes).toHaveLength(turns);
+  expect(new Set(writes.map(({ by }) => by))).toEqual(new Set(idsOf(writers)));
+}
+
+const expectNoWrites = async (room: SimulatedRoom) =>
+  expect(await writesDuring(room, 4 * turnMs)).toEqual([]);
+
+describe.each(protocolNames.filter((name) => !protocolNamed(name).instances))('%s', (protocol) => {
+  test('the first write is soon on all screens, the clients take turns, and both sides of a partition try', () =>
+    inRoom(
+      async (room, [ana, ben, cleo, dan]) => {
+        const hasLunch = () => room.people.map((one) => storeOn(one).lunch);
+        await expectWithin(room, 4_000, hasLunch, ['pizza', 'pizza', 'pizza', 'pizza']);
+        await expectTurns(room, 4, room.people);
+        await expectOnScreens(room, room.people, storeKeysOn, sampleKeys.toSorted());
+        expect(room.people.flatMap((one) => viewOf(one).commands)).toEqual([]);
+
+        void room.facilitatorActions.partition([idsOf([ana, ben]), idsOf([cleo, dan])]);
+        const atOnce = await writesDuring(room, 1_000);
+        const sides = atOnce.map(({ by }) => idsOf([ana, ben]).includes(by));
+        expect(new Set(sides)).toEqual(new Set([true, false]));
+        await room.pass(3 * turnMs);
+        // Neither side has a quorum, and each client waits for its one command.
+        const later = await writesDuring(room, 2 * turnMs);
+        expect(later).toHaveLength(hasLog(protocolNamed(protocol)) ? 0 : 4);
+      },
+      { ...four, protocol },
+    ));
+});
+
+describe.each(protocolNames.filter((name) => protocolNamed(name).instances))('%s', (protocol) => {
+  const decidedOn = (person: Person): number =>
+    startedInstancesOf(replicaSummaryOf(person)).filter(({ decision }) => decision !== null).length;
+  const openOn = (person: Person) => present(replicaSummaryOf(person).instances).open;
+
+  test('the room gives inputs until a person gives one', () =>
+    inRoom(
+      async (room) => {
+        await waitFor(room, 60_000, () => room.people.every((one) => decidedOn(one) >= 2));
+        const first = await waitFor(room, 60_000, () =>
+          room.people.find((one) => openOn(one).wantsInput),
+        );
+        proposeIfWaiting(sessionOf(first), viewOf(first), 1);
+        const { instance } = openOn(first);
+        await room.pass(8 * turnMs);
+        expect(openOn(first).instance).toBeLessThanOrEqual(instance + 1);
+        expect(room.people.some((one) => openOn(one).wantsInput)).toBe(true);
+      },
+      { ...four, protocol },
+    ));
+});
+
+describe('turns', () => {
+  test.each([
+    [1, 0],
+    [2, 7],
+  ])('%i people and %i bots write once in a turn, also in hidden tabs', (people, bots) =>
+    inRoom(
+      async (room) => {
+        await room.pass(3 * turnMs);
+        for (const { tab } of room.people) tab.setHidden(true);
+        const writes = await writesDuring(room, 9 * turnMs);
+        expect(writes).toHaveLength(9);
+        expect(new Set(writes.map(({ by }) => by)).size).toBe(people + bots);
+      },
+      { ...writing, people: plainDevices(people), bots },
+    ),
+  );
+
+  test('a turn is longer when messages are slowed down for a lecture', () =>
+    inRoom(
+      async (room) => {
+        await waitFor(room, 30_000, () => storeOn(room.founder).lunch);
+        expect(await writesDuring(room, 24_400)).toHaveLength(4);
+      },
+      { ...writing, pace: 'lecture' },
+    ));
+
+  test('the others take the turns of a crashed replica and of a closed tab, and a reloaded tab takes part again', () =>
+    inRoom(
+      async (room, [ana, ben, cleo, dan, eva]) => {
+        performAction(ben, { type: 'crash' });
+        cleo.tab.close();
+        await room.pass(screenWaitMsMax);
+        await expectTurns(room, 6, [ana, dan, eva]);
+        cleo.comeBack();
+        ana.tab.reload();
+        await room.pass(screenWaitMsMax);
+        await expectTurns(room, 8, [ana, cleo, dan, eva]);
+      },
+      { ...writing, people: plainDevices(5) },
+    ));
+
+  test('a leader that a partition leaves in the minority has an entry that waits, while the majority goes on', () =>
+    inRoom(
+      async (room, [ana]) => {
+        const leader = await waitForLeader(room, room.people);
+        const few = [leader, present(peopleExcept(room.people, leader).at(-1))];
+        const many = peopleExcept(room.people, ...few);
+        await waitFor(room, screenWaitMsMax, () => storeOn(ana).lunch);
+        void room.facilitatorActions.partition([idsOf(few), idsOf(many)]);
+        await room.pass(screenWaitMsMax);
+        const { lastIndex, commitIndex } = replicaSummaryOf(leader);
+        expect(lastIndex).toBeGreaterThan(commitIndex);
+        await expectTurns(room, 6, many);
+        void room.facilitatorActions.healAll();
+        await room.pass(screenWaitMsMax);
+        await expectTurns(room, 5, room.people);
+      },
+      { ...writing, people: plainDevices(5) },
+    ));
+
+  test('a seat that declares lies without pause makes the room write neither fast nor not at all', () =>
+    inRoom(async (room, [, ben]) => {
+      await room.pass(2 * turnMs);
+      const { router, run } = sessionOf(ben);
+      const { cluster } = present(run).setting;
+      let count = 0;
+      room.onPoll = () => {
+        const behaviours = [{ what: `G${1 + (count++ % 2)}`, to: null, with: [], when: null }];
+        router.broadcast({ type: 'declared', cluster, behaviours, lostWrites: false });
+      };
+      const { length } = await writesDuring(room, 8 * turnMs);
+      expect(length).toBeGreaterThanOrEqual(8);
+      expect(length).toBeLessThanOrEqual(3 * 8);
+    }, writing));
+});
+
+describe('a lie', () => {
+  test.each([
+    ['pbft', 'PB1'],
+    ['hotstuff', 'HB1'],
+    ['jolteon', 'HB1'],
+    ['basichotstuff', 'HB1'],
+    ['tendermint', 'TL1'],
+  ] as const)('under %s, %s gets two commands at once, and is convicted', (protocol, what) =>
+    inOrderedRoom({ protocol, ...writing }, async (room, [ana]) => {
+      await waitFor(room, screenWaitMsMax, () => storeOn(ana).drink);
+      const behaviours = [{ what, to: null, with: [], when: null }];
+      performAction(ana, { type: 'behave', behaviours });
+      const [one, other] = await writesDuring(room, 500);
+      expect(present(one).by).not.toBe(present(other).by);
+      expect(present(one).command).not.toEqual(present(other).command);
+      const convicted = () => room.people.map(convictedNamesOn);
+      await expectWithin(room, 8_000, convicted, [['Ana'], ['Ana'], ['Ana'], ['Ana']]);
+    }),
+  );
+});
+
+describe('rest', () => {
+  test('the room rests after two minutes, whatever its replicas do, and each kind of action wakes it', () =>
+    inRoom(
+      async (room, [ana, ben]) => {
+        performAction(ben, { type: 'healLinks' });
+        await room.pass(restAfterMs - 2_000);
+        expect(room.people.map(writingOn)).toEqual(['on', 'on']);
+        const actions = [
+          () => sessionOf(ben).writer.idle.note(),
+          () => room.invite(),
+          () => void room.facilitatorActions.allowLies(false),
+          () => performAction(ben, { type: 'send', command: { op: 'delete', key: 'x' } }),
+          () => ben.tab.reload(),
+        ];
+        await expectOnScreens(room, [ana, ben], writingOn, 'resting');
+        await expectNoWrites(room);
+        for (const [i, act] of actions.slice(0, bySuiteSize({ quick: 2, full: 5 })).entries()) {
+          if (i > 0) await room.pass(restedMs);
+          expect(new Set(room.people.map(writingOn))).toEqual(new Set(['resting']));
+          act();
+          expect(await writesDuring(room, 3_000)).not.toEqual([]);
+          await expectOnScreens(room, room.people, writingOn, 'on');
+        }
+      },
+      { ...writing, people: plainDevices(2), pace: 'lecture' },
+    ));
+
+  test('a tab that was offline learns of the last action, and its return does not wake the room', () =>
+    inRoom(
+      async (room, [ana, ben]) => {
+        ben.setNetwork('offline');
+        await room.pass(60_000);
+        sessionOf(ana).writer.idle.note();
+        await room.pass(75_000);
+        expect(room.people.map(writingOn)).toEqual(['on', 'resting']);
+        ben.setNetwork('online');
+        await expectOnScreens(room, room.people, writingOn, 'on');
+        await room.pass(restedMs - 75_000);
+        expect(room.people.map(writingOn)).toEqual(['resting', 'resting']);
+      },
+      { ...writing, people: plainDevices(2), pace: 'lecture' },
+    ));
+
+  test('with relays, a newcomer wakes all tabs, and watchers see the writes', () =>
+    inRoom(
+      async (room) => {
+        void sessionOf(room.founder).configStore.update(() => ({ relayed: true }));
+        const watcher = room.invite();
+        await expectOnScreens(room, [watcher], epochOn, 1);
+        await room.pass(restedMs);
+        await expectOnScreens(room, room.people, writingOn, 'resting');
+        room.invite();
+        await expectOnScreens(room, room.people, writingOn, 'on');
+        const before = storeOn(watcher);
+        await room.pass(screenWaitMsMax);
+        expect(storeOn(watcher)).not.toEqual(before);
+      },
+      { ...writing, people: plainDevices(2), pace: 'lecture' },
+    ));
+
+  test('a write from the hall wakes the room', () =>
+    inRoom(
+      async (room, [ana]) => {
+        void room.facilitatorActions.setHall(true);
+        await room.pass(1_000);
+        const guest = inviteAs(room, 'Zoe', new URL(viewOf(ana).header.inviteUrl).hash);
+        await waitFor(room, screenWaitMsMax, () => guest.guest?.state.isHostReachable);
+        await room.pass(restedMs);
+        expect(writingOn(ana)).toBe('resting');
+        guestOf(guest).write({ key: 'hello', value: 'x' });
+        await expectOnScreens(room, [ana], writingOn, 'on');
+      },
+      { ...writing, people: plainDevices(1), pace: 'lecture' },
+    ));
+});
+
+describe('the switch', () => {
+  test('a deputy can turn it, a guest cannot, and a reload keeps it', () =>
+    inRoom(async (room, [ana, ben, cleo]) => {
+      void room.facilitatorActions.delegate(sessionOf(ben).id);
+      await waitFor(room, screenWaitMsMax, () => ben.view?.header.facilitator);
+      void present(ben.screen).facilitatorActions.keepWriting(false);
+      await expectOnScreens(room, room.people, writingOn, 'off');
+      void present(cleo.screen).facilitatorActions.keepWriting(true);
+      ana.tab.reload();
+      await expectNoWrites(room);
+      expect(room.people.map(writingOn)).toEqual(['off', 'off', 'off']);
+      void present(ben.screen).facilitatorActions.keepWriting(true);
+      expect(await writesDuring(room, 1_000)).toHaveLength(1);
+    }, writing));
+
+  test('nothing is written during a freeze, or while an epoch waits for its end', () =>
+    inRoom(async (room, [ana, ben, cleo]) => {
+      await waitFor(room, screenWaitMsMax, () => storeOn(ana).lunch);
+      void room.facilitatorActions.freeze(true);
+      await room.pass(250);
+      await expectNoWrites(room);
+      for (const person of [ben, cleo]) cutOff(person, peopleExcept(room.people, person));
+      requestEpoch(ana);
+      await waitFor(room, screenWaitMsMax, () => ana.view?.header.nextEpoch);
+      await expectNoWrites(room);
+      for (const person of [ben, cleo]) healLinks(person);
+      await expectOnScreens(room, room.people, epochOn, 2);
+      await room.pass(3 * turnMs);
+      await expectTurns(room, 3, room.people);
+    }, writing));
+
+  test('it is off in a lesson and with the printer, and on again after them', () =>
+    inRoom(async (room, [ana]) => {
+      void openPrinter(printerControllerOf(ana), 'lock');
+      await expectOnScreens(room, room.people, writingOn, 'off');
+      await expectNoWrites(room);
+      void printerControllerOf(ana).set(() => null);
+      await expectOnScreens(room, room.people, writingOn, 'on');
+
+      await startLesson(room, ana, bothSidesLesson);
+      await expectOnScreens(room, room.people, writingOn, 'off');
+      await expectNoWrites(room);
+      await giveLecturerCommand(room, ana, { type: 'leave' });
+      await expectOnScreens(room, room.people, writingOn, 'on');
+      expect(await writesDuring(room, 2 * turnMs)).not.toEqual([]);
+    }, writing));
+
+  test.each([true, false])('a group starts with the switch of the big room: %s', (keepWriting) =>
+    inLobby(
+      async (room, [, ben, cleo]) => {
+        const group = [ben, cleo];
+        const members = group.map((one) => ({ id: sessionOf(one).id, name: one.name }));
+        void room.facilitatorActions.split([members]);
+        const linked = () => cleo.view?.header.group && ben.view?.members.at(1)?.hasLinked;
+        await waitFor(room, screenWaitMsMax, linked);
+        void present(ben.screen).facilitatorActions.start();
+        await expectOnScreens(room, group, epochOn, 1);
+        await room.pass(3 * turnMs);
+        expect(group.map((one) => 'lunch' in storeOn(one))).toEqual([keepWriting, keepWriting]);
+      },
+      { keepWriting },
+    ),
+  );
+
+  test('the clusters of the banks do not write by themselves', () =>
+    inLobby(
+      async (room, [ana]) => {
+        const { banks } = present(ana.screen).activities;
+        const config = { protocols: ['raft', 'raft'], game: initialBankGame } as const;
+        void openBanks(banks, viewOf(ana).split.drawable, config);
+        expect(await writesDuring(room, screenWaitMsMax)).toEqual([]);
+        const guests = peopleExcept(room.people, ana);
+        await expectOnScreens(room, guests, epochOn, 1);
+        await expectOnScreens(room, room.people, writingOn, 'off');
+      },
+      { ...writing, people: plainDevices(5) },
+    ));
+});
+
+describe('what belongs to people', () => {
+  test('a key that a person writes keeps its value, also one of the menu, and also after a reload', () =>
+    inRoom(async (room, [ana, ben]) => {
+      await waitFor(room, screenWaitMsMax, () => storeOn(ana).fruit);
+      await storeValue(room, ben, 'lunch', 'burger');
+      await storeValue(room, ben, 'drink', 'tea');
+      ana.tab.reload();
+      const writes = await writesDuring(room, 10 * turnMs);
+      expect(writes.length).toBeGreaterThan(5);
+      expect(storeOn(ana)).toMatchObject({ lunch: 'burger', drink: 'tea' });
+    }, writing));
+
+  test('the room’s words are not listed under People, and stay visible after their writer is removed', () =>
+    inRoom(async (room, [ana, ben, cleo]) => {
+      await storeValue(room, cleo, 'rude', 'word');
+      await waitFor(room, screenWaitMsMax, () => storeOn(ana).fruit);
+      const { moderation, id } = sessionOf(ana);
+      const listed = hideableTextsOf(moderation, id).filter(({ kind }) => kind !== 'words');
+      expect(listed).toHaveLength(2);
+      void room.facilitatorActions.keepWriting(false);
+      void room.facilitatorActions.remove(sessionOf(cleo).id);
+      const keys = ['(hidden)', ...sampleKeys].toSorted();
+      await expectOnScreens(room, [ana, ben], storeKeysOn, keys);
+      expect(Object.values(storeOn(ben)).filter(isSampleText)).toHaveLength(4);
+    }, writing));
+
+  test('the check of linearizability explains a read of what the room wrote', () =>
+    inRoom(async (room, [ana]) => {
+      await waitFor(room, screenWaitMsMax, () => storeOn(ana).fruit);
+      expect((await runCommand(room, ana, 'get drink')).outcome).toContain('tea');
+      present(ana.screen).startLinearizabilityCheck(false);
+      await waitFor(room, screenWaitMsMax, () => ana.view?.linearizability.state === 'done');
+      expect(viewOf(ana).linearizability).toMatchObject({ verdict: 'ok' });
+    }, writing));
+});

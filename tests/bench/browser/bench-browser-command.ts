@@ -29,6 +29,9 @@ const repeat = () =>
 const ms = () =>
   integerOption('--ms <count>', 'how long each measurement runs', [1, 1e7]).default(2_000);
 
+const protocol = () =>
+  listOption('--protocol <names>', 'some of raft,pbft,hotstuff (default: all)');
+
 const screensHelp =
   'also draws the room on every tab; by default only the replicas work, as in hidden tabs';
 const sizesHelp =
@@ -36,7 +39,7 @@ const sizesHelp =
 
 const ofRooms = (name: string, summary: string, help?: Partial<SubcommandHelp>) =>
   benchmark(name, summary, help)
-    .addOption(listOption('--protocol <names>', 'some of raft,pbft,hotstuff (default: all)'))
+    .addOption(protocol())
     .addOption(integersOption('--tabs <counts>', sizesHelp, [1, 31]))
     .addOption(ms())
     .addOption(repeat());
@@ -81,6 +84,14 @@ const benchmarks = () => [
   benchmark('alone', 'Going back in a long simulated run')
     .addOption(integerOption('--events <count>', 'length of the run', [1, 1e7]).default(100_000))
     .action(running((run) => run.measureAlone)),
+
+  benchmark('demo', 'A demo in tabs: first commit, conviction, and processor time', {
+    details:
+      'Each run presses the button on the first page, with an empty cache. The times end when the last tab shows the result. The processor time is that of the whole browser while the room writes, divided by its tabs, which are all visible.',
+  })
+    .addOption(protocol())
+    .addOption(repeat())
+    .action(running((run) => run.measureDemo)),
 
   benchmark('home', 'The first page, while its cluster runs and while it rests')
     .addOption(repeat())

@@ -3,6 +3,8 @@ import { BadArgumentsError, printLine, showProgress, printWarning } from '#cli/c
 import { parseIntegerOption, parseChoiceOption } from '#cli/options.ts';
 import { protocols, type ProtocolName } from '#protocols/registry.ts';
 import { ServerProcess } from '../../setup/server-process.ts';
+import { demoButtons } from '../../e2e/helpers/demo.ts';
+import { benchDemo } from './demo.ts';
 import { benchFirstScreen } from './first-screen.ts';
 import { connectBaseline } from './baseline.ts';
 import { benchHall, hallPeopleMin, missedTargets } from './hall/bench-hall.ts';
@@ -53,10 +55,12 @@ interface RoomOptions extends Repeated {
   readonly ms: number;
 }
 
+const chosenProtocols = ({ protocol }: Pick<RoomOptions, 'protocol'>): Benched[] =>
+  protocol?.map((name) => parseChoiceOption('--protocol', name, benched)) ?? benched;
+
 /** @throws BadArgumentsError if the options leave no room to measure */
 function roomsOf(options: RoomOptions): { protocol: Benched; n: number }[] {
-  const chosen =
-    options.protocol?.map((name) => parseChoiceOption('--protocol', name, benched)) ?? benched;
+  const chosen = chosenProtocols(options);
   const rooms = chosen.flatMap((protocol) =>
     (options.tabs ?? sections[protocol].n)
       .filter((n) => n >= protocols[protocol].votersMin)
@@ -139,6 +143,15 @@ export async function* measurePast(
 export async function* measureAlone(url: string, { events }: { events: number }) {
   showProgress(`a simulated run of ${events} events`);
   yield { of: 'alone', n: events, row: await benchLongSimulation(url, events) };
+}
+
+export async function* measureDemo(url: string, options: Pick<RoomOptions, 'protocol' | 'repeat'>) {
+  const { repeat } = options;
+  for (const protocol of chosenProtocols(options)) {
+    const n = demoButtons[protocol].tabs;
+    const done = showRepetitions(protocol, n, repeat);
+    yield { of: protocol, n, row: await benchDemo(url, protocol, { repeat, done }) };
+  }
 }
 
 export async function* measureHome(url: string, { repeat }: Repeated) {

@@ -5,7 +5,7 @@ import { present } from '../../setup/present.ts';
 import { Person } from '../person.ts';
 import { SimulatedRoom } from '../simulated-room.ts';
 import { performAction, writeKey } from './helpers/actions.ts';
-import { epochOn, sessionOf, storeKeysOn, viewOf } from './helpers/screen.ts';
+import { epochOn, expectStored, sessionOf, storeKeysOn, viewOf } from './helpers/screen.ts';
 import {
   expectOnScreens,
   expectWithin,
@@ -47,14 +47,20 @@ test.each([
   ['raft', ['Ana', 'Ben', 'Eva']],
   ['pbft', ['Ana', 'Ben', 'Eva', 'Leo']],
   ['hotstuff', ['Ana', 'Ben', 'Eva', 'Leo']],
-] as const)('%s commits by itself while the pressed tab is hidden, and all may order', (protocol, names) =>
-  play(async (room) => {
-    const ana = await pressRun(room, protocol, names.slice(1).map(() => 'opens'));
-    ana.tab.setHidden(true);
-    await expectOnScreens(room, room.people.slice(1), hasCommitted, true);
-    await expectOnScreens(room, room.people.slice(1), seatsOn, [...names]);
-    await expectOnScreens(room, room.people, mayOrder, true);
-  }),
+] as const)(
+  '%s commits by itself while the pressed tab is hidden, and all may order',
+  (protocol, names) =>
+    play(async (room) => {
+      const ana = await pressRun(
+        room,
+        protocol,
+        names.slice(1).map(() => 'opens'),
+      );
+      ana.tab.setHidden(true);
+      await expectOnScreens(room, room.people.slice(1), hasCommitted, true);
+      await expectOnScreens(room, room.people.slice(1), seatsOn, [...names]);
+      await expectOnScreens(room, room.people, mayOrder, true);
+    }),
 );
 
 test('bots take the seats of blocked tabs without a wait, and a deputy opens one of them in a tab', () =>
@@ -89,7 +95,7 @@ test('a stranger with the code gets no seat and no right, and a guessed or used 
   play(async (room) => {
     const ana = await pressRun(room, 'raft', ['opens', 'slow']);
     const { options } = await waitFor(room, 5_000, () => ana.screen?.session);
-    const stranger = new Person(room.world, room.world.addBrowser('Zoe', {}), `#/r/${options.code}`);
+    const stranger = new Person(room.world, room.world.addBrowser('Zoe'), `#/r/${options.code}`);
     room.people.push(stranger);
     const elsewhere = loadTab(room, stranger, 't1');
     await expectOnScreens(room, [ana, stranger], seatsOn, ['Ana', 'Ben', 'Bot 1']);
@@ -118,7 +124,7 @@ test('a reload keeps seat and rights, and without the founder a deputy changes t
     await expectOnScreens(room, [ben, eva], epochOn, 2);
     expect(seatsOn(eva)).toEqual(['Ben', 'Eva', 'Bot 1', 'Bot 2']);
     await writeKey(room, eva, 'after', screenWaitMsMax);
-    expect(storeKeysOn(eva)).toEqual(expect.arrayContaining(['before', 'after']));
+    await expectStored(room, [ben, eva], { before: 'x', after: 'x' });
   }));
 
 test('without a server, the tab in front says why no room opens', () =>
@@ -144,9 +150,7 @@ test('the title and the icon of a hidden tab follow its role and its fault', () 
     icons.push(iconOf(ben));
     performAction(ben, { type: 'restart' });
     await expectOnScreens(room, [ben], titleOf, 'Ben · backup');
-    const { id, run, controls } = sessionOf(ben);
-    for (const peer of present(run).membership.members.filter((other) => other !== id))
-      controls.perform({ type: 'setLink', fault: { peer, cut: 'both' } });
+    performAction(ben, { type: 'cutAll' });
     await expectOnScreens(room, [ben], titleOf, 'Ben · cut off · backup');
     expect(new Set([...icons, iconOf(ben)]).size).toBe(4);
 

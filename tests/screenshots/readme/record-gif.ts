@@ -1,11 +1,11 @@
-/** Records a part of a page in real time, as an animated GIF. */
-import type { Locator } from '@playwright/test';
+/** Films pages in real time, and makes an animated GIF. */
+import { setTimeout as sleep } from 'node:timers/promises';
 import gifenc from 'gifenc';
 import { PNG } from 'pngjs';
 import { tabAt } from '../../e2e/helpers/room.ts';
 
-interface GifFrame {
-  readonly png: Buffer;
+export interface GifFrame<Picture> {
+  readonly picture: Picture;
   /** Until the next frame was taken. */
   readonly ms: number;
 }
@@ -13,10 +13,11 @@ interface GifFrame {
 /** A GIF has 256 colours. The last one marks the pixels that did not change. */
 const unchanged = 255;
 
-function encode(frames: readonly GifFrame[]): Uint8Array {
-  const pictures = frames.map(({ png }) => PNG.sync.read(png));
+/** @param frames PNG files of one size */
+export function encodeGif(frames: readonly GifFrame<Buffer>[]): Uint8Array {
+  const pictures = frames.map(({ picture }) => PNG.sync.read(picture));
   const { width, height } = tabAt(pictures, 0);
-  const samples = pictures.filter((_, i) => i % 20 === 0).map(({ data }) => data);
+  const samples = pictures.filter((_, i) => i % 8 === 0).map(({ data }) => data);
   const palette = gifenc.quantize(new Uint8Array(Buffer.concat(samples)), unchanged);
   const gif = gifenc.GIFEncoder();
   let before: Uint8Array | null = null;
@@ -38,19 +39,23 @@ function encode(frames: readonly GifFrame[]): Uint8Array {
   return gif.bytes();
 }
 
-/** Records `part` while `act` runs. */
-export async function recordGif(part: Locator, act: () => Promise<void>): Promise<Uint8Array> {
-  const clip = await part.boundingBox();
-  if (!clip) throw new Error('the part to film is not in sight');
-  const frames: GifFrame[] = [];
+/** More frames would make the file large, and take the processor from the replicas. */
+const frameMsMin = 330;
+
+/** Calls `shoot` again and again while `act` runs. */
+export async function film<Picture>(
+  shoot: () => Promise<Picture>,
+  act: () => Promise<void>,
+): Promise<GifFrame<Picture>[]> {
+  const frames: GifFrame<Picture>[] = [];
   const acting = { isOver: false };
   const record = async (): Promise<void> => {
     while (!acting.isOver) {
       const start = performance.now();
-      const png = await part.page().screenshot({ clip });
-      frames.push({ png, ms: performance.now() - start });
+      const [picture] = await Promise.all([shoot(), sleep(frameMsMin)]);
+      frames.push({ picture, ms: performance.now() - start });
     }
   };
   await Promise.all([record(), act().finally(() => (acting.isOver = true))]);
-  return encode(frames);
+  return frames;
 }

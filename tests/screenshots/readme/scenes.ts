@@ -2,12 +2,13 @@
 import type { BrowserContext, Page } from '@playwright/test';
 import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import { controlButton } from '../../e2e/helpers/controls.ts';
+import { nameOfTab, runDemo } from '../../e2e/helpers/demo.ts';
 import { expect } from '../../e2e/helpers/expect.ts';
 import { expectConvicted, startLying, waitForPrimary } from '../../e2e/helpers/forensics.ts';
 import { waitTimeoutMs } from '../../e2e/helpers/timeout.ts';
-import { beScreen,
+import {
+  beScreen,
   tabAt,
-  expectEpoch,
   buttonNamed,
   openLobby,
   press,
@@ -18,7 +19,7 @@ import { beScreen,
   writeKey,
 } from '../../e2e/helpers/room.ts';
 import { expectNodeStatus } from '../../e2e/helpers/screen.ts';
-import { recordGif } from './record-gif.ts';
+import { tabsScene } from './tabs-scene.ts';
 
 /** Resolves to the bytes of the picture. */
 export type ReadmeScene = (context: BrowserContext) => Promise<Uint8Array>;
@@ -48,30 +49,12 @@ async function inOneRow(context: BrowserContext, shots: readonly Buffer[]): Prom
   return page.locator('main').screenshot({ omitBackground: true });
 }
 
-async function firstPage(context: BrowserContext) {
+/** What chats show beside a link to Synod. */
+const preview: ReadmeScene = async (context) => {
   const page = await context.newPage();
   await page.goto('/');
   const cluster = page.getByRole('region', { name: 'A running cluster' });
   await expect(cluster.getByRole('status')).toContainText('leads term 1', patiently);
-  return { page, cluster };
-}
-
-/** A click crashes the leader. Another is elected, and the log goes on with four copies. */
-const crash: ReadmeScene = async (context) => {
-  const { page, cluster } = await firstPage(context);
-  return recordGif(cluster, async () => {
-    await page.waitForTimeout(2_500);
-    await cluster.getByRole('button', { name: /^Crash \w+ \(leader/ }).click();
-    await expect(cluster.getByRole('status')).toContainText('leads term 2', patiently);
-    const newest = cluster.getByRole('listitem').last();
-    await expect(newest).toContainText(/4 of 5 copies,\s+done/, patiently);
-    await page.waitForTimeout(1_500);
-  });
-};
-
-/** What chats show beside a link to Synod. */
-const preview: ReadmeScene = async (context) => {
-  const { page } = await firstPage(context);
   return shoot(page, 1200, 630);
 };
 
@@ -117,15 +100,8 @@ const liar: ReadmeScene = async (context) => {
 const threeTabs: ReadmeScene = async (context) => {
   const first = await context.newPage();
   await first.goto('/#/rooms');
-  await press(buttonNamed(first, 'Open three tabs'));
-  await expect.poll(() => context.pages().length, patiently).toBe(3);
   const tabs = [];
-  for (const page of context.pages()) {
-    await page.bringToFront();
-    await expectEpoch(page, 1);
-    const [name = ''] = (await page.title()).split(' ');
-    tabs.push({ name, page });
-  }
+  for (const page of await runDemo(first, 'raft')) tabs.push({ name: await nameOfTab(page), page });
   const old = await waitForLeader(tabs);
   await writeKey(old.page, 'lunch', 'soup');
   await press(controlButton(old.page, 'Crash'));
@@ -141,7 +117,7 @@ const threeTabs: ReadmeScene = async (context) => {
 
 /** By the name of their file in `static/pictures`. */
 export const readmeScenes: Readonly<Record<string, ReadmeScene>> = {
-  'crash.gif': crash,
+  'tabs.gif': tabsScene,
   'preview.png': preview,
   'workshop.png': workshop,
   'liar.png': liar,

@@ -109,7 +109,10 @@
 <style>
   .hero {
     display: grid;
-    grid-template: 'title cluster' 1fr 'claim cluster' 'demos cluster' / minmax(0, 1fr) minmax(0, 1.15fr);
+    grid-template: 'title cluster' 1fr 'claim cluster' 'demos cluster' / minmax(0, 1fr) minmax(
+        0,
+        1.15fr
+      );
     gap: var(--s4) var(--s6);
     margin-bottom: var(--s4);
   }

@@ -22,7 +22,13 @@ import type { SignalingState } from '#runtime/room/entry/signaling-client.ts';
 import { RoomConnection, type RoomConnectionOptions } from '#runtime/room/entry/room-connection.ts';
 import { skipOfflineCopy } from '#runtime/version/offline-copy.ts';
 import { dropSeatOfTab, seatOfTab, setSeatOfTab } from '#runtime/tab/storage/seat-index.ts';
-import { inviteUrl, parseFounderId, roomLinkOf, roomHash, type RoomLink } from '#ui/base/addresses/addresses.ts';
+import {
+  inviteUrl,
+  parseFounderId,
+  roomLinkOf,
+  roomHash,
+  type RoomLink,
+} from '#ui/base/addresses/addresses.ts';
 import { isHallInvitation } from '#ui/base/addresses/invitation-params.ts';
 import { hallContentSchemas, type HallView } from '#features/workshop/lessons/public-view.ts';
 import {

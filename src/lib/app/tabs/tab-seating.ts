@@ -76,7 +76,8 @@ export async function replaceBot(
 ): Promise<void> {
   const mayOrder = (): boolean => {
     const { roomConfig, run } = session;
-    const isSettled = !roomConfig?.next && roomConfig?.genesis?.genesis.epoch === run?.genesis.epoch;
+    const isSettled =
+      !roomConfig?.next && roomConfig?.genesis?.genesis.epoch === run?.genesis.epoch;
     return run !== null && isSettled && hasProvedKeyOverLink(session, member);
   };
   for (let tries = 0; tries < seatTriesMax; tries++) {

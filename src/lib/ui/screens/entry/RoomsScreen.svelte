@@ -30,16 +30,8 @@
     /** The part of this page that the address names; empty if none. */
     readonly anchor: string;
   }
-  const {
-    actions,
-    offers,
-    seatVersionProblem,
-    rendezvous,
-    problem,
-    busy,
-    brings,
-    anchor,
-  }: Props = $props();
+  const { actions, offers, seatVersionProblem, rendezvous, problem, busy, brings, anchor }: Props =
+    $props();
 
   const startLabels = {
     nothing: 'Guests scan a code, and bots fill the free seats.',
@@ -60,15 +52,13 @@
     <LoadErrorPage />
   {/await}
 {:else}
-  <Page
-    title="Rooms"
-    section="rooms"
-    onForgotten={actions.refresh}
-  >
+  <Page title="Rooms" section="rooms" onForgotten={actions.refresh}>
     {#snippet heading()}
       <hgroup class="wrap">
         <h1>Rooms</h1>
-        <p class="soft">Every tab and every phone is a real replica, with its own key, disk and clock.</p>
+        <p class="soft">
+          Every tab and every phone is a real replica, with its own key, disk and clock.
+        </p>
       </hgroup>
     {/snippet}
     <div class="stack">

@@ -1,0 +1,157 @@
+/**
+ * The demos, which need the pop-ups of a real browser, and a room that begins with the protocol of a link. Who gets which
+ * seat and which right is in room-simulation/stories/demo.test.ts.
+ */
+import { chromium, type Page } from '@playwright/test';
+import { chromiumLaunchOptions } from '../../setup/chromium.ts';
+import {
+  demoButtons,
+  nameOfTab,
+  replicaOnRing,
+  runDemo,
+  tellFirstLie,
+  waitForConviction,
+  waitForFirstCommit,
+} from '../helpers/demo.ts';
+import { expect, test as base } from '../helpers/fixtures.ts';
+import { tabAt, buttonNamed, press } from '../helpers/room.ts';
+import { readRoomView } from '../helpers/screen.ts';
+
+const test = base.extend<{ /** The first page, in a browser that blocks pop-ups. */ strict: Page }>(
+  {
+    strict: async ({ baseURL, consoleErrors }, use) => {
+      // Only the whole browser has the blocker, and Playwright turns it off.
+      const ignoreDefaultArgs = ['--disable-popup-blocking'];
+      const browser = await chromium.launch({ ...chromiumLaunchOptions, ignoreDefaultArgs });
+      const context = await browser.newContext({ reducedMotion: 'reduce' });
+      consoleErrors.watch(context);
+      const page = await context.newPage();
+      await page.goto(`${baseURL}/`);
+      await use(page);
+      await browser.close();
+    },
+  },
+);
+
+const seatsOn = async (page: Page) => (await readRoomView(page, 'seats')).map(({ name }) => name);
+const iconOf = (page: Page) => page.locator('link[rel=icon]');
+
+async function expectAllCommit(tabs: readonly Page[]): Promise<void> {
+  for (const tab of tabs) {
+    await waitForFirstCommit(tab);
+    await expect(buttonNamed(tab, 'Freeze')).toBeVisible();
+  }
+}
+
+async function expectLieConvicted(tabs: readonly Page[], liar: Page): Promise<void> {
+  const name = await nameOfTab(liar);
+  await tellFirstLie(liar);
+  await waitForConviction(tabs, name);
+  await expect(liar).toHaveTitle(new RegExp(`${name} · convicted`));
+}
+
+test(
+  'one press runs Raft in three tabs, each with a title and an icon',
+  { tag: '@tabs' },
+  async ({ page }) => {
+    await page.goto('/');
+    const tabs = await runDemo(page, 'raft');
+    await expectAllCommit(tabs);
+    const titles = async () => (await Promise.all(tabs.map((tab) => tab.title()))).join();
+    await expect.poll(titles).toMatch(/👑 \w+ · leader/);
+    expect((await Promise.all(tabs.map(nameOfTab))).toSorted()).toEqual(['Ana', 'Ben', 'Eva']);
+
+    const other = tabAt(tabs, 1);
+    const name = await nameOfTab(other);
+    await other.reload();
+    expect(await nameOfTab(other)).toBe(name);
+    await press(buttonNamed(other, 'Crash'));
+    await expect(other).toHaveTitle(`${name} · crashed · Synod`);
+    await expect(iconOf(other)).toHaveAttribute('href', /^data:image\/svg/);
+
+    await page.goBack();
+    await expect(buttonNamed(page, demoButtons.raft.label)).toBeVisible();
+    await expect(iconOf(page)).toHaveAttribute('href', /favicon\.svg$/);
+    await page.goForward();
+    expect(await nameOfTab(page)).toBe('Ana');
+    expect(page.context().pages()).toHaveLength(3);
+  },
+);
+
+test(
+  'with the pop-up blocker, Raft runs with a bot, whose seat opens in a tab',
+  { tag: '@tabs' },
+  async ({ strict }) => {
+    const tabs = await runDemo(strict, 'raft', 2);
+    await expectAllCommit(tabs);
+    const ben = tabAt(tabs, 1);
+    const note = ben.getByRole('complementary', { name: 'Blocked tabs' });
+    await expect(note).toContainText('The browser blocked a tab');
+    const opening = strict.context().waitForEvent('page');
+    await note.getByRole('button', { name: 'Open in a tab' }).click();
+    await expectAllCommit([await opening]);
+    await expect.poll(() => seatsOn(ben)).toEqual(['Ana', 'Ben', 'Eva']);
+    await expect(note).toBeHidden();
+  },
+);
+
+for (const protocol of ['pbft', 'hotstuff'] as const) {
+  test(
+    `one press runs ${protocol} in four tabs, and two more convict the last tab`,
+    { tag: '@tabs' },
+    async ({ page }) => {
+      await page.goto('/');
+      const tabs = await runDemo(page, protocol);
+      await expectAllCommit(tabs);
+      await expectLieConvicted(tabs, tabAt(tabs, 3));
+    },
+  );
+
+  test(
+    `with the pop-up blocker, ${protocol} runs with bots, and two presses convict the first tab`,
+    { tag: '@tabs' },
+    async ({ strict }) => {
+      const tabs = await runDemo(strict, protocol, 2);
+      await expectAllCommit(tabs);
+      expect(await seatsOn(strict)).toEqual(['Ana', 'Ben', 'Bot 1', 'Bot 2']);
+      await expectLieConvicted(tabs, strict);
+    },
+  );
+}
+
+test('a bot of the ring offers its seat to a new tab', { tag: '@tabs' }, async ({ page }) => {
+  // As a browser that blocks every tab of the first press.
+  await page.goto('/');
+  const open = await page.evaluateHandle(() => window.open.bind(window));
+  await page.evaluate(() => (window.open = () => null));
+  await expectAllCommit(await runDemo(page, 'raft', 1));
+  await page.evaluate((real) => void (window.open = real), open);
+  await press(replicaOnRing(page, 'Bot 2'));
+  await page
+    .getByRole('region', { name: 'Cluster' })
+    .getByRole('button', { name: 'Open in a tab' })
+    .click();
+  await expect.poll(() => seatsOn(page)).toEqual(['Ana', 'Bot 1', 'Ben']);
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 360, height: 640 }, isMobile: true, hasTouch: true });
+
+  test('a demo opens no tab, and its button says so', async ({ page }) => {
+    await page.goto('/#/rooms');
+    await press(buttonNamed(page, 'Run Raft with 2 bots'));
+    await waitForFirstCommit(page);
+    expect(await seatsOn(page)).toEqual(['Ana', 'Bot 1', 'Bot 2']);
+    await expect(buttonNamed(page, 'Open in a tab')).toBeHidden();
+  });
+});
+
+test('a link from the page of a protocol starts a room with that protocol', async ({ page }) => {
+  await page.goto('/#/rooms?protocol=pbft');
+  await page.getByLabel('Your name').fill('Ana');
+  await press(buttonNamed(page, 'Start a room'));
+  await expect(page.getByRole('radio', { name: /^PBFT/ })).toBeChecked();
+  // The browser's Back leaves the room: no replica runs behind another page.
+  await page.goBack();
+  await expect(buttonNamed(page, 'Come back as Ana')).toBeVisible();
+});

@@ -49,6 +49,7 @@ const own: readonly Kind[] = [
   {
     id: 'OL1',
     title: 'Report tea to some, and soup to the others',
+    waitsFor: 'command',
     forecast: forecast(
       'Still only one value can be proposed. The others show each other your two reports.',
       'Both values can be proposed in one phase, and then both can be decided.',
@@ -59,6 +60,7 @@ const own: readonly Kind[] = [
   {
     id: 'OL2',
     title: 'Propose tea to some, and soup to the others',
+    waitsFor: 'command',
     forecast: forecast(
       'Nobody adopts a value for liars alone. The others show each other your two proposals.',
       'Each half can adopt what you tell it, even after a decision.',
@@ -69,6 +71,7 @@ const own: readonly Kind[] = [
   {
     id: 'OL3',
     title: 'Propose your own input without a majority',
+    waitsFor: 'command',
     forecast: forecast(
       'Nobody adopts a value for liars alone. Nobody can prove what you heard.',
       'The others can adopt your value, even after a decision for the other one.',
@@ -84,6 +87,7 @@ const own: readonly Kind[] = [
   {
     id: 'OL4',
     title: 'Load your coin: it always shows your input',
+    waitsFor: 'nothing',
     forecast: () => 'Nothing false is decided, but it may take longer. Nobody can prove it.',
     convictedBy: [],
     begin: (_, liar) => (event, step) => {
@@ -95,6 +99,7 @@ const own: readonly Kind[] = [
   {
     id: 'OL5',
     title: 'Announce your own input as the decision',
+    waitsFor: 'command',
     forecast: forecast(
       'Nobody believes it: that takes f + 1 announcements.',
       'The others can believe it, even if another value is decided.',

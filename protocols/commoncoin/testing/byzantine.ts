@@ -44,6 +44,7 @@ const upToF = (safe: string, beyond: string) => (room: LiarsRoom) =>
 const bothValues: Kind = {
   id: 'CL1',
   title: 'Speak for tea and for soup',
+  waitsFor: 'command',
   forecast: upToF(
     'Nobody passes on a value that only liars name. Honest replicas send both too, so it proves nothing.',
     'The liars are f + 1: a value that no honest replica wants can be decided.',
@@ -62,6 +63,7 @@ const bothValues: Kind = {
 const twoVotes: Kind = {
   id: 'CL2',
   title: 'Vote tea for some, and soup for the others',
+  waitsFor: 'command',
   forecast: upToF(
     'Only one value can stand alone in a round. A replica that sees both votes convicts it.',
     'Two halves can decide different values.',
@@ -79,6 +81,7 @@ const twoVotes: Kind = {
 const falseShare: Kind = {
   id: 'CL3',
   title: 'Give a false share of the coin',
+  waitsFor: 'command',
   forecast: () =>
     'A replica that combines it gets no valid signature, names the liar, and takes another share.',
   convictedBy: ['E17'],
@@ -92,6 +95,7 @@ const falseShare: Kind = {
 const keepShare: Kind = {
   id: 'CL4',
   title: 'Keep your share of the coin',
+  waitsFor: 'command',
   forecast: () => 'It does no harm: the shares of f + 1 honest replicas open the coin.',
   convictedBy: [],
   begin: (behaviour, liar) =>
@@ -104,6 +108,7 @@ const keepShare: Kind = {
 const lookFirst: Kind = {
   id: 'CL5',
   title: 'Look at the coin first, then push the other value',
+  waitsFor: 'command',
   forecast: () =>
     'With CONF it comes too late. Without CONF it prevents every decision, but only if it also orders all messages.',
   convictedBy: ['E2'],
@@ -161,6 +166,7 @@ const lookFirst: Kind = {
 const falseDecision: Kind = {
   id: 'CL6',
   title: 'Claim that the other value is decided',
+  waitsFor: 'command',
   forecast: upToF(
     'Nobody believes fewer than f + 1 such claims.',
     'The honest replicas believe the liars.',

@@ -21,6 +21,7 @@ export const coinHarness = harnessOf<CoinMessage, CoinState, CoinNote>(commonCoi
   scenarios,
   behaviours,
   cards: ['CL1', 'CL2', 'CL3', 'CL4', 'CL5', 'CL6', 'G1', 'G3', 'G9', 'G10'],
+  firstLies: { leader: 'CL2', other: 'CL2' },
   plots: [['CL1', 'CL2'], ['CL5'], ['CL1', 'CL2', 'CL4'], ['CL1', 'CL3', 'CL6']],
   liarsTolerated: faultsTolerated,
   // Two coins must fall right: one makes the estimates equal, one decides. In 36 rounds, that fails with a chance of

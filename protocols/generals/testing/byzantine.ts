@@ -117,6 +117,8 @@ const own: readonly Kind[] = [
   {
     id: 'GL1',
     title: 'As the commander, order some to attack and others to retreat',
+    waitsFor: 'leading',
+    isForHalf: true,
     forecast: outcome('The lieutenants compare what they heard, and all do the same.'),
     convictedBy: ['E1'],
     begin: twoOrders,
@@ -124,6 +126,7 @@ const own: readonly Kind[] = [
   {
     id: 'GL2',
     title: 'As a lieutenant, report the opposite of what you heard',
+    waitsFor: 'following',
     forecast: outcome(
       'The honest reports outweigh an oral lie. A signed one is refused as forged.',
     ),
@@ -136,6 +139,7 @@ const own: readonly Kind[] = [
   {
     id: 'GL3',
     title: 'Speak only to some',
+    waitsFor: 'command',
     forecast: (room) =>
       outcome(
         `Those you mark hear nothing from you. The lieutenants compare what they heard, and all do the same. But as the commander you must reach ${room.f + 1} lieutenants who pass it on, or one with signed orders. Otherwise nobody decides.`,
@@ -146,6 +150,7 @@ const own: readonly Kind[] = [
   {
     id: 'GL4',
     title: 'Say nothing',
+    waitsFor: 'command',
     forecast: outcome(
       'A silent lieutenant changes nothing. If the commander is silent to all, nobody begins.',
     ),
@@ -155,6 +160,7 @@ const own: readonly Kind[] = [
   {
     id: 'GL5',
     title: 'With an accomplice, lead some to the other order',
+    waitsFor: 'command',
     forecast: outcome('The honest generals have enough rounds to compare. All do the same.'),
     convictedBy: ['E1'],
     begin: together,
@@ -162,6 +168,7 @@ const own: readonly Kind[] = [
   {
     id: 'GL6',
     title: 'Speak of the next order before it is given',
+    waitsFor: 'command',
     forecast: outcome(
       'One lieutenant cannot start the clocks of the others. The commander can: then all carry out that order early, or none does.',
     ),
@@ -175,6 +182,7 @@ const own: readonly Kind[] = [
   {
     id: 'GL7',
     title: 'Tell some only later',
+    waitsFor: 'command',
     forecast: outcome('What comes after its round counts as silence. All still do the same.'),
     convictedBy: [],
     begin: late,
@@ -182,6 +190,7 @@ const own: readonly Kind[] = [
   {
     id: 'GL8',
     title: 'As a lieutenant, give the opposite order yourself',
+    waitsFor: 'following',
     forecast: () => 'Everybody refuses it: an order must begin with the commander.',
     convictedBy: [],
     begin: (behaviour, { self, state, voters }) =>
@@ -196,6 +205,7 @@ const own: readonly Kind[] = [
   {
     id: 'GL9',
     title: `As the commander, first give some the next ${furtherOrders} orders`,
+    waitsFor: 'leading',
     forecast: outcome(
       'A lieutenant begins only a few orders on your word alone. Each order is carried out by all, or by none.',
     ),

@@ -105,6 +105,7 @@ function twoVersions(
 const twoBatches: Kind = {
   id: 'AL1',
   title: 'Send two halves two different batches',
+  waitsFor: 'command',
   forecast: ({ f, liars }) =>
     liars <= f
       ? 'All deliver the same one, or none. The others compare their copies, and name the liar.'
@@ -123,6 +124,7 @@ const withholding = (type: BadgerMessage['type'], victims: readonly ReplicaId[])
 const batchToSome: Kind = {
   id: 'AL2',
   title: 'Send your batch only to some',
+  waitsFor: 'command',
   forecast: () =>
     'If enough replicas echo it, the others fetch it from them. If not, it is left out.',
   convictedBy: [],
@@ -132,6 +134,7 @@ const batchToSome: Kind = {
 const noEcho: Kind = {
   id: 'AL3',
   title: 'Echo no batch',
+  waitsFor: 'command',
   forecast: ({ f, liars }) =>
     liars <= f ? 'The echoes of the others are enough.' : 'No batch is delivered any more.',
   convictedBy: [],
@@ -146,6 +149,7 @@ const falsified = <S extends Signed>(one: S): S => ({ ...one, signature: notYetS
 const falseShares: Kind = {
   id: 'AL4',
   title: 'Give false shares of keys and coins',
+  waitsFor: 'command',
   forecast: () => 'A replica that tries such a share finds it, names the liar, and takes another.',
   convictedBy: ['E17'],
   begin: (behaviour, liar) =>
@@ -161,6 +165,7 @@ const falseShares: Kind = {
 const garbageBatch: Kind = {
   id: 'AL5',
   title: 'Propose garbage that looks encrypted',
+  waitsFor: 'command',
   forecast: () => 'The others take it and try to decrypt it. It counts as empty for all of them.',
   convictedBy: ['E1', 'E2'],
   begin(_, liar) {
@@ -185,6 +190,7 @@ const forgedCommand = { op: 'put', key: 'forged', value: 'by the liar' } as cons
 const forgedRequest: Kind = {
   id: 'AL6',
   title: 'Hide a forged command in your encrypted batch',
+  waitsFor: 'nothing',
   forecast: () =>
     'Write something. All find the false signature when they decrypt, and drop the whole batch.',
   convictedBy: [],
@@ -198,6 +204,7 @@ const forgedRequest: Kind = {
 const repeatedRequests: Kind = {
   id: 'AL7',
   title: 'Hide old and repeated commands in your encrypted batch',
+  waitsFor: 'nothing',
   forecast: () => 'Write something, twice. Each command is executed once.',
   convictedBy: [],
   begin() {
@@ -212,6 +219,7 @@ const repeatedRequests: Kind = {
 const twoVotes: Kind = {
   id: 'AL8',
   title: 'Vote for a batch towards some, and against it towards the others',
+  waitsFor: 'command',
   forecast: ({ f, liars }) =>
     liars <= f
       ? 'A vote counts only if f + 1 replicas give it. The others agree anyway.'
@@ -223,6 +231,7 @@ const twoVotes: Kind = {
 const emptySlots: Kind = {
   id: 'AL9',
   title: 'Begin slot after slot without a command',
+  waitsFor: 'command',
   forecast: () =>
     'The others run two empty slots for it. Then they make it wait, longer each time.',
   convictedBy: [],

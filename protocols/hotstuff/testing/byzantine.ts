@@ -12,6 +12,7 @@ import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
 import { forge, isOwn, type Mutator, withoutClient } from '#protocols/shared/byzantine/mutator.ts';
 import { twin } from '#protocols/shared/byzantine/twin.ts';
 import { otherBatch, waitingForTwo } from '#protocols/shared/byzantine/two-commands.ts';
+import { inEitherRole, madeUpDigest, twoVotes } from '#protocols/shared/byzantine/two-votes.ts';
 import { tampering } from '#protocols/shared/byzantine/tampering.ts';
 import { sayWithShare } from '#protocols/shared/kit/signatures/aggregate.ts';
 import type { BehaviourKind, LiarContext, Lie } from '#protocols/shared/checking/behaviour.ts';
@@ -125,6 +126,7 @@ function otherBlock(block: Block, liar: Liar): Block {
 const equivocate: Kind = {
   id: 'HB1',
   title: 'When you lead, tell two halves two different commands',
+  waitsFor: 'leading',
   forecast: ({ f, liars }) =>
     liars <= f
       ? 'At most one of the two is certified. The two proposals together convict it.'
@@ -161,6 +163,7 @@ function reproposing(
   return {
     id,
     title,
+    waitsFor: 'leading',
     forecast,
     convictedBy,
     begin: (behaviour, liar) =>
@@ -172,7 +175,7 @@ function reproposing(
 }
 
 /** HB4: on an older block than it should, and on a different one in each turn as leader. */
-const staleCertificate = reproposing('HB4', 'As leader: proposes on an old certificate', {
+const staleCertificate = reproposing('HB4', 'When you lead, propose on an old certificate', {
   forecast: ({ f, liars }) =>
     liars <= f
       ? 'Refused: nothing proves that the views in between ended. The view is lost.'
@@ -188,7 +191,7 @@ const staleCertificate = reproposing('HB4', 'As leader: proposes on an old certi
 });
 
 /** HB8: in even views a wrong height, and in odd ones a certificate that names an unknown block. */
-const falseParent = reproposing('HB8', 'As leader: a block that names a false parent', {
+const falseParent = reproposing('HB8', 'When you lead, name a false parent', {
   forecast: () => 'Replicas that know the parent refuse it. The others try in vain to fetch it.',
   change: (block, { state }) =>
     block.view % 2 === 0
@@ -197,20 +200,20 @@ const falseParent = reproposing('HB8', 'As leader: a block that names a false pa
 });
 
 /** HB9: the block claims a view whose predecessor has not ended. */
-const farView = reproposing('HB9', 'As leader: a block for a view 1,000 ahead', {
+const farView = reproposing('HB9', 'When you lead, propose for a view 1,000 ahead', {
   forecast: () => 'Refused: nothing proves that the previous view ended.',
   convictedBy: ['E1', 'E13'],
   change: (block) => ({ ...block, view: block.view + 1_000 }),
 });
 
 /** HB17: the block repeats the last commands of its own branch. */
-const duplicates = reproposing('HB17', 'As leader: commands that are already in the chain', {
+const duplicates = reproposing('HB17', 'When you lead, repeat commands that are in the chain', {
   forecast: () => 'Executed once; it costs bandwidth and nothing else.',
   change: (block, liar) => ({ ...block, batch: [...block.batch, ...batchBelow(block, liar)] }),
 });
 
 /** HB18: specific to this HotStuff, in which blocks vouch for states. */
-const falseState = reproposing('HB18', 'As leader: names a state that nobody has', {
+const falseState = reproposing('HB18', 'When you lead, name a state that nobody has', {
   forecast: () => 'Refused: a replica votes only for a state that it has too.',
   change: (block, { state }) => {
     const height = block.checkpoint?.height ?? state.setting.checkpointEvery;
@@ -227,6 +230,7 @@ function proposingTo(
   return {
     id,
     title,
+    waitsFor: 'leading',
     forecast,
     convictedBy: [],
     begin(behaviour, liar) {
@@ -245,7 +249,7 @@ const toSome = proposingTo('HB6', 'When you lead, leave some of the others out',
   count: (f) => f + 1,
 });
 
-const toOne = proposingTo('HB7', 'As leader: shows its certificate to one replica only', {
+const toOne = proposingTo('HB7', 'When you lead, show your certificate to one replica only', {
   forecast: () => 'That one commits first. The others commit the same later.',
   count: () => 1,
 });
@@ -253,7 +257,8 @@ const toOne = proposingTo('HB7', 'As leader: shows its certificate to one replic
 /** HB5: it sends neither the block that shows the certificate nor any message that mentions it. */
 const hideCertificate: Kind = {
   id: 'HB5',
-  title: 'As leader: hides the certificate that it collected',
+  title: 'When you lead, hide the certificate that you collected',
+  waitsFor: 'leading',
   forecast: () =>
     'The view is lost. The next leader has the votes too, or builds on an older certificate.',
   convictedBy: [],
@@ -273,7 +278,8 @@ const hideCertificate: Kind = {
 /** HB13: some get its proposal in time, and the others almost too late. */
 const splitTimers: Kind = {
   id: 'HB13',
-  title: 'As leader: proposes to one half just before it gives up',
+  title: 'When you lead, propose to one half just before it gives up',
+  waitsFor: 'leading',
   forecast: () => 'Each of its views lasts almost until the others time out.',
   convictedBy: [],
   begin(behaviour, liar) {
@@ -299,7 +305,7 @@ const splitTimers: Kind = {
   },
 };
 
-// Lies about votes, timeouts and certificates (HB2, HB3, HB10, HB11, HB12, HB16, HB19).
+// Lies about votes, timeouts and certificates (HB2, HB3, HB10, HB11, HB12, HB16, HB19, HB20).
 
 /** The fields of the first vote for `block` that depend on the rule set. */
 export type FirstVote = (block: Block) => Pick<Vote, 'phase' | 'lockView'>;
@@ -345,6 +351,7 @@ function voteForBoth(firstVote: FirstVote): Kind {
   return {
     id: 'HB2',
     title: 'Vote for both sides',
+    waitsFor: 'command',
     forecast: ({ f, liars }) =>
       liars <= f
         ? 'Each side gets one extra vote, but only one can have a quorum.'
@@ -376,6 +383,7 @@ function voteAgainstLock(firstVote: FirstVote): Kind {
   return {
     id: 'HB3',
     title: 'Vote against your earlier promise',
+    waitsFor: 'timeout',
     forecast: ({ f, liars }) =>
       liars <= f
         ? 'No harm: the honest voters of each quorum keep to their locks.'
@@ -428,7 +436,8 @@ function forgedSync({ highQC, decided }: SyncInfo, turn: number, { self, state }
 /** HB10: its proposals and its sync info carry forged certificates, one kind after the other. */
 const fakeCertificates: Kind = {
   id: 'HB10',
-  title: 'Certificates with too few signers, one repeated, none, or of another view',
+  title: 'Show certificates with too few signers, or of another view',
+  waitsFor: 'message',
   forecast: () => 'Refused by everyone: each replica checks every certificate.',
   convictedBy: ['E1', 'E11'],
   begin(behaviour, liar) {
@@ -453,7 +462,8 @@ const fakeCertificates: Kind = {
 /** HB11: as if it had never seen a certificate. */
 const lyingTimeout: Kind = {
   id: 'HB11',
-  title: 'Give up views as if it knew no certificate',
+  title: 'Give up views as if you knew no certificate',
+  waitsFor: 'timeout',
   forecast: ({ f, liars }) =>
     liars <= f
       ? 'The next leader uses the highest certificate that a quorum names.'
@@ -477,6 +487,7 @@ const lyingTimeout: Kind = {
 const spam: Kind = {
   id: 'HB12',
   title: 'Ask for a new leader all the time',
+  waitsFor: 'message',
   forecast: ({ f, liars }) =>
     liars <= f
       ? 'The others join only if f + 1 give up.'
@@ -501,6 +512,7 @@ const spam: Kind = {
 const keepBlocks: Kind = {
   id: 'HB16',
   title: 'Send no blocks to replicas that ask for them',
+  waitsFor: 'catching up',
   forecast: () => 'The other voters have the blocks too.',
   convictedBy: [],
   begin: (behaviour, liar) =>
@@ -513,6 +525,7 @@ const keepBlocks: Kind = {
 const falseShares: Kind = {
   id: 'HB19',
   title: 'Vote with a false share',
+  waitsFor: 'command',
   forecast: ({ f, liars }) =>
     liars <= f
       ? 'With aggregates, a replica that combines its votes finds the false share, and ignores its later votes. With lists, its votes never count.'
@@ -528,7 +541,14 @@ const falseShares: Kind = {
     }),
 };
 
-// What a replica of HotStuff can be told to do instead (HB1 to HB19, and what fits every protocol). HB14 is G10.
+/** HB20. The second vote has a valid share too, where certificates are aggregates. */
+const voteTwice: Kind = twoVotes('HB20', ['E2'], (message, self) => {
+  if (message.type !== 'VOTE' || !isOwn(message, self)) return null;
+  const { body } = message.statement;
+  return withBody(message, { ...body, block: madeUpDigest(body.block) });
+});
+
+// What a replica of HotStuff can be told to do instead (HB1 to HB21, and what fits every protocol). HB14 is G10.
 
 /** A fork in one view, a fork across views, votes for anything, twins, and views that never settle. */
 export const hotStuffPlots: readonly (readonly string[])[] = [
@@ -542,7 +562,8 @@ export const hotStuffPlots: readonly (readonly string[])[] = [
 /** HB15: unlike with G9, each of the two copies follows one chain only, whatever its accomplices say. */
 const voteAsTwin: Kind = {
   id: 'HB15',
-  title: 'Twin: two copies, and each votes for its own chain',
+  title: 'Run two copies, each on its own chain',
+  waitsFor: 'message',
   forecast: ({ f, liars }) =>
     liars <= f
       ? 'Each half counts it once, and only one half has a quorum.'
@@ -588,6 +609,8 @@ export function hotStuffBehaviours(firstVote: FirstVote): readonly Kind[] {
     keepBlocks,
     falseShares,
     voteAsTwin,
+    voteTwice,
+    inEitherRole('HB21', { equivocate, voteTwice, isProposal }),
     ...generic,
     ...tampering<HotStuffMessage, HotStuffState, HotStuffNote>(),
   ];

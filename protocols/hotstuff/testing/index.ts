@@ -63,8 +63,8 @@ function harnessWith(
     variants: protocol === hotStuff ? [onlyTheLock] : [],
     scenarios: scenarios.filter(({ script }) => script.protocol === protocol.name),
     behaviours: hotStuffBehaviours(firstVote),
-    cards: ['HB1', 'HB2', 'HB6', 'HB3', 'HB12', 'G5', ...genericCards],
-    firstLies: { leader: 'HB1', other: 'HB2' },
+    cards: ['HB20', 'G1', 'HB1', 'HB2', 'HB6', 'HB3', 'HB12', 'G5', ...genericCards],
+    firstLies: { leader: 'HB21', other: 'HB20' },
     digestOf(value, { setting }) {
       const block = v.safeParse(blockSchema, value);
       return block.success ? digestOf(block.output, setting) : null;

@@ -43,6 +43,7 @@ export const behaviours: readonly Kind[] = [
   {
     id: 'NB1',
     title: 'Say “I stored it”, and store nothing',
+    waitsFor: 'command',
     forecast: () =>
       'A put that you get from a client vanishes. A later repair brings you the writes of the others.',
     convictedBy: [],
@@ -51,6 +52,7 @@ export const behaviours: readonly Kind[] = [
   {
     id: 'NB2',
     title: 'Stamp your writes an hour ahead',
+    waitsFor: 'command',
     forecast: () =>
       'For an hour, only a write through your replica can change a key that you wrote. Every write is still acknowledged.',
     convictedBy: [],
@@ -62,6 +64,8 @@ export const behaviours: readonly Kind[] = [
   {
     id: 'NB3',
     title: 'Pass a false value on to half of the others',
+    waitsFor: 'command',
+    isForHalf: true,
     forecast: () => 'Repair spreads the false value to all, under the name of the true writer.',
     convictedBy: [],
     begin: editing(halfOf, (version) => ({ ...version, value: 'false', seq: version.seq + 1 })),

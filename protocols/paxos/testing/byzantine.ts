@@ -11,10 +11,11 @@ import { nextBallot } from '../rules.ts';
 import type { PaxosState } from '../state.ts';
 
 type Kind = BehaviourKind<PaxosMessage, PaxosState, PaxosNote>;
+type About = Pick<Kind, 'id' | 'title' | 'waitsFor' | 'isForHalf'>;
 
-function lie(id: string, title: string, effect: string, begin: Kind['begin']): Kind {
+function lie(about: About, effect: string, begin: Kind['begin']): Kind {
   const forecast = () => `${effect} Paxos tolerates no liar: one is enough.`;
-  return { id, title, forecast, convictedBy: [], begin };
+  return { ...about, forecast, convictedBy: [], begin };
 }
 
 /** A command that nobody has asked for. */
@@ -38,8 +39,7 @@ const stepsBetween = 4;
 
 const lies: readonly Kind[] = [
   lie(
-    'SB1',
-    'Break your promise',
+    { id: 'SB1', title: 'Break your promise', waitsFor: 'election' },
     'An old ballot and a new one both choose a value.',
     (behaviour, liar) => {
       const victims = victimsOf(behaviour, liar);
@@ -55,16 +55,14 @@ const lies: readonly Kind[] = [
     },
   ),
   lie(
-    'SB2',
-    'Hide what you have accepted',
+    { id: 'SB2', title: 'Hide what you have accepted', waitsFor: 'election' },
     'The next proposer overwrites a chosen value.',
     editing((message) =>
       message.type === 'Promise' ? { ...message, count: 0, votes: [] } : message,
     ),
   ),
   lie(
-    'SB3',
-    'Report a vote that never was',
+    { id: 'SB3', title: 'Report a vote that never was', waitsFor: 'election' },
     'The proposer must take it, so a command that nobody sent is chosen.',
     editing((message, state) => {
       if (message.type !== 'Promise') return message;
@@ -74,8 +72,7 @@ const lies: readonly Kind[] = [
     }),
   ),
   lie(
-    'SB4',
-    'Propose two values in one ballot',
+    { id: 'SB4', title: 'Propose two values in one ballot', waitsFor: 'leading', isForHalf: true },
     'Acceptors hold different values for one ballot, and replicas can execute both.',
     editing((message, state) => {
       if (message.type !== 'Accept') return message;
@@ -86,8 +83,7 @@ const lies: readonly Kind[] = [
     }, halfOf),
   ),
   lie(
-    'SB5',
-    'Say that your own command is decided',
+    { id: 'SB5', title: 'Say that your own command is decided', waitsFor: 'command', isForHalf: true },
     'Whoever hears it executes it.',
     (behaviour, liar) => {
       const victims = halfOf(behaviour, liar);
@@ -105,8 +101,7 @@ const lies: readonly Kind[] = [
     },
   ),
   lie(
-    'SB6',
-    'Outbid every ballot',
+    { id: 'SB6', title: 'Outbid every ballot', waitsFor: 'message' },
     'Nothing wrong is chosen, but little or nothing else.',
     (behaviour, liar) => {
       const { state, voters, self } = liar;

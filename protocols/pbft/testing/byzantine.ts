@@ -13,6 +13,7 @@ import {
 import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
 import { forge, isOwn, type Mutator, withoutClient } from '#protocols/shared/byzantine/mutator.ts';
 import { otherBatch, waitingForTwo } from '#protocols/shared/byzantine/two-commands.ts';
+import { inEitherRole, madeUpDigest, twoVotes } from '#protocols/shared/byzantine/two-votes.ts';
 import { tampering } from '#protocols/shared/byzantine/tampering.ts';
 import type {
   Behaviour,
@@ -93,7 +94,7 @@ function withBody(message: PbftMessage, body: PbftStatement): PbftMessage {
   return { ...message, statement: toBeSigned(message.statement.signer, body) } as PbftMessage;
 }
 
-// Lies of the normal case: proposals, votes and checkpoints (PB1 to PB7, PB15, PB16, PB20).
+// Lies of the normal case: proposals, votes and checkpoints (PB1 to PB7, PB15, PB16, PB20, PB23, PB24).
 
 type Kind = BehaviourKind<PbftMessage, PbftState, PbftNote>;
 type Liar = LiarContext<PbftMessage, PbftState, PbftNote>;
@@ -114,9 +115,10 @@ function proposing(message: Proposal, batch: Batch): PbftMessage {
 const equivocate: Kind = {
   id: 'PB1',
   title: 'When you lead, tell two halves two different commands',
+  waitsFor: 'leading',
   forecast: ({ f, liars }) =>
     liars <= f
-      ? 'Ask two people to write at the same time. At most one version wins, and the others name the liar.'
+      ? 'At most one version wins. The others compare what they got, and convict you.'
       : 'With accomplices, the two halves commit different batches: a fork.',
   convictedBy: ['E1'],
   begin(behaviour, liar) {
@@ -138,20 +140,23 @@ const equivocate: Kind = {
 
 /** PB2: f + 1 honest replicas can commit with the liars' help. The other f stay behind. */
 const proposeToSome = dropping('PB2', 'When you lead, leave some of the others out', {
+  waitsFor: 'leading',
   forecast: () => 'Those who are left out fall behind, and catch up by a checkpoint.',
   from: halfOf,
   drops: (message) => message.type === 'PRE-PREPARE',
 });
 
 /** PB6: half of the others never get the liar's PREPARE. */
-const withholdPrepare = dropping('PB6', 'Withhold its PREPARE from some', {
+const withholdPrepare = dropping('PB6', 'Withhold your PREPARE from some', {
+  waitsFor: 'following',
   forecast: () => 'They prepare later than the others, or not in this view.',
   from: halfOf,
   drops: (message) => message.type === 'PREPARE',
 });
 
 /** PB13: as the primary of a view after view 0, it sends neither its NEW-VIEW nor proposals. */
-const silentNewPrimary = dropping('PB13', 'Silent as new primary', {
+const silentNewPrimary = dropping('PB13', 'As the new primary, say nothing', {
+  waitsFor: 'taking over',
   forecast: ({ f, liars }) =>
     liars <= f
       ? 'This view fails, and the next timeout doubles. f such primaries cost f views.'
@@ -168,10 +173,11 @@ function dropping(
   id: string,
   title: string,
   {
+    waitsFor,
     forecast,
     from,
     drops,
-  }: Pick<Kind, 'forecast'> & {
+  }: Pick<Kind, 'waitsFor' | 'forecast'> & {
     /** The replicas that do not get the message. */
     from: typeof victimsOf;
     drops: (message: PbftMessage) => boolean;
@@ -180,6 +186,7 @@ function dropping(
   return {
     id,
     title,
+    waitsFor,
     forecast,
     convictedBy: [],
     begin(behaviour, liar) {
@@ -195,6 +202,7 @@ function moving(id: string, title: string, far: boolean): Kind {
   return {
     id,
     title,
+    waitsFor: 'leading',
     forecast: () =>
       far
         ? 'Everyone refuses it: the number is outside the window.'
@@ -214,6 +222,7 @@ function moving(id: string, title: string, far: boolean): Kind {
 const voteForBoth: Kind = {
   id: 'PB5',
   title: 'Vote for both sides',
+  waitsFor: 'command',
   forecast: ({ f, liars }) =>
     liars <= f
       ? 'Each side gets one more vote, but never both a quorum.'
@@ -268,6 +277,7 @@ function votesFor({ view, n, digest }: OfSlot, to: ReplicaId, { self, state }: L
 const commitAtOnce: Kind = {
   id: 'PB7',
   title: 'Commit without having prepared',
+  waitsFor: 'following',
   forecast: () => 'One vote is not enough. Its next view change can convict it.',
   convictedBy: ['E7'],
   begin: (behaviour, liar) => (event, step) => {
@@ -286,7 +296,8 @@ const commitAtOnce: Kind = {
 /** PB16: signs the digest of a state that no replica has. */
 const falseCheckpoint: Kind = {
   id: 'PB16',
-  title: 'Checkpoints of a false state, to some',
+  title: 'Send some a checkpoint of a false state',
+  waitsFor: 'checkpoint',
   forecast: ({ f, liars }) =>
     liars <= f
       ? 'No quorum signs that state; it convicts itself by signing two.'
@@ -309,6 +320,7 @@ const falseCheckpoint: Kind = {
 const forgedRequest: Kind = {
   id: 'PB20',
   title: 'When you lead, invent a command',
+  waitsFor: 'leading',
   forecast: () =>
     'No client has signed it, so everybody refuses it. The others replace the leader.',
   convictedBy: [],
@@ -321,17 +333,27 @@ const forgedRequest: Kind = {
     }),
 };
 
+/** PB23. A primary sends no PREPARE, but it sends a COMMIT. */
+const voteTwice: Kind = twoVotes('PB23', ['E2'], (message, self) => {
+  if (message.type !== 'PREPARE' && message.type !== 'COMMIT') return null;
+  const { body } = message.statement;
+  const other = { ...body, digest: madeUpDigest(body.digest) };
+  return isOwn(message, self) ? withBody(message, other) : null;
+});
+
 const orderingLies: readonly Kind[] = [
   equivocate,
   proposeToSome,
-  moving('PB3', 'As primary: skips a sequence number', false),
-  moving('PB4', 'As primary: proposes outside of the window', true),
+  moving('PB3', 'When you lead, skip a sequence number', false),
+  moving('PB4', 'When you lead, propose outside of the window', true),
   voteForBoth,
   withholdPrepare,
   commitAtOnce,
   silentNewPrimary,
   falseCheckpoint,
   forgedRequest,
+  voteTwice,
+  inEitherRole('PB24', { equivocate, voteTwice, isProposal }),
 ];
 
 // Lies about earlier views (PB8 to PB12, PB21, PB22).
@@ -340,7 +362,7 @@ const orderingLies: readonly Kind[] = [
 const stepsBetween = 8;
 
 /** PB8: as if nothing had prepared. */
-const hidePrepared = changingViewChange('PB8', 'View change that hides what it prepared', {
+const hidePrepared = changingViewChange('PB8', 'In a view change, hide what you prepared', {
   forecast: ({ f, liars }) =>
     liars <= f
       ? 'The others still show it.'
@@ -350,14 +372,14 @@ const hidePrepared = changingViewChange('PB8', 'View change that hides what it p
 });
 
 /** PB9: a checkpoint with no proof. */
-const falseStable = changingViewChange('PB9', 'View change with an unproven checkpoint', {
+const falseStable = changingViewChange('PB9', 'In a view change, name a checkpoint without its proof', {
   forecast: () => 'Everyone refuses it. It convicts the liar.',
   convictedBy: ['E5', 'E8'],
   change: (body, setting) => ({ ...body, stable: body.stable + setting.window }),
 });
 
 /** PB22: the right number of signatures, but one of them appears twice (PS12, PS28). */
-const countedTwice = changingViewChange('PB22', 'View change that counts one signature twice', {
+const countedTwice = changingViewChange('PB22', 'In a view change, count one signature twice', {
   forecast: () => 'Everyone refuses it. It convicts the liar.',
   convictedBy: ['E5', 'E8'],
   change: (body) => ({
@@ -381,6 +403,7 @@ function changingViewChange(
   return {
     id,
     title,
+    waitsFor: 'election',
     forecast,
     convictedBy,
     begin: (behaviour, liar) =>
@@ -396,6 +419,7 @@ function changingViewChange(
 const spam: Kind = {
   id: 'PB10',
   title: 'Ask for a new leader all the time',
+  waitsFor: 'message',
   forecast: ({ f, liars }) =>
     liars <= f
       ? 'Nobody follows fewer than f + 1.'
@@ -429,7 +453,8 @@ function moveTo(view: number, to: readonly ReplicaId[], { self, state }: Liar): 
  */
 const takeAlong: Kind = {
   id: 'PB21',
-  title: 'Moves some to a later view, as if nothing had prepared',
+  title: 'Move some to a later view, as if nothing had prepared',
+  waitsFor: 'command',
   forecast: ({ f, liars }) =>
     liars <= f
       ? 'Nobody follows fewer than f + 1.'
@@ -461,7 +486,7 @@ function viewLedBy(members: readonly ReplicaId[], from: number, { state }: Liar)
 }
 
 /** PB11: O with one more slot, or another digest in its last. */
-const falseNewView = changingNewView('PB11', 'As new primary: wrong proposals', {
+const falseNewView = changingNewView('PB11', 'As the new primary, begin with wrong proposals', {
   forecast: () => 'Every backup computes them too, refuses, and moves to the next view.',
   convictedBy: ['E4'],
   change: ({ prePrepares, ...body }, self) => {
@@ -474,7 +499,7 @@ const falseNewView = changingNewView('PB11', 'As new primary: wrong proposals', 
 });
 
 /** PB12: some get the same view changes in another order. */
-const twoNewViews = changingNewView('PB12', 'As new primary: another NEW-VIEW to some', {
+const twoNewViews = changingNewView('PB12', 'As the new primary, send some another NEW-VIEW', {
   forecast: () => 'Both are valid and propose the same batches, but signing two convicts the liar.',
   convictedBy: ['E6'],
   change: (body) => ({ ...body, viewChanges: [...body.viewChanges].reverse() }),
@@ -491,6 +516,7 @@ function changingNewView(
   return {
     id,
     title,
+    waitsFor: 'taking over',
     forecast,
     convictedBy,
     begin: (behaviour, liar) => {
@@ -528,7 +554,8 @@ function leftOut(behaviour: Behaviour, liar: Liar): ReplicaId[] {
 /** PB14, Berger et al. 2021: f + 1 honest replicas go on and start no view change; the client never hears a quorum. */
 const readOnlyTrap: Kind = {
   id: 'PB14',
-  title: 'As primary: leave f replicas out, and answer no client',
+  title: 'When you lead, leave some replicas out, and answer no client',
+  waitsFor: 'command',
   forecast: ({ f, n }) => {
     const answers = n - 2 * f;
     return (
@@ -553,6 +580,7 @@ const readOnlyTrap: Kind = {
 const tentativeLie: Kind = {
   id: 'PB18',
   title: 'Give clients false tentative answers',
+  waitsFor: 'command',
   forecast: ({ f, liars }) =>
     liars <= f
       ? `The client waits for ${2 * f + 1} equal tentative answers, and no honest replica repeats the lie.`
@@ -569,7 +597,7 @@ const tentativeLie: Kind = {
 
 const clientLies: readonly Kind[] = [readOnlyTrap, tentativeLie];
 
-// The menu of lies (PB1 to PB22, and those that fit every protocol). It leaves out PB15 and PB17, which are G3 by a
+// The menu of lies (PB1 to PB24, and those that fit every protocol). It leaves out PB15 and PB17, which are G3 by a
 // primary and G14 by a replier, and PB19, which is a client's lie.
 
 /**

@@ -23,8 +23,8 @@ export const pbftHarness = harnessOf(pbft, {
   bugs,
   scenarios,
   behaviours: pbftBehaviours,
-  cards: ['PB1', 'PB5', 'PB2', 'PB20', 'PB10', 'G5', ...genericCards],
-  firstLies: { leader: 'PB1', other: 'PB5' },
+  cards: ['PB23', 'G1', 'PB1', 'PB5', 'PB2', 'PB20', 'PB10', 'G5', ...genericCards],
+  firstLies: { leader: 'PB24', other: 'PB23' },
   plots: pbftPlots,
   // Each liar can delay its own turn, and then let it time out.
   answerTimeoutsMax: (failed) => 5 + 6 * failed,

@@ -69,7 +69,7 @@ export const doubleVoteOrEntry: EvidenceKind<RaftStatement> = {
   },
 };
 
-// Lies of a leader, or of a replica that claims to lead (RB1, RB5, RB6, RB7).
+// Lies of a leader, or of a replica that claims to lead (RB1, RB5, RB6, RB7, RB11).
 
 type Kind = BehaviourKind<RaftMessage, RaftState, RaftNote>;
 type Liar = LiarContext<RaftMessage, RaftState, RaftNote>;
@@ -80,6 +80,7 @@ const oneIsEnough = 'Raft tolerates no liar: one is enough.';
 const unelectedLeader: Kind = {
   id: 'RB1',
   title: 'Act as the leader without an election',
+  waitsFor: 'following',
   forecast: () => `Followers obey any newer term and drop committed entries. ${oneIsEnough}`,
   convictedBy: [],
   begin: (behaviour, liar) => (event, step) => {
@@ -107,10 +108,33 @@ function appendOfNextTerm({ state }: Liar, append: AppendEntries): AppendEntries
   };
 }
 
+/** RB11: like RB1, but the entries hold another command, and are said to be committed. So the victims execute it. */
+const falseLeader: Kind = {
+  id: 'RB11',
+  title: 'Pose as the leader, and send a false command',
+  waitsFor: 'following',
+  forecast: () => `The other followers believe you, and commit the false command. ${oneIsEnough}`,
+  convictedBy: [],
+  isSkippedByRandomRuns: true,
+  begin: (behaviour, liar) => (event, step) => {
+    if (event.type !== 'receive' || event.message.type !== 'AppendEntries') return step(event);
+    const append = event.message;
+    if (!append.entries.some(({ kind }) => kind === 'command')) return step(event);
+    const term = Math.max(liar.state.currentTerm, append.term) + 1;
+    const entries = falsifiedEntries(append.entries).map((entry) => ({ ...entry, term }));
+    const forged = { ...append, term, entries, leaderCommit: append.prevLogIndex + entries.length };
+    const victims = victimsOf(behaviour, liar).filter((id) => id !== event.from);
+    // Before its own write, so that it overtakes the true leader's commit.
+    return [...send<RaftMessage, RaftNote>(victims, forged), ...step(event)];
+  },
+};
+
 /** RB5: it sends some followers different entries, with the same index and term. */
 const twoLogs: Kind = {
   id: 'RB5',
   title: 'When you lead, send a false command',
+  waitsFor: 'leading',
+  isForHalf: true,
   forecast: () => `Replicas execute logs that differ. ${oneIsEnough}`,
   convictedBy: ['E16'],
   begin: (behaviour, liar) =>
@@ -127,7 +151,8 @@ const twoLogs: Kind = {
 /** RB6: claims that an entry is committed although no majority holds it. */
 const commitsTooFar: Kind = {
   id: 'RB6',
-  title: 'As leader: commits entries without a majority',
+  title: 'When you lead, commit entries without a majority',
+  waitsFor: 'leading',
   forecast: () => `Its victims execute entries that may still be lost. ${oneIsEnough}`,
   convictedBy: [],
   begin: (behaviour, liar) =>
@@ -141,7 +166,8 @@ const commitsTooFar: Kind = {
 /** RB7: an empty snapshot, with an index beyond every log. */
 const forgedSnapshot: Kind = {
   id: 'RB7',
-  title: 'Forged snapshot',
+  title: 'Forge a snapshot',
+  waitsFor: 'command',
   forecast: () => `Its victims accept any state as the leader's. ${oneIsEnough}`,
   convictedBy: [],
   begin: (behaviour, liar) => {
@@ -170,7 +196,7 @@ function snapshotOf({ state }: Liar): InstallSnapshot {
   };
 }
 
-const leadingLies: readonly Kind[] = [unelectedLeader, twoLogs, commitsTooFar, forgedSnapshot];
+const leadingLies: readonly Kind[] = [unelectedLeader, twoLogs, commitsTooFar, forgedSnapshot, falseLeader];
 
 // Lies of a voter, a candidate and a follower (RB2, RB3, RB4), and lies to clients (RB9).
 
@@ -178,6 +204,7 @@ const leadingLies: readonly Kind[] = [unelectedLeader, twoLogs, commitsTooFar, f
 const doubleVote: Kind = {
   id: 'RB2',
   title: 'Vote twice in one election',
+  waitsFor: 'election',
   forecast: () =>
     'Two candidates of one term can both win: two leaders, two logs. One liar is enough.',
   convictedBy: ['E16'],
@@ -196,6 +223,7 @@ const doubleVote: Kind = {
 const storesNothing: Kind = {
   id: 'RB3',
   title: 'Say “I stored it”, and store nothing',
+  waitsFor: 'nothing',
   forecast: () =>
     'Committed entries may be on too few disks. A crash loses its log. A leader that still has the entries notices that, and sends them again.',
   convictedBy: [],
@@ -209,6 +237,7 @@ const inventedEntries = 1_000;
 const longerLog: Kind = {
   id: 'RB4',
   title: 'Claim to know more, to win an election',
+  waitsFor: 'election',
   forecast: () =>
     'It wins although it lacks committed entries, which are then lost. One liar is enough.',
   convictedBy: [],
@@ -224,6 +253,7 @@ const longerLog: Kind = {
 const answersClients: Kind = {
   id: 'RB9',
   title: 'Answer clients at once, and wrongly',
+  waitsFor: 'command',
   forecast: () => 'A client of Raft believes the first answer: it reads values that nobody wrote.',
   convictedBy: [],
   begin: () => (event, step) => {
@@ -253,6 +283,7 @@ const stepsBetween = 4;
 const endlessTerms: Kind = {
   id: 'RB8',
   title: 'Force new elections all the time',
+  waitsFor: 'message',
   forecast: () => 'Every leader steps down for a newer term: endless elections, and no decisions.',
   convictedBy: [],
   begin: (behaviour, liar) =>
@@ -268,7 +299,8 @@ const endlessTerms: Kind = {
 /** RB10: claims that the leader told it to stand. So even sticky replicas vote for it, or at least adopt its term. */
 const transferFlag: Kind = {
   id: 'RB10',
-  title: 'Endless transfer: stands for election and claims that the leader asked it to',
+  title: 'Stand for election, and claim that the leader asked you to',
+  waitsFor: 'message',
   forecast: () => 'The flag bypasses the protection of leaders: endless elections.',
   convictedBy: [],
   begin: (behaviour, liar) =>
@@ -301,7 +333,7 @@ function addingMessages(
   };
 }
 
-// All lies in Raft: RB1 to RB10, and those that fit every protocol. Signatures alone would not stop them, but would
+// All lies in Raft: RB1 to RB11, and those that fit every protocol. Signatures alone would not stop them, but would
 // make some of them provable.
 
 type RaftBehaviour = BehaviourKind<RaftMessage, RaftState, RaftNote>;

@@ -24,8 +24,8 @@ export const raftHarness = harnessOf(raft, {
   bugs,
   scenarios,
   behaviours: raftBehaviours,
-  cards: ['RB5', 'RB2', 'RB3', 'RB1', 'RB4', 'RB8', ...genericCards],
-  firstLies: { leader: 'RB5', other: 'RB1' },
+  cards: ['RB5', 'RB2', 'RB3', 'RB11', 'RB4', 'RB8', ...genericCards],
+  firstLies: { leader: 'RB5', other: 'RB11' },
   createChecker: (diskOf) => new ClusterInvariants(diskOf),
   milestoneOf,
 });

@@ -16,6 +16,7 @@ function censor(mutator: Mutator<unknown>): Kind {
   return {
     id: 'G11',
     title: 'Ignore the commands of one person',
+    waitsFor: 'command',
     forecast: ({ f }) =>
       f === 0
         ? 'As long as it leads, that client gets nothing done.'
@@ -45,6 +46,7 @@ function censor(mutator: Mutator<unknown>): Kind {
 const reorder: Kind = {
   id: 'G12',
   title: 'Reorder what clients asked for',
+  waitsFor: 'two commands',
   forecast: () => 'Allowed: no protocol here promises an order among simultaneous requests.',
   convictedBy: [],
   mishears: true,
@@ -54,6 +56,7 @@ const reorder: Kind = {
 const answerWrongly: Kind = {
   id: 'G13',
   title: 'Give people false answers',
+  waitsFor: 'command',
   forecast: ({ f, liars }) => {
     if (f === 0) return 'The client believes it: one answer is all it waits for.';
     if (liars <= f) return `The client waits for ${f + 1} equal answers: it hears the truth.`;

@@ -6,6 +6,7 @@ import type {
   LiarContext,
 } from '#protocols/shared/checking/behaviour.ts';
 import type { Effect, Event, Replica } from '#protocols/shared/contract/replica.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
 
 type Send<M, N> = Extract<Effect<M, N>, { type: 'send' }>;
 /** Effects that leave the machine. */
@@ -74,7 +75,7 @@ const nothing = { heard: [], taken: [] } as const;
 
 /** @param given the events that the honest replica was stepped with when `event` arrived */
 function misheard<M>(event: Event<M>, given: readonly Event<M>[]): Misheard<M> {
-  if (!isHeard(event) || (given.length === 1 && isSame(event, given[0]))) return nothing;
+  if (!isHeard(event) || (given.length === 1 && isSameEvent(event, given[0]))) return nothing;
   return { heard: [event], taken: given.filter(isHeard) };
 }
 
@@ -94,7 +95,43 @@ function tellDifference<M, N>(
   if (instead.length + sent.length + heard.length > 0) tell({ instead, sent, heard, taken });
 }
 
-function isSame<M>(event: Heard<M>, given: Event<M> | undefined): boolean {
+/** One message or reply for one receiver. */
+interface Delivery {
+  readonly to: string;
+  readonly content: unknown;
+}
+
+function deliveriesOf<M, N>(effects: readonly Said<M, N>[]): Delivery[] {
+  return effects.flatMap((effect): Delivery[] =>
+    effect.type === 'send'
+      ? effect.to.map((to) => ({ to, content: effect.message }))
+      : [{ to: effect.to, content: effect.reply }],
+  );
+}
+
+/**
+ * How many messages a lie changed, added or withheld. One that it only passed on in a new effect does not count.
+ *
+ * @param areEqual by default, a copy of a message counts as changed
+ */
+export function changesIn<M, N>(
+  { instead, sent, heard }: LieTold<M, N>,
+  areEqual: (due: unknown, sent: unknown) => boolean = Object.is,
+): number {
+  const withheld = deliveriesOf(instead);
+  let added = 0;
+  for (const { to, content } of deliveriesOf(sent)) {
+    const same = withheld.findIndex((due) => due.to === to && areEqual(due.content, content));
+    if (same === -1) added++;
+    else withheld.splice(same, 1);
+  }
+  return Math.max(withheld.length, added) + heard.length;
+}
+
+/** Whether anybody can notice the difference. Many lies rebuild each heartbeat, and change nothing in it. */
+export const isRealLie = <M, N>(told: LieTold<M, N>): boolean => changesIn(told, isSame) > 0;
+
+function isSameEvent<M>(event: Heard<M>, given: Event<M> | undefined): boolean {
   if (event === given) return true;
   if (event.type === 'receive') return given?.type === 'receive' && given.message === event.message;
   if (given?.type !== 'request' || given.requests.length !== event.requests.length) return false;

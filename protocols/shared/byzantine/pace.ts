@@ -17,6 +17,7 @@ export const pace: readonly BehaviourKind<unknown, unknown, unknown>[] = [
   {
     id: 'G3',
     title: 'Send everything almost too late',
+    waitsFor: 'message',
     forecast: () =>
       'Nothing false is decided. But whoever needs its messages waits, and no timeout helps.',
     convictedBy: [],
@@ -48,6 +49,7 @@ export const pace: readonly BehaviourKind<unknown, unknown, unknown>[] = [
   {
     id: 'G4',
     title: 'Replay old messages',
+    waitsFor: 'message',
     forecast: () => 'Nothing: a repeated message has no further effect.',
     convictedBy: [],
     begin: (behaviour, liar) => {
@@ -69,7 +71,8 @@ export const pace: readonly BehaviourKind<unknown, unknown, unknown>[] = [
   },
   {
     id: 'G15',
-    title: 'Flood',
+    title: 'Flood the others',
+    waitsFor: 'message',
     forecast: () => `It sends everything ${copies} times, but each of its votes counts once.`,
     convictedBy: [],
     begin: (behaviour, liar) =>

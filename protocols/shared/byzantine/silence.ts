@@ -7,6 +7,7 @@ export const silence: readonly BehaviourKind<unknown, unknown, unknown>[] = [
   {
     id: 'G1',
     title: 'Say nothing at all',
+    waitsFor: 'message',
     forecast: ({ n, f, liars }) => {
       const left = n - liars;
       if (f === 0) return `It counts as crashed: ${left} of ${n} still answer.`;
@@ -26,7 +27,8 @@ export const silence: readonly BehaviourKind<unknown, unknown, unknown>[] = [
   },
   {
     id: 'G2',
-    title: 'Silent towards some',
+    title: 'Say nothing to some',
+    waitsFor: 'message',
     forecast: ({ f, liars }) =>
       liars <= f || f === 0
         ? 'The replicas it ignores learn from the others, later.'
@@ -37,6 +39,7 @@ export const silence: readonly BehaviourKind<unknown, unknown, unknown>[] = [
   {
     id: 'G18',
     title: 'Crash in the middle of a multicast',
+    waitsFor: 'message',
     forecast: () =>
       'Half of the receivers hear its last message, the others do not: safe, like any crash.',
     convictedBy: [],

@@ -29,6 +29,7 @@ const lies: readonly BehaviourKind<unknown, unknown, unknown>[] = [
   {
     id: 'G19',
     title: 'Change the parts of messages that nobody signed',
+    waitsFor: 'message',
     forecast: ({ f, liars }) =>
       liars <= f
         ? 'Receivers refuse what does not match the signatures. The rest counts as the word of one replica.'
@@ -51,6 +52,7 @@ const lies: readonly BehaviourKind<unknown, unknown, unknown>[] = [
   {
     id: 'G20',
     title: 'Pass on the messages of others as your own',
+    waitsFor: 'message',
     forecast: () =>
       'A statement counts once, for its signer. A changed copy does not harm the replica that signed it.',
     convictedBy: [],
@@ -66,6 +68,7 @@ const lies: readonly BehaviourKind<unknown, unknown, unknown>[] = [
   {
     id: 'G21',
     title: 'Copy the statements of others, and sign them yourself',
+    waitsFor: 'message',
     forecast: ({ f, liars }) =>
       liars <= f
         ? 'A copy counts as one vote of the liar, or is refused. It may contradict what the liar signed before.'

@@ -16,7 +16,8 @@ const prefix = 'twin ';
 export const twins: readonly BehaviourKind<unknown, unknown, unknown>[] = [
   {
     id: 'G9',
-    title: 'Be two replicas with one name',
+    title: 'Run two replicas with one name',
+    waitsFor: 'message',
     forecast: ({ f, liars }) => {
       if (f === 0)
         return 'It votes twice and leads two halves: one such replica can undo decisions.';
@@ -31,6 +32,7 @@ export const twins: readonly BehaviourKind<unknown, unknown, unknown>[] = [
   {
     id: 'G10',
     title: 'Forget everything you promised',
+    waitsFor: 'message',
     forecast: ({ f, liars }) =>
       liars <= f
         ? 'It votes as if it were new; every quorum still has enough honest members.'

@@ -26,6 +26,7 @@ function impersonate(mutator: Mutator<unknown>): Kind {
   return {
     id: 'G5',
     title: 'Sign with the name of somebody else',
+    waitsFor: 'message',
     forecast: () => 'The signature is false: every receiver refuses the message, and says so.',
     convictedBy: [],
     needsSignatures: true,
@@ -44,8 +45,9 @@ function impersonate(mutator: Mutator<unknown>): Kind {
 function malformed(): Kind {
   return {
     id: 'G6',
-    title: 'Malformed: not a number, 2^53, nested too deeply',
-    forecast: () => 'Every receiver drops and counts it.',
+    title: 'Send malformed messages',
+    waitsFor: 'message',
+    forecast: () => 'They hold NaN or 2^53, or are nested too deeply. Every receiver drops and counts them.',
     convictedBy: [],
     begin: (behaviour, liar) => {
       let turn = 0;
@@ -72,6 +74,7 @@ function corruptState(mutator: Mutator<unknown>): Kind {
   return {
     id: 'G14',
     title: 'Send corrupt state to replicas that are behind',
+    waitsFor: 'catching up',
     forecast: ({ f }) =>
       f === 0
         ? 'Replicas that are behind accept it: one such liar is enough.'
@@ -87,7 +90,8 @@ function corruptState(mutator: Mutator<unknown>): Kind {
 function giantNumber(mutator: Mutator<unknown>): Kind {
   return {
     id: 'G16',
-    title: 'A huge number for the term, view, round or slot',
+    title: 'Send a huge number for the term, view, round or slot',
+    waitsFor: 'message',
     forecast: ({ f }) =>
       f === 0
         ? 'A replica that adopts it cannot count further, and stops.'
@@ -104,7 +108,8 @@ function giantNumber(mutator: Mutator<unknown>): Kind {
 function mutate(mutator: Mutator<unknown>): Kind {
   return {
     id: 'MU1',
-    title: 'Small changes: a number off by one, another’s value, old messages, few receivers',
+    title: 'Make small changes: a number off by one, another’s value, old messages, few receivers',
+    waitsFor: 'message',
     forecast: ({ f, liars }) =>
       liars <= f && f > 0
         ? 'Invalid messages are refused; a valid one is one vote of many.'

@@ -81,10 +81,36 @@ interface Acting<M, N> {
  */
 export type Lie<M, N> = Acting<M, N>['lie'];
 
+/** What must happen before a replica can tell a lie. Without a log, an input takes the place of a command. */
+export type LieOccasion =
+  /** The lie changes no message, so nothing shows when it is told. */
+  | 'nothing'
+  /** The liar sends or gets any message. */
+  | 'message'
+  | 'command'
+  /** Two commands reach the liar together. */
+  | 'two commands'
+  /** A command comes while the liar leads, or while another replica leads. */
+  | 'leading'
+  | 'following'
+  /** The leader changes; `taking over`: to the liar. */
+  | 'election'
+  | 'taking over'
+  /** A view or a round fails. */
+  | 'timeout'
+  | 'checkpoint'
+  /** A replica that is behind asks the liar for what it lacks. */
+  | 'catching up';
+
 /** One line of the menu. */
 export interface BehaviourKind<M, S, N> {
   readonly id: string;
+  /**
+   * An imperative, so that a screen can also say "You …". A condition may come first, if it begins with *When*, *As*,
+   * *In* or *With*: `When you lead, invent a command`.
+   */
   readonly title: string;
+  readonly waitsFor: LieOccasion;
   /** The expected effect in this room, in one sentence. */
   forecast(room: LiarsRoom): string;
   /** The kinds of evidence that may convict the liar; empty if the lie is harmless or cannot be proved. */
@@ -93,5 +119,9 @@ export interface BehaviourKind<M, S, N> {
   readonly mishears?: true;
   /** Set if it does nothing in a protocol without signatures. A script may still name it there; the menu does not. */
   readonly needsSignatures?: true;
+  /** Set if it needs somebody who hears the truth. The menu then aims it at half of the others, unless told otherwise. */
+  readonly isForHalf?: true;
+  /** Set if seeds never draw it. One more lie to draw from would change every run with liars that a test names by its seed. */
+  readonly isSkippedByRandomRuns?: true;
   begin(behaviour: Behaviour, liar: LiarContext<M, S, N>): Lie<M, N>;
 }

@@ -10,6 +10,7 @@ import {
 import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
 import { forge, isOwn, type Mutator, withoutClient } from '#protocols/shared/byzantine/mutator.ts';
 import { otherBatch, waitingForTwo } from '#protocols/shared/byzantine/two-commands.ts';
+import { inEitherRole, madeUpDigest, twoVotes } from '#protocols/shared/byzantine/two-votes.ts';
 import { tampering } from '#protocols/shared/byzantine/tampering.ts';
 import type { BehaviourKind, LiarContext } from '#protocols/shared/checking/behaviour.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -113,9 +114,10 @@ function editing(
 const twoProposals: Kind = {
   id: 'TL1',
   title: 'When you propose, tell two halves two different commands',
+  waitsFor: 'leading',
   forecast: ({ f, liars }) =>
     liars <= f
-      ? 'Ask two people to write at the same time. At most one version wins, and the others name the liar.'
+      ? 'At most one version wins. The others compare what they got, and convict you.'
       : 'With accomplices that vote for both, the two halves decide differently: a fork.',
   convictedBy: ['E1'],
   begin(behaviour, liar) {
@@ -143,6 +145,7 @@ function bothSides(id: string, kind: Vote['kind'], title: string): Kind {
   return {
     id,
     title,
+    waitsFor: 'command',
     forecast: ({ f, liars }) =>
       liars <= f
         ? 'Each replica counts only the first vote. The second one convicts the liar.'
@@ -180,6 +183,7 @@ function bothSides(id: string, kind: Vote['kind'], title: string): Kind {
 const amnesia: Kind = {
   id: 'TL4',
   title: 'Forget your lock',
+  waitsFor: 'command',
   forecast: ({ f, liars }) =>
     liars <= f
       ? 'Nothing changes until a round fails. Then the honest locks hold, and its two votes convict the liar.'
@@ -212,6 +216,7 @@ const newValue = editing(
   {
     id: 'TL5',
     title: 'Propose a new value instead of the valid one',
+    waitsFor: 'timeout',
     forecast: () =>
       'Locked replicas prevote nil, which costs a round. It breaks no rule that others can check.',
     convictedBy: [],
@@ -228,6 +233,7 @@ const hiddenLock = editing(
   {
     id: 'TL6',
     title: 'Help only one replica to lock',
+    waitsFor: 'command',
     forecast: () =>
       'If its vote is needed, one replica locks alone. That replica hands its proof on, so the lock stays no secret.',
     convictedBy: [],
@@ -248,6 +254,7 @@ const silentProposer = editing(
   {
     id: 'TL7',
     title: 'When it is your turn, propose nothing',
+    waitsFor: 'leading',
     forecast: () =>
       'The others wait, vote nil twice, and the next replica proposes. Nobody can prove silence.',
     convictedBy: [],
@@ -260,6 +267,7 @@ const farRounds = editing(
   {
     id: 'TL8',
     title: 'Vote in rounds far ahead',
+    waitsFor: 'command',
     forecast: ({ f, liars }) =>
       liars <= f
         ? `Nobody follows: it takes ${f + 1} replicas in a later round.`
@@ -282,6 +290,7 @@ const falseProof = editing(
   {
     id: 'TL9',
     title: 'When you propose, claim a proof that you lack',
+    waitsFor: 'leading',
     forecast: () =>
       'The others check the proof and prevote nil. The signed proposal convicts the liar.',
     convictedBy: ['E15'],
@@ -293,6 +302,13 @@ const falseProof = editing(
     return sent(to, withBody(message, { validRound, proof: [] }));
   },
 );
+
+/** TL10. After a failed round, the second prevote also goes against the liar's lock. */
+const voteTwice: Kind = twoVotes('TL10', ['E2', 'E14'], (message, self) => {
+  if (message.type !== 'PREVOTE' || !isOwn(message, self)) return null;
+  const digest = madeUpDigest(message.statement.body.digest ?? '');
+  return withBody(message, { digest, validRound: null });
+});
 
 /** Lies that do more together: a fork in one round, a fork across rounds, both at once, hidden locks, and twins. */
 export const plots: readonly (readonly string[])[] = [
@@ -313,6 +329,8 @@ export const behaviours: readonly Kind[] = [
   silentProposer,
   farRounds,
   falseProof,
+  voteTwice,
+  inEitherRole('TL11', { equivocate: twoProposals, voteTwice, isProposal }),
   ...genericBehaviours<TendermintMessage, TendermintState, TendermintNote>(mutator),
   ...tampering<TendermintMessage, TendermintState, TendermintNote>(),
 ];

@@ -23,8 +23,8 @@ export const tendermintHarness = harnessOf(tendermint, {
   bugs,
   scenarios,
   behaviours,
-  cards: ['TL1', 'TL2', 'TL3', 'TL4', 'TL7', 'TL9', ...genericCards],
-  firstLies: { leader: 'TL1', other: 'TL2' },
+  cards: ['TL10', 'G1', 'TL1', 'TL2', 'TL3', 'TL4', 'TL7', 'TL9', ...genericCards],
+  firstLies: { leader: 'TL11', other: 'TL10' },
   plots,
   // Each liar can delay its own turn, and then let it time out.
   answerTimeoutsMax: (failed) => 5 + 6 * failed,

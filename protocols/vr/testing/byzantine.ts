@@ -32,10 +32,28 @@ const adding =
     };
   };
 
+/** The view of the next round of turns in which the liar is the primary. */
+function laterOwnView({ currentTerm, voters, self }: Readonly<VrState>): number {
+  const view = currentTerm - (currentTerm % voters.length) + voters.length + voters.indexOf(self);
+  return Math.min(view, limits.integerMax);
+}
+
+/** Starts a view whose log ends with another command than the primary has just sent, and calls that committed. */
+const posingAsPrimary: Kind['begin'] = (behaviour, liar) => (event, step) => {
+  if (event.type !== 'receive' || event.message.type !== 'Prepare') return step(event);
+  const { op } = event.message;
+  const view = laterOwnView(liar.state);
+  const entries = falsifiedEntries(event.message.entries).map((one) => ({ ...one, term: view }));
+  const log = { ...noLog, after: op - entries.length, entries, last: op, commit: op };
+  const victims = victimsOf(behaviour, liar).filter((id) => id !== event.from);
+  return [...send<VrMessage, VrNote>(victims, { type: 'StartView', view, log }), ...step(event)];
+};
+
 const lies: readonly Omit<Kind, 'convictedBy'>[] = [
   {
     id: 'VB1',
     title: 'Say “I stored it”, and store nothing',
+    waitsFor: 'election',
     forecast: () =>
       `It offers an empty log at a view change, so committed operations can vanish. ${oneIsEnough}`,
     begin: editing((message) =>
@@ -45,6 +63,7 @@ const lies: readonly Omit<Kind, 'convictedBy'>[] = [
   {
     id: 'VB2',
     title: 'Claim that your empty log is the newest',
+    waitsFor: 'election',
     forecast: () =>
       `The next view change chooses its log, which lacks all committed operations. Replicas that notice this stop. ${oneIsEnough}`,
     // With the label of the view before, a longer log with the same label would still win.
@@ -57,6 +76,8 @@ const lies: readonly Omit<Kind, 'convictedBy'>[] = [
   {
     id: 'VB3',
     title: 'When you lead, send a false command',
+    waitsFor: 'leading',
+    isForHalf: true,
     forecast: () => `Replicas execute logs that differ. ${oneIsEnough}`,
     begin: (behaviour, liar) =>
       editSends(halfOf(behaviour, liar), (message, to) =>
@@ -71,19 +92,18 @@ const lies: readonly Omit<Kind, 'convictedBy'>[] = [
   {
     id: 'VB4',
     title: 'Act as the leader, although nobody asked for it',
+    waitsFor: 'message',
     forecast: () =>
       `Backups obey any later view, and drop what they have not executed. ${oneIsEnough}`,
     begin: adding((state) => {
-      const { currentTerm, voters, self, commitIndex } = state;
-      const view =
-        currentTerm - (currentTerm % voters.length) + voters.length + voters.indexOf(self);
-      const log = { ...noLog, after: commitIndex, last: commitIndex };
-      return { type: 'StartView', view: Math.min(view, limits.integerMax), log };
+      const log = { ...noLog, after: state.commitIndex, last: state.commitIndex };
+      return { type: 'StartView', view: laterOwnView(state), log };
     }),
   },
   {
     id: 'VB5',
     title: 'Ask for a new leader all the time',
+    waitsFor: 'message',
     forecast: () => 'Nothing happens: a replica leaves its view only if a majority asks for that.',
     begin: adding(({ currentTerm }) => ({
       type: 'StartViewChange',
@@ -94,6 +114,7 @@ const lies: readonly Omit<Kind, 'convictedBy'>[] = [
   {
     id: 'VB6',
     title: 'Force a new leader all the time',
+    waitsFor: 'message',
     forecast: () =>
       `It claims to have left the view, so all must follow: endless view changes. ${oneIsEnough}`,
     begin: adding(({ currentTerm }) => ({
@@ -101,6 +122,14 @@ const lies: readonly Omit<Kind, 'convictedBy'>[] = [
       view: Math.min(currentTerm + 1, limits.integerMax),
       entered: true,
     })),
+  },
+  {
+    id: 'VB7',
+    title: 'Pose as the leader, and send a false command',
+    waitsFor: 'following',
+    forecast: () => `The other backups believe you, and commit the false command. ${oneIsEnough}`,
+    isSkippedByRandomRuns: true,
+    begin: posingAsPrimary,
   },
 ];
 

@@ -22,7 +22,7 @@ export const vrHarness = harnessOf(vr, {
   scenarios,
   behaviours,
   cards: ['VB3', 'VB2', 'VB1', 'VB4', 'VB5', 'VB6', ...genericCards],
-  firstLies: { leader: 'VB3', other: 'VB4' },
+  firstLies: { leader: 'VB3', other: 'VB7' },
   forgets: (switches) => switches.includes(memoryOnly.name),
   createChecker: (diskOf) => new VrInvariants(diskOf),
   milestoneOf(note) {

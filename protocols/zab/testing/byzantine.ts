@@ -10,10 +10,10 @@ import type { ZabMessage } from '../messages.ts';
 import type { ZabState } from '../state.ts';
 
 type Kind = BehaviourKind<ZabMessage, ZabState, ZabNote>;
+type About = Pick<Kind, 'id' | 'title' | 'waitsFor' | 'isForHalf'>;
 
-const lie = (id: string, title: string, effect: string, begin: Kind['begin']): Kind => ({
-  id,
-  title,
+const lie = (about: About, effect: string, begin: Kind['begin']): Kind => ({
+  ...about,
   begin,
   convictedBy: [],
   forecast: () => `${effect} Zab tolerates no liar: one is enough.`,
@@ -21,8 +21,7 @@ const lie = (id: string, title: string, effect: string, begin: Kind['begin']): K
 
 const own: readonly Kind[] = [
   lie(
-    'ZL1',
-    'Acknowledge commands, and throw them away',
+    { id: 'ZL1', title: 'Acknowledge commands, and throw them away', waitsFor: 'following' },
     'A committed command may vanish with the next leader.',
     (behaviour, liar) => (event, step) => {
       if (event.type !== 'receive') return step(event);
@@ -35,8 +34,7 @@ const own: readonly Kind[] = [
     },
   ),
   lie(
-    'ZL2',
-    'Claim the best history in the next election',
+    { id: 'ZL2', title: 'Claim the best history in the next election', waitsFor: 'election' },
     'You are elected, and the others remove what your log lacks.',
     (behaviour, liar) => {
       const history = { currentEpoch: limits.integerMax, lastZxid: { index: 0, term: 0 } };
@@ -53,8 +51,7 @@ const own: readonly Kind[] = [
     },
   ),
   lie(
-    'ZL3',
-    'When you lead, send a false command to half of the others',
+    { id: 'ZL3', title: 'When you lead, send a false command to half of the others', waitsFor: 'leading', isForHalf: true },
     'Replicas execute logs that differ.',
     (behaviour, liar) =>
       editSends(halfOf(behaviour, liar), (message, to) => {

@@ -54,6 +54,7 @@ export class ProgressCluster {
     const custom: (typeof honest.behaviours)[number] = {
       id: 'X1',
       title: 'The lie of a test',
+      waitsFor: 'message',
       forecast: () => '',
       convictedBy: [],
       begin: (_, liar) => (this.liar as LieFactory)(liar),

@@ -28,13 +28,15 @@ function digestFor(value: unknown, harness: AnyHarness, { state }: AnyLiarContex
 const noEvent = { type: 'timeout', timer: '' } as const;
 
 /**
- * The lie that a protocol offers first to a leader tells its victims another version of a proposal. So this gives that
+ * A protocol's first lie for a leader, or else its first card, tells its victims another version of a proposal. So this gives that
  * lie one step, in which the replica sends `message` to a victim, and returns the version that the victim would get.
  */
 function secondProposal(value: unknown, harness: AnyHarness, liar: AnyLiarContext): unknown {
   const message = validateLieMessage(value, harness.protocol, 'The argument of secondProposal');
-  const what = harness.firstLies?.leader ?? harness.cards[0];
-  const kind = harness.behaviours.find(({ id }) => id === what);
+  const { behaviours, cards } = harness;
+  const kind =
+    behaviours.find(({ waitsFor }) => waitsFor === 'leading') ??
+    behaviours.find(({ id }) => id === cards[0]);
   const victim = liar.voters.find((id) => id !== liar.self);
   if (!kind || victim === undefined) return message;
   const to = [liar.voters.indexOf(victim)];

@@ -35,7 +35,8 @@ export function ownLieKind(
 ): BehaviourKind<unknown, unknown, unknown> {
   return {
     id: ownLieId,
-    title: 'Your own lie',
+    title: 'Tell your own lie',
+    waitsFor: 'message',
     forecast: () => 'It does what you wrote.',
     convictedBy: [],
     begin(behaviour, liar) {

@@ -128,6 +128,16 @@ const lieReportMessageSchema = v.strictObject({
   description: messageDescriptionSchema,
   /** The commands in it; without a log, its value as a label. Absent if it has neither. */
   carries: v.exactOptional(batchSummarySchema),
+  /** Set if the liar signs a statement in it. */
+  isSigned: v.exactOptional(v.literal(true)),
+  /** The proposal that this statement makes or votes for. */
+  subject: v.exactOptional(
+    v.strictObject({
+      act: v.picklist(['proposal', 'vote']),
+      place: foreignText('words', v.string()),
+      digest: foreignText('words', v.string()),
+    }),
+  ),
 });
 export type LieReportMessage = Frozen<v.InferOutput<typeof lieReportMessageSchema>>;
 

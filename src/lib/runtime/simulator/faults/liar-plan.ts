@@ -37,10 +37,15 @@ interface Counts {
   readonly switches?: readonly string[];
 }
 
+export const liesForRandomRuns = ({ behaviours }: AnyHarness): AnyHarness['behaviours'] =>
+  behaviours.filter(({ isSkippedByRandomRuns }) => !isSkippedByRandomRuns);
+
 export function drawLiarPlan(
-  { behaviours, plots, liarsTolerated }: AnyHarness,
+  harness: AnyHarness,
   { seed, nodes, count, switches }: Counts,
 ): LiarPlan {
+  const { plots, liarsTolerated } = harness;
+  const behaviours = liesForRandomRuns(harness);
   const random = new SeededRandom(seed, 'conspiracy');
   const all = Array.from({ length: nodes }, (_, i) => i);
   // In half of the runs, the first leader is a liar.

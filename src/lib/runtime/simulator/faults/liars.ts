@@ -1,5 +1,5 @@
 /** The lying machines and their behaviours, which survive restarts. */
-import { byzantine, type LieTold } from '#protocols/shared/byzantine/liar.ts';
+import { byzantine, changesIn, type LieTold } from '#protocols/shared/byzantine/liar.ts';
 import type { Behaviour, LiarContext } from '#protocols/shared/checking/behaviour.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Effect, Event, Replica } from '#protocols/shared/contract/replica.ts';
@@ -17,32 +17,6 @@ interface Incarnation {
   readonly tools: Tools;
   /** The honest replica, wrapped once for each lie. */
   current: AnyReplica;
-}
-
-/** One message or reply for one receiver. */
-interface Delivery {
-  readonly to: string;
-  readonly content: unknown;
-}
-
-function deliveriesOf(effects: LieTold<unknown, unknown>['sent']): Delivery[] {
-  return effects.flatMap((effect): Delivery[] =>
-    effect.type === 'send'
-      ? effect.to.map((to) => ({ to, content: effect.message }))
-      : [{ to: effect.to, content: effect.reply }],
-  );
-}
-
-/** How many messages a lie changed, added or withheld. One that it only passed on in a new effect does not count. */
-function changesIn({ instead, sent, heard }: LieTold<unknown, unknown>): number {
-  const withheld = deliveriesOf(instead);
-  let added = 0;
-  for (const { to, content } of deliveriesOf(sent)) {
-    const same = withheld.findIndex((due) => due.to === to && due.content === content);
-    if (same === -1) added++;
-    else withheld.splice(same, 1);
-  }
-  return Math.max(withheld.length, added) + heard.length;
 }
 
 export class SimulatedLiars {

@@ -1,5 +1,5 @@
 /** Lies of this tab's own replica. Loaded only when its owner chooses a lie. */
-import { byzantine, type LieTold } from '#protocols/shared/byzantine/liar.ts';
+import { byzantine, isRealLie, type LieTold } from '#protocols/shared/byzantine/liar.ts';
 import {
   ownLieId,
   type Behaviour,
@@ -13,6 +13,8 @@ import {
   type RoomProtocolName,
 } from '#protocols/registry.ts';
 import type { Sandbox } from '#protocols/shared/contract/sandbox.ts';
+import { notYetSigned } from '#protocols/shared/kit/signatures/signed.ts';
+import { signatureClaimsIn } from '#runtime/host/crypto/signature-claims.ts';
 import type { LieObserver } from '#runtime/lie/own-lie.ts';
 import { safeMessageSummary } from '#runtime/host/message-summary.ts';
 import type { AnyReplica } from './switchable-replica.ts';
@@ -73,7 +75,9 @@ export async function makeLiar(
       behaviour,
       context: tools,
       viewOf: (state) => protocol.summarize(state).term,
-      tell: (lie) => tell(describeLie(protocol, kind.id, lie)),
+      tell: (lie) => {
+        if (isRealLie(lie)) tell(describeLie(protocol, kind.id, lie));
+      },
     });
   }, honest);
 }
@@ -119,5 +123,23 @@ function describeLieMessage(
     name: safeMessageSummary(protocol, message).name,
     description: describeMessage(message, protocol.instances),
     ...(carries && { carries }),
+    ...signedPartOf(protocol, message),
   };
+}
+
+/** Whether the liar signs something in `message`, and what that is about. */
+function signedPartOf(
+  { accountability }: AnyProtocol,
+  message: unknown,
+): Pick<LieReportMessage, 'isSigned' | 'subject'> {
+  const { statements } = signatureClaimsIn(message);
+  const own = statements.find(({ signature }) => signature === notYetSigned);
+  if (!own) return {};
+  try {
+    const subject = accountability?.subjectOf(own.body);
+    return { isSigned: true, ...(subject && { subject }) };
+  } catch {
+    // A protocol can only describe statements that pass its schema.
+    return { isSigned: true };
+  }
 }

@@ -1,10 +1,11 @@
 /** Tactics that direct the liars. */
+import { liesForRandomRuns } from '../liar-plan.ts';
 import type { TacticContext } from './tactic-context.ts';
 
 /** The liars change their lies again and again, so that each lie of a long menu meets the state in which it matters. */
 export function changingLiesTactic(context: TacticContext): void {
   const { random, timeout, machines, planner, simulation } = context;
-  const { behaviours } = simulation.options.harness;
+  const behaviours = liesForRandomRuns(simulation.options.harness);
   context.repeat(random.pick([timeout / 4, timeout, 2 * timeout]), (at) => {
     const liars = machines.filter((machine) => simulation.liars.has(simulation.idOf(machine)));
     for (const machine of liars) {

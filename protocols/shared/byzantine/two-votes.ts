@@ -1,0 +1,83 @@
+/**
+ * Two signed votes for one slot (PB23, HB20, TL10). It needs no lying leader and no accomplice, and it always leaves a
+ * proof.
+ */
+import type { BehaviourKind, LiarContext } from '#protocols/shared/checking/behaviour.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
+import { send, victimsOf } from './edits.ts';
+import { isSend } from './liar.ts';
+
+/** A digest of something that nobody has proposed. */
+export const madeUpDigest = (digest: string): string => sha256Hex(`not ${digest}`);
+
+/**
+ * Sends a second vote after each true one. The true one counts, so the cluster goes on. Nobody passes votes on, so both
+ * go to the same replicas. If the vote is for no victim, as when a leader of HotStuff collects its own, the first victim
+ * gets both.
+ *
+ * @param otherVote the same vote for something else; `null` if `message` is no vote of `self`
+ */
+export function twoVotes<M, S, N>(
+  id: string,
+  convictedBy: readonly string[],
+  otherVote: (message: M, self: ReplicaId) => M | null,
+): BehaviourKind<M, S, N> {
+  return {
+    id,
+    title: 'Sign two different votes',
+    waitsFor: 'command',
+    forecast: () => 'Only one of them counts. A replica that gets both convicts you.',
+    convictedBy,
+    isSkippedByRandomRuns: true,
+    begin(behaviour, liar) {
+      const victims = victimsOf(behaviour, liar);
+      return (event, step) =>
+        step(event).flatMap((effect) => {
+          const other = isSend(effect) ? otherVote(effect.message, liar.self) : null;
+          if (!isSend(effect) || other === null) return [effect];
+          const addressed = victims.filter((victim) => effect.to.includes(victim));
+          const witnesses = addressed.length > 0 ? addressed : victims.slice(0, 1);
+          const to = [...new Set([...effect.to, ...witnesses])];
+          return [{ ...effect, to }, ...send<M, N>(witnesses, other)];
+        });
+    },
+  };
+}
+
+interface LiesByRole<M, S, N> {
+  readonly equivocate: BehaviourKind<M, S, N>;
+  readonly voteTwice: BehaviourKind<M, S, N>;
+  readonly isProposal: (message: M, liar: LiarContext<M, S, N>) => boolean;
+}
+
+/**
+ * The first lie on a leader's menu (PB24, HB21, TL11). Another replica may lead when the next command comes. So the liar
+ * votes twice until it has proposed, and from then on it only tells two halves two commands.
+ */
+export function inEitherRole<M, S, N>(
+  id: string,
+  { equivocate, voteTwice, isProposal }: LiesByRole<M, S, N>,
+): BehaviourKind<M, S, N> {
+  return {
+    id,
+    title: 'Tell two halves two different things',
+    waitsFor: 'command',
+    forecast: (room) =>
+      room.liars <= room.f
+        ? 'You propose two commands, or vote twice if you no longer lead. The others compare, and convict you.'
+        : equivocate.forecast(room),
+    convictedBy: [...equivocate.convictedBy, ...voteTwice.convictedBy],
+    isSkippedByRandomRuns: true,
+    begin(behaviour, liar) {
+      const asLeader = equivocate.begin(behaviour, liar);
+      const asVoter = voteTwice.begin(behaviour, liar);
+      let hasProposed = false;
+      return (event, step) => {
+        const effects = asLeader(event, step);
+        hasProposed ||= effects.some((one) => isSend(one) && isProposal(one.message, liar));
+        return hasProposed ? effects : asVoter(event, () => effects);
+      };
+    },
+  };
+}

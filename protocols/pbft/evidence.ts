@@ -294,7 +294,8 @@ const watchRules: WatchRules<PbftStatement> = {
     kept === (seen === 'COMMIT' ? 'VIEW-CHANGE' : 'COMMIT'),
 };
 
-const placeOf = ({ n, view }: Pick<InSlot, 'n' | 'view'>): string => `slot ${n} in view ${view}`;
+export const placeOf = ({ n, view }: Pick<InSlot, 'n' | 'view'>): string =>
+  `slot ${n} in view ${view}`;
 
 export const pbftAccountability: Accountability<PbftStatement> = {
   statement: statementSchema,

@@ -2,7 +2,8 @@
 import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import { openMenuItem, menuButton, pressInRoomMenu } from '../e2e/helpers/controls.ts';
 import { startLying, waitForPrimary } from '../e2e/helpers/forensics.ts';
-import { beScreen,
+import {
+  beScreen,
   tabAt,
   buttonNamed,
   openLobby,

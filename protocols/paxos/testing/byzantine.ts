@@ -83,7 +83,12 @@ const lies: readonly Kind[] = [
     }, halfOf),
   ),
   lie(
-    { id: 'SB5', title: 'Say that your own command is decided', waitsFor: 'command', isForHalf: true },
+    {
+      id: 'SB5',
+      title: 'Say that your own command is decided',
+      waitsFor: 'command',
+      isForHalf: true,
+    },
     'Whoever hears it executes it.',
     (behaviour, liar) => {
       const victims = halfOf(behaviour, liar);

@@ -372,11 +372,15 @@ const hidePrepared = changingViewChange('PB8', 'In a view change, hide what you 
 });
 
 /** PB9: a checkpoint with no proof. */
-const falseStable = changingViewChange('PB9', 'In a view change, name a checkpoint without its proof', {
-  forecast: () => 'Everyone refuses it. It convicts the liar.',
-  convictedBy: ['E5', 'E8'],
-  change: (body, setting) => ({ ...body, stable: body.stable + setting.window }),
-});
+const falseStable = changingViewChange(
+  'PB9',
+  'In a view change, name a checkpoint without its proof',
+  {
+    forecast: () => 'Everyone refuses it. It convicts the liar.',
+    convictedBy: ['E5', 'E8'],
+    change: (body, setting) => ({ ...body, stable: body.stable + setting.window }),
+  },
+);
 
 /** PB22: the right number of signatures, but one of them appears twice (PS12, PS28). */
 const countedTwice = changingViewChange('PB22', 'In a view change, count one signature twice', {

@@ -196,7 +196,13 @@ function snapshotOf({ state }: Liar): InstallSnapshot {
   };
 }
 
-const leadingLies: readonly Kind[] = [unelectedLeader, twoLogs, commitsTooFar, forgedSnapshot, falseLeader];
+const leadingLies: readonly Kind[] = [
+  unelectedLeader,
+  twoLogs,
+  commitsTooFar,
+  forgedSnapshot,
+  falseLeader,
+];
 
 // Lies of a voter, a candidate and a follower (RB2, RB3, RB4), and lies to clients (RB9).
 

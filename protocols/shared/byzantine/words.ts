@@ -47,7 +47,8 @@ function malformed(): Kind {
     id: 'G6',
     title: 'Send malformed messages',
     waitsFor: 'message',
-    forecast: () => 'They hold NaN or 2^53, or are nested too deeply. Every receiver drops and counts them.',
+    forecast: () =>
+      'They hold NaN or 2^53, or are nested too deeply. Every receiver drops and counts them.',
     convictedBy: [],
     begin: (behaviour, liar) => {
       let turn = 0;

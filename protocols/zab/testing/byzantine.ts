@@ -51,7 +51,12 @@ const own: readonly Kind[] = [
     },
   ),
   lie(
-    { id: 'ZL3', title: 'When you lead, send a false command to half of the others', waitsFor: 'leading', isForHalf: true },
+    {
+      id: 'ZL3',
+      title: 'When you lead, send a false command to half of the others',
+      waitsFor: 'leading',
+      isForHalf: true,
+    },
     'Replicas execute logs that differ.',
     (behaviour, liar) =>
       editSends(halfOf(behaviour, liar), (message, to) => {

@@ -52,17 +52,9 @@ const backTo = (name: string) => ({ back: { type: 'activity', noun: `the ${name}
 const tables: Record<string, readonly Row[]> = {
   'before the first epoch': [
     ['a guest waits', lobby, { type: 'lobby' }],
-    [
-      'a facilitator has the settings',
-      { ...lobby, ...laptop },
-      { type: 'lobby' },
-    ],
+    ['a facilitator has the settings', { ...lobby, ...laptop }, { type: 'lobby' }],
     ['a projector invites', { ...lobby, ...projector }, { type: 'wallLobby' }],
-    [
-      'its settings are the same lobby',
-      { ...lobby, ...projector, ...controls },
-      { type: 'lobby' },
-    ],
+    ['its settings are the same lobby', { ...lobby, ...projector, ...controls }, { type: 'lobby' }],
     ['a phone is too small for that', { ...lobby, ...watcher }, { type: 'lobby' }],
     ['a guest chooses a group', { ...lobby, hasGroups: true }, { type: 'lobby' }],
     [
@@ -72,11 +64,7 @@ const tables: Record<string, readonly Row[]> = {
     ],
   ],
   'a running room': [
-    [
-      'a guest has the controls',
-      {},
-      { type: 'room', isWall: false, back: null },
-    ],
+    ['a guest has the controls', {}, { type: 'room', isWall: false, back: null }],
     ['one who wants no seat is a wall', { wantsSeat: false }, slide('wall')],
     ['a link to watch is a wall', watcher, { ...slide('wall'), isWall: true }],
     ['unless it wants a seat', { isWatching: true }, { type: 'room' }],

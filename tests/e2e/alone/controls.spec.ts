@@ -1,7 +1,8 @@
 /** The buttons of a replica under every protocol, on the smallest screens. A new protocol needs no change here. */
 import { protocolNames } from '#protocols/registry.ts';
 import { expectAccessible } from '../helpers/axe.ts';
-import { playFastest,
+import {
+  playFastest,
   controlButton,
   crashedReplicaButtonLabels,
   expectControlsVisible,

@@ -191,7 +191,9 @@ export async function chooseProtocol(page: Page, protocol: RoomProtocolName): Pr
   const { title, forms } = familyOf(protocol);
   const name = new RegExp(`^${title} `);
   await openSettings(page);
-  const card = page.getByRole('group', { name: 'Protocol', exact: true }).getByRole('radio', { name });
+  const card = page
+    .getByRole('group', { name: 'Protocol', exact: true })
+    .getByRole('radio', { name });
   if (await card.isVisible()) await press(card);
   else {
     await press(page.getByRole('button', { name: /^\d+ more/ }));

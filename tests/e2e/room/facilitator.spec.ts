@@ -11,7 +11,8 @@ import {
 } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { freezeRoom, pendingMessageButton } from '../helpers/frozen-room.ts';
-import { pressInMoreFaults,
+import {
+  pressInMoreFaults,
   chooseProtocol,
   expectCommandDone,
   expectEpoch,

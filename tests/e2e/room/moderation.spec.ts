@@ -10,7 +10,8 @@ import { TestTab as Socket } from '../../signaling/live-server.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { lessonQuestionOf } from '../../features/workshop/lessons/lesson-text.ts';
-import { beScreen,
+import {
+  beScreen,
   expectCommandDone,
   expectLinked,
   namesWithJoiners,

@@ -2,7 +2,14 @@
 import type { Page } from '@playwright/test';
 import { controlButton, healMyLinks, myReplicaPanel } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { pressInMoreFaults, cutOff, electionTimeoutMs, openMyLinks, press, writeKey } from '../helpers/room.ts';
+import {
+  pressInMoreFaults,
+  cutOff,
+  electionTimeoutMs,
+  openMyLinks,
+  press,
+  writeKey,
+} from '../helpers/room.ts';
 import { startWithBots } from '../helpers/bots.ts';
 import { eventList, expectNodeStatus, readMemberId, quorumLine } from '../helpers/screen.ts';
 

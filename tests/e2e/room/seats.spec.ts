@@ -7,7 +7,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { BrowserContext, Page } from '@playwright/test';
 import { expect, test } from '../helpers/fixtures.ts';
-import { pressInMoreFaults,
+import {
+  pressInMoreFaults,
   tabAt,
   closeTab,
   expectEpoch,

@@ -3,7 +3,8 @@ import type { Locator, Page } from '@playwright/test';
 import { myReplicaPanel } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { pressByKeyboard } from '../helpers/keyboard.ts';
-import { beScreen,
+import {
+  beScreen,
   tabAt,
   expectEpoch,
   expectLinked,

@@ -140,7 +140,9 @@ describe('time', () => {
       const states = () => viewOf(ana).seats.map(({ summary }) => [summary?.leader, summary?.term]);
       const before = states();
       expect(room.people.map(({ view }) => view?.header.frozen)).toEqual([true, true, true]);
-      expect(viewOf(guest).replica?.moreButtons.find(({ label }) => label === 'Pause')).toMatchObject({
+      expect(
+        viewOf(guest).replica?.moreButtons.find(({ label }) => label === 'Pause'),
+      ).toMatchObject({
         press: { why: 'The room is frozen: all clocks stand still already.' },
       });
       sendCommand(guest, 'put frozen = x');

@@ -36,6 +36,9 @@ export interface Evidence<S extends Statement = Statement> {
   readonly claim: string;
 }
 
+/** Screens show one conviction for each replica and kind of evidence. */
+export const convictionIdOf = ({ accused, kind }: Evidence): string => `${accused} ${kind}`;
+
 /** One kind of evidence. */
 export interface EvidenceKind<S extends Statement> {
   readonly id: string;
@@ -86,6 +89,9 @@ export interface ProposalName {
   /** The first digits of its digest. */
   readonly digest: string;
 }
+
+/** A place without its view or round: `slot 3` for `slot 3 in view 0`. */
+export const shortPlaceOf = ({ place }: ProposalName): string => place.replace(/( in|,) .*/, '');
 
 /** The proposal that a statement makes or votes for. */
 export interface Subject extends ProposalName {

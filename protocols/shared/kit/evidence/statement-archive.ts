@@ -31,6 +31,11 @@ export class StatementArchive {
     if (this.#keep(statement)) this.#unverified.add(statement);
   }
 
+  /** Whether it is kept, verified or not. */
+  has({ signer, signature }: Signed): boolean {
+    return this.#bySigner.get(signer)?.has(signature) ?? false;
+  }
+
   /** Removes and returns all unverified statements: the caller verifies them and passes the valid ones to `hear`. */
   takeUnverified(): Signed[] {
     const held = [...this.#unverified];

@@ -189,7 +189,14 @@
   {:else if selected.type === 'activityPage' && groupActivity}
     <ActivityScreen controller={groupActivity} onControls={() => (screens.wantsControls = true)} />
   {:else if selected.type === 'slide'}
-    <RoomSlide {screen} {view} {selected} actions={room} onControls={() => (screens.wantsControls = true)} onSeat={watching ? null : (wantsSeat) => screens.chooseSeat(wantsSeat)} />
+    <RoomSlide
+      {screen}
+      {view}
+      {selected}
+      actions={room}
+      onControls={() => (screens.wantsControls = true)}
+      onSeat={watching ? null : (wantsSeat) => screens.chooseSeat(wantsSeat)}
+    />
   {:else if selected.type === 'room'}
     <Room {view} actions={room} {files}>
       {#snippet lieEditor(onClose)}<LieEditorLoader {view} actions={room} {onClose} />{/snippet}

@@ -18,7 +18,8 @@ import { CommandHistory } from '#ui/cluster/model/events/command-history.ts';
 import type { ClusterTracker } from '#ui/cluster/model/cluster-tracker.ts';
 import { publishClusterToHall } from '#ui/screens/room/hall-publisher.ts';
 import { LiveCluster } from '#ui/screens/room/live-cluster.ts';
-import { sessionForensicsOf, isEpochUnsafe } from '#ui/cluster/lies/forensics.ts';
+import { isEpochUnsafe } from '#ui/cluster/lies/forensics.ts';
+import { RoomLies } from '#ui/cluster/lies/room-lies.ts';
 import { EventLog } from '#ui/cluster/model/events/event-log.ts';
 import { doorViewOf } from '#ui/panels/people/door-view.ts';
 import { facilitationOf } from '#ui/cluster/status/facilitation.ts';
@@ -99,6 +100,7 @@ export class RoomScreen {
   readonly #eventLogger: EventLogger;
   /** `null` before the first epoch. */
   #liveCluster: LiveCluster | null = null;
+  #lies: RoomLies | null = null;
   readonly #measurements = new RoomMeasurements();
   readonly #stop: (() => void)[] = [];
   #signaling: SignalingView = { state: 'none', text: '' };
@@ -292,7 +294,9 @@ export class RoomScreen {
       requestStatus,
       seesAcross: (id) => this.session.isFacilitator && this.session.mesh.isOnOtherSide(id),
     });
-    this.#liveCluster.tracker.proposals.persistIn(
+    const { proposals } = this.#liveCluster.tracker;
+    this.#lies = new RoomLies(this.session, run, proposals, this.#redraw.soon);
+    proposals.persistIn(
       this.#platform.tabStorage,
       `synod-proposals/${this.session.id}/${genesis.epoch}`,
     );
@@ -318,10 +322,11 @@ export class RoomScreen {
   }
 
   /** Whether nothing in `view` changes without an event: no time counts up, and no timer runs down. */
-  #isIdle({ seats }: RoomView): boolean {
+  #isIdle({ seats, lie }: RoomView): boolean {
     const isLive = this.timeTravel.picture === null;
     return (
       isLive &&
+      lie === null &&
       seats.length > 0 &&
       seats.every(({ stale, slow, timer }) => !stale && !slow && !timer)
     );
@@ -354,7 +359,7 @@ export class RoomScreen {
     const url = session.door.hall ? hallInvitationUrl(this.#inviteUrl) : this.#inviteUrl;
     const inviteUrl = withFacilitatorName(url, this.#filter()(known.facilitatorName));
     const header = { ...known, inviteUrl, tabUrl: this.#inviteUrl.replace(/^[^#]*/, '') };
-    const forensics = sessionForensicsOf(session, this.#cluster?.proposals);
+    const { forensics = null, lie = null } = this.#lies?.at(now, seats) ?? {};
     const liar = forensics?.liar ?? null;
     const hall = hallStatusOf(this.#handle);
     const view = {
@@ -381,7 +386,7 @@ export class RoomScreen {
       linearizability: this.#measurements.linearizability,
       forensics,
       convictions: forensics?.convictions ?? [],
-      lie: null,
+      lie,
       isForked: Boolean(forensics?.fork),
       files: session.files.state,
       vitals: tabHealthOf(session, seatTrackers, this.#storage),

@@ -108,7 +108,13 @@ export const roomMessageSchema = v.variant('type', [
   /** The sender's person took a step by hand. Even members that are cut off get this, and stay frozen. */
   v.strictObject({ type: v.literal('stepped') }),
   /** Evidence against a replica. The protocol defines its form and checks it. */
-  v.strictObject({ type: v.literal('evidence'), cluster: clusterIdSchema, evidence: v.unknown() }),
+  v.strictObject({
+    type: v.literal('evidence'),
+    cluster: clusterIdSchema,
+    evidence: v.unknown(),
+    /** The sender's own replica got all its parts. Nobody can check that, but it says nothing about another replica. */
+    isHeld: v.exactOptional(v.literal(true)),
+  }),
   /** Asks for the votes by which the receiver's replica decided a slot. */
   v.strictObject({
     type: v.literal('certificateWanted'),

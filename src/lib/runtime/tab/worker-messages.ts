@@ -134,8 +134,8 @@ const lieReportMessageSchema = v.strictObject({
   subject: v.exactOptional(
     v.strictObject({
       act: v.picklist(['proposal', 'vote']),
-      place: foreignText('words', v.string()),
-      digest: foreignText('words', v.string()),
+      /** `slot 3`. */
+      about: foreignText('words', v.string()),
     }),
   ),
 });
@@ -153,6 +153,21 @@ export const lieReportSchema = v.strictObject({
   taken: v.array(lieReportMessageSchema),
 });
 export type LieReport = Frozen<v.InferOutput<typeof lieReportSchema>>;
+
+export interface NumberedLie extends LieReport {
+  /** From 1. */
+  readonly number: number;
+}
+
+/** Of each lie that is in force and has been told, the first report. `known` are those from before `fresh`. */
+export function firstLiesOf(
+  lying: readonly Behaviour[],
+  known: readonly NumberedLie[],
+  fresh: readonly NumberedLie[] = [],
+): readonly NumberedLie[] {
+  const all = [...known, ...fresh];
+  return [...new Set(lying.flatMap(({ what }) => all.find((lie) => lie.what === what) ?? []))];
+}
 
 /** What a lie that this tab's person has written has done. */
 export interface OwnLieReport {

@@ -97,18 +97,21 @@ describe('with a log', () => {
   });
 });
 
-test.each(protocolNames)('%s: a settled cluster has a full card of its first work', async (name) => {
-  const timeline = await playTimeline(clusterSetup(name).scenario.script);
-  const { instances, isUnordered } = protocolNamed(name);
-  const state = instances ? 'decided' : isUnordered ? 'equal' : 'committed';
-  const work = instances ? `1 (${instances.values.join('|')})` : '(\\d+ hello =|hello) world';
-  const settled = new RegExp(`^${work} ●{${timeline.last.replicas.length}} ${state}$`, 'm');
-  const shown = (): string => {
-    const context = { genesis: timeline.genesis, name: timeline.observer.name, self: null };
-    return Object.values(strip(machineViewsOf(timeline.last, context), 6, name))
-      .flat()
-      .join('\n');
-  };
-  timeline.advance(60_000, () => settled.test(shown()));
-  expect(shown()).toMatch(settled);
-});
+test.each(protocolNames)(
+  '%s: a settled cluster has a full card of its first work',
+  async (name) => {
+    const timeline = await playTimeline(clusterSetup(name).scenario.script);
+    const { instances, isUnordered } = protocolNamed(name);
+    const state = instances ? 'decided' : isUnordered ? 'equal' : 'committed';
+    const work = instances ? `1 (${instances.values.join('|')})` : '(\\d+ hello =|hello) world';
+    const settled = new RegExp(`^${work} ●{${timeline.last.replicas.length}} ${state}$`, 'm');
+    const shown = (): string => {
+      const context = { genesis: timeline.genesis, name: timeline.observer.name, self: null };
+      return Object.values(strip(machineViewsOf(timeline.last, context), 6, name))
+        .flat()
+        .join('\n');
+    };
+    timeline.advance(60_000, () => settled.test(shown()));
+    expect(shown()).toMatch(settled);
+  },
+);

@@ -95,8 +95,7 @@ describe('the buttons of a replica', () => {
 });
 
 describe('the forecast', () => {
-  const line = (state: Partial<ReplicaPanelState>) =>
-    dockLineText(viewWith(state).line);
+  const line = (state: Partial<ReplicaPanelState>) => dockLineText(viewWith(state).line);
 
   test('counts the replicas left and the replicas needed', () => {
     expect(line({ others: 3 })).toBe('Without you, the cluster goes on.');

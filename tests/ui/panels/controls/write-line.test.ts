@@ -30,7 +30,11 @@ const sent: CommandHistoryEntry = {
 const cluster = (summary: Partial<ReplicaSummary> = {}, over: Partial<SeatView> = {}) =>
   [0, 1, 2].map((n) => {
     const role = n === 1 ? 'leader' : 'follower';
-    return seatFixture(n, { mine: n === 0, summary: summaryFixture({ role, ...summary }), ...over });
+    return seatFixture(n, {
+      mine: n === 0,
+      summary: summaryFixture({ role, ...summary }),
+      ...over,
+    });
   });
 
 interface Situation {
@@ -99,7 +103,10 @@ describe('committed, and not acknowledged', () => {
 test.each<[Partial<CommandHistoryEntry>, string]>([
   [{ state: 'done' }, 'Your drink = tea is acknowledged.'],
   [{ state: 'done', text: 'get x', outcome: '= tea' }, 'Your get x is acknowledged: tea'],
-  [{ state: 'refused', outcome: 'refused: it is full' }, 'Your drink = tea is refused: it is full.'],
+  [
+    { state: 'refused', outcome: 'refused: it is full' },
+    'Your drink = tea is refused: it is full.',
+  ],
   [{ state: 'refused', outcome: 'unknown: read it' }, 'Your drink = tea is unknown: read it.'],
 ])('an answer %j', (answer, expected) => {
   expect(line({ commands: [{ ...sent, ...answer }] })).toBe(expected);
@@ -110,7 +117,9 @@ test('a lost write replaces its answer, unless the room wrote it', () => {
   const losing =
     (value: string): LostWritesFinder =>
     (some) =>
-      some === seats ? [{ text: 'Lost.', isMine: true, key: 'drink', value, id: '1', winner: '' }] : [];
+      some === seats
+        ? [{ text: 'Lost.', isMine: true, key: 'drink', value, id: '1', winner: '' }]
+        : [];
   const commands = [{ ...sent, state: 'done' } as const];
   expect(line({ seats, commands, findLostWrites: losing('tea') })).toBe('Lost.');
   expect(line({ seats, commands, findLostWrites: losing('milk') })).toContain('is acknowledged');

@@ -5,6 +5,7 @@
 import * as v from 'valibot';
 import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 import {
+  convictionIdOf,
   evidenceProblem,
   evidenceSchema,
   type Accountability,
@@ -74,6 +75,10 @@ export class EvidenceArchive {
   readonly #groundsSchema: v.GenericSchema<unknown, readonly Signed[]>;
   /** By accused and kind. */
   readonly #convictions = new Map<string, Evidence>();
+  /** By conviction: the members that say that their replicas got all its parts. */
+  readonly #holders = new Map<string, readonly MemberId[]>();
+  /** The convictions of which this tab says so. */
+  readonly #heldHere = new Set<string>();
   readonly #refused = new MemberMap<number>();
   /** By suspected slot: the certificates that replicas showed for it, each once. */
   readonly #decisions = new BoundedMap<number, Map<string, ForkSide>>(slotsMax);
@@ -112,10 +117,45 @@ export class EvidenceArchive {
     return this.#fork ? [...evidence, this.#forkMessage(this.#fork)] : evidence;
   }
 
-  /** Handles evidence that this tab's replica found in statements it has verified. */
+  /** The members that say that their own replicas got all parts of this conviction. */
+  holdersOf(conviction: Evidence): readonly MemberId[] {
+    return this.#holders.get(convictionIdOf(conviction)) ?? [];
+  }
+
+  /** Handles evidence that the replica of this tab, `self`, found in statements it has verified. */
+  held(self: MemberId, evidence: Evidence): void {
+    const id = convictionIdOf(evidence);
+    const known = this.#convictions.get(id);
+    const isNews = this.#noteHolder(self, evidence);
+    if (isNews) this.#heldHere.add(id);
+    if (!known) this.found(evidence);
+    else if (isNews) this.#options.broadcast(this.#evidenceMessage(known));
+  }
+
+  /** Whether that is news. A liar that goes on leaves evidence for later slots too, which no screen shows. */
+  #noteHolder(member: MemberId, evidence: Evidence): boolean {
+    const id = convictionIdOf(evidence);
+    const shown = this.#convictions.get(id) ?? evidence;
+    const holders = this.holdersOf(evidence);
+    const isSeated = this.#options.genesis.roster.some((seat) => seat.id === member);
+    if (!isSeated || holders.includes(member)) return false;
+    if (this.#topicOf(shown) !== this.#topicOf(evidence)) return false;
+    this.#holders.set(id, [...holders, member]);
+    return true;
+  }
+
+  /** Equal for two pieces of evidence about the same proposals, or with the same statements. */
+  #topicOf({ parts }: Evidence): string {
+    const topics = parts.map(({ body, signature }) => {
+      const subject = this.#options.rules.subjectOf(body);
+      return subject ? `${subject.place} ${subject.digest}` : signature;
+    });
+    return topics.sort().join();
+  }
+
+  /** Keeps valid evidence and passes it on, unless its replica is convicted of that kind already. */
   found(evidence: Evidence): void {
-    const { accused, kind } = evidence;
-    const key = `${accused} ${kind}`;
+    const key = convictionIdOf(evidence);
     if (this.#convictions.has(key)) return;
     this.#convictions.set(key, evidence);
     this.#options.broadcast(this.#evidenceMessage(evidence));
@@ -124,15 +164,17 @@ export class EvidenceArchive {
   }
 
   /** Evidence that `from` passed on. Returns what is wrong with it, `null` if nothing is. */
-  offer(from: MemberId, value: unknown): string | null {
+  offer(from: MemberId, value: unknown, { isHeld }: { isHeld?: true } = {}): string | null {
     if (this.#isIgnored(from)) return 'too much false evidence';
     const parsed = v.safeParse(this.#evidenceSchema, value, { abortEarly: true });
     if (!parsed.success) return this.#refuse(from, 'malformed evidence');
     const evidence = parsed.output;
-    if (this.#convictions.has(`${evidence.accused} ${evidence.kind}`)) return null;
-    const { rules, genesis } = this.#options;
-    const problem = evidenceProblem(rules, evidence, verificationContextOf(genesis));
-    if (problem !== null) return this.#refuse(from, problem);
+    if (!this.#convictions.has(convictionIdOf(evidence))) {
+      const { rules, genesis } = this.#options;
+      const problem = evidenceProblem(rules, evidence, verificationContextOf(genesis));
+      if (problem !== null) return this.#refuse(from, problem);
+    }
+    if (isHeld) this.#noteHolder(from, evidence);
     this.found(evidence);
     return null;
   }
@@ -290,7 +332,8 @@ export class EvidenceArchive {
   }
 
   #evidenceMessage(evidence: Evidence): RoomMessage {
-    return { type: 'evidence', cluster: this.#options.cluster, evidence };
+    const message = { type: 'evidence', cluster: this.#options.cluster, evidence } as const;
+    return this.#heldHere.has(convictionIdOf(evidence)) ? { ...message, isHeld: true } : message;
   }
 
   #forkMessage({ sides, verdict }: ProvedFork): RoomMessage {

@@ -11,7 +11,12 @@ import { transcriptLines } from '#protocols/shared/kit/evidence/transcript.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { MaybePromise } from '#runtime/host/crypto/signer.ts';
 import type { HelloSigner } from '#runtime/mesh/hello.ts';
-import { lieReportsMax, type LieReport, type OwnLieReport } from '#runtime/tab/worker-messages.ts';
+import {
+  firstLiesOf,
+  lieReportsMax,
+  type NumberedLie,
+  type OwnLieReport,
+} from '#runtime/tab/worker-messages.ts';
 import { FutureEpochMessages } from './future-epoch-messages.ts';
 import { EvidenceArchive, certificatesPerReplicaMax } from './evidence-archive.ts';
 import type { SignedRoomConfig } from '../config/room-config.ts';
@@ -55,16 +60,13 @@ export interface ForensicsOptions {
   readonly emit: (event: SessionEvent) => void;
 }
 
-/** One lie of this tab's replica; `number` counts from 1. */
-export interface NumberedLie extends LieReport {
-  readonly number: number;
-}
-
 export class RoomForensics {
   /** `null` before the first epoch, and in protocols without signed statements. */
   archive: EvidenceArchive | null = null;
   /** Lies of this tab's replica, the newest last. */
   lies: readonly NumberedLie[] = [];
+  /** Of each lie in `lying` that has been told, the first report. */
+  firstLies: readonly NumberedLie[] = [];
   /** How this tab's replica is set to lie. Others may know less: see `declaredLies`. */
   lying: readonly Behaviour[] = [];
   /** The last lie that this tab's person has written in this epoch, also if it has ended. */
@@ -86,6 +88,7 @@ export class RoomForensics {
     this.#declared.clear();
     this.#lostDisks = [];
     this.lies = [];
+    this.firstLies = [];
     this.lying = [];
     this.ownLie = null;
     this.#divergence = new DivergenceDetector();
@@ -121,7 +124,8 @@ export class RoomForensics {
   ): void {
     switch (event.type) {
       case 'evidence':
-        return this.archive?.found(event.evidence);
+        this.archive?.held(this.#options.self, event.evidence);
+        return this.#options.emit({ type: 'changed' });
       case 'executed':
         return this.#sendQuestions(this.#divergence.executed(event.slots));
       case 'lostWrites':
@@ -132,6 +136,7 @@ export class RoomForensics {
         const first = event.total - event.lies.length + 1;
         const numbered = event.lies.map((lie, i) => ({ ...lie, number: first + i }));
         this.lies = [...this.lies, ...numbered].slice(-liesMax);
+        this.firstLies = firstLiesOf(this.lying, this.firstLies, numbered);
         return this.#options.emit({ type: 'changed' });
       }
     }
@@ -155,6 +160,7 @@ export class RoomForensics {
       this.ownLie = { source, sent: [], failure: null };
     }
     this.lying = behaviours;
+    this.firstLies = firstLiesOf(behaviours, this.firstLies);
     this.#declareLies();
   }
 
@@ -215,7 +221,7 @@ export class RoomForensics {
       case 'diskLost':
         return this.#onLostDisk(message);
       case 'evidence':
-        return this.archive?.offer(from, message.evidence) ?? null;
+        return this.archive?.offer(from, message.evidence, message) ?? null;
       case 'certificate':
         return this.archive?.offerDecision(from, message) ?? null;
       case 'fork':

@@ -123,6 +123,12 @@ export class SimulatedForensics {
     this.evidence.push(...proveFalseShare(this.#rules, statement, this.#verification));
   }
 
+  /** The honest replicas that have all parts of `evidence`. It is found as soon as they have them between them. */
+  holdersOf({ parts }: Evidence): ReplicaId[] {
+    const hasAll = ({ archive }: Transcript): boolean => parts.every((part) => archive.has(part));
+    return [...this.#transcripts].flatMap(([id, transcript]) => (hasAll(transcript) ? id : []));
+  }
+
   /** All replicas that the evidence names. */
   convicted(): Set<ReplicaId> {
     const all = [...this.evidence, ...(this.fork?.verdict.evidence ?? [])];

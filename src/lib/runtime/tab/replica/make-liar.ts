@@ -13,6 +13,7 @@ import {
   type RoomProtocolName,
 } from '#protocols/registry.ts';
 import type { Sandbox } from '#protocols/shared/contract/sandbox.ts';
+import { shortPlaceOf } from '#protocols/shared/kit/evidence/evidence.ts';
 import { notYetSigned } from '#protocols/shared/kit/signatures/signed.ts';
 import { signatureClaimsIn } from '#runtime/host/crypto/signature-claims.ts';
 import type { LieObserver } from '#runtime/lie/own-lie.ts';
@@ -137,7 +138,10 @@ function signedPartOf(
   if (!own) return {};
   try {
     const subject = accountability?.subjectOf(own.body);
-    return { isSigned: true, ...(subject && { subject }) };
+    return {
+      isSigned: true,
+      ...(subject && { subject: { act: subject.act, about: shortPlaceOf(subject) } }),
+    };
   } catch {
     // A protocol can only describe statements that pass its schema.
     return { isSigned: true };

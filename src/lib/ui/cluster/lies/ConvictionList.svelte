@@ -1,46 +1,57 @@
 <script lang="ts">
-  import { list } from '#protocols/shared/contract/words.ts';
+  import type { Snippet } from 'svelte';
+  import { formatShortList } from '#ui/base/kit/text/names.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import type { SeatView } from '#ui/cluster/model/seat-view.ts';
   import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts';
-  import JumpToMomentLink from '#ui/cluster/time/JumpToMomentLink.svelte';
-  import SignedValue from './SignedValue.svelte';
+  import { provenVersionsOf } from './lie-versions.ts';
+  import LieValue from './LieValue.svelte';
+  import SeeMoment from './SeeMoment.svelte';
+  import { momentOfProof } from './proof-moment.ts';
 
   /** The replicas that evidence convicts, with the statements that prove it. It grows with the font of its parent. */
   interface Props {
     readonly convictions: readonly ConvictionView[];
-    readonly seats: readonly Pick<SeatView, 'id' | 'hasLostWrites'>[];
+    readonly seats: readonly Pick<SeatView, 'id' | 'name' | 'hasLostWrites'>[];
+    /** What the lie did to the cluster. Without it, a sentence tells the lie. */
+    readonly effect?: Snippet<[ConvictionView]>;
   }
-  const { convictions, seats }: Props = $props();
+  const { convictions, seats, effect }: Props = $props();
+
+  const namesMax = 4;
+  const namesOf = (ids: readonly string[]): string =>
+    formatShortList(
+      seats.flatMap(({ id, name }) => (ids.includes(id) ? name : [])),
+      namesMax,
+    );
 </script>
 
 <ul aria-label="Convictions">
-  {#each convictions as { id, accused, name, mine, kind, title, story, claim, statements, publicKey } (id)}
+  {#each convictions as conviction (conviction.id)}
+    {@const { accused, name, mine, kind, title, story, claim, statements, publicKey } = conviction}
     <li>
       <p class="title"><Text value="{name}{mine ? ' (you)' : ''} signed {title}" /></p>
-      {#if story !== ''}<p><Text value={story} /></p>{/if}
+      {#if !effect && story !== ''}<p><Text value={story} /></p>{/if}
       <div class="statements">
-        {#each statements as statement, i (i)}
+        {#each provenVersionsOf(conviction) as version, i (i)}
+          {@const subject = statements[i]?.subject}
           {#if i > 0}<span class="differs" role="img" aria-label="contradicts">≠</span>{/if}
           <div class="card">
-            <p class="to" class:second={i > 0}>
-              {#if statement.to.length > 0}
-                <Text value="to" /> <strong><Text value={list(statement.to)} /></strong>
-              {:else if !statement.subject && statement.value !== null}
-                <Text value={statement.kind} />
-              {:else}
-                <Text
-                  value="a
-                  {statement.subject?.act ?? statement.kind.toLowerCase().replace('-', ' ')}"
-                />
-              {/if}
+            {#if version.to.length > 0}
+              <p><Text value="to" /> <strong><Text value={namesOf(version.to)} /></strong></p>
+            {/if}
+            <p class="soft">
+              <Text
+                value={subject ? `A ${subject.act} for ${subject.place}:` : statements[i]?.kind}
+              />
             </p>
-            <SignedValue {statement} />
-            <p class="signed"><Text value="✓ signed by {name}" /></p>
+            <p><LieValue {version} /></p>
+            <p><Text value="✓ signed by {name}" /></p>
           </div>
         {/each}
       </div>
       <p class="soft">
+        <Text value="An honest replica never signs {title}." />
         <Text
           value={publicKey === ''
             ? 'These signatures are simulated.'
@@ -56,6 +67,8 @@
           />
         </p>
       {/if}
+      <SeeMoment momentIn={(run) => momentOfProof(run, conviction)} />
+      {@render effect?.(conviction)}
       <details>
         <summary>Digests and signatures</summary>
         <p><Text value="{kind}: {name} {claim}." /></p>
@@ -75,7 +88,6 @@
           them.
         </p>
       </details>
-      <JumpToMomentLink has={(picture) => picture.convictions.some((one) => one.id === id)} />
     </li>
   {/each}
 </ul>
@@ -90,7 +102,8 @@
 
   li {
     display: grid;
-    gap: 0.4em;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 0.5em;
     overflow-wrap: anywhere;
   }
 
@@ -107,28 +120,22 @@
     gap: 0 0.3em;
   }
 
-  @container (min-width: 26em) {
+  @container (min-width: 22em) {
     .statements {
       flex-direction: row;
     }
   }
 
   .card {
+    display: grid;
     flex: 1;
-    padding: 0.5em 0.8em;
+    gap: 0.3em;
+    align-content: start;
+    min-width: 0;
+    padding: 0.6em 0.8em;
     background: var(--raised);
     border: 1px solid var(--line-strong);
     border-radius: 0.4em;
-  }
-
-  .to {
-    margin-bottom: 0.3em;
-    padding-bottom: 0.2em;
-    border-bottom: 0.18em solid;
-  }
-
-  .second {
-    border-bottom-style: dotted;
   }
 
   .differs {
@@ -137,15 +144,6 @@
     font-size: 1.6em;
     font-weight: var(--bold);
     line-height: 1;
-  }
-
-  .signed {
-    color: var(--ok);
-    font-weight: var(--semibold);
-  }
-
-  details {
-    font-size: 0.87em;
   }
 
   details p {

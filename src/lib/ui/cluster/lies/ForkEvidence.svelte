@@ -1,8 +1,9 @@
 <script lang="ts">
   import type { ForkView } from '#ui/cluster/model/events/evidence-views.ts';
-  import JumpToMomentLink from '#ui/cluster/time/JumpToMomentLink.svelte';
+  import { firstTimeMatching } from '#ui/cluster/time/stage-history.ts';
   import { formatShortList } from '#ui/base/kit/text/names.ts';
   import Text from '#ui/base/translation/Text.svelte';
+  import SeeMoment from './SeeMoment.svelte';
   import SignedValue from './SignedValue.svelte';
 
   /** Two logs that decide one slot differently, who signed each, and which replicas the evidence names. */
@@ -49,7 +50,7 @@
       <Text value="{holder}: {decided.text}" />
     </p>{/each}
 </details>
-<JumpToMomentLink has={({ isForked }) => isForked} />
+<SeeMoment momentIn={(run) => firstTimeMatching(run, ({ isForked }) => isForked)} />
 
 <style>
   .ledgers {

@@ -3,18 +3,20 @@
   import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import type { LiarView } from './forensics.ts';
-  import type { LieMenu } from './lie-and-bug-menus.ts';
+  import { type LieMenu, lyingWith } from './lie-and-bug-menus.ts';
 
-  /** A few lies as cards, of which one is chosen from the start. “More” shows all lies, victims and accomplices. */
+  /** Three lies, of which the first is chosen from the start. *More lies* shows all, with victims and accomplices. */
   interface Props {
     readonly menu: LieMenu;
     readonly liar: LiarView;
     readonly isLeader: boolean;
+    /** A sentence that holds for all lies; may be empty. */
+    readonly note: string;
     readonly onBehave: (behaviours: readonly Behaviour[]) => void;
     /** Opens the editor for an own lie; missing where there is none. */
     readonly onWrite: (() => void) | undefined;
   }
-  const { menu, liar, isLeader, onBehave, onWrite }: Props = $props();
+  const { menu, liar, isLeader, note, onBehave, onWrite }: Props = $props();
   const group = $props.id();
 
   // The cards keep their order if the leader changes while somebody reads them.
@@ -23,69 +25,92 @@
   let what = $state(untrack(() => lies[0]?.id ?? ''));
   let showsAll = $state(false);
   const shown = $derived(lies.filter(({ id }, i) => showsAll || i < 3 || id === what));
-  /** Places on the roster. */
-  const picked = $state({ to: [] as number[], along: [] as number[] });
+  const picked = $state({ victims: [] as number[], accomplices: [] as number[] });
   const parties = [
-    ['to', 'Lie to (mark nobody to let the lie choose)'],
-    ['along', 'Lie together with'],
+    ['victims', 'Lie to (mark nobody to let the lie choose)'],
+    ['accomplices', 'Lie together with'],
   ] as const;
 
   function start() {
-    const to = picked.to.length > 0 ? [...picked.to] : null;
-    const others = liar.lying.filter((other) => other.what !== what);
-    onBehave([...others, { what, to, with: [...picked.along], when: null }]);
+    const chosen = lies.find(({ id }) => id === what);
+    if (chosen) onBehave(lyingWith(liar, chosen, picked));
   }
 </script>
 
-<fieldset class="cards" aria-label="The lie">
-  {#each shown as { id, title, forecast, isProvable } (id)}
-    <label class:chosen={id === what}>
-      <input type="radio" name={group} value={id} bind:group={what} />
-      <span class="words">
-        <strong><Text value={title} /></strong>
-        {#if liar.lying.some((lie) => lie.what === id)}<span class="tone-fail">on</span>{/if}
-        {#if id === what}
-          <span id="{group}-forecast" class="forecast soft">
-            <Text value="{forecast} {isProvable ? 'Your signatures may prove this lie.' : ''}" />
-          </span>
-        {/if}
-      </span>
-      {#if showsAll}<span class="soft" translate="no">{id}</span>{/if}
-    </label>
-    {#if showsAll && id === what}
-      {#each parties as [party, words] (party)}
-        <fieldset class="party wrap small">
-          <legend><Text value={words} /></legend>
-          {#each liar.others as { place, name, lies } (place)}
-            <label class="checkable">
-              <input type="checkbox" value={place} bind:group={picked[party]} />
-              <span>
-                <span translate="no">{name}</span><Text value={lies ? ', who lies too' : ''} />
+<div class="picker">
+  <div class="list stack tight">
+    <fieldset class="cards" aria-label="The lie">
+      {#each shown as { id, title, forecast, isProvable } (id)}
+        <label class:chosen={id === what}>
+          <input type="radio" name={group} value={id} bind:group={what} />
+          <span class="words">
+            <strong><Text value={title} /></strong>
+            {#if liar.lying.some((lie) => lie.what === id)}<span class="tone-fail">on</span>{/if}
+            {#if id === what}
+              <span id="{group}-forecast" class="forecast small soft">
+                <Text value={forecast} />
+                {#if showsAll && isProvable}<Text
+                    value="Your signatures may prove this lie."
+                  />{/if}
               </span>
-            </label>
+            {/if}
+          </span>
+        </label>
+        {#if showsAll && id === what}
+          {#each parties as [party, words] (party)}
+            <fieldset class="party wrap small">
+              <legend><Text value={words} /></legend>
+              {#each liar.others as { place, name, lies } (place)}
+                <label class="checkable">
+                  <input type="checkbox" value={place} bind:group={picked[party]} />
+                  <span>
+                    <span translate="no">{name}</span><Text value={lies ? ', who lies too' : ''} />
+                  </span>
+                </label>
+              {/each}
+            </fieldset>
           {/each}
-        </fieldset>
+        {/if}
       {/each}
+    </fieldset>
+    {#if onWrite}
+      <button class="write quiet compact" type="button" onclick={onWrite}>
+        Write your own lie…
+      </button>
     {/if}
-  {/each}
-  {#if onWrite}<button class="write" type="button" onclick={onWrite}>
-      Write your own lie…
-    </button>{/if}
-</fieldset>
-<div class="start wrap">
-  {#if liar.refusedBecause === null}
-    <button class="primary" type="button" aria-describedby="{group}-forecast" onclick={start}>
-      Start lying
+    {#if note !== ''}<p class="small tone-unknown"><Text value={note} /></p>{/if}
+  </div>
+  <div class="start row">
+    {#if liar.refusedBecause === null}
+      <button class="primary" type="button" aria-describedby="{group}-forecast" onclick={start}>
+        Start lying
+      </button>
+    {:else}
+      <p class="small tone-unknown" role="status"><Text value={liar.refusedBecause} /></p>
+    {/if}
+    <button type="button" aria-expanded={showsAll} onclick={() => (showsAll = !showsAll)}>
+      <Text value={showsAll ? 'Fewer lies' : 'More lies'} />
     </button>
-  {:else}
-    <p class="small tone-unknown" role="status"><Text value={liar.refusedBecause} /></p>
-  {/if}
-  <button type="button" aria-expanded={showsAll} onclick={() => (showsAll = !showsAll)}>
-    <Text value={showsAll ? 'Fewer lies' : 'More lies'} />
-  </button>
+  </div>
 </div>
 
 <style>
+  /* Only the list scrolls, so the buttons stay in sight. The rest of a low window is for the dock and a title. */
+  .picker {
+    display: grid;
+    grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
+    gap: var(--s2);
+    min-height: 0;
+    max-height: min(26rem, max(8rem, 100dvh - 16rem));
+  }
+
+  .list {
+    align-content: start;
+    overflow: auto;
+    overscroll-behavior: contain;
+    scrollbar-width: thin;
+  }
+
   .cards > label {
     gap: var(--s2);
     padding: var(--s1) var(--s2);
@@ -93,11 +118,14 @@
   }
 
   .write {
-    justify-content: start;
+    justify-self: start;
     padding-inline: var(--s2);
+    text-decoration: underline;
+    text-underline-offset: 0.2em;
   }
 
-  .words {
+  .words,
+  .start > :first-child {
     flex: 1;
   }
 
@@ -116,19 +144,5 @@
 
   .party label {
     color: var(--ink);
-  }
-
-  /* It stays in sight while the long list scrolls. */
-  .start {
-    position: sticky;
-    bottom: calc(-1 * var(--s3));
-    margin-block: calc(-1 * var(--s2)) calc(-1 * var(--s3));
-    padding-block: var(--s2) var(--s3);
-    background: var(--surface);
-    border-radius: 0 0 var(--radius-l) var(--radius-l);
-  }
-
-  .start > :first-child {
-    flex: 1;
   }
 </style>

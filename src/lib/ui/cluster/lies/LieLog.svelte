@@ -47,7 +47,7 @@
 
 <style>
   ol {
-    max-height: 104px;
+    max-height: 12rem;
     overflow: auto;
     overflow-wrap: anywhere;
   }

@@ -6,7 +6,7 @@
   import { loadLieMenu } from './lie-and-bug-menus.ts';
   import LieCards from './LieCards.svelte';
 
-  /** Loads the menu of lies, and says first if the protocol tolerates none. */
+  /** The choice of a lie. It loads the protocol's menu, and keeps *Start lying* in sight however low the window is. */
   interface Props {
     readonly protocol: RoomProtocolName;
     readonly liar: LiarView;
@@ -19,22 +19,19 @@
   const name = $derived(protocol);
   const loading = $derived(loadLieMenu(name));
   const { title, signed } = $derived(protocolNamed(name));
+  const note = $derived.by(() => {
+    if (liar.f > 0) return '';
+    return signed
+      ? `Here, ${title} tolerates no liar.`
+      : `${title} tolerates no liar, and its messages are not signed: nobody can prove a lie.`;
+  });
 </script>
 
-{#if liar.f === 0}
-  <p class="small tone-unknown">
-    <Text
-      value={signed
-        ? `Here, ${title} tolerates no liar.`
-        : `${title} tolerates no liar, and its messages are not signed: nobody can prove a lie.`}
-    />
-  </p>
-{/if}
 {#await loading}
   <p class="small soft" role="status">Loading the lies…</p>
 {:then menu}
   {#if menu({ n: liar.n, f: liar.f, liars: 1, isLeader }).length > 0}
-    <LieCards {menu} {liar} {isLeader} {onBehave} {onWrite} />
+    <LieCards {menu} {liar} {isLeader} {note} {onBehave} {onWrite} />
   {:else}
     <p class="small"><Text value="Nobody has written a lie for {title} yet." /></p>
   {/if}

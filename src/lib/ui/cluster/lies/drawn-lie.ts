@@ -1,15 +1,14 @@
-/** A lie as the ring draws it: who was told what, who compared, and whether there is a proof. */
+/**
+ * A lie as the ring draws it: who was told what, who compared, and whether there is a proof. A liar goes on lying in
+ * every slot, so only its first lie and each new conviction are drawn, one at a time.
+ */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { shortPlaceOf } from '#protocols/shared/kit/evidence/evidence.ts';
+import type { NumberedLie } from '#runtime/tab/worker-messages.ts';
+import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts';
+import { type LieVersion, provenVersionsOf, reportedVersionsOf } from './lie-versions.ts';
 
-/** One of the things that a liar said about one subject. */
-export interface LieVersion {
-  /** `lunch = rice`, `no command`, `a vote for nothing real`. */
-  readonly text: string;
-  /** Whether `text` is a command or a value, which is never translated. */
-  readonly isVerbatim: boolean;
-  /** The replicas that got it, as far as this screen knows. One replica may get several versions. */
-  readonly to: readonly ReplicaId[];
-}
+export type { LieVersion };
 
 export interface DrawnLie {
   /** Stays the same while this lie is drawn, also when its proof arrives. */
@@ -25,6 +24,121 @@ export interface DrawnLie {
   readonly isSigned: boolean;
   /** Whether this screen has verified a proof. Until then, only the liar's own screen knows of the lie. */
   readonly isProven: boolean;
-  /** Who saw both versions: two replicas that exchanged theirs, or one that got both. Empty while this is not known. */
+  /** Who saw both versions, each by its own word: two replicas that exchanged theirs, or one that got both. Empty while this is not known. */
   readonly comparisons: readonly (readonly [ReplicaId] | readonly [ReplicaId, ReplicaId])[];
+}
+
+/** How long a lie is drawn after it was told, and again after its proof, in ms. */
+export const lieDrawnMs = 10_000;
+
+/** A reason to draw a lie. */
+export interface KnownLie {
+  /** The id of its conviction, or a name for its report. */
+  readonly key: string;
+  readonly liar: ReplicaId;
+  /** What the liar's own replica reports; `null` for a conviction. */
+  readonly report: NumberedLie | null;
+}
+
+export const reportedLie = (liar: ReplicaId, report: NumberedLie): KnownLie => ({
+  key: `${liar} ${report.what} ${report.number}`,
+  liar,
+  report,
+});
+
+export const provenLie = ({ id, accused }: Pick<ConvictionView, 'id' | 'accused'>): KnownLie => ({
+  key: id,
+  liar: accused,
+  report: null,
+});
+
+/** Which lie has its turn, and which have had theirs. */
+export interface LieSchedule {
+  readonly current: (KnownLie & { readonly id: string; readonly until: number }) | null;
+  /** Keys. */
+  readonly seen: readonly string[];
+}
+
+export const emptyLieSchedule: LieSchedule = { current: null, seen: [] };
+
+/**
+ * The schedule at `now`; the same object if nothing has changed. A proof takes the place of a lie without one. Other
+ * lies of the same liar are skipped while one is drawn, and those of other liars wait.
+ */
+export function nextLieSchedule(
+  before: LieSchedule,
+  known: readonly KnownLie[],
+  now: number,
+): LieSchedule {
+  const running = before.current && now < before.current.until ? before.current : null;
+  const fresh = known.filter(({ key }) => !before.seen.includes(key));
+  if (fresh.length === 0 && running === before.current) return before;
+
+  const proof = fresh.find(({ report }) => report === null);
+  const told = fresh.find(({ liar, report }) => report && reportedVersionsOf(report, liar).length);
+  const next = running ? running.report && proof : (proof ?? told);
+  const id = next?.liar === running?.liar ? running?.id : undefined;
+  const current = next ? { ...next, id: id ?? next.key, until: now + lieDrawnMs } : running;
+  const waiting = current ? fresh.filter(({ liar }) => liar !== current.liar) : [];
+  return { current, seen: known.flatMap((lie) => (waiting.includes(lie) ? [] : lie.key)) };
+}
+
+/** What a screen with these convictions draws at `now`. A proof is drawn anew each time, since traces may come late. */
+export function drawnLieOf(
+  { current }: LieSchedule,
+  convictions: readonly ConvictionView[],
+  now: number,
+): DrawnLie | null {
+  if (!current || now >= current.until) return null;
+  const { id, key, liar, report } = current;
+  if (report) return { id, liar, ...reportedDrawing(report, liar) };
+  const conviction = convictions.find((one) => one.id === key);
+  return conviction ? { id, liar, ...provenDrawing(conviction) } : null;
+}
+
+type Drawing = Omit<DrawnLie, 'id' | 'liar'>;
+
+function reportedDrawing(report: NumberedLie, liar: ReplicaId): Drawing {
+  const { sent } = report;
+  const subject = sent.find((message) => message.subject)?.subject;
+  return {
+    about: subject?.about ?? '',
+    what: `${subject?.act ?? 'message'}s`,
+    versions: reportedVersionsOf(report, liar),
+    isSigned: sent.length > 0 && sent.every(({ isSigned }) => isSigned),
+    isProven: false,
+    comparisons: [],
+  };
+}
+
+function provenDrawing(conviction: ConvictionView): Drawing {
+  const [first, second = first] = conviction.statements.map(({ subject }) => subject);
+  const isOnePlace = first && first.place === second?.place;
+  const versions = provenVersionsOf(conviction);
+  return {
+    about: isOnePlace ? shortPlaceOf(first) : '',
+    what: `${first && first.act === second?.act ? first.act : 'message'}s`,
+    versions,
+    isSigned: true,
+    isProven: true,
+    comparisons: comparisonsOf(versions, conviction.holders),
+  };
+}
+
+/**
+ * A replica says that it has both versions, but not from whom. That is known only if a single replica was told one of
+ * them: then it has exchanged versions with each of the others.
+ */
+function comparisonsOf(
+  versions: readonly LieVersion[],
+  holders: readonly ReplicaId[],
+): DrawnLie['comparisons'] {
+  const [few, many] = versions.map(({ to }) => to).toSorted((a, b) => a.length - b.length);
+  if (!few || !many) return [];
+  const [single] = few.length === 1 ? few : [];
+  if (!single || !holders.includes(single) || many.includes(single)) {
+    return holders.map((id) => [id] as const);
+  }
+  const partners = holders.filter((id) => many.includes(id));
+  return partners.length > 0 ? partners.map((id) => [single, id] as const) : [[single]];
 }

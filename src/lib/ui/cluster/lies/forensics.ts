@@ -5,20 +5,14 @@
 import type { Evidence } from '#protocols/shared/kit/evidence/evidence.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isBuiltIn, protocolNamed } from '#protocols/registry.ts';
-import { lieComparisonSchema } from '#runtime/lie/comparison.ts';
 import { descriptionText } from '#runtime/tab/message-description.ts';
-import {
-  type LieReport,
-  lieReportSchema,
-  type OwnLieReport,
-  type LieReportMessage,
-} from '#runtime/tab/worker-messages.ts';
+import type { LieReportMessage, NumberedLie, OwnLieReport } from '#runtime/tab/worker-messages.ts';
 import type { ProvedFork } from '#runtime/room/accountability/evidence-archive.ts';
 import type { FaultDeclaration } from '#runtime/room/messages.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import { list } from '#protocols/shared/contract/words.ts';
-import { ForeignTextTagger } from '#ui/cluster/model/foreign/text-tagger.ts';
-import type { ProposalIndex, ProposalReports } from '#ui/cluster/model/events/proposal-index.ts';
+import { formatShortList } from '#ui/base/kit/text/names.ts';
+import type { ProposalReports } from '#ui/cluster/model/events/proposal-index.ts';
 import {
   convictionViewOf,
   forkViewOf,
@@ -27,9 +21,9 @@ import {
   type ForkView,
   describeFaultDeclaration,
 } from '#ui/cluster/model/events/evidence-views.ts';
-import { memberNameTag } from '#ui/cluster/model/foreign/text-tags.ts';
-import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
-import { type LieReceiverGroup, groupLieReceivers } from './lie-receivers.ts';
+import { type Behaviour, ownLieId } from '#protocols/shared/checking/behaviour.ts';
+import { type LieDescription, lieInPresentTense, occasionText } from './lie-text.ts';
+import { type LieVersion, reportedVersionsOf } from './lie-versions.ts';
 
 /** How many replicas may lie, how many may be away, and which have declared a fault. */
 export interface FaultBudgetView {
@@ -80,8 +74,17 @@ export interface LiarView {
   readonly own: OwnLieReport | null;
   /** The newest of them is not in force yet, because its code is being loaded. */
   readonly isLoading: boolean;
+  /** Of the lies in `lying`; a title is empty while the menu of lies is being loaded. */
+  readonly titles: readonly string[];
+  /** Its newest lie as one sentence: `You sign two different votes.` Empty if it does not lie. */
+  readonly doing: string;
+  /**
+   * What its newest lie needs before it can be told, after "It waits for": `the next command`, `your turn to lead`.
+   * `null` once it has been told, and if it does not lie.
+   */
+  readonly waitsFor: string | null;
   /** Who was sent what in a recent lie. */
-  readonly receivers: readonly LieReceiverGroup[];
+  readonly receivers: readonly (LieVersion & { readonly names: string })[];
   /** The newest first. */
   readonly lies: readonly LieView[];
   /** The others on the roster, with their places. */
@@ -90,6 +93,7 @@ export interface LiarView {
     readonly name: string;
     /** It has declared that it lies too. */
     readonly lies: boolean;
+    readonly leads: boolean;
   }[];
   readonly n: number;
   readonly f: number;
@@ -113,47 +117,23 @@ export interface ForensicsInput extends EvidenceContext {
   readonly voters: readonly MemberId[];
   readonly declarationOf: (id: MemberId) => FaultDeclaration;
   readonly convictions: readonly Evidence[];
+  /** The replicas that got all parts of a conviction. */
+  readonly holdersOf: (conviction: Evidence) => readonly MemberId[];
   readonly fork: ProvedFork | null;
   readonly reports: ProposalReports;
   /** The lies that this tab's replica told, oldest first; `null` for an observer. */
-  readonly lies: readonly (LieReport & { readonly number: number })[] | null;
+  readonly lies: readonly NumberedLie[] | null;
+  /** Of each lie that is in force and has been told, the first report. */
+  readonly firstLies: readonly NumberedLie[];
+  /** The lies of the protocol; empty while they are being loaded. */
+  readonly menu: readonly LieDescription[];
+  /** The replicas that say that they lead. */
+  readonly leaders: readonly MemberId[];
   /** Only in a room, where this tab knows more of its replica than it declares. */
   readonly secrets?: Pick<LiarView, 'lying' | 'own'>;
   readonly isRunning: boolean;
   readonly isLoadingLies: boolean;
   readonly mayLie: boolean;
-}
-
-/** `null` before the first epoch. */
-export function sessionForensicsOf(
-  session: RoomSession,
-  proposals?: ProposalIndex,
-): ForensicsView | null {
-  const { run, forensics, roomConfig, machine } = session;
-  if (!run) return null;
-  const { convictions = [], fork = null } = forensics.archive ?? {};
-  const { ownLie } = forensics;
-  const tagger = new ForeignTextTagger(session.moderation);
-  const lies = forensics.lies.map((lie) => tagger.data(lieReportSchema, lie, session.id));
-  const own = ownLie && {
-    ...ownLie,
-    sent: ownLie.sent.map((step) => tagger.data(lieComparisonSchema, step, session.id)),
-  };
-  return forensicsOf({
-    genesis: run.genesis,
-    self: session.id,
-    name: memberNameTag,
-    voters: run.membership.voters,
-    declarationOf: (id) => forensics.declarationOf(id),
-    convictions,
-    fork,
-    reports: proposals?.about(convictions, fork) ?? {},
-    lies: run.seated ? lies : null,
-    secrets: { lying: forensics.lying, own },
-    isRunning: machine?.condition === 'running',
-    isLoadingLies: run.machine?.isLoadingLies ?? false,
-    mayLie: roomConfig?.lies ?? true,
-  });
 }
 
 /** Whether the epoch has a planted bug, students' files, or more declared faults than it tolerates. */
@@ -173,7 +153,7 @@ export function forensicsOf(input: ForensicsInput): ForensicsView {
   return {
     budget: budgetOf(input),
     convictions: input.convictions.map((evidence) =>
-      convictionViewOf(evidence, input, input.reports),
+      convictionViewOf(evidence, input, input.reports, input.holdersOf(evidence)),
     ),
     fork: input.fork && forkViewOf(input.fork, input, input.reports),
     liar: liarOf(input),
@@ -225,14 +205,19 @@ function liarOf(input: ForensicsInput): LiarView | null {
       const text = descriptionText(description);
       return { with: list(members.map(name)), message: text === '' ? kind : `${kind}: ${text}` };
     });
+  const lying = input.secrets?.lying ?? declarationOf(self).behaviours;
   return {
     refusedBecause: whyNotLie(input),
     name: name(self),
-    lying: input.secrets?.lying ?? declarationOf(self).behaviours,
+    lying,
+    ...describeLying(lying, self, input),
     isDeclared: lies(self),
     own: input.secrets?.own ?? null,
     isLoading: input.isLoadingLies,
-    receivers: groupLieReceivers(input.lies, self, name),
+    receivers: recentVersionsOf(input.lies, self).map((version) => ({
+      ...version,
+      names: formatShortList(version.to.map(name), receiversNamedMax),
+    })),
     lies: input.lies
       .map(({ number, what, ...lie }) => {
         const outgoing = { instead: messageViews(lie.instead), sent: messageViews(lie.sent) };
@@ -249,11 +234,40 @@ function liarOf(input: ForensicsInput): LiarView | null {
       place,
       name: name(id),
       lies: lies(id),
+      leads: input.leaders.includes(id),
     })),
     n: voters.length,
     f: tolerated(input),
     otherLiars: others.filter(({ id }) => isFaulty(declarationOf(id))).length,
   };
+}
+
+const receiversNamedMax = 4;
+
+/** Of the newest lie that sent a command or a value, or else of the newest that changed what was sent. */
+function recentVersionsOf(lies: readonly NumberedLie[], liar: MemberId): readonly LieVersion[] {
+  const lie =
+    lies.findLast(({ sent }) => sent.some(({ carries }) => carries)) ??
+    lies.findLast(({ sent, instead }) => sent.length + instead.length > 0);
+  return lie ? reportedVersionsOf(lie, liar) : [];
+}
+
+const ownLie: LieDescription = { id: ownLieId, title: 'Tell your own lie', waitsFor: 'message' };
+
+function describeLying(
+  lying: readonly Behaviour[],
+  self: MemberId,
+  { menu, firstLies, leaders, genesis }: ForensicsInput,
+): Pick<LiarView, 'titles' | 'doing' | 'waitsFor'> {
+  const kinds = lying.map(({ what }) => [...menu, ownLie].find(({ id }) => id === what));
+  const titles = kinds.map((kind) => kind?.title ?? '');
+  const newest = kinds.at(-1);
+  if (!newest) return { titles, doing: lying.length > 0 ? 'You lie.' : '', waitsFor: null };
+  const isTold = firstLies.some(({ what }) => what === newest.id);
+  const hasInputs = Boolean(protocolNamed(genesis.protocol).instances);
+  const situation = { isLeader: leaders.includes(self), hasInputs };
+  const waitsFor = isTold ? null : occasionText(newest.waitsFor, situation);
+  return { titles, doing: lieInPresentTense(newest.title), waitsFor };
 }
 
 function whyNotLie({ genesis, mayLie, isRunning }: ForensicsInput): string | null {

@@ -1,11 +1,13 @@
 /** The choices of the bug lab and of the menu of lies. Both are loaded only on demand. */
-import type { LiarsRoom } from '#protocols/shared/checking/behaviour.ts';
+import type { Behaviour, LiarsRoom } from '#protocols/shared/checking/behaviour.ts';
 import {
   isBuiltIn,
   protocolNamed,
   type ProtocolName,
   type RoomProtocolName,
 } from '#protocols/registry.ts';
+import type { LiarView } from './forensics.ts';
+import type { LieDescription } from './lie-text.ts';
 
 export interface BugChoice {
   readonly name: string;
@@ -22,13 +24,13 @@ export async function loadBugChoices(protocol: ProtocolName): Promise<readonly B
 }
 
 /** One line of the menu of lies. */
-export interface LieMenuItem {
-  readonly id: string;
-  readonly title: string;
+export interface LieMenuItem extends LieDescription {
   /** What it will do in this room, in a sentence. */
   readonly forecast: string;
   /** Whether evidence may convict the liar. */
   readonly isProvable: boolean;
+  /** Whether it goes to half of the others, unless the liar chooses its victims. */
+  readonly isForHalf: boolean;
 }
 
 /** All ways to lie, with what each would do in `room`. The first is one that this replica will soon tell. */
@@ -42,18 +44,36 @@ export async function loadLieMenu(protocol: RoomProtocolName): Promise<LieMenu> 
     const ids = [firstLies?.[room.isLeader ? 'leader' : 'other'], ...cards];
     const first = ids.flatMap((card) => offered.filter(({ id }) => id === card));
     return [...new Set([...first, ...offered])].map((kind) => {
-      const { id, title, convictedBy } = kind;
+      const { id, title, waitsFor, convictedBy, isForHalf = false } = kind;
       const isProvable = rules.accountability !== null && convictedBy.length > 0;
-      return { id, title, forecast: kind.forecast(room), isProvable };
+      return { id, title, waitsFor, forecast: kind.forecast(room), isProvable, isForHalf };
     });
   };
 }
 
-/** By the id of the lie. */
-export async function loadLieTitles(
+export async function loadLieDescriptions(
   protocol: RoomProtocolName,
-): Promise<ReadonlyMap<string, string>> {
-  if (!isBuiltIn(protocol)) return new Map();
-  const { behaviours } = await protocolNamed(protocol).harness();
-  return new Map(behaviours.map(({ id, title }) => [id, title]));
+): Promise<readonly LieDescription[]> {
+  return isBuiltIn(protocol) ? (await protocolNamed(protocol).harness()).behaviours : [];
+}
+
+/** Places on the roster that a person has marked. */
+export interface LieParties {
+  readonly victims: readonly number[];
+  readonly accomplices: readonly number[];
+}
+
+/** The lies of `liar` once it has begun `lie` too. */
+export function lyingWith(
+  { lying, others }: Pick<LiarView, 'lying' | 'others'>,
+  { id: what, isForHalf }: LieMenuItem,
+  { victims, accomplices }: LieParties = { victims: [], accomplices: [] },
+): readonly Behaviour[] {
+  // A leader would pass the lie on to the other half.
+  const followersFirst = others.toSorted((a, b) => Number(a.leads) - Number(b.leads));
+  const half = followersFirst.slice(0, Math.max(1, Math.floor(others.length / 2)));
+  const usual = isForHalf ? half.map(({ place }) => place) : null;
+  const to = victims.length > 0 ? [...victims] : usual;
+  const kept = lying.filter((other) => other.what !== what);
+  return [...kept, { what, to, with: [...accomplices], when: null }];
 }

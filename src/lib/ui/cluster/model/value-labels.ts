@@ -55,13 +55,13 @@ export function valueLabelsOf(
       name: isPlain ? word : letter,
       letter,
       text: batch ? batchText(batch) || 'no command' : 'commands unknown',
-      colour: filteredValueColour(batch && valueIn(batch)),
+      colour: filteredValueColour(batch && colouredValueIn(batch)),
     };
   });
 }
 
 /** What the first command writes, or else the command itself; `null` if there is no command. */
-function valueIn({ command }: BatchSummary): string | null {
+export function colouredValueIn({ command }: BatchSummary): string | null {
   if (!command) return null;
   const writes = fieldsOf(command.op).some(({ name }) => name === 'value');
   return writes ? String(fieldIn(command, 'value')) : batchText({ command });
@@ -69,6 +69,6 @@ function valueIn({ command }: BatchSummary): string | null {
 
 /** `soup` for `put lunch = soup`, and `soup +2` if two more commands follow. */
 function wordFor(batch: BatchSummary, empty: string): string {
-  const word = inSentence(valueIn(batch) ?? batch.label ?? empty);
+  const word = inSentence(colouredValueIn(batch) ?? batch.label ?? empty);
   return batch.more ? `${word} +${batch.more}` : word;
 }

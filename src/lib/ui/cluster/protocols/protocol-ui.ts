@@ -4,6 +4,8 @@ import type { Instances } from '#protocols/shared/contract/instances.ts';
 import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
 import type { Terms } from '#protocols/shared/contract/terms.ts';
 import type { Component } from 'svelte';
+import type { LieVersion } from '#ui/cluster/lies/lie-versions.ts';
+import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts';
 import type { StageClock } from '#ui/cluster/time/stage-clock.ts';
 import type { StageHistory } from '#ui/cluster/time/stage-history.ts';
 import type { PeopleDirectory } from '#ui/cluster/model/people-context.ts';
@@ -27,6 +29,7 @@ export interface ProtocolUiParts {
   readonly mine: () => Promise<{ readonly default: Component<OwnReplicaProps> }>;
   /** The progress of the replica's current work: `P 2 of 3`; `null` if there is none. */
   readonly progress: (summary: ReplicaSummary) => SeatProgress | null;
+  readonly waitingSlot: WaitingSlotFinder;
 }
 
 export interface ProtocolUi extends Pick<ProtocolUiParts, 'progress'> {
@@ -41,7 +44,26 @@ export interface ProtocolUi extends Pick<ProtocolUiParts, 'progress'> {
   readonly newestWrites: ProtocolUiParts['newestWrites'] | null;
   readonly wall: ProtocolUiParts['wall'] | null;
   readonly mine: ProtocolUiParts['mine'] | null;
+  readonly waitingSlot: ProtocolUiParts['waitingSlot'] | null;
 }
+
+/** The votes that the slot of a proven lie has so far; `null` if it does not wait. */
+export type WaitingSlotFinder = (
+  conviction: ConvictionView,
+  seats: readonly SeatView[],
+) => {
+  /** `slot 7`. */
+  readonly name: string;
+  readonly quorum: number;
+  /** The kinds of votes, in the plural. */
+  readonly phases: readonly string[];
+  readonly rows: readonly (Pick<SeatView, 'id' | 'name'> & {
+    readonly accepted: Omit<LieVersion, 'to'>;
+    /** By phase: how many match what it accepted. */
+    readonly votes: readonly number[];
+  })[];
+  readonly note: string;
+} | null;
 
 export interface OwnReplicaProps extends Pick<ProtocolDetailProps, 'seats' | 'switches'> {
   readonly seat: SeatView;

@@ -4,6 +4,7 @@ import { hotStuffProgressOf as progress } from './hotstuff/progress.ts';
 import { instanceProgressOf } from '#ui/cluster/model/consensus-instances.ts';
 import { newestWritesOf } from './noconsensus/newest-writes.ts';
 import { pbftProgressOf } from './pbft/vote-matrix.ts';
+import { pbftWaitingSlotOf } from './pbft/waiting-slot.ts';
 import { tendermintProgressOf } from './tendermint/progress.ts';
 import type { ProtocolUiParts, ProtocolUi } from './protocol-ui.ts';
 
@@ -28,6 +29,7 @@ const pictures: Readonly<Record<string, Partial<ProtocolUiParts>>> = {
     closeUp: () => import('./pbft/SlotMatrix.svelte'),
     wall: () => import('./pbft/wall.ts'),
     progress: pbftProgressOf,
+    waitingSlot: pbftWaitingSlotOf,
   },
   tendermint: {
     closeUp: () => import('./tendermint/Rounds.svelte'),
@@ -77,6 +79,14 @@ export function protocolUiOf(name: RoomProtocolName): ProtocolUi {
   const { terms, instances = null, isUnordered = false } = protocolNamed(name);
   const progress: ProtocolUiParts['progress'] = (summary) =>
     instances && instanceProgressOf(summary, instances);
-  const none = { closeUp: null, copies: null, losses: null, newestWrites: null, wall: null, mine: null };
+  const none = {
+    closeUp: null,
+    copies: null,
+    losses: null,
+    newestWrites: null,
+    wall: null,
+    mine: null,
+    waitingSlot: null,
+  };
   return { terms, instances, isUnordered, ...none, progress, ...pictures[name] };
 }

@@ -26,23 +26,23 @@
 {/snippet}
 
 <div class="controls">
-    {@render stepper(-1, 'milestones', 'Earlier important event', 'Shift ←')}
-    {@render stepper(-1, 'events', 'Earlier event', '←')}
-    <PlayButton {timeTravel} />
-    {@render stepper(1, 'events', 'Later event', '→')}
-    {@render stepper(1, 'milestones', 'Later important event', 'Shift →')}
-    <label class="number">
-      <span><Text value="Speed {speed}" /></span>
-      <input
-        type="range"
-        max={playbackRates.length - 1}
-        value={playbackRates.indexOf(timeTravel.rate)}
-        aria-valuetext={speed}
-        oninput={({ currentTarget }) =>
-          timeTravel.setRate(playbackRates[currentTarget.valueAsNumber] ?? 1)}
-        onpointerup={({ currentTarget }) => currentTarget.blur()}
-      />
-    </label>
+  {@render stepper(-1, 'milestones', 'Earlier important event', 'Shift ←')}
+  {@render stepper(-1, 'events', 'Earlier event', '←')}
+  <PlayButton {timeTravel} />
+  {@render stepper(1, 'events', 'Later event', '→')}
+  {@render stepper(1, 'milestones', 'Later important event', 'Shift →')}
+  <label class="number">
+    <span><Text value="Speed {speed}" /></span>
+    <input
+      type="range"
+      max={playbackRates.length - 1}
+      value={playbackRates.indexOf(timeTravel.rate)}
+      aria-valuetext={speed}
+      oninput={({ currentTarget }) =>
+        timeTravel.setRate(playbackRates[currentTarget.valueAsNumber] ?? 1)}
+      onpointerup={({ currentTarget }) => currentTarget.blur()}
+    />
+  </label>
 </div>
 
 <style>

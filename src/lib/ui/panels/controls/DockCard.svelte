@@ -31,7 +31,9 @@
   <h2 class="ellipsis"><Text value={title} /></h2>
   {#if afterTitle}<div class="after-title row tight">{@render afterTitle()}</div>{/if}
   <div class="line">
-    <div role="status">{#if isAnnounced}<DockLineText {line} />{/if}</div>
+    <div role="status">
+      {#if isAnnounced}<DockLineText {line} />{/if}
+    </div>
     {#if !isAnnounced}<DockLineText {line} />{/if}
   </div>
   {#if afterLine}<div class="after-line row">{@render afterLine()}</div>{/if}

@@ -14,7 +14,15 @@ import type { LeaderActionRow } from './leader-actions.ts';
 export interface ControlsView {
   readonly header: Pick<
     RoomHeader,
-    'epoch' | 'protocol' | 'switches' | 'ways' | 'voters' | 'unseatedBecause' | 'profile' | 'lies' | 'writing'
+    | 'epoch'
+    | 'protocol'
+    | 'switches'
+    | 'ways'
+    | 'voters'
+    | 'unseatedBecause'
+    | 'profile'
+    | 'lies'
+    | 'writing'
   >;
   readonly seats: readonly SeatView[];
   readonly commands: readonly CommandHistoryEntry[];

@@ -18,7 +18,15 @@ import type { DockLine } from './dock-line.ts';
 import { outageOf, type Outage } from './fault-forecast.ts';
 
 /** The place of a button, which it keeps when it becomes its opposite. */
-export type ReplicaControl = 'Crash' | 'Cut' | 'Lie' | 'More' | 'Pause' | 'Clock' | 'Disk' | 'Links';
+export type ReplicaControl =
+  | 'Crash'
+  | 'Cut'
+  | 'Lie'
+  | 'More'
+  | 'Pause'
+  | 'Clock'
+  | 'Disk'
+  | 'Links';
 
 export type ReplicaButtonAction =
   | { readonly type: 'perform'; readonly action: ReplicaAction }
@@ -181,7 +189,9 @@ function stateLineOf(state: ReplicaPanelState): DockLine | null {
   if (machine.condition === 'paused') return awayLine('Paused.', state);
   if (isCutOff(state)) return awayLine('Cut off.', state);
   if (liar.lying.length === 0) return null;
-  const main = liar.isDeclared ? 'Everybody sees that you lie.' : 'Your lie has changed nothing yet.';
+  const main = liar.isDeclared
+    ? 'Everybody sees that you lie.'
+    : 'Your lie has changed nothing yet.';
   return { main, tone: 'fail' };
 }
 

@@ -36,17 +36,17 @@
 </script>
 
 <SettingRow title="Timeouts" chosen={timeoutsTitle(chosen)}>
-<RadioCards
-  legend="How long replicas wait for each other"
-  {choices}
-  chosen={typeof chosen === 'string' ? chosen : 'measured'}
-  onChoose={(name) => onChoose(name === 'measured' ? (trip ?? chosen) : name)}
-  {fixed}
->
-  {#snippet detail()}
-    <span class="soft number">
-      <Text value={protocolUiOf(protocol).terms.pace(timingOf(chosen))} />
-    </span>
-  {/snippet}
-</RadioCards>
+  <RadioCards
+    legend="How long replicas wait for each other"
+    {choices}
+    chosen={typeof chosen === 'string' ? chosen : 'measured'}
+    onChoose={(name) => onChoose(name === 'measured' ? (trip ?? chosen) : name)}
+    {fixed}
+  >
+    {#snippet detail()}
+      <span class="soft number">
+        <Text value={protocolUiOf(protocol).terms.pace(timingOf(chosen))} />
+      </span>
+    {/snippet}
+  </RadioCards>
 </SettingRow>

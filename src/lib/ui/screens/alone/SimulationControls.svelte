@@ -22,7 +22,9 @@
     onSheet,
   }: { cluster: SimulatedCluster; onSheet: (sheet: SimulationSheet) => void } = $props();
   const { frame, machine } = $derived(cluster);
-  const view = $derived(simulatedControlsView(frame, cluster.viewContext));
+  const view = $derived(
+    simulatedControlsView(frame, cluster.viewContext, cluster.timeline.harness.behaviours),
+  );
   const heals = $derived(healAllActions(frame, cluster.branch.script));
   const { protocol } = $derived(cluster.timeline.harness);
   const { bug, switches } = $derived(cluster.timeline.genesis);

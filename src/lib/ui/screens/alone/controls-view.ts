@@ -6,7 +6,8 @@ import { forensicsOf, type LiarView } from '#ui/cluster/lies/forensics.ts';
 import { outageOf } from '#ui/panels/controls/fault-forecast.ts';
 import { leaderActionsOf } from '#ui/panels/controls/leader-actions.ts';
 import type { ControlsView } from '#ui/panels/controls/controls-view.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { LieDescription } from '#ui/cluster/lies/lie-text.ts';
+import { isLeading, type SeatView } from '#ui/cluster/model/seat-view.ts';
 import type { TimelineFrame, ReplicaFrame } from './timeline-frame.ts';
 import { machineViewsOf, membershipOf, type SimulationViewContext } from './simulated-picture.ts';
 
@@ -16,16 +17,17 @@ const wiped = {
   forGood: true,
 } as const;
 
-/** Of `context.self`. */
+/** Of `context.self`. Without the `menu` of its protocol, its lies have no words. */
 export function simulatedControlsView(
   frame: TimelineFrame,
   context: SimulationViewContext,
+  menu: readonly LieDescription[] = [],
 ): ControlsView {
   const { protocol: name, switches, epoch } = context.genesis;
   const protocol = protocolNamed(name);
   const replica = (id: string | null) => frame.replicas.find((one) => one.id === id);
   const own = replica(context.self) as ReplicaFrame;
-  const { condition, summary, faults, lies } = own;
+  const { condition, summary, faults, lies, firstLies } = own;
   const seats = machineViewsOf(frame, context);
   const membership = membershipOf(frame, context.genesis);
   const { voters, members } = membership;
@@ -34,7 +36,11 @@ export function simulatedControlsView(
     ...context,
     voters,
     lies,
+    firstLies,
+    menu,
+    leaders: seats.filter(isLeading).map(({ id }) => id),
     convictions: frame.convictions,
+    holdersOf: (conviction) => frame.holders.get(conviction) ?? [],
     fork: frame.fork,
     isRunning: condition === 'running',
     isLoadingLies: false,

@@ -15,6 +15,7 @@ import {
 } from '#runtime/budget/time-budget.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import type { StoreView } from '#ui/cluster/model/store-view.ts';
+import { drawnLieOf } from '#ui/cluster/lies/drawn-lie.ts';
 import { TimeTravel } from '#ui/cluster/time/time-travel.svelte.ts';
 import type { PastStagePicture } from '#ui/cluster/time/stage-history.ts';
 import { partitionActions, scriptActionsOf } from './script-actions.ts';
@@ -104,8 +105,11 @@ export class SimulatedCluster {
   readonly picture: PastStagePicture = $derived.by(() => {
     const { timeline, timeTravel, frame, viewContext, isSubjective } = this;
     const flights = inFlightMessagesAt(timeline, timeTravel.position, timeTravel.clock.rate);
+    const picture = simulatedPicture(frame, viewContext, this.machines);
+    const lie = drawnLieOf(frame.lieSchedule, picture.convictions, timeTravel.position);
     return {
-      ...simulatedPicture(frame, viewContext, this.machines),
+      ...picture,
+      lie: isSubjective && lie?.liar !== viewContext.self ? null : lie,
       flights: isSubjective ? flights.filter(({ from }) => from === viewContext.self) : flights,
       removed: (timeTravel.picture as PastStagePicture).removed,
     };

@@ -10,6 +10,7 @@ import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';
 import { Membership } from '#runtime/room/membership.ts';
 import type { PacketInTransit } from '#runtime/simulator/packets.ts';
+import { drawnLieOf } from '#ui/cluster/lies/drawn-lie.ts';
 import { convictionViewOf, type EvidenceContext } from '#ui/cluster/model/events/evidence-views.ts';
 import {
   inFlightMessagesMax,
@@ -89,7 +90,7 @@ export function simulatedPartition(
   return groups.length === 2 && first.length > 1 && second.length > 1 ? [first, second] : null;
 }
 
-/** Without flights. The store is that of `viewContext.self`, or of the first machine. */
+/** Without flights, and with a lie only once it is proven: a lesson may keep its liar secret. The store is that of `viewContext.self`, or of the first machine. */
 export function simulatedPicture(
   frame: TimelineFrame,
   viewContext: SimulationViewContext,
@@ -99,6 +100,10 @@ export function simulatedPicture(
   const { members, voters } = membershipOf(frame, viewContext.genesis);
   const own = (frame.replicas.find(({ id }) => id === viewContext.self) ??
     frame.replicas[0]) as ReplicaFrame;
+  const convictions = frame.convictions.map((evidence) =>
+    convictionViewOf(evidence, viewContext, frame.reports, frame.holders.get(evidence)),
+  );
+  const lie = drawnLieOf(frame.lieSchedule, convictions, frame.at);
   return {
     header: {
       epoch,
@@ -110,10 +115,8 @@ export function simulatedPicture(
     flights: [],
     commands: frame.commands,
     store: { ...own.store, holder: viewContext.name(own.id) },
-    convictions: frame.convictions.map((evidence) =>
-      convictionViewOf(evidence, viewContext, frame.reports),
-    ),
-    lie: null,
+    convictions,
+    lie: lie?.isProven ? lie : null,
     isForked: frame.fork !== null,
   };
 }

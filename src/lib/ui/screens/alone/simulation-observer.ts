@@ -35,6 +35,7 @@ type FrameReport = Pick<
   | 'writer'
   | 'waiting'
   | 'convictions'
+  | 'holders'
   | 'fork'
   | 'reportedFork'
   | 'requestStatus'
@@ -57,6 +58,7 @@ export class SimulationObserver {
   #calls = 0;
   #evidenceSeen = 0;
   #convictions: readonly Evidence[] = [];
+  #holders: TimelineFrame['holders'] = new Map();
   #isForkReported = false;
   #cause = '';
   #reportedAt = -1;
@@ -117,6 +119,7 @@ export class SimulationObserver {
     this.#flush();
     this.#reportCommands();
     this.#reportEvidence();
+    this.#reportHolders();
     this.tracker.checkForFork();
     this.#reportViolation();
     // A step by hand may have many effects; the last important one says what came of it.
@@ -136,6 +139,7 @@ export class SimulationObserver {
       writer: client === null ? null : { client, isOn, last },
       waiting: [...waiting].map((client) => simulation.clients.seatOf(client)),
       convictions: this.#convictions,
+      holders: this.#holders,
       fork: forensics?.fork ?? null,
       reportedFork: this.tracker.forks.found,
       requestStatus: this.tracker.requestStatus.text,
@@ -215,6 +219,17 @@ export class SimulationObserver {
       if (this.#convictions.some((one) => one.accused === accused && one.kind === kind)) continue;
       this.#convictions = [...this.#convictions, evidence];
       this.#writer.forensics({ type: 'convicted', evidence });
+    }
+  }
+
+  /** A replica stays a holder when its archive has dropped the statements. */
+  #reportHolders(): void {
+    for (const conviction of this.#convictions) {
+      const known = this.#holders.get(conviction) ?? [];
+      const holders = this.#playback.forensics?.holdersOf(conviction) ?? [];
+      const fresh = holders.filter((id) => !known.includes(id));
+      if (fresh.length === 0) continue;
+      this.#holders = new Map(this.#holders).set(conviction, [...known, ...fresh]);
     }
   }
 

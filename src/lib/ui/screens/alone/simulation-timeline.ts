@@ -3,6 +3,7 @@
  * back needs no simulation. During a freeze, one step of a person and all its effects are one frame;
  * “Deliver all” has one for each round of messages.
  */
+import { isRealLie } from '#protocols/shared/byzantine/liar.ts';
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import { stepsAt, type ScriptAction, type Script } from '#protocols/shared/checking/schedule.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -26,7 +27,7 @@ import {
   type HistoryMoment,
   type StageHistory,
 } from '#ui/cluster/time/stage-history.ts';
-import { ReplicaFrameBuilder, type TimelineFrame } from './timeline-frame.ts';
+import { lieScheduleAfter, ReplicaFrameBuilder, type TimelineFrame } from './timeline-frame.ts';
 import { simulatedPicture } from './simulated-picture.ts';
 import { SimulationObserver, simulatedWallClockZero } from './simulation-observer.ts';
 import { endpointNameIn } from './script-text.ts';
@@ -96,7 +97,9 @@ export class SimulationTimeline {
         this.observer.addEvent(event);
         this.onEvent?.(event);
       },
-      lied: (self, what, lie) => this.#replicas.get(self)?.lied(describeLie(protocol, what, lie)),
+      lied: (self, what, lie) => {
+        if (isRealLie(lie)) this.#replicas.get(self)?.lied(describeLie(protocol, what, lie));
+      },
       arrived: (one) => {
         const { isUp, paused } = simulation.machines[one.to] ?? {};
         if (one.packet.type === 'envelope' && isUp && !paused) this.#arrived.push(one);
@@ -346,6 +349,7 @@ export class SimulationTimeline {
       isFrozen,
       isFlowing,
       reports,
+      lieSchedule: lieScheduleAfter(before, { at, replicas, ...report }),
       ...report,
     };
     this.frames.push(frame);

@@ -4,7 +4,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
-import type { Evidence } from '#protocols/shared/kit/evidence/evidence.ts';
+import { convictionIdOf, type Evidence } from '#protocols/shared/kit/evidence/evidence.ts';
 import type { AnyProtocol } from '#protocols/registry.ts';
 import { replicaSettingsOf, type ReplicaSettings } from '#runtime/controls/actions.ts';
 import { isLinkFaulty, noLinkFault, type LinkFault } from '#runtime/controls/link-fault.ts';
@@ -17,7 +17,19 @@ import type { SimulatedMachine } from '#runtime/simulator/machine.ts';
 import type { PacketInTransit } from '#runtime/simulator/packets.ts';
 import type { Simulation } from '#runtime/simulator/simulation.ts';
 import { StorePublisher } from '#runtime/tab/replica/store-publisher.ts';
-import { lieReportsMax, type LieReport } from '#runtime/tab/worker-messages.ts';
+import {
+  firstLiesOf,
+  lieReportsMax,
+  type LieReport,
+  type NumberedLie,
+} from '#runtime/tab/worker-messages.ts';
+import {
+  emptyLieSchedule,
+  type LieSchedule,
+  nextLieSchedule,
+  provenLie,
+  reportedLie,
+} from '#ui/cluster/lies/drawn-lie.ts';
 import type { ReportedFork } from '#ui/cluster/model/fork-detector.ts';
 import type { StoreView } from '#ui/cluster/model/store-view.ts';
 import type { ProposalReports } from '#ui/cluster/model/events/proposal-index.ts';
@@ -39,7 +51,9 @@ export interface ReplicaFrame extends ReplicaSettings {
   readonly hasLostWrites: boolean;
   readonly lying: readonly Behaviour[];
   /** Its latest lies, oldest first. */
-  readonly lies: readonly (LieReport & { readonly number: number })[];
+  readonly lies: readonly NumberedLie[];
+  /** Of each lie in `lying` that has been told, the first report. */
+  readonly firstLies: readonly NumberedLie[];
   /** Its messages in all its incarnations. */
   readonly sent: MessageTotals;
 }
@@ -68,6 +82,9 @@ export interface TimelineFrame {
   /** The clients that wait for an answer. */
   readonly waiting: readonly number[];
   readonly convictions: readonly Evidence[];
+  /** By conviction: the replicas that have got all its parts. */
+  readonly holders: ReadonlyMap<Evidence, readonly ReplicaId[]>;
+  readonly lieSchedule: LieSchedule;
   /** By signed votes, and by digests. */
   readonly fork: SimulatedFork | null;
   readonly reportedFork: ReportedFork | null;
@@ -87,6 +104,18 @@ export function timelineFrameDigest({ replicas, transit }: TimelineFrame): strin
     store,
   ]);
   return sha256Hex(JSON.stringify([states, transit])).slice(0, 16);
+}
+
+/** Which lie is drawn in the frame after `before`. */
+export function lieScheduleAfter(
+  before: TimelineFrame | undefined,
+  { at, replicas, convictions }: Pick<TimelineFrame, 'at' | 'replicas' | 'convictions'>,
+): LieSchedule {
+  const proven = convictions.map((one) => provenLie({ ...one, id: convictionIdOf(one) }));
+  const told = replicas.flatMap(({ id, firstLies }) =>
+    firstLies.map((one) => reportedLie(id, one)),
+  );
+  return nextLieSchedule(before?.lieSchedule ?? emptyLieSchedule, [...proven, ...told], at);
 }
 
 export function machineConditionOf({
@@ -109,6 +138,7 @@ export class ReplicaFrameBuilder {
   #store: StorePublisher | null = null;
   readonly #tallies: MessageTally<unknown>[] = [];
   #lies: ReplicaFrame['lies'] = [];
+  #firstLies: ReplicaFrame['firstLies'] = [];
   #summaryText = '';
   #hasStepped = false;
 
@@ -132,7 +162,10 @@ export class ReplicaFrameBuilder {
 
   lied(lie: LieReport): void {
     const number = (this.#lies.at(-1)?.number ?? 0) + 1;
-    this.#lies = [...this.#lies.slice(1 - lieReportsMax), { ...lie, number }];
+    const numbered = { ...lie, number };
+    this.#lies = [...this.#lies.slice(1 - lieReportsMax), numbered];
+    const lying = this.#simulation.liars.of(this.#machine.self);
+    this.#firstLies = firstLiesOf(lying, this.#firstLies, [numbered]);
   }
 
   /** @param after `a step` of the script may have changed anything, `events` only a replica that took them */
@@ -146,6 +179,8 @@ export class ReplicaFrameBuilder {
     const { self: id, timers, driftMillionths } = this.#machine;
     const shown = this.#store?.nextReport(queue.now);
     const entries = shown?.entries.map(([key, value]) => ({ key, value })) ?? [];
+    const lying = same?.lying ?? liars.of(id);
+    if (!same) this.#firstLies = firstLiesOf(lying, this.#firstLies);
     return {
       id,
       at: queue.now,
@@ -157,8 +192,9 @@ export class ReplicaFrameBuilder {
       driftMillionths,
       unstored,
       hasLostWrites,
-      lying: same?.lying ?? liars.of(id),
+      lying,
       lies: this.#lies,
+      firstLies: this.#firstLies,
       sent: sumMessageTotals(this.#tallies.map(({ totals }) => totals)),
     };
   }

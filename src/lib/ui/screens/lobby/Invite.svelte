@@ -45,10 +45,10 @@
       />
     </p>
   {/if}
-    <div class="link"><CopyField text={url} label="Invite link" /></div>
-    <a class="tab button quiet" href={tabUrl} target="_blank" rel="noopener">
-      <Icon name="open" />Open a replica in a new tab
-    </a>
+  <div class="link"><CopyField text={url} label="Invite link" /></div>
+  <a class="tab button quiet" href={tabUrl} target="_blank" rel="noopener">
+    <Icon name="open" />Open a replica in a new tab
+  </a>
 </div>
 
 {#if full}

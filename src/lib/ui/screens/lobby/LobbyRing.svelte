@@ -15,7 +15,11 @@
 <ul aria-label="Seats" bind:clientWidth={width} bind:clientHeight={height}>
   {#each places as { key, name, kind }, i (key)}
     <li style:left="{layout.places[i]?.x}px" style:top="{layout.places[i]?.y}px">
-      <ReplicaSign radius="{layout.nodeRadius}px" fill="var(--term-none)" text={kind === 'free' ? '' : initialsOf(name)}>
+      <ReplicaSign
+        radius="{layout.nodeRadius}px"
+        fill="var(--term-none)"
+        text={kind === 'free' ? '' : initialsOf(name)}
+      >
         {#if kind === 'free'}<Icon name="bot" />{/if}
       </ReplicaSign>
       <span class="unseen"><Text value={name} /></span>

@@ -24,8 +24,16 @@
   const wantsSeat = $derived(members.find(({ mine }) => mine)?.wantsSeat ?? true);
 
   const seatChoices = [
-    { name: 'seat', title: 'Take a seat.', why: 'This tab is a replica: it keeps a copy of the data.' },
-    { name: 'wall', title: 'Be a screen.', why: 'It shows the room in large type, for a projector.' },
+    {
+      name: 'seat',
+      title: 'Take a seat.',
+      why: 'This tab is a replica: it keeps a copy of the data.',
+    },
+    {
+      name: 'wall',
+      title: 'Be a screen.',
+      why: 'It shows the room in large type, for a projector.',
+    },
   ] as const;
   const roomOptions = $derived([
     {

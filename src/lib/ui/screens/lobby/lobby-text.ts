@@ -68,7 +68,8 @@ function describeFreeSeats({ members, header, seatPlan }: LobbyView): string {
 export function describeOwnPart({ members, header, seatPlan }: LobbyView): string {
   const isSeated = members.some(({ id, mine }) => mine && seatPlan.people.includes(id));
   const task = protocolNamed(header.protocol).isUnordered ? 'each keep a copy' : 'must agree';
-  if (seatPlan.size === 1) return `Your device will ${isSeated ? 'run' : 'watch'} the only replica.`;
+  if (seatPlan.size === 1)
+    return `Your device will ${isSeated ? 'run' : 'watch'} the only replica.`;
   const replicas = `${pluralize(seatPlan.size, 'replica')} that ${task}`;
   return `Your device will ${isSeated ? 'run one of' : 'watch'} ${replicas}.`;
 }

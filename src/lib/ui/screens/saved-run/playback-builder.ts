@@ -7,6 +7,12 @@ import type { WireTraceEvent } from '#runtime/host/trace-wire.ts';
 import { epochSettingOf, type Genesis } from '#runtime/room/epoch/genesis.ts';
 import { emptyFaultDeclaration } from '#runtime/room/messages.ts';
 import type { ReplayTracer } from '#runtime/replay/tracer.ts';
+import {
+  drawnLieOf,
+  emptyLieSchedule,
+  nextLieSchedule,
+  provenLie,
+} from '#ui/cluster/lies/drawn-lie.ts';
 import { ClusterTracker } from '#ui/cluster/model/cluster-tracker.ts';
 import type { ForkView } from '#ui/cluster/model/events/evidence-views.ts';
 import type { InFlightMessage } from '#ui/cluster/model/in-flight-messages.ts';
@@ -59,6 +65,7 @@ export class PlaybackBuilder {
   /** The newest incarnation of each replica of this epoch, and since when its state is not known any more. */
   #tracers = new Map<ReplicaId, { readonly tracer: ReplayTracer; endedAt: number | null }>();
   readonly #lying = new Map<ReplayTracer, readonly Behaviour[]>();
+  #lieSchedule = emptyLieSchedule;
   /** What the next picture will show for the first time. */
   #pendingSteps: TracedStep[] = [];
   #moments: HistoryMoment[] = [];
@@ -155,6 +162,7 @@ export class PlaybackBuilder {
     this.#steps.set(genesis.epoch, this.#tracker);
     this.#flights = new PlaybackInFlightMessages(setting.voters);
     this.#tracers = new Map();
+    this.#lieSchedule = emptyLieSchedule;
     this.#proofs.set(
       genesis.epoch,
       new PlaybackEvidence(genesis, this.#name, this.#tracker.proposals),
@@ -203,7 +211,10 @@ export class PlaybackBuilder {
     if (last) {
       const apartMs = Math.max(idleMs, this.#apartMs, (at - last.at) / idlePicturesMax);
       for (let i = 1; i <= idlePicturesMax && last.at + i * apartMs <= at; i++) {
-        this.#keep({ ...last, at: last.at + i * apartMs });
+        const then = last.at + i * apartMs;
+        const lie = drawnLieOf(this.#lieSchedule, last.picture.convictions, then);
+        const picture = lie || !last.picture.lie ? last.picture : { ...last.picture, lie };
+        this.#keep({ ...last, at: then, picture });
       }
     }
     this.#now = this.#after(at);
@@ -233,7 +244,9 @@ export class PlaybackBuilder {
       tracers.map(({ tracer }) => [tracer.member, this.#lying.get(tracer) ?? []]),
     );
     const forgetful = tracers.flatMap(({ tracer }) => (tracer.hasLostWrites ? tracer.member : []));
-    const lies = { lying, forgetful, convictions, isForked: fork !== null };
+    this.#lieSchedule = nextLieSchedule(this.#lieSchedule, convictions.map(provenLie), now);
+    const lie = drawnLieOf(this.#lieSchedule, convictions, now);
+    const lies = { lying, forgetful, convictions, lie, isForked: fork !== null };
     const picture = playbackPicture(genesis, {
       tracker,
       now,

@@ -46,7 +46,7 @@ export class PlaybackEvidence {
     const reports = this.#proposals.about(convictions, fork);
     return {
       convictions: convictions.map((evidence) =>
-        convictionViewOf(evidence, this.#context, reports),
+        convictionViewOf(evidence, this.#context, reports, this.#archive?.holdersOf(evidence)),
       ),
       fork: fork && forkViewOf(fork, this.#context, reports),
     };
@@ -57,7 +57,7 @@ export class PlaybackEvidence {
     const { success, output } = v.safeParse(roomMessageSchema, message, { abortEarly: true });
     if (!success) return [];
     try {
-      if (output.type === 'evidence') this.#archive?.offer(from, output.evidence);
+      if (output.type === 'evidence') this.#archive?.offer(from, output.evidence, output);
       if (output.type === 'fork') this.#archive?.offerFork(from, output);
     } catch {
       // Nobody has checked the keys in the genesis of a file.

@@ -15,6 +15,7 @@ interface PlaybackState {
   readonly tracker: ClusterTracker;
   readonly now: number;
   readonly convictions: StagePicture['convictions'];
+  readonly lie: StagePicture['lie'];
   readonly lying: ReadonlyMap<ReplicaId, readonly Behaviour[]>;
   /** The replicas whose disks have lost acknowledged writes. */
   readonly forgetful: readonly ReplicaId[];
@@ -26,7 +27,7 @@ interface PlaybackState {
 
 export function playbackPicture(genesis: Genesis, state: PlaybackState): StagePicture {
   const { protocol, epoch, switches } = genesis;
-  const { tracker, nameOf, convictions, isForked } = state;
+  const { tracker, nameOf, convictions, lie, isForked } = state;
   const membership = majorityMembership(genesis, tracker);
   const timing = timingOf(genesis.profile);
   const seats = membership.inRosterOrder.map((id, index) =>
@@ -49,7 +50,7 @@ export function playbackPicture(genesis: Genesis, state: PlaybackState): StagePi
       holder: from === null ? '' : nameOf(from),
     },
     convictions,
-    lie: null,
+    lie,
     isForked,
   };
 }

@@ -4,7 +4,11 @@
  */
 import { list } from '#protocols/shared/contract/words.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { Evidence, Subject } from '#protocols/shared/kit/evidence/evidence.ts';
+import {
+  convictionIdOf,
+  type Evidence,
+  type Subject,
+} from '#protocols/shared/kit/evidence/evidence.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { ProvedFork, ForkSide } from '#runtime/room/accountability/evidence-archive.ts';
@@ -31,7 +35,10 @@ export interface SignedStatementView {
   readonly subject: Subject | null;
   /** The commands of its subject: `lunch = soup`; `null` if no replica has reported them to this screen. Without a subject: its own words. */
   readonly value: string | null;
-  /** For a proposal: the names of the replicas that have reported it. */
+  /** What gives `value` its colour; `null` unless it is a command. */
+  readonly colouredValue: string | null;
+  /** For a proposal: the replicas that have reported it, and their names. */
+  readonly receivers: readonly MemberId[];
   readonly to: readonly string[];
 }
 
@@ -51,6 +58,8 @@ export interface ConvictionView {
   readonly claim: string;
   /** One or two, all signed by the accused. */
   readonly statements: readonly SignedStatementView[];
+  /** The other replicas that say that they got all of them. */
+  readonly holders: readonly MemberId[];
   /** Verifies the signatures: 64 hex digits. */
   readonly publicKey: string;
 }
@@ -78,13 +87,14 @@ export function convictionViewOf(
   evidence: Evidence,
   context: EvidenceContext,
   reports: ProposalReports,
+  holders: readonly MemberId[] = [],
 ): ConvictionView {
   const { kind, accused, claim, parts } = evidence;
   const { genesis, self, name } = context;
   const kinds = protocolNamed(genesis.protocol).accountability?.kinds ?? [];
   const statements = parts.map((part) => statementOf(part, context, reports));
   return {
-    id: `${accused} ${kind}`,
+    id: convictionIdOf(evidence),
     accused,
     name: name(accused),
     mine: accused === self,
@@ -93,6 +103,7 @@ export function convictionViewOf(
     story: storyOf(name(accused), statements),
     claim,
     statements,
+    holders: genesis.roster.flatMap(({ id }) => (id !== accused && holders.includes(id) ? id : [])),
     publicKey: genesis.roster.find(({ id }) => id === accused)?.publicKey ?? '',
   };
 }
@@ -115,6 +126,8 @@ function statementOf(
     signature,
     subject,
     value: report ? report.text || 'no command' : words,
+    colouredValue: report?.value ?? null,
+    receivers: to.map(({ id }) => id),
     to: to.map(({ id }) => name(id)),
   };
 }

@@ -6,7 +6,9 @@ import * as v from 'valibot';
 import { replicaIdSchema } from '#protocols/shared/contract/client.ts';
 import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { inSentence } from '#protocols/shared/contract/words.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
 import { batchText, putValueOf } from '../batch-text.ts';
+import { colouredValueIn } from '../value-labels.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaSummary, BatchSummary } from '#protocols/shared/contract/summary.ts';
 import type {
@@ -16,14 +18,22 @@ import type {
 } from '#protocols/shared/kit/evidence/evidence.ts';
 import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import type { ProvedFork } from '#runtime/room/accountability/evidence-archive.ts';
-import { isCorroborated, trustedClaimSource } from '#runtime/room/corroboration.ts';
+import { isCorroborated, mostCommonText, trustedClaimSource } from '#runtime/room/corroboration.ts';
 import type { EventSources } from './event-sources.ts';
 import type { KeyValueStorage } from '#runtime/platform/platform.ts';
 
 interface Report {
   /** Its commands in short; empty if it has none. */
   readonly text: string;
+  /** What gives it its colour; `null` without a command. */
+  readonly value: string | null;
+  /** The replicas that say that they got this proposal, with these commands. */
   readonly receivers: readonly MemberId[];
+}
+
+/** What one replica says of one proposal. */
+interface Claim extends Omit<Report, 'receivers'> {
+  readonly isReceived: boolean;
 }
 
 /** By {@link proposalKey}. */
@@ -32,7 +42,14 @@ export type ProposalReports = Readonly<Record<string, Report>>;
 const storedSchema = v.pipe(
   v.string(),
   v.parseJson(),
-  v.record(v.string(), v.strictObject({ text: v.string(), receivers: v.array(replicaIdSchema) })),
+  v.record(
+    v.string(),
+    v.strictObject({
+      text: v.string(),
+      value: v.nullable(v.string()),
+      receivers: v.array(replicaIdSchema),
+    }),
+  ),
 );
 
 export const proposalKey = ({ place, digest }: ProposalName): string => `${place} ${digest}`;
@@ -52,7 +69,7 @@ export class ProposalIndex {
   readonly #rules: Accountability | null;
   readonly #claimSource: EventSources['claimSource'];
   /** Oldest first. */
-  readonly #recent = new BoundedMap<string, Report>(recentProposalsMax);
+  readonly #recent = new BoundedMap<string, Map<MemberId, Claim>>(recentProposalsMax);
   #named: ProposalReports = {};
   #save: (text: string) => void = () => undefined;
 
@@ -72,34 +89,50 @@ export class ProposalIndex {
   }
 
   addSummary(from: MemberId, summary: ReplicaSummary): void {
-    const recent = this.#recent;
     for (const held of this.#rules?.proposalsIn(summary) ?? []) {
       const key = proposalKey(held);
-      const reportedText = proposalText(held.batch);
-      const known = recent.get(key) ?? this.#named[key] ?? { text: reportedText, receivers: [] };
-      const isNew = held.isReceived && !known.receivers.includes(from);
-      // A liar may have been the first to name the commands behind a digest.
-      const text =
-        reportedText !== '' && isCorroborated([this.#claimSource(from)])
-          ? reportedText
-          : known.text;
-      const receivers = isNew ? [...known.receivers, from] : known.receivers;
-      recent.set(key, isNew || text !== known.text ? { text, receivers } : known);
+      const claims = this.#recent.get(key) ?? new Map<MemberId, Claim>();
+      const before = claims.get(from);
+      const words = before?.text
+        ? before
+        : { text: proposalText(held.batch), value: colouredValueIn(held.batch) };
+      claims.set(from, { ...words, isReceived: before?.isReceived || held.isReceived });
+      this.#recent.set(key, claims);
     }
   }
 
   /** The reports on the proposals that this evidence names. They are saved from now on. */
   about(convictions: readonly Evidence[], fork: ProvedFork | null): ProposalReports {
     const votes = fork?.sides.flatMap((side) => side.votes.slice(0, 1)) ?? [];
+    const liars = convictions.map(({ accused }) => accused);
     for (const { body } of [...convictions.flatMap(({ parts }) => parts), ...votes]) {
       const subject = this.#rules?.subjectOf(body);
       if (!subject) continue;
       const key = proposalKey(subject);
-      const report = this.#recent.get(key);
-      if (!report || report === this.#named[key]) continue;
+      const report = this.#reportOn(key, liars);
+      if (!report || isSame(report, this.#named[key])) continue;
       this.#named = { ...this.#named, [key]: report };
       this.#save(JSON.stringify(this.#named));
     }
     return this.#named;
+  }
+
+  /**
+   * Any seat can name false commands for a digest (T4). So this tab's own replica decides, or else most of those that
+   * are not convicted. A replica is listed as a receiver only beside the commands that it has named itself.
+   */
+  #reportOn(key: string, liars: readonly MemberId[]): Report | null {
+    const all = [...(this.#recent.get(key) ?? [])].map(([id, claim]) => ({ id, ...claim }));
+    const own = all.filter(({ id }) => isCorroborated([this.#claimSource(id)]));
+    const honest = all.filter(({ id }) => !liars.includes(id));
+    const best = [own, honest, all].find((some) => some.length > 0) ?? [];
+    const text = mostCommonText(best.map((claim) => claim.text));
+    const agreeing = all.filter((claim) => claim.text === text);
+    const [first] = agreeing;
+    if (!first) return null;
+    const saved = this.#named[key];
+    const receivers = new Set(saved?.text === first.text ? saved.receivers : []);
+    for (const { id, isReceived } of agreeing) if (isReceived) receivers.add(id);
+    return { text: first.text, value: first.value, receivers: [...receivers] };
   }
 }

@@ -36,7 +36,9 @@
       <div class="title">
         <h2 class="ellipsis"><Text value={title} /></h2>
         {#if i === 0 && !isNarrow && picture.seats.length <= 7}
-          <p class="soft"><Text value={ui.instances ? 'A dot has decided.' : 'A dot is a copy.'} /></p>
+          <p class="soft">
+            <Text value={ui.instances ? 'A dot has decided.' : 'A dot is a copy.'} />
+          </p>
         {/if}
       </div>
       {#if cards.length > 0}

@@ -40,42 +40,42 @@
   } as const;
 </script>
 
-  {#if shown.length > 0}
-    <ol aria-label="Commands, newest first">
-      {#each shown as command (command.id)}
-        <li>
-          <button
-            type="button"
-            title="Show when it was sent"
-            onclick={() => timeTravel().show(command.moment)}
-          >
-            <code translate="no">{command.text}</code>
-          </button>
-          <span class="small state {tones[command.state]}">
-            <Text value={stateLabels[command.state]} />
-          </span>
-          <span class="small outcome">
-            <Text value={outcome(command)} />
-            {#if command.state === 'waiting'}<WhyButton
-                about="“{command.text}” has no answer yet"
-                why={whyWaiting}
-              />{/if}
-          </span>
-          <span class="small soft number where">
-            {#if command.index !== null}<Text
-                value={room.screen.terms.position(command.index)}
-              />{/if}
-            {#if command.latencyMs !== null}<b>
-                <Text value={formatLatency(command.latencyMs)} />
-              </b>{/if}
-          </span>
-          {#if command.served !== ''}<span class="small soft served">
-              <Explained text={command.served} />
-            </span>{/if}
-        </li>
-      {/each}
-    </ol>
-  {/if}
+{#if shown.length > 0}
+  <ol aria-label="Commands, newest first">
+    {#each shown as command (command.id)}
+      <li>
+        <button
+          type="button"
+          title="Show when it was sent"
+          onclick={() => timeTravel().show(command.moment)}
+        >
+          <code translate="no">{command.text}</code>
+        </button>
+        <span class="small state {tones[command.state]}">
+          <Text value={stateLabels[command.state]} />
+        </span>
+        <span class="small outcome">
+          <Text value={outcome(command)} />
+          {#if command.state === 'waiting'}<WhyButton
+              about="“{command.text}” has no answer yet"
+              why={whyWaiting}
+            />{/if}
+        </span>
+        <span class="small soft number where">
+          {#if command.index !== null}<Text
+              value={room.screen.terms.position(command.index)}
+            />{/if}
+          {#if command.latencyMs !== null}<b>
+              <Text value={formatLatency(command.latencyMs)} />
+            </b>{/if}
+        </span>
+        {#if command.served !== ''}<span class="small soft served">
+            <Explained text={command.served} />
+          </span>{/if}
+      </li>
+    {/each}
+  </ol>
+{/if}
 
 <style>
   ol {

@@ -87,7 +87,13 @@ function lyingForecast({ header, forensics }: Room, seat: SeatView): DiskForecas
     return { effect, outcome, isSafe: true };
   }
   const why =
-    f === 0 ? 'This cluster trusts every disk' : `That makes ${faulty} liars, and the cluster tolerates ${f}`;
-  const lost = isUnordered ? 'an acknowledged write' : instances ? 'a decided value' : 'a committed entry';
+    f === 0
+      ? 'This cluster trusts every disk'
+      : `That makes ${faulty} liars, and the cluster tolerates ${f}`;
+  const lost = isUnordered
+    ? 'an acknowledged write'
+    : instances
+      ? 'a decided value'
+      : 'a committed entry';
   return { effect, outcome: `${why}: ${lost} may be lost.`, isSafe: false };
 }

@@ -1,0 +1,105 @@
+<script lang="ts">
+  import { protocolNamed } from '#protocols/registry.ts';
+  import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
+  import Text from '#ui/base/translation/Text.svelte';
+  import type { ForkView } from '#ui/cluster/model/events/evidence-views.ts';
+  import { isLeading } from '#ui/cluster/model/seat-view.ts';
+  import FaultBudget from '#ui/cluster/stage/FaultBudget.svelte';
+  import ForkNote from '#ui/cluster/stage/ForkNote.svelte';
+  import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
+  import ConvictionList from './ConvictionList.svelte';
+  import type { FaultBudgetView, LiarView } from './forensics.ts';
+  import ForkEvidence from './ForkEvidence.svelte';
+  import MyLies from './MyLies.svelte';
+  import WaitingSlot from './WaitingSlot.svelte';
+
+  /** The inspector's tab *Lies*: the proofs, a fork, the fault budget, and the lies of this tab's replica. */
+  interface Props {
+    /** The moment that the ring shows. */
+    readonly picture: Pick<StagePicture, 'header' | 'seats' | 'convictions' | 'isForked'>;
+    /** The fork that signed votes prove. It is shown only if `picture` has it. */
+    readonly fork: ForkView | null;
+    /** Missing in a saved run. */
+    readonly budget?: FaultBudgetView | null | undefined;
+    /** Missing for a watcher, and in a saved run. */
+    readonly liar?: LiarView | null | undefined;
+    /** Missing while somebody looks back in a room. */
+    readonly onBehave?: ((behaviours: readonly Behaviour[]) => void) | undefined;
+  }
+  const { picture, fork, budget, liar, onBehave }: Props = $props();
+  const { header, seats, convictions, isForked } = $derived(picture);
+  const { title, accountability } = $derived(protocolNamed(header.protocol));
+  const hasLied = $derived(
+    Boolean(liar && (liar.lying.length + liar.lies.length > 0 || liar.own?.failure)),
+  );
+  const noProof = $derived.by(() => {
+    if (!accountability) return `${title} signs nothing, so nobody can prove a lie.`;
+    if (seats.some((seat) => seat.liar)) {
+      return 'A replica says that it lies, but that convicts nobody. Only its signatures can.';
+    }
+    return 'When a replica signs two messages that contradict each other, both appear here.';
+  });
+</script>
+
+<div class="lies stack loose small">
+  {#if isForked && fork}
+    <section class="stack" aria-label="Fork">
+      <h2><Text value="A fork in {fork.what}" /></h2>
+      <ForkEvidence {fork} />
+    </section>
+  {:else}
+    <ForkNote {seats} />
+  {/if}
+  <section class="stack" aria-label="Proof">
+    {#if convictions.length > 0}
+      <h2 class="unseen">The proof</h2>
+      <ConvictionList {convictions} {seats}>
+        {#snippet effect(conviction)}
+          <WaitingSlot {conviction} {seats} protocol={header.protocol} />
+        {/snippet}
+      </ConvictionList>
+    {:else}
+      <h2>Nobody is convicted</h2>
+      <p class="soft">
+        <Text value={noProof} />
+        {#if liar?.refusedBecause === null && !hasLied}
+          <Text value="Press “Lie…” under “My replica”, and see what one liar can do." />
+        {/if}
+      </p>
+    {/if}
+  </section>
+  {#if budget}
+    <section class="ruled-off stack tight" aria-label="Fault budget">
+      <h2>Fault budget</h2>
+      <p><FaultBudget {budget} {seats} {title} /></p>
+    </section>
+  {/if}
+  {#if liar && hasLied}
+    <div class="ruled-off stack">
+      <h2>My lies</h2>
+      <MyLies
+        protocol={header.protocol}
+        {liar}
+        isLeader={seats.some((seat) => seat.mine && isLeading(seat))}
+        {onBehave}
+      />
+    </div>
+  {/if}
+</div>
+
+<style>
+  .lies,
+  .lies > * {
+    grid-template-columns: minmax(0, 1fr);
+    align-content: start;
+  }
+
+  h2 {
+    font-size: var(--t-m);
+  }
+
+  .ruled-off {
+    padding-top: var(--s3);
+    border-top: 1px solid var(--line);
+  }
+</style>

@@ -1,0 +1,28 @@
+<script lang="ts">
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import type { StageHistory } from '#ui/cluster/time/stage-history.ts';
+  import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
+
+  /** Looks back at one moment. */
+  interface Props {
+    /** `null` if the history no longer has it. */
+    readonly momentIn: (run: StageHistory) => number | null;
+  }
+  const { momentIn }: Props = $props();
+  const timeTravel = getTimeTravel();
+
+  function show() {
+    const moment = momentIn(timeTravel().run);
+    if (moment !== null) timeTravel().show(moment);
+  }
+</script>
+
+<button class="compact" type="button" onclick={show}>
+  <Icon name="clock" size={16} />See that moment
+</button>
+
+<style>
+  button {
+    justify-self: start;
+  }
+</style>

@@ -1,0 +1,72 @@
+<script lang="ts">
+  import type { RoomProtocolName } from '#protocols/registry.ts';
+  import Text from '#ui/base/translation/Text.svelte';
+  import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts';
+  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+  import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
+  import LieValue from './LieValue.svelte';
+
+  /** Why the slot of a proven lie is not committed, while that is so and the protocol's picture can tell. */
+  interface Props {
+    readonly conviction: ConvictionView;
+    readonly seats: readonly SeatView[];
+    readonly protocol: RoomProtocolName;
+  }
+  const { conviction, seats, protocol }: Props = $props();
+  const slot = $derived(protocolUiOf(protocol).waitingSlot?.(conviction, seats));
+</script>
+
+{#if slot}
+  <h3><Text value="Why {slot.name} waits" /></h3>
+  <table class="ruled number">
+    <thead>
+      <tr>
+        <th scope="col">Replica</th>
+        <th scope="col">accepted</th>
+        {#each slot.phases as phase (phase)}<th scope="col"><Text value={phase} /></th>{/each}
+      </tr>
+    </thead>
+    <tbody>
+      {#each slot.rows as { id, name, accepted, votes } (id)}
+        <tr>
+          <th scope="row" translate="no">{name}</th>
+          <td><LieValue version={accepted} /></td>
+          {#each votes as count, i (i)}
+            <td class={count >= slot.quorum ? 'tone-ok' : 'tone-unknown'}>
+              <Text value="{count} of {slot.quorum}" />
+            </td>
+          {/each}
+        </tr>
+      {/each}
+    </tbody>
+  </table>
+  <p class="soft"><Text value={slot.note} /></p>
+{/if}
+
+<style>
+  h3 {
+    margin-top: var(--s1);
+    font-size: var(--t-m);
+  }
+
+  table {
+    width: 100%;
+  }
+
+  th,
+  td {
+    padding: var(--s1) var(--s2) var(--s1) 0;
+    text-align: left;
+  }
+
+  thead th {
+    color: var(--ink-soft);
+    font-weight: var(--regular);
+    overflow-wrap: normal;
+  }
+
+  td[class^='tone'] {
+    font-weight: var(--semibold);
+    white-space: nowrap;
+  }
+</style>

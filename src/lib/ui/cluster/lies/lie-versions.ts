@@ -1,0 +1,82 @@
+/** What a liar said to whom, in plain words: by its own report, or by the evidence against it. */
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { BatchSummary } from '#protocols/shared/contract/summary.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import type { LieReport, LieReportMessage } from '#runtime/tab/worker-messages.ts';
+import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts';
+import { proposalText } from '#ui/cluster/model/events/proposal-index.ts';
+import { colouredValueIn } from '#ui/cluster/model/value-labels.ts';
+
+/** One of the things that a liar said about one subject. */
+export interface LieVersion {
+  /** `lunch = rice`, `no command`, `something else`. */
+  readonly text: string;
+  /** Whether `text` is a command or a value, which is never translated. */
+  readonly isVerbatim: boolean;
+  /** For `filteredValueColour`: `rice`. Absent unless `text` is a command. */
+  readonly value?: string;
+  /** The replicas that got it, as far as this screen knows. One replica may get several versions. */
+  readonly to: readonly ReplicaId[];
+}
+
+type Words = Omit<LieVersion, 'to'>;
+
+const plain = (text: string): Words => ({ text, isVerbatim: false });
+
+const verbatim = (text: string, value: string | null): Words =>
+  value === null ? { text, isVerbatim: true } : { text, isVerbatim: true, value };
+
+export function wordsForBatch(batch: BatchSummary): Words {
+  const text = proposalText(batch);
+  return text === '' ? plain('no command') : verbatim(text, colouredValueIn(batch));
+}
+
+/**
+ * Those who were left out come last. Empty if the lie changed only what the liar heard.
+ *
+ * @param liar is not listed, although some protocols send to themselves
+ */
+export function reportedVersionsOf(report: LieReport, liar: ReplicaId): readonly LieVersion[] {
+  const versions = new Map<string, LieVersion>();
+  const add = (words: Words, receivers: readonly ReplicaId[]): void => {
+    const to = [...new Set([...(versions.get(words.text)?.to ?? []), ...receivers])];
+    if (to.length > 0) versions.set(words.text, { ...words, to });
+  };
+  const others = ({ with: ids }: LieReportMessage) => ids.filter((id) => id !== liar);
+  for (const message of report.sent) add(wordsForSent(message, report), others(message));
+  const reached = report.sent.flatMap(others);
+  for (const message of report.instead) {
+    const leftOut = others(message).filter((id) => !reached.includes(id));
+    add(plain(`no ${message.name}`), leftOut);
+  }
+  return [...versions.values()];
+}
+
+function wordsForSent(message: LieReportMessage, { sent, instead }: LieReport): Words {
+  const { carries, subject, name, description } = message;
+  if (carries) return wordsForBatch(carries);
+  const alike = [...instead, ...sent].filter((other) => other.name === name);
+  if (alike.some((other) => other.carries?.command)) return plain('no command');
+  const isFirst = isSame(alike[0]?.description, description);
+  if (subject) return plain(`${isFirst ? 'a' : 'another'} ${subject.act}`);
+  return plain(isFirst ? name : `another ${name}`);
+}
+
+/**
+ * One for each statement. Traces name the receivers of a proposal. Of a vote, a screen only knows who holds the whole
+ * evidence.
+ */
+export function provenVersionsOf({ statements, holders }: ConvictionView): readonly LieVersion[] {
+  return statements.map(({ kind, subject, value, colouredValue, receivers }, i) => {
+    const to = subject?.act === 'proposal' ? receivers : holders;
+    const other = statements.length > 1 ? statements[1 - i] : undefined;
+    // Two blocks without a command differ only in their digests.
+    const isRepeat = i > 0 && value === other?.value && kind === other.kind;
+    if (value !== null && !isRepeat) {
+      return { ...(colouredValue === null ? plain(value) : verbatim(value, colouredValue)), to };
+    }
+    if (other?.value) return { ...plain('something else'), to };
+    const noun = subject?.act ?? kind.toLowerCase().replace('-', ' ');
+    return { ...plain(`${isRepeat ? 'another' : 'a'} ${noun}`), to };
+  });
+}

@@ -1,0 +1,26 @@
+/** Finds the picture that shows a proven lie best. */
+import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts';
+import type { StageHistory } from '#ui/cluster/time/stage-history.ts';
+import { type DrawnLie, lieDrawnMs } from './drawn-lie.ts';
+
+const detailOf = ({ versions, comparisons }: DrawnLie): number =>
+  versions.flatMap(({ to }) => to).length + comparisons.flat().length;
+
+/**
+ * The first moment at which the ring drew this conviction with all receivers, whose traces may come after the proof.
+ * `null` if the history has no picture with it.
+ */
+export function momentOfProof(
+  { moments }: StageHistory,
+  { id, accused }: Pick<ConvictionView, 'id' | 'accused'>,
+): number | null {
+  // An earlier epoch may have had the same conviction.
+  const since = moments.filter(({ picture }) => picture.convictions.some((one) => one.id === id));
+  const epoch = since.at(-1)?.picture.header.epoch;
+  const all = since.filter(({ picture }) => picture.header.epoch === epoch);
+  const drawn = all.flatMap(({ at, picture: { lie } }) =>
+    lie?.isProven && lie.liar === accused ? { at, detail: detailOf(lie) } : [],
+  );
+  const first = drawn.filter(({ at }) => at < (drawn[0]?.at ?? 0) + lieDrawnMs);
+  return (first.toSorted((a, b) => b.detail - a.detail)[0] ?? all[0])?.at ?? null;
+}

@@ -1,0 +1,98 @@
+/** Lies on the screen of a live room, during one epoch. All text in it has tags for the filter of foreign text. */
+import type { RoomProtocolName } from '#protocols/registry.ts';
+import { lieComparisonSchema } from '#runtime/lie/comparison.ts';
+import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
+import type { RoomSession } from '#runtime/room/session.ts';
+import { lieReportSchema, type NumberedLie } from '#runtime/tab/worker-messages.ts';
+import type { ProposalIndex } from '#ui/cluster/model/events/proposal-index.ts';
+import { ForeignTextTagger } from '#ui/cluster/model/foreign/text-tagger.ts';
+import { memberNameTag } from '#ui/cluster/model/foreign/text-tags.ts';
+import { isLeading, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import {
+  type DrawnLie,
+  drawnLieOf,
+  emptyLieSchedule,
+  nextLieSchedule,
+  provenLie,
+  reportedLie,
+} from './drawn-lie.ts';
+import { forensicsOf, type ForensicsView } from './forensics.ts';
+import { loadLieDescriptions } from './lie-and-bug-menus.ts';
+import type { LieDescription } from './lie-text.ts';
+
+export class RoomLies {
+  readonly #session: RoomSession;
+  readonly #run: EpochRun;
+  readonly #proposals: ProposalIndex;
+  readonly #onLoaded: () => void;
+  readonly #tagger: ForeignTextTagger;
+  #schedule = emptyLieSchedule;
+  /** `null` until this tab's replica lies: only a liar needs to load them. */
+  #menu: readonly LieDescription[] | null = null;
+
+  /** @param onLoaded called when the words for this tab's lie have arrived */
+  constructor(session: RoomSession, run: EpochRun, proposals: ProposalIndex, onLoaded: () => void) {
+    this.#session = session;
+    this.#run = run;
+    this.#proposals = proposals;
+    this.#onLoaded = onLoaded;
+    this.#tagger = new ForeignTextTagger(session.moderation);
+  }
+
+  at(now: number, seats: readonly SeatView[]): { forensics: ForensicsView; lie: DrawnLie | null } {
+    const { id, isSecret, forensics: known } = this.#session;
+    if (known.isLying && !this.#menu) this.#loadMenu(this.#run.genesis.protocol);
+    const forensics = this.#forensics(seats);
+    // A neighbour could see the drawing. It gets its turn when the cards are opened.
+    if (isSecret) return { forensics, lie: null };
+    const { convictions } = forensics;
+    const told = known.firstLies.map((lie) => reportedLie(id, this.#tagged(lie)));
+    this.#schedule = nextLieSchedule(this.#schedule, [...convictions.map(provenLie), ...told], now);
+    return { forensics, lie: drawnLieOf(this.#schedule, convictions, now) };
+  }
+
+  #forensics(seats: readonly SeatView[]): ForensicsView {
+    const { id, forensics, roomConfig, machine } = this.#session;
+    const { archive, ownLie, lying, firstLies } = forensics;
+    const { convictions = [], fork = null } = archive ?? {};
+    const run = this.#run;
+    const own = ownLie && {
+      ...ownLie,
+      sent: ownLie.sent.map((step) => this.#tagger.data(lieComparisonSchema, step, id)),
+    };
+    return forensicsOf({
+      genesis: run.genesis,
+      self: id,
+      name: memberNameTag,
+      voters: run.membership.voters,
+      declarationOf: (member) => forensics.declarationOf(member),
+      convictions,
+      holdersOf: (conviction) => archive?.holdersOf(conviction) ?? [],
+      fork,
+      reports: this.#proposals.about(convictions, fork),
+      lies: run.seated ? forensics.lies.map((lie) => this.#tagged(lie)) : null,
+      firstLies,
+      menu: this.#menu ?? [],
+      leaders: seats.filter(isLeading).map((seat) => seat.id),
+      secrets: { lying, own },
+      isRunning: machine?.condition === 'running',
+      isLoadingLies: run.machine?.isLoadingLies ?? false,
+      mayLie: roomConfig?.lies ?? true,
+    });
+  }
+
+  #tagged(lie: NumberedLie): NumberedLie {
+    return this.#tagger.data(lieReportSchema, lie, this.#session.id);
+  }
+
+  #loadMenu(protocol: RoomProtocolName): void {
+    this.#menu = [];
+    const onLoad = (menu: readonly LieDescription[]): void => {
+      this.#menu = menu;
+      this.#onLoaded();
+    };
+    // The page has its own note for a chunk that does not load.
+    const { load } = this.#session.options.platform;
+    load(() => loadLieDescriptions(protocol)).then(onLoad, () => undefined);
+  }
+}

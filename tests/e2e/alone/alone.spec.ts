@@ -1,6 +1,6 @@
 /** "Try alone": a simulated cluster with the controls of a room. */
 import type { Page } from '@playwright/test';
-import { stopWriting, controlButton } from '../helpers/controls.ts';
+import { playFastest, stopWriting, controlButton } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import {
   expectCommandDone,
@@ -11,12 +11,10 @@ import {
 } from '../helpers/room.ts';
 import { expectNodeStatus, leaderNode, ringNodes } from '../helpers/screen.ts';
 
-const fastest = (page: Page) => page.getByLabel(/^Speed/).press('End');
-
 async function openAlone(page: Page): Promise<void> {
   await page.goto('/');
   await press(page.getByRole('link', { name: 'Try alone' }));
-  await fastest(page);
+  await playFastest(page);
   // The client writes this key fourth, after the page has opened.
   await expect(storedValueCell(page, 'fruit')).toBeVisible();
 }
@@ -91,7 +89,7 @@ test('[PB1, E1] a new epoch of PBFT keeps the data, and its lying primary is cau
   await page.getByLabel(/^Replicas/).fill('4');
   await press(buttonNamed(page, 'Start epoch 2'));
   await expect.poll(() => ringNodes(page)).toHaveLength(4);
-  await fastest(page);
+  await playFastest(page);
   await expect(storedValueCell(page, 'hello')).toHaveText('world');
   await press(controlButton(page, 'Lie…'));
   await press(page.getByRole('radio', { name: /^When you lead, tell two halves/ }));

@@ -4,7 +4,7 @@ import { controlButton, myReplicaPanel } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import {
   commandOutcomeLine,
-  press,
+  press, pressInMoreFaults,
   sendCommand,
   storedValueCell,
   writeKey,
@@ -24,8 +24,9 @@ test('[DKS5] the screen shows what a lying disk keeps and loses, and the saved r
   await writeKey(page, 'lunch', 'tea');
   await expectSameLogs([page]);
   await pressAs('Bot 2', 'Crash');
-  await pressAs('Ana', 'Disk…');
-  await expect(myReplicaPanel(page)).toContainText('a decided value may be lost');
+  await showScreenOf(page, 'Ana');
+  await pressInMoreFaults(page, 'Disk…');
+  await expect(myReplicaPanel(page)).toContainText('a committed entry may be lost');
   await press(controlButton(page, 'Make my disk lie'));
   await writeKey(page, 'lunch', 'pizza');
   await expect(storedValueCell(page, 'lunch')).toHaveText('pizza');
@@ -33,7 +34,7 @@ test('[DKS5] the screen shows what a lying disk keeps and loses, and the saved r
   await expect(diskPanel).toContainText(/\d+ writes? exists? only in memory/);
   const laptop = present(page.viewportSize());
   await page.setViewportSize({ width: 360, height: 640 });
-  await expect(myReplicaPanel(page).getByRole('group', { name: 'Lying disk' })).toBeInViewport();
+  await expect(diskPanel).toBeInViewport();
   await page.setViewportSize(laptop);
   await expect(page.getByTitle(/^Ana, .*only in memory: .*pizza/).first()).toBeVisible();
   await expect(page.getByTitle(/^Bot 1, .*only in memory/)).toHaveCount(0);

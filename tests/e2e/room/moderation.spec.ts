@@ -74,12 +74,12 @@ test(
     for (const { name } of [zoe, eve]) await expectNodeStatus(zoe.page, name, /./);
     await sendCommand(eve.page, 'append chat = RUDE');
     await expectCommandDone(eve.page, 'append chat = RUDE');
+    await press(zoe.page.getByLabel(/^Command,/));
     await press(buttonNamed(zoe.page, 'Use fields'));
     await zoe.page.getByLabel('Operation').selectOption('append');
     await zoe.page.getByLabel('Key', { exact: true }).fill('chat');
     await zoe.page.getByLabel('Text to add').fill(' hello');
-    await press(buttonNamed(zoe.page, 'Send'));
-    await press(buttonNamed(zoe.page, 'Type a line'));
+    await press(buttonNamed(zoe.page, 'Send append'));
     await waitCommitted([ana, zoe], 'chat', 'RUDE hello');
     await writeKey(eve.page, 'RUDEKEY', 'RUDE VALUE');
     await writeKey(zoe.page, 'note', 'OOPS');

@@ -88,10 +88,12 @@ test(
     await expectAccessible(next);
 
     await panel(page, 'Write');
+    await press(page.getByLabel(/^Command,/));
     await press(buttonNamed(page, 'put colour = teal'));
     await expect(page.getByLabel(/^Command,/)).toHaveValue('put colour = teal');
     await press(controlButton(ana.page, 'Cut off'));
     await press(buttonNamed(page, 'Send'));
+    await press(page.getByLabel(/^Command,/));
     const line = commandOutcomeLine(page, 'put colour');
     await expect(line).toBeInViewport({ ratio: 1 });
     await expectAccessible(page);

@@ -15,7 +15,7 @@
   import DockPopover from '../DockPopover.svelte';
   import CommandFields from './CommandFields.svelte';
   import CommandList from './CommandList.svelte';
-  import { commandHelpFor, parseCommand, sampleCommandsFor } from './parse-command.ts';
+  import { commandHelpFor, commandUsageOf, parseCommand, sampleCommandsFor } from './parse-command.ts';
   import { ownLostWrites, writeLineOf } from './write-line.ts';
 
   /** The client of this tab: a field for commands, and a line about the newest. The rest stands above the field. */
@@ -40,16 +40,16 @@
   let isOpen = $state(false);
   let usesFields = $state(false);
 
-  let findLostWrites = $state<LostWritesFinder | null>(null);
+  let loadedFinder = $state<LostWritesFinder | null>(null);
   const loadLosses = $derived(room.screen.losses);
   $effect(() => {
-    findLostWrites = null;
     // Without this code, the answers are still shown. The inspector says that it could not be loaded.
     loadLosses?.().then(
-      ({ lostWrites }) => (findLostWrites = loadLosses && lostWrites),
+      ({ lostWrites }) => (loadedFinder = lostWrites),
       () => undefined,
     );
   });
+  const findLostWrites = $derived(loadLosses && loadedFinder);
   const lostWrites = $derived(ownLostWrites(findLostWrites?.(shown.seats, people) ?? [], view));
 
   const line = $derived.by((): DockLine => {
@@ -107,7 +107,7 @@
       spellcheck="false"
       enterkeyhint="send"
       readonly={past !== null}
-      aria-label="Command"
+      aria-label="Command, for example {commandUsageOf('put')}"
       aria-keyshortcuts="c"
       aria-invalid={problem !== ''}
       onfocus={() => (isOpen = true)}

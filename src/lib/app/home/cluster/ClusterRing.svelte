@@ -2,14 +2,16 @@
   import { prefersReducedMotion } from 'svelte/motion';
   import { MediaQuery } from 'svelte/reactivity';
   import Text from '#ui/base/translation/Text.svelte';
-  import { isReplicaDown, type SeatView } from '#ui/cluster/model/seat-view.ts';
+  import { isLeading, isReplicaDown, type SeatView } from '#ui/cluster/model/seat-view.ts';
   import { seatStatusText } from '#ui/cluster/model/seat-text.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
-  import MessageDot from '#ui/cluster/stage/ring/MessageDot.svelte';
-  import { ringLayout, type RingPosition } from '#ui/cluster/stage/ring/geometry.ts';
+  import { RingState } from '#ui/cluster/stage/ring/ring-state.svelte.ts';
+  import type { RingPlace } from '#ui/cluster/stage/ring/layout.ts';
   import RingLabel from '#ui/cluster/stage/ring/RingLabel.svelte';
   import RingLinks from '#ui/cluster/stage/ring/RingLinks.svelte';
+  import RingMessages from '#ui/cluster/stage/ring/RingMessages.svelte';
   import RingNode from '#ui/cluster/stage/ring/RingNode.svelte';
+  import { statusWordsOf } from '#ui/cluster/stage/ring/seat-look.ts';
   import type { StageClock } from '#ui/cluster/time/stage-clock.ts';
   import type { DemoClusterView } from './demo-cluster.ts';
 
@@ -21,17 +23,10 @@
   }
   const { view, clock, onToggle }: Props = $props();
   const { seats, quorum } = $derived(view);
-  const { terms } = getRoomProtocol().screen;
+  const { screen } = getRoomProtocol();
 
-  let width = $state(0);
-  let height = $state(0);
-  const voters = $derived(seats.length);
-  const layout = $derived(ringLayout(voters, width, height));
-  const { nodeRadius: radius, labels } = $derived(layout);
-  const placed = $derived(
-    seats.map((seat, i) => ({ seat, place: layout.places[i] as RingPosition })),
-  );
-  const placeOf = $derived(new Map(placed.map(({ seat, place }) => [seat.id, place])));
+  const ring = new RingState(() => ({ seats, partition: null }));
+  ring.em = 12;
   // Without motion, the dots would appear and vanish all the time.
   const flights = $derived(prefersReducedMotion.current ? [] : view.flights);
 
@@ -39,7 +34,7 @@
   const verb = $derived(touch.current ? 'Tap' : 'Click');
   let hasCrashed = $state(false);
   let hasRestarted = $state(false);
-  /** It stands beside the replica on top. */
+  /** It stands at the replica on top, opposite its name. */
   const hint = $derived.by(() => {
     if (!hasCrashed) return `${verb} a replica to crash it`;
     return !hasRestarted && seats[0] && isReplicaDown(seats[0])
@@ -54,38 +49,51 @@
   }
 </script>
 
-<div class="ring" bind:clientWidth={width} bind:clientHeight={height}>
-  {#if width > 0}
-    <svg viewBox="0 0 {width} {height}" aria-hidden="true">
-      <RingLinks {layout} marks={[]} {placeOf} />
-      {#each flights as flight (flight.id)}
-        {@const from = placeOf.get(flight.from)}
-        {@const to = placeOf.get(flight.to)}
-        {#if from && to}<MessageDot {flight} {from} {to} nodeRadius={radius} {clock} />{/if}
-      {/each}
-      {#each placed as { seat, place } (seat.id)}
-        <RingNode {seat} {place} {quorum} {clock} {voters} {radius} {labels} />
-      {/each}
-    </svg>
-    {#each placed as { seat, place }, i (seat.id)}
-      {#if labels !== 'inside'}<RingLabel {width} {seat} {place} {quorum} {radius} {labels} />{/if}
+<div class="ring" bind:clientWidth={ring.width} bind:clientHeight={ring.height}>
+  {#if ring.isReady}
+    {@const {
+      placeOf,
+      layout: { radius, fonts },
+    } = ring}
+    <svg aria-hidden="true"><RingLinks {seats} {placeOf} {radius} /></svg>
+    {#each seats as seat, i (seat.id)}
+      {@const { x, y, label, crown } = placeOf.get(seat.id) as RingPlace}
       <button
         type="button"
-        style:left="{place.x}px"
-        style:top="{place.y}px"
-        style:width="{2 * radius + 20}px"
+        style:left="{x}px"
+        style:top="{y}px"
         aria-label="{isReplicaDown(seat) ? 'Restart' : 'Crash'} {seat.name} ({seatStatusText(
           seat,
-          terms,
+          screen.terms,
         )})"
         onclick={() => toggle(seat)}
-      ></button>
+      >
+        <RingNode
+          {seat}
+          {quorum}
+          {clock}
+          {radius}
+          voters={seats.length}
+          initials={label ? undefined : ring.initials[i]}
+        />
+      </button>
+      {#if label}
+        <RingLabel
+          box={label}
+          {fonts}
+          name={seat.name}
+          isMine={false}
+          words={statusWordsOf(seat, { screen, quorum })}
+          crownHeight={isLeading(seat) ? crown.height : 0}
+        />
+      {/if}
       {#if i === 0 && hint !== ''}
-        <p class="small" style:left="{place.x + radius + 18}px" style:top="{place.y}px">
+        <p class="small" style:right="{ring.width - x + radius + 18}px" style:top="{y}px">
           <Text value={hint} />
         </p>
       {/if}
     {/each}
+    <RingMessages {flights} {placeOf} {radius} {clock} />
   {/if}
 </div>
 
@@ -94,17 +102,19 @@
     position: relative;
     height: 100%;
     overflow: hidden;
+    font-size: var(--t-xs);
   }
 
   svg {
     position: absolute;
-    inset: 0;
+    width: 100%;
+    height: 100%;
   }
 
   button {
     position: absolute;
-    aspect-ratio: 1;
-    padding: 0;
+    padding: var(--s2);
+    font-weight: var(--regular);
     background: none;
     border: 2px solid transparent;
     border-radius: 50%;
@@ -119,7 +129,7 @@
 
   p {
     position: absolute;
-    margin-right: var(--s2);
+    margin-left: var(--s2);
     padding: 6px 10px;
     color: var(--surface);
     background: var(--ink);
@@ -133,8 +143,8 @@
   p::before {
     content: '';
     position: absolute;
-    inset: calc(50% - 6px) 100% auto auto;
+    inset: calc(50% - 6px) auto auto 100%;
     border: 6px solid transparent;
-    border-right-color: var(--ink);
+    border-left-color: var(--ink);
   }
 </style>

@@ -7,7 +7,7 @@ import {
 import type { DiskFault } from '#protocols/shared/contract/disk-fault.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import type { Terms } from '#protocols/shared/contract/terms.ts';
-import { formatDuration } from '#ui/base/kit/text/durations.ts';
+import { formatDuration, formatElapsed } from '#ui/base/kit/text/durations.ts';
 import { slownessLabels } from './slowness.ts';
 import type { ReplicaCondition, SeatView } from './seat-view.ts';
 
@@ -20,12 +20,12 @@ export const replicaConditionLabels: Readonly<Record<ReplicaCondition, string>> 
   wiped: 'disk wiped',
   removed: 'removed',
   halted: 'halted',
-  unknown: 'not heard yet',
+  unknown: 'no news',
 };
 
-export const liarLabels = { declared: 'says it lies', convicted: 'caught lying' } as const;
+export const liarLabels = { declared: 'lying', convicted: 'convicted' } as const;
 
-/** The text below a node: its problem, or else its role. */
+/** The text at a replica: its problem, or else its role. */
 export function seatStatusText(seat: SeatView, { roles }: Terms): string {
   if (seat.condition !== 'running' && seat.condition !== 'frozen') {
     return replicaConditionLabels[seat.condition];
@@ -33,14 +33,15 @@ export function seatStatusText(seat: SeatView, { roles }: Terms): string {
   if (seat.summary?.assumptionBroken) return 'stopped voting';
   const { slow } = seat;
   if (slow && slow.why !== 'late') return `${slownessLabels[slow.why]} ${formatDuration(slow.ms)}`;
-  if (seat.stale)
-    return seat.heardAgoMs === null ? 'stale' : `stale ${formatDuration(seat.heardAgoMs)}`;
+  if (seat.stale) {
+    return seat.heardAgoMs === null ? 'no news' : `no news for ${formatElapsed(seat.heardAgoMs)}`;
+  }
   const own = seat.summary && (seat.summary.isRecovering ? 'recovering' : roles[seat.summary.role]);
   const role = seat.membership === 'voter' ? own : seat.membership;
   if (seat.condition === 'frozen' && seat.waiting === undefined)
     return `${role ?? 'replica'}, frozen`;
   if (seat.heardLaterMs > 0 && !seat.summary?.instances)
-    return `${role}, log heard ${formatDuration(seat.heardLaterMs)} later`;
+    return `${role}, its log came ${formatDuration(seat.heardLaterMs)} later`;
   const late = slow ? `, ${slownessLabels.late} ${formatDuration(slow.ms)}` : '';
   return `${role ?? replicaConditionLabels.unknown}${late}`;
 }

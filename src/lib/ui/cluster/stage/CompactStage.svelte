@@ -7,17 +7,17 @@
   import ForkNote from './ForkNote.svelte';
   import LogNotes from './log/LogNotes.svelte';
   import DecisionTable from './log/DecisionTable.svelte';
-  import Ring from './ring/Ring.svelte';
+  import RingWithCaption from './RingWithCaption.svelte';
   import ErrorBoundary from '#ui/base/kit/ErrorBoundary.svelte';
   import { watchWidth } from '#ui/base/kit/watch-width.ts';
 
   /** The ring, and beside it what decides. A phone shows only one of them. */
   interface Props {
-    readonly picture: Pick<StagePicture, 'header' | 'seats' | 'flights' | 'convictions'>;
+    readonly picture: Pick<StagePicture, 'header' | 'seats' | 'flights' | 'convictions' | 'lie'>;
     readonly look?: StageFocus | undefined;
   }
   const { picture, look }: Props = $props();
-  const { header, seats, flights, convictions } = $derived(picture);
+  const { header, seats, convictions } = $derived(picture);
   setRoomProtocol(() => header.protocol);
   const room = getRoomProtocol();
   const isEmpty = $derived(
@@ -31,7 +31,7 @@
 <div class="board" class:beside={look} {@attach watchWidth((px) => (width = px))}>
   <section class="ring" aria-label="Cluster">
     <ErrorBoundary>
-      <Ring {seats} {flights} quorum={header.quorum} />
+      <RingWithCaption {picture} />
     </ErrorBoundary>
   </section>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (a region that scrolls must be reachable by keyboard) -->

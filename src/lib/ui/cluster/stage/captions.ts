@@ -63,19 +63,6 @@ export function committedSentence(seats: readonly SeatView[], { done, entry }: T
 export const clusterSentence = (seats: readonly SeatView[], { terms, instances }: ProtocolUi) =>
   instances ? instanceSentence(seats, instances, terms.entry) : leaderSentence(seats, terms);
 
-/** Seats that {@link devicesSentence} names. */
-const namedMax = 2;
-
-/** For the caption of the ring: `Ana: slow clock 1/100×. Ben: lying disk. And 3 more.` Empty if all devices are sound. */
-export function devicesSentence(seats: readonly SeatView[]): string {
-  const faulty = seats.filter((seat) => deviceFaultTexts(seat).length > 0);
-  const named = faulty
-    .slice(0, namedMax)
-    .map((seat) => `${seat.name}: ${deviceFaultTexts(seat).join(', ')}.`);
-  const more = faulty.length > namedMax ? [`And ${faulty.length - namedMax} more.`] : [];
-  return [...named, ...more].join(' ');
-}
-
 /** Everything that the picture of a node shows, as text for screen readers. */
 export function seatSentence(seat: SeatView, quorum: number, screen: ProtocolUi): string {
   const { terms: words, progress } = screen;

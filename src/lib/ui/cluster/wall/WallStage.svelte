@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { JargonWord } from './jargon.ts';
+  import { jargonWordsIn, type JargonWord } from './jargon.ts';
   import type { StageFocus } from '#ui/cluster/model/stage-focus.ts';
   import ErrorBoundary from '#ui/base/kit/ErrorBoundary.svelte';
   import Text from '#ui/base/translation/Text.svelte';
@@ -8,18 +8,22 @@
   import type { ProtocolWallModule, WallTable } from '#ui/cluster/protocols/wall-table.ts';
   import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
-  import { partitionSidesOf } from '#ui/cluster/model/partition.ts';
-  import { wallColumnCount } from './layout.ts';
+  import Ring from '#ui/cluster/stage/ring/Ring.svelte';
+  import type { WallRingOptions } from '#ui/cluster/stage/ring/seat-look.ts';
   import { describeKnownLie, describeEquivocation } from './lies-and-marks.ts';
   import { wallLogsTable } from './tables.ts';
   import WallGrid from './WallGrid.svelte';
-  import WallRing from './WallRing.svelte';
   import WallTimeBar from './WallTimeBar.svelte';
-  import { createKnownWordCheck, dropJargonSentences } from './wall-text.ts';
+  import {
+    createKnownWordCheck,
+    describeSeatStatuses,
+    dropJargonSentences,
+    wallSeatStatusOf,
+  } from './wall-text.ts';
 
   /** The running cluster on a wall: who lied, the ring, one table, and the time line. */
   interface Props {
-    readonly picture: Pick<StagePicture, 'header' | 'seats' | 'flights' | 'convictions'>;
+    readonly picture: Pick<StagePicture, 'header' | 'seats' | 'flights' | 'convictions' | 'lie'>;
     /** The epoch that runs now. The time line shows no earlier one. */
     readonly epoch: number;
     /** When the last lesson ended, in ms of `performance.now()`. The time line begins no earlier. */
@@ -41,12 +45,26 @@
     isSimulated,
   }: Props = $props();
   const { header, seats, flights } = $derived(picture);
+  /** A larger ring may have no room for statuses, so a line below it names the unusual ones. */
+  const namedMax = 9;
   setRoomProtocol(() => header.protocol);
   const room = getRoomProtocol();
   const people = getPeopleDirectory();
   const timeTravel = getTimeTravel();
   const knows = $derived(createKnownWordCheck(introducedTerms));
-  const sides = $derived(partitionSidesOf(seats));
+  const wall: WallRingOptions = $derived({
+    hasEras: !room.screen.isUnordered && knows(room.screen.terms.era),
+    statusOf: (seat) => wallSeatStatusOf(seat, seats, room.screen),
+  });
+  /** Before its proof, a lie is the secret of the liar's screen, also if that screen is the wall. */
+  const drawnLie = $derived(
+    picture.lie?.isProven &&
+      picture.lie.versions
+        .flatMap(({ text, isVerbatim }) => (isVerbatim ? [] : jargonWordsIn(text)))
+        .every(knows)
+      ? picture.lie
+      : null,
+  );
   const moments = $derived(
     timeTravel().run.moments.filter((one) => one.picture.header.epoch === epoch && one.at >= since),
   );
@@ -100,8 +118,15 @@
       </p>
     {/if}
     <div class="parts">
-      <section style:flex={wallColumnCount(sides) > 3 ? 1 : 0.72} aria-label="Cluster">
-        <WallRing {seats} {sides} {flights} quorum={header.quorum} {knows} />
+      <section aria-label="Cluster">
+        <Ring {seats} {flights} quorum={header.quorum} lie={drawnLie} {wall} />
+        {#if seats.length > namedMax}
+          <p class="key"><Text value={describeSeatStatuses(seats, room.screen)} /></p>
+        {:else if wall.hasEras}
+          <p class="key soft">
+            <Text value="The number in a circle is its {room.screen.terms.era}." />
+          </p>
+        {/if}
       </section>
       <section aria-label="What decides">
         <WallGrid {table} names={seats.map(({ name }) => name)} />
@@ -149,6 +174,10 @@
     flex: 1;
     flex-direction: column;
     min-width: 0;
+  }
+
+  .key {
+    text-align: center;
   }
 
   /* A phone has room for the ring only. */

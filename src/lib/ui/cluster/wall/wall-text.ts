@@ -4,8 +4,9 @@ import { formatShortList } from '#ui/base/kit/text/names.ts';
 import { isConfirmedLeader } from '#ui/cluster/model/confirmed-state.ts';
 import { instanceProgressOf } from '#ui/cluster/model/consensus-instances.ts';
 import { isLeading, type ReplicaCondition, type SeatView } from '#ui/cluster/model/seat-view.ts';
-import { deviceFaults } from '#ui/cluster/model/seat-text.ts';
+import { deviceFaults, liarLabels } from '#ui/cluster/model/seat-text.ts';
 import type { ProtocolUi } from '#ui/cluster/protocols/protocol-ui.ts';
+import type { StatusWord } from '#ui/cluster/stage/ring/seat-look.ts';
 
 export type IsKnownWord = (word: string) => boolean;
 
@@ -26,12 +27,6 @@ export const dropJargonSentences = (text: string, knows: IsKnownWord): string =>
 export const stripCatalogueIds = (text: string): string =>
   text.replaceAll(/ \((?:[A-Z]{1,4}\d+[a-z]?(?:, )?)+\)/g, '');
 
-export interface WallSeatStatus {
-  /** Empty for a seat that simply runs. */
-  readonly text: string;
-  readonly tone: 'plain' | 'unknown' | 'fail';
-}
-
 const conditions: Partial<Record<ReplicaCondition, string>> = {
   crashed: 'crashed',
   paused: 'asleep',
@@ -39,12 +34,11 @@ const conditions: Partial<Record<ReplicaCondition, string>> = {
   wiped: 'lost its disk',
   halted: 'stopped',
   removed: 'removed',
-  unknown: 'starting',
+  unknown: 'no news',
 };
 
 function troubleOf(seat: SeatView): string | undefined {
   if (seat.summary?.assumptionBroken) return 'stopped';
-  if (seat.stale) return 'not heard';
   return seat.summary?.isRecovering ? 'recovering' : undefined;
 }
 
@@ -78,18 +72,21 @@ function deviceTroubleOf(seat: SeatView, role: string): string | undefined {
   return role === '' ? fault : undefined;
 }
 
-/** The one thing about `seat` that matters most. */
+/** The one thing about `seat` that matters most. The text is empty for a seat that simply runs. */
 export function wallSeatStatusOf(
   seat: SeatView,
   seats: readonly SeatView[],
   screen: ProtocolUi,
-): WallSeatStatus {
+): StatusWord {
   const condition = conditions[seat.condition];
-  if (condition) return { text: condition, tone: condition === 'starting' ? 'plain' : 'unknown' };
-  if (seat.liar) return { text: seat.liar === 'declared' ? 'lies' : 'caught lying', tone: 'fail' };
+  const isAwaited = seat.condition === 'starting' || seat.condition === 'unknown';
+  if (condition) return { text: condition, tone: isAwaited ? 'grey' : 'unknown' };
+  if (seat.liar) return { text: liarLabels[seat.liar], tone: 'fail' };
+  if (seat.stale) return { text: 'no news', tone: 'grey' };
   const role = roleOf(seat, seats, screen);
   const trouble = troubleOf(seat) ?? deviceTroubleOf(seat, role);
-  return trouble ? { text: trouble, tone: 'unknown' } : { text: role, tone: 'plain' };
+  if (trouble) return { text: trouble, tone: 'unknown' };
+  return { text: role, tone: isLeading(seat) ? 'strong' : 'plain' };
 }
 
 /** For a ring without room for names: `Ana: leads. Ben, Cleo and 3 more: crashed.` */

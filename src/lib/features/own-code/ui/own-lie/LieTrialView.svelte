@@ -7,7 +7,7 @@
   import { setRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import EventList from '#ui/cluster/stage/EventList.svelte';
   import DecisionTable from '#ui/cluster/stage/log/DecisionTable.svelte';
-  import Ring from '#ui/cluster/stage/ring/Ring.svelte';
+  import RingWithCaption from '#ui/cluster/stage/RingWithCaption.svelte';
   import { setTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import { TimeTravel } from '#ui/cluster/time/time-travel.svelte.ts';
   import { lieFindings } from './findings.ts';
@@ -36,11 +36,11 @@
 </script>
 
 {#if timeTravel.picture}
-  {@const { seats, flights, header, removed } = timeTravel.picture}
+  {@const { seats, removed } = timeTravel.picture}
   <div class="run">
     <div class="ring">
       <h2 class="small soft">Simulated</h2>
-      <Ring {seats} {flights} quorum={header.quorum} />
+      <RingWithCaption picture={timeTravel.picture} />
     </div>
     <div class="side">
       <SegmentedControl

@@ -1,5 +1,4 @@
 /** Estimates the width of text, so that layouts are pure functions and need no browser. */
-import { graphemesOf } from '#signaling/rules/names.ts';
 
 /** In em. The first pattern that matches counts. */
 const letterWidths: readonly (readonly [RegExp, number])[] = [
@@ -16,7 +15,7 @@ const otherWidth = 1.25;
 
 /** In em, for bold text in DejaVu Sans. That is the widest of the usual system fonts, so real text is rarely wider. */
 export const textWidthOf = (text: string): number =>
-  graphemesOf(text).reduce(
+  Array.from(text).reduce(
     (sum, letter) => sum + (letterWidths.find(([kind]) => kind.test(letter))?.[1] ?? otherWidth),
     0,
   );

@@ -26,7 +26,8 @@
     ['PageDown', 'in lessons: the next step; on the wall also → (facilitator)'],
     ['PageUp', 'in lessons: look back at the page before; on the wall also ← (facilitator)'],
     ['b', 'in lessons, on the wall: blank it, or show it again (facilitator)'],
-    ['Tab', 'from replica to replica; Enter opens one'],
+    ['Tab', 'from replica to replica; Enter shows what you can do with one'],
+    ['← → on a replica', 'in a partition: moves it to that side (facilitator)'],
     ['Esc', 'closes what is open; then like End'],
   ] as const;
   const keys = $derived(all.filter(([key]) => key !== 'c' || !room.screen.instances));
@@ -47,7 +48,7 @@
   </section>
   <p class="soft small">
     In a room, this screen shows the replicas of others as they last reported. When this tab is cut
-    off, it hears nothing and marks them as stale. It never guesses.
+    off, it gets no news, and draws them grey. It never guesses.
   </p>
 </Sheet>
 

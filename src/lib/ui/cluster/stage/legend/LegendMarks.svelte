@@ -1,6 +1,9 @@
 <script lang="ts">
   import { eraColour, eraColours } from '#ui/base/kit/colours.ts';
   import Text from '#ui/base/translation/Text.svelte';
+  import Badge from '#ui/cluster/signs/Badge.svelte';
+  import CutMark from '#ui/cluster/signs/CutMark.svelte';
+  import Zigzag from '#ui/cluster/signs/Zigzag.svelte';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
 
   /** Explains links, entries, terms, and messages without letters. */
@@ -38,22 +41,28 @@
   {/each}
   <li>
     <svg viewBox="0 0 48 24" aria-hidden="true">
-      <path class="cut" d="M2 12H18M30 12H46" /><path class="bar" d="M19 4V20M29 4V20" />
+      <path class="cut" d="M2 12H46" /><g transform="translate(24 12)"><CutMark /></g>
     </svg>
     Link cut both ways
   </li>
   <li>
     <svg viewBox="0 0 48 24" aria-hidden="true">
-      <path class="cut" d="M2 12H14M34 12H46" /><path
-        class="bar"
-        d="M15 12H25M21 7l5 5-5 5M31 4V20"
-      />
+      <path class="cut" d="M2 12H46" /><g transform="translate(28 12)"><CutMark isOneWay /></g>
     </svg>
     Link cut in this direction only
   </li>
   <li>
     <svg viewBox="0 0 48 24" aria-hidden="true"><path class="disturbed" d="M3 12H46" /></svg>
     Link with delay or loss
+  </li>
+  <li>
+    <span class="sample"><span class="zigzag"><Zigzag isHorizontal /></span></span><Text
+      value="Partition: no message gets across"
+    />
+  </li>
+  <li>
+    <span class="sample"><Badge symbol="unequal" tone="fail" /></span>
+    <Text value="Replicas compared what a liar had told them. Its cards show who was told what" />
   </li>
   {#if !isUnordered}<li>
       {@render entry(instances?.values[1], 'solid')}
@@ -121,15 +130,24 @@
     stroke: var(--fail);
   }
 
-  .cut,
-  .bar {
+  .sample {
+    display: grid;
+    flex: none;
+    place-items: center;
+    width: 48px;
+  }
+
+  .zigzag {
+    width: 100%;
+    height: 6px;
+    font-size: 6px;
+  }
+
+  .cut {
     fill: none;
     stroke: var(--fail);
     stroke-width: 2.2;
     stroke-linecap: round;
-  }
-
-  .cut {
     stroke-dasharray: 5 5;
   }
 

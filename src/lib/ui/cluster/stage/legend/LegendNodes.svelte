@@ -1,9 +1,8 @@
 <script lang="ts">
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
   import { type SeatView, seatView, type SeatViewInput } from '#ui/cluster/model/seat-view.ts';
-  import { eraColour } from '#ui/base/kit/colours.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import NodeMarks from '../ring/NodeMarks.svelte';
+  import RingNode from '../ring/RingNode.svelte';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import { Membership } from '#runtime/room/membership.ts';
 
@@ -40,75 +39,44 @@
     return seatView(known, membership);
   }
 
-  const nodes: readonly { seat: SeatView; words: string | null; class: string }[] = $derived([
-    { seat: seat('leader'), words: words.legend.leader, class: 'leader' },
+  /** It stands still, while a timer has run for a third of its time. */
+  const clock = { at: 1_000, since: 0, rate: 0 };
+  const follower = seat('follower');
+  const nodes: readonly { seat: SeatView; words: string | null; isCutOff?: boolean }[] = $derived([
+    { seat: seat('leader'), words: words.legend.leader },
+    { seat: seat('candidate'), words: words.legend.candidate },
+    { seat: { ...follower, timer: { setAt: 0, ticks: 3_000 } }, words: words.legend.follower },
     {
-      seat: seat('candidate'),
-      words: words.legend.candidate,
-      class: 'candidate',
+      seat: { ...follower, stale: true },
+      words: 'No news: this is its last known state. “Slow, not dead”: its device still answers',
     },
-    {
-      seat: seat('follower'),
-      words: words.legend.follower,
-      class: 'timed',
-    },
-    {
-      seat: seat('follower'),
-      words:
-        'Stale: nothing heard lately, so this is its last known state. “Slow, not dead”: its device still answers',
-      class: 'stale',
-    },
-    { seat: seat('follower', 'crashed'), words: 'Crashed: only its disk is left', class: 'gone' },
+    { seat: seat('follower', 'crashed'), words: 'Crashed: only its disk is left' },
     {
       seat: seat('follower', 'wiped'),
-      words: 'Its disk was wiped: the seat stays empty until the next epoch',
-      class: 'gone',
+      words: 'Its disk was wiped: its seat stays empty until the cluster is changed',
     },
-    { seat: seat('follower', 'paused'), words: 'Paused by its owner', class: '' },
-    { seat: seat('follower', 'frozen'), words: 'Frozen with the whole room', class: '' },
+    { seat: follower, words: 'Cut off: it reaches no other replica', isCutOff: true },
+    { seat: seat('follower', 'paused'), words: 'Paused by its owner' },
+    { seat: seat('follower', 'frozen'), words: 'Frozen with the whole room' },
+    { seat: { ...follower, disk: { type: 'lying' } }, words: 'Its clock or its disk has a fault' },
     {
-      seat: { ...seat('follower'), liar: 'declared' },
-      words: 'Says it lies: its owner has declared this, but nothing proves it',
-      class: '',
+      seat: { ...follower, liar: 'declared' },
+      words: 'Lying: its owner says so, but nothing proves it',
     },
     {
-      seat: { ...seat('follower'), liar: 'convicted' },
-      words: 'Caught lying: its own signatures prove it',
-      class: '',
+      seat: { ...follower, liar: 'convicted' },
+      words: 'Convicted: its own signatures prove a lie',
     },
   ]);
 </script>
 
 <ul>
-  {#each nodes.filter((node) => node.words) as node (node.words)}
+  {#each nodes.filter((node) => node.words) as { seat, words, isCutOff } (words)}
     <li class="row loose">
-      <svg viewBox="-34 -44 68 80" aria-hidden="true">
-        {#if node.class === 'timed'}<circle
-            class="timer"
-            r="29.5"
-            pathLength="1"
-            transform="rotate(-90)"
-          />{/if}
-        <circle
-          class="body {node.class}"
-          r="24"
-          fill={node.class === 'gone' ? 'var(--sunken)' : eraColour(3, words.firstEra)}
-        />
-        {#if node.class === 'stale'}
-          <pattern
-            id="legend-hatch"
-            width="6"
-            height="6"
-            patternUnits="userSpaceOnUse"
-            patternTransform="rotate(45)"
-          >
-            <path class="hatch" d="M0 0V6" />
-          </pattern>
-          <circle r="24" fill="url(#legend-hatch)" />
-        {/if}
-        <NodeMarks seat={node.seat} radius={24} voters={5} quorum={3} labels="below" />
-      </svg>
-      <Text value={node.words} />
+      <span class="sign">
+        <RingNode {seat} {isCutOff} {clock} radius={19} voters={5} quorum={3} />
+      </span>
+      <Text value={words} />
     </li>
   {/each}
 </ul>
@@ -126,42 +94,7 @@
     line-height: 1.3;
   }
 
-  svg {
-    flex: none;
-    width: 52px;
-    height: 60px;
-    overflow: visible;
-  }
-
-  .body {
-    stroke: var(--ink);
-    stroke-width: 1.5;
-  }
-
-  .body.leader {
-    stroke-width: 3.5;
-  }
-
-  .body.candidate {
-    stroke-width: 2.5;
-    stroke-dasharray: 5 3;
-  }
-
-  .body.gone {
-    stroke: var(--line-strong);
-    stroke-dasharray: 3 4;
-  }
-
-  .timer {
-    fill: none;
-    stroke: var(--ink-soft);
-    stroke-width: 3;
-    stroke-dasharray: 0.62 1;
-  }
-
-  .hatch {
-    stroke: var(--on-term);
-    stroke-opacity: 0.55;
-    stroke-width: 2;
+  .sign {
+    padding: var(--s4) var(--s1) var(--s1);
   }
 </style>

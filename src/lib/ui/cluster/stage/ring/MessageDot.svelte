@@ -2,7 +2,7 @@
   import type { InFlightMessage } from '#ui/cluster/model/in-flight-messages.ts';
   import type { StageClock } from '#ui/cluster/time/stage-clock.ts';
   import { eraColour } from '#ui/base/kit/colours.ts';
-  import { trimSegment, offsetSegment, type Point } from './geometry.ts';
+  import { clamp, trimSegment, offsetSegment, type Point } from './geometry.ts';
   import { animateMessage } from './animations.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
 
@@ -29,14 +29,14 @@
   const y0 = $derived(from.y);
   const x1 = $derived(to.x);
   const y1 = $derived(to.y);
-  const small = $derived(nodeRadius < 20 ? 0.75 : 1);
-  const line = $derived(trimSegment({ x: x0, y: y0 }, { x: x1, y: y1 }, nodeRadius * 0.8));
+  const scale = $derived(clamp(nodeRadius / 30, 0.75, 1.6));
+  const line = $derived(trimSegment({ x: x0, y: y0 }, { x: x1, y: y1 }, nodeRadius + 6 * scale));
   // Two messages that meet must not cover each other's letters.
-  const path = $derived(letters === '' ? line : offsetSegment(line, 9 * small));
-  const radius = $derived((message.shape === 'request' ? (message.heavy ? 8 : 5) : 6.5) * small);
+  const path = $derived(letters === '' ? line : offsetSegment(line, 9 * scale));
+  const radius = $derived((message.shape === 'request' ? (message.heavy ? 8 : 5) : 6.5) * scale);
   const arm = $derived(radius * 0.5);
   const fill = $derived(colour ?? eraColour(message.term, room.screen.terms.firstEra));
-  const half = $derived((letters.length > 1 ? 11 : 8) * small);
+  const half = $derived((letters.length > 1 ? 11 : 8) * scale);
 </script>
 
 <g
@@ -44,8 +44,8 @@
   {@attach animateMessage(path, { startedAt, durationMs }, { lost, clock })}
 >
   {#if letters !== ''}
-    <rect x={-half} y={-8 * small} width={2 * half} height={16 * small} rx={8 * small} {fill} />
-    <text translate="no" font-size={10.5 * small}>{letters}</text>
+    <rect x={-half} y={-8 * scale} width={2 * half} height={16 * scale} rx={8 * scale} {fill} />
+    <text translate="no" font-size={10.5 * scale}>{letters}</text>
   {:else}
     {#if message.heavy && message.shape === 'request'}
       <rect

@@ -1,24 +1,36 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
   import type { LinkFaultChange } from '#runtime/controls/link-fault.ts';
   import type { PartitionSides } from '#runtime/room/config/room-config.ts';
-  import type { DrawnLie } from '#ui/cluster/lies/drawn-lie.ts';
-  import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-  import type { InFlightMessage } from '#ui/cluster/model/in-flight-messages.ts';
-  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
-  import MessageDot from './MessageDot.svelte';
-  import { ringLayout } from './geometry.ts';
-  import { describeCutLinks, faultyLinksOf } from '#ui/cluster/model/link-faults.ts';
-  import RingLabel from './RingLabel.svelte';
-  import RingLinks from './RingLinks.svelte';
-  import RingNode from './RingNode.svelte';
-  import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
-  import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
-  import { clusterSentence, devicesSentence } from '../captions.ts';
-  import Explained from '#ui/base/kit/glossary/Explained.svelte';
+  import { formatShortList } from '#ui/base/kit/text/names.ts';
   import Text from '#ui/base/translation/Text.svelte';
+  import type { DrawnLie } from '#ui/cluster/lies/drawn-lie.ts';
+  import type { InFlightMessage } from '#ui/cluster/model/in-flight-messages.ts';
+  import { describeCutLinks, faultyLinksOf } from '#ui/cluster/model/link-faults.ts';
+  import { movedAcross } from '#ui/cluster/model/partition.ts';
+  import { isLeading, type SeatView } from '#ui/cluster/model/seat-view.ts';
+  import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import NameTag from '#ui/cluster/signs/NameTag.svelte';
+  import { haloRadii } from '#ui/cluster/signs/proportions.ts';
+  import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
+  import { seatSentence } from '../captions.ts';
+  import DraggedReplica from './DraggedReplica.svelte';
+  import { boxStyle, centreOf, type Point } from './geometry.ts';
+  import type { RingPlace } from './layout.ts';
+  import RingLabel from './RingLabel.svelte';
+  import RingLie from './RingLie.svelte';
+  import RingLinks from './RingLinks.svelte';
+  import RingMessages from './RingMessages.svelte';
+  import RingNode from './RingNode.svelte';
+  import RingPanels from './RingPanels.svelte';
+  import RingReplica from './RingReplica.svelte';
+  import { RingState } from './ring-state.svelte.ts';
+  import { fittingNameOf, statusWordsOf, type WallRingOptions } from './seat-look.ts';
+  import SeatMenu from './SeatMenu.svelte';
+  import { linkToggleOf, moveForecastOf, sideHeadingsOf } from './sides.ts';
 
-  /** The replicas of the epoch in a ring, as this screen knows them, and the messages between them. */
+  /** The replicas as this screen knows them, with their messages, sides and lies. It fills its parent. */
   interface Props {
     readonly seats: readonly SeatView[];
     readonly flights: readonly InFlightMessage[];
@@ -34,134 +46,244 @@
     readonly onLink?: ((fault: LinkFaultChange) => void) | undefined;
     /** More buttons at a pressed replica. A press on one closes the popover, and removes the snippet. */
     readonly seatActions?: Snippet<[SeatView]> | undefined;
+    readonly wall?: WallRingOptions | undefined;
   }
-  const { seats, flights, quorum, onOpen }: Props = $props();
+  const { seats, flights, quorum, lie, partition = null, wall, ...actions }: Props = $props();
+  const { onOpen, onPartition, onLink, seatActions } = $derived(actions);
 
-  /** More dots would tell nothing new and slow down a phone. */
-  const dotsMax = 120;
-
-  let width = $state(0);
-  let height = $state(0);
-  /** Five nodes need this many pixels to show their names. A lower ring shrinks as a whole, while its text is readable. */
-  const heightForNames = 240;
-  const scale = $derived(Math.max(0.75, Math.min(1, height / heightForNames)));
-  const layout = $derived(ringLayout(seats.length, width / scale, height / scale));
-  const placeOf = $derived(new Map(seats.map((seat, i) => [seat.id, layout.places[i]])));
-  const nameOf = $derived(new Map(seats.map((seat) => [seat.id, seat.name])));
-  const marks = $derived(faultyLinksOf(seats));
-  const cuts = $derived(describeCutLinks(marks, (id) => nameOf.get(id) ?? '?'));
-  const devices = $derived(devicesSentence(seats));
-  const drawn = $derived(flights.slice(-dotsMax));
+  const room = getRoomProtocol();
   const timeTravel = getTimeTravel();
   const clock = $derived(timeTravel().clock);
-  const room = getRoomProtocol();
-  const caption = $derived(clusterSentence(seats, room.screen));
+  const ring = new RingState(() => ({ seats, partition }));
+  const nameOf = (id: ReplicaId): string => seats.find((seat) => seat.id === id)?.name ?? '?';
+  const cuts = $derived(
+    describeCutLinks(
+      ring.sides.flatMap((side) => faultyLinksOf(side.seats)),
+      nameOf,
+    ),
+  );
+
+  let element: HTMLElement;
+  let pressed = $state.raw<{ id: ReplicaId; anchor: HTMLElement } | null>(null);
+  let dragged = $state.raw<{ id: ReplicaId; at: Point } | null>(null);
+  const isMovable = $derived(onPartition !== undefined && ring.partition !== null);
+  const pressedSeat = $derived(seats.find(({ id }) => id === pressed?.id));
+  const draggedSeat = $derived(isMovable ? seats.find(({ id }) => id === dragged?.id) : undefined);
+  /** The side that a drop would move the dragged replica to; -1 for none. */
+  const target = $derived.by(() => {
+    const side = dragged && draggedSeat ? ring.sideAt(dragged.at) : -1;
+    return dragged && side === ring.sideOf(dragged.id) ? -1 : side;
+  });
+
+  function move(id: ReplicaId) {
+    if (ring.partition) onPartition?.(movedAcross(ring.partition, id));
+  }
+
+  const movesOf = (id: ReplicaId) => ({
+    onDrag(at: Point | null) {
+      const { left, top } = element.getBoundingClientRect();
+      dragged = at && { id, at: { x: at.x - left, y: at.y - top } };
+      pressed = null;
+    },
+    onDrop() {
+      if (target >= 0) move(id);
+      dragged = null;
+    },
+    onArrow: (side: number) => side !== ring.sideOf(id) && move(id),
+  });
+
+  function press(id: ReplicaId, anchor: HTMLElement) {
+    pressed = pressed?.id === id ? null : { id, anchor };
+  }
 </script>
 
-<div class="ring">
-  <div class="area" bind:clientWidth={width} bind:clientHeight={height}>
-    {#if width > 0 && height > 0 && seats.length > 0}
-      <div
-        class="scaled"
-        style:transform="scale({scale})"
-        style:width="{100 / scale}%"
-        style:height="{100 / scale}%"
+<div
+  bind:this={element}
+  bind:clientWidth={ring.width}
+  bind:clientHeight={ring.height}
+  class="ring"
+  class:wall
+  class:gliding={ring.isGliding}
+  class:divided={ring.sides.length > 1}
+  role="group"
+  aria-label="Ring of {seats.length} replicas"
+>
+  <i class="em" bind:contentRect={null, (box) => (ring.em = box?.width ?? 0)}></i>
+  {#if ring.isReady}
+    {@const { layout, sides, placeOf, cutOff, names, em } = ring}
+    {@const { radius, fonts } = layout}
+    {#if sides.length > 1}
+      {@const members = sides.map((side) =>
+        formatShortList(
+          side.seats.map(({ name }) => name),
+          8,
+        ),
+      )}
+      <RingPanels
+        {layout}
+        headings={sideHeadingsOf(sides, quorum)}
+        {members}
+        {isMovable}
+        {target}
+      />
+    {/if}
+    {#key ring.arrangement}
+      <svg class="links" class:faint={lie} aria-hidden="true">
+        {#each sides as side, i (i)}
+          {@const onPress = onLink && ((peer: SeatView) => onLink(linkToggleOf(seats, peer)))}
+          <RingLinks seats={side.seats} {placeOf} {radius} {cutOff} {onPress} />
+        {/each}
+      </svg>
+    {/key}
+    {#each seats as seat, i (seat.id)}
+      {@const { id } = seat}
+      {@const place = placeOf.get(id) as RingPlace}
+      {@const { label, crown } = place}
+      {@const isCutOff = cutOff.has(id)}
+      {@const isMine = seat.mine && !wall}
+      {@const initials = ring.initials[i] as string}
+      {@const name =
+        label &&
+        fittingNameOf(
+          { name: seat.name, mine: isMine },
+          { names, initials },
+          label.width / fonts.name,
+        )}
+      {@const isPressable = onOpen !== undefined || (!wall && !name?.startsWith(seat.name))}
+      <RingReplica
+        {place}
+        label={seatSentence(seat, quorum, room.screen)}
+        isPressed={seat === pressedSeat}
+        isDragged={seat === draggedSeat}
+        onPress={isPressable || isMovable || onLink ? (anchor) => press(id, anchor) : undefined}
+        moves={isMovable ? movesOf(id) : undefined}
       >
-        <svg
-          viewBox="0 0 {width / scale} {height / scale}"
-          role="group"
-          aria-label="Ring of {seats.length} replicas"
-        >
-          <RingLinks {layout} {marks} {placeOf} />
-          <g aria-hidden="true">
-            {#each drawn as flight (flight.id)}
-              {@const from = placeOf.get(flight.from)}
-              {@const to = placeOf.get(flight.to)}
-              {#if from && to}
-                <MessageDot {flight} {from} {to} nodeRadius={layout.nodeRadius} {clock} />
-              {/if}
-            {/each}
-          </g>
-          {#each seats as seat, i (seat.id)}
-            {@const place = layout.places[i]}
-            {#if place}
-              <RingNode
-                {seat}
-                {place}
-                {quorum}
-                {clock}
-                {onOpen}
-                voters={seats.length}
-                radius={layout.nodeRadius}
-                labels={layout.labels}
-              />
-            {/if}
-          {/each}
-        </svg>
-        {#if layout.labels !== 'inside'}
-          {#each seats as seat, i (seat.id)}
-            {@const place = layout.places[i]}
-            {#if place}
-              <RingLabel
-                width={width / scale}
-                {seat}
-                {place}
-                {quorum}
-                radius={layout.nodeRadius}
-                labels={layout.labels}
-              />
-            {/if}
-          {/each}
-        {/if}
+        <RingNode
+          {seat}
+          {radius}
+          {em}
+          {quorum}
+          {clock}
+          {isCutOff}
+          {wall}
+          voters={seats.length}
+          initials={label ? undefined : initials}
+          crownAt={{ x: centreOf(crown).x - place.x, y: centreOf(crown).y - place.y }}
+        />
+      </RingReplica>
+      {#if label && name !== null}
+        {@const isStill = clock.rate === 0 || seat.condition === 'frozen'}
+        <RingLabel
+          box={label}
+          {fonts}
+          {name}
+          {isMine}
+          words={statusWordsOf(seat, { screen: room.screen, quorum, isCutOff, isStill, wall })}
+          crownHeight={isLeading(seat) ? crown.height : 0}
+        />
+      {/if}
+    {/each}
+    {#if ring.youTag && !wall}
+      <div class="you" style={boxStyle(ring.youTag)} aria-hidden="true">
+        <NameTag text="you" isMine />
       </div>
     {/if}
-  </div>
-  <p class="caption number small soft">
-    <Explained text={caption} />
-    {#if cuts}<span class="cut"><Text value="{cuts}." /></span>{/if}
-    {#if devices}<span class="devices"><Text value={devices} /></span>{/if}
-  </p>
+    <!-- A dot between two sides would look as if it arrived. -->
+    <RingMessages
+      flights={flights.filter(({ from, to }) => ring.sideOf(from) === ring.sideOf(to))}
+      {placeOf}
+      {radius}
+      {clock}
+      {wall}
+    />
+    {#if lie}
+      {@const stage = { area: ring.area, placeOf, taken: ring.taken, font: fonts.status }}
+      <RingLie {lie} {stage} reach={haloRadii * radius} {nameOf} />
+    {/if}
+    {#if dragged && draggedSeat}
+      {@const forecast = `Drop ${draggedSeat.name} here, and ${moveForecastOf(sides, draggedSeat, quorum)}.`}
+      <DraggedReplica
+        at={dragged.at}
+        {radius}
+        size={ring.area}
+        forecast={target < 0 ? '' : forecast}
+      />
+    {/if}
+    {#if pressed && pressedSeat}
+      {#key pressed}
+        <SeatMenu
+          seat={pressedSeat}
+          {sides}
+          {quorum}
+          anchor={pressed.anchor}
+          onMove={isMovable ? move : undefined}
+          {onLink}
+          {onOpen}
+          {seatActions}
+          onClose={() => (pressed = null)}
+        />
+      {/key}
+    {/if}
+  {/if}
+  {#if cuts}<p class="unseen"><Text value="{cuts}." /></p>{/if}
 </div>
 
 <style>
   .ring {
-    display: flex;
-    flex-direction: column;
-    width: 100%;
-    height: 100%;
-    min-height: 0;
-  }
-
-  .area {
     position: relative;
-    flex: 1;
+    width: 100%;
+    height: 100%;
     min-height: 0;
-    overflow: hidden;
+    overflow: clip;
+    font-size: var(--t-xs);
+    -webkit-user-select: none;
+    user-select: none;
   }
 
-  .scaled {
+  .wall {
+    --text-min: 1em;
+  }
+
+  .divided {
+    --ground: var(--paper);
+  }
+
+  .gliding {
+    --glide: left 0.45s, top 0.45s;
+  }
+
+  .em,
+  .links,
+  .you {
     position: absolute;
-    inset: 0 auto auto 0;
-    transform-origin: 0 0;
   }
 
-  svg {
-    display: block;
+  .em {
+    width: 1em;
+  }
+
+  .links {
     width: 100%;
     height: 100%;
   }
 
-  .caption {
-    padding: 0 var(--s3) var(--s2);
+  /* They appear when the replicas have almost arrived. */
+  .gliding .links {
+    animation: appear 0.5s steps(1);
   }
 
-  .devices {
-    color: var(--unknown);
-    font-weight: var(--semibold);
+  .faint {
+    opacity: 0.45;
   }
 
-  .cut {
-    color: var(--fail);
-    font-weight: var(--semibold);
+  .you {
+    display: grid;
+    place-content: center;
+  }
+
+  @keyframes appear {
+    from {
+      opacity: 0;
+    }
   }
 </style>

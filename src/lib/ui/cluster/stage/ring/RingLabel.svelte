@@ -1,98 +1,45 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
-  import { type SeatView, isAwaitingFirstReport, isLeading } from '#ui/cluster/model/seat-view.ts';
-  import type { RingLabelPlacement, RingPosition } from './geometry.ts';
-  import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
-  import { deviceFaults, liarLabels, seatStatusText } from '#ui/cluster/model/seat-text.ts';
+  import NameTag from '#ui/cluster/signs/NameTag.svelte';
+  import { boxStyle } from './geometry.ts';
+  import type { LabelBox } from './label-layout.ts';
+  import type { RingLayout } from './layout.ts';
+  import { fittingWordsOf, type StatusWord } from './seat-look.ts';
 
-  /** The name and state of a node as text over the picture. Screen readers get them from the node itself. */
+  /** The name and status of a replica, inside the box that the layout has reserved. Screen readers get them from the replica. */
   interface Props {
-    readonly seat: SeatView;
-    readonly place: RingPosition;
-    readonly radius: number;
-    /** The width of the picture, in px. No label may leave it. */
-    readonly width: number;
-    readonly quorum: number;
-    readonly labels: RingLabelPlacement;
+    readonly box: LabelBox;
+    readonly fonts: RingLayout['fonts'];
+    readonly name: string;
+    readonly isMine: boolean;
+    readonly words: readonly StatusWord[];
+    /** Of the crown that its replica wears now, in px; 0 without one. */
+    readonly crownHeight: number;
   }
-  const { seat, place, radius, width, quorum, labels }: Props = $props();
-
-  const votes = $derived(
-    seat.summary?.role === 'candidate' && seat.condition === 'running'
-      ? ` ${seat.summary.votes.length} of ${quorum}`
-      : '',
-  );
-  const protocol = getRoomProtocol();
-  const statusText = $derived(seatStatusText(seat, protocol.screen.terms));
-  const plainRole = $derived(protocol.screen.terms.roles[isLeading(seat) ? 'leader' : 'follower']);
-  const progress = $derived(
-    seat.summary && seat.condition === 'running' && !seat.stale
-      ? protocol.screen.progress(seat.summary)
-      : null,
-  );
-  // A label has two lines. A fault of the device takes the place of a plain role; the caption has all of them.
-  const fault = $derived(
-    !progress && !seat.liar && statusText + votes === plainRole
-      ? deviceFaults(seat)[0]?.name
-      : undefined,
-  );
-  // Without a log, roles never change, and the little space is for the value.
-  const words = $derived.by(() => {
-    if (fault) return fault;
-    if (!progress || !seat.summary?.instances) {
-      return statusText + votes + (progress ? `, ${progress.brief}` : '');
-    }
-    if (seat.slow) return statusText;
-    return seat.liar ? '' : progress.brief;
-  });
-  const trouble = $derived(
-    fault !== undefined ||
-      seat.stale ||
-      seat.slow !== null ||
-      (seat.condition !== 'running' && seat.condition !== 'frozen' && !isAwaitingFirstReport(seat)),
-  );
-  const leads = $derived(isLeading(seat));
-  const beside = $derived(labels === 'beside');
-  const side = $derived(Math.cos(place.angle));
-  const x = $derived(place.x + (beside ? side * (radius + 12) : 0));
-  const y = $derived(
-    place.y +
-      (beside
-        ? Math.sin(place.angle) * (radius + 14) - (leads && place.angle < 0 ? 14 : 0)
-        : radius + 10),
-  );
-  // Beside the node: the label touches it with its nearest corner. Below the node: it is centred.
-  const hangX = $derived(!beside || Math.abs(side) < 0.12 ? -50 : side > 0 ? 0 : -100);
-  const room = $derived(
-    beside
-      ? 96
-      : Math.min(seat.slow || seat.liar ? 172 : 136, 2 * Math.min(place.x, width - place.x) - 4),
-  );
-  const hangY = $derived(beside ? -50 + 34 * Math.sin(place.angle) : 0);
+  const { box, fonts, name, isMine, words, crownHeight }: Props = $props();
+  const shown = $derived(fittingWordsOf(words, box.width / fonts.status, box.statusLines));
 </script>
 
 <div
-  class="label"
-  class:beside
+  class="label {box.side}"
   aria-hidden="true"
-  style:max-width="{room}px"
-  style:transform="translate({x}px, {y}px) translate({hangX}%, {hangY}%)"
+  style={boxStyle(box)}
+  style:padding-bottom="{box.side === 'above' ? crownHeight : 0}px"
+  style:align-items={box.align}
+  style:text-align={box.align}
+  style:font-size="{fonts.name}px"
 >
-  <span class="name" class:mine={seat.mine}>
-    <Text value="{seat.name}{seat.mine && !beside ? ' · you' : ''}" />
-  </span>
-  <!-- With many names, a plain follower needs no text. -->
-  {#if !beside || seat.liar || words !== protocol.screen.terms.roles.follower}
+  <NameTag text={name} {isMine} />
+  {#if box.statusLines > 0}
     <span
       class="standing number"
-      class:trouble
-      class:whole={seat.liar !== null || seat.slow !== null || seat.heardLaterMs > 0}
-      class:leader={leads}
+      class:ellipsis={box.statusLines === 1}
+      class:wraps={box.statusLines > 1}
+      style:font-size="{fonts.status}px"
     >
-      {#if seat.liar}<strong class="tone-fail">
-          <Text value="{liarLabels[seat.liar]}{words && ','}" />
-        </strong>{/if}
-      <Text value={words} />
+      {#each shown as { text, tone }, i (i)}
+        <span class={tone}><Text value={i < shown.length - 1 ? `${text}, ` : text} /></span>
+      {/each}
     </span>
   {/if}
 </div>
@@ -100,59 +47,56 @@
 <style>
   .label {
     position: absolute;
-    top: 0;
-    left: 0;
-    display: grid;
-    justify-items: center;
-    font-size: var(--t-s);
-    line-height: 1.25;
+    display: flex;
+    flex-direction: column;
+    justify-content: center;
     pointer-events: none;
+    transition: var(--glide, none);
   }
 
-  .beside {
-    font-size: 0.6875rem;
-    line-height: 1.1;
+  .above {
+    justify-content: end;
   }
 
-  .label > * {
-    max-width: 100%;
-    overflow: hidden;
-    white-space: nowrap;
-    text-overflow: ellipsis;
-    padding: 0 4px;
-    background: color-mix(in srgb, var(--surface) 78%, transparent);
-    border-radius: 4px;
-  }
-
-  .name {
-    font-weight: var(--bold);
-  }
-
-  .name.mine {
-    padding: 1px 7px;
-    color: var(--surface);
-    background: var(--ink);
-    border-radius: 9px;
+  .below {
+    justify-content: start;
   }
 
   .standing {
+    flex: none;
+    max-width: 100%;
     color: var(--ink-soft);
+    line-height: 1.2;
   }
 
-  .standing.leader {
+  .wraps {
+    display: -webkit-box;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 2;
+    line-clamp: 2;
+    overflow: hidden;
+  }
+
+  .strong,
+  .unknown,
+  .fail {
+    font-weight: var(--semibold);
+  }
+
+  .strong {
     color: var(--ink);
-    font-weight: var(--semibold);
   }
 
-  /* Cut off, “slow, not dead” would say the opposite. */
-  .standing.whole {
-    white-space: normal;
-    text-align: center;
-    text-wrap: balance;
+  .grey {
+    color: var(--ink-faint);
+    font-style: italic;
   }
 
-  .standing.trouble {
+  .unknown {
     color: var(--unknown);
-    font-weight: var(--semibold);
+  }
+
+  .fail {
+    color: var(--fail);
   }
 </style>

@@ -1,117 +1,99 @@
 <script lang="ts">
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-  import {
-    interpolatePoint,
-    trimSegment,
-    headingDegrees,
-    type Point,
-    type RingLayout,
-  } from './geometry.ts';
-  import type { FaultyLink } from '#ui/cluster/model/link-faults.ts';
+  import { faultyLinksOf } from '#ui/cluster/model/link-faults.ts';
+  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+  import CutMark from '#ui/cluster/signs/CutMark.svelte';
+  import { headingDegrees, interpolatePoint, trimSegment, type Point } from './geometry.ts';
 
-  /** The links: a thin line for each while they are few, and marks for declared faults. */
+  /** The links within one side, inside an `svg`: a thin line for each while they are few, and their declared faults. */
   interface Props {
-    /** Without `labels`, it keeps no room for names, and draws no ellipse. */
-    readonly layout: RingLayout | { places: readonly Point[]; nodeRadius: number; labels?: never };
-    readonly marks: readonly FaultyLink[];
-    readonly placeOf: ReadonlyMap<ReplicaId, Point | undefined>;
+    readonly seats: readonly SeatView[];
+    /** Has all of `seats`. */
+    readonly placeOf: ReadonlyMap<ReplicaId, Point>;
+    readonly radius: number;
+    readonly cutOff?: ReadonlySet<ReplicaId>;
+    /** Lets a pointer press the links of one's own replica. The keyboard has the buttons at a pressed replica. */
+    readonly onPress?: ((peer: SeatView) => void) | undefined;
   }
-  const { layout, marks, placeOf }: Props = $props();
+  const { seats, placeOf, radius, cutOff, onPress }: Props = $props();
 
   /** With more replicas, the thin lines would merge into a grey disc. */
   const chordsMax = 9;
 
-  const chords = $derived(
-    layout.places.length > chordsMax
-      ? []
-      : layout.places.flatMap((from, i) =>
-          layout.places.slice(i + 1).map((to, j) => ({ id: `${i}-${i + 1 + j}`, from, to })),
-        ),
+  const isCrowd = $derived(seats.length > chordsMax);
+  const lineOf = (a: ReplicaId, b: ReplicaId) =>
+    trimSegment(placeOf.get(a) as Point, placeOf.get(b) as Point, radius);
+  const pathOf = ([from, to]: readonly [Point, Point]) => `M${from.x} ${from.y}L${to.x} ${to.y}`;
+
+  // In a crowd, the badge of a replica that is cut off stands for all its links.
+  const faulty = $derived(
+    faultyLinksOf(seats).filter(({ a, b }) => !(isCrowd && (cutOff?.has(a) || cutOff?.has(b)))),
   );
-  const drawn = $derived(
-    marks.flatMap((mark) => {
-      const a = placeOf.get(mark.a);
-      const b = placeOf.get(mark.b);
-      if (!a || !b) return [];
-      const [from, to] = trimSegment(
-        a,
-        b,
-        layout.nodeRadius + 10,
-        layout.labels === 'below' ? 38 : 0,
-      );
-      const cut = mark.cutAtoB || mark.cutBtoA;
-      const both = mark.cutAtoB && mark.cutBtoA;
-      // A one-way mark points in the direction that is cut.
-      const turn = mark.cutAtoB ? headingDegrees(a, b) : headingDegrees(b, a);
-      return [
-        { id: mark.a + mark.b, from, to, middle: interpolatePoint(from, to, 0.5), cut, both, turn },
-      ];
-    }),
+  const sound = $derived(
+    (isCrowd ? [] : seats)
+      .flatMap((a, i) => seats.slice(i + 1).map((b) => [a.id, b.id] as const))
+      .filter(([a, b]) => !faulty.some((link) => link.a === a && link.b === b))
+      .map(([a, b]) => pathOf(lineOf(a, b)))
+      .join(''),
   );
+  const mine = $derived(onPress && !isCrowd ? seats.find((seat) => seat.mine) : undefined);
+  const markScale = $derived(Math.max(0.7, radius / 36));
 </script>
 
-<g aria-hidden="true">
-  {#if layout.labels === 'beside' || layout.labels === 'inside'}
-    <ellipse class="hair" cx={layout.centre.x} cy={layout.centre.y} rx={layout.rx} ry={layout.ry} />
+<path class="sound" d={sound} />
+{#each faulty as { a, b, cutAtoB, cutBtoA } (a + b)}
+  {@const [from, to] = cutAtoB ? lineOf(a, b) : lineOf(b, a)}
+  <path class={cutAtoB || cutBtoA ? 'cut' : 'disturbed'} d={pathOf([from, to])} />
+  {#if cutAtoB || cutBtoA}
+    <!-- Not in the middle, where the links of an even ring cross. -->
+    {@const { x, y } = interpolatePoint(from, to, 0.42)}
+    <g transform="translate({x} {y}) rotate({headingDegrees(from, to)}) scale({markScale})">
+      <CutMark isOneWay={cutAtoB !== cutBtoA} />
+    </g>
   {/if}
-  {#each chords as chord (chord.id)}
-    <line class="hair" x1={chord.from.x} y1={chord.from.y} x2={chord.to.x} y2={chord.to.y} />
+{/each}
+{#if mine}
+  {#each seats.filter((seat) => seat !== mine) as peer (peer.id)}
+    <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions (see onPress) -->
+    <path class="own" d={pathOf(lineOf(mine.id, peer.id))} onclick={() => onPress?.(peer)} />
   {/each}
-  {#each drawn as mark (mark.id)}
-    <line class="under" x1={mark.from.x} y1={mark.from.y} x2={mark.to.x} y2={mark.to.y} />
-    <line
-      class={mark.cut ? 'cut' : 'disturbed'}
-      x1={mark.from.x}
-      y1={mark.from.y}
-      x2={mark.to.x}
-      y2={mark.to.y}
-    />
-    {#if mark.cut}
-      <g transform="translate({mark.middle.x} {mark.middle.y}) rotate({mark.turn})">
-        <rect class="gap" x="-6" y="-10" width="12" height="20" />
-        {#if mark.both}
-          <path class="bar" d="M-5 -9V9M5 -9V9" />
-        {:else}
-          <path class="bar" d="M5 -9V9M-12 0H-1M-5 -5 0 0l-5 5" />
-        {/if}
-      </g>
-    {/if}
-  {/each}
-</g>
+{/if}
 
 <style>
-  .hair {
+  path {
     fill: none;
-    stroke: var(--line);
-    stroke-width: 1;
+    stroke-linecap: round;
   }
 
-  .under {
-    stroke: var(--surface);
-    stroke-width: 4;
+  .sound {
+    stroke: color-mix(in srgb, var(--line-strong) 45%, var(--line));
+    stroke-opacity: 0.7;
+    stroke-width: 0.1em;
   }
 
   .cut {
     stroke: var(--fail);
-    stroke-width: 2;
-    stroke-dasharray: 7 6;
+    stroke-width: 0.15em;
+    stroke-dasharray: 0.5em 0.6em;
   }
 
   .disturbed {
     stroke: var(--unknown);
-    stroke-width: 2.5;
-    stroke-linecap: round;
-    stroke-dasharray: 0.1 7;
+    stroke-width: 0.22em;
+    stroke-dasharray: 0.01em 0.6em;
   }
 
-  .gap {
-    fill: var(--surface);
+  .own {
+    stroke: transparent;
+    stroke-width: 1.3em;
+    cursor: pointer;
+    pointer-events: stroke;
   }
 
-  .bar {
-    fill: none;
-    stroke: var(--fail);
-    stroke-width: 2.5;
-    stroke-linecap: round;
+  @media (hover: hover) {
+    .own:hover {
+      stroke: var(--fail);
+      stroke-opacity: 0.15;
+    }
   }
 </style>

@@ -1,153 +1,116 @@
 <script lang="ts">
-  import { eraOf } from '#ui/cluster/model/consensus-instances.ts';
-  import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-  import { type SeatView, isReplicaDown } from '#ui/cluster/model/seat-view.ts';
-  import type { StageClock } from '#ui/cluster/time/stage-clock.ts';
-  import { eraColour } from '#ui/base/kit/colours.ts';
-  import type { RingLabelPlacement, RingPosition } from './geometry.ts';
-  import { animateTimerArc } from './animations.ts';
-  import NodeMarks from './NodeMarks.svelte';
+  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
-  import { seatSentence } from '../captions.ts';
+  import ReplicaSign from '#ui/cluster/signs/ReplicaSign.svelte';
+  import type { StageClock } from '#ui/cluster/time/stage-clock.ts';
+  import { animateTimerArc } from './animations.ts';
+  import type { Point } from './geometry.ts';
+  import { replicaLookOf, type LookContext } from './seat-look.ts';
 
-  /** One replica in the ring: the colour of its term, its crown, votes and timer, and its condition. */
-  interface Props {
+  /** The sign of a running replica, with its timer, its votes and its waiting messages. It is silent for screen readers. */
+  interface Props extends Pick<LookContext, 'initials' | 'isCutOff' | 'wall'> {
     readonly seat: SeatView;
-    readonly place: RingPosition;
+    /** In px. */
     readonly radius: number;
+    /** The font size around it, in px. */
+    readonly em?: number;
     readonly voters: number;
     readonly quorum: number;
-    readonly labels: RingLabelPlacement;
     readonly clock: StageClock;
-    readonly onOpen?: ((seat: ReplicaId) => void) | undefined;
+    readonly crownAt?: Point | undefined;
   }
-  const { seat, place, radius, voters, quorum, labels, clock, onOpen }: Props = $props();
-  const hatch = $props.id();
+  const {
+    seat,
+    radius,
+    em = 12,
+    voters,
+    quorum,
+    clock,
+    crownAt,
+    initials,
+    isCutOff,
+    wall,
+  }: Props = $props();
+
+  /** More votes do not fit into a circle. The label counts them. */
+  const votersMax = 9;
 
   const room = getRoomProtocol();
-  const gone = $derived(isReplicaDown(seat));
-  const role = $derived(gone ? 'stopped' : (seat.summary?.role ?? 'follower'));
-  const fill = $derived(
-    gone
-      ? 'var(--sunken)'
-      : eraColour(seat.summary && eraOf(seat.summary), room.screen.terms.firstEra),
+  const look = $derived(
+    replicaLookOf(seat, { screen: room.screen, radius: radius / em, initials, isCutOff, wall }),
   );
+  const hasVotes = $derived(
+    look.role === 'candidate' && voters <= votersMax && radius >= 1.5 * em && !wall,
+  );
+  const votes = $derived(seat.summary?.votes.length ?? 0);
   // Primitive values, so that the animation restarts only when the timer does.
-  const timerAt = $derived(seat.timer?.setAt ?? null);
+  const timerAt = $derived(look.state || seat.liar ? null : (seat.timer?.setAt ?? null));
   const timerTicks = $derived(seat.timer?.ticks ?? 0);
-  const orbit = $derived(radius + (radius < 18 ? 3 : 5.5));
-  const small = $derived(radius < 18);
-  const label = $derived(seatSentence(seat, quorum, room.screen));
 </script>
 
-<!-- svelte-ignore a11y_no_noninteractive_tabindex (it has a tabindex only together with the role of a button) -->
-<g
-  class="node {role}"
-  class:gone
-  class:mine={seat.mine}
-  class:open={onOpen !== undefined}
-  transform="translate({place.x} {place.y})"
-  role={onOpen ? 'button' : 'img'}
-  tabindex={onOpen ? 0 : undefined}
-  aria-label={label}
-  onclick={() => onOpen?.(seat.id)}
-  onkeydown={(event) => {
-    if (event.key !== 'Enter' && event.key !== ' ') return;
-    event.preventDefault();
-    onOpen?.(seat.id);
-  }}
->
-  <title>{label}</title>
-  <circle class="reach" r={Math.max(22, radius + 9)} />
+<ReplicaSign {...look} caption={hasVotes ? undefined : look.caption} radius="{radius}px" {crownAt}>
+  {#if hasVotes}
+    <svg class="votes" viewBox="-5 -6 {10 * voters} 12" style:--voters={voters}>
+      {#each { length: voters } as _, i (i)}
+        <circle class:have={i < votes} cx={10 * i} r="3.4" />
+      {/each}
+      <path d="M{10 * quorum - 5} -6V6" />
+    </svg>
+  {/if}
   {#if timerAt !== null}
-    <circle class="track" class:small r={orbit} />
-    <circle
-      class="timer"
-      class:small
-      r={orbit}
-      pathLength="1"
-      transform="rotate(-90)"
-      {@attach animateTimerArc({ startedAt: timerAt, durationMs: timerTicks }, clock)}
-    />
+    <svg class="orbit" viewBox="-24 -24 48 48">
+      <circle
+        class="timer"
+        r="22.6"
+        pathLength="1"
+        transform="rotate(-90)"
+        {@attach animateTimerArc({ startedAt: timerAt, durationMs: timerTicks }, clock)}
+      />
+    </svg>
   {/if}
-  <circle class="back" r={radius} />
-  <circle class="body" r={radius} {fill} />
-  {#if seat.stale && !gone}
-    <pattern
-      id={hatch}
-      width="6"
-      height="6"
-      patternUnits="userSpaceOnUse"
-      patternTransform="rotate(45)"
-    >
-      <path d="M0 0V6" />
-    </pattern>
-    <circle class="stale" r={radius} fill="url(#{hatch})" />
+  {#if seat.waiting}
+    <b class="waiting" translate="no">{seat.waiting > 9 ? '9+' : seat.waiting}</b>
   {/if}
-  <NodeMarks {seat} {radius} {voters} {quorum} {labels} />
-</g>
+</ReplicaSign>
 
 <style>
-  .node {
-    outline: none;
+  .votes {
+    width: calc(min(1.35, 0.3 * var(--voters)) * var(--r));
+    fill: none;
+    stroke: currentColor;
+    stroke-width: 1.3;
   }
 
-  .open {
-    cursor: pointer;
+  .have {
+    fill: currentColor;
   }
 
-  .reach {
-    fill: transparent;
+  .orbit {
+    position: absolute;
+    top: calc(50% - var(--halo));
+    left: calc(50% - var(--halo));
+    width: calc(2 * var(--halo));
+    height: calc(2 * var(--halo));
   }
 
-  .open:focus-visible .reach {
-    stroke: var(--ok);
-    stroke-width: 3;
-  }
-
-  .back {
-    fill: var(--surface);
-  }
-
-  .body {
-    stroke: var(--ink);
-    stroke-width: 1.5;
-    transition: fill 200ms;
-  }
-
-  .leader .body {
-    stroke-width: 3.5;
-  }
-
-  .candidate .body {
-    stroke-width: 2.5;
-    stroke-dasharray: 5 3;
-  }
-
-  .gone .body {
-    stroke: var(--line-strong);
-    stroke-dasharray: 3 4;
-  }
-
-  .track,
   .timer {
     fill: none;
-    stroke: var(--line);
-    stroke-width: 3;
-  }
-
-  .timer {
-    stroke: var(--ink-soft);
+    stroke: var(--line-strong);
+    stroke-width: 1.7;
     stroke-dasharray: 1 1;
   }
 
-  .small {
-    stroke-width: 1.6;
-  }
-
-  pattern path {
-    stroke: var(--on-term);
-    stroke-opacity: 0.55;
-    stroke-width: 2;
+  .waiting {
+    position: absolute;
+    top: calc(50% - var(--corner));
+    left: calc(50% + var(--corner));
+    min-width: 1.5em;
+    color: var(--surface);
+    font-size: max(1em, 0.4 * var(--r));
+    line-height: 1.5;
+    text-align: center;
+    background: var(--ok);
+    border-radius: 1em;
+    translate: -50% -50%;
   }
 </style>

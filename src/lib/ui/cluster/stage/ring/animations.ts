@@ -1,6 +1,6 @@
 /**
- * Animations. Messages in flight use the browser's own animations. Timers, which always run, move in steps, because
- * a change in every frame would heat up a phone. With reduced motion, the picture stands still.
+ * Animations. Messages in flight use the browser's own animations. Timers, which always run, move in a few steps a
+ * second, because a change in every frame would heat up a phone. With reduced motion, the picture stands still.
  */
 import type { Attachment } from 'svelte/attachments';
 import { msUntilNextRedraw } from '#ui/base/kit/redraw-scheduler.ts';
@@ -20,6 +20,14 @@ export interface TimeSpan {
 
 /** A live dot that is drawn late still arrives on time, but flies for at least this long, in ms, to be visible. */
 const flightMsMin = 200;
+
+/**
+ * All dots move together, this often, in ms. Without a graphics processor, a frame in which anything moves costs as
+ * much as the whole ring, and any other frame almost nothing.
+ */
+const frameMs = 1_000 / 30;
+/** A dot that waits for a person has a flight of years. */
+const framesMax = 1e6;
 
 /** Moves a dot along its link, and shows it only meanwhile. A lost message stops half way and fades out. */
 export function animateMessage(
@@ -47,14 +55,36 @@ export function animateMessage(
         ];
     const goneMs = readStageClock(clock) - startedAt;
     const isLive = clock === liveStageClock;
-    const duration = isLive ? Math.max(flightMsMin, durationMs - goneMs) : durationMs;
-    const flight = node.animate(keyframes, { duration });
-    if (!isLive) {
-      flight.currentTime = goneMs;
-      flight.playbackRate = clock.rate;
-    }
+    const spanMs = isLive ? Math.max(flightMsMin, durationMs - goneMs) : durationMs;
+    const doneMs = isLive ? 0 : goneMs;
+    const flight =
+      clock.rate === 0
+        ? holdAt(node.animate(keyframes, spanMs), doneMs)
+        : playInFrames(node, keyframes, {
+            spanMs: spanMs / clock.rate,
+            doneMs: doneMs / clock.rate,
+          });
     return () => flight.cancel();
   };
+}
+
+function holdAt(animation: Animation, ms: number): Animation {
+  animation.pause();
+  animation.currentTime = ms;
+  return animation;
+}
+
+/** Plays an animation of `spanMs`, of which `doneMs` are over, so that it changes only at multiples of {@link frameMs}. */
+function playInFrames(
+  node: Element,
+  keyframes: Keyframe[],
+  { spanMs, doneMs }: { readonly spanMs: number; readonly doneMs: number },
+): Animation {
+  const frames = Math.max(1, Math.round(spanMs / frameMs));
+  const easing = `steps(${Math.min(frames, framesMax)})`;
+  const animation = node.animate(keyframes, { duration: frames * frameMs, easing });
+  animation.startTime = frameMs * Math.round((performance.now() - doneMs) / frameMs);
+  return animation;
 }
 
 /** Heartbeats reset a timer again and again, so its arc only starts to move after this time, in ms. */

@@ -1,129 +1,145 @@
-/** Positions in the ring, in pixels. Pure functions, so that tests need no browser. */
+/** Points, boxes, lines and ellipses, in pixels. The y axis points down. */
 
 export interface Point {
   readonly x: number;
   readonly y: number;
 }
 
-export interface RingPosition extends Point {
-  /** Radians from the centre; 0 points right, growing clockwise. The first replica stands on top. */
-  readonly angle: number;
+export interface Size {
+  readonly width: number;
+  readonly height: number;
 }
 
-/** `below`: under the node. `beside`: outside the ring. `inside`: initials in the node, for many on a phone. */
-export type RingLabelPlacement = 'below' | 'beside' | 'inside';
+/** Its point is its upper left corner. */
+export type Box = Point & Size;
 
-export interface RingLayout {
-  readonly centre: Point;
-  readonly rx: number;
-  readonly ry: number;
-  readonly nodeRadius: number;
-  readonly labels: RingLabelPlacement;
-  readonly places: readonly RingPosition[];
-}
+export const clamp = (value: number, low: number, high: number): number =>
+  Math.max(low, Math.min(high, value));
 
-/** A ring of more nodes has no space for names below them. */
-const labelsBelowMax = 9;
-/** Of the two lines below a node; half a name is about as wide. */
-const nameHeight = 30;
-/** Narrower pictures have no space for names beside the nodes either. */
-const besideWidthMin = 520;
+export const distanceBetween = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y);
 
-/** A low ring still gets this wide if it can, so that the names have room between the nodes. */
-const rxMin = 135;
+export const centreOf = ({ x, y, width, height }: Box): Point => ({
+  x: x + width / 2,
+  y: y + height / 2,
+});
 
-const clamp = (value: number, low: number, high: number) => Math.max(low, Math.min(high, value));
+export const boxAround = ({ x, y }: Point, { width, height }: Size): Box => ({
+  x: x - width / 2,
+  y: y - height / 2,
+  width,
+  height,
+});
 
-interface Margins {
-  readonly side: number;
-  readonly top: number;
-  readonly bottom: number;
-}
+export const squareAround = (centre: Point, reach: number): Box =>
+  boxAround(centre, { width: 2 * reach, height: 2 * reach });
 
-function marginsOf(labels: RingLabelPlacement, nodeRadius: number): Margins {
-  if (labels === 'below') {
-    return { side: Math.max(nodeRadius, 48) + 6, top: nodeRadius + 30, bottom: nodeRadius + 48 };
-  }
-  if (labels === 'beside') {
-    return { side: nodeRadius + 92, top: nodeRadius + 48, bottom: nodeRadius + 40 };
-  }
-  return { side: nodeRadius + 12, top: nodeRadius + 22, bottom: nodeRadius + 12 };
-}
+/** A negative `by` makes it larger. */
+export const shrunk = ({ x, y, width, height }: Box, by: number): Box => ({
+  x: x + by,
+  y: y + by,
+  width: width - 2 * by,
+  height: height - 2 * by,
+});
 
-/** The range of `values`. Its size is at least 0.5. */
-function extent(values: readonly number[]): { readonly size: number; readonly middle: number } {
-  const low = Math.min(...values);
-  const high = Math.max(...values);
-  return { size: Math.max(high - low, 0.5), middle: (low + high) / 2 };
-}
+/** Boxes that only touch do not overlap, whatever the rounding. */
+const tolerance = 0.01;
 
-/** Places `n` nodes in a picture of `width` by `height` pixels. */
-export function ringLayout(n: number, width: number, height: number): RingLayout {
-  const below = layoutWith('below', n, { width, height });
-  if (n <= labelsBelowMax && !isCrowded(below)) return below;
-  return layoutWith(width >= besideWidthMin ? 'beside' : 'inside', n, { width, height });
-}
+export const overlaps = (a: Box, b: Box): boolean =>
+  Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x) > tolerance &&
+  Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y) > tolerance;
 
-/** Whether a node covers the name below another: on a phone in landscape that shows the past. */
-const isCrowded = ({ places, nodeRadius }: RingLayout): boolean =>
-  places.some((one) =>
-    places.some(({ x, y }) => {
-      const aside = Math.abs(x - one.x);
-      const down = y - one.y;
-      return down > 0 && down < 2 * nodeRadius + nameHeight && aside < nodeRadius + nameHeight;
-    }),
+export const contains = (outer: Box, inner: Box): boolean =>
+  inner.x > outer.x - tolerance &&
+  inner.y > outer.y - tolerance &&
+  inner.x + inner.width < outer.x + outer.width + tolerance &&
+  inner.y + inner.height < outer.y + outer.height + tolerance;
+
+/** Whether `box` lies in `area`, and touches nothing of `taken`. */
+export const isFree = (box: Box, area: Box, taken: readonly Box[]): boolean =>
+  contains(area, box) && !taken.some((other) => overlaps(box, other));
+
+/** A box of `size` that touches `box` from outside, in `direction` from its centre. */
+export function boxBeside(box: Box, direction: Point, size: Size): Box {
+  const { x, y } = centreOf(box);
+  const steps = Math.min(
+    (box.width + size.width) / 2 / Math.abs(direction.x),
+    (box.height + size.height) / 2 / Math.abs(direction.y),
   );
-
-function layoutWith(
-  labels: RingLabelPlacement,
-  n: number,
-  { width, height }: { readonly width: number; readonly height: number },
-): RingLayout {
-  const shortest = Math.min(width, height);
-  const nodeRadius =
-    labels === 'below'
-      ? clamp(shortest * (n > 5 ? 0.068 : 0.085), 20, 44)
-      : clamp(
-          ((shortest - 2 * marginsOf(labels, 12).top) * Math.PI * 0.36) / Math.max(n, 1),
-          8,
-          22,
-        );
-  const margins = marginsOf(labels, nodeRadius);
-  const angles = Array.from({ length: n }, (_, i) => -Math.PI / 2 + (2 * Math.PI * i) / n);
-  const across = extent(angles.map(Math.cos));
-  const down = extent(angles.map(Math.sin));
-  const fullX = Math.max(0, width - 2 * margins.side) / across.size;
-  const fullY = Math.max(0, height - margins.top - margins.bottom) / down.size;
-  const rx = n === 1 ? 0 : Math.min(fullX, Math.max(fullY * 1.3, rxMin));
-  const ry = n === 1 ? 0 : Math.min(fullY, fullX * 1.2);
-  // Five nodes reach further above the centre than below it, so their box is centred, not their circle.
-  const middle = (margins.top + height - margins.bottom) / 2;
-  const centre = { x: width / 2, y: middle - ry * down.middle };
-  const places = angles.map((angle): RingPosition => {
-    return { x: centre.x + rx * Math.cos(angle), y: centre.y + ry * Math.sin(angle), angle };
-  });
-  return { centre, rx, ry, nodeRadius, labels, places };
+  return boxAround({ x: x + steps * direction.x, y: y + steps * direction.y }, size);
 }
 
-/**
- * The part of the line `from`–`to` outside two circles of `radius` around its ends. With `below`, a line that leaves a
- * node downwards also keeps clear of the name below that node.
- */
-export function trimSegment(
-  from: Point,
-  to: Point,
-  radius: number,
-  below = 0,
-): readonly [Point, Point] {
-  const dx = to.x - from.x;
-  const dy = to.y - from.y;
-  const length = Math.hypot(dx, dy);
-  if (length <= 2 * radius) return [from, to];
-  const spared = (down: number) => radius + below * Math.max(0, down / length) ** 2;
-  const start = spared(dy) / length;
-  const end = 1 - spared(-dy) / length;
-  if (start >= end) return [from, to];
-  return [interpolatePoint(from, to, start), interpolatePoint(from, to, end)];
+// Ellipses
+
+export interface RingPoint extends Point {
+  /** Of length 1, away from the ring. */
+  readonly outward: Point;
+}
+
+/** Up to this many points make a regular figure. More would crowd at the narrow ends of an ellipse. */
+const regularMax = 4;
+const samples = 360;
+
+/** Angles from the top, clockwise, that divide the edge of an ellipse into `count` parts of equal length. */
+function evenAnglesOf(count: number, { width, height }: Size): readonly number[] {
+  const step = (2 * Math.PI) / samples;
+  const lengths = Array.from({ length: samples }, (_, i) =>
+    Math.hypot(width * Math.cos((i + 0.5) * step), height * Math.sin((i + 0.5) * step)),
+  );
+  const part = lengths.reduce((sum, length) => sum + length) / count;
+  const angles: number[] = [];
+  let walked = 0;
+  for (const [i, length] of lengths.entries()) {
+    while (angles.length < count && angles.length * part < walked + length) {
+      angles.push((i + (angles.length * part - walked) / length) * step);
+    }
+    walked += length;
+  }
+  return angles;
+}
+
+/** `count` points on an ellipse that reach all edges of `box`: the first on top, then clockwise. Two lie along its longer edge. */
+export function ringPointsIn(box: Box, count: number): readonly RingPoint[] {
+  if (count === 1) return [{ ...centreOf(box), outward: { x: 0, y: 1 } }];
+  const first = count === 2 && box.width > box.height ? -Math.PI / 2 : 0;
+  const angles =
+    count > regularMax
+      ? evenAnglesOf(count, box)
+      : Array.from({ length: count }, (_, i) => first + (2 * Math.PI * i) / count);
+  const across = sharesOf(angles.map(Math.sin));
+  const down = sharesOf(angles.map((angle) => -Math.cos(angle)));
+  return angles.map((angle, i) => {
+    const { width, height } = count > regularMax ? box : { width: 1, height: 1 };
+    const normal = Math.atan2(-width * Math.cos(angle), height * Math.sin(angle));
+    return {
+      x: box.x + box.width * (across[i] as number),
+      y: box.y + box.height * (down[i] as number),
+      outward: { x: Math.cos(normal), y: Math.sin(normal) },
+    };
+  });
+}
+
+/** Stretches `values` from 0 to 1. If all are equal, they become 0.5. */
+function sharesOf(values: readonly number[]): readonly number[] {
+  const low = Math.min(...values);
+  const range = Math.max(...values) - low;
+  return values.map((value) => (range < tolerance ? 0.5 : (value - low) / range));
+}
+
+// Lines
+
+/** The point at `share` of the way from `from` to `to`. */
+export function interpolatePoint(from: Point, to: Point, share: number): Point {
+  return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
+}
+
+/** The point `length` pixels from `from` towards `to`, but not beyond it. */
+export const stepTowards = (from: Point, to: Point, length: number): Point =>
+  interpolatePoint(from, to, Math.min(1, length / distanceBetween(from, to)));
+
+/** The part of the line `from`–`to` outside two circles of `radius` around its ends; all of it, if they touch. */
+export function trimSegment(from: Point, to: Point, radius: number): readonly [Point, Point] {
+  if (distanceBetween(from, to) <= 2 * radius) return [from, to];
+  return [stepTowards(from, to, radius), stepTowards(to, from, radius)];
 }
 
 /** Moves a line `aside` pixels to the right of its direction, so that messages in both directions do not overlap. */
@@ -131,7 +147,7 @@ export function offsetSegment(
   [from, to]: readonly [Point, Point],
   aside: number,
 ): readonly [Point, Point] {
-  const length = Math.hypot(to.x - from.x, to.y - from.y);
+  const length = distanceBetween(from, to);
   if (length === 0) return [from, to];
   const x = (-(to.y - from.y) / length) * aside;
   const y = ((to.x - from.x) / length) * aside;
@@ -141,12 +157,11 @@ export function offsetSegment(
   ];
 }
 
-/** The point at `share` of the way from `from` to `to`. */
-export function interpolatePoint(from: Point, to: Point, share: number): Point {
-  return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
-}
-
 /** Degrees that turn a mark drawn along the x axis into the direction `from` → `to`. */
 export function headingDegrees(from: Point, to: Point): number {
   return (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
 }
+
+/** CSS that puts an absolutely positioned element into `box`. */
+export const boxStyle = ({ x, y, width, height }: Box): string =>
+  `left: ${x}px; top: ${y}px; width: ${width}px; height: ${height}px`;

@@ -4,6 +4,8 @@
   import { liveStageClock } from '#ui/cluster/time/stage-clock.ts';
   import type { SeatView } from '#ui/cluster/model/seat-view.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import NameTag from '#ui/cluster/signs/NameTag.svelte';
+  import { seatSentence } from '#ui/cluster/stage/captions.ts';
   import RingNode from '#ui/cluster/stage/ring/RingNode.svelte';
   import { seatStatusText } from '#ui/cluster/model/seat-text.ts';
 
@@ -15,16 +17,19 @@
   }
   const { seats, quorum, onOpen }: Props = $props();
   const room = getRoomProtocol();
-  const node = { place: { x: 0, y: 0, angle: 0 }, radius: 20, labels: 'below' } as const;
 </script>
 
 <ul aria-label="Replicas">
   {#each seats as seat (seat.id)}
     <li class="small">
-      <svg viewBox="-32 -41 64 66" width="64" height="66">
-        <RingNode {...node} {seat} {quorum} {onOpen} voters={seats.length} clock={liveStageClock} />
-      </svg>
-      <strong translate="no" class:mine={seat.mine}>{seat.name}</strong>
+      <button
+        type="button"
+        aria-label={seatSentence(seat, quorum, room.screen)}
+        onclick={() => onOpen(seat.id)}
+      >
+        <RingNode {seat} {quorum} radius={20} voters={seats.length} clock={liveStageClock} />
+      </button>
+      <NameTag text={seat.name} isMine={seat.mine} />
       <span class="soft"><Text value={seatStatusText(seat, room.screen.terms)} /></span>
     </li>
   {/each}
@@ -48,15 +53,11 @@
     text-align: center;
   }
 
-  svg {
-    overflow: visible;
-  }
-
-  .mine {
-    padding: 0 var(--s2);
-    color: var(--surface);
-    background: var(--ink);
-    border-radius: var(--radius-l);
+  button {
+    padding: var(--s4) var(--s2) var(--s1);
+    font-size: var(--t-xs);
+    background: none;
+    border: 0;
   }
 
   @media (--phone-upright) {

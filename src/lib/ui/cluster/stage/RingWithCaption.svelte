@@ -1,0 +1,33 @@
+<script lang="ts">
+  import Explained from '#ui/base/kit/glossary/Explained.svelte';
+  import { captionOf } from '#ui/cluster/headline/headline.ts';
+  import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
+  import Ring from './ring/Ring.svelte';
+
+  /** The ring where no large sentence stands above it, as in a lesson. A line below it says what is happening. */
+  interface Props {
+    readonly picture: Pick<StagePicture, 'header' | 'seats' | 'flights' | 'lie'>;
+  }
+  const { picture }: Props = $props();
+  const { header, seats, flights, lie } = $derived(picture);
+</script>
+
+<div class="captioned">
+  <!-- In a lesson, a lie without a proof may be somebody's secret. -->
+  <Ring {seats} {flights} quorum={header.quorum} lie={lie?.isProven ? lie : null} />
+  <p class="caption number small soft">
+    <Explained text={captionOf({ header, seats })} />
+  </p>
+</div>
+
+<style>
+  .captioned {
+    display: grid;
+    grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
+    height: 100%;
+  }
+
+  .caption {
+    padding: 0 var(--s3) var(--s2);
+  }
+</style>

@@ -1,0 +1,149 @@
+<script lang="ts">
+  import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+  import Text from '#ui/base/translation/Text.svelte';
+  import type { DrawnLie, LieVersion } from '#ui/cluster/lies/drawn-lie.ts';
+  import { filteredValueColour } from '#ui/cluster/model/value-labels.ts';
+  import Badge from '#ui/cluster/signs/Badge.svelte';
+  import { boxStyle, centreOf, headingDegrees, stepTowards, type Point } from './geometry.ts';
+  import { describeDrawnLie, lieLayoutOf, type LieStage } from './lie-layout.ts';
+
+  /** A lie in the ring: arrows from the liar, a card for what each was told, and marks where they compared. */
+  interface Props {
+    readonly lie: DrawnLie;
+    readonly stage: Omit<LieStage, 'signature'>;
+    /** Arrows begin and end this far from the centre of a replica. */
+    readonly reach: number;
+    readonly nameOf: (id: ReplicaId) => string;
+  }
+  const { lie, stage, reach, nameOf }: Props = $props();
+  const signature = $derived(lie.isSigned ? `✓ signed by ${nameOf(lie.liar)}` : '');
+  const layout = $derived(lieLayoutOf(lie, { ...stage, signature }));
+
+  /** The same as in the log, where `lunch = rice` has the colour of `rice`. */
+  const colourOf = ({ text, isVerbatim }: LieVersion): string =>
+    filteredValueColour(isVerbatim ? text.replace(/^.*? = /, '') : null);
+</script>
+
+{#snippet arrow(from: Point, to: Point)}
+  {@const tip = stepTowards(to, from, reach)}
+  {@const base = stepTowards(tip, from, stage.font / 2)}
+  <path d="M{from.x} {from.y}L{base.x} {base.y}" />
+  <path
+    class="head"
+    d="M0 0-0.9-0.45V0.45Z"
+    transform="translate({tip.x} {tip.y}) rotate({headingDegrees(from, to)}) scale({stage.font})"
+  />
+{/snippet}
+
+{#if layout}
+  <p class="unseen"><Text value={describeDrawnLie(lie, nameOf)} /></p>
+  <div class="lie" aria-hidden="true" style:font-size="{stage.font}px">
+    <svg>
+      {#each layout.marks as { box, between }, i (i)}
+        <g class="compared">
+          {#each between as place, j (j)}{@render arrow(centreOf(box), place)}{/each}
+        </g>
+      {/each}
+      {#each layout.cards as { box, to }, i (i)}
+        <g class="told" class:many={to.length > 4}>
+          {#if box}
+            {@const middle = centreOf(box)}
+            {@const start = stepTowards(layout.liar, middle, reach)}
+            <path class="trunk" d="M{start.x} {start.y}L{middle.x} {middle.y}" />
+          {/if}
+          {#each to as place, j (j)}
+            {@render arrow(box ? centreOf(box) : stepTowards(layout.liar, place, reach), place)}
+          {/each}
+        </g>
+      {/each}
+    </svg>
+    {#each layout.cards as { box, version }, i (i)}
+      {#if box}
+        <div class="card" style={boxStyle(box)} style:background={colourOf(version)}>
+          {#if version.isVerbatim}
+            <b class="mono ellipsis" translate="no">{version.text}</b>
+          {:else}
+            <b class="ellipsis"><Text value={version.text} /></b>
+          {/if}
+          {#if layout.showsSignature}<span class="signature ellipsis">
+              <Text value={signature} />
+            </span>{/if}
+        </div>
+      {/if}
+    {/each}
+    {#each layout.marks as { box, text }, i (i)}
+      <div class="mark" style={boxStyle(box)}>
+        <Badge symbol="unequal" tone="fail" />
+        {#if text}<b class="ellipsis"><Text value={text} /></b>{/if}
+      </div>
+    {/each}
+  </div>
+{/if}
+
+<style>
+  .lie,
+  svg {
+    position: absolute;
+    inset: 0;
+    width: 100%;
+    height: 100%;
+    pointer-events: none;
+  }
+
+  .told {
+    color: var(--fail);
+    stroke-width: 0.17em;
+  }
+
+  .compared {
+    color: var(--ink-soft);
+    stroke-width: 0.1em;
+  }
+
+  .many path:not(.trunk) {
+    stroke-width: 0.08em;
+  }
+
+  path {
+    stroke: currentColor;
+  }
+
+  .head {
+    fill: currentColor;
+    stroke: none;
+  }
+
+  .card,
+  .mark {
+    position: absolute;
+    display: flex;
+    align-items: center;
+    line-height: 1.25;
+  }
+
+  .card {
+    flex-direction: column;
+    justify-content: center;
+    padding-inline: 0.35em;
+    color: var(--on-term);
+    border: 0.1em solid var(--ink);
+    border-radius: 0.45em;
+
+    > * {
+      max-width: 100%;
+      font-size: 1em;
+    }
+
+    .signature {
+      font-size: max(var(--text-min, 11px), 0.82em);
+    }
+  }
+
+  .mark {
+    --badge: 1.8em;
+    gap: 0.3em;
+    color: var(--fail);
+    background: var(--fail-wash);
+    border-radius: 1em;
+  }
+</style>

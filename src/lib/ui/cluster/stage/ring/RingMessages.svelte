@@ -1,0 +1,50 @@
+<script lang="ts">
+  import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+  import type { InFlightMessage } from '#ui/cluster/model/in-flight-messages.ts';
+  import type { StageClock } from '#ui/cluster/time/stage-clock.ts';
+  import type { Point } from './geometry.ts';
+  import MessageDot from './MessageDot.svelte';
+  import type { WallRingOptions } from './seat-look.ts';
+
+  /** The messages in flight. They lie above the rest of the ring, which is therefore not painted again when they move. */
+  interface Props {
+    readonly flights: readonly InFlightMessage[];
+    readonly placeOf: ReadonlyMap<ReplicaId, Point>;
+    readonly radius: number;
+    readonly clock: StageClock;
+    readonly wall?: WallRingOptions | undefined;
+  }
+  const { flights, placeOf, radius, clock, wall }: Props = $props();
+
+  /** More dots would tell nothing new and slow down a phone. */
+  const dotsMax = 120;
+  const colour = $derived(wall?.hasEras === false ? 'var(--term-0)' : undefined);
+</script>
+
+<svg aria-hidden="true">
+  {#each flights.slice(-dotsMax) as flight (flight.id)}
+    {@const from = placeOf.get(flight.from)}
+    {@const to = placeOf.get(flight.to)}
+    {#if from && to}
+      <MessageDot
+        {flight}
+        {from}
+        {to}
+        nodeRadius={radius}
+        {clock}
+        {colour}
+        isBare={wall !== undefined}
+      />
+    {/if}
+  {/each}
+</svg>
+
+<style>
+  svg {
+    position: absolute;
+    inset: 0;
+    width: 100%;
+    height: 100%;
+    pointer-events: none;
+  }
+</style>

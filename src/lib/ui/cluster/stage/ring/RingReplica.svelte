@@ -1,0 +1,128 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { distanceBetween, type Point } from './geometry.ts';
+
+  /** Puts the sign of a replica at its place, and lets people press it and drag it. */
+  interface Props {
+    readonly place: Point;
+    /** All that its picture shows. */
+    readonly label: string;
+    readonly isPressed: boolean;
+    readonly isDragged: boolean;
+    readonly onPress?: ((element: HTMLElement) => void) | undefined;
+    /** Set while it can change sides. */
+    readonly moves?:
+      | {
+          /** `at` is in the window; `null`: the drag was given up. */
+          readonly onDrag: (at: Point | null) => void;
+          readonly onDrop: () => void;
+          readonly onArrow: (side: 0 | 1) => void;
+        }
+      | undefined;
+    readonly children: Snippet;
+  }
+  const { place, label, isPressed, isDragged, onPress, moves, children }: Props = $props();
+
+  /** A finger moves this far during a press, in px. */
+  const slack = 8;
+  const sidesByKey: Readonly<Record<string, 0 | 1>> = {
+    ArrowLeft: 0,
+    ArrowUp: 0,
+    ArrowRight: 1,
+    ArrowDown: 1,
+  };
+
+  let element: HTMLElement;
+  let downAt: Point | null = null;
+  /** The click that follows a drag is no press. */
+  let hasDragged = false;
+
+  function onpointerdown({ button, pointerId, clientX: x, clientY: y }: PointerEvent) {
+    hasDragged = false;
+    if (!moves || button !== 0) return;
+    downAt = { x, y };
+    element.setPointerCapture(pointerId);
+  }
+
+  function onpointermove({ clientX: x, clientY: y }: PointerEvent) {
+    if (!downAt) return;
+    hasDragged ||= distanceBetween(downAt, { x, y }) > slack;
+    if (hasDragged) moves?.onDrag({ x, y });
+  }
+
+  function onpointerup() {
+    if (downAt && hasDragged) moves?.onDrop();
+    downAt = null;
+  }
+
+  function giveUp() {
+    downAt = null;
+    moves?.onDrag(null);
+  }
+
+  function onkeydown(event: KeyboardEvent) {
+    const side = sidesByKey[event.key];
+    if (event.ctrlKey || event.metaKey || event.altKey) return;
+    if (event.key === 'Enter' || event.key === ' ') onPress?.(element);
+    else if (event.key === 'Escape' && downAt) giveUp();
+    else if (moves && side !== undefined) moves.onArrow(side);
+    else return;
+    // The time bar has the same keys.
+    event.preventDefault();
+    event.stopPropagation();
+  }
+</script>
+
+<!-- svelte-ignore a11y_no_noninteractive_tabindex (it has a tabindex only together with the role of a button) -->
+<div
+  bind:this={element}
+  class="node"
+  class:pressable={onPress}
+  class:movable={moves}
+  class:dragged={isDragged}
+  style:left="{place.x}px"
+  style:top="{place.y}px"
+  role={onPress ? 'button' : 'img'}
+  tabindex={onPress ? 0 : undefined}
+  title={label}
+  aria-label={label}
+  aria-haspopup={onPress && 'dialog'}
+  aria-expanded={onPress && isPressed}
+  onclick={() => !hasDragged && onPress?.(element)}
+  {onkeydown}
+  {onpointerdown}
+  {onpointermove}
+  {onpointerup}
+  onpointercancel={giveUp}
+>
+  {@render children()}
+</div>
+
+<style>
+  .node {
+    position: absolute;
+    border-radius: 50%;
+    outline-offset: 4px;
+    translate: -50% -50%;
+    transition: var(--glide, none);
+    -webkit-tap-highlight-color: transparent;
+  }
+
+  .pressable {
+    cursor: pointer;
+  }
+
+  .node[aria-expanded='true'] {
+    outline: 2.5px solid var(--ink);
+  }
+
+  .movable {
+    cursor: grab;
+    touch-action: none;
+  }
+
+  .dragged {
+    cursor: grabbing;
+    opacity: 0.4;
+  }
+</style>

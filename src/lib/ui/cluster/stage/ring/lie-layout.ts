@@ -1,0 +1,224 @@
+/** Where the cards and arrows of a lie stand in a ring, in pixels. Cards cover nothing; arrows bend to pass through them. */
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { list } from '#protocols/shared/contract/words.ts';
+import { formatShortList } from '#ui/base/kit/text/names.ts';
+import { textWidthOf } from '#ui/base/kit/text/text-width.ts';
+import type { DrawnLie, LieVersion } from '#ui/cluster/lies/drawn-lie.ts';
+import {
+  boxAround,
+  centreOf,
+  distanceBetween,
+  interpolatePoint,
+  isFree,
+  offsetSegment,
+  shrunk,
+  type Box,
+  type Point,
+  type Size,
+} from './geometry.ts';
+
+/** The ring into which a lie is drawn. */
+export interface LieStage {
+  readonly area: Box;
+  readonly placeOf: ReadonlyMap<ReplicaId, Point>;
+  /** Replicas, crowns, labels and headings. */
+  readonly taken: readonly Box[];
+  /** The size of the text on a card. */
+  readonly font: number;
+  /** The line below a card's value: `✓ signed by Ana`; empty for none. */
+  readonly signature: string;
+}
+
+export interface LieCard {
+  readonly version: LieVersion;
+  /** `null`: the picture has no room for it, and its arrows are straight. */
+  readonly box: Box | null;
+  /** The places of the replicas that it points to. */
+  readonly to: readonly Point[];
+}
+
+export interface ComparisonMark {
+  readonly box: Box;
+  /** One replica that got both versions, or two that exchanged theirs. */
+  readonly between: readonly Point[];
+  /** Empty if only the sign fits. */
+  readonly text: string;
+}
+
+export interface LieLayout {
+  readonly liar: Point;
+  readonly cards: readonly LieCard[];
+  /** Whether the cards have room for the signature. */
+  readonly showsSignature: boolean;
+  readonly marks: readonly ComparisonMark[];
+}
+
+/** More of each would hide the ring. */
+const cardsMax = 3;
+const marksMax = 2;
+
+/** The best first. In units of the font. A longer value ends in an ellipsis. */
+const cardStyles = [
+  { showsSignature: true, widthMax: 16 },
+  { showsSignature: false, widthMax: 12 },
+  { showsSignature: false, widthMax: 8 },
+  { showsSignature: false, widthMax: 5 },
+] as const;
+type CardStyle = (typeof cardStyles)[number];
+
+/** `null` if the liar is not in the ring. */
+export function lieLayoutOf(lie: DrawnLie, stage: LieStage): LieLayout | null {
+  const liar = stage.placeOf.get(lie.liar);
+  if (!liar) return null;
+  const placesOf = (ids: readonly ReplicaId[]): Point[] =>
+    ids.flatMap((id) => stage.placeOf.get(id) ?? []);
+  const perVersion = lie.versions.slice(0, cardsMax).map((version) => ({
+    version,
+    to: placesOf(version.to.filter((id) => id !== lie.liar)),
+    box: null,
+  }));
+  const perReceiver = perVersion.flatMap((card) =>
+    card.to.length > 1 ? card.to.map((place) => ({ ...card, to: [place] })) : card,
+  );
+  const pairs = lie.comparisons.map(placesOf).filter(({ length }) => length > 0);
+  const finish = (cards: readonly LieCard[], showsSignature: boolean): LieLayout => {
+    const taken = [...stage.taken, ...cards.flatMap(({ box }) => box ?? [])];
+    return { liar, cards, showsSignature, marks: marksOf(pairs, { ...stage, taken }) };
+  };
+
+  const styles = cardStyles.filter((style) => stage.signature !== '' || !style.showsSignature);
+  // With few receivers, each straight arrow carries its own card, if the value is still readable.
+  for (const style of perReceiver.length <= cardsMax
+    ? styles.filter(({ widthMax }) => widthMax > 8)
+    : []) {
+    const cards = placeCards(perReceiver, style, stage, ({ to: [end] }) =>
+      end ? pointsAlong(liar, end) : [],
+    );
+    const hasSharedArrow = new Set(perReceiver.map(({ to }) => to[0])).size < perReceiver.length;
+    if (cards && !hasSharedArrow) return finish(cards, style.showsSignature);
+  }
+  for (const style of styles) {
+    const cards = placeCards(perVersion, style, stage, (card, i, size) => {
+      const end = card.to.length > 0 ? meanOf(card.to) : middleOf(stage);
+      const isShared = perVersion.some((other) => other !== card && other.to[0] === card.to[0]);
+      // Versions with one receiver stand on both sides of the straight line.
+      const aside = isShared ? (i % 2 === 0 ? 1 : -1) * clearanceOf(size, liar, end) : 0;
+      const [from, to] = offsetSegment([liar, end], aside);
+      return pointsAround(interpolatePoint(from, to, 0.5), stage.area);
+    });
+    if (cards) return finish(cards, style.showsSignature);
+  }
+  return finish(perVersion, false);
+}
+
+function cardSizeOf({ text, isVerbatim }: LieVersion, style: CardStyle, stage: LieStage): Size {
+  // Values have a monospaced font, whose letters are 0.6 wide.
+  const value = isVerbatim
+    ? Math.max(0.62 * text.length, 0.7 * textWidthOf(text))
+    : textWidthOf(text);
+  const signature = style.showsSignature ? 0.9 * textWidthOf(stage.signature) : 0;
+  return {
+    width: stage.font * Math.min(style.widthMax, Math.max(value, signature) + 1.2),
+    height: stage.font * (style.showsSignature ? 3.2 : 1.9),
+  };
+}
+
+/** Gives each card the first of its `centresOf` that is free; `null` if one has none. */
+function placeCards(
+  cards: readonly LieCard[],
+  style: CardStyle,
+  stage: LieStage,
+  centresOf: (card: LieCard, i: number, size: Size) => readonly Point[],
+): readonly LieCard[] | null {
+  const taken = [...stage.taken];
+  const placed: LieCard[] = [];
+  for (const [i, card] of cards.entries()) {
+    const size = cardSizeOf(card.version, style, stage);
+    const box = firstFreeBox(centresOf(card, i, size), size, { ...stage, taken });
+    if (!box) return null;
+    taken.push(box);
+    placed.push({ ...card, box });
+  }
+  return placed;
+}
+
+function marksOf(pairs: readonly (readonly Point[])[], stage: LieStage): readonly ComparisonMark[] {
+  const { font, area } = stage;
+  const taken = [...stage.taken];
+  const lengthOf = ([a, b = a]: readonly Point[]) => (a && b ? distanceBetween(a, b) : 0);
+  // The lines between neighbours cross the fewest others.
+  const nearest = pairs.toSorted((a, b) => lengthOf(a) - lengthOf(b)).slice(0, marksMax);
+  return nearest.flatMap((between) => {
+    const ideal = meanOf(between);
+    const near = [
+      ideal,
+      ...pointsAround(ideal, area).filter((one) => distanceBetween(one, ideal) < 11 * font),
+    ];
+    const choices = [between.length > 1 ? 'compared' : 'got both', ''].flatMap((text) => {
+      const size = {
+        width: font * (text === '' ? 1.8 : 2.8 + textWidthOf(text)),
+        height: 1.8 * font,
+      };
+      const box = firstFreeBox(near, size, { ...stage, taken });
+      return box ? { box, between, text } : [];
+    });
+    // The word is worth a small detour.
+    const detourOf = ({ box, text }: ComparisonMark) =>
+      distanceBetween(centreOf(box), ideal) - (text === '' ? 0 : 4 * font);
+    const [mark] = choices.sort((a, b) => detourOf(a) - detourOf(b));
+    if (mark) taken.push(mark.box);
+    return mark ?? [];
+  });
+}
+
+/** It keeps a little room around itself, for the heads of arrows. */
+function firstFreeBox(centres: readonly Point[], size: Size, { area, taken, font }: LieStage) {
+  const centre = centres.find((one) =>
+    isFree(shrunk(boxAround(one, size), -font / 4), area, taken),
+  );
+  return centre ? boxAround(centre, size) : null;
+}
+
+const meanOf = (points: readonly Point[]): Point => ({
+  x: points.reduce((sum, { x }) => sum + x, 0) / points.length,
+  y: points.reduce((sum, { y }) => sum + y, 0) / points.length,
+});
+
+const middleOf = ({ placeOf }: LieStage): Point => meanOf([...placeOf.values()]);
+
+/** How far the centre of a box must be from the line `from`–`to`, so that they do not touch. */
+function clearanceOf({ width, height }: Size, from: Point, to: Point): number {
+  const angle = Math.atan2(to.y - from.y, to.x - from.x);
+  return 0.65 * (width * Math.abs(Math.sin(angle)) + height * Math.abs(Math.cos(angle)));
+}
+
+/** From the middle of a line outwards. */
+const pointsAlong = (from: Point, to: Point): readonly Point[] =>
+  [0.5, 0.55, 0.45, 0.6, 0.4, 0.65, 0.35, 0.7, 0.3].map((share) =>
+    interpolatePoint(from, to, share),
+  );
+
+const gridLines = 36;
+
+/** Points all over `area`, the nearest to `ideal` first. */
+function pointsAround(ideal: Point, area: Box): readonly Point[] {
+  const grid = Array.from({ length: gridLines ** 2 }, (_, i) => {
+    const x = area.x + (area.width * (i % gridLines)) / gridLines;
+    const y = area.y + (area.height * Math.floor(i / gridLines)) / gridLines;
+    return { x, y, away: Math.hypot(x - ideal.x, y - ideal.y) };
+  });
+  return [ideal, ...grid.sort((a, b) => a.away - b.away)];
+}
+
+/** The picture of a lie, for screen readers. */
+export function describeDrawnLie(lie: DrawnLie, nameOf: (id: ReplicaId) => string): string {
+  const versions = lie.versions.map(({ text, to }) =>
+    to.length > 0 ? `“${text}” to ${formatShortList(to.map(nameOf))}` : `“${text}”`,
+  );
+  const about = lie.about === '' ? '' : `For ${lie.about}, `;
+  const sent = `${about}${nameOf(lie.liar)} ${lie.isSigned ? 'signed and sent' : 'sent'} ${versions.join(', and ')}.`;
+  const comparisons = lie.comparisons
+    .slice(0, marksMax)
+    .map((ids) => `${list(ids.map(nameOf))} ${ids.length > 1 ? 'compared them' : 'got both'}.`);
+  return [sent, ...comparisons].join(' ');
+}

@@ -1,0 +1,110 @@
+/** What follows from the seats of a ring and its size. Each part is computed again only when its inputs change. */
+import { untrack } from 'svelte';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { PartitionSides } from '#runtime/room/config/room-config.ts';
+import { distinctInitialsOf } from '#ui/base/kit/text/names.ts';
+import { textWidthOf } from '#ui/base/kit/text/text-width.ts';
+import { isLeading, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import { haloRadii } from '#ui/cluster/signs/proportions.ts';
+import { boxBeside, isFree, squareAround, type Box, type Point } from './geometry.ts';
+import { boxesTakenBy, ringLayout, type RingPlace } from './layout.ts';
+import { cutOffIdsOf, ringSidesOf } from './sides.ts';
+
+export interface RingInput {
+  readonly seats: readonly SeatView[];
+  readonly partition: PartitionSides | null;
+}
+
+export class RingState {
+  /** The size of the picture and of its font, in px. Only `isReady` may be read before they are known. */
+  width = $state(0);
+  height = $state(0);
+  em = $state(0);
+  readonly #input: () => RingInput;
+
+  /** @param input must read reactive state */
+  constructor(input: () => RingInput) {
+    this.#input = input;
+  }
+
+  readonly #seats = $derived.by(() => this.#input().seats);
+  readonly isReady = $derived(this.width * this.height * this.em * this.#seats.length > 0);
+  readonly area: Box = $derived({ x: 0, y: 0, width: this.width, height: this.height });
+  readonly sides = $derived.by(() => ringSidesOf(this.#seats, this.#input().partition));
+  readonly cutOff = $derived(cutOffIdsOf(this.sides));
+
+  // Seats are new objects in every picture. These two texts stay equal, so what is derived from them rests.
+  readonly #joinedNames = $derived(this.#seats.map(({ name }) => name).join('\n'));
+  /** Changes when a replica changes its place. */
+  readonly arrangement = $derived(
+    this.sides.map(({ seats }) => seats.map(({ id }) => id).join()).join('|'),
+  );
+  readonly #ids = $derived(
+    this.arrangement.split('|').map((side) => side.split(',') as ReplicaId[]),
+  );
+
+  readonly #lastMove = $derived({ to: this.arrangement, within: untrack(() => this.area) });
+  /** Replicas glide when they change places, and follow at once when the picture changes its size. */
+  readonly isGliding = $derived(this.#lastMove.within === this.area);
+
+  /** In the order of the seats. */
+  readonly names = $derived(this.#joinedNames.split('\n'));
+  readonly initials = $derived(distinctInitialsOf(this.names));
+  readonly layout = $derived(
+    ringLayout(
+      this.#ids.map(({ length }) => length),
+      { ...this.area, em: this.em, nameWidth: Math.max(...this.names.map(textWidthOf)) },
+    ),
+  );
+  readonly placeOf: ReadonlyMap<ReplicaId, RingPlace> = $derived(
+    new Map(
+      this.#ids.flatMap((ids, side) =>
+        ids.map((id, i) => [id, this.layout.panels[side]?.places[i] as RingPlace] as const),
+      ),
+    ),
+  );
+
+  readonly #taken = $derived([
+    ...this.layout.panels.flatMap(({ heading }) => heading ?? []),
+    ...this.#seats.flatMap((seat) =>
+      boxesTakenBy(this.placeOf.get(seat.id) as RingPlace, this.layout.radius, isLeading(seat)),
+    ),
+  ]);
+
+  /** For the word “you” at one's own replica, where only initials fit; `null` if it is not needed, or has no room. */
+  readonly youTag: Box | null = $derived.by(() => {
+    const mine = this.#seats.find((seat) => seat.mine);
+    const place = mine && this.placeOf.get(mine.id);
+    if (!place || place.label) return null;
+    const reach = haloRadii * this.layout.radius;
+    const size = { width: 3.3 * this.em, height: 1.4 * this.em };
+    const { x, y } = place.outward;
+    const tags = [{ x: -x, y: -y }, place.outward, { x: 0, y: 1 }].flatMap((direction) =>
+      [0, 0.5, 1].map((gap) =>
+        boxBeside(squareAround(place, reach + gap * this.em), direction, size),
+      ),
+    );
+    return tags.find((tag) => isFree(tag, this.area, this.#taken)) ?? null;
+  });
+
+  /** What the picture of a lie must not cover. */
+  readonly taken = $derived(this.youTag ? [...this.#taken, this.youTag] : this.#taken);
+
+  /** The number of the side of `id`; -1 if it is not in the ring. */
+  sideOf(id: ReplicaId): number {
+    return this.#ids.findIndex((ids) => ids.includes(id));
+  }
+
+  /** Of two sides, the one on whose half `point` lies. */
+  sideAt({ x, y }: Point): 0 | 1 {
+    const { panels, isStacked } = this.layout;
+    const second = panels[1]?.box ?? this.area;
+    return (isStacked ? y >= second.y : x >= second.x) ? 1 : 0;
+  }
+
+  /** The two sides as they are drawn; `null` unless the facilitator has made them. */
+  get partition(): PartitionSides | null {
+    const [first, second] = this.#ids;
+    return this.#input().partition && first && second ? [first, second] : null;
+  }
+}

@@ -1,0 +1,168 @@
+/** What the ring shows of one replica: its circle, and the words of its label. */
+import { eraColour } from '#ui/base/kit/colours.ts';
+import { textWidthOf } from '#ui/base/kit/text/text-width.ts';
+import { eraOf } from '#ui/cluster/model/consensus-instances.ts';
+import { deviceFaults, liarLabels, seatStatusText } from '#ui/cluster/model/seat-text.ts';
+import { isLeading, isReplicaDown, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { ProtocolUi } from '#ui/cluster/protocols/protocol-ui.ts';
+import type { ReplicaLook } from '#ui/cluster/signs/replica-look.ts';
+import type { SignSymbol } from '#ui/cluster/signs/symbols.ts';
+
+export interface StatusWord {
+  readonly text: string;
+  /** `grey`: this screen does not know. `unknown`: something is wrong. */
+  readonly tone: 'plain' | 'strong' | 'grey' | 'unknown' | 'fail';
+}
+
+/** What a wall changes: it has plainer words, and no text in it may be smaller than the rest. */
+export interface WallRingOptions {
+  /** Whether the audience knows the word for an era. If not, all circles look alike. */
+  readonly hasEras: boolean;
+  readonly statusOf: (seat: SeatView) => StatusWord;
+}
+
+export interface LookContext {
+  readonly screen: ProtocolUi;
+  /** Of the circle, in em. */
+  readonly radius: number;
+  /** They stand in place of the era. */
+  readonly initials?: string | undefined;
+  readonly isCutOff?: boolean | undefined;
+  readonly wall?: WallRingOptions | undefined;
+}
+
+/** A longer number would not fit into a circle. */
+const eraDigitsMax = 5;
+/** A smaller circle has no room for a word above the number, in em. */
+const captionRadiusMin = 2.1;
+
+const hasNoNews = ({ stale, condition }: SeatView): boolean => stale || condition === 'unknown';
+
+function conditionSymbolOf(seat: SeatView): SignSymbol | undefined {
+  const { condition } = seat;
+  if (condition === 'running' || condition === 'unknown') return undefined;
+  // By hand, the number of waiting messages replaces the sign of the freeze.
+  return condition === 'frozen' && seat.waiting !== undefined ? undefined : condition;
+}
+
+/** Empty if it has none. */
+function eraTextOf({ summary }: SeatView, { terms }: ProtocolUi): string {
+  if (!summary) return '?';
+  const era = `${eraOf(summary)}`;
+  if (!/\d/.test(terms.eraMark(eraOf(summary)))) return '';
+  return era.length > eraDigitsMax ? `…${era.slice(-3)}` : era;
+}
+
+export function replicaLookOf(seat: SeatView, context: LookContext): ReplicaLook {
+  const { screen, radius, initials, isCutOff, wall } = context;
+  const { terms } = screen;
+  const { summary } = seat;
+  const isDown = isReplicaDown(seat);
+  const hasEras = wall?.hasEras ?? true;
+  const era = hasEras ? eraTextOf(seat, screen) : '';
+  const text = initials ?? era;
+  const isCandidate = !isDown && summary?.role === 'candidate';
+  const hasCaption =
+    initials === undefined &&
+    summary !== null &&
+    era !== '' &&
+    radius >= captionRadiusMin &&
+    textWidthOf(terms.era) < 1.65 * radius;
+  const symbol = conditionSymbolOf(seat);
+  // Initials are the only name that such a replica has.
+  const isSymbolInside = isDown && initials === undefined;
+  const trouble =
+    seat.heardLaterMs > 0 ? 'late' : deviceFaults(seat).length > 0 ? 'warning' : undefined;
+  return {
+    fill: hasEras ? eraColour(summary && eraOf(summary), terms.firstEra) : 'var(--term-0)',
+    role: isLeading(seat) ? 'leader' : isCandidate ? 'candidate' : undefined,
+    state: isDown ? 'down' : hasNoNews(seat) ? 'unknown' : undefined,
+    liar: seat.liar,
+    caption: hasCaption ? terms.era : undefined,
+    text: wall && textWidthOf(text) > 2 * radius ? '' : text,
+    isMine: seat.mine && initials !== undefined && !wall,
+    symbol: isSymbolInside ? symbol : undefined,
+    badge: isSymbolInside ? undefined : (symbol ?? trouble),
+    alarm: summary?.assumptionBroken ? 'warning' : isCutOff ? 'cut' : undefined,
+  };
+}
+
+export interface StatusContext extends Pick<LookContext, 'screen' | 'isCutOff' | 'wall'> {
+  readonly quorum: number;
+  /** The picture stands still, so people can read counts that change several times a second. */
+  readonly isStill?: boolean | undefined;
+}
+
+/** What the replica does, if nothing is wrong with it; `null` for a follower's plain role. */
+function activityOf(seat: SeatView, status: string, context: StatusContext): StatusWord | null {
+  const { screen, quorum } = context;
+  const { summary } = seat;
+  const tone = isLeading(seat) ? 'strong' : 'plain';
+  // Without a log, roles never change, and the little space is for the value.
+  const value = summary?.instances && screen.progress(summary)?.brief;
+  if (value) return seat.liar ? null : { text: value, tone };
+  if (summary?.role === 'candidate' && seat.condition === 'running') {
+    return { text: `${status} ${summary.votes.length} of ${quorum}`, tone };
+  }
+  return status === screen.terms.roles.follower ? null : { text: status, tone };
+}
+
+/** The most important first. */
+export function statusWordsOf(seat: SeatView, context: StatusContext): readonly StatusWord[] {
+  const { screen, wall, isCutOff, isStill } = context;
+  const cut: StatusWord[] = isCutOff ? [{ text: 'cut off', tone: 'fail' }] : [];
+  if (wall) return [wall.statusOf(seat), ...cut].filter(({ text }) => text !== '');
+
+  const status = seatStatusText(seat, screen.terms);
+  const liar: StatusWord[] = seat.liar ? [{ text: liarLabels[seat.liar], tone: 'fail' }] : [];
+  const faults = deviceFaults(seat).map(({ name }): StatusWord => ({
+    text: name,
+    tone: 'unknown',
+  }));
+  const { summary, condition } = seat;
+  const isUp = condition === 'running' || condition === 'frozen';
+  if (!isUp || seat.stale || seat.slow || summary?.assumptionBroken) {
+    const isGrey =
+      !isReplicaDown(seat) && !seat.slow && (hasNoNews(seat) || condition === 'starting');
+    return [...liar, { text: status, tone: isGrey ? 'grey' : 'unknown' }, ...cut, ...faults];
+  }
+  const activity = activityOf(seat, status, context);
+  const count = isStill && summary && !summary.instances && screen.progress(summary)?.brief;
+  const counts: StatusWord[] = count ? [{ text: count, tone: 'plain' }] : [];
+  const words = [...liar, ...cut, ...(activity ? [activity] : []), ...faults, ...counts];
+  return words.length > 0 ? words : [{ text: status, tone: 'plain' }];
+}
+
+/** The first of `words` that fit into `lines` of `width` em; at least one. */
+export function fittingWordsOf(
+  words: readonly StatusWord[],
+  width: number,
+  lines: number,
+): readonly StatusWord[] {
+  // A line that wraps loses some of its width.
+  const room = width * (1 + 0.75 * (lines - 1));
+  const textOf = (count: number) =>
+    words
+      .slice(0, count)
+      .map(({ text }) => text)
+      .join(', ');
+  return words.filter((_, i) => i === 0 || 0.93 * textWidthOf(textOf(i + 1)) <= room);
+}
+
+/** The padding of the pill around one's own name, in em. */
+const pillWidth = 1;
+
+/** The longest form of the name of `seat` that fits into `width` em: whole, its first word, or its initials. */
+export function fittingNameOf(
+  { name, mine }: Pick<SeatView, 'name' | 'mine'>,
+  { names, initials }: { readonly names: readonly string[]; readonly initials: string },
+  width: number,
+): string {
+  const firstWordOf = (text: string): string => text.split(' ')[0] ?? '';
+  const first = firstWordOf(name);
+  const isFirstDistinct = names.filter((other) => firstWordOf(other) === first).length === 1;
+  const forms = isFirstDistinct ? [name, first] : [name];
+  const choices = mine ? [...forms.map((form) => `${form} · you`), ...forms] : forms;
+  const room = width - (mine ? pillWidth : 0) + 0.01;
+  return choices.find((choice) => textWidthOf(choice) <= room) ?? (mine ? 'you' : initials);
+}

@@ -1,6 +1,6 @@
 /** One draw splits a big room into groups. Each is a cluster, and all can be called back. */
 import { expect, test } from 'vitest';
-import { describeOwnGroup, describeAttendance } from '#ui/screens/lobby/lobby-text.ts';
+import { describeOwnGroup } from '#ui/screens/lobby/lobby-text.ts';
 import { present } from '../../setup/present.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
@@ -10,7 +10,12 @@ import { expectOnScreens, inLobby, plainDevices, screenWaitMsMax } from './helpe
 
 const five = { people: plainDevices(5) };
 
-const hereOn = ({ view }: Person) => view && describeAttendance(view.members, view.hall);
+const hereOn = ({ view }: Person) =>
+  view && {
+    people: view.members.filter(({ bot }) => bot === '').length,
+    bots: view.members.filter(({ bot }) => bot !== '').length,
+    missingBots: view.seatPlan.missingBots,
+  };
 const idsOf = (some: readonly Person[]) => some.map((person) => sessionOf(person).id);
 const drawOf = (groups: readonly (readonly Person[])[]) =>
   groups.map((group) => group.map((one) => ({ id: sessionOf(one).id, name: one.name })));
@@ -38,11 +43,11 @@ test('one draw makes two clusters, and one press calls everybody back', () =>
     // The first drawn runs its room.
     expect(describeOwnGroup(viewOf(ben).header)).toMatch(/^Group 1 of 2. You facilitate it/);
     expect(describeOwnGroup(viewOf(eva).header)).toMatch(/^Group 2 of 2. Dan facilitates it/);
-    void present(ben.screen).facilitatorActions.addBots(1);
-    await expectOnScreens(room, [ben, cleo], hereOn, '2 here and 1 bot, 3 seats');
+    await expectOnScreens(room, [ben, cleo], hereOn, { people: 2, bots: 0, missingBots: 1 });
 
     for (const [runner] of groups) void present(runner.screen).facilitatorActions.start();
     await expectOnScreens(room, groups.flat(), epochOn, 1);
+    await expectOnScreens(room, groups.flat(), ({ view }) => view?.seats.length, 3);
     for (const [runner, guest] of groups) await writeKey(room, guest, runner.name, screenWaitMsMax);
     for (const group of groups) await expectOnScreens(room, group, storeKeysOn, [group[0].name]);
     cleo.tab.reload();
@@ -51,7 +56,7 @@ test('one draw makes two clusters, and one press calls everybody back', () =>
     void room.facilitatorActions.callBack();
     await expectTogether(room, room.people);
     // Bots belong to the group only: they do not come to the big room.
-    await expectOnScreens(room, room.people, hereOn, '5 here, 5 seats');
+    await expectOnScreens(room, room.people, hereOn, { people: 5, bots: 0, missingBots: 0 });
     await expectOnScreens(room, room.people, ({ view }) => view?.header.code, code);
     expect(idsOf(room.people)).toEqual(ids);
   }, five));

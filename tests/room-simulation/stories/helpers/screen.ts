@@ -28,6 +28,10 @@ export function screenOn({ tab: { selected } }: Person): string | undefined {
   return content && 'name' in content ? content.name : content?.type;
 }
 
+/** The replicas of the running cluster, in their order. All bots are called `a bot`. */
+export const replicaNamesOn = ({ view }: Person): string[] =>
+  view?.seats.map(({ name, bot }) => (bot === '' ? name : 'a bot')) ?? [];
+
 /** The keys in the store, sorted. */
 export const storeKeysOn = ({ view }: Person): string[] =>
   view?.store.entries.map(({ key }) => key).sort() ?? [];

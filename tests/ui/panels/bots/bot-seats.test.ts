@@ -80,6 +80,13 @@ describe('the next epoch', () => {
     expect(defaultNonVoters(members, votes)).toEqual([testMemberId(4), testMemberId(2)]);
   });
 
+  test('gives the seat of a new wall to a newcomer, and then keeps its bots', () => {
+    const members = [0, 1, 2, 3].map((n) =>
+      member(n, { bot: n === 1 || n === 2 ? bot : '', wantsSeat: n !== 0 }),
+    );
+    expect(defaultNonVoters(members, votes)).toEqual([testMemberId(0)]);
+  });
+
   test('keeps all bots if nobody came, and adds new bots', () => {
     const members = [0, 1, 2, 3].map((n) => member(n, { bot: n > 0 ? bot : '' }));
     expect(defaultNonVoters(members, votes)).toEqual([]);

@@ -27,7 +27,7 @@ export async function startWithBots(
   if (protocol !== 'raft') await chooseProtocol(page, protocol);
   await fillUpWithBots(page, seats);
   await startEpoch({ tabs: [{ name: 'Ana', page }] });
-  await expect(quorumLine(page)).toContainText(`${seats} heard`);
+  await expect(quorumLine(page)).toContainText(`${seats} reachable`);
   return code;
 }
 

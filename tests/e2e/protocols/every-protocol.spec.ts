@@ -17,7 +17,7 @@ import { expectReadableWall } from '../helpers/wall.ts';
 async function beginEpoch(page: Page, protocol: ProtocolName): Promise<void> {
   await expectEpoch(page, await startEmptyEpoch(page, { protocol }));
   // The generals never repeat a message, so all replicas must run before the first input.
-  await expect(quorumLine(page)).toContainText('4 heard');
+  await expect(quorumLine(page)).toContainText('4 reachable');
 }
 
 async function expectAgreement(page: Page, protocol: ProtocolName): Promise<void> {

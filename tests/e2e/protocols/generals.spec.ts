@@ -25,7 +25,7 @@ async function nextEpoch(tabs: readonly NamedTab[], epoch: number, choose: () =>
 
 /** Waits until all replicas run, because the generals never repeat a message. */
 async function orderAttack(page: Page): Promise<void> {
-  await expect(page.getByText('4 seats, 4 heard')).toBeVisible();
+  await expect(page.getByText('4 replicas, 4 reachable')).toBeVisible();
   await expect(page.getByText(/^Choose your input for instance 1/)).toBeVisible();
   await press(
     page.getByRole('group', { name: 'My input' }).getByRole('button', { name: 'attack' }),
@@ -61,7 +61,7 @@ test('the screen of the generals speaks of no log; a look back into their epoch 
     { useInnerText: true },
   );
   await nextEpoch(room.tabs, 2, () => chooseProtocol(page, 'commoncoin'));
-  await expect(page.getByText('4 seats, 4 heard')).toBeVisible();
+  await expect(page.getByText('4 replicas, 4 reachable')).toBeVisible();
 
   await press(page.getByText(/^Bot \d tells Bot \d/).first());
   await expect(page.getByRole('region', { name: 'Who heard what' })).toContainText('attack');

@@ -45,7 +45,7 @@ test('the screen never mentions terms, leaders or logs, and counts faults agains
   const { page } = tabAt(room.tabs, 0);
   await fillUpWithBots(page, 4);
   await startEpoch(room);
-  await expect(page.getByText('4 seats, 4 heard')).toBeVisible();
+  await expect(page.getByText('4 replicas, 4 reachable')).toBeVisible();
   await sendCommand(page, 'put colour = plum');
   await expect(eventList(page)).toContainText('Ana proposes “put colour = plum” for slot 1');
   await expect(eventList(page)).toContainText('replicas agree on slot 1: it is prepared');

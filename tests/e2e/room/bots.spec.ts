@@ -31,7 +31,7 @@ test('a lone person runs PBFT with three bots, sees their screens, steps them by
   await fillUpWithBots(page, 4);
   await expect(page.getByText('1 here and 3 bots, 4 seats')).toBeVisible();
   await startEpoch({ tabs: [{ name: 'Leo', page }] });
-  await expect(page.getByText('4 seats, 4 heard, 3 needed')).toBeVisible();
+  await expect(page.getByText('4 replicas, 4 reachable, 3 needed')).toBeVisible();
   await expect(page.getByText('Choose one of 4 screens')).toBeVisible();
   await freezeRoom(page);
   await pressInRoomMenu(page, 'Hand time to the people');
@@ -62,11 +62,11 @@ test('a lone person runs PBFT with three bots, sees their screens, steps them by
   await page.reload();
   await expectEpoch(page, 1);
   await showScreenOf(page, 'Bot 3');
-  await expect(page.getByText('4 seats, 2 heard, 3 needed')).toBeVisible();
+  await expect(page.getByText('4 replicas, 2 reachable, 3 needed')).toBeVisible();
   await expect.poll(async () => await readRoomView(page, 'faults')).toHaveLength(2);
   await showScreenOf(page, 'Leo');
   await pressInRoomMenu(page, 'Heal all links');
-  await expect(page.getByText('4 seats, 4 heard, 3 needed')).toBeVisible();
+  await expect(page.getByText('4 replicas, 4 reachable, 3 needed')).toBeVisible();
   expect(await seatIds(page)).toEqual(before);
   await writeKey(page, 'after', 'a reload');
 });

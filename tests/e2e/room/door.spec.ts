@@ -55,7 +55,7 @@ test(
     await expect(ana.getByText(number ?? 'no number')).toBeVisible();
     await expectAccessible(ana);
     await press(buttonNamed(ana, 'Let Ben in'));
-    await expect(ben.getByText('This epoch began without you')).toBeVisible();
+    await expect(ben.getByText('The cluster began without you')).toBeVisible();
 
     await chooseEntry(ana, 'Locked');
     await expect(ben.getByText('Locked', { exact: true })).toBeVisible();

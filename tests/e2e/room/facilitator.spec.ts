@@ -53,7 +53,7 @@ test('a new epoch waits for a quorum and keeps the state; the next is an empty l
   await expect(quorumLine(page)).toContainText('cannot commit');
   await expect(await planEpoch(page, 2)).toContainText('cannot commit its end now');
   await press(buttonNamed(page, 'Start epoch 2'));
-  const note = page.getByText('Epoch 2 waits until a quorum');
+  const note = page.getByText('The next cluster waits until a quorum');
   await expect(note).toContainText('starts empty begins at once');
   await press(controlButton(page, 'Restart'));
   await expectEpoch(page, 2);

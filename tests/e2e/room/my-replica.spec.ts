@@ -36,7 +36,7 @@ test('a person pauses the replica, cuts it off, and gives a link faults', async 
   await expect(quorumLine(page)).toContainText('cannot commit');
   await expectNodeStatus(page, 'Bot 1', /^stale/);
   await press(controlButton(page, 'Reconnect'));
-  await expect(quorumLine(page)).toContainText('3 seats, 3 heard, 2 needed');
+  await expect(quorumLine(page)).toContainText('3 replicas, 3 reachable, 2 needed');
 
   await cutOff(page, [{ name: 'Bot 1', page }]);
   const links = await openMyLinks(page);

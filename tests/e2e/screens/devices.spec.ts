@@ -38,7 +38,7 @@ test(
     await press(wall.page.getByRole('button', { name: /^Start (?!without)/ }));
     await waitForLeader(room.tabs);
     await expect(wall.page.getByRole('button', { name: /^Invite/ })).toHaveText(room.code);
-    await expect(wall.page.getByText('3 seats, 3 heard, 2 needed')).toBeVisible();
+    await expect(wall.page.getByText('3 replicas, 3 reachable, 2 needed')).toBeVisible();
     for (const name of ['Crash', 'Send', 'Health', 'Copy']) {
       await expect(wall.page.getByRole('button', { name, exact: true })).toHaveCount(0);
     }
@@ -53,7 +53,7 @@ test(
     for (const page of [await context.newPage(), await context.newPage()]) {
       await page.setViewportSize({ width: 740, height: 360 });
       await page.goto(`/#/watch/${room.code}`);
-      await expect(page.getByText('3 seats, 3 heard, 2 needed')).toBeVisible();
+      await expect(page.getByText('3 replicas, 3 reachable, 2 needed')).toBeVisible();
       await expectWholeRing(page, 3);
     }
     await press(wall.page.getByRole('button', { name: 'Controls' }));

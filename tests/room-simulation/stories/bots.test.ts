@@ -19,7 +19,7 @@ test('the lobby of a guest counts the bots, and says in whose tab they are', () 
 
 test('bots vote over the link to their tab, also while the replica of its person is down', () =>
   inRoom(async (room, [ana, ben]) => {
-    await expectOnScreens(room, room.people, quorumLineOn, '4 seats, 4 heard, 3 needed');
+    await expectOnScreens(room, room.people, quorumLineOn, '4 replicas, 4 reachable, 3 needed');
     await press(room, ana, 'Crash');
     await expectOnScreens(room, [ben], (viewer) => nodeStatusOn(viewer, ana), 'crashed');
     await writeKey(room, ben, 'without', 30_000);

@@ -68,7 +68,7 @@ test('five tabs elect a leader and commit what any of them writes', () =>
     await expectOnScreens(room, room.people, storeKeysOn, names);
     const log = await expectSameLogs(room, room.people);
     expect(log.flatMap((entry) => /put (\w+) = x/.exec(entry)?.[1] ?? [])).toEqual(names);
-    await expectOnScreens(room, room.people, quorumLineOn, '5 seats, 5 heard, 3 needed');
+    await expectOnScreens(room, room.people, quorumLineOn, '5 replicas, 5 reachable, 3 needed');
   }, five));
 
 test('the room survives a crash of its leader, which comes back with its disk', () =>
@@ -81,7 +81,7 @@ test('the room survives a crash of its leader, which comes back with its disk', 
     const next = await waitForLeader(room, peopleExcept(room.people, old));
     expect(termOf(next)).toBeGreaterThan(present(before.summary).term);
     await expectStanding(room, room.people, old, 'crashed');
-    await expectOnScreens(room, room.people, quorumLineOn, '3 seats, 2 heard, 2 needed');
+    await expectOnScreens(room, room.people, quorumLineOn, '3 replicas, 2 reachable, 2 needed');
     await writeKey(room, otherThan(room, old, next), 'after');
     await press(room, old, 'Restart');
     await expectOnScreens(room, room.people, storeKeysOn, ['after', 'before']);
@@ -103,7 +103,7 @@ test('a 3–2 partition commits on the side of three only, and heals without a l
     expect(termOf(next)).toBeGreaterThan(term);
     await writeKey(room, otherThan(room, ...few, next), 'many');
     await expectOnScreens(room, many, storeKeysOn, ['before', 'many']);
-    await expectOnScreens(room, few, toleranceTextOn, 'cannot commit: 1 more must be heard');
+    await expectOnScreens(room, few, toleranceTextOn, 'cannot commit: 1 more must be reachable');
     // No screen claims to know the other side.
     for (const other of many) await expectStanding(room, few, other, 'stale');
     await expectStanding(room, many, old, 'stale');
@@ -155,7 +155,7 @@ test('closing the tab of the leader for good leaves a working room', () =>
     const rest = peopleExcept(room.people, gone);
     const next = await waitForLeader(room, rest);
     await expectStanding(room, rest, gone, 'stale');
-    await expectOnScreens(room, rest, quorumLineOn, '3 seats, 2 heard, 2 needed');
+    await expectOnScreens(room, rest, quorumLineOn, '3 replicas, 2 reachable, 2 needed');
     await writeKey(room, otherThan(room, gone, next), 'enough');
     await expectOnScreens(room, rest, storeKeysOn, ['enough']);
   }));

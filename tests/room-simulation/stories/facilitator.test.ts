@@ -30,7 +30,7 @@ import {
 } from './helpers/screen.ts';
 import { expectOnScreens, inRoom, screenWaitMsMax, waitFor } from './helpers/story.ts';
 
-const cannotCommit = 'cannot commit: 1 more must be heard';
+const cannotCommit = 'cannot commit: 1 more must be reachable';
 
 const expectLine = (room: SimulatedRoom, person: Person, typed: string, state: string) =>
   expectOnScreens<unknown>(room, [person], (viewer) => commandLineOn(viewer, typed)?.state, state);
@@ -40,8 +40,8 @@ describe('epochs', () => {
     inRoom(async (room, [ana, ben, cleo]) => {
       await writeKey(room, ben, 'carried', screenWaitMsMax);
       const dan = room.invite();
-      await expectOnScreens(room, [dan], quorumLineOn, '3 seats, 3 heard, 2 needed');
-      expect(viewOf(dan).header.unseatedBecause).toMatch(/^This epoch began without you/);
+      await expectOnScreens(room, [dan], quorumLineOn, '3 replicas, 3 reachable, 2 needed');
+      expect(viewOf(dan).header.unseatedBecause).toMatch(/^The cluster began without you/);
       expect((await expectSameLogs(room, [dan])).join()).toContain('put carried = x');
       await writeKey(room, dan, 'guest');
 
@@ -49,7 +49,7 @@ describe('epochs', () => {
       requestEpoch(ana, { profile: 'fast', seats: voters.map((one) => sessionOf(one).id) });
       await expectOnScreens(room, room.people, epochOn, 2);
       await waitForLeader(room, room.people);
-      await expectOnScreens(room, room.people, quorumLineOn, '3 seats, 3 heard, 2 needed');
+      await expectOnScreens(room, room.people, quorumLineOn, '3 replicas, 3 reachable, 2 needed');
       expect(room.people.filter(({ view }) => view?.header.seated).map(({ name }) => name)).toEqual(
         ['Ana', 'Cleo', 'Dan'],
       );
@@ -88,7 +88,7 @@ describe('epochs', () => {
       const noteOn = ({ view }: Person) =>
         view?.header.nextEpoch?.isLate && nextEpochSentence(view.header.nextEpoch, view.header);
       const waits =
-        'Epoch 2 waits until a quorum of the running cluster commits the end of epoch 1.';
+        'The next cluster waits until a quorum of the running one commits its end.';
       await writeKey(room, ana, 'kept', screenWaitMsMax);
       for (const person of [ben, cleo]) await press(room, person, 'Crash');
       requestEpoch(ana);
@@ -98,7 +98,7 @@ describe('epochs', () => {
         room,
         [ana],
         noteOn,
-        `${waits} An epoch that starts empty begins at once.`,
+        `${waits} A cluster that starts empty begins at once.`,
       );
       await press(room, ben, 'Restart');
       await expectOnScreens(room, room.people, epochOn, 2);

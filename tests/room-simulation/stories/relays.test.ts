@@ -59,7 +59,7 @@ test('watchers get all broadcasts along a tree, which repairs itself when one le
       }
       await expectOnScreens(room, left, storeKeysOn, keys.sort());
       await expectTree(room, voters, left);
-      await expectOnScreens(room, left, quorumLineOn, '4 seats, 4 heard, 3 needed');
+      await expectOnScreens(room, left, quorumLineOn, '4 replicas, 4 reachable, 3 needed');
     },
     { protocol: 'pbft', people: plainDevices(4) },
   ));

@@ -67,7 +67,7 @@ const termsOn = (viewer: Person) => protocolNamed(viewOf(viewer).header.protocol
 
 export const epochOn = ({ view }: Person) => view?.header.epoch;
 
-/** `5 seats, 4 heard, 3 needed`. */
+/** `5 replicas, 4 reachable, 3 needed`. */
 export const quorumLineOn = ({ view }: Person) => view && describeQuorumCounts(view.header);
 
 /** What that means while nobody lies: `1 more may crash`. */

@@ -88,7 +88,7 @@ test('[R31] [R32] a latecomer votes while the cluster runs, and a member who lef
     await storeValue(room, leader, 'before', 'Dan came');
     const dan = room.invite();
     await lead(room, leader, 'Admit', dan);
-    await expectOnScreens(room, room.people, quorumLineOn, '4 seats, 4 heard, 3 needed');
+    await expectOnScreens(room, room.people, quorumLineOn, '4 replicas, 4 reachable, 3 needed');
     await expectText(room, () => viewOf(leader).requestStatus, 'Dan can vote now');
     expect(viewOf(dan).header).toMatchObject({ seated: true, unseatedBecause: '' });
     await storeValue(room, dan, 'dan', 'votes');
@@ -98,11 +98,11 @@ test('[R31] [R32] a latecomer votes while the cluster runs, and a member who lef
     // Three of four are needed now, and Dan is one of them.
     gone.tab.close();
     const rest = peopleExcept(room.people, gone);
-    await expectOnScreens(room, rest, quorumLineOn, '4 seats, 3 heard, 3 needed');
+    await expectOnScreens(room, rest, quorumLineOn, '4 replicas, 3 reachable, 3 needed');
     expect(seatOn(leader, gone)).toMatchObject({ stale: true });
     await storeValue(room, dan, 'three', 'of four');
     await lead(room, leader, 'Remove', gone);
-    await expectOnScreens(room, rest, quorumLineOn, '3 seats, 3 heard, 2 needed');
+    await expectOnScreens(room, rest, quorumLineOn, '3 replicas, 3 reachable, 2 needed');
     await expectEvent(room, leader, `${gone.name} can no longer vote`);
     await storeValue(room, dan, 'three', 'are enough');
     await expectStored(room, rest, { three: 'are enough' });
@@ -121,7 +121,7 @@ if (isFullSize) {
         await lead(room, ana, 'Admit', ben);
         await expectEvent(room, ana, 'sends Ben its snapshot');
         await expectEvent(room, ben, 'Ben loads a snapshot up to entry');
-        await expectOnScreens(room, [ana, ben], quorumLineOn, '2 seats, 2 heard, 2 needed');
+        await expectOnScreens(room, [ana, ben], quorumLineOn, '2 replicas, 2 reachable, 2 needed');
         await storeValue(room, ben, 'ben', 'votes');
         await expectStored(room, [ana, ben], { before: 'Ben came', ben: 'votes' });
         await expectSameLogs(room, [ana, ben]);

@@ -10,9 +10,9 @@ const vitals = (voters: number, alive: number, quorum: number) =>
   ({ voters, learners: 0, alive, quorum }) as RoomHeader;
 
 it('says how many more failures the room can take', () => {
-  expect(describeQuorumCounts(vitals(5, 4, 3))).toBe('5 seats, 4 heard, 3 needed');
+  expect(describeQuorumCounts(vitals(5, 4, 3))).toBe('5 replicas, 4 reachable, 3 needed');
   const learning = { ...vitals(5, 4, 3), learners: 1 };
-  expect(describeQuorumCounts(learning)).toBe('5 seats and 1 learner, 4 heard, 3 needed');
+  expect(describeQuorumCounts(learning)).toBe('5 replicas and 1 learner, 4 reachable, 3 needed');
   const { terms } = raft;
   expect(describeFaultMargin(vitals(5, 4, 3), terms, 0)).toEqual({
     tone: 'ok',
@@ -21,7 +21,7 @@ it('says how many more failures the room can take', () => {
   expect(describeFaultMargin(vitals(5, 3, 3), terms, 0).tone).toBe('unknown');
   expect(describeFaultMargin(vitals(5, 1, 3), terms, 0)).toEqual({
     tone: 'fail',
-    text: 'cannot commit: 2 more must be heard',
+    text: 'cannot commit: 2 more must be reachable',
   });
 });
 
@@ -29,10 +29,10 @@ it('raises no alarm about seats that were never heard yet', () => {
   const starting = { ...vitals(5, 1, 3), unheard: 4 };
   expect(describeFaultMargin(starting, raft.terms, 0)).toEqual({
     tone: 'plain',
-    text: '4 not heard yet',
+    text: 'no news of 4 yet',
   });
   const lost = { ...vitals(5, 1, 3), unheard: 1 };
-  expect(describeFaultMargin(lost, raft.terms, 0).text).toBe('cannot commit: 2 more must be heard');
+  expect(describeFaultMargin(lost, raft.terms, 0).text).toBe('cannot commit: 2 more must be reachable');
 });
 
 it('promises no more than f for PBFT, though a quorum of six would survive two crashes', () => {

@@ -17,7 +17,7 @@
     readonly steps: SpaceTimeView;
     readonly view: Pick<StagePicture, 'header' | 'seats'>;
     readonly findStep: RecordedStepFinder;
-    /** Closes the sheet that it fills; absent in a panel. */
+    /** Closes the sheet that it fills; absent in the inspector. */
     readonly onClose?: () => void;
   }
   const { steps, view, findStep, onClose }: Props = $props();
@@ -207,11 +207,11 @@
   }
 
   .diagram.panel {
-    display: block;
-    margin: 0;
+    flex: 1 0 14rem;
+    grid-template-columns: minmax(0, 1fr);
   }
 
-  .panel .box {
-    height: 22rem;
+  .panel.details {
+    grid-template-rows: minmax(0, 1fr) minmax(0, 1fr);
   }
 </style>

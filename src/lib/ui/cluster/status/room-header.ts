@@ -11,10 +11,11 @@ import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import type { WritingState } from '#runtime/room/writing/room-writer.ts';
-import { type SeatView, isSeatAlive, isAwaitingFirstReport } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import { memberNameTag } from '#ui/cluster/model/foreign/text-tags.ts';
 import { type FacilitationView, displayedFacilitatorOf } from './facilitation.ts';
 import type { SignalingView } from './signaling-view.ts';
+import { quorumCountsOf } from './status-text.ts';
 
 /** What the room of a group shows about itself. */
 export interface GroupRoomView {
@@ -135,11 +136,7 @@ export function roomHeaderOf(
     partition: roomConfig?.partition ?? null,
     recorded: roomConfig?.recorded ?? true,
     relayed: roomConfig?.relayed ?? false,
-    voters: voters.length,
-    learners: seats.filter(({ membership }) => membership === 'learner').length,
-    alive: voters.filter((seat) => isSeatAlive(seat) && !seat.summary?.isRecovering).length,
-    quorum: protocol.quorum(voters.length, switches),
-    unheard: voters.filter(isAwaitingFirstReport).length,
+    ...quorumCountsOf(seats, protocol.quorum(voters.length, switches)),
     signaling,
     seated: run?.seated ?? false,
     unseatedBecause: unseatedBecause(session),

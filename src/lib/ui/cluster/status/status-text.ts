@@ -4,14 +4,28 @@ import { freezeMsMax } from '#runtime/room/config/room-config.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
 import { formatClockTime, formatDuration, formatElapsed } from '#ui/base/kit/text/durations.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
+import { type SeatView, isAwaitingFirstReport, isSeatAlive } from '#ui/cluster/model/seat-view.ts';
 import type { FacilitatorAbsenceView, FacilitationView } from './facilitation.ts';
 import type { RoomHeader } from './room-header.ts';
 
-/** `5 seats, 4 heard, 3 needed`. */
-export function describeQuorumCounts(header: RoomHeader): string {
-  const learners = header.learners === 0 ? '' : ` and ${pluralize(header.learners, 'learner')}`;
-  const seats = pluralize(header.voters, 'seat') + learners;
-  return `${seats}, ${header.alive} heard, ${header.quorum} needed`;
+type QuorumCounts = Pick<RoomHeader, 'voters' | 'learners' | 'alive' | 'quorum' | 'unheard'>;
+
+/** Counts the replicas as far as this screen knows them. */
+export function quorumCountsOf(seats: readonly SeatView[], quorum: number): QuorumCounts {
+  const voters = seats.filter(({ membership }) => membership === 'voter');
+  return {
+    voters: voters.length,
+    learners: seats.filter(({ membership }) => membership === 'learner').length,
+    alive: voters.filter((seat) => isSeatAlive(seat) && !seat.summary?.isRecovering).length,
+    quorum,
+    unheard: voters.filter(isAwaitingFirstReport).length,
+  };
+}
+
+/** `5 replicas, 4 reachable, 3 needed`. */
+export function describeQuorumCounts({ voters, learners, alive, quorum }: QuorumCounts): string {
+  const more = learners === 0 ? '' : ` and ${pluralize(learners, 'learner')}`;
+  return `${pluralize(voters, 'replica')}${more}, ${alive} reachable, ${quorum} needed`;
 }
 
 /** `Leo, who runs this room, has been gone for 40 s. The cluster runs on while it has a quorum.` */
@@ -87,19 +101,19 @@ export function describeFreeze(header: RoomHeader): RoomHoldup {
   return { title, reason: `Clocks and messages wait until ${who}, or until ${end}.` };
 }
 
-/** What the numbers of `describeQuorumCounts` mean for the room. `lying`: how many heard replicas declare that they lie. */
+/** What the numbers of `describeQuorumCounts` mean for the room. `lying`: how many reachable replicas declare that they lie. */
 export function describeFaultMargin(
-  { alive, quorum, voters, unheard, switches }: RoomHeader,
+  { alive, quorum, voters, unheard, switches }: QuorumCounts & Pick<RoomHeader, 'switches'>,
   { spare, may, decision }: Terms,
   lying: number,
 ): { tone: 'plain' | 'ok' | 'unknown' | 'fail'; text: string } {
   if (unheard > 0 && alive + unheard >= quorum) {
-    return { tone: 'plain', text: `${unheard} not heard yet` };
+    return { tone: 'plain', text: `no news of ${unheard} yet` };
   }
   if (alive < quorum) {
     return {
       tone: 'fail',
-      text: `cannot ${decision ? 'decide' : 'commit'}: ${quorum - alive} more must be heard`,
+      text: `cannot ${decision ? 'decide' : 'commit'}: ${quorum - alive} more must be reachable`,
     };
   }
   const left = Math.max(0, spare(alive - lying, voters, switches));

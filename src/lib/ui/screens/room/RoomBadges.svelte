@@ -1,61 +1,26 @@
 <script lang="ts">
   import { protocolNamed } from '#protocols/registry.ts';
   import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
-  /** Badges for everything unusual in the room: frozen, locked, a lab, options that are on. */
-  interface Props {
-    readonly header: RoomHeader;
-  }
-  const { header }: Props = $props();
+  /** Items for `ClusterStatus`: everything unusual in the room. A narrow bar cuts off the last ones. */
+  const { header }: { readonly header: RoomHeader } = $props();
   const on = $derived(
     protocolNamed(header.protocol).switches.filter(({ name }) => header.switches.includes(name)),
   );
 </script>
 
-{#if header.group}
-  <span class="badge">
-    <Icon name="groups" size={14} /><Text value="Group {header.group.number}" />
-  </span>
-{/if}
-{#if header.frozen}<span class="badge frozen"><Icon name="snow" size={14} />Frozen</span>{/if}
 {#if header.recorded}
-  <span class="badge" title="Every tab records what its replica does, with all commands">
-    <Icon name="record" size={14} />Recorded
-  </span>
+  <li title="Every tab records what its replica does, with all commands">recorded</li>
 {/if}
-{#if header.locked}<span class="badge"><Icon name="lock" size={14} />Locked</span>{/if}
-{#if !header.lies}<span class="badge"><Icon name="mask" size={14} />No lies</span>{/if}
 {#if header.bug !== null}
-  <span class="badge lab" title="Every replica of this epoch makes this mistake on purpose">
-    <Text value="Lab: {header.bug}" />
-  </span>
+  <li class="tone-fail" title="Every replica makes this mistake on purpose">
+    <strong><Text value="Lab: {header.bug}" /></strong>
+  </li>
 {/if}
-{#each on as { name, title, gives } (name)}
-  <span class="badge" title={gives}><Text value={title} /></span>
-{/each}
-{#if !header.seated}<span class="badge"><Icon name="screen" size={14} />No seat</span>{/if}
-
-<style>
-  .badge {
-    display: inline-flex;
-    align-items: center;
-    gap: 3px;
-    padding: 0 6px;
-    color: var(--ink);
-    font-weight: var(--semibold);
-    background: var(--sunken);
-    border-radius: 4px;
-  }
-
-  .lab {
-    color: var(--surface);
-    background: var(--fail);
-  }
-
-  .frozen {
-    color: var(--surface);
-    background: var(--ok);
-  }
-</style>
+{#if header.group}<li><Text value="Group {header.group.number}" /></li>{/if}
+{#if header.frozen}<li class="tone-ok"><strong>Frozen</strong></li>{/if}
+{#if header.locked}<li>Locked</li>{/if}
+{#if !header.lies}<li>No lies</li>{/if}
+{#each on as { name, title, gives } (name)}<li title={gives}><Text value={title} /></li>{/each}
+{#if !header.seated}<li>No seat</li>{/if}

@@ -4,7 +4,6 @@
   import { eraColour } from '#ui/base/kit/colours.ts';
   import { summaryFieldsOf } from '#ui/cluster/protocols/summary-fields.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
-  import Sheet from '#ui/base/kit/Sheet.svelte';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import { describeLinkFault, linkTones, describeLink } from '#ui/cluster/model/link-text.ts';
   import { replicaConditionLabels, deviceFaultTexts } from '#ui/cluster/model/seat-text.ts';
@@ -12,14 +11,13 @@
   import { formatDuration } from '#ui/base/kit/text/durations.ts';
   import Text from '#ui/base/translation/Text.svelte';
 
-  /** Everything that this screen knows about one seat. */
+  /** Everything that this screen knows about one replica. */
   interface Props {
     readonly seat: SeatView;
     readonly seats: readonly SeatView[];
     readonly quorum: number;
-    readonly onClose: () => void;
   }
-  const { seat, seats, quorum, onClose }: Props = $props();
+  const { seat, seats, quorum }: Props = $props();
 
   const room = getRoomProtocol();
   const terms = $derived(room.screen.terms);
@@ -41,13 +39,13 @@
   const heard = $derived.by(() => {
     if (seat.mine) return 'This is your own replica.';
     if (seat.slow) return describeSlowness(seat.slow);
-    if (seat.heardAgoMs === null) return 'Nothing has been heard from it yet.';
-    const since = `Last heard ${formatDuration(seat.heardAgoMs)} ago.`;
+    if (seat.heardAgoMs === null) return 'There is no news of it yet.';
+    const since = `Its last news came ${formatDuration(seat.heardAgoMs)} ago.`;
     return seat.stale ? `${since} This is its last known state.` : since;
   });
 </script>
 
-<Sheet title="{seat.name}{seat.mine ? ' (you)' : ''}" {onClose}>
+<div class="stack loose" role="group" aria-label="About {seat.name}">
   <p class:tone-unknown={seat.stale || seat.slow !== null}><Text value={heard} /></p>
   {#if seat.bot !== ''}<p><Text value="Nobody took this seat. It is held by {seat.bot}." /></p>{/if}
   {#if summary?.assumptionBroken}<p class="tone-fail">
@@ -56,7 +54,7 @@
     </p>{/if}
 
   <dl class="facts number">
-    <dt>Machine</dt>
+    <dt>Condition</dt>
     <dd>
       <Text
         value={[replicaConditionLabels[seat.condition], ...deviceFaultTexts(seat)].join(', ')}
@@ -112,9 +110,13 @@
     {/if}
   </section>
   <p class="small soft"><Text value="Replica" /> <code translate="no">{seat.id}</code></p>
-</Sheet>
+</div>
 
 <style>
+  div {
+    grid-template-columns: minmax(0, 1fr);
+  }
+
   dd {
     font-weight: var(--semibold);
   }

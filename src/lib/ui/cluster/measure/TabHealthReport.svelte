@@ -2,7 +2,6 @@
   import type { TabHealth } from './tab-health.ts';
   import type { SignalingView } from '#ui/cluster/status/signaling-view.ts';
   import type { SeatView } from '#ui/cluster/model/seat-view.ts';
-  import Sheet from '#ui/base/kit/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { linkTones, describeLink } from '#ui/cluster/model/link-text.ts';
   import { describeTabLag } from '#ui/cluster/model/slowness.ts';
@@ -12,9 +11,8 @@
     readonly vitals: TabHealth;
     readonly seats: readonly SeatView[];
     readonly signaling: SignalingView;
-    readonly onClose: () => void;
   }
-  const { vitals, seats, signaling, onClose }: Props = $props();
+  const { vitals, seats, signaling }: Props = $props();
 
   /** Chromium refuses the 500th connection of a page. From this number on, the panel advises a reload. */
   const connectionsMany = 350;
@@ -24,7 +22,7 @@
   const refused = $derived(vitals.refusedByPeer.filter((peer) => peer.count > 0));
 </script>
 
-<Sheet title="Health of this tab" {onClose} wide>
+<div class="stack loose">
   <dl class="facts number">
     <dt>Server</dt>
     <dd><Text value={signaling.text === '' ? signaling.state : signaling.text} /></dd>
@@ -52,7 +50,7 @@
   </dl>
 
   <section>
-    <h3>Links</h3>
+    <h4>Links</h4>
     {#if linked.length === 0}
       <p class="soft">All replicas run in this tab.</p>
     {:else}
@@ -74,7 +72,7 @@
   </section>
 
   <section>
-    <h3>Refused as malformed, oversized or hostile</h3>
+    <h4>Refused as malformed, oversized or hostile</h4>
     {#if refused.length === 0}
       <p class="soft">Nothing.</p>
     {:else}
@@ -88,11 +86,11 @@
       </ul>
     {/if}
   </section>
-</Sheet>
+</div>
 
 <style>
-  h3 {
-    margin-bottom: var(--s1);
+  h4 {
+    margin: 0 0 var(--s1);
     font-size: var(--t-m);
   }
 

@@ -1,0 +1,49 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { PaceChoice } from '#protocols/shared/contract/timing.ts';
+  import { protocolNamed } from '#protocols/registry.ts';
+  import Explained from '#ui/base/kit/glossary/Explained.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
+  import type { FaultBudgetView } from '#ui/cluster/lies/forensics.ts';
+  import FaultBudget from '#ui/cluster/stage/FaultBudget.svelte';
+  import { describeQuorumCounts, quorumCountsOf } from '#ui/cluster/status/status-text.ts';
+  import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
+  import InspectorSection from './InspectorSection.svelte';
+
+  /** How the cluster is set up, and how many faults it can still take. */
+  interface Props {
+    readonly picture: Pick<StagePicture, 'header' | 'seats'>;
+    /** Absent in a saved run. */
+    readonly profile?: PaceChoice;
+    readonly budget?: FaultBudgetView | undefined;
+    /** More `dt` and `dd`. */
+    readonly children?: Snippet;
+  }
+  const { picture, profile, budget, children }: Props = $props();
+  const { header, seats } = $derived(picture);
+  const { title, switches } = $derived(protocolNamed(header.protocol));
+  const timeouts = { lecture: 'Lecture', wifi: 'Wi-Fi', fast: 'Fast' } as const;
+</script>
+
+<InspectorSection title="The cluster" summary="Epoch {header.epoch}, {title}">
+  <dl class="facts number">
+    <dt><Explained text="Quorum" /></dt>
+    <dd><Text value={describeQuorumCounts(quorumCountsOf(seats, header.quorum))} /></dd>
+    {#if profile}
+      <dt>Timeouts</dt>
+      <dd><Text value={typeof profile === 'string' ? timeouts[profile] : 'Measured'} /></dd>
+    {/if}
+    {#each switches.filter(({ name }) => header.switches.includes(name)) as one (one.name)}
+      <dt><Text value={one.title} /></dt>
+      <dd><Text value="On. {one.gives}" /></dd>
+    {/each}
+    {@render children?.()}
+  </dl>
+  {#if budget}<p class="small"><FaultBudget {budget} {seats} {title} /></p>{/if}
+</InspectorSection>
+
+<style>
+  dl {
+    grid-template-columns: 6.5em minmax(0, 1fr);
+  }
+</style>

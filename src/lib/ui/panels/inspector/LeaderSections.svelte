@@ -1,0 +1,33 @@
+<script lang="ts">
+  import type { ReplicaControls } from '#runtime/controls/actions.ts';
+  import { pluralize } from '#ui/base/kit/text/amounts.ts';
+  import Text from '#ui/base/translation/Text.svelte';
+  import type { ControlsView } from '#ui/panels/controls/controls-view.ts';
+  import LeaderActions from '#ui/panels/controls/LeaderActions.svelte';
+  import InspectorSection from './InspectorSection.svelte';
+
+  /** What a person can ask of their replica while it leads, and what came of the last request. */
+  interface Props {
+    readonly view: ControlsView;
+    readonly controls: ReplicaControls;
+    /** While a room looks back. */
+    readonly isClosed: boolean;
+  }
+  const { view, controls, isClosed }: Props = $props();
+</script>
+
+{#if view.requestStatus !== ''}
+  <InspectorSection title="You asked">
+    <p class="small" role="status"><Text value={view.requestStatus} /></p>
+  </InspectorSection>
+{/if}
+{#if view.leadership !== null}
+  <InspectorSection title="You lead" summary={pluralize(view.header.voters, 'replica')}>
+    <fieldset class="stack" disabled={isClosed}>
+      <LeaderActions
+        members={view.leadership}
+        onAct={(operation) => controls.perform({ type: 'operate', operation })}
+      />
+    </fieldset>
+  </InspectorSection>
+{/if}

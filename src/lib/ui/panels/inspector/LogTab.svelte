@@ -1,0 +1,38 @@
+<script lang="ts">
+  import type { StoreView } from '#ui/cluster/model/store-view.ts';
+  import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import { committedSentence, storeSentence } from '#ui/cluster/stage/captions.ts';
+  import ForkNote from '#ui/cluster/stage/ForkNote.svelte';
+  import DecisionTable from '#ui/cluster/stage/log/DecisionTable.svelte';
+  import LogNotes from '#ui/cluster/stage/log/LogNotes.svelte';
+  import ProtocolDetail from '#ui/cluster/stage/ProtocolDetail.svelte';
+  import StorePanel from '#ui/cluster/stage/StorePanel.svelte';
+  import type { PastStagePicture, StagePicture } from '#ui/cluster/time/stage-history.ts';
+  import InspectorSection from './InspectorSection.svelte';
+
+  /** The protocol's own picture, all logs, and the state. */
+  interface Props {
+    readonly picture: StagePicture & Partial<PastStagePicture>;
+    /** While a room looks back: its state as it is now. */
+    readonly storeNow?: StoreView | undefined;
+  }
+  const { picture, storeNow }: Props = $props();
+  const { seats, store, removed } = $derived(picture);
+  const room = getRoomProtocol();
+  const { terms, closeUp, instances, isUnordered } = $derived(room.screen);
+</script>
+
+<InspectorSection
+  title={terms.logs}
+  summary={instances || isUnordered ? '' : committedSentence(seats, terms)}
+>
+  <ForkNote {seats} />
+  {#if closeUp}<ProtocolDetail load={closeUp} of={picture} />{/if}
+  <DecisionTable {seats} {removed} />
+  <LogNotes {seats} />
+</InspectorSection>
+{#if !instances}
+  <InspectorSection title="State" summary={storeSentence(store)}>
+    <StorePanel {store} now={storeNow} />
+  </InspectorSection>
+{/if}

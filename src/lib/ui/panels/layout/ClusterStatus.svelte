@@ -1,0 +1,78 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { protocolNamed } from '#protocols/registry.ts';
+  import Text from '#ui/base/translation/Text.svelte';
+  import { countActiveLiars } from '#ui/cluster/lies/fault-budget.ts';
+  import type { FaultBudgetView } from '#ui/cluster/lies/forensics.ts';
+  import { describeFaultMargin, quorumCountsOf } from '#ui/cluster/status/status-text.ts';
+  import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
+
+  /** For the top bar: `PBFT · 3 of 4 needed · no more may fail or lie`. A phone shows only the protocol. */
+  interface Props {
+    readonly picture: Pick<StagePicture, 'header' | 'seats'>;
+    readonly budget: FaultBudgetView | null;
+    /** More `li`. */
+    readonly children?: Snippet;
+  }
+  const { picture, budget, children }: Props = $props();
+  const { header, seats } = $derived(picture);
+  const { title, terms } = $derived(protocolNamed(header.protocol));
+  const counts = $derived(quorumCountsOf(seats, header.quorum));
+  const margin = $derived(
+    describeFaultMargin(
+      { ...counts, switches: header.switches },
+      terms,
+      countActiveLiars(budget, seats),
+    ),
+  );
+  // This screen may reach replicas that cannot reach each other, so then it promises nothing.
+  const isCut = $derived(seats.some(({ faults }) => faults.some(({ cut }) => cut)));
+</script>
+
+<ul class="small soft number" aria-label="Status">
+  <li><strong translate="no">{title}</strong></li>
+  <li class="count-of">
+    <Text value="{counts.quorum} of {counts.voters} needed" /><span class="unseen">
+      <Text value=", {counts.alive} reachable" />
+    </span>
+  </li>
+  {#if !isCut || margin.tone === 'fail'}
+    <li class="count-of margin tone-{margin.tone}"><Text value={margin.text} /></li>
+  {/if}
+  {@render children?.()}
+</ul>
+
+<style>
+  ul {
+    position: relative;
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 0.4em;
+    min-width: 0;
+    /* Two lines. */
+    max-height: 2.6em;
+    overflow: hidden;
+    line-height: 1.3;
+  }
+
+  ul > :global(li:not(:first-child))::before {
+    margin-right: 0.4em;
+    color: var(--ink-soft);
+    font-weight: var(--regular);
+    content: '·';
+  }
+
+  .margin {
+    font-weight: var(--semibold);
+  }
+
+  @media (--phone-upright) {
+    ul {
+      font-size: var(--t-xs);
+    }
+
+    .count-of {
+      display: none;
+    }
+  }
+</style>

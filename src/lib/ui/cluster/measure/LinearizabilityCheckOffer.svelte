@@ -1,32 +1,36 @@
 <script lang="ts">
+  import Note from '#ui/base/kit/Note.svelte';
   import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 
-  /** Offers the check of the clients' answers when the last cut link has healed. */
+  /** Offers the check of the clients' answers for a while after the last cut link has healed. */
   const { seats, onCheck }: { readonly seats: readonly SeatView[]; readonly onCheck: () => void } =
     $props();
+  const offeredMs = 45_000;
   const isCut = $derived(seats.some(({ faults }) => faults.some(({ cut }) => cut)));
   let wasCut = $state(false);
+  const isOffered = $derived(wasCut && !isCut && !seats.some(({ summary }) => summary?.instances));
+
   $effect(() => {
     if (isCut) wasCut = true;
   });
+  $effect(() => {
+    if (!isOffered) return;
+    const timer = setTimeout(() => (wasCut = false), offeredMs);
+    return () => clearTimeout(timer);
+  });
+
+  function onPress() {
+    wasCut = false;
+    onCheck();
+  }
 </script>
 
-{#if wasCut && !isCut && !seats.some(({ summary }) => summary?.instances)}
-  <section class="small row" aria-label="After the partition">
-    <p>No link is cut now. Did anybody get a wrong answer?</p>
-    <button type="button" onclick={onCheck}>Find out</button>
-    <button class="quiet" type="button" onclick={() => (wasCut = false)}>Not now</button>
-  </section>
+{#if isOffered}
+  <Note
+    text="No link is cut now. Did anybody get a wrong answer?"
+    label="After the partition"
+    icon="help"
+    tone="ok"
+    action={{ label: 'Find out', onPress }}
+  />
 {/if}
-
-<style>
-  section {
-    padding: var(--s1) var(--s3);
-    background: var(--ok-wash);
-  }
-
-  button {
-    flex: none;
-    padding-inline: var(--s2);
-  }
-</style>

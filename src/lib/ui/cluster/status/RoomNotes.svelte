@@ -55,14 +55,14 @@
 <style>
   .note {
     gap: var(--s1) var(--s2);
-    padding: var(--s2) var(--s4);
+    padding: var(--s1) var(--s2);
     font-weight: var(--semibold);
     background: var(--sunken);
     border-radius: var(--radius);
   }
 
   .note span {
-    flex: 1 1 16rem;
+    flex: 1 1 12rem;
   }
 
   .gone > span,
@@ -73,7 +73,6 @@
   .hand {
     color: var(--surface);
     background: var(--ok);
-    border-radius: 0;
   }
 
   .problem {
@@ -83,10 +82,8 @@
 
   @media (--phone) {
     .note {
-      padding: var(--s1) var(--s2);
       font-size: var(--t-xs);
-      line-height: 1.3;
-      border-radius: 0;
+      line-height: 1.25;
     }
   }
 </style>

@@ -14,8 +14,8 @@
   const { seats, quorum }: Props = $props();
 
   const shownMs = 4_000;
-  /** More names do not fit a phone. */
-  const namedMax = 7;
+  /** More names do not fit the bar. */
+  const namedMax = 5;
   const room = getRoomProtocol();
   const terms = $derived(room.screen.terms);
   const mine = $derived(seats.find((seat) => seat.mine));
@@ -55,23 +55,21 @@
 <div aria-live="polite">
   {#if isShown && mine && isLeading(mine)}
     <div class="frame" style:--era={eraColour(era, terms.firstEra)}>
-      <div class="card">
-        <Icon name="crown" size={64} />
+      <div class="card row loose">
+        <Icon name="crown" size={24} />
         <strong>You lead now</strong>
-        <p><Text value="In {terms.era} {era}, your device puts the commands in order." /></p>
+        <p><Text value="In {terms.era} {era}, your replica puts the commands in order." /></p>
         {#if voters.length <= namedMax}
-          <ul aria-hidden="true">
+          <ul class="row loose small" aria-hidden="true">
             {#each voters as seat (seat.id)}
               {@const answer = answerOf(seat)}
-              <li class={icons[answer]}>
-                <i><Icon name={icons[answer]} /></i><b class="ellipsis" translate="no">
-                  {seat.name}
-                </b><Text value={answer} />
+              <li class="row tight">
+                <Icon name={icons[answer]} size={14} /><b translate="no">{seat.name}</b><Text value={answer} />
               </li>
             {/each}
           </ul>
         {/if}
-        <p><b><Text value="{quorum} of {voters.length}" /></b> must be with you.</p>
+        <p class="needed"><b><Text value="{quorum} of {voters.length}" /></b> must be with you.</p>
       </div>
     </div>
   {/if}
@@ -82,54 +80,51 @@
     display: contents;
   }
 
-  /* The controls stay in sight: nobody should press what they cannot see. */
+  /* It covers only the top bar: the sentence, the ring and the controls stay in sight. */
   .frame {
     position: fixed;
     inset: 0;
     z-index: 10;
-    border: var(--s2) solid var(--era);
+    border: 6px solid var(--era);
+    border-top: 0;
     pointer-events: none;
   }
 
   .card {
-    display: grid;
-    gap: var(--s3);
-    place-items: center;
-    align-content: center;
-    max-width: 480px;
-    min-height: 50dvh;
-    padding: var(--s4);
+    justify-content: center;
+    height: 52px;
+    padding-inline: var(--s2);
+    overflow: hidden;
     color: var(--on-term);
+    line-height: 1.15;
     background: var(--era);
-    font-size: var(--t-l);
-    text-align: center;
   }
 
   strong {
-    font-size: var(--t-2xl);
-    line-height: 1;
+    flex: none;
+    font-size: var(--t-l);
   }
 
-  ul {
-    display: grid;
-    grid-auto-columns: minmax(0, 64px);
-    grid-auto-flow: column;
-    font-size: var(--t-s);
+  ul,
+  .needed {
+    display: none;
   }
 
-  li b {
-    display: block;
+  @media (--wide) {
+    ul {
+      display: flex;
+    }
+
+    .needed {
+      display: block;
+    }
   }
 
-  i {
-    display: inline-flex;
-    padding: var(--s2);
-    border: 2px dashed var(--on-term);
-    border-radius: 50%;
-  }
-
-  .check i {
-    color: var(--era);
-    background: var(--on-term);
+  @media (--phone) {
+    .card {
+      gap: var(--s2);
+      height: 45px;
+      font-size: var(--t-xs);
+    }
   }
 </style>

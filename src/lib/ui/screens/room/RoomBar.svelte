@@ -1,163 +1,104 @@
-<script lang="ts">
-  import type { Snippet } from 'svelte';
-  import type { FaultBudgetView } from '#ui/cluster/lies/forensics.ts';
-  import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
-  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
-  import FaultBudget from '#ui/cluster/stage/FaultBudget.svelte';
-  import Icon from '#ui/base/kit/Icon.svelte';
-  import RoomBadges from './RoomBadges.svelte';
-  import RoomTools from '#ui/panels/layout/RoomTools.svelte';
-  import type { SheetKind } from '#ui/panels/layout/RoomTools.svelte';
-  import SignalingNote from '#ui/cluster/status/SignalingNote.svelte';
-  import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
-  import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
-  import { countActiveLiars } from '#ui/cluster/lies/fault-budget.ts';
-  import { describeFaultMargin, describeQuorumCounts } from '#ui/cluster/status/status-text.ts';
-  import Explained from '#ui/base/kit/glossary/Explained.svelte';
-  import Text from '#ui/base/translation/Text.svelte';
-
-  /** The bar at the top: the room, the epoch, and whether it can still commit. */
-  interface Props {
-    readonly header: RoomHeader;
-    readonly seats: readonly SeatView[];
-    /** `null` before the first epoch. */
-    readonly budget: FaultBudgetView | null;
-    readonly onSheet: (kind: SheetKind) => void;
-    readonly onLeave: () => void;
-    /** The facilitator's tools. */
-    readonly children: Snippet;
+<script lang="ts" module>
+  /** Leads from the controls back to a lesson, an activity or the wall, or from a bot's screen to the person's own. */
+  export interface BackButton {
+    readonly label: string;
+    readonly onPress: () => void;
   }
-  const { header, seats, budget, onSheet, onLeave, children }: Props = $props();
-  const titles = { lecture: 'lecture pace', wifi: 'Wi-Fi pace', fast: 'fast pace' } as const;
-  const profileLabel = $derived(
-    typeof header.profile === 'string' ? titles[header.profile] : 'measured pace',
-  );
-  const timeTravel = getTimeTravel();
-  const room = getRoomProtocol();
-  const hope = $derived(
-    describeFaultMargin(header, room.screen.terms, countActiveLiars(budget, seats)),
-  );
 </script>
 
-<header class="toolbar" class:full={header.facilitator}>
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import { media } from '#ui/base/kit/styles/media.ts';
+  import Text from '#ui/base/translation/Text.svelte';
+  import ClusterStatus from '#ui/panels/layout/ClusterStatus.svelte';
+  import TopBar from '#ui/panels/layout/TopBar.svelte';
+  import FacilitatorTools from '#ui/panels/facilitator/FacilitatorTools.svelte';
+  import RoomBadges from './RoomBadges.svelte';
+  import RoomMenu from './RoomMenu.svelte';
+  import type { RoomSheet } from './RoomSheets.svelte';
+  import type { RoomActions, RoomView } from './room-view.ts';
+
+  /** The bar of a running room: its code, its status as it is now, a facilitator's tools, and the menu. */
+  interface Props {
+    readonly view: RoomView;
+    readonly actions: RoomActions;
+    readonly back: BackButton | null;
+    readonly lessons: Snippet;
+    readonly menuItems: Snippet;
+    readonly onSheet: (sheet: RoomSheet) => void;
+  }
+  const { view, actions, back, lessons, menuItems, onSheet }: Props = $props();
+  const { header } = $derived(view);
+  const wide = new MediaQuery(media.wide);
+  const phone = new MediaQuery(media.phone);
+  const showsCode = $derived(!back || !phone.current);
+</script>
+
+{#snippet facilitatorTools()}
+  {#if header.facilitator}
+    <FacilitatorTools {header} seats={view.seats} {actions} {lessons} />
+  {/if}
+{/snippet}
+
+<TopBar>
   <h1 class="unseen"><Text value="Room {header.code}" /></h1>
-  <button
-    class="code mono"
-    type="button"
-    onclick={() => onSheet('invite')}
-    aria-label="Room {header.code}: show code and QR"
-  >
-    <Icon name="qr" /><span translate="no">{header.code}</span>
-  </button>
-  <div class="what">
-    <div class="first wrap spread">
-      <p class="vitals number">
-        <Text value={timeTravel().picture ? 'Now: ' : ''} /><Explained
-          text={describeQuorumCounts(header)}
-        />:
-        <span class="tone-{hope.tone}"><Text value={hope.text} /></span>
-      </p>
-      <span class="signaling"><SignalingNote signaling={header.signaling} /></span>
-    </div>
-    <p class="small soft about row wrap">
-      <Explained text="Epoch {header.epoch}, {header.protocolTitle}, {profileLabel}" />
-      {#if budget}
-        <span class:usual={budget.declared.length === 0}>
-          <FaultBudget {budget} {seats} title={header.protocolTitle} />
-        </span>
-      {/if}
-      <RoomBadges {header} />
-    </p>
-  </div>
-  <RoomTools {onSheet} {onLeave} {children} />
-</header>
+  {#if back}
+    <button class="back primary" type="button" onclick={back.onPress}>
+      <Icon name="earlier" size={18} /><span class="ellipsis"><Text value={back.label} /></span>
+    </button>
+  {/if}
+  {#if showsCode}
+    <button
+      class="code"
+      class:quiet={phone.current}
+      type="button"
+      aria-label="Room {header.code}: show code and QR"
+      aria-haspopup="dialog"
+      onclick={() => onSheet('invite')}
+    >
+      <Icon name="qr" size={18} /><span translate="no">{header.code}</span>
+    </button>
+  {/if}
+  <ClusterStatus picture={view} budget={view.forensics?.budget ?? null}>
+    <RoomBadges {header} />
+  </ClusterStatus>
+  {#snippet tools()}
+    {#if wide.current}{@render facilitatorTools()}{/if}
+    <RoomMenu
+      {view}
+      {actions}
+      tools={wide.current ? undefined : facilitatorTools}
+      offersInvite={!showsCode}
+      {menuItems}
+      {onSheet}
+    />
+  {/snippet}
+</TopBar>
 
 <style>
-  header {
-    gap: var(--s2) var(--s3);
+  button {
+    flex: none;
+    padding-inline: var(--s3);
   }
 
   .code {
-    flex: none;
-    padding-inline: var(--s3);
-    font-size: var(--t-l);
+    font-family: var(--mono);
     font-weight: var(--bold);
-    letter-spacing: 0.06em;
+    letter-spacing: 0.04em;
   }
 
-  .what {
-    flex: 1;
-    min-width: 0;
-  }
-
-  .first {
-    gap: 0 var(--s2);
-  }
-
-  .vitals {
-    font-weight: var(--semibold);
-    line-height: 1.25;
-  }
-
-  .about {
-    gap: 0 var(--s2);
+  .back {
+    gap: var(--s1);
+    max-width: 75%;
+    min-height: 34px;
+    padding-left: var(--s1);
   }
 
   @media (--phone) {
-    header {
-      flex-wrap: wrap;
-      gap: 0 var(--s2);
-      padding: 2px var(--s1) 2px var(--s2);
-    }
-
-    .what {
-      order: 3;
-      flex: 1 1 100%;
-      min-width: 0;
-      padding-block: 2px;
-    }
-
-    .vitals {
-      font-size: var(--t-s);
-    }
-
-    .about {
-      font-size: var(--t-xs);
-    }
-
-    .about :global(.budget) {
-      font-weight: var(--regular);
-      line-height: 1.2;
-    }
-
-    /* While nobody lies, the line above says the same. */
-    .usual {
-      display: none;
-    }
-
     .code {
-      min-height: 40px;
       padding-inline: var(--s2);
-    }
-
-    /* It says something here only if there is a problem. */
-    .signaling {
-      display: none;
-    }
-
-    .signaling:has(:global(.bad)) {
-      display: block;
-    }
-  }
-
-  /* A facilitator has three more tools, and the bar must stay one row. */
-  @media (--very-narrow), (--phone-sideways) {
-    .code {
-      font-size: var(--t-m);
-    }
-
-    .full .code :global(svg) {
-      display: none;
     }
   }
 </style>

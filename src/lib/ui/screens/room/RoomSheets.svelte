@@ -1,75 +1,79 @@
 <script lang="ts" module>
-  import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-  import type { SheetKind } from '#ui/panels/layout/RoomTools.svelte';
-
-  export type OpenSheet =
-    | { readonly kind: SheetKind }
-    | { readonly kind: 'seat'; readonly seat: ReplicaId };
+  export type RoomSheet = 'invite' | 'legend' | 'epoch' | 'recording' | 'facilitators';
 </script>
 
 <script lang="ts">
-  import LinearizabilityPanel from '#ui/cluster/measure/LinearizabilityPanel.svelte';
-  import Invite from '#ui/screens/lobby/Invite.svelte';
-  import Legend from '#ui/cluster/stage/legend/Legend.svelte';
-  import MessageCounts from '#ui/cluster/measure/MessageCounts.svelte';
-  import type { RoomView, RoomActions } from './room-view.ts';
-  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
-  import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
-  import SeatSheet from '#ui/cluster/stage/SeatSheet.svelte';
-  import SpaceTimeDiagram from '#ui/cluster/diagram/SpaceTimeDiagram.svelte';
   import Sheet from '#ui/base/kit/Sheet.svelte';
-  import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
-  import TabHealthSheet from '#ui/cluster/measure/TabHealthSheet.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
+  import Legend from '#ui/cluster/stage/legend/Legend.svelte';
+  import { facilitatorNames } from '#ui/cluster/status/status-text.ts';
+  import EpochSheet from '#ui/panels/epoch/EpochSheet.svelte';
+  import PairingCodeForm from '#ui/panels/people/PairingCodeForm.svelte';
+  import Invite from '#ui/screens/lobby/Invite.svelte';
+  import SaveRun from '#ui/screens/saved-run/SaveRun.svelte';
+  import type { RoomView, RoomActions } from './room-view.ts';
 
   /** The sheet that is open over the room, if any. */
   interface Props {
-    readonly sheet: OpenSheet | null;
+    readonly sheet: RoomSheet | null;
     readonly view: RoomView;
-    /** As the stage shows them, now or in the past. */
-    readonly seats: readonly SeatView[];
-    readonly actions: Pick<RoomActions, 'startLinearizabilityCheck' | 'findStep'>;
+    readonly actions: RoomActions;
     readonly onClose: () => void;
   }
-  const { sheet, view, seats, actions, onClose }: Props = $props();
-  const seat = $derived(
-    sheet?.kind === 'seat' ? seats.find((one) => one.id === sheet.seat) : undefined,
-  );
-  const room = getRoomProtocol();
-  const timeTravel = getTimeTravel();
-
-  function show(moment: number) {
-    timeTravel().show(moment);
-    onClose();
-  }
+  const { sheet, view, actions, onClose }: Props = $props();
+  const { header, members, seats } = $derived(view);
 </script>
 
-{#if sheet?.kind === 'invite'}
+{#if sheet === 'invite'}
   <Sheet title="Invite" {onClose}>
-    <Invite code={view.header.code} url={view.header.inviteUrl} tabUrl={view.header.tabUrl} />
+    <Invite code={header.code} url={header.inviteUrl} tabUrl={header.tabUrl} />
   </Sheet>
-{:else if sheet?.kind === 'legend'}
+{:else if sheet === 'legend'}
   <Legend {onClose} />
-{:else if sheet?.kind === 'measured' || sheet?.kind === 'answers'}
-  <Sheet title="Measured in this room" {onClose} wide>
-    {#if view.counts && sheet.kind === 'measured'}<MessageCounts counts={view.counts} />{/if}
-    {#if !room.screen.instances}<LinearizabilityPanel
-        linearizability={view.linearizability}
-        hasLocalReads={view.header.ways.includes('local')}
-        onCheck={actions.startLinearizabilityCheck}
-        onShow={show}
-      />{/if}
-  </Sheet>
-{:else if sheet?.kind === 'steps' && view.steps}
-  <Sheet title="Steps and messages" {onClose} full>
-    <SpaceTimeDiagram steps={view.steps} {view} findStep={actions.findStep} {onClose} />
-  </Sheet>
-{:else if sheet?.kind === 'vitals'}
-  <TabHealthSheet
-    vitals={view.vitals}
-    seats={view.seats}
-    signaling={view.header.signaling}
+{:else if sheet === 'epoch' && header.facilitator}
+  <EpochSheet
+    {header}
+    {members}
+    {seats}
     {onClose}
+    onPlan={(plan) => {
+      onClose();
+      void actions.newEpoch(plan);
+    }}
   />
-{:else if seat}
-  <SeatSheet {seat} {seats} quorum={view.header.quorum} {onClose} />
+{:else if sheet === 'recording'}
+  <Sheet title="Recording" {onClose}>
+    <SaveRun
+      recorded={header.recorded}
+      isFacilitator={header.facilitator}
+      onSave={actions.saveRun}
+    />
+    {#if view.forensics?.exports}
+      <button type="button" onclick={actions.saveTranscript}>Save what was signed</button>
+    {/if}
+    {#if header.facilitator}
+      <div class="with-button">
+        <span class="small soft">
+          <Text
+            value={header.recorded
+              ? 'If you stop, all tabs delete what they have recorded.'
+              : 'Each replica is recorded from its next start.'}
+          />
+        </span>
+        <button type="button" onclick={() => actions.record(!header.recorded)}>
+          <Text value={header.recorded ? 'Stop recording' : 'Record again'} />
+        </button>
+      </div>
+    {/if}
+  </Sheet>
+{:else if sheet === 'facilitators'}
+  <Sheet title="Facilitators" {onClose}>
+    <p><Text value={facilitatorNames(header.facilitation)} /></p>
+    <PairingCodeForm
+      onCode={(code) => {
+        onClose();
+        actions.askPairing(code);
+      }}
+    />
+  </Sheet>
 {/if}

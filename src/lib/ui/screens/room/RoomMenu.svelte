@@ -1,0 +1,95 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import MenuGroup from '#ui/base/kit/MenuGroup.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
+  import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
+  import SeatTransfers from '#ui/panels/bots/SeatTransfers.svelte';
+  import HallSwitch from '#ui/panels/facilitator/HallSwitch.svelte';
+  import BarMenu from '#ui/panels/layout/BarMenu.svelte';
+  import { getPeopleSheetOpener } from '#ui/panels/people/people-sheet-context.ts';
+  import type { RoomSheet } from './RoomSheets.svelte';
+  import type { RoomActions, RoomView } from './room-view.ts';
+
+  /** The menu *Room* of a running room. */
+  interface Props {
+    readonly view: RoomView;
+    readonly actions: RoomActions;
+    /** The facilitator's tools, if the bar has no room for them. */
+    readonly tools: Snippet | undefined;
+    /** The same for the room's code. */
+    readonly offersInvite: boolean;
+    /** A facilitator's buttons for activities, the wall and the remote. */
+    readonly menuItems: Snippet;
+    readonly onSheet: (sheet: RoomSheet) => void;
+  }
+  const { view, actions, tools, offersInvite, menuItems, onSheet }: Props = $props();
+  const { header, seatTransfers } = $derived(view);
+  const timeTravel = getTimeTravel();
+  const isPast = $derived(timeTravel().picture !== null);
+  const people = getPeopleSheetOpener();
+  const behindPeople = $derived.by(() => {
+    const opener = tools && people();
+    return opener ? opener.waiting + opener.hands + opener.flooding : 0;
+  });
+</script>
+
+{#snippet opens(sheet: RoomSheet, icon: 'epoch' | 'qr' | 'record' | 'person', label: string)}
+  <button type="button" aria-haspopup="dialog" onclick={() => onSheet(sheet)}>
+    <Icon name={icon} /><Text value={label} />
+  </button>
+{/snippet}
+
+<BarMenu
+  label="Room"
+  waiting={seatTransfers.length + behindPeople}
+  onLegend={() => onSheet('legend')}
+  onLeave={actions.leave}
+>
+  {#if header.facilitator}
+    {#if tools}
+      <MenuGroup title="Lead the room">
+        {@render tools()}
+        <!-- KEEP -->
+      </MenuGroup>
+    {/if}
+    <MenuGroup title="The cluster">
+      <fieldset disabled={isPast}>
+        {#if seatTransfers.length > 0}
+          <SeatTransfers {seatTransfers} onTransfer={actions.giveSeat} />
+        {/if}
+        {@render opens('epoch', 'epoch', 'Change the cluster…')}
+        <button type="button" onclick={actions.healAll}>
+          <Icon name="heal" />Heal all links, clocks and disks
+        </button>
+        <button type="button" onclick={() => actions.allowLies(!header.lies)}>
+          <Icon name="mask" /><Text value={header.lies ? 'Forbid lies' : 'Allow lies'} />
+        </button>
+      </fieldset>
+    </MenuGroup>
+    <MenuGroup title="Workshop">
+      <fieldset disabled={isPast}>
+        {@render menuItems()}
+        {#if !header.group}
+          <div class="hall"><HallSwitch hall={view.hall} onSet={actions.setHall} /></div>
+        {/if}
+      </fieldset>
+    </MenuGroup>
+  {/if}
+  {#snippet screenItems()}
+    {#if offersInvite}{@render opens('invite', 'qr', 'Invite…')}{/if}
+    {@render opens('recording', 'record', 'Recording…')}
+    {#if !header.facilitator}{@render opens('facilitators', 'person', 'Facilitators…')}{/if}
+  {/snippet}
+</BarMenu>
+
+<style>
+  /* Disables the orders while their person looks back, and changes nothing else. */
+  fieldset {
+    display: contents;
+  }
+
+  .hall {
+    padding: 0 var(--s2) var(--s1);
+  }
+</style>

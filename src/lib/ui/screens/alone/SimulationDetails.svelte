@@ -1,0 +1,102 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { variantNamed } from '#protocols/shared/checking/harness.ts';
+  import type { ReplicaControls } from '#runtime/controls/actions.ts';
+  import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
+  import LiesTab from '#ui/cluster/lies/LiesTab.svelte';
+  import LinearizabilityPanel from '#ui/cluster/measure/LinearizabilityPanel.svelte';
+  import MessageCounts from '#ui/cluster/measure/MessageCounts.svelte';
+  import type { LinearizabilityView } from '#ui/cluster/measure/room-measurements.ts';
+  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+  import EventList from '#ui/cluster/stage/EventList.svelte';
+  import type { ControlsView } from '#ui/panels/controls/controls-view.ts';
+  import ClusterFacts from '#ui/panels/inspector/ClusterFacts.svelte';
+  import type { InspectorState } from '#ui/panels/inspector/inspector-state.svelte.ts';
+  import InspectorSection from '#ui/panels/inspector/InspectorSection.svelte';
+  import LeaderSections from '#ui/panels/inspector/LeaderSections.svelte';
+  import LogTab from '#ui/panels/inspector/LogTab.svelte';
+  import ReplicaTab from '#ui/panels/inspector/ReplicaTab.svelte';
+  import StepsTab from '#ui/panels/inspector/StepsTab.svelte';
+  import BranchTree from './branches/BranchTree.svelte';
+  import { checkTimelineLinearizability, messageCountsAt } from './measurements.ts';
+  import type { SimulatedCluster } from './simulated-cluster.svelte.ts';
+
+  /** The chosen tab of a simulated cluster's inspector. */
+  interface Props {
+    readonly inspector: InspectorState;
+    readonly cluster: SimulatedCluster;
+    readonly view: ControlsView;
+    readonly controls: ReplicaControls;
+    readonly seatActions: Snippet<[SeatView]>;
+    readonly onCompare: () => void;
+  }
+  const { inspector, cluster, view, controls, seatActions, onCompare }: Props = $props();
+  const { timeline, frame, picture, machines, timeTravel } = $derived(cluster);
+  const { harness, genesis } = $derived(timeline);
+  // The observer changes its chart in place, so each frame needs a new object.
+  const steps = $derived((void frame, snapshotOf(timeline.observer.tracker.steps)));
+
+  /** The result of a check belongs to the branch that was checked. */
+  let check = $state.raw<{ readonly of: object; readonly view: LinearizabilityView } | null>(null);
+
+  function checkAnswers(local: boolean) {
+    const of = timeline;
+    timeTravel.show(timeTravel.position);
+    void checkTimelineLinearizability(of, local, (view) => (check = { of, view }));
+  }
+</script>
+
+{#if inspector.tab === 'Log'}
+  <LogTab {picture} />
+{:else if inspector.tab === 'Events'}
+  {#if cluster.branches.length > 1}
+    <InspectorSection title="Branches"><BranchTree {cluster} {onCompare} /></InspectorSection>
+  {/if}
+  <EventList events={cluster.events} />
+{:else if inspector.tab === 'Steps'}
+  {#key timeline}<StepsTab {steps} {picture} findStep={timeline.findStep} />{/key}
+{:else if inspector.tab === 'Replica'}
+  <ReplicaTab {inspector} seats={machines} quorum={picture.header.quorum} {seatActions}>
+    {#snippet own()}<LeaderSections {view} {controls} isClosed={false} />{/snippet}
+  </ReplicaTab>
+  <InspectorSection title="You are">
+    <div translate="no">
+      <SegmentedControl
+        label="You are"
+        options={machines.map(({ name }) => name)}
+        chosen={cluster.machine}
+        onChoose={(index) => {
+          cluster.machine = index;
+          inspector.seat = null;
+        }}
+      />
+    </div>
+  </InspectorSection>
+{:else if inspector.tab === 'Lies'}
+  <LiesTab />
+{:else}
+  {@const counts = messageCountsAt(timeline, frame)}
+  <ClusterFacts {picture} profile={genesis.profile} budget={view.forensics?.budget}>
+    <dt>Simulated</dt>
+    <dd>
+      <Text
+        value="Clocks, network{harness.protocol.signed ? ', disks and keys' : ' and disks'}. The
+        protocol’s code is real."
+      />
+    </dd>
+    {#if genesis.bug}
+      <dt>Mistake</dt>
+      <dd><Text value="Changed in all replicas: {variantNamed(harness, genesis.bug)?.title}" /></dd>
+    {/if}
+  </ClusterFacts>
+  {#if counts}<MessageCounts {counts} />{/if}
+  {#if !harness.protocol.instances}
+    <LinearizabilityPanel
+      linearizability={check?.of === timeline ? check.view : { state: 'idle' }}
+      hasLocalReads={view.header.ways.includes('local')}
+      onCheck={checkAnswers}
+      onShow={(moment) => timeTravel.show(moment)}
+    />
+  {/if}
+{/if}

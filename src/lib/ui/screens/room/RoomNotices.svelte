@@ -1,0 +1,49 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import Note from '#ui/base/kit/Note.svelte';
+  import LinearizabilityCheckOffer from '#ui/cluster/measure/LinearizabilityCheckOffer.svelte';
+  import RoomNotes from '#ui/cluster/status/RoomNotes.svelte';
+  import SignalingNote from '#ui/cluster/status/SignalingNote.svelte';
+  import type { InspectorState } from '#ui/panels/inspector/inspector-state.svelte.ts';
+  import type { RoomActions, RoomView } from './room-view.ts';
+
+  /** The notices under the sentence of a live room, the most urgent first. */
+  interface Props {
+    readonly view: RoomView;
+    readonly actions: RoomActions;
+    readonly inspector: InspectorState;
+    /** Notices of the page. */
+    readonly children: Snippet;
+  }
+  const { view, actions, inspector, children }: Props = $props();
+  const { header, files } = $derived(view);
+  const isServerLost = $derived(['reconnecting', 'refused'].includes(header.signaling.state));
+  const isFileOffered = $derived(
+    header.protocol === 'own' &&
+      header.seated &&
+      files.offer !== null &&
+      files.offer.source !== files.file.source,
+  );
+</script>
+
+<RoomNotes {header} {actions} />
+{#if isServerLost}<SignalingNote signaling={header.signaling} />{/if}
+{#if isFileOffered && !(inspector.isOpen && inspector.tab === 'Replica')}
+  <Note
+    text="A facilitator offers you a file for your replica."
+    label="An offered file"
+    icon="disk"
+    tone="ok"
+    action={{ label: 'See it', onPress: () => inspector.openAtSeat(null) }}
+  />
+{/if}
+{#key header.epoch}
+  <LinearizabilityCheckOffer
+    seats={view.seats}
+    onCheck={() => {
+      inspector.open('Measured');
+      actions.startLinearizabilityCheck(false);
+    }}
+  />
+{/key}
+{@render children()}

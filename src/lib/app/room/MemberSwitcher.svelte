@@ -1,19 +1,15 @@
 <script lang="ts">
   import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
-  import Text from '#ui/base/translation/Text.svelte';
   import { memberNameTag } from '#ui/cluster/model/foreign/text-tags.ts';
+  import InspectorSection from '#ui/panels/inspector/InspectorSection.svelte';
   import type { TabScreens } from './tab-screens.svelte.ts';
 
-  /** Chooses among the members that this tab holds, if there is a choice. */
-  interface Props {
-    readonly screens: TabScreens;
-  }
-  const { screens }: Props = $props();
+  /** Chooses among the members that this tab holds, with or without a seat, if there is a choice. */
+  const { screens }: { readonly screens: TabScreens } = $props();
 </script>
 
 {#if screens.all.length > 1}
-  <nav class="row wrap" aria-label="Screens">
-    <span class="soft small"><Text value="Choose one of {screens.all.length} screens:" /></span>
+  <InspectorSection title="Screens in this tab" summary="Each bot has its own.">
     <SegmentedControl
       label="Whose screen"
       options={screens.all.map(
@@ -22,12 +18,5 @@
       chosen={screens.chosen}
       onChoose={(index) => screens.choose(index)}
     />
-  </nav>
+  </InspectorSection>
 {/if}
-
-<style>
-  nav {
-    gap: 0 var(--s2);
-    margin-left: auto;
-  }
-</style>

@@ -20,7 +20,6 @@
   import WallLobby from '#ui/screens/lobby/WallLobby.svelte';
   import PeopleButton from '#ui/panels/people/PeopleButton.svelte';
   import RoomNotes from '#ui/cluster/status/RoomNotes.svelte';
-  import KeepScreenOnNote from '#ui/screens/room/KeepScreenOnNote.svelte';
   import { setRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import LessonPicker from '#features/workshop/ui/lessons/picker/LessonPicker.svelte';
   import ResultsButton from '#features/workshop/ui/lessons/room/ResultsButton.svelte';
@@ -31,13 +30,12 @@
   import { prefetchWorkers } from '#runtime/tab/prefetch-workers.ts';
   import { setTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import TabTitle from './TabTitle.svelte';
-  import Room from '#ui/screens/room/Room.svelte';
+  import RunningRoom from './RunningRoom.svelte';
   import { roomHash } from '#ui/base/addresses/addresses.ts';
   import { getApp } from '#app/shell/app-context.ts';
   import ActivityScreen from '#ui/screens/room/ActivityScreen.svelte';
   import ActivityStartButtons from '#ui/screens/room/ActivityStartButtons.svelte';
   import StudentFilePanelsLoader from './StudentFilePanelsLoader.svelte';
-  import LieEditorLoader from './LieEditorLoader.svelte';
   import ScreenNav from './ScreenNav.svelte';
   import type { MemberScreen } from './select-screen.ts';
   import { saveRun, saveTranscript } from '#ui/screens/saved-run/save-files.ts';
@@ -152,7 +150,7 @@
   </button>
 {/snippet}
 
-{#snippet startButtons(view: RoomView, place: 'lobby' | 'controls')}
+{#snippet activityButtons(view: RoomView, place: 'lobby' | 'controls')}
   <ActivityStartButtons
     controllers={screen.activities.all}
     {view}
@@ -168,11 +166,7 @@
 <TabTitle status={screen.tabStatus} />
 {#if view && selected}
   {#if selected.back && selected.type !== 'room' && selected.type !== 'lobby'}
-    <ScreenNav
-      back={selected.back}
-      screens={null}
-      {toWall}
-      onBack={() => (screens.wantsControls = false)}
+    <ScreenNav back={selected.back} onBack={() => (screens.wantsControls = false)}
     />
   {/if}
   {#if selected.type === 'remote'}
@@ -198,27 +192,12 @@
       onSeat={watching ? null : (wantsSeat) => screens.chooseSeat(wantsSeat)}
     />
   {:else if selected.type === 'room'}
-    <Room {view} actions={room} {files}>
-      {#snippet lieEditor(onClose)}<LieEditorLoader {view} actions={room} {onClose} />{/snippet}
-      {#snippet menuItems()}
-        {#if !lessons.isOn}
-          {#if lessons.controller}<LessonPicker {lessons} members={view.members} />{/if}
-          <ResultsButton session={screen.session} {lessons} />
-          {@render startButtons(view, 'controls')}
-          {@render toWall()}
-        {/if}
+    <RunningRoom {screen} {view} actions={room} backTo={selected.back} {watching} {files}>
+      {#snippet startButtons()}
+        {@render activityButtons(view, 'controls')}
+        {@render toWall()}
       {/snippet}
-      {#if app.lifecycle.showsScreenNote}<KeepScreenOnNote
-          onRead={() => app.lifecycle.dismissScreenNote()}
-        />{/if}
-      <ScreenNav
-        back={selected.back}
-        caption={lessons.view?.caption}
-        screens={watching ? null : screens}
-        {toWall}
-        onBack={() => (screens.wantsControls = false)}
-      />
-    </Room>
+    </RunningRoom>
   {:else if selected.type === 'wallLobby'}
     <WallLobby code={view.header.code} url={view.header.inviteUrl} names={presentGuestNames(view)}>
       {#snippet notes()}<RoomNotes header={view.header} actions={move} />{/snippet}
@@ -239,13 +218,9 @@
       {#snippet lessonButtons()}<LessonPicker {lessons} members={view.members} />{/snippet}
       {#snippet menuItems()}
         <RemoteButton header={view.header} actions={room} {controls} quiet={false} />
-        {@render startButtons(view, 'lobby')}
+        {@render activityButtons(view, 'lobby')}
       {/snippet}
-      <ScreenNav
-        back={selected.back}
-        screens={null}
-        {toWall}
-        onBack={() => (screens.wantsControls = false)}
+      <ScreenNav back={selected.back} onBack={() => (screens.wantsControls = false)}
       />
     </Lobby>
   {/if}

@@ -18,7 +18,7 @@
   import NotesButton from '#features/workshop/ui/remote/NotesButton.svelte';
   import RemoteButton from '#features/workshop/ui/remote/RemoteButton.svelte';
   import RoomNotes from '#ui/cluster/status/RoomNotes.svelte';
-  import RoomSheets, { type OpenSheet } from '#ui/screens/room/RoomSheets.svelte';
+  import RoomSheets, { type RoomSheet } from '#ui/screens/room/RoomSheets.svelte';
   import ActivityScreen from '#ui/screens/room/ActivityScreen.svelte';
   import ActivityStartButtons from '#ui/screens/room/ActivityStartButtons.svelte';
   import NewLeaderOverlay from '#ui/screens/room/NewLeaderOverlay.svelte';
@@ -56,7 +56,7 @@
     isPresenter ? () => controls.dispatch({ type: 'showAgain' }) : undefined,
   );
   const large = new MediaQuery(media['not-phone']);
-  let sheet = $state<OpenSheet | null>(null);
+  let sheet = $state<RoomSheet | null>(null);
 
   /** When the last lesson ended, in ms of `performance.now()`. */
   let lessonsEndedAt = $state(-Infinity);
@@ -66,7 +66,7 @@
   function onkeydown(event: KeyboardEvent) {
     if (document.querySelector('dialog[open]')) return;
     const action = keyAction(event, event.target);
-    if (action === 'legend') sheet = { kind: action };
+    if (action === 'legend') sheet = action;
     if (action === 'freeze' && header.facilitator) void actions.freeze(!header.frozen);
   }
 </script>
@@ -79,7 +79,7 @@
       class="code mono"
       type="button"
       aria-label="Invite to {header.code}"
-      onclick={() => (sheet = { kind: 'invite' })}
+      onclick={() => (sheet = 'invite')}
     >
       <Icon name={header.locked ? 'lock' : 'qr'} /><span translate="no">{header.code}</span>
     </button>
@@ -116,7 +116,7 @@
 
 {#snippet foot()}
   <PeopleButton isTool />
-  <button class="quiet" type="button" onclick={() => (sheet = { kind: 'legend' })}>Help</button>
+  <button class="quiet" type="button" onclick={() => (sheet = 'legend')}>Help</button>
   {#if offersControls}<button class="quiet" type="button" onclick={onControls}>
       Controls
     </button>{/if}
@@ -190,7 +190,7 @@
 {#if lesson && !lesson.isHidden && !['setup', 'result'].includes(lesson.phase) && !isWall}
   <NewLeaderOverlay seats={view.seats} quorum={header.quorum} />
 {/if}
-<RoomSheets {sheet} {view} seats={picture.seats} {actions} onClose={() => (sheet = null)} />
+<RoomSheets {sheet} {view} {actions} onClose={() => (sheet = null)} />
 
 <style>
   .code,

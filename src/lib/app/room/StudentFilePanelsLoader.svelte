@@ -10,7 +10,7 @@
   const { screen, view }: Props = $props();
 </script>
 
-<div data-panel="mine">
+<div>
   {#await import('#features/own-code/ui/own-file/RoomFilesPanels.svelte') then { default: RoomFilesPanels }}
     {#key screen}<RoomFilesPanels session={screen.session} {view} />{/key}
   {:catch}

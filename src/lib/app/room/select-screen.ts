@@ -66,10 +66,13 @@ type MemberContent =
   | { readonly type: 'room' }
   | { readonly type: 'wallLobby' | 'lobby' };
 
-/** Where the button above the controls leads. */
+/** Where the button *Back to …* leads. */
 export type BackButtonTarget =
   | { readonly type: 'lesson' | 'wall' }
   | { readonly type: 'activity'; readonly noun: string };
+
+export const backButtonLabel = (target: BackButtonTarget): string =>
+  `Back to ${target.type === 'activity' ? target.noun : `the ${target.type}`}`;
 
 export type MemberScreen = MemberContent & {
   /** It is drawn for the last row, without a part of its own. */

@@ -38,6 +38,7 @@ export const iconPaths = {
   gauge: 'M4.5 18a9 9 0 1 1 15 0M12 13l4-5M12 13v.01',
   pulse: 'M3 12h4l2.5-6 4 13L16.5 12H21',
   steps: 'M6 3v18M18 3v18M6 6l12 5M18 14 6 19',
+  branch: 'M7 4v16M7 16c0-5 10-3 10-8V4',
   theme: 'M12 3a9 9 0 1 0 0 18zM12 3a9 9 0 0 1 0 18',
   partition:
     'M12 3v3M12 10.5v3M12 18v3M8.5 12H3M5.5 9.5 3 12l2.5 2.5M15.5 12H21M18.5 9.5 21 12l-2.5 2.5',

@@ -167,7 +167,7 @@
     .headline {
       --title: 1.0625rem;
       --reason: var(--t-xs);
-      height: 3.375rem;
+      height: var(--headline-height, 3.375rem);
     }
   }
 

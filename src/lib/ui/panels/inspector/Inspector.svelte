@@ -7,7 +7,6 @@
   import {
     inspectorTabs,
     type InspectorState,
-    type InspectorTab,
   } from './inspector-state.svelte.ts';
 
   /** The inspector *Details*: its row of tabs, and the chosen one. The other tabs are not drawn. */
@@ -15,10 +14,11 @@
     readonly inspector: InspectorState;
     /** The number of convicted replicas, on the tab *Lies*. */
     readonly convicted: number;
-    readonly content: Snippet<[tab: InspectorTab]>;
+    /** The chosen tab. */
+    readonly children: Snippet;
     readonly onClose: () => void;
   }
-  const { inspector, convicted, content, onClose }: Props = $props();
+  const { inspector, convicted, children, onClose }: Props = $props();
   const id = $props.id();
   let tabList: HTMLElement;
 
@@ -78,7 +78,7 @@
   {#key inspector.tab}
     <div id="{id}-panel" role="tabpanel" aria-labelledby="{id}-{inspector.tab}" tabindex="0">
       <h2 class="unseen"><Text value={inspector.tab} /></h2>
-      <ErrorBoundary>{@render content(inspector.tab)}</ErrorBoundary>
+      <ErrorBoundary>{@render children()}</ErrorBoundary>
     </div>
   {/key}
 </section>

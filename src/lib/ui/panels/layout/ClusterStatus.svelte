@@ -49,8 +49,7 @@
     flex-wrap: wrap;
     gap: 0 0.4em;
     min-width: 0;
-    /* Two lines. */
-    max-height: 2.6em;
+    max-height: calc(var(--status-lines, 2) * 1.3em);
     overflow: hidden;
     line-height: 1.3;
   }

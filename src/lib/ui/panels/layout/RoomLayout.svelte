@@ -1,53 +1,110 @@
 <script lang="ts">
-  import { flushSync, onMount, type Snippet } from 'svelte';
-  import RoomTabs, { type PanelTabId } from './RoomTabs.svelte';
+  import { flushSync, onMount, type ComponentProps, type Snippet } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
+  import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+  import ErrorBoundary from '#ui/base/kit/ErrorBoundary.svelte';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import { keyAction } from '#ui/base/kit/shortcuts.ts';
+  import { media } from '#ui/base/kit/styles/media.ts';
+  import ProtocolScope from '#ui/cluster/protocols/ProtocolScope.svelte';
+  import LookBackButton from '#ui/cluster/time/LookBackButton.svelte';
+  import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
+  import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
+  import TimeRow from '#ui/cluster/time/TimeRow.svelte';
+  import Inspector from '#ui/panels/inspector/Inspector.svelte';
+  import type { InspectorState, InspectorTab } from '#ui/panels/inspector/inspector-state.svelte.ts';
+  import StageCard, { type StageParts } from './StageCard.svelte';
 
   /**
-   * The layout that a running room and a simulated cluster share: pictures left, controls right. On a phone the ring
-   * stays, and tabs switch the rest.
+   * The frame of a live, a simulated and a saved cluster. It fills the window and never scrolls: the ring gets the space
+   * that the rest leaves. The inspector stands beside the stage, and on a phone covers it.
    */
-  interface Props {
-    /** The stage shows a room that runs, its past, or a simulated cluster. */
-    readonly time: 'live' | 'past' | 'simulated';
-    /** People deliver the messages. On a phone, those take the place of the ring. */
-    readonly isByHand: boolean;
-    /** The tabs that would be empty. */
-    readonly without: readonly PanelTabId[];
+  interface Props extends StageParts {
+    /** The moment on the stage. */
+    readonly picture: StagePicture;
+    readonly inspector: InspectorState;
+    readonly timeBar: Omit<ComponentProps<typeof TimeRow>, 'picture'>;
     readonly bar: Snippet;
-    /** Below the bar. */
-    readonly notes: Snippet;
-    /** The stage and the controls. */
-    readonly children: Snippet;
+    /** The chosen tab of the inspector. */
+    readonly details: Snippet;
+    readonly dock?: Snippet;
   }
-  const { time, isByHand, without, bar, notes, children }: Props = $props();
-  let tab = $state<PanelTabId>('mine');
+  const { picture, inspector, timeBar, bar, details, dock, ...stage }: Props = $props();
+  const upright = new MediaQuery(media['phone-upright']);
+  const timeTravel = getTimeTravel();
+  const convicted = $derived(picture.seats.filter(({ liar }) => liar === 'convicted').length);
+  let panel = $state<Inspector>();
+  let detailsButton = $state<HTMLElement>();
 
-  // The page before, such as a long lobby, may have been scrolled.
+  // The page before may have been scrolled.
   onMount(() => scrollTo(0, 0));
 
-  /** Scrolls to the chosen panel if it begins out of sight. */
-  function choose(next: PanelTabId) {
-    flushSync(() => (tab = next));
-    const top = document.querySelector(`[data-panel~='${next}']`)?.getBoundingClientRect().top ?? 0;
-    if (top > 0.7 * innerHeight) scrollBy({ top: top - 0.4 * innerHeight });
+  /** Opens the inspector, and moves the focus into it. */
+  export function inspect(tab?: InspectorTab) {
+    flushSync(() => inspector.open(tab));
+    panel?.focus();
   }
 
-  export function showTab(next: PanelTabId) {
-    tab = next;
+  export function inspectSeat(seat: ReplicaId) {
+    inspector.seat = seat;
+    inspect('Replica');
   }
 
-  export function focusCommand() {
-    // Update the page at once, or the next letters typed would be lost.
-    flushSync(() => (tab = 'write'));
-    document.querySelector<HTMLElement>('[data-command]')?.focus();
+  function close() {
+    flushSync(() => inspector.close());
+    detailsButton?.focus();
+  }
+
+  function onkeydown(event: KeyboardEvent) {
+    const action = keyAction(event, event.target);
+    if ((action !== 'steps' && action !== 'measured') || document.querySelector('dialog[open]')) {
+      return;
+    }
+    event.preventDefault();
+    inspect(action === 'steps' ? 'Steps' : 'Measured');
   }
 </script>
 
-<div class="room {time}" class:hand={isByHand} data-tab={tab}>
+<svelte:window {onkeydown} />
+
+{#snippet opener()}
+  <button
+    bind:this={detailsButton}
+    class:quiet={upright.current}
+    type="button"
+    aria-expanded={inspector.isOpen}
+    onclick={() => (inspector.isOpen ? close() : inspect())}
+  >
+    <Icon name={!upright.current ? 'details' : inspector.isOpen ? 'down' : 'up'} size={18} />Details
+  </button>
+{/snippet}
+
+<div class="room">
   {@render bar()}
-  <div class="notes">{@render notes()}</div>
-  <main>{@render children()}</main>
-  <RoomTabs chosen={tab} {without} onChoose={choose} />
+  <main class:inspecting={inspector.isOpen}>
+    <ProtocolScope protocol={picture.header.protocol}>
+      <div class="card">
+        <StageCard
+          {...stage}
+          mine={picture.seats.find(({ mine }) => mine)}
+          corner={upright.current || inspector.isOpen ? undefined : opener}
+          isTimeBarOpen={timeTravel().isBarOpen}
+          isPast={timeTravel().isOpen && timeTravel().picture !== null}
+        >
+          <TimeRow {picture} {...timeBar} />
+        </StageCard>
+      </div>
+      {#if inspector.isOpen}
+        <div class="details">
+          <Inspector bind:this={panel} {inspector} {convicted} onClose={close}>
+            {@render details()}
+          </Inspector>
+        </div>
+      {/if}
+    </ProtocolScope>
+    {#if dock}<div class="dock"><ErrorBoundary>{@render dock()}</ErrorBoundary></div>{/if}
+    {#if upright.current}<div class="foot"><LookBackButton />{@render opener()}</div>{/if}
+  </main>
 </div>
 
 <style>
@@ -55,159 +112,77 @@
     display: flex;
     flex-direction: column;
     height: 100dvh;
+    overflow: clip;
   }
 
   main {
+    position: relative;
     display: grid;
     flex: 1;
-    grid-template-columns: minmax(0, 1fr) clamp(320px, 27vw, 420px);
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    gap: var(--s3);
     min-height: 0;
+    padding: var(--s3);
+  }
+
+  .inspecting {
+    grid-template-columns: minmax(0, 1fr) clamp(340px, 35vw, 640px);
+  }
+
+  .card,
+  .details {
+    display: grid;
+    grid-row: 1;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+  }
+
+  .dock {
+    z-index: 4;
+    grid-column: 1 / -1;
+  }
+
+  .foot {
+    display: flex;
+    padding-bottom: env(safe-area-inset-bottom);
+    background: var(--surface);
+    border-top: 1px solid var(--line);
+  }
+
+  .foot > :global(button) {
+    flex: 1 1 0;
+    min-height: 40px;
+    border-radius: 0;
   }
 
   @media (--phone) {
-    .room {
-      --tabs-below: 53px;
-      --time-bar: 53px;
-      --ring: 44dvh;
-      /* How much of the lower end of the screen the bars cover. */
-      --covered: calc(var(--tabs-below) + var(--time-bar) + env(safe-area-inset-bottom));
-
-      height: auto;
-      min-height: 100dvh;
-      padding-bottom: var(--covered);
+    main,
+    .inspecting {
+      grid-template-columns: minmax(0, 1fr);
+      gap: 0;
+      padding: 0;
     }
 
-    .past {
-      --time-bar: 172px;
-      --ring: 36dvh;
+    .card,
+    .details {
+      grid-column: 1;
+      border-bottom: 1px solid var(--line);
     }
 
-    .simulated {
-      --time-bar: 108px;
-      --ring: 40dvh;
-    }
-
-    main {
-      display: block;
-    }
-
-    /* Shows one tab; the others keep their state. A panel with an open dialog stays visible when a tablet is turned. */
-    .room :global([data-panel]:where(:not(:has(dialog[open])))) {
-      display: none;
-    }
-
-    .room[data-tab='mine'] :global([data-panel~='mine']),
-    .room[data-tab='write'] :global([data-panel~='write']),
-    .room[data-tab='log'] :global([data-panel~='log']),
-    .room[data-tab='state'] :global([data-panel~='state']),
-    .room[data-tab='events'] :global([data-panel~='events']),
-    .room[data-tab='run'] :global([data-panel~='run']) {
-      display: block;
+    .inspecting .card {
+      visibility: hidden;
     }
   }
 
-  @media (--phone-upright) {
-    .hand[data-tab='mine'] :global(.stage > .ring) {
-      display: none;
-    }
-
-    /*
-     * The six buttons stand right above the bars, and the ring takes the height that is left. The panels after the
-     * buttons hang below the screen, and the page scrolls to them. In a simulated run by hand, the table of messages
-     * scrolls in the place of the ring.
-     */
-    .room[data-tab='mine']:is(.simulated, :not(.hand)) {
-      --time-bar: 53px;
-
-      height: 100dvh;
-
-      &.past {
-        --time-bar: 172px;
-      }
-
-      .notes {
-        flex: 0 1 auto;
-        min-height: 0;
-        overflow: auto;
-      }
-
-      main {
-        display: flex;
-        flex: 1 0 auto;
-        flex-direction: column;
-      }
-
-      main > :global(.frame) {
-        display: flex;
-        flex: 1 1 0;
-        gap: 0;
-        min-height: 80px;
-        overflow: hidden auto;
-      }
-
-      :global(.stage) {
-        position: relative;
-        flex: 1 0 auto;
-        min-height: 200px;
-      }
-
-      :global(.stage > .ring) {
-        position: absolute;
-        inset: 0;
-        height: auto;
-      }
-
-      :global(aside > .rest) {
-        /* A tall phone shows the first row of the rest. */
-        height: clamp(0px, 10 * (100dvh - 700px), 54px);
-      }
-
-      :global(aside > .rest)::after {
-        flex: 0 0 var(--covered);
-        content: '';
-      }
-    }
-
-    /* The table of messages needs the height, and has most of these buttons too. */
-    .simulated.hand :global(.my-replica > .buttons) {
-      grid-template-columns: repeat(6, minmax(0, 1fr));
-      gap: 2px;
-
-      :global(button) {
-        font-size: 0.75rem;
-      }
-    }
-
-    /* Here the time bar has one row. */
-    .room.simulated[data-tab='mine'] :global(.time-bar) {
-      flex-wrap: nowrap;
-
-      :global(.controls) {
-        flex: none;
-        order: 0;
-      }
-
-      :global(:is(.milestones, label)) {
-        display: none;
-      }
-    }
-  }
-
-  /* A phone in landscape has little height: the ring stays at the left, and the rest scrolls at its right. */
+  /* Above the dock, there would be room for three lines. */
   @media (--phone-sideways) {
-    .room {
-      --tabs-below: 0px;
-      --tabs-beside: 64px;
-
-      padding: 0 calc(64px + env(safe-area-inset-right)) var(--time-bar) 48vw;
+    .details {
+      position: absolute;
+      inset: 0;
+      grid-area: auto;
     }
 
-    .past {
-      --time-bar: 120px;
-    }
-
-    .simulated {
-      --time-bar: 53px;
+    .inspecting .dock {
+      visibility: hidden;
     }
   }
 </style>

@@ -3,7 +3,8 @@
   import { votersMinOf } from '#protocols/shared/contract/switches.ts';
   import { families, protocolNamed, type ProtocolName } from '#protocols/registry.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import { clusterSetup, simulatedMemberNames, withAutoWriter } from './scenarios.ts';
+  import { nextClusterSetup } from './next-cluster.ts';
+  import { simulatedMemberNames } from './scenarios.ts';
   import type { SimulatedCluster } from './simulated-cluster.svelte.ts';
   import RulesPicker, { type EpochRules } from '#ui/panels/epoch/RulesPicker.svelte';
 
@@ -27,8 +28,8 @@
     const written = next.instances
       ? {}
       : { entries: cluster.carriedStore?.entries.toReversed() ?? [] };
-    const setup = clusterSetup(rules.protocol, { ...$state.snapshot(rules), nodes, ...written });
-    void cluster.open(withAutoWriter(setup, cluster.frame.writer?.isOn ? 'on' : 'off'));
+    const plan = { ...$state.snapshot(rules), nodes, ...written };
+    void cluster.open(nextClusterSetup(cluster, rules.protocol, plan));
     onClose();
   }
 </script>
@@ -43,11 +44,11 @@
       <input type="checkbox" bind:checked={isCarried} />
       <Text
         value={next.instances
-          ? `Keep the keys and values that ${store.holder} holds for a later epoch`
+          ? `Keep the keys and values that ${store.holder} holds for a later cluster`
           : `Write the keys and values that ${store.holder} holds into the new cluster`}
       />
     </label>
   </div>{/if}
 <button class="primary" type="button" onclick={start}>
-  <Text value="Start epoch {cluster.epochs.length + 1}" />
+  <Text value="Start {next.title}" />
 </button>

@@ -1,88 +1,117 @@
 <script lang="ts">
-  import type { SimulatedCluster } from './simulated-cluster.svelte.ts';
-  import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
+  import { MediaQuery } from 'svelte/reactivity';
   import Icon from '#ui/base/kit/Icon.svelte';
-  import RoomTools from '#ui/panels/layout/RoomTools.svelte';
+  import MenuGroup from '#ui/base/kit/MenuGroup.svelte';
+  import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
+  import { media } from '#ui/base/kit/styles/media.ts';
   import { isEmbedded } from '#ui/base/share/embed-context.ts';
   import Text from '#ui/base/translation/Text.svelte';
+  import type { FaultBudgetView } from '#ui/cluster/lies/forensics.ts';
+  import KeepWritingSwitch from '#ui/panels/controls/KeepWritingSwitch.svelte';
+  import PartitionButton from '#ui/panels/controls/PartitionButton.svelte';
+  import BarMenu from '#ui/panels/layout/BarMenu.svelte';
+  import ClusterStatus from '#ui/panels/layout/ClusterStatus.svelte';
+  import TopBar from '#ui/panels/layout/TopBar.svelte';
+  import { healAllActions } from './script-actions.ts';
+  import type { SimulatedCluster } from './simulated-cluster.svelte.ts';
   import type { SimulationSheet } from './SimulationSheets.svelte';
 
-  /** The bar at the top: what runs, what is simulated, and how it is shown. */
+  /** The bar of a simulated cluster: what runs, the tools that a facilitator has in a room, and the menu. */
   interface Props {
     readonly cluster: SimulatedCluster;
+    readonly budget: FaultBudgetView | null;
+    readonly onKeepWriting: ((isOn: boolean) => void) | undefined;
     readonly onSheet: (sheet: SimulationSheet) => void;
+    readonly onBranches: () => void;
     readonly onClose: () => void;
   }
-  const { cluster, onSheet, onClose }: Props = $props();
-  const { protocol } = $derived(cluster.timeline.harness);
+  const { cluster, budget, onKeepWriting, onSheet, onBranches, onClose }: Props = $props();
+  const { picture, frame, timeTravel } = $derived(cluster);
+  const wide = new MediaQuery(media.wide);
+  const phone = new MediaQuery(media.phone);
+  const heals = $derived(healAllActions(frame, cluster.branch.script));
+  const seconds = $derived(Math.floor(timeTravel.position / 1_000));
 
-  function show(index: number) {
-    cluster.isByHand = index === 1;
-    if (cluster.isByHand) cluster.timeTravel.show(cluster.timeTravel.position);
+  function toggleByHand() {
+    cluster.isByHand = !cluster.isByHand;
+    if (cluster.isByHand) timeTravel.show(timeTravel.position);
   }
 </script>
 
-<header class="toolbar">
+{#snippet mainTools()}
+  <PartitionButton
+    seats={picture.seats}
+    quorum={picture.header.quorum}
+    partition={cluster.partition}
+    onPartition={(sides) => cluster.setPartition(sides)}
+  />
+  <button
+    class={cluster.isByHand ? 'primary' : 'quiet'}
+    type="button"
+    title="Stop time, and deliver each message yourself"
+    aria-pressed={cluster.isByHand}
+    onclick={toggleByHand}
+  >
+    <Icon name={cluster.isByHand ? 'check' : 'hand'} />By hand
+  </button>
+  {#if cluster.branches.length > 1}
+    <button class="quiet" type="button" onclick={onBranches}><Icon name="branch" />Branches</button>
+  {/if}
+  {#if !isEmbedded()}
+    <button class="quiet" type="button" aria-haspopup="dialog" onclick={() => onSheet('link')}>
+      <Icon name="link" />Share
+    </button>
+  {/if}
+{/snippet}
+
+<TopBar>
   <div class="what">
-    <h1><Text value={cluster.scenario.title} /></h1>
-    <p class="small soft">
-      <Text
-        value="Real protocol code. Simulated: clocks,
-        network{protocol.signed ? ', disks and keys' : ' and disks'}."
-      />
-    </p>
+    <h1 class="ellipsis"><Text value={cluster.scenario.title} /></h1>
+    <ClusterStatus {picture} {budget}>
+      <li><Text value="real code, simulated network" /></li>
+      <li><Text value="{seconds} s" /></li>
+    </ClusterStatus>
   </div>
-  <RoomTools {onSheet} onLeave={onClose} without="vitals">
-    {#snippet first()}
-      <div class="choices wrap">
-        <SegmentedControl
-          label="Picture"
-          options={['Ring', 'By hand']}
-          chosen={Number(cluster.isByHand)}
-          onChoose={show}
-        />
+  {#if cluster.progress !== null}
+    <progress value={cluster.progress} aria-label="Simulating"></progress>
+    <button class="small cancel" type="button" onclick={() => cluster.cancel()}>Cancel</button>
+  {/if}
+  {#snippet tools()}
+    {#if wide.current}{@render mainTools()}{/if}
+    <BarMenu label="Menu" onLegend={() => onSheet('legend')} onLeave={onClose}>
+      <MenuGroup title="The cluster">
+        {#if !wide.current}{@render mainTools()}{/if}
+        {#if phone.current && onKeepWriting}
+          <KeepWritingSwitch isOn={frame.writer?.isOn ?? false} onChange={onKeepWriting} />
+        {/if}
+        <button type="button" aria-haspopup="dialog" onclick={() => onSheet('epoch')}>
+          <Icon name="epoch" />Change the cluster…
+        </button>
+        <button type="button" disabled={heals.length === 0} onclick={() => cluster.act(...heals)}>
+          <Icon name="heal" />Heal all links, clocks and disks
+        </button>
+      </MenuGroup>
+      <MenuGroup title="Point of view">
         <SegmentedControl
           label="Point of view"
           options={['As it is', `As ${cluster.machines[cluster.machine]?.name} sees it`]}
           chosen={Number(cluster.isSubjective)}
           onChoose={(index) => (cluster.isSubjective = index === 1)}
         />
-      </div>
-      {#if !isEmbedded()}
-        <button class="tool" type="button" onclick={() => onSheet('link')}>
-          <Icon name="link" />Share
-        </button>
-      {/if}
-    {/snippet}
-  </RoomTools>
-  {#if cluster.progress !== null}
-    <progress value={cluster.progress} aria-label="Simulating"></progress>
-    <button class="small cancel" type="button" onclick={() => cluster.cancel()}>Cancel</button>
-  {/if}
-</header>
+      </MenuGroup>
+    </BarMenu>
+  {/snippet}
+</TopBar>
 
 <style>
-  header {
-    position: relative;
-  }
-
-  h1 {
-    font-size: var(--t-l);
-  }
-
   .what {
-    flex: 1;
+    --status-lines: 1;
+
     min-width: 0;
   }
 
-  .choices > :global(*) {
-    flex: 1 0 auto;
-  }
-
-  @media (--wide) {
-    .choices {
-      margin-right: var(--s3);
-    }
+  h1 {
+    font-size: var(--t-m);
   }
 
   progress {
@@ -109,17 +138,8 @@
   }
 
   @media (--phone) {
-    header {
-      padding: 2px var(--s1) 2px var(--s2);
-    }
-
-    h1 {
-      font-size: var(--t-m);
-    }
-
-    p {
-      font-size: var(--t-xs);
-      line-height: 1.15;
+    .what {
+      padding-left: var(--s2);
     }
   }
 </style>

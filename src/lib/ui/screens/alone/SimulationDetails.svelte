@@ -2,7 +2,6 @@
   import type { Snippet } from 'svelte';
   import { variantNamed } from '#protocols/shared/checking/harness.ts';
   import type { ReplicaControls } from '#runtime/controls/actions.ts';
-  import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import LiesTab from '#ui/cluster/lies/LiesTab.svelte';
   import LinearizabilityPanel from '#ui/cluster/measure/LinearizabilityPanel.svelte';
@@ -30,12 +29,13 @@
     readonly controls: ReplicaControls;
     readonly seatActions: Snippet<[SeatView]>;
     readonly onCompare: () => void;
+    readonly onAddLie: () => void;
   }
-  const { inspector, cluster, view, controls, seatActions, onCompare }: Props = $props();
+  const { inspector, cluster, view, controls, seatActions, onCompare, onAddLie }: Props = $props();
   const { timeline, frame, picture, machines, timeTravel } = $derived(cluster);
   const { harness, genesis } = $derived(timeline);
-  // The observer changes its chart in place, so each frame needs a new object.
-  const steps = $derived((void frame, snapshotOf(timeline.observer.tracker.steps)));
+  // The observer is not reactive, but its chart grows only with a frame.
+  const steps = $derived((void frame, timeline.observer.tracker.steps));
 
   /** The result of a check belongs to the branch that was checked. */
   let check = $state.raw<{ readonly of: object; readonly view: LinearizabilityView } | null>(null);
@@ -43,7 +43,7 @@
   function checkAnswers(local: boolean) {
     const of = timeline;
     timeTravel.show(timeTravel.position);
-    void checkTimelineLinearizability(of, local, (view) => (check = { of, view }));
+    checkTimelineLinearizability(of, local, (view) => (check = { of, view }));
   }
 </script>
 
@@ -60,19 +60,6 @@
   <ReplicaTab {inspector} seats={machines} quorum={picture.header.quorum} {seatActions}>
     {#snippet own()}<LeaderSections {view} {controls} isClosed={false} />{/snippet}
   </ReplicaTab>
-  <InspectorSection title="You are">
-    <div translate="no">
-      <SegmentedControl
-        label="You are"
-        options={machines.map(({ name }) => name)}
-        chosen={cluster.machine}
-        onChoose={(index) => {
-          cluster.machine = index;
-          inspector.seat = null;
-        }}
-      />
-    </div>
-  </InspectorSection>
 {:else if inspector.tab === 'Lies'}
   <LiesTab />
 {:else}

@@ -1,85 +1,175 @@
 <script lang="ts">
-  import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-  import { machineViewsOf } from './simulated-picture.ts';
-  import type { SimulatedCluster } from './simulated-cluster.svelte.ts';
+  import { onMount } from 'svelte';
+  import type { ReplicaControls } from '#runtime/controls/actions.ts';
+  import Icon from '#ui/base/kit/Icon.svelte';
   import { keyAction } from '#ui/base/kit/shortcuts.ts';
+  import { media } from '#ui/base/kit/styles/media.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { setPeopleDirectory } from '#ui/cluster/model/people-context.ts';
+  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
   import { setRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
-  import LinearizabilityCheckOffer from '#ui/cluster/measure/LinearizabilityCheckOffer.svelte';
-  import RoomLayout from '#ui/panels/layout/RoomLayout.svelte';
-  import RoomStage from '#ui/cluster/stage/RoomStage.svelte';
+  import Ring from '#ui/cluster/stage/ring/Ring.svelte';
   import { setTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
-  import TimeBarLayout from '#ui/cluster/time/TimeBarLayout.svelte';
+  import Dock from '#ui/panels/controls/Dock.svelte';
+  import { InspectorState } from '#ui/panels/inspector/inspector-state.svelte.ts';
+  import RoomLayout from '#ui/panels/layout/RoomLayout.svelte';
   import ManualStepTable from './by-hand/ManualStepTable.svelte';
-  import SimulationCaptions from './SimulationCaptions.svelte';
+  import { simulatedControlsView } from './controls-view.ts';
+  import { autoWriterAction, inputScriptActions } from './script-actions.ts';
+  import type { SimulatedCluster } from './simulated-cluster.svelte.ts';
   import SimulationBar from './SimulationBar.svelte';
-  import SimulationControls from './SimulationControls.svelte';
+  import SimulationDetails from './SimulationDetails.svelte';
+  import SimulationHeadline from './SimulationHeadline.svelte';
+  import SimulationNotices from './SimulationNotices.svelte';
   import SimulationSheets, { type SimulationSheet } from './SimulationSheets.svelte';
 
-  /** A simulated cluster: the stage and the controls of a room, and time in the hands of one person. */
+  /** A simulated cluster in the frame of a room. One person controls every replica, and time. */
   const { cluster, onClose }: { cluster: SimulatedCluster; onClose: () => void } = $props();
-  const protocol = $derived(cluster.timeline.genesis.protocol);
-  setRoomProtocol(() => protocol);
+  const { frame, machine, machines, picture, timeTravel } = $derived(cluster);
+  const { protocol } = $derived(cluster.timeline.harness);
+  const view = $derived(simulatedControlsView(frame, cluster.viewContext));
+  setRoomProtocol(() => view.header.protocol);
   // The person always has a seat here.
   setPeopleDirectory(() => ({ nameOf: (id) => cluster.viewContext.name(id), isSelf: () => false }));
-  setTimeTravel(() => cluster.timeTravel);
+  setTimeTravel(() => timeTravel);
+
+  const inspector = new InspectorState();
+  // The captions of a scenario speak of logs and of earlier moments.
+  onMount(() => {
+    if (cluster.version.stops.length === 0 || cluster.isByHand) return;
+    inspector.suggest('Log');
+    if (matchMedia(media.wide).matches) timeTravel.openBar();
+  });
 
   let layout: RoomLayout;
+  let replicaDock = $state<Dock>();
   let sheet = $state<SimulationSheet | null>(null);
-  const onOpen = (seat: ReplicaId) => (sheet = { seat });
 
   function onSheet(next: SimulationSheet) {
-    cluster.timeTravel.show(cluster.timeTravel.position);
+    timeTravel.show(timeTravel.position);
     sheet = next;
   }
 
+  const controls: ReplicaControls = {
+    perform(action) {
+      if (action.type === 'operate' && action.operation.type === 'propose') {
+        // Nobody else is here to give the other inputs.
+        void cluster.act(...inputScriptActions(frame, machine, action.operation.value));
+      } else {
+        void cluster.perform(action, machine);
+      }
+    },
+  };
+
+  /** Absent in a run without a client that keeps writing. */
+  const onKeepWriting = $derived.by(() => {
+    const { writer } = frame;
+    if (!writer) return undefined;
+    return (isOn: boolean) => void cluster.act(autoWriterAction(writer.client, isOn ? 'on' : 'off'));
+  });
+
   function onkeydown(event: KeyboardEvent) {
     const action = keyAction(event, event.target);
-    if (action === null || action === 'people' || sheet !== null) return;
+    if (action === null || document.querySelector('dialog[open]')) return;
+    if (action === 'legend') onSheet(action);
+    if (action === 'freeze') timeTravel.toggle();
+    if (action === 'command') replicaDock?.focusCommand();
     event.preventDefault();
-    if (action === 'command') layout.focusCommand();
-    else if (action === 'freeze') cluster.timeTravel.toggle();
-    else onSheet(action);
   }
 </script>
 
 <svelte:window {onkeydown} />
 
+{#snippet seatActions({ id, name, mine }: SeatView)}
+  {#if !mine}
+    <button
+      class="compact"
+      type="button"
+      onclick={() => (cluster.machine = machines.findIndex((one) => one.id === id))}
+    >
+      <Icon name="hand" size={16} /><Text value="Control {name}" />
+    </button>
+  {/if}
+{/snippet}
+
+{#snippet status()}
+  <strong><Text value="Event {cluster.event}" /></strong>
+  <span class="soft">
+    <Text value={frame.isFrozen ? 'by hand' : `at ${(timeTravel.position / 1_000).toFixed(3)} s`} />
+  </span>
+{/snippet}
+
+{#snippet stepsByHand()}
+  <ManualStepTable {cluster} onOpen={(seat) => layout.inspectSeat(seat)} />
+{/snippet}
+
 <RoomLayout
   bind:this={layout}
-  time="simulated"
-  isByHand={cluster.isByHand}
-  without={cluster.isByHand ? ['log', 'state'] : []}
+  {picture}
+  {inspector}
+  timeBar={{ header: null, status }}
+  steps={cluster.isByHand ? stepsByHand : undefined}
+  areStepsWide
 >
   {#snippet bar()}
-    <SimulationBar {cluster} {onSheet} {onClose} />
-  {/snippet}
-  {#snippet notes()}
-    <LinearizabilityCheckOffer
-      seats={machineViewsOf(cluster.frame, cluster.viewContext)}
-      onCheck={() => onSheet('answers')}
+    <SimulationBar
+      {cluster}
+      budget={view.forensics?.budget ?? null}
+      {onKeepWriting}
+      {onSheet}
+      onBranches={() => layout.inspect('Events')}
+      {onClose}
     />
   {/snippet}
-  <TimeBarLayout header={null}>
-    {#snippet status()}
-      <strong><Text value="Event {cluster.event}" /></strong>
-      <span class="soft">
-        <Text
-          value={cluster.frame.isFrozen
-            ? 'by hand'
-            : `at ${(cluster.timeTravel.position / 1_000).toFixed(3)} s`}
-        />
-      </span>
-    {/snippet}
-    <SimulationCaptions {cluster} onWhy={() => onSheet('decided')} />
-    {#if cluster.isByHand}
-      <ManualStepTable {cluster} {onOpen} />
-    {:else}
-      <RoomStage view={cluster.picture} past={cluster.picture} events={cluster.events} {onOpen} />
-    {/if}
-  </TimeBarLayout>
-  <SimulationControls {cluster} {onSheet} />
+  {#snippet headline()}
+    <SimulationHeadline
+      {cluster}
+      liar={view.forensics?.liar}
+      onProof={() => layout.inspect('Lies')}
+    />
+  {/snippet}
+  {#snippet notices()}
+    <SimulationNotices
+      {cluster}
+      onWhy={() => onSheet('decided')}
+      onCheck={() => layout.inspect('Measured')}
+    />
+  {/snippet}
+  {#snippet ring()}
+    <Ring
+      seats={picture.seats}
+      flights={picture.flights}
+      quorum={picture.header.quorum}
+      lie={picture.lie}
+      partition={cluster.isSubjective ? null : cluster.partition}
+      onOpen={(seat) => layout.inspectSeat(seat)}
+      onPartition={(sides) => cluster.setPartition(sides)}
+      onLink={(fault) => controls.perform({ type: 'setLink', fault })}
+      {seatActions}
+    />
+  {/snippet}
+  {#snippet details()}
+    <SimulationDetails
+      {inspector}
+      {cluster}
+      {view}
+      {controls}
+      {seatActions}
+      onCompare={() => onSheet('compare')}
+      onAddLie={() => replicaDock?.openLies()}
+    />
+  {/snippet}
+  {#snippet dock()}
+    <Dock
+      bind:this={replicaDock}
+      {view}
+      {controls}
+      past={null}
+      owner={machines[machine]?.name}
+      {onKeepWriting}
+      inputHint={protocol.instances?.inputs === 'all' ? 'The others get random ones.' : ''}
+    />
+  {/snippet}
 </RoomLayout>
 
 {#if sheet}<SimulationSheets {cluster} {sheet} onClose={() => (sheet = null)} />{/if}

@@ -242,8 +242,8 @@ export class SimulationObserver {
     this.violation = {
       at: this.eventLog.now(),
       id: violation.id,
-      text: `${named} (${violation.id})`,
+      text: named,
     };
-    this.eventLog.add(`Violation: ${this.violation.text}`, 'warning', []);
+    this.eventLog.add(`Violation: ${named} (${violation.id})`, 'warning', []);
   }
 }

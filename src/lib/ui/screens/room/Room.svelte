@@ -1,167 +1,150 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
   import { keyAction } from '#ui/base/kit/shortcuts.ts';
-  import ReplicaRow from '#ui/panels/controls/by-hand/ReplicaRow.svelte';
-  import ManualSteps from '#ui/panels/controls/by-hand/ManualSteps.svelte';
-  import LinearizabilityCheckOffer from '#ui/cluster/measure/LinearizabilityCheckOffer.svelte';
-  import FacilitatorTools from '#ui/panels/facilitator/FacilitatorTools.svelte';
-  import PeopleButton from '#ui/panels/people/PeopleButton.svelte';
-  import RoomBar from './RoomBar.svelte';
-  import RoomControls from './RoomControls.svelte';
+  import Headline from '#ui/cluster/headline/Headline.svelte';
   import { setLieEditorOpener } from '#ui/cluster/lies/lie-editor-context.ts';
-  import RoomNotes from '#ui/cluster/status/RoomNotes.svelte';
-  import RoomSheets, { type OpenSheet } from './RoomSheets.svelte';
-  import RoomStage from '#ui/cluster/stage/RoomStage.svelte';
+  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+  import Ring from '#ui/cluster/stage/ring/Ring.svelte';
   import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
-  import TimeBarLayout from '#ui/cluster/time/TimeBarLayout.svelte';
-  import type { RoomView, RoomActions } from './room-view.ts';
+  import ManualSteps from '#ui/panels/controls/by-hand/ManualSteps.svelte';
+  import ReplicaRow from '#ui/panels/controls/by-hand/ReplicaRow.svelte';
+  import Dock from '#ui/panels/controls/Dock.svelte';
+  import { InspectorState } from '#ui/panels/inspector/inspector-state.svelte.ts';
   import RoomLayout from '#ui/panels/layout/RoomLayout.svelte';
   import NewLeaderOverlay from './NewLeaderOverlay.svelte';
+  import RoomBar, { type BackButton } from './RoomBar.svelte';
+  import RoomDetails from './RoomDetails.svelte';
+  import RoomNotices from './RoomNotices.svelte';
+  import RoomSheets, { type RoomSheet } from './RoomSheets.svelte';
+  import type { RoomView, RoomActions } from './room-view.ts';
 
-  /** The running room. */
+  /** The running room. The snippets are the parts that only the app knows. */
   interface Props {
     readonly view: RoomView;
     readonly actions: RoomActions;
-    /** Shown below the bar, for example the choice of a screen if this tab has several members. */
-    readonly children?: Snippet | undefined;
-    /** More buttons for the facilitator's menu *Room*. */
+    readonly back: BackButton | null;
+    /** For facilitators: the button *Lessons*, and more buttons for the menu *Room*. */
+    readonly lessons: Snippet;
     readonly menuItems: Snippet;
+    readonly moreNotices: Snippet;
+    /** More buttons at a pressed replica. */
+    readonly seatActions: Snippet<[SeatView]>;
+    /** The choice of a screen, if this tab has several members. */
+    readonly memberChoice: Snippet;
     /** The panels for students' files. */
     readonly files: Snippet;
     /** The sheet in which a person writes a lie. */
     readonly lieEditor: Snippet<[onClose: () => void]>;
   }
-  const { view, actions, children, menuItems, files, lieEditor }: Props = $props();
+  const {
+    view,
+    actions,
+    back,
+    lessons,
+    menuItems,
+    moreNotices,
+    seatActions,
+    memberChoice,
+    files,
+    lieEditor,
+  }: Props = $props();
+  const { header } = $derived(view);
 
   const timeTravel = getTimeTravel();
   const past = $derived(timeTravel().picture);
+  const picture = $derived(past ?? view);
+  /** In the past, nothing acts on the room. */
+  const mayOrder = $derived(header.facilitator && !past);
+  const pendingSteps = $derived(past ? null : view.pendingSteps);
+
+  const inspector = new InspectorState();
+  const runsOwnFiles = $derived(header.protocol === 'own');
+  $effect(() => {
+    if (runsOwnFiles) inspector.suggest('Replica');
+  });
 
   let layout: RoomLayout;
-  let sheet = $state<OpenSheet | null>(null);
-  const open = (seat: ReplicaId) => (sheet = { kind: 'seat', seat });
-
+  let controls = $state<Dock>();
+  let sheet = $state<RoomSheet | null>(null);
   let isWritingLie = $state(false);
   setLieEditorOpener(() => (isWritingLie = true));
-
-  const pendingSteps = $derived(past ? null : view.pendingSteps);
-  const isByHand = $derived(view.pendingSteps !== null);
-  $effect(() => {
-    if (isByHand) layout.showTab('mine');
-  });
 
   function onkeydown(event: KeyboardEvent) {
     const action = keyAction(event, event.target);
     if (action === null || document.querySelector('dialog[open]')) return;
-    if (action === 'legend' || action === 'measured' || action === 'steps') {
-      sheet = { kind: action };
-    }
-    // In the past, the controls are closed.
-    if (action === 'freeze' && view.header.facilitator && !past) {
-      void actions.freeze(!view.header.frozen);
-    }
-    if (action === 'command' && !past) layout.focusCommand();
+    if (action === 'legend') sheet = action;
+    if (action === 'freeze' && mayOrder) void actions.freeze(!header.frozen);
+    if (action === 'command' && !past) controls?.focusCommand();
     event.preventDefault();
   }
 </script>
 
 <svelte:window {onkeydown} />
 
+{#snippet stepsByHand()}
+  {#if pendingSteps}
+    <ReplicaRow seats={view.seats} quorum={header.quorum} onOpen={(seat) => layout.inspectSeat(seat)} />
+    <ManualSteps waiting={pendingSteps} seats={view.seats} onStep={actions.stepByHand} />
+  {/if}
+{/snippet}
+
 <RoomLayout
   bind:this={layout}
-  time={past ? 'past' : 'live'}
-  isByHand={pendingSteps !== null}
-  without={['run']}
+  {picture}
+  {inspector}
+  timeBar={{ header }}
+  steps={pendingSteps ? stepsByHand : undefined}
 >
   {#snippet bar()}
-    <RoomBar
-      header={view.header}
-      seats={view.seats}
-      budget={view.forensics?.budget ?? null}
-      onSheet={(kind) => (sheet = { kind })}
-      onLeave={actions.leave}
-    >
-      {#if view.header.facilitator}
-        {@const { header, members, seats, seatTransfers } = view}
-        <div class="orders">
-          <PeopleButton isTool />
-          <fieldset disabled={past !== null}>
-            <FacilitatorTools
-              {header}
-              {members}
-              {seats}
-              {seatTransfers}
-              hall={view.hall}
-              {actions}
-              children={menuItems}
-            />
-          </fieldset>
-        </div>
-      {/if}
-    </RoomBar>
+    <RoomBar {view} {actions} {back} {lessons} {menuItems} onSheet={(next) => (sheet = next)} />
   {/snippet}
-  {#snippet notes()}
-    <RoomNotes header={view.header} {actions} />
-    {#key view.header.epoch}<LinearizabilityCheckOffer
-        seats={view.seats}
-        onCheck={() => (sheet = { kind: 'answers' })}
-      />{/key}
-    {@render children?.()}
+  {#snippet headline()}
+    <Headline
+      {picture}
+      room={header}
+      liar={view.forensics?.liar}
+      onProof={() => layout.inspect('Lies')}
+      onPbft={mayOrder ? () => actions.changeCluster({ protocol: 'pbft', state: 'empty' }) : undefined}
+    />
   {/snippet}
-  <TimeBarLayout header={view.header}>
-    <RoomStage {view} events={view.events} {past} onOpen={open} />
-  </TimeBarLayout>
-  <div class="side">
-    {#if pendingSteps}
-      <div class="steps" data-panel="mine">
-        <ReplicaRow seats={view.seats} quorum={view.header.quorum} onOpen={open} />
-        <ManualSteps waiting={pendingSteps} seats={view.seats} onStep={actions.stepByHand} />
-      </div>
-    {/if}
-    <RoomControls {view} {actions} {files} />
-  </div>
+  {#snippet notices()}
+    <RoomNotices {view} {actions} {inspector} children={moreNotices} />
+  {/snippet}
+  {#snippet ring()}
+    <Ring
+      seats={picture.seats}
+      flights={picture.flights}
+      quorum={picture.header.quorum}
+      lie={picture.lie}
+      partition={past ? null : header.partition}
+      onOpen={(seat) => layout.inspectSeat(seat)}
+      onPartition={mayOrder ? actions.partition : undefined}
+      onLink={past ? undefined : (fault) => actions.perform({ type: 'setLink', fault })}
+      {seatActions}
+    />
+  {/snippet}
+  {#snippet details()}
+    <RoomDetails
+      {inspector}
+      {view}
+      {actions}
+      {seatActions}
+      {memberChoice}
+      {files}
+      onAddLie={() => controls?.openLies()}
+    />
+  {/snippet}
+  {#snippet dock()}
+    <Dock
+      bind:this={controls}
+      {view}
+      controls={actions}
+      {past}
+      onKeepWriting={header.facilitator ? actions.keepWriting : undefined}
+    />
+  {/snippet}
 </RoomLayout>
 
-<NewLeaderOverlay seats={view.seats} quorum={view.header.quorum} />
-<RoomSheets {sheet} {view} seats={(past ?? view).seats} {actions} onClose={() => (sheet = null)} />
+<NewLeaderOverlay seats={view.seats} quorum={header.quorum} />
+<RoomSheets {sheet} {view} {actions} onClose={() => (sheet = null)} />
 {#if isWritingLie}{@render lieEditor(() => (isWritingLie = false))}{/if}
-
-<style>
-  .orders {
-    display: flex;
-  }
-
-  /* Disables the facilitator's tools while their person looks back, and changes nothing else. */
-  fieldset {
-    display: contents;
-  }
-
-  @media (--wide) {
-    .orders {
-      margin-inline: var(--s1);
-      padding-inline: var(--s1);
-      border-inline: 1px solid var(--line);
-    }
-  }
-
-  .side {
-    display: flex;
-    flex-direction: column;
-    min-height: 0;
-  }
-
-  /* Its height is fixed, so that the controls below do not move when a message arrives. */
-  .steps {
-    flex: 0 0 58%;
-    overflow: auto;
-    border-bottom: 1px solid var(--line-strong);
-    scrollbar-width: thin;
-  }
-
-  @media (--phone) {
-    .side {
-      display: block;
-      flex: none;
-    }
-  }
-</style>

@@ -27,8 +27,9 @@
     readonly seatActions: Snippet<[SeatView]>;
     readonly memberChoice: Snippet;
     readonly files: Snippet;
+    readonly onAddLie: () => void;
   }
-  const { inspector, view, actions, seatActions, memberChoice, files }: Props = $props();
+  const { inspector, view, actions, seatActions, memberChoice, files, onAddLie }: Props = $props();
   const { header } = $derived(view);
   const timeTravel = getTimeTravel();
   const past = $derived(timeTravel().picture);

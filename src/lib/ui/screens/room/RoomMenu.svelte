@@ -1,10 +1,13 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
   import Icon from '#ui/base/kit/Icon.svelte';
   import MenuGroup from '#ui/base/kit/MenuGroup.svelte';
+  import { media } from '#ui/base/kit/styles/media.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import SeatTransfers from '#ui/panels/bots/SeatTransfers.svelte';
+  import KeepWritingSwitch from '#ui/panels/controls/KeepWritingSwitch.svelte';
   import HallSwitch from '#ui/panels/facilitator/HallSwitch.svelte';
   import BarMenu from '#ui/panels/layout/BarMenu.svelte';
   import { getPeopleSheetOpener } from '#ui/panels/people/people-sheet-context.ts';
@@ -25,6 +28,7 @@
   }
   const { view, actions, tools, offersInvite, menuItems, onSheet }: Props = $props();
   const { header, seatTransfers } = $derived(view);
+  const phone = new MediaQuery(media.phone);
   const timeTravel = getTimeTravel();
   const isPast = $derived(timeTravel().picture !== null);
   const people = getPeopleSheetOpener();
@@ -50,7 +54,11 @@
     {#if tools}
       <MenuGroup title="Lead the room">
         {@render tools()}
-        <!-- KEEP -->
+        {#if phone.current}
+          <fieldset disabled={isPast}>
+            <KeepWritingSwitch isOn={header.writing !== 'off'} onChange={actions.keepWriting} />
+          </fieldset>
+        {/if}
       </MenuGroup>
     {/if}
     <MenuGroup title="The cluster">

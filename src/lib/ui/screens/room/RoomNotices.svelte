@@ -24,9 +24,14 @@
       files.offer !== null &&
       files.offer.source !== files.file.source,
   );
+
+  function showFile() {
+    inspector.seat = null;
+    inspector.open('Replica');
+  }
 </script>
 
-<RoomNotes {header} {actions} />
+<RoomNotes {header} {actions} hasHeadline />
 {#if isServerLost}<SignalingNote signaling={header.signaling} />{/if}
 {#if isFileOffered && !(inspector.isOpen && inspector.tab === 'Replica')}
   <Note
@@ -34,7 +39,7 @@
     label="An offered file"
     icon="disk"
     tone="ok"
-    action={{ label: 'See it', onPress: () => inspector.openAtSeat(null) }}
+    action={{ label: 'See it', onPress: showFile }}
   />
 {/if}
 {#key header.epoch}

@@ -38,7 +38,7 @@
     {onClose}
     onPlan={(plan) => {
       onClose();
-      void actions.newEpoch(plan);
+      void actions.changeCluster(plan);
     }}
   />
 {:else if sheet === 'recording'}

@@ -1,27 +1,32 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-  import type { SavedRoom } from './replay-file.ts';
-  import { wallClockOf } from '#ui/base/kit/text/durations.ts';
-  import { TimeTravel } from '#ui/cluster/time/time-travel.svelte.ts';
-  import type { SimulationSetup } from '#ui/screens/alone/simulated-cluster.svelte.ts';
-  import type { PastStagePicture } from '#ui/cluster/time/stage-history.ts';
-  import { keyAction } from '#ui/base/kit/shortcuts.ts';
-  import ConvictionList from '#ui/cluster/lies/ConvictionList.svelte';
-  import ForkEvidence from '#ui/cluster/lies/ForkEvidence.svelte';
-  import Panel from '#ui/base/kit/Panel.svelte';
-  import Sheet from '#ui/base/kit/Sheet.svelte';
-  import DocumentTitle from '#ui/base/site/DocumentTitle.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
+  import { keyAction } from '#ui/base/kit/shortcuts.ts';
+  import { wallClockOf } from '#ui/base/kit/text/durations.ts';
+  import DocumentTitle from '#ui/base/site/DocumentTitle.svelte';
+  import Headline from '#ui/cluster/headline/Headline.svelte';
+  import LiesTab from '#ui/cluster/lies/LiesTab.svelte';
   import { setRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
-  import SpaceTimeDiagram from '#ui/cluster/diagram/SpaceTimeDiagram.svelte';
-  import RoomStage from '#ui/cluster/stage/RoomStage.svelte';
+  import EventList from '#ui/cluster/stage/EventList.svelte';
+  import Legend from '#ui/cluster/stage/legend/Legend.svelte';
+  import Ring from '#ui/cluster/stage/ring/Ring.svelte';
+  import type { PastStagePicture } from '#ui/cluster/time/stage-history.ts';
   import { setTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
-  import TimeBarLayout from '#ui/cluster/time/TimeBarLayout.svelte';
+  import { TimeTravel } from '#ui/cluster/time/time-travel.svelte.ts';
+  import ClusterFacts from '#ui/panels/inspector/ClusterFacts.svelte';
+  import { InspectorState } from '#ui/panels/inspector/inspector-state.svelte.ts';
+  import LogTab from '#ui/panels/inspector/LogTab.svelte';
+  import ReplicaTab from '#ui/panels/inspector/ReplicaTab.svelte';
+  import StepsTab from '#ui/panels/inspector/StepsTab.svelte';
+  import BarMenu from '#ui/panels/layout/BarMenu.svelte';
+  import ClusterStatus from '#ui/panels/layout/ClusterStatus.svelte';
+  import RoomLayout from '#ui/panels/layout/RoomLayout.svelte';
+  import TopBar from '#ui/panels/layout/TopBar.svelte';
+  import type { SimulationSetup } from '#ui/screens/alone/simulated-cluster.svelte.ts';
   import SimulationPage from '#ui/screens/alone/SimulationPage.svelte';
-  import SeatSheet from '#ui/cluster/stage/SeatSheet.svelte';
+  import type { SavedRoom } from './replay-file.ts';
 
-  /** A saved run on the stage of a room, with the controls of a video player. */
+  /** A saved run in the frame of a room, with the controls of a video player in place of the dock. */
   interface Props {
     readonly saved: SavedRoom;
     /** The moment to show first, in ms since 1970. */
@@ -34,18 +39,15 @@
   const timeTravel = new TimeTravel({ run: () => run, broadcast: null });
   setTimeTravel(() => timeTravel);
   onMount(() => timeTravel.show(at - wallClockOf(run, 0)));
+  $effect(() => () => timeTravel.close());
   const picture = $derived(timeTravel.picture as PastStagePicture);
-  setRoomProtocol(() => picture.header.protocol);
-  const steps = $derived(run.steps.get(picture.header.epoch));
-  const fork = $derived(picture.isForked ? run.forks.get(picture.header.epoch) : null);
-  /** The evidence has its place from the start, so that the time bar does not move while somebody drags it. */
-  const hasEvidence = $derived(
-    run.moments.some(({ picture }) => picture.isForked || picture.convictions.length > 0),
-  );
+  const { header, seats } = $derived(picture);
+  setRoomProtocol(() => header.protocol);
+  const fork = $derived((picture.isForked && run.forks.get(header.epoch)) || null);
 
-  let sheet = $state<'steps' | ReplicaId | null>(null);
-  const seat = $derived(picture.seats.find(({ id }) => id === sheet));
-  const close = () => (sheet = null);
+  const inspector = new InspectorState();
+  let layout = $state<RoomLayout>();
+  let showsLegend = $state(false);
 
   /** The simulated cluster that is shown instead. */
   let setup = $state.raw<Promise<SimulationSetup> | null>(null);
@@ -56,9 +58,8 @@
   }
 
   function onkeydown(event: KeyboardEvent) {
-    if (!setup && sheet === null && keyAction(event, event.target) === 'steps') sheet = 'steps';
+    if (!setup && keyAction(event, event.target) === 'legend') showsLegend = true;
   }
-  $effect(() => () => timeTravel.close());
 </script>
 
 <svelte:window {onkeydown} />
@@ -67,116 +68,82 @@
   <SimulationPage {setup} onClose={() => (setup = null)} />
 {:else}
   <DocumentTitle title="A saved run" />
-  <main class="played" class:beside={hasEvidence}>
-    <header class="row wrap">
-      <h1 class="title">
-        <strong class="mono" translate="no">{saved.code}</strong> <span>A saved run</span>
-      </h1>
-      <button type="button" onclick={continueFrom}>Carry on from here</button>
-      <button type="button" onclick={() => (sheet = 'steps')}>Steps and messages</button>
-      <button class="icon" type="button" aria-label="Close" onclick={onClose}>
-        <Icon name="close" />
-      </button>
-    </header>
-    <TimeBarLayout header={null}>
-      <RoomStage
-        view={picture}
-        events={run.events}
-        past={picture}
-        onOpen={(seat) => (sheet = seat)}
+  <RoomLayout bind:this={layout} {picture} {inspector} timeBar={{ header: null }}>
+    {#snippet bar()}
+      <TopBar>
+        <div class="what">
+          <h1 class="ellipsis">A saved run</h1>
+          <ClusterStatus {picture} budget={null}>
+            <li translate="no">{saved.code}</li>
+          </ClusterStatus>
+        </div>
+        {#snippet tools()}
+          <button class="quiet" type="button" onclick={continueFrom}>
+            <span class="branch"><Icon name="branch" /></span>Carry on from here
+          </button>
+          <BarMenu label="Menu" onLegend={() => (showsLegend = true)} onLeave={onClose} />
+        {/snippet}
+      </TopBar>
+    {/snippet}
+    {#snippet headline()}
+      <Headline {picture} onProof={() => layout?.inspect('Lies')} />
+    {/snippet}
+    {#snippet ring()}
+      <Ring
+        {seats}
+        flights={picture.flights}
+        quorum={header.quorum}
+        lie={picture.lie}
+        onOpen={(seat) => layout?.inspectSeat(seat)}
       />
-    </TimeBarLayout>
-    {#if hasEvidence}
-      <aside class="evidence stack loose" aria-label="Evidence">
-        {#if fork}<Panel title="Fork" summary={fork.what}><ForkEvidence {fork} /></Panel>{/if}
-        <Panel title="Caught" summary={picture.convictions.length === 0 ? 'nobody yet' : ''}>
-          <ConvictionList convictions={picture.convictions} seats={picture.seats} />
-        </Panel>
-      </aside>
-    {/if}
-  </main>
+    {/snippet}
+    {#snippet details()}
+      {#if inspector.tab === 'Log'}
+        <LogTab {picture} />
+      {:else if inspector.tab === 'Events'}
+        <EventList events={run.events} />
+      {:else if inspector.tab === 'Steps'}
+        <StepsTab steps={run.steps.get(header.epoch) ?? null} {picture} {findStep} />
+      {:else if inspector.tab === 'Replica'}
+        <ReplicaTab {inspector} {seats} quorum={header.quorum} />
+      {:else if inspector.tab === 'Lies'}
+        <LiesTab />
+      {:else}
+        <ClusterFacts {picture} />
+        <p class="small soft">
+          A saved run has no counts of messages. “Carry on from here” simulates it, and counts them.
+        </p>
+      {/if}
+    {/snippet}
+  </RoomLayout>
 {/if}
 
-{#if sheet === 'steps' && steps}
-  <Sheet title="Steps and messages" onClose={close} full>
-    <SpaceTimeDiagram {steps} view={picture} {findStep} onClose={close} />
-  </Sheet>
-{:else if seat}
-  <SeatSheet {seat} seats={picture.seats} quorum={picture.header.quorum} onClose={close} />
-{/if}
+{#if showsLegend}<Legend onClose={() => (showsLegend = false)} />{/if}
 
 <style>
-  .played {
-    display: grid;
-    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
-    height: 100dvh;
-    padding-right: var(--s3);
+  .what {
+    --status-lines: 1;
+
+    min-width: 0;
   }
 
-  .beside {
-    grid-template-columns: minmax(0, 1fr) clamp(300px, 26vw, 400px);
-    column-gap: var(--s3);
+  h1 {
+    font-size: var(--t-m);
   }
 
-  .beside header {
-    grid-column: 1 / -1;
-  }
-
-  aside {
-    min-height: 0;
-    margin: var(--s3) 0;
-    overflow: auto;
-  }
-
-  .evidence {
-    align-content: start;
-  }
-
-  header {
-    padding: var(--s2) 0 0 var(--s3);
-  }
-
-  .title {
-    font: inherit;
-    flex: 1 1 12rem;
+  .branch {
+    display: flex;
   }
 
   @media (--phone) {
-    .played {
-      --time-bar: 172px;
-      --ring: 46dvh;
-
-      display: block;
-      height: auto;
-      padding: 0 0 calc(var(--time-bar) + env(safe-area-inset-bottom));
-    }
-
-    .evidence {
-      margin: var(--s2);
-    }
-
-    header {
-      padding-right: var(--s3);
-      font-size: var(--t-s);
-    }
-
-    .title {
-      flex-basis: 100%;
-    }
-
-    button:not(.icon) {
-      flex: 1 1 0;
-      padding-inline: var(--s2);
-      font-size: inherit;
+    .what {
+      padding-left: var(--s2);
     }
   }
 
-  /* A phone in landscape has little height: the ring stays at the left, and the rest scrolls at its right. */
-  @media (--phone-sideways) {
-    .played {
-      --time-bar: 120px;
-
-      padding-left: 48vw;
+  @media (--very-narrow) {
+    .branch {
+      display: none;
     }
   }
 </style>

@@ -38,6 +38,7 @@
 <style>
   ul {
     display: none;
+    flex: none;
     padding: var(--s1) var(--s1) var(--s2);
     overflow-x: auto;
     background: var(--surface);
@@ -60,7 +61,7 @@
     border: 0;
   }
 
-  @media (--phone-upright) {
+  @container (max-width: 640px) {
     ul {
       display: flex;
     }

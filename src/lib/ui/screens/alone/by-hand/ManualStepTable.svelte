@@ -31,7 +31,7 @@
   }
 </script>
 
-<div class="table surface" bind:this={table}>
+<div class="table" bind:this={table}>
   <div class="top">
     <div class="logs"><DecisionTable seats={machines} rowsMax={4} /></div>
     <header class="small">
@@ -161,23 +161,6 @@
 
     header > h2 {
       display: none;
-    }
-  }
-
-  @media (--phone-upright) {
-    .table {
-      flex: 1 0 auto;
-      overflow: visible;
-      border-radius: 0;
-    }
-  }
-
-  /* It takes the place of the ring. */
-  @media (--phone-sideways) {
-    .table {
-      position: fixed;
-      inset: 0 auto var(--time-bar) 0;
-      width: 48vw;
     }
   }
 </style>

@@ -37,7 +37,7 @@
   aria-haspopup="dialog"
   onclick={() => (sheet = { first: null })}
 >
-  {#if !quiet}<Icon name="book" />{/if}<Text value="Lessons" />
+  <Icon name="book" /><Text value="Lessons" />
 </button>
 
 {#if sheet}

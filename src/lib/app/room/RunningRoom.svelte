@@ -1,0 +1,81 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import Note from '#ui/base/kit/Note.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
+  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+  import KeepScreenOnNote from '#ui/screens/room/KeepScreenOnNote.svelte';
+  import Room from '#ui/screens/room/Room.svelte';
+  import type { BackButton } from '#ui/screens/room/RoomBar.svelte';
+  import type { RoomActions, RoomView } from '#ui/screens/room/room-view.ts';
+  import LessonPicker from '#features/workshop/ui/lessons/picker/LessonPicker.svelte';
+  import ResultsButton from '#features/workshop/ui/lessons/room/ResultsButton.svelte';
+  import RemoteButton from '#features/workshop/ui/remote/RemoteButton.svelte';
+  import { getApp } from '#app/shell/app-context.ts';
+  import BlockedTabsNote from './BlockedTabsNote.svelte';
+  import LieEditorLoader from './LieEditorLoader.svelte';
+  import MemberSwitcher from './MemberSwitcher.svelte';
+  import OpenInTabButton from './OpenInTabButton.svelte';
+  import type { RoomScreen } from './room-screen.svelte.ts';
+  import { backButtonLabel, type BackButtonTarget } from './select-screen.ts';
+
+  /** The running room, with what the features and this tab's other members add to it. */
+  interface Props {
+    readonly screen: RoomScreen;
+    readonly view: RoomView;
+    readonly actions: RoomActions;
+    readonly backTo: BackButtonTarget | null;
+    /** Opened by a link to watch: it offers no screens of bots. */
+    readonly watching: boolean;
+    /** The buttons that start activities, and *Wall screen*. */
+    readonly startButtons: Snippet;
+    readonly files: Snippet;
+  }
+  const { screen, view, actions, backTo, watching, startButtons, files }: Props = $props();
+  const { screens, lifecycle } = getApp();
+  const workshop = $derived(screen.lessons);
+
+  /** The first screen of a tab is its person's. */
+  const back = $derived.by((): BackButton | null => {
+    if (screens.chosen > 0) return { label: 'Back to my screen', onPress: () => screens.choose(0) };
+    const onPress = () => (screens.wantsControls = false);
+    return backTo && { label: backButtonLabel(backTo), onPress };
+  });
+</script>
+
+<Room {view} {actions} {back} {files}>
+  {#snippet lieEditor(onClose)}<LieEditorLoader {view} {actions} {onClose} />{/snippet}
+  {#snippet lessons()}
+    {#if !workshop.isOn && workshop.controller}
+      <LessonPicker lessons={workshop} members={view.members} quiet />
+    {/if}
+  {/snippet}
+  {#snippet menuItems()}
+    {#if !workshop.isOn}
+      <ResultsButton session={screen.session} lessons={workshop} />
+      {@render startButtons()}
+      <RemoteButton header={view.header} {actions} controls={workshop.controls} quiet={false} />
+    {/if}
+  {/snippet}
+  {#snippet moreNotices()}
+    {#if backTo?.type === 'lesson' && workshop.view?.caption}
+      <Note text={workshop.view.caption} label="In the lesson" icon="book" tone="ok" />
+    {/if}
+    <BlockedTabsNote seats={view.seats} />
+    {#if lifecycle.showsScreenNote}
+      <KeepScreenOnNote onRead={() => lifecycle.dismissScreenNote()} />
+    {/if}
+  {/snippet}
+  {#snippet seatActions(seat: SeatView)}
+    {@const index = screens.all.findIndex(({ session }) => session.id === seat.id)}
+    {#if index >= 0 && !seat.mine && !watching}
+      <button class="compact" type="button" onclick={() => screens.choose(index)}>
+        <Icon name="hand" size={16} /><Text value="Control {seat.name}" />
+      </button>
+    {/if}
+    <OpenInTabButton {seat} />
+  {/snippet}
+  {#snippet memberChoice()}
+    {#if !watching}<MemberSwitcher {screens} />{/if}
+  {/snippet}
+</Room>

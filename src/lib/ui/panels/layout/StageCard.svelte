@@ -1,0 +1,231 @@
+<script lang="ts" module>
+  import type { Snippet } from 'svelte';
+
+  /** What a screen puts on the stage. */
+  export interface StageParts {
+    readonly headline: Snippet;
+    /** Under the headline, the most urgent first. Of those with a button, only the first is shown, except `.choices`. */
+    readonly notices?: Snippet;
+    readonly ring: Snippet;
+    /** While people deliver the messages: their steps, beside the ring. On a phone they take its place. */
+    readonly steps?: Snippet | undefined;
+    /** The steps of all replicas need more width than those of one. */
+    readonly areStepsWide?: boolean;
+  }
+</script>
+
+<script lang="ts">
+  import ErrorBoundary from '#ui/base/kit/ErrorBoundary.svelte';
+  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+  import UnstoredWrites, {
+    showsUnstoredWrites,
+  } from '#ui/panels/controls/device/UnstoredWrites.svelte';
+
+  /** The card with the sentence, the ring, and below it the row of the log and the time. */
+  interface Props extends StageParts {
+    /** The person's own replica, whose lying disk is drawn beside the ring. */
+    readonly mine: SeatView | undefined;
+    /** A button beside the headline. */
+    readonly corner: Snippet | undefined;
+    readonly isTimeBarOpen: boolean;
+    /** It shows the past of a live room. */
+    readonly isPast: boolean;
+    /** The row below the ring. */
+    readonly children: Snippet;
+  }
+  const {
+    headline,
+    notices,
+    ring,
+    steps,
+    areStepsWide = false,
+    mine,
+    corner,
+    isTimeBarOpen,
+    isPast,
+    children,
+  }: Props = $props();
+</script>
+
+<div class="stage surface" class:past={isPast} class:timed={isTimeBarOpen} class:by-hand={steps}>
+  <div class="head">
+    <div class="sentence"><ErrorBoundary>{@render headline()}</ErrorBoundary></div>
+    {#if corner}<div class="corner">{@render corner()}</div>{/if}
+    <div class="notices">{@render notices?.()}</div>
+  </div>
+  <div class="middle">
+    <div class="drawing">
+      <section aria-label="Cluster"><ErrorBoundary>{@render ring()}</ErrorBoundary></section>
+      {#if steps}<div class="steps" class:wide={areStepsWide}>{@render steps()}</div>{/if}
+      {#if mine && showsUnstoredWrites(mine)}
+        <div class="tray"><UnstoredWrites seat={mine} /></div>
+      {/if}
+    </div>
+  </div>
+  <div class="below">{@render children()}</div>
+</div>
+
+<style>
+  .stage {
+    display: grid;
+    grid-template: 'head' fit-content(55%) 'middle' minmax(0, 1fr) 'below' auto / minmax(0, 1fr);
+  }
+
+  .past {
+    border-color: var(--ink);
+    box-shadow: 0 0 0 2px var(--ink);
+  }
+
+  .head {
+    position: relative;
+    display: grid;
+    grid-area: head;
+    grid-template-columns: minmax(0, 1fr) auto;
+    align-content: start;
+    min-height: 0;
+    padding: var(--s3) var(--s4) 0;
+    overflow: hidden auto;
+    scrollbar-width: thin;
+  }
+
+  .corner {
+    padding-left: var(--s3);
+  }
+
+  .notices {
+    display: grid;
+    grid-column: 1 / -1;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--s1);
+  }
+
+  .notices > :global(:not(.choices):has(button) ~ :not(.choices):has(button)) {
+    display: none;
+  }
+
+  .middle {
+    grid-area: middle;
+    min-height: 0;
+    container-type: inline-size;
+  }
+
+  .drawing {
+    display: flex;
+    gap: var(--s3);
+    height: 100%;
+    padding: var(--s1) var(--s4) var(--s2);
+  }
+
+  section {
+    position: relative;
+    flex: 1 1 0;
+    min-width: 0;
+    min-height: 0;
+  }
+
+  .steps {
+    position: relative;
+    display: flex;
+    flex: 0 0 min(26rem, 50%);
+    flex-direction: column;
+    min-width: 0;
+    min-height: 0;
+    overflow: auto;
+    border: 1px solid var(--line);
+    border-radius: var(--radius-l);
+    scrollbar-width: thin;
+  }
+
+  .wide {
+    flex-basis: 70%;
+  }
+
+  .tray {
+    flex: 0 0 14rem;
+    align-self: end;
+  }
+
+  .below {
+    grid-area: below;
+    border-radius: inherit;
+  }
+
+  /* The table shows each replica too. */
+  @container (max-width: 1080px) {
+    .drawing:has(.wide) section {
+      display: none;
+    }
+
+    .wide {
+      flex: 1 1 0;
+    }
+  }
+
+  @container (max-width: 640px) {
+    .drawing {
+      flex-direction: column;
+      gap: var(--s1);
+    }
+
+    .by-hand section {
+      display: none;
+    }
+
+    .steps {
+      flex: 1 1 0;
+    }
+
+    .tray {
+      --tray-padding: 0 var(--s2);
+
+      flex: none;
+      align-self: stretch;
+    }
+  }
+
+  @media (--phone) {
+    .stage {
+      border: 0;
+      border-radius: 0;
+      box-shadow: none;
+    }
+
+    .head {
+      padding: var(--s2) var(--s3) 0;
+    }
+
+    .drawing {
+      padding: 2px var(--s1);
+    }
+  }
+
+  /* There is little height, so the ring gets all of it, and the rest stands at its left. */
+  @media (--phone-sideways) {
+    .stage {
+      grid-template:
+        'head middle' minmax(0, 1fr)
+        'below middle' auto / minmax(0, 1fr) minmax(0, 1fr);
+    }
+
+    .timed {
+      grid-template-areas: 'head middle' 'below below';
+    }
+
+    .head {
+      --headline-height: 5.5rem;
+
+      padding: var(--s1) 0 0 var(--s2);
+    }
+
+    .corner {
+      padding-left: var(--s1);
+    }
+
+    .corner :global(button) {
+      flex-direction: column;
+      gap: 0;
+      padding: 2px var(--s1);
+      font-size: 11px;
+    }
+  }
+</style>

@@ -1,0 +1,62 @@
+<script lang="ts">
+  import Explained from '#ui/base/kit/glossary/Explained.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
+  import Headline from '#ui/cluster/headline/Headline.svelte';
+  import type { LiarView } from '#ui/cluster/lies/forensics.ts';
+  import { sameRunUnderPbft } from './next-cluster.ts';
+  import { scenarioCaptionOf } from './scenario-caption.ts';
+  import type { SimulatedCluster } from './simulated-cluster.svelte.ts';
+
+  /** The sentence of a simulated cluster. Where a scenario has a caption, that takes its place. */
+  interface Props {
+    readonly cluster: SimulatedCluster;
+    readonly liar: LiarView | null | undefined;
+    readonly onProof: () => void;
+  }
+  const { cluster, liar, onProof }: Props = $props();
+  const caption = $derived(scenarioCaptionOf(cluster));
+</script>
+
+<section aria-label="Captions">
+  <div class:caption role="status" data-headline={caption ? 'caption' : undefined}>
+    {#if caption}
+      <p class="title"><Text value={caption.title} /></p>
+      <p><Explained text={caption.text} /></p>
+    {/if}
+  </div>
+  {#if !caption}
+    <Headline
+      picture={cluster.picture}
+      {liar}
+      isSubjective={cluster.isSubjective}
+      {onProof}
+      onPbft={() => cluster.open(sameRunUnderPbft(cluster))}
+    />
+  {/if}
+</section>
+
+<style>
+  /* As high as the computed sentence, unless the text needs more. */
+  .caption {
+    min-height: 4.75rem;
+    padding-bottom: var(--s1);
+    line-height: 1.3;
+  }
+
+  .title {
+    margin-bottom: 2px;
+    font-size: var(--t-xl);
+    font-weight: var(--bold);
+    line-height: 1.15;
+  }
+
+  @media (--phone) {
+    .caption {
+      font-size: var(--t-s);
+    }
+
+    .title {
+      font-size: var(--t-m);
+    }
+  }
+</style>

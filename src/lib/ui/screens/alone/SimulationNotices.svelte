@@ -1,0 +1,136 @@
+<script lang="ts">
+  import type { Version } from '#protocols/shared/checking/scenario.ts';
+  import Explained from '#ui/base/kit/glossary/Explained.svelte';
+  import Note from '#ui/base/kit/Note.svelte';
+  import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
+  import LinearizabilityCheckOffer from '#ui/cluster/measure/LinearizabilityCheckOffer.svelte';
+  import { stopOnStage } from './scenario-caption.ts';
+  import { scenarioTaskAt } from './scenarios.ts';
+  import type { SimulatedCluster } from './simulated-cluster.svelte.ts';
+  import { machineViewsOf } from './simulated-picture.ts';
+
+  /** Under the sentence of a simulated cluster: what the checkers found, what to do next, and the stops of a scenario. */
+  interface Props {
+    readonly cluster: SimulatedCluster;
+    readonly onWhy: () => void;
+    readonly onCheck: () => void;
+  }
+  const { cluster, onWhy, onCheck }: Props = $props();
+  const { scenario, version, stops, timeTravel, timeline, frame } = $derived(cluster);
+
+  const stop = $derived(stopOnStage(cluster));
+  const task = $derived(scenarioTaskAt(scenario, timeTravel.run, frame.at));
+  // Read anew whenever the position changes.
+  const violation = $derived(
+    timeTravel.position >= (timeline.observer.violation?.at ?? Infinity)
+      ? timeline.observer.violation
+      : null,
+  );
+  const hint = $derived.by(() => {
+    if (cluster.isSubjective) {
+      return 'The others are shown as this replica last knew them. The time bar and the controls show what is true.';
+    }
+    if (stops.some(({ at }) => at > timeTravel.position))
+      return 'Press play: it stops where there is something to see.';
+    if (frame !== timeline.last) return 'If you act here, a new branch begins.';
+    if (timeline.problem !== '') return `${timeline.problem} Go back, or change the cluster.`;
+    if (timeline.isFull) return 'This branch is full. Go back, or change the cluster.';
+    if (!timeTravel.isPlaying && timeline.isUnattended && !cluster.isByHand)
+      return 'Nobody has acted for ten minutes, so time stands still. Press play to go on.';
+    if (timeTravel.isPlaying) return 'Press a replica to control it. You can always go back.';
+    return cluster.isByHand
+      ? `${timeline.harness.protocol.instances ? 'Give an input' : 'Write something'}, deliver a message, or let a timer expire.`
+      : 'Time stands still until you press play.';
+  });
+  const cause = $derived(
+    cluster.event > 0 && (frame.isFrozen || !timeTravel.isPlaying) ? `${frame.cause}.` : '',
+  );
+</script>
+
+{#if cluster.problem !== ''}
+  <Note text={cluster.problem} label="A problem" icon="warning" tone="fail" />
+{/if}
+<div class="choices">
+  {#if version.stops.length > 0}
+    <SegmentedControl
+      label="Stops"
+      options={version.stops.map(({ title }) => title)}
+      chosen={stop ? version.stops.indexOf(stop) : -1}
+      onChoose={(index) => version.stops[index] && cluster.goToStop(version.stops[index])}
+    />
+  {/if}
+  {#if task?.isDone}
+    {@const { since } = task}
+    <button
+      class="compact"
+      type="button"
+      disabled={frame.at <= since}
+      onclick={() => timeTravel.show(since)}
+    >
+      Begin this task again
+    </button>
+  {/if}
+  {#if scenario.versions.length > 1}
+    <SegmentedControl
+      label="Rules"
+      options={scenario.versions.map(({ title }) => title)}
+      chosen={scenario.versions.indexOf(version)}
+      onChoose={(index) => cluster.choose(scenario.versions[index] as Version)}
+    />
+  {/if}
+</div>
+{#if violation}
+  <Note
+    text="A checker found a violation: {violation.text}"
+    label="A violation"
+    icon="broken"
+    tone="fail"
+    action={{ label: 'What decided it?', onPress: onWhy }}
+  />
+{/if}
+{#key cluster.branch.epoch}
+  <LinearizabilityCheckOffer seats={machineViewsOf(frame, cluster.viewContext)} {onCheck} />
+{/key}
+{#if !stop && !task}
+  <p class="small" role="status" aria-label="What to do">
+    <Text value={cause} /> <span class="soft"><Explained text={hint} /></span>
+  </p>
+{/if}
+
+<style>
+  .choices {
+    --touch: 32px;
+
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--s1) var(--s3);
+    justify-content: space-between;
+  }
+
+  .choices:not(:has(:global(button))) {
+    display: none;
+  }
+
+  p {
+    line-height: 1.25;
+  }
+
+  /* One row that scrolls, so that the ring keeps its height. */
+  @media (--phone) {
+    .choices {
+      flex-wrap: nowrap;
+      overflow-x: auto;
+      scrollbar-width: thin;
+    }
+
+    .choices > :global(*) {
+      flex: none;
+      max-width: none;
+    }
+
+    p {
+      font-size: var(--t-xs);
+    }
+  }
+</style>

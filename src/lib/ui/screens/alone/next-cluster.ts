@@ -1,0 +1,20 @@
+/** The simulated cluster that follows the one on the stage. */
+import { seatsEnough, type ProtocolName } from '#protocols/registry.ts';
+import { clusterSetup, withAutoWriter, type ClusterSetupOptions } from './scenarios.ts';
+import type { SimulatedCluster, SimulationSetup } from './simulated-cluster.svelte.ts';
+
+/** Its client keeps writing if the present one does. */
+export const nextClusterSetup = (
+  { frame }: SimulatedCluster,
+  protocol: ProtocolName,
+  plan: Partial<ClusterSetupOptions>,
+): SimulationSetup =>
+  withAutoWriter(clusterSetup(protocol, plan), frame.writer?.isOn ? 'on' : 'off');
+
+/** An empty cluster of PBFT that survives a liar, in which the person controls the same replica. */
+export function sameRunUnderPbft(cluster: SimulatedCluster): SimulationSetup {
+  const { profile, roster } = cluster.timeline.genesis;
+  const nodes = Math.max(seatsEnough('pbft', []), roster.length);
+  const machine = Math.min(cluster.machine, nodes - 1);
+  return { ...nextClusterSetup(cluster, 'pbft', { profile, nodes }), machine };
+}

@@ -74,7 +74,8 @@ export function sharedRoomOf(n: number): (options?: EpochOptions) => Promise<Sha
   });
   return async (options = {}) => {
     room = room ? await goOn(room, options) : await open(options);
-    for (const { page } of room.tabs) await expect(quorumLine(page)).toContainText(`${n} reachable`);
+    for (const { page } of room.tabs)
+      await expect(quorumLine(page)).toContainText(`${n} reachable`);
     return room;
   };
 }

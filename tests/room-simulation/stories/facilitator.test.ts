@@ -87,8 +87,7 @@ describe('epochs', () => {
     inRoom(async (room, [ana, ben, cleo]) => {
       const noteOn = ({ view }: Person) =>
         view?.header.nextEpoch?.isLate && nextEpochSentence(view.header.nextEpoch, view.header);
-      const waits =
-        'The next cluster waits until a quorum of the running one commits its end.';
+      const waits = 'The next cluster waits until a quorum of the running one commits its end.';
       await writeKey(room, ana, 'kept', screenWaitMsMax);
       for (const person of [ben, cleo]) await press(room, person, 'Crash');
       requestEpoch(ana);

@@ -166,8 +166,7 @@
 <TabTitle status={screen.tabStatus} />
 {#if view && selected}
   {#if selected.back && selected.type !== 'room' && selected.type !== 'lobby'}
-    <ScreenNav back={selected.back} onBack={() => (screens.wantsControls = false)}
-    />
+    <ScreenNav back={selected.back} onBack={() => (screens.wantsControls = false)} />
   {/if}
   {#if selected.type === 'remote'}
     <RemoteScreen
@@ -220,8 +219,7 @@
         <RemoteButton header={view.header} actions={room} {controls} quiet={false} />
         {@render activityButtons(view, 'lobby')}
       {/snippet}
-      <ScreenNav back={selected.back} onBack={() => (screens.wantsControls = false)}
-      />
+      <ScreenNav back={selected.back} onBack={() => (screens.wantsControls = false)} />
     </Lobby>
   {/if}
   {#if isFacilitator}

@@ -32,7 +32,9 @@ it('raises no alarm about seats that were never heard yet', () => {
     text: 'no news of 4 yet',
   });
   const lost = { ...vitals(5, 1, 3), unheard: 1 };
-  expect(describeFaultMargin(lost, raft.terms, 0).text).toBe('cannot commit: 2 more must be reachable');
+  expect(describeFaultMargin(lost, raft.terms, 0).text).toBe(
+    'cannot commit: 2 more must be reachable',
+  );
 });
 
 it('promises no more than f for PBFT, though a quorum of six would survive two crashes', () => {

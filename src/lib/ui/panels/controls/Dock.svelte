@@ -34,16 +34,10 @@
   const room = getRoomProtocol();
   const { instances } = $derived(room.screen);
   const mine = $derived(view.seats.find((seat) => seat.mine));
-  let myReplica: MyReplica | undefined = $state();
   let write: Write | undefined = $state();
 
   export function focusCommand() {
     write?.focus();
-  }
-
-  /** Opens the popover of *Lie…*, also while the replica lies already. */
-  export function openLies() {
-    myReplica?.openLies();
   }
 </script>
 
@@ -59,7 +53,6 @@
   <section class="mine surface" aria-label="My replica">
     {#if mine && view.replica}
       <MyReplica
-        bind:this={myReplica}
         {view}
         seat={mine}
         replica={view.replica}

@@ -59,10 +59,6 @@
     if (press.type === 'perform') controls.perform(press.action);
   }
 
-  export function openLies() {
-    if (!isClosed) opened = 'Lie';
-  }
-
   function focusButton(control: ReplicaControl | null) {
     card.querySelector<HTMLElement>(`[data-control='${control}']`)?.focus({ preventScroll: true });
   }

@@ -4,22 +4,19 @@
   import { protocolNamed } from '#protocols/registry.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { FaultBudgetView } from '#ui/cluster/lies/forensics.ts';
-  import FaultBudget from '#ui/cluster/stage/FaultBudget.svelte';
   import { describeQuorumCounts, quorumCountsOf } from '#ui/cluster/status/status-text.ts';
   import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
   import InspectorSection from './InspectorSection.svelte';
 
-  /** How the cluster is set up, and how many faults it can still take. */
+  /** How the cluster is set up. */
   interface Props {
     readonly picture: Pick<StagePicture, 'header' | 'seats'>;
     /** Absent in a saved run. */
     readonly profile?: PaceChoice;
-    readonly budget?: FaultBudgetView | undefined;
     /** More `dt` and `dd`. */
     readonly children?: Snippet;
   }
-  const { picture, profile, budget, children }: Props = $props();
+  const { picture, profile, children }: Props = $props();
   const { header, seats } = $derived(picture);
   const { title, switches } = $derived(protocolNamed(header.protocol));
   const timeouts = { lecture: 'Lecture', wifi: 'Wi-Fi', fast: 'Fast' } as const;
@@ -39,7 +36,6 @@
     {/each}
     {@render children?.()}
   </dl>
-  {#if budget}<p class="small"><FaultBudget {budget} {seats} {title} /></p>{/if}
 </InspectorSection>
 
 <style>

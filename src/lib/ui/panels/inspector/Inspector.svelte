@@ -4,10 +4,7 @@
   import Icon from '#ui/base/kit/Icon.svelte';
   import { radioGroupStep } from '#ui/base/kit/shortcuts.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import {
-    inspectorTabs,
-    type InspectorState,
-  } from './inspector-state.svelte.ts';
+  import { inspectorTabs, type InspectorState } from './inspector-state.svelte.ts';
 
   /** The inspector *Details*: its row of tabs, and the chosen one. The other tabs are not drawn. */
   interface Props {

@@ -12,7 +12,10 @@
   import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import TimeRow from '#ui/cluster/time/TimeRow.svelte';
   import Inspector from '#ui/panels/inspector/Inspector.svelte';
-  import type { InspectorState, InspectorTab } from '#ui/panels/inspector/inspector-state.svelte.ts';
+  import type {
+    InspectorState,
+    InspectorTab,
+  } from '#ui/panels/inspector/inspector-state.svelte.ts';
   import StageCard, { type StageParts } from './StageCard.svelte';
 
   /**

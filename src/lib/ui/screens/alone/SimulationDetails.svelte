@@ -29,9 +29,8 @@
     readonly controls: ReplicaControls;
     readonly seatActions: Snippet<[SeatView]>;
     readonly onCompare: () => void;
-    readonly onAddLie: () => void;
   }
-  const { inspector, cluster, view, controls, seatActions, onCompare, onAddLie }: Props = $props();
+  const { inspector, cluster, view, controls, seatActions, onCompare }: Props = $props();
   const { timeline, frame, picture, machines, timeTravel } = $derived(cluster);
   const { harness, genesis } = $derived(timeline);
   // The observer is not reactive, but its chart grows only with a frame.
@@ -61,10 +60,16 @@
     {#snippet own()}<LeaderSections {view} {controls} isClosed={false} />{/snippet}
   </ReplicaTab>
 {:else if inspector.tab === 'Lies'}
-  <LiesTab />
+  <LiesTab
+    {picture}
+    fork={view.forensics?.fork ?? null}
+    budget={view.forensics?.budget}
+    liar={view.forensics?.liar}
+    onBehave={(behaviours) => controls.perform({ type: 'behave', behaviours })}
+  />
 {:else}
   {@const counts = messageCountsAt(timeline, frame)}
-  <ClusterFacts {picture} profile={genesis.profile} budget={view.forensics?.budget}>
+  <ClusterFacts {picture} profile={genesis.profile}>
     <dt>Simulated</dt>
     <dd>
       <Text

@@ -65,7 +65,8 @@
   const onKeepWriting = $derived.by(() => {
     const { writer } = frame;
     if (!writer) return undefined;
-    return (isOn: boolean) => void cluster.act(autoWriterAction(writer.client, isOn ? 'on' : 'off'));
+    return (isOn: boolean) =>
+      void cluster.act(autoWriterAction(writer.client, isOn ? 'on' : 'off'));
   });
 
   function onkeydown(event: KeyboardEvent) {
@@ -156,7 +157,6 @@
       {controls}
       {seatActions}
       onCompare={() => onSheet('compare')}
-      onAddLie={() => replicaDock?.openLies()}
     />
   {/snippet}
   {#snippet dock()}

@@ -64,7 +64,9 @@
             {#each voters as seat (seat.id)}
               {@const answer = answerOf(seat)}
               <li class="row tight">
-                <Icon name={icons[answer]} size={14} /><b translate="no">{seat.name}</b><Text value={answer} />
+                <Icon name={icons[answer]} size={14} /><b translate="no">{seat.name}</b><Text
+                  value={answer}
+                />
               </li>
             {/each}
           </ul>

@@ -83,7 +83,11 @@
 
 {#snippet stepsByHand()}
   {#if pendingSteps}
-    <ReplicaRow seats={view.seats} quorum={header.quorum} onOpen={(seat) => layout.inspectSeat(seat)} />
+    <ReplicaRow
+      seats={view.seats}
+      quorum={header.quorum}
+      onOpen={(seat) => layout.inspectSeat(seat)}
+    />
     <ManualSteps waiting={pendingSteps} seats={view.seats} onStep={actions.stepByHand} />
   {/if}
 {/snippet}
@@ -104,7 +108,9 @@
       room={header}
       liar={view.forensics?.liar}
       onProof={() => layout.inspect('Lies')}
-      onPbft={mayOrder ? () => actions.changeCluster({ protocol: 'pbft', state: 'empty' }) : undefined}
+      onPbft={mayOrder
+        ? () => actions.changeCluster({ protocol: 'pbft', state: 'empty' })
+        : undefined}
     />
   {/snippet}
   {#snippet notices()}
@@ -124,15 +130,7 @@
     />
   {/snippet}
   {#snippet details()}
-    <RoomDetails
-      {inspector}
-      {view}
-      {actions}
-      {seatActions}
-      {memberChoice}
-      {files}
-      onAddLie={() => controls?.openLies()}
-    />
+    <RoomDetails {inspector} {view} {actions} {seatActions} {memberChoice} {files} />
   {/snippet}
   {#snippet dock()}
     <Dock

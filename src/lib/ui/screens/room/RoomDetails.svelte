@@ -27,9 +27,8 @@
     readonly seatActions: Snippet<[SeatView]>;
     readonly memberChoice: Snippet;
     readonly files: Snippet;
-    readonly onAddLie: () => void;
   }
-  const { inspector, view, actions, seatActions, memberChoice, files, onAddLie }: Props = $props();
+  const { inspector, view, actions, seatActions, memberChoice, files }: Props = $props();
   const { header } = $derived(view);
   const timeTravel = getTimeTravel();
   const past = $derived(timeTravel().picture);
@@ -53,10 +52,16 @@
   </ReplicaTab>
   {@render memberChoice()}
 {:else if inspector.tab === 'Lies'}
-  <LiesTab />
+  <LiesTab
+    {picture}
+    fork={view.forensics?.fork ?? null}
+    budget={view.forensics?.budget}
+    liar={view.forensics?.liar}
+    onBehave={past ? undefined : (behaviours) => actions.perform({ type: 'behave', behaviours })}
+  />
 {:else}
   <ProtocolScope protocol={header.protocol}>
-    <ClusterFacts picture={view} profile={header.profile} budget={view.forensics?.budget}>
+    <ClusterFacts picture={view} profile={header.profile}>
       {#if header.bug !== null}
         <dt>Lab</dt>
         <dd><Text value="Every replica makes the mistake “{header.bug}”." /></dd>

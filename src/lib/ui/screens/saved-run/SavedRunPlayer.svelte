@@ -43,7 +43,7 @@
   const picture = $derived(timeTravel.picture as PastStagePicture);
   const { header, seats } = $derived(picture);
   setRoomProtocol(() => header.protocol);
-  const fork = $derived((picture.isForked && run.forks.get(header.epoch)) || null);
+  const fork = $derived(run.forks.get(header.epoch) ?? null);
 
   const inspector = new InspectorState();
   let layout = $state<RoomLayout>();
@@ -107,7 +107,7 @@
       {:else if inspector.tab === 'Replica'}
         <ReplicaTab {inspector} {seats} quorum={header.quorum} />
       {:else if inspector.tab === 'Lies'}
-        <LiesTab />
+        <LiesTab {picture} {fork} />
       {:else}
         <ClusterFacts {picture} />
         <p class="small soft">

@@ -125,6 +125,8 @@ export class OwnTabs {
     const { browserStorage } = this.#platform;
     this.skipLobby(session.options.code);
     browserStorage.set(demoKey, session.options.code);
+    // An agenda that this tab still holds would make it a wall.
+    host.seatChoice.choose(true);
     for (const { ticket } of tabs) this.#expect(ticket, host, null);
     const opened = tabs.filter(({ isBlocked }) => !isBlocked).map(({ ticket }) => ticket);
     const coming = opened.flatMap((ticket) => this.#expected.get(ticket) ?? []);

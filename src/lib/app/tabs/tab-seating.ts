@@ -9,6 +9,7 @@ import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-acti
 export interface SeatingHost {
   readonly session: RoomSession;
   readonly facilitatorActions: FacilitatorActions;
+  readonly seatChoice: { choose(wantsSeat: boolean): void };
 }
 
 /** How long the first cluster waits for tabs that the browser has opened, in ms. Then bots take their seats. */

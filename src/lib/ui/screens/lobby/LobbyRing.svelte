@@ -1,40 +1,121 @@
 <script lang="ts">
   import Icon from '#ui/base/kit/Icon.svelte';
-  import { initialsOf } from '#ui/base/kit/text/names.ts';
+  import { distinctInitialsOf } from '#ui/base/kit/text/names.ts';
+  import { textWidthOf } from '#ui/base/kit/text/text-width.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import ReplicaSign from '#ui/cluster/signs/ReplicaSign.svelte';
-  import { ringLayout } from '#ui/cluster/stage/ring/layout.ts';
-  import type { LobbyPlace } from './lobby-places.ts';
+  import { boxStyle, squareAround } from '#ui/cluster/stage/ring/geometry.ts';
+  import { ringLayout, type RingPlace } from '#ui/cluster/stage/ring/layout.ts';
+  import RingLabel from '#ui/cluster/stage/ring/RingLabel.svelte';
+  import { fittingNameOf } from '#ui/cluster/stage/ring/seat-look.ts';
+  import { linkKindOf, type LobbyPlace } from './lobby-places.ts';
 
   /** The seats of the first cluster, and the links between them. It fills its positioned parent. */
   const { places }: { readonly places: readonly LobbyPlace[] } = $props();
+  /** The smallest font size, in px. */
+  const em = 12;
+  /** With more seats, the links that are still to come would hide the others. */
+  const plannedLinksSeatsMax = 8;
   let [width, height] = $state([0, 0]);
-  const layout = $derived(ringLayout([places.length], { width, height, em: 12, nameWidth: 4 }));
+
+  const names = $derived(places.map(({ name }) => name));
+  const initials = $derived(distinctInitialsOf(names));
+  // The places are new objects in every picture. The layout depends only on numbers, so it rests.
+  const count = $derived(places.length);
+  const nameWidth = $derived(Math.max(...names.map(textWidthOf)));
+  const layout = $derived(width * height > 0 && ringLayout([count], { width, height, em, nameWidth }));
+
+  /** All links of one kind are a single path. 465 separate elements would each be compared at every update. */
+  function pathOf(kind: ReturnType<typeof linkKindOf>, points: readonly RingPlace[]): string {
+    const ends = places.map((place, i) => ({ place, ...(points[i] as RingPlace) }));
+    return ends
+      .flatMap((a, i) =>
+        ends
+          .slice(i + 1)
+          .filter((b) => linkKindOf(a.place, b.place) === kind)
+          .map((b) => `M${a.x} ${a.y}L${b.x} ${b.y}`),
+      )
+      .join('');
+  }
 </script>
 
-<ul aria-label="Seats" bind:clientWidth={width} bind:clientHeight={height}>
-  {#each places as { key, name, kind }, i (key)}
-    <li style:left="{layout.panels[0]?.places[i]?.x}px" style:top="{layout.panels[0]?.places[i]?.y}px">
-      <ReplicaSign
-        radius="{layout.radius}px"
-        fill="var(--term-none)"
-        text={kind === 'free' ? '' : initialsOf(name)}
-      >
-        {#if kind === 'free'}<Icon name="bot" />{/if}
-      </ReplicaSign>
-      <span class="unseen"><Text value={name} /></span>
-    </li>
-  {/each}
-</ul>
+<div class="ring" bind:clientWidth={width} bind:clientHeight={height}>
+  {#if layout}
+    {@const { radius, fonts, panels } = layout}
+    {@const points = panels.flatMap((panel) => panel.places)}
+    <svg aria-hidden="true" class:many={count > plannedLinksSeatsMax}>
+      {#if count <= plannedLinksSeatsMax}<path class="planned" d={pathOf('planned', points)} />{/if}
+      <path class="up" d={pathOf('up', points)} />
+    </svg>
+    <ul aria-label="Seats">
+      {#each places as { key, member, kind, name, remark }, i (key)}
+        {@const point = points[i] as RingPlace}
+        {@const { label } = point}
+        {@const mine = member?.mine ?? false}
+        {@const short = initials[i] as string}
+        {@const isTaken = kind === 'person' || kind === 'bot'}
+        <li>
+          <span class="seat" style={boxStyle(squareAround(point, radius))} title={name}>
+            <ReplicaSign
+              radius="{radius}px"
+              fill="var(--term-none)"
+              state={isTaken ? undefined : 'down'}
+              text={member && !label ? short : ''}
+              isMine={mine}
+            >
+              {#if label || !member}
+                <Icon name={kind === 'bot' || kind === 'free' ? 'bot' : 'person'} size={radius} />
+              {/if}
+            </ReplicaSign>
+          </span>
+          {#if label}
+            <RingLabel
+              box={label}
+              {fonts}
+              name={member
+                ? fittingNameOf({ name, mine }, { names, initials: short }, label.width / fonts.name)
+                : name}
+              isMine={mine}
+              words={remark === '' ? [] : [{ text: remark, tone: 'plain' }]}
+              crownHeight={0}
+            />
+          {/if}
+          <span class="unseen">
+            <Text value={[name, mine && 'you', remark].filter(Boolean).join(', ')} />
+          </span>
+        </li>
+      {/each}
+    </ul>
+  {/if}
+</div>
 
 <style>
-  ul {
+  .ring,
+  svg {
     position: absolute;
     inset: 0;
+    width: 100%;
+    height: 100%;
+    overflow: clip;
   }
 
-  li {
+  .seat {
     position: absolute;
-    translate: -50% -50%;
+  }
+
+  .planned {
+    stroke: var(--line-strong);
+    stroke-dasharray: 4 5;
+    stroke-opacity: 0.5;
+  }
+
+  .up {
+    stroke: var(--ok);
+    stroke-width: 2;
+  }
+
+  .many .up {
+    stroke-width: 1;
+    stroke-opacity: 0.25;
   }
 </style>

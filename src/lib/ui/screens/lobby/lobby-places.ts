@@ -30,6 +30,11 @@ export function lobbyPlacesOf({ members, seatPlan }: LobbyView): readonly LobbyP
   ];
 }
 
+/** A link is `up` if both ends report it. */
+export function linkKindOf({ member: a }: LobbyPlace, { member: b }: LobbyPlace): 'up' | 'planned' {
+  return a && b && a.linkedWith.includes(b.id) && b.linkedWith.includes(a.id) ? 'up' : 'planned';
+}
+
 const roleOf = ({ facilitator }: LobbyMember): string => (facilitator ? 'facilitator' : '');
 
 function taken(member: LobbyMember, kind: LobbyPlace['kind'], remark: string): LobbyPlace {

@@ -9,7 +9,7 @@ import { isAwaitingFirstReport, isSeatAlive, type SeatView } from '#ui/cluster/m
 import { partitionSidesOf, sideNameOf } from '#ui/cluster/model/partition.ts';
 
 /** What is left of the cluster if one replica goes away. */
-export interface Outage {
+export interface OutageRemainder {
   readonly isVoter: boolean;
   /** The other voters that take part, on its side of a partition. */
   readonly others: number;
@@ -28,7 +28,7 @@ export function outageOf(
   seats: readonly SeatView[],
   { self, summary }: Pick<OutageContext, 'self' | 'summary'>,
   genesis: Pick<Genesis, 'protocol' | 'profile' | 'switches'>,
-): Outage {
+): OutageRemainder {
   const sides = partitionSidesOf(seats);
   const own = sides.find((side) => side.some(({ id }) => id === self)) ?? [];
   const [far] = sides

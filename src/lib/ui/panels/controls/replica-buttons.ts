@@ -15,7 +15,7 @@ import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
 import type { IconName } from '#ui/base/kit/icons.ts';
 import type { DockLine } from './dock-line.ts';
-import { outageOf, type Outage } from './fault-forecast.ts';
+import { outageOf, type OutageRemainder } from './fault-forecast.ts';
 
 /** The place of a button, which it keeps when it becomes its opposite. */
 export type ReplicaControl =
@@ -57,7 +57,7 @@ export interface ReplicaPanelView {
   readonly wipeDisabledBecause: string | null;
 }
 
-export interface ReplicaPanelState extends Outage {
+export interface ReplicaPanelState extends OutageRemainder {
   /** How many voters must be alive and connected for the epoch to go on. */
   readonly quorum: number;
   /** The other members of the cluster, with or without a vote. */

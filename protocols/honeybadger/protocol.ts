@@ -53,7 +53,6 @@ const terms: Terms = {
   noop: 'no command',
   stillLeads: null,
   patience: [],
-  nobodyLeads: 'Nobody leads: every replica proposes a batch for every slot.',
   emptyLog: 'No slot is committed yet.',
   position: (index) => `command ${index}`,
   executed: (index, command) => `Agreed and executed: ${command} (command ${index})`,

@@ -28,7 +28,6 @@ const terms: Terms = {
   roles: { ...crashTerms.roles, follower: 'replica' },
   eraMark: () => '',
   stillLeads: null,
-  nobodyLeads: 'Nobody leads: every replica takes writes.',
   votedFor: null,
   logs: 'Copies',
   entry: 'write',

@@ -61,7 +61,6 @@ const ledTerms: Terms = {
   entries: 'slots',
   countsCommands: false,
   leads: (name, ballot) => `${name} leads ballot ${ballot}`,
-  led: (name, ballot) => `${name} led ballot ${ballot}`,
   stillLeads: (name, ballot) => `${name} still believes it leads ballot ${ballot}`,
   votes: (votes, quorum) => `${votes} of ${quorum} have answered`,
   votedFor: 'Promised to',
@@ -108,7 +107,6 @@ const ledTerms: Terms = {
 const singleTerms: Terms = {
   ...ledTerms,
   roles: { ...crashTerms.roles, follower: 'acceptor', candidate: 'proposer' },
-  nobodyLeads: 'Nobody leads: every replica proposes its own commands.',
   withoutLeader: () => 'The others go on.',
   pace: ({ electionTicksMin: ticks }) =>
     `After a lost ballot, a proposer waits ${seconds(ticks)} to ${seconds(2 * ticks)}, and longer each time.`,

@@ -21,7 +21,6 @@ const terms: Terms = {
   eras: 'epochs',
   // A room has epochs too, and shows their number beside this one.
   leads: (name, epoch) => `${name} leads Zab’s epoch ${epoch}`,
-  led: (name, epoch) => `${name} led Zab’s epoch ${epoch}`,
   stillLeads: (name, epoch) => `${name} still believes it leads Zab’s epoch ${epoch}`,
   onDisk: 'its promise, its log and the label of the log',
   pace: ({ heartbeatTicks, electionTicksMin }) =>

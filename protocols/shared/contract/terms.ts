@@ -53,11 +53,8 @@ export interface Terms {
   readonly eraMark: (era: number) => string;
   /** `Ana leads term 3`. */
   readonly leads: (name: string, era: number) => string;
-  /** `Ana led term 3` */
-  readonly led: (name: string, era: number) => string;
   /** `Ana still believes it leads term 2`; `null` where every decision may have another leader. */
   readonly stillLeads: ((name: string, era: number) => string) | null;
-  readonly nobodyLeads: string;
   /** For a candidate, or for the next leader: `2 votes, 3 needed`. */
   readonly votes: (votes: number, quorum: number) => string;
   /** Labels on a replica's sheet; `null` for what the protocol does not have. */
@@ -129,9 +126,7 @@ export const crashTerms: Terms = {
   firstEra: 1,
   eraMark: (term) => `${term}`,
   leads: (name, term) => `${name} leads term ${term}`,
-  led: (name, term) => `${name} led term ${term}`,
   stillLeads: (name, term) => `${name} still believes it leads term ${term}`,
-  nobodyLeads: 'No leader.',
   votes: (votes, quorum) => `${many(votes, 'vote')}, ${quorum} needed`,
   leaderKnown: 'Leader it knows',
   votedFor: 'Voted for',
@@ -276,9 +271,7 @@ export const viewTerms = {
   firstEra: 0,
   eraMark: (view) => `v${view}`,
   leads: (name, view) => `${name} is the primary of view ${view}`,
-  led: (name, view) => `${name} was the primary of view ${view}`,
   stillLeads: (name, view) => `${name} still believes it is the primary of view ${view}`,
-  nobodyLeads: 'No primary is active.',
   leaderKnown: 'Primary it follows',
   votedFor: null,
   votesFor: 'Who asks for this view',

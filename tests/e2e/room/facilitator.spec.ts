@@ -53,7 +53,7 @@ test('a new epoch waits for a quorum and keeps the state; the next is an empty l
   await expect(quorumLine(page)).toContainText('cannot commit');
   await expect(await planEpoch(page, 2)).toContainText('cannot commit its end now');
   await press(buttonNamed(page, 'Start epoch 2'));
-  const note = page.getByText('The next cluster waits until a quorum');
+  const note = page.locator('[data-headline="cluster change"]');
   await expect(note).toContainText('starts empty begins at once');
   await press(controlButton(page, 'Restart'));
   await expectEpoch(page, 2);
@@ -85,7 +85,7 @@ test('a frozen room says so, and keeps the controls in sight', async ({ page }) 
   await startEpoch({ tabs: [{ name: 'Ana', page }] });
   await freezeRoom(page);
   await expect(page.getByText('Frozen', { exact: true }).first()).toBeVisible();
-  await expect(page.getByText(/^The room is frozen: clocks stop/)).toBeVisible();
+  await expect(page.getByText(/Clocks and messages wait until/)).toBeVisible();
   // That note stands above the ring.
   await expectControlsVisible(page);
   await pressInMoreFaults(page, 'Pause');

@@ -68,6 +68,7 @@ class Player {
     if (step.isDouble) await room.pass(doublePressMs);
     if (step.isDouble && person.isLooking) act();
     await room.pass(Math.max(step.pauseMs, fuzzActions[step.act].lastsMs ?? 0));
+    await fuzzActions[step.act].check?.(context);
     return true;
   }
 

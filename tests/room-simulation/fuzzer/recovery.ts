@@ -7,6 +7,7 @@ import { commandLineOf, sendPut, RoomFailure, type SimulatedRoom } from '../simu
 import type { Person } from '../person.ts';
 import { proposeIfWaiting } from './acts/controls.ts';
 import { epochChoiceOf } from './acts/facilitator.ts';
+import { falseClaimIn, falseStallIn } from './headline-check.ts';
 import type { FuzzOracle } from './oracle.ts';
 import { describeDifference, screenSnapshotOf } from './screen-snapshots.ts';
 
@@ -78,6 +79,11 @@ export class RecoveryCheck {
     );
     await this.#expect('lost write', recoveryDeadlines.agreeMs, () => this.#lostWrites());
     this.#checkSafety();
+    await this.#expect(
+      'headline',
+      recoveryDeadlines.agreeMs,
+      () => falseClaimIn(room, this.#oracle) ?? falseStallIn(room),
+    );
     return { tookMs, hadNoQuorum };
   }
 

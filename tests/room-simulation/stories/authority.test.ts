@@ -116,7 +116,7 @@ test('[T1] without facilitators the cluster runs on, nobody leads it, and people
     const { code } = viewOf(ana).header;
     void room.facilitatorActions.freeze(true);
     await expectOnScreens(room, [ben, cleo], isFrozenOn, true);
-    expect(describeFreeze(viewOf(cleo).header)).toMatch(/^The room is frozen: .* Ana unfreezes it/);
+    expect(describeFreeze(viewOf(cleo).header).reason).toMatch(/wait until Ana unfreezes it/);
     ana.tab.close();
     await room.pass(roomAbandonedAfterMs);
     const mayMove = ({ view }: Person) => view?.header.facilitation.mayMove;

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { timingOf } from '#protocols/shared/contract/timing.ts';
 import { takeManualStep } from '#ui/panels/controls/by-hand/room-steps.ts';
-import { nextEpochSentence } from '#ui/cluster/status/status-text.ts';
+import { describeClusterChange } from '#ui/cluster/status/status-text.ts';
 import { present } from '../../setup/present.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
@@ -85,20 +85,14 @@ describe('epochs', () => {
 
   test('all screens say what a new epoch waits for, also after a reload, until it begins', () =>
     inRoom(async (room, [ana, ben, cleo]) => {
-      const noteOn = ({ view }: Person) =>
-        view?.header.nextEpoch?.isLate && nextEpochSentence(view.header.nextEpoch, view.header);
-      const waits = 'The next cluster waits until a quorum of the running one commits its end.';
+      const noteOn = ({ view }: Person) => view && describeClusterChange(view.header)?.reason;
+      const waits = 'A quorum must first commit the end of this one.';
       await writeKey(room, ana, 'kept', screenWaitMsMax);
       for (const person of [ben, cleo]) await press(room, person, 'Crash');
       requestEpoch(ana);
       await expectOnScreens(room, [ben, cleo], noteOn, waits);
       ana.tab.reload();
-      await expectOnScreens(
-        room,
-        [ana],
-        noteOn,
-        `${waits} A cluster that starts empty begins at once.`,
-      );
+      await expectOnScreens(room, [ana], noteOn, `${waits} One that starts empty begins at once.`);
       await press(room, ben, 'Restart');
       await expectOnScreens(room, room.people, epochOn, 2);
       await expectOnScreens(room, room.people, ({ view }) => view?.header.nextEpoch, null);

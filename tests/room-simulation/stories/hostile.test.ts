@@ -3,10 +3,9 @@ import { deflateRawSync } from 'node:zlib';
 import { describe, expect, test, vi } from 'vitest';
 import type { FrameSectionKind } from '#runtime/mesh/transport.ts';
 import MessageFloodNote from '#ui/panels/people/MessageFloodNote.svelte';
-import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
-import { leaderSentence } from '#ui/cluster/stage/captions.ts';
 import { present } from '../../setup/present.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
+import { headlineOn } from '../fuzzer/headline-check.ts';
 import type { Person } from '../person.ts';
 import { startNextEpoch, sendCommand, writeKey } from './helpers/actions.ts';
 import {
@@ -254,9 +253,9 @@ test('[T4] false traces spoil only the circle of their sender, until it is remov
     for (const viewer of [ana, wall]) {
       const { seats } = viewOf(viewer);
       expect(eventsOn(viewer).join()).toContain(`${name} says: ${name} leads term`);
-      expect(leaderSentence(seats, protocolUiOf('raft').terms)).toContain(
-        `${name} says that it leads`,
-      );
+      const { claims, reason } = present(headlineOn(viewer));
+      expect(reason).toContain(`${name} claims to lead`);
+      expect(claims.leader).not.toBe(sessionOf(liar).id);
       expect(storeOn(viewer)).toEqual({ tea: 'x' });
       expect(seats.map((seat) => seat.name).sort()).toEqual(['Ana', 'Ben', 'Cleo']);
     }

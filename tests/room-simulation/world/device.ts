@@ -1,5 +1,6 @@
 /** A phone, a laptop or the server's machine: its clocks, its sleep, and its place in the network. */
 import { SeededRandom } from '#runtime/simulator/random.ts';
+import type { ReplicaProcess } from '#runtime/tab/replica/replica-process.ts';
 import type { VirtualScheduler } from './scheduler.ts';
 
 /** When every world begins, in ms since 1970. */
@@ -34,6 +35,8 @@ export class SimulatedDevice {
   network: 'online' | 'offline' | 'silent' = 'online';
   /** Changes with each new network. No connection survives that. */
   address = 0;
+  /** The replicas whose workers run here, so that a check can read their true state. */
+  readonly replicas = new Set<ReplicaProcess>();
   readonly #seed: number;
   readonly #draws = new Map<string, number>();
   #sleep: { readonly since: number; readonly tasks: (() => void)[] } | null = null;

@@ -76,14 +76,17 @@ const copyOf = (message: unknown, transfer: Transferable[]): unknown =>
 type Program = (
   platform: Platform,
   post: (message: unknown, transfer?: Transferable[]) => void,
+  thread: SimulatedThread,
 ) => (data: never) => void;
 
 const programs: Readonly<Record<WorkerKind, Program>> = {
   clock: ({ clock }, post) => createClockWorkerHandler(clock, () => post(null)),
-  replica(platform, post) {
+  replica(platform, post, thread) {
     const replica = new ReplicaProcess(platform, (message) =>
       post(message, transferablesOf(message)),
     );
+    thread.device.replicas.add(replica);
+    thread.onEnd(() => thread.device.replicas.delete(replica));
     return (data) => replica.onMessage(data);
   },
   client(platform, post) {
@@ -103,8 +106,10 @@ export function startWorker(
   const [outer, inner] = SimulatedPort.pair(page, thread);
   const loadMs = page.device.randomFor(`${program} worker`).between(10, 150);
   thread.post(loadMs, () => {
-    const receive = programs[program](platformOf(thread), (message, transfer) =>
-      inner.postMessage(message, transfer),
+    const receive = programs[program](
+      platformOf(thread),
+      (message, transfer) => inner.postMessage(message, transfer),
+      thread,
     );
     inner.onmessage = ({ data }) => receive(data);
   });

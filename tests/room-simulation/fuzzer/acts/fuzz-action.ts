@@ -23,6 +23,8 @@ export interface FuzzAction {
   readonly lastsMs?: number;
   /** Returns `false` if it is not possible now. It must not wait. */
   run(context: FuzzActionContext): boolean;
+  /** Follows the act, while nobody does anything else. It throws a `RoomFailure` if the room breaks a promise. */
+  check?(context: Omit<FuzzActionContext, 'random'>): Promise<unknown>;
 }
 
 export interface ScreenFuzzContext extends FuzzActionContext {

@@ -1,4 +1,5 @@
 /** Every act of the fuzzer, by name. */
+import { checkHeadlines } from '../headline-check.ts';
 import type { FuzzAction } from './fuzz-action.ts';
 import { activityFuzzActions } from './activities.ts';
 import { bankFuzzActions } from './banks.ts';
@@ -12,6 +13,12 @@ const all = {
   ...bankFuzzActions,
   ...activityFuzzActions,
   ...deviceFuzzActions,
+  'read the headlines': {
+    weight: 4,
+    by: 'whoever',
+    run: () => true,
+    check: ({ room, oracle }) => checkHeadlines(room, oracle),
+  } satisfies FuzzAction,
 };
 
 export type FuzzActionName = keyof typeof all;

@@ -6,7 +6,6 @@ import { noReplicaSettings, faultlessDevice } from '#runtime/controls/actions.ts
 import { machineReportSchema, type MachineReport } from '#runtime/room/messages.ts';
 import { SeatTracker } from '#ui/cluster/model/seat-tracker.ts';
 import { describeClockChange, deviceFaultTexts } from '#ui/cluster/model/seat-text.ts';
-import { devicesSentence } from '#ui/cluster/stage/captions.ts';
 import { seatFixture } from './fixtures.ts';
 import { traceBatchOf } from './trace-fixtures.ts';
 
@@ -69,13 +68,3 @@ test.each([{ rate: 0 }, { rate: -1 }, { rate: 1e300 }, { rate: '10' }, { offsetM
     );
   },
 );
-
-test('[CK3] the caption of the ring names the first wrong clocks, and counts the rest', () => {
-  const seats = [0, 1, 2, 3, 4].map((i) =>
-    seatFixture(i, i === 0 ? {} : { clock: { rate: 10, offsetMs: 0 } }),
-  );
-  expect(devicesSentence(seats.slice(0, 1))).toBe('');
-  expect(devicesSentence(seats)).toBe(
-    `${seats[1]?.name}: fast clock 10×. ${seats[2]?.name}: fast clock 10×. And 2 more.`,
-  );
-});

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { stepsAt } from '#protocols/shared/checking/schedule.ts';
 import { findDuplicateCommand } from '#ui/cluster/stage/log/log-rows.ts';
-import { collapseEvents, latestHeadlineEvent } from '#ui/cluster/model/events/collapse-events.ts';
+import { collapseEvents } from '#ui/cluster/model/events/collapse-events.ts';
 import type { EventLogLine } from '#ui/cluster/model/events/event-log.ts';
 import { clusterSetup } from '#ui/screens/alone/scenarios.ts';
 import { seatFixture } from './fixtures.ts';
@@ -47,14 +47,4 @@ test('a command that its client sent again is logged as a repeat; equal words al
   expect(await run(600, 'tea')).toEqual(['put x = tea', 'no-answer-yet']);
   expect(await run(20, 'tea', 'tea')).toEqual(['put x = tea', undefined]);
   expect(await run(20, 'tea', 'rice')).toEqual([null, undefined]);
-});
-
-test('the caption of a wall is no single vote, and nothing about a screen’s link', async () => {
-  const { run, last } = await playTimeline({ ...script, steps: [], until: 4_000 });
-  const won = run.events.find(({ text }) => text.includes('elected by')) as EventLogLine;
-  const vote = run.events.find(({ text }) => text.includes('votes for')) as EventLogLine;
-  const link: EventLogLine = { ...won, tone: 'fault', text: 'The link is gone' };
-  expect(latestHeadlineEvent([won, vote, link], last.replicas, Infinity)).toBe(link);
-  expect(latestHeadlineEvent([won, vote, link], [], Infinity)).toBe(won);
-  expect(latestHeadlineEvent([won], [], won.moment - 1)).toBeUndefined();
 });

@@ -7,7 +7,9 @@ import { describe, expect, test } from 'vitest';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
 import { logRows, findDuplicateCommand } from '#ui/cluster/stage/log/log-rows.ts';
-import { clusterSentence, seatSentence } from '#ui/cluster/stage/captions.ts';
+import { headlineOf } from '#ui/cluster/headline/headline.ts';
+import { titleText } from '#ui/cluster/headline/line.ts';
+import { seatSentence } from '#ui/cluster/stage/captions.ts';
 import { toWireTraceEvent, traceBatchSchema, type TraceBatch } from '#runtime/host/trace-wire.ts';
 import { epochSettingOf } from '#runtime/room/epoch/genesis.ts';
 import { Membership } from '#runtime/room/membership.ts';
@@ -134,6 +136,12 @@ async function panelOf(name: ProtocolName, seats: readonly SeatView[]): Promise<
   return panel ? render(panel.default, { props }).body.replace(/<!--.*?-->/g, '') : '';
 }
 
+function headlineFor(protocol: ProtocolName, seats: readonly SeatView[]) {
+  const quorum = protocolNamed(protocol).quorum(seats.length);
+  const header = { epoch: 1, protocol, quorum, switches: [] };
+  return headlineOf({ header, seats, convictions: [], lie: null, isForked: false });
+}
+
 /** The headings and the sentences of a panel. */
 const sentencesIn = (html: string): string =>
   [...html.matchAll(/<(h3|p|header)\b[^>]*>(.*?)<\/\1>/gs)]
@@ -164,9 +172,7 @@ describe.each(protocolNames)('%s', (name) => {
     const trusting = watch(await honest(), { confirmationsNeeded: 1 });
     const textsOf = ({ eventLog }: typeof careful) => eventLog.lines.map(({ text }) => text).sort();
     expect(textsOf(careful)).toEqual(textsOf(trusting));
-    expect(clusterSentence(careful.seats(), screen)).toBe(
-      clusterSentence(trusting.seats(), screen),
-    );
+    expect(headlineFor(name, careful.seats())).toEqual(headlineFor(name, trusting.seats()));
     const keys = careful.seats().map(({ summary }) => summary?.keys ?? 0);
     expect(Math.max(clusterCommitIndex(careful.seats()), ...keys)).toBeGreaterThan(0);
     expect(await panelOf(name, careful.seats())).toBe(await panelOf(name, trusting.seats()));
@@ -204,6 +210,7 @@ describe.each(protocolNames)('%s', (name) => {
       expect(commits(lied)).toEqual(commits(silent));
       expect(lied.eventLog.lines.length).toBeLessThan(silent.eventLog.lines.length + 70);
 
+      const trueLeader = headlineFor(name, watch(run).seats()).claims.leader;
       for (const { summary } of lies) {
         lied.cluster.receive(
           { type: 'steps', from: voters[place] as ReplicaId, batch: traceBatchOf({ summary }) },
@@ -212,7 +219,13 @@ describe.each(protocolNames)('%s', (name) => {
         lied.cluster.advance(Infinity, 0);
         const seats = lied.seats();
         for (const seat of seats) seatSentence(seat, 3, screen);
-        expect(withoutEve(clusterSentence(seats, screen)).join(' ')).not.toMatch(forged);
+        const headline = headlineFor(name, seats);
+        const words = `${titleText(headline)} ${headline.reason}`;
+        expect(withoutEve(words).join(' ')).not.toMatch(forged);
+        expect(['harm', 'no quorum', 'frozen'].includes(headline.topic), words).toBe(false);
+        expect(headline.claims).toMatchObject({ cannotCommit: [], convicted: [] });
+        // Eve can make the screen doubt the leader, but cannot put anybody in its place.
+        expect([null, trueLeader]).toContain(headline.claims.leader);
         expect(clusterCommitIndex(seats)).toBe(clusterCommitIndex(silent.seats()));
         expect(findDuplicateCommand(seats)).toBeNull();
         const rowsOf = (of: readonly SeatView[]) =>

@@ -14,7 +14,7 @@ import {
   lostWrites,
 } from '#ui/cluster/protocols/noconsensus/store-copies.ts';
 import { buildWallTable } from '#ui/cluster/protocols/noconsensus/wall.ts';
-import { leaderSentence } from '#ui/cluster/stage/captions.ts';
+import { captionOf } from '#ui/cluster/headline/headline.ts';
 import { playTimeline } from '../../screens/alone/timeline-helpers.ts';
 
 const timeline = await playTimeline(twoLunches);
@@ -52,13 +52,13 @@ test('[NCS1] a wall gives each cell the colour of its writer, and calls no value
 });
 
 test('[NC10] a seat that is not heard yet is no possible leader', () => {
-  const { terms } = protocolNamed('noconsensus');
+  const header = { epoch: 1, protocol: 'noconsensus', quorum: 1, switches: [] } as const;
   const seats = seatsAt(90).map((seat) => ({
     ...seat,
     condition: 'unknown' as const,
     summary: null,
   }));
-  expect(leaderSentence(seats, terms)).toBe(terms.nobodyLeads);
+  expect(captionOf({ header, seats })).toBe('Waiting for the replicas…');
 });
 
 test('[NC9] a lost write is listed once, and its writer reads that it is theirs', () => {

@@ -1,47 +1,16 @@
 import { expect, it } from 'vitest';
 import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
-import { leaderSentence, seatSentence, storeSentence } from '#ui/cluster/stage/captions.ts';
+import { seatSentence, storeSentence } from '#ui/cluster/stage/captions.ts';
 import { testMemberId, seatFixture, summaryFixture } from '../model/fixtures.ts';
 
 const raft = protocolUiOf('raft');
 const pbft = protocolUiOf('pbft');
-
-const leading = summaryFixture({ role: 'leader', term: 3 });
 
 it('says how many keys the state has and how many are shown', () => {
   const entry = { key: 'x', value: '1' };
   const store = { entries: [entry], total: 173, holder: 'Ana' };
   expect(storeSentence(store)).toBe('173 keys, the newest first, 1 shown, as Ana holds them');
   expect(storeSentence({ ...store, total: 1 })).toBe('1 key, as Ana holds it');
-});
-
-it('names a deposed leader that still believes it leads', () => {
-  const old = seatFixture(1, { summary: summaryFixture({ role: 'leader', term: 2 }) });
-  const seats = [old, seatFixture(0, { summary: leading })];
-  expect(leaderSentence(seats, raft.terms)).toBe(
-    'Ana leads term 3. Ben still believes it leads term 2.',
-  );
-  expect(leaderSentence(seats, pbft.terms)).toBe(
-    'Ana is the primary of view 3. Ben still believes it is the primary of view 2.',
-  );
-  expect(leaderSentence([seatFixture(0)], raft.terms)).toBe('No leader.');
-});
-
-it('says when a silent leader was last heard', () => {
-  const ben = { summary: summaryFixture({ role: 'leader', term: 2 }), heardAgoMs: 2_100 };
-  const ana = seatFixture(0, { summary: leading });
-  expect(leaderSentence([ana, seatFixture(1, ben)], raft.terms)).toBe(
-    'Ana leads term 3. Ben led term 2 when last heard, 2.1 s ago.',
-  );
-  const silent = seatFixture(0, { summary: leading, stale: true, heardAgoMs: 12_000 });
-  expect(leaderSentence([silent], pbft.terms)).toBe(
-    'Ana was the primary of view 3 when last heard, 12 s ago.',
-  );
-});
-
-it('does not claim “no leader” before any replica was heard', () => {
-  const unheard = seatFixture(0, { summary: null, condition: 'unknown', heardAgoMs: null });
-  expect(leaderSentence([unheard], raft.terms)).toBe('Nobody has said yet who leads.');
 });
 
 it('describes a node to a screen reader', () => {

@@ -17,7 +17,6 @@ import { wallLogsTable, wallGridOf } from '#ui/cluster/wall/tables.ts';
 import {
   createKnownWordCheck,
   dropJargonSentences,
-  stripCatalogueIds,
   wallSeatStatusOf,
 } from '#ui/cluster/wall/wall-text.ts';
 import { playTimeline, putAction } from '../../screens/alone/timeline-helpers.ts';
@@ -141,12 +140,6 @@ describe('words', () => {
       ).facts.map(({ cells }) => cells[0]?.text);
     expect(shown(['term'])).toEqual(['2']);
     expect(shown(['no-op'])).toEqual(['no-op', '2']);
-  });
-
-  test('a headline has no numbers of the catalogue', () => {
-    expect(stripCatalogueIds('Ana lies (PB1, G9) again (command 2)')).toBe(
-      'Ana lies again (command 2)',
-    );
   });
 
   test('in a crowd, seats with equal cells share a line', () => {

@@ -15,7 +15,6 @@ import { runningClusterSetup } from '#ui/screens/alone/scenarios.ts';
 import { endpointNameIn } from '#ui/screens/alone/script-text.ts';
 import type { InFlightMessage } from '#ui/cluster/model/in-flight-messages.ts';
 import { isSeatAlive, isLeading, seatView, type SeatView } from '#ui/cluster/model/seat-view.ts';
-import { leaderSentence } from '#ui/cluster/stage/captions.ts';
 
 export const demoProtocol = 'raft';
 const { script } = runningClusterSetup(demoProtocol).scenario;
@@ -163,6 +162,9 @@ function stateOf(seats: readonly SeatView[], quorum: number): DemoClusterView['s
   if (alive < quorum) {
     return { text: `${alive} left, ${quorum} needed: no decisions.`, tone: 'fail' };
   }
-  if (!seats.some(isLeading)) return { text: 'No leader. Who takes over?', tone: 'unknown' };
-  return { text: leaderSentence(seats, protocolNamed(demoProtocol).terms), tone: 'ok' };
+  const termOf = ({ summary }: SeatView): number => summary?.term ?? 0;
+  const [leader] = seats.filter(isLeading).sort((a, b) => termOf(b) - termOf(a));
+  if (!leader) return { text: 'No leader. Who takes over?', tone: 'unknown' };
+  const { leads } = protocolNamed(demoProtocol).terms;
+  return { text: `${leads(leader.name, termOf(leader))}.`, tone: 'ok' };
 }

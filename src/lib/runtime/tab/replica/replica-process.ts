@@ -10,6 +10,7 @@ import {
   type Sandbox,
 } from '#protocols/shared/contract/sandbox.ts';
 import { Service } from '#protocols/shared/contract/service.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { GenericSchema } from 'valibot';
@@ -90,6 +91,12 @@ interface ReplicaParts {
   readonly verifier: Verifier | null;
 }
 
+export interface InspectedReplica {
+  readonly id: MemberId;
+  readonly cluster: string;
+  readonly summary: ReplicaSummary;
+}
+
 export class ReplicaProcess {
   readonly #post: (message: FromReplicaWorker) => void;
   readonly #platform: Platform;
@@ -125,6 +132,14 @@ export class ReplicaProcess {
       post({ type: 'watched', ...update }),
     );
     this.#sandbox = createWatchedSandboxLoader(platform, () => post({ type: 'alive' }));
+  }
+
+  /** The state of its core now, whatever screens have heard of it; `null` until it has read its disk. */
+  inspect(): InspectedReplica | null {
+    if (!this.#boot || !this.#running) return null;
+    const { self, epoch } = this.#boot;
+    const summary = protocolNamed(epoch.protocol).summarize(this.#running.core.state);
+    return { id: self, cluster: epoch.cluster, summary };
   }
 
   onMessage(message: ToReplicaWorker): void {

@@ -8,6 +8,7 @@ import {
   clause,
   leads,
   marginSentence,
+  needSentence,
   progressSentence,
   seatsWithIds,
   sentences,
@@ -59,8 +60,13 @@ function calmWordsOf(situation: Situation): { title: string; remark?: string } {
   const followers = leader ? followersOf(leader, situation) : voters;
   const rest = voters.filter((seat) => !followers.includes(seat));
   if (rest.length === 0) return { title: `${who}, and ${allOf(voters.length)} agree.` };
+  const rivals = rest.filter(({ summary }) => summary?.role === 'leader');
+  const dissent =
+    rivals.length > 0
+      ? `${clause(situation, rivals, ['claims', 'claim'])} to lead too.`
+      : `${clause(situation, rest, ['does', 'do'])} not follow now.`;
   return {
     title: `${who}, and ${followers.length} of ${voters.length} agree.`,
-    remark: `${clause(situation, rest, ['does', 'do'])} not follow now. ${picture.header.quorum} are enough.`,
+    remark: sentences(dissent, needSentence(situation)),
   };
 }

@@ -1,5 +1,6 @@
 /** Headlines for faults without malice: crashes, cuts, elections, slow links, clocks and disks. `null`: not the case. */
 import type { Why } from '#protocols/shared/contract/events.ts';
+import { isolated } from '#protocols/shared/contract/words.ts';
 import { deviceFaults } from '#ui/cluster/model/seat-text.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import { leadershipOf } from './claims.ts';
@@ -141,14 +142,15 @@ function partitionOutcomeOf(situation: Situation, able: readonly Side[], open: r
     open.length === 1
       ? `Only ${possessive(situation, named)} side can ${verb}.`
       : `${possessive(situation, named, 'Your')} side can ${verb}.`;
-  const deposed = up.filter((seat) => !side.includes(seat) && seat.summary?.role === 'leader');
+  const { stillLeads } = protocol.terms;
+  const deposed = up.find((seat) => !side.includes(seat) && seat.summary?.role === 'leader');
   const reason = sentences(
     drift || need,
-    leader && `${leads(situation, leader)} it.`,
+    leader && `${leads(situation, leader)} that side.`,
     needsLeader(situation) && `That side needs a new ${protocol.terms.roles.leader} first.`,
-    leadershipOf(protocol) === 'stable' &&
-      deposed.length > 0 &&
-      `${clause(situation, deposed, ['still acts', 'still act'])} as ${protocol.terms.roles.leader}, in vain.`,
+    deposed?.summary &&
+      stillLeads &&
+      `${stillLeads(deposed === you ? 'Your replica' : isolated(deposed.name), deposed.summary.term)}.`,
   );
   return { consequence, reason };
 }

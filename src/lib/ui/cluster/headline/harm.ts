@@ -15,7 +15,9 @@ export interface Disagreement {
 }
 
 /** `stop`: a replica has seen the impossible, such as an order to remove a committed entry, and has stopped voting. */
-export type Harm = Disagreement | { readonly type: 'stop'; readonly reporter: ReplicaId };
+export type Harm =
+  | Disagreement
+  | { readonly type: 'stop'; readonly reporters: readonly [ReplicaId] };
 
 /** Any replica can report a false log (T4). So logs and stops count only if the cluster has too many liars anyway. */
 export function harmIn(picture: ClusterPicture): Harm | null {
@@ -30,7 +32,7 @@ export function harmIn(picture: ClusterPicture): Harm | null {
   }
   if (seats.filter(isUntrusted).length <= liarsToleratedIn(picture)) return null;
   const stopped = seats.find(({ summary }) => summary?.assumptionBroken);
-  return disagreementIn(picture) ?? (stopped ? { type: 'stop', reporter: stopped.id } : null);
+  return disagreementIn(picture) ?? (stopped ? { type: 'stop', reporters: [stopped.id] } : null);
 }
 
 /** The first place for which two replicas report different committed entries. */

@@ -44,7 +44,7 @@ export interface Headline extends HeadlineLine {
   readonly claims: ClusterClaims;
 }
 
-/** The most important first. Harm and convictions come twice: as news, and below what has happened since. */
+/** The most important first. Harm, convictions and the own lie come twice: as news, and below what happens later. */
 const lines: readonly ((situation: Situation) => HeadlineLine | null)[] = [
   (situation) => (situation.harm?.isNew ? harmLine(situation) : null),
   ownFaultLine,
@@ -56,8 +56,9 @@ const lines: readonly ((situation: Situation) => HeadlineLine | null)[] = [
   noQuorumLine,
   harmLine,
   breachLine,
-  ownLieLine,
+  (situation) => (situation.picture.lie ? ownLieLine(situation) : null),
   electionLine,
+  ownLieLine,
   newLeaderLine,
   declaredLieLine,
   linksLine,
@@ -76,8 +77,8 @@ export function headlineOf(picture: HeadlinePicture, context: HeadlineContext = 
 }
 
 /** One line for a small picture, which addresses nobody. */
-export function captionOf(picture: ClusterPicture & Partial<HeadlinePicture>): string {
-  const whole = { convictions: [], lie: null, isForked: false, ...picture };
+export function captionOf({ header, seats }: ClusterPicture): string {
+  const whole = { header, seats, convictions: [], lie: null, isForked: false };
   return titleText(clusterLine(situationOf(whole, { isPublic: true })));
 }
 

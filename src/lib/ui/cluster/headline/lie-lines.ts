@@ -1,8 +1,10 @@
 /** Headlines for lies: the harm that they do, convictions, and lies without a proof. `null`: not the case. */
 import { inSentence } from '#protocols/shared/contract/words.ts';
+import { shortPlaceOf } from '#protocols/shared/kit/evidence/evidence.ts';
 import { isBuiltIn } from '#protocols/registry.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
 import type { DrawnLie } from '#ui/cluster/lies/drawn-lie.ts';
+import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts';
 import { explainFaultTolerance } from '#ui/cluster/model/explanations.ts';
 import { ruleBreachesOf } from '#ui/cluster/protocols/own/rule-breaches.ts';
 import { isUntrusted, liarsToleratedIn } from './claims.ts';
@@ -29,14 +31,13 @@ export function isHarmedByLiar({ harm, protocol, room, picture }: Situation): bo
 }
 
 function harmTitleOf(situation: Situation, harm: Harm): HeadlineLine['title'] {
+  const reporters = seatsWithIds(situation, harm.reporters);
   if (harm.type === 'stop') {
-    const stopped = seatsWithIds(situation, [harm.reporter]);
     return [
-      `${clause(situation, stopped, ['saw', 'saw'])} what ${situation.protocol.title} rules out,`,
+      `${clause(situation, reporters, ['saw', 'saw'])} what ${situation.protocol.title} rules out,`,
       'and stopped voting.',
     ];
   }
-  const reporters = seatsWithIds(situation, harm.reporters);
   const who = namesOf(situation, reporters);
   return reporters.length > 1
     ? ['The logs differ:', `${who} disagree on ${harm.place}.`]
@@ -94,12 +95,19 @@ export const convictedClause = (situation: Situation): string =>
     'are convicted',
   ]);
 
+/** `two signed votes for slot 7`. */
+function chargeOf({ statements, title }: ConvictionView): string {
+  const [first, second] = statements.map(({ subject }) => subject);
+  const isTwice = first && first.place === second?.place && first.act === second.act;
+  return isTwice ? `two signed ${first.act}s for ${shortPlaceOf(first)}` : title;
+}
+
 export function convictionLine(situation: Situation): HeadlineLine | null {
   const { claims, picture } = situation;
   if (claims.convicted.length === 0) return null;
   const proof = picture.convictions.find(({ accused }) => claims.convicted.includes(accused));
   const charge =
-    claims.convicted.length === 1 && proof ? proof.title : 'their signatures prove lies';
+    claims.convicted.length === 1 && proof ? chargeOf(proof) : 'signatures prove the lie';
   return {
     topic: 'conviction',
     title: [`${convictedClause(situation)}:`, `${charge}.`],
@@ -121,7 +129,7 @@ function aftermathSentence(situation: Situation): string {
   if (leader && formerLeader && claims.convicted.includes(formerLeader.id)) {
     return `${leads(situation, leader)} now. A timeout replaced ${namesOf(situation, [formerLeader])}, not the conviction.`;
   }
-  return sentences('Signatures prove the lie.', progressSentence(situation));
+  return sentences('Every screen can check the proof.', progressSentence(situation));
 }
 
 /** Empty while the protocol tolerates the liars. */
@@ -144,22 +152,23 @@ function versionsSentence(situation: Situation, { versions }: DrawnLie): string 
 
 /** The lie of this screen's replica, which only this screen knows in detail. */
 export function ownLieLine(situation: Situation): HeadlineLine | null {
-  const { you, liar, picture, protocol } = situation;
-  if (!you || you.liar === 'convicted') return null;
-  const told = picture.lie?.liar === you.id ? picture.lie : null;
-  if (!(liar ? liar.lying.length > 0 : you.liar)) return null;
+  const { you, liar, picture, protocol, room } = situation;
+  if (!you || !(liar ? liar.lying.length > 0 : you.liar)) return null;
   const why = explainFaultTolerance(liarsToleratedIn(picture));
   const line = { topic: 'own lie', tone: 'fail', why } as const;
-  const proof = protocol.signed ? 'Nobody has a proof yet.' : excessSentence(situation);
-  if (told) {
-    const title = told.about ? `You lie about ${told.about}.` : 'You lie.';
-    return { ...line, title: [title], reason: sentences(versionsSentence(situation, told), proof) };
+  if (liar?.waitsFor) {
+    const reason = sentences(
+      liar.doing.replace(/^You/, 'Then you'),
+      room?.writing === 'off' && 'The room does not write by itself now.',
+    );
+    return { ...line, title: [`Your lie waits for ${liar.waitsFor}.`], reason };
   }
-  return {
-    ...line,
-    title: ['You are lying.'],
-    reason: sentences(proof, progressSentence(situation)),
-  };
+  if (you.liar === 'convicted') return null;
+  const proof = protocol.signed ? 'Nobody has a proof yet.' : excessSentence(situation);
+  const told = picture.lie?.liar === you.id ? picture.lie : null;
+  const versions = told ? versionsSentence(situation, told) : '';
+  const title = told?.about ? `You lie about ${told.about}.` : 'You are lying.';
+  return { ...line, title: [title], reason: sentences(versions || liar?.doing, proof) };
 }
 
 /** Others say that they lie. That convicts nobody. */

@@ -95,7 +95,7 @@ export function absenceSentences(situation: Situation, seats: readonly SeatView[
 export function needSentence(situation: Situation): string {
   const { protocol, picture, voters } = situation;
   if (protocol.timing === 'synchronous') {
-    return 'Rounds end by the clock, so the replicas still decide, but they may disagree.';
+    return 'Each round needs all messages in time.';
   }
   const { quorum } = picture.header;
   const needed =

@@ -127,16 +127,18 @@ function cachedHarmIn(picture: HeadlinePicture): Harm | null {
   return harms.get(picture) ?? null;
 }
 
-/** The oldest harm, so that its words stay the same. */
+/** The oldest harm, so that its words stay the same. What a removed person has reported counts no more. */
 function lastingHarmOf(past: Past): Situation['harm'] {
+  const removed = past.picture.seats.filter(({ condition }) => condition === 'removed');
   let oldest: Harm | null = null;
   let hadLiar = false;
   let isNew = past.history !== null;
   for (const { picture, agoMs } of backwardsFrom(past, harmSearch)) {
     const harm = cachedHarmIn(picture);
     hadLiar ||= picture.seats.some(isUntrusted);
-    oldest = harm ?? oldest;
-    if (harm && agoMs >= newsMs) isNew = false;
+    if (!harm || removed.some(({ id }) => harm.reporters.includes(id))) continue;
+    oldest = harm;
+    if (agoMs >= newsMs) isNew = false;
   }
   return oldest && { ...oldest, hadLiar, isNew };
 }

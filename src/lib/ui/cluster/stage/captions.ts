@@ -1,16 +1,11 @@
 /** The captions of the stage's pictures, and their text for screen readers. */
 import type { Terms } from '#protocols/shared/contract/terms.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
-import { formatDuration } from '#ui/base/kit/text/durations.ts';
 import type { ProtocolUi } from '#ui/cluster/protocols/protocol-ui.ts';
 import { highestPlausibleNumber } from '#runtime/room/corroboration.ts';
-import {
-  isConfirmedLeader,
-  hasOutdatedTerm,
-  clusterCommitIndex,
-} from '#ui/cluster/model/confirmed-state.ts';
-import { eraOf, instanceSentence } from '#ui/cluster/model/consensus-instances.ts';
-import { type SeatView, isAwaitingFirstReport, isLeading } from '#ui/cluster/model/seat-view.ts';
+import { clusterCommitIndex } from '#ui/cluster/model/confirmed-state.ts';
+import { eraOf } from '#ui/cluster/model/consensus-instances.ts';
+import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import type { StoreView } from '#ui/cluster/model/store-view.ts';
 import {
   deviceFaultTexts,
@@ -18,36 +13,6 @@ import {
   seatStatusText,
   describeLogProgress,
 } from '#ui/cluster/model/seat-text.ts';
-
-/** A replica that is up and connected reports within this time, in ms. */
-const freshMs = 1_500;
-
-/** `Ana leads term 3.` It also names others that led, that still believe they lead, or that only say so. */
-export function leaderSentence(seats: readonly SeatView[], terms: Terms): string {
-  const { leads, led, stillLeads } = terms;
-  const leading = seats
-    .filter(isLeading)
-    .sort((a, b) => (b.summary?.term ?? 0) - (a.summary?.term ?? 0));
-  if (leading.length === 0) {
-    const mayHaveLeader = terms.legend.leader !== null && seats.some(isAwaitingFirstReport);
-    return mayHaveLeader ? 'Nobody has said yet who leads.' : terms.nobodyLeads;
-  }
-  const leader = leading.find((seat) => isConfirmedLeader(seats, seat));
-  const inOrder = leader ? [leader, ...leading.filter((seat) => seat !== leader)] : leading;
-  const claims = (stillLeads ? inOrder : inOrder.slice(0, 1)).map((seat) => {
-    const name = seat.name;
-    const term = seat.summary?.term ?? 0;
-    const ago = seat.heardAgoMs ?? 0;
-    const isOutdated = hasOutdatedTerm(seats, seat);
-    const isPast = seat === leader ? seat.stale : ago > freshMs;
-    const isKnown = seat === leader || isOutdated || isConfirmedLeader(seats, seat);
-    if (isPast && isKnown) return `${led(name, term)} when last heard, ${formatDuration(ago)} ago.`;
-    if (seat === leader) return `${leads(name, term)}.`;
-    if (isKnown && stillLeads) return `${stillLeads(name, term)}.`;
-    return `${name} says that ${leads('it', term)}.`;
-  });
-  return claims.join(' ');
-}
 
 /** `committed to entry 5`. If too few seats are heard to confirm anything, it names the one that says the least. */
 export function committedSentence(seats: readonly SeatView[], { done, entry }: Terms): string {
@@ -58,10 +23,6 @@ export function committedSentence(seats: readonly SeatView[], { done, entry }: T
   const says = index > clusterCommitIndex(seats) ? `, says ${speaker.name}` : '';
   return `${done} to ${entry} ${index}${says}`;
 }
-
-/** The caption of the ring: who leads, or without a log how the newest instance stands. */
-export const clusterSentence = (seats: readonly SeatView[], { terms, instances }: ProtocolUi) =>
-  instances ? instanceSentence(seats, instances, terms.entry) : leaderSentence(seats, terms);
 
 /** Everything that the picture of a node shows, as text for screen readers. */
 export function seatSentence(seat: SeatView, quorum: number, screen: ProtocolUi): string {

@@ -23,10 +23,6 @@ export const dropJargonSentences = (text: string, knows: IsKnownWord): string =>
     .filter((sentence) => jargonWordsIn(sentence).every(knows))
     .join(' ');
 
-/** The sentence of an event without the numbers of lies and evidence in the catalogue: `(PB1, PB5)`. */
-export const stripCatalogueIds = (text: string): string =>
-  text.replaceAll(/ \((?:[A-Z]{1,4}\d+[a-z]?(?:, )?)+\)/g, '');
-
 const conditions: Partial<Record<ReplicaCondition, string>> = {
   crashed: 'crashed',
   paused: 'asleep',

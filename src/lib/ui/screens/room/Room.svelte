@@ -108,9 +108,7 @@
       room={header}
       liar={view.forensics?.liar}
       onProof={() => layout.inspect('Lies')}
-      onPbft={mayOrder
-        ? () => actions.changeCluster({ protocol: 'pbft', state: 'empty' })
-        : undefined}
+      onPbft={actions.switchToPbft}
     />
   {/snippet}
   {#snippet notices()}

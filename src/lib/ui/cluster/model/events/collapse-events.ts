@@ -1,7 +1,6 @@
 /** Collapses many events into few lines. The log has them all, so each past moment is collapsed as it was then. */
 import { list } from '#protocols/shared/contract/words.ts';
 import type { EventLogLine } from './event-log.ts';
-import type { SeatView } from '../seat-view.ts';
 
 /** More replicas than this are counted, not named. */
 const namedMax = 4;
@@ -35,18 +34,4 @@ function foldStretch(lines: readonly EventLogLine[]): EventLogLine[] {
       text: `${first.text}. ${who} ${others.length > 1 ? 'do' : 'does'} the same`,
     };
   });
-}
-
-/** The last line up to `until` that is worth a caption: no single step of an election, and no link of a screen. */
-export function latestHeadlineEvent(
-  lines: readonly EventLogLine[],
-  seats: readonly Pick<SeatView, 'id'>[],
-  until: number,
-): EventLogLine | undefined {
-  const isOfCluster = ({ tone, about }: EventLogLine): boolean =>
-    tone !== 'fault' || about.length === 0 || seats.some(({ id }) => about.includes(id));
-  return lines.findLast(
-    (line) =>
-      line.moment <= until && line.tone !== 'plain' && !line.folding?.stepOf && isOfCluster(line),
-  );
 }

@@ -7,7 +7,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import DecisionTable from '#ui/cluster/stage/log/DecisionTable.svelte';
-  import { clusterSentence } from '#ui/cluster/stage/captions.ts';
+  import { captionOf } from '#ui/cluster/headline/headline.ts';
   import DecisiveEventSearch from './DecisiveEventSearch.svelte';
 
   /** The ends of two branches side by side: the one on the stage, and another of its epoch. */
@@ -53,11 +53,11 @@
     <div class="sides">
       {#each both as timeline, i (i)}
         {@const { number } = i === 0 ? own : other}
-        {@const { seats } = simulatedPicture(timeline.last, cluster.viewContext)}
+        {@const { header, seats } = simulatedPicture(timeline.last, cluster.viewContext)}
         {@const lines = timeline.run.events.filter(({ moment }) => moment >= divergedAt)}
         <section aria-label="Branch {number}" style:order={number}>
           <h3><Text value="The end of branch {number}" /></h3>
-          <p><Text value={clusterSentence(seats, room.screen)} /></p>
+          <p><Text value={captionOf({ header, seats })} /></p>
           <div>
             <DecisionTable {seats} rowsMax={8} label="{room.screen.terms.logs}, ending {number}" />
           </div>

@@ -1,0 +1,202 @@
+/**
+ * Compares the claims of each screen's headline with the truth: with the cores in their workers, and with what really
+ * happens to a write. It never compares one screen with another.
+ */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { protocolNamed } from '#protocols/registry.ts';
+import type { RoomSession } from '#runtime/room/session.ts';
+import type { InspectedReplica } from '#runtime/tab/replica/replica-process.ts';
+import type { ClusterClaims } from '#ui/cluster/headline/claims.ts';
+import { type Headline, headlineOf } from '#ui/cluster/headline/headline.ts';
+import type { Person } from '../person.ts';
+import { RoomFailure, type SimulatedRoom } from '../simulated-room.ts';
+import type { FuzzOracle } from './oracle.ts';
+
+/** In ms. */
+const deadlines = {
+  /** Screens have noticed who is silent, and messages from before the faults have arrived. */
+  settleMs: 6_000,
+  /** Elections have ended, and screens show that. */
+  leaderMs: 30_000,
+  /** A write that can commit is acknowledged, also after an election. */
+  answerMs: 60_000,
+  /** A write that cannot commit is watched for this long: more than a timeout and a client's retry. */
+  silenceMs: 8_000,
+} as const;
+
+/** What `Headline.svelte` computes for the present; `null` outside a running room. */
+export function headlineOn({ view, screen }: Person): Headline | null {
+  if (!screen || view?.header.phase !== 'running') return null;
+  const { run } = screen.timeTravel;
+  const history = { run, now: run.moments.at(-1)?.at ?? 0 };
+  return headlineOf(view, { history, room: view.header, liar: view.forensics?.liar ?? null });
+}
+
+interface Reading {
+  readonly viewer: Person;
+  readonly session: RoomSession;
+  readonly cluster: string;
+  readonly claims: ClusterClaims;
+}
+
+function readingsIn({ people }: SimulatedRoom): readonly Reading[] {
+  return people.flatMap((viewer) => {
+    const session = viewer.screen?.session;
+    const isShown = viewer.isLooking && viewer.tab.app?.screen === viewer.screen;
+    const claims = isShown ? headlineOn(viewer)?.claims : null;
+    if (!claims || !session?.run || session.run.genesis.epoch !== viewer.view?.header.epoch)
+      return [];
+    return { viewer, session, cluster: session.run.setting.cluster, claims };
+  });
+}
+
+const replicasOf = ({ people }: SimulatedRoom, cluster: string): readonly InspectedReplica[] =>
+  people
+    .flatMap(({ device }) => [...device.replicas].flatMap((replica) => replica.inspect() ?? []))
+    .filter((replica) => replica.cluster === cluster);
+
+/** Whether the core of `id` leads, and the cores of a quorum of its voters follow it in its term. */
+function reallyLeads(room: SimulatedRoom, id: MemberId, { cluster, session }: Reading): boolean {
+  const replicas = replicasOf(room, cluster);
+  const own = replicas.find((one) => one.id === id && one.summary.role === 'leader')?.summary;
+  if (!own || !session.run) return false;
+  const { protocol, switches } = session.run.genesis;
+  const { voters } = own.configuration;
+  const followers = replicas.filter(
+    (one) => voters.includes(one.id) && one.summary.term === own.term && one.summary.leader === id,
+  );
+  return followers.length >= protocolNamed(protocol).quorum(voters.length, switches);
+}
+
+/** The first false claim about a leader or a conviction, in words; `null` if there is none. */
+export function falseClaimIn(room: SimulatedRoom, oracle: FuzzOracle): string | null {
+  for (const reading of readingsIn(room)) {
+    const { viewer, session, claims } = reading;
+    const says = (id: MemberId, what: string) =>
+      `${viewer.name}’s headline says that ${session.moderation.nameOf(id)} ${what}`;
+    if (claims.leader && !reallyLeads(room, claims.leader, reading)) {
+      return says(claims.leader, 'leads');
+    }
+    const honest = claims.convicted.find((id) => id !== oracle.liar && !oracle.isHarmed);
+    if (honest) return says(honest, 'is convicted');
+    const proven = session.forensics.archive?.convictions.map(({ accused }) => accused) ?? [];
+    const missed = proven.find((id) => !claims.convicted.includes(id));
+    if (missed) return says(missed, 'is not convicted');
+  }
+  return null;
+}
+
+/** For a room in which everybody's write was just acknowledged: a screen that says otherwise; `null` if none does. */
+export function falseStallIn(room: SimulatedRoom): string | null {
+  const blind = readingsIn(room).find(({ claims }) => claims.cannotCommit.length > 0);
+  return blind ? `${blind.viewer.name}’s headline says that some replicas cannot commit` : null;
+}
+
+/** A write from the client of one replica; without a log, its input for the next instance. */
+interface Probe {
+  readonly session: RoomSession;
+  readonly cluster: string;
+  /** Call it often: without a log, it also gives the inputs that the replica asks for. */
+  readonly isCommitted: () => boolean;
+}
+
+function startProbe(room: SimulatedRoom, session: RoomSession, key: string): Probe | null {
+  const { run, controls } = session;
+  if (!run?.seated) return null;
+  const { cluster } = run.setting;
+  if (!protocolNamed(run.genesis.protocol).instances) {
+    let isAnswered = false;
+    const id = run.submit({ op: 'put', key, value: 'x' });
+    session.listen((event) => {
+      if (event.type === 'settled' && event.id === id && session.run === run) isAnswered = true;
+    });
+    return { session, cluster, isCommitted: () => isAnswered };
+  }
+  const decided = Math.max(
+    0,
+    ...replicasOf(room, cluster).map(({ summary }) => summary.commitIndex),
+  );
+  const isCommitted = (): boolean => {
+    const own = replicasOf(room, cluster).find(({ id }) => id === session.id)?.summary;
+    if ((own?.commitIndex ?? 0) > decided) return true;
+    const { wantsToss, wantsInput, instance = 0 } = own?.instances?.open ?? {};
+    if (wantsToss) controls.perform({ type: 'operate', operation: { type: 'toss' } });
+    if (wantsInput) {
+      controls.perform({ type: 'operate', operation: { type: 'propose', instance, value: 1 } });
+    }
+    return false;
+  };
+  return { session, cluster, isCommitted };
+}
+
+/** The names of the replicas whose writes have borne out a claim. */
+export interface CheckedWrites {
+  readonly committed: readonly string[];
+  readonly waiting: readonly string[];
+}
+
+/**
+ * Lets the room settle with the faults that it has, and checks all claims.
+ *
+ * @throws RoomFailure if a headline keeps a false claim
+ */
+export async function checkHeadlines(
+  room: SimulatedRoom,
+  oracle: FuzzOracle,
+): Promise<CheckedWrites> {
+  await room.pass(deadlines.settleMs);
+  await room.until(deadlines.leaderMs, () => falseClaimIn(room, oracle) === null);
+  const problem = falseClaimIn(room, oracle);
+  if (problem) throw new RoomFailure('headline', problem);
+  // The claims hold while time runs. A lesson's faults may be secret, and a liar's harm may not show.
+  const isFrozen = room.people.some(({ view }) => view?.header.frozen);
+  return isFrozen || oracle.isHarmed ? { committed: [], waiting: [] } : checkWrites(room, oracle);
+}
+
+async function checkWrites(room: SimulatedRoom, oracle: FuzzOracle): Promise<CheckedWrites> {
+  const before = readingsIn(room);
+  const probes = room.people
+    .flatMap((person) => (person.isLooking ? person.sessions : []))
+    .flatMap((session) => startProbe(room, session, oracle.newKey()) ?? []);
+  /** The screens that have made this claim about the probe's replica all the time. */
+  const claimants = (list: 'canCommit' | 'cannotCommit', { session, cluster }: Probe) =>
+    before.filter((one) => one.cluster === cluster && one.claims[list].includes(session.id));
+  const can = new Map(probes.map((probe) => [probe, claimants('canCommit', probe)]));
+  const cannot = new Map(probes.map((probe) => [probe, claimants('cannotCommit', probe)]));
+  const dropWithdrawn = (claimed: typeof can, list: 'canCommit' | 'cannotCommit'): void => {
+    const now = readingsIn(room);
+    for (const [probe, readings] of claimed) {
+      const stands = ({ viewer, cluster }: Reading) =>
+        now.some(
+          (one) =>
+            one.viewer === viewer &&
+            one.cluster === cluster &&
+            one.claims[list].includes(probe.session.id),
+        );
+      if (readings.some(stands)) claimed.set(probe, readings.filter(stands));
+      else claimed.delete(probe);
+    }
+  };
+  const silenceEnd = room.now + deadlines.silenceMs;
+  await room.until(deadlines.answerMs, () => {
+    dropWithdrawn(can, 'canCommit');
+    dropWithdrawn(cannot, 'cannotCommit');
+    const open = probes.filter((probe) => !probe.isCommitted());
+    return !open.some((probe) => can.has(probe)) && (cannot.size === 0 || room.now >= silenceEnd);
+  });
+  const nameOf = ({ session }: Probe): string => session.options.seat.name;
+  for (const [claimed, isExpected] of [
+    [can, true],
+    [cannot, false],
+  ] as const) {
+    for (const [probe, [reading]] of claimed) {
+      if (probe.isCommitted() === isExpected) continue;
+      const claim = `${nameOf(probe)} ${isExpected ? 'can' : 'cannot'} commit`;
+      throw new RoomFailure('headline', `${reading?.viewer.name}’s headline says that ${claim}`);
+    }
+  }
+  return {
+    committed: [...can.keys()].map(nameOf).sort(),
+    waiting: [...cannot.keys()].map(nameOf).sort(),
+  };
+}

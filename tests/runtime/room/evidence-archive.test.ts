@@ -25,7 +25,8 @@ import {
   pbftVerificationContext,
   memberIdOfSeat,
 } from '../replay/verify/transcript-fixtures.ts';
-import { nonEmpty } from '../../setup/present.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { nonEmpty, present } from '../../setup/present.ts';
 
 const votes = (signers: readonly number[], name: string, view = 0): DecisionCertificate =>
   signers.map((i) => signedBySeat(i, commit(view, 1, name)));
@@ -68,6 +69,21 @@ describe('evidence', () => {
     expect(convicted).toEqual([memberIdOfSeat(3)]);
     expect(sent.map(({ type }) => type)).toEqual(['evidence']);
     expect(archive.catchUpMessages()).toEqual(sent);
+  });
+
+  test('a seat says once that its own replica holds the evidence that screens show', () => {
+    const { archive, sent } = open();
+    const shown = doubleVoteOf(3);
+    const parts = ['a', 'b'].map((name) => signedBySeat(3, commit(0, 2, name)));
+    const later = present(prove(doubleVote, parts, pbftVerificationContext));
+    archive.offer(memberIdOfSeat(0), shown);
+    archive.offer(memberIdOfSeat(0), later, { isHeld: true });
+    archive.offer(memberIdOfSeat(1), shown, { isHeld: true });
+    archive.offer('f'.repeat(32) as MemberId, shown, { isHeld: true });
+    archive.held(memberIdOfSeat(2), shown);
+    archive.held(memberIdOfSeat(2), shown);
+    expect(archive.holdersOf(shown)).toEqual([1, 2].map(memberIdOfSeat));
+    expect(sent.map((message) => 'isHeld' in message)).toEqual([false, true]);
   });
 
   test('[V1] frames nobody: another accused, another claim or a false signature is refused', () => {

@@ -29,7 +29,7 @@ function play(steps: ScriptStep[], until: number, more: Played = {}): RunOutcome
 const rooms: readonly ProtocolName[] = ['hotstuff', 'jolteon', 'basichotstuff'];
 
 test.each(rooms)('%s: every listed lie is on the menu; HB14 is G10', (protocol) => {
-  const listed = Array.from({ length: 19 }, (_, i) => (i + 1 === 14 ? 'G10' : `HB${i + 1}`));
+  const listed = Array.from({ length: 21 }, (_, i) => (i + 1 === 14 ? 'G10' : `HB${i + 1}`));
   expect(harnessOf(protocol).behaviours.map(({ id }) => id)).toEqual(
     expect.arrayContaining(listed),
   );

@@ -54,6 +54,12 @@ const attacks: readonly Attack[] = [
     steps: [leads(1), startLieStep(0, 'RB1'), ...putRequestSteps(10)],
   },
   {
+    id: 'RB11',
+    title: 'a false leader makes a follower execute another command',
+    breaks: ['I4', 'I5', 'I6', 'I7', 'A1'],
+    steps: [leads(1), startLieStep(0, 'RB11'), ...putRequestSteps(10)],
+  },
+  {
     id: 'RB2',
     title: 'two votes in one term elect two leaders',
     breaks: ['I1'],

@@ -10,7 +10,8 @@ import { makeLiar } from '#runtime/tab/replica/make-liar.ts';
 import { descriptionText, formatMessage } from '#runtime/tab/message-description.ts';
 import { SwitchableReplica, type AnyReplica } from '#runtime/tab/replica/switchable-replica.ts';
 import type { LieReport, LieReportMessage } from '#runtime/tab/worker-messages.ts';
-import { groupLieReceivers } from '#ui/cluster/lies/lie-receivers.ts';
+import { reportedVersionsOf } from '#ui/cluster/lies/lie-versions.ts';
+import { present } from '../../setup/present.ts';
 import { batch, commit, prePrepare } from '../../protocols/pbft/statements.ts';
 import { roster } from '../../protocols/fixtures/ids.ts';
 
@@ -81,19 +82,16 @@ describe('a lying replica', () => {
     const rowsOf = async (lie: ReturnType<typeof behaviour>) => {
       const { liar, lies } = await turn([lie]);
       liar.step(wake);
-      const rows = groupLieReceivers(
-        lies,
-        voters[0] as MemberId,
-        (id) => `S${voters.indexOf(id) + 1}`,
-      );
-      return rows.map(({ names, got }) => `${names}: ${got}`);
+      const versions = reportedVersionsOf(present(lies[0]), present(voters[0]));
+      const name = (id: MemberId) => `S${voters.indexOf(id) + 1}`;
+      return versions.map(({ to, text }) => `${to.map(name).join(' and ')}: ${text}`);
     };
     expect(await rowsOf(behaviour('PB1', { to: [1] }))).toEqual([
-      'S3 and S4: put x = 1',
+      'S3 and S4: x = 1',
       'S2: no command',
     ]);
     expect(await rowsOf(behaviour('G2', { to: [1] }))).toEqual([
-      'S3 and S4: put x = 1',
+      'S3 and S4: x = 1',
       'S2: no PRE-PREPARE',
     ]);
   });

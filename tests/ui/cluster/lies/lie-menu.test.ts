@@ -4,8 +4,9 @@ import { quietWorld, stepsAt, type ScriptStep } from '#protocols/shared/checking
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import { runScript } from '#runtime/simulator/run.ts';
 import { loadLieMenu } from '#ui/cluster/lies/lie-and-bug-menus.ts';
+import { lieInPresentTense } from '#ui/cluster/lies/lie-text.ts';
 import { harnessOf, protocolsWithLies } from '../../../protocols/fixtures/harnesses.ts';
-import { present } from '../../../setup/present.ts';
+import { nonEmpty, present } from '../../../setup/present.ts';
 import { startLieStep } from '../../../runtime/simulator/checked-runs.ts';
 
 const machines = [0, 1, 2, 3];
@@ -35,6 +36,17 @@ describe.each(protocolsWithLies)('%s', (name) => {
     const leaders = tellers(name, first(true));
     expect(leaders.length).toBeGreaterThan(0);
     expect(new Set([...leaders, ...others])).toEqual(new Set(machines));
+  });
+
+  test('the first lie waits for nothing but a command, and every lie reads as a sentence', async () => {
+    const menu = await loadLieMenu(name);
+    const occasionOf = (isLeader: boolean) => present(menu({ ...room, isLeader })[0]).waitsFor;
+    expect(['command', 'leading']).toContain(occasionOf(true));
+    expect(['command', 'following']).toContain(occasionOf(false));
+    for (const { title } of nonEmpty(menu({ ...room, isLeader: true }))) {
+      // An imperative: no article, no condition, and no verb in the third person.
+      expect(lieInPresentTense(title)).toMatch(/^You (?!(an?|as|the|when) |\w*[^s]s )[a-z]+ /);
+    }
   });
 
   test('only a protocol with signatures offers a false signature, or a lie that can be proved', async () => {

@@ -37,8 +37,7 @@
   }
 </script>
 
-<div class="picker">
-  <div class="list stack tight">
+<div class="picker stack tight">
     <fieldset class="cards" aria-label="The lie">
       {#each shown as { id, title, forecast, isProvable } (id)}
         <label class:chosen={id === what}>
@@ -79,7 +78,6 @@
       </button>
     {/if}
     {#if note !== ''}<p class="small tone-unknown"><Text value={note} /></p>{/if}
-  </div>
   <div class="start row">
     {#if liar.refusedBecause === null}
       <button class="primary" type="button" aria-describedby="{group}-forecast" onclick={start}>
@@ -95,20 +93,17 @@
 </div>
 
 <style>
-  /* Only the list scrolls, so the buttons stay in sight. The rest of a low window is for the dock and a title. */
   .picker {
-    display: grid;
-    grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
-    gap: var(--s2);
-    min-height: 0;
-    max-height: min(26rem, max(8rem, 100dvh - 16rem));
+    grid-template-columns: minmax(0, 1fr);
   }
 
-  .list {
-    align-content: start;
-    overflow: auto;
-    overscroll-behavior: contain;
-    scrollbar-width: thin;
+  /* It stays in sight while the list scrolls, and covers the padding of what scrolls. */
+  .start {
+    position: sticky;
+    bottom: calc(-1 * var(--s3));
+    margin-bottom: calc(-1 * var(--s3));
+    padding-block: var(--s1) var(--s3);
+    background: var(--surface);
   }
 
   .cards > label {

@@ -1,0 +1,249 @@
+/** Somebody presses *Lie…* and *Start lying* in a room that writes by itself, and types nothing. */
+import { describe, expect, test } from 'vitest';
+import type { ProtocolName } from '#protocols/registry.ts';
+import { harmIn } from '#ui/cluster/headline/harm.ts';
+import { lieDrawnMs } from '#ui/cluster/lies/drawn-lie.ts';
+import { loadLieMenu, lyingWith } from '#ui/cluster/lies/lie-and-bug-menus.ts';
+import { momentOfProof } from '#ui/cluster/lies/proof-moment.ts';
+import { isLeading } from '#ui/cluster/model/seat-view.ts';
+import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
+import { stagePictureAt } from '#ui/cluster/time/stage-history.ts';
+import { protocolsWithLies } from '../../protocols/fixtures/harnesses.ts';
+import { nonEmpty, present } from '../../setup/present.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
+import type { Person } from '../person.ts';
+import type { SimulatedRoom } from '../simulated-room.ts';
+import { performAction, press, startLying, writeKey } from './helpers/actions.ts';
+import { evidenceOn, ownLiarViewOn } from './helpers/evidence.ts';
+import {
+  convictedNamesOn,
+  peopleExcept,
+  replicaSummaryOf,
+  seatOn,
+  sessionOf,
+  viewOf,
+  waitForLeader,
+} from './helpers/screen.ts';
+import { expectOnScreens, expectWithin, inOrderedRoom, waitFor } from './helpers/story.ts';
+
+const menus = new Map(
+  await Promise.all(protocolsWithLies.map(async (name) => [name, await loadLieMenu(name)] as const)),
+);
+
+/** At the Wi-Fi timeouts. People are promised 10 s. */
+const convictedMsMax = 4_000;
+
+/** @param isLeader the role at the moment when the menu opened */
+function startFirstLie(liar: Person, isLeader = isLeading(present(seatOn(liar, liar)))): void {
+  const own = ownLiarViewOn(liar);
+  const menu = present(menus.get(viewOf(liar).header.protocol as ProtocolName));
+  const [first] = menu({ n: own.n, f: own.f, liars: 1, isLeader });
+  performAction(liar, { type: 'behave', behaviours: lyingWith(own, present(first)) });
+}
+
+const expectConviction = (room: SimulatedRoom, liar: Person, msMax = convictedMsMax) =>
+  expectWithin(
+    room,
+    msMax,
+    () => room.people.map((one) => [convictedNamesOn(one), viewOf(one).lie?.isProven]),
+    room.people.map(() => [[liar.name], true]),
+  );
+
+/** The lie on the ring of `viewer`, with names. */
+function drawingOn(viewer: Person) {
+  const { lie, seats } = viewOf(viewer);
+  const names = (ids: readonly string[]) => ids.map((id) => seats.find((s) => s.id === id)?.name);
+  return (
+    lie && {
+      ...lie,
+      liar: names([lie.liar])[0],
+      versions: lie.versions.map(({ text, to }) => [text, ...names(to)].join(' | ')),
+      comparisons: lie.comparisons.map((pair) => names(pair).join(' and ')),
+    }
+  );
+}
+
+const seats = [0, 1, 2, 3];
+const seeds = bySuiteSize({ quick: [1], full: [1, 2] });
+
+describe.each(['pbft', 'hotstuff', 'jolteon', 'basichotstuff', 'tendermint'] as const)('%s', (protocol) => {
+  const rules = { protocol, keepWriting: true };
+
+  test.each(seats.flatMap((seat) => seeds.map((seed) => [seat, seed])))(
+    'seat %i, seed %i: every screen convicts the liar, and the cluster goes on committing',
+    (seat, seed) =>
+      inOrderedRoom(
+        rules,
+        async (room) => {
+          await room.pass(1_700 * seed);
+          const liar = present(room.people[seat]);
+          startFirstLie(liar);
+          await expectConviction(room, liar);
+          await writeKey(room, present(peopleExcept(room.people, liar)[0]), 'after', 15_000);
+        },
+        seed,
+      ),
+  );
+
+  test.each([true, false])('also if its role has changed; it leads now: %s', (leads) =>
+    inOrderedRoom(rules, async (room) => {
+      await room.pass(1_700);
+      const liar = await waitFor(room, 5_000, () =>
+        room.people.find((one) => isLeading(present(seatOn(one, one))) === leads),
+      );
+      startFirstLie(liar, !leads);
+      await expectConviction(room, liar);
+    }),
+  );
+});
+
+test.each([
+  ['hotstuff', ['aggregate-certificates'], 3],
+  ['hotstuff', ['steady-leaders'], 2],
+  ['hotstuff', ['reputation'], 0],
+  ['honeybadger', [], 1],
+  ['commoncoin', [], 1],
+] as const)('%s with %j: every screen convicts seat %i', (protocol, switches, seat) =>
+  inOrderedRoom({ protocol, switches, keepWriting: true }, async (room) => {
+    const liar = present(room.people[seat]);
+    startFirstLie(liar);
+    await expectConviction(room, liar, 10_000);
+  }),
+);
+
+test.each([
+  ['pbft', 'PB23'],
+  ['hotstuff', 'HB20'],
+  ['basichotstuff', 'HB20'],
+  ['tendermint', 'TL10'],
+] as const)('%s [%s]: two votes convict even if both come after the decision', (protocol, what) =>
+  inOrderedRoom({ protocol }, async (room, [ana, , , dan]) => {
+    for (const other of peopleExcept(room.people, dan)) {
+      performAction(dan, { type: 'setLink', fault: { peer: sessionOf(other).id, delayMs: 1_000 } });
+    }
+    await startLying(room, dan, { what });
+    await writeKey(room, ana, 'first', 10_000);
+    await expectOnScreens(room, room.people, evidenceOn, ['E2: Dan']);
+  }),
+);
+
+describe('the drawing', () => {
+  const pbft = { protocol: 'pbft', keepWriting: true } as const;
+
+  test('[PB24] shows who was told what and who compared, for ten seconds and through a view change', () =>
+    inOrderedRoom(pbft, async (room, [ana, ben]) => {
+      await room.pass(1_700);
+      startFirstLie(ana);
+      await expectConviction(room, ana);
+      await room.pass(500);
+      const drawn = present(drawingOn(ben));
+      expect(drawn).toMatchObject({ liar: 'Ana', what: 'proposals', isSigned: true });
+      expect(drawn.about).toMatch(/^slot \d+$/);
+      expect(drawn.versions.map((one) => one.replace(/^\w+ = \w+/, '…')).sort()).toEqual([
+        '… | Ben | Dan',
+        '… | Cleo',
+      ]);
+      // A backup whose PREPARE overtakes Cleo's proposal is not sent her version.
+      expect(drawn.comparisons.join()).toMatch(/^Cleo and (Ben|Dan)(,Cleo and Dan)?$/);
+      const conviction = present(viewOf(ben).convictions[0]);
+      const waiting = () => protocolUiOf('pbft').waitingSlot?.(conviction, viewOf(ben).seats);
+      expect(present(waiting()).rows.map(({ votes }) => votes)).toEqual([
+        [3, 2],
+        [2, 2],
+        [3, 2],
+      ]);
+
+      await room.pass(lieDrawnMs - 2_000);
+      expect(replicaSummaryOf(ben).term).toBe(1);
+      expect(drawingOn(ben)).toEqual(drawn);
+      expect(waiting()).toBeNull();
+      await expectWithin(room, 4_000, () => room.people.map(drawingOn), [null, null, null, null]);
+      expect(seatOn(ben, ana)).toMatchObject({ liar: 'convicted' });
+
+      const { run } = present(ben.screen).timeTravel;
+      const then = stagePictureAt(run, present(momentOfProof(run, conviction)));
+      expect(present(present(then).lie).comparisons).toHaveLength(drawn.comparisons.length);
+    }));
+
+  test('[PB23] shows both votes with each replica that got them', () =>
+    inOrderedRoom(pbft, async (room, [ana, ben]) => {
+      await room.pass(1_700);
+      startFirstLie(ben);
+      await expectConviction(room, ben);
+      await room.pass(1_000);
+      expect(drawingOn(ana)).toMatchObject({
+        what: 'votes',
+        comparisons: ['Ana', 'Cleo', 'Dan'],
+        versions: [expect.stringMatching(/ = \w+ \| Ana/), 'something else | Ana | Cleo | Dan'],
+      });
+    }));
+
+  test('[RB5] without a proof, only the liar has it', () =>
+    inOrderedRoom({ protocol: 'raft', seats: 3 }, async (room) => {
+      const leader = await waitForLeader(room, room.people);
+      await writeKey(room, leader, 'first');
+      startFirstLie(leader);
+      await room.pass(1_000);
+      expect(ownLiarViewOn(leader)).toMatchObject({
+        doing: 'You send a false command.',
+        waitsFor: 'the next command',
+      });
+      expect(drawingOn(leader)).toBeNull();
+      await writeKey(room, leader, 'second');
+      await room.pass(1_000);
+      const drawn = present(drawingOn(leader));
+      expect(drawn).toMatchObject({ isSigned: false, isProven: false, comparisons: [] });
+      expect(drawn.versions).toContainEqual(expect.stringMatching(/^lie = lie \| \w+$/));
+      expect(ownLiarViewOn(leader).waitsFor).toBeNull();
+      expect(peopleExcept(room.people, leader).map(drawingOn)).toEqual([null, null]);
+    }));
+
+  test('[T6] no screen has it while roles are secret', () =>
+    inOrderedRoom({ protocol: 'pbft' }, async (room, [ana, ben]) => {
+      for (const one of room.people) sessionOf(one).setSecret(true);
+      await startLying(room, ben, { what: 'PB23' });
+      await writeKey(room, ana, 'first');
+      await expectOnScreens(room, [ana], convictedNamesOn, ['Ben']);
+      expect(room.people.map(drawingOn)).toEqual([null, null, null, null]);
+    }));
+});
+
+test('[PB1] a lie says what it waits for, and waits again when it begins again', () =>
+  inOrderedRoom({ protocol: 'pbft' }, async (room, [ana, ben]) => {
+    const waitsFor = (liar: Person) => ownLiarViewOn(liar).waitsFor;
+    await startLying(room, ben, { what: 'PB1' });
+    await expectOnScreens(room, [ben], waitsFor, 'your turn to lead');
+    await startLying(room, ben, { what: 'PB23' });
+    await writeKey(room, ana, 'first');
+    await expectOnScreens(room, [ben], waitsFor, null);
+    await press(room, ben, 'Stop lying');
+    await room.pass(500);
+    await startLying(room, ben, { what: 'PB23' });
+    await expectOnScreens(room, [ben], waitsFor, 'the next command');
+  }));
+
+/** Every screen soon shows two replicas that have committed different commands, and convicts nobody. */
+async function expectHarm(room: SimulatedRoom, liar: Person): Promise<void> {
+  await writeKey(room, room.founder, 'first', 15_000);
+  await room.pass(1_000);
+  startFirstLie(liar);
+  const harms = () => nonEmpty(room.people).map((one) => harmIn(viewOf(one))?.type);
+  await expectWithin<unknown>(room, 10_000, harms, Array(3).fill('disagreement'));
+  expect(room.people.flatMap(convictedNamesOn)).toEqual([]);
+}
+
+describe('where no liar is tolerated', () => {
+  const three = { seats: 3, keepWriting: true };
+
+  describe.each(['raft', 'vr', 'multipaxos', 'paxos', 'fastpaxos'] as const)('%s', (protocol) => {
+    test.each([0, 1, 2])('seat %i does harm that all screens show', (seat) =>
+      inOrderedRoom({ ...three, protocol }, (room) => expectHarm(room, present(room.people[seat]))),
+    );
+  });
+
+  // A follower of Zab obeys only the leader that it has helped to elect, so another follower cannot pose as one.
+  test('zab: the leader does harm that all screens show', () =>
+    inOrderedRoom({ ...three, protocol: 'zab' }, async (room) =>
+      expectHarm(room, await waitForLeader(room, room.people)),
+    ));
+});

@@ -1,6 +1,7 @@
 /** A real room in one tab: Ana, and bots in the other seats. */
 import type { Page } from '@playwright/test';
 import type { ReplicaAction } from '#runtime/controls/actions.ts';
+import { openDetails } from './details.ts';
 import { expect } from './expect.ts';
 import {
   chooseProtocol,
@@ -33,7 +34,8 @@ export async function startWithBots(
 
 /** Shows the screen of a member of this tab. */
 export async function showScreenOf(page: Page, name: string): Promise<void> {
-  await press(page.getByRole('radio', { name, exact: true }));
+  const details = await openDetails(page, 'Replica');
+  await press(details.getByRole('radio', { name, exact: true }));
   await expect(page).toHaveTitle(new RegExp(`^(👑 )?${name} (·|in room)`));
 }
 

@@ -60,9 +60,20 @@ export async function openMenuItem(page: Page, name: MenuName, label: string): P
   return tools(page).getByRole('group', { name }).getByRole('button', { name: label });
 }
 
-/** As the facilitator of a running room: presses a button under *Room*. */
+/** In a room: presses a button under *Room*. */
 export async function pressInRoomMenu(page: Page, label: string): Promise<void> {
   await press(await openMenuItem(page, 'Room', label));
+}
+
+/** Opens the sheet *Recording* of a room, presses the button with `label` in it, and resolves to the saved file's path. */
+export async function saveFromRecordingSheet(page: Page, label: string): Promise<string> {
+  const sheet = page.getByRole('dialog', { name: 'Recording' });
+  if (!(await sheet.isVisible())) await pressInRoomMenu(page, 'Recording…');
+  const saved = page.waitForEvent('download');
+  await press(sheet.getByRole('button', { name: label }));
+  const path = await (await saved).path();
+  await press(sheet.getByRole('button', { name: 'Close' }));
+  return path;
 }
 
 /** The smallest laptop and the smallest phone for which the controls are made. */

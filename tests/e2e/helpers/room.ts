@@ -2,6 +2,7 @@
 import type { BrowserContext, Locator, Page } from '@playwright/test';
 import { timingOf, type PaceChoice } from '#protocols/shared/contract/timing.ts';
 import { familyOf, type RoomProtocolName } from '#protocols/registry.ts';
+import { openDetails } from './details.ts';
 import { expect } from './expect.ts';
 import { waitTimeoutMs } from './timeout.ts';
 import { drawIntervalMs, leaderNode, readMemberId, readRoomView } from './screen.ts';
@@ -346,19 +347,20 @@ export async function expectCommandDone(page: Page, command: string): Promise<vo
   await expect(commandOutcomeLine(page, command).first()).toContainText('acknowledged');
 }
 
-/** The value of `key` in the replicated state on this screen. */
+/** The value of `key` in the replicated state, under *Details: Log*. */
 export const storedValueCell = (page: Page, key: string): Locator =>
   page
     .locator(`table:has(caption:has-text("Keys and values")) tr:has(th:text-is("${key}")) td`)
     .filter({ visible: true });
 
-/** Waits until every one of `tabs` shows `key = value` in its state. */
+/** Waits until every one of `tabs` shows `key = value` in its state. Their inspectors stay open. */
 export async function waitCommitted(
   tabs: readonly NamedTab[],
   key: string,
   value: string,
 ): Promise<void> {
   for (const { page } of tabs) {
+    await openDetails(page, 'Log');
     await expect(storedValueCell(page, key)).toHaveText(value);
   }
 }

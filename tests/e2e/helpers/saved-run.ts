@@ -1,17 +1,15 @@
 /** Saves a run from the screen, and plays it again. */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
+import { saveFromRecordingSheet } from './controls.ts';
 import { expect } from './expect.ts';
 import { replaySavedRun, type ReplayedRun } from '#runtime/replay/replay.ts';
 import { loadFresh } from './navigation.ts';
 import { buttonNamed, press } from './room.ts';
 
 /** Presses *Save this run*. Resolves to the path of the file. */
-export async function saveRun(page: Page): Promise<string> {
-  const saved = page.waitForEvent('download');
-  await press(buttonNamed(page, 'Save this run'));
-  return (await saved).path();
-}
+export const saveRun = (page: Page): Promise<string> =>
+  saveFromRecordingSheet(page, 'Save this run');
 
 export async function replayFile(file: string): Promise<ReplayedRun> {
   const outcome = await replaySavedRun(new Uint8Array(readFileSync(file)), () => undefined);

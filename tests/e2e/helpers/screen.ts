@@ -117,13 +117,13 @@ export async function expectSameLogs(pages: readonly Page[]): Promise<string[]> 
   return log;
 }
 
-/** The list of events. */
+/** The list of events, under *Details: Events*. */
 export const eventList = (page: Page): Locator => page.getByRole('log', { name: 'Events' });
 
-/** The outcome of this tab's last request to a leader. */
+/** The outcome of this tab's last request to a leader, under *Details: Replica*. */
 export const leaderRequestStatus = (page: Page): Locator =>
-  page.locator('section', { hasText: 'You asked' }).getByRole('status');
+  page.locator('[role=tabpanel] section', { hasText: 'You asked' }).getByRole('status');
 
-/** The line at the top: how many seats are heard and needed. */
+/** The line at the top: how many replicas are reachable and needed. */
 export const quorumLine = (page: Page): Locator =>
-  page.locator('p', { hasText: /\d+ seats?, \d+ heard/ }).first();
+  page.locator('p, [aria-label=Status]', { hasText: /\d+ reachable, \d+ needed/ }).first();

@@ -4,7 +4,11 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { countActiveLiars } from '#ui/cluster/lies/fault-budget.ts';
   import type { FaultBudgetView } from '#ui/cluster/lies/forensics.ts';
-  import { describeFaultMargin, quorumCountsOf } from '#ui/cluster/status/status-text.ts';
+  import {
+    describeFaultMargin,
+    describeQuorumCounts,
+    quorumCountsOf,
+  } from '#ui/cluster/status/status-text.ts';
   import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
 
   /** For the top bar: `PBFT · 3 of 4 needed · no more may fail or lie`. A phone shows only the protocol. */
@@ -32,9 +36,8 @@
 <ul class="small soft number" aria-label="Status">
   <li><strong translate="no">{title}</strong></li>
   <li class="count-of">
-    <Text value="{counts.quorum} of {counts.voters} needed" /><span class="unseen">
-      <Text value=", {counts.alive} reachable" />
-    </span>
+    <span aria-hidden="true"><Text value="{counts.quorum} of {counts.voters} needed" /></span>
+    <span class="unseen"><Text value={describeQuorumCounts(counts)} /></span>
   </li>
   {#if !isCut || margin.tone === 'fail'}
     <li class="count-of margin tone-{margin.tone}"><Text value={margin.text} /></li>

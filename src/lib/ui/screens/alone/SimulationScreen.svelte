@@ -26,8 +26,8 @@
   /** A simulated cluster in the frame of a room. One person controls every replica, and time. */
   const { cluster, onClose }: { cluster: SimulatedCluster; onClose: () => void } = $props();
   const { frame, machine, machines, picture, timeTravel } = $derived(cluster);
-  const { protocol } = $derived(cluster.timeline.harness);
-  const view = $derived(simulatedControlsView(frame, cluster.viewContext));
+  const { protocol, behaviours } = $derived(cluster.timeline.harness);
+  const view = $derived(simulatedControlsView(frame, cluster.viewContext, behaviours));
   setRoomProtocol(() => view.header.protocol);
   // The person always has a seat here.
   setPeopleDirectory(() => ({ nameOf: (id) => cluster.viewContext.name(id), isSelf: () => false }));

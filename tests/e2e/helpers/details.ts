@@ -1,0 +1,26 @@
+/** The inspector *Details*, in a room, alone and in a saved run. */
+import type { Locator, Page } from '@playwright/test';
+import type { InspectorTab } from '#ui/panels/inspector/inspector-state.svelte.ts';
+import { waitTimeoutMs } from './timeout.ts';
+
+// Tests open it on every tab, again and again. Searching by role would take much of their time.
+export const detailsPanel = (page: Page): Locator => page.locator('section[aria-label=Details]');
+
+/** Shows `tab`, and resolves to its content. The inspector stays open. */
+export async function openDetails(page: Page, tab: InspectorTab): Promise<Locator> {
+  const panel = detailsPanel(page);
+  const opener = page.locator('main button[aria-expanded=false]:text-is("Details")');
+  const button = panel.locator('[role=tab]', { hasText: tab });
+  await button.or(opener).first().waitFor({ timeout: waitTimeoutMs });
+  if (!(await button.and(page.locator('[aria-selected=true]')).isVisible())) {
+    await page.bringToFront();
+    if (!(await panel.isVisible())) await opener.click();
+    await button.click();
+  }
+  return panel.locator('[role=tabpanel]');
+}
+
+export async function closeDetails(page: Page): Promise<void> {
+  await page.bringToFront();
+  await detailsPanel(page).getByRole('button', { name: 'Close the details' }).click();
+}

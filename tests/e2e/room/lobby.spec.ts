@@ -15,6 +15,7 @@ import {
   unfoldRow,
 } from '../helpers/room.ts';
 import { readRoomView } from '../helpers/screen.ts';
+import { builtVersion } from '../helpers/upgrade.ts';
 import { expectReadableWall, projectorViewport } from '../helpers/wall.ts';
 
 const laptops = [
@@ -52,7 +53,7 @@ test('nothing scrolls, also with a crowd and a rare protocol', async ({ page, ba
   await chooseProtocol(page, 'zab');
   await fillUpWithBots(page, 16);
   for (let n = 1; n <= 30; n++) {
-    const guest = await TestTab.connect(baseURL ?? '');
+    const guest = await TestTab.connect(`${baseURL?.replace('http', 'ws')}/signal`, { version: builtVersion() });
     atEnd(() => guest.socket.terminate());
     await guest.join(code, testIdentity(`Guest ${n}`));
   }

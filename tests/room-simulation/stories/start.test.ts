@@ -68,7 +68,9 @@ test.each([0, 10, 40, 150])('two facilitators press Start within %i ms', (ms) =>
       if (epochOn(ben) === 0) void actionsOf(ben).start();
       await room.pass(5_000);
       await writeKey(room, ben, 'lunch', screenWaitMsMax);
-      await expectOnScreens(room, [ana, ben], replicaNamesOn, ['Ana', 'Ben', ...bots(2)]);
+      // Whoever was faster has the first seat.
+      const sortedOn = (viewer: Person) => replicaNamesOn(viewer).sort();
+      await expectOnScreens(room, [ana, ben], sortedOn, ['Ana', 'Ben', ...bots(2)]);
       await expectOnScreens(room, [ana, ben], ({ view }) => view?.header.alive, 4);
       expect(ana.sessions.length + ben.sessions.length).toBe(4);
       expect([ana, ben].map((one) => [epochOn(one), viewOf(one).header.problem])).toEqual([

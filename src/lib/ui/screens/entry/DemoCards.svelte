@@ -51,7 +51,7 @@
   }
 
   header {
-    gap: 0 var(--s3);
+    gap: var(--s1) var(--s3);
     align-items: center;
     padding: var(--s3) 20px;
     border-bottom: 1px solid var(--line);
@@ -112,7 +112,9 @@
       align-self: center;
     }
 
-    li p {
+    span {
+      display: inline;
+      margin-right: 0.3em;
       font-size: var(--t-s);
     }
 

@@ -8,6 +8,7 @@
   import type { RendezvousView, RoomsScreenActions } from './entry-actions.ts';
   import ActionCard from './ActionCard.svelte';
   import DemoCards from './DemoCards.svelte';
+  import { hiddenTabsSleep } from './demos.ts';
   import RoomCodeForm from './RoomCodeForm.svelte';
   import NameForm from './NameForm.svelte';
   import RoomsExtras from './RoomsExtras.svelte';
@@ -41,6 +42,9 @@
     file: 'Your replica will run your file, beside bots or guests with theirs. It also comes along if you join such a room.',
   } as const;
 
+  /** Somebody who brings something wants a room for it, and somebody with a phone mostly wants to join. */
+  const areDemosFirst = $derived(brings === 'nothing' && !hiddenTabsSleep.current);
+
   /** The saved run that is shown instead. */
   let saved = $state.raw<SavedRoom | null>(null);
 </script>
@@ -52,15 +56,7 @@
     <LoadErrorPage />
   {/await}
 {:else}
-  <Page title="Rooms" section="rooms" onForgotten={actions.refresh}>
-    {#snippet heading()}
-      <hgroup class="wrap">
-        <h1>Rooms</h1>
-        <p class="soft">
-          Every tab and every phone is a real replica, with its own key, disk and clock.
-        </p>
-      </hgroup>
-    {/snippet}
+  <Page title="Rooms" section="rooms" lead="Every tab and every phone is a real replica, with its own key, disk and clock." onForgotten={actions.refresh}>
     <div class="stack">
       {#if problem !== ''}
         <p class="problem row wash-fail" role="alert">
@@ -68,8 +64,7 @@
         </p>
       {/if}
 
-      <!-- Somebody who brings something wants a room for it. -->
-      {#if brings === 'nothing'}<DemoCards actions={actions.demos} {busy} />{/if}
+      {#if areDemosFirst}<DemoCards actions={actions.demos} {busy} />{/if}
       <div class="across">
         <ActionCard icon="groups" title="With other people" text={startLabels[brings]}>
           <NameForm id="starter" button="Start a room" {busy} onName={actions.start} />
@@ -78,7 +73,7 @@
           <RoomCodeForm onFollow={actions.follow} />
         </ActionCard>
       </div>
-      {#if brings !== 'nothing'}<DemoCards actions={actions.demos} {busy} />{/if}
+      {#if !areDemosFirst}<DemoCards actions={actions.demos} {busy} />{/if}
 
       <RoomsExtras {anchor} {rendezvous} onShowRun={(room) => (saved = room)} />
 
@@ -101,17 +96,6 @@
 {/if}
 
 <style>
-  hgroup {
-    gap: var(--s1) var(--s4);
-    align-items: baseline;
-    margin-bottom: var(--s4);
-  }
-
-  h1 {
-    font-size: clamp(1.75rem, 1.4rem + 1.5vw, var(--t-2xl));
-    letter-spacing: -0.025em;
-  }
-
   div.stack {
     grid-template-columns: minmax(0, 1fr);
     gap: var(--s4);

@@ -46,7 +46,7 @@ export interface DemoActions {
 }
 
 /** A phone or a tablet stops the tabs that it does not show, so bots take the other seats there. */
-export const hiddenTabsSleep = new MediaQuery('(hover: none) and (pointer: coarse)');
+export const hiddenTabsSleep = new MediaQuery('(pointer: coarse)');
 
 /** What follows `Run Raft` on a button: `in 3 tabs`, `with 2 bots`. */
 export const demoSizeText = ({ sketch: { seats } }: Demo): string =>

@@ -64,13 +64,13 @@ test('[T6] no screen keeps the name or the values of a removed guest', () =>
       const eve = await admit(room, 'RUDE NAME');
       void room.facilitatorActions.start();
       await expectOnScreens(room, room.people, epochOn, 1);
-      await runCommand(room, eve, 'put lunch = soup');
-      await runCommand(room, ben, 'put lunch = soup');
+      await runCommand(room, eve, 'put dinner = stew');
+      await runCommand(room, ben, 'put dinner = stew');
       await runCommand(room, eve, 'append chat = RUDE');
       performAction(ben, { type: 'send', command: { op: 'append', key: 'chat', value: ' hello' } });
       await runCommand(room, eve, 'put RUDEKEY = RUDE VALUE');
       await runCommand(room, ben, 'put note = OOPS');
-      const written = { lunch: 'soup', chat: 'RUDE hello', RUDEKEY: 'RUDE VALUE', note: 'OOPS' };
+      const written = { dinner: 'stew', chat: 'RUDE hello', RUDEKEY: 'RUDE VALUE', note: 'OOPS' };
       await expectOnScreens(room, [ana, ben], storeOn, written);
 
       const rows = present(ana.screen).filterText(room.facilitatorActions.written());
@@ -82,14 +82,14 @@ test('[T6] no screen keeps the name or the values of a removed guest', () =>
       void room.facilitatorActions.remove(sessionOf(eve).id);
       await expectNoTrace(room, [ana, ben], 'RUDE|OOPS');
       for (const viewer of [ana, ben])
-        expect(storeOn(viewer)).toMatchObject({ lunch: 'soup', chat: '(hidden) hello' });
+        expect(storeOn(viewer)).toMatchObject({ dinner: 'stew', chat: '(hidden) hello' });
 
       await startNextEpoch(room);
       ben.tab.reload();
       const dan = await admit(room, 'Dan');
       await writeKey(room, ana, 'tea', screenWaitMsMax);
-      const mealsOn = (viewer: Person) => [storeOn(viewer)['lunch'], storeOn(viewer)['tea']];
-      await expectOnScreens(room, [ana, ben, dan], mealsOn, ['soup', 'x']);
+      const mealsOn = (viewer: Person) => [storeOn(viewer)['dinner'], storeOn(viewer)['tea']];
+      await expectOnScreens(room, [ana, ben, dan], mealsOn, ['stew', 'x']);
       expect([ana, ben, dan].map((one) => traceOn(one, 'RUDE|OOPS'))).toEqual([null, null, null]);
     },
     { people: plainDevices(2) },

@@ -16,9 +16,9 @@ test('the removal of a guest hides the texts that nobody else wrote', () => {
     if (writer !== host) writers.recordProxied(text, 'value', { writer, reporter: host });
     writers.note(text, 'value', { writer: host, reporter: seat });
   };
-  write('soup', host);
-  write('pizza', ana);
-  for (const text of ['soup', 'pizza', 'rude']) write(text, eve);
+  write('stew', host);
+  write('pie', ana);
+  for (const text of ['stew', 'pie', 'rude']) write(text, eve);
   expect(writers.of('rude', new Set())).toEqual([eve]);
   expect(writers.proxiedOnlyFor(host, [eve], new Set([eve]))).toEqual(['rude']);
 });
@@ -26,14 +26,14 @@ test('the removal of a guest hides the texts that nobody else wrote', () => {
 test('a remote names the guest, also if a replica has named the host first, and leaves the hiding to the host', () => {
   const wall = new WriterIndex();
   const remote = new WriterIndex();
-  wall.note('soup', 'value', { writer: host, reporter: seat });
-  for (const text of ['soup', 'rude']) {
+  wall.note('stew', 'value', { writer: host, reporter: seat });
+  for (const text of ['stew', 'rude']) {
     wall.recordProxied(text, 'value', { writer: eve, reporter: host });
     remote.note(text, 'value', { writer: host, reporter: seat });
   }
   for (const one of wall.latestProxied) remote.onProxiedWrite(one, host);
   remote.note('rude', 'value', { writer: host, reporter: seat });
   expect(remote.of('rude', new Set())).toEqual([eve]);
-  expect(remote.of('soup', new Set())).toEqual([host]);
+  expect(remote.of('stew', new Set())).toEqual([host]);
   expect(remote.proxiedOnlyFor(ana, [eve], new Set([eve]))).toEqual([]);
 });

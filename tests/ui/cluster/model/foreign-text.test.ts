@@ -111,11 +111,11 @@ function rowOf(start: string) {
 describe('a removal', () => {
   test('[T6] hides the name, the keys and the values in what the screen has kept', () => {
     const line = `${memberNameTag(eve)} wrote ${logged(eve, put('RUDE KEY', 'RUDE VALUE'))}`;
-    const past = { moments: [{ line, honest: logged(ben, put('lunch', 'soup')) }] };
+    const past = { moments: [{ line, honest: logged(ben, put('dinner', 'stew')) }] };
     expect(filter()(past).moments[0]?.line).toBe('RUDE NAME wrote put RUDE KEY = RUDE VALUE');
     room.remove(eve);
     expect(filter()(past).moments).toEqual([
-      { line: 'Removed guest wrote put (hidden) = (hidden)', honest: 'put lunch = soup' },
+      { line: 'Removed guest wrote put (hidden) = (hidden)', honest: 'put dinner = stew' },
     ]);
   });
 
@@ -146,9 +146,9 @@ describe('a removal', () => {
   });
 
   test('[T6] does not hide what an honest person wrote too, before or after the guest', () => {
-    const lines = [eve, ben, eve].map((writer) => logged(writer, put('lunch', 'soup')));
+    const lines = [eve, ben, eve].map((writer) => logged(writer, put('dinner', 'stew')));
     room.remove(eve);
-    expect(filter()(lines[1])).toBe('put lunch = soup');
+    expect(filter()(lines[1])).toBe('put dinner = stew');
   });
 
   test('[T6] hides what the seat said in the name of others, and its own words', () => {
@@ -164,16 +164,26 @@ describe('a removal', () => {
     expect(JSON.stringify(filter()(tagged))).not.toContain('RUDE');
   });
 
+  test('leaves the words that a room writes by itself, and knows who wrote the rest of such an entry', () => {
+    const own = logged(eve, put('lunch', 'soup'));
+    logged(ben, put('lunch', 'stew'));
+    logged(ben, put('dinner', 'soup'));
+    room.remove(eve);
+    expect(filter()(own)).toBe('put lunch = soup');
+    expect(room.moderation.writerOf(['lunch', 'stew'])).toBe(ben);
+    expect(room.moderation.writerOf(['dinner', 'soup'])).toBe(ben);
+  });
+
   test('[T6] hides entries of an earlier epoch unless their writer is known', () => {
-    logged(ben, put('lunch', 'soup'));
+    logged(ben, put('dinner', 'stew'));
     room.remove(eve);
     const entries: [string, string][] = [
-      ['lunch', 'soup'],
+      ['dinner', 'stew'],
       ['RUDE', 'RUDE'],
     ];
     expect(filter()(stored(entries, [null, null])).flat()).toEqual([
-      'lunch',
-      'soup',
+      'dinner',
+      'stew',
       '(hidden)',
       '(hidden)',
     ]);
@@ -183,10 +193,10 @@ describe('a removal', () => {
   // It must exceed the limit of claims, which takes a second.
   if (isFullSize) {
     test('[T6] of a seat that floods with false entries hides nothing that others said', () => {
-      const honest = logged(ben, put('lunch', 'soup'));
-      for (let i = 0; i < writerClaimsMax; i++) logged(r(i), put('lunch', `soup ${i}`), eve);
+      const honest = logged(ben, put('dinner', 'stew'));
+      for (let i = 0; i < writerClaimsMax; i++) logged(r(i), put('dinner', `stew ${i}`), eve);
       room.remove(eve);
-      expect(filter()(honest)).toBe('put lunch = soup');
+      expect(filter()(honest)).toBe('put dinner = stew');
     });
   }
 
@@ -256,7 +266,7 @@ describe('a message that Ben’s replica passes on', () => {
 
   describe.each(cases)('%s', (text, description) => {
     const described = (): string => {
-      logged(ben, put('k', 'soup'));
+      logged(ben, put('k', 'stew'));
       logged(eve, request.command);
       return descriptionText(tagger.data(messageDescriptionSchema, description, ben));
     };

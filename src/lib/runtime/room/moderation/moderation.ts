@@ -1,6 +1,7 @@
 /** What the screens of one member may show of other people: their names, and the keys and values that they wrote. */
 import * as v from 'valibot';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { isSampleText } from '#runtime/controls/sample-commands.ts';
 import { botNameSchema, type RoomConfig } from '../config/room-config.ts';
 import type { MemberDirectory } from '../member-directory.ts';
 import { type NameRecord, buildNameTable, unknownName } from './name-table.ts';
@@ -87,8 +88,11 @@ export class Moderation {
   /** Somebody who is not removed and wrote both the key and the value of an entry; `null` if nobody is known. */
   writerOf([key, value]: readonly [string, string]): MemberId | null {
     const { removed } = this.rules;
-    const ofKey = this.writers.of(key, removed);
-    return this.writers.of(value, removed).find((id) => ofKey.includes(id)) ?? null;
+    // The room's own words have no writers.
+    const [ofOne = [], ofOther = ofOne] = [value, key]
+      .filter((text) => !isSampleText(text))
+      .map((text) => this.writers.of(text, removed));
+    return ofOne.find((id) => ofOther.includes(id)) ?? null;
   }
 
   #update(): void {

@@ -45,7 +45,7 @@ export async function tellFirstLie(page: Page): Promise<void> {
 
 /** The replica `name` on the ring. */
 export const replicaOnRing = (page: Page, name: string): Locator =>
-  page.locator(`section[aria-label=Cluster] [aria-label^="${name}"]`);
+  page.locator(`section[aria-label=Cluster] [aria-label^="${name}"]`).first();
 
 /** Waits until the rings of all `pages` show `name` as convicted. */
 export async function waitForConviction(pages: readonly Page[], name: string): Promise<void> {

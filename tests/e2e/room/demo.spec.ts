@@ -85,7 +85,7 @@ test(
     const tabs = await runDemo(strict, 'raft', 2);
     await expectAllCommit(tabs);
     const ben = tabAt(tabs, 1);
-    const note = ben.getByRole('complementary', { name: 'Blocked tabs' });
+    const note = ben.getByRole('status', { name: 'Blocked tabs' });
     await expect(note).toContainText('The browser blocked a tab');
     const opening = strict.context().waitForEvent('page');
     await note.getByRole('button', { name: 'Open in a tab' }).click();
@@ -128,7 +128,7 @@ test('a bot of the ring offers its seat to a new tab', { tag: '@tabs' }, async (
   await page.evaluate((real) => void (window.open = real), open);
   await press(replicaOnRing(page, 'Bot 2'));
   await page
-    .getByRole('region', { name: 'Cluster' })
+    .getByRole('dialog', { name: 'Bot 2' })
     .getByRole('button', { name: 'Open in a tab' })
     .click();
   await expect.poll(() => seatsOn(page)).toEqual(['Ana', 'Bot 1', 'Ben']);

@@ -12,10 +12,9 @@
   import ResultsButton from '#features/workshop/ui/lessons/room/ResultsButton.svelte';
   import RemoteButton from '#features/workshop/ui/remote/RemoteButton.svelte';
   import { getApp } from '#app/shell/app-context.ts';
-  import BlockedTabsNote from './BlockedTabsNote.svelte';
   import LieEditorLoader from './LieEditorLoader.svelte';
   import MemberSwitcher from './MemberSwitcher.svelte';
-  import OpenInTabButton from './OpenInTabButton.svelte';
+  import { blockedTabsNoteOf, openInTabButtonOf } from './open-in-tab.ts';
   import type { RoomScreen } from './room-screen.svelte.ts';
   import { backButtonLabel, type BackButtonTarget } from './select-screen.ts';
 
@@ -32,7 +31,9 @@
     readonly files: Snippet;
   }
   const { screen, view, actions, backTo, watching, startButtons, files }: Props = $props();
-  const { screens, lifecycle } = getApp();
+  const app = getApp();
+  const { screens, lifecycle, tabs } = app;
+  const blockedTabs = $derived(blockedTabsNoteOf(app, view));
   const workshop = $derived(screen.lessons);
 
   /** The first screen of a tab is its person's. */
@@ -61,19 +62,25 @@
     {#if backTo?.type === 'lesson' && workshop.view?.caption}
       <Note text={workshop.view.caption} label="In the lesson" icon="book" tone="ok" />
     {/if}
-    <BlockedTabsNote seats={view.seats} />
-    {#if lifecycle.showsScreenNote}
+    {#if blockedTabs}<Note {...blockedTabs} label="Blocked tabs" icon="bot" tone="ok" />{/if}
+    <!-- The replicas of a demo share one device, and sleep together. -->
+    {#if lifecycle.showsScreenNote && !tabs.isDemo(view.header.code)}
       <KeepScreenOnNote onRead={() => lifecycle.dismissScreenNote()} />
     {/if}
   {/snippet}
   {#snippet seatActions(seat: SeatView)}
     {@const index = screens.all.findIndex(({ session }) => session.id === seat.id)}
+    {@const openInTab = openInTabButtonOf(app, view, seat)}
     {#if index >= 0 && !seat.mine && !watching}
       <button class="compact" type="button" onclick={() => screens.choose(index)}>
         <Icon name="hand" size={16} /><Text value="Control {seat.name}" />
       </button>
     {/if}
-    <OpenInTabButton {seat} />
+    {#if openInTab}
+      <button class="compact" type="button" onclick={openInTab.onPress}>
+        <Icon name="open" size={16} /><Text value={openInTab.label} />
+      </button>
+    {/if}
   {/snippet}
   {#snippet memberChoice()}
     {#if !watching}<MemberSwitcher {screens} />{/if}

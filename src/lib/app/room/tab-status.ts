@@ -4,7 +4,7 @@ import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import type { SessionEvent } from '#runtime/room/session-events.ts';
 import type { TimerHandle } from '#runtime/tab/clock.ts';
-import { deviceFaults, replicaConditionLabels } from '#ui/cluster/model/seat-text.ts';
+import { deviceFaults, liarLabels, replicaConditionLabels } from '#ui/cluster/model/seat-text.ts';
 import { liarStatusOf } from '#ui/cluster/model/seat-view.ts';
 import { tabIconOf, type ReplicaSigns } from './tab-icon.ts';
 
@@ -91,7 +91,7 @@ function describeOwnReplica(
   if (!run?.seated || session.presenter || session.isSecret) return null;
   const { behaviours, lostWrites } = forensics.declarationOf(id);
   const liar = liarStatusOf(id, behaviours, forensics.archive?.convictions);
-  const lie = liar ? [liar === 'declared' ? 'lying' : 'convicted'] : [];
+  const lie = liar ? [liarLabels[liar]] : [];
   const condition = machine?.condition ?? 'starting';
   if (condition !== 'running') {
     const mark = condition === 'starting' ? null : condition === 'paused' ? 'paused' : 'crashed';

@@ -86,13 +86,9 @@ export class OwnTabs {
     return this.#platform.browserStorage.get(demoKey) === code;
   }
 
-  /** Whether `bot` has its seat because the browser blocked a tab, and the person has not dismissed the note on that. */
+  /** Whether `bot` has its seat because the browser blocked a tab. */
   isStandIn(bot: MemberId): boolean {
     return this.#platform.browserStorage.get(standInsKey)?.includes(bot) ?? false;
-  }
-
-  forgetStandIns(): void {
-    this.#platform.browserStorage.drop(standInsKey);
   }
 
   /** Another tab, or this one, is about to start the cluster of the room `code`. */

@@ -56,7 +56,12 @@
     <LoadErrorPage />
   {/await}
 {:else}
-  <Page title="Rooms" section="rooms" lead="Every tab and every phone is a real replica, with its own key, disk and clock." onForgotten={actions.refresh}>
+  <Page
+    title="Rooms"
+    section="rooms"
+    lead="Every tab and every phone is a real replica, with its own key, disk and clock."
+    onForgotten={actions.refresh}
+  >
     <div class="stack">
       {#if problem !== ''}
         <p class="problem row wash-fail" role="alert">

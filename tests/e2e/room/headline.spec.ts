@@ -36,8 +36,8 @@ test('a screen reader gets the sentence, and commits do not make it speak again'
 test('it fits small windows at one height, and its offers lead from harm to a proof', async ({
   page,
 }) => {
-  await page.setViewportSize({ width: 360, height: 640 });
   await startWithBots(page, 3, { keepWriting: true });
+  await page.setViewportSize({ width: 360, height: 640 });
   await expect(headline(page)).toContainText('all three agree');
   const height = (await block(page).boundingBox())?.height;
 

@@ -146,6 +146,15 @@ describe('faults', () => {
     );
   });
 
+  test('a primary that is still taking over is not mistaken for the former one', () => {
+    const calm = pictureOf('pbft', [{}, {}, {}, {}]);
+    const asking: Change = { says: { term: 2, role: 'candidate', leader: null } };
+    const now = pictureOf('pbft', [crashed, benLeads, { says: followsBen }, asking]);
+    expect(words(now, after(calm, now, 100))).toBe(
+      'Ana has crashed. The others need a new primary. | Ben claims to lead, but too few follow so far.',
+    );
+  });
+
   test('backups of PBFT change their primary only for a command that waits', () => {
     const picture = pictureOf('pbft', [crashed, {}, {}, {}]);
     expect(words(picture, { room: roomOf({ writing: 'off' }) })).toContain(

@@ -6,7 +6,6 @@ import { noReplicaSettings, faultlessDevice } from '#runtime/controls/actions.ts
 import { machineReportSchema, type MachineReport } from '#runtime/room/messages.ts';
 import { SeatTracker } from '#ui/cluster/model/seat-tracker.ts';
 import { describeClockChange, deviceFaultTexts } from '#ui/cluster/model/seat-text.ts';
-import { seatFixture } from './fixtures.ts';
 import { traceBatchOf } from './trace-fixtures.ts';
 
 const reportOf = (rate: ClockRate): MachineReport => ({

@@ -57,6 +57,7 @@ test('[NC10] a seat that is not heard yet is no possible leader', () => {
     ...seat,
     condition: 'unknown' as const,
     summary: null,
+    faults: [],
   }));
   expect(captionOf({ header, seats })).toBe('Waiting for the replicas…');
 });

@@ -40,15 +40,17 @@ export function liarsToleratedIn({ header, seats }: ClusterPicture): number {
 export const isUntrusted = ({ liar, hasLostWrites }: SeatView): boolean =>
   liar !== null || hasLostWrites;
 
+/** Whether `seat` is a voter that follows `leader` in its term, or is `leader` itself. */
+export function follows(seat: SeatView, leader: SeatView): boolean {
+  const { summary } = seat;
+  if (!isVoter(seat) || !summary || summary.term !== leader.summary?.term) return false;
+  return seat === leader || (summary.role === 'follower' && summary.leader === leader.id);
+}
+
 /** The voters that take part and follow `leader` on its side of any cut, with `leader` itself. */
 export function followersOf(leader: SeatView, { up, sides }: Reach): readonly SeatView[] {
   const side = sides.find((one) => one.includes(leader)) ?? [];
-  return up.filter((seat) => {
-    const { summary } = seat;
-    if (!isVoter(seat) || !side.includes(seat) || !summary) return false;
-    if (summary.term !== leader.summary?.term) return false;
-    return seat === leader || (summary.role === 'follower' && summary.leader === leader.id);
-  });
+  return up.filter((seat) => side.includes(seat) && follows(seat, leader));
 }
 
 /** @param keepsRules `false` if the replicas may not do what their protocol says, or their cluster is being changed */

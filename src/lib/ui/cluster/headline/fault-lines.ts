@@ -212,7 +212,14 @@ export function electionLine(situation: Situation): HeadlineLine | null {
   const [cause] = former ? absenceSentences(situation, [former]) : [];
   if (cause) return { ...line, title: [cause, `The others need a new ${role}.`], reason };
   const hasHadLeader = former || up.some(({ summary }) => summary?.commitIndex);
-  if (hasHadLeader) return { ...line, title: [`The replicas need a new ${role}.`], reason };
+  if (hasHadLeader) {
+    const [absence] = absenceSentences(situation, situation.voters);
+    return {
+      ...line,
+      title: [`The replicas need a new ${role}.`],
+      reason: sentences(absence, reason),
+    };
+  }
   return {
     ...line,
     topic: 'starting',

@@ -9,7 +9,7 @@ import {
   type StageHistory,
   type StagePicture,
 } from '#ui/cluster/time/stage-history.ts';
-import { type ClusterClaims, claimsOf, isUntrusted, leadershipOf } from './claims.ts';
+import { type ClusterClaims, claimsOf, follows, isUntrusted, leadershipOf } from './claims.ts';
 import { type Harm, harmIn } from './harm.ts';
 import { type Reach, reachOf } from './reach.ts';
 
@@ -104,11 +104,17 @@ function* backwardsFrom(past: Past, { stepMs, spanMs }: Record<'stepMs' | 'spanM
   }
 }
 
+/** Those that a quorum followed when each last reported. A new leader that is still taking over is not among them. */
+function leadersIn({ seats, header }: HeadlinePicture): readonly SeatView[] {
+  return seats.filter((seat) => {
+    if (!isConfirmedLeader(seats, seat)) return false;
+    return seats.filter((one) => follows(one, seat)).length >= header.quorum;
+  });
+}
+
 function formerLeaderOf(past: Past, leader: SeatView | undefined, { absences }: Reach) {
   const { seats, header } = past.picture;
   if (leadershipOf(protocolNamed(header.protocol)) !== 'stable') return undefined;
-  const leadersIn = ({ seats: all }: HeadlinePicture) =>
-    all.filter((seat) => isConfirmedLeader(all, seat));
   const before = pictureBefore(past, newsMs);
   const hasLed = before && leadersIn(before).some(({ id }) => id === leader?.id);
   if (leader && (hasLed || !past.history)) return undefined;

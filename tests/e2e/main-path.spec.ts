@@ -180,7 +180,7 @@ test(
     if (!isFullSize) return;
     const late = await joinLate(room, await room.context.newPage(), 'Zoe');
     await expectConvicted([late], [ana.name]);
-    await expectNodeStatus(late.page, ana.name, /caught lying/);
+    await expectNodeStatus(late.page, ana.name, /convicted/);
     await writeKey(ana.page, 'honest', 'again');
     await waitCommitted(rest, 'honest', 'again');
 

@@ -56,7 +56,7 @@ test('a lone visitor can crash, restart and cut off any of the five', async ({ p
   await expect(storedValueCell(page, 'cut')).toHaveCount(0);
   await expectNodeStatus(page, third, /^leader/);
   await choose(page, `As ${second} sees it`);
-  await expectNodeStatus(page, third, /^stale/);
+  await expectNodeStatus(page, third, /^no news/);
   await choose(page, 'As it is');
   await press(controlButton(page, 'Reconnect'));
   await expect(storedValueCell(page, 'cut')).toHaveText('off');

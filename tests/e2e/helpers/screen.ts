@@ -17,7 +17,7 @@ export const drawIntervalMs = 250;
 /** One node of the ring, as described by its label. */
 export interface RingNode {
   readonly name: string;
-  /** `leader`, `backup`, `crashed`, `stale 4.1 s`. */
+  /** `leader`, `backup`, `crashed`, `no news for 4 s`. */
   readonly standing: string;
   readonly term: number;
   readonly lastIndex: number;

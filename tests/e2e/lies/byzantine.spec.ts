@@ -21,7 +21,7 @@ test('[G13] a replica loads its lie and tells it, until the facilitator forbids 
   await sendCommand(page, 'get colour');
   await expect(commandOutcomeLine(page, 'get colour')).toContainText('= teal');
   await expect(page.getByRole('list', { name: 'Lies told' })).toContainText('sent answer');
-  await expectNodeStatus(page, 'Ana', /says it lies/);
+  await expectNodeStatus(page, 'Ana', /\blying\b(?! disk)/);
 
   const refusal = page.getByText('The facilitator does not allow lies.');
   await pressInRoomMenu(page, 'Forbid lies');

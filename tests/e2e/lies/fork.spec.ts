@@ -60,7 +60,7 @@ test('[V2] two ledgers and their two liars are shown in the room, in its transcr
   await page.keyboard.press('End');
   await expectLedgers(evidence, liars(' and '));
   await expect(eventList(page)).toContainText('Ana is convicted');
-  await expectNodeStatus(page, partner, /caught lying/);
+  await expectNodeStatus(page, partner, /convicted/);
 
   // With false signatures, the same claims prove nothing.
   forgeSignatures(file);
@@ -68,5 +68,5 @@ test('[V2] two ledgers and their two liars are shown in the room, in its transcr
   await watchRoom(page);
   await expect(evidence).toBeHidden();
   await page.keyboard.press('End');
-  await expectNodeStatus(page, partner, /says it lies/);
+  await expectNodeStatus(page, partner, /\blying\b(?! disk)/);
 });

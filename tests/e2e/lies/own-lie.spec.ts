@@ -51,7 +51,7 @@ test('an own lie is typed in a room, shows its messages, ends when lies are forb
   return [message, other];`);
   await startLying(page, twoVotes);
   await writeKey(page, 'lunch', 'pizza');
-  await expectNodeStatus(page, 'Ana', /caught lying/);
+  await expectNodeStatus(page, 'Ana', /convicted/);
   await pressInRoomMenu(page, 'Forbid lies');
   await expect(myLies(page)).toContainText('Your replica is honest again');
   await press(buttonNamed(page, 'Edit it, and see its messages'));
@@ -69,7 +69,7 @@ test('an own lie is typed in a room, shows its messages, ends when lies are forb
   await expect(page.getByText(/every effect and every write is equal/)).toBeVisible();
   await watchRoom(page);
   await page.keyboard.press('End');
-  await expectNodeStatus(page, 'Ana', /caught lying/);
+  await expectNodeStatus(page, 'Ana', /convicted/);
 });
 
 test('an own lie that hangs in a real worker ends with its line, and its replica goes on', async ({

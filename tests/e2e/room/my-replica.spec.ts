@@ -34,7 +34,7 @@ test('a person pauses the replica, cuts it off, and gives a link faults', async 
   await press(controlButton(page, 'Wake'));
   await press(controlButton(page, 'Cut off'));
   await expect(quorumLine(page)).toContainText('cannot commit');
-  await expectNodeStatus(page, 'Bot 1', /^stale/);
+  await expectNodeStatus(page, 'Bot 1', /^no news/);
   await press(controlButton(page, 'Reconnect'));
   await expect(quorumLine(page)).toContainText('3 replicas, 3 reachable, 2 needed');
 

@@ -105,8 +105,8 @@ test('a 3–2 partition commits on the side of three only, and heals without a l
     await expectOnScreens(room, many, storeKeysOn, ['before', 'many']);
     await expectOnScreens(room, few, toleranceTextOn, 'cannot commit: 1 more must be reachable');
     // No screen claims to know the other side.
-    for (const other of many) await expectStanding(room, few, other, 'stale');
-    await expectStanding(room, many, old, 'stale');
+    for (const other of many) await expectStanding(room, few, other, 'no news');
+    await expectStanding(room, many, old, 'no news');
     await waitFor(room, screenWaitMsMax, () => nodeStatusOn(old, old) !== 'leader');
     expect(commandLineOn(old, 'put few = x')).toMatchObject({ state: 'waiting' });
     expect(few.map(storeKeysOn)).toEqual([['before'], ['before']]);
@@ -154,7 +154,7 @@ test('closing the tab of the leader for good leaves a working room', () =>
     gone.tab.close();
     const rest = peopleExcept(room.people, gone);
     const next = await waitForLeader(room, rest);
-    await expectStanding(room, rest, gone, 'stale');
+    await expectStanding(room, rest, gone, 'no news');
     await expectOnScreens(room, rest, quorumLineOn, '3 replicas, 2 reachable, 2 needed');
     await writeKey(room, otherThan(room, gone, next), 'enough');
     await expectOnScreens(room, rest, storeKeysOn, ['enough']);

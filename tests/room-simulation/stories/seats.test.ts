@@ -281,7 +281,7 @@ describe('a lost disk', () => {
       expect(viewOf(cleo).header.seated).toBe(false);
       await writeKey(room, cleo, 'stranger', screenWaitMsMax);
       await expectOnScreens(room, [ana, ben], storeKeysOn, ['stranger', 'without']);
-      await expectOnScreens(room, [ana, ben], (one) => nodeStatusOn(one, cleo), 'stale');
+      await expectOnScreens(room, [ana, ben], (one) => nodeStatusOn(one, cleo), 'no news');
     }));
 
   test('is noticed by a tab that was away meanwhile', () =>

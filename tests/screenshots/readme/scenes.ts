@@ -92,7 +92,7 @@ const liar: ReadmeScene = async (context) => {
   await writeKey(tabAt(honest, 0).page, 'lunch', 'soup');
   await waitCommitted(honest, 'lunch', 'soup');
   await expectConvicted(room.tabs, [primary.name]);
-  await expectNodeStatus(primary.page, primary.name, /caught lying/);
+  await expectNodeStatus(primary.page, primary.name, /convicted/);
   return shoot(primary.page, 1366, 768);
 };
 

@@ -74,10 +74,10 @@ export const quorumLineOn = ({ view }: Person) => view && describeQuorumCounts(v
 export const toleranceTextOn = (viewer: Person): string =>
   describeFaultMargin(viewOf(viewer).header, termsOn(viewer), 0).text;
 
-/** The words below the node of `owner`, without a duration: `leader`, `crashed`, `stale`. */
+/** The words below the node of `owner`, without a duration: `leader`, `crashed`, `no news`. */
 export function nodeStatusOn(viewer: Person, owner: { readonly name: string }) {
   const seat = seatOn(viewer, owner);
-  return seat ? seatStatusText(seat, termsOn(viewer)).replace(/ \d.*/, '') : '';
+  return seat ? seatStatusText(seat, termsOn(viewer)).replace(/( for)? \d.*/, '') : '';
 }
 
 /** What is wrong with the clock and the disk of `owner`: `slow clock 1/100×`. */

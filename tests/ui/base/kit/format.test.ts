@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { eraColour } from '#ui/base/kit/colours.ts';
 import { formatLastSeen } from '#ui/base/kit/text/amounts.ts';
 import { formatDuration, formatLatency } from '#ui/base/kit/text/durations.ts';
-import { initialsOf, formatShortList } from '#ui/base/kit/text/names.ts';
+import { distinctInitialsOf, initialsOf, formatShortList } from '#ui/base/kit/text/names.ts';
 
 it('rounds as a person would, without 10.0 s', () => {
   expect(formatDuration(430)).toBe('0.4 s');
@@ -40,4 +40,10 @@ it('gives each of six consecutive terms its own colour, and none to a term witho
   expect(colours).not.toContain(eraColour(0, 1));
   expect(eraColour(0, 0)).toBe(eraColour(1, 1));
   expect(colours).not.toContain(eraColour(null, 0));
+});
+
+it('no two replicas get the same initials', () => {
+  expect(distinctInitialsOf(['Anna', 'Anton', 'Bot 1', 'At'])).toEqual(['An', 'Ao', 'B1', 'At']);
+  const alike = Array.from({ length: 31 }, (_, i) => `Anna Maria ${'x'.repeat(i % 3)}${i}`);
+  expect(new Set(distinctInitialsOf(alike)).size).toBe(31);
 });

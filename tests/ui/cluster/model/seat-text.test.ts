@@ -18,9 +18,9 @@ describe('a seat in words', () => {
     expect(isLeading(crashed)).toBe(false);
   });
 
-  it('says that a seat is stale instead of its last role', () => {
+  it('says that there is no news of a seat instead of its last role', () => {
     expect(seatStatusText(seatFixture(0, { stale: true, heardAgoMs: 12_400 }), raft.terms)).toBe(
-      'stale 12 s',
+      'no news for 12 s',
     );
   });
 

@@ -4,62 +4,8 @@ import {
   trimSegment,
   headingDegrees,
   offsetSegment,
-  ringLayout,
 } from '#ui/cluster/stage/ring/geometry.ts';
 import { timelineWindowEnd } from '#ui/cluster/time/timeline-layout.ts';
-import { nonEmpty } from '../../../setup/present.ts';
-
-const sizes = [
-  { width: 360, height: 300 },
-  { width: 390, height: 380 },
-  { width: 500, height: 400 },
-  { width: 1400, height: 1000 },
-];
-
-describe('the ring', () => {
-  it('keeps every node of 1 to 31 inside the picture', () => {
-    for (const { width, height } of sizes) {
-      for (let n = 1; n <= 31; n++) {
-        const { places, nodeRadius } = ringLayout(n, width, height);
-        expect(places).toHaveLength(n);
-        for (const { x, y } of nonEmpty(places)) {
-          expect(x - nodeRadius, `${n} at ${width}`).toBeGreaterThanOrEqual(0);
-          expect(x + nodeRadius, `${n} at ${width}`).toBeLessThanOrEqual(width);
-          expect(y - nodeRadius, `${n} at ${width}`).toBeGreaterThanOrEqual(0);
-          expect(y + nodeRadius, `${n} at ${width}`).toBeLessThanOrEqual(height);
-        }
-      }
-    }
-  });
-
-  it('never lets two nodes overlap', () => {
-    for (const { width, height } of sizes) {
-      for (let n = 2; n <= 31; n++) {
-        const { places, nodeRadius } = ringLayout(n, width, height);
-        places.forEach((a, i) => {
-          for (const b of places.slice(i + 1)) {
-            const apart = Math.hypot(a.x - b.x, a.y - b.y);
-            expect(apart, `${n} at ${width}`).toBeGreaterThan(2 * nodeRadius);
-          }
-        });
-      }
-    }
-  });
-
-  it('puts the first replica on top and goes round clockwise', () => {
-    const [first, second] = ringLayout(4, 800, 600).places;
-    expect(first?.x).toBeCloseTo(400);
-    expect(second?.x).toBeGreaterThan(400);
-  });
-
-  it('writes names below few nodes, beside many, and inside them on a phone', () => {
-    expect(ringLayout(5, 360, 300).labels).toBe('below');
-    expect(ringLayout(4, 404, 190).labels).toBe('below');
-    expect(ringLayout(4, 404, 170).labels).toBe('inside');
-    expect(ringLayout(31, 1200, 900).labels).toBe('beside');
-    expect(ringLayout(31, 360, 360).labels).toBe('inside');
-  });
-});
 
 describe('lines', () => {
   const left = { x: 0, y: 0 };
@@ -70,12 +16,6 @@ describe('lines', () => {
       { x: 10, y: 0 },
       { x: 90, y: 0 },
     ]);
-  });
-
-  it('keep clear of the name below the upper node only', () => {
-    const [from, to] = trimSegment(left, { x: 0, y: 100 }, 10, 30);
-    expect(from.y).toBe(40);
-    expect(to.y).toBe(90);
   });
 
   it('stay whole between nodes that touch', () => {

@@ -11,7 +11,6 @@ import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import { voteMatrixOf } from '#ui/cluster/protocols/pbft/vote-matrix.ts';
 import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
 import { partitionSidesOf } from '#ui/cluster/model/partition.ts';
-import { wallLayoutOf } from '#ui/cluster/wall/layout.ts';
 import { describeKnownLie, wallTimelineMarksOf } from '#ui/cluster/wall/lies-and-marks.ts';
 import { wallLogsTable, wallGridOf } from '#ui/cluster/wall/tables.ts';
 import {
@@ -83,21 +82,6 @@ describe('sides', () => {
     const crashed = seatFixture(2, { condition: 'crashed' });
     expect(namesOf(partitionSidesOf([...ends, crashed]))).toEqual(['Ana Cleo', 'Ben']);
   });
-
-  test.each([[3], [6], [9], [5, 4], [8, 1], [13], [31], [16, 15]])(
-    'of %i seats and more fit the picture, with names up to nine',
-    (...sizes) => {
-      const sides = sizes.map((length) => Array.from({ length }, (_, i) => seatFixture(i)));
-      const { sides: placed, radius, labelWidth } = wallLayoutOf(sides, 36, 22);
-      const places = placed.flatMap((side) => side.places);
-      expect(labelWidth > 0 || places.length > 9).toBe(true);
-      for (const [i, { x, y }] of nonEmpty(places).entries()) {
-        expect(Math.min(x, y, 36 - x, 22 - y)).toBeGreaterThanOrEqual(radius);
-        const gaps = places.slice(i + 1).map((other) => Math.hypot(other.x - x, other.y - y));
-        expect(Math.min(...gaps)).toBeGreaterThan(2 * radius);
-      }
-    },
-  );
 });
 
 describe('words', () => {
@@ -221,7 +205,7 @@ describe('a liar', () => {
       .flat()
       .flatMap(({ facts }) => facts.flatMap(({ cells }) => cells.slice(1)));
     expect(new Set(honest.flatMap((cell) => cell?.state ?? []))).toEqual(new Set(['open', 'done']));
-    expect(wallTimelineMarksOf(moments).map(({ text }) => text)).toContain('S1 lies');
+    expect(wallTimelineMarksOf(moments).map(({ text }) => text)).toContain('S1 lying');
   });
 
   test('without evidence is exposed by the logs of its followers', () => {

@@ -3,7 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { stepsAt, type ScriptAction } from '#protocols/shared/checking/schedule.ts';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
-import { partitionForecast } from '#ui/panels/controls/fault-forecast.ts';
+import { ringSidesOf, sideHeadingsOf } from '#ui/cluster/stage/ring/sides.ts';
+import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import {
   partitionActions,
   scriptActionsOf,
@@ -13,7 +14,11 @@ import { branchTreeOf } from '#ui/screens/alone/branches/branch-tree.ts';
 import { pendingStepsAtMachine } from '#ui/screens/alone/by-hand/pending-steps.ts';
 import { findDecisiveEvent } from '#ui/screens/alone/branches/decisive-event.ts';
 import { timelineFrameDigest } from '#ui/screens/alone/timeline-frame.ts';
-import { subjectiveMachineViews, machineViewsOf } from '#ui/screens/alone/simulated-picture.ts';
+import {
+  subjectiveMachineViews,
+  machineViewsOf,
+  simulatedPartition,
+} from '#ui/screens/alone/simulated-picture.ts';
 import { clusterSetup, loadScenario } from '#ui/screens/alone/scenarios.ts';
 import type { SimulationTimeline } from '#ui/screens/alone/simulation-timeline.ts';
 import {
@@ -24,6 +29,7 @@ import {
   putAction,
 } from './timeline-helpers.ts';
 import { sampleProtocols } from '../../../protocols/fixtures/harnesses.ts';
+import { present } from '../../../setup/present.ts';
 import { isFullSize, bySuiteSize } from '../../../setup/suite-size.ts';
 
 const startCluster = (...given: Parameters<typeof clusterSetup>) =>
@@ -41,25 +47,50 @@ async function frozenElection(): Promise<SimulationTimeline> {
   return timeline;
 }
 
-test('a partition does what its forecast says, and replaces the one before', async () => {
+test('a partition does what its headings say, and replaces the one before', async () => {
   const timeline = await startCluster('raft', { nodes: 5, entries: [] });
   const ids = timeline.last.replicas.map(({ id }) => id);
-  for (const at of [3, 2])
-    applyActions(timeline, ...partitionActions(timeline.last, [ids.slice(0, at), ids.slice(at)]));
+  const cutAt = (at: number): PartitionSides => [ids.slice(0, at), ids.slice(at)];
+  applyActions(timeline, ...partitionActions(timeline.last, null, cutAt(3)));
+  applyActions(timeline, ...partitionActions(timeline.last, cutAt(3), cutAt(2)));
   applyActions(timeline, putAction(0, 'pizza'), putAction(4, 'soup'));
   timeline.advance(bySuiteSize({ quick: 15_000, full: 60_000 }));
   expect(formatLogs(timeline.last).replace(/leads \d+: /, '')).toBe(
     '- | - | soup! | soup! | soup!',
   );
-  const forecast = () => {
+  const headings = () => {
     const seats = machineViewsOf(timeline.last, viewContextOf(timeline));
-    return partitionForecast([seats.slice(0, 2), seats.slice(2)], 3);
+    return sideHeadingsOf(ringSidesOf(seats, null), 3).map(({ text }) => text);
   };
-  expect(forecast()).toMatch(
-    /^Ana and Ben must wait: 2 can take part.* can go on: 3 can take part/,
-  );
+  expect(headings()).toEqual(['2 of 5: must wait', '3 of 5: goes on']);
   applyActions(timeline, ...scriptActionsOf({ type: 'crash' }, 4, timeline.last, timeline.script));
-  expect(forecast()).not.toContain('can go on');
+  expect(headings()).toEqual(['2 of 5: must wait', '2 of 5: must wait']);
+});
+
+test('a partition and its healing leave the other faults of links as they are', async () => {
+  const timeline = await startCluster('raft', { nodes: 4, entries: [] });
+  const ids = timeline.last.replicas.map(({ id }) => id);
+  for (const fault of [
+    { peer: present(ids[1]), cut: 'both' },
+    { peer: present(ids[2]), delayMs: 200 },
+  ] as const) {
+    applyActions(
+      timeline,
+      ...scriptActionsOf({ type: 'setLink', fault }, 0, timeline.last, timeline.script),
+    );
+  }
+  const faults = () => timeline.last.replicas.map((replica) => replica.faults);
+  const before = faults();
+  const sides: PartitionSides = [ids.slice(0, 3), ids.slice(3)];
+  const other: PartitionSides = [ids.slice(0, 2), ids.slice(2)];
+  const shown = () => simulatedPartition(timeline.last, viewContextOf(timeline), [other, sides]);
+  applyActions(timeline, ...partitionActions(timeline.last, null, other));
+  expect(shown()).toEqual(other);
+  applyActions(timeline, ...partitionActions(timeline.last, other, sides));
+  expect(shown()).toEqual(sides);
+  applyActions(timeline, ...partitionActions(timeline.last, sides, null));
+  expect(shown()).toBeNull();
+  expect(faults()).toEqual(before);
 });
 
 describe('by hand', () => {

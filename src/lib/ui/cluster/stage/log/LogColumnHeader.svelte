@@ -33,7 +33,7 @@
   {:else if isOut}
     <b class="note tone-unknown"><Text value={replicaConditionLabels[condition]} /></b>
   {:else if stale}
-    <span class="note"><Text value={slow ? 'slow' : 'stale'} /></span>
+    <span class="note"><Text value={slow ? 'slow' : 'no news'} /></span>
   {:else if summary && summary.lastIndex < first - 1}
     <span class="note"><Text value="at {summary.lastIndex}" /></span>
   {/if}

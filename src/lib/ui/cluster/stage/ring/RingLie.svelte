@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { DrawnLie, LieVersion } from '#ui/cluster/lies/drawn-lie.ts';
+  import type { DrawnLie } from '#ui/cluster/lies/drawn-lie.ts';
   import { filteredValueColour } from '#ui/cluster/model/value-labels.ts';
   import Badge from '#ui/cluster/signs/Badge.svelte';
   import { boxStyle, centreOf, headingDegrees, stepTowards, type Point } from './geometry.ts';
@@ -18,10 +18,6 @@
   const { lie, stage, reach, nameOf }: Props = $props();
   const signature = $derived(lie.isSigned ? `✓ signed by ${nameOf(lie.liar)}` : '');
   const layout = $derived(lieLayoutOf(lie, { ...stage, signature }));
-
-  /** The same as in the log, where `lunch = rice` has the colour of `rice`. */
-  const colourOf = ({ text, isVerbatim }: LieVersion): string =>
-    filteredValueColour(isVerbatim ? text.replace(/^.*? = /, '') : null);
 </script>
 
 {#snippet arrow(from: Point, to: Point)}
@@ -59,7 +55,11 @@
     </svg>
     {#each layout.cards as { box, version }, i (i)}
       {#if box}
-        <div class="card" style={boxStyle(box)} style:background={colourOf(version)}>
+        <div
+          class="card"
+          style={boxStyle(box)}
+          style:background={filteredValueColour(version.value ?? null)}
+        >
           {#if version.isVerbatim}
             <b class="mono ellipsis" translate="no">{version.text}</b>
           {:else}

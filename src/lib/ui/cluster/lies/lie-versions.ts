@@ -36,7 +36,8 @@ export function wordsForBatch(batch: BatchSummary): Words {
  *
  * @param liar is not listed, although some protocols send to themselves
  */
-export function reportedVersionsOf(report: LieReport, liar: ReplicaId): readonly LieVersion[] {
+export function reportedVersionsOf(told: LieReport, liar: ReplicaId): readonly LieVersion[] {
+  const report = aboutFirstPlace(told);
   const versions = new Map<string, LieVersion>();
   const add = (words: Words, receivers: readonly ReplicaId[]): void => {
     const to = [...new Set([...(versions.get(words.text)?.to ?? []), ...receivers])];
@@ -50,6 +51,14 @@ export function reportedVersionsOf(report: LieReport, liar: ReplicaId): readonly
     add(plain(`no ${message.name}`), leftOut);
   }
   return [...versions.values()];
+}
+
+/** A leader may propose for two slots in one step. */
+function aboutFirstPlace(report: LieReport): LieReport {
+  const about = report.sent.find(({ subject }) => subject)?.subject?.about;
+  if (about === undefined) return report;
+  const isAboutIt = ({ subject }: LieReportMessage): boolean => subject?.about === about;
+  return { ...report, sent: report.sent.filter(isAboutIt), instead: report.instead.filter(isAboutIt) };
 }
 
 function wordsForSent(message: LieReportMessage, { sent, instead }: LieReport): Words {

@@ -1,8 +1,9 @@
 /** Helpers for lies: making a replica lie, and reading what screens say about liars. */
 import { readFileSync } from 'node:fs';
 import { spawnSync } from 'node:child_process';
-import type { Page } from '@playwright/test';
-import { controlButton } from './controls.ts';
+import type { Locator, Page } from '@playwright/test';
+import { controlButton, saveFromRecordingSheet } from './controls.ts';
+import { openDetails } from './details.ts';
 import { expect } from './expect.ts';
 import type { TranscriptLine } from '#protocols/shared/kit/evidence/transcript.ts';
 import type { ForensicsView } from '#ui/cluster/lies/forensics.ts';
@@ -51,8 +52,8 @@ export async function startLying(
 ): Promise<void> {
   // Just after a restart, the screen may still show the crash, and refuse the press.
   await expect(controlButton(page, 'Crash')).toBeVisible();
-  const add = page.getByRole('button', { name: 'Add a lie' });
-  await press(controlButton(page, 'Lie…').or(add));
+  if (await controlButton(page, 'Lie…').isVisible()) await press(controlButton(page, 'Lie…'));
+  else await press((await openMyLies(page)).getByRole('button', { name: 'Add a lie' }));
   await press(page.getByRole('button', { name: 'More lies' }));
   await press(page.locator(`input[type=radio][value=${what}]`));
   for (const [group, names] of [
@@ -68,9 +69,18 @@ export async function startLying(
 
 /** Waits until the replica of `page` has loaded the lie `what`. Before that, it handles commands honestly. */
 export async function expectLying(page: Page, what: string): Promise<void> {
-  const lies = page.getByRole('region', { name: 'Your lies' });
-  await expect(lies).toContainText(`(${what})`);
-  await expect(lies).toContainText('Your replica lies');
+  const isInForce = async (): Promise<boolean> => {
+    const { liar } = await forensicsViewOf(page);
+    return Boolean(
+      liar?.isDeclared && !liar.isLoading && liar.lying.some((lie) => lie.what === what),
+    );
+  };
+  await expect.poll(isInForce, { intervals: [drawIntervalMs] }).toBe(true);
+}
+
+/** Opens the inspector's tab *Lies*. It has this region once the replica has begun a lie. */
+export async function openMyLies(page: Page): Promise<Locator> {
+  return (await openDetails(page, 'Lies')).getByRole('region', { name: 'My lies' });
 }
 
 /** Sends `put key = value` without the form, and does not wait for the answer. */
@@ -120,11 +130,8 @@ export async function expectConvicted(
 }
 
 /** Saves the transcript from the screen of `page`. Resolves to the path of the file. */
-async function saveTranscript(page: Page): Promise<string> {
-  const saved = page.waitForEvent('download');
-  await press(page.getByRole('button', { name: 'Save what was signed' }));
-  return (await saved).path();
-}
+const saveTranscript = (page: Page): Promise<string> =>
+  saveFromRecordingSheet(page, 'Save what was signed');
 
 /** The signed statements in the transcript of `page`. */
 export async function savedStatements(page: Page) {

@@ -4,6 +4,7 @@
  */
 import { startWithBots } from '../helpers/bots.ts';
 import { controlButton, pressInRoomMenu } from '../helpers/controls.ts';
+import { openDetails } from '../helpers/details.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { declaredFaults, expectLying, startLying } from '../helpers/forensics.ts';
 import { blockRequests } from '../helpers/block-requests.ts';
@@ -15,6 +16,7 @@ test('[G13] a replica loads its lie and tells it, until the facilitator forbids 
 }) => {
   await startWithBots(page, 4, { protocol: 'pbft' });
   await writeKey(page, 'colour', 'teal');
+  await openDetails(page, 'Lies');
   const release = await blockRequests(page, '**/workers/**');
   const loading = expect(page.getByText('Your replica loads its lie')).toBeVisible();
   await Promise.all([startLying(page, 'G13'), loading.then(release)]);

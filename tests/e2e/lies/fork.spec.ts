@@ -18,7 +18,7 @@ async function fork(page: Page): Promise<string> {
   await performActionAtSeat(page, 1, { type: 'behave', behaviours });
   await startLying(page, 'PB5', { along: [partner] });
   await startLying(page, 'PB1', { to: [victim], along: [partner] });
-  await expect(page.getByRole('region', { name: 'Your lies' })).toContainText('More than PBFT');
+  await expect(page.getByRole('region', { name: 'Fault budget' })).toContainText('More than PBFT');
   await Promise.all([putAtSeat(page, 2, 'two', 'stories'), putAtSeat(page, 3, 'two', 'lists')]);
   return partner;
 }

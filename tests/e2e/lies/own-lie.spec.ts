@@ -11,13 +11,14 @@ import { expectAccessible } from '../helpers/axe.ts';
 import { startWithBots } from '../helpers/bots.ts';
 import { controlButton, pressInRoomMenu } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
+import { openMyLies } from '../helpers/forensics.ts';
 import { loadFresh } from '../helpers/navigation.ts';
 import { buttonNamed, press, storedValueCell, writeKey } from '../helpers/room.ts';
 import { saveRun, watchRoom } from '../helpers/saved-run.ts';
 import { expectNodeStatus } from '../helpers/screen.ts';
 
 const editorOf = (page: Page) => page.getByRole('textbox', { name: 'lie.ts' });
-const myLies = (page: Page) => page.getByRole('region', { name: 'Your lies' });
+const myLies = (page: Page) => page.getByRole('region', { name: 'My lies' });
 
 async function type(page: Page, source: string): Promise<void> {
   await editorOf(page).press('ControlOrMeta+a');
@@ -33,7 +34,7 @@ async function startLying(page: Page, source: string): Promise<void> {
   await type(page, source);
   await press(page.getByRole('dialog').getByRole('button', { name: 'Start lying' }));
   await expect(editorOf(page)).toBeHidden();
-  await expect(myLies(page)).toContainText(/Your lie has changed nothing yet/);
+  await expect(await openMyLies(page)).toContainText(/Your lie has changed nothing yet/);
 }
 
 test('an own lie is typed in a room, shows its messages, ends when lies are forbidden, and replays', async ({

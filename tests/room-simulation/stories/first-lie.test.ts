@@ -27,7 +27,9 @@ import {
 import { expectOnScreens, expectWithin, inOrderedRoom, waitFor } from './helpers/story.ts';
 
 const menus = new Map(
-  await Promise.all(protocolsWithLies.map(async (name) => [name, await loadLieMenu(name)] as const)),
+  await Promise.all(
+    protocolsWithLies.map(async (name) => [name, await loadLieMenu(name)] as const),
+  ),
 );
 
 /** At the Wi-Fi timeouts. People are promised 10 s. */
@@ -66,36 +68,39 @@ function drawingOn(viewer: Person) {
 const seats = [0, 1, 2, 3];
 const seeds = bySuiteSize({ quick: [1], full: [1, 2] });
 
-describe.each(['pbft', 'hotstuff', 'jolteon', 'basichotstuff', 'tendermint'] as const)('%s', (protocol) => {
-  const rules = { protocol, keepWriting: true };
+describe.each(['pbft', 'hotstuff', 'jolteon', 'basichotstuff', 'tendermint'] as const)(
+  '%s',
+  (protocol) => {
+    const rules = { protocol, keepWriting: true };
 
-  test.each(seats.flatMap((seat) => seeds.map((seed) => [seat, seed])))(
-    'seat %i, seed %i: every screen convicts the liar, and the cluster goes on committing',
-    (seat, seed) =>
-      inOrderedRoom(
-        rules,
-        async (room) => {
-          await room.pass(1_700 * seed);
-          const liar = present(room.people[seat]);
-          startFirstLie(liar);
-          await expectConviction(room, liar);
-          await writeKey(room, present(peopleExcept(room.people, liar)[0]), 'after', 15_000);
-        },
-        seed,
-      ),
-  );
+    test.each(seats.flatMap((seat) => seeds.map((seed) => [seat, seed])))(
+      'seat %i, seed %i: every screen convicts the liar, and the cluster goes on committing',
+      (seat, seed) =>
+        inOrderedRoom(
+          rules,
+          async (room) => {
+            await room.pass(1_700 * seed);
+            const liar = present(room.people[seat]);
+            startFirstLie(liar);
+            await expectConviction(room, liar);
+            await writeKey(room, present(peopleExcept(room.people, liar)[0]), 'after', 15_000);
+          },
+          seed,
+        ),
+    );
 
-  test.each([true, false])('also if its role has changed; it leads now: %s', (leads) =>
-    inOrderedRoom(rules, async (room) => {
-      await room.pass(1_700);
-      const liar = await waitFor(room, 5_000, () =>
-        room.people.find((one) => isLeading(present(seatOn(one, one))) === leads),
-      );
-      startFirstLie(liar, !leads);
-      await expectConviction(room, liar);
-    }),
-  );
-});
+    test.each([true, false])('also if its role has changed; it leads now: %s', (leads) =>
+      inOrderedRoom(rules, async (room) => {
+        await room.pass(1_700);
+        const liar = await waitFor(room, 5_000, () =>
+          room.people.find((one) => isLeading(present(seatOn(one, one))) === leads),
+        );
+        startFirstLie(liar, !leads);
+        await expectConviction(room, liar);
+      }),
+    );
+  },
+);
 
 test.each([
   ['hotstuff', ['aggregate-certificates'], 3],

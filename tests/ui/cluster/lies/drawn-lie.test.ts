@@ -27,7 +27,8 @@ const silence: NumberedLie = {
   heard: [],
   taken: [],
 };
-const proofOf = (accused: ReplicaId, kind = 'E1') => provenLie({ id: `${accused} ${kind}`, accused });
+const proofOf = (accused: ReplicaId, kind = 'E1') =>
+  provenLie({ id: `${accused} ${kind}`, accused });
 
 /** The current lie after each step. */
 function turnsOf(...steps: [now: number, ...known: KnownLie[]][]) {

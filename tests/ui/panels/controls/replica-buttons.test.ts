@@ -18,7 +18,7 @@ const healthy: ReplicaPanelState = {
   assumptionBroken: null,
   settings: noReplicaSettings,
   unstoredWrites: 0,
-  liar: { lying: [], refusedBecause: null, isDeclared: false },
+  liar: { lying: [], refusedBecause: null, isDeclared: false, doing: '', waitsFor: null },
   frozen: false,
   wipeDisabledBecause: null,
   terms: protocolNamed('raft').terms,

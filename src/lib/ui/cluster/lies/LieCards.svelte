@@ -38,46 +38,44 @@
 </script>
 
 <div class="picker stack tight">
-    <fieldset class="cards" aria-label="The lie">
-      {#each shown as { id, title, forecast, isProvable } (id)}
-        <label class:chosen={id === what}>
-          <input type="radio" name={group} value={id} bind:group={what} />
-          <span class="words">
-            <strong><Text value={title} /></strong>
-            {#if liar.lying.some((lie) => lie.what === id)}<span class="tone-fail">on</span>{/if}
-            {#if id === what}
-              <span id="{group}-forecast" class="forecast small soft">
-                <Text value={forecast} />
-                {#if showsAll && isProvable}<Text
-                    value="Your signatures may prove this lie."
-                  />{/if}
-              </span>
-            {/if}
-          </span>
-        </label>
-        {#if showsAll && id === what}
-          {#each parties as [party, words] (party)}
-            <fieldset class="party wrap small">
-              <legend><Text value={words} /></legend>
-              {#each liar.others as { place, name, lies } (place)}
-                <label class="checkable">
-                  <input type="checkbox" value={place} bind:group={picked[party]} />
-                  <span>
-                    <span translate="no">{name}</span><Text value={lies ? ', who lies too' : ''} />
-                  </span>
-                </label>
-              {/each}
-            </fieldset>
-          {/each}
-        {/if}
-      {/each}
-    </fieldset>
-    {#if onWrite}
-      <button class="write quiet compact" type="button" onclick={onWrite}>
-        Write your own lie…
-      </button>
-    {/if}
-    {#if note !== ''}<p class="small tone-unknown"><Text value={note} /></p>{/if}
+  <fieldset class="cards" aria-label="The lie">
+    {#each shown as { id, title, forecast, isProvable } (id)}
+      <label class:chosen={id === what}>
+        <input type="radio" name={group} value={id} bind:group={what} />
+        <span class="words">
+          <strong><Text value={title} /></strong>
+          {#if liar.lying.some((lie) => lie.what === id)}<span class="tone-fail">on</span>{/if}
+          {#if id === what}
+            <span id="{group}-forecast" class="forecast small soft">
+              <Text value={forecast} />
+              {#if showsAll && isProvable}<Text value="Your signatures may prove this lie." />{/if}
+            </span>
+          {/if}
+        </span>
+      </label>
+      {#if showsAll && id === what}
+        {#each parties as [party, words] (party)}
+          <fieldset class="party wrap small">
+            <legend><Text value={words} /></legend>
+            {#each liar.others as { place, name, lies } (place)}
+              <label class="checkable">
+                <input type="checkbox" value={place} bind:group={picked[party]} />
+                <span>
+                  <span translate="no">{name}</span><Text value={lies ? ', who lies too' : ''} />
+                </span>
+              </label>
+            {/each}
+          </fieldset>
+        {/each}
+      {/if}
+    {/each}
+  </fieldset>
+  {#if onWrite}
+    <button class="write quiet compact" type="button" onclick={onWrite}>
+      Write your own lie…
+    </button>
+  {/if}
+  {#if note !== ''}<p class="small tone-unknown"><Text value={note} /></p>{/if}
   <div class="start row">
     {#if liar.refusedBecause === null}
       <button class="primary" type="button" aria-describedby="{group}-forecast" onclick={start}>

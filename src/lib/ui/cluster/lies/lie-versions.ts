@@ -58,7 +58,11 @@ function aboutFirstPlace(report: LieReport): LieReport {
   const about = report.sent.find(({ subject }) => subject)?.subject?.about;
   if (about === undefined) return report;
   const isAboutIt = ({ subject }: LieReportMessage): boolean => subject?.about === about;
-  return { ...report, sent: report.sent.filter(isAboutIt), instead: report.instead.filter(isAboutIt) };
+  return {
+    ...report,
+    sent: report.sent.filter(isAboutIt),
+    instead: report.instead.filter(isAboutIt),
+  };
 }
 
 function wordsForSent(message: LieReportMessage, { sent, instead }: LieReport): Words {

@@ -68,7 +68,7 @@ export interface ReplicaPanelState extends OutageRemainder {
   readonly settings: ReplicaSettings;
   /** How many writes its lying disk keeps in memory; while it is down, how many the crash has lost. */
   readonly unstoredWrites: number;
-  readonly liar: Pick<LiarView, 'lying' | 'refusedBecause' | 'isDeclared'>;
+  readonly liar: Pick<LiarView, 'lying' | 'refusedBecause' | 'isDeclared' | 'doing' | 'waitsFor'>;
   readonly frozen: boolean;
   readonly wipeDisabledBecause: string | null;
   readonly terms: Terms;
@@ -189,6 +189,7 @@ function stateLineOf(state: ReplicaPanelState): DockLine | null {
   if (machine.condition === 'paused') return awayLine('Paused.', state);
   if (isCutOff(state)) return awayLine('Cut off.', state);
   if (liar.lying.length === 0) return null;
+  if (liar.isDeclared && liar.waitsFor === null) return { main: liar.doing, tone: 'fail' };
   const main = liar.isDeclared
     ? 'Everybody sees that you lie.'
     : 'Your lie has changed nothing yet.';

@@ -2,6 +2,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { expectAccessible } from '../helpers/axe.ts';
 import { controlButton, openMenuItem, menuButton } from '../helpers/controls.ts';
+import { closeDetails, openDetails } from '../helpers/details.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { loadFresh } from '../helpers/navigation.ts';
 import {
@@ -19,7 +20,7 @@ import {
   tabsExcept,
   type NamedTab,
 } from '../helpers/room.ts';
-import { eventList } from '../helpers/screen.ts';
+import { eventList, readRoomView } from '../helpers/screen.ts';
 
 /** Opens a sheet by the keyboard, checks it, and closes it. */
 async function checkSheet(opener: Locator, text = /./): Promise<void> {
@@ -32,9 +33,6 @@ async function checkSheet(opener: Locator, text = /./): Promise<void> {
 
 const briefly = { timeout: 5_000 };
 
-const panel = (page: Page, name: string) =>
-  press(page.getByRole('navigation', { name: 'Panels' }).getByRole('button', { name }));
-
 /** Resolves to the page that says “You lead now”. A stall of the machine ends a handover, and the note lasts 4 s. */
 async function handOver(tabs: readonly NamedTab[]): Promise<Page> {
   let next = tabAt(tabs, 0).page;
@@ -42,7 +40,8 @@ async function handOver(tabs: readonly NamedTab[]): Promise<Page> {
     const first = await waitForLeader(tabs);
     next = tabAt(tabsExcept(tabs, first), 0).page;
     await expect(next.getByText('You lead now')).toBeHidden();
-    await first.page.getByRole('button', { name: /^Hand over to/ }).press('Enter', briefly);
+    const details = await openDetails(first.page, 'Replica');
+    await details.getByRole('button', { name: /^Hand over to/ }).press('Enter', briefly);
     await expect(next.getByText('You lead now')).toBeVisible(briefly);
   }).toPass();
   return next;
@@ -65,7 +64,7 @@ test(
     const held = new Promise<() => Promise<void>>((resolve) => {
       void page.route('**/addresses', (route) => resolve(() => route.continue()));
     });
-    await page.goto(`/${new URL(await ana.page.getByLabel('Invite link').inputValue()).hash}`);
+    await page.goto(`/${new URL((await readRoomView(ana.page, 'header')).inviteUrl).hash}`);
     await expect(page.locator('main')).toHaveText('Ana’s room Your name Join');
     await expect(page.getByLabel('Your name')).toBeFocused();
     await expectAccessible(page);
@@ -75,19 +74,22 @@ test(
       await held
     )();
     await expectLinked(page, 2);
-    await expect(page.locator('h1')).toHaveText(/^Ben, .* one of two computers that must agree/);
+    await expect(page.locator('main')).toContainText(/replicas that must agree/);
     await expect(page.getByRole('table')).toHaveCount(0);
     await openLobbyDetails(page);
     for (const one of [page, ana.page]) await expectAccessible(one);
+    await page.keyboard.press('Escape');
 
-    await checkSheet(buttonNamed(page, 'Show the QR code on the whole screen'));
+    await checkSheet(buttonNamed(ana.page, 'Show the QR code on the whole screen'));
 
     const tabs = [ana, { name: 'Ben', page }];
     await startEpoch({ tabs });
     const next = await handOver(tabs);
     await expectAccessible(next);
 
-    await panel(page, 'Write');
+    await openDetails(page, 'Log');
+    await closeDetails(page);
+    await openDetails(ana.page, 'Events');
     await press(page.getByLabel(/^Command,/));
     await press(buttonNamed(page, 'put colour = teal'));
     await expect(page.getByLabel(/^Command,/)).toHaveValue('put colour = teal');
@@ -104,15 +106,17 @@ test(
     await expectAccessible(ana.page);
     await press(controlButton(ana.page, 'Reconnect'));
     await expectCommandDone(page, 'put colour');
-    await checkSheet(buttonNamed(page, 'Find out'), /Check what clients saw/);
+    await press(buttonNamed(page, 'Find out'));
+    await expect(buttonNamed(page, 'Check what clients saw')).toBeVisible();
+    await expectAccessible(page);
     // A press on a reason does not go back to the moment of its line.
     await press(eventList(ana.page).getByRole('button', { name: 'Why?' }).last());
     await press(buttonNamed(ana.page, 'Close'));
     await expect(eventList(ana.page)).not.toContainText('You are here');
-    for (const name of [/^Measured$/, /^Health$/, /show code and QR/, /^Ben, /]) {
+    for (const name of [/show code and QR/, /^Ben, /]) {
       await checkSheet(ana.page.getByRole('button', { name }));
     }
-    const newEpoch = await openMenuItem(ana.page, 'Room', 'New epoch');
+    const newEpoch = await openMenuItem(ana.page, 'Room', 'Change the cluster…');
     await expectAccessible(ana.page);
     await checkSheet(newEpoch);
     await expect(menuButton(ana.page, 'Room')).toBeFocused();
@@ -128,12 +132,15 @@ test('words explain themselves once per screen; the pictures of all protocols ar
   for (const path of ['hotstuff/lock', 'pbft/fork']) {
     await loadFresh(page, `/#/scenarios/${path}`);
     await press(page.getByRole('radiogroup', { name: 'Stops' }).getByRole('radio').nth(1));
-    await expect(page.getByRole('log')).toContainText(/leaves out|Fork/);
+    await expect(await openDetails(page, 'Events')).toContainText(/leaves out|Fork/);
+    await openDetails(page, 'Log');
     await expectAccessible(page);
   }
   expect(await page.locator('[data-word=slot]').count()).toBeGreaterThan(1);
   await expect(page.locator('[data-word=slot][role]')).toHaveCount(1);
   await checkSheet(page.locator('[data-word=slot][role]'), /A slot is.*Lesson: Only one saw/s);
-  for (const name of ['Legend', 'New epoch', 'What decided it?'])
-    await checkSheet(buttonNamed(page, name));
+  await checkSheet(buttonNamed(page, 'What decided it?'));
+  for (const name of ['Legend', 'Change the cluster…']) {
+    await checkSheet(await openMenuItem(page, 'Menu', name));
+  }
 });

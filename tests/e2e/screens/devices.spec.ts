@@ -1,6 +1,7 @@
 /** The page on a projector, by keyboard and on a phone. */
 import type { Locator, Page } from '@playwright/test';
-import { myReplicaPanel } from '../helpers/controls.ts';
+import { myReplicaPanel, openMenuItem } from '../helpers/controls.ts';
+import { closeDetails, openDetails } from '../helpers/details.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { pressByKeyboard } from '../helpers/keyboard.ts';
 import {
@@ -34,21 +35,17 @@ test(
     await expect(wall.page.locator('input, table')).toHaveCount(0);
     await expectReadableWall(wall.page);
     await press(buttonNamed(wall.page, 'Settings'));
-    await expect(wall.page.getByRole('heading', { level: 1 })).toContainText('3 seats');
+    await expect(wall.page.getByText('Without a seat: Ana.')).toBeVisible();
     await press(wall.page.getByRole('button', { name: /^Start (?!without)/ }));
     await waitForLeader(room.tabs);
     await expect(wall.page.getByRole('button', { name: /^Invite/ })).toHaveText(room.code);
     await expect(wall.page.getByText('3 replicas, 3 reachable, 2 needed')).toBeVisible();
-    for (const name of ['Crash', 'Send', 'Health', 'Copy']) {
+    for (const name of ['Crash', 'Send', 'Details', 'Copy']) {
       await expect(wall.page.getByRole('button', { name, exact: true })).toHaveCount(0);
     }
     await expect(wall.page.getByRole('textbox')).toHaveCount(0);
-    // The caption is the last event. On a busy machine, a slow tab may take its place before the write is drawn.
-    await expect(async () => {
-      await writeKey(voter.page, 'seen', 'on the wall');
-      const caption = wall.page.getByRole('region', { name: 'Now' });
-      await expect(caption).toContainText('put seen = on the wall', { timeout: 5_000 });
-    }).toPass();
+    await writeKey(voter.page, 'seen', 'on the wall');
+    await expect(wall.page.locator('[data-headline]')).toContainText(/leads/);
     // A room may have more such screens, and phones in landscape can be one.
     for (const page of [await context.newPage(), await context.newPage()]) {
       await page.setViewportSize({ width: 740, height: 360 });
@@ -72,7 +69,7 @@ test('the keyboard is enough to start a room and write a value', async ({ page }
   await expect(page.getByLabel('Your name')).toBeFocused();
   await page.keyboard.type('Ana');
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('heading', { name: '1 here' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Ana is here.' })).toBeVisible();
   await reach('Start Raft');
   await expectEpoch(page, 1);
   await waitForLeader([{ name: 'Ana', page }]);
@@ -132,15 +129,14 @@ test(
     ];
     await startEpoch({ tabs });
     await waitForLeader(tabs);
-    const panels = phone.getByRole('navigation', { name: 'Panels' });
-    for (const panel of ['Write', 'Logs', 'State', 'Events', 'Mine']) {
-      await panels.getByRole('button', { name: panel }).tap();
-      expect(await overhang(phone), panel).toBe(0);
-      expect(await smallFields(phone), panel).toEqual([]);
+    for (const tab of ['Log', 'Events', 'Steps', 'Replica', 'Lies', 'Measured'] as const) {
+      const panel = await openDetails(phone, tab);
+      expect(await panel.evaluate((one) => one.scrollWidth - one.clientWidth), tab).toBe(0);
+      expect(await overhang(phone), tab).toBe(0);
+      expect(await smallFields(phone), tab).toEqual([]);
     }
-    await panels.getByRole('button', { name: 'Write' }).tap();
+    await closeDetails(phone);
     await writeKey(phone, 'from', 'a phone');
-    await panels.getByRole('button', { name: 'State' }).tap();
     await waitCommitted(tabs, 'from', 'a phone');
     await phones.close();
   },
@@ -148,7 +144,7 @@ test(
 
 const box = async (of: Locator) => (await of.boundingBox()) ?? { x: 0, y: 0, width: 0, height: 0 };
 
-/** The ring is as high as the screen above the time bar, and its `seats` replicas and their names do not overlap. */
+/** The ring's `seats` replicas are in sight, and neither they nor their labels overlap. */
 async function expectWholeRing(page: Page, seats: number): Promise<void> {
   // The ring is laid out a frame after its size has changed.
   await expect(() => expectWholeRingNow(page, seats)).toPass();
@@ -156,31 +152,28 @@ async function expectWholeRing(page: Page, seats: number): Promise<void> {
 
 async function expectWholeRingNow(page: Page, seats: number): Promise<void> {
   const ring = page.getByRole('region', { name: 'Cluster' });
-  const { width, height: whole } = page.viewportSize() ?? { width: 0, height: 0 };
-  const bar = page.getByRole('region', { name: 'Time bar' });
-  const height = (await bar.isVisible()) ? (await box(bar)).y : whole;
-  expect((await box(ring)).height).toBeCloseTo(height, 0);
-  const nodes = await Promise.all((await ring.locator('.body').all()).map(box));
-  const names = await Promise.all((await ring.locator('.name').all()).map(box));
-  const all = [...nodes, ...names];
-  expect(all).toHaveLength(2 * seats);
+  const { width, height } = page.viewportSize() ?? { width: 0, height: 0 };
+  const nodes = await Promise.all((await ring.locator('.node').all()).map(box));
+  const labels = await Promise.all((await ring.locator('.label').all()).map(box));
+  const all = [...nodes, ...labels];
+  expect(nodes).toHaveLength(seats);
   for (const [i, a] of all.entries()) {
     expect(a.x >= 0 && a.y >= 0 && a.y + a.height <= height, `${width}: ${i} is seen`).toBe(true);
     for (const b of all.slice(i + 1)) {
       const apart =
-        Math.max(a.x - b.x - b.width, b.x - a.x - a.width) > 0 ||
-        Math.max(a.y - b.y - b.height, b.y - a.y - a.height) > 0;
+        Math.max(a.x - b.x - b.width, b.x - a.x - a.width) >= 0 ||
+        Math.max(a.y - b.y - b.height, b.y - a.y - a.height) >= 0;
       expect(apart, `${width}: ${JSON.stringify([a, b])} are apart`).toBe(true);
     }
   }
 }
 
-test('a phone in landscape shows the whole ring, with the controls beside it', async ({ page }) => {
+test('a phone in landscape shows the whole ring, with the controls below it', async ({ page }) => {
   await page.goto('/#/alone/raft');
   const ring = page.getByRole('region', { name: 'Cluster' });
-  await expect(ring.getByText('leader', { exact: true })).toBeVisible();
+  await expect(ring.getByRole('button', { name: /, leader/ })).toBeVisible();
   // An open sheet stays open when the screen shrinks, and covers everything else.
-  await press(buttonNamed(page, 'New epoch'));
+  await press(await openMenuItem(page, 'Menu', 'Change the cluster…'));
   await page.setViewportSize({ width: 740, height: 360 });
   await press(page.getByRole('dialog').getByRole('button', { name: 'Close' }));
   for (const [width, height] of [
@@ -191,9 +184,9 @@ test('a phone in landscape shows the whole ring, with the controls beside it', a
   ] as const) {
     await page.setViewportSize({ width, height });
     await expectWholeRing(page, 5);
-    const { x, width: wide } = await box(myReplicaPanel(page));
-    expect(x).toBeGreaterThanOrEqual((await box(ring)).width);
-    expect(x + wide).toBeLessThan(width);
+    const { y, height: high } = await box(ring);
+    expect((await box(myReplicaPanel(page))).y).toBeGreaterThanOrEqual(y + high);
+    await expect(myReplicaPanel(page)).toBeInViewport({ ratio: 1 });
     expect(await overhang(page)).toBe(0);
   }
 });

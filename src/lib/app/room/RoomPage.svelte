@@ -7,7 +7,6 @@
   import type { RoomMoveActions } from '#ui/cluster/status/facilitation.ts';
   import { setTextFilter } from '#ui/cluster/model/foreign/text-filter-context.ts';
   import { setPeopleDirectory } from '#ui/cluster/model/people-context.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
   import { keyAction } from '#ui/base/kit/shortcuts.ts';
   import { media } from '#ui/base/kit/styles/media.ts';
   import BlankWall from '#ui/panels/people/BlankWall.svelte';
@@ -144,12 +143,6 @@
 
 <svelte:window {onkeydown} onkeydowncapture={noteAction} onpointerdowncapture={noteAction} />
 
-{#snippet toWall()}
-  <button type="button" onclick={() => screens.chooseSeat(false)}>
-    <Icon name="screen" />Wall screen
-  </button>
-{/snippet}
-
 {#snippet activityButtons(view: RoomView, place: 'lobby' | 'controls')}
   <ActivityStartButtons
     controllers={screen.activities.all}
@@ -194,7 +187,6 @@
     <RunningRoom {screen} {view} actions={room} backTo={selected.back} {watching} {files}>
       {#snippet startButtons()}
         {@render activityButtons(view, 'controls')}
-        {@render toWall()}
       {/snippet}
     </RunningRoom>
   {:else if selected.type === 'wallLobby'}

@@ -26,7 +26,7 @@
     readonly backTo: BackButtonTarget | null;
     /** Opened by a link to watch: it offers no screens of bots. */
     readonly watching: boolean;
-    /** The buttons that start activities, and *Wall screen*. */
+    /** The buttons that start activities. */
     readonly startButtons: Snippet;
     readonly files: Snippet;
   }
@@ -56,6 +56,14 @@
       <ResultsButton session={screen.session} lessons={workshop} />
       {@render startButtons()}
       <RemoteButton header={view.header} {actions} controls={workshop.controls} quiet={false} />
+    {/if}
+    <button type="button" onclick={() => screens.chooseSeat(false)}>
+      <Icon name="screen" />Wall screen
+    </button>
+    {#if !screen.seatChoice.wantsSeat}
+      <button type="button" onclick={() => screens.chooseSeat(true)}>
+        <Icon name="person" />Take a seat
+      </button>
     {/if}
   {/snippet}
   {#snippet moreNotices()}

@@ -8,12 +8,14 @@ import {
   expectControlsVisible,
   setClockRate,
 } from './helpers/controls.ts';
+import { openDetails } from './helpers/details.ts';
 import { sharedRoomOf } from './helpers/epochs.ts';
 import { expect, test } from './helpers/fixtures.ts';
 import {
   expectFaultBudget,
   expectConvicted,
   forensicsViewOf,
+  openMyLies,
   startLying,
   sendPut,
   savedStatements,
@@ -92,7 +94,10 @@ for (const { protocol, profile, leaderOf } of [
       await waitCommitted(majority, 'majority', 'three');
       await expect(quorumLine(old.page)).toContainText(/cannot (commit|decide)/);
       await expect(commandOutcomeLine(old.page, lone)).toContainText('waits');
-      for (const { page } of tabs) await expect(storedValueCell(page, 'minority')).toHaveCount(0);
+      for (const { page } of tabs) {
+        await openDetails(page, 'Log');
+        await expect(storedValueCell(page, 'minority')).toHaveCount(0);
+      }
       await expect(storedValueCell(old.page, 'majority')).toHaveCount(0);
 
       await press(controlButton(old.page, 'Reconnect'));
@@ -139,7 +144,7 @@ test('[HB1, E1] hotstuff: a leader makes two proposals, which convict it', tags,
   await expect
     .poll(writeAndLook, { timeout: 90_000, intervals: [500] })
     .toMatchObject([{ name: 'Ben', statements: [{ kind: 'PROPOSAL' }, { kind: 'PROPOSAL' }] }]);
-  const told = ben.page.getByRole('list', { name: 'Lies told' });
+  const told = (await openMyLies(ben.page)).getByRole('list', { name: 'Lies told' });
   await expect(told).toContainText('should have sent PROPOSAL: view');
   await writeKey(tabAt(rest, 1).page, 'despite', 'the lie');
   await waitCommitted(rest, 'despite', 'the lie');
@@ -164,13 +169,15 @@ test(
     const [first] = (await forensicsViewOf(ben.page)).convictions;
     expect(first).toMatchObject({ name: ana.name, kind: 'E1' });
     expect(first?.statements).toHaveLength(2);
-    const caught = ben.page.getByRole('list', { name: 'Convictions' });
-    await expect(caught).toContainText(/told \w+( and \w+)? “despite = the lie”/);
-    await expect(caught).toContainText(/told \w+( and \w+)? “no command”/);
+    const caught = (await openDetails(ben.page, 'Lies')).getByRole('list', { name: 'Convictions' });
+    await expect(caught).toContainText(
+      /to \w+( and \w+)?\s*A proposal for [^:]+:\s*despite = the lie/,
+    );
+    await expect(caught).toContainText(/to \w+( and \w+)?\s*A proposal for [^:]+:\s*no command/);
     await expect(caught.getByText(/^PRE-PREPARE: /)).toHaveCount(2);
 
     await setClockRate(rest, 1);
-    const told = ana.page.getByRole('list', { name: 'Lies told' });
+    const told = (await openMyLies(ana.page)).getByRole('list', { name: 'Lies told' });
     await expect(told).toContainText('should have sent PRE-PREPARE: view 0');
     await expectCommandDone(ben.page, 'put despite = the lie');
     await waitCommitted(rest, 'despite', 'the lie');

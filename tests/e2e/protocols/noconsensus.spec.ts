@@ -2,6 +2,7 @@
 import { expectAccessible } from '../helpers/axe.ts';
 import { performActionAtSeat, startWithBots } from '../helpers/bots.ts';
 import { healMyLinks, pressInRoomMenu } from '../helpers/controls.ts';
+import { openDetails } from '../helpers/details.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import {
   commandOutcomeLine,
@@ -18,7 +19,7 @@ test('[NCS1] [NCS2] both sides sell the car: the screen shows the lost write and
   page,
 }) => {
   await startWithBots(page, 2, { protocol: 'noconsensus' });
-  const copies = page.locator('[data-panel="log"]');
+  const copies = await openDetails(page, 'Log');
   await writeKey(page, 'car', 'free');
   await expect(copies.locator('.cell', { hasText: 'free' })).toHaveCount(2);
   await openMyLinks(page);

@@ -12,7 +12,7 @@ import {
 import { replicaOnRing, tellFirstLie } from '../helpers/demo.ts';
 import { closeDetails, detailsPanel, openDetails } from '../helpers/details.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { followLink } from '../helpers/navigation.ts';
+import { loadFresh } from '../helpers/navigation.ts';
 import { buttonNamed, press } from '../helpers/room.ts';
 
 const laptop = { width: 1366, height: 768 };
@@ -154,13 +154,12 @@ test('outside the inspector, no protocol shows a rule’s id or an internal word
   page,
 }) => {
   const ruleId = /\b[A-Z]{1,3}\d{1,2}\b|\bf = \d/;
-  await page.goto('/');
   for (const name of protocolNames) {
     const { title, terms } = protocolNamed(name);
     // Zab and HoneyBadger have epochs of their own.
     const hasEpochs = [terms.era, terms.entry].includes('epoch');
     const internal = hasEpochs ? /\b(heard|pace)\b/i : /\b(epoch|heard|pace)\b/i;
-    await followLink(page, `#/alone/${name}`);
+    await loadFresh(page, `/#/alone/${name}`);
     await expect(page.getByRole('heading', { level: 1 })).toContainText(`${title}, `);
     await tellFirstLie(page);
     await expect(buttonNamed(page, 'Stop lying')).toBeVisible();

@@ -26,6 +26,11 @@
     display: none;
   }
 
+  /* Its words stand below those of the buttons that have an icon. */
+  .group :global(button:not(dialog *, li *, [role], :has(svg))) {
+    text-indent: calc(20px + var(--s3));
+  }
+
   p {
     padding: var(--s1) var(--s2) 0;
     font-size: var(--t-xs);

@@ -1,5 +1,4 @@
 <script lang="ts">
-  import type { Snippet } from 'svelte';
   import type { ReplicaControls } from '#runtime/controls/actions.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
@@ -23,14 +22,12 @@
     readonly past: StagePicture | null;
     /** The name in the title, where one person has several replicas. A bot's name stands there anyway. */
     readonly owner?: string | undefined;
-    /** Beside the title: one small button or `select` that leads to another replica. */
-    readonly switcher?: Snippet | undefined;
-    /** Shows the switch *Keep writing*, except on phones. `view.header.writing` is its state. */
+    /** Shows the switch *Keep writing*, in a wide window. `view.header.writing` is its state. */
     readonly onKeepWriting?: ((isOn: boolean) => void) | undefined;
     /** Without a log: a sentence that follows “Choose your input”. */
     readonly inputHint?: string | undefined;
   }
-  const { view, controls, past, owner, switcher, onKeepWriting, inputHint = '' }: Props = $props();
+  const { view, controls, past, owner, onKeepWriting, inputHint = '' }: Props = $props();
   const room = getRoomProtocol();
   const { instances } = $derived(room.screen);
   const mine = $derived(view.seats.find((seat) => seat.mine));
@@ -59,7 +56,6 @@
         {controls}
         isClosed={past !== null}
         owner={owner ?? (mine.bot === '' ? null : mine.name)}
-        {switcher}
       />
     {:else}
       <div class="watching row small">
@@ -70,7 +66,6 @@
             <Text value={instances ? '' : 'You can still write.'} />
           </p>
         </ScrollRegion>
-        {@render switcher?.()}
       </div>
     {/if}
   </section>
@@ -115,8 +110,14 @@
   }
 
   .keep-writing {
-    display: flex;
+    display: none;
     flex: none;
+  }
+
+  @media (--wide) {
+    .keep-writing {
+      display: flex;
+    }
   }
 
   @media (--phone) {
@@ -134,10 +135,6 @@
       padding: 0;
       background: none;
       border: 0;
-    }
-
-    .keep-writing {
-      display: none;
     }
   }
 

@@ -12,24 +12,14 @@
     readonly line: DockLine;
     /** Whether a screen reader reads the line when it changes. */
     readonly isAnnounced: boolean;
-    readonly afterTitle?: Snippet | undefined;
     readonly afterLine?: Snippet | undefined;
     readonly children: Snippet;
   }
-  const {
-    title,
-    isTitleNeeded = false,
-    line,
-    isAnnounced,
-    afterTitle,
-    afterLine,
-    children,
-  }: Props = $props();
+  const { title, isTitleNeeded = false, line, isAnnounced, afterLine, children }: Props = $props();
 </script>
 
-<div class="head" class:titled={isTitleNeeded} class:crowded={afterTitle}>
+<div class="head" class:titled={isTitleNeeded}>
   <h2 class="ellipsis"><Text value={title} /></h2>
-  {#if afterTitle}<div class="after-title row tight">{@render afterTitle()}</div>{/if}
   <div class="line">
     <div role="status">
       {#if isAnnounced}<DockLineText {line} />{/if}
@@ -59,12 +49,11 @@
     font-size: var(--t-m);
   }
 
-  .after-title,
   .after-line {
     flex: none;
   }
 
-  .head :global(:is(button, select)) {
+  .head :global(button) {
     padding: 0 var(--s2);
     font-size: var(--t-s);
     white-space: nowrap;
@@ -99,27 +88,6 @@
 
     .controls {
       gap: 6px;
-    }
-  }
-
-  /* The title and what follows it leave no room for the line, so they get a row of their own. */
-  @media (--phone-upright) {
-    .crowded {
-      display: grid;
-      grid-template: var(--dock-head) var(--dock-head) / minmax(0, 1fr) auto;
-      height: auto;
-
-      h2 {
-        max-width: none;
-      }
-
-      .line {
-        text-align: left;
-      }
-
-      .line:last-child {
-        grid-column: 1 / -1;
-      }
     }
   }
 

@@ -1,5 +1,4 @@
 <script lang="ts">
-  import type { Snippet } from 'svelte';
   import type { ReplicaAction, ReplicaControls } from '#runtime/controls/actions.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import LiePicker from '#ui/cluster/lies/LiePicker.svelte';
@@ -23,9 +22,8 @@
     readonly isClosed: boolean;
     /** The name in the title; `null`: it is the person's own replica. */
     readonly owner: string | null;
-    readonly switcher: Snippet | undefined;
   }
-  const { view, seat, replica, controls, isClosed, owner, switcher }: Props = $props();
+  const { view, seat, replica, controls, isClosed, owner }: Props = $props();
   const openLieEditor = getLieEditorOpener();
 
   let card: HTMLElement;
@@ -94,10 +92,9 @@
 <div bind:this={card} onfocusout={() => (refused = null)}>
   <DockCard
     title={owner === null ? 'My replica' : `${owner}’s replica`}
-    isTitleNeeded={owner !== null || switcher !== undefined || undo === null}
+    isTitleNeeded={owner !== null || undo === null}
     {line}
     isAnnounced={line.tone !== 'plain'}
-    afterTitle={switcher}
     afterLine={undo ? undoButton : undefined}
   >
     {#each replica.buttons as button (button.control)}

@@ -199,6 +199,13 @@
     }
   }
 
+  /* The steps show the logs too, and need the height. */
+  @media (--phone-upright) {
+    .by-hand:not(.timed) .below {
+      display: none;
+    }
+  }
+
   /* There is little height, so the ring gets all of it, and the rest stands at its left. */
   @media (--phone-sideways) {
     .stage {

@@ -28,7 +28,6 @@
   const { cluster, budget, onKeepWriting, onSheet, onBranches, onClose }: Props = $props();
   const { picture, frame, timeTravel } = $derived(cluster);
   const wide = new MediaQuery(media.wide);
-  const phone = new MediaQuery(media.phone);
   const heals = $derived(healAllActions(frame, cluster.branch.script));
   const seconds = $derived(Math.floor(timeTravel.position / 1_000));
 
@@ -81,7 +80,7 @@
     <BarMenu label="Menu" onLegend={() => onSheet('legend')} onLeave={onClose}>
       <MenuGroup title="The cluster">
         {#if !wide.current}{@render mainTools()}{/if}
-        {#if phone.current && onKeepWriting}
+        {#if !wide.current && onKeepWriting}
           <KeepWritingSwitch isOn={frame.writer?.isOn ?? false} onChange={onKeepWriting} />
         {/if}
         <button type="button" aria-haspopup="dialog" onclick={() => onSheet('epoch')}>

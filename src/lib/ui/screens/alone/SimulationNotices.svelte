@@ -43,8 +43,12 @@
       ? `${timeline.harness.protocol.instances ? 'Give an input' : 'Write something'}, deliver a message, or let a timer expire.`
       : 'Time stands still until you press play.';
   });
+  /** `(PB1, PB5)`: only the inspector shows the ids of lies and rules. */
+  const ids = / \((?:[A-Z]{1,4}\d+[a-z]?(?:, )?)+\)/g;
   const cause = $derived(
-    cluster.event > 0 && (frame.isFrozen || !timeTravel.isPlaying) ? `${frame.cause}.` : '',
+    cluster.event > 0 && (frame.isFrozen || !timeTravel.isPlaying)
+      ? `${frame.cause.replaceAll(ids, '')}.`
+      : '',
   );
 </script>
 

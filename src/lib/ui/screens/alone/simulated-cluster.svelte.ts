@@ -175,7 +175,10 @@ export class SimulatedCluster {
       const timeline = await this.timelineOf(branch);
       if (branch.epoch !== this.branch.epoch) this.machine = 0;
       this.#show(branch, timeline);
+      // A stop or a branch has its own buttons, so the time bar does not open for it.
+      const { isBarOpen } = this.timeTravel;
       this.timeTravel.show(at);
+      if (!isBarOpen) this.timeTravel.closeBar();
     });
   }
 

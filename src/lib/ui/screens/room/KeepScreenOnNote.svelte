@@ -6,7 +6,7 @@
 </script>
 
 <Note
-  text="Keep the screen on, or your device may put this tab to sleep, and your replica with it."
+  text="Keep the screen on, or your replica may fall asleep."
   label="Keep the screen on"
   icon="clock"
   tone="unknown"

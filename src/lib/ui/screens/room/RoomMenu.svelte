@@ -1,9 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { MediaQuery } from 'svelte/reactivity';
   import Icon from '#ui/base/kit/Icon.svelte';
   import MenuGroup from '#ui/base/kit/MenuGroup.svelte';
-  import { media } from '#ui/base/kit/styles/media.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import SeatTransfers from '#ui/panels/bots/SeatTransfers.svelte';
@@ -18,7 +16,7 @@
   interface Props {
     readonly view: RoomView;
     readonly actions: RoomActions;
-    /** The facilitator's tools, if the bar has no room for them. */
+    /** The facilitator's tools, if the bar has no room for them. Then the dock has none for *Keep writing*. */
     readonly tools: Snippet | undefined;
     /** The same for the room's code. */
     readonly offersInvite: boolean;
@@ -28,7 +26,6 @@
   }
   const { view, actions, tools, offersInvite, menuItems, onSheet }: Props = $props();
   const { header, seatTransfers } = $derived(view);
-  const phone = new MediaQuery(media.phone);
   const timeTravel = getTimeTravel();
   const isPast = $derived(timeTravel().picture !== null);
   const people = getPeopleSheetOpener();
@@ -54,11 +51,9 @@
     {#if tools}
       <MenuGroup title="Lead the room">
         {@render tools()}
-        {#if phone.current}
-          <fieldset disabled={isPast}>
-            <KeepWritingSwitch isOn={header.writing !== 'off'} onChange={actions.keepWriting} />
-          </fieldset>
-        {/if}
+        <fieldset disabled={isPast}>
+          <KeepWritingSwitch isOn={header.writing !== 'off'} onChange={actions.keepWriting} />
+        </fieldset>
       </MenuGroup>
     {/if}
     <MenuGroup title="The cluster">

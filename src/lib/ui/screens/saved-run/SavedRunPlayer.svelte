@@ -1,6 +1,9 @@
 <script lang="ts">
   import { onMount } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
   import Icon from '#ui/base/kit/Icon.svelte';
+  import MenuGroup from '#ui/base/kit/MenuGroup.svelte';
+  import { media } from '#ui/base/kit/styles/media.ts';
   import { keyAction } from '#ui/base/kit/shortcuts.ts';
   import { wallClockOf } from '#ui/base/kit/text/durations.ts';
   import DocumentTitle from '#ui/base/site/DocumentTitle.svelte';
@@ -47,6 +50,7 @@
 
   const inspector = new InspectorState();
   let layout = $state<RoomLayout>();
+  const phone = new MediaQuery(media.phone);
   let showsLegend = $state(false);
 
   /** The simulated cluster that is shown instead. */
@@ -64,6 +68,12 @@
 
 <svelte:window {onkeydown} />
 
+{#snippet carryOn()}
+  <button class="quiet" type="button" onclick={continueFrom}>
+    <Icon name="branch" />Carry on from here
+  </button>
+{/snippet}
+
 {#if setup}
   <SimulationPage {setup} onClose={() => (setup = null)} />
 {:else}
@@ -78,10 +88,10 @@
           </ClusterStatus>
         </div>
         {#snippet tools()}
-          <button class="quiet" type="button" onclick={continueFrom}>
-            <span class="branch"><Icon name="branch" /></span>Carry on from here
-          </button>
-          <BarMenu label="Menu" onLegend={() => (showsLegend = true)} onLeave={onClose} />
+          {#if !phone.current}{@render carryOn()}{/if}
+          <BarMenu label="Menu" onLegend={() => (showsLegend = true)} onLeave={onClose}>
+            {#if phone.current}<MenuGroup title="The run">{@render carryOn()}</MenuGroup>{/if}
+          </BarMenu>
         {/snippet}
       </TopBar>
     {/snippet}
@@ -131,19 +141,9 @@
     font-size: var(--t-m);
   }
 
-  .branch {
-    display: flex;
-  }
-
   @media (--phone) {
     .what {
       padding-left: var(--s2);
-    }
-  }
-
-  @media (--very-narrow) {
-    .branch {
-      display: none;
     }
   }
 </style>

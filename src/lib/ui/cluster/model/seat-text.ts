@@ -98,7 +98,7 @@ export const formatDiskWriteTime = (writeMs: number): string => `${writeMs / 1_0
 export function describeDiskChange(disk: DiskFault): string {
   if (disk === null) return 'disk is good again';
   if (disk.type === 'slow') return `disk takes ${formatDiskWriteTime(disk.writeMs)} for each write`;
-  return 'disk lies: it says “written”, and keeps the writes in memory';
+  return 'disk lies: it says “stored”, and keeps the writes in memory';
 }
 
 /** `log to 7, committed to 5`. */

@@ -1,18 +1,30 @@
+<script lang="ts">
+  import Zigzag from '#ui/cluster/signs/Zigzag.svelte';
+</script>
+
 <!-- The line between two sides of a partition. Its words stand on `--ground`. -->
-<p><span>cut off</span></p>
+<div class="line">
+  <div class="zigzag"><Zigzag /></div>
+  <p>cut off</p>
+</div>
 
 <style>
-  p {
+  .line {
+    position: relative;
     display: grid;
     place-content: center;
-    font-weight: var(--bold);
-    color: var(--fail);
-    background: repeating-linear-gradient(currentColor 0 0.5em, transparent 0 0.9em) center / 0.2em
-      100% no-repeat;
   }
 
-  span {
+  .zigzag {
+    position: absolute;
+    inset: 0 calc(50% - 0.35em);
+  }
+
+  p {
+    position: relative;
     padding-inline: 0.4em;
+    font-weight: var(--bold);
+    color: var(--fail);
     background: var(--ground, var(--surface));
     writing-mode: vertical-rl;
   }

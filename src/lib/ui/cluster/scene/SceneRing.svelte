@@ -79,6 +79,7 @@
   /* Its box reaches from the centre of the highest circle to that of the lowest. */
   .ring {
     --disc: 2.7em;
+    --text-min: 1em;
 
     position: relative;
     flex: 1;

@@ -21,7 +21,7 @@
 
 {#if hasUnstored}
   <p class="small tone-unknown">
-    “Not on disk” or “lost”: the disk said “written”, and that was a lie.
+    “Not on disk” or “lost”: the disk said “stored”, and that was a lie.
   </p>
 {/if}
 {#if hasNoop || twice}

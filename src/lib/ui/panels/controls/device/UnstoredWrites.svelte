@@ -16,7 +16,7 @@
   const isLost = $derived(writes > 0 && isReplicaDown(seat));
   const sentences = $derived.by(() => {
     const some = pluralize(writes, 'write');
-    if (isLost) return [`The crash lost ${some}.`, 'The disk had said “written”.'];
+    if (isLost) return [`The crash lost ${some}.`, 'The disk had said “stored”.'];
     if (writes === 0) return ['No write exists only in memory.', 'The next one will.'];
     if (writes === 1) return ['1 write exists only in memory.', 'A crash would lose it.'];
     return [`${some} exist only in memory.`, 'A crash would lose them.'];

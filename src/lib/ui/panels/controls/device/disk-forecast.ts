@@ -80,7 +80,7 @@ function lyingForecast({ header, forensics }: Room, seat: SeatView): DiskForecas
   const { signed, isUnordered, instances } = protocolNamed(header.protocol);
   const { f = 0, declared = [] } = forensics?.budget ?? {};
   const faulty = declared.filter(({ id }) => id !== seat.id).length + 1;
-  const loss = 'It says “written”, and keeps the write in memory. A crash loses it';
+  const loss = 'It says “stored”, and keeps the write in memory. A crash loses it';
   const effect = signed ? `${loss}, and you may contradict what you signed.` : `${loss}.`;
   if (faulty <= f) {
     const outcome = `You then count as a liar, and the cluster tolerates ${f}. The others stay safe.`;

@@ -111,7 +111,8 @@ test('a reload keeps seat and rights, and without the founder a deputy changes t
   play(async (room) => {
     const ana = await pressRun(room, 'raft', ['opens', 'opens']);
     await expectOnScreens(room, room.people, hasCommitted, true);
-    const [ben, eva] = [tabAt(room, 1), tabAt(room, 2)];
+    const ben = tabAt(room, 1);
+    const eva = tabAt(room, 2);
     const { id } = sessionOf(ben);
     ben.tab.reload();
     await expectOnScreens(room, [ben], hasCommitted, true);

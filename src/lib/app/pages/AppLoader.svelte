@@ -17,6 +17,8 @@
   const isRoom = (route: string | null | undefined): boolean =>
     route === '/r/[code]' || route === '/watch/[code]';
 
+  const isDemoStart = (route: string | null | undefined): boolean => route === '/tabs/[...ticket]';
+
   async function open(): Promise<App> {
     const { App } = await import('#app/shell/app.svelte.ts');
     const { isLocalhostUrl } = await import('#ui/base/addresses/addresses.ts');
@@ -25,7 +27,7 @@
     ready.onStanding = (standing) => upgradeMonitor.setRoomStatus(standing);
     ready.onEntered = (code, hash) => {
       // The address of a demo's tab works only once, so Back skips it.
-      const replaceState = page.route.id === '/tabs/[...ticket]';
+      const replaceState = isDemoStart(page.route.id);
       if (page.params.code !== code) void goto(hash, { replaceState });
     };
     const discovery = ready.rendezvous.discover();
@@ -49,7 +51,8 @@
 
   // No replica runs on behind a page that does not show its room.
   afterNavigate(({ from, to }) => {
-    if (isRoom(from?.route.id) && !isRoom(to?.route.id)) void app?.goHome();
+    const givesUpDemo = isDemoStart(from?.route.id) && !isDemoStart(to?.route.id);
+    if ((isRoom(from?.route.id) || givesUpDemo) && !isRoom(to?.route.id)) void app?.goHome();
   });
 </script>
 

@@ -80,13 +80,13 @@
     {@const index = screens.all.findIndex(({ session }) => session.id === seat.id)}
     {@const openInTab = openInTabButtonOf(app, view, seat)}
     {#if index >= 0 && !seat.mine && !watching}
-      <button class="compact" type="button" onclick={() => screens.choose(index)}>
-        <Icon name="hand" size={16} /><Text value="Control {seat.name}" />
+      <button type="button" onclick={() => screens.choose(index)}>
+        <Icon name="hand" /><Text value="Control {seat.name}" />
       </button>
     {/if}
     {#if openInTab}
-      <button class="compact" type="button" onclick={openInTab.onPress}>
-        <Icon name="open" size={16} /><Text value={openInTab.label} />
+      <button type="button" onclick={openInTab.onPress}>
+        <Icon name="open" /><Text value={openInTab.label} />
       </button>
     {/if}
   {/snippet}

@@ -16,6 +16,7 @@ const markPaths = {
   crashed: 'M11 11l10 10M21 11 11 21',
   paused: 'M12.5 11v10M19.5 11v10',
   cut: 'M19 6l-6 7 6 6-6 7',
+  convicted: 'M11 13.5h10M11 18.5h10M18.5 10l-5 12',
   faulty: 'M16 9v8M16 22.5v.01',
 };
 const crownPath = 'M9.5 21 8 12l5 3 3-6 3 6 5-3-1.5 9z';
@@ -29,7 +30,7 @@ export function tabIconOf({ leads, liar, mark }: ReplicaSigns): string {
     liar &&
       `<circle cx="16" cy="16" r="14" fill="none" stroke="${colours.lie}" stroke-width="4" ${dashes}/>`,
     mark &&
-      `<path d="${markPaths[mark]}" fill="none" stroke="${colours.ink}" stroke-width="3.5" stroke-linecap="round"/>`,
+      `<path d="${markPaths[mark]}" fill="none" stroke="${colours.ink}" stroke-width="3" stroke-linecap="round"/>`,
     leads && !mark && `<path d="${crownPath}" fill="${colours.ink}"/>`,
   ];
   const content = parts.filter(Boolean).join('');

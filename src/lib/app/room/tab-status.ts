@@ -106,7 +106,8 @@ function describeOwnReplica(
   const standing = run.membership.standingOf(id);
   const roleWord = standing === 'voter' ? (role && roles[role]) || 'replica' : standing;
   const leads = role === 'leader' && roles.leader !== roles.follower;
-  const mark = cut > 0 ? 'cut' : device.length > 0 ? 'faulty' : null;
+  const fault = cut > 0 ? 'cut' : device.length > 0 ? 'faulty' : null;
+  const mark = liar === 'convicted' ? liar : fault;
   return {
     words: [...lie, ...links, ...device.map(({ name }) => name), roleWord],
     signs: { leads, liar, mark },

@@ -93,6 +93,7 @@ const lessonRoom: ScreenshotTour = async (context, screenshotter) => {
 
 const groups: ScreenshotTour = async (context, screenshotter) => {
   const host = tabAt((await openLobby(context, 7)).tabs, 0).page;
+  await press(buttonNamed(host, 'Room'));
   await press(buttonNamed(host, 'Split into groups'));
   await screenshotter.screen(host, 'live-split');
   await press(buttonNamed(host, 'Send everybody to their groups'));

@@ -4,7 +4,8 @@ import { controlButton, myReplicaPanel } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import {
   commandOutcomeLine,
-  press, pressInMoreFaults,
+  press,
+  pressInMoreFaults,
   sendCommand,
   storedValueCell,
   writeKey,

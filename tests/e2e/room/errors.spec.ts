@@ -48,7 +48,9 @@ test('a name that is already taken', async ({ page, baseURL }) => {
   await expect(heading(page)).toHaveText('Somebody in this room has this name');
   await press(page.getByRole('button', { name: 'Choose another name' }));
   await enterName(page, 'Ben');
-  await expect(page.getByRole('heading', { name: '2 here' })).toBeVisible();
+  await expect(
+    page.getByRole('heading', { name: /^(Ana and Ben|Ben and Ana) are here/ }),
+  ).toBeVisible();
   host.socket.terminate();
 });
 
@@ -69,7 +71,7 @@ test('a room that is full sends a newcomer to the hall, until a place is free', 
   tabAt(tabs, 1).send({ type: 'leave' });
   await tabAt(tabs, 1).settle();
   await page.reload();
-  await expect(page.getByRole('heading', { name: '64 here' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: '64 people are here.' })).toBeVisible();
   for (const { socket } of tabs) socket.terminate();
 });
 

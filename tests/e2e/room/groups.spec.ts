@@ -24,6 +24,7 @@ test(
     const host = tabAt(room.tabs, 0).page;
     const guests = room.tabs.slice(1, 5);
     const { name: away, page: late } = tabAt(room.tabs, 5);
+    await press(buttonNamed(host, 'Room'));
     await press(buttonNamed(host, 'Split into groups'));
     const sheet = host.getByRole('dialog', { name: 'Split into groups' });
     await press(sheet.getByRole('radio', { name: '2', exact: true }));

@@ -53,7 +53,9 @@ test('nothing scrolls, also with a crowd and a rare protocol', async ({ page, ba
   await chooseProtocol(page, 'zab');
   await fillUpWithBots(page, 16);
   for (let n = 1; n <= 30; n++) {
-    const guest = await TestTab.connect(`${baseURL?.replace('http', 'ws')}/signal`, { version: builtVersion() });
+    const guest = await TestTab.connect(`${baseURL?.replace('http', 'ws')}/signal`, {
+      version: builtVersion(),
+    });
     atEnd(() => guest.socket.terminate());
     await guest.join(code, testIdentity(`Guest ${n}`));
   }

@@ -74,7 +74,9 @@ test(
     await says();
     await page.goto(`/#/watch/${room.code}`);
     await says();
-    await expect(tabAt(room.tabs, 0).page.getByRole('heading', { name: '1 here' })).toBeVisible();
+    await expect(
+      tabAt(room.tabs, 0).page.getByRole('heading', { name: 'Ana is here.' }),
+    ).toBeVisible();
   },
 );
 

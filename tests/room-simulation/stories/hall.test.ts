@@ -77,7 +77,7 @@ test('a guest enters the hall, gets a seat, goes back, writes, and gets a seat f
       await expectOnScreens(room, [ben], storeOn, { lunch: 'soup' });
       expect([sessionOf(ben).id, viewOf(ben).header.seated]).toEqual([id, true]);
     },
-    { ...alone, bots: 2 },
+    { ...alone, bots: 2, fillsSeats: true },
   ));
 
 test('a latecomer votes from the hall, keeps the vote through a reload, and sees the result', () =>

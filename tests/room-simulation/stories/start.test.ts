@@ -6,7 +6,13 @@ import type { Person } from '../person.ts';
 import { writeKey } from './helpers/actions.ts';
 import { becomeWall } from './helpers/lessons.ts';
 import { epochOn, replicaNamesOn, sessionOf, storeKeysOn, viewOf } from './helpers/screen.ts';
-import { expectOnScreens, inLobby, inRoom, plainDevices, screenWaitMsMax } from './helpers/story.ts';
+import {
+  expectOnScreens,
+  inLobby,
+  inRoom,
+  plainDevices,
+  screenWaitMsMax,
+} from './helpers/story.ts';
 
 const alone = { people: plainDevices(1), fillsSeats: true };
 const bots = (count: number): string[] => Array.from({ length: count }, () => 'a bot');
@@ -91,5 +97,9 @@ test('the same room under PBFT gets one bot, and keeps its keys', () =>
     await expectOnScreens(room, room.people, replicaNamesOn, [...people, 'a bot']);
     await writeKey(room, ben, 'after', screenWaitMsMax);
     await expectOnScreens(room, room.people, storeKeysOn, ['after', 'before']);
-    expect([epochOn(ana), viewOf(ana).header.protocol, ana.sessions.length]).toEqual([2, 'pbft', 2]);
+    expect([epochOn(ana), viewOf(ana).header.protocol, ana.sessions.length]).toEqual([
+      2,
+      'pbft',
+      2,
+    ]);
   }));

@@ -245,7 +245,9 @@ test.each(sampleProtocols(logProtocols))(
 
 test('[DK3] under PBFT, a primary that forgot its proposal is convicted, and the others stay safe', async () => {
   const { timeline, L } = await atWork('pbft');
-  expect(forecastOf(timeline, L, lyingDisk).outcome).toContain('the cluster tolerates 1. The others stay safe');
+  expect(forecastOf(timeline, L, lyingDisk).outcome).toContain(
+    'the cluster tolerates 1. The others stay safe',
+  );
   // Nobody can remind it of its proposal.
   const peers = [0, 1, 2, 3].filter((machine) => machine !== L);
   applyActions(timeline, { type: 'link', machine: L, peers, cut: 'in', faults: null });

@@ -206,7 +206,7 @@
     </WallLobby>
   {:else if selected.type === 'lobby'}
     <Lobby {view} actions={lobby} {files}>
-      {#snippet lessonButtons()}<LessonPicker {lessons} members={view.members} />{/snippet}
+      {#snippet lessonButtons()}<LessonPicker {lessons} members={view.members} quiet />{/snippet}
       {#snippet menuItems()}
         <RemoteButton header={view.header} actions={room} {controls} quiet={false} />
         {@render activityButtons(view, 'lobby')}

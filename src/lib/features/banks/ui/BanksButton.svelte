@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import type { BanksConfig } from '#features/banks/device/messages.ts';
   import type { StartButtonProps } from '#ui/screens/room/activity-controller.svelte.ts';
@@ -11,7 +12,9 @@
 </script>
 
 {#if place === 'lobby' && !view.header.group}
-  <button type="button" aria-haspopup="dialog" onclick={() => (isAsking = true)}>Two banks</button>
+  <button type="button" aria-haspopup="dialog" onclick={() => (isAsking = true)}>
+    <Icon name="partition" />Two banks
+  </button>
 {/if}
 {#if isAsking}
   {#await import('./BanksSheet.svelte') then { default: BanksSheet }}

@@ -106,7 +106,12 @@
 
   .ring {
     position: relative;
-    flex: 1 0 130px;
+    flex: 1 0 48px;
+  }
+
+  /* Students' files stand below it, and scroll. */
+  .ring:not(:only-child) {
+    flex-basis: 160px;
   }
 
   .foot {

@@ -23,7 +23,9 @@
   // The places are new objects in every picture. The layout depends only on numbers, so it rests.
   const count = $derived(places.length);
   const nameWidth = $derived(Math.max(...names.map(textWidthOf)));
-  const layout = $derived(width * height > 0 && ringLayout([count], { width, height, em, nameWidth }));
+  const layout = $derived(
+    width * height > 0 && ringLayout([count], { width, height, em, nameWidth }),
+  );
 
   /** All links of one kind are a single path. 465 separate elements would each be compared at every update. */
   function pathOf(kind: ReturnType<typeof linkKindOf>, points: readonly RingPlace[]): string {
@@ -73,7 +75,11 @@
               box={label}
               {fonts}
               name={member
-                ? fittingNameOf({ name, mine }, { names, initials: short }, label.width / fonts.name)
+                ? fittingNameOf(
+                    { name, mine },
+                    { names, initials: short },
+                    label.width / fonts.name,
+                  )
                 : name}
               isMine={mine}
               words={remark === '' ? [] : [{ text: remark, tone: 'plain' }]}

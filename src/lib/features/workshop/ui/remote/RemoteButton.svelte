@@ -2,6 +2,7 @@
   import { MediaQuery } from 'svelte/reactivity';
   import { remoteInvitationUrl } from '#ui/base/addresses/invitation-params.ts';
   import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
+  import Icon from '#ui/base/kit/Icon.svelte';
   import Sheet from '#ui/base/kit/Sheet.svelte';
   import { media } from '#ui/base/kit/styles/media.ts';
   import Text from '#ui/base/translation/Text.svelte';
@@ -36,11 +37,12 @@
 
 {#if isFounder}
   <button class:quiet type="button" aria-haspopup="dialog" onclick={open}>
+    {#if !quiet}<Icon name="hand" />{/if}
     <Text value={hasHelp && quiet ? 'Remote' : 'Lead from your phone'} />
   </button>
 {:else if header.facilitator && !header.group && phone.current}
   <button class:quiet type="button" onclick={() => controls.setRemote(true)}>
-    Use as a remote
+    {#if !quiet}<Icon name="hand" />{/if}<Text value="Use as a remote" />
   </button>
 {/if}
 

@@ -15,7 +15,12 @@
   import DockPopover from '../DockPopover.svelte';
   import CommandFields from './CommandFields.svelte';
   import CommandList from './CommandList.svelte';
-  import { commandHelpFor, commandUsageOf, parseCommand, sampleCommandsFor } from './parse-command.ts';
+  import {
+    commandHelpFor,
+    commandUsageOf,
+    parseCommand,
+    sampleCommandsFor,
+  } from './parse-command.ts';
   import { ownLostWrites, writeLineOf } from './write-line.ts';
 
   /** The client of this tab: a field for commands, and a line about the newest. The rest stands above the field. */

@@ -70,8 +70,7 @@ test.each([0, 10, 40, 150])('two facilitators press Start within %i ms', (ms) =>
       await expectOnScreens(room, [ben], ({ view }) => view?.header.facilitator, true);
       void actionsOf(ana).start();
       await room.pass(ms);
-      // The button goes when the screen shows a cluster.
-      if (epochOn(ben) === 0) void actionsOf(ben).start();
+      void actionsOf(ben).start();
       await room.pass(5_000);
       await writeKey(room, ben, 'lunch', screenWaitMsMax);
       // Whoever was faster has the first seat.

@@ -48,7 +48,7 @@ describe('a device', () => {
     expect(check({}, 'Clock')?.tone).toBe('ok');
     expect(check({ clocks: { workerMs: 400, pageMs: 400 } }, 'Clock')).toMatchObject({
       tone: 'unknown',
-      remedy: expect.stringContaining('Wi-Fi pace') as string,
+      remedy: expect.stringContaining('Wi-Fi timeouts') as string,
     });
   });
 

@@ -50,7 +50,7 @@ export async function startDefaultCluster(
     facilitatorActions.chooseProfile('wifi'),
   ]);
   await setPrinter(session, controls, null);
-  await facilitatorActions.start();
+  await facilitatorActions.startAnew();
 }
 
 /** `undefined` without a printer, and before its first board. */

@@ -34,8 +34,13 @@ export class ClusterStarter {
     this.#onProblem = onProblem;
   }
 
+  /** Starts the first cluster. A screen may still show *Start* when another facilitator has done so. */
+  async start(choices: Promise<unknown>): Promise<void> {
+    if (this.#epoch === 0) await this.startAnew(choices);
+  }
+
   /** Starts an empty cluster as the room config describes it, once `choices` are written there. */
-  start(choices: Promise<unknown>): Promise<void> {
+  startAnew(choices: Promise<unknown>): Promise<void> {
     return this.#once(async () => {
       const { session } = this.#handle;
       const epoch = this.#epoch;

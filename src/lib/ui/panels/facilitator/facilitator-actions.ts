@@ -31,6 +31,8 @@ export interface FacilitatorActions extends ModerationActions, SeatingActions {
   chooseSeats(size: number): Promise<void>;
   /** Starts the first epoch with everybody who wants a seat, up to the protocol's maximum. A hall and bots fill it up. */
   start(): Promise<void>;
+  /** The same for an empty epoch in place of the running one. */
+  startAnew(): Promise<void>;
   /** Orders the next epoch, and adds the bots that it needs. Resolves as {@link newEpoch} does. */
   changeCluster(change: ClusterChange): Promise<void>;
   /** The same people under PBFT, with the bots that it needs. It starts empty: logs that differ have no one state. */
@@ -110,6 +112,7 @@ export function facilitatorActionsOf(
     ...seatingActionsOf(handle),
     remove,
     start: () => starter.start(choices),
+    startAnew: () => starter.startAnew(choices),
     changeCluster: (change) => starter.change(change),
     switchToPbft: () => starter.change({ protocol: 'pbft', state: 'empty' }),
     newEpoch: (choice) => starter.order(choice),

@@ -41,7 +41,6 @@ const optionalBuiltIns = [
 
 /** The build rewrites these, or adds a prefix. */
 const rewrittenStyles = [
-  'hyphens',
   'light-dark()',
   'text-decoration: dotted',
   'text-size-adjust',
@@ -49,8 +48,10 @@ const rewrittenStyles = [
 ];
 /** A browser without these draws a page that is only less neat. */
 const optionalStyles = [
+  '-webkit-tap-highlight-color',
   'align-content: safe',
   'line-clamp',
+  'line-clamp: none',
   'scrollbar-width',
   'scrollbar-width: thin',
   'text-wrap',

@@ -10,16 +10,13 @@
     readonly title: string;
     readonly summary?: string;
     readonly children: Snippet;
-    /** Fills the available height and scrolls inside. */
-    readonly fill?: boolean;
     /** Whether it is open at first. */
     readonly open?: boolean;
-    readonly aside?: Snippet;
   }
-  let { title, summary = '', children, fill = false, open = true, aside }: Props = $props();
+  let { title, summary = '', children, open = true }: Props = $props();
 </script>
 
-<section class="surface" class:fill class:closed={!open}>
+<section class="surface" class:closed={!open}>
   <header class="row">
     <h2>
       <button class="quiet" type="button" aria-expanded={open} onclick={() => (open = !open)}>
@@ -28,7 +25,6 @@
       </button>
     </h2>
     {#if summary !== ''}<p class="small soft number"><Explained text={summary} /></p>{/if}
-    {@render aside?.()}
   </header>
   {#if open}<div class="content"><ErrorBoundary>{@render children()}</ErrorBoundary></div>{/if}
 </section>
@@ -38,15 +34,6 @@
     display: flex;
     flex-direction: column;
     min-width: 0;
-  }
-
-  .fill {
-    min-height: 0;
-    height: 100%;
-  }
-
-  .fill.closed {
-    height: auto;
   }
 
   header {
@@ -91,10 +78,5 @@
     gap: var(--s3);
     min-width: 0;
     padding: 0 var(--s3) var(--s3);
-  }
-
-  .fill .content {
-    flex: 1;
-    min-height: 0;
   }
 </style>

@@ -103,7 +103,7 @@
     flex: 1;
     min-width: 0;
     overflow-x: auto;
-    scrollbar-width: none;
+    scrollbar-width: thin;
   }
 
   [role='tab'] {

@@ -92,18 +92,23 @@
     pointer-events: none;
   }
 
+  /* It leaves the tools free: nobody should press what they cannot see. */
   .card {
-    justify-content: center;
+    flex-wrap: wrap;
+    gap: 0 var(--s3);
+    align-content: center;
     height: 52px;
+    margin-right: 110px;
     padding-inline: var(--s2);
     overflow: hidden;
     color: var(--on-term);
-    line-height: 1.15;
+    font-size: var(--t-s);
+    line-height: 1.2;
     background: var(--era);
+    border-end-end-radius: var(--radius-l);
   }
 
   strong {
-    flex: none;
     font-size: var(--t-l);
   }
 
@@ -113,6 +118,10 @@
   }
 
   @media (--wide) {
+    .card {
+      margin-right: 600px;
+    }
+
     ul {
       display: flex;
     }
@@ -124,9 +133,13 @@
 
   @media (--phone) {
     .card {
-      gap: var(--s2);
       height: 45px;
-      font-size: var(--t-xs);
+    }
+
+    /* A screen reader still gets it. */
+    p {
+      position: absolute;
+      clip-path: inset(50%);
     }
   }
 </style>

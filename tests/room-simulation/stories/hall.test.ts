@@ -65,7 +65,7 @@ test('a guest enters the hall, gets a seat, goes back, writes, and gets a seat f
       const { id } = sessionOf(ben);
       void room.facilitatorActions.sendToHall(id);
       await expectOnScreens(room, [ben], ({ guest }) => guest?.state.writing, 'open');
-      expect(await writeFromHall(room, ben, 'lunch')).toMatch(/^Done\./);
+      expect(await writeFromHall(room, ben, 'lunch')).toMatch(/^Acknowledged\./);
       expect(await writeFromHall(room, ben, 'tea')).toBe('Not sent. You wrote a moment ago.');
       const entriesOn = ({ guest }: Person) => guest?.state.cluster?.entries;
       await expectOnScreens(room, [ben], entriesOn, [['lunch', 'soup']]);

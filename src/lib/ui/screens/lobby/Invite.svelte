@@ -114,7 +114,7 @@
   }
 
   /* A low card has the QR code beside the rest. */
-  @media (max-width: 1099px), (max-height: 500px) {
+  @media (--not-wide) {
     .card {
       display: grid;
       flex: none;

@@ -121,7 +121,7 @@
     overflow: auto;
   }
 
-  @media (max-width: 1099px) {
+  @media (--not-wide) {
     .lobby {
       --pad: var(--s4);
     }
@@ -149,10 +149,6 @@
       gap: 6px;
       min-height: 540px;
       padding: 6px;
-    }
-
-    h2 {
-      display: none;
     }
   }
 

@@ -16,6 +16,7 @@ export const media = {
   'not-narrow': notNarrow,
   /** A bar has room for all its tools. */
   wide: '(min-width: 1100px) and (min-height: 501px)',
+  'not-wide': '(max-width: 1099px), (max-height: 500px)',
   'very-narrow': '(max-width: 420px)',
   /** A slide has to use smaller type. */
   short: '(max-height: 640px)',

@@ -99,6 +99,7 @@
       {picture}
       epoch={header.epoch}
       since={lessonsEndedAt}
+      partition={header.partition}
       look={lesson?.look}
       introducedTerms={lesson ? (lesson.introducedTerms ?? []) : null}
       isFacilitator={header.facilitator}

@@ -195,12 +195,23 @@ describe('a lie', () => {
     expect(few).toMatchObject({ showsSignature: true, marks: [{ text: 'compared' }] });
     expect(few.cards).toHaveLength(3);
     for (const { box, to } of nonEmpty(few.cards)) {
-      const [middle, end] = [centreOf(present(box)), present(to[0])];
+      const middle = centreOf(present(box));
+      const end = present(to[0]);
       const way = distanceBetween(few.liar, middle) + distanceBetween(middle, end);
       expect(way).toBeCloseTo(distanceBetween(few.liar, end));
     }
     const many = lieOf([told('a', 1, 2, 3, 4, 5, 6, 7), told('b', 8, 9, 10, 11, 12)]);
     expect(draw(many, [16], spaces.laptop).cards.map(({ to }) => to.length)).toEqual([7, 5]);
+  });
+
+  test('keeps a card on each arrow on a phone, and shows only the values where it is narrow', () => {
+    expect(draw(halves, [4], spaces.phone).cards).toHaveLength(3);
+    const versions = halves.versions.map((one) => ({
+      ...one,
+      value: one.text.slice('lunch = '.length),
+    }));
+    const { cards } = draw(lieOf(versions), [4], spaces.smallest);
+    expect(new Set(cards.map(({ text }) => text))).toEqual(new Set(['rice', 'pasta']));
   });
 
   test('is put into words', () => {

@@ -34,7 +34,7 @@
   const verb = $derived(touch.current ? 'Tap' : 'Click');
   let hasCrashed = $state(false);
   let hasRestarted = $state(false);
-  /** It stands at the replica on top, opposite its name. */
+  /** It stands below the replica on top, inside the ring. */
   const hint = $derived.by(() => {
     if (!hasCrashed) return `${verb} a replica to crash it`;
     return !hasRestarted && seats[0] && isReplicaDown(seats[0])
@@ -88,7 +88,7 @@
         />
       {/if}
       {#if i === 0 && hint !== ''}
-        <p class="small" style:right="{ring.width - x + radius + 18}px" style:top="{y}px">
+        <p class="small" style:left="{x}px" style:top="{y + radius + 14}px">
           <Text value={hint} />
         </p>
       {/if}
@@ -129,22 +129,22 @@
 
   p {
     position: absolute;
-    margin-left: var(--s2);
+    width: max-content;
     padding: 6px 10px;
     color: var(--surface);
     background: var(--ink);
     border-radius: var(--radius);
     font-weight: var(--semibold);
     line-height: 1.25;
-    translate: 0 -50%;
+    translate: -50% 0;
     pointer-events: none;
   }
 
   p::before {
     content: '';
     position: absolute;
-    inset: calc(50% - 6px) auto auto 100%;
+    inset: auto auto 100% calc(50% - 6px);
     border: 6px solid transparent;
-    border-left-color: var(--ink);
+    border-bottom-color: var(--ink);
   }
 </style>

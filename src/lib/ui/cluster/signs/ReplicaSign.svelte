@@ -133,6 +133,10 @@
     }
   }
 
+  .unknown .body {
+    background: var(--line);
+  }
+
   .down .body {
     border-style: dashed;
   }

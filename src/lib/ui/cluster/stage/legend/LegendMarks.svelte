@@ -43,13 +43,13 @@
     <svg viewBox="0 0 48 24" aria-hidden="true">
       <path class="cut" d="M2 12H46" /><g transform="translate(24 12)"><CutMark /></g>
     </svg>
-    Link cut both ways
+    <Text value="Link cut both ways" />
   </li>
   <li>
     <svg viewBox="0 0 48 24" aria-hidden="true">
       <path class="cut" d="M2 12H46" /><g transform="translate(28 12)"><CutMark isOneWay /></g>
     </svg>
-    Link cut in this direction only
+    <Text value="Link cut in this direction only" />
   </li>
   <li>
     <svg viewBox="0 0 48 24" aria-hidden="true"><path class="disturbed" d="M3 12H46" /></svg>

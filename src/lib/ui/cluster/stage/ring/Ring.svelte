@@ -63,6 +63,8 @@
     ),
   );
 
+  const isCrowd = $derived(seats.length > 9);
+
   let element: HTMLElement;
   let pressed = $state.raw<{ id: ReplicaId; anchor: HTMLElement } | null>(null);
   let dragged = $state.raw<{ id: ReplicaId; at: Point } | null>(null);
@@ -74,6 +76,8 @@
     const side = dragged && draggedSeat ? ring.sideAt(dragged.at) : -1;
     return dragged && side === ring.sideOf(dragged.id) ? -1 : side;
   });
+
+  const measureEm = (box: DOMRectReadOnly | null) => (ring.em = box?.width ?? 0);
 
   function move(id: ReplicaId) {
     if (ring.partition) onPartition?.(movedAcross(ring.partition, id));
@@ -108,7 +112,7 @@
   role="group"
   aria-label="Ring of {seats.length} replicas"
 >
-  <i class="em" bind:contentRect={null, (box) => (ring.em = box?.width ?? 0)}></i>
+  <i class="em" bind:contentRect={null, measureEm}></i>
   {#if ring.isReady}
     {@const { layout, sides, placeOf, cutOff, names, em } = ring}
     {@const { radius, fonts } = layout}
@@ -135,6 +139,10 @@
         {/each}
       </svg>
     {/key}
+    {#if lie}
+      {@const stage = { area: ring.area, placeOf, taken: ring.taken, font: fonts.status }}
+      <RingLie {lie} {stage} reach={haloRadii * radius} {nameOf} />
+    {/if}
     {#each seats as seat, i (seat.id)}
       {@const { id } = seat}
       {@const place = placeOf.get(id) as RingPlace}
@@ -156,7 +164,7 @@
         isPressed={seat === pressedSeat}
         isDragged={seat === draggedSeat}
         onPress={isPressable || isMovable || onLink ? (anchor) => press(id, anchor) : undefined}
-        moves={isMovable ? movesOf(id) : undefined}
+        moves={isMovable || id === dragged?.id ? movesOf(id) : undefined}
       >
         <RingNode
           {seat}
@@ -178,7 +186,14 @@
           {fonts}
           {name}
           {isMine}
-          words={statusWordsOf(seat, { screen: room.screen, quorum, isCutOff, isStill, wall })}
+          words={statusWordsOf(seat, {
+            screen: room.screen,
+            quorum,
+            isCutOff,
+            isStill,
+            isCrowd,
+            wall,
+          })}
           crownHeight={isLeading(seat) ? crown.height : 0}
         />
       {/if}
@@ -196,10 +211,6 @@
       {clock}
       {wall}
     />
-    {#if lie}
-      {@const stage = { area: ring.area, placeOf, taken: ring.taken, font: fonts.status }}
-      <RingLie {lie} {stage} reach={haloRadii * radius} {nameOf} />
-    {/if}
     {#if dragged && draggedSeat}
       {@const forecast = `Drop ${draggedSeat.name} here, and ${moveForecastOf(sides, draggedSeat, quorum)}.`}
       <DraggedReplica
@@ -231,6 +242,7 @@
 <style>
   .ring {
     position: relative;
+    flex: 1;
     width: 100%;
     height: 100%;
     min-height: 0;

@@ -4,7 +4,14 @@
   import type { DrawnLie } from '#ui/cluster/lies/drawn-lie.ts';
   import { filteredValueColour } from '#ui/cluster/model/value-labels.ts';
   import Badge from '#ui/cluster/signs/Badge.svelte';
-  import { boxStyle, centreOf, headingDegrees, stepTowards, type Point } from './geometry.ts';
+  import {
+    boxStyle,
+    centreOf,
+    distanceBetween,
+    headingDegrees,
+    stepTowards,
+    type Point,
+  } from './geometry.ts';
   import { describeDrawnLie, lieLayoutOf, type LieStage } from './lie-layout.ts';
 
   /** A lie in the ring: arrows from the liar, a card for what each was told, and marks where they compared. */
@@ -37,7 +44,12 @@
     <svg>
       {#each layout.marks as { box, between }, i (i)}
         <g class="compared">
-          {#each between as place, j (j)}{@render arrow(centreOf(box), place)}{/each}
+          {#each between as place, j (j)}
+            {#if distanceBetween(centreOf(box), place) > reach + 2 * stage.font}{@render arrow(
+                centreOf(box),
+                place,
+              )}{/if}
+          {/each}
         </g>
       {/each}
       {#each layout.cards as { box, to }, i (i)}
@@ -53,7 +65,7 @@
         </g>
       {/each}
     </svg>
-    {#each layout.cards as { box, version }, i (i)}
+    {#each layout.cards as { box, version, text }, i (i)}
       {#if box}
         <div
           class="card"
@@ -61,9 +73,9 @@
           style:background={filteredValueColour(version.value ?? null)}
         >
           {#if version.isVerbatim}
-            <b class="mono ellipsis" translate="no">{version.text}</b>
+            <b class="mono ellipsis" translate="no">{text}</b>
           {:else}
-            <b class="ellipsis"><Text value={version.text} /></b>
+            <b class="ellipsis"><Text value={text} /></b>
           {/if}
           {#if layout.showsSignature}<span class="signature ellipsis">
               <Text value={signature} />

@@ -46,7 +46,7 @@
   <path class={cutAtoB || cutBtoA ? 'cut' : 'disturbed'} d={pathOf([from, to])} />
   {#if cutAtoB || cutBtoA}
     <!-- Not in the middle, where the links of an even ring cross. -->
-    {@const { x, y } = interpolatePoint(from, to, 0.42)}
+    {@const { x, y } = interpolatePoint(from, to, 0.35)}
     <g transform="translate({x} {y}) rotate({headingDegrees(from, to)}) scale({markScale})">
       <CutMark isOneWay={cutAtoB !== cutBtoA} />
     </g>

@@ -72,6 +72,7 @@
     padding-inline: 0.3em;
     overflow: hidden;
     line-height: 1.25;
+    text-wrap: balance;
   }
 
   .tone-grey {

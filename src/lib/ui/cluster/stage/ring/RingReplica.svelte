@@ -105,7 +105,6 @@
     outline-offset: 4px;
     translate: -50% -50%;
     transition: var(--glide, none);
-    -webkit-tap-highlight-color: transparent;
   }
 
   .pressable {

@@ -183,10 +183,12 @@ interface Margins {
 function spanOf(area: Box, count: number, { radius, em }: NodeSize, margins: Margins): Box | null {
   const across = area.width - 2 * margins.side;
   const down = area.height - margins.top - margins.bottom;
-  if (across < 0 || down < 0) return null;
-  const flatness = count < 4 ? 1.5 : count < 10 ? 2.3 : 3.4;
+  // A lower ring would look like a row.
+  const downMin = count < 3 ? 0 : (count === 3 ? 2.6 : 4) * radius;
+  if (across < 0 || down < downMin) return null;
+  const flatness = count < 4 ? 1.5 : count === 4 ? 2.3 : count < 10 ? 2 : 3.4;
   const widthMax =
-    count === 2 ? 6 * radius : Math.max(flatness * down, 2.2 * count * radius + 12 * em);
+    count === 2 ? 5 * radius : Math.max(flatness * down, 1.5 * count * radius + 12 * em);
   const width = Math.min(across, widthMax);
   const height = Math.min(down, count === 2 ? 5.5 * radius : 1.25 * width);
   const x = area.x + (area.width - width) / 2;

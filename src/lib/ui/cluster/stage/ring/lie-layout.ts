@@ -31,6 +31,8 @@ export interface LieStage {
 
 export interface LieCard {
   readonly version: LieVersion;
+  /** That of `version`; on a narrow card, only its value. */
+  readonly text: string;
   /** `null`: the picture has no room for it, and its arrows are straight. */
   readonly box: Box | null;
   /** The places of the replicas that it points to. */
@@ -64,6 +66,8 @@ const cardStyles = [
   { showsSignature: false, widthMax: 8 },
   { showsSignature: false, widthMax: 5 },
 ] as const;
+/** Of `lunch = rice`, a narrower card would show only the part that all versions share. */
+const wholeTextWidthMin = 10;
 type CardStyle = (typeof cardStyles)[number];
 
 /** `null` if the liar is not in the ring. */
@@ -74,6 +78,7 @@ export function lieLayoutOf(lie: DrawnLie, stage: LieStage): LieLayout | null {
     ids.flatMap((id) => stage.placeOf.get(id) ?? []);
   const perVersion = lie.versions.slice(0, cardsMax).map((version) => ({
     version,
+    text: version.text,
     to: placesOf(version.to.filter((id) => id !== lie.liar)),
     box: null,
   }));
@@ -87,15 +92,15 @@ export function lieLayoutOf(lie: DrawnLie, stage: LieStage): LieLayout | null {
   };
 
   const styles = cardStyles.filter((style) => stage.signature !== '' || !style.showsSignature);
-  // With few receivers, each straight arrow carries its own card, if the value is still readable.
-  for (const style of perReceiver.length <= cardsMax
-    ? styles.filter(({ widthMax }) => widthMax > 8)
-    : []) {
-    const cards = placeCards(perReceiver, style, stage, ({ to: [end] }) =>
-      end ? pointsAlong(liar, end) : [],
+  // With few receivers, each arrow carries its own card.
+  const hasOwnArrows =
+    perReceiver.length <= cardsMax &&
+    new Set(perReceiver.flatMap(({ to }) => to)).size === perReceiver.length;
+  for (const style of hasOwnArrows ? styles : []) {
+    const cards = placeCards(perReceiver, style, stage, ({ to }) =>
+      pointsAlong(liar, meanOf(to), stage.font),
     );
-    const hasSharedArrow = new Set(perReceiver.map(({ to }) => to[0])).size < perReceiver.length;
-    if (cards && !hasSharedArrow) return finish(cards, style.showsSignature);
+    if (cards) return finish(cards, style.showsSignature);
   }
   for (const style of styles) {
     const cards = placeCards(perVersion, style, stage, (card, i, size) => {
@@ -111,7 +116,11 @@ export function lieLayoutOf(lie: DrawnLie, stage: LieStage): LieLayout | null {
   return finish(perVersion, false);
 }
 
-function cardSizeOf({ text, isVerbatim }: LieVersion, style: CardStyle, stage: LieStage): Size {
+function cardSizeOf(
+  { text, version: { isVerbatim } }: LieCard,
+  style: CardStyle,
+  stage: LieStage,
+): Size {
   // Values have a monospaced font, whose letters are 0.6 wide.
   const value = isVerbatim
     ? Math.max(0.62 * text.length, 0.7 * textWidthOf(text))
@@ -123,6 +132,13 @@ function cardSizeOf({ text, isVerbatim }: LieVersion, style: CardStyle, stage: L
   };
 }
 
+/** With only the values, if these tell the versions apart. */
+function shortened(cards: readonly LieCard[]): readonly LieCard[] {
+  const short = cards.map((card) => ({ ...card, text: card.version.value ?? card.text }));
+  const kindsOf = (some: readonly LieCard[]): number => new Set(some.map(({ text }) => text)).size;
+  return kindsOf(short) === kindsOf(cards) ? short : cards;
+}
+
 /** Gives each card the first of its `centresOf` that is free; `null` if one has none. */
 function placeCards(
   cards: readonly LieCard[],
@@ -132,8 +148,11 @@ function placeCards(
 ): readonly LieCard[] | null {
   const taken = [...stage.taken];
   const placed: LieCard[] = [];
-  for (const [i, card] of cards.entries()) {
-    const size = cardSizeOf(card.version, style, stage);
+  for (const [i, card] of (style.widthMax < wholeTextWidthMin
+    ? shortened(cards)
+    : cards
+  ).entries()) {
+    const size = cardSizeOf(card, style, stage);
     const box = firstFreeBox(centresOf(card, i, size), size, { ...stage, taken });
     if (!box) return null;
     taken.push(box);
@@ -192,11 +211,13 @@ function clearanceOf({ width, height }: Size, from: Point, to: Point): number {
   return 0.65 * (width * Math.abs(Math.sin(angle)) + height * Math.abs(Math.cos(angle)));
 }
 
-/** From the middle of a line outwards. */
-const pointsAlong = (from: Point, to: Point): readonly Point[] =>
-  [0.5, 0.55, 0.45, 0.6, 0.4, 0.65, 0.35, 0.7, 0.3].map((share) =>
-    interpolatePoint(from, to, share),
-  );
+/** From the middle of a line outwards; then the same a little to both sides of it, in steps of half a `font`. */
+const pointsAlong = (from: Point, to: Point, font: number): readonly Point[] =>
+  [0, 0.5, -0.5, 1, -1, 1.5, -1.5].flatMap((aside) => {
+    const [start, end] = offsetSegment([from, to], aside * font);
+    const shares = [0.5, 0.53, 0.47, 0.56, 0.44, 0.6, 0.4, 0.65, 0.35];
+    return shares.map((share) => interpolatePoint(start, end, share));
+  });
 
 const gridLines = 36;
 

@@ -91,20 +91,22 @@ export interface StatusContext extends Pick<LookContext, 'screen' | 'isCutOff' |
   readonly quorum: number;
   /** The picture stands still, so people can read counts that change several times a second. */
   readonly isStill?: boolean | undefined;
+  /** Among many, a plain follower needs no word. */
+  readonly isCrowd?: boolean | undefined;
 }
 
-/** What the replica does, if nothing is wrong with it; `null` for a follower's plain role. */
-function activityOf(seat: SeatView, status: string, context: StatusContext): StatusWord | null {
+/** What the replica does, if nothing is wrong with it; nothing for a follower's plain role. */
+function activityOf(seat: SeatView, status: string, context: StatusContext): readonly StatusWord[] {
   const { screen, quorum } = context;
   const { summary } = seat;
   const tone = isLeading(seat) ? 'strong' : 'plain';
   // Without a log, roles never change, and the little space is for the value.
   const value = summary?.instances && screen.progress(summary)?.brief;
-  if (value) return seat.liar ? null : { text: value, tone };
+  if (value) return seat.liar ? [] : [{ text: value, tone }];
   if (summary?.role === 'candidate' && seat.condition === 'running') {
-    return { text: `${status} ${summary.votes.length} of ${quorum}`, tone };
+    return [status, `${summary.votes.length} of ${quorum}`].map((text) => ({ text, tone }));
   }
-  return status === screen.terms.roles.follower ? null : { text: status, tone };
+  return status === screen.terms.roles.follower ? [] : [{ text: status, tone }];
 }
 
 /** The most important first. */
@@ -129,11 +131,11 @@ export function statusWordsOf(seat: SeatView, context: StatusContext): readonly 
   const activity = activityOf(seat, status, context);
   const count = isStill && summary && !summary.instances && screen.progress(summary)?.brief;
   const counts: StatusWord[] = count ? [{ text: count, tone: 'plain' }] : [];
-  const words = [...liar, ...cut, ...(activity ? [activity] : []), ...faults, ...counts];
-  return words.length > 0 ? words : [{ text: status, tone: 'plain' }];
+  const words = [...liar, ...cut, ...activity, ...faults, ...counts];
+  return words.length > 0 || context.isCrowd ? words : [{ text: status, tone: 'plain' }];
 }
 
-/** The first of `words` that fit into `lines` of `width` em; at least one. */
+/** The first of `words` that fit into `lines` of `width` em; at least one, if need be without its duration. */
 export function fittingWordsOf(
   words: readonly StatusWord[],
   width: number,
@@ -146,7 +148,11 @@ export function fittingWordsOf(
       .slice(0, count)
       .map(({ text }) => text)
       .join(', ');
-  return words.filter((_, i) => i === 0 || 0.93 * textWidthOf(textOf(i + 1)) <= room);
+  const fitting = words.filter((_, i) => 0.93 * textWidthOf(textOf(i + 1)) <= room);
+  if (fitting.length > 0) return fitting;
+  return words
+    .slice(0, 1)
+    .map(({ text, tone }) => ({ text: text.replace(/( for|:) \d.*/, ''), tone }));
 }
 
 /** The padding of the pill around one's own name, in em. */

@@ -63,8 +63,6 @@
     ),
   );
 
-  const isCrowd = $derived(seats.length > 9);
-
   let element: HTMLElement;
   let pressed = $state.raw<{ id: ReplicaId; anchor: HTMLElement } | null>(null);
   let dragged = $state.raw<{ id: ReplicaId; at: Point } | null>(null);
@@ -114,7 +112,7 @@
 >
   <i class="em" bind:contentRect={null, measureEm}></i>
   {#if ring.isReady}
-    {@const { layout, sides, placeOf, cutOff, names, em } = ring}
+    {@const { layout, sides, placeOf, cutOff, names, em, isCrowd } = ring}
     {@const { radius, fonts } = layout}
     {#if sides.length > 1}
       {@const members = sides.map((side) =>

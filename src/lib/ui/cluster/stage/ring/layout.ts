@@ -68,7 +68,7 @@ type LabelStyle = (typeof labelStyles)[number];
 /** As in NameTag.svelte and RingLabel.svelte. */
 const lineHeights = { name: 1.35, status: 1.2 } as const;
 /** Between two panels, in em. */
-export const panelGapEm = 2.2;
+const panelGapEm = 2.2;
 /** Smaller initials are hard to read, in em. Rows have more room than a ring. */
 const ringRadiusEmMin = 0.8;
 

@@ -15,6 +15,9 @@ export interface RingInput {
   readonly partition: PartitionSides | null;
 }
 
+/** With more, the word “follower” at each of them would hide the words that matter. */
+const fewSeatsMax = 9;
+
 export class RingState {
   /** The size of the picture and of its font, in px. Only `isReady` may be read before they are known. */
   width = $state(0);
@@ -31,6 +34,7 @@ export class RingState {
   readonly isReady = $derived(this.width * this.height * this.em * this.#seats.length > 0);
   readonly area: Box = $derived({ x: 0, y: 0, width: this.width, height: this.height });
   readonly sides = $derived.by(() => ringSidesOf(this.#seats, this.#input().partition));
+  readonly isCrowd = $derived(this.#seats.length > fewSeatsMax);
   readonly cutOff = $derived(cutOffIdsOf(this.sides));
 
   // Seats are new objects in every picture. These two texts stay equal, so what is derived from them rests.

@@ -131,8 +131,7 @@ const shared: Omit<Terms, 'letters'> = {
   changes: 'Views',
   change: 'view',
   onDisk: 'its view, its last vote, its lock and its blocks',
-  withoutLeader: (withinMs) =>
-    `At each of your turns to lead, commands wait up to about ${seconds(withinMs)}.`,
+  withoutLeader: (withinMs) => `At your turns, commands wait up to about ${seconds(withinMs)}.`,
   pace: ({ electionTicksMin, electionTicksMax }) =>
     `A view is given up after ${seconds(electionTicksMin)} to ${seconds(electionTicksMax)} without a commit.`,
   legend: {

@@ -79,8 +79,7 @@ const terms: Terms = {
   executedMany: (count, upTo) =>
     `${count === 1 ? '1 command is' : `${count} commands are`} committed and executed, up to ${upTo}`,
   onDisk: 'its view, its votes and its slots',
-  withoutLeader: (withinMs) =>
-    `The next command waits up to about ${seconds(withinMs)} for a new primary.`,
+  withoutLeader: (withinMs) => `Commands wait up to about ${seconds(withinMs)} for a new primary.`,
   letters,
   legend: {
     leader: 'Primary: proposes for its view, v3',

@@ -48,8 +48,7 @@ const terms: Terms = {
   changes: 'Rounds',
   change: 'round',
   onDisk: 'its round, its votes, its lock and its decisions',
-  withoutLeader: (withinMs) =>
-    `At each of your turns to propose, commands wait up to about ${seconds(withinMs)}.`,
+  withoutLeader: (withinMs) => `At your turns, commands wait up to about ${seconds(withinMs)}.`,
   pace: ({ electionTicksMin }) =>
     `A replica waits ${seconds(electionTicksMin)} for a proposal, and longer after every f + 1 rounds without a decision.`,
   letters: [

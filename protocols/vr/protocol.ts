@@ -30,8 +30,7 @@ const terms: Terms = {
   executedMany: (count, upTo) =>
     `${count === 1 ? '1 operation is' : `${count} operations are`} committed, up to ${upTo}`,
   onDisk: 'its view and its log, unless the room runs in memory only',
-  withoutLeader: (withinMs) =>
-    `The next in turn that is running takes over within about ${seconds(withinMs)}.`,
+  withoutLeader: (withinMs) => `A new primary within about ${seconds(withinMs)}.`,
   letters: [
     {
       message: 'StartViewChange',

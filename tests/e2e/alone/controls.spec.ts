@@ -9,6 +9,7 @@ import {
   openMenuItem,
   smallViewports,
 } from '../helpers/controls.ts';
+import { openDetails } from '../helpers/details.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { buttonNamed, press } from '../helpers/room.ts';
 
@@ -25,6 +26,7 @@ for (const protocol of protocolNames) {
     await expect(controlButton(page, 'Stop lying')).toBeInViewport({ ratio: 1 });
     await page.setViewportSize(laptop);
     await playFastest(page);
+    await openDetails(page, 'Lies');
     await expect(page.getByRole('list', { name: 'Lies told' })).toBeVisible();
   });
 }
@@ -35,8 +37,7 @@ test('the captions of a scenario, and a violation, leave the buttons in sight', 
   await page.goto('/#/scenarios/pbft/fork');
   await press(page.getByRole('radiogroup', { name: 'Stops' }).getByRole('radio').last());
   await expect(page.getByText('A checker found a violation')).toBeVisible();
-  await press(page.getByRole('radiogroup', { name: 'You are' }).getByRole('radio').last());
-  await expectControlsVisible(page);
+  await expectControlsVisible(page, ['Crash', 'Cut off', 'Stop lying', 'More faults']);
 });
 
 test('each button becomes its opposite in its place', async ({ page }) => {

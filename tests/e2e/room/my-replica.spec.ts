@@ -1,6 +1,7 @@
 /** The controls of one's own replica and links, in one tab with bots. */
 import type { Page } from '@playwright/test';
 import { controlButton, healMyLinks, myReplicaPanel } from '../helpers/controls.ts';
+import { openDetails } from '../helpers/details.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import {
   pressInMoreFaults,
@@ -33,8 +34,8 @@ test('a person pauses the replica, cuts it off, and gives a link faults', async 
   await expectNodeStatus(page, 'Ana', /^paused/);
   await press(controlButton(page, 'Wake'));
   await press(controlButton(page, 'Cut off'));
-  await expect(quorumLine(page)).toContainText('cannot commit');
-  await expectNodeStatus(page, 'Bot 1', /^no news/);
+  await expect(myReplicaPanel(page)).toContainText('Cut off.');
+  await expectNodeStatus(page, 'Bot 1', /no news/);
   await press(controlButton(page, 'Reconnect'));
   await expect(quorumLine(page)).toContainText('3 replicas, 3 reachable, 2 needed');
 
@@ -60,7 +61,7 @@ test('[CK3] a reload keeps the seat, its log and the slow clock of its worker', 
 }) => {
   await startWithBots(page, 3);
   await writeKey(page, 'lunch', 'tea');
-  await expect(page.getByRole('region', { name: 'Logs' })).toContainText('tea');
+  await expect(page.getByRole('region', { name: 'Log strip' })).toContainText('tea');
   await pressInMoreFaults(page, 'Clock…');
   await press(myReplicaPanel(page).getByRole('radio', { name: '1/100×' }));
   await expect(myReplicaPanel(page)).toContainText('a read by lease may be stale');
@@ -69,6 +70,7 @@ test('[CK3] a reload keeps the seat, its log and the slow clock of its worker', 
 
   const id = await readMemberId(page);
   await page.reload();
+  await openDetails(page, 'Events');
   await expect(eventList(page)).toContainText(/Ana is back with term [1-9]\d* and [1-9]\d* entr/);
   expect(await readMemberId(page)).toBe(id);
   expect(await longestTimerMs(page)).toBeGreaterThanOrEqual(25 * electionTimeoutMs('wifi'));

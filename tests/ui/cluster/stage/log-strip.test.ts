@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { EntrySummary } from '#protocols/shared/contract/summary.ts';
 import { protocolNamed, protocolNames, type RoomProtocolName } from '#protocols/registry.ts';
+import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
 import {
@@ -13,7 +14,7 @@ import { clusterSetup } from '#ui/screens/alone/scenarios.ts';
 import { machineViewsOf } from '#ui/screens/alone/simulated-picture.ts';
 import { present } from '../../../setup/present.ts';
 import { playTimeline } from '../../screens/alone/timeline-helpers.ts';
-import { linkFaultFixture, seatFixture, summaryFixture } from '../model/fixtures.ts';
+import { linkFaultFixture, seatFixture, summaryFixture, testMemberId } from '../model/fixtures.ts';
 
 /** `7 x = tea ●●○? waits`. A second version is `◐`. */
 function drawn({ place, versions, copies, state }: StripCard): string {
@@ -23,7 +24,7 @@ function drawn({ place, versions, copies, state }: StripCard): string {
 }
 
 function strip(seats: readonly SeatView[], cardsMax = 3, protocol: RoomProtocolName = 'raft') {
-  const logs = stripLogsOf(seats, protocolUiOf(protocol), () => cardsMax);
+  const logs = stripLogsOf({ seats }, protocolUiOf(protocol), () => cardsMax);
   return Object.fromEntries(logs.map(({ title, cards }) => [title, cards.map(drawn)]));
 }
 
@@ -48,7 +49,7 @@ describe('with a log', () => {
 
   test('shows both versions of an entry, and says in words who has which', () => {
     const seats = [replica(0, 'rice'), replica(1, 'pasta'), replica(2, 'rice'), replica(3, '')];
-    const card = present(stripLogsOf(seats, protocolUiOf('pbft'), () => 1)[0]?.cards[0]);
+    const card = present(stripLogsOf({ seats }, protocolUiOf('pbft'), () => 1)[0]?.cards[0]);
     expect(drawn(card)).toBe('1 pasta ≠ rice ◐●◐○ waits');
     expect(describeStripCard(card, seats)).toContain('pasta at Ben; rice at Ana and Cleo');
     expect(copyCountText(card)).toBe('1 + 2 of 4');
@@ -92,6 +93,10 @@ describe('with a log', () => {
       'Ana’s log': ['1 x = a ●●● committed', '2 x = tea ●○○ waits'],
       'Ben’s log': ['1 x = a ●●● committed', '2 x = b ○●● committed'],
     });
+    const seats = [replica(0, '', { faults }), ...majority];
+    const partition: PartitionSides = [majority.map(({ id }) => id), [testMemberId(0)]];
+    const ordered = stripLogsOf({ seats, partition }, protocolUiOf('raft'), () => 1);
+    expect(ordered.map(({ title }) => title)).toEqual(['Ben’s log', 'Ana’s log']);
     const silent = replica(0, 'a! tea', { faults, stale: true });
     expect(strip([silent, ...majority], 1)['Ana’s log']).toEqual(['2 x = tea ●○○ no news']);
   });

@@ -43,7 +43,7 @@ export const iconPaths = {
   partition:
     'M12 3v3M12 10.5v3M12 18v3M8.5 12H3M5.5 9.5 3 12l2.5 2.5M15.5 12H21M18.5 9.5 21 12l-2.5 2.5',
   details: 'M3 5h18v14H3zM14 5v14',
-  more: 'M5.5 12v.01M12 12v.01M18.5 12v.01',
+  more: 'M5 11a1 1 0 1 0 .01 0M12 11a1 1 0 1 0 .01 0M19 11a1 1 0 1 0 .01 0',
   up: 'M6 15l6-6 6 6',
   down: 'M6 9l6 6 6-6',
   right: 'M5 12h14M13 6l6 6-6 6',

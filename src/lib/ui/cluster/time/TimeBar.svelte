@@ -96,7 +96,7 @@
   }
 
   p {
-    flex: 1 1 7.5em;
+    flex: 1 1 9em;
     min-width: 0;
     font-size: var(--t-s);
     line-height: 1.2;

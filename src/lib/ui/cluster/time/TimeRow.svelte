@@ -14,7 +14,7 @@
    * its last row, so this row has none.
    */
   type Props = ComponentProps<typeof LogStrip> & ComponentProps<typeof TimeBar>;
-  const { picture, header, status }: Props = $props();
+  const { picture, partition, header, status }: Props = $props();
   const current = getTimeTravel();
   const timeTravel = $derived(current());
   const { isBarOpen, isSaved } = $derived(timeTravel);
@@ -25,7 +25,7 @@
 
 <div class="time-row row" class:saved={isSaved} class:away={isAway} class:dark={isAway}>
   {#if !isBarOpen || isSaved}
-    <div class="strip row"><ErrorBoundary><LogStrip {picture} /></ErrorBoundary></div>
+    <div class="strip row"><ErrorBoundary><LogStrip {picture} {partition} /></ErrorBoundary></div>
   {/if}
   {#if isBarOpen}
     <div class="bar"><TimeBar {header} {status} /></div>
@@ -72,8 +72,12 @@
   }
 
   @media (--phone-sideways) {
-    .way {
-      font-size: var(--t-s);
+    .way :global(button) {
+      flex-direction: column;
+      gap: 0;
+      padding: 0 var(--s1);
+      font-size: var(--t-xs);
+      line-height: 1.15;
     }
 
     /* There is no height for both. The inspector has the log. */

@@ -105,7 +105,6 @@
   }
 
   .watching > :global(:first-child) {
-    flex: 1;
     max-height: 100%;
   }
 

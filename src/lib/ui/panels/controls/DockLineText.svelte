@@ -19,6 +19,7 @@
     overflow: hidden;
     font-size: var(--line-size, var(--t-s));
     line-height: 1.15;
+    text-wrap: balance;
     -webkit-box-orient: vertical;
     -webkit-line-clamp: var(--lines, none);
     line-clamp: var(--lines, none);

@@ -66,8 +66,8 @@
     position: absolute;
     bottom: calc(100% + var(--s1));
     z-index: 6;
-    width: min(30rem, 100%);
-    max-height: min(var(--popover-max, 40rem), 100dvh - var(--popover-floor));
+    width: min(33rem, 100%);
+    max-height: min(40rem, 100dvh - var(--popover-floor));
     padding: 0 var(--s3) var(--s3);
     overflow: auto;
     overscroll-behavior: contain;

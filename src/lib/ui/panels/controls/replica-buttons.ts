@@ -220,7 +220,7 @@ function forecastOf(state: ReplicaPanelState): DockLine {
   if (others >= quorum) {
     const wait = waitMs > 0 ? terms.withoutLeader(waitMs) : '';
     if (wait === '') return without(`${who} goes on.`);
-    return { before: 'Without you:', main: wait, tone: 'plain' };
+    return { main: 'Without you:', after: wait, tone: 'plain' };
   }
   if (farSide && farSide.present >= quorum) return without(`${farSide.name}’s side goes on.`);
   const voting = others + Number(isVoter);

@@ -108,7 +108,7 @@
   bind:this={layout}
   {picture}
   {inspector}
-  timeBar={{ header: null, status }}
+  timeBar={{ header: null, status, partition: cluster.partition }}
   steps={cluster.isByHand ? stepsByHand : undefined}
   areStepsWide
 >

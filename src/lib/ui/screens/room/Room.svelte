@@ -96,7 +96,7 @@
   bind:this={layout}
   {picture}
   {inspector}
-  timeBar={{ header }}
+  timeBar={{ header, partition: header.partition }}
   steps={pendingSteps ? stepsByHand : undefined}
 >
   {#snippet bar()}

@@ -2,14 +2,18 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
   import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
-  import { stripLogsOf } from './log-strip.ts';
+  import { dotsMax, stripLogsOf, type StripInput } from './log-strip.ts';
   import StripCard from './StripCard.svelte';
 
   /** The newest entries, as many as fit. It takes the width that it gets, and its height never changes. */
-  const { picture }: { readonly picture: Pick<StagePicture, 'header' | 'seats'> } = $props();
+  interface Props extends Pick<StripInput, 'partition'> {
+    readonly picture: Pick<StagePicture, 'header' | 'seats'>;
+  }
+  const { picture, partition }: Props = $props();
 
   /** In px, each with its gap. Below `besideMin`, titles do not stand beside their cards. */
   const cardWidth = 164;
+  const narrowCardWidth = 136;
   const titleWidth = 116;
   const besideMin = 720;
 
@@ -17,9 +21,10 @@
   const isNarrow = $derived(width < besideMin);
   const ui = $derived(protocolUiOf(picture.header.protocol));
   const logs = $derived(
-    stripLogsOf(picture.seats, ui, (count) => {
-      const free = width / count - (isNarrow ? -8 : titleWidth);
-      return Math.max(1, Math.floor(free / cardWidth));
+    stripLogsOf({ seats: picture.seats, partition }, ui, (count) => {
+      const each = width / count;
+      const cards = isNarrow ? each / narrowCardWidth : (each - titleWidth) / cardWidth;
+      return Math.max(1, Math.floor(cards));
     }),
   );
   const emptyText = $derived(ui.instances ? ui.terms.emptyLog : 'No command yet.');
@@ -35,9 +40,9 @@
     <div class="log">
       <div class="title">
         <h2 class="ellipsis"><Text value={title} /></h2>
-        {#if i === 0 && !isNarrow && picture.seats.length <= 7}
+        {#if i === 0 && !isNarrow && picture.seats.length <= dotsMax}
           <p class="soft">
-            <Text value={ui.instances ? 'A dot has decided.' : 'A dot is a copy.'} />
+            <Text value={ui.instances ? 'A dot is a replica.' : 'A dot is a copy.'} />
           </p>
         {/if}
       </div>

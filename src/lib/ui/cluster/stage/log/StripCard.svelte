@@ -1,7 +1,7 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
   import type { SeatView } from '#ui/cluster/model/seat-view.ts';
-  import { copyCountText, describeStripCard, type StripCard } from './log-strip.ts';
+  import { copyCountText, describeStripCard, dotsMax, type StripCard } from './log-strip.ts';
 
   /** One entry of the log strip. It is dashed until it is committed. */
   interface Props {
@@ -10,8 +10,6 @@
   }
   const { card, seats }: Props = $props();
 
-  /** More do not fit beside the state. */
-  const dotsMax = 7;
   const tones = {
     committed: 'ok',
     decided: 'ok',

@@ -6,6 +6,7 @@ import type { Instances } from '#protocols/shared/contract/instances.ts';
 import { logTailMax, moreText, type EntrySummary } from '#protocols/shared/contract/summary.ts';
 import type { Terms } from '#protocols/shared/contract/terms.ts';
 import { inSentence, list } from '#protocols/shared/contract/words.ts';
+import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import { isCorroborated } from '#runtime/room/corroboration.ts';
 import { eraColour } from '#ui/base/kit/colours.ts';
 import { batchText } from '#ui/cluster/model/batch-text.ts';
@@ -55,6 +56,12 @@ export interface StripLog {
   readonly cards: readonly StripCard[];
 }
 
+export interface StripInput {
+  readonly seats: readonly SeatView[];
+  /** The facilitator's partition. It only orders the logs, so that each stands below its side of the ring. */
+  readonly partition?: PartitionSides | null | undefined;
+}
+
 /** The replicas whose cards are wanted, among all of the cluster. */
 interface Scope {
   readonly side: readonly SeatView[];
@@ -68,11 +75,12 @@ interface Scope {
  * @param cardsMaxOf how many cards fit into each of so many logs; at least 1
  */
 export function stripLogsOf(
-  seats: readonly SeatView[],
+  { seats, partition }: StripInput,
   ui: ProtocolUi,
   cardsMaxOf: (logs: number) => number,
 ): readonly StripLog[] {
-  const all = partitionSidesOf(seats);
+  const isLeft = (side: readonly SeatView[]) => side.some(({ id }) => partition?.[0].includes(id));
+  const all = partitionSidesOf(seats).toSorted((a, b) => Number(isLeft(b)) - Number(isLeft(a)));
   const largest = all.toSorted((a, b) => b.length - a.length).slice(0, 2);
   const sides = all.length > 1 ? all.filter((side) => largest.includes(side)) : [seats];
   const noun = ui.instances ? 'decisions' : ui.newestWrites ? 'keys' : 'log';
@@ -96,6 +104,9 @@ export function describeStripCard(card: StripCard, seats: readonly SeatView[]): 
   const rest = unknown.length === 0 ? '' : ` Not known of ${list(unknown)}.`;
   return `${card.place}: ${held.join('; ')}. State: ${card.state}.${rest}`;
 }
+
+/** More dots do not fit on a card, which then counts the copies. */
+export const dotsMax = 7;
 
 /** `12 of 16`, and `9 + 3 of 16` for two versions. */
 export function copyCountText({ versions, copies }: StripCard): string {

@@ -165,6 +165,15 @@
     min-width: 0;
   }
 
+  input {
+    outline-offset: 0;
+  }
+
+  input[readonly] {
+    background: none;
+    border-style: dashed;
+  }
+
   input[aria-invalid='true'] {
     border-color: var(--fail);
   }

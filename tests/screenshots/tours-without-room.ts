@@ -114,7 +114,9 @@ const sheets: ScreenshotTour = async (context, screenshotter) => {
   const page = await context.newPage();
   await openAlone(page, 'pbft');
   await screenshotter.panels(page, 'controls');
-  await screenshotter.sheet(buttonNamed(page, 'Cut the network in two…'), 'partition');
+  await press(buttonNamed(page, 'Partition'));
+  await screenshotter.screen(page, 'partition');
+  await press(buttonNamed(page, 'Heal'));
   await screenshotter.sheet(buttonNamed(page, 'Legend'), 'legend');
   await screenshotter.sheet(button(page, /^Ben, /), 'seat');
   await screenshotter.sheet(buttonNamed(page, 'New epoch'), 'new-epoch-alone');

@@ -61,9 +61,7 @@ test('a lone visitor can crash, restart and cut off any of the five', async ({ p
   await press(controlButton(page, 'Reconnect'));
   await expect(storedValueCell(page, 'cut')).toHaveText('off');
   await expectNodeStatus(page, second, /^follower/);
-  await press(buttonNamed(page, 'Cut the network in two…'));
-  await press(buttonNamed(page, `${third}, on the right`));
-  await press(buttonNamed(page, 'Cut 1 | 4'));
+  await press(buttonNamed(page, 'Partition'));
   await nextLeader(page, third);
   await press(buttonNamed(page, 'Measured'));
   await press(buttonNamed(page, 'Check what clients saw'));

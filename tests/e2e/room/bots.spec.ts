@@ -54,10 +54,11 @@ test('a lone person runs PBFT with three bots, sees their screens, steps them by
   await writeKey(page, 'despite', 'a silent bot');
 
   const before = await seatIds(page);
-  await pressInRoomMenu(page, 'Cut the network in two…');
-  for (const name of ['Leo', 'Bot 1']) await press(buttonNamed(page, `${name}, on the right`));
-  await expect(page.getByRole('dialog')).toContainText('Leo and Bot 1 must wait: 2 can take part');
-  await press(buttonNamed(page, 'Cut 2 | 2'));
+  await page.evaluate(() => {
+    const ids = synod.screen?.view?.seats.map(({ id }) => id) ?? [];
+    return synod.screen?.facilitatorActions.partition([ids.slice(0, 2), ids.slice(2)]);
+  });
+  await expect(page.getByRole('region', { name: 'Cluster' })).toContainText('2 of 4: must wait');
   await expect(eventList(page)).toContainText('Leo cut the network in two: Leo and Bot 1 | Bot');
   await page.reload();
   await expectEpoch(page, 1);

@@ -373,8 +373,10 @@ describe('the switch', () => {
     inLobby(
       async (room, [ana]) => {
         const { banks } = present(ana.screen).activities;
-        const config = { protocols: ['raft', 'raft'], game: initialBankGame } as const;
-        void openBanks(banks, viewOf(ana).split.drawable, config);
+        void openBanks(banks, viewOf(ana).split.drawable, {
+          protocols: ['raft', 'raft'],
+          game: initialBankGame,
+        });
         expect(await writesDuring(room, screenWaitMsMax)).toEqual([]);
         const guests = peopleExcept(room.people, ana);
         await expectOnScreens(room, guests, epochOn, 1);

@@ -38,7 +38,7 @@ test('Start lying is in sight in small windows, also among all lies, which have 
   ]) {
     await page.setViewportSize(size);
     await press(controlButton(page, 'Lie…'));
-    const lies = page.getByRole('group', { name: 'The lie' });
+    const lies = page.getByRole('group', { name: 'The lie', exact: true });
     await expect(lies.getByRole('radio')).toHaveCount(3);
     await expect(lies.getByRole('radio').first()).toBeChecked();
     await expect(buttonNamed(page, 'Start lying')).toBeInViewport({ ratio: 1 });

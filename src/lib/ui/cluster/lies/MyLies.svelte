@@ -34,7 +34,7 @@
 </script>
 
 <section class="stack" aria-label="My lies">
-  <h3 class:tone-fail={liar.isDeclared}><Text value={status} /></h3>
+  <p class="status" class:tone-fail={liar.isDeclared}><Text value={status} /></p>
   {#each liar.lying as { what }, i (i)}
     <p><Text value={liar.titles[i]} /> <span class="soft" translate="no">({what})</span></p>
   {/each}
@@ -79,7 +79,7 @@
     grid-template-columns: minmax(0, 1fr);
   }
 
-  h3 {
-    font-size: var(--t-m);
+  .status {
+    font-weight: var(--semibold);
   }
 </style>

@@ -50,7 +50,7 @@
 
   .past {
     gap: var(--s2);
-    padding: 0 6px;
+    padding: var(--s2) var(--s3);
     color: var(--fail);
     background: var(--fail-wash);
     border-radius: 4px;

@@ -9,6 +9,7 @@ import {
   tabAt,
   expectEpoch,
   expectLinked,
+  fillUpWithBots,
   joinRoom,
   buttonNamed,
   openLobby,
@@ -127,6 +128,7 @@ test(
       { name: 'Ana the Facilitator Name', page: host },
       { name: 'Ben', page: phone },
     ];
+    await fillUpWithBots(host, 2);
     await startEpoch({ tabs });
     await waitForLeader(tabs);
     for (const tab of ['Log', 'Events', 'Steps', 'Replica', 'Lies', 'Measured'] as const) {

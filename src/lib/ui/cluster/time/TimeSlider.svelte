@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { TimeTravel } from './time-travel.svelte.ts';
   import { formatAgo, formatClockTime, wallClockOf } from '#ui/base/kit/text/durations.ts';
+  import { withoutRuleIds } from '#ui/base/kit/text/rule-ids.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { nearestEventAt, xToTime, timeToX } from './timeline-layout.ts';
   import TimelineChart from './TimelineChart.svelte';
@@ -84,7 +85,7 @@
     <p class="tip small" class:left={pointed > width / 2} style:translate="{pointed}px">
       <span>
         <b class="number"><Text value={dated(near?.moment ?? xToTime(frame, pointed))} /></b>
-        <Text value={near?.text ?? ''} />
+        <Text value={withoutRuleIds(near?.text ?? '')} />
       </span>
     </p>
   {/if}

@@ -8,6 +8,7 @@ import type { EntrySummary } from '#protocols/shared/contract/summary.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Terms } from '#protocols/shared/contract/terms.ts';
 import { defaultProtocol, protocolNamed } from '#protocols/registry.ts';
+import { withoutRuleIds } from '#ui/base/kit/text/rule-ids.ts';
 import { isConfirmedLeader } from '#ui/cluster/model/confirmed-state.ts';
 import type { DrawnLie } from '#ui/cluster/lies/drawn-lie.ts';
 import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts';
@@ -203,7 +204,7 @@ export function milestonesOf(run: StageHistory): readonly TimelineMilestone[] {
             tone,
             about: about[0] ?? null,
             era: null,
-            ...(tone === 'fault' && { faultText: text }),
+            ...(tone === 'fault' && { faultText: withoutRuleIds(text) }),
           };
     },
   );

@@ -3,6 +3,7 @@
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import Note from '#ui/base/kit/Note.svelte';
   import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
+  import { withoutRuleIds } from '#ui/base/kit/text/rule-ids.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import LinearizabilityCheckOffer from '#ui/cluster/measure/LinearizabilityCheckOffer.svelte';
   import { stopOnStage } from './scenario-caption.ts';
@@ -43,11 +44,9 @@
       ? `${timeline.harness.protocol.instances ? 'Give an input' : 'Write something'}, deliver a message, or let a timer expire.`
       : 'Time stands still until you press play.';
   });
-  /** `(PB1, PB5)`: only the inspector shows the ids of lies and rules. */
-  const ids = / \((?:[A-Z]{1,4}\d+[a-z]?(?:, )?)+\)/g;
   const cause = $derived(
     cluster.event > 0 && (frame.isFrozen || !timeTravel.isPlaying)
-      ? `${frame.cause.replaceAll(ids, '')}.`
+      ? `${withoutRuleIds(frame.cause)}.`
       : '',
   );
 </script>

@@ -110,7 +110,8 @@ describe('a calm cluster', () => {
 
   test('a replica is behind only if it lacks what was committed seconds ago', () => {
     const ahead: Change = { says: { commitIndex: 5 } };
-    const [before, now] = [pictureOf('raft', [{}, {}, {}]), pictureOf('raft', [ahead, ahead, {}])];
+    const before = pictureOf('raft', [{}, {}, {}]);
+    const now = pictureOf('raft', [ahead, ahead, {}]);
     expect(headlineOf(now, after(before, now, 1_000)).topic).toBe('calm');
     expect(words(now, after(before, now, 5_000))).toMatch(/^Cleo is behind/);
   });
@@ -233,6 +234,13 @@ describe('lies', () => {
     const later = headlineOf(now, after(before, now, newsMs + 1));
     expect(later).toMatchObject({ topic: 'partition', offer: 'proof' });
     expect(later.reason).toMatch(/Dan is convicted.$/);
+  });
+
+  test('a screen that has lost the others does not say that they need a leader', () => {
+    const silent: Change = { stale: true };
+    const before = pictureOf('pbft', [{}, {}, {}, {}]);
+    const now = pictureOf('pbft', [convicted, silent, silent, silent]);
+    expect(words(now, after(before, now, 1_000))).toMatch(/\| Too few replicas are reachable/);
   });
 
   test('more liars than tolerated end all claims about commits', () => {

@@ -7,7 +7,7 @@ import { type AnyOutline, protocolNamed } from '#protocols/registry.ts';
 import { isConfirmedLeader } from '#ui/cluster/model/confirmed-state.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
-import { isVoter, mayTakePart, type Reach } from './reach.ts';
+import { isVotingSeat, mayTakePart, type Reach } from './reach.ts';
 
 export type ClusterPicture = Pick<StagePicture, 'header' | 'seats'>;
 
@@ -33,7 +33,7 @@ export function leadershipOf({ terms, instances }: AnyOutline): 'stable' | 'rota
 export function liarsToleratedIn({ header, seats }: ClusterPicture): number {
   const { repliesNeeded, instances } = protocolNamed(header.protocol);
   // With a log, a switch may ask for more answers, but it never changes f.
-  return repliesNeeded(seats.filter(isVoter).length, instances ? header.switches : []) - 1;
+  return repliesNeeded(seats.filter(isVotingSeat).length, instances ? header.switches : []) - 1;
 }
 
 /** Whether it lies, has lied, or has forgotten what it had promised. */
@@ -43,7 +43,7 @@ export const isUntrusted = ({ liar, hasLostWrites }: SeatView): boolean =>
 /** Whether `seat` is a voter that follows `leader` in its term, or is `leader` itself. */
 export function follows(seat: SeatView, leader: SeatView): boolean {
   const { summary } = seat;
-  if (!isVoter(seat) || !summary || summary.term !== leader.summary?.term) return false;
+  if (!isVotingSeat(seat) || !summary || summary.term !== leader.summary?.term) return false;
   return seat === leader || (summary.role === 'follower' && summary.leader === leader.id);
 }
 
@@ -62,13 +62,15 @@ export function claimsOf(
   const { seats, header } = picture;
   const idsOf = (some: readonly SeatView[]) => some.map(({ id }) => id);
   const hasChance = (side: readonly SeatView[]): boolean =>
-    side.filter((seat) => isVoter(seat) && mayTakePart(reach.absences.get(seat.id))).length >=
+    side.filter((seat) => isVotingSeat(seat) && mayTakePart(reach.absences.get(seat.id))).length >=
     header.quorum;
   const sides = keepsRules && isQuorumDecisive(picture, reach) ? reach.sides : [];
   return {
     leader: leaderOf(picture, reach)?.id ?? null,
     canCommit: idsOf(sides.flatMap((side) => committersOf(side, picture, reach))),
-    cannotCommit: idsOf(sides.flatMap((side) => (hasChance(side) ? [] : side.filter(isVoter)))),
+    cannotCommit: idsOf(
+      sides.flatMap((side) => (hasChance(side) ? [] : side.filter(isVotingSeat))),
+    ),
     convicted: idsOf(seats.filter(({ liar }) => liar === 'convicted')),
   };
 }
@@ -103,6 +105,6 @@ function committersOf(
   const hasBadLeader =
     !isRotating && here.some((seat) => seat.summary?.role === 'leader' && !isSound(seat));
   const hasBadLink = faultyLinks.some(({ a }) => side.some(({ id }) => id === a));
-  const sound = here.filter((seat) => isVoter(seat) && isSound(seat));
+  const sound = here.filter((seat) => isVotingSeat(seat) && isSound(seat));
   return sound.length >= header.quorum && !hasBadLeader && !hasBadLink ? sound : [];
 }

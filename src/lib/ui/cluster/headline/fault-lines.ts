@@ -26,7 +26,7 @@ import {
   successionSentence,
   whyAway,
 } from './phrases.ts';
-import { isVoter } from './reach.ts';
+import { isVotingSeat } from './reach.ts';
 import { laggardsOf, type Situation } from './situation.ts';
 import { whys } from './whys.ts';
 
@@ -55,7 +55,7 @@ function othersOf(situation: Situation, away: readonly SeatView[]) {
     const outcome = `${leads(situation, leader)} now.`;
     return { outcome, reason: successionSentence(situation, leader) };
   }
-  const isTurnMissed = leadershipOf(protocol) === 'rotating' && away.some(isVoter);
+  const isTurnMissed = leadershipOf(protocol) === 'rotating' && away.some(isVotingSeat);
   const reason = sentences(
     leader && `${leads(situation, leader)}.`,
     protocol.instances && progressSentence(situation),
@@ -142,17 +142,21 @@ function partitionOutcomeOf(situation: Situation, able: readonly Side[], open: r
     open.length === 1
       ? `Only ${possessive(situation, named)} side can ${verb}.`
       : `${possessive(situation, named, 'Your')} side can ${verb}.`;
-  const { stillLeads } = protocol.terms;
+  return { consequence, reason: sentences(drift || need, leadersSentence(situation, side)) };
+}
+
+/** Who leads `side`, which can commit, and what has become of a leader on another side. */
+function leadersSentence(situation: Situation, side: Side): string {
+  const { leader, formerLeader, up, you, protocol } = situation;
+  const { stillLeads, roles } = protocol.terms;
+  if (!stillLeads || leadershipOf(protocol) !== 'stable') return '';
   const deposed = up.find((seat) => !side.includes(seat) && seat.summary?.role === 'leader');
-  const reason = sentences(
-    drift || need,
-    leader && `${leads(situation, leader)} that side.`,
-    needsLeader(situation) && `That side needs a new ${protocol.terms.roles.leader} first.`,
-    deposed?.summary &&
-      stillLeads &&
-      `${stillLeads(deposed === you ? 'Your replica' : isolated(deposed.name), deposed.summary.term)}.`,
-  );
-  return { consequence, reason };
+  const name = deposed && (deposed === you ? 'Your replica' : isolated(deposed.name));
+  const belief = name && `${stillLeads(name, deposed.summary?.term ?? 0)}.`;
+  if (!leader) return sentences(`That side needs a new ${roles.leader} first.`, belief);
+  if (belief || !formerLeader) return sentences(`${leads(situation, leader)} that side.`, belief);
+  const former = `${clause(situation, [formerLeader], ['led', 'led'])} before.`;
+  return sentences(former, successionSentence(situation, leader));
 }
 
 export function noQuorumLine(situation: Situation): HeadlineLine | null {

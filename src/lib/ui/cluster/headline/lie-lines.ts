@@ -12,11 +12,14 @@ import type { Harm } from './harm.ts';
 import type { HeadlineLine } from './line.ts';
 import {
   clause,
+  goalOf,
+  isStalled,
   leads,
   namesOf,
   needsLeader,
   possessive,
   progressSentence,
+  reachesQuorum,
   seatsWithIds,
   sentences,
 } from './phrases.ts';
@@ -121,6 +124,8 @@ export function convictionLine(situation: Situation): HeadlineLine | null {
 function aftermathSentence(situation: Situation): string {
   const { leader, formerLeader, claims, protocol } = situation;
   const role = protocol.terms.roles.leader;
+  if (isStalled(situation)) return `Nobody can ${goalOf(situation).verb} now.`;
+  if (!reachesQuorum(situation)) return 'Too few replicas are reachable to know how they go on.';
   if (leader && claims.convicted.includes(leader.id)) {
     return `${clause(situation, [leader], ['is', 'are'])} still the ${role}. Only a timeout replaces a ${role}; a conviction does not.`;
   }

@@ -5,7 +5,7 @@ import { formatShortList } from '#ui/base/kit/text/names.ts';
 import { instanceSentence } from '#ui/cluster/model/consensus-instances.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import { isUntrusted, leadershipOf } from './claims.ts';
-import { type Absence, isVoter } from './reach.ts';
+import { type Absence, isVotingSeat } from './reach.ts';
 import type { Situation } from './situation.ts';
 
 /** A predicate for one replica, and for several or for "you": `['leads', 'lead']`. */
@@ -54,7 +54,7 @@ export const isStalled = ({ claims, voters }: Situation): boolean =>
 
 /** Whether this screen has news from enough voters that take part, wherever they are. */
 export const reachesQuorum = ({ up, picture }: Situation): boolean =>
-  up.filter(isVoter).length >= picture.header.quorum;
+  up.filter(isVotingSeat).length >= picture.header.quorum;
 
 export const needsLeader = ({ protocol, leader }: Situation): boolean =>
   leadershipOf(protocol) === 'stable' && !leader;

@@ -28,7 +28,7 @@ export interface Reach {
   readonly faultyLinks: readonly FaultyLink[];
 }
 
-export const isVoter = ({ membership }: SeatView): boolean => membership === 'voter';
+export const isVotingSeat = ({ membership }: SeatView): boolean => membership === 'voter';
 
 /** Whether a replica with this absence, or with none, may be voting now or in a moment. */
 export const mayTakePart = (absence: Absence | undefined): boolean =>
@@ -53,7 +53,7 @@ export function reachOf(seats: readonly SeatView[], isBehindCuts: boolean): Reac
   const sides = links.length === 0 ? [seats] : partitionSidesOf(seats);
   const sideOf = new Map(sides.flatMap((side) => side.map(({ id }) => [id, side])));
   return {
-    voters: seats.filter(isVoter),
+    voters: seats.filter(isVotingSeat),
     up: seats.filter(({ id }) => !absences.has(id)),
     absences,
     sides,

@@ -5,7 +5,7 @@ import { buttonNamed, press } from './room.ts';
 
 /** The phone opens the address in the QR code, and the lecturer compares two numbers. */
 export async function pairRemote(wall: Page, code: string): Promise<Page> {
-  const lead = buttonNamed(wall, 'Lead from your phone');
+  const lead = wall.getByRole('button', { name: /^(Lead from your phone|Remote)$/ });
   await expect(lead.or(buttonNamed(wall, 'Room')).first()).toBeVisible();
   if (!(await lead.isVisible())) await press(buttonNamed(wall, 'Room'));
   await press(lead);

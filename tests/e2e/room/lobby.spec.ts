@@ -95,7 +95,7 @@ test('a room with an agenda is a wall, until its lecturer takes a seat', async (
   await expect(startButton(page)).toHaveText('Start Raft with 3 bots');
   await expectReadableWall(page);
   await startAgenda(page);
-  await expect(page.getByText('How many?')).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'How many?' })).toBeVisible();
   await expectReadableWall(page);
   await press(buttonNamed(page, 'Take a seat'));
   await page.reload();

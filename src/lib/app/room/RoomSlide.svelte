@@ -139,7 +139,7 @@
     {/if}
     <ResultsButton session={screen.session} {lessons} />
     {#if lesson && !isWall}<NotesButton {lessons} />{/if}
-    {#if lessons.isOn}<RemoteButton {header} {actions} {controls} />{/if}
+    {#if lessons.isOn}<RemoteButton {header} {actions} {controls} isBrief />{/if}
     {#if controls.status && isPresenter}
       <PresenterButtons {controls} status={controls.status} />
     {:else if lesson}

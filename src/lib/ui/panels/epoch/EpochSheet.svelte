@@ -85,8 +85,8 @@
   <p class="soft small">
     <Text
       value="{hasLog(running)
-        ? 'The running cluster first commits its own end. Then the next one begins.'
-        : 'The running cluster stops at once, and the next one begins.'}
+        ? 'This cluster first commits its own end.'
+        : 'This cluster stops at once.'}
       Nobody has to join again."
     />
   </p>
@@ -202,7 +202,7 @@
 
   .primary {
     position: sticky;
-    bottom: var(--s3);
+    bottom: 0;
     min-height: 52px;
   }
 </style>

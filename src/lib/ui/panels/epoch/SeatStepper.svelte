@@ -36,7 +36,7 @@
   }
 
   b {
-    min-width: 4.8em;
+    min-width: 5.2em;
     text-align: center;
     white-space: nowrap;
   }

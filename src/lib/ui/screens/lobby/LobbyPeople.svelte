@@ -100,7 +100,7 @@
     flex: 1;
     flex-direction: column;
     min-height: 0;
-    padding-inline: var(--s2);
+    padding: 0 var(--s2) calc(var(--pad) / 2);
     overflow: auto;
   }
 

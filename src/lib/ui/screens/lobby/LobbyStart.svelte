@@ -5,7 +5,7 @@
   import Sheet from '#ui/base/kit/Sheet.svelte';
   import { media } from '#ui/base/kit/styles/media.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import { timeoutsTitle } from '#ui/panels/epoch/epoch-text.ts';
+  import { taglines, timeoutsTitle } from '#ui/panels/epoch/epoch-text.ts';
   import FaultTolerance from '#ui/panels/epoch/FaultTolerance.svelte';
   import LobbySettings from './LobbySettings.svelte';
   import { describeOwnGroup, describeOwnPart } from './lobby-text.ts';
@@ -27,7 +27,7 @@
   {#if !header.facilitator}
     <p>
       <strong><Text value="{header.protocolTitle}:" /></strong>
-      <Text value={familyOf(header.protocol).promise} />
+      <Text value={taglines[header.protocol] ?? familyOf(header.protocol).promise} />
     </p>
   {/if}
   <LobbySettings {view} {actions} />
@@ -42,7 +42,7 @@
           value="{header.facilitation.absences.length === 0
             ? `${header.facilitatorName || 'The facilitator'} starts the cluster.`
             : ''}
-          Keep this page open: the replica of a sleeping phone is missing.
+          Keep this page open, and your device awake.
           {header.recorded ? 'This room records all commands.' : ''}"
         />
       </p>

@@ -124,8 +124,8 @@ export function linkSummaryOf(
   if (!linked) return { tone, text: 'A link is missing' };
   if (path === 'relayed') return { tone, text: 'A link is indirect' };
   if (tripMs === null) return { tone, text: 'Measuring…' };
-  if (tripMs > slowMs) return { tone, text: `A link is slow: ${tripMs} ms` };
-  return { tone, text: `${tripMs <= quickMs ? 'Fast' : 'Good'} links: ${tripMs} ms` };
+  if (tripMs > slowMs) return { tone, text: `A link is slow: ${tripMs}\u00a0ms` };
+  return { tone, text: `${tripMs <= quickMs ? 'Fast' : 'Good'} links: ${tripMs}\u00a0ms` };
 }
 
 const namesShown = 4;

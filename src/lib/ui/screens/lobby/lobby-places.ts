@@ -26,7 +26,7 @@ export function lobbyPlacesOf({ members, seatPlan }: LobbyView): readonly LobbyP
     ...among(seatPlan.bots).map((one) => taken(one, 'bot', '')),
     ...waiting.map((one) => taken(one, 'waiting', 'connecting…')),
     ...untaken(seatPlan.fromHall.length, 'hall', 'from the hall'),
-    ...untaken(seatPlan.missingBots - waiting.length, 'free', 'a guest, or a bot'),
+    ...untaken(seatPlan.missingBots - waiting.length, 'free', 'guest or bot'),
   ];
 }
 

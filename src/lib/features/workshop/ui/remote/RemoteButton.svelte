@@ -16,8 +16,10 @@
     readonly actions: Pick<FacilitatorActions, 'offerPairing' | 'confirmPairing' | 'endPairing'>;
     readonly controls: LessonControls;
     readonly quiet?: boolean;
+    /** For the foot of a lesson, which has many buttons. */
+    readonly isBrief?: boolean;
   }
-  const { header, actions, controls, quiet = true }: Props = $props();
+  const { header, actions, controls, quiet = true, isBrief = false }: Props = $props();
   const { isFounder, mayAddDeputy, pairing, facilitators } = $derived(header.facilitation);
   const hasHelp = $derived(facilitators.some(({ mine, isHere }) => !mine && isHere));
   /** A larger screen may be at the projector, and a remote shows the notes. */
@@ -38,7 +40,7 @@
 {#if isFounder}
   <button class:quiet type="button" aria-haspopup="dialog" onclick={open}>
     {#if !quiet}<Icon name="hand" />{/if}
-    <Text value={hasHelp && quiet ? 'Remote' : 'Lead from your phone'} />
+    <Text value={isBrief || (hasHelp && quiet) ? 'Remote' : 'Lead from your phone'} />
   </button>
 {:else if header.facilitator && !header.group && phone.current}
   <button class:quiet type="button" onclick={() => controls.setRemote(true)}>

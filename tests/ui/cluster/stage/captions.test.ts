@@ -37,6 +37,6 @@ it('describes a node in the terms of PBFT, with its current work', () => {
     detail: { quorum: 3, slots: [slot] },
   });
   expect(seatSentence(seatFixture(1, { summary }), 3, pbft)).toBe(
-    'Ben, backup, view 0, slot 5: prepares 2 of 3, one more, slots to 5, executed to 4',
+    'Ben, backup, view 0, slot 5: prepares 2 of 3, one more, slots to 5, committed to 4',
   );
 });

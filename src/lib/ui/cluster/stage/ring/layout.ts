@@ -212,10 +212,12 @@ function labelSizesOf(style: LabelStyle, { em, nameWidth }: RingSpace): LabelSiz
   // One's own name stands in a pill. Longer names get their room where there is some.
   const name = style.name * clamp(nameWidth + 1, 3.2, 6.5);
   const least = style.statusLines === 0 ? name : Math.max(name, 6.5 * style.status);
+  // A narrower status would break a single word, such as “convicted”.
+  const narrowest = Math.max(least, 5.6 * style.status);
   const widths = [7.5, 9, 11, 14, 17, 21].map((width) => sizeOf(width * style.status, 1));
   return {
     least: sizeOf(least, style.statusLines),
-    larger: [sizeOf(least, 1), ...widths, sizeOf(least, 2)],
+    larger: [sizeOf(narrowest, 1), ...widths, sizeOf(narrowest, 2)],
   };
 }
 

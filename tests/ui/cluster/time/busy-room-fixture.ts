@@ -46,7 +46,9 @@ export function busyRoomPicture(n: number, seats = 5): PictureHistoryInput {
       total: 48,
       holder: 'your replica',
     },
-    forensics: null,
+    convictions: [],
+    lie: null,
+    isForked: false,
     events: [],
   };
 }

@@ -19,7 +19,6 @@ import type {
 import type { LessonParticipant } from '#features/workshop/lessons/participant.ts';
 import { recordWithoutScenes } from '#features/workshop/lessons/scenes/past-scenes.ts';
 import type { OwnAnswer, PublicLessonView } from '#features/workshop/lessons/public-view.ts';
-import { pluralize } from '#ui/base/kit/text/amounts.ts';
 import {
   playerActOf,
   answerChoicesOf,

@@ -1,7 +1,9 @@
 /** A guest's first minute, and axe on the screens that no other test checks on its way. */
 import type { Locator, Page } from '@playwright/test';
 import { expectAccessible } from '../helpers/axe.ts';
+import { startWithBots } from '../helpers/bots.ts';
 import { controlButton, openMenuItem, menuButton } from '../helpers/controls.ts';
+import { replicaOnRing, tellFirstLie, waitForConviction } from '../helpers/demo.ts';
 import { closeDetails, openDetails } from '../helpers/details.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { loadFresh } from '../helpers/navigation.ts';
@@ -100,12 +102,13 @@ test(
     await expect(line).toBeInViewport({ ratio: 1 });
     await expectAccessible(page);
     const why = line.getByRole('button', { name: 'Why?' });
-    await checkSheet(why, /A decision needs 2 replicas|hears no leader/);
+    await checkSheet(why, /A decision needs 2 replicas|reaches no leader/);
     await expect(why).toBeFocused();
     await expect(eventList(ana.page)).toContainText('no longer leads');
     await expectAccessible(ana.page);
     await press(controlButton(ana.page, 'Reconnect'));
     await expectCommandDone(page, 'put colour');
+    await page.keyboard.press('Escape');
     await press(buttonNamed(page, 'Find out'));
     await expect(buttonNamed(page, 'Check what clients saw')).toBeVisible();
     await expectAccessible(page);
@@ -125,6 +128,34 @@ test(
     await page.context().close();
   },
 );
+
+test('a room with a convicted liar is accessible with each popover, and with each tab of the inspector', async ({
+  page,
+}) => {
+  test.slow();
+  const check = (what: string) => test.step(what, () => expectAccessible(page));
+  await startWithBots(page, 4, { protocol: 'pbft', keepWriting: true });
+  for (const name of ['Lie…', 'More lies', 'More faults', 'Clock…', 'Disk…', 'My links', 'Room']) {
+    await press(buttonNamed(page, name));
+    await check(name);
+  }
+  await page.keyboard.press('Escape');
+  await tellFirstLie(page);
+  await waitForConviction([page], 'Ana');
+  await press(buttonNamed(page, 'Partition'));
+  await press(replicaOnRing(page, 'Bot 1'));
+  await expect(buttonNamed(page, 'Move across')).toBeVisible();
+  await check('a replica in a partition');
+  await page.keyboard.press('Escape');
+  await press(buttonNamed(page, 'Heal'));
+  for (const tab of ['Log', 'Events', 'Steps', 'Replica', 'Lies', 'Measured'] as const) {
+    await openDetails(page, tab);
+    await check(tab);
+  }
+  await closeDetails(page);
+  await press(buttonNamed(page, 'Look back'));
+  await check('the past');
+});
 
 test('words explain themselves once per screen; the pictures of all protocols are accessible', async ({
   page,

@@ -1,12 +1,15 @@
 /** The page on a projector, by keyboard and on a phone. */
 import type { Locator, Page } from '@playwright/test';
+import { startWithBots } from '../helpers/bots.ts';
 import { myReplicaPanel, openMenuItem } from '../helpers/controls.ts';
+import { replicaOnRing } from '../helpers/demo.ts';
 import { closeDetails, openDetails } from '../helpers/details.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { pressByKeyboard } from '../helpers/keyboard.ts';
 import {
   beScreen,
   tabAt,
+  expectCommandDone,
   expectEpoch,
   expectLinked,
   fillUpWithBots,
@@ -16,11 +19,12 @@ import {
   press,
   startEpoch,
   startRoom,
+  storedValueCell,
   waitCommitted,
   waitForLeader,
   writeKey,
 } from '../helpers/room.ts';
-import { drawIntervalMs } from '../helpers/screen.ts';
+import { drawIntervalMs, leaderNode } from '../helpers/screen.ts';
 import { expectReadableWall } from '../helpers/wall.ts';
 
 test(
@@ -73,12 +77,15 @@ test('the keyboard is enough to start a room and write a value', async ({ page }
   await expect(page.getByRole('heading', { name: 'Ana is here.' })).toBeVisible();
   await reach('Start Raft');
   await expectEpoch(page, 1);
-  await waitForLeader([{ name: 'Ana', page }]);
+  await expect.poll(() => leaderNode(page)).not.toBeNull();
   await page.keyboard.press('c');
   await expect(page.getByRole('textbox', { name: /^Command/ })).toBeFocused();
   await page.keyboard.type('put by = keyboard');
   await page.keyboard.press('Enter');
-  await waitCommitted([{ name: 'Ana', page }], 'by', 'keyboard');
+  await expectCommandDone(page, 'put by = keyboard');
+  await reach('Details');
+  await expect(storedValueCell(page, 'by')).toHaveText('keyboard');
+  await page.keyboard.press('Escape');
   await reach('Crash');
   await expect(buttonNamed(page, 'Restart')).toBeEnabled();
   // The opposite has taken the place of the button, and kept the focus.
@@ -88,6 +95,42 @@ test('the keyboard is enough to start a room and write a value', async ({ page }
   await expect(page.getByRole('dialog')).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(page.getByRole('dialog')).toBeHidden();
+});
+
+test('the keyboard is enough for faults, lies, a partition and the past, and never loses the focus', async ({
+  page,
+}) => {
+  /** Reaches the button `name` and presses it. Then the button `next` has the focus. */
+  const reach = async (name: string, next?: string): Promise<void> => {
+    await pressByKeyboard(buttonNamed(page, name), 60);
+    if (next) await expect(buttonNamed(page, next)).toBeFocused();
+  };
+  await startWithBots(page, 4, { protocol: 'pbft', keepWriting: true });
+  await reach('More faults');
+  await reach('My links');
+  await page.keyboard.press('Escape');
+  await expect(buttonNamed(page, 'More faults')).toBeFocused();
+  await reach('Lie…');
+  await reach('Start lying', 'Stop lying');
+  await reach('See the proof');
+  await expect(page.getByRole('tab', { name: /^Lies/ })).toBeFocused();
+  await page.keyboard.press('Escape');
+
+  await reach('Partition', 'Heal');
+  await pressByKeyboard(replicaOnRing(page, 'Bot 1'), 60);
+  await reach('Move across');
+  await expect(replicaOnRing(page, 'Bot 1')).toBeFocused();
+  await reach('Heal', 'Partition');
+  await reach('Look back', 'Back to live');
+  await reach('Back to live', 'Look back');
+  await reach('Room');
+  await reach('Legend');
+  await page.keyboard.press('Escape');
+  await expect(buttonNamed(page, 'Room')).toBeFocused();
+  await pressByKeyboard(replicaOnRing(page, 'Bot 1'), 60);
+  await reach('Control Bot 1');
+  await reach('Back to my screen');
+  await expect(myReplicaPanel(page)).toContainText('My replica');
 });
 
 /** How many pixels the page is wider than the screen. */
@@ -207,8 +250,7 @@ test('a room with all its animations causes no errors, and draws no frames for t
   consoleErrors.watch(context);
   const page = await context.newPage();
   await startRoom(page, 'Ana');
-  await press(buttonNamed(page, 'One bot more'));
-  await expect(page.getByText('1 here and 1 bot, 2 seats')).toBeVisible();
+  await fillUpWithBots(page, 2);
   await startEpoch({ tabs: [{ name: 'Ana', page }] });
   await writeKey(page, 'motion', 'on');
   // Of two, the one that is left cannot be elected, so its timer runs down again and again.

@@ -3,6 +3,7 @@ import type { Locator, Page } from '@playwright/test';
 import { present } from '../../setup/present.ts';
 import { showScreenOf, startWithBots, writeAsBackgroundMember } from '../helpers/bots.ts';
 import { controlButton, myReplicaPanel } from '../helpers/controls.ts';
+import { openDetails } from '../helpers/details.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import {
   commandOutcomeLine,
@@ -44,6 +45,7 @@ test('a leader that was cut off sees its dropped entry again, and cannot be cras
   await press(controlButton(page, 'Reconnect'));
   await expectCommandDone(page, 'put fate = dropped');
 
+  await openDetails(page, 'Log');
   const dropped = page.getByTitle(new RegExp(`^${name}, .*dropped`));
   await press(page.getByRole('textbox', { name: 'Command' }));
   await press(commandOutcomeLine(page, 'put fate = dropped').getByRole('button'));
@@ -54,9 +56,12 @@ test('a leader that was cut off sees its dropped entry again, and cannot be cras
   await expectNodeStatus(page, name, /^leader/);
   await expect(controlButton(page, 'Crash')).toBeDisabled();
   await expect(myReplicaPanel(page)).toContainText('You are looking back.');
+  // The first press closes the list of commands.
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('textbox', { name: 'Command' })).toBeFocused();
   await page.keyboard.press('Escape');
   await expect(storedValueCell(page, 'fate')).toHaveText('dropped');
-  await expect(controlButton(page, 'Crash')).toBeVisible();
+  await expect(controlButton(page, 'Crash')).toBeEnabled();
 });
 
 test('the facilitator shows a moment to everybody, plays it, and goes back to live', async ({
@@ -64,6 +69,7 @@ test('the facilitator shows a moment to everybody, plays it, and goes back to li
 }) => {
   await startWithBots(page, 3);
   await writeKey(page, 'lunch', 'soup');
+  await openDetails(page, 'Events');
   await press(
     eventList(page)
       .locator('p', { hasText: /leads term/ })
@@ -74,7 +80,7 @@ test('the facilitator shows a moment to everybody, plays it, and goes back to li
   await showScreenOf(page, 'Bot 1');
   await expect(bar(page)).toContainText('Ana shows you this');
   await press(backToLive(page));
-  await expect(bar(page)).toContainText('Live');
+  await expect(buttonNamed(page, 'Look back')).toBeVisible();
   await showScreenOf(page, 'Ana');
   await expect(buttonNamed(page, 'Everybody sees this')).toBeVisible();
   // The past is played until it has reached the present.

@@ -6,8 +6,9 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import type { BrowserContext } from '@playwright/test';
-import { playFastest } from '../helpers/controls.ts';
+import { controlReplica, playFastest } from '../helpers/controls.ts';
 import { expectAccessible } from '../helpers/axe.ts';
+import { closeDetails, openDetails } from '../helpers/details.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import {
   tabAt,
@@ -94,12 +95,16 @@ test(
       return (await ringNodes(page)).find(({ name }) => name === 'Ben')?.standing ?? '';
     };
     await expect.poll(later).toBe('crashed');
+    await openDetails(page, 'Events');
     await expect(eventList(page)).toContainText("Ben's replica crashed");
     await expectAccessible(page);
+    await closeDetails(page);
     await page.keyboard.press('End');
     await expectNodeStatus(page, 'Ben', /^(backup|primary)/);
+    await openDetails(page, 'Log');
     await expect(page.getByRole('row', { name: /^at the end/ })).toBeVisible();
-    await press(page.getByRole('button', { name: 'Steps and messages' }));
+    await openDetails(page, 'Steps');
+    await press(buttonNamed(page, 'Fill the screen'));
     const executed = { name: /has executed up to command \d+/ };
     await press(page.getByRole('button', executed).last());
     const chosen = await page.getByRole('button', { ...executed, pressed: true }).innerText();
@@ -117,15 +122,14 @@ test(
     await page.getByText('Each replica has its recorded state').waitFor();
     await expect.poll(primary).not.toBe('');
     const old = await primary();
-    await press(page.getByRole('radio', { name: old, exact: true }));
+    await controlReplica(page, old);
     await press(buttonNamed(page, 'Crash'));
-    await press(
-      page.getByRole('radio', { name: old === 'Bot 2' ? 'Bot 1' : 'Bot 2', exact: true }),
-    );
+    await controlReplica(page, old === 'Bot 2' ? 'Bot 1' : 'Bot 2');
     await playFastest(page);
     await press(buttonNamed(page, 'Play'));
     await writeKey(page, 'carried', 'on');
     expect(await primary()).not.toBe(old);
+    await openDetails(page, 'Log');
     await expect(page.getByRole('row', { name: /^at the end/ })).toBeVisible();
   },
 );

@@ -1,15 +1,18 @@
 /** The diagram of all steps and messages, with the recordings behind it. */
 import { startWithBots } from '../helpers/bots.ts';
+import { openDetails } from '../helpers/details.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { press } from '../helpers/room.ts';
+import { buttonNamed, press } from '../helpers/room.ts';
 import { eventList } from '../helpers/screen.ts';
 
 test('steps and messages: an election is found, explained by its recording, and shown again', async ({
   page,
 }) => {
   await startWithBots(page, 3);
+  await openDetails(page, 'Events');
   await expect(eventList(page)).toContainText('leads term');
   await page.keyboard.press('w');
+  await press(buttonNamed(page, 'Fill the screen'));
   const diagram = page.getByRole('dialog', { name: 'Steps and messages' });
   const elected = diagram.getByRole('button', { name: /leads term \d+, elected by/ });
   await press(elected.first());
@@ -26,7 +29,6 @@ test('steps and messages: an election is found, explained by its recording, and 
   await press(step.getByRole('button', { name: 'See the room at this moment' }));
   await expect(diagram).toBeHidden();
   await expect(page.getByText('the room goes on', { exact: true })).toBeVisible();
-  // The same diagram as a panel beside the stage.
-  await press(page.getByRole('button', { name: 'Diagram' }));
+  // The same diagram in the inspector, beside the stage.
   await expect(page.getByRole('region', { name: /^Steps/ })).toContainText(/leads term \d+/);
 });

@@ -5,6 +5,7 @@
 import type { Page } from '@playwright/test';
 import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import { present } from '../../setup/present.ts';
+import { openDetails } from '../helpers/details.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { followLink } from '../helpers/navigation.ts';
 import { fillUpWithBots, sendCommand, startEpoch, startRoom } from '../helpers/room.ts';
@@ -102,6 +103,7 @@ test('a translated room shows a crashed leader, and keeps names and values', asy
   let old = '';
   await expect(async () => (old = present(await leaderNode(page)).name)).toPass();
   const verbatim = /\b(Ana|Bot \d|house|good|morning|Raft)\b/;
+  await openDetails(page, 'Events');
   await translatePage(page, 'Chrome');
   await sendCommand(page, 'put house = good morning');
   await expectEnglishText(page.getByRole('log'), 'put house = good morning');

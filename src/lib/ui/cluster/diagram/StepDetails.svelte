@@ -5,7 +5,7 @@
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import { formatLatency } from '#ui/base/kit/text/durations.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
+  import { getMomentShower } from '#ui/cluster/time/time-travel-context.ts';
   import StateDiff from './StateDiff.svelte';
   import { firstReceivingPointOf } from './keyboard-navigation.ts';
   import { loadRuleText } from './rule-text.ts';
@@ -20,7 +20,7 @@
     readonly onClose: () => void;
   }
   const { point, context, findStep, onChoose, onClose }: Props = $props();
-  const timeTravel = getTimeTravel();
+  const showMoment = getMomentShower();
   const room = getRoomProtocol();
   const received = $derived(point.event?.cause.type === 'receive' ? point.event.cause : null);
   const effect = $derived(firstReceivingPointOf(point));
@@ -87,8 +87,8 @@
   <button
     type="button"
     onclick={() => {
-      timeTravel().show(point.at);
       onClose();
+      showMoment(point.at);
     }}
   >
     See the room at this moment

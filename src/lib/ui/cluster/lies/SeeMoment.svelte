@@ -1,7 +1,7 @@
 <script lang="ts">
   import Icon from '#ui/base/kit/Icon.svelte';
   import type { StageHistory } from '#ui/cluster/time/stage-history.ts';
-  import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
+  import { getMomentShower, getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
 
   /** Looks back at one moment. */
   interface Props {
@@ -10,10 +10,11 @@
   }
   const { momentIn }: Props = $props();
   const timeTravel = getTimeTravel();
+  const showMoment = getMomentShower();
 
   function show() {
     const moment = momentIn(timeTravel().run);
-    if (moment !== null) timeTravel().show(moment);
+    if (moment !== null) showMoment(moment);
   }
 </script>
 

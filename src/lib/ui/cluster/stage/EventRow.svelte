@@ -1,7 +1,7 @@
 <script lang="ts">
   import { type EventLogLine, eventToneLabel } from '#ui/cluster/model/events/event-log.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
-  import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
+  import { getMomentShower } from '#ui/cluster/time/time-travel-context.ts';
   import { formatClockTime } from '#ui/base/kit/text/durations.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import WhyButton from '#ui/base/kit/glossary/WhyButton.svelte';
@@ -15,7 +15,7 @@
   }
   const { line, position }: Props = $props();
   const room = getRoomProtocol();
-  const timeTravel = getTimeTravel();
+  const showMoment = getMomentShower();
   const word = $derived(eventToneLabel(line.tone, room.screen.terms));
 </script>
 
@@ -24,7 +24,7 @@
   class={line.tone}
   class:later={line.moment > position}
   onmousedown={(event) => event.preventDefault()}
-  onclick={({ defaultPrevented }) => defaultPrevented || timeTravel().show(line.moment)}
+  onclick={({ defaultPrevented }) => defaultPrevented || showMoment(line.moment)}
 >
   <button type="button" tabindex="-1">
     <time class="number small"><Text value={formatClockTime(line.at)} /></time>

@@ -11,3 +11,20 @@ export function setTimeTravel(current: () => TimeTravel): void {
 
 /** Shows the past. Read it anew each time. */
 export const getTimeTravel = (): (() => TimeTravel) => getContext<() => TimeTravel>(key);
+
+const coverKey = Symbol('cover');
+
+/** For a part that may cover the stage. `uncover` is called when something in it leads to a moment. */
+export function setStageCover(uncover: () => void): void {
+  setContext(coverKey, uncover);
+}
+
+/** A function that shows a moment on the stage, and brings the stage into sight. */
+export function getMomentShower(): (moment: number) => void {
+  const timeTravel = getTimeTravel();
+  const uncover = getContext<(() => void) | undefined>(coverKey);
+  return (moment) => {
+    timeTravel().show(moment);
+    uncover?.();
+  };
+}

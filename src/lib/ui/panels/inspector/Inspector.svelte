@@ -3,7 +3,9 @@
   import ErrorBoundary from '#ui/base/kit/ErrorBoundary.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
   import { radioGroupStep } from '#ui/base/kit/shortcuts.ts';
+  import { media } from '#ui/base/kit/styles/media.ts';
   import Text from '#ui/base/translation/Text.svelte';
+  import { setStageCover } from '#ui/cluster/time/time-travel-context.ts';
   import { inspectorTabs, type InspectorState } from './inspector-state.svelte.ts';
 
   /** The inspector *Details*: its row of tabs, and the chosen one. The other tabs are not drawn. */
@@ -18,6 +20,10 @@
   const { inspector, convicted, children, onClose }: Props = $props();
   const id = $props.id();
   let tabList: HTMLElement;
+
+  setStageCover(() => {
+    if (matchMedia(media.phone).matches) onClose();
+  });
 
   /** Moves the focus to the chosen tab. */
   export function focus() {

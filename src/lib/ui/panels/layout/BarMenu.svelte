@@ -5,7 +5,6 @@
   import MenuGroup from '#ui/base/kit/MenuGroup.svelte';
   import ThemeToggle from '#ui/base/kit/ThemeToggle.svelte';
   import { isEmbedded } from '#ui/base/share/embed-context.ts';
-  import OpenInSynod from '#ui/base/share/OpenInSynod.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** The one menu of a `TopBar`. It ends with what concerns only this screen. */
@@ -35,9 +34,7 @@
       </button>
     {/if}
     <ThemeToggle isTool />
-    {#if isEmbedded()}
-      <OpenInSynod />
-    {:else}
+    {#if !isEmbedded()}
       <button type="button" onclick={onLeave}>
         <Icon name="out" /><Text value={label === 'Room' ? 'Leave the room' : 'Leave'} />
       </button>

@@ -5,6 +5,7 @@
   import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
   import { media } from '#ui/base/kit/styles/media.ts';
   import { isEmbedded } from '#ui/base/share/embed-context.ts';
+  import OpenInSynod from '#ui/base/share/OpenInSynod.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import type { FaultBudgetView } from '#ui/cluster/lies/forensics.ts';
   import KeepWritingSwitch from '#ui/panels/controls/KeepWritingSwitch.svelte';
@@ -77,6 +78,7 @@
   {/if}
   {#snippet tools()}
     {#if wide.current}{@render mainTools()}{/if}
+    {#if isEmbedded()}<OpenInSynod />{/if}
     <BarMenu label="Menu" onLegend={() => onSheet('legend')} onLeave={onClose}>
       <MenuGroup title="The cluster">
         {#if !wide.current}{@render mainTools()}{/if}

@@ -10,6 +10,7 @@
   import type { SeatView } from '#ui/cluster/model/seat-view.ts';
   import EventList from '#ui/cluster/stage/EventList.svelte';
   import type { ControlsView } from '#ui/panels/controls/controls-view.ts';
+  import { getMomentShower } from '#ui/cluster/time/time-travel-context.ts';
   import ClusterFacts from '#ui/panels/inspector/ClusterFacts.svelte';
   import type { InspectorState } from '#ui/panels/inspector/inspector-state.svelte.ts';
   import InspectorSection from '#ui/panels/inspector/InspectorSection.svelte';
@@ -31,6 +32,7 @@
     readonly onCompare: () => void;
   }
   const { inspector, cluster, view, controls, seatActions, onCompare }: Props = $props();
+  const showMoment = getMomentShower();
   const { timeline, frame, picture, machines, timeTravel } = $derived(cluster);
   const { harness, genesis } = $derived(timeline);
   // The observer is not reactive, but its chart grows only with a frame.
@@ -88,7 +90,7 @@
       linearizability={check?.of === timeline ? check.view : { state: 'idle' }}
       hasLocalReads={view.header.ways.includes('local')}
       onCheck={checkAnswers}
-      onShow={(moment) => timeTravel.show(moment)}
+      onShow={showMoment}
     />
   {/if}
 {/if}

@@ -9,7 +9,7 @@
   import type { SeatView } from '#ui/cluster/model/seat-view.ts';
   import ProtocolScope from '#ui/cluster/protocols/ProtocolScope.svelte';
   import EventList from '#ui/cluster/stage/EventList.svelte';
-  import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
+  import { getMomentShower, getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import ClusterFacts from '#ui/panels/inspector/ClusterFacts.svelte';
   import type { InspectorState } from '#ui/panels/inspector/inspector-state.svelte.ts';
   import InspectorSection from '#ui/panels/inspector/InspectorSection.svelte';
@@ -31,6 +31,7 @@
   const { inspector, view, actions, seatActions, memberChoice, files }: Props = $props();
   const { header } = $derived(view);
   const timeTravel = getTimeTravel();
+  const showMoment = getMomentShower();
   const past = $derived(timeTravel().picture);
   const picture = $derived(past ?? view);
 </script>
@@ -73,7 +74,7 @@
         linearizability={view.linearizability}
         hasLocalReads={header.ways.includes('local')}
         onCheck={actions.startLinearizabilityCheck}
-        onShow={(moment) => timeTravel().show(moment)}
+        onShow={showMoment}
       />
     {/if}
     <InspectorSection title="Health of this tab">

@@ -70,8 +70,8 @@
   }
 
   function close(focus: 'inside' | 'elsewhere') {
-    // Not the field: that would open it again, and with it the keyboard of a phone.
-    if (focus === 'inside' && document.activeElement !== field) sendButton.focus();
+    // The field would open the keyboard of a phone. In the past it is read-only, and the button is disabled.
+    if (focus === 'inside' && document.activeElement !== field) (past ? field : sendButton).focus();
     isOpen = false;
   }
 

@@ -11,7 +11,7 @@ import {
   startRoom,
   type RoomOptions,
 } from './room.ts';
-import { quorumLine, readRoomView } from './screen.ts';
+import { quorumLine } from './screen.ts';
 
 /** Ana opens a room, and starts it with bots. Resolves to its code when all replicas run. */
 export async function startWithBots(
@@ -26,8 +26,6 @@ export async function startWithBots(
     profile,
   );
   if (protocol !== 'raft') await chooseProtocol(page, protocol);
-  // The lobby's number of seats follows the protocol.
-  await expect.poll(async () => (await readRoomView(page, 'header')).protocol).toBe(protocol);
   await fillUpWithBots(page, seats);
   await startEpoch({ tabs: [{ name: 'Ana', page }] });
   await expect(quorumLine(page)).toContainText(`${seats} reachable`);

@@ -13,6 +13,16 @@ export function controlButton(page: Page, label: string): Locator {
   return myReplicaPanel(page).getByRole('button', { name: label, exact: true });
 }
 
+/** The half of the dock that has the inputs, under a protocol without a log. */
+export const myPartPanel = (page: Page): Locator => page.getByRole('region', { name: 'My part' });
+
+/** Opens what the own replica knows, above *My part*. It stays open until a press or the focus leaves. */
+export async function openMyPart(page: Page): Promise<Locator> {
+  const name = /^(What I know|My coin)$/;
+  await press(myPartPanel(page).getByRole('button', { name }));
+  return myPartPanel(page).getByRole('group', { name });
+}
+
 /** Ends the faults of all links of `page`, also if only some are cut. */
 export async function healMyLinks(page: Page): Promise<void> {
   await press((await openMyLinks(page)).getByRole('button', { name: 'Heal all my links' }));

@@ -24,3 +24,11 @@ export async function closeDetails(page: Page): Promise<void> {
   await page.bringToFront();
   await detailsPanel(page).getByRole('button', { name: 'Close the details' }).click();
 }
+
+/** All words of the page with `tab` open, but for the names of the tabs: those are the same under every protocol. */
+export async function wordsWithDetails(page: Page, tab: InspectorTab): Promise<string> {
+  await openDetails(page, tab);
+  const words = await page.locator('body').innerText();
+  const tabs = await detailsPanel(page).getByRole('tablist').innerText();
+  return words.replace(tabs, '').replace(new RegExp(`^${tab}$`, 'm'), '');
+}

@@ -1,7 +1,7 @@
 /** Rooms of real tabs, opened and used through the screen. */
 import type { BrowserContext, Locator, Page } from '@playwright/test';
 import { timingOf, type PaceChoice } from '#protocols/shared/contract/timing.ts';
-import { familyOf, type RoomProtocolName } from '#protocols/registry.ts';
+import { familyOf, protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import { openDetails } from './details.ts';
 import { expect } from './expect.ts';
 import { waitTimeoutMs } from './timeout.ts';
@@ -208,6 +208,9 @@ export async function chooseProtocol(page: Page, protocol: RoomProtocolName): Pr
     await press(group.getByRole('radio', { name: new RegExp(`^${form.title}`) }));
   }
   await closeSettings(page);
+  // A radio button is checked at once. The rest of a lobby follows when the room has the choice.
+  const start = page.getByRole('button', { name: `Start ${protocolNamed(protocol).title}` });
+  await expect(start).toBeVisible();
 }
 
 /** Opens the forms and options of the protocol. */

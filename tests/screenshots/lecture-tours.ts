@@ -7,7 +7,7 @@ import { expect } from '../e2e/helpers/expect.ts';
 import { enterHall, toggleHall, scriptedGuestTarget } from '../e2e/helpers/hall.ts';
 import { answerTextOf } from '../features/workshop/lessons/lesson-text.ts';
 import { pairRemote } from '../e2e/helpers/remote.ts';
-import { beScreen, buttonNamed, press } from '../e2e/helpers/room.ts';
+import { buttonNamed, press } from '../e2e/helpers/room.ts';
 import type { Screenshotter, ScreenshotTour } from './screenshotter.ts';
 
 const tap = (page: Page, name: string) => press(buttonNamed(page, name));
@@ -105,8 +105,10 @@ const hall: ScreenshotTour = async (context, screenshotter) => {
   const wall = await context.newPage();
   await makeAgenda(wall, title, items);
   const code = await startRoomWithAgenda(wall);
+  // A room with an agenda is a wall, whose settings are behind it.
+  await tap(wall, 'Settings');
   await toggleHall(wall);
-  await beScreen(wall);
+  await tap(wall, 'Wall screen');
   const remote = await pairRemote(wall, code);
   const guest = await context.newPage();
   await enterHall(guest, `/#/r/${code}`, 'Ben');

@@ -1,6 +1,15 @@
 /** The screens of rooms with real tabs. Their timing differs from run to run, so all their names begin with `live-`. */
 import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
+import { startWithBots } from '../e2e/helpers/bots.ts';
 import { openMenuItem, menuButton, pressInRoomMenu } from '../e2e/helpers/controls.ts';
+import {
+  nameOfTab,
+  runDemo,
+  tellFirstLie,
+  waitForConviction,
+  waitForFirstCommit,
+} from '../e2e/helpers/demo.ts';
+import { closeDetails, openDetails } from '../e2e/helpers/details.ts';
 import { startLying, waitForPrimary } from '../e2e/helpers/forensics.ts';
 import {
   beScreen,
@@ -9,7 +18,6 @@ import {
   openLobby,
   press,
   startEpoch,
-  openLobbyDetails,
   waitCommitted,
   waitForLeader,
   writeKey,
@@ -17,33 +25,42 @@ import {
 import { replayInPage, saveRun, watchRoom } from '../e2e/helpers/saved-run.ts';
 import type { ScreenshotTour } from './screenshotter.ts';
 
+const inspectorTabs = ['Log', 'Events', 'Steps', 'Replica', 'Lies', 'Measured'] as const;
+
 const raftRoom: ScreenshotTour = async (context, screenshotter) => {
   const room = await openLobby(context, 2);
   const ana = tabAt(room.tabs, 0).page;
   const ben = tabAt(room.tabs, 1).page;
   await screenshotter.screen(ana, 'live-lobby');
   await screenshotter.sheet(buttonNamed(ana, 'Lessons'), 'live-lesson-list', /Keep a score/);
-  await openLobbyDetails(ben);
+  await screenshotter.on('small-phone', ana, 'live-lobby');
+  await screenshotter.sheet(ana.getByRole('button', { name: /^Settings / }), 'live-lobby-settings');
   await screenshotter.screen(ben, 'live-guest-lobby');
+  await screenshotter.sheet(buttonNamed(ben, 'Details'), 'live-lobby-details');
 
   await startEpoch(room);
   // The election is random, and the leader's screen has other controls.
-  if ((await waitForLeader(room.tabs)).page === ben) {
+  const leader = await waitForLeader(room.tabs);
+  for (const page of [ana, ben]) await openDetails(page, 'Replica');
+  if (leader.page === ben) {
     await press(ben.getByRole('button', { name: /^Hand over to/ }));
     await ana.getByRole('button', { name: /^Hand over to/ }).waitFor();
   }
   await writeKey(ana, 'lunch', 'soup');
   await waitCommitted(room.tabs, 'lunch', 'soup');
+  for (const page of [ana, ben]) await closeDetails(page);
   await press(buttonNamed(ana, 'Freeze'));
+  await screenshotter.on('sideways', ana, 'live-room-raft');
   await screenshotter.screen(ana, 'live-room-raft');
-  await screenshotter.panels(ana, 'live-room-raft');
+  await screenshotter.inspector(ana, 'live-room-raft', inspectorTabs);
   await screenshotter.sheet(buttonNamed(ana, 'People'), 'live-people');
-  await screenshotter.sheet(buttonNamed(ana, 'Health'), 'live-health');
-  await screenshotter.sheet(await openMenuItem(ana, 'Room', 'New epoch'), 'live-new-epoch');
+  const changeCluster = await openMenuItem(ana, 'Room', 'Change the cluster…');
+  await screenshotter.sheet(changeCluster, 'live-change-cluster');
   await press(menuButton(ana, 'Room'));
   await screenshotter.screen(ana, 'live-room-menu');
+  await ana.keyboard.press('Escape');
   await screenshotter.sheet(ana.getByRole('button', { name: /show code and QR/ }), 'live-invite');
-  await pressInRoomMenu(ana, 'Hand time to the people');
+  await press(buttonNamed(ana, 'Hand time over'));
   await screenshotter.screen(ben, 'live-room-by-hand');
   await pressInRoomMenu(ana, 'Wall screen');
   await screenshotter.screen(ana, 'live-wall');
@@ -62,10 +79,11 @@ const pbftRoom: ScreenshotTour = async (context, screenshotter) => {
   await startLying(ben, 'G9');
   await writeKey(ana, 'lunch', 'soup');
   await waitCommitted(room.tabs, 'lunch', 'soup');
+  for (const page of [ana, ben]) await closeDetails(page);
   await press(buttonNamed(ana, 'Freeze'));
   await screenshotter.screen(ana, 'live-room-pbft');
   await screenshotter.screen(ben, 'live-liar');
-  await screenshotter.panels(ben, 'live-liar', /Mine/);
+  await screenshotter.inspector(ben, 'live-liar', ['Lies']);
 
   const file = await saveRun(ana);
   for (const { page } of room.tabs) await page.close();
@@ -76,11 +94,41 @@ const pbftRoom: ScreenshotTour = async (context, screenshotter) => {
   await screenshotter.screen(page, 'live-saved-run');
 };
 
+const demo: ScreenshotTour = async (context, screenshotter) => {
+  const first = await context.newPage();
+  await first.goto('/');
+  const tabs = await runDemo(first, 'pbft');
+  const other = tabAt(tabs, 1);
+  await Promise.all(tabs.map(waitForFirstCommit));
+  await screenshotter.on('window', first, 'live-demo');
+  await screenshotter.screen(first, 'live-demo');
+  await tellFirstLie(first);
+  await waitForConviction(tabs, await nameOfTab(first));
+  await press(buttonNamed(first, 'Freeze'));
+  await screenshotter.screen(first, 'live-conviction-liar');
+  await screenshotter.on('window', other, 'live-conviction');
+  await screenshotter.screen(other, 'live-conviction');
+  await screenshotter.inspector(other, 'live-conviction', ['Lies']);
+};
+
+const partition: ScreenshotTour = async (context, screenshotter) => {
+  const page = await context.newPage();
+  await startWithBots(page, 5);
+  await writeKey(page, 'lunch', 'soup');
+  await press(buttonNamed(page, 'Partition'));
+  await buttonNamed(page, 'Heal').waitFor();
+  await screenshotter.screen(page, 'live-partition');
+  await press(buttonNamed(page, 'Heal'));
+  await press(buttonNamed(page, 'Look back'));
+  await screenshotter.screen(page, 'live-look-back');
+};
+
 const lessonRoom: ScreenshotTour = async (context, screenshotter) => {
   const room = await openLobby(context, 2);
   const wall = tabAt(room.tabs, 0).page;
   const ben = tabAt(room.tabs, 1).page;
   await beScreen(wall);
+  await screenshotter.on('projector', wall, 'live-wall-lobby');
   await press(buttonNamed(wall, 'Lessons'));
   await press(wall.getByRole('button', { name: twoAreLeftLesson.title }));
   await buttonNamed(ben, 'No. Pizza has to wait.').waitFor();
@@ -104,6 +152,8 @@ const groups: ScreenshotTour = async (context, screenshotter) => {
 export const roomTours = {
   'raft-room': raftRoom,
   'pbft-room': pbftRoom,
+  demo,
+  partition,
   'lesson-room': lessonRoom,
   groups,
 };

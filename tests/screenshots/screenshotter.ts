@@ -1,6 +1,8 @@
 /** Takes screenshots of one screen on each device and in each colour scheme, without loading it again. */
 import type { BrowserContext, Locator, Page } from '@playwright/test';
-import { buttonNamed, press } from '../e2e/helpers/room.ts';
+import type { InspectorTab } from '#ui/panels/inspector/inspector-state.svelte.ts';
+import { closeDetails, openDetails } from '../e2e/helpers/details.ts';
+import { press } from '../e2e/helpers/room.ts';
 import { projectorViewport } from '../e2e/helpers/wall.ts';
 
 /** Visits some screens, and photographs each. */
@@ -15,6 +17,10 @@ const devices = {
   phone: { width: 390, height: 844 },
   sideways: { width: 844, height: 390 },
   'small-phone': { width: 360, height: 640 },
+  // One of four on a laptop.
+  window: { width: 683, height: 384 },
+  // The frame that *Share* offers.
+  slide: { width: 1024, height: 576 },
   projector: projectorViewport,
 } as const;
 
@@ -81,22 +87,16 @@ export class Screenshotter {
     await press(opener);
     await page.getByRole('dialog').filter({ hasText: text }).waitFor();
     await this.screen(page, name);
-    await press(buttonNamed(page, 'Close'));
+    await press(page.getByRole('dialog').getByRole('button', { name: 'Close', exact: true }));
   }
 
-  /** The phone held sideways, and each of the panels that a phone shows one at a time: those with `titles`, or all. */
-  async panels(page: Page, name: string, titles: RegExp = /./): Promise<void> {
-    await use(page, 'sideways');
-    await this.#capture(page, `${name}.sideways`, 'light');
-    await use(page, 'phone');
-    const tabs = page.locator('nav[aria-label=Panels] button');
-    for (const tab of await tabs.filter({ hasText: titles }).all()) {
-      await press(tab);
-      const title = (await tab.innerText()).toLowerCase().replaceAll(' ', '-');
-      await this.#capture(page, `${name}.phone-${title}`, 'light');
+  /** Photographs each of the inspector's `tabs`, and closes it. */
+  async inspector(page: Page, name: string, tabs: readonly InspectorTab[]): Promise<void> {
+    for (const tab of tabs) {
+      await openDetails(page, tab);
+      await this.screen(page, `${name}-details-${tab.toLowerCase()}`);
     }
-    if ((await tabs.count()) > 0) await press(tabs.first());
-    await use(page, 'laptop');
+    await closeDetails(page);
   }
 
   async #capture(page: Page, name: string, colorScheme: 'light' | 'dark'): Promise<void> {

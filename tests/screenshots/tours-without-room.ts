@@ -3,12 +3,15 @@ import type { Page } from '@playwright/test';
 import { families, type ProtocolName } from '#protocols/registry.ts';
 import { scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
 import { runningClusterSetup, loadScenario } from '#ui/screens/alone/scenarios.ts';
+import { controlReplica } from '../e2e/helpers/alone.ts';
 import {
   pressInFileMenu,
   setEditorText,
   sourceWithoutHeartbeats,
 } from '../e2e/helpers/code-page.ts';
-import { controlButton } from '../e2e/helpers/controls.ts';
+import { controlButton, openMenuItem } from '../e2e/helpers/controls.ts';
+import { replicaOnRing } from '../e2e/helpers/demo.ts';
+import { closeDetails, openDetails } from '../e2e/helpers/details.ts';
 import { pressInMoreFaults, buttonNamed, openMyLinks, press } from '../e2e/helpers/room.ts';
 import type { ScreenshotTour } from './screenshotter.ts';
 
@@ -28,11 +31,11 @@ async function open(page: Page, address: string, text: string | RegExp): Promise
 /** Shows what *Try alone* opens with, standing still. */
 async function openAlone(page: Page, protocol: ProtocolName): Promise<void> {
   const link = scriptLinkOf(runningClusterSetup(protocol).scenario.script);
-  await open(page, link ?? '', 'Real protocol code');
+  await open(page, link ?? '', 'More faults');
 }
 
 async function openScenario(page: Page, path: string): Promise<void> {
-  await open(page, `#/scenarios/${path}`, 'Real protocol code');
+  await open(page, `#/scenarios/${path}`, 'More faults');
 }
 
 async function goToLastStop(page: Page): Promise<void> {
@@ -67,8 +70,12 @@ const pages: ScreenshotTour = async (context, screenshotter) => {
   await screenshotter.screen(page, 'not-found');
   await open(page, 'embed.html#/scenarios/raft/lost-write', 'Open in Synod');
   await screenshotter.screen(page, 'embedded-scenario');
+  await screenshotter.on('slide', page, 'embedded-scenario');
+  await open(page, 'embed.html#/alone/pbft', 'Open in Synod');
+  await screenshotter.on('slide', page, 'live-embedded-alone');
   await open(page, 'embed.html#/lessons/who-takes-over', 'Open in Synod');
   await screenshotter.screen(page, 'embedded-lesson');
+  await screenshotter.on('slide', page, 'embedded-lesson');
   await open(page, '#/lessons/who-takes-over', 'Guess first');
   await press(buttonNamed(page, 'Share'));
   await screenshotter.screen(page, 'live-share');
@@ -102,30 +109,36 @@ const protocols: ScreenshotTour = async (context, screenshotter) => {
     const [{ name }] = forms;
     await openAlone(page, name);
     await screenshotter.screen(page, `alone-${name}`);
-    await screenshotter.panels(
-      page,
-      `alone-${name}`,
-      /^(?!\s*(Mine|Write|Input|State|Events|Run))/,
-    );
+    await screenshotter.inspector(page, `alone-${name}`, ['Log']);
   }
 };
 
 const sheets: ScreenshotTour = async (context, screenshotter) => {
   const page = await context.newPage();
   await openAlone(page, 'pbft');
-  await screenshotter.panels(page, 'controls');
   await press(buttonNamed(page, 'Partition'));
   await screenshotter.screen(page, 'partition');
   await press(buttonNamed(page, 'Heal'));
-  await screenshotter.sheet(buttonNamed(page, 'Legend'), 'legend');
-  await screenshotter.sheet(button(page, /^Ben, /), 'seat');
-  await screenshotter.sheet(buttonNamed(page, 'New epoch'), 'new-epoch-alone');
+  await screenshotter.sheet(await openMenuItem(page, 'Menu', 'Legend'), 'legend');
+  const changeCluster = await openMenuItem(page, 'Menu', 'Change the cluster…');
+  await screenshotter.sheet(changeCluster, 'change-cluster-alone');
   await screenshotter.sheet(page.locator('[data-word][role]').first(), 'glossary');
-  await press(buttonNamed(page, 'Measured'));
+  // This popover closes when the window changes its size.
+  await press(replicaOnRing(page, 'Ben'));
+  await screenshotter.on('laptop', page, 'replica-popover');
+  await press(page.getByRole('dialog').getByRole('button', { name: 'Details' }));
+  await screenshotter.screen(page, 'seat');
+  await openDetails(page, 'Measured');
   await press(buttonNamed(page, 'Check what clients saw'));
   await page.getByText(/One order explains/).waitFor();
   await screenshotter.screen(page, 'measures');
-  await press(buttonNamed(page, 'Close'));
+  await closeDetails(page);
+  await press(page.getByRole('textbox', { name: /^Command/ }));
+  await screenshotter.screen(page, 'commands');
+  await page.keyboard.press('Escape');
+  await press(buttonNamed(page, 'Look back'));
+  await screenshotter.screen(page, 'time-bar');
+  await press(buttonNamed(page, 'Show the log'));
   await press(controlButton(page, 'Lie…'));
   await buttonNamed(page, 'Start lying').waitFor();
   await screenshotter.screen(page, 'lie-menu');
@@ -157,8 +170,8 @@ const disks: ScreenshotTour = async (context, screenshotter) => {
   const { script } = (await loadScenario('raft', 'lying-disk')).scenario;
   for (const [name, until] of Object.entries({ kept: 290, lost: 390, fork: 690 })) {
     const steps = script.steps.filter(({ at }) => at <= until);
-    await open(page, scriptLinkOf({ ...script, steps, until }) ?? '', 'lying disk');
-    await press(page.getByRole('radio', { name: 'S2', exact: true }));
+    await open(page, scriptLinkOf({ ...script, steps, until }) ?? '', 'More faults');
+    await controlReplica(page, 'S2');
     await screenshotter.screen(page, `disk-${name}`);
   }
 };
@@ -173,16 +186,20 @@ const scenarios: ScreenshotTour = async (context, screenshotter) => {
   }
   await openScenario(page, 'raft/lost-write');
   await goToLastStop(page);
-  await press(buttonNamed(page, 'Steps and messages'));
+  await openDetails(page, 'Steps');
+  await press(buttonNamed(page, 'Fill the screen'));
   await press(page.getByRole('dialog').getByRole('button', { name: /leads term 2/ }));
   await press(buttonNamed(page, 'State before and after'));
   await page.getByRole('row', { name: /^Role/ }).waitFor();
   await screenshotter.screen(page, 'diagram');
+  await page.keyboard.press('Escape');
+  await closeDetails(page);
   await openScenario(page, 'raft/figure-8-by-hand');
   await press(page.locator('section[aria-label=S1] button', { hasText: 'Stand for election' }));
   await screenshotter.screen(page, 'by-hand');
   await openScenario(page, 'raft/figure-8');
   await goToLastStop(page);
+  await openDetails(page, 'Events');
   await screenshotter.sheet(
     buttonNamed(page, 'Compare two branches'),
     'branches',
@@ -198,7 +215,7 @@ const lesson: ScreenshotTour = async (context, screenshotter) => {
   await press(buttonNamed(page, 'Ana: Crash'));
   await buttonNamed(page, 'Next step').waitFor(slowly);
   await screenshotter.screen(page, 'live-lesson-alone');
-  await screenshotter.panels(page, 'live-lesson-alone');
+  await screenshotter.on('sideways', page, 'live-lesson-alone');
 };
 
 const code: ScreenshotTour = async (context, screenshotter) => {

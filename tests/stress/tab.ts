@@ -60,13 +60,14 @@ export class StressTab {
     });
   }
 
-  /** Accepts the timeouts that the lobby proposes; resolves to their description. */
+  /** Accepts the timeouts that the lobby proposes under *Details*; resolves to their description. */
   takeMeasuredPace(): Promise<string> {
     return pollUntil('a measured pace is proposed', () =>
       this.inPage(async () => {
         const buttons = [...document.querySelectorAll('button')];
         const take = buttons.find(({ textContent }) => textContent.includes('Use these timeouts'));
-        take?.click();
+        const details = buttons.find(({ textContent }) => textContent.trim() === 'Details');
+        (take ?? details)?.click();
         return take?.previousElementSibling?.textContent ?? null;
       }),
     );
@@ -78,6 +79,8 @@ export class StressTab {
       async ({ synod }, chosen, rules) => {
         if (chosen) await synod.screen?.facilitatorActions.chooseProfile(chosen);
         await synod.screen?.facilitatorActions.chooseProtocol(rules);
+        // Otherwise bots would join a small room.
+        await synod.screen?.facilitatorActions.chooseSeats(1);
         await synod.screen?.facilitatorActions.start();
       },
       profile,

@@ -71,7 +71,7 @@ const benchmarks = () => [
     .option('--screens', screensHelp)
     .action(running((run) => run.measureHall)),
 
-  benchmark('idle', 'Processor time of visible tabs in an idle room')
+  benchmark('idle', 'Processor time of visible tabs in a resting room')
     .addOption(integerOption('--tabs <count>', 'visible tabs', [1, 31]).default(5))
     .addOption(repeat())
     .action(running((run) => run.measureIdle)),

@@ -47,6 +47,9 @@ export async function openBenchTabs(
     async ([protocol, pace]) => {
       await synod.screen?.facilitatorActions.chooseProtocol(protocol);
       await synod.screen?.facilitatorActions.chooseProfile(pace);
+      // Otherwise bots would join a small room, and it would write by itself.
+      await synod.screen?.facilitatorActions.chooseSeats(1);
+      await synod.screen?.facilitatorActions.keepWriting(false);
       await synod.screen?.facilitatorActions.start();
     },
     [protocol, pace] as const,
@@ -84,7 +87,6 @@ async function enter(
     name,
   ] as const);
   await page.waitForFunction(() => synod.screen !== null, undefined, { timeout: 30_000 });
-  if (!code) await page.evaluate(() => synod.screen?.facilitatorActions.keepWriting(false));
   return page;
 }
 

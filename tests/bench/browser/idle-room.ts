@@ -1,4 +1,4 @@
-/** Measures a visible tab in an idle room: processor time of all browser processes, in per cent of a core. */
+/** Measures a visible tab in a resting room: processor time of all browser processes, in per cent of a core. */
 import type { Page } from '@playwright/test';
 import { median, type ResultRow } from './commit-benchmark.ts';
 import { leaderOf, openBenchTabs } from './bench-tabs.ts';
@@ -8,10 +8,13 @@ interface IdleOptions {
   readonly done: (round: number) => void;
 }
 
-/** Time until the browser has compiled code that runs a few times a second. */
-const warmMs = 120_000;
+/** A room rests after two minutes. By then, the browser has also compiled the code that runs a few times a second. */
+const untilResting = { polling: 1_000, timeout: 180_000 };
 /** Several of the periods in which an idle screen changes. */
 const measureMs = 12_000;
+
+/** Runs in the page. */
+const isResting = () => synod.screen?.view?.header.writing === 'resting';
 
 /** Processor time of all browser processes so far, in seconds. */
 export async function browserCpuSeconds(page: Page): Promise<number> {
@@ -34,15 +37,19 @@ export async function cpuPercentPerPage(pages: readonly Page[]): Promise<number>
   return (seconds * 100_000) / (performance.now() - startedAt) / pages.length;
 }
 
-/** Measures `n` visible tabs with Raft at the Wi-Fi pace; then the same tabs with a static picture of a room. */
+/**
+ * Measures `n` visible tabs with Raft at the Wi-Fi pace, whose room has written by itself and now rests; then the same
+ * tabs with a static picture of a room.
+ */
 export async function benchIdleRoom(
   url: string,
   n: number,
   options: IdleOptions,
 ): Promise<ResultRow> {
   const tabs = await openBenchTabs(url, n, 'raft', 'wifi');
-  const leader = await leaderOf(tabs);
-  await leader.waitForTimeout(warmMs);
+  await leaderOf(tabs);
+  await tabs.pages[0]?.evaluate(() => synod.screen?.facilitatorActions.keepWriting(true));
+  for (const page of tabs.pages) await page.waitForFunction(isResting, null, untilResting);
   const figures = { room: [] as number[], reduced: [] as number[], picture: [] as number[] };
   const measure = async (what: keyof typeof figures): Promise<void> => {
     figures[what].push(await cpuPercentPerPage(tabs.pages));
@@ -52,6 +59,7 @@ export async function benchIdleRoom(
       await Promise.all(tabs.pages.map((page) => page.emulateMedia({ reducedMotion })));
       await measure(reducedMotion === 'reduce' ? 'reduced' : 'room');
     }
+    if (!(await tabs.pages[0]?.evaluate(isResting))) throw new Error('the room writes again');
     options.done(round);
   }
   await Promise.all(tabs.pages.map((page) => page.goto(`${url}/pictures/preview.png`)));

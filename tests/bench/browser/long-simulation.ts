@@ -42,14 +42,17 @@ export async function benchLongSimulation(url: string, events: number): Promise<
   await page.goto(
     `${url}/${scriptLinkOf({ ...clusterSetup('raft').scenario.script, steps, until })}`,
   );
-  const secondsToOpenTheLink = await secondsFor(event);
+  const secondsToOpenTheLink = await secondsFor(async () => {
+    await page.getByRole('button', { name: 'Look back' }).click();
+    await event();
+  });
   const last = await event();
   const times: number[] = [];
   for (let i = 0; i < 20; i++) times.push(await back(page));
   if ((await event()) !== last - times.length) throw new Error('a step back did not happen');
   const secondsToBranch = await secondsFor(async () => {
     await page.getByRole('button', { name: 'Crash', exact: true }).click();
-    await page.getByText('(you are here)').waitFor();
+    await page.getByRole('button', { name: 'Branches' }).waitFor();
   });
   await browser.close();
   return {

@@ -78,8 +78,10 @@ export async function benchSeekSavedRun(
   for (let round = 1; round <= repeat; round++) {
     for (const share of [0.9, 0.1, 0.5, 0.3, 0.7]) jumps.push(await jump(page, share));
     await page.keyboard.press('w');
+    await page.getByRole('button', { name: 'Fill the screen' }).click();
     rates.diagram.push(await scrolled(page, 'section[aria-label^="Steps"]'));
     await page.keyboard.press('Escape');
+    await page.getByRole('button', { name: 'Close the details' }).click();
     const empty = await context.newPage();
     await empty.setContent(
       '<div id="box" style="height:90vh;overflow:auto"><p style="height:1e6px">',

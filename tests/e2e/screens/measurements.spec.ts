@@ -32,12 +32,9 @@ test('the inspector has the measured messages by kind, beside theory and other p
   await expect(panel).toContainText(/Measured: [\d.]+ messages for /);
   await expect(panel).toContainText(/heory predicts for an entry /);
   // A timeout may add messages, so only theory is exact here.
-  await expect(panel.getByRole('region', { name: /^Messages per/ }).locator('tbody tr')).toHaveText([
-    /\d\.\d+\s*2\s*2\s*$/,
-    /\d\.\d+\s*2\s*2\s*$/,
-    /\d\.\d+\s*2\s*–\s*$/,
-    /\d\.\d+\s*2\s*–\s*$/,
-  ]);
+  await expect(panel.getByRole('region', { name: /^Messages per/ }).locator('tbody tr')).toHaveText(
+    [/\d\.\d+\s*2\s*2\s*$/, /\d\.\d+\s*2\s*2\s*$/, /\d\.\d+\s*2\s*–\s*$/, /\d\.\d+\s*2\s*–\s*$/],
+  );
   await expect(panel).toContainText(/One decision in other protocols, also with n = 3.* = \d+/s);
   await expect(apart(panel, 'elections')).toHaveText(/^[1-9]\d*$/);
 });

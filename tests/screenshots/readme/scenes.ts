@@ -13,12 +13,11 @@ import {
   openLobby,
   press,
   startEpoch,
-  waitCommitted,
   waitForLeader,
   tabsExcept,
   writeKey,
 } from '../../e2e/helpers/room.ts';
-import { expectNodeStatus } from '../../e2e/helpers/screen.ts';
+import { expectNodeStatus, readRoomView } from '../../e2e/helpers/screen.ts';
 import { tabsScene } from './tabs-scene.ts';
 
 /** Resolves to the bytes of the picture. */
@@ -81,7 +80,7 @@ const workshop: ReadmeScene = async (context) => {
   return inOneRow(context, [await shoot(wall, 1280, 720), await shoot(tabAt(guests, 0), 360, 640)]);
 };
 
-/** The screen of a PBFT primary that sent two proposals for one slot, and is convicted. */
+/** The screen of a PBFT primary that sent two proposals for one slot, and is convicted. Its ring shows who was told what. */
 const liar: ReadmeScene = async (context) => {
   const room = await openLobby(context, 4, { protocol: 'pbft' });
   await startEpoch(room);
@@ -90,9 +89,10 @@ const liar: ReadmeScene = async (context) => {
   await writeKey(tabAt(honest, 0).page, 'drink', 'tea');
   await startLying(primary.page, 'PB1');
   await writeKey(tabAt(honest, 0).page, 'lunch', 'soup');
-  await waitCommitted(honest, 'lunch', 'soup');
   await expectConvicted(room.tabs, [primary.name]);
   await expectNodeStatus(primary.page, primary.name, /convicted/);
+  await expect.poll(async () => (await readRoomView(primary.page, 'lie'))?.isProven).toBe(true);
+  await expect(buttonNamed(primary.page, 'See the proof')).toBeVisible();
   return shoot(primary.page, 1366, 768);
 };
 

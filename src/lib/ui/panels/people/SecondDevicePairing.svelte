@@ -37,8 +37,8 @@
     </div>
     <p class="small">
       <Text
-        value="Or join the room there, and type this code under
-        “{isRunning ? 'Facilitators' : 'More'}”:"
+        value="Or join the room there, open the menu “Room”, and type this code under
+        “{isRunning ? 'Facilitators…' : 'Pair as a second device'}”:"
       />
     </p>
     <p class="large mono" data-device-code translate="no">{pairing.code}</p>

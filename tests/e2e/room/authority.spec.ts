@@ -2,6 +2,7 @@
  * The sheets and buttons by which a room gets other facilitators. Each needs a second person, so only real tabs can draw
  * them. The rules are in room-simulation/stories/authority.test.ts.
  */
+import type { Page } from '@playwright/test';
 import { roomAbandonedAfterMs } from '#runtime/room/config/facilitator-presence.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { waitTimeoutMs } from '../helpers/timeout.ts';
@@ -13,6 +14,8 @@ import {
   press,
   type NamedTab,
 } from '../helpers/room.ts';
+
+const startButton = (page: Page) => page.getByRole('button', { name: /^Start Raft/ });
 
 test(
   '[T1] the founder adds and withdraws a second device and a deputy; without her, people move together',
@@ -35,9 +38,9 @@ test(
     await ana.getByLabel('Person for a new deputy').selectOption({ label: 'Ben' });
     await press(buttonNamed(ana, 'Make deputy'));
     await press(buttonNamed(ana, 'Give all controls?'));
-    for (const page of [ben, phone]) await expect(buttonNamed(page, 'Start Raft')).toBeVisible();
+    for (const page of [ben, phone]) await expect(startButton(page)).toBeVisible();
     for (const name of ['Ben', 'Phone']) await press(buttonNamed(ana, `Withdraw ${name}`));
-    for (const page of [ben, phone]) await expect(buttonNamed(page, 'Start Raft')).toBeHidden();
+    for (const page of [ben, phone]) await expect(startButton(page)).toBeHidden();
 
     await ana.goto('about:blank');
     const move = buttonNamed(ben, 'Move to a new room');

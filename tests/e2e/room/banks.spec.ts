@@ -51,6 +51,7 @@ test(
     const cleo = page(2);
     const remote = await pairRemote(wall, code);
     // The first round and the end are played by keyboard.
+    await tabTo(wall, 'Room');
     await tabTo(wall, 'Two banks');
     const second = wall.getByRole('radiogroup', { name: 'Protocol of Hill Bank' });
     await press(second.getByRole('radio', { name: 'Zab' }));

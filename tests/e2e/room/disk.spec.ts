@@ -1,6 +1,7 @@
 /** The pictures of a disk that lies, in one tab with bots. With Bot 2 down, every commit needs Ana and Bot 1. */
 import { present } from '../../setup/present.ts';
 import { controlButton, myReplicaPanel } from '../helpers/controls.ts';
+import { closeDetails, openDetails } from '../helpers/details.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import {
   commandOutcomeLine,
@@ -30,13 +31,16 @@ test('[DKS5] the screen shows what a lying disk keeps and loses, and the saved r
   await expect(myReplicaPanel(page)).toContainText('a committed entry may be lost');
   await press(controlButton(page, 'Make my disk lie'));
   await writeKey(page, 'lunch', 'pizza');
+  await openDetails(page, 'Log');
   await expect(storedValueCell(page, 'lunch')).toHaveText('pizza');
   const diskPanel = page.getByRole('group', { name: 'Lying disk' });
   await expect(diskPanel).toContainText(/\d+ writes? exists? only in memory/);
   const laptop = present(page.viewportSize());
+  await closeDetails(page);
   await page.setViewportSize({ width: 360, height: 640 });
   await expect(diskPanel).toBeInViewport();
   await page.setViewportSize(laptop);
+  await openDetails(page, 'Log');
   await expect(page.getByTitle(/^Ana, .*only in memory: .*pizza/).first()).toBeVisible();
   await expect(page.getByTitle(/^Bot 1, .*only in memory/)).toHaveCount(0);
 
@@ -45,6 +49,7 @@ test('[DKS5] the screen shows what a lying disk keeps and loses, and the saved r
   for (const name of ['Bot 2', 'Ana']) await pressAs(name, 'Restart');
   await sendCommand(page, 'get lunch');
   await expect(commandOutcomeLine(page, 'get lunch')).toContainText('= tea');
+  await openDetails(page, 'Log');
   await expect(page.getByRole('group', { name: 'Replicas disagree' })).toBeVisible();
   await expectNodeStatus(page, 'Ana', /lying disk.*lost writes/);
 

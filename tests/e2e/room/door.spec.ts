@@ -69,7 +69,6 @@ test(
     await expect(heading(stranger)).toHaveText('This room is locked');
 
     await openPeople(ana);
-    // If Ana leads, her own panel has a button of this name too.
     const remove = ana.getByRole('dialog').getByRole('button', { name: 'Remove Ben' });
     await press(remove);
     await expect(heading(ben)).toHaveText('The facilitator removed you from this room');
@@ -96,7 +95,7 @@ test('[T7] silent sockets do not block Start, and two presses remove them', asyn
     sockets.push(socket);
   }
   await expect(page.getByText('There is no link to Eve and 2 others')).toBeVisible();
-  await press(buttonNamed(page, 'Start without Eve and 2 others'));
+  await press(buttonNamed(page, 'Start Raft with 2 bots'));
   await expectEpoch(page, 1);
 
   await openPeople(page);

@@ -86,11 +86,13 @@ test(
     const ana = tabAt(room.tabs, 0);
     const ben = { name: 'Ben', page: await bare.newPage() };
     await joinRoom(ben.page, room, 'Ben');
-    await openLobbyDetails(ben.page);
     const tabs = [ana, ben];
     for (const { page } of tabs) {
       await expectLinked(page, 2);
+      await expect(page.getByText('A link is indirect')).toBeVisible();
+      await openLobbyDetails(page);
       await expect(page.getByText(/connected through the server/)).toBeVisible();
+      await page.keyboard.press('Escape');
     }
     await startEpoch({ tabs });
     await writeKey(ben.page, 'without', 'WebRTC');

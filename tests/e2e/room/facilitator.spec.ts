@@ -9,6 +9,7 @@ import {
   myReplicaPanel,
   pressInRoomMenu,
 } from '../helpers/controls.ts';
+import { openDetails } from '../helpers/details.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { freezeRoom, pendingMessageButton } from '../helpers/frozen-room.ts';
 import {
@@ -19,25 +20,32 @@ import {
   buttonNamed,
   press,
   sendCommand,
-  startEpoch,
   startRoom,
   storedValueCell,
+  unfoldRow,
   writeKey,
 } from '../helpers/room.ts';
 import { showScreenOf, startWithBots } from '../helpers/bots.ts';
 import { replayFile, saveRun } from '../helpers/saved-run.ts';
 import { expectNodeStatus, leaderNode, quorumLine } from '../helpers/screen.ts';
 
-async function planEpoch(page: Page, epoch: number) {
-  await pressInRoomMenu(page, 'New epoch');
-  return page.getByRole('dialog', { name: `Epoch ${epoch}` });
+async function planEpoch(page: Page) {
+  await pressInRoomMenu(page, 'Change the cluster…');
+  return page.getByRole('dialog', { name: 'Change the cluster' });
+}
+
+async function startEmpty(page: Page): Promise<void> {
+  await unfoldRow(page, 'Keys and values');
+  await press(page.getByRole('radio', { name: /Started empty/ }));
+  await press(page.getByRole('button', { name: /^Start Raft/ }));
 }
 
 test('the lobby offers every protocol', async ({ page }) => {
   await startRoom(page, 'Ana');
   for (const protocol of protocolNames) {
     await chooseProtocol(page, protocol);
-    await expect(buttonNamed(page, `Start ${protocolNamed(protocol).title}`)).toBeVisible();
+    const name = `Start ${protocolNamed(protocol).title} with`;
+    await expect(page.getByRole('button', { name })).toBeVisible();
   }
 });
 
@@ -51,42 +59,44 @@ test('a new epoch waits for a quorum and keeps the state; the next is an empty l
     await press(controlButton(page, 'Crash'));
   }
   await expect(quorumLine(page)).toContainText('cannot commit');
-  await expect(await planEpoch(page, 2)).toContainText('cannot commit its end now');
-  await press(buttonNamed(page, 'Start epoch 2'));
+  await expect(await planEpoch(page)).toContainText('cannot commit its end now');
+  await press(buttonNamed(page, 'Start Raft'));
   const note = page.locator('[data-headline="cluster change"]');
   await expect(note).toContainText('starts empty begins at once');
   await press(controlButton(page, 'Restart'));
   await expectEpoch(page, 2);
   await expect(note).toHaveCount(0);
+  await openDetails(page, 'Log');
   await expect(storedValueCell(page, 'kept')).toHaveText('state');
 
-  const sheet = await planEpoch(page, 3);
+  const sheet = await planEpoch(page);
+  await unfoldRow(page, 'Seats');
   await sheet.getByRole('checkbox', { name: /^Ana/ }).uncheck();
+  await unfoldRow(page, 'Timeouts');
   await press(sheet.getByRole('radio', { name: /Fast/ }));
-  await press(sheet.getByRole('radio', { name: /Started empty/ }));
+  await unfoldRow(page, 'Options');
   await press(buttonNamed(page, 'Plant a bug in every replica…'));
   await sheet
     .getByLabel('The mistake that every replica makes')
     .selectOption('no-entry-of-its-own');
-  await press(buttonNamed(page, 'Start epoch 3'));
+  await startEmpty(page);
   await expectEpoch(page, 3);
-  for (const words of ['Lab: no-entry-of-its-own', 'You watch.', 'fast pace'])
+  for (const words of ['Lab: no-entry-of-its-own', 'You watch.'])
     await expect(page.getByText(words)).toBeVisible();
   await expect(storedValueCell(page, 'kept')).toHaveCount(0);
+  await expect(await openDetails(page, 'Measured')).toContainText(/Timeouts\s*Fast/);
 
-  await press((await planEpoch(page, 4)).getByRole('radio', { name: /Started empty/ }));
-  await press(buttonNamed(page, 'Start epoch 4'));
+  await planEpoch(page);
+  await startEmpty(page);
   await expectEpoch(page, 4);
   await expect(page.getByText(/^Lab:/)).toHaveCount(0);
 });
 
 test('a frozen room says so, and keeps the controls in sight', async ({ page }) => {
-  await startRoom(page, 'Ana');
-  await startEpoch({ tabs: [{ name: 'Ana', page }] });
+  await startWithBots(page, 3);
   await freezeRoom(page);
   await expect(page.getByText('Frozen', { exact: true }).first()).toBeVisible();
   await expect(page.getByText(/Clocks and messages wait until/)).toBeVisible();
-  // That note stands above the ring.
   await expectControlsVisible(page);
   await pressInMoreFaults(page, 'Pause');
   await expect(myReplicaPanel(page)).toContainText('all clocks stand still already');
@@ -96,7 +106,7 @@ test('a person takes steps by hand, and the saved run plays the same', async ({ 
   await startWithBots(page, 3);
   await writeKey(page, 'before', 'freeze');
   await freezeRoom(page);
-  await pressInRoomMenu(page, 'Hand time to the people');
+  await press(buttonNamed(page, 'Hand time over'));
   await sendCommand(page, 'put by = hand');
   await expect(buttonNamed(page, 'Let it expire: Send commands again')).toBeVisible();
   // Of two replicas, at least one does not lead.

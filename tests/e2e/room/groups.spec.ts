@@ -57,7 +57,7 @@ test(
     await press(wayBack);
     for (const { page } of room.tabs) {
       await expect(page).toHaveURL(new RegExp(`#/r/${room.code}$`));
-      await expect(page.getByRole('heading', { name: '6 here, 6 seats' })).toBeVisible();
+      await expect(page.getByRole('heading', { name: '6 people are here.' })).toBeVisible();
     }
   },
 );

@@ -47,7 +47,7 @@ async function writeAndRaiseHand(guest: Page): Promise<void> {
   await guest.getByLabel('Value').fill('soup');
   await tap(guest, 'Write');
   const writes = guest.getByRole('list', { name: 'Your writes' });
-  await expect(writes).toContainText(/lunch = soup\s+Done\./);
+  await expect(writes).toContainText(/lunch = soup\s+Acknowledged\./);
   await expect(guest.getByRole('region', { name: /has agreed on/ })).toContainText('lunch = soup');
   await tap(guest, 'Raise my hand');
 }

@@ -8,6 +8,7 @@ import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two
 import { testIdentity } from '../../signaling/test-identity.ts';
 import { TestTab as Socket } from '../../signaling/live-server.ts';
 import { expectAccessible } from '../helpers/axe.ts';
+import { openDetails } from '../helpers/details.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { lessonQuestionOf } from '../../features/workshop/lessons/lesson-text.ts';
 import {
@@ -42,14 +43,12 @@ async function expectNoTrace(page: Page, word: string): Promise<void> {
   await expect.poll(() => page.evaluate(find, `${word}|\ufdd0`)).toBeNull();
 }
 
-/** The same with each sheet open, at the last commit, and in all pictures of the past. */
+/** The same with each tab of the inspector open, at the last commit, and in all pictures of the past. */
 async function expectNoTraceAnywhere(page: Page, word: string): Promise<void> {
   await expectNoTrace(page, word);
-  for (const sheet of ['Steps and messages', 'Measured', 'Health']) {
-    await press(buttonNamed(page, sheet));
-    await expect(page.getByRole('dialog')).toBeVisible();
+  for (const tab of ['Events', 'Steps', 'Replica', 'Lies', 'Measured', 'Log'] as const) {
+    await openDetails(page, tab);
     await expectNoTrace(page, word);
-    await page.keyboard.press('Escape');
   }
   const events = (await readRoomView(page, 'events')) ?? [];
   const moment = events.findLast(({ tone }) => tone === 'commit')?.moment ?? 0;

@@ -15,6 +15,7 @@ import { nonEmpty } from '../../setup/present.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { startWithBots } from '../helpers/bots.ts';
 import { pressInRoomMenu } from '../helpers/controls.ts';
+import { openDetails } from '../helpers/details.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { loadFresh } from '../helpers/navigation.ts';
 import {
@@ -77,8 +78,9 @@ test('a room with a student’s draft commits, and its saved run plays only afte
   await startEpoch({ tabs: [{ name: 'Ana', page }] });
   await expect(prints(page)).toHaveText('hello from textbook');
   await writeKey(page, 'drink', 'tea');
-  await expect(page.getByText('No replica reports a broken rule.')).toBeVisible();
   await expectAccessible(page);
+  await openDetails(page, 'Log');
+  await expect(page.getByText('No replica reports a broken rule.')).toBeVisible();
 
   const file = await saveRun(page);
   await page.goto('about:blank');
@@ -100,6 +102,7 @@ test('a room with a student’s draft commits, and its saved run plays only afte
   await expect(page.getByText(/every effect and every write is equal/)).toBeVisible();
   await watchRoom(page);
   await page.keyboard.press('End');
+  await openDetails(page, 'Log');
   await expect(page.getByRole('row', { name: /^drink/ })).toBeVisible();
   // Only the worker of the trial has loaded the engine.
   expect(engines).toHaveLength(1);
@@ -119,6 +122,7 @@ test('an offered file is accepted by a press, and the wall names the replica tha
   await press(buttonNamed(page, 'Use the offered file'));
   await expect(page.getByRole('row', { name: /^Ana .* offered file/ })).toBeVisible();
   const sentence = /Ana.?’s replica led term \d+ without the votes of a majority/;
+  await openDetails(page, 'Log');
   await expect(page.getByRole('region', { name: 'Broken rules' })).toContainText(sentence);
   await press(buttonNamed(page, 'Reconnect'));
 
@@ -153,6 +157,7 @@ function status() { return { role: 'follower', term: 0, leader: null }; }`;
   await page.keyboard.type('// ');
   await press(buttonNamed(page, 'Restart with this text'));
   await expect(myFile(page)).toContainText('Your replica runs your draft');
+  await openDetails(page, 'Log');
   await expect(storedValueCell(page, 'lunch')).toHaveText('soup');
   await expect(storedValueCell(page, 'drink')).toHaveText('tea');
 });
@@ -198,7 +203,7 @@ test('Take it to a room starts a room in which the seat runs the draft', async (
   await storeDraft(page, greeting('states'), []);
   await loadFresh(page, '/#/code');
   await press(page.getByRole('link', { name: 'Take it to a room' }));
-  await expect(page.getByText('Your seat will run your file')).toBeVisible();
+  await expect(page.getByText('Your replica will run your file')).toBeVisible();
   await page.getByLabel('Your name').fill('Ana');
   await press(buttonNamed(page, 'Start a room'));
   await expect(myFile(page)).toContainText('will run your draft');
@@ -208,9 +213,9 @@ test('Take it to a room starts a room in which the seat runs the draft', async (
   await expect(prints(page)).toHaveText('hello from states');
   await writeKey(page, 'lunch', 'soup');
 
-  await pressInRoomMenu(page, 'New epoch');
+  await pressInRoomMenu(page, 'Change the cluster…');
   await chooseProtocol(page, 'raft');
-  await press(buttonNamed(page, 'Start epoch 2'));
+  await press(buttonNamed(page, 'Start Raft'));
   await expectEpoch(page, 2);
   await expect(myFile(page)).toBeHidden();
   await waitCommitted(tabs, 'lunch', 'soup');

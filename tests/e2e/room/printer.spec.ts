@@ -10,7 +10,7 @@ import { expectReadableWall } from '../helpers/wall.ts';
 
 async function addBotsAndStart(page: Page): Promise<void> {
   await page.evaluate(() => globalThis.synod.screen?.facilitatorActions.addBots(3));
-  await press(page.getByRole('button', { name: /^Start (?!without)/ }));
+  await press(page.getByRole('button', { name: /^Start / }));
 }
 
 /** A bot sends the first line of a page with `token`. */

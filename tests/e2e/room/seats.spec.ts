@@ -6,6 +6,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { BrowserContext, Page } from '@playwright/test';
+import { openDetails } from '../helpers/details.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import {
   pressInMoreFaults,
@@ -14,6 +15,7 @@ import {
   expectEpoch,
   expectLinked,
   enterName,
+  fillUpWithBots,
   buttonNamed,
   openLink,
   openLobby,
@@ -97,13 +99,15 @@ test(
   { tag: '@tabs' },
   async ({ context, page }) => {
     await startRoom(page, 'Ana');
-    await startEpoch({ tabs: [{ name: 'Ana', page }] });
+    await fillUpWithBots(page, 1);
+  await startEpoch({ tabs: [{ name: 'Ana', page }] });
     await writeKey(page, 'moved', 'with its log');
     const id = await readMemberId(page);
     const copy = await duplicate(context, page);
     await press(buttonNamed(copy, 'Move the replica here'));
     await expect(heading(page)).toHaveText('Your replica is in another tab now');
     await expect(page.getByText(/did not work|Try again/)).toHaveCount(0);
+    await openDetails(copy, 'Log');
     await expect(storedValueCell(copy, 'moved')).toHaveText('with its log');
     expect(await readMemberId(copy)).toBe(id);
   },
@@ -135,6 +139,7 @@ test('a page notices a disk that is lost under its running replica, and so does 
 }) => {
   const gone = () => expect(heading(page)).toHaveText('The disk of your replica is gone');
   await startRoom(page, 'Ana');
+  await fillUpWithBots(page, 1);
   await startEpoch({ tabs: [{ name: 'Ana', page }] });
   await writeKey(page, 'on', 'the disk');
   await loseDisk(page, await readMemberId(page));
@@ -201,6 +206,7 @@ test(
     await expectEpoch(page, 1);
     expect(await readMemberId(page)).toBe(id);
     expect((await waitForLeader([{ name: 'Ana', page }])).term).toBeGreaterThan(1);
+    await openDetails(page, 'Log');
     await expect(storedValueCell(page, 'outlives')).toHaveText('the browser');
     expect((await expectSameLogs([page])).slice(0, log.length)).toEqual(log);
     await after.close();

@@ -4,6 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { BrowserContext } from '@playwright/test';
 import { chromiumLaunchOptions } from '../../setup/chromium.ts';
+import { openMenuItem } from '../helpers/controls.ts';
+import { openDetails } from '../helpers/details.ts';
 import { expect, test as base } from '../helpers/fixtures.ts';
 import {
   tabAt,
@@ -56,7 +58,7 @@ test(
     };
     await page.goto('/#/alone/raft');
     // A simulated cluster needs no storage.
-    await press(page.getByRole('button', { name: 'Leave the room' }));
+    await press(await openMenuItem(page, 'Menu', 'Leave'));
     await press(page.getByRole('link', { name: 'Start a room' }));
     const start = page.locator('form', { has: page.getByRole('button', { name: 'Start a room' }) });
     await start.getByLabel('Your name').fill('Ana');
@@ -92,6 +94,7 @@ test(
     await internals.goto('chrome://indexeddb-internals');
     await press(internals.getByText('Force close'));
     await internals.close();
+    await openDetails(page, 'Events');
     await expect(eventList(page)).toContainText('is back with');
     await writeKey(page, 'after', 'the sleep');
     for (const key of ['before', 'after']) await waitCommitted(tabs, key, 'the sleep');

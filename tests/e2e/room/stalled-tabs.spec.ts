@@ -6,6 +6,7 @@ import { eventList, expectNodeStatus, readSeat } from '../helpers/screen.ts';
 import { tabAt, openLobby, startEpoch } from '../helpers/room.ts';
 import { chromiumLaunchOptions } from '../../setup/chromium.ts';
 import { present } from '../../setup/present.ts';
+import { openDetails } from '../helpers/details.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 
 // Each tab needs a process of its own: one of them stands still.
@@ -21,6 +22,7 @@ test(
     const ben = tabAt(room.tabs, 1);
     const link = async () => present((await readSeat(ana.page, 'Ben')).link);
     await expectNodeStatus(ana.page, 'Ben', /^(follower|leader|candidate|pre-candidate)/);
+    await openDetails(ana.page, 'Events');
 
     // Ben's page stops, but his browser still runs.
     // A synchronous request holds it until the test has seen that, however long this takes.

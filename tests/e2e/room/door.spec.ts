@@ -94,7 +94,7 @@ test('[T7] silent sockets do not block Start, and two presses remove them', asyn
     await socket.join(code, guest);
     sockets.push(socket);
   }
-  await expect(page.getByText('There is no link to Eve and 2 others')).toBeVisible();
+  await expect(page.getByText('There is no link to Eve, Max and Zed')).toBeVisible();
   await press(buttonNamed(page, 'Start Raft with 2 bots'));
   await expectEpoch(page, 1);
 

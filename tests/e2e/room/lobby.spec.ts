@@ -5,6 +5,7 @@ import { testIdentity } from '../../signaling/test-identity.ts';
 import { makeAgenda, startAgenda, startRoomWithAgenda } from '../helpers/agenda.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
+import { toggleHall } from '../helpers/hall.ts';
 import {
   buttonNamed,
   chooseProtocol,
@@ -27,6 +28,9 @@ const phone = { width: 360, height: 640 };
 
 const startButton = (page: Page) => page.getByRole('button', { name: /^Start / });
 const seats = (page: Page) => page.getByRole('list', { name: 'Seats' }).getByRole('listitem');
+
+const connectGuest = (baseURL = '') =>
+  TestTab.connect(`${baseURL.replace('http', 'ws')}/signal`, { version: builtVersion() });
 
 /** Runs in the page. The tags and classes of all that can be scrolled, also of the page itself. */
 function scrollingElements(): string[] {
@@ -53,9 +57,7 @@ test('nothing scrolls, also with a crowd and a rare protocol', async ({ page, ba
   await chooseProtocol(page, 'zab');
   await fillUpWithBots(page, 16);
   for (let n = 1; n <= 30; n++) {
-    const guest = await TestTab.connect(`${baseURL?.replace('http', 'ws')}/signal`, {
-      version: builtVersion(),
-    });
+    const guest = await connectGuest(baseURL);
     atEnd(() => guest.socket.terminate());
     await guest.join(code, testIdentity(`Guest ${n}`));
   }
@@ -65,6 +67,33 @@ test('nothing scrolls, also with a crowd and a rare protocol', async ({ page, ba
   await unfoldRow(page, 'Options');
   await expect(startButton(page)).toBeInViewport({ ratio: 1 });
   await expectAccessible(page);
+});
+
+test('nothing scrolls with students’ files, a hall and people at the door', async ({
+  page,
+  baseURL,
+  atEnd,
+}) => {
+  const code = await startRoom(page, 'Ana');
+  const join = async (name: string) => {
+    const guest = await connectGuest(baseURL);
+    atEnd(() => guest.socket.terminate());
+    await guest.join(code, testIdentity(name));
+  };
+  await chooseProtocol(page, 'own');
+  for (const name of ['Ben', 'Cleo', 'Dan', 'Eva']) await join(name);
+  await expect(buttonNamed(page, 'Files…')).toBeVisible();
+  await expectToFit(page, [phone, ...laptops]);
+  await toggleHall(page);
+  await expect(page.getByText('4 in the hall.')).toBeVisible();
+  await page.evaluate(async () => {
+    await globalThis.synod.screen?.facilitatorActions.setEntry('approval');
+    // An order is sent to the server once it is stored. An empty one waits its turn.
+    await globalThis.synod.screen?.session.configStore.update(() => ({}));
+  });
+  await join('Finn');
+  await expect(buttonNamed(page, '1 waits at the door')).toBeVisible();
+  await expectToFit(page, [phone, ...laptops]);
 });
 
 test('Start adds the missing bots, and says so', async ({ page }) => {

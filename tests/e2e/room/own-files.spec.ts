@@ -71,10 +71,13 @@ test('a room with a student’s draft commits, and its saved run plays only afte
   await startRoom(page, 'Ana');
   await chooseProtocol(page, 'own');
   await storeDraft(page, greeting('textbook'), [1, 2, 3]);
+  await expect(page.getByText('It may break a rule.')).toBeVisible();
+  await press(buttonNamed(page, 'Files…'));
   await expect(myFile(page)).toContainText('has not passed stage 4');
   await expect(page.getByRole('row', { name: 'Ana up to 3 own draft' })).toBeVisible();
-  await fillUpWithBots(page, 3);
   await expectAccessible(page);
+  await page.keyboard.press('Escape');
+  await fillUpWithBots(page, 3);
   await startEpoch({ tabs: [{ name: 'Ana', page }] });
   await expect(prints(page)).toHaveText('hello from textbook');
   await writeKey(page, 'drink', 'tea');
@@ -206,7 +209,7 @@ test('Take it to a room starts a room in which the seat runs the draft', async (
   await expect(page.getByText('Your replica will run your file')).toBeVisible();
   await page.getByLabel('Your name').fill('Ana');
   await press(buttonNamed(page, 'Start a room'));
-  await expect(myFile(page)).toContainText('will run your draft');
+  await expect(page.getByText('Your replica will run your draft.')).toBeVisible();
   await fillUpWithBots(page, 3);
   const tabs = [{ name: 'Ana', page }];
   await startEpoch({ tabs });

@@ -87,7 +87,7 @@
       <h3>What the others hold, as far as it knows</h3>
       <ul class="match number">
         {#each match as other (other.id)}<li>
-            <span><Text value={other.name} /></span>
+            <span class="soft"><Text value={other.name} /></span>
             <Text value="to {terms.entry} {other.index}" />
           </li>{/each}
       </ul>
@@ -140,7 +140,6 @@
 
   .match li {
     display: flex;
-    justify-content: space-between;
     gap: var(--s2);
   }
 </style>

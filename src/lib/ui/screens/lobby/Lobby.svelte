@@ -16,7 +16,7 @@
     /** For facilitators: the button *Lessons*, and more buttons for the menu *Room*. */
     readonly lessonButtons: Snippet;
     readonly menuItems: Snippet;
-    /** The panels for students' files. */
+    /** The line about students' files. */
     readonly files: Snippet;
     /** Shown below the bar: the way back to another screen. */
     readonly children: Snippet;
@@ -145,9 +145,9 @@
     }
 
     .columns {
-      grid-template: 'invite' auto 'people' minmax(0, 1fr) 'start' auto / minmax(0, 1fr);
+      grid-template: 'invite' auto 'people' minmax(min-content, 1fr) 'start' auto / minmax(0, 1fr);
       gap: 6px;
-      min-height: 540px;
+      min-height: auto;
       padding: 6px;
     }
   }

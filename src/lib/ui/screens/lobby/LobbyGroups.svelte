@@ -20,14 +20,18 @@
   const away = (group: SplitGroupView) => group.members.filter(({ here }) => !here).length;
 </script>
 
-<h1><Text value="Split into {pluralize(groups.length, 'group')}" /></h1>
+<div class="row wrap spread">
+  <h1><Text value="Split into {pluralize(groups.length, 'group')}" /></h1>
+  {#if facilitator}
+    <ConfirmButton
+      label="Back to the big room"
+      confirm="Call everybody back?"
+      onConfirm={actions.callBack}
+      describedBy="call-note"
+    />
+  {/if}
+</div>
 {#if facilitator}
-  <ConfirmButton
-    label="Back to the big room"
-    confirm="Call everybody back?"
-    onConfirm={actions.callBack}
-    describedBy="call-note"
-  />
   <p id="call-note" class="small soft">
     Everybody leaves their group and comes here. Their replicas keep what they have on disk.
   </p>
@@ -95,13 +99,13 @@
 
   ol {
     display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(min(100%, 17rem), 1fr));
-    gap: 0 var(--s5);
+    grid-template-columns: repeat(auto-fill, minmax(min(100%, 13rem), 1fr));
+    gap: 0 var(--s4);
     align-items: start;
   }
 
   li {
-    padding: var(--s3) 0;
+    padding: var(--s2) 0;
     border-top: 1px solid var(--line);
   }
 
@@ -116,7 +120,7 @@
   .member {
     display: inline-flex;
     gap: 3px;
-    align-items: center;
+    align-items: baseline;
     margin-right: var(--s1);
   }
 </style>

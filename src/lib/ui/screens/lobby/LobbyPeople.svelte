@@ -19,7 +19,7 @@
   interface Props {
     readonly view: LobbyView;
     readonly actions: LobbyActions;
-    /** The panels for students' files. */
+    /** The line about students' files. */
     readonly files: Snippet;
   }
   const { view, actions, files }: Props = $props();
@@ -48,10 +48,8 @@
   {/if}
 </div>
 
-<div class="middle">
-  <div class="ring"><LobbyRing places={lobbyPlacesOf(view)} /></div>
-  {@render files()}
-</div>
+<div class="ring"><LobbyRing places={lobbyPlacesOf(view)} /></div>
+{@render files()}
 
 <div class="foot row">
   {#if header.facilitator}<SeatStepper plan={seatPlan} onChoose={actions.chooseSeats} />{/if}
@@ -95,23 +93,11 @@
     border-color: var(--unknown);
   }
 
-  .middle {
-    display: flex;
-    flex: 1;
-    flex-direction: column;
-    min-height: 0;
-    padding: 0 var(--s2) calc(var(--pad) / 2);
-    overflow: auto;
-  }
-
   .ring {
     position: relative;
-    flex: 1 0 48px;
-  }
-
-  /* Students' files stand below it, and scroll. */
-  .ring:not(:only-child) {
-    flex-basis: 160px;
+    flex: 1;
+    min-height: 48px;
+    margin: 0 var(--s2) calc(var(--pad) / 2);
   }
 
   .foot {

@@ -32,11 +32,14 @@
   .primary {
     min-height: 52px;
     font-size: var(--t-l);
+    text-wrap: balance;
   }
 
   @media (--phone) {
     .primary {
       min-height: var(--touch);
+      padding-inline: var(--s2);
+      font-size: var(--t-m);
     }
   }
 </style>

@@ -14,7 +14,12 @@
   import FileOffer from './FileOffer.svelte';
   import OpenFileButton from './OpenFileButton.svelte';
   import ConsoleOutput from './ConsoleOutput.svelte';
-  import { formatLineCount, fileOriginLabels, unpassedStagesWarning } from './file-text.ts';
+  import {
+    fileAsChecked,
+    formatLineCount,
+    fileOriginLabels,
+    unpassedStagesWarning,
+  } from './file-text.ts';
 
   /** Which file this seat runs, how to change it, and what it prints. */
   interface Props {
@@ -33,8 +38,7 @@
   const name = $derived(fileOriginLabels[file.origin].mine);
   const isOffered = $derived(offer !== null && offer.source !== file.source);
   const isDraft = $derived(draft !== null && draft.source === file.source);
-  // A check may have passed since the replica started.
-  const warning = $derived(unpassedStagesWarning(draft && isDraft ? fileOfDraft(draft) : file));
+  const warning = $derived(unpassedStagesWarning(fileAsChecked(file, draft)));
   const isDraftWaiting = $derived(!isDraft && draft && draft.source.length <= sourceCharactersMax);
 
   let isEditing = $state(false);

@@ -4,6 +4,7 @@
   import type { RoomSession } from '#runtime/room/session.ts';
   import type { LobbyView } from '#ui/screens/lobby/lobby-view.ts';
   import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+  import LobbyFiles from './LobbyFiles.svelte';
   import MemberFilesPanel from './MemberFilesPanel.svelte';
   import MyFilePanel from './MyFilePanel.svelte';
 
@@ -29,22 +30,30 @@
 
 <svelte:window onstorage={() => files.readDraft()} />
 
-<div class="stack">
-  {#if header.seated || me?.wantsSeat}
-    <MyFilePanel
-      {files}
-      filesState={view.files}
-      {halt}
-      seats={view.seats}
-      isSeated={header.seated}
-      isBot={me?.bot !== ''}
-      offeredBy={offeredBy?.name ?? 'A facilitator'}
-    />
-  {/if}
-  {#if header.facilitator}
-    <MemberFilesPanel {files} filesState={view.files} {members} open={isLobby} />
-  {/if}
-</div>
+{#snippet panels()}
+  <div class="stack">
+    {#if header.seated || me?.wantsSeat}
+      <MyFilePanel
+        {files}
+        filesState={view.files}
+        {halt}
+        seats={view.seats}
+        isSeated={header.seated}
+        isBot={me?.bot !== ''}
+        offeredBy={offeredBy?.name ?? 'A facilitator'}
+      />
+    {/if}
+    {#if header.facilitator}
+      <MemberFilesPanel {files} filesState={view.files} {members} open={isLobby} />
+    {/if}
+  </div>
+{/snippet}
+
+{#if !isLobby}
+  {@render panels()}
+{:else if me?.wantsSeat || header.facilitator}
+  <LobbyFiles filesState={view.files} wantsSeat={me?.wantsSeat ?? false} children={panels} />
+{/if}
 
 <style>
   div {

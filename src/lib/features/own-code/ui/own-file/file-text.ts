@@ -1,7 +1,7 @@
 /** What a room says of students' files. */
 import { judgeStageSchema } from '#features/own-code/judge/run-schema.ts';
 import type { FileClaim } from '#runtime/room/files/messages.ts';
-import type { ChosenFile } from '#runtime/room/files/seat-file.ts';
+import { fileOfDraft, type ChosenFile, type StudentDraft } from '#runtime/room/files/seat-file.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
 
 export const stageNumbers: readonly number[] = judgeStageSchema.options;
@@ -36,3 +36,7 @@ export function unpassedStagesWarning({ origin, passed }: ChosenFile): string {
       : 'This page has not checked it.';
   return `${why} It may take its seat, but it may break a rule.`;
 }
+
+/** `file` with the stages that its text has passed by now. A check may have passed since it was chosen. */
+export const fileAsChecked = (file: ChosenFile, draft: StudentDraft | null): ChosenFile =>
+  draft && draft.source === file.source ? fileOfDraft(draft) : file;

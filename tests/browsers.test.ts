@@ -48,7 +48,6 @@ const rewrittenStyles = [
 ];
 /** A browser without these draws a page that is only less neat. */
 const optionalStyles = [
-  '-webkit-tap-highlight-color',
   'align-content: safe',
   'line-clamp',
   'line-clamp: none',

@@ -18,7 +18,7 @@ const otherNames = [
   // Standards and programs.
   /^(BLS12|ES\d+|LEB128|SHA256|V8|X11|X86|X25519|ZIP215)$/,
   // Examples: a room's code, the names of people and bots, and ids that a test expects to be refused.
-  /^(ABC234|B2|G0|P0|E99|PQ2|Z9|ZZ1)$/,
+  /^(ABC234|B1|B2|G0|P0|E99|PQ2|Z9|ZZ1)$/,
 ];
 
 const svgPath = /["'`]M[-\d{][^"'`]*/g;

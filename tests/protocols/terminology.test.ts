@@ -25,7 +25,7 @@ describe('the size of a room, in words', () => {
       'n = 5 tolerates f = 1, like n = 4: the fifth replica adds no fault tolerance. 4 must agree; f = 2 needs 7 replicas.',
     );
     expect(text(6)).toContain('the last two replicas add no fault tolerance');
-    expect(text(8)).toContain('like n = 7: the eighth seat adds no fault tolerance');
+    expect(text(8)).toContain('like n = 7: the eighth replica adds no fault tolerance');
   });
 
   test('fewer than four seats tolerate nothing', () => {

@@ -11,10 +11,15 @@ export function victimsOf({ to }: Behaviour, { voters, self }: Room): ReplicaId[
   return voters.filter((id, place) => id !== self && (to === null || to.includes(place)));
 }
 
-/** The members that get a different version: those in `to`, or every other place, since one of two must differ. */
+/**
+ * The members that get a different version: those in `to`, or the odd places, since one of two must differ. If the liar
+ * has the only odd place, it is the last of the others.
+ */
 export function halfOf(behaviour: Behaviour, room: Room): ReplicaId[] {
-  if (behaviour.to !== null) return victimsOf(behaviour, room);
-  return room.voters.filter((id, place) => id !== room.self && place % 2 === 1);
+  const victims = victimsOf(behaviour, room);
+  if (behaviour.to !== null) return victims;
+  const odd = victims.filter((id) => room.voters.indexOf(id) % 2 === 1);
+  return odd.length > 0 ? odd : victims.slice(-1);
 }
 
 /** Who of `to` gets the first version of a message, and who the second. Accomplices get both. */

@@ -34,7 +34,8 @@ interface Theme {
 
 const themes: readonly Theme[] = [
   { acts: [] },
-  { acts: ['crash', 'cut', 'partition', 'new epoch', 'reload'] },
+  { acts: ['crash', 'cut', 'partition', 'new epoch', 'reload', 'read the headlines'] },
+  { acts: ['change the cluster', 'crash', 'reload', 'offline', 'write'] },
   { acts: ['silent socket', 'silent channel', 'new network', 'sleep', 'restart the server'] },
   { acts: ['wipe', 'clear the site data', 'latecomer', 'lead the cluster', 'offline'] },
   { acts: ['lie', 'write', 'write'], opening: ['lie as the leader', 'write'] },

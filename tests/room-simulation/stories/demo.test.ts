@@ -1,6 +1,7 @@
 /** One press runs a cluster in the tabs of one browser. Bots take the seats of tabs that do not come. */
 import { expect, test } from 'vitest';
 import { protocolNames, seatsEnough, type RoomProtocolName } from '#protocols/registry.ts';
+import { sampleProtocols } from '../../protocols/fixtures/harnesses.ts';
 import { present } from '../../setup/present.ts';
 import { Person } from '../person.ts';
 import { SimulatedRoom } from '../simulated-room.ts';
@@ -160,7 +161,7 @@ test('the title and the icon of a hidden tab follow its role and its fault', () 
     await expectOnScreens(room, [ben], ({ screen }) => screen?.tabStatus, plain);
   }));
 
-test.each(protocolNames)('under %s, a title has a name and a role', (protocol) =>
+test.each(sampleProtocols(protocolNames))('under %s, a title has a name and a role', (protocol) =>
   inRoom(
     async (room, [ana]) => {
       await room.pass(1_500);

@@ -10,6 +10,7 @@ import { bySuiteSize } from '../../setup/suite-size.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
 import { startLying, runLoad, performAction, press } from './helpers/actions.ts';
+import { ownLiarViewOn } from './helpers/evidence.ts';
 import { convictedNamesOn, sessionOf, viewOf, peopleExcept } from './helpers/screen.ts';
 import { expectOnScreens, inRoom, plainDevices } from './helpers/story.ts';
 
@@ -25,8 +26,8 @@ const declaredOn = (viewer: Person) =>
     /\((\w+)\)/.exec(what)?.[1],
   ]);
 
-/** All write during the lie `what`. Resolves to whether it has changed a message. */
-async function endure(room: SimulatedRoom, liar: Person, what: string): Promise<boolean> {
+/** All write during the lie `what`. Resolves to `null` if it has changed a message, or else to what its screen says. */
+async function endure(room: SimulatedRoom, liar: Person, what: string): Promise<string | null> {
   const honest = peopleExcept(room.people, liar);
   const late = present(honest[0]);
   const toldBefore = liesToldBy(liar);
@@ -37,10 +38,11 @@ async function endure(room: SimulatedRoom, liar: Person, what: string): Promise<
     performAction(late, { type: 'setLink', fault: { peer: sessionOf(liar).id, delayMs: lateMs } });
     await runLoad(room, room.people, { inFlight: 6 });
   }
+  const { waitsFor } = ownLiarViewOn(liar);
   performAction(late, { type: 'healLinks' });
   await press(room, liar, 'Stop lying');
   await expectOnScreens(room, room.people, declaredOn, []);
-  return liesToldBy(liar) > toldBefore;
+  return liesToldBy(liar) > toldBefore ? null : `${what} waits for ${waitsFor}`;
 }
 
 test('hotstuff: the room goes on, mutes nobody, and convicts only the liar', () =>
@@ -49,10 +51,12 @@ test('hotstuff: the room goes on, mutes nobody, and convicts only the liar', () 
       const menu = harnessOf('hotstuff').behaviours.map(({ id }) => id);
       const untold: string[] = [];
       for (const what of bySuiteSize({ quick: ['HB1', 'G1'], full: menu })) {
-        if (!(await endure(room, ben, what))) untold.push(what);
+        const excuse = await endure(room, ben, what);
+        if (excuse) untold.push(excuse);
       }
-      // The liar gives up no view here, and no replica asks it for a state.
-      expect(untold).toEqual(bySuiteSize<string[]>({ quick: [], full: ['HB11', 'G14'] }));
+      // The liar gives up no view here, and no replica asks it for a state. The simulator's `lies.test.ts` has both.
+      const waiting = ['HB11 waits for a timeout', 'G14 waits for a replica that must catch up'];
+      expect(untold).toEqual(bySuiteSize<string[]>({ quick: [], full: waiting }));
       await expectOnScreens(room, peopleExcept(room.people, ben), convictedNamesOn, ['Ben']);
     },
     { protocol: 'hotstuff', pace: 'fast', people: plainDevices(4) },

@@ -8,7 +8,11 @@ import { momentOfProof } from '#ui/cluster/lies/proof-moment.ts';
 import { isLeading } from '#ui/cluster/model/seat-view.ts';
 import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
 import { stagePictureAt } from '#ui/cluster/time/stage-history.ts';
-import { protocolsWithLies } from '../../protocols/fixtures/harnesses.ts';
+import {
+  ofSampledProtocols,
+  protocolsWithLies,
+  sampleProtocols,
+} from '../../protocols/fixtures/harnesses.ts';
 import { nonEmpty, present } from '../../setup/present.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
 import type { Person } from '../person.ts';
@@ -65,10 +69,10 @@ function drawingOn(viewer: Person) {
   );
 }
 
-const seats = [0, 1, 2, 3];
+const seats = bySuiteSize({ quick: [0, 2], full: [0, 1, 2, 3] });
 const seeds = bySuiteSize({ quick: [1], full: [1, 2] });
 
-describe.each(['pbft', 'hotstuff', 'jolteon', 'basichotstuff', 'tendermint'] as const)(
+describe.each(sampleProtocols(['pbft', 'hotstuff', 'jolteon', 'basichotstuff', 'tendermint']))(
   '%s',
   (protocol) => {
     const rules = { protocol, keepWriting: true };
@@ -102,34 +106,45 @@ describe.each(['pbft', 'hotstuff', 'jolteon', 'basichotstuff', 'tendermint'] as 
   },
 );
 
-test.each([
-  ['hotstuff', ['aggregate-certificates'], 3],
+const variants = [
   ['hotstuff', ['steady-leaders'], 2],
+  ['hotstuff', ['aggregate-certificates'], 3],
   ['hotstuff', ['reputation'], 0],
   ['honeybadger', [], 1],
   ['commoncoin', [], 1],
-] as const)('%s with %j: every screen convicts seat %i', (protocol, switches, seat) =>
-  inOrderedRoom({ protocol, switches, keepWriting: true }, async (room) => {
-    const liar = present(room.people[seat]);
-    startFirstLie(liar);
-    await expectConviction(room, liar, 10_000);
-  }),
+] as const;
+
+test.each(variants.slice(0, bySuiteSize({ quick: 1, full: variants.length })))(
+  '%s with %j: every screen convicts seat %i',
+  (protocol, switches, seat) =>
+    inOrderedRoom({ protocol, switches, keepWriting: true }, async (room) => {
+      const liar = present(room.people[seat]);
+      startFirstLie(liar);
+      await expectConviction(room, liar, 10_000);
+    }),
 );
 
-test.each([
+const twoVotes = [
   ['pbft', 'PB23'],
   ['hotstuff', 'HB20'],
   ['basichotstuff', 'HB20'],
   ['tendermint', 'TL10'],
-] as const)('%s [%s]: two votes convict even if both come after the decision', (protocol, what) =>
-  inOrderedRoom({ protocol }, async (room, [ana, , , dan]) => {
-    for (const other of peopleExcept(room.people, dan)) {
-      performAction(dan, { type: 'setLink', fault: { peer: sessionOf(other).id, delayMs: 1_000 } });
-    }
-    await startLying(room, dan, { what });
-    await writeKey(room, ana, 'first', 10_000);
-    await expectOnScreens(room, room.people, evidenceOn, ['E2: Dan']);
-  }),
+] as const;
+
+test.each(ofSampledProtocols(twoVotes))(
+  '%s [%s]: two votes convict even if both come after the decision',
+  (protocol, what) =>
+    inOrderedRoom({ protocol }, async (room, [ana, , , dan]) => {
+      for (const other of peopleExcept(room.people, dan)) {
+        performAction(dan, {
+          type: 'setLink',
+          fault: { peer: sessionOf(other).id, delayMs: 1_000 },
+        });
+      }
+      await startLying(room, dan, { what });
+      await writeKey(room, ana, 'first', 10_000);
+      await expectOnScreens(room, room.people, evidenceOn, ['E2: Dan']);
+    }),
 );
 
 describe('the drawing', () => {
@@ -240,11 +255,16 @@ async function expectHarm(room: SimulatedRoom, liar: Person): Promise<void> {
 describe('where no liar is tolerated', () => {
   const three = { seats: 3, keepWriting: true };
 
-  describe.each(['raft', 'vr', 'multipaxos', 'paxos', 'fastpaxos'] as const)('%s', (protocol) => {
-    test.each([0, 1, 2])('seat %i does harm that all screens show', (seat) =>
-      inOrderedRoom({ ...three, protocol }, (room) => expectHarm(room, present(room.people[seat]))),
-    );
-  });
+  describe.each(sampleProtocols(['raft', 'vr', 'multipaxos', 'paxos', 'fastpaxos']))(
+    '%s',
+    (protocol) => {
+      test.each([0, 1, 2])('seat %i does harm that all screens show', (seat) =>
+        inOrderedRoom({ ...three, protocol }, (room) =>
+          expectHarm(room, present(room.people[seat])),
+        ),
+      );
+    },
+  );
 
   // A follower of Zab obeys only the leader that it has helped to elect, so another follower cannot pose as one.
   test('zab: the leader does harm that all screens show', () =>

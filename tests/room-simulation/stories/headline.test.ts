@@ -5,6 +5,7 @@ import { leadershipOf } from '#ui/cluster/headline/claims.ts';
 import { titleText } from '#ui/cluster/headline/line.ts';
 import { sampleProtocols } from '../../protocols/fixtures/harnesses.ts';
 import { present } from '../../setup/present.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 import { checkHeadlines, headlineOn } from '../fuzzer/headline-check.ts';
 import { FuzzOracle } from '../fuzzer/oracle.ts';
 import type { Person } from '../person.ts';
@@ -61,7 +62,13 @@ const withQuorums = protocolNames.filter((name) => {
   return !isUnordered && timing !== 'synchronous';
 });
 
-describe.each(sampleProtocols(withQuorums))('%s', (protocol) => {
+/** The quick size has one protocol whose leader stays, and one whose leaders take turns. */
+const protocols = bySuiteSize<readonly ProtocolName[]>({
+  quick: ['raft', 'hotstuff'],
+  full: withQuorums,
+});
+
+describe.each(protocols)('%s', (protocol) => {
   const isLed = leadershipOf(protocolNamed(protocol)) === 'stable';
   /** The leader; where none stays, the founder's neighbour does as well as any. */
   const mostNeeded = (seated: readonly Person[], watcher: Person): Person =>
@@ -139,7 +146,7 @@ test('the generals decide while their commander is there, and no quorum is claim
     expect(wordsOn(watcher)).toContain('Only the commander can give the next order');
   }));
 
-test.each(['hotstuff', 'tendermint', 'raft'] as const)(
+test.each(sampleProtocols(['hotstuff', 'tendermint', 'raft']))(
   '%s: commits do not change the headline',
   (protocol) =>
     inRoom(

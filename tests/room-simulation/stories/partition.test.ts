@@ -1,7 +1,9 @@
 /** The facilitator's partition: who sees which side, and that seeing helps no replica. */
 import { afterEach, expect, test, vi } from 'vitest';
+import type { ProtocolName } from '#protocols/registry.ts';
 import { partitionSidesOf } from '#ui/cluster/model/partition.ts';
 import { present } from '../../setup/present.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 import type { Person } from '../person.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
 import { performAction, sendCommand, writeKey } from './helpers/actions.ts';
@@ -46,7 +48,7 @@ async function cut(room: SimulatedRoom, facilitator: Person, few: readonly Named
 
 afterEach(() => vi.restoreAllMocks());
 
-test.each(['raft', 'pbft', 'hotstuff'] as const)(
+test.each(bySuiteSize<ProtocolName[]>({ quick: ['pbft'], full: ['raft', 'pbft', 'hotstuff'] }))(
   '%s: a facilitator sees the other side commit, while her replica and her client stay cut off',
   (protocol) =>
     inOrderedRoom({ protocol }, async (room, [ana, ben, cleo, dan]) => {

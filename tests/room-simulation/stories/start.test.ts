@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { describeSeats } from '#ui/screens/lobby/lobby-text.ts';
 import { present } from '../../setup/present.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 import type { Person } from '../person.ts';
 import { writeKey } from './helpers/actions.ts';
 import { becomeWall } from './helpers/lessons.ts';
@@ -62,29 +63,31 @@ test('a wall starts a cluster of bots', () =>
     await writeKey(room, wall, 'lunch', screenWaitMsMax);
   }, alone));
 
-test.each([0, 10, 40, 150])('two facilitators press Start within %i ms', (ms) =>
-  inLobby(
-    async (room, [ana, ben]) => {
-      void room.facilitatorActions.chooseProtocol('pbft');
-      void room.facilitatorActions.delegate(sessionOf(ben).id);
-      await expectOnScreens(room, [ben], ({ view }) => view?.header.facilitator, true);
-      void actionsOf(ana).start();
-      await room.pass(ms);
-      void actionsOf(ben).start();
-      await room.pass(5_000);
-      await writeKey(room, ben, 'lunch', screenWaitMsMax);
-      // Whoever was faster has the first seat.
-      const sortedOn = (viewer: Person) => replicaNamesOn(viewer).sort();
-      await expectOnScreens(room, [ana, ben], sortedOn, ['Ana', 'Ben', ...bots(2)]);
-      await expectOnScreens(room, [ana, ben], ({ view }) => view?.header.alive, 4);
-      expect(ana.sessions.length + ben.sessions.length).toBe(4);
-      expect([ana, ben].map((one) => [epochOn(one), viewOf(one).header.problem])).toEqual([
-        [1, ''],
-        [1, ''],
-      ]);
-    },
-    { people: plainDevices(2), fillsSeats: true },
-  ),
+test.each(bySuiteSize({ quick: [0, 40], full: [0, 10, 40, 150] }))(
+  'two facilitators press Start within %i ms',
+  (ms) =>
+    inLobby(
+      async (room, [ana, ben]) => {
+        void room.facilitatorActions.chooseProtocol('pbft');
+        void room.facilitatorActions.delegate(sessionOf(ben).id);
+        await expectOnScreens(room, [ben], ({ view }) => view?.header.facilitator, true);
+        void actionsOf(ana).start();
+        await room.pass(ms);
+        void actionsOf(ben).start();
+        await room.pass(5_000);
+        await writeKey(room, ben, 'lunch', screenWaitMsMax);
+        // Whoever was faster has the first seat.
+        const sortedOn = (viewer: Person) => replicaNamesOn(viewer).sort();
+        await expectOnScreens(room, [ana, ben], sortedOn, ['Ana', 'Ben', ...bots(2)]);
+        await expectOnScreens(room, [ana, ben], ({ view }) => view?.header.alive, 4);
+        expect(ana.sessions.length + ben.sessions.length).toBe(4);
+        expect([ana, ben].map((one) => [epochOn(one), viewOf(one).header.problem])).toEqual([
+          [1, ''],
+          [1, ''],
+        ]);
+      },
+      { people: plainDevices(2), fillsSeats: true },
+    ),
 );
 
 test('the same room under PBFT gets one bot, and keeps its keys', () =>

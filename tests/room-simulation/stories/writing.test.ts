@@ -13,6 +13,7 @@ import { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
 import { announceEveryMs, restAfterMs } from '#runtime/room/writing/idle-tracker.ts';
 import { startedInstancesOf } from '#ui/cluster/model/consensus-instances.ts';
 import { hideableTextsOf } from '#ui/cluster/model/foreign/hideable-texts.ts';
+import { ofSampledProtocols, sampleProtocols } from '../../protocols/fixtures/harnesses.ts';
 import { present } from '../../setup/present.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
 import { proposeIfWaiting } from '../fuzzer/acts/controls.ts';
@@ -87,7 +88,9 @@ async function expectTurns(room: SimulatedRoom, turns: number, writers: readonly
 const expectNoWrites = async (room: SimulatedRoom) =>
   expect(await writesDuring(room, 4 * turnMs)).toEqual([]);
 
-describe.each(protocolNames.filter((name) => !protocolNamed(name).instances))('%s', (protocol) => {
+const protocols = sampleProtocols(protocolNames);
+
+describe.each(protocols.filter((name) => !protocolNamed(name).instances))('%s', (protocol) => {
   test('the first write is soon on all screens, the clients take turns, and both sides of a partition try', () =>
     inRoom(
       async (room, [ana, ben, cleo, dan]) => {
@@ -110,7 +113,7 @@ describe.each(protocolNames.filter((name) => !protocolNamed(name).instances))('%
     ));
 });
 
-describe.each(protocolNames.filter((name) => protocolNamed(name).instances))('%s', (protocol) => {
+describe.each(protocols.filter((name) => protocolNamed(name).instances))('%s', (protocol) => {
   const decidedOn = (person: Person): number =>
     startedInstancesOf(replicaSummaryOf(person)).filter(({ decision }) => decision !== null).length;
   const openOn = (person: Person) => present(replicaSummaryOf(person).instances).open;
@@ -135,7 +138,7 @@ describe.each(protocolNames.filter((name) => protocolNamed(name).instances))('%s
 describe('turns', () => {
   test.each([
     [1, 0],
-    [2, 7],
+    [2, bySuiteSize({ quick: 2, full: 7 })],
   ])('%i people and %i bots write once in a turn, also in hidden tabs', (people, bots) =>
     inRoom(
       async (room) => {
@@ -209,23 +212,27 @@ describe('turns', () => {
 });
 
 describe('a lie', () => {
-  test.each([
+  const lies = [
     ['pbft', 'PB1'],
     ['hotstuff', 'HB1'],
     ['jolteon', 'HB1'],
     ['basichotstuff', 'HB1'],
     ['tendermint', 'TL1'],
-  ] as const)('under %s, %s gets two commands at once, and is convicted', (protocol, what) =>
-    inOrderedRoom({ protocol, ...writing }, async (room, [ana]) => {
-      await waitFor(room, screenWaitMsMax, () => storeOn(ana).drink);
-      const behaviours = [{ what, to: null, with: [], when: null }];
-      performAction(ana, { type: 'behave', behaviours });
-      const [one, other] = await writesDuring(room, 500);
-      expect(present(one).by).not.toBe(present(other).by);
-      expect(present(one).command).not.toEqual(present(other).command);
-      const convicted = () => room.people.map(convictedNamesOn);
-      await expectWithin(room, 8_000, convicted, [['Ana'], ['Ana'], ['Ana'], ['Ana']]);
-    }),
+  ] as const;
+
+  test.each(ofSampledProtocols(lies))(
+    'under %s, %s gets two commands at once, and is convicted',
+    (protocol, what) =>
+      inOrderedRoom({ protocol, ...writing }, async (room, [ana]) => {
+        await waitFor(room, screenWaitMsMax, () => storeOn(ana).drink);
+        const behaviours = [{ what, to: null, with: [], when: null }];
+        performAction(ana, { type: 'behave', behaviours });
+        const [one, other] = await writesDuring(room, 500);
+        expect(present(one).by).not.toBe(present(other).by);
+        expect(present(one).command).not.toEqual(present(other).command);
+        const convicted = () => room.people.map(convictedNamesOn);
+        await expectWithin(room, 8_000, convicted, [['Ana'], ['Ana'], ['Ana'], ['Ana']]);
+      }),
   );
 });
 

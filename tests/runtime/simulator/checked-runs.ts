@@ -87,7 +87,10 @@ export function smallestClusterForOneLiar({
   return null;
 }
 
-/** The harness with only this lie on its menu. */
+/** The harness with only this lie on its menu. Seeds draw it, also if they skip it on the whole menu. */
 export function harnessWithOnlyLie(what: string, harness: AnyHarness): AnyHarness {
-  return { ...harness, plots: [], behaviours: harness.behaviours.filter(({ id }) => id === what) };
+  const behaviours = harness.behaviours
+    .filter(({ id }) => id === what)
+    .map(({ isSkippedByRandomRuns: _isSkipped, ...lie }) => lie);
+  return { ...harness, plots: [], behaviours };
 }

@@ -3,13 +3,14 @@ import { describe, expect, test } from 'vitest';
 import { votersMinOf } from '#protocols/shared/contract/switches.ts';
 import { protocolNames, seatsEnough } from '#protocols/registry.ts';
 import {
+  runSeed,
   simulationModes,
   type SimulationMode,
   type SeedRunOptions,
 } from '#runtime/simulator/run.ts';
 import { harnessOf, sampleProtocols } from '../../protocols/fixtures/harnesses.ts';
 import { isFullSize, bySuiteSize } from '../../setup/suite-size.ts';
-import { expectSafeRuns, seedsUpTo, sumOverOutcomes } from './checked-runs.ts';
+import { expectSafeRuns, harnessWithOnlyLie, seedsUpTo, sumOverOutcomes } from './checked-runs.ts';
 
 // The protocol `small` needs milder faults, and has a test of its own.
 describe.each(protocolNames.filter((name: string) => name !== 'small'))('%s', (name) => {
@@ -52,4 +53,41 @@ describe.each(protocolNames.filter((name: string) => name !== 'small'))('%s', (n
       expectSafeRuns(harness, plans('liveness', [on], bySuiteSize({ quick: 3, full: 6 })));
     },
   );
+
+  const skipped = harness.behaviours.filter(({ isSkippedByRandomRuns }) => isSkippedByRandomRuns);
+  describe.each(isSampled ? skipped : [])('$id, which other seeds never draw', ({ id }) => {
+    const liar = harnessWithOnlyLie(id, harness);
+    const isTolerant = harness.liarsTolerated(4, []) > 0;
+    const seeds = seedsUpTo(bySuiteSize({ quick: 2, full: 4 }));
+    const runsWith = (liars: number) =>
+      seeds.map((seed) =>
+        runSeed({ harness: liar }, { seed, nodes: 4, liars, mode: 'safety', eventsMax: 1_500 }),
+      );
+
+    if (isTolerant) {
+      test('[V1] does no harm, and its liars are convicted', () => {
+        const modes = bySuiteSize<SimulationMode[]>({
+          quick: ['liveness'],
+          full: ['liveness', 'safety'],
+        });
+        const withLiars = modes
+          .flatMap((mode) => plans(mode, [], seeds.length))
+          .filter(({ liars }) => liars);
+        const outcomes = expectSafeRuns(liar, withLiars);
+        expect(
+          sumOverOutcomes(outcomes, ({ forensics }) => forensics?.convicted ?? 0),
+        ).toBeGreaterThan(0);
+      });
+
+      test('[V1] convicts no honest replica, also with too many liars', () => {
+        const outcomes = runsWith(2);
+        expect(outcomes.map(({ violation }) => violation)).toEqual(seeds.map(() => null));
+        expect(sumOverOutcomes(outcomes, ({ lies }) => lies[id] ?? 0)).toBeGreaterThan(0);
+      });
+    } else {
+      test('breaks an invariant', () => {
+        expect(runsWith(1).some(({ violation, lies }) => violation && id in lies)).toBe(true);
+      });
+    }
+  });
 });

@@ -1,6 +1,6 @@
 /** What facilitators order. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
+import { protocolNamed, seatsEnough, type RoomProtocolName } from '#protocols/registry.ts';
 import { rosterProblem } from '#runtime/room/epoch/genesis.ts';
 import { seatOrder } from '#ui/panels/bots/bot-seats.ts';
 import type { EpochChoice } from '#ui/panels/epoch/epoch-choice.ts';
@@ -15,7 +15,7 @@ import {
 /** More bots make a run slower, and show nothing new. */
 const botsMax = 4;
 
-/** An epoch of `protocol` for all who want a seat, as the sheet *New epoch* offers it; `null` if they are too few. */
+/** An epoch of `protocol` for all who want a seat, without new bots; `null` if they are too few. */
 export function epochChoiceOf(
   { members, header, bots }: RoomView,
   protocol: RoomProtocolName,
@@ -28,16 +28,33 @@ export function epochChoiceOf(
   return { protocol, profile: header.profile, seats, state, bug: null, switches: [] };
 }
 
-function newEpoch(
-  { person, screen, view, random, oracle }: ScreenFuzzContext,
-  state: EpochChoice['state'],
-) {
+function drawNextProtocol({ view, random }: ScreenFuzzContext): RoomProtocolName {
   const running = view.header.protocol;
-  const protocol = random.pick([running, running, running, 'raft', 'pbft', 'hotstuff'] as const);
+  return random.pick([running, running, running, 'raft', 'pbft', 'hotstuff'] as const);
+}
+
+function newEpoch(context: ScreenFuzzContext, state: EpochChoice['state']) {
+  const { person, screen, view, oracle } = context;
+  const protocol = drawNextProtocol(context);
   const choice = epochChoiceOf(view, protocol, state) ?? epochChoiceOf(view, 'raft', state);
   if (!choice) return false;
   if (view.header.phase === 'lobby') return void screen.facilitatorActions.start();
   return void oracle.watchOrder(person, screen.facilitatorActions.newEpoch(choice));
+}
+
+/** *Change the cluster…*, or the headline's offer of PBFT. Both add the bots that are missing. */
+function changeCluster(context: ScreenFuzzContext) {
+  const { person, screen, view, random, oracle } = context;
+  if (view.header.phase === 'lobby' || view.bots.bots.length >= botsMax) return false;
+  const { facilitatorActions } = screen;
+  const protocol = drawNextProtocol(context);
+  const size = seatsEnough(protocol) + random.between(0, 1);
+  const order = random.pick([
+    () => facilitatorActions.changeCluster({ protocol }),
+    () => facilitatorActions.changeCluster({ protocol, switches: [], size }),
+    () => facilitatorActions.switchToPbft(),
+  ]);
+  return void oracle.watchOrder(person, order());
 }
 
 /** The people on the screen who are no facilitators. */
@@ -51,6 +68,7 @@ export const shuffledGroupCandidates = ({ view: { split, header }, random }: Scr
 export const facilitatorFuzzActions = {
   'new epoch': facilitatorFuzzAction(5, (context) => newEpoch(context, 'carried')),
   'empty epoch': facilitatorFuzzAction(1, (context) => newEpoch(context, 'empty')),
+  'change the cluster': facilitatorFuzzAction(4, changeCluster),
   freeze: facilitatorFuzzAction(2, ({ screen, view }) =>
     screen.facilitatorActions.freeze(!view.header.frozen),
   ),

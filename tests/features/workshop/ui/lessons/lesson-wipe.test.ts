@@ -63,7 +63,7 @@ async function isWiped(who: 'guest' | 'deputy' | 'bot', group: object | null): P
     setSecret: () => undefined,
     listen: (listener: (event: unknown) => void) => listeners.push(listener),
   };
-  const quiet = { emit: () => undefined, declare: () => undefined };
+  const quiet = { emit: () => undefined, declare: () => undefined, onAction: () => undefined };
   const controls = new MemberReplicaControls(session as unknown as RoomSession, quiet);
   Object.assign(session, { controls });
   const screen = { session } as unknown as RoomScreen;

@@ -83,7 +83,7 @@
 
     position: relative;
     flex: 1;
-    margin: calc(var(--disc) * 0.9) 0 calc(var(--disc) / 2 + 2.6em);
+    margin: calc(var(--disc) * 0.6 + 0.8em) 0 calc(var(--disc) / 2 + 2.6em);
   }
 
   .many {

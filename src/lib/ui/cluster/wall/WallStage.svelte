@@ -176,7 +176,7 @@
   .parts {
     display: flex;
     flex: 1;
-    gap: 1.2em;
+    gap: 1.8em;
     min-height: 0;
   }
 

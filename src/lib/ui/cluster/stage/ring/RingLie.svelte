@@ -125,9 +125,11 @@
     stroke: none;
   }
 
+  /* Messages pass below their words. */
   .card,
   .mark {
     position: absolute;
+    z-index: 1;
     display: flex;
     align-items: center;
     line-height: 1.25;

@@ -6,7 +6,7 @@
   import MessageDot from './MessageDot.svelte';
   import type { WallRingOptions } from './seat-look.ts';
 
-  /** The messages in flight. They lie above the rest of the ring, which is therefore not painted again when they move. */
+  /** The messages in flight. They lie above links and replicas, which are therefore not painted again when they move. */
   interface Props {
     readonly flights: readonly InFlightMessage[];
     readonly placeOf: ReadonlyMap<ReplicaId, Point>;

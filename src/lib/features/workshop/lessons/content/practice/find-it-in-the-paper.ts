@@ -78,5 +78,5 @@ export const findItInThePaperLesson: Lesson = {
     },
   ],
   verdict:
-    'You have seen the election restriction of §5.4.1. “Steps and messages” names the rule behind other events too.',
+    'You have seen the election restriction of §5.4.1. In a room, “Steps” under “Details” names the rule behind other events too.',
 };

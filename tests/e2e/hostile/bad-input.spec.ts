@@ -1,8 +1,10 @@
 /** Only a real data channel can carry a text where bytes belong, or an empty message. Other bad input is in the stories. */
 import type { Page } from '@playwright/test';
+import { openDetails } from '../helpers/details.ts';
 import { expectDirectLinks } from '../helpers/direct-links.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { tabAt, openRoom, press, waitCommitted, writeKey } from '../helpers/room.ts';
+import { expectServerConnected } from '../helpers/health.ts';
+import { tabAt, openRoom, waitCommitted, writeKey } from '../helpers/room.ts';
 
 declare global {
   /** Every data channel on which this page has sent. */
@@ -55,17 +57,14 @@ test(
       }
       return frames.length;
     });
-    await press(ana.page.getByRole('button', { name: 'Health' }));
-    const panel = ana.page.getByRole('dialog');
-    const line = panel
-      .locator('section', { hasText: 'Refused as malformed' })
+    const line = (await openDetails(ana.page, 'Measured'))
+      .locator('section:has(> h4:has-text("Refused as malformed"))')
       .getByRole('listitem');
     const shown = async () => Number(/Ben\D*(\d+)/.exec(await line.innerText())?.[1]);
     await expect.poll(shown).toBeGreaterThanOrEqual(sent);
-    await press(panel.getByRole('button', { name: 'Close' }));
     await writeKey(ben.page, 'still', 'linked');
     await waitCommitted(tabs, 'still', 'linked');
-    await expect(ben.page.getByText('server connected')).toBeVisible();
+    await expectServerConnected(ben.page);
     expect(await linksMade(ben.page)).toEqual(before);
   },
 );

@@ -15,6 +15,8 @@ import {
 import { present } from '../../setup/present.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { startWithBots } from '../helpers/bots.ts';
+import { pressInRoomMenu } from '../helpers/controls.ts';
+import { openDetails } from '../helpers/details.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { blockRequests } from '../helpers/block-requests.ts';
 import { loadFresh } from '../helpers/navigation.ts';
@@ -81,7 +83,10 @@ test('[T4] a false answer to Save this run is named, and a step that hangs spoil
   const code = await startWithBots(page, 3, { protocol: 'multipaxos' });
   await writeKey(page, 'lunch', 'soup');
   await forgeAnswer(page, await saveRun(page));
-  const text = textIn(await saveRun(page));
+  await pressInRoomMenu(page, 'Recording…');
+  const forged = page.waitForEvent('download');
+  await press(buttonNamed(page, 'Save this run'));
+  const text = textIn(await (await forged).path());
   await expect(page.getByText(/The recording of .?Bot 2.? is missing or incomplete/)).toBeVisible();
 
   await page.getByLabel('Leave out names').check();
@@ -104,5 +109,6 @@ test('[T4] a false answer to Save this run is named, and a step that hangs spoil
   await expect(incarnations.filter({ hasText: /^Bot 1/ })).toContainText('all equal');
   await watchRoom(page);
   await page.keyboard.press('End');
+  await openDetails(page, 'Log');
   await expect(page.getByRole('row', { name: /^lunch/ })).toBeVisible();
 });

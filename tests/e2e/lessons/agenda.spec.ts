@@ -9,7 +9,7 @@ import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { jumpToResult } from '../helpers/lessons.ts';
 import { answerTextOf, lessonQuestionOf } from '../../features/workshop/lessons/lesson-text.ts';
-import { beScreen, buttonNamed, press } from '../helpers/room.ts';
+import { buttonNamed, press } from '../helpers/room.ts';
 import { expectReadableWall } from '../helpers/wall.ts';
 
 const tap = (page: Page, name: string) => press(buttonNamed(page, name));
@@ -120,7 +120,6 @@ test('a wall shows each kind of own item', async ({ page: wall }) => {
     { lesson: threeOfFiveLesson.title },
   ]);
   await startRoomWithAgenda(wall);
-  await beScreen(wall);
   await startAgenda(wall, { isScored: true });
   await tap(wall, 'Close the vote');
   await tap(wall, 'Go on');

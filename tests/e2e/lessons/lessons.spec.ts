@@ -8,6 +8,7 @@ import type { Download, Locator, Page } from '@playwright/test';
 import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import { whoTakesOverLesson } from '#features/workshop/lessons/content/crashes/who-takes-over.ts';
 import { expectAccessible } from '../helpers/axe.ts';
+import { detailsPanel, openDetails } from '../helpers/details.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { pressByKeyboard } from '../helpers/keyboard.ts';
 import { expectClusterHidden, jumpToResult } from '../helpers/lessons.ts';
@@ -180,7 +181,7 @@ async function saveResults(wall: Page, path: string): Promise<void> {
 
 /** The names of those whose log has committed `command`. A command that was sent again can be in a log twice. */
 async function committersOf(page: Page, command: string): Promise<string[]> {
-  const cells = page.getByTitle(new RegExp(`\\d, committed: ${command}`));
+  const cells = detailsPanel(page).getByTitle(new RegExp(`\\d, committed: ${command}`));
   const titles = await cells.evaluateAll((all: HTMLElement[]) => all.map(({ title }) => title));
   return [...new Set(titles.map((title) => title.replace(/,.*/s, '')))];
 }
@@ -197,6 +198,7 @@ async function readAtHome(file: Page, address: string): Promise<void> {
   const result = file.getByRole('listitem').filter({ hasText: '3 of 4 have pizza' });
   await press(result.getByRole('link'));
   const moment = await opened;
+  await openDetails(moment, 'Log');
   await expect.poll(() => committersOf(moment, 'put lunch = pizza')).toHaveLength(3);
 }
 

@@ -7,8 +7,9 @@ import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two
 import { makeAgenda, startRoomWithAgenda } from '../helpers/agenda.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
+import { toggleHall } from '../helpers/hall.ts';
 import { pairRemote } from '../helpers/remote.ts';
-import { beScreen, joinRoom, buttonNamed, press } from '../helpers/room.ts';
+import { joinRoom, buttonNamed, press } from '../helpers/room.ts';
 import { epochOf } from '../helpers/screen.ts';
 
 const question = 'Wie viele von fünf bilden ein Quorum?';
@@ -64,8 +65,9 @@ test(
   async ({ context, page: wall }) => {
     await makeAgenda(wall, 'Quoren', [ownQuestion, lesson, { scenario }, { sentence }]);
     const code = await startRoomWithAgenda(wall);
-    await wall.getByLabel('Open a hall for hundreds').check();
-    await beScreen(wall);
+    await tap(wall, 'Settings');
+    await toggleHall(wall);
+    await tap(wall, 'Wall screen');
     await shows(wall, 'Nobody has come yet');
     const ben = await context.newPage();
     await ben.setViewportSize({ width: 360, height: 720 });
@@ -113,7 +115,6 @@ async function holdKey(wall: Page, label: string): Promise<void> {
 test('the keys of a clicker lead a wall, and a held key skips nothing', async ({ page: wall }) => {
   await makeAgenda(wall, 'Quoren', [lesson]);
   await startRoomWithAgenda(wall);
-  await beScreen(wall);
   await shows(wall, 'Nobody has come yet');
   await wall.keyboard.press('PageDown');
   await holdKey(wall, 'Start the countdown');

@@ -61,7 +61,7 @@ test('a wall shows a partition, held and live', async ({ page: wall }) => {
   await tap(wall, 'Next step');
   await expect(held(wall)).toHaveCount(0);
   await expect(wall.getByText('cut off', { exact: true })).toHaveCount(1);
-  await expectReadableWall(wall, /no-op|caught/);
+  await expectReadableWall(wall, /no-op|convicted/);
 });
 
 test('a wall hides the liar, and then shows the evidence', async ({ page: wall }) => {
@@ -73,11 +73,11 @@ test('a wall hides the liar, and then shows the evidence', async ({ page: wall }
   await expect(wall.getByText('Your secret card')).toHaveCount(0);
   await expectClusterHidden(wall);
   await skipVote(wall);
-  await expect(held(wall).getByRole('img')).toHaveAccessibleName(/^Bot \d told .*caught lying/);
+  await expect(held(wall).getByRole('img')).toHaveAccessibleName(/^Bot \d told .*convicted/);
   await expectReadableWall(wall);
 });
 
-test('a player opens the secret card, and the next step covers it again', async ({ page }) => {
+test('a person opens the secret card, and the next step covers it again', async ({ page }) => {
   const card = page.getByText(/^You are (the liar|honest)\./);
   await startRoom(page, 'Ana');
   await choose(page, findTheLiarLesson);

@@ -5,7 +5,7 @@ import type { Page } from '@playwright/test';
 import { serverUrlsOf } from '#signaling/network/listen.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { loadFresh } from '../helpers/navigation.ts';
-import { expectLinked, startRoom } from '../helpers/room.ts';
+import { expectLinked, openLobbyDetails, startRoom } from '../helpers/room.ts';
 import { readMemberId } from '../helpers/screen.ts';
 import { startStaticHost } from '../helpers/static-host.ts';
 
@@ -30,6 +30,7 @@ const onlyHere = /^Other devices cannot open this link/;
 async function expectWayBack(page: Page, link: string): Promise<void> {
   await loadFresh(page, link);
   await expectLinked(page, 1);
+  await openLobbyDetails(page);
   await expect(page.getByText('server connected')).toBeVisible();
 }
 

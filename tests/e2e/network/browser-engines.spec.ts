@@ -15,7 +15,7 @@ import {
   writeKey,
 } from '../helpers/room.ts';
 
-/** Includes panels that are hidden on a phone. */
+/** Includes the text for screen readers. */
 const shows = (page: BrowserEnginePage, text: string): Promise<void> =>
   expect.poll(() => page.evaluate(() => document.body.textContent)).toContain(text);
 
@@ -57,7 +57,7 @@ test(
     for (const { page } of room.tabs) await expectLinked(page, 4);
     await startEpoch(room);
     for (const [name, page] of others) {
-      await shows(page, 'Epoch 1, PBFT');
+      await shows(page, '4 reachable, 3 needed');
       // This key leads to the field for a command.
       await page.type('c');
       await page.type(`put from = ${name}\n`);

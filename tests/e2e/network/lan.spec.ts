@@ -1,5 +1,6 @@
 /** Real tabs over `http://` and a LAN address. This is no secure context: no WebCrypto, no Web Locks, no clipboard. */
 import type { BrowserContext } from '@playwright/test';
+import { openDetails } from '../helpers/details.ts';
 import { expect, test as base } from '../helpers/fixtures.ts';
 import { createNamespaceNetwork, waitForNetworkSettle } from '../../setup/network-namespaces.ts';
 import { tabAt, openRoom, waitCommitted, writeKey } from '../helpers/room.ts';
@@ -41,6 +42,7 @@ test(
 
     const id = await readMemberId(tab.page);
     await tab.page.reload();
+    await openDetails(tab.page, 'Events');
     await expect(eventList(tab.page)).toContainText(`${tab.name} is back with term`);
     expect(await readMemberId(tab.page)).toBe(id);
     await waitCommitted(tabs, 'over', 'http');

@@ -3,6 +3,7 @@
  * rooms have no PeerServer.
  */
 import { expect, ServerProcess, test } from '../helpers/fixtures.ts';
+import { expectServerConnected } from '../helpers/health.ts';
 import {
   expectEpoch,
   expectLinked,
@@ -60,7 +61,7 @@ test(
     await ana.page.reload();
     await expectEpoch(ana.page, 1);
     expect(await readMemberId(ana.page)).toBe(id);
-    await expect(ana.page.getByText('server connected')).toBeVisible();
+    await expectServerConnected(ana.page);
     await waitForLeader(tabs);
     await writeKey(ana.page, 'after', 'the reload');
     await waitCommitted(tabs, 'after', 'the reload');

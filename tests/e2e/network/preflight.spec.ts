@@ -1,6 +1,14 @@
 /** The preflight of one device, and what two real tabs measure of their WebRTC link. */
-import { press, openLobby, tabAt, startEpoch, openLobbyDetails } from '../helpers/room.ts';
+import {
+  press,
+  openLobby,
+  tabAt,
+  startEpoch,
+  openLobbyDetails,
+  unfoldRow,
+} from '../helpers/room.ts';
 import { expectAccessible } from '../helpers/axe.ts';
+import { openDetails } from '../helpers/details.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 
 test('the preflight of one device shows the result of every check', async ({ page }) => {
@@ -29,11 +37,12 @@ test('the preflight of one device shows the result of every check', async ({ pag
 const verdict = /All pairs are connected directly|is the slowest pair/;
 
 test(
-  'the lobby shows the round trip of a real link, and the facilitator uses the measured pace',
+  'the lobby shows the round trip of a real link, and the facilitator uses the measured timeouts',
   { tag: '@tabs' },
   async ({ context }) => {
     const { tabs } = await openLobby(context, 2);
     const { page } = tabAt(tabs, 0);
+    await openLobbyDetails(page);
     const strip = page.getByRole('region', { name: 'Network between these devices' });
     await expect(strip.getByRole('status')).toContainText(verdict);
     const row = strip
@@ -50,9 +59,13 @@ test(
     await expect(guest.getByRole('button')).toHaveCount(0);
 
     await press(strip.getByRole('button', { name: 'Use these timeouts' }));
+    await page.keyboard.press('Escape');
+    await unfoldRow(page, 'Timeouts');
     const measured = page.getByRole('radio', { name: /^Measured/ });
     await expect(measured).toBeChecked();
     await startEpoch({ tabs });
-    await expect(page.getByText(/Epoch 1, Raft, measured pace/)).toBeVisible();
+    await expect(await openDetails(page, 'Measured')).toContainText(
+      /Epoch 1, Raft.*Timeouts\s*Measured/s,
+    );
   },
 );

@@ -1,7 +1,8 @@
 /** What a page shows of its server. The stories of `room-simulation` have a room that goes on without it. */
 import { expect, test } from '../helpers/fixtures.ts';
+import { expectServerConnected } from '../helpers/health.ts';
 import { loadFresh } from '../helpers/navigation.ts';
-import { enterCode, startEpoch, startRoom, storedValueCell, writeKey } from '../helpers/room.ts';
+import { enterCode, startEpoch, startRoom, waitCommitted, writeKey } from '../helpers/room.ts';
 
 test('a room shows that its server is gone and that it is back, and then its code works again', async ({
   server,
@@ -15,15 +16,16 @@ test('a room shows that its server is gone and that it is back, and then its cod
   await server.kill();
   await expect(page.getByText('server unreachable')).toBeVisible();
   await server.restart();
-  await expect(page.getByText('server connected')).toBeVisible();
+  await expectServerConnected(page);
+  await expect(page.getByText('server unreachable')).toBeHidden();
 
   await loadFresh(page, `${server.url}/`);
   await enterCode(page, code.toLowerCase());
   await expect(page).toHaveURL(new RegExp(`#/r/${code}$`));
-  await expect(page.getByText('server connected')).toBeVisible();
+  await expectServerConnected(page);
 });
 
-test('the first epoch begins although the server has gone while the room was in its lobby', async ({
+test('the cluster starts although the server has gone while the room was in its lobby', async ({
   server,
   page,
   consoleErrors,
@@ -37,5 +39,5 @@ test('the first epoch begins although the server has gone while the room was in 
   await server.kill();
   await startEpoch({ tabs: [{ name: 'Ana', page }] });
   await writeKey(page, 'lunch', 'soup');
-  await expect(storedValueCell(page, 'lunch')).toHaveText('soup');
+  await waitCommitted([{ name: 'Ana', page }], 'lunch', 'soup');
 });

@@ -1,10 +1,10 @@
 /** The paths that real WebRTC finds on a conference Wi-Fi that blocks multicast between two devices, or all traffic. */
+import { openDetails } from '../helpers/details.ts';
 import { expect, ServerProcess } from '../helpers/fixtures.ts';
 import { missingTurnPackages, startTurnServer } from '../../setup/turn.ts';
 import {
   expectLinked,
   joinRoom,
-  press,
   startEpoch,
   startRoom,
   openLobbyDetails,
@@ -24,12 +24,13 @@ async function meet({ contexts, url }: WiFiFixture, words: RegExp): Promise<read
   const [ana, ben] = tabs as [NamedTab, NamedTab];
   const room: TabRoom = { code: await startRoom(ana.page, 'Ana', url), url, tabs };
   await joinRoom(ben.page, room, 'Ben');
-  await openLobbyDetails(ben.page);
   for (const { page } of tabs) {
     await expectLinked(page, 2);
+    await openLobbyDetails(page);
     const link = page.getByRole('listitem').filter({ hasText: words });
     // The link may first take a worse path, or not know the other end's kind of address yet.
     await expect(link).toBeVisible({ timeout: 60_000 });
+    await page.keyboard.press('Escape');
   }
   await startEpoch(room);
   await waitForLeader(tabs);
@@ -45,6 +46,7 @@ test(
     wifi.network.isolate(true);
     const tabs = await meet(wifi, /connected through the server, because no direct link works/);
     const [ana, ben] = tabs as [NamedTab, NamedTab];
+    for (const { page } of tabs) await openDetails(page, 'Events');
     wifi.network.isolate(false);
     await expect(eventList(ana.page)).toContainText('Linked with Ben directly', {
       timeout: 60_000,
@@ -53,8 +55,9 @@ test(
     for (const { page } of tabs) await expect(eventList(page)).not.toContainText('is gone');
     await writeKey(ana.page, 'after', 'the move');
     await waitCommitted(tabs, 'after', 'the move');
-    await press(ana.page.getByRole('button', { name: 'Health' }));
-    const link = ana.page.getByRole('dialog').getByText(/connected directly \(found by STUN\)/);
+    const link = (await openDetails(ana.page, 'Measured')).getByText(
+      /connected directly \(found by STUN\)/,
+    );
     await expect(link).toBeVisible({ timeout: 60_000 });
   },
 );

@@ -21,8 +21,8 @@
           <span class="unseen">
             <Text value="{copies.filter(Boolean).length} of {copies.length} copies," />
           </span>
-          <span class="word {isCommitted ? 'tone-ok' : 'tone-unknown'}">
-            <Text value={isCommitted ? 'done' : 'waits'} />
+          <span class="word ellipsis {isCommitted ? 'tone-ok' : 'tone-unknown'}">
+            <Text value={isCommitted ? 'committed' : 'waits'} />
           </span>
         </span>
       </li>
@@ -58,6 +58,7 @@
 
   li {
     display: grid;
+    grid-template-columns: minmax(0, 1fr);
     gap: 2px;
     padding: 5px 6px;
     background: var(--raised);
@@ -92,7 +93,7 @@
     font-weight: var(--semibold);
   }
 
-  @container (max-width: 560px) {
+  @container (max-width: 730px) {
     ol {
       --shown: 3;
     }
@@ -102,12 +103,18 @@
     }
   }
 
-  @container (max-width: 440px) {
+  @container (max-width: 580px) {
     ol {
       --shown: 2;
     }
 
     li:nth-last-child(n + 3) {
+      display: none;
+    }
+  }
+
+  @container (max-width: 400px) {
+    p {
       display: none;
     }
   }

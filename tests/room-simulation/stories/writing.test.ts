@@ -347,12 +347,14 @@ describe('the switch', () => {
     inRoom(async (room, [ana]) => {
       void openPrinter(printerControllerOf(ana), 'lock');
       await expectOnScreens(room, room.people, writingOn, 'off');
+      expect(ana.view?.header.writingBlocker).toBe('activity');
       await expectNoWrites(room);
       void printerControllerOf(ana).set(() => null);
       await expectOnScreens(room, room.people, writingOn, 'on');
 
       await startLesson(room, ana, bothSidesLesson);
       await expectOnScreens(room, room.people, writingOn, 'off');
+      expect(ana.view?.header.writingBlocker).toBe('lesson');
       await expectNoWrites(room);
       await giveLecturerCommand(room, ana, { type: 'leave' });
       await expectOnScreens(room, room.people, writingOn, 'on');

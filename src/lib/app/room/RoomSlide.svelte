@@ -21,7 +21,7 @@
   import RoomSheets, { type RoomSheet } from '#ui/screens/room/RoomSheets.svelte';
   import ActivityScreen from '#ui/screens/room/ActivityScreen.svelte';
   import ActivityStartButtons from '#ui/screens/room/ActivityStartButtons.svelte';
-  import NewLeaderOverlay from '#ui/screens/room/NewLeaderOverlay.svelte';
+  import LeaderVibration from '#ui/screens/room/LeaderVibration.svelte';
   import WallStage from '#ui/cluster/wall/WallStage.svelte';
   import Wall from '#ui/screens/room/Wall.svelte';
 
@@ -48,9 +48,7 @@
     isPresenter,
     presenterName,
   } = $derived(lessons);
-  const picture = $derived(
-    timeTravel.picture ?? { ...view, convictions: view.forensics?.convictions ?? [] },
-  );
+  const picture = $derived(timeTravel.picture ?? view);
   const self = $derived((!isWall && view.seats.find(({ mine }) => mine)?.id) || null);
   const onShowAll = $derived(
     isPresenter ? () => controls.dispatch({ type: 'showAgain' }) : undefined,
@@ -99,7 +97,6 @@
       {picture}
       epoch={header.epoch}
       since={lessonsEndedAt}
-      partition={header.partition}
       look={lesson?.look}
       introducedTerms={lesson ? (lesson.introducedTerms ?? []) : null}
       isFacilitator={header.facilitator}
@@ -187,9 +184,9 @@
   </main>
 {/if}
 
-<!-- It would cover the picture of a result. -->
+<!-- Only while the slide shows the running cluster. -->
 {#if lesson && !lesson.isHidden && !['setup', 'result'].includes(lesson.phase) && !isWall}
-  <NewLeaderOverlay seats={view.seats} quorum={header.quorum} />
+  <LeaderVibration seats={view.seats} />
 {/if}
 <RoomSheets {sheet} {view} {actions} onClose={() => (sheet = null)} />
 

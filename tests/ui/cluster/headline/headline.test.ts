@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import { protocolNamed, type RoomProtocolName, roomProtocolNames } from '#protocols/registry.ts';
+import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import { captionOf, headlineOf } from '#ui/cluster/headline/headline.ts';
 import { titleText } from '#ui/cluster/headline/line.ts';
 import { type HeadlineContext, newsMs } from '#ui/cluster/headline/situation.ts';
@@ -33,7 +34,7 @@ function pictureOf(protocol: RoomProtocolName, changes: readonly Change[]): Stag
       : [],
   );
   return {
-    header: { epoch: 1, protocol, quorum, switches: [] },
+    header: { epoch: 1, protocol, quorum, switches: [], partition: null },
     seats,
     convictions,
     flights: [],
@@ -191,6 +192,15 @@ describe('faults', () => {
       'The network is cut in two. Only Ben’s side can commit. | A commit needs 3 of 5 replicas. ' +
         'Ben leads that side. Ana still believes it leads term 1.',
     );
+  });
+
+  test('a side of one replica is a partition only if the picture says so, also without a room', () => {
+    const picture = pictureOf('raft', [{}, {}, cutFrom(0, 1)]);
+    expect(headlineOf(picture).topic).toBe('absence');
+    const ids = picture.seats.map(({ id }) => id);
+    const partition: PartitionSides = [ids.slice(2), ids.slice(0, 2)];
+    const header = { ...picture.header, partition };
+    expect(headlineOf({ ...picture, header }).topic).toBe('partition');
   });
 
   test('one cut link leaves open who can commit', () => {

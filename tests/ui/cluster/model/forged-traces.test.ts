@@ -138,7 +138,7 @@ async function panelOf(name: ProtocolName, seats: readonly SeatView[]): Promise<
 
 function headlineFor(protocol: ProtocolName, seats: readonly SeatView[]) {
   const quorum = protocolNamed(protocol).quorum(seats.length);
-  const header = { epoch: 1, protocol, quorum, switches: [] };
+  const header = { epoch: 1, protocol, quorum, switches: [], partition: null };
   return headlineOf({ header, seats, convictions: [], lie: null, isForked: false });
 }
 

@@ -52,7 +52,13 @@ test('[NCS1] a wall gives each cell the colour of its writer, and calls no value
 });
 
 test('[NC10] a seat that is not heard yet is no possible leader', () => {
-  const header = { epoch: 1, protocol: 'noconsensus', quorum: 1, switches: [] } as const;
+  const header = {
+    epoch: 1,
+    protocol: 'noconsensus',
+    quorum: 1,
+    switches: [],
+    partition: null,
+  } as const;
   const seats = seatsAt(90).map((seat) => ({
     ...seat,
     condition: 'unknown' as const,

@@ -20,8 +20,10 @@ import { reportIntervalMs } from '../status-reports.ts';
 import { IdleTracker } from './idle-tracker.ts';
 import { commandOfTurn, turnMsOf, writersOfTurn } from './turns.ts';
 
-/** `resting`: it is switched on, but nobody has done anything for a while. `off`: also in a lesson or an activity. */
+/** `resting`: it is switched on, but nobody has done anything for a while. `off`: also while something blocks it. */
 export type WritingState = 'on' | 'resting' | 'off';
+/** What has the cluster to itself, so that the room does not write whatever its switch says. */
+export type WritingBlocker = 'lesson' | 'activity' | 'groups';
 
 /** The first turn comes this long after its cause, in ms. By then the other tabs have cut their links, or begun to lie. */
 const firstTurnMs = 250;
@@ -77,12 +79,16 @@ export class RoomWriter {
 
   /** It stays `on` during a freeze and while an epoch ends, although nothing is written then. */
   get state(): WritingState {
-    const { roomConfig, presenter } = this.#session;
-    if (!roomConfig?.keepWriting) return 'off';
-    const { activities, split, home } = roomConfig;
-    const hasActivity = Object.keys(activities).length > 0 || home?.hasActivity;
-    if (presenter || hasActivity || split) return 'off';
+    if (!this.#session.roomConfig?.keepWriting || this.blocker) return 'off';
     return this.idle.isRecent('anything') ? 'on' : 'resting';
+  }
+
+  get blocker(): WritingBlocker | null {
+    const { roomConfig, presenter } = this.#session;
+    const { activities = {}, split, home } = roomConfig ?? {};
+    if (presenter) return 'lesson';
+    if (Object.keys(activities).length > 0 || home?.hasActivity) return 'activity';
+    return split ? 'groups' : null;
   }
 
   /** Starts or stops the turns. To be called every second or two: a resting writer has no timer of its own. */

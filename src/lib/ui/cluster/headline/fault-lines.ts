@@ -67,10 +67,10 @@ function othersOf(situation: Situation, away: readonly SeatView[]) {
 
 /** This screen's replica is down, paused or cut off. */
 export function ownFaultLine(situation: Situation): HeadlineLine | null {
-  const { you, room, absences, picture, claims, protocol } = situation;
+  const { you, absences, picture, claims, protocol } = situation;
   const absence = you && absences.get(you.id);
   if (!you || absence === 'awaited' || absence === 'starting') return null;
-  const isAlone = isCutOff(situation, you) && !room?.partition;
+  const isAlone = isCutOff(situation, you) && !picture.header.partition;
   if (!absence && !isAlone) return null;
   const statement = absence
     ? `Your replica ${absencePredicates[absence][0]}.`
@@ -98,9 +98,9 @@ export function ownFaultLine(situation: Situation): HeadlineLine | null {
 
 /** Single replicas that have cut themselves off from a larger rest are only absent. */
 export function partitionLine(situation: Situation): HeadlineLine | null {
-  const { sides, room, claims, voters } = situation;
+  const { sides, picture, claims, voters } = situation;
   const groups = sides.filter(({ length }) => length > 1);
-  if (sides.length < 2 || (groups.length < 2 && !room?.partition)) return null;
+  if (sides.length < 2 || (groups.length < 2 && !picture.header.partition)) return null;
   const cut = `The network is cut in ${sides.length === 2 ? 'two' : `${sides.length} parts`}.`;
   const able = sides.filter((side) => side.some(({ id }) => claims.canCommit.includes(id)));
   const isOpen = (side: readonly SeatView[]): boolean =>

@@ -9,14 +9,13 @@
     readonly picture: Pick<StagePicture, 'header' | 'seats' | 'flights' | 'lie'>;
   }
   const { picture }: Props = $props();
-  const { header, seats, flights, lie } = $derived(picture);
 </script>
 
 <div class="captioned">
   <!-- In a lesson, a lie without a proof may be somebody's secret. -->
-  <Ring {seats} {flights} quorum={header.quorum} lie={lie?.isProven ? lie : null} />
+  <Ring picture={{ ...picture, lie: picture.lie?.isProven ? picture.lie : null }} />
   <p class="caption number small soft">
-    <Explained text={captionOf({ header, seats })} />
+    <Explained text={captionOf(picture)} />
   </p>
 </div>
 

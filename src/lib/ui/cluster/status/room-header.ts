@@ -10,7 +10,7 @@ import type { GroupPlacement } from '#runtime/room/epoch/group-split.ts';
 import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
-import type { WritingState } from '#runtime/room/writing/room-writer.ts';
+import type { WritingBlocker, WritingState } from '#runtime/room/writing/room-writer.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import { memberNameTag } from '#ui/cluster/model/foreign/text-tags.ts';
 import { type FacilitationView, displayedFacilitatorOf } from './facilitation.ts';
@@ -68,6 +68,7 @@ export interface RoomHeader {
   readonly lies: boolean;
   /** Whether the room writes by itself. */
   readonly writing: WritingState;
+  readonly writingBlocker: WritingBlocker | null;
   /** The facilitator's partition; `null`: there is none. People may have cut links besides. */
   readonly partition: PartitionSides | null;
   readonly recorded: boolean;
@@ -133,6 +134,7 @@ export function roomHeaderOf(
     locked: session.door.entry === 'locked',
     lies: roomConfig?.lies ?? true,
     writing: session.writer.state,
+    writingBlocker: session.writer.blocker,
     partition: roomConfig?.partition ?? null,
     recorded: roomConfig?.recorded ?? true,
     relayed: roomConfig?.relayed ?? false,

@@ -21,7 +21,7 @@ import type { StoreView } from '#ui/cluster/model/store-view.ts';
 
 /** What a stage draws of one moment. */
 export interface StagePicture {
-  readonly header: Pick<RoomHeader, 'epoch' | 'protocol' | 'quorum' | 'switches'>;
+  readonly header: Pick<RoomHeader, 'epoch' | 'protocol' | 'quorum' | 'switches' | 'partition'>;
   readonly seats: readonly SeatView[];
   readonly flights: readonly InFlightMessage[];
   readonly commands: readonly CommandHistoryEntry[];

@@ -1,6 +1,5 @@
 <script lang="ts">
   import { jargonWordsIn, type JargonWord } from './jargon.ts';
-  import type { PartitionSides } from '#runtime/room/config/room-config.ts';
   import type { StageFocus } from '#ui/cluster/model/stage-focus.ts';
   import ErrorBoundary from '#ui/base/kit/ErrorBoundary.svelte';
   import Text from '#ui/base/translation/Text.svelte';
@@ -29,8 +28,6 @@
     readonly epoch: number;
     /** When the last lesson ended, in ms of `performance.now()`. The time line begins no earlier. */
     readonly since?: number;
-    /** The facilitator's partition now. In the past, the cut links show the sides. */
-    readonly partition?: PartitionSides | null;
     readonly look?: StageFocus | undefined;
     /** What the running lesson has said; `null` between lessons. */
     readonly introducedTerms: readonly JargonWord[] | null;
@@ -42,13 +39,12 @@
     picture,
     epoch,
     since = -Infinity,
-    partition = null,
     look,
     introducedTerms,
     isFacilitator,
     isSimulated,
   }: Props = $props();
-  const { header, seats, flights } = $derived(picture);
+  const { header, seats } = $derived(picture);
   /** A larger ring may have no room for statuses, so a line below it names the unusual ones. */
   const namedMax = 9;
   setRoomProtocol(() => header.protocol);
@@ -122,15 +118,8 @@
       </p>
     {/if}
     <div class="parts">
-      <section style:flex={seats.length > 4 || partition ? 1 : 0.72} aria-label="Cluster">
-        <Ring
-          {seats}
-          {flights}
-          quorum={header.quorum}
-          lie={drawnLie}
-          partition={timeTravel().picture ? null : partition}
-          {wall}
-        />
+      <section style:flex={seats.length > 4 || header.partition ? 1 : 0.72} aria-label="Cluster">
+        <Ring picture={{ ...picture, lie: drawnLie }} {wall} />
         {#if seats.length > namedMax}
           <p class="key"><Text value={describeSeatStatuses(seats, room.screen)} /></p>
         {:else if wall.hasEras}

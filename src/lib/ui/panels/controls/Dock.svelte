@@ -41,7 +41,11 @@
 {#snippet keepWriting()}
   {#if onKeepWriting}
     <fieldset class="keep-writing" disabled={past !== null}>
-      <KeepWritingSwitch isOn={view.header.writing !== 'off'} onChange={onKeepWriting} />
+      <KeepWritingSwitch
+        isOn={view.header.writing !== 'off'}
+        blocker={view.header.writingBlocker}
+        onChange={onKeepWriting}
+      />
     </fieldset>
   {/if}
 {/snippet}

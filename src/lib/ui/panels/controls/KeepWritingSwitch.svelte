@@ -1,10 +1,21 @@
 <script lang="ts">
+  import type { WritingBlocker } from '#runtime/room/writing/room-writer.ts';
+  import Text from '#ui/base/translation/Text.svelte';
+
   /** Whether the cluster's clients write by themselves. */
   interface Props {
     readonly isOn: boolean;
+    /** While there is one, the switch names it, and cannot be pressed. */
+    readonly blocker?: WritingBlocker | null;
     readonly onChange: (isOn: boolean) => void;
   }
-  const { isOn, onChange }: Props = $props();
+  const { isOn, blocker = null, onChange }: Props = $props();
+
+  const reasons = {
+    lesson: 'not in a lesson',
+    activity: 'not in an activity',
+    groups: 'not with groups',
+  } as const;
 </script>
 
 <button
@@ -12,15 +23,33 @@
   type="button"
   role="switch"
   aria-checked={isOn}
-  onclick={() => onChange(!isOn)}
+  aria-disabled={blocker !== null}
+  onclick={() => blocker === null && onChange(!isOn)}
 >
-  <i aria-hidden="true"></i><span>Keep writing</span>
+  <i aria-hidden="true"></i>
+  <span>
+    <Text value="Keep writing" />
+    {#if blocker}<small class="soft"><Text value={reasons[blocker]} /></small>{/if}
+  </span>
 </button>
 
 <style>
   button {
     padding-inline: var(--s2);
     white-space: nowrap;
+  }
+
+  span {
+    line-height: 1.1;
+    text-align: left;
+  }
+
+  /* It adds no width, so the field beside the switch stays as it is. */
+  small {
+    display: block;
+    width: 0;
+    font-size: var(--t-xs);
+    font-weight: var(--regular);
   }
 
   i {

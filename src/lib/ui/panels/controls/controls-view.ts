@@ -23,6 +23,7 @@ export interface ControlsView {
     | 'profile'
     | 'lies'
     | 'writing'
+    | 'writingBlocker'
   >;
   readonly seats: readonly SeatView[];
   readonly commands: readonly CommandHistoryEntry[];

@@ -108,7 +108,7 @@
   bind:this={layout}
   {picture}
   {inspector}
-  timeBar={{ header: null, status, partition: cluster.partition }}
+  timeBar={{ header: null, status }}
   steps={cluster.isByHand ? stepsByHand : undefined}
   areStepsWide
 >
@@ -138,11 +138,7 @@
   {/snippet}
   {#snippet ring()}
     <Ring
-      seats={picture.seats}
-      flights={picture.flights}
-      quorum={picture.header.quorum}
-      lie={picture.lie}
-      partition={cluster.isSubjective ? null : cluster.partition}
+      {picture}
       onOpen={(seat) => layout.inspectSeat(seat)}
       onPartition={(sides) => cluster.setPartition(sides)}
       onLink={(fault) => controls.perform({ type: 'setLink', fault })}

@@ -73,6 +73,7 @@ export function simulatedControlsView(
       profile: context.genesis.profile,
       lies: true,
       writing: frame.writer?.isOn ? 'on' : 'off',
+      writingBlocker: null,
     },
     seats,
     faults,

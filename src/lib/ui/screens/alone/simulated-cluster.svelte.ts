@@ -109,6 +109,7 @@ export class SimulatedCluster {
     const lie = drawnLieOf(frame.lieSchedule, picture.convictions, timeTravel.position);
     return {
       ...picture,
+      header: { ...picture.header, partition: isSubjective ? null : this.partition },
       lie: isSubjective && lie?.liar !== viewContext.self ? null : lie,
       flights: isSubjective ? flights.filter(({ from }) => from === viewContext.self) : flights,
       removed: (timeTravel.picture as PastStagePicture).removed,

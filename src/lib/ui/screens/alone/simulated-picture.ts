@@ -90,7 +90,10 @@ export function simulatedPartition(
   return groups.length === 2 && first.length > 1 && second.length > 1 ? [first, second] : null;
 }
 
-/** Without flights, and with a lie only once it is proven: a lesson may keep its liar secret. The store is that of `viewContext.self`, or of the first machine. */
+/**
+ * Without flights and {@link simulatedPartition}, and with a lie only once it is proven: a lesson may keep its liar
+ * secret. The store is that of `viewContext.self`, or of the first machine.
+ */
 export function simulatedPicture(
   frame: TimelineFrame,
   viewContext: SimulationViewContext,
@@ -110,6 +113,7 @@ export function simulatedPicture(
       protocol,
       switches,
       quorum: protocolNamed(protocol).quorum(voters.length, switches),
+      partition: null,
     },
     seats: machines.filter(({ id }) => members.includes(id)),
     flights: [],

@@ -11,7 +11,7 @@
   import Dock from '#ui/panels/controls/Dock.svelte';
   import { InspectorState } from '#ui/panels/inspector/inspector-state.svelte.ts';
   import RoomLayout from '#ui/panels/layout/RoomLayout.svelte';
-  import NewLeaderOverlay from './NewLeaderOverlay.svelte';
+  import LeaderVibration from './LeaderVibration.svelte';
   import RoomBar, { type BackButton } from './RoomBar.svelte';
   import RoomDetails from './RoomDetails.svelte';
   import RoomNotices from './RoomNotices.svelte';
@@ -96,7 +96,7 @@
   bind:this={layout}
   {picture}
   {inspector}
-  timeBar={{ header, partition: header.partition }}
+  timeBar={{ header }}
   steps={pendingSteps ? stepsByHand : undefined}
 >
   {#snippet bar()}
@@ -116,11 +116,7 @@
   {/snippet}
   {#snippet ring()}
     <Ring
-      seats={picture.seats}
-      flights={picture.flights}
-      quorum={picture.header.quorum}
-      lie={picture.lie}
-      partition={past ? null : header.partition}
+      {picture}
       onOpen={(seat) => layout.inspectSeat(seat)}
       onPartition={mayOrder ? actions.partition : undefined}
       onLink={past ? undefined : (fault) => actions.perform({ type: 'setLink', fault })}
@@ -141,6 +137,6 @@
   {/snippet}
 </RoomLayout>
 
-<NewLeaderOverlay seats={view.seats} quorum={header.quorum} />
+<LeaderVibration seats={view.seats} />
 <RoomSheets {sheet} {view} {actions} onClose={() => (sheet = null)} />
 {#if isWritingLie}{@render lieEditor(() => (isWritingLie = false))}{/if}

@@ -52,7 +52,11 @@
       <MenuGroup title="Lead the room">
         {@render tools()}
         <fieldset disabled={isPast}>
-          <KeepWritingSwitch isOn={header.writing !== 'off'} onChange={actions.keepWriting} />
+          <KeepWritingSwitch
+            isOn={header.writing !== 'off'}
+            blocker={header.writingBlocker}
+            onChange={actions.keepWriting}
+          />
         </fieldset>
       </MenuGroup>
     {/if}

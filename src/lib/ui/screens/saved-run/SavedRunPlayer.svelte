@@ -99,13 +99,7 @@
       <Headline {picture} onProof={() => layout?.inspect('Lies')} />
     {/snippet}
     {#snippet ring()}
-      <Ring
-        {seats}
-        flights={picture.flights}
-        quorum={header.quorum}
-        lie={picture.lie}
-        onOpen={(seat) => layout?.inspectSeat(seat)}
-      />
+      <Ring {picture} onOpen={(seat) => layout?.inspectSeat(seat)} />
     {/snippet}
     {#snippet details()}
       {#if inspector.tab === 'Log'}

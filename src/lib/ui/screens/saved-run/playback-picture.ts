@@ -40,6 +40,8 @@ export function playbackPicture(genesis: Genesis, state: PlaybackState): StagePi
       protocol,
       switches,
       quorum: protocolNamed(protocol).quorum(membership.voters.length, switches),
+      // Recordings have only the cuts of links.
+      partition: null,
     },
     seats,
     flights: [],

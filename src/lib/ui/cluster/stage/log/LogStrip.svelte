@@ -2,14 +2,14 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
   import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
-  import { dotsMax, stripLogsOf, type StripInput } from './log-strip.ts';
+  import { dotsMax, stripLogsOf } from './log-strip.ts';
   import StripCard from './StripCard.svelte';
 
   /** The newest entries, as many as fit. It takes the width that it gets, and its height never changes. */
-  interface Props extends Pick<StripInput, 'partition'> {
+  interface Props {
     readonly picture: Pick<StagePicture, 'header' | 'seats'>;
   }
-  const { picture, partition }: Props = $props();
+  const { picture }: Props = $props();
 
   /** In px, each with its gap. Below `besideMin`, titles do not stand beside their cards. */
   const cardWidth = 164;
@@ -21,7 +21,7 @@
   const isNarrow = $derived(width < besideMin);
   const ui = $derived(protocolUiOf(picture.header.protocol));
   const logs = $derived(
-    stripLogsOf({ seats: picture.seats, partition }, ui, (count) => {
+    stripLogsOf({ seats: picture.seats, partition: picture.header.partition }, ui, (count) => {
       const each = width / count;
       const cards = isNarrow ? each / narrowCardWidth : (each - titleWidth) / cardWidth;
       return Math.max(1, Math.floor(cards));

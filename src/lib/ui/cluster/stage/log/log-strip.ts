@@ -56,7 +56,7 @@ export interface StripLog {
   readonly cards: readonly StripCard[];
 }
 
-export interface StripInput {
+interface StripInput {
   readonly seats: readonly SeatView[];
   /** The facilitator's partition. It only orders the logs, so that each stands below its side of the ring. */
   readonly partition?: PartitionSides | null | undefined;

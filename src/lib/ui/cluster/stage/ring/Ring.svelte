@@ -5,14 +5,13 @@
   import type { PartitionSides } from '#runtime/room/config/room-config.ts';
   import { formatShortList } from '#ui/base/kit/text/names.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { DrawnLie } from '#ui/cluster/lies/drawn-lie.ts';
-  import type { InFlightMessage } from '#ui/cluster/model/in-flight-messages.ts';
   import { describeCutLinks, faultyLinksOf } from '#ui/cluster/model/link-faults.ts';
   import { movedAcross } from '#ui/cluster/model/partition.ts';
   import { isLeading, type SeatView } from '#ui/cluster/model/seat-view.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import NameTag from '#ui/cluster/signs/NameTag.svelte';
   import { haloRadii } from '#ui/cluster/signs/proportions.ts';
+  import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
   import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import { seatSentence } from '../captions.ts';
   import DraggedReplica from './DraggedReplica.svelte';
@@ -32,15 +31,10 @@
 
   /** The replicas as this screen knows them, with their messages, sides and lies. It fills its parent. */
   interface Props {
-    readonly seats: readonly SeatView[];
-    readonly flights: readonly InFlightMessage[];
-    readonly quorum: number;
-    readonly lie?: DrawnLie | null | undefined;
-    /** The facilitator's partition at the moment that is drawn. Links that people have cut make sides too. */
-    readonly partition?: PartitionSides | null | undefined;
+    readonly picture: Pick<StagePicture, 'header' | 'seats' | 'flights' | 'lie'>;
     /** Offers *Details* at a pressed replica. */
     readonly onOpen?: ((seat: ReplicaId) => void) | undefined;
-    /** Lets the person move replicas across `partition`. `null` heals it. */
+    /** Lets the person move replicas across the partition. `null` heals it. */
     readonly onPartition?: ((sides: PartitionSides | null) => void) | undefined;
     /** Lets the person cut and restore the links of their own replica: perform `{ type: 'setLink', fault }`. */
     readonly onLink?: ((fault: LinkFaultChange) => void) | undefined;
@@ -48,8 +42,9 @@
     readonly seatActions?: Snippet<[SeatView]> | undefined;
     readonly wall?: WallRingOptions | undefined;
   }
-  const { seats, flights, quorum, lie, partition = null, wall, ...actions }: Props = $props();
-  const { onOpen, onPartition, onLink, seatActions } = $derived(actions);
+  const { picture, onOpen, onPartition, onLink, seatActions, wall }: Props = $props();
+  const { seats, flights, lie } = $derived(picture);
+  const { quorum, partition } = $derived(picture.header);
 
   const room = getRoomProtocol();
   const timeTravel = getTimeTravel();

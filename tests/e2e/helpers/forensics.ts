@@ -108,7 +108,11 @@ export async function declaredFaults(page: Page): Promise<string[]> {
 /** Waits until each screen of `tabs` counts the declared faults so: `1 of f = 1 declared`. */
 export async function expectFaultBudget(tabs: readonly NamedTab[], text: string): Promise<void> {
   for (const { page } of tabs) {
-    await expect.poll(async () => (await forensicsViewOf(page)).budget.text).toBe(text);
+    const count = async () => {
+      const { declared, f } = (await forensicsViewOf(page)).budget;
+      return `${declared.length} of f = ${f} declared`;
+    };
+    await expect.poll(count).toBe(text);
   }
 }
 

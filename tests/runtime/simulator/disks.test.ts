@@ -11,6 +11,7 @@ import {
 } from '#protocols/registry.ts';
 import { runScript } from '#runtime/simulator/run.ts';
 import { parseScriptLink, scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
+import { faultBudgetUsageOf } from '#ui/cluster/lies/fault-budget.ts';
 import { healAllActions } from '#ui/screens/alone/script-actions.ts';
 import { simulatedControlsView } from '#ui/screens/alone/controls-view.ts';
 import { timelineFrameDigest } from '#ui/screens/alone/timeline-frame.ts';
@@ -192,7 +193,8 @@ describe.each(compared)('[DKS5] %s', (name) => {
     expect(timeline.observer.violation).not.toBeNull();
     const { view, seat } = screenOf(timeline, B);
     expect(present(seat.fork).sides).toHaveLength(2);
-    expect(present(view.forensics).budget.warning).toContain('errors are now possible');
+    const { text } = faultBudgetUsageOf(present(view.forensics).budget, view.seats, 'Raft');
+    expect(text).toContain('errors are now possible');
   });
 
   test('nothing is lost if the disk is repaired before the crash', async () => {

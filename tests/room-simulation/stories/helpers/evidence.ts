@@ -9,6 +9,12 @@ import { expectOnScreens, screenWaitMsMax, waitFor } from './story.ts';
 
 export const forensicsOn = (viewer: Person) => present(viewOf(viewer).forensics);
 
+/** How many replicas have declared a fault, and how many liars the cluster tolerates. */
+export function faultBudgetOn(viewer: Person) {
+  const { declared, f } = forensicsOn(viewer).budget;
+  return { declared: declared.length, f };
+}
+
 /** The lies of this person's own replica. */
 export const ownLiarViewOn = (viewer: Person) => present(forensicsOn(viewer).liar);
 

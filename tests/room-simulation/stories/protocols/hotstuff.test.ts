@@ -15,7 +15,13 @@ import {
   sendCommand,
   storeValue,
 } from '../helpers/actions.ts';
-import { evidenceOn, expectFork, forensicsOn, verifyTranscript } from '../helpers/evidence.ts';
+import {
+  evidenceOn,
+  expectFork,
+  faultBudgetOn,
+  forensicsOn,
+  verifyTranscript,
+} from '../helpers/evidence.ts';
 import { protocolDetailTextOn } from '../helpers/components.ts';
 import {
   convictedNamesOn,
@@ -130,8 +136,7 @@ describe('liars', () => {
     inOrderedRoom(fast, async (room, [ana, ben, cleo, dan]) => {
       const rest = [ana, cleo, dan];
       await startLying(room, ben, { what: 'HB1' });
-      const budget = (viewer: Person) => forensicsOn(viewer).budget.text;
-      await expectOnScreens(room, rest, budget, '1 of f = 1 declared');
+      await expectOnScreens(room, rest, faultBudgetOn, { declared: 1, f: 1 });
       await writeUntil(room, [ana], () => evidenceOn(ana).includes('E1: Ben'));
       expect(forensicsOn(ana).convictions.filter(({ kind }) => kind === 'E1')).toMatchObject([
         { name: 'Ben', statements: [{ kind: 'PROPOSAL' }, { kind: 'PROPOSAL' }] },

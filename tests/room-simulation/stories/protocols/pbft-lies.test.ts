@@ -17,6 +17,7 @@ import {
   declaredFaultsOn,
   evidenceOn,
   expectFork,
+  faultBudgetOn,
   forensicsOn,
   ownLiarViewOn,
 } from '../helpers/evidence.ts';
@@ -65,9 +66,7 @@ test('[V2] two liars of four fork the two honest ones, and the evidence names ex
     await startLying(room, ben, { what: 'PB5', along: [ana] });
     await startLying(room, ana, { what: 'PB5', along: [ben] });
     await startLying(room, ana, { what: 'PB1', to: [dan], along: [ben] });
-    const warning = (viewer: Person) => forensicsOn(viewer).budget.warning;
-    const tooMany = 'More than PBFT tolerates: errors are now possible.';
-    await expectOnScreens(room, [cleo, dan], warning, tooMany);
+    await expectOnScreens(room, [cleo, dan], faultBudgetOn, { declared: 2, f: 1 });
     sendCommand(cleo, 'put two = stories');
     sendCommand(dan, 'put two = lists');
     expect(await expectFork(room, [cleo, dan], [ana, ben])).toBe('slot 1');

@@ -13,7 +13,12 @@ import {
   sendCommand,
   storeValue,
 } from '../helpers/actions.ts';
-import { declaredFaultsOn, forensicsOn, verifyTranscript } from '../helpers/evidence.ts';
+import {
+  declaredFaultsOn,
+  faultBudgetOn,
+  forensicsOn,
+  verifyTranscript,
+} from '../helpers/evidence.ts';
 import { protocolDetailTextOn } from '../helpers/components.ts';
 import {
   convictedNamesOn,
@@ -119,8 +124,7 @@ test('[G10] a wiped disk is no restart: its seat stays empty and counts against 
       'a replica that forgot its votes could contradict them',
     );
     await expectOnScreens(room, rest, declaredFaultsOn, ['Dan lost its disk']);
-    const budget = (viewer: Person) => forensicsOn(viewer).budget.text;
-    await expectOnScreens(room, rest, budget, '1 of f = 1 declared');
+    await expectOnScreens(room, rest, faultBudgetOn, { declared: 1, f: 1 });
     await storeValue(room, dan, 'from', 'a stranger');
     await expectStored(room, rest, { from: 'a stranger' });
     expect(viewOf(dan).header.seated).toBe(false);

@@ -13,7 +13,7 @@ import {
   sendCommand,
   storeValue,
 } from '../helpers/actions.ts';
-import { forensicsOn } from '../helpers/evidence.ts';
+import { faultBudgetOn } from '../helpers/evidence.ts';
 import {
   convictedNamesOn,
   expectEvent,
@@ -135,8 +135,7 @@ test('[G13] a lying leader gives a false answer, and its client believes it', ()
     const leader = await waitForLeader(room, room.people);
     await storeValue(room, leader, 'shade', 'teal');
     await startLying(room, leader, { what: 'G13' });
-    const budget = (viewer: Person) => forensicsOn(viewer).budget.text;
-    await expectOnScreens(room, room.people, budget, '1 declared, f = 0');
+    await expectOnScreens(room, room.people, faultBudgetOn, { declared: 1, f: 0 });
     expect((await runCommand(room, leader, 'get shade')).outcome).toContain('absent');
   }));
 

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { declaredFaultsText } from '#ui/cluster/lies/forensics.ts';
 import { countActiveLiars, faultBudgetUsageOf } from '#ui/cluster/lies/fault-budget.ts';
 import { testMemberId, seatFixture } from '../model/fixtures.ts';
 
@@ -9,8 +8,6 @@ const budgetOf = (f: number, ...declared: Declared[]) => ({
   f,
   crashes: f,
   declared: declared.map(({ id, ...rest }) => ({ id: testMemberId(id), ...rest })),
-  text: '',
-  warning: '',
 });
 const dan = { name: 'Dan', id: 3, what: 'lies (PB1)' };
 
@@ -82,12 +79,4 @@ describe('past what is tolerated', () => {
       'errors are now possible',
     ]);
   });
-});
-
-it('the summary of declared faults depends on what the protocol tolerates', () => {
-  expect(declaredFaultsText(0, { f: 0, title: 'Raft' })).toBe(
-    'none declared, and Raft tolerates none',
-  );
-  expect(declaredFaultsText(1, { f: 0, title: 'Raft' })).toBe('1 declared, f = 0');
-  expect(declaredFaultsText(1, { f: 1, title: 'PBFT' })).toBe('1 of f = 1 declared');
 });

@@ -58,6 +58,7 @@ function line(situation: Situation): string {
     profile: 'wifi',
     lies: true,
     writing,
+    writingBlocker: null,
   };
   const context = {
     run: { moments: [{ at: 0, picture: { seats: before } } as HistoryMoment] },

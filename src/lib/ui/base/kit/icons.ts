@@ -36,7 +36,6 @@ export const iconPaths = {
   sliders: 'M4 7h9M17 7h3M4 17h3M11 17h9M15 4.5v5M9 14.5v5',
   menu: 'M4 7h16M4 12h16M4 17h16',
   gauge: 'M4.5 18a9 9 0 1 1 15 0M12 13l4-5M12 13v.01',
-  pulse: 'M3 12h4l2.5-6 4 13L16.5 12H21',
   steps: 'M6 3v18M18 3v18M6 6l12 5M18 14 6 19',
   branch: 'M7 4v16M7 16c0-5 10-3 10-8V4',
   theme: 'M12 3a9 9 0 1 0 0 18zM12 3a9 9 0 0 1 0 18',

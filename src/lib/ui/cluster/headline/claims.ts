@@ -4,10 +4,11 @@
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { type AnyOutline, protocolNamed } from '#protocols/registry.ts';
+import { liarsTolerated } from '#ui/cluster/lies/fault-budget.ts';
 import { isConfirmedLeader } from '#ui/cluster/model/confirmed-state.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import { isVotingSeat, type SeatView } from '#ui/cluster/model/seat-view.ts';
 import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
-import { isVotingSeat, mayTakePart, type Reach } from './reach.ts';
+import { mayTakePart, type Reach } from './reach.ts';
 
 export type ClusterPicture = Pick<StagePicture, 'header' | 'seats'>;
 
@@ -29,12 +30,8 @@ export function leadershipOf({ terms, instances }: AnyOutline): 'stable' | 'rota
   return terms.stillLeads ? 'stable' : 'rotating';
 }
 
-/** How many liars the cluster tolerates: one fewer than the equal answers that a client needs. */
-export function liarsToleratedIn({ header, seats }: ClusterPicture): number {
-  const { repliesNeeded, instances } = protocolNamed(header.protocol);
-  // With a log, a switch may ask for more answers, but it never changes f.
-  return repliesNeeded(seats.filter(isVotingSeat).length, instances ? header.switches : []) - 1;
-}
+export const liarsToleratedIn = ({ header, seats }: ClusterPicture): number =>
+  liarsTolerated(header, seats.filter(isVotingSeat).length);
 
 /** Whether it lies, has lied, or has forgotten what it had promised. */
 export const isUntrusted = ({ liar, hasLostWrites }: SeatView): boolean =>

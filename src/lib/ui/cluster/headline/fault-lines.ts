@@ -2,7 +2,7 @@
 import type { Why } from '#protocols/shared/contract/events.ts';
 import { isolated } from '#protocols/shared/contract/words.ts';
 import { deviceFaults } from '#ui/cluster/model/seat-text.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import { isVotingSeat, type SeatView } from '#ui/cluster/model/seat-view.ts';
 import { leadershipOf } from './claims.ts';
 import type { HeadlineLine } from './line.ts';
 import {
@@ -26,7 +26,6 @@ import {
   successionSentence,
   whyAway,
 } from './phrases.ts';
-import { isVotingSeat } from './reach.ts';
 import { laggardsOf, type Situation } from './situation.ts';
 import { whys } from './whys.ts';
 

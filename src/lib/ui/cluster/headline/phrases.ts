@@ -3,9 +3,9 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { isolated } from '#protocols/shared/contract/words.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 import { instanceSentence } from '#ui/cluster/model/consensus-instances.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import { isVotingSeat, type SeatView } from '#ui/cluster/model/seat-view.ts';
 import { isUntrusted, leadershipOf } from './claims.ts';
-import { type Absence, isVotingSeat } from './reach.ts';
+import type { Absence } from './reach.ts';
 import type { Situation } from './situation.ts';
 
 /** A predicate for one replica, and for several or for "you": `['leads', 'lead']`. */

@@ -2,7 +2,7 @@
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { type FaultyLink, faultyLinksOf } from '#ui/cluster/model/link-faults.ts';
 import { partitionSidesOf } from '#ui/cluster/model/partition.ts';
-import { isAwaitingFirstReport, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import { isAwaitingFirstReport, isVotingSeat, type SeatView } from '#ui/cluster/model/seat-view.ts';
 
 /** Why a replica takes no part. Of one that is `silent` or `awaited`, the screen only knows that it has no news. */
 export type Absence =
@@ -27,8 +27,6 @@ export interface Reach {
   /** The faulty links inside the sides, between replicas that may take part. */
   readonly faultyLinks: readonly FaultyLink[];
 }
-
-export const isVotingSeat = ({ membership }: SeatView): boolean => membership === 'voter';
 
 /** Whether a replica with this absence, or with none, may be voting now or in a moment. */
 export const mayTakePart = (absence: Absence | undefined): boolean =>

@@ -1,4 +1,5 @@
-/** How many tolerated faults are left, given the declared faults and the replicas that are not heard. */
+/** How many tolerated faults are left, given the declared faults and the replicas that are not reachable. */
+import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import type { FaultBudgetView } from './forensics.ts';
 import { type SeatView, isSeatAlive, isAwaitingFirstReport } from '#ui/cluster/model/seat-view.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
@@ -12,6 +13,19 @@ export interface FaultBudgetUsage {
   /** More faults than the protocol tolerates: some of its guarantees no longer hold. */
   readonly isPast: boolean;
   readonly text: string;
+}
+
+/** How many liars a cluster of so many `voters` tolerates: one fewer than the equal answers that a client needs. */
+export function liarsTolerated(
+  {
+    protocol,
+    switches,
+  }: { readonly protocol: RoomProtocolName; readonly switches: readonly string[] },
+  voters: number,
+): number {
+  const { repliesNeeded, instances } = protocolNamed(protocol);
+  // With a log, a switch may ask for more answers, but it never changes f.
+  return repliesNeeded(voters, instances ? switches : []) - 1;
 }
 
 export function faultBudgetUsageOf(
@@ -60,11 +74,11 @@ function exceededText(
   return `. More than ${title} tolerates: it ${stands} still until somebody is back, and loses nothing`;
 }
 
-/** How many replicas are heard and declare that they lie. They count against f although they seem healthy. */
+/** How many replicas are reachable and declare that they lie. They count against f although they seem healthy. */
 export function countActiveLiars(
   budget: FaultBudgetView | null,
   seats: readonly SeatView[],
 ): number {
-  const heard = seats.filter((seat) => isSeatAlive(seat)).map(({ id }) => id);
-  return (budget?.declared ?? []).filter(({ id }) => heard.includes(id)).length;
+  const reachable = seats.filter((seat) => isSeatAlive(seat)).map(({ id }) => id);
+  return (budget?.declared ?? []).filter(({ id }) => reachable.includes(id)).length;
 }

@@ -22,6 +22,7 @@ import {
   describeFaultDeclaration,
 } from '#ui/cluster/model/events/evidence-views.ts';
 import { type Behaviour, ownLieId } from '#protocols/shared/checking/behaviour.ts';
+import { liarsTolerated } from './fault-budget.ts';
 import { type LieDescription, lieInPresentTense, occasionText } from './lie-text.ts';
 import { type LieVersion, reportedVersionsOf } from './lie-versions.ts';
 
@@ -38,10 +39,6 @@ export interface FaultBudgetView {
     /** `lies (PB1)`, `lost its disk`. */
     readonly what: string;
   }[];
-  /** `1 of f = 1 declared`. */
-  readonly text: string;
-  /** A sentence if more are declared than the protocol tolerates; else empty. */
-  readonly warning: string;
 }
 
 export interface LieMessageView {
@@ -143,7 +140,7 @@ export function isEpochUnsafe({ run, forensics }: RoomSession): boolean {
   const { voters } = membership;
   const faulty = voters.filter((id) => isFaulty(forensics.declarationOf(id)));
   const mayBeWrong = genesis.bug !== null || !isBuiltIn(genesis.protocol);
-  return mayBeWrong || faulty.length > tolerated({ genesis, voters });
+  return mayBeWrong || faulty.length > liarsTolerated(genesis, voters.length);
 }
 
 const isFaulty = ({ behaviours, lostWrites }: FaultDeclaration): boolean =>
@@ -161,17 +158,10 @@ export function forensicsOf(input: ForensicsInput): ForensicsView {
   };
 }
 
-/** How many liars the protocol tolerates: one fewer than the equal answers that a client needs. */
-function tolerated({ genesis, voters }: Pick<ForensicsInput, 'genesis' | 'voters'>): number {
-  const { repliesNeeded, instances } = protocolNamed(genesis.protocol);
-  // With a log, a switch may ask for more answers, but it never changes f.
-  return repliesNeeded(voters.length, instances ? genesis.switches : []) - 1;
-}
-
 function budgetOf(input: ForensicsInput): FaultBudgetView {
   const { genesis, voters, name, declarationOf } = input;
-  const f = tolerated(input);
-  const { title, quorum } = protocolNamed(genesis.protocol);
+  const f = liarsTolerated(genesis, voters.length);
+  const { quorum } = protocolNamed(genesis.protocol);
   const declared = voters.flatMap((id) => {
     const declaration = declarationOf(id);
     const what = describeFaultDeclaration(
@@ -179,19 +169,8 @@ function budgetOf(input: ForensicsInput): FaultBudgetView {
     );
     return what === '' ? [] : [{ id, name: name(id), what }];
   });
-  const warning =
-    declared.length > f ? `More than ${title} tolerates: errors are now possible.` : '';
   const crashes = voters.length - quorum(voters.length, genesis.switches);
-  return { f, crashes, declared, text: declaredFaultsText(declared.length, { f, title }), warning };
-}
-
-/** `1 of f = 1 declared`. */
-export function declaredFaultsText(
-  count: number,
-  { f, title }: { readonly f: number; readonly title: string },
-): string {
-  if (count > f) return `${count} declared, f = ${f}`;
-  return f === 0 ? `none declared, and ${title} tolerates none` : `${count} of f = ${f} declared`;
+  return { f, crashes, declared };
 }
 
 function liarOf(input: ForensicsInput): LiarView | null {
@@ -237,7 +216,7 @@ function liarOf(input: ForensicsInput): LiarView | null {
       leads: input.leaders.includes(id),
     })),
     n: voters.length,
-    f: tolerated(input),
+    f: liarsTolerated(genesis, input.voters.length),
     otherLiars: others.filter(({ id }) => isFaulty(declarationOf(id))).length,
   };
 }

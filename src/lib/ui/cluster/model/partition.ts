@@ -3,7 +3,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Terms } from '#protocols/shared/contract/terms.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import { faultyLinksOf } from './link-faults.ts';
-import { isLeading, isReplicaDown, isSeatAlive, type SeatView } from './seat-view.ts';
+import { isLeading, isReplicaDown, isSeatAlive, isVotingSeat, type SeatView } from './seat-view.ts';
 
 /** The groups of seats that can reach each other, whoever has cut the links. A seat that is down connects nobody. */
 export function partitionSidesOf(seats: readonly SeatView[]): readonly (readonly SeatView[])[] {
@@ -37,7 +37,7 @@ export function suggestedPartition(
   if (seats.length < 2) return null;
   const termOf = ({ summary }: SeatView): number => summary?.term ?? 0;
   const [leader] = seats.filter(isLeading).sort((a, b) => termOf(b) - termOf(a));
-  const voters = seats.filter(({ membership }) => membership === 'voter');
+  const voters = seats.filter(isVotingSeat);
   // Replicas that take no part are of no use to the side that should go on.
   const rankOf = (seat: SeatView): number => (seat === leader ? 0 : isSeatAlive(seat) ? 2 : 1);
   const size = Math.max(1, Math.min(voters.length - quorum, Math.floor(voters.length / 2)));

@@ -133,6 +133,17 @@ export const isSeatAlive = (seat: SeatView): boolean =>
 export const isAwaitingFirstReport = ({ summary, condition }: SeatView): boolean =>
   summary === null && (condition === 'unknown' || condition === 'starting');
 
+/** Whether it has a vote. A learner has none, and one that leaves counts only in the old configuration. */
+export const isVotingSeat = ({ membership }: SeatView): boolean => membership === 'voter';
+
+/** Whether this screen knows that it votes now. */
+export const isVotingNow = (seat: SeatView): boolean =>
+  isVotingSeat(seat) && isSeatAlive(seat) && !seat.summary?.isRecovering;
+
+/** The same, or it is only starting. A forecast counts on it. */
+export const isExpectedToVote = (seat: SeatView): boolean =>
+  isVotingNow(seat) || (isVotingSeat(seat) && isAwaitingFirstReport(seat));
+
 /** Whether this seat leads or believes that it leads: it is up, and its role is leader. */
 export function isLeading(seat: SeatView): boolean {
   const up = seat.condition === 'running' || seat.condition === 'frozen';

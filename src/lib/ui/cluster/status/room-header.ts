@@ -11,7 +11,7 @@ import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import type { WritingBlocker, WritingState } from '#runtime/room/writing/room-writer.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import { isVotingSeat, type SeatView } from '#ui/cluster/model/seat-view.ts';
 import { memberNameTag } from '#ui/cluster/model/foreign/text-tags.ts';
 import { type FacilitationView, displayedFacilitatorOf } from './facilitation.ts';
 import type { SignalingView } from './signaling-view.ts';
@@ -112,7 +112,7 @@ export function roomHeaderOf(
   const protocol = protocolNamed(name);
   const switches = run?.genesis.switches ?? roomConfig?.switches ?? [];
   const removed = session.door.removed.includes(session.id);
-  const voters = seats.filter(({ membership }) => membership === 'voter');
+  const voters = seats.filter(isVotingSeat);
   const leading = displayedFacilitatorOf(session);
   const facilitator = session.moderation.names.has(leading) ? memberNameTag(leading) : '';
   return {

@@ -4,7 +4,12 @@ import { freezeMsMax } from '#runtime/room/config/room-config.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
 import { formatClockTime, formatDuration, formatElapsed } from '#ui/base/kit/text/durations.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
-import { type SeatView, isAwaitingFirstReport, isSeatAlive } from '#ui/cluster/model/seat-view.ts';
+import {
+  isAwaitingFirstReport,
+  isVotingNow,
+  isVotingSeat,
+  type SeatView,
+} from '#ui/cluster/model/seat-view.ts';
 import type { FacilitatorAbsenceView, FacilitationView } from './facilitation.ts';
 import type { RoomHeader } from './room-header.ts';
 
@@ -12,11 +17,11 @@ type QuorumCounts = Pick<RoomHeader, 'voters' | 'learners' | 'alive' | 'quorum' 
 
 /** Counts the replicas as far as this screen knows them. */
 export function quorumCountsOf(seats: readonly SeatView[], quorum: number): QuorumCounts {
-  const voters = seats.filter(({ membership }) => membership === 'voter');
+  const voters = seats.filter(isVotingSeat);
   return {
     voters: voters.length,
     learners: seats.filter(({ membership }) => membership === 'learner').length,
-    alive: voters.filter((seat) => isSeatAlive(seat) && !seat.summary?.isRecovering).length,
+    alive: seats.filter(isVotingNow).length,
     quorum,
     unheard: voters.filter(isAwaitingFirstReport).length,
   };

@@ -5,7 +5,7 @@ import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import { timingOf } from '#protocols/shared/contract/timing.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';
-import { isAwaitingFirstReport, isSeatAlive, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import { isExpectedToVote, isVotingSeat, type SeatView } from '#ui/cluster/model/seat-view.ts';
 import { partitionSidesOf, sideNameOf } from '#ui/cluster/model/partition.ts';
 
 /** What is left of the cluster if one replica goes away. */
@@ -19,11 +19,6 @@ export interface OutageRemainder {
   readonly waitMs: number;
 }
 
-/** Whether it votes, and this screen has no reason to believe it away. */
-export const takesPart = (seat: SeatView): boolean =>
-  seat.membership === 'voter' &&
-  (isAwaitingFirstReport(seat) || (isSeatAlive(seat) && !seat.summary?.isRecovering));
-
 export function outageOf(
   seats: readonly SeatView[],
   { self, summary }: Pick<OutageContext, 'self' | 'summary'>,
@@ -33,14 +28,16 @@ export function outageOf(
   const own = sides.find((side) => side.some(({ id }) => id === self)) ?? [];
   const [far] = sides
     .filter((side) => side !== own)
-    .sort((a, b) => b.filter(takesPart).length - a.filter(takesPart).length);
-  const voters = seats.filter(({ membership }) => membership === 'voter').map(({ id }) => id);
-  const present = own.filter(takesPart).map(({ id }) => id);
+    .sort((a, b) => b.filter(isExpectedToVote).length - a.filter(isExpectedToVote).length);
+  const voters = seats.filter(isVotingSeat).map(({ id }) => id);
+  const present = own.filter(isExpectedToVote).map(({ id }) => id);
   const { terms } = protocolNamed(genesis.protocol);
   return {
     isVoter: voters.includes(self),
     others: present.filter((id) => id !== self).length,
-    farSide: far ? { name: sideNameOf(far, terms), present: far.filter(takesPart).length } : null,
+    farSide: far
+      ? { name: sideNameOf(far, terms), present: far.filter(isExpectedToVote).length }
+      : null,
     waitMs: outageWaitMs({ self, summary, voters, present }, genesis),
   };
 }

@@ -58,7 +58,7 @@ export interface ReplicaPanelView {
 }
 
 export interface ReplicaPanelState extends OutageRemainder {
-  /** How many voters must be alive and connected for the epoch to go on. */
+  /** How many voters must be alive and connected for the cluster to go on. */
   readonly quorum: number;
   /** The other members of the cluster, with or without a vote. */
   readonly peers: number;

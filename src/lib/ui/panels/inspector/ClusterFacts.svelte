@@ -6,6 +6,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { describeQuorumCounts, quorumCountsOf } from '#ui/cluster/status/status-text.ts';
   import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
+  import { timeoutsTitle } from '#ui/panels/epoch/epoch-text.ts';
   import InspectorSection from './InspectorSection.svelte';
 
   /** How the cluster is set up. */
@@ -19,7 +20,6 @@
   const { picture, profile, children }: Props = $props();
   const { header, seats } = $derived(picture);
   const { title, switches } = $derived(protocolNamed(header.protocol));
-  const timeouts = { lecture: 'Lecture', wifi: 'Wi-Fi', fast: 'Fast' } as const;
 </script>
 
 <InspectorSection title="The cluster" summary="Epoch {header.epoch}, {title}">
@@ -28,7 +28,7 @@
     <dd><Text value={describeQuorumCounts(quorumCountsOf(seats, header.quorum))} /></dd>
     {#if profile}
       <dt>Timeouts</dt>
-      <dd><Text value={typeof profile === 'string' ? timeouts[profile] : 'Measured'} /></dd>
+      <dd><Text value={timeoutsTitle(profile)} /></dd>
     {/if}
     {#each switches.filter(({ name }) => header.switches.includes(name)) as one (one.name)}
       <dt><Text value={one.title} /></dt>

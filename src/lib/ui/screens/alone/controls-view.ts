@@ -23,7 +23,7 @@ export function simulatedControlsView(
   context: SimulationViewContext,
   menu: readonly LieDescription[] = [],
 ): ControlsView {
-  const { protocol: name, switches, epoch } = context.genesis;
+  const { protocol: name, switches } = context.genesis;
   const protocol = protocolNamed(name);
   const replica = (id: string | null) => frame.replicas.find((one) => one.id === id);
   const own = replica(context.self) as ReplicaFrame;
@@ -61,20 +61,8 @@ export function simulatedControlsView(
     wipeDisabledBecause: 'Its replica would come back as a newcomer, and that needs a room.',
     terms: protocol.terms,
   });
-  const ways = ['log', ...protocol.reads(switches)] as const;
   return {
-    header: {
-      protocol: name,
-      switches,
-      epoch,
-      ways,
-      voters: voters.length,
-      unseatedBecause: '',
-      profile: context.genesis.profile,
-      lies: true,
-      writing: frame.writer?.isOn ? 'on' : 'off',
-      writingBlocker: null,
-    },
+    header: headerOf(frame, context, voters.length),
     seats,
     faults,
     forensics,
@@ -87,6 +75,25 @@ export function simulatedControlsView(
       seats: seats.filter(({ id }) => members.includes(id)),
       newcomers: seats.filter(({ id }) => !members.includes(id)),
     }),
+  };
+}
+
+function headerOf(
+  { writer }: TimelineFrame,
+  { genesis: { protocol, switches, epoch, profile } }: SimulationViewContext,
+  voters: number,
+): ControlsView['header'] {
+  return {
+    protocol,
+    switches,
+    epoch,
+    profile,
+    voters,
+    ways: ['log', ...protocolNamed(protocol).reads(switches)],
+    unseatedBecause: '',
+    lies: true,
+    writing: writer?.isOn ? 'on' : 'off',
+    writingBlocker: null,
   };
 }
 

@@ -4,7 +4,7 @@ import { majority } from '#protocols/shared/contract/quorum.ts';
 import type { LinkFaultChange } from '#runtime/controls/link-fault.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import { partitionSidesOf } from '#ui/cluster/model/partition.ts';
-import { isSeatAlive, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import { isVotingNow, isVotingSeat, type SeatView } from '#ui/cluster/model/seat-view.ts';
 
 export interface RingSide {
   /** In the order of the roster. */
@@ -44,20 +44,16 @@ export const cutOffIdsOf = (sides: readonly RingSide[]): ReadonlySet<ReplicaId> 
     ),
   );
 
-const isVoter = ({ membership }: SeatView): boolean => membership === 'voter';
-const takesPart = (seat: SeatView): boolean =>
-  isVoter(seat) && isSeatAlive(seat) && !seat.summary?.isRecovering;
-
 /** A replica of which this screen has no news may well be running, also if it had crashed before. */
-const mayTakePart = (seat: SeatView): boolean =>
-  takesPart(seat) ||
-  (isVoter(seat) &&
+const mayBeVoting = (seat: SeatView): boolean =>
+  isVotingNow(seat) ||
+  (isVotingSeat(seat) &&
     (seat.stale || seat.condition === 'unknown') &&
     seat.condition !== 'wiped' &&
     seat.condition !== 'removed');
 
 const voterCountOf = (sides: readonly RingSide[]): number =>
-  sides.flatMap(({ seats }) => seats).filter(isVoter).length;
+  sides.flatMap(({ seats }) => seats).filter(isVotingSeat).length;
 
 export interface SideHeading {
   /** `3 of 5: goes on`. The first number counts the replicas that take part and reach each other. */
@@ -71,12 +67,12 @@ export function sideHeadingsOf(sides: readonly RingSide[], quorum: number): read
   return sides.map(({ groups }) => {
     const most = (counts: (seat: SeatView) => boolean): number =>
       Math.max(...groups.map((group) => group.filter(counts).length));
-    const possible = most(mayTakePart);
-    const known = most(takesPart);
+    const possible = most(mayBeVoting);
+    const known = most(isVotingNow);
     if (possible < quorum) return { text: `${possible} of ${voters}: must wait`, tone: 'unknown' };
     if (known < quorum) return { text: `${possible} of ${voters}: no news`, tone: 'grey' };
     // A liar need not help.
-    if (most((seat) => takesPart(seat) && !seat.liar) < quorum) {
+    if (most((seat) => isVotingNow(seat) && !seat.liar) < quorum) {
       return { text: `${known} of ${voters}: may go on`, tone: 'unknown' };
     }
     return { text: `${known} of ${voters}: goes on`, tone: 'ok' };
@@ -88,7 +84,7 @@ export function moveForecastOf(sides: readonly RingSide[], seat: SeatView, quoru
   const from = sides.find(({ seats }) => seats.includes(seat))?.seats ?? [];
   const to = sides.find(({ seats }) => !seats.includes(seat))?.seats ?? [];
   if (from.length === 1) return 'the network heals';
-  const hasQuorum = (some: readonly SeatView[]) => some.filter(mayTakePart).length >= quorum;
+  const hasQuorum = (some: readonly SeatView[]) => some.filter(mayBeVoting).length >= quorum;
   const here = hasQuorum([...to, seat]);
   const there = hasQuorum(from.filter((one) => one !== seat));
   const enough = quorum === majority(voterCountOf(sides)) ? 'the majority' : 'enough replicas';

@@ -3,12 +3,7 @@ import type { DiskFault } from '#protocols/shared/contract/disk-fault.ts';
 import { delayBoundOf, timingOf } from '#protocols/shared/contract/timing.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
-import {
-  isSeatAlive,
-  isLeading,
-  isAwaitingFirstReport,
-  type SeatView,
-} from '#ui/cluster/model/seat-view.ts';
+import { isExpectedToVote, isLeading, type SeatView } from '#ui/cluster/model/seat-view.ts';
 import { formatDiskWriteTime } from '#ui/cluster/model/seat-text.ts';
 import type { ControlsView } from '../controls-view.ts';
 
@@ -72,9 +67,7 @@ function slowForecast(writeMs: number, { header, seats }: Room, seat: SeatView):
 }
 
 const votesAtOnce = (seat: SeatView): boolean =>
-  seat.membership === 'voter' &&
-  (isSeatAlive(seat) || isAwaitingFirstReport(seat)) &&
-  seat.disk?.type !== 'slow';
+  isExpectedToVote(seat) && seat.disk?.type !== 'slow';
 
 function lyingForecast({ header, forensics }: Room, seat: SeatView): DiskForecast {
   const { signed, isUnordered, instances } = protocolNamed(header.protocol);

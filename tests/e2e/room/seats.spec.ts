@@ -100,7 +100,7 @@ test(
   async ({ context, page }) => {
     await startRoom(page, 'Ana');
     await fillUpWithBots(page, 1);
-  await startEpoch({ tabs: [{ name: 'Ana', page }] });
+    await startEpoch({ tabs: [{ name: 'Ana', page }] });
     await writeKey(page, 'moved', 'with its log');
     const id = await readMemberId(page);
     const copy = await duplicate(context, page);

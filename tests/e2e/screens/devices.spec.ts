@@ -97,9 +97,7 @@ test('the keyboard is enough to start a room and write a value', async ({ page }
   await expect(page.getByRole('dialog')).toBeHidden();
 });
 
-test('the keyboard is enough for faults, lies, a partition and the past, and never loses the focus', async ({
-  page,
-}) => {
+test('the keyboard is enough for faults, lies, a partition and the past', async ({ page }) => {
   /** Reaches the button `name` and presses it. Then the button `next` has the focus. */
   const reach = async (name: string, next?: string): Promise<void> => {
     await pressByKeyboard(buttonNamed(page, name), 60);
@@ -117,9 +115,10 @@ test('the keyboard is enough for faults, lies, a partition and the past, and nev
   await page.keyboard.press('Escape');
 
   await reach('Partition', 'Heal');
-  await pressByKeyboard(replicaOnRing(page, 'Bot 1'), 60);
+  // The primary may be alone on its side, and moving it would heal.
+  await pressByKeyboard(replicaOnRing(page, 'Bot 3'), 60);
   await reach('Move across');
-  await expect(replicaOnRing(page, 'Bot 1')).toBeFocused();
+  await expect(replicaOnRing(page, 'Bot 3')).toBeFocused();
   await reach('Heal', 'Partition');
   await reach('Look back', 'Back to live');
   await reach('Back to live', 'Look back');

@@ -111,7 +111,7 @@ test(
     const chosen = await page.getByRole('button', { ...executed, pressed: true }).innerText();
     const slot = /up to command (\d+)/.exec(chosen)?.[1];
     await press(page.getByRole('button', { name: 'State before and after' }));
-    const change = new RegExp(`^Executed to slot \\d+ to slot ${slot}$`);
+    const change = new RegExp(`^Committed to slot \\d+ to slot ${slot}$`);
     await expect(page.getByRole('row', { name: change })).toBeVisible();
 
     await expectAccessible(page);

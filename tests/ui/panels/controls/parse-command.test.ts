@@ -132,6 +132,7 @@ describe('keys', () => {
     expect(['End', 'Escape'].map((key) => at(key, matching('[role=log]')))).toEqual([null, 'live']);
     expect(at('Escape', matching('dialog *'))).toBeNull();
     expect(at(' ', { tagName: 'INPUT' })).toBeNull();
+    expect(at('Escape', { tagName: 'INPUT', ...matching('[readonly]') })).toBe('live');
     const slider = { tagName: 'INPUT', ...matching('[type=range]') };
     expect([' ', 'ArrowLeft', 'Home'].map((key) => at(key, slider))).toEqual(['play', null, null]);
   });

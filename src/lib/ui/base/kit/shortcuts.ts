@@ -68,8 +68,9 @@ export function timeBarAction(press: KeyPress, target: object): TimeBarAction | 
   const is = (selector: string): boolean =>
     (target as Partial<Element>).matches?.(selector) ?? false;
   const isTaken =
-    // A slider needs the arrow keys, but not these.
-    (isTyping(target) && !(is('[type=range]') && [' ', 'Escape'].includes(press.key))) ||
+    // A slider and a read-only field need the arrow keys, but not these.
+    (isTyping(target) &&
+      !(is('[type=range], [readonly]') && [' ', 'Escape'].includes(press.key))) ||
     // The page itself has the focus when a button in a dialog was disabled.
     is('dialog, dialog *, :has(dialog[open])') ||
     (press.key === ' ' && is('button, a, summary, [role=button]')) ||

@@ -62,7 +62,7 @@ test('the screen never mentions terms, leaders or logs, and counts faults agains
   expect(words).not.toMatch(/\b(terms?|leaders?|followers?|candidate|logs?|elections?)\b/i);
   await page.keyboard.press('Escape');
   await press(controlButton(page, 'Crash'));
-  await expect(page.getByTitle(/^Fault budget/)).toContainText('f = 1: 1 fault (Ana is away)');
+  await expect(page.getByTitle(/^Fault budget/)).toContainText('(f = 1). Ana is away.');
 });
 
 test('[PS34] options are chosen in the lobby, shown in the room, and kept or turned off in the next epoch', async ({

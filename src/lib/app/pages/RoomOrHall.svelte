@@ -10,6 +10,7 @@
   import DocumentTitle from '#ui/base/site/DocumentTitle.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { getApp } from '#app/shell/app-context.ts';
+  import StartingReplicas from './StartingReplicas.svelte';
 
   /** What a tab shows inside a room: the screen of a member, or the hall. Outside a room it shows nothing. */
   interface Props {
@@ -59,7 +60,7 @@
   </p>
 {:else if selected.type !== 'outside' && screen && memberCode}
   {@const mayWipe = !watching && app.screens.chosen === 0}
-  {#if isStarting}<p class="entering" role="status">Starting the replicas…</p>{/if}
+  {#if isStarting}<StartingReplicas />{/if}
   <memberCode.RoomPage
     {screen}
     selected={selected.type === 'loading' || isStarting ? null : selected}

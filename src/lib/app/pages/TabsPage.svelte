@@ -9,6 +9,7 @@
   import { getAppContext } from '#app/shell/app-context.ts';
   import { InvitedTab } from '#app/tabs/invited-tab.svelte.ts';
   import { demoActionsOf, prefetchRoom } from './demo-actions.ts';
+  import StartingReplicas from './StartingReplicas.svelte';
 
   /** What a tab of a demo shows until it is in its room. `ticket` is empty in the tab that was pressed. */
   const { ticket }: { readonly ticket: string } = $props();
@@ -46,7 +47,7 @@
   </Page>
 {:else if isOnItsWay}
   <DocumentTitle title="Starting the replicas" />
-  <p class="entering" role="status">Starting the replicas…</p>
+  <StartingReplicas />
 {:else}
   <Page
     title="This tab has no room"

@@ -91,7 +91,7 @@ test('[P7] [P9] the matrix of a slot fills with the votes that were counted, and
     await expectText(
       room,
       () => faultBudgetUsageOf(forensicsOn(ana).budget, viewOf(ana).seats, 'PBFT').text,
-      'f = 1: 2 faults (Cleo is away and Dan is away). More than PBFT tolerates',
+      '(f = 1). Cleo is away and Dan is away. More than PBFT tolerates',
     );
 
     void room.facilitatorActions.healAll();

@@ -82,17 +82,28 @@ const benLeads: Change = { says: { ...followsBen, role: 'leader' } };
 
 describe('a calm cluster', () => {
   test.each([
-    ['pbft', 'Ana leads, and all four agree. | 3 of 4 are needed: 1 may fail or lie.'],
-    ['hotstuff', 'The leader rotates, and all four agree. | 3 of 4 are needed: 1 may fail or lie.'],
-    ['honeybadger', 'Nobody leads, and all four agree. | 3 of 4 are needed: 1 may fail or lie.'],
-    ['own', 'Ana leads, and all four agree. | 3 of 4 are needed: 1 may fail.'],
+    [
+      'pbft',
+      'Ana leads, and all four agree. | A commit needs 3 of 4 replicas, so 1 may fail or lie.',
+    ],
+    [
+      'hotstuff',
+      'The leader rotates, and all four agree. | A commit needs 3 of 4 replicas, so 1 may fail or lie.',
+    ],
+    [
+      'honeybadger',
+      'Nobody leads, and all four agree. | A commit needs 3 of 4 replicas, so 1 may fail or lie.',
+    ],
+    ['own', 'Ana leads, and all four agree. | A commit needs 3 of 4 replicas, so 1 may fail.'],
   ] as const)('under %s', (protocol, expected) => {
     expect(words(pictureOf(protocol, [{}, {}, {}, {}]))).toBe(expected);
   });
 
   test('says "you" to its own person, but not on a wall or in a caption', () => {
     const picture = pictureOf('raft', [me, {}]);
-    expect(words(picture)).toBe('You lead, and both agree. | 2 of 2 are needed: none may fail.');
+    expect(words(picture)).toBe(
+      'You lead, and both agree. | A commit needs 2 of 2 replicas, so none may fail.',
+    );
     expect(words(picture, { isPublic: true })).toMatch(/^Ana leads/);
     expect(captionOf(picture)).toBe('Ana leads, and both agree.');
   });
@@ -144,7 +155,7 @@ describe('faults', () => {
       'Ben leads now. | Ana has crashed. A majority elected Ben for term 2.',
     );
     expect(words(elected, after(calm, elected, newsMs + 1))).toBe(
-      'Ana has crashed. The others go on. | Ben leads. 2 of 3 are needed: no more may fail.',
+      'Ana has crashed. The others go on. | Ben leads. A commit needs 2 of 3 replicas, so no more may fail.',
     );
   });
 

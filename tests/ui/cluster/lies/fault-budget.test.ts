@@ -14,13 +14,13 @@ const dan = { name: 'Dan', id: 3, what: 'lies (PB1)' };
 it('counts declared liars and absent replicas, nobody twice', () => {
   expect(faultBudgetUsageOf(budgetOf(1), seats, 'PBFT')).toMatchObject({
     spent: [],
-    text: 'f = 1: no fault now',
+    text: '1 may fail or lie (f = 1). Nobody is faulty now.',
   });
   const away = seats.with(3, seatFixture(3, { condition: 'crashed' }));
   expect(faultBudgetUsageOf(budgetOf(1, dan), away, 'PBFT')).toMatchObject({
     spent: ['declared'],
     isPast: false,
-    text: 'f = 1: 1 fault (Dan lies (PB1), as declared)',
+    text: '1 may fail or lie (f = 1). Dan lies (PB1).',
   });
 });
 
@@ -53,14 +53,14 @@ describe('past what is tolerated', () => {
   const cleo = { name: 'Cleo', id: 2, what: 'lies (PB5)' };
 
   it('liars may cause errors, and replicas that are only away cause none', () => {
-    expect(past(budgetOf(1, dan, cleo), 'PBFT')).toEqual([true, 'errors are now possible']);
+    expect(past(budgetOf(1, dan, cleo), 'PBFT')).toEqual([true, 'errors are now possible.']);
     expect(past(budgetOf(1), 'PBFT', 1, 2)).toEqual([
       true,
-      'it stands still until somebody is back, and loses nothing',
+      'it stands still until somebody is back, and loses nothing.',
     ]);
     expect(past(budgetOf(1, dan), 'PBFT', 2)).toEqual([
       true,
-      'it may stand still until somebody is back, and loses nothing',
+      'it may stand still until somebody is back, and loses nothing.',
     ]);
   });
 
@@ -71,12 +71,12 @@ describe('past what is tolerated', () => {
       tolerated: 1,
       spent: ['away'],
       isPast: false,
-      text: '1 may crash, none may lie: 1 fault (Cleo is away)',
+      text: '1 may crash, none may lie. Cleo is away.',
     });
     expect(past(raft, 'Raft', 1, 2)[1]).toMatch(/^it stands still/);
     expect(past({ ...raft, declared: budgetOf(0, dan).declared }, 'Raft')).toEqual([
       true,
-      'errors are now possible',
+      'errors are now possible.',
     ]);
   });
 });

@@ -21,7 +21,7 @@ it('says how many more failures the room can take', () => {
   expect(describeFaultMargin(vitals(5, 3, 3), terms, 0).tone).toBe('unknown');
   expect(describeFaultMargin(vitals(5, 1, 3), terms, 0)).toEqual({
     tone: 'fail',
-    text: 'cannot commit: 2 more must be reachable',
+    text: 'cannot commit here: 2 more must be reachable',
   });
 });
 
@@ -33,7 +33,7 @@ it('raises no alarm about seats that were never heard yet', () => {
   });
   const lost = { ...vitals(5, 1, 3), unheard: 1 };
   expect(describeFaultMargin(lost, raft.terms, 0).text).toBe(
-    'cannot commit: 2 more must be reachable',
+    'cannot commit here: 2 more must be reachable',
   );
 });
 

@@ -126,7 +126,7 @@ describe('the forecast', () => {
   });
 
   test('gives way to a replica that has stopped voting, whatever else is wrong', () => {
-    const state = { ...cutFrom(4), assumptionBroken: 'Two leaders.' };
-    expect(line(state)).toBe('It stopped voting. Two leaders.');
+    const state = { ...cutFrom(4), assumptionBroken: 'two leaders' };
+    expect(line(state)).toBe('It stopped voting: two leaders');
   });
 });

@@ -129,6 +129,7 @@
 
   p {
     position: absolute;
+    z-index: 1;
     width: max-content;
     padding: 6px 10px;
     color: var(--surface);

@@ -28,7 +28,7 @@ export function calmLine(situation: Situation): HeadlineLine {
     topic: 'calm',
     title: [title],
     reason: sentences(
-      remark || marginSentence(situation),
+      remark || (!isResting && marginSentence(situation)),
       isResting && 'The room rests, and writes again when somebody does something.',
     ),
     tone: 'plain',

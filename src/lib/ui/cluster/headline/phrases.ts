@@ -103,15 +103,15 @@ export function needSentence(situation: Situation): string {
   return `A ${goalOf(situation).noun} needs ${needed}.`;
 }
 
-/** `3 of 4 are needed: 1 may fail or lie.` Liars count as failed. */
+/** `A commit needs 3 of 4 replicas, so 1 may fail or lie.` Liars count as failed. */
 export function marginSentence(situation: Situation): string {
   const { protocol, picture, voters } = situation;
   const { quorum, switches } = picture.header;
   const sound = voters.filter((seat) => !whyAway(situation, seat) && !isUntrusted(seat)).length;
   const spare = Math.max(0, protocol.terms.spare(sound, voters.length, switches));
   const left = sound < voters.length ? `${spare || 'no'} more` : spare || 'none';
-  const needed = `${quorum} of ${voters.length} ${quorum === 1 ? 'is' : 'are'} needed`;
-  return `${needed}: ${left} may ${protocol.terms.may}.`;
+  const needed = `A ${goalOf(situation).noun} needs ${quorum} of ${voters.length} replicas`;
+  return `${needed}, so ${left} may ${protocol.terms.may}.`;
 }
 
 /** How the cluster stands, in a few words; empty if the screen cannot tell. */

@@ -2,7 +2,6 @@
 import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import type { FaultBudgetView } from './forensics.ts';
 import { type SeatView, isSeatAlive, isAwaitingFirstReport } from '#ui/cluster/model/seat-view.ts';
-import { pluralize } from '#ui/base/kit/text/amounts.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 
 export interface FaultBudgetUsage {
@@ -43,22 +42,19 @@ export function faultBudgetUsageOf(
       !declaredIds.includes(seat.id),
   );
   const who = [
-    ...declared.map(({ name, what }) => `${name} ${what}, as declared`),
+    ...declared.map(({ name, what }) => `${name} ${what}`),
     ...away.map(({ name }) => `${name} is away`),
   ];
   const spent = [...declared.map(() => 'declared' as const), ...away.map(() => 'away' as const)];
-  const faults =
-    who.length === 0
-      ? 'no fault now'
-      : `${pluralize(who.length, 'fault')} (${formatShortList(who, 4)})`;
+  const faults = who.length === 0 ? 'Nobody is faulty now' : formatShortList(who, 4);
   const past = exceededText(budget, away.length, title);
-  const text = `${toleratedText(budget)}: ${faults}${past}`;
+  const text = `${toleratedText(budget)}. ${faults}${past}.`;
   return { tolerated: crashes, spent, isPast: past !== '', text };
 }
 
-/** `f = 1` if lies and crashes share one budget; otherwise both numbers. */
+/** One number if lies and crashes share one budget; otherwise both numbers. */
 function toleratedText({ f, crashes }: FaultBudgetView): string {
-  if (f === crashes) return `f = ${f}`;
+  if (f === crashes) return `${f} may fail or lie (f = ${f})`;
   return `${crashes} may crash, ${f === 0 ? 'none' : f} may lie`;
 }
 

@@ -118,7 +118,7 @@ export function describeFaultMargin(
   if (alive < quorum) {
     return {
       tone: 'fail',
-      text: `cannot ${decision ? 'decide' : 'commit'}: ${quorum - alive} more must be reachable`,
+      text: `cannot ${decision ? 'decide' : 'commit'} here: ${quorum - alive} more must be reachable`,
     };
   }
   const left = Math.max(0, spare(alive - lying, voters, switches));

@@ -183,7 +183,7 @@ function stateLineOf(state: ReplicaPanelState): DockLine | null {
   const { machine, assumptionBroken, liar } = state;
   if (machine.condition === 'halted') return { main: machine.why, tone: 'fail' };
   if (assumptionBroken !== null) {
-    return { main: 'It stopped voting.', after: assumptionBroken, tone: 'fail' };
+    return { main: 'It stopped voting:', after: assumptionBroken, tone: 'fail' };
   }
   if (isDown(state)) return { main: 'Crashed.', after: memoryOf(state), tone: 'unknown' };
   if (machine.condition === 'paused') return awayLine('Paused.', state);

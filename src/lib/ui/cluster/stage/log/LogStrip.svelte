@@ -36,11 +36,13 @@
   aria-label="Log strip"
   bind:clientWidth={width}
 >
-  {#each logs as { title, cards }, i (i)}
-    <div class="log">
+  {#each logs as { title, isOutdated, cards }, i (i)}
+    <div class="log" class:outdated={isOutdated}>
       <div class="title">
         <h2 class="ellipsis"><Text value={title} /></h2>
-        {#if i === 0 && !isNarrow && picture.seats.length <= dotsMax}
+        {#if isOutdated}
+          <p class="soft">No news.</p>
+        {:else if i === 0 && !isNarrow && picture.seats.length <= dotsMax}
           <p class="soft">
             <Text value={ui.instances ? 'A dot is a replica.' : 'A dot is a copy.'} />
           </p>
@@ -75,6 +77,10 @@
     gap: 0 var(--s2);
     align-items: center;
     min-width: 0;
+  }
+
+  .outdated ol {
+    filter: grayscale(1);
   }
 
   .title {
@@ -112,10 +118,12 @@
     align-content: center;
 
     .title {
+      display: flex;
+      gap: var(--s1);
       width: auto;
     }
 
-    h2 {
+    :is(h2, .title p) {
       font-size: 11px;
     }
   }

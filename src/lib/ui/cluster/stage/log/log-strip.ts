@@ -52,6 +52,8 @@ export interface StripCard {
 export interface StripLog {
   /** `The log`, `Ben’s log`. */
   readonly title: string;
+  /** This screen has no news from any replica of this side, so the cards show what it last knew. */
+  readonly isOutdated: boolean;
   /** Oldest first. */
   readonly cards: readonly StripCard[];
 }
@@ -86,6 +88,7 @@ export function stripLogsOf(
   const noun = ui.instances ? 'decisions' : ui.newestWrites ? 'keys' : 'log';
   return sides.map((side) => ({
     title: `${sides.length > 1 ? `${sideNameOf(side, ui.terms)}’s` : 'The'} ${noun}`,
+    isOutdated: sides.length > 1 && side.every(isSilent),
     cards: cardsOf({ side, seats, cardsMax: cardsMaxOf(sides.length) }, ui),
   }));
 }

@@ -203,6 +203,7 @@
       {radius}
       {clock}
       {wall}
+      isFaint={Boolean(lie)}
     />
     {#if dragged && draggedSeat}
       {@const forecast = `Drop ${draggedSeat.name} here, and ${moveForecastOf(sides, draggedSeat, quorum)}.`}

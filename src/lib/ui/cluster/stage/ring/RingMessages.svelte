@@ -12,16 +12,18 @@
     readonly placeOf: ReadonlyMap<ReplicaId, Point>;
     readonly radius: number;
     readonly clock: StageClock;
+    /** They must not hide a lie that is drawn. */
+    readonly isFaint: boolean;
     readonly wall?: WallRingOptions | undefined;
   }
-  const { flights, placeOf, radius, clock, wall }: Props = $props();
+  const { flights, placeOf, radius, clock, isFaint, wall }: Props = $props();
 
   /** More dots would tell nothing new and slow down a phone. */
   const dotsMax = 120;
   const colour = $derived(wall?.hasEras === false ? 'var(--term-0)' : undefined);
 </script>
 
-<svg aria-hidden="true">
+<svg class:faint={isFaint} aria-hidden="true">
   {#each flights.slice(-dotsMax) as flight (flight.id)}
     {@const from = placeOf.get(flight.from)}
     {@const to = placeOf.get(flight.to)}
@@ -46,5 +48,9 @@
     width: 100%;
     height: 100%;
     pointer-events: none;
+  }
+
+  .faint {
+    opacity: 0.2;
   }
 </style>

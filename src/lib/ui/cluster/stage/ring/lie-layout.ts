@@ -181,9 +181,10 @@ function marksOf(pairs: readonly (readonly Point[])[], stage: LieStage): readonl
       const box = firstFreeBox(near, size, { ...stage, taken });
       return box ? { box, between, text } : [];
     });
-    // The word is worth a small detour.
+    // The word is worth a detour, but between two replicas it must stay on their line.
+    const wordWorth = (between.length > 1 ? 1 : 4) * font;
     const detourOf = ({ box, text }: ComparisonMark) =>
-      distanceBetween(centreOf(box), ideal) - (text === '' ? 0 : 4 * font);
+      distanceBetween(centreOf(box), ideal) - (text === '' ? 0 : wordWorth);
     const [mark] = choices.sort((a, b) => detourOf(a) - detourOf(b));
     if (mark) taken.push(mark.box);
     return mark ?? [];

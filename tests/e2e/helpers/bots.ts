@@ -36,7 +36,7 @@ export async function startWithBots(
 export async function showScreenOf(page: Page, name: string): Promise<void> {
   const details = await openDetails(page, 'Replica');
   await press(details.getByRole('radio', { name, exact: true }));
-  await expect(page).toHaveTitle(new RegExp(`^(👑 )?${name} (·|in room)`));
+  await expect(page).toHaveTitle(new RegExp(`^${name} (·|in room)`));
 }
 
 /** Acts on the replica or the client of the member of this tab that has the seat `place`, without its screen. */

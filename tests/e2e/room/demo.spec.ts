@@ -58,7 +58,7 @@ test(
     const tabs = await runDemo(page, 'raft');
     await expectAllCommit(tabs);
     const titles = async () => (await Promise.all(tabs.map((tab) => tab.title()))).join();
-    await expect.poll(titles).toMatch(/👑 \w+ · leader/);
+    await expect.poll(titles).toMatch(/\w+ · leader/);
     expect((await Promise.all(tabs.map(nameOfTab))).toSorted()).toEqual(['Ana', 'Ben', 'Eva']);
 
     const other = tabAt(tabs, 1);

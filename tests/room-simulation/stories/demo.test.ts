@@ -142,7 +142,7 @@ test('the title and the icon of a hidden tab follow its role and its fault', () 
     const ana = await pressRun(room, 'pbft', ['opens', 'opens', 'opens']);
     const ben = tabAt(room, 1);
     for (const { tab } of room.people) tab.setHidden(true);
-    await expectOnScreens(room, [ana], titleOf, '👑 Ana · primary');
+    await expectOnScreens(room, [ana], titleOf, 'Ana · primary');
     await expectOnScreens(room, [ben], titleOf, 'Ben · backup');
     const iconOf = ({ screen }: Person) => present(screen?.tabStatus.icon);
     const icons = [iconOf(ana), iconOf(ben)];
@@ -165,7 +165,7 @@ test.each(sampleProtocols(protocolNames))('under %s, a title has a name and a ro
   inRoom(
     async (room, [ana]) => {
       await room.pass(1_500);
-      expect(titleOf(ana)).toMatch(/^(👑 )?Ana · (?!starting)[a-z]/);
+      expect(titleOf(ana)).toMatch(/^Ana · (?!starting)[a-z]/);
     },
     { protocol, people: plainDevices(1), bots: seatsEnough(protocol) - 1 },
   ),

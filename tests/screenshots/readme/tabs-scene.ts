@@ -26,7 +26,11 @@ async function shootTab(page: Page): Promise<TabShot> {
   const [png, title, icon] = await Promise.all([
     page.screenshot(),
     page.title(),
-    page.locator('link[rel=icon]').evaluate((link: HTMLLinkElement) => link.href),
+    // The film's page has another origin, and may not load the site's own icon.
+    page.locator('link[rel=icon]').evaluate(async ({ href }: HTMLLinkElement) => {
+      if (href.startsWith('data:')) return href;
+      return `data:image/svg+xml,${encodeURIComponent(await (await fetch(href)).text())}`;
+    }),
   ]);
   return { png, title, icon };
 }

@@ -9,7 +9,7 @@ import { liarStatusOf } from '#ui/cluster/model/seat-view.ts';
 import { tabIconOf, type ReplicaSigns } from './tab-icon.ts';
 
 export interface TabStatus {
-  /** `👑 Ana · leader`, `Ben · crashed`; without a replica and in lessons `Ana in room K7PQ2X`. */
+  /** `Ana · leader`, `Ben · crashed`; without a replica and in lessons `Ana in room K7PQ2X`. */
   readonly title: string;
   /** A `data:` address; `null`: the site's own icon. */
   readonly icon: string | null;
@@ -73,7 +73,7 @@ export class TabStatusTracker {
     const name = moderation.nameOf(id);
     const replica = describeOwnReplica(this.#session, this.#role);
     const title = replica
-      ? [replica.signs.leads ? `👑 ${name}` : name, ...replica.words].join(' · ')
+      ? [name, ...replica.words].join(' · ')
       : `${name} in room ${options.code}`;
     // The words say all that the icon shows.
     if (title === this.#title) return;

@@ -138,7 +138,10 @@ export const isVotingSeat = ({ membership }: SeatView): boolean => membership ==
 
 /** Whether this screen knows that it votes now. */
 export const isVotingNow = (seat: SeatView): boolean =>
-  isVotingSeat(seat) && isSeatAlive(seat) && !seat.summary?.isRecovering;
+  isVotingSeat(seat) &&
+  isSeatAlive(seat) &&
+  !seat.summary?.isRecovering &&
+  !seat.summary?.assumptionBroken;
 
 /** The same, or it is only starting. A forecast counts on it. */
 export const isExpectedToVote = (seat: SeatView): boolean =>

@@ -211,7 +211,7 @@
     .stage {
       grid-template:
         'head middle' minmax(0, 1fr)
-        'below middle' auto / minmax(0, 1fr) minmax(0, 1fr);
+        'below middle' auto / minmax(0, 3fr) minmax(0, 4fr);
     }
 
     .timed {

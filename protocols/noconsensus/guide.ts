@@ -20,7 +20,7 @@ export const noConsensusGuide: Guide = {
   uses: [
     {
       system: 'Apache Cassandra',
-      how: 'The latest timestamp wins, as here, and each request chooses how many replicas must answer. Each key lives on only some of the machines. For a safe compare-and-set it runs Paxos.',
+      how: 'The latest timestamp wins, as here, and each request chooses how many replicas must answer. Each key lives on only some of the replicas. For a safe compare-and-set it runs Paxos.',
       sources: [
         {
           title: 'Dynamo, in Cassandra’s documentation',

@@ -535,7 +535,7 @@ const switchedOn: readonly PbftBug[] = [
   bug(
     {
       name: 'tentative-as-final',
-      title: 'A tentative answer is sent as if it were final.',
+      title: 'A tentative answer is sent as if it were committed.',
       seenIn: 'OSDI 1999, §5.1',
       breaks: 'safety',
       switches: ['tentative-execution'],

@@ -54,7 +54,7 @@
         ],
         [
           'For use offline',
-          'The browser keeps a copy of Synod’s own files, if the page came by https or from this machine. The copy holds nothing about you.',
+          'The browser keeps a copy of Synod’s own files, if the page came by https or from this device. The copy holds nothing about you.',
         ],
         [
           'In a room',

@@ -47,7 +47,7 @@ export function createKeyJobRunner(
   };
   return (job) => {
     const result = job.type === 'aggregate' ? aggregates?.answer(job) : threshold?.answer(job);
-    if (!result) throw new Error(`this epoch has no keys for the job ${job.type}`);
+    if (!result) throw new Error(`this cluster has no keys for the job ${job.type}`);
     return isPromise(result)
       ? result.then((later) => checkAnswer(job, later))
       : checkAnswer(job, result);

@@ -134,7 +134,7 @@ export function createThresholdShareSigner(
   });
   const made = new BoundedMap<string, string>(sharesCachedMax);
   return (text: string, body: Statement): string => {
-    if (!checked) throw new Error('the tab that started this epoch has dealt it a false key');
+    if (!checked) throw new Error('the tab that started this cluster has dealt it a false key');
     const share =
       made.get(text) ?? hashToSharePoint(text).multiply(checked[secretOf(body)]).toHex();
     made.set(text, share);

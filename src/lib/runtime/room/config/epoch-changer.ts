@@ -174,7 +174,7 @@ export class EpochChanger {
       if (roomConfig.next) void this.#startNext(run.genesis, roomConfig.next, end);
       else options.clock.setTimeout(() => this.#restartSameEpoch(run), catchUpMs);
     } else if (roomConfig.next && this.#stop?.run !== run) {
-      const successor = `epoch ${roomConfig.next.draft.epoch}`;
+      const successor = `cluster ${roomConfig.next.draft.epoch}`;
       this.#stop = { run, id: run.submit({ op: 'stop', successor }) };
     }
   }

@@ -97,7 +97,7 @@ export class ConvergenceCheck {
     const summaries = this.#core.map((i) => this.#simulation.summary(i));
     const up = summaries.filter((summary) => summary !== null);
     const [furthest] = [...up].sort((a, b) => b.commitIndex - a.commitIndex);
-    if (!furthest || up.length < summaries.length) return 'a machine of the core is down';
+    if (!furthest || up.length < summaries.length) return 'a replica of the core is down';
     this.#members = membersOf(furthest);
     const members = up.filter((_, k) => this.#isMember(this.#core[k] as number));
     return load.straggler(members.map(({ commitIndex }) => commitIndex));
@@ -116,7 +116,7 @@ export class ConvergenceCheck {
         ? { name: 'nobody', following: summaries }
         : mostFollowed(convergence === 'all' ? summaries : honest);
     const lacks = (missing: string) => ({ leader, missing });
-    if (summaries.length < this.#core.length) return lacks('a machine of the core is down');
+    if (summaries.length < this.#core.length) return lacks('a replica of the core is down');
     const first = following.find(({ role }) => role === 'leader') ?? following[0];
     if (!first) return lacks('there is no leader');
     this.#members = membersOf(first);

@@ -111,6 +111,6 @@ function isRecord(value: unknown): value is JournalRecord {
 function damage(what: string): JournalContents {
   return {
     ok: false,
-    error: `The disk of this seat is damaged (${what}). It is not used: a replica that forgot a vote could vote twice.`,
+    error: `The disk of this replica is damaged (${what}). It is not used: a replica that forgot a vote could vote twice.`,
   };
 }

@@ -44,9 +44,10 @@ const deleteMsMax = 2_000;
 const nameOf = (member: MemberId): string => namePrefix + member;
 
 /** Shown when this seat's database was deleted while it was open. */
-const deletedText = 'This seat was deleted in another tab, with its key and its log.';
-const terminatedText = 'The browser closed the disk of this seat (its data may have been cleared).';
-const lostText = 'The disk of this seat is gone: its key and its log were deleted.';
+const deletedText = 'This replica was deleted in another tab, with its key and its log.';
+const terminatedText =
+  'The browser closed the disk of this replica (its data may have been cleared).';
+const lostText = 'The disk of this replica is gone: its key and its log were deleted.';
 
 /**
  * @param purpose `existing` never creates a database, because a replica with an old key and an empty log could vote
@@ -127,11 +128,11 @@ export function describeStorageError(error: unknown): string {
     case 'QuotaExceededError':
       return 'The disk of this browser is full: free some space, then restart the replica.';
     case 'ConstraintError':
-      return 'Another replica writes to the disk of this seat: close the other one.';
+      return 'Another replica writes to this disk: close the other one.';
     case 'InvalidStateError':
-      return 'The disk of this seat was closed: reload the tab.';
+      return 'The disk of this replica was closed: reload the tab.';
     default:
-      return `The browser could not use the disk of this seat (${String(error)}).`;
+      return `The browser could not use the disk of this replica (${String(error)}).`;
   }
 }
 

@@ -90,7 +90,7 @@ export class SeatRecords {
       const facts = metadataOf(member, await opened.connection.db.get('identity', metadataKey));
       if (facts) return { ok: true, records, facts };
       records.close();
-      return { ok: false, why: 'lost', error: 'The key of this seat cannot be read any more.' };
+      return { ok: false, why: 'lost', error: 'The key of this replica cannot be read any more.' };
     } catch (error) {
       records.close();
       return { ok: false, why: 'failed', error: describeStorageError(error) };
@@ -102,7 +102,7 @@ export class SeatRecords {
     return this.#use(async (db): Promise<SeatUpdateOutcome> => {
       const transaction = db.transaction('identity', 'readwrite', strict);
       const parsed = v.safeParse(metadataSchema, await transaction.store.get(metadataKey));
-      if (!parsed.success) return { ok: false, error: 'The key of this seat cannot be read.' };
+      if (!parsed.success) return { ok: false, error: 'The key of this replica cannot be read.' };
       const facts = change(parsed.output);
       await Promise.all([transaction.store.put(facts, metadataKey), transaction.done]);
       return { ok: true, facts };

@@ -5,7 +5,7 @@
   import Explained from './glossary/Explained.svelte';
   import ErrorBoundary from './ErrorBoundary.svelte';
 
-  /** A section of the room that closes to one line. That line shows the `summary`. */
+  /** A section that closes to one line. That line shows the `summary`. */
   interface Props {
     readonly title: string;
     readonly summary?: string;

@@ -55,7 +55,7 @@
         <Text
           value={publicKey === ''
             ? 'These signatures are simulated.'
-            : `Only ${name}’s device can make this signature.`}
+            : `Only ${name}’s key can make this signature.`}
         />
       </p>
       {#if seats.some((seat) => seat.id === accused && seat.hasLostWrites)}

@@ -14,7 +14,7 @@
   }
   const { vitals, seats, signaling }: Props = $props();
 
-  /** Chromium refuses the 500th connection of a page. From this number on, the panel advises a reload. */
+  /** Chromium refuses the 500th connection of a page. From this number on, the report advises a reload. */
   const connectionsMany = 350;
 
   const linked = $derived(seats.flatMap((seat) => (seat.link ? [{ seat, link: seat.link }] : [])));

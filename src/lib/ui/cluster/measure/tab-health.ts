@@ -1,4 +1,4 @@
-/** The numbers of the sheet *Health*. */
+/** The numbers of *Health of this tab*, in the inspector. */
 import type { RoomSession } from '#runtime/room/session.ts';
 import type { SeatTrackers } from '#ui/cluster/model/seat-tracker.ts';
 import { memberNameTag } from '#ui/cluster/model/foreign/text-tags.ts';

@@ -22,7 +22,7 @@
   <span
     class="budget number"
     class:past={usage.isPast}
-    title="Fault budget: replicas declared faulty by their owners, or not heard. This is no proof against them."
+    title="Fault budget: replicas declared faulty by their owners, or not reachable. This is no proof against them."
   >
     <span class="boxes" aria-hidden="true">
       {#each { length: boxes } as _, i (i)}

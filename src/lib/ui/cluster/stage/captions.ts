@@ -24,7 +24,7 @@ export function committedSentence(seats: readonly SeatView[], { done, entry }: T
   return `${done} to ${entry} ${index}${says}`;
 }
 
-/** Everything that the picture of a node shows, as text for screen readers. */
+/** Everything that the sign of a replica shows, as text for screen readers. */
 export function seatSentence(seat: SeatView, quorum: number, screen: ProtocolUi): string {
   const { terms: words, progress } = screen;
   const { summary } = seat;

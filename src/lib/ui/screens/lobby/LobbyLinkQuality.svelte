@@ -19,7 +19,7 @@
   interface Props {
     readonly header: RoomHeader;
     readonly members: readonly LobbyMember[];
-    readonly onAdopt: (describeTiming: MeasuredPace) => void;
+    readonly onAdopt: (profile: MeasuredPace) => void;
   }
   const { header, members, onAdopt }: Props = $props();
 

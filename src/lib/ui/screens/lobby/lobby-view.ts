@@ -5,7 +5,6 @@ import type { RoomMoveActions } from '#ui/cluster/status/facilitation.ts';
 import type { HallStatus } from '#ui/cluster/status/hall-status.ts';
 import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
 import type { LobbyMember } from '#ui/cluster/model/members.ts';
-import type { BotsView } from '#ui/panels/bots/bot-seats.ts';
 import type { SeatPlan } from '#ui/panels/epoch/seat-plan.ts';
 import type { RoomSplitView } from './room-split-view.ts';
 
@@ -15,7 +14,6 @@ export interface LobbyView {
   /** The seats of the first epoch. */
   readonly seatPlan: SeatPlan;
   readonly split: RoomSplitView;
-  readonly bots: BotsView;
   readonly hall: HallStatus;
 }
 

@@ -132,7 +132,7 @@ export const noticeTexts: Readonly<Record<NoticeKind, NoticeText>> = {
   },
   lostStorage: {
     title: 'The disk of your replica is gone',
-    text: 'This browser deleted the key and the log of your replica. Browsers do this when space runs short, and Safari after seven days without a visit. With an empty log your replica could vote twice in one term, so your old seat stays empty. Come back with a new name: you can vote again when the facilitator starts the next epoch.',
+    text: 'This browser deleted the key and the log of your replica. Browsers do this when space runs short, and Safari after seven days without a visit. With an empty log your replica could vote twice in one term, so your old seat stays empty. Come back with a new name: you can vote again when the facilitator changes the cluster.',
     choices: [{ ...newSeat, label: 'Come back with a new name' }, home],
   },
   otherSeatVersion: {

@@ -8,6 +8,7 @@ import { whoHasThePrinterLesson } from '#features/workshop/lessons/content/pract
 import { whoIsHereLesson } from '#features/workshop/lessons/content/practice/who-is-here.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import { present } from '../../setup/present.ts';
+import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { expectClusterHidden } from '../helpers/lessons.ts';
 import { actButtonLabel } from '../../features/workshop/lessons/lesson-text.ts';
@@ -60,8 +61,11 @@ test('a wall shows a partition, held and live', async ({ page: wall }) => {
   await tap(wall, 'Freeze');
   await tap(wall, 'Next step');
   await expect(held(wall)).toHaveCount(0);
-  await expect(wall.getByText('cut off', { exact: true })).toHaveCount(1);
+  await expect(wall.getByRole('region', { name: 'Cluster' })).toContainText(
+    /2 of 5: must wait.*3 of 5: goes on/s,
+  );
   await expectReadableWall(wall, /no-op|convicted/);
+  await expectAccessible(wall);
 });
 
 test('a wall hides the liar, and then shows the evidence', async ({ page: wall }) => {

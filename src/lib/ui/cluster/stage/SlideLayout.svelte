@@ -143,6 +143,9 @@
       footer > :global(:is(.quiet, .tool)) {
         padding-inline: 0.5em;
         font-weight: var(--regular);
+      }
+
+      footer > :global(:is(.quiet, .tool):not(.frozen)) {
         color: var(--ink-soft);
       }
     }

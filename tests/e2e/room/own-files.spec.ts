@@ -25,6 +25,7 @@ import {
   buttonNamed,
   openRoom,
   press,
+  setKeepWriting,
   startEpoch,
   startRoom,
   storedValueCell,
@@ -210,6 +211,7 @@ test('Take it to a room starts a room in which the seat runs the draft', async (
   await page.getByLabel('Your name').fill('Ana');
   await press(buttonNamed(page, 'Start a room'));
   await expect(page.getByText('Your replica will run your draft.')).toBeVisible();
+  await setKeepWriting(page, false);
   await fillUpWithBots(page, 3);
   const tabs = [{ name: 'Ana', page }];
   await startEpoch({ tabs });

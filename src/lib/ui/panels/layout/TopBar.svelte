@@ -68,6 +68,11 @@
     .about {
       gap: var(--s1);
     }
+
+    nav :global(button:not(dialog *, [role='group'] *)) {
+      gap: var(--s1);
+      padding: 0 var(--s2);
+    }
   }
 
   @media (--phone-sideways) {

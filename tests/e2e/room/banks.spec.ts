@@ -50,7 +50,9 @@ test(
     const ben = page(1);
     const cleo = page(2);
     const remote = await pairRemote(wall, code);
-    // The first round and the end are played by keyboard.
+    // With a remote, the laptop is a wall. The first round and the end are played by keyboard.
+    await expect(wall.locator('.slide.wall')).toBeVisible();
+    await tabTo(wall, 'Settings');
     await tabTo(wall, 'Room');
     await tabTo(wall, 'Two banks');
     const second = wall.getByRole('radiogroup', { name: 'Protocol of Hill Bank' });

@@ -159,7 +159,7 @@ test('Ben gets the seat of a bot of Raft while the cluster runs, and the bot is 
   if (!bot) throw new Error('there is no bot');
   const person = { id: ben.seat.id, name: 'Ben' };
   const seat = { id: bot, name: '' };
-  await leo.facilitatorActions.giveSeat({ person, bot: seat, forecast: '', by });
+  await leo.facilitatorActions.giveSeat({ person, bot: seat, by });
   const isKnown = () => leo.session.roomConfig?.bots.some(({ id }) => id === bot);
   await vi.waitUntil(() => !isKnown(), soon);
   expect(leo.session.run?.membership.voters).toContain(ben.seat.id);

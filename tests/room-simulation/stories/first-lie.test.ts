@@ -167,13 +167,14 @@ describe('the drawing', () => {
       expect(drawn.comparisons.join()).toMatch(/^Cleo and (Ben|Dan)(,Cleo and Dan)?$/);
       const conviction = present(viewOf(ben).convictions[0]);
       const waiting = () => protocolUiOf('pbft').waitingSlot?.(conviction, viewOf(ben).seats);
-      expect(present(waiting()).rows.map(({ votes }) => votes)).toEqual([
+      // A vote that completes no quorum comes with the regular report. Cleo counts no commit for the other version.
+      await expectWithin<unknown>(room, 1_000, () => waiting()?.rows.map(({ votes }) => votes), [
         [3, 2],
-        [2, 2],
+        [2, 0],
         [3, 2],
       ]);
 
-      await room.pass(lieDrawnMs - 2_000);
+      await room.pass(lieDrawnMs - 3_000);
       expect(replicaSummaryOf(ben).term).toBe(1);
       expect(drawingOn(ben)).toEqual(drawn);
       expect(waiting()).toBeNull();

@@ -217,7 +217,7 @@ if (isFullSize)
         await waitForResult(room, wall, 1);
         expect(votesOn(wall)).toEqual([{ text: name, count: 3, isRight: true }]);
         expect(resultPictureTextOn(wall)).toMatch(
-          new RegExp(`^${name} told .*${name}: [^.]*caught lying`),
+          new RegExp(`^${name} told .*${name}: [^.]*convicted`),
         );
         await pressNext(room, wall, 'See the verdict');
         await expectVerdict(room, findTheLiarLesson);

@@ -15,7 +15,7 @@ import { startedInstancesOf } from '#ui/cluster/model/consensus-instances.ts';
 import { hideableTextsOf } from '#ui/cluster/model/foreign/hideable-texts.ts';
 import { ofSampledProtocols, sampleProtocols } from '../../protocols/fixtures/harnesses.ts';
 import { present } from '../../setup/present.ts';
-import { bySuiteSize } from '../../setup/suite-size.ts';
+import { bySuiteSize, isFullSize } from '../../setup/suite-size.ts';
 import { proposeIfWaiting } from '../fuzzer/acts/controls.ts';
 import type { Person } from '../person.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
@@ -161,39 +161,42 @@ describe('turns', () => {
       { ...writing, pace: 'lecture' },
     ));
 
-  test('the others take the turns of a crashed replica and of a closed tab, and a reloaded tab takes part again', () =>
-    inRoom(
-      async (room, [ana, ben, cleo, dan, eva]) => {
-        performAction(ben, { type: 'crash' });
-        cleo.tab.close();
-        await room.pass(screenWaitMsMax);
-        await expectTurns(room, 6, [ana, dan, eva]);
-        cleo.comeBack();
-        ana.tab.reload();
-        await room.pass(screenWaitMsMax);
-        await expectTurns(room, 8, [ana, cleo, dan, eva]);
-      },
-      { ...writing, people: plainDevices(5) },
-    ));
+  // Each watches five tabs for a minute.
+  if (isFullSize) {
+    test('the others take the turns of a crashed replica and of a closed tab, and a reloaded tab takes part again', () =>
+      inRoom(
+        async (room, [ana, ben, cleo, dan, eva]) => {
+          performAction(ben, { type: 'crash' });
+          cleo.tab.close();
+          await room.pass(screenWaitMsMax);
+          await expectTurns(room, 6, [ana, dan, eva]);
+          cleo.comeBack();
+          ana.tab.reload();
+          await room.pass(screenWaitMsMax);
+          await expectTurns(room, 8, [ana, cleo, dan, eva]);
+        },
+        { ...writing, people: plainDevices(5) },
+      ));
 
-  test('a leader that a partition leaves in the minority has an entry that waits, while the majority goes on', () =>
-    inRoom(
-      async (room, [ana]) => {
-        const leader = await waitForLeader(room, room.people);
-        const few = [leader, present(peopleExcept(room.people, leader).at(-1))];
-        const many = peopleExcept(room.people, ...few);
-        await waitFor(room, screenWaitMsMax, () => storeOn(ana).lunch);
-        void room.facilitatorActions.partition([idsOf(few), idsOf(many)]);
-        await room.pass(screenWaitMsMax);
-        const { lastIndex, commitIndex } = replicaSummaryOf(leader);
-        expect(lastIndex).toBeGreaterThan(commitIndex);
-        await expectTurns(room, 6, many);
-        void room.facilitatorActions.healAll();
-        await room.pass(screenWaitMsMax);
-        await expectTurns(room, 5, room.people);
-      },
-      { ...writing, people: plainDevices(5) },
-    ));
+    test('a leader that a partition leaves in the minority has an entry that waits, while the majority goes on', () =>
+      inRoom(
+        async (room, [ana]) => {
+          const leader = await waitForLeader(room, room.people);
+          const few = [leader, present(peopleExcept(room.people, leader).at(-1))];
+          const many = peopleExcept(room.people, ...few);
+          await waitFor(room, screenWaitMsMax, () => storeOn(ana).lunch);
+          void room.facilitatorActions.partition([idsOf(few), idsOf(many)]);
+          await room.pass(screenWaitMsMax);
+          const { lastIndex, commitIndex } = replicaSummaryOf(leader);
+          expect(lastIndex).toBeGreaterThan(commitIndex);
+          await expectTurns(room, 6, many);
+          void room.facilitatorActions.healAll();
+          await room.pass(screenWaitMsMax);
+          await expectTurns(room, 5, room.people);
+        },
+        { ...writing, people: plainDevices(5) },
+      ));
+  }
 
   test('a seat that declares lies without pause makes the room write neither fast nor not at all', () =>
     inRoom(async (room, [, ben]) => {
@@ -252,7 +255,7 @@ describe('rest', () => {
         ];
         await expectOnScreens(room, [ana, ben], writingOn, 'resting');
         await expectNoWrites(room);
-        for (const [i, act] of actions.slice(0, bySuiteSize({ quick: 2, full: 5 })).entries()) {
+        for (const [i, act] of actions.slice(0, bySuiteSize({ quick: 1, full: 5 })).entries()) {
           if (i > 0) await room.pass(restedMs);
           expect(new Set(room.people.map(writingOn))).toEqual(new Set(['resting']));
           act();
@@ -263,53 +266,56 @@ describe('rest', () => {
       { ...writing, people: plainDevices(2), pace: 'lecture' },
     ));
 
-  test('a tab that was offline learns of the last action, and its return does not wake the room', () =>
-    inRoom(
-      async (room, [ana, ben]) => {
-        ben.setNetwork('offline');
-        await room.pass(60_000);
-        sessionOf(ana).writer.idle.note();
-        await room.pass(75_000);
-        expect(room.people.map(writingOn)).toEqual(['on', 'resting']);
-        ben.setNetwork('online');
-        await expectOnScreens(room, room.people, writingOn, 'on');
-        await room.pass(restedMs - 75_000);
-        expect(room.people.map(writingOn)).toEqual(['resting', 'resting']);
-      },
-      { ...writing, people: plainDevices(2), pace: 'lecture' },
-    ));
+  // Each waits two minutes for the rest.
+  if (isFullSize) {
+    test('a tab that was offline learns of the last action, and its return does not wake the room', () =>
+      inRoom(
+        async (room, [ana, ben]) => {
+          ben.setNetwork('offline');
+          await room.pass(60_000);
+          sessionOf(ana).writer.idle.note();
+          await room.pass(75_000);
+          expect(room.people.map(writingOn)).toEqual(['on', 'resting']);
+          ben.setNetwork('online');
+          await expectOnScreens(room, room.people, writingOn, 'on');
+          await room.pass(restedMs - 75_000);
+          expect(room.people.map(writingOn)).toEqual(['resting', 'resting']);
+        },
+        { ...writing, people: plainDevices(2), pace: 'lecture' },
+      ));
 
-  test('with relays, a newcomer wakes all tabs, and watchers see the writes', () =>
-    inRoom(
-      async (room) => {
-        void sessionOf(room.founder).configStore.update(() => ({ relayed: true }));
-        const watcher = room.invite();
-        await expectOnScreens(room, [watcher], epochOn, 1);
-        await room.pass(restedMs);
-        await expectOnScreens(room, room.people, writingOn, 'resting');
-        room.invite();
-        await expectOnScreens(room, room.people, writingOn, 'on');
-        const before = storeOn(watcher);
-        await room.pass(screenWaitMsMax);
-        expect(storeOn(watcher)).not.toEqual(before);
-      },
-      { ...writing, people: plainDevices(2), pace: 'lecture' },
-    ));
+    test('with relays, a newcomer wakes all tabs, and watchers see the writes', () =>
+      inRoom(
+        async (room) => {
+          void sessionOf(room.founder).configStore.update(() => ({ relayed: true }));
+          const watcher = room.invite();
+          await expectOnScreens(room, [watcher], epochOn, 1);
+          await room.pass(restedMs);
+          await expectOnScreens(room, room.people, writingOn, 'resting');
+          room.invite();
+          await expectOnScreens(room, room.people, writingOn, 'on');
+          const before = storeOn(watcher);
+          await room.pass(screenWaitMsMax);
+          expect(storeOn(watcher)).not.toEqual(before);
+        },
+        { ...writing, people: plainDevices(2), pace: 'lecture' },
+      ));
 
-  test('a write from the hall wakes the room', () =>
-    inRoom(
-      async (room, [ana]) => {
-        void room.facilitatorActions.setHall(true);
-        await room.pass(1_000);
-        const guest = inviteAs(room, 'Zoe', new URL(viewOf(ana).header.inviteUrl).hash);
-        await waitFor(room, screenWaitMsMax, () => guest.guest?.state.isHostReachable);
-        await room.pass(restedMs);
-        expect(writingOn(ana)).toBe('resting');
-        guestOf(guest).write({ key: 'hello', value: 'x' });
-        await expectOnScreens(room, [ana], writingOn, 'on');
-      },
-      { ...writing, people: plainDevices(1), pace: 'lecture' },
-    ));
+    test('a write from the hall wakes the room', () =>
+      inRoom(
+        async (room, [ana]) => {
+          void room.facilitatorActions.setHall(true);
+          await room.pass(1_000);
+          const guest = inviteAs(room, 'Zoe', new URL(viewOf(ana).header.inviteUrl).hash);
+          await waitFor(room, screenWaitMsMax, () => guest.guest?.state.isHostReachable);
+          await room.pass(restedMs);
+          expect(writingOn(ana)).toBe('resting');
+          guestOf(guest).write({ key: 'hello', value: 'x' });
+          await expectOnScreens(room, [ana], writingOn, 'on');
+        },
+        { ...writing, people: plainDevices(1), pace: 'lecture' },
+      ));
+  }
 });
 
 describe('the switch', () => {
@@ -378,21 +384,24 @@ describe('the switch', () => {
     ),
   );
 
-  test('the clusters of the banks do not write by themselves', () =>
-    inLobby(
-      async (room, [ana]) => {
-        const { banks } = present(ana.screen).activities;
-        void openBanks(banks, viewOf(ana).split.drawable, {
-          protocols: ['raft', 'raft'],
-          game: initialBankGame,
-        });
-        expect(await writesDuring(room, screenWaitMsMax)).toEqual([]);
-        const guests = peopleExcept(room.people, ana);
-        await expectOnScreens(room, guests, epochOn, 1);
-        await expectOnScreens(room, room.people, writingOn, 'off');
-      },
-      { ...writing, people: plainDevices(5) },
-    ));
+  // It needs three rooms.
+  if (isFullSize) {
+    test('the clusters of the banks do not write by themselves', () =>
+      inLobby(
+        async (room, [ana]) => {
+          const { banks } = present(ana.screen).activities;
+          void openBanks(banks, viewOf(ana).split.drawable, {
+            protocols: ['raft', 'raft'],
+            game: initialBankGame,
+          });
+          expect(await writesDuring(room, screenWaitMsMax)).toEqual([]);
+          const guests = peopleExcept(room.people, ana);
+          await expectOnScreens(room, guests, epochOn, 1);
+          await expectOnScreens(room, room.people, writingOn, 'off');
+        },
+        { ...writing, people: plainDevices(5) },
+      ));
+  }
 });
 
 describe('what belongs to people', () => {

@@ -80,7 +80,11 @@ test('[NCS1] [NCS2] both sides answer and sell the car, become equal, and fail t
 test('[NC2] a stamp that is ahead beats a later write, and a guest without a seat reads why', () =>
   inOrderedRoom({ ...noconsensus, seats: 2 }, async (room, [ana, ben]) => {
     const cleo = room.invite();
-    await expectText(room, () => cleo.view?.header.unseatedBecause ?? '', 'its roster is fixed');
+    await expectText(
+      room,
+      () => cleo.view?.header.unseatedBecause ?? '',
+      'cannot admit anybody while it runs',
+    );
     await storeValue(room, cleo, 'cake', 'plum');
     const cells = () =>
       storeKeyRows(viewOf(ana).seats, 1, present(ana.screen).peopleDirectory)[0]?.cells ?? [];

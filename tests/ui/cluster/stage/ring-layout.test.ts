@@ -18,6 +18,7 @@ import {
 } from '#ui/cluster/stage/ring/layout.ts';
 import { describeDrawnLie, lieLayoutOf } from '#ui/cluster/stage/ring/lie-layout.ts';
 import { nonEmpty, present } from '../../../setup/present.ts';
+import { bySuiteSize } from '../../../setup/suite-size.ts';
 import { testMemberId } from '../model/fixtures.ts';
 
 const spaceOf = (width: number, height: number, em = 12): RingSpace => ({
@@ -36,7 +37,10 @@ const spaces = {
   largest: spaceOf(1900, 800),
   wall: spaceOf(880, 600, 24.6),
 };
-const sizes = Array.from({ length: 31 }, (_, i) => i + 1);
+const sizes = bySuiteSize({
+  quick: [1, 3, 7, 16, 31],
+  full: Array.from({ length: 31 }, (_, i) => i + 1),
+});
 const placesOf = ({ panels }: RingLayout) => panels.flatMap(({ places }) => places);
 const hasNames = (layout: RingLayout) => placesOf(layout).every(({ label }) => label !== null);
 

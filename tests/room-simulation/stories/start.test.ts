@@ -55,6 +55,14 @@ test('a guest sees the free seats, and takes one of them', () =>
     await expectOnScreens(room, [ana, ben], replicaNamesOn, ['Ana', 'Ben', ...bots(3)]);
   }, alone));
 
+test('quick presses count on from the number of seats that the last one has left', () =>
+  inLobby(async (room, [ana]) => {
+    const { chooseProtocol, chooseSeats } = room.facilitatorActions;
+    const oneMore = () => chooseSeats(viewOf(ana).seatPlan.size + 1);
+    void chooseProtocol('pbft').then(oneMore).then(oneMore);
+    await expectOnScreens(room, [ana], (one) => viewOf(one).seatPlan.size, 6);
+  }, alone));
+
 test('a wall starts a cluster of bots', () =>
   inLobby(async (room, [wall]) => {
     await becomeWall(room);

@@ -233,6 +233,10 @@ export class RoomScreen {
         const loss = this.#eventLogger.lostEpoch(event);
         if (loss !== '') this.#problem = loss;
         this.#eventLogger.roomConfig(event);
+        // In the lobby, the next press builds on what is drawn: *One seat more* counts on from the shown number.
+        if (this.session.isFacilitator && !this.session.roomConfig?.genesis) {
+          return this.#redraw.now();
+        }
         break;
       }
       case 'epoch':

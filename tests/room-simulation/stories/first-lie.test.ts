@@ -8,6 +8,7 @@ import { momentOfProof } from '#ui/cluster/lies/proof-moment.ts';
 import { isLeading } from '#ui/cluster/model/seat-view.ts';
 import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
 import { stagePictureAt } from '#ui/cluster/time/stage-history.ts';
+import { playSavedRun } from '#ui/screens/saved-run/play-saved-run.ts';
 import {
   ofSampledProtocols,
   protocolsWithLies,
@@ -19,6 +20,7 @@ import type { Person } from '../person.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
 import { performAction, press, startLying, writeKey } from './helpers/actions.ts';
 import { evidenceOn, ownLiarViewOn } from './helpers/evidence.ts';
+import { replayFile, saveRun } from './helpers/saved-run.ts';
 import {
   convictedNamesOn,
   peopleExcept,
@@ -184,6 +186,27 @@ describe('the drawing', () => {
       const { run } = present(ben.screen).timeTravel;
       const then = stagePictureAt(run, present(momentOfProof(run, conviction)));
       expect(present(present(then).lie).comparisons).toHaveLength(drawn.comparisons.length);
+    }));
+
+  test('is the same in the saved run, from the proof on and for ten seconds', () =>
+    inOrderedRoom(pbft, async (room, [ana, ben]) => {
+      await room.pass(1_700);
+      startFirstLie(ana);
+      await expectConviction(room, ana);
+      await room.pass(500);
+      const { liar, about, what, versions } = present(viewOf(ben).lie);
+      await room.pass(lieDrawnMs + 2_000);
+
+      const { file } = await saveRun(room, ana);
+      const { moments } = await playSavedRun(file, await replayFile(file), () => undefined);
+      const proven = moments.filter(({ picture }) => picture.convictions.length > 0);
+      const end = present(proven[0]).at + lieDrawnMs;
+      const drawn = moments.filter(({ picture }) => picture.lie);
+      expect(drawn.map(({ at }) => at)).toEqual(proven.flatMap(({ at }) => (at < end ? at : [])));
+      expect(present(moments.at(-1)).at).toBeGreaterThan(end);
+      const { lie } = present(drawn.at(-1)).picture;
+      expect(lie).toMatchObject({ liar, about, what, versions, isProven: true });
+      expect(present(lie).comparisons).not.toEqual([]);
     }));
 
   test('[PB23] shows both votes with each replica that got them', () =>

@@ -6,7 +6,7 @@ import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { buttonNamed, press } from '../helpers/room.ts';
 
-const caption = (page: Page) => page.locator('[aria-label=Captions] [role=status]');
+const caption = (page: Page) => page.locator('[role=status][data-headline=caption]');
 const row = (page: Page, name: string) => page.locator(`section[aria-label=${name}]`);
 /** The name and the role in a row. Its waiting messages may have the same words. */
 const standing = (page: Page, name: string) => row(page, name).locator('p').first();
@@ -54,6 +54,7 @@ test('Figure 8 stops at its letters, and its two endings are compared', async ({
   await expect(buttonNamed(page, 'Play')).toBeVisible();
   await choose(page, 'With the rule');
   await expect(caption(page)).toContainText('Nothing is lost');
+  await press(buttonNamed(page, 'Branches'));
   await press(buttonNamed(page, 'Compare two branches'));
   await press(buttonNamed(page, 'What decided it?'));
   const ending = page.getByRole('region', { name: 'Branch 2' });
@@ -134,9 +135,10 @@ test('ten events back and forward give the same state; a step in the past begins
   expect(await ten('ArrowRight')).toBe(digest);
 
   await choose(page, 'Cut off');
-  await choose(page, 'By hand');
+  await press(buttonNamed(page, 'By hand'));
   await byHand(page, 'S3 Stand for election', 'Deliver all');
   await expect(standing(page, 'S3')).toContainText('leader');
+  await press(buttonNamed(page, 'Branches'));
   const branches = page.getByRole('list', { name: 'Branches' }).getByRole('button');
   await expect(branches).toHaveText([/S2’s timer expires/, /S3’s timer expires.*you are here/s]);
   const second = await stateOf(page);
@@ -151,6 +153,7 @@ test('ten events back and forward give the same state; a step in the past begins
   expect((await stateOf(page)).digest).toBe(second.digest);
 
   await page.keyboard.press('w');
+  await press(buttonNamed(page, 'Fill the screen'));
   await press(page.getByRole('dialog').getByRole('button', { name: /S3 leads term 2/ }));
   await press(buttonNamed(page, 'State before and after'));
   await expect(page.getByRole('row', { name: /^Role/ })).toHaveText(/candidate\s*leader/);

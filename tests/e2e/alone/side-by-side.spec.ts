@@ -1,5 +1,6 @@
 /** The comparison of protocols: reached from the first page, with its own link, and each figure opens its run. */
 import { expectAccessible } from '../helpers/axe.ts';
+import { openDetails } from '../helpers/details.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { press } from '../helpers/room.ts';
 
@@ -21,6 +22,7 @@ test('four protocols play one script, and a figure opens its run', async ({ page
       .last(),
   );
   await expect(page.getByText('Zab: the leader crashes')).toBeVisible({ timeout: 60_000 });
+  await openDetails(page, 'Events');
   await expect(page.getByRole('log', { name: 'Events' })).toContainText('Ben leads epoch 2');
 });
 

@@ -3,6 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import type { Locator, Page } from '@playwright/test';
 import { performActionAtSeat, putAtSeat, startWithBots } from '../helpers/bots.ts';
+import { openDetails } from '../helpers/details.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { startLying, verifyTranscript } from '../helpers/forensics.ts';
 import { steadyPace } from '../helpers/room.ts';
@@ -46,7 +47,7 @@ test('[V2] two ledgers and their two liars are shown in the room, in its transcr
   await startWithBots(page, 4, { protocol: 'pbft', profile: steadyPace });
   const partner = await fork(page);
   const liars = (between: string) => `(Ana${between}${partner}|${partner}${between}Ana)`;
-  await expectLedgers(page.getByRole('complementary', { name: 'Controls' }), liars(' and '));
+  await expectLedgers(page.getByRole('region', { name: 'Fork' }), liars(' and '));
   const { status, report } = await verifyTranscript(page);
   expect(report).toMatch(/FORK: .* decide slot \d+ differently/);
   expect(report).toMatch(new RegExp(`the evidence names ${liars(', ')}:`));
@@ -55,10 +56,11 @@ test('[V2] two ledgers and their two liars are shown in the room, in its transcr
   const file = await saveRun(page);
   await replayInPage(page, file);
   await watchRoom(page);
-  const evidence = page.getByRole('complementary', { name: 'Evidence' });
-  await expect(evidence).toContainText('nobody yet');
+  const evidence = await openDetails(page, 'Lies');
+  await expect(evidence).toContainText('Nobody is convicted');
   await page.keyboard.press('End');
   await expectLedgers(evidence, liars(' and '));
+  await openDetails(page, 'Events');
   await expect(eventList(page)).toContainText('Ana is convicted');
   await expectNodeStatus(page, partner, /convicted/);
 
@@ -66,7 +68,9 @@ test('[V2] two ledgers and their two liars are shown in the room, in its transcr
   forgeSignatures(file);
   await replayInPage(page, file);
   await watchRoom(page);
-  await expect(evidence).toBeHidden();
   await page.keyboard.press('End');
   await expectNodeStatus(page, partner, /\blying\b(?! disk)/);
+  await openDetails(page, 'Lies');
+  await expect(evidence).toContainText('Nobody is convicted');
+  await expect(page.getByRole('region', { name: 'Fork' })).toBeHidden();
 });

@@ -10,6 +10,7 @@ import { present } from '../../setup/present.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { startWithBots } from '../helpers/bots.ts';
 import { controlButton, pressInRoomMenu } from '../helpers/controls.ts';
+import { openDetails } from '../helpers/details.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { openMyLies } from '../helpers/forensics.ts';
 import { loadFresh } from '../helpers/navigation.ts';
@@ -60,7 +61,7 @@ test('an own lie is typed in a room, shows its messages, ends when lies are forb
   await expect(messages).toContainText('What your replica has sent');
   await expect(messages).toContainText(/statement\.body\.digest\s+\w{8}…\s*\(differs\)/);
   await expect(page.getByRole('dialog')).toContainText('The facilitator does not allow lies.');
-  await press(page.getByRole('button', { name: 'Close' }));
+  await press(buttonNamed(page, 'Close'));
   await pressInRoomMenu(page, 'Allow lies');
 
   const file = await saveRun(page);
@@ -86,6 +87,7 @@ test('an own lie that hangs in a real worker ends with its line, and its replica
   await writeKey(page, 'lunch', 'rice');
   await expect(myLies(page)).toContainText(/Your own lie has ended\. Line 3: .* does not end/);
   await writeKey(page, 'drink', 'milk');
+  await openDetails(page, 'Log');
   await expect(storedValueCell(page, 'drink')).toHaveText('milk');
 });
 

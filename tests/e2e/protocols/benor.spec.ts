@@ -1,5 +1,7 @@
 /** Ben-Or's coin, and the game "You are the network". */
-import { playFastest } from '../helpers/controls.ts';
+import { changeCluster } from '../helpers/alone.ts';
+import { myPartPanel, playFastest } from '../helpers/controls.ts';
+import { openDetails } from '../helpers/details.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { buttonNamed, press, turnOnOption } from '../helpers/room.ts';
@@ -7,17 +9,18 @@ import { eventList } from '../helpers/screen.ts';
 
 test('a person flips the coin by hand', async ({ page }) => {
   await page.goto('/#/alone/benor');
-  await press(buttonNamed(page, 'New epoch'));
-  await turnOnOption(page, 'Flip by hand');
-  await press(buttonNamed(page, 'Start epoch 2'));
+  await changeCluster(page, () => turnOnOption(page, 'Flip by hand'));
   await playFastest(page);
+  await openDetails(page, 'Log');
+  await press(buttonNamed(page, 'My coin'));
   await expect(page.getByText('so chance decides what you want')).toBeVisible();
   await expect(page.getByRole('table', { name: 'Votes' })).toContainText(/\d of \d: (tea|soup)/);
   await expectAccessible(page);
   await press(buttonNamed(page, 'Flip my coin'));
+  await openDetails(page, 'Events');
   await expect(eventList(page)).toContainText('Ana flips a coin in phase');
   // The others have not flipped theirs.
-  await expect(page.getByText(/Not heard yet: Ben/)).toBeVisible();
+  await expect(myPartPanel(page)).toContainText('It waits for Ben');
 });
 
 test('on a phone and by keyboard, the network wins without the coin and loses with it', async ({

@@ -1,5 +1,6 @@
 /** The common coin: real threshold keys in real workers, and the attack on it. */
-import { playFastest } from '../helpers/controls.ts';
+import { changeCluster } from '../helpers/alone.ts';
+import { myPartPanel, openMyPart, playFastest } from '../helpers/controls.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { waitTimeoutMs } from '../helpers/timeout.ts';
@@ -16,25 +17,27 @@ import {
 test('bots are dealt their parts too, and give their shares by themselves', async ({ page }) => {
   await startRoom(page, 'Leo');
   await chooseProtocol(page, 'commoncoin');
-  await expect(page.getByText('could know all coins')).toBeVisible();
   await turnOnOption(page, 'People give their shares by hand');
+  await expect(page.getByText('could know all coins')).toBeVisible();
   await fillUpWithBots(page, 4);
   await startEpoch({ tabs: [{ name: 'Leo', page }] });
   const myCoin = page.getByRole('region', { name: 'My coin' });
   const soup = page.getByRole('group', { name: 'My input' }).getByRole('button', { name: 'soup' });
   await expect(soup).toHaveAttribute('aria-disabled', 'false');
   await press(soup);
-  await expect(page.getByText(/^Your replica decided/)).toBeVisible({ timeout: 2 * waitTimeoutMs });
+  await expect(myPartPanel(page)).toContainText('Your replica decided', {
+    timeout: 2 * waitTimeoutMs,
+  });
+  await openMyPart(page);
   await expect(myCoin).toContainText('you: no share yet');
 });
 
 test('a person gives a share by hand', async ({ page }) => {
   const myCoin = page.getByRole('region', { name: 'My coin' });
   await page.goto('/#/alone/commoncoin');
-  await press(buttonNamed(page, 'New epoch'));
-  await turnOnOption(page, 'People give their shares by hand');
-  await press(buttonNamed(page, 'Start epoch 2'));
+  await changeCluster(page, () => turnOnOption(page, 'People give their shares by hand'));
   await playFastest(page);
+  await press(buttonNamed(page, 'My coin'));
   await expect(buttonNamed(page, 'Give my share')).toHaveAttribute('aria-disabled', 'false');
   await press(buttonNamed(page, 'Give my share'));
   await expect(myCoin).toContainText('Round 1: One more share opens the coin.');

@@ -6,7 +6,8 @@ import type { Page } from '@playwright/test';
 import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
 import { present } from '../../setup/present.ts';
 import { startWithBots } from '../helpers/bots.ts';
-import { expectControlsVisible, pressInRoomMenu } from '../helpers/controls.ts';
+import { expectControlsVisible, myPartPanel, pressInRoomMenu } from '../helpers/controls.ts';
+import { openDetails } from '../helpers/details.ts';
 import { startEmptyEpoch } from '../helpers/epochs.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { waitTimeoutMs } from '../helpers/timeout.ts';
@@ -22,6 +23,7 @@ async function beginEpoch(page: Page, protocol: ProtocolName): Promise<void> {
 
 async function expectAgreement(page: Page, protocol: ProtocolName): Promise<void> {
   const { instances } = protocolNamed(protocol);
+  await openDetails(page, 'Log');
   if (!instances) {
     await writeKey(page, 'protocol', protocol);
     return expect(storedValueCell(page, 'protocol')).toHaveText(protocol);
@@ -29,7 +31,7 @@ async function expectAgreement(page: Page, protocol: ProtocolName): Promise<void
   const inputs = page.getByRole('group', { name: 'My input' });
   await press(inputs.getByRole('button', { name: instances.values[1] }));
   // Bots choose inputs of their own, and coins may decide how many rounds it takes.
-  await expect(page.getByText(/Your replica decided \w+ in instance\s+1\./)).toBeVisible({
+  await expect(myPartPanel(page)).toContainText(/Your replica decided\s+\w+\s+in instance\s+1\./, {
     timeout: 3 * waitTimeoutMs,
   });
 }

@@ -1,7 +1,8 @@
 /** The generals in a tab with bots, and their exhibit. */
 import type { Page } from '@playwright/test';
 import { expectAccessible } from '../helpers/axe.ts';
-import { menuButton, pressInRoomMenu } from '../helpers/controls.ts';
+import { controlButton, myPartPanel, pressInRoomMenu } from '../helpers/controls.ts';
+import { openDetails, wordsWithDetails } from '../helpers/details.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import {
   tabAt,
@@ -17,23 +18,23 @@ import {
 
 /** `choose` changes the plan. The state is carried over. */
 async function nextEpoch(tabs: readonly NamedTab[], epoch: number, choose: () => Promise<void>) {
-  await pressInRoomMenu(tabAt(tabs, 0).page, 'New epoch');
+  await pressInRoomMenu(tabAt(tabs, 0).page, 'Change the cluster…');
   await choose();
-  await press(buttonNamed(tabAt(tabs, 0).page, `Start epoch ${epoch}`));
+  await press(tabAt(tabs, 0).page.getByRole('button', { name: /^Start / }));
   for (const { page } of tabs) await expectEpoch(page, epoch);
 }
 
 /** Waits until all replicas run, because the generals never repeat a message. */
 async function orderAttack(page: Page): Promise<void> {
   await expect(page.getByText('4 replicas, 4 reachable')).toBeVisible();
-  await expect(page.getByText(/^Choose your input for instance 1/)).toBeVisible();
+  await expect(myPartPanel(page)).toContainText('Choose your input for instance 1');
   await press(
     page.getByRole('group', { name: 'My input' }).getByRole('button', { name: 'attack' }),
   );
 }
 
 const decided = (page: Page, order: string) =>
-  expect(page.getByText(`Your replica decided ${order} in instance 1`)).toBeVisible();
+  expect(myPartPanel(page)).toContainText(`Your replica decided ${order} in instance 1`);
 
 test('without a log, bots follow a person into an instance', async ({ context }) => {
   const room = await openLobby(context, 1, { protocol: 'benor' });
@@ -43,7 +44,7 @@ test('without a log, bots follow a person into an instance', async ({ context })
   for (const instance of [1, 2]) {
     await expect(page.getByText(`your input for instance ${instance}`)).toBeVisible();
     await press(page.getByRole('group', { name: 'My input' }).getByRole('button', { name: 'tea' }));
-    await expect(page.getByText(`${instance}: all decided`)).toBeVisible();
+    await expect(page.locator('[data-headline]')).toContainText(`${instance}: all decided`);
   }
 });
 
@@ -56,17 +57,19 @@ test('the screen of the generals speaks of no log; a look back into their epoch 
   await startEpoch(room);
   await orderAttack(page);
   await decided(page, 'attack');
-  await expect(page.getByRole('main')).not.toContainText(
-    /\b(logs?|leaders?|commit\w*|commands?|keys)\b/i,
-    { useInnerText: true },
-  );
+  for (const tab of ['Log', 'Events'] as const) {
+    expect(await wordsWithDetails(page, tab)).not.toMatch(
+      /\b(logs?|leaders?|commit\w*|commands?|keys)\b/i,
+    );
+  }
   await nextEpoch(room.tabs, 2, () => chooseProtocol(page, 'commoncoin'));
   await expect(page.getByText('4 replicas, 4 reachable')).toBeVisible();
 
   await press(page.getByText(/^Bot \d tells Bot \d/).first());
+  await openDetails(page, 'Log');
   await expect(page.getByRole('region', { name: 'Who heard what' })).toContainText('attack');
   await press(buttonNamed(page, 'Back to live'));
-  await expect(menuButton(page, 'Room')).toBeEnabled();
+  await expect(controlButton(page, 'Crash')).toBeEnabled();
 });
 
 test('on a phone, the exhibit asks first, and then shows both worlds and both ways out', async ({

@@ -1,5 +1,7 @@
 /** HotStuff in one page: its tree by keyboard and on a phone, its options, and BLS aggregates in real workers. */
+import { changeCluster, controlReplica } from '../helpers/alone.ts';
 import { stopWriting, playFastest } from '../helpers/controls.ts';
+import { openDetails } from '../helpers/details.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import {
   tabAt,
@@ -12,6 +14,7 @@ import {
   startEpoch,
   storedValueCell,
   turnOnOption,
+  unfoldDetails,
   writeKey,
 } from '../helpers/room.ts';
 import { expectNodeStatus, ringNodes } from '../helpers/screen.ts';
@@ -24,9 +27,10 @@ test('[C5] [C6] the blocks of the tree are reached by keyboard, and fit a phone'
   const blocks = tree.getByRole('list', { name: 'Blocks, oldest first' });
   await page.goto('/#/alone/hotstuff');
   await stopWriting(page);
-  await press(buttonNamed(page, 'New epoch'));
-  await page.getByRole('checkbox', { name: /^Write the keys/ }).uncheck();
-  await press(buttonNamed(page, 'Start epoch 2'));
+  await changeCluster(page, () =>
+    page.getByRole('checkbox', { name: /^Write the keys/ }).uncheck(),
+  );
+  await openDetails(page, 'Log');
   await expect(tree).toContainText('Ben will lead view 1');
   await playFastest(page);
   await sendCommand(page, 'put colour = teal');
@@ -40,9 +44,6 @@ test('[C5] [C6] the blocks of the tree are reached by keyboard, and fit a phone'
   await page.keyboard.press('ArrowDown');
   await expect(tree).toContainText(/by Eva, on the block of view 1: empty block\./);
   await page.setViewportSize({ width: 390, height: 844 });
-  await press(
-    page.getByRole('navigation', { name: 'Panels' }).getByRole('button', { name: 'Chains' }),
-  );
   await expect(blocks).toBeVisible();
   const over = () => page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
   await expect.poll(over).toBe(0);
@@ -61,6 +62,7 @@ test('a person and three bots commit with certificates that are BLS aggregates, 
   await fillUpWithBots(page, 4);
   await startEpoch(room);
   await writeKey(page, 'first', 'signed together');
+  await openDetails(page, 'Log');
   await press(page.getByText('Certificates: aggregates of 3 shares'));
   const form = (name: string) => page.getByRole('row', { name: new RegExp(`^${name}`) });
   await expect(form('List')).toHaveText(/3 by Ed25519\s*193$/);
@@ -76,8 +78,9 @@ test('[C28] on a phone, a form and a rotation are chosen, and conflicting choice
   await page.setViewportSize({ width: 390, height: 740 });
   await turnOnOption(page, 'Leaders by reputation');
   await turnOnOption(page, 'Steady leaders');
+  await unfoldDetails(page);
   await expect(page.getByRole('checkbox', { name: /^Leaders by reputation/ })).not.toBeChecked();
-  await expect(page.getByText('Details: Jolteon, Steady leaders.')).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Options Jolteon, Steady leaders' })).toBeVisible();
   const wide = () => page.evaluate(() => document.documentElement.scrollWidth);
   await expect.poll(wide).toBeLessThanOrEqual(390);
 });
@@ -87,16 +90,16 @@ test('alone: four replicas of HotStuff in one tab; one crashes, the others commi
 }) => {
   await page.goto('/#/alone/hotstuff');
   await playFastest(page);
+  await openDetails(page, 'Log');
   await expect(storedValueCell(page, 'lunch')).toBeVisible();
   expect(await ringNodes(page)).toHaveLength(4);
-  const choose = (name: string) => press(page.getByRole('radio', { name, exact: true }));
-  await choose('Ben');
+  await controlReplica(page, 'Ben');
   await press(buttonNamed(page, 'Crash'));
   await expectNodeStatus(page, 'Ben', /^crashed/);
-  await choose('Ana');
+  await controlReplica(page, 'Ana');
   await sendCommand(page, 'put three = enough');
   await expectCommandDone(page, 'put three = enough');
-  await choose('Ben');
+  await controlReplica(page, 'Ben');
   await press(buttonNamed(page, 'Restart'));
   await expect(storedValueCell(page, 'three')).toHaveText('enough');
 });

@@ -2,7 +2,7 @@
 import { expectAccessible } from '../helpers/axe.ts';
 import { performActionAtSeat, startWithBots } from '../helpers/bots.ts';
 import { healMyLinks, pressInRoomMenu } from '../helpers/controls.ts';
-import { openDetails } from '../helpers/details.ts';
+import { detailsPanel, openDetails } from '../helpers/details.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import {
   commandOutcomeLine,
@@ -38,16 +38,15 @@ test('[NCS1] [NCS2] both sides sell the car: the screen shows the lost write and
   await expect(storedValueCell(page, 'car')).toHaveText('sold');
   await expect(copies).toContainText('copies are equal.');
   await expect(copies).toContainText(/car: Your “mine” lost to Bot \d’s “sold”\./);
+  await page.getByLabel(/^Command,/).focus();
   await expect(page.getByRole('status', { name: 'My lost writes' })).toContainText(
     /Your “mine” lost to Bot \d’s “sold”\./,
   );
   await expectAccessible(page);
 
   await press(buttonNamed(page, 'Find out'));
-  await press(buttonNamed(page, 'Check what clients saw'));
-  await expect(page.getByRole('dialog')).toContainText('Violation.');
+  await expect(detailsPanel(page)).toContainText('Violation.');
   await expect(page.getByRole('list', { name: /no order explains/ })).toContainText('cas "free"');
-  await page.keyboard.press('Escape');
 
   await pressInRoomMenu(page, 'Wall screen');
   await expect(page.getByRole('region', { name: 'What decides' })).toContainText('sold');

@@ -2,8 +2,11 @@
 import type { Locator, Page } from '@playwright/test';
 import { protocolNames, type ProtocolName } from '#protocols/registry.ts';
 import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
+import { controlReplica } from '../helpers/alone.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { startWithBots } from '../helpers/bots.ts';
+import { openMyPart, playFastest } from '../helpers/controls.ts';
+import { openDetails } from '../helpers/details.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { buttonNamed, press } from '../helpers/room.ts';
 
@@ -40,7 +43,7 @@ const sights: Partial<Record<ProtocolName, Sights>> = {
   },
   benor: {
     closeUp: ['list', /^Instances by their last phase$/, /expected \d/],
-    mine: ['complementary', /^Controls$/, /Phase \d+: \d of \d\s+(reports|proposals) are in/],
+    mine: ['group', /^What I know$/, /Phase \d+: \d of \d\s+(reports|proposals) are in/],
   },
   commoncoin: {
     closeUp: ['region', /^The coin$/, /Instance \d+, round \d+/],
@@ -66,12 +69,16 @@ for (const protocol of protocolNames.filter((name) => sights[name])) {
   test(`${protocol}: its pictures are drawn`, async ({ page }) => {
     await page.goto(`/#/alone/${protocol}`);
     // Ana is the commander of the generals, and hears nothing.
-    await choose(page, 'Ben');
-    await speed(page).press('End');
+    await controlReplica(page, 'Ben');
+    await openDetails(page, 'Log');
+    await playFastest(page);
+    const hasMine = sights[protocol]?.mine !== undefined;
+    if (hasMine) await openMyPart(page);
     for (const [role, name, words] of Object.values(sights[protocol] ?? {}))
       await expect(page.getByRole(role, { name })).toContainText(words);
     if (!checkedByAxe.includes(protocol)) return;
     await speed(page).press('Home');
+    if (hasMine) await openMyPart(page);
     await expectAccessible(page);
   });
 }
@@ -80,6 +87,8 @@ test('the ballots of Paxos lead back to an earlier slot', async ({ page }) => {
   const ballotsOf = (slot: number) =>
     page.getByRole('region', { name: `Ballots of slot ${slot}`, exact: true });
   await page.goto('/#/alone/multipaxos');
+  await openDetails(page, 'Log');
+  await press(buttonNamed(page, 'Look back'));
   await speed(page).press('Home');
   const shown = await page
     .getByRole('region', { name: /^Ballots of slot/ })
@@ -92,6 +101,7 @@ test('the matrix of PBFT shows a slot as another replica sees it, chosen by keyb
   page,
 }) => {
   await page.goto('/#/alone/pbft');
+  await openDetails(page, 'Log');
   const witness = page.getByLabel('As seen by');
   await witness.selectOption({ index: 0 });
   await witness.press('ArrowDown');
@@ -107,6 +117,7 @@ test('Viewstamped Replication shows how a new primary chose its log', async ({ p
 
 test('a room of students’ files shows whether a replica has broken a rule', async ({ page }) => {
   await startWithBots(page, 3, { protocol: 'own' });
+  await openDetails(page, 'Log');
   const breaches = page.getByRole('region', { name: 'Broken rules' });
   await expect(breaches).toHaveText('No replica reports a broken rule.');
 });

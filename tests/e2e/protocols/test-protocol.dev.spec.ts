@@ -1,4 +1,5 @@
 /** A protocol of the tests runs in a real tab. It needs only its folder and one line. */
+import { openDetails } from '../helpers/details.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import {
   tabAt,
@@ -23,11 +24,13 @@ test('a person and two bots run the small protocol of the tests, and survive a c
   await first.close();
   const room = await openLobby(context, 1);
   const { page } = tabAt(room.tabs, 0);
-  await press(page.getByRole('radio', { name: /^Small protocol/ }));
+  await press(page.getByRole('button', { name: /^\d+ more/ }));
+  await press(page.getByRole('dialog').getByRole('button', { name: /^Small protocol/ }));
   await expect(page.getByRole('button', { name: /^Start Small protocol/ })).toBeVisible();
   await fillUpWithBots(page, 3);
   await startEpoch(room);
-  await expect(page.getByText(/Epoch 1, Small protocol/)).toBeVisible();
+  await expect(await openDetails(page, 'Measured')).toContainText('Epoch 1, Small protocol');
+  await openDetails(page, 'Log');
   await writeKey(page, 'chosen', 'once');
   await expect(storedValueCell(page, 'chosen')).toHaveText('once');
   await expect.poll(() => leaderNode(page)).not.toBeNull();

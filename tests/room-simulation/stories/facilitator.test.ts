@@ -177,7 +177,7 @@ describe('time', () => {
       // First the no-op of the new term, then the command.
       for (let round = 0; round < 2; round++) {
         await deliver(room, old, `${next.name} sends entries`);
-        await deliver(room, next, `${old.name} confirms your log`);
+        await deliver(room, next, `${old.name} accepts your entries`);
       }
       await expectLine(room, next, 'put hand = x', 'done');
       expect(storeKeysOn(voter)).toEqual([]);

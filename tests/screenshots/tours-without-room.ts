@@ -122,7 +122,9 @@ const sheets: ScreenshotTour = async (context, screenshotter) => {
   await screenshotter.sheet(await openMenuItem(page, 'Menu', 'Legend'), 'legend');
   const changeCluster = await openMenuItem(page, 'Menu', 'Change the cluster…');
   await screenshotter.sheet(changeCluster, 'change-cluster-alone');
-  await screenshotter.sheet(page.locator('[data-word][role]').first(), 'glossary');
+  const logs = await openDetails(page, 'Log');
+  await screenshotter.sheet(logs.locator('[data-word][role]').first(), 'glossary');
+  await closeDetails(page);
   // This popover closes when the window changes its size.
   await press(replicaOnRing(page, 'Ben'));
   await screenshotter.on('laptop', page, 'replica-popover');

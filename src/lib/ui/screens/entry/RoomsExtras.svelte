@@ -26,11 +26,13 @@
   const links = $derived(
     Object.entries(titles).filter(([id]) => id !== 'rendezvous' || hasOwnServer !== null),
   );
+  /** By the address or by a press; empty if the person has closed it. It stays when the code of rooms arrives. */
+  let chosen = $derived(anchor in titles ? anchor : null);
   /** Without a server of ours, a room uses somebody else's. People see that before they open one. */
-  let shown = $derived(anchor in titles ? anchor : hasOwnServer === false ? 'rendezvous' : '');
+  const shown = $derived(chosen ?? (hasOwnServer === false ? 'rendezvous' : ''));
 
   async function show(id: string) {
-    shown = id;
+    chosen = id;
     await tick();
     document.getElementById(id)?.scrollIntoView({ block: 'nearest' });
   }

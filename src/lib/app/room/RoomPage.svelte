@@ -21,7 +21,6 @@
   import RoomNotes from '#ui/cluster/status/RoomNotes.svelte';
   import { setRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import LessonPicker from '#features/workshop/ui/lessons/picker/LessonPicker.svelte';
-  import ResultsButton from '#features/workshop/ui/lessons/room/ResultsButton.svelte';
   import ClickerKeys from '#features/workshop/ui/remote/ClickerKeys.svelte';
   import RemoteButton from '#features/workshop/ui/remote/RemoteButton.svelte';
   import RemoteScreen from '#features/workshop/ui/remote/RemoteScreen.svelte';

@@ -2,6 +2,7 @@
  * The tabs that a facilitator opens in their own browser: for a demo, or for the seat of a bot. This tab invites each of
  * them, and gives it a seat. The founder's tab makes it a deputy, if that tab is in this browser.
  */
+import { SvelteMap } from 'svelte/reactivity';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { RoomProtocolName } from '#protocols/registry.ts';
 import { areNamesConfusable } from '#signaling/rules/names.ts';
@@ -62,7 +63,7 @@ export class OwnTabs {
   readonly #app: OpeningApp;
   readonly #channel: OwnTabChannel;
   /** By ticket. */
-  readonly #expected = new Map<string, ExpectedTab>();
+  readonly #expected = new SvelteMap<string, ExpectedTab>();
 
   constructor(app: OpeningApp) {
     this.#app = app;

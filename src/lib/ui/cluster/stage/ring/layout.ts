@@ -307,3 +307,15 @@ export const boxesTakenBy = (
   ...(isCrowned ? [place.crown] : []),
   ...(place.label ? [place.label] : []),
 ];
+
+/** @param sides the ids on each panel of `layout`, in the order of its places */
+export function placesById<Id>(
+  sides: readonly (readonly Id[])[],
+  { panels }: RingLayout,
+): ReadonlyMap<Id, RingPlace> {
+  return new Map(
+    sides.flatMap((ids, side) =>
+      ids.map((id, i) => [id, panels[side]?.places[i] as RingPlace] as const),
+    ),
+  );
+}

@@ -7,7 +7,7 @@ import { textWidthOf } from '#ui/base/kit/text/text-width.ts';
 import { isLeading, type SeatView } from '#ui/cluster/model/seat-view.ts';
 import { haloRadii } from '#ui/cluster/signs/proportions.ts';
 import { boxBeside, isFree, squareAround, type Box, type Point } from './geometry.ts';
-import { boxesTakenBy, ringLayout, type RingPlace } from './layout.ts';
+import { boxesTakenBy, placesById, ringLayout, type RingPlace } from './layout.ts';
 import { cutOffIdsOf, ringSidesOf } from './sides.ts';
 
 export interface RingInput {
@@ -61,11 +61,7 @@ export class RingState {
     ),
   );
   readonly placeOf: ReadonlyMap<ReplicaId, RingPlace> = $derived(
-    new Map(
-      this.#ids.flatMap((ids, side) =>
-        ids.map((id, i) => [id, this.layout.panels[side]?.places[i] as RingPlace] as const),
-      ),
-    ),
+    placesById(this.#ids, this.layout),
   );
 
   readonly #taken = $derived([

@@ -6,7 +6,8 @@ import { BadArgumentsError } from '#cli/command-support.ts';
 import { MemberReplicaControls } from '#runtime/room/member-replica-controls.ts';
 import { present } from '../setup/present.ts';
 import { isFullSize, bySuiteSize } from '../setup/suite-size.ts';
-import { parseFuzzPlan, protocolOfSeed, formatFuzzPlan } from './fuzzer/plan.ts';
+import { fuzzActionNames } from './fuzzer/acts/index.ts';
+import { fuzzStepsOfSeed, parseFuzzPlan, protocolOfSeed, formatFuzzPlan } from './fuzzer/plan.ts';
 import { playFuzzPlan, playFuzzSeed } from './fuzzer/play-plan.ts';
 import { shrinkPlan } from './fuzzer/shrink.ts';
 
@@ -25,6 +26,14 @@ test('half of the seeds run Raft, PBFT and HotStuff, and the others the rest of 
   const drawn = Array.from({ length: 100 }, (_, seed) => protocolOfSeed(seed));
   expect(drawn.filter((name) => ['raft', 'pbft', 'hotstuff'].includes(name))).toHaveLength(50);
   expect(new Set(drawn)).toEqual(new Set(roomProtocolNames));
+});
+
+test('the seeds draw every act', () => {
+  const drawn = Array.from({ length: 300 }, (_, seed) => {
+    const steps = fuzzStepsOfSeed(seed);
+    return Array.from({ length: 16 }, () => steps.next().value.act);
+  });
+  expect(new Set(drawn.flat())).toEqual(new Set(fuzzActionNames));
 });
 
 test('the printed plan of a seed plays the same run again, and another seed plays another', async () => {

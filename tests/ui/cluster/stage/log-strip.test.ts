@@ -16,11 +16,12 @@ import { present } from '../../../setup/present.ts';
 import { playTimeline } from '../../screens/alone/timeline-helpers.ts';
 import { linkFaultFixture, seatFixture, summaryFixture, testMemberId } from '../model/fixtures.ts';
 
-/** `7 x = tea ●●○? waits`. A second version is `◐`. */
+/** `7 x = tea ●●○? waits`. A second version is `◐`, and one that has lost is in brackets. */
 function drawn({ place, versions, copies, state }: StripCard): string {
   const signs = { 0: '●', 1: '◐', none: '○', unknown: '?' };
   const dots = copies.map((copy) => signs[copy as keyof typeof signs]).join('');
-  return `${place} ${versions.map(({ text }) => text).join(' ≠ ')} ${dots} ${state}`;
+  const texts = versions.map(({ text, hasLost }) => (hasLost ? `[${text}]` : text));
+  return `${place} ${texts.join(' ≠ ')} ${dots} ${state}`;
 }
 
 function strip(seats: readonly SeatView[], cardsMax = 3, protocol: RoomProtocolName = 'raft') {
@@ -62,6 +63,41 @@ describe('with a log', () => {
     const own = { confirmationsNeeded: 1, mine: true };
     expect(strip([replica(0, 'a!', { ...own, liar: 'declared' }), ...others])).toEqual(waits);
     expect(strip([replica(0, 'a!', own), ...others])['The log']).toEqual(['1 x = a ●●● committed']);
+  });
+
+  test('[T4] says which of two versions is committed', () => {
+    const seats = ['junk!', 'tea!', 'tea!'].map((log, n) => replica(n, log));
+    const card = present(stripLogsOf({ seats }, protocolUiOf('pbft'), () => 1)[0]?.cards[0]);
+    expect(drawn(card)).toBe('1 [junk] ≠ tea ●◐◐ committed');
+    expect(describeStripCard(card, seats)).toContain('junk at Ana, which has lost; tea at Ben');
+  });
+
+  test('[T4] lets no single trace push the others out', () => {
+    const seats = ['a b c!', 'a b c!', 'a b c! v w x y z'].map((log, n) => replica(n, log));
+    const places = (cardsMax: number) => strip(seats, cardsMax)['The log']?.map(([first]) => first);
+    expect([1, 2, 4].map(places)).toEqual([['3'], ['3', '8'], ['2', '3', '7', '8']]);
+  });
+
+  describe('[T4] a side whose entry the others have long replaced by a snapshot', () => {
+    const faults = [2, 3, 4].map((peer) => linkFaultFixture(peer, { cut: 'both' }));
+    const summary = summaryFixture({ commitIndex: 40, lastIndex: 40, snapshotIndex: 40 });
+    const needsThree = { confirmationsNeeded: 3 };
+    const cardOf = (ana: string, ben: string, cleo?: string) =>
+      strip([
+        ...[ana, ben].map((log, n) => replica(n, log, { ...needsThree, faults })),
+        replica(2, cleo ?? '', cleo ? needsThree : { ...needsThree, summary }),
+        ...[3, 4].map((n) => replica(n, '', { ...needsThree, summary })),
+      ])['Ana’s log'];
+
+    test('has committed it if all of that side say so', () => {
+      expect(cardOf('tea!', 'tea!')).toEqual(['1 x = tea ●●??? committed']);
+    });
+
+    test('gets neither a commit nor a fork from one false trace', () => {
+      expect(cardOf('', 'junk!')).toEqual(['1 x = junk ○●??? waits']);
+      expect(cardOf('tea', 'tea', 'tea!')).toEqual(['1 x = tea ●●●?? waits']);
+      expect(cardOf('tea!', 'junk!')).toEqual(['1 junk ≠ tea ◐●??? waits']);
+    });
   });
 
   test('calls two committed versions a fork', () => {

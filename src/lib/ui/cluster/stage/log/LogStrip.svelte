@@ -50,7 +50,7 @@
       </div>
       {#if cards.length > 0}
         <ol>
-          {#each cards as card (card.place)}<StripCard {card} seats={picture.seats} />{/each}
+          {#each cards as card, j (j)}<StripCard {card} seats={picture.seats} />{/each}
         </ol>
       {:else}
         <p class="empty small soft"><Text value={emptyText} /></p>

@@ -28,9 +28,15 @@
   <span class="unseen"><Text value={description} /></span>
   <p class="what mono" aria-hidden="true" translate="no">
     <span class="place soft ellipsis">{card.place}</span>
-    {#each card.versions as { text, colour }, i (i)}
+    {#each card.versions as { text, colour, hasLost }, i (i)}
       {#if i > 0}<b class="tone-fail">≠</b>{/if}
-      <span class="version ellipsis" style:background={isConflict ? colour : null}>{text}</span>
+      <span
+        class="version ellipsis"
+        class:lost={hasLost}
+        style:background={isConflict ? colour : null}
+      >
+        {text}
+      </span>
     {/each}
   </p>
   <p class="how" aria-hidden="true">
@@ -105,6 +111,11 @@
     color: var(--on-term);
     line-height: 1.25;
     border-radius: 3px;
+  }
+
+  .lost {
+    flex-shrink: 4;
+    text-decoration: line-through 2px;
   }
 
   .how {

@@ -11,7 +11,7 @@ import { isCorroborated } from '#runtime/room/corroboration.ts';
 import { eraColour } from '#ui/base/kit/colours.ts';
 import { batchText } from '#ui/cluster/model/batch-text.ts';
 import { instanceRows, startedInstancesOf } from '#ui/cluster/model/consensus-instances.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import { isReplicaDown, isSeatAlive, type SeatView } from '#ui/cluster/model/seat-view.ts';
 import { filteredValueColour, valueLabelsOf } from '#ui/cluster/model/value-labels.ts';
 import type { ProtocolUi } from '#ui/cluster/protocols/protocol-ui.ts';
 import { partitionSidesOf, sideNameOf } from '#ui/cluster/model/partition.ts';
@@ -22,6 +22,8 @@ export interface StripVersion {
   /** `drink = tea`; beside another version only `tea`. */
   readonly text: string;
   readonly colour: string;
+  /** Another version on its card is committed or decided, and this one is not. */
+  readonly hasLost?: boolean;
 }
 
 /** What one replica holds: the version with this number, from 0; no copy; or this screen does not know. */
@@ -40,7 +42,7 @@ export type StripState =
   | 'differs';
 
 export interface StripCard {
-  /** Its index, its instance, or its key. No other card of its log has the same. */
+  /** Its index, its instance, or its key. Two keys may read the same. */
   readonly place: string;
   /** More than one where replicas differ. */
   readonly versions: readonly StripVersion[];
@@ -102,7 +104,10 @@ function cardsOf(scope: Scope, { instances, newestWrites, terms }: ProtocolUi): 
 export function describeStripCard(card: StripCard, seats: readonly SeatView[]): string {
   const namesWith = (copy: StripCopy) =>
     seats.filter((_, i) => card.copies[i] === copy).map(({ name }) => name);
-  const held = card.versions.map(({ text }, i) => `${text} at ${list(namesWith(i))}`);
+  const held = card.versions.map(
+    ({ text, hasLost }, i) =>
+      `${text} at ${list(namesWith(i))}${hasLost ? ', which has lost' : ''}`,
+  );
   const unknown = namesWith('unknown');
   const rest = unknown.length === 0 ? '' : ` Not known of ${list(unknown)}.`;
   return `${card.place}: ${held.join('; ')}. State: ${card.state}.${rest}`;
@@ -129,22 +134,27 @@ const missingAt = (seat: SeatView): StripCopy =>
 const isBelieved = (supporters: readonly SeatView[]): boolean =>
   isCorroborated(supporters) && supporters.some(({ liar }) => !liar);
 
-/** @param supporters by version, the replicas that say that it is `done` */
-function stateOf(
-  supporters: readonly (readonly SeatView[])[],
+/** @param isDone by version, whether it counts as `done` */
+function outcomeOf(
+  versions: readonly StripVersion[],
+  isDone: readonly boolean[],
   done: 'committed' | 'decided',
   side: readonly SeatView[],
-): StripState {
-  const { length } = supporters.filter(isBelieved);
-  if (length > 0) return length > 1 ? 'fork' : done;
-  return side.every(isSilent) ? 'no news' : 'waits';
+): Pick<StripCard, 'versions' | 'state'> {
+  const { length } = isDone.filter(Boolean);
+  if (length === 0) return { versions, state: side.every(isSilent) ? 'no news' : 'waits' };
+  return {
+    versions: versions.map((version, i) => (isDone[i] ? version : { ...version, hasLost: true })),
+    state: length > 1 ? 'fork' : done,
+  };
 }
 
 // With a log
 
 function entryCards(scope: Scope, terms: Terms): StripCard[] {
   const rows = logRows(scope.side, logTailMax);
-  const spelled = rows.filter(({ versions }) => versions.some(isProposed));
+  const proposed = rows.filter(({ versions }) => versions.some(isProposed));
+  const spelled = withFewLonelyRows(proposed, scope);
   const commands = spelled.filter(({ versions }) => versions.some(({ kind }) => kind !== 'noop'));
   // A no-op is shown only as the newest entry, and never in the place of the only command that fits.
   const newest = spelled.at(-1);
@@ -155,6 +165,22 @@ function entryCards(scope: Scope, terms: Terms): StripCard[] {
   const isFirst = compacted && compacted.index < (shown[0]?.index ?? Infinity);
   if (!isFirst || cards.length >= scope.cardsMax) return cards;
   return [...snapshotCard(compacted, scope), ...cards];
+}
+
+/** Rows that rest on one trace get half of the cards, and any that are spare. Else a false log would hide the true one (T4). */
+function withFewLonelyRows(rows: readonly LogRow[], { side, cardsMax }: Scope): readonly LogRow[] {
+  const lonely = rows.filter(({ index, versions }) => {
+    const hasCommand = versions.some(({ kind }) => kind !== 'noop');
+    const holders = side.filter((seat) => {
+      const entry = entryAt(seat, index);
+      return entry && (entry.kind !== 'noop' || !hasCommand);
+    });
+    const hasWitness = side.some((seat) => !holders.includes(seat) && isSeatAlive(seat));
+    return holders.length === 1 && hasWitness && !isCorroborated(holders);
+  });
+  const allowed = Math.max(Math.floor(cardsMax / 2), cardsMax - (rows.length - lonely.length));
+  const leftOut = lonely.slice(0, Math.max(0, lonely.length - allowed));
+  return rows.filter((row) => !leftOut.includes(row));
 }
 
 /** PBFT's summary has a slot as soon as a vote for it arrives. */
@@ -181,20 +207,29 @@ function entryCard(row: LogRow, { side, seats }: Scope, terms: Terms): StripCard
     // On this side, it knows only a digest.
     return side.includes(seat) ? 'unknown' : missingAt(seat);
   });
-  const supporters = versions.map((_, version) => {
-    const own = seats.filter((seat, i) => held[i] === version && hasCommitted(seat, index));
-    // The others may be so far ahead that their summaries no longer have it.
-    const ahead = seats.filter((seat, i) => held[i] === 'older' && !side.includes(seat));
-    return own.length > 0 ? [...own, ...ahead] : [];
-  });
-  const state = stateOf(supporters, 'committed', side);
-  const older = state === 'committed' ? supporters.findIndex(isBelieved) : 'unknown';
+  const supporters = versions.map((_, version) =>
+    seats.filter((seat, i) => held[i] === version && hasCommitted(seat, index)),
+  );
+  // The other side may be so far ahead that its summaries no longer have the entry.
+  const ahead = seats.filter((seat, i) => held[i] === 'older' && !side.includes(seat));
+  const isDone = supporters.map(
+    (own) =>
+      isBelieved(own) ||
+      (versions.length === 1 && isUnanimous(side, own) && isBelieved([...own, ...ahead])),
+  );
+  const believed = supporters.filter(isBelieved);
+  const older = believed.length === 1 ? supporters.findIndex(isBelieved) : 'unknown';
   return {
     place: `${index}`,
-    versions: entryVersions(versions, terms),
     copies: held.map((copy) => (copy === 'older' ? older : copy)),
-    state,
+    ...outcomeOf(entryVersions(versions, terms), isDone, 'committed', side),
   };
+}
+
+/** Replicas that are ahead confirm only the index. For the command, a side's log needs the word of that whole side (T4). */
+function isUnanimous(side: readonly SeatView[], supporters: readonly SeatView[]): boolean {
+  const asked = side.filter((seat) => supporters.includes(seat) || !isReplicaDown(seat));
+  return asked.some(({ liar }) => !liar) && asked.every((seat) => supporters.includes(seat));
 }
 
 function entryVersions(entries: readonly EntrySummary[], terms: Terms): StripVersion[] {
@@ -240,17 +275,19 @@ function instanceCards({ side, seats, cardsMax }: Scope, { values }: Instances):
         cells.some((cell) => cell?.decision === value),
       );
       const words = decided.length > 0 ? decided.map((value) => values[value]) : null;
-      const supporters = decided.map((value) => seats.filter((_, i) => decisions[i] === value));
+      const isDone = decided.map((value) =>
+        isBelieved(seats.filter((_, i) => decisions[i] === value)),
+      );
+      const versions = words?.map(valueVersion) ?? [
+        { text: `${values.join(' or ')}?`, colour: filteredValueColour(null) },
+      ];
       return {
         place: `${instance}`,
-        versions: words?.map(valueVersion) ?? [
-          { text: `${values.join(' or ')}?`, colour: filteredValueColour(null) },
-        ],
         copies: seats.map((seat, i) => {
           const version = decided.findIndex((value) => value === decisions[i]);
           return version >= 0 ? version : missingAt(seat);
         }),
-        state: stateOf(supporters, 'decided', side),
+        ...outcomeOf(versions, isDone, 'decided', side),
       };
     });
 }

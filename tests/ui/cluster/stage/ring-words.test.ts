@@ -33,6 +33,8 @@ const cutTo = (...peers: number[]) => ({
 });
 const leading = { summary: summaryFixture({ role: 'leader' }) };
 const crashed = { condition: 'crashed' } as const;
+const stopped = summaryFixture({ role: 'stopped', assumptionBroken: 'x' });
+const mute = [2, 3].map((peer) => linkFaultFixture(peer, { cut: 'out' }));
 const twoAndThree = sidesOf([0, 1], [2, 3, 4]);
 
 describe('Partition', () => {
@@ -64,6 +66,16 @@ describe('sides', () => {
     expect(sizesOf(seats, sidesOf([0], [1, 2]))).toEqual([1, 2]);
   });
 
+  test('a replica that came after the partition reaches both sides, so the ring stays whole', () => {
+    const seats = seatsOf(5, { 0: cutTo(2, 3), 1: cutTo(2, 3) });
+    expect(sizesOf(seats, sidesOf([0, 1], [2, 3]))).toEqual([5]);
+  });
+
+  test('where a clock ends each round, no side is promised anything or has to wait', () => {
+    const headings = sideHeadingsOf(ringSidesOf(seatsOf(5), twoAndThree), 3, 'synchronous');
+    expect(headings.map(({ text }) => text)).toEqual(['2 of 5: may go on', '3 of 5: may go on']);
+  });
+
   test('groups that people have cut apart are sides, and lonely replicas share one more', () => {
     const cuts = { 0: cutTo(2, 3), 1: cutTo(2, 3), 4: cutTo(0, 1, 2, 3, 5), 5: cutTo(0, 1, 2, 3) };
     const sides = ringSidesOf(seatsOf(6, cuts), null);
@@ -80,6 +92,9 @@ describe('sides', () => {
     ['a crashed one may have restarted', { 4: { ...crashed, stale: true } }, 3, '3 of 5: no news'],
     ['news would not help', { 4: { stale: true } }, 4, '3 of 5: must wait'],
     ['a liar is needed', { 4: { liar: 'declared' } }, 3, '3 of 5: may go on'],
+    ['a liar leads it', { 4: { ...leading, liar: 'declared' } }, 2, '3 of 5: may go on'],
+    ['one has stopped voting', { 4: { summary: stopped } }, 3, '2 of 5: must wait'],
+    ['one only listens', { 4: { faults: mute } }, 3, '3 of 5: may go on'],
     ['one has no vote', { 4: { membership: 'learner' } }, 3, '2 of 4: must wait'],
   ])('the heading, if %s', (_, changes, quorum, text) => {
     expect(sideHeadingsOf(ringSidesOf(seatsOf(5, changes), twoAndThree), quorum)[1]?.text).toBe(

@@ -62,7 +62,8 @@ export function reachOf(seats: readonly SeatView[], isBehindCuts: boolean): Reac
   };
 }
 
-function absenceOf(seat: SeatView, isHidden: boolean): Absence | null {
+/** `null` if it takes part. */
+export function absenceOf(seat: SeatView, isHidden = false): Absence | null {
   const { condition, stale, summary } = seat;
   if (condition === 'wiped' || condition === 'removed') return condition;
   if (isHidden || stale) return 'silent';

@@ -3,6 +3,7 @@ import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import type { Instances } from '#protocols/shared/contract/instances.ts';
 import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
 import type { Terms } from '#protocols/shared/contract/terms.ts';
+import type { AnyOutline } from '#protocols/registry.ts';
 import type { Component } from 'svelte';
 import type { LieVersion } from '#ui/cluster/lies/lie-versions.ts';
 import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts';
@@ -38,6 +39,7 @@ export interface ProtocolUi extends Pick<ProtocolUiParts, 'progress'> {
   readonly instances: Instances | null;
   /** It has clients, but neither a log nor terms. */
   readonly isUnordered: boolean;
+  readonly timing: AnyOutline['timing'];
   readonly closeUp: ProtocolUiParts['closeUp'] | null;
   readonly copies: ProtocolUiParts['copies'] | null;
   readonly losses: ProtocolUiParts['losses'] | null;

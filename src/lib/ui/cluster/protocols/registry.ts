@@ -76,7 +76,7 @@ const pictures: Readonly<Record<string, Partial<ProtocolUiParts>>> = {
 };
 
 export function protocolUiOf(name: RoomProtocolName): ProtocolUi {
-  const { terms, instances = null, isUnordered = false } = protocolNamed(name);
+  const { terms, timing, instances = null, isUnordered = false } = protocolNamed(name);
   const progress: ProtocolUiParts['progress'] = (summary) =>
     instances && instanceProgressOf(summary, instances);
   const none = {
@@ -88,5 +88,5 @@ export function protocolUiOf(name: RoomProtocolName): ProtocolUi {
     mine: null,
     waitingSlot: null,
   };
-  return { terms, instances, isUnordered, ...none, progress, ...pictures[name] };
+  return { terms, timing, instances, isUnordered, ...none, progress, ...pictures[name] };
 }

@@ -118,7 +118,7 @@
       )}
       <RingPanels
         {layout}
-        headings={sideHeadingsOf(sides, quorum)}
+        headings={sideHeadingsOf(sides, quorum, room.screen.timing)}
         {members}
         {isMovable}
         {target}

@@ -104,7 +104,7 @@ export class RingState {
 
   /** The two sides as they are drawn; `null` unless the facilitator has made them. */
   get partition(): PartitionSides | null {
-    const [first, second] = this.#ids;
-    return this.#input().partition && first && second ? [first, second] : null;
+    const [first, second, third] = this.#ids;
+    return this.#input().partition && first && second && !third ? [first, second] : null;
   }
 }

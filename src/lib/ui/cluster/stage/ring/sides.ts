@@ -3,8 +3,12 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
 import type { LinkFaultChange } from '#runtime/controls/link-fault.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
+import { isUntrusted } from '#ui/cluster/headline/claims.ts';
+import { absenceOf, mayTakePart } from '#ui/cluster/headline/reach.ts';
+import { faultyLinksOf } from '#ui/cluster/model/link-faults.ts';
 import { partitionSidesOf } from '#ui/cluster/model/partition.ts';
-import { isVotingNow, isVotingSeat, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import { isVotingSeat, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { ProtocolUi } from '#ui/cluster/protocols/protocol-ui.ts';
 
 export interface RingSide {
   /** In the order of the roster. */
@@ -19,6 +23,7 @@ const sidesMax = 4;
 /**
  * The sides of `partition`; without one, the groups that cut links have made. A replica that is cut off alone makes no
  * side: it keeps its place, and the others keep theirs. Beside several groups, such replicas share the last side.
+ * A replica that was admitted after `partition` reaches both its sides, so those are not drawn.
  */
 export function ringSidesOf(
   seats: readonly SeatView[],
@@ -27,7 +32,8 @@ export function ringSidesOf(
   const sideOf = (some: readonly SeatView[]) => ({ seats: some, groups: partitionSidesOf(some) });
   const first = seats.filter(({ id }) => partition?.[0].includes(id));
   const second = seats.filter((seat) => !first.includes(seat));
-  if (first.length > 0 && second.length > 0) return [sideOf(first), sideOf(second)];
+  const isComplete = second.every(({ id }) => partition?.[1].includes(id));
+  if (isComplete && first.length > 0 && second.length > 0) return [sideOf(first), sideOf(second)];
 
   const whole = sideOf(seats);
   const groups = whole.groups.filter(({ length }) => length > 1);
@@ -44,13 +50,11 @@ export const cutOffIdsOf = (sides: readonly RingSide[]): ReadonlySet<ReplicaId> 
     ),
   );
 
+const votes = (seat: SeatView): boolean => isVotingSeat(seat) && absenceOf(seat) === null;
+
 /** A replica of which this screen has no news may well be running, also if it had crashed before. */
-const mayBeVoting = (seat: SeatView): boolean =>
-  isVotingNow(seat) ||
-  (isVotingSeat(seat) &&
-    (seat.stale || seat.condition === 'unknown') &&
-    seat.condition !== 'wiped' &&
-    seat.condition !== 'removed');
+const mayVote = (seat: SeatView): boolean =>
+  isVotingSeat(seat) && mayTakePart(absenceOf(seat) ?? undefined);
 
 const voterCountOf = (sides: readonly RingSide[]): number =>
   sides.flatMap(({ seats }) => seats).filter(isVotingSeat).length;
@@ -62,21 +66,35 @@ export interface SideHeading {
 }
 
 /** One for each side. */
-export function sideHeadingsOf(sides: readonly RingSide[], quorum: number): readonly SideHeading[] {
+export function sideHeadingsOf(
+  sides: readonly RingSide[],
+  quorum: number,
+  timing?: ProtocolUi['timing'],
+): readonly SideHeading[] {
   const voters = voterCountOf(sides);
   return sides.map(({ groups }) => {
-    const most = (counts: (seat: SeatView) => boolean): number =>
-      Math.max(...groups.map((group) => group.filter(counts).length));
-    const possible = most(mayBeVoting);
-    const known = most(isVotingNow);
-    if (possible < quorum) return { text: `${possible} of ${voters}: must wait`, tone: 'unknown' };
-    if (known < quorum) return { text: `${possible} of ${voters}: no news`, tone: 'grey' };
-    // A liar need not help.
-    if (most((seat) => isVotingNow(seat) && !seat.liar) < quorum) {
-      return { text: `${known} of ${voters}: may go on`, tone: 'unknown' };
-    }
-    return { text: `${known} of ${voters}: goes on`, tone: 'ok' };
+    const most = (counts: (seat: SeatView) => boolean, among = groups): number =>
+      Math.max(0, ...among.map((group) => group.filter(counts).length));
+    const possible = most(mayVote);
+    const known = most(votes);
+    const heading = (count: number, outlook: string, tone: SideHeading['tone']) => ({
+      text: `${count} of ${voters}: ${outlook}`,
+      tone,
+    });
+    // Its rounds end by the clock, with or without a quorum.
+    if (timing === 'synchronous') return heading(possible, 'may go on', 'unknown');
+    if (possible < quorum) return heading(possible, 'must wait', 'unknown');
+    if (known < quorum) return heading(possible, 'no news', 'grey');
+    return most(votes, groups.filter(isSound)) < quorum
+      ? heading(known, 'may go on', 'unknown')
+      : heading(known, 'goes on', 'ok');
   });
+}
+
+/** A liar or a faulty link can hold up a group that has a quorum. */
+function isSound(group: readonly SeatView[]): boolean {
+  const voting = group.filter(votes);
+  return !voting.some(isUntrusted) && faultyLinksOf(voting).length === 0;
 }
 
 /** What follows if `seat` changes between two sides: `this side has the majority`, said at the side that it goes to. */
@@ -84,7 +102,7 @@ export function moveForecastOf(sides: readonly RingSide[], seat: SeatView, quoru
   const from = sides.find(({ seats }) => seats.includes(seat))?.seats ?? [];
   const to = sides.find(({ seats }) => !seats.includes(seat))?.seats ?? [];
   if (from.length === 1) return 'the network heals';
-  const hasQuorum = (some: readonly SeatView[]) => some.filter(mayBeVoting).length >= quorum;
+  const hasQuorum = (some: readonly SeatView[]) => some.filter(mayVote).length >= quorum;
   const here = hasQuorum([...to, seat]);
   const there = hasQuorum(from.filter((one) => one !== seat));
   const enough = quorum === majority(voterCountOf(sides)) ? 'the majority' : 'enough replicas';

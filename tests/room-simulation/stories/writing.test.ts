@@ -316,6 +316,20 @@ describe('rest', () => {
         { ...writing, people: plainDevices(1), pace: 'lecture' },
       ));
   }
+
+  test('[T6] a tab with a secret card tells nobody when its person or its lesson acts', () =>
+    inRoom(async (room, [, ben]) => {
+      await room.pass(2 * announceEveryMs);
+      const session = sessionOf(ben);
+      const { idle } = session.writer;
+      const before = idle.catchUpMessages();
+      const broadcast = vi.spyOn(session.router, 'broadcast');
+      session.setSecret(true);
+      performAction(ben, { type: 'crash' });
+      idle.noteKey('lunch');
+      expect(broadcast).not.toHaveBeenCalled();
+      expect(idle.catchUpMessages()).toEqual(before);
+    }));
 });
 
 describe('the switch', () => {

@@ -29,6 +29,8 @@ type ActiveMessage = v.InferOutput<typeof activeSchema>;
 export interface IdleTrackerOptions {
   readonly clock: Pick<Clock, 'now'>;
   readonly broadcast: (message: ActiveMessage) => void;
+  /** While it holds, actions do not count: their times could give away a secret card of a lesson. */
+  readonly isSecret: () => boolean;
   /** Called after each action that this tab learns of. */
   readonly changed: () => void;
 }
@@ -67,6 +69,7 @@ export class IdleTracker {
 
   /** Like {@link note}, whatever the room knows already. */
   announce(subject: Subject): void {
+    if (this.#options.isSecret()) return;
     const message = { type: 'active', subject, agoMs: 0 } as const;
     this.#options.broadcast(message);
     this.onMessage(message);

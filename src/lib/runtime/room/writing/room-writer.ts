@@ -72,6 +72,7 @@ export class RoomWriter {
     this.idle = new IdleTracker({
       clock: session.options.clock,
       broadcast: (message) => session.router.broadcast(message),
+      isSecret: () => session.isSecret,
       changed: () => this.tick(),
     });
     session.listen((event) => this.#onEvent(event));

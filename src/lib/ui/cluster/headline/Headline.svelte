@@ -57,13 +57,17 @@
       isPublic: isWall,
     }),
   );
-  /** It changes with every jump in time. Somebody who steps through a run sets the pace alone. */
+  /**
+   * It changes with every jump in time. Somebody who steps through a run sets the pace alone.
+   * It also changes with the names, so that none is held after a facilitator has taken it back (T6).
+   */
   const scene = $derived.by(() => {
     const { picture: past, isPlaying, soughtTo } = timeTravel();
     const self = picture.seats.find(({ mine }) => mine)?.id;
+    const names = picture.seats.map(({ name }) => name);
     return past && !isPlaying
       ? null
-      : [picture.header.epoch, self, isSubjective, isLookingBack, soughtTo].join();
+      : [picture.header.epoch, self, isSubjective, isLookingBack, soughtTo, ...names].join();
   });
 
   let shown = $state.raw(untrack(() => newest));

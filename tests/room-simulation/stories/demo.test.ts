@@ -2,10 +2,13 @@
 import { expect, test } from 'vitest';
 import { protocolNames, seatsEnough, type RoomProtocolName } from '#protocols/registry.ts';
 import { sampleProtocols } from '../../protocols/fixtures/harnesses.ts';
+import { listAllSeatIds } from '#runtime/tab/storage/seat-index.ts';
+import { bothSidesLesson } from '#features/workshop/lessons/content/basics/both-sides.ts';
 import { present } from '../../setup/present.ts';
 import { Person } from '../person.ts';
 import { SimulatedRoom } from '../simulated-room.ts';
 import { performAction, writeKey } from './helpers/actions.ts';
+import { giveLecturerCommand, startLesson } from './helpers/lessons.ts';
 import { epochOn, expectStored, sessionOf, storeKeysOn, viewOf } from './helpers/screen.ts';
 import {
   expectOnScreens,
@@ -90,6 +93,58 @@ test('tabs that come after bots got their seats take them back, also at the same
     loadTab(room, ana, 't1');
     await expectWithin(room, 30_000, () => seatsOn(ana)?.toSorted(), ['Ana', 'Ben', 'Eva']);
     await expectOnScreens(room, room.people, mayOrder, true);
+  }));
+
+test('a tab that comes during a lesson leaves its cluster alone', () =>
+  play(async (room) => {
+    const ana = await pressRun(room, 'raft', ['opens', 'blocked']);
+    const ben = tabAt(room, 1);
+    await expectOnScreens(room, room.people, hasCommitted, true);
+    await startLesson(room, ben, bothSidesLesson);
+    await room.pass(5_000);
+    const before = { epoch: epochOn(ana), seats: seatsOn(ana) };
+    const eva = loadTab(room, ana, 't1');
+    await expectOnScreens(room, [eva], mayOrder, true);
+    await room.pass(5_000);
+    expect({ epoch: epochOn(ana), seats: seatsOn(ana) }).toEqual(before);
+    await giveLecturerCommand(room, ben, { type: 'leave' });
+    await expectOnScreens(room, room.people, ({ view }) => view?.header.writing, 'on');
+  }));
+
+test('a demo that is late does not replace the cluster that a deputy has started meanwhile', () =>
+  play(async (room) => {
+    const ana = await pressRun(room, 'raft', ['opens', 'slow']);
+    const ben = tabAt(room, 1);
+    await waitFor(room, 4_000, () => ben.view?.header.facilitator);
+    void present(ben.screen).facilitatorActions.start();
+    await room.pass(screenWaitMsMax);
+    expect(room.people.map(epochOn)).toEqual([1, 1]);
+    expect(ana.sessions).toHaveLength(1);
+  }));
+
+test('a demo that is given up leaves no bots behind', () =>
+  play(async (room) => {
+    const ana = await pressRun(room, 'raft', ['slow', 'slow']);
+    await waitFor(room, 4_000, () => ana.view);
+    const { platform } = present(ana.tab.app);
+    ana.tab.navigate('#/');
+    await room.pass(screenWaitMsMax);
+    let seats: readonly string[] = [];
+    void listAllSeatIds(platform).then((ids) => (seats = ids));
+    await room.pass(500);
+    expect(seats).toHaveLength(1);
+  }));
+
+test('a new tab keeps nothing of the storage that it got from its opener', () =>
+  play(async (room) => {
+    const ana = await pressRun(room, 'raft', ['blocked', 'blocked']);
+    await expectOnScreens(room, [ana], hasCommitted, true);
+    ana.tab.notes.set('synod-earlier', 'an agenda, or the seat in another room');
+    const ben = loadTab(room, ana, 't0');
+    for (const [key, value] of ana.tab.notes) ben.tab.notes.set(key, value);
+    await expectOnScreens(room, room.people, seatsOn, ['Ana', 'Ben', 'Bot 2']);
+    expect(ben.tab.notes.has('synod-earlier')).toBe(false);
+    expect(sessionOf(ben).id).not.toBe(sessionOf(ana).id);
   }));
 
 test('a stranger with the code gets no seat and no right, and a guessed or used ticket gets nothing', () =>

@@ -1,6 +1,7 @@
 /** The facilitator's partition: who sees which side, and that seeing helps no replica. */
 import { afterEach, expect, test, vi } from 'vitest';
 import type { ProtocolName } from '#protocols/registry.ts';
+import { describeClusterChange } from '#ui/cluster/status/status-text.ts';
 import { partitionSidesOf } from '#ui/cluster/model/partition.ts';
 import { present } from '../../setup/present.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
@@ -127,4 +128,14 @@ test('with relays, a facilitator and a watcher see both sides, and a guest with 
     await cut(room, ana, [ana]);
     await expectOnScreens(room, room.people, sidesOn, ['Ana', 'Ben Cleo']);
     expect(room.people.map(greyOn)).toEqual(['', 'Ana', 'Ana', '']);
+  }));
+
+test('a change of the cluster waits for a facilitator without a quorum, and tells her to heal', () =>
+  inRoom(async (room, [ana]) => {
+    await cut(room, ana, [ana]);
+    void room.facilitatorActions.changeCluster({ profile: 'fast' });
+    const holdup = await waitFor(room, greyMs, () => describeClusterChange(viewOf(ana).header));
+    expect(holdup.reason).toContain('Heal the network');
+    void room.facilitatorActions.partition(null);
+    await expectOnScreens(room, room.people, epochOn, 2);
   }));

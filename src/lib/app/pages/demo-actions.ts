@@ -5,6 +5,8 @@ import type { AppContext } from '#app/shell/app-context.ts';
 import { openTab } from '#app/tabs/open-tab.ts';
 
 let isPrefetched = false;
+/** The button stays until the next page has loaded. A second press would open tabs that get no room. */
+let isLeaving = false;
 
 /** Loads all that a member needs, side by side. The steps of an entry would ask for one part after the other. */
 export function prefetchRoom(): void {
@@ -20,10 +22,12 @@ export function prefetchRoom(): void {
 export const demoActionsOf = ({ ready }: AppContext): DemoActions => ({
   prefetch: prefetchRoom,
   run({ protocol, sketch: { seats } }) {
+    if (isLeaving) return;
+    isLeaving = true;
     const tabs = hiddenTabsSleep.current ? [] : Array.from({ length: seats - 1 }, openTab);
     prefetchRoom();
     // Only this press starts a demo. Its address does not, so neither Back nor a link can.
-    void goto('#/tabs');
+    void goto('#/tabs').finally(() => (isLeaving = false));
     void ready.then((app) => app.tabs.runDemo({ protocol, seats, tabs }));
   },
 });

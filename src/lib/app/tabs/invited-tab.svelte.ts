@@ -3,7 +3,7 @@ import { parseRoomCode } from '#signaling/rules/messages.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
 import type { PeerServerConfig } from '#runtime/room/entry/rendezvous.ts';
 import { repeatOnClock } from '#runtime/tab/clock.ts';
-import { dropSeatOfTab, seatOfTab } from '#runtime/tab/storage/seat-index.ts';
+import { seatOfTab } from '#runtime/tab/storage/seat-index.ts';
 import { parsePeerServerParams } from '#ui/base/addresses/addresses.ts';
 import type { OwnTabs } from './own-tabs.svelte.ts';
 import { openOwnTabChannel, type OwnTabChannel, type OwnTabMessage } from './tab-channel.ts';
@@ -66,9 +66,8 @@ export class InvitedTab {
     this.#stopAsking();
     this.state = 'invited';
     this.problem = '';
-    // The browser has given this tab a copy of its opener's storage.
-    const openersSeat = seatOfTab(platform, code);
-    if (openersSeat) dropSeatOfTab(platform, openersSeat);
+    // The browser has given this tab a copy of its opener's storage: its seats, its agenda, the state of its games.
+    for (const key of platform.tabStorage.keys()) platform.tabStorage.drop(key);
     tabs.skipLobby(code);
     rendezvous.place = parsePeerServerParams(address);
     await this.#app.join(address, name);

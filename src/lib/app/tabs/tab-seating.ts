@@ -38,7 +38,8 @@ export const botIdsOf = ({ roomConfig }: RoomSession): MemberId[] =>
   roomConfig?.bots.map(({ id }) => id) ?? [];
 
 /**
- * Starts the first cluster with the founder, its tabs and its bots. Nobody else gets a seat.
+ * Starts the first cluster with the founder, its tabs and its bots. Nobody else gets a seat. Does nothing if a deputy has
+ * started a cluster meanwhile.
  *
  * @param tabs the member of each tab that the browser has opened; `null` until that tab has said it
  */
@@ -51,10 +52,12 @@ export async function startDemoCluster(
     id !== null && hasProvedKeyOverLink(session, id);
   const linkedTabs = () => tabs.map(({ member }) => member).filter(isLinked);
   await waitUntil(session, tabWaitMsMax, () => linkedTabs().length === tabs.length);
+  if (session.roomConfig?.genesis) return;
   const people = [session.id, ...linkedTabs()];
   const late = 1 + tabs.length - people.length;
   if (late > 0) await facilitatorActions.addBots(late);
   await waitUntil(session, stepMsMax, () => botIdsOf(session).every(isLinked));
+  if (session.roomConfig?.genesis) return;
   await facilitatorActions.newEpoch({
     protocol,
     // The first commit would take ten seconds with Lecture, and busy tabs elect without end with Fast.
@@ -68,7 +71,7 @@ export async function startDemoCluster(
 
 /**
  * Gives `member` the seat of the bot `wanted`, or else of another bot. The cluster keeps its state. Does nothing if
- * `member` has a seat in the first cluster, or if no bot is left.
+ * `member` has a seat in the first cluster, if no bot is left, or during a lesson, which chooses its own seats.
  */
 export async function replaceBot(
   { session, facilitatorActions }: SeatingHost,
@@ -82,7 +85,7 @@ export async function replaceBot(
     return run !== null && isSettled && hasProvedKeyOverLink(session, member);
   };
   for (let tries = 0; tries < seatTriesMax; tries++) {
-    if (!(await waitUntil(session, stepMsMax, mayOrder))) return;
+    if (!(await waitUntil(session, stepMsMax, mayOrder)) || session.presenter) return;
     const voters = session.run?.membership.voters ?? [];
     const bots = voters.filter((id) => botIdsOf(session).includes(id));
     const bot = bots.find((id) => id === wanted) ?? bots[0];

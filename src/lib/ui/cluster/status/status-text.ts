@@ -81,7 +81,10 @@ export function describeClusterChange(header: RoomHeader): RoomHoldup | null {
   if (nextEpoch.waitsFor === 'facilitator') {
     return { title, reason: 'The next one waits for a facilitator’s tab to start it.' };
   }
-  const hint = facilitator ? ' One that starts empty begins at once.' : '';
+  const remedy = header.partition
+    ? ' Heal the network, or start an empty one.'
+    : ' One that starts empty begins at once.';
+  const hint = facilitator ? remedy : '';
   return {
     title: 'The next cluster waits.',
     reason: `A quorum must first commit the end of this one.${hint}`,

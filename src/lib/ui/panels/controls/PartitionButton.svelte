@@ -14,6 +14,11 @@
     readonly onPartition: (sides: PartitionSides | null) => void;
   }
   const { seats, quorum, partition, onPartition }: Props = $props();
+
+  function onclick({ detail: clicks }: MouseEvent) {
+    // The second half of a double click would undo the first.
+    if (clicks < 2) onPartition(partition ? null : suggestedPartition(seats, quorum));
+  }
 </script>
 
 {#if seats.length > 1}
@@ -21,7 +26,7 @@
     type="button"
     class={partition ? 'primary' : 'quiet'}
     title={partition ? 'Join the two sides again' : 'Cut the network in two'}
-    onclick={() => onPartition(partition ? null : suggestedPartition(seats, quorum))}
+    {onclick}
   >
     <Icon name={partition ? 'heal' : 'partition'} />
     <Text value={partition ? 'Heal' : 'Partition'} />

@@ -78,6 +78,12 @@ export class ClusterStarter {
     });
   }
 
+  /** Starts empty. A screen may still show this offer when another facilitator has taken it. */
+  async switchToPbft(): Promise<void> {
+    const running = this.#handle.session.roomConfig?.genesis?.genesis;
+    if (running?.protocol !== 'pbft') await this.change({ protocol: 'pbft', state: 'empty' });
+  }
+
   /** Orders exactly this epoch. */
   async order(choice: EpochChoice): Promise<void> {
     this.#onProblem('');

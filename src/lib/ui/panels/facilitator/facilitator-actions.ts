@@ -114,7 +114,7 @@ export function facilitatorActionsOf(
     start: () => starter.start(choices),
     startAnew: () => starter.startAnew(choices),
     changeCluster: (change) => starter.change(change),
-    switchToPbft: () => starter.change({ protocol: 'pbft', state: 'empty' }),
+    switchToPbft: () => starter.switchToPbft(),
     newEpoch: (choice) => starter.order(choice),
     chooseSeats: (size) => beforeStart(chooseSeats(size)),
     chooseProtocol: (protocol) => beforeStart(facilitator.setProtocol(protocol)),

@@ -7,6 +7,7 @@ import { describe, expect, test } from 'vitest';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
 import { logRows, findDuplicateCommand } from '#ui/cluster/stage/log/log-rows.ts';
+import { stripLogsOf } from '#ui/cluster/stage/log/log-strip.ts';
 import { headlineOf } from '#ui/cluster/headline/headline.ts';
 import { titleText } from '#ui/cluster/headline/line.ts';
 import { seatSentence } from '#ui/cluster/stage/captions.ts';
@@ -142,6 +143,16 @@ function headlineFor(protocol: ProtocolName, seats: readonly SeatView[]) {
   return headlineOf({ header, seats, convictions: [], lie: null, isForked: false });
 }
 
+/** The versions that the log strip calls committed, decided or a fork. */
+function settledOnStrip(protocol: ProtocolName, seats: readonly SeatView[]): string[] {
+  return stripLogsOf({ seats }, protocolUiOf(protocol), () => 30)
+    .flatMap(({ cards }) => cards)
+    .filter(({ state }) => ['committed', 'decided', 'fork'].includes(state))
+    .flatMap(({ place, versions, state }) =>
+      versions.flatMap(({ text, hasLost }) => (hasLost ? [] : `${place} ${text} ${state}`)),
+    );
+}
+
 /** The headings and the sentences of a panel. */
 const sentencesIn = (html: string): string =>
   [...html.matchAll(/<(h3|p|header)\b[^>]*>(.*?)<\/\1>/gs)]
@@ -227,6 +238,7 @@ describe.each(protocolNames)('%s', (name) => {
         // Eve can make the screen doubt the leader, but cannot put anybody in its place.
         expect([null, trueLeader]).toContain(headline.claims.leader);
         expect(clusterCommitIndex(seats)).toBe(clusterCommitIndex(silent.seats()));
+        expect(settledOnStrip(name, seats).join()).not.toMatch(new RegExp(`${forged.source}|fork`));
         expect(findDuplicateCommand(seats)).toBeNull();
         const rowsOf = (of: readonly SeatView[]) =>
           protocol.instances

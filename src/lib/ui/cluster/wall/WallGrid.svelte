@@ -32,7 +32,9 @@
       <tbody>
         {#each lines as { head, cells }, i (i)}
           <tr data-spare={2 + (isBySeat ? lines.length - i : i)}>
-            <th scope="row"><span class:ellipsis={isBySeat}><Text value={head} /></span></th>
+            {#if head}
+              <th scope="row"><span class:ellipsis={isBySeat}><Text value={head} /></span></th>
+            {:else}<td></td>{/if}
             {#each cells as cell, at (at)}
               <td>
                 {#if cell}

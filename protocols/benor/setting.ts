@@ -22,7 +22,7 @@ export const switches: readonly Switch[] = [
     name: tossSwitch,
     title: 'Flip by hand',
     gives: 'People flip their replica’s coin themselves.',
-    costs: 'A replica waits for its person. Only after a while does it flip by itself, as bots do.',
+    costs: 'A replica waits for its person. Only after a while does it flip by itself.',
   },
 ];
 

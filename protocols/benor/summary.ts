@@ -35,8 +35,9 @@ export function summarize(state: Readonly<BenOrState>): ReplicaSummary {
   const isMissing = (id: typeof series.self) => id !== series.self && !answered?.includes(id);
   const waitsFor = answered ? series.voters.filter(isMissing) : [];
   const value = own.at(-1)?.[0] ?? null;
+  const progress = { phase: phaseOf(state), value, tallies, waitsFor };
   return {
-    ...summarizeSeries(series, { phase: phaseOf(state), value, tallies, waitsFor }),
+    ...summarizeSeries(series, step === 'toss' ? { ...progress, wantsToss: true } : progress),
     detail: { step, hasFlipped, ...statistics } satisfies BenOrDetail,
   };
 }

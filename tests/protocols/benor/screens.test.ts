@@ -96,6 +96,17 @@ test('the summary shows the counted votes, and whose votes the replica waits for
   expect(bench.open?.waitsFor).toEqual([r(1), r(2), r(4)]);
 });
 
+test('the summary asks for the flip by hand, until the coin is flipped', () => {
+  const bench = new BenOrTestBench(3, ['toss-by-hand']);
+  bench.input(0);
+  bench.votes('REPORT', 1, 0, 1);
+  expect(bench.open?.wantsToss).toBeUndefined();
+  bench.votes('PROPOSAL', 1, null, null);
+  expect(bench.open?.wantsToss).toBe(true);
+  bench.timeout('toss');
+  expect(bench.open?.wantsToss).toBeUndefined();
+});
+
 test('the summary fits its schema in every step, and after a decision', () => {
   const bench = new BenOrTestBench(3, ['toss-by-hand']);
   const moves = [

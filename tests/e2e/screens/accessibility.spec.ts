@@ -35,7 +35,7 @@ async function checkSheet(opener: Locator, text = /./): Promise<void> {
 
 const briefly = { timeout: 5_000 };
 
-/** Resolves to the page that says “You lead now”. A stall of the machine ends a handover, and the note lasts 4 s. */
+/** Resolves to the page that says “You lead now”. A stall of the machine ends a handover, and the sentence passes. */
 async function handOver(tabs: readonly NamedTab[]): Promise<Page> {
   let next = tabAt(tabs, 0).page;
   await expect(async () => {

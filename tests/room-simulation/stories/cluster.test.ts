@@ -103,12 +103,7 @@ test('a 3–2 partition commits on the side of three only, and heals without a l
     expect(termOf(next)).toBeGreaterThan(term);
     await writeKey(room, otherThan(room, ...few, next), 'many');
     await expectOnScreens(room, many, storeKeysOn, ['before', 'many']);
-    await expectOnScreens(
-      room,
-      few,
-      toleranceTextOn,
-      'cannot commit here: 1 more must be reachable',
-    );
+    await expectOnScreens(room, few, toleranceTextOn, 'cannot commit here: 1 more needed');
     // No screen claims to know the other side.
     for (const other of many) await expectStanding(room, few, other, 'no news');
     await expectStanding(room, many, old, 'no news');

@@ -30,7 +30,7 @@ import {
 } from './helpers/screen.ts';
 import { expectOnScreens, inRoom, screenWaitMsMax, waitFor } from './helpers/story.ts';
 
-const cannotCommit = 'cannot commit here: 1 more must be reachable';
+const cannotCommit = 'cannot commit here: 1 more needed';
 
 const expectLine = (room: SimulatedRoom, person: Person, typed: string, state: string) =>
   expectOnScreens<unknown>(room, [person], (viewer) => commandLineOn(viewer, typed)?.state, state);

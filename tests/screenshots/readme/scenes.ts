@@ -110,6 +110,7 @@ const threeTabs: ReadmeScene = async (context) => {
   for (const { page } of tabs) {
     await expectNodeStatus(page, old.name, /^crashed/);
     await expectNodeStatus(page, next.name, /^leader/);
+    await expect(page.locator('[data-headline]')).not.toContainText('need a new leader');
     shots.push(await shoot(page, 440, 680));
   }
   return inOneRow(context, shots);

@@ -7,6 +7,7 @@ import {
   holdMsOf,
   readingMs,
 } from '#ui/cluster/headline/reading-time.ts';
+import { testMemberId } from '../model/fixtures.ts';
 import { ManualClock } from '../../../runtime/mesh/manual-clock.ts';
 
 const headline = (topic: HeadlineTopic, reason = ''): Headline => ({
@@ -32,6 +33,12 @@ test('a longer headline stays longer, up to a limit', () => {
     holdMsOf(headline('election', 'x'.repeat(length)), headline('calm'));
   expect([holdOf(0), holdOf(500)]).toEqual([readingMs.min, readingMs.max]);
   expect(holdOf(100)).toBeGreaterThan(holdOf(70));
+});
+
+test('a long headline gives way sooner once somebody else leads', () => {
+  const shown = headline('election', 'x'.repeat(500));
+  const claims = { ...shown.claims, leader: testMemberId(1) };
+  expect(holdMsOf(shown, { ...headline('new leader'), claims })).toBe(readingMs.min);
 });
 
 test('the newest headline follows, and those in between are never shown', () => {

@@ -21,7 +21,7 @@ it('says how many more failures the room can take', () => {
   expect(describeFaultMargin(vitals(5, 3, 3), terms, 0).tone).toBe('unknown');
   expect(describeFaultMargin(vitals(5, 1, 3), terms, 0)).toEqual({
     tone: 'fail',
-    text: 'cannot commit here: 2 more must be reachable',
+    text: 'cannot commit here: 2 more needed',
   });
 });
 
@@ -32,9 +32,7 @@ it('raises no alarm about seats that were never heard yet', () => {
     text: 'no news of 4 yet',
   });
   const lost = { ...vitals(5, 1, 3), unheard: 1 };
-  expect(describeFaultMargin(lost, raft.terms, 0).text).toBe(
-    'cannot commit here: 2 more must be reachable',
-  );
+  expect(describeFaultMargin(lost, raft.terms, 0).text).toBe('cannot commit here: 2 more needed');
 });
 
 it('promises no more than f for PBFT, though a quorum of six would survive two crashes', () => {

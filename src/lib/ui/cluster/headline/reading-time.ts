@@ -28,6 +28,8 @@ export function holdMsOf(shown: Headline, next: Headline): number {
   if (isOtherCase && (urgent.includes(next.topic) || pressed.includes(shown.topic)))
     return glanceMs;
   if (isOtherTopic && fleeting.includes(shown.topic)) return glanceMs;
+  // The ring already shows the crown elsewhere.
+  if (shown.claims.leader !== next.claims.leader) return readingMs.min;
   return Math.min(readingMs.max, Math.max(readingMs.min, msPerCharacter * wordsOf(shown).length));
 }
 

@@ -74,6 +74,10 @@
     flex-direction: column;
   }
 
+  main > :global(.note) {
+    margin: 0 var(--s3) var(--s1);
+  }
+
   .picture {
     display: grid;
     flex: 1;

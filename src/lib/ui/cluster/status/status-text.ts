@@ -121,7 +121,7 @@ export function describeFaultMargin(
   if (alive < quorum) {
     return {
       tone: 'fail',
-      text: `cannot ${decision ? 'decide' : 'commit'} here: ${quorum - alive} more must be reachable`,
+      text: `cannot ${decision ? 'decide' : 'commit'} here: ${quorum - alive} more needed`,
     };
   }
   const left = Math.max(0, spare(alive - lying, voters, switches));

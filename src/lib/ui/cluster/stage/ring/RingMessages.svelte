@@ -13,10 +13,10 @@
     readonly radius: number;
     readonly clock: StageClock;
     /** They must not hide a lie that is drawn. */
-    readonly isFaint: boolean;
+    readonly isFaint?: boolean;
     readonly wall?: WallRingOptions | undefined;
   }
-  const { flights, placeOf, radius, clock, isFaint, wall }: Props = $props();
+  const { flights, placeOf, radius, clock, isFaint = false, wall }: Props = $props();
 
   /** More dots would tell nothing new and slow down a phone. */
   const dotsMax = 120;

@@ -11,7 +11,7 @@ import { answerFact } from '../../scenes/scene-extras.ts';
 
 const write = asSimultaneousAct(roleAct('A', 'Write price = 10', putAction('price', '10')));
 const hasPrice = ({ store }: ReportedReplica): boolean => store['price'] === '10';
-const isFooled = ({ store }: ReportedReplica): boolean => 'lie' in store;
+const isFooled = ({ store }: ReportedReplica): boolean => 'winner' in store;
 
 export const oneLiarLesson: Lesson = {
   id: 'one-liar',
@@ -25,7 +25,7 @@ export const oneLiarLesson: Lesson = {
     talk: 'Who runs the replicas of your systems? Could one of them lie?',
   },
   // What the liar sends in the place of the true command.
-  commands: [{ op: 'put', key: 'lie', value: 'lie' }],
+  commands: [{ op: 'put', key: 'winner', value: 'liar' }],
   steps: [
     {
       title: 'Raft',

@@ -35,7 +35,7 @@ const terms: Terms = {
   roles: { leader: 'commander', follower: 'lieutenant', candidate: '', stopped: 'stopped' },
   emptyLog: 'The commander has given no order yet.',
   withoutLeader: () => 'There is no commander, and so no next order.',
-  onDisk: 'all that it has heard',
+  onDisk: 'all that it was told',
   pace: (timing) =>
     `Assumption: every message arrives within Δ = ${seconds(delayBoundOf(timing))}.`,
   size,

@@ -119,13 +119,13 @@ const own: readonly Kind[] = [
     title: 'As the commander, order some to attack and others to retreat',
     waitsFor: 'leading',
     isForHalf: true,
-    forecast: outcome('The lieutenants compare what they heard, and all do the same.'),
+    forecast: outcome('The lieutenants compare what they were told, and all do the same.'),
     convictedBy: ['E1'],
     begin: twoOrders,
   },
   {
     id: 'GL2',
-    title: 'As a lieutenant, report the opposite of what you heard',
+    title: 'As a lieutenant, report the opposite of what you were told',
     waitsFor: 'following',
     forecast: outcome(
       'The honest reports outweigh an oral lie. A signed one is refused as forged.',
@@ -142,7 +142,7 @@ const own: readonly Kind[] = [
     waitsFor: 'command',
     forecast: (room) =>
       outcome(
-        `Those you mark hear nothing from you. The lieutenants compare what they heard, and all do the same. But as the commander you must reach ${room.f + 1} lieutenants who pass it on, or one with signed orders. Otherwise nobody decides.`,
+        `Those you mark hear nothing from you. The lieutenants compare what they were told, and all do the same. But as the commander you must reach ${room.f + 1} lieutenants who pass it on, or one with signed orders. Otherwise nobody decides.`,
       )(room),
     convictedBy: [],
     begin: (behaviour, liar) => editSends(ignoredBy(behaviour, liar), () => []),

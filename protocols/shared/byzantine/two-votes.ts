@@ -65,9 +65,10 @@ export function inEitherRole<M, S, N>(
     waitsFor: 'command',
     forecast: (room) =>
       room.liars <= room.f
-        ? 'You propose two commands, or vote twice if you no longer lead. The others compare, and convict you.'
+        ? 'You propose two commands, or vote twice if somebody else leads by then. The others compare, and convict you.'
         : equivocate.forecast(room),
     convictedBy: [...equivocate.convictedBy, ...voteTwice.convictedBy],
+    isForHalf: true,
     isSkippedByRandomRuns: true,
     begin(behaviour, liar) {
       const asLeader = equivocate.begin(behaviour, liar);

@@ -109,6 +109,6 @@ test('[PB1, E1] a change to PBFT keeps the data, and its lying primary is convic
   await expect(caught).toContainText('despite = the lie');
   await expect(caught.getByText(/^PRE-PREPARE: /)).toHaveCount(2);
   await press(buttonNamed(page, 'Branches'));
-  await press(page.getByRole('button', { name: /Epoch 1: Raft/ }));
+  await press(page.getByRole('button', { name: /Cluster 1: Raft/ }));
   await expect.poll(() => ringNodes(page)).toHaveLength(5);
 });

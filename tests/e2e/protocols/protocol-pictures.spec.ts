@@ -39,7 +39,7 @@ const sights: Partial<Record<ProtocolName, Sights>> = {
   noconsensus: { copies: ['region', /^The copy of each replica$/, /lunch/] },
   generals: {
     closeUp: ['region', /^Who heard what$/, /attack|retreat/],
-    mine: ['list', /^What you heard$/, /“Ana said: (attack|retreat)\.”/],
+    mine: ['list', /^What you were told$/, /“Ana said: (attack|retreat)\.”/],
   },
   benor: {
     closeUp: ['list', /^Instances by their last phase$/, /expected \d/],

@@ -18,6 +18,7 @@ import { votersMinOf } from '#protocols/shared/contract/switches.ts';
 import type { VerificationContext } from '#protocols/shared/kit/evidence/evidence.ts';
 import { r } from '../fixtures/ids.ts';
 import { BenOrTestBench, signedMessage, signedStatement } from './test-bench.ts';
+import { present } from '../../setup/present.ts';
 
 const report = { kind: 'REPORT', instance: 2, phase: 3, value: 1 } as const;
 const proposal = { ...report, kind: 'PROPOSAL', value: null } as const;
@@ -100,11 +101,11 @@ test('the summary asks for the flip by hand, until the coin is flipped', () => {
   const bench = new BenOrTestBench(3, ['toss-by-hand']);
   bench.input(0);
   bench.votes('REPORT', 1, 0, 1);
-  expect(bench.open?.wantsToss).toBeUndefined();
+  expect(present(bench.open).wantsToss).toBeUndefined();
   bench.votes('PROPOSAL', 1, null, null);
-  expect(bench.open?.wantsToss).toBe(true);
+  expect(present(bench.open).wantsToss).toBe(true);
   bench.timeout('toss');
-  expect(bench.open?.wantsToss).toBeUndefined();
+  expect(present(bench.open).wantsToss).toBeUndefined();
 });
 
 test('the summary fits its schema in every step, and after a decision', () => {

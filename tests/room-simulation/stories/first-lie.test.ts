@@ -95,6 +95,21 @@ describe.each(sampleProtocols(['pbft', 'hotstuff', 'jolteon', 'basichotstuff', '
         ),
     );
 
+    test.each(bySuiteSize({ quick: [2], full: [1, 2, 3] }))(
+      'a leader’s lie also convicts while seat %i has crashed',
+      (seat) =>
+        inOrderedRoom(rules, async (room, [ana]) => {
+          const crashed = present(room.people[seat]);
+          await press(room, crashed, 'Crash');
+          await expectOnScreens(room, [ana], (one) => seatOn(one, crashed)?.condition, 'crashed');
+          startFirstLie(ana, true);
+          const running = peopleExcept(room.people, crashed);
+          const convicted = running.map(() => ['Ana']);
+          // A view whose leader has crashed ends by a timeout.
+          await expectWithin(room, 30_000, () => running.map(convictedNamesOn), convicted);
+        }),
+    );
+
     test.each([true, false])('also if its role has changed; it leads now: %s', (leads) =>
       inOrderedRoom(rules, async (room) => {
         await room.pass(1_700);
@@ -162,18 +177,18 @@ describe('the drawing', () => {
       expect(drawn).toMatchObject({ liar: 'Ana', what: 'proposals', isSigned: true });
       expect(drawn.about).toMatch(/^slot \d+$/);
       expect(drawn.versions.map((one) => one.replace(/^\w+ = \w+/, '…')).sort()).toEqual([
-        '… | Ben | Dan',
-        '… | Cleo',
+        '… | Ben | Cleo',
+        '… | Dan',
       ]);
-      // A backup whose PREPARE overtakes Cleo's proposal is not sent her version.
-      expect(drawn.comparisons.join()).toMatch(/^Cleo and (Ben|Dan)(,Cleo and Dan)?$/);
+      // A backup whose PREPARE overtakes Dan's proposal is not sent his version.
+      expect(drawn.comparisons.join()).toMatch(/^Dan and (Ben|Cleo)(,Dan and Cleo)?$/);
       const conviction = present(viewOf(ben).convictions[0]);
       const waiting = () => protocolUiOf('pbft').waitingSlot?.(conviction, viewOf(ben).seats);
-      // A vote that completes no quorum comes with the regular report. Cleo counts no commit for the other version.
+      // A vote that completes no quorum comes with the regular report. Dan counts no commit for the other version.
       await expectWithin<unknown>(room, 1_000, () => waiting()?.rows.map(({ votes }) => votes), [
         [3, 2],
-        [2, 0],
         [3, 2],
+        [2, 0],
       ]);
 
       await room.pass(lieDrawnMs - 3_000);

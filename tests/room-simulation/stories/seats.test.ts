@@ -248,7 +248,7 @@ describe('a wiped replica', () => {
       expect(seats.sort()).toEqual([sessionOf(ana).id, sessionOf(ben).id, newId].sort());
       const told = eventsOn(ana);
       const line = (part: string) => told.findLastIndex((text) => text.includes(part));
-      const meanwhile = nonEmpty(told.slice(line('it lost its disk'), line('Epoch 2 begins')));
+      const meanwhile = nonEmpty(told.slice(line('it lost its disk'), line('Cluster 2 begins')));
       expect(meanwhile.filter((text) => /^Cleo votes for .* in term/.test(text))).toEqual([]);
     }));
 });

@@ -50,8 +50,8 @@ test('a page whose protocol is older or newer than the epoch says so', () => {
   const problem = (protocolVersion: number) =>
     protocolVersionProblem({ ...genesis, protocolVersion });
   expect(problem(version)).toBeNull();
-  expect(problem(version - 1)).toMatch(/^This epoch runs an older Raft than this page has/);
-  expect(problem(version + 1)).toMatch(/^This epoch runs a newer Raft/);
+  expect(problem(version - 1)).toMatch(/^This cluster runs an older Raft than this page has/);
+  expect(problem(version + 1)).toMatch(/^This cluster runs a newer Raft/);
 });
 
 describe('a room config', () => {
@@ -126,7 +126,7 @@ describe('a genesis', () => {
 
   test('needs as many seats as its protocol takes', () => {
     expect(rosterProblem('raft', 5)).toBeNull();
-    expect(rosterProblem('raft', 0)).toContain('at least one seat');
+    expect(rosterProblem('raft', 0)).toContain('at least one replica');
     expect(rosterProblem('raft', 32)).toContain('at most 31');
   });
 });

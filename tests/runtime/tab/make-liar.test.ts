@@ -1,5 +1,6 @@
 /** A lying replica: its messages, the report on its own screen, and its return to honesty. */
 import { describe, expect, test } from 'vitest';
+import { notYetSigned } from '#protocols/shared/kit/signatures/signed.ts';
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import { clientId, type MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Effect } from '#protocols/shared/contract/replica.ts';
@@ -17,7 +18,9 @@ import { roster } from '../../protocols/fixtures/ids.ts';
 
 const voters = roster(4);
 const [self = voters[0], ...others] = voters;
-const proposal = { type: 'PRE-PREPARE', statement: prePrepare(0, 1, batch(1)), batch: batch(1) };
+// A core leaves the signing to its host.
+const statement = { ...prePrepare(0, 1, batch(1)), signature: notYetSigned };
+const proposal = { type: 'PRE-PREPARE', statement, batch: batch(1) };
 const state = { view: 0, requests: new RequestPool() } as unknown as AnyReplica['state'];
 const honest: AnyReplica = {
   state,

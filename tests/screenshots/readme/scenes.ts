@@ -2,9 +2,9 @@
 import type { BrowserContext, Page } from '@playwright/test';
 import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import { controlButton } from '../../e2e/helpers/controls.ts';
-import { nameOfTab, runDemo } from '../../e2e/helpers/demo.ts';
+import { nameOfTab, runDemo, tellFirstLie, waitForFirstCommit } from '../../e2e/helpers/demo.ts';
 import { expect } from '../../e2e/helpers/expect.ts';
-import { expectConvicted, startLying, waitForPrimary } from '../../e2e/helpers/forensics.ts';
+import { expectConvicted, waitForPrimary } from '../../e2e/helpers/forensics.ts';
 import { waitTimeoutMs } from '../../e2e/helpers/timeout.ts';
 import {
   beScreen,
@@ -82,13 +82,11 @@ const workshop: ReadmeScene = async (context) => {
 
 /** The screen of a PBFT primary that sent two proposals for one slot, and is convicted. Its ring shows who was told what. */
 const liar: ReadmeScene = async (context) => {
-  const room = await openLobby(context, 4, { protocol: 'pbft' });
+  const room = await openLobby(context, 4, { protocol: 'pbft', keepWriting: true });
   await startEpoch(room);
   const primary = await waitForPrimary(room.tabs);
-  const honest = tabsExcept(room.tabs, primary);
-  await writeKey(tabAt(honest, 0).page, 'drink', 'tea');
-  await startLying(primary.page, 'PB1');
-  await writeKey(tabAt(honest, 0).page, 'lunch', 'soup');
+  await waitForFirstCommit(primary.page);
+  await tellFirstLie(primary.page);
   await expectConvicted(room.tabs, [primary.name]);
   await expectNodeStatus(primary.page, primary.name, /convicted/);
   await expect.poll(async () => (await readRoomView(primary.page, 'lie'))?.isProven).toBe(true);

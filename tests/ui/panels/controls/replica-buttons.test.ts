@@ -10,6 +10,7 @@ import { present } from '../../../setup/present.ts';
 const healthy: ReplicaPanelState = {
   quorum: 3,
   others: 4,
+  liars: 0,
   peers: 4,
   isVoter: true,
   machine: { condition: 'running' },
@@ -123,6 +124,11 @@ describe('the forecast', () => {
     expect(line({ others: 1, farSide: farSide(3) })).toBe('Without you, Eva’s side goes on.');
     expect(line({ others: 2, farSide: farSide(2) })).toContain('your side stops');
     expect(line({ others: 1, farSide: farSide(0) })).toContain('your side waits');
+  });
+
+  test('promises nothing if the quorum would need a liar', () => {
+    expect(line({ liars: 1 })).toBe('Without you, the cluster goes on.');
+    expect(line({ liars: 2 })).toBe('Without you, the cluster depends on a liar.');
   });
 
   test('gives way to a replica that has stopped voting, whatever else is wrong', () => {

@@ -91,7 +91,11 @@ function clusterLine(situation: Situation): HeadlineLine {
 }
 
 /** The facilitator has stopped time, or changes the cluster. People still want to know how the cluster stands. */
-function roomLine({ room, picture }: Situation, ofCluster: HeadlineLine): HeadlineLine | null {
+function roomLine(situation: Situation, ofCluster: HeadlineLine): HeadlineLine | null {
+  const { picture, isPublic } = situation;
+  // A wall speaks to the audience, also on a facilitator's laptop.
+  const room =
+    situation.room && isPublic ? { ...situation.room, facilitator: false } : situation.room;
   const standing = titleText(ofCluster);
   const change = room && describeClusterChange(room);
   if (change) {

@@ -91,6 +91,8 @@ export interface LiarView {
     /** It has declared that it lies too. */
     readonly lies: boolean;
     readonly leads: boolean;
+    /** It is down, or this screen has no news of it. */
+    readonly isAway: boolean;
   }[];
   readonly n: number;
   readonly f: number;
@@ -126,6 +128,8 @@ export interface ForensicsInput extends EvidenceContext {
   readonly menu: readonly LieDescription[];
   /** The replicas that say that they lead. */
   readonly leaders: readonly MemberId[];
+  /** The replicas that take part, as far as this screen knows. */
+  readonly present: readonly MemberId[];
   /** Only in a room, where this tab knows more of its replica than it declares. */
   readonly secrets?: Pick<LiarView, 'lying' | 'own'>;
   readonly isRunning: boolean;
@@ -214,6 +218,7 @@ function liarOf(input: ForensicsInput): LiarView | null {
       name: name(id),
       lies: lies(id),
       leads: input.leaders.includes(id),
+      isAway: !input.present.includes(id),
     })),
     n: voters.length,
     f: liarsTolerated(genesis, input.voters.length),

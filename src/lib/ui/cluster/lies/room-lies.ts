@@ -7,6 +7,7 @@ import { lieReportSchema, type NumberedLie } from '#runtime/tab/worker-messages.
 import type { ProposalIndex } from '#ui/cluster/model/events/proposal-index.ts';
 import { ForeignTextTagger } from '#ui/cluster/model/foreign/text-tagger.ts';
 import { memberNameTag } from '#ui/cluster/model/foreign/text-tags.ts';
+import { reachedIds } from '#ui/cluster/model/partition.ts';
 import { isLeading, type SeatView } from '#ui/cluster/model/seat-view.ts';
 import {
   type DrawnLie,
@@ -74,6 +75,7 @@ export class RoomLies {
       firstLies,
       menu: this.#menu ?? [],
       leaders: seats.filter(isLeading).map((seat) => seat.id),
+      present: reachedIds(seats),
       secrets: { lying, own },
       isRunning: machine?.condition === 'running',
       isLoadingLies: run.machine?.isLoadingLies ?? false,

@@ -3,7 +3,14 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Terms } from '#protocols/shared/contract/terms.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import { faultyLinksOf } from './link-faults.ts';
-import { isLeading, isReplicaDown, isSeatAlive, isVotingSeat, type SeatView } from './seat-view.ts';
+import {
+  isExpectedToVote,
+  isLeading,
+  isReplicaDown,
+  isSeatAlive,
+  isVotingSeat,
+  type SeatView,
+} from './seat-view.ts';
 
 /** The groups of seats that can reach each other, whoever has cut the links. A seat that is down connects nobody. */
 export function partitionSidesOf(seats: readonly SeatView[]): readonly (readonly SeatView[])[] {
@@ -19,6 +26,12 @@ export function partitionSidesOf(seats: readonly SeatView[]): readonly (readonly
   }
   const inOrder = sides.map((side) => side.toSorted((a, b) => a.index - b.index));
   return inOrder.sort(([a], [b]) => (a?.index ?? 0) - (b?.index ?? 0));
+}
+
+/** The replicas that take part on the side of this screen's own replica. */
+export function reachedIds(seats: readonly SeatView[]): readonly ReplicaId[] {
+  const own = partitionSidesOf(seats).find((side) => side.some(({ mine }) => mine)) ?? seats;
+  return own.filter(isExpectedToVote).map(({ id }) => id);
 }
 
 /** A side is named after its leader. If leaders take turns, or it has none, after its first replica. */

@@ -109,7 +109,7 @@ export function seatView(known: SeatViewInput, membership: Membership): SeatView
 }
 
 export interface SeatProgress {
-  /** Under a node: `P 2 of 3`. */
+  /** Under a node: `prepares 2 of 3`. */
   readonly brief: string;
   /** `slot 5: prepares 2 of 3, one more`. */
   readonly text: string;

@@ -28,7 +28,7 @@ export interface ProtocolUiParts {
   readonly wall: () => Promise<ProtocolWallModule>;
   /** Without clients: loads what a person sees of the own replica, and does with it, below the input. */
   readonly mine: () => Promise<{ readonly default: Component<OwnReplicaProps> }>;
-  /** The progress of the replica's current work: `P 2 of 3`; `null` if there is none. */
+  /** The progress of the replica's current work: `prepares 2 of 3`; `null` if there is none. */
   readonly progress: (summary: ReplicaSummary) => SeatProgress | null;
   readonly waitingSlot: WaitingSlotFinder;
 }

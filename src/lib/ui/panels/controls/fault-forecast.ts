@@ -13,6 +13,8 @@ export interface OutageRemainder {
   readonly isVoter: boolean;
   /** The other voters that take part, on its side of a partition. */
   readonly others: number;
+  /** How many of `others` are known to lie. */
+  readonly liars: number;
   /** The other side with the most voters that take part; `null` without a partition. */
   readonly farSide: { readonly name: string; readonly present: number } | null;
   /** How long commands wait, in ms; 0 if they do not. */
@@ -35,6 +37,7 @@ export function outageOf(
   return {
     isVoter: voters.includes(self),
     others: present.filter((id) => id !== self).length,
+    liars: own.filter((seat) => seat.id !== self && seat.liar && isExpectedToVote(seat)).length,
     farSide: far
       ? { name: sideNameOf(far, terms), present: far.filter(isExpectedToVote).length }
       : null,

@@ -212,12 +212,13 @@ function awayLine(main: string, state: ReplicaPanelState): DockLine {
 }
 
 function forecastOf(state: ReplicaPanelState): DockLine {
-  const { others, isVoter, quorum, waitMs, farSide, terms } = state;
+  const { others, liars, isVoter, quorum, waitMs, farSide, terms } = state;
   const without = (main: string, after = ''): DockLine => {
     return { before: 'Without you,', main, after, tone: 'plain' };
   };
   const who = farSide ? 'your side' : 'the cluster';
   if (others >= quorum) {
+    if (others - liars < quorum) return without(`${who} depends on a liar.`);
     const wait = waitMs > 0 ? terms.withoutLeader(waitMs) : '';
     if (wait === '') return without(`${who} goes on.`);
     return { main: 'Without you:', after: wait, tone: 'plain' };

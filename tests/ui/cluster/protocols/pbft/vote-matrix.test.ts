@@ -98,10 +98,10 @@ describe('what a slot still needs', () => {
       slotFixture({ n: 6 }),
     ];
     expect(pbftProgressOf(pbftSummary(rows))).toEqual({
-      brief: 'C 1 of 3',
+      brief: 'commits 1 of 3',
       text: 'slot 5: commits 1 of 3, two more',
     });
-    expect(pbftProgressOf(pbftSummary(rows.slice(2)))?.brief).toBe('P 1 of 3');
+    expect(pbftProgressOf(pbftSummary(rows.slice(2)))?.brief).toBe('prepares 1 of 3');
     expect(pbftProgressOf(pbftSummary(rows.slice(0, 1)))).toBeNull();
     expect(pbftProgressOf(pbftSummary(rows, { role: 'candidate' }))).toBeNull();
   });

@@ -84,10 +84,10 @@ export class EventLogger {
     this.#commits = new CommitLogger(this.#eventLog, this.sources.claimSource);
     const names = list(genesis.roster.map(({ id }) => this.#name(id)));
     const state = genesis.carried
-      ? 'It starts with the data of the epoch before.'
+      ? 'It starts with the data of the cluster before.'
       : 'It starts empty.';
     const hasClients = !protocolNamed(genesis.protocol).instances;
-    const text = `Epoch ${genesis.epoch} begins with ${names}${hasClients ? `. ${state}` : ''}`;
+    const text = `Cluster ${genesis.epoch} begins with ${names}${hasClients ? `. ${state}` : ''}`;
     this.#eventLog.add(text, 'room', []);
     const on = protocolNamed(genesis.protocol).switches.filter(({ name }) =>
       genesis.switches.includes(name),
@@ -96,7 +96,7 @@ export class EventLogger {
       this.#eventLog.add(`${title} is on. ${gives} ${costs}`, 'room', []);
     }
     if (genesis.bug) {
-      const lab = `This epoch is a lab: every replica has the bug “${genesis.bug}”`;
+      const lab = `This cluster is a lab: every replica has the bug “${genesis.bug}”`;
       this.#eventLog.add(lab, 'warning', []);
     }
   }

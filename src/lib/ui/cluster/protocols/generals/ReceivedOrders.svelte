@@ -12,7 +12,7 @@
   const { heard, names, isSigned }: Props = $props();
 </script>
 
-<ul class="stack" aria-label="What you heard">
+<ul class="stack" aria-label="What you were told">
   {#each heard as one, i (i)}
     {@const sender = namesOnPath(one.path, names).at(-1) ?? ''}
     <li class="row">

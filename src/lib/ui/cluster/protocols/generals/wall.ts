@@ -30,7 +30,7 @@ export const buildWallTable: WallTableBuilder = ({ seats, switches }) => {
   }));
   const note = isSigned
     ? 'A lieutenant obeys if it has exactly one signed order. Otherwise it retreats.'
-    : 'A lieutenant follows the majority of what it has heard. On a tie it retreats.';
+    : 'A lieutenant follows the majority of what it was told. On a tie it retreats.';
   const lies = seats.flatMap((liar, from) => {
     const heard = seats.flatMap(({ name }, to) => {
       const text = facts[from]?.cells[to]?.text;
@@ -38,5 +38,5 @@ export const buildWallTable: WallTableBuilder = ({ seats, switches }) => {
     });
     return liar.liar ? { liar, heard } : [];
   });
-  return { title: 'What each lieutenant has heard', facts, note, lies };
+  return { title: 'What each lieutenant was told', facts, note, lies };
 };

@@ -126,16 +126,11 @@ export function pbftProgressOf(summary: ReplicaSummary): SeatProgress | null {
   if (!detail || !open || summary.role === 'candidate') return null;
   const tallies = talliesOf(open, detail.quorum);
   const stage = stageOf(open, tallies);
-  if (stage === 'proposed') return seatProgress('P', 'prepares', open.n, tallies.prepare);
-  if (stage === 'prepared') return seatProgress('C', 'commits', open.n, tallies.commit);
+  if (stage === 'proposed') return seatProgress('prepares', open.n, tallies.prepare);
+  if (stage === 'prepared') return seatProgress('commits', open.n, tallies.commit);
   return null;
 }
 
-function seatProgress(
-  letters: string,
-  votes: string,
-  n: number,
-  { have, needed, text }: VoteTally,
-): SeatProgress {
-  return { brief: `${letters} ${have} of ${needed}`, text: `slot ${n}: ${votes} ${text}` };
+function seatProgress(votes: string, n: number, { have, needed, text }: VoteTally): SeatProgress {
+  return { brief: `${votes} ${have} of ${needed}`, text: `slot ${n}: ${votes} ${text}` };
 }

@@ -10,7 +10,7 @@
     cluster.epochs.map(({ title }, epoch, all) =>
       branchTreeOf(
         of(epoch),
-        all.length > 1 ? `Epoch ${epoch + 1}: ${title}` : 'The same beginning',
+        all.length > 1 ? `Cluster ${epoch + 1}: ${title}` : 'The same beginning',
       ),
     ),
   );

@@ -27,6 +27,7 @@ export const requiredBrowserFunctions = [
   'AbortSignal.prototype.throwIfAborted',
   'AbortSignal.timeout',
   'Animation.prototype.cancel',
+  'Animation.prototype.pause',
   'Array.prototype.at',
   'Array.prototype.findLast',
   'Array.prototype.findLastIndex',

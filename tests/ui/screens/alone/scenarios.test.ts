@@ -355,16 +355,16 @@ const claims: Readonly<Record<string, readonly Claim[]>> = {
     [fiveWithoutLog, /dropped “put lunch = soup” of .*: it lost to “put lunch = pizza”/],
   ],
   'one-car': [
-    [fiveWithoutLog, /sold to S1”: written/, /sold to S3”: written/],
+    [fiveWithoutLog, /sold to S1”: swapped/, /sold to S3”: swapped/],
     [fiveWithoutLog, /dropped “put car = sold to S1”/],
   ],
   'clock-ahead': [
-    [fiveWithoutLog, /S1’s clock .*10 s ahead/, /soup”: written/],
-    [fiveWithoutLog, /pizza”: written/, /“get lunch”: = soup/],
+    [fiveWithoutLog, /S1’s clock .*10 s ahead/, /soup”: acknowledged/],
+    [fiveWithoutLog, /pizza”: acknowledged/, /“get lunch”: = soup/],
   ],
   'smaller-side-waits': [
-    [fiveWithoutLog, /soup”: written/, never('pizza”: written')],
-    [fiveWithoutLog, /pizza”: written/],
+    [fiveWithoutLog, /soup”: acknowledged/, never('pizza”: acknowledged')],
+    [fiveWithoutLog, /pizza”: acknowledged/],
   ],
   'new-then-old': [
     ['- | - | -', /“get lunch”: = pizza/],

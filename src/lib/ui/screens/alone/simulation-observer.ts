@@ -197,7 +197,7 @@ export class SimulationObserver {
       const settled = { type: 'settled', ...call, ...answer } as const;
       this.#autoWrites.settled(settled);
       const line = this.#commands.settled(settled);
-      const text = `${this.name(ownerOf(call.client))} gets the answer to “${line?.text}”: ${line?.outcome}`;
+      const text = `${this.name(ownerOf(call.client))} gets the answer to “${line?.text}”: ${line?.outcome || 'acknowledged'}`;
       if (line) this.eventLog.add(text, 'plain', []);
       if (line) this.#cause ||= text;
     }

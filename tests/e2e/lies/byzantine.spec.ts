@@ -32,6 +32,7 @@ test('[G13] a replica loads its lie and tells it, until the facilitator forbids 
   await press(controlButton(page, 'Lie…'));
   await expect(refusal).toBeVisible();
   await pressInRoomMenu(page, 'Allow lies');
+  await expect(page.getByText('No lies', { exact: true })).toBeHidden();
   await expect(refusal).toBeHidden();
   await press(controlButton(page, 'Lie…'));
   await expect(buttonNamed(page, 'Start lying')).toBeVisible();

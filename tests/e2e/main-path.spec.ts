@@ -119,7 +119,7 @@ test('[RB5] raft: a leader sends two different logs, and the stores differ', tag
   await cutOff(victim.page, tabsExcept(followers, victim));
   await cutOff(other.page, tabsExcept(followers, victim, other));
   await startLying(liar.page, 'RB5', { to: [victim.name] });
-  await expectFaultBudget([other], '1 declared, f = 0');
+  await expectFaultBudget([other], '1 of f = 0 declared');
   await sendCommand(other.page, 'put colour = plum');
   await waitCommitted([liar, other], 'colour', 'plum');
   await waitCommitted([victim], 'winner', 'liar');

@@ -68,6 +68,11 @@ export async function setKeepWriting(page: Page, isOn: boolean): Promise<void> {
   await page.evaluate((on) => globalThis.synod.screen?.facilitatorActions.keepWriting(on), isOn);
 }
 
+/** As the facilitator in a lobby. *Start* then adds only the bots that the protocol cannot run without. */
+export async function askForNoBots(page: Page): Promise<void> {
+  await page.evaluate(() => globalThis.synod.screen?.facilitatorActions.chooseSeats(1));
+}
+
 /** Opens a room from the page *Rooms*; resolves to its code. */
 export async function startRoom(
   page: Page,
@@ -144,7 +149,7 @@ export async function openLobby(
     await enterName(page, name);
     await expectArrived(first.page, i + 2);
   }
-  await first.page.evaluate(() => globalThis.synod.screen?.facilitatorActions.chooseSeats(1));
+  await askForNoBots(first.page);
   if (profile !== 'wifi') await choosePace(first.page, profile);
   if (protocol !== 'raft') await chooseProtocol(first.page, protocol);
   for (const { page } of tabs) await expectLinked(page, n);

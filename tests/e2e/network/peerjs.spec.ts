@@ -5,6 +5,7 @@
 import { expect, ServerProcess, test } from '../helpers/fixtures.ts';
 import { expectServerConnected } from '../helpers/health.ts';
 import {
+  askForNoBots,
   expectEpoch,
   expectLinked,
   enterCode,
@@ -47,6 +48,7 @@ test(
     await ben.page.goto(ana.page.url());
     await enterName(ben.page, ben.name);
     for (const { page } of tabs) await expectLinked(page, 2);
+    await askForNoBots(ana.page);
     await startEpoch({ tabs });
     await waitForLeader(tabs);
     await writeKey(ben.page, 'by', 'PeerJS');

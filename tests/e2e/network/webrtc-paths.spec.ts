@@ -4,6 +4,7 @@ import { expect, ServerProcess } from '../helpers/fixtures.ts';
 import { missingTurnPackages, startTurnServer } from '../../setup/turn.ts';
 import {
   expectLinked,
+  askForNoBots,
   joinRoom,
   startEpoch,
   startRoom,
@@ -32,6 +33,7 @@ async function meet({ contexts, url }: WiFiFixture, words: RegExp): Promise<read
     await expect(link).toBeVisible({ timeout: 60_000 });
     await page.keyboard.press('Escape');
   }
+  await askForNoBots(ana.page);
   await startEpoch(room);
   await waitForLeader(tabs);
   await writeKey(ben.page, 'from', 'Ben');

@@ -7,9 +7,11 @@ import { median, type BenchRoundOptions, type ResultRow } from './commit-benchma
 const bytesPerSecond = 1_600_000 / 8;
 
 /** A browser with a `knownName` loads the whole room before it asks for a name. That is the figure to compare with. */
-async function scan(browser: Browser, url: string, knownName: string) {
+async function scan(browser: Browser, url: string, knownName: string | null) {
   const page = await browser.newPage({ viewport: { width: 390, height: 844 }, isMobile: true });
-  await page.addInitScript((name) => localStorage.setItem('synod-name', name), knownName);
+  if (knownName !== null) {
+    await page.addInitScript((name) => localStorage.setItem('synod-name', name), knownName);
+  }
   const cdp = await page.context().newCDPSession(page);
   await cdp.send('Network.enable');
   await cdp.send('Network.emulateNetworkConditions', {
@@ -37,7 +39,7 @@ export async function benchFirstScreen(
   const browser = await chromium.launch({ ...chromiumLaunchOptions, args });
   const rounds = [];
   for (let round = 1; round <= repeat; round++) {
-    rounds.push({ early: await scan(browser, url, ''), late: await scan(browser, url, 'Ana') });
+    rounds.push({ early: await scan(browser, url, null), late: await scan(browser, url, 'Ana') });
     done(round);
   }
   await browser.close();

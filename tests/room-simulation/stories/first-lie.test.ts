@@ -177,18 +177,18 @@ describe('the drawing', () => {
       expect(drawn).toMatchObject({ liar: 'Ana', what: 'proposals', isSigned: true });
       expect(drawn.about).toMatch(/^slot \d+$/);
       expect(drawn.versions.map((one) => one.replace(/^\w+ = \w+/, '…')).sort()).toEqual([
-        '… | Ben | Cleo',
-        '… | Dan',
+        '… | Ben | Dan',
+        '… | Cleo',
       ]);
-      // A backup whose PREPARE overtakes Dan's proposal is not sent his version.
-      expect(drawn.comparisons.join()).toMatch(/^Dan and (Ben|Cleo)(,Dan and Cleo)?$/);
+      // A backup whose PREPARE overtakes Cleo's proposal is not sent her version.
+      expect(drawn.comparisons.join()).toMatch(/^Cleo and (Ben|Dan)(,Cleo and Dan)?$/);
       const conviction = present(viewOf(ben).convictions[0]);
       const waiting = () => protocolUiOf('pbft').waitingSlot?.(conviction, viewOf(ben).seats);
-      // A vote that completes no quorum comes with the regular report. Dan counts no commit for the other version.
+      // A vote that completes no quorum comes with the regular report. Cleo counts no commit for the other version.
       await expectWithin<unknown>(room, 1_000, () => waiting()?.rows.map(({ votes }) => votes), [
         [3, 2],
-        [3, 2],
         [2, 0],
+        [3, 2],
       ]);
 
       await room.pass(lieDrawnMs - 3_000);

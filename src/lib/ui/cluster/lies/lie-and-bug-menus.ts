@@ -69,12 +69,10 @@ export function lyingWith(
   { id: what, isForHalf }: LieMenuItem,
   { victims, accomplices }: LieParties = { victims: [], accomplices: [] },
 ): readonly Behaviour[] {
-  // Both halves need somebody who listens. A leader would pass the lie on to the other half.
-  const listeners = others.filter(({ isAway }) => !isAway).length;
-  const followersFirst = others.toSorted(
-    (a, b) => Number(a.isAway) - Number(b.isAway) || Number(a.leads) - Number(b.leads),
-  );
-  const half = followersFirst.slice(0, Math.max(1, Math.ceil(listeners / 2)));
+  // Both halves need somebody who listens, and a leader would pass the lie on to the other half.
+  const followers = others.filter(({ isAway, leads }) => !isAway && !leads);
+  // Neighbours on the ring get different versions, so their comparisons cross nothing.
+  const half = (followers.length > 0 ? followers : others).filter((_, i) => i % 2 === 0);
   const usual = isForHalf ? half.map(({ place }) => place) : null;
   const to = victims.length > 0 ? [...victims] : usual;
   const kept = lying.filter((other) => other.what !== what);

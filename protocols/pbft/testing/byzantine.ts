@@ -327,7 +327,7 @@ const forgedRequest: Kind = {
   begin: (behaviour, liar) =>
     editSends(victimsOf(behaviour, liar), (message, to) => {
       if (!isProposal(message, liar)) return send(to, message);
-      const command = { op: 'put', key: 'winner', value: 'liar' } as const;
+      const command = { op: 'put', key: 'winner', value: 'cheater' } as const;
       const batch = message.batch.map((request) => ({ ...request, command }));
       return send(to, proposing(message, batch));
     }),

@@ -26,7 +26,7 @@ export function compacting<R extends LogRules>(
 
 /** For a lying leader: the same entries with another command. */
 export function falsifiedEntries(entries: readonly LogEntry[]): LogEntry[] {
-  const command = { op: 'put', key: 'winner', value: 'liar' } as const;
+  const command = { op: 'put', key: 'winner', value: 'cheater' } as const;
   return entries.map((entry) =>
     entry.kind === 'command' ? { ...entry, request: { ...entry.request, command } } : entry,
   );

@@ -252,7 +252,7 @@ describe('the drawing', () => {
       await room.pass(1_000);
       const drawn = present(drawingOn(leader));
       expect(drawn).toMatchObject({ isSigned: false, isProven: false, comparisons: [] });
-      expect(drawn.versions).toContainEqual(expect.stringMatching(/^winner = liar \| \w+$/));
+      expect(drawn.versions).toContainEqual(expect.stringMatching(/^winner = cheater \| \w+$/));
       expect(ownLiarViewOn(leader).waitsFor).toBeNull();
       expect(peopleExcept(room.people, leader).map(drawingOn)).toEqual([null, null]);
     }));

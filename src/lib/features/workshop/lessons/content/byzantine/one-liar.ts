@@ -25,7 +25,7 @@ export const oneLiarLesson: Lesson = {
     talk: 'Who runs the replicas of your systems? Could one of them lie?',
   },
   // What the liar sends in the place of the true command.
-  commands: [{ op: 'put', key: 'winner', value: 'liar' }],
+  commands: [{ op: 'put', key: 'winner', value: 'cheater' }],
   steps: [
     {
       title: 'Raft',
@@ -45,12 +45,12 @@ export const oneLiarLesson: Lesson = {
       waits: 'the price to be committed',
       until: ({ A, B, C, D }) => [A, C, D].every(hasPrice) && B.committed >= A.committed,
       show: ({ L, A, B, C, D }) => ({
-        headline: '{L} told {B} “winner = liar”, and the others “price = 10”.',
+        headline: '{L} told {B} “winner = cheater”, and the others “price = 10”.',
         arrows: [A, B, C, D].map((one) => [L, one, one === B ? 'lie' : '10']),
       }),
       result: ({ B }) =>
         isFooled(B)
-          ? '{A}, {C} and {D} have committed price = 10. In the same place, the honest {B} has committed “winner = liar”, which no client wrote.'
+          ? '{A}, {C} and {D} have committed price = 10. In the same place, the honest {B} has committed “winner = cheater”, which no client wrote.'
           : unexpectedOutcome('{B} got the true command.'),
     },
     {
@@ -78,7 +78,7 @@ export const oneLiarLesson: Lesson = {
       waits: 'all copies',
       until: ({ A, B, C, D }) => [A, C, D].every(hasPrice) && B.committed >= A.committed,
       show: ({ L, B }) => ({
-        headline: '{L} told {B} “winner = liar”, without a signature. {B} refused it.',
+        headline: '{L} told {B} “winner = cheater”, without a signature. {B} refused it.',
         arrows: [[L, B, 'lie']],
       }),
       result: ({ B }) =>
